@@ -1,0 +1,11 @@
+// Package caller tells who holds the other end of a TCP connection on this machine. It asks the kernel, so
+// nobody has to carry a secret.
+//
+//	err := caller.Check(listener) // once: can the kernel tell?
+//	conn, err := listener.Accept()
+//	if caller.Of(conn) != caller.Owner {
+//		conn.Close()
+//	}
+//
+// Only Linux can tell, by sock_diag(7). Elsewhere Check fails, and everybody is a Stranger.
+package caller

@@ -1,0 +1,90 @@
+package caller
+
+import (
+	"encoding/binary"
+	"math"
+	"net/netip"
+	"sync"
+
+	"golang.org/x/sys/unix"
+)
+
+// socketID, request and response are inet_diag_sockid, inet_diag_req_v2 and inet_diag_msg of sock_diag(7).
+type (
+	socketID struct {
+		LocalPort, RemotePort [2]byte
+		Local, Remote         [16]byte
+		Interface             uint32
+		Cookie                uint64
+	}
+	request struct {
+		unix.NlMsghdr
+		Family, Protocol, _, _ uint8
+		States                 uint32
+		ID                     socketID
+	}
+	response struct {
+		unix.NlMsghdr
+		Errno       int32 // negative, if the type is NLMSG_ERROR
+		ID          socketID
+		_           [3]uint32
+		User, Inode uint32
+	}
+)
+
+// The socket to the kernel stays open, so that a process that is short of files can still ask.
+var (
+	kernelSocket = sync.OnceValues(func() (int, error) {
+		return unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, unix.NETLINK_SOCK_DIAG)
+	})
+	asking sync.Mutex // one request at a time
+)
+
+// userOf returns the user of the socket with exactly these addresses. It does not ask for a dump, as
+// libraries do: that compares only ports, and anybody can have the same port at 127.0.0.2.
+func userOf(local, remote netip.AddrPort) (int, error) {
+	q := request{Family: unix.AF_INET6, Protocol: unix.IPPROTO_TCP, States: math.MaxUint32}
+	q.Len, q.Type, q.Flags = uint32(binary.Size(q)), unix.SOCK_DIAG_BY_FAMILY, unix.NLM_F_REQUEST
+	if local.Addr().Is4() {
+		q.Family = unix.AF_INET
+	}
+	q.ID.Cookie = math.MaxUint64 // any
+	binary.BigEndian.PutUint16(q.ID.LocalPort[:], local.Port())
+	binary.BigEndian.PutUint16(q.ID.RemotePort[:], remote.Port())
+	copy(q.ID.Local[:], local.Addr().AsSlice())
+	copy(q.ID.Remote[:], remote.Addr().AsSlice())
+	r, err := ask(q)
+	switch {
+	case err == unix.ENOENT:
+		return 0, errNoSocket
+	case err != nil:
+		return 0, err
+	case r.Inode == 0: // closed: then the user can read 0, like root
+		return 0, errNoSocket
+	case r.ID.RemotePort != q.ID.RemotePort: // gone: the kernel has found a listener at its port instead
+		return 0, errNoSocket
+	}
+	return int(r.User), nil
+}
+
+func ask(q request) (r response, err error) {
+	socket, err := kernelSocket()
+	if err != nil {
+		return r, err
+	}
+	asking.Lock()
+	defer asking.Unlock()
+	b := make([]byte, binary.Size(r)) // the kernel cuts off what follows
+	size, _ := binary.Encode(b, binary.NativeEndian, q)
+	if _, err = unix.Write(socket, b[:size]); err != nil {
+		return r, err
+	}
+	// The kernel has replied during the write.
+	if _, _, err = unix.Recvfrom(socket, b, unix.MSG_DONTWAIT); err != nil {
+		return r, err
+	}
+	if _, err = binary.Decode(b, binary.NativeEndian, &r); err == nil && r.Type == unix.NLMSG_ERROR {
+		err = unix.Errno(-r.Errno)
+	}
+	return r, err
+}
