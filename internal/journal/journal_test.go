@@ -1,0 +1,75 @@
+package journal
+
+import (
+	"bytes"
+	"errors"
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func open(t testing.TB, path string) (j *Journal, records [][]byte, damage string) {
+	t.Helper()
+	j, damage, err := Open(path, func(record []byte) error {
+		records = append(records, record)
+		return nil
+	})
+	require.NoError(t, err)
+	return j, records, damage
+}
+
+// A file is cut after every byte, and has every byte changed.
+func TestAllDamageIsNoticedAndCostsOnlyWhatItHits(t *testing.T) {
+	path := Path(t.TempDir(), 1)
+	all := slices.Collect(bytes.Lines([]byte("one\ntwo\nthree\nfour\nfive\n")))
+	j, _, _ := open(t, path)
+	for _, record := range all {
+		j.Append(record)
+	}
+	require.NoError(t, j.Close())
+	whole, err := os.ReadFile(path)
+	require.NoError(t, err)
+	read := func(content []byte) ([][]byte, string) {
+		require.NoError(t, os.WriteFile(path, content, 0o600))
+		j, records, damage := open(t, path)
+		j.Append([]byte("six\n"))
+		require.NoError(t, errors.Join(j.Flush(), j.file.Close()))
+		j, later, _ := open(t, path)
+		require.NoError(t, j.file.Close())
+		require.Equal(t, append(records, []byte("six\n")), later, "a damaged journal takes more")
+		require.Subset(t, all, records)
+		return records, damage
+	}
+	records, damage := read(whole)
+	require.Equal(t, all, records)
+	require.Empty(t, damage)
+	for i := range whole {
+		records, damage = read(whole[:i])
+		assert.NotEmpty(t, damage, "cut at %d", i)
+		assert.Len(t, records, max(bytes.Count(whole[:i], []byte("\n"))-1, 0), "cut at %d", i)
+
+		changed := bytes.Clone(whole)
+		changed[i] ^= 0x40
+		records, damage = read(changed)
+		assert.NotEmpty(t, damage, "changed at %d", i)
+		assert.GreaterOrEqual(t, len(records), len(all)-2, "changed at %d", i)
+	}
+}
+
+func TestRewriteReplacesAllAndKeepsTheLock(t *testing.T) {
+	path := Path(t.TempDir(), 1)
+	j, _, _ := open(t, path)
+	j.Append([]byte("old\n"))
+	require.NoError(t, j.Rewrite(bytes.Lines([]byte("new\n"))))
+	j.Append([]byte("newer\n"))
+	_, _, err := Open(path, nil)
+	require.ErrorContains(t, err, "another process uses")
+	require.NoError(t, j.Close())
+	j, records, damage := open(t, path)
+	defer j.Close()
+	assert.Equal(t, "new\nnewer\n", string(bytes.Join(records, nil)))
+	assert.Empty(t, damage)
+}
