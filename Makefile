@@ -62,6 +62,7 @@ cover: ## say how much of each package the tests reach
 bench: build ## measure real networks, alone and against others, topologies, the simulator and the page
 	$(GO) run ./scripts/bench -program $(BIN)/gossip -runs $(RUNS)
 	$(GO) test -run '^$$' -bench Relay ./internal/node
+	$(GO) test -run '^$$' -bench . ./internal/caller ./internal/journal
 	$(GO) test -run '^$$' -bench 'Generate|Describe' -benchtime 1x ./topology
 	$(GO) test -run '^$$' -bench . -benchtime 1x ./internal/render
 	$(GO) test -run '^$$' -bench 'Message|Averaging|Rumor|Demers' ./internal/sim

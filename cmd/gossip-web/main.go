@@ -25,6 +25,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"github.com/prometheus/common/expfmt"
 
+	"gossip/internal/caller"
 	"gossip/internal/cluster"
 	"gossip/internal/web"
 )
@@ -76,7 +77,9 @@ func run(o *options) error {
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", promhttp.HandlerFor(registry, promhttp.HandlerOpts{}))
 	if o.page {
-		listener = ownListener{listener}
+		if caller.Check(listener) == nil { // elsewhere, as on macOS, the token has to do
+			listener = ownListener{listener}
+		}
 		mux.Handle("/", openPage(o, listener.Addr()))
 	}
 	return serve(listener, mux)

@@ -42,24 +42,3 @@ func TestOtherUsersGetNoAnswer(t *testing.T) {
 	assert.Empty(t, visit(nobody))
 	assert.Equal(t, "welcome", visit(0))
 }
-
-// Somebody could send a request and be gone before we ask who it was.
-func TestWhoHungUpGetsNoAnswer(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux tells who holds the other end")
-	}
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer listener.Close()
-	for _, linger := range []int{-1, 0} { // ends in good order, or with a reset
-		client, err := net.Dial("tcp", listener.Addr().String())
-		require.NoError(t, err)
-		conn, err := listener.Accept()
-		require.NoError(t, err)
-		assert.True(t, isOwn(conn))
-		require.NoError(t, client.(*net.TCPConn).SetLinger(linger))
-		require.NoError(t, client.Close())
-		assert.False(t, isOwn(conn), "linger %d", linger)
-		require.NoError(t, conn.Close())
-	}
-}

@@ -67,9 +67,10 @@ func (c ancestorClient) sendMessage(text string, relays int) {
 	c.tell(fmt.Sprintf("/NEW:%d|%s", relays, text))
 }
 
+// removePeer waits for the answer, unlike the original: who has hung up is unknown, and may only say /NEW.
 func (c ancestorClient) removePeer(id int) {
 	c.t.Helper()
-	c.tell(fmt.Sprintf("/REMOVE:%d\n", id))
+	c.ask(fmt.Sprintf("/REMOVE:%d\n", id), new(any))
 }
 
 func (c ancestorClient) messages(which, paths string) map[string][][]int {

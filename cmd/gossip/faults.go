@@ -164,7 +164,7 @@ func newHealCommand(c *cli) *cobra.Command {
 		Short: "Undo faults",
 		Long: `
 Undo the faults of these names, which gossip faults lists: links come up, paused nodes go on, and crashed
-nodes are started again, empty. Without a name all are undone but the latency and the loss of all links:
+nodes are started again. Without a name all are undone but the latency and the loss of all links:
 they stay until you name them.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),

@@ -55,8 +55,9 @@ func (program attacked) attack(t *testing.T, name string, strike func(t *testing
 		assert.Less(t, most, int64(memoryBound), "memory of the node")
 		assert.Positive(t, most)
 
-		id, err := dialNode(t, network, 1).Publish(patience(t), "still here", 1)
+		accepted, err := dialNode(t, network, 1).Publish(patience(t), "still here", 1)
 		require.NoError(t, err)
+		id := accepted.ID
 		require.NotEmpty(t, id)
 		c := dialNode(t, network, 3)
 		until(t, func() error { return holdsPaths(t, c, 2) })

@@ -26,16 +26,18 @@ import (
 func arrows() [][2]string {
 	return [][2]string{
 		{"problem", ""},
-		{"gossip", ""},
+		{"caller", "sys"},
+		{"journal", ""},
+		{"gossip", "xxhash"},
 		{"topology", "gonum"},
 		{"human", "problem gossip cobra"},
 		{"fault", "problem gossip human"},
 		{"wire", "gossip"},
 		{"render", "topology human drawing"},
 		{"client", "wire"},
-		{"node", "gossip fault wire"},
+		{"node", "caller journal gossip fault wire rate"},
 		{"sim", "gossip fault topology wire"},
-		{"cluster", "problem gossip fault topology human wire client sys"},
+		{"cluster", "problem journal gossip fault topology human wire client sys"},
 		{"experiment", "problem gossip fault topology human render sim cobra gonum sync sys toml"},
 		{"observe", "problem gossip human wire client cluster"},
 		{"load", "problem gossip human wire client cluster observe gonum sys"},
@@ -44,7 +46,7 @@ func arrows() [][2]string {
 		{"scripts/bench/rawflood", ""},
 		{"scripts/soak", "everything"},
 		{"scripts/bench", "everything"},
-		{"cmd/gossip-web", "problem wire cluster web prometheus netlink"},
+		{"cmd/gossip-web", "problem caller wire cluster web prometheus"},
 		{"cmd/gossip", "everything"},
 	}
 }
@@ -58,7 +60,8 @@ func libraries() map[string][]string {
 		"cobra":      {"github.com/spf13/"},
 		"toml":       {"github.com/BurntSushi/toml"},
 		"prometheus": {"github.com/prometheus/"},
-		"netlink":    {"github.com/vishvananda/netlink"},
+		"xxhash":     {"github.com/cespare/xxhash/"},
+		"rate":       {"golang.org/x/time/rate"},
 		"drawing": {"git.sr.ht/~sbinet/gg", "codeberg.org/go-pdf/fpdf", "codeberg.org/go-fonts/liberation/",
 			"golang.org/x/image/", "golang.org/x/text/"},
 	}

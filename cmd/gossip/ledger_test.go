@@ -48,8 +48,9 @@ type stream struct {
 	err    error // after ended
 
 	accepted []gossip.Key // guarded by the ledger
+	promised []gossip.Key // likewise: those with a second holder
 	refused  error        // likewise
-	mortal   bool         // the node was killed, perhaps before it passed on its last messages
+	mortal   bool         // the node was killed: only the promised messages are owed
 }
 
 // traffic says what a stream publishes.
@@ -110,6 +111,9 @@ func (s *stream) answered(_ client.PublishRequest, a wire.PostReply, err error) 
 		return
 	}
 	s.accepted = append(s.accepted, gossip.Key{Origin: gossip.NodeID(s.node), Time: ns})
+	if a.Holders > 1 {
+		s.promised = append(s.promised, s.accepted[len(s.accepted)-1])
+	}
 }
 
 // count returns how many messages the node has accepted from this client.
@@ -142,7 +146,9 @@ func (l *ledger) close(t *testing.T) {
 func (l *ledger) owed() []gossip.Key {
 	var all []gossip.Key
 	for _, s := range l.streams {
-		if !s.mortal {
+		if s.mortal {
+			all = append(all, s.promised...)
+		} else {
 			all = append(all, s.accepted...)
 		}
 	}
@@ -260,8 +266,8 @@ func (l *ledger) publish(ctx context.Context, c *client.Client) (gossip.Key, err
 	close(s.ended)
 	l.streams = append(l.streams, s)
 	l.mu.Unlock()
-	id, err := c.Publish(ctx, l.text(s.number, 0, 0), 1)
-	s.answered(client.PublishRequest{}, wire.PostReply{ID: id}, err)
+	accepted, err := c.Publish(ctx, l.text(s.number, 0, 0), 1)
+	s.answered(client.PublishRequest{}, accepted, err)
 	if err != nil {
 		return gossip.Key{}, err
 	}

@@ -41,7 +41,8 @@ memory and time since the start. With a protocol that computes a mean, the estim
 place of messages.
 
 A node is running, stalled (it does not answer within two seconds), or dead (its process has ended). A !
-follows a peer to which there is no link now. The faults in force stand below the table.
+follows a peer to which there is no link now. A node that is full had no room for a message, see start-network
+--store-limit. The faults in force stand below the table.
 
 ` + exitStatus(exitNotRunning),
 		Example: "  gossip list-nodes\n  gossip ps -N demo -o json",
@@ -86,6 +87,9 @@ func (r listNodesResult) WriteText(p human.Page) error {
 		if n.State == cluster.NodeRunning {
 			uptime, peers = shortDuration(n.Uptime), n.peerText()
 			holds = strconv.Itoa(n.Messages)
+		}
+		if n.Full {
+			holds += human.NoBreak + "(full)"
 		}
 		if r.aggregates {
 			holds = "-"

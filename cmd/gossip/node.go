@@ -4,12 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"math"
 	"net"
 	"strconv"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -43,6 +45,9 @@ first hands on what it accepted, and then ends.
 Two nodes are linked when each names the other as a --peer. Both must speak the same protocol. The weight
 of a peer, 1 unless given, is for protocols with peers=weighted.
 
+The node serves only the user who runs it, and root. With --open it serves everybody; only then may it
+listen beyond loopback.
+
 ` + exitStatus(exitBusy),
 		Example: `  gossip node --id 1 --listen 127.0.0.1:9001 --peer 2=127.0.0.1:9002
   gossip node --id 2 --listen 127.0.0.1:9002 --peer 1=127.0.0.1:9001
@@ -67,6 +72,11 @@ func (o *nodeOptions) addFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.StartID, "run", "", "`token` that all nodes of the network share")
 	fs.Var(human.IntFlag(&o.MaxNodes, gossip.DefaultMaxNodes, 1, gossip.MaxNodeID), "max-nodes",
 		"largest `number` of a node, the same at every node")
+	fs.Var(human.IntFlag(&o.Nodes, o.Nodes, 1, gossip.MaxNodeID), "num-nodes",
+		"`number` of nodes, the same at every node; bounds paths")
+	fs.BoolVar(&o.Open, "open", false, "serve everybody")
+	fs.StringVar(&o.DurableDir, "durable", "", "keep the messages in this `directory`")
+	addRetainFlag(fs, &o.Retain)
 	fs.Var(human.SizeFlag(&o.TextLimit, o.TextLimit), "text-limit", "`size` of the largest text")
 	fs.Var(human.SizeFlag(&o.StoreLimit, o.StoreLimit), "store-limit",
 		"`size` of all messages that the node stores")
@@ -79,6 +89,24 @@ func (o *nodeOptions) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVar(&o.inherit, "inherit", false, "take over what start-network prepared")
 	_ = fs.MarkHidden("inherit") // the flag is there
 }
+
+func addRetainFlag(fs *pflag.FlagSet, retain *time.Duration) {
+	fs.Func("retain", "forget messages of this `age`, like 10m", func(text string) (err error) {
+		if *retain, err = time.ParseDuration(text); err != nil || *retain != 0 && *retain < time.Second {
+			return errors.New("it must be a time of 1s or more, like 10m, or 0 to keep all")
+		}
+		return nil
+	})
+}
+
+// noteOpen warns about --open at an address that other machines can reach.
+func (c *cli) noteOpen(host string) {
+	if !isLoopback(host) {
+		c.note("warning: everybody who can reach %s can read, change and stop the network", host)
+	}
+}
+
+func isLoopback(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
 
 // addPeer reads a peer, ID=HOST:PORT[@WEIGHT].
 func (o *nodeOptions) addPeer(text string) error {
@@ -128,10 +156,10 @@ func runNode(ctx context.Context, c *cli, o nodeOptions) error {
 			WithHint("leave it out, or choose one: gossip describe-protocol")
 	}
 	o.Protocol, o.Network, o.Version = protocol, c.network, version
-	o.Log = slog.New(slog.NewTextHandler(c.err, &slog.HandlerOptions{Level: o.logLevel}))
+	o.logTo(c.err)
 	c.setGCPercent(gcNode)
 	if o.inherit {
-		return runSpawned(ctx, o.Config)
+		return runSpawned(ctx, o)
 	}
 	if o.Listener, err = listen(ctx, o.Addr); err != nil {
 		return err
@@ -141,7 +169,12 @@ func runNode(ctx context.Context, c *cli, o nodeOptions) error {
 	if err != nil {
 		return errors.Join(problem.AsUsage(err), o.Listener.Close())
 	}
+	c.noteOpen(o.Listener.Addr().(*net.TCPAddr).IP.String())
 	return n.Run(ctx)
+}
+
+func (o *nodeOptions) logTo(w io.Writer) {
+	o.Log = slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: o.logLevel}))
 }
 
 // listen opens the port of --listen. If that is 0, the system chooses one.
@@ -163,31 +196,42 @@ func listen(ctx context.Context, addr string) (net.Listener, error) {
 }
 
 // runSpawned runs a node for start-network or compare, and reports when it is ready. If the starter dies
-// before it releases the node, the node ends, because nobody else knows of it.
-func runSpawned(ctx context.Context, cfg node.Config) error {
+// before it has recorded the node, the node ends, because nobody else knows of it.
+func runSpawned(ctx context.Context, o nodeOptions) error {
 	in, err := cluster.TakeOver()
 	if err != nil {
 		return err
 	}
-	cfg.Listener = in.Listener
-	n, err := node.New(cfg)
-	if err != nil {
-		return in.Failed(cfg.ID, err)
+	o.Listener = in.Listener
+	o.logTo(in.Log())
+	if err := o.Validate(); err != nil {
+		return in.Failed(err)
 	}
 	signals := ctx // ends when a signal asks the node to end
 	ctx, cancel := context.WithCancelCause(signals)
 	defer cancel(nil)
+	abandon := func(err error) { cancel(fmt.Errorf("%w: %w", node.ErrAbandoned, err)) }
 	go func() {
 		if err := in.Released(); err != nil {
-			cancel(err)
+			abandon(err)
 		}
 	}()
+	if in.IsSuccessor() {
+		if o.Peers, err = in.AwaitTurn(ctx); err != nil {
+			return err
+		}
+	}
+	o.NotBefore = in.Now()
+	n, err := node.New(o.Config)
+	if err != nil {
+		return in.Failed(err)
+	}
 	go func() {
 		if down := n.Ready(ctx); len(down) > 0 {
 			return // the node is ending
 		}
-		if err := in.Ready(cfg.ID); err != nil {
-			cancel(err)
+		if err := in.Ready(); err != nil {
+			abandon(err)
 		}
 	}()
 	err = n.Run(ctx)

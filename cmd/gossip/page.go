@@ -98,6 +98,14 @@ func (c *cli) noteMessagesLost(node int, lost bool) {
 	}
 }
 
+// noteDamage warns if something was wrong with the journal of a node.
+func (c *cli) noteDamage(node int, damage string) {
+	if damage != "" {
+		c.note("warning: the journal of %s%d was damaged: %s; the node asks its peers for what it lacks",
+			human.NodePrefix, node, damage)
+	}
+}
+
 // noteRenumbered says which nodes have other ids than in the file of the topology. fileIDs has the ids in the
 // file of nodes 1, 2 and so on; it is nil if they are the same.
 func noteRenumbered(c *cli, fileIDs []int) {

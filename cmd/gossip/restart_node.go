@@ -17,16 +17,16 @@ func (r restartNodeResult) WriteText(p human.Page) error {
 func newRestartNodeCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:        "restart-node NODE",
-		Short:      "Replace the process of a node by a new, empty one",
+		Short:      "Replace the process of a node by a new one",
 		SuggestFor: []string{"kill"},
 		Long: `
-End the process of a node and start a new, empty one in its place, with the same number, address and
-peers. It gets the messages of the network from its peers. The command returns when its links are up; it
-does not wait for peers that do not answer.
+Start a new process for a node, with the same number, address and peers, and then end the old one. It gets
+the messages from its peers, and from its disk if the network is durable. The command returns when its links
+are up; it does not wait for peers that do not answer.
 
 A node that runs first hands on what it has accepted, and a warning says if no peer took it within two
 seconds. A node that does not answer is killed, and one that has died is started again. If the new process
-does not come up, the node stays dead, and can be restarted again.
+does not come up, nothing is changed.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip restart-node 12",
@@ -49,6 +49,7 @@ does not come up, the node stays dead, and can be restarted again.
 				c.noteUnlessJSON("note: nobody who answers knows %s%d: "+
 					"gossip connect %[2]d NODE joins it to others", human.NodePrefix, id)
 			}
+			c.noteDamage(id, r.Damage)
 			c.noteMessagesLost(id, r.MessagesLost)
 			return err
 		},

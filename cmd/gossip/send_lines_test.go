@@ -106,9 +106,9 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 	c, network := startSilent(t)
 	from := dialNode(t, network, 1)
 	publish := func(node int, text string) string {
-		id, err := dialNode(t, network, node).Publish(patience(t), text, 1)
+		accepted, err := dialNode(t, network, node).Publish(patience(t), text, 1)
 		require.NoError(t, err)
-		return id
+		return accepted.ID
 	}
 	publish(1, "earlier")
 	for i := range 10 {

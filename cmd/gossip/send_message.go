@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"gossip/internal/cluster"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/load"
@@ -29,9 +30,9 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 		Short:      "Give a node a message to spread, or a stream of them",
 		SuggestFor: []string{"publish", "post"},
 		Long: `
-Give a text to a node, which makes it a message and spreads it. The command returns when the node has
-accepted it. With --wait it returns when all living nodes have it, or the part that --coverage names, and
-says how long that took. If --timeout is over first, the exit code is 3.
+Give a text to a node, which makes it a message and spreads it. The command returns when a second node
+holds it, too, and warns if none does. With --wait it returns when all living nodes have it, or the part that
+--coverage names, and says how long that took. If --timeout is over first, the exit code is 3.
 
 A text is any UTF-8 of up to 1 MiB. Put -- before one that begins with a hyphen. With --relays R each node
 may send the message R times to each peer, so it arrives by R times as many paths.
@@ -107,7 +108,8 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 		return err
 	}
 	opts.Note = c.note
-	opts.Accepted = func() error { // printed now, because waiting may take long
+	opts.Accepted = func(holders int) error { // printed now, because waiting may take long
+		defer c.noteHolders(network.State(), node, holders, "the message")
 		if !c.wantsJSON() {
 			c.printf("Message sent to %s\n", c.page(network.State()).Name(node))
 		}
@@ -122,6 +124,18 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 		return err
 	}
 	return missed
+}
+
+// noteHolders warns if what a node has accepted is safe at no other.
+func (c *cli) noteHolders(of cluster.State, node, holders int, what string) {
+	risk := "dies"
+	if of.Durable {
+		risk = "loses its journal"
+	}
+	if holders == 1 {
+		c.note("warning: no peer has confirmed %s, which may be lost if %s%d %s",
+			what, human.NodePrefix, node, risk)
+	}
 }
 
 // sendLines shows what becomes of messages from standard input.
@@ -152,6 +166,7 @@ func runSendLines(ctx context.Context, c *cli, to, relays int, wanted *observe.W
 	if sent.Node == 0 {
 		return broken
 	}
+	c.noteHolders(network.State(), to, sent.Holders, "some of the messages")
 	if err := c.print(sent, network.State()); err != nil {
 		return err
 	}

@@ -5,9 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"gossip/internal/cluster"
 	"gossip/internal/fault"
@@ -25,6 +28,9 @@ type startNetworkOptions struct {
 	nodes      int
 	plot       plotFlag
 	storeLimit int64
+	retain     time.Duration
+	open       bool
+	resume     bool
 	foreground bool
 	latency    fault.Latency
 	loss       float64
@@ -40,6 +46,7 @@ type startNetworkResult struct {
 	Nodes   []startedNodeResult `json:"nodes"`
 	ReadyMS int64               `json:"ready_ms"`
 	FileIDs []int               `json:"file_ids,omitempty"` // see topology.Graph.Renumbered
+	Damaged []cluster.Damage    `json:"damaged,omitempty"`  // journals, at --resume
 }
 
 func newStartNetworkCommand(c *cli) *cobra.Command {
@@ -53,13 +60,15 @@ Start a network of nodes, each a process of its own, and return when every node 
 If anything fails, nothing is left running. Without a KIND of topology it is random 3: everybody has 3
 random peers. gossip help topologies lists the kinds.
 
-With --latency links are as slow as those between real machines, and messages come by short ways. Without it
-the nodes race for the processors of this machine, and many first copies come by a detour.
+With --latency links are as slow as those between real machines. Without it many first copies come by a
+detour: the nodes race for the processors.
 
---plot draws the network to <network>.svg, and --plot=FILE to another file. With --foreground the command
-stays until Ctrl-C, which stops the network.
+--plot draws the network to <network>.svg, and --plot=FILE to another file.
 
-` + exitStatus(exitTimedOut, exitBusy),
+After a stop or a reboot, --resume brings a --durable network back with its messages; a new one of the same
+name deletes them.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip start-network
   gossip start-network random 5 --seed 7 --plot
   gossip start-network circular -n 32
@@ -69,6 +78,14 @@ stays until Ctrl-C, which stops the network.
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			started := time.Now()
+			opts.Network, opts.Progress = c.network, c.readyProgress()
+			if opts.ReadyTimeout < 0 {
+				return problem.Usagef("--timeout cannot be negative").
+					WithHint("leave it out, and it depends on the number of nodes")
+			}
+			if opts.resume {
+				return runResume(cmd, c, &opts, started)
+			}
 			file, err := opts.parse(c, args, cmd.Flags().Changed("num-nodes"))
 			if err != nil {
 				return err
@@ -93,6 +110,10 @@ stays until Ctrl-C, which stops the network.
 		"longest start (default 10s and 20ms a node)")
 	fs.Var(human.SizeFlag(&opts.storeLimit, 512<<20), "store-limit",
 		"what each node may store")
+	addRetainFlag(fs, &opts.retain)
+	fs.BoolVar(&opts.Durable, "durable", false, "keep the messages on disk")
+	fs.BoolVar(&opts.resume, "resume", false, "bring a durable network back as it was")
+	fs.BoolVar(&opts.open, "open", false, "serve everybody, not only you and root")
 	registerCompletions(cmd, map[string]completer{
 		"plot": completeFiles(graphFileEndings()...), "protocol": completeProtocols, "param": completeParams,
 	})
@@ -109,18 +130,25 @@ func (o *startNetworkOptions) parse(c *cli, args []string, nodesGiven bool) (fil
 		return file, err
 	}
 	switch {
-	case o.ReadyTimeout < 0:
-		return file, problem.Usagef("--timeout cannot be negative").
-			WithHint("leave it out, and it depends on the number of nodes")
 	case net.ParseIP(o.Host) == nil && o.Host != "localhost":
 		return file, problem.Usagef("--host must be an address of this machine, and %q is none", o.Host).
 			WithHint("127.0.0.1 is the default; 0.0.0.0 listens everywhere")
+	case !isLoopback(o.Host) && !o.open:
+		return file, problem.Usagef("--host %s lies beyond loopback, where nodes cannot tell who calls",
+			o.Host).
+			WithHint("--open lets everybody read, change and stop the network")
 	}
 	if file, err = o.plot.graphFile(c.network); err != nil {
 		return file, err
 	}
-	o.Network, o.Protocol, o.Params = c.network, protocol.Info().Name, o.protocol.params.Values()
+	o.Protocol, o.Params = protocol.Info().Name, o.protocol.params.Values()
 	o.NodeArgs = []string{"--store-limit", human.FormatSize(o.storeLimit)}
+	if o.retain > 0 {
+		o.NodeArgs = append(o.NodeArgs, "--retain", o.retain.String())
+	}
+	if o.open {
+		o.NodeArgs = append(o.NodeArgs, "--open")
+	}
 	o.Links = []cluster.Fault{cluster.Latency(o.latency), cluster.Loss(o.loss)}
 	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, nodesGiven)
 	return file, err
@@ -132,23 +160,15 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 	if err != nil {
 		return err
 	}
-	show := c.progress()
-	opts.Progress = func(ready, total int) {
-		const minNodes = 100 // fewer start too fast to see it
-		if total >= minNodes && !c.wantsJSON() && !c.quiet {
-			show("%d of %s are ready", ready, human.Amount(total, "node"))
-		}
-	}
 	network, err := stateDir.Start(ctx, opts.StartOptions)
 	c.eraseProgress()
 	if err != nil {
 		return err
 	}
 	opts.topology.noteSeedAndIDs(c, opts.Spec, opts.Graph)
-	c.noteLoss(network.State())
-	if err := printStarted(c, network.State(), opts, time.Since(started)); err != nil {
-		return problem.WithHint(fmt.Errorf("the network runs, but its nodes could not be listed: %w", err),
-			"gossip stop-network -N "+c.network)
+	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), FileIDs: opts.Graph.FileIDs()}
+	if err := printStarted(c, network.State(), result); err != nil {
+		return err
 	}
 	plotErr := file.save(network.State(), opts.Graph, render.Options{})
 	if plotErr != nil {
@@ -164,18 +184,67 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 	return plotErr
 }
 
-// printStarted prints the nodes and their peers.
-func printStarted(c *cli, state cluster.State, opts *startNetworkOptions, took time.Duration) error {
-	r := startNetworkResult{Network: state.Network, Topology: state.Topology, ReadyMS: took.Milliseconds(),
-		FileIDs: opts.Graph.FileIDs()}
+func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started time.Time) error {
+	allowed := strings.Fields("resume durable ports-origin foreground timeout quiet verbose")
+	extra := cmd.Flags().Args()
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if f.Changed && !slices.Contains(allowed, f.Name) {
+			extra = append(extra, "--"+f.Name)
+		}
+	})
+	if len(extra) > 0 {
+		return problem.Usagef("--resume brings a network back as it was, and cannot change it").
+			WithHint("leave out " + human.Printable(strings.Join(extra, " ")))
+	}
+	stateDir, err := c.findStateDir()
+	if err != nil {
+		return err
+	}
+	network, damaged, err := stateDir.Resume(cmd.Context(),
+		cluster.ResumeOptions{StartOptions: opts.StartOptions, MovePorts: cmd.Flags().Changed("ports-origin")})
+	c.eraseProgress()
+	if err != nil {
+		return err
+	}
+	for _, d := range damaged {
+		c.noteDamage(d.Node, d.What)
+	}
+	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), Damaged: damaged}
+	if err := printStarted(c, network.State(), result); err != nil || !opts.foreground {
+		return err
+	}
+	return stayInForeground(cmd.Context(), c, network)
+}
+
+// readyProgress returns a function that shows how many nodes are ready.
+func (c *cli) readyProgress() func(ready, total int) {
+	show := c.progress()
+	return func(ready, total int) {
+		const minNodes = 100 // fewer start too fast to see it
+		if total >= minNodes && !c.wantsJSON() && !c.quiet {
+			show("%d of %s are ready", ready, human.Amount(total, "node"))
+		}
+	}
+}
+
+// printStarted completes a result with the nodes and their peers, and prints it.
+func printStarted(c *cli, state cluster.State, r startNetworkResult) error {
+	c.noteLoss(state)
+	c.noteOpen(state.Host)
+	r.Network, r.Topology = state.Network, state.Topology
 	r.Protocol.Name, r.Protocol.Params = state.Settings()
 	var nodes []cluster.NewPeers
 	for _, node := range state.Nodes {
-		peers := human.OrEmpty(opts.Graph.NeighborIDs(node.ID))
+		peers := state.PeerIDs(node.ID)
 		r.Nodes = append(r.Nodes, startedNodeResult{node.ID, node.Addr, node.PID, peers})
 		nodes = append(nodes, cluster.NewPeers{ID: node.ID, Peers: peers})
 	}
-	return errors.Join(c.printNodes(r, state, "Started", "Starting %s with", nodes), c.out.Flush())
+	err := errors.Join(c.printNodes(r, state, "Started", "Starting %s with", nodes), c.out.Flush())
+	if err != nil {
+		return problem.WithHint(fmt.Errorf("the network runs, but its nodes could not be listed: %w", err),
+			"gossip stop-network -N "+c.network)
+	}
+	return nil
 }
 
 // addListFlags declares the flags for how much a command says about all nodes.

@@ -33,8 +33,9 @@ func newStopNetworkCommand(c *cli) *cobra.Command {
 		Short:      "Stop the network",
 		SuggestFor: []string{"kill", "down"},
 		Long: `
-Stop every node of the network. Their messages end with them. Afterwards no process is left and no
-port is taken; the logs can be read until the network is started again.
+Stop every node of the network. Afterwards no process is left and no port is taken; the logs can be read
+until the network is started again. The messages end with the nodes, unless the network is durable: then
+start-network --resume brings all back, and start-network without --resume deletes them.
 
 With --all every network is stopped, and it is no error if there is none.
 
@@ -49,11 +50,7 @@ With --all every network is stopped, and it is no error if there is none.
 			if all {
 				return c.stopAll(cmd.Context())
 			}
-			network, err := c.open()
-			if err == nil {
-				err = network.Stop(cmd.Context())
-			}
-			if err != nil {
+			if err := c.stopOne(cmd.Context()); err != nil {
 				return err
 			}
 			return c.print(stopNetworkResult{Stopped: []string{c.network}})
@@ -61,6 +58,14 @@ With --all every network is stopped, and it is no error if there is none.
 	}
 	cmd.Flags().BoolVar(&all, "all", false, "stop every network")
 	return cmd
+}
+
+func (c *cli) stopOne(ctx context.Context) error {
+	stateDir, err := c.findStateDir()
+	if err != nil {
+		return err
+	}
+	return stateDir.Stop(ctx, c.network)
 }
 
 func (c *cli) stopAll(ctx context.Context) error {

@@ -94,12 +94,11 @@ func (c *Client) Status(ctx context.Context) (wire.Status, error) {
 	return s, err
 }
 
-// Publish gives the node a text with a relay limit of 1 to 64. It returns the id of the message once the node
-// has accepted it.
-func (c *Client) Publish(ctx context.Context, text string, relays int) (string, error) {
+// Publish gives the node a text with a relay limit of 1 to 64. It returns once the node has acknowledged it.
+func (c *Client) Publish(ctx context.Context, text string, relays int) (wire.PostReply, error) {
 	var reply wire.PostReply
 	err := c.call(ctx, wire.VerbPost, wire.PostRequest{Text: text, Relays: relays}, &reply)
-	return reply.ID, err
+	return reply, err
 }
 
 // Messages returns messages (wire.All, wire.Unread or wire.Read) in order of delivery. The node marks them as

@@ -69,7 +69,8 @@ func TestCalls(t *testing.T) {
 	}{
 		"publish": {
 			func(ctx context.Context, c *Client) (any, error) { return c.Publish(ctx, "a\n🙂", 2) },
-			`/POST:{"text":"a\n\ud83d\ude42","relays":2}`, `{"id":"a_7","node":4}`, "a_7",
+			`/POST:{"text":"a\n\ud83d\ude42","relays":2}`, `{"id":"a_7","node":4,"holders":2}`,
+			wire.PostReply{ID: "a_7", Node: 4, Holders: 2},
 		},
 		"messages": {
 			func(ctx context.Context, c *Client) (any, error) { return c.Messages(ctx, wire.Unread) },

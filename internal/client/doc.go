@@ -2,7 +2,7 @@
 //
 //	c, err := client.Dial(ctx, "127.0.0.1:7001")
 //	defer c.Close()
-//	id, err := c.Publish(ctx, "Hello World", 1)
+//	accepted, err := c.Publish(ctx, "Hello World", 1)
 //
 // Use a Client in one goroutine at a time. Every call ends with its context. After any error except a
 // RemoteError the connection cannot be used any more.

@@ -109,14 +109,15 @@ func (c *Client) Deliveries(ctx context.Context, from int) ([]wire.Delivery, err
 	var all []wire.Delivery
 	for {
 		var page wire.DeliveriesReply
-		request := wire.DeliveriesRequest{From: from + len(all)}
+		request := wire.DeliveriesRequest{From: from}
 		if err := c.call(ctx, wire.VerbDeliveries, request, &page); err != nil {
 			return nil, err
 		}
 		all = append(all, page.Deliveries...)
-		if len(page.Deliveries) == 0 || from+len(all) >= page.Total {
+		if page.Next <= from || page.Next >= page.Total {
 			return all, nil
 		}
+		from = page.Next
 	}
 }
 

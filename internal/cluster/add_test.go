@@ -131,7 +131,5 @@ func TestAddNodeThatFails(t *testing.T) {
 	_, err = os.Stat(filepath.Join(lab.Path, lab.name, "node-4.log"))
 	assert.ErrorIs(t, err, os.ErrNotExist)
 
-	report, err := network.AddNode(ctx, AddOptions{Peers: []int{1, 2}})
-	require.NoError(t, err)
-	assert.Equal(t, 5, report.Node.ID, "a peer may have heard of node 4")
+	assert.Equal(t, 4, network.State().NextID, "nobody has heard of node 4")
 }

@@ -5,7 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
+
+	"golang.org/x/sys/unix"
 
 	"gossip/internal/fault"
 	"gossip/internal/human"
@@ -19,6 +22,7 @@ func (n *Network) update(ctx context.Context, do func(s *State) error) error {
 		return err
 	}
 	defer lock.Close()
+	n.lock = lock
 	if err := n.reloadState(); err != nil {
 		return err
 	}
@@ -28,13 +32,42 @@ func (n *Network) update(ctx context.Context, do func(s *State) error) error {
 			Text: fmt.Sprintf("nothing was changed: it is not on record who knows whom in network %q", name),
 			Hint: fmt.Sprintf("gossip stop-network -N %s, and start it again", name)}
 	}
-	if err := n.saveState(n.state); err != nil { // fail before any process is ended
+	if err := n.finish(ctx); err != nil {
+		return err
+	}
+	n.state.Changing = true
+	if err := n.saveState(n.state); err != nil {
 		return nothingChanged(ctx, err)
 	}
-	if missed := n.notInformed(); len(missed) > 0 { // a command was killed, or a node was stalled
-		_, _ = n.inform(ctx, missed) // the next change tries again
+	err = do(&n.state)
+	// After an interrupt nodes may lack their peers, though nothing is wrong with them.
+	n.state.Changing = ctx.Err() != nil && len(n.notInformed()) > 0
+	_ = n.saveState(n.state) // the change is recorded already; the next command would only check it again
+	return err
+}
+
+// finish makes processes and links what the state file says. They differ if a command was killed, or if a
+// node was stalled. Each step does no harm if it was done before.
+func (n *Network) finish(ctx context.Context) error {
+	s := &n.state
+	if s.Stopping {
+		return cmp.Or(n.dir.endNodes(ctx, s), s.endedError("was stopped"))
 	}
-	return do(&n.state)
+	if s.Changing {
+		var faultless State
+		s.signal(s.hitUnlike(faultless, fault.Down), unix.SIGKILL)
+		s.signal(s.hitUnlike(faultless, fault.Pause), unix.SIGSTOP)
+	}
+	if n.Alive(s.Removing) && s.countAlive() == 1 { // all others have died since: nobody could take over
+		s.Removing = 0
+	}
+	if s.Removing == 0 {
+		_, _ = n.inform(ctx, n.notInformed()) // the next change tries again
+		return nil
+	}
+	_, _ = n.informAndWait(ctx, n.notInformed())
+	_, err := n.finishRemoval(context.WithoutCancel(ctx))
+	return err
 }
 
 // changeOrRevert calls do. If do fails, it restores the old state and peers, even if ctx has ended.
@@ -44,7 +77,7 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 	if because == nil {
 		return nil
 	}
-	if slices.Equal(before.Nodes, n.state.Nodes) {
+	if reflect.DeepEqual(before, n.state) {
 		return nothingChanged(ctx, because)
 	}
 	before.NextID = n.state.NextID // a node may know the new id already
@@ -53,7 +86,7 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 		before.Nodes[i].NotInformed = node.NotInformed || now != node
 	}
 	if err := n.saveState(before); err != nil {
-		return errors.Join(because, err)
+		return problem.WithHint(errors.Join(because, err), "the change is recorded: the next one finishes it")
 	}
 	undoing, cancel := context.WithTimeout(context.WithoutCancel(ctx), readyTimeout(len(before.Nodes), 0))
 	defer cancel()
@@ -135,7 +168,7 @@ func (n *Network) notInformed() (ids []int) {
 	return ids
 }
 
-// inform sends each node all its recorded peers, and records which nodes got them. All nodes learn it at the
+// inform sends each node all its recorded peers, and notes which nodes got them. All nodes learn it at the
 // same time: until both ends of a link know, one may dial in vain. A dead or paused node is no error.
 func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err error) {
 	ids = slices.Compact(slices.Sorted(slices.Values(ids)))
@@ -153,7 +186,7 @@ func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err erro
 			err = problem.Wrap(failures[i], "change the peers of node %d", id)
 		}
 	}
-	return slices.Contains(changes, true), errors.Join(err, n.saveState(n.state))
+	return slices.Contains(changes, true), err
 }
 
 func (s *State) informNode(ctx context.Context, node NodeState) (changed bool, err error) {

@@ -3,15 +3,16 @@
 // # Starting a network
 //
 // Start takes the network's lock, binds the port of every node, and starts `gossip node --inherit ...` for
-// each, with a session and a log file of its own. A node gets three open files:
+// each, with a session and a log file of its own. A node gets four open files:
 //
 //	3  its bound port: nobody else can take it, and peers can connect before the node runs
 //	4  a pipe that all nodes share, into which each writes "ready <id>" or "fail <id> <reason>"
 //	5  the lifeline: a pipe that all nodes share, from which each reads one byte
+//	6  the lock of the network, which the node holds until it knows that it stays
 //
 // When all nodes are ready, Start writes the state file, and then one byte for each node into the
 // lifeline. From then on the nodes run without the starter. If the starter dies before, the lifeline ends,
-// and the nodes exit. With StartOptions.EndWithParent no byte ever comes, so they always end with the
+// and the nodes exit unless the state file has them. With StartOptions.EndWithParent they always end with the
 // process that started them.
 //
 // Afterwards any process finds the network by its name: Open reads the state file, Dial connects to a
@@ -20,16 +21,16 @@
 // # Changing a network
 //
 // The state file says which peers each node should have; Nodes and Graph ask the nodes which ones they
-// have. AddNode, RemoveNode, Connect, Disconnect and Restructure lock the network and take the same steps:
+// have. Every change locks the network and takes the same steps:
 //
-//  1. check that the nodes concerned reply;
-//  2. write the new state file;
-//  3. send each of these nodes all its recorded peers, and wait for the links;
-//  4. if that fails, restore the old state file and the old peers.
+//  1. prepare: check that the nodes concerned reply, and start new processes;
+//  2. record: write the new state file. Before this nothing is changed, after it the change holds;
+//  3. switch: end old processes, send the nodes all their recorded peers, and wait for the links;
+//  4. if new links fail, restore the old state file and the old peers.
 //
-// A node may miss its new peers because it is dead or stalled, or because the command is killed. Then the
-// next change sends them, whatever it is about. Peers that a client gives to a single node (/CONNECT,
-// /REMOVE, /REPLACE) are not recorded, and last until a change concerns the node.
+// If the command is killed, the state file still says State.Changing, and the next Open does step 3. A node
+// that misses its new peers because it is stalled gets them with the next change. Peers that a client gives
+// to a single node (/CONNECT, /REMOVE, /REPLACE) are not recorded, and last until a change concerns the node.
 //
 // # Faults
 //
@@ -44,20 +45,21 @@
 // The state directory is $GOSSIP_STATE_DIR, else $XDG_STATE_HOME/gossip, else ~/.local/state/gossip. In it
 // each network has a directory, mode 0700:
 //
-//	<network>/network.json   the state file (State): written aside, flushed and renamed
-//	<network>/lock           locked by flock while a command changes the network; holds its process id
-//	<network>/node-<id>.log  what the node writes to its standard output and error
+//	<network>/network.json       the state file (State): written aside, flushed and renamed
+//	<network>/lock               locked by flock while a command changes the network; holds its process id
+//	<network>/node-<id>.log      the node's standard output and error; older lines are in node-<id>.log.1
+//	<network>/journals-<time>/   a node-<id>.journal with the messages of each node, if the network is durable
 //
 // Stop keeps the directory, so that the logs can be read until the next start of that name. The
-// directories of the 16 networks that ended last are kept. A network whose processes have all died counts
-// as ended as soon as a command notices.
+// directories of the 16 networks that ended last are kept, and those of all durable ones. A network whose
+// processes have all died counts as ended as soon as a command notices.
 //
 // # Example
 //
 //	dir := cluster.StateDir{Path: path}
 //	network, err := dir.Start(ctx, cluster.StartOptions{Network: "default", Graph: g, PortsOrigin: 7000})
 //	c, err := network.Dial(ctx, 1)
-//	id, err := c.Publish(ctx, "Hello World", 1)
+//	accepted, err := c.Publish(ctx, "Hello World", 1)
 //	err = network.Stop(ctx)
 //
 // Every call ends with its context, and has a timeout for each node, so that no node can make a command

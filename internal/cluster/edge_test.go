@@ -128,14 +128,16 @@ func TestRollback(t *testing.T) {
 	ctx := within(t, patience)
 	network := lab.start(t, 5)
 	before, record := edges(t, network), network.State()
-	next := network.State()
-	next.connect(3, 5)
-	next.disconnect(4, 5)
-	next.connect(1, 3)
 	send(t, nodeOf(t, network, 1), unix.SIGSTOP)
-	err := network.changeOrRevert(ctx, func() error {
-		_, err := network.changePeers(ctx, next, []int{1, 3, 4, 5})
-		return err
+	err := network.update(ctx, func(s *State) error {
+		next := s.clone()
+		next.connect(3, 5)
+		next.disconnect(4, 5)
+		next.connect(1, 3)
+		return network.changeOrRevert(ctx, func() error {
+			_, err := network.changePeers(ctx, next, []int{1, 3, 4, 5})
+			return err
+		})
 	})
 	require.ErrorIs(t, err, problem.TimedOut)
 	assert.ErrorContains(t, err, "could not be taken back at node 1",

@@ -183,7 +183,7 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(Fault) bool, beg
 		}
 		before.signal(resumed, unix.SIGCONT)
 		if err := n.saveState(next); err != nil {
-			return err
+			return errors.Join(nothingChanged(ctx, err), n.finish(ctx)) // the old faults are in force again
 		}
 		changed = list
 		s.signal(crashed, unix.SIGKILL)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
-	"os"
 	"slices"
 
 	"gossip/internal/human"
@@ -94,8 +93,7 @@ func (s *State) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
 	return peers, nil
 }
 
-// add starts the next node and connects it to its peers. If this process is killed meanwhile, they have at
-// worst a dead peer, which remove-node removes.
+// add starts the next node and connects it to its peers. The node is recorded only when it runs.
 func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (NodeState, error) {
 	next := n.state.clone()
 	p, err := next.bindNewPort(ctx, portNumber)
@@ -108,14 +106,17 @@ func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (NodeSt
 	for _, peer := range peers {
 		next.connect(id, peer)
 	}
-	err = n.changeOrRevert(ctx, func() error {
-		return n.startNodes(ctx, next, []int{id}, ports{p}, func() error {
-			_, err := n.informAndWait(ctx, append([]int{id}, peers...))
+	err = n.startNodes(ctx, &next, []int{id}, ports{p}, func() error {
+		return n.changeOrRevert(ctx, func() error {
+			_, err := n.changePeers(ctx, next, append([]int{id}, peers...))
 			return err
 		})
 	})
+	if n.CheckNode(id) != nil {
+		n.removeFiles(id)
+	}
 	if err != nil {
-		return NodeState{}, errors.Join(err, os.RemoveAll(n.LogPath(id)))
+		return NodeState{}, err
 	}
 	return n.state.node(id)
 }
@@ -137,101 +138,21 @@ func (s *State) bindNewPort(ctx context.Context, portNumber *int) (port, error) 
 	return p, err
 }
 
-// RestartReport says what RestartNode did.
-type RestartReport struct {
-	Node        int        `json:"node"`
-	Addr        string     `json:"addr"`
-	PID         int        `json:"pid"`
-	Peers       []int      `json:"peers"` // ascending
-	Unreachable []int      `json:"away"`  // peers that are dead or stalled; their links come up later
-	Was         NodeStatus `json:"was"`   // before the restart
-
-	// MessagesLost is true if no peer took over the messages that only this node had.
-	MessagesLost bool `json:"forsaken"`
-}
-
-// RestartNode ends the process of a node, if it still runs, and starts a new one with the same id, address
-// and peers. The new process has no messages; it gets them from its peers. RestartNode waits for the links
-// to all peers that are not dead or stalled. If the new process does not start, the node stays dead, and
-// can be restarted again.
-func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error) {
-	var report RestartReport
-	err := n.update(ctx, func(s *State) error {
-		node, err := s.node(id)
-		if err != nil {
-			return err
-		}
-		report.Was, report.Peers = s.snapshot(ctx, node).State, s.peerIDs(id)
-		if ctx.Err() != nil {
-			return nothingChanged(ctx, ctx.Err())
-		}
-		ctx := context.WithoutCancel(ctx) // an ended node is started again even if ctx ends
-		if report.MessagesLost, err = s.endNode(ctx, node, false); err != nil {
-			return problem.Wrap(err, "node %d was not restarted", id)
-		}
-		s.endOutage(id)
-		if err := n.startAgain(ctx, []int{id}); err != nil {
-			e := problem.Wrap(err, "node %d was not started again, and is dead", id)
-			return e.WithHint(fmt.Sprintf("gossip restart-node %d tries again", id))
-		}
-		_ = s.awaitLinks(ctx, id, report.Peers) // without a link in time a peer counts as stalled
-		node, _ = s.node(id)
-		info := s.snapshot(ctx, node)
-		report.Node, report.Addr, report.PID, report.Unreachable = id, node.Addr, node.PID, info.Down
-		return info.Problem
-	})
-	return report, err
-}
-
-// startAgain starts new processes for dead nodes, all of them or none, and informs them and their peers. It
-// leaves living nodes alone.
-func (n *Network) startAgain(ctx context.Context, ids []int) error {
-	var dead, peers []int
-	var bound ports
-	for _, id := range ids {
-		node, err := n.state.node(id)
-		if err != nil || alive(node) {
-			continue
-		}
-		p, err := bindNode(ctx, node.Addr, id)
-		if err != nil {
-			bound.close()
-			return problem.WithHint(err, "when the port is free, gossip heal tries again")
-		}
-		bound, dead, peers = append(bound, p), append(dead, id), append(peers, n.state.peerIDs(id)...)
-	}
-	if len(dead) == 0 {
-		return nil
-	}
-	return n.startNodes(ctx, n.state.clone(), dead, bound, func() error {
-		_, err := n.inform(ctx, dead)
-		if err == nil {
-			_, _ = n.inform(ctx, peers) // they may have missed a change; the next one tries again
-		}
-		return err
-	})
-}
-
-// startNodes saves next and starts some of its nodes, to which join then sends their peers. If anything
-// fails, the nodes are ended.
-func (n *Network) startNodes(ctx context.Context, next State, ids []int, bound ports,
+// startNodes starts processes for some nodes of next. When all are ready it calls join, which has to save
+// next.
+func (n *Network) startNodes(ctx context.Context, next *State, ids []int, bound ports,
 	join func() error) error {
 	defer bound.close()
-	lifeline, err := n.dir.launch(&next, n.lifelines != nil, func(l *launch) error {
+	return n.launch(next, func(l *launch) error {
 		for i, id := range ids {
 			at, _ := next.position(id)
 			if err := l.spawn(&next.Nodes[at], bound[i], nil); err != nil {
-				return err
+				return nothingChanged(ctx, err)
 			}
 		}
-		if err := n.saveState(next); err != nil {
-			return err
-		}
 		if err := l.waitReady(ctx, readyTimeout(len(ids), 0), nil); err != nil {
-			return err
+			return nothingChanged(ctx, err)
 		}
 		return join()
 	})
-	n.keepLifeline(lifeline)
-	return err
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"net"
 	"os"
 	"slices"
 	"strconv"
@@ -26,11 +25,11 @@ import (
 // moment.
 const killWait = 5 * time.Second
 
-// A launch is a set of node processes that are being started. They end if the starter dies, because only
+// A launch is a set of node processes that are being started. They notice if the starter dies, because only
 // it holds the other end of their lifeline.
 type launch struct {
-	dir          StateDir
-	state        *State   // of the network; spawn records the processes in it
+	*Network
+	next         *State   // of the network; spawn records the processes in it
 	null         *os.File // standard input of the nodes
 	ready        *os.File // the nodes report here that they are ready
 	readyWrite   *os.File // its other end, for the nodes
@@ -38,11 +37,12 @@ type launch struct {
 	children     []*process
 }
 
-// launch starts processes for nodes of s: do has to spawn them, to wait until they are ready, and to save
-// the state. If do fails, they are killed. If bound is true, they end when the returned lifeline is
-// closed; else they run on by themselves.
-func (d StateDir) launch(s *State, bound bool, do func(l *launch) error) (lifeline *os.File, err error) {
-	l := &launch{dir: d, state: s}
+// launch starts processes for nodes of next: do has to spawn them, to wait until they are ready, and to save
+// the state. Afterwards they run on if the state file has them; else they are killed.
+func (n *Network) launch(next *State, do func(l *launch) error) (err error) {
+	next.BootNS = max(next.BootNS, time.Now().UnixNano()-int64(uptime()))
+	l := &launch{Network: n, next: next}
+	var lifeline *os.File
 	defer func() {
 		for _, f := range []*os.File{l.null, l.ready, l.readyWrite, l.lifelineRead} {
 			f.Close() // does nothing if f is nil
@@ -58,21 +58,29 @@ func (d StateDir) launch(s *State, bound bool, do func(l *launch) error) (lifeli
 		l.lifelineRead, lifeline, err = os.Pipe()
 	}
 	if err != nil {
-		return nil, problem.Wrap(err, "prepare to spawn nodes")
+		return problem.Wrap(err, "prepare to spawn nodes")
 	}
-	if err = do(l); err == nil && bound {
-		return lifeline, nil
-	}
-	defer lifeline.Close()
-	if err == nil {
-		// This has to wait for the nodes only if the system is short of pipe buffers.
+	switch err = do(l); {
+	case err != nil && !l.isRecorded():
+		err = errors.Join(err, l.killAll())
+	case n.endWithParent:
+		n.lifelines = append(n.lifelines, lifeline)
+		return err
+	default:
+		// A node that gets no byte reads the state file, which takes longer.
 		_ = lifeline.SetWriteDeadline(time.Now().Add(killWait))
-		if _, err = lifeline.Write(make([]byte, len(l.children))); err == nil {
-			return nil, nil
-		}
-		err = problem.Wrap(err, "hand the network over to its nodes")
+		_, _ = lifeline.Write(make([]byte, len(l.children)))
 	}
-	return nil, errors.Join(err, l.killAll())
+	lifeline.Close()
+	return err
+}
+
+func (l *launch) isRecorded() bool {
+	if len(l.children) == 0 {
+		return false
+	}
+	first := l.children[0].node // all are recorded at once
+	return l.dir.stateWith(l.next.Network, first.ID, first.PID) != nil
 }
 
 // spawn starts the process of one node on its bound port. It closes the port here, so that the port is
@@ -89,16 +97,21 @@ func (l *launch) spawn(node *NodeState, p port, peers []wire.Peer) error {
 		}
 	}
 	// A restarted node appends to the old log, which may tell why the old process ended.
-	path := l.dir.logPath(l.state.Network, node.ID)
+	path := l.dir.logPath(l.next.Network, node.ID)
 	log, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
 		return problem.Wrap(err, "open the log of node %d", node.ID)
 	}
 	defer log.Close()
-	started, err := os.StartProcess(program, l.state.commandLine(program, *node, peers), &os.ProcAttr{
+	info := wire.AppendJSON(nil, spawnInfo{l.dir, l.next.Network, *node, l.next.BootNS, l.endWithParent})
+	line := l.next.commandLine(program, *node, peers)
+	if l.next.Durable {
+		line = append(line, "--durable", l.journalDir())
+	}
+	started, err := os.StartProcess(program, line, &os.ProcAttr{
 		Dir:   "/", // so that other file systems can be unmounted
-		Env:   environment(os.Environ()),
-		Files: []*os.File{l.null, log, log, p.file, l.readyWrite, l.lifelineRead},
+		Env:   append(environment(os.Environ()), handoverVariable+"="+string(info)),
+		Files: []*os.File{l.null, log, log, p.file, l.readyWrite, l.lifelineRead, l.lock.File},
 		Sys:   &syscall.SysProcAttr{Setsid: true},
 	})
 	if err != nil {
@@ -127,7 +140,8 @@ func environment(own []string) []string {
 
 func (s *State) commandLine(program string, node NodeState, peers []wire.Peer) []string {
 	line := []string{program, "node", "--inherit", "--id", strconv.Itoa(node.ID), "--listen", node.Addr,
-		"--network", s.Network, "--run", s.StartID, "--max-nodes", strconv.Itoa(s.MaxNodes)}
+		"--network", s.Network, "--run", s.StartID, "--max-nodes", strconv.Itoa(s.MaxNodes),
+		"--num-nodes", strconv.Itoa(s.StartNodes)}
 	if s.Protocol != "" {
 		line = append(line, "--protocol", s.Protocol)
 	}
@@ -166,7 +180,7 @@ func (l *launch) waitReady(ctx context.Context, timeout time.Duration,
 			return &problem.Error{Kind: problem.TimedOut,
 				Text: fmt.Sprintf("%d of %s were not ready after %v: %s%s", len(ids),
 					human.Count(len(l.children), "node"), timeout, human.Ranges(ids), l.logTail(ids[0])),
-				Hint: "nothing was left running; on a busy machine, start fewer nodes"}
+				Hint: "nothing new was left running; on a busy machine, start fewer nodes"}
 		}
 		_ = l.ready.SetReadDeadline(time.Now().Add(pollEvery))
 		piece, err := reports.ReadString('\n')
@@ -201,7 +215,7 @@ func (l *launch) waitReady(ctx context.Context, timeout time.Duration,
 func (l *launch) startError(id int, reason string) error {
 	return &problem.Error{Kind: problem.Failed,
 		Text: fmt.Sprintf("node %d did not start: %s%s", id, reason, l.logTail(id)),
-		Hint: "nothing was left running"}
+		Hint: "nothing new was left running"}
 }
 
 // firstEnded returns a node whose process has ended, and how it ended; 0 if there is none.
@@ -222,7 +236,7 @@ func (l *launch) firstEnded() (id int, how string) {
 // logTail returns the last lines of a node's log, to be added to an error.
 func (l *launch) logTail(id int) string {
 	const maxLines, maxBytes = 6, 4096
-	log, err := os.Open(l.dir.logPath(l.state.Network, id))
+	log, err := os.Open(l.dir.logPath(l.next.Network, id))
 	if err != nil {
 		return ""
 	}
@@ -250,57 +264,6 @@ func (l *launch) killAll() error {
 		if err := c.wait(ctx); err != nil {
 			return problem.Wrap(err, "wait for the end of node %d (process %d)", c.node.ID, c.node.PID)
 		}
-	}
-	return nil
-}
-
-// Handover has the open files that a node gets from its starter.
-type Handover struct {
-	Listener net.Listener
-	report   *os.File // shared by all nodes of a start; each writes one line, when ready or failed
-}
-
-// The files of a spawned node.
-const (
-	listenerFD = 3 + iota
-	reportFD
-	lifelineFD // has a byte for each node that may outlive the starter; ends if the starter dies
-)
-
-// TakeOver opens the files that the starter of this process prepared.
-func TakeOver() (*Handover, error) {
-	file := os.NewFile(listenerFD, "listener")
-	l, err := net.FileListener(file)
-	if err != nil {
-		return nil, problem.Usagef("--inherit is for start-network, which hands a node its open port")
-	}
-	_ = file.Close() // the listener has a copy
-	return &Handover{Listener: l, report: os.NewFile(reportFD, "report")}, nil
-}
-
-// Ready tells the starter that the node replies and has all its links.
-func (in *Handover) Ready(id int) error { return in.writeReport(fmt.Sprintf("ready %d\n", id)) }
-
-// Failed tells the starter why the node cannot run, and returns the reason.
-func (in *Handover) Failed(id int, reason error) error {
-	text := strings.ReplaceAll(reason.Error(), "\n", " ")
-	return errors.Join(reason, in.writeReport(fmt.Sprintf("fail %d %.300s\n", id, text)))
-}
-
-// writeReport writes one line. It is short enough not to mix with those of other nodes.
-func (in *Handover) writeReport(line string) error {
-	if _, err := in.report.WriteString(line); err != nil {
-		return fmt.Errorf("report to start-network: %w", err)
-	}
-	return in.report.Close()
-}
-
-// Released waits until the node may outlive its starter, and fails if the starter dies before.
-func (in *Handover) Released() error {
-	lifeline := os.NewFile(lifelineFD, "lifeline")
-	defer lifeline.Close()
-	if _, err := lifeline.Read(make([]byte, 1)); err != nil { // one byte: the others are for other nodes
-		return fmt.Errorf("the process that started this node ended without letting go of it: %w", err)
 	}
 	return nil
 }

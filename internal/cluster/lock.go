@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strconv"
 	"time"
 
 	"gossip/internal/problem"
@@ -21,9 +22,18 @@ const lockFile = "lock"
 // seconds. Stop waits longer, because the other command may be stopping the network already.
 var lockWait, stopLockWait = 5 * time.Second, 15 * time.Second
 
-// lock takes the lock of a network until the returned file is closed or the process ends. It creates the
+// heldLock is the lock of a network. The nodes that a command starts share it: if the command is killed, the
+// next one waits until each of them has decided to stay, or has ended.
+type heldLock struct{ *os.File }
+
+// Close releases the lock, also for those nodes.
+func (l *heldLock) Close() error {
+	return errors.Join(unix.Flock(int(l.Fd()), unix.LOCK_UN), l.File.Close())
+}
+
+// lock takes the lock of a network until it is closed or the process ends. It creates the
 // network's directory if it is missing. If the lock is not free in time, the error is Busy.
-func (d StateDir) lock(ctx context.Context, network string, wait time.Duration) (held *os.File, err error) {
+func (d StateDir) lock(ctx context.Context, network string, wait time.Duration) (held *heldLock, err error) {
 	waiting, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	_ = pollUntil(waiting, func() bool { // flock itself has no timeout
@@ -40,7 +50,7 @@ func (d StateDir) lock(ctx context.Context, network string, wait time.Duration) 
 }
 
 // tryLock returns the lock, or nil if another command holds it.
-func (d StateDir) tryLock(network string) (*os.File, error) {
+func (d StateDir) tryLock(network string) (*heldLock, error) {
 	path := filepath.Join(d.networkDir(network), lockFile)
 	var file *os.File
 	err := d.makeDir(network)
@@ -65,11 +75,10 @@ func (d StateDir) tryLock(network string) (*os.File, error) {
 		file.Close() // the file was removed while we waited for it: its lock excludes nobody
 		return nil, nil
 	}
-	// The process id is only for the error that other commands get.
 	if file.Truncate(0) == nil {
 		fmt.Fprintf(file, "%d\n", os.Getpid())
 	}
-	return file, nil
+	return &heldLock{file}, nil
 }
 
 // locked reports whether a command holds the lock of a network. It creates nothing.
@@ -79,7 +88,7 @@ func (d StateDir) locked(network string) bool {
 		return false
 	}
 	defer file.Close()
-	return errors.Is(unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB), unix.EWOULDBLOCK)
+	return errors.Is(unix.Flock(int(file.Fd()), unix.LOCK_SH|unix.LOCK_NB), unix.EWOULDBLOCK)
 }
 
 // sameFile reports whether path still names this open file.
@@ -89,10 +98,28 @@ func sameFile(file *os.File, path string) bool {
 	return os.SameFile(ours, there) // false if one of them is nil
 }
 
+// lockHolder returns the process that has taken the lock last; 0 if that is unknown.
+func (d StateDir) lockHolder(network string) int {
+	text, _ := os.ReadFile(filepath.Join(d.networkDir(network), lockFile))
+	pid, _ := strconv.Atoi(string(bytes.TrimSpace(text)))
+	return pid
+}
+
+// isBeingChanged reports whether a living command holds the lock. It waits for the nodes of a killed one.
+func (d StateDir) isBeingChanged(network string) (locked bool) {
+	ctx, cancel := context.WithTimeout(context.Background(), lockWait)
+	defer cancel()
+	_ = pollUntil(ctx, func() bool {
+		locked = d.locked(network)
+		return !locked || unix.Kill(d.lockHolder(network), 0) != unix.ESRCH
+	})
+	return locked
+}
+
 func (d StateDir) lockedError(network string) error {
 	holder := ""
-	if pid, _ := os.ReadFile(filepath.Join(d.networkDir(network), lockFile)); len(pid) > 0 {
-		holder = fmt.Sprintf(" (process %s)", bytes.TrimSpace(pid))
+	if pid := d.lockHolder(network); pid != 0 {
+		holder = fmt.Sprintf(" (process %d)", pid)
 	}
 	return &problem.Error{Kind: problem.Busy,
 		Text: fmt.Sprintf("another command%s is changing network %q", holder, network),

@@ -84,7 +84,7 @@ func TestLockOfRemovedDirectory(t *testing.T) {
 				if !assert.NoError(t, err) {
 					return
 				}
-				assert.True(t, sameFile(l, filepath.Join(home.networkDir("net"), lockFile)))
+				assert.True(t, sameFile(l.File, filepath.Join(home.networkDir("net"), lockFile)))
 				assert.NoError(t, home.removeDir("net"))
 				l.Close()
 			}

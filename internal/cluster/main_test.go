@@ -77,7 +77,7 @@ func parseTestNode(args []string) (testNode, error) {
 			peer.ID, _ = strconv.Atoi(id)
 			peer.Weight, _ = strconv.ParseFloat(weight, 64)
 			n.cfg.Peers = append(n.cfg.Peers, peer)
-		case "--protocol", "--param": // all run the default
+		case "--protocol", "--param", "--num-nodes": // all run the default
 		case "--fault":
 			fault, who, _ := strings.Cut(value, "@")
 			n.fault = fault
@@ -118,7 +118,7 @@ func runTestNode(args []string) error {
 	case "die":
 		return errors.New("this node dies on purpose")
 	case "fail":
-		return in.Failed(n.cfg.ID, errors.New("on purpose"))
+		return in.Failed(errors.New("on purpose"))
 	case "babble":
 		fmt.Fprintln(in.report, "hello world")
 	case "obstinate":
@@ -128,6 +128,11 @@ func runTestNode(args []string) error {
 			<-told
 			fmt.Fprintln(os.Stderr, "this node was sent SIGTERM")
 		}()
+	}
+	if in.IsSuccessor() {
+		if n.cfg.Peers, err = in.AwaitTurn(ctx); err != nil {
+			return err
+		}
 	}
 	return n.serve(ctx, in, recorded)
 }
@@ -140,7 +145,7 @@ func (n testNode) serve(ctx context.Context, in *Handover, recorded <-chan bool)
 	ended := make(chan error, 1)
 	go func() { ended <- member.Run(ctx) }()
 	if err := hasLinks(ctx, n.cfg.Addr); err == nil && n.fault != "mute" {
-		if err := in.Ready(n.cfg.ID); err != nil {
+		if err := in.Ready(); err != nil {
 			return err
 		}
 	}

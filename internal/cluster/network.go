@@ -15,9 +15,12 @@ import (
 // A Network is a running network, with its state at the time when it was opened. Several processes may use
 // the same network at once, but a Network is for one goroutine at a time.
 type Network struct {
-	dir       StateDir
-	state     State
-	lifelines []*os.File // of nodes that end with this process
+	dir   StateDir
+	state State
+	lock  *heldLock // while this process changes the network
+
+	endWithParent bool       // see StartOptions
+	lifelines     []*os.File // of such nodes
 }
 
 // State returns a copy of the recorded state.
@@ -27,14 +30,15 @@ func (n *Network) State() State { return n.state.clone() }
 func (n *Network) LogPath(id int) string { return n.dir.logPath(n.state.Network, id) }
 
 // Open finds a running network. If none of that name runs, the error is NotRunning; while it is being
-// started, Busy.
+// started, Busy. Open finishes what a killed command has left half done.
 func (d StateDir) Open(network string) (*Network, error) {
 	if err := ValidName(network); err != nil {
 		return nil, err
 	}
+	busy := d.isBeingChanged(network)
 	s, err := d.readState(network)
 	if errors.Is(err, fs.ErrNotExist) {
-		if d.locked(network) {
+		if busy {
 			return nil, d.lockedError(network) // it is being started
 		}
 		return nil, notRunning(network, "no network named %q is running", network)
@@ -42,15 +46,27 @@ func (d StateDir) Open(network string) (*Network, error) {
 	if err != nil {
 		return nil, err
 	}
-	switch s.summary().Condition {
+	n := &Network{dir: d, state: *s}
+	if !busy && (s.Changing || s.Stopping) && s.countAlive() > 0 && !d.locked(network) {
+		// If this fails, the next command tries again.
+		_ = n.update(context.Background(), func(*State) error { return nil })
+	}
+	switch n.state.summary().Condition {
 	case Stopped:
-		return nil, notRunning(network, "network %q was stopped", network)
+		return nil, s.endedError("was stopped")
 	case Died:
 		d.markDied(network)
-		return nil, notRunning(network,
-			"network %q is not running: it was not stopped, but its processes are gone", network)
+		return nil, s.endedError("is not running: it was not stopped, but its processes are gone")
 	}
-	return &Network{dir: d, state: *s}, nil
+	return n, nil
+}
+
+func (s *State) endedError(how string) error {
+	err := notRunning(s.Network, "network %q %s", s.Network, how)
+	if s.Durable {
+		return problem.WithHint(err, resumeHint(s.Network))
+	}
+	return err
 }
 
 func notRunning(network, format string, args ...any) error {
@@ -97,7 +113,7 @@ func (n *Network) HasEnded(openErr error) (ended bool, err error) {
 	}
 	s, err := n.dir.readState(n.state.Network)
 	switch {
-	case err != nil, s.StartID != n.state.StartID, s.ended() && !s.Died:
+	case err != nil, s.StartID != n.state.StartID, s.Stopping, s.ended() && !s.Died:
 		return true, nil
 	case s.countAlive() > 0:
 		return false, nil

@@ -35,10 +35,12 @@ type Summary struct {
 	PortsOrigin int           `json:"ports_origin"`
 	CreatedNS   int64         `json:"started_ns"`         // Unix ns
 	EndedNS     int64         `json:"ended_ns,omitempty"` // 0 while it runs
-	Problem     string        `json:"problem,omitempty"`  // why the network is Damaged
+	Durable     bool          `json:"durable,omitempty"`
+	Problem     string        `json:"problem,omitempty"` // why the network is Damaged
 }
 
 // maxEndedKept is the number of ended networks whose directories are kept, so that their logs can be read.
+// Durable ones do not count, and always stay.
 const maxEndedKept = 16
 
 // Networks lists the networks of this user, running or not, in the order of their names.
@@ -55,7 +57,7 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 		s, err := d.readState(name)
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
-			if d.locked(name) { // else its start was killed, or it has just been removed
+			if d.isBeingChanged(name) { // else its start was killed, or it has just been removed
 				list = append(list, Summary{Network: name, Condition: Starting})
 			}
 		case err != nil:
@@ -69,9 +71,9 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 
 func (s *State) summary() Summary {
 	sum := Summary{Network: s.Network, Nodes: len(s.Nodes), Alive: s.countAlive(), CreatedNS: s.CreatedNS,
-		EndedNS: s.EndedNS, Host: s.Host, PortsOrigin: s.PortsOrigin, Topology: s.Topology}
+		EndedNS: s.EndedNS, Host: s.Host, PortsOrigin: s.PortsOrigin, Topology: s.Topology, Durable: s.Durable}
 	switch {
-	case s.ended() && !s.Died:
+	case s.ended() && !s.Died, s.Stopping && sum.Alive == 0:
 		sum.Condition = Stopped
 	case sum.Alive == 0:
 		sum.Condition = Died
@@ -119,7 +121,7 @@ func (d StateDir) removeOldest(except string) {
 		case name == except:
 		case errors.Is(err, fs.ErrNotExist):
 			d.removeIfEnded(name)
-		case err == nil && s.ended():
+		case err == nil && s.ended() && !s.Durable:
 			ended = append(ended, s)
 		}
 	}
@@ -137,7 +139,7 @@ func (d StateDir) removeIfEnded(network string) {
 	}
 	defer lock.Close()
 	s, err := d.readState(network)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && s.ended() {
+	if errors.Is(err, fs.ErrNotExist) || err == nil && s.ended() && !s.Durable {
 		_ = d.removeDir(network)
 	}
 }

@@ -31,6 +31,7 @@ type NodeInfo struct {
 	Down     []int        `json:"down"`  // peers without a link now
 	Messages int          `json:"messages"`
 	Unread   int          `json:"unread"`
+	Full     bool         `json:"full"`      // see wire.Status
 	PSSBytes int64        `json:"pss_bytes"` // proportional share of the memory; 0 where unknown
 	Traffic  wire.Traffic `json:"traffic"`
 
@@ -98,6 +99,7 @@ func (s *State) snapshot(ctx context.Context, node NodeState) NodeInfo {
 		}
 	}
 	info.Messages, info.Unread, info.Traffic = info.Status.Messages, info.Status.Unread, info.Status.Traffic
+	info.Full = info.Status.Full
 	info.Uptime = time.Since(time.Unix(0, info.Status.StartedNS))
 	return info
 }

@@ -84,8 +84,8 @@ func (s *State) setPeers(id int, peers []wire.Peer) {
 	}
 }
 
-// peerIDs returns the ids of the recorded peers of a node, ascending.
-func (s *State) peerIDs(id int) []int {
+// PeerIDs returns the ids of the recorded peers of a node, ascending.
+func (s *State) PeerIDs(id int) []int {
 	ids := []int{}
 	for _, p := range s.Peers(id) {
 		ids = append(ids, p.ID)
@@ -94,7 +94,7 @@ func (s *State) peerIDs(id int) []int {
 }
 
 func (s *State) connect(a, b int) {
-	if !slices.Contains(s.peerIDs(a), b) {
+	if !slices.Contains(s.PeerIDs(a), b) {
 		s.setPeers(a, append(s.Peers(a), wire.Peer{ID: b}))
 		s.setPeers(b, append(s.Peers(b), wire.Peer{ID: a}))
 	}

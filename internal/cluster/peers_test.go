@@ -39,7 +39,7 @@ func TestPeersOnRecord(t *testing.T) {
 	s.connect(3, 1)
 	assert.Equal(t, []string{"2 3@1e-06 4-5 6@1e-06", "1", "1@1e-06 6@2.5", "1", "1", "1@1e-06 3@2.5"},
 		text(), "an edge keeps its weight")
-	assert.Equal(t, []int{2, 3, 4, 5, 6}, s.peerIDs(1))
+	assert.Equal(t, []int{2, 3, 4, 5, 6}, s.PeerIDs(1))
 	s.disconnect(1, 3)
 	s.disconnect(2, 3)
 	assert.Equal(t, []string{"2 4-5 6@1e-06", "1", "6@2.5", "1", "1", "1@1e-06 3@2.5"}, text())

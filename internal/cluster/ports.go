@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"net/netip"
 	"os"
 	"strconv"
+	"syscall"
 
 	"gossip/internal/human"
 	"gossip/internal/problem"
@@ -34,23 +36,42 @@ type port struct {
 	file *os.File
 }
 
-// bindPort binds the port of an address; 0 takes any free one.
-func bindPort(ctx context.Context, addr string) (port, error) {
+// bindPort binds the port of an address; 0 takes any free one. With beside, a node may still listen on it.
+// Only processes of the same user can share a port in this way.
+func bindPort(ctx context.Context, addr string, beside bool) (port, error) {
 	network := "tcp"
 	if ip, err := netip.ParseAddrPort(addr); err == nil && ip.Addr().Is4() {
 		network = "tcp4" // else 0.0.0.0 would listen on every IPv6 address, too
 	}
-	listener, err := new(net.ListenConfig).Listen(ctx, network, addr)
+	var config net.ListenConfig
+	if beside {
+		config.Control = func(_, _ string, socket syscall.RawConn) error { return allowSharing(socket) }
+	}
+	listener, err := config.Listen(ctx, network, addr)
 	if err != nil {
 		return port{}, err
 	}
 	defer listener.Close()
+	socket, err := listener.(*net.TCPListener).SyscallConn()
+	if err == nil {
+		err = allowSharing(socket) // only now, so that the port of another network counts as taken
+	}
+	if err != nil {
+		return port{}, err
+	}
 	file, err := listener.(*net.TCPListener).File() // a duplicate, so that the socket outlives the listener
 	return port{addr: listener.Addr().String(), file: file}, err
 }
 
+func allowSharing(socket syscall.RawConn) (err error) {
+	closed := socket.Control(func(fd uintptr) {
+		err = unix.SetsockoptInt(int(fd), unix.SOL_SOCKET, unix.SO_REUSEPORT, 1)
+	})
+	return cmp.Or(closed, err)
+}
+
 func bindNode(ctx context.Context, addr string, id int) (port, error) {
-	p, err := bindPort(ctx, addr)
+	p, err := bindPort(ctx, addr, false)
 	if err != nil {
 		return port{}, portError(ctx, err, addr, id)
 	}
@@ -94,7 +115,7 @@ func bindPorts(ctx context.Context, host string, origin int, ids []int) (ports, 
 // tells which id failed.
 func bindBlock(ctx context.Context, host string, origin int, ids []int) (bound ports, err error) {
 	for _, id := range ids {
-		p, err := bindPort(ctx, address(host, origin+id))
+		p, err := bindPort(ctx, address(host, origin+id), false)
 		if err != nil {
 			bound.close()
 			return bound, err

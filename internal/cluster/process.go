@@ -96,3 +96,10 @@ func reap(pid int) (status unix.WaitStatus, ended bool) {
 	got, err := unix.Wait4(pid, &status, unix.WNOHANG, nil)
 	return status, err == nil && got == pid
 }
+
+// uptime returns the time since the machine booted. Nobody can set it.
+func uptime() time.Duration {
+	var t unix.Timespec
+	_ = unix.ClockGettime(unix.CLOCK_MONOTONIC, &t) // every system has this clock
+	return time.Duration(t.Nano())
+}

@@ -5,7 +5,7 @@ import (
 	"os"
 	"slices"
 
-	"gossip/internal/problem"
+	"gossip/internal/journal"
 	"gossip/topology"
 )
 
@@ -42,7 +42,7 @@ func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (Remo
 			report.Stopped = true
 			return n.dir.endNodes(ctx, s)
 		}
-		report.Neighbors = s.peerIDs(id)
+		report.Neighbors = s.PeerIDs(id)
 		if o.Rewire {
 			nodes, err := s.snapshots(ctx, others)
 			if err != nil {
@@ -59,10 +59,11 @@ func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (Remo
 	return report, err
 }
 
-// remove carries out the removal. What can be reverted comes first. Once the process has ended, the rest
-// is completed even if ctx ends.
+// remove records the new edges and the removal at once. Until the edges are there, both can be reverted. The
+// rest is completed even if ctx ends.
 func (n *Network) remove(ctx context.Context, node NodeState, report *RemoveReport) error {
 	next := n.state.clone()
+	next.Removing = node.ID
 	concerned := slices.Clone(report.Neighbors)
 	for _, edge := range report.Plan.Add {
 		next.connect(edge[0], edge[1])
@@ -73,35 +74,56 @@ func (n *Network) remove(ctx context.Context, node NodeState, report *RemoveRepo
 	if _, _, err := n.state.checkReplies(ctx, concerned, true); err != nil {
 		return err
 	}
-	leaving := context.WithoutCancel(ctx)
-	err := n.changeOrRevert(ctx, func() (err error) {
-		if len(report.Plan.Add) > 0 {
-			if _, err := n.changePeers(ctx, next, concerned); err != nil {
-				return err
-			}
+	err := n.changeOrRevert(ctx, func() error {
+		if len(report.Plan.Add) == 0 {
+			return n.saveState(next)
 		}
-		report.MessagesLost, err = n.state.endNode(leaving, node, false)
+		_, err := n.changePeers(ctx, next, concerned)
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	after := n.state.clone()
-	for _, neighbor := range report.Neighbors {
-		after.disconnect(node.ID, neighbor)
-	}
-	after.endOutage(node.ID)
-	after.Nodes = slices.DeleteFunc(after.Nodes, func(other NodeState) bool { return other.ID == node.ID })
-	if err := n.saveState(after); err != nil {
+	if report.MessagesLost, err = n.finishRemoval(context.WithoutCancel(ctx)); err != nil {
 		return err
 	}
-	_, _ = n.inform(leaving, report.Neighbors)
 	report.NotInformed = slices.DeleteFunc(n.notInformed(), func(id int) bool {
 		return !slices.Contains(report.Neighbors, id)
 	})
-	if err := os.RemoveAll(n.LogPath(node.ID)); err != nil {
-		return problem.Wrap(err, "node %d is removed, but its log is not", node.ID)
-	}
-	report.Components, report.Split, err = n.state.components(leaving, report.Neighbors)
+	report.Components, report.Split, err = n.state.components(ctx, report.Neighbors)
 	return err
+}
+
+// finishRemoval ends the node of State.Removing, and makes the state and its neighbors forget it.
+func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err error) {
+	s := &n.state
+	node, err := s.node(s.Removing)
+	canHandOn := alive(node) && !suspended(node)
+	if err == nil {
+		messagesLost, err = s.endNode(ctx, node, false)
+	}
+	if err != nil {
+		return false, err
+	}
+	neighbors := s.PeerIDs(node.ID)
+	for _, neighbor := range neighbors {
+		s.disconnect(node.ID, neighbor)
+		_ = journal.SyncPath(n.JournalPath(neighbor)) // if there is one, it may soon have the only copies
+	}
+	s.endOutage(node.ID)
+	s.Nodes = slices.DeleteFunc(s.Nodes, func(other NodeState) bool { return other.ID == node.ID })
+	s.Removing = 0
+	_, _ = n.inform(ctx, neighbors)
+	if s.Durable && (messagesLost || !canHandOn) {
+		return true, nil // its journal stays, since it may have the only copies
+	}
+	n.removeFiles(node.ID)
+	return messagesLost, nil
+}
+
+// removeFiles removes the files of a node that is gone. What stays goes with the next start.
+func (n *Network) removeFiles(id int) {
+	for _, path := range []string{n.LogPath(id), n.LogPath(id) + RotatedSuffix, n.JournalPath(id)} {
+		_ = os.RemoveAll(path)
+	}
 }

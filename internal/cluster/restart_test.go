@@ -178,7 +178,7 @@ func TestRestartNodeRefused(t *testing.T) {
 	before := network.State()
 	_, err = network.RestartNode(ctx, 2)
 	require.ErrorIs(t, err, problem.Busy)
-	assert.ErrorContains(t, err, "node 2 was not started again, and is dead: port ")
+	assert.ErrorContains(t, err, "nothing was changed: port ")
 	assert.ErrorContains(t, err, "is taken")
 	assert.Equal(t, before, network.State())
 	require.NoError(t, taken.Close())
@@ -198,7 +198,7 @@ func TestRestartNodeRefused(t *testing.T) {
 	assert.ErrorIs(t, err, problem.NotRunning)
 }
 
-// A node that does not start is dead afterwards, and no process of it is left.
+// If the new process does not start, the old one runs on.
 func TestRestartNodeThatFails(t *testing.T) {
 	lab := newLab(t)
 	ctx := within(t, patience)
@@ -208,11 +208,11 @@ func TestRestartNodeThatFails(t *testing.T) {
 	require.NoError(t, lab.writeState(&forged))
 	_, err := network.RestartNode(ctx, 2)
 	require.Error(t, err)
-	assert.ErrorContains(t, err, "node 2 was not started again, and is dead: node 2 did not start")
+	assert.ErrorContains(t, err, "nothing was changed: node 2 did not start")
 	assert.ErrorContains(t, err, "dies on purpose")
-	assert.Equal(t, NodeDead, health(t, network)[2])
-	assert.Len(t, lab.processes(), 2)
-	becomesFree(t, nodeOf(t, network, 2).Addr)
+	assert.Equal(t, NodeRunning, health(t, network)[2])
+	assert.Len(t, lab.processes(), 3)
+	assert.Equal(t, forged, network.State())
 	log, err := os.ReadFile(network.LogPath(2))
 	require.NoError(t, err)
 	assert.Contains(t, string(log), "node started", "what the earlier process wrote is still there")

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -8,6 +9,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -29,6 +31,8 @@ type StartOptions struct {
 	Protocol string            // of every node, also of those added later; empty means the default
 	Params   map[string]string // of the protocol
 	NodeArgs []string          // further arguments of every node; absolute paths only
+
+	Durable bool // the nodes keep journals, and Resume can bring the network back
 
 	Links []Fault // Latency and Loss, if any
 
@@ -60,9 +64,7 @@ func (o StartOptions) complete() (StartOptions, error) {
 	if o.Host == "" {
 		o.Host = defaultHost
 	}
-	if o.ReadyTimeout == 0 {
-		o.ReadyTimeout = readyTimeout(o.Graph.Len(), o.Graph.EdgeCount())
-	}
+	o.ReadyTimeout = cmp.Or(o.ReadyTimeout, readyTimeout(o.Graph.Len(), o.Graph.EdgeCount()))
 	return o, checkPorts(o.PortsOrigin, last)
 }
 
@@ -85,7 +87,7 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 		return nil, err
 	}
 	defer lock.Close()
-	if err := d.refuseRunning(o.Network); err != nil {
+	if err := d.checkNameFree(ctx, o.Network); err != nil {
 		return nil, err
 	}
 	ids := slices.Collect(o.Graph.IDs())
@@ -96,19 +98,36 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 	}
 	defer bound.close()
 	o.PortsOrigin = origin
-	// This removes what an earlier network of that name has left.
-	if err := d.emptyDir(o.Network); err != nil {
+	n := &Network{dir: d, lock: lock, state: newState(o, bound), endWithParent: o.EndWithParent}
+	if err := n.replaceEarlier(func() error { return n.launchAll(ctx, o, bound) }); err != nil {
 		return nil, err
-	}
-	n, err := d.launchAll(ctx, o, bound)
-	if err != nil {
-		return nil, errors.Join(err, d.removeDir(o.Network))
 	}
 	return n, nil
 }
 
-// refuseRunning fails if a network of that name is running.
-func (d StateDir) refuseRunning(network string) error {
+// replaceEarlier calls start, and removes what an earlier network of that name has left. A durable one can be
+// resumed until start has recorded the new one.
+func (n *Network) replaceEarlier(start func() error) error {
+	d, name := n.dir, n.state.Network
+	var kept []string
+	if earlier, err := d.readState(name); err == nil && earlier.Durable {
+		kept = []string{earlier.journalsName(), stateFile}
+	}
+	if err := d.emptyDir(name, kept...); err != nil {
+		return err
+	}
+	if err := start(); err != nil {
+		defer d.removeUnused(name)
+		return errors.Join(err, d.emptyDir(name, kept...))
+	}
+	if kept != nil {
+		_ = os.RemoveAll(filepath.Join(d.networkDir(name), kept[0])) // or the next start does
+	}
+	return nil
+}
+
+// checkNameFree fails if a network of that name is running, or has died with messages on the disk.
+func (d StateDir) checkNameFree(ctx context.Context, network string) error {
 	s, err := d.readState(network)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -116,6 +135,20 @@ func (d StateDir) refuseRunning(network string) error {
 	if err != nil {
 		return err
 	}
+	if s.Durable && s.summary().Condition == Died {
+		return &problem.Error{Kind: problem.Busy,
+			Text: fmt.Sprintf("durable network %q has died, and a new one would delete its messages", network),
+			Hint: resumeHint(network) + "\ngossip stop-network -N " + network + " allows a new one"}
+	}
+	return d.ensureEnded(ctx, s)
+}
+
+// ensureEnded fails if the network runs. It first finishes a stop that was interrupted.
+func (d StateDir) ensureEnded(ctx context.Context, s *State) error {
+	if s.Stopping && !s.ended() {
+		return d.endNodes(ctx, s)
+	}
+	network := s.Network
 	if living := s.countAlive(); living > 0 {
 		return &problem.Error{Kind: problem.Busy,
 			Text: fmt.Sprintf("network %q is already running, with %s", network, human.Count(living, "node")),
@@ -132,22 +165,32 @@ func (d StateDir) removeUnused(network string) {
 	}
 }
 
-// launchAll spawns all nodes, waits until they are ready, and records them.
-func (d StateDir) launchAll(ctx context.Context, o StartOptions, bound ports) (*Network, error) {
+func newState(o StartOptions, bound ports) State {
 	last := o.Graph.ID(o.Graph.Len() - 1)
-	state := &State{
-		Format: stateFormat, Network: o.Network, StartID: rand.Text(), BootID: bootID(),
+	state := State{
+		Format: stateFormat, Network: o.Network, Durable: o.Durable,
 		CreatedNS: time.Now().UnixNano(), Host: o.Host, PortsOrigin: o.PortsOrigin,
 		Protocol: o.Protocol, Params: maps.Clone(o.Params), NodeArgs: o.NodeArgs,
-		NextID: last + 1, MaxNodes: maxNodes(last),
+		NextID: last + 1, MaxNodes: maxNodes(last), StartNodes: o.Graph.Len(),
 	}
 	for i, p := range bound {
 		state.Nodes = append(state.Nodes, NodeState{ID: o.Graph.ID(i), Addr: p.addr, Group: NoGroup})
 	}
 	state.setGraph(o.Spec, o.Graph, state.ids())
 	state.replaceFaults(nil, o.Links)
-	n := &Network{dir: d}
-	lifeline, err := d.launch(state, o.EndWithParent, func(l *launch) error {
+	return state
+}
+
+// launchAll spawns all nodes, waits until they are ready, and records them.
+func (n *Network) launchAll(ctx context.Context, o StartOptions, bound ports) error {
+	state := &n.state
+	state.StartID, state.BootID = rand.Text(), bootID()
+	if state.Durable {
+		if err := os.MkdirAll(n.journalDir(), 0o700); err != nil {
+			return stateFailed(err, "create the directory of the journals")
+		}
+	}
+	return n.launch(state, func(l *launch) error {
 		for i := range state.Nodes {
 			if ctx.Err() != nil {
 				return problem.Wrap(context.Cause(ctx), "spawn the nodes")
@@ -161,23 +204,15 @@ func (d StateDir) launchAll(ctx context.Context, o StartOptions, bound ports) (*
 		if err := l.waitReady(ctx, o.ReadyTimeout, o.Progress); err != nil {
 			return err
 		}
-		n.state = *state
-		_, err := n.inform(ctx, n.notInformed())
-		return err
+		if _, err := n.inform(ctx, n.notInformed()); err != nil {
+			return err
+		}
+		return n.dir.writeState(state)
 	})
-	n.keepLifeline(lifeline)
-	return n, err
 }
 
 // maxNodes returns the largest id that a node can ever get. The nodes derive their message times from it,
 // so it cannot grow later. Three times as many nodes can be added as there are at the start.
 func maxNodes(lastID int) int {
 	return min(max(gossip.DefaultMaxNodes, 4*lastID), gossip.MaxNodeID)
-}
-
-// keepLifeline keeps the lifeline of nodes that end with this process; others have none.
-func (n *Network) keepLifeline(lifeline *os.File) {
-	if lifeline != nil {
-		n.lifelines = append(n.lifelines, lifeline)
-	}
 }

@@ -12,12 +12,13 @@ import (
 
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/journal"
 	"gossip/internal/problem"
 )
 
 const (
 	stateFile   = "network.json"
-	stateFormat = 3 // raised when older versions must not change the network; format 2 had no faults
+	stateFormat = 4 // raised when older versions must not change the network
 )
 
 // State is what is recorded about a network: enough to find and identify its processes, and to give each
@@ -27,6 +28,7 @@ type State struct {
 	Network     string            `json:"network"`
 	StartID     string            `json:"run"`     // random, different for each start
 	BootID      string            `json:"boot_id"` // of the machine at the start; empty where unknown
+	BootNS      int64             `json:"boot_ns"` // when that booted; stays if its clock is set back
 	CreatedNS   int64             `json:"created_ns"`
 	EndedNS     int64             `json:"ended_ns,omitempty"` // 0 while it runs
 	Died        bool              `json:"died,omitempty"`     // its processes ended without a stop
@@ -37,9 +39,16 @@ type State struct {
 	Params      map[string]string `json:"params,omitempty"` // of the protocol, as given
 	NextID      int               `json:"next_id"`          // ids are never used twice
 	MaxNodes    int               `json:"max_nodes"`        // the largest id of any node; fixed at the start
+	StartNodes  int               `json:"start_nodes"`      // the number of nodes at the start
+	Durable     bool              `json:"durable,omitempty"`
 	NodeArgs    []string          `json:"node_args,omitempty"`
 	Nodes       []NodeState       `json:"nodes"`            // ascending by id
 	Faults      []Fault           `json:"faults,omitempty"` // in force, in the order in which they began
+
+	// What a command is in the middle of. If it is killed, the next one goes on: see Network.finish.
+	Changing bool `json:"changing,omitempty"`
+	Removing int  `json:"removing,omitempty"` // the id of a node
+	Stopping bool `json:"stopping,omitempty"`
 }
 
 // NodeState is what is recorded about one node.
@@ -167,12 +176,28 @@ func (d StateDir) readState(network string) (*State, error) {
 	return &s, nil
 }
 
+// stateWith returns the state of a running network if a node has this process in it, else nil.
+func (d StateDir) stateWith(network string, id, pid int) *State {
+	s, err := d.readState(network)
+	if err != nil || !s.sameBoot() {
+		return nil
+	}
+	if node, _ := s.node(id); node.PID != pid {
+		return nil
+	}
+	return s
+}
+
 // writeState replaces the state file; the caller holds the lock. A crash of the machine leaves the old or
 // the new state.
 func (d StateDir) writeState(s *State) error {
 	data, err := json.MarshalIndent(s, "", " ")
 	if err == nil {
 		err = replaceFile(filepath.Join(d.networkDir(s.Network), stateFile), append(data, '\n'))
+	}
+	// Other commands see the change already, so an error here cannot take it back.
+	if err == nil && s.Durable {
+		_ = errors.Join(journal.SyncPath(d.networkDir(s.Network)), journal.SyncPath(d.Path))
 	}
 	return stateFailed(err, "write the state of network %q", s.Network)
 }

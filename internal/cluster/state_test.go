@@ -91,7 +91,7 @@ func TestStateDamaged(t *testing.T) {
 			e, ok := errors.AsType[*problem.Error](err)
 			require.True(t, ok)
 			assert.Contains(t, e.Hint, "'--network net '", "the hint finds the nodes by their command line")
-			assert.Error(t, home.refuseRunning("net"), "a start does not go over it")
+			assert.Error(t, home.checkNameFree(t.Context(), "net"), "a start does not go over it")
 			all, err := home.Networks(t.Context())
 			require.NoError(t, err)
 			require.Len(t, all, 1)

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"gossip/internal/problem"
@@ -99,8 +100,7 @@ func (d StateDir) names() ([]string, error) {
 	return names, nil
 }
 
-// makeDir creates the directory of a network. Only its owner may read the messages in the logs and the
-// StartID.
+// makeDir creates the directory of a network. Only its owner may read the messages in it.
 func (d StateDir) makeDir(network string) error {
 	dir := d.networkDir(network)
 	if err := os.MkdirAll(dir, 0o700); err != nil {
@@ -109,12 +109,13 @@ func (d StateDir) makeDir(network string) error {
 	return stateFailed(os.Chmod(dir, 0o700), "protect the state directory of network %q", network)
 }
 
-// emptyDir removes everything from the directory of a network except the lock, which the caller holds.
-func (d StateDir) emptyDir(network string) error {
+// emptyDir removes everything from the directory of a network except the given names and the lock, which the
+// caller holds.
+func (d StateDir) emptyDir(network string, except ...string) error {
 	dir := d.networkDir(network)
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
-		if err == nil && e.Name() != lockFile {
+		if err == nil && e.Name() != lockFile && !slices.Contains(except, e.Name()) {
 			err = os.RemoveAll(filepath.Join(dir, e.Name()))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/client"
 	"gossip/internal/problem"
 	"gossip/internal/wire"
 )
@@ -38,7 +39,7 @@ func (n *Network) Stop(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if !s.ended() && s.StartID == n.state.StartID {
+	if (!s.ended() || s.Durable && s.Died) && s.StartID == n.state.StartID {
 		if err := n.dir.endNodes(ctx, s); err != nil {
 			return err
 		}
@@ -46,6 +47,22 @@ func (n *Network) Stop(ctx context.Context) error {
 	}
 	n.releaseLifeline()
 	return nil
+}
+
+// Stop stops a network by its name. That includes one whose stop was interrupted, and a durable one that has
+// died: a new network may replace that only afterwards.
+func (d StateDir) Stop(ctx context.Context, network string) error {
+	if s, err := d.readState(network); err == nil {
+		interrupted := s.Stopping && !s.ended()
+		if interrupted || s.Durable && s.summary().Condition == Died {
+			return (&Network{dir: d, state: *s}).Stop(ctx)
+		}
+	}
+	n, err := d.Open(network)
+	if err != nil {
+		return err
+	}
+	return n.Stop(ctx)
 }
 
 // StopAll stops every running network, also after a failure, and returns their names; nil if they cannot
@@ -82,8 +99,11 @@ func (n *Network) releaseLifeline() {
 	n.lifelines = nil
 }
 
-// endNodes ends every living node, and records that the network has ended.
+// endNodes ends every living node, and records that the network has ended. It works on a full disk, too;
+// afterwards the network may count as one that died.
 func (d StateDir) endNodes(ctx context.Context, s *State) error {
+	s.Stopping, s.Died = true, false
+	_ = d.writeState(s)
 	if s.sameBoot() {
 		errs := Each(s.Nodes, func(node NodeState) error {
 			_, err := s.endNode(ctx, node, true)
@@ -96,19 +116,26 @@ func (d StateDir) endNodes(ctx context.Context, s *State) error {
 			return err
 		}
 	}
-	return d.markEnded(s)
+	_ = d.markEnded(s)
+	return nil
 }
 
-// endNode ends one node and waits for the end of its process. It first sends a request, then SIGTERM, at
-// last SIGKILL; a suspended node reacts only to the last. Unless the whole network ends, the node hands on
-// what it accepted, and messagesLost is true if no peer took it.
+// endNode connects to a node, and calls endProcess.
 func (s *State) endNode(ctx context.Context, node NodeState, whole bool) (messagesLost bool, _ error) {
 	c, err := s.dial(ctx, node)
-	replied := err == nil
-	p, err := find(node, replied && c.Identity().PID == node.PID)
-	if replied {
+	if err == nil {
 		defer c.Close()
 	}
+	return s.endProcess(ctx, node, c, whole)
+}
+
+// endProcess ends the process of a node and waits for that. It first sends a request unless c is nil, then
+// SIGTERM, at last SIGKILL; a suspended node reacts only to the last. Unless the whole network ends, the node
+// hands on what it accepted, and messagesLost is true if no peer took it.
+func (s *State) endProcess(ctx context.Context, node NodeState, c *client.Client, whole bool) (
+	messagesLost bool, _ error) {
+	replied := c != nil
+	p, err := find(node, replied && c.Identity().PID == node.PID)
 	if errors.Is(err, errProcessEnded) {
 		return false, nil
 	}

@@ -99,7 +99,7 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 		}
 		report = RestructureReport{Network: next.Network, Topology: next.Topology, Dead: dead}
 		for _, id := range living {
-			report.Nodes = append(report.Nodes, NewPeers{id, next.peerIDs(id)})
+			report.Nodes = append(report.Nodes, NewPeers{id, next.PeerIDs(id)})
 		}
 		return n.changeOrRevert(ctx, func() error {
 			_, err := n.changePeers(ctx, next, living)

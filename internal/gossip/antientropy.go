@@ -5,6 +5,7 @@ import "math"
 // antiEntropy is anti-entropy (Demers et al., PODC 1987, section 1.3): in each cycle a node reconciles
 // its messages with those of one random peer.
 type antiEntropy struct {
+	emptyMethods
 	cfg        *antiEntropyConfig
 	chooser    chooser
 	cycleTimer cycleTimer
@@ -76,7 +77,7 @@ func (a *antiEntropy) linkChanged(n *Node, peer NodeID, up bool) {
 	if a.cfg.pull {
 		return
 	}
-	has := int32(0)
+	has := 0
 	if !up {
 		has = allMessages
 	}
@@ -99,27 +100,27 @@ func (a *antiEntropy) timerFired(n *Node, timer Timer) {
 		if peer, ok := n.contact(a.chooser, a.chooser(n)); ok {
 			s := session{peer: peer, push: a.cfg.push, pull: a.cfg.pull}
 			if !a.cfg.pull && a.cfg.timing.maxInterval > 0 {
-				s.offered = n.store.len
+				s.offered = n.store.end
 			}
 			n.ensureSessions().startRound(n, s)
 		}
 	}
-	idle := n.store.Len() == a.lastCount
+	idle := n.store.end == a.lastCount
 	if !a.cfg.pull { // the node learns nothing here: what counts is whether its peers lack something
 		idle = n.ensureSessions().peerProgress.complete(n)
 	}
-	a.lastCount = n.store.Len()
+	a.lastCount = n.store.end
 	a.cycleTimer.setNext(n, &a.cfg.timing, idle)
 }
 
 // peerProgress says how many messages each peer is known to have, counted from the first one in this
 // node's store. A node that only pushes may slow down when its peers lack nothing.
-type peerProgress map[NodeID]int32
+type peerProgress map[NodeID]int
 
 // allMessages is the progress of a peer without a link: both ends reconcile when the link comes up.
-const allMessages = math.MaxInt32
+const allMessages = math.MaxInt
 
-func (p *peerProgress) set(peer NodeID, messages int32) {
+func (p *peerProgress) set(peer NodeID, messages int) {
 	if *p == nil {
 		*p = make(peerProgress)
 	}
@@ -129,7 +130,7 @@ func (p *peerProgress) set(peer NodeID, messages int32) {
 // complete reports whether every peer has all messages of the node.
 func (p peerProgress) complete(n *Node) bool {
 	for k := range n.peers.Len() {
-		if p[n.peers.At(k)] < n.store.len {
+		if p[n.peers.At(k)] < n.store.end {
 			return false
 		}
 	}

@@ -55,5 +55,7 @@
 // and a case in internal/sim/trace_encode.go that says what traces show of it.
 //
 // All protocols share the Store of messages with their paths, and reconciliation: reconcile.go finds the
-// messages that one of two nodes lacks, and sessions.go decides when to do this, and with whom.
+// messages that one of two nodes lacks, and sessions.go decides when to do this, and with whom. They also
+// share what stands before them: limits.go, conflict.go and spare.go. A protocol that remembers positions in
+// the store needs the method forgot.
 package gossip

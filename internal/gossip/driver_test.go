@@ -21,6 +21,7 @@ type driver struct {
 	rng      *rand.Rand
 	now      time.Duration
 	protocol *Protocol
+	limits   Limits // of the nodes that start from now on
 	nodes    map[NodeID]*Node
 	peers    map[NodeID]*PeerList
 	links    map[[2]NodeID][]Packet // packets in flight, by sender and receiver
@@ -102,7 +103,8 @@ func (d *driver) node(id NodeID) *Node {
 func (d *driver) start(id NodeID) {
 	d.t.Helper()
 	source := rand.New(rand.NewPCG(uint64(id), d.rng.Uint64()))
-	n, err := New(Config{ID: id, Peers: d.peers[id], Protocol: d.protocol, Value: float64(id), Rand: source})
+	n, err := New(Config{ID: id, Peers: d.peers[id], Protocol: d.protocol, Value: float64(id), Rand: source,
+		Limits: d.limits})
 	require.NoError(d.t, err)
 	d.nodes[id] = n
 	d.delivered[id] = map[Key]bool{}
@@ -188,7 +190,7 @@ func (d *driver) publish(id NodeID, text string, relays uint8) Key {
 	d.t.Helper()
 	d.step(id, Event{Kind: Publish, Text: text, Relays: relays})
 	store := d.nodes[id].Store()
-	return store.At(store.Len() - 1).Message.Key
+	return store.At(store.End() - 1).Message.Key
 }
 
 func (d *driver) step(id NodeID, ev Event) {

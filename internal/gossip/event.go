@@ -15,6 +15,7 @@ const (
 	TimerFired                        // Event.Timer, which a SetTimer action set, is due
 	Leave                             // the node will end: its peers must get its messages, see Node.Leaving
 	ExchangeWith                      // the driver paired the node with Event.Peer, see Protocol.Pairing
+	CatchUp                           // fetch lost messages from Event.Peer, with any protocol
 )
 
 // Event is one thing that happened to a node. Only the fields that its kind needs are set.
@@ -23,7 +24,7 @@ type Event struct {
 	Relays uint8 // Publish: the relay limit, 1 to MaxRelays
 	Timer  Timer
 	Peer   NodeID
-	Packet *Packet // Receive: the node does not keep it after the Step
+	Packet *Packet // Receive: the node may change it, and does not keep it after the Step
 	Text   string  // Publish: UTF-8, not empty
 }
 
@@ -34,6 +35,8 @@ const (
 	Send     ActionKind = iota + 1 // put Action.Packet on the link to Action.Peer, if it is up
 	Deliver                        // Action.Packet brought a new message: inform whoever waits for it
 	SetTimer                       // at Action.At or soon after, call Step with TimerFired and Action.Timer
+	Conflict                       // Action.Peer sent another text for a key; that of Action.Packet stays
+	Replace                        // the same, and that text has replaced the stored one
 )
 
 // Action is one thing that the driver has to do. The order in which Step returns actions counts.
@@ -55,6 +58,7 @@ const (
 	timerAntiEntropy                  // the next cycle of anti-entropy
 	timerAnnounce                     // Plumtree sends its announcements
 	timerGraft                        // Plumtree: an announced message is overdue
+	timerForget                       // messages have become too old, see Limits.Retain
 )
 
 // resettableTimer is a timer of which only the last setting counts. It holds the time when it is due, 0

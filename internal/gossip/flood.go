@@ -17,9 +17,9 @@ import (
 // A node with one peer has nobody to relay to, so its peer gets nothing from it.
 type flood struct {
 	emptyMethods
-	first   linkCounts         // of the first message
-	more    chunks[linkCounts] // of the others: message i is at i-1
-	changes uint32             // how often a link came up or went down
+	first   linkCounts          // of the first message
+	more    *chunks[linkCounts] // of the others: message i is at i-1
+	changes uint32              // how often a link came up or went down
 }
 
 // linkCounts says how often one message crossed each link of the node.
@@ -53,7 +53,7 @@ type linkCount struct {
 func (f *flood) countsOf(n *Node, i int) *linkCounts {
 	c := &f.first
 	if i > 0 {
-		for f.more.len() < i {
+		for f.moreCounts().len < i {
 			f.more.add(linkCounts{})
 		}
 		c = f.more.at(i - 1)
@@ -66,6 +66,15 @@ func (f *flood) countsOf(n *Node, i int) *linkCounts {
 	}
 	return c
 }
+
+func (f *flood) moreCounts() *chunks[linkCounts] {
+	if f.more == nil {
+		f.more = new(chunks[linkCounts])
+	}
+	return f.more
+}
+
+func (f *flood) forgot(n *Node) { f.moreCounts().dropBefore(n.store.Start() - 1) }
 
 // Up to countScanLimit counters, a scan is faster than a binary search.
 const countScanLimit = 16
@@ -137,6 +146,9 @@ func (f *flood) receive(n *Node, from NodeID, p *Packet) {
 	}
 	c.accepted++
 	path := n.store.addArrival(n, i, p.Path, true)
+	if path == nil { // there is no room for it, but the peers get it
+		path = n.Paths().Append(p.Path, n.id)
+	}
 	here := Packet{Kind: Relay, Message: n.store.record(i).Message, Path: path, Relays: r}
 	if !known {
 		n.deliver(from, here)

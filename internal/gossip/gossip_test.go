@@ -128,7 +128,7 @@ func TestNoKeyIsUsedTwice(t *testing.T) {
 
 func TestCheckRefusesForgedPackets(t *testing.T) {
 	peers := PeerList{2, 3}
-	n, err := New(Config{ID: 1, Peers: &peers, Rand: testRand()})
+	n, err := New(Config{ID: 1, Peers: &peers, Rand: testRand(), Limits: Limits{Text: 4}})
 	require.NoError(t, err)
 	packet := func(text string, relays uint8, path ...NodeID) Packet {
 		key := Key{Origin: 5, Time: 1024}
@@ -146,7 +146,7 @@ func TestCheckRefusesForgedPackets(t *testing.T) {
 		{"begins elsewhere", packet("x", 1, 4, 2), "begins at node 4"},
 		{"no path", packet("x", 1), "ends at node 0"},
 		{"goes nowhere", packet("x", 1, 5, 5, 2), "from node 5 to itself"},
-		{"another text under the same key", packet("y", 1, 5, 2), "same time"},
+		{"too long", packet("12345", 1, 5, 2), "the limit is 4"},
 		{"relay limit 0", packet("x", 0, 5, 2), "relay limit"},
 		{"relay limit 65", packet("x", 65, 5, 2), "relay limit"},
 	}

@@ -40,14 +40,16 @@ func (h *hybrid) repaired(n *Node, i int) bool {
 	return h.backstop.repaired(n, i)
 }
 
+func (h *hybrid) forgot(n *Node) { h.rumor.forgot(n) }
+
 func (h *hybrid) linkChanged(n *Node, peer NodeID, up bool) {
 	h.backstop.linkChanged(n, peer, up)
 }
 
 func (h *hybrid) receive(n *Node, from NodeID, p *Packet) {
-	before := n.store.Len()
+	before := n.store.end
 	h.rumor.receive(n, from, p)
-	if n.store.Len() > before {
+	if n.store.end > before {
 		h.backstop.published(n, before)
 	}
 }

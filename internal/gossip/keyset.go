@@ -3,20 +3,23 @@ package gossip
 import (
 	"cmp"
 	"slices"
+
+	"github.com/cespare/xxhash/v2"
 )
 
 // keySet is a set of keys in ascending order, by time and then by origin. New keys nearly always belong
 // near the end, so few entries have to move.
 type keySet []entry
 
-// entry is a key and its position in the store.
+// entry is the key of a message, the hash of its text, and its position in the store.
 type entry struct {
 	Key
-	position int32
+	textHash uint32
+	position int
 	sum      Fingerprint // of all keys up to this one: two sums give the fingerprint of a range
 }
 
-// Fingerprint is the sum of the hashes of a set of keys. Its two words are added up separately, modulo
+// Fingerprint is the sum of the hashes of a set of messages. Its two words are added up separately, modulo
 // 2^64. Two different sets have the same fingerprint by chance only once in 2^128, but an attacker
 // could find such sets.
 type Fingerprint [2]uint64
@@ -29,10 +32,13 @@ func (f Fingerprint) minus(g Fingerprint) Fingerprint {
 	return Fingerprint{f[0] - g[0], f[1] - g[1]}
 }
 
-// fingerprint returns the hash of one key.
-func (k Key) fingerprint() Fingerprint {
-	a := mix64(uint64(k.Time) ^ Scramble(uint64(k.Origin)))
-	return Fingerprint{a, mix64(a + 0xd1b54a32d192ed03)}
+// textHash tells two texts with the same key apart.
+func (m *Message) textHash() uint32 { return uint32(xxhash.Sum64String(m.Text)) }
+
+// fingerprint returns the hash of one message.
+func (e *entry) fingerprint() Fingerprint {
+	a := mix64(uint64(e.Time) ^ Scramble(uint64(e.Origin)))
+	return Fingerprint{a, mix64(a + 0xd1b54a32d192ed03 + uint64(e.textHash))}
 }
 
 // Scramble maps neighboring numbers to unrelated ones, for seeds and for random choices by number.
@@ -66,14 +72,18 @@ func (s *keySet) add(added []entry) {
 		}
 	}
 	*s = all
+	all.sumFrom(old)
+}
+
+// sumFrom computes the sums from the i-th entry on.
+func (s keySet) sumFrom(i int) {
 	var sum Fingerprint
-	if old > 0 {
-		sum = all[old-1].sum
+	if i > 0 {
+		sum = s[i-1].sum
 	}
-	for i := range all[old:] {
-		e := &all[old+i]
-		sum = sum.plus(e.Key.fingerprint())
-		e.sum = sum
+	for ; i < len(s); i++ {
+		sum = sum.plus(s[i].fingerprint())
+		s[i].sum = sum
 	}
 }
 
@@ -90,5 +100,5 @@ func (s keySet) fingerprint() Fingerprint {
 	if len(s) == 0 {
 		return Fingerprint{}
 	}
-	return s[len(s)-1].sum.minus(s[0].sum).plus(s[0].Key.fingerprint())
+	return s[len(s)-1].sum.minus(s[0].sum).plus(s[0].fingerprint())
 }

@@ -33,6 +33,8 @@ func keysInOrder(order string, n int, rng *rand.Rand) []Key {
 	return keys
 }
 
+func fingerprintOf(k Key) Fingerprint { return (&entry{Key: k}).fingerprint() }
+
 func orders() []string {
 	return []string{"ascending", "descending", "random", "nearly ascending", "into a gap"}
 }
@@ -55,7 +57,7 @@ func requireLikeSlice(t require.TestingT, o keySet, keys []Key, step int) {
 			require.Equal(t, k, o[i].Key)
 			require.Equal(t, k, keys[o[i].position], "the position goes with its key")
 		}
-		sum = sum.plus(k.fingerprint())
+		sum = sum.plus(fingerprintOf(k))
 	}
 	all := o.between(Bound{}, LastBound())
 	require.Len(t, all, len(sorted))
@@ -69,7 +71,7 @@ func orderOf(keys []Key, atATime int) (o keySet) {
 	for i := 0; i < len(keys); i += atATime {
 		var added []entry
 		for k, key := range keys[i:min(i+atATime, len(keys))] {
-			added = append(added, entry{Key: key, position: int32(i + k)})
+			added = append(added, entry{Key: key, position: i + k})
 		}
 		o.add(added)
 	}
@@ -108,13 +110,13 @@ func TestFingerprintsTellSetsApart(t *testing.T) {
 	for origin := NodeID(1); origin <= 100; origin++ {
 		for ns := int64(1); ns <= 100; ns++ {
 			k := Key{Origin: origin, Time: ns}
-			other, taken := seen[k.fingerprint()]
+			other, taken := seen[fingerprintOf(k)]
 			require.False(t, taken, "%v is like %v", k, other)
-			seen[k.fingerprint()] = k
+			seen[fingerprintOf(k)] = k
 		}
 	}
-	a, b := Key{1, 5}.fingerprint(), Key{2, 4}.fingerprint()
-	c, d := Key{1, 4}.fingerprint(), Key{2, 5}.fingerprint()
+	a, b := fingerprintOf(Key{1, 5}), fingerprintOf(Key{2, 4})
+	c, d := fingerprintOf(Key{1, 4}), fingerprintOf(Key{2, 5})
 	assert.NotEqual(t, a.plus(b), c.plus(d), "sums of origins and times do not show through")
 	assert.Equal(t, a, a.plus(b).minus(b))
 }

@@ -21,6 +21,7 @@ type Config struct {
 	MaxNodes int       // no node of the network has a larger id; 0 means DefaultMaxNodes
 	Protocol *Protocol // nil means the default protocol with its defaults
 	Value    float64   // see NodeConfig.Value
+	Limits   Limits
 
 	// Rand is the only source of randomness. Nodes on one goroutine may share it.
 	Rand *rand.Rand
@@ -31,7 +32,7 @@ type Config struct {
 // second before its message times run ahead of its clock.
 const DefaultMaxNodes = 1024
 
-// Default limits of a real node, in bytes. The core itself has none.
+// Default limits of a real node, in bytes.
 const (
 	DefaultTextLimit  = 1 << 20   // of one text
 	DefaultStoreLimit = 512 << 20 // of all messages that a node stores
@@ -55,6 +56,7 @@ func New(cfg Config) (*Node, error) {
 		return nil, fmt.Errorf("node %d: %w", cfg.ID, err)
 	}
 	shared.paths.reuse()
+	shared.limits.Limits = cfg.Limits
 	n := new(Node)
 	return n, shared.Init(n, NodeConfig{ID: cfg.ID, Peers: cfg.Peers, Value: cfg.Value})
 }
@@ -90,8 +92,8 @@ func (n *Node) Pushes() bool {
 }
 
 // Step handles one event, at the given time since the Unix epoch, and appends to actions what the
-// driver has to do. It refuses a text or a relay limit that no message can have, and an event without
-// what its kind needs. Packets must have passed Check.
+// driver has to do. It refuses a text or a relay limit that no message can have, a text for which there
+// is no room (ErrFull), and an event without what its kind needs. Packets must have passed Check.
 func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, error) {
 	shared := n.store.shared
 	shared.now, shared.actions = now, actions
@@ -127,9 +129,14 @@ func (n *Node) handle(ev *Event) error {
 	switch ev.Kind {
 	case Start:
 		n.protocol.start(n)
+		n.forgetOld()
 	case Publish:
 		if err := checkPublished(ev.Text, ev.Relays); err != nil {
 			return err
+		}
+		n.Paths().discard()
+		if !n.store.tryRoom(ev.Text) {
+			return ErrFull
 		}
 		n.publish(ev)
 	case Receive:
@@ -143,13 +150,21 @@ func (n *Node) handle(ev *Event) error {
 		}
 		n.linkChanged(ev.Kind, ev.Peer)
 	case TimerFired:
-		if ev.Timer == timerSession {
+		switch ev.Timer {
+		case timerSession:
 			n.ensureSessions().timerFired(n)
-		} else {
+		case timerForget:
+			n.forgetOld()
+		default:
 			n.protocol.timerFired(n, ev.Timer)
 		}
 	case Leave:
+		for k := range n.peers.Len() {
+			n.deliverSpares(n.peers.At(k))
+		}
 		n.ensureSessions().leave(n)
+	case CatchUp:
+		n.ensureSessions().pullFrom(n, ev.Peer)
 	case ExchangeWith:
 		if p, ok := n.protocol.(exchanger); ok {
 			p.exchangeWith(n, ev.Peer)
@@ -175,6 +190,7 @@ func (n *Node) linkChanged(kind EventKind, peer NodeID) {
 			n.sessions.linkDown(n, peer)
 		}
 		n.protocol.linkChanged(n, peer, false)
+		n.deliverSpares(peer)
 	case LinkDrained:
 		if n.guaranteesDelivery {
 			n.send(peer, Packet{Kind: Poke, Number: Dropped})
@@ -200,6 +216,17 @@ func (n *Node) publish(ev *Event) {
 	n.protocol.published(n, i)
 }
 
+// Restore stores a message that an earlier process of this node had, with its first arrival. It is for the
+// time before Start. The message was within the limits then, so they do not apply.
+func (n *Node) Restore(m *Message, relays uint8, first Arrival) {
+	i, known := n.store.Find(m.Key)
+	if !known {
+		n.store.addArrivalHere(n, n.store.add(m, relays), first.Path, first.At)
+	} else if m.beats(n.store.record(i).Message) {
+		n.store.replace(i, m)
+	}
+}
+
 // newKey returns a key that no stored message has. After a restart with a clock that was set back, old
 // messages can have the next times.
 func (n *Node) newKey() Key {
@@ -212,11 +239,19 @@ func (n *Node) newKey() Key {
 }
 
 func (n *Node) receive(from NodeID, p *Packet) {
+	if p.Kind == Repair {
+		n.ensureSessions().extendTimeout(n, from)
+	}
+	if !p.Kind.Payload() || n.screen(from, p) {
+		n.dispatch(from, p)
+	}
+}
+
+func (n *Node) dispatch(from NodeID, p *Packet) {
 	switch {
 	case p.Kind == Sync:
 		n.ensureSessions().receive(n, from, &p.Control.Sync)
 	case p.Kind == Repair:
-		n.ensureSessions().extendTimeout(n, from)
 		if _, known := n.store.Find(p.Message.Key); known {
 			return // it came in another way first, and a repair brings no paths
 		}
@@ -256,8 +291,9 @@ func (n *Node) packetFor(kind PacketKind, i int) Packet {
 }
 
 // relayToPeers sends the message at position i to all peers but one.
-func (n *Node) relayToPeers(i int, except NodeID) {
-	p := n.packetFor(Relay, i)
+func (n *Node) relayToPeers(i int, except NodeID) { n.sendToPeers(n.packetFor(Relay, i), except) }
+
+func (n *Node) sendToPeers(p Packet, except NodeID) {
 	for k := range n.peers.Len() {
 		if peer := n.peers.At(k); peer != except {
 			n.send(peer, p)
@@ -330,8 +366,8 @@ func (n *Node) checkMessage(from NodeID, p Packet) error {
 	if node := p.Path.repeats(); node != 0 {
 		return fmt.Errorf("the path goes from node %d to itself", node)
 	}
-	if i, ok := n.store.Find(p.Message.Key); ok && n.store.record(i).Message.Text != p.Message.Text {
-		return fmt.Errorf("another message of node %d has the same time %d", p.Message.Origin, p.Message.Time)
+	if limit := n.store.shared.limits.Text; limit > 0 && len(p.Message.Text) > limit {
+		return fmt.Errorf("the text has %d bytes, the limit is %d", len(p.Message.Text), limit)
 	}
 	return nil
 }

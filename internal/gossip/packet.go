@@ -139,6 +139,7 @@ type SyncPacket struct {
 	Reply   bool   // from the responder
 	Push    bool   // the initiator sends messages that the responder lacks
 	Pull    bool   // the initiator gets messages that it lacks
+	Full    bool   // the sender has no room: it gets only the messages that it asks for
 	Ranges  []Range
 	Want    []Key // messages that the sender asks for
 }
@@ -157,5 +158,6 @@ type Range struct {
 	List        bool
 	Count       int
 	Fingerprint Fingerprint
-	Keys        []Key // ascending
+	Keys        []Key    // ascending
+	TextHashes  []uint32 // one for each key, or none
 }

@@ -17,12 +17,14 @@ func NewPath(ids []NodeID) *Path { return new(PathAllocator).New(ids) }
 // Append returns a new path: p, then the given node.
 func (p *Path) Append(node NodeID) *Path { return new(PathAllocator).Append(p, node) }
 
-// PathAllocator allocates paths in blocks. A block stays in memory as long as any path in it.
+// PathAllocator allocates paths. Without a cache it does so in blocks, which stay in memory as long as any
+// path in them. With a cache it cannot: each block would point to an older one, and none would ever be freed.
 type PathAllocator struct {
 	blocks slab[Path]
 	// recent caches paths by their hash, so that a path that comes again takes no memory. In a small
 	// network nearly all do. It is nil without a cache.
 	recent []*Path
+	newest *Path
 	bytes  int64 // taken by the elements that were made since takeBytes
 }
 
@@ -36,6 +38,7 @@ func (a *PathAllocator) reuse() { a.recent = make([]*Path, recentPaths) }
 
 // New returns the path through the given nodes, nil for none.
 func (a *PathAllocator) New(ids []NodeID) (p *Path) {
+	a.discard()
 	for _, id := range ids {
 		p = a.Append(p, id)
 	}
@@ -57,12 +60,15 @@ func (a *PathAllocator) Append(p *Path, node NodeID) *Path {
 		}
 	}
 	a.bytes += pathBytes
-	next := &a.blocks.take(1)[0]
+	var next *Path
+	if a.recent == nil {
+		next = &a.blocks.take(1)[0]
+	} else {
+		next = new(Path)
+		a.recent[hash%recentPaths], a.newest = next, next
+	}
 	next.before, next.last, next.hash = p, node, hash
 	next.length, next.digits = int32(p.Len()+1), int32(p.Digits())+digits(node)
-	if a.recent != nil {
-		a.recent[hash%recentPaths] = next
-	}
 	return next
 }
 
@@ -71,6 +77,14 @@ func (a *PathAllocator) takeBytes() int64 {
 	bytes := a.bytes
 	a.bytes = 0
 	return bytes
+}
+
+// discard takes the elements out of the cache that were made since takeBytes. Nobody has counted their
+// memory, so no later path may get them for free.
+func (a *PathAllocator) discard() {
+	for p, left := a.newest, a.takeBytes(); p != nil && left > 0; p, left = p.before, left-pathBytes {
+		a.recent[p.hash%recentPaths] = nil
+	}
 }
 
 // Len returns the number of nodes on the path.

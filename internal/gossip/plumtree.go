@@ -44,7 +44,7 @@ type plumtreeConfig struct {
 
 // announcement is a message that the node will announce to its lazy peers, except to the one that sent it.
 type announcement struct {
-	position int32
+	position int
 	from     NodeID
 }
 
@@ -119,7 +119,7 @@ func (t *plumtree) spread(n *Node, i int, from NodeID) {
 	if len(t.lazy) == 0 || len(t.lazy) == 1 && t.lazy[0] == from {
 		return
 	}
-	t.announcements = append(t.announcements, announcement{int32(i), from})
+	t.announcements = append(t.announcements, announcement{i, from})
 	if t.cfg.announceDelay == 0 {
 		t.sendAnnouncements(n)
 	} else {
@@ -138,7 +138,7 @@ func (t *plumtree) announceTo(n *Node, peer NodeID) {
 	notices := make([]Notice, 0, len(t.announcements))
 	for _, a := range t.announcements {
 		if a.from != peer {
-			notices = append(notices, n.hopsNotice(int(a.position)))
+			notices = append(notices, n.hopsNotice(a.position))
 		}
 	}
 	if len(notices) > 0 {
@@ -286,6 +286,11 @@ func (t *plumtree) repaired(n *Node, i int) bool {
 		}
 	}
 	return true
+}
+
+func (t *plumtree) forgot(n *Node) {
+	isForgotten := func(a announcement) bool { return !n.store.Has(a.position) }
+	t.announcements = slices.DeleteFunc(t.announcements, isForgotten)
 }
 
 // linkChanged makes the link eager, as in the paper. A peer without a link is not asked for messages.

@@ -85,7 +85,7 @@ func (t *plumtree) graftOverdue(n *Node) {
 		if m == nil || m.graftAt != next.at {
 			continue // it has arrived, or its time was changed
 		}
-		if len(m.announcers) == 0 || m.grafts >= maxGrafts*len(m.announcers) {
+		if len(m.announcers) == 0 || m.grafts >= maxGrafts*len(m.announcers) || n.store.declines(key) {
 			delete(t.missing, key) // give up: a peer whose link comes back reconciles
 			continue
 		}

@@ -26,6 +26,10 @@ type protocolState interface {
 	// reconcile with it.
 	repaired(n *Node, i int) (spread bool)
 
+	// forgot is called when the store has forgotten messages. The protocol must not use their positions any
+	// more, see Store.Has.
+	forgot(n *Node)
+
 	// linkChanged is called when the link to a peer comes up or goes down. Links that are up from the start
 	// are not reported, and a link can come up twice in a row.
 	linkChanged(n *Node, peer NodeID, up bool)
@@ -45,6 +49,7 @@ type emptyMethods struct{}
 func (emptyMethods) start(*Node)                     {}
 func (emptyMethods) published(*Node, int)            {}
 func (emptyMethods) repaired(*Node, int) bool        { return false }
+func (emptyMethods) forgot(*Node)                    {}
 func (emptyMethods) linkChanged(*Node, NodeID, bool) {}
 func (emptyMethods) timerFired(*Node, Timer)         {}
 func (emptyMethods) active() bool                    { return false }

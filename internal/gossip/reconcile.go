@@ -31,6 +31,9 @@ func (p *SyncPacket) check() error {
 			return fmt.Errorf("range %d of a reconciliation does not follow the one before it", i+1)
 		}
 		last = r.To
+		if len(r.TextHashes) > 0 && len(r.TextHashes) != len(r.Keys) {
+			return fmt.Errorf("range %d of a reconciliation does not have one hash for each key", i+1)
+		}
 		for j, k := range r.Keys {
 			inRange := compareKeys(k, r.From) >= 0 && compareKeys(k, r.To) < 0
 			if !inRange || j > 0 && compareKeys(r.Keys[j-1], k) >= 0 {
@@ -54,13 +57,14 @@ func (k Key) valid() bool { return k.Origin >= 1 && k.Origin <= MaxNodeID && k.T
 
 // reconciliation is the reply to one packet: ranges and keys for the next packet, and the messages to send.
 type reconciliation struct {
-	store  *Store
-	keys   keySet
-	push   bool // this node sends what the other lacks
-	pull   bool // this node asks for what it lacks
-	ranges []Range
-	want   []Key
-	send   []int32 // positions in the store
+	store    *Store
+	keys     keySet
+	push     bool // this node sends what the other lacks
+	pull     bool // this node asks for what it lacks
+	peerFull bool // see SyncPacket.Full
+	ranges   []Range
+	want     []Key
+	send     []int // positions in the store
 
 	entries int // fingerprints and keys in ranges and want
 	bytes   int // of the texts in send
@@ -75,6 +79,7 @@ func (r *reconciliation) startWithAll() { r.split(Bound{}, LastBound()) }
 // answer handles a packet of the other node. The messages that it asks for come first. If they do not
 // all fit, the reply has a fingerprint instead of the rest, so that the other node asks again.
 func (r *reconciliation) answer(p *SyncPacket) {
+	r.peerFull = p.Full
 	served := 0
 	if r.push {
 		served = r.sendWanted(p.Want)
@@ -111,21 +116,21 @@ func (r *reconciliation) sendWanted(want []Key) int {
 		if !ok {
 			continue
 		}
-		if r.full() {
+		if r.atLimit() {
 			return i
 		}
-		r.addRepair(int32(position))
+		r.addRepair(position)
 	}
 	return len(want)
 }
 
-func (r *reconciliation) full() bool {
+func (r *reconciliation) atLimit() bool {
 	return len(r.send) >= maxRepairs || r.bytes >= maxRepairBytes
 }
 
-func (r *reconciliation) addRepair(position int32) {
+func (r *reconciliation) addRepair(position int) {
 	r.send = append(r.send, position)
-	r.bytes += len(r.store.record(int(position)).Message.Text)
+	r.bytes += len(r.store.record(position).Message.Text)
 }
 
 func (r *reconciliation) compareFingerprint(theirs *Range) {
@@ -144,11 +149,11 @@ func (r *reconciliation) split(from, to Bound) {
 	mine := r.keys.between(from, to)
 	n := len(mine)
 	if n < listBelow {
-		keys := make([]Key, n)
+		keys, hashes := make([]Key, n), make([]uint32, n)
 		for i := range keys {
-			keys[i] = mine[i].Key
+			keys[i], hashes[i] = mine[i].Key, mine[i].textHash
 		}
-		r.ranges = append(r.ranges, Range{From: from, To: to, List: true, Keys: keys})
+		r.ranges = append(r.ranges, Range{From: from, To: to, List: true, Keys: keys, TextHashes: hashes})
 		r.entries += n + 1
 		return
 	}
@@ -171,9 +176,12 @@ func (r *reconciliation) fingerprint(from, to Bound) {
 // compareList replies to a list of keys. It returns the bound up to which it came: the end of the list,
 // unless the messages to send do not fit.
 func (r *reconciliation) compareList(theirs *Range) Bound {
+	own := r.keys.between(theirs.From, theirs.To)
 	if r.pull {
-		for _, key := range theirs.Keys {
-			if _, have := r.store.Find(key); !have {
+		for k, key := range theirs.Keys {
+			i := own.rank(key)
+			have := i < len(own) && theirs.lists(k, &own[i])
+			if !have && !r.store.declines(key) {
 				r.want = append(r.want, key)
 				r.entries++
 			}
@@ -182,16 +190,27 @@ func (r *reconciliation) compareList(theirs *Range) Bound {
 	if !r.push {
 		return theirs.To
 	}
-	for _, mine := range r.keys.between(theirs.From, theirs.To) {
-		if _, have := slices.BinarySearchFunc(theirs.Keys, mine.Key, compareKeys); have {
+	for _, mine := range own {
+		if k, _ := slices.BinarySearchFunc(theirs.Keys, mine.Key, compareKeys); theirs.lists(k, &mine) {
 			continue
 		}
-		if r.full() {
+		if r.peerFull { // it gets our keys instead; two full nodes would do that for ever
+			if !r.store.Full() {
+				r.split(theirs.From, theirs.To)
+			}
+			break
+		}
+		if r.atLimit() {
 			return mine.Key
 		}
 		r.addRepair(mine.position)
 	}
 	return theirs.To
+}
+
+// lists reports whether the k-th key of a list is that of the entry, with the same text.
+func (r *Range) lists(k int, e *entry) bool {
+	return k < len(r.Keys) && r.Keys[k] == e.Key && (len(r.TextHashes) == 0 || r.TextHashes[k] == e.textHash)
 }
 
 // done reports whether there is nothing left to ask.

@@ -39,7 +39,7 @@ type rumorConfig struct {
 
 // hotMessage is a message in which the node has not lost interest.
 type hotMessage struct {
-	position  int32  // in the store
+	position  int    // in the store
 	count     uint32 // useless cycles in a row; with stop=heard: copies received
 	waiting   uint16 // cycles since it was sent, while no feedback came
 	contacted bool   // in this cycle feedback came; without feedback: it was sent
@@ -155,13 +155,13 @@ func (r *rumor) makeHot(n *Node, i int, heard uint32) {
 		return
 	}
 	if at, found := r.find(i); !found {
-		r.hot = slices.Insert(r.hot, at, hotMessage{position: int32(i), count: heard})
+		r.hot = slices.Insert(r.hot, at, hotMessage{position: i, count: heard})
 	}
 	r.cycleTimer.speedUp(n, &r.cfg.timing)
 }
 
 func (r *rumor) find(i int) (int, bool) {
-	return slices.BinarySearchFunc(r.hot, int32(i), func(h hotMessage, i int32) int {
+	return slices.BinarySearchFunc(r.hot, i, func(h hotMessage, i int) int {
 		return cmp.Compare(h.position, i)
 	})
 }
@@ -169,6 +169,10 @@ func (r *rumor) find(i int) (int, bool) {
 func (r *rumor) repaired(n *Node, i int) bool {
 	r.makeHot(n, i, 1)
 	return true
+}
+
+func (r *rumor) forgot(n *Node) {
+	r.hot = slices.DeleteFunc(r.hot, func(h hotMessage) bool { return !n.store.Has(h.position) })
 }
 
 func (r *rumor) receive(n *Node, from NodeID, p *Packet) {
@@ -232,7 +236,7 @@ func (r *rumor) send(n *Node, peer NodeID) {
 			kept = append(kept, h)
 			continue
 		}
-		n.send(peer, n.packetFor(Relay, int(h.position)))
+		n.send(peer, n.packetFor(Relay, h.position))
 		if r.cfg.usesFeedback() {
 			h.waiting = max(h.waiting, 1)
 		}

@@ -44,9 +44,11 @@ type session struct {
 	pokeAtEnd   bool // it brought messages that the protocol does not pass on
 	peerLacked  bool // the peer lacked messages
 	retries     uint8
-	offered     int32         // messages that this node had at the start; 0 if peerProgress is not needed
+	idleReplies int32         // since a message last went either way
+	offered     int           // messages that this node had at the start; 0 if peerProgress is not needed
 	requestedAt time.Duration // when the node last sent a packet of the session
 	timeoutAt   time.Duration // when the reply is overdue
+	turnEndsAt  time.Duration // of a repair: when the next peer need not wait for it any longer
 }
 
 // If a peer does not reply in sessionTimeout, or in twice the time that replies took lately, the node turns
@@ -57,6 +59,14 @@ const (
 	sessionTimeout    = time.Second
 	maxSessionTimeout = 30 * time.Second
 )
+
+// A peer that lies can make a session last for ever. So the other peers wait for it at most maxTurn, and the
+// node ends it when maxIdleReplies have moved no message.
+const maxTurn = 3 * time.Second
+
+// maxIdleReplies is far more than honest peers need: each reply divides the ranges by splitWays, or settles
+// thousands of keys.
+func maxIdleReplies(messages int) int32 { return int32(32 + messages/256) }
 
 // pullFrom plans a session with a peer that may have new messages.
 func (s *sessions) pullFrom(n *Node, peer NodeID) {
@@ -106,16 +116,16 @@ func (s *sessions) timeout(retries uint8) time.Duration {
 	return min(max(s.replyTimeout(), sessionTimeout)<<retries, maxSessionTimeout)
 }
 
-// startNextPull starts the next planned session, unless one still pulls. One that is retried does not
-// count: its peer may be stuck.
+// startNextPull starts the next planned session, unless one still has its turn. One that is retried has
+// not: its peer may be stuck.
 func (s *sessions) startNextPull(n *Node) {
-	busy := func(a session) bool { return a.repair && a.retries == 0 }
+	busy := func(a session) bool { return a.repair && a.retries == 0 && n.now() < a.turnEndsAt }
 	if len(s.pullQueue) == 0 || slices.ContainsFunc(s.active, busy) {
 		return
 	}
 	peer := s.pullQueue[0]
 	s.pullQueue = slices.Delete(s.pullQueue, 0, 1)
-	s.start(n, session{peer: peer, pull: true, repair: true})
+	s.start(n, session{peer: peer, pull: true, repair: true, turnEndsAt: n.now() + maxTurn})
 }
 
 // start starts a session, in place of any other of the same kind with the same peer.
@@ -124,7 +134,7 @@ func (s *sessions) start(n *Node, begun session) {
 		return a.peer == begun.peer && a.repair == begun.repair && a.leave == begun.leave
 	})
 	s.lastNumber++
-	begun.number = s.lastNumber
+	begun.number, begun.idleReplies = s.lastNumber, 0
 	begun.requestedAt, begun.timeoutAt = n.now(), n.now()+s.timeout(begun.retries)
 	s.active = append(s.active, begun)
 	r := newReconciliation(&n.store, begun.push, begun.pull)
@@ -136,6 +146,7 @@ func (s *sessions) start(n *Node, begun session) {
 func (n *Node) sendSync(s session, reply bool, r *reconciliation) {
 	n.send(s.peer, Packet{Kind: Sync, Control: &Control{Sync: SyncPacket{
 		Session: s.number, Reply: reply, Push: s.push, Pull: s.pull, Ranges: r.ranges, Want: r.want,
+		Full: n.store.Full(),
 	}}})
 }
 
@@ -157,7 +168,14 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 	r := newReconciliation(&n.store, a.push, a.pull)
 	r.answer(p)
 	n.sendRepairs(from, r)
-	a.peerLacked = a.peerLacked || len(r.send) > 0
+	a.idleReplies++
+	if len(r.send) > 0 {
+		a.peerLacked, a.idleReplies = true, 0
+	}
+	if a.idleReplies > maxIdleReplies(n.store.Len()) {
+		s.end(n, i)
+		return
+	}
 	if !r.done() {
 		a.retries = 0
 		a.requestedAt, a.timeoutAt = n.now(), n.now()+s.timeout(0)
@@ -168,7 +186,7 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 		s.start(n, *a)
 		return
 	}
-	s.handedOn = s.handedOn || a.leave
+	s.handedOn = s.handedOn || a.leave && !p.Full
 	if a.offered > 0 && !a.peerLacked {
 		s.peerProgress.set(from, a.offered)
 	}
@@ -177,7 +195,7 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 
 func (n *Node) sendRepairs(peer NodeID, r *reconciliation) {
 	for _, position := range r.send {
-		n.send(peer, n.packetFor(Repair, int(position)))
+		n.send(peer, n.packetFor(Repair, position))
 	}
 }
 
@@ -198,13 +216,7 @@ func (s *sessions) end(n *Node, i int) {
 }
 
 // poke tells all peers but one to reconcile with this node.
-func (n *Node) poke(except NodeID) {
-	for k := range n.peers.Len() {
-		if peer := n.peers.At(k); peer != except {
-			n.send(peer, Packet{Kind: Poke})
-		}
-	}
-}
+func (n *Node) poke(except NodeID) { n.sendToPeers(Packet{Kind: Poke}, except) }
 
 // schedulePoke makes sure that our other peers learn of a message that a repair brought. They get a Poke when
 // the session that pulls from that peer ends, or soon if the peer sent the message unasked.
@@ -229,7 +241,7 @@ func (s *sessions) schedulePoke(n *Node, peer NodeID) {
 func (s *sessions) extendTimeout(n *Node, peer NodeID) {
 	for i := range s.active {
 		if a := &s.active[i]; a.peer == peer {
-			a.timeoutAt = max(a.timeoutAt, n.now()+s.timeout(0))
+			a.timeoutAt, a.idleReplies = max(a.timeoutAt, n.now()+s.timeout(0)), 0
 		}
 	}
 }
@@ -281,6 +293,9 @@ func (s *sessions) setTimer(n *Node) {
 	for _, a := range s.active {
 		if first == 0 || a.timeoutAt < first {
 			first = a.timeoutAt
+		}
+		if a.turnEndsAt > n.now() {
+			first = min(first, a.turnEndsAt)
 		}
 	}
 	if first != 0 {

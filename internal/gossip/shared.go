@@ -16,6 +16,7 @@ type Shared struct {
 	paths        PathAllocator
 	arrivals     slab[Arrival]
 	linkCounts   slab[linkCount] // of flooding
+	limits       limits          // only a single node has any
 	lastLookup   lastLookup
 	lastFeedback [2]*Control // about a relay that was not needed, and one that was
 

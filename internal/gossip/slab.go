@@ -1,5 +1,7 @@
 package gossip
 
+import "slices"
+
 // slab cuts small slices from large blocks: what lives long anyway needs fewer allocations. The size of
 // the blocks doubles from one element up to slabSize, so that a small network takes little memory.
 type slab[T any] struct {
@@ -20,41 +22,31 @@ func (s *slab[T]) take(n int) []T {
 	return taken
 }
 
-// chunks is a list that moves no more than chunkSize elements when it grows. All chunks but the last
-// are full.
-type chunks[T any] [][]T
+// chunks is a list that moves no more than chunkSize elements when it grows, and that can free its beginning.
+type chunks[T any] struct {
+	list    [][]T // all but the last are full
+	dropped int   // chunks before the list
+	len     int   // elements, with the dropped ones
+}
 
 const chunkSize = 256
 
-func (c chunks[T]) len() int {
-	if len(c) == 0 {
-		return 0
-	}
-	return (len(c)-1)*chunkSize + len(c[len(c)-1])
-}
-
 // at returns the i-th element. The pointer is valid until the next add.
-func (c chunks[T]) at(i int) *T { return &c[i/chunkSize][i%chunkSize] }
+func (c *chunks[T]) at(i int) *T { return &c.list[i/chunkSize-c.dropped][i%chunkSize] }
 
 func (c *chunks[T]) add(element T) {
-	switch n := c.len(); {
-	case n == 0:
-		*c = append(*c, nil) // the first chunk grows as needed: many lists are short
-	case n%chunkSize == 0:
-		*c = append(*c, make([]T, 0, chunkSize))
+	if c.len%chunkSize == 0 {
+		// The first chunk grows as needed: many lists are short.
+		c.list = append(c.list, make([]T, 0, min(c.len, chunkSize)))
 	}
-	last := &(*c)[len(*c)-1]
+	last := &c.list[len(c.list)-1]
 	*last = append(*last, element)
+	c.len++
 }
 
-// MessageAllocator allocates messages in blocks, for a node that keeps nearly all of them.
-type MessageAllocator struct {
-	blocks slab[Message]
-}
-
-// New returns a message.
-func (a *MessageAllocator) New(key Key, text string) *Message {
-	m := &a.blocks.take(1)[0]
-	m.Key, m.Text = key, text
-	return m
+// dropBefore frees the chunks before that of the i-th element. The other elements keep their numbers.
+func (c *chunks[T]) dropBefore(i int) {
+	whole := i / chunkSize
+	c.list = slices.Delete(c.list, 0, min(whole-c.dropped, len(c.list)))
+	c.dropped, c.len = whole, max(c.len, whole*chunkSize)
 }

@@ -1,6 +1,9 @@
 package gossip
 
-import "time"
+import (
+	"iter"
+	"time"
+)
 
 // Arrival is one copy of a message that the node received.
 type Arrival struct {
@@ -15,22 +18,26 @@ type Record struct {
 	Arrivals    []Arrival
 	WithoutPath uint32 // number of further arrivals, whose paths are not kept
 	Relays      uint8  // relay limit
+	bytes       int64  // see Store.Bytes
 }
 
-// Store holds the messages of one node, in order of delivery. Messages and arrivals are only ever added.
+// Store holds the messages of one node. The position of a message is its number in the order of delivery,
+// from 0. It never changes: a forgotten message leaves a gap.
 type Store struct {
 	shared *Shared
-	bytes  int64
 	first  Record // not in more: most simulated nodes have one message
-	len    int32
+	end    int
 	more   *records // nil while there is only one message
 }
 
 // records is what only a store with several messages needs.
 type records struct {
-	rest   chunks[Record] // all but the first
-	index  index          // nil while a scan is faster
-	sorted keySet         // the keys at the last reconciliation
+	rest      chunks[Record] // all but the first; a gap is a zero Record
+	bytes     int64          // of these, and of the spares
+	index     index          // nil while a scan is faster
+	sorted    keySet         // the keys at the last reconciliation
+	start     int            // all positions before it are gaps
+	forgotten int            // the number of gaps
 }
 
 // lastLookup remembers the last Find in the stores of a Shared. A packet is looked up twice: in Check
@@ -38,7 +45,7 @@ type records struct {
 type lastLookup struct {
 	store    *Store
 	key      Key
-	position int32
+	position int
 	found    bool
 }
 
@@ -53,9 +60,50 @@ const (
 )
 
 // Len returns the number of messages.
-func (s *Store) Len() int { return int(s.len) }
+func (s *Store) Len() int {
+	if s.more == nil {
+		return s.end
+	}
+	return s.end - s.more.forgotten
+}
 
-// At returns the i-th message in order of delivery.
+// End returns the position of the next message: the number of messages, with the forgotten ones.
+func (s *Store) End() int { return s.end }
+
+// Start returns the first position that can have a message.
+func (s *Store) Start() int {
+	if s.more == nil {
+		return 0
+	}
+	return s.more.start
+}
+
+// Has reports whether there still is a message at a position before End.
+func (s *Store) Has(i int) bool { return i >= s.Start() && s.record(i).Message != nil }
+
+// From yields the messages from a position on, with their positions.
+func (s *Store) From(position int) iter.Seq2[int, Record] {
+	return func(yield func(int, Record) bool) {
+		for i := max(position, s.Start()); i < s.end; i++ {
+			if s.Has(i) && !yield(i, s.At(i)) {
+				return
+			}
+		}
+	}
+}
+
+// LenFrom returns the number of messages from a position on.
+func (s *Store) LenFrom(position int) (messages int) {
+	if s.Len() == s.end { // no gaps
+		return s.end - position
+	}
+	for range s.From(position) {
+		messages++
+	}
+	return messages
+}
+
+// At returns the message at a position from Start on, or a zero Record for a gap. The result never changes.
 func (s *Store) At(i int) Record { return *s.record(i) }
 
 // record returns the i-th record. The pointer is valid until the next add.
@@ -74,7 +122,20 @@ func (s *Store) moreRecords() *records {
 }
 
 // Bytes estimates the memory of the stored messages and their paths.
-func (s *Store) Bytes() int64 { return s.bytes }
+func (s *Store) Bytes() int64 {
+	if s.more == nil {
+		return s.first.bytes
+	}
+	return s.first.bytes + s.more.bytes
+}
+
+// charge adds to the bytes of the message at position i.
+func (s *Store) charge(i int, bytes int64) {
+	s.record(i).bytes += bytes
+	if i > 0 {
+		s.more.bytes += bytes
+	}
+}
 
 // Find returns the position of a message, and whether the node has it.
 func (s *Store) Find(key Key) (int, bool) {
@@ -83,15 +144,15 @@ func (s *Store) Find(key Key) (int, bool) {
 		at, found := s.find(key)
 		*m = lastLookup{s, key, at, found}
 	}
-	return int(m.position), m.found
+	return m.position, m.found
 }
 
-func (s *Store) find(key Key) (int32, bool) {
+func (s *Store) find(key Key) (int, bool) {
 	if s.more != nil && s.more.index != nil {
 		return s.more.index.find(s, key)
 	}
-	for i := range s.len {
-		if s.record(int(i)).Message.Key == key {
+	for i := range s.end {
+		if m := s.record(i).Message; m != nil && m.Key == key {
 			return i, true
 		}
 	}
@@ -108,35 +169,38 @@ func (s *Store) Known(key Key, text []byte) *Message {
 }
 
 func (s *Store) add(m *Message, relays uint8) int {
-	i := int(s.len)
-	s.len++
-	s.bytes += recordBytes + int64(len(m.Text))
-	s.shared.lastLookup = lastLookup{s, m.Key, int32(i), true}
+	i := s.end
+	s.end++
+	r := Record{Message: m, Relays: relays, bytes: recordBytes + int64(len(m.Text))}
+	s.shared.lastLookup = lastLookup{s, m.Key, i, true}
 	if i == 0 {
-		s.first = Record{Message: m, Relays: relays}
+		s.first = r
 		return i
 	}
 	more := s.moreRecords()
-	more.rest.add(Record{Message: m, Relays: relays})
+	more.rest.add(r)
+	more.bytes += r.bytes
 	if i == scanLimit {
 		more.index = index{}
-		for j := range i {
-			more.index.add(s, int32(j))
+		for j := range s.From(0) {
+			more.index.add(s, j)
 		}
 	}
-	if i >= scanLimit {
-		more.index.add(s, int32(i))
+	if i > scanLimit {
+		more.index.add(s, i)
 	}
 	return i
 }
 
-// addArrival adds an arrival by a path that ends at the sender. It returns the path to this node, or
-// nil if the node has enough paths of this message. With all it keeps every path.
+// addArrival adds an arrival by a path that ends at the sender. It returns the path to this node, or nil if
+// the node has enough paths of this message, or no room. With all it keeps every path for which there is
+// room.
 func (s *Store) addArrival(n *Node, i int, path *Path, all bool) *Path {
 	r := s.record(i)
-	if !all && n.pathsFull(len(r.Arrivals)) {
+	enough := !all && n.pathsFull(len(r.Arrivals))
+	if enough || len(r.Arrivals) > 0 && !s.hasRoomForPath() {
 		r.WithoutPath++
-		s.shared.paths.takeBytes() // nobody keeps them
+		s.shared.paths.discard()
 		return nil
 	}
 	path = s.shared.paths.Append(path, n.id)
@@ -151,20 +215,21 @@ func (s *Store) addArrivalHere(n *Node, i int, path *Path, at time.Duration) {
 		r.Arrivals = s.shared.arrivals.take(n.arrivalsExpected())[:0]
 	}
 	r.Arrivals = append(r.Arrivals, Arrival{Path: path, At: at})
-	s.bytes += arrivalBytes + s.shared.paths.takeBytes()
+	s.charge(i, arrivalBytes+s.shared.paths.takeBytes())
 }
 
 // sortedKeys returns all keys in ascending order. It only sorts what was added since the last call, so a
 // store that is never reconciled pays nothing for it.
 func (s *Store) sortedKeys() keySet {
 	more := s.moreRecords()
-	known := len(more.sorted)
-	if known == s.Len() {
+	known := len(more.sorted) + more.forgotten // only sorted keys are ever forgotten
+	if known == s.end {
 		return more.sorted
 	}
-	added := make([]entry, s.Len()-known)
+	added := make([]entry, s.end-known)
 	for i := range added {
-		added[i] = entry{Key: s.record(known + i).Message.Key, position: int32(known + i)}
+		m := s.record(known + i).Message
+		added[i] = entry{Key: m.Key, textHash: m.textHash(), position: known + i}
 	}
 	more.sorted.add(added)
 	return more.sorted

@@ -28,6 +28,7 @@ type Sent struct {
 	Node            int     `json:"node"`
 	Accepted        int     `json:"accepted"`
 	Refused         int     `json:"refused"`
+	Holders         int     `json:"holders"` // the fewest of any accepted message
 	Seconds         float64 `json:"seconds"`
 	FirstID         string  `json:"first_id"` // "" if none was accepted
 	LastID          string  `json:"last_id"`
@@ -177,6 +178,7 @@ func (s *lineStream) noteReply(line client.PublishRequest, a wire.PostReply, err
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.sent.Accepted++
+	s.sent.Holders = min(cmp.Or(s.sent.Holders, a.Holders), a.Holders)
 	s.sent.FirstID, s.sent.LastID = cmp.Or(s.sent.FirstID, a.ID), a.ID
 	if now := time.Now(); now.Sub(cmp.Or(s.shown, s.begun)) > 200*time.Millisecond {
 		s.shown = now

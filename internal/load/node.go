@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gossip/internal/client"
@@ -61,6 +62,7 @@ type target struct {
 	cpu     time.Duration // used before the load; 0 where unknown
 	traffic wire.Traffic  // before the load
 	fetched int           // deliveries that were there before the load, or were fetched since
+	lastNS  int64         // the time of the last of these messages
 	missing int           // messages of the run that are not among them
 
 	// For nodes at which messages are published:
@@ -118,6 +120,11 @@ func (n *target) fetch(ctx context.Context, network Network) (arrived []wire.Del
 	fetch := func(ctx context.Context, node Node) (err error) {
 		arrived, err = node.Deliveries(ctx, n.fetched)
 		n.fetched += len(arrived)
+		// If the node forgets messages, that count falls behind, and some deliveries come again.
+		isLast := func(d wire.Delivery) bool { return d[1] == n.lastNS }
+		if arrived = arrived[slices.IndexFunc(arrived, isLast)+1:]; len(arrived) > 0 {
+			n.lastNS = arrived[len(arrived)-1][1]
+		}
 		return err
 	}
 	n.ask(ctx, network, observe.Timeout, "ask node %d what arrived", fetch)
@@ -136,7 +143,7 @@ func (n *target) ask(ctx context.Context, network Network, within time.Duration,
 	}
 	defer node.Close()
 	if pid := node.Identity().PID; pid != n.pid { // it was restarted, and counts from 0
-		n.pid, n.cpu, n.traffic, n.fetched = pid, 0, wire.Traffic{}, 0
+		n.pid, n.cpu, n.traffic, n.fetched, n.lastNS = pid, 0, wire.Traffic{}, 0, 0
 	}
 	if err := request(ctx, node); err != nil {
 		n.err = fmt.Errorf(what+": %w", n.id, err)

@@ -66,6 +66,9 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	if err != nil {
 		return 0, err
 	}
+	if slices.Contains(r.network.State().NodeArgs, "--retain") {
+		r.note("note: messages that the nodes forget during the run (--retain) count as missing")
+	}
 	limit := storeLimitOf(r.network.State())
 	each := 700 + int64(r.plan.Size)*6/5 // approximate bytes of a stored message
 	minRoom := int64(math.MaxInt32)
@@ -77,7 +80,8 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 			r.note("note: node %d is %s, and left out", info.ID, info.State)
 			continue
 		}
-		n := &target{id: info.ID, pid: info.PID, traffic: info.Status.Traffic, fetched: info.Messages}
+		n := &target{id: info.ID, pid: info.PID, traffic: info.Status.Traffic,
+			fetched: info.Messages + info.Status.Forgotten}
 		minRoom = min(minRoom, max(limit-info.Status.StoredBytes, 0)/each)
 		r.nodes = append(r.nodes, n)
 		if r.plan.From == 0 || r.plan.From == n.id {

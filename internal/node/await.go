@@ -14,7 +14,7 @@ import (
 // storeWaiter is the wait of a client for messages in the store, with the reply so far.
 type storeWaiter struct {
 	wanted wire.AwaitRequest
-	seen   int // messages of the store that were checked; only for a span of time
+	seen   int // positions of the store that were checked; only for a span of time
 	wire.AwaitReply
 }
 
@@ -23,7 +23,7 @@ type storeWaiter struct {
 func (w *storeWaiter) satisfied(store *gossip.Store) bool {
 	origin := gossip.NodeID(w.wanted.Origin)
 	if !hasSpan(w.wanted) {
-		w.Messages, w.Held = store.Len(), store.Len() >= w.wanted.Messages
+		w.Messages, w.Held = store.End(), store.End() >= w.wanted.Messages
 		if w.wanted.TimeNS != 0 {
 			var at int
 			if at, w.Held = store.Find(gossip.Key{Origin: origin, Time: w.wanted.TimeNS}); w.Held {
@@ -32,8 +32,7 @@ func (w *storeWaiter) satisfied(store *gossip.Store) bool {
 		}
 		return w.Held
 	}
-	for ; w.seen < store.Len(); w.seen++ {
-		r := store.At(w.seen)
+	for _, r := range store.From(w.seen) {
 		inSpan := r.Message.Time >= w.wanted.FromNS && r.Message.Time <= w.wanted.ToNS
 		if r.Message.Origin != origin || !inSpan {
 			continue
@@ -42,7 +41,7 @@ func (w *storeWaiter) satisfied(store *gossip.Store) bool {
 			w.ReceivedNS = int64(r.Arrivals[0].At)
 		}
 	}
-	w.Held = w.Messages >= w.wanted.Messages
+	w.seen, w.Held = store.End(), w.Messages >= w.wanted.Messages
 	return w.Held
 }
 

@@ -30,8 +30,9 @@ func (r *running) awaiting(t *testing.T, want int) {
 
 func TestAwaitOneMessage(t *testing.T) {
 	nw := pair(t)
-	id, err := nw.client(1).Publish(ctx(t), "one", 1)
+	accepted, err := nw.client(1).Publish(ctx(t), "one", 1)
 	require.NoError(t, err)
+	id := accepted.ID
 	_, ns, err := gossip.ParseID(id)
 	require.NoError(t, err)
 	c := nw.client(2)
@@ -73,8 +74,9 @@ func (nw *network) publish(id int, texts ...string) (times []int64) {
 	nw.t.Helper()
 	c := nw.client(id)
 	for _, text := range texts {
-		id, err := c.Publish(ctx(nw.t), text, 1)
+		accepted, err := c.Publish(ctx(nw.t), text, 1)
 		require.NoError(nw.t, err)
+		id := accepted.ID
 		_, ns, err := gossip.ParseID(id)
 		require.NoError(nw.t, err)
 		times = append(times, ns)

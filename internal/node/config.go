@@ -22,7 +22,7 @@ type Config struct {
 	Listener net.Listener // accepts on Addr; the node closes it
 	Peers    []wire.Peer
 	Network  string
-	StartID  string // token of this start of the network; links need the same one
+	StartID  string // token of this start of the network; keeps two networks apart, and is no secret
 	Version  string
 	Protocol *gossip.Protocol // the protocol with its parameters; nil means the default
 	Value    *float64         // the start value of this node in an aggregation; nil means the id
@@ -30,10 +30,21 @@ type Config struct {
 	MaxNodes int              // see gossip.Config
 	Log      *slog.Logger
 
+	// Open makes the node serve everybody, not only its own user and root.
+	Open bool
+	// DurableDir is the directory for the journal of the node's messages. Without it none is written.
+	DurableDir string
+	// NotBefore is the earliest time at which the node's clock starts, since the Unix epoch. If the machine's
+	// clock was set back, this keeps the node from using the message times of its earlier process again.
+	NotBefore time.Duration
+	// Nodes is the size of the network at its start. It bounds paths, see gossip.Node.MaxPath.
+	Nodes int
+	// Retain is the age at which messages are forgotten; 0 means never.
+	Retain time.Duration
 	// TextLimit is the size of the largest text that the node accepts, in bytes.
 	TextLimit int
 	// StoreLimit bounds the stored messages, in bytes as estimated by gossip.Store. A full node refuses
-	// messages from clients, but not from peers.
+	// messages from clients, and passes those of peers on without keeping them.
 	StoreLimit int64
 	// OutboxLimit bounds what waits for one link, in bytes. If an outbox is full, the node drops everything
 	// until it is empty, and then tells the peer to reconcile. An empty outbox accepts any line.
@@ -41,7 +52,7 @@ type Config struct {
 	// InputBudget bounds the incomplete lines of all connections together, in bytes. Links do not count.
 	InputBudget int64
 	// MaxConnections bounds the connections that are not links. One more replaces the one that has been
-	// silent, or has not read its reply, for the longest time.
+	// silent, or has not read its reply, for the longest time. A process with few files takes fewer.
 	MaxConnections int
 	// RequestTimeout is how long a client may take to send one request. It may take as long to read its
 	// reply, and a second longer for each 64 KiB.
@@ -62,6 +73,7 @@ type Config struct {
 // long enough for somebody who types requests by hand.
 func DefaultConfig() Config {
 	return Config{
+		Nodes:          16,
 		TextLimit:      gossip.DefaultTextLimit,
 		StoreLimit:     gossip.DefaultStoreLimit,
 		OutboxLimit:    16 << 20,
@@ -83,14 +95,14 @@ func (c Config) Validate() error {
 		return errors.New("a node needs a listener")
 	case c.Log == nil:
 		return errors.New("a node needs a logger")
-	case min(c.TextLimit, c.OutboxLimit, c.MaxConnections) < 1 || min(c.StoreLimit, c.InputBudget) < 1:
+	case min(c.TextLimit, c.OutboxLimit, c.MaxConnections, c.Nodes) < 1 || min(c.StoreLimit, c.InputBudget) < 1:
 		return errors.New("every limit of a node must be at least 1")
 	case min(c.RequestTimeout, c.IdleTimeout, c.StallTime, c.StopTimeout, c.RedialMin) <= 0,
 		c.RedialMax < c.RedialMin:
 		return errors.New("every time limit of a node must be positive")
 	}
 	_, err := c.checkPeers(c.Peers)
-	return err
+	return cmp.Or(err, c.checkAccess(), c.checkJournal())
 }
 
 func (c Config) newCore(peers gossip.Peers) (*gossip.Node, error) {
@@ -106,12 +118,26 @@ func (c Config) newCore(peers gossip.Peers) (*gossip.Node, error) {
 	return gossip.New(gossip.Config{
 		ID:    gossip.NodeID(max(c.ID, 0)), // gossip.New refuses 0
 		Peers: peers, MaxNodes: c.MaxNodes, Protocol: c.Protocol, Value: value,
-		Rand: rand.New(rand.NewPCG(seed, uint64(c.ID))),
+		Limits: gossip.Limits{Text: c.TextLimit, Store: c.StoreLimit, Retain: c.Retain, Nodes: c.Nodes},
+		Rand:   rand.New(rand.NewPCG(seed, uint64(c.ID))),
 	})
+}
+
+// checkDegree refuses more peers than the network can have other nodes, or the process can have links.
+func (c Config) checkDegree(peers int) error {
+	limit := min(cmp.Or(c.MaxNodes, gossip.DefaultMaxNodes)-1, max(socketLimit()-minConnections, 0))
+	if peers > limit {
+		return fmt.Errorf("%d peers are too many: --max-nodes and the limit of open files allow %d",
+			peers, limit)
+	}
+	return nil
 }
 
 // checkPeers checks a list of peers, and returns them by id.
 func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, error) {
+	if err := c.checkDegree(len(peers)); err != nil {
+		return nil, err
+	}
 	byID := make(map[gossip.NodeID]wire.Peer, len(peers))
 	for _, p := range peers {
 		if p.ID < 1 || p.ID > gossip.MaxNodeID {
@@ -144,8 +170,9 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 
 // CheckAddr checks that an address can be dialed. The error reads like "is not host:port".
 func CheckAddr(addr string) error {
+	const maxLength = 260 // the longest name in DNS, and a port
 	_, port, err := net.SplitHostPort(addr)
-	if err != nil {
+	if err != nil || len(addr) > maxLength {
 		return errors.New("is not host:port")
 	}
 	if n, err := strconv.ParseUint(port, 10, 16); err != nil || n == 0 {

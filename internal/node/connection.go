@@ -3,17 +3,23 @@ package node
 import (
 	"context"
 	"fmt"
+	"math"
 	"net"
 	"slices"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
+
+	"gossip/internal/gossip"
 )
 
 // connection is a TCP connection that is not a link.
 type connection struct {
 	net.Conn
-	silentSince   atomic.Int64 // Unix ns; 0 while the node works for the client
+	hungUp        bool            // before the node could ask who it was
+	accepted      []gossip.Packet // published, and not answered yet
+	silentSince   atomic.Int64    // Unix ns; 0 while the node works for the client
 	evicted       atomic.Bool
 	cancelRequest atomic.Pointer[context.CancelFunc] // nil if no request waits
 
@@ -60,36 +66,54 @@ func (c *connection) allowWrite(until time.Time) {
 }
 
 type connections struct {
-	limit int
 	mu    sync.Mutex
+	limit int // at the last add
 	all   map[*connection]struct{}
 }
 
-// add adds a connection. At the limit it evicts the one that has been silent longest, or returns false if
-// none is silent.
-func (cs *connections) add(c *connection) bool {
+// add adds a connection. At the limit it evicts others, or fails. A caller that has hung up evicts nobody.
+func (cs *connections) add(c *connection, limit int) error {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	if len(cs.all) >= cs.limit {
-		var oldest *connection
-		var oldestSince int64
-		for other := range cs.all {
-			since := other.silentSince.Load()
-			if since > 0 && (oldest == nil || since < oldestSince) {
-				oldest, oldestSince = other, since
-			}
+	cs.limit = limit
+	for len(cs.all) >= limit {
+		if c.hungUp || !cs.evictOne() {
+			return errTooMany(limit)
 		}
-		if oldest == nil {
-			return false
-		}
-		delete(cs.all, oldest)
-		oldest.evict()
 	}
 	if cs.all == nil {
 		cs.all = make(map[*connection]struct{})
 	}
 	cs.all[c] = struct{}{}
-	return true
+	return nil
+}
+
+// evictOne evicts a caller that has hung up, or else the one that has been silent longest. It returns false
+// if none is silent. The caller holds mu.
+func (cs *connections) evictOne() bool {
+	var oldest *connection
+	var oldestSince int64
+	for c := range cs.all {
+		since := c.silentSince.Load()
+		if c.hungUp {
+			since = 1
+		}
+		if since > 0 && (oldest == nil || since < oldestSince) {
+			oldest, oldestSince = c, since
+		}
+	}
+	if oldest != nil {
+		delete(cs.all, oldest)
+		oldest.evict()
+	}
+	return oldest != nil
+}
+
+// makeRoom is for a process that has no file left for a new connection.
+func (cs *connections) makeRoom() bool {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	return cs.evictOne()
 }
 
 func (cs *connections) remove(c *connection) {
@@ -99,7 +123,36 @@ func (cs *connections) remove(c *connection) {
 }
 
 func (cs *connections) tooMany() error {
-	return fmt.Errorf("too many connections, the limit is %d: try again later", cs.limit)
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	return errTooMany(cs.limit)
+}
+
+func errTooMany(limit int) error {
+	return fmt.Errorf("too many connections, the limit is %d: try again later", limit)
+}
+
+// Open files that are not for links.
+const (
+	ownFiles       = 20 // listener, log, journal, those of Go's runtime, and connections that are being closed
+	minConnections = 4
+)
+
+// socketLimit returns how many links and connections the process can have open. That can change while it
+// runs.
+func socketLimit() int {
+	var files syscall.Rlimit
+	if syscall.Getrlimit(syscall.RLIMIT_NOFILE, &files) != nil {
+		return math.MaxInt32
+	}
+	return int(min(files.Cur, math.MaxInt32)) - ownFiles
+}
+
+// connectionLimit leaves a file for each link.
+func (n *Node) connectionLimit() int {
+	var peers int
+	n.do(func(s *state) { peers = len(s.peers) })
+	return min(n.cfg.MaxConnections, max(socketLimit()-peers, minConnections))
 }
 
 // minReadRate is how fast a client must read a reply, in bytes per second. Even slow terminals are much

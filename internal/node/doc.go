@@ -13,6 +13,9 @@
 // and use it only inside Node.do. Nobody waits for the network there: packets go into bounded outboxes.
 // Between two peers the node with the lower id dials. PROTOCOL.md in package wire describes what they say.
 //
+// access.go decides who may speak, acknowledge.go when a client gets its reply, and durable.go what is on
+// disk.
+//
 //	cfg := node.DefaultConfig()
 //	cfg.ID, cfg.Addr, cfg.Listener, cfg.Peers, cfg.Log = 1, l.Addr().String(), l, peers, log
 //	n, err := node.New(cfg)

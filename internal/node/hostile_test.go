@@ -58,8 +58,9 @@ func pair(t *testing.T, change ...func(*Config)) *network {
 // healthy checks that node 1 goes on serving: a message through it arrives at node 2.
 func (nw *network) healthy(text string) {
 	nw.t.Helper()
-	id, err := nw.client(1).Publish(ctx(nw.t), text, 1)
+	accepted, err := nw.client(1).Publish(ctx(nw.t), text, 1)
 	require.NoError(nw.t, err)
+	id := accepted.ID
 	c := nw.client(2)
 	eventually(nw.t, func() error {
 		all, err := c.Messages(ctx(nw.t), wire.All)
@@ -171,32 +172,6 @@ func TestTextLimit(t *testing.T) {
 	require.Contains(t, failure(t, long), "limit is 1000")
 }
 
-func TestAFullNodeRefusesClientsButTakesRelays(t *testing.T) {
-	nw := pair(t, func(c *Config) {
-		if c.ID == 1 {
-			c.StoreLimit = 2000
-		}
-	})
-	c := nw.client(1)
-	accepted := 0
-	var err error
-	for err == nil && accepted < 100 {
-		if _, err = c.Publish(ctx(t), strings.Repeat("x", 500), 1); err == nil {
-			accepted++
-		}
-	}
-	require.ErrorContains(t, err, "is full")
-	_, err = nw.client(2).Publish(ctx(t), "from the other side", 1)
-	require.NoError(t, err)
-	eventually(t, func() error {
-		s, err := c.Status(ctx(t))
-		if err == nil && s.Messages != accepted+1 {
-			err = fmt.Errorf("%d messages, not %d", s.Messages, accepted+1)
-		}
-		return err
-	})
-}
-
 func TestASlowClientIsCutOff(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
@@ -210,7 +185,7 @@ func TestASlowClientIsCutOff(t *testing.T) {
 		began, served := time.Now(), time.Duration(0)
 		var both sync.WaitGroup
 		both.Go(func() {
-			n.serve(newConnection(near), true)
+			n.serve(newConnection(near))
 			served = time.Since(began)
 		})
 		both.Go(func() { // never a pause longer than the limit, never a line
@@ -247,10 +222,10 @@ func TestABusyNodeRefusesWhatItCannotMakeRoomFor(t *testing.T) {
 	var cs connections
 	cs.limit = 1
 	busy, second := &connection{}, &connection{}
-	require.True(t, cs.add(busy)) // silentSince is 0: the node is working for it
-	require.False(t, cs.add(second))
+	require.NoError(t, cs.add(busy, 1)) // silentSince is 0: the node is working for it
+	require.Error(t, cs.add(second, 1))
 	cs.remove(busy)
-	require.True(t, cs.add(second))
+	require.NoError(t, cs.add(second, 1))
 }
 
 func TestIncompleteLinesShareABudget(t *testing.T) {

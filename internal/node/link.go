@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"gossip/internal/caller"
 	"gossip/internal/gossip"
 	"gossip/internal/wire"
 )
@@ -29,6 +30,12 @@ type link struct {
 	dropping bool  // the outbox was full: everything is dropped until it is empty
 	stalled  bool  // nothing moved for Config.StallTime: clients do not wait for it
 	ended    error // why; io.EOF if a side ends it on purpose
+
+	// For acknowledge.go, and guarded likewise.
+	heardAt      time.Duration   // when the last line came
+	keepRequests []*confirmation // that the peer has not answered, oldest first
+	givenUp      bool            // the peer is not asked again before it answers
+	refusedKeep  bool            // this node has refused a /KEEP since the peer's last request
 }
 
 func newLink(peer gossip.NodeID, conn net.Conn, in *wire.Reader) *link {
@@ -108,6 +115,12 @@ func (n *Node) introduce(conn net.Conn, in *wire.Reader, id gossip.NodeID) error
 	line, err := in.Line()
 	if err != nil {
 		return err
+	}
+	if who := n.callerOf(conn); who != caller.Owner { // anybody can take the port of a dead peer
+		if who == caller.Stranger {
+			n.cfg.Log.Warn("another user has the port of a peer", "peer", id)
+		}
+		return errNotOwner
 	}
 	var reply struct {
 		wire.Identity

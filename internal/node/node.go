@@ -3,12 +3,17 @@ package node
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"math"
 	"net"
 	"os"
+	"runtime"
 	"slices"
 	"sync"
+	"syscall"
 	"time"
+
+	"golang.org/x/time/rate"
 
 	"gossip/internal/gossip"
 	"gossip/internal/wire"
@@ -21,6 +26,11 @@ type Node struct {
 	budget   *wire.Budget
 	conns    connections
 	started  time.Time
+	repeats  *repeatCounter
+
+	// What callers may cost that have hung up, see access.go.
+	hungUpBudget  *wire.Budget
+	hungUpLimiter *rate.Limiter
 
 	mu    sync.Mutex // guards state
 	state *state
@@ -38,6 +48,8 @@ func New(cfg Config) (*Node, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
+	repeats := newRepeatCounter(cfg.Log.Handler())
+	cfg.Log = slog.New(repeats)
 	s, err := newState(cfg)
 	if err != nil {
 		return nil, err
@@ -48,6 +60,10 @@ func New(cfg Config) (*Node, error) {
 		budget:  wire.NewBudget(cfg.InputBudget),
 		started: time.Now(),
 		stopped: make(chan struct{}),
+		repeats: repeats,
+
+		hungUpBudget:  wire.NewBudget(4 * maxHungUpBurst),
+		hungUpLimiter: cfg.hungUpLimiter(),
 	}
 	for _, p := range cfg.Peers {
 		n.addPeer(s, p)
@@ -55,7 +71,6 @@ func New(cfg Config) (*Node, error) {
 	s.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*state).fireTimers) })
 	s.news = time.AfterFunc(math.MaxInt64, func() { n.do((*state).logRepaired) })
 	n.ctx, n.cancel = context.WithCancel(context.Background())
-	n.conns.limit = cfg.MaxConnections
 	n.identity = wire.Identity{
 		Node: cfg.ID, Name: nameOf(cfg.ID), Network: cfg.Network, StartID: cfg.StartID,
 		PID: os.Getpid(), Version: cfg.Version,
@@ -63,8 +78,11 @@ func New(cfg Config) (*Node, error) {
 	return n, nil
 }
 
+// ErrAbandoned is a cause for the end of the context of Run: nobody needs the messages of this node.
+var ErrAbandoned = errors.New("the node is abandoned")
+
 // Run serves until ctx ends or a client says /STOP. Then it hands on what the node accepted, and returns when
-// all connections are closed. It returns an error only if the listener fails.
+// all connections are closed. It returns an error only if the listener or the journal fails.
 func (n *Node) Run(ctx context.Context) error {
 	n.do(n.start)
 	failed := make(chan error, 1)
@@ -75,7 +93,7 @@ func (n *Node) Run(ctx context.Context) error {
 	var err error
 	select {
 	case <-ctx.Done():
-		n.drain(false)
+		n.drain(errors.Is(context.Cause(ctx), ErrAbandoned))
 	case <-n.stopped:
 	case err = <-failed:
 	}
@@ -86,6 +104,10 @@ func (n *Node) Run(ctx context.Context) error {
 		s.alarm.Stop()
 		s.timers = gossip.Timers{} // if the alarm is waiting for the lock, it must not set the next one
 	})
+	if n.state.journal != nil {
+		err = errors.Join(err, n.state.journal.Close())
+	}
+	n.repeats.report()
 	n.cfg.Log.Info("node stopped", "node", n.cfg.ID)
 	return err
 }
@@ -105,6 +127,9 @@ func (n *Node) do(f func(s *state)) {
 	defer n.mu.Unlock()
 	n.state.clock.tick()
 	f(n.state)
+	if n.state.journal != nil {
+		n.state.flushJournal() // before a peer can hear that this node has a message
+	}
 	n.state.endWaits()
 }
 
@@ -187,7 +212,7 @@ func (s *state) leave(whole bool) {
 			p.link.out.releaseAll()
 		}
 	}
-	if again || whole || s.core.Store().Len() == 0 {
+	if again || whole || s.core.Store().Bytes() == 0 {
 		return
 	}
 	s.step(gossip.Event{Kind: gossip.Leave})
@@ -205,15 +230,15 @@ func (n *Node) listen() error {
 		switch {
 		case err == nil:
 			pause = time.Millisecond
-			c := newConnection(newRawConn(conn))
-			// Not in the goroutine, so that connections count in the order in which they come.
-			room := n.conns.add(c)
-			n.tasks.Go(func() { n.serve(c, room) })
+			n.admit(conn)
+			runtime.Gosched() // a burst of callers must not fill the limit before any of them is served
 			continue
 		case n.ctx.Err() != nil:
 			return nil
 		case errors.Is(err, net.ErrClosed):
 			return err
+		case errors.Is(err, syscall.EMFILE) && n.conns.makeRoom():
+			pause = time.Millisecond
 		}
 		n.cfg.Log.Error("cannot accept a connection", "err", err, "retry_in", pause)
 		select {

@@ -48,6 +48,15 @@ func (o *outbox) hold(b []byte, limit int, now, delay time.Duration) bool {
 		time.AfterFunc(delay, o.signal) // the writer calls release
 		return true
 	}
+	return o.overtake(b, math.MaxInt)
+}
+
+// overtake adds bytes ahead of those that are held. It reports false if the outbox is closed, or if more than
+// limit bytes wait already.
+func (o *outbox) overtake(b []byte, limit int) bool {
+	if o.closed || o.backlog() > limit {
+		return false
+	}
 	if len(b) > cap(o.filling)-len(o.filling) { // append alone would grow a large buffer in small steps
 		o.filling = slices.Grow(o.filling, len(o.filling)+len(b))
 	}

@@ -26,6 +26,11 @@ func launchWithPeers(t *testing.T, stall time.Duration, peers ...int) (*network,
 		all = append(all, nw.play(id, 9))
 	}
 	nw.linked()
+	nw.nodes[9].node.do(func(s *state) {
+		for _, p := range s.peers {
+			p.link.givenUp = true // they confirm nothing, and clients shall wait only for outboxes
+		}
+	})
 	return nw, all
 }
 

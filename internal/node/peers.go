@@ -90,6 +90,10 @@ func (s *state) attach(l *link, greeting []byte) error {
 		s.write(l, greeting)
 	}
 	s.step(gossip.Event{Kind: gossip.LinkUp, Peer: p.id})
+	// The journal may lack some; other protocols ask anyway.
+	if s.journal != nil && !s.protocol.GuaranteesDelivery {
+		s.step(gossip.Event{Kind: gossip.CatchUp, Peer: p.id})
+	}
 	s.cfg.Log.Debug("link up", "peer", p.id)
 	s.reportLink(p.id, wire.LinkUp)
 	return nil
@@ -102,6 +106,9 @@ func (s *state) detach(l *link) {
 		return
 	}
 	p.link = nil
+	for len(l.keepRequests) > 0 {
+		s.receiveKept(l, false)
+	}
 	s.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
 	if l.ended != io.EOF {
 		s.cfg.Log.Warn("link lost", "peer", p.id, "err", l.ended)

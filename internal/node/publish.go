@@ -1,51 +1,54 @@
 package node
 
 import (
-	"bufio"
-	"context"
 	"fmt"
 
 	"gossip/internal/gossip"
-	"gossip/internal/wire"
 )
 
-// publishing handles a verb by which clients publish. They wait while links are congested.
-func publishing(parse func(payload []byte) (relays uint8, text string, err error)) run {
-	return func(ctx context.Context, n *Node, payload []byte, out *bufio.Writer) error {
-		relays, text, err := parse(payload)
-		if err != nil {
-			return err
-		}
-		if len(text) > n.cfg.TextLimit {
-			return fmt.Errorf("the text has %d bytes, the limit is %d", len(text), n.cfg.TextLimit)
-		}
-		n.waitForRoom(ctx)
-		var id string
-		n.do(func(s *state) { id, err = s.publish(text, relays) })
-		if err == nil {
-			_, _ = out.Write(wire.AppendPostReply(nil, id, n.cfg.ID)) // Flush returns the error
-		}
+// parseText parses the payload of a verb by which clients publish.
+type parseText func(payload []byte) (relays uint8, text string, err error)
+
+// publish accepts a text from a client, who waits while links are congested. Node.acknowledge answers later.
+func (n *Node) publish(c *connection, parse parseText, payload []byte) error {
+	relays, text, err := parse(payload)
+	if err != nil {
 		return err
 	}
+	n.waitForRoom(n.ctx)
+	var m *gossip.Message
+	n.do(func(s *state) { m, err = s.publish(text, relays) })
+	if err == nil {
+		c.accepted = append(c.accepted, gossip.Packet{Message: m, Relays: relays})
+	}
+	return err
 }
 
-// publish accepts a text from a client and returns the id of the message.
-func (s *state) publish(text string, relays uint8) (id string, err error) {
-	used := s.core.Store().Bytes()
+func (s *state) publish(text string, relays uint8) (*gossip.Message, error) {
 	switch {
+	case len(text) > s.cfg.TextLimit:
+		return nil, fmt.Errorf("the text has %d bytes, the limit is %d", len(text), s.cfg.TextLimit)
 	case s.draining:
-		return "", errStopping(s.cfg.ID)
+		return nil, errStopping(s.cfg.ID)
 	case s.protocol.Aggregates:
-		return "", fmt.Errorf("%s spreads no messages; its result is the estimate in the answer to /STATUS",
+		return nil, fmt.Errorf("%s spreads no messages; its result is the estimate in the answer to /STATUS",
 			s.protocol.Name)
-	case used >= s.cfg.StoreLimit:
-		return "", fmt.Errorf("node %d is full: its messages take %d bytes, the limit is %d; "+
-			"publish at another node, or start a network with a larger --store-limit",
-			s.cfg.ID, used, s.cfg.StoreLimit)
+	case s.diskErr != nil:
+		return nil, errDisk(s.cfg.ID, s.diskErr)
 	}
 	m, err := s.step(gossip.Event{Kind: gossip.Publish, Text: text, Relays: relays})
-	if err != nil {
-		return "", err
+	if err != gossip.ErrFull {
+		return m, err
 	}
-	return m.ID(), nil
+	why := "is full"
+	if !s.core.Store().Full() {
+		why = "has no room for so long a text"
+	}
+	return nil, fmt.Errorf("node %d %s: its messages take %d bytes, the limit is %d; "+
+		"start a network with a larger --store-limit, or with a short --retain",
+		s.cfg.ID, why, s.core.Store().Bytes(), s.cfg.StoreLimit)
+}
+
+func errDisk(id int, err error) error {
+	return fmt.Errorf("node %d cannot write to its disk: %w", id, err)
 }

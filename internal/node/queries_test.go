@@ -13,8 +13,9 @@ import (
 
 func TestTraceByIDAndByText(t *testing.T) {
 	nw := start(t, ring(5))
-	id, err := nw.client(1).Publish(ctx(t), "a_b", 2)
+	accepted, err := nw.client(1).Publish(ctx(t), "a_b", 2)
 	require.NoError(t, err)
+	id := accepted.ID
 	for range wire.MaxTraced + 4 {
 		_, err := nw.client(1).Publish(ctx(t), "again", 1)
 		require.NoError(t, err)

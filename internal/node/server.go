@@ -16,18 +16,12 @@ import (
 
 var errDisconnected = errors.New("the connection ended")
 
-// serve handles a connection: one request and its reply, or any number of them after /OPEN. If there is no
-// room for the connection, its client is only told so.
-func (n *Node) serve(c *connection, room bool) {
+// serve handles a connection: one request and its reply, or any number of them after /OPEN.
+func (n *Node) serve(c *connection) {
 	defer c.Close()
-	out := bufio.NewWriterSize(newReplyWriter(c, n.cfg.RequestTimeout), 1<<10)
+	out := bufio.NewWriterSize(newReplyWriter(c, n.cfg.RequestTimeout), 4<<10)
 	stop := context.AfterFunc(n.ctx, func() { c.finish(n.cfg.StopTimeout) })
 	defer stop()
-	if !room {
-		_ = reply(out, wire.ErrorReply{Error: n.conns.tooMany().Error()})
-		_ = out.Flush()
-		return
-	}
 	defer n.conns.remove(c)
 	in := wire.NewReader(c, n.cfg.lineLimit(), n.budget)
 	defer in.Release()
@@ -86,6 +80,10 @@ func (n *Node) handle(c *connection, verb string, payload []byte, in *wire.Reade
 		return unknownVerb(verb)
 	}
 	h := verbs[i]
+	if h.parseText != nil {
+		return n.publish(c, h.parseText, payload)
+	}
+	n.acknowledge(c, out) // replies keep the order of the requests
 	if !h.waits {
 		return h.run(n.ctx, n, payload, out)
 	}
@@ -117,6 +115,7 @@ func (n *Node) keepOpen(c *connection, in *wire.Reader, out *bufio.Writer, paylo
 	for {
 		_, failed := out.Write(nil)
 		if failed == nil && !in.Ready() {
+			n.acknowledge(c, out)
 			failed = out.Flush()
 		}
 		if failed != nil {
@@ -132,6 +131,7 @@ func (n *Node) keepOpen(c *connection, in *wire.Reader, out *bufio.Writer, paylo
 		}
 		verb, payload, err := wire.Split(line)
 		if err == nil && verb == wire.VerbWatch {
+			n.acknowledge(c, out)
 			if err = n.watch(c, in, out, payload); err == errDisconnected {
 				return
 			}
@@ -139,7 +139,8 @@ func (n *Node) keepOpen(c *connection, in *wire.Reader, out *bufio.Writer, paylo
 			err = n.handle(c, verb, payload, in, out)
 		}
 		if err != nil {
-			_ = reply(out, wire.ErrorReply{Error: err.Error()})
+			n.acknowledge(c, out)
+			replyError(out, err)
 		}
 	}
 }
@@ -150,8 +151,9 @@ func (n *Node) hangUp(c *connection, in *wire.Reader, out *bufio.Writer, err err
 	if err == errDisconnected {
 		return
 	}
+	n.acknowledge(c, out)
 	if err != nil {
-		_ = reply(out, wire.ErrorReply{Error: err.Error()})
+		replyError(out, err)
 	}
 	if out.Flush() != nil || c.evicted.Load() || n.ctx.Err() != nil {
 		return

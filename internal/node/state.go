@@ -1,35 +1,45 @@
 package node
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"io"
 	"math/rand/v2"
 	"time"
+	"unicode/utf8"
 
 	"gossip/internal/gossip"
+	"gossip/internal/journal"
 	"gossip/internal/wire"
 )
 
 // state is what changes while a node runs. Node.mu guards it: see Node.do.
 type state struct {
-	cfg      Config
-	core     *gossip.Node
-	protocol gossip.ProtocolInfo
-	params   []wire.Param
-	peers    peerList // ascending by id; the core has a pointer to it
-	clock    clock
-	timers   gossip.Timers
-	alarm    *time.Timer // calls fireTimers when the first timer is due
-	news     *time.Timer // calls logRepaired
-	repaired int         // messages for the next line of logRepaired
-	parser   *wire.Parser
-	fetched  []bool // fetched[i]: a client has read message i of the store
-	unread   int    // messages that no client has read
-	dropped  int    // relays that were too long for a line
-	traffic  wire.Traffic
-	waits    []*wait
-	watchers []*watcher
+	cfg         Config
+	core        *gossip.Node
+	protocol    gossip.ProtocolInfo
+	params      []wire.Param
+	peers       peerList // ascending by id; the core has a pointer to it
+	clock       clock
+	timers      gossip.Timers
+	alarm       *time.Timer // calls fireTimers when the first timer is due
+	news        *time.Timer // calls logRepaired
+	repaired    int         // messages for the next line of logRepaired
+	parser      *wire.Parser
+	firstUnread int // clients have read all messages before this position
+	dropped     int // relays that were too long for a line
+	traffic     wire.Traffic
+	waits       []*wait
+	watchers    []*watcher
+
+	keeper gossip.NodeID // the peer that has confirmed a /KEEP last
+
+	journal       *journal.Journal // nil unless the node is durable
+	damage        string           // of the journal, at the start
+	diskErr       error            // why the last write to the journal failed
+	rewrittenSize int64            // of the journal, when it was last rewritten
+	nextRewrite   time.Duration    // the earliest time after one that failed
 
 	started  bool // the core had its Start
 	draining bool
@@ -55,7 +65,12 @@ func newState(cfg Config) (_ *state, err error) {
 		return nil, err
 	}
 	s.parser = wire.NewParser(s.core)
-	return s, nil
+	s.clock.now = cfg.NotBefore
+	s.clock.tick()
+	if cfg.DurableDir != "" {
+		err = s.openJournal()
+	}
+	return s, err
 }
 
 // fireTimers passes the timers that are due to the core, and sets the alarm for the next one.
@@ -82,28 +97,40 @@ func (s *state) receive(l *link, line []byte) {
 	if p == nil || p.link != l {
 		return // the link was replaced, or its peer removed: the next link makes up for it
 	}
-	if len(line) > 0 && line[0] == '{' {
-		if string(line) == leaving {
-			l.ended = io.EOF
-			return
-		}
-		s.cfg.Log.Warn("a peer complains", "peer", p.id, "line", string(line[:min(len(line), 200)]))
-		return
-	}
-	packet, err := s.parser.Line(line)
-	if err == nil {
-		err = s.core.Check(p.id, packet)
-	}
-	if err != nil {
+	l.heardAt = s.clock.now
+	if err := s.handleLine(l, line); err != nil {
 		s.cfg.Log.Warn("bad line from a peer", "peer", p.id, "err", err)
 		s.write(l, wire.AppendJSON(nil, wire.ErrorReply{Error: err.Error()}))
-		return
 	}
-	s.receivePacket(p.id, packet)
 }
 
-// receivePacket passes a packet to the core. The copy in the state saves an allocation.
-func (s *state) receivePacket(from gossip.NodeID, packet gossip.Packet) {
+func (s *state) handleLine(l *link, line []byte) error {
+	switch payload, isKeep := bytes.CutPrefix(line, []byte(wire.VerbKeep+":")); {
+	case isKeep && utf8.Valid(payload):
+		return s.keep(l, payload)
+	case string(line) == keptRequest:
+		s.replyKept(l)
+	case string(line) == keptAll, string(line) == keptNotAll:
+		s.receiveKept(l, string(line) == keptAll)
+	case string(line) == leaving:
+		l.ended = io.EOF
+	case len(line) > 0 && line[0] == '{':
+		s.cfg.Log.Warn("a peer complains", "peer", l.peer, "line", string(line[:min(len(line), 200)]))
+	default:
+		packet, err := s.parser.Line(line)
+		if err != nil {
+			return err
+		}
+		return s.receivePacket(l.peer, packet)
+	}
+	return nil
+}
+
+// receivePacket checks a packet and passes it to the core. The copy in the state saves an allocation.
+func (s *state) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
+	if err := s.core.Check(from, packet); err != nil {
+		return err
+	}
 	if packet.Kind.Payload() {
 		s.traffic.RelaysReceived++
 	} else {
@@ -112,6 +139,7 @@ func (s *state) receivePacket(from gossip.NodeID, packet gossip.Packet) {
 	s.packet = packet
 	s.step(gossip.Event{Kind: gossip.Receive, Peer: from, Packet: &s.packet})
 	s.packet = gossip.Packet{}
+	return nil
 }
 
 // step passes an event to the core and carries out its actions. It returns the first message that was
@@ -132,6 +160,8 @@ func (s *state) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 			}
 		case gossip.Send:
 			s.send(a)
+		case gossip.Conflict, gossip.Replace:
+			s.noteConflict(a)
 		}
 	}
 	clear(s.actions) // so that they keep no path in memory
@@ -139,9 +169,17 @@ func (s *state) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 	return delivered, nil
 }
 
+func (s *state) noteConflict(a *gossip.Action) {
+	m := a.Packet.Message
+	s.cfg.Log.Warn("conflict: two texts have the same origin and time", "origin", m.Origin, "time_ns", m.Time,
+		"peer", a.Peer, "kept", fmt.Sprintf("%.40s", m.Text), "replaced", a.Kind == gossip.Replace)
+	if a.Kind == gossip.Replace {
+		s.persist(a.Packet)
+	}
+}
+
 func (s *state) deliver(a *gossip.Action) {
-	s.fetched = append(s.fetched, false)
-	s.unread++
+	s.persist(a.Packet)
 	for _, w := range s.watchers {
 		w.delivered(s.cfg.ID, s.clock.now, a)
 	}
@@ -264,16 +302,16 @@ func (s *state) drained(l *link) {
 
 // receiveOneShotRelay handles a relay that did not come over a link. Its sender is the last node of its path,
 // which must be a peer.
-func (s *state) receiveOneShotRelay(packet gossip.Packet) error {
+func (s *state) receiveOneShotRelay(payload []byte) error {
+	packet, err := s.parser.Relay(payload)
+	if err != nil {
+		return err
+	}
 	from := packet.Path.Last()
 	if s.peer(from) == nil {
 		return fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, s.cfg.ID)
 	}
-	if err := s.core.Check(from, packet); err != nil {
-		return err
-	}
-	s.receivePacket(from, packet)
-	return nil
+	return s.receivePacket(from, packet)
 }
 
 func errStopping(id int) error { return fmt.Errorf("node %d is stopping", id) }

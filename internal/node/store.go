@@ -11,22 +11,48 @@ import (
 	"gossip/internal/wire"
 )
 
-// snapshot returns all, read or unread messages, and whether each was unread, and marks them as read. Records
-// only grow, so the caller can read them without the lock.
-func (s *state) snapshot(which string) (records []gossip.Record, unread []bool) {
-	store := s.core.Store()
-	for i := range store.Len() {
-		if which == wire.Unread && s.fetched[i] || which == wire.Read && !s.fetched[i] {
-			continue
+// span is a range of positions in the store, without its end.
+type span struct{ from, to int }
+
+// fetch returns where all, read or unread messages are, and where the unread ones began. They are read now.
+func (n *Node) fetch(which string) (wanted span, firstUnread int) {
+	n.do(func(s *state) {
+		wanted.to, firstUnread = s.core.Store().End(), s.firstUnread
+		switch which {
+		case wire.Read:
+			wanted.to = firstUnread
+		case wire.Unread:
+			wanted.from = firstUnread
 		}
-		records = append(records, store.At(i))
-		unread = append(unread, !s.fetched[i])
-		if !s.fetched[i] {
-			s.fetched[i] = true
-			s.unread--
+		s.firstUnread = wanted.to
+	})
+	return wanted, firstUnread
+}
+
+// writeRecords calls write for the messages of a span. It takes them from the store a few at a time, so that
+// a slow reader has no list of its own.
+func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, comma string, write func(int, gossip.Record)) {
+	const pageSize = 32
+	for separator := ""; wanted.from < wanted.to; wanted.from += pageSize {
+		var page [pageSize]gossip.Record
+		n.do(func(s *state) {
+			store := s.core.Store()
+			wanted.from = max(wanted.from, store.Start())
+			for k := range min(pageSize, wanted.to-wanted.from) {
+				page[k] = store.At(wanted.from + k)
+			}
+		})
+		for k, r := range page {
+			if r.Message == nil {
+				continue
+			}
+			if _, err := w.WriteString(separator); err != nil {
+				return // Flush returns the error
+			}
+			write(wanted.from+k, r)
+			separator = comma
 		}
 	}
-	return records, unread
 }
 
 func handleGet(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
@@ -34,11 +60,11 @@ func handleGet(_ context.Context, n *Node, payload []byte, out *bufio.Writer) er
 	if err != nil {
 		return err
 	}
-	_, _ = out.WriteString("{")
-	n.writeMessages(out, which, ", ", func(buf []byte, r gossip.Record, _ bool) []byte {
-		return wire.AppendPaths(buf, r, paths)
-	})
-	_, _ = out.WriteString("}\n")
+	wanted, _ := n.fetch(which)
+	w := &wire.RecordWriter{Writer: out}
+	fmt.Fprint(w, "{")
+	n.writeRecords(w, wanted, ", ", func(_ int, r gossip.Record) { w.Paths(r, paths) })
+	fmt.Fprintln(w, "}")
 	return nil
 }
 
@@ -47,43 +73,30 @@ func handleMessages(_ context.Context, n *Node, payload []byte, out *bufio.Write
 	if err != nil {
 		return err
 	}
-	_, _ = fmt.Fprintf(out, `{"node":%d,"messages":[`, n.cfg.ID)
-	n.writeMessages(out, which, ",", func(buf []byte, r gossip.Record, unread bool) []byte {
-		line := wire.AppendJSON(buf, wire.NewStoredMessage(r, unread))
-		return line[:len(line)-1]
-	})
-	_, _ = out.WriteString("]}\n")
+	wanted, firstUnread := n.fetch(which)
+	w := &wire.RecordWriter{Writer: out}
+	fmt.Fprintf(w, `{"node":%d,"messages":[`, n.cfg.ID)
+	n.writeRecords(w, wanted, ",", func(i int, r gossip.Record) { w.Stored(r, i >= firstUnread) })
+	fmt.Fprintln(w, "]}")
 	return nil
 }
 
-// writeMessages writes all, read or unread messages, one by one: there may be many.
-func (n *Node) writeMessages(out *bufio.Writer, which, separator string,
-	add func(buf []byte, r gossip.Record, unread bool) []byte) {
-	var records []gossip.Record
-	var unread []bool
-	n.do(func(s *state) { records, unread = s.snapshot(which) })
-	var buf []byte
-	for i, r := range records {
-		buf = add(buf, r, unread[i])
-		if _, err := out.Write(buf); err != nil {
-			return // Flush returns the error
-		}
-		buf = append(buf[:0], separator...)
-	}
-}
-
-func trace(_ context.Context, n *Node, query wire.TraceRequest) (_ any, err error) {
+func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
+	var query wire.TraceRequest
+	err := wire.ParseJSON(payload, &query)
 	text, ns := query.Text, int64(0)
-	if query.ID != "" {
-		if text, ns, err = gossip.ParseID(query.ID); err != nil {
-			return nil, err
-		}
+	if err == nil && query.ID != "" {
+		text, ns, err = gossip.ParseID(query.ID)
 	}
-	result := wire.TraceReply{Node: n.cfg.ID, Messages: []wire.TracedMessage{}}
-	for _, r := range n.records(text, ns) {
-		result.Messages = append(result.Messages, wire.NewTracedMessage(r))
+	if err != nil {
+		return err
 	}
-	return result, nil
+	found := n.records(text, ns)
+	w := &wire.RecordWriter{Writer: out}
+	fmt.Fprintf(w, `{"node":%d,"messages":`, n.cfg.ID)
+	w.List(len(found), ",", func(i int) { w.Traced(found[i]) })
+	fmt.Fprintln(w, "}")
+	return nil
 }
 
 // records returns the latest messages; with a text or a time (Unix ns), only those that have it.
@@ -91,9 +104,9 @@ func (n *Node) records(text string, ns int64) []gossip.Record {
 	var found []gossip.Record
 	n.do(func(s *state) {
 		store := s.core.Store()
-		for i := store.Len() - 1; i >= 0 && len(found) < wire.MaxTraced; i-- {
+		for i := store.End() - 1; i >= store.Start() && len(found) < wire.MaxTraced; i-- {
 			r := store.At(i)
-			if (text == "" || r.Message.Text == text) && (ns == 0 || r.Message.Time == ns) {
+			if store.Has(i) && (text == "" || r.Message.Text == text) && (ns == 0 || r.Message.Time == ns) {
 				found = append(found, r)
 			}
 		}
@@ -102,21 +115,21 @@ func (n *Node) records(text string, ns int64) []gossip.Record {
 	return found
 }
 
-func deliveries(_ context.Context, n *Node, query wire.DeliveriesRequest) (any, error) {
-	if query.From < 0 {
-		return nil, errors.New("from must be a position in the order of delivery, 0 or more")
+func handleDeliveries(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
+	var query wire.DeliveriesRequest
+	if err := wire.ParseJSON(payload, &query); err != nil {
+		return err
 	}
-	result := wire.DeliveriesReply{Node: n.cfg.ID, From: query.From, Deliveries: []wire.Delivery{}}
-	n.do(func(s *state) {
-		store := s.core.Store()
-		result.Total = store.Len()
-		for i := query.From; i < store.Len() && len(result.Deliveries) < wire.MaxDeliveries; i++ {
-			r := store.At(i)
-			arrivals := int64(len(r.Arrivals)) + int64(r.WithoutPath)
-			result.Deliveries = append(result.Deliveries, wire.Delivery{
-				int64(r.Message.Origin), r.Message.Time, int64(r.Arrivals[0].At), arrivals,
-			})
-		}
-	})
-	return result, nil
+	if query.From < 0 {
+		return errors.New("from must be a position in the order of delivery, 0 or more")
+	}
+	var start, end int
+	n.do(func(s *state) { start, end = s.core.Store().Start(), s.core.Store().End() })
+	from := min(max(query.From, start), end)
+	wanted := span{from, min(from+wire.MaxDeliveries, end)}
+	w := &wire.RecordWriter{Writer: out}
+	fmt.Fprintf(w, `{"node":%d,"from":%d,"total":%d,"deliveries":[`, n.cfg.ID, query.From, end)
+	n.writeRecords(w, wanted, ",", func(_ int, r gossip.Record) { w.Delivery(r) })
+	fmt.Fprintf(w, `],"next":%d}`+"\n", wanted.to)
+	return nil
 }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -13,17 +14,18 @@ import (
 )
 
 type handler struct {
-	verb  string
-	run   run
-	waits bool // run may wait for long, until ctx ends
+	verb      string
+	run       run
+	waits     bool      // run may wait for long, until ctx ends
+	parseText parseText // instead of run, if the verb publishes
 }
 
 // run carries out a request. It writes the reply, or returns what was wrong with the request.
 type run func(ctx context.Context, n *Node, payload []byte, out *bufio.Writer) error
 
 var verbs = []handler{
-	{verb: wire.VerbNew, run: publishing(wire.ParseNew)},
-	{verb: wire.VerbPost, run: publishing(wire.ParsePost)},
+	{verb: wire.VerbNew, parseText: wire.ParseNew},
+	{verb: wire.VerbPost, parseText: wire.ParsePost},
 	{verb: wire.VerbOpen, run: misplaced(wire.VerbOpen + " comes once, at the beginning of a session, " +
 		"and this one is open already")},
 	{verb: wire.VerbWatch, run: misplaced(wire.VerbWatch + " needs a session: " +
@@ -38,8 +40,8 @@ var verbs = []handler{
 	{verb: wire.VerbReplace, run: inJSON(replacePeers)},
 	{verb: wire.VerbReady, run: inJSON(ready), waits: true},
 	{verb: wire.VerbAwait, run: inJSON(await), waits: true},
-	{verb: wire.VerbTrace, run: inJSON(trace)},
-	{verb: wire.VerbDeliveries, run: inJSON(deliveries)},
+	{verb: wire.VerbTrace, run: handleTrace},
+	{verb: wire.VerbDeliveries, run: handleDeliveries},
 	{verb: wire.VerbStop, run: handleStop},
 }
 
@@ -77,11 +79,10 @@ func reply(out *bufio.Writer, v any) error {
 	return nil
 }
 
-func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) error {
-	packet, err := wire.ParseRelay(payload)
-	if err == nil {
-		n.do(func(s *state) { err = s.receiveOneShotRelay(packet) })
-	}
+func replyError(out *bufio.Writer, err error) { _ = reply(out, wire.ErrorReply{Error: err.Error()}) }
+
+func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) (err error) {
+	n.do(func(s *state) { err = s.receiveOneShotRelay(payload) })
 	return err
 }
 
@@ -109,11 +110,13 @@ func connectPeer(_ context.Context, n *Node, p wire.Peer) (any, error) {
 	if _, err := n.cfg.checkPeers([]wire.Peer{p}); err != nil {
 		return nil, err
 	}
-	return n.change(func(s *state) bool {
-		if i, known := s.find(gossip.NodeID(p.ID)); known && p.Weight == 0 {
-			p.Weight = s.peers[i].Weight
+	return n.change(func(s *state) (bool, error) {
+		if known := s.peer(gossip.NodeID(p.ID)); known != nil {
+			p.Weight = cmp.Or(p.Weight, known.Weight)
+		} else if err := s.cfg.checkDegree(len(s.peers) + 1); err != nil {
+			return false, err
 		}
-		return n.addPeer(s, p)
+		return n.addPeer(s, p), nil
 	})
 }
 
@@ -126,17 +129,17 @@ func replacePeers(_ context.Context, n *Node, payload json.RawMessage) (any, err
 	if err != nil {
 		return nil, err
 	}
-	return n.change(func(s *state) bool { return n.setPeers(s, peers) })
+	return n.change(func(s *state) (bool, error) { return n.setPeers(s, peers), nil })
 }
 
-func (n *Node) change(apply func(*state) bool) (_ any, err error) {
+func (n *Node) change(apply func(*state) (changed bool, err error)) (_ any, err error) {
 	result := wire.ChangeReply{Node: n.cfg.ID}
 	n.do(func(s *state) {
 		if s.draining {
 			err = errStopping(n.cfg.ID)
 			return
 		}
-		result.Changed = apply(s)
+		result.Changed, err = apply(s)
 	})
 	return result, err
 }
@@ -186,11 +189,15 @@ func await(ctx context.Context, n *Node, wanted wire.AwaitRequest) (any, error) 
 }
 
 func (s *state) status() wire.Status {
+	store := s.core.Store()
 	status := wire.Status{
 		Addr:        s.cfg.Addr,
-		Messages:    s.core.Store().Len(),
-		Unread:      s.unread,
-		StoredBytes: s.core.Store().Bytes(),
+		Messages:    store.Len(),
+		Unread:      store.LenFrom(s.firstUnread),
+		StoredBytes: store.Bytes(),
+		Forgotten:   store.End() - store.Len(),
+		Full:        store.Full(),
+		Damage:      s.damage,
 		Peers:       make([]wire.PeerStatus, len(s.peers)),
 		Draining:    s.draining,
 		Dropped:     s.dropped,

@@ -64,13 +64,13 @@ func TestAWatcherIsToldOfDeliveriesAndLinks(t *testing.T) {
 	e := event(t, in)
 	assert.Positive(t, e.TimeNS)
 	e.TimeNS = 0
-	assert.Equal(t, wire.Event{Event: wire.DeliveryEvent, Node: 1, ID: here, Origin: 1}, e)
+	assert.Equal(t, wire.Event{Event: wire.DeliveryEvent, Node: 1, ID: here.ID, Origin: 1}, e)
 
 	there, err := nw.client(2).Publish(ctx(t), "from there", 1)
 	require.NoError(t, err)
 	e = event(t, in)
 	e.TimeNS = 0
-	assert.Equal(t, wire.Event{Event: wire.DeliveryEvent, Node: 1, ID: there, Origin: 2, From: 2, Hops: 1}, e)
+	assert.Equal(t, wire.Event{Event: wire.DeliveryEvent, Node: 1, ID: there.ID, Origin: 2, From: 2, Hops: 1}, e)
 
 	nw.nodes[2].stop()
 	e = event(t, in)
@@ -114,8 +114,9 @@ func TestAWatcherThatDoesNotReadSlowsNobodyAndIsToldHowMuchItMissed(t *testing.T
 	assert.Equal(t, messages, told+missed, "without any further event")
 	assert.Positive(t, told)
 
-	id, err := c.Publish(ctx(t), "small", 1)
+	accepted, err := c.Publish(ctx(t), "small", 1)
 	require.NoError(t, err)
+	id := accepted.ID
 	assert.Equal(t, id, event(t, in).ID, "what was missed is told once")
 }
 

@@ -16,6 +16,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"gossip/internal/cluster"
 	"gossip/internal/problem"
@@ -105,16 +106,31 @@ func (l *Logs) Read() ([]LogLine, error) {
 
 // logFile is the log of one node. It was read up to offset.
 type logFile struct {
-	node   int
-	path   string
-	offset int64
-	stamp  string // time of the last line
+	node      int
+	path      string
+	offset    int64
+	stamp     string // time of the last line
+	rotatedAt time.Time
 }
 
-// read returns the complete lines since the last call. A log that has become shorter is read from its
-// beginning.
+// read returns the complete lines since the last call. If the log was rotated since, the offset is one in the
+// older file.
 func (f *logFile) read() ([]LogLine, error) {
-	file, err := os.Open(f.path)
+	var older []LogLine
+	rotated := f.path + cluster.RotatedSuffix
+	if info, err := os.Stat(rotated); err == nil && !info.ModTime().Equal(f.rotatedAt) {
+		if older, err = f.readFile(rotated); err != nil {
+			return nil, err
+		}
+		f.offset, f.rotatedAt = 0, info.ModTime()
+	}
+	newer, err := f.readFile(f.path)
+	return append(older, newer...), err
+}
+
+// readFile returns the complete lines from the offset on. A file that is shorter is read from its beginning.
+func (f *logFile) readFile(path string) ([]LogLine, error) {
+	file, err := os.Open(path)
 	if os.IsNotExist(err) {
 		return nil, nil
 	}

@@ -88,3 +88,15 @@ func TestLogLineAsJSON(t *testing.T) {
 		assert.Equal(t, string(want), string(line))
 	}
 }
+
+func TestALogIsFollowedThroughItsRotation(t *testing.T) {
+	f := &logFile{path: filepath.Join(t.TempDir(), "log")}
+	require.NoError(t, os.WriteFile(f.path, []byte("a\n"), 0o600))
+	_, err := f.read()
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(f.path+cluster.RotatedSuffix, []byte("a\nb\n"), 0o600))
+	require.NoError(t, os.WriteFile(f.path, []byte("c\nd\n"), 0o600))
+	lines, err := f.read()
+	require.NoError(t, err)
+	assert.Equal(t, []LogLine{{Text: "b"}, {Text: "c"}, {Text: "d"}}, lines)
+}

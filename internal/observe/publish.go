@@ -21,15 +21,14 @@ import (
 type PublishOptions struct {
 	Relays   int                              // the relay limit of the message
 	Wait     *WaitOptions                     // nil: do not wait for other nodes
-	Accepted func() error                     // called when the node has accepted it; required
+	Accepted func(holders int) error          // called when the node has accepted it; required
 	Note     func(format string, args ...any) // for nodes that do not count; required to wait
 }
 
 // Published is a message that a node has accepted.
 type Published struct {
-	ID      string `json:"id"`
-	Node    int    `json:"node"`
-	*Spread        // nil if unknown
+	wire.PostReply
+	*Spread // nil if unknown
 }
 
 // Publish gives a text to a node. If too few nodes are reached, it returns the message as well as the
@@ -45,15 +44,15 @@ func Publish(ctx context.Context, network *cluster.Network, node int, text strin
 	defer waiter.Close()
 	publishing, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
-	id, err := origin.Publish(publishing, text, o.Relays)
+	accepted, err := origin.Publish(publishing, text, o.Relays)
 	if err != nil {
 		return none, fmt.Errorf("send a message to node %d: %w", node, err)
 	}
-	published := Published{ID: id, Node: node}
-	if err := o.Accepted(); err != nil || waiter == nil {
+	published := Published{PostReply: accepted}
+	if err := o.Accepted(accepted.Holders); err != nil || waiter == nil {
 		return published, err
 	}
-	_, ns, err := gossip.ParseID(id)
+	_, ns, err := gossip.ParseID(accepted.ID)
 	if err != nil {
 		return none, fmt.Errorf("node %d answered: %w", node, err)
 	}

@@ -237,7 +237,8 @@ func (p *processes) publish(ctx context.Context, index int) (id string, err erro
 			return "", err
 		}
 		defer c.Close()
-		return c.Publish(ctx, cmp.Or(m.Text, "m"+strconv.Itoa(index+1)), max(int(m.Relays), 1))
+		accepted, err := c.Publish(ctx, cmp.Or(m.Text, "m"+strconv.Itoa(index+1)), max(int(m.Relays), 1))
+		return accepted.ID, err
 	})
 	if err != nil {
 		return "", fmt.Errorf("submit message %d: %w", index+1, err)

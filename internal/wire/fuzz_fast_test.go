@@ -75,10 +75,10 @@ func FuzzPost(f *testing.F) {
 		require.True(t, ok, "%q", line)
 		require.Equal(t, []any{uint8(7), string(payload)}, []any{relays, text})
 
-		reply := AppendPostReply(nil, string(payload), 7)
+		reply := AppendPostReply(nil, PostReply{ID: string(payload), Node: 7, Holders: 2})
 		have, err := ParsePostReply(reply)
 		require.NoError(t, err)
-		require.Equal(t, PostReply{ID: string(payload), Node: 7}, have)
+		require.Equal(t, PostReply{ID: string(payload), Node: 7, Holders: 2}, have)
 		var want PostReply
 		require.NoError(t, json.Unmarshal(reply, &want))
 		require.Equal(t, want, have)

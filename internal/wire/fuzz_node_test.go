@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cespare/xxhash/v2"
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/gossip"
@@ -157,10 +158,10 @@ func TestFingerprintsAreThoseOfTheProtocol(t *testing.T) {
 	for i, r := range ranges {
 		var want gossip.Fingerprint
 		for rank := i * n / 16; rank < (i+1)*n/16; rank++ {
-			key := v.node.Store().At(rank).Message.Key // published in order
-			first := mix(uint64(key.Time) ^ mix(uint64(key.Origin)+0x9e3779b97f4a7c15))
+			m := v.node.Store().At(rank).Message // published in order
+			first := mix(uint64(m.Time) ^ mix(uint64(m.Origin)+0x9e3779b97f4a7c15))
 			want[0] += first
-			want[1] += mix(first + 0xd1b54a32d192ed03)
+			want[1] += mix(first + 0xd1b54a32d192ed03 + xxhash.Sum64String(m.Text)&0xffffffff)
 		}
 		require.Equal(t, want, r.Fingerprint, "part %d", i)
 		require.Equal(t, (i+1)*n/16-i*n/16, r.Count)

@@ -41,7 +41,7 @@ func TestHalfOfASurrogatePair(t *testing.T) {
 				require.NoError(t, err)
 				assert.Equal(t, tt.want, text)
 			}
-			_, err := ParseRelay([]byte(`1|["` + tt.text + `_7", [1]]`))
+			_, err := new(Parser).Relay([]byte(`1|["` + tt.text + `_7", [1]]`))
 			assert.Equal(t, tt.want == "", err != nil, "a peer says the same")
 		})
 	}

@@ -26,6 +26,11 @@ func appendRelay(b []byte, p gossip.Packet) []byte {
 	return append(b, ']')
 }
 
+// AppendKeep appends a /KEEP line. Its payload is that of /RELAY.
+func AppendKeep(b []byte, p gossip.Packet) []byte {
+	return append(appendRelay(append(b, VerbKeep+":"...), p), '\n')
+}
+
 // appendPath appends a JSON list with a blank after each comma, like the original Python program.
 func appendPath(b []byte, ids []gossip.NodeID) []byte {
 	b = append(b, '[')
@@ -45,20 +50,21 @@ type Parser struct {
 	Known func(key gossip.Key, text []byte) *gossip.Message
 	// Paths allocates the paths of the packets; see gossip.Node.Paths.
 	Paths *gossip.PathAllocator
+	// MaxPath returns the length of the longest path for a relay limit; see gossip.Node.MaxPath.
+	MaxPath func(relays uint8) int
 
-	messages gossip.MessageAllocator
-	ids      []gossip.NodeID // of the last path
+	ids []gossip.NodeID // of the last path
 }
 
 // NewParser returns a Parser for the packets that a node receives.
 func NewParser(node *gossip.Node) *Parser {
-	return &Parser{Known: node.Store().Known, Paths: node.Paths()}
+	return &Parser{Known: node.Store().Known, Paths: node.Paths(), MaxPath: node.MaxPath}
 }
 
-// ParseRelay parses the payload of /RELAY: <relay limit>|["<id>", [<path>]]. The first node of the path is
+// Relay parses the payload of /RELAY: <relay limit>|["<id>", [<path>]]. The first node of the path is
 // the origin. The packet shares no memory with the payload.
-func ParseRelay(payload []byte) (gossip.Packet, error) {
-	p, err := new(Parser).parseRelay(gossip.Relay, payload)
+func (parser *Parser) Relay(payload []byte) (gossip.Packet, error) {
+	p, err := parser.parseRelay(gossip.Relay, payload)
 	p.Kind = gossip.Relay
 	return p, err
 }
@@ -80,6 +86,10 @@ func (parser *Parser) parseRelay(_ gossip.PacketKind, payload []byte) (p gossip.
 	if err != nil {
 		return p, err
 	}
+	if parser.MaxPath != nil && len(parser.ids) > parser.MaxPath(p.Relays) {
+		return p, fmt.Errorf("the path has %d nodes, and in this network none has more than %d",
+			len(parser.ids), parser.MaxPath(p.Relays))
+	}
 	if parser.Paths == nil {
 		parser.Paths = new(gossip.PathAllocator)
 	}
@@ -89,7 +99,7 @@ func (parser *Parser) parseRelay(_ gossip.PacketKind, payload []byte) (p gossip.
 		p.Message = parser.Known(key, text)
 	}
 	if p.Message == nil {
-		p.Message = parser.messages.New(key, string(text))
+		p.Message = &gossip.Message{Key: key, Text: string(text)}
 	}
 	return p, nil
 }

@@ -76,6 +76,9 @@ func syncSize(packet gossip.Packet) int {
 	if p.Pull {
 		n += len(`,"take":true`)
 	}
+	if p.Full {
+		n += len(`,"full":true`)
+	}
 	if len(p.Ranges) > 0 {
 		n += len(`,"ranges":`) + len("[]") + len(p.Ranges) - 1
 		var last gossip.Bound
@@ -98,6 +101,9 @@ func rangeSize(r *gossip.Range, last gossip.Bound) int {
 	}
 	if r.To != gossip.LastBound() {
 		n += len(`,"to":`) + keySize(r.To)
+	}
+	if len(r.TextHashes) > 0 {
+		n += len(`,"hashes":""`) + 8*len(r.TextHashes)
 	}
 	if r.List {
 		return n + len(`,"keys":`) + keysSize(r.Keys)

@@ -15,6 +15,7 @@ type syncJSON struct {
 	Reply   bool        `json:"reply,omitempty"`
 	Give    bool        `json:"give,omitempty"`
 	Take    bool        `json:"take,omitempty"`
+	Full    bool        `json:"full,omitempty"`
 	Ranges  []rangeJSON `json:"ranges,omitempty"`
 	Want    []keyJSON   `json:"want,omitempty"`
 }
@@ -25,6 +26,7 @@ type rangeJSON struct {
 	From        *keyJSON   `json:"from,omitempty"`
 	To          *keyJSON   `json:"to,omitempty"`
 	Keys        *[]keyJSON `json:"keys,omitempty"`
+	Hashes      string     `json:"hashes,omitempty"` // of the texts: 8 hex digits for each key
 	Count       uint32     `json:"count,omitempty"`
 	Fingerprint string     `json:"fingerprint,omitempty"` // 32 hex digits
 }
@@ -42,7 +44,7 @@ func appendSync(b []byte, p gossip.Packet) []byte {
 }
 
 func newSyncJSON(p *gossip.SyncPacket) syncJSON {
-	s := syncJSON{Session: p.Session, Reply: p.Reply, Give: p.Push, Take: p.Pull}
+	s := syncJSON{Session: p.Session, Reply: p.Reply, Give: p.Push, Take: p.Pull, Full: p.Full}
 	var last gossip.Bound
 	for _, r := range p.Ranges {
 		var out rangeJSON
@@ -60,7 +62,8 @@ func newSyncJSON(p *gossip.SyncPacket) syncJSON {
 			for i, k := range r.Keys {
 				keys[i] = newKeyJSON(k)
 			}
-			out.Keys = &keys
+			hashes, _ := binary.Append(nil, binary.BigEndian, r.TextHashes) // numbers cannot fail
+			out.Keys, out.Hashes = &keys, hex.EncodeToString(hashes)
 		} else {
 			out.Count = uint32(r.Count)
 			out.Fingerprint = fmt.Sprintf("%016x%016x", r.Fingerprint[0], r.Fingerprint[1])
@@ -79,7 +82,8 @@ func parseSync(_ *Parser, _ gossip.PacketKind, payload []byte) (p gossip.Packet,
 		return p, err
 	}
 	sync := gossip.SyncPacket{
-		Session: in.Session, Reply: in.Reply, Push: in.Give, Pull: in.Take, Want: keysOf(in.Want),
+		Session: in.Session, Reply: in.Reply, Push: in.Give, Pull: in.Take, Full: in.Full,
+		Want: keysOf(in.Want),
 	}
 	sync.Ranges = slices.Grow(sync.Ranges, len(in.Ranges))
 	var last gossip.Bound
@@ -101,6 +105,14 @@ func parseSync(_ *Parser, _ gossip.PacketKind, payload []byte) (p gossip.Packet,
 				"nor a fingerprint of 32 hex digits and a count", i+1, excerpt(payload))
 		case out.List:
 			out.Keys = keysOf(*r.Keys)
+			hashes, err := hex.DecodeString(r.Hashes)
+			if err != nil || len(hashes)%4 != 0 {
+				return p, fmt.Errorf("the hashes of range %d in %s do not have 8 hex digits each",
+					i+1, excerpt(payload))
+			}
+			for hash := range slices.Chunk(hashes, 4) {
+				out.TextHashes = append(out.TextHashes, binary.BigEndian.Uint32(hash))
+			}
 		default:
 			out.Fingerprint[0] = binary.BigEndian.Uint64(sum)
 			out.Fingerprint[1] = binary.BigEndian.Uint64(sum[8:])

@@ -57,9 +57,12 @@ type Status struct {
 	Messages    int          `json:"messages"`
 	Unread      int          `json:"unread"`
 	StoredBytes int64        `json:"stored_bytes"`
-	Peers       []PeerStatus `json:"peers"`    // ascending by id
-	Draining    bool         `json:"draining"` // the node is stopping
-	Dropped     int          `json:"dropped"`  // relays whose path was too long for a line
+	Forgotten   int          `json:"forgotten,omitempty"` // messages that became too old
+	Full        bool         `json:"full,omitempty"`      // the last new message found no room
+	Damage      string       `json:"damage,omitempty"`    // what was wrong with its journal at the start
+	Peers       []PeerStatus `json:"peers"`               // ascending by id
+	Draining    bool         `json:"draining"`            // the node is stopping
+	Dropped     int          `json:"dropped"`             // relays whose path was too long for a line
 	Protocol    string       `json:"protocol"`
 	Params      []Param      `json:"params"` // all, in the order of the protocol's declaration
 	Traffic     Traffic      `json:"traffic"`
@@ -122,8 +125,9 @@ type PostRequest struct {
 
 // PostReply is the reply to /NEW and /POST.
 type PostReply struct {
-	ID   string `json:"id"`
-	Node int    `json:"node"`
+	ID      string `json:"id"`
+	Node    int    `json:"node"`
+	Holders int    `json:"holders"` // nodes that are known to hold it; from 2 on it survives the death of this one
 }
 
 // ChangeReply is the reply to /CONNECT, /REMOVE and /REPLACE.
@@ -205,8 +209,9 @@ type DeliveriesRequest struct {
 type DeliveriesReply struct {
 	Node       int        `json:"node"`
 	From       int        `json:"from"`
-	Total      int        `json:"total"` // all messages of the node
+	Total      int        `json:"total"` // all messages of the node, with the forgotten ones
 	Deliveries []Delivery `json:"deliveries"`
+	Next       int        `json:"next"` // the position from which to go on
 }
 
 // MaxDeliveries limits the deliveries in a DeliveriesReply.

@@ -33,6 +33,8 @@ const (
 	VerbTrace      = "/TRACE"
 	VerbDeliveries = "/DELIVERIES"
 	VerbWatch      = "/WATCH"
+
+	VerbKeep = "/KEEP" // only on links
 )
 
 // Split splits a request line without its newline. The payload aliases the line.

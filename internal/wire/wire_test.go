@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/json"
 	"io"
@@ -96,7 +97,7 @@ func TestParseRelayRefuses(t *testing.T) {
 	}
 	for name, payload := range bad {
 		t.Run(name, func(t *testing.T) {
-			_, err := ParseRelay([]byte(payload))
+			_, err := new(Parser).Relay([]byte(payload))
 			assert.Error(t, err)
 		})
 	}
@@ -133,7 +134,7 @@ func TestRelayRoundTrip(t *testing.T) {
 		verb, payload, err := Split(bytes.TrimSuffix(line, []byte("\n")))
 		require.NoError(t, err)
 		require.Equal(t, VerbRelay, verb)
-		got, err := ParseRelay(payload)
+		got, err := new(Parser).Relay(payload)
 		require.NoError(t, err)
 		require.Equal(t, m, got.Message)
 		require.Equal(t, relays, got.Relays)
@@ -162,7 +163,29 @@ func record(paths ...[]gossip.NodeID) gossip.Record {
 	return r
 }
 
-func TestAppendPaths(t *testing.T) {
+func written(write func(*RecordWriter)) string {
+	var out strings.Builder
+	w := &RecordWriter{Writer: bufio.NewWriter(&out)}
+	write(w)
+	_ = w.Flush()
+	return out.String()
+}
+
+// The text is cut into pieces, and some cuts would fall within a character.
+func TestRecordsAreWrittenLikeTheirTypes(t *testing.T) {
+	r := record([]gossip.NodeID{1, 2, 3})
+	r.Message.Text, r.Relays, r.WithoutPath, r.Arrivals[0].At = strings.Repeat("€😀\"\n", 9000), 2, 4, 9
+	m, path := r.Message, []int{1, 2, 3}
+	stored := StoredMessage{m.ID(), m.Text, int(m.Origin), 7, 9, true, 2, [][]int{path}}
+	assert.JSONEq(t, string(AppendJSON(nil, stored)), written(func(w *RecordWriter) { w.Stored(r, true) }))
+	traced := TracedMessage{m.ID(), m.Text, int(m.Origin), 7, []Arrival{{path, 9}}, 4}
+	assert.JSONEq(t, string(AppendJSON(nil, traced)), written(func(w *RecordWriter) { w.Traced(r) }))
+}
+
+func TestPaths(t *testing.T) {
+	selected := func(r gossip.Record, paths string) string {
+		return written(func(w *RecordWriter) { w.Paths(r, paths) })
+	}
 	r := record([]gossip.NodeID{1, 2, 3}, []gossip.NodeID{1, 3}, []gossip.NodeID{1, 4, 3},
 		[]gossip.NodeID{2, 3})
 	cases := map[string]string{
@@ -172,10 +195,10 @@ func TestAppendPaths(t *testing.T) {
 		ShortestAndLongest: `"x_7": [[1, 3], [2, 3], [1, 2, 3], [1, 4, 3]]`,
 	}
 	for paths, want := range cases {
-		t.Run(paths, func(t *testing.T) { assert.Equal(t, want, string(AppendPaths(nil, r, paths))) })
+		t.Run(paths, func(t *testing.T) { assert.Equal(t, want, selected(r, paths)) })
 	}
 	one := record([]gossip.NodeID{1, 3})
-	assert.Equal(t, `"x_7": [[1, 3], [1, 3]]`, string(AppendPaths(nil, one, ShortestAndLongest)),
+	assert.Equal(t, `"x_7": [[1, 3], [1, 3]]`, selected(one, ShortestAndLongest),
 		"a path that is both stands twice")
 }
 

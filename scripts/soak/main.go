@@ -2,11 +2,12 @@
 // looks for what only shows after some time: lost messages, and leaks of memory or files. `make soak` runs
 // it.
 //
-// Messages are published at every node. Again and again one node is paused, cut off, or killed and restarted
-// after some seconds (faults.go). Half of the nodes are never killed, so that their memory can be measured
-// over the whole time. The exit status is 1 unless all of this is true in the end (checks.go):
+// Messages are published at every node of a durable network. Again and again one node is paused, cut off,
+// attacked, or killed and restarted with a part of its journal; or a command is killed (faults.go). Half of
+// the nodes live until the end, so that their memory can be measured. Then all are killed and resumed. The
+// last line is the verdict. The exit status is 1 unless all of this is true (checks.go):
 //
-//   - Every node has every accepted message. Those of a killed node are at all nodes or at none.
+//   - Every node has every acknowledged message. One with a single holder is at all nodes or at none.
 //   - The memory has grown only by the stored messages.
 //   - No node has more open files than at the beginning.
 //
@@ -26,6 +27,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -39,10 +41,13 @@ import (
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, os.Args[1:]); err != nil {
-		fmt.Fprintln(os.Stderr, "error:", err)
+	s := &soak{expected: make(map[gossip.Key]bool)}
+	if err := run(ctx, s, os.Args[1:]); err != nil {
+		fmt.Println("FAIL:", strings.ReplaceAll(err.Error(), "\n", "; "))
 		os.Exit(1)
 	}
+	fmt.Printf("PASS: %d messages acknowledged, none lost that was promised; %d faults; no leak\n",
+		len(s.expected), s.faults)
 }
 
 func (s *soak) parse(args []string) (err error) {
@@ -66,8 +71,7 @@ func (s *soak) parse(args []string) (err error) {
 	return err
 }
 
-func run(ctx context.Context, args []string) (err error) {
-	s := &soak{expected: make(map[gossip.Key]bool)}
+func run(ctx context.Context, s *soak, args []string) (err error) {
 	if err := s.parse(args); err != nil {
 		return err
 	}
@@ -77,14 +81,14 @@ func run(ctx context.Context, args []string) (err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	s.random = rand.New(rand.NewPCG(s.seed, 1))
-	home := cluster.StateDir{Path: filepath.Join(dir, "state"), Executable: s.program}
+	s.home = cluster.StateDir{Path: filepath.Join(dir, "state"), Executable: s.program}
 	graph, err := topology.Generate(topology.Spec{Kind: topology.Random, N: s.nodes, Seed: s.seed,
 		Values: map[string]float64{"degree": 3}})
 	if err != nil {
 		return err
 	}
-	s.network, err = home.Start(ctx, cluster.StartOptions{Network: "soak", Graph: graph,
-		Protocol: s.protocol, EndWithParent: true})
+	s.network, err = s.home.Start(ctx, cluster.StartOptions{Network: "soak", Graph: graph,
+		Protocol: s.protocol, Durable: true, EndWithParent: true})
 	if err != nil {
 		return err
 	}
@@ -104,16 +108,18 @@ type soak struct {
 	sampleInterval time.Duration
 	seed           uint64 // of the graph and the faults
 
+	home    cluster.StateDir
 	network *cluster.Network // its nodes end with this process
 	random  *rand.Rand
+	faults  int
 	kills   int
 	samples
 
 	submitted, accepted atomic.Int64 // numbers of messages
 
 	mu sync.Mutex // guards the following while messages are submitted
-	// expected has the accepted messages. The value is false if the client's connection broke: then they
-	// may be lost.
+	// expected has the accepted messages. The value is false for those that may be lost: they had one
+	// holder, and that was killed.
 	expected map[gossip.Key]bool
 	broken   int // broken connections of clients
 }
@@ -132,17 +138,16 @@ func (s *soak) run(ctx context.Context) error {
 		publishers.Go(func() { failures[i] = s.publish(publishing, node) })
 	}
 	err = s.loadAndSample(ctx)
+	after, counting := s.files()
+	if err = cmp.Or(err, counting); err == nil {
+		err = s.killAllAndResume(ctx)
+	}
 	stop()
 	publishers.Wait()
 	if err := cmp.Or(err, errors.Join(failures...)); err != nil {
 		return err
 	}
-	audited := s.checkMessages(ctx)
-	after, err := s.files()
-	if err != nil {
-		return errors.Join(audited, err)
-	}
-	return errors.Join(audited, s.checkMemory(), checkFiles(before, after))
+	return errors.Join(s.checkMessages(ctx), s.checkMemory(), checkFiles(before, after))
 }
 
 // loadAndSample lets faults happen and takes samples, until the duration is over.

@@ -1,0 +1,161 @@
+package cluster
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"strings"
+	"syscall"
+	"time"
+
+	"gossip/internal/problem"
+	"gossip/internal/wire"
+)
+
+// The files of a spawned node, see the package documentation.
+const (
+	listenerFD = 3 + iota
+	reportFD
+	lifelineFD
+	lockFD
+)
+
+// handoverVariable is the environment variable that has the spawnInfo, as JSON.
+const handoverVariable = "GOSSIP_HANDOVER"
+
+// spawnInfo is what a node needs to know about the command that starts it.
+type spawnInfo struct {
+	Dir           StateDir
+	Network       string
+	Before        NodeState // the node as it was recorded; its PID is 0 if it had no process yet
+	BootNS        int64     // see State
+	EndWithParent bool
+}
+
+// Handover is the node's side of a launch.
+type Handover struct {
+	Listener net.Listener
+	info     spawnInfo
+	report   *os.File // nil after the one line
+}
+
+// TakeOver opens the files that the starter of this process prepared.
+func TakeOver() (*Handover, error) {
+	in := new(Handover)
+	err := json.Unmarshal([]byte(os.Getenv(handoverVariable)), &in.info)
+	if err == nil {
+		file := os.NewFile(listenerFD, "listener")
+		defer file.Close() // the listener has a copy
+		in.Listener, err = net.FileListener(file)
+	}
+	if err != nil {
+		return nil, problem.Usagef("--inherit is for start-network, which hands a node its open port")
+	}
+	in.report = os.NewFile(reportFD, "report")
+	return in, nil
+}
+
+// Now returns the time of the network, since the Unix epoch. It is later than that of the machine if the
+// machine's clock was set back.
+func (in *Handover) Now() time.Duration { return time.Duration(in.info.BootNS) + uptime() }
+
+// Log returns the log of the node.
+func (in *Handover) Log() io.Writer {
+	return rotatingLog{os.Stderr, in.info.Dir.logPath(in.info.Network, in.info.Before.ID)}
+}
+
+// IsSuccessor reports whether this process replaces another one of the same node. Then it calls AwaitTurn
+// before it runs the node.
+func (in *Handover) IsSuccessor() bool { return in.info.Before.PID != 0 }
+
+// AwaitTurn tells the starter that this process is ready, and waits until it is recorded and the old one has
+// ended. It returns the recorded peers, so that the node has them even if the starter dies.
+func (in *Handover) AwaitTurn(ctx context.Context) ([]wire.Peer, error) {
+	if err := in.Ready(); err != nil {
+		return nil, err
+	}
+	var s *State
+	err := pollUntil(ctx, func() bool {
+		if ended(in.info.Before) {
+			s = in.recordedIn()
+		}
+		return s != nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return s.Peers(in.info.Before.ID), nil
+}
+
+// recordedIn returns the state of the network if it has this process, else nil.
+func (in *Handover) recordedIn() *State {
+	return in.info.Dir.stateWith(in.info.Network, in.info.Before.ID, os.Getpid())
+}
+
+// Ready tells the starter that the node replies and has all its links.
+func (in *Handover) Ready() error { return in.writeReport("ready", "") }
+
+// Failed tells the starter why the node cannot run, and returns the reason.
+func (in *Handover) Failed(reason error) error {
+	return errors.Join(reason, in.writeReport("fail", strings.ReplaceAll(reason.Error(), "\n", " ")))
+}
+
+// writeReport writes one line, once. It is short enough not to mix with those of other nodes.
+func (in *Handover) writeReport(verb, reason string) error {
+	report := in.report
+	if report == nil {
+		return nil
+	}
+	in.report = nil
+	if _, err := fmt.Fprintf(report, "%s %d %.300s\n", verb, in.info.Before.ID, reason); err != nil {
+		return fmt.Errorf("report to start-network: %w", err)
+	}
+	return report.Close()
+}
+
+// Released waits until the node may outlive its starter. If the starter dies before, the state file decides:
+// a recorded process stays, and ends the one that it replaces. For any other Released fails.
+func (in *Handover) Released() error {
+	lifeline := os.NewFile(lifelineFD, "lifeline")
+	defer lifeline.Close()
+	if _, err := lifeline.Read(make([]byte, 1)); err != nil { // one byte: the others are for other nodes
+		s := in.recordedIn()
+		if s == nil || in.info.EndWithParent {
+			return fmt.Errorf("the process that started this node ended without letting go of it: %w", err)
+		}
+		if in.IsSuccessor() {
+			if _, err := s.endProcess(context.Background(), in.info.Before, nil, false); err != nil {
+				return err
+			}
+		}
+	}
+	return syscall.Close(lockFD)
+}
+
+const (
+	// RotatedSuffix ends the name of the file with the older lines of a log.
+	RotatedSuffix = ".1"
+	maxLogSize    = 1 << 20
+)
+
+// rotatingLog is a log whose lines move to a second file at maxLogSize. It copies them and does not rename
+// the file, because that is also the standard error, to which Go writes a crash.
+type rotatingLog struct {
+	file *os.File // open to append
+	path string
+}
+
+// Write implements io.Writer.
+func (l rotatingLog) Write(b []byte) (int, error) {
+	if info, err := l.file.Stat(); err == nil && info.Size()+int64(len(b)) > maxLogSize {
+		if older, err := os.ReadFile(l.path); err == nil {
+			_ = replaceFile(l.path+RotatedSuffix, older) // on a full disk they are lost
+		}
+		_ = l.file.Truncate(0)
+	}
+	return l.file.Write(b)
+}

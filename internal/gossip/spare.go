@@ -1,0 +1,66 @@
+package gossip
+
+import (
+	"iter"
+	"maps"
+	"slices"
+)
+
+// KeepSpare makes sure that a message survives its origin, which is a peer, and reports whether it could, and
+// whether that took a new spare. The packet must have passed Check.
+//
+// If the node does not have the message yet, it keeps a spare: a copy that neither clients nor protocols see.
+// So the message spreads exactly as it would without. The spare goes when the protocol brings the message. If
+// the link to the origin goes down before, the spare is delivered.
+func (n *Node) KeepSpare(p Packet) (kept, isNew bool) {
+	s, m := &n.store, p.Message
+	l := &s.shared.limits
+	if i, known := s.Find(m.Key); known {
+		return s.record(i).Message.Text == m.Text, false
+	}
+	if spare, known := l.spares[m.Key]; known {
+		return spare.Message.Text == m.Text, false
+	}
+	if p.Path.Len() != 1 || !s.retains(m.Key) || !s.tryRoom(m.Text) {
+		return false, false
+	}
+	if l.spares == nil {
+		l.spares = make(map[Key]Packet)
+	}
+	p.Kind = Repair
+	l.spares[m.Key] = p
+	s.moreRecords().bytes += spareSize(m)
+	return true, true
+}
+
+// Spares yields the spares, in any order.
+func (n *Node) Spares() iter.Seq[Packet] { return maps.Values(n.store.shared.limits.spares) }
+
+// spareSize is the room that a spare reserves for its delivery.
+func spareSize(m *Message) int64 { return recordBytes + int64(len(m.Text)) + arrivalBytes + pathBytes }
+
+// releaseSpare removes and returns the spare of a message, if there is one.
+func (s *Store) releaseSpare(m *Message) (spare Packet, kept bool) {
+	spare, kept = s.shared.limits.spares[m.Key]
+	if !kept || spare.Message.Text != m.Text {
+		return Packet{}, false
+	}
+	delete(s.shared.limits.spares, m.Key)
+	s.more.bytes -= spareSize(m)
+	return spare, true
+}
+
+// deliverSpares delivers the spares of an origin, as if a reconciliation had brought them.
+func (n *Node) deliverSpares(origin NodeID) {
+	var due []Packet
+	for key, spare := range n.store.shared.limits.spares {
+		if key.Origin == origin {
+			due = append(due, spare)
+		}
+	}
+	slices.SortFunc(due, func(a, b Packet) int { return compareKeys(a.Message.Key, b.Message.Key) })
+	for i := range due {
+		n.receive(origin, &due[i])
+		n.store.releaseSpare(due[i].Message) // it is still there after a conflict
+	}
+}

@@ -1,0 +1,159 @@
+package node
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"slices"
+
+	"gossip/internal/gossip"
+	"gossip/internal/wire"
+)
+
+// A node answers a client only when a peer has confirmed that it holds the message, too. It sends the peer a
+// /KEEP line for each message, and then this request. These lines are no packets: the protocol does not see
+// them, and the latency and loss of a fault do not apply. So a message spreads as it does in the simulator.
+const (
+	keptRequest = "/KEPT:"
+	keptAll     = `{"kept":true}`
+	keptNotAll  = `{"kept":false}`
+)
+
+// maxConfirmRounds bounds the wait for a peer that talks but does not answer, in units of Config.StallTime.
+const maxConfirmRounds = 10
+
+// confirmation is the search for a second holder of some messages.
+type confirmation struct {
+	asked   []*link
+	waiting []*link // those that can still answer
+	holders int     // this node, and the peers that have confirmed
+}
+
+func (c *confirmation) isSettled(*state) bool { return c.holders > 1 || len(c.waiting) == 0 }
+
+// acknowledge answers the messages that a client has published since the last call. They share one round trip
+// to a peer, and one fsync.
+func (n *Node) acknowledge(c *connection, out *bufio.Writer) {
+	accepted := c.accepted
+	if len(accepted) == 0 {
+		return
+	}
+	c.accepted = nil
+	var request []byte
+	here := gossip.NewPath([]gossip.NodeID{gossip.NodeID(n.cfg.ID)})
+	for _, p := range accepted {
+		p.Path = here
+		request = wire.AppendKeep(request, p)
+	}
+	holders := n.findHolders(append(request, keptRequest+"\n"...))
+	var err error
+	if disk := n.state.journal; disk != nil { // it never changes, and has locks of its own
+		err = disk.Sync()
+	}
+	for _, p := range accepted {
+		if err != nil {
+			replyError(out, fmt.Errorf("%w; the message may spread all the same", errDisk(n.cfg.ID, err)))
+			continue
+		}
+		r := wire.PostReply{ID: p.Message.ID(), Node: n.cfg.ID, Holders: holders}
+		_, _ = out.Write(wire.AppendPostReply(out.AvailableBuffer(), r)) // Flush returns the error
+	}
+}
+
+// findHolders asks the peer that has confirmed last. If that one refuses or is slow, it asks all others.
+func (n *Node) findHolders(request []byte) (holders int) {
+	c := &confirmation{holders: 1}
+	n.do(func(s *state) {
+		if !s.askToKeep(s.peer(s.keeper), c, request) {
+			s.askAllToKeep(c, request)
+		}
+	})
+	for round, settled := 1, false; !settled; round++ {
+		ctx, cancel := context.WithTimeout(n.ctx, n.cfg.StallTime)
+		n.await(ctx, c.isSettled)
+		cancel()
+		n.do(func(s *state) {
+			if c.holders == 1 {
+				s.giveUpSilent(c, round >= maxConfirmRounds)
+				s.askAllToKeep(c, request)
+			}
+			holders, settled = c.holders, c.isSettled(s) || round >= maxConfirmRounds
+		})
+	}
+	return holders
+}
+
+func (s *state) askAllToKeep(c *confirmation, request []byte) {
+	for _, p := range s.peers {
+		s.askToKeep(p, c, request)
+	}
+}
+
+// askToKeep sends the request to a peer, and reports false if no answer can be expected. p may be nil.
+func (s *state) askToKeep(p *peer, c *confirmation, request []byte) bool {
+	if p == nil || p.link == nil || p.Loss == 1 {
+		return false
+	}
+	l := p.link
+	if l.givenUp || len(l.keepRequests) >= s.cfg.MaxConnections || slices.Contains(c.asked, l) {
+		return false
+	}
+	if !l.out.overtake(request, s.cfg.OutboxLimit) {
+		return false
+	}
+	l.keepRequests = append(l.keepRequests, c)
+	c.asked, c.waiting = append(c.asked, l), append(c.waiting, l)
+	return true
+}
+
+// giveUpSilent ends the wait for the peers from which nothing has come for StallTime, or for all.
+func (s *state) giveUpSilent(c *confirmation, all bool) {
+	c.waiting = slices.DeleteFunc(c.waiting, func(l *link) bool {
+		l.givenUp = all || s.clock.now-l.heardAt >= s.cfg.StallTime
+		return l.givenUp
+	})
+}
+
+// receiveKept handles a peer's answer to its oldest request.
+func (s *state) receiveKept(l *link, kept bool) {
+	if len(l.keepRequests) == 0 {
+		return
+	}
+	c := l.keepRequests[0]
+	l.keepRequests, l.givenUp = slices.Delete(l.keepRequests, 0, 1), false
+	c.waiting = slices.DeleteFunc(c.waiting, func(other *link) bool { return other == l })
+	if kept {
+		c.holders++
+		s.keeper = l.peer
+	}
+}
+
+// keep handles the payload of a /KEEP line.
+func (s *state) keep(l *link, payload []byte) error {
+	p, err := s.parser.Relay(payload)
+	if err == nil {
+		err = s.core.Check(l.peer, p)
+	}
+	kept, isNew := false, false
+	if err == nil && !s.draining {
+		kept, isNew = s.core.KeepSpare(p)
+	}
+	if isNew {
+		p.Path = p.Path.Append(s.core.ID())
+		s.persist(p)
+	}
+	l.refusedKeep = l.refusedKeep || !kept
+	return err
+}
+
+// replyKept tells a peer whether this node has kept all that it was asked to since the last request.
+func (s *state) replyKept(l *link) {
+	answer := keptAll
+	if l.refusedKeep || s.journal != nil && s.journal.Flush() != nil {
+		answer = keptNotAll
+	}
+	l.refusedKeep = false
+	if !l.out.overtake([]byte(answer+"\n"), 2*s.cfg.OutboxLimit+2*s.cfg.lineLimit()) && !l.out.closed {
+		l.abort() // the peer asks and does not read; after a dropped answer it would mistake all others
+	}
+}

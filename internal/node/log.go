@@ -1,0 +1,52 @@
+package node
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"time"
+)
+
+// A node logs the same thing at most maxRepeats times in a repeatPeriod.
+const (
+	maxRepeats   = 10
+	repeatPeriod = 10 * time.Second
+)
+
+// repeatCounter is a slog.Handler that counts repeated lines instead of writing them. Debug lines all pass.
+type repeatCounter struct {
+	slog.Handler
+	mu     sync.Mutex
+	counts map[string]int // in this period, by the constant text of the line
+}
+
+func newRepeatCounter(next slog.Handler) *repeatCounter {
+	return &repeatCounter{Handler: next, counts: make(map[string]int)}
+}
+
+// Handle implements slog.Handler.
+func (c *repeatCounter) Handle(ctx context.Context, r slog.Record) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if r.Level > slog.LevelDebug {
+		if len(c.counts) == 0 {
+			time.AfterFunc(repeatPeriod, c.report)
+		}
+		if c.counts[r.Message]++; c.counts[r.Message] > maxRepeats {
+			return nil
+		}
+	}
+	return c.Handler.Handle(ctx, r)
+}
+
+// report ends a period, and logs how many lines were left out in it.
+func (c *repeatCounter) report() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for text, count := range c.counts {
+		if count > maxRepeats {
+			slog.New(c.Handler).Warn(text, "repeated", count-maxRepeats)
+		}
+	}
+	clear(c.counts)
+}
