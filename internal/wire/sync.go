@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
@@ -77,7 +78,8 @@ func newSyncJSON(p *gossip.SyncPacket) syncJSON {
 }
 
 func parseSync(_ *Parser, _ gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
-	var in syncJSON
+	// A list that grows while it is decoded takes five times its size.
+	in := syncJSON{Ranges: make([]rangeJSON, 0, min(bytes.Count(payload, []byte("{")), maxLists))}
 	if err := ParseLists(payload, &in); err != nil {
 		return p, err
 	}
