@@ -279,10 +279,11 @@ func (p tab) do(actions ...chromedp.Action[chromedp.Void]) {
 	require.NoError(p, chromedp.Do(ctx, actions...))
 }
 
-// wait waits until a condition in JavaScript is true.
+// wait waits until a condition in JavaScript is true. The timeout only ends a hang: under the race detector
+// the server takes half a minute for a large run.
 func (p tab) wait(condition string) {
 	p.Helper()
-	_, err := chromedp.Run(p.ctx, chromedp.Poll[bool](condition))
+	_, err := chromedp.Run(p.ctx, chromedp.Poll[bool](condition, chromedp.WithPollingTimeout(3*time.Minute)))
 	require.NoError(p, err, condition)
 }
 
