@@ -69,7 +69,8 @@ func changes() []change {
 		{"", "disconnect 1 2", "connect 1 2"},
 		{"", "restructure-network star", "restructure-network circular"},
 		{"", "fault crash 2", "heal"},
-		{"fault crash 2;fault pause 3;fault partition 1", "heal", "fault crash 2;fault pause 3;fault partition 1"},
+		{"fault crash 2;fault pause 3;fault partition 1", "heal",
+			"fault crash 2;fault pause 3;fault partition 1"},
 	}
 }
 
@@ -118,7 +119,8 @@ func (l *lab) commandsAreInterrupted() {
 				cmd.Stderr = output
 				require.NoError(l, cmd.Start())
 				signal, began := []os.Signal{os.Kill, os.Kill, os.Interrupt}[i%3], time.Now()
-				timer := time.AfterFunc(time.Duration(random.Int64N(int64(took))), func() { _ = cmd.Process.Signal(signal) })
+				timer := time.AfterFunc(time.Duration(random.Int64N(int64(took))),
+					func() { _ = cmd.Process.Signal(signal) })
 				err := cmd.Wait()
 				if timer.Stop() { // too late: aim better
 					require.NoError(l, err, "%s", output)

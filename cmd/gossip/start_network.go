@@ -200,8 +200,8 @@ func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started ti
 	if err != nil {
 		return err
 	}
-	network, damaged, err := stateDir.Resume(cmd.Context(),
-		cluster.ResumeOptions{StartOptions: opts.StartOptions, MovePorts: cmd.Flags().Changed("ports-origin")})
+	network, damaged, err := stateDir.Resume(cmd.Context(), cluster.ResumeOptions{
+		StartOptions: opts.StartOptions, MovePorts: cmd.Flags().Changed("ports-origin")})
 	c.eraseProgress()
 	if err != nil {
 		return err

@@ -129,7 +129,8 @@ func (l *lab) kill(ids ...int) {
 	for _, id := range ids {
 		require.NoError(l, unix.Kill(network.State().Nodes[id-1].PID, unix.SIGKILL))
 	}
-	require.Eventually(l, func() bool { return !slices.ContainsFunc(ids, network.Alive) }, time.Minute, time.Millisecond)
+	require.Eventually(l, func() bool { return !slices.ContainsFunc(ids, network.Alive) },
+		time.Minute, time.Millisecond)
 }
 
 func (l *lab) needRoot() {
@@ -142,16 +143,19 @@ const nobody = 65534
 
 func (l *lab) sayAsNobody(id int, line string) string {
 	_, port, _ := net.SplitHostPort(l.node(id).Addr)
-	cmd := exec.Command("bash", "-c", `exec 3<>/dev/tcp/127.0.0.1/$0; echo "$1" >&3; head -n 1 <&3`, port, line)
-	cmd.Dir, cmd.SysProcAttr = "/", &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: nobody, Gid: nobody}}
+	cmd := exec.Command("bash", "-c", `exec 3<>/dev/tcp/127.0.0.1/$0; echo "$1" >&3; head -n 1 <&3`,
+		port, line)
+	cmd.Dir = "/"
+	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: nobody, Gid: nobody}}
 	answer, _ := cmd.Output() // the node may reset the connection
 	return string(answer)
 }
 
 // everyVerb returns requests that node 2 of a line would carry out for its owner. The first is /NEW.
 func (l *lab) everyVerb() []string {
-	return []string{"/NEW:1|x", `/POST:{"text":"x"}`, `/RELAY:1|["x_7", [1]]`, "/GET:all|all", "/PEERS:", "/REMOVE:1",
-		"/OPEN:{}", "/STATUS:", "/MESSAGES:all", `/CONNECT:{"id":1,"addr":"127.0.0.1:1"}`, "/REPLACE:[]", "/READY:{}",
+	return []string{"/NEW:1|x", `/POST:{"text":"x"}`, `/RELAY:1|["x_7", [1]]`, "/GET:all|all",
+		"/PEERS:", "/REMOVE:1", "/OPEN:{}", "/STATUS:", "/MESSAGES:all",
+		`/CONNECT:{"id":1,"addr":"127.0.0.1:1"}`, "/REPLACE:[]", "/READY:{}",
 		"/AWAIT:{}", "/TRACE:{}", "/DELIVERIES:{}", "/WATCH:{}", l.openAs(1),
 		fmt.Sprintf(`/STOP:{"run":%q}`, l.network().State().StartID)}
 }
@@ -217,9 +221,11 @@ func (l *lab) callersHangUp() {
 
 func (l *lab) forgedRelays() {
 	l.start("circular -n 3 --store-limit 4MiB")
-	assert.Contains(l, l.say(1, `/RELAY:64|["x_7", [`+strings.Repeat("2,3,", 250_000)+"2]]"), "the path has 500001")
+	assert.Contains(l, l.say(1, `/RELAY:64|["x_7", [`+strings.Repeat("2,3,", 250_000)+"2]]"),
+		"the path has 500001")
 	assert.Zero(l, l.status(1).Traffic.RelaysSent)
-	assert.Contains(l, l.say(1, "/REPLACE:["+strings.Repeat(`{"id":2},`, 99_999)+"{}]"), "100000 peers are too many")
+	assert.Contains(l, l.say(1, "/REPLACE:["+strings.Repeat(`{"id":2},`, 99_999)+"{}]"),
+		"100000 peers are too many")
 	for ns := range 170 {
 		require.Empty(l, l.say(1, fmt.Sprintf(`/RELAY:1|["%s_%d", [2]]`, strings.Repeat("x", 512<<10), ns+1)))
 	}
@@ -256,7 +262,8 @@ func (l *lab) fewFiles() {
 	node := l.node(2)
 	for i := range 300 {
 		if i == 100 { // fewer than it has open
-			require.NoError(l, unix.Prlimit(node.PID, unix.RLIMIT_NOFILE, &unix.Rlimit{Cur: 64, Max: 64}, nil))
+			require.NoError(l,
+				unix.Prlimit(node.PID, unix.RLIMIT_NOFILE, &unix.Rlimit{Cur: 64, Max: 64}, nil))
 		}
 		conn := hostile(l.T, node.Addr)
 		defer conn.Close()
@@ -281,8 +288,9 @@ func (l *lab) peerLies() {
 			for lines, session := bufio.NewScanner(liar), 0; lines.Scan(); {
 				if _, err := fmt.Sscanf(lines.Text(), `/SYNC:{"session":%d`, &session); err == nil {
 					lies.Add(1)
-					fmt.Fprintf(liar, `/SYNC:{"session":%d,"reply":true,"ranges":[{"count":9,"fingerprint":"%032d"}]}`+
-						"\n", session, 1)
+					fmt.Fprintf(liar,
+						`/SYNC:{"session":%d,"reply":true,"ranges":[{"count":9,"fingerprint":"%032d"}]}`+
+							"\n", session, 1)
 				}
 			}
 		}()
@@ -315,7 +323,8 @@ func (l *lab) clockIsSetBack() {
 	l.start("line -n 1")
 	state, last := l.network().State(), time.Now().Add(time.Hour).UnixNano()
 	state.BootNS += int64(time.Hour)
-	require.NoError(l, os.WriteFile(filepath.Join(l.dir, l.name, "network.json"), wire.AppendJSON(nil, state), 0o600))
+	require.NoError(l,
+		os.WriteFile(filepath.Join(l.dir, l.name, "network.json"), wire.AppendJSON(nil, state), 0o600))
 	for range 2 {
 		l.do("restart-node 1")
 		key, err := newLedger().publish(patience(l.T), dialNode(l.T, l.network(), 1))
@@ -368,7 +377,8 @@ func (l *lab) allAreKilled() {
 				info, err := os.Stat(path)
 				require.NoError(l, err)
 				require.NoError(l, os.Truncate(path, random.Int64N(info.Size())))
-				assert.Contains(l, l.start("--resume"), fmt.Sprintf("journal of Gossip-Node-%d was damaged", id))
+				assert.Contains(l, l.start("--resume"),
+					fmt.Sprintf("journal of Gossip-Node-%d was damaged", id))
 				book.settle(l.T, l.network())
 			}
 			assert.Equal(l, before, l.picture())

@@ -71,7 +71,8 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 
 func (s *State) summary() Summary {
 	sum := Summary{Network: s.Network, Nodes: len(s.Nodes), Alive: s.countAlive(), CreatedNS: s.CreatedNS,
-		EndedNS: s.EndedNS, Host: s.Host, PortsOrigin: s.PortsOrigin, Topology: s.Topology, Durable: s.Durable}
+		EndedNS: s.EndedNS, Host: s.Host, PortsOrigin: s.PortsOrigin, Topology: s.Topology,
+		Durable: s.Durable}
 	switch {
 	case s.ended() && !s.Died, s.Stopping && sum.Alive == 0:
 		sum.Condition = Stopped

@@ -14,7 +14,7 @@ type RestartReport struct {
 	Addr        string     `json:"addr"`
 	PID         int        `json:"pid"`
 	Peers       []int      `json:"peers"`            // ascending
-	Unreachable []int      `json:"away"`             // peers that are dead or stalled; their links come up later
+	Unreachable []int      `json:"away"`             // dead or stalled peers; their links come up later
 	Was         NodeStatus `json:"was"`              // before the restart
 	Damage      string     `json:"damage,omitempty"` // what was wrong with its journal
 

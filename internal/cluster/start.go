@@ -137,7 +137,8 @@ func (d StateDir) checkNameFree(ctx context.Context, network string) error {
 	}
 	if s.Durable && s.summary().Condition == Died {
 		return &problem.Error{Kind: problem.Busy,
-			Text: fmt.Sprintf("durable network %q has died, and a new one would delete its messages", network),
+			Text: fmt.Sprintf("durable network %q has died, and a new one would delete its messages",
+				network),
 			Hint: resumeHint(network) + "\ngossip stop-network -N " + network + " allows a new one"}
 	}
 	return d.ensureEnded(ctx, s)

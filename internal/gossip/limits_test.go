@@ -14,7 +14,9 @@ import (
 func eachOnALine(t *testing.T, test func(t *testing.T, d *driver)) {
 	for _, row := range Protocols() {
 		if row.GuaranteesDelivery {
-			t.Run(row.Name, func(t *testing.T) { test(t, newDriverOf(t, 1, row.Name, nil, [][2]NodeID{{1, 2}, {2, 3}})) })
+			t.Run(row.Name, func(t *testing.T) {
+				test(t, newDriverOf(t, 1, row.Name, nil, [][2]NodeID{{1, 2}, {2, 3}}))
+			})
 		}
 	}
 }
@@ -156,7 +158,8 @@ func TestAllKeepTheSameOfTwoTexts(t *testing.T) {
 			d.elapse(5 * time.Second)
 			for _, id := range d.ids() {
 				assert.Equal(t, []string{"one"}, d.texts(id)[others:])
-				assert.Equal(t, d.nodes[1].store.sortedKeys().fingerprint(), d.nodes[id].store.sortedKeys().fingerprint())
+				assert.Equal(t, d.nodes[1].store.sortedKeys().fingerprint(),
+					d.nodes[id].store.sortedKeys().fingerprint())
 			}
 		})
 	}
@@ -186,7 +189,8 @@ func TestASlowLiarLosesItsTurnAndThenItsSession(t *testing.T) {
 	d.publish(2, "missed", 1)
 	d.step(1, Event{Kind: LinkUp, Peer: 9})
 	sessions, began := d.nodes[1].sessions, d.now
-	lie := SyncPacket{Session: sessions.lastNumber, Reply: true, Ranges: []Range{{To: LastBound(), Count: 99}}}
+	lie := SyncPacket{Session: sessions.lastNumber, Reply: true,
+		Ranges: []Range{{To: LastBound(), Count: 99}}}
 	d.setLink(1, 2, true)
 	for range maxIdleReplies(1) + 1 {
 		d.elapse(sessionTimeout * 9 / 10)

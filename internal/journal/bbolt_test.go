@@ -43,7 +43,8 @@ func writeJournal(b *testing.B, path string, groups, size int) {
 func readJournal(b *testing.B, path string) (int, bool) {
 	j, records, damage := open(b, path)
 	defer j.Close()
-	return len(slices.DeleteFunc(records, func(r []byte) bool { return !bytes.Equal(r, sample) })), damage != ""
+	sound := slices.DeleteFunc(records, func(r []byte) bool { return !bytes.Equal(r, sample) })
+	return len(sound), damage != ""
 }
 
 func writeBolt(b *testing.B, path string, groups, size int) {
@@ -85,7 +86,9 @@ func readBolt(_ *testing.B, path string) (sound int, noticed bool) {
 func BenchmarkGroup(b *testing.B) {
 	for _, size := range []int{1, 64} {
 		for _, s := range stores {
-			b.Run(fmt.Sprint(size, "/", s.name), func(b *testing.B) { s.write(b, Path(b.TempDir(), 1), b.N, size) })
+			b.Run(fmt.Sprint(size, "/", s.name), func(b *testing.B) {
+				s.write(b, Path(b.TempDir(), 1), b.N, size)
+			})
 		}
 	}
 }

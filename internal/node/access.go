@@ -13,7 +13,8 @@ import (
 	"gossip/internal/wire"
 )
 
-var errNotOwner = errors.New("a node talks only to the user who started it, and to root, unless it has --open")
+var errNotOwner = errors.New(
+	"a node talks only to the user who started it, and to root, unless it has --open")
 
 // The client of the Python program says /NEW and hangs up, often before the kernel can be asked who it is. So
 // any user can do the same. Such a message costs hungUpCost and the size of its text, times its relay limit.

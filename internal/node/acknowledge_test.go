@@ -75,7 +75,9 @@ func TestCallersThatHungUpCannotFillANode(t *testing.T) {
 
 func TestAJournalDoesNotGrowWithWhatIsForgotten(t *testing.T) {
 	dir := t.TempDir()
-	nw := start(t, map[int][]int{1: {}}, func(c *Config) { c.DurableDir, c.Retain = dir, 100*time.Millisecond })
+	nw := start(t, map[int][]int{1: {}}, func(c *Config) {
+		c.DurableDir, c.Retain = dir, 100*time.Millisecond
+	})
 	for range 3 {
 		nw.publish(1, strings.Repeat("x", 1<<20))
 	}

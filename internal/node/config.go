@@ -95,7 +95,7 @@ func (c Config) Validate() error {
 		return errors.New("a node needs a listener")
 	case c.Log == nil:
 		return errors.New("a node needs a logger")
-	case min(c.TextLimit, c.OutboxLimit, c.MaxConnections, c.Nodes) < 1 || min(c.StoreLimit, c.InputBudget) < 1:
+	case min(c.TextLimit, c.OutboxLimit, c.MaxConnections, c.Nodes) < 1, min(c.StoreLimit, c.InputBudget) < 1:
 		return errors.New("every limit of a node must be at least 1")
 	case min(c.RequestTimeout, c.IdleTimeout, c.StallTime, c.StopTimeout, c.RedialMin) <= 0,
 		c.RedialMax < c.RedialMin:

@@ -134,7 +134,7 @@ func errTooMany(limit int) error {
 
 // Open files that are not for links.
 const (
-	ownFiles       = 20 // listener, log, journal, those of Go's runtime, and connections that are being closed
+	ownFiles       = 20 // listener, log, journal, those of Go's runtime, and closing connections
 	minConnections = 4
 )
 

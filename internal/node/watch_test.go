@@ -70,7 +70,8 @@ func TestAWatcherIsToldOfDeliveriesAndLinks(t *testing.T) {
 	require.NoError(t, err)
 	e = event(t, in)
 	e.TimeNS = 0
-	assert.Equal(t, wire.Event{Event: wire.DeliveryEvent, Node: 1, ID: there.ID, Origin: 2, From: 2, Hops: 1}, e)
+	assert.Equal(t,
+		wire.Event{Event: wire.DeliveryEvent, Node: 1, ID: there.ID, Origin: 2, From: 2, Hops: 1}, e)
 
 	nw.nodes[2].stop()
 	e = event(t, in)

@@ -127,7 +127,7 @@ type PostRequest struct {
 type PostReply struct {
 	ID      string `json:"id"`
 	Node    int    `json:"node"`
-	Holders int    `json:"holders"` // nodes that are known to hold it; from 2 on it survives the death of this one
+	Holders int    `json:"holders"` // nodes known to hold it; from 2 on it survives the death of this one
 }
 
 // ChangeReply is the reply to /CONNECT, /REMOVE and /REPLACE.

@@ -167,7 +167,8 @@ func (s *soak) interruptRestart(ctx context.Context, node int) error {
 
 // attack sends a node bad lines and paths that are too long, and reads no replies.
 func (s *soak) attack(node int) error {
-	lines := []string{"bad line", "/MESSAGES:all", `/RELAY:64|["x_7", [` + strings.Repeat("1,2,", 5000) + "1]]"}
+	lines := []string{"bad line", "/MESSAGES:all",
+		`/RELAY:64|["x_7", [` + strings.Repeat("1,2,", 5000) + "1]]"}
 	for _, line := range slices.Repeat(lines, 20) {
 		conn, err := net.Dial("tcp", s.network.State().Nodes[node-1].Addr)
 		if err != nil {
