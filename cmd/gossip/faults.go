@@ -131,7 +131,7 @@ func runFault(ctx context.Context, c *cli, links []cluster.Fault, plan fault.Pla
 	if len(line) == 0 && plan != nil {
 		c.noteUnlessJSON("nothing to do: gossip list-nodes shows which nodes live")
 	}
-	return network.RunFaults(ctx, line, time.Now(), func(f cluster.Fault) {
+	return network.RunFaults(ctx, line, func(f cluster.Fault) {
 		_ = errors.Join(c.print(faultsResult{[]cluster.Fault{f}}), c.out.Flush()) // errors come again
 	})
 }

@@ -89,14 +89,16 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 	return line[min(len(crashed.Nodes), 1):], nil
 }
 
-// RunFaults makes the changes of a timeline, each at its time after start, and returns after the last. Faults
-// without an end stay in force. If a change fails or ctx ends, RunFaults undoes what it has begun. It calls
-// made for each fault that has begun or is over.
+// RunFaults makes the changes of a timeline, each at its time, and returns after the last. Faults without an
+// end stay in force. If a change fails or ctx ends, RunFaults undoes what it has begun. It calls made for
+// each fault that has begun or is over.
+//
+// Time begins when the changes at 0 are made, so that a slow disk does not shorten those faults.
 //
 // A Network is for one goroutine at a time: use Network.Reload for others meanwhile.
-func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, start time.Time,
-	made func(Fault)) (err error) {
-	run := time.Now().UnixNano()
+func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(Fault)) (err error) {
+	start := time.Now()
+	run := start.UnixNano()
 	change := func(ctx context.Context, isOver func(Fault) bool, begin ...Fault) error {
 		changed, err := n.changeFaults(ctx, isOver, begin...)
 		for _, f := range changed {
@@ -123,6 +125,9 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, start time
 			begin = []Fault{{Name: c.Kind.Fault(), Text: c.String(), Change: c, Run: run}}
 		}
 		err = change(ctx, isThis, begin...)
+		if c.At == 0 {
+			start = time.Now()
+		}
 		if err == nil && (c.Kind == fault.Reset || c.Kind == fault.Up) {
 			_, err = n.changeFaults(ctx, isThis) // it is over at once
 		}

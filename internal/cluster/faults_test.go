@@ -32,7 +32,7 @@ func run(ctx context.Context, t *testing.T, n *Network, texts ...string) (made [
 	t.Helper()
 	line, err := n.Timeline(planOf(t, texts...), 1)
 	require.NoError(t, err)
-	err = n.RunFaults(ctx, line, time.Now(), func(f Fault) {
+	err = n.RunFaults(ctx, line, func(f Fault) {
 		if f.Over {
 			f.Text += " is over"
 		}
@@ -246,6 +246,23 @@ func TestFaultsOfProcesses(t *testing.T) {
 	eventually(t, "all nodes have ended", func() bool { return state.countAlive() == 0 })
 }
 
+// The time that it takes to make the first faults must not shorten them.
+func TestTimeBeginsWhenTheFirstFaultsAreInForce(t *testing.T) {
+	network := newLab(t).start(t, 6)
+	plan := planOf(t, "pause 1 for 300ms", "crash 2", "crash 3", "crash 4", "cut 5 -> 6")
+	line, err := network.Timeline(plan, 1)
+	require.NoError(t, err)
+	var begun, over time.Time
+	require.NoError(t, network.RunFaults(within(t, patience), line, func(f Fault) {
+		if f.Over {
+			over = time.Now()
+		} else {
+			begun = time.Now()
+		}
+	}))
+	assert.GreaterOrEqual(t, over.Sub(begun), 300*time.Millisecond)
+}
+
 // Whoever began a fault ends it, and no other of the same kind.
 func TestRunFaultsUndoesWhatItBegan(t *testing.T) {
 	lab := newLab(t)
@@ -255,7 +272,7 @@ func TestRunFaultsUndoesWhatItBegan(t *testing.T) {
 	enough := errors.New("enough")
 	line, err := network.Timeline(planOf(t, "pause 2 for 1h", "crash 3"), 1)
 	require.NoError(t, err)
-	err = network.RunFaults(ctx, line, time.Now(), func(f Fault) {
+	err = network.RunFaults(ctx, line, func(f Fault) {
 		if f.Name == "crash" && !f.Over {
 			all := []string{"pause: pause 1", "pause-2: pause 2", "crash: crash 3"}
 			assert.Equal(t, all, inForce(t, network))
@@ -270,7 +287,7 @@ func TestRunFaultsUndoesWhatItBegan(t *testing.T) {
 	// If somebody else heals the fault earlier, there is nothing left to end.
 	line, err = network.Timeline(planOf(t, "partition 3 for 1ms"), 1)
 	require.NoError(t, err)
-	err = network.RunFaults(t.Context(), line, time.Now(), func(f Fault) {
+	err = network.RunFaults(t.Context(), line, func(f Fault) {
 		other, err := network.Reload()
 		require.NoError(t, err)
 		if !f.Over {

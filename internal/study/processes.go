@@ -193,19 +193,19 @@ func (p *processes) spread(ctx context.Context) (real outcome, err error) {
 // publishAll publishes all messages and makes the faults, each at its time. It returns the ids of the
 // messages that a node accepted. Faults from the start are there before the first message.
 func (p *processes) publishAll(ctx context.Context) (ids []string, err error) {
-	start := time.Now()
 	accepted, errs := make([]string, len(p.Messages)), make([]error, len(p.Messages)+1)
 	var working sync.WaitGroup
 	made := make(chan cluster.Fault, 2*len(p.Faults)) // each begins and ends
 	working.Go(func() {
 		defer close(made)
-		errs[len(p.Messages)] = p.running.RunFaults(ctx, p.Faults, start, func(f cluster.Fault) { made <- f })
+		errs[len(p.Messages)] = p.running.RunFaults(ctx, p.Faults, func(f cluster.Fault) { made <- f })
 	})
 	for _, c := range p.Faults {
 		if c.At == 0 {
 			<-made
 		}
 	}
+	start := time.Now() // as in RunFaults
 	for i, m := range p.Messages {
 		observe.Sleep(ctx, time.Until(start.Add(m.At)))
 		working.Go(func() { // the origin may be paused

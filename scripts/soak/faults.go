@@ -135,7 +135,7 @@ func (s *soak) fault(ctx context.Context) (string, error) {
 		return "", err
 	}
 	var cutting error
-	err = s.network.RunFaults(ctx, line, time.Now(), func(f cluster.Fault) {
+	err = s.network.RunFaults(ctx, line, func(f cluster.Fault) {
 		if f.Kind == fault.Down && !f.Over {
 			cutting = s.cutJournal(node)
 		}
