@@ -46,6 +46,7 @@ type follower struct {
 	send    func(kind string, value any)
 	network *cluster.Network
 	burst   burst
+	looked  time.Time // when the last look was over
 	resting Recording // the network at the last look, without messages
 	running int       // nodes
 	latency time.Duration
@@ -116,7 +117,8 @@ func (f *follower) look(ctx context.Context) {
 	}
 	state := f.network.State()
 	f.resting, f.latency, f.running = restingNetwork(state, nodes), 0, 0
-	done := load{At: time.Now().UnixMilli(), SlowestMS: f.burst.takeSlowest()}
+	f.looked = time.Now()
+	done := load{At: f.looked.UnixMilli(), SlowestMS: f.burst.takeSlowest()}
 	s := networkState{Recording: f.resting, Faults: human.OrEmpty(state.Faults)}
 	for _, node := range nodes {
 		s.States = append(s.States, node.State)
@@ -168,7 +170,10 @@ func (f *follower) trace(ctx context.Context) {
 	messages, start := f.burst.settled(f.running, f.latency)
 	var all []observe.Traced
 	for _, m := range messages {
-		if traced, err := observe.Trace(asking, f.network, m.id); err == nil { // else all that had it have died
+		traced, err := observe.Trace(asking, f.network, m.id) // it fails if all that had it have died
+		// The latest message may be newer than the page, and half-way: it gets a burst of its own.
+		tooNew := m.id == "" && traced.AcceptedNS > f.looked.UnixNano()
+		if err == nil && !tooNew {
 			all = append(all, traced)
 		}
 	}

@@ -86,7 +86,7 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	await := listen(t, o)
 	await("ended", whatever) // none runs yet
 
-	gossipCommand(t, o, "start-network", "random", "3", "-n", "16", "--ports-origin", "0")
+	gossipCommand(t, o, "start-network", "random", "3", "-n", "16", "--seed", "7", "--ports-origin", "0")
 	t.Cleanup(func() { gossipCommand(t, o, "stop-network") })
 	state := await("state", whatever)
 	assert.Len(t, state.IDs, 16)
@@ -102,9 +102,10 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	assert.NotEmpty(t, duplicates, "flood sends it over each link both ways")
 
 	gossipCommand(t, o, "fault", "crash 5")
-	state = await("state", func(s networkState) bool { return s.States[4] == cluster.NodeDead })
+	state = await("state", func(s networkState) bool { // its three peers report that the link is down
+		return s.States[4] == cluster.NodeDead && len(s.Changes.Node) == 1+3
+	})
 	assert.Equal(t, 4, state.Changes.Node[slices.Index(state.Changes.Peer, -1)])
-	assert.Len(t, state.Changes.Node, 1+3, "its three peers report that the link is down")
 
 	reply = post(t, o, "/do", `["fault", "pause 6 for 5s"]`)
 	assert.Contains(t, reply.Body.String(), "pause: pause 6 at ", "the answer does not wait for the end")
@@ -128,6 +129,21 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	assert.Contains(t, reply.Body.String(), `"hint":"its nodes are 1-16"`)
 	reply = post(t, o, "/do", `["stop-network"]`)
 	assert.Contains(t, reply.Body.String(), "the page has no command")
+}
+
+func TestAMessageNewerThanThePageWaitsForItsBurst(t *testing.T) {
+	o := realProgram(t)
+	gossipCommand(t, o, "start-network", "-n", "4", "--ports-origin", "0")
+	t.Cleanup(func() { gossipCommand(t, o, "stop-network") })
+	network, err := o.StateDir.Open(o.Network)
+	require.NoError(t, err)
+	var sent []string
+	f := follower{network: network, burst: newBurst()}
+	f.send = func(kind string, _ any) { sent = append(sent, kind) }
+	f.look(t.Context())
+	gossipCommand(t, o, "send-message", "1", "new")
+	f.trace(t.Context())
+	assert.Equal(t, []string{"state", "load"}, sent)
 }
 
 func TestARunInRealProcesses(t *testing.T) {
