@@ -15,7 +15,8 @@ func dial(t testing.TB, addr string) (client *net.TCPConn, server net.Conn) {
 	require.NoError(t, err)
 	t.Cleanup(func() { l.Close() })
 	require.NoError(t, Check(l))
-	client, err = net.DialTCP("tcp", nil, l.Addr().(*net.TCPAddr))
+	// At 127.0.0.1 the client would share its port with connections of other tests, and none could bind it.
+	client, err = net.DialTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 3)}, l.Addr().(*net.TCPAddr))
 	require.NoError(t, err)
 	server, err = l.Accept()
 	require.NoError(t, err)
