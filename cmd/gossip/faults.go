@@ -62,8 +62,8 @@ func newFaultCommand(c *cli) *cobra.Command {
 Crash, restart or pause nodes, or break links. A FAULT is written as for gossip simulate, and its times
 count from now; gossip help faults lists the kinds. Each change is printed, with the nodes that were drawn.
 
-A fault that begins now and has no end stays until gossip heal undoes it. For any other the command stays
-until the last change. Ctrl-C ends it earlier, and undoes what it has begun.
+A fault that begins now and has no end stays until gossip heal undoes it. For churn and any other the
+command stays until the last change. Ctrl-C ends it earlier, and undoes what it has begun.
 
 --latency and --loss are for all links, until they are set again; 0 ends them.
 

@@ -121,7 +121,7 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(
 		isThis := func(f Fault) bool { return f.Run == run && f.Number == c.Number }
 		hasBegun := slices.ContainsFunc(line[:i], func(b fault.Change) bool { return b.Number == c.Number })
 		var begin []Fault
-		if !hasBegun {
+		if !hasBegun || c.Kind == fault.Down { // each beat of a churn is a new crash
 			begin = []Fault{{Name: c.Kind.Fault(), Text: c.String(), Change: c, Run: run}}
 		}
 		err = change(ctx, isThis, begin...)

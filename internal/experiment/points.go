@@ -187,7 +187,7 @@ func (s *Scenario) setRate(setup *Setup, rate Value) error {
 }
 
 func (s *Scenario) setFaults(setup *Setup, _ Point) error {
-	clock := fault.Clock{}
+	clock := fault.Clock{End: setup.Until}
 	if s.synchronous {
 		clock.Round = sim.RoundLength(setup.Protocol)
 	}

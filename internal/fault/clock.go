@@ -14,6 +14,8 @@ type Clock struct {
 	// Round is the length of a round in the synchronous model, where times are whole numbers of rounds. 0
 	// means that there are no rounds.
 	Round time.Duration
+	// End is when the run ends; 0 if that is not known. Churn without an end of its own lasts until then.
+	End time.Duration
 }
 
 // parse reads a time since the start, or a length of time.

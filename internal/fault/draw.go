@@ -156,7 +156,7 @@ func (net *network) draw(s Nodes, from candidates) []int {
 		j := i + net.below(len(ids)-i)
 		ids[i], ids[j] = ids[j], ids[i]
 	}
-	ids = slices.Clip(ids[:k])
+	ids = slices.Clone(ids[:k]) // else each beat of a churn would keep a list of all nodes
 	slices.Sort(ids)
 	return ids
 }

@@ -117,7 +117,7 @@ func TestParseRefuses(t *testing.T) {
 		{"letters swapped", "partiton 1..3 from 2s", Clock{}, `no fault "partiton"`,
 			`did you mean "partition"?`},
 		{"unknown word", "flood 3 at 2s", Clock{}, `no fault "flood"`,
-			"crash, restart, pause, partition, cut, slow, reset"},
+			"crash, restart, churn, pause, partition, cut, slow, reset"},
 		{"two faults", "crash 3 at 2s; restart 3 at 3s", Clock{}, "more than one fault", "a flag of its own"},
 		{"no nodes", "crash at 2s", Clock{}, "crash lacks the nodes", "crash NODES at TIME"},
 		{"another's word for a pause", "freeze 3 at 2s", Clock{}, `there is no fault "freeze"`,

@@ -15,9 +15,7 @@ func Help() string {
 			doc += "; not in the synchronous model, where nothing takes any time"
 		}
 		b.WriteString(k.Synopsis + "\n" + paragraph(doc))
-		for _, example := range k.Examples {
-			b.WriteString("    '" + example + "'\n")
-		}
+		b.WriteString("    '" + strings.Join(k.Examples, "', '") + "'\n")
 	}
 	b.WriteString("\nNODES\n" + paragraph("ids and ranges (3,7,10..20), "+
 		"a share of the nodes that live at that time, drawn by the seed (30%), or all"))

@@ -14,6 +14,7 @@ type Fault struct {
 	targets  []Nodes       // one choice of nodes, the two sides of an arrow, or groups
 	factor   float64       // of slow
 	from, to time.Duration // since the start; to is 0 if the fault has no end
+	every    time.Duration // from one beat to the next; 0 if the fault happens once
 	clock    Clock
 }
 
@@ -28,6 +29,7 @@ type Kind struct {
 	aliases   []string // not accepted, but the error then suggests this kind
 	separator string   // between its choices of nodes: arrow or bar; "" if it has only one
 	hasFactor bool
+	repeats   bool   // it has a time behind "every", and changes is called for each beat
 	end       string // the word before its end: keyFor after "at", keyTo after "from", or "" if it has none
 
 	// check refuses a fault that is impossible in a network of n nodes. It may be nil.
@@ -91,6 +93,19 @@ func Kinds() []Kind {
 			changes:  restart,
 		},
 		{
+			Name:     "churn",
+			Synopsis: "churn SHARE every TIME [from TIME] [to TIME]",
+			Doc: "at each beat the nodes that the last beat crashed begin anew, empty, and then that share " +
+				"of the living nodes crashes, as with crash; at the end all are back; " +
+				"without an end it lasts until --until, or else for " + human.Amount(defaultBeats, "beat"),
+			Examples: []string{"churn 5% every 10s from 1s", "churn 10% every 2s from 1s to 9s"},
+			aliases:  []string{"turnover"},
+			repeats:  true,
+			end:      keyTo,
+			check:    checkChurn,
+			changes:  crash,
+		},
+		{
 			Name:     "pause",
 			Synopsis: "pause NODES at TIME [for TIME]",
 			Doc: "the nodes stand still, and packets to them wait until they go on; " +
@@ -105,7 +120,7 @@ func Kinds() []Kind {
 			Synopsis: "partition GROUP [| GROUP]... from TIME [to TIME]",
 			Doc: "links between different groups break, and come up again at the end; " +
 				"a GROUP is written as NODES are, and the nodes in none of them are one more group",
-			Examples:  []string{"partition 1..500 | 501..1000 from 1s to 4s", "partition 50% from 1s to 4s"},
+			Examples:  []string{"partition 1..50 | 51..100 from 1s to 4s", "partition 50% from 1s to 4s"},
 			aliases:   []string{"split", "divide", "separate", "isolate"},
 			separator: bar,
 			end:       keyTo,

@@ -12,7 +12,10 @@ import (
 	"gossip/internal/problem"
 )
 
-const keyBy = "by" // before a factor
+const (
+	keyBy    = "by"    // before a factor
+	keyEvery = "every" // before the time between two beats
+)
 
 // The words before a time. A kind is written with some of them, but takes them all.
 const (
@@ -66,7 +69,7 @@ func parse(text string, clock Clock) (f Fault, err error) {
 		return f, err
 	}
 	f.Kind, f.clock = kind.Name, clock
-	keywords := []string{keyBy, keyAt, keyFrom, keyFor, keyTo}
+	keywords := []string{keyBy, keyEvery, keyAt, keyFrom, keyFor, keyTo}
 	targets, rest := untilKeyword(fields[1:], keywords)
 	if f.targets, err = kind.parseTargets(targets); err != nil {
 		return f, err
@@ -84,7 +87,10 @@ func parse(text string, clock Clock) (f Fault, err error) {
 	if f.factor, err = kind.parseFactor(values); err != nil {
 		return f, err
 	}
-	return f, kind.parseTimes(&f, values)
+	if err = kind.parseTimes(&f, values); err == nil {
+		err = kind.parseInterval(&f, values)
+	}
+	return f, err
 }
 
 // untilKeyword joins the fields before the first keyword, and returns the others.
@@ -200,6 +206,9 @@ func (f Fault) String() string {
 	}
 	if kind.hasFactor {
 		words = append(words, keyBy, formatFloat(f.factor))
+	}
+	if kind.repeats {
+		words = append(words, keyEvery, f.clock.Format(f.every))
 	}
 	beginKey, end := keyAt, f.to-f.from
 	if kind.end == keyTo {

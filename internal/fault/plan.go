@@ -22,6 +22,7 @@ type Timeline []Change
 
 // Change is one change of a network. Lists of ids ascend, name no node twice, and are never all empty. The
 // end of a fault repeats the lists of its beginning; only Up leaves out nodes that were restarted before.
+// Churn has a Down and an Up for each beat, all with one Number.
 // Changes share their lists: do not modify them.
 type Change struct {
 	At     time.Duration `json:"at_ns,omitempty"` // since the start
@@ -38,7 +39,12 @@ type Change struct {
 func (p Plan) Validate(n int) error {
 	var lastCrash Change
 	// If some crashes name nodes and others draw them, a few seeds may leave no node alive by chance.
-	tries := min(max(10_000_000/max(n, 1), 10), 1000)
+	mostBeats := int64(1)
+	for _, f := range p {
+		beats, _ := f.beats()
+		mostBeats = max(mostBeats, beats)
+	}
+	tries := min(max(int64(10_000_000/max(n, 1))/mostBeats, 10), 1000)
 	for seed := range uint64(tries) {
 		line, alive, err := p.build(n, seed)
 		if err != nil || alive > 0 {
@@ -67,19 +73,27 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 	if n < 1 {
 		return nil, 0, refuse("faults need a network with nodes", "there are %d nodes", n)
 	}
-	order := make([]int, len(p))
+	type step struct {
+		Fault
+		number int
+		beat   int64
+	}
+	var steps []step
 	for number, f := range p {
 		if err := f.checkSize(n); err != nil {
 			return nil, 0, problem.Wrap(err, "fault %q", f)
 		}
-		order[number] = number
+		beats, _ := f.beats()
+		for i := range beats {
+			steps = append(steps, step{f.beat(i), number, i})
+		}
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(p[a].from, p[b].from) })
+	slices.SortStableFunc(steps, func(a, b step) int { return cmp.Compare(a.from, b.from) })
 	net := &network{size: n, down: make([]int32, n), alive: n, spared: spared}
-	for _, number := range order {
-		f := p[number]
+	for _, s := range steps {
+		f, number := s.Fault, s.number
 		net.applyUntil(f.from)
-		net.reseed(seed, number)
+		net.reseed(seed+uint64(s.beat)<<32, number)
 		changes, err := f.kind().changes(f, net)
 		if err != nil {
 			return nil, 0, problem.Wrap(err, "fault %q", f)

@@ -62,6 +62,10 @@ func someFault(t *rapid.T, n int, clock Clock, names ...string) Fault {
 			first = last
 		}
 	}
+	if kind.repeats {
+		f.targets = []Nodes{someChoice(t, n, Percentage)}
+		f.every = unit * time.Duration(rapid.IntRange(1, 5).Draw(t, "every"))
+	}
 	if kind.Name == "slow" {
 		f.factor = rapid.Float64Range(1, 1000).Draw(t, "factor")
 	}
@@ -140,6 +144,9 @@ func checkTimeline(t *rapid.T, p Plan, line Timeline, n int) {
 		}
 		begun, isOpen := open[c.Number]
 		switch {
+		case f.every > 0 && c.Kind == Down:
+			require.Zero(t, (c.At-f.from)%f.every, "churn crashes nodes only at its beats")
+			open[c.Number] = c
 		case !isOpen:
 			require.Equal(t, kinds.begin, c.Kind)
 			require.Equal(t, f.from, c.At)
