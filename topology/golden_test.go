@@ -48,6 +48,8 @@ func TestGolden(t *testing.T) {
 		{Spec{Kind: Erdos, N: 10_000, Seed: 1}, 91987, 0xfa9d4c16c819502d},
 		{Spec{Kind: Erdos, N: 200, Values: values("edge_probability", 0.9), Seed: 1}, 18021,
 			0xffa66783215593c5},
+		{Spec{Kind: Zones, N: 16, Seed: 7}, 36, 0xf6b6db639d01d675},
+		{Spec{Kind: Zones, N: 1000, Values: values("zones", 7), Seed: 1}, 3042, 0x75da059167618d41},
 	} {
 		t.Run(fmt.Sprint(test.spec.Kind, " ", test.spec.N, " ", test.spec.Values), func(t *testing.T) {
 			g, err := Generate(test.spec)

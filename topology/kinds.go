@@ -88,6 +88,7 @@ func Kinds() []Kind {
 		imp3DKind(),
 		smallWorldKind(),
 		erdosKind(),
+		zonesKind(),
 		fileKind(),
 	}
 }

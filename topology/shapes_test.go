@@ -51,6 +51,26 @@ func shapes() map[string]func(t require.TestingT, s Spec, g *Graph) {
 			}
 			sameEdges(t, g, func(a, b int) bool { return groups[a-1] != groups[b-1] })
 		},
+		Zones: func(t require.TestingT, s Spec, g *Graph) {
+			zones, count := ZonesOf(s, g), s.int("zones")
+			links := make(map[[2]int]int)
+			for i, zone := range zones {
+				within, size := 0, (s.N+zone)/count
+				for _, id := range g.NeighborIDs(i + 1) {
+					if zones[id-1] == zone {
+						within++
+					} else {
+						links[[2]int{zone, zones[id-1]}]++
+					}
+				}
+				want := min(s.int("zone_degree"), size-1)
+				require.Equal(t, want+want*size%2, within, "node %d", i+1)
+			}
+			require.Len(t, links, count*(count-1))
+			for pair, n := range links {
+				require.Equal(t, min(s.int("zone_links"), s.N/count), n, "zones %v", pair)
+			}
+		},
 		Line: func(t require.TestingT, _ Spec, g *Graph) {
 			sameEdges(t, g, func(a, b int) bool { return b == a+1 })
 		},

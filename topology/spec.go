@@ -72,18 +72,19 @@ func EstimateEdges(s Spec) (float64, error) {
 }
 
 // Groups returns the group of each node by index: a number from 0, or -1 for a node that was added after g
-// was generated from the spec. The groups of a Turan graph are its partitions. Other kinds have none, and
-// the result is nil.
+// was generated from the spec. The groups of a Turan graph are its partitions, and those of Zones its zones.
+// Other kinds have none, and the result is nil.
 func Groups(s Spec, g *Graph) []int {
 	kind, resolved, err := s.resolve()
-	if err != nil || kind.Name != Turan {
+	if err != nil || kind.Name != Turan && kind.Name != Zones {
 		return nil
 	}
+	count := resolved.int(kind.Params[0].Name)
 	groups := make([]int, g.Len())
 	for i := range groups {
 		groups[i] = -1
 		if id := g.ID(i); id <= resolved.N {
-			groups[i] = turanGroup(resolved.N, resolved.int("partitions"), id-1)
+			groups[i] = turanGroup(resolved.N, count, id-1)
 		}
 	}
 	return groups
