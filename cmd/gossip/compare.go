@@ -57,7 +57,7 @@ processors.
 	opts.protocol.addFlags(fs)
 	fs.Var(human.IntFlag(&opts.Messages, 5, 1, 1000), "messages",
 		"number of messages, the first from node 1, the second from node 2, and so on")
-	addLinkFlags(fs, &opts.Network.Latency, &opts.Network.Loss)
+	addLinkFlags(fs, &opts.Network.Latency, &opts.Network.Between, &opts.Network.Loss)
 	fs.DurationVar(&opts.Timeout, "timeout", 30*time.Second,
 		"how long a message may take to be everywhere, and the network to be quiet")
 	registerCompletions(cmd, map[string]completer{"protocol": completeProtocols, "param": completeParams})

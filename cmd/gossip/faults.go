@@ -33,9 +33,11 @@ func (r faultsResult) WriteText(p human.Page) error {
 }
 
 // addLinkFlags declares the flags for what happens on all links.
-func addLinkFlags(fs *pflag.FlagSet, latency *fault.Latency, loss *float64) {
+func addLinkFlags(fs *pflag.FlagSet, latency, between *fault.Latency, loss *float64) {
 	fs.Var(human.NewFlag(latency, fault.Latency{}, "", fault.ParseLatency, fault.Latency.String), "latency",
 		"`time` that packets take on every link: 50ms, 50ms..200ms, exp:50ms")
+	fs.Var(human.NewFlag(between, fault.Latency{}, "", fault.ParseLatency, fault.Latency.String),
+		"latency-between", "`time` between zones instead")
 	fs.Var(human.NumberFlag(loss, 0, 0, 1, "share", "a share like 2%"), "loss",
 		"`share` of the packets that gets lost on every link, like 2%")
 }
@@ -51,7 +53,7 @@ func (c *cli) noteLoss(of cluster.State) {
 }
 
 func newFaultCommand(c *cli) *cobra.Command {
-	var latency fault.Latency
+	var latency, between fault.Latency
 	var loss float64
 	var length time.Duration
 	seed := human.Seed{Value: rand.Uint64N(randomSeedLimit)}
@@ -65,7 +67,8 @@ count from now; gossip help faults lists the kinds. Each change is printed, with
 A fault that begins now and has no end stays until gossip heal undoes it. For churn and any other the
 command stays until the last change. Ctrl-C ends it earlier, and undoes what it has begun.
 
---latency and --loss are for all links, until they are set again; 0 ends them.
+--latency and --loss are for all links, and --latency-between for those between zones, until they are set
+again; 0 ends them.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip fault 'partition 1..8 | 9..16' --for 10s
@@ -89,6 +92,9 @@ command stays until the last change. Ctrl-C ends it earlier, and undoes what it 
 			if given("latency") {
 				links = append(links, cluster.Latency(latency))
 			}
+			if given("latency-between") {
+				links = append(links, cluster.LatencyBetween(between))
+			}
 			if given("loss") {
 				links = append(links, cluster.Loss(loss))
 			}
@@ -103,7 +109,7 @@ command stays until the last change. Ctrl-C ends it earlier, and undoes what it 
 			return runFault(cmd.Context(), c, links, plan, seed.Value)
 		},
 	}
-	addLinkFlags(cmd.Flags(), &latency, &loss)
+	addLinkFlags(cmd.Flags(), &latency, &between, &loss)
 	cmd.Flags().DurationVar(&length, "for", 0, "end the fault after this time")
 	cmd.Flags().Var(&seed, "seed", "draws the same nodes again")
 	return cmd
@@ -164,7 +170,7 @@ func newHealCommand(c *cli) *cobra.Command {
 		Short: "Undo faults",
 		Long: `
 Undo the faults of these names, which gossip faults lists: links come up, paused nodes go on, and crashed
-nodes are started again. Without a name all are undone but the latency and the loss of all links:
+nodes are started again. Without a name all are undone but the latencies and the loss of the links:
 they stay until you name them.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),

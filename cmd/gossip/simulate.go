@@ -24,13 +24,11 @@ func newSimulateCommand(c *cli) *cobra.Command {
 Predict what a network does: run the protocol of real nodes in a simulator, many times, and say how well
 each figure is known. No network is needed. Without a TOPOLOGY it is random 3; with --synchronous it is
 full, as in the papers.
-
 Every number takes several, as 1e3,1e4 or 1..5 or 0..50%:10%, and so do TOPOLOGY and --protocol. That
 makes a table, and with --plot a figure.
 
 ` + exitStatus(exitBusy),
-		Example: `  gossip simulate -n 1e6 --protocol dedup
-  gossip simulate -n 1000 --protocol rumor --param k=1..5 --synchronous
+		Example: `  gossip simulate -n 1000 --protocol rumor --param k=1..5 --synchronous
   gossip simulate --protocol rumor,hybrid --loss 0..50%:10% --plot loss.svg
   gossip simulate random 4 --protocol plumtree --fault 'crash 30% at 100ms'
   gossip simulate random 3 -n 100 --protocol dedup,rumor --ui`,

@@ -33,6 +33,7 @@ type startNetworkOptions struct {
 	resume     bool
 	foreground bool
 	latency    fault.Latency
+	between    fault.Latency
 	loss       float64
 }
 
@@ -71,7 +72,7 @@ name deletes them.
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip start-network
   gossip start-network random 5 --seed 7 --plot
-  gossip start-network circular -n 32
+  gossip start-network zones 4 -n 32 --latency 2ms --latency-between 80ms
   gossip start-network random 4 --protocol rumor --param fanout=2 --param k=3
   gossip start-network powerlaw 3 -N demo --ports-origin 0 --plot=demo.png
   gossip start-network file edges.txt`,
@@ -100,10 +101,10 @@ name deletes them.
 	plot.NoOptDefVal = plotDefault
 	opts.topology.addFlags(fs)
 	opts.protocol.addFlags(fs)
-	addLinkFlags(fs, &opts.latency, &opts.loss)
+	addLinkFlags(fs, &opts.latency, &opts.between, &opts.loss)
 	fs.Var(human.IntFlag(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
 		"node 1 gets the port after this; 0 finds free ones")
-	fs.StringVar(&opts.Host, "host", "127.0.0.1", "`address` on which the nodes listen")
+	fs.StringVar(&opts.Host, "host", "127.0.0.1", "`address` to listen on")
 	c.addListFlags(cmd)
 	fs.BoolVar(&opts.foreground, "foreground", false, "stay, and stop the network on Ctrl-C")
 	fs.DurationVar(&opts.ReadyTimeout, "timeout", 0,
@@ -149,7 +150,8 @@ func (o *startNetworkOptions) parse(c *cli, args []string, nodesGiven bool) (fil
 	if o.open {
 		o.NodeArgs = append(o.NodeArgs, "--open")
 	}
-	o.Links = []cluster.Fault{cluster.Latency(o.latency), cluster.Loss(o.loss)}
+	o.Links = []cluster.Fault{cluster.Latency(o.latency), cluster.LatencyBetween(o.between),
+		cluster.Loss(o.loss)}
 	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, nodesGiven)
 	return file, err
 }

@@ -14,6 +14,7 @@ import (
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/wire"
+	"gossip/topology"
 )
 
 // Fault is a fault in force.
@@ -33,6 +34,23 @@ func Latency(l fault.Latency) Fault {
 		Conditions: wire.Conditions{Latency: l.String()}}
 }
 
+const latencyBetween = "latency-between"
+
+// LatencyBetween takes the place of Latency for nodes of different zones. 0 ends it.
+func LatencyBetween(l fault.Latency) Fault {
+	return Fault{Name: latencyBetween, Text: latencyBetween + " " + l.String(),
+		Conditions: wire.Conditions{Latency: l.String()}}
+}
+
+// checkZones refuses a LatencyBetween for a kind of topology without zones.
+func checkZones(kind string, links []Fault) error {
+	needsZones := func(f Fault) bool { return f.Name == latencyBetween && f.Latency != "0s" }
+	if kind != topology.Zones && slices.ContainsFunc(links, needsZones) {
+		return fault.NoZonesError(kind, "--latency-between")
+	}
+	return nil
+}
+
 // Loss is the fault that packets get lost on all links, with a chance from 0 to 1. 0 ends it.
 func Loss(chance float64) Fault {
 	return Fault{Name: "loss", Text: "loss " + new(human.Fraction(chance)).String(),
@@ -43,7 +61,11 @@ func Loss(chance float64) Fault {
 func (s *State) conditions(from, to int) (c wire.Conditions) {
 	factor := 1.0
 	for _, f := range s.Faults {
-		c.Latency, c.Loss = cmp.Or(c.Latency, f.Latency), max(c.Loss, f.Loss)
+		if f.Name != latencyBetween {
+			c.Latency, c.Loss = cmp.Or(c.Latency, f.Latency), max(c.Loss, f.Loss)
+		} else if s.Topology.Kind == topology.Zones && s.Group(from) != s.Group(to) {
+			c.Latency = f.Latency
+		}
 		isFrom, isTo := slices.Contains(f.Nodes, from), slices.Contains(f.Nodes, to)
 		switch {
 		case f.Kind == fault.Split && groupOf(from, f.Groups) != groupOf(to, f.Groups),
@@ -82,7 +104,8 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 		return nil, err
 	}
 	isSlow := func(c fault.Change) bool { return c.Kind == fault.Slow }
-	if slices.ContainsFunc(line, isSlow) && n.state.conditions(0, 0).Latency == "" {
+	isLatency := func(f Fault) bool { return f.Latency != "" }
+	if slices.ContainsFunc(line, isSlow) && !slices.ContainsFunc(n.state.Faults, isLatency) {
 		return nil, problem.Usagef("nothing can be slow: the links have no latency").
 			WithHint("gossip fault --latency 50ms gives them one")
 	}
@@ -138,15 +161,18 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(
 	return context.Cause(ctx)
 }
 
-// SetLinks sets the Latency or the Loss of all links, or both. It returns what has begun and what is over.
+// SetLinks sets any of Latency, LatencyBetween and Loss. It returns what has begun and what is over.
 func (n *Network) SetLinks(ctx context.Context, links ...Fault) ([]Fault, error) {
+	if err := checkZones(n.state.Topology.Kind, links); err != nil {
+		return nil, err
+	}
 	isSetAnew := func(old Fault) bool {
 		return slices.ContainsFunc(links, func(f Fault) bool { return f.Name == old.Name })
 	}
 	return n.changeFaults(ctx, isSetAnew, links...)
 }
 
-// Heal undoes the named faults, or without a name all but Latency and Loss. It returns them.
+// Heal undoes the named faults, or without a name all but those of SetLinks. It returns them.
 func (n *Network) Heal(ctx context.Context, names ...string) ([]Fault, error) {
 	for _, name := range names {
 		isNamed := func(f Fault) bool { return f.Name == name }

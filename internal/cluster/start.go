@@ -34,7 +34,7 @@ type StartOptions struct {
 
 	Durable bool // the nodes keep journals, and Resume can bring the network back
 
-	Links []Fault // Latency and Loss, if any
+	Links []Fault // Latency, LatencyBetween and Loss, if any
 
 	// EndWithParent ends the nodes when this process ends, even by SIGKILL. That includes nodes that the
 	// returned Network adds or restarts, but not those that another process adds. Keep the Network as long
@@ -60,6 +60,9 @@ func (o StartOptions) complete() (StartOptions, error) {
 	last := o.Graph.ID(o.Graph.Len() - 1)
 	if last > gossip.MaxNodeID {
 		return o, problem.Usagef("node id %d is above the largest one, %d", last, gossip.MaxNodeID)
+	}
+	if err := checkZones(o.Spec.Kind, o.Links); err != nil {
+		return o, err
 	}
 	if o.Host == "" {
 		o.Host = defaultHost

@@ -139,6 +139,8 @@ func (s *Scenario) setQuantities(setup *Setup, p Point) error {
 	}
 	nodes, load := setup.Topology.N, setup.Load
 	switch listed := len(setup.Values.Listed); {
+	case s.given("latency-between") && setup.Topology.Kind != topology.Zones:
+		return fault.NoZonesError(setup.Topology.Kind, "--latency-between")
 	case setup.Rounds.Hunt > 0 && setup.Rounds.ConnectionLimit == 0:
 		return problem.Usagef("nobody hunts where no connection is rejected").
 			WithHint("add --connection-limit 1, or leave --hunt out")

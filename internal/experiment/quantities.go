@@ -73,14 +73,17 @@ func quantities() []*quantity {
 	chance := Between(Share, "0", "1")
 	whole := func(low, high int) Domain { return Between(Whole, strconv.Itoa(low), strconv.Itoa(high)) }
 	ids := whole(1, topology.MaxNodes)
+	latency := Domain{noun: "a latency like 10ms, 5ms..20ms, exp:10ms or normal:10ms,2ms",
+		canonical: canonicalLatency}
 	return []*quantity{
 		{flag: "num-nodes", shorthand: "n", preset: "1000", domain: ids,
 			usage: "number of nodes", words: "number of nodes"},
-		{flag: "latency", preset: "5ms..20ms", model: asynchronous,
-			domain: Domain{noun: "a latency like 10ms, 5ms..20ms, exp:10ms or normal:10ms,2ms",
-				canonical: canonicalLatency},
+		{flag: "latency", preset: "5ms..20ms", model: asynchronous, domain: latency,
 			usage: "how long packets take",
 			apply: func(s *Setup, v Value) { s.Network.Latency, _ = fault.ParseLatency(v.Text) }},
+		{flag: "latency-between", model: asynchronous, domain: latency,
+			usage: "the same between zones; 0: as --latency", words: "latency between zones",
+			apply: func(s *Setup, v Value) { s.Network.Between, _ = fault.ParseLatency(v.Text) }},
 		{flag: "latency-per", model: asynchronous, domain: Words("message or link", "message", "link"),
 			usage: "drawn for each message (default) or link",
 			apply: func(s *Setup, v Value) { s.Network.PerLink = v.Text == "link" }},

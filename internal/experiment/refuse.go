@@ -5,10 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/topology"
 )
 
 // protocolClass is the class of protocols that a flag is for.
@@ -102,12 +104,16 @@ func noContactsError(flag string, protocol *gossip.Protocol) error {
 
 // canHave reports whether runs of the point can have a value of a metric.
 func (p *designPoint) canHave(m sim.Metric) bool {
-	return m.Possible(p.Setup.Protocol.Info(), p.Setup.Topology.N)
+	return m.Possible(p.Setup.Protocol.Info(), p.Setup.Topology.N) && !p.lacksZonesFor(m)
+}
+
+func (p *designPoint) lacksZonesFor(m sim.Metric) bool {
+	return m.NeedsZones() && p.Setup.Topology.Kind != topology.Zones
 }
 
 // tooManyNodesFor reports whether the point could have a metric if it had fewer nodes.
 func (p *designPoint) tooManyNodesFor(m sim.Metric) bool {
-	return !p.canHave(m) && m.Possible(p.Setup.Protocol.Info(), 1)
+	return !p.canHave(m) && !p.lacksZonesFor(m) && m.Possible(p.Setup.Protocol.Info(), 1)
 }
 
 // CheckMetrics refuses metrics that no run can have, and notes those that some points cannot have.
@@ -145,6 +151,8 @@ func (d *Design) checkMetric(flag string, m sim.Metric) error {
 		return nil
 	case len(lacking) == len(d.Points):
 		return lacking[0].metricError(flag+" "+m.Name, m)
+	case lacking[0].lacksZonesFor(m):
+		note = "only the topology zones has the metric " + m.Name
 	case lacking[0].tooManyNodesFor(m):
 		note = "the bytes of aggregation are not counted among so many nodes: some points have no " + m.Name
 	}
@@ -162,6 +170,8 @@ func (d *Design) addNote(note string) {
 func (p *designPoint) metricError(what string, m sim.Metric) error {
 	err := meaninglessError(what, p.Setup.Protocol)
 	switch {
+	case p.lacksZonesFor(m):
+		return fault.NoZonesError(p.Setup.Topology.Kind, what)
 	case p.tooManyNodesFor(m):
 		return problem.Usagef("the bytes of aggregation are not counted among %s, so %s has no meaning",
 			human.Count(p.Setup.Topology.N, "node"), what).

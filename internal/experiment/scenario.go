@@ -55,7 +55,7 @@ func NewScenario(flags *pflag.FlagSet) *Scenario {
 	addFlags(flags, s.quantities[1:])
 	flags.BoolVar(&s.datagrams, "datagrams", false, "packets may overtake each other on a link")
 	flags.Var(human.TextFlag(&s.Values, "ids", "ids, uniform, or the name of a file"), "values",
-		"`file` of numbers to average, or uniform")
+		"`file` to average, or uniform")
 	flags.StringArrayVar(&s.faults, "fault", nil, "a `fault`, see gossip help faults")
 	flags.Var(human.TextFlag(&s.until, "", "a time like 30s, or a number of rounds"), "until",
 		"`time` or round at which runs end at last")

@@ -70,7 +70,7 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 	cfg := sim.Config{
 		Graph: graph, Protocol: s.Protocol, Seed: seed, Network: s.Network, Rounds: s.Rounds,
 		Messages: s.Load.messages(n, seed), Warmup: s.Load.Warmup, Values: s.Values.forNodes(n, seed),
-		Error: s.Error, Until: s.Until, Curve: s.Curve,
+		Error: s.Error, Until: s.Until, Curve: s.Curve, Zones: topology.ZonesOf(s.Topology, graph),
 	}
 	if len(s.Faults) > 0 {
 		if cfg.Faults, err = s.Faults.Timeline(n, seed, oneOrigin(cfg.Messages)...); err != nil {

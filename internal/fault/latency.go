@@ -56,6 +56,12 @@ func (l Latency) Times(factor float64) Latency {
 	return l
 }
 
+// NoZonesError says that a flag or metric is about zones, and that a kind of topology has none.
+func NoZonesError(kind, what string) error {
+	return refuse("leave it out, or choose a topology like zones 4",
+		"topology %s has no zones, so %s has no meaning", kind, what)
+}
+
 // MaxLatency is the largest time that ParseLatency accepts.
 const MaxLatency = time.Hour
 

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"time"
@@ -15,6 +16,8 @@ type Config struct {
 	Graph    *topology.Graph // nodes 1 to n
 	Protocol *gossip.Protocol
 	Seed     uint64 // for everything random in the run
+
+	Zones []int // the zone of each node by index, see topology.ZonesOf; nil if there are none
 
 	Network Network
 	Rounds  Rounds // zero means the asynchronous model
@@ -59,12 +62,16 @@ type Message struct {
 // Network is the model of the links. The zero value has no delay, loss or limits.
 type Network struct {
 	Latency   fault.Latency
-	PerLink   bool    // draw one latency for each direction of a link
-	Loss      float64 // chance that a packet gets lost, 0 to 1; the link stays up
-	Duplicate float64 // chance that a packet arrives twice, 0 to 1
-	Bandwidth int64   // bytes per second and direction of a link; 0: unlimited
-	Datagrams bool    // packets may overtake each other on a link
+	Between   fault.Latency // between nodes of different zones; zero means Latency
+	PerLink   bool          // draw one latency for each direction of a link
+	Loss      float64       // chance that a packet gets lost, 0 to 1; the link stays up
+	Duplicate float64       // chance that a packet arrives twice, 0 to 1
+	Bandwidth int64         // bytes per second and direction of a link; 0: unlimited
+	Datagrams bool          // packets may overtake each other on a link
 }
+
+// LongestLatency is the longer one of those within and between zones, see fault.Latency.Longest.
+func (n Network) LongestLatency() time.Duration { return max(n.Latency.Longest(), n.Between.Longest()) }
 
 // Rounds is the synchronous model of the papers.
 type Rounds struct {
@@ -113,6 +120,9 @@ func (c Config) Validate() error {
 	if c.Values != nil && len(c.Values) != n {
 		return fmt.Errorf("there are %d values for %d nodes", len(c.Values), n)
 	}
+	if (c.Zones != nil || c.Network.Between != fault.Latency{}) && len(c.Zones) != n {
+		return fmt.Errorf("there are zones for %d of %d nodes", len(c.Zones), n)
+	}
 	if c.Error < 0 || c.Until < 0 {
 		return errors.New("an error and a time cannot be negative")
 	}
@@ -137,7 +147,7 @@ func (n Network) validate(r Rounds) error {
 		}
 		return nil
 	}
-	if n.Latency != (fault.Latency{}) || n.PerLink || n.Bandwidth > 0 || n.Datagrams {
+	if cmp.Or(n.Latency, n.Between) != (fault.Latency{}) || n.PerLink || n.Bandwidth > 0 || n.Datagrams {
 		return errors.New("latency and bandwidth have no meaning in the synchronous model")
 	}
 	if r.Hunt > 0 && r.ConnectionLimit == 0 {

@@ -20,6 +20,12 @@ func (s *simulation) setMetrics(r *Result) {
 	if !t.skipBytes || !s.estimates.aggregates {
 		r.Set("control_bytes", float64(t.control.bytes))
 	}
+	if s.cfg.Zones != nil {
+		r.Set("between_messages", float64(t.between.packets))
+		if _, counted := r.Value("control_bytes"); counted {
+			r.Set("between_bytes", float64(t.between.bytes))
+		}
+	}
 	r.Set("lost", float64(t.lost))
 	busiest := uint32(0)
 	for _, load := range t.load {

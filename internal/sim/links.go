@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"math/bits"
 	"math/rand/v2"
 	"slices"
@@ -17,6 +18,8 @@ type links struct {
 	loss      chance
 	duplicate chance
 	sampler   fault.Sampler
+	between   fault.Sampler // for nodes of different zones
+	zones     zones
 	seed      uint64
 	size      int // bytes of the packet that is being sent
 
@@ -74,7 +77,8 @@ func (l *links) prepare(s *simulation) {
 		sampler: cfg.Network.Latency.Sampler(), first: first, adj: adj,
 		lastArrival: l.lastArrival, busyUntil: l.busyUntil,
 	}
-	sameLatency := l.sampler.Fixed() || l.PerLink
+	l.zones, l.between = cfg.Zones, cmp.Or(l.Between, l.Latency).Sampler()
+	sameLatency := l.sampler.Fixed() && l.between.Fixed() || l.PerLink
 	l.keepOrder = !l.Datagrams && !cfg.Rounds.Synchronous && (!sameLatency || len(cfg.Faults) > 0)
 	directions := len(adj)
 	if first == nil {
@@ -142,13 +146,17 @@ func timesThousandths(ns, thousandths int64) int64 {
 }
 
 func (l *links) latency(from, to uint32) int64 {
-	switch {
-	case l.sampler.Fixed():
-		return l.sampler.Draw(0)
-	case l.PerLink:
-		return l.sampler.Draw(gossip.Scramble(l.seed ^ gossip.Scramble(uint64(from)<<32|uint64(to))))
+	sampler := &l.sampler
+	if l.zones.apart(from, to) {
+		sampler = &l.between
 	}
-	return l.sampler.Draw(l.random.Uint64())
+	switch {
+	case sampler.Fixed():
+		return sampler.Draw(0)
+	case l.PerLink:
+		return sampler.Draw(gossip.Scramble(l.seed ^ gossip.Scramble(uint64(from)<<32|uint64(to))))
+	}
+	return sampler.Draw(l.random.Uint64())
 }
 
 // directionIndex returns the index of a direction of a link in linkTimes.

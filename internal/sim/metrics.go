@@ -3,6 +3,7 @@ package sim
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"gossip/internal/gossip"
 )
@@ -40,6 +41,9 @@ func (m Metric) Possible(info gossip.ProtocolInfo, nodes int) bool {
 	}
 	return true
 }
+
+// NeedsZones reports whether only runs with zones have the metric.
+func (m Metric) NeedsZones() bool { return strings.HasPrefix(m.Name, "between_") }
 
 // Metrics returns all metrics. With several messages they are means over the messages. Coverage and times
 // refer to the nodes that live at the end.
@@ -79,6 +83,10 @@ var metrics = [...]Metric{
 		"bytes of the packets that carry a message, as lines of the protocol of real nodes"},
 	{"control_bytes", "bytes", "bytes of packets that carry no message", common, bytesCounted,
 		"bytes of the other packets; not counted for aggregation from 10,001 nodes on"},
+	{"between_messages", "packets", "packets sent between zones", common, always,
+		"topology zones: packets that were sent to a node of another zone, with payload and without"},
+	{"between_bytes", "bytes", "bytes sent between zones", common, bytesCounted,
+		"topology zones: bytes of these packets; not counted for aggregation from 10,001 nodes on"},
 	{"duplicates", "copies/node", "duplicates for each node", common, spreading,
 		"copies of the message that arrived at a living node beside the first, since that node began"},
 	{"rmr", "ratio", "redundant copies for each delivery", leitao, spreading,

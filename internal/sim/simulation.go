@@ -188,7 +188,7 @@ func (s *simulation) send(from, to uint32, p *gossip.Packet) {
 		s.tally.lostMass += p.Mass().Sum
 		return
 	}
-	size := s.tally.countSent(from, p)
+	size := s.tally.countSent(from, to, p)
 	s.observe(Sent, from, to, p)
 	s.links.size = size
 	if s.faults.blocks(from, to) || s.links.drawLoss() {

@@ -14,9 +14,10 @@ type counters struct {
 	lost           int64
 	payload        packetCount // packets sent that carry a message
 	control        packetCount
-	arrived        int64    // copies of messages that arrived
-	arrivedAtDead  int64    // those at nodes that ended since
-	copiesByNode   []uint32 // by node: copies that arrived since its start; nil if no node ever ends
+	between        packetCount // those of both kinds that go to another zone
+	arrived        int64       // copies of messages that arrived
+	arrivedAtDead  int64       // those at nodes that ended since
+	copiesByNode   []uint32    // by node: copies that arrived since its start; nil if no node ever ends
 	copiesInFlight int
 	load           []uint32 // by node: packets sent and received
 
@@ -87,7 +88,7 @@ func (t *counters) prepareCopiesByNode() {
 }
 
 // countSent returns the size of the packet in bytes.
-func (t *counters) countSent(from uint32, p *gossip.Packet) int {
+func (t *counters) countSent(from, to uint32, p *gossip.Packet) int {
 	t.load[from]++
 	size := t.size(p)
 	c := &t.control
@@ -97,6 +98,10 @@ func (t *counters) countSent(from uint32, p *gossip.Packet) int {
 	t.addInFlight(p, 1)
 	c.packets++
 	c.bytes += int64(size)
+	if t.sim.links.zones.apart(from, to) {
+		t.between.packets++
+		t.between.bytes += int64(size)
+	}
 	return size
 }
 
@@ -154,6 +159,7 @@ func (t *counters) countReceived(to uint32, p *gossip.Packet) {
 // resetCounts forgets the packets of the warmup.
 func (t *counters) resetCounts() {
 	t.payload, t.control, t.lost, t.arrived, t.arrivedAtDead = packetCount{}, packetCount{}, 0, 0, 0
+	t.between = packetCount{}
 	clear(t.load)
 	clear(t.copiesByNode)
 	t.warmingUp = false

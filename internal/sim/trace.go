@@ -61,6 +61,7 @@ type TraceHeader struct {
 	ConnectionLimit int     `json:"connection_limit,omitempty"` // see Rounds
 	Hunt            int     `json:"hunt,omitempty"`
 	Latency         string  `json:"latency,omitempty"` // see Network
+	Between         string  `json:"latency_between,omitempty"`
 	PerLink         bool    `json:"latency_per_link,omitempty"`
 	Loss            float64 `json:"loss,omitempty"`
 	Duplicate       float64 `json:"duplicate,omitempty"`
@@ -90,6 +91,9 @@ func NewTraceHeader(cfg Config, spec topology.Spec) TraceHeader {
 		h.RoundNS = int64(RoundLength(cfg.Protocol))
 	} else {
 		h.Latency = cfg.Network.Latency.String()
+	}
+	if cfg.Network.Between.Longest() > 0 {
+		h.Between = cfg.Network.Between.String()
 	}
 	return h
 }

@@ -32,6 +32,7 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 		Config: sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Network, Error: meanTolerance},
 		spec:   c.Spec, inTurn: true, timeout: c.Timeout,
 	}
+	p.Zones = topology.ZonesOf(c.Spec, c.Graph)
 	if !c.Protocol.Info().Aggregates {
 		for i := range c.Messages {
 			p.Messages = append(p.Messages, sim.Message{Origin: i%c.Graph.Len() + 1})
@@ -58,7 +59,7 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	if err != nil {
 		return Compared{}, err
 	}
-	cfg.Network.Latency = fault.Exponential(cfg.Network.Latency.Longest())
+	cfg.Network.Latency, cfg.Network.Between = fault.Exponential(c.Network.LongestLatency()), fault.Latency{}
 	irregular, err := c.simulate(ctx, cfg, real)
 	return newCompared(c, real.Result, simulated, irregular), err
 }

@@ -23,6 +23,7 @@ type Compared struct {
 	Seed     uint64            `json:"seed"`    // of the graph and of the first simulated run
 	Latency  string            `json:"latency"` // as --latency takes it
 	From     string            `json:"latency_from"`
+	Between  string            `json:"latency_between,omitempty"`
 	Loss     float64           `json:"loss"`  // 0 to 1
 	Agree    bool              `json:"agree"` // no metric is different
 	Metrics  []comparedMetric  `json:"metrics"`
@@ -57,6 +58,9 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 		Topology: cluster.TopologyOf(c.Spec), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
 		Protocol: c.Protocol.Info().Name, Params: human.Params(c.Protocol.Settings()).Values(),
 		Seed: c.Spec.Seed, Latency: c.Network.Latency.String(), From: c.latencyFrom, Loss: c.Network.Loss,
+	}
+	if c.Network.Between.Longest() > 0 {
+		r.Between = c.Network.Between.String()
 	}
 	for metric, value := range real.Values {
 		m := comparedMetric{Name: metric.Name, Unit: strings.Replace(metric.Unit, "time", "s", 1), Real: value,
@@ -100,6 +104,9 @@ func (r Compared) WriteText(p human.Page) error {
 		strconv.FormatUint(r.Seed, 10))
 	head.Row("protocol", r.Protocol)
 	head.Row("latency", r.Latency+" ("+r.From+")")
+	if r.Between != "" {
+		head.Row("between zones", r.Between)
+	}
 	if r.Loss > 0 {
 		head.Row("loss", new(human.Fraction(r.Loss)).String())
 	}

@@ -33,7 +33,7 @@ type outcome struct {
 // processes does in real processes what a simulation would do.
 type processes struct {
 	sim.Config
-	spec    topology.Spec // of the graph, for the record
+	spec    topology.Spec // of the graph, for the record and the zones
 	program string        // see cluster.StateDir.Executable
 	inTurn  bool          // publish each message only when the network is quiet, whatever its time
 	timeout time.Duration // until the network is quiet after the last message and fault
@@ -54,7 +54,8 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	p.running, err = cluster.StateDir{Path: dir, Executable: p.program}.Start(ctx, cluster.StartOptions{
 		Network: "run", Graph: p.Graph, Spec: p.spec, EndWithParent: true,
 		Protocol: p.Protocol.Info().Name, Params: human.Params(p.Protocol.Settings()).Values(),
-		Links: []cluster.Fault{cluster.Latency(p.Network.Latency), cluster.Loss(p.Network.Loss)},
+		Links: []cluster.Fault{cluster.Latency(p.Network.Latency), cluster.LatencyBetween(p.Network.Between),
+			cluster.Loss(p.Network.Loss)},
 	})
 	if err != nil {
 		return outcome{}, errors.Join(err, os.RemoveAll(dir))
@@ -298,7 +299,7 @@ func (p *processes) quietTime() time.Duration {
 	for _, c := range p.Faults {
 		slowest = max(slowest, c.Factor)
 	}
-	quiet := 60*time.Millisecond + time.Duration(slowest*float64(p.Network.Latency.Longest()))
+	quiet := 60*time.Millisecond + time.Duration(slowest*float64(p.Network.LongestLatency()))
 	interval, cycles := p.Protocol.Interval()
 	if !cycles || p.Protocol.Info().GuaranteesDelivery {
 		return quiet

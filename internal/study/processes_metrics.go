@@ -3,6 +3,7 @@ package study
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strconv"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/internal/wire"
+	"gossip/topology"
 )
 
 // UseProcesses lets an experiment run in real processes, one run after the other. Without --runs there is one
@@ -20,7 +22,7 @@ func UseProcesses(d *experiment.Design, runsGiven bool) error {
 	for _, p := range d.Points {
 		s := p.Setup
 		info, links := s.Protocol.Info(), s.Network
-		links.Latency, links.Loss = fault.Latency{}, 0
+		links.Latency, links.Between, links.Loss = fault.Latency{}, fault.Latency{}, 0
 		what := ""
 		switch {
 		case s.Rounds.Synchronous:
@@ -48,7 +50,12 @@ func UseProcesses(d *experiment.Design, runsGiven bool) error {
 }
 
 func newProcesses(cfg sim.Config, program string) *processes {
-	return &processes{Config: cfg, program: program, timeout: cmp.Or(cfg.Until, 30*time.Second)}
+	p := &processes{Config: cfg, program: program, timeout: cmp.Or(cfg.Until, 30*time.Second)}
+	if cfg.Zones != nil { // a network finds the zones of its nodes from these two numbers
+		p.spec = topology.Spec{Kind: topology.Zones, N: len(cfg.Zones),
+			Values: map[string]float64{"zones": float64(slices.Max(cfg.Zones) + 1)}}
+	}
+	return p
 }
 
 // TraceProcesses makes one run of an experiment in real processes of the given gossip program. It returns what

@@ -129,7 +129,7 @@ func (f *follower) look(ctx context.Context) {
 	}
 	for _, c := range state.Faults {
 		if latency, err := fault.ParseLatency(c.Latency); err == nil {
-			f.latency = latency.Longest()
+			f.latency = max(f.latency, latency.Longest())
 		}
 	}
 	f.send("state", s)
