@@ -46,7 +46,7 @@ func peersParam() Param {
 	return p
 }
 
-func uniform(n *Node) NodeID { return n.peers.At(n.store.shared.cfg.Rand.IntN(n.peers.Len())) }
+func uniform(n *Node) NodeID { return n.peers.At(n.random().IntN(n.peers.Len())) }
 
 func weighted(n *Node) NodeID {
 	var sum uint64
@@ -57,7 +57,7 @@ func weighted(n *Node) NodeID {
 	if sum == 0 {
 		return uniform(n)
 	}
-	drawn, i := n.store.shared.cfg.Rand.Uint64N(sum), 0
+	drawn, i := n.random().Uint64N(sum), 0
 	for ; drawn >= weights.Weight(i); i++ {
 		drawn -= weights.Weight(i)
 	}
@@ -67,22 +67,42 @@ func weighted(n *Node) NodeID {
 // roundRobin returns all peers in random order before it shuffles them again. It takes four bytes for each
 // peer.
 type roundRobin struct {
-	order []int32 // positions in the list of peers
+	order []int32 // positions in the list of peers; with a membership ids, since its positions change
 	next  int
 }
 
 func (r *roundRobin) choose(n *Node) NodeID {
+	if n.hasMembership {
+		return r.chooseByID(n)
+	}
 	if r.next >= len(r.order) || len(r.order) != n.peers.Len() {
-		r.order, r.next = r.order[:0], 0
-		for i := range n.peers.Len() {
-			r.order = append(r.order, int32(i))
-		}
-		n.store.shared.cfg.Rand.Shuffle(len(r.order), func(i, j int) {
-			r.order[i], r.order[j] = r.order[j], r.order[i]
-		})
+		r.shuffle(n)
 	}
 	r.next++
 	return n.peers.At(int(r.order[r.next-1]))
+}
+
+func (r *roundRobin) chooseByID(n *Node) NodeID {
+	for {
+		if r.next >= len(r.order) {
+			r.shuffle(n)
+			for i, position := range r.order {
+				r.order[i] = int32(n.peers.At(int(position)))
+			}
+		}
+		r.next++
+		if id := NodeID(r.order[r.next-1]); n.IsPeer(id) {
+			return id
+		}
+	}
+}
+
+func (r *roundRobin) shuffle(n *Node) {
+	r.order, r.next = r.order[:0], 0
+	for i := range n.peers.Len() {
+		r.order = append(r.order, int32(i))
+	}
+	n.random().Shuffle(len(r.order), func(i, j int) { r.order[i], r.order[j] = r.order[j], r.order[i] })
 }
 
 // contactPeers returns up to count different peers that accept a contact, in space. It stops after some

@@ -69,7 +69,7 @@ func (c *cycleTimer) setFirst(n *Node, cfg *cycleConfig) {
 		c.timer.set(n, cfg.timer, n.now()+cfg.interval)
 		return
 	}
-	c.timer.set(n, cfg.timer, n.now()+1+time.Duration(n.store.shared.cfg.Rand.Int64N(int64(cfg.interval))))
+	c.timer.set(n, cfg.timer, n.within(cfg.interval))
 }
 
 func (c *cycleTimer) due(n *Node, cfg *cycleConfig, timer Timer) bool {
@@ -99,5 +99,5 @@ func (c *cycleConfig) withJitter(n *Node, interval time.Duration) time.Duration 
 	if spread == 0 {
 		return interval
 	}
-	return interval + time.Duration(n.store.shared.cfg.Rand.Int64N(2*spread+1)-spread)
+	return interval + time.Duration(n.random().Int64N(2*spread+1)-spread)
 }

@@ -36,6 +36,20 @@
 //
 // PeerList and Timers are enough for a simple driver. The example of package wire is a driver on one page.
 //
+// # Memberships
+//
+// With a membership a node finds its peers itself, and the driver's list is only its contacts. The rules for
+// the driver change:
+//
+//   - The first event is Join. The contacts do not change after it.
+//   - A node may send to any other. The driver opens a link if there is none, unless the packet is a
+//     Datagram.
+//   - LinkDown says that a link broke or could not be opened. There is no LinkUp.
+//   - The driver closes links that are idle, and reports LinkClosed. With Protocol.StandingLinks it keeps
+//     those to peers.
+//
+// A new membership is a file with the methods of membership, and a row in memberships.go.
+//
 // # How to add a protocol
 //
 // A protocol decides which messages a node sends to which peers, or computes something from one value of

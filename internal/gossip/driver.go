@@ -14,6 +14,16 @@ func (l *PeerList) Len() int { return len(*l) }
 // At implements Peers.
 func (l *PeerList) At(i int) NodeID { return (*l)[i] }
 
+// PeerIDs returns the ids of some peers, ascending.
+func PeerIDs(peers Peers) []int {
+	ids := make([]int, peers.Len())
+	for i := range ids {
+		ids[i] = int(peers.At(i))
+	}
+	slices.Sort(ids)
+	return ids
+}
+
 // Timers holds the timers that one node has set. They are few, so a list is enough. The zero value is empty.
 type Timers struct {
 	waiting []waitingTimer // ascending by time
@@ -32,6 +42,11 @@ func (t *Timers) Set(at time.Duration, timer Timer) bool {
 	}
 	t.waiting = slices.Insert(t.waiting, i, waitingTimer{at, timer})
 	return i == 0
+}
+
+// Drop removes the timers of a DropTimer action.
+func (t *Timers) Drop(timer Timer) {
+	t.waiting = slices.DeleteFunc(t.waiting, func(w waitingTimer) bool { return w.timer == timer })
 }
 
 // Next returns when the first timer is due, and whether there is one.

@@ -16,6 +16,11 @@ const (
 	Leave                             // the node will end: its peers must get its messages, see Node.Leaving
 	ExchangeWith                      // the driver paired the node with Event.Peer, see Protocol.Pairing
 	CatchUp                           // fetch lost messages from Event.Peer, with any protocol
+
+	// Only with a membership:
+	Join       // enter the network through the contacts; it comes before all other events
+	Quit       // say goodbye, after the Leave is done
+	LinkClosed // the link to Event.Peer was not needed any more, and has ended in good order
 )
 
 // Event is one thing that happened to a node. Only the fields that its kind needs are set.
@@ -32,24 +37,29 @@ type Event struct {
 type ActionKind uint8
 
 const (
-	Send     ActionKind = iota + 1 // put Action.Packet on the link to Action.Peer, if it is up
-	Deliver                        // Action.Packet brought a new message: inform whoever waits for it
-	SetTimer                       // at Action.At or soon after, call Step with TimerFired and Action.Timer
-	Conflict                       // Action.Peer sent another text for a key; that of Action.Packet stays
-	Replace                        // the same, and that text has replaced the stored one
+	Send      ActionKind = iota + 1 // put Action.Packet on the link to Action.Peer, if it is up
+	Deliver                         // Action.Packet brought a new message: inform whoever waits for it
+	SetTimer                        // at Action.At or soon after, call Step with TimerFired and Action.Timer
+	Conflict                        // Action.Peer sent another text for a key; that of Action.Packet stays
+	Replace                         // the same, and that text has replaced the stored one
+	DropTimer                       // Action.Timer is not needed any more: a driver need not wake for it
+	NewPeers                        // the membership has changed Node.Peers
+	Notify                          // the node now thinks that Action.Peer has Action.State
 )
 
 // Action is one thing that the driver has to do. The order in which Step returns actions counts.
 type Action struct {
 	Kind   ActionKind
 	Timer  Timer
+	State  MemberState   // Notify
+	Cause  Cause         // Notify
 	Peer   NodeID        // Send: the receiver; Deliver: the sender, 0 if a client published it here
 	At     time.Duration // SetTimer: since the Unix epoch
 	Packet Packet
 }
 
-// Timer says what a timer is for. Drivers only hand it back. Each SetTimer fires once, and none is ever
-// cancelled: a node ignores a timer that it no longer needs.
+// Timer says what a timer is for. Drivers only hand it back. Each SetTimer fires once; none has to be
+// cancelled, since a node ignores a timer that it no longer needs.
 type Timer uint8
 
 const (
@@ -59,6 +69,12 @@ const (
 	timerAnnounce                     // Plumtree sends its announcements
 	timerGraft                        // Plumtree: an announced message is overdue
 	timerForget                       // messages have become too old, see Limits.Retain
+
+	timerPeriod    // the next cycle of a membership; all timers from here on are its own
+	timerProbe     // SWIM: the answer to a probe is overdue
+	timerNack      // SWIM: the same for an indirect probe
+	timerSuspicion // SWIM: a suspicion ends
+	timerGossip    // SWIM: send news
 )
 
 // resettableTimer is a timer of which only the last setting counts. It holds the time when it is due, 0
@@ -78,6 +94,11 @@ func (t *resettableTimer) advance(n *Node, timer Timer, at time.Duration) {
 	if *t == 0 || time.Duration(*t) > at {
 		t.set(n, timer, at)
 	}
+}
+
+func (t *resettableTimer) drop(n *Node, timer Timer) {
+	*t = 0
+	n.addAction(DropTimer, 0).Timer = timer
 }
 
 // due reports whether the timer is due. If so, it is no longer set.

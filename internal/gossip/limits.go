@@ -13,7 +13,7 @@ type Limits struct {
 	Text   int           // bytes of a text from a peer
 	Store  int64         // see Store.Bytes
 	Retain time.Duration // the age at which messages are forgotten; the same at all nodes
-	Nodes  int           // the size of the network, for MaxPath; the same at all nodes
+	Nodes  int           // the size of the network, for MaxPath and Founders; the same at all nodes
 }
 
 // ErrFull is the error for a published text for which the store has no room.

@@ -17,7 +17,7 @@ type Peers interface {
 // Config describes one node.
 type Config struct {
 	ID       NodeID    // 1 to MaxNodes
-	Peers    Peers     // may implement Weights
+	Peers    Peers     // see NodeConfig.Peers
 	MaxNodes int       // no node of the network has a larger id; 0 means DefaultMaxNodes
 	Protocol *Protocol // nil means the default protocol with its defaults
 	Value    float64   // see NodeConfig.Value
@@ -46,12 +46,15 @@ type Node struct {
 	clock              messageClock
 	id                 NodeID
 	guaranteesDelivery bool
+	hasMembership      bool // peers is a membership
+	hasQuit            bool
 	store              Store // a Node has 128 bytes, two cache lines: a simulator has millions
 }
 
 // New returns a node without messages. The node assumes that the links to all its peers are up.
 func New(cfg Config) (*Node, error) {
-	shared, err := NewShared(SharedConfig{MaxNodes: cfg.MaxNodes, Protocol: cfg.Protocol, Rand: cfg.Rand})
+	shared, err := NewShared(SharedConfig{MaxNodes: cfg.MaxNodes, Protocol: cfg.Protocol, Rand: cfg.Rand,
+		Founders: cfg.Limits.Nodes})
 	if err != nil {
 		return nil, fmt.Errorf("node %d: %w", cfg.ID, err)
 	}
@@ -126,6 +129,9 @@ func (n *Node) sendSumWeight(peer NodeID, kind PacketKind, number uint16, s SumW
 }
 
 func (n *Node) handle(ev *Event) error {
+	if n.hasMembership && n.handleAsMember(ev) {
+		return nil
+	}
 	switch ev.Kind {
 	case Start:
 		n.protocol.start(n)
@@ -159,9 +165,7 @@ func (n *Node) handle(ev *Event) error {
 			n.protocol.timerFired(n, ev.Timer)
 		}
 	case Leave:
-		for k := range n.peers.Len() {
-			n.deliverSpares(n.peers.At(k))
-		}
+		n.deliverSpares(0)
 		n.ensureSessions().leave(n)
 	case CatchUp:
 		n.ensureSessions().pullFrom(n, ev.Peer)
@@ -345,6 +349,9 @@ func (n *Node) Check(from NodeID, p Packet) error {
 	}
 	if p.Control == nil {
 		return errNoContent
+	}
+	if p.Kind.OfMembership() {
+		return n.checkMembers(from, p.Control.Members)
 	}
 	return p.Control.Sync.check()
 }

@@ -17,6 +17,22 @@ const (
 	Push                           // push-sum: half of the sender's sum and weight
 	Exchange                       // averaging: the sender's value; a Correct with the same Number replies
 	Correct                        // averaging: what the receiver has to add to its value
+
+	// Of memberships; List and Number are those of the MemberPacket.
+	Shuffle     // some members, the first of which wants others back; Number: hops still to walk
+	Shuffled    // the answer; HyParView: Number is the quick cycles that the sender has left
+	Neighbor    // the sender wants to be a peer; Number: the priority
+	Accept      // the receiver is a peer of the sender
+	Disconnect  // it is not
+	ForwardJoin // HyParView: the first of List has joined; Number: hops still to walk
+	Goodbye     // the sender leaves the network
+	Ping        // an Ack with the same Number replies; with SWIM all from here on have news in List
+	Ack         // the member lives
+	PingFor     // SWIM: the receiver should probe the first of List, and pass the Ack on
+	Nack        // SWIM: it got no Ack so far
+	News        // SWIM: nothing else
+	Digest      // SWIM: Number is a hash of the sender's list; a MemberList replies
+	MemberList  // SWIM: all members if the lists differ; Number: 1 if the receiver should send its own
 )
 
 // packetKinds is the table of everything that nodes send each other.
@@ -37,6 +53,21 @@ var packetKinds = [...]struct {
 	Push:     {"push", "/PUSH", SumWeightContent},
 	Exchange: {"exchange", "/EXCHANGE", ValueContent},
 	Correct:  {"correction", "/CORRECT", ValueContent},
+
+	Shuffle:     {"shuffle", "/SHUFFLE", MembersContent},
+	Shuffled:    {"shuffled", "/SHUFFLED", MembersContent},
+	Neighbor:    {"neighbor", "/NEIGHBOR", MembersContent},
+	Accept:      {"accept", "/ACCEPT", MembersContent},
+	Disconnect:  {"disconnect", "/DISCONNECT", MembersContent},
+	ForwardJoin: {"forward-join", "/FORWARDJOIN", MembersContent},
+	Goodbye:     {"goodbye", "/GOODBYE", MembersContent},
+	Ping:        {"ping", "/PING", MembersContent},
+	Ack:         {"ack", "/ACK", MembersContent},
+	PingFor:     {"ping-for", "/PINGFOR", MembersContent},
+	Nack:        {"nack", "/NACK", MembersContent},
+	News:        {"news", "/NEWS", MembersContent},
+	Digest:      {"digest", "/DIGEST", MembersContent},
+	MemberList:  {"list", "/LIST", MembersContent},
 }
 
 // Content says which fields of a packet its kind uses.
@@ -50,6 +81,7 @@ const (
 	NoticesContent                  // Control.Notices
 	SumWeightContent                // SumWeight
 	ValueContent                    // SumWeight.Sum, Number
+	MembersContent                  // Control.Members
 )
 
 // PacketKinds returns all kinds.
@@ -82,6 +114,9 @@ func (k PacketKind) Carries() Content { return packetKinds[k].carries }
 
 // Payload reports whether packets of this kind carry a message. All others are control packets.
 func (k PacketKind) Payload() bool { return k.Carries() == MessageContent }
+
+// OfMembership reports whether packets of this kind belong to a membership.
+func (k PacketKind) OfMembership() bool { return k.Carries() == MembersContent }
 
 // Aggregates reports whether packets of this kind belong to an aggregation.
 func (k PacketKind) Aggregates() bool {
@@ -122,6 +157,7 @@ type SumWeight struct {
 type Control struct {
 	Notices []Notice
 	Sync    SyncPacket
+	Members *MemberPacket
 }
 
 // Notice says something about one message.

@@ -124,22 +124,48 @@ func (e *ParamError) Hint() string { return e.hint }
 type values map[string]int64
 
 func (v values) duration(name string) time.Duration { return time.Duration(v[name]) }
+func (v values) count(name string) int              { return int(v[name]) }
 func (v values) flag(name string) bool              { return v[name] != 0 }
 
-func (p ProtocolInfo) checkNames(params map[string]string) error {
+// parseParams reads the parameters of a protocol or a membership, which kind says, or takes their defaults.
+func parseParams(kind, name string, declared []Param, given map[string]string) (values, error) {
+	v := make(values, len(declared))
+	for _, p := range declared {
+		text, isGiven := given[p.Name]
+		if !isGiven {
+			text = p.Default
+		}
+		value, ok := p.parse(text)
+		if !ok {
+			return nil, &ParamError{
+				text: fmt.Sprintf("%s=%s: %s of %s %s is %s", p.Name, text, p.Name, kind, name, p.Bounds()),
+				hint: fmt.Sprintf("the default is %s=%s; gossip describe-%s %s", p.Name, p.Default, kind,
+					name),
+			}
+		}
+		v[p.Name] = value
+	}
+	return v, nil
+}
+
+func (p *Protocol) checkNames(params map[string]string) error {
+	subject := p.info.Name
+	if p.HasMembership() {
+		subject += " over " + p.membership.Name
+	}
 	var have []string
-	for _, declared := range p.Params {
+	for _, declared := range p.info.Params {
 		have = append(have, declared.Name)
 	}
 	for _, name := range slices.Sorted(maps.Keys(params)) {
 		if slices.Contains(have, name) {
 			continue
 		}
-		hint := fmt.Sprintf("protocol %s takes no parameters", p.Name)
+		hint := fmt.Sprintf("protocol %s takes no parameters", subject)
 		if len(have) > 0 {
 			hint = fmt.Sprintf("it has %s", strings.Join(have, ", "))
 		}
-		return &ParamError{fmt.Sprintf("protocol %s has no parameter %q", p.Name, name), hint}
+		return &ParamError{fmt.Sprintf("protocol %s has no parameter %q", subject, name), hint}
 	}
 	return nil
 }

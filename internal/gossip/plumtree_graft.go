@@ -55,7 +55,7 @@ func (t *plumtree) updateDelay(late time.Duration) {
 // graftTimeout returns how long to wait for an announced message: minGraftTimeout with jitter.
 func (t *plumtree) graftTimeout(n *Node) time.Duration {
 	wait := t.minGraftTimeout()
-	return wait + time.Duration(n.store.shared.cfg.Rand.Int64N(int64(wait)*t.cfg.graftJitter/100+1))
+	return wait + time.Duration(n.random().Int64N(int64(wait)*t.cfg.graftJitter/100+1))
 }
 
 func (t *plumtree) minGraftTimeout() time.Duration {

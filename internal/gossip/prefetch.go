@@ -17,6 +17,14 @@ func prefetchStore(n *Node) int {
 	return 0
 }
 
+// prefetchView is for nodes with a membership, which has most of their events.
+func prefetchView(n *Node) int {
+	if peers := n.peers.Len(); peers > 0 {
+		return int(n.peers.At(0) + n.peers.At(peers-1))
+	}
+	return 0
+}
+
 func prefetchFlood(n *Node) int {
 	f, _ := n.protocol.(*flood)
 	if len(f.first.counts) == 0 {

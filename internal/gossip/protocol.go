@@ -12,49 +12,117 @@ type Setting struct {
 	Value string
 }
 
-// Protocol is a protocol with its parameters set. Any number of nodes can share it.
+// Protocol is a protocol and the membership below it, with their parameters set. Any number of nodes can
+// share it.
 type Protocol struct {
-	info   ProtocolInfo
+	info   ProtocolInfo // its Params end with the FullParams of the membership
 	values values
 	create func() protocolState
+
+	membership       MembershipInfo
+	createMembership func(contacts Peers) membership // nil for static
+	standingLinks    bool
+	period           time.Duration
 }
 
 // NewProtocol returns a protocol with the given parameters. The others have their defaults. An empty
 // name means the default protocol. The error is a *ParamError.
 func NewProtocol(name string, params map[string]string) (*Protocol, error) {
-	info, err := LookupProtocol(name)
-	if err != nil {
-		return nil, err
-	}
-	if err := info.checkNames(params); err != nil {
-		return nil, err
-	}
-	v := make(values, len(info.Params))
-	for _, p := range info.Params {
-		text, given := params[p.Name]
-		if !given {
-			text = p.Default
-		}
-		value, ok := p.parse(text)
-		if !ok {
-			return nil, &ParamError{
-				text: fmt.Sprintf("%s=%s: %s of protocol %s is %s",
-					p.Name, text, p.Name, info.Name, p.Bounds()),
-				hint: fmt.Sprintf("the default is %s=%s; gossip describe-protocol %s",
-					p.Name, p.Default, info.Name),
-			}
-		}
-		v[p.Name] = value
-	}
-	for _, p := range info.Params {
-		if prefix, ok := strings.CutSuffix(p.Name, "max_interval"); ok {
-			if err := v.checkIntervals(prefix); err != nil {
-				return nil, err
-			}
-		}
-	}
-	return &Protocol{info, v, info.prepare(v)}, nil
+	return NewProtocolOver(Static, name, params)
 }
+
+// NewProtocolOver is NewProtocol with a membership. The parameters are for both, see MembershipInfo.FullName.
+// Without standing links the default protocol is hybrid.
+func NewProtocolOver(membership, name string, given map[string]string) (_ *Protocol, err error) {
+	p := new(Protocol)
+	if p.membership, err = LookupMembership(membership); err != nil {
+		return nil, err
+	}
+	params := make(map[string]string)
+	for param, text := range given {
+		params[p.membership.FullName(param, name)] = text
+	}
+	if len(params) < len(given) {
+		return nil, &ParamError{"a parameter is given twice", "give it by its short or by its full name"}
+	}
+	if err := p.prepareMembership(params); err != nil {
+		return nil, err
+	}
+	if name == "" && !p.standingLinks {
+		name = "hybrid"
+	}
+	if p.info, err = LookupProtocol(name); err != nil {
+		return nil, err
+	}
+	p.info.Params = append(p.info.Params, p.membership.FullParams()...)
+	if err := p.checkNames(params); err != nil {
+		return nil, err
+	}
+	if p.values, err = parseParams("protocol", p.info.Name, p.info.Params, params); err != nil {
+		return nil, err
+	}
+	if err := p.checkTogether(); err != nil {
+		return nil, err
+	}
+	p.create = p.info.prepare(p.values)
+	return p, nil
+}
+
+func (p *Protocol) prepareMembership(params map[string]string) error {
+	m := p.membership
+	byFullName, err := parseParams("membership", m.Name, m.FullParams(), params)
+	if err != nil {
+		return err
+	}
+	v := make(values)
+	for name, value := range byFullName {
+		v[strings.TrimPrefix(name, m.Name+"_")] = value
+	}
+	p.createMembership, p.standingLinks = m.prepare(v)
+	p.period = v.duration("interval")
+	return nil
+}
+
+// checkTogether refuses settings that do not go with each other.
+func (p *Protocol) checkTogether() error {
+	for _, param := range p.info.Params {
+		if prefix, ok := strings.CutSuffix(param.Name, "max_interval"); ok {
+			if err := p.values.checkIntervals(prefix); err != nil {
+				return err
+			}
+		}
+	}
+	switch {
+	case p.HasMembership() && p.Pairing() != "":
+		return &ParamError{"pairs are drawn from the graph, so they need the membership static",
+			"leave pairing out: then nodes choose from their views"}
+	case !p.standingLinks && !p.info.ContactsPeers:
+		return &ParamError{
+			text: fmt.Sprintf("protocol %s needs standing links, and membership %s has none here",
+				p.info.Name, p.membership.Name),
+			hint: "choose a protocol that contacts its peers, like hybrid, or the membership hyparview",
+		}
+	}
+	return nil
+}
+
+// Membership returns the row of the table of memberships.
+func (p *Protocol) Membership() MembershipInfo { return p.membership }
+
+// HasMembership reports whether nodes find their peers themselves: the membership is not static.
+func (p *Protocol) HasMembership() bool { return p.createMembership != nil }
+
+// StandingLinks reports whether peers are few and have each other as peers. The driver then keeps a link to
+// each, and reports when it breaks.
+func (p *Protocol) StandingLinks() bool { return p.standingLinks }
+
+// HasOverlay reports whether a membership chooses some of the nodes as peers, and not all.
+func (p *Protocol) HasOverlay() bool {
+	return p.HasMembership() && (p.standingLinks || !p.membership.FullView)
+}
+
+// Period returns the time between two cycles of the membership; 0 for static.
+func (p *Protocol) Period() time.Duration { return p.period }
 
 // Settings returns all parameters with their values, in the order of the table.
 func (p *Protocol) Settings() []Setting {

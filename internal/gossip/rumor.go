@@ -224,7 +224,7 @@ func (r *rumor) receiveFeedback(n *Node, notice Notice) {
 	switch {
 	case notice.Value != 0:
 		h.useful = true
-	case r.cfg.stop == stopCoin && n.store.shared.cfg.Rand.Uint32N(r.cfg.k) == 0:
+	case r.cfg.stop == stopCoin && n.random().Uint32N(r.cfg.k) == 0:
 		r.hot = slices.Delete(r.hot, at, at+1)
 	}
 }
@@ -242,7 +242,7 @@ func (r *rumor) send(n *Node, peer NodeID) {
 		}
 		if !r.cfg.feedback {
 			h.contacted = true
-			if r.cfg.stop == stopCoin && n.store.shared.cfg.Rand.Uint32N(r.cfg.k) == 0 {
+			if r.cfg.stop == stopCoin && n.random().Uint32N(r.cfg.k) == 0 {
 				continue
 			}
 		}

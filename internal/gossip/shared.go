@@ -28,6 +28,7 @@ type Shared struct {
 type SharedConfig struct {
 	MaxNodes int       // no node of the network has a larger id; 0 means DefaultMaxNodes
 	Protocol *Protocol // nil means the default protocol with its defaults
+	Founders int       // nodes 1 to this started the network, so they are known to exist; 0: all
 
 	// Rand is the only source of randomness.
 	Rand *rand.Rand
@@ -46,7 +47,7 @@ type SharedConfig struct {
 // NodeConfig describes one node.
 type NodeConfig struct {
 	ID    NodeID  // 1 to SharedConfig.MaxNodes
-	Peers Peers   // may implement Weights
+	Peers Peers   // may implement Weights; with a membership they are the contacts, ascending
 	Value float64 // the node's value for aggregation; other protocols ignore it
 }
 
@@ -72,6 +73,9 @@ func NewShared(cfg SharedConfig) (*Shared, error) {
 	if s.prefetch == nil {
 		s.prefetch = prefetchStore
 	}
+	if cfg.Protocol.HasOverlay() {
+		s.prefetch = prefetchView
+	}
 	for s.modulus < int64(cfg.MaxNodes) {
 		s.modulus *= 2
 	}
@@ -95,6 +99,9 @@ func (s *Shared) Init(n *Node, cfg NodeConfig) error {
 	*n = Node{
 		id: cfg.ID, peers: cfg.Peers, store: Store{shared: s}, protocol: s.cfg.Protocol.create(),
 		guaranteesDelivery: s.cfg.Protocol.info.GuaranteesDelivery,
+	}
+	if create := s.cfg.Protocol.createMembership; create != nil {
+		n.peers, n.hasMembership = create(cfg.Peers), true
 	}
 	if a, ok := n.protocol.(aggregator); ok {
 		a.setValue(cfg.ID, cfg.Value)

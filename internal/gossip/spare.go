@@ -50,17 +50,17 @@ func (s *Store) releaseSpare(m *Message) (spare Packet, kept bool) {
 	return spare, true
 }
 
-// deliverSpares delivers the spares of an origin, as if a reconciliation had brought them.
+// deliverSpares delivers the spares of an origin, or with 0 all, as if a reconciliation had brought them.
 func (n *Node) deliverSpares(origin NodeID) {
 	var due []Packet
 	for key, spare := range n.store.shared.limits.spares {
-		if key.Origin == origin {
+		if key.Origin == origin || origin == 0 {
 			due = append(due, spare)
 		}
 	}
 	slices.SortFunc(due, func(a, b Packet) int { return compareKeys(a.Message.Key, b.Message.Key) })
 	for i := range due {
-		n.receive(origin, &due[i])
+		n.receive(due[i].Message.Origin, &due[i])
 		n.store.releaseSpare(due[i].Message) // it is still there after a conflict
 	}
 }

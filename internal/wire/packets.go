@@ -26,6 +26,7 @@ var codecs = [...]codec{
 	gossip.NoticesContent:   {appendNotices, parseNotices, noticesSize},
 	gossip.SumWeightContent: {appendSumWeight, parseSumWeight, sumWeightSize},
 	gossip.ValueContent:     {appendValue, parseValue, valueSize},
+	gossip.MembersContent:   {appendMembers, parseMembers, membersSize},
 }
 
 // AppendPacket appends a packet as one line, with its newline.

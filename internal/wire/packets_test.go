@@ -24,8 +24,8 @@ func emptyNode(t require.TestingT) *gossip.Node {
 // the memory of the line is reused.
 func TestWhatIsEncodedCanBeDecoded(t *testing.T) {
 	seen := make(map[gossip.PacketKind]bool)
-	rapid.Check(t, func(t *rapid.T) {
-		n, p := emptyNode(t), packets().Draw(t, "packet")
+	check := func(t *rapid.T, kind gossip.PacketKind) {
+		n, p := emptyNode(t), packetsOf(kind).Draw(t, "packet")
 		from := gossip.NodeID(1)
 		switch {
 		case p.Kind.Payload():
@@ -46,8 +46,9 @@ func TestWhatIsEncodedCanBeDecoded(t *testing.T) {
 		again, err := Decode(bare, from, n)
 		require.NoError(t, err)
 		require.Equal(t, AppendPacket(nil, *got), AppendPacket(nil, *again))
-	})
+	}
 	for _, kind := range gossip.PacketKinds() {
+		rapid.Check(t, func(t *rapid.T) { check(t, kind) })
 		require.True(t, seen[kind], "a %s was drawn", kind)
 	}
 }

@@ -11,9 +11,11 @@ import (
 )
 
 // packets draws packets of all kinds.
-func packets() *rapid.Generator[gossip.Packet] {
+func packets() *rapid.Generator[gossip.Packet] { return packetsOf(gossip.PacketKinds()...) }
+
+func packetsOf(kinds ...gossip.PacketKind) *rapid.Generator[gossip.Packet] {
 	return rapid.Custom(func(t *rapid.T) gossip.Packet {
-		p := gossip.Packet{Kind: rapid.SampledFrom(gossip.PacketKinds()).Draw(t, "kind")}
+		p := gossip.Packet{Kind: rapid.SampledFrom(kinds).Draw(t, "kind")}
 		switch p.Kind.Carries() {
 		case gossip.MessageContent:
 			path := rapid.SliceOfN(ids(), 1, 20).Draw(t, "path")
@@ -24,6 +26,9 @@ func packets() *rapid.Generator[gossip.Packet] {
 			p.Control = &gossip.Control{Sync: syncs().Draw(t, "sync")}
 		case gossip.NoticesContent:
 			p.Control = &gossip.Control{Notices: rapid.SliceOf(notices()).Draw(t, "notices")}
+		case gossip.MembersContent:
+			p.Control = &gossip.Control{Members: &gossip.MemberPacket{
+				Number: rapid.Uint32().Draw(t, "number"), List: rapid.SliceOf(descriptors()).Draw(t, "list")}}
 		case gossip.SumWeightContent:
 			p.SumWeight.Sum = numbers().Draw(t, "sum")
 			p.SumWeight.Weight = math.Abs(numbers().Draw(t, "weight"))
@@ -31,6 +36,16 @@ func packets() *rapid.Generator[gossip.Packet] {
 			p.SumWeight.Sum, p.Number = numbers().Draw(t, "sum"), rapid.Uint16().Draw(t, "number")
 		}
 		return p
+	})
+}
+
+func descriptors() *rapid.Generator[gossip.Descriptor] {
+	return rapid.Custom(func(t *rapid.T) gossip.Descriptor {
+		return gossip.Descriptor{
+			ID: ids().Draw(t, "id"), Number: rapid.Uint32().Draw(t, "number"),
+			Accuser: ids().Draw(t, "by") - 1,
+			State:   gossip.MemberState(rapid.IntRange(0, int(gossip.Left)).Draw(t, "state")),
+		}
 	})
 }
 

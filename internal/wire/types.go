@@ -26,6 +26,8 @@ type Peer struct {
 	ID     int     `json:"id"`
 	Addr   string  `json:"addr"`             // host:port
 	Weight float64 `json:"weight,omitempty"` // for peers=weighted; 0 means 1
+	// OnlyConditions is for a node with a membership: this is no contact, but the node may meet it.
+	OnlyConditions bool `json:"only_conditions,omitempty"`
 	Conditions
 }
 
@@ -67,6 +69,9 @@ type Status struct {
 	Params      []Param      `json:"params"` // all, in the order of the protocol's declaration
 	Traffic     Traffic      `json:"traffic"`
 	Estimate    *float64     `json:"estimate,omitempty"` // nil: none yet, or the protocol has none
+
+	Membership string         `json:"membership,omitempty"` // "" for static
+	Members    *MemberSummary `json:"members,omitempty"`    // nil for static
 }
 
 // Param is a parameter of the protocol.
@@ -86,6 +91,9 @@ type Traffic struct {
 	Repaired         int64 `json:"repaired"` // messages that reconciliation brought
 	ControlReceived  int64 `json:"control_received"`
 	Overflows        int64 `json:"overflows"` // how often the outbox of a link became full
+
+	MemberSent      int64 `json:"member_sent,omitempty"` // packets of the membership; in none of the above
+	MemberBytesSent int64 `json:"member_bytes_sent,omitempty"`
 
 	Delays   [len(DelayBounds) + 1]int64 `json:"delays"` // messages from peers, by their age at the first arrival
 	DelaySum time.Duration               `json:"delay_sum_ns"`
@@ -224,12 +232,16 @@ type Delivery [4]int64
 type WatchRequest struct {
 	Deliveries bool `json:"deliveries"`
 	Links      bool `json:"links"`
+	Members    bool `json:"members,omitempty"`
+	Views      bool `json:"views,omitempty"`
 }
 
 // Kinds of events.
 const (
 	DeliveryEvent = "delivery"
 	LinkEvent     = "link"
+	MemberEvent   = "member"
+	ViewEvent     = "view"
 	MissedEvent   = "missed"
 )
 
@@ -243,7 +255,10 @@ type Event struct {
 	From   int    `json:"from,omitempty"`   // delivery: the peer that sent it; 0 at the origin
 	Hops   int    `json:"hops,omitempty"`   // delivery
 	Repair bool   `json:"repair,omitempty"` // delivery: a reconciliation brought it
-	Peer   int    `json:"peer,omitempty"`   // link
+	Peer   int    `json:"peer,omitempty"`   // link, member
+	Member string `json:"member,omitempty"` // member: the new state of Peer
+	Cause  string `json:"cause,omitempty"`  // member; From is who told of it
+	Peers  []int  `json:"peers,omitempty"`  // view: all peers, ascending
 	Link   string `json:"link,omitempty"`   // link: LinkUp or LinkDown
 	Missed int    `json:"missed,omitempty"` // missed: how many events the slow watcher missed
 }

@@ -33,8 +33,12 @@ const (
 	VerbTrace      = "/TRACE"
 	VerbDeliveries = "/DELIVERIES"
 	VerbWatch      = "/WATCH"
+	VerbMembers    = "/MEMBERS"
+	VerbSample     = "/SAMPLE"
 
 	VerbKeep = "/KEEP" // only on links
+	VerbAt   = "/AT"   // only on links and in datagrams
+	VerbFrom = "/FROM" // only in datagrams
 )
 
 // Split splits a request line without its newline. The payload aliases the line.

@@ -1,0 +1,243 @@
+package gossip
+
+import (
+	"slices"
+	"time"
+)
+
+// sampling is the peer sampling service (Jelasity et al., TOCS 2007, section 2). In each cycle a node swaps
+// half of its view with a partner.
+//
+// Both sides let their view grow older after the merge. If the side that begins did so when it sends, all
+// that it receives would stay one younger than at its partner, and healing would prefer some members to
+// others.
+type sampling struct {
+	view
+	partialView
+	cfg     *samplingConfig
+	asked   view // partners that have not answered, and since when
+	mustAge bool // the view has not grown older for the last request yet
+}
+
+// samplingConfig holds the parameters; all nodes share it.
+type samplingConfig struct {
+	size, heal, swap, fanout, quickStart int
+	order                                SampleOrder // of partners
+	push, pull                           bool
+	interval, timeout, reconnect         time.Duration
+}
+
+const (
+	maxViewSize = 256
+	maxAge      = 1 << 30 // a forged age must not overflow
+)
+
+func samplingMembership() MembershipInfo {
+	const paper = "Jelasity et al. 2007"
+	return MembershipInfo{
+		Name: "sampling", Summary: "peer sampling: a small view that changes with every exchange",
+		Doc: `
+Each node has a view of some members, each with an age. In every cycle it swaps half of the view with one of
+them, so that the view stays a random sample of the network. There are no standing links: the protocol must
+be one that contacts its peers, and is hybrid unless you name another.`[1:],
+		Source: "Jelasity, Voulgaris, Guerraoui, Kermarrec, van Steen, TOCS 2007",
+		Params: []Param{
+			countParam("size", "30", 4, maxViewSize, "members in a view, c in the paper", paper),
+			countParam("heal", "0", 0, maxViewSize/2,
+				"H: a view that is too large first drops up to so many of its oldest", paper+": the swapper"),
+			countParam("swap", "15", 0, maxViewSize/2,
+				"S: then up to so many of those just sent, and then random ones", paper+": the swapper"),
+			choiceParam("select", "rand head tail", "the partner: any, the youngest, or the oldest", paper),
+			choiceParam("mode", "pushpull push pull", "the node that begins gives and takes, only gives, or "+
+				"only takes; with pull nobody learns of a new node", paper),
+			timeParam("interval", "1s", "time between two cycles of a node", "our choice"),
+			countParam("fanout", "1", 1, maxViewSize, "partners in a cycle", paper),
+			orOff(timeParam("timeout", "2s", "a partner that does not answer for so long leaves the view",
+				"our choice: without it select=tail calls the dead for ever; the paper has 0")),
+			reconnectParam(), quickStartParam(),
+		},
+		prepare: func(v values) (func(Peers) membership, bool) {
+			const onlyPush, onlyPull = 1, 2 // in the choices of mode
+			cfg := &samplingConfig{
+				size: v.count("size"), heal: v.count("heal"), swap: v.count("swap"),
+				fanout: v.count("fanout"),
+				order:  SampleOrder(v["select"]), push: v["mode"] != onlyPull, pull: v["mode"] != onlyPush,
+				interval: v.duration("interval"), timeout: v.duration("timeout"),
+				reconnect: v.duration("reconnect"), quickStart: v.count("quick_start"),
+			}
+			return func(contacts Peers) membership {
+				return &sampling{cfg: cfg, partialView: partialView{contacts: contacts}}
+			}, false
+		},
+	}
+}
+
+func (c *samplingConfig) noticesSilence() bool { return c.pull && c.timeout > 0 }
+
+func (s *sampling) isPeer(id NodeID) bool { return s.view.has(id) }
+func (s *sampling) members(yield func(Member) bool) {
+	slices.Values(slices.Concat(s.view, s.lost))(yield)
+}
+func (s *sampling) member(id NodeID) (Member, bool) { return findMember(id, s.view, s.lost) }
+func (s *sampling) joined() bool                    { return s.quickCycles == 0 }
+
+func (s *sampling) join(n *Node) {
+	s.merge(n, 0, descriptors(drawSome(n, s.contacts, s.cfg.size, 0)...))
+	s.startCycles(n, s.cfg.interval, s.cfg.quickStart)
+}
+
+// quit tells the view. The node cannot know in whose views it is.
+func (s *sampling) quit(n *Node) {
+	for _, m := range s.view {
+		n.sendMembers(Goodbye, m.ID, MemberPacket{Datagram: true})
+	}
+}
+
+func (s *sampling) timerFired(n *Node, _ Timer) {
+	if !s.period.due(n) {
+		return
+	}
+	s.setNextCycle(n, s.cfg.interval)
+	if s.mustAge {
+		s.age()
+	}
+	for len(s.asked) > 0 && n.now()-s.asked[0].Since >= s.cfg.timeout {
+		s.drop(n, s.asked[0].ID, Dead, NoAnswer)
+	}
+	if n.takeTurn(&s.nextCall, s.cfg.reconnect) {
+		s.callLost(n)
+	}
+	s.cfg.order.sort(s.view, n.random())
+	for _, partner := range slices.Clone(s.view[:min(s.cfg.fanout, len(s.view))]) {
+		s.request(n, partner.ID)
+		if s.cfg.noticesSilence() && !s.asked.has(partner.ID) {
+			s.asked = append(s.asked, Member{ID: partner.ID, Since: n.now()})
+		}
+	}
+	s.mustAge = s.cfg.pull
+	if !s.cfg.pull {
+		s.age()
+	}
+}
+
+// callLost also calls a contact if the node is alone, or cannot know whom it has lost.
+func (s *sampling) callLost(n *Node) {
+	s.request(n, s.nextLost())
+	if s.contacts.Len() > 0 && (len(s.view) == 0 || !s.cfg.noticesSilence()) {
+		s.request(n, drawOne(n, s.contacts))
+	}
+}
+
+// request begins an exchange, unless the partner is 0.
+func (s *sampling) request(n *Node, partner NodeID) {
+	if partner == 0 {
+		return
+	}
+	p := MemberPacket{Datagram: true}
+	if s.cfg.push {
+		p.List = s.offer(n)
+	}
+	n.sendMembers(Shuffle, partner, p)
+}
+
+// offer returns the node itself and half of its view, if possible without the oldest. What it returns is at
+// the head of the view afterwards.
+func (s *sampling) offer(n *Node) []Descriptor {
+	Uniform.sort(s.view, n.random())
+	s.moveOldestToEnd(min(s.cfg.heal, len(s.view)))
+	list := append(make([]Descriptor, 0, s.cfg.size/2), Descriptor{ID: n.id})
+	for _, m := range s.view[:min(s.cfg.size/2-1, len(s.view))] {
+		list = append(list, Descriptor{ID: m.ID, Number: m.Number})
+	}
+	return list
+}
+
+// moveOldestToEnd keeps the order of the others.
+func (s *sampling) moveOldestToEnd(count int) {
+	for rest := s.view; count > 0; count, rest = count-1, rest[:len(rest)-1] {
+		at, age := 0, uint32(0)
+		for i := range rest {
+			if rest[i].Number > age {
+				at, age = i, rest[i].Number
+			}
+		}
+		oldest := rest[at]
+		copy(rest[at:], rest[at+1:])
+		rest[len(rest)-1] = oldest
+	}
+}
+
+func (s *sampling) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
+	if kind == Goodbye {
+		s.drop(n, from, Left, Told)
+		return
+	}
+	s.asked.remove(from)
+	if s.noteHeard(n, from) {
+		s.request(n, s.nextLost()) // a partition may be over
+	}
+	switch {
+	case kind == Ping:
+		n.sendMembers(Ack, from, MemberPacket{Datagram: true})
+	case kind == Ack:
+		s.merge(n, from, descriptors(from))
+	case (kind == Shuffle || kind == Shuffled) && len(p.List) <= s.cfg.size/2:
+		s.exchange(n, from, kind, p)
+	}
+}
+
+func (s *sampling) exchange(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
+	if kind == Shuffle && s.cfg.pull {
+		n.sendMembers(Shuffled, from, MemberPacket{List: s.offer(n), Datagram: true})
+	} else {
+		s.mustAge = false
+		s.hurry(n)
+	}
+	s.merge(n, from, p.List)
+	s.age()
+}
+
+// merge adds members to the view, and cuts it back to its size.
+func (s *sampling) merge(n *Node, from NodeID, list []Descriptor) {
+	for _, d := range list {
+		i := s.view.index(d.ID)
+		if d.ID == n.id || s.lost.has(d.ID) || i >= 0 && s.view[i].Number <= d.Number {
+			continue
+		}
+		m := n.toldBy(from, d.ID)
+		m.Number = min(d.Number, maxAge)
+		if i >= 0 {
+			s.view[i] = m
+		} else if s.verify(n, from, d.ID) {
+			s.view = append(s.view, m)
+		}
+	}
+	excess := max(len(s.view)-s.cfg.size, 0)
+	healed := min(s.cfg.heal, excess)
+	s.moveOldestToEnd(healed)
+	s.view = slices.Delete(s.view[:len(s.view)-healed], 0, min(s.cfg.swap, excess-healed))
+	for len(s.view) > s.cfg.size {
+		s.view.remove(drawOne(n, s))
+	}
+	n.addAction(NewPeers, 0)
+}
+
+func (s *sampling) age() {
+	for i := range s.view {
+		s.view[i].Number++
+	}
+}
+
+func (s *sampling) linkFailed(n *Node, id NodeID) {
+	if s.cfg.noticesSilence() { // else no answer would ever show that the member is back
+		s.drop(n, id, Dead, LinkLost)
+	}
+}
+
+func (s *sampling) drop(n *Node, id NodeID, state MemberState, cause Cause) {
+	s.asked.remove(id)
+	s.noteLost(n, id, state, cause)
+	if s.view.remove(id) {
+		n.addAction(NewPeers, 0)
+	}
+}

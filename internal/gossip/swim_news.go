@@ -1,0 +1,255 @@
+package gossip
+
+import (
+	"math"
+	"slices"
+	"sort"
+	"strconv"
+	"time"
+)
+
+// suspicion is the time that a member has to show that it lives.
+type suspicion struct {
+	outcome         Descriptor // what the node believes at the deadline
+	by              NodeID     // who has told it; 0 if it is the node's own
+	accusers        []NodeID   // whose probes the member has missed
+	start, deadline time.Duration
+	asked           bool // the member was asked itself, and the deadline stays
+}
+
+// alarm says when to look at a suspicion, if it is still there.
+type alarm struct {
+	at time.Duration
+	id NodeID
+}
+
+// isForged reports whether no member can have such an incarnation. The bound is the Unix time in seconds, and
+// more for a refutation: so there is no largest incarnation, at which an accusation could not be refuted.
+func (d Descriptor) isForged(now time.Duration) bool {
+	if d.State == Alive {
+		now += maxLead
+	}
+	return int64(d.Number) > int64(now/time.Second)
+}
+
+// learn handles what a node says about a member.
+func (s *swim) learn(n *Node, from NodeID, d Descriptor) {
+	isTrusted := from == d.ID || !s.cfg.verify
+	switch old, known := s.list.get(d.ID); {
+	case d.isForged(n.now()):
+	case d.ID == n.id:
+		s.refute(n, d)
+	case !known && d.State != Alive, d.Number < old.Number:
+	case !known && !isTrusted:
+		s.askItself(n, d)
+	case d.State == Alive:
+		if !known || d.Number > old.Number {
+			s.believe(n, from, d)
+		}
+	case d.State == Suspect:
+		s.suspect(n, from, old, d)
+	case d.State <= old.State:
+	case isTrusted || old.State.Gone():
+		s.believe(n, from, d)
+	default:
+		s.doubt(n, from, d)
+	}
+}
+
+// refute answers an accusation, or an incarnation of an earlier process of this node, with a higher one.
+func (s *swim) refute(n *Node, d Descriptor) {
+	if d.Number > s.self.Number || d.Number == s.self.Number && d.State != Alive {
+		s.self.Number = d.Number + 1
+		s.changeHealth(+1)
+		s.announce(n, n.id)
+	}
+}
+
+// believe changes the list, and tells the driver and other members. by is 0 if the node has found it out.
+func (s *swim) believe(n *Node, by NodeID, d Descriptor) {
+	m := Member{ID: d.ID, Number: d.Number, State: d.State, Since: n.now(), By: by, Cause: Told}
+	if by == 0 {
+		m.Cause = NoAnswer
+	}
+	if old, known := s.list.get(d.ID); known && old.State == m.State {
+		m.Since = old.Since
+	} else {
+		n.notify(m)
+	}
+	if d.State != Suspect {
+		delete(s.suspicions, d.ID)
+	}
+	s.list.set(m)
+	s.announce(n, d.ID)
+	s.rings.update(n, d.ID)
+}
+
+// suspect begins a suspicion, or counts a confirmation of it.
+func (s *swim) suspect(n *Node, by NodeID, old Member, d Descriptor) {
+	x := s.suspicions[d.ID]
+	switch {
+	case old.State.Gone():
+		return
+	case x == nil || d.Number > x.outcome.Number:
+		x = &suspicion{outcome: Descriptor{ID: d.ID, Number: d.Number, State: Dead}, start: n.now()}
+		s.suspicions[d.ID] = x
+		s.believe(n, by, d)
+	case x.asked, d.Accuser == 0, len(x.accusers) > s.confirmations(), slices.Contains(x.accusers, d.Accuser):
+		return
+	}
+	x.accusers = append(x.accusers, d.Accuser)
+	x.deadline = x.start + s.suspicionTime(len(x.accusers)-1)
+	s.announce(n, d.ID)
+	s.setAlarm(n, x)
+}
+
+// confirmations returns how many of them a suspicion waits for.
+func (s *swim) confirmations() int {
+	if !s.cfg.confirm || s.list.Len()-1 < s.cfg.confirmations {
+		return 0
+	}
+	return s.cfg.confirmations
+}
+
+// suspicionTime is Lifeguard's formula. It is rounded, because logarithms differ between machines in their
+// last bit.
+func (s *swim) suspicionTime(confirmed int) time.Duration {
+	periods := float64(s.cfg.suspicion) * max(1, math.Log10(float64(s.list.Len()+1)))
+	if wanted := s.confirmations(); confirmed < wanted {
+		most := float64(s.cfg.suspicionMax)
+		periods *= most - (most-1)*math.Log(float64(confirmed+1))/math.Log(float64(wanted+1))
+	}
+	return time.Duration(periods * float64(s.cfg.interval)).Round(time.Millisecond)
+}
+
+// doubt gives a member one timeout to refute that it is gone.
+func (s *swim) doubt(n *Node, by NodeID, outcome Descriptor) {
+	if x := s.suspicions[outcome.ID]; x == nil || !x.asked {
+		x = &suspicion{outcome: outcome, by: by, deadline: n.now() + s.cfg.timeout, asked: true}
+		s.suspicions[outcome.ID] = x
+		s.askItself(n, outcome)
+		s.setAlarm(n, x)
+	}
+}
+
+// askItself tells a member what is said of it. Its Ack has its own word. No news is spent on this Ping, since
+// often nobody is there.
+func (s *swim) askItself(n *Node, d Descriptor) {
+	n.sendMembers(Ping, d.ID, MemberPacket{List: []Descriptor{s.self, d}, Datagram: s.udpPasses()})
+}
+
+// setAlarm replaces the alarm of a suspicion.
+func (s *swim) setAlarm(n *Node, x *suspicion) {
+	a := alarm{x.deadline, x.outcome.ID}
+	if s.cfg.verify && !x.asked {
+		a.at -= s.cfg.timeout
+	}
+	s.alarms = slices.DeleteFunc(s.alarms, func(old alarm) bool { return old.id == a.id })
+	at := sort.Search(len(s.alarms), func(i int) bool { return s.alarms[i].at > a.at })
+	s.alarms = slices.Insert(s.alarms, at, a)
+	s.suspicionTimer.advance(n, timerSuspicion, max(a.at, n.now()))
+}
+
+func (s *swim) endSuspicions(n *Node) {
+	for len(s.alarms) > 0 && s.alarms[0].at <= n.now() {
+		x := s.suspicions[s.alarms[0].id]
+		s.alarms = s.alarms[1:]
+		switch {
+		case x == nil:
+		case s.cfg.verify && !x.asked:
+			s.doubt(n, 0, x.outcome)
+		default:
+			s.believe(n, x.by, x.outcome)
+		}
+	}
+	if len(s.alarms) > 0 {
+		s.suspicionTimer.advance(n, timerSuspicion, s.alarms[0].at)
+	}
+}
+
+// send adds to a packet the node's own word, what it holds against the receiver, and news. So a member that
+// was buried learns of it with the first answer that it gets.
+func (s *swim) send(n *Node, kind PacketKind, to NodeID, p MemberPacket) {
+	p.List = append(p.List, s.self)
+	if d := s.describe(to); d.State.Gone() || d.State == Suspect && s.cfg.buddy {
+		p.List = append(p.List, d)
+	}
+	for _, id := range s.news.take(s.retransmitLimit()) {
+		if id != n.id {
+			p.List = append(p.List, s.describe(id))
+		}
+	}
+	n.sendMembers(kind, to, p)
+}
+
+func (s *swim) describe(id NodeID) Descriptor {
+	m, _ := s.list.get(id)
+	d := Descriptor{ID: id, Number: m.Number, State: m.State}
+	if x := s.suspicions[id]; x != nil && len(x.accusers) > 0 {
+		d.Accuser = x.accusers[len(x.accusers)-1]
+	}
+	return d
+}
+
+func (s *swim) describeAll() []Descriptor {
+	list := make([]Descriptor, s.list.size())
+	for i := range list {
+		list[i] = s.describe(s.list.idAt(i))
+	}
+	return list
+}
+
+// retransmitLimit is retransmit x ceil(log10(members + 1)), which is the number of digits.
+func (s *swim) retransmitLimit() int { return s.cfg.retransmit * len(strconv.Itoa(s.list.Len()+1)) }
+
+func (s *swim) announce(n *Node, id NodeID) {
+	s.news.add(id)
+	if s.cfg.fanout > 0 && s.gossipTimer == 0 {
+		s.gossipTimer.set(n, timerGossip, n.within(s.slowed(s.cfg.gossipInterval)))
+	}
+}
+
+func (s *swim) gossip(n *Node) {
+	for _, id := range drawSome(n, &s.list, s.cfg.fanout, 0) {
+		if len(s.news) > 0 {
+			s.send(n, News, id, MemberPacket{Datagram: s.udpPasses()})
+			s.gossipTimer.set(n, timerGossip, n.now()+s.slowed(s.cfg.gossipInterval))
+		}
+	}
+}
+
+// newsQueue has at position k the members whose news was sent k times. It is nil if there is none.
+type newsQueue [][]NodeID
+
+// maxNews is how much news fits into a datagram, with the addresses.
+const maxNews = 24
+
+func (q *newsQueue) add(id NodeID) {
+	if *q == nil {
+		*q = newsQueue{nil}
+	}
+	for k, ids := range *q {
+		(*q)[k] = without(ids, id)
+	}
+	(*q)[0] = append((*q)[0], id)
+}
+
+// take returns the news that was sent least often, and forgets what is now sent limit times.
+func (q *newsQueue) take(limit int) (taken []NodeID) {
+	var moved []NodeID // from the position before
+	waiting := 0
+	for k := 0; k < limit && (k < len(*q) || len(moved) > 0); k++ {
+		if k == len(*q) {
+			*q = append(*q, nil)
+		}
+		ids := (*q)[k]
+		count := min(len(ids), maxNews-len(taken))
+		taken = append(taken, ids[len(ids)-count:]...)
+		(*q)[k], moved = append(ids[:len(ids)-count], moved...), taken[len(taken)-count:]
+		waiting += len((*q)[k])
+	}
+	if waiting == 0 {
+		*q = nil
+	}
+	return taken
+}

@@ -1,0 +1,119 @@
+package wire
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/gossip"
+)
+
+// appendMembers appends [number,[id,state,number,accuser],...].
+func appendMembers(b []byte, p gossip.Packet) []byte {
+	b = strconv.AppendUint(append(b, '['), uint64(p.Control.Members.Number), 10)
+	for _, d := range p.Control.Members.List {
+		b = strconv.AppendUint(append(b, ",["...), uint64(d.ID), 10)
+		b = strconv.AppendUint(append(b, ','), uint64(d.State), 10)
+		b = strconv.AppendUint(append(b, ','), uint64(d.Number), 10)
+		b = strconv.AppendUint(append(b, ','), uint64(d.Accuser), 10)
+		b = append(b, ']')
+	}
+	return append(b, ']')
+}
+
+func membersSize(p gossip.Packet) int {
+	n := len("[]") + digits(int64(p.Control.Members.Number))
+	for _, d := range p.Control.Members.List {
+		n += len(",[,0,,]") + digits(int64(d.ID)) + digits(int64(d.Number)) + digits(int64(d.Accuser))
+	}
+	return n
+}
+
+func parseMembers(_ *Parser, kind gossip.PacketKind, payload []byte) (gossip.Packet, error) {
+	s, ok := scanner{rest: payload}, true
+	numberAfter := func(before byte, maxValue int64) (v int64) {
+		if ok = ok && s.take(before); ok {
+			v, ok = s.number(maxValue)
+		}
+		ok = ok && v <= maxValue
+		return v
+	}
+	p := &gossip.MemberPacket{Number: uint32(numberAfter('[', math.MaxUint32))}
+	for ok && s.take(',') {
+		p.List = append(p.List, gossip.Descriptor{
+			ID:      gossip.NodeID(numberAfter('[', gossip.MaxNodeID)),
+			State:   gossip.MemberState(numberAfter(',', int64(gossip.Left))),
+			Number:  uint32(numberAfter(',', math.MaxUint32)),
+			Accuser: gossip.NodeID(numberAfter(',', gossip.MaxNodeID)),
+		})
+		ok = ok && s.take(']')
+	}
+	if !ok || !s.take(']') || s.end() != nil {
+		return gossip.Packet{}, fmt.Errorf("%s takes [<number>, [<node>, <state>, <number>, <node>], ...], "+
+			"and got %s", kind.Verb(), excerpt(payload))
+	}
+	return gossip.Packet{Control: &gossip.Control{Members: p}}, nil
+}
+
+// Member is what a node knows of another one.
+type Member struct {
+	ID          int    `json:"id"`
+	Addr        string `json:"addr"`
+	State       string `json:"state"`    // see gossip.MemberState
+	SinceNS     int64  `json:"since_ns"` // Unix ns
+	By          int    `json:"by"`       // who told of it; 0 if nobody did
+	Cause       string `json:"cause"`    // see gossip.Cause
+	Peer        bool   `json:"peer"`     // the protocol sends to it
+	Age         uint32 `json:"age"`      // see gossip.Node.Age
+	Incarnation uint32 `json:"incarnation,omitempty"`
+}
+
+// MembersReply is the reply to /MEMBERS.
+type MembersReply struct {
+	Node    int      `json:"node"`
+	Members []Member `json:"members"` // ascending by id, with the node itself
+}
+
+// MemberSummary is the short form of a MembersReply, in a Status. It is without the node itself.
+type MemberSummary struct {
+	Alive   int   `json:"alive"`
+	Suspect []int `json:"suspect"` // ascending, as the next two
+	Dead    []int `json:"dead"`
+	Left    []int `json:"left"`
+}
+
+// SampleRequest is the payload of /SAMPLE.
+type SampleRequest struct {
+	Count int    `json:"count"`
+	By    string `json:"by"` // one of gossip.SampleOrders
+}
+
+// ParseSample parses the payload of /SAMPLE. It asks for one uniform peer unless it says otherwise.
+func ParseSample(payload []byte) (count int, order gossip.SampleOrder, err error) {
+	orders := gossip.SampleOrders()
+	r := SampleRequest{Count: 1, By: orders[gossip.Uniform]}
+	if len(payload) > 0 {
+		err = ParseJSON(payload, &r)
+	}
+	i := slices.Index(orders, r.By)
+	if err == nil && (r.Count < 1 || i < 0) {
+		err = errors.New("count must be 1 or more, and by one of " + strings.Join(orders, ", "))
+	}
+	return r.Count, gossip.SampleOrder(i), err
+}
+
+// SampleReply is the reply to /SAMPLE.
+type SampleReply struct {
+	Node  int           `json:"node"`
+	Peers []SampledPeer `json:"peers"`
+}
+
+// SampledPeer is a member to talk to.
+type SampledPeer struct {
+	ID   int    `json:"id"`
+	Addr string `json:"addr"`
+	Age  uint32 `json:"age"`
+}
