@@ -62,6 +62,7 @@ cover: ## say how much of each package the tests reach
 bench: build ## measure real networks, alone and against others, topologies, the simulator and the page
 	$(GO) run ./scripts/bench -program $(BIN)/gossip -runs $(RUNS)
 	$(GO) test -run '^$$' -bench Relay ./internal/node
+	$(GO) test -run '^$$' -bench Member -benchtime 1x ./internal/node ./internal/sim
 	$(GO) test -run '^$$' -bench . ./internal/caller ./internal/journal
 	$(GO) test -run '^$$' -bench 'Generate|Describe' -benchtime 1x ./topology
 	$(GO) test -run '^$$' -bench . -benchtime 1x ./internal/render
@@ -71,7 +72,7 @@ bench: build ## measure real networks, alone and against others, topologies, the
 
 .PHONY: sim
 sim: ## put every protocol through SEEDS (500) random fault plans in the simulator
-	$(GO) test -count=1 -run 'Storms|Mass' ./internal/sim -seeds $(SEEDS)
+	$(GO) test -count=1 -run 'Storms|Mass|Mend' ./internal/sim -seeds $(SEEDS)
 
 .PHONY: reproduce
 reproduce: build ## run every published experiment at full size, and hold its figures against ours

@@ -9,6 +9,12 @@ import (
 // wedgeSamples is the number of sampled pairs of neighbors. It limits the standard error to 0.0005.
 const wedgeSamples = 1 << 20
 
+// Clustering returns the average local clustering coefficient alone; see Description.
+func Clustering(g *Graph) float64 {
+	local, _ := clustering(g, usualEffort())
+	return local.Value
+}
+
 // clustering measures the average local clustering coefficient and the transitivity. It counts all
 // triangles if that does not take too long, else it samples pairs of neighbors.
 func clustering(g *Graph, e effort) (local, global Figure) {

@@ -58,6 +58,7 @@ func (s *Scenario) axes() ([]Axis, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.completeProtocol()
 	protocols, err := s.protocolAxis()
 	if err != nil {
 		return nil, err
@@ -158,6 +159,36 @@ func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
 	return axis, nil
 }
 
+// memberships returns those of --membership, or the default.
+func (s *Scenario) memberships() (rows []gossip.MembershipInfo) {
+	for name := range strings.SplitSeq(s.flags.Lookup("membership").Value.String(), ",") {
+		row, _ := gossip.LookupMembership(name) // the flag has checked it
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// completeProtocol gives the parameters of memberships their full names. If no protocol is given, it chooses
+// one that runs over all memberships.
+func (s *Scenario) completeProtocol() {
+	named, _, _ := strings.Cut(s.protocol, ",")
+	for _, m := range s.memberships() {
+		settings := []map[string]string{nil}
+		for i, param := range s.params {
+			s.params[i].Name = m.FullName(param.Name, named)
+			for _, text := range strings.Split(strings.ReplaceAll(param.Value, "..", ","), ",") {
+				settings = append(settings, map[string]string{s.params[i].Name: text})
+			}
+		}
+		for _, params := range settings {
+			p, err := gossip.NewProtocolOver(m.Name, "", params)
+			if err == nil && !p.StandingLinks() && !s.given("protocol") {
+				s.protocol = p.Info().Name
+			}
+		}
+	}
+}
+
 func (s *Scenario) protocolAxis() (Axis, error) {
 	if s.protocol == "" {
 		_, err := human.LookupProtocol("")
@@ -183,11 +214,16 @@ func (s *Scenario) paramAxes(protocol string) ([]Axis, error) {
 			WithHint(fmt.Sprintf("give several values at once: --param %s=A,B", twice))
 	}
 	info, _ := gossip.LookupProtocol(protocol) // protocolAxis has checked it
+	memberships := s.memberships()
+	for _, m := range memberships {
+		info.Params = append(info.Params, m.FullParams()...)
+	}
 	var axes []Axis
 	for _, param := range s.params {
 		i := slices.IndexFunc(info.Params, func(p gossip.Param) bool { return p.Name == param.Name })
 		if i < 0 {
-			_, err := gossip.NewProtocol(info.Name, map[string]string{param.Name: param.Value})
+			_, err := gossip.NewProtocolOver(memberships[0].Name, info.Name,
+				map[string]string{param.Name: param.Value})
 			return nil, problem.AsUsage(err)
 		}
 		if info.Params[i].Unit == "percent" { // lists of whole numbers have no place for the sign

@@ -3,6 +3,7 @@ package experiment
 import (
 	"math"
 	"runtime"
+	"slices"
 	"time"
 
 	"gossip/internal/gossip"
@@ -127,6 +128,29 @@ func estimateTime(protocol *gossip.Protocol, nodes int, edges float64, messages,
 		estimate = packets * float64(timePerPacket)
 	}
 	return time.Duration(math.Min(estimate, 1<<62))
+}
+
+// estimateMembership returns the memory and the time that a membership adds to a run. With a full view each
+// node keeps and passes on what has happened to each other one.
+func (s *Setup) estimateMembership() (int64, time.Duration) {
+	const (
+		memoryPerMember, timePerPeriod = 10_000, 20 * time.Microsecond
+		memoryPerNews, timePerNews     = 400, 20 * time.Microsecond
+		usualPeriods                   = 40
+	)
+	if !s.Protocol.HasMembership() {
+		return 0, 0
+	}
+	n, hit := float64(s.Topology.N), 0.0
+	if s.Protocol.Membership().FullView {
+		line, _ := s.Faults.Timeline(s.Topology.N, 0) // setFaults has checked the plan
+		for _, c := range line {
+			hit = min(hit+float64(len(c.Nodes)+len(slices.Concat(c.Groups...))), n)
+		}
+	}
+	periods := float64(usualPeriods + s.Until/s.Protocol.Period())
+	runTime := n * (periods*float64(timePerPeriod) + hit*float64(timePerNews))
+	return int64(n * (memoryPerMember + hit*memoryPerNews)), time.Duration(min(runTime, 1<<61))
 }
 
 // presetRuns returns the default number of runs of a point: 20, or as many as one core makes in 4 seconds,

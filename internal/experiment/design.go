@@ -85,8 +85,12 @@ func (d *Design) addPoint(p designPoint) error {
 		d.addNote("lost answers keep a rumor hot, so it reaches more nodes with loss")
 	}
 	d.Points = append(d.Points, p)
-	d.memory = max(d.memory, s.estimateMemory(s.Topology.N, edges))
-	d.runTime = max(d.runTime, estimateTime(s.Protocol, s.Topology.N, edges, s.Load.Count, s.Load.Relays))
+	memory, runTime := s.estimateMembership()
+	if s.Protocol.HasMembership() {
+		edges = min(edges, 3*float64(s.Topology.N)) // messages take the links of the membership
+	}
+	runTime += estimateTime(s.Protocol, s.Topology.N, edges, s.Load.Count, s.Load.Relays)
+	d.memory, d.runTime = max(d.memory, memory+s.estimateMemory(s.Topology.N, edges)), max(d.runTime, runTime)
 	return nil
 }
 

@@ -29,7 +29,7 @@ func (p designPoint) aggregates() bool { return p.Setup.Protocol.Info().Aggregat
 type Setting struct {
 	Name  string
 	Value Value
-	Owner string // "topology" or "protocol" for their parameters, else ""
+	Owner string // "topology", "protocol" or "membership" for their parameters, else ""
 }
 
 // newPoint makes one point. Its error is a usage error.
@@ -84,12 +84,20 @@ func (s *Scenario) setProtocol(setup *Setup, p Point) error {
 	for _, param := range s.params {
 		params[param.Name] = p[param.Name].Text
 	}
+	membership := p["membership"].Text
+	for _, other := range s.memberships() { // in a sweep each takes only its own parameters
+		for _, param := range other.FullParams() {
+			if other.Name != membership {
+				delete(params, param.Name)
+			}
+		}
+	}
 	if s.synchronous {
 		if err := zeroPaceParams(info, params); err != nil {
 			return err
 		}
 	}
-	protocol, err := gossip.NewProtocol(info.Name, params)
+	protocol, err := gossip.NewProtocolOver(membership, info.Name, params)
 	if err != nil {
 		return problem.AsUsage(err)
 	}
@@ -231,7 +239,11 @@ func (s *Scenario) settings(p Point, setup *Setup) []Setting {
 		if err != nil { // Settings may show a value in a form that Parse does not read
 			values = []Value{{Text: param.Value}}
 		}
-		all = append(all, Setting{param.Name, values[0], "protocol"})
+		owner := "protocol"
+		if i >= len(info.Params)-len(setup.Protocol.Membership().Params) {
+			owner = "membership"
+		}
+		all = append(all, Setting{param.Name, values[0], owner})
 	}
 	for _, q := range s.quantities[1:] {
 		if v, ok := p[q.axis().Name]; ok {

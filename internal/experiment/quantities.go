@@ -5,10 +5,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/problem"
 	"gossip/topology"
 )
 
@@ -78,6 +80,11 @@ func quantities() []*quantity {
 	return []*quantity{
 		{flag: "num-nodes", shorthand: "n", preset: "1000", domain: ids,
 			usage: "number of nodes", words: "number of nodes"},
+		{flag: "membership", domain: Domain{noun: "a membership", canonical: canonicalMembership},
+			usage: "see gossip describe-membership"},
+		{flag: "settle", domain: Between(DurationValue, "0s", "24h"),
+			usage: "it runs so long first (default 10 periods)",
+			apply: func(s *Setup, v Value) { s.Settle = new(time.Duration(v.Number * 1e9)) }},
 		{flag: "latency", preset: "5ms..20ms", model: asynchronous, domain: latency,
 			usage: "how long packets take",
 			apply: func(s *Setup, v Value) { s.Network.Latency, _ = fault.ParseLatency(v.Text) }},
@@ -145,7 +152,7 @@ func (s *Scenario) settingText(name string, v Value) string {
 	switch name {
 	case "num_nodes":
 		return human.Count(v.Int(), "node")
-	case "topology", "protocol":
+	case "topology", "protocol", "membership":
 		return v.Text
 	}
 	if v.Kind == Share { // the axes are in percent, too
@@ -158,6 +165,14 @@ func (s *Scenario) settingText(name string, v Value) string {
 func canonicalLatency(text string) (string, error) {
 	latency, err := fault.ParseLatency(text)
 	return latency.String(), err
+}
+
+func canonicalMembership(text string) (string, error) {
+	info, err := gossip.LookupMembership(text)
+	if err != nil {
+		return "", errors.New(problem.HintOf(problem.AsUsage(err)))
+	}
+	return info.Name, nil
 }
 
 func topologyQuantities() []*quantity {

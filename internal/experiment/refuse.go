@@ -73,6 +73,9 @@ func (s *Scenario) checkProtocol(protocol *gossip.Protocol) error {
 			return noContactsError("--"+q.flag, protocol)
 		}
 	}
+	if s.given("settle") && !s.given("membership") {
+		return noMembershipError("--settle")
+	}
 	if s.given("values") && !protocol.Info().Aggregates {
 		return meaninglessError("--values", protocol)
 	}
@@ -91,6 +94,11 @@ func meaninglessError(what string, protocol *gossip.Protocol) *problem.Error {
 		info.Name, what).WithHint("leave it out, or choose --protocol pushsum or averaging")
 }
 
+func noMembershipError(what string) error {
+	return problem.Usagef("the peers are static, so %s has no meaning", what).
+		WithHint("leave it out, or add a --membership: gossip describe-membership lists them")
+}
+
 func noContactsError(flag string, protocol *gossip.Protocol) error {
 	name := protocol.Info().Name
 	if pairing := protocol.Pairing(); pairing != "" {
@@ -104,6 +112,9 @@ func noContactsError(flag string, protocol *gossip.Protocol) error {
 
 // canHave reports whether runs of the point can have a value of a metric.
 func (p *designPoint) canHave(m sim.Metric) bool {
+	if m.NeedsMembership() {
+		return p.Setup.Protocol.HasMembership()
+	}
 	return m.Possible(p.Setup.Protocol.Info(), p.Setup.Topology.N) && !p.lacksZonesFor(m)
 }
 
@@ -153,6 +164,8 @@ func (d *Design) checkMetric(flag string, m sim.Metric) error {
 		return lacking[0].metricError(flag+" "+m.Name, m)
 	case lacking[0].lacksZonesFor(m):
 		note = "only the topology zones has the metric " + m.Name
+	case m.NeedsMembership():
+		note = "the metrics of memberships have no meaning for static"
 	case lacking[0].tooManyNodesFor(m):
 		note = "the bytes of aggregation are not counted among so many nodes: some points have no " + m.Name
 	}
@@ -172,6 +185,8 @@ func (p *designPoint) metricError(what string, m sim.Metric) error {
 	switch {
 	case p.lacksZonesFor(m):
 		return fault.NoZonesError(p.Setup.Topology.Kind, what)
+	case m.NeedsMembership():
+		return noMembershipError(what)
 	case p.tooManyNodesFor(m):
 		return problem.Usagef("the bytes of aggregation are not counted among %s, so %s has no meaning",
 			human.Count(p.Setup.Topology.N, "node"), what).
@@ -240,6 +255,6 @@ func metricNamed(name string) sim.Metric {
 // AggregateMetrics lists the metrics of protocols that compute a mean. Very large networks lack some of them.
 func AggregateMetrics() []string {
 	return metricNames(slices.DeleteFunc(slices.Clone(sim.Metrics()), func(m sim.Metric) bool {
-		return !m.Possible(gossip.ProtocolInfo{Aggregates: true}, 1)
+		return m.NeedsMembership() || !m.Possible(gossip.ProtocolInfo{Aggregates: true}, 1)
 	}))
 }

@@ -45,5 +45,13 @@ func (d *Design) Settings() url.Values {
 			}
 		}
 	}
+	if d.swept[0].Name == "membership" { // each side takes only its own parameters
+		without := func(membership string) []string {
+			isIts := func(param string) bool { return strings.HasPrefix(param, membership+"_") }
+			return slices.DeleteFunc(slices.Clone(settings["param"]), isIts)
+		}
+		// An empty value makes the right side replace the parameters of the left even if it has none.
+		settings["param"], settings["right.param"] = without(second), append(without(first), "")
+	}
 	return settings
 }

@@ -30,10 +30,11 @@ type Setup struct {
 	Load     Load
 	Values   Values
 	Faults   fault.Plan
-	Error    float64       // see sim.Config
-	Until    time.Duration // see sim.Config
-	Curve    bool          // see sim.Config
-	Graphs   *Graphs       // keeps graphs that runs share; nil: each run makes its own
+	Error    float64        // see sim.Config
+	Until    time.Duration  // see sim.Config
+	Settle   *time.Duration // see sim.Config
+	Curve    bool           // see sim.Config
+	Graphs   *Graphs        // keeps graphs that runs share; nil: each run makes its own
 }
 
 // Values says what aggregation computes the mean of. The zero value means the ids of the nodes.
@@ -71,6 +72,7 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 		Graph: graph, Protocol: s.Protocol, Seed: seed, Network: s.Network, Rounds: s.Rounds,
 		Messages: s.Load.messages(n, seed), Warmup: s.Load.Warmup, Values: s.Values.forNodes(n, seed),
 		Error: s.Error, Until: s.Until, Curve: s.Curve, Zones: topology.ZonesOf(s.Topology, graph),
+		Settle: s.Settle,
 	}
 	if len(s.Faults) > 0 {
 		if cfg.Faults, err = s.Faults.Timeline(n, seed, oneOrigin(cfg.Messages)...); err != nil {

@@ -105,7 +105,7 @@ func (s *simulation) noneReachable() bool {
 
 // reachesAny reports whether a packet of a node could arrive at one of its peers.
 func (s *simulation) reachesAny(i int) bool {
-	peers := s.peers.of(i)
+	peers := s.nodes[i].Peers()
 	for k := range peers.Len() {
 		if s.reaches(uint32(i), uint32(peers.At(k)-1)) {
 			return true

@@ -38,7 +38,10 @@ type Config struct {
 
 	// Until ends the run at this time since its start; 0 means DefaultUntil or DefaultRounds. In the
 	// synchronous model it is a number of rounds times RoundLength.
+	// With a membership the run does not end earlier.
 	Until time.Duration
+	// Settle is how long a membership runs before the start; nil means DefaultSettle periods.
+	Settle *time.Duration
 
 	Curve       bool     // fill in Result.Curve
 	ThroughWire bool     // pass packets through the line protocol, for tests
@@ -123,7 +126,7 @@ func (c Config) Validate() error {
 	if (c.Zones != nil || c.Network.Between != fault.Latency{}) && len(c.Zones) != n {
 		return fmt.Errorf("there are zones for %d of %d nodes", len(c.Zones), n)
 	}
-	if c.Error < 0 || c.Until < 0 {
+	if c.Error < 0 || c.Until < 0 || c.Settle != nil && *c.Settle < 0 {
 		return errors.New("an error and a time cannot be negative")
 	}
 	return c.Network.validate(c.Rounds)

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"slices"
+	"time"
 
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
@@ -41,6 +42,9 @@ func (f *faults) prepare(w *simulation) {
 	*f = faults{sim: w, living: w.n, dead: f.dead, startedAt: f.startedAt}
 	first, _ := w.cfg.Graph.Adjacency()
 	f.standingLinks = first != nil || w.n < onDemandFrom
+	if w.members.on {
+		f.standingLinks = w.cfg.Protocol.StandingLinks()
+	}
 	if len(w.cfg.Faults) == 0 {
 		f.dead, f.startedAt = nil, nil
 		return
@@ -200,6 +204,9 @@ func (f *faults) crash(c *fault.Change) {
 		f.sim.tally.nodeEnded(i)
 		f.sim.active.note(i, false)
 		f.living--
+		if f.sim.members.on {
+			f.sim.members.detection.Crashed(time.Duration(f.sim.now), id)
+		}
 	}
 	b := f.breakLinks(c)
 	links := f.upLinks(b)
@@ -222,6 +229,10 @@ func (f *faults) restart(c *fault.Change) {
 			panic(err) // the same settings worked before
 		}
 		f.sim.tally.lostMass -= f.sim.nodes[i].SumWeight().Sum // a new node adds its value
+		if f.sim.members.on {
+			f.sim.members.detection.restarted(id)
+			f.sim.step(i, gossip.Event{Kind: gossip.Join})
+		}
 		f.sim.step(i, gossip.Event{Kind: gossip.Start})
 	}
 	f.notify(gossip.LinkUp, f.linksToRestore(b))
@@ -247,6 +258,9 @@ func (f *faults) upLinks(b *linkBreak) (up [][2]uint32) {
 	if !f.standingLinks {
 		return nil
 	}
+	if f.sim.members.on {
+		return f.linksOfMembers(b)
+	}
 	g := f.sim.cfg.Graph
 	for i := range f.sim.n {
 		if f.dead[i] {
@@ -266,6 +280,9 @@ func (f *faults) upLinks(b *linkBreak) (up [][2]uint32) {
 // linksToRestore lists both ends of the links that come up when a break ends. If nodes keep no links, each
 // node that was cut off connects to one random node on the other side: that is enough to reconcile.
 func (f *faults) linksToRestore(b *linkBreak) [][2]uint32 {
+	if f.sim.members.on {
+		return nil // they must find each other themselves
+	}
 	if f.standingLinks {
 		return f.upLinks(b)
 	}

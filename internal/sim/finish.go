@@ -33,6 +33,9 @@ func (s *simulation) setMetrics(r *Result) {
 	}
 	r.Set("max_load", float64(busiest))
 	s.estimates.setMetrics(s, r)
+	if s.members.on {
+		s.setMemberMetrics(r)
+	}
 	if len(t.messages) > 0 {
 		s.setSpreadMetrics(r)
 	}

@@ -21,7 +21,8 @@ type links struct {
 	between   fault.Sampler // for nodes of different zones
 	zones     zones
 	seed      uint64
-	size      int // bytes of the packet that is being sent
+	size      int  // bytes of the packet that is being sent
+	datagram  bool // that packet keeps no order
 
 	// The times of a link are stored at its index in the adjacency list. Complete graphs have no such list:
 	// we use a matrix, or maps if it would be too large.
@@ -37,6 +38,8 @@ type links struct {
 type linkTimes struct {
 	list   []int64
 	byLink map[int64]int64 // replaces list, unless nil
+
+	kept, sets int // times that forgetUntil has last kept, and how many were set since
 }
 
 func (t *linkTimes) prepare(directions int) {
@@ -63,6 +66,20 @@ func (t *linkTimes) set(direction, ns int64) {
 	}
 }
 
+// forgetUntil keeps the map small, and so quick: times that have passed hold no packet up.
+func (t *linkTimes) forgetUntil(now int64) {
+	if t.sets++; t.sets < max(t.kept, 4096) {
+		return
+	}
+	later := make(map[int64]int64, 2*max(t.kept, 4096))
+	for direction, at := range t.byLink {
+		if at > now {
+			later[direction] = at
+		}
+	}
+	t.byLink, t.sets, t.kept = later, 0, len(later)
+}
+
 // chance is a probability times 2^63.
 type chance uint64
 
@@ -71,6 +88,9 @@ func chanceOf(p float64) chance { return chance(p * (1 << 63)) }
 func (l *links) prepare(s *simulation) {
 	cfg := s.cfg
 	first, adj := cfg.Graph.Adjacency()
+	if s.members.on { // any two nodes can have a link
+		first, adj = nil, nil
+	}
 	*l = links{
 		Network: cfg.Network, random: s.networkRandom, seed: cfg.Seed,
 		loss: chanceOf(cfg.Network.Loss), duplicate: chanceOf(cfg.Network.Duplicate),
@@ -83,7 +103,7 @@ func (l *links) prepare(s *simulation) {
 	directions := len(adj)
 	if first == nil {
 		directions = -1
-		if s.n < onDemandFrom {
+		if s.n < onDemandFrom && !s.members.on {
 			l.matrixSize, directions = s.n, s.n*s.n
 		}
 	}
@@ -103,7 +123,7 @@ func (l *links) drawDuplicate() bool {
 
 // arrivalTime returns when a packet arrives that is sent now. Its latency is multiplied by slowed/1000.
 func (l *links) arrivalTime(from, to uint32, now, slowed int64) int64 {
-	direction := int64(0)
+	direction, sentNow := int64(0), now
 	if l.keepOrder || l.Bandwidth > 0 {
 		direction = l.directionIndex(from, to)
 	}
@@ -118,9 +138,12 @@ func (l *links) arrivalTime(from, to uint32, now, slowed int64) int64 {
 		delay = int64(1<<62) - now // later than any run ends
 	}
 	arrives := now + delay
-	if l.keepOrder { // after the packet before it
+	if l.keepOrder && !l.datagram { // after the packet before it
 		arrives = max(arrives, l.lastArrival.get(direction))
 		l.lastArrival.set(direction, arrives)
+		if l.lastArrival.byLink != nil {
+			l.lastArrival.forgetUntil(sentNow)
+		}
 	}
 	return arrives
 }

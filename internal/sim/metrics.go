@@ -26,7 +26,11 @@ const (
 	spreading          // protocols that spread messages
 	aggregation        // protocols that aggregate
 	bytesCounted       // all runs except aggregation from skipBytesFrom nodes on
+	membership         // runs with a membership
 )
+
+// NeedsMembership reports whether only runs with a membership can have the metric.
+func (m Metric) NeedsMembership() bool { return m.scope == membership }
 
 // Possible reports whether runs of a protocol with this many nodes can have the metric. A run may still
 // lack it.
@@ -54,6 +58,8 @@ const (
 	leitao   = "Leitão et al. 2007 (Plumtree), section 4"
 	common   = "common"
 	jelasity = "Jelasity et al. 2005, section 3"
+	views    = "Jelasity et al. 2007, section 4"
+	swim     = "Das et al. 2002; Dadgar et al. 2018"
 )
 
 var metrics = [...]Metric{
@@ -74,7 +80,7 @@ var metrics = [...]Metric{
 	{"t_100", "time", "until every node has it", common, spreading, "time until all of them had it"},
 	{"end_time", "time", "until the run ends", common, always, "time at which the run ended"},
 	{"messages", "packets", "packets sent", common, always,
-		"packets that were sent, with payload and without"},
+		"packets that were sent, except by a membership"},
 	{"payload_messages", "packets", "packets sent that carry a message", common, always,
 		"packets sent that carry a message"},
 	{"control_messages", "packets", "packets sent that carry no message", common, always,
@@ -84,7 +90,7 @@ var metrics = [...]Metric{
 	{"control_bytes", "bytes", "bytes of packets that carry no message", common, bytesCounted,
 		"bytes of the other packets; not counted for aggregation from 10,001 nodes on"},
 	{"between_messages", "packets", "packets sent between zones", common, always,
-		"topology zones: packets that were sent to a node of another zone, with payload and without"},
+		"topology zones: all packets to another zone"},
 	{"between_bytes", "bytes", "bytes sent between zones", common, bytesCounted,
 		"topology zones: bytes of these packets; not counted for aggregation from 10,001 nodes on"},
 	{"duplicates", "copies/node", "duplicates for each node", common, spreading,
@@ -111,6 +117,34 @@ var metrics = [...]Metric{
 			"the sum of the sizes of all values; none where all are 0"},
 	{"rounds", "rounds", "rounds until the end", "Kempe et al. 2003", aggregation,
 		"aggregation: rounds, or cycles of a node, until the end"},
+	{"detect_first", "time", "until a crash is first noticed", swim, membership,
+		"membership: time from a crash until some node suspects it or knows it; mean over those noticed"},
+	{"detect_dead", "time", "until a crashed node is declared dead", swim, membership,
+		"membership: time until the first node declares the crashed one dead"},
+	{"detect_last", "time", "until the last node learns of a crash", swim, membership,
+		"membership: time until the last node does that, of those that did before the end"},
+	{"false_suspicions", "events", "suspicions of living nodes", swim, membership,
+		"membership: how often a node of its own accord suspected one that had not crashed"},
+	{"false_positives", "events", "living nodes declared dead", swim, membership,
+		"membership: how often it declared such a one dead, which may have been paused or cut off"},
+	{"member_load", "packets", "membership packets of a node in a period", swim, membership,
+		"membership: its packets that a living node sent in a period"},
+	{"member_bytes", "bytes", "membership bytes of a node in a period", swim, membership,
+		"membership: their bytes, without the addresses and signatures that real nodes add"},
+	{"in_degree", "nodes", "mean in-degree", views, membership,
+		"membership: how many living nodes have a living node as a peer at the end, on average"},
+	{"in_degree_sd", "nodes", "standard deviation of the in-degree", views, membership,
+		"membership: the standard deviation of that number"},
+	{"clustering", "ratio", "clustering coefficient", views, membership,
+		"membership: mean local clustering coefficient of the graph of peers, without directions"},
+	{"components", "parts", "connected components", views, membership,
+		"membership: parts of that graph; 1 means connected"},
+	{"dead_links", "links", "peers that are dead", views, membership,
+		"membership: peers of living nodes that are dead at the end"},
+	{"one_sided", "links", "peers in one direction only", common, membership,
+		"membership: living peers of a node that do not have it as a peer"},
+	{"passive_view", "nodes", "size of the passive view", common, membership,
+		"membership: members of a partial view that are no peers, on average"},
 	{"events", "steps", "steps of all nodes", common, always, "steps that the cores of all nodes took"},
 }
 

@@ -30,6 +30,9 @@ func (s *simulation) prefetch(events []event) {
 		sum += s.packets.packet(e.index).Path.Len() + int(s.tally.load[e.to])
 		n := &s.nodes[e.to]
 		sum += n.Prefetch()
+		if s.members.on {
+			continue // the rest is about the graph
+		}
 		if (floods || n.Store().Len() == 0) && len(s.peers.stored) > 0 { // it will relay
 			row := s.peers.stored[e.to].row
 			if len(row) == 0 {

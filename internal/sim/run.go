@@ -109,6 +109,8 @@ func (s *simulation) arrive(e *event) {
 // all living nodes have all messages.
 func (s *simulation) isOver() bool {
 	switch {
+	case s.members.on:
+		return s.membersAreDone()
 	case s.pending() || s.estimates.aggregates:
 		return false
 	case s.active.endless:

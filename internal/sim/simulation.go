@@ -31,6 +31,7 @@ type simulation struct {
 	active        activeNodes
 	estimates     estimates
 	rounds        rounds
+	members       members
 	prefetchSum   int // keeps the compiler from removing the reads of prefetch
 }
 
@@ -57,6 +58,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	s.epoch = (epochStart + length - 1) / length * length // a multiple of the round length
 	s.queue.reset()
 	s.queue.prefetch = nil
+	s.members = members{on: cfg.Protocol.HasMembership(), nextCheck: int64(cfg.Protocol.Period())}
 	if s.n >= prefetchFrom {
 		s.queue.prefetch = s.prefetch
 	}
@@ -126,11 +128,16 @@ func (s *simulation) create(i int) error {
 	if s.cfg.Values != nil {
 		value = s.cfg.Values[i]
 	}
-	node := gossip.NodeConfig{ID: gossip.NodeID(i + 1), Peers: s.peers.of(i), Value: value}
+	node := gossip.NodeConfig{ID: gossip.NodeID(i + 1), Peers: s.contactsOf(i), Value: value}
 	return s.shared.Init(&s.nodes[i], node)
 }
 
 func (s *simulation) start(ctx context.Context) error {
+	if s.members.on {
+		if err := s.settle(ctx); err != nil {
+			return err
+		}
+	}
 	for i, change := range s.cfg.Faults {
 		s.queue.push(event{at: int64(change.At), from: fromTimeline, index: int32(i)})
 	}
@@ -165,10 +172,17 @@ func (s *simulation) step(i uint32, ev gossip.Event) {
 			s.schedule(event{
 				at: int64(a.At - s.epoch), to: i, index: -1 - int32(a.Timer), breakCount: s.faults.breakCount,
 			})
+		case gossip.NewPeers:
+			s.observeView(i)
+		case gossip.Notify:
+			s.noteMember(i, a)
 		}
 	}
 	if s.active.counted {
 		s.active.note(i, node.Active())
+	}
+	if len(s.members.failed) > 0 {
+		s.reportFailedLinks()
 	}
 }
 
@@ -184,13 +198,16 @@ func (s *simulation) schedule(e event) {
 
 // send puts a packet on a link. If the link is down, the packet is dropped and not counted.
 func (s *simulation) send(from, to uint32, p *gossip.Packet) {
-	if s.faults.dead != nil && s.faults.linkDown(from, to) {
+	if s.faults.dead != nil && s.faults.linkDown(from, to) && !p.Datagram() {
 		s.tally.lostMass += p.Mass().Sum
+		if s.members.on {
+			s.members.failed = append(s.members.failed, [2]uint32{from, to})
+		}
 		return
 	}
 	size := s.tally.countSent(from, to, p)
 	s.observe(Sent, from, to, p)
-	s.links.size = size
+	s.links.size, s.links.datagram = size, s.members.on && p.Datagram()
 	if s.faults.blocks(from, to) || s.links.drawLoss() {
 		s.links.useBandwidth(from, to, s.now)
 		s.lose(from, to, p)
@@ -291,6 +308,9 @@ func (s *simulation) passThroughWire(from, to uint32, p *gossip.Packet) *gossip.
 	read, err := wire.Decode(line, gossip.NodeID(from+1), &s.nodes[to])
 	if err != nil {
 		panic(fmt.Sprintf("sim: node %d refuses a packet of node %d: %v in %q", to+1, from+1, err, line))
+	}
+	if p.Datagram() {
+		read.Control.Members.Datagram = true
 	}
 	return read
 }

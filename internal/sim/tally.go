@@ -14,7 +14,8 @@ type counters struct {
 	lost           int64
 	payload        packetCount // packets sent that carry a message
 	control        packetCount
-	between        packetCount // those of both kinds that go to another zone
+	membership     packetCount // in neither of these
+	between        packetCount // those of all three kinds that go to another zone
 	arrived        int64       // copies of messages that arrived
 	arrivedAtDead  int64       // those at nodes that ended since
 	copiesByNode   []uint32    // by node: copies that arrived since its start; nil if no node ever ends
@@ -94,6 +95,8 @@ func (t *counters) countSent(from, to uint32, p *gossip.Packet) int {
 	c := &t.control
 	if p.Kind.Payload() {
 		c = &t.payload
+	} else if p.Kind.OfMembership() {
+		c = &t.membership
 	}
 	t.addInFlight(p, 1)
 	c.packets++

@@ -14,20 +14,28 @@ type Observer interface {
 	Observe(Record)
 }
 
+// ObserverFunc is a function as an Observer.
+type ObserverFunc func(Record)
+
+// Observe implements Observer.
+func (f ObserverFunc) Observe(r Record) { f(r) }
+
 type RecordKind uint8
 
 const (
-	Published    RecordKind = iota + 1 // a client passed a message to Node
-	Sent                               // Node put Packet on the link to Peer
-	Lost                               // Packet from Node to Peer got lost
-	Received                           // Packet from Peer arrived at Node
-	Delivered                          // Packet was the first copy at Node, from Peer (0: a client)
-	TimerFired                         // a timer of Node fired
-	LinkWentUp                         // Node learned that the link to Peer is up
-	LinkWentDown                       // Node learned that the link to Peer is down
-	Crashed                            // Node ended without leaving
-	Restarted                          // Node started again, empty
-	Doubled                            // Packet from Node to Peer will arrive twice
+	Published     RecordKind = iota + 1 // a client passed a message to Node
+	Sent                                // Node put Packet on the link to Peer
+	Lost                                // Packet from Node to Peer got lost
+	Received                            // Packet from Peer arrived at Node
+	Delivered                           // Packet was the first copy at Node, from Peer (0: a client)
+	TimerFired                          // a timer of Node fired
+	LinkWentUp                          // Node learned that the link to Peer is up
+	LinkWentDown                        // Node learned that the link to Peer is down
+	Crashed                             // Node ended without leaving
+	Restarted                           // Node started again, empty
+	Doubled                             // Packet from Node to Peer will arrive twice
+	ViewChanged                         // the membership of Node has chosen Peers
+	MemberChanged                       // Node now thinks that Peer has State, because of Cause
 )
 
 // Record is one thing that happened. Only the fields that its kind mentions are set.
@@ -37,6 +45,9 @@ type Record struct {
 	Node   gossip.NodeID
 	Peer   gossip.NodeID
 	Packet gossip.Packet
+	Peers  gossip.Peers // valid only during Observe
+	State  gossip.MemberState
+	Cause  gossip.Cause
 }
 
 // A trace describes one run as JSON lines: a header, a line for each Record, and an end. It is the same on
@@ -55,6 +66,8 @@ type TraceHeader struct {
 	Path     string             `json:"topology_path,omitempty"`
 	Protocol string             `json:"protocol"`
 	Params   map[string]string  `json:"params"`
+
+	Membership string `json:"membership,omitempty"` // "" for static
 
 	Synchronous     bool    `json:"synchronous"`
 	RoundNS         int64   `json:"round_ns,omitempty"`         // length of a round; only in synchronous runs
@@ -86,6 +99,9 @@ func NewTraceHeader(cfg Config, spec topology.Spec) TraceHeader {
 	}
 	for _, s := range cfg.Protocol.Settings() {
 		h.Params[s.Name] = s.Value
+	}
+	if cfg.Protocol.HasMembership() {
+		h.Membership = cfg.Protocol.Membership().Name
 	}
 	if h.Synchronous {
 		h.RoundNS = int64(RoundLength(cfg.Protocol))
@@ -127,7 +143,7 @@ type TraceEnd struct {
 var eventNames = [...]string{
 	Published: "published", Sent: "sent", Lost: "lost", Received: "received", Doubled: "doubled",
 	Delivered: "delivered", TimerFired: "timer", LinkWentUp: "link-up", LinkWentDown: "link-down",
-	Crashed: "crashed", Restarted: "restarted",
+	Crashed: "crashed", Restarted: "restarted", ViewChanged: "view", MemberChanged: "member",
 }
 
 var packetKinds = gossip.PacketKinds()
@@ -141,7 +157,7 @@ func (k RecordKind) String() string {
 }
 
 func (k RecordKind) hasPeer() bool {
-	return k.hasPacket() || k == LinkWentUp || k == LinkWentDown
+	return k.hasPacket() || k == LinkWentUp || k == LinkWentDown || k == MemberChanged
 }
 
 func (k RecordKind) hasPacket() bool {

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"fmt"
 	"strconv"
 	"time"
 
@@ -27,6 +28,10 @@ func (e *traceEncoder) append(b []byte, r *Record) []byte {
 	switch {
 	case r.Kind == Delivered:
 		b = e.appendDelivery(b, r)
+	case r.Kind == ViewChanged:
+		b = appendIDs(b, "peers", gossip.PeerIDs(r.Peers))
+	case r.Kind == MemberChanged:
+		b = fmt.Appendf(b, `,"peer":%d,"state":"%s","cause":"%s"`, r.Peer, r.State, r.Cause)
 	case r.Kind.hasPeer():
 		b = appendField(b, "peer", int64(r.Peer))
 	}
@@ -49,7 +54,7 @@ func (e *traceEncoder) appendDelivery(b []byte, r *Record) []byte {
 	}
 	b = appendField(b, "hop", int64(r.Packet.Path.Len()-1))
 	e.path = r.Packet.Path.AppendIDs(e.path[:0])
-	return appendPath(b, e.path)
+	return appendIDs(b, "path", e.path)
 }
 
 func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
@@ -61,7 +66,7 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 		b = appendField(b, "hop", int64(p.Path.Len()))
 		if r.Kind == Received {
 			e.path = append(p.Path.AppendIDs(e.path[:0]), r.Node)
-			b = appendPath(b, e.path)
+			b = appendIDs(b, "path", e.path)
 		}
 	case gossip.NoticesContent:
 		b = e.appendNotices(b, p.Control.Notices)
@@ -69,6 +74,8 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 		b = appendSync(b, &p.Control.Sync)
 	case gossip.SumWeightContent:
 		b = appendNumber(appendNumber(b, "sum", p.SumWeight.Sum), "weight", p.SumWeight.Weight)
+	case gossip.MembersContent:
+		b = appendField(b, "members", int64(len(p.Control.Members.List)))
 	case gossip.ValueContent:
 		b = appendNumber(b, "sum", p.SumWeight.Sum)
 	}
@@ -130,9 +137,9 @@ func appendNumber(b []byte, name string, value float64) []byte {
 	return strconv.AppendFloat(b, value, 'g', -1, 64)
 }
 
-func appendPath(b []byte, path []gossip.NodeID) []byte {
-	b = append(b, `,"path":[`...)
-	for i, id := range path {
+func appendIDs[ID int | gossip.NodeID](b []byte, name string, ids []ID) []byte {
+	b = append(append(append(b, `,"`...), name...), `":[`...)
+	for i, id := range ids {
 		if i > 0 {
 			b = append(b, ',')
 		}

@@ -39,6 +39,10 @@ type TraceRecord struct {
 	Ranges   int     `json:"ranges"` // number of ranges in a reconciliation packet
 	Keys     int     `json:"keys"`   // listed in these ranges
 	Want     int     `json:"want"`   // messages that it asks for
+
+	Peers []gossip.NodeID `json:"peers"` // of a view
+	State string          `json:"state"` // of a member, see gossip.MemberState
+	Cause string          `json:"cause"`
 }
 
 type TraceError struct {
@@ -164,6 +168,9 @@ func (r *TraceReader) parse(line []byte) error {
 		return k.String() == parsed.PacketKind
 	})
 	highest := max(r.record.Node, r.record.Peer)
+	for _, peer := range r.record.Peers {
+		highest = max(highest, peer)
+	}
 	switch record := &r.record; {
 	case bytes.ContainsFunc(line, beyondASCII):
 		return errors.New("it is not in plain ASCII")
@@ -171,7 +178,7 @@ func (r *TraceReader) parse(line []byte) error {
 		return fmt.Errorf("there is no event %.40q", parsed.Event)
 	case packet < 0 && RecordKind(kind).hasPacket():
 		return fmt.Errorf("there is no packet %.40q", parsed.PacketKind)
-	case record.Node < 1:
+	case record.Node < 1 || slices.Contains(record.Peers, 0):
 		return errors.New("it names no node")
 	case int(highest) > r.header.NumNodes:
 		return fmt.Errorf("there is no node %d: the nodes are 1 to %d", highest, r.header.NumNodes)

@@ -1,0 +1,217 @@
+package sim
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"gossip/internal/fault"
+	"gossip/internal/gossip"
+)
+
+// members is what a run needs if its nodes have a membership. There is no table of links: a node reaches any
+// other unless a fault is in the way, and then learns at once that the link failed.
+type members struct {
+	on        bool
+	failed    [][2]uint32 // links of which the sender does not know that yet
+	detection Detection
+	nextCheck int64 // of whether the run is over, ns
+}
+
+const (
+	// DefaultSettle is Config.Settle in periods of the membership.
+	DefaultSettle = 10
+	// After maxIdlePeriods, or as many seconds, without a fault or a delivery we give up a network that has
+	// not mended.
+	maxIdlePeriods = 100
+)
+
+// settle lets the membership run alone, and then sets the clock back to 0. Nothing of that time is counted or
+// observed but the peers at its end.
+func (s *simulation) settle(ctx context.Context) error {
+	length := int64(*cmp.Or(s.cfg.Settle, new(DefaultSettle*s.cfg.Protocol.Period())))
+	cfg, carrier := s.cfg, s.carrier
+	s.cfg.Observer, s.cfg.Rounds, s.carrier = nil, Rounds{}, (*asyncCarrier)(s)
+	s.epoch -= time.Duration(length)
+	for i := 0; i < s.n && ctx.Err() == nil; i++ {
+		s.step(uint32(i), gossip.Event{Kind: gossip.Join})
+	}
+	s.runNodesUntil(ctx, length)
+	s.cfg, s.carrier = cfg, carrier
+	s.setClockBack(length)
+	s.tally.prepare(s)
+	s.members.detection = Detection{}
+	for i := range uint32(s.n) {
+		s.observeView(i)
+	}
+	return ctx.Err()
+}
+
+// runNodesUntil handles a queue that has only packets and timers.
+func (s *simulation) runNodesUntil(ctx context.Context, end int64) {
+	for s.queue.due(end) && ctx.Err() == nil {
+		e := s.queue.pop()
+		if s.now = e.at; e.index < 0 {
+			s.fireTimer(nodeTimer{e.to, e.index, e.breakCount})
+		} else {
+			s.arrive(&e)
+		}
+	}
+}
+
+func (s *simulation) setClockBack(by int64) {
+	var later []event
+	for s.queue.due(math.MaxInt64) {
+		later = append(later, s.queue.pop())
+	}
+	s.queue.reset()
+	for _, e := range later {
+		e.at -= by
+		s.queue.push(e)
+	}
+	for _, times := range []map[int64]int64{s.links.lastArrival.byLink, s.links.busyUntil.byLink} {
+		for link := range times {
+			times[link] -= by
+		}
+	}
+	s.epoch, s.now = s.epoch+time.Duration(by), 0
+}
+
+// contactsOf returns whom a node is given when it starts. As with real processes, one that comes back gets
+// all: its neighbors in the graph may be dead.
+func (s *simulation) contactsOf(i int) gossip.Peers {
+	if s.members.on && (s.cfg.Protocol.Membership().FullView || s.faults.breakCount > 0) {
+		return &completePeers{int32(i), int32(s.n)}
+	}
+	return s.peers.of(i)
+}
+
+// reportFailedLinks tells a node of the links that failed in its last step.
+func (s *simulation) reportFailedLinks() {
+	failed := slices.Compact(s.members.failed)
+	s.members.failed = nil
+	s.faults.notify(gossip.LinkDown, failed)
+}
+
+// linksOfMembers is upLinks for nodes with a membership.
+func (f *faults) linksOfMembers(b *linkBreak) (up [][2]uint32) {
+	for i := range uint32(f.sim.n) {
+		peers := f.sim.nodes[i].Peers()
+		for k := range peers.Len() {
+			if j := uint32(peers.At(k) - 1); b.breaksLink(i, j) && !f.linkDown(i, j) {
+				up = append(up, [2]uint32{i, j})
+			}
+		}
+	}
+	return up
+}
+
+func (s *simulation) noteMember(i uint32, a *gossip.Action) {
+	at := time.Duration(s.now)
+	s.members.detection.Noticed(at, int(a.Peer), a.State, a.Cause == gossip.Told)
+	if s.cfg.Observer != nil {
+		s.cfg.Observer.Observe(Record{At: at, Kind: MemberChanged, Node: gossip.NodeID(i + 1), Peer: a.Peer,
+			State: a.State, Cause: a.Cause})
+	}
+}
+
+func (s *simulation) observeView(i uint32) {
+	if s.cfg.Observer != nil && s.cfg.Protocol.HasOverlay() {
+		s.cfg.Observer.Observe(Record{At: time.Duration(s.now), Kind: ViewChanged, Node: gossip.NodeID(i + 1),
+			Peers: s.nodes[i].Peers()})
+	}
+}
+
+// membersAreDone is isOver for nodes with a membership, which never rest. Without Config.Until the run ends
+// with the first period in which the messages have spread and the network has mended.
+func (s *simulation) membersAreDone() bool {
+	if s.now < s.members.nextCheck {
+		return false
+	}
+	period := int64(s.cfg.Protocol.Period())
+	s.members.nextCheck = s.now + period
+	if s.cfg.Until > 0 || s.pending() || s.estimates.aggregates {
+		return false
+	}
+	last := int64(0)
+	if n := len(s.tally.log); n > 0 {
+		last = s.tally.log[n-1].at
+	}
+	if n := len(s.cfg.Faults); n > 0 {
+		last = max(last, int64(s.cfg.Faults[n-1].At))
+	}
+	hasSpread := s.tally.covered()
+	if s.active.counted {
+		hasSpread = s.active.count == 0 && s.tally.copiesInFlight == 0
+	}
+	timeout := maxIdlePeriods * max(period, int64(max(RoundLength(s.cfg.Protocol), time.Second)))
+	return hasSpread && s.isMended() || s.now-last >= timeout
+}
+
+// isMended reports whether nodes are right about who is there, and have found each other again.
+func (s *simulation) isMended() bool {
+	if len(s.cfg.Faults) == 0 {
+		return true
+	}
+	if slices.ContainsFunc(s.faults.active, func(b *linkBreak) bool { return b.kind == fault.Cut }) {
+		return false // there is no one right opinion of a node that only some can hear
+	}
+	fullView := s.cfg.Protocol.Membership().FullView
+	for i := range uint32(s.n) {
+		if s.faults.silent(i) {
+			continue
+		}
+		for m := range s.nodes[i].Members() {
+			isAway := s.faults.silent(uint32(m.ID-1)) || s.faults.linkDown(i, uint32(m.ID-1))
+			if isAway && s.nodes[i].IsPeer(m.ID) || fullView && isAway != m.State.Gone() {
+				return false
+			}
+		}
+	}
+	return fullView || len(s.faults.active) > 0 || s.overlay().components() == 1
+}
+
+func (s *simulation) overlay() Overlay {
+	o := make(Overlay, s.faults.living)
+	for i := range s.nodes {
+		if !s.faults.down(uint32(i)) {
+			o[i+1] = gossip.PeerIDs(s.nodes[i].Peers())
+		}
+	}
+	return o
+}
+
+func (s *simulation) setMemberMetrics(r *Result) {
+	s.members.detection.SetMetrics(r, s.inUnits)
+	// The time that nodes have lived, in periods.
+	lived := float64(s.n) * float64(s.now)
+	for _, c := range s.cfg.Faults[:s.faults.applied] {
+		switch rest := float64(float64(len(c.Nodes)) * float64(s.now-int64(c.At))); c.Kind {
+		case fault.Down:
+			lived -= rest
+		case fault.Up:
+			lived += rest
+		}
+	}
+	lived /= float64(s.cfg.Protocol.Period())
+	r.Set("member_load", float64(s.tally.membership.packets)/lived)
+	r.Set("member_bytes", float64(s.tally.membership.bytes)/lived)
+	if !s.cfg.Protocol.HasOverlay() || r.Living == 0 {
+		return
+	}
+	overlay, known := s.overlay(), 0
+	overlay.SetMetrics(r)
+	if s.cfg.Protocol.Membership().FullView {
+		return
+	}
+	for id := range overlay {
+		for m := range s.nodes[id-1].Members() {
+			if !m.State.Gone() && !s.nodes[id-1].IsPeer(m.ID) {
+				known++
+			}
+		}
+	}
+	r.Set("passive_view", float64(known)/float64(r.Living))
+}

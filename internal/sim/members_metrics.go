@@ -1,0 +1,125 @@
+package sim
+
+import (
+	"maps"
+	"math"
+	"slices"
+	"time"
+
+	"gossip/internal/gossip"
+	"gossip/topology"
+)
+
+// Overlay has the peers of each living node, by id. Real networks are measured with it, too.
+type Overlay map[int][]int
+
+// SetMetrics sets the metrics of who has whom as a peer.
+func (o Overlay) SetMetrics(r *Result) {
+	inDegree := make(map[int]int, len(o))
+	var links, squares, dead, oneSided int
+	for id, peers := range o {
+		for _, peer := range peers {
+			back, lives := o[peer]
+			if !lives {
+				dead++
+				continue
+			}
+			inDegree[peer]++
+			if !slices.Contains(back, id) {
+				oneSided++
+			}
+		}
+	}
+	for _, degree := range inDegree {
+		links, squares = links+degree, squares+degree*degree
+	}
+	nodes, graph := float64(len(o)), o.graph()
+	r.Set("in_degree", float64(links)/nodes)
+	r.Set("in_degree_sd", math.Sqrt(float64(squares*len(o)-links*links))/nodes)
+	r.Set("dead_links", float64(dead))
+	r.Set("one_sided", float64(oneSided))
+	r.Set("clustering", topology.Clustering(graph))
+	r.Set("components", float64(len(topology.Components(graph))))
+}
+
+func (o Overlay) components() int { return len(topology.Components(o.graph())) }
+
+// graph has an edge where one living node has another as a peer.
+func (o Overlay) graph() *topology.Graph {
+	ids := slices.Sorted(maps.Keys(o))
+	var edges [][2]int32
+	for _, id := range ids {
+		for _, peer := range o[id] {
+			if back, lives := o[peer]; lives && (id < peer || !slices.Contains(back, id)) {
+				edges = append(edges, [2]int32{int32(id), int32(peer)})
+			}
+		}
+	}
+	graph, err := topology.NewGraphWithIDs(ids, edges)
+	if err != nil {
+		panic("sim: " + err.Error()) // no node has itself as a peer, or another one twice
+	}
+	return graph
+}
+
+// Detection measures how soon nodes notice crashes, and how often they err. Tell it what happens in the order
+// of time. The zero value is ready.
+type Detection struct {
+	crashedAt map[int]time.Duration // of the nodes that are down, by id
+	noticed   map[int]*detectionTimes
+	all       []*detectionTimes
+	wrong     [gossip.Left + 1]int // by state
+}
+
+// detectionTimes are counted from a crash.
+type detectionTimes struct {
+	first, dead, last time.Duration
+	isDead            bool
+}
+
+// Crashed notes that a node has crashed.
+func (d *Detection) Crashed(at time.Duration, id int) {
+	if d.crashedAt == nil {
+		d.crashedAt, d.noticed = make(map[int]time.Duration), make(map[int]*detectionTimes)
+	}
+	d.crashedAt[id], d.noticed[id] = at, nil
+}
+
+func (d *Detection) restarted(id int) { delete(d.crashedAt, id) }
+
+// Noticed notes that some node has given a member a new state, by itself or because it was told.
+func (d *Detection) Noticed(at time.Duration, id int, state gossip.MemberState, told bool) {
+	crashedAt, isDown := d.crashedAt[id]
+	if !isDown && !told {
+		d.wrong[state]++
+	}
+	if !isDown || state == gossip.Alive {
+		return
+	}
+	t := d.noticed[id]
+	if t == nil {
+		t = &detectionTimes{first: at - crashedAt}
+		d.noticed[id], d.all = t, append(d.all, t)
+	}
+	if state.Gone() {
+		if t.last = at - crashedAt; !t.isDead {
+			t.dead, t.isDead = t.last, true
+		}
+	}
+}
+
+// SetMetrics sets the metrics of detection. inUnits converts ns.
+func (d *Detection) SetMetrics(r *Result, inUnits func(ns float64) float64) {
+	var first, dead, last, buried float64
+	for _, t := range d.all {
+		first, dead, last = first+float64(t.first), dead+float64(t.dead), last+float64(t.last)
+		if t.isDead {
+			buried++
+		}
+	}
+	r.Set("detect_first", inUnits(first/float64(len(d.all))))
+	r.Set("detect_dead", inUnits(dead/buried))
+	r.Set("detect_last", inUnits(last/buried))
+	r.Set("false_suspicions", float64(d.wrong[gossip.Suspect]))
+	r.Set("false_positives", float64(d.wrong[gossip.Dead]))
+}

@@ -1,0 +1,172 @@
+package sim
+
+import (
+	"cmp"
+	"math"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/fault"
+	"gossip/internal/gossip"
+)
+
+// over returns a protocol over a membership, with parameters like "a=1 b=2".
+func over(t testing.TB, membership, protocol, params string) *gossip.Protocol {
+	set := map[string]string{}
+	for word := range strings.FieldsSeq(params) {
+		name, value, _ := strings.Cut(word, "=")
+		set[name] = value
+	}
+	p, err := gossip.NewProtocolOver(membership, protocol, set)
+	require.NoError(t, err)
+	return p
+}
+
+// withFaults returns a run with a message at the start.
+func withFaults(t testing.TB, protocol *gossip.Protocol, kind string, n int, seed uint64,
+	faults ...string) Config {
+	var plan fault.Plan
+	for _, text := range faults {
+		f, err := fault.Parse(text, fault.Clock{})
+		require.NoError(t, err)
+		plan = append(plan, f)
+	}
+	line, err := plan.Timeline(n, seed, 1)
+	require.NoError(t, err)
+	return Config{Graph: graph(t, kind, n, seed), Protocol: protocol, Seed: seed, Faults: line,
+		Network: Network{Latency: fault.Uniform(ms, 40*ms)}, Messages: []Message{{Origin: 1}}}
+}
+
+// Every protocol that guarantees delivery does so over every membership, after short storms and after long
+// ones.
+func TestStormsOverMemberships(t *testing.T) {
+	for _, m := range gossip.Memberships()[1:] {
+		for k, info := range gossip.Protocols() {
+			protocol, err := gossip.NewProtocolOver(m.Name, info.Name, nil)
+			if err != nil || !info.GuaranteesDelivery {
+				continue
+			}
+			t.Run(m.Name+"/"+info.Name, func(t *testing.T) {
+				t.Parallel()
+				w := NewWorker()
+				for seed := range uint64(fewer(*seeds)) {
+					rng := rand.New(rand.NewPCG(seed, uint64(k)))
+					n, stretch := 4+rng.IntN(30), time.Duration(1+seed%3*15)
+					cfg := withFaults(t, protocol, "line", n, seed)
+					cfg.Faults, cfg.ThroughWire = randomFaults(rng, n), seed%4 == 0
+					for i := range cfg.Faults {
+						cfg.Faults[i].At *= stretch
+					}
+					for i := range time.Duration(6) {
+						cfg.Messages = append(cfg.Messages,
+							Message{At: i * 400 * ms * stretch, Origin: 1 + rng.IntN(n)})
+					}
+					r, err := w.Run(t.Context(), cfg)
+					require.NoError(t, err)
+					require.Equal(t, Covered, r.End, "seed %d", seed)
+					require.True(t, w.sim.isMended(), "seed %d", seed)
+				}
+			})
+		}
+	}
+}
+
+func TestNetworksMendThemselves(t *testing.T) {
+	for _, setting := range []string{"sampling:", "sampling:mode=push heal=3",
+		"sampling:select=tail fanout=2",
+		"sampling:heal=15 peers=roundrobin", "hyparview:", "swim:", "swim:rings=0"} {
+		for _, faults := range []string{"crash 50%", "partition 50% for 3m", "partition 1 for 3m",
+			"churn 5% every 3s", "pause 30% for 1m"} {
+			t.Run(setting+"/"+faults, func(t *testing.T) {
+				t.Parallel()
+				name, params, _ := strings.Cut(setting, ":")
+				for seed := range uint64(max(*seeds/15, 1)) {
+					r := run(t, withFaults(t, over(t, name, "", params), "circular", 48, seed, faults))
+					coverage, _ := r.Value("coverage")
+					parts, _ := r.Value("components")
+					require.Equal(t, []float64{1, 1}, []float64{coverage, cmp.Or(parts, 1)}, "seed %d", seed)
+				}
+			})
+		}
+	}
+}
+
+func TestMembershipsInBothModelsOfTime(t *testing.T) {
+	for _, m := range gossip.Memberships()[1:] {
+		cfg := withFaults(t, over(t, m.Name, "", ""), "random", 20, 1, "crash 3 at 1s for 3s")
+		cfg.Network.Loss, cfg.Until = 0.05, 6*time.Second
+		w := NewWorker()
+		trace := traceOf(t, w, cfg)
+		cfg.ThroughWire = true
+		assert.True(t, trace == traceOf(t, w, cfg), "%s: a seed replays everything", m.Name)
+		assert.Contains(t, trace, `"event":"view"`)
+		assert.Contains(t, trace, `"event":"member"`)
+		_, err := readTrace(strings.NewReader(trace))
+		assert.NoError(t, err)
+
+		cfg.Network, cfg.Rounds.Synchronous, cfg.Until = Network{}, true, 0
+		requireFigures(t, figures{"coverage": 1, "components": 1}, run(t, cfg))
+
+		for _, protocol := range []string{"pushsum", "averaging"} {
+			cfg = withFaults(t, over(t, m.Name, protocol, ""), "line", 20, 1)
+			cfg.Messages, cfg.Error = nil, 1e-6
+			assert.Equal(t, Converged, run(t, cfg).End, "%s over %s", protocol, m.Name)
+		}
+	}
+}
+
+// The leaves of a star know only its center, and would push each other out of its view for ever, in no time.
+func TestHyParViewComesToRestOnAStar(t *testing.T) {
+	for seed := range uint64(20) {
+		cfg := withFaults(t, over(t, "hyparview", "", "quick_start=0 shuffle_passive=0"), "star", 30, seed)
+		cfg.Network = Network{}
+		requireFigures(t, figures{"coverage": 1}, run(t, cfg))
+	}
+}
+
+// With pull alone nobody ever learns of a new node.
+func TestPullStarves(t *testing.T) {
+	for mode, wantKnown := range map[string]bool{"push": true, "pushpull": true, "pull": false} {
+		x := newStage(t, over(t, "sampling", "", "mode="+mode), 8, 9)
+		x.begin(9, &gossip.PeerList{2})
+		x.wait(time.Minute)
+		assert.Equal(t, wantKnown, x.nodes[0].IsPeer(9), mode)
+		assert.Equal(t, 8, x.nodes[8].Peers().Len(), mode)
+	}
+}
+
+func TestMetricsOfMembershipsByHand(t *testing.T) {
+	var r Result
+	Overlay{1: {2, 3}, 2: {1, 3}, 3: {9}, 4: {}}.SetMetrics(&r)
+	var d Detection
+	d.Noticed(1, 9, gossip.Suspect, false)
+	d.Noticed(2, 9, gossip.Dead, true)
+	d.Crashed(10, 9)
+	d.Noticed(12, 9, gossip.Suspect, false)
+	d.Noticed(15, 9, gossip.Dead, false)
+	d.Noticed(19, 9, gossip.Dead, true)
+	d.SetMetrics(&r, func(ns float64) float64 { return ns })
+	requireFigures(t, figures{
+		"in_degree": 1, "in_degree_sd": math.Sqrt(0.5), "dead_links": 1, "one_sided": 2, "clustering": 0.75,
+		"components": 2, "detect_first": 2, "detect_dead": 5, "detect_last": 9, "false_suspicions": 1,
+		"false_positives": 0,
+	}, r)
+}
+
+// BenchmarkMembers simulates 10,000 members for 100 periods, of which 10 crash.
+func BenchmarkMembers(b *testing.B) {
+	for _, m := range gossip.Memberships()[1:] {
+		b.Run(m.Name, func(b *testing.B) {
+			cfg := withFaults(b, over(b, m.Name, "", ""), "random", 10_000, 1, "crash 0.1%")
+			cfg.Until = 100 * cfg.Protocol.Period()
+			for b.Loop() {
+				run(b, cfg)
+			}
+		})
+	}
+}
