@@ -122,6 +122,20 @@ func (c *Client) Peers(ctx context.Context) ([]wire.Peer, error) {
 	return peers, nil
 }
 
+// Members returns the members that the node knows.
+func (c *Client) Members(ctx context.Context) (wire.MembersReply, error) {
+	var reply wire.MembersReply
+	err := c.call(ctx, wire.VerbMembers, struct{}{}, &reply)
+	return reply, err
+}
+
+// Sample returns some members to talk to.
+func (c *Client) Sample(ctx context.Context, query wire.SampleRequest) (wire.SampleReply, error) {
+	var reply wire.SampleReply
+	err := c.call(ctx, wire.VerbSample, query, &reply)
+	return reply, err
+}
+
 // SetPeers replaces all peers of the node, and reports whether that changed anything.
 func (c *Client) SetPeers(ctx context.Context, peers []wire.Peer) (bool, error) {
 	if peers == nil {

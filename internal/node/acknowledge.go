@@ -84,7 +84,7 @@ func (n *Node) findHolders(request []byte) (holders int) {
 }
 
 func (s *state) askAllToKeep(c *confirmation, request []byte) {
-	for _, p := range s.peers {
+	for _, p := range s.keepers() {
 		s.askToKeep(p, c, request)
 	}
 }
@@ -125,6 +125,13 @@ func (s *state) receiveKept(l *link, kept bool) {
 	if kept {
 		c.holders++
 		s.keeper = l.peer
+	}
+}
+
+// refuseKeeps answers the open requests of a link that has ended.
+func (s *state) refuseKeeps(l *link) {
+	for len(l.keepRequests) > 0 {
+		s.receiveKept(l, false)
 	}
 }
 

@@ -20,7 +20,7 @@ type Config struct {
 	ID       int
 	Addr     string       // where other nodes reach this one, host:port
 	Listener net.Listener // accepts on Addr; the node closes it
-	Peers    []wire.Peer
+	Peers    []wire.Peer  // with a membership: the contacts
 	Network  string
 	StartID  string // token of this start of the network; keeps two networks apart, and is no secret
 	Version  string
@@ -30,6 +30,11 @@ type Config struct {
 	MaxNodes int              // see gossip.Config
 	Log      *slog.Logger
 
+	// Datagrams is the UDP socket at Addr, for a membership; the node closes it. Without it all packets take
+	// links.
+	Datagrams net.PacketConn
+	// Key signs datagrams. It is the same at all nodes, and a secret.
+	Key []byte
 	// Open makes the node serve everybody, not only its own user and root.
 	Open bool
 	// DurableDir is the directory for the journal of the node's messages. Without it none is written.
@@ -93,6 +98,8 @@ func (c Config) Validate() error {
 	switch {
 	case c.Listener == nil:
 		return errors.New("a node needs a listener")
+	case c.Datagrams != nil && (len(c.Key) < MinKeySize || !c.hasMembership()):
+		return fmt.Errorf("datagrams are for a membership, and need a key of at least %d bytes", MinKeySize)
 	case c.Log == nil:
 		return errors.New("a node needs a logger")
 	case min(c.TextLimit, c.OutboxLimit, c.MaxConnections, c.Nodes) < 1, min(c.StoreLimit, c.InputBudget) < 1:
@@ -123,9 +130,16 @@ func (c Config) newCore(peers gossip.Peers) (*gossip.Node, error) {
 	})
 }
 
+func (c Config) hasMembership() bool { return c.Protocol != nil && c.Protocol.HasMembership() }
+
+func (c Config) largestID() int { return cmp.Or(c.MaxNodes, gossip.DefaultMaxNodes) }
+
 // checkDegree refuses more peers than the network can have other nodes, or the process can have links.
 func (c Config) checkDegree(peers int) error {
-	limit := min(cmp.Or(c.MaxNodes, gossip.DefaultMaxNodes)-1, max(socketLimit()-minConnections, 0))
+	limit := c.largestID() - 1
+	if !c.hasMembership() { // contacts take no links
+		limit = min(limit, max(socketLimit()-minConnections, 0))
+	}
 	if peers > limit {
 		return fmt.Errorf("%d peers are too many: --max-nodes and the limit of open files allow %d",
 			peers, limit)
@@ -143,6 +157,9 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 		if p.ID < 1 || p.ID > gossip.MaxNodeID {
 			return nil, fmt.Errorf("peer %d: not a node id, a number between 1 and %d",
 				p.ID, gossip.MaxNodeID)
+		}
+		if c.hasMembership() && p.ID > c.largestID() {
+			return nil, fmt.Errorf("peer %d: the ids of this network end at %d", p.ID, c.largestID())
 		}
 		if p.ID == c.ID {
 			return nil, fmt.Errorf("node %d cannot be its own peer", c.ID)

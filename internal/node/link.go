@@ -22,7 +22,7 @@ import (
 // link is the connection to a peer.
 type link struct {
 	peer gossip.NodeID
-	conn net.Conn
+	conn net.Conn // nil while overlay.dial opens it
 	in   *wire.Reader
 
 	// Guarded by Node.mu.
@@ -30,6 +30,9 @@ type link struct {
 	dropping bool  // the outbox was full: everything is dropped until it is empty
 	stalled  bool  // nothing moved for Config.StallTime: clients do not wait for it
 	ended    error // why; io.EOF if a side ends it on purpose
+
+	isForgotten bool          // the core knows that it has ended, and gets nothing more from it
+	sentAt      time.Duration // when the last packet leaves
 
 	// For acknowledge.go, and guarded likewise.
 	heardAt      time.Duration   // when the last line came

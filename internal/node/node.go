@@ -49,7 +49,7 @@ func New(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	repeats := newRepeatCounter(cfg.Log.Handler())
-	cfg.Log = slog.New(repeats)
+	cfg.Log, cfg.Datagrams = slog.New(repeats), newRawDatagrams(cfg.Datagrams)
 	s, err := newState(cfg)
 	if err != nil {
 		return nil, err
@@ -65,8 +65,13 @@ func New(cfg Config) (*Node, error) {
 		hungUpBudget:  wire.NewBudget(4 * maxHungUpBurst),
 		hungUpLimiter: cfg.hungUpLimiter(),
 	}
-	for _, p := range cfg.Peers {
-		n.addPeer(s, p)
+	if s.overlay != nil {
+		s.overlay.dial = n.dialOnce
+		n.cfg.Peers = nil // the state has them until it starts
+	} else {
+		for _, p := range cfg.Peers {
+			n.addPeer(s, p)
+		}
 	}
 	s.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*state).fireTimers) })
 	s.news = time.AfterFunc(math.MaxInt64, func() { n.do((*state).logRepaired) })
@@ -84,10 +89,14 @@ var ErrAbandoned = errors.New("the node is abandoned")
 // Run serves until ctx ends or a client says /STOP. Then it hands on what the node accepted, and returns when
 // all connections are closed. It returns an error only if the listener or the journal fails.
 func (n *Node) Run(ctx context.Context) error {
+	peers := len(n.state.cfg.Peers)
 	n.do(n.start)
+	if n.cfg.Datagrams != nil {
+		n.tasks.Go(n.readDatagrams)
+	}
 	failed := make(chan error, 1)
 	n.tasks.Go(func() { failed <- n.listen() })
-	n.cfg.Log.Info("node started", "node", n.cfg.ID, "addr", n.cfg.Addr, "peers", len(n.cfg.Peers),
+	n.cfg.Log.Info("node started", "node", n.cfg.ID, "addr", n.cfg.Addr, "peers", peers,
 		"protocol", n.state.protocol.Name)
 
 	var err error
@@ -97,8 +106,11 @@ func (n *Node) Run(ctx context.Context) error {
 	case <-n.stopped:
 	case err = <-failed:
 	}
-	n.cancel()
+	n.do(func(*state) { n.cancel() }) // under the lock, so that no task begins after it
 	_ = n.cfg.Listener.Close()
+	if n.cfg.Datagrams != nil {
+		_ = n.cfg.Datagrams.Close()
+	}
 	n.tasks.Wait()
 	n.do(func(s *state) {
 		s.alarm.Stop()
@@ -114,9 +126,14 @@ func (n *Node) Run(ctx context.Context) error {
 
 // start starts the core. The core expects links to be up, so start tells it that they are down.
 func (n *Node) start(s *state) {
+	static := s.peers
+	if s.overlay != nil {
+		s.join(s.cfg.Peers)
+		s.cfg.Peers = nil // they may be thousands
+	}
 	s.started = true
 	s.step(gossip.Event{Kind: gossip.Start})
-	for _, p := range s.peers {
+	for _, p := range static {
 		n.expectLink(s, p)
 	}
 }
@@ -133,10 +150,11 @@ func (n *Node) do(f func(s *state)) {
 	n.state.endWaits()
 }
 
-// Ready waits until the node has links to all peers, or ctx ends. It returns the ids of peers without a link.
+// Ready waits until the node has its links or has joined, or ctx ends. It returns the ids of peers without a
+// link.
 func (n *Node) Ready(ctx context.Context) []int {
 	down := []int{}
-	if !n.await(ctx, func(s *state) bool { return len(s.linksDown()) == 0 }) {
+	if !n.await(ctx, (*state).isReady) {
 		n.do(func(s *state) { down = s.linksDown() })
 	}
 	return down
@@ -182,6 +200,9 @@ func (n *Node) drain(whole bool) (unsent int, handedOn bool) {
 	defer cancel()
 	n.do(func(s *state) { s.leave(whole) })
 	n.await(ctx, func(s *state) bool { return !s.core.Leaving() })
+	if n.cfg.hasMembership() && !whole {
+		n.do(func(s *state) { s.step(gossip.Event{Kind: gossip.Quit}) })
+	}
 	n.await(ctx, func(s *state) bool { return s.backlog() == 0 })
 	n.do(func(s *state) { unsent, handedOn = s.backlog(), whole || s.core.HandedOn() })
 	if unsent > 0 || !handedOn {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"math"
 	"slices"
+	"time"
 
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
@@ -20,6 +21,7 @@ type peer struct {
 	latency fault.Sampler      // its Latency
 	link    *link              // nil while it is down
 	stop    context.CancelFunc // ends the dialer; nil if the peer dials
+	since   time.Duration      // when its link came up or went down
 }
 
 // peerList implements gossip.Peers and gossip.Weights.
@@ -71,44 +73,65 @@ func (s *state) linksDown() []int {
 	return down
 }
 
+// isReady reports whether the node has all its links; with a membership, whether it has joined.
+func (s *state) isReady() bool {
+	if s.overlay != nil {
+		return s.core.Joined()
+	}
+	return len(s.linksDown()) == 0
+}
+
 // attach makes l the link to its peer, and sends the greeting. It replaces an older link: the peer would not
 // open a second one if the first still worked.
 func (s *state) attach(l *link, greeting []byte) error {
+	if s.overlay != nil {
+		return s.attachToOverlay(l, greeting)
+	}
 	p := s.peer(l.peer)
 	if p == nil {
 		return fmt.Errorf("node %d is not a peer of node %d", l.peer, s.cfg.ID)
 	}
 	if p.Separated {
-		return fmt.Errorf("node %d is separated from node %d for now", s.cfg.ID, l.peer)
+		return errSeparated(s.cfg.ID, l.peer)
 	}
 	if old := p.link; old != nil {
 		old.closeWhenSent(s.cfg.StopTimeout)
 		s.detach(old)
 	}
-	p.link = l
+	p.link, p.since = l, s.clock.now
 	if len(greeting) > 0 {
 		s.write(l, greeting)
 	}
 	s.step(gossip.Event{Kind: gossip.LinkUp, Peer: p.id})
-	// The journal may lack some; other protocols ask anyway.
-	if s.journal != nil && !s.protocol.GuaranteesDelivery {
-		s.step(gossip.Event{Kind: gossip.CatchUp, Peer: p.id})
-	}
+	s.catchUp(p.id)
 	s.cfg.Log.Debug("link up", "peer", p.id)
 	s.reportLink(p.id, wire.LinkUp)
 	return nil
 }
 
+func errSeparated(node int, peer gossip.NodeID) error {
+	return fmt.Errorf("node %d is separated from node %d for now", node, peer)
+}
+
+// catchUp fetches what the journal may lack. Protocols that guarantee delivery ask anyway.
+func (s *state) catchUp(from gossip.NodeID) {
+	if s.journal != nil && !s.protocol.GuaranteesDelivery {
+		s.step(gossip.Event{Kind: gossip.CatchUp, Peer: from})
+	}
+}
+
 // detach takes a link from its peer, unless another one has replaced it.
 func (s *state) detach(l *link) {
+	if s.overlay != nil {
+		s.endLink(l, l.ended)
+		return
+	}
 	p := s.peer(l.peer)
 	if p == nil || p.link != l {
 		return
 	}
-	p.link = nil
-	for len(l.keepRequests) > 0 {
-		s.receiveKept(l, false)
-	}
+	p.link, p.since, l.isForgotten = nil, s.clock.now, true
+	s.refuseKeeps(l)
 	s.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
 	if l.ended != io.EOF {
 		s.cfg.Log.Warn("link lost", "peer", p.id, "err", l.ended)
@@ -139,7 +162,7 @@ func (n *Node) addPeer(s *state, added wire.Peer) bool {
 		}
 		n.dropPeer(s, id)
 	}
-	p := &peer{id: id}
+	p := &peer{id: id, since: s.clock.now}
 	p.set(added)
 	s.peers = slices.Insert(s.peers, i, p)
 	if s.started {
@@ -150,8 +173,10 @@ func (n *Node) addPeer(s *state, added wire.Peer) bool {
 
 // set changes the weight and the conditions of a peer. Packets that are held already keep their times.
 func (p *peer) set(to wire.Peer) {
-	latency, _ := fault.ParseLatency(to.Latency) // checkPeers accepted it; if there is none, it is 0
-	p.Peer, p.latency = to, latency.Sampler()
+	if p.Peer = to; to.Latency != "" {
+		latency, _ := fault.ParseLatency(to.Latency) // checkPeers accepted it
+		p.latency = latency.Sampler()
+	}
 }
 
 // expectLink tells the core that the link to a peer is down, and dials the peer if its id is higher and it is

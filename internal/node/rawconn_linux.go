@@ -1,10 +1,13 @@
 package node
 
 import (
+	"encoding/binary"
 	"io"
 	"net"
 	"syscall"
 	"unsafe"
+
+	"golang.org/x/sys/unix"
 )
 
 // rawConn is a TCP connection that reads and writes without telling Go's scheduler. The scheduler would wake
@@ -57,6 +60,41 @@ func (c *rawConn) Write(b []byte) (written int, err error) {
 		err = closed
 	}
 	return written, err
+}
+
+// rawDatagrams is the same for a UDP socket of IPv4. An idle node does little else than use it.
+type rawDatagrams struct {
+	net.PacketConn
+	raw rawConn // only to read
+}
+
+func newRawDatagrams(conn net.PacketConn) net.PacketConn {
+	if udp, ok := conn.(*net.UDPConn); ok && udp.LocalAddr().(*net.UDPAddr).IP.To4() != nil {
+		if raw, err := udp.SyscallConn(); err == nil {
+			return &rawDatagrams{conn, rawConn{conn: raw}}
+		}
+	}
+	return conn
+}
+
+// ReadFrom implements net.PacketConn, without the sender's address: anybody can forge that.
+func (c *rawDatagrams) ReadFrom(b []byte) (int, net.Addr, error) {
+	n, err := c.raw.Read(b)
+	return n, nil, err
+}
+
+// WriteTo implements net.PacketConn. It does not wait for room, and does not say if the datagram is lost.
+func (c *rawDatagrams) WriteTo(b []byte, addr net.Addr) (int, error) {
+	udp := addr.(*net.UDPAddr)
+	to := syscall.RawSockaddrInet4{Family: syscall.AF_INET,
+		Port: binary.NativeEndian.Uint16([]byte{byte(udp.Port >> 8), byte(udp.Port)})}
+	if copy(to.Addr[:], udp.IP.To4()) == 0 {
+		return 0, syscall.EAFNOSUPPORT
+	}
+	return len(b), c.raw.conn.Control(func(fd uintptr) {
+		_, _, _ = syscall.RawSyscall6(unix.SYS_SENDTO, fd, uintptr(unsafe.Pointer(unsafe.SliceData(b))),
+			uintptr(len(b)), 0, uintptr(unsafe.Pointer(&to)), unsafe.Sizeof(to))
+	})
 }
 
 // rawCall reads into b, or writes b. The error is a syscall.Errno.

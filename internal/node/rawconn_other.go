@@ -5,3 +5,5 @@ package node
 import "net"
 
 func newRawConn(conn net.Conn) net.Conn { return conn }
+
+func newRawDatagrams(conn net.PacketConn) net.PacketConn { return conn }

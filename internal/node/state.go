@@ -20,7 +20,9 @@ type state struct {
 	core        *gossip.Node
 	protocol    gossip.ProtocolInfo
 	params      []wire.Param
-	peers       peerList // ascending by id; the core has a pointer to it
+	peers       peerList // ascending by id; the core has a pointer to it, unless there is an overlay
+	overlay     *overlay // nil without a membership
+	sampler     gossip.Sampler
 	clock       clock
 	timers      gossip.Timers
 	alarm       *time.Timer // calls fireTimers when the first timer is due
@@ -61,12 +63,20 @@ func newState(cfg Config) (_ *state, err error) {
 	for _, setting := range cfg.Protocol.Settings() {
 		s.params = append(s.params, wire.Param(setting))
 	}
-	if s.core, err = cfg.newCore(&s.peers); err != nil {
+	var peers gossip.Peers = &s.peers
+	if cfg.hasMembership() {
+		s.overlay = new(overlay)
+		peers = &s.overlay.contacts
+	}
+	if s.core, err = cfg.newCore(peers); err != nil {
 		return nil, err
 	}
 	s.parser = wire.NewParser(s.core)
 	s.clock.now = cfg.NotBefore
 	s.clock.tick()
+	if s.overlay != nil {
+		s.overlay.createdAt = s.clock.now
+	}
 	if cfg.DurableDir != "" {
 		err = s.openJournal()
 	}
@@ -75,6 +85,9 @@ func newState(cfg Config) (_ *state, err error) {
 
 // fireTimers passes the timers that are due to the core, and sets the alarm for the next one.
 func (s *state) fireTimers() {
+	if s.overlay != nil {
+		s.sweep()
+	}
 	for {
 		timer, due := s.timers.Due(s.clock.now)
 		if !due {
@@ -93,13 +106,12 @@ func (s *state) setAlarm() {
 
 // receive handles a line from a link. The peer gets an error for a bad one. Its own errors are only logged.
 func (s *state) receive(l *link, line []byte) {
-	p := s.peer(l.peer)
-	if p == nil || p.link != l {
+	if l.isForgotten {
 		return // the link was replaced, or its peer removed: the next link makes up for it
 	}
 	l.heardAt = s.clock.now
 	if err := s.handleLine(l, line); err != nil {
-		s.cfg.Log.Warn("bad line from a peer", "peer", p.id, "err", err)
+		s.cfg.Log.Warn("bad line from a peer", "peer", l.peer, "err", err)
 		s.write(l, wire.AppendJSON(nil, wire.ErrorReply{Error: err.Error()}))
 	}
 }
@@ -108,6 +120,8 @@ func (s *state) handleLine(l *link, line []byte) error {
 	switch payload, isKeep := bytes.CutPrefix(line, []byte(wire.VerbKeep+":")); {
 	case isKeep && utf8.Valid(payload):
 		return s.keep(l, payload)
+	case s.overlay != nil && bytes.HasPrefix(line, []byte(wire.VerbAt+":")):
+		return s.learnAddresses(l.peer, line[len(wire.VerbAt+":"):])
 	case string(line) == keptRequest:
 		s.replyKept(l)
 	case string(line) == keptAll, string(line) == keptNotAll:
@@ -133,7 +147,7 @@ func (s *state) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
 	}
 	if packet.Kind.Payload() {
 		s.traffic.RelaysReceived++
-	} else {
+	} else if !packet.Kind.OfMembership() {
 		s.traffic.ControlReceived++
 	}
 	s.packet = packet
@@ -148,6 +162,7 @@ func (s *state) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 	if s.actions, err = s.core.Step(s.clock.now, ev, s.actions[:0]); err != nil {
 		return nil, err
 	}
+	hasNewPeers := false
 	for i := range s.actions {
 		a := &s.actions[i]
 		switch a.Kind {
@@ -158,14 +173,24 @@ func (s *state) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 			if s.timers.Set(a.At, a.Timer) {
 				s.setAlarm()
 			}
+		case gossip.DropTimer:
+			s.timers.Drop(a.Timer)
+			s.setAlarm()
 		case gossip.Send:
 			s.send(a)
 		case gossip.Conflict, gossip.Replace:
 			s.noteConflict(a)
+		case gossip.Notify:
+			s.noteMember(a)
+		case gossip.NewPeers:
+			hasNewPeers = true
 		}
 	}
 	clear(s.actions) // so that they keep no path in memory
 	s.encoded = gossip.Packet{}
+	if hasNewPeers {
+		s.followPeers()
+	}
 	return delivered, nil
 }
 
@@ -212,7 +237,14 @@ func (s *state) logRepaired() {
 // send puts a packet into the outbox of a peer, or drops it if there is no link or no room. The core makes up
 // for it when the link is up and has room again.
 func (s *state) send(a *gossip.Action) {
+	if a.Packet.Kind.OfMembership() {
+		s.sendOfMembership(a.Peer, a.Packet)
+		return
+	}
 	p := s.peer(a.Peer)
+	if p == nil && s.overlay != nil {
+		p = s.reach(a.Peer)
+	}
 	if p == nil || p.link == nil || p.link.dropping {
 		return
 	}
@@ -242,14 +274,17 @@ func (s *state) send(a *gossip.Action) {
 // carry puts the packet in s.line into the outbox of a peer, or loses it, as the conditions say. It reports
 // false if there is no room. What gets lost counts as sent: the sender does not notice.
 func (s *state) carry(p *peer, limit int) bool {
-	if p.Loss > 0 && rand.Float64() < p.Loss {
-		return true
-	}
-	delay := time.Duration(0)
+	delay, isLost := s.drawFate(p)
+	p.link.sentAt = s.clock.now + delay
+	return isLost || p.link.out.hold(s.line, limit, s.clock.now, delay)
+}
+
+// drawFate draws what the conditions of a peer do to one packet.
+func (s *state) drawFate(p *peer) (delay time.Duration, isLost bool) {
 	if p.Latency != "" && !s.draining {
 		delay = time.Duration(p.latency.Draw(rand.Uint64()))
 	}
-	return p.link.out.hold(s.line, limit, s.clock.now, delay)
+	return delay, p.Loss > 0 && rand.Float64() < p.Loss
 }
 
 // countSent counts the packet in s.line as sent.
@@ -308,7 +343,7 @@ func (s *state) receiveOneShotRelay(payload []byte) error {
 		return err
 	}
 	from := packet.Path.Last()
-	if s.peer(from) == nil {
+	if !s.isPeer(from) {
 		return fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, s.cfg.ID)
 	}
 	return s.receivePacket(from, packet)

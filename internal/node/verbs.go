@@ -42,6 +42,8 @@ var verbs = []handler{
 	{verb: wire.VerbAwait, run: inJSON(await), waits: true},
 	{verb: wire.VerbTrace, run: handleTrace},
 	{verb: wire.VerbDeliveries, run: handleDeliveries},
+	{verb: wire.VerbMembers, run: handleMembers},
+	{verb: wire.VerbSample, run: handleSample},
 	{verb: wire.VerbStop, run: handleStop},
 }
 
@@ -98,6 +100,9 @@ func handleRemove(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 	if err != nil {
 		return err
 	}
+	if n.cfg.hasMembership() {
+		return errOwnPeers
+	}
 	changed := false
 	n.do(func(s *state) { changed = n.dropPeer(s, id) })
 	if !changed {
@@ -107,6 +112,9 @@ func handleRemove(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 }
 
 func connectPeer(_ context.Context, n *Node, p wire.Peer) (any, error) {
+	if n.cfg.hasMembership() {
+		return nil, errOwnPeers
+	}
 	if _, err := n.cfg.checkPeers([]wire.Peer{p}); err != nil {
 		return nil, err
 	}
@@ -128,6 +136,9 @@ func replacePeers(_ context.Context, n *Node, payload json.RawMessage) (any, err
 	peers, err := n.cfg.checkPeers(list)
 	if err != nil {
 		return nil, err
+	}
+	if n.cfg.hasMembership() {
+		return n.change(func(s *state) (bool, error) { return s.setConditions(list), nil })
 	}
 	return n.change(func(s *state) (bool, error) { return n.setPeers(s, peers), nil })
 }
@@ -157,8 +168,10 @@ func ready(ctx context.Context, n *Node, wait wire.ReadyRequest) (any, error) {
 		return nil, err
 	}
 	defer cancel()
-	down := n.Ready(ctx)
-	return wire.ReadyReply{Ready: len(down) == 0, Down: down}, nil
+	var r wire.ReadyReply
+	n.Ready(ctx)
+	n.do(func(s *state) { r.Ready, r.Down = s.isReady(), s.linksDown() })
+	return r, nil
 }
 
 func handleStop(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
@@ -210,6 +223,9 @@ func (s *state) status() wire.Status {
 		if p.link != nil {
 			status.Peers[i].Link = wire.LinkUp
 		}
+	}
+	if s.overlay != nil {
+		s.describeMembers(&status)
 	}
 	if estimate, ok := s.core.Estimate(); ok {
 		status.Estimate = &estimate

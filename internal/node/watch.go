@@ -68,10 +68,16 @@ func (w *watcher) delivered(node int, now time.Duration, a *gossip.Action) {
 }
 
 func (s *state) reportLink(peer gossip.NodeID, state string) {
+	e := wire.Event{Event: wire.LinkEvent, Peer: int(peer), Link: state}
+	s.report(e, func(q wire.WatchRequest) bool { return q.Links })
+}
+
+// report passes an event of this moment to the watchers that want it.
+func (s *state) report(e wire.Event, wants func(wire.WatchRequest) bool) {
 	for _, w := range s.watchers {
-		if w.query.Links {
-			at := int64(s.clock.tick())
-			w.add(wire.Event{Event: wire.LinkEvent, Node: s.cfg.ID, TimeNS: at, Peer: int(peer), Link: state})
+		if wants(w.query) {
+			e.Node, e.TimeNS = s.cfg.ID, int64(s.clock.tick())
+			w.add(e)
 		}
 	}
 }

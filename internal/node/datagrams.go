@@ -1,0 +1,117 @@
+package node
+
+import (
+	"bytes"
+	"crypto/hmac"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"time"
+
+	"gossip/internal/gossip"
+	"gossip/internal/wire"
+)
+
+const (
+	// maxDatagram fits into one frame of most networks, in bytes.
+	maxDatagram = 1400
+	// MinKeySize is the least size of Config.Key, in bytes.
+	MinKeySize = 16
+)
+
+// header returns the first line of a datagram. Anybody can catch those for a dead node. So the MAC also
+// covers the receiver, the start of the network and the time: they are of no use elsewhere, or when the node
+// is back.
+func (c Config) header(from, to gossip.NodeID, at time.Duration, body []byte) []byte {
+	mac := hmac.New(sha256.New, c.Key)
+	fmt.Fprintf(mac, "%d %d %d %s\n%s", from, to, at, c.StartID, body)
+	return fmt.Appendf(nil, "%s:%d,%d,%x\n", wire.VerbFrom, from, at, mac.Sum(nil))
+}
+
+// sendOfMembership sends a packet of the membership. On a link it gets room beyond the limit: a peer that is
+// slow must not take this node for dead.
+func (s *state) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
+	s.traffic.MemberSent++
+	s.traffic.MemberBytesSent += int64(wire.Size(p))
+	s.line = wire.AppendPacket(s.appendAddresses(s.line[:0], p.Control.Members.List), p)
+	s.encoded = gossip.Packet{}
+	if !p.Datagram() || !s.sendDatagram(to, s.line) {
+		s.carry(s.reach(to), 2*s.cfg.OutboxLimit)
+	}
+}
+
+// sendDatagram reports false if the lines have to take a link instead.
+func (s *state) sendDatagram(to gossip.NodeID, body []byte) bool {
+	socket, known := s.cfg.Datagrams, s.overlay.directory.addr(to)
+	if known == "" {
+		return s.peer(to) == nil // else it is lost
+	}
+	addr, err := netip.ParseAddrPort(known) // to look up a name could block
+	datagram := append(s.cfg.header(s.core.ID(), to, s.clock.now, body), body...)
+	if socket == nil || err != nil || len(datagram) > maxDatagram {
+		return false
+	}
+	write := func() { _, _ = socket.WriteTo(datagram, net.UDPAddrFromAddrPort(addr)) } // it may get lost
+	var way peer
+	way.set(wire.Peer{Conditions: s.overlay.conditions[to]})
+	switch delay, isLost := s.drawFate(&way); {
+	case isLost || way.Separated:
+	case delay > 0:
+		time.AfterFunc(delay, write)
+	default:
+		write()
+	}
+	return true
+}
+
+// readDatagrams serves the UDP socket until it is closed. Strangers get no answer, and never take the lock.
+func (n *Node) readDatagrams() {
+	buffer := make([]byte, maxDatagram)
+	for {
+		size, _, err := n.cfg.Datagrams.ReadFrom(buffer)
+		if errors.Is(err, net.ErrClosed) {
+			return
+		}
+		if err == nil {
+			err = n.receiveDatagram(buffer[:size])
+		}
+		if err != nil {
+			n.cfg.Log.Warn("datagram refused", "err", err)
+		}
+	}
+}
+
+func (n *Node) receiveDatagram(datagram []byte) error {
+	end := bytes.IndexByte(datagram, '\n') + 1
+	header, body := datagram[:end], datagram[end:]
+	var from gossip.NodeID
+	var at time.Duration
+	_, err := fmt.Sscanf(string(header), wire.VerbFrom+":%d,%d,", &from, &at)
+	if err != nil || !hmac.Equal(header, n.cfg.header(from, gossip.NodeID(n.cfg.ID), at, body)) {
+		return errors.New("it is not signed with the key of the network")
+	}
+	n.do(func(s *state) {
+		if at >= s.overlay.createdAt {
+			err = s.receiveSigned(from, body)
+		}
+	})
+	return err
+}
+
+func (s *state) receiveSigned(from gossip.NodeID, body []byte) error {
+	addresses, line, _ := bytes.Cut(bytes.TrimPrefix(body, []byte(wire.VerbAt+":")), []byte("\n"))
+	if err := s.learnAddresses(from, addresses); err != nil {
+		return err
+	}
+	packet, err := s.parser.Line(bytes.TrimSuffix(line, []byte("\n")))
+	if err != nil {
+		return err
+	}
+	if !packet.Kind.OfMembership() {
+		return fmt.Errorf("%s needs a link", packet.Kind.Verb())
+	}
+	packet.Control.Members.Datagram = true
+	return s.receivePacket(from, packet)
+}

@@ -1,0 +1,108 @@
+package node
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"slices"
+
+	"gossip/internal/gossip"
+	"gossip/internal/wire"
+)
+
+// members returns the other nodes that this one knows, ascending. Static peers without a link are suspect.
+func (s *state) members() (members []gossip.Member) {
+	if s.overlay != nil {
+		byID := func(a, b gossip.Member) int { return cmp.Compare(a.ID, b.ID) }
+		return slices.SortedFunc(s.core.Members(), byID)
+	}
+	for _, p := range s.peers {
+		m := gossip.Member{ID: p.id, Since: p.since}
+		if p.link == nil {
+			m.State, m.Cause = gossip.Suspect, gossip.LinkLost
+		}
+		members = append(members, m)
+	}
+	return members
+}
+
+func (s *state) addrOf(member gossip.NodeID) string {
+	if s.overlay != nil {
+		return s.overlay.directory.addr(member)
+	}
+	return s.peer(member).Addr
+}
+
+// isPeer reports whether the protocol sends to a node.
+func (s *state) isPeer(id gossip.NodeID) bool {
+	if s.overlay != nil {
+		return s.core.IsPeer(id)
+	}
+	return s.peer(id) != nil
+}
+
+func handleMembers(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
+	all := []wire.Member{{ID: n.cfg.ID, Addr: n.cfg.Addr, State: gossip.Alive.String(), Cause: "itself",
+		SinceNS: n.started.UnixNano()}}
+	n.do(func(s *state) {
+		for _, m := range s.members() {
+			member := wire.Member{
+				ID: int(m.ID), Addr: s.addrOf(m.ID), State: m.State.String(), SinceNS: int64(m.Since),
+				By: int(m.By), Cause: m.Cause.String(), Peer: s.isPeer(m.ID), Age: s.core.Age(m, s.clock.now),
+			}
+			if s.cfg.Protocol.Membership().FullView {
+				member.Incarnation = m.Number
+			}
+			all = append(all, member)
+		}
+	})
+	slices.SortFunc(all, func(a, b wire.Member) int { return a.ID - b.ID })
+	return reply(out, wire.MembersReply{Node: n.cfg.ID, Members: all})
+}
+
+func handleSample(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
+	count, order, err := wire.ParseSample(payload)
+	if err != nil {
+		return err
+	}
+	peers := []wire.SampledPeer{}
+	n.do(func(s *state) {
+		isDoubtful := func(m gossip.Member) bool { return m.State != gossip.Alive }
+		living := slices.DeleteFunc(s.members(), isDoubtful)
+		for i, m := range living {
+			living[i].Number = s.core.Age(m, s.clock.now)
+		}
+		for _, m := range s.sampler.Sample(s.core, living, count, order) {
+			peers = append(peers, wire.SampledPeer{ID: int(m.ID), Addr: s.addrOf(m.ID), Age: m.Number})
+		}
+	})
+	return reply(out, wire.SampleReply{Node: n.cfg.ID, Peers: peers})
+}
+
+// describeMembers fills in the peers and the members of a node with a membership. A peer counts as linked,
+// since the first packet would open a link.
+func (s *state) describeMembers(status *wire.Status) {
+	ids := [...][]int{gossip.Alive: {}, gossip.Suspect: {}, gossip.Dead: {}, gossip.Left: {}}
+	status.Peers = []wire.PeerStatus{}
+	for _, m := range s.members() {
+		ids[m.State] = append(ids[m.State], int(m.ID))
+		if s.isPeer(m.ID) {
+			p := wire.Peer{ID: int(m.ID), Addr: s.addrOf(m.ID), Conditions: s.overlay.conditions[m.ID]}
+			status.Peers = append(status.Peers, wire.PeerStatus{Peer: p, Link: wire.LinkUp})
+		}
+	}
+	status.Membership = s.cfg.Protocol.Membership().Name
+	status.Members = &wire.MemberSummary{Alive: len(ids[gossip.Alive]), Suspect: ids[gossip.Suspect],
+		Dead: ids[gossip.Dead], Left: ids[gossip.Left]}
+}
+
+// noteMember tells the log and the watchers that the core has changed its mind about a member.
+func (s *state) noteMember(a *gossip.Action) {
+	e := wire.Event{Event: wire.MemberEvent, Peer: int(a.Peer), Member: a.State.String(),
+		Cause: a.Cause.String()}
+	if m, _ := s.core.Member(a.Peer); a.Cause == gossip.Told {
+		e.From = int(cmp.Or(m.By, a.Peer))
+	}
+	s.cfg.Log.Info("member is "+e.Member, "member", e.Peer, "cause", e.Cause, "by", e.From)
+	s.report(e, func(q wire.WatchRequest) bool { return q.Members })
+}
