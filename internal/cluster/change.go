@@ -197,12 +197,15 @@ func (s *State) informNode(ctx context.Context, node NodeState) (changed bool, e
 	defer c.Close()
 	request, cancel := requestContext(ctx, node.cpuTicks)
 	defer cancel()
-	return c.SetPeers(request, s.Peers(node.ID))
+	return c.SetPeers(request, s.peersToSend(node.ID, false))
 }
 
 // awaitLinks waits for the links from a node to its peers among ids, except to those that were not
 // informed, are dead or suspended, or are kept apart by a fault.
 func (s *State) awaitLinks(ctx context.Context, id int, ids []int) error {
+	if s.HasMembership() {
+		return s.awaitJoined(ctx, id)
+	}
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout(len(ids), 0))
 	defer cancel()
 	node, _ := s.node(id)

@@ -10,6 +10,9 @@
 //	5  the lifeline: a pipe that all nodes share, from which each reads one byte
 //	6  the lock of the network, which the node holds until it knows that it stays
 //
+// With a membership it also gets its UDP port (7), its contacts (8), and the gate (9): a pipe that ends when
+// all nodes are ready, so that they begin together.
+//
 // When all nodes are ready, Start writes the state file, and then one byte for each node into the
 // lifeline. From then on the nodes run without the starter. If the starter dies before, the lifeline ends,
 // and the nodes exit unless the state file has them. With StartOptions.EndWithParent they always end with the
@@ -47,6 +50,7 @@
 //
 //	<network>/network.json       the state file (State): written aside, flushed and renamed
 //	<network>/lock               locked by flock while a command changes the network; holds its process id
+//	<network>/key                signs datagrams, if the network has a membership
 //	<network>/node-<id>.log      the node's standard output and error; older lines are in node-<id>.log.1
 //	<network>/journals-<time>/   a node-<id>.journal with the messages of each node, if the network is durable
 //

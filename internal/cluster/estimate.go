@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"math"
+	"time"
 
 	"gossip/internal/human"
 	"gossip/internal/problem"
@@ -90,6 +91,26 @@ func (c Cost) checkLinks(m limits) error {
 			WithHint(fewerNodesHint + ", or raise the limit (ulimit -n)")
 	}
 	return nil
+}
+
+// checkCores refuses nodes whose membership could keep all cores busy. They would take each other for dead,
+// and that is still more work.
+func checkCores(nodes int, period time.Duration, cores int) error {
+	const (
+		perPeriod = time.Millisecond     // of a core, for an idle node
+		toMend    = 4 * time.Millisecond // in a second, while many nodes come and go
+	)
+	if period == 0 {
+		return nil
+	}
+	most := cores * int(time.Second/(perPeriod*time.Second/period+toMend*time.Second/max(period,
+		time.Second)))
+	if nodes <= most {
+		return nil
+	}
+	return problem.Usagef("with a membership whose interval is %v, %s can keep up with %s, not %s", period,
+		human.Count(cores, "core"), human.Count(most, "node"), human.Thousands(nodes)).
+		WithHint("use fewer nodes, a longer interval (gossip describe-membership), or gossip simulate")
 }
 
 func thisMachine() limits {

@@ -3,6 +3,7 @@ package cluster
 import (
 	"math"
 	"testing"
+	"time"
 
 	"gossip/internal/problem"
 
@@ -55,4 +56,10 @@ func TestThisMachine(t *testing.T) {
 	assert.Positive(t, m.tasks)
 	assert.Positive(t, m.files)
 	assert.NoError(t, Cost{1, 0, 0}.Check())
+}
+
+func TestAMembershipMustNotKeepAllCoresBusy(t *testing.T) {
+	assert.NoError(t, checkCores(100_000, 0, 2), "static")
+	assert.NoError(t, checkCores(1000, 5*time.Second, 2))
+	assert.ErrorContains(t, checkCores(1000, time.Second, 2), "2 cores can keep up with 400 nodes, not 1,000")
 }

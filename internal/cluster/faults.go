@@ -208,7 +208,7 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(Fault) bool, beg
 		next.Nodes = slices.Clone(s.Nodes) // with the new processes
 		next.endOutage(restarted...)
 		for i, node := range next.Nodes {
-			if !slices.Equal(before.Peers(node.ID), next.Peers(node.ID)) {
+			if !slices.Equal(before.peersToSend(node.ID, false), next.peersToSend(node.ID, false)) {
 				next.Nodes[i].NotInformed = true
 			}
 		}
@@ -260,6 +260,9 @@ func (s *State) inFault(kind fault.ChangeKind, id int) bool {
 		return f.Kind == kind && slices.Contains(f.Nodes, id)
 	})
 }
+
+// Kill ends the processes of nodes. Unlike a crash it records nothing, so it happens at once.
+func (n *Network) Kill(ids []int) { n.state.signal(ids, unix.SIGKILL) }
 
 // signal sends a signal to the processes of nodes, and waits for its effect. Dead nodes need none.
 func (s *State) signal(ids []int, sig unix.Signal) {

@@ -10,7 +10,7 @@ import (
 )
 
 // Graph returns the graph of the living nodes, as they report it now, and the stalled nodes, ascending. An
-// edge needs the reports of both ends; if one is stalled, the other one is enough.
+// edge needs the reports of both ends; if one is stalled, or with a membership, one is enough.
 func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, err error) {
 	if err := n.reloadState(); err != nil {
 		return nil, nil, err
@@ -63,11 +63,13 @@ func graphOf(infos []NodeInfo) (*topology.Graph, error) {
 			weights[[2]int{node.ID, p.ID}] = cmp.Or(p.Weight, 1)
 		}
 	}
+	hasViews := slices.ContainsFunc(infos, func(node NodeInfo) bool { return node.Members != nil })
 	var edges [][2]int32
 	for pair := range weights {
 		a, b := pair[0], pair[1]
 		mutual := weights[[2]int{b, a}] != 0
-		if states[b] == NodeStalled || mutual && a < b { // a < b: each edge once
+		oneIsEnough := states[b] == NodeStalled || hasViews && states[b] == NodeRunning
+		if !mutual && oneIsEnough || mutual && a < b { // a < b: each edge once
 			edges = append(edges, [2]int32{int32(a), int32(b)})
 		}
 	}
@@ -109,6 +111,9 @@ func (n *Network) changeEdge(ctx context.Context, a, b int, connected bool) (rep
 	report.A, report.B, report.Connected = a, b, connected
 	if a == b {
 		return report, problem.Usagef("a node is not its own peer").WithHint("name two different nodes")
+	}
+	if err := n.state.checkStatic(); err != nil {
+		return report, err
 	}
 	ends := []int{a, b}
 	err = n.update(ctx, func(s *State) (err error) {

@@ -22,6 +22,9 @@ const (
 	reportFD
 	lifelineFD
 	lockFD
+	datagramsFD // only with a membership, like the next two
+	contactsFD
+	gateFD
 )
 
 // handoverVariable is the environment variable that has the spawnInfo, as JSON.
@@ -59,8 +62,32 @@ func TakeOver() (*Handover, error) {
 	return in, nil
 }
 
-// Now returns the time of the network, since the Unix epoch. It is later than that of the machine if the
-// machine's clock was set back.
+// ForMembership returns the UDP socket and the contacts of a node with a membership.
+func (in *Handover) ForMembership() (_ net.PacketConn, contacts []wire.Peer, _ error) {
+	socket, list := os.NewFile(datagramsFD, "datagrams"), os.NewFile(contactsFD, "contacts")
+	defer socket.Close() // the result has a copy
+	defer list.Close()
+	if err := json.NewDecoder(list).Decode(&contacts); err != nil {
+		return nil, nil, fmt.Errorf("read the contacts: %w", err)
+	}
+	datagrams, err := net.FilePacketConn(socket)
+	return datagrams, contacts, err
+}
+
+// AwaitOthers tells the starter that this process is ready, and waits until all are, or the starter has
+// ended. Nodes with a membership begin together: else the first would bury those that do not run yet.
+func (in *Handover) AwaitOthers() error {
+	if err := in.Ready(); err != nil {
+		return err
+	}
+	gate := os.NewFile(gateFD, "gate")
+	defer gate.Close()
+	_, err := io.Copy(io.Discard, gate)
+	return err
+}
+
+// Now returns// Now returns the time of the network, since the Unix epoch. It is later than that of the
+// machine if the machine's clock was set back.
 func (in *Handover) Now() time.Duration { return time.Duration(in.info.BootNS) + uptime() }
 
 // Log returns the log of the node.
@@ -88,7 +115,7 @@ func (in *Handover) AwaitTurn(ctx context.Context) ([]wire.Peer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.Peers(in.info.Before.ID), nil
+	return s.peersToSend(in.info.Before.ID, true), nil
 }
 
 // recordedIn returns the state of the network if it has this process, else nil.

@@ -106,9 +106,13 @@ func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (NodeSt
 	for _, peer := range peers {
 		next.connect(id, peer)
 	}
+	concerned := append([]int{id}, peers...)
+	if next.HasMembership() && len(next.Faults) > 0 { // any node may meet the new one
+		concerned = next.ids()
+	}
 	err = n.startNodes(ctx, &next, []int{id}, ports{p}, func() error {
 		return n.changeOrRevert(ctx, func() error {
-			_, err := n.changePeers(ctx, next, append([]int{id}, peers...))
+			_, err := n.changePeers(ctx, next, concerned)
 			return err
 		})
 	})
@@ -131,7 +135,7 @@ func (s *State) bindNewPort(ctx context.Context, portNumber *int) (port, error) 
 		return port{}, problem.Usagef("node %d cannot listen on port %d: ports end at %d", s.NextID, wanted,
 			lastPort).WithHint(hint)
 	}
-	p, err := bindNode(ctx, address(s.Host, wanted), s.NextID)
+	p, err := s.bindNode(ctx, address(s.Host, wanted), s.NextID)
 	if cause, ok := errors.AsType[*problem.Error](err); ok && cause.Kind == problem.Busy {
 		cause.Hint = hint
 	}

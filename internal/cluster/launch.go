@@ -31,6 +31,8 @@ type launch struct {
 	*Network
 	next         *State   // of the network; spawn records the processes in it
 	null         *os.File // standard input of the nodes
+	gate         *os.File // closed when all nodes are ready
+	gateRead     *os.File // its other end, for the nodes
 	ready        *os.File // the nodes report here that they are ready
 	readyWrite   *os.File // its other end, for the nodes
 	lifelineRead *os.File // the end of the lifeline that the nodes read
@@ -44,7 +46,7 @@ func (n *Network) launch(next *State, do func(l *launch) error) (err error) {
 	l := &launch{Network: n, next: next}
 	var lifeline *os.File
 	defer func() {
-		for _, f := range []*os.File{l.null, l.ready, l.readyWrite, l.lifelineRead} {
+		for _, f := range []*os.File{l.null, l.gate, l.gateRead, l.ready, l.readyWrite, l.lifelineRead} {
 			f.Close() // does nothing if f is nil
 		}
 		for _, c := range l.children {
@@ -52,6 +54,9 @@ func (n *Network) launch(next *State, do func(l *launch) error) (err error) {
 		}
 	}()
 	if l.null, err = os.Open(os.DevNull); err == nil {
+		l.gateRead, l.gate, err = os.Pipe()
+	}
+	if err == nil {
 		l.ready, l.readyWrite, err = os.Pipe()
 	}
 	if err == nil {
@@ -88,7 +93,7 @@ func (l *launch) isRecorded() bool {
 // does not reach it. It gets none of the starter's streams, so that nobody who reads them waits for the
 // node.
 func (l *launch) spawn(node *NodeState, p port, peers []wire.Peer) error {
-	defer p.file.Close()
+	defer p.close()
 	program := l.dir.Executable
 	if program == "" {
 		var err error
@@ -108,10 +113,19 @@ func (l *launch) spawn(node *NodeState, p port, peers []wire.Peer) error {
 	if l.next.Durable {
 		line = append(line, "--durable", l.journalDir())
 	}
+	files := []*os.File{l.null, log, log, p.file, l.readyWrite, l.lifelineRead, l.lock.File}
+	if l.next.HasMembership() {
+		contacts, err := l.contactsFile(node.ID)
+		if err != nil {
+			return stateFailed(err, "write the contacts of node %d", node.ID)
+		}
+		defer contacts.Close()
+		line, files = append(line, "--key-file", l.keyPath()), append(files, p.udp, contacts, l.gateRead)
+	}
 	started, err := os.StartProcess(program, line, &os.ProcAttr{
 		Dir:   "/", // so that other file systems can be unmounted
 		Env:   append(environment(os.Environ()), handoverVariable+"="+string(info)),
-		Files: []*os.File{l.null, log, log, p.file, l.readyWrite, l.lifelineRead, l.lock.File},
+		Files: files,
 		Sys:   &syscall.SysProcAttr{Setsid: true},
 	})
 	if err != nil {
@@ -149,6 +163,9 @@ func (s *State) commandLine(program string, node NodeState, peers []wire.Peer) [
 		line = append(line, "--param", name+"="+s.Params[name])
 	}
 	line = append(line, s.NodeArgs...)
+	if s.HasMembership() {
+		return append(line, "--membership", s.Membership)
+	}
 	for _, p := range peers {
 		word := fmt.Sprintf("%d=%s", p.ID, p.Addr)
 		if p.Weight != 0 {
@@ -209,7 +226,7 @@ func (l *launch) waitReady(ctx context.Context, timeout time.Duration,
 			}
 		}
 	}
-	return nil
+	return l.gate.Close()
 }
 
 func (l *launch) startError(id int, reason string) error {

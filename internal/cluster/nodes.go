@@ -35,6 +35,8 @@ type NodeInfo struct {
 	PSSBytes int64        `json:"pss_bytes"` // proportional share of the memory; 0 where unknown
 	Traffic  wire.Traffic `json:"traffic"`
 
+	Members *wire.MemberSummary `json:"members,omitempty"` // nil without a membership
+
 	Uptime  time.Duration `json:"-"`
 	Problem error         `json:"-"` // why it does not reply
 	Status  wire.Status   `json:"-"` // the complete reply of the node
@@ -99,7 +101,7 @@ func (s *State) snapshot(ctx context.Context, node NodeState) NodeInfo {
 		}
 	}
 	info.Messages, info.Unread, info.Traffic = info.Status.Messages, info.Status.Unread, info.Status.Traffic
-	info.Full = info.Status.Full
+	info.Full, info.Members = info.Status.Full, info.Status.Members
 	info.Uptime = time.Since(time.Unix(0, info.Status.StartedNS))
 	return info
 }

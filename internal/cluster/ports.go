@@ -34,33 +34,59 @@ const (
 type port struct {
 	addr string // host:port
 	file *os.File
+	udp  *os.File // the UDP port of the same number; only for a membership
+}
+
+func (p port) close() {
+	p.file.Close()
+	p.udp.Close() // does nothing if it is nil
 }
 
 // bindPort binds the port of an address; 0 takes any free one. With beside, a node may still listen on it.
 // Only processes of the same user can share a port in this way.
-func bindPort(ctx context.Context, addr string, beside bool) (port, error) {
-	network := "tcp"
+func bindPort(ctx context.Context, addr string, beside, withUDP bool) (port, error) {
+	version := ""
 	if ip, err := netip.ParseAddrPort(addr); err == nil && ip.Addr().Is4() {
-		network = "tcp4" // else 0.0.0.0 would listen on every IPv6 address, too
+		version = "4" // else 0.0.0.0 would listen on every IPv6 address, too
 	}
 	var config net.ListenConfig
 	if beside {
 		config.Control = func(_, _ string, socket syscall.RawConn) error { return allowSharing(socket) }
 	}
-	listener, err := config.Listen(ctx, network, addr)
+	listener, err := config.Listen(ctx, "tcp"+version, addr)
 	if err != nil {
 		return port{}, err
 	}
 	defer listener.Close()
-	socket, err := listener.(*net.TCPListener).SyscallConn()
+	p := port{addr: listener.Addr().String()}
+	if p.file, err = fileToShare(listener.(*net.TCPListener)); err != nil || !withUDP {
+		return p, err
+	}
+	datagrams, err := config.ListenPacket(ctx, "udp"+version, p.addr)
 	if err == nil {
-		err = allowSharing(socket) // only now, so that the port of another network counts as taken
+		defer datagrams.Close()
+		p.udp, err = fileToShare(datagrams.(*net.UDPConn))
 	}
 	if err != nil {
-		return port{}, err
+		p.close()
 	}
-	file, err := listener.(*net.TCPListener).File() // a duplicate, so that the socket outlives the listener
-	return port{addr: listener.Addr().String(), file: file}, err
+	return p, err
+}
+
+// fileToShare returns a duplicate of a bound socket, which outlives it. Sharing is allowed only now, so that
+// the port of another network counts as taken.
+func fileToShare(bound interface {
+	syscall.Conn
+	File() (*os.File, error)
+}) (*os.File, error) {
+	socket, err := bound.SyscallConn()
+	if err == nil {
+		err = allowSharing(socket)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return bound.File()
 }
 
 func allowSharing(socket syscall.RawConn) (err error) {
@@ -70,8 +96,8 @@ func allowSharing(socket syscall.RawConn) (err error) {
 	return cmp.Or(closed, err)
 }
 
-func bindNode(ctx context.Context, addr string, id int) (port, error) {
-	p, err := bindPort(ctx, addr, false)
+func (s *State) bindNode(ctx context.Context, addr string, id int) (port, error) {
+	p, err := bindPort(ctx, addr, false, s.HasMembership())
 	if err != nil {
 		return port{}, portError(ctx, err, addr, id)
 	}
@@ -84,13 +110,13 @@ type ports []port
 // close closes the ports in this process. A node that has taken over its port keeps it.
 func (ps ports) close() {
 	for _, p := range ps {
-		p.file.Close()
+		p.close()
 	}
 }
 
 // bindPorts binds the port origin + id for each node, or none at all, and returns the origin. Origin 0
 // finds a free block, at random, so that two starts at once seldom try the same one.
-func bindPorts(ctx context.Context, host string, origin int, ids []int) (ports, int, error) {
+func bindPorts(ctx context.Context, host string, origin int, ids []int, withUDP bool) (ports, int, error) {
 	low, high := origin, origin
 	if last := ids[len(ids)-1]; origin == 0 {
 		if low, high = freeRange(last, ephemeralStart()); low > high {
@@ -100,7 +126,7 @@ func bindPorts(ctx context.Context, host string, origin int, ids []int) (ports, 
 	}
 	for try := 1; ; try++ {
 		origin = low + rand.IntN(high-low+1)
-		bound, err := bindBlock(ctx, host, origin, ids)
+		bound, err := bindBlock(ctx, host, origin, ids, withUDP)
 		if err == nil {
 			return bound, origin, nil
 		}
@@ -113,9 +139,10 @@ func bindPorts(ctx context.Context, host string, origin int, ids []int) (ports, 
 
 // bindBlock binds origin + id for every id. If one fails, it closes and returns those before: their number
 // tells which id failed.
-func bindBlock(ctx context.Context, host string, origin int, ids []int) (bound ports, err error) {
+func bindBlock(ctx context.Context, host string, origin int, ids []int, withUDP bool) (
+	bound ports, err error) {
 	for _, id := range ids {
-		p, err := bindPort(ctx, address(host, origin+id), false)
+		p, err := bindPort(ctx, address(host, origin+id), false, withUDP)
 		if err != nil {
 			bound.close()
 			return bound, err

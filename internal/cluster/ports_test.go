@@ -13,7 +13,7 @@ import (
 
 func TestFreeBlock(t *testing.T) {
 	ids := []int{1, 2, 3, 9}
-	bound, origin, err := bindPorts(t.Context(), "127.0.0.1", 0, ids)
+	bound, origin, err := bindPorts(t.Context(), "127.0.0.1", 0, ids, false)
 	require.NoError(t, err)
 	defer bound.close()
 	assert.GreaterOrEqual(t, origin, firstFreePort)
@@ -41,12 +41,12 @@ func mustResolve(t *testing.T, addr string) *net.TCPAddr {
 }
 
 func TestBlockIsAllOrNothing(t *testing.T) {
-	bound, origin, err := bindPorts(t.Context(), "127.0.0.1", 0, []int{1, 2, 3})
+	bound, origin, err := bindPorts(t.Context(), "127.0.0.1", 0, []int{1, 2, 3}, false)
 	require.NoError(t, err)
 	defer bound.close()
 	bound[0].file.Close()
 	bound[1].file.Close()
-	_, _, err = bindPorts(t.Context(), "127.0.0.1", origin, []int{1, 2, 3})
+	_, _, err = bindPorts(t.Context(), "127.0.0.1", origin, []int{1, 2, 3}, false)
 	require.ErrorIs(t, err, problem.Busy)
 	becomesFree(t, bound[0].addr)
 	becomesFree(t, bound[1].addr)
@@ -70,7 +70,7 @@ func TestFreeRange(t *testing.T) {
 }
 
 func TestPortsOnIPv6(t *testing.T) {
-	bound, _, err := bindPorts(t.Context(), "::1", 0, []int{1, 2})
+	bound, _, err := bindPorts(t.Context(), "::1", 0, []int{1, 2}, false)
 	if err != nil {
 		assert.ErrorIs(t, err, problem.Invalid, "a machine without IPv6 says so")
 		return
@@ -83,7 +83,7 @@ func TestPortsOnIPv6(t *testing.T) {
 
 // 0.0.0.0 means every IPv4 address, and no IPv6 address.
 func TestPortsOnAnyIPv4(t *testing.T) {
-	bound, _, err := bindPorts(t.Context(), "0.0.0.0", 0, []int{1})
+	bound, _, err := bindPorts(t.Context(), "0.0.0.0", 0, []int{1}, false)
 	require.NoError(t, err)
 	defer bound.close()
 	assert.True(t, strings.HasPrefix(bound[0].addr, "0.0.0.0:"), bound[0].addr)

@@ -42,7 +42,9 @@ func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (Remo
 			report.Stopped = true
 			return n.dir.endNodes(ctx, s)
 		}
-		report.Neighbors = s.PeerIDs(id)
+		if !s.HasMembership() { // else its peers replace it themselves
+			report.Neighbors = s.PeerIDs(id)
+		}
 		if o.Rewire {
 			nodes, err := s.snapshots(ctx, others)
 			if err != nil {

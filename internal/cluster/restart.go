@@ -41,6 +41,9 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 		node, _ = s.node(id)
 		info := s.snapshot(ctx, node)
 		report.Node, report.Addr, report.PID, report.Unreachable = id, node.Addr, node.PID, info.Down
+		if s.HasMembership() {
+			report.Peers = info.Peers
+		}
 		report.Damage = info.Status.Damage
 		return info.Problem
 	})
@@ -57,7 +60,7 @@ func (n *Network) replaceProcess(ctx context.Context, old NodeState, was NodeSta
 			defer c.Close()
 		}
 	}
-	p, err := bindPort(ctx, old.Addr, alive(old))
+	p, err := bindPort(ctx, old.Addr, alive(old), n.state.HasMembership())
 	if err != nil {
 		failed := nothingChanged(ctx, portError(ctx, err, old.Addr, old.ID))
 		return false, problem.WithHint(failed, fmt.Sprintf("gossip restart-node %d tries again", old.ID))
@@ -86,7 +89,7 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 		if err != nil || alive(node) {
 			continue
 		}
-		p, err := bindNode(ctx, node.Addr, id)
+		p, err := n.state.bindNode(ctx, node.Addr, id)
 		if err != nil {
 			bound.close()
 			return problem.WithHint(err, "when the port is free, gossip heal tries again")
@@ -108,6 +111,9 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 // rejoin waits until the new processes of nodes answer, and informs their peers, which may have missed a
 // change.
 func (n *Network) rejoin(ctx context.Context, ids []int) error {
+	if n.state.HasMembership() {
+		return nil // they read their contacts in the state file, and find their peers themselves
+	}
 	if _, err := n.inform(ctx, ids); err != nil {
 		return err
 	}

@@ -44,7 +44,7 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	if err != nil {
 		return nil, nil, err
 	}
-	s.EndedNS, s.Died, s.Stopping = 0, false, false
+	s.EndedNS, s.Died, s.Stopping, s.Resumed = 0, false, false, true
 	s.Faults = slices.DeleteFunc(s.Faults, func(f Fault) bool { return f.Kind != 0 })
 	if s.BootID != bootID() {
 		s.BootNS = 0
@@ -104,12 +104,12 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*State, er
 func (s *State) bindAgain(ctx context.Context, o ResumeOptions) (bound ports, err error) {
 	if o.MovePorts {
 		if err = checkPorts(o.PortsOrigin, s.NextID-1); err == nil {
-			bound, s.PortsOrigin, err = bindPorts(ctx, s.Host, o.PortsOrigin, s.ids())
+			bound, s.PortsOrigin, err = bindPorts(ctx, s.Host, o.PortsOrigin, s.ids(), s.HasMembership())
 		}
 		return bound, err
 	}
 	for _, node := range s.Nodes {
-		p, err := bindNode(ctx, node.Addr, node.ID)
+		p, err := s.bindNode(ctx, node.Addr, node.ID)
 		if err != nil {
 			return bound, err
 		}

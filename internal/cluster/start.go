@@ -10,6 +10,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"time"
 
@@ -28,9 +29,10 @@ type StartOptions struct {
 	Host        string // address to listen on; empty means 127.0.0.1
 	PortsOrigin int    // node i listens on this + i; 0 finds a free block
 
-	Protocol string            // of every node, also of those added later; empty means the default
-	Params   map[string]string // of the protocol
-	NodeArgs []string          // further arguments of every node; absolute paths only
+	Protocol   string            // of every node, also of those added later; empty means the default
+	Membership string            // likewise
+	Params     map[string]string // of both
+	NodeArgs   []string          // further arguments of every node; absolute paths only
 
 	Durable bool // the nodes keep journals, and Resume can bring the network back
 
@@ -85,6 +87,12 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 	if err := costOf(o.Graph).Check(); err != nil {
 		return nil, err
 	}
+	protocol, err := gossip.NewProtocolOver(o.Membership, o.Protocol, o.Params)
+	if err == nil { // else the nodes say what is wrong
+		if err := checkCores(o.Graph.Len(), protocol.Period(), runtime.NumCPU()); err != nil {
+			return nil, err
+		}
+	}
 	lock, err := d.lock(ctx, o.Network, lockWait)
 	if err != nil {
 		return nil, err
@@ -94,7 +102,8 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 		return nil, err
 	}
 	ids := slices.Collect(o.Graph.IDs())
-	bound, origin, err := bindPorts(ctx, o.Host, o.PortsOrigin, ids)
+	bound, origin, err := bindPorts(ctx, o.Host, o.PortsOrigin, ids,
+		State{Membership: o.Membership}.HasMembership())
 	if err != nil {
 		d.removeUnused(o.Network)
 		return nil, err
@@ -174,7 +183,7 @@ func newState(o StartOptions, bound ports) State {
 	state := State{
 		Format: stateFormat, Network: o.Network, Durable: o.Durable,
 		CreatedNS: time.Now().UnixNano(), Host: o.Host, PortsOrigin: o.PortsOrigin,
-		Protocol: o.Protocol, Params: maps.Clone(o.Params), NodeArgs: o.NodeArgs,
+		Protocol: o.Protocol, Membership: o.Membership, Params: maps.Clone(o.Params), NodeArgs: o.NodeArgs,
 		NextID: last + 1, MaxNodes: maxNodes(last), StartNodes: o.Graph.Len(),
 	}
 	for i, p := range bound {
@@ -194,6 +203,11 @@ func (n *Network) launchAll(ctx context.Context, o StartOptions, bound ports) er
 			return stateFailed(err, "create the directory of the journals")
 		}
 	}
+	if state.HasMembership() {
+		if err := n.writeNewKey(); err != nil {
+			return err
+		}
+	}
 	return n.launch(state, func(l *launch) error {
 		for i := range state.Nodes {
 			if ctx.Err() != nil {
@@ -203,13 +217,19 @@ func (n *Network) launchAll(ctx context.Context, o StartOptions, bound ports) er
 			if err := l.spawn(node, bound[i], state.Peers(node.ID)); err != nil {
 				return err
 			}
-			node.NotInformed = len(state.Faults) > 0 // its command line has the peers, but no faults
+			// A command line has the peers, but no faults; a list of contacts has both.
+			node.NotInformed = len(state.Faults) > 0 && !state.HasMembership()
 		}
 		if err := l.waitReady(ctx, o.ReadyTimeout, o.Progress); err != nil {
 			return err
 		}
 		if _, err := n.inform(ctx, n.notInformed()); err != nil {
 			return err
+		}
+		if state.HasMembership() {
+			if err := state.awaitJoined(ctx, state.ids()...); err != nil {
+				return err
+			}
 		}
 		return n.dir.writeState(state)
 	})

@@ -186,7 +186,7 @@ func TestStartOnTakenPort(t *testing.T) {
 	var err error
 	eventually(t, "the port of node 2 is taken, and not one before it that somebody else has drawn",
 		func() bool {
-			bound, origin, e := bindPorts(t.Context(), defaultHost, 0, []int{1, 2, 3})
+			bound, origin, e := bindPorts(t.Context(), defaultHost, 0, []int{1, 2, 3}, false)
 			require.NoError(t, e)
 			defer bound.close()
 			bound[0].file.Close()

@@ -36,11 +36,13 @@ type State struct {
 	PortsOrigin int               `json:"ports_origin"` // node i listens on this + i, unless told otherwise
 	Topology    Topology          `json:"topology"`
 	Protocol    string            `json:"protocol,omitempty"`
-	Params      map[string]string `json:"params,omitempty"` // of the protocol, as given
+	Membership  string            `json:"membership,omitempty"`
+	Params      map[string]string `json:"params,omitempty"` // of both, as given
 	NextID      int               `json:"next_id"`          // ids are never used twice
 	MaxNodes    int               `json:"max_nodes"`        // the largest id of any node; fixed at the start
 	StartNodes  int               `json:"start_nodes"`      // the number of nodes at the start
 	Durable     bool              `json:"durable,omitempty"`
+	Resumed     bool              `json:"resumed,omitempty"`
 	NodeArgs    []string          `json:"node_args,omitempty"`
 	Nodes       []NodeState       `json:"nodes"`            // ascending by id
 	Faults      []Fault           `json:"faults,omitempty"` // in force, in the order in which they began
@@ -141,7 +143,7 @@ func (s State) SpreadsMessages() error {
 // Settings returns the name of the protocol and all its parameters. What this version does not know stays
 // as recorded.
 func (s State) Settings() (protocol string, params map[string]string) {
-	p, err := gossip.NewProtocol(s.Protocol, s.Params)
+	p, err := gossip.NewProtocolOver(s.Membership, s.Protocol, s.Params)
 	if err != nil {
 		return s.Protocol, maps.Collect(maps.All(s.Params)) // a copy that is never nil: JSON shows an object
 	}

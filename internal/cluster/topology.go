@@ -88,6 +88,9 @@ type NewPeers struct {
 // of the new graph is the k-th living node by id; spec.N is ignored. Restructure waits for the new links.
 func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (RestructureReport, error) {
 	var report RestructureReport
+	if err := n.state.checkStatic(); err != nil {
+		return report, err
+	}
 	err := n.update(ctx, func(s *State) error {
 		living, dead, err := s.checkReplies(ctx, s.ids(), true)
 		if err != nil {

@@ -71,6 +71,22 @@ func closeClients(clients []nodeClient) {
 	}
 }
 
+// Ask connects to a node, and makes one request.
+func Ask[T any](ctx context.Context, network *cluster.Network, node int,
+	request func(*client.Client, context.Context) (T, error)) (reply T, _ error) {
+	ctx, cancel := context.WithTimeout(ctx, Timeout)
+	defer cancel()
+	c, err := network.Dial(ctx, node)
+	if err != nil {
+		return reply, err
+	}
+	defer c.Close()
+	if reply, err = request(c, ctx); err != nil {
+		return reply, fmt.Errorf("ask node %d: %w", node, err)
+	}
+	return reply, nil
+}
+
 // Messages fetches all, unread or read messages of a node, each with the selected paths.
 func Messages(ctx context.Context, network *cluster.Network, node int,
 	which, paths string) ([]wire.StoredMessage, error) {
@@ -110,16 +126,9 @@ type Peer struct {
 
 // Peers asks a node for its peers. With a depth above 1 it adds their peers, and so on.
 func Peers(ctx context.Context, network *cluster.Network, node, depth int) (PeerTree, error) {
-	ctx, cancel := context.WithTimeout(ctx, Timeout)
-	defer cancel()
-	client, err := network.Dial(ctx, node)
+	peers, err := Ask(ctx, network, node, (*client.Client).Peers)
 	if err != nil {
 		return PeerTree{}, err
-	}
-	defer client.Close()
-	peers, err := client.Peers(ctx)
-	if err != nil {
-		return PeerTree{}, fmt.Errorf("ask node %d for its peers: %w", node, err)
 	}
 	tree := PeerTree{Node: node, Peers: make([]*Peer, len(peers))}
 	for i, peer := range peers {

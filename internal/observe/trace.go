@@ -3,6 +3,7 @@ package observe
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -25,6 +26,8 @@ type Traced struct {
 	Unanswered []int `json:"unanswered"` // living nodes that do not reply; they count as not reached
 	Dead       []int `json:"dead"`       // not counted
 
+	Opinions Opinions `json:"opinions,omitempty"` // now; only with a membership
+
 	Living []Node `json:"-"` // what each living node knows
 }
 
@@ -38,7 +41,16 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 	if ctx.Err() != nil {
 		return Traced{}, ctx.Err()
 	}
-	return newTraced(message, replies, dead)
+	t, err := newTraced(message, replies, dead)
+	if err != nil || !network.State().HasMembership() {
+		return t, err
+	}
+	if network, err = network.Reload(); err != nil { // Nodes changes its network, and callers share theirs
+		return t, err
+	}
+	nodes, err := network.Nodes(ctx)
+	t.Opinions = OpinionsOf(nodes)
+	return t, err
 }
 
 // Notes names the nodes that did not reply.
@@ -178,7 +190,7 @@ func (t Traced) WriteText(p human.Page) error {
 		return fmt.Sprintf("(%s)  %s", p.Number(b.node), t.carrierStatus(b.node))
 	})
 	p.Printf("\n")
-	return t.summary().Write(p)
+	return errors.Join(t.summary().Write(p), t.Opinions.WriteText(p))
 }
 
 // carrierStatus says why a node that relayed the message does not report this delivery any more.

@@ -60,12 +60,25 @@ func (e Event) text(p human.Painter) string {
 		return fmt.Sprintf("got %s from %s, hop %d%s", text, p.Number(e.From), e.Hops, by)
 	case wire.LinkEvent:
 		return fmt.Sprintf("link to %s %s", p.Number(e.Peer), human.Printable(e.Link))
+	case wire.MemberEvent:
+		return fmt.Sprintf("member %s %s (%s)", p.Number(e.Peer), human.Printable(e.Member),
+			Why(e.Cause, e.From))
+	case wire.ViewEvent:
+		return "has peers " + cmp.Or(human.Ranges(e.Peers), "no more")
 	case wire.MissedEvent:
 		return fmt.Sprintf("missed %s: this watch was too slow", human.Count(e.Missed, "event"))
 	case nodeEvent:
 		return e.State
 	}
 	return human.Printable(e.Event.Event)
+}
+
+// Why says in words why a node thinks something of a member.
+func Why(cause string, by int) string {
+	if by != 0 {
+		return fmt.Sprintf("told by %d", by)
+	}
+	return human.Printable(cause)
 }
 
 // WatchOptions say what is watched, and who gets the events. Only one function is called at a time.
