@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"gossip/internal/experiment"
@@ -84,6 +85,9 @@ func (c *Comparison) simulate(ctx context.Context, cfg sim.Config, real outcome)
 		if err != nil {
 			return nil, err
 		}
+		if err := addDetection(ctx, worker, cfg, &result); err != nil {
+			return nil, err
+		}
 		for m, value := range result.Values {
 			all[m.Name] = append(all[m.Name], value)
 		}
@@ -92,4 +96,18 @@ func (c *Comparison) simulate(ctx context.Context, cfg sim.Config, real outcome)
 		slices.Sort(values)
 	}
 	return all, nil
+}
+
+// addDetection adds the metrics of a second run, with the crash that real processes get after their messages.
+func addDetection(ctx context.Context, worker *sim.Worker, cfg sim.Config, r *sim.Result) (err error) {
+	if cfg.Faults, cfg.Messages = crashToDetect(cfg), nil; cfg.Faults == nil {
+		return nil
+	}
+	crashed, err := worker.Run(ctx, cfg)
+	for m, value := range crashed.Values {
+		if strings.HasPrefix(m.Name, "detect_") || strings.HasPrefix(m.Name, "false_") {
+			r.Set(m.Name, value)
+		}
+	}
+	return err
 }

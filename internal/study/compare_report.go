@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/experiment"
+	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
@@ -16,18 +17,19 @@ import (
 
 // Compared is what compare prints with -o json.
 type Compared struct {
-	Topology cluster.Topology  `json:"topology"`
-	NumNodes int               `json:"num_nodes"`
-	Protocol string            `json:"protocol"`
-	Params   map[string]string `json:"params"`
-	Seed     uint64            `json:"seed"`    // of the graph and of the first simulated run
-	Latency  string            `json:"latency"` // as --latency takes it
-	From     string            `json:"latency_from"`
-	Between  string            `json:"latency_between,omitempty"`
-	Loss     float64           `json:"loss"`  // 0 to 1
-	Agree    bool              `json:"agree"` // no metric is different
-	Metrics  []comparedMetric  `json:"metrics"`
-	FileIDs  []int             `json:"file_ids,omitempty"` // see topology.Graph.Renumbered
+	Topology   cluster.Topology  `json:"topology"`
+	NumNodes   int               `json:"num_nodes"`
+	Protocol   string            `json:"protocol"`
+	Membership string            `json:"membership"`
+	Params     map[string]string `json:"params"`
+	Seed       uint64            `json:"seed"`    // of the graph and of the first simulated run
+	Latency    string            `json:"latency"` // as --latency takes it
+	From       string            `json:"latency_from"`
+	Between    string            `json:"latency_between,omitempty"`
+	Loss       float64           `json:"loss"`  // 0 to 1
+	Agree      bool              `json:"agree"` // no metric is different
+	Metrics    []comparedMetric  `json:"metrics"`
+	FileIDs    []int             `json:"file_ids,omitempty"` // see topology.Graph.Renumbered
 }
 
 // comparedMetric is a metric of the real network beside those of the simulated runs, if they have it.
@@ -57,7 +59,9 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 	r := Compared{
 		Topology: cluster.TopologyOf(c.Spec), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
 		Protocol: c.Protocol.Info().Name, Params: human.Params(c.Protocol.Settings()).Values(),
-		Seed: c.Spec.Seed, Latency: c.Network.Latency.String(), From: c.latencyFrom, Loss: c.Network.Loss,
+		Membership: c.Protocol.Membership().Name,
+		Seed:       c.Spec.Seed, Latency: c.Network.Latency.String(), From: c.latencyFrom,
+		Loss: c.Network.Loss,
 	}
 	if c.Network.Between.Longest() > 0 {
 		r.Between = c.Network.Between.String()
@@ -73,7 +77,10 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 			}
 		}
 		runs := slices.Concat(simulated[metric.Name], irregular[metric.Name])
-		if len(runs) == 2*simulatedRuns && same(slices.Min(runs), slices.Max(runs)) {
+		// No graph determines the links of a membership, but its promise holds.
+		canBeFixed := !c.Protocol.HasMembership() || metric.Name == "components" ||
+			metric.Name == "coverage" && c.Protocol.Info().GuaranteesDelivery
+		if canBeFixed && len(runs) == 2*simulatedRuns && same(slices.Min(runs), slices.Max(runs)) {
 			m.Verdict = different
 			if same(value, runs[0]) {
 				m.Verdict = equal
@@ -103,6 +110,9 @@ func (r Compared) WriteText(p human.Page) error {
 	head.Row("network", human.Printable(r.Topology.Kind)+", "+human.Amount(r.NumNodes, "node")+", seed "+
 		strconv.FormatUint(r.Seed, 10))
 	head.Row("protocol", r.Protocol)
+	if r.Membership != gossip.Static {
+		head.Row("membership", r.Membership)
+	}
 	head.Row("latency", r.Latency+" ("+r.From+")")
 	if r.Between != "" {
 		head.Row("between zones", r.Between)

@@ -56,6 +56,7 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 		Protocol: p.Protocol.Info().Name, Params: human.Params(p.Protocol.Settings()).Values(),
 		Links: []cluster.Fault{cluster.Latency(p.Network.Latency), cluster.LatencyBetween(p.Network.Between),
 			cluster.Loss(p.Network.Loss)},
+		Membership: p.Protocol.Membership().Name,
 	})
 	if err != nil {
 		return outcome{}, errors.Join(err, os.RemoveAll(dir))
@@ -98,6 +99,12 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 		start, c := time.Now(), p.clients[i%len(p.clients)]
 		_, err = request(ctx, c.Identity().Node, c.Status)
 		real.roundTrips = append(real.roundTrips, time.Since(start))
+	}
+	if err == nil && p.Protocol.HasOverlay() {
+		err = p.measureOverlay(ctx, &real.Result)
+	}
+	if crash := crashToDetect(p.Config); err == nil && p.inTurn && crash != nil {
+		err = p.measureDetection(ctx, crash, &real.Result)
 	}
 	return real, err
 }

@@ -31,6 +31,8 @@ func UseProcesses(d *experiment.Design, runsGiven bool) error {
 			what = "links with datagrams, duplicates, a bandwidth or a latency of their own"
 		case info.Aggregates && (len(s.Faults) > 0 || s.Values.Uniform || s.Values.Listed != nil):
 			what = "faults or values for protocols that compute a mean"
+		case s.Settle != nil:
+			what = "time to settle: they begin when they have joined"
 		case s.Load.Warmup > 0:
 			what = "messages to warm up"
 		default:

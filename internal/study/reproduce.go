@@ -59,6 +59,7 @@ func Tables(o ReproduceOptions) []Table {
 	tables := []Table{
 		demers1(o.Quick), demers2(o.Quick), demers3(o.Quick), demers45(o.Quick),
 		rounds(o.Quick), averaging(o.Quick), pushSum(o.Quick), flood(o.Quick), plumtree(o.Quick),
+		sampling(o.Quick), hyParView(o.Quick), swim(o.Quick), lifeguard(o.Quick),
 	}
 	for i := range tables {
 		t := &tables[i]
@@ -154,7 +155,7 @@ func (t Table) Reproduce(ctx context.Context, progress func(done, total int)) (R
 }
 
 func (s *series) run(ctx context.Context, workers int, progress func(int, int)) (*experiment.Report, error) {
-	design, err := experiment.ParseDesign(strings.Fields(s.args)...)
+	design, err := experiment.ParseDesign(shellWords(s.args)...)
 	if err != nil {
 		return nil, err
 	}
@@ -238,6 +239,18 @@ func (r *Reproductions) Disagreement() error {
 	return &problem.Error{Kind: problem.Missed,
 		Text: text + " of " + human.Or(r.failedTables) + " where none should",
 		Hint: "another --seed, or more --runs, tells chance from a difference"}
+}
+
+// shellWords splits arguments at blanks that are not in single quotes.
+func shellWords(args string) (words []string) {
+	for i, part := range strings.Split(args, "'") {
+		if i%2 == 1 {
+			words = append(words, part)
+		} else {
+			words = append(words, strings.Fields(part)...)
+		}
+	}
+	return words
 }
 
 // pick chooses between the quick and the full size of a table.

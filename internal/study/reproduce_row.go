@@ -69,12 +69,22 @@ type figure struct {
 	Paper       *Reference `json:"paper"`             // nil: the source gives none
 	Formula     string     `json:"formula,omitempty"` // "" if the paper measured the figure
 	Independent *Reference `json:"independent"`       // from another simulator; nil: none
+	// Bounds, unless nil, decide instead of the standard errors: the mean must lie between them.
+	Bounds *[2]float64 `json:"bounds,omitempty"`
 
-	measured    string  // name of the measured value or metric; "": the same as Quantity
-	equals      string  // name of a measured value that must be equal in every run; it replaces Paper
-	tolerance   float64 // a theorem may hold only up to this constant
-	explanation string  // why the figure differs from the paper; then a difference is no failure
-	note        string
+	maxDeviation float64 // from the paper; 0 means MaxDeviation
+	measured     string  // name of the measured value or metric; "": the same as Quantity
+	equals       string  // name of a measured value that must be equal in every run; it replaces Paper
+	tolerance    float64 // a theorem may hold only up to this constant
+	explanation  string  // why the figure differs from the paper; then a difference is no failure
+	note         string
+}
+
+// near returns a figure that must be within some percent of one run of another simulator.
+func near(quantity, other string, percent float64) figure {
+	r := printed(other)
+	margin := r.Value * percent / 100
+	return figure{Quantity: quantity, Independent: r, Bounds: &[2]float64{r.Value - margin, r.Value + margin}}
 }
 
 // Verdict says whether a row agrees.
@@ -147,6 +157,10 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 		}
 		r.Verdict, r.Failed = Differs, true
 		r.Note = fmt.Sprintf("none of the runs should differ, and %d of %d did", differing, r.Runs)
+	case f.Bounds != nil:
+		if nearest := min(max(r.Mean, f.Bounds[0]), f.Bounds[1]); !same(r.Mean, nearest) {
+			r.Verdict, r.Failed = Differs, true
+		}
 	case r.StdErr == nil || r.Runs < FewestRuns:
 		r.Verdict = Unjudged
 	default:
@@ -159,7 +173,7 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 func (r *Row) compare() {
 	if r.Paper != nil {
 		r.Deviation = new(r.Paper.deviation(r.Mean, *r.StdErr, r.tolerance))
-		if math.Abs(*r.Deviation) > MaxDeviation {
+		if math.Abs(*r.Deviation) > cmp.Or(r.maxDeviation, MaxDeviation) {
 			r.Verdict, r.Failed = Differs, r.explanation == ""
 			r.Note = cmp.Or(r.explanation, r.Note)
 		}
@@ -188,7 +202,7 @@ func writeRows(p human.Page, rows []Row) {
 		if formula != "" {
 			formula = "formula: " + formula
 		}
-		for _, note := range []string{formula, row.Note} {
+		for _, note := range []string{formula, row.boundsText(), row.Note} {
 			if note == "" {
 				continue
 			}
@@ -207,6 +221,18 @@ func writeRows(p human.Page, rows []Row) {
 	for i, note := range notes {
 		p.Paragraph(fmt.Sprintf("[%d] %s", i+1, note))
 	}
+}
+
+func (f figure) boundsText() string {
+	switch {
+	case f.Bounds == nil:
+		return ""
+	case f.Bounds[0] == f.Bounds[1]:
+		return "must be exact"
+	case f.Bounds[1] == math.MaxFloat64:
+		return fmt.Sprintf("must be at least %.5g", f.Bounds[0])
+	}
+	return fmt.Sprintf("must be from %.5g to %.5g", f.Bounds[0], f.Bounds[1])
 }
 
 // referenceText writes a reference and how far ours is from it: 0.18 (-0.7).
@@ -239,10 +265,10 @@ func (r Reproduction) Chart() render.Chart {
 	for _, row := range slices.Backward(r.Rows) { // the first row is at the top
 		theirs := cmp.Or(row.Paper, row.Independent)
 		ratio, margin := row.Mean/theirs.Value, 0.0
-		if row.Mean == theirs.Value {
+		if row.Mean == theirs.Value || theirs.Value == 0 && !row.Failed {
 			ratio = 1 // also if both are 0
 		}
-		if row.Verdict != Unjudged && !row.Exact {
+		if row.Verdict != Unjudged && !row.Exact && row.StdErr != nil && theirs.Value != 0 {
 			margin = (MaxDeviation*math.Hypot(*row.StdErr, theirs.StdErr) + row.tolerance) / theirs.Value
 		}
 		names = append(names,

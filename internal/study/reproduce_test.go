@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"math"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -18,11 +19,12 @@ import (
 
 // TestTables runs the quick size of each experiment. A figure may differ only for a known reason.
 func TestTables(t *testing.T) {
-	o := ReproduceOptions{Seed: 1, Quick: true}
-	if underRace {
-		o.Runs = FewestRuns
-	}
-	for _, table := range Tables(o) {
+	tables := Tables(ReproduceOptions{Seed: 1, Quick: true})
+	for i, table := range tables {
+		hasManyRuns := slices.ContainsFunc(table.series, func(s series) bool { return s.runs > FewestRuns })
+		if underRace && hasManyRuns {
+			table = Tables(ReproduceOptions{Seed: 1, Quick: true, Runs: FewestRuns})[i]
+		}
 		t.Run(table.Name, func(t *testing.T) {
 			r, err := table.Reproduce(t.Context(), nil)
 			require.NoError(t, err)
@@ -47,7 +49,7 @@ func checkChart(t *testing.T, r Reproduction) {
 	for i, row := range r.Rows {
 		k := len(r.Rows) - 1 - i // the first row is at the top
 		assert.Contains(t, chart.Y.Names[k], row.Case+", "+row.Quantity)
-		if row.Paper != nil && row.Verdict != Unjudged {
+		if row.Paper != nil && row.Verdict != Unjudged && row.Bounds == nil {
 			reaches := ours.Low[k] <= 1 && 1 <= ours.High[k]
 			assert.Equal(t, row.Exact || math.Abs(*row.Deviation) <= MaxDeviation, reaches, chart.Y.Names[k])
 		}

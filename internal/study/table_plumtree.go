@@ -52,8 +52,7 @@ func plumtree(quick bool) Table {
 // plumtreeRun makes a run, and measures each message by itself.
 func plumtreeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	messages := len(cfg.Messages)
-	count := &messageCount{now: -1,
-		copies: make([]int, messages), hops: make([]int, messages), announced: make([]int, messages)}
+	count := newMessageCount(messages)
 	cfg.Observer = count
 	r, err := w.Run(ctx, cfg)
 	nodes, edges := float64(cfg.Graph.Len()), float64(cfg.Graph.EdgeCount())
@@ -79,6 +78,11 @@ type messageCount struct {
 	hops      []int
 	announced []int
 	prunes    int
+}
+
+func newMessageCount(messages int) *messageCount {
+	return &messageCount{now: -1,
+		copies: make([]int, messages), hops: make([]int, messages), announced: make([]int, messages)}
 }
 
 func (c *messageCount) Observe(r sim.Record) {
