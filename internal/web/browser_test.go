@@ -31,6 +31,7 @@ func TestThePage(t *testing.T) {
 		"a crowd of packets":                    showACrowd,
 		"two protocols on one clock":            compareProtocols,
 		"several messages":                      sendSeveral,
+		"a network with a membership mends":     mendANetwork,
 		"a lesson":                              takeALesson,
 		"a saved page plays without the server": playASavedPage,
 	} {
@@ -149,6 +150,27 @@ func sendSeveral(p tab) {
 	p.do(chromedp.SendKeys(chromedp.CSS("#all-settings [name='right.protocol']"), "rumor"+kb.Enter))
 	p.wait("gossip.sides.length === 2 && !document.querySelector(':popover-open')")
 	assert.Equal(p, "rumor", value[string](p, "document.querySelector('[name=against]').selectedOptions[0].text"))
+}
+
+func mendANetwork(p tab) {
+	p.open("topology=line&num-nodes=16&protocol=dedup&seed=3&membership=swim&fault=crash 9..16 at 200ms")
+	const members = "gossip.sides[0].recording.members"
+	p.press("n")
+	before, links := p.text("#opinions"), value[[][]int](p, members+".links()")
+	assert.Regexp(p, `^peers: [\d, ]+$`, before)
+	assert.Greater(p, len(links), 15, "those of a line")
+	p.press(kb.End)
+	assert.Regexp(p, `^peers: [2-8, ]+\nconsiders dead: 9, 10, 11, 12, 13, 14, 15, 16$`, p.text("#opinions"))
+	assert.Equal(p, "dead", value[string](p, members+".markOf(8)"))
+	p.press(kb.Home)
+	assert.Equal(p, before, p.text("#opinions"))
+	assert.Equal(p, links, value[[][]int](p, members+".links()"))
+	assert.Empty(p, value[string](p, members+".markOf(8)"))
+
+	p.do(chromedp.SendKeys(chromedp.CSS("[name=membership]"), kb.Home+kb.ArrowDown))
+	p.wait("gossip.sides[0].data.title === 'hybrid over sampling'")
+	assert.Contains(p, p.text("#opinions"), "peers: ", "the node is still chosen")
+	assert.Empty(p, value[[][]int](p, members+".links()"), "too many to draw")
 }
 
 func takeALesson(p tab) {

@@ -5,6 +5,7 @@ import (
 	"io"
 	"time"
 
+	"gossip/internal/gossip"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -14,6 +15,8 @@ const (
 	maxNodes   = 20_000
 	maxPackets = 500_000
 	maxEdges   = 100_000 // more would only be a gray disc
+
+	maxMembersSize = 2_000_000 // about 10 MB of JSON
 )
 
 // roundLength is in µs. Protocols differ in the length of their rounds, but two of them are compared by
@@ -58,6 +61,13 @@ func readTrace(in io.Reader) (*Recording, error) {
 		r.Round, r.flight = roundLength, 0
 	}
 	r.setGraph(graph, spec)
+	if h.Membership != "" {
+		protocol, err := gossip.NewProtocolOver(h.Membership, h.Protocol, h.Params)
+		if err != nil {
+			return nil, problem.AsUsage(err)
+		}
+		r.setMembership(protocol)
+	}
 	for {
 		record, err := trace.Next()
 		if errors.Is(err, io.EOF) {
@@ -66,7 +76,11 @@ func readTrace(in io.Reader) (*Recording, error) {
 		if err != nil {
 			return nil, err
 		}
-		r.add(record)
+		if r.Members == nil {
+			r.add(record)
+		} else if err := r.addWithMembers(record); err != nil {
+			return nil, err
+		}
 		if len(r.Packets.Kind) > maxPackets {
 			return nil, problem.Usagef("nodes send more than %d packets, too many to show", maxPackets).
 				WithHint("take fewer nodes, or a protocol that sends less")
@@ -115,6 +129,34 @@ func (r *traceRecorder) add(record *sim.TraceRecord) {
 	case sim.LinkWentDown, sim.LinkWentUp:
 		r.Changes.add(node, peer, at, record.Kind == sim.LinkWentUp)
 	}
+}
+
+// addWithMembers is add for a run with a membership. Its packets are left out: they would hide the messages.
+func (r *traceRecorder) addWithMembers(record *sim.TraceRecord) error {
+	at, node := r.time(record.At), int(record.Node)-1
+	switch record.Kind {
+	case sim.ViewChanged:
+		peers := make([]int, len(record.Peers))
+		for i, id := range record.Peers {
+			peers[i] = int(id)
+		}
+		r.Members.add(node, at, newPeers, peers...)
+	case sim.MemberChanged:
+		r.Members.add(node, at, record.State, int(record.Peer))
+	case sim.Crashed:
+		r.Members.add(node, at, forgetsAll)
+		r.add(record)
+	case sim.LinkWentDown: // it never comes up again, but leaves the view
+	default:
+		if !record.Packet.OfMembership() {
+			r.add(record)
+		}
+	}
+	if r.Members.size > maxMembersSize {
+		return problem.Usagef("views and suspicions change too often to show them").
+			WithHint("take fewer nodes, or end the run earlier with the setting until")
+	}
+	return nil
 }
 
 // land returns the first of the packets on this way, or -1, and takes it off the way.

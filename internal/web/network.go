@@ -6,10 +6,12 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"gossip/internal/cluster"
 	"gossip/internal/fault"
+	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
@@ -50,6 +52,8 @@ type follower struct {
 	resting Recording // the network at the last look, without messages
 	running int       // nodes
 	latency time.Duration
+
+	membersChanged atomic.Bool // since the last look began
 }
 
 // run returns when the network or ctx has ended.
@@ -63,18 +67,28 @@ func (f *follower) run(ctx context.Context) {
 	defer looking.Wait()
 	defer cancel()
 	_ = observe.Watch(ctx, watched, observe.WatchOptions{ // an error means that the network has ended
-		Query: wire.WatchRequest{Deliveries: true},
+		Query: wire.WatchRequest{Deliveries: true, Members: true},
 		Begun: func(int, []int) { looking.Go(func() { f.lookAround(ctx) }) },
-		Tell:  f.burst.add,
+		Tell:  f.note,
 		Over:  func() {},
 	})
+}
+
+func (f *follower) note(events []observe.Event) error {
+	if slices.ContainsFunc(events, func(e observe.Event) bool { return e.Event.Event == wire.MemberEvent }) {
+		f.membersChanged.Store(true)
+	}
+	return f.burst.add(events)
 }
 
 // lookAround asks the nodes how they are, again and again, but rests for most of the time. When messages have
 // arrived, it asks how.
 func (f *follower) lookAround(ctx context.Context) {
 	for next := time.Now(); observe.Sleep(ctx, 50*time.Millisecond); {
-		if start := time.Now(); start.After(next) {
+		// A paused node makes the rest longer than a suspicion lasts.
+		isUrgent := f.membersChanged.Load() && time.Since(f.looked) > time.Second/2
+		if start := time.Now(); start.After(next) || isUrgent {
+			f.membersChanged.Store(false)
 			f.look(ctx)
 			next = time.Now().Add(max(time.Second, 3*time.Since(start)))
 		}
@@ -155,10 +169,15 @@ func restingNetwork(state cluster.State, nodes []cluster.NodeInfo) Recording {
 			if at > i { // each edge once
 				r.Edges = append(r.Edges, i, at)
 			}
-			if peer.Loss == 1 || slices.Contains(node.Down, peer.ID) {
+			if !state.HasMembership() && (peer.Loss == 1 || slices.Contains(node.Down, peer.ID)) {
 				r.Changes.add(i, at, 0, false)
 			}
 		}
+	}
+	protocol, err := gossip.NewProtocolOver(state.Membership, state.Protocol, state.Params)
+	if err == nil && protocol.HasMembership() {
+		r.setMembership(protocol)
+		r.Members.addRunning(nodes)
 	}
 	return r
 }

@@ -18,6 +18,7 @@ type Recording struct {
 	Packets    packets    `json:"packets"`
 	Deliveries deliveries `json:"deliveries"`
 	Changes    changes    `json:"changes"`
+	Members    *members   `json:"members,omitempty"` // nil for static; else Edges only place the nodes
 	End        int64      `json:"end"`
 }
 

@@ -92,6 +92,7 @@ func runProcesses(ctx context.Context, design *experiment.Design, program string
 	spec := design.Points[0].Setup.Topology
 	spec.Seed = cfg.Seed
 	r.setGraph(cfg.Graph, spec)
+	r.setMembership(cfg.Protocol)
 	r.addTraced(messages, 0, cfg.Network.LongestLatency())
 	for _, c := range cfg.Faults {
 		if c.Kind == fault.Down || c.Kind == fault.Up {

@@ -108,7 +108,9 @@ async function show(recordings, at = 0) {
   page.sides = sides;
   document.title = `gossip: ${sides.map((side) => `${side.data.title}, ${side.about}`).join(' | ')}`;
   page.player.end = Math.max(...sides.map((side) => side.recording.end));
+  page.player.spreadEnd = Math.max(...sides.map((side) => side.recording.spreadEnd));
   page.player.t = at;
+  root.classList.toggle('has-members', sides.some((side) => side.recording.members));
   root.classList.toggle('two', sides.length > 1);
   restyle();
   page.choose(sides[0].recording.ids.indexOf(chosen)); // it may be gone
@@ -157,6 +159,8 @@ function draw(t) {
     const isDown = page.simulated && sides[0].recording.down(t).includes(chosen);
     find('node').querySelectorAll('.danger').forEach((button) => button.disabled = isDown);
     sides.forEach((side, i) => setText(find('node').querySelectorAll('p')[i], describeNode(side, chosen)));
+    sides.forEach(({ recording: { members } }, i) =>
+      setText(find('opinions').children[i], members?.describe(chosen, t) ?? ''));
   }
   const now = sides[0].time(t);
   const { slowdown } = player;

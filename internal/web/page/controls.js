@@ -130,7 +130,8 @@ function addFault(page, words) {
   const t = (Math.floor(page.player.t / unit) + 1) * unit;
   const isTimed = / (at|from) /.test(words);
   const now = unit > 1 ? t / unit : `${t / 1000}ms`;
-  const fault = isTimed ? words : words.replace(/( for .*)?$/, ` at ${now}$1`);
+  const start = words.startsWith('churn') ? 'from' : 'at';
+  const fault = isTimed ? words : words.replace(/( (for|to) .*)?$/, ` ${start} ${now}$1`);
   return changeFaults(page, [...page.settings.getAll('fault'), fault], isTimed ? undefined : t);
 }
 

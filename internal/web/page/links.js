@@ -47,13 +47,19 @@ function amongLiving(view, links) {
 }
 
 export function paintLinks(c, view) {
-  const { edges } = view.recording;
+  const { edges, members } = view.recording;
   const { background, link } = themes[view.theme];
-  const links = range(0, edges.length / 2).map((i) => [edges[2 * i], edges[2 * i + 1]]);
+  const links = members?.links() ?? range(0, edges.length / 2).map((i) => [edges[2 * i], edges[2 * i + 1]]);
   fill(c, background, () => c.rect(0, 0, view.width, view.height));
   c.globalAlpha = Math.min(0.32, 4 / Math.sqrt(links.length)); // many links would hide the nodes
   strokeLinks(c, view, amongLiving(view, links), link, Math.max(0.6, view.radius / 9));
   c.globalAlpha = 1;
+}
+
+// paintView shows the peers of the chosen node, also those that have crashed.
+export function paintView(c, view) {
+  const links = view.recording.members.linksOf(view.chosen);
+  strokeLinks(c, view, links, themes[view.theme].link, Math.max(1, view.radius / 9));
 }
 
 export function paintBrokenLinks(c, view) {
@@ -66,10 +72,11 @@ export function paintBrokenLinks(c, view) {
   c.setLineDash([]);
 }
 
-// paintTree paints the links over which first copies came.
+// paintTree paints the links over which first copies came, unless a membership has given them up.
 export function paintTree(c, view, deliveries) {
-  const { several, radius, recording: { n, deliveries: { node, from } } } = view;
-  const shown = several || n > 3000 ? [] : deliveries.filter((i) => from[i] >= 0);
+  const { several, radius, recording: { n, members, deliveries: { node, from } } } = view;
+  const stands = (i) => !members?.standing_links || members.mayBePeer(node[i], from[i]);
+  const shown = several || n > 3000 ? [] : deliveries.filter((i) => from[i] >= 0 && stands(i));
   c.globalAlpha = n > 1000 ? 0.5 : 0.85;
   for (const [color, group] of Map.groupBy(shown, (i) => view.colorOf(i))) {
     strokeLinks(c, view, group.map((i) => [from[i], node[i]]), color, Math.max(0.8, radius / 5));

@@ -1,6 +1,7 @@
 // The running network. Each message is shown slowly when it has arrived. What one does here is done to the
 // real nodes, by the commands of the gossip program.
 import { Chart, cssColor } from './charts.js';
+import { Members } from './members.js';
 import { number } from './side.js';
 
 const find = (id) => document.getElementById(id);
@@ -125,8 +126,7 @@ class Network {
       find('in-force').textContent = ended.hint;
     }
     if (state) {
-      this.state = state;
-      this.changed = true;
+      this.takeState(state);
       const counts = [...Map.groupBy(state.states, String)].map(([how, nodes]) => `${nodes.length} ${how}`);
       find('nodes').textContent = `nodes: ${counts.join(', ')}`;
       find('in-force').textContent = state.faults.map((fault) => fault.fault).join('\n');
@@ -139,6 +139,22 @@ class Network {
     }
     if (!this.page.player.playing && (recording || this.changed)) {
       await this.show(recording);
+    }
+  }
+
+  // takeState notes whether the picture must be made anew. The views of sampling change all the time: that
+  // must not take away a message that somebody looks at, or a button under the mouse.
+  takeState(state) {
+    const { sides: [side], player } = this.page;
+    const others = state.members?.others?.filter((_, i) =>
+      state.members.standing_links || state.members.what[i] !== 'peers');
+    const key = JSON.stringify({ ...state, members: others });
+    this.changed ||= key !== this.key;
+    Object.assign(this, { state, key });
+    if (!this.changed && state.members && side?.recording.messages.length === 0) {
+      side.data.members = state.members;
+      side.recording.members = new Members(state.members, state.ids);
+      player.go(player.t);
     }
   }
 

@@ -79,10 +79,21 @@ function paintLabels(c, { x, y, radius, recording, several }, nodes, color) {
   }
 }
 
+// paintSuspicions puts a ring around the nodes that others consider dead, and a dashed one around suspects.
+export function paintSuspicions(c, { x, y, radius, theme, recording: { n, members } }) {
+  const marked = Map.groupBy(range(0, n), (i) => members.markOf(i));
+  const width = Math.max(1, radius * 0.14);
+  for (const [mark, dashes] of [['suspect', [2 * width, 2 * width]], ['dead', []]]) {
+    c.setLineDash(dashes);
+    stroke(c, themes[theme][mark], width, () =>
+      marked.get(mark)?.forEach((i) => disc(c, x[i], y[i], radius * 1.2)));
+  }
+}
+
 // paintHalos marks the nodes that just got a message.
 export function paintHalos(c, view) {
-  const { x, y, radius, time, recording: { end, deliveries: { node, at, message } } } = view;
-  const lasts = end * 0.04;
+  const { x, y, radius, time, recording: { spreadEnd, deliveries: { node, at, message } } } = view;
+  const lasts = spreadEnd * 0.04;
   for (const i of view.deliveriesAfter(countUntil(at, time - lasts))) {
     const age = (time - at[i]) / lasts;
     const color = view.signalColor(message[i], themes[view.theme].first);

@@ -5,6 +5,7 @@ const secondsToPlay = 12; // whatever the run really took
 export class Player {
   t = 0;
   end = 1;
+  spreadEnd = 1; // messages take milliseconds and mending takes seconds, so each has its own pace
   speed = 1;
   playing = false;
 
@@ -14,7 +15,7 @@ export class Player {
 
   // slowdown says how many times slower than the run the page plays it.
   get slowdown() {
-    return secondsToPlay * 1e6 / this.end / this.speed;
+    return secondsToPlay * 1e6 / (this.t < this.spreadEnd ? this.spreadEnd : this.end) / this.speed;
   }
 
   go(t) {

@@ -1,5 +1,6 @@
 // A recorded run, with quick answers about any of its moments. Times are in µs since its start. Nodes,
 // messages, packets and deliveries are indexes. Message -1 means all messages together.
+import { Members } from './members.js';
 
 const maxFlying = 2000; // packets in the picture
 
@@ -24,6 +25,12 @@ export class Recording {
     this.#sortDeliveries();
     const last = Math.max(this.deliveries.at.at(-1) ?? 0, this.outages.at(-1)?.from ?? 0);
     this.end = Math.min(data.end, last + this.longestFlight) || 1; // lets packets land that are on their way
+    this.spreadEnd = this.end; // after it, only the membership has something to show
+    this.members = data.members && new Members(data.members, data.ids);
+    if (this.members) {
+      this.spreadEnd = this.deliveries.at.at(-1) || this.end;
+      this.end = Math.max(this.end, this.members.turns.at(-1) ?? 0);
+    }
   }
 
   #sortDeliveries() {

@@ -24,7 +24,8 @@ export function looksOf(settings) {
 
 export function withDefaults(query) {
   const settings = new URLSearchParams(query);
-  const missing = Object.entries(defaults).filter(([name]) => !settings.get(name));
+  const missing = fitTo(settings.get('membership'), '', Object.entries(defaults))
+    .filter(([name]) => !settings.get(name));
   missing.forEach(([name, value]) => settings.set(name, value));
   return settings;
 }
@@ -37,6 +38,7 @@ export function runsOf(settings) {
   const changed = new Set(changes.map(([name]) => name));
   const right = [...left.filter(([name]) => !changed.has(name)), ...changes.filter(([, value]) => value)];
   changed.delete('protocol'); // the title has it already
+  changed.delete('membership');
   changed.delete('processes');
   const write = (flag) => flag.join(' ').replace(/^(topology|param|fault) /, '');
   return (changes.length > 0 ? [left, right] : [left]).map((side) => ({
@@ -51,7 +53,8 @@ export function fillForm(form, settings) {
   for (const field of form.elements) {
     const several = setsSeveral.includes(field.name);
     const part = [...settings].filter(([name]) => isReplaced(name, field.name)).sort(); // as in the menus
-    const value = several ? String(new URLSearchParams(part)) : settings.get(field.name) ?? '';
+    const first = field.options?.[0].value ?? '';
+    const value = several ? String(new URLSearchParams(part)) : settings.get(field.name) ?? first;
     field.value = value;
     if (field.selectedIndex === -1) {
       const option = new Option(several ? 'other settings' : value, value, true, true);
@@ -68,7 +71,15 @@ function isReplaced(name, field) {
 export function changeSetting(settings, { name, value }) {
   const kept = [...settings].filter(([other]) => !isReplaced(other, name));
   const chosen = setsSeveral.includes(name) ? new URLSearchParams(value) : [[name, value]];
-  return new URLSearchParams([...kept, ...chosen]);
+  const changed = [...kept, ...chosen];
+  return new URLSearchParams(name === 'membership' ? fitTo(value, settings.get(name), changed) : changed);
+}
+
+// fitTo drops the parameters of the former membership, and replaces protocols that the new one would refuse.
+function fitTo(membership, former, settings) {
+  const refused = membership === 'sampling' ? ['flood', 'dedup', 'plumtree'] : [];
+  return settings.filter(([name, value]) => !(name.endsWith('param') && value.startsWith(`${former}_`)))
+    .map(([name, value]) => [name, name.endsWith('protocol') && refused.includes(value) ? 'hybrid' : value]);
 }
 
 // fillTable makes a row of every flag, with a field for each side.

@@ -34,12 +34,12 @@ export class Side {
     this.resized.observe(this.caption);
   }
 
-  // stops returns when something arrived. With hops it returns when all have it that ever get it over one
-  // hop, over two, and so on; or the rounds.
+  // stops returns when something arrived, or members changed. With hops it returns when all have it that ever
+  // get it over one hop, over two, and so on; or the rounds.
   stops(hops) {
-    const { deliveries: { at, hop }, round, end } = this.recording;
+    const { deliveries: { at, hop }, round, end, members } = this.recording;
     if (!hops) {
-      return at;
+      return at.concat(members?.turns ?? []);
     }
     if (round) {
       return Array.from({ length: end / round + 1 }, (_, i) => i * round);
@@ -81,6 +81,9 @@ export class Side {
   async map(ask) {
     const { kind, seed, groups, ids, edges } = this.data;
     const network = { kind, seed, groups, ids, edges };
+    if (this.data.members && kind === 'line') {
+      network.kind = 'circular'; // on a line all links would lie on each other
+    }
     const key = JSON.stringify(network);
     if (!this.data.map && !maps.has(key)) {
       maps.set(key, ask('/map', network));

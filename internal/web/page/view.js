@@ -2,8 +2,8 @@
 // CSS gives the canvas its size. All lengths are in CSS pixels.
 import { Camera } from './camera.js';
 import { maxHues, messageColor, themes } from './colors.js';
-import { paintBrokenLinks, paintLinks, paintPackets, paintPath, paintTree } from './links.js';
-import { paintArrivals, paintHalos, paintWaitingNodes } from './nodes.js';
+import { paintBrokenLinks, paintLinks, paintPackets, paintPath, paintTree, paintView } from './links.js';
+import { paintArrivals, paintHalos, paintSuspicions, paintWaitingNodes } from './nodes.js';
 import { countUntil, kinds, range } from './recording.js';
 import { makeRoom } from './spacing.js';
 import { SVGContext } from './svg.js';
@@ -19,7 +19,7 @@ export class View {
   constructor(canvas, recording) {
     Object.assign(this, { canvas, recording, several: recording.messages.length > 1 });
     this.context = canvas.getContext('2d', { alpha: false });
-    this.links = new Layer(paintLinks, paintTree);
+    this.links = new Layer(paintLinks, paintTree, () => recording.members?.linkChanges);
     this.nodes = new Layer((c) => {
       paintBrokenLinks(c, this);
       paintWaitingNodes(c, this);
@@ -30,7 +30,7 @@ export class View {
   // place takes positions as POST /map and rings return them. The layout is 'rings' or 'map'.
   place({ x, y }, layout) {
     this.places = { x: Float64Array.from(x), y: Float64Array.from(y) };
-    this.wraps = layout === 'map' && this.recording.kind === 'torus';
+    this.wraps = layout === 'map' && this.recording.kind === 'torus' && !this.recording.members;
     this.gap = makeRoom(this.places.x, this.places.y);
     this.#fit();
   }
@@ -121,7 +121,13 @@ export class View {
     const sent = this.recording.messages.filter((message) => message.at <= this.time).length;
     this.oldest = Math.max(0, sent - maxHues);
     this.count = countUntil(this.recording.deliveries.at, this.time);
+    const { members } = this.recording;
+    members?.go(this.time);
     paintLayer(this.links);
+    if (members) {
+      paintView(c, this);
+      paintSuspicions(c, this);
+    }
     // These bring nothing new, and must not hide nodes.
     paintPackets(c, this, [kinds.control, kinds.duplicate, kinds.lost]);
     paintLayer(this.nodes);
@@ -132,18 +138,18 @@ export class View {
 }
 
 // Layer is a picture that only grows while time goes on. start paints what is there before the first
-// delivery, and add paints deliveries.
+// delivery, and add paints deliveries. It begins anew when version returns something else.
 class Layer {
   canvas = new OffscreenCanvas(1, 1);
   context = this.canvas.getContext('2d');
 
-  constructor(start, add) {
-    Object.assign(this, { start, add });
+  constructor(start, add, version = () => '') {
+    Object.assign(this, { start, add, version });
   }
 
   // update adds what is new. After a fault, or back in time, the old picture is wrong.
   update(view) {
-    const key = [view.theme, view.oldest, countUntil(view.recording.turns, view.time)].join();
+    const key = [view.theme, view.oldest, countUntil(view.recording.turns, view.time), this.version()].join();
     if (key !== this.key || view.count < this.count) {
       this.context.clearRect(0, 0, view.width, view.height);
       this.start(this.context, view);

@@ -1,0 +1,53 @@
+package web
+
+import (
+	"gossip/internal/cluster"
+	"gossip/internal/gossip"
+)
+
+// members says what nodes with a membership know of each other, as a list of changes.
+type members struct {
+	StandingLinks bool `json:"standing_links"` // else there are too many peers to draw those of all nodes
+	AllArePeers   bool `json:"all_are_peers"`  // then no views are listed
+
+	Node   []int    `json:"node,omitempty"`
+	At     []int64  `json:"at,omitempty"`
+	What   []string `json:"what,omitempty"`   // newPeers, forgetsAll, or the gossip.MemberState of Others
+	Others [][]int  `json:"others,omitempty"` // ids: a node that has left has no index
+
+	size int // values in all lists
+}
+
+const (
+	newPeers   = "peers"   // Others is the whole view
+	forgetsAll = "forgets" // the node has crashed
+)
+
+func (m *members) add(node int, at int64, what string, others ...int) {
+	m.Node, m.At = append(m.Node, node), append(m.At, at)
+	m.What, m.Others = append(m.What, what), append(m.Others, others)
+	m.size += 3 + len(others)
+}
+
+// addRunning adds what the running nodes know now.
+func (m *members) addRunning(nodes []cluster.NodeInfo) {
+	for i, node := range nodes {
+		if node.Members == nil {
+			continue
+		}
+		if !m.AllArePeers {
+			m.add(i, 0, newPeers, node.Peers...)
+		}
+		m.add(i, 0, gossip.Suspect.String(), node.Members.Suspect...)
+		m.add(i, 0, gossip.Dead.String(), node.Members.Dead...)
+		m.add(i, 0, gossip.Left.String(), node.Members.Left...)
+	}
+}
+
+// setMembership does nothing for a static network.
+func (r *Recording) setMembership(p *gossip.Protocol) {
+	if p.HasMembership() {
+		r.Title += " over " + p.Membership().Name
+		r.Members = &members{StandingLinks: p.StandingLinks(), AllArePeers: !p.HasOverlay()}
+	}
+}

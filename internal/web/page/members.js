@@ -1,0 +1,87 @@
+// What nodes with a membership know of each other at a moment: their peers, and who they think is gone.
+
+const states = ['suspect', 'dead', 'left'];
+
+export class Members {
+  constructor(changes, ids) {
+    Object.assign(this, { at: [], what: [] }, changes, { ids });
+    this.indexes = new Map(ids.map((id, i) => [id, i]));
+    // When the picture changes. Views without standing links change for ever, and do not count.
+    this.turns = this.at.filter((_, i) => this.standing_links || this.what[i] !== 'peers');
+    this.#rewind();
+  }
+
+  #rewind() {
+    this.applied = 0; // changes
+    this.linkChanges = 0; // among them
+    this.views = []; // by node: the ids of its peers
+    this.opinions = this.ids.map(() => new Map()); // by node: the state of each id
+    this.counts = this.ids.map(() => ({ suspect: 0, dead: 0, left: 0 })); // by node: how many think so of it
+  }
+
+  // go sets the moment that the other methods tell of.
+  go(t) {
+    if (this.at[this.applied - 1] > t) {
+      this.#rewind();
+    }
+    for (let i = this.applied; this.at[i] <= t; i = ++this.applied) {
+      const [node, what, others] = [this.node[i], this.what[i], this.others[i] ?? []];
+      if (what === 'peers') {
+        this.views[node] = others;
+        this.linkChanges += this.standing_links ? 1 : 0;
+      } else if (what === 'forgets') {
+        this.views[node] = [];
+        this.opinions[node].forEach((_, id) => this.#setOpinion(node, id, 'alive'));
+      } else {
+        others.forEach((id) => this.#setOpinion(node, id, what));
+      }
+    }
+  }
+
+  #setOpinion(node, id, state) {
+    const counts = this.counts[this.indexes.get(id)];
+    const before = this.opinions[node].get(id);
+    this.opinions[node].set(id, state);
+    if (counts) {
+      states.forEach((each) => counts[each] += (each === state) - (each === before));
+    }
+  }
+
+  // linksOf returns pairs of indexes.
+  linksOf(node) {
+    return (this.views[node] ?? []).map((id) => [node, this.indexes.get(id)]).filter(([, peer]) => peer >= 0);
+  }
+
+  // links lists each standing link once.
+  links() {
+    const all = this.standing_links ? this.views.flatMap((_, node) => this.linksOf(node)) : [];
+    return all.filter(([a, b]) => a < b || !this.views[b]?.includes(this.ids[a]));
+  }
+
+  // mayBePeer is also true if the view of the node is unknown.
+  mayBePeer(node, other) {
+    return this.views[node]?.includes(this.ids[other]) ?? true;
+  }
+
+  // markOf returns 'suspect' or 'dead', whichever more nodes think, or '' if none does.
+  markOf(node) {
+    const { suspect, dead, left } = this.counts[node];
+    if (suspect > dead + left) {
+      return 'suspect';
+    }
+    return dead + left > 0 ? 'dead' : '';
+  }
+
+  // describe says what a node thinks of others, and they of it.
+  describe(node, t) {
+    this.go(t);
+    const [opinions, counts] = [this.opinions[node], this.counts[node]];
+    const list = (ids) => ids?.toSorted((a, b) => a - b).join(', ');
+    const held = Map.groupBy(opinions?.keys() ?? [], (id) => opinions.get(id));
+    return [
+      ['peers', this.all_are_peers ? 'all members' : list(this.views[node])],
+      ...states.map((state) => [`considers ${state}`, list(held.get(state))]),
+      ...states.map((state) => [`nodes that consider it ${state}`, counts?.[state]]),
+    ].filter(([, value]) => value).map((line) => line.join(': ')).join('\n');
+  }
+}
