@@ -92,7 +92,7 @@ func TestAdviceIsChecked(t *testing.T) {
 func TestReproducedCommands(t *testing.T) {
 	for _, table := range study.Tables(study.ReproduceOptions{Seed: 1}) {
 		for _, line := range strings.Split(table.Command, "; ") {
-			words := strings.Fields(line)
+			words := shellWords(line)
 			require.Equal(t, []string{"gossip", "simulate"}, words[:2], table.Name)
 			_, _, err := designed(t, words[2:]...)
 			require.NoError(t, err, line)
@@ -107,6 +107,9 @@ func TestReproducedRuns(t *testing.T) {
 	for _, table := range study.Tables(study.ReproduceOptions{Runs: 2, Seed: 9, Quick: true}) {
 		if table.Name == "plumtree" {
 			continue // its figures are of single messages, and those of simulate are means
+		}
+		if strings.Contains(table.Command, "--membership") {
+			continue // most of their figures come from single events, and the others take long to make twice
 		}
 		t.Run(table.Name, func(t *testing.T) {
 			report, err := table.Reproduce(t.Context(), nil)

@@ -96,7 +96,7 @@ func newCLI(s streams) *cli {
 
 // addFlags declares the flags that all commands share.
 func (c *cli) addFlags(fs *pflag.FlagSet) {
-	fs.StringVarP(&c.network, "network", "N", c.network, "`name` of the network (or GOSSIP_NETWORK)")
+	fs.StringVarP(&c.network, "network", "N", c.network, "`name` (or GOSSIP_NETWORK)")
 	fs.StringVar(&c.stateDir, "state-dir", "",
 		"`directory` of all networks (or GOSSIP_STATE_DIR)")
 	fs.VarP(human.ChoiceFlag(&c.output, outputText, outputJSON), "output", "o", "output format: text or json")

@@ -32,6 +32,9 @@ and is stopped at the end.
 What the graph and the protocol determine must be equal. Else the metric is marked as DIFFERENT, and the
 exit code is 3. Other metrics are inside or outside the range of 95 % of the runs.
 
+With a --membership the degrees are compared, too. With swim an eighth of the nodes is killed at the end, to
+compare how soon that is detected.
+
 With --latency and --loss all links are that slow and lossy, on both sides. Without a --latency the simulator
 takes over what was measured, and real messages take longer than simulated ones: many nodes share few
 processors.
@@ -41,6 +44,7 @@ processors.
   gossip compare circular -n 8 --protocol dedup --messages 10
   gossip compare random 4 --protocol rumor --param k=3 --seed 7 -o json
   gossip compare random 4 -n 100 --latency 50ms..200ms
+  gossip compare -n 32 --membership swim
   gossip compare full -n 8 --protocol averaging`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -60,7 +64,7 @@ processors.
 	addLinkFlags(fs, &opts.Network.Latency, &opts.Network.Between, &opts.Network.Loss)
 	fs.DurationVar(&opts.Timeout, "timeout", 30*time.Second,
 		"how long a message may take to be everywhere, and the network to be quiet")
-	registerCompletions(cmd, map[string]completer{"protocol": completeProtocols, "param": completeParams})
+	registerProtocolCompletions(cmd)
 	return cmd
 }
 

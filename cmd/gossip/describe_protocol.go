@@ -84,24 +84,32 @@ func (l protocolList) WriteText(p human.Page) error {
 	return t.Write(p)
 }
 
-// WriteText writes what the protocol does, and a table of its parameters. Their meaning and the sources of
-// their defaults stand below the table, because they are too long for a column.
 func (r protocolResult) WriteText(p human.Page) error {
-	for _, text := range []string{r.Name + ": " + r.Summary, r.Doc} {
-		p.Printf("%s\n\n", strings.Join(human.Wrap(text, human.Width), "\n"))
-	}
+	writeParagraphs(p, r.Name+": "+r.Summary, r.Doc)
 	var head human.Table
 	head.Row("source", r.Source)
 	head.Row("promise", promise(r.ProtocolInfo))
 	head.Write(p)
-	if len(r.Params) == 0 {
+	return writeParams(p, r.Params)
+}
+
+func writeParagraphs(p human.Page, texts ...string) {
+	for _, text := range texts {
+		p.Printf("%s\n\n", strings.Join(human.Wrap(text, human.Width), "\n"))
+	}
+}
+
+// writeParams writes a table of parameters. Their meaning and the sources of their defaults stand below it,
+// because they are too long for a column.
+func writeParams(p human.Page, params []paramResult) error {
+	if len(params) == 0 {
 		p.Printf("\nIt has no parameters.\n")
 		return nil
 	}
 	p.Printf("\n")
 	var t human.Table
 	t.Row("PARAMETER", "TYPE", "DEFAULT", "BOUNDS")
-	for _, param := range r.Params {
+	for _, param := range params {
 		kind := string(param.Type)
 		if param.Unit != "" {
 			kind += " (" + param.Unit + ")"
@@ -109,7 +117,7 @@ func (r protocolResult) WriteText(p human.Page) error {
 		t.Row(param.Name, kind, param.Default, param.Bounds)
 	}
 	t.Write(p)
-	for _, param := range r.Params {
+	for _, param := range params {
 		p.Printf("\n%s\n", param.Name)
 		p.Paragraph(param.Doc)
 		p.Paragraph("default " + param.Default + ": " + param.Source)
@@ -129,12 +137,16 @@ func promise(info gossip.ProtocolInfo) string {
 }
 
 func newProtocolResult(info gossip.ProtocolInfo) protocolResult {
-	r := protocolResult{info, make([]paramResult, len(info.Params))}
-	for i, p := range info.Params {
-		r.Params[i] = paramResult{Name: p.Name, Type: p.Type, Unit: p.Unit, Bounds: p.Bounds(),
+	return protocolResult{info, newParamResults(info.Params)}
+}
+
+func newParamResults(params []gossip.Param) []paramResult {
+	r := make([]paramResult, len(params))
+	for i, p := range params {
+		r[i] = paramResult{Name: p.Name, Type: p.Type, Unit: p.Unit, Bounds: p.Bounds(),
 			Choices: p.Choices, ZeroOff: p.Optional, Default: p.Default, Doc: p.Doc, Source: p.Source}
 		if p.Type == gossip.Duration || p.Type == gossip.Integer {
-			r.Params[i].Min, r.Params[i].Max = p.Format(p.Min), p.Format(p.Max)
+			r[i].Min, r[i].Max = p.Format(p.Min), p.Format(p.Max)
 		}
 	}
 	return r

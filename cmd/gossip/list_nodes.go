@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -11,14 +12,18 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster"
+	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/observe"
 )
 
 type listNodesResult struct {
-	Network  string            `json:"network"`
-	Protocol string            `json:"protocol"`
-	Params   map[string]string `json:"params"` // all parameters of the protocol
-	Nodes    []nodeResult      `json:"nodes"`
+	Network    string            `json:"network"`
+	Protocol   string            `json:"protocol"`
+	Membership string            `json:"membership"`
+	Params     map[string]string `json:"params"` // all parameters of the protocol
+	Nodes      []nodeResult      `json:"nodes"`
+	Opinions   observe.Opinions  `json:"opinions,omitempty"`
 	faultsResult
 	aggregates bool // the protocol computes a mean
 }
@@ -42,7 +47,8 @@ place of messages.
 
 A node is running, stalled (it does not answer within two seconds), or dead (its process has ended). A !
 follows a peer to which there is no link now. A node that is full had no room for a message, see start-network
---store-limit. The faults in force stand below the table.
+--store-limit. Below the table stand the members that nodes consider suspect, dead or left, and the faults in
+force.
 
 ` + exitStatus(exitNotRunning),
 		Example: "  gossip list-nodes\n  gossip ps -N demo -o json",
@@ -60,6 +66,8 @@ follows a peer to which there is no link now. A node that is full had no room fo
 			r := listNodesResult{Network: state.Network, aggregates: state.ProtocolInfo().Aggregates,
 				faultsResult: faultsResult{human.OrEmpty(state.Faults)}}
 			r.Protocol, r.Params = state.Settings()
+			r.Membership = cmp.Or(state.Membership, gossip.Static)
+			r.Opinions = observe.OpinionsOf(nodes)
 			for _, n := range nodes {
 				node := nodeResult{NodeInfo: n, UptimeMS: n.Uptime.Milliseconds()}
 				if r.aggregates {
@@ -99,7 +107,7 @@ func (r listNodesResult) WriteText(p human.Page) error {
 		}
 		t.Row(p.Number(n.ID), n.Addr, strconv.Itoa(n.PID), string(n.State), holds, memory, uptime, peers)
 	}
-	return errors.Join(t.Write(p), r.faultsResult.WriteText(p))
+	return errors.Join(t.Write(p), r.Opinions.WriteText(p), r.faultsResult.WriteText(p))
 }
 
 // peerText lists the peers of a node, or counts them if they are many. A ! marks those without a link.

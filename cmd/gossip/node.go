@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -30,6 +31,7 @@ type nodeOptions struct {
 	protocol protocolArgs
 	logLevel slog.Level
 	inherit  bool
+	keyFile  string
 }
 
 func newNodeCommand(c *cli) *cobra.Command {
@@ -45,6 +47,8 @@ first hands on what it accepted, and then ends.
 Two nodes are linked when each names the other as a --peer. Both must speak the same protocol. The weight
 of a peer, 1 unless given, is for protocols with peers=weighted.
 
+With a --membership one --peer that runs is enough to join. Nodes that share a --key-file use UDP, too.
+
 The node serves only the user who runs it, and root. With --open it serves everybody; only then may it
 listen beyond loopback.
 
@@ -56,7 +60,7 @@ listen beyond loopback.
 		RunE: func(cmd *cobra.Command, _ []string) error { return runNode(cmd.Context(), c, o) },
 	}
 	o.addFlags(cmd.Flags())
-	registerCompletions(cmd, map[string]completer{"protocol": completeProtocols, "param": completeParams})
+	registerProtocolCompletions(cmd)
 	for _, name := range []string{"id", "listen"} {
 		_ = cmd.MarkFlagRequired(name) // the flag is there
 	}
@@ -74,6 +78,7 @@ func (o *nodeOptions) addFlags(fs *pflag.FlagSet) {
 		"largest `number` of a node, the same at every node")
 	fs.Var(human.IntFlag(&o.Nodes, o.Nodes, 1, gossip.MaxNodeID), "num-nodes",
 		"`number` of nodes, the same at every node; bounds paths")
+	fs.StringVar(&o.keyFile, "key-file", "", "`file` with the secret that signs datagrams")
 	fs.BoolVar(&o.Open, "open", false, "serve everybody")
 	fs.StringVar(&o.DurableDir, "durable", "", "keep the messages in this `directory`")
 	addRetainFlag(fs, &o.Retain)
@@ -101,12 +106,10 @@ func addRetainFlag(fs *pflag.FlagSet, retain *time.Duration) {
 
 // noteOpen warns about --open at an address that other machines can reach.
 func (c *cli) noteOpen(host string) {
-	if !isLoopback(host) {
+	if !node.IsLoopback(host) {
 		c.note("warning: everybody who can reach %s can read, change and stop the network", host)
 	}
 }
-
-func isLoopback(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
 
 // addPeer reads a peer, ID=HOST:PORT[@WEIGHT].
 func (o *nodeOptions) addPeer(text string) error {
@@ -156,6 +159,12 @@ func runNode(ctx context.Context, c *cli, o nodeOptions) error {
 			WithHint("leave it out, or choose one: gossip describe-protocol")
 	}
 	o.Protocol, o.Network, o.Version = protocol, c.network, version
+	if o.keyFile != "" {
+		if o.Key, err = readInput(o.keyFile, 4<<10); err != nil {
+			return problem.Usagef("--key-file: %v", err).
+				WithHint("make one: (umask 77; head -c 32 /dev/urandom > key)")
+		}
+	}
 	o.logTo(c.err)
 	c.setGCPercent(gcNode)
 	if o.inherit {
@@ -165,6 +174,11 @@ func runNode(ctx context.Context, c *cli, o nodeOptions) error {
 		return err
 	}
 	o.Addr = o.Listener.Addr().String()
+	if o.keyFile != "" {
+		if o.Datagrams, err = new(net.ListenConfig).ListenPacket(ctx, "udp", o.Addr); err != nil {
+			return errors.Join(listenError(err, o.Addr), o.Listener.Close())
+		}
+	}
 	n, err := node.New(o.Config)
 	if err != nil {
 		return errors.Join(problem.AsUsage(err), o.Listener.Close())
@@ -185,14 +199,18 @@ func listen(ctx context.Context, addr string) (net.Listener, error) {
 	}
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", addr)
 	if err != nil {
-		failed := problem.Wrap(err, "listen on %s", addr)
-		failed.Hint = "choose another port, or 0 for any that is free"
-		if errors.Is(err, syscall.EADDRINUSE) {
-			failed.Kind = problem.Busy
-		}
-		return nil, failed
+		return nil, listenError(err, addr)
 	}
 	return listener, nil
+}
+
+func listenError(err error, addr string) error {
+	failed := problem.Wrap(err, "listen on %s", addr)
+	failed.Hint = "choose another port, or 0 for any that is free"
+	if errors.Is(err, syscall.EADDRINUSE) {
+		failed.Kind = problem.Busy
+	}
+	return failed
 }
 
 // runSpawned runs a node for start-network or compare, and reports when it is ready. If the starter dies
@@ -204,7 +222,10 @@ func runSpawned(ctx context.Context, o nodeOptions) error {
 	}
 	o.Listener = in.Listener
 	o.logTo(in.Log())
-	if err := o.Validate(); err != nil {
+	if o.Protocol.HasMembership() {
+		o.Datagrams, o.Peers, err = in.ForMembership()
+	}
+	if err := cmp.Or(err, o.Validate()); err != nil {
 		return in.Failed(err)
 	}
 	signals := ctx // ends when a signal asks the node to end
@@ -223,6 +244,9 @@ func runSpawned(ctx context.Context, o nodeOptions) error {
 	}
 	o.NotBefore = in.Now()
 	n, err := node.New(o.Config)
+	if err == nil && o.Protocol.HasMembership() {
+		err = in.AwaitOthers()
+	}
 	if err != nil {
 		return in.Failed(err)
 	}

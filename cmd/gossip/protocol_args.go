@@ -15,15 +15,18 @@ import (
 // delay each node that starts.
 const defaultProtocol = "flood"
 
-// protocolArgs are the flags --protocol and --param. The table in package gossip says what they take.
+// protocolArgs are the flags --protocol, --membership and --param. Package gossip says what they take.
 type protocolArgs struct {
-	name   string
-	params human.Params
+	flags            *pflag.FlagSet
+	name, membership string
+	params           human.Params
 }
 
 func (p *protocolArgs) addFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&p.name, "protocol", defaultProtocol,
 		"`name`, see gossip help protocols")
+	fs.StringVar(&p.membership, "membership", gossip.Static, "`name`, like swim")
+	p.flags = fs
 	fs.Var(&p.params, "param", "a parameter, as `NAME=VALUE`; repeat for each")
 }
 
@@ -35,11 +38,23 @@ func (p *protocolArgs) parse() (*gossip.Protocol, error) {
 	if name := p.params.Repeated(); name != "" {
 		return nil, problem.Usagef("--param: %s is given twice", name).WithHint("give each parameter once")
 	}
-	protocol, err := gossip.NewProtocol(p.name, p.params.Values())
+	if !p.flags.Changed("protocol") {
+		p.name = "" // the default depends on the membership
+	}
+	protocol, err := gossip.NewProtocolOver(p.membership, p.name, p.params.Values())
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
+	for i, param := range p.params {
+		p.params[i].Name = protocol.Membership().FullName(param.Name, p.name)
+	}
 	return protocol, checkPairing(protocol)
+}
+
+func registerProtocolCompletions(cmd *cobra.Command) {
+	registerCompletions(cmd, map[string]completer{
+		"protocol": completeProtocols, "membership": completeMemberships, "param": completeParams,
+	})
 }
 
 func completeProtocols(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
@@ -50,17 +65,26 @@ func completeProtocols(*cobra.Command, []string, string) ([]cobra.Completion, co
 	return words, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
 }
 
-// completeParams offers the parameters of the chosen protocol, and after the = values.
+func completeMemberships(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	var words []cobra.Completion
+	for _, info := range gossip.Memberships() {
+		words = append(words, cobra.CompletionWithDesc(info.Name, info.Summary))
+	}
+	return words, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
+}
+
+// completeParams offers the parameters of the chosen protocol and membership, and after the = values.
 func completeParams(cmd *cobra.Command, _ []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
 	info, err := gossip.LookupProtocol(cmd.Flag("protocol").Value.String())
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
+	membership, _ := gossip.LookupMembership(cmd.Flag("membership").Value.String())
 	name, _, chosen := strings.Cut(word, "=")
 	given, _ := cmd.Flag("param").Value.(*human.Params)
 	var words []cobra.Completion
-	for _, p := range info.Params {
+	for _, p := range append(info.Params, membership.FullParams()...) {
 		if !chosen {
 			if !given.Has(p.Name) {
 				words = append(words, cobra.CompletionWithDesc(p.Name+"=", p.Doc))

@@ -60,16 +60,11 @@ func TestDocsHoldWhatTheyPromise(t *testing.T) {
 	makefile, err := os.ReadFile("../../Makefile")
 	require.NoError(t, err)
 	commandLine := regexp.MustCompile(`(?m)^(?: {4}|\$ )(?:bin/)?gossip ([^#|>&\n]+)`)
-	word := regexp.MustCompile(`"[^"]*"|'[^']*'|\S+`)
 	for name, text := range readDocs(t) {
 		text = strings.ReplaceAll(text, "\\\n", " ")
 		for _, line := range commandLine.FindAllStringSubmatch(text, -1) {
-			var args []string
-			for _, arg := range word.FindAllString(line[1], -1) {
-				args = append(args, strings.Trim(arg, `"'`))
-			}
 			root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
-			cmd, args, err := root.Find(args)
+			cmd, args, err := root.Find(shellWords(line[1]))
 			require.NoError(t, err, "%s: %s", name, line[0])
 			assert.NoError(t, cmd.ParseFlags(args), "%s: %s", name, line[0])
 		}
@@ -84,4 +79,11 @@ func TestDocsHoldWhatTheyPromise(t *testing.T) {
 			assert.Contains(t, string(makefile), "\n"+target[1]+":", name)
 		}
 	}
+}
+
+func shellWords(line string) (words []string) {
+	for _, word := range regexp.MustCompile(`"[^"]*"|'[^']*'|\S+`).FindAllString(line, -1) {
+		words = append(words, strings.Trim(word, `"'`))
+	}
+	return words
 }

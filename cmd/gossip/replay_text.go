@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -110,6 +111,11 @@ func recordText(r *sim.TraceRecord, p human.Painter) string {
 		return fmt.Sprintf("node %s has its link to %s back", node, peer)
 	case sim.LinkWentDown:
 		return fmt.Sprintf("node %s loses its link to %s", node, peer)
+	case sim.ViewChanged:
+		peers := human.Ranges(gossip.PeerIDs(new(gossip.PeerList(r.Peers))))
+		return fmt.Sprintf("node %s has the peers: %s", node, cmp.Or(peers, "none"))
+	case sim.MemberChanged:
+		return fmt.Sprintf("node %s considers %s %s", node, peer, human.Printable(r.State+" ("+r.Cause+")"))
 	case sim.Crashed:
 		return fmt.Sprintf("node %s crashes", node)
 	case sim.Restarted:

@@ -23,7 +23,8 @@ func commandGroups(args []string) []commandGroup {
 		}},
 		{"look", "Look:", []func(*cli) *cobra.Command{
 			newGetMessagesCommand, newPlotCommand, newWatchCommand, newListNodesCommand, newListPeersCommand,
-			newListNetworksCommand, newLogsCommand, newMetricsCommand,
+			newListMembersCommand, newSamplePeersCommand, newListNetworksCommand, newLogsCommand,
+			newMetricsCommand,
 		}},
 		{"change", "Change the Network:", []func(*cli) *cobra.Command{
 			newAddNodeCommand, newRemoveNodeCommand, newRestartNodeCommand,
@@ -31,8 +32,9 @@ func commandGroups(args []string) []commandGroup {
 			newFaultCommand, newFaultsCommand, newHealCommand,
 		}},
 		{"measure", "Choose and Measure:", []func(*cli) *cobra.Command{
-			newDescribeTopologyCommand, newDescribeProtocolCommand, newAdviseCommand, newSimulateCommand,
-			newRunCommand, newReplayCommand, newReproduceCommand, newCompareCommand, newBenchCommand,
+			newDescribeTopologyCommand, newDescribeProtocolCommand, newDescribeMembershipCommand,
+			newAdviseCommand, newSimulateCommand, newRunCommand, newReplayCommand, newReproduceCommand,
+			newCompareCommand, newBenchCommand,
 		}},
 		{"program", "The Program:", []func(*cli) *cobra.Command{
 			newNodeCommand, newVersionCommand, newCompletionCommand, newManCommand,
@@ -50,10 +52,8 @@ func newRootCommand(c *cli, groups []commandGroup) *cobra.Command {
 		Long: `
 Start a network of real processes, send messages, see every path. Try it:
 
-  gossip start-network
-  gossip send-message 1 "Hello World"
-  gossip trace "Hello World"
-  gossip ui`,
+  gossip start-network && gossip send-message 1 "Hello World"
+  gossip trace "Hello World" && gossip ui`,
 		Args:                       cobra.ArbitraryArgs,
 		SilenceErrors:              true,
 		SilenceUsage:               true,

@@ -21,16 +21,13 @@ func newSimulateCommand(c *cli) *cobra.Command {
 		Use:   "simulate [TOPOLOGY [PARAM]]",
 		Short: "Predict what a network does, at any size",
 		Long: `
-Predict what a network does: run the protocol of real nodes in a simulator, many times, and say how well
-each figure is known. No network is needed. Without a TOPOLOGY it is random 3; with --synchronous it is
-full, as in the papers.
-Every number takes several, as 1e3,1e4 or 1..5 or 0..50%:10%, and so do TOPOLOGY and --protocol. That
-makes a table, and with --plot a figure.
+Run the protocol of real nodes in a simulator, many times. TOPOLOGY is random 3, or full with --synchronous.
+Lists, as 1e3,1e4 or 1..5 or 0..50%:10% or flood,rumor, make a table, and with --plot a figure.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip simulate -n 1000 --protocol rumor --param k=1..5 --synchronous
   gossip simulate --protocol rumor,hybrid --loss 0..50%:10% --plot loss.svg
-  gossip simulate random 4 --protocol plumtree --fault 'crash 30% at 100ms'
+  gossip simulate random 4 --membership static,hyparview --fault 'crash 50%'
   gossip simulate random 3 -n 100 --protocol dedup,rumor --ui`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -70,9 +67,9 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command) {
 	fs.Var(human.TextFlag(&o.title, "", "a text"), "title", "`text` above the figure")
 	fs.Var(human.TextFlag(&o.Metric, "", "the name of a metric"), "metric",
 		"`name` of the metric in the figure")
+	registerProtocolCompletions(cmd)
 	registerCompletions(cmd, map[string]completer{
 		"scenario": completeFiles(), "values": completeFiles(), "trace": completeFiles(),
-		"protocol": completeProtocols, "param": completeParams,
 		"latency-per": completeWords("message", "link"), "from": completeWords("all", "random", "1"),
 		"plot": completeFiles(drawingEndings()...), "metric": completeMetrics, "metrics": completeMetrics,
 	})

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,7 +15,9 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/fault"
+	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/node"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/render"
@@ -44,10 +47,11 @@ type startNetworkResult struct {
 		Name   string            `json:"name"`
 		Params map[string]string `json:"params"` // all parameters
 	} `json:"protocol"`
-	Nodes   []startedNodeResult `json:"nodes"`
-	ReadyMS int64               `json:"ready_ms"`
-	FileIDs []int               `json:"file_ids,omitempty"` // see topology.Graph.Renumbered
-	Damaged []cluster.Damage    `json:"damaged,omitempty"`  // journals, at --resume
+	Membership string              `json:"membership"`
+	Nodes      []startedNodeResult `json:"nodes"`
+	ReadyMS    int64               `json:"ready_ms"`
+	FileIDs    []int               `json:"file_ids,omitempty"` // see topology.Graph.Renumbered
+	Damaged    []cluster.Damage    `json:"damaged,omitempty"`  // journals, at --resume
 }
 
 func newStartNetworkCommand(c *cli) *cobra.Command {
@@ -64,8 +68,6 @@ random peers. gossip help topologies lists the kinds.
 With --latency links are as slow as those between real machines. Without it many first copies come by a
 detour: the nodes race for the processors.
 
---plot draws the network to <network>.svg, and --plot=FILE to another file.
-
 After a stop or a reboot, --resume brings a --durable network back with its messages; a new one of the same
 name deletes them.
 
@@ -73,6 +75,7 @@ name deletes them.
 		Example: `  gossip start-network
   gossip start-network random 5 --seed 7 --plot
   gossip start-network zones 4 -n 32 --latency 2ms --latency-between 80ms
+  gossip start-network -n 100 --membership hyparview --protocol plumtree
   gossip start-network random 4 --protocol rumor --param fanout=2 --param k=3
   gossip start-network powerlaw 3 -N demo --ports-origin 0 --plot=demo.png
   gossip start-network file edges.txt`,
@@ -97,7 +100,7 @@ name deletes them.
 	}
 	fs := cmd.Flags()
 	fs.VarP(human.IntFlag(&opts.nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
-	plot := fs.VarPF(&opts.plot, "plot", "P", "draw the network, see plot")
+	plot := fs.VarPF(&opts.plot, "plot", "P", "draw the network; write --plot=FILE")
 	plot.NoOptDefVal = plotDefault
 	opts.topology.addFlags(fs)
 	opts.protocol.addFlags(fs)
@@ -115,9 +118,8 @@ name deletes them.
 	fs.BoolVar(&opts.Durable, "durable", false, "keep the messages on disk")
 	fs.BoolVar(&opts.resume, "resume", false, "bring a durable network back as it was")
 	fs.BoolVar(&opts.open, "open", false, "serve everybody, not only you and root")
-	registerCompletions(cmd, map[string]completer{
-		"plot": completeFiles(graphFileEndings()...), "protocol": completeProtocols, "param": completeParams,
-	})
+	registerProtocolCompletions(cmd)
+	registerCompletions(cmd, map[string]completer{"plot": completeFiles(graphFileEndings()...)})
 	return cmd
 }
 
@@ -134,7 +136,7 @@ func (o *startNetworkOptions) parse(c *cli, args []string, nodesGiven bool) (fil
 	case net.ParseIP(o.Host) == nil && o.Host != "localhost":
 		return file, problem.Usagef("--host must be an address of this machine, and %q is none", o.Host).
 			WithHint("127.0.0.1 is the default; 0.0.0.0 listens everywhere")
-	case !isLoopback(o.Host) && !o.open:
+	case !node.IsLoopback(o.Host) && !o.open:
 		return file, problem.Usagef("--host %s lies beyond loopback, where nodes cannot tell who calls",
 			o.Host).
 			WithHint("--open lets everybody read, change and stop the network")
@@ -143,6 +145,7 @@ func (o *startNetworkOptions) parse(c *cli, args []string, nodesGiven bool) (fil
 		return file, err
 	}
 	o.Protocol, o.Params = protocol.Info().Name, o.protocol.params.Values()
+	o.Membership = protocol.Membership().Name
 	o.NodeArgs = []string{"--store-limit", human.FormatSize(o.storeLimit)}
 	if o.retain > 0 {
 		o.NodeArgs = append(o.NodeArgs, "--retain", o.retain.String())
@@ -233,7 +236,11 @@ func (c *cli) readyProgress() func(ready, total int) {
 func printStarted(c *cli, state cluster.State, r startNetworkResult) error {
 	c.noteLoss(state)
 	c.noteOpen(state.Host)
-	r.Network, r.Topology = state.Network, state.Topology
+	r.Network, r.Topology, r.Membership = state.Network, state.Topology,
+		cmp.Or(state.Membership, gossip.Static)
+	if state.HasMembership() && !c.quiet {
+		c.noteUnlessJSON("the nodes choose their peers by %s; gossip list-nodes shows them", state.Membership)
+	}
 	r.Protocol.Name, r.Protocol.Params = state.Settings()
 	var nodes []cluster.NewPeers
 	for _, node := range state.Nodes {

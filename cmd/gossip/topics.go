@@ -87,15 +87,22 @@ command line override it. The table params has the parameters of the protocol, a
 }
 
 func newMetricsTopic(c *cli) *cobra.Command {
-	text := "The metrics of gossip simulate; -o json adds the source of each:\n\n"
-	for _, m := range sim.Metrics() {
-		unit := strings.Replace(m.Unit, "time", "s, or rounds", 1)
-		text += entry(m.Name, fmt.Sprintf("%s [%s]", m.Doc, unit))
-	}
+	text := "The metrics of gossip simulate; -o json adds the source of each:\n\n" + metricEntries(false)
 	text += "\nA time that did not come, such as that to full coverage, has no value in that run. " +
 		"Protocols that compute a mean have " + human.And(experiment.AggregateMetrics()) +
-		"; all others have all but those of aggregation."
+		"; all others have all but those of aggregation. gossip help describe-membership has more."
 	return newTopic(c, "simulate-metrics", "What the metrics of simulate mean", text, sim.Metrics())
+}
+
+// metricEntries lists the metrics of memberships, or all others.
+func metricEntries(ofMemberships bool) (text string) {
+	for _, m := range sim.Metrics() {
+		if m.NeedsMembership() == ofMemberships {
+			unit := strings.Replace(m.Unit, "time", "s, or rounds", 1)
+			text += entry(m.Name, fmt.Sprintf("%s [%s]", strings.TrimPrefix(m.Doc, "membership: "), unit))
+		}
+	}
+	return text
 }
 
 func newExitCodesTopic(c *cli) *cobra.Command {
@@ -124,6 +131,7 @@ func newGlossaryTopic(c *cli) *cobra.Command {
 		{"flooding", "each node sends what is new to all its peers"},
 		{"gossip", "nodes tell what they know to some others, who tell it on, until all know it"},
 		{"hop", "one step of a message from a node to a peer"},
+		{"membership", "how nodes find their peers and notice who is gone; what one knows is its view"},
 		{"message", "a text, with the node that accepted it and the time"},
 		{"node", "a participant of the network: a process, or a simulated one"},
 		{"origin", "the node to which a client gave the message"},

@@ -155,7 +155,7 @@ func (l *lab) sayAsNobody(id int, line string) string {
 func (l *lab) everyVerb() []string {
 	return []string{"/NEW:1|x", `/POST:{"text":"x"}`, `/RELAY:1|["x_7", [1]]`, "/GET:all|all",
 		"/PEERS:", "/REMOVE:1", "/OPEN:{}", "/STATUS:", "/MESSAGES:all",
-		`/CONNECT:{"id":1,"addr":"127.0.0.1:1"}`, "/REPLACE:[]", "/READY:{}",
+		`/CONNECT:{"id":1,"addr":"127.0.0.1:1"}`, "/REPLACE:[]", "/READY:{}", "/MEMBERS:", "/SAMPLE:",
 		"/AWAIT:{}", "/TRACE:{}", "/DELIVERIES:{}", "/WATCH:{}", l.openAs(1),
 		fmt.Sprintf(`/STOP:{"run":%q}`, l.network().State().StartID)}
 }

@@ -18,33 +18,35 @@ import (
 )
 
 type watchOptions struct {
-	messages, links bool          // neither means both
-	duration        time.Duration // 0: until Ctrl-C
+	wire.WatchRequest               // none means all but views
+	duration          time.Duration // 0: until Ctrl-C
 }
 
 // query returns which events the nodes are asked for.
 func (o watchOptions) query() wire.WatchRequest {
-	if !o.messages && !o.links {
-		return wire.WatchRequest{Deliveries: true, Links: true}
+	if o.WatchRequest == (wire.WatchRequest{}) {
+		return wire.WatchRequest{Deliveries: true, Links: true, Members: true}
 	}
-	return wire.WatchRequest{Deliveries: o.messages, Links: o.links}
+	return o.WatchRequest
 }
 
 func newWatchCommand(c *cli) *cobra.Command {
 	var opts watchOptions
 	cmd := &cobra.Command{
-		Use:   "watch [--messages] [--links] [--for DURATION]",
-		Short: "Show deliveries and link changes live",
+		Use:   "watch [--messages] [--links] [--members] [--views] [--for DURATION]",
+		Short: "Show deliveries, link changes and suspicions live",
 		Long: `
 Show what happens in the network, a line for each event: first arrivals of messages, links that come up or
-go down, nodes that end, come back or join. Events that come within 20 ms are put in the order of time.
+go down, nodes that end, come back or join, and what nodes with a membership think of each other. Flags choose
+some of these. Events that come within 20 ms are put in the order of time.
 
 It ends with Ctrl-C, after the time of --for, or when the network stops; the exit code is then 0.
 
 New nodes are looked for every second; what happened at a node before that is not shown. A watcher that
 cannot keep up does not slow the network: it misses events, and the line "missed" says how many.
 
-In JSON, "event" is delivery, link, missed or node, and time_ns is Unix time. A delivery has no "from" at
+In JSON, "event" is delivery, link, member, view, missed or node,
+and time_ns is Unix time. A delivery has no "from" at
 the origin, and "repair" if the node had to ask for the message. "state" of a node is joined, back or ended.
 
 ` + exitStatus(exitNotRunning),
@@ -60,10 +62,11 @@ the origin, and "repair" if the node had to ask for the message. "state" of a no
 			return runWatch(cmd.Context(), c, opts)
 		},
 	}
-	cmd.Flags().BoolVar(&opts.messages, "messages", false,
-		"show deliveries of messages, and no links unless --links is given too")
-	cmd.Flags().BoolVar(&opts.links, "links", false,
-		"show changes of links, and no messages unless --messages is given too")
+	cmd.Flags().BoolVar(&opts.Deliveries, "messages", false, "show deliveries of messages")
+	cmd.Flags().BoolVar(&opts.Links, "links", false, "show changes of links")
+	cmd.Flags().BoolVar(&opts.Members, "members", false,
+		"show who is considered alive, suspect, dead or left")
+	cmd.Flags().BoolVar(&opts.Views, "views", false, "show each new view of a membership; not by default")
 	cmd.Flags().DurationVar(&opts.duration, "for", 0, "end after this time")
 	return cmd
 }

@@ -9,11 +9,13 @@ import (
 )
 
 func TestWhatIsAskedFor(t *testing.T) {
-	assert.Equal(t, wire.WatchRequest{Deliveries: true, Links: true}, watchOptions{}.query())
-	assert.Equal(t, wire.WatchRequest{Deliveries: true}, watchOptions{messages: true}.query())
-	assert.Equal(t, wire.WatchRequest{Links: true}, watchOptions{links: true}.query())
+	assert.Equal(t, wire.WatchRequest{Deliveries: true, Links: true, Members: true}, watchOptions{}.query())
+	assert.Equal(t, wire.WatchRequest{Deliveries: true},
+		watchOptions{WatchRequest: wire.WatchRequest{Deliveries: true}}.query())
+	assert.Equal(t, wire.WatchRequest{Links: true},
+		watchOptions{WatchRequest: wire.WatchRequest{Links: true}}.query())
 	assert.Equal(t, wire.WatchRequest{Deliveries: true, Links: true},
-		watchOptions{messages: true, links: true}.query())
+		watchOptions{WatchRequest: wire.WatchRequest{Deliveries: true, Links: true}}.query())
 }
 
 func TestAWatchSaysWhomItWatches(t *testing.T) {
