@@ -22,15 +22,21 @@ func newSimulateCommand(c *cli) *cobra.Command {
 		Short: "Predict what a network does, at any size",
 		Long: `
 Run the protocol of real nodes in a simulator, many times. TOPOLOGY is random 3, or full with --synchronous.
-Lists, as 1e3,1e4 or 1..5 or 0..50%:10% or flood,rumor, make a table, and with --plot a figure.
+Lists, as 1e3,1e4 or 1..5, make a table or a figure.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip simulate -n 1000 --protocol rumor --param k=1..5 --synchronous
   gossip simulate --protocol rumor,hybrid --loss 0..50%:10% --plot loss.svg
-  gossip simulate random 4 --membership static,hyparview --fault 'crash 50%'
-  gossip simulate random 3 -n 100 --protocol dedup,rumor --ui`,
+  gossip simulate random 4 --membership static,hyparview --fault 'crash 50%'`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if opts.merge {
+				return runMerge(cmd.Context(), c, opts, args)
+			}
+			if opts.shard.Count > 0 && cmd.Flags().Changed("output") && !c.wantsJSON() {
+				return problem.Usagef("a shard prints JSON, not %s", c.output).
+					WithHint("leave -o out here, and give it to --merge")
+			}
 			opts.Topology = args
 			if err := opts.read(cmd.Context()); err != nil {
 				return err
@@ -42,6 +48,7 @@ Lists, as 1e3,1e4 or 1..5 or 0..50%:10% or flood,rumor, make a table, and with -
 	opts.addFlags(cmd)
 	cmd.Flags().BoolVar(&opts.ui, "ui", false, "watch it in the browser, see gossip ui")
 	opts.page.addTo(cmd.Flags())
+	opts.addShardFlags(cmd)
 	for _, name := range []string{"no-browser", "listen"} {
 		cmd.Flags().Lookup(name).Hidden = true // gossip ui --help has them
 	}
@@ -108,6 +115,9 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	if err := opts.writeTrace(ctx, d); err != nil {
 		return err
 	}
+	if opts.shard.Count > 0 {
+		return runShard(ctx, c, d, opts.shard)
+	}
 	report, err := d.Run(ctx, c.runProgress())
 	c.eraseProgress()
 	if err != nil {
@@ -129,6 +139,28 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	return nil
 }
 
+// runMerge prints the results of a sweep whose runs were made in shards.
+func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string) error {
+	typed := opts.title + opts.Metric
+	report, err := runInterruptible(ctx, func() (*experiment.Report, error) { // it may read from pipes
+		return opts.Merge(paths, partVersion())
+	})
+	if err != nil {
+		return err
+	}
+	if opts.plot == "" && typed == "" {
+		opts.title, opts.Metric = "", "" // the parts have them for a figure, and none is wanted
+	}
+	if err := opts.check(report.Design()); err != nil {
+		return err
+	}
+	opts.printNotes(c, report.Design())
+	if err := opts.print(c, report); err != nil {
+		return err
+	}
+	return opts.saveFigure(report)
+}
+
 func (o *simulateOptions) print(c *cli, r *experiment.Report) error {
 	switch c.output {
 	case outputJSON:
@@ -144,6 +176,9 @@ func (o *simulateOptions) print(c *cli, r *experiment.Report) error {
 
 // check refuses, before any run, what could not be shown or written afterwards.
 func (o *simulateOptions) check(d *experiment.Design) error {
+	if o.shard.Count > 0 {
+		return o.checkShard(d)
+	}
 	for _, check := range []func(*experiment.Design) error{
 		o.checkFiles, (*experiment.Design).CheckMetrics, o.checkFigure, o.checkTrace,
 	} {

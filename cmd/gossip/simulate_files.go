@@ -19,6 +19,8 @@ type simulateOptions struct {
 	real  bool // run real processes instead of the simulator
 	ui    bool // show it on the page instead of running it here
 	page  pageFlags
+	shard experiment.Shard // zero: all runs
+	merge bool             // the arguments are parts of shards
 	figureOptions
 }
 

@@ -15,6 +15,7 @@ import (
 // Design is a checked scenario with all its points.
 type Design struct {
 	scenario *Scenario
+	given    givenFlags
 	Points   []designPoint
 	swept    []Axis        // those with several values
 	Runs     int           // of each point
@@ -39,6 +40,7 @@ func (s *Scenario) Design() (*Design, error) {
 	if err := s.checkModel(); err != nil {
 		return nil, err
 	}
+	given := s.givenFlags() // before axes completes the names of parameters
 	axes, err := s.axes()
 	if err != nil {
 		return nil, err
@@ -47,15 +49,17 @@ func (s *Scenario) Design() (*Design, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := &Design{scenario: s, Make: s.makeRun}
+	d := &Design{scenario: s, given: given, Make: s.makeRun}
 	for _, axis := range axes {
 		if axis.Swept() {
 			d.swept = append(d.swept, axis)
 		}
 	}
-	values, err := readValues(s.Values)
-	if err != nil {
-		return nil, err
+	var values Values
+	if !s.merging {
+		if values, err = readValues(s.Values); err != nil {
+			return nil, err
+		}
 	}
 	graphs := new(Graphs)
 	for _, p := range points {
@@ -75,8 +79,7 @@ func (d *Design) addPoint(p designPoint) error {
 	var edges float64
 	var err error
 	if s.Topology.Kind == topology.File {
-		graph, _ := s.Graphs.Generate(s.Topology) // setTopology has returned the error
-		edges, d.FileIDs = float64(graph.EdgeCount()), graph.FileIDs()
+		edges, d.FileIDs = float64(d.scenario.graph.Edges), d.scenario.graph.IDs
 	} else if edges, err = topology.EstimateEdges(s.Topology); err != nil {
 		return err
 	}

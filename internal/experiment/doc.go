@@ -21,6 +21,12 @@
 // the same for any number of workers, and points that differ in one value are compared on the same graphs.
 // Results are summed in the order of the runs.
 //
+// # Shards
+//
+// RunShard makes a share of the runs. Its Part has each of these runs, not their sums, and the words of the
+// scenario. Merge makes the design again from these words and puts the runs in order. So its Report is that
+// of Run, to the last bit.
+//
 // # Confidence
 //
 // An interval is that of the mean, at 95 %, by Student's t distribution: mean ± CI95. One run has neither a

@@ -93,7 +93,7 @@ func (s *scenarioFile) syntaxError(bad toml.ParseError) error {
 // setFlag sets the flag with the name of a key.
 func (s *scenarioFile) setFlag(key string, value any) error {
 	notKeys := []string{"scenario", "help", "output", "param", "network", "state-dir", "no-color",
-		"ui", "no-browser", "listen"}
+		"ui", "no-browser", "listen", "shard", "merge"}
 	if s.flags.Lookup(key) == nil || slices.Contains(notKeys, key) {
 		names := []string{topologyKey, paramsKey}
 		s.flags.VisitAll(func(f *pflag.Flag) {

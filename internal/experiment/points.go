@@ -65,11 +65,14 @@ func (s *Scenario) setTopology(setup *Setup, p Point) error {
 	if setup.Topology, err = spec.Resolved(); err != nil || kind.Name != topology.File {
 		return TopologyError(err, s.Topology)
 	}
-	graph, err := setup.Graphs.Generate(setup.Topology)
-	if err != nil {
-		return problem.AsUsage(err)
+	if !s.merging {
+		graph, err := setup.Graphs.Generate(setup.Topology)
+		if err != nil {
+			return problem.AsUsage(err)
+		}
+		s.graph = fileGraph{graph.Len(), graph.EdgeCount(), graph.FileIDs()}
 	}
-	n := graph.Len()
+	n := s.graph.Nodes
 	if s.given("num-nodes") && n != spec.N {
 		return problem.Usagef("the file has %s, not %d", human.Amount(n, "node"), spec.N).
 			WithHint("leave -n out")

@@ -35,6 +35,9 @@ func newReport(d *Design, made []*Run) *Report {
 	return r
 }
 
+// Design returns the design that the runs belong to.
+func (r *Report) Design() *Design { return r.design }
+
 // traceHash combines the hashes of all runs into one; "" without --trace-hash.
 func (r *Report) traceHash() string {
 	if !r.design.scenario.traceHash {

@@ -31,20 +31,29 @@ func (r *Run) Value(name string) (float64, bool) {
 
 // Run makes the runs. If ctx ends first, the report has the finished runs, and there is no error.
 func (d *Design) Run(ctx context.Context, progress func(done, total int)) (*Report, error) {
+	made, err := d.makeRuns(ctx, Shard{1, 1}.indexes(d), progress)
+	if err != nil {
+		return nil, err
+	}
+	return newReport(d, made), nil
+}
+
+// makeRuns makes the runs with these indexes, or those that it can before ctx ends.
+func (d *Design) makeRuns(ctx context.Context, indexes []int, progress func(int, int)) ([]*Run, error) {
 	workers := d.Workers
 	if workers == 0 {
 		workers = runtime.GOMAXPROCS(0)
 	}
 	made := make([]*Run, len(d.Points)*d.Runs) // ordered by point; nil: not finished
-	todo := make(chan int, len(made))
-	for i := range made {
+	todo := make(chan int, len(indexes))
+	for _, i := range indexes {
 		todo <- i
 	}
 	close(todo)
 	var mu sync.Mutex
 	done := 0
 	working, inner := errgroup.WithContext(ctx)
-	for range min(workers, len(made)) {
+	for range min(workers, len(indexes)) {
 		working.Go(func() error {
 			worker := sim.NewWorker()
 			for i := range todo {
@@ -59,7 +68,7 @@ func (d *Design) Run(ctx context.Context, progress func(done, total int)) (*Repo
 				made[i] = &run
 				done++
 				if progress != nil {
-					progress(done, len(made))
+					progress(done, len(indexes))
 				}
 				mu.Unlock()
 			}
@@ -69,7 +78,7 @@ func (d *Design) Run(ctx context.Context, progress func(done, total int)) (*Repo
 	if err := working.Wait(); err != nil && ctx.Err() == nil {
 		return nil, err
 	}
-	return newReport(d, made), nil
+	return made, nil
 }
 
 func (d *Design) run(ctx context.Context, worker *sim.Worker, point, number int) (run Run, err error) {

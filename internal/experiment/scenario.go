@@ -31,6 +31,15 @@ type Scenario struct {
 	metrics        []sim.Metric // to show; nil: the usual ones
 	everyRun       bool
 	traceHash      bool
+	graph          fileGraph
+	merging        bool // the runs are made already, so no file is read
+}
+
+// fileGraph is what a design needs to know about the graph in the file of the topology.
+type fileGraph struct {
+	Nodes int   `json:"nodes"`
+	Edges int   `json:"edges"`
+	IDs   []int `json:"file_ids,omitempty"`
 }
 
 // NewScenario adds the flags of a scenario to a set.

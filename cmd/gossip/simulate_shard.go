@@ -1,0 +1,59 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/experiment"
+	"gossip/internal/problem"
+)
+
+func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
+	cmd.Flags().Func("shard", "make share `I/N` of the runs, as JSON", func(text string) (err error) {
+		o.shard, err = experiment.ParseShard(text)
+		return err
+	})
+	cmd.Flags().BoolVar(&o.merge, "merge", false, "join the files of shards: --merge FILE...")
+	cmd.MarkFlagsMutuallyExclusive("shard", "ui")
+	for _, other := range []string{"shard", "scenario", "trace", "ui"} {
+		cmd.MarkFlagsMutuallyExclusive("merge", other)
+	}
+}
+
+// checkShard is the check of a shard. It does not look at the file of the figure: the merge writes that.
+func (o *simulateOptions) checkShard(d *experiment.Design) error {
+	if !o.Seed.Given {
+		return problem.Usagef("--shard needs a seed: without one, each shard would draw another").
+			WithHint("add --seed 1, or seed = 1 to the scenario file")
+	}
+	if o.shard.Number > 1 {
+		o.trace = "" // the first run belongs to shard 1
+	}
+	if err := cmp.Or(o.checkFiles(d), d.CheckMetrics(), o.checkTrace(d)); err != nil {
+		return err
+	}
+	// The merge may draw a figure that nobody has asked for yet, so the runs record what it needs.
+	if err := d.ChooseFigure(); o.plot != "" || o.Metric != "" {
+		return err
+	}
+	return nil
+}
+
+// runShard makes the runs of one shard and prints them as JSON. If it is interrupted, it prints nothing.
+func runShard(ctx context.Context, c *cli, d *experiment.Design, shard experiment.Shard) error {
+	part, err := d.RunShard(ctx, shard, partVersion(), c.runProgress())
+	c.eraseProgress()
+	if err != nil {
+		return err
+	}
+	return c.printJSON(part)
+}
+
+// partVersion names the source of the program. It leaves out the platform, which changes no run.
+func partVersion() string {
+	return strings.TrimSpace(fmt.Sprintf("%s %.12s", version, thisVersion().Commit))
+}

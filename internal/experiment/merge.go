@@ -1,0 +1,152 @@
+package experiment
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"gossip/internal/human"
+	"gossip/internal/problem"
+	"gossip/internal/sim"
+)
+
+const remakeHint = "make the part again: gossip simulate ... --shard I/N > FILE"
+
+// Merge fills the scenario from the parts in some files, and returns the report of the whole sweep. It reads
+// no other files. Flags that choose how results are shown take precedence; other flags are refused.
+func (s *Scenario) Merge(paths []string, version string) (*Report, error) {
+	if given := s.givenFlags().Settings; len(given) > 0 {
+		name, _, _ := strings.Cut(given[0], "=")
+		return nil, problem.Usagef("--%s does not go with --merge: the runs are made already", name).
+			WithHint("leave it out; the parts have all that was given with --shard")
+	}
+	parts, err := readParts(paths, version)
+	if err != nil {
+		return nil, err
+	}
+	d, err := s.designOf(parts[0])
+	if err != nil {
+		return nil, problem.Usagef("%s: %v", parts[0].path, err).WithHint(remakeHint)
+	}
+	made := make([]*Run, len(d.Points)*d.Runs)
+	for _, p := range parts {
+		if err := p.fill(made, d); err != nil {
+			return nil, err
+		}
+	}
+	return newReport(d, made), nil
+}
+
+// readParts returns all parts of one sweep, in the order of their shards.
+func readParts(paths []string, version string) ([]*Part, error) {
+	if len(paths) == 0 {
+		return nil, problem.Usagef("--merge needs the files that --shard wrote").
+			WithHint("gossip simulate --merge part*.json")
+	}
+	var first *Part
+	var parts []*Part
+	for _, path := range paths {
+		p, err := readPart(path, version)
+		if err != nil {
+			return nil, err
+		}
+		if first == nil {
+			first, parts = p, make([]*Part, p.Count)
+		}
+		if difference := first.difference(p); difference != "" {
+			return nil, problem.Usagef("%s and %s do not belong together: %s", first.path, path, difference).
+				WithHint("make all parts from the same command line and files, with another I in --shard I/N")
+		}
+		if other := parts[p.Number-1]; other != nil {
+			return nil, problem.Usagef("shard %d is there twice: %s and %s", p.Number, other.path, path).
+				WithHint("leave one of them out")
+		}
+		parts[p.Number-1] = p
+	}
+	var missing []int
+	for i, p := range parts {
+		if p == nil {
+			missing = append(missing, i+1)
+		}
+	}
+	if len(missing) > 0 {
+		return nil, problem.Usagef("of %d shards, these are missing: %s", len(parts), human.Ranges(missing)).
+			WithHint(fmt.Sprintf("name their files too, or make them: --shard %d/%d", missing[0], len(parts)))
+	}
+	return parts, nil
+}
+
+func readPart(path, version string) (*Part, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, problem.Usagef("--merge: %v", err).WithHint("name the files that --shard wrote")
+	}
+	defer file.Close()
+	p, decoder := &Part{path: path}, json.NewDecoder(file)
+	switch err := decoder.Decode(p); {
+	case err == io.EOF, err == io.ErrUnexpectedEOF:
+		return nil, problem.Usagef("%s is empty or cut off: its shard did not finish", path).
+			WithHint(remakeHint)
+	case err != nil, !p.valid(), decoder.More():
+		return nil, problem.Usagef("%s is not the output of one --shard", path).
+			WithHint("name the files that --shard wrote, and no others")
+	case p.Version != version:
+		return nil, problem.Usagef("%s is from gossip %s, and this is %s", path, p.Version, version).
+			WithHint("make and merge all parts with one version: runs may differ between versions")
+	case p.Checksum != p.checksum():
+		return nil, problem.Usagef("%s is damaged or was edited: its checksum is wrong", path).
+			WithHint(remakeHint)
+	}
+	return p, nil
+}
+
+// difference says why two parts are not of the same sweep; "" if they are.
+func (p *Part) difference(other *Part) string {
+	switch {
+	case p.Count != other.Count:
+		return fmt.Sprintf("they are of %d and of %d shards", p.Count, other.Count)
+	case !slices.Equal(p.Settings, other.Settings):
+		return fmt.Sprintf("their settings or the order of them differ\n%s\n%s",
+			strings.Join(p.Settings, " "), strings.Join(other.Settings, " "))
+	case p.Inputs != other.Inputs:
+		return "the file of the topology or of --values had other contents"
+	}
+	return ""
+}
+
+// designOf fills the scenario from a part, and makes its design.
+func (s *Scenario) designOf(p *Part) (*Design, error) {
+	s.merging, s.graph = true, p.Graph
+	overridden := func(text string) bool { return s.given(strings.Split(text, "=")[0]) }
+	for _, text := range slices.Concat(p.Settings, slices.DeleteFunc(p.Display, overridden)) {
+		if name, value, _ := strings.Cut(text, "="); name == topologyKey {
+			s.Topology = append(s.Topology, value)
+		} else if err := s.flags.Set(name, value); err != nil {
+			return nil, err
+		}
+	}
+	return s.Design()
+}
+
+// fill puts the runs of a part at their places among all runs.
+func (p *Part) fill(made []*Run, d *Design) error {
+	if !slices.EqualFunc(p.Runs, p.indexes(d), func(r partRun, i int) bool { return r.Index == i }) {
+		return problem.Usagef("%s does not have the runs of shard %d", p.path, p.Number).WithHint(remakeHint)
+	}
+	for _, r := range p.Runs {
+		run := &Run{Number: r.Index % d.Runs, Hash: r.Hash,
+			Result: sim.Result{End: r.End, Living: r.Living, Hops: r.Hops, Curve: r.Curve}}
+		run.Seed = RunSeed(d.scenario.Seed.Value, run.Number)
+		for name, value := range r.Metrics {
+			if !slices.ContainsFunc(sim.Metrics(), func(m sim.Metric) bool { return m.Name == name }) {
+				return problem.Usagef("%s: there is no metric %q", p.path, name).WithHint(remakeHint)
+			}
+			run.Set(name, value)
+		}
+		made[r.Index] = run
+	}
+	return nil
+}
