@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"gossip/internal/secure"
 	"gossip/internal/wire"
 )
 
@@ -51,9 +52,11 @@ func (e *ClosedError) Hint() string {
 }
 
 // Dial connects to a node and asks it who it is.
-func Dial(ctx context.Context, addr string) (*Client, error) {
-	var d net.Dialer
-	conn, err := d.DialContext(ctx, "tcp", addr)
+func Dial(ctx context.Context, addr string) (*Client, error) { return DialWithKey(ctx, addr, nil) }
+
+// DialWithKey is Dial over TLS, unless the key is nil.
+func DialWithKey(ctx context.Context, addr string, key *secure.Key) (*Client, error) {
+	conn, err := key.Dial(ctx, addr)
 	if ctx.Err() != nil && err != nil {
 		return nil, fmt.Errorf("dial %s: %w", addr, context.Cause(ctx))
 	}

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"gossip/internal/caller"
+	"gossip/internal/secure"
 	"gossip/internal/wire"
 )
 
@@ -29,14 +30,17 @@ func (c Config) hungUpLimiter() *rate.Limiter {
 	return rate.NewLimiter(rate.Limit(burst/16), int(burst))
 }
 
+// asksKernel reports whether the node learns from the kernel who calls. That works only on loopback.
+func (c Config) asksKernel() bool { return !c.Open && c.TLS == nil }
+
 // checkAccess fails if the node has to tell its owner from others, and cannot.
 func (c Config) checkAccess() error {
-	if c.Open {
+	if !c.asksKernel() {
 		return nil
 	}
 	if addr, ok := c.Listener.Addr().(*net.TCPAddr); !ok || !addr.IP.IsLoopback() {
 		return fmt.Errorf("at %s a node cannot tell who calls: choose a loopback address, "+
-			"or serve everybody with --open", c.Addr)
+			"give it a --key-file, or serve everybody with --open", c.Addr)
 	}
 	if err := caller.Check(c.Listener); err != nil {
 		return fmt.Errorf("%w; --open serves everybody", err)
@@ -45,10 +49,20 @@ func (c Config) checkAccess() error {
 }
 
 func (n *Node) callerOf(conn net.Conn) caller.Kind {
-	if n.cfg.Open {
+	if !n.cfg.asksKernel() {
 		return caller.Owner
 	}
 	return caller.Of(conn)
+}
+
+// admitWithKey admits a caller once it has proven the key.
+func (n *Node) admitWithKey(plain net.Conn) {
+	conn, err := n.cfg.TLS.Accept(n.ctx, newRawConn(plain))
+	if err == nil {
+		n.admit(conn)
+	} else if n.ctx.Err() == nil && !secure.IsHangUp(err) {
+		n.cfg.Log.Warn("connection refused", "remote_addr", plain.RemoteAddr(), "err", err)
+	}
 }
 
 // admit decides what becomes of a new connection. It never waits for the caller, and a stranger takes no

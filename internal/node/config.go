@@ -12,6 +12,7 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
+	"gossip/internal/secure"
 	"gossip/internal/wire"
 )
 
@@ -35,6 +36,8 @@ type Config struct {
 	Datagrams net.PacketConn
 	// Key signs datagrams. It is the same at all nodes, and a secret.
 	Key []byte
+	// TLS, unless nil, is the key that both ends of every connection prove. The kernel is not asked then.
+	TLS *secure.Key
 	// Open makes the node serve everybody, not only its own user and root.
 	Open bool
 	// DurableDir is the directory for the journal of the node's messages. Without it none is written.
@@ -100,6 +103,8 @@ func (c Config) Validate() error {
 		return errors.New("a node needs a listener")
 	case c.Datagrams != nil && (len(c.Key) < MinKeySize || !c.hasMembership()):
 		return fmt.Errorf("datagrams are for a membership, and need a key of at least %d bytes", MinKeySize)
+	case c.TLS != nil && (c.Open || c.Datagrams != nil):
+		return errors.New("a node with TLS is not open, and sends no datagrams")
 	case c.Log == nil:
 		return errors.New("a node needs a logger")
 	case min(c.TextLimit, c.OutboxLimit, c.MaxConnections, c.Nodes) < 1, min(c.StoreLimit, c.InputBudget) < 1:

@@ -81,7 +81,7 @@ func (s *state) learnAddresses(from gossip.NodeID, payload []byte) error {
 			return fmt.Errorf("%.40q is not ID=HOST:PORT of a node of this network", word)
 		}
 		host, _, _ := net.SplitHostPort(addr)
-		if !s.cfg.Open && !IsLoopback(host) {
+		if s.cfg.asksKernel() && !IsLoopback(host) {
 			return fmt.Errorf("%.40q lies beyond loopback, and this node is not --open", word)
 		}
 		_, known := s.overlay.directory.find(id)

@@ -88,8 +88,7 @@ func (n *Node) dial(ctx context.Context, id gossip.NodeID, addr string) {
 func (n *Node) handshake(ctx context.Context, id gossip.NodeID, addr string) (net.Conn, *wire.Reader, error) {
 	ctx, cancel := context.WithTimeout(ctx, n.cfg.RequestTimeout)
 	defer cancel()
-	var d net.Dialer
-	conn, err := d.DialContext(ctx, "tcp", addr)
+	conn, err := n.cfg.TLS.Dial(ctx, addr)
 	if err != nil {
 		return nil, nil, err
 	}

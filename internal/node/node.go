@@ -251,7 +251,11 @@ func (n *Node) listen() error {
 		switch {
 		case err == nil:
 			pause = time.Millisecond
-			n.admit(conn)
+			if n.cfg.TLS != nil {
+				n.tasks.Go(func() { n.admitWithKey(conn) })
+			} else {
+				n.admit(conn)
+			}
 			runtime.Gosched() // a burst of callers must not fill the limit before any of them is served
 			continue
 		case n.ctx.Err() != nil:

@@ -1,0 +1,8 @@
+package secure
+
+import "golang.org/x/sys/unix"
+
+func limitRetransmission(socket uintptr) {
+	ms := int(maxSilence.Milliseconds())
+	_ = unix.SetsockoptInt(int(socket), unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, ms)
+}

@@ -1,0 +1,6 @@
+//go:build !linux
+
+package secure
+
+// limitRetransmission does nothing: here only idle connections notice a silent machine in time.
+func limitRetransmission(uintptr) {}
