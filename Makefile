@@ -15,13 +15,13 @@ CHECKS  ?= 1000
 export RAPID_SEED ?= 1
 
 .PHONY: build
-build: ## build bin/gossip, and bin/gossip-web for the page and Prometheus
+build: ## build bin/gossip, bin/gossip-web for the page and Prometheus, and bin/gossip-nomad
 	$(GO) build -trimpath -o $(BIN)/ ./cmd/...
 
 .PHONY: install
 install: build man ## install the program and its manual below PREFIX (/usr/local)
 	install -d $(DESTDIR)$(PREFIX)/bin $(DESTDIR)$(PREFIX)/share/man/man1
-	install -m 755 $(BIN)/gossip $(BIN)/gossip-web $(DESTDIR)$(PREFIX)/bin/
+	install -m 755 $(BIN)/gossip $(BIN)/gossip-web $(BIN)/gossip-nomad $(DESTDIR)$(PREFIX)/bin/
 	install -m 644 man/*.1 $(DESTDIR)$(PREFIX)/share/man/man1/
 
 .PHONY: test
@@ -81,6 +81,10 @@ reproduce: build ## run every published experiment at full size, and hold its fi
 .PHONY: soak
 soak: build ## keep a network under load and faults for SOAK (10m), and look for what is lost or leaks
 	$(GO) run ./scripts/soak -program $(BIN)/gossip -duration $(SOAK)
+
+.PHONY: hosts
+hosts: build ## as root: a network on three network namespaces, one of which is cut off for a minute
+	scripts/hosts.sh $(BIN)/gossip $(RUNS)
 
 .PHONY: demo
 demo: build ## run a network from start to stop, and show each command

@@ -17,6 +17,11 @@ type startedNodeResult struct {
 	Addr  string `json:"addr"`
 	PID   int    `json:"pid"`
 	Peers []int  `json:"peers"`
+	Host  string `json:"host,omitempty"`
+}
+
+func newStartedNode(of *cluster.State, node cluster.NodeState, peers []int) startedNodeResult {
+	return startedNodeResult{node.ID, node.Addr, node.PID, peers, of.HostName(node.ID)}
 }
 
 // WriteText writes the line that the original Python program prints.
@@ -65,8 +70,8 @@ command returns when the links are up. The node gets the messages that were sent
 			if seedIsRandom {
 				c.noteRandomSeed(seed.Value)
 			}
-			node := report.Node
-			return c.print(startedNodeResult{node.ID, node.Addr, node.PID, report.Peers}, network.State())
+			state := network.State()
+			return c.print(newStartedNode(&state, report.Node, report.Peers), state)
 		},
 	}
 	fs := cmd.Flags()

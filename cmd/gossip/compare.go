@@ -81,7 +81,7 @@ func (o *compareOptions) parse(args []string, given func(flag string) bool) (err
 	if o.Timeout <= 0 {
 		return problem.Usagef("--timeout must be more than 0").WithHint("30s is the default")
 	}
-	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, given("num-nodes"))
+	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, given("num-nodes"), 0)
 	return err
 }
 

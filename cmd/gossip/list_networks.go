@@ -22,7 +22,7 @@ func newListNetworksCommand(c *cli) *cobra.Command {
 		SuggestFor: []string{"status", "ls", "networks"},
 		Long: `
 List every network of this user: those that run or are being started, those of which some nodes have
-died (partly), and those that have ended, as long as their logs are kept.
+died or are unreachable (partly), and those that have ended, as long as their logs are kept.
 
 ` + exitStatus(),
 		Example: "  gossip list-networks\n  gossip list-networks -o json",
@@ -65,6 +65,9 @@ func (r listNetworksResult) WriteText(p human.Page) error {
 			nodes = fmt.Sprintf("%d of %d", n.Alive, n.Nodes)
 		}
 		ports := fmt.Sprintf("%s:%d+", n.Host, n.PortsOrigin)
+		if len(n.Hosts) > 0 {
+			ports = "on " + human.Count(len(n.Hosts), "host")
+		}
 		t.Row(n.Network, string(n.Condition), nodes, n.Topology.Kind, ports,
 			time.Unix(0, n.CreatedNS).Format(time.DateTime))
 	}

@@ -45,10 +45,12 @@ List the nodes of the network, for short also by gossip ps: address, process, st
 memory and time since the start. With a protocol that computes a mean, the estimate of each node takes the
 place of messages.
 
-A node is running, stalled (it does not answer within two seconds), or dead (its process has ended). A !
-follows a peer to which there is no link now. A node that is full had no room for a message, see start-network
---store-limit. Below the table stand the members that nodes consider suspect, dead or left, and the faults in
-force.
+A node is running, stalled (it does not answer within two seconds), or dead (its process has ended). In a
+network on several machines it has a host, and is unreachable while that does not answer.
+
+A ! follows a peer to which there is no link now. A node that is full had no room for a message, see
+start-network --store-limit. Below the table stand the members that nodes consider suspect, dead or left, and
+the faults in force.
 
 ` + exitStatus(exitNotRunning),
 		Example: "  gossip list-nodes\n  gossip ps -N demo -o json",
@@ -86,7 +88,17 @@ func (r listNodesResult) WriteText(p human.Page) error {
 	if r.aggregates {
 		holds = "ESTIMATE"
 	}
-	t.Row("NODE", "ADDRESS", "PID", "STATE", holds, "MEMORY", "UPTIME", "PEERS")
+	row := func(node, host string, cells ...string) {
+		if host != "" {
+			cells = slices.Insert(cells, 0, human.Printable(host))
+		}
+		t.Row(slices.Insert(cells, 0, node)...)
+	}
+	hostHead := ""
+	if len(r.Nodes) > 0 && r.Nodes[0].Host != "" {
+		hostHead = "HOST"
+	}
+	row("NODE", hostHead, "ADDRESS", "PID", "STATE", holds, "MEMORY", "UPTIME", "PEERS")
 	for _, n := range r.Nodes {
 		memory, uptime, peers, holds := "-", "-", "-", "-"
 		if n.PSSBytes > 0 {
@@ -105,7 +117,8 @@ func (r listNodesResult) WriteText(p human.Page) error {
 		if x, ok := n.Estimate.(*float64); ok && x != nil {
 			holds = strconv.FormatFloat(*x, 'g', 10, 64)
 		}
-		t.Row(p.Number(n.ID), n.Addr, strconv.Itoa(n.PID), string(n.State), holds, memory, uptime, peers)
+		row(p.Number(n.ID), n.Host, n.Addr, strconv.Itoa(n.PID), string(n.State),
+			holds, memory, uptime, peers)
 	}
 	return errors.Join(t.Write(p), r.Opinions.WriteText(p), r.faultsResult.WriteText(p))
 }

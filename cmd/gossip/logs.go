@@ -37,6 +37,9 @@ another kind, such as one of a stack trace, is {"node":3,"text":"..."}.
 			if err != nil {
 				return err
 			}
+			for _, err := range stateDir.CopyLogs(cmd.Context(), c.network) {
+				c.note("warning: logs are missing: %s", human.Printable(err.Error()))
+			}
 			logs, err := observe.OpenLogs(stateDir, c.network, node)
 			if err != nil {
 				return err
@@ -54,6 +57,7 @@ another kind, such as one of a stack trace, is {"node":3,"text":"..."}.
 				if err != nil || !follow || !observe.Sleep(cmd.Context(), 200*time.Millisecond) {
 					return err
 				}
+				stateDir.CopyLogs(cmd.Context(), c.network) // the lines of a silent host come later
 			}
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),

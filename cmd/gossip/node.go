@@ -22,6 +22,7 @@ import (
 	"gossip/internal/human"
 	"gossip/internal/node"
 	"gossip/internal/problem"
+	"gossip/internal/secure"
 	"gossip/internal/wire"
 	"gossip/topology"
 )
@@ -32,6 +33,7 @@ type nodeOptions struct {
 	logLevel slog.Level
 	inherit  bool
 	keyFile  string
+	tls      bool
 }
 
 func newNodeCommand(c *cli) *cobra.Command {
@@ -49,8 +51,8 @@ of a peer, 1 unless given, is for protocols with peers=weighted.
 
 With a --membership one --peer that runs is enough to join. Nodes that share a --key-file use UDP, too.
 
-The node serves only the user who runs it, and root. With --open it serves everybody; only then may it
-listen beyond loopback.
+The node serves only the user who runs it, and root. Beyond loopback it serves those who prove its
+--key-file, over TLS and without UDP. With --open it serves everybody.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip node --id 1 --listen 127.0.0.1:9001 --peer 2=127.0.0.1:9002
@@ -78,7 +80,8 @@ func (o *nodeOptions) addFlags(fs *pflag.FlagSet) {
 		"largest `number` of a node, the same at every node")
 	fs.Var(human.IntFlag(&o.Nodes, o.Nodes, 1, gossip.MaxNodeID), "num-nodes",
 		"`number` of nodes, the same at every node; bounds paths")
-	fs.StringVar(&o.keyFile, "key-file", "", "`file` with the secret that signs datagrams")
+	fs.StringVar(&o.keyFile, "key-file", "", "`file` with the key of the network")
+	fs.BoolVar(&o.tls, "tls", false, "use TLS also on loopback")
 	fs.BoolVar(&o.Open, "open", false, "serve everybody")
 	fs.StringVar(&o.DurableDir, "durable", "", "keep the messages in this `directory`")
 	addRetainFlag(fs, &o.Retain)
@@ -159,11 +162,8 @@ func runNode(ctx context.Context, c *cli, o nodeOptions) error {
 			WithHint("leave it out, or choose one: gossip describe-protocol")
 	}
 	o.Protocol, o.Network, o.Version = protocol, c.network, version
-	if o.keyFile != "" {
-		if o.Key, err = readInput(o.keyFile, 4<<10); err != nil {
-			return problem.Usagef("--key-file: %v", err).
-				WithHint("make one: (umask 77; head -c 32 /dev/urandom > key)")
-		}
+	if err := o.readKey(); err != nil {
+		return err
 	}
 	o.logTo(c.err)
 	c.setGCPercent(gcNode)
@@ -174,7 +174,7 @@ func runNode(ctx context.Context, c *cli, o nodeOptions) error {
 		return err
 	}
 	o.Addr = o.Listener.Addr().String()
-	if o.keyFile != "" {
+	if o.Key != nil {
 		if o.Datagrams, err = new(net.ListenConfig).ListenPacket(ctx, "udp", o.Addr); err != nil {
 			return errors.Join(listenError(err, o.Addr), o.Listener.Close())
 		}
@@ -183,8 +183,30 @@ func runNode(ctx context.Context, c *cli, o nodeOptions) error {
 	if err != nil {
 		return errors.Join(problem.AsUsage(err), o.Listener.Close())
 	}
-	c.noteOpen(o.Listener.Addr().(*net.TCPAddr).IP.String())
+	if o.Open {
+		c.noteOpen(o.Listener.Addr().(*net.TCPAddr).IP.String())
+	}
 	return n.Run(ctx)
+}
+
+// readKey reads the key, which is either for TLS or for datagrams.
+func (o *nodeOptions) readKey() (err error) {
+	host, _, _ := net.SplitHostPort(o.Addr)
+	switch {
+	case o.keyFile == "" && o.tls:
+		return problem.Usagef("--tls needs a --key-file")
+	case o.keyFile == "":
+		return nil
+	case o.tls || !o.Open && !node.IsLoopback(host):
+		o.TLS, err = secure.ReadKey(o.keyFile)
+	default:
+		o.Key, err = readInput(o.keyFile, 4<<10)
+	}
+	if err != nil {
+		return problem.Usagef("--key-file: %v", err).
+			WithHint("make one: (umask 77; head -c 32 /dev/urandom > key)")
+	}
+	return nil
 }
 
 func (o *nodeOptions) logTo(w io.Writer) {
@@ -223,7 +245,7 @@ func runSpawned(ctx context.Context, o nodeOptions) error {
 	o.Listener = in.Listener
 	o.logTo(in.Log())
 	if o.Protocol.HasMembership() {
-		o.Datagrams, o.Peers, err = in.ForMembership()
+		o.Datagrams, o.Peers, err = in.ForMembership(o.TLS == nil)
 	}
 	if err := cmp.Or(err, o.Validate()); err != nil {
 		return in.Failed(err)

@@ -37,7 +37,7 @@ func commandGroups(args []string) []commandGroup {
 			newCompareCommand, newBenchCommand,
 		}},
 		{"program", "The Program:", []func(*cli) *cobra.Command{
-			newNodeCommand, newVersionCommand, newCompletionCommand, newManCommand,
+			newNodeCommand, newSliceCommand, newVersionCommand, newCompletionCommand, newManCommand,
 			newTopologiesTopic, newProtocolsTopic, newScenariosTopic, newMetricsTopic, newGlossaryTopic,
 			newExitCodesTopic,
 		}},
@@ -52,8 +52,7 @@ func newRootCommand(c *cli, groups []commandGroup) *cobra.Command {
 		Long: `
 Start a network of real processes, send messages, see every path. Try it:
 
-  gossip start-network && gossip send-message 1 "Hello World"
-  gossip trace "Hello World" && gossip ui`,
+  gossip start-network && gossip send-message 1 Hello && gossip ui`,
 		Args:                       cobra.ArbitraryArgs,
 		SilenceErrors:              true,
 		SilenceUsage:               true,

@@ -145,13 +145,13 @@ func scriptGet(ts *testscript.TestScript, neg bool, args []string) {
 	ts.Setenv(args[0], lookUp(v, strings.Split(args[1], ".")))
 }
 
-// scriptListens waits until the log of a node has its address, and stores that in an environment variable:
+// scriptListens waits until the log of a node or a slice has its address, and stores that in a variable:
 // listens ADDR log. Use it with port 0, for which the system chooses a free port.
 func scriptListens(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 2 {
 		ts.Fatalf("usage: listens VARIABLE log")
 	}
-	started := regexp.MustCompile(`msg="node started".* addr=(\S+)`)
+	started := regexp.MustCompile(`msg="(?:node|slice) started".* addr=(\S+)`)
 	eventually(ts, "a node has started, says "+args[1], func(context.Context) bool {
 		log, _ := os.ReadFile(ts.MkAbs(args[1]))
 		found := started.FindSubmatch(log)

@@ -28,6 +28,7 @@ type startNetworkOptions struct {
 	cluster.StartOptions
 	topology   topologyArgs
 	protocol   protocolArgs
+	placement  placementArgs
 	nodes      int
 	plot       plotFlag
 	storeLimit int64
@@ -76,9 +77,8 @@ name deletes them.
   gossip start-network random 5 --seed 7 --plot
   gossip start-network zones 4 -n 32 --latency 2ms --latency-between 80ms
   gossip start-network -n 100 --membership hyparview --protocol plumtree
-  gossip start-network random 4 --protocol rumor --param fanout=2 --param k=3
   gossip start-network powerlaw 3 -N demo --ports-origin 0 --plot=demo.png
-  gossip start-network file edges.txt`,
+  gossip start-network file edges.txt --protocol rumor --param fanout=2`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			started := time.Now()
@@ -90,7 +90,7 @@ name deletes them.
 			if opts.resume {
 				return runResume(cmd, c, &opts, started)
 			}
-			file, err := opts.parse(c, args, cmd.Flags().Changed("num-nodes"))
+			file, err := opts.parse(c, args, cmd.Flags().Changed)
 			if err != nil {
 				return err
 			}
@@ -106,7 +106,7 @@ name deletes them.
 	opts.protocol.addFlags(fs)
 	addLinkFlags(fs, &opts.latency, &opts.between, &opts.loss)
 	fs.Var(human.IntFlag(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
-		"node 1 gets the port after this; 0 finds free ones")
+		"node i gets this + i; 0: any")
 	fs.StringVar(&opts.Host, "host", "127.0.0.1", "`address` to listen on")
 	c.addListFlags(cmd)
 	fs.BoolVar(&opts.foreground, "foreground", false, "stay, and stop the network on Ctrl-C")
@@ -118,13 +118,15 @@ name deletes them.
 	fs.BoolVar(&opts.Durable, "durable", false, "keep the messages on disk")
 	fs.BoolVar(&opts.resume, "resume", false, "bring a durable network back as it was")
 	fs.BoolVar(&opts.open, "open", false, "serve everybody, not only you and root")
+	opts.placement.addFlags(cmd)
 	registerProtocolCompletions(cmd)
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(graphFileEndings()...)})
 	return cmd
 }
 
 // parse reads the arguments, checks the flags, and returns the file to draw to.
-func (o *startNetworkOptions) parse(c *cli, args []string, nodesGiven bool) (file graphFile, err error) {
+func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag string) bool) (
+	file graphFile, err error) {
 	protocol, err := o.protocol.parse()
 	if err != nil {
 		return file, err
@@ -132,14 +134,16 @@ func (o *startNetworkOptions) parse(c *cli, args []string, nodesGiven bool) (fil
 	if err := o.plot.checkArgs(args); err != nil {
 		return file, err
 	}
-	switch {
-	case net.ParseIP(o.Host) == nil && o.Host != "localhost":
+	if net.ParseIP(o.Host) == nil && o.Host != "localhost" {
 		return file, problem.Usagef("--host must be an address of this machine, and %q is none", o.Host).
-			WithHint("127.0.0.1 is the default; 0.0.0.0 listens everywhere")
-	case !node.IsLoopback(o.Host) && !o.open:
-		return file, problem.Usagef("--host %s lies beyond loopback, where nodes cannot tell who calls",
-			o.Host).
-			WithHint("--open lets everybody read, change and stop the network")
+			WithHint("127.0.0.1 is the default; 0.0.0.0 listens everywhere; --slices names other machines")
+	}
+	o.TLS = !node.IsLoopback(o.Host) && !o.open
+	if o.Placement, err = o.placement.parse(c, given); err != nil {
+		return file, err
+	}
+	if o.Hosts() > 0 && !given("ports-origin") {
+		o.PortsOrigin = 0 // others use these machines too, and node 400 would get the port of a slice
 	}
 	if file, err = o.plot.graphFile(c.network); err != nil {
 		return file, err
@@ -155,7 +159,7 @@ func (o *startNetworkOptions) parse(c *cli, args []string, nodesGiven bool) (fil
 	}
 	o.Links = []cluster.Fault{cluster.Latency(o.latency), cluster.LatencyBetween(o.between),
 		cluster.Loss(o.loss)}
-	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, nodesGiven)
+	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, given("num-nodes"), o.Hosts())
 	return file, err
 }
 
@@ -164,6 +168,9 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 	stateDir, err := c.findStateDir()
 	if err != nil {
 		return err
+	}
+	if opts.placement.printJob {
+		return printJob(ctx, c, stateDir, opts.StartOptions)
 	}
 	network, err := stateDir.Start(ctx, opts.StartOptions)
 	c.eraseProgress()
@@ -235,7 +242,9 @@ func (c *cli) readyProgress() func(ready, total int) {
 // printStarted completes a result with the nodes and their peers, and prints it.
 func printStarted(c *cli, state cluster.State, r startNetworkResult) error {
 	c.noteLoss(state)
-	c.noteOpen(state.Host)
+	if state.KeyFile == "" {
+		c.noteOpen(state.Host)
+	}
 	r.Network, r.Topology, r.Membership = state.Network, state.Topology,
 		cmp.Or(state.Membership, gossip.Static)
 	if state.HasMembership() && !c.quiet {
@@ -245,7 +254,7 @@ func printStarted(c *cli, state cluster.State, r startNetworkResult) error {
 	var nodes []cluster.NewPeers
 	for _, node := range state.Nodes {
 		peers := state.PeerIDs(node.ID)
-		r.Nodes = append(r.Nodes, startedNodeResult{node.ID, node.Addr, node.PID, peers})
+		r.Nodes = append(r.Nodes, newStartedNode(&state, node, peers))
 		nodes = append(nodes, cluster.NewPeers{ID: node.ID, Peers: peers})
 	}
 	err := errors.Join(c.printNodes(r, state, "Started", "Starting %s with", nodes), c.out.Flush())

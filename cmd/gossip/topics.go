@@ -141,6 +141,7 @@ func newGlossaryTopic(c *cli) *cobra.Command {
 		{"relay", "a node sends a message on to a peer; the relay limit is how often it may do so"},
 		{"round", "a step of a synchronous simulation, in which each node has one cycle"},
 		{"rumor mongering", "a node pushes what is new to random peers, until it loses interest"},
+		{"slice", "a process that runs the nodes of one host, in a network on several machines"},
 		{"topology", "the graph that says who is a peer of whom"},
 	} {
 		text += entry(term[0], term[1])

@@ -85,13 +85,14 @@ func (t *topologyArgs) specWithoutSize(args []string) (topology.Spec, error) {
 }
 
 // layOut generates the graph for a network of n processes. A file has its own number of nodes, which must be
-// n if n was given.
-func (t *topologyArgs) layOut(args []string, n int, given bool) (topology.Spec, *topology.Graph, error) {
+// n if n was given. hosts is 0 for a network on this machine.
+func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int) (
+	topology.Spec, *topology.Graph, error) {
 	spec, err := t.spec(args, n)
 	if err != nil {
 		return spec, nil, err
 	}
-	graph, err := cluster.GenerateGraph(spec)
+	graph, err := cluster.GenerateGraph(spec, hosts)
 	if err == nil && given && graph.Len() != n {
 		err = problem.Usagef("the file has %s, not %d", human.Amount(graph.Len(), "node"), n).
 			WithHint("leave -n out")

@@ -30,6 +30,8 @@ In the tree, a node in parentheses passed the message on, but has ended since or
 In JSON, "time" is in ms and "time_ns" in ns since "accepted_ns", a Unix time; "from" is 0 at the origin.
 -o dot is for graphviz.
 
+On several hosts the times are corrected for the offsets of their clocks, and Clocks says how exact that is.
+
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip trace "Hello World"
   gossip trace "Hello World_1795401784123456001" -o json | jq .coverage

@@ -53,14 +53,16 @@ func TestTrust(t *testing.T) {
 type lab struct {
 	*testing.T
 	program, dir string
-	name         string // of its network; its processes are found by it
+	name         string   // of its network; its processes are found by it
+	placement    []string // further arguments for new networks
+	env          []string
 }
 
 // sub runs a test in a lab of its own.
 func (l *lab) sub(name string, test func(*lab)) {
 	l.Run(name, func(t *testing.T) {
 		t.Parallel()
-		l := &lab{t, l.program, t.TempDir(), fmt.Sprintf("lab-%x", rand.Uint64())}
+		l := &lab{T: t, program: l.program, dir: t.TempDir(), name: fmt.Sprintf("lab-%x", rand.Uint64())}
 		defer l.command("stop-network").Run()
 		test(l)
 	})
@@ -71,7 +73,15 @@ func (l *lab) command(line string) *exec.Cmd {
 	if args[0] == "fault" {
 		args = strings.SplitN(line, " ", 2)
 	}
-	return exec.Command(l.program, append(args, "--state-dir", l.dir, "-N", l.name)...)
+	if args[0] == "start-network" && !slices.Contains(args, "--resume") {
+		args = append(args, l.placement...)
+	}
+	if !slices.Contains(args, "--all") {
+		args = append(args, "-N", l.name)
+	}
+	cmd := exec.Command(l.program, append(args, "--state-dir", l.dir)...)
+	cmd.Env = append(os.Environ(), l.env...)
+	return cmd
 }
 
 // do runs a command that must succeed, and returns all that it prints.

@@ -7,8 +7,6 @@ import (
 	"net/netip"
 	"net/url"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"strconv"
 	"strings"
 
@@ -67,17 +65,13 @@ func runWebProgram(c *cli, listener net.Listener, args ...string) error {
 	if err != nil {
 		return err
 	}
-	program, err := exec.LookPath(filepath.Join(filepath.Dir(own), name))
-	if err != nil {
-		program, err = exec.LookPath(name)
-	}
-	if err != nil {
-		return problem.Wrap(err, "find the program that serves the page and the metrics").
-			WithHint("make builds it beside gossip; make install installs both")
-	}
 	dir, err := c.findStateDir()
 	if err != nil {
 		return err
+	}
+	program, err := dir.FindProgram(name)
+	if err != nil {
+		return problem.Wrap(err, "serve the page and the metrics")
 	}
 	common := []string{name, "-state-dir=" + dir.Path, "-network=" + c.network, "-gossip=" + own}
 	args = append(common, args...)

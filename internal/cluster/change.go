@@ -41,7 +41,8 @@ func (n *Network) update(ctx context.Context, do func(s *State) error) error {
 	}
 	err = do(&n.state)
 	// After an interrupt nodes may lack their peers, though nothing is wrong with them.
-	n.state.Changing = ctx.Err() != nil && len(n.notInformed()) > 0
+	// A silent host may have missed a part, too.
+	n.state.Changing = ctx.Err() != nil && len(n.notInformed()) > 0 || !n.state.allReachable()
 	_ = n.saveState(n.state) // the change is recorded already; the next command would only check it again
 	return err
 }
@@ -54,6 +55,8 @@ func (n *Network) finish(ctx context.Context) error {
 		return cmp.Or(n.dir.endNodes(ctx, s), s.endedError("was stopped"))
 	}
 	if s.Changing {
+		// A slice may have started a node that was not recorded any more.
+		Each(s.remotes(), func(r *remote) error { return r.keepOnly(ctx, s.ids()) })
 		var faultless State
 		s.signal(s.hitUnlike(faultless, fault.Down), unix.SIGKILL)
 		s.signal(s.hitUnlike(faultless, fault.Pause), unix.SIGSTOP)
@@ -169,7 +172,8 @@ func (n *Network) notInformed() (ids []int) {
 }
 
 // inform sends each node all its recorded peers, and notes which nodes got them. All nodes learn it at the
-// same time: until both ends of a link know, one may dial in vain. A dead or paused node is no error.
+// same time: until both ends of a link know, one may dial in vain. A dead, paused or unreachable node is
+// no error.
 func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err error) {
 	ids = slices.Compact(slices.Sorted(slices.Values(ids)))
 	changes := make([]bool, len(n.state.Nodes))
@@ -182,7 +186,7 @@ func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err erro
 		at, _ := n.state.position(id)
 		node := &n.state.Nodes[at]
 		node.NotInformed = failures[i] != nil
-		if failures[i] != nil && alive(*node) && !n.state.inFault(fault.Pause, id) {
+		if failures[i] != nil && n.Alive(id) && !n.state.inFault(fault.Pause, id) && !n.Unreachable(id) {
 			err = problem.Wrap(failures[i], "change the peers of node %d", id)
 		}
 	}
@@ -195,13 +199,13 @@ func (s *State) informNode(ctx context.Context, node NodeState) (changed bool, e
 		return false, err
 	}
 	defer c.Close()
-	request, cancel := requestContext(ctx, node.cpuTicks)
+	request, cancel := s.requestContext(ctx, node)
 	defer cancel()
 	return c.SetPeers(request, s.peersToSend(node.ID, false))
 }
 
 // awaitLinks waits for the links from a node to its peers among ids, except to those that were not
-// informed, are dead or suspended, or are kept apart by a fault.
+// informed, are dead, suspended or unreachable, or are kept apart by a fault.
 func (s *State) awaitLinks(ctx context.Context, id int, ids []int) error {
 	if s.HasMembership() {
 		return s.awaitJoined(ctx, id)
@@ -214,11 +218,10 @@ func (s *State) awaitLinks(ctx context.Context, id int, ids []int) error {
 		info := s.snapshot(ctx, node)
 		down = slices.DeleteFunc(info.Down, func(id int) bool {
 			peer, _ := s.node(id)
-			return !slices.Contains(ids, id) || peer.NotInformed || !alive(peer) || suspended(peer) ||
+			return !slices.Contains(ids, id) || peer.NotInformed || !s.inspect(peer).canReply() ||
 				s.conditions(node.ID, id).Separated
 		})
-		isAway := info.State == NodeDead || suspended(node)
-		return isAway || info.State == NodeRunning && len(down) == 0
+		return !s.inspect(node).canReply() || info.State == NodeRunning && len(down) == 0
 	})
 	if err != nil && len(down) == 0 {
 		return problem.Wrap(err, "node %d does not answer", id)

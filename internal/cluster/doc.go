@@ -1,4 +1,4 @@
-// Package cluster starts, finds, changes and stops networks of node processes on this machine.
+// Package cluster starts, finds, changes and stops networks of node processes, on this machine or on others.
 //
 // # Starting a network
 //
@@ -43,6 +43,14 @@
 // A signal only goes to a process that is provably the recorded one. On Linux its start time and the boot
 // id must match, and the signal goes to a handle (pidfd) that can never mean another process.
 //
+// # Other hosts
+//
+// All that touches the machine of a node goes through a host. Without a Placement that is local, as above.
+// Else it is a remote, which asks the slice on that machine (RunSlice), and this uses local. Its nodes always
+// end with it. A slice cannot read the state file, so a launch has one more step just before the record: the
+// commit. A host that is silent for hostTimeout is unreachable: its nodes count as alive, changes that need
+// them are refused, and State.Changing stays until it is back.
+//
 // # Directories
 //
 // The state directory is $GOSSIP_STATE_DIR, else $XDG_STATE_HOME/gossip, else ~/.local/state/gossip. In it
@@ -50,9 +58,12 @@
 //
 //	<network>/network.json       the state file (State): written aside, flushed and renamed
 //	<network>/lock               locked by flock while a command changes the network; holds its process id
-//	<network>/key                signs datagrams, if the network has a membership
+//	<network>/key                signs datagrams, or is for TLS, unless slices have their own
+//	<network>/hosts.json         what has to be released on other hosts
 //	<network>/node-<id>.log      the node's standard output and error; older lines are in node-<id>.log.1
 //	<network>/journals-<time>/   a node-<id>.journal with the messages of each node, if the network is durable
+//
+// Beside the networks, .keys has the keys for slices, and .slices a state directory for each slice.
 //
 // Stop keeps the directory, so that the logs can be read until the next start of that name. The
 // directories of the 16 networks that ended last are kept, and those of all durable ones. A network whose

@@ -2,11 +2,12 @@ package cluster
 
 import (
 	"math"
+	"runtime"
 	"time"
 
+	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
-	"gossip/topology"
 
 	"golang.org/x/sys/unix"
 )
@@ -32,12 +33,36 @@ type Cost struct {
 	MaxDegree int // 0 before the graph is known
 }
 
-func costOf(g *topology.Graph) Cost {
-	maxDegree := 0
-	for i := range g.Len() {
-		maxDegree = max(maxDegree, g.Degree(i))
+// costOf returns the cost of some nodes. A link to another node counts half.
+func (s *State) costOf(ids []int) Cost {
+	c, linkEnds := Cost{Nodes: len(ids)}, 0
+	for _, id := range ids {
+		degree := len(s.Peers(id))
+		c.MaxDegree, linkEnds = max(c.MaxDegree, degree), linkEnds+degree
 	}
-	return Cost{g.Len(), g.EdgeCount(), maxDegree}
+	c.Links = linkEnds / 2
+	return c
+}
+
+func (c Cost) memory() int64 { return int64(c.Nodes)*memoryPerNode + int64(c.Links)*memoryPerLink }
+
+// checkShare refuses nodes that are too much for this machine.
+func (s *State) checkShare(ids []int) error {
+	if err := s.costOf(ids).Check(); err != nil {
+		return err
+	}
+	protocol, err := gossip.NewProtocolOver(s.Membership, s.Protocol, s.Params)
+	if err != nil {
+		return nil // the nodes say what is wrong
+	}
+	// With TLS a packet to a member that is no peer takes a handshake, not a datagram. SWIM sends the most.
+	timesTheWork := 1
+	if s.KeyFile != "" {
+		if timesTheWork = 3; protocol.Membership().FullView {
+			timesTheWork = 8
+		}
+	}
+	return checkCores(len(ids), protocol.Period(), runtime.NumCPU(), timesTheWork)
 }
 
 // limits are the available resources. math.MaxInt64 and math.MaxInt mean no limit.
@@ -46,6 +71,8 @@ type limits struct {
 	tasks       int
 	files       int // for one process
 }
+
+var noLimits = limits{math.MaxInt64, math.MaxInt, math.MaxInt}
 
 // Check refuses a network that needs more than this machine or its limits allow.
 func (c Cost) Check() error { return c.check(thisMachine()) }
@@ -56,8 +83,7 @@ func (c Cost) check(m limits) error {
 	if err := c.checkLinks(m); err != nil {
 		return err
 	}
-	files, tasks := c.Nodes+filesAtStart, c.Nodes*tasksPerNode
-	memory := int64(c.Nodes)*memoryPerNode + int64(c.Links)*memoryPerLink
+	files, tasks, memory := c.Nodes+filesAtStart, c.Nodes*tasksPerNode, c.memory()
 	switch {
 	case files > m.files:
 		return problem.Usagef("starting %s needs %s open files, and a process may open %s",
@@ -95,7 +121,7 @@ func (c Cost) checkLinks(m limits) error {
 
 // checkCores refuses nodes whose membership could keep all cores busy. They would take each other for dead,
 // and that is still more work.
-func checkCores(nodes int, period time.Duration, cores int) error {
+func checkCores(nodes int, period time.Duration, cores, timesTheWork int) error {
 	const (
 		perPeriod = time.Millisecond     // of a core, for an idle node
 		toMend    = 4 * time.Millisecond // in a second, while many nodes come and go
@@ -104,7 +130,7 @@ func checkCores(nodes int, period time.Duration, cores int) error {
 		return nil
 	}
 	most := cores * int(time.Second/(perPeriod*time.Second/period+toMend*time.Second/max(period,
-		time.Second)))
+		time.Second))) / timesTheWork
 	if nodes <= most {
 		return nil
 	}

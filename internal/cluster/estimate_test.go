@@ -59,7 +59,8 @@ func TestThisMachine(t *testing.T) {
 }
 
 func TestAMembershipMustNotKeepAllCoresBusy(t *testing.T) {
-	assert.NoError(t, checkCores(100_000, 0, 2), "static")
-	assert.NoError(t, checkCores(1000, 5*time.Second, 2))
-	assert.ErrorContains(t, checkCores(1000, time.Second, 2), "2 cores can keep up with 400 nodes, not 1,000")
+	assert.NoError(t, checkCores(100_000, 0, 2, 1), "static")
+	assert.NoError(t, checkCores(1000, 5*time.Second, 2, 1))
+	assert.ErrorContains(t, checkCores(1000, time.Second, 2, 1), "can keep up with 400 nodes, not 1,000")
+	assert.ErrorContains(t, checkCores(100, time.Second, 2, 8), "2 cores can keep up with 50 nodes, not 100")
 }

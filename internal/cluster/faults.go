@@ -202,6 +202,9 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(Fault) bool, beg
 			return problem.Usagef("this would leave no node alive").
 				WithHint("gossip stop-network ends all nodes; gossip fault 'pause all' suspends them")
 		}
+		if err := s.checkReachable(slices.Concat(crashed, paused, resumed, restarted)...); err != nil {
+			return nothingChanged(ctx, err)
+		}
 		if err := n.startAgain(ctx, restarted); err != nil {
 			return err // the crash stays on record, so that heal can try again
 		}
@@ -263,23 +266,6 @@ func (s *State) inFault(kind fault.ChangeKind, id int) bool {
 
 // Kill ends the processes of nodes. Unlike a crash it records nothing, so it happens at once.
 func (n *Network) Kill(ids []int) { n.state.signal(ids, unix.SIGKILL) }
-
-// signal sends a signal to the processes of nodes, and waits for its effect. Dead nodes need none.
-func (s *State) signal(ids []int, sig unix.Signal) {
-	ctx, cancel := context.WithTimeout(context.Background(), killWait)
-	defer cancel()
-	Each(ids, func(id int) error {
-		node, _ := s.node(id)
-		p, err := find(node, false)
-		if err != nil {
-			return err
-		}
-		defer p.close()
-		return errors.Join(p.signal(sig), pollUntil(ctx, func() bool {
-			return ended(node) || sig != unix.SIGKILL && suspended(node) == (sig == unix.SIGSTOP)
-		}))
-	})
-}
 
 // endOutage removes nodes from crashes and pauses: their processes are new, or the nodes are removed.
 func (s *State) endOutage(ids ...int) {

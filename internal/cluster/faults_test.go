@@ -242,7 +242,7 @@ func TestFaultsOfProcesses(t *testing.T) {
 	require.NoError(t, err)
 	state := network.State()
 	assert.Equal(t, 4, state.countAlive())
-	network.releaseLifeline() // as when this process ends
+	network.lifeline.close() // as when this process ends
 	eventually(t, "all nodes have ended", func() bool { return state.countAlive() == 0 })
 }
 

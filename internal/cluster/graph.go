@@ -9,8 +9,8 @@ import (
 	"gossip/topology"
 )
 
-// Graph returns the graph of the living nodes, as they report it now, and the stalled nodes, ascending. An
-// edge needs the reports of both ends; if one is stalled, or with a membership, one is enough.
+// Graph returns the graph of the living nodes, as they report it now, and the stalled or unreachable nodes,
+// ascending. An edge needs the reports of both ends; if one is silent, or with a membership, one is enough.
 func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, err error) {
 	if err := n.reloadState(); err != nil {
 		return nil, nil, err
@@ -20,7 +20,7 @@ func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, 
 		return nil, nil, err
 	}
 	for _, node := range infos {
-		if node.State == NodeStalled {
+		if node.State.isSilent() {
 			stalled = append(stalled, node.ID)
 		}
 	}
@@ -68,7 +68,7 @@ func graphOf(infos []NodeInfo) (*topology.Graph, error) {
 	for pair := range weights {
 		a, b := pair[0], pair[1]
 		mutual := weights[[2]int{b, a}] != 0
-		oneIsEnough := states[b] == NodeStalled || hasViews && states[b] == NodeRunning
+		oneIsEnough := states[b].isSilent() || hasViews && states[b] == NodeRunning
 		if !mutual && oneIsEnough || mutual && a < b { // a < b: each edge once
 			edges = append(edges, [2]int32{int32(a), int32(b)})
 		}

@@ -62,14 +62,18 @@ func TakeOver() (*Handover, error) {
 	return in, nil
 }
 
-// ForMembership returns the UDP socket and the contacts of a node with a membership.
-func (in *Handover) ForMembership() (_ net.PacketConn, contacts []wire.Peer, _ error) {
-	socket, list := os.NewFile(datagramsFD, "datagrams"), os.NewFile(contactsFD, "contacts")
-	defer socket.Close() // the result has a copy
+// ForMembership returns the UDP socket, if it is wanted, and the contacts of a node with a membership.
+func (in *Handover) ForMembership(withUDP bool) (_ net.PacketConn, contacts []wire.Peer, _ error) {
+	list := os.NewFile(contactsFD, "contacts")
 	defer list.Close()
 	if err := json.NewDecoder(list).Decode(&contacts); err != nil {
 		return nil, nil, fmt.Errorf("read the contacts: %w", err)
 	}
+	if !withUDP {
+		return nil, contacts, nil
+	}
+	socket := os.NewFile(datagramsFD, "datagrams")
+	defer socket.Close() // the result has a copy
 	datagrams, err := net.FilePacketConn(socket)
 	return datagrams, contacts, err
 }
@@ -86,7 +90,7 @@ func (in *Handover) AwaitOthers() error {
 	return err
 }
 
-// Now returns// Now returns the time of the network, since the Unix epoch. It is later than that of the
+// Now returns the time of the network, since the Unix epoch. It is later than that of the
 // machine if the machine's clock was set back.
 func (in *Handover) Now() time.Duration { return time.Duration(in.info.BootNS) + uptime() }
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"net"
 	"os"
-	osexec "os/exec"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -195,12 +195,12 @@ func nodeOf(t *testing.T, n *Network, id int) NodeState {
 	return node
 }
 
-// exec runs the test binary as another program; see TestMain.
-func exec(t *testing.T, args ...string) *osexec.Cmd {
+// rerun runs the test binary as another program; see TestMain.
+func rerun(t *testing.T, args ...string) *exec.Cmd {
 	t.Helper()
 	program, err := os.Executable()
 	require.NoError(t, err)
-	cmd := osexec.Command(program, args...)
+	cmd := exec.Command(program, args...)
 	require.NoError(t, cmd.Start())
 	return cmd
 }
@@ -208,7 +208,7 @@ func exec(t *testing.T, args ...string) *osexec.Cmd {
 // sleeper starts a process that does nothing, and returns the state of a node with this process.
 func sleeper(t *testing.T) NodeState {
 	t.Helper()
-	cmd := osexec.Command("sleep", "60")
+	cmd := exec.Command("sleep", "60")
 	require.NoError(t, cmd.Start())
 	t.Cleanup(func() {
 		_ = cmd.Process.Kill()

@@ -96,13 +96,11 @@ func (s *State) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
 // add starts the next node and connects it to its peers. The node is recorded only when it runs.
 func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (NodeState, error) {
 	next := n.state.clone()
-	p, err := next.bindNewPort(ctx, portNumber)
+	id := next.NextID
+	l, err := n.bindNew(ctx, &next, portNumber)
 	if err != nil {
 		return NodeState{}, err
 	}
-	id := next.NextID
-	next.NextID++
-	next.Nodes = append(next.Nodes, NodeState{ID: id, Addr: p.addr, Group: NoGroup})
 	for _, peer := range peers {
 		next.connect(id, peer)
 	}
@@ -110,14 +108,14 @@ func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (NodeSt
 	if next.HasMembership() && len(next.Faults) > 0 { // any node may meet the new one
 		concerned = next.ids()
 	}
-	err = n.startNodes(ctx, &next, []int{id}, ports{p}, func() error {
+	err = l.run(ctx, func() error {
 		return n.changeOrRevert(ctx, func() error {
 			_, err := n.changePeers(ctx, next, concerned)
 			return err
 		})
 	})
 	if n.CheckNode(id) != nil {
-		n.removeFiles(id)
+		next.hostOf(id).removeFiles(n, id)
 	}
 	if err != nil {
 		return NodeState{}, err
@@ -125,38 +123,26 @@ func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (NodeSt
 	return n.state.node(id)
 }
 
-func (s *State) bindNewPort(ctx context.Context, portNumber *int) (port, error) {
-	wanted := s.PortsOrigin + s.NextID
+// bindNew adds a node to next, and binds its port.
+func (n *Network) bindNew(ctx context.Context, next *State, portNumber *int) (*launch, error) {
+	id := next.NextID
+	wanted := next.PortsOrigin + id
 	if portNumber != nil {
 		wanted = *portNumber
+	} else if next.PortsOrigin == 0 { // each host has found a block of its own
+		wanted = 0
 	}
 	const hint = "--port 0 takes any free port"
 	if wanted < 0 || wanted > lastPort {
-		return port{}, problem.Usagef("node %d cannot listen on port %d: ports end at %d", s.NextID, wanted,
-			lastPort).WithHint(hint)
+		return nil, problem.Usagef("node %d cannot listen on port %d: ports end at %d", id, wanted, lastPort).
+			WithHint(hint)
 	}
-	p, err := s.bindNode(ctx, address(s.Host, wanted), s.NextID)
-	if cause, ok := errors.AsType[*problem.Error](err); ok && cause.Kind == problem.Busy {
-		cause.Hint = hint
+	next.NextID++
+	next.Nodes = append(next.Nodes, NodeState{ID: id, Addr: address("", wanted), Group: NoGroup})
+	next.placeNew(ctx, id)
+	l, err := n.bind(ctx, next, []int{id})
+	if errors.Is(err, problem.Busy) {
+		err = problem.WithHint(err, hint)
 	}
-	return p, err
-}
-
-// startNodes starts processes for some nodes of next. When all are ready it calls join, which has to save
-// next.
-func (n *Network) startNodes(ctx context.Context, next *State, ids []int, bound ports,
-	join func() error) error {
-	defer bound.close()
-	return n.launch(next, func(l *launch) error {
-		for i, id := range ids {
-			at, _ := next.position(id)
-			if err := l.spawn(&next.Nodes[at], bound[i], nil); err != nil {
-				return nothingChanged(ctx, err)
-			}
-		}
-		if err := l.waitReady(ctx, readyTimeout(len(ids), 0), nil); err != nil {
-			return nothingChanged(ctx, err)
-		}
-		return join()
-	})
+	return l, err
 }

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"os"
 	"path/filepath"
@@ -10,12 +9,16 @@ import (
 
 	"gossip/internal/gossip"
 	"gossip/internal/problem"
+	"gossip/internal/secure"
 	"gossip/internal/wire"
 )
 
 // HasMembership reports whether the nodes find their peers themselves. The recorded peers of a node are then
 // only its first contacts.
 func (s State) HasMembership() bool { return s.Membership != "" && s.Membership != gossip.Static }
+
+// hasDatagrams reports whether the nodes use UDP. With TLS they do not: datagrams are not encrypted.
+func (s *State) hasDatagrams() bool { return s.HasMembership() && s.KeyFile == "" }
 
 // checkStatic refuses to change the edges of a network with a membership.
 func (s *State) checkStatic() error {
@@ -48,7 +51,7 @@ func (s *State) peersToSend(id int, comesBack bool) (peers []wire.Peer) {
 
 // contactsFile returns a file without a name that has what a new node is told. That can be too much for a
 // command line.
-func (l *launch) contactsFile(id int) (*os.File, error) {
+func (l *localLaunch) contactsFile(id int) (*os.File, error) {
 	file, err := os.CreateTemp(l.dir.networkDir(l.next.Network), "contacts")
 	if err != nil {
 		return nil, err
@@ -78,10 +81,17 @@ func (s *State) awaitJoined(ctx context.Context, ids ...int) error {
 	return context.Cause(ctx)
 }
 
-// keyPath returns the file with the key that signs the datagrams of the network.
-func (n *Network) keyPath() string { return filepath.Join(n.dir.networkDir(n.state.Network), "key") }
+// keyName is the file with the key that this package makes for a network: for TLS, or to sign datagrams.
+const keyName = "key"
 
-func (n *Network) writeNewKey() error {
-	return stateFailed(replaceFile(n.keyPath(), []byte(rand.Text()+rand.Text())),
-		"write the key of the network")
+func (n *Network) keyPath() string { return filepath.Join(n.dir.networkDir(n.state.Network), keyName) }
+
+// makeKey makes a new key if the network needs one, and does not have that of its slices.
+func (n *Network) makeKey() error {
+	if n.state.hasDatagrams() || n.state.KeyFile == n.keyPath() {
+		if err := replaceFile(n.keyPath(), secure.NewSecret()); err != nil {
+			return stateFailed(err, "write the key of the network")
+		}
+	}
+	return n.state.readKey()
 }

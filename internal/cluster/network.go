@@ -1,11 +1,14 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
+	"slices"
+
+	"golang.org/x/sys/unix"
 
 	"gossip/internal/client"
 	"gossip/internal/human"
@@ -19,8 +22,7 @@ type Network struct {
 	state State
 	lock  *heldLock // while this process changes the network
 
-	endWithParent bool       // see StartOptions
-	lifelines     []*os.File // of such nodes
+	lifeline *lifeline // nil unless the nodes end with this process, see StartOptions
 }
 
 // State returns a copy of the recorded state.
@@ -41,25 +43,37 @@ func (d StateDir) Open(network string) (*Network, error) {
 		if busy {
 			return nil, d.lockedError(network) // it is being started
 		}
-		return nil, notRunning(network, "no network named %q is running", network)
+		return nil, cmp.Or(d.releaseEnded(network),
+			notRunning(network, "no network named %q is running", network))
 	}
 	if err != nil {
 		return nil, err
 	}
 	n := &Network{dir: d, state: *s}
-	if !busy && (s.Changing || s.Stopping) && s.countAlive() > 0 && !d.locked(network) {
+	if !busy && (s.Stopping || s.Changing && s.allReachable()) && s.anyAlive() && !d.locked(network) {
 		// If this fails, the next command tries again.
-		_ = n.update(context.Background(), func(*State) error { return nil })
+		err := n.update(context.Background(), func(*State) error { return nil })
+		if err != nil && s.Stopping && len(s.Hosts) > 0 { // only nodes of silent hosts can be left
+			return nil, err
+		}
 	}
-	switch n.state.summary().Condition {
-	case Stopped:
-		return nil, s.endedError("was stopped")
-	case Died:
-		d.markDied(network)
-		return nil, s.endedError("is not running: it was not stopped, but its processes are gone")
+	if n.state.anyAlive() {
+		return n, nil
 	}
-	return n, nil
+	if n.state.wasStopped() {
+		return nil, cmp.Or(d.releaseEnded(network), s.endedError("was stopped"))
+	}
+	died := s.endedError("is not running: it was not stopped, but its processes are gone")
+	if len(s.Hosts) > 0 { // not recorded: a firewall can refuse connections to slices that live
+		return nil, problem.WithHint(died, "gossip stop-network -N "+network+" releases its hosts\n"+
+			problem.HintOf(died))
+	}
+	d.markDied(network)
+	return nil, cmp.Or(d.releaseEnded(network), died)
 }
+
+// wasStopped tells a network without processes that was stopped from one that has died.
+func (s *State) wasStopped() bool { return s.ended() && !s.Died || s.Stopping }
 
 func (s *State) endedError(how string) error {
 	err := notRunning(s.Network, "network %q %s", s.Network, how)
@@ -74,18 +88,46 @@ func notRunning(network, format string, args ...any) error {
 		Hint: "gossip start-network -N " + network}
 }
 
-// countAlive counts the nodes whose recorded process runs.
+// countAlive counts the nodes whose recorded process runs, or may run on a host that is unreachable.
 func (s *State) countAlive() int {
+	living, unreachable := s.countProcesses()
+	return living + unreachable
+}
+
+func (s *State) countProcesses() (living, unreachable int) {
 	if !s.sameBoot() {
-		return 0
+		return 0, 0
 	}
-	living := 0
+	_ = s.reachable() // so that the loop does not wait for one silent host after the other
 	for _, node := range s.Nodes {
-		if alive(node) {
+		switch p := s.inspect(node); {
+		case p.unreachable != nil:
+			unreachable++
+		case p.Alive:
 			living++
 		}
 	}
-	return living
+	return living, unreachable
+}
+
+// anyAlive reports whether countAlive is above 0. It does not wait for a silent host if another has nodes.
+func (s *State) anyAlive() bool {
+	if !s.sameBoot() || len(s.Hosts) == 0 {
+		return s.sameBoot() && slices.ContainsFunc(s.Nodes, alive)
+	}
+	found := make(chan bool, len(s.Hosts))
+	for _, r := range s.remotes() {
+		go func() { // ends within hostTimeout
+			living, err := r.processes()
+			found <- len(living) > 0 || err != nil
+		}()
+	}
+	for range s.Hosts {
+		if <-found {
+			return true
+		}
+	}
+	return false
 }
 
 // sameBoot reports whether the network can still be running: it was not stopped, and the machine was not
@@ -115,7 +157,7 @@ func (n *Network) HasEnded(openErr error) (ended bool, err error) {
 	switch {
 	case err != nil, s.StartID != n.state.StartID, s.Stopping, s.ended() && !s.Died:
 		return true, nil
-	case s.countAlive() > 0:
+	case s.anyAlive():
 		return false, nil
 	}
 	return true, openErr
@@ -136,28 +178,38 @@ func (n *Network) CheckNode(id int) error {
 	return err
 }
 
-// Alive reports whether the recorded process of a node runs. A stalled node is alive.
+// Alive reports whether the recorded process of a node runs. A stalled or unreachable node is alive.
 func (n *Network) Alive(id int) bool {
 	node, err := n.state.node(id)
-	return err == nil && alive(node)
+	return err == nil && n.state.inspect(node).Alive
 }
+
+// Unreachable reports whether the host of a node does not reply.
+func (n *Network) Unreachable(id int) bool { return n.state.checkReachable(id) != nil }
 
 // dial connects to a node, with the timeouts of requestContext.
 func (s *State) dial(ctx context.Context, node NodeState) (*client.Client, error) {
-	if !alive(node) {
+	p := s.inspect(node)
+	if p.unreachable != nil {
+		return nil, unreachableError(node.ID, p.unreachable)
+	}
+	if !p.Alive {
 		return nil, &problem.Error{Kind: problem.Failed,
 			Text: fmt.Sprintf("node %d is dead: its process has ended", node.ID),
 			Hint: fmt.Sprintf("gossip restart-node %d starts it again; "+
 				"gossip remove-node %[1]d makes its peers forget it", node.ID)}
 	}
-	if suspended(node) {
-		return nil, stalledError(node, errors.New("its process is suspended"))
+	if p.Suspended {
+		return nil, s.stalledError(node, errors.New("its process is suspended"))
 	}
-	request, cancel := requestContext(ctx, node.cpuTicks)
+	request, cancel := s.requestContext(ctx, node)
 	defer cancel()
-	c, err := client.Dial(request, node.Addr)
+	c, err := client.DialWithKey(request, node.Addr, s.key)
+	if r, isRemote := s.hostOf(node.ID).(*remote); isRemote && errors.Is(err, unix.ECONNREFUSED) {
+		r.outdate() // the node has just ended
+	}
 	if err != nil {
-		return nil, stalledError(node, err)
+		return nil, s.stalledError(node, err)
 	}
 	if who := c.Identity(); who.StartID != s.StartID || who.Node != node.ID {
 		c.Close()
@@ -170,9 +222,13 @@ func (s *State) dial(ctx context.Context, node NodeState) (*client.Client, error
 }
 
 // stalledError is the error for a node whose process runs but that did not reply.
-func stalledError(node NodeState, err error) error {
+func (s *State) stalledError(node NodeState, err error) error {
+	p := s.inspect(node)
+	if p.unreachable != nil {
+		return unreachableError(node.ID, p.unreachable)
+	}
 	e := problem.Wrap(err, "node %d does not answer", node.ID)
-	if e.Kind == problem.TimedOut || suspended(node) {
+	if e.Kind == problem.TimedOut || p.Suspended {
 		e.Kind = problem.TimedOut
 		e.Hint = fmt.Sprintf("if a fault paused it, gossip heal lets it go on; "+
 			"gossip restart-node %d puts a new process in its place", node.ID)

@@ -18,7 +18,7 @@ type NetworkStatus string
 const (
 	Starting      NetworkStatus = "starting" // it is being started by another command
 	Running       NetworkStatus = "running"  // every node's process runs
-	PartlyRunning NetworkStatus = "partly"   // some processes have died
+	PartlyRunning NetworkStatus = "partly"   // some processes have died, or are unreachable
 	Stopped       NetworkStatus = "stopped"  // it was stopped; its logs are still there
 	Died          NetworkStatus = "died"     // all its processes have ended, though nobody stopped it
 	Damaged       NetworkStatus = "damaged"  // its state file cannot be read
@@ -32,6 +32,7 @@ type Summary struct {
 	Alive       int           `json:"alive"`
 	Topology    Topology      `json:"topology"`
 	Host        string        `json:"host"`
+	Hosts       []string      `json:"hosts,omitempty"` // instead of Host: the names of other machines
 	PortsOrigin int           `json:"ports_origin"`
 	CreatedNS   int64         `json:"started_ns"`         // Unix ns
 	EndedNS     int64         `json:"ended_ns,omitempty"` // 0 while it runs
@@ -70,13 +71,17 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 }
 
 func (s *State) summary() Summary {
-	sum := Summary{Network: s.Network, Nodes: len(s.Nodes), Alive: s.countAlive(), CreatedNS: s.CreatedNS,
+	living, unreachable := s.countProcesses()
+	sum := Summary{Network: s.Network, Nodes: len(s.Nodes), Alive: living, CreatedNS: s.CreatedNS,
 		EndedNS: s.EndedNS, Host: s.Host, PortsOrigin: s.PortsOrigin, Topology: s.Topology,
 		Durable: s.Durable}
+	for _, h := range s.Hosts {
+		sum.Hosts = append(sum.Hosts, h.Name)
+	}
 	switch {
-	case s.ended() && !s.Died, s.Stopping && sum.Alive == 0:
+	case living+unreachable == 0 && s.wasStopped():
 		sum.Condition = Stopped
-	case sum.Alive == 0:
+	case living+unreachable == 0:
 		sum.Condition = Died
 	case sum.Alive < sum.Nodes:
 		sum.Condition = PartlyRunning
@@ -94,7 +99,7 @@ func (d StateDir) markDied(network string) {
 	}
 	defer lock.Close()
 	s, err := d.readState(network)
-	if err != nil || s.ended() || s.countAlive() > 0 {
+	if err != nil || s.ended() || s.anyAlive() {
 		return
 	}
 	s.Died = true
@@ -140,7 +145,8 @@ func (d StateDir) removeIfEnded(network string) {
 	}
 	defer lock.Close()
 	s, err := d.readState(network)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && s.ended() && !s.Durable {
+	hasEnded := errors.Is(err, fs.ErrNotExist) || err == nil && s.ended() && !s.Durable
+	if hasEnded && !d.holdsHosts(network) {
 		_ = d.removeDir(network)
 	}
 }

@@ -19,12 +19,17 @@ const (
 	NodeRunning NodeStatus = "running" // it replies
 	NodeStalled NodeStatus = "stalled" // its process runs, but it does not reply in time
 	NodeDead    NodeStatus = "dead"    // its process has ended
+
+	NodeUnreachable NodeStatus = "unreachable" // its host does not reply
 )
+
+func (s NodeStatus) isSilent() bool { return s == NodeStalled || s == NodeUnreachable }
 
 // NodeInfo describes a node as it is now. What only the node itself knows is zero unless it runs.
 type NodeInfo struct {
 	ID       int          `json:"id"`
 	Addr     string       `json:"addr"`
+	Host     string       `json:"host,omitempty"` // unless it is this machine
 	PID      int          `json:"pid"`
 	State    NodeStatus   `json:"state"`
 	Peers    []int        `json:"peers"` // ascending
@@ -49,17 +54,27 @@ func (n *Network) Nodes(ctx context.Context) ([]NodeInfo, error) {
 		return nil, err
 	}
 	infos, err := n.state.snapshots(ctx, n.state.ids())
+	used := n.state.usage(true)
 	for i, info := range infos {
-		if info.State != NodeDead {
-			infos[i].PSSBytes = MemoryOf(info.PID)
-		}
+		infos[i].PSSBytes = used[info.ID].PSSBytes
 	}
 	return infos, err
 }
 
-func (s *State) ids() []int {
-	ids := make([]int, len(s.Nodes))
-	for i, node := range s.Nodes {
+// ProcessorTimes returns what the living nodes have used, by id. See ProcessorTime.
+func (n *Network) ProcessorTimes() map[int]time.Duration {
+	times := make(map[int]time.Duration)
+	for id, used := range n.state.usage(false) {
+		times[id] = used.CPU
+	}
+	return times
+}
+
+func (s *State) ids() []int { return idsOf(s.Nodes) }
+
+func idsOf(nodes []NodeState) []int {
+	ids := make([]int, len(nodes))
+	for i, node := range nodes {
 		ids[i] = node.ID
 	}
 	return ids
@@ -78,18 +93,22 @@ func (s *State) snapshots(ctx context.Context, ids []int) ([]NodeInfo, error) {
 
 // snapshot asks one node for its status, with the timeouts of requestContext.
 func (s *State) snapshot(ctx context.Context, node NodeState) NodeInfo {
-	info := NodeInfo{ID: node.ID, Addr: node.Addr, PID: node.PID, State: NodeRunning,
-		Peers: []int{}, Down: []int{}}
+	info := NodeInfo{ID: node.ID, Addr: node.Addr, Host: s.HostName(node.ID), PID: node.PID,
+		State: NodeRunning, Peers: []int{}, Down: []int{}}
 	c, err := s.dial(ctx, node)
 	if err == nil {
-		request, cancel := requestContext(ctx, node.cpuTicks)
+		request, cancel := s.requestContext(ctx, node)
 		info.Status, err = c.Status(request)
+		info.PID = c.Identity().PID // a slice may have replaced it for a command that was killed
 		cancel()
 		c.Close()
 	}
 	if err != nil {
 		info.State, info.Problem = NodeDead, err
-		if alive(node) {
+		switch p := s.inspect(node); {
+		case p.unreachable != nil:
+			info.State = NodeUnreachable
+		case p.Alive:
 			info.State = NodeStalled
 		}
 		return info
@@ -102,7 +121,7 @@ func (s *State) snapshot(ctx context.Context, node NodeState) NodeInfo {
 	}
 	info.Messages, info.Unread, info.Traffic = info.Status.Messages, info.Status.Unread, info.Status.Traffic
 	info.Full, info.Members = info.Status.Full, info.Status.Members
-	info.Uptime = time.Since(time.Unix(0, info.Status.StartedNS))
+	info.Uptime = max(0, time.Since(time.Unix(0, info.Status.StartedNS))) // the clocks of hosts differ
 	return info
 }
 
@@ -130,6 +149,11 @@ const (
 	busyTimeout = 15 * time.Second
 )
 
+func (s *State) requestContext(ctx context.Context, node NodeState) (context.Context, context.CancelFunc) {
+	h := s.hostOf(node.ID)
+	return requestContext(ctx, func() uint64 { return h.inspect(node).CPUTicks })
+}
+
 // requestContext returns the context of one request to a node. It ends with ctx, when the node has used no
 // processor time for idleTimeout, or after busyTimeout.
 func requestContext(ctx context.Context, cpuTicks func() uint64) (context.Context, context.CancelFunc) {
@@ -144,7 +168,7 @@ func requestContext(ctx context.Context, cpuTicks func() uint64) (context.Contex
 			case <-time.After(idleTimeout):
 			}
 			now := cpuTicks()
-			if now == before {
+			if now == before || now == 0 { // 0: its host has become unreachable
 				end(context.DeadlineExceeded)
 				return
 			}

@@ -25,6 +25,8 @@ const (
 	// ephemeralPort is where Linux begins with the ports of outgoing connections by default. These could
 	// take a node's port between two starts.
 	ephemeralPort = 32768
+	// nomadPort is where Nomad begins with the ports that it gives to its tasks by default.
+	nomadPort = 20000
 	// maxBlockTries limits the search for a free block. Few ports are in use, so the first tries succeed,
 	// or none will.
 	maxBlockTries = 64
@@ -96,14 +98,6 @@ func allowSharing(socket syscall.RawConn) (err error) {
 	return cmp.Or(closed, err)
 }
 
-func (s *State) bindNode(ctx context.Context, addr string, id int) (port, error) {
-	p, err := bindPort(ctx, addr, false, s.HasMembership())
-	if err != nil {
-		return port{}, portError(ctx, err, addr, id)
-	}
-	return p, nil
-}
-
 // ports are the bound ports of a start, by position of the node.
 type ports []port
 
@@ -119,7 +113,11 @@ func (ps ports) close() {
 func bindPorts(ctx context.Context, host string, origin int, ids []int, withUDP bool) (ports, int, error) {
 	low, high := origin, origin
 	if last := ids[len(ids)-1]; origin == 0 {
-		if low, high = freeRange(last, ephemeralStart()); low > high {
+		taken := ephemeralStart()
+		if os.Getenv("NOMAD_ALLOC_ID") != "" {
+			taken = min(taken, nomadPort)
+		}
+		if low, high = freeRange(last, taken); low > high {
 			return nil, 0, problem.Usagef("there is no block of %s", human.Count(last, "port")).
 				WithHint("start fewer nodes")
 		}

@@ -20,7 +20,8 @@ var errProcessEnded = errors.New("process is gone")
 //	ended(NodeState) bool                  the process is gone; its exit status is collected
 //	suspended(NodeState) bool              it is stopped by SIGSTOP and cannot answer
 //	identify(NodeState, answered) error    nil if the process is provably the recorded one
-//	NodeState.cpuTicks() uint64            grows while the process uses a processor
+//	inspect(NodeState) processState        alive, suspended and more, at once
+//	nodeAttributes(endWithParent)          how a node is spawned
 //	MemoryOf(pid) int64                    its share of the memory, in bytes
 
 // A process is a handle on the process of a node. On Linux it never means another process that got the
@@ -102,4 +103,15 @@ func uptime() time.Duration {
 	var t unix.Timespec
 	_ = unix.ClockGettime(unix.CLOCK_MONOTONIC, &t) // every system has this clock
 	return time.Duration(t.Nano())
+}
+
+// ProcessorTime returns the processor time of a process; 0 if it has ended, or the system does not tell.
+// It reads the clock of the process, because /proc counts in steps of 10 ms, too large for a short run.
+func ProcessorTime(pid int) time.Duration {
+	const schedClock = 2 // CPUCLOCK_SCHED of Linux: user and system time, as the scheduler saw it
+	var used unix.Timespec
+	if unix.ClockGettime(int32(^pid<<3|schedClock), &used) != nil {
+		return 0
+	}
+	return time.Duration(used.Nano())
 }

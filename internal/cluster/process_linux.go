@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"syscall"
 
 	"golang.org/x/sys/unix"
 )
@@ -92,15 +93,20 @@ func identify(n NodeState, _ bool) error {
 	return err
 }
 
-func (n NodeState) cpuTicks() uint64 {
-	s, _ := recordedStat(n)
-	return s.cpuTicks
+// inspect ignores the state t: a process under a debugger is in it for moments, again and again.
+func inspect(n NodeState) processState {
+	s, err := recordedStat(n)
+	return processState{Alive: err == nil, Suspended: err == nil && s.state == 'T', CPUTicks: s.cpuTicks}
 }
 
-// suspended ignores the state t: a process under a debugger is in it for moments, again and again.
-func suspended(n NodeState) bool {
-	s, err := recordedStat(n)
-	return err == nil && s.state == 'T'
+func suspended(n NodeState) bool { return inspect(n).Suspended }
+
+// nodeAttributes lets a suspended node go on when its parent dies, so that it notices and ends, too.
+func nodeAttributes(endWithParent bool) *syscall.SysProcAttr {
+	if endWithParent {
+		return &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGCONT}
+	}
+	return &syscall.SysProcAttr{Setsid: true}
 }
 
 // MemoryOf returns the memory of a process in bytes, shared pages in proportion (PSS). It is 0 where

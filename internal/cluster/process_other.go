@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math"
 	"net"
+	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -38,8 +39,10 @@ func ended(n NodeState) bool {
 
 func suspended(NodeState) bool { return false }
 
-// cpuTicks is not known here, so every node has only idleTimeout.
-func (NodeState) cpuTicks() uint64 { return 0 }
+// inspect knows no processor time here, so every node has only idleTimeout.
+func inspect(n NodeState) processState { return processState{Alive: alive(n)} }
+
+func nodeAttributes(bool) *syscall.SysProcAttr { return &syscall.SysProcAttr{Setsid: true} }
 
 // identify relies on what the node has just said over its port.
 func identify(n NodeState, answered bool) error {

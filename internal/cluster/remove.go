@@ -2,10 +2,8 @@ package cluster
 
 import (
 	"context"
-	"os"
 	"slices"
 
-	"gossip/internal/journal"
 	"gossip/topology"
 )
 
@@ -36,6 +34,9 @@ func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (Remo
 		node, err := s.node(id)
 		if err != nil {
 			return err
+		}
+		if err := s.checkReachable(id); err != nil {
+			return nothingChanged(ctx, err)
 		}
 		others := slices.DeleteFunc(s.ids(), func(other int) bool { return other == id })
 		if !slices.ContainsFunc(others, n.Alive) {
@@ -100,9 +101,9 @@ func (n *Network) remove(ctx context.Context, node NodeState, report *RemoveRepo
 func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err error) {
 	s := &n.state
 	node, err := s.node(s.Removing)
-	canHandOn := alive(node) && !suspended(node)
+	canHandOn := s.inspect(node).canReply()
 	if err == nil {
-		messagesLost, err = s.endNode(ctx, node, false)
+		messagesLost, err = s.hostOf(node.ID).end(ctx, s, node)
 	}
 	if err != nil {
 		return false, err
@@ -110,7 +111,9 @@ func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err err
 	neighbors := s.PeerIDs(node.ID)
 	for _, neighbor := range neighbors {
 		s.disconnect(node.ID, neighbor)
-		_ = journal.SyncPath(n.JournalPath(neighbor)) // if there is one, it may soon have the only copies
+		if s.Durable { // its journal may soon have the only copies
+			s.hostOf(neighbor).syncJournal(n, neighbor)
+		}
 	}
 	s.endOutage(node.ID)
 	s.Nodes = slices.DeleteFunc(s.Nodes, func(other NodeState) bool { return other.ID == node.ID })
@@ -119,13 +122,6 @@ func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err err
 	if s.Durable && (messagesLost || !canHandOn) {
 		return true, nil // its journal stays, since it may have the only copies
 	}
-	n.removeFiles(node.ID)
+	s.hostOf(node.ID).removeFiles(n, node.ID)
 	return messagesLost, nil
-}
-
-// removeFiles removes the files of a node that is gone. What stays goes with the next start.
-func (n *Network) removeFiles(id int) {
-	for _, path := range []string{n.LogPath(id), n.LogPath(id) + RotatedSuffix, n.JournalPath(id)} {
-		_ = os.RemoveAll(path)
-	}
 }

@@ -2,9 +2,10 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 
-	"gossip/internal/client"
 	"gossip/internal/problem"
 )
 
@@ -32,8 +33,11 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 		if err != nil {
 			return err
 		}
+		if err := s.checkReachable(id); err != nil {
+			return nothingChanged(ctx, err)
+		}
 		report.Was, report.Peers = s.snapshot(ctx, node).State, s.PeerIDs(id)
-		if report.MessagesLost, err = n.replaceProcess(ctx, node, report.Was); err != nil {
+		if report.MessagesLost, err = n.replaceProcess(ctx, id); err != nil {
 			return err
 		}
 		ctx := context.WithoutCancel(ctx)
@@ -50,29 +54,25 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 	return report, err
 }
 
-// replaceProcess ends the old process of a node only when the new one is ready and recorded. Both listen on
-// the port meanwhile, so nobody else can take it.
-func (n *Network) replaceProcess(ctx context.Context, old NodeState, was NodeStatus) (
-	messagesLost bool, _ error) {
-	var c *client.Client
-	if was == NodeRunning { // dial now: later the new process could get the connection
-		if c, _ = n.state.dial(ctx, old); c != nil {
-			defer c.Close()
-		}
-	}
-	p, err := bindPort(ctx, old.Addr, alive(old), n.state.HasMembership())
+// replaceProcess ends the old process of a node only when the new one is ready and recorded: in the state
+// file, or by its slice.
+func (n *Network) replaceProcess(ctx context.Context, id int) (messagesLost bool, _ error) {
+	next, ids := n.state.clone(), []int{id}
+	next.endOutage(id)
+	l, err := n.bind(ctx, &next, ids)
 	if err != nil {
-		failed := nothingChanged(ctx, portError(ctx, err, old.Addr, old.ID))
-		return false, problem.WithHint(failed, fmt.Sprintf("gossip restart-node %d tries again", old.ID))
+		hint := fmt.Sprintf("gossip restart-node %d tries again", id)
+		if sliceHasEnded(err) {
+			hint = fmt.Sprintf("start that slice again; or gossip remove-node %d, and gossip add-node", id)
+		}
+		return false, problem.WithHint(nothingChanged(ctx, err), hint)
 	}
-	next, ids := n.state.clone(), []int{old.ID}
-	next.endOutage(old.ID)
-	err = n.startNodes(ctx, &next, ids, ports{p}, func() (err error) {
+	err = l.run(ctx, func() (err error) {
 		if err := n.saveState(next); err != nil {
 			return nothingChanged(ctx, err)
 		}
 		ctx := context.WithoutCancel(ctx)
-		if messagesLost, err = next.endProcess(ctx, old, c, false); err != nil {
+		if messagesLost, err = l.hosts[0].endReplaced(ctx); err != nil {
 			return err
 		}
 		return n.rejoin(ctx, ids)
@@ -82,25 +82,20 @@ func (n *Network) replaceProcess(ctx context.Context, old NodeState, was NodeSta
 
 // startAgain starts new processes for dead nodes, all of them or none. It leaves living nodes alone.
 func (n *Network) startAgain(ctx context.Context, ids []int) error {
-	var dead []int
-	var bound ports
-	for _, id := range ids {
-		node, err := n.state.node(id)
-		if err != nil || alive(node) {
-			continue
-		}
-		p, err := n.state.bindNode(ctx, node.Addr, id)
-		if err != nil {
-			bound.close()
-			return problem.WithHint(err, "when the port is free, gossip heal tries again")
-		}
-		bound, dead = append(bound, p), append(dead, id)
-	}
+	dead := slices.DeleteFunc(slices.Clone(ids),
+		func(id int) bool { return n.CheckNode(id) != nil || n.Alive(id) })
 	if len(dead) == 0 {
 		return nil
 	}
 	next := n.state.clone()
-	return n.startNodes(ctx, &next, dead, bound, func() error {
+	l, err := n.bind(ctx, &next, dead)
+	if errors.Is(err, problem.Busy) {
+		return problem.WithHint(err, "when the port is free, gossip heal tries again")
+	}
+	if err != nil {
+		return err
+	}
+	return l.run(ctx, func() error {
 		if err := n.saveState(next); err != nil {
 			return err
 		}

@@ -230,6 +230,6 @@ func TestARestartedNodeIsBoundLikeTheOthers(t *testing.T) {
 	require.NoError(t, err)
 	state := network.State()
 	require.Equal(t, 3, state.countAlive())
-	network.releaseLifeline() // as when this process ends
+	network.lifeline.close() // as when this process ends
 	eventually(t, "all nodes have ended", func() bool { return state.countAlive() == 0 })
 }

@@ -39,31 +39,24 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	if err != nil {
 		return nil, nil, err
 	}
-	bound, err := s.bindAgain(ctx, o)
-	defer bound.close()
-	if err != nil {
+	if err := s.prepareResume(o); err != nil {
 		return nil, nil, err
 	}
-	s.EndedNS, s.Died, s.Stopping, s.Resumed = 0, false, false, true
-	s.Faults = slices.DeleteFunc(s.Faults, func(f Fault) bool { return f.Kind != 0 })
-	if s.BootID != bootID() {
-		s.BootNS = 0
-	}
-	n := &Network{dir: d, lock: lock, state: *s, endWithParent: o.EndWithParent}
+	n := &Network{dir: d, lock: lock, state: *s}
 	var damaged []Damage
-	var linkEnds int
-	var reading time.Duration // of all journals: one core needs a twentieth of this
-	for i, node := range s.Nodes {
-		n.state.Nodes[i].PID, n.state.Nodes[i].Addr = 0, bound[i].addr
-		linkEnds += len(s.Peers(node.ID))
-		if info, err := os.Stat(n.JournalPath(node.ID)); err == nil {
-			reading += time.Duration(info.Size()>>20) * 200 * time.Millisecond
-		} else {
-			damaged = append(damaged, Damage{node.ID, "it is missing"})
+	o.Placement = Placement{} // the hosts are on record
+	err = n.startOrUndo(ctx, o.StartOptions, func(l *launch, _ *placedJob) error {
+		var reading time.Duration // of all journals: one core needs a twentieth of this
+		for _, id := range s.ids() {
+			size, exists := l.journals[id]
+			if reading += time.Duration(size>>20) * 200 * time.Millisecond; !exists {
+				damaged = append(damaged, Damage{id, "it is missing"})
+			}
 		}
-	}
-	o.ReadyTimeout = cmp.Or(o.ReadyTimeout, readyTimeout(len(s.Nodes), linkEnds/2)+reading)
-	if err := n.launchAll(ctx, o.StartOptions, bound); err != nil {
+		o.ReadyTimeout = cmp.Or(o.ReadyTimeout, readyTimeout(len(s.Nodes), s.costOf(s.ids()).Links)+reading)
+		return l.close(n.launchAll(ctx, o.StartOptions, l, nil))
+	})
+	if err != nil {
 		return nil, nil, err
 	}
 	infos, _ := n.state.snapshots(context.WithoutCancel(ctx), s.ids()) // only ctx could fail it
@@ -100,31 +93,46 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*State, er
 	return s, nil
 }
 
-// bindAgain binds the ports of all nodes. The caller closes them, also after an error.
-func (s *State) bindAgain(ctx context.Context, o ResumeOptions) (bound ports, err error) {
-	if o.MovePorts {
-		if err = checkPorts(o.PortsOrigin, s.NextID-1); err == nil {
-			bound, s.PortsOrigin, err = bindPorts(ctx, s.Host, o.PortsOrigin, s.ids(), s.HasMembership())
-		}
-		return bound, err
+// prepareResume makes the state that of a network whose processes are yet to be started.
+func (s *State) prepareResume(o ResumeOptions) error {
+	s.EndedNS, s.Died, s.Stopping, s.Resumed = 0, false, false, true
+	s.Faults = slices.DeleteFunc(s.Faults, func(f Fault) bool { return f.Kind != 0 })
+	if s.BootID != bootID() {
+		s.BootNS = 0
 	}
-	for _, node := range s.Nodes {
-		p, err := s.bindNode(ctx, node.Addr, node.ID)
-		if err != nil {
-			return bound, err
+	for i := range s.Nodes {
+		if s.Nodes[i].PID = 0; o.MovePorts {
+			s.Nodes[i].Addr = ""
 		}
-		bound = append(bound, p)
 	}
-	return bound, nil
+	if !o.MovePorts {
+		return nil
+	}
+	s.PortsOrigin = o.PortsOrigin
+	return checkPorts(o.PortsOrigin, s.NextID-1)
 }
 
 // JournalPath returns where a node of a durable network keeps its messages.
 func (n *Network) JournalPath(id int) string {
-	return journal.Path(n.journalDir(), id)
+	return journal.Path(n.dir.journalDir(&n.state), id)
 }
 
-func (n *Network) journalDir() string {
-	return filepath.Join(n.dir.networkDir(n.state.Network), n.state.journalsName())
+func (d StateDir) journalDir(s *State) string {
+	return filepath.Join(d.networkDir(s.Network), s.journalsName())
+}
+
+// journalDirs returns the names of the directories with journals, also of earlier networks of that name.
+func (d StateDir) journalDirs(network string) []string {
+	names, _ := fs.Glob(os.DirFS(d.networkDir(network)), "journals-*") // the pattern is right
+	return names
+}
+
+func (d StateDir) removeOtherJournals(s *State) {
+	for _, name := range d.journalDirs(s.Network) {
+		if name != s.journalsName() {
+			_ = os.RemoveAll(filepath.Join(d.networkDir(s.Network), name)) // or the next start does
+		}
+	}
 }
 
 // journalsName names the directory of the journals. A later network of the same name has another one.

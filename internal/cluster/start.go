@@ -8,10 +8,6 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"os"
-	"path/filepath"
-	"runtime"
-	"slices"
 	"time"
 
 	"gossip/internal/gossip"
@@ -28,6 +24,8 @@ type StartOptions struct {
 
 	Host        string // address to listen on; empty means 127.0.0.1
 	PortsOrigin int    // node i listens on this + i; 0 finds a free block
+	TLS         bool   // with a new key. On other hosts it is always used
+	Placement
 
 	Protocol   string            // of every node, also of those added later; empty means the default
 	Membership string            // likewise
@@ -66,8 +64,11 @@ func (o StartOptions) complete() (StartOptions, error) {
 	if err := checkZones(o.Spec.Kind, o.Links); err != nil {
 		return o, err
 	}
-	if o.Host == "" {
-		o.Host = defaultHost
+	if err := o.checkPlacement(); err != nil {
+		return o, err
+	}
+	if o.Host = cmp.Or(o.Host, defaultHost); o.Hosts() > 0 {
+		o.Host, o.TLS = "", true
 	}
 	o.ReadyTimeout = cmp.Or(o.ReadyTimeout, readyTimeout(o.Graph.Len(), o.Graph.EdgeCount()))
 	return o, checkPorts(o.PortsOrigin, last)
@@ -84,56 +85,89 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := costOf(o.Graph).Check(); err != nil {
-		return nil, err
+	n := &Network{dir: d, state: newState(o)}
+	if o.TLS {
+		n.state.Format, n.state.KeyFile = tlsFormat, cmp.Or(o.KeyFile, n.keyPath())
 	}
-	protocol, err := gossip.NewProtocolOver(o.Membership, o.Protocol, o.Params)
-	if err == nil { // else the nodes say what is wrong
-		if err := checkCores(o.Graph.Len(), protocol.Period(), runtime.NumCPU()); err != nil {
+	if o.Hosts() == 0 {
+		if err := n.state.checkShare(n.state.ids()); err != nil {
 			return nil, err
 		}
 	}
-	lock, err := d.lock(ctx, o.Network, lockWait)
-	if err != nil {
+	if n.lock, err = d.lock(ctx, o.Network, lockWait); err != nil {
 		return nil, err
 	}
-	defer lock.Close()
+	defer n.lock.Close()
 	if err := d.checkNameFree(ctx, o.Network); err != nil {
 		return nil, err
 	}
-	ids := slices.Collect(o.Graph.IDs())
-	bound, origin, err := bindPorts(ctx, o.Host, o.PortsOrigin, ids,
-		State{Membership: o.Membership}.HasMembership())
+	err = n.startOrUndo(ctx, o, func(l *launch, job *placedJob) error {
+		return n.replaceEarlier(l, func() error { return n.launchAll(ctx, o, l, job) })
+	})
 	if err != nil {
-		d.removeUnused(o.Network)
-		return nil, err
-	}
-	defer bound.close()
-	o.PortsOrigin = origin
-	n := &Network{dir: d, lock: lock, state: newState(o, bound), endWithParent: o.EndWithParent}
-	if err := n.replaceEarlier(func() error { return n.launchAll(ctx, o, bound) }); err != nil {
 		return nil, err
 	}
 	return n, nil
 }
 
-// replaceEarlier calls start, and removes what an earlier network of that name has left. A durable one can be
-// resumed until start has recorded the new one.
-func (n *Network) replaceEarlier(start func() error) error {
-	d, name := n.dir, n.state.Network
-	var kept []string
-	if earlier, err := d.readState(name); err == nil && earlier.Durable {
-		kept = []string{earlier.journalsName(), stateFile}
+// startOrUndo finds the hosts, binds the ports of all nodes, and calls rest, which has to close the launch.
+// After a failure it releases the hosts.
+func (n *Network) startOrUndo(ctx context.Context, o StartOptions, rest func(*launch, *placedJob) error) (
+	err error) {
+	s := &n.state
+	var job *placedJob
+	defer func() {
+		if job.close(); err == nil {
+			return
+		}
+		n.lifeline.close()
+		if left := n.dir.release(context.WithoutCancel(ctx), s.Network); left != nil {
+			err = errors.Join(err, left)
+		}
+		n.dir.removeUnused(s.Network)
+	}()
+	if o.EndWithParent {
+		if n.lifeline, err = newLifeline(); err != nil {
+			return err
+		}
 	}
-	if err := d.emptyDir(name, kept...); err != nil {
+	if s.StartID = rand.Text(); len(s.Hosts)+o.Hosts() == 0 {
+		s.BootID = bootID()
+	}
+	if err := n.makeKey(); err != nil {
 		return err
 	}
-	if err := start(); err != nil {
-		defer d.removeUnused(name)
+	if o.Hosts() > 0 {
+		if job, err = n.place(ctx, o); err != nil {
+			return err
+		}
+	}
+	l, err := n.bind(ctx, s, s.ids())
+	if err != nil {
+		return err
+	}
+	return rest(l, job)
+}
+
+// replaceEarlier calls launchAll and closes the launch. It removes what an earlier network of that name has
+// left; a durable one can be resumed until the new one is recorded.
+func (n *Network) replaceEarlier(l *launch, launchAll func() error) error {
+	d, name := n.dir, n.state.Network
+	kept := []string{keyName, hostsFile}
+	earlier, err := d.readState(name)
+	if err == nil && earlier.Durable {
+		kept = append(kept, earlier.journalsName(), stateFile)
+	}
+	if err := d.emptyDir(name, kept...); err != nil {
+		return l.close(err)
+	}
+	if err := l.close(launchAll()); err != nil {
+		n.state.removeRemoteJournals()
 		return errors.Join(err, d.emptyDir(name, kept...))
 	}
-	if kept != nil {
-		_ = os.RemoveAll(filepath.Join(d.networkDir(name), kept[0])) // or the next start does
+	d.removeOtherJournals(&n.state)
+	if earlier != nil {
+		earlier.removeRemoteJournals()
 	}
 	return nil
 }
@@ -142,7 +176,7 @@ func (n *Network) replaceEarlier(start func() error) error {
 func (d StateDir) checkNameFree(ctx context.Context, network string) error {
 	s, err := d.readState(network)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil
+		return d.release(ctx, network)
 	}
 	if err != nil {
 		return err
@@ -156,7 +190,7 @@ func (d StateDir) checkNameFree(ctx context.Context, network string) error {
 	return d.ensureEnded(ctx, s)
 }
 
-// ensureEnded fails if the network runs. It first finishes a stop that was interrupted.
+// ensureEnded fails if the network runs. It finishes a stop that was interrupted.
 func (d StateDir) ensureEnded(ctx context.Context, s *State) error {
 	if s.Stopping && !s.ended() {
 		return d.endNodes(ctx, s)
@@ -168,17 +202,17 @@ func (d StateDir) ensureEnded(ctx context.Context, s *State) error {
 			Hint: fmt.Sprintf("gossip stop-network -N %s, "+
 				"or start another one beside it with -N NAME", network)}
 	}
-	return nil
+	return d.release(ctx, network)
 }
 
 // removeUnused removes the directory of a network if it was only created for the lock.
 func (d StateDir) removeUnused(network string) {
-	if _, err := d.readState(network); errors.Is(err, fs.ErrNotExist) {
+	if _, err := d.readState(network); errors.Is(err, fs.ErrNotExist) && !d.holdsHosts(network) {
 		_ = d.removeDir(network)
 	}
 }
 
-func newState(o StartOptions, bound ports) State {
+func newState(o StartOptions) State {
 	last := o.Graph.ID(o.Graph.Len() - 1)
 	state := State{
 		Format: stateFormat, Network: o.Network, Durable: o.Durable,
@@ -186,8 +220,8 @@ func newState(o StartOptions, bound ports) State {
 		Protocol: o.Protocol, Membership: o.Membership, Params: maps.Clone(o.Params), NodeArgs: o.NodeArgs,
 		NextID: last + 1, MaxNodes: maxNodes(last), StartNodes: o.Graph.Len(),
 	}
-	for i, p := range bound {
-		state.Nodes = append(state.Nodes, NodeState{ID: o.Graph.ID(i), Addr: p.addr, Group: NoGroup})
+	for id := range o.Graph.IDs() {
+		state.Nodes = append(state.Nodes, NodeState{ID: id, Group: NoGroup})
 	}
 	state.setGraph(o.Spec, o.Graph, state.ids())
 	state.replaceFaults(nil, o.Links)
@@ -195,44 +229,36 @@ func newState(o StartOptions, bound ports) State {
 }
 
 // launchAll spawns all nodes, waits until they are ready, and records them.
-func (n *Network) launchAll(ctx context.Context, o StartOptions, bound ports) error {
+func (n *Network) launchAll(ctx context.Context, o StartOptions, l *launch, job *placedJob) error {
 	state := &n.state
-	state.StartID, state.BootID = rand.Text(), bootID()
-	if state.Durable {
-		if err := os.MkdirAll(n.journalDir(), 0o700); err != nil {
-			return stateFailed(err, "create the directory of the journals")
-		}
+	if err := state.checkAddresses(); err != nil {
+		return err
+	}
+	for i := range state.Nodes {
+		// A command line has the peers, but no faults; a list of contacts has both.
+		state.Nodes[i].NotInformed = len(state.Faults) > 0 && !state.HasMembership()
+	}
+	if err := l.spawn(ctx, spawnOptions{Timeout: o.ReadyTimeout, WithPeers: true}, o.Progress); err != nil {
+		return err
+	}
+	if _, err := n.inform(ctx, n.notInformed()); err != nil {
+		return err
 	}
 	if state.HasMembership() {
-		if err := n.writeNewKey(); err != nil {
+		if err := state.awaitJoined(ctx, state.ids()...); err != nil {
 			return err
 		}
 	}
-	return n.launch(state, func(l *launch) error {
-		for i := range state.Nodes {
-			if ctx.Err() != nil {
-				return problem.Wrap(context.Cause(ctx), "spawn the nodes")
-			}
-			node := &state.Nodes[i]
-			if err := l.spawn(node, bound[i], state.Peers(node.ID)); err != nil {
-				return err
-			}
-			// A command line has the peers, but no faults; a list of contacts has both.
-			node.NotInformed = len(state.Faults) > 0 && !state.HasMembership()
-		}
-		if err := l.waitReady(ctx, o.ReadyTimeout, o.Progress); err != nil {
+	if len(state.Hosts) > 0 {
+		if err := n.dir.recordHosts(state); err != nil {
 			return err
 		}
-		if _, err := n.inform(ctx, n.notInformed()); err != nil {
-			return err
-		}
-		if state.HasMembership() {
-			if err := state.awaitJoined(ctx, state.ids()...); err != nil {
-				return err
-			}
-		}
-		return n.dir.writeState(state)
-	})
+	}
+	job.keep()
+	if err := l.commit(ctx); err != nil {
+		return err
+	}
+	return n.dir.writeState(state)
 }
 
 // maxNodes returns the largest id that a node can ever get. The nodes derive their message times from it,

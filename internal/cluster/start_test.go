@@ -168,7 +168,7 @@ func TestStartKilledLeavesNothing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			lab := newLab(t)
 			last := strconv.Itoa(test.nodes)
-			starter := exec(t, "starter", lab.Path, lab.name, last, "--fault", "mute@"+last)
+			starter := rerun(t, "starter", lab.Path, lab.name, last, "--fault", "mute@"+last)
 			eventually(t, "it has spawned nodes", func() bool { return len(lab.processes()) > test.spawned })
 			require.NoError(t, starter.Process.Kill())
 			_ = starter.Wait()

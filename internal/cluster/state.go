@@ -14,11 +14,13 @@ import (
 	"gossip/internal/human"
 	"gossip/internal/journal"
 	"gossip/internal/problem"
+	"gossip/internal/secure"
 )
 
 const (
 	stateFile   = "network.json"
 	stateFormat = 4 // raised when older versions must not change the network
+	tlsFormat   = 5 // of networks with a KeyFile, which older versions cannot reach
 )
 
 // State is what is recorded about a network: enough to find and identify its processes, and to give each
@@ -46,6 +48,12 @@ type State struct {
 	NodeArgs    []string          `json:"node_args,omitempty"`
 	Nodes       []NodeState       `json:"nodes"`            // ascending by id
 	Faults      []Fault           `json:"faults,omitempty"` // in force, in the order in which they began
+
+	// Only for a network beyond loopback.
+	KeyFile string      `json:"key_file,omitempty"` // all connections prove it, by TLS
+	Hosts   []Host      `json:"hosts,omitempty"`    // none if all nodes run on this machine
+	Job     *Job        `json:"job,omitempty"`
+	key     *secure.Key // nil without a KeyFile
 
 	// What a command is in the middle of. If it is killed, the next one goes on: see Network.finish.
 	Changing bool `json:"changing,omitempty"`
@@ -98,13 +106,14 @@ func (s *State) clone() State {
 	c.Nodes = slices.Clone(s.Nodes)
 	c.Params = maps.Clone(s.Params)
 	c.Faults = slices.Clone(s.Faults)
+	c.Hosts = slices.Clone(s.Hosts)
 	return c
 }
 
 // check refuses a state that could make us signal a wrong process or dial a wrong node.
 func (s *State) check(network string) error {
-	if s.Format < 1 || s.Format > stateFormat {
-		return fmt.Errorf("its format is %d, and this gossip reads %d", s.Format, stateFormat)
+	if s.Format < 1 || s.Format > tlsFormat {
+		return fmt.Errorf("its format is %d, and this gossip reads %d", s.Format, tlsFormat)
 	}
 	if s.Network != network {
 		return fmt.Errorf("it belongs to network %q", s.Network)
@@ -174,6 +183,13 @@ func (d StateDir) readState(network string) (*State, error) {
 			Text: fmt.Sprintf("the state file %s cannot be used", path),
 			Hint: fmt.Sprintf("end its nodes by hand if any are left "+
 				"(pgrep -af -- '--network %s ' finds them), then remove %s", network, filepath.Dir(path))}
+	}
+	if !s.ended() {
+		if err := s.readKey(); err != nil {
+			return nil, &problem.Error{Text: fmt.Sprintf("network %q cannot be reached", network), Err: err,
+				Hint: "put the file back; if the network is gone, remove " + filepath.Dir(path)}
+		}
+		s.noteChanges(data)
 	}
 	return &s, nil
 }

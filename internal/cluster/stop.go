@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -45,16 +46,16 @@ func (n *Network) Stop(ctx context.Context) error {
 		}
 		n.state = *s
 	}
-	n.releaseLifeline()
+	n.lifeline.close()
 	return nil
 }
 
-// Stop stops a network by its name. That includes one whose stop was interrupted, and a durable one that has
-// died: a new network may replace that only afterwards.
+// Stop stops a network by its name. That includes one whose stop was interrupted, one on other hosts that has
+// died, and a durable one that has died: a new network may replace that only afterwards.
 func (d StateDir) Stop(ctx context.Context, network string) error {
 	if s, err := d.readState(network); err == nil {
 		interrupted := s.Stopping && !s.ended()
-		if interrupted || s.Durable && s.summary().Condition == Died {
+		if interrupted || !s.ended() && len(s.Hosts) > 0 || s.Durable && s.summary().Condition == Died {
 			return (&Network{dir: d, state: *s}).Stop(ctx)
 		}
 	}
@@ -68,35 +69,29 @@ func (d StateDir) Stop(ctx context.Context, network string) error {
 // StopAll stops every running network, also after a failure, and returns their names; nil if they cannot
 // be listed.
 func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
-	networks, err := d.Networks(ctx)
+	names, err := d.names()
 	if err != nil {
 		return nil, err
 	}
 	stopped = []string{}
 	var failures []error
-	for _, summary := range networks {
-		network, err := d.Open(summary.Network)
-		if errors.Is(err, problem.NotRunning) {
+	for _, name := range names {
+		network, err := d.Open(name)
+		switch {
+		case err == nil:
+			err = network.Stop(ctx)
+		case d.holdsHosts(name):
+			err = d.Stop(ctx, name)
+		case errors.Is(err, problem.NotRunning):
 			continue // if it has died, Open has recorded that
 		}
-		if err == nil {
-			err = network.Stop(ctx)
-		}
 		if err != nil {
-			failures = append(failures, fmt.Errorf("network %q: %w", summary.Network, err))
+			failures = append(failures, fmt.Errorf("network %q: %w", name, err))
 			continue
 		}
-		stopped = append(stopped, summary.Network)
+		stopped = append(stopped, name)
 	}
 	return stopped, errors.Join(failures...)
-}
-
-// releaseLifeline closes the lifelines of nodes that end with this process.
-func (n *Network) releaseLifeline() {
-	for _, lifeline := range n.lifelines {
-		lifeline.Close()
-	}
-	n.lifelines = nil
 }
 
 // endNodes ends every living node, and records that the network has ended. It works on a full disk, too;
@@ -104,20 +99,30 @@ func (n *Network) releaseLifeline() {
 func (d StateDir) endNodes(ctx context.Context, s *State) error {
 	s.Stopping, s.Died = true, false
 	_ = d.writeState(s)
-	if s.sameBoot() {
-		errs := Each(s.Nodes, func(node NodeState) error {
-			_, err := s.endNode(ctx, node, true)
-			return err
-		})
-		if ctx.Err() != nil {
-			return problem.Wrap(context.Cause(ctx), "stop network %q: not all nodes have ended", s.Network)
-		}
-		if err := errors.Join(errs...); err != nil {
-			return err
-		}
+	var err error
+	if len(s.Hosts) > 0 {
+		err = d.release(ctx, s.Network)
+	} else if s.sameBoot() {
+		_, err = s.endLocal(ctx, s.Nodes, true)
 	}
-	_ = d.markEnded(s)
-	return nil
+	if err != nil && ctx.Err() != nil {
+		return problem.Wrap(context.Cause(ctx), "stop network %q: not all nodes have ended", s.Network)
+	}
+	if err == nil {
+		_ = d.markEnded(s)
+	}
+	return err
+}
+
+// endLocal ends nodes on this machine, all at once. See endProcess.
+func (s *State) endLocal(ctx context.Context, nodes []NodeState, whole bool) (messagesLost bool, _ error) {
+	var anyLost atomic.Bool
+	errs := Each(nodes, func(node NodeState) error {
+		lost, err := s.endNode(ctx, node, whole)
+		anyLost.CompareAndSwap(false, lost)
+		return err
+	})
+	return anyLost.Load(), errors.Join(errs...)
 }
 
 // endNode connects to a node, and calls endProcess.

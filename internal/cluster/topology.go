@@ -11,14 +11,18 @@ import (
 )
 
 // GenerateGraph generates the graph of a network. It estimates the size first, so that a graph which is
-// too large for this machine is not generated at all.
-func GenerateGraph(spec topology.Spec) (*topology.Graph, error) {
+// too large for this machine, or for this number of other hosts, is not generated at all.
+func GenerateGraph(spec topology.Spec, hosts int) (*topology.Graph, error) {
 	if spec.Kind != topology.File { // a file would be read twice, which a pipe does not allow
 		edges, err := topology.EstimateEdges(spec)
 		if err != nil {
 			return nil, problem.AsUsage(err)
 		}
-		if err := (Cost{Nodes: spec.N, Links: int(edges)}).Check(); err != nil {
+		cost, available := Cost{Nodes: spec.N, Links: int(edges)}, thisMachine()
+		if hosts > 0 { // each checks its own limits later
+			cost, available = Cost{Nodes: spec.N / hosts, Links: int(edges) / hosts}, noLimits
+		}
+		if err := cost.check(available); err != nil {
 			return nil, err
 		}
 	}
@@ -119,7 +123,7 @@ func (s *State) restructured(spec topology.Spec, living []int) (State, error) {
 	if err != nil {
 		return State{}, problem.AsUsage(err)
 	}
-	g, err := GenerateGraph(spec)
+	g, err := GenerateGraph(spec, len(s.Hosts))
 	if err != nil {
 		return State{}, err
 	}
@@ -128,14 +132,16 @@ func (s *State) restructured(spec topology.Spec, living []int) (State, error) {
 			human.Amount(g.Len(), "node"), human.Amount(len(living), "node")).
 			WithHint("add or remove nodes, or name a graph of that size")
 	}
-	if err := costOf(g).checkLinks(thisMachine()); err != nil {
-		return State{}, err
-	}
 	next := s.clone()
 	for i, node := range next.Nodes {
 		next.Nodes[i].Group = NoGroup
 		next.setPeers(node.ID, nil)
 	}
 	next.setGraph(spec, g, living)
+	for _, sh := range next.shares(living) { // other hosts are taken to be like this machine
+		if err := next.costOf(idsOf(sh.nodes)).checkLinks(thisMachine()); err != nil {
+			return State{}, err
+		}
+	}
 	return next, nil
 }

@@ -29,6 +29,8 @@ type Node interface {
 type Network interface {
 	State() cluster.State
 	Nodes(ctx context.Context) ([]cluster.NodeInfo, error)
+	ProcessorTimes() map[int]time.Duration // by node
+	Clocks(ctx context.Context) *cluster.Clocks
 	Dial(ctx context.Context, id int) (Node, error) // several goroutines may call it at once
 }
 
@@ -42,6 +44,15 @@ func (n ClusterNetwork) Nodes(ctx context.Context) ([]cluster.NodeInfo, error) {
 		return nil, err
 	}
 	return now.Nodes(ctx)
+}
+
+// ProcessorTimes includes nodes that were restarted since the network was opened.
+func (n ClusterNetwork) ProcessorTimes() map[int]time.Duration {
+	now, err := n.Reload()
+	if err != nil {
+		return nil
+	}
+	return now.ProcessorTimes()
 }
 
 // Dial also finds a node that was restarted since the network was opened.
@@ -115,8 +126,9 @@ func (n *target) await(ctx context.Context, network Network, deadline time.Time)
 	}
 }
 
-// fetch asks the node for its new deliveries.
-func (n *target) fetch(ctx context.Context, network Network) (arrived []wire.Delivery) {
+// fetch asks the node for its new deliveries. They have the times of this machine.
+func (n *target) fetch(ctx context.Context, network Network, clocks *cluster.Clocks) (
+	arrived []wire.Delivery) {
 	fetch := func(ctx context.Context, node Node) (err error) {
 		arrived, err = node.Deliveries(ctx, n.fetched)
 		n.fetched += len(arrived)
@@ -128,6 +140,9 @@ func (n *target) fetch(ctx context.Context, network Network) (arrived []wire.Del
 		return err
 	}
 	n.ask(ctx, network, observe.Timeout, "ask node %d what arrived", fetch)
+	for i, d := range arrived {
+		arrived[i][2] = clocks.Convert(n.id, d[2])
+	}
 	return arrived
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"os"
 	"slices"
 	"sync"
 	"time"
@@ -26,6 +27,7 @@ type run struct {
 	nodes   []*target // nodes that replied before the load, ascending
 	origins []*target // those at which messages are published
 
+	clocks    *cluster.Clocks
 	messages  messageTable
 	ownBefore time.Duration // processor time of this process before the load
 	own       time.Duration // used by this process while the network worked
@@ -141,10 +143,12 @@ func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
 		}
 		defer clients[i].Close()
 	}
+	r.clocks = r.network.Clocks(ctx)
+	used := r.network.ProcessorTimes()
 	for _, n := range r.nodes {
-		n.cpu = processorTime(n.pid)
+		n.cpu = used[n.id]
 	}
-	r.ownBefore = ownProcessorTime()
+	r.ownBefore = cluster.ProcessorTime(os.Getpid())
 	begin := time.Now()
 	if r.plan.limit > 0 {
 		var cancel context.CancelFunc
@@ -158,7 +162,9 @@ func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
 	all.Wait()
 	for _, n := range r.origins {
 		for i := range n.accepted {
-			r.messages[n.accepted[i].Key] = &n.accepted[i]
+			m := &n.accepted[i]
+			r.messages[m.Key] = m
+			m.Time = r.clocks.Convert(n.id, m.Time)
 		}
 	}
 	last = time.Now()
@@ -230,14 +236,14 @@ func (r *run) collect(ctx context.Context, deadline time.Time) error {
 			}
 		}
 		all.Wait()
-		r.own = ownProcessorTime() - r.ownBefore
+		r.own = cluster.ProcessorTime(os.Getpid()) - r.ownBefore
 		if err := r.waitForRelays(ctx); err != nil {
 			return err
 		}
 		complete := true
 		for _, n := range r.nodes {
 			if n.err == nil {
-				n.missing -= r.messages.add(n.id, n.fetch(fetching, r.network))
+				n.missing -= r.messages.add(n.id, n.fetch(fetching, r.network, r.clocks))
 			}
 			complete = complete && (n.missing == 0 || n.err != nil)
 		}
@@ -271,8 +277,9 @@ func (r *run) waitForRelays(ctx context.Context) (err error) {
 // measureUsage asks the nodes for their state. It reads their processor time first, because replying uses
 // some.
 func (r *run) measureUsage(ctx context.Context) (now usage, err error) {
+	used := r.network.ProcessorTimes()
 	for _, n := range r.nodes {
-		now.cpu += max(processorTime(n.pid)-n.cpu, 0)
+		now.cpu += max(used[n.id]-n.cpu, 0)
 	}
 	infos, err := r.network.Nodes(ctx)
 	if err != nil {

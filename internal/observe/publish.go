@@ -127,6 +127,7 @@ type Waiter struct {
 	WaitOptions
 	network *cluster.Network
 	clients []nodeClient
+	clocks  *cluster.Clocks
 }
 
 func newWaiter(ctx context.Context, network *cluster.Network, o WaitOptions,
@@ -138,7 +139,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, o WaitOptions,
 	if len(dead) > 0 {
 		note("note: %s dead: not counted", human.NodesAre(dead))
 	}
-	return &Waiter{o, network, clients}, nil
+	return &Waiter{o, network, clients, network.Clocks(ctx)}, nil
 }
 
 // Close closes the connections. A nil Waiter has none.
@@ -150,6 +151,9 @@ func (w *Waiter) Close() {
 
 // errNodeEnded means that a node has ended during the wait.
 var errNodeEnded = errors.New("the node has ended")
+
+// errUnreachable means that the host of a node is silent. It may be so for long, so nobody waits for it.
+var errUnreachable = errors.New("the node is unreachable")
 
 // Wait returns when enough nodes have the wanted messages: one, or all of a span of time. TookMS counts
 // from the acceptance of the last. If ctx ends, the Spread is nil, because nothing is known.
@@ -167,7 +171,7 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 	}
 	living, enough := len(w.clients), w.Coverage.Of(len(w.clients))
 	var times []time.Duration
-	var lacking []int
+	var lacking, unreachable []int
 	tick := time.Tick(200 * time.Millisecond)
 	for left := living; left > 0 && len(times) < enough; enough = w.Coverage.Of(living) {
 		select {
@@ -180,6 +184,10 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 				times = append(times, r.value)
 			case errNodeEnded:
 				living--
+			case errUnreachable:
+				if unreachable = append(unreachable, r.node); living-len(unreachable) == enough-1 {
+					time.AfterFunc(time.Second, cancel) // the goal is lost: only count the others
+				}
 			default:
 				lacking = append(lacking, r.node)
 			}
@@ -198,6 +206,13 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 	case living == 0:
 		return spread, &problem.Error{Kind: problem.NotRunning,
 			Text: "all nodes ended while the command waited"}
+	case len(unreachable) > 0:
+		slices.Sort(unreachable)
+		return spread, &problem.Error{Kind: problem.Missed,
+			Text: fmt.Sprintf("%d of %s (%s) were reached, and the goal was %v; %s unreachable", reached,
+				human.Amount(living, "node"), human.Percent(reached, living), &w.Coverage,
+				human.NodesAre(unreachable)),
+			Hint: "gossip list-nodes shows the hosts, and what their nodes have when they are back"}
 	}
 	return spread, w.missedError(spread, lacking, wanted.Messages > 0)
 }
@@ -241,7 +256,7 @@ func (w *Waiter) await(ctx context.Context, id int, c *client.Client,
 	wanted wire.AwaitRequest) (time.Duration, error) {
 	const maxWait = 10 * time.Minute // the longest wait that a node accepts
 	deadline, _ := ctx.Deadline()
-	accepted := max(wanted.TimeNS, wanted.ToNS)
+	accepted := w.clocks.Convert(wanted.Origin, max(wanted.TimeNS, wanted.ToNS))
 	for {
 		if c != nil {
 			left := min(maxWait, time.Until(deadline)+time.Millisecond)
@@ -249,7 +264,7 @@ func (w *Waiter) await(ctx context.Context, id int, c *client.Client,
 			a, err := c.Await(ctx, wanted)
 			_ = c.Close()
 			if err == nil && a.Held {
-				return time.Duration(max(a.ReceivedNS-accepted, 0)), nil
+				return time.Duration(max(w.clocks.Convert(id, a.ReceivedNS)-accepted, 0)), nil
 			}
 		}
 		if !Sleep(ctx, retryAfter) {
@@ -258,6 +273,9 @@ func (w *Waiter) await(ctx context.Context, id int, c *client.Client,
 		network, err := w.network.Reload()
 		if err != nil || !network.Alive(id) {
 			return 0, errNodeEnded
+		}
+		if network.Unreachable(id) {
+			return 0, errUnreachable
 		}
 		c, _ = network.Dial(ctx, id)
 	}

@@ -26,9 +26,16 @@ type Traced struct {
 	Unanswered []int `json:"unanswered"` // living nodes that do not reply; they count as not reached
 	Dead       []int `json:"dead"`       // not counted
 
+	Clocks   *Clocks  `json:"clocks,omitempty"`   // only on several hosts
 	Opinions Opinions `json:"opinions,omitempty"` // now; only with a membership
 
 	Living []Node `json:"-"` // what each living node knows
+}
+
+// Clocks says how far the times of different hosts can be trusted. See cluster.Clocks.
+type Clocks struct {
+	Uncertainty time.Duration `json:"uncertainty_ns"`
+	Spread      time.Duration `json:"spread_ns"`
 }
 
 // Trace asks every living node for the one message that has this id or this text. "" is the latest message.
@@ -41,7 +48,7 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 	if ctx.Err() != nil {
 		return Traced{}, ctx.Err()
 	}
-	t, err := newTraced(message, replies, dead)
+	t, err := newTraced(message, replies, dead, network.Clocks(ctx))
 	if err != nil || !network.State().HasMembership() {
 		return t, err
 	}
@@ -87,12 +94,13 @@ func askForMessage(ctx context.Context, network *cluster.Network, node int,
 }
 
 // newTraced finds the message in the replies, and summarizes how it spread.
-func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int) (Traced, error) {
+func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int,
+	clocks *cluster.Clocks) (Traced, error) {
 	meant, err := findMessage(message, replies)
 	if err != nil {
 		return Traced{}, err
 	}
-	t := Traced{ID: meant.ID, Text: meant.Text, AcceptedNS: meant.TimeNS,
+	t := Traced{ID: meant.ID, Text: meant.Text, AcceptedNS: clocks.Convert(meant.Origin, meant.TimeNS),
 		Unanswered: []int{}, Dead: human.OrEmpty(dead)}
 	for _, r := range replies {
 		if r.err != nil {
@@ -101,23 +109,55 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 		node := Node{ID: r.node}
 		for _, m := range r.value {
 			if m.ID == meant.ID {
-				node.WithoutPath, node.Arrivals = m.WithoutPath, arrivals(m, meant.TimeNS)
+				node.WithoutPath, node.Arrivals = m.WithoutPath, arrivals(m, func(ns int64) int64 {
+					return clocks.Convert(r.node, ns) - t.AcceptedNS
+				})
 			}
 		}
 		t.Living = append(t.Living, node)
+	}
+	if clocks.Uncertainty > 0 {
+		t.Clocks = &Clocks{clocks.Uncertainty, clocks.Spread}
+		keepOrder(t.Living)
 	}
 	t.Summary = Summarize(meant.Origin, t.Living)
 	return t, nil
 }
 
-func arrivals(m wire.TracedMessage, acceptedNS int64) []Arrival {
+// keepOrder moves each arrival that seems earlier than its cause to the time of that. The clocks are not
+// known exactly, but the order is.
+func keepOrder(living []Node) {
+	first := make(map[gossip.NodeID]*Arrival)
+	for _, node := range living {
+		if len(node.Arrivals) > 0 {
+			first[gossip.NodeID(node.ID)] = &node.Arrivals[0]
+		}
+	}
+	for moved := true; moved; {
+		moved = false
+		for _, node := range living {
+			for i, a := range node.Arrivals {
+				earliest := time.Duration(0)
+				// A sender that was restarted has got the message anew, by another path.
+				if cause := first[a.Path.Before()]; cause != nil && cause.Path.Len() < a.Path.Len() {
+					earliest = cause.At
+				}
+				if a.At < earliest {
+					node.Arrivals[i].At, moved = earliest, true
+				}
+			}
+		}
+	}
+}
+
+func arrivals(m wire.TracedMessage, sinceAccepted func(unixNS int64) int64) []Arrival {
 	all := make([]Arrival, len(m.Arrivals))
 	for i, a := range m.Arrivals {
 		path := make([]gossip.NodeID, len(a.Path))
 		for k, id := range a.Path {
 			path[k] = gossip.NodeID(id)
 		}
-		all[i] = Arrival{Path: gossip.NewPath(path), At: time.Duration(a.AtNS - acceptedNS)}
+		all[i] = Arrival{Path: gossip.NewPath(path), At: time.Duration(sinceAccepted(a.AtNS))}
 	}
 	return all
 }
@@ -260,5 +300,9 @@ func (t *Traced) summary() *human.Table {
 		rmr += " (no measure of redundancy below full coverage)"
 	}
 	table.Row("RMR", rmr)
+	if c := t.Clocks; c != nil {
+		table.Row("Clocks", fmt.Sprintf("±%s between hosts, after correcting offsets of up to %s",
+			human.ShortTime(c.Uncertainty), human.ShortTime(c.Spread)))
+	}
 	return table
 }

@@ -4,10 +4,13 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/cluster"
+	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/wire"
@@ -74,7 +77,7 @@ func TestTraceOfStrangePaths(t *testing.T) {
 		[]wire.TracedMessage{{ID: "a_7"}},
 	)
 	answers = append(answers, reply[[]wire.TracedMessage]{node: 9, err: io.EOF})
-	result, err := newTraced("a", answers, nil)
+	result, err := newTraced("a", answers, nil, new(cluster.Clocks))
 	require.NoError(t, err)
 	assert.Equal(t, []int{4, 9}, result.Missing)
 	require.NoError(t, result.WriteText(human.Page{Writer: io.Discard}))
@@ -93,7 +96,7 @@ func TestTraceReport(t *testing.T) {
 		[]wire.TracedMessage{tracedAs("a_7", 7, 1, 5, 6, 7, 3)})
 	answers = append(answers, reply[[]wire.TracedMessage]{node: 5, err: io.EOF},
 		reply[[]wire.TracedMessage]{node: 7})
-	result, err := newTraced("a", answers, nil)
+	result, err := newTraced("a", answers, nil, new(cluster.Clocks))
 	require.NoError(t, err)
 	var out strings.Builder
 	require.NoError(t, result.WriteText(human.Page{Writer: &out}))
@@ -118,4 +121,20 @@ Duplicates at each node
   2  from 4 +2.0ms, from 4 +2.0ms, from 4 +2.0ms, from 4 +2.0ms and 2 more
      and 3 of which the nodes keep only the number
 `)
+}
+
+// After the correction of their clocks, nodes 2, 3 and 4 still seem to get the message before it is sent.
+func TestArrivalsKeepTheirOrder(t *testing.T) {
+	arrival := func(at time.Duration, path ...gossip.NodeID) []Arrival {
+		return []Arrival{{Path: gossip.NewPath(path), At: at}}
+	}
+	living := []Node{{ID: 4, Arrivals: arrival(3, 1, 5, 3, 4)}, {ID: 3, Arrivals: arrival(4, 1, 5, 3)},
+		{ID: 1, Arrivals: arrival(0, 1)}, {ID: 2, Arrivals: arrival(-2, 1, 2)},
+		{ID: 5, Arrivals: arrival(7, 1, 5)}, {ID: 6, Arrivals: arrival(9, 1, 5, 6)}}
+	keepOrder(living)
+	var times []time.Duration
+	for _, node := range living {
+		times = append(times, node.Arrivals[0].At)
+	}
+	assert.Equal(t, []time.Duration{7, 7, 0, 0, 7, 9}, times)
 }

@@ -20,6 +20,9 @@ import (
 type Event struct {
 	wire.Event
 	State string `json:"state,omitempty"` // of a nodeEvent
+
+	// SinceAccepted is how long a delivery came after its message was accepted.
+	SinceAccepted time.Duration `json:"-"`
 }
 
 // nodeEvent is the kind of events about the state of a node.
@@ -27,9 +30,10 @@ const nodeEvent = "node"
 
 // The states of a node.
 const (
-	nodeJoined = "joined"
-	nodeBack   = "back"
-	nodeEnded  = "ended"
+	nodeJoined      = "joined"
+	nodeBack        = "back"
+	nodeEnded       = "ended"
+	nodeUnreachable = string(cluster.NodeUnreachable)
 )
 
 func nodeChanged(id int, state string) Event {
@@ -100,6 +104,12 @@ func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error 
 		return nil // the context has ended
 	}
 	w.network.Store(network)
+	w.clocks.Store(network.Clocks(ctx))
+	w.nodes.Go(func() {
+		for Sleep(ctx, 10*time.Second) { // clocks drift, and silent hosts come back
+			w.clocks.Store(w.network.Load().Clocks(ctx))
+		}
+	})
 	var unreachable []int
 	for _, c := range clients {
 		if c.err != nil {
@@ -118,6 +128,7 @@ func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error 
 type watcher struct {
 	WatchOptions
 	network atomic.Pointer[cluster.Network] // with its current nodes
+	clocks  atomic.Pointer[cluster.Clocks]
 	nodes   sync.WaitGroup
 	events  chan Event
 }
@@ -180,9 +191,12 @@ func (w *watcher) refresh(ctx context.Context) (ended bool, err error) {
 func (w *watcher) follow(ctx context.Context, id int, c *client.Client, state string) {
 	for {
 		if c != nil {
-			_ = c.Watch(ctx, w.Query, func(e wire.Event) { w.send(ctx, Event{Event: e}) })
+			_ = c.Watch(ctx, w.Query, func(e wire.Event) { w.send(ctx, w.convert(e)) })
 			_ = c.Close()
-			w.send(ctx, nodeChanged(id, nodeEnded))
+			if state = nodeEnded; w.network.Load().Unreachable(id) {
+				state = nodeUnreachable
+			}
+			w.send(ctx, nodeChanged(id, state))
 			state = nodeBack
 		}
 		if !Sleep(ctx, retryAfter) {
@@ -192,6 +206,16 @@ func (w *watcher) follow(ctx context.Context, id int, c *client.Client, state st
 			w.send(ctx, nodeChanged(id, state))
 		}
 	}
+}
+
+// convert gives an event the time of this machine.
+func (w *watcher) convert(e wire.Event) Event {
+	clocks, converted := w.clocks.Load(), Event{Event: e}
+	converted.TimeNS = clocks.Convert(e.Node, e.TimeNS)
+	if _, accepted, err := gossip.ParseID(e.ID); err == nil {
+		converted.SinceAccepted = time.Duration(converted.TimeNS - clocks.Convert(e.Origin, accepted))
+	}
+	return converted
 }
 
 // send passes an event on, unless the watch has ended: a connection that ends then does not mean that its

@@ -83,6 +83,14 @@ func WithHint(err error, hint string) error {
 	return &Error{Kind: KindOf(err), Hint: hint, Err: err}
 }
 
+// Flatten returns an error without causes, so that JSON can carry it to another process. Nil stays nil.
+func Flatten(err error) *Error {
+	if err == nil {
+		return nil
+	}
+	return &Error{Kind: KindOf(err), Text: err.Error(), Hint: HintOf(err)}
+}
+
 // HintOf returns the hint of an error, or "".
 func HintOf(err error) string {
 	if e, ok := errors.AsType[*Error](err); ok && e.Hint != "" {

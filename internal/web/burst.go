@@ -6,7 +6,6 @@ import (
 	"sync"
 	"time"
 
-	"gossip/internal/gossip"
 	"gossip/internal/observe"
 )
 
@@ -36,14 +35,13 @@ func (b *burst) add(events []observe.Event) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, e := range events {
-		_, accepted, err := gossip.ParseID(e.ID)
-		if err != nil {
+		if e.ID == "" {
 			continue // it is no delivery
 		}
 		if len(b.latest) == 0 || b.latest[0].id == "" {
 			b.latest, b.start = nil, e.TimeNS-int64(time.Millisecond) // one sees it come
 		}
-		b.last, b.slowest = time.Now(), max(b.slowest, time.Duration(e.TimeNS-accepted))
+		b.last, b.slowest = time.Now(), max(b.slowest, e.SinceAccepted)
 		i := slices.IndexFunc(b.latest, func(m burstMessage) bool { return m.id == e.ID })
 		if i < 0 {
 			b.latest = append(b.latest[max(len(b.latest)+1-maxTraced, 0):], burstMessage{id: e.ID})

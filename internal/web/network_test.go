@@ -190,8 +190,8 @@ func TestABurstIsOverWhenNoMoreDeliveriesCome(t *testing.T) {
 		}
 		deliver := func(node int, accepted time.Time) {
 			id := fmt.Sprintf("m_%d", accepted.UnixNano())
-			at := time.Now().UnixNano()
-			require.NoError(t, b.add([]observe.Event{{Event: wire.Event{Node: node, TimeNS: at, ID: id}}}))
+			e := wire.Event{Node: node, TimeNS: time.Now().UnixNano(), ID: id}
+			require.NoError(t, b.add([]observe.Event{{Event: e, SinceAccepted: time.Since(accepted)}}))
 		}
 		for range 100 { // under load
 			accepted := time.Now()

@@ -114,6 +114,16 @@ func (f foreign) State() cluster.State { return cluster.State{} }
 
 func (f foreign) Dial(_ context.Context, id int) (load.Node, error) { return f[id-1], nil }
 
+func (f foreign) Clocks(context.Context) *cluster.Clocks { return new(cluster.Clocks) }
+
+func (f foreign) ProcessorTimes() map[int]time.Duration {
+	times := make(map[int]time.Duration)
+	for _, n := range f {
+		times[n.id] = cluster.ProcessorTime(n.cmd.Process.Pid)
+	}
+	return times
+}
+
 // Nodes returns the state of the nodes.
 func (f foreign) Nodes(context.Context) ([]cluster.NodeInfo, error) {
 	infos := make([]cluster.NodeInfo, len(f))

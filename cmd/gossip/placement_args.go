@@ -1,0 +1,119 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/cluster"
+	"gossip/internal/human"
+	"gossip/internal/node"
+	"gossip/internal/problem"
+)
+
+const slicePort = "7400"
+
+// placementArgs are the flags that put a network on other machines.
+type placementArgs struct {
+	slices   []string
+	keyFile  string
+	engine   string
+	job      cluster.Job
+	printJob bool
+}
+
+func (p *placementArgs) flags() *pflag.FlagSet {
+	fs := pflag.NewFlagSet("", pflag.ContinueOnError)
+	fs.SortFlags = false
+	fs.Func("slices", "run on these `hosts`, see gossip help slice", p.addSlices)
+	fs.StringVar(&p.keyFile, "key-file", "", "with --slices: another `file` with their key")
+	fs.Func("on", "let `nomad` choose --hosts N machines", func(name string) error {
+		if p.engine = name; name != "nomad" {
+			return errors.New("it must be nomad; on other engines start gossip slice, and use --slices")
+		}
+		return nil
+	})
+	fs.Var(human.IntFlag(&p.job.Hosts, 0, 1, 10_000), "hosts", "`number` of machines")
+	fs.StringVar(&p.job.Program, "program", "", "`path` of gossip on them (default as here)")
+	fs.Var(human.SizeFlag(&p.job.MemoryBytes, 0), "host-memory", "of each (default an estimate)")
+	fs.Lookup("host-memory").DefValue = "0" // the usage text says the default
+	fs.BoolVar(&p.printJob, "print-job", false, "only print the job, as JSON")
+	return fs
+}
+
+// placementHelp lists the flags. The help of start-network has room only for two of them.
+func placementHelp() string { return new(placementArgs).flags().FlagUsages() }
+
+func (p *placementArgs) addFlags(cmd *cobra.Command) {
+	p.flags().VisitAll(func(f *pflag.Flag) {
+		f.Hidden = f.Name != "slices" && f.Name != "on"
+		cmd.Flags().AddFlag(f)
+	})
+	for _, local := range []string{"host", "open"} {
+		cmd.MarkFlagsMutuallyExclusive("slices", "on", local)
+	}
+	registerCompletions(cmd, map[string]completer{"on": completeWords("nomad"), "key-file": completeFiles()})
+}
+
+// addSlices reads a list of HOST[:PORT].
+func (p *placementArgs) addSlices(list string) error {
+	for addr := range strings.SplitSeq(list, ",") {
+		addr = strings.TrimSpace(addr)
+		if !strings.Contains(addr, ":") || net.ParseIP(addr) != nil {
+			addr = net.JoinHostPort(addr, slicePort)
+		}
+		if host, _, _ := net.SplitHostPort(addr); host == "" || node.CheckAddr(addr) != nil {
+			return errors.New("it must be hosts, each with or without its port, like hosta,hostb:7401")
+		}
+		if slices.Contains(p.slices, addr) {
+			return fmt.Errorf("%s stands twice", addr)
+		}
+		p.slices = append(p.slices, addr)
+	}
+	return nil
+}
+
+// parse checks that the flags go together.
+func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Placement, error) {
+	none := cluster.Placement{}
+	for _, name := range []string{"hosts", "program", "host-memory", "print-job"} {
+		if given(name) && p.engine == "" {
+			return none, problem.Usagef("--%s is for --on nomad", name).WithHint("gossip help slice")
+		}
+	}
+	switch {
+	case given("key-file") && p.slices == nil:
+		return none, problem.Usagef("--key-file is for --slices").WithHint("other networks get a new key")
+	case p.engine != "" && p.job.Hosts == 0:
+		return none, problem.Usagef("--on nomad needs a number of machines").WithHint("add --hosts 3")
+	case p.engine != "":
+		return cluster.Placement{Job: &p.job}, nil
+	case p.slices == nil:
+		return none, nil
+	}
+	dir, err := c.findStateDir()
+	if err != nil {
+		return none, err
+	}
+	keyFile, err := filepath.Abs(cmp.Or(p.keyFile, dir.DefaultKeyFile(c.network)))
+	return cluster.Placement{Slices: p.slices, KeyFile: keyFile}, err
+}
+
+func printJob(ctx context.Context, c *cli, dir cluster.StateDir, o cluster.StartOptions) error {
+	job, err := dir.PrintJob(ctx, o)
+	if err != nil {
+		return err
+	}
+	out := json.NewEncoder(c.out)
+	out.SetIndent("", "  ")
+	return out.Encode(job)
+}

@@ -1,0 +1,182 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"gossip/internal/journal"
+	"gossip/internal/problem"
+)
+
+// A host does all that has to be done on the machine of a node: to its port, its process and its files. It is
+// local, or a remote that asks a Slice, which then uses local.
+type host interface {
+	// bind binds the ports of some nodes of next: their Addr, or if they have none, a block at PortsOrigin.
+	bind(ctx context.Context, n *Network, next *State, ids []int) (hostLaunch, bindReply, error)
+	inspect(node NodeState) processState
+	// usage returns what the processes use, by node. Their memory takes longer to read.
+	usage(nodes []NodeState, withMemory bool) map[int]usage
+	// signal sends a signal, and waits for its effect. Dead nodes need none.
+	signal(nodes []NodeState, sig unix.Signal)
+	// end ends a node, which first hands on what it accepted.
+	end(ctx context.Context, s *State, node NodeState) (messagesLost bool, _ error)
+	syncJournal(n *Network, id int)
+	// removeFiles removes the files of a node that is gone. What stays goes with the next start.
+	removeFiles(n *Network, id int)
+}
+
+// processState says how the process of a node is.
+type processState struct {
+	Alive     bool // or its host is unreachable, so that it may be
+	Suspended bool
+	CPUTicks  uint64 // grows while the process uses a processor
+
+	unreachable error // why its host does not reply
+}
+
+func (p processState) canReply() bool { return p.Alive && !p.Suspended && p.unreachable == nil }
+
+// usage is what a process uses; 0 where unknown.
+type usage struct {
+	PSSBytes int64
+	CPU      time.Duration
+}
+
+// Host is a machine whose slice runs some of the nodes.
+type Host struct {
+	Name  string `json:"name"`  // for people
+	Addr  string `json:"addr"`  // of the slice
+	Nodes []int  `json:"nodes"` // ascending, also those that were removed
+}
+
+// hostIndex returns the position in Hosts of the host of a node; -1 for this machine.
+func (s *State) hostIndex(id int) int {
+	return slices.IndexFunc(s.Hosts, func(h Host) bool {
+		_, found := slices.BinarySearch(h.Nodes, id)
+		return found
+	})
+}
+
+func (s *State) hostOf(id int) host {
+	if i := s.hostIndex(id); i >= 0 {
+		return s.remote(s.Hosts[i])
+	}
+	return local{}
+}
+
+// HostName returns the name of the host of a node; "" for this machine.
+func (s *State) HostName(id int) string {
+	if i := s.hostIndex(id); i >= 0 {
+		return s.Hosts[i].Name
+	}
+	return ""
+}
+
+// A share is some nodes of one host.
+type share struct {
+	host  host
+	nodes []NodeState
+}
+
+// shares groups nodes by their hosts.
+func (s *State) shares(ids []int) (shares []share) {
+	for _, id := range ids {
+		h := s.hostOf(id)
+		i := slices.IndexFunc(shares, func(other share) bool { return other.host == h })
+		if i < 0 {
+			i, shares = len(shares), append(shares, share{host: h})
+		}
+		node, _ := s.node(id)
+		shares[i].nodes = append(shares[i].nodes, node)
+	}
+	return shares
+}
+
+func (s *State) inspect(node NodeState) processState { return s.hostOf(node.ID).inspect(node) }
+
+func (s *State) signal(ids []int, sig unix.Signal) {
+	Each(s.shares(ids), func(sh share) error {
+		sh.host.signal(sh.nodes, sig)
+		return nil
+	})
+}
+
+func (s *State) usage(withMemory bool) map[int]usage {
+	all := make(map[int]usage)
+	ask := func(sh share) map[int]usage { return sh.host.usage(sh.nodes, withMemory) }
+	for _, some := range Each(s.shares(s.ids()), ask) {
+		maps.Copy(all, some)
+	}
+	return all
+}
+
+// checkReachable fails if the host of one of the nodes does not reply.
+func (s *State) checkReachable(ids ...int) error {
+	return cmp.Or(Each(ids, func(id int) error {
+		node, _ := s.node(id)
+		if err := s.inspect(node).unreachable; err != nil {
+			return unreachableError(id, err)
+		}
+		return nil
+	})...)
+}
+
+func unreachableError(id int, why error) error {
+	return &problem.Error{Kind: problem.TimedOut, Text: fmt.Sprintf("node %d is unreachable", id), Err: why,
+		Hint: "try again when its host is back; gossip list-nodes shows that"}
+}
+
+// local is this machine.
+type local struct{}
+
+func (local) inspect(node NodeState) processState { return inspect(node) }
+
+func (local) usage(nodes []NodeState, withMemory bool) map[int]usage {
+	all := make(map[int]usage)
+	for _, node := range nodes {
+		if !alive(node) {
+			continue
+		}
+		used := usage{CPU: ProcessorTime(node.PID)}
+		if withMemory {
+			used.PSSBytes = MemoryOf(node.PID)
+		}
+		all[node.ID] = used
+	}
+	return all
+}
+
+func (local) signal(nodes []NodeState, sig unix.Signal) {
+	ctx, cancel := context.WithTimeout(context.Background(), killWait)
+	defer cancel()
+	Each(nodes, func(node NodeState) error {
+		p, err := find(node, false)
+		if err != nil {
+			return err
+		}
+		defer p.close()
+		return errors.Join(p.signal(sig), pollUntil(ctx, func() bool {
+			return ended(node) || sig != unix.SIGKILL && suspended(node) == (sig == unix.SIGSTOP)
+		}))
+	})
+}
+
+func (local) end(ctx context.Context, s *State, node NodeState) (bool, error) {
+	return s.endNode(ctx, node, false)
+}
+
+func (local) syncJournal(n *Network, id int) { _ = journal.SyncPath(n.JournalPath(id)) }
+
+func (local) removeFiles(n *Network, id int) {
+	for _, path := range []string{n.LogPath(id), n.LogPath(id) + RotatedSuffix, n.JournalPath(id)} {
+		_ = os.RemoveAll(path)
+	}
+}

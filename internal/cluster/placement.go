@@ -1,0 +1,215 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"gossip/internal/human"
+	"gossip/internal/problem"
+	"gossip/internal/secure"
+	"gossip/internal/wire"
+)
+
+// Placement says on which other machines a network runs. The zero value is this one.
+type Placement struct {
+	Slices  []string // addresses of slices that run already
+	KeyFile string   // that they have; absolute
+
+	Job *Job // or let Nomad start them
+}
+
+// Hosts returns the number of other machines.
+func (p Placement) Hosts() int {
+	if p.Job != nil {
+		return p.Job.Hosts
+	}
+	return len(p.Slices)
+}
+
+// DefaultKeyFile returns where slices and start-network look for the key of a network.
+func (d StateDir) DefaultKeyFile(network string) string {
+	return filepath.Join(d.Path, ".keys", network)
+}
+
+// ReadKey reads the key of a network.
+func ReadKey(path string) (*secure.Key, error) {
+	key, err := secure.ReadKey(path)
+	if err != nil {
+		return nil, problem.Usagef("read the key: %v", err).
+			WithHint("copy the file of the other hosts, with mode 0600; gossip slice makes a new one")
+	}
+	return key, nil
+}
+
+func (s *State) readKey() (err error) {
+	if s.KeyFile != "" {
+		s.key, err = ReadKey(s.KeyFile)
+	}
+	return err
+}
+
+// place finds the hosts of a new network, and gives each a run of ids. It returns nil unless a job was made.
+func (n *Network) place(ctx context.Context, p StartOptions) (job *placedJob, err error) {
+	s := &n.state
+	for _, addr := range p.Slices {
+		name, _, _ := net.SplitHostPort(addr)
+		s.Hosts = append(s.Hosts, Host{Name: name, Addr: addr})
+	}
+	if p.Job != nil {
+		if job, err = n.placeJob(ctx, *p.Job, p.ReadyTimeout); err != nil {
+			return nil, err
+		}
+	}
+	ids := s.ids()
+	for i := range s.Hosts {
+		s.Hosts[i].Nodes = slices.Clone(ids[i*len(ids)/len(s.Hosts) : (i+1)*len(ids)/len(s.Hosts)])
+	}
+	return job, nil
+}
+
+// checkAddresses refuses hosts whose nodes could not reach each other.
+func (s *State) checkAddresses() error {
+	isLoopback := func(node NodeState) bool {
+		addr, _ := netip.ParseAddrPort(node.Addr)
+		return addr.Addr().IsLoopback()
+	}
+	inside := slices.IndexFunc(s.Nodes, isLoopback)
+	if inside < 0 || !slices.ContainsFunc(s.Nodes, func(node NodeState) bool { return !isLoopback(node) }) {
+		return nil
+	}
+	return problem.Usagef("host %s is reached on loopback, where the other hosts cannot reach it",
+		s.HostName(s.Nodes[inside].ID)).WithHint("name each slice by an address that all hosts can reach")
+}
+
+// placeNew gives a new node to the host with the fewest, among those whose slice replies.
+func (s *State) placeNew(ctx context.Context, id int) {
+	if len(s.Hosts) == 0 {
+		return
+	}
+	counts := Each(s.remotes(), func(r *remote) int {
+		if reply, err := r.callIfReachable(ctx, request{Verb: verbProcesses}, nil); err == nil {
+			return len(reply.Processes)
+		}
+		return s.MaxNodes
+	})
+	i := slices.Index(counts, slices.Min(counts))
+	s.Hosts[i].Nodes = append(slices.Clone(s.Hosts[i].Nodes), id)
+}
+
+// reachable returns the hosts that are not silent.
+func (s *State) reachable() []*remote {
+	return slices.DeleteFunc(Each(s.remotes(), func(r *remote) *remote {
+		if _, err := r.processes(); err != nil {
+			return nil
+		}
+		return r
+	}), func(r *remote) bool { return r == nil })
+}
+
+func (s *State) allReachable() bool { return len(s.reachable()) == len(s.Hosts) }
+
+// removeRemoteJournals deletes the journals of a network that nobody will resume, where its slices run.
+func (s *State) removeRemoteJournals() {
+	if s.Durable && s.readKey() == nil {
+		Each(s.remotes(), func(r *remote) error {
+			q := request{Verb: verbRemoveJournals, CreatedNS: s.CreatedNS}
+			_, err := r.change(context.Background(), q)
+			return err
+		})
+	}
+}
+
+// hostsFile exists while a network holds something on other machines: a job, or nodes that outlive this
+// process. It is written before, so that the next command can release what a killed one has left.
+const hostsFile = "hosts.json"
+
+func (d StateDir) hostsPath(network string) string {
+	return filepath.Join(d.networkDir(network), hostsFile)
+}
+
+func (d StateDir) holdsHosts(network string) bool {
+	_, err := os.Stat(d.hostsPath(network))
+	return err == nil
+}
+
+func (d StateDir) recordHosts(s *State) error {
+	hosts := State{Network: s.Network, StartID: s.StartID, KeyFile: s.KeyFile, Hosts: s.Hosts, Job: s.Job}
+	return stateFailed(replaceFile(d.hostsPath(s.Network), wire.AppendJSON(nil, hosts)),
+		"record the hosts of network %q", s.Network)
+}
+
+// release ends all that a network has on other machines, and copies its logs. The caller holds the lock.
+func (d StateDir) release(ctx context.Context, network string) error {
+	data, err := os.ReadFile(d.hostsPath(network))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	var s State
+	if err = cmp.Or(err, json.Unmarshal(data, &s)); err == nil {
+		err = d.releaseHosts(ctx, &s)
+	}
+	if err != nil {
+		return problem.Wrap(err, "network %q may still have processes on other hosts", network).
+			WithHint(fmt.Sprintf("gossip stop-network -N %s tries again; "+
+				"if they are gone for good, remove %s", network, d.networkDir(network)))
+	}
+	return stateFailed(os.Remove(d.hostsPath(network)), "forget the hosts of network %q", network)
+}
+
+func (d StateDir) releaseHosts(ctx context.Context, s *State) error {
+	err := s.readKey()
+	if err == nil {
+		err = cmp.Or(Each(s.remotes(), func(r *remote) error {
+			err := r.keepOnly(ctx, nil)
+			if err == nil {
+				_ = d.copyLogs(ctx, r) // they are not worth a job that stays
+			}
+			return err
+		})...)
+	}
+	if s.Job != nil { // Nomad also ends the slices of silent hosts, when these are back
+		return d.removeJob(ctx, s)
+	}
+	return err
+}
+
+// releaseEnded is release for a network that has ended or never started, unless it is locked.
+func (d StateDir) releaseEnded(network string) error {
+	if !d.holdsHosts(network) {
+		return nil
+	}
+	lock, err := d.tryLock(network)
+	if lock == nil {
+		return err
+	}
+	defer lock.Close()
+	if s, err := d.readState(network); err == nil && !s.ended() && !s.Stopping {
+		return nil // it has been started meanwhile
+	}
+	defer d.removeUnused(network)
+	return d.release(context.Background(), network)
+}
+
+// checkPlacement refuses what cannot run on other machines.
+func (o StartOptions) checkPlacement() error {
+	switch hosts := o.Hosts(); {
+	case hosts > o.Graph.Len():
+		return problem.Usagef("%s cannot share %s", human.Count(hosts, "host"),
+			human.Count(o.Graph.Len(), "node")).WithHint("use fewer hosts, or more nodes")
+	case hosts > 0 && o.EndWithParent:
+		return problem.Usagef("nodes on other hosts cannot end with this process")
+	case o.Job != nil && o.Durable:
+		return problem.Usagef("a network on Nomad cannot be durable: its files end with its job").
+			WithHint("leave out --durable, or start the slices yourself and name them by --slices")
+	}
+	return nil
+}

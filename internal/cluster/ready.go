@@ -1,0 +1,109 @@
+package cluster
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"gossip/internal/human"
+	"gossip/internal/problem"
+)
+
+// waitReady waits for "ready <id>" from every node. It fails when one ends or reports
+// "fail <id> <reason>".
+func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, progress func(ready int)) error {
+	l.readyWrite.Close() // the nodes hold the other ends
+	waiting := make(map[int]bool, len(l.children))
+	for _, c := range l.children {
+		waiting[c.node.ID] = true
+	}
+	reports := bufio.NewReader(l.ready)
+	line := ""          // the beginning of a report
+	ended, how := 0, "" // a node whose process has ended
+	for deadline := time.Now().Add(timeout); len(waiting) > 0; {
+		if ctx.Err() != nil {
+			return problem.Wrap(context.Cause(ctx), "wait until the nodes are ready")
+		}
+		if time.Now().After(deadline) {
+			ids := slices.Sorted(maps.Keys(waiting))
+			return &problem.Error{Kind: problem.TimedOut,
+				Text: fmt.Sprintf("%d of %s were not ready after %v: %s%s", len(ids),
+					human.Count(len(l.children), "node"), timeout, human.Ranges(ids), l.logTail(ids[0])),
+				Hint: "nothing new was left running; on a busy machine, start fewer nodes"}
+		}
+		_ = l.ready.SetReadDeadline(time.Now().Add(pollEvery))
+		piece, err := reports.ReadString('\n')
+		line += piece
+		switch {
+		case err == nil:
+			verb, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
+			digits, reason, _ := strings.Cut(rest, " ")
+			id, _ := strconv.Atoi(digits)
+			line = ""
+			switch verb { // a node that reports anything else times out
+			case "fail":
+				return l.startError(id, human.Printable(reason))
+			case "ready":
+				delete(waiting, id)
+				progress(len(l.children) - len(waiting))
+			}
+		case ended != 0: // its last report has been read
+			return l.startError(ended, how)
+		default:
+			ended, how = l.firstEnded()
+			if err == io.EOF { // all nodes have closed the pipe
+				time.Sleep(pollEvery)
+			}
+		}
+	}
+	return nil
+}
+
+func (l *localLaunch) startError(id int, reason string) error {
+	return &problem.Error{Kind: problem.Failed,
+		Text: fmt.Sprintf("node %d did not start: %s%s", id, reason, l.logTail(id)),
+		Hint: "nothing new was left running"}
+}
+
+// firstEnded returns a node whose process has ended, and how it ended; 0 if there is none.
+func (l *localLaunch) firstEnded() (id int, how string) {
+	for _, c := range l.children {
+		status, ended := reap(c.node.PID)
+		switch {
+		case !ended:
+		case status.Signaled():
+			return c.node.ID, fmt.Sprintf("it was ended by a signal (%s)", status.Signal())
+		default:
+			return c.node.ID, fmt.Sprintf("it ended with exit status %d", status.ExitStatus())
+		}
+	}
+	return 0, ""
+}
+
+// logTail returns the last lines of a node's log, to be added to an error.
+func (l *localLaunch) logTail(id int) string {
+	const maxLines, maxBytes = 6, 4096
+	log, err := os.Open(l.dir.logPath(l.next.Network, id))
+	if err != nil {
+		return ""
+	}
+	defer log.Close()
+	_, _ = log.Seek(-maxBytes, io.SeekEnd) // fails if the log is shorter: then all of it is read
+	end, _ := io.ReadAll(log)
+	lines := strings.Split(strings.TrimSpace(string(end)), "\n")
+	if lines[0] == "" {
+		return ""
+	}
+	text := fmt.Sprintf("; the end of the log of node %d:", id)
+	for _, line := range lines[max(0, len(lines)-maxLines):] {
+		text += "\n  " + human.Printable(line)
+	}
+	return text
+}

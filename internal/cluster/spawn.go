@@ -1,0 +1,311 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"gossip/internal/client"
+	"gossip/internal/journal"
+	"gossip/internal/problem"
+	"gossip/internal/wire"
+
+	"golang.org/x/sys/unix"
+)
+
+// killWait limits the wait after SIGKILL. Only a process that hangs inside the kernel needs longer than a
+// moment.
+const killWait = 5 * time.Second
+
+// A lifeline is a pipe from which each new node reads one byte. The nodes notice if their starter dies,
+// because only it holds the other end.
+type lifeline struct{ read, write *os.File }
+
+func newLifeline() (*lifeline, error) {
+	read, write, err := os.Pipe()
+	if err != nil {
+		return nil, problem.Wrap(err, "prepare to spawn nodes")
+	}
+	return &lifeline{read, write}, nil
+}
+
+func (l *lifeline) close() {
+	if l != nil {
+		l.read.Close()
+		l.write.Close()
+	}
+}
+
+// A localLaunch is the part of a launch on this machine.
+type localLaunch struct {
+	*Network
+	next     *State      // of the network
+	before   []NodeState // the nodes with their old processes, if they had any
+	ports    ports       // of these
+	replaced []replacedNode
+
+	ownLifeline *lifeline // nil if the nodes end with this process
+	null        *os.File  // standard input of the nodes
+	gate        *os.File  // closed when all nodes are ready
+	gateRead    *os.File  // its other end, for the nodes
+	ready       *os.File  // the nodes report here that they are ready
+	readyWrite  *os.File  // its other end, for the nodes
+	children    []*process
+}
+
+// replacedNode is a living process that shares its port with a new one, so that nobody else can take it.
+type replacedNode struct {
+	NodeState
+	client *client.Client // nil if it does not reply
+}
+
+func (local) bind(ctx context.Context, n *Network, next *State, ids []int) (hostLaunch, bindReply, error) {
+	l := &localLaunch{Network: n, next: next}
+	for _, id := range ids {
+		node, _ := next.node(id)
+		l.before = append(l.before, node)
+	}
+	if err := l.bindPorts(ctx); err != nil {
+		return nil, bindReply{}, errors.Join(err, l.close(true))
+	}
+	bound := bindReply{make(map[int]string), make(map[int]int64)}
+	for i, id := range ids {
+		bound.Addrs[id] = l.ports[i].addr
+		if !next.Durable {
+			continue
+		}
+		if info, err := os.Stat(journal.Path(l.dir.journalDir(next), id)); err == nil {
+			bound.Journals[id] = info.Size()
+		}
+	}
+	return l, bound, nil
+}
+
+func (l *localLaunch) bindPorts(ctx context.Context) (err error) {
+	s := l.next
+	if l.before[0].Addr == "" {
+		l.ports, s.PortsOrigin, err = bindPorts(ctx, s.Host, s.PortsOrigin, idsOf(l.before), s.hasDatagrams())
+		return err
+	}
+	for _, node := range l.before {
+		isAlive := node.PID != 0 && alive(node)
+		if isAlive { // dial now: later the new process could get the connection
+			c, _ := s.dial(ctx, node)
+			l.replaced = append(l.replaced, replacedNode{node, c})
+		}
+		ip, number, _ := net.SplitHostPort(node.Addr)
+		addr := net.JoinHostPort(cmp.Or(ip, s.Host), number)
+		p, err := bindPort(ctx, addr, isAlive, s.hasDatagrams())
+		if err != nil {
+			return portError(ctx, err, addr, node.ID)
+		}
+		l.ports = append(l.ports, p)
+	}
+	return nil
+}
+
+func (l *localLaunch) spawn(ctx context.Context, next *State, o spawnOptions, progress func(int)) (
+	spawned []NodeState, _ error) {
+	l.next, next.BootNS = next, max(next.BootNS, bootNS())
+	if err := l.prepare(); err != nil {
+		return nil, err
+	}
+	for i, node := range l.before {
+		if ctx.Err() != nil {
+			return nil, problem.Wrap(context.Cause(ctx), "spawn the nodes")
+		}
+		var peers []wire.Peer
+		if o.WithPeers {
+			peers = next.Peers(node.ID)
+		}
+		node.Addr = l.ports[i].addr
+		if err := l.spawnNode(&node, l.ports[i], peers); err != nil {
+			return nil, err
+		}
+		spawned = append(spawned, node)
+	}
+	return spawned, l.waitReady(ctx, o.Timeout, progress)
+}
+
+// prepare makes the files that all new nodes share.
+func (l *localLaunch) prepare() (err error) {
+	if l.next.Durable {
+		if err := os.MkdirAll(l.dir.journalDir(l.next), 0o700); err != nil {
+			return stateFailed(err, "create the directory of the journals")
+		}
+	}
+	if l.null, err = os.Open(os.DevNull); err == nil {
+		l.gateRead, l.gate, err = os.Pipe()
+	}
+	if err == nil {
+		l.ready, l.readyWrite, err = os.Pipe()
+	}
+	if err != nil {
+		return problem.Wrap(err, "prepare to spawn nodes")
+	}
+	if l.lifeline == nil {
+		l.ownLifeline, err = newLifeline()
+	}
+	return err
+}
+
+func (l *localLaunch) openGate(context.Context) error { return l.gate.Close() }
+
+// commit has nothing to do: if this process dies, the nodes read in the state file whether they stay.
+func (l *localLaunch) commit(context.Context, *State) error { return nil }
+
+func (l *localLaunch) endReplaced(ctx context.Context) (messagesLost bool, _ error) {
+	for _, old := range l.replaced {
+		lost, err := l.next.endProcess(ctx, old.NodeState, old.client, false)
+		if messagesLost = messagesLost || lost; err != nil {
+			return messagesLost, err
+		}
+	}
+	return messagesLost, nil
+}
+
+func (l *localLaunch) close(failed bool) (err error) {
+	if failed && !l.isRecorded() {
+		err = l.killAll()
+	} else if l.ownLifeline != nil {
+		// A node that gets no byte reads the state file, which takes longer.
+		_ = l.ownLifeline.write.SetWriteDeadline(time.Now().Add(killWait))
+		_, _ = l.ownLifeline.write.Write(make([]byte, len(l.children)))
+	}
+	l.ownLifeline.close()
+	l.ports.close()
+	for _, f := range []*os.File{l.null, l.gate, l.gateRead, l.ready, l.readyWrite} {
+		f.Close() // does nothing if f is nil
+	}
+	for _, c := range l.children {
+		c.close()
+	}
+	for _, old := range l.replaced {
+		if old.client != nil {
+			old.client.Close()
+		}
+	}
+	return err
+}
+
+func (l *localLaunch) isRecorded() bool {
+	if len(l.children) == 0 {
+		return false
+	}
+	first := l.children[0].node // all are recorded at once
+	return l.dir.stateWith(l.next.Network, first.ID, first.PID) != nil
+}
+
+// spawnNode starts the process of one node on its bound port. It closes the port here, so that the port is
+// free when the node has died. The node has a session of its own, so that Ctrl-C in the starter's terminal
+// does not reach it. It gets none of the starter's streams, so that nobody who reads them waits for the
+// node.
+func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer) error {
+	defer p.close()
+	program, err := l.dir.executable()
+	if err != nil {
+		return err
+	}
+	// A restarted node appends to the old log, which may tell why the old process ended.
+	path := l.dir.logPath(l.next.Network, node.ID)
+	log, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
+	if err != nil {
+		return problem.Wrap(err, "open the log of node %d", node.ID)
+	}
+	defer log.Close()
+	endWithParent, lifeline := l.lifeline != nil, cmp.Or(l.lifeline, l.ownLifeline)
+	info := wire.AppendJSON(nil, spawnInfo{l.dir, l.next.Network, *node, l.next.BootNS, endWithParent})
+	line := l.next.commandLine(program, *node, peers)
+	if l.next.Durable {
+		line = append(line, "--durable", l.dir.journalDir(l.next))
+	}
+	files := []*os.File{l.null, log, log, p.file, l.readyWrite, lifeline.read, l.lock.File}
+	if l.next.HasMembership() {
+		contacts, err := l.contactsFile(node.ID)
+		if err != nil {
+			return stateFailed(err, "write the contacts of node %d", node.ID)
+		}
+		defer contacts.Close()
+		files = append(files, p.udp, contacts, l.gateRead)
+	}
+	if l.next.hasDatagrams() {
+		line = append(line, "--key-file", l.keyPath())
+	}
+	started, err := os.StartProcess(program, line, &os.ProcAttr{
+		Dir:   "/", // so that other file systems can be unmounted
+		Env:   append(environment(os.Environ()), handoverVariable+"="+string(info)),
+		Files: files,
+		Sys:   nodeAttributes(endWithParent),
+	})
+	if err != nil {
+		return problem.Wrap(err, "spawn node %d", node.ID)
+	}
+	node.PID = started.Pid
+	if node.StartTime, err = startTime(node.PID); err != nil {
+		_ = started.Kill()
+		_, _ = started.Wait()
+		return problem.Wrap(err, "identify the process of node %d", node.ID)
+	}
+	l.children = append(l.children, &process{node: *node, handle: started})
+	return nil
+}
+
+// environment returns the environment of a node. The nodes run in parallel already, so each uses one
+// processor unless GOMAXPROCS is set: 16 nodes on two cores then need a fifth less memory, and messages
+// arrive everywhere sooner.
+func environment(own []string) []string {
+	const processors = "GOMAXPROCS="
+	if slices.ContainsFunc(own, func(entry string) bool { return strings.HasPrefix(entry, processors) }) {
+		return own
+	}
+	return append(slices.Clone(own), processors+"1")
+}
+
+func (s *State) commandLine(program string, node NodeState, peers []wire.Peer) []string {
+	line := []string{program, "node", "--inherit", "--id", strconv.Itoa(node.ID), "--listen", node.Addr,
+		"--network", s.Network, "--run", s.StartID, "--max-nodes", strconv.Itoa(s.MaxNodes),
+		"--num-nodes", strconv.Itoa(s.StartNodes)}
+	if s.Protocol != "" {
+		line = append(line, "--protocol", s.Protocol)
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.Params)) {
+		line = append(line, "--param", name+"="+s.Params[name])
+	}
+	if s.KeyFile != "" {
+		line = append(line, "--tls", "--key-file", s.KeyFile)
+	}
+	line = append(line, s.NodeArgs...)
+	if s.HasMembership() {
+		return append(line, "--membership", s.Membership)
+	}
+	for _, p := range peers {
+		word := fmt.Sprintf("%d=%s", p.ID, p.Addr)
+		if p.Weight != 0 {
+			word += "@" + strconv.FormatFloat(p.Weight, 'f', -1, 64)
+		}
+		line = append(line, "--peer", word)
+	}
+	return line
+}
+
+func (l *localLaunch) killAll() error {
+	for _, c := range l.children {
+		_ = c.signal(unix.SIGKILL)
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), killWait)
+	defer cancel()
+	for _, c := range l.children {
+		if err := c.wait(ctx); err != nil {
+			return problem.Wrap(err, "wait for the end of node %d (process %d)", c.node.ID, c.node.PID)
+		}
+	}
+	return nil
+}
