@@ -326,6 +326,15 @@ func (l *lab) clockIsAhead() {
 		},
 	}))
 	assert.Len(l, seen, 3)
+	sender.Wait()
+
+	// Without its slice the clock of the origin cannot be measured.
+	require.NoError(l, slices[1].Process.Kill())
+	l.awaitProcesses(2)
+	traced, err := observe.Trace(patience(l.T), l.network(), "from2")
+	require.NoError(l, err)
+	isPlausible(time.Since(time.Unix(0, traced.AcceptedNS)), "accepted")
+	assert.Contains(l, l.do("trace from2"), "times count from the first arrival")
 }
 
 func (l *lab) callersHaveNoKey() {

@@ -10,9 +10,9 @@ import (
 // Clocks says how the clocks of the nodes differ. The zero value is that of a network on this machine.
 type Clocks struct {
 	// Uncertainty is how wrong the time between events on two hosts can be after Convert.
-	Uncertainty time.Duration
+	Uncertainty time.Duration `json:"uncertainty_ns"`
 	// Spread is the difference between the clocks of the hosts that differ most.
-	Spread time.Duration
+	Spread time.Duration `json:"spread_ns"`
 
 	state   State
 	offsets map[string]clockOffset // from the clock of this machine, by the address of the slice
@@ -27,6 +27,12 @@ func (c *Clocks) Convert(node int, ns int64) int64 {
 		return ns - int64(c.offsets[c.state.Hosts[i].Addr].Ahead)
 	}
 	return ns
+}
+
+// Knows reports whether the clock of a node was measured. If not, Convert cannot correct it.
+func (c *Clocks) Knows(node int) bool {
+	i := c.state.hostIndex(node)
+	return i < 0 || c.offsets[c.state.Hosts[i].Addr] != clockOffset{}
 }
 
 // Clocks measures the clocks of the hosts that are reachable. One of them measures the others, because hosts

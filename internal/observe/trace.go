@@ -26,16 +26,12 @@ type Traced struct {
 	Unanswered []int `json:"unanswered"` // living nodes that do not reply; they count as not reached
 	Dead       []int `json:"dead"`       // not counted
 
-	Clocks   *Clocks  `json:"clocks,omitempty"`   // only on several hosts
-	Opinions Opinions `json:"opinions,omitempty"` // now; only with a membership
+	// FromFirstArrival is true if the clock of the origin is unknown. AcceptedNS is then the first arrival.
+	FromFirstArrival bool            `json:"from_first_arrival,omitempty"`
+	Clocks           *cluster.Clocks `json:"clocks,omitempty"`   // only on several hosts
+	Opinions         Opinions        `json:"opinions,omitempty"` // now; only with a membership
 
 	Living []Node `json:"-"` // what each living node knows
-}
-
-// Clocks says how far the times of different hosts can be trusted. See cluster.Clocks.
-type Clocks struct {
-	Uncertainty time.Duration `json:"uncertainty_ns"`
-	Spread      time.Duration `json:"spread_ns"`
 }
 
 // Trace asks every living node for the one message that has this id or this text. "" is the latest message.
@@ -60,7 +56,7 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 	return t, err
 }
 
-// Notes names the nodes that did not reply.
+// Notes says what the trace lacks.
 func (t *Traced) Notes() (notes []string) {
 	if len(t.Unanswered) > 0 {
 		verb := "live but do"
@@ -72,6 +68,9 @@ func (t *Traced) Notes() (notes []string) {
 	}
 	if len(t.Dead) > 0 {
 		notes = append(notes, fmt.Sprintf("note: %s dead: not counted", human.NodesAre(t.Dead)))
+	}
+	if t.FromFirstArrival {
+		notes = append(notes, "note: the clock of the origin is unknown: times count from the first arrival")
 	}
 	return notes
 }
@@ -102,6 +101,9 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 	}
 	t := Traced{ID: meant.ID, Text: meant.Text, AcceptedNS: clocks.Convert(meant.Origin, meant.TimeNS),
 		Unanswered: []int{}, Dead: human.OrEmpty(dead)}
+	if t.FromFirstArrival = !clocks.Knows(meant.Origin); t.FromFirstArrival {
+		t.AcceptedNS = firstArrival(meant.ID, replies, clocks)
+	}
 	for _, r := range replies {
 		if r.err != nil {
 			t.Unanswered = append(t.Unanswered, r.node)
@@ -117,11 +119,24 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 		t.Living = append(t.Living, node)
 	}
 	if clocks.Uncertainty > 0 {
-		t.Clocks = &Clocks{clocks.Uncertainty, clocks.Spread}
+		t.Clocks = clocks
 		keepOrder(t.Living)
 	}
 	t.Summary = Summarize(meant.Origin, t.Living)
 	return t, nil
+}
+
+// firstArrival returns when the first of the nodes that have replied got a message, in Unix ns.
+func firstArrival(id string, replies []reply[[]wire.TracedMessage], clocks *cluster.Clocks) (first int64) {
+	for _, r := range replies {
+		for _, m := range r.value {
+			if m.ID == id && len(m.Arrivals) > 0 {
+				at := clocks.Convert(r.node, m.Arrivals[0].AtNS)
+				first = min(cmp.Or(first, at), at)
+			}
+		}
+	}
+	return first
 }
 
 // keepOrder moves each arrival that seems earlier than its cause to the time of that. The clocks are not
