@@ -67,7 +67,7 @@ func place(client *nomad.Client, job cluster.Job, in *json.Decoder) {
 	}
 	hosts, err := client.Place(ctx, job)
 	if err != nil {
-		reply(cluster.JobReply{IsLeft: remove(client, job) != nil}, err)
+		reply(cluster.JobReply{MayExist: remove(client, job) != nil}, err)
 		return
 	}
 	if reply(cluster.JobReply{Hosts: hosts}, nil); !<-keep {

@@ -38,7 +38,7 @@ func arrows() [][2]string {
 		{"client", "secure wire"},
 		{"node", "caller journal secure gossip fault wire rate"},
 		{"sim", "gossip fault topology wire"},
-		{"cluster", "problem journal secure gossip fault topology human wire client sys rate"},
+		{"cluster", "problem journal secure gossip fault topology human wire client sync sys rate"},
 		{"nomad", "problem human cluster hashicorp"},
 		{"experiment", "problem gossip fault topology human render sim cobra gonum sync sys toml"},
 		{"observe", "problem gossip human wire client cluster"},

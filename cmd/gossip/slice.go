@@ -17,10 +17,10 @@ func newSliceCommand(c *cli) *cobra.Command {
 	var addr, keyFile string
 	cmd := &cobra.Command{
 		Use:   "slice [--listen HOST:PORT]",
-		Short: "Lend this machine to a network on several",
+		Short: "Run some nodes of a network on several machines",
 		Long: `
 Run a share of the nodes of a network for gossip start-network on another machine. A slice stays until
-Ctrl-C or SIGTERM, and its nodes end with it. It serves one network, that of -N, start after start.
+Ctrl-C or SIGTERM, and its nodes end with it. It serves one network, that of -N, and stays for its next start.
 
 It obeys only those who prove the key of that network, by TLS 1.3. The key is the file .keys/NETWORK in the
 state directory (~/.local/state/gossip), which is made if it is missing. Unless the machines share their home

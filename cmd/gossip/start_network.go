@@ -74,10 +74,9 @@ name deletes them.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip start-network
-  gossip start-network random 5 --seed 7 --plot
   gossip start-network zones 4 -n 32 --latency 2ms --latency-between 80ms
   gossip start-network -n 100 --membership hyparview --protocol plumtree
-  gossip start-network powerlaw 3 -N demo --ports-origin 0 --plot=demo.png
+  gossip start-network random 5 --seed 7 -N demo --ports-origin 0 --plot=a.png
   gossip start-network file edges.txt --protocol rumor --param fanout=2`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -106,7 +105,7 @@ name deletes them.
 	opts.protocol.addFlags(fs)
 	addLinkFlags(fs, &opts.latency, &opts.between, &opts.loss)
 	fs.Var(human.IntFlag(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
-		"node i gets this + i; 0: any")
+		"node 1 gets the port after this; 0 finds free ones")
 	fs.StringVar(&opts.Host, "host", "127.0.0.1", "`address` to listen on")
 	c.addListFlags(cmd)
 	fs.BoolVar(&opts.foreground, "foreground", false, "stay, and stop the network on Ctrl-C")

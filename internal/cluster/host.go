@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,7 +16,7 @@ import (
 )
 
 // A host does all that has to be done on the machine of a node: to its port, its process and its files. It is
-// local, or a remote that asks a Slice, which then uses local.
+// local, or a remote that asks a slice, which then uses local.
 type host interface {
 	// bind binds the ports of some nodes of next: their Addr, or if they have none, a block at PortsOrigin.
 	bind(ctx context.Context, n *Network, next *State, ids []int) (hostLaunch, bindReply, error)
@@ -120,13 +119,13 @@ func (s *State) usage(withMemory bool) map[int]usage {
 
 // checkReachable fails if the host of one of the nodes does not reply.
 func (s *State) checkReachable(ids ...int) error {
-	return cmp.Or(Each(ids, func(id int) error {
+	for _, id := range ids {
 		node, _ := s.node(id)
 		if err := s.inspect(node).unreachable; err != nil {
 			return unreachableError(id, err)
 		}
-		return nil
-	})...)
+	}
+	return nil
 }
 
 func unreachableError(id int, why error) error {

@@ -34,10 +34,10 @@ type Job struct {
 
 // JobReply is what gossip-nomad prints, as JSON.
 type JobReply struct {
-	Hosts  []Host          `json:",omitempty"` // for "place"
-	Job    json.RawMessage `json:",omitempty"` // for "print"
-	Error  *problem.Error  `json:",omitempty"`
-	IsLeft bool            `json:",omitempty"` // the job may exist in spite of the error
+	Hosts    []Host          `json:",omitempty"` // for "place"
+	Job      json.RawMessage `json:",omitempty"` // for "print"
+	Error    *problem.Error  `json:",omitempty"`
+	MayExist bool            `json:",omitempty"` // the job may exist in spite of the error
 }
 
 // complete fills in the job for a network.
@@ -72,7 +72,7 @@ func (d StateDir) PrintJob(ctx context.Context, o StartOptions) (json.RawMessage
 }
 
 // placeJob registers the job, and waits until its slices listen.
-func (n *Network) placeJob(ctx context.Context, job Job, timeout time.Duration) (_ *placedJob, err error) {
+func (n *Network) placeJob(ctx context.Context, job Job, timeout time.Duration) (_ *nomadProcess, err error) {
 	s := &n.state
 	job.Timeout = timeout
 	if s.Job, err = job.complete(n.dir, s); err == nil {
@@ -82,10 +82,10 @@ func (n *Network) placeJob(ctx context.Context, job Job, timeout time.Duration) 
 		return nil, err
 	}
 	p, reply, err := n.dir.askNomad(ctx, "place", s.Job, n.lock)
-	if err != nil && !reply.IsLeft {
-		_ = os.Remove(n.dir.hostsPath(s.Network)) // or the next command finds that nothing is held
-	}
 	if err != nil {
+		if !reply.MayExist {
+			_ = os.Remove(n.dir.hostsPath(s.Network)) // or the next command finds that nothing is held
+		}
 		p.close()
 		return nil, err
 	}
@@ -104,7 +104,7 @@ func (d StateDir) removeJob(ctx context.Context, s *State) error {
 	return err
 }
 
-// awaitSlices waits a while until the slices listen, or do so no more. It does not wait for silent hosts.
+// awaitSlices waits a while until the slices listen, or have ended. It does not wait for silent hosts.
 func (s *State) awaitSlices(ctx context.Context, listening bool) {
 	ctx, cancel := context.WithTimeout(ctx, hostTimeout)
 	defer cancel()
@@ -116,20 +116,20 @@ func (s *State) awaitSlices(ctx context.Context, listening bool) {
 	})
 }
 
-// A placedJob is a process of gossip-nomad. It removes the job that it has placed if its input ends before
-// keep, so also if this process is killed.
-type placedJob struct {
+// A nomadProcess is a running gossip-nomad. If its input ends before keep, it removes the job that it has
+// placed. So a command that is killed leaves no job.
+type nomadProcess struct {
 	cmd   *exec.Cmd
 	input io.WriteCloser
 }
 
-func (p *placedJob) keep() {
+func (p *nomadProcess) keep() {
 	if p != nil {
 		_, _ = io.WriteString(p.input, "true\n")
 	}
 }
 
-func (p *placedJob) close() {
+func (p *nomadProcess) close() {
 	if p != nil {
 		_ = p.input.Close()
 		_ = p.cmd.Wait() // its reply has said what went wrong
@@ -138,12 +138,12 @@ func (p *placedJob) close() {
 
 // askNomad starts gossip-nomad, and reads its reply. The process shares the lock, unless that is nil.
 func (d StateDir) askNomad(ctx context.Context, verb string, job *Job, lock *heldLock) (
-	_ *placedJob, reply JobReply, _ error) {
+	_ *nomadProcess, reply JobReply, _ error) {
 	program, err := d.FindProgram("gossip-nomad")
 	if err != nil {
 		return nil, reply, err
 	}
-	p := &placedJob{cmd: exec.Command(program, verb)}
+	p := &nomadProcess{cmd: exec.Command(program, verb)}
 	p.cmd.Env, p.cmd.SysProcAttr = append(os.Environ(), job.Env...), &syscall.SysProcAttr{Setsid: true}
 	if lock != nil {
 		p.cmd.ExtraFiles = []*os.File{lock.File}
@@ -161,7 +161,7 @@ func (d StateDir) askNomad(ctx context.Context, verb string, job *Job, lock *hel
 	defer context.AfterFunc(ctx, func() { _ = p.input.Close() })()
 	_, err = p.input.Write(wire.AppendJSON(nil, job))
 	if err = errors.Join(err, json.NewDecoder(output).Decode(&reply)); err != nil {
-		return p, JobReply{IsLeft: true}, problem.Wrap(err, "%s has ended without a reply", program)
+		return p, JobReply{MayExist: true}, problem.Wrap(err, "%s has ended without a reply", program)
 	}
 	if reply.Error != nil {
 		return p, reply, cmp.Or(context.Cause(ctx), error(reply.Error))

@@ -7,10 +7,12 @@ import (
 	"maps"
 	"sync"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 )
 
 // A launch is a set of node processes that are being started, on one host or several. Its steps are bind,
-// spawn, commit, to record the state, endReplaced, and close.
+// spawn, commit, endReplaced and close. The caller records the state right after the commit.
 type launch struct {
 	next     *State // of the network; gets the addresses and the processes
 	hosts    []hostLaunch
@@ -20,11 +22,11 @@ type launch struct {
 
 // A hostLaunch is the part of a launch on one host. It begins with host.bind.
 type hostLaunch interface {
-	// spawn starts the processes, and returns when they are ready. It calls progress with their number.
+	// spawn starts the processes, and returns when they are ready. progress gets their number, or 0.
 	spawn(ctx context.Context, next *State, o spawnOptions, progress func(ready int)) ([]NodeState, error)
 	// openGate lets nodes with a membership begin.
 	openGate(ctx context.Context) error
-	// commit comes just before next is recorded. Until then the processes end with this one.
+	// commit comes just before next is recorded. Until then the nodes end if this process does.
 	commit(ctx context.Context, next *State) error
 	// endReplaced ends the processes whose places the new ones take. A slice has done so at the commit.
 	endReplaced(ctx context.Context) (messagesLost bool, _ error)
@@ -75,30 +77,29 @@ func (n *Network) bind(ctx context.Context, next *State, ids []int) (*launch, er
 
 // spawn starts the processes, waits until all are ready, and notes them in next. progress may be nil.
 func (l *launch) spawn(ctx context.Context, o spawnOptions, progress func(ready, total int)) error {
-	spawning, cancel := context.WithCancel(ctx)
-	defer cancel()
-	var mu sync.Mutex // guards the following
+	hosts, spawning := errgroup.WithContext(ctx) // if one fails, the others would wait for their links to it
+	var mu sync.Mutex                            // guards the following
 	var spawned []NodeState
-	var failure error
 	ready := 0
-	Each(l.hosts, func(h hostLaunch) error {
-		counted := 0
-		nodes, err := h.spawn(spawning, l.next, o, func(here int) {
+	for _, h := range l.hosts {
+		hosts.Go(func() error {
+			counted := 0
+			nodes, err := h.spawn(spawning, l.next, o, func(here int) {
+				mu.Lock()
+				defer mu.Unlock()
+				if here > counted && progress != nil {
+					ready, counted = ready+here-counted, here
+					progress(ready, l.total)
+				}
+			})
 			mu.Lock()
 			defer mu.Unlock()
-			if ready, counted = ready+here-counted, here; progress != nil {
-				progress(ready, l.total)
-			}
+			spawned = append(spawned, nodes...)
+			return err
 		})
-		mu.Lock()
-		defer mu.Unlock()
-		if spawned, failure = append(spawned, nodes...), cmp.Or(failure, err); err != nil {
-			cancel() // the others would wait for their links to this host
-		}
-		return nil
-	})
-	if failure != nil {
-		return failure
+	}
+	if err := hosts.Wait(); err != nil {
+		return err
 	}
 	l.next.setProcesses(spawned)
 	return cmp.Or(Each(l.hosts, func(h hostLaunch) error { return h.openGate(ctx) })...)

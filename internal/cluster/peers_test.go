@@ -260,7 +260,7 @@ func TestNothingToDisconnectFromADeadNode(t *testing.T) {
 }
 
 // A new topology can leave a node without peers. This node must be informed, too.
-func TestWhoIsLeftAloneIsTold(t *testing.T) {
+func TestWhoMayExistAloneIsTold(t *testing.T) {
 	lab := newLab(t)
 	network := lab.start(t, 4)
 	alone, err := topology.NewGraph(4, [][2]int32{{1, 2}, {2, 3}})

@@ -22,7 +22,7 @@ const (
 	// hostTimeout is how long a slice may be silent. One that works on a request says so at each heartbeat.
 	hostTimeout = 4 * time.Second
 	heartbeat   = 500 * time.Millisecond
-	// processesTTL is how long a list of processes counts, so that a thousand nodes cost one request.
+	// processesTTL is how long a list of processes is used again, so that a thousand nodes cost one request.
 	processesTTL = 100 * time.Millisecond
 )
 
@@ -114,7 +114,7 @@ func (r *remote) outdate() {
 	}
 }
 
-// noteChanges is called with the state file, so that a new state is not held against old processes.
+// noteChanges makes the hosts be asked again if the state file has changed: their processes may have, too.
 func (s *State) noteChanges(file []byte) {
 	for _, r := range s.remotes() {
 		if sum := crc32.ChecksumIEEE(file); r.stateSum.Swap(sum) != sum {
@@ -212,13 +212,8 @@ type remoteLaunch struct {
 
 func (l *remoteLaunch) spawn(ctx context.Context, next *State, o spawnOptions, progress func(int)) (
 	[]NodeState, error) {
-	counted := 0
-	done, err := l.call(ctx, request{Verb: verbSpawn, State: next, Spawn: o}, func(partial reply) {
-		if partial.Ready > counted {
-			counted = partial.Ready
-			progress(counted)
-		}
-	})
+	done, err := l.call(ctx, request{Verb: verbSpawn, State: next, Spawn: o},
+		func(partial reply) { progress(partial.Ready) })
 	return done.Nodes, err
 }
 

@@ -45,7 +45,7 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	n := &Network{dir: d, lock: lock, state: *s}
 	var damaged []Damage
 	o.Placement = Placement{} // the hosts are on record
-	err = n.startOrUndo(ctx, o.StartOptions, func(l *launch, _ *placedJob) error {
+	err = n.startOrUndo(ctx, o.StartOptions, func(l *launch, _ *nomadProcess) error {
 		var reading time.Duration // of all journals: one core needs a twentieth of this
 		for _, id := range s.ids() {
 			size, exists := l.journals[id]

@@ -75,7 +75,7 @@ func (d StateDir) RunSlice(ctx context.Context, o SliceOptions) error {
 		"logs", d.networkDir(o.Network))
 	s.serve(ctx, o.Listener)
 	n, nodes := s.current(s.state.StartID)
-	_, err = n.state.endLocal(context.WithoutCancel(ctx), nodes, false)
+	err = n.state.endLocal(context.WithoutCancel(ctx), nodes, false)
 	s.log.Info("slice stopped")
 	return err
 }

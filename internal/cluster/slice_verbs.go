@@ -88,15 +88,17 @@ func (c *sliceCaller) handle(ctx context.Context, q request) (r reply, err error
 	case verbSignal:
 		local{}.signal(named, unix.SignalNum(q.Signal))
 	case verbEnd:
-		r.MessagesLost, err = n.state.endLocal(ctx, named, false)
+		if len(named) > 0 {
+			r.MessagesLost, err = local{}.end(ctx, &n.state, named[0])
+		}
 	case verbKeepOnly:
-		_, err = n.state.endLocal(ctx, slices.DeleteFunc(nodes, isNamed), len(q.IDs) == 0)
+		err = n.state.endLocal(ctx, slices.DeleteFunc(nodes, isNamed), len(q.IDs) == 0)
 	case verbSyncJournals:
 		for _, node := range named {
 			local{}.syncJournal(n, node.ID)
 		}
 	case verbRemove:
-		_, err = n.state.endLocal(ctx, named, false)
+		err = n.state.endLocal(ctx, named, false)
 		for _, node := range named {
 			local{}.removeFiles(n, node.ID)
 		}

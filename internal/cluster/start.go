@@ -101,7 +101,7 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 	if err := d.checkNameFree(ctx, o.Network); err != nil {
 		return nil, err
 	}
-	err = n.startOrUndo(ctx, o, func(l *launch, job *placedJob) error {
+	err = n.startOrUndo(ctx, o, func(l *launch, job *nomadProcess) error {
 		return n.replaceEarlier(l, func() error { return n.launchAll(ctx, o, l, job) })
 	})
 	if err != nil {
@@ -112,10 +112,10 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 
 // startOrUndo finds the hosts, binds the ports of all nodes, and calls rest, which has to close the launch.
 // After a failure it releases the hosts.
-func (n *Network) startOrUndo(ctx context.Context, o StartOptions, rest func(*launch, *placedJob) error) (
-	err error) {
+func (n *Network) startOrUndo(ctx context.Context, o StartOptions,
+	rest func(*launch, *nomadProcess) error) (err error) {
 	s := &n.state
-	var job *placedJob
+	var job *nomadProcess
 	defer func() {
 		if job.close(); err == nil {
 			return
@@ -229,7 +229,7 @@ func newState(o StartOptions) State {
 }
 
 // launchAll spawns all nodes, waits until they are ready, and records them.
-func (n *Network) launchAll(ctx context.Context, o StartOptions, l *launch, job *placedJob) error {
+func (n *Network) launchAll(ctx context.Context, o StartOptions, l *launch, job *nomadProcess) error {
 	state := &n.state
 	if err := state.checkAddresses(); err != nil {
 		return err

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -103,7 +102,7 @@ func (d StateDir) endNodes(ctx context.Context, s *State) error {
 	if len(s.Hosts) > 0 {
 		err = d.release(ctx, s.Network)
 	} else if s.sameBoot() {
-		_, err = s.endLocal(ctx, s.Nodes, true)
+		err = s.endLocal(ctx, s.Nodes, true)
 	}
 	if err != nil && ctx.Err() != nil {
 		return problem.Wrap(context.Cause(ctx), "stop network %q: not all nodes have ended", s.Network)
@@ -115,14 +114,11 @@ func (d StateDir) endNodes(ctx context.Context, s *State) error {
 }
 
 // endLocal ends nodes on this machine, all at once. See endProcess.
-func (s *State) endLocal(ctx context.Context, nodes []NodeState, whole bool) (messagesLost bool, _ error) {
-	var anyLost atomic.Bool
-	errs := Each(nodes, func(node NodeState) error {
-		lost, err := s.endNode(ctx, node, whole)
-		anyLost.CompareAndSwap(false, lost)
+func (s *State) endLocal(ctx context.Context, nodes []NodeState, whole bool) error {
+	return errors.Join(Each(nodes, func(node NodeState) error {
+		_, err := s.endNode(ctx, node, whole)
 		return err
-	})
-	return anyLost.Load(), errors.Join(errs...)
+	})...)
 }
 
 // endNode connects to a node, and calls endProcess.
