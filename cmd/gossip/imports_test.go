@@ -29,6 +29,7 @@ func arrows() [][2]string {
 		{"caller", "sys"},
 		{"journal", ""},
 		{"secure", "sys"},
+		{"crdt", "xxhash"},
 		{"gossip", "xxhash"},
 		{"topology", "gonum"},
 		{"human", "problem gossip cobra"},

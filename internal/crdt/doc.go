@@ -1,0 +1,20 @@
+// Package crdt is the shared state of a network at one node: registers, counters and sets that can be merged
+// in any order, any number of times. It is pure, like package gossip, which carries the state from node to
+// node. doc/state.md has the reasons.
+//
+// Each write becomes an Entry. Its owner, one life of one node, gives it the next version. A Replica knows
+// for each owner up to which version it has seen all entries, and keeps those that no other entry replaces.
+// So an entry that was seen and is not there is gone for good, and is never taken again.
+//
+// Replicas catch up by digests and deltas (scuttlebutt: van Renesse, Dumitriu, Gough, Thomas 2008):
+//
+//	var all crdt.Delta
+//	for more := true; more; more = all.More {
+//		all.Append(theirs.Delta(ours.Digest(all), budget))
+//	}
+//	ours.Merge(all)
+//
+// Only a complete delta may be merged: a part of it can lack an entry, and also the one that has replaced it.
+//
+// A replica forgets old deletions. Whoever has missed one needs a reset, see Replica.NeedsReset.
+package crdt
