@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"io"
 	"regexp"
 	"strings"
 
@@ -45,13 +46,7 @@ func writeUsage(cmd *cobra.Command) error {
 		fmt.Fprintf(out, "Examples:\n%s\n", cmd.Example)
 	} else {
 		for _, group := range cmd.Groups() {
-			fmt.Fprintln(out, group.Title)
-			for _, sub := range cmd.Commands() {
-				if sub.GroupID == group.ID && sub.IsAvailableCommand() {
-					fmt.Fprintf(out, "  %-19s %s\n", sub.Name(), sub.Short)
-				}
-			}
-			fmt.Fprintln(out)
+			writeGroup(out, cmd, group)
 		}
 		fmt.Fprint(out, "gossip help NAME explains a command, or one of these topics:\n ")
 		for _, sub := range cmd.Commands() {
@@ -68,6 +63,26 @@ func writeUsage(cmd *cobra.Command) error {
 		fmt.Fprintln(out, "\nShared flags: -N NETWORK, -o json, --state-dir DIR, --no-color (gossip --help)")
 	}
 	return nil
+}
+
+// writeGroup lists the commands of a group. Where the names say enough they share a line, so that the help
+// fits a screen.
+func writeGroup(out io.Writer, root *cobra.Command, group *cobra.Group) {
+	fmt.Fprint(out, group.Title)
+	onlyNames := group.ID == "state" || group.ID == "program"
+	if onlyNames {
+		fmt.Fprint(out, "\n")
+	}
+	for _, sub := range root.Commands() {
+		switch {
+		case sub.GroupID != group.ID || !sub.IsAvailableCommand():
+		case onlyNames:
+			fmt.Fprint(out, "  ", sub.Name())
+		default:
+			fmt.Fprintf(out, "\n  %-19s %s", sub.Name(), sub.Short)
+		}
+	}
+	fmt.Fprint(out, "\n\n")
 }
 
 // setHelp makes help obey -o json, and fit a terminal of 80 columns.

@@ -30,19 +30,19 @@ func arrows() [][2]string {
 		{"journal", ""},
 		{"secure", "sys"},
 		{"crdt", "xxhash"},
-		{"gossip", "xxhash"},
+		{"gossip", "crdt xxhash"},
 		{"topology", "gonum"},
 		{"human", "problem gossip cobra"},
 		{"fault", "problem gossip human"},
-		{"wire", "gossip"},
+		{"wire", "crdt gossip"},
 		{"render", "topology human drawing"},
-		{"client", "secure wire"},
-		{"node", "caller journal secure gossip fault wire rate"},
+		{"client", "crdt secure wire"},
+		{"node", "caller journal secure crdt gossip fault wire rate"},
 		{"maelstrom", "gossip wire"},
-		{"sim", "gossip fault topology wire"},
+		{"sim", "crdt gossip fault topology wire"},
 		{"cluster", "problem journal secure gossip fault topology human wire client sync sys rate"},
 		{"nomad", "problem human cluster hashicorp"},
-		{"experiment", "problem gossip fault topology human render sim cobra gonum sync sys toml"},
+		{"experiment", "problem crdt gossip fault topology human render sim cobra gonum sync sys toml"},
 		{"observe", "problem gossip human wire client cluster"},
 		{"load", "problem gossip human wire client cluster observe gonum"},
 		{"study", "problem gossip fault topology human wire client render sim cluster experiment observe"},
@@ -210,17 +210,16 @@ func (noPackages) Import(of string) (*types.Package, error) {
 }
 
 func TestTheCoreIsPure(t *testing.T) {
-	for _, p := range packages(t) {
-		if p.ImportPath != "gossip/internal/gossip" {
-			continue
-		}
+	core := slices.DeleteFunc(packages(t), func(p listedPackage) bool {
+		return p.ImportPath != "gossip/internal/gossip" && p.ImportPath != "gossip/internal/crdt"
+	})
+	require.Len(t, core, 2)
+	for _, p := range core {
 		for _, imported := range p.Imports {
 			for _, bad := range impure() {
 				assert.False(t, imported == bad || strings.HasPrefix(imported, bad+"/"),
 					"the core imports %s", imported)
 			}
 		}
-		return
 	}
-	t.Fatal("the core is not there")
 }

@@ -1,6 +1,9 @@
 package main
 
 import (
+	"cmp"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,8 +18,9 @@ import (
 type listMembersResult wire.MembersReply
 
 func newListMembersCommand(c *cli) *cobra.Command {
-	return &cobra.Command{
-		Use:        "list-members [NODE]",
+	var tags []string
+	cmd := &cobra.Command{
+		Use:        "list-members [NODE] [--tag NAME=VALUE]...",
 		Short:      "List whom a node considers alive, suspect, dead or left",
 		SuggestFor: []string{"members"},
 		Long: `
@@ -27,8 +31,10 @@ With the membership swim a node knows all others. With sampling it knows its vie
 peers and its passive view, where a dead member stays "alive" until it is tried. With static it knows its
 peers; one without a link is suspect.
 
+Tags come from start-network --tag, and spread as shared state. A member that is dead or has left has none.
+
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
-		Example: "  gossip list-members\n  gossip list-members 4 -o json",
+		Example: "  gossip list-members\n  gossip list-members 3 --tag role=cache -o json",
 		Args:    wants("[the number of a node]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ids, network, err := c.openNodeOrAll(args)
@@ -36,6 +42,7 @@ peers; one without a link is suspect.
 				var members wire.MembersReply
 				members, err = observe.Ask(cmd.Context(), network, id, (*client.Client).Members)
 				if err == nil {
+					members.Members = withTags(members.Members, tags)
 					return c.print(listMembersResult(members), network.State())
 				}
 			}
@@ -43,6 +50,16 @@ peers; one without a link is suspect.
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
+	addTagFlag(cmd.Flags(), &tags, "only members with this `NAME=VALUE`; repeat for each")
+	return cmd
+}
+
+func withTags(members []wire.Member, tags []string) []wire.Member {
+	for _, tag := range tags {
+		lacksTag := func(m wire.Member) bool { return !slices.Contains(m.Tags, tag) }
+		members = slices.DeleteFunc(members, lacksTag)
+	}
+	return members
 }
 
 // openNodeOrAll opens the network, and returns the node of the first argument, or else all nodes.
@@ -66,14 +83,20 @@ func (c *cli) openNodeOrAll(args []string) (ids []int, network *cluster.Network,
 func (r listMembersResult) WriteText(p human.Page) error {
 	p.Printf("%s knows these members:\n", p.Name(r.Node))
 	var t human.Table
-	t.Row("MEMBER", "ADDRESS", "STATE", "SINCE", "PEER", "WHY")
+	head := []string{"MEMBER", "ADDRESS", "STATE", "SINCE", "PEER", "WHY"}
+	if slices.ContainsFunc(r.Members, func(m wire.Member) bool { return len(m.Tags) > 0 }) {
+		head = append(head, "TAGS")
+	}
+	t.Row(head...)
 	for _, m := range r.Members {
 		peer := "-"
 		if m.Peer {
 			peer = "yes"
 		}
-		t.Row(p.Number(m.ID), human.Printable(m.Addr), human.Printable(m.State),
-			time.Unix(0, m.SinceNS).Format(time.TimeOnly), peer, observe.Why(m.Cause, m.By))
+		row := []string{p.Number(m.ID), human.Printable(m.Addr), human.Printable(m.State),
+			time.Unix(0, m.SinceNS).Format(time.TimeOnly), peer, observe.Why(m.Cause, m.By),
+			cmp.Or(human.Printable(strings.Join(m.Tags, " ")), "-")}
+		t.Row(row[:len(head)]...)
 	}
 	return t.Write(p)
 }

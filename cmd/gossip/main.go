@@ -43,7 +43,7 @@ func runProgram(args []string, s streams) int {
 	c := newCLI(s)
 	c.args = args
 	root := newRootCommand(c, commandGroups(args))
-	root.SetArgs(args)
+	root.SetArgs(allowNegative(root, args))
 	cmd, err := root.ExecuteContextC(ctx)
 	if err != nil && !c.parsed && !errors.Is(err, problem.Invalid) {
 		err = problem.Usagef("%v", err) // cobra's own errors about the command line

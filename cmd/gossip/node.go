@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"math"
 	"net"
 	"strconv"
 	"strings"
@@ -72,9 +71,14 @@ The node serves only the user who runs it, and root. Beyond loopback it serves t
 func (o *nodeOptions) addFlags(fs *pflag.FlagSet) {
 	fs.Var(human.IntFlag(&o.ID, 0, 1, gossip.MaxNodeID), "id", "`number` of the node")
 	fs.StringVar(&o.Addr, "listen", "", "`address` to listen on, as host:port")
-	fs.Func("peer", "a peer; repeat for each `ID=HOST:PORT[@WEIGHT]`", o.addPeer)
+	fs.Func("peer", "a `peer`, as ID=HOST:PORT[@WEIGHT]; repeat for each", o.addPeer)
 	o.protocol.addFlags(fs)
-	fs.Func("value", "`number` to average (default its id)", o.setValue)
+	fs.Func("value", "`number` to average (default its id)", func(text string) error {
+		x, err := parseInput(text)
+		o.Value = &x
+		return err
+	})
+	addTagFlag(fs, &o.Tags, "a tag, as `NAME=VALUE`; repeat for each")
 	fs.StringVar(&o.StartID, "run", "", "`token` that all nodes of the network share")
 	fs.Var(human.IntFlag(&o.MaxNodes, gossip.DefaultMaxNodes, 1, gossip.MaxNodeID), "max-nodes",
 		"largest `number` of a node, the same at every node")
@@ -83,8 +87,9 @@ func (o *nodeOptions) addFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.keyFile, "key-file", "", "`file` with the key of the network")
 	fs.BoolVar(&o.tls, "tls", false, "use TLS also on loopback")
 	fs.BoolVar(&o.Open, "open", false, "serve everybody")
-	fs.StringVar(&o.DurableDir, "durable", "", "keep the messages in this `directory`")
+	fs.StringVar(&o.DurableDir, "durable", "", "keep messages and state in this `directory`")
 	addRetainFlag(fs, &o.Retain)
+	addGraceFlag(fs, &o.Grace)
 	fs.Var(human.SizeFlag(&o.TextLimit, o.TextLimit), "text-limit", "`size` of the largest text")
 	fs.Var(human.SizeFlag(&o.StoreLimit, o.StoreLimit), "store-limit",
 		"`size` of all messages that the node stores")
@@ -134,16 +139,6 @@ func (o *nodeOptions) addPeer(text string) error {
 		}
 	}
 	o.Peers = append(o.Peers, peer)
-	return nil
-}
-
-// setValue reads the value of this node that aggregation begins with.
-func (o *nodeOptions) setValue(text string) error {
-	x, err := strconv.ParseFloat(text, 64)
-	if err != nil || !(math.Abs(x) <= gossip.MaxValue) { // also refuses NaN
-		return fmt.Errorf("it must be a number from %g to %g", -gossip.MaxValue, gossip.MaxValue)
-	}
-	o.Value = &x
 	return nil
 }
 

@@ -90,10 +90,10 @@ func (c *cli) noteSplit(parts [][]int, split bool) {
 	}
 }
 
-// noteMessagesLost warns if messages were lost with the process of a node.
+// noteMessagesLost warns if messages or keys were lost with the process of a node.
 func (c *cli) noteMessagesLost(node int, lost bool) {
 	if lost {
-		c.note("warning: no peer took over the messages of %s%d: those that only it had are lost",
+		c.note("warning: no peer took over the messages or keys of %s%d: those that only it had are lost",
 			human.NodePrefix, node)
 	}
 }

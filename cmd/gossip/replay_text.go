@@ -116,6 +116,8 @@ func recordText(r *sim.TraceRecord, p human.Painter) string {
 		return fmt.Sprintf("node %s has the peers: %s", node, cmp.Or(peers, "none"))
 	case sim.MemberChanged:
 		return fmt.Sprintf("node %s considers %s %s", node, peer, human.Printable(r.State+" ("+r.Cause+")"))
+	case sim.KeyChanged:
+		return human.Printable(human.KeyValue(r.Key, r.ValueKind, r.Text)) + " at node " + node
 	case sim.Crashed:
 		return fmt.Sprintf("node %s crashes", node)
 	case sim.Restarted:

@@ -31,6 +31,10 @@ func commandGroups(args []string) []commandGroup {
 			newConnectCommand, newDisconnectCommand, newRestructureNetworkCommand,
 			newFaultCommand, newFaultsCommand, newHealCommand,
 		}},
+		{"state", "Share Keys, Counters, Sets and a Mean:", []func(*cli) *cobra.Command{
+			newSetCommand, newGetCommand, newDeleteCommand, newAddCommand, newAddElementCommand,
+			newRemoveElementCommand, newSetInputCommand,
+		}},
 		{"measure", "Choose and Measure:", []func(*cli) *cobra.Command{
 			newDescribeTopologyCommand, newDescribeProtocolCommand, newDescribeMembershipCommand,
 			newAdviseCommand, newSimulateCommand, newRunCommand, newReplayCommand, newReproduceCommand,

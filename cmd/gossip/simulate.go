@@ -26,7 +26,6 @@ Lists, as 1e3,1e4 or 1..5, make a table or a figure.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip simulate -n 1000 --protocol rumor --param k=1..5 --synchronous
-  gossip simulate --protocol rumor,hybrid --loss 0..50%:10% --plot loss.svg
   gossip simulate random 4 --membership static,hyparview --fault 'crash 50%'`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {

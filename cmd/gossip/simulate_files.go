@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"gossip/internal/experiment"
 	"gossip/internal/human"
@@ -90,7 +91,7 @@ func (o *simulateOptions) checkFiles(d *experiment.Design) error {
 		written    bool
 	}
 	values := o.Values
-	if values == "ids" || values == "uniform" {
+	if values == "ids" || values == "uniform" || strings.HasPrefix(values, "uniform:") {
 		values = ""
 	}
 	files := []file{

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/cluster"
+	"gossip/internal/experiment"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
@@ -33,6 +34,9 @@ type startNetworkOptions struct {
 	plot       plotFlag
 	storeLimit int64
 	retain     time.Duration
+	grace      time.Duration
+	tags       []string // NODES:NAME=VALUE
+	values     string
 	open       bool
 	resume     bool
 	foreground bool
@@ -66,16 +70,13 @@ Start a network of nodes, each a process of its own, and return when every node 
 If anything fails, nothing is left running. Without a KIND of topology it is random 3: everybody has 3
 random peers. gossip help topologies lists the kinds.
 
-With --latency links are as slow as those between real machines. Without it many first copies come by a
-detour: the nodes race for the processors.
-
-After a stop or a reboot, --resume brings a --durable network back with its messages; a new one of the same
-name deletes them.
+Without --latency many first copies come by a detour: the nodes race for the processors. After a stop or a
+reboot, --resume brings a --durable network back with its messages and keys; a new one of the same name
+deletes them.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
-		Example: `  gossip start-network
-  gossip start-network zones 4 -n 32 --latency 2ms --latency-between 80ms
-  gossip start-network -n 100 --membership hyparview --protocol plumtree
+		Example: `  gossip start-network zones 4 -n 32 --latency 2ms --latency-between 80ms
+  gossip start-network -n 100 --membership swim --tag 1..4:role=cache
   gossip start-network random 5 --seed 7 -N demo --ports-origin 0 --plot=a.png
   gossip start-network file edges.txt --protocol rumor --param fanout=2`,
 		Args: cobra.ArbitraryArgs,
@@ -114,7 +115,11 @@ name deletes them.
 	fs.Var(human.SizeFlag(&opts.storeLimit, 512<<20), "store-limit",
 		"what each node may store")
 	addRetainFlag(fs, &opts.retain)
-	fs.BoolVar(&opts.Durable, "durable", false, "keep the messages on disk")
+	addGraceFlag(fs, &opts.grace)
+	fs.StringArrayVar(&opts.tags, "tag", nil, "a `tag`, like 1..4:role=cache; repeatable")
+	fs.StringVar(&opts.values, "values", "ids", "`inputs` of a mean: uniform:0..100, a file")
+	fs.Lookup("values").DefValue = "" // it would take another line
+	fs.BoolVar(&opts.Durable, "durable", false, "keep messages and keys on disk")
 	fs.BoolVar(&opts.resume, "resume", false, "bring a durable network back as it was")
 	fs.BoolVar(&opts.open, "open", false, "serve everybody, not only you and root")
 	opts.placement.addFlags(cmd)
@@ -153,13 +158,64 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 	if o.retain > 0 {
 		o.NodeArgs = append(o.NodeArgs, "--retain", o.retain.String())
 	}
+	if o.grace > 0 {
+		o.NodeArgs = append(o.NodeArgs, "--grace", o.grace.String())
+	}
 	if o.open {
 		o.NodeArgs = append(o.NodeArgs, "--open")
 	}
 	o.Links = []cluster.Fault{cluster.Latency(o.latency), cluster.LatencyBetween(o.between),
 		cluster.Loss(o.loss)}
 	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, given("num-nodes"), o.Hosts())
-	return file, err
+	if err != nil {
+		return file, err
+	}
+	o.OwnArgs = make(map[int][]string)
+	if given("values") {
+		err = o.passValues(protocol.Info())
+	}
+	return file, cmp.Or(err, o.passTags())
+}
+
+// passValues gives each node its input.
+func (o *startNetworkOptions) passValues(protocol gossip.ProtocolInfo) error {
+	if !protocol.Aggregates {
+		return problem.Usagef("protocol %s computes nothing, so --values has no meaning", protocol.Name).
+			WithHint("add --protocol pushsum")
+	}
+	values, err := experiment.ReadValues(o.values)
+	inputs, n := values.ForNodes(o.Graph.Len(), o.Spec.Seed), o.Graph.Len()
+	if inputs != nil && len(inputs) != n {
+		return problem.Usagef("%s has %s for %s", o.values,
+			human.Amount(len(inputs), "value"), human.Amount(n, "node")).
+			WithHint("a number in each line, the first for node 1")
+	}
+	for i, x := range inputs {
+		o.OwnArgs[o.Graph.ID(i)] = []string{fmt.Sprintf("--value=%g", x)}
+	}
+	return err
+}
+
+// passTags gives each node its tags. Later ones replace earlier ones of the same name.
+func (o *startNetworkOptions) passTags() error {
+	tags := make(map[int][]string)
+	for _, text := range o.tags {
+		which, tag, _ := strings.Cut(text, ":")
+		ids, err := fault.ParseIDs(which, o.Graph.Len())
+		for i := 0; i < len(ids) && err == nil; i++ {
+			tags[ids[i]], err = addTag(tags[ids[i]], tag)
+		}
+		if err != nil {
+			return problem.Usagef("--tag %s: %v", text, err).
+				WithHint("write it like 1..4:role=cache, or all:zone=a")
+		}
+	}
+	for id := range tags {
+		for _, tag := range tags[id] {
+			o.OwnArgs[id] = append(o.OwnArgs[id], "--tag="+tag)
+		}
+	}
+	return nil
 }
 
 func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, file graphFile,

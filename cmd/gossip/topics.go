@@ -131,6 +131,7 @@ func newGlossaryTopic(c *cli) *cobra.Command {
 		{"flooding", "each node sends what is new to all its peers"},
 		{"gossip", "nodes tell what they know to some others, who tell it on, until all know it"},
 		{"hop", "one step of a message from a node to a peer"},
+		{"key", "a name in the shared state of a network: a register, a counter or a set"},
 		{"membership", "how nodes find their peers and notice who is gone; what one knows is its view"},
 		{"message", "a text, with the node that accepted it and the time"},
 		{"node", "a participant of the network: a process, or a simulated one"},

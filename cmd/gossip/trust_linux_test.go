@@ -167,6 +167,7 @@ func (l *lab) everyVerb() []string {
 		"/PEERS:", "/REMOVE:1", "/OPEN:{}", "/STATUS:", "/MESSAGES:all",
 		`/CONNECT:{"id":1,"addr":"127.0.0.1:1"}`, "/REPLACE:[]", "/READY:{}", "/MEMBERS:", "/SAMPLE:",
 		"/AWAIT:{}", "/TRACE:{}", "/DELIVERIES:{}", "/WATCH:{}", l.openAs(1),
+		`/WRITE:{"writes":[{"op":"set","key":"x"}]}`, "/READ:{}", `/INPUT:{"input":1}`,
 		fmt.Sprintf(`/STOP:{"run":%q}`, l.network().State().StartID)}
 }
 

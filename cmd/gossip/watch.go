@@ -25,7 +25,7 @@ type watchOptions struct {
 // query returns which events the nodes are asked for.
 func (o watchOptions) query() wire.WatchRequest {
 	if o.WatchRequest == (wire.WatchRequest{}) {
-		return wire.WatchRequest{Deliveries: true, Links: true, Members: true}
+		return wire.WatchRequest{Deliveries: true, Links: true, Members: true, State: true, Estimates: true}
 	}
 	return o.WatchRequest
 }
@@ -33,25 +33,27 @@ func (o watchOptions) query() wire.WatchRequest {
 func newWatchCommand(c *cli) *cobra.Command {
 	var opts watchOptions
 	cmd := &cobra.Command{
-		Use:   "watch [--messages] [--links] [--members] [--views] [--for DURATION]",
-		Short: "Show deliveries, link changes and suspicions live",
+		Use:   "watch [--messages] [--links] [--members] [--state] [--for DURATION]",
+		Short: "Show deliveries, keys, links and suspicions live",
 		Long: `
 Show what happens in the network, a line for each event: first arrivals of messages, links that come up or
-go down, nodes that end, come back or join, and what nodes with a membership think of each other. Flags choose
-some of these. Events that come within 20 ms are put in the order of time.
+go down, nodes that end, come back or join, what nodes with a membership think of each other, new
+values of keys, and new estimates of a mean. Flags choose some of these.
+Events that come within 20 ms are put in the order of time.
 
 It ends with Ctrl-C, after the time of --for, or when the network stops; the exit code is then 0.
 
 New nodes are looked for every second; what happened at a node before that is not shown. A watcher that
 cannot keep up does not slow the network: it misses events, and the line "missed" says how many.
 
-In JSON, "event" is delivery, link, member, view, missed or node,
+In JSON, "event" is delivery, link, member, view, state, estimate, missed or node,
 and time_ns is Unix time. A delivery has no "from" at
 the origin, and "repair" if the node had to ask for the message. "state" of a node is joined, back or ended.
+A "value" has at most 200 characters, and a deleted key has no "kind".
 
 ` + exitStatus(exitNotRunning),
 		Example: `  gossip watch
-  gossip watch --links
+  gossip watch --state
   gossip watch --messages --for 10s -o json`,
 		Args: wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -67,6 +69,8 @@ the origin, and "repair" if the node had to ask for the message. "state" of a no
 	cmd.Flags().BoolVar(&opts.Members, "members", false,
 		"show who is considered alive, suspect, dead or left")
 	cmd.Flags().BoolVar(&opts.Views, "views", false, "show each new view of a membership; not by default")
+	cmd.Flags().BoolVar(&opts.State, "state", false, "show changes of the shared state")
+	cmd.Flags().BoolVar(&opts.Estimates, "estimates", false, "show each new estimate of pushsum or averaging")
 	cmd.Flags().DurationVar(&opts.duration, "for", 0, "end after this time")
 	return cmd
 }

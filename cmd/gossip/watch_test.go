@@ -9,7 +9,9 @@ import (
 )
 
 func TestWhatIsAskedFor(t *testing.T) {
-	assert.Equal(t, wire.WatchRequest{Deliveries: true, Links: true, Members: true}, watchOptions{}.query())
+	assert.Equal(t,
+		wire.WatchRequest{Deliveries: true, Links: true, Members: true, State: true, Estimates: true},
+		watchOptions{}.query())
 	assert.Equal(t, wire.WatchRequest{Deliveries: true},
 		watchOptions{WatchRequest: wire.WatchRequest{Deliveries: true}}.query())
 	assert.Equal(t, wire.WatchRequest{Links: true},

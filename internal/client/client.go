@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"gossip/internal/crdt"
 	"gossip/internal/secure"
 	"gossip/internal/wire"
 )
@@ -136,6 +137,24 @@ func (c *Client) Members(ctx context.Context) (wire.MembersReply, error) {
 func (c *Client) Sample(ctx context.Context, query wire.SampleRequest) (wire.SampleReply, error) {
 	var reply wire.SampleReply
 	err := c.call(ctx, wire.VerbSample, query, &reply)
+	return reply, err
+}
+
+// Write changes the shared state. It returns once the node has acknowledged all writes.
+func (c *Client) Write(ctx context.Context, writes []crdt.Write) (reply wire.WriteReply, _ error) {
+	err := c.call(ctx, wire.VerbWrite, wire.WriteRequest{Writes: writes}, &reply)
+	return reply, err
+}
+
+// Read returns a key of the shared state, or with "" all.
+func (c *Client) Read(ctx context.Context, key string) (reply wire.ReadReply, _ error) {
+	err := c.call(ctx, wire.VerbRead, wire.ReadRequest{Key: key}, &reply)
+	return reply, err
+}
+
+// SetInput changes the number that the node brings to an aggregation.
+func (c *Client) SetInput(ctx context.Context, input float64) (reply wire.ChangeReply, _ error) {
+	err := c.call(ctx, wire.VerbInput, wire.InputRequest{Input: &input}, &reply)
 	return reply, err
 }
 

@@ -40,7 +40,9 @@ func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) 
 			return err
 		}
 		report.Peers = peers
-		report.Node, err = n.add(ctx, peers, o.Port)
+		if report.Node, err = n.add(ctx, peers, o.Port); err == nil {
+			n.state.awaitSharedState(ctx, report.Node)
+		}
 		return err
 	})
 	return report, err

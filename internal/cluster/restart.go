@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"gossip/internal/problem"
 )
@@ -43,6 +44,7 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 		ctx := context.WithoutCancel(ctx)
 		_ = s.awaitLinks(ctx, id, report.Peers) // without a link in time a peer counts as stalled
 		node, _ = s.node(id)
+		s.awaitSharedState(ctx, node)
 		info := s.snapshot(ctx, node)
 		report.Node, report.Addr, report.PID, report.Unreachable = id, node.Addr, node.PID, info.Down
 		if s.HasMembership() {
@@ -52,6 +54,17 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 		return info.Problem
 	})
 	return report, err
+}
+
+// awaitSharedState waits until a new process has the keys of its peers, which a node fetches before it
+// answers a read. Otherwise restarts of all nodes in turn could be faster than the keys.
+func (s *State) awaitSharedState(ctx context.Context, node NodeState) {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	if c, err := s.dial(ctx, node); err == nil {
+		_, _ = c.Read(ctx, "any key") // the node goes on fetching in any case
+		_ = c.Close()
+	}
 }
 
 // replaceProcess ends the old process of a node only when the new one is ready and recorded: in the state

@@ -282,7 +282,7 @@ func (s *State) commandLine(program string, node NodeState, peers []wire.Peer) [
 	if s.KeyFile != "" {
 		line = append(line, "--tls", "--key-file", s.KeyFile)
 	}
-	line = append(line, s.NodeArgs...)
+	line = slices.Concat(line, s.NodeArgs, s.OwnArgs[node.ID])
 	if s.HasMembership() {
 		return append(line, "--membership", s.Membership)
 	}

@@ -31,6 +31,7 @@ type StartOptions struct {
 	Membership string            // likewise
 	Params     map[string]string // of both
 	NodeArgs   []string          // further arguments of every node; absolute paths only
+	OwnArgs    map[int][]string  // those of single nodes, by id
 
 	Durable bool // the nodes keep journals, and Resume can bring the network back
 
@@ -218,7 +219,7 @@ func newState(o StartOptions) State {
 		Format: stateFormat, Network: o.Network, Durable: o.Durable,
 		CreatedNS: time.Now().UnixNano(), Host: o.Host, PortsOrigin: o.PortsOrigin,
 		Protocol: o.Protocol, Membership: o.Membership, Params: maps.Clone(o.Params), NodeArgs: o.NodeArgs,
-		NextID: last + 1, MaxNodes: maxNodes(last), StartNodes: o.Graph.Len(),
+		NextID: last + 1, MaxNodes: maxNodes(last), StartNodes: o.Graph.Len(), OwnArgs: o.OwnArgs,
 	}
 	for id := range o.Graph.IDs() {
 		state.Nodes = append(state.Nodes, NodeState{ID: id, Group: NoGroup})

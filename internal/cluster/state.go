@@ -46,8 +46,9 @@ type State struct {
 	Durable     bool              `json:"durable,omitempty"`
 	Resumed     bool              `json:"resumed,omitempty"`
 	NodeArgs    []string          `json:"node_args,omitempty"`
-	Nodes       []NodeState       `json:"nodes"`            // ascending by id
-	Faults      []Fault           `json:"faults,omitempty"` // in force, in the order in which they began
+	OwnArgs     map[int][]string  `json:"own_args,omitempty"` // never changes
+	Nodes       []NodeState       `json:"nodes"`              // ascending by id
+	Faults      []Fault           `json:"faults,omitempty"`   // in force, in the order in which they began
 
 	// Only for a network beyond loopback.
 	KeyFile string      `json:"key_file,omitempty"` // all connections prove it, by TLS

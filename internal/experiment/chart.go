@@ -42,6 +42,8 @@ func (d *Design) ChooseFigure() error {
 		d.figure.metric = d.scenario.metrics[0]
 	case slices.ContainsFunc(d.Points, designPoint.aggregates):
 		d.figure.metric = metricNamed("end_time") // all protocols have it
+	case d.Points[0].Setup.Load.Count == 0:
+		d.figure.metric = metricNamed("t_agree")
 	default:
 		d.figure.metric = metricNamed("t_last")
 	}

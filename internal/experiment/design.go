@@ -57,7 +57,7 @@ func (s *Scenario) Design() (*Design, error) {
 	}
 	var values Values
 	if !s.merging {
-		if values, err = readValues(s.Values); err != nil {
+		if values, err = ReadValues(s.Values); err != nil {
 			return nil, err
 		}
 	}

@@ -110,8 +110,8 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 	if s.flags.Changed(key) {
 		return nil
 	}
-	if key == "fault" {
-		return s.setFaults(value)
+	if key == "fault" || key == "write" {
+		return s.setTexts(key, value)
 	}
 	text, ok := scenarioValue(value)
 	if !ok {
@@ -120,19 +120,19 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 	return s.set(key, key, text)
 }
 
-// setFaults sets the faults: a text as --fault takes it, or a list of them.
-func (s *scenarioFile) setFaults(value any) error {
-	faults, isList := value.([]any)
+// setTexts sets the faults or the writes: a text as the flag takes it, or a list of them.
+func (s *scenarioFile) setTexts(key string, value any) error {
+	texts, isList := value.([]any)
 	if !isList {
-		faults = []any{value}
+		texts = []any{value}
 	}
-	for _, fault := range faults {
-		text, ok := fault.(string)
+	for _, each := range texts {
+		text, ok := each.(string)
 		if !ok {
-			return s.keyError("fault", `write fault = ["crash 30% at 2s"] above the first table`,
-				"a fault must be a text")
+			return s.keyError(key, `write fault = ["crash 30% at 2s"] above the first table`,
+				"a %s must be a text", key)
 		}
-		if err := s.set("fault", "fault", text); err != nil {
+		if err := s.set(key, key, text); err != nil {
 			return err
 		}
 	}

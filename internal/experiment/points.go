@@ -36,7 +36,7 @@ type Setting struct {
 func (s *Scenario) newPoint(p Point, values Values, graphs *Graphs) (designPoint, error) {
 	setup := &Setup{Values: values, Graphs: graphs}
 	for _, set := range []func(*Setup, Point) error{
-		s.setTopology, s.setProtocol, s.setUntil, s.setQuantities, s.setFaults,
+		s.setTopology, s.setProtocol, s.setUntil, s.setQuantities, s.setFaults, s.setWrites,
 	} {
 		if err := set(setup, p); err != nil {
 			return designPoint{}, err
@@ -203,13 +203,18 @@ func (s *Scenario) setRate(setup *Setup, rate Value) error {
 	return nil
 }
 
-func (s *Scenario) setFaults(setup *Setup, _ Point) error {
+// clock says how the times of faults and writes are written.
+func (s *Scenario) clock(setup *Setup) fault.Clock {
 	clock := fault.Clock{End: setup.Until}
 	if s.synchronous {
 		clock.Round = sim.RoundLength(setup.Protocol)
 	}
+	return clock
+}
+
+func (s *Scenario) setFaults(setup *Setup, _ Point) error {
 	for _, text := range s.faults {
-		f, err := fault.Parse(text, clock)
+		f, err := fault.Parse(text, s.clock(setup))
 		if err != nil {
 			return problem.AsUsage(err)
 		}
@@ -273,6 +278,9 @@ func (s *Scenario) settings(p Point, setup *Setup) []Setting {
 	}
 	if s.datagrams {
 		add("datagrams", Value{Text: "true", Kind: BoolValue})
+	}
+	if len(s.writes) > 0 {
+		add("writes", Value{Text: strings.Join(s.writes, "; ")})
 	}
 	if info.Aggregates {
 		add("values", Value{Text: s.Values})

@@ -112,6 +112,9 @@ func noContactsError(flag string, protocol *gossip.Protocol) error {
 
 // canHave reports whether runs of the point can have a value of a metric.
 func (p *designPoint) canHave(m sim.Metric) bool {
+	if m.NeedsWrites() {
+		return len(p.Setup.Writes) > 0
+	}
 	if m.NeedsMembership() {
 		return p.Setup.Protocol.HasMembership()
 	}
@@ -183,6 +186,9 @@ func (d *Design) addNote(note string) {
 func (p *designPoint) metricError(what string, m sim.Metric) error {
 	err := meaninglessError(what, p.Setup.Protocol)
 	switch {
+	case m.NeedsWrites():
+		return problem.Usagef("nobody writes, so %s has no meaning", what).
+			WithHint("add --write 'set color green'")
 	case p.lacksZonesFor(m):
 		return fault.NoZonesError(p.Setup.Topology.Kind, what)
 	case m.NeedsMembership():
@@ -255,6 +261,6 @@ func metricNamed(name string) sim.Metric {
 // AggregateMetrics lists the metrics of protocols that compute a mean. Very large networks lack some of them.
 func AggregateMetrics() []string {
 	return metricNames(slices.DeleteFunc(slices.Clone(sim.Metrics()), func(m sim.Metric) bool {
-		return m.NeedsMembership() || !m.Possible(gossip.ProtocolInfo{Aggregates: true}, 1)
+		return m.NeedsMembership() || m.NeedsWrites() || !m.Possible(gossip.ProtocolInfo{Aggregates: true}, 1)
 	}))
 }

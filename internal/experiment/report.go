@@ -90,7 +90,7 @@ func (r *Report) columns() []sim.Metric {
 	if !r.hasMetric("coverage") {
 		names = []string{"end_time", "variance_factor", "relative_error", "messages"}
 	}
-	names = append(names, "between_messages", "between_bytes")
+	names = append(names, "agreement", "t_agree", "between_messages", "between_bytes")
 	if plotted := r.design.scenario.Metric; plotted != "" && !slices.Contains(names, plotted) {
 		names = append(names, plotted)
 	}

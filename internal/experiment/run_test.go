@@ -257,17 +257,17 @@ func TestPace(t *testing.T) {
 }
 
 func TestValues(t *testing.T) {
-	assert.Nil(t, Values{}.forNodes(3, 1), "ids are what the simulator takes by itself")
-	assert.Equal(t, []float64{1, 2}, Values{Listed: []float64{1, 2}}.forNodes(2, 1))
-	drawn := Values{Uniform: true}.forNodes(1000, 1)
+	assert.Nil(t, Values{}.ForNodes(3, 1), "ids are what the simulator takes by itself")
+	assert.Equal(t, []float64{1, 2}, Values{Listed: []float64{1, 2}}.ForNodes(2, 1))
+	drawn := Values{Uniform: true, High: 1}.ForNodes(1000, 1)
 	sum := 0.0
 	for _, v := range drawn {
 		require.True(t, v >= 0 && v < 1)
 		sum += v
 	}
 	assert.InDelta(t, 500, sum, 30)
-	assert.Equal(t, drawn, Values{Uniform: true}.forNodes(1000, 1))
-	assert.NotEqual(t, drawn, Values{Uniform: true}.forNodes(1000, 2))
+	assert.Equal(t, drawn, Values{Uniform: true, High: 1}.ForNodes(1000, 1))
+	assert.NotEqual(t, drawn, Values{Uniform: true, High: 1}.ForNodes(1000, 2))
 }
 
 // The estimate is at least 0.8 and at most 2.5 times the measured memory, which includes the program itself.

@@ -16,7 +16,7 @@ type Scenario struct {
 	Topology []string // KIND [PARAM]; KIND can be several
 	Runs     int      // of each point; 0: see presetRuns
 	Seed     human.Seed
-	Values   string // what aggregation computes the mean of: ids, uniform, or the name of a file
+	Values   string // what aggregation computes the mean of, see ReadValues
 	Metric   string // shown in the figure of a sweep; "": the usual one
 
 	flags          *pflag.FlagSet // everything but the topology
@@ -28,6 +28,7 @@ type Scenario struct {
 	datagrams      bool
 	until          string
 	faults         []string
+	writes         []string
 	metrics        []sim.Metric // to show; nil: the usual ones
 	everyRun       bool
 	traceHash      bool
@@ -64,8 +65,9 @@ func NewScenario(flags *pflag.FlagSet) *Scenario {
 	addFlags(flags, s.quantities[1:])
 	flags.BoolVar(&s.datagrams, "datagrams", false, "packets may overtake each other on a link")
 	flags.Var(human.TextFlag(&s.Values, "ids", "ids, uniform, or the name of a file"), "values",
-		"`file` to average, or uniform")
+		"a `file`, or uniform:0..100")
 	flags.StringArrayVar(&s.faults, "fault", nil, "a `fault`, see gossip help faults")
+	flags.StringArrayVar(&s.writes, "write", nil, "a `write`: 'set color green on 3 at 20ms'")
 	flags.Var(human.TextFlag(&s.until, "", "a time like 30s, or a number of rounds"), "until",
 		"`time` or round at which runs end at last")
 	addFlags(flags, s.topologyParams)

@@ -27,7 +27,7 @@ func (d *Design) Settings() url.Values {
 			settings.Set(f.Name, s.flags.Lookup(f.Name).Value.String())
 		}
 	})
-	settings["fault"], settings["param"] = s.faults, nil
+	settings["fault"], settings["write"], settings["param"] = s.faults, s.writes, nil
 	for _, param := range s.params {
 		settings.Add("param", param.Name+"="+param.Value)
 	}

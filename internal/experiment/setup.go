@@ -28,6 +28,7 @@ type Setup struct {
 	Network  sim.Network
 	Rounds   sim.Rounds
 	Load     Load
+	Writes   []sim.Write
 	Values   Values
 	Faults   fault.Plan
 	Error    float64        // see sim.Config
@@ -39,13 +40,14 @@ type Setup struct {
 
 // Values says what aggregation computes the mean of. The zero value means the ids of the nodes.
 type Values struct {
-	Uniform bool      // drawn at random from [0, 1)
-	Listed  []float64 // by node index
+	Uniform   bool // drawn at random from [Low, High)
+	Low, High float64
+	Listed    []float64 // by node index
 }
 
 // Load describes the messages of a run.
 type Load struct {
-	Count    int    // 0 for aggregation
+	Count    int    // 0 for aggregation, and for writes without messages
 	Warmup   int    // see sim.Config
 	From     string // origins: "all" nodes in turn, a "random" one for each message, or else Node
 	Node     int
@@ -70,9 +72,9 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 	n := graph.Len()
 	cfg := sim.Config{
 		Graph: graph, Protocol: s.Protocol, Seed: seed, Network: s.Network, Rounds: s.Rounds,
-		Messages: s.Load.messages(n, seed), Warmup: s.Load.Warmup, Values: s.Values.forNodes(n, seed),
+		Messages: s.Load.messages(n, seed), Warmup: s.Load.Warmup, Values: s.Values.ForNodes(n, seed),
 		Error: s.Error, Until: s.Until, Curve: s.Curve, Zones: topology.ZonesOf(s.Topology, graph),
-		Settle: s.Settle,
+		Settle: s.Settle, Writes: s.Writes,
 	}
 	if len(s.Faults) > 0 {
 		if cfg.Faults, err = s.Faults.Timeline(n, seed, oneOrigin(cfg.Messages)...); err != nil {
@@ -137,15 +139,15 @@ func paddedNumber(number, size int) string {
 	return strings.Repeat("0", max(size-len(digits), 0)) + digits
 }
 
-// forNodes returns the values of n nodes; nil means their ids.
-func (v Values) forNodes(n int, seed uint64) []float64 {
+// ForNodes returns the values of n nodes; nil means their ids.
+func (v Values) ForNodes(n int, seed uint64) []float64 {
 	if !v.Uniform {
 		return v.Listed
 	}
 	draws := rand.New(rand.NewPCG(seed, valueDraws))
 	values := make([]float64, n)
 	for i := range values {
-		values[i] = draws.Float64()
+		values[i] = v.Low + float64((v.High-v.Low)*draws.Float64())
 	}
 	return values
 }
@@ -183,15 +185,24 @@ func (g *Graphs) Generate(spec topology.Spec) (*topology.Graph, error) {
 	return generate()
 }
 
-// readValues reads what aggregation computes the mean of: ids, uniform, or the name of a file.
-func readValues(name string) (Values, error) {
+// ReadValues reads what aggregation computes the mean of: ids, uniform, uniform:LOW..HIGH, or the name of a
+// file.
+func ReadValues(name string) (Values, error) {
+	const hint = "--values takes ids, uniform, uniform:0..100, or a file with a number in each line"
 	switch name {
 	case "ids":
 		return Values{}, nil
 	case "uniform":
-		return Values{Uniform: true}, nil
+		return Values{Uniform: true, High: 1}, nil
 	}
-	const hint = "--values takes ids, uniform, or a file with a number in each line"
+	if span, isUniform := strings.CutPrefix(name, "uniform:"); isUniform {
+		ends, err := readNumbers(strings.NewReader(strings.Replace(span, "..", "\n", 1)))
+		if err != nil || len(ends) != 2 || ends[0] > ends[1] {
+			return Values{}, problem.Usagef("--values: %q is no range from a low to a high number", span).
+				WithHint(hint)
+		}
+		return Values{Uniform: true, Low: ends[0], High: ends[1]}, nil
+	}
 	file, err := os.Open(name)
 	if err != nil {
 		return Values{}, problem.Usagef("--values: %v", err).WithHint(hint)

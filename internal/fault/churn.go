@@ -27,7 +27,7 @@ func (k Kind) parseInterval(f *Fault, values map[string]string) (err error) {
 	case !given:
 		return k.refuse("%s lacks the time behind %q", k.Name, keyEvery)
 	}
-	if f.every, err = f.clock.parse(text); err != nil {
+	if f.every, err = f.clock.Parse(text); err != nil {
 		return problem.Wrap(err, keyEvery)
 	}
 	switch {

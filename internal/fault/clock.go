@@ -18,8 +18,8 @@ type Clock struct {
 	End time.Duration
 }
 
-// parse reads a time since the start, or a length of time.
-func (c Clock) parse(text string) (time.Duration, error) {
+// Parse reads a time since the start, or a length of time.
+func (c Clock) Parse(text string) (time.Duration, error) {
 	if c.Round > 0 {
 		return c.parseRounds(text)
 	}

@@ -1,6 +1,7 @@
 package fault
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -56,6 +57,21 @@ func parseNodes(text string) (Nodes, error) {
 		named.Ranges = append(named.Ranges, r)
 	}
 	return named, nil
+}
+
+// ParseIDs reads all, or a list like 3,7,10..20, and returns these ones of the nodes 1 to n.
+func ParseIDs(text string, n int) ([]int, error) {
+	nodes, err := parseNodes(text)
+	if nodes.Which == All {
+		nodes = Nodes{Ranges: []Range{{1, n}}}
+	}
+	if err == nil && nodes.Which != Named {
+		err = fmt.Errorf("%q names no certain nodes", text)
+	}
+	if err := cmp.Or(err, nodes.checkSize(n)); err != nil {
+		return nil, err
+	}
+	return nodes.ids(), nil
 }
 
 func parseShare(text string) (Nodes, error) {

@@ -168,7 +168,7 @@ func (k Kind) parseTimes(f *Fault, values map[string]string) error {
 			return k.refuse("%s takes no time behind %q", k.Name, key)
 		}
 		var err error
-		if times[key], err = f.clock.parse(text); err != nil {
+		if times[key], err = f.clock.Parse(text); err != nil {
 			return problem.Wrap(err, "%s", key)
 		}
 	}

@@ -93,7 +93,7 @@ func TestParseReadsWhatStringWrites(t *testing.T) {
 func TestFormatWritesEveryDuration(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		d := time.Duration(rapid.Int64Min(0).Draw(t, "ns"))
-		read, err := Clock{}.parse(Clock{}.Format(d))
+		read, err := Clock{}.Parse(Clock{}.Format(d))
 		require.NoError(t, err)
 		assert.Equal(t, d, read)
 	})

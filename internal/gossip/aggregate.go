@@ -1,6 +1,7 @@
 package gossip
 
 import (
+	"errors"
 	"fmt"
 	"math"
 )
@@ -17,6 +18,8 @@ import (
 type aggregator interface {
 	// setValue is called once, before start, with the value of the node.
 	setValue(id NodeID, value float64)
+	// addMass adds to what the node holds, unless no real values could add up to the result.
+	addMass(n *Node, s SumWeight)
 	sumWeight() SumWeight
 	estimate() (float64, bool)
 	settled() bool
@@ -84,6 +87,16 @@ func (n *Node) SumWeight() SumWeight {
 		return a.sumWeight()
 	}
 	return SumWeight{}
+}
+
+// addInput changes the mass, so that all estimates move to the new result.
+func (n *Node) addInput(amount float64) error {
+	a, ok := n.protocol.(aggregator)
+	if !ok {
+		return errors.New("the protocol computes nothing, so it has no input")
+	}
+	a.addMass(n, SumWeight{Sum: amount})
+	return nil
 }
 
 // aggregation is what push-sum and averaging have in common.

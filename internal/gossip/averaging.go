@@ -100,10 +100,10 @@ func (a *averaging) receive(n *Node, from NodeID, p *Packet) {
 		}
 		half := float64((a.value - p.SumWeight.Sum) / 2)
 		n.sendSumWeight(from, Correct, p.Number, SumWeight{Sum: half})
-		a.addToValue(n, -half)
+		a.addMass(n, SumWeight{Sum: -half})
 	case Correct:
 		a.replyReceived(p.Number)
-		a.addToValue(n, p.SumWeight.Sum)
+		a.addMass(n, p.SumWeight)
 	}
 }
 
@@ -120,10 +120,10 @@ func (a *averaging) replyReceived(number uint16) {
 	}
 }
 
-// addToValue changes the value. If the driver chooses the pairs, there are no cycles, and each exchange
+// addMass changes the value. If the driver chooses the pairs, there are no cycles, and each exchange
 // counts as one.
-func (a *averaging) addToValue(n *Node, d float64) {
-	value := a.value + d
+func (a *averaging) addMass(n *Node, s SumWeight) {
+	value := a.value + s.Sum
 	if !(math.Abs(value) <= maxMass) {
 		return // no real values add up to this
 	}

@@ -48,6 +48,11 @@
 //
 // A new membership is a file with the methods of membership, and a row in memberships.go.
 //
+// # Shared state
+//
+// Write events change keys that all nodes agree on in the end. That needs nothing more of a driver, protocol
+// or membership: see state.go, and package crdt.
+//
 // # How to add a protocol
 //
 // A protocol decides which messages a node sends to which peers, or computes something from one value of

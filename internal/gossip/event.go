@@ -1,6 +1,10 @@
 package gossip
 
-import "time"
+import (
+	"time"
+
+	"gossip/internal/crdt"
+)
 
 // EventKind says what happened to a node.
 type EventKind uint8
@@ -16,6 +20,9 @@ const (
 	Leave                             // the node will end: its peers must get its messages, see Node.Leaving
 	ExchangeWith                      // the driver paired the node with Event.Peer, see Protocol.Pairing
 	CatchUp                           // fetch lost messages from Event.Peer, with any protocol
+	Write                             // a client made Event.Write to the shared state
+	FetchState                        // get the shared state from Event.Peer, see Node.HasFetchedState
+	AddInput                          // a client changed the node's value for aggregation by Event.Amount
 
 	// Only with a membership:
 	Join       // enter the network through the contacts; it comes before all other events
@@ -31,20 +38,23 @@ type Event struct {
 	Peer   NodeID
 	Packet *Packet // Receive: the node may change it, and does not keep it after the Step
 	Text   string  // Publish: UTF-8, not empty
+	Write  *crdt.Write
+	Amount float64
 }
 
 // ActionKind says what a driver has to do.
 type ActionKind uint8
 
 const (
-	Send      ActionKind = iota + 1 // put Action.Packet on the link to Action.Peer, if it is up
-	Deliver                         // Action.Packet brought a new message: inform whoever waits for it
-	SetTimer                        // at Action.At or soon after, call Step with TimerFired and Action.Timer
-	Conflict                        // Action.Peer sent another text for a key; that of Action.Packet stays
-	Replace                         // the same, and that text has replaced the stored one
-	DropTimer                       // Action.Timer is not needed any more: a driver need not wake for it
-	NewPeers                        // the membership has changed Node.Peers
-	Notify                          // the node now thinks that Action.Peer has Action.State
+	Send         ActionKind = iota + 1 // put Action.Packet on the link to Action.Peer, if it is up
+	Deliver                            // Action.Packet brought a new message: inform whoever waits for it
+	SetTimer                           // from Action.At on, call Step with TimerFired and Action.Timer
+	Conflict                           // Action.Peer sent another text for a key; that of Action.Packet stays
+	Replace                            // the same, and that text has replaced the stored one
+	DropTimer                          // Action.Timer is not needed any more: a driver need not wake for it
+	NewPeers                           // the membership has changed Node.Peers
+	Notify                             // the node now thinks that Action.Peer has Action.State
+	StateChanged                       // Action.Packet.Control.State was merged; Action.Peer is as in Deliver
 )
 
 // Action is one thing that the driver has to do. The order in which Step returns actions counts.
@@ -70,6 +80,8 @@ const (
 	timerGraft                        // Plumtree: an announced message is overdue
 	timerForget                       // messages have become too old, see Limits.Retain
 	timerLinger                       // packets have waited long enough, see linger.go
+	timerShare                        // the next cycle of the shared state
+	timerPull                         // a part of the shared state is overdue
 
 	timerPeriod    // the next cycle of a membership; all timers from here on are its own
 	timerProbe     // SWIM: the answer to a probe is overdue

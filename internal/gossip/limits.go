@@ -11,12 +11,13 @@ import (
 // Limits bound what a node keeps, wherever it comes from. A field that is 0 bounds nothing.
 type Limits struct {
 	Text   int           // bytes of a text from a peer
-	Store  int64         // see Store.Bytes
+	Store  int64         // see Store.Bytes; the shared state may take as much again
 	Retain time.Duration // the age at which messages are forgotten; the same at all nodes
 	Nodes  int           // the size of the network, for MaxPath and Founders; the same at all nodes
+	Grace  time.Duration // see SharedConfig.Grace
 }
 
-// ErrFull is the error for a published text for which the store has no room.
+// ErrFull is the error for a published text or a write for which there is no room.
 var ErrFull = errors.New("no room for the message")
 
 // limits are the Limits, with what a node has to remember because of them.

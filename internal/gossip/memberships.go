@@ -141,7 +141,7 @@ func (n *Node) handleAsMember(ev *Event) bool {
 		n.forgetLink(ev.Peer)
 	case ev.Kind == LinkClosed:
 		n.deliverSpares(ev.Peer) // we would not notice its death any more
-	case ev.Kind != Receive || ev.Packet == nil:
+	case ev.Kind != Receive || ev.Packet == nil || ev.Packet.Kind.Carries() == StateContent:
 		return false
 	case ev.Packet.Kind.OfMembership():
 		m.receive(n, ev.Peer, ev.Packet.Kind, ev.Packet.Control.Members)

@@ -54,7 +54,7 @@ type Node struct {
 // New returns a node without messages. The node assumes that the links to all its peers are up.
 func New(cfg Config) (*Node, error) {
 	shared, err := NewShared(SharedConfig{MaxNodes: cfg.MaxNodes, Protocol: cfg.Protocol, Rand: cfg.Rand,
-		Founders: cfg.Limits.Nodes})
+		Founders: cfg.Limits.Nodes, Grace: cfg.Limits.Grace})
 	if err != nil {
 		return nil, fmt.Errorf("node %d: %w", cfg.ID, err)
 	}
@@ -76,11 +76,18 @@ func (n *Node) Paths() *PathAllocator { return &n.store.shared.paths }
 // Leaving reports whether the node still hands its messages to its peers because of a Leave. It ends
 // when at least one peer, and every peer with a link, has all of them. A driver that cannot wait so
 // long may stop the node; messages that only this node has are then lost.
-func (n *Node) Leaving() bool { return n.sessions != nil && n.sessions.leaving(n) }
+// The same goes for the shared state, of which one peer is enough.
+func (n *Node) Leaving() bool {
+	if n.sessions == nil {
+		return false
+	}
+	return n.sessions.leaving(n) || n.sessions.leaveRequested && n.peers.Len() > 0 && !n.stateHandedOn()
+}
 
-// HandedOn reports whether at least one peer has all messages of the node, as found out since the Leave.
+// HandedOn reports whether at least one peer has all messages of the node, and one its shared state, as found
+// out since the Leave.
 func (n *Node) HandedOn() bool {
-	return n.store.Len() == 0 || n.sessions != nil && n.sessions.handedOn
+	return (n.store.Len() == 0 || n.sessions != nil && n.sessions.handedOn) && n.stateHandedOn()
 }
 
 // Active reports whether the node will still send something that may be new to another node, even if nothing
@@ -97,8 +104,9 @@ func pushes(protocol protocolState) bool {
 }
 
 // Step handles one event, at the given time since the Unix epoch, and appends to actions what the
-// driver has to do. It refuses a text or a relay limit that no message can have, a text for which there
-// is no room (ErrFull), and an event without what its kind needs. Packets must have passed Check.
+// driver has to do. It refuses a text or a relay limit that no message can have, a write that the state
+// cannot take, a text or a write for which there is no room (ErrFull), and an event without what its kind
+// needs. Packets must have passed Check.
 func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, error) {
 	shared := n.store.shared
 	shared.now, shared.actions = now, actions
@@ -141,6 +149,9 @@ func (n *Node) handle(ev *Event) error {
 	case Start:
 		n.protocol.start(n)
 		n.forgetOld()
+		if s := n.sharing(); s != nil { // from RestoreState
+			s.offerNews(n, 0)
+		}
 	case Publish:
 		if err := checkPublished(ev.Text, ev.Relays); err != nil {
 			return err
@@ -166,18 +177,29 @@ func (n *Node) handle(ev *Event) error {
 			n.ensureSessions().timerFired(n)
 		case timerForget:
 			n.forgetOld()
+		case timerShare, timerPull:
+			n.ensureSharing().timerFired(n, ev.Timer)
 		default:
 			n.protocol.timerFired(n, ev.Timer)
 		}
 	case Leave:
 		n.deliverSpares(0)
 		n.ensureSessions().leave(n)
+		if n.HasState() {
+			n.sharing().leave(n)
+		}
 	case CatchUp:
 		n.ensureSessions().pullFrom(n, ev.Peer)
 	case ExchangeWith:
 		if p, ok := n.protocol.(exchanger); ok {
 			p.exchangeWith(n, ev.Peer)
 		}
+	case Write:
+		return n.ensureSharing().write(n, ev.Write)
+	case FetchState:
+		n.ensureSharing().fetch(n, ev.Peer)
+	case AddInput:
+		return n.addInput(ev.Amount)
 	default:
 		return fmt.Errorf("an event of unknown kind %d", ev.Kind)
 	}
@@ -185,6 +207,9 @@ func (n *Node) handle(ev *Event) error {
 }
 
 func (n *Node) linkChanged(kind EventKind, peer NodeID) {
+	if s := n.sharing(); s != nil {
+		s.linkChanged(n, kind, peer)
+	}
 	switch kind {
 	case LinkUp:
 		n.protocol.linkChanged(n, peer, true)
@@ -268,6 +293,8 @@ func (n *Node) dispatch(from NodeID, p *Packet) {
 		if !n.protocol.repaired(n, i) {
 			n.ensureSessions().schedulePoke(n, from)
 		}
+	case p.Kind.Carries() == StateContent:
+		n.ensureSharing().receive(n, from, p.Kind, p.Control.State)
 	case p.Kind != Poke:
 		n.protocol.receive(n, from, p)
 	case n.guaranteesDelivery && p.Number == Dropped:
@@ -352,8 +379,11 @@ func (n *Node) Check(from NodeID, p Packet) error {
 	case SumWeightContent, ValueContent:
 		return p.SumWeight.check()
 	}
-	if p.Control == nil {
+	if p.Control == nil || p.Kind.Carries() == StateContent && p.Control.State == nil {
 		return errNoContent
+	}
+	if p.Kind.Carries() == StateContent {
+		return p.Control.State.Check()
 	}
 	if p.Kind.OfMembership() {
 		return n.checkMembers(from, p.Control.Members)

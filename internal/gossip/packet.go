@@ -17,6 +17,9 @@ const (
 	Push                           // push-sum: half of the sender's sum and weight
 	Exchange                       // averaging: the sender's value; a Correct with the same Number replies
 	Correct                        // averaging: what the receiver has to add to its value
+	Offer                          // shared state: the sender's hash
+	Pull                           // shared state: the sender's digest; a Delta replies
+	Delta                          // shared state: entries that the receiver lacks
 
 	// Of memberships; List and Number are those of the MemberPacket.
 	Shuffle     // some members, the first of which wants others back; Number: hops still to walk
@@ -53,6 +56,9 @@ var packetKinds = [...]struct {
 	Push:     {"push", "/PUSH", SumWeightContent},
 	Exchange: {"exchange", "/EXCHANGE", ValueContent},
 	Correct:  {"correction", "/CORRECT", ValueContent},
+	Offer:    {"offer", "/OFFER", StateContent},
+	Pull:     {"pull", "/PULL", StateContent},
+	Delta:    {"delta", "/DELTA", StateContent},
 
 	Shuffle:     {"shuffle", "/SHUFFLE", MembersContent},
 	Shuffled:    {"shuffled", "/SHUFFLED", MembersContent},
@@ -82,6 +88,7 @@ const (
 	SumWeightContent                // SumWeight
 	ValueContent                    // SumWeight.Sum, Number
 	MembersContent                  // Control.Members
+	StateContent                    // Control.State
 )
 
 // PacketKinds returns all kinds.
@@ -123,8 +130,8 @@ func (k PacketKind) Aggregates() bool {
 	return k.Carries() == SumWeightContent || k.Carries() == ValueContent
 }
 
-// Packet is what a node sends over a link at once. Content says which fields a kind uses. New content goes into
-// Control.
+// Packet is what a node sends over a link at once. Content says which fields a kind uses. New content goes
+// into Control.
 type Packet struct {
 	Kind      PacketKind
 	Relays    uint8  // relay limit, 1 to MaxRelays
@@ -158,6 +165,7 @@ type Control struct {
 	Notices []Notice
 	Sync    SyncPacket
 	Members *MemberPacket
+	State   *StatePacket
 }
 
 // Notice says something about one message.

@@ -87,10 +87,13 @@ func (p *pushSum) timerFired(n *Node, timer Timer) {
 }
 
 func (p *pushSum) receive(n *Node, _ NodeID, packet *Packet) {
-	if packet.Kind != Push {
-		return
+	if packet.Kind == Push {
+		p.addMass(n, packet.SumWeight)
 	}
-	held := SumWeight{Sum: p.held.Sum + packet.SumWeight.Sum, Weight: p.held.Weight + packet.SumWeight.Weight}
+}
+
+func (p *pushSum) addMass(n *Node, s SumWeight) {
+	held := SumWeight{Sum: p.held.Sum + s.Sum, Weight: p.held.Weight + s.Weight}
 	if held.check() != nil {
 		return // no real values add up to this
 	}

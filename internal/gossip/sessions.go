@@ -23,6 +23,8 @@ type sessions struct {
 	replyTime      time.Duration // how long replies took lately; 0 before the first
 	leaveRequested bool          // a Leave event came
 	handedOn       bool          // since then, a peer was found to have all messages of the node
+
+	sharing *sharing // nil without shared state; it is here because a Node has no room for it
 }
 
 // pendingPoke is a planned Poke: a peer sent new messages unasked, and our other peers must learn of them.

@@ -30,6 +30,9 @@ type SharedConfig struct {
 	Protocol *Protocol // nil means the default protocol with its defaults
 	Founders int       // nodes 1 to this started the network, so they are known to exist; 0: all
 
+	Grace  time.Duration // how long deletions in the shared state are remembered; 0 means DefaultGrace
+	Budget int           // bytes of a Delta; 0 means DefaultBudget
+
 	// Rand is the only source of randomness.
 	Rand *rand.Rand
 

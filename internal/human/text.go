@@ -96,6 +96,14 @@ func Excerpt(text string, limit int) string {
 	return string([]rune(text)[:limit]) + "…"
 }
 
+// KeyValue says in short what a key of the shared state reads as. Without a kind it has no value.
+func KeyValue(key, kind, value string) string {
+	if kind == "" {
+		return Excerpt(key, 24) + " deleted"
+	}
+	return Excerpt(key, 24) + " = " + Excerpt(value, 24)
+}
+
 // JSONLine returns v as one line of JSON. Characters that could act on a terminal are written as \uXXXX; they
 // occur only in strings.
 func JSONLine(v any) ([]byte, error) {

@@ -91,7 +91,7 @@ func (s *state) askAllToKeep(c *confirmation, request []byte) {
 
 // askToKeep sends the request to a peer, and reports false if no answer can be expected. p may be nil.
 func (s *state) askToKeep(p *peer, c *confirmation, request []byte) bool {
-	if p == nil || p.link == nil || p.Loss == 1 {
+	if !p.isReachable() {
 		return false
 	}
 	l := p.link

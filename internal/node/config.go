@@ -27,6 +27,7 @@ type Config struct {
 	Version  string
 	Protocol *gossip.Protocol // the protocol with its parameters; nil means the default
 	Value    *float64         // the start value of this node in an aggregation; nil means the id
+	Tags     []string         // NAME=VALUE without blanks, ascending
 	Seed     uint64           // of the protocol's random choices; 0 means a random one
 	MaxNodes int              // see gossip.Config
 	Log      *slog.Logger
@@ -49,6 +50,8 @@ type Config struct {
 	Nodes int
 	// Retain is the age at which messages are forgotten; 0 means never.
 	Retain time.Duration
+	// Grace is how long deletions in the shared state are remembered; 0 means gossip.DefaultGrace.
+	Grace time.Duration
 	// TextLimit is the size of the largest text that the node accepts, in bytes.
 	TextLimit int
 	// StoreLimit bounds the stored messages, in bytes as estimated by gossip.Store. A full node refuses
@@ -122,18 +125,17 @@ func (c Config) newCore(peers gossip.Peers) (*gossip.Node, error) {
 		return nil, fmt.Errorf("pairs are drawn for it (%s), and for nodes of their own nobody does that",
 			pairing)
 	}
-	value := float64(c.ID)
-	if c.Value != nil {
-		value = *c.Value
-	}
 	seed := cmp.Or(c.Seed, rand.Uint64())
 	return gossip.New(gossip.Config{
 		ID:    gossip.NodeID(max(c.ID, 0)), // gossip.New refuses 0
-		Peers: peers, MaxNodes: c.MaxNodes, Protocol: c.Protocol, Value: value,
-		Limits: gossip.Limits{Text: c.TextLimit, Store: c.StoreLimit, Retain: c.Retain, Nodes: c.Nodes},
-		Rand:   rand.New(rand.NewPCG(seed, uint64(c.ID))),
+		Peers: peers, MaxNodes: c.MaxNodes, Protocol: c.Protocol, Value: c.value(),
+		Limits: gossip.Limits{Text: c.TextLimit, Store: c.StoreLimit, Retain: c.Retain, Nodes: c.Nodes,
+			Grace: c.Grace},
+		Rand: rand.New(rand.NewPCG(seed, uint64(c.ID))),
 	})
 }
+
+func (c Config) value() float64 { return *cmp.Or(c.Value, new(float64(c.ID))) }
 
 func (c Config) hasMembership() bool { return c.Protocol != nil && c.Protocol.HasMembership() }
 

@@ -3,13 +3,16 @@ package node
 import (
 	"bytes"
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
+	"math"
 	"os"
 	"strconv"
 	"time"
 
+	"gossip/internal/crdt"
 	"gossip/internal/gossip"
 	"gossip/internal/journal"
 	"gossip/internal/wire"
@@ -28,7 +31,7 @@ func (c Config) checkJournal() error {
 	return cmp.Or(err, file.Close())
 }
 
-// openJournal opens the journal of a durable node, and gives the core its messages.
+// openJournal opens the journal of a durable node, and gives the core its messages and its state.
 func (s *state) openJournal() (err error) {
 	path := journal.Path(s.cfg.DurableDir, s.cfg.ID)
 	if s.journal, s.damage, err = journal.Open(path, s.restore); err != nil {
@@ -49,8 +52,36 @@ func journalRecord(m *gossip.Message, relays uint8, first gossip.Arrival) []byte
 	return wire.AppendPacket(append(b, ' '), p)
 }
 
-// restore gives the core the message of a journalRecord.
+// journalDelta is the record of a change of the shared state.
+type journalDelta struct {
+	Number int `json:"number"` // from 1
+	crdt.Delta
+}
+
+func stateRecord(number int, d crdt.Delta) []byte {
+	return wire.AppendJSON(nil, journalDelta{number, d})
+}
+
+// restoreState stops at the first record that is missing. Each delta builds on those before it: with a gap
+// the node would take the missing entries for deleted.
+func (s *state) restoreState(record []byte) error {
+	var d journalDelta
+	if err := cmp.Or(json.Unmarshal(record, &d), d.Check()); err != nil {
+		return err
+	}
+	if d.Number != s.stateRecords+1 {
+		return errors.New("a record before it is missing")
+	}
+	s.stateRecords++
+	s.core.RestoreState(s.clock.now, d.Delta)
+	return nil
+}
+
+// restore gives the core the content of a journalRecord or a stateRecord.
 func (s *state) restore(record []byte) error {
+	if bytes.HasPrefix(record, []byte("{")) {
+		return s.restoreState(record)
+	}
 	digits, payload, _ := bytes.Cut(record, []byte(" "+wire.VerbRelay+":"))
 	at, err := strconv.ParseInt(string(digits), 10, 64)
 	if err != nil {
@@ -85,7 +116,13 @@ func (s *state) flushJournal() {
 }
 
 func (s *state) rewriteJournal() {
+	stateRecords := 0
 	err := s.journal.Rewrite(func(yield func([]byte) bool) {
+		if replica := s.core.State(); replica != nil {
+			if stateRecords++; !yield(stateRecord(1, replica.Delta(nil, math.MaxInt))) {
+				return
+			}
+		}
 		for _, r := range s.core.Store().From(0) {
 			if !yield(journalRecord(r.Message, r.Relays, r.Arrivals[0])) {
 				return
@@ -103,5 +140,5 @@ func (s *state) rewriteJournal() {
 		s.nextRewrite = s.clock.now + 10*time.Second
 		return
 	}
-	s.rewrittenSize = s.journal.Size()
+	s.rewrittenSize, s.stateRecords = s.journal.Size(), stateRecords
 }

@@ -43,7 +43,7 @@ func (s *state) isPeer(id gossip.NodeID) bool {
 
 func handleMembers(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
 	all := []wire.Member{{ID: n.cfg.ID, Addr: n.cfg.Addr, State: gossip.Alive.String(), Cause: "itself",
-		SinceNS: n.started.UnixNano()}}
+		SinceNS: n.started.UnixNano(), Tags: n.cfg.Tags}}
 	n.do(func(s *state) {
 		for _, m := range s.members() {
 			member := wire.Member{
@@ -52,6 +52,9 @@ func handleMembers(_ context.Context, n *Node, _ []byte, out *bufio.Writer) erro
 			}
 			if s.cfg.Protocol.Membership().FullView {
 				member.Incarnation = m.Number
+			}
+			if !m.State.Gone() {
+				member.Tags = s.tagsOf(member.ID)
 			}
 			all = append(all, member)
 		}

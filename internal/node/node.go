@@ -136,6 +136,7 @@ func (n *Node) start(s *state) {
 	for _, p := range static {
 		n.expectLink(s, p)
 	}
+	s.announceTags()
 }
 
 // do calls f with the state, under the lock, and then ends the waits that f satisfied. f must not block.
@@ -233,7 +234,7 @@ func (s *state) leave(whole bool) {
 			p.link.out.releaseAll()
 		}
 	}
-	if again || whole || s.core.Store().Bytes() == 0 {
+	if again || whole || s.core.Store().Bytes() == 0 && !s.core.HasState() {
 		return
 	}
 	s.step(gossip.Event{Kind: gossip.Leave})

@@ -24,6 +24,9 @@ type peer struct {
 	since   time.Duration      // when its link came up or went down
 }
 
+// isReachable reports whether packets to the peer can arrive. p may be nil.
+func (p *peer) isReachable() bool { return p != nil && p.link != nil && p.Loss < 1 }
+
 // peerList implements gossip.Peers and gossip.Weights.
 type peerList []*peer
 

@@ -43,6 +43,10 @@ type state struct {
 	rewrittenSize int64            // of the journal, when it was last rewritten
 	nextRewrite   time.Duration    // the earliest time after one that failed
 
+	stateRecords int  // records of the shared state in the journal
+	hasAsked     bool // peers for the shared state
+	gaveUpFetch  bool // see fetchState
+
 	started  bool // the core had its Start
 	draining bool
 
@@ -157,12 +161,12 @@ func (s *state) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
 }
 
 // step passes an event to the core and carries out its actions. It returns the first message that was
-// delivered, nil if there was none. Only a client's message can cause an error.
+// delivered, nil if there was none. Only a client's request can cause an error.
 func (s *state) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 	if s.actions, err = s.core.Step(s.clock.now, ev, s.actions[:0]); err != nil {
 		return nil, err
 	}
-	hasNewPeers := false
+	hasNewPeers, hasNewState := false, false
 	for i := range s.actions {
 		a := &s.actions[i]
 		switch a.Kind {
@@ -184,12 +188,21 @@ func (s *state) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 			s.noteMember(a)
 		case gossip.NewPeers:
 			hasNewPeers = true
+		case gossip.StateChanged:
+			s.noteState(a)
+			hasNewState = a.Peer != 0
 		}
 	}
 	clear(s.actions) // so that they keep no path in memory
 	s.encoded = gossip.Packet{}
 	if hasNewPeers {
 		s.followPeers()
+	}
+	if hasNewState {
+		s.announceTags()
+	}
+	if s.protocol.Aggregates {
+		s.reportEstimate()
 	}
 	return delivered, nil
 }

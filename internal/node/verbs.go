@@ -44,6 +44,9 @@ var verbs = []handler{
 	{verb: wire.VerbDeliveries, run: handleDeliveries},
 	{verb: wire.VerbMembers, run: handleMembers},
 	{verb: wire.VerbSample, run: handleSample},
+	{verb: wire.VerbWrite, run: inJSON(writeState), waits: true},
+	{verb: wire.VerbRead, run: inJSON(readState), waits: true},
+	{verb: wire.VerbInput, run: inJSON(setInput)},
 	{verb: wire.VerbStop, run: handleStop},
 }
 

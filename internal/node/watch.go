@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"sync"
 	"time"
@@ -21,6 +22,8 @@ const (
 type watcher struct {
 	query wire.WatchRequest
 	wake  chan struct{} // capacity 1: events wait; closed when no more will come
+
+	estimate *float64 // the last one that it was told; Node.mu guards it
 
 	mu     sync.Mutex
 	lines  []byte     // the events that wait
@@ -70,6 +73,19 @@ func (w *watcher) delivered(node int, now time.Duration, a *gossip.Action) {
 func (s *state) reportLink(peer gossip.NodeID, state string) {
 	e := wire.Event{Event: wire.LinkEvent, Peer: int(peer), Link: state}
 	s.report(e, func(q wire.WatchRequest) bool { return q.Links })
+}
+
+// reportEstimate tells watchers of an estimate that has changed in its first six digits.
+func (s *state) reportEstimate() {
+	now, exists := s.core.Estimate()
+	for _, w := range s.watchers {
+		isNew := w.estimate == nil || math.Abs(now-*w.estimate) > 1e-6*math.Abs(now)+1e-12
+		if exists && isNew && w.query.Estimates {
+			w.estimate = new(now)
+			w.add(wire.Event{Event: wire.EstimateEvent, Node: s.cfg.ID, TimeNS: int64(s.clock.now),
+				Estimate: w.estimate})
+		}
+	}
 }
 
 // report passes an event of this moment to the watchers that want it.
@@ -126,6 +142,7 @@ func (s *state) subscribe(w *watcher) error {
 			s.cfg.ID, maxWatchers)
 	}
 	s.watchers = append(s.watchers, w)
+	s.reportEstimate()
 	return nil
 }
 

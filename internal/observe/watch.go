@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -69,6 +70,13 @@ func (e Event) text(p human.Painter) string {
 			Why(e.Cause, e.From))
 	case wire.ViewEvent:
 		return "has peers " + cmp.Or(human.Ranges(e.Peers), "no more")
+	case wire.StateEvent:
+		if e.From == 0 {
+			return human.Printable(human.KeyValue(e.Key, e.Kind, e.Value)) + ", written here"
+		}
+		return human.Printable(human.KeyValue(e.Key, e.Kind, e.Value)) + ", from " + p.Number(e.From)
+	case wire.EstimateEvent:
+		return fmt.Sprintf("estimates %.6g", *cmp.Or(e.Estimate, new(math.NaN())))
 	case wire.MissedEvent:
 		return fmt.Sprintf("missed %s: this watch was too slow", human.Count(e.Missed, "event"))
 	case nodeEvent:

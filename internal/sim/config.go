@@ -25,6 +25,10 @@ type Config struct {
 	Messages []Message      // ascending by At; none for aggregation
 	Faults   fault.Timeline // ascending by At; with node ids 1 to n
 
+	Writes []Write       // to the shared state, in any order
+	Grace  time.Duration // see gossip.SharedConfig
+	Budget int           // likewise
+
 	// Warmup is how many of the first messages are left out of all metrics except end_time and events.
 	// Plumtree builds its tree with them. What is sent of them after the next message was published counts.
 	Warmup int
@@ -93,7 +97,7 @@ const (
 	Covered   End = "covered"   // every living node has all messages that any living node has
 	Converged End = "converged" // the estimates are as exact as Config.Error or the protocol demands
 	Settled   End = "settled"   // no estimate changes any more, but not all are as exact as Config.Error
-	Stuck     End = "stuck"     // no node that still spreads a message can reach a peer that lacks it
+	Stuck     End = "stuck"     // no node that still spreads something can reach a peer that lacks it
 	Expired   End = "until"     // Until is over
 )
 
@@ -115,6 +119,11 @@ func (c Config) Validate() error {
 				i+1, m.Relays, gossip.MaxRelays)
 		case m.At < 0 || i > 0 && m.At < c.Messages[i-1].At:
 			return fmt.Errorf("message %d comes before the one before it", i+1)
+		}
+	}
+	for i, w := range c.Writes {
+		if err := w.Check(n); err != nil {
+			return fmt.Errorf("write %d: %w", i+1, err)
 		}
 	}
 	if c.Warmup != 0 && (c.Warmup < 0 || c.Warmup >= len(c.Messages)) {

@@ -61,7 +61,7 @@ func (e *estimates) endRound(s *simulation) End {
 		s.queue.push(event{at: int64(e.rounds+1) * e.roundLength, from: fromClock})
 	}
 	switch {
-	case s.pending():
+	case s.pending(), s.stateSpreads():
 		return ""
 	case s.cfg.Error == 0 && e.allSettled(s):
 		return Converged

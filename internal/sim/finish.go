@@ -36,6 +36,9 @@ func (s *simulation) setMetrics(r *Result) {
 	if s.members.on {
 		s.setMemberMetrics(r)
 	}
+	if len(s.cfg.Writes) > 0 {
+		s.setStateMetrics(r)
+	}
 	if len(t.messages) > 0 {
 		r.Set("batches", float64(t.payload.packets+t.control.packets-t.joinedBatch))
 		s.setSpreadMetrics(r)

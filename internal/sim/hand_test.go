@@ -353,8 +353,8 @@ func TestEveryMetricIsPossibleWhereItIs(t *testing.T) {
 		r := run(t, cfg)
 		for _, m := range Metrics() {
 			_, measured := r.Value(m.Name)
-			assert.Equal(t, measured, m.Possible(info, n) && !m.NeedsZones() && !m.NeedsMembership(),
-				"%s of %s", m.Name, info.Name)
+			needsMore := m.NeedsZones() || m.NeedsMembership() || m.NeedsWrites()
+			assert.Equal(t, measured, m.Possible(info, n) && !needsMore, "%s of %s", m.Name, info.Name)
 		}
 	}
 	r := run(t, Config{

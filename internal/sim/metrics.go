@@ -27,10 +27,14 @@ const (
 	aggregation        // protocols that aggregate
 	bytesCounted       // all runs except aggregation from skipBytesFrom nodes on
 	membership         // runs with a membership
+	sharedState        // runs with writes
 )
 
 // NeedsMembership reports whether only runs with a membership can have the metric.
 func (m Metric) NeedsMembership() bool { return m.scope == membership }
+
+// NeedsWrites reports whether only runs with writes can have the metric.
+func (m Metric) NeedsWrites() bool { return m.scope == sharedState }
 
 // Possible reports whether runs of a protocol with this many nodes can have the metric. A run may still
 // lack it.
@@ -74,7 +78,7 @@ var metrics = [...]Metric{
 	{"t_last", "time", "until the last delivery", demers, spreading,
 		"time from the origin to the last delivery"},
 	{"t_50", "time", "until half of the nodes have it", common, spreading,
-		"time until half of the living nodes had the message"},
+		"time until half of the living nodes had it"},
 	{"t_90", "time", "until 90% of the nodes have it", common, spreading, "time until 90 % of them had it"},
 	{"t_99", "time", "until 99% of the nodes have it", common, spreading, "time until 99 % of them had it"},
 	{"t_100", "time", "until every node has it", common, spreading, "time until all of them had it"},
@@ -118,7 +122,7 @@ var metrics = [...]Metric{
 		"aggregation: the error of the sum over nodes, packets on their way and packets lost, as a part of " +
 			"the sum of the sizes of all values; none where all are 0"},
 	{"rounds", "rounds", "rounds until the end", "Kempe et al. 2003", aggregation,
-		"aggregation: rounds, or cycles of a node, until the end"},
+		"aggregation: rounds or cycles until the end"},
 	{"detect_first", "time", "until a crash is first noticed", swim, membership,
 		"membership: time from a crash until some node suspects it or knows it; mean over those noticed"},
 	{"detect_dead", "time", "until a crashed node is declared dead", swim, membership,
@@ -147,6 +151,10 @@ var metrics = [...]Metric{
 		"membership: living peers of a node that do not have it as a peer"},
 	{"passive_view", "nodes", "size of the passive view", common, membership,
 		"membership: members of a partial view that are no peers, on average"},
+	{"agreement", "fraction", "nodes that have the same state", common, sharedState,
+		"--write: largest part with one state"},
+	{"t_agree", "time", "from the last write until all agree", common, sharedState,
+		"--write: last write until all agree"},
 	{"events", "steps", "steps of all nodes", common, always, "steps that the cores of all nodes took"},
 }
 

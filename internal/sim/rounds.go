@@ -97,7 +97,7 @@ func (r *rounds) listFor(kind gossip.PacketKind) *blocks[packetInFlight] {
 	switch {
 	case r.phase == phaseContacts && (kind == gossip.Exchange || kind == gossip.Correct):
 		to = &r.exchanges
-	case r.phase == phaseContacts && kind.Payload():
+	case r.phase == phaseContacts && (kind.Payload() || kind == gossip.Delta):
 		to = &r.messages
 	case r.phase == phaseContacts:
 		to = &r.control

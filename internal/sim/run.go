@@ -109,6 +109,8 @@ func (s *simulation) arrive(e *event) {
 // all living nodes have all messages.
 func (s *simulation) isOver() bool {
 	switch {
+	case s.stateSpreads():
+		return false
 	case s.members.on:
 		return s.membersAreDone()
 	case s.pending() || s.estimates.aggregates:
@@ -120,7 +122,8 @@ func (s *simulation) isOver() bool {
 			(s.active.count == 0 || s.now >= s.active.nextCheck && s.noneReachable())
 	}
 	unnoticedFault := len(s.faults.active) > 0 || s.faults.breakCount > 0 && !s.faults.standingLinks
-	return unnoticedFault && s.tally.copiesInFlight == 0 && s.tally.covered() && !s.copiesLinger()
+	neverRests := unnoticedFault || len(s.cfg.Writes) > 0
+	return neverRests && s.tally.copiesInFlight == 0 && s.tally.covered() && !s.copiesLinger()
 }
 
 // copiesLinger reports whether a living node holds copies back. It is for protocols that only react.

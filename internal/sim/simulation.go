@@ -32,6 +32,7 @@ type simulation struct {
 	estimates     estimates
 	rounds        rounds
 	members       members
+	sharing       sharing
 	prefetchSum   int // keeps the compiler from removing the reads of prefetch
 }
 
@@ -42,7 +43,7 @@ type carrier interface {
 
 // Values of event.from for events that no node caused. They are larger than any index of a node.
 const (
-	fromClient   = gossip.MaxNodeID + iota // event.index is that of the message
+	fromClient   = gossip.MaxNodeID + iota // event.index is that of the message; those of the writes follow
 	fromTimeline                           // event.index is that of the change
 	fromClock                              // a round of aggregation is over
 )
@@ -53,7 +54,7 @@ const epochStart = 1_700_000_000 * time.Second
 
 // prepare sets up a run. It reuses the memory of the last one.
 func (s *simulation) prepare(ctx context.Context, cfg Config) error {
-	s.cfg, s.n, s.now = cfg, cfg.Graph.Len(), 0
+	s.cfg, s.n, s.now, s.sharing = cfg, cfg.Graph.Len(), 0, sharing{}
 	length := RoundLength(cfg.Protocol)
 	s.epoch = (epochStart + length - 1) / length * length // a multiple of the round length
 	s.queue.reset()
@@ -80,7 +81,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	s.nodeRandom = rand.NewPCG(cfg.Seed, streamNodes)
 	s.shared, err = gossip.NewShared(gossip.SharedConfig{
 		MaxNodes: s.n, Protocol: cfg.Protocol, Rand: rand.New(s.nodeRandom), PathsKept: pathsKept(cfg, s.n),
-		AcceptsContact: acceptsContact, HuntLimit: cfg.Rounds.Hunt,
+		AcceptsContact: acceptsContact, HuntLimit: cfg.Rounds.Hunt, Grace: cfg.Grace, Budget: cfg.Budget,
 	})
 	if err != nil {
 		return err
@@ -144,6 +145,10 @@ func (s *simulation) start(ctx context.Context) error {
 	for i, m := range s.cfg.Messages {
 		s.queue.push(event{at: int64(m.At), from: fromClient, to: uint32(m.Origin - 1), index: int32(i)})
 	}
+	for i, w := range s.cfg.Writes {
+		index := int32(len(s.cfg.Messages) + i)
+		s.queue.push(event{at: int64(w.At), from: fromClient, to: uint32(w.Node - 1), index: index})
+	}
 	for i := range s.nodes {
 		if i%contextCheckEvery == 0 && ctx.Err() != nil {
 			return ctx.Err()
@@ -157,8 +162,9 @@ func (s *simulation) start(ctx context.Context) error {
 func (s *simulation) step(i uint32, ev gossip.Event) {
 	node := &s.nodes[i]
 	var err error
-	if s.actions, err = node.Step(s.epoch+time.Duration(s.now), ev, s.actions[:0]); err != nil {
-		panic("sim: " + err.Error()) // Validate has checked all input
+	s.actions, err = node.Step(s.epoch+time.Duration(s.now), ev, s.actions[:0])
+	if err != nil && ev.Kind != gossip.Write {
+		panic("sim: " + err.Error()) // Validate has checked all other input
 	}
 	s.tally.events++
 	s.packets.startStep()
@@ -176,6 +182,8 @@ func (s *simulation) step(i uint32, ev gossip.Event) {
 			s.observeView(i)
 		case gossip.Notify:
 			s.noteMember(i, a)
+		case gossip.StateChanged:
+			s.noteState(i, a)
 		}
 	}
 	if s.active.counted {
@@ -243,11 +251,15 @@ func (s *simulation) deliver(i uint32, a *gossip.Action) {
 	s.observe(Delivered, i, uint32(a.Peer)-1, &a.Packet)
 }
 
-// publish passes a message from a client to a node. A dead node does not accept it, and a
+// publish passes a message or a write from a client to a node. A dead node does not accept it, and a
 // paused one only when it goes on.
 func (s *simulation) publish(i uint32, index int) {
 	if s.faults.isPaused(i) && !s.faults.silent(i) {
 		s.faults.wait(event{from: fromClient, to: i, index: int32(index)})
+		return
+	}
+	if index >= len(s.cfg.Messages) {
+		s.write(i, &s.cfg.Writes[index-len(s.cfg.Messages)])
 		return
 	}
 	m := &s.cfg.Messages[index]
@@ -296,9 +308,10 @@ func (s *simulation) observe(kind RecordKind, node, peer uint32, p *gossip.Packe
 	s.cfg.Observer.Observe(r)
 }
 
-// pending reports whether a fault or a message is still to come.
+// pending reports whether a fault, a message or a write is still to come.
 func (s *simulation) pending() bool {
-	return s.faults.applied < len(s.cfg.Faults) || s.tally.published < len(s.cfg.Messages)
+	return s.faults.applied < len(s.cfg.Faults) || s.tally.published < len(s.cfg.Messages) ||
+		s.sharing.offered < len(s.cfg.Writes)
 }
 
 // passThroughWire encodes and decodes a packet as real nodes do. Tests notice if the line protocol loses

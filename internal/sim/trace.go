@@ -36,6 +36,7 @@ const (
 	Doubled                             // Packet from Node to Peer will arrive twice
 	ViewChanged                         // the membership of Node has chosen Peers
 	MemberChanged                       // Node now thinks that Peer has State, because of Cause
+	KeyChanged                          // a key has Value at Node now, by Peer (0: a client)
 )
 
 // Record is one thing that happened. Only the fields that its kind mentions are set.
@@ -48,6 +49,7 @@ type Record struct {
 	Peers  gossip.Peers // valid only during Observe
 	State  gossip.MemberState
 	Cause  gossip.Cause
+	Value  *KeyValue
 }
 
 // A trace describes one run as JSON lines: a header, a line for each Record, and an end. It is the same on
@@ -144,6 +146,7 @@ var eventNames = [...]string{
 	Published: "published", Sent: "sent", Lost: "lost", Received: "received", Doubled: "doubled",
 	Delivered: "delivered", TimerFired: "timer", LinkWentUp: "link-up", LinkWentDown: "link-down",
 	Crashed: "crashed", Restarted: "restarted", ViewChanged: "view", MemberChanged: "member",
+	KeyChanged: "key",
 }
 
 var packetKinds = gossip.PacketKinds()

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/gossip"
+	"gossip/internal/wire"
 )
 
 // traceEncoder writes records as lines. It does not allocate for each record: there may be ten million.
@@ -32,6 +33,10 @@ func (e *traceEncoder) append(b []byte, r *Record) []byte {
 		b = appendIDs(b, "peers", gossip.PeerIDs(r.Peers))
 	case r.Kind == MemberChanged:
 		b = fmt.Appendf(b, `,"peer":%d,"state":"%s","cause":"%s"`, r.Peer, r.State, r.Cause)
+	case r.Kind == KeyChanged:
+		b = fmt.Appendf(b, `,"peer":%d,"key":`, r.Peer)
+		b = fmt.Appendf(wire.AppendString(b, r.Value.Key), `,"kind":"%s","text":`, r.Value.Kind)
+		b = appendExcerpt(b, r.Value.Text)
 	case r.Kind.hasPeer():
 		b = appendField(b, "peer", int64(r.Peer))
 	}
@@ -76,6 +81,8 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 		b = appendNumber(appendNumber(b, "sum", p.SumWeight.Sum), "weight", p.SumWeight.Weight)
 	case gossip.MembersContent:
 		b = appendField(b, "members", int64(len(p.Control.Members.List)))
+	case gossip.StateContent:
+		b = appendField(b, "entries", int64(len(p.Control.State.Entries)))
 	case gossip.ValueContent:
 		b = appendNumber(b, "sum", p.SumWeight.Sum)
 	}

@@ -43,6 +43,9 @@ type TraceRecord struct {
 	Peers []gossip.NodeID `json:"peers"` // of a view
 	State string          `json:"state"` // of a member, see gossip.MemberState
 	Cause string          `json:"cause"`
+
+	Key       string `json:"key"`  // of the shared state; Text is the beginning of its value
+	ValueKind string `json:"kind"` // see crdt.Value
 }
 
 type TraceError struct {

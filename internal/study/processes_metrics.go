@@ -31,6 +31,8 @@ func UseProcesses(d *experiment.Design, runsGiven bool) error {
 			what = "links with datagrams, duplicates, a bandwidth or a latency of their own"
 		case info.Aggregates && (len(s.Faults) > 0 || s.Values.Uniform || s.Values.Listed != nil):
 			what = "faults or values for protocols that compute a mean"
+		case len(s.Writes) > 0:
+			what = "writes in a scenario: gossip set makes them in a running network"
 		case s.Settle != nil:
 			what = "time to settle: they begin when they have joined"
 		case s.Load.Warmup > 0:
@@ -60,8 +62,8 @@ func newProcesses(cfg sim.Config, program string) *processes {
 	return p
 }
 
-// TraceProcesses makes one run of an experiment in real processes of the given gossip program. It returns what
-// was run, and how each message spread.
+// TraceProcesses makes one run of an experiment in real processes of the given gossip program. It returns
+// what was run, and how each message spread.
 func TraceProcesses(ctx context.Context, d *experiment.Design, program string) (made sim.Config,
 	messages []observe.Traced, err error) {
 	if err := UseProcesses(d, false); err != nil {

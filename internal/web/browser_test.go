@@ -2,6 +2,7 @@ package web
 
 import (
 	"context"
+	"fmt"
 	"net/http/httptest"
 	"os"
 	"os/exec"
@@ -32,6 +33,7 @@ func TestThePage(t *testing.T) {
 		"two protocols on one clock":            compareProtocols,
 		"several messages":                      sendSeveral,
 		"a network with a membership mends":     mendANetwork,
+		"conflicting writes merge":              mergeWrites,
 		"a lesson":                              takeALesson,
 		"a saved page plays without the server": playASavedPage,
 	} {
@@ -40,6 +42,35 @@ func TestThePage(t *testing.T) {
 		})
 	}
 	t.Run("a real network", func(t *testing.T) { sendToRealNodes(newTab(t, ctx, realProgram(t))) })
+	t.Run("real keys and estimates", func(t *testing.T) { followRealValues(newTab(t, ctx, realProgram(t))) })
+}
+
+func mergeWrites(p tab) {
+	p.open("show=lesson&lesson=7&step=2")
+	p.wait("gossip.sides[0].recording.hasKeys")
+	holders := func(t int) []int {
+		return value[[]int](p, fmt.Sprintf("[0, 1].map((i) => gossip.sides[0].recording.holders(%d, i))", t))
+	}
+	assert.Equal(p, []int{50, 50}, holders(990_000), "each half has its own")
+	assert.Equal(p, []int{0, 100}, holders(5_000_000))
+	p.press(kb.End)
+	assert.Equal(p, "100 of 100 nodes", p.text(".count"))
+	assert.Equal(p, "drink = tea\ndrink = coffee",
+		value[string](p, `document.querySelector(".values").innerText`))
+}
+
+func followRealValues(p tab) {
+	o := p.options
+	gossipCommand(p, o, "start-network", "-n", "4", "--ports-origin", "0", "--protocol", "pushsum",
+		"--param", "interval=10ms", "--values", "uniform:50..50")
+	p.Cleanup(func() { gossipCommand(p, o, "stop-network") })
+	p.open("show=network")
+	p.wait("estimates.textContent.includes('50.0000 to 50.0000')")
+	gossipCommand(p, o, "set-input", "90")
+	p.wait("/(59.9999|60.000.) to (59.9999|60.000.)/.test(estimates.textContent)")
+	gossipCommand(p, o, "set", "drink", "tea")
+	p.wait("gossip.sides[0].recording.messages[0]?.text === 'drink = tea'")
+	p.wait("gossip.sides[0].recording.upToDate(1e9) === 4")
 }
 
 func sendToRealNodes(p tab) {

@@ -15,7 +15,8 @@ import (
 )
 
 // commands are those of the gossip program that the page may use.
-var commands = []string{"send-message", "fault", "heal", "restart-node", "add-node", "remove-node", "bench"}
+var commands = []string{"send-message", "fault", "heal", "restart-node", "add-node", "remove-node", "bench",
+	"set", "set-input"}
 
 // do lets the gossip program carry out a command line, and returns what that says for people. So a click does
 // what the command does. A fault may go on for long: then the reply only says how it began.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/gossip"
+	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -30,6 +31,8 @@ type traceRecorder struct {
 	onTheWay map[journey][]int // the indexes of packets, in the order in which they were sent
 	arrived  int               // the last packet that arrived
 	flight   int64             // how long it took; others that never arrive are shown for as long
+	held     heldValues
+	texts    []int // texts[i] is the index in Messages of message i+1 of the trace
 }
 
 // journey tells packets apart that are under way at the same time.
@@ -56,6 +59,7 @@ func readTrace(in io.Reader) (*Recording, error) {
 		return nil, err
 	}
 	r := traceRecorder{round: time.Duration(h.RoundNS), onTheWay: make(map[journey][]int), flight: 10_000}
+	r.held = make(heldValues)
 	r.Title, r.Protocol = h.Protocol, h.Protocol
 	if r.round > 0 {
 		r.Round, r.flight = roundLength, 0
@@ -100,7 +104,14 @@ func (r *traceRecorder) time(at time.Duration) int64 {
 
 func (r *traceRecorder) add(record *sim.TraceRecord) {
 	at, node, peer := r.time(record.At), int(record.Node)-1, int(record.Peer)-1
-	message := record.Message - 1
+	if record.Kind == sim.Delivered && peer < 0 {
+		r.texts = append(r.texts, len(r.Messages))
+		r.Messages = append(r.Messages, recordedMessage{record.Text, node, at, ""})
+	}
+	message := -1
+	if record.Message > 0 && record.Message <= len(r.texts) {
+		message = r.texts[record.Message-1]
+	}
 	switch record.Kind {
 	case sim.Sent, sim.Doubled:
 		kind := control
@@ -118,13 +129,18 @@ func (r *traceRecorder) add(record *sim.TraceRecord) {
 			r.Packets.Kind[i] = lost
 		}
 	case sim.Delivered:
-		if peer < 0 {
-			r.Messages = append(r.Messages, recordedMessage{record.Text, node, at})
-		} else {
+		if peer >= 0 {
 			r.Packets.Kind[r.arrived] = firstCopy
 		}
 		r.Deliveries.add(node, peer, at, record.Hop, message)
+	case sim.KeyChanged:
+		text := human.KeyValue(record.Key, record.ValueKind, record.Text)
+		message = r.addValue(r.held, node, peer, at, record.Key, text)
+		if message >= 0 && peer >= 0 && r.arrived < len(r.Packets.Kind) {
+			r.Packets.Kind[r.arrived], r.Packets.Message[r.arrived] = firstCopy, message
+		}
 	case sim.Crashed, sim.Restarted:
+		delete(r.held, node)
 		r.Changes.add(node, -1, at, record.Kind == sim.Restarted)
 	case sim.LinkWentDown, sim.LinkWentUp:
 		r.Changes.add(node, peer, at, record.Kind == sim.LinkWentUp)

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -80,7 +81,7 @@ func runStep(t *testing.T, step lessonStep) (shown, mean values) {
 	left, right := make(url.Values), make(url.Values)
 	for name, setting := range settings {
 		if own, ok := strings.CutPrefix(name, "right."); ok {
-			right[own] = setting
+			right[own] = slices.DeleteFunc(setting, func(value string) bool { return value == "" })
 			continue
 		}
 		left[name] = setting
@@ -96,11 +97,37 @@ func runStep(t *testing.T, step lessonStep) (shown, mean values) {
 		for metric, value := range report.Points[0].Runs[0].Values {
 			shown[side+metric.Name] = value
 		}
+		for text, share := range finalValues(t, design) {
+			shown[side+text], mean[side+text] = share, share
+		}
 		for name, stat := range report.Points[0].Metrics {
 			mean[side+name] = stat.Mean
 		}
 	}
 	return shown, mean
+}
+
+// finalValues returns which part of the nodes ends with each value, like "drink=tea", in the run that the
+// page shows.
+func finalValues(t *testing.T, design *experiment.Design) values {
+	shares := make(values)
+	if len(design.Points[0].Setup.Writes) == 0 {
+		return shares
+	}
+	r, err := simulate(t.Context(), design)
+	require.NoError(t, err)
+	last := make(map[int]int)
+	for i, node := range r.Deliveries.Node {
+		last[node] = r.Deliveries.Message[i]
+	}
+	holders := make([]int, len(r.Messages))
+	for _, message := range last {
+		holders[message]++
+	}
+	for i, m := range r.Messages {
+		shares[strings.ReplaceAll(m.Text, " ", "")] = float64(holders[i]) / float64(len(r.IDs))
+	}
+	return shares
 }
 
 // holds reports whether a condition is true, such as "coverage = 1 and t_last / right.t_last = 2..3".
@@ -143,4 +170,5 @@ func TestThePageGetsTheLessonsInOrder(t *testing.T) {
 	lessons := readLessons(t)
 	assert.Equal(t, "Why a line stalls", lessons[0].Title)
 	assert.Equal(t, "Rumor or certainty", lessons[5].Title)
+	assert.Equal(t, "Two writes, one key", lessons[6].Title)
 }

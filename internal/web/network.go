@@ -39,7 +39,7 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request) {
 			continue
 		}
 		clear(last)
-		(&follower{send: send, network: network, burst: newBurst()}).run(r.Context())
+		(&follower{send: send, network: network, burst: newBurst(), values: newLiveValues()}).run(r.Context())
 	}
 }
 
@@ -48,6 +48,7 @@ type follower struct {
 	send    func(kind string, value any)
 	network *cluster.Network
 	burst   burst
+	values  *liveValues
 	looked  time.Time // when the last look was over
 	resting Recording // the network at the last look, without messages
 	running int       // nodes
@@ -67,7 +68,7 @@ func (f *follower) run(ctx context.Context) {
 	defer looking.Wait()
 	defer cancel()
 	_ = observe.Watch(ctx, watched, observe.WatchOptions{ // an error means that the network has ended
-		Query: wire.WatchRequest{Deliveries: true, Members: true},
+		Query: wire.WatchRequest{Deliveries: true, Members: true, State: true, Estimates: true},
 		Begun: func(int, []int) { looking.Go(func() { f.lookAround(ctx) }) },
 		Tell:  f.note,
 		Over:  func() {},
@@ -78,6 +79,7 @@ func (f *follower) note(events []observe.Event) error {
 	if slices.ContainsFunc(events, func(e observe.Event) bool { return e.Event.Event == wire.MemberEvent }) {
 		f.membersChanged.Store(true)
 	}
+	f.values.add(events)
 	return f.burst.add(events)
 }
 
@@ -93,6 +95,12 @@ func (f *follower) lookAround(ctx context.Context) {
 			next = time.Now().Add(max(time.Second, 3*time.Since(start)))
 		}
 		f.trace(ctx)
+		if recording := f.resting; f.values.record(&recording, f.latency) {
+			f.send("recording", recording)
+		}
+		if span := f.values.span(); span != nil {
+			f.send("estimates", span)
+		}
 	}
 }
 

@@ -95,7 +95,7 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	reply := post(t, o, "/do", `["send-message", "--", "1", "-5 degrees"]`)
 	require.JSONEq(t, `"Message sent to Gossip-Node-1\n"`, reply.Body.String())
 	spread := await("recording", whatever)
-	assert.Equal(t, []recordedMessage{{"-5 degrees", 0, 0}}, spread.Messages)
+	assert.Equal(t, []recordedMessage{{"-5 degrees", 0, 0, ""}}, spread.Messages)
 	assert.Len(t, spread.Deliveries.Node, 16)
 	duplicates := slices.DeleteFunc(spread.Packets.Kind, func(k packetKind) bool { return k == firstCopy })
 	assert.Len(t, spread.Packets.From, 15+len(duplicates), "one first copy for each node but the origin")
@@ -122,7 +122,7 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	at := late.Deliveries.At
 	assert.Equal(t, []bool{true, false}, []bool{at[0] == 0, at[len(at)-1] == 0}, "only the last ones are new")
 	again := listen(t, o)("recording", whatever)
-	assert.Equal(t, []recordedMessage{{"for all", 0, 0}}, again.Messages, "what came before the page")
+	assert.Equal(t, []recordedMessage{{"for all", 0, 0, ""}}, again.Messages, "what came before the page")
 
 	reply = post(t, o, "/do", `["remove-node", "99"]`)
 	assert.Equal(t, http.StatusBadRequest, reply.Code)
@@ -171,7 +171,7 @@ func TestTracedPathsBecomeCopies(t *testing.T) {
 			{ID: 1, Arrivals: []observe.Arrival{arrival(-1, 1), arrival(9, 1, 2, 3, 1)}},
 			{ID: 3, Arrivals: []observe.Arrival{arrival(8, 1, 2, 3)}},
 		}}}, 0, time.Second)
-	assert.Equal(t, []recordedMessage{{"m", 0, 0}, {"late", 3, 4000}}, r.Messages)
+	assert.Equal(t, []recordedMessage{{"m", 0, 0, ""}, {"late", 3, 4000, ""}}, r.Messages)
 	assert.Equal(t, deliveries{[]int{0, 1, 3, 2}, []int{-1, 0, -1, 1}, []int64{0, 4000, 4000, 8000},
 		[]int{0, 1, 0, 2}, []int{0, 0, 1, 0}}, r.Deliveries)
 	assert.Equal(t, packets{[]int{0, 1, 2}, []int{1, 2, 0}, []int64{0, 4000, 8000}, []int64{4000, 8000, 9000},

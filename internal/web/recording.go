@@ -27,6 +27,7 @@ type recordedMessage struct {
 	Text   string `json:"text"`
 	Origin int    `json:"origin"`
 	At     int64  `json:"at"`
+	Key    string `json:"key,omitempty"` // it is a value of this key, see addValue
 }
 
 // packetKind says what a packet meant to its receiver.

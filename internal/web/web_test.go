@@ -36,7 +36,7 @@ func TestARunBecomesARecording(t *testing.T) {
 	assert.Len(t, r.IDs, 8)
 	assert.Len(t, r.Edges, 16)
 	assert.Len(t, r.Deliveries.Node, 8)
-	assert.Equal(t, []recordedMessage{{"m1", 0, 0}}, r.Messages)
+	assert.Equal(t, []recordedMessage{{"m1", 0, 0, ""}}, r.Messages)
 	first := 0
 	for _, kind := range r.Packets.Kind {
 		if kind == firstCopy {

@@ -60,15 +60,16 @@ func parseMembers(_ *Parser, kind gossip.PacketKind, payload []byte) (gossip.Pac
 
 // Member is what a node knows of another one.
 type Member struct {
-	ID          int    `json:"id"`
-	Addr        string `json:"addr"`
-	State       string `json:"state"`    // see gossip.MemberState
-	SinceNS     int64  `json:"since_ns"` // Unix ns
-	By          int    `json:"by"`       // who told of it; 0 if nobody did
-	Cause       string `json:"cause"`    // see gossip.Cause
-	Peer        bool   `json:"peer"`     // the protocol sends to it
-	Age         uint32 `json:"age"`      // see gossip.Node.Age
-	Incarnation uint32 `json:"incarnation,omitempty"`
+	ID          int      `json:"id"`
+	Addr        string   `json:"addr"`
+	State       string   `json:"state"`    // see gossip.MemberState
+	SinceNS     int64    `json:"since_ns"` // Unix ns
+	By          int      `json:"by"`       // who told of it; 0 if nobody did
+	Cause       string   `json:"cause"`    // see gossip.Cause
+	Peer        bool     `json:"peer"`     // the protocol sends to it
+	Age         uint32   `json:"age"`      // see gossip.Node.Age
+	Incarnation uint32   `json:"incarnation,omitempty"`
+	Tags        []string `json:"tags,omitempty"` // NAME=VALUE, ascending; none if it is dead or has left
 }
 
 // MembersReply is the reply to /MEMBERS.

@@ -27,6 +27,7 @@ var codecs = [...]codec{
 	gossip.SumWeightContent: {appendSumWeight, parseSumWeight, sumWeightSize},
 	gossip.ValueContent:     {appendValue, parseValue, valueSize},
 	gossip.MembersContent:   {appendMembers, parseMembers, membersSize},
+	gossip.StateContent:     {appendState, parseState, stateSize},
 }
 
 // AppendPacket appends a packet as one line, with its newline.

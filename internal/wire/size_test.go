@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"gossip/internal/crdt"
 	"gossip/internal/gossip"
 )
 
@@ -29,6 +30,8 @@ func packetsOf(kinds ...gossip.PacketKind) *rapid.Generator[gossip.Packet] {
 		case gossip.MembersContent:
 			p.Control = &gossip.Control{Members: &gossip.MemberPacket{
 				Number: rapid.Uint32().Draw(t, "number"), List: rapid.SliceOf(descriptors()).Draw(t, "list")}}
+		case gossip.StateContent:
+			p.Control = &gossip.Control{State: states().Draw(t, "state")}
 		case gossip.SumWeightContent:
 			p.SumWeight.Sum = numbers().Draw(t, "sum")
 			p.SumWeight.Weight = math.Abs(numbers().Draw(t, "weight"))
@@ -36,6 +39,22 @@ func packetsOf(kinds ...gossip.PacketKind) *rapid.Generator[gossip.Packet] {
 			p.SumWeight.Sum, p.Number = numbers().Draw(t, "sum"), rapid.Uint16().Draw(t, "number")
 		}
 		return p
+	})
+}
+
+func states() *rapid.Generator[*gossip.StatePacket] {
+	return rapid.Custom(func(t *rapid.T) *gossip.StatePacket {
+		owner := crdt.Owner{Node: uint32(ids().Draw(t, "node")), Born: times().Draw(t, "born")}
+		id := crdt.ID{Owner: owner, Version: rapid.Uint64Range(1, 1<<62).Draw(t, "version")}
+		write := crdt.Write{Op: crdt.AddElement, Key: "team", Value: texts().Draw(t, "element")}
+		return &gossip.StatePacket{
+			Number: rapid.Uint32().Draw(t, "number"),
+			Hash:   crdt.Hash{Entries: rapid.Uint64().Draw(t, "hash")},
+			Digest: []crdt.ID{id}, From: owner, Delta: crdt.Delta{
+				Seen:    []crdt.Seen{{ID: id, Forgotten: 1}},
+				Entries: []*crdt.Entry{{ID: id, Write: write, Time: 1, Saw: []crdt.ID{id}}},
+			},
+		}
 	})
 }
 

@@ -176,8 +176,8 @@ type AwaitReply struct {
 	Messages   int   `json:"messages"` // that the node has now; with FromNS and ToNS, those that count
 }
 
-// TraceRequest is the payload of /TRACE: an id, or a text that several messages can have. Without both it is for
-// the latest messages.
+// TraceRequest is the payload of /TRACE: an id, or a text that several messages can have. Without both it is
+// for the latest messages.
 type TraceRequest struct {
 	ID   string `json:"id,omitempty"`
 	Text string `json:"text,omitempty"`
@@ -234,6 +234,8 @@ type WatchRequest struct {
 	Links      bool `json:"links"`
 	Members    bool `json:"members,omitempty"`
 	Views      bool `json:"views,omitempty"`
+	State      bool `json:"state,omitempty"`
+	Estimates  bool `json:"estimates,omitempty"`
 }
 
 // Kinds of events.
@@ -242,6 +244,8 @@ const (
 	LinkEvent     = "link"
 	MemberEvent   = "member"
 	ViewEvent     = "view"
+	StateEvent    = "state"
+	EstimateEvent = "estimate"
 	MissedEvent   = "missed"
 )
 
@@ -252,7 +256,7 @@ type Event struct {
 	TimeNS int64  `json:"time_ns"`          // Unix ns
 	ID     string `json:"id,omitempty"`     // delivery
 	Origin int    `json:"origin,omitempty"` // delivery
-	From   int    `json:"from,omitempty"`   // delivery: the peer that sent it; 0 at the origin
+	From   int    `json:"from,omitempty"`   // delivery, state: the peer that sent it; 0 at the origin
 	Hops   int    `json:"hops,omitempty"`   // delivery
 	Repair bool   `json:"repair,omitempty"` // delivery: a reconciliation brought it
 	Peer   int    `json:"peer,omitempty"`   // link, member
@@ -261,6 +265,11 @@ type Event struct {
 	Peers  []int  `json:"peers,omitempty"`  // view: all peers, ascending
 	Link   string `json:"link,omitempty"`   // link: LinkUp or LinkDown
 	Missed int    `json:"missed,omitempty"` // missed: how many events the slow watcher missed
+
+	Key      string   `json:"key,omitempty"`      // state
+	Kind     string   `json:"kind,omitempty"`     // state: see crdt.Value; "" if the key has no value now
+	Value    string   `json:"value,omitempty"`    // state: the beginning of the value, as text
+	Estimate *float64 `json:"estimate,omitempty"` // estimate
 }
 
 // WatchReply is the reply to /WATCH. The events follow.

@@ -35,6 +35,9 @@ const (
 	VerbWatch      = "/WATCH"
 	VerbMembers    = "/MEMBERS"
 	VerbSample     = "/SAMPLE"
+	VerbWrite      = "/WRITE"
+	VerbRead       = "/READ"
+	VerbInput      = "/INPUT"
 
 	VerbKeep = "/KEEP" // only on links
 	VerbAt   = "/AT"   // only on links and in datagrams

@@ -126,7 +126,7 @@ function restyle() {
     return;
   }
   find('layout').textContent = page.layout;
-  showLegend(themes[theme], sides[0].recording.messages.length);
+  showLegend(themes[theme], sides[0].recording);
   sides.forEach((side, i) => {
     side.color = cssColor(i === 0 ? '--left' : '--right');
     side.view.theme = theme;
@@ -136,12 +136,14 @@ function restyle() {
   player.go(player.t);
 }
 
-function showLegend(theme, messages) {
+function showLegend(theme, { messages: all, hasKeys }) {
+  const messages = all.length;
   const legend = find('legend');
   const hues = Array.from({ length: Math.min(messages, maxHues) }, (_, i) => messageColor(i));
   const colors = messages > 1 ? hues : theme.ramp;
   const bands = colors.map((color, i) => `${color} 0 ${100 * (i + 1) / colors.length}%`);
-  legend.querySelector('h2').textContent = messages > 1 ? 'Which message a node has' : 'When a node got it';
+  legend.querySelector('h2').textContent = messages > 1 ? `Which ${hasKeys ? 'value' : 'message'} a node has`
+    : 'When a node got it';
   legend.querySelector('.ramp').style.background = `linear-gradient(90deg, ${bands})`;
   legend.querySelectorAll('.first, .duplicate').forEach((sign) => sign.parentElement.hidden = messages > 1);
   legend.querySelectorAll('i').forEach((sign) => sign.style.color = theme[sign.className]);

@@ -7,6 +7,7 @@ import { number } from './side.js';
 const find = (id) => document.getElementById(id);
 const maxSent = 5; // messages in the list
 const maxLoads = 60; // seconds in the charts
+const maxSpans = 600; // points in the chart of estimates
 const benchSeconds = 10;
 
 const charts = {
@@ -53,9 +54,10 @@ class Network {
     this.page = page;
     this.state = { ids: [1], states: ['running'], faults: [] }; // until the server says it
     this.loads = [];
+    this.spans = []; // of the estimates: [µs, lowest, highest]
     this.charts = Object.entries(charts).map(([title, names]) => {
-      const lines = names.map((name, i) => ({ name, color: cssColor(i === 0 ? '--left' : '--right') }));
-      return new Chart(find('live'), title, { lines, format: number, unit: { length: 1, name: 's' } });
+      const unit = { length: 1, name: 's' };
+      return new Chart(find('live'), title, { lines: linesOf(names), format: number, unit });
     });
     find('sent').textContent = 'Click a node, then send it a text.'; // until there is a message
     page.nodeActions = (node) => this.actions(node, page.sides[0].recording.ids[node]);
@@ -77,8 +79,14 @@ class Network {
     const ask = (question, command) => confirm(question) && this.run(command, id);
     const restart = () => ask(`Restart node ${id}? It loses its messages.`, 'restart-node');
     const remove = () => ask(`Remove node ${id} for good?`, 'remove-node');
+    const enter = (question, example, command) => {
+      const words = prompt(question, example)?.trim().split(/ +(.*)/, 2);
+      return words && this.run(command, '--node', id, '--', ...words);
+    };
     return [
       { label: 'send', key: 'm', run: () => this.send() },
+      this.estimates ? { label: 'input', key: 'v', run: () => enter('Its new input:', '1000', 'set-input') }
+        : { label: 'set a key', key: 'v', run: () => enter('A key and its value:', 'drink tea', 'set') },
       { label: 'crash', key: 'k', run: () => this.run('fault', `crash ${id}`), danger: true },
       pause ? { label: 'paused: let it go on', key: 'u', run: () => this.run('heal', pause.name) }
         : { label: 'pause', key: 'u', run: () => this.run('fault', `pause ${id}`) },
@@ -120,7 +128,7 @@ class Network {
   }
 
   // take shows what the server says, but nothing new while a message is played.
-  async take({ state, recording, load, ended }) {
+  async take({ state, recording, load, ended, estimates }) {
     if (ended) {
       find('nodes').textContent = ended.message;
       find('in-force').textContent = ended.hint;
@@ -130,6 +138,9 @@ class Network {
       const counts = [...Map.groupBy(state.states, String)].map(([how, nodes]) => `${nodes.length} ${how}`);
       find('nodes').textContent = `nodes: ${counts.join(', ')}`;
       find('in-force').textContent = state.faults.map((fault) => fault.fault).join('\n');
+    }
+    if (estimates) {
+      this.showEstimates(...estimates);
     }
     if (load) {
       this.showLoad(load);
@@ -183,6 +194,21 @@ class Network {
     find('sent').replaceChildren(button, ...others.slice(0, maxSent - 1));
   }
 
+  // showEstimates draws how the lowest and the highest estimate meet. After a rest it begins anew.
+  showEstimates(low, high) {
+    const chart = this.estimates ??= new Chart(find('estimates'), 'Estimates', {
+      lines: linesOf(['lowest', 'highest']), format: number,
+    });
+    const [now, last] = [performance.now() * 1000, this.spans.at(-1)];
+    if (now - last?.[0] > 2e6) {
+      this.spans = [[now - 1e5, last[1], last[2]]];
+    }
+    this.spans = [...this.spans.slice(-maxSpans), [now, low, high]];
+    const column = (i) => this.spans.map((span) => span[i]);
+    chart.set(column(0).map((t) => t - this.spans[0][0]), column(1), column(2));
+    chart.box.firstChild.textContent = `Estimates: ${low.toPrecision(6)} to ${high.toPrecision(6)}`;
+  }
+
   // showLoad shows the charts while more messages come than anybody sends by hand.
   showLoad(load) {
     const { classList } = document.documentElement;
@@ -201,6 +227,10 @@ class Network {
       this.charts[i].set(...['time', ...names].map((name) => points.map((point) => point[name])));
     });
   }
+}
+
+function linesOf(names) {
+  return names.map((name, i) => ({ name, color: cssColor(i === 0 ? '--left' : '--right') }));
 }
 
 // shorten leaves out faults, which are listed while they are in force, seeds, and most lines about a load.

@@ -50,12 +50,12 @@ export function paintWaitingNodes(c, view) {
 // paintArrivals paints the nodes that got the message. Of several messages, each has its part of a ring
 // around the label, or of a disc if there is no room for a label.
 export function paintArrivals(c, view, deliveries) {
-  const { x, y, radius, several, recording: { messages, deliveries: { node, message } } } = view;
+  const { x, y, radius, several, recording: { slots, finals, deliveries: { node, message } } } = view;
   const width = radius < 8 ? radius : radius * 0.34;
-  const part = (2 * Math.PI) / Math.min(maxHues, messages.length);
+  const part = (2 * Math.PI) / Math.min(maxHues, finals.length);
   for (const [color, group] of Map.groupBy(deliveries, (i) => view.colorOf(i))) {
     if (several) {
-      const begin = (message[group[0]] % maxHues) * part - Math.PI / 2;
+      const begin = (slots[message[group[0]]] % maxHues) * part - Math.PI / 2;
       stroke(c, color, width, () => group.forEach((i) =>
         arc(c, x[node[i]], y[node[i]], radius - width / 2, begin, begin + part)));
     } else {

@@ -37,13 +37,37 @@ export class Recording {
     const { node, at, message } = this.deliveries;
     const crashes = Map.groupBy(this.outages.filter(isCrash), (outage) => outage.node);
     const nextCrash = (i) => crashes.get(node[i])?.find(({ to }) => to > at[i]);
-    const lostAt = (i) => Math.max(at[i], nextCrash(i)?.from ?? Infinity);
     const all = range(0, at.length);
+    const replacedAt = this.#followKeys();
+    const crashAt = (i) => Math.max(at[i], nextCrash(i)?.from ?? Infinity);
+    const lostAt = (i) => Math.min(crashAt(i), replacedAt[i] ?? Infinity);
     this.lostAt = all.map(lostAt);
     this.byNode = Map.groupBy(all, (i) => node[i]);
     const lists = [...Map.groupBy(all, (i) => message[i]), [-1, all]];
     this.gains = new Map(lists.map(([m, list]) => [m, list.map((i) => at[i])]));
     this.losses = new Map(lists.map(([m, list]) => [m, list.map((i) => this.lostAt[i]).sort(ascending)]));
+  }
+
+  // The values of one key are messages that share a slot; any other message has its own. This returns when
+  // each delivery is replaced by the next one of its slot, and finds the message with which each slot ends.
+  #followKeys() {
+    const { node, at, message } = this.deliveries;
+    const names = this.messages.map(({ key }, i) => key ?? i);
+    const slots = new Map([...new Set(names)].map((name, slot) => [name, slot]));
+    this.slots = names.map((name) => slots.get(name));
+    this.finals = [...slots.keys()].map((name) => typeof name === 'number' ? name : names.indexOf(name));
+    this.hasKeys = this.messages.some(({ key }) => key);
+    const [replacedAt, latest] = [[], new Map()];
+    for (let i = 0; this.hasKeys && i < at.length; i++) {
+      const slot = this.slots[message[i]];
+      const place = slot * this.n + node[i];
+      if (latest.has(place)) {
+        replacedAt[latest.get(place)] = at[i];
+      }
+      latest.set(place, i);
+      this.finals[slot] = message[i];
+    }
+    return replacedAt;
   }
 
   // late returns how long 98 % of the deliveries took at most: one late node would make all others alike.
@@ -56,6 +80,11 @@ export class Recording {
   // holders counts the nodes that have the message; who crashed has lost it. For all messages, it is the sum.
   holders(t, message) {
     return countUntil(this.gains.get(message) ?? [], t) - countUntil(this.losses.get(message) ?? [], t);
+  }
+
+  // upToDate is the sum of the holders, but of a key only its last value counts.
+  upToDate(t) {
+    return (this.hasKeys ? this.finals : [-1]).reduce((sum, last) => sum + this.holders(t, last), 0);
   }
 
   // deliveryOf returns the last one by then, or -1.

@@ -1,4 +1,5 @@
 // One side of the picture: a network, and in large figures how many of its nodes have the message.
+import { maxHues, messageColor } from './colors.js';
 import { Recording, countUntil, kinds } from './recording.js';
 import { rings } from './rings.js';
 import { View } from './view.js';
@@ -16,6 +17,10 @@ export class Side {
     this.about = `${data.topology ?? data.kind}, ${number(data.ids.length)} nodes, seed ${data.seed}`;
     this.caption.children[3].textContent = this.about;
     this.view = new View(this.box.querySelector('canvas'), this.recording);
+    const { messages, hasKeys } = this.recording;
+    this.values = messages.slice(0, hasKeys && messages.length > 1 ? maxHues : 0).map(({ text }, i) =>
+      Object.assign(document.createElement('div'), { textContent: text, style: `--hue:${messageColor(i)}` }));
+    this.caption.children[4].append(...this.values);
     const crashes = this.recording.outages.filter((outage) => outage.peer < 0);
     this.crashes = crashes.map((outage) => outage.from);
     this.restarts = crashes.map((outage) => outage.to).sort((a, b) => a - b);
@@ -49,10 +54,10 @@ export class Side {
 
   // at returns the figures of a moment. Only living nodes count.
   at(t) {
-    const { n, messages, packets, deliveries } = this.recording;
+    const { n, finals, packets, deliveries } = this.recording;
     const living = n - countUntil(this.crashes, t) + countUntil(this.restarts, t);
-    const wanted = living * messages.length;
-    const has = this.recording.holders(t, -1);
+    const wanted = living * finals.length;
+    const has = this.recording.upToDate(t);
     return {
       has, wanted, coverage: wanted > 0 ? has / wanted : 0,
       hops: this.longest[countUntil(deliveries.at, t) - 1] ?? 0,
@@ -105,8 +110,9 @@ export class Side {
     this.t = t;
     this.now = this.at(t);
     this.view.draw(t);
+    this.values.forEach((value, i) => value.classList.toggle('later', this.recording.messages[i].at > t));
     const { has, wanted, coverage } = this.now;
-    const things = this.recording.messages.length > 1 ? 'deliveries' : 'nodes';
+    const things = this.recording.finals.length > 1 ? 'deliveries' : 'nodes';
     setText(this.caption.children[1], `${Math.floor(coverage * 100)} %`);
     setText(this.caption.children[2], `${number(has)} of ${number(wanted)} ${things}`);
   }

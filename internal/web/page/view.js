@@ -17,7 +17,7 @@ export class View {
   time = 0; // of the last picture
 
   constructor(canvas, recording) {
-    Object.assign(this, { canvas, recording, several: recording.messages.length > 1 });
+    Object.assign(this, { canvas, recording, several: recording.finals.length > 1 });
     this.context = canvas.getContext('2d', { alpha: false });
     this.links = new Layer(paintLinks, paintTree, () => recording.members?.linkChanges);
     this.nodes = new Layer((c) => {
@@ -85,7 +85,7 @@ export class View {
 
   // signalColor is the message's color if there are several, else the other one.
   signalColor(message, color) {
-    return this.several ? messageColor(message) : color;
+    return this.recording.messages.length > 1 ? messageColor(message) : color;
   }
 
   // colorOf says when a node got the message, or which one.
@@ -119,7 +119,7 @@ export class View {
   // What comes later lies on top. Of many messages only the last ones are shown, since there are few colors.
   #paint(c, paintLayer) {
     const sent = this.recording.messages.filter((message) => message.at <= this.time).length;
-    this.oldest = Math.max(0, sent - maxHues);
+    this.oldest = this.several ? Math.max(0, sent - maxHues) : 0;
     this.count = countUntil(this.recording.deliveries.at, this.time);
     const { members } = this.recording;
     members?.go(this.time);

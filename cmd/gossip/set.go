@@ -1,0 +1,162 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/client"
+	"gossip/internal/crdt"
+	"gossip/internal/human"
+	"gossip/internal/observe"
+	"gossip/internal/problem"
+	"gossip/internal/wire"
+)
+
+func newSetCommand(c *cli) *cobra.Command {
+	cmd := newWriteCommand(c, &cobra.Command{
+		Use:   "set KEY VALUE | set -",
+		Short: "Give a key of the shared state a value",
+		Long: `
+Give a key a value of up to 64 KiB; gossip carries it to all nodes. Of two writes to one key the later one
+wins everywhere. A key is a register like this one, a counter (add), or a set (add-element).
+
+With - each line of the standard input is a key, a blank and a value.`,
+		Example: "  gossip set color green --node 3\n  seq 20000 | sed 's/.*/key& value&/' | gossip set -",
+	})
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if slices.Equal(args, []string{"-"}) {
+			return nil
+		}
+		return wants("a key", "a value")(cmd, args)
+	}
+	return cmd
+}
+
+func newDeleteCommand(c *cli) *cobra.Command {
+	return newWriteCommand(c, &cobra.Command{
+		Use:   "delete KEY",
+		Short: "Delete a key of the shared state",
+		Long: `
+Delete a key of any kind. What this node had of it stays deleted for ever. An earlier write that has not
+reached this node is deleted, too, if it comes within the --grace of the network.`,
+		Example: "  gossip delete color",
+		Args:    wants("a key"),
+	})
+}
+
+func newAddCommand(c *cli) *cobra.Command {
+	return newWriteCommand(c, &cobra.Command{
+		Use:   "add KEY AMOUNT",
+		Short: "Add to a counter of the shared state",
+		Long: `
+Add a whole number, which may be negative, to a counter. What is added at different nodes at the same time
+all counts.`,
+		Example: "  gossip add visits 5 --node 2\n  gossip add stock -3",
+		Args:    wants("a key", "an amount"),
+	})
+}
+
+func newAddElementCommand(c *cli) *cobra.Command {
+	return newWriteCommand(c, &cobra.Command{
+		Use:     "add-element KEY ELEMENT",
+		Short:   "Add an element to a set of the shared state",
+		Long:    "Add an element to a set.",
+		Example: "  gossip add-element team bob",
+		Args:    wants("a key", "an element"),
+	})
+}
+
+func newRemoveElementCommand(c *cli) *cobra.Command {
+	return newWriteCommand(c, &cobra.Command{
+		Use:   "remove-element KEY ELEMENT",
+		Short: "Remove an element from a set of the shared state",
+		Long: `
+Remove an element from a set. That undoes the additions that have reached this node. If another node adds the
+element at the same time, it stays. A set without elements is no key any more.`,
+		Example: "  gossip remove-element team bob",
+		Args:    wants("a key", "an element"),
+	})
+}
+
+// newWriteCommand completes a command that has the name of a crdt.Op.
+func newWriteCommand(c *cli, cmd *cobra.Command) *cobra.Command {
+	cmd.Long += `
+
+The command returns when a second node holds the write, too, and warns if none does.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode)
+	node := c.addNodeFlag(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if cmd.Name() == string(crdt.Set) && len(args) == 1 {
+			writes, err := readPairs(c.in)
+			if err != nil {
+				return err
+			}
+			return runWrites(cmd.Context(), c, *node, writes)
+		}
+		w, err := crdt.ParseWrite(append([]string{cmd.Name()}, args...))
+		if err != nil {
+			return problem.AsUsage(err)
+		}
+		return runWrites(cmd.Context(), c, *node, []crdt.Write{w})
+	}
+	return cmd
+}
+
+// readPairs reads all lines before the first is sent, so that a bad one changes nothing.
+func readPairs(in io.Reader) (writes []crdt.Write, _ error) {
+	const hint = "each line is a key, a blank, and a value of up to 64 KiB"
+	lines, number := bufio.NewScanner(in), 1
+	lines.Buffer(nil, 2*crdt.MaxValue)
+	for ; lines.Scan(); number++ {
+		if lines.Text() == "" {
+			continue
+		}
+		key, value, _ := strings.Cut(lines.Text(), " ")
+		writes = append(writes, crdt.Write{Op: crdt.Set, Key: key, Value: value})
+		if err := writes[len(writes)-1].Check(); err != nil {
+			return nil, problem.Usagef("line %d: %v", number, err).WithHint(hint)
+		}
+	}
+	if err := lines.Err(); err != nil {
+		return nil, problem.Usagef("line %d: %v", number, err).WithHint(hint)
+	}
+	return writes, nil
+}
+
+type writeResult wire.WriteReply
+
+func runWrites(ctx context.Context, c *cli, node string, writes []crdt.Write) error {
+	id, network, err := c.openNodeOrFirst(ctx, node)
+	if err != nil {
+		return err
+	}
+	result := writeResult{Node: id, Holders: 2}
+	writeBatch := func(to *client.Client, ctx context.Context) (wire.WriteReply, error) {
+		return to.Write(ctx, writes[:wire.BatchLength(writes)])
+	}
+	for len(writes) > 0 {
+		reply, err := observe.Ask(ctx, network, id, writeBatch)
+		if err != nil && result.Writes > 0 {
+			err = fmt.Errorf("after %s: %w", human.Count(result.Writes, "write"), err)
+		}
+		if err != nil {
+			return err
+		}
+		result.Writes, result.Holders = result.Writes+reply.Writes, reply.Holders
+		writes = writes[wire.BatchLength(writes):]
+	}
+	c.noteHolders(network.State(), id, result.Holders, "the write")
+	return c.print(result, network.State())
+}
+
+func (r writeResult) WriteText(p human.Page) error {
+	p.Printf("%s accepted by %s\n", human.Count(r.Writes, "write"), p.Name(r.Node))
+	return nil
+}

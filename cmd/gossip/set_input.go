@@ -1,0 +1,63 @@
+package main
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/client"
+	"gossip/internal/human"
+	"gossip/internal/observe"
+	"gossip/internal/problem"
+	"gossip/internal/wire"
+)
+
+type setInputResult struct {
+	Node  int     `json:"node"`
+	Input float64 `json:"input"`
+}
+
+func newSetInputCommand(c *cli) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "set-input NUMBER",
+		Short: "Change the number that a node brings to the mean",
+		Long: `
+Change the input of a node in a network that computes a mean, with the protocol pushsum or averaging. The
+estimates of all nodes then move to the new mean; gossip watch and gossip ui show how.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: "  gossip start-network --protocol pushsum --values uniform:0..100\n" +
+			"  gossip set-input 1000 --node 3",
+		Args: wants("a number"),
+	}
+	node := c.addNodeFlag(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		input, err := parseInput(args[0])
+		if err != nil {
+			return problem.Usagef("the input %q: %v", args[0], err)
+		}
+		id, network, err := c.openNodeOrFirst(cmd.Context(), *node)
+		if err != nil {
+			return err
+		}
+		if info := network.State().ProtocolInfo(); !info.Aggregates {
+			return &problem.Error{
+				Text: fmt.Sprintf("protocol %s computes nothing, so it has no input", info.Name),
+				Hint: "gossip start-network --protocol pushsum starts a network that computes a mean"}
+		}
+		set := func(to *client.Client, ctx context.Context) (wire.ChangeReply, error) {
+			return to.SetInput(ctx, input)
+		}
+		if _, err := observe.Ask(cmd.Context(), network, id, set); err != nil {
+			return err
+		}
+		return c.print(setInputResult{id, input}, network.State())
+	}
+	return cmd
+}
+
+func (r setInputResult) WriteText(p human.Page) error {
+	p.Printf("%s has the input %g\n", p.Name(r.Node), r.Input)
+	return nil
+}

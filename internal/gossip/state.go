@@ -1,0 +1,227 @@
+package gossip
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"gossip/internal/crdt"
+)
+
+// sharing spreads the shared state, beside any protocol and over any membership. Package crdt merges it.
+//
+//   - A node that has news sends its peers an Offer, which is only a hash. In each cycle it sends one to a
+//     random peer, which makes up for all that got lost.
+//   - A peer with another hash sends a Pull with its digest, and gets a Delta; again, until it has all parts.
+//   - Then it sends an Offer back, so that the first node gets what it lacks, too.
+//
+// A node pulls from one peer at a time, so it gets each entry once. A node without state offers nothing.
+type sharing struct {
+	replica    *crdt.Replica
+	pulls      []*pull // at most one for each peer, in the order of their offers
+	cycleTimer cycleTimer
+	retry      resettableTimer
+	offeredAt  time.Duration // when the node last offered news; 0 if a peer has spoken since
+	confirmed  uint64        // a peer has the writes of this node up to this version
+	hasPulled  bool          // some pull was completed
+	handedOn   bool          // since the Leave, a peer was found to have all that this node has
+}
+
+// StatePacket is the content of an Offer, a Pull, a Delta, and a StateChanged action.
+type StatePacket struct {
+	Number uint32     `json:"number,omitempty"` // the same in a Pull and its first Delta
+	Next   uint32     `json:"next,omitempty"`   // Delta: the Number of a part that follows unasked
+	Hash   crdt.Hash  `json:"hash,omitzero"`    // Offer, Delta: of the sender's replica
+	Digest []crdt.ID  `json:"digest,omitempty"` // Pull; Offer: only what the sender has of the receiver
+	From   crdt.Owner `json:"from,omitzero"`    // Delta
+	crdt.Delta
+	Changed []string `json:"-"` // StateChanged: the keys
+}
+
+const (
+	// DefaultGrace is how long a node remembers a deletion. It is our choice: longer than most experiments.
+	DefaultGrace = time.Hour
+	// DefaultBudget bounds a Delta, in bytes. The largest entry fits into it.
+	DefaultBudget = 96 << 10
+	// partsAtOnce is how many of them answer one Pull. They fill a tenth of an outbox.
+	partsAtOnce = 16
+
+	// News goes to all peers if there are standing links, up to maxOffers of them. Else it goes to fewOffers
+	// random peers, since each takes a new link. That misses one node of 400, until a cycle finds it.
+	maxOffers = 1024
+	fewOffers = 6
+)
+
+// stateTiming is our choice: quick enough for people who watch, and next to no load while nothing changes.
+var stateTiming = cycleConfig{
+	interval: 200 * time.Millisecond, maxInterval: 2 * time.Second, jitter: 10, timer: timerShare,
+}
+
+var errNoWrite = errors.New("a client writes, and there is no write")
+
+// State returns the shared state. It may be read between two Steps, and is nil until an event concerns it.
+func (n *Node) State() *crdt.Replica {
+	if s := n.sharing(); s != nil {
+		return s.replica
+	}
+	return nil
+}
+
+// HasState reports whether the node has seen any write.
+func (n *Node) HasState() bool { return n.State() != nil && n.State().Hash() != crdt.Hash{} }
+
+// HasFetchedState reports whether the node has got the state of some peer, and of all that FetchState has
+// named unless they are overdue.
+func (n *Node) HasFetchedState() bool {
+	s := n.sharing()
+	isAwaited := func(t *pull) bool { return t.isFetch && !t.isOverdue() }
+	return s != nil && s.hasPulled && !slices.ContainsFunc(s.pulls, isAwaited)
+}
+
+// Confirmed reports whether a peer is known to have the writes of this node up to a version.
+func (n *Node) Confirmed(version uint64) bool { return n.sharing().confirmed >= version }
+
+// RestoreState merges the delta of a StateChanged action that an earlier process of this node had. It is for
+// the time before Start.
+func (n *Node) RestoreState(now time.Duration, d crdt.Delta) {
+	n.store.shared.now = now
+	n.ensureSharing().replica.Merge(d)
+}
+
+func (n *Node) sharing() *sharing {
+	if n.sessions == nil {
+		return nil
+	}
+	return n.sessions.sharing
+}
+
+func (n *Node) ensureSharing() *sharing {
+	if n.sharing() == nil {
+		self := crdt.Owner{Node: uint32(n.id), Born: int64(n.now())}
+		n.ensureSessions().sharing = &sharing{replica: crdt.New(self)}
+	}
+	return n.sharing()
+}
+
+func (s *sharing) write(n *Node, w *crdt.Write) error {
+	if w == nil {
+		return errNoWrite
+	}
+	d, err := s.replica.Prepare(int64(n.now()), *w)
+	if err != nil {
+		return err
+	}
+	limit := n.store.shared.limits.Store
+	if w.Op != crdt.Delete && w.Op != crdt.RemoveElement && limit > 0 && s.replica.Bytes() >= limit {
+		return ErrFull
+	}
+	s.merge(n, 0, d)
+	return nil
+}
+
+// merge merges a complete delta, and passes the news on.
+func (s *sharing) merge(n *Node, from NodeID, d crdt.Delta) {
+	before := s.replica.Hash()
+	changed := s.replica.Merge(d)
+	if s.replica.Hash() != before {
+		news := &StatePacket{Delta: d, Changed: changed}
+		n.addAction(StateChanged, from).Packet.Control = &Control{State: news}
+		s.offerNews(n, from)
+	}
+}
+
+func (s *sharing) offerNews(n *Node, except NodeID) {
+	s.cycleTimer.speedUp(n, &stateTiming)
+	if s.offeredAt == n.now() {
+		return // one offer is enough for a batch of writes
+	}
+	s.offeredAt = n.now()
+	if !n.store.shared.cfg.Protocol.StandingLinks() || n.peers.Len() > maxOffers {
+		for _, peer := range drawSome(n, n.peers, fewOffers, except) {
+			s.offer(n, peer)
+		}
+		return
+	}
+	for k := range n.peers.Len() {
+		if peer := n.peers.At(k); peer != except {
+			s.offer(n, peer)
+		}
+	}
+}
+
+func (s *sharing) offer(n *Node, peer NodeID) {
+	if hash := s.replica.Hash(); hash != (crdt.Hash{}) {
+		n.sendState(Offer, peer, StatePacket{Hash: hash, Digest: s.replica.DigestOf(uint32(peer))})
+	}
+}
+
+func (n *Node) sendState(kind PacketKind, peer NodeID, p StatePacket) {
+	n.send(peer, Packet{Kind: kind, Control: &Control{State: &p}})
+}
+
+func (s *sharing) receive(n *Node, from NodeID, kind PacketKind, p *StatePacket) {
+	s.offeredAt = 0
+	switch kind {
+	case Offer:
+		self := s.replica.Self()
+		if i := slices.IndexFunc(p.Digest, func(id crdt.ID) bool { return id.Owner == self.Owner }); i >= 0 {
+			s.confirmed = max(s.confirmed, p.Digest[i].Version)
+		}
+		s.noteHash(n, p.Hash)
+		s.ensurePull(from).offered = p.Hash
+	case Pull:
+		s.answer(n, from, p)
+	case Delta:
+		if t := s.pullFrom(from); t != nil && !t.isWaiting() && t.number == p.Number {
+			s.takePart(n, t, p)
+		}
+	}
+	s.runPulls(n)
+}
+
+func (s *sharing) fetch(n *Node, peer NodeID) {
+	s.ensurePull(peer).isFetch = true
+	s.runPulls(n)
+}
+
+// leave compares the state with that of the peers, which makes them pull what they lack.
+func (s *sharing) leave(n *Node) {
+	for k := range n.peers.Len() {
+		s.fetch(n, n.peers.At(k))
+	}
+}
+
+func (s *sharing) noteHash(n *Node, theirs crdt.Hash) {
+	s.handedOn = s.handedOn || n.sessions.leaveRequested && theirs.Versions == s.replica.Hash().Versions
+}
+
+// stateHandedOn is HandedOn for the shared state.
+func (n *Node) stateHandedOn() bool { return !n.HasState() || n.sharing().handedOn }
+
+func (s *sharing) linkChanged(n *Node, kind EventKind, peer NodeID) {
+	t := s.pullFrom(peer)
+	switch {
+	case t != nil && kind == LinkDown:
+		s.endPull(t)
+	case t != nil && !t.isWaiting():
+		s.request(n, t) // the last request, or its answer, may have been dropped
+	}
+	if kind != LinkDown {
+		s.offer(n, peer)
+	}
+	s.runPulls(n)
+}
+
+func (s *sharing) timerFired(n *Node, timer Timer) {
+	if s.retry.due(n) {
+		s.runPulls(n)
+	}
+	if s.cycleTimer.due(n, &stateTiming, timer) {
+		s.replica.Forget(int64(n.now() - cmp.Or(n.store.shared.cfg.Grace, DefaultGrace)))
+		if n.peers.Len() > 0 {
+			s.offer(n, drawOne(n, n.peers))
+		}
+		s.cycleTimer.setNext(n, &stateTiming, true)
+	}
+}

@@ -1,0 +1,176 @@
+package node
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/crdt"
+	"gossip/internal/gossip"
+	"gossip/internal/wire"
+)
+
+// tagsPrefix and the id of a node are the key of a register with its tags. Only that node writes it.
+const tagsPrefix = "@tags/"
+
+func tagsKey(id int) string { return tagsPrefix + strconv.Itoa(id) }
+
+// awaitPeer waits for something that needs a peer, unless none can be reached. It reports false if the time
+// was over first.
+func (n *Node) awaitPeer(ctx context.Context, until func(*state) bool) bool {
+	ctx, cancel := context.WithTimeout(ctx, maxConfirmRounds*n.cfg.StallTime)
+	defer cancel()
+	return n.await(ctx, func(s *state) bool {
+		return until(s) || !slices.ContainsFunc(s.peers, (*peer).isReachable)
+	})
+}
+
+// fetchState gets the shared state from a few peers before the first client sees it: the node may have been
+// restarted. A node that is cut off answers with what it has. After one wait in vain it waits no more.
+func (n *Node) fetchState(ctx context.Context) {
+	const few = 3 // the peer that has offered first may lack the last writes
+	isOver := func(s *state) bool { return s.hasAsked && s.core.HasFetchedState() || s.gaveUpFetch }
+	n.do(func(s *state) {
+		if isOver(s) {
+			return
+		}
+		peers := slices.DeleteFunc(slices.Clone(s.keepers()), func(p *peer) bool { return !p.isReachable() })
+		for _, p := range peers[:min(len(peers), few)] {
+			s.hasAsked = true
+			s.step(gossip.Event{Kind: gossip.FetchState, Peer: p.id})
+		}
+	})
+	if !n.awaitPeer(ctx, isOver) && ctx.Err() == nil {
+		n.do(func(s *state) { s.gaveUpFetch = true })
+	}
+}
+
+// readState returns a key, or all but those of tags.
+func readState(ctx context.Context, n *Node, query wire.ReadRequest) (any, error) {
+	n.fetchState(ctx)
+	result := wire.ReadReply{Node: n.cfg.ID, Values: []crdt.Value{}}
+	n.do(func(s *state) {
+		if v := s.read(query.Key); v.Kind != "" {
+			result.Values = append(result.Values, v)
+		} else if query.Key == "" && s.core.State() != nil {
+			isTags := func(v crdt.Value) bool { return strings.HasPrefix(v.Key, tagsPrefix) }
+			result.Values = slices.DeleteFunc(s.core.State().ReadAll(), isTags)
+		}
+	})
+	return result, nil
+}
+
+func (s *state) read(key string) crdt.Value {
+	if s.core.State() == nil {
+		return crdt.Value{Key: key}
+	}
+	return s.core.State().Read(key)
+}
+
+// writeState makes writes until one is refused. It replies when they are safe, like acknowledge.
+func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, err error) {
+	var query wire.WriteRequest
+	if err := wire.ParseWrites(payload, &query); err != nil {
+		return nil, err
+	}
+	n.fetchState(ctx)
+	var version uint64
+	n.do(func(s *state) {
+		for i := range query.Writes {
+			if err = s.writeForClient(&query.Writes[i]); err != nil {
+				if i > 0 {
+					err = fmt.Errorf("%w; the %d writes before this one were made", err, i)
+				}
+				return
+			}
+		}
+		version = s.core.State().Self().Version
+	})
+	if err != nil {
+		return nil, err
+	}
+	result := wire.WriteReply{Node: n.cfg.ID, Writes: len(query.Writes), Holders: 1}
+	n.awaitPeer(ctx, func(s *state) bool {
+		if s.core.Confirmed(version) {
+			result.Holders = 2
+		}
+		return result.Holders == 2
+	})
+	if disk := n.state.journal; disk != nil { // it never changes, and has locks of its own
+		if err := disk.Sync(); err != nil {
+			return nil, fmt.Errorf("%w; the write may spread all the same", errDisk(n.cfg.ID, err))
+		}
+	}
+	return result, nil
+}
+
+func (s *state) writeForClient(w *crdt.Write) error {
+	switch {
+	case strings.HasPrefix(w.Key, tagsPrefix):
+		return fmt.Errorf("keys that begin with %s hold the tags of nodes, which --tag sets", tagsPrefix)
+	case s.draining:
+		return errStopping(s.cfg.ID)
+	case s.diskErr != nil:
+		return errDisk(s.cfg.ID, s.diskErr)
+	}
+	_, err := s.step(gossip.Event{Kind: gossip.Write, Write: w})
+	if err == gossip.ErrFull {
+		return fmt.Errorf("node %d is full: its keys have reached the limit of %d bytes; "+
+			"delete some, or start a network with a larger --store-limit", s.cfg.ID, s.cfg.StoreLimit)
+	}
+	return err
+}
+
+// noteState tells the journal and the watchers of a change.
+func (s *state) noteState(a *gossip.Action) {
+	news := a.Packet.Control.State
+	if s.journal != nil {
+		s.stateRecords++
+		s.journal.Append(stateRecord(s.stateRecords, news.Delta))
+	}
+	wants := func(q wire.WatchRequest) bool { return q.State }
+	if !slices.ContainsFunc(s.watchers, func(w *watcher) bool { return wants(w.query) }) {
+		return
+	}
+	for _, key := range news.Changed {
+		e := wire.Event{Event: wire.StateEvent, From: int(a.Peer), Key: key}
+		e.Kind, e.Value = s.core.State().Excerpt(key)
+		s.report(e, wants)
+	}
+}
+
+// announceTags replaces the tags of an earlier life of this node.
+func (s *state) announceTags() {
+	w := crdt.Write{Op: crdt.Set, Key: tagsKey(s.cfg.ID), Value: strings.Join(s.cfg.Tags, " ")}
+	if w.Value == "" {
+		w.Op = crdt.Delete
+	}
+	if !s.draining && !slices.Equal(s.tagsOf(s.cfg.ID), s.cfg.Tags) {
+		s.step(gossip.Event{Kind: gossip.Write, Write: &w})
+	}
+}
+
+func (s *state) tagsOf(id int) []string {
+	text, _ := s.read(tagsKey(id)).Value.(string)
+	return strings.Fields(text)
+}
+
+// setInput changes the value that the node brings to an aggregation.
+func setInput(_ context.Context, n *Node, query wire.InputRequest) (any, error) {
+	if query.Input == nil || math.Abs(*query.Input) > gossip.MaxValue {
+		return nil, errors.New("input must be a number from -1e290 to 1e290")
+	}
+	return n.change(func(s *state) (bool, error) {
+		amount := *query.Input - s.cfg.value()
+		_, err := s.step(gossip.Event{Kind: gossip.AddInput, Amount: amount})
+		if err == nil {
+			s.cfg.Value = query.Input
+		}
+		return amount != 0, err
+	})
+}

@@ -1,0 +1,146 @@
+package node
+
+import (
+	"bytes"
+	"net"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/crdt"
+	"gossip/internal/journal"
+	"gossip/internal/wire"
+)
+
+// write makes a write like "set color green", and returns its holders.
+func (nw *network) write(node int, text string) int {
+	nw.t.Helper()
+	w, err := crdt.ParseWrite(strings.Fields(text))
+	require.NoError(nw.t, err)
+	reply, err := nw.client(node).Write(ctx(nw.t), []crdt.Write{w})
+	require.NoError(nw.t, err)
+	return reply.Holders
+}
+
+func (nw *network) keys(node int) string {
+	nw.t.Helper()
+	reply, err := nw.client(node).Read(ctx(nw.t), "")
+	require.NoError(nw.t, err)
+	var all []string
+	for _, v := range reply.Values {
+		all = append(all, v.Key+"="+v.String())
+	}
+	return strings.Join(all, " ")
+}
+
+// restart ends a node, calls between, and runs a new one at its address.
+func (nw *network) restart(id int, between func(*Config)) {
+	nw.t.Helper()
+	cfg := nw.nodes[id].node.cfg
+	nw.nodes[id].end(nw.t)
+	var err error
+	cfg.Listener, err = net.Listen("tcp", cfg.Addr)
+	require.NoError(nw.t, err)
+	between(&cfg)
+	nw.run(cfg)
+	nw.linked()
+}
+
+func TestARestartedNodeFirstGetsItsEntriesBack(t *testing.T) {
+	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient,
+		func(c *Config) { c.Tags = []string{"life=first"} })
+	require.Equal(t, 2, nw.write(1, "add visits 5"))
+	nw.setConditions(2, 1, wire.Conditions{Latency: "100ms"})
+	nw.restart(1, func(c *Config) { c.Tags = nil })
+	assert.Equal(t, "visits=5", nw.keys(1))
+	nw.write(1, "add visits 2")
+	assert.Equal(t, "visits=7", nw.keys(2))
+	members, err := nw.client(2).Members(ctx(t))
+	require.NoError(t, err)
+	assert.Empty(t, members.Members[0].Tags, "only its tags have ended")
+	assert.Equal(t, []string{"life=first"}, members.Members[1].Tags)
+}
+
+// Node 2 has written nothing itself, but is the last one that has the key.
+func TestALeavingNodeHandsItsKeysOn(t *testing.T) {
+	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient)
+	nw.write(1, "set color green")
+	nw.setConditions(2, 1, wire.Conditions{Loss: 1})
+	nw.restart(1, func(*Config) {})
+	nw.nodes[2].node.do(func(s *state) { s.peer(1).setConditions(wire.Conditions{}) }) // no new link
+	_, handedOn := nw.nodes[2].node.drain(false)
+	require.True(t, handedOn)
+	nw.nodes[1].node.do(func(s *state) { assert.Equal(t, "green", s.read("color").Value) })
+
+	nw.setConditions(1, 2, wire.Conditions{Separated: true})
+	_, handedOn = nw.nodes[1].node.drain(false)
+	assert.False(t, handedOn, "it has no peer to give them to")
+}
+
+func TestADeletionOutlastsItsGrace(t *testing.T) {
+	dir := t.TempDir()
+	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, func(c *Config) {
+		c.Grace, c.DurableDir = time.Millisecond, dir
+	})
+	nw.write(1, "set color green")
+	nw.write(1, "set kept yes")
+	nw.restart(1, func(*Config) { // its journal still has the color
+		nw.write(2, "delete color")
+		require.True(t, nw.nodes[2].node.await(ctx(t), func(s *state) bool {
+			return len(s.core.State().Delta(nil, 1<<20).Entries) == 1
+		}), "node 2 forgets the deletion")
+	})
+	assert.Equal(t, "kept=yes", nw.keys(1))
+	assert.Equal(t, "kept=yes", nw.keys(2))
+}
+
+// With a gap in its journal a node would take the missing entry for deleted, and tell its peers so.
+func TestADamagedJournalDeletesNothing(t *testing.T) {
+	dir := t.TempDir()
+	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, func(c *Config) { c.DurableDir = dir })
+	for _, key := range []string{"a", "broken", "c"} {
+		nw.write(1, "set "+key+" 1")
+	}
+	nw.restart(1, func(*Config) {
+		content, err := os.ReadFile(journal.Path(dir, 1))
+		require.NoError(t, err)
+		content = bytes.Replace(content, []byte("broken"), []byte("BROKEN"), 1)
+		require.NoError(t, os.WriteFile(journal.Path(dir, 1), content, 0o600))
+	})
+	assert.Equal(t, "a=1 broken=1 c=1", nw.keys(1))
+	nw.write(1, "set d 1")
+	nw.nodes[2].end(t)
+	delete(nw.nodes, 2)
+	nw.restart(1, func(c *Config) { c.Peers = nil })
+	assert.Equal(t, "a=1 broken=1 c=1 d=1", nw.keys(1), "the journal was made whole")
+}
+
+func TestAFullNodeTakesOnlyDeletions(t *testing.T) {
+	nw := start(t, map[int][]int{1: {}}, func(c *Config) { c.StoreLimit = 1000 })
+	assert.Equal(t, 1, nw.write(1, "set a "+strings.Repeat("x", 1000)))
+	_, err := nw.client(1).Write(ctx(t), []crdt.Write{{Op: crdt.Delete, Key: "b"}, {Op: crdt.Set, Key: "b"}})
+	assert.ErrorContains(t, err, "node 1 is full")
+	assert.ErrorContains(t, err, "the 1 writes before this one were made")
+	nw.write(1, "delete a")
+	nw.write(1, "set b 1")
+}
+
+func TestWrongRequestsForState(t *testing.T) {
+	nw := start(t, map[int][]int{1: {}})
+	for request, want := range map[string]string{
+		`/WRITE:{}`:           "/WRITE takes",
+		`/WRITE:{"writes":3}`: "must be a list",
+		`/WRITE:{"writes":[{"op":"set","key":"a"},{"op":"put","key":"b"}]}`: "is none of",
+		`/WRITE:{"writes":[{"op":"set","key":"a","value":"\ud800"}]}`:       "not UTF-8",
+		`/READ:{"key":3}`:        "must be a string",
+		`/INPUT:{}`:              "input must be a number",
+		`/INPUT:{"input":1e300}`: "input must be a number",
+	} {
+		assert.Contains(t, failure(t, talk(t, nw.nodes[1].addr, request+"\n")), want)
+	}
+	assert.Empty(t, nw.keys(1))
+}

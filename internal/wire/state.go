@@ -1,0 +1,79 @@
+package wire
+
+import (
+	"errors"
+	"fmt"
+
+	"gossip/internal/crdt"
+	"gossip/internal/gossip"
+)
+
+func appendState(b []byte, p gossip.Packet) []byte {
+	b = AppendJSON(b, p.Control.State)
+	return b[:len(b)-1] // without the newline
+}
+
+func stateSize(p gossip.Packet) int { return len(appendState(nil, p)) }
+
+func parseState(_ *Parser, _ gossip.PacketKind, payload []byte) (gossip.Packet, error) {
+	state := new(gossip.StatePacket)
+	return gossip.Packet{Control: &gossip.Control{State: state}}, ParseLists(payload, state)
+}
+
+// WriteRequest is the payload of /WRITE.
+type WriteRequest struct {
+	Writes []crdt.Write `json:"writes"`
+}
+
+// ParseWrites parses the payload of /WRITE, and checks each write.
+func ParseWrites(payload []byte, r *WriteRequest) error {
+	if err := ParseLists(payload, r); err != nil {
+		return err
+	}
+	if len(r.Writes) == 0 {
+		return errors.New(VerbWrite + ` takes {"writes":[{"op":"set","key":"color","value":"green"}, ...]}`)
+	}
+	for _, w := range r.Writes {
+		if err := w.Check(); err != nil {
+			return err
+		}
+		if lostSurrogate(w.Key+w.Value, payload) {
+			return fmt.Errorf("the key or value is %w", errLoneSurrogate)
+		}
+	}
+	return nil
+}
+
+// BatchLength returns how many of the first writes surely fit into one /WRITE; at least one.
+func BatchLength(writes []crdt.Write) int {
+	room := maxLists // every byte might be a brace
+	for i, w := range writes {
+		if room -= len(w.Key) + len(w.Value) + 64; room < 0 {
+			return i
+		}
+	}
+	return len(writes)
+}
+
+// WriteReply is the reply to /WRITE.
+type WriteReply struct {
+	Node    int `json:"node"`
+	Writes  int `json:"writes"`
+	Holders int `json:"holders"` // as in PostReply
+}
+
+// ReadRequest is the payload of /READ.
+type ReadRequest struct {
+	Key string `json:"key,omitempty"` // "" means all
+}
+
+// ReadReply is the reply to /READ.
+type ReadReply struct {
+	Node   int          `json:"node"`
+	Values []crdt.Value `json:"values"` // ascending by key; only of keys that have a value
+}
+
+// InputRequest is the payload of /INPUT. The reply is a ChangeReply.
+type InputRequest struct {
+	Input *float64 `json:"input"`
+}
