@@ -38,7 +38,7 @@ func arrows() [][2]string {
 		{"render", "topology human drawing"},
 		{"client", "crdt secure wire"},
 		{"node", "caller journal secure crdt gossip fault wire rate"},
-		{"maelstrom", "gossip wire"},
+		{"maelstrom", "crdt gossip wire"},
 		{"sim", "crdt gossip fault topology wire"},
 		{"cluster", "problem journal secure gossip fault topology human wire client sync sys rate"},
 		{"nomad", "problem human cluster hashicorp"},

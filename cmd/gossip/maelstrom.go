@@ -26,6 +26,7 @@ const givenTopology = "given"
 type maelstromOptions struct {
 	layout   topologyArgs
 	protocol protocolArgs
+	counter  bool
 }
 
 func newMaelstromCommand(c *cli) *cobra.Command {
@@ -35,7 +36,8 @@ func newMaelstromCommand(c *cli) *cobra.Command {
 		Short: "Be a node of Jepsen's Maelstrom, an outside judge",
 		Long: `
 Be a node of Maelstrom, the workbench of Jepsen: read its lines of JSON from standard input, and write ours
-to standard output. Maelstrom starts the nodes itself. They serve the workloads broadcast and g-set.
+to standard output. Maelstrom starts the nodes itself. They serve the workloads broadcast and g-set with
+messages, and g-counter and pn-counter with the shared state.
 
 TOPOLOGY is ` + maelstromTopology + ` unless you name another, see gossip help topologies. With "given"
 the nodes take the one that Maelstrom sends; only the workload broadcast sends one.
@@ -55,6 +57,7 @@ expect.
 	}
 	fs := cmd.Flags()
 	o.protocol.addFlagsWithoutMembership(fs, maelstromProtocol)
+	fs.BoolVar(&o.counter, "counter", false, "answer a read with 0 and not [] before the first add")
 	o.layout.addFlags(fs)
 	o.layout.seed.Given = true // each node generates the graph, so none may draw a seed
 	fs.Lookup("seed").Usage = "of a random graph (default 0)"
@@ -63,7 +66,7 @@ expect.
 }
 
 func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string) (err error) {
-	cfg := maelstrom.Config{Log: slog.New(slog.NewTextHandler(c.err, nil))}
+	cfg := maelstrom.Config{Log: slog.New(slog.NewTextHandler(c.err, nil)), Counter: o.counter}
 	if cfg.Protocol, err = o.parseProtocol(); err != nil {
 		return err
 	}

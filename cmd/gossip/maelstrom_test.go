@@ -96,6 +96,27 @@ func TestMaelstromUnderFaults(t *testing.T) {
 	}
 }
 
+func TestMaelstromCounters(t *testing.T) {
+	t.Parallel()
+	hubs, odd := partition(func(i int) bool { return i < 2 }), partition(func(i int) bool { return i%2 == 1 })
+	for name, change := range map[string]func(*trial){
+		"g-counter":        func(tr *trial) { tr.workload = "g-counter" },
+		"a long partition": func(tr *trial) { tr.nodes, tr.nemesis, tr.duration = 5, odd, 30*time.Second },
+		"batches overtake": func(tr *trial) { tr.nemesis, tr.jittery = hubs, true },
+		"a single node":    func(tr *trial) { tr.nodes = 1 },
+	} {
+		t.Run(name, func(t *testing.T) {
+			tr := challenge("--counter")
+			tr.workload, tr.duration = "pn-counter", 2*time.Second
+			change(&tr)
+			assertValid(t, virtually(t, tr))
+		})
+	}
+	tr := challenge("--counter star")
+	tr.workload, tr.duration, tr.nemesis = "g-counter", time.Second, func(w *workbench) { w.kill(0) }
+	assert.Positive(t, virtually(t, tr).wrong, "the workbench notices that a star without its hub is cut")
+}
+
 // TestOvertakingIsCheap: without linger dedup sends 70 relays for a broadcast, which is 35 for an operation.
 func TestOvertakingIsCheap(t *testing.T) {
 	t.Parallel()

@@ -67,3 +67,19 @@ func (h history) judge(messages int, final time.Time) figures {
 	}
 	return v
 }
+
+// judgeCounter counts the final reads that are not the sum of all acknowledged additions as wrong.
+func (h history) judgeCounter(messages int, final time.Time) figures {
+	v := figures{acknowledged: len(h.adds)}
+	v.perOperation = float64(messages) / float64(len(h.adds)+len(h.reads))
+	sum := 0
+	for _, a := range h.adds {
+		sum += a.value
+	}
+	for _, r := range h.reads {
+		if !r.began.Before(final) && r.values[0] != sum {
+			v.wrong++
+		}
+	}
+	return v
+}

@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -42,7 +43,7 @@ type workbench struct {
 type trial struct {
 	args     []string // of gossip maelstrom
 	spawn    spawner
-	workload string // broadcast or g-set
+	workload string // broadcast, g-set, g-counter or pn-counter
 	nodes    int
 	latency  time.Duration
 	jittery  bool // latencies are exponential, so that messages overtake each other
@@ -55,6 +56,8 @@ type trial struct {
 	// promptClients turns a trait of Maelstrom off, see workbench.deliver.
 	promptClients bool
 }
+
+func (tr trial) isCounter() bool { return strings.HasSuffix(tr.workload, "counter") }
 
 // member is a node with the messages on their way to it, and its client.
 type member struct {
@@ -139,6 +142,9 @@ func (tr trial) run(t testing.TB) figures {
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if tr.isCounter() {
+		return w.history.judgeCounter(w.messages, final)
+	}
 	return w.history.judge(w.messages, final)
 }
 
@@ -314,6 +320,12 @@ func (w *workbench) add(i, value int) {
 	if w.workload == "g-set" {
 		kind, field = "add", "element"
 	}
+	if w.isCounter() {
+		kind, field, value = "add", "delta", value%5
+	}
+	if w.workload == "pn-counter" {
+		value -= 3
+	}
 	if _, ok := w.call(i, kind, map[string]any{field: value}, ""); ok {
 		w.mu.Lock()
 		defer w.mu.Unlock()
@@ -324,11 +336,14 @@ func (w *workbench) add(i, value int) {
 // read returns how many values a node has, and whether it lives.
 func (w *workbench) read(i int) (count int, ok bool) {
 	field := "messages"
-	if w.workload == "g-set" {
+	if w.workload != "broadcast" {
 		field = "value"
 	}
 	r := reading{began: time.Now()}
 	result, ok := w.call(i, "read", map[string]any{}, field)
+	if w.isCounter() {
+		result = fmt.Appendf(nil, "[%s]", result)
+	}
 	if ok && assert.NoError(w.t, json.Unmarshal(result, &r.values)) && assert.NotNil(w.t, r.values) {
 		w.mu.Lock()
 		defer w.mu.Unlock()

@@ -60,7 +60,7 @@ func (d *driver) tick() {
 	}
 }
 
-// step gives an event to the core, and carries out its actions. Only a Publish can be refused.
+// step gives an event to the core, and carries out its actions. Only those of clients can be refused.
 // The other kinds of actions inform a driver, which may ignore them.
 func (d *driver) step(ev gossip.Event) error {
 	actions, err := d.core.Step(d.now, ev, nil)

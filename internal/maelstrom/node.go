@@ -22,6 +22,10 @@ type Config struct {
 	Protocol *gossip.Protocol // without a membership
 	Log      *slog.Logger     // gets the messages that the node ignores
 
+	// Counter says that the workload is g-counter or pn-counter. Without it a node finds that out by the
+	// first addition, and until then takes a read for one of g-set.
+	Counter bool
+
 	// Peers returns the peers of a node among the nodes 1 to n. With nil the node waits for Maelstrom's
 	// topology.
 	Peers func(id, n int) ([]int, error)

@@ -2,11 +2,13 @@ package maelstrom
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 
+	"gossip/internal/crdt"
 	"gossip/internal/gossip"
 )
 
@@ -28,16 +30,16 @@ type reply struct {
 	Type      string            `json:"type"`
 	InReplyTo json.RawMessage   `json:"in_reply_to"`
 	Messages  []json.RawMessage `json:"messages,omitzero"`
-	Value     []json.RawMessage `json:"value,omitzero"`
+	Value     any               `json:"value,omitzero"`
 	Code      int               `json:"code,omitzero"`
 	Text      string            `json:"text,omitzero"`
 }
 
 var (
 	errNoRequest   = errors.New("a request needs a src, and a body with a msg_id")
-	errUnsupported = errors.New("the node serves only the workloads broadcast and g-set")
+	errUnsupported = errors.New("the workloads are broadcast, g-set, g-counter and pn-counter")
 	errNoInit      = errors.New("init has to come first")
-	errNoPeers     = errors.New("the node waits for a topology; the workload g-set sends none, so name one")
+	errNoPeers     = errors.New("the node waits for a topology; only broadcast sends one, so name one")
 )
 
 // codeOf returns Maelstrom's code for an error. Each says that the request had no effect.
@@ -66,6 +68,10 @@ func (n *node) serve(r request, answer *reply) error {
 		return n.publish("message", r.Message)
 	case r.Type == "add" && r.Delta == nil:
 		return n.publish("element", r.Element)
+	case r.Type == "add":
+		return n.add(r.Delta)
+	case r.Type == "read" && (n.cfg.Counter || n.count() != nil):
+		answer.Value = cmp.Or(n.count(), any(0))
 	case r.Type == "read" && n.isBroadcast:
 		answer.Messages = n.read()
 	case r.Type == "read":
@@ -138,6 +144,25 @@ func (n *node) publish(field string, value json.RawMessage) error {
 		return fmt.Errorf("the field %s is missing", field)
 	}
 	return n.driver.step(gossip.Event{Kind: gossip.Publish, Text: text.String(), Relays: 1})
+}
+
+// counterKey is the one key of the shared state that the workloads with counters use.
+const counterKey = "counter"
+
+func (n *node) add(delta json.RawMessage) error {
+	w, err := crdt.ParseWrite([]string{string(crdt.Add), counterKey, string(delta)})
+	if err != nil {
+		return err
+	}
+	return n.driver.step(gossip.Event{Kind: gossip.Write, Write: &w})
+}
+
+// count returns nil until an addition has reached the node.
+func (n *node) count() any {
+	if state := n.driver.core.State(); state != nil {
+		return state.Read(counterKey).Value
+	}
+	return nil
 }
 
 // read returns the values of all messages, each once.
