@@ -27,7 +27,8 @@ func newGetCommand(c *cli) *cobra.Command {
 		Short: "Show a key of the shared state, or all",
 		Long: `
 Show the value of a key as one node has it now: a write at another node may still be on its way. A set has a
-line for each element. If the key has no value, the exit code is 1. Without a KEY all keys are listed.
+line for each element. If the key has no value, the exit code is 1. Without a KEY all keys are listed,
+except those of tags.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip get color --node 9\n  gossip get -o json",

@@ -118,7 +118,10 @@ func readPairs(in io.Reader) (writes []crdt.Write, _ error) {
 		if lines.Text() == "" {
 			continue
 		}
-		key, value, _ := strings.Cut(lines.Text(), " ")
+		key, value, hasBlank := strings.Cut(lines.Text(), " ")
+		if !hasBlank { // as in color=green, which would be a key without a value
+			return nil, problem.Usagef("line %d has no blank behind its key", number).WithHint(hint)
+		}
 		writes = append(writes, crdt.Write{Op: crdt.Set, Key: key, Value: value})
 		if err := writes[len(writes)-1].Check(); err != nil {
 			return nil, problem.Usagef("line %d: %v", number, err).WithHint(hint)

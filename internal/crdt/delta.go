@@ -79,8 +79,8 @@ func (r *Replica) Delta(digest []ID, budget int) (d Delta) {
 	for _, id := range digest {
 		has[id.Owner] = id.Version
 	}
-	isKnown := func(o *owner) bool { return o.Version <= has[o.Owner] }
-	ahead := slices.DeleteFunc(slices.Clone(r.owners), isKnown)
+	hasNoNews := func(o *owner) bool { return o.Version <= has[o.Owner] }
+	ahead := slices.DeleteFunc(slices.Clone(r.owners), hasNoNews)
 	slices.SortStableFunc(ahead, func(a, b *owner) int {
 		hasA, hasB := has[a.Owner], has[b.Owner]
 		return cmp.Or(cmp.Compare(min(hasA, 1), min(hasB, 1)), cmp.Compare(b.Version-hasB, a.Version-hasA))

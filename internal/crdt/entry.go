@@ -145,8 +145,8 @@ type Value struct {
 }
 
 // valueOf merges the entries of a key, but at most so many elements. Nodes that knew nothing of each other
-// may have written different kinds: then a set hides a counter, and both hide a register: that is older, or
-// it would have replaced them.
+// may have written different kinds. Then a set hides a counter, and both hide a register. The register is the
+// oldest, or it would have replaced them.
 func valueOf(key string, entries []*Entry, maxElements int) Value {
 	v, count := Value{Key: key}, int64(0)
 	var elements []string

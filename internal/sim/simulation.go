@@ -311,7 +311,7 @@ func (s *simulation) observe(kind RecordKind, node, peer uint32, p *gossip.Packe
 // pending reports whether a fault, a message or a write is still to come.
 func (s *simulation) pending() bool {
 	return s.faults.applied < len(s.cfg.Faults) || s.tally.published < len(s.cfg.Messages) ||
-		s.sharing.offered < len(s.cfg.Writes)
+		s.sharing.submitted < len(s.cfg.Writes)
 }
 
 // passThroughWire encodes and decodes a packet as real nodes do. Tests notice if the line protocol loses

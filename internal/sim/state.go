@@ -29,14 +29,14 @@ type KeyValue struct{ Key, Kind, Text string }
 
 // sharing is what a run needs if it has writes. Times are in ns.
 type sharing struct {
-	offered    int // writes from clients, also those that were not taken
+	submitted  int // writes from clients, also those that were not taken
 	lastWrite  int64
 	lastChange int64
 	nextCheck  int64
 }
 
 func (s *simulation) write(i uint32, w *Write) {
-	if s.sharing.offered++; !s.faults.silent(i) {
+	if s.sharing.submitted++; !s.faults.silent(i) {
 		s.step(i, gossip.Event{Kind: gossip.Write, Write: &w.Write})
 	}
 }
