@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 	"unicode/utf8"
@@ -67,10 +68,14 @@ func (c ancestorClient) sendMessage(text string, relays int) {
 	c.tell(fmt.Sprintf("/NEW:%d|%s", relays, text))
 }
 
-// removePeer waits for the answer, unlike the original: who has hung up is unknown, and may only say /NEW.
+func (c ancestorClient) relay(id string, relays, from int) {
+	c.t.Helper()
+	c.tell(fmt.Sprintf(`/RELAY:%d|["%s", [%d]]`, relays, id, from))
+}
+
 func (c ancestorClient) removePeer(id int) {
 	c.t.Helper()
-	c.ask(fmt.Sprintf("/REMOVE:%d\n", id), new(any))
+	c.tell(fmt.Sprintf("/REMOVE:%d\n", id))
 }
 
 func (c ancestorClient) messages(which, paths string) map[string][][]int {
@@ -140,13 +145,20 @@ func TestTheAncestorsClientWorksHere(t *testing.T) {
 	both := pathsOf(client(3).messages("all", "shortest & longest"), "Hello World")
 	assert.Equal(t, append(shortest, longest...), both)
 
-	client(4).removePeer(ids[0])
-	until(t, func() error {
-		if left, _ := client(4).peers(); len(left) != 2 {
-			return fmt.Errorf("node 4 still has %d peers", len(left))
-		}
-		return nil
-	})
+	// Its remove-node signals the process, and tells the peers at once.
+	ids, _ = client(12).peers()
+	require.NoError(t, syscall.Kill(state.Nodes[11].PID, syscall.SIGTERM))
+	for _, id := range ids {
+		client(id).removePeer(12)
+	}
+	for _, id := range ids {
+		until(t, func() error {
+			if left, _ := client(id).peers(); len(left) != 2 {
+				return fmt.Errorf("node %d still has %d peers", id, len(left))
+			}
+			return nil
+		})
+	}
 }
 
 // pathsOf finds the paths of a message by its text; the id ends in an underscore and a time.

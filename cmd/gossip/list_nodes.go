@@ -15,6 +15,7 @@ import (
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/observe"
+	"gossip/internal/wire"
 )
 
 type listNodesResult struct {
@@ -49,8 +50,8 @@ A node is running, stalled (it does not answer within two seconds), or dead (its
 network on several machines it has a host, and is unreachable while that does not answer.
 
 A ! follows a peer to which there is no link now. A node that is full had no room for a message, see
-start-network --store-limit. Below the table stand the members that nodes consider suspect, dead or left, and
-the faults in force.
+start-network --store-limit. Below the table stand the members that nodes consider suspect, dead or left, the
+faults in force, and the requests that nodes refused because they did not know the caller to be their owner.
 
 ` + exitStatus(exitNotRunning),
 		Example: "  gossip list-nodes\n  gossip ps -N demo -o json",
@@ -120,7 +121,40 @@ func (r listNodesResult) WriteText(p human.Page) error {
 		row(p.Number(n.ID), n.Host, n.Addr, strconv.Itoa(n.PID), string(n.State),
 			holds, memory, uptime, peers)
 	}
-	return errors.Join(t.Write(p), r.Opinions.WriteText(p), r.faultsResult.WriteText(p))
+	err := errors.Join(t.Write(p), r.Opinions.WriteText(p), r.faultsResult.WriteText(p))
+	r.writeRefusals(p)
+	return err
+}
+
+// writeRefusals reports what nodes have refused for lack of identity. A client that does not read replies
+// learns of it in no other way.
+func (r listNodesResult) writeRefusals(p human.Page) {
+	var total wire.Refused
+	var byOtherUsers, byUnidentified []int
+	for _, n := range r.Nodes {
+		if n.Refused.OtherUsers > 0 {
+			total.OtherUsers += n.Refused.OtherUsers
+			byOtherUsers = append(byOtherUsers, n.ID)
+		}
+		if n.Refused.Unidentified > 0 {
+			total.Unidentified += n.Refused.Unidentified
+			byUnidentified = append(byUnidentified, n.ID)
+		}
+	}
+	if total == (wire.Refused{}) {
+		return
+	}
+	p.Printf("\n")
+	write := func(count int64, thing, whose string, nodes []int) {
+		if count > 0 {
+			text := fmt.Sprintf("Refused at %s: %s %s", human.Nodes(nodes), human.Count(int(count), thing), whose)
+			p.Printf("%s\n", strings.Join(human.Wrap(text, human.Width), "\n"))
+		}
+	}
+	write(total.OtherUsers, "connection", "from other users", byOtherUsers)
+	write(total.Unidentified, "request", "from callers that hung up before they were identified",
+		byUnidentified)
+	p.Printf("hint: start-network --open serves every caller; gossip logs has the details\n")
 }
 
 // peerText lists the peers of a node, or counts them if they are many. A ! marks those without a link.

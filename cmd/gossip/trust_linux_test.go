@@ -33,7 +33,6 @@ func TestTrust(t *testing.T) {
 	for name, test := range map[string]func(*lab){
 		"another user tries every verb": (*lab).strangerTriesEveryVerb,
 		"another user takes a port":     (*lab).strangerTakesAPort,
-		"callers hang up":               (*lab).callersHangUp,
 		"forged relays":                 (*lab).forgedRelays,
 		"slow readers":                  (*lab).slowReaders,
 		"few files":                     (*lab).fewFiles,
@@ -58,12 +57,20 @@ type lab struct {
 	env          []string
 }
 
+// newLab returns a lab whose network is stopped at the end of the test.
+func newLab(t *testing.T, program string) *lab {
+	l := &lab{T: t, program: program, dir: t.TempDir(), name: fmt.Sprintf("lab-%x", rand.Uint64())}
+	stop := l.command("stop-network")
+	t.Cleanup(func() { _ = stop.Run() })
+	return l
+}
+
 // sub runs a test in a lab of its own.
 func (l *lab) sub(name string, test func(*lab)) {
 	l.Run(name, func(t *testing.T) {
 		t.Parallel()
-		l := &lab{T: t, program: l.program, dir: t.TempDir(), name: fmt.Sprintf("lab-%x", rand.Uint64())}
-		defer l.command("stop-network").Run()
+		l := newLab(t, l.program)
+		defer l.command("stop-network").Run() // before the cleanups of the test end its slices
 		test(l)
 	})
 }
@@ -214,20 +221,6 @@ func (l *lab) strangerTakesAPort() {
 	heard, _ := io.ReadAll(conn)
 	assert.NotContains(l, string(heard), "/SYNC")
 	assert.Contains(l, l.do("logs 1"), "another user has the port")
-}
-
-func (l *lab) callersHangUp() {
-	l.start("line -n 2")
-	before, ancestor := l.status(2), ancestorClient{l.T, l.node(2).Addr}
-	l.do("fault pause 2") // so it asks only when they are gone
-	for _, line := range slices.Backward(l.everyVerb()) {
-		ancestor.tell(line + "\n")
-	}
-	l.do("heal")
-	l.await("get-messages 1", "x")
-	l.await("logs 2", "is only for callers that wait")
-	assert.Equal(l, before.Peers, l.status(2).Peers)
-	assert.Equal(l, 1, l.status(2).Messages)
 }
 
 func (l *lab) forgedRelays() {

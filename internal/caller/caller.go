@@ -15,7 +15,7 @@ type Kind int
 // The kinds of callers.
 const (
 	Stranger Kind = iota // another user, or the kernel cannot be asked
-	HungUp               // nobody holds it any more, so it may have been anybody
+	HungUp               // it is closed, and the kernel no longer knows whose it was
 	Owner                // the user of this process, or root
 )
 

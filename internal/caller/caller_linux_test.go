@@ -4,6 +4,7 @@ import (
 	"net"
 	"net/netip"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -33,7 +34,46 @@ func TestTheOwnerIsKnownUntilHangingUp(t *testing.T) {
 		assert.Equal(t, Owner, Of(server), "it still waits for an answer")
 		require.NoError(t, client.SetLinger(linger))
 		require.NoError(t, client.Close())
-		assert.Equal(t, HungUp, Of(server), "linger %d", linger)
+		require.Eventually(t, func() bool { return Of(server) == HungUp }, time.Minute, time.Millisecond,
+			"linger %d", linger)
+	}
+}
+
+// The kernel keeps the user for some 40 ms, which a busy machine can miss. So the test tries several times.
+func TestACallerThatHasJustHungUpIsKnown(t *testing.T) {
+	if !keepsUserAfterClose() {
+		t.Skip("this kernel forgets the user of a closed socket")
+	}
+	for range 20 {
+		client, server := dial(t, "127.0.0.2:0")
+		require.NoError(t, client.Close())
+		if Of(server) == Owner {
+			return
+		}
+	}
+	t.Error("the caller was never identified")
+}
+
+func TestWhenTheUserOfASocketIsValid(t *testing.T) {
+	const established, finWait2 = 1, 5
+	for name, c := range map[string]struct {
+		socket     response
+		old, since bool // before Linux 6.17, and since
+	}{
+		"open":                        {response{State: established, Inode: 7}, true, true},
+		"just closed":                 {response{State: finWait1}, false, true},
+		"closed, and acknowledged":    {response{State: finWait2}, false, false},
+		"not accepted yet":            {response{State: established}, false, false},
+		"closed, in a user namespace": {response{State: finWait1, User: 65534}, false, true},
+	} {
+		assert.Equal(t, c.old, c.socket.hasUser(false), name)
+		assert.Equal(t, c.since, c.socket.hasUser(true), name)
+	}
+	for release, keeps := range map[string]bool{
+		"6.17.0-5-generic": true, "6.18": true, "7.3.0-fc": true, "10.0.1": true,
+		"6.16.12": false, "6.2.0": false, "5.19.0": false, "4.4.0-19041-Microsoft": false, "": false, "7": false,
+	} {
+		assert.Equal(t, keeps, releaseKeepsUser(release), release)
 	}
 }
 

@@ -8,4 +8,7 @@
 //	}
 //
 // Only Linux can tell, by sock_diag(7). Elsewhere Check fails, and everybody is a Stranger.
+//
+// A caller that has closed its socket stays known for about 40 ms from Linux 6.17 on, and not at all on older
+// kernels. So ask right after Accept.
 package caller

@@ -2,6 +2,7 @@ package caller
 
 import (
 	"encoding/binary"
+	"fmt"
 	"math"
 	"net/netip"
 	"sync"
@@ -25,10 +26,10 @@ type (
 	}
 	response struct {
 		unix.NlMsghdr
-		Errno       int32 // negative, if the type is NLMSG_ERROR
-		ID          socketID
-		_           [3]uint32
-		User, Inode uint32
+		Family, State, _, _ uint8 // or a negative errno, if the type is NLMSG_ERROR
+		ID                  socketID
+		_                   [3]uint32
+		User, Inode         uint32
 	}
 )
 
@@ -59,12 +60,35 @@ func userOf(local, remote netip.AddrPort) (int, error) {
 		return 0, errNoSocket
 	case err != nil:
 		return 0, err
-	case r.Inode == 0: // closed: then the user can read 0, like root
+	case !r.hasUser(keepsUserAfterClose()):
 		return 0, errNoSocket
 	case r.ID.RemotePort != q.ID.RemotePort: // gone: the kernel has found a listener at its port instead
 		return 0, errNoSocket
 	}
 	return int(r.User), nil
+}
+
+// finWait1 is the state of a socket whose FIN is not acknowledged yet. On loopback it lasts about 40 ms, the
+// time of a delayed acknowledgement.
+const finWait1 = 4
+
+// hasUser reports whether the field User is valid. Where it is not, it reads like root. A socket without an
+// inode is closed, or not accepted yet.
+func (r response) hasUser(keptAfterClose bool) bool {
+	return r.Inode != 0 || keptAfterClose && r.State == finWait1
+}
+
+var keepsUserAfterClose = sync.OnceValue(func() bool {
+	var system unix.Utsname
+	return unix.Uname(&system) == nil && releaseKeepsUser(unix.ByteSliceToString(system.Release[:]))
+})
+
+// releaseKeepsUser reports whether a kernel still tells the user of a closed socket. Linux does so from 6.17
+// on.
+func releaseKeepsUser(release string) bool {
+	var major, minor int
+	_, err := fmt.Sscanf(release, "%d.%d", &major, &minor)
+	return err == nil && (major > 6 || major == 6 && minor >= 17)
 }
 
 func ask(q request) (r response, err error) {
@@ -84,7 +108,7 @@ func ask(q request) (r response, err error) {
 		return r, err
 	}
 	if _, err = binary.Decode(b, binary.NativeEndian, &r); err == nil && r.Type == unix.NLMSG_ERROR {
-		err = unix.Errno(-r.Errno)
+		err = unix.Errno(-int32(binary.NativeEndian.Uint32(b[unix.NLMSG_HDRLEN:])))
 	}
 	return r, err
 }

@@ -39,6 +39,7 @@ type NodeInfo struct {
 	Full     bool         `json:"full"`      // see wire.Status
 	PSSBytes int64        `json:"pss_bytes"` // proportional share of the memory; 0 where unknown
 	Traffic  wire.Traffic `json:"traffic"`
+	Refused  wire.Refused `json:"refused"`
 
 	Members *wire.MemberSummary `json:"members,omitempty"` // nil without a membership
 
@@ -120,7 +121,7 @@ func (s *State) snapshot(ctx context.Context, node NodeState) NodeInfo {
 		}
 	}
 	info.Messages, info.Unread, info.Traffic = info.Status.Messages, info.Status.Unread, info.Status.Traffic
-	info.Full, info.Members = info.Status.Full, info.Status.Members
+	info.Full, info.Members, info.Refused = info.Status.Full, info.Status.Members, info.Status.Refused
 	info.Uptime = max(0, time.Since(time.Unix(0, info.Status.StartedNS))) // the clocks of hosts differ
 	return info
 }

@@ -1,6 +1,9 @@
 package gossip
 
-import "cmp"
+import (
+	"cmp"
+	"errors"
+)
 
 // beats says which of two texts with the same key all nodes keep: the shorter one, else the first in the
 // order of bytes. So the winner always fits where the loser was.
@@ -30,4 +33,43 @@ func (s *Store) replace(i int, m *Message) {
 	at := keys.rank(m.Key)
 	keys[at].textHash = m.textHash()
 	keys.sumFrom(at)
+}
+
+// ErrConflict is the error of Node.Unverified for a message whose key the node has with another text.
+var ErrConflict = errors.New("a stored message has the same origin and time")
+
+// Unverified returns the packet to receive in place of a relay that anybody may have sent. That packet
+// replaces no text at this node, and at other nodes none that was published after since (Unix ns). The relay
+// must have passed Check.
+//
+// A message that this node lacks may be stored elsewhere. So if its origin could have given out its time, it
+// gets another origin: the peer at the end of its path, or else this node. Its id stays the same. Of arbitrary
+// times, this affects one in SharedConfig.MaxNodes or fewer.
+func (n *Node) Unverified(p Packet, since int64) (Packet, error) {
+	m, shared := p.Message, n.store.shared
+	if n.lookUp(m.Key) == nil && m.Time >= since && shared.couldIssue(m.Key) {
+		path := []NodeID{p.Path.Last()}
+		if path[0] == m.Origin {
+			path = []NodeID{n.id, m.Origin}
+		}
+		m = &Message{Key: Key{Origin: path[0], Time: m.Time}, Text: m.Text}
+		p.Message, p.Path = m, n.Paths().New(path)
+	}
+	if stored := n.lookUp(m.Key); stored != nil && stored.Text != m.Text {
+		return Packet{}, ErrConflict
+	}
+	return p, nil
+}
+
+// lookUp returns the stored message or the spare with this key, or nil.
+func (n *Node) lookUp(key Key) *Message {
+	if i, known := n.store.Find(key); known {
+		return n.store.record(i).Message
+	}
+	return n.store.shared.limits.spares[key].Message
+}
+
+// couldIssue reports whether a node of this network could have published a message with this key.
+func (s *Shared) couldIssue(key Key) bool {
+	return int(key.Origin) <= s.cfg.MaxNodes && key.Time%s.modulus == int64(key.Origin)%s.modulus
 }

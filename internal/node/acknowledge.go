@@ -34,30 +34,40 @@ func (c *confirmation) isSettled(*state) bool { return c.holders > 1 || len(c.wa
 // acknowledge answers the messages that a client has published since the last call. They share one round trip
 // to a peer, and one fsync.
 func (n *Node) acknowledge(c *connection, out *bufio.Writer) {
-	accepted := c.accepted
+	holders, diskErr := n.replicate(c.accepted)
+	n.replyAccepted(c, out, holders, diskErr)
+}
+
+// replicate waits until a peer holds the messages, if one can, and until they are on the disk of a durable
+// node.
+func (n *Node) replicate(accepted []gossip.Packet) (holders int, diskErr error) {
 	if len(accepted) == 0 {
-		return
+		return 0, nil
 	}
-	c.accepted = nil
 	var request []byte
 	here := gossip.NewPath([]gossip.NodeID{gossip.NodeID(n.cfg.ID)})
 	for _, p := range accepted {
 		p.Path = here
 		request = wire.AppendKeep(request, p)
 	}
-	holders := n.findHolders(append(request, keptRequest+"\n"...))
-	var err error
+	holders = n.findHolders(append(request, keptRequest+"\n"...))
 	if disk := n.state.journal; disk != nil { // it never changes, and has locks of its own
-		err = disk.Sync()
+		diskErr = disk.Sync()
 	}
-	for _, p := range accepted {
-		if err != nil {
-			replyError(out, fmt.Errorf("%w; the message may spread all the same", errDisk(n.cfg.ID, err)))
+	return holders, diskErr
+}
+
+// replyAccepted writes the replies to the messages of a connection, with the results of replicate.
+func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders int, diskErr error) {
+	for _, p := range c.accepted {
+		if diskErr != nil {
+			replyError(out, fmt.Errorf("%w; the message may spread all the same", errDisk(n.cfg.ID, diskErr)))
 			continue
 		}
 		r := wire.PostReply{ID: p.Message.ID(), Node: n.cfg.ID, Holders: holders}
 		_, _ = out.Write(wire.AppendPostReply(out.AvailableBuffer(), r)) // Flush returns the error
 	}
+	c.accepted = nil
 }
 
 // findHolders asks the peer that has confirmed last. If that one refuses or is slow, it asks all others.

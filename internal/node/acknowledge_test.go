@@ -60,19 +60,6 @@ func TestRepliesKeepTheOrderOfTheRequests(t *testing.T) {
 	assert.Regexp(t, `^.*\n.*"a_.*"holders":2}\n.*error.*\n.*"c_.*\n\[\[2.*\n.*"d_.*\n.*error.*\n$`, answer)
 }
 
-func TestCallersThatHungUpCannotFillANode(t *testing.T) {
-	for stored, why := range map[int]string{1: "too many messages", 1 << 20: "the rest of the store"} {
-		nw := start(t, map[int][]int{1: {}}, func(c *Config) { c.StoreLimit = 8 << 20 })
-		nw.publish(1, strings.Repeat("x", stored))
-		var err error
-		for i := 0; i < 1000 && err == nil; i++ {
-			err = nw.nodes[1].node.publishHungUp([]byte("/NEW:1|x"))
-		}
-		assert.ErrorContains(t, err, why)
-		nw.holders(1) // the owner is served
-	}
-}
-
 func TestAJournalDoesNotGrowWithWhatIsForgotten(t *testing.T) {
 	dir := t.TempDir()
 	nw := start(t, map[int][]int{1: {}}, func(c *Config) {

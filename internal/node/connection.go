@@ -148,11 +148,11 @@ func socketLimit() int {
 	return int(min(files.Cur, math.MaxInt32)) - ownFiles
 }
 
-// connectionLimit leaves a file for each link.
+// connectionLimit leaves a file for each link, and for each connection that waits to be admitted.
 func (n *Node) connectionLimit() int {
 	var peers int
 	n.do(func(s *state) { peers = len(s.peers) })
-	return min(n.cfg.MaxConnections, max(socketLimit()-peers, minConnections))
+	return min(n.cfg.MaxConnections, max(socketLimit()-peers-n.queueLength, minConnections))
 }
 
 // minReadRate is how fast a client must read a reply, in bytes per second. Even slow terminals are much

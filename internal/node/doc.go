@@ -13,9 +13,10 @@
 // and use it only inside Node.do. Nobody waits for the network there: packets go into bounded outboxes.
 // Between two peers the node with the lower id dials. PROTOCOL.md in package wire describes what they say.
 //
-// access.go decides who may speak, acknowledge.go when a client gets its reply, and durable.go what is on
-// disk. With a membership the core chooses the peers: overlay.go opens and closes their links, directory.go
-// has their addresses, and datagrams.go speaks UDP.
+// access.go decides who may speak, unidentified.go what a caller may do that hung up before it was identified,
+// acknowledge.go when a client gets its reply, and durable.go what is on disk. With a membership the core
+// chooses the peers: overlay.go opens and closes their links, directory.go has their addresses, and
+// datagrams.go speaks UDP.
 //
 //	cfg := node.DefaultConfig()
 //	cfg.ID, cfg.Addr, cfg.Listener, cfg.Peers, cfg.Log = 1, l.Addr().String(), l, peers, log

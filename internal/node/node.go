@@ -5,12 +5,9 @@ import (
 	"errors"
 	"log/slog"
 	"math"
-	"net"
 	"os"
-	"runtime"
 	"slices"
 	"sync"
-	"syscall"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -28,9 +25,13 @@ type Node struct {
 	started  time.Time
 	repeats  *repeatCounter
 
-	// What callers may cost that have hung up, see access.go.
-	hungUpBudget  *wire.Budget
-	hungUpLimiter *rate.Limiter
+	queueLength int // of the connections that are identified and not admitted yet
+	requests    requestLoad
+	refused     refusals
+
+	// What unidentified callers may cost, see unidentified.go.
+	unidentifiedInput *wire.Budget
+	unidentifiedBurst *rate.Limiter
 
 	mu    sync.Mutex // guards state
 	state *state
@@ -62,9 +63,11 @@ func New(cfg Config) (*Node, error) {
 		stopped: make(chan struct{}),
 		repeats: repeats,
 
-		hungUpBudget:  wire.NewBudget(4 * maxHungUpBurst),
-		hungUpLimiter: cfg.hungUpLimiter(),
+		queueLength:       min(max(socketLimit()/8, 0), maxQueueLength),
+		unidentifiedInput: wire.NewBudget(maxUnidentifiedInput),
+		unidentifiedBurst: cfg.unidentifiedBurst(),
 	}
+	n.requests.changed.L = &n.requests.mu
 	if s.overlay != nil {
 		s.overlay.dial = n.dialOnce
 		n.cfg.Peers = nil // the state has them until it starts
@@ -242,36 +245,5 @@ func (s *state) leave(whole bool) {
 		if p.link == nil { // the core need not wait for this peer
 			s.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
 		}
-	}
-}
-
-func (n *Node) listen() error {
-	pause := time.Millisecond
-	for {
-		conn, err := n.cfg.Listener.Accept()
-		switch {
-		case err == nil:
-			pause = time.Millisecond
-			if n.cfg.TLS != nil {
-				n.tasks.Go(func() { n.admitWithKey(conn) })
-			} else {
-				n.admit(conn)
-			}
-			runtime.Gosched() // a burst of callers must not fill the limit before any of them is served
-			continue
-		case n.ctx.Err() != nil:
-			return nil
-		case errors.Is(err, net.ErrClosed):
-			return err
-		case errors.Is(err, syscall.EMFILE) && n.conns.makeRoom():
-			pause = time.Millisecond
-		}
-		n.cfg.Log.Error("cannot accept a connection", "err", err, "retry_in", pause)
-		select {
-		case <-n.ctx.Done():
-			return nil
-		case <-time.After(pause): // probably too many open files: some will be closed
-		}
-		pause = min(2*pause, time.Second)
 	}
 }

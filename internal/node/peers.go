@@ -22,6 +22,8 @@ type peer struct {
 	link    *link              // nil while it is down
 	stop    context.CancelFunc // ends the dialer; nil if the peer dials
 	since   time.Duration      // when its link came up or went down
+
+	removalRequests int64 // of unidentified callers, that wait for its death
 }
 
 // isReachable reports whether packets to the peer can arrive. p may be nil.
@@ -92,7 +94,7 @@ func (s *state) attach(l *link, greeting []byte) error {
 	}
 	p := s.peer(l.peer)
 	if p == nil {
-		return fmt.Errorf("node %d is not a peer of node %d", l.peer, s.cfg.ID)
+		return errNoPeer(l.peer, s.cfg.ID)
 	}
 	if p.Separated {
 		return errSeparated(s.cfg.ID, l.peer)
@@ -110,6 +112,10 @@ func (s *state) attach(l *link, greeting []byte) error {
 	s.cfg.Log.Debug("link up", "peer", p.id)
 	s.reportLink(p.id, wire.LinkUp)
 	return nil
+}
+
+func errNoPeer(other gossip.NodeID, node int) error {
+	return fmt.Errorf("node %d is not a peer of node %d", other, node)
 }
 
 func errSeparated(node int, peer gossip.NodeID) error {

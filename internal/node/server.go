@@ -40,9 +40,22 @@ func (n *Node) serve(c *connection) {
 		bad = fmt.Errorf("%s needs a newline at its end", wire.VerbOpen)
 	}
 	if bad == nil {
-		bad = n.handle(c, verb, payload, nil, out)
+		bad = n.handleOneShot(c, verb, payload, out)
 	}
 	n.hangUp(c, in, out, bad)
+}
+
+// handleOneShot carries out the only request of a connection.
+func (n *Node) handleOneShot(c *connection, verb string, payload []byte, out *bufio.Writer) error {
+	if verb != wire.VerbNew && verb != wire.VerbPost {
+		return n.handle(c, verb, payload, nil, out)
+	}
+	done := n.requests.add(len(payload))
+	err := n.handle(c, verb, payload, nil, out)
+	holders, diskErr := n.replicate(c.accepted)
+	done() // before the reply, which a client can delay by not reading it
+	n.replyAccepted(c, out, holders, diskErr)
+	return err
 }
 
 // next returns the next line, which must be complete within the timeout.

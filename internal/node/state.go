@@ -348,18 +348,14 @@ func (s *state) drained(l *link) {
 	}
 }
 
-// receiveOneShotRelay handles a relay that did not come over a link. Its sender is the last node of its path,
+// parseOneShotRelay parses a relay that did not come over a link. Its sender is the last node of its path,
 // which must be a peer.
-func (s *state) receiveOneShotRelay(payload []byte) error {
+func (s *state) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
 	packet, err := s.parser.Relay(payload)
-	if err != nil {
-		return err
+	if from := packet.Path.Last(); err == nil && !s.isPeer(from) {
+		err = fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, s.cfg.ID)
 	}
-	from := packet.Path.Last()
-	if !s.isPeer(from) {
-		return fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, s.cfg.ID)
-	}
-	return s.receivePacket(from, packet)
+	return packet, err
 }
 
 func errStopping(id int) error { return fmt.Errorf("node %d is stopping", id) }

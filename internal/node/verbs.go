@@ -87,7 +87,12 @@ func reply(out *bufio.Writer, v any) error {
 func replyError(out *bufio.Writer, err error) { _ = reply(out, wire.ErrorReply{Error: err.Error()}) }
 
 func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) (err error) {
-	n.do(func(s *state) { err = s.receiveOneShotRelay(payload) })
+	n.do(func(s *state) {
+		var packet gossip.Packet
+		if packet, err = s.parseOneShotRelay(payload); err == nil {
+			err = s.receivePacket(packet.Path.Last(), packet)
+		}
+	})
 	return err
 }
 
@@ -109,7 +114,7 @@ func handleRemove(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 	changed := false
 	n.do(func(s *state) { changed = n.dropPeer(s, id) })
 	if !changed {
-		return fmt.Errorf("node %d is not a peer of node %d", id, n.cfg.ID)
+		return errNoPeer(id, n.cfg.ID)
 	}
 	return reply(out, wire.ChangeReply{Node: n.cfg.ID, Changed: true})
 }
@@ -161,7 +166,7 @@ func (n *Node) change(apply func(*state) (changed bool, err error)) (_ any, err 
 func handleStatus(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
 	var status wire.Status
 	n.do(func(s *state) { status = s.status() })
-	status.Identity, status.StartedNS = n.identity, n.started.UnixNano()
+	status.Identity, status.StartedNS, status.Refused = n.identity, n.started.UnixNano(), n.refused.status()
 	return reply(out, status)
 }
 

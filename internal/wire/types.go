@@ -68,10 +68,17 @@ type Status struct {
 	Protocol    string       `json:"protocol"`
 	Params      []Param      `json:"params"` // all, in the order of the protocol's declaration
 	Traffic     Traffic      `json:"traffic"`
+	Refused     Refused      `json:"refused,omitzero"`
 	Estimate    *float64     `json:"estimate,omitempty"` // nil: none yet, or the protocol has none
 
 	Membership string         `json:"membership,omitempty"` // "" for static
 	Members    *MemberSummary `json:"members,omitempty"`    // nil for static
+}
+
+// Refused counts what a node has refused since it started because the caller was not known to be its owner.
+type Refused struct {
+	OtherUsers   int64 `json:"other_users"`  // connections of other users
+	Unidentified int64 `json:"unidentified"` // requests of callers that hung up before they were identified
 }
 
 // Param is a parameter of the protocol.
