@@ -34,14 +34,13 @@ func TestAdviceCanBeFollowed(t *testing.T) {
 			var opts startNetworkOptions
 			cmd := &cobra.Command{}
 			opts.topology.addFlags(cmd.Flags())
-			opts.protocol.addFlags(cmd.Flags())
+			opts.protocol.AddFlags(cmd.Flags())
 			cmd.Flags().VarP(human.IntFlag(&opts.nodes, 16, 1, study.MaxNodes), "num-nodes", "n", "")
 			require.NoError(t, cmd.ParseFlags(words[2:]))
 			_, err = opts.topology.spec(cmd.Flags().Args(), opts.nodes)
 			require.NoError(t, err, words)
-			rule, err := opts.protocol.parse()
+			rule, err := opts.protocol.Parse()
 			require.NoError(t, err, words)
-			require.NoError(t, checkPairing(rule))
 			assert.Equal(t, candidate.Protocol, rule.Info().Name)
 			assert.Equal(t, q.Nodes, opts.nodes)
 

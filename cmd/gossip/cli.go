@@ -9,7 +9,6 @@ import (
 	"regexp"
 	"runtime/debug"
 	"strings"
-	"syscall"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -17,6 +16,7 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/human"
+	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 )
 
@@ -41,22 +41,10 @@ func processStreams() streams {
 	}
 }
 
-// endingSignals lists the signals that end a command in good order. A signal that the process was started to
-// ignore, as by nohup, stays ignored.
-func endingSignals() []os.Signal {
-	signals := []os.Signal{syscall.SIGTERM}
-	for _, s := range []os.Signal{os.Interrupt, syscall.SIGHUP} {
-		if !signal.Ignored(s) {
-			signals = append(signals, s)
-		}
-	}
-	return signals
-}
-
 // holdSignals keeps a second signal from ending the process until release is called.
 func holdSignals() (release func()) {
 	signals := make(chan os.Signal, 1)
-	signal.Notify(signals, endingSignals()...)
+	signal.Notify(signals, nodecmd.EndingSignals()...)
 	return func() { signal.Stop(signals) }
 }
 

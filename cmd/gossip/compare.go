@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/human"
+	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 	"gossip/internal/study"
 )
@@ -15,7 +16,7 @@ import (
 type compareOptions struct {
 	study.Comparison
 	topology topologyArgs
-	protocol protocolArgs
+	protocol nodecmd.ProtocolFlags
 	nodes    int
 }
 
@@ -58,7 +59,7 @@ processors.
 	fs := cmd.Flags()
 	fs.VarP(human.IntFlag(&opts.nodes, 16, 1, 256), "num-nodes", "n", "number of nodes")
 	opts.topology.addFlags(fs)
-	opts.protocol.addFlags(fs)
+	opts.protocol.AddFlags(fs)
 	fs.Var(human.IntFlag(&opts.Messages, 5, 1, 1000), "messages",
 		"number of messages, the first from node 1, the second from node 2, and so on")
 	addLinkFlags(fs, &opts.Network.Latency, &opts.Network.Between, &opts.Network.Loss)
@@ -70,7 +71,7 @@ processors.
 
 // parse reads the arguments and checks the flags. given reports whether a flag was set.
 func (o *compareOptions) parse(args []string, given func(flag string) bool) (err error) {
-	if o.Protocol, err = o.protocol.parse(); err != nil {
+	if o.Protocol, err = o.protocol.Parse(); err != nil {
 		return err
 	}
 	if info := o.Protocol.Info(); info.Aggregates && given("messages") {

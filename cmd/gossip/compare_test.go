@@ -16,6 +16,7 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/study"
+	"gossip/internal/testenv"
 )
 
 // TestTheTwoDriversAgree compares networks of real processes with the simulator.
@@ -67,7 +68,7 @@ func startCompare(t *testing.T, args ...string) (compare *exec.Cmd, network *clu
 	compare.Env = append(os.Environ(), "TMPDIR="+dir, "GORACE=atexit_sleep_ms=0")
 	compare.Stderr = new(strings.Builder)
 	require.NoError(t, compare.Start())
-	until(t, func() error {
+	testenv.Until(t, func() error {
 		homes, err := filepath.Glob(filepath.Join(dir, "gossip-run-*"))
 		if err != nil || len(homes) != 1 {
 			return fmt.Errorf("%d directories: %w", len(homes), err)
@@ -77,7 +78,7 @@ func startCompare(t *testing.T, args ...string) (compare *exec.Cmd, network *clu
 	})
 	t.Cleanup(func() {
 		for _, node := range network.State().Nodes {
-			if t.Failed() && running(node.PID) {
+			if t.Failed() && testenv.IsRunning(node.PID) {
 				_ = syscall.Kill(node.PID, syscall.SIGKILL)
 			}
 		}
@@ -88,9 +89,9 @@ func startCompare(t *testing.T, args ...string) (compare *exec.Cmd, network *clu
 // requireEnded waits until no process of the network is left.
 func requireEnded(t *testing.T, network *cluster.Network) {
 	t.Helper()
-	until(t, func() error {
+	testenv.Until(t, func() error {
 		for _, node := range network.State().Nodes {
-			if running(node.PID) {
+			if testenv.IsRunning(node.PID) {
 				return fmt.Errorf("node %d, process %d, is left", node.ID, node.PID)
 			}
 		}
@@ -133,7 +134,7 @@ func TestAKilledCompareLeavesNoProcess(t *testing.T) {
 func TestCompareEndsIfANodeIsSuspended(t *testing.T) {
 	t.Parallel() // it is all waiting
 	compare, network, _ := startCompare(t, "circular", "-n", "4", "--messages", "1000")
-	until(t, func() error {
+	testenv.Until(t, func() error {
 		nodes, err := network.Nodes(t.Context())
 		if err == nil && nodes[1].Messages == 0 {
 			return errors.New("no message has come yet")

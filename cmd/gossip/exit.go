@@ -71,7 +71,7 @@ type errorReport struct {
 	Code  int    `json:"code"`
 }
 
-// diagnose turns an error into a report. This is the only place that maps errors to exit codes.
+// diagnose turns an error into a report. Its kind decides the exit code.
 func diagnose(err error) errorReport {
 	if errors.Is(err, context.Canceled) {
 		return errorReport{Error: "interrupted", Code: exitInterrupted}
@@ -80,30 +80,10 @@ func diagnose(err error) errorReport {
 	if errors.Is(err, problem.Invalid) || errors.As(err, new(*topology.ParamError)) {
 		kind = problem.Invalid
 	}
-	codes := map[problem.Kind]int{
-		problem.Failed:     exitFailed,
-		problem.Invalid:    exitUsage,
-		problem.Missed:     exitGoal,
-		problem.TimedOut:   exitTimedOut,
-		problem.NotRunning: exitNotRunning,
-		problem.Busy:       exitBusy,
-		problem.NoSuchNode: exitNoSuchNode,
-	}
-	return errorReport{Error: err.Error(), Hint: problem.HintOf(err), Code: codes[kind]}
+	return errorReport{Error: err.Error(), Hint: problem.HintOf(err), Code: kind.ExitCode()}
 }
 
-// printText prints the error and the hint. Further lines of the error, such as the end of a log, are
-// indented, so that they do not look like our own.
-func (r errorReport) printText(w io.Writer) {
-	label := "error: "
-	for line := range strings.Lines(r.Error) {
-		fmt.Fprintf(w, "%s%s\n", label, human.Printable(strings.TrimRight(line, "\n")))
-		label = "  "
-	}
-	for line := range strings.Lines(r.Hint) {
-		fmt.Fprintf(w, "hint: %s\n", human.Printable(strings.TrimRight(line, "\n")))
-	}
-}
+func (r errorReport) printText(w io.Writer) { human.WriteError(w, r.Error, r.Hint) }
 
 // printJSON prints the error as one JSON line.
 func (r errorReport) printJSON(w io.Writer) {

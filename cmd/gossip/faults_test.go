@@ -17,6 +17,7 @@ import (
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/sim"
+	"gossip/internal/testenv"
 	"gossip/topology"
 )
 
@@ -56,7 +57,7 @@ func TestImpatientInterruptsOfAFault(t *testing.T) {
 	require.NoError(t, err)
 	dir := cluster.StateDir{Path: t.TempDir()}
 	gossip := func(args ...string) *exec.Cmd {
-		return exec.CommandContext(patience(t), program, append(args, "--state-dir", dir.Path)...)
+		return exec.CommandContext(testenv.Patience(t), program, append(args, "--state-dir", dir.Path)...)
 	}
 	require.NoError(t, gossip("start-network", "circular", "-n", "3", "--ports-origin", "0", "-q").Run())
 	defer func() { assert.NoError(t, gossip("stop-network").Run()) }()
@@ -71,13 +72,13 @@ func TestImpatientInterruptsOfAFault(t *testing.T) {
 	}
 	partition := gossip("fault", "partition 1", "--for", "1h")
 	require.NoError(t, partition.Start())
-	until(t, inForce(1))
+	testenv.Until(t, inForce(1))
 
 	lock, err := os.Open(filepath.Join(dir.Path, "default", "lock")) // so that it has to wait
 	require.NoError(t, err)
-	until(t, func() error { return syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) })
+	testenv.Until(t, func() error { return syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) })
 	sent := 0
-	until(t, func() error {
+	testenv.Until(t, func() error {
 		if sent++; sent < 20 {
 			return errors.Join(errors.New("more"), partition.Process.Signal(os.Interrupt))
 		}

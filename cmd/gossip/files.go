@@ -62,20 +62,6 @@ func runInterruptible[T any](ctx context.Context, work func() (T, error)) (T, er
 	}
 }
 
-// readInput reads a file or a pipe of at most maxSize bytes.
-func readInput(path string, maxSize int64) ([]byte, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	content, err := io.ReadAll(io.LimitReader(file, maxSize+1))
-	if int64(len(content)) > maxSize {
-		return nil, fmt.Errorf("%s: there are more than %d bytes in it", path, maxSize)
-	}
-	return content, err
-}
-
 // saveFile writes a temporary file and renames it, so that path never has half a file. What is not a regular
 // file, such as /dev/stdout, is written in place.
 func saveFile(path string, write func(io.Writer) error) error {

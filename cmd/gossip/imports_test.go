@@ -26,6 +26,9 @@ import (
 func arrows() [][2]string {
 	return [][2]string{
 		{"problem", ""},
+		{"version", ""},
+		{"testenv", ""},
+		{"e2e", ""},
 		{"caller", "sys"},
 		{"journal", ""},
 		{"secure", "sys"},
@@ -40,7 +43,9 @@ func arrows() [][2]string {
 		{"node", "caller journal secure crdt gossip fault wire rate"},
 		{"maelstrom", "crdt gossip wire"},
 		{"sim", "crdt gossip fault topology wire"},
-		{"cluster", "problem journal secure gossip fault topology human wire client sync sys rate"},
+		{"cluster", "problem version journal secure gossip fault topology human wire client sync sys rate"},
+		{"nodecmd", "problem version secure gossip topology human wire node cluster pflag"},
+		{"exporter", "problem wire cluster prometheus"},
 		{"nomad", "problem human cluster hashicorp"},
 		{"experiment", "problem crdt gossip fault topology human render sim cobra gonum sync sys toml"},
 		{"observe", "problem gossip human wire client cluster"},
@@ -50,8 +55,7 @@ func arrows() [][2]string {
 		{"scripts/bench/rawflood", ""},
 		{"scripts/soak", "everything"},
 		{"scripts/bench", "everything"},
-		{"cmd/gossip-web", "problem caller wire cluster web prometheus"},
-		{"cmd/gossip-nomad", "problem cluster nomad"},
+		{"cmd/gossip-node", "nodecmd"},
 		{"cmd/gossip", "everything"},
 	}
 }
@@ -63,6 +67,7 @@ func libraries() map[string][]string {
 		"sync":       {"golang.org/x/sync/"},
 		"sys":        {"golang.org/x/sys/"},
 		"cobra":      {"github.com/spf13/"},
+		"pflag":      {"github.com/spf13/pflag"},
 		"toml":       {"github.com/BurntSushi/toml"},
 		"prometheus": {"github.com/prometheus/"},
 		"hashicorp":  {"github.com/hashicorp/nomad/api"},

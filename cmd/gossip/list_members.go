@@ -11,6 +11,7 @@ import (
 	"gossip/internal/client"
 	"gossip/internal/cluster"
 	"gossip/internal/human"
+	"gossip/internal/nodecmd"
 	"gossip/internal/observe"
 	"gossip/internal/wire"
 )
@@ -50,7 +51,7 @@ Tags come from start-network --tag, and spread as shared state. A member that is
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
-	addTagFlag(cmd.Flags(), &tags, "only members with this `NAME=VALUE`; repeat for each")
+	nodecmd.AddTagFlag(cmd.Flags(), &tags, "only members with this `NAME=VALUE`; repeat for each")
 	return cmd
 }
 

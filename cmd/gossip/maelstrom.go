@@ -9,6 +9,7 @@ import (
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/maelstrom"
+	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 	"gossip/topology"
 )
@@ -25,7 +26,7 @@ const givenTopology = "given"
 
 type maelstromOptions struct {
 	layout   topologyArgs
-	protocol protocolArgs
+	protocol nodecmd.ProtocolFlags
 	counter  bool
 }
 
@@ -56,7 +57,7 @@ expect.
 		},
 	}
 	fs := cmd.Flags()
-	o.protocol.addFlagsWithoutMembership(fs, maelstromProtocol)
+	o.protocol.AddFlagsWithoutMembership(fs, maelstromProtocol)
 	fs.BoolVar(&o.counter, "counter", false, "answer a read with 0 and not [] before the first add")
 	o.layout.addFlags(fs)
 	o.layout.seed.Given = true // each node generates the graph, so none may draw a seed
@@ -94,14 +95,14 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 }
 
 func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
-	if info, _ := gossip.LookupProtocol(o.protocol.name); info.Aggregates {
+	if info, _ := gossip.LookupProtocol(o.protocol.Name); info.Aggregates {
 		return nil, problem.Usagef("protocol %s computes a mean and spreads no messages", info.Name).
 			WithHint("choose another, or leave --protocol out")
 	}
-	if !o.protocol.params.Has("linger") {
-		o.protocol.params = append(o.protocol.params, gossip.Setting{Name: "linger", Value: maelstromLinger})
+	if !o.protocol.Params.Has("linger") {
+		o.protocol.Params = append(o.protocol.Params, gossip.Setting{Name: "linger", Value: maelstromLinger})
 	}
-	return o.protocol.parse()
+	return o.protocol.Parse()
 }
 
 // neighborsIn returns the neighbors of a node in a graph of n nodes.

@@ -22,17 +22,23 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/cluster"
+	"gossip/internal/nodecmd"
+	"gossip/internal/nomad"
 	"gossip/internal/problem"
 )
 
 func main() {
+	if len(os.Args) > 1 && os.Args[1] == cluster.NomadHelper {
+		os.Exit(nomad.RunHelper(os.Args[2:]))
+	}
 	cobra.EnableCommandSorting = false // the table in root.go has the order of the help
 	os.Exit(runProgram(os.Args[1:], processStreams()))
 }
 
 // runProgram executes the command line and returns the exit code.
 func runProgram(args []string, s streams) int {
-	ctx, release := signal.NotifyContext(context.Background(), endingSignals()...)
+	ctx, release := signal.NotifyContext(context.Background(), nodecmd.EndingSignals()...)
 	defer release()
 	// The first signal asks the command to end in good order. A second one ends the process at once.
 	context.AfterFunc(ctx, release)

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -56,20 +55,9 @@ func TestScripts(t *testing.T) {
 			"get":     scriptGet,
 			"listens": scriptListens,
 			"answers": scriptAnswers,
-			"build":   scriptBuild,
 			"visit":   scriptVisit,
 		},
 	})
-}
-
-// scriptBuild builds another program of this module, and puts it on the PATH.
-func scriptBuild(ts *testscript.TestScript, _ bool, args []string) {
-	dir := filepath.Join(ts.Getenv("WORK"), "bin")
-	out, err := exec.Command("go", "build", "-o", dir+"/", "gossip/cmd/"+args[0]).CombinedOutput()
-	if err != nil {
-		ts.Fatalf("%v\n%s", err, out)
-	}
-	ts.Setenv("PATH", dir+":"+ts.Getenv("PATH"))
 }
 
 // testStreams are streams that a test can read.

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/human"
+	"gossip/internal/version"
 )
 
 type genManResult struct {
@@ -72,7 +73,7 @@ func manPage(name string, cmd *cobra.Command) string {
 %s
 .SH SEE ALSO
 gossip(1), gossip\-exit\-codes(1)
-`, roff(strings.ToUpper(name)), version, roff(name), roff(cmd.Short), text)
+`, roff(strings.ToUpper(name)), version.Number, roff(name), roff(cmd.Short), text)
 }
 
 // roff escapes text for a man page: backslashes, hyphens, and what would be a request at the beginning of a

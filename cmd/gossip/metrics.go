@@ -1,7 +1,12 @@
 package main
 
 import (
+	"errors"
+
 	"github.com/spf13/cobra"
+
+	"gossip/internal/exporter"
+	"gossip/internal/nodecmd"
 )
 
 func newMetricsCommand(c *cli) *cobra.Command {
@@ -30,15 +35,22 @@ have gossip_node_up 0. While the network is stopped, Prometheus shows the target
 				}
 				return c.printJSON(nodes)
 			}
-			if cmd.Flags().Changed("output") {
-				return runWebProgram(c, nil)
+			dir, err := c.findStateDir()
+			if err != nil {
+				return err
 			}
-			listener, err := listen(cmd.Context(), addr)
+			if cmd.Flags().Changed("output") {
+				return exporter.Write(c.out, dir, c.network)
+			}
+			listener, err := nodecmd.Listen(cmd.Context(), addr)
 			if err != nil {
 				return err
 			}
 			c.printf("Metrics of network %s are at http://%s/metrics\n", c.network, listener.Addr())
-			return runWebProgram(c, listener)
+			if err := c.flush(); err != nil {
+				return errors.Join(err, listener.Close())
+			}
+			return serve(cmd.Context(), listener, metricsMux(dir, c.network))
 		},
 	}
 	cmd.Flags().StringVar(&addr, "listen", "127.0.0.1:9464", "`address` to serve at; port 0 is any free one")

@@ -4,55 +4,10 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"gossip/internal/gossip"
 	"gossip/internal/human"
-	"gossip/internal/problem"
 )
-
-// defaultProtocol is the first protocol of the table. It is named here, because building the table would
-// delay each node that starts.
-const defaultProtocol = "flood"
-
-// protocolArgs are the flags --protocol, --membership and --param. Package gossip says what they take.
-type protocolArgs struct {
-	flags            *pflag.FlagSet
-	name, membership string
-	params           human.Params
-}
-
-func (p *protocolArgs) addFlags(fs *pflag.FlagSet) {
-	p.addFlagsWithoutMembership(fs, defaultProtocol)
-	fs.StringVar(&p.membership, "membership", gossip.Static, "`name`, like swim")
-}
-
-func (p *protocolArgs) addFlagsWithoutMembership(fs *pflag.FlagSet, preset string) {
-	p.flags = fs
-	fs.StringVar(&p.name, "protocol", preset, "`name`, see gossip help protocols")
-	fs.Var(&p.params, "param", "a parameter, as `NAME=VALUE`; repeat for each")
-}
-
-// parse returns the protocol with its parameters set, for real nodes.
-func (p *protocolArgs) parse() (*gossip.Protocol, error) {
-	if _, err := human.LookupProtocol(p.name); err != nil {
-		return nil, err
-	}
-	if name := p.params.Repeated(); name != "" {
-		return nil, problem.Usagef("--param: %s is given twice", name).WithHint("give each parameter once")
-	}
-	if p.flags.Changed("membership") && !p.flags.Changed("protocol") {
-		p.name = "" // the default depends on the membership
-	}
-	protocol, err := gossip.NewProtocolOver(p.membership, p.name, p.params.Values())
-	if err != nil {
-		return nil, problem.AsUsage(err)
-	}
-	for i, param := range p.params {
-		p.params[i].Name = protocol.Membership().FullName(param.Name, p.name)
-	}
-	return protocol, checkPairing(protocol)
-}
 
 func registerProtocolCompletions(cmd *cobra.Command) {
 	registerCompletions(cmd, map[string]completer{
@@ -120,16 +75,4 @@ func offeredValues(p gossip.Param) []string {
 		return []string{"true", "false"}
 	}
 	return []string{p.Default}
-}
-
-// checkPairing refuses a protocol in which somebody must choose the pairs of nodes that exchange.
-func checkPairing(protocol *gossip.Protocol) error {
-	pairing := protocol.Pairing()
-	if pairing == "" {
-		return nil
-	}
-	return problem.Usagef("the pairs of nodes that meet would have to be drawn (%s), "+
-		"and real nodes have nobody who does", pairing).
-		WithHint("leave that parameter out; " +
-			"the synchronous simulator can draw them: gossip simulate --synchronous")
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"gossip/internal/client"
+	"gossip/internal/testenv"
 )
 
 // scriptExits runs a command and checks its exit code: exits 10 gossip list-nodes.
@@ -48,46 +49,10 @@ func scriptJSON(ts *testscript.TestScript, neg bool, args []string) {
 	if err := json.Unmarshal([]byte(ts.ReadFile(args[0])), &v); err != nil {
 		ts.Fatalf("not JSON: %v", err)
 	}
-	got := lookUp(v, strings.Split(args[1], "."))
+	got := testenv.LookUp(v, strings.Split(args[1], "."))
 	if (got == args[2]) == neg {
 		ts.Fatalf("%s is %s", args[1], got)
 	}
-}
-
-// lookUp returns the value at a path of a JSON value as text: strings as they are, other values as JSON, and
-// "missing" if there is nothing.
-func lookUp(v any, path []string) string {
-	if len(path) == 0 {
-		if text, ok := v.(string); ok {
-			return text
-		}
-		text, err := json.Marshal(v)
-		if err != nil {
-			return err.Error()
-		}
-		return string(text)
-	}
-	switch v := v.(type) {
-	case map[string]any:
-		if inner, ok := v[path[0]]; ok {
-			return lookUp(inner, path[1:])
-		}
-	case []any:
-		if path[0] == "len" {
-			return strconv.Itoa(len(v))
-		}
-		if path[0] == "*" {
-			all := make([]string, len(v))
-			for i, inner := range v {
-				all[i] = lookUp(inner, path[1:])
-			}
-			return strings.Join(all, ",")
-		}
-		if i, err := strconv.Atoi(path[0]); err == nil && i >= 0 && i < len(v) {
-			return lookUp(v[i], path[1:])
-		}
-	}
-	return "missing"
 }
 
 // scriptUntil repeats a command until its output contains a text: until dead gossip list-nodes.
@@ -106,7 +71,7 @@ func scriptAwait(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	repeat(ts, args[2:], func(out string) bool {
 		var v any
-		return json.Unmarshal([]byte(out), &v) == nil && lookUp(v, strings.Split(args[0], ".")) == args[1]
+		return json.Unmarshal([]byte(out), &v) == nil && testenv.LookUp(v, strings.Split(args[0], ".")) == args[1]
 	})
 }
 
@@ -142,7 +107,7 @@ func scriptGet(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	var v any
 	ts.Check(json.Unmarshal([]byte(ts.ReadFile("stdout")), &v))
-	ts.Setenv(args[0], lookUp(v, strings.Split(args[1], ".")))
+	ts.Setenv(args[0], testenv.LookUp(v, strings.Split(args[1], ".")))
 }
 
 // scriptListens waits until the log of a node or a slice has its address, and stores that in a variable:

@@ -13,10 +13,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/client"
 	"gossip/internal/cluster"
 	"gossip/internal/load"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/testenv"
 	"gossip/topology"
 )
 
@@ -75,15 +77,23 @@ func startSilent(t *testing.T) (*cli, *cluster.Network) {
 	g, err := topology.Generate(topology.Spec{Kind: "line", N: 2})
 	require.NoError(t, err)
 	stateDir := cluster.StateDir{Path: filepath.Join(t.TempDir(), "state")}
-	network, err := stateDir.Start(patience(t), cluster.StartOptions{
+	network, err := stateDir.Start(testenv.Patience(t), cluster.StartOptions{
 		Network: "test", Graph: g,
 		Protocol: "rumor", Params: map[string]string{"interval": "1h", "max_interval": "0"},
 	})
 	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, network.Stop(patience(t))) })
+	t.Cleanup(func() { require.NoError(t, network.Stop(testenv.Patience(t))) })
 	c := newCLI(newTestStreams(nil).streams)
 	c.network, c.stateDir = "test", stateDir.Path
 	return c, network
+}
+
+func dialNode(t *testing.T, network *cluster.Network, id int) *client.Client {
+	t.Helper()
+	c, err := network.Dial(testenv.Patience(t), id)
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = c.Close() })
+	return c
 }
 
 // relay sends a message of node 1 to node 2.
@@ -106,7 +116,7 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 	c, network := startSilent(t)
 	from := dialNode(t, network, 1)
 	publish := func(node int, text string) string {
-		accepted, err := dialNode(t, network, node).Publish(patience(t), text, 1)
+		accepted, err := dialNode(t, network, node).Publish(testenv.Patience(t), text, 1)
 		require.NoError(t, err)
 		return accepted.ID
 	}
@@ -120,12 +130,12 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 
 	sent := load.Sent{Node: 1, Accepted: 3, FirstID: lines[0], LastID: lines[2]}
 	wait := func(timeout time.Duration) (*observe.Spread, error) {
-		origin, v, err := observe.OpenOrigin(patience(t), network, 1,
+		origin, v, err := observe.OpenOrigin(testenv.Patience(t), network, 1,
 			&observe.WaitOptions{Coverage: 1, Timeout: timeout, Progress: func(int, int) {}}, c.note)
 		require.NoError(t, err)
 		defer origin.Close()
 		defer v.Close()
-		return sent.Wait(patience(t), v, from)
+		return sent.Wait(testenv.Patience(t), v, from)
 	}
 	result, err := wait(time.Second)
 	require.ErrorContains(t, err,

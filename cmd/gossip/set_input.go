@@ -8,6 +8,7 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/human"
+	"gossip/internal/nodecmd"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/wire"
@@ -33,7 +34,7 @@ estimates of all nodes then move to the new mean; gossip watch and gossip ui sho
 	}
 	node := c.addNodeFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		input, err := parseInput(args[0])
+		input, err := nodecmd.ParseInput(args[0])
 		if err != nil {
 			return problem.Usagef("the input %q: %v", args[0], err)
 		}

@@ -10,6 +10,7 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/experiment"
 	"gossip/internal/human"
+	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/internal/study"
@@ -208,7 +209,7 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 func (o *simulateOptions) read(ctx context.Context) error {
 	if o.file != "" {
 		const maxSize = 1 << 20 // bytes
-		content, err := runInterruptible(ctx, func() ([]byte, error) { return readInput(o.file, maxSize) })
+		content, err := runInterruptible(ctx, func() ([]byte, error) { return nodecmd.ReadInput(o.file, maxSize) })
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}

@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/experiment"
 	"gossip/internal/problem"
+	"gossip/internal/version"
 )
 
 func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
@@ -55,5 +56,5 @@ func runShard(ctx context.Context, c *cli, d *experiment.Design, shard experimen
 
 // partVersion names the source of the program. It leaves out the platform, which changes no run.
 func partVersion() string {
-	return strings.TrimSpace(fmt.Sprintf("%s %.12s", version, thisVersion().Commit))
+	return strings.TrimSpace(fmt.Sprintf("%s %.12s", version.Number, version.Current().Commit))
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster"
+	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 	"gossip/internal/secure"
 )
@@ -53,7 +54,7 @@ they do on one machine.
 			} else if created {
 				o.Log.Info("made a new key: all hosts and commands need this one", "key_file", o.KeyFile)
 			}
-			listener, err := listen(cmd.Context(), addr)
+			listener, err := nodecmd.Listen(cmd.Context(), addr)
 			if err != nil {
 				return err
 			}

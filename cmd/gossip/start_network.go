@@ -19,6 +19,7 @@ import (
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/node"
+	"gossip/internal/nodecmd"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/render"
@@ -28,7 +29,7 @@ import (
 type startNetworkOptions struct {
 	cluster.StartOptions
 	topology   topologyArgs
-	protocol   protocolArgs
+	protocol   nodecmd.ProtocolFlags
 	placement  placementArgs
 	nodes      int
 	plot       plotFlag
@@ -103,7 +104,7 @@ deletes them.
 	plot := fs.VarPF(&opts.plot, "plot", "P", "draw the network; write --plot=FILE")
 	plot.NoOptDefVal = plotDefault
 	opts.topology.addFlags(fs)
-	opts.protocol.addFlags(fs)
+	opts.protocol.AddFlags(fs)
 	addLinkFlags(fs, &opts.latency, &opts.between, &opts.loss)
 	fs.Var(human.IntFlag(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
 		"node 1 gets the port after this; 0 finds free ones")
@@ -114,8 +115,8 @@ deletes them.
 		"longest start (default 10s and 20ms a node)")
 	fs.Var(human.SizeFlag(&opts.storeLimit, 512<<20), "store-limit",
 		"what each node may store")
-	addRetainFlag(fs, &opts.retain)
-	addGraceFlag(fs, &opts.grace)
+	nodecmd.AddRetainFlag(fs, &opts.retain)
+	nodecmd.AddGraceFlag(fs, &opts.grace)
 	fs.StringArrayVar(&opts.tags, "tag", nil, "a `tag`, like 1..4:role=cache; repeatable")
 	fs.StringVar(&opts.values, "values", "ids", "`inputs` of a mean: uniform:0..100, a file")
 	fs.Lookup("values").DefValue = "" // it would take another line
@@ -131,7 +132,7 @@ deletes them.
 // parse reads the arguments, checks the flags, and returns the file to draw to.
 func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag string) bool) (
 	file graphFile, err error) {
-	protocol, err := o.protocol.parse()
+	protocol, err := o.protocol.Parse()
 	if err != nil {
 		return file, err
 	}
@@ -152,7 +153,7 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 	if file, err = o.plot.graphFile(c.network); err != nil {
 		return file, err
 	}
-	o.Protocol, o.Params = protocol.Info().Name, o.protocol.params.Values()
+	o.Protocol, o.Params = protocol.Info().Name, o.protocol.Params.Values()
 	o.Membership = protocol.Membership().Name
 	o.NodeArgs = []string{"--store-limit", human.FormatSize(o.storeLimit)}
 	if o.retain > 0 {
@@ -203,7 +204,7 @@ func (o *startNetworkOptions) passTags() error {
 		which, tag, _ := strings.Cut(text, ":")
 		ids, err := fault.ParseIDs(which, o.Graph.Len())
 		for i := 0; i < len(ids) && err == nil; i++ {
-			tags[ids[i]], err = addTag(tags[ids[i]], tag)
+			tags[ids[i]], err = nodecmd.AddTag(tags[ids[i]], tag)
 		}
 		if err != nil {
 			return problem.Usagef("--tag %s: %v", text, err).
@@ -298,7 +299,7 @@ func (c *cli) readyProgress() func(ready, total int) {
 func printStarted(c *cli, state cluster.State, r startNetworkResult) error {
 	c.noteLoss(state)
 	if state.KeyFile == "" {
-		c.noteOpen(state.Host)
+		nodecmd.WarnIfOpenBeyondLoopback(c.err, state.Host)
 	}
 	r.Network, r.Topology, r.Membership = state.Network, state.Topology,
 		cmp.Or(state.Membership, gossip.Static)

@@ -2,20 +2,12 @@ package main
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"math"
 	"regexp"
 	"slices"
-	"strconv"
-	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"gossip/internal/cluster"
-	"gossip/internal/gossip"
 )
 
 // addNodeFlag declares --node, for openNodeOrFirst.
@@ -61,42 +53,4 @@ func allowNegative(root *cobra.Command, args []string) []string {
 		}
 	}
 	return args
-}
-
-// parseInput reads the number that a node brings to an aggregation.
-func parseInput(text string) (float64, error) {
-	x, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
-	if err != nil || !(math.Abs(x) <= gossip.MaxValue) { // also refuses NaN
-		return 0, fmt.Errorf("it must be a number from %g to %g", -gossip.MaxValue, gossip.MaxValue)
-	}
-	return x, nil
-}
-
-// addTag adds NAME=VALUE to ascending tags, in place of another value of that name.
-func addTag(tags []string, tag string) ([]string, error) {
-	const maxBytes, maxTags = 256, 64
-	name, _, _ := strings.Cut(tag, "=")
-	tags = slices.DeleteFunc(tags, func(old string) bool { return strings.HasPrefix(old, name+"=") })
-	isTag := regexp.MustCompile(`^[\w.-]+=[^\pZ\pC\x{fffd}]*$`).MatchString(tag)
-	if !isTag || len(tag) > maxBytes || len(tags) == maxTags {
-		return nil, fmt.Errorf("a tag is like role=cache, without blanks; a node has %d of up to %d bytes",
-			maxTags, maxBytes)
-	}
-	return slices.Sorted(slices.Values(append(tags, tag))), nil
-}
-
-func addTagFlag(fs *pflag.FlagSet, tags *[]string, usage string) {
-	fs.Func("tag", usage, func(tag string) (err error) {
-		*tags, err = addTag(*tags, tag)
-		return err
-	})
-}
-
-func addGraceFlag(fs *pflag.FlagSet, grace *time.Duration) {
-	fs.Func("grace", "`time` to keep deletions (default 1h)", func(text string) (err error) {
-		if *grace, err = time.ParseDuration(text); err != nil || *grace < time.Second {
-			return errors.New("it must be a time of 1s or more, like 10m")
-		}
-		return nil
-	})
 }

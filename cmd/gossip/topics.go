@@ -9,6 +9,7 @@ import (
 	"gossip/internal/experiment"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/nodecmd"
 	"gossip/internal/sim"
 	"gossip/topology"
 )
@@ -58,7 +59,7 @@ func newTopologiesTopic(c *cli) *cobra.Command {
 }
 
 func newProtocolsTopic(c *cli) *cobra.Command {
-	text := "The protocols, which --protocol NAME chooses. The default is " + defaultProtocol + ".\n\n"
+	text := "The protocols, which --protocol NAME chooses. The default is " + nodecmd.DefaultProtocol + ".\n\n"
 	for _, info := range gossip.Protocols() {
 		text += entry(info.Name, info.Summary)
 	}

@@ -2,19 +2,27 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
+	"fmt"
 	"net"
+	"net/http"
 	"net/netip"
 	"net/url"
 	"os"
-	"strconv"
+	"os/exec"
+	"runtime"
 	"strings"
+	"syscall"
 
 	"github.com/spf13/pflag"
-	"golang.org/x/sys/unix"
 
+	"gossip/internal/caller"
+	"gossip/internal/cluster"
+	"gossip/internal/exporter"
 	"gossip/internal/human"
-	"gossip/internal/problem"
+	"gossip/internal/nodecmd"
+	"gossip/internal/web"
 )
 
 // pageFlags are the flags of the commands that open the page.
@@ -46,47 +54,75 @@ func readLoopback(text string) (string, error) {
 	return text, nil
 }
 
-// open shows the page with these settings until Ctrl-C. It returns only if that fails. trace is the name of a
-// file that the page can replay, or "".
+// open shows the page with these settings until ctx ends. trace is the name of a file that the page can
+// replay, or "".
 func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url.Values) error {
-	listener, err := listen(ctx, p.listen)
+	dir, err := c.findStateDir()
+	if err == nil {
+		dir.Executable, err = os.Executable() // the page runs commands
+	}
 	if err != nil {
 		return err
 	}
-	return runWebProgram(c, listener, "-page", "-settings="+settings.Encode(), "-trace="+trace,
-		"-browser="+strconv.FormatBool(!p.noBrowser), "-json="+strconv.FormatBool(c.wantsJSON()))
+	listener, err := nodecmd.Listen(ctx, p.listen)
+	if err != nil {
+		return err
+	}
+	// Other users of the machine could take the token: they can read the command line of a browser, and
+	// browsers send cookies to all ports of a host. Where they cannot be told apart, the token has to do.
+	if caller.Check(listener) == nil {
+		listener = caller.OwnerListener{Listener: listener}
+	}
+	token := rand.Text()
+	address := fmt.Sprintf("http://%s/?token=%s&%s", listener.Addr(), token, settings.Encode())
+	address = strings.TrimSuffix(address, "&")
+	if c.wantsJSON() {
+		fmt.Fprintf(c.out, "{\"url\":%q}\n", address)
+	} else {
+		fmt.Fprintln(c.out, "The page is at", address)
+	}
+	if err := c.flush(); err != nil {
+		return errors.Join(err, listener.Close())
+	}
+	if !p.noBrowser {
+		go func() {
+			if err := openBrowser(address); err != nil {
+				fmt.Fprintf(c.err, "no browser opens (%v): open the address yourself\n", err)
+			}
+		}()
+	}
+	mux := metricsMux(dir, c.network)
+	mux.Handle("/", web.NewHandler(web.Options{StateDir: dir, Network: c.network, Trace: trace, Token: token}))
+	return serve(ctx, listener, mux)
 }
 
-// runWebProgram lets gossip-web take the place of this process. It stands beside this program, or on the
-// PATH. listener may be nil.
-func runWebProgram(c *cli, listener net.Listener, args ...string) error {
-	const name = "gossip-web"
-	own, err := os.Executable()
-	if err != nil {
+func metricsMux(dir cluster.StateDir, network string) *http.ServeMux {
+	mux := http.NewServeMux()
+	mux.Handle("GET /metrics", exporter.Handler(dir, network))
+	return mux
+}
+
+// serve answers requests until ctx ends, which is no error. That also ends what is still being answered, like
+// a run in real processes.
+func serve(ctx context.Context, listener net.Listener, handler http.Handler) error {
+	server := http.Server{Handler: handler, BaseContext: func(net.Listener) context.Context { return ctx }}
+	ended := make(chan error, 1)
+	context.AfterFunc(ctx, func() { ended <- server.Shutdown(context.Background()) })
+	if err := server.Serve(listener); ctx.Err() == nil {
 		return err
 	}
-	dir, err := c.findStateDir()
-	if err != nil {
-		return err
+	return <-ended
+}
+
+// openBrowser opens an address in the browser. It may return only when the browser ends.
+func openBrowser(address string) error {
+	opener := "xdg-open"
+	if runtime.GOOS == "darwin" {
+		opener = "open"
+	} else if os.Getenv("DISPLAY")+os.Getenv("WAYLAND_DISPLAY")+os.Getenv("BROWSER") == "" {
+		return errors.New("there is no display")
 	}
-	program, err := dir.FindProgram(name)
-	if err != nil {
-		return problem.Wrap(err, "serve the page and the metrics")
-	}
-	common := []string{name, "-state-dir=" + dir.Path, "-network=" + c.network, "-gossip=" + own}
-	args = append(common, args...)
-	if listener != nil {
-		file, err := listener.(*net.TCPListener).File()
-		if err == nil {
-			_, err = unix.FcntlInt(file.Fd(), unix.F_SETFD, 0) // so that it stays open
-		}
-		if err != nil {
-			return problem.Wrap(err, "hand over the port")
-		}
-		args = append(args, "-listener="+strconv.Itoa(int(file.Fd())))
-	}
-	if err := c.out.Flush(); err != nil {
-		return err
-	}
-	return unix.Exec(program, args, os.Environ())
+	cmd := exec.Command(opener, address)
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // else Ctrl-C would end the browser, too
+	return cmd.Run()
 }

@@ -14,6 +14,7 @@ import (
 )
 
 func TestAddNode(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 4)
@@ -50,6 +51,7 @@ func TestAddNode(t *testing.T) {
 }
 
 func TestAddNodeRefused(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 4)
@@ -90,6 +92,7 @@ func TestAddNodeRefused(t *testing.T) {
 
 // If no node replies, the error must not be about the number of peers.
 func TestAddNodeWhereNoneAnswers(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 2)
 	for _, id := range []int{1, 2} {
@@ -108,6 +111,7 @@ func TestAddNodeWhereNoneAnswers(t *testing.T) {
 
 // A node that does not come up leaves no trace at its peers.
 func TestAddNodeThatFails(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 3)

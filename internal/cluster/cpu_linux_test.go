@@ -12,6 +12,7 @@ import (
 
 // The processor time of another process is more exact than the 10 ms of /proc.
 func TestProcessorTime(t *testing.T) {
+	t.Parallel()
 	assert.Positive(t, ProcessorTime(os.Getpid()))
 
 	cmd := exec.Command("sleep", "60")

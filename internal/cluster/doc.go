@@ -2,8 +2,8 @@
 //
 // # Starting a network
 //
-// Start takes the network's lock, binds the port of every node, and starts `gossip node --inherit ...` for
-// each, with a session and a log file of its own. A node gets four open files:
+// Start takes the network's lock, binds the port of every node, and starts `gossip-node --inherit ...`, or
+// else `gossip node`, for each, with a session and a log file of its own. A node gets four open files:
 //
 //	3  its bound port: nobody else can take it, and peers can connect before the node runs
 //	4  a pipe that all nodes share, into which each writes "ready <id>" or "fail <id> <reason>"

@@ -11,6 +11,7 @@ import (
 )
 
 func TestConnectAndDisconnect(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 4)
@@ -43,6 +44,7 @@ func TestConnectAndDisconnect(t *testing.T) {
 }
 
 func TestEdgeRefused(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 3)
@@ -59,6 +61,7 @@ func TestEdgeRefused(t *testing.T) {
 // An older program or a crash may leave an edge that only one end knows. It does not count as an edge.
 // Connect completes it, and Disconnect removes it.
 func TestHalfAnEdge(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 4)
@@ -88,6 +91,7 @@ func TestHalfAnEdge(t *testing.T) {
 }
 
 func TestEdgeWithDeadEnd(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 5)
@@ -104,6 +108,7 @@ func TestEdgeWithDeadEnd(t *testing.T) {
 }
 
 func TestEdgeWithStalledEnd(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 5)
@@ -124,6 +129,7 @@ func TestEdgeWithStalledEnd(t *testing.T) {
 
 // If a node stalls in the middle of a change, the other nodes and the state get their old peers back.
 func TestRollback(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 5)

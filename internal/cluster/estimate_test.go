@@ -12,6 +12,7 @@ import (
 )
 
 func TestCheck(t *testing.T) {
+	t.Parallel()
 	plenty := limits{memoryBytes: math.MaxInt64, tasks: math.MaxInt, files: math.MaxInt}
 	with := func(change func(*limits)) limits {
 		m := plenty
@@ -51,6 +52,7 @@ func TestCheck(t *testing.T) {
 }
 
 func TestThisMachine(t *testing.T) {
+	t.Parallel()
 	m := thisMachine()
 	assert.Positive(t, m.memoryBytes)
 	assert.Positive(t, m.tasks)
@@ -59,6 +61,7 @@ func TestThisMachine(t *testing.T) {
 }
 
 func TestAMembershipMustNotKeepAllCoresBusy(t *testing.T) {
+	t.Parallel()
 	assert.NoError(t, checkCores(100_000, 0, 2, 1), "static")
 	assert.NoError(t, checkCores(1000, 5*time.Second, 2, 1))
 	assert.ErrorContains(t, checkCores(1000, time.Second, 2, 1), "can keep up with 400 nodes, not 1,000")

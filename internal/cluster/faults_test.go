@@ -61,6 +61,7 @@ func inForce(t *testing.T, n *Network) []string {
 
 // What the faults do to the links is what they do in the simulator.
 func TestConditions(t *testing.T) {
+	t.Parallel()
 	latency := Latency(fault.Uniform(10*time.Millisecond, 20*time.Millisecond))
 	tests := map[string]struct {
 		faults []string
@@ -134,6 +135,7 @@ func conditionsAt(t *testing.T, n *Network) map[[2]int]wire.Conditions {
 }
 
 func TestFaultsOfLinks(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 4)
@@ -194,6 +196,7 @@ func TestFaultsOfLinks(t *testing.T) {
 }
 
 func TestFaultsOfProcesses(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 5)
@@ -248,6 +251,7 @@ func TestFaultsOfProcesses(t *testing.T) {
 
 // The time that it takes to make the first faults must not shorten them.
 func TestTimeBeginsWhenTheFirstFaultsAreInForce(t *testing.T) {
+	t.Parallel()
 	network := newLab(t).start(t, 6)
 	plan := planOf(t, "pause 1 for 300ms", "crash 2", "crash 3", "crash 4", "cut 5 -> 6")
 	line, err := network.Timeline(plan, 1)
@@ -265,6 +269,7 @@ func TestTimeBeginsWhenTheFirstFaultsAreInForce(t *testing.T) {
 
 // Whoever began a fault ends it, and no other of the same kind.
 func TestRunFaultsUndoesWhatItBegan(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 4)
 	mustRun(t, network, "pause 1")
@@ -307,6 +312,7 @@ func TestRunFaultsUndoesWhatItBegan(t *testing.T) {
 
 // A node that does not answer misses the end of a partition. The next heal makes up for that.
 func TestANodeMissesTheEndOfAFault(t *testing.T) {
+	t.Parallel()
 	network := newLab(t).start(t, 4)
 	mustRun(t, network, "partition 1,2 | 3,4")
 	pid := nodeOf(t, network, 3).PID
@@ -323,6 +329,7 @@ func TestANodeMissesTheEndOfAFault(t *testing.T) {
 
 // Who interrupts a change must not leave half of the nodes without it.
 func TestAnInterruptedHealReachesAllNodes(t *testing.T) {
+	t.Parallel()
 	network := newLab(t).start(t, 4)
 	mustRun(t, network, "partition 1,2 | 3,4")
 	ctx, cancel := context.WithCancel(within(t, patience))
@@ -336,6 +343,7 @@ func TestAnInterruptedHealReachesAllNodes(t *testing.T) {
 
 // If a port is taken meanwhile, no crashed node starts, and the crash stays in force until heal succeeds.
 func TestHealWithoutAPort(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 4)

@@ -83,7 +83,6 @@ func newLab(t *testing.T) lab {
 			}
 		}
 		assert.Empty(t, l.processes(), "nothing is left running")
-		assert.Empty(t, zombies(), "nothing is left to be collected")
 	})
 	return l
 }

@@ -8,7 +8,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"syscall"
 	"time"
 
@@ -16,8 +15,12 @@ import (
 	"gossip/internal/wire"
 )
 
-// Job is the job on Nomad that runs the slices of a network. The program gossip-nomad talks to Nomad for
-// us, because every node would pay for the client library.
+// NomadHelper is the first argument of a gossip process that talks to Nomad for another. It is a process of
+// its own so that it can remove the job if the command is killed.
+const NomadHelper = "__nomad"
+
+// Job is the job on Nomad that runs the slices of a network. A child process talks to Nomad, see
+// NomadHelper.
 type Job struct {
 	Hosts       int    `json:"hosts"`
 	Program     string `json:"program"`      // gossip on the hosts; empty means the path that it has here
@@ -32,7 +35,7 @@ type Job struct {
 	Env     []string      `json:"env"` // which Nomad it is, so that another shell finds the job
 }
 
-// JobReply is what gossip-nomad prints, as JSON.
+// JobReply is what the NomadHelper prints, as JSON.
 type JobReply struct {
 	Hosts    []Host          `json:",omitempty"` // for "place"
 	Job      json.RawMessage `json:",omitempty"` // for "print"
@@ -116,7 +119,7 @@ func (s *State) awaitSlices(ctx context.Context, listening bool) {
 	})
 }
 
-// A nomadProcess is a running gossip-nomad. If its input ends before keep, it removes the job that it has
+// A nomadProcess is a running NomadHelper. If its input ends before keep, it removes the job that it has
 // placed. So a command that is killed leaves no job.
 type nomadProcess struct {
 	cmd   *exec.Cmd
@@ -136,14 +139,14 @@ func (p *nomadProcess) close() {
 	}
 }
 
-// askNomad starts gossip-nomad, and reads its reply. The process shares the lock, unless that is nil.
+// askNomad starts the NomadHelper, and reads its reply. The process shares the lock, unless that is nil.
 func (d StateDir) askNomad(ctx context.Context, verb string, job *Job, lock *heldLock) (
 	_ *nomadProcess, reply JobReply, _ error) {
-	program, err := d.FindProgram("gossip-nomad")
+	program, err := d.executable()
 	if err != nil {
 		return nil, reply, err
 	}
-	p := &nomadProcess{cmd: exec.Command(program, verb)}
+	p := &nomadProcess{cmd: exec.Command(program, NomadHelper, verb)}
 	p.cmd.Env, p.cmd.SysProcAttr = append(os.Environ(), job.Env...), &syscall.SysProcAttr{Setsid: true}
 	if lock != nil {
 		p.cmd.ExtraFiles = []*os.File{lock.File}
@@ -161,38 +164,10 @@ func (d StateDir) askNomad(ctx context.Context, verb string, job *Job, lock *hel
 	defer context.AfterFunc(ctx, func() { _ = p.input.Close() })()
 	_, err = p.input.Write(wire.AppendJSON(nil, job))
 	if err = errors.Join(err, json.NewDecoder(output).Decode(&reply)); err != nil {
-		return p, JobReply{MayExist: true}, problem.Wrap(err, "%s has ended without a reply", program)
+		return p, JobReply{MayExist: true}, problem.Wrap(err, "the process that talks to Nomad gave no reply")
 	}
 	if reply.Error != nil {
 		return p, reply, cmp.Or(context.Cause(ctx), error(reply.Error))
 	}
 	return p, reply, nil
-}
-
-// FindProgram finds another program of this project: beside gossip, or on the PATH.
-func (d StateDir) FindProgram(name string) (string, error) {
-	own, err := d.executable()
-	if err != nil {
-		return "", err
-	}
-	program, err := exec.LookPath(filepath.Join(filepath.Dir(own), name))
-	if err != nil {
-		program, err = exec.LookPath(name)
-	}
-	if err != nil {
-		return "", problem.Wrap(err, "find the program %s", name).
-			WithHint("make builds it beside gossip; make install installs all")
-	}
-	return program, nil
-}
-
-func (d StateDir) executable() (string, error) {
-	if d.Executable != "" {
-		return d.Executable, nil
-	}
-	program, err := os.Executable()
-	if err != nil {
-		return "", problem.Wrap(err, "find the gossip program")
-	}
-	return program, nil
 }

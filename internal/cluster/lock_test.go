@@ -16,6 +16,7 @@ import (
 )
 
 func TestLock(t *testing.T) {
+	t.Parallel()
 	home := StateDir{Path: t.TempDir()}
 	assert.False(t, home.locked("net"))
 	first, err := home.lock(t.Context(), "net", time.Second)
@@ -47,6 +48,7 @@ func TestLock(t *testing.T) {
 }
 
 func TestLockWaitsForItsHolder(t *testing.T) {
+	t.Parallel()
 	home := StateDir{Path: t.TempDir()}
 	inside, most := 0, 0
 	var mu sync.Mutex // guards inside and most
@@ -75,6 +77,7 @@ func TestLockWaitsForItsHolder(t *testing.T) {
 // A command that waits for the lock of a directory that is being removed must not get the lock of a
 // deleted file.
 func TestLockOfRemovedDirectory(t *testing.T) {
+	t.Parallel()
 	home := StateDir{Path: t.TempDir()}
 	var holders sync.WaitGroup
 	for range 8 {
@@ -94,6 +97,7 @@ func TestLockOfRemovedDirectory(t *testing.T) {
 }
 
 func TestStateDirectoryIsPrivate(t *testing.T) {
+	t.Parallel()
 	home := StateDir{Path: filepath.Join(t.TempDir(), "a", "b")}
 	require.NoError(t, os.MkdirAll(home.networkDir("net"), 0o755))
 	l, err := home.lock(t.Context(), "net", 0)

@@ -33,7 +33,14 @@ func TestMain(m *testing.M) {
 	// Under the race detector a process sleeps for a second before it exits, unless told otherwise.
 	_ = os.Setenv("GORACE", "atexit_sleep_ms=0")
 	lockWait, stopLockWait = patience, patience // for busy machines
-	goleak.VerifyTestMain(m)
+	goleak.VerifyTestMain(m, goleak.Cleanup(func(code int) {
+		// Only now: while tests run in parallel, each has children that have just ended.
+		if left := zombies(); len(left) > 0 {
+			fmt.Fprintln(os.Stderr, "ended children that nobody has collected:", left)
+			code = 1
+		}
+		os.Exit(code)
+	}))
 }
 
 func exit(err error) {

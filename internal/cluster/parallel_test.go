@@ -10,6 +10,7 @@ import (
 )
 
 func TestEachAsksEachOnce(t *testing.T) {
+	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		list := rapid.SliceOfN(rapid.Int(), 0, 3*maxParallel).Draw(t, "list")
 		var asked atomic.Int32

@@ -13,6 +13,7 @@ import (
 )
 
 func TestPeersOnRecord(t *testing.T) {
+	t.Parallel()
 	s := &State{Nodes: make([]NodeState, 6), NextID: 7}
 	for i := range s.Nodes {
 		s.Nodes[i] = NodeState{ID: i + 1, Addr: "a:1"}
@@ -70,6 +71,7 @@ func restarted(t *testing.T, n *Network, id int) (peers, unreachable []int) {
 
 // A node that was restarted while a neighbor was suspended used to forget it, which cut this network in two.
 func TestRestartBesideSuspendedNodes(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 6)
 	shape := edges(t, network)
@@ -89,6 +91,7 @@ func TestRestartBesideSuspendedNodes(t *testing.T) {
 
 // Of two peers the one with the lower id dials, so it matters which of them was suspended.
 func TestRestartBetweenSuspendedNodes(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 5)
 	shape := edges(t, network)
@@ -108,6 +111,7 @@ func TestRestartBetweenSuspendedNodes(t *testing.T) {
 
 // No living node knows the edge between two dead nodes, nor its weight.
 func TestRestartTwoDeadNeighbors(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	o := lab.options(t, 3)
 	o.Graph = weighted(t)
@@ -130,6 +134,7 @@ func TestRestartTwoDeadNeighbors(t *testing.T) {
 
 // What changes while a node is dead applies to it after its restart.
 func TestRestartAfterChanges(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 6)
@@ -151,6 +156,7 @@ func TestRestartAfterChanges(t *testing.T) {
 
 // A node that missed an earlier change gets its peers when its neighbor is restarted.
 func TestRestartMendsHalfAnEdge(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 4)
@@ -170,6 +176,7 @@ func TestRestartMendsHalfAnEdge(t *testing.T) {
 // change completes it, whatever that is about. Otherwise the nodes would have a mixture of the old and the
 // new network.
 func TestKilledChangeIsCompleted(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 6)
 	ring := edges(t, network)
@@ -191,6 +198,7 @@ func TestKilledChangeIsCompleted(t *testing.T) {
 // A node that was stalled while its peers changed is informed by the next change, even if that concerns
 // other nodes.
 func TestWhoMissedAChangeIsTold(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 6)
@@ -213,6 +221,7 @@ func TestWhoMissedAChangeIsTold(t *testing.T) {
 
 // Older versions did not record the peers. Their networks can be used and stopped, but not changed.
 func TestOlderNetworksAreNotChanged(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	old := lab.start(t, 3).State()
@@ -232,6 +241,7 @@ func TestOlderNetworksAreNotChanged(t *testing.T) {
 
 // A state file that was edited by hand must not end a healthy node.
 func TestRecordsThatCannotBeUsed(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	good := lab.start(t, 5).State()
 	for _, peers := range []string{"", "2", "2@nan 5", "2@NaN 5", "2@-3 5@-3", "2-2000000000", "2 5 9",
@@ -250,6 +260,7 @@ func TestRecordsThatCannotBeUsed(t *testing.T) {
 
 // A dead end cannot be informed, which does not count as a change.
 func TestNothingToDisconnectFromADeadNode(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 5)
 	send(t, nodeOf(t, network, 3), unix.SIGKILL)
@@ -261,6 +272,7 @@ func TestNothingToDisconnectFromADeadNode(t *testing.T) {
 
 // A new topology can leave a node without peers. This node must be informed, too.
 func TestWhoMayExistAloneIsTold(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 4)
 	alone, err := topology.NewGraph(4, [][2]int32{{1, 2}, {2, 3}})
@@ -281,6 +293,7 @@ func TestWhoMayExistAloneIsTold(t *testing.T) {
 
 // A restart that is interrupted is still completed.
 func TestInterruptedRestartIsCompleted(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 5)
 	shape, old := edges(t, network), nodeOf(t, network, 3)

@@ -12,6 +12,7 @@ import (
 )
 
 func TestFreeBlock(t *testing.T) {
+	t.Parallel()
 	ids := []int{1, 2, 3, 9}
 	bound, origin, err := bindPorts(t.Context(), "127.0.0.1", 0, ids, false)
 	require.NoError(t, err)
@@ -41,6 +42,7 @@ func mustResolve(t *testing.T, addr string) *net.TCPAddr {
 }
 
 func TestBlockIsAllOrNothing(t *testing.T) {
+	t.Parallel()
 	bound, origin, err := bindPorts(t.Context(), "127.0.0.1", 0, []int{1, 2, 3}, false)
 	require.NoError(t, err)
 	defer bound.close()
@@ -53,6 +55,7 @@ func TestBlockIsAllOrNothing(t *testing.T) {
 }
 
 func TestFreeRange(t *testing.T) {
+	t.Parallel()
 	tests := map[string]struct{ last, ephemeral, low, high int }{
 		"ordinary":            {16, 32768, 10000, 32751},
 		"just fits":           {22767, 32768, 10000, 10000},
@@ -70,6 +73,7 @@ func TestFreeRange(t *testing.T) {
 }
 
 func TestPortsOnIPv6(t *testing.T) {
+	t.Parallel()
 	bound, _, err := bindPorts(t.Context(), "::1", 0, []int{1, 2}, false)
 	if err != nil {
 		assert.ErrorIs(t, err, problem.Invalid, "a machine without IPv6 says so")
@@ -83,6 +87,7 @@ func TestPortsOnIPv6(t *testing.T) {
 
 // 0.0.0.0 means every IPv4 address, and no IPv6 address.
 func TestPortsOnAnyIPv4(t *testing.T) {
+	t.Parallel()
 	bound, _, err := bindPorts(t.Context(), "0.0.0.0", 0, []int{1}, false)
 	require.NoError(t, err)
 	defer bound.close()

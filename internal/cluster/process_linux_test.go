@@ -13,6 +13,7 @@ import (
 )
 
 func TestParseStat(t *testing.T) {
+	t.Parallel()
 	rest := "1 9 9 0 -1 4194560 1 2 3 4 15 8 7 8 20 0 3 0 %d 100 200 18446744073709551615"
 	tests := map[string]struct {
 		line string
@@ -37,6 +38,7 @@ func TestParseStat(t *testing.T) {
 }
 
 func TestProcessIdentity(t *testing.T) {
+	t.Parallel()
 	node := sleeper(t)
 	assert.True(t, alive(node))
 	p, err := find(node, false)
@@ -67,6 +69,7 @@ func TestProcessIdentity(t *testing.T) {
 
 // The first thread of a process may end before the others.
 func TestEndingIsNotEnded(t *testing.T) {
+	t.Parallel()
 	assert.False(t, stat{state: 'Z', threads: 2}.zombie())
 	assert.True(t, stat{state: 'Z', threads: 1}.zombie())
 	assert.True(t, stat{state: 'Z'}.zombie())
@@ -75,22 +78,25 @@ func TestEndingIsNotEnded(t *testing.T) {
 }
 
 func TestZombieIsDead(t *testing.T) {
+	t.Parallel()
 	cmd := osexec.Command("true")
 	require.NoError(t, cmd.Start())
 	start, err := startTime(cmd.Process.Pid)
 	require.NoError(t, err)
 	node := NodeState{ID: 1, PID: cmd.Process.Pid, StartTime: start}
 	eventually(t, "it has ended", func() bool { return !alive(node) })
-	assert.Empty(t, zombies(), "a child that is found dead is collected")
+	assert.NotContains(t, zombies(), node.PID, "a child that is found dead is collected")
 	_ = cmd.Wait()
 }
 
 func TestMemoryOf(t *testing.T) {
+	t.Parallel()
 	assert.Greater(t, MemoryOf(unix.Getpid()), int64(1<<20))
 	assert.Zero(t, MemoryOf(-1))
 }
 
 func TestBootID(t *testing.T) {
+	t.Parallel()
 	assert.Len(t, bootID(), 36)
 	assert.Equal(t, bootID(), bootID())
 }

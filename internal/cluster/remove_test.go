@@ -13,6 +13,7 @@ import (
 )
 
 func TestRemoveNode(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 5)
@@ -53,6 +54,7 @@ func TestRemoveNode(t *testing.T) {
 }
 
 func TestRemoveNodeWithRewire(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 5)
@@ -78,6 +80,7 @@ func TestRemoveNodeWithRewire(t *testing.T) {
 
 // In a star all nodes depend on the hub. With Rewire they stay connected without it.
 func TestRemoveHubWithRewire(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 5)
@@ -95,6 +98,7 @@ func TestRemoveHubWithRewire(t *testing.T) {
 }
 
 func TestRemoveDeadNode(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 5)
@@ -108,6 +112,7 @@ func TestRemoveDeadNode(t *testing.T) {
 }
 
 func TestRemoveStalledNode(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 5)
@@ -127,6 +132,7 @@ func TestRemoveStalledNode(t *testing.T) {
 }
 
 func TestRemoveLastLivingNode(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 2)
@@ -139,6 +145,7 @@ func TestRemoveLastLivingNode(t *testing.T) {
 }
 
 func TestRemoveDuringStop(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 6)
@@ -160,6 +167,7 @@ func TestRemoveDuringStop(t *testing.T) {
 
 // A message that a node has accepted must reach the others, even if the node is removed at once.
 func TestRemovedNodeHandsOn(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 4)

@@ -41,6 +41,7 @@ func holdsEach(t *testing.T, n *Network, messages int) {
 }
 
 func TestRestartNode(t *testing.T) {
+	t.Parallel()
 	tests := map[string]struct {
 		before func(t *testing.T, node NodeState)
 		was    NodeStatus
@@ -90,6 +91,7 @@ func TestRestartNode(t *testing.T) {
 
 // The new process has no messages at first, and gets the old ones from its peers.
 func TestRestartedNodeHasTheHistory(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 3)
@@ -111,6 +113,7 @@ func TestRestartedNodeHasTheHistory(t *testing.T) {
 
 // A node can be restarted while peers are dead or stalled. Their links come up when they are back.
 func TestRestartNodeBesideOthersThatAreAway(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 5)
@@ -145,6 +148,7 @@ func TestRestartNodeBesideOthersThatAreAway(t *testing.T) {
 
 // If a peer stalls while the restarted node waits for it, the node still starts.
 func TestRestartNodeWhilePeersStall(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 3)
@@ -164,6 +168,7 @@ func TestRestartNodeWhilePeersStall(t *testing.T) {
 }
 
 func TestRestartNodeRefused(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 3)
@@ -200,6 +205,7 @@ func TestRestartNodeRefused(t *testing.T) {
 
 // If the new process does not start, the old one runs on.
 func TestRestartNodeThatFails(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 3)
@@ -220,6 +226,7 @@ func TestRestartNodeThatFails(t *testing.T) {
 
 // If the nodes end with the process that started them, so does a restarted node.
 func TestARestartedNodeIsBoundLikeTheOthers(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 3)

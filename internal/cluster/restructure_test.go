@@ -27,6 +27,7 @@ func graphFile(t *testing.T, edges string) topology.Spec {
 }
 
 func TestRestructure(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 6)
@@ -54,6 +55,7 @@ func TestRestructure(t *testing.T) {
 }
 
 func TestRestructureIsAllOrNothing(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 4)

@@ -52,6 +52,7 @@ type localLaunch struct {
 	ports    ports       // of these
 	replaced []replacedNode
 
+	command     []string  // that runs a node, see nodeCommand
 	ownLifeline *lifeline // nil if the nodes end with this process
 	null        *os.File  // standard input of the nodes
 	gate        *os.File  // closed when all nodes are ready
@@ -115,7 +116,7 @@ func (l *localLaunch) bindPorts(ctx context.Context) (err error) {
 func (l *localLaunch) spawn(ctx context.Context, next *State, o spawnOptions, progress func(int)) (
 	spawned []NodeState, _ error) {
 	l.next, next.BootNS = next, max(next.BootNS, bootNS())
-	if err := l.prepare(); err != nil {
+	if err := l.prepare(ctx); err != nil {
 		return nil, err
 	}
 	for i, node := range l.before {
@@ -135,8 +136,11 @@ func (l *localLaunch) spawn(ctx context.Context, next *State, o spawnOptions, pr
 	return spawned, l.waitReady(ctx, o.Timeout, progress)
 }
 
-// prepare makes the files that all new nodes share.
-func (l *localLaunch) prepare() (err error) {
+// prepare finds the program, and makes the files that all new nodes share.
+func (l *localLaunch) prepare(ctx context.Context) (err error) {
+	if l.command, err = l.dir.nodeCommand(ctx); err != nil {
+		return err
+	}
 	if l.next.Durable {
 		if err := os.MkdirAll(l.dir.journalDir(l.next), 0o700); err != nil {
 			return stateFailed(err, "create the directory of the journals")
@@ -210,10 +214,6 @@ func (l *localLaunch) isRecorded() bool {
 // node.
 func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer) error {
 	defer p.close()
-	program, err := l.dir.executable()
-	if err != nil {
-		return err
-	}
 	// A restarted node appends to the old log, which may tell why the old process ended.
 	path := l.dir.logPath(l.next.Network, node.ID)
 	log, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
@@ -223,7 +223,7 @@ func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer) erro
 	defer log.Close()
 	endWithParent, lifeline := l.lifeline != nil, cmp.Or(l.lifeline, l.ownLifeline)
 	info := wire.AppendJSON(nil, spawnInfo{l.dir, l.next.Network, *node, l.next.BootNS, endWithParent})
-	line := l.next.commandLine(program, *node, peers)
+	line := slices.Concat(l.command, l.next.nodeFlags(*node, peers))
 	if l.next.Durable {
 		line = append(line, "--durable", l.dir.journalDir(l.next))
 	}
@@ -239,7 +239,7 @@ func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer) erro
 	if l.next.hasDatagrams() {
 		line = append(line, "--key-file", l.keyPath())
 	}
-	started, err := os.StartProcess(program, line, &os.ProcAttr{
+	started, err := os.StartProcess(line[0], line, &os.ProcAttr{
 		Dir:   "/", // so that other file systems can be unmounted
 		Env:   append(environment(os.Environ()), handoverVariable+"="+string(info)),
 		Files: files,
@@ -269,8 +269,8 @@ func environment(own []string) []string {
 	return append(slices.Clone(own), processors+"1")
 }
 
-func (s *State) commandLine(program string, node NodeState, peers []wire.Peer) []string {
-	line := []string{program, "node", "--inherit", "--id", strconv.Itoa(node.ID), "--listen", node.Addr,
+func (s *State) nodeFlags(node NodeState, peers []wire.Peer) []string {
+	line := []string{"--inherit", "--id", strconv.Itoa(node.ID), "--listen", node.Addr,
 		"--network", s.Network, "--run", s.StartID, "--max-nodes", strconv.Itoa(s.MaxNodes),
 		"--num-nodes", strconv.Itoa(s.StartNodes)}
 	if s.Protocol != "" {

@@ -19,6 +19,7 @@ import (
 )
 
 func TestStartAndStop(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 5)
@@ -67,6 +68,7 @@ func TestStartAndStop(t *testing.T) {
 }
 
 func TestNodesInheritNothingOfTheStarter(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 1)
 	pid := nodeOf(t, network, 1).PID
@@ -86,6 +88,7 @@ func TestNodesInheritNothingOfTheStarter(t *testing.T) {
 }
 
 func TestStartIsAllOrNothing(t *testing.T) {
+	t.Parallel()
 	tests := map[string]struct {
 		fault   string
 		timeout time.Duration // of the first attempt
@@ -127,6 +130,7 @@ func TestStartIsAllOrNothing(t *testing.T) {
 }
 
 func TestStartSurvivesBabble(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	o := lab.options(t, 3)
 	o.NodeArgs = []string{"--fault", "babble@2"}
@@ -135,6 +139,7 @@ func TestStartSurvivesBabble(t *testing.T) {
 }
 
 func TestStartWithoutProgram(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	o := lab.options(t, 3)
 	lab.Executable = filepath.Join(t.TempDir(), "nothing")
@@ -144,6 +149,7 @@ func TestStartWithoutProgram(t *testing.T) {
 }
 
 func TestStartInterrupted(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	o := lab.options(t, 6)
 	o.NodeArgs = []string{"--fault", "mute@6"}
@@ -160,6 +166,7 @@ func TestStartInterrupted(t *testing.T) {
 }
 
 func TestStartKilledLeavesNothing(t *testing.T) {
+	t.Parallel()
 	tests := map[string]struct{ nodes, spawned int }{
 		"while it spawns": {60, 5},
 		"while it waits":  {8, 8},
@@ -181,6 +188,7 @@ func TestStartKilledLeavesNothing(t *testing.T) {
 }
 
 func TestStartOnTakenPort(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	o := lab.options(t, 3)
 	var err error
@@ -204,6 +212,7 @@ func TestStartOnTakenPort(t *testing.T) {
 }
 
 func TestStartBesideAnother(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	first := lab.start(t, 3)
@@ -229,6 +238,7 @@ func TestStartBesideAnother(t *testing.T) {
 }
 
 func TestTwoStartsAtOnce(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	errs := make(chan error, 2)
@@ -249,6 +259,7 @@ func TestTwoStartsAtOnce(t *testing.T) {
 }
 
 func TestStartInvalid(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	tests := map[string]struct {
 		change func(*StartOptions)
@@ -275,6 +286,7 @@ func TestStartInvalid(t *testing.T) {
 
 // An invalid request is reported first, even if the network runs already.
 func TestStartInvalidBesideRunning(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	lab.start(t, 3)
 	o := lab.options(t, 3)
@@ -285,6 +297,7 @@ func TestStartInvalidBesideRunning(t *testing.T) {
 }
 
 func TestMaxNodesLeavesRoom(t *testing.T) {
+	t.Parallel()
 	tests := []struct{ last, want int }{
 		{1, gossip.DefaultMaxNodes}, {256, 1024}, {257, 1028}, {1200, 4800},
 		{gossip.MaxNodeID, gossip.MaxNodeID},
@@ -299,6 +312,7 @@ func TestMaxNodesLeavesRoom(t *testing.T) {
 }
 
 func TestNodesKeepToOneProcessorUnlessTold(t *testing.T) {
+	t.Parallel()
 	assert.Equal(t, []string{"A=1", "GOMAXPROCS=1"}, environment([]string{"A=1"}))
 	assert.Equal(t, []string{"GOMAXPROCS=4", "A=1"}, environment([]string{"GOMAXPROCS=4", "A=1"}))
 }

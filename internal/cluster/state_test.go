@@ -29,6 +29,7 @@ func sampleState() *State {
 }
 
 func TestStateRoundTrip(t *testing.T) {
+	t.Parallel()
 	home := StateDir{Path: t.TempDir()}
 	require.NoError(t, home.makeDir("net"))
 	_, err := home.readState("net")
@@ -55,6 +56,7 @@ func TestStateRoundTrip(t *testing.T) {
 
 // A state file that is cut off or was edited by hand must never lead to a signal to a foreign process.
 func TestStateDamaged(t *testing.T) {
+	t.Parallel()
 	whole, err := json.Marshal(sampleState())
 	require.NoError(t, err)
 	edit := func(change func(*State)) []byte {
@@ -101,6 +103,7 @@ func TestStateDamaged(t *testing.T) {
 }
 
 func TestTopologyIsFlat(t *testing.T) {
+	t.Parallel()
 	data, err := json.Marshal(Topology{Kind: "random", Seed: 7, Params: map[string]any{"degree": 3}})
 	require.NoError(t, err)
 	assert.JSONEq(t, `{"kind":"random","seed":7,"degree":3}`, string(data))

@@ -15,7 +15,8 @@ import (
 // StateDir is the directory with the state of all networks. Each has a directory in it.
 type StateDir struct {
 	Path string // absolute
-	// Executable is the gossip program that nodes run; empty means the program of this process.
+	// Executable is the gossip program; empty means the program of this process. Nodes run it, or the
+	// NodeProgram beside it.
 	Executable string
 }
 

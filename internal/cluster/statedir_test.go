@@ -14,6 +14,7 @@ import (
 )
 
 func TestDefaultDir(t *testing.T) {
+	t.Parallel()
 	tests := map[string]struct {
 		env  map[string]string
 		want string
@@ -46,6 +47,7 @@ func TestDefaultDir(t *testing.T) {
 }
 
 func TestValidName(t *testing.T) {
+	t.Parallel()
 	for _, good := range []string{"default", "a", "A.b_c-9", "_x", "0", strings.Repeat("x", 64)} {
 		assert.NoError(t, ValidName(good), good)
 	}
@@ -57,6 +59,7 @@ func TestValidName(t *testing.T) {
 
 // The error says how to choose another state directory.
 func TestNoPlaceForState(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "file")
 	require.NoError(t, os.WriteFile(file, nil, 0o600))
 	home := StateDir{Path: file}
@@ -73,6 +76,7 @@ func TestNoPlaceForState(t *testing.T) {
 
 // The list of networks has those that are being started, too.
 func TestStartingNetworkIsListed(t *testing.T) {
+	t.Parallel()
 	home := StateDir{Path: t.TempDir()}
 	l, err := home.lock(t.Context(), "net", 0)
 	require.NoError(t, err)

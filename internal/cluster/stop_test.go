@@ -30,6 +30,7 @@ func send(t *testing.T, node NodeState, sig unix.Signal) {
 }
 
 func TestStopEndsWhatDoesNotAnswer(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 5)
@@ -54,6 +55,7 @@ func TestStopEndsWhatDoesNotAnswer(t *testing.T) {
 }
 
 func TestStalledNodeHangsNobody(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 3)
@@ -78,6 +80,7 @@ func TestStalledNodeHangsNobody(t *testing.T) {
 // A process that got the id of an ended node must never be signalled. The test records another start time
 // for a node, as if its id had been used again.
 func TestForeignProcessIsNeverSignalled(t *testing.T) {
+	t.Parallel()
 	tests := map[string]func(*State){
 		"another start time": func(s *State) { s.Nodes[1].StartTime-- },
 		"another boot":       func(s *State) { s.BootID = "an-earlier-one" },
@@ -108,6 +111,7 @@ func TestForeignProcessIsNeverSignalled(t *testing.T) {
 }
 
 func TestTwoStopsAtOnce(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	lab.start(t, 4)
@@ -128,6 +132,7 @@ func TestTwoStopsAtOnce(t *testing.T) {
 }
 
 func TestStopDuringStart(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	old := lab.start(t, 2)
@@ -143,6 +148,7 @@ func TestStopDuringStart(t *testing.T) {
 }
 
 func TestStopInterrupted(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 3)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -152,6 +158,7 @@ func TestStopInterrupted(t *testing.T) {
 }
 
 func TestDiedNetworkIsNoticed(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 3)
@@ -174,6 +181,7 @@ func TestDiedNetworkIsNoticed(t *testing.T) {
 }
 
 func TestNetworkThatIsBeingChangedIsNotOver(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 1)
 	lock, err := lab.lock(t.Context(), lab.name, 0) // as a restart of the only node does
@@ -192,6 +200,7 @@ func TestNetworkThatIsBeingChangedIsNotOver(t *testing.T) {
 }
 
 func TestRebootIsNoticed(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	s := sampleState()
 	s.Network, s.BootID, s.Nodes[0] = lab.name, "an-earlier-one", sleeper(t)
@@ -209,6 +218,7 @@ func TestRebootIsNoticed(t *testing.T) {
 }
 
 func TestEndedNetworksDoNotPileUp(t *testing.T) {
+	t.Parallel()
 	home := StateDir{Path: t.TempDir()}
 	write := func(name string, ended int64) {
 		l, err := home.lock(t.Context(), name, 0)

@@ -12,6 +12,7 @@ import (
 )
 
 func TestAsking(t *testing.T) {
+	t.Parallel()
 	tests := map[string]struct {
 		works time.Duration // how long the node works on the request
 		gives time.Duration // when the context ends
@@ -36,6 +37,7 @@ func TestAsking(t *testing.T) {
 }
 
 func TestAskingEnds(t *testing.T) {
+	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		interrupted, interrupt := context.WithCancel(t.Context())
 		request, done := requestContext(interrupted, func() uint64 { return 0 })

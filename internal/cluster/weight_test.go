@@ -19,8 +19,9 @@ func weighted(t *testing.T) *topology.Graph {
 }
 
 func TestCommandLineHasWeights(t *testing.T) {
+	t.Parallel()
 	s := State{Network: "net", StartID: "token", MaxNodes: 64}
-	line := s.commandLine("gossip", NodeState{ID: 1, Addr: "127.0.0.1:7001"},
+	line := s.nodeFlags(NodeState{ID: 1, Addr: "127.0.0.1:7001"},
 		[]wire.Peer{{ID: 2, Addr: "127.0.0.1:7002", Weight: 2.5}, {ID: 3, Addr: "127.0.0.1:7003"},
 			{ID: 4, Addr: "[::1]:7004", Weight: 1e-6}})
 	assert.Equal(t, []string{"--peer", "2=127.0.0.1:7002@2.5", "--peer", "3=127.0.0.1:7003", "--peer",
@@ -37,6 +38,7 @@ func says(id int, health NodeStatus, peers ...wire.Peer) NodeInfo {
 }
 
 func TestGraphHasTheWeightsOfTheNodes(t *testing.T) {
+	t.Parallel()
 	g, err := graphOf([]NodeInfo{
 		says(1, NodeStalled),
 		says(2, NodeRunning, wire.Peer{ID: 1, Weight: 3}, wire.Peer{ID: 3, Weight: 0.5}),
@@ -65,6 +67,7 @@ func weights(g *topology.Graph) map[[2]int]float64 {
 
 // The state has the protocol and its parameters.
 func TestProtocolIsRecorded(t *testing.T) {
+	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 3)

@@ -11,6 +11,7 @@ import (
 )
 
 func TestLatencyDependsOnZonesAlone(t *testing.T) {
+	t.Parallel()
 	within, between := Latency(fault.Constant(time.Millisecond)), LatencyBetween(fault.Constant(time.Second))
 	slow := Fault{Change: fault.Change{Kind: fault.Slow, Nodes: []int{4}, Factor: 2}}
 	for _, faults := range [][]Fault{{within, between, slow}, {slow, between, within}} {

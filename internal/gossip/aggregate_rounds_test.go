@@ -134,7 +134,7 @@ func TestPushSumIsAsFastAsInTheory(t *testing.T) {
 	bounds := []float64{1e-2, 1e-4, 1e-6}
 	rounds := make([][]float64, len(bounds))
 	var factors []float64
-	for seed := range fewer(50) {
+	for seed := range 50 {
 		g := newGathering(t, n, uint64(seed), "pushsum", nil)
 		var begin float64
 		for round, reached := 1, 0; reached < len(bounds); round++ {
@@ -170,7 +170,7 @@ func TestAveragingIsAsFastAsInTheory(t *testing.T) {
 	} {
 		t.Run(c.pairing, func(t *testing.T) {
 			var factors []float64
-			for seed := range fewer(10) {
+			for seed := range 10 {
 				g := newGathering(t, n, uint64(seed), "averaging", map[string]string{"pairing": c.pairing})
 				begin, _ := g.errors()
 				for range cycles {

@@ -92,7 +92,7 @@ type storm struct {
 // stormy runs a test for each seed. If it fails, it prints how to repeat it.
 func stormy(t *testing.T, row ProtocolInfo, params map[string]string, lossy bool, test func(s *storm)) {
 	t.Helper()
-	for seed := range fewer(*seeds) {
+	for seed := range *seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Cleanup(func() {
 				if t.Failed() {

@@ -219,7 +219,7 @@ func TestReconcileOneMissing(t *testing.T) {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
 			rng := rand.New(rand.NewPCG(uint64(n), 1))
 			all := randomMessages(rng, n, "x")
-			for range fewer(40) {
+			for range 40 {
 				at := rng.IntN(n)
 				lacking := storeOf(all[:at], all[at+1:])
 				e := requireReconciled(t, lacking, storeOf(all), [2]bool{false, true})

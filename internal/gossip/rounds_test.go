@@ -3,6 +3,7 @@ package gossip
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -74,7 +75,7 @@ func (r *rounds) step(i int, ev Event) {
 		case Deliver:
 			r.receipts[i] = r.cycle - 1000
 		case Send:
-			kind := map[PacketKind]int{Request: 0, Relay: 1, Feedback: 2}[a.Packet.Kind]
+			kind := slices.Index([]PacketKind{Request, Relay, Feedback}, a.Packet.Kind)
 			r.inFlight[kind] = append(r.inFlight[kind], flight{NodeID(i + 1), a.Peer, a.Packet})
 			if a.Packet.Kind == Relay {
 				r.relays++
@@ -166,18 +167,9 @@ func sampleOf(values []float64) sample {
 // epidemics runs the same experiment with the seeds 1 to runs.
 func epidemics(t testing.TB, n, runs int, params map[string]string) (residue, traffic, last sample) {
 	var s, m, l []float64
-	for seed := range fewer(runs) {
+	for seed := range runs {
 		e := newRounds(t, n, uint64(seed+1), params).spread(1000)
 		s, m, l = append(s, e.residue), append(m, e.traffic), append(l, e.last)
 	}
 	return sampleOf(s), sampleOf(m), sampleOf(l)
-}
-
-// fewer returns how often to repeat a test. The race detector makes it ten times slower, and finds nothing in
-// a single goroutine.
-func fewer(runs int) int {
-	if underRace {
-		return max(runs/20, min(runs, 8))
-	}
-	return runs
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"io"
 	"regexp"
 	"strconv"
 	"strings"
@@ -134,4 +135,17 @@ func OrEmpty[T any](list []T) []T {
 		return []T{}
 	}
 	return list
+}
+
+// WriteError writes an error and its hint, which may be empty. Further lines of the error, such as the end of
+// a log, are indented, so that they do not look like our own.
+func WriteError(w io.Writer, text, hint string) {
+	label := "error: "
+	for line := range strings.Lines(text) {
+		fmt.Fprintf(w, "%s%s\n", label, Printable(strings.TrimRight(line, "\n")))
+		label = "  "
+	}
+	for line := range strings.Lines(hint) {
+		fmt.Fprintf(w, "hint: %s\n", Printable(strings.TrimRight(line, "\n")))
+	}
 }

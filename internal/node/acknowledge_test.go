@@ -23,6 +23,7 @@ func (nw *network) holders(node int) int {
 func patient(c *Config) { c.StallTime = testTimeout }
 
 func TestOnlyAPeerThatKeepsTheMessageIsAHolder(t *testing.T) {
+	t.Parallel()
 	nw := start(t, map[int][]int{1: {2, 3}, 2: {1}, 3: {1}}, patient, func(c *Config) {
 		if c.ID == 2 {
 			c.StoreLimit = 1
@@ -39,6 +40,7 @@ func TestOnlyAPeerThatKeepsTheMessageIsAHolder(t *testing.T) {
 }
 
 func TestAPeerThatDoesNotConfirmIsGivenUp(t *testing.T) {
+	t.Parallel()
 	for _, talks := range []bool{false, true} {
 		nw := launch(t, map[int][]int{9: {1}}, func(c *Config) { c.StallTime = 10 * time.Millisecond })
 		peer := nw.play(1, 9)
@@ -55,12 +57,14 @@ func TestAPeerThatDoesNotConfirmIsGivenUp(t *testing.T) {
 }
 
 func TestRepliesKeepTheOrderOfTheRequests(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, patient)
 	answer := talk(t, nw.nodes[1].addr, "/OPEN:{}\n/NEW:1|a\n/NEW:0|b\n/NEW:1|c\n/PEERS:\n/NEW:1|d\n/NEW")
 	assert.Regexp(t, `^.*\n.*"a_.*"holders":2}\n.*error.*\n.*"c_.*\n\[\[2.*\n.*"d_.*\n.*error.*\n$`, answer)
 }
 
 func TestAJournalDoesNotGrowWithWhatIsForgotten(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	nw := start(t, map[int][]int{1: {}}, func(c *Config) {
 		c.DurableDir, c.Retain = dir, 100*time.Millisecond
@@ -77,6 +81,7 @@ func TestAJournalDoesNotGrowWithWhatIsForgotten(t *testing.T) {
 }
 
 func TestARewrittenJournalHasTheSpares(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	nw := pair(t, patient, func(c *Config) { c.DurableDir = dir })
 	nw.setConditions(1, 2, wire.Conditions{Latency: "1h"})

@@ -40,6 +40,7 @@ func (nw *network) estimates(want float64) {
 
 // Some nodes start to push before all links are up. If mass were lost then, the estimates would be wrong.
 func TestNodesAgreeOnTheMean(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		name, protocol string
 		params         map[string]string
@@ -58,6 +59,7 @@ func TestNodesAgreeOnTheMean(t *testing.T) {
 }
 
 func TestNodesBeginWithTheirValue(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, ring(5), aggregating("averaging", nil), func(c *Config) {
 		value := []float64{1e9, -1e9, 0, 0.5, 0.75}[c.ID-1]
 		c.Value = &value
@@ -66,6 +68,7 @@ func TestNodesBeginWithTheirValue(t *testing.T) {
 }
 
 func TestWhoAggregatesSpreadsNoMessages(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, ring(5), aggregating("pushsum", nil))
 	_, err := nw.client(1).Publish(ctx(t), "hello", 1)
 	assert.ErrorContains(t, err, "pushsum spreads no messages")
@@ -75,6 +78,7 @@ func TestWhoAggregatesSpreadsNoMessages(t *testing.T) {
 }
 
 func TestNoEstimateWithoutAggregation(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, ring(5))
 	s, err := nw.client(1).Status(ctx(t))
 	require.NoError(t, err)
@@ -82,6 +86,7 @@ func TestNoEstimateWithoutAggregation(t *testing.T) {
 }
 
 func TestConfigOfAggregation(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		change func(*Config)
 		want   string

@@ -29,6 +29,7 @@ func (r *running) awaiting(t *testing.T, want int) {
 }
 
 func TestAwaitOneMessage(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	accepted, err := nw.client(1).Publish(ctx(t), "one", 1)
 	require.NoError(t, err)
@@ -49,6 +50,7 @@ func TestAwaitOneMessage(t *testing.T) {
 }
 
 func TestAwaitANumberOfMessages(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	answered := make(chan wire.AwaitReply, 1)
 	c := nw.client(2)
@@ -85,6 +87,7 @@ func (nw *network) publish(id int, texts ...string) (times []int64) {
 }
 
 func TestAwaitMessagesOfASpan(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	before := nw.publish(1, "before")[0]
 	at := nw.publish(1, "a", "b", "c")
@@ -122,6 +125,7 @@ func TestAwaitMessagesOfASpan(t *testing.T) {
 
 // Messages of other origins, or from before the span, do not end the wait.
 func TestAwaitASpanThatFills(t *testing.T) {
+	t.Parallel()
 	nw := start(t, map[int][]int{1: {2, 3}, 2: {1}, 3: {1}})
 	from := nw.publish(1, "first")[0]
 	nw.holds(1)
@@ -145,6 +149,7 @@ func TestAwaitASpanThatFills(t *testing.T) {
 }
 
 func TestAwaitRefuses(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	const wanted = "by origin and time_ns, or a number"
 	cases := map[string]struct{ request, want string }{
@@ -169,6 +174,7 @@ func TestAwaitRefuses(t *testing.T) {
 }
 
 func TestANodeThatStopsAnswersThoseWhoWait(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	answered := make(chan wire.AwaitReply, 1)
 	c := nw.client(1)
@@ -183,6 +189,7 @@ func TestANodeThatStopsAnswersThoseWhoWait(t *testing.T) {
 }
 
 func TestAWaitEndsWhenTheClientHangsUp(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, map[int][]int{9: {1}}) // never ready
 	for _, request := range []string{
 		`/AWAIT:{"messages":3,"timeout_ms":600000}`, `/READY:{"timeout_ms":600000}`,
@@ -198,6 +205,7 @@ func TestAWaitEndsWhenTheClientHangsUp(t *testing.T) {
 
 // A client that sends one request may close its side after it, and still gets the reply.
 func TestAWaitOutlivesTheEndOfItsRequest(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	conn := connect(t, nw.nodes[2].addr)
 	_, err := io.WriteString(conn, `/AWAIT:{"messages":1,"timeout_ms":15000}`)
@@ -212,6 +220,7 @@ func TestAWaitOutlivesTheEndOfItsRequest(t *testing.T) {
 }
 
 func TestRequestsBehindAWaitAreAnsweredInTurn(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	conn := connect(t, nw.nodes[1].addr)
 	_, err := io.WriteString(conn, "/OPEN:{}\n"+
@@ -228,6 +237,7 @@ func TestRequestsBehindAWaitAreAnsweredInTurn(t *testing.T) {
 }
 
 func TestThoseWhoWaitMakeRoom(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) { c.MaxConnections, c.RequestTimeout = 4, time.Hour })
 	const request = `/AWAIT:{"messages":3,"timeout_ms":600000}`
 	inSession := "/OPEN:{}\n" + request + "\n"

@@ -57,6 +57,7 @@ func (r *running) clientsWait(t *testing.T, want bool) {
 const tenOutboxes = 100
 
 func TestClientsWaitForPeersThatAreSlowAndLoseNothing(t *testing.T) {
+	t.Parallel()
 	nw, peers := launchWithPeers(t, time.Hour, 1, 2)
 	done := nw.publishAll(9, tenOutboxes)
 	nw.nodes[9].clientsWait(t, true)
@@ -72,6 +73,7 @@ func TestClientsWaitForPeersThatAreSlowAndLoseNothing(t *testing.T) {
 }
 
 func TestClientsDoNotWaitForPeersThatStall(t *testing.T) {
+	t.Parallel()
 	const stall = 100 * time.Millisecond
 	nw, peers := launchWithPeers(t, stall, 1, 2)
 	began := time.Now()
@@ -101,6 +103,7 @@ func TestClientsDoNotWaitForPeersThatStall(t *testing.T) {
 }
 
 func TestOneSlowLinkAmongOthersHoldsNobodyUp(t *testing.T) {
+	t.Parallel()
 	nw, peers := launchWithPeers(t, time.Hour, 1, 2, 3)
 	for _, p := range peers[:2] {
 		go func() { _, _ = io.Copy(io.Discard, p.TCPConn) }()
@@ -113,6 +116,7 @@ func TestOneSlowLinkAmongOthersHoldsNobodyUp(t *testing.T) {
 
 // A wait can end early because other links have room again. That says nothing about the rest.
 func TestAPeerIsStalledOnlyAfterStallTime(t *testing.T) {
+	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		s, links := threePeers(t, "flood")
 		n := &Node{cfg: s.cfg, state: s, ctx: t.Context()}
@@ -135,6 +139,7 @@ func TestAPeerIsStalledOnlyAfterStallTime(t *testing.T) {
 }
 
 func TestClientsThatWaitGoOnWhenTheLinksEnd(t *testing.T) {
+	t.Parallel()
 	nw, peers := launchWithPeers(t, time.Hour, 1, 2)
 	done := nw.publishAll(9, tenOutboxes)
 	nw.nodes[9].clientsWait(t, true)

@@ -8,6 +8,7 @@ import (
 )
 
 func TestTimeNeverGoesBack(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct{ now, passed, wall, want time.Duration }{
 		"as the machine has it": {100, 10, 110, 110},
 		"first":                 {0, 0, 1000, 1000},

@@ -52,6 +52,7 @@ func (r *running) linkOf() (l *link) {
 }
 
 func TestPacketsTakeTheirLatencyAndKeepTheirOrder(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, map[int][]int{9: {1}}, func(c *Config) { c.Peers[0].Latency = "30ms..60ms" })
 	one := nw.play(1, 9)
 	nw.linked()
@@ -102,6 +103,7 @@ func carried(t *testing.T) (s *state, put func(at time.Duration, line string), t
 }
 
 func TestAChangeOfTheLatencyKeepsTheOrder(t *testing.T) {
+	t.Parallel()
 	s, put, taken := carried(t)
 	one := s.peers[0]
 	one.setConditions(wire.Conditions{Latency: "100ms"})
@@ -128,6 +130,7 @@ func TestAChangeOfTheLatencyKeepsTheOrder(t *testing.T) {
 
 // The writer sleeps until something is due.
 func TestAWriterWakesWhenAPacketIsDue(t *testing.T) {
+	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		out, began := newOutbox(), time.Now()
 		require.True(t, out.hold([]byte("a"), 10, 0, 50*ms))
@@ -137,6 +140,7 @@ func TestAWriterWakesWhenAPacketIsDue(t *testing.T) {
 }
 
 func TestPacketsGetLost(t *testing.T) {
+	t.Parallel()
 	for _, loss := range []float64{0, 0.3, 1} {
 		s, _, taken := carried(t)
 		s.peers[0].setConditions(wire.Conditions{Loss: loss})
@@ -153,6 +157,7 @@ func TestPacketsGetLost(t *testing.T) {
 
 // What is held fills the outbox, but clients do not wait for it.
 func TestHeldPacketsCountTowardsTheLimitOnly(t *testing.T) {
+	t.Parallel()
 	s, put, taken := carried(t)
 	s.peers, s.cfg.OutboxLimit = s.peers[:1], 10*highWater
 	one := s.peers[0]
@@ -170,6 +175,7 @@ func TestHeldPacketsCountTowardsTheLimitOnly(t *testing.T) {
 }
 
 func TestWhatDoesNotFitBehindHeldPacketsComesByReconciliation(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) {
 		c.Protocol, c.OutboxLimit, c.StallTime = protocolOf("dedup", nil), 200_000, time.Hour
 		c.Peers[0].Latency = "20ms"
@@ -185,6 +191,7 @@ func TestWhatDoesNotFitBehindHeldPacketsComesByReconciliation(t *testing.T) {
 }
 
 func TestANodeThatStopsHandsOnWhatItHeld(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) {
 		c.StopTimeout = testTimeout / 2
 		if c.ID == 1 {
@@ -199,6 +206,7 @@ func TestANodeThatStopsHandsOnWhatItHeld(t *testing.T) {
 
 // A peer that is removed still gets what was held. If it is separated, that is lost.
 func TestALinkEndsWithHeldPackets(t *testing.T) {
+	t.Parallel()
 	for name, test := range map[string]struct {
 		end   string
 		heard int
@@ -220,6 +228,7 @@ func TestALinkEndsWithHeldPackets(t *testing.T) {
 
 // Both the node that dials and the one that does not can cut its direction.
 func TestACutLosesOneDirectionAndThenBothReconcile(t *testing.T) {
+	t.Parallel()
 	for _, from := range []int{1, 2} {
 		t.Run(fmt.Sprintf("from node %d", from), func(t *testing.T) {
 			to := 3 - from
@@ -250,6 +259,7 @@ func TestACutLosesOneDirectionAndThenBothReconcile(t *testing.T) {
 
 // The two ends learn of it one after the other, in any order.
 func TestSeparatedPeersHaveNoLinkUntilItIsOver(t *testing.T) {
+	t.Parallel()
 	for _, first := range []int{1, 2} {
 		t.Run(fmt.Sprintf("node %d first", first), func(t *testing.T) {
 			second := 3 - first
@@ -279,6 +289,7 @@ func TestSeparatedPeersHaveNoLinkUntilItIsOver(t *testing.T) {
 
 // Whatever the conditions were, and in whatever order both ends learned of them, no link stays down for good.
 func TestAfterAStormOfConditionsEverybodyGetsEverything(t *testing.T) {
+	t.Parallel()
 	nw := start(t, ring(5))
 	all := []wire.Conditions{
 		{}, {Latency: "exp:2ms"}, {Latency: "3ms", Loss: 0.3}, {Loss: 1}, {Separated: true}, {Separated: true},
@@ -303,6 +314,7 @@ func TestAfterAStormOfConditionsEverybodyGetsEverything(t *testing.T) {
 }
 
 func TestOtherConditionsDoNotTouchTheLink(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	up := nw.nodes[1].linkOf()
 	for _, c := range []wire.Conditions{{Latency: "1ms"}, {Latency: "1ms", Loss: 0.5}, {Loss: 1}} {
@@ -313,6 +325,7 @@ func TestOtherConditionsDoNotTouchTheLink(t *testing.T) {
 }
 
 func TestBadConditionsAreRefused(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, map[int][]int{1: {}})
 	for bad, why := range map[string]string{
 		`"loss":1.1`: "the loss 1.1 is", `"loss":-1`: "the loss -1 is", `"latency":"fast"`: `the latency: "fast" is not a time`,

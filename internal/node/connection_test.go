@@ -36,6 +36,7 @@ func slowReader(conn net.Conn, size int, pause time.Duration) <-chan int {
 }
 
 func TestAClientMustReadItsReplyFastEnough(t *testing.T) {
+	t.Parallel()
 	const answer = 20 * minReadRate
 	for _, c := range []struct {
 		name  string
@@ -70,6 +71,7 @@ func TestAClientMustReadItsReplyFastEnough(t *testing.T) {
 }
 
 func TestManyShortRepliesShareOneTimeout(t *testing.T) {
+	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		near, far := net.Pipe()
 		taken := slowReader(far, 10, time.Second)
@@ -89,6 +91,7 @@ func TestManyShortRepliesShareOneTimeout(t *testing.T) {
 }
 
 func TestAWriteEndsWithTheNode(t *testing.T) {
+	t.Parallel()
 	for name, after := range map[string]bool{"before": false, "after": true} {
 		t.Run("it begins "+name+" the end", func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -110,6 +113,7 @@ func TestAWriteEndsWithTheNode(t *testing.T) {
 
 // An evicted connection loses the reply that is being sent, but can still be told why.
 func TestEvictionEndsAWrite(t *testing.T) {
+	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		near, far := net.Pipe()
 		c := newConnection(near)
@@ -149,6 +153,7 @@ func (r *running) counted(see func(all map[*connection]struct{}) error) error {
 }
 
 func TestClientsThatDoNotTakeTheirAnswersMakeRoom(t *testing.T) {
+	t.Parallel()
 	nw := launchFull(t, func(c *Config) { c.MaxConnections, c.RequestTimeout = 3, time.Hour })
 	for range 3 {
 		_, err := io.WriteString(connect(t, nw.nodes[9].addr), "/MESSAGES:all\n")
@@ -170,6 +175,7 @@ func TestClientsThatDoNotTakeTheirAnswersMakeRoom(t *testing.T) {
 }
 
 func TestANodeStopsThoughAClientDoesNotTakeItsAnswers(t *testing.T) {
+	t.Parallel()
 	nw := launchFull(t, func(c *Config) { c.StopTimeout, c.RequestTimeout = 50*time.Millisecond, time.Hour })
 	for name, request := range map[string]string{
 		"one": "/GET:all|all\n", "many": "/OPEN:{}\n" + strings.Repeat("/MESSAGES:all\n", 10_000),
@@ -187,6 +193,7 @@ func TestANodeStopsThoughAClientDoesNotTakeItsAnswers(t *testing.T) {
 // If the node refuses a link, the connection stays an ordinary one: it counts, can be evicted, and does not
 // delay the end of the node.
 func TestARefusedLinkIsAConnection(t *testing.T) {
+	t.Parallel()
 	few := func(c *Config) { c.MaxConnections, c.RequestTimeout = 3, time.Hour }
 	nw := launch(t, map[int][]int{9: {1}}, few)
 	for _, open := range slices.Repeat([]string{

@@ -77,6 +77,7 @@ func (nw *network) healthy(text string) {
 }
 
 func TestBadLinesGetAnErrorAndHarmNothing(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	addr := nw.nodes[1].addr
 	cases := map[string]struct{ line, want string }{
@@ -134,6 +135,7 @@ func TestBadLinesGetAnErrorAndHarmNothing(t *testing.T) {
 }
 
 func TestBytesAfterARequestAreIgnored(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	answer := talk(t, nw.nodes[1].addr, "/PEERS:\n/REMOVE:2\n"+strings.Repeat("x", 1<<20))
 	assert.Contains(t, answer, "Gossip-Node-2")
@@ -143,6 +145,7 @@ func TestBytesAfterARequestAreIgnored(t *testing.T) {
 }
 
 func TestALineOverTheLimitIsNeverBuffered(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) { c.TextLimit = 1000 })
 	conn := connect(t, nw.nodes[1].addr)
 	limit := Config{TextLimit: 1000}.lineLimit()
@@ -162,6 +165,7 @@ func TestALineOverTheLimitIsNeverBuffered(t *testing.T) {
 }
 
 func TestTextLimit(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) { c.TextLimit = 1000 })
 	c := nw.client(1)
 	_, err := c.Publish(ctx(t), strings.Repeat("x", 1000), 1)
@@ -173,6 +177,7 @@ func TestTextLimit(t *testing.T) {
 }
 
 func TestASlowClientIsCutOff(t *testing.T) {
+	t.Parallel()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer listener.Close()
@@ -207,6 +212,7 @@ func TestASlowClientIsCutOff(t *testing.T) {
 }
 
 func TestTooManyConnections(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) { c.MaxConnections = 20 })
 	idle := make([]*net.TCPConn, 100)
 	for i := range idle {
@@ -219,6 +225,7 @@ func TestTooManyConnections(t *testing.T) {
 }
 
 func TestABusyNodeRefusesWhatItCannotMakeRoomFor(t *testing.T) {
+	t.Parallel()
 	var cs connections
 	cs.limit = 1
 	busy, second := &connection{}, &connection{}
@@ -229,6 +236,7 @@ func TestABusyNodeRefusesWhatItCannotMakeRoomFor(t *testing.T) {
 }
 
 func TestIncompleteLinesShareABudget(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) { c.InputBudget, c.RequestTimeout = 1<<20, time.Hour })
 	const clients = 8
 	answers := make(chan string, clients)
@@ -255,6 +263,7 @@ func TestIncompleteLinesShareABudget(t *testing.T) {
 }
 
 func TestLinksWorkWhenStrangersHaveUsedTheBudgetUp(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) {
 		if c.ID == 2 {
 			c.InputBudget = 10_000
@@ -284,6 +293,7 @@ func TestLinksWorkWhenStrangersHaveUsedTheBudgetUp(t *testing.T) {
 }
 
 func TestAPeerThatDoesNotReadIsCutOffAndGetsEverythingLater(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) {
 		c.OutboxLimit = 100_000
 		if c.ID == 1 {

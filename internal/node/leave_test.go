@@ -29,6 +29,7 @@ func (r *running) accept(t *testing.T, messages int, padding string) {
 // A node that stops hands on all messages that it accepted before it had a link. Its peer once got only the
 // first reply of the reconciliation.
 func TestANodeThatStopsWhileAPeerPullsHandsOnTheRest(t *testing.T) {
+	t.Parallel()
 	each(t, func(t *testing.T, row gossip.ProtocolInfo, use func(*Config)) {
 		nw := launch(t, map[int][]int{1: {}, 2: {}}, use, withoutCycles(row))
 		const messages = 1500 // more than two replies of a reconciliation
@@ -46,6 +47,7 @@ func TestANodeThatStopsWhileAPeerPullsHandsOnTheRest(t *testing.T) {
 
 // A full outbox also drops packets of a leaving node. The node sends them again when the outbox is empty.
 func TestANodeThatStopsWithAFullOutboxHandsOnWhatWasDropped(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, map[int][]int{1: {}, 2: {}}, func(c *Config) {
 		c.Protocol, c.OutboxLimit, c.StopTimeout = protocolOf("dedup", nil), 500_000, testTimeout
 	})
@@ -91,6 +93,7 @@ func (r *running) leaves(t *testing.T) {
 
 // Messages that only this node has are lost if no peer takes them. The reply to /STOP says so.
 func TestStopTellsWhetherAPeerTookOver(t *testing.T) {
+	t.Parallel()
 	for name, test := range map[string]struct {
 		peers    map[int][]int
 		messages int
@@ -141,6 +144,7 @@ func (c counting) Handle(_ context.Context, r slog.Record) error {
 // A closed outbox refuses packets, but is not full. Treating it as full once kept a node busy and filled its
 // log.
 func TestALinkThatEndsDoesNotOverflow(t *testing.T) {
+	t.Parallel()
 	var lines atomic.Int64
 	nw := launch(t, map[int][]int{9: {1, 2}}, func(c *Config) {
 		c.Log = slog.New(counting{"outbox full", &lines})

@@ -25,6 +25,7 @@ func (c deadlineConn) SetDeadline(at time.Time) error {
 
 // A peer can be removed as soon as its link is up. The link then has a deadline, which must stay.
 func TestALinkEndsThoughItsPeerIsRemovedAtOnce(t *testing.T) {
+	t.Parallel()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer listener.Close()

@@ -47,6 +47,7 @@ func (l *logText) eventually(t *testing.T, pattern string) {
 
 // A node that leaves says goodbye. So its peers log nothing.
 func TestALinkThatEndsOnPurposeIsNoNews(t *testing.T) {
+	t.Parallel()
 	var log logText
 	nw := launch(t, map[int][]int{1: {2, 3}, 2: {1, 3}, 3: {1, 2}}, log.config)
 	nw.linked()
@@ -69,6 +70,7 @@ func TestALinkThatEndsOnPurposeIsNoNews(t *testing.T) {
 
 // A link that fails is lost. One line tells how many messages came by reconciliation when it was up again.
 func TestTheLogTellsOfALostLinkAndItsRepair(t *testing.T) {
+	t.Parallel()
 	var log logText
 	nw := launch(t, map[int][]int{1: {2}, 2: {1}}, log.config)
 	nw.linked()
@@ -88,6 +90,7 @@ func TestTheLogTellsOfALostLinkAndItsRepair(t *testing.T) {
 
 // A link that a fault takes down is not lost: the log of both nodes says who did it.
 func TestTheLogTellsOfFaults(t *testing.T) {
+	t.Parallel()
 	var log logText
 	nw := launch(t, map[int][]int{1: {2}, 2: {1}}, log.config)
 	nw.linked()
@@ -105,6 +108,7 @@ func TestTheLogTellsOfFaults(t *testing.T) {
 
 // The goodbye comes last, also if packets were held by a latency.
 func TestAGoodbyeIsTheLastLine(t *testing.T) {
+	t.Parallel()
 	s, put, taken := carried(t)
 	one := s.peers[0]
 	one.set(wire.Peer{Conditions: wire.Conditions{Latency: "1h"}})
@@ -114,6 +118,7 @@ func TestAGoodbyeIsTheLastLine(t *testing.T) {
 }
 
 func TestDelays(t *testing.T) {
+	t.Parallel()
 	s, _ := threePeers(t, "flood")
 	for _, delay := range []time.Duration{-time.Hour, 0, ms, ms + 1, time.Hour} {
 		s.clock.now = 2 * time.Hour

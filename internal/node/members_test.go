@@ -53,6 +53,7 @@ func (nw *network) believes(node, member int, state string) {
 func chain() map[int][]int { return map[int][]int{1: {}, 2: {1}, 3: {2}, 4: {3}} }
 
 func TestOneContactIsEnoughToJoin(t *testing.T) {
+	t.Parallel()
 	for _, m := range gossip.Memberships()[1:] {
 		t.Run(m.Name, func(t *testing.T) {
 			nw := start(t, chain(), asMember(t, m.Name, "200ms"))
@@ -66,6 +67,7 @@ func TestOneContactIsEnoughToJoin(t *testing.T) {
 }
 
 func TestSwimWhereUDPDoesNotPass(t *testing.T) {
+	t.Parallel()
 	var log logText
 	nw := start(t, chain(), asMember(t, "swim", "200ms"), withStrayUDP(t), log.config)
 	log.eventually(t, `cause="only TCP"`)
@@ -75,6 +77,7 @@ func TestSwimWhereUDPDoesNotPass(t *testing.T) {
 }
 
 func TestRawDatagramsArrive(t *testing.T) {
+	t.Parallel()
 	conn := newRawDatagrams(must(net.ListenPacket("udp", "127.0.0.1:0"))(t))
 	defer conn.Close()
 	require.NoError(t, conn.SetDeadline(time.Now().Add(testTimeout)))
@@ -86,6 +89,7 @@ func TestRawDatagramsArrive(t *testing.T) {
 }
 
 func TestOnlySignedDatagramsCount(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, map[int][]int{1: {2}}, asMember(t, "swim", "1h"), withStrayUDP(t))
 	nw.believes(1, 2, "alive")
 	node := nw.nodes[1].node
@@ -139,6 +143,7 @@ func stateAmong(t testing.TB, contacts int) *state {
 }
 
 func TestHearsayOnlyFillsGapsInTheDirectory(t *testing.T) {
+	t.Parallel()
 	s := stateAmong(t, 2)
 	require.NoError(t, s.learnAddresses(2, []byte("2=127.0.0.1:20 3=127.0.0.1:30 4=127.0.0.1:40")))
 	addresses := func() []string { return []string{s.addrOf(2), s.addrOf(3), s.addrOf(4)} }

@@ -204,6 +204,7 @@ func ring(n int) map[int][]int {
 }
 
 func TestEveryNodeRecordsRelayLimitTimesDegreePaths(t *testing.T) {
+	t.Parallel()
 	nw := start(t, ring(9))
 	for r := 1; r <= 3; r++ {
 		_, err := nw.client(r).Publish(ctx(t), fmt.Sprintf("message with relay limit %d", r), r)
@@ -220,6 +221,7 @@ func TestEveryNodeRecordsRelayLimitTimesDegreePaths(t *testing.T) {
 
 // A node must not say that it is ready before it knows its peers.
 func TestReadyMeansReady(t *testing.T) {
+	t.Parallel()
 	for range 20 {
 		nw := start(t, ring(5))
 		for _, id := range nw.ids() {
@@ -257,6 +259,7 @@ func TestNewMakesOneCore(t *testing.T) {
 
 // The alarm can go off while the node ends, and get the lock only afterwards.
 func TestALateAlarmSetsNoOther(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, map[int][]int{9: {}}, func(c *Config) { c.Protocol = protocolOf("antientropy", nil) })
 	r := nw.nodes[9]
 	r.end(t)
@@ -266,6 +269,7 @@ func TestALateAlarmSetsNoOther(t *testing.T) {
 }
 
 func TestRunSaysThatTheListenerFailed(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, map[int][]int{9: {}})
 	r := nw.nodes[9]
 	delete(nw.nodes, 9)
@@ -275,6 +279,7 @@ func TestRunSaysThatTheListenerFailed(t *testing.T) {
 
 // /REPLACE also removes the weight of a peer.
 func TestReplacePeers(t *testing.T) {
+	t.Parallel()
 	nw := start(t, map[int][]int{1: {2}, 2: {1}})
 	c := nw.client(1)
 	peers, err := c.Peers(ctx(t))
@@ -295,6 +300,7 @@ func TestReplacePeers(t *testing.T) {
 
 // /CONNECT changes only one peer. Without a weight in the request, the peer keeps its own.
 func TestConnectOnePeer(t *testing.T) {
+	t.Parallel()
 	nw := start(t, map[int][]int{1: {2}, 2: {1}})
 	for _, step := range []struct{ weight, changed string }{
 		{`,"weight":2.5`, "true"}, {`,"weight":2.5`, "false"}, {"", "false"},

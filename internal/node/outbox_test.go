@@ -10,6 +10,7 @@ import (
 
 // Bytes that are added during a write come after it. None is lost or sent twice.
 func TestAnOutboxKeepsTheOrder(t *testing.T) {
+	t.Parallel()
 	out := newOutbox()
 	const limit = 10 * maxWrite
 	line := func(letter byte, size int) []byte { return bytes.Repeat([]byte{letter}, size) }
@@ -28,6 +29,7 @@ func TestAnOutboxKeepsTheOrder(t *testing.T) {
 }
 
 func TestAnOutboxHasALimit(t *testing.T) {
+	t.Parallel()
 	out := newOutbox()
 	require.True(t, out.append(make([]byte, 100), 10), "an empty outbox takes anything")
 	assert.False(t, out.append(make([]byte, 1), 10))

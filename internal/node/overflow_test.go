@@ -54,6 +54,7 @@ func (nw *network) publishAll(node, messages int) <-chan error {
 // If an outbox is full, the node drops packets, but the link stays up. When the outbox is empty, the peer is
 // told to reconcile, and gets what it missed.
 func TestWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
+	t.Parallel()
 	for _, name := range []string{"flood", "dedup", "antientropy", "hybrid", "plumtree"} {
 		t.Run(name, func(t *testing.T) {
 			nw := launch(t, map[int][]int{1: {}, 2: {}}, func(c *Config) {
@@ -93,6 +94,7 @@ func TestWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
 }
 
 func TestMemoryIsBoundedAgainstAPeerThatAsksAndNeverReads(t *testing.T) {
+	t.Parallel()
 	nw, peers := launchWithPeers(t, 10*time.Millisecond, 1)
 	go func() { _, _ = io.Copy(io.Discard, peers[0].TCPConn) }()
 	const messages = 100
@@ -129,6 +131,7 @@ func TestMemoryIsBoundedAgainstAPeerThatAsksAndNeverReads(t *testing.T) {
 
 // A removed peer may stop reading.
 func TestALinkToARemovedPeerEndsThoughItDoesNotRead(t *testing.T) {
+	t.Parallel()
 	nw := launch(t, map[int][]int{9: {1}}, func(c *Config) { c.StopTimeout = 20 * time.Millisecond })
 	nw.play(1, 9)
 	nw.linked()

@@ -77,6 +77,7 @@ func shapeOf(t *testing.T, line string) string {
 
 // Nodes reply to clients as PROTOCOL.md shows it.
 func TestTheExamplesInTheProtocol(t *testing.T) {
+	t.Parallel()
 	all := examples(t)
 	tried := map[string]bool{}
 	for _, e := range all {

@@ -43,6 +43,7 @@ func each(t *testing.T, run func(t *testing.T, row gossip.ProtocolInfo, use func
 }
 
 func TestEveryProtocolReachesEveryNodeByTruePaths(t *testing.T) {
+	t.Parallel()
 	each(t, func(t *testing.T, row gossip.ProtocolInfo, use func(*Config)) {
 		nw := start(t, ring(7), use)
 		const messages = 21
@@ -90,6 +91,7 @@ func withoutCycles(row gossip.ProtocolInfo) func(*Config) {
 
 // A node hands on its messages before it ends, even if no cycle of its protocol comes.
 func TestANodeThatStopsAtOnceHandsOnWhatItAccepted(t *testing.T) {
+	t.Parallel()
 	each(t, func(t *testing.T, row gossip.ProtocolInfo, use func(*Config)) {
 		nw := pair(t, use, withoutCycles(row))
 		const messages = 700 // more than one reply of a reconciliation
@@ -128,6 +130,7 @@ func (nw *network) repairs() (sum int64) {
 }
 
 func TestANodeThatComesBackEmptyGetsTheHistory(t *testing.T) {
+	t.Parallel()
 	each(t, func(t *testing.T, row gossip.ProtocolInfo, use func(*Config)) {
 		if !row.GuaranteesDelivery {
 			return

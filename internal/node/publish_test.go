@@ -16,6 +16,7 @@ import (
 )
 
 func TestPipelinedRequestsAreAnsweredInOrder(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	requests := []struct{ line, text, want string }{
 		{line: "/NEW:1|one", text: "one"},
@@ -70,6 +71,7 @@ func TestPipelinedRequestsAreAnsweredInOrder(t *testing.T) {
 }
 
 func TestAStreamOfMessages(t *testing.T) {
+	t.Parallel()
 	nw := start(t, ring(5))
 	const messages = 2000
 	texts := make(chan client.PublishRequest)

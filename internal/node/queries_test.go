@@ -12,6 +12,7 @@ import (
 )
 
 func TestTraceByIDAndByText(t *testing.T) {
+	t.Parallel()
 	nw := start(t, ring(5))
 	accepted, err := nw.client(1).Publish(ctx(t), "a_b", 2)
 	require.NoError(t, err)
@@ -67,6 +68,7 @@ func TestTraceByIDAndByText(t *testing.T) {
 }
 
 func TestDeliveriesComeInPages(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	const messages = wire.MaxDeliveries + 10
 	nw.nodes[1].accept(t, messages, "")

@@ -12,6 +12,7 @@ import (
 
 // Rumor mongering sends all hot rumors in each cycle. Encoding those that do not fit once kept a node busy.
 func TestDroppedRelaysAreNotEncoded(t *testing.T) {
+	t.Parallel()
 	s, links := threePeers(t, "rumor")
 	s.cfg.OutboxLimit = 10_000
 	s.alarm = time.NewTimer(time.Hour)

@@ -51,6 +51,7 @@ func (nw *network) restart(id int, between func(*Config)) {
 }
 
 func TestARestartedNodeFirstGetsItsEntriesBack(t *testing.T) {
+	t.Parallel()
 	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient,
 		func(c *Config) { c.Tags = []string{"life=first"} })
 	require.Equal(t, 2, nw.write(1, "add visits 5"))
@@ -67,6 +68,7 @@ func TestARestartedNodeFirstGetsItsEntriesBack(t *testing.T) {
 
 // Node 2 has written nothing itself, but is the last one that has the key.
 func TestALeavingNodeHandsItsKeysOn(t *testing.T) {
+	t.Parallel()
 	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient)
 	nw.write(1, "set color green")
 	nw.setConditions(2, 1, wire.Conditions{Loss: 1})
@@ -82,6 +84,7 @@ func TestALeavingNodeHandsItsKeysOn(t *testing.T) {
 }
 
 func TestADeletionOutlastsItsGrace(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, func(c *Config) {
 		c.Grace, c.DurableDir = time.Millisecond, dir
@@ -100,6 +103,7 @@ func TestADeletionOutlastsItsGrace(t *testing.T) {
 
 // With a gap in its journal a node would take the missing entry for deleted, and tell its peers so.
 func TestADamagedJournalDeletesNothing(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, func(c *Config) { c.DurableDir = dir })
 	for _, key := range []string{"a", "broken", "c"} {
@@ -120,6 +124,7 @@ func TestADamagedJournalDeletesNothing(t *testing.T) {
 }
 
 func TestAFullNodeTakesOnlyDeletions(t *testing.T) {
+	t.Parallel()
 	nw := start(t, map[int][]int{1: {}}, func(c *Config) { c.StoreLimit = 1000 })
 	assert.Equal(t, 1, nw.write(1, "set a "+strings.Repeat("x", 1000)))
 	_, err := nw.client(1).Write(ctx(t), []crdt.Write{{Op: crdt.Delete, Key: "b"}, {Op: crdt.Set, Key: "b"}})
@@ -130,6 +135,7 @@ func TestAFullNodeTakesOnlyDeletions(t *testing.T) {
 }
 
 func TestWrongRequestsForState(t *testing.T) {
+	t.Parallel()
 	nw := start(t, map[int][]int{1: {}})
 	for request, want := range map[string]string{
 		`/WRITE:{}`:           "/WRITE takes",

@@ -38,6 +38,7 @@ func (nw *network) messagesOf(id int) []wire.StoredMessage {
 }
 
 func TestUnidentifiedCallersGetAShareOfTheStore(t *testing.T) {
+	t.Parallel()
 	const limit, sent = 8 << 20, 200
 	text := strings.Repeat("x", 10<<10)
 	for _, format := range []string{"/NEW:1|%s%d", `/RELAY:1|["%s_%d", [1]]`} {
@@ -55,6 +56,7 @@ func TestUnidentifiedCallersGetAShareOfTheStore(t *testing.T) {
 
 // Nodes that have not heard of each other's messages yet would each take a whole share.
 func TestUnidentifiedCallersCannotFillANetworkAtOnce(t *testing.T) {
+	t.Parallel()
 	const limit, nodes = 8 << 20, 16
 	alone := make(map[int][]int)
 	for id := 1; id <= nodes; id++ {
@@ -75,6 +77,7 @@ func TestUnidentifiedCallersCannotFillANetworkAtOnce(t *testing.T) {
 }
 
 func TestAnUnidentifiedRelayReplacesNoText(t *testing.T) {
+	t.Parallel()
 	nw := start(t, map[int][]int{1: {2}, 2: {1, 3}, 3: {2}})
 	nw.setConditions(2, 3, wire.Conditions{Separated: true})
 	nw.publish(1, "the real text")
@@ -109,6 +112,7 @@ func TestAnUnidentifiedRelayReplacesNoText(t *testing.T) {
 }
 
 func TestAnUnidentifiedRelayKeepsItsPathUnlessItsOriginMayHaveItsTime(t *testing.T) {
+	t.Parallel()
 	now := time.Now().UnixNano() / 1024 * 1024
 	for name, c := range map[string]struct {
 		time int64
@@ -131,6 +135,7 @@ func TestAnUnidentifiedRelayKeepsItsPathUnlessItsOriginMayHaveItsTime(t *testing
 }
 
 func TestUnidentifiedCallersRemoveOnlyTheDead(t *testing.T) {
+	t.Parallel()
 	nw := start(t, map[int][]int{1: {2, 3, 4}, 2: {1}, 3: {1}, 4: {1}},
 		func(c *Config) { c.StopTimeout, c.StallTime = 200*time.Millisecond, 100*time.Millisecond })
 	nw.setConditions(1, 3, wire.Conditions{Separated: true}) // no link, but it lives
@@ -158,6 +163,7 @@ func TestUnidentifiedCallersRemoveOnlyTheDead(t *testing.T) {
 }
 
 func TestAnUnidentifiedRemovalWaitsForTheDeath(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) { c.StallTime = testTimeout })
 	nw.leave(1, "/REMOVE:2\n")
 	assert.Equal(t, int64(1), nw.statusOf(1).Refused.Unidentified, "so far")
@@ -172,6 +178,7 @@ func TestAnUnidentifiedRemovalWaitsForTheDeath(t *testing.T) {
 }
 
 func TestWhatCountsAsRefusedForLackOfIdentity(t *testing.T) {
+	t.Parallel()
 	for request, want := range map[string]int64{
 		"/GET:all|all\n": 1, "/STOP:{}\n": 1, `/POST:{"text":"x"}`: 1, "/OPEN:{}\n/NEW:1|x\n": 1,
 		"": 0, "/OPEN:{}\n": 0, `/OPEN:{"peer":1}` + "\n" + leaving + "\n": 0, // nothing is lost
@@ -187,6 +194,7 @@ func TestWhatCountsAsRefusedForLackOfIdentity(t *testing.T) {
 
 // The node's peer never confirms, so each request takes StallTime, and the burst exceeds both limits.
 func TestABurstWaitsInsteadOfBeingRefused(t *testing.T) {
+	t.Parallel()
 	const clients = 40
 	for name, limit := range map[string]func(*Config){
 		"connections": func(c *Config) { c.MaxConnections = 8 },

@@ -57,6 +57,7 @@ func (r *running) watching(t *testing.T, want int) {
 }
 
 func TestAWatcherIsToldOfDeliveriesAndLinks(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	_, in := watcherConn(t, nw.nodes[1].addr)
 	here, err := nw.client(1).Publish(ctx(t), "from here", 1)
@@ -79,6 +80,7 @@ func TestAWatcherIsToldOfDeliveriesAndLinks(t *testing.T) {
 }
 
 func TestAWatcherIsToldWhatItAskedFor(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	watch, stop := context.WithCancel(ctx(t))
 	var events []wire.Event
@@ -102,6 +104,7 @@ func TestAWatcherIsToldWhatItAskedFor(t *testing.T) {
 }
 
 func TestAWatcherThatDoesNotReadSlowsNobodyAndIsToldHowMuchItMissed(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) { c.RequestTimeout = time.Hour }) // even a slow machine is fast enough
 	_, in := watcherConn(t, nw.nodes[1].addr)
 	c := nw.client(1)
@@ -137,6 +140,7 @@ func tally(t *testing.T, in *bufio.Reader) (told, missed int) {
 
 // The event about missed events comes in their place.
 func TestAWatcherIsToldWhatItMissedBeforeTheNextEvent(t *testing.T) {
+	t.Parallel()
 	w := &watcher{wake: make(chan struct{}, 1)}
 	long := strings.Repeat("x", watcherLimit)
 	for ns := range int64(3) { // the first fits, since nothing waits
@@ -153,6 +157,7 @@ func TestAWatcherIsToldWhatItMissedBeforeTheNextEvent(t *testing.T) {
 
 // The last event before the end of a node says what a slow watcher missed.
 func TestAWatcherIsToldWhatItMissedWhenTheNodeEnds(t *testing.T) {
+	t.Parallel()
 	alone := map[int][]int{1: nil} // the end of a link would be another event
 	nw := start(t, alone, func(c *Config) { c.StopTimeout, c.RequestTimeout = testTimeout, testTimeout })
 	conn, in := watcherConn(t, nw.nodes[1].addr)
@@ -168,6 +173,7 @@ func TestAWatcherIsToldWhatItMissedWhenTheNodeEnds(t *testing.T) {
 }
 
 func TestWatchNeedsASession(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	refused := talk(t, nw.nodes[1].addr, "/WATCH:{}\n")
 	assert.Contains(t, failure(t, refused), "needs a session: say /OPEN:{} first")
@@ -179,6 +185,7 @@ func TestWatchNeedsASession(t *testing.T) {
 }
 
 func TestANodeHasABoundedNumberOfWatchers(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	var all []*net.TCPConn
 	for range maxWatchers {
@@ -206,6 +213,7 @@ func TestANodeHasABoundedNumberOfWatchers(t *testing.T) {
 }
 
 func TestANodeStopsThoughAWatcherDoesNotRead(t *testing.T) {
+	t.Parallel()
 	nw := pair(t, func(c *Config) { c.StopTimeout, c.RequestTimeout = 100*time.Millisecond, time.Hour })
 	watcherConn(t, nw.nodes[1].addr)
 	for range 100 {
@@ -225,6 +233,7 @@ func TestANodeStopsThoughAWatcherDoesNotRead(t *testing.T) {
 
 // When a node ends, its watchers get all events, and then the end of the stream.
 func TestAWatcherSeesTheEndOfTheNode(t *testing.T) {
+	t.Parallel()
 	nw := pair(t)
 	_, in := watcherConn(t, nw.nodes[1].addr)
 	nw.nodes[1].stop()

@@ -8,5 +8,5 @@
 //	hosts, err := c.Place(ctx, job)
 //	err = c.Remove(ctx, job)
 //
-// Only gossip-nomad imports this package: see cluster.Job.
+// gossip does this in a child process, see RunHelper.
 package nomad

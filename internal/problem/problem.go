@@ -27,6 +27,11 @@ func (k Kind) Error() string {
 	}[k]
 }
 
+// ExitCode returns the exit code of a program that fails with this kind of error.
+func (k Kind) ExitCode() int {
+	return [...]int{Failed: 1, Invalid: 2, Missed: 3, TimedOut: 4, NotRunning: 10, Busy: 11, NoSuchNode: 12}[k]
+}
+
 // Error says what went wrong and why, and what to do next.
 type Error struct {
 	Kind Kind

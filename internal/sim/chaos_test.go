@@ -84,7 +84,7 @@ func TestStormsThenCoverage(t *testing.T) {
 		t.Run(info.Name, func(t *testing.T) {
 			t.Parallel()
 			w := NewWorker()
-			for seed := range fewer(*seeds) {
+			for seed := range *seeds {
 				rng := rand.New(rand.NewPCG(uint64(seed), 1))
 				n := 4 + rng.IntN(30)
 				cfg := Config{
@@ -155,7 +155,7 @@ func requireSafe(t *testing.T, s *simulation, again string) {
 // whatever goes wrong.
 func TestMassIsConserved(t *testing.T) {
 	for _, protocol := range []string{"pushsum", "averaging"} {
-		for seed := range fewer(*seeds) {
+		for seed := range *seeds {
 			rng := rand.New(rand.NewPCG(uint64(seed), 2))
 			cfg := Config{
 				Graph: graph(t, topology.Full, 20, 0), Protocol: newProtocol(t, protocol), Seed: uint64(seed),

@@ -407,3 +407,13 @@ func TestWhatMakesNoSenseIsRefused(t *testing.T) {
 		})
 	}
 }
+
+func synchronous(t testing.TB, n int, protocol string, params ...string) Config {
+	t.Helper()
+	params = append([]string{"jitter", "0", "max_interval", "0"}, params...)
+	return Config{
+		Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, protocol, params...),
+		Rounds:   Rounds{Synchronous: true},
+		Messages: []Message{{Origin: 1}},
+	}
+}

@@ -54,7 +54,7 @@ func TestStormsOverMemberships(t *testing.T) {
 			t.Run(m.Name+"/"+info.Name, func(t *testing.T) {
 				t.Parallel()
 				w := NewWorker()
-				for seed := range uint64(fewer(*seeds)) {
+				for seed := range uint64(*seeds) {
 					rng := rand.New(rand.NewPCG(seed, uint64(k)))
 					n, stretch := 4+rng.IntN(30), time.Duration(1+seed%3*15)
 					params := map[string]string{"linger": lingerFor(seed)}

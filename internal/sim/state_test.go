@@ -82,7 +82,7 @@ func TestStateAfterStorms(t *testing.T) {
 			}
 			t.Run(m.Name+"/"+info.Name, func(t *testing.T) {
 				t.Parallel()
-				for seed := range fewer(*seeds) {
+				for seed := range *seeds {
 					stateStorm(t, protocol, uint64(seed*8+k))
 				}
 			})

@@ -107,10 +107,7 @@ func TestSimulationsAgree(t *testing.T) {
 	q := Question{Nodes: 200, Loss: 0.1, Crash: 0.2, Reliability: 0.8}
 	for _, c := range protocols() {
 		c = c.forQuestion(q)
-		runs := 150
-		if underRace {
-			runs = 20
-		}
+		const runs = 150
 		check, err := c.check(t.Context(), runs, AdviseOptions{Seed: 3})
 		require.NoError(t, err)
 		p, packets := check.Predicted, check.Payload.Mean+check.Control.Mean

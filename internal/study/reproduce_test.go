@@ -14,16 +14,19 @@ import (
 	"gossip/internal/problem"
 	"gossip/internal/render"
 	"gossip/internal/sim"
+	"gossip/internal/testenv"
 	"gossip/topology"
 )
 
-// TestTables runs the quick size of each experiment. A figure may differ only for a known reason.
-func TestTables(t *testing.T) {
-	tables := Tables(ReproduceOptions{Seed: 1, Quick: true})
-	for i, table := range tables {
-		hasManyRuns := slices.ContainsFunc(table.series, func(s series) bool { return s.runs > FewestRuns })
-		if underRace && hasManyRuns {
-			table = Tables(ReproduceOptions{Seed: 1, Quick: true, Runs: FewestRuns})[i]
+// TestLongTables compares the simulator with the published results. A figure may differ only for a known
+// reason. Each experiment has its quick size, except Demers' tables of rumor mongering: they have all their
+// rows, with a tenth of the runs.
+func TestLongTables(t *testing.T) {
+	testenv.Long(t)
+	allRows := Tables(ReproduceOptions{Seed: 1, Runs: 200})
+	for i, table := range Tables(ReproduceOptions{Seed: 1, Quick: true}) {
+		if slices.Contains([]string{"demers1", "demers2", "demers3"}, table.Name) {
+			table = allRows[i]
 		}
 		t.Run(table.Name, func(t *testing.T) {
 			r, err := table.Reproduce(t.Context(), nil)

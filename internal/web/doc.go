@@ -18,5 +18,5 @@
 //
 // Every page that the same browser shows could send requests to this one. So a request needs the cookie that
 // the printed address sets, must name this machine as its host, and is a POST if it changes or costs
-// anything. Other users of the machine have to be kept out by whoever serves the page: cmd/gossip-web does.
+// anything. Other users of the machine have to be kept out by whoever serves the page: cmd/gossip does.
 package web

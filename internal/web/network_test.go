@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -22,20 +23,19 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/gossip"
 	"gossip/internal/observe"
+	"gossip/internal/testenv"
 	"gossip/internal/wire"
 )
 
 // patience is how long a test waits for anything.
 const patience = 2 * time.Minute
 
-// realProgram builds the gossip program, and returns options with it and an empty state directory.
+func TestMain(m *testing.M) { os.Exit(testenv.Run(m)) }
+
+// realProgram returns options with the gossip program and an empty state directory.
 func realProgram(t testing.TB) Options {
 	t.Helper()
-	program := filepath.Join(t.TempDir(), "gossip")
-	build := exec.CommandContext(t.Context(), "go", "build", "-o", program, "gossip/cmd/gossip")
-	out, err := build.CombinedOutput()
-	require.NoError(t, err, "%s", out)
-	dir := cluster.StateDir{Path: filepath.Join(t.TempDir(), "state"), Executable: program}
+	dir := cluster.StateDir{Path: filepath.Join(t.TempDir(), "state"), Executable: testenv.Program(t)}
 	return Options{StateDir: dir, Network: "test", Token: "secret"}
 }
 

@@ -1,0 +1,78 @@
+package e2e
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/client"
+	"gossip/internal/cluster"
+	"gossip/internal/testenv"
+	"gossip/internal/wire"
+	"gossip/topology"
+)
+
+// startReal starts a network of real processes and stops it when the test ends. nodeArgs are for each node.
+func startReal(t *testing.T, spec topology.Spec, nodeArgs ...string) *cluster.Network {
+	t.Helper()
+	spec, err := spec.Resolved()
+	require.NoError(t, err)
+	g, err := topology.Generate(spec)
+	require.NoError(t, err)
+	home := cluster.StateDir{Path: filepath.Join(t.TempDir(), "state"), Executable: testenv.Program(t)}
+	network, err := home.Start(testenv.Patience(t), cluster.StartOptions{
+		Network: "test", Graph: g, Spec: spec,
+		NodeArgs: nodeArgs, ReadyTimeout: 2 * time.Minute,
+	})
+	require.NoError(t, err)
+	t.Cleanup(func() {
+		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+		defer cancel()
+		require.NoError(t, network.Stop(ctx))
+	})
+	return network
+}
+
+func dialNode(t *testing.T, network *cluster.Network, id int) *client.Client {
+	t.Helper()
+	c, err := network.Dial(testenv.Patience(t), id)
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = c.Close() })
+	return c
+}
+
+// holdsPaths fails unless the node has exactly one message, with the given number of paths.
+func holdsPaths(t *testing.T, c *client.Client, want int) error {
+	t.Helper()
+	messages, err := c.Messages(testenv.Patience(t), wire.All)
+	switch {
+	case err != nil:
+		return err
+	case len(messages) != 1:
+		return fmt.Errorf("node %d holds %d messages", c.Identity().Node, len(messages))
+	case len(messages[0].Paths) != want:
+		return fmt.Errorf("node %d recorded %d paths, not %d", c.Identity().Node, len(messages[0].Paths),
+			want)
+	}
+	return nil
+}
+
+// startServer starts a command that serves HTTP, and returns the URL in its first line of output.
+func startServer(t *testing.T, cmd *exec.Cmd) (url string) {
+	t.Helper()
+	stdout, err := cmd.StdoutPipe()
+	require.NoError(t, err)
+	require.NoError(t, cmd.Start())
+	line, err := bufio.NewReader(stdout).ReadString('\n')
+	require.NoError(t, err)
+	url = regexp.MustCompile(`http://\S+`).FindString(line)
+	require.NotEmpty(t, url, line)
+	return url
+}

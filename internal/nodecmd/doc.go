@@ -1,0 +1,10 @@
+// Package nodecmd has the flags and the start of a node process, for both programs that run one: `gossip node`
+// and the smaller gossip-node. Other commands use the flags that they share with a node from here.
+//
+//	o := nodecmd.NewOptions()
+//	o.AddFlags(flags)
+//	err := flags.Parse(args)
+//	err = o.Run(ctx, os.Stderr) // until ctx ends or a client says /STOP
+//
+// Every node pays for what this package imports, in memory and in start-up time.
+package nodecmd

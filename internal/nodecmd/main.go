@@ -1,0 +1,70 @@
+package nodecmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/cluster"
+	"gossip/internal/human"
+	"gossip/internal/problem"
+	"gossip/internal/version"
+)
+
+const usage = `Usage: gossip-node --id ID --listen HOST:PORT [--peer ID=HOST:PORT]...
+
+Run one node in the foreground. gossip starts this program for each node of a
+network. It does the same as gossip node, with less memory: see
+gossip node --help.
+
+Flags:
+`
+
+// Main is the program gossip-node. It returns the exit code.
+func Main(ctx context.Context, args []string, stdout, stderr io.Writer) int {
+	err := parseAndRun(ctx, args, stdout, stderr)
+	if err == nil {
+		return 0
+	}
+	kind, hint := problem.KindOf(err), problem.HintOf(err)
+	if kind == problem.Invalid {
+		hint = cmp.Or(hint, cluster.NodeProgram+" --help")
+	}
+	human.WriteError(stderr, err.Error(), hint)
+	return kind.ExitCode()
+}
+
+func parseAndRun(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+	o, flags := NewOptions(), pflag.NewFlagSet(cluster.NodeProgram, pflag.ContinueOnError)
+	flags.SortFlags, flags.Usage = false, func() {}
+	o.AddFlags(flags)
+	flags.StringVarP(&o.Network, "network", "N", cmp.Or(os.Getenv("GOSSIP_NETWORK"), "default"),
+		"`name` of the network (or GOSSIP_NETWORK)")
+	showVersion := flags.Bool("version", false, "print the version")
+	switch err := flags.Parse(args); {
+	case errors.Is(err, pflag.ErrHelp):
+		_, err = fmt.Fprint(stdout, usage, flags.FlagUsagesWrapped(human.Width))
+		return err
+	case err != nil:
+		return problem.AsUsage(err)
+	case *showVersion:
+		_, err = fmt.Fprintln(stdout, cluster.NodeProgram, version.Current())
+		return err
+	case flags.NArg() > 0:
+		return problem.Usagef("%s has no use for the argument %q", cluster.NodeProgram, flags.Arg(0))
+	}
+	for _, name := range RequiredFlags() {
+		if !flags.Changed(name) {
+			return problem.Usagef("%s needs --%s", cluster.NodeProgram, name)
+		}
+	}
+	if err := cluster.ValidName(o.Network); err != nil {
+		return err
+	}
+	return o.Run(ctx, stderr)
+}

@@ -1,0 +1,67 @@
+package nodecmd
+
+import (
+	"github.com/spf13/pflag"
+
+	"gossip/internal/gossip"
+	"gossip/internal/human"
+	"gossip/internal/problem"
+)
+
+// DefaultProtocol is the first protocol of the table. It is named here, because building the table would
+// delay each node that starts.
+const DefaultProtocol = "flood"
+
+// ProtocolFlags are the flags --protocol, --membership and --param. Package gossip says what they take.
+type ProtocolFlags struct {
+	flags      *pflag.FlagSet
+	membership string
+	Name       string // of the protocol
+	Params     human.Params
+}
+
+// AddFlags declares all three flags.
+func (p *ProtocolFlags) AddFlags(fs *pflag.FlagSet) {
+	p.AddFlagsWithoutMembership(fs, DefaultProtocol)
+	fs.StringVar(&p.membership, "membership", gossip.Static, "`name`, like swim")
+}
+
+// AddFlagsWithoutMembership declares --protocol, with this default, and --param.
+func (p *ProtocolFlags) AddFlagsWithoutMembership(fs *pflag.FlagSet, preset string) {
+	p.flags = fs
+	fs.StringVar(&p.Name, "protocol", preset, "`name`, see gossip help protocols")
+	fs.Var(&p.Params, "param", "a parameter, as `NAME=VALUE`; repeat for each")
+}
+
+// Parse returns the protocol with its parameters set, for real nodes.
+func (p *ProtocolFlags) Parse() (*gossip.Protocol, error) {
+	if _, err := human.LookupProtocol(p.Name); err != nil {
+		return nil, err
+	}
+	if name := p.Params.Repeated(); name != "" {
+		return nil, problem.Usagef("--param: %s is given twice", name).WithHint("give each parameter once")
+	}
+	if p.flags.Changed("membership") && !p.flags.Changed("protocol") {
+		p.Name = "" // the default depends on the membership
+	}
+	protocol, err := gossip.NewProtocolOver(p.membership, p.Name, p.Params.Values())
+	if err != nil {
+		return nil, problem.AsUsage(err)
+	}
+	for i, param := range p.Params {
+		p.Params[i].Name = protocol.Membership().FullName(param.Name, p.Name)
+	}
+	return protocol, checkPairing(protocol)
+}
+
+// checkPairing refuses a protocol in which somebody must choose the pairs of nodes that exchange.
+func checkPairing(protocol *gossip.Protocol) error {
+	pairing := protocol.Pairing()
+	if pairing == "" {
+		return nil
+	}
+	return problem.Usagef("the pairs of nodes that meet would have to be drawn (%s), "+
+		"and real nodes have nobody who does", pairing).
+		WithHint("leave that parameter out; " +
+			"the synchronous simulator can draw them: gossip simulate --synchronous")
+}

@@ -1,0 +1,183 @@
+package nodecmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"os"
+	"os/signal"
+	"runtime/debug"
+	"syscall"
+
+	"gossip/internal/cluster"
+	"gossip/internal/node"
+	"gossip/internal/problem"
+	"gossip/internal/secure"
+	"gossip/internal/version"
+)
+
+// gcNode is by how many percent the memory of a node may grow before garbage is collected. A node keeps
+// nearly all that it gets, so there is little garbage: twice the usual growth saves a fifth of the CPU time
+// under load.
+const gcNode = 200
+
+// Run runs the node until ctx ends or a client says /STOP. The log and warnings go to stderr.
+func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
+	protocol, err := o.protocol.Parse()
+	if err != nil {
+		return err
+	}
+	if info := protocol.Info(); o.Value != nil && !info.Aggregates {
+		return problem.Usagef("--value is for a protocol that aggregates, and %s does not", info.Name).
+			WithHint("leave it out, or choose one: gossip describe-protocol")
+	}
+	o.Protocol, o.Version = protocol, version.Number
+	if err := o.readKey(); err != nil {
+		return err
+	}
+	o.logTo(stderr)
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(gcNode)
+	}
+	if o.inherit {
+		return o.runSpawned(ctx)
+	}
+	if o.Listener, err = Listen(ctx, o.Addr); err != nil {
+		return err
+	}
+	o.Addr = o.Listener.Addr().String()
+	if o.Key != nil {
+		if o.Datagrams, err = new(net.ListenConfig).ListenPacket(ctx, "udp", o.Addr); err != nil {
+			return errors.Join(listenError(err, o.Addr), o.Listener.Close())
+		}
+	}
+	n, err := node.New(o.Config)
+	if err != nil {
+		return errors.Join(problem.AsUsage(err), o.Listener.Close())
+	}
+	if o.Open {
+		WarnIfOpenBeyondLoopback(stderr, o.Listener.Addr().(*net.TCPAddr).IP.String())
+	}
+	return n.Run(ctx)
+}
+
+// readKey reads the key, which is either for TLS or for datagrams.
+func (o *Options) readKey() (err error) {
+	host, _, _ := net.SplitHostPort(o.Addr)
+	switch {
+	case o.keyFile == "" && o.tls:
+		return problem.Usagef("--tls needs a --key-file")
+	case o.keyFile == "":
+		return nil
+	case o.tls || !o.Open && !node.IsLoopback(host):
+		o.TLS, err = secure.ReadKey(o.keyFile)
+	default:
+		o.Key, err = ReadInput(o.keyFile, 4<<10)
+	}
+	if err != nil {
+		return problem.Usagef("--key-file: %v", err).
+			WithHint("make one: (umask 77; head -c 32 /dev/urandom > key)")
+	}
+	return nil
+}
+
+func (o *Options) logTo(w io.Writer) {
+	o.Log = slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: o.logLevel}))
+}
+
+// runSpawned runs a node for start-network or compare, and reports when it is ready. If the starter dies
+// before it has recorded the node, the node ends, because nobody else knows of it.
+func (o *Options) runSpawned(ctx context.Context) error {
+	in, err := cluster.TakeOver()
+	if err != nil {
+		return err
+	}
+	o.Listener = in.Listener
+	o.logTo(in.Log())
+	if o.Protocol.HasMembership() {
+		o.Datagrams, o.Peers, err = in.ForMembership(o.TLS == nil)
+	}
+	if err := cmp.Or(err, o.Validate()); err != nil {
+		return in.Failed(err)
+	}
+	signals := ctx // ends when a signal asks the node to end
+	ctx, cancel := context.WithCancelCause(signals)
+	defer cancel(nil)
+	abandon := func(err error) { cancel(fmt.Errorf("%w: %w", node.ErrAbandoned, err)) }
+	go func() {
+		if err := in.Released(); err != nil {
+			abandon(err)
+		}
+	}()
+	if in.IsSuccessor() {
+		if o.Peers, err = in.AwaitTurn(ctx); err != nil {
+			return err
+		}
+	}
+	o.NotBefore = in.Now()
+	n, err := node.New(o.Config)
+	if err == nil && o.Protocol.HasMembership() {
+		err = in.AwaitOthers()
+	}
+	if err != nil {
+		return in.Failed(err)
+	}
+	go func() {
+		if down := n.Ready(ctx); len(down) > 0 {
+			return // the node is ending
+		}
+		if err := in.Ready(); err != nil {
+			abandon(err)
+		}
+	}()
+	err = n.Run(ctx)
+	if signals.Err() == nil { // the starter may have died
+		err = errors.Join(context.Cause(ctx), err)
+	}
+	return err
+}
+
+// Listen opens the port of --listen. If that is 0, the system chooses one.
+func Listen(ctx context.Context, addr string) (net.Listener, error) {
+	if _, _, err := net.SplitHostPort(addr); err != nil {
+		return nil, problem.Usagef("--listen %q is not host:port", addr).
+			WithHint("write it like 127.0.0.1:7001")
+	}
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", addr)
+	if err != nil {
+		return nil, listenError(err, addr)
+	}
+	return listener, nil
+}
+
+func listenError(err error, addr string) error {
+	failed := problem.Wrap(err, "listen on %s", addr)
+	failed.Hint = "choose another port, or 0 for any that is free"
+	if errors.Is(err, syscall.EADDRINUSE) {
+		failed.Kind = problem.Busy
+	}
+	return failed
+}
+
+// EndingSignals lists the signals that end a command in good order. A signal that the process was started to
+// ignore, as by nohup, stays ignored.
+func EndingSignals() []os.Signal {
+	signals := []os.Signal{syscall.SIGTERM}
+	for _, s := range []os.Signal{os.Interrupt, syscall.SIGHUP} {
+		if !signal.Ignored(s) {
+			signals = append(signals, s)
+		}
+	}
+	return signals
+}
+
+// WarnIfOpenBeyondLoopback warns about --open at an address that other machines can reach.
+func WarnIfOpenBeyondLoopback(stderr io.Writer, host string) {
+	if !node.IsLoopback(host) {
+		fmt.Fprintf(stderr, "warning: everybody who can reach %s can read, change and stop the network\n", host)
+	}
+}

@@ -1,0 +1,82 @@
+package nodecmd
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/gossip"
+)
+
+// ParseInput reads the number that a node brings to an aggregation.
+func ParseInput(text string) (float64, error) {
+	x, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
+	if err != nil || !(math.Abs(x) <= gossip.MaxValue) { // also refuses NaN
+		return 0, fmt.Errorf("it must be a number from %g to %g", -gossip.MaxValue, gossip.MaxValue)
+	}
+	return x, nil
+}
+
+// AddTag adds NAME=VALUE to ascending tags, in place of another value of that name.
+func AddTag(tags []string, tag string) ([]string, error) {
+	const maxBytes, maxTags = 256, 64
+	name, _, _ := strings.Cut(tag, "=")
+	tags = slices.DeleteFunc(tags, func(old string) bool { return strings.HasPrefix(old, name+"=") })
+	isTag := regexp.MustCompile(`^[\w.-]+=[^\pZ\pC\x{fffd}]*$`).MatchString(tag)
+	if !isTag || len(tag) > maxBytes || len(tags) == maxTags {
+		return nil, fmt.Errorf("a tag is like role=cache, without blanks; a node has %d of up to %d bytes",
+			maxTags, maxBytes)
+	}
+	return slices.Sorted(slices.Values(append(tags, tag))), nil
+}
+
+// AddTagFlag declares --tag, which may be repeated.
+func AddTagFlag(fs *pflag.FlagSet, tags *[]string, usage string) {
+	fs.Func("tag", usage, func(tag string) (err error) {
+		*tags, err = AddTag(*tags, tag)
+		return err
+	})
+}
+
+// AddGraceFlag declares --grace.
+func AddGraceFlag(fs *pflag.FlagSet, grace *time.Duration) {
+	fs.Func("grace", "`time` to keep deletions (default 1h)", func(text string) (err error) {
+		if *grace, err = time.ParseDuration(text); err != nil || *grace < time.Second {
+			return errors.New("it must be a time of 1s or more, like 10m")
+		}
+		return nil
+	})
+}
+
+// AddRetainFlag declares --retain.
+func AddRetainFlag(fs *pflag.FlagSet, retain *time.Duration) {
+	fs.Func("retain", "forget messages of this `age`, like 10m", func(text string) (err error) {
+		if *retain, err = time.ParseDuration(text); err != nil || *retain != 0 && *retain < time.Second {
+			return errors.New("it must be a time of 1s or more, like 10m, or 0 to keep all")
+		}
+		return nil
+	})
+}
+
+// ReadInput reads a file or a pipe of at most maxSize bytes.
+func ReadInput(path string, maxSize int64) ([]byte, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	content, err := io.ReadAll(io.LimitReader(file, maxSize+1))
+	if int64(len(content)) > maxSize {
+		return nil, fmt.Errorf("%s: there are more than %d bytes in it", path, maxSize)
+	}
+	return content, err
+}

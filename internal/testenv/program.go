@@ -1,0 +1,52 @@
+package testenv
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync"
+	"testing"
+)
+
+// programVariable names a gossip program that is built already, with gossip-node beside it. make sets it, so
+// that all packages share one build.
+const programVariable = "GOSSIP_TEST_PROGRAM"
+
+var buildDir string // set by Run
+
+// Run runs the tests of a package that calls Program, and then removes what that has built.
+func Run(m *testing.M) int {
+	dir, err := os.MkdirTemp("", "gossip-test-")
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
+	defer os.RemoveAll(dir)
+	buildDir = dir
+	return m.Run()
+}
+
+// Program returns the path of the gossip program, which has gossip-node beside it. Both are built once,
+// without the race detector: that would make their processes several times as large and as slow.
+func Program(t testing.TB) string {
+	t.Helper()
+	if path := os.Getenv(programVariable); path != "" {
+		return path
+	}
+	if buildDir == "" {
+		t.Fatal("the TestMain of this package must call testenv.Run")
+	}
+	if err := build(); err != nil {
+		t.Fatal(err)
+	}
+	return filepath.Join(buildDir, "gossip")
+}
+
+var build = sync.OnceValue(func() error {
+	out, err := exec.Command("go", "build", "-race=false", "-o", buildDir+"/", "gossip/cmd/...").CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("build the programs: %w\n%s", err, out)
+	}
+	return nil
+})

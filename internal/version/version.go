@@ -1,0 +1,55 @@
+// Package version identifies the build of the running program.
+package version
+
+import (
+	"fmt"
+	"regexp"
+	"runtime"
+	"runtime/debug"
+)
+
+// Number is the version of gossip. Nodes tell it to each other.
+const Number = "0.1.0"
+
+// Build describes a program. Its fields are the JSON of gossip version.
+type Build struct {
+	Version  string `json:"version"`
+	Commit   string `json:"commit,omitempty"` // of the source, if it was built from a repository
+	Modified bool   `json:"modified"`         // the source was changed since that commit
+	Go       string `json:"go"`
+	Platform string `json:"platform"`
+}
+
+// Current returns the build of the running program.
+func Current() Build {
+	build := Build{Version: Number, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, setting := range info.Settings {
+			switch setting.Key {
+			case "vcs.revision":
+				build.Commit = setting.Value
+			case "vcs.modified":
+				build.Modified = setting.Value == "true"
+			}
+		}
+	}
+	return build
+}
+
+// String returns what --version prints after the name of the program.
+func (b Build) String() string {
+	source := ""
+	if b.Commit != "" {
+		source = fmt.Sprintf(" (%.12s)", b.Commit)
+	}
+	if b.Commit != "" && b.Modified {
+		source = fmt.Sprintf(" (%.12s, modified)", b.Commit)
+	}
+	return fmt.Sprintf("%s%s %s %s", b.Version, source, b.Go, b.Platform)
+}
+
+// IdentifiesSource reports whether a result of Build.String names an unmodified commit. Otherwise two builds
+// with the same description may come from different sources.
+func IdentifiesSource(description string) bool {
+	return regexp.MustCompile(`\([0-9a-f]+\)`).MatchString(description)
+}
