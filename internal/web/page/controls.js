@@ -13,6 +13,7 @@ export function listen(page) {
     'back click': () => step(page, -1),
     'play click': () => page.player.playing ? page.player.pause() : page.player.play(),
     'next click': () => step(page, 1),
+    'time input': ({ target }) => seek(page.player, target.valueAsNumber),
     'speed input': () => changeSpeed(page, 0),
     'layout click': () => {
       page.layout = page.layout === 'map' ? 'rings' : 'map';
@@ -83,6 +84,17 @@ function press(page, event) {
 
 function step(page, direction, hops = false) {
   page.player.step(direction, page.sides.flatMap((side) => side.stops(hops)));
+}
+
+/**
+ * seek goes to a moment and pauses there, so that the time does not run away from the mouse.
+ * @param {import('./player.js').Player} player
+ * @param {number} fraction of the run, from 0 to 1
+ * @returns {void}
+ */
+function seek(player, fraction) {
+  player.playing = false;
+  player.go(fraction * player.end);
 }
 
 function changeSpeed({ player }, steps) {
