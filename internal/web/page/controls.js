@@ -44,11 +44,22 @@ export function listen(page) {
   document.addEventListener('keydown', (event) => press(page, event));
   // What was clicked or chosen gives the keys back: space is for playing. Who chooses by keys goes on typing.
   document.addEventListener('click', ({ target, detail }) => detail > 0 && target.closest('button')?.blur());
+  let clickedMenu = null; // :focus-visible cannot tell: in Chromium a clicked select matches it, too
   document.addEventListener('change', ({ target }) => {
-    return target.matches('header :is(input, :not(:focus-visible))') && target.blur();
+    return (target === clickedMenu || target.matches('header input')) && target.blur();
   });
   for (const type of ['keydown', 'pointerdown']) {
+    document.addEventListener(type, noteMenu, true);
     document.addEventListener(type, () => find('error').hidePopover(), true); // it has been seen
+  }
+
+  /**
+   * noteMenu remembers the menu that the mouse opens, until a key is pressed.
+   * @param {KeyboardEvent | PointerEvent} event
+   * @returns {void}
+   */
+  function noteMenu({ type, target }) {
+    clickedMenu = type === 'pointerdown' ? target.closest('select') : null;
   }
 }
 
