@@ -135,8 +135,12 @@ export function choose(page, node) {
       textContent: `${label} (${key.toUpperCase()})`, ariaKeyShortcuts: key, onclick: run,
       className: danger ? 'danger' : '',
     }));
-    find('node').querySelector('div').replaceChildren(
-      ...buttons.map((button) => Object.assign(document.createElement('button'), button)));
+    // The elements stay: a click is lost if a report from the network replaces its button before the release.
+    const box = find('node').querySelector('div');
+    if (box.children.length !== buttons.length) {
+      box.replaceChildren(...buttons.map(() => document.createElement('button')));
+    }
+    buttons.forEach((button, i) => Object.assign(box.children[i], button));
   }
   page.player.go(page.player.t);
 }
