@@ -25,6 +25,8 @@ const page = {
   simulated: false, // only then can faults change the future
   nodeActions: (node) => page.simulated ? [crashAction(page, node)] : [], // [{label, key, run, danger}]
   onframe() {}, // called with the time after each drawn moment
+  /** @type {() => void} called when the theme may have changed */
+  onrestyle() {},
   choose: (node) => choose(page, node),
   load, show, ask, fail, restyle, takeOver,
 };
@@ -122,6 +124,7 @@ function restyle() {
   const theme = settings.get('theme') === 'light' ? 'light' : 'dark';
   root.classList.toggle('light', theme === 'light');
   root.classList.toggle('projector', settings.has('projector'));
+  page.onrestyle();
   if (sides.length === 0) {
     return;
   }

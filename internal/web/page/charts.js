@@ -45,6 +45,23 @@ export class Chart {
     this.plot.setData([times.map((t) => t / this.unit.length), ...values]);
   }
 
+  /**
+   * recolor draws the chart again in the colors of the current theme.
+   * @param {{color: string}[]} lines in the order that the constructor got them
+   * @returns {void}
+   */
+  recolor(lines) {
+    const { axes, series } = this.plot;
+    for (const axis of axes) {
+      axis.stroke = () => cssColor('--dim');
+      axis.grid.stroke = () => cssColor('--line');
+    }
+    lines.forEach(({ color }, i) => Object.assign(series[i + 1], {
+      stroke: () => color, fill: () => lines.length === 1 ? color + '22' : null,
+    }));
+    this.plot.redraw(false);
+  }
+
   remove() {
     this.resized.disconnect();
     this.plot.destroy();

@@ -61,6 +61,7 @@ class Network {
     });
     find('sent').textContent = 'Click a node, then send it a text.'; // until there is a message
     page.nodeActions = (node) => this.actions(node, page.sides[0].recording.ids[node]);
+    page.onrestyle = () => this.recolor();
     page.addFault = (words) => this.run('fault', words);
     page.undoFault = () => this.run('heal', ...this.state.faults.splice(-1).map((fault) => fault.name));
     const on = (type, id, act) => find(id).addEventListener(type, (event) => {
@@ -71,6 +72,15 @@ class Network {
     on('submit', 'load', () => this.bench());
     on('click', 'heal', () => this.run('heal'));
     on('click', 'add-node', () => this.run('add-node'));
+  }
+
+  /**
+   * recolor applies the theme to the charts, which stay on the page when the recording changes.
+   * @returns {void}
+   */
+  recolor() {
+    Object.values(charts).forEach((names, i) => this.charts[i].recolor(linesOf(names)));
+    this.estimates?.recolor(linesOf(['lowest', 'highest']));
   }
 
   // actions are the buttons of a node, with their keys. They ask before what cannot be taken back.
