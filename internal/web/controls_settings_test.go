@@ -1,0 +1,76 @@
+package web
+
+import (
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+)
+
+// useSettings operates the form in the header. It leaves two sides.
+func useSettings(p tab) {
+	for _, menu := range []struct{ name, option, effect string }{
+		{"topology", "grid", "gossip.sides[0].data.kind === 'grid'"},
+		{"num-nodes", "64", "gossip.sides[0].data.ids.length === 64"},
+		{"num-nodes", "16", "gossip.sides[0].data.ids.length === 16"},
+		{"messages", "4", "gossip.sides[0].data.messages.length === 4"},
+		{"messages", "1", "gossip.sides[0].data.messages.length === 1"},
+		{"protocol", "plumtree", "gossip.sides[0].data.protocol === 'plumtree'"},
+		{"membership", "hyparview", "gossip.sides[0].data.title === 'plumtree over hyparview'"},
+		{"membership", "static", "gossip.sides[0].data.title === 'plumtree'"},
+		{"against", "rumor", "gossip.sides[1]?.data.protocol === 'rumor'"},
+	} {
+		p.pick("#settings [name="+menu.name+"]", menu.option)
+		p.expect("%s", menu.effect)
+	}
+	requireSpacePlays(p)
+
+	p.fill("#settings [name=seed]", "5")
+	p.click("h1") // leaving the field applies it
+	p.expect("gossip.sides.every((side) => side.data.seed == 5)")
+}
+
+// useAllSettings operates the popover behind "more". It needs two sides.
+func useAllSettings(p tab) {
+	p.click("[popovertarget=all-settings]")
+	p.fill("#all-settings [name='right.synchronous']", "true")
+	p.click("#all-settings button")
+	p.expect("error.matches(':popover-open') && error.textContent.includes('cannot share a clock')")
+	p.click("#error")
+	p.expect("!error.matches(':popover-open')")
+	assert.True(p, value[bool](p, element("#all-settings")+".matches(':popover-open')"),
+		"the form stays open, so that the mistake can be corrected")
+
+	p.fill("#all-settings [name='right.synchronous']", "false")
+	p.fill("#all-settings [name=topology]", "circular")
+	p.fill("#all-settings [name='right.protocol']", "flood")
+	p.click("#all-settings button")
+	p.expect("gossip.sides[0].data.kind === 'circular' && gossip.sides[1].data.protocol === 'flood'")
+	p.expect("!document.querySelector(':popover-open')")
+	assert.Equal(p, "circular", value[string](p, element("#settings [name=topology]")+".value"))
+}
+
+// addAndTakeBackFaults needs a run of 16 nodes without faults, and leaves it so.
+func addAndTakeBackFaults(p tab) {
+	const down = "String(gossip.sides[0].recording.down(gossip.player.t)) === %q"
+	crashChosenNode(p)
+	at := value[float64](p, "gossip.player.t")
+	p.fill("#faults input", "crash 7")
+	p.click("#faults button")
+	p.expect(down, "2,6") // indexes
+	assert.InDelta(p, at, value[float64](p, "gossip.player.t"), 1, "the fault begins now")
+
+	// The page has no button for this: it is the key Z, or the back button of the browser.
+	p.press("z")
+	p.expect(down, "2")
+	value[bool](p, "history.back() ?? true")
+	p.expect(down, "2,6")
+	value[bool](p, "history.go(-2) ?? true")
+	p.expect(down, "")
+	p.press(kb.Escape)
+}
+
+func crashChosenNode(p tab) {
+	p.clickAt(p.pointIn("#track", 0.2))
+	clickNode(p, 0, 2)
+	p.click("#node button")
+	p.expect("%s.textContent === 'crashed' && %s.disabled", element("#node p"), element("#node button"))
+}

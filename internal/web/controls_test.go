@@ -1,0 +1,216 @@
+package web
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/experiment"
+)
+
+const smallRun = "topology=random 3&num-nodes=16&protocol=dedup&seed=3"
+
+// TestEveryControl operates each control of each mode with the mouse, and checks its effect. It also fails if
+// a mode shows a control that the test does not operate.
+func TestEveryControl(t *testing.T) {
+	run := func(p tab, mode string, operate func(tab)) {
+		audit := auditControls(p, mode)
+		operate(p)
+		audit.check(p)
+	}
+	// The real network reports once a second, so its test mostly waits. It runs beside the others, in a
+	// browser of its own, because only one tab of a browser has the focus.
+	t.Run("network", func(t *testing.T) {
+		t.Parallel()
+		run(newTab(t, startBrowser(t), realProgram(t)), "network", operateNetwork)
+	})
+	t.Run("recorded", func(t *testing.T) {
+		t.Parallel()
+		ctx := startBrowser(t)
+		for mode, operate := range map[string]func(tab){
+			"simulation": operateSimulation,
+			"replay":     operateReplay,
+			"lesson":     operateLesson,
+			"saved":      operateSavedPage,
+		} {
+			t.Run(mode, func(t *testing.T) {
+				run(newTab(t, ctx, Options{Token: "secret", Trace: writeSmallTrace(t)}), mode, operate)
+			})
+		}
+	})
+}
+
+func operateSimulation(p tab) {
+	p.open(smallRun)
+	useCommonControls(p)
+	saveRun(p)
+	addAndTakeBackFaults(p)
+	useSettings(p)
+	useAllSettings(p)
+	usePlayer(p) // with two sides
+	usePicture(p)
+	seekInOtherLayouts(p)
+	switchMode(p, "lessons", "lesson")
+}
+
+func operateReplay(p tab) {
+	p.open("show=replay")
+	useCommonControls(p)
+	saveRun(p)
+	switchMode(p, "simulation", "simulation")
+}
+
+func operateSavedPage(p tab) {
+	p.open(smallRun + "&right.protocol=rumor")
+	p.clickAt(p.pointIn("#track", 0.4))
+	at := value[float64](p, "gossip.player.t")
+	p.do(chromedp.Navigate("file://" + saveRun(p)))
+	p.expect("gossip.sides.length === 2")
+	assert.Equal(p, at, value[float64](p, "gossip.player.t"), "it opens at the moment at which it was saved")
+	useCommonControls(p)
+}
+
+func operateLesson(p tab) {
+	lessons := readLessons(p)
+	isAt := func(lesson, step int) {
+		p.Helper()
+		p.expect("question.textContent === %q && location.search.includes('lesson=%d&step=%d')",
+			lessons[lesson-1].Steps[step-1].Question, lesson, step)
+	}
+	const isAnswered = "document.querySelector('#answers .right') !== null && charts.clientHeight > 0"
+	p.open("show=lesson")
+	isAt(1, 1)
+	p.click("#answers :nth-child(2)")
+	p.expect("gossip.player.playing && gossip.player.t > 0 && answers.children[1].matches('.chosen')")
+	p.click("#play")
+	middle := p.pointIn("#track", 0.5)
+	p.clickAt(middle)
+	requireTimeAt(p, middle)
+	assert.False(p, value[bool](p, isAnswered), "before the end")
+	p.drag(middle, p.pointIn("#clock", 0.5))
+	p.expect(isAnswered)
+	useCommonControls(p)
+	saveRun(p)
+	crashChosenNode(p)
+
+	p.click("#step-on")
+	isAt(1, 2)
+	assert.False(p, value[bool](p, isAnswered), "a new step")
+	p.click("#step-on") // now it reads "show the answer"
+	p.expect(isAnswered)
+	p.click("#step-back")
+	isAt(1, 1)
+	p.pick("#lessons", "4. "+lessons[3].Title)
+	isAt(4, 1)
+	requireSpacePlays(p)
+	switchMode(p, "simulation", "simulation")
+}
+
+// useCommonControls operates what every mode has. It needs a paused run.
+func useCommonControls(p tab) {
+	usePlayer(p)
+	usePicture(p)
+	hoverCharts(p, "#charts")
+	switchLayout(p)
+	switchTheme(p)
+	showKeys(p)
+	savePicture(p)
+}
+
+func switchLayout(p tab) {
+	p.clickAt(p.pointIn("#track", 0.5))
+	at, onMap := value[float64](p, "gossip.player.t"), nodePoint(p, 0, 2)
+	const shows = "layout.textContent === %[1]q && gossip.sides.every((side) => side.layout === %[1]q)"
+	p.click("#layout")
+	p.expect(shows, "rings")
+	assert.NotEqual(p, onMap, nodePoint(p, 0, 2))
+	p.click("#layout")
+	p.expect(shows, "map")
+	assert.Equal(p, onMap, nodePoint(p, 0, 2))
+	assert.Equal(p, at, value[float64](p, "gossip.player.t"), "the layout does not change the time")
+}
+
+func switchTheme(p tab) {
+	const isLight = "[getComputedStyle(document.body).backgroundColor === 'rgb(255, 255, 255)', " +
+		"gossip.sides.every((side) => side.view.theme === 'light')]"
+	const picture = "gossip.sides[0].view.canvas.toDataURL()"
+	dark := value[string](p, picture)
+	p.click("#theme")
+	assert.Equal(p, []bool{true, true}, value[[]bool](p, isLight), "the page and the canvas")
+	assert.False(p, dark == value[string](p, picture), "the canvas is drawn again")
+	p.click("#theme")
+	assert.Equal(p, []bool{false, false}, value[[]bool](p, isLight), "the page and the canvas")
+}
+
+func showKeys(p tab) {
+	p.click("[popovertarget=keys]")
+	p.expect("keys.matches(':popover-open')")
+	p.click("h1")
+	p.expect("!keys.matches(':popover-open')")
+}
+
+func savePicture(p tab) {
+	picture, err := os.ReadFile(save(p, "#save-picture", "gossip.svg"))
+	require.NoError(p, err)
+	assert.Contains(p, string(picture), ">"+p.text(".count")+"</text>", "the figures of this moment")
+}
+
+// saveRun returns the path of the saved page.
+func saveRun(p tab) string {
+	path := save(p, "#save-page", "gossip.html")
+	html, err := os.ReadFile(path)
+	require.NoError(p, err)
+	assert.Contains(p, string(html), value[string](p, "JSON.stringify(gossip.sides[0].data.deliveries)"))
+	return path
+}
+
+func save(p tab, button, name string) string {
+	p.click("header [popovertarget=saving]")
+	path := p.download(button, name)
+	require.False(p, value[bool](p, "saving.matches(':popover-open')"),
+		"the menu stays open, where it covers the picture and disables the keys")
+	return path
+}
+
+// requireSpacePlays checks that the control that was used last has given the keyboard back to the page.
+func requireSpacePlays(p tab) {
+	p.Helper()
+	p.press(" ")
+	require.True(p, value[bool](p, "gossip.player.playing"), "space went to %s",
+		value[string](p, "document.activeElement.cloneNode().outerHTML"))
+	p.click("#play")
+}
+
+// switchMode chooses an option of the menu "show", which loads the page again.
+func switchMode(p tab, option, mode string) {
+	ctx, cancel := context.WithTimeout(p.ctx, effectTimeout)
+	defer cancel()
+	loads := chromedp.Events(ctx, page.LoadEventFired)
+	p.pick("#mode", option)
+	for _, err := range loads {
+		require.NoError(p, err, "the page was not loaded again")
+		break
+	}
+	p.expect("document.documentElement.dataset.mode === %q && gossip.sides.length > 0", mode)
+}
+
+// writeSmallTrace returns the path of a file such as gossip simulate --trace writes.
+func writeSmallTrace(t *testing.T) string {
+	t.Helper()
+	design, err := experiment.ParseDesign("random", "3", "--num-nodes=16", "--protocol=dedup", "--seed=3")
+	require.NoError(t, err)
+	write, err := design.Trace()
+	require.NoError(t, err)
+	var trace bytes.Buffer
+	require.NoError(t, write(t.Context(), &trace))
+	path := filepath.Join(t.TempDir(), "run.jsonl")
+	require.NoError(t, os.WriteFile(path, trace.Bytes(), 0o600))
+	return path
+}
