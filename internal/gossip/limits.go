@@ -154,6 +154,9 @@ func (s *Store) forgetBefore(horizon int64) {
 	keys := s.sortedKeys()
 	old, more := keys.rank(Bound{Time: horizon}), s.more
 	for _, e := range keys[:old] {
+		if e.position > 0 {
+			more.repeatBytes -= s.record(e.position).repeatBytes()
+		}
 		s.charge(e.position, -s.record(e.position).bytes)
 		*s.record(e.position) = Record{}
 		more.index.dropOldest(e.Origin)

@@ -32,12 +32,13 @@ type Store struct {
 
 // records is what only a store with several messages needs.
 type records struct {
-	rest      chunks[Record] // all but the first; a gap is a zero Record
-	bytes     int64          // of these, and of the spares
-	index     index          // nil while a scan is faster
-	sorted    keySet         // the keys at the last reconciliation
-	start     int            // all positions before it are gaps
-	forgotten int            // the number of gaps
+	rest        chunks[Record] // all but the first; a gap is a zero Record
+	bytes       int64          // of these, and of the spares
+	repeatBytes int64          // the part of bytes that is due to relay limits above 1, see Record.repeatBytes
+	index       index          // nil while a scan is faster
+	sorted      keySet         // the keys at the last reconciliation
+	start       int            // all positions before it are gaps
+	forgotten   int            // the number of gaps
 }
 
 // lastLookup remembers the last Find in the stores of a Shared. A packet is looked up twice: in Check
@@ -129,6 +130,24 @@ func (s *Store) Bytes() int64 {
 	return s.first.bytes + s.more.bytes
 }
 
+// BytesWithoutRepeats estimates what Bytes would be if all messages had the relay limit 1.
+func (s *Store) BytesWithoutRepeats() int64 {
+	bytes := s.Bytes() - s.first.repeatBytes()
+	if s.more != nil {
+		bytes -= s.more.repeatBytes
+	}
+	return bytes
+}
+
+// repeatBytes estimates how much of the memory of its paths a message owes to a relay limit above 1.
+func (r *Record) repeatBytes() int64 {
+	if r.Relays <= 1 {
+		return 0
+	}
+	paths := r.bytes - recordBytes - int64(len(r.Message.Text))
+	return paths - paths/int64(r.Relays)
+}
+
 // charge adds to the bytes of the message at position i.
 func (s *Store) charge(i int, bytes int64) {
 	s.record(i).bytes += bytes
@@ -215,7 +234,11 @@ func (s *Store) addArrivalHere(n *Node, i int, path *Path, at time.Duration) {
 		r.Arrivals = s.shared.arrivals.take(n.arrivalsExpected())[:0]
 	}
 	r.Arrivals = append(r.Arrivals, Arrival{Path: path, At: at})
+	before := r.repeatBytes()
 	s.charge(i, arrivalBytes+s.shared.paths.takeBytes())
+	if i > 0 {
+		s.more.repeatBytes += r.repeatBytes() - before
+	}
 }
 
 // sortedKeys returns all keys in ascending order. It only sorts what was added since the last call, so a

@@ -15,10 +15,8 @@ import (
 
 // The client of the Python program sends /NEW, /RELAY or /REMOVE and hangs up. On kernels before 6.17, or if
 // the node is late, the caller can then no longer be identified: it may be the owner or any other user. Such
-// a caller may add messages to a part of the store, and remove a peer that is dead.
+// a caller may add messages to an eighth of the store, and remove a peer that is dead.
 const (
-	// unidentifiedShare divides the store limit: above that part, the node takes messages only from its owner.
-	unidentifiedShare = 8
 	// maxUnidentifiedInput bounds the incomplete lines of all unidentified callers together, in bytes.
 	maxUnidentifiedInput = 8 << 20
 	// messageOverhead is about what a message takes in a store besides its text and its further paths.
@@ -126,7 +124,10 @@ func (n *Node) relayUnidentified(s *state, payload []byte) error {
 // reserveUnidentified fails unless unidentified callers may add a message of this size.
 func (n *Node) reserveUnidentified(s *state, size int) error {
 	size += messageOverhead
-	if s.core.Store().Bytes()+int64(size) > s.cfg.StoreLimit/unidentifiedShare {
+	// With a high relay limit the paths of a few hundred messages can take the whole share. They count only
+	// towards a second, larger bound, so that the owner loses no messages to them.
+	store, share := s.core.Store(), s.cfg.StoreLimit/8
+	if store.BytesWithoutRepeats()+int64(size) > share || store.Bytes()+int64(size) > 3*share {
 		return needsOwnerError{errors.New("the rest of the store is for callers that wait for the reply")}
 	}
 	if !n.unidentifiedBurst.AllowN(time.Now(), size) {
