@@ -143,7 +143,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string) error {
 	typed := opts.title + opts.Metric
 	report, err := runInterruptible(ctx, func() (*experiment.Report, error) { // it may read from pipes
-		return opts.Merge(paths, partVersion())
+		return opts.Merge(paths)
 	})
 	if err != nil {
 		return err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -122,6 +123,7 @@ func TestOnlyTheFirstShardTraces(t *testing.T) {
 }
 
 func TestInterruptedShardPrintsNothing(t *testing.T) {
+	t.Parallel()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	s := newTestStreams(nil)
@@ -134,6 +136,8 @@ func TestInterruptedShardPrintsNothing(t *testing.T) {
 }
 
 func TestBadShardsAndParts(t *testing.T) {
+	old, err := os.ReadFile(filepath.Join(storedDir, "sweep-parts", "part1.json"))
+	require.NoError(t, err)
 	t.Chdir(t.TempDir())
 	output := func(line string) string {
 		stdout, _ := simulateOutput(t, "file graph --protocol pushsum --values values --runs 2 "+line)
@@ -152,7 +156,7 @@ func TestBadShardsAndParts(t *testing.T) {
 	}
 	writeFiles(t, map[string]string{
 		"empty": "", "cut": a[:len(a)/2], "null": "null", "list": "[1]", "both": a + files["b"],
-		"old":    strings.Replace(a, `"version":"`, `"version":"old`, 1),
+		"old":    string(old),
 		"edited": strings.Replace(a, `"living":3`, `"living":2`, 1),
 		"x.toml": "shard = '1/2'", "y.toml": "merge = true",
 	})
@@ -176,7 +180,7 @@ func TestBadShardsAndParts(t *testing.T) {
 		"--merge a sweep":                         "loss=1%",
 		"--merge a other-graph":                   "other contents",
 		"--merge a other-values":                  "other contents",
-		"--merge old b":                           "old is from gossip old",
+		"--merge old b":                           "old is from gossip 0.1.0 8fedcfef2f98, and b is from gossip",
 		"--merge edited b":                        "edited is damaged",
 		"--merge empty b":                         "empty is empty or cut off",
 		"--merge cut b":                           "cut is empty or cut off",

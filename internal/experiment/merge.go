@@ -17,13 +17,14 @@ const remakeHint = "make the part again: gossip simulate ... --shard I/N > FILE"
 
 // Merge fills the scenario from the parts in some files, and returns the report of the whole sweep. It reads
 // no other files. Flags that choose how results are shown take precedence; other flags are refused.
-func (s *Scenario) Merge(paths []string, version string) (*Report, error) {
+// The parts may be from an earlier version of the program, but all from the same one.
+func (s *Scenario) Merge(paths []string) (*Report, error) {
 	if given := s.givenFlags().Settings; len(given) > 0 {
 		name, _, _ := strings.Cut(given[0], "=")
 		return nil, problem.Usagef("--%s does not go with --merge: the runs are made already", name).
 			WithHint("leave it out; the parts have all that was given with --shard")
 	}
-	parts, err := readParts(paths, version)
+	parts, err := readParts(paths)
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +42,7 @@ func (s *Scenario) Merge(paths []string, version string) (*Report, error) {
 }
 
 // readParts returns all parts of one sweep, in the order of their shards.
-func readParts(paths []string, version string) ([]*Part, error) {
+func readParts(paths []string) ([]*Part, error) {
 	if len(paths) == 0 {
 		return nil, problem.Usagef("--merge needs the files that --shard wrote").
 			WithHint("gossip simulate --merge part*.json")
@@ -49,12 +50,17 @@ func readParts(paths []string, version string) ([]*Part, error) {
 	var first *Part
 	var parts []*Part
 	for _, path := range paths {
-		p, err := readPart(path, version)
+		p, err := readPart(path)
 		if err != nil {
 			return nil, err
 		}
 		if first == nil {
 			first, parts = p, make([]*Part, p.Count)
+		}
+		if p.Version != first.Version {
+			return nil, problem.Usagef("%s is from gossip %s, and %s is from gossip %s",
+				first.path, first.Version, path, p.Version).
+				WithHint("make all parts with one version: runs may differ between versions")
 		}
 		if difference := first.difference(p); difference != "" {
 			return nil, problem.Usagef("%s and %s do not belong together: %s", first.path, path, difference).
@@ -79,7 +85,7 @@ func readParts(paths []string, version string) ([]*Part, error) {
 	return parts, nil
 }
 
-func readPart(path, version string) (*Part, error) {
+func readPart(path string) (*Part, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, problem.Usagef("--merge: %v", err).WithHint("name the files that --shard wrote")
@@ -93,9 +99,6 @@ func readPart(path, version string) (*Part, error) {
 	case err != nil, !p.valid(), decoder.More():
 		return nil, problem.Usagef("%s is not the output of one --shard", path).
 			WithHint("name the files that --shard wrote, and no others")
-	case p.Version != version:
-		return nil, problem.Usagef("%s is from gossip %s, and this is %s", path, p.Version, version).
-			WithHint("make and merge all parts with one version: runs may differ between versions")
 	case p.Checksum != p.checksum():
 		return nil, problem.Usagef("%s is damaged or was edited: its checksum is wrong", path).
 			WithHint(remakeHint)

@@ -43,7 +43,7 @@ func TestMergeRefusesWrongRuns(t *testing.T) {
 			require.NoError(t, err)
 			path := filepath.Join(t.TempDir(), "part.json")
 			require.NoError(t, os.WriteFile(path, text, 0o600))
-			_, err = NewScenario(pflag.NewFlagSet("", pflag.ContinueOnError)).Merge([]string{path}, "v1")
+			_, err = NewScenario(pflag.NewFlagSet("", pflag.ContinueOnError)).Merge([]string{path})
 			assert.ErrorIs(t, err, problem.Invalid)
 			assert.ErrorContains(t, err, tt.want)
 		})
