@@ -10,43 +10,77 @@ SOAK    ?= 10m
 SEEDS   ?= 500
 CHECKS  ?= 1000
 LINGERS ?= dedup,dedup/1ms,dedup/5ms,dedup/20ms
+PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
 # Property tests draw the same cases each time, so that a failure is the fault of a change and not of the
 # day; make fuzz draws others, and many. RAPID_SEED=0 draws at random.
 export RAPID_SEED ?= 1
 
-.PHONY: build
-build: ## build bin/gossip, bin/gossip-web for the page and Prometheus, and bin/gossip-nomad
-	$(GO) build -trimpath -o $(BIN)/ ./cmd/...
+# The programs are static, contain no paths of this machine, and name their commit if git can tell it. All
+# targets use the same settings, so that they share the build cache.
+export CGO_ENABLED := 0
+export GOFLAGS := $(filter-out -trimpath -buildvcs=%,$(shell $(GO) env GOFLAGS)) -trimpath \
+	-buildvcs=$(if $(shell git rev-parse HEAD 2>/dev/null),auto,false)
 
-.PHONY: install
-install: build man ## install the program and its manual below PREFIX (/usr/local)
-	install -d $(DESTDIR)$(PREFIX)/bin $(DESTDIR)$(PREFIX)/share/man/man1
-	install -m 755 $(BIN)/gossip $(BIN)/gossip-web $(BIN)/gossip-nomad $(DESTDIR)$(PREFIX)/bin/
-	install -m 644 man/*.1 $(DESTDIR)$(PREFIX)/share/man/man1/
+# Tests with real processes share one build. They mostly wait, so more run at once than there are cores.
+TEST = GOSSIP_TEST_PROGRAM='$(abspath $(BIN))/gossip' $(GO) test -count=1 -vet=off -parallel 8
+
+WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./scripts ./topology)))
+
+# What make race runs: the packages that start goroutines, and the tests of the commands that do.
+RACE_PACKAGES = $(addprefix ./internal/,client cluster experiment load node nodecmd observe web)
+RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch
+RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
+
+.PHONY: build
+build: ## build bin/gossip, and bin/gossip-node, from which nodes take less memory
+	$(GO) build -o $(BIN)/ ./cmd/...
+
+.PHONY: demo
+demo: build ## run a network from start to stop, and show each command
+	@scripts/demo.sh $(BIN)/gossip
 
 .PHONY: test
-test: ## run all tests
-	$(GO) test ./...
+test: build ## run the tests of every command and package, in under 2 minutes
+	$(TEST) -p 4 -short ./...
+
+.PHONY: test-long
+test-long: build ## run the long tests: browser, Nomad, papers, chaos, installation
+	$(TEST) -run '^TestLong' $(WITH_LONG_TESTS)
 
 .PHONY: race
-race: ## run all tests under the race detector
-	$(GO) test -race -timeout 20m ./...
+race: build ## run the packages that have goroutines under the race detector, which needs a C compiler
+	CGO_ENABLED=1 $(TEST) -p 4 -short -race -skip '^TestLessonsTellTheTruth$$' $(RACE_PACKAGES)
+	CGO_ENABLED=1 $(TEST) -short -race -run '$(RACE_COMMANDS)' ./cmd/gossip
+
+.PHONY: ci
+ci: lint test test-long race ## what continuous integration runs, in under 10 minutes
+
+.PHONY: install
+install: build ## install the programs, man pages, completions and manual below PREFIX (/usr/local)
+	$(GO) run ./scripts/dist -program $(BIN)/gossip -prefix '$(DESTDIR)$(PREFIX)'
+
+.PHONY: dist
+dist: build ## write reproducible archives for PLATFORMS, and their checksums, to dist/
+	rm -rf dist
+	$(GO) run ./scripts/dist -program $(BIN)/gossip -platforms '$(PLATFORMS)' -out dist
 
 .PHONY: e2e
-e2e: ## run the tests against real processes only
-	$(GO) test -count=1 ./cmd/gossip ./internal/cluster ./internal/node
+e2e: build ## run the tests with real processes only, the long ones too
+	$(TEST) ./cmd/gossip ./internal/e2e ./internal/cluster ./internal/node
 
 .PHONY: fuzz
 fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases for every property
 	scripts/fuzz.sh $(FUZZ) $(CHECKS)
 
+# The macOS packages are compiled only for their types, so without optimization. go run, unlike go tool, shares
+# the build cache of -trimpath.
 .PHONY: lint
-lint: ## gofmt, vet, staticcheck
+lint: ## gofmt, vet for this system and for macOS, staticcheck
 	@test -z "$$(gofmt -l cmd internal topology scripts)" || { gofmt -l cmd internal topology scripts; echo 'run: make fmt'; exit 1; }
 	$(GO) vet ./...
-	GOOS=darwin $(GO) vet ./cmd/... ./internal/... ./topology/...
-	$(GO) tool staticcheck ./...
+	GOOS=darwin $(GO) vet -gcflags='all=-N -l' ./cmd/... ./internal/... ./topology/...
+	$(GO) run honnef.co/go/tools/cmd/staticcheck ./...
 	@cd scripts/memberlist && if GOPROXY=off $(GO) list -deps . >/dev/null 2>&1; \
 	then $(GO) vet . && "$$(cd ../.. && $(GO) tool -n staticcheck)" .; \
 	else echo 'scripts/memberlist: its modules are not on this machine, so it is not checked'; fi
@@ -57,7 +91,7 @@ fmt: ## format the sources
 
 .PHONY: cover
 cover: ## say how much of each package the tests reach
-	$(GO) test -cover ./...
+	$(GO) test -short -cover ./...
 
 .PHONY: bench
 bench: build ## measure real networks, alone and against others, topologies, the simulator and the page
@@ -66,7 +100,7 @@ bench: build ## measure real networks, alone and against others, topologies, the
 		-only $(LINGERS) -protocols $(LINGERS)
 	$(GO) test -run '^$$' -bench Relay ./internal/node
 	$(GO) test -run '^$$' -bench Member -benchtime 1x ./internal/node ./internal/sim
-	$(GO) test -run '^$$' -bench . ./internal/caller ./internal/journal
+	$(GO) test -run '^$$' -bench . ./internal/caller
 	$(GO) test -run '^$$' -bench 'Generate|Describe' -benchtime 1x ./topology
 	$(GO) test -run '^$$' -bench . -benchtime 1x ./internal/render
 	$(GO) test -run '^$$' -bench 'Message|Averaging|Rumor|Demers' ./internal/sim
@@ -93,22 +127,15 @@ soak: build ## keep a network under load and faults for SOAK (10m), and look for
 hosts: build ## as root: a network on three network namespaces, one of which is cut off for a minute
 	scripts/hosts.sh $(BIN)/gossip $(RUNS)
 
-.PHONY: demo
-demo: build ## run a network from start to stop, and show each command
-	scripts/demo.sh $(BIN)/gossip
-
 .PHONY: man
 man: build ## write the manual pages to man/
 	rm -rf man
 	$(BIN)/gossip gen-man man
 
-.PHONY: ci
-ci: lint build test race ## what continuous integration runs
-
 .PHONY: clean
 clean: ## remove what was built
-	rm -rf $(BIN) man
+	rm -rf $(BIN) man dist
 
 .PHONY: help
 help: ## list the targets
-	@grep -hE '^[a-z0-9]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z0-9]+):[^#]*## (.*)/\1\t\2/' | expand -t 12
+	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z0-9-]+):[^#]*## (.*)/\1\t\2/' | expand -t 12

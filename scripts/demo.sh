@@ -41,4 +41,17 @@ gossip list-peers 4
 gossip send-message 1 "Goodbye"
 gossip get-messages 4 unread -t
 gossip stop-network
-printf '\nThe picture of the message is in %s\n' "$work/spread.svg"
+cat <<EOT
+
+The network is stopped, and its state is removed. A picture of the message is in
+$work/spread.svg
+
+Try next:
+
+  export PATH=$(printf %q "$(dirname "$program")"):\$PATH
+  gossip start-network                 # 16 nodes, until gossip stop-network
+  gossip send-message 1 "Hello World"
+  gossip ui                            # watch and change the network in the browser
+  gossip ui --lesson                   # seven lessons on gossip protocols
+  gossip --help                        # all commands
+EOT

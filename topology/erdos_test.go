@@ -4,12 +4,15 @@ import (
 	"math"
 	"testing"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
 // Just above the threshold, p = (ln n + c)/n, a graph is connected with probability e^(-e^(-c)).
-func TestErdosConnectivity(t *testing.T) {
+func TestLongErdosConnectivity(t *testing.T) {
+	testenv.Long(t)
 	const n, graphs = 2000, 400
 	for _, c := range []float64{0, 1, 2} {
 		p := (math.Log(n) + c) / n

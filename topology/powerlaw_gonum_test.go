@@ -3,13 +3,16 @@ package topology
 import (
 	"testing"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
 // Gonum makes power-law graphs of up to 5,000 nodes, and this package larger ones. An experiment over both
 // sizes must not show the difference.
-func TestBothPowerLawGenerators(t *testing.T) {
+func TestLongBothPowerLawGenerators(t *testing.T) {
+	testenv.Long(t)
 	const graphs, nodes, edges = 4, 5000, 3
 	measure := func(generate func(seed uint64) (*Graph, error)) (clustering, path float64,
 		degrees map[int]int) {

@@ -4,6 +4,8 @@ import (
 	"math"
 	"testing"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -11,7 +13,8 @@ import (
 
 // Every valid pair of a small size and degree gives a graph. This covers the complement, attempts that fail,
 // and both ways to look up edges.
-func TestRandomEveryDegree(t *testing.T) {
+func TestLongRandomEveryDegree(t *testing.T) {
+	testenv.Long(t)
 	for n := 3; n <= 40; n++ {
 		for d := 2; d < n; d++ {
 			if n*d%2 == 1 {
@@ -72,7 +75,8 @@ func TestRandomDegreeTwo(t *testing.T) {
 
 // Published figures of random regular graphs of 1,000 nodes: mean path length 8.03, 4.70 and 3.60 for
 // degree 3, 5 and 8; second eigenvalue 2.820, 3.965 and 5.263, just below 2 sqrt(d-1).
-func TestRandomFigures(t *testing.T) {
+func TestLongRandomFigures(t *testing.T) {
+	testenv.Long(t)
 	for _, want := range []struct{ degree, path, eigenvalue float64 }{
 		{3, 8.03, 2.820}, {5, 4.70, 3.965}, {8, 3.60, 5.263},
 	} {

@@ -4,6 +4,8 @@ import (
 	"hash/fnv"
 	"testing"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -244,7 +246,8 @@ func sound(t require.TestingT, g *Graph) {
 }
 
 // Graphs that are too large for gonum's generators have the same shape.
-func TestLargeShapes(t *testing.T) {
+func TestLongLargeShapes(t *testing.T) {
+	testenv.Long(t)
 	for _, kind := range []string{Circular, Line, Star, Tree} {
 		s, err := Spec{Kind: kind, N: maxNodesByGonum + 1}.Resolved()
 		require.NoError(t, err)

@@ -12,11 +12,13 @@ import (
 
 	"gossip/internal/human"
 	"gossip/internal/study"
+	"gossip/internal/testenv"
 	"gossip/topology"
 )
 
 // TestAdviceCanBeFollowed checks that start-network accepts the flags that advise recommends.
 func TestAdviceCanBeFollowed(t *testing.T) {
+	t.Parallel()
 	for _, q := range []study.Question{
 		{Nodes: 8, Reliability: 0.9}, {Nodes: 100, Loss: 0.1, Crash: 0.2, Reliability: 0.99},
 		{Nodes: 101, Crash: 0.1, Reliability: 0.99},
@@ -52,8 +54,10 @@ func TestAdviceCanBeFollowed(t *testing.T) {
 	}
 }
 
-// TestAdviceIsChecked runs the command line of each check. It must show the same figures as advise.
-func TestAdviceIsChecked(t *testing.T) {
+// TestLongAdviceIsChecked runs the command line of each check. It must show the same figures as advise.
+func TestLongAdviceIsChecked(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
 	for _, q := range []study.Question{
 		{Nodes: 20, Loss: 0.1, Crash: 0.145, Reliability: 0.9},
 		{Nodes: 21, Reliability: 0.9, Topology: topology.Full},
@@ -89,6 +93,7 @@ func TestAdviceIsChecked(t *testing.T) {
 
 // TestReproducedCommands checks that simulate accepts the command lines that reproduce prints.
 func TestReproducedCommands(t *testing.T) {
+	t.Parallel()
 	for _, table := range study.Tables(study.ReproduceOptions{Seed: 1}) {
 		for _, line := range strings.Split(table.Command, "; ") {
 			words := shellWords(line)
@@ -102,6 +107,7 @@ func TestReproducedCommands(t *testing.T) {
 // TestReproducedRuns makes a few runs of each table, and then runs the command lines that reproduce prints
 // for them. Both must show the same figures.
 func TestReproducedRuns(t *testing.T) {
+	t.Parallel()
 	computed := []string{"conversations", "to table 4", "slope"} // simulate does not show these
 	for _, table := range study.Tables(study.ReproduceOptions{Runs: 2, Seed: 9, Quick: true}) {
 		if table.Name == "plumtree" {

@@ -21,6 +21,7 @@ type badLine struct {
 
 // TestBadCommandLines checks errors, hints and exit codes. No network runs, and none is looked for.
 func TestBadCommandLines(t *testing.T) {
+	t.Parallel()
 	for _, tt := range slices.Concat(ofTheProgram(), ofMessages(), ofNodes(), ofTopologies(), ofOthers(),
 		ofSimulations(), ofTraces()) {
 		t.Run(tt.name, func(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 )
 
 func TestBenchFlags(t *testing.T) {
+	t.Parallel()
 	var plan load.Plan
 	flags := pflag.NewFlagSet("bench", pflag.ContinueOnError)
 	addPlanFlags(flags, &plan)

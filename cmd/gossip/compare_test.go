@@ -21,6 +21,7 @@ import (
 
 // TestTheTwoDriversAgree compares networks of real processes with the simulator.
 func TestTheTwoDriversAgree(t *testing.T) {
+	t.Parallel()
 	for name, args := range map[string][]string{
 		"flood":             {"random", "3", "-n", "12"},
 		"flood, a line":     {"line", "-n", "8"},
@@ -101,6 +102,7 @@ func requireEnded(t *testing.T, network *cluster.Network) {
 
 // TestCompareLeavesNothingBehind interrupts compare twice while its network runs.
 func TestCompareLeavesNothingBehind(t *testing.T) {
+	t.Parallel()
 	compare, network, dir := startCompare(t, "circular", "-n", "4", "--protocol", "rumor",
 		"--messages", "1000")
 	require.NoError(t, compare.Process.Signal(syscall.SIGINT))
@@ -118,6 +120,7 @@ func TestCompareLeavesNothingBehind(t *testing.T) {
 
 // TestAKilledCompareLeavesNoProcess kills compare while its network runs. The nodes must end by themselves.
 func TestAKilledCompareLeavesNoProcess(t *testing.T) {
+	t.Parallel()
 	// Rumor mongering rests for half an hour between cycles, so no answer comes in time.
 	compare, network, _ := startCompare(t, "random", "3", "-n", "8", "--protocol", "rumor",
 		"--param", "interval=30m", "--param", "max_interval=30m", "--timeout", "1h")

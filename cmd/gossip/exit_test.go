@@ -15,6 +15,7 @@ import (
 )
 
 func TestDiagnose(t *testing.T) {
+	t.Parallel()
 	_, boundError := topology.Spec{Kind: "random", N: 15, Values: map[string]float64{"degree": 3}}.Resolved()
 	clusterError := func(code problem.Kind) error {
 		return fmt.Errorf("attempted: %w", &problem.Error{Kind: code, Text: "what", Hint: "next"})
@@ -52,6 +53,7 @@ func TestDiagnose(t *testing.T) {
 }
 
 func TestHints(t *testing.T) {
+	t.Parallel()
 	ended := &client.ClosedError{Node: 4, Addr: "h:1"}
 	restart := "gossip list-nodes shows whether it still runs; gossip restart-node 4 starts it again"
 	for name, tt := range map[string]struct {
@@ -70,6 +72,7 @@ func TestHints(t *testing.T) {
 }
 
 func TestDiagnosisIsPrinted(t *testing.T) {
+	t.Parallel()
 	d := errorReport{Error: "no\x1b", Hint: "first\nsecond", Code: 1}
 	var text, json bytes.Buffer
 	d.printText(&text)
@@ -79,12 +82,14 @@ func TestDiagnosisIsPrinted(t *testing.T) {
 }
 
 func TestErrorOfSeveralLines(t *testing.T) {
+	t.Parallel()
 	var text bytes.Buffer
 	diagnose(errors.Join(errors.New("a"), errors.New("b\nhint: c"))).printText(&text)
 	assert.Equal(t, "error: a\n  b\n  hint: c\n", text.String())
 }
 
 func TestAsksForJSON(t *testing.T) {
+	t.Parallel()
 	for _, args := range [][]string{
 		{"-o", "json"}, {"x", "-ojson"}, {"-o=json"}, {"--output", "json", "y"}, {"--output=json"},
 		{"-o", "text", "-o", "json"},
@@ -100,6 +105,7 @@ func TestAsksForJSON(t *testing.T) {
 }
 
 func TestExitStatusNamesTheCodes(t *testing.T) {
+	t.Parallel()
 	text := exitStatus(exitNotRunning)
 	assert.Contains(t, text, "10 network not running")
 	assert.Contains(t, text, "130 interrupted")

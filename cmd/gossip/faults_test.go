@@ -24,6 +24,7 @@ import (
 // The warning of --loss is right: with lossy links, some node misses a message with the protocols that it is
 // about, and none with the others.
 func TestWhoRepairsLoss(t *testing.T) {
+	t.Parallel()
 	const runs = 200
 	for _, info := range gossip.Protocols() {
 		if info.Aggregates {
@@ -53,6 +54,7 @@ func TestWhoRepairsLoss(t *testing.T) {
 
 // A second Ctrl-C does not end gossip fault before it has undone the fault.
 func TestImpatientInterruptsOfAFault(t *testing.T) {
+	t.Parallel()
 	program, err := os.Executable()
 	require.NoError(t, err)
 	dir := cluster.StateDir{Path: t.TempDir()}

@@ -14,6 +14,7 @@ import (
 
 // One Ctrl-C ends a command that waits for a pipe.
 func TestInterruptedAtAPipe(t *testing.T) {
+	t.Parallel()
 	path := filepath.Join(t.TempDir(), "pipe")
 	require.NoError(t, syscall.Mkfifo(path, 0o600))
 	wait := func(t *testing.T) {

@@ -53,6 +53,7 @@ func arrows() [][2]string {
 		{"study", "problem gossip fault topology human wire client render sim cluster experiment observe"},
 		{"web", "problem gossip fault topology human wire render sim cluster experiment observe study cobra toml"},
 		{"scripts/bench/rawflood", ""},
+		{"scripts/dist", "version"},
 		{"scripts/soak", "everything"},
 		{"scripts/bench", "everything"},
 		{"cmd/gossip-node", "nodecmd"},
@@ -108,6 +109,7 @@ func packages(t *testing.T) []listedPackage {
 }
 
 func TestArrowsPointDown(t *testing.T) {
+	t.Parallel()
 	all := packages(t)
 	imports := make(map[string][]string)
 	for _, p := range all {
@@ -158,6 +160,7 @@ func isFrom(imported, used string) bool {
 // TestFilesHaveFloors checks that no two files of this folder use each other, directly or through others. So
 // readers can go from main.go down.
 func TestFilesHaveFloors(t *testing.T) {
+	t.Parallel()
 	fset := token.NewFileSet()
 	paths, err := filepath.Glob("*.go")
 	require.NoError(t, err)
@@ -215,6 +218,7 @@ func (noPackages) Import(of string) (*types.Package, error) {
 }
 
 func TestTheCoreIsPure(t *testing.T) {
+	t.Parallel()
 	core := slices.DeleteFunc(packages(t), func(p listedPackage) bool {
 		return p.ImportPath != "gossip/internal/gossip" && p.ImportPath != "gossip/internal/crdt"
 	})

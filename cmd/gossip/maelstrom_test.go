@@ -6,6 +6,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 )
 
@@ -41,7 +43,8 @@ func partition(inside func(node int) bool) func(*workbench) {
 	}
 }
 
-func TestMaelstromAims(t *testing.T) {
+func TestLongMaelstromAims(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	v := virtually(t, challenge(""))
 	assertValid(t, v)
@@ -50,8 +53,9 @@ func TestMaelstromAims(t *testing.T) {
 	assert.Less(t, v.slowest, 300*time.Millisecond)
 }
 
-// TestWorkbenchAgreesWithMaelstrom has the figures that Maelstrom itself gave for this protocol and topology.
-func TestWorkbenchAgreesWithMaelstrom(t *testing.T) {
+// TestLongWorkbenchAgreesWithMaelstrom has the figures that Maelstrom itself gave for this protocol and topology.
+func TestLongWorkbenchAgreesWithMaelstrom(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	v := virtually(t, challenge("tree 4 --param linger=0"))
 	assert.InEpsilon(t, 12.1, v.perOperation, 0.05)
@@ -66,7 +70,8 @@ func TestWorkbenchNoticesLoss(t *testing.T) {
 	assert.Positive(t, virtually(t, tr).lost)
 }
 
-func TestMaelstromUnderFaults(t *testing.T) {
+func TestLongMaelstromUnderFaults(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	hubs, odd := partition(func(i int) bool { return i < 2 }), partition(func(i int) bool { return i%2 == 1 })
 	for name, change := range map[string]func(*trial){

@@ -12,6 +12,7 @@ import (
 )
 
 func TestManPages(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "man")
 	code, stdout, stderr := execute(t, "gen-man", dir)
 	require.Equal(t, exitDone, code, stderr)
@@ -45,6 +46,7 @@ func checkWithMan(t *testing.T, path string) {
 }
 
 func TestRoff(t *testing.T) {
+	t.Parallel()
 	assert.Equal(t, `\&.TH`, roff(".TH"))
 	assert.Equal(t, `a\eb\-c`, roff(`a\b-c`))
 }

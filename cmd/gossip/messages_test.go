@@ -14,6 +14,7 @@ import (
 
 // TestStamped checks the three forms of the time, which are those of the original Python program.
 func TestStamped(t *testing.T) {
+	t.Parallel()
 	at := time.Date(2026, time.November, 2, 3, 42, 9, 0, time.FixedZone("", -5*3600))
 	for form, want := range []string{
 		"Hi",
@@ -26,6 +27,7 @@ func TestStamped(t *testing.T) {
 }
 
 func TestTextOfMessages(t *testing.T) {
+	t.Parallel()
 	var text strings.Builder
 	r := getMessagesResult{Node: 10, opts: getMessagesOptions{which: wire.All}, Messages: []messageResult{
 		{StoredMessage: wire.StoredMessage{Text: "Hello World",
@@ -45,6 +47,7 @@ func TestTextOfMessages(t *testing.T) {
 }
 
 func TestTextOfNoMessages(t *testing.T) {
+	t.Parallel()
 	var text strings.Builder
 	r := getMessagesResult{Node: 3, opts: getMessagesOptions{which: wire.Unread, path: 3}}
 	require.NoError(t, r.WriteText(human.Page{Writer: &text}))
@@ -53,12 +56,14 @@ func TestTextOfNoMessages(t *testing.T) {
 }
 
 func TestSelectionOfP(t *testing.T) {
+	t.Parallel()
 	for p, want := range []string{wire.All, wire.Shortest, wire.Longest, wire.ShortestAndLongest} {
 		assert.Equal(t, want, getMessagesOptions{path: p}.selection())
 	}
 }
 
 func TestShortDuration(t *testing.T) {
+	t.Parallel()
 	for d, want := range map[time.Duration]string{
 		0: "0s", 59 * time.Second: "59s", 61 * time.Second: "1m1s", 2*time.Hour + time.Minute: "2h1m",
 		50 * time.Hour: "2d2h",

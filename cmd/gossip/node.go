@@ -13,8 +13,9 @@ func newNodeCommand(c *cli) *cobra.Command {
 		Short: "Run one node in the foreground",
 		Long: `
 Run one node of a network in the foreground, by hand or under any process manager. start-network runs one
-such process for each node, or the smaller program gossip-node if that is installed beside gossip. The node logs to standard error. On SIGTERM, Ctrl-C or the request /STOP it
-first hands on what it accepted, and then ends.
+such process for each node, or the smaller program gossip-node if that is installed beside gossip. The node
+logs to standard error. On SIGTERM, Ctrl-C or the request /STOP it first hands on what it accepted, and then
+ends.
 
 Two nodes are linked when each names the other as a --peer. Both must speak the same protocol. The weight
 of a peer, 1 unless given, is for protocols with peers=weighted.

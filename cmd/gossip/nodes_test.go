@@ -8,6 +8,7 @@ import (
 )
 
 func TestNodeList(t *testing.T) {
+	t.Parallel()
 	var l nodeList
 	require.NoError(t, l.Set("3, 7,Gossip-Node-9"))
 	assert.Equal(t, []int{3, 7, 9}, []int(l))

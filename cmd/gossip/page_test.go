@@ -11,6 +11,7 @@ import (
 )
 
 func TestWhenToPaint(t *testing.T) {
+	t.Parallel()
 	tests := []struct {
 		name     string
 		terminal bool
@@ -39,6 +40,7 @@ func TestWhenToPaint(t *testing.T) {
 // TestColorsOfThePictures checks that the terminal has the colors of the drawings: by partition if there are
 // any, otherwise by id.
 func TestColorsOfThePictures(t *testing.T) {
+	t.Parallel()
 	c := newCLI(newTestStreams(nil).streams)
 	c.outTerminal = true
 	p := c.page(cluster.State{Nodes: []cluster.NodeState{{ID: 3, Group: cluster.NoGroup}, {ID: 4, Group: 1}}})

@@ -9,6 +9,7 @@ import (
 )
 
 func TestSettingsOf(t *testing.T) {
+	t.Parallel()
 	name, params := cluster.State{}.Settings()
 	assert.Equal(t, "flood", name)
 	assert.Equal(t, map[string]string{"linger": "0"}, params)

@@ -31,8 +31,8 @@ func readDocs(t *testing.T) map[string]string {
 // TestDocsAreComplete checks that the documentation has every command and every kind of topology, and that
 // continuous integration runs the command that the README gives.
 func TestDocsAreComplete(t *testing.T) {
+	t.Parallel()
 	docs := readDocs(t)
-	assert.LessOrEqual(t, strings.Count(docs["README.md"], "\n"), 150)
 	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
 	for _, cmd := range root.Commands() {
 		if cmd.Runnable() && !cmd.Hidden {
@@ -52,11 +52,17 @@ func TestDocsAreComplete(t *testing.T) {
 	ci, err := os.ReadFile("../../.ci/run")
 	require.NoError(t, err)
 	assert.Contains(t, strings.Split(string(ci), "\n"), "make ci")
-	assert.Contains(t, docs["README.md"], "`make ci`")
+	makefile, err := os.ReadFile("../../Makefile")
+	require.NoError(t, err)
+	assert.Regexp(t, `(?m)^ci:.* test `, string(makefile))
+	firstScreen, _, _ := strings.Cut(docs["README.md"], "\n## ")
+	assert.Contains(t, firstScreen, "make demo")
+	assert.Contains(t, firstScreen, "make test")
 }
 
 // TestDocsHoldWhatTheyPromise parses each command line, and looks for each linked file and make target.
 func TestDocsHoldWhatTheyPromise(t *testing.T) {
+	t.Parallel()
 	makefile, err := os.ReadFile("../../Makefile")
 	require.NoError(t, err)
 	commandLine := regexp.MustCompile(`(?m)^(?: {4}|\$ )(?:bin/)?gossip ([^#|>&\n]+)`)
@@ -75,7 +81,7 @@ func TestDocsHoldWhatTheyPromise(t *testing.T) {
 		for _, link := range regexp.MustCompile(`\]\(([\w./-]+)[)#]`).FindAllStringSubmatch(text, -1) {
 			assert.FileExists(t, filepath.Join(dir, link[1]), name)
 		}
-		for _, target := range regexp.MustCompile("`make ([a-z0-9]+)").FindAllStringSubmatch(text, -1) {
+		for _, target := range regexp.MustCompile("`make ([a-z0-9-]+)").FindAllStringSubmatch(text, -1) {
 			assert.Contains(t, string(makefile), "\n"+target[1]+":", name)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 
 // TestReplayOnATerminal: there it is the page, unless text is asked for, or nothing to be seen on the page.
 func TestReplayOnATerminal(t *testing.T) {
+	t.Parallel()
 	record := func(protocol string) (file string) {
 		file = filepath.Join(t.TempDir(), "run.jsonl")
 		code, _, stderr := execute(t, "simulate", "-n", "8", "--protocol", protocol, "--trace", file)

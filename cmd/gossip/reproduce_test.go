@@ -11,6 +11,7 @@ import (
 
 // If no series was finished before Ctrl-C, the result does not say that the figures agree.
 func TestReproduceInterrupted(t *testing.T) {
+	t.Parallel()
 	for format, check := range map[string]func(t *testing.T, stdout string){
 		"json": func(t *testing.T, stdout string) {
 			var r map[string]any

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/study"
+	"gossip/internal/testenv"
 )
 
 // scenarioMetrics runs a scenario file, and returns the mean of each metric.
@@ -35,6 +36,7 @@ func scenarioMetrics(t *testing.T, command ...string) map[string]float64 {
 // TestFaultsMeanTheSameOnBothDrivers runs one scenario file with each fault in the simulator and in real
 // processes. The nodes stand in a line, and a message comes from node 1.
 func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		fault    string // none: the simulator has the same result without it
 		coverage float64
@@ -70,10 +72,11 @@ func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
 	}
 }
 
-// TestRealLinksAgreeWithTheSimulator compares 100 real nodes with 100 simulated runs. Links take so long that
+// TestLongRealLinksAgreeWithTheSimulator compares 100 real nodes with 100 simulated runs. Links take so long that
 // the processors hardly matter. The test allows twice the range that 95 % of the runs have, and repeats the
 // comparison if something else kept the machine busy.
-func TestRealLinksAgreeWithTheSimulator(t *testing.T) {
+func TestLongRealLinksAgreeWithTheSimulator(t *testing.T) {
+	testenv.Long(t)
 	const tries = 3
 	var outside []string
 	for range tries {

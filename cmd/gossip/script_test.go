@@ -88,13 +88,12 @@ func eventually(ts *testscript.TestScript, what string, so func(context.Context)
 	const patience = 2 * time.Minute
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
-	ticker := time.NewTicker(20 * time.Millisecond)
-	defer ticker.Stop()
-	for !so(ctx) {
+	// The pause grows, so that a long wait leaves the processors to the other scripts.
+	for pause := 10 * time.Millisecond; !so(ctx); pause = min(pause*3/2, 200*time.Millisecond) {
 		select {
 		case <-ctx.Done():
 			ts.Fatalf("not within %v: %s", patience, what)
-		case <-ticker.C:
+		case <-time.After(pause):
 		}
 	}
 }

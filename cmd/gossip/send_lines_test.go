@@ -25,6 +25,7 @@ import (
 // The final error of a stream is complete: with -o json it also says why lines were refused, even if the
 // stream broke later.
 func TestFailureOfAStream(t *testing.T) {
+	t.Parallel()
 	full := errors.New("the store is full")
 	for name, tt := range map[string]struct {
 		output  outputFormat
@@ -65,6 +66,7 @@ func TestFailureOfAStream(t *testing.T) {
 }
 
 func TestSummaryOfAStream(t *testing.T) {
+	t.Parallel()
 	l := sendLines{name: "Gossip-Node-1"}
 	assert.Equal(t, "1 message sent to Gossip-Node-1 in 0.00 s, 1 refused",
 		l.summary(load.Sent{Accepted: 1, Refused: 1}))
@@ -113,6 +115,7 @@ func relay(t *testing.T, network *cluster.Network, id string) {
 // Messages of others do not count as lines that were sent. What others gave to the same node before the first
 // line is not waited for.
 func TestWaitForLinesCountsNoOthers(t *testing.T) {
+	t.Parallel()
 	c, network := startSilent(t)
 	from := dialNode(t, network, 1)
 	publish := func(node int, text string) string {
@@ -153,6 +156,7 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 
 // A wait says how far it is, on a terminal only.
 func TestWaitShowsProgress(t *testing.T) {
+	t.Parallel()
 	c, _ := startSilent(t)
 	for _, terminal := range []bool{true, false} {
 		for _, text := range []string{"hello", "-"} {

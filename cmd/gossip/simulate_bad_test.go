@@ -208,6 +208,7 @@ func ofSimulations() []badLine {
 }
 
 func TestBadScenarios(t *testing.T) {
+	t.Parallel()
 	for _, tt := range []struct {
 		name, text, error, hint string
 	}{
@@ -255,6 +256,7 @@ func TestBadScenarios(t *testing.T) {
 }
 
 func TestBadValues(t *testing.T) {
+	t.Parallel()
 	for _, tt := range []struct{ name, text, error string }{
 		{"too few", "1\n2\n", "has 2 values for 3 nodes"},
 		{"words", "1\n\nmany\n3\n", `line 3: "many" is not a number`},
@@ -276,6 +278,7 @@ func TestBadValues(t *testing.T) {
 
 // The hint proposes another number of nodes, unless it was given or comes from a file.
 func TestTooFewValues(t *testing.T) {
+	t.Parallel()
 	path := filepath.Join(t.TempDir(), "values.txt")
 	require.NoError(t, os.WriteFile(path, []byte("1\n2\n3\n"), 0o600))
 	edges := filepath.Join(t.TempDir(), "edges.txt")

@@ -24,6 +24,7 @@ import (
 
 // All columns of a table have different names, whatever flags are given.
 func TestColumnsOfCSV(t *testing.T) {
+	t.Parallel()
 	for _, row := range gossip.Protocols() {
 		line := []string{"simulate", "-n", "2", "--protocol", row.Name, "--synchronous", "--loss", "0.1",
 			"--duplicate", "0.1", "--until", "1",
@@ -74,6 +75,7 @@ func simulated(t *testing.T, args ...string) (line string, result struct {
 
 // In a tree each node gets the message exactly once.
 func TestSimulateATreeByHand(t *testing.T) {
+	t.Parallel()
 	_, r := simulated(t, "tree", "2", "-n", "7", "--protocol", "dedup", "--synchronous", "--seed", "1",
 		"--runs", "3")
 	require.Len(t, r.Points, 1)
@@ -92,6 +94,7 @@ func TestSimulateATreeByHand(t *testing.T) {
 }
 
 func TestSimulateASweep(t *testing.T) {
+	t.Parallel()
 	line, r := simulated(t, "random", "3,4", "--protocol", "rumor", "-n", "20,40",
 		"--param", "mode=push,pull", "--param", "k=2",
 		"--loss", "0.1", "--seed", "5", "--runs", "2", "--every-run")
@@ -119,6 +122,7 @@ func TestSimulateASweep(t *testing.T) {
 
 // --rate counts messages per second, or per round.
 func TestRate(t *testing.T) {
+	t.Parallel()
 	const round = 200 * time.Millisecond
 	for name, tt := range map[string]struct {
 		args []string
@@ -152,6 +156,7 @@ func TestRate(t *testing.T) {
 
 // One run has neither a deviation nor an interval.
 func TestSimulateOneRun(t *testing.T) {
+	t.Parallel()
 	line, r := simulated(t, "line", "-n", "3", "--seed", "1", "--runs", "1", "--metrics", "t_last,coverage")
 	assert.Len(t, r.Points[0].Metrics, 2)
 	assert.Contains(t, line, `"coverage":{"mean":1,"sd":null,"ci95":null,"min":1,"max":1}`)
@@ -159,6 +164,7 @@ func TestSimulateOneRun(t *testing.T) {
 
 // The parameters that keep real nodes out of step are off in rounds, unless they are given.
 func TestSynchronousParameters(t *testing.T) {
+	t.Parallel()
 	_, r := simulated(t, "-n", "10", "--protocol", "hybrid", "--synchronous", "--runs", "1", "--seed", "1")
 	for _, name := range []string{"jitter", "backstop_jitter"} {
 		assert.Equal(t, 0.0, r.Points[0].Params[name], name)
@@ -172,12 +178,14 @@ func TestSynchronousParameters(t *testing.T) {
 }
 
 func TestPresetRuns(t *testing.T) {
+	t.Parallel()
 	_, r := simulated(t, "line", "-n", "2", "--seed", "1")
 	assert.Equal(t, 20, r.Runs)
 }
 
 // A simulation without --runs must end within seconds: 20 runs on the complete graph have 20 million packets.
 func TestABareSimulateIsDoneInSeconds(t *testing.T) {
+	t.Parallel()
 	for name, tt := range map[string]struct {
 		args []string
 		runs int
@@ -216,6 +224,7 @@ func simulateOptionsOf(t *testing.T, args ...string) *simulateOptions {
 
 // The estimate of the memory includes the relay limit and the size of the texts.
 func TestMemoryIsRefusedBeforeAnyRun(t *testing.T) {
+	t.Parallel()
 	const available = 16 << 30
 	for name, tt := range map[string]struct {
 		args []string
@@ -248,6 +257,7 @@ func TestMemoryIsRefusedBeforeAnyRun(t *testing.T) {
 
 // A graph can be read from a pipe only once, but serves any number of runs.
 func TestSimulateAGraphFromAPipe(t *testing.T) {
+	t.Parallel()
 	path := filepath.Join(t.TempDir(), "pipe")
 	require.NoError(t, syscall.Mkfifo(path, 0o600))
 	written := make(chan error, 1)
@@ -288,6 +298,7 @@ func (w *tripwire) Write(p []byte) (int, error) {
 
 // Ctrl-C prints the runs that are finished, and every format says that some are missing.
 func TestSimulateInterrupted(t *testing.T) {
+	t.Parallel()
 	const said = `interrupted: [0-9,]+ of 800,000 runs were finished`
 	drawn := filepath.Join(t.TempDir(), "x.svg")
 	for name, tt := range map[string]struct {

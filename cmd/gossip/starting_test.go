@@ -13,6 +13,7 @@ import (
 // A network that another command is starting is listed. stop-network --all must not skip it: it would run a
 // moment later.
 func TestNetworkBeingStarted(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "slow"), 0o700))
 	lock, err := os.Create(filepath.Join(dir, "slow", "lock"))
@@ -33,6 +34,7 @@ func TestNetworkBeingStarted(t *testing.T) {
 }
 
 func TestLogsOfNobody(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "slow"), 0o700))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "slow", "lock"), nil, 0o600))

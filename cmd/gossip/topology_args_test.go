@@ -23,6 +23,7 @@ func parseTopology(t *testing.T, n int, line ...string) (topology.Spec, *topolog
 }
 
 func TestTopologyArgs(t *testing.T) {
+	t.Parallel()
 	tests := []struct {
 		name   string
 		line   []string
@@ -55,6 +56,7 @@ func TestTopologyArgs(t *testing.T) {
 // TestEveryKindCanBeNamed checks that each kind of topology is offered, and that each of its numbers can be
 // given with its default.
 func TestEveryKindCanBeNamed(t *testing.T) {
+	t.Parallel()
 	help := newTopologiesTopic(new(cli)).Long
 	for _, kind := range topology.Kinds() {
 		t.Run(kind.Name, func(t *testing.T) {
@@ -74,6 +76,7 @@ func TestEveryKindCanBeNamed(t *testing.T) {
 }
 
 func TestSeeds(t *testing.T) {
+	t.Parallel()
 	spec, args, err := parseTopology(t, 16, "random", "--seed", "7")
 	require.NoError(t, err)
 	assert.False(t, args.seedIsRandom)
@@ -86,6 +89,7 @@ func TestSeeds(t *testing.T) {
 }
 
 func TestStrayFile(t *testing.T) {
+	t.Parallel()
 	tests := []struct {
 		name  string
 		flag  []string

@@ -9,6 +9,7 @@ import (
 )
 
 func TestWhatIsAskedFor(t *testing.T) {
+	t.Parallel()
 	assert.Equal(t,
 		wire.WatchRequest{Deliveries: true, Links: true, Members: true, State: true, Estimates: true},
 		watchOptions{}.query())
@@ -21,6 +22,7 @@ func TestWhatIsAskedFor(t *testing.T) {
 }
 
 func TestAWatchSaysWhomItWatches(t *testing.T) {
+	t.Parallel()
 	s := newTestStreams(nil)
 	c := newCLI(s.streams)
 	watchOptions{}.noteStart(c, 1, []int{2})

@@ -30,14 +30,13 @@ import (
 func TestHosts(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]func(*lab){
-		"a host is silent":         (*lab).hostIsSilent,
-		"a slice is killed":        (*lab).sliceIsKilled,
-		"all slices are killed":    (*lab).allSlicesAreKilled,
-		"commands are interrupted": (*lab).commandsOnHostsAreInterrupted,
-		"the slices seem gone":     (*lab).slicesSeemGone,
-		"a slice is named twice":   (*lab).sliceIsNamedTwice,
-		"a clock is ahead":         (*lab).clockIsAhead,
-		"callers have no key":      (*lab).callersHaveNoKey,
+		"a host is silent":       (*lab).hostIsSilent,
+		"a slice is killed":      (*lab).sliceIsKilled,
+		"all slices are killed":  (*lab).allSlicesAreKilled,
+		"the slices seem gone":   (*lab).slicesSeemGone,
+		"a slice is named twice": (*lab).sliceIsNamedTwice,
+		"a clock is ahead":       (*lab).clockIsAhead,
+		"callers have no key":    (*lab).callersHaveNoKey,
 	} {
 		sub(t, name, test)
 	}

@@ -20,12 +20,14 @@ import (
 // TestMemberships lets real processes lose their peers and find others.
 func TestMemberships(t *testing.T) {
 	t.Parallel()
-	for _, m := range gossip.Memberships()[1:] {
+	memberships := gossip.Memberships()[1:]
+	slices.Reverse(memberships) // swim first: it is the quickest
+	for _, i := range testenv.Cases(t, 1, len(memberships)) {
+		m := memberships[i]
 		args := "line --param interval=200ms --param reconnect=200ms --membership " + m.Name
 		sub(t, m.Name+": half are killed", func(l *lab) { l.halfAreKilled(args) })
 		sub(t, m.Name+": a partition heals", func(l *lab) { l.partitionHeals(args) })
 	}
-	sub(t, "the key", (*lab).keyStaysSecret)
 }
 
 // awaitNodes waits until all running nodes have so many messages, and form so many parts.

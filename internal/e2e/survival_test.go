@@ -108,7 +108,8 @@ func (o *ordeal) reach(t *testing.T, from, but int) {
 		if node == but {
 			continue
 		}
-		a, err := c.Await(testenv.Patience(t), wire.AwaitRequest{Origin: from, TimeNS: key.Time, TimeoutMS: 60_000})
+		a, err := c.Await(testenv.Patience(t),
+			wire.AwaitRequest{Origin: from, TimeNS: key.Time, TimeoutMS: 60_000})
 		require.NoError(t, err)
 		require.True(t, a.Held, "node %d does not get %v while node %d is away", node, key, but)
 	}
@@ -201,7 +202,8 @@ func (o *ordeal) join(t *testing.T) {
 // every node has every accepted message.
 func TestNothingIsLost(t *testing.T) {
 	t.Parallel()
-	for _, row := range promising() {
+	for _, i := range testenv.Cases(t, 1, len(promising())) {
+		row := promising()[i]
 		t.Run(row.Name, func(t *testing.T) {
 			t.Parallel() // much of it is waiting
 			o := begin(t, traffic{every: 20 * time.Millisecond, size: 64}, speaking(row)...)

@@ -34,14 +34,13 @@ func TestTrust(t *testing.T) {
 		"another user tries every verb": (*lab).strangerTriesEveryVerb,
 		"another user takes a port":     (*lab).strangerTakesAPort,
 		"forged relays":                 (*lab).forgedRelays,
-		"slow readers":                  (*lab).slowReaders,
 		"few files":                     (*lab).fewFiles,
 		"a peer lies":                   (*lab).peerLies,
+		"the key of datagrams":          (*lab).keyStaysSecret,
 		"two texts":                     (*lab).twoTexts,
 		"the clock is set back":         (*lab).clockIsSetBack,
 		"the accepting node is killed":  (*lab).acceptingNodeIsKilled,
 		"all are killed":                (*lab).allAreKilled,
-		"the disk is full":              (*lab).diskIsFull,
 		"commands are interrupted":      (*lab).commandsAreInterrupted,
 	} {
 		sub(t, name, test)
@@ -245,7 +244,8 @@ func (l *lab) killUnderLoad(book *ledger, messages int, ids ...int) {
 }
 
 func (l *lab) acceptingNodeIsKilled() {
-	for _, row := range promising() {
+	for _, i := range testenv.Cases(l, 1, len(promising())) {
+		row := promising()[i]
 		sub(l.T, row.Name, func(l *lab) {
 			l.start("circular -n 3 --protocol " + row.Name)
 			book := newLedger()

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -44,7 +46,8 @@ func TestGoldenDraws(t *testing.T) {
 	}
 }
 
-func TestLatenciesAreDistributedAsTheySay(t *testing.T) {
+func TestLongLatenciesAreDistributedAsTheySay(t *testing.T) {
+	testenv.Long(t)
 	ms := float64(time.Millisecond)
 	for _, c := range []struct {
 		latency         Latency

@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -126,10 +128,11 @@ func requireNear(t *testing.T, want, stderr float64, have sample, what string) {
 		"%s: %.5f ± %.5f", what, have.mean, have.stderr)
 }
 
-// TestPushSumIsAsFastAsInTheory: according to Kempe, Dobra and Gehrke, the expected potential after a round
+// TestLongPushSumIsAsFastAsInTheory: according to Kempe, Dobra and Gehrke, the expected potential after a round
 // is at most 1/2 - 1/(2n) of that before. A separate program measured how many rounds this takes: 20.1, 33.2
 // and 46.7 (± 0.18) for the three bounds.
-func TestPushSumIsAsFastAsInTheory(t *testing.T) {
+func TestLongPushSumIsAsFastAsInTheory(t *testing.T) {
+	testenv.Long(t)
 	const n, from, to = 1000, 10, 40
 	bounds := []float64{1e-2, 1e-4, 1e-6}
 	rounds := make([][]float64, len(bounds))
@@ -158,9 +161,10 @@ func TestPushSumIsAsFastAsInTheory(t *testing.T) {
 	}
 }
 
-// TestAveragingIsAsFastAsInTheory: Jelasity, Montresor and Babaoglu derive by which factor a cycle reduces
+// TestLongAveragingIsAsFastAsInTheory: Jelasity, Montresor and Babaoglu derive by which factor a cycle reduces
 // the variance. It depends on how often a node takes part in an exchange.
-func TestAveragingIsAsFastAsInTheory(t *testing.T) {
+func TestLongAveragingIsAsFastAsInTheory(t *testing.T) {
+	testenv.Long(t)
 	const n, cycles = 10_000, 20
 	for _, c := range []struct {
 		pairing string

@@ -9,11 +9,25 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/require"
 )
 
 var seeds = flag.Int("seeds", 12,
 	"how many random schedules each protocol goes through, with each of its variants")
+
+// quickSeeds is how many of them make test runs.
+const quickSeeds = 2
+
+func TestLongChaos(t *testing.T) {
+	testenv.Long(t)
+	t.Run("coverage", TestChaosThenCoverage)
+	t.Run("reliable links", TestNothingIsLostOnReliableLinks)
+	t.Run("leaving", TestALeavingNodeHandsOnWhatItHas)
+	t.Run("mass", TestNoExchangeMakesOrLosesMass)
+	t.Run("shares", TestWhatIsLeftIsShared)
+}
 
 // chaosVariants are the parameters with which each protocol is tested, besides its defaults.
 func chaosVariants() map[string][]string {
@@ -92,7 +106,7 @@ type storm struct {
 // stormy runs a test for each seed. If it fails, it prints how to repeat it.
 func stormy(t *testing.T, row ProtocolInfo, params map[string]string, lossy bool, test func(s *storm)) {
 	t.Helper()
-	for seed := range *seeds {
+	for _, seed := range testenv.Cases(t, quickSeeds, *seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Cleanup(func() {
 				if t.Failed() {

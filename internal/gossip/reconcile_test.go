@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -155,7 +157,8 @@ func TestReconcileRandomSets(t *testing.T) {
 	}
 }
 
-func TestReconcileEmptyWithMany(t *testing.T) {
+func TestLongReconcileEmptyWithMany(t *testing.T) {
+	testenv.Long(t)
 	const many = 5000
 	for _, size := range []int{1, 1000, 300_000} {
 		for name, d := range directions() {
@@ -295,7 +298,8 @@ func (c costCase) check(t testing.TB, packets, fingerprints, ids float64) {
 		"the reference is one draw; at 10 of 1,000 the mean is 138")
 }
 
-func TestReconcileCosts(t *testing.T) {
+func TestLongReconcileCosts(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []costCase{{1000, 1, 2, 4, 32, 1100}, {1000, 10, 2, 4, 160, 6300},
 		{1000, 100, 2, 4, 272, 26_000}} {
 		packets, fingerprints, ids := takes(t, c.n, c.d, 40)

@@ -5,12 +5,15 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// TestCoinWithOneSideIsTheCounterOfOne: with k=1, both end after the first useless contact.
-func TestCoinWithOneSideIsTheCounterOfOne(t *testing.T) {
+// TestLongCoinWithOneSideIsTheCounterOfOne: with k=1, both end after the first useless contact.
+func TestLongCoinWithOneSideIsTheCounterOfOne(t *testing.T) {
+	testenv.Long(t)
 	params := map[string]string{"mode": "push", "feedback": "true", "stop": "coin", "k": "1"}
 	s, m, _ := epidemics(t, 1000, 100, params)
 	assert.InDelta(t, .1747, s.mean, 5*s.stderr)
@@ -20,7 +23,8 @@ func TestCoinWithOneSideIsTheCounterOfOne(t *testing.T) {
 	assert.Less(t, more.mean, s.mean/2)
 }
 
-func TestPushResidueIsExponentialInTraffic(t *testing.T) {
+func TestLongPushResidueIsExponentialInTraffic(t *testing.T) {
+	testenv.Long(t)
 	for _, k := range []string{"1", "2", "3"} {
 		s, m, _ := epidemics(t, 1000, 60, map[string]string{"k": k})
 		assert.InDelta(t, math.Exp(-m.mean), s.mean, 5*s.stderr+.05*s.mean, "s = e^-m for push, k=%s", k)

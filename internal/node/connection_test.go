@@ -2,7 +2,6 @@ package node
 
 import (
 	"bufio"
-	"errors"
 	"io"
 	"net"
 	"os"
@@ -11,6 +10,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"gossip/internal/client"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -156,22 +157,21 @@ func TestClientsThatDoNotTakeTheirAnswersMakeRoom(t *testing.T) {
 	t.Parallel()
 	nw := launchFull(t, func(c *Config) { c.MaxConnections, c.RequestTimeout = 3, time.Hour })
 	for range 3 {
-		_, err := io.WriteString(connect(t, nw.nodes[9].addr), "/MESSAGES:all\n")
+		conn := connect(t, nw.nodes[9].addr)
+		_, err := io.WriteString(conn, "/MESSAGES:all\n")
+		require.NoError(t, err)
+		_, err = conn.Read(make([]byte, 1)) // so the node has begun its reply
 		require.NoError(t, err)
 	}
-	eventually(t, func() error {
-		return nw.nodes[9].counted(func(all map[*connection]struct{}) error {
-			for c := range all {
-				if c.silentSince.Load() == 0 {
-					return errors.New("the node is busy with one")
-				}
-			}
-			return nil
-		})
+	eventually(t, func() error { // until its socket is full, the node is busy with each of them
+		c, err := client.Dial(ctx(t), nw.nodes[9].addr)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		assert.Equal(t, 300, must(c.Status(ctx(t)))(t).Messages)
+		return nil
 	})
-	s, err := nw.client(9).Status(ctx(t))
-	require.NoError(t, err)
-	assert.Equal(t, 300, s.Messages)
 }
 
 func TestANodeStopsThoughAClientDoesNotTakeItsAnswers(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/gossip"
+	"gossip/internal/testenv"
 	"gossip/internal/wire"
 )
 
@@ -53,7 +54,8 @@ func (nw *network) publishAll(node, messages int) <-chan error {
 
 // If an outbox is full, the node drops packets, but the link stays up. When the outbox is empty, the peer is
 // told to reconcile, and gets what it missed.
-func TestWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
+func TestLongWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for _, name := range []string{"flood", "dedup", "antientropy", "hybrid", "plumtree"} {
 		t.Run(name, func(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"net"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -22,9 +23,20 @@ import (
 // watcherConn opens a connection and subscribes to all events.
 func watcherConn(t *testing.T, addr string) (*net.TCPConn, *bufio.Reader) {
 	t.Helper()
-	conn := connect(t, addr)
-	require.NoError(t, conn.SetReadBuffer(16<<10))
-	_, err := io.WriteString(conn, "/OPEN:{}\n"+`/WATCH:{"deliveries":true,"links":true}`+"\n")
+	// The buffer is small from the start. If it shrank later, the kernel would drop segments, and the longer
+	// the watcher does not read, the later they would be sent again.
+	dialer := net.Dialer{Control: func(_, _ string, socket syscall.RawConn) (err error) {
+		closed := socket.Control(func(fd uintptr) {
+			err = syscall.SetsockoptInt(int(fd), syscall.SOL_SOCKET, syscall.SO_RCVBUF, 16<<10)
+		})
+		return errors.Join(closed, err)
+	}}
+	dialed, err := dialer.Dial("tcp", addr)
+	require.NoError(t, err)
+	conn := dialed.(*net.TCPConn)
+	t.Cleanup(func() { _ = conn.Close() })
+	require.NoError(t, conn.SetDeadline(time.Now().Add(testTimeout)))
+	_, err = io.WriteString(conn, "/OPEN:{}\n"+`/WATCH:{"deliveries":true,"links":true}`+"\n")
 	require.NoError(t, err)
 	in := bufio.NewReader(conn)
 	_, err = in.ReadString('\n') // identity

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -63,7 +65,8 @@ func TestChartSVGHoldsEverySeries(t *testing.T) {
 		"blind, coin (4, 0.021)"}, points)
 }
 
-func TestChartsAreDeterministic(t *testing.T) {
+func TestLongChartsAreDeterministic(t *testing.T) {
+	testenv.Long(t)
 	same := func(name string, c Chart, format Format) {
 		assert.True(t, bytes.Equal(chartBytes(t, c, format), chartBytes(t, c, format)),
 			"%s as %s", name, format)
@@ -138,7 +141,8 @@ func TestPNGChartShowsTheBandUnderItsLine(t *testing.T) {
 	}
 }
 
-func TestChartPDFIsWhatTheSVGIs(t *testing.T) {
+func TestLongChartPDFIsWhatTheSVGIs(t *testing.T) {
+	testenv.Long(t)
 	for name, c := range sampleCharts() {
 		f, _, err := layOut(c)
 		require.NoError(t, err)

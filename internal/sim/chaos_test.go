@@ -13,10 +13,22 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
+	"gossip/internal/testenv"
 	"gossip/topology"
 )
 
 var seeds = flag.Int("seeds", 15, "how many random fault plans each protocol goes through")
+
+// quickSeeds is how many of them make test runs.
+const quickSeeds = 2
+
+func TestLongStorms(t *testing.T) {
+	testenv.Long(t)
+	t.Run("coverage", TestStormsThenCoverage)
+	t.Run("mass", TestMassIsConserved)
+	t.Run("memberships", TestStormsOverMemberships)
+	t.Run("state", TestStateAfterStorms)
+}
 
 // randomFaults returns faults that are all over after two seconds. As in a timeline of a plan, only living
 // nodes are paused.
@@ -84,7 +96,7 @@ func TestStormsThenCoverage(t *testing.T) {
 		t.Run(info.Name, func(t *testing.T) {
 			t.Parallel()
 			w := NewWorker()
-			for seed := range *seeds {
+			for _, seed := range testenv.Cases(t, quickSeeds, *seeds) {
 				rng := rand.New(rand.NewPCG(uint64(seed), 1))
 				n := 4 + rng.IntN(30)
 				cfg := Config{
@@ -155,7 +167,7 @@ func requireSafe(t *testing.T, s *simulation, again string) {
 // whatever goes wrong.
 func TestMassIsConserved(t *testing.T) {
 	for _, protocol := range []string{"pushsum", "averaging"} {
-		for seed := range *seeds {
+		for _, seed := range testenv.Cases(t, quickSeeds, *seeds) {
 			rng := rand.New(rand.NewPCG(uint64(seed), 2))
 			cfg := Config{
 				Graph: graph(t, topology.Full, 20, 0), Protocol: newProtocol(t, protocol), Seed: uint64(seed),

@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
+	"gossip/internal/testenv"
 )
 
 // over returns a protocol over a membership, with parameters like "a=1 b=2".
@@ -54,7 +55,8 @@ func TestStormsOverMemberships(t *testing.T) {
 			t.Run(m.Name+"/"+info.Name, func(t *testing.T) {
 				t.Parallel()
 				w := NewWorker()
-				for seed := range uint64(*seeds) {
+				for _, i := range testenv.Cases(t, quickSeeds, *seeds) {
+					seed := uint64(i)
 					rng := rand.New(rand.NewPCG(seed, uint64(k)))
 					n, stretch := 4+rng.IntN(30), time.Duration(1+seed%3*15)
 					params := map[string]string{"linger": lingerFor(seed)}

@@ -13,6 +13,7 @@ import (
 	"gossip/internal/crdt"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
+	"gossip/internal/testenv"
 )
 
 func writeAt(t testing.TB, at time.Duration, node int, text string) Write {
@@ -82,7 +83,7 @@ func TestStateAfterStorms(t *testing.T) {
 			}
 			t.Run(m.Name+"/"+info.Name, func(t *testing.T) {
 				t.Parallel()
-				for seed := range *seeds {
+				for _, seed := range testenv.Cases(t, quickSeeds, *seeds) {
 					stateStorm(t, protocol, uint64(seed*8+k))
 				}
 			})

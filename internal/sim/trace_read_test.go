@@ -7,6 +7,8 @@ import (
 	"testing"
 	"testing/iotest"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -183,8 +185,9 @@ func FuzzTrace(f *testing.F) {
 	})
 }
 
-// TestEveryByteCounts changes each byte of the records in turn, and cuts the trace after each byte.
-func TestEveryByteCounts(t *testing.T) {
+// TestLongEveryByteCounts changes each byte of the records in turn, and cuts the trace after each byte.
+func TestLongEveryByteCounts(t *testing.T) {
+	testenv.Long(t)
 	good := traceOf(t, NewWorker(), tracedRuns(t)["flood"])
 	for i := range good {
 		_, err := readTrace(strings.NewReader(good[:i]))

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/testenv"
 	"gossip/topology"
 )
 
@@ -68,9 +69,10 @@ func TestRank(t *testing.T) {
 	}
 }
 
-// TestSimulationsRecommendWhatTheoryDoes compares the recommendations with and without simulations. They may
+// TestLongSimulationsRecommendWhatTheoryDoes compares the recommendations with and without simulations. They may
 // differ only if the simulations contradict the reliability.
-func TestSimulationsRecommendWhatTheoryDoes(t *testing.T) {
+func TestLongSimulationsRecommendWhatTheoryDoes(t *testing.T) {
+	testenv.Long(t)
 	for _, q := range grid() {
 		t.Run(fmt.Sprintf("%+v", q), func(t *testing.T) {
 			theory, err := Advise(t.Context(), q, AdviseOptions{Theory: true})

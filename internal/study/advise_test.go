@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/experiment"
 	"gossip/internal/problem"
+	"gossip/internal/testenv"
 	"gossip/topology"
 )
 
@@ -102,8 +103,9 @@ func TestTheoryKnowsNoTime(t *testing.T) {
 	assert.Contains(t, bad.Hint, "leave out --theory")
 }
 
-// TestSimulationsAgree compares theory with the simulator, for a question where failures are frequent.
-func TestSimulationsAgree(t *testing.T) {
+// TestLongSimulationsAgree compares theory with the simulator, for a question where failures are frequent.
+func TestLongSimulationsAgree(t *testing.T) {
+	testenv.Long(t)
 	q := Question{Nodes: 200, Loss: 0.1, Crash: 0.2, Reliability: 0.8}
 	for _, c := range protocols() {
 		c = c.forQuestion(q)

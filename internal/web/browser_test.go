@@ -13,6 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/testenv"
+
 	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/runtime"
@@ -22,8 +24,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestThePage uses the page as people do. It waits for what the page shows, never for a fixed time.
-func TestThePage(t *testing.T) {
+// TestLongThePage uses the page as people do. It waits for what the page shows, never for a fixed time.
+func TestLongThePage(t *testing.T) {
+	testenv.Long(t)
 	ctx := startBrowser(t)
 	for name, test := range map[string]func(tab){
 		"plays and rewinds":                     playAndRewind,

@@ -13,13 +13,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/experiment"
+	"gossip/internal/testenv"
 )
 
 const smallRun = "topology=random 3&num-nodes=16&protocol=dedup&seed=3"
 
-// TestEveryControl operates each control of each mode with the mouse, and checks its effect. It also fails if
+// TestLongEveryControl operates each control of each mode with the mouse, and checks its effect. It also fails if
 // a mode shows a control that the test does not operate.
-func TestEveryControl(t *testing.T) {
+func TestLongEveryControl(t *testing.T) {
+	testenv.Long(t)
 	run := func(p tab, mode string, operate func(tab)) {
 		audit := auditControls(p, mode)
 		operate(p)

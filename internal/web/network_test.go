@@ -81,6 +81,7 @@ func listen(t *testing.T, o Options) (await func(part string, wanted func(networ
 }
 
 func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
+	t.Parallel()
 	o := realProgram(t)
 	whatever := func(networkState) bool { return true }
 	await := listen(t, o)

@@ -1,0 +1,120 @@
+package main
+
+import (
+	"context"
+	"debug/buildinfo"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+const docDir = "share/doc/gossip/"
+
+// output runs a command with further environment variables, and returns its standard output.
+func output(ctx context.Context, env []string, words ...string) ([]byte, error) {
+	cmd := exec.CommandContext(ctx, words[0], words[1:]...)
+	cmd.Env, cmd.Stderr = append(os.Environ(), env...), os.Stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", strings.Join(words, " "), err)
+	}
+	return out, nil
+}
+
+// environment returns the settings for building for a platform. They replace those of the user that would
+// change the programs.
+func (p platform) environment() []string {
+	return []string{"GOOS=" + p.os, "GOARCH=" + p.arch, "CGO_ENABLED=0", "GOFLAGS=-trimpath", "GOAMD64=v1",
+		"GOARM64=v8.0", "GOEXPERIMENT=", "GOWORK=off"}
+}
+
+// buildPrograms builds the programs for a platform, without debugging information, and returns programFiles.
+func buildPrograms(ctx context.Context, p platform) ([]file, error) {
+	dir, err := os.MkdirTemp("", "gossip-dist-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	_, err = output(ctx, p.environment(), "go", "build", "-ldflags=-s -w", "-o", dir+"/", "./cmd/...")
+	if err != nil {
+		return nil, fmt.Errorf("build for %s/%s: %w", p.os, p.arch, err)
+	}
+	return programFiles(ctx, dir, p)
+}
+
+// programFiles returns the programs in a directory, and the licence notices of what they contain.
+func programFiles(ctx context.Context, dir string, p platform) ([]file, error) {
+	text, err := notices(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	files := []file{{path: docDir + "NOTICES.txt", content: text}}
+	for _, name := range []string{"gossip", "gossip-node"} {
+		content, err := os.ReadFile(filepath.Join(dir, name))
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, file{path: "bin/" + name, content: content, isProgram: true})
+	}
+	return files, nil
+}
+
+// documentation returns the files that all platforms share: completions, man pages and the manual.
+func documentation(ctx context.Context, program string) (files []file, _ error) {
+	defaults := []string{"GOSSIP_NETWORK="} // the help shows it
+	for shell, path := range map[string]string{
+		"bash": "share/bash-completion/completions/gossip",
+		"zsh":  "share/zsh/site-functions/_gossip",
+		"fish": "share/fish/vendor_completions.d/gossip.fish",
+	} {
+		script, err := output(ctx, defaults, program, "completion", shell)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, file{path: path, content: script})
+	}
+	man, err := os.MkdirTemp("", "gossip-man-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(man)
+	if _, err := output(ctx, defaults, program, "gen-man", man); err != nil {
+		return nil, err
+	}
+	// The manual keeps the paths that it has in the source, so that its links work.
+	for pattern, to := range map[string]string{
+		filepath.Join(man, "*.1"): "share/man/man1/",
+		"README.md":               docDir,
+		"doc/*.*":                 docDir + "doc/",
+		"internal/wire/*.md":      docDir + "internal/wire/",
+		"internal/sim/*.md":       docDir + "internal/sim/",
+	} {
+		paths, _ := filepath.Glob(pattern) // the pattern is valid
+		for _, path := range paths {
+			content, err := os.ReadFile(path)
+			if err != nil {
+				return nil, err
+			}
+			files = append(files, file{path: to + filepath.Base(path), content: content})
+		}
+	}
+	return files, nil
+}
+
+// commitTime returns the time of the commit from which a program was built, or a fixed time if it does not
+// know its commit.
+func commitTime(program string) (time.Time, error) {
+	info, err := buildinfo.ReadFile(program)
+	if err != nil {
+		return time.Time{}, err
+	}
+	for _, setting := range info.Settings {
+		if setting.Key == "vcs.time" {
+			return time.Parse(time.RFC3339, setting.Value)
+		}
+	}
+	return time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC), nil
+}

@@ -1,0 +1,111 @@
+// Command dist packages gossip. It runs in the root of the project, as make dist and make install do.
+//
+//	dist -program bin/gossip -out dist           # an archive for each platform, and SHA256SUMS
+//	dist -program bin/gossip -prefix /usr/local  # the files of this platform's archive, below a directory
+//
+// The same commit and the same version of Go give the same archives, byte for byte.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"syscall"
+
+	"gossip/internal/version"
+)
+
+func main() {
+	program := flag.String("program", "bin/gossip", "gossip for this machine: it writes man pages and completions")
+	out := flag.String("out", "dist", "`directory` for the archives")
+	platforms := flag.String("platforms", "linux/amd64 linux/arm64 darwin/amd64 darwin/arm64",
+		"`list` of OS/ARCH, with blanks between them")
+	prefix := flag.String("prefix", "", "install below this `directory` instead of writing archives")
+	flag.Parse()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	var err error
+	if *prefix != "" {
+		err = install(ctx, *program, *prefix)
+	} else {
+		err = writeArchives(ctx, *program, strings.Fields(*platforms), *out)
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "error:", err)
+		os.Exit(1)
+	}
+}
+
+// install writes the programs that stand beside program, and all files that go with them, below prefix.
+func install(ctx context.Context, program, prefix string) error {
+	files, err := documentation(ctx, program)
+	if err != nil {
+		return err
+	}
+	programs, err := programFiles(ctx, filepath.Dir(program), platform{runtime.GOOS, runtime.GOARCH})
+	if err != nil {
+		return err
+	}
+	for _, f := range append(programs, files...) {
+		if err := f.install(prefix); err != nil {
+			return fmt.Errorf("install: %w; choose another directory with make install PREFIX=DIR", err)
+		}
+	}
+	fmt.Println("Installed", filepath.Join(prefix, "bin", "gossip"))
+	return nil
+}
+
+func writeArchives(ctx context.Context, program string, names []string, out string) error {
+	platforms, err := parsePlatforms(names)
+	if err != nil {
+		return err
+	}
+	files, err := documentation(ctx, program)
+	if err != nil {
+		return err
+	}
+	modified, err := commitTime(program)
+	if err != nil {
+		return err
+	}
+	var checksums strings.Builder
+	for _, p := range platforms {
+		programs, err := buildPrograms(ctx, p)
+		if err != nil {
+			return err
+		}
+		root := strings.Join([]string{"gossip", version.Number, p.os, p.arch}, "-")
+		archive, err := pack(root, append(programs, files...), modified)
+		if err == nil {
+			err = archive.install(out)
+		}
+		if err != nil {
+			return err
+		}
+		checksums.WriteString(archive.checksumLine())
+		fmt.Println(filepath.Join(out, archive.path))
+	}
+	return file{path: "SHA256SUMS", content: []byte(checksums.String())}.install(out)
+}
+
+type platform struct{ os, arch string }
+
+func parsePlatforms(names []string) (platforms []platform, _ error) {
+	for _, name := range names {
+		system, arch, _ := strings.Cut(name, "/")
+		if system == "" || arch == "" {
+			return nil, fmt.Errorf("%q is not a platform: write it like linux/amd64", name)
+		}
+		platforms = append(platforms, platform{system, arch})
+	}
+	if len(platforms) == 0 {
+		return nil, errors.New("the list of platforms is empty: name one, like linux/amd64")
+	}
+	return platforms, nil
+}
