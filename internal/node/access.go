@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"sync"
 	"sync/atomic"
 
 	"gossip/internal/caller"
@@ -79,18 +80,20 @@ func (n *Node) admit(c *connection) {
 		n.refuse(c, err)
 		return
 	}
-	// On one processor, as nodes run, the request is now read before the next connection is admitted. So a
-	// burst does not fill the limit before any of it is served, and its messages keep their order.
-	started := make(chan struct{})
+	// A request that has arrived is read before the next connection is admitted. So a burst does not fill the
+	// limits before any of it is counted.
+	read := make(chan struct{})
+	c.markRead = sync.OnceFunc(func() { close(read) })
 	n.tasks.Go(func() {
-		close(started)
+		defer c.markRead()
+		notifyBeforeWait(c.Conn, c.markRead)
 		if c.hungUp {
 			n.serveUnidentified(c)
 		} else {
 			n.serve(c)
 		}
 	})
-	<-started
+	<-read
 }
 
 func (n *Node) refuse(conn net.Conn, why error) {

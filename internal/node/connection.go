@@ -18,6 +18,7 @@ import (
 type connection struct {
 	net.Conn
 	hungUp        bool            // before the node could ask who it was
+	markRead      func()          // tells admit that the first request is read and counted; may be called again
 	accepted      []gossip.Packet // published, and not answered yet
 	silentSince   atomic.Int64    // Unix ns; 0 while the node works for the client
 	evicted       atomic.Bool
@@ -28,7 +29,7 @@ type connection struct {
 }
 
 func newConnection(conn net.Conn) *connection {
-	c := &connection{Conn: conn}
+	c := &connection{Conn: conn, markRead: func() {}}
 	c.silentSince.Store(time.Now().UnixNano())
 	return c
 }

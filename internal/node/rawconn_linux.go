@@ -13,22 +13,36 @@ import (
 // a message. These calls never block.
 type rawConn struct {
 	*net.TCPConn
-	conn syscall.RawConn
+	conn       syscall.RawConn
+	beforeWait func() // see notifyBeforeWait; may be nil
 }
 
 func newRawConn(conn net.Conn) net.Conn {
 	if tcp, ok := conn.(*net.TCPConn); ok {
 		if raw, err := tcp.SyscallConn(); err == nil {
-			return &rawConn{tcp, raw}
+			return &rawConn{TCPConn: tcp, conn: raw}
 		}
 	}
 	return conn
+}
+
+// notifyBeforeWait has notify called when a Read first finds no input, or at once if conn cannot tell that.
+func notifyBeforeWait(conn net.Conn, notify func()) {
+	if raw, ok := conn.(*rawConn); ok {
+		raw.beforeWait = notify
+	} else {
+		notify()
+	}
 }
 
 // Read implements io.Reader.
 func (c *rawConn) Read(b []byte) (n int, err error) {
 	closed := c.conn.Read(func(fd uintptr) bool {
 		n, err = rawCall(syscall.SYS_READ, fd, b)
+		if err == syscall.EAGAIN && c.beforeWait != nil {
+			c.beforeWait()
+			c.beforeWait = nil
+		}
 		return err != syscall.EAGAIN
 	})
 	if closed != nil {

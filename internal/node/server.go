@@ -28,10 +28,16 @@ func (n *Node) serve(c *connection) {
 
 	line, err := n.next(c, in, n.cfg.RequestTimeout)
 	if err != nil && err != wire.ErrUnterminated {
+		c.markRead()
 		n.hangUp(c, in, out, err)
 		return
 	}
 	verb, payload, bad := wire.Split(line)
+	if bad == nil && (verb == wire.VerbNew || verb == wire.VerbPost) {
+		n.hangUp(c, in, out, n.publishOneShot(c, verb, payload, out))
+		return
+	}
+	c.markRead()
 	if bad == nil && verb == wire.VerbOpen {
 		if err == nil {
 			n.keepOpen(c, in, out, payload, stop)
@@ -40,17 +46,15 @@ func (n *Node) serve(c *connection) {
 		bad = fmt.Errorf("%s needs a newline at its end", wire.VerbOpen)
 	}
 	if bad == nil {
-		bad = n.handleOneShot(c, verb, payload, out)
+		bad = n.handle(c, verb, payload, nil, out)
 	}
 	n.hangUp(c, in, out, bad)
 }
 
-// handleOneShot carries out the only request of a connection.
-func (n *Node) handleOneShot(c *connection, verb string, payload []byte, out *bufio.Writer) error {
-	if verb != wire.VerbNew && verb != wire.VerbPost {
-		return n.handle(c, verb, payload, nil, out)
-	}
+// publishOneShot publishes the message of a connection that has only this request, and counts it as load.
+func (n *Node) publishOneShot(c *connection, verb string, payload []byte, out *bufio.Writer) error {
 	done := n.requests.add(len(payload))
+	c.markRead()
 	err := n.handle(c, verb, payload, nil, out)
 	holders, diskErr := n.replicate(c.accepted)
 	done() // before the reply, which a client can delay by not reading it

@@ -57,20 +57,24 @@ func TestUnidentifiedCallersGetAShareOfTheStore(t *testing.T) {
 // In a ring, the paths of one message with the relay limit 64 take some 190 KB at each node.
 func TestPathsOfHighRelayLimitsDoNotUseUpTheShare(t *testing.T) {
 	t.Parallel()
-	const limit = 8 << 20
+	const limit = 2 << 20
 	ring := map[int][]int{1: {2, 4}, 2: {1, 3}, 3: {2, 4}, 4: {1, 3}}
 	nw := start(t, ring, func(c *Config) { c.StoreLimit, c.Nodes = limit, 4 })
-	for sent := 1; nw.statusOf(1).Refused.Unidentified == 0; sent++ {
-		require.Less(t, nw.statusOf(1).StoredBytes, int64(limit/2))
+	for sent := 1; ; sent++ {
+		before := nw.statusOf(1).StoredBytes
 		nw.leave(1, "/NEW:64|x")
+		fits := before+messageOverhead+1 <= 3*limit/8
+		require.Equal(t, fits, nw.statusOf(1).Messages == sent, "with %d bytes stored", before)
+		if !fits {
+			return
+		}
 		eventually(t, func() error {
-			if s := nw.statusOf(1); s.Traffic.RelaysReceived < int64(s.Messages*2*64) {
+			if nw.statusOf(1).Traffic.RelaysReceived < int64(sent*2*64) {
 				return fmt.Errorf("message %d is still on its way", sent)
 			}
 			return nil
 		})
 	}
-	assert.Greater(t, nw.statusOf(1).StoredBytes, int64(3*limit/8-2*messageOverhead))
 }
 
 // Nodes that have not heard of each other's messages yet would each take a whole share.
