@@ -104,9 +104,10 @@ func TestReproducedCommands(t *testing.T) {
 	}
 }
 
-// TestReproducedRuns makes a few runs of each table, and then runs the command lines that reproduce prints
+// TestLongReproducedRuns makes a few runs of each table, and then runs the command lines that reproduce prints
 // for them. Both must show the same figures.
-func TestReproducedRuns(t *testing.T) {
+func TestLongReproducedRuns(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	computed := []string{"conversations", "to table 4", "slope"} // simulate does not show these
 	for _, table := range study.Tables(study.ReproduceOptions{Runs: 2, Seed: 9, Quick: true}) {

@@ -23,7 +23,8 @@ import (
 
 // The warning of --loss is right: with lossy links, some node misses a message with the protocols that it is
 // about, and none with the others.
-func TestWhoRepairsLoss(t *testing.T) {
+func TestLongWhoRepairsLoss(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	const runs = 200
 	for _, info := range gossip.Protocols() {

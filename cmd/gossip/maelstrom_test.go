@@ -101,7 +101,8 @@ func TestLongMaelstromUnderFaults(t *testing.T) {
 	}
 }
 
-func TestMaelstromCounters(t *testing.T) {
+func TestLongMaelstromCounters(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	hubs, odd := partition(func(i int) bool { return i < 2 }), partition(func(i int) bool { return i%2 == 1 })
 	for name, change := range map[string]func(*trial){
@@ -122,8 +123,9 @@ func TestMaelstromCounters(t *testing.T) {
 	assert.Positive(t, virtually(t, tr).wrong, "the workbench notices that a star without its hub is cut")
 }
 
-// TestOvertakingIsCheap: without linger dedup sends 70 relays for a broadcast, which is 35 for an operation.
-func TestOvertakingIsCheap(t *testing.T) {
+// TestLongOvertakingIsCheap: without linger dedup sends 70 relays for a broadcast, which is 35 for an operation.
+func TestLongOvertakingIsCheap(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	tr := challenge("--param linger=0")
 	tr.duration, tr.jittery = 5*time.Second, true
@@ -132,7 +134,8 @@ func TestOvertakingIsCheap(t *testing.T) {
 	assert.Less(t, v.perOperation, 50.0)
 }
 
-func TestMaelstromWithOtherProtocols(t *testing.T) {
+func TestLongMaelstromWithOtherProtocols(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for _, protocol := range []string{"flood", "antientropy", "hybrid", "plumtree"} {
 		t.Run(protocol, func(t *testing.T) {

@@ -28,7 +28,7 @@ type ancestorClient struct {
 
 func (c ancestorClient) connect() net.Conn {
 	c.t.Helper()
-	conn, err := net.Dial("tcp", c.addr)
+	conn, err := dialAside(c.addr)
 	require.NoError(c.t, err)
 	require.NoError(c.t, conn.SetDeadline(time.Now().Add(time.Minute)))
 	return conn

@@ -72,7 +72,7 @@ func watchMemory(network *cluster.Network, over <-chan struct{}) (most int64) {
 
 func hostile(t *testing.T, addr string) *net.TCPConn {
 	t.Helper()
-	conn, err := net.Dial("tcp", addr)
+	conn, err := dialAside(addr)
 	require.NoError(t, err)
 	require.NoError(t, conn.SetDeadline(time.Now().Add(time.Minute)))
 	return conn.(*net.TCPConn)
@@ -112,7 +112,7 @@ func TestARealNodeUnderAttack(t *testing.T) {
 			}
 		}()
 		for i := range most {
-			conn, err := net.Dial("tcp", addr)
+			conn, err := dialAside(addr)
 			require.NoError(t, err, "connection %d", i)
 			if open = append(open, conn); i%3 == 0 { // half a request and then nothing
 				_, _ = io.WriteString(conn, "/PEERS")

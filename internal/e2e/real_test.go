@@ -4,9 +4,12 @@ import (
 	"bufio"
 	"context"
 	"fmt"
+	"math/rand/v2"
+	"net"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"testing"
 	"time"
 
@@ -75,4 +78,14 @@ func startServer(t *testing.T, cmd *exec.Cmd) (url string) {
 	url = regexp.MustCompile(`http://\S+`).FindString(line)
 	require.NotEmpty(t, url, line)
 	return url
+}
+
+// dialAside connects from an address of its own. Thousands of closed connections from 127.0.0.1 would keep
+// their ports for a minute, and tests that run at the same time could not listen on them.
+func dialAside(addr string) (net.Conn, error) {
+	var dialer net.Dialer
+	if runtime.GOOS == "linux" { // elsewhere only 127.0.0.1 exists
+		dialer.LocalAddr = &net.TCPAddr{IP: net.IPv4(127, 0, 1, byte(1+rand.IntN(250)))}
+	}
+	return dialer.Dial("tcp", addr)
 }

@@ -69,8 +69,9 @@ func (o *ordeal) overflows(t *testing.T) (sum int64) {
 	return sum
 }
 
-// TestARestartedNodeGetsALongHistory kills a node of a network that holds 20,000 messages.
-func TestARestartedNodeGetsALongHistory(t *testing.T) {
+// TestLongARestartedNodeGetsALongHistory kills a node of a network that holds 20,000 messages.
+func TestLongARestartedNodeGetsALongHistory(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	const history = 20_000
 	network := startReal(t, topology.Spec{Kind: "circular", N: 5}, "--protocol", "dedup")

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -137,8 +139,9 @@ func holdTranscript(t *testing.T, d *driver) {
 	assert.Equal(t, string(want), d.log.String(), "run with -update after you understood the difference")
 }
 
-// TestSameSeedSameActions runs the same chaos twice. The actions must be the same to the byte.
-func TestSameSeedSameActions(t *testing.T) {
+// TestLongSameSeedSameActions runs the same chaos twice. The actions must be the same to the byte.
+func TestLongSameSeedSameActions(t *testing.T) {
+	testenv.Long(t)
 	eachProtocol(t, func(t *testing.T, row ProtocolInfo, params map[string]string) {
 		run := func(seed uint64) (hash uint64, length int) {
 			var log strings.Builder

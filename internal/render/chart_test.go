@@ -190,7 +190,8 @@ func TestLabelsOfTheXAxisNeverTouch(t *testing.T) {
 	}
 }
 
-func TestLegendStandsBesideTheCurves(t *testing.T) {
+func TestLongLegendStandsBesideTheCurves(t *testing.T) {
+	testenv.Long(t)
 	for _, n := range []int{1, 2, 4, 5, 12, 17, 18, 24} {
 		for _, name := range []string{"a", "grid3d", "feedback, counter", strings.Repeat("long ", 8),
 			strings.Repeat("very long ", 300)} {

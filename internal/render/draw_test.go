@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/testenv"
 	"gossip/topology"
 )
 
@@ -108,8 +109,9 @@ func TestDrawReportsAWriterThatFails(t *testing.T) {
 	}
 }
 
-// TestHugeCompleteGraph: the picture of 499,500 edges has a bounded size, and says that it shows a sample.
-func TestHugeCompleteGraph(t *testing.T) {
+// TestLongHugeCompleteGraph: the picture of 499,500 edges has a bounded size, and says that it shows a sample.
+func TestLongHugeCompleteGraph(t *testing.T) {
+	testenv.Long(t)
 	d := drawing{graph: complete(t, 1000), opts: Options{Kind: "full"}}
 	s := d.scene()
 	assert.Len(t, s.edges, maxEdges)
@@ -117,8 +119,9 @@ func TestHugeCompleteGraph(t *testing.T) {
 	assert.Less(t, len(bytesOf(t, d.graph, SVG, d.opts)), 4<<20)
 }
 
-// TestDenseGraphEnds: the force layout can draw a graph with 250,000 edges.
-func TestDenseGraphEnds(t *testing.T) {
+// TestLongDenseGraphEnds: the force layout can draw a graph with 250,000 edges.
+func TestLongDenseGraphEnds(t *testing.T) {
+	testenv.Long(t)
 	dense, _ := turan(t, 1000, 2)
 	d := drawing{graph: dense, opts: Options{Kind: "file"}}
 	assert.Equal(t, "force", choose(d.input()).name)

@@ -21,6 +21,7 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
+	"gossip/internal/testenv"
 	"gossip/topology"
 )
 
@@ -102,8 +103,9 @@ func TestSameSeedSameTrace(t *testing.T) {
 	}
 }
 
-// TestTracesAreRead reads the traces of all runs, and computes their hashes as standard tools would.
-func TestTracesAreRead(t *testing.T) {
+// TestLongTracesAreRead reads the traces of all runs, and computes their hashes as standard tools would.
+func TestLongTracesAreRead(t *testing.T) {
+	testenv.Long(t)
 	for name, cfg := range tracedRuns(t) {
 		t.Run(name, func(t *testing.T) {
 			text := traceOf(t, NewWorker(), cfg)
