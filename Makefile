@@ -23,7 +23,8 @@ export GOFLAGS := $(filter-out -trimpath -buildvcs=%,$(shell $(GO) env GOFLAGS))
 	-buildvcs=$(if $(shell git rev-parse HEAD 2>/dev/null),auto,false)
 
 # Tests with real processes share one build. They mostly wait, so more run at once than there are cores.
-TEST = GOSSIP_TEST_PROGRAM='$(abspath $(BIN))/gossip' $(GO) test -count=1 -vet=off -parallel 8
+# A larger heap saves time in the linker and in the tests.
+TEST = GOGC=400 GOSSIP_TEST_PROGRAM='$(abspath $(BIN))/gossip' $(GO) test -count=1 -vet=off -parallel 8
 
 WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./scripts ./topology)))
 

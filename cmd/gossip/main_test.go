@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"gossip/internal/human"
+	"gossip/internal/testenv"
 
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
@@ -28,10 +29,18 @@ func TestMain(m *testing.M) {
 
 // TestScripts runs the scripts in testdata/script. Each has its own state directory, and its networks are
 // stopped at the end.
-func TestScripts(t *testing.T) {
+func TestScripts(t *testing.T) { runScripts(t, filepath.Join("testdata", "script")) }
+
+// TestLongScripts runs the scripts that take seconds of processor time.
+func TestLongScripts(t *testing.T) {
+	testenv.Long(t)
+	runScripts(t, filepath.Join("testdata", "script", "long"))
+}
+
+func runScripts(t *testing.T, dir string) {
 	t.Parallel()
 	testscript.Run(t, testscript.Params{
-		Dir:                 filepath.Join("testdata", "script"),
+		Dir:                 dir,
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 		Setup: func(env *testscript.Env) error {

@@ -80,8 +80,9 @@ func TestTheLogTellsOfALostLinkAndItsRepair(t *testing.T) {
 			_, err := s.publish(fmt.Sprint(i), 1)
 			assert.NoError(t, err)
 		}
+		// Under the lock, node 1 cannot dial again: a new link would replace the old one before node 2 notices.
+		log.eventually(t, `level=WARN msg="link lost" peer=1 err=`)
 	})
-	log.eventually(t, `level=WARN msg="link lost" peer=1 err=`)
 	log.eventually(t, `msg="reconciliation brought missing messages" messages=5`)
 	s, err := nw.client(2).Status(ctx(t))
 	require.NoError(t, err)

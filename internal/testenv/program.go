@@ -24,6 +24,7 @@ func Run(m *testing.M) int {
 	}
 	defer os.RemoveAll(dir)
 	buildDir = dir
+	_ = os.Unsetenv("GOGC") // make raises it for the tests, but the programs must run as they do for users
 	return m.Run()
 }
 
