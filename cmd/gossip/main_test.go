@@ -85,7 +85,8 @@ func newTestStreams(env map[string]string) testStreams {
 	}
 }
 
-// execute runs a command line in this process, with an empty state directory.
+// execute runs a command line in this process, with an empty state directory. A test that talks to nodes in
+// this way is not parallel at the top level: beside tests that compute, it could miss the nodes' deadlines.
 func execute(t *testing.T, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
 	s := newTestStreams(map[string]string{"GOSSIP_STATE_DIR": filepath.Join(t.TempDir(), "state")})
@@ -148,7 +149,6 @@ func TestHelpIsAResult(t *testing.T) {
 
 // A result that cannot be written is a failure.
 func TestFullDisk(t *testing.T) {
-	t.Parallel()
 	full, err := os.OpenFile("/dev/full", os.O_WRONLY, 0)
 	if err != nil {
 		t.Logf("no /dev/full here: %v", err)

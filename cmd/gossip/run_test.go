@@ -36,7 +36,6 @@ func scenarioMetrics(t *testing.T, command ...string) map[string]float64 {
 // TestFaultsMeanTheSameOnBothDrivers runs one scenario file with each fault in the simulator and in real
 // processes. The nodes stand in a line, and a message comes from node 1.
 func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
-	t.Parallel()
 	for _, c := range []struct {
 		fault    string // none: the simulator has the same result without it
 		coverage float64

@@ -114,7 +114,6 @@ func storedNetwork(t *testing.T, fixture string, oldAndNew ...string) (run func(
 }
 
 func TestStoredState1(t *testing.T) {
-	t.Parallel()
 	run, _ := storedNetwork(t, "state-1")
 	assert.Regexp(t, `(?m)^stored +stopped +4 +turan`, run("list-networks"))
 	assert.Contains(t, run("logs 1"), `"node started" node=1 addr=127.0.0.1:24001 peers=3 protocol=rumor`)
@@ -122,7 +121,6 @@ func TestStoredState1(t *testing.T) {
 }
 
 func TestStoredState4AndJournal1(t *testing.T) {
-	t.Parallel()
 	run, _ := storedNetwork(t, "state-4")
 	run("start-network --resume --ports-origin 0")
 	nodes := run("list-nodes -o json")
@@ -144,7 +142,6 @@ func TestStoredState4AndJournal1(t *testing.T) {
 }
 
 func TestStoredState5(t *testing.T) {
-	t.Parallel()
 	run, dir := storedNetwork(t, "state-5", "192.0.2.1", "127.0.0.1")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "key"), []byte(rand.Text()+rand.Text()), 0o600))
 	run("start-network --resume --ports-origin 0")
@@ -193,7 +190,6 @@ func TestStoredScenarios(t *testing.T) {
 }
 
 func TestStoredGraphs(t *testing.T) {
-	t.Parallel()
 	for commit, peers := range map[string]string{
 		"7dd5df4": "[3,4,5],[3,4,5],[1,2],[1,2],[1,2]",
 		"8fedcfe": "[2,3,4],[1,3],[1,2,4],[1,3]",
