@@ -11,7 +11,7 @@ const Circular = "circular"
 func circularKind() Kind {
 	return Kind{
 		Name:    Circular,
-		Summary: "a ring: everybody has two neighbors",
+		Summary: "a ring: every node has two neighbors",
 		Nodes:   "3 or more",
 		aliases: []string{"ring", "cycle", "circle"},
 		check: func(s Spec) *ParamError {

@@ -21,12 +21,13 @@ const Erdos = "erdos"
 
 func erdosKind() Kind {
 	return Kind{
-		Name:    Erdos,
-		Summary: "each pair is joined with the same probability (Erdős and Rényi)",
-		Nodes:   "any number",
+		Name: Erdos,
+		Summary: "a random graph (Erdős and Rényi): each pair of nodes is connected with " +
+			"the same probability",
+		Nodes: "any number",
 		Params: []Param{{
 			Name: "edge_probability", Flag: "edge-probability", Type: Float, Default: "2 ln n / n",
-			Doc: "chance that a pair is joined", Bounds: "ln n / n to 1",
+			Doc: "probability that a pair of nodes is connected", Bounds: "ln n / n to 1",
 			min: 0, max: 1, fallback: func(n int) float64 { return round4(2 * threshold(n)) },
 		}},
 		Random:  true,

@@ -45,9 +45,9 @@ func ExampleKinds() {
 		}
 	}
 	// Output:
-	// circular: a ring: everybody has two neighbors
-	// random: random regular: everybody has the same number of random neighbors
-	//   [degree=3] neighbors of each node, 2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)
-	// powerlaw: scale-free with triangles (Holme and Kim): a few hubs, and many nodes with few neighbors
-	//   [edges=3] edges that each new node brings, 1 to n-1
+	// circular: a ring: every node has two neighbors
+	// random: a random regular graph: every node has the same number of random neighbors
+	//   [degree=3] number of neighbors per node, 2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)
+	// powerlaw: a scale-free graph with clustering (Holme and Kim): a few hubs, and many nodes of low degree
+	//   [edges=3] number of edges added with each new node, 1 to n-1
 }

@@ -20,12 +20,12 @@ const File = "file"
 func fileKind() Kind {
 	return Kind{
 		Name:    File,
-		Summary: "the graph in a file, with the weights of its edges",
-		Nodes:   "those of the file, numbered from 1 without gaps",
+		Summary: "a graph read from a file, with optional edge weights",
+		Nodes:   "as in the file, renumbered from 1 without gaps",
 		Params: []Param{{
 			Name: "path", Type: Path,
-			Doc:    "an edge list or node-link JSON, as plot exports it",
-			Bounds: "a connected graph; weights, if any, from 0.000001 to 1000000",
+			Doc:    "file with an edge list or node-link JSON, as exported by gossip plot",
+			Bounds: "a connected graph, with weights (if any) from 0.000001 to 1000000",
 		}},
 		aliases: []string{"edgelist", "edge-list", "json", "import"},
 		generate: func(s Spec, _ *randomSource) (*Graph, error) {

@@ -9,7 +9,7 @@ const Full = "full"
 func fullKind() Kind {
 	return Kind{
 		Name:     Full,
-		Summary:  "everybody is a neighbor of everybody else",
+		Summary:  "a complete graph: every node is connected to every other node",
 		Nodes:    "any number",
 		aliases:  []string{"complete", "clique", "mesh"},
 		implicit: true,

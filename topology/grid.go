@@ -44,8 +44,8 @@ func gridKind() Kind {
 func torusKind() Kind {
 	return Kind{
 		Name:     Torus,
-		Summary:  "a square grid whose ends meet: everybody has four neighbors",
-		Nodes:    "a square from 9: 9, 16, 25, 36, 49, 64, 81, 100, ...",
+		Summary:  "a square grid that wraps around: every node has four neighbors",
+		Nodes:    "a perfect square of at least 9 (9, 16, 25, 36, 49, 64, 81, 100, ...)",
 		aliases:  []string{"torus2d", "periodic"},
 		check:    checkPower(2, 3),
 		edges:    func(s Spec) float64 { return 2 * float64(s.N) },
@@ -68,7 +68,7 @@ func grid3DKind() Kind {
 func imp2DKind() Kind {
 	return Kind{
 		Name:     Imp2D,
-		Summary:  "a square grid, and one random neighbor more for each node",
+		Summary:  "an imperfect square grid: each node adds one random neighbor",
 		Nodes:    squares,
 		Random:   true,
 		aliases:  []string{"imperfect2d", "imp-2d", "imperfect-2d", "impgrid"},
@@ -81,7 +81,7 @@ func imp2DKind() Kind {
 func imp3DKind() Kind {
 	return Kind{
 		Name:     Imp3D,
-		Summary:  "a cubic grid, and one random neighbor more for each node",
+		Summary:  "an imperfect cubic grid: each node adds one random neighbor",
 		Nodes:    cubes,
 		Random:   true,
 		aliases:  []string{"imperfect3d", "imp-3d", "imperfect-3d"},
@@ -92,8 +92,8 @@ func imp3DKind() Kind {
 }
 
 const (
-	squares = "a square: 1, 4, 9, 16, 25, 36, 49, 64, 81, 100, ..."
-	cubes   = "a cube: 1, 8, 27, 64, 125, 216, 343, 512, 729, 1000, ..."
+	squares = "a perfect square (1, 4, 9, 16, 25, 36, 49, 64, 81, 100, ...)"
+	cubes   = "a perfect cube (1, 8, 27, 64, 125, 216, 343, 512, 729, 1000, ...)"
 )
 
 // checkPower returns a check that the number of nodes is side^dims, where side is at least least.

@@ -11,8 +11,8 @@ const Hubs = "hubs"
 func hubsKind() Kind {
 	return Kind{
 		Name:    Hubs,
-		Summary: "a few hubs know everybody",
-		Nodes:   "as many as hubs, or more",
+		Summary: "a few hubs, each connected to every other node",
+		Nodes:   "at least the number of hubs",
 		Params: []Param{{
 			Name: "hubs", Type: Int, Default: "2",
 			Doc: "number of hubs", Bounds: "1 to n",

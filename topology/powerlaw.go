@@ -33,12 +33,13 @@ const PowerLaw = "powerlaw"
 
 func powerLawKind() Kind {
 	return Kind{
-		Name:    PowerLaw,
-		Summary: "scale-free with triangles (Holme and Kim): a few hubs, and many nodes with few neighbors",
-		Nodes:   "more than edges",
+		Name: PowerLaw,
+		Summary: "a scale-free graph with clustering (Holme and Kim): a few hubs, and " +
+			"many nodes of low degree",
+		Nodes: "more than the parameter edges",
 		Params: []Param{{
 			Name: "edges", Type: Int, Default: "3",
-			Doc: "edges that each new node brings", Bounds: "1 to n-1",
+			Doc: "number of edges added with each new node", Bounds: "1 to n-1",
 			min: 1, max: MaxNodes - 1, fallback: constant(3),
 		}},
 		Random: true,

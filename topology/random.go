@@ -28,12 +28,13 @@ const Random = "random"
 func randomKind() Kind {
 	return Kind{
 		Name:    Random,
-		Summary: "random regular: everybody has the same number of random neighbors",
-		Nodes:   "more than the degree, and even if the degree is odd",
+		Summary: "a random regular graph: every node has the same number of random neighbors",
+		Nodes:   "more than the degree, and an even number if the degree is odd",
 		Params: []Param{{
 			Name: "degree", Type: Int, Default: "3",
-			Doc: "neighbors of each node", Bounds: "2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)",
-			min: 0, max: MaxNodes - 1, fallback: constant(3),
+			Doc:    "number of neighbors per node",
+			Bounds: "2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)",
+			min:    0, max: MaxNodes - 1, fallback: constant(3),
 		}},
 		Random:   true,
 		aliases:  []string{"regular", "random-regular", "randomregular", "k-regular"},

@@ -17,15 +17,15 @@ const SmallWorld = "smallworld"
 func smallWorldKind() Kind {
 	return Kind{
 		Name:    SmallWorld,
-		Summary: "a ring with shortcuts (Watts and Strogatz)",
+		Summary: "a small-world graph (Watts and Strogatz): a ring with random shortcuts",
 		Nodes:   "more than k",
 		Params: []Param{{
 			Name: "k", Type: Int, Default: "4",
-			Doc: "nearest nodes on the ring that each node knows", Bounds: "2 to n-1, even",
+			Doc: "number of nearest ring neighbors per node", Bounds: "2 to n-1, even",
 			min: 2, max: MaxNodes - 1, fallback: constant(4),
 		}, {
 			Name: "rewire_probability", Flag: "rewire-probability", Type: Float, Default: "0.1",
-			Doc: "chance that an edge is rewired", Bounds: "0 to 1",
+			Doc: "probability that an edge is rewired", Bounds: "0 to 1",
 			min: 0, max: 1, fallback: constant(0.1),
 		}},
 		Random:   true,

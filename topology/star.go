@@ -11,7 +11,7 @@ const Star = "star"
 func starKind() Kind {
 	return Kind{
 		Name:    Star,
-		Summary: "one hub, node 1, that everybody else hangs on",
+		Summary: "a star: all other nodes are connected only to the hub, node 1",
 		Nodes:   "any number",
 		edges:   func(s Spec) float64 { return float64(s.N - 1) },
 		generate: func(s Spec, _ *randomSource) (*Graph, error) {

@@ -17,7 +17,7 @@ func treeKind() Kind {
 		Nodes:   "any number",
 		Params: []Param{{
 			Name: "branching", Type: Int, Default: "2",
-			Doc: "children of each node", Bounds: "1 or more",
+			Doc: "number of children per node", Bounds: "1 or more",
 			min: 1, max: MaxNodes, fallback: constant(2),
 		}},
 		aliases: []string{"binary", "binarytree", "binary-tree", "heap"},

@@ -13,9 +13,10 @@ const Turan = "turan"
 
 func turanKind() Kind {
 	return Kind{
-		Name:    Turan,
-		Summary: "equal partitions; everybody's neighbors are all nodes of the other partitions",
-		Nodes:   "as many as partitions, or more",
+		Name: Turan,
+		Summary: "a Turán graph: equal partitions, with every node connected to all nodes of " +
+			"the other partitions",
+		Nodes: "at least one per partition",
 		Params: []Param{{
 			Name: "partitions", Type: Int, Default: "4",
 			Doc: "number of partitions", Bounds: "2 to n",

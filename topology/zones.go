@@ -13,19 +13,20 @@ const Zones = "zones"
 func zonesKind() Kind {
 	return Kind{
 		Name:    Zones,
-		Summary: "equal zones, like data centers: dense within a zone, a few links between zones",
-		Nodes:   "as many as zones, or more",
+		Summary: "equal zones, like data centers: many links within a zone, few between zones",
+		Nodes:   "at least one per zone",
 		Params: []Param{{
 			Name: "zones", Type: Int, Default: "4",
 			Doc: "number of zones", Bounds: "1 to n",
 			min: 1, max: MaxNodes, fallback: func(n int) float64 { return float64(min(n, 4)) },
 		}, {
 			Name: "zone_degree", Flag: "zone-degree", Type: Int, Default: "6",
-			Doc: "neighbors within a zone", Bounds: "2 or more; small zones have fewer",
-			min: 2, max: MaxNodes, fallback: constant(6),
+			Doc:    "number of neighbors that a node has within its zone",
+			Bounds: "2 or more (reduced for small zones)",
+			min:    2, max: MaxNodes, fallback: constant(6),
 		}, {
 			Name: "zone_links", Flag: "zone-links", Type: Int, Default: "2",
-			Doc: "links between two zones", Bounds: "1 or more; small zones have fewer",
+			Doc: "number of links between each pair of zones", Bounds: "1 or more (reduced for small zones)",
 			min: 1, max: MaxNodes, fallback: constant(2),
 		}},
 		Random:   true,

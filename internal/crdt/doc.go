@@ -1,6 +1,6 @@
 // Package crdt is the shared state of a network at one node: registers, counters and sets that can be merged
 // in any order, any number of times. It is pure, like package gossip, which carries the state from node to
-// node. doc/state.md has the reasons.
+// node. doc/shared-state.md has the reasons.
 //
 // Each write becomes an Entry. Its owner, one life of one node, gives it the next version. A Replica knows
 // for each owner up to which version it has seen all entries, and keeps those that no other entry replaces.

@@ -27,7 +27,7 @@ import (
 	"gossip/internal/wire"
 )
 
-// TestTrust holds real processes to the promises of doc/SECURITY.md.
+// TestTrust checks the guarantees of doc/SECURITY.md with real processes.
 func TestTrust(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]func(*lab){

@@ -12,16 +12,16 @@ func Help() string {
 	for _, k := range Kinds() {
 		doc := k.Doc
 		if k.Timed {
-			doc += "; not in the synchronous model, where nothing takes any time"
+			doc += " Not available in the synchronous model, which has no latency."
 		}
 		b.WriteString(k.Synopsis + "\n" + paragraph(doc))
 		b.WriteString("    '" + strings.Join(k.Examples, "', '") + "'\n")
 	}
-	b.WriteString("\nNODES\n" + paragraph("ids and ranges (3,7,10..20), "+
-		"a share of the nodes that live at that time, drawn by the seed (30%), or all"))
-	b.WriteString("TIME\n" + paragraph("a duration since the start of the run, or since the command gossip fault "+
-		"(2s, 150ms); in the synchronous model a number of rounds (3); "+
-		"without a beginning a fault is there at once, and without an end it stays"))
+	b.WriteString("\nNODES\n" + paragraph("Node ids and ranges (3,7,10..20), a percentage (30%), or all. A "+
+		"percentage selects at random, by the seed, among the nodes that are live at that time."))
+	b.WriteString("TIME\n" + paragraph("A duration (2s, 150ms), counted from the start of the run or of "+
+		"the gossip fault command. In the synchronous model it is a number of rounds (3). A fault without "+
+		"a start time begins immediately, and one without an end time stays active."))
 	return b.String()
 }
 

@@ -75,9 +75,9 @@ func Kinds() []Kind {
 		{
 			Name:     "crash",
 			Synopsis: "crash NODES at TIME [for TIME]",
-			Doc: "the nodes end without a word, and all that they stored is lost; " +
-				"after the time behind \"for\" they begin anew, empty; " +
-				"a share spares the origin where all messages have the same one",
+			Doc: "The nodes terminate without notice and lose everything they stored. With \"for\", they " +
+				"restart empty after that time. If all messages have the same origin, a percentage " +
+				"never selects that node.",
 			Examples: []string{"crash 30% at 2s", "crash 3,7 at 2s for 5s"},
 			aliases:  []string{"kill", "fail", "stop", "down", "die", "remove", "end"},
 			end:      keyFor,
@@ -86,18 +86,19 @@ func Kinds() []Kind {
 		{
 			Name:     "restart",
 			Synopsis: "restart NODES at TIME",
-			Doc: "nodes that a crash ended begin anew, empty; a share is one of those that are down, " +
-				"and nodes that live are left alone",
+			Doc: "Crashed nodes restart empty; live nodes are not affected. A percentage refers to the " +
+				"nodes that are down.",
 			Examples: []string{"restart 3,7 at 9s", "restart all at 9s"},
 			aliases:  []string{"recover", "start", "revive", "up", "rejoin", "reboot"},
 			changes:  restart,
 		},
 		{
 			Name:     "churn",
-			Synopsis: "churn SHARE every TIME [from TIME] [to TIME]",
-			Doc: "at each beat the nodes that the last beat crashed begin anew, empty, and then that share " +
-				"of the living nodes crashes, as with crash; at the end all are back; " +
-				"without an end it lasts until --until, or else for " + human.Amount(defaultBeats, "beat"),
+			Synopsis: "churn PERCENT every TIME [from TIME] [to TIME]",
+			Doc: "At each interval, the nodes that crashed in the previous interval restart empty, and " +
+				"then PERCENT of the live nodes crash, as with crash. When the churn ends, all of them are " +
+				"back. Without \"to\", it lasts until " +
+				"--until, or else for " + human.Amount(defaultBeats, "interval") + ".",
 			Examples: []string{"churn 5% every 10s from 1s", "churn 10% every 2s from 1s to 9s"},
 			aliases:  []string{"turnover"},
 			repeats:  true,
@@ -108,8 +109,8 @@ func Kinds() []Kind {
 		{
 			Name:     "pause",
 			Synopsis: "pause NODES at TIME [for TIME]",
-			Doc: "the nodes stand still, and packets to them wait until they go on; " +
-				"a share spares the origin, as with crash",
+			Doc: "The nodes are suspended, and packets to them are held until they resume. As with crash, " +
+				"a percentage never selects the sole origin of all messages.",
 			Examples: []string{"pause 7 at 2s for 5s"},
 			aliases:  []string{"suspend", "freeze", "stall", "hang", "sleep"},
 			end:      keyFor,
@@ -118,8 +119,8 @@ func Kinds() []Kind {
 		{
 			Name:     "partition",
 			Synopsis: "partition GROUP [| GROUP]... from TIME [to TIME]",
-			Doc: "links between different groups break, and come up again at the end; " +
-				"a GROUP is written as NODES are, and the nodes in none of them are one more group",
+			Doc: "Links between different groups break, and reconnect when the partition ends. A GROUP has " +
+				"the syntax of NODES. Nodes that are in no group form one more group.",
 			Examples:  []string{"partition 1..50 | 51..100 from 1s to 4s", "partition 50% from 1s to 4s"},
 			aliases:   []string{"split", "divide", "separate", "isolate"},
 			separator: bar,
@@ -130,8 +131,9 @@ func Kinds() []Kind {
 		{
 			Name:     "cut",
 			Synopsis: "cut NODES -> NODES from TIME [to TIME]",
-			Doc: "nothing gets from the first nodes to the second any more, though it does the other way, " +
-				"and no end of a link notices; \"rest\" behind the arrow is all nodes that are not before it",
+			Doc: "Packets from the first set of nodes to the second are silently dropped; the opposite " +
+				"direction still works. After the arrow, \"rest\" means all nodes that are " +
+				"not in the first set.",
 			Examples:  []string{"cut 1,2 -> 3,4 from 1s to 2s", "cut 10% -> all from 1s to 4s"},
 			aliases:   []string{"block", "drop", "sever", "mute", "blackhole"},
 			separator: arrow,
@@ -142,7 +144,7 @@ func Kinds() []Kind {
 		{
 			Name:      "slow",
 			Synopsis:  "slow NODES by FACTOR from TIME [to TIME]",
-			Doc:       "packets from and to the nodes take FACTOR times as long, 1 to 1000",
+			Doc:       "Packets from and to the nodes take FACTOR times as long (1 to 1000).",
 			Timed:     true,
 			Examples:  []string{"slow 10% by 10 from 1s to 5s"},
 			aliases:   []string{"delay", "lag", "latency", "degrade"},
@@ -153,7 +155,7 @@ func Kinds() []Kind {
 		{
 			Name:     "reset",
 			Synopsis: "reset NODES at TIME",
-			Doc:      "all links of the nodes break, lose what is on its way, and come up again at once",
+			Doc:      "All links of the nodes break, lose the packets in flight, and reconnect immediately.",
 			Examples: []string{"reset 5% at 1s"},
 			aliases:  []string{"break", "disconnect", "reconnect", "flap"},
 			changes:  reset,

@@ -122,22 +122,22 @@ type aggregationConfig struct {
 }
 
 func aggregationParams() []Param {
-	const course = "a common exercise in courses: the ratio changes by less than 1e-10 in three rounds"
+	const course = "a common course exercise: the ratio changes by less than 1e-10 for three rounds"
 	params := []Param{
 		{
 			Name: "digits", Type: Integer, Min: 1, Max: 15, Default: "10",
-			Doc: "a node has settled when its estimate changed by less than 1 in this decimal place, " +
-				"or in its last three bits, for some cycles; it goes on exchanging",
+			Doc: "precision in decimal places: an estimate counts as stable if it changes by less than " +
+				"10^-digits, or only in its last three bits",
 			Source: course,
 		}, {
 			Name: "rounds", Type: Integer, Unit: "cycles", Min: 1, Max: 1000, Default: "3",
-			Doc: "for how many cycles in a row; one in which nothing arrived does not count", Source: course,
+			Doc: "number of consecutive cycles with a stable estimate after which a node has settled (it " +
+				"keeps exchanging); cycles in which nothing arrived do not count", Source: course,
 		},
 		peersParam(),
 	}
-	const source = "our choice: a thousand times a round trip on one machine, " +
-		"so that exchanges seldom overlap"
-	return append(params, cycleParams("", "100ms", "0", "the estimate of a node does not move", source)...)
+	const source = "our choice: about 1,000 round trips on one machine, so that exchanges rarely overlap"
+	return append(params, cycleParams("", "exchange", "100ms", "0", "a node's estimate is stable", source)...)
 }
 
 func (v values) aggregation() *aggregationConfig {

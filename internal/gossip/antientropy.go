@@ -22,11 +22,11 @@ type antiEntropyConfig struct {
 func antiEntropyProtocol() ProtocolInfo {
 	return ProtocolInfo{
 		Name:    "antientropy",
-		Summary: "reconcile all messages with a random peer again and again",
+		Summary: "anti-entropy: periodically reconcile all messages with a random peer",
 		Doc: `
-Each interval a node chooses a peer, and the two exchange what one has and the other lacks. They find
-that out by comparing fingerprints of ranges of message ids, so the cost follows the difference of the
-two sets, not the history.`[1:],
+In each cycle a node chooses a peer, and the two exchange the messages that one has and the other lacks.
+They find these by comparing fingerprints of ranges of message ids, so the cost depends on the
+difference between the two sets, not on their size.`[1:],
 		Source:             "Demers et al. 1987, section 1.3; Meyer 2022 (range-based set reconciliation)",
 		GuaranteesDelivery: true, ContactsPeers: true,
 		Params:   append(antiEntropyParams("", "100ms"), peersParam()),
@@ -39,13 +39,15 @@ two sets, not the history.`[1:],
 }
 
 func antiEntropyParams(prefix, interval string) []Param {
-	const idle = "a node learns nothing new, or with push while its peers lack nothing"
+	const idle = "a node learns nothing new (in push mode: while its peers lack nothing)"
+	const source = "our choice: a few thousand round trips on one machine"
 	return append([]Param{{
 		Name: prefix + "mode", Type: Choice, Choices: []string{"push", "pull", "pushpull"},
 		Default: "pushpull",
-		Doc:     "of the two nodes, the one that begins: push, gives; pull, takes; pushpull: does both",
-		Source:  "Demers et al. 1987, section 1.3 and tables 4 and 5",
-	}}, cycleParams(prefix, interval, "2s", idle, "our choice: a few thousand round trips on one machine")...)
+		Doc: "direction of an anti-entropy exchange: push (the initiator sends what the peer lacks), " +
+			"pull (it fetches what it lacks) or pushpull (both)",
+		Source: "Demers et al. 1987, section 1.3 and tables 4 and 5",
+	}}, cycleParams(prefix, "anti-entropy", interval, "2s", idle, source)...)
 }
 
 func (v values) antiEntropy(prefix string) *antiEntropyConfig {

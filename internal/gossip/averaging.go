@@ -29,22 +29,22 @@ const maxReplyCycles = 1 << 10
 func averagingProtocol() ProtocolInfo {
 	return ProtocolInfo{
 		Name:    "averaging",
-		Summary: "compute the mean of all nodes' values by exchanges in which two nodes take their mean",
+		Summary: "compute the mean of all nodes' values by pairwise averaging",
 		Doc: `
-Every node begins with a value. Each cycle it exchanges values with a random peer, and both go on with
-the mean of the two, so that all values approach the mean of all. No messages are spread. An answer
-that is lost with a link, and the value of a node that fails, are missing from then on, or too much.`[1:],
+Each node starts with a value. In each cycle it exchanges values with a random peer, and both adopt the
+mean of the two, so all values converge to the global mean. No messages are spread. If a reply is lost
+with a link, or a node fails with its value, the result stays too high or too low.`[1:],
 		Source:       "Jelasity, Montresor, Babaoglu, ACM TOCS 2005",
 		RelaysAtOnce: true, // no message is relayed, so none waits
 		Aggregates:   true, ContactsPeers: true,
 		Params: append([]Param{{
 			Name: "pairing", Type: Choice, Choices: []string{"initiate", "random", "matching"},
 			Default: "initiate",
-			Doc: "who exchanges with whom: initiate, every node with a peer of its choice once a cycle; " +
-				"random, as many random pairs; matching, the pairs of two perfect matchings. " +
-				"The last two need somebody who draws the pairs: only the synchronous simulator has one",
-			Source: "Jelasity, Montresor, Babaoglu 2005: the ways that can work without a conductor, " +
-				"and those that its theory compares them with",
+			Doc: "how nodes are paired in a cycle: initiate (each node picks a peer), random (as many " +
+				"random pairs as nodes) or matching (two perfect matchings); random and matching need " +
+				"simulate --synchronous",
+			Source: "Jelasity, Montresor, Babaoglu 2005: initiate needs no coordinator, and the other two " +
+				"are the baselines of the paper's analysis",
 		}}, aggregationParams()...),
 		prefetch: prefetchAveraging,
 		prepare: func(v values) func() protocolState {

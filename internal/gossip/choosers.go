@@ -21,26 +21,26 @@ type chooserRow struct {
 // choosers is the table of ways to choose a peer. The first is the default.
 func choosers() []chooserRow {
 	return []chooserRow{
-		{"uniform", "each peer with the same chance each time", func() chooser { return uniform }},
-		{"roundrobin", "in random order, each peer once before any comes again", func() chooser {
+		{"uniform", "independently at random", func() chooser { return uniform }},
+		{"roundrobin", "in random order, without replacement", func() chooser {
 			return new(roundRobin).choose
 		}},
-		{"weighted", "with a chance in proportion to the weight of the edge in the topology file, " +
-			"1 if it has none", func() chooser { return weighted }},
+		{"weighted", "in proportion to the edge weights of the " +
+			"topology file, 1 by default", func() chooser { return weighted }},
 	}
 }
 
 func peersParam() Param {
 	p := Param{
-		Name: "peers", Type: Choice, Doc: "how a peer is chosen:",
+		Name: "peers", Type: Choice, Doc: "how a node chooses the peer to contact:",
 		Source: "Demers et al. 1987, section 1: uniform choice",
 	}
 	for i, c := range choosers() {
 		p.Choices = append(p.Choices, c.name)
 		if i > 0 {
-			p.Doc += ";"
+			p.Doc += ","
 		}
-		p.Doc += " " + c.name + ", " + c.doc
+		p.Doc += " " + c.name + " (" + c.doc + ")"
 	}
 	p.Default = p.Choices[0]
 	return p

@@ -14,23 +14,24 @@ type cycleConfig struct {
 	timer       Timer         // starts a cycle
 }
 
-// cycleParams declares the parameters of a cycleConfig. The text idle says when the interval grows.
-func cycleParams(prefix, interval, maxInterval, idle, source string) []Param {
+// cycleParams declares the parameters of a cycleConfig. The text activity says what the cycles are for, and
+// idle when the interval grows.
+func cycleParams(prefix, activity, interval, maxInterval, idle, source string) []Param {
 	const shortest, longest = int64(time.Millisecond), int64(time.Hour)
 	return []Param{
 		{
 			Name: prefix + "interval", Type: Duration, Min: shortest, Max: longest, Default: interval,
-			Doc: "time between two cycles of a node", Source: source,
+			Doc: "time between a node's " + activity + " cycles", Source: source,
 		}, {
 			Name: prefix + "max_interval", Type: Duration, Min: shortest, Max: longest,
 			Default: maxInterval, Optional: true,
-			Doc: "the interval doubles up to this while " + idle + ", and returns at once when that " +
-				"ends; 0 keeps it fixed, as papers have it",
-			Source: "lazy gossip; our choice",
+			Doc: "upper limit for the " + activity + " interval, which doubles while " + idle +
+				" and is reset as soon as that changes; 0 keeps it fixed, as in the papers",
+			Source: "our choice, known as lazy gossip",
 		}, {
 			Name: prefix + "jitter", Type: Integer, Unit: "percent", Max: 100, Default: "10",
-			Doc:    "each interval is drawn from this far below to this far above",
-			Source: "our choice: keeps nodes from marching in step",
+			Doc:    "maximum random deviation of each " + activity + " interval in either direction, in percent",
+			Source: "our choice: keeps the nodes' cycles from synchronizing",
 		},
 	}
 }

@@ -7,11 +7,10 @@ type dedup struct{ emptyMethods }
 func dedupProtocol() ProtocolInfo {
 	return ProtocolInfo{
 		Name:    "dedup",
-		Summary: "relay the first arrival to all peers but its sender; count the others",
+		Summary: "relay the first copy to all peers but its sender; suppress duplicates",
 		Doc: `
-On the first arrival of a message a node relays it to all peers but the one that it came from. Later
-arrivals are counted and their paths kept, and nothing is sent. The relay limit of the message plays
-no part.`[1:],
+When a message first arrives, a node relays it to all peers except the sender. Duplicates are counted
+and their paths are recorded, but they are not relayed. The message's relay limit is ignored.`[1:],
 		Source:             "flooding with duplicate suppression; common knowledge",
 		GuaranteesDelivery: true, RelaysAtOnce: true,
 		prepare: func(values) func() protocolState {

@@ -64,7 +64,7 @@
 //   - Add its row to Protocols, in protocols.go. Validation, help, completion and the tests that put every
 //     protocol through chaos follow from the row.
 //   - If it needs packets of its own, add a constant and a row for each to packet.go, and an example to
-//     internal/wire/PROTOCOL.md.
+//     doc/wire-protocol.md.
 //   - Add a scenario to the scripts in transcript_test.go, and write the new golden files:
 //     go test ./internal/gossip ./internal/sim -run 'Scripts|GoldenTraces' -update
 //

@@ -31,11 +31,11 @@ type linkCounts struct {
 func floodProtocol() ProtocolInfo {
 	return ProtocolInfo{
 		Name:    "flood",
-		Summary: "relay every accepted arrival to all peers but its sender, within a relay limit",
+		Summary: "relay every accepted copy to all peers but its sender, up to a relay limit",
 		Doc: `
-Each message carries a relay limit R, chosen with send-message --relays. A node accepts a message at
-most R times from each peer and sends it at most R times to each. On every accepted arrival it relays
-to all peers but the one that it came from, so each node records R x degree paths.`[1:],
+Each message carries a relay limit R, set with send-message --relays. A node accepts a message at most R
+times from each peer and sends it at most R times to each peer. It relays every copy that it accepts to
+all peers except the sender, so each node records R x degree paths.`[1:],
 		Source:             "the Python program gossip-network-example",
 		GuaranteesDelivery: true, RelaysAtOnce: true, UsesRelayLimit: true,
 		prefetch: prefetchFlood,

@@ -11,9 +11,10 @@ func hybridProtocol() ProtocolInfo {
 	const prefix = "backstop_"
 	return ProtocolInfo{
 		Name:    "hybrid",
-		Summary: "rumor mongering for speed, anti-entropy as the backstop",
-		Doc: `Messages spread as in rumor. Every backstop_interval a node reconciles with a random peer as in
-antientropy, and what that brings becomes a rumor again, so that every node gets every message.`,
+		Summary: "rumor mongering for speed, plus anti-entropy to repair what it misses",
+		Doc: `Messages spread as in the protocol rumor. In addition, every backstop_interval a node
+reconciles with a random peer, as in antientropy. A message that it gets this way becomes a hot rumor
+again, so every node receives every message.`,
 		Source:             "Demers et al. 1987, section 1.5",
 		GuaranteesDelivery: true, ContactsPeers: true,
 		Params:   append(rumorParams(), antiEntropyParams(prefix, "500ms")...),

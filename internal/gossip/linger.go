@@ -50,8 +50,9 @@ func lingerParam() Param {
 	return Param{
 		Name: "linger", Type: Duration, Min: int64(time.Millisecond), Max: int64(sessionTimeout),
 		Default: "0", Optional: true,
-		Doc:    "how long the packets of a busy node wait, to leave together; 0 sends each at once",
-		Source: "no paper lets packets wait; the idea is Nagle's, RFC 896",
+		Doc: "time for which a busy node holds packets to send them in one batch; 0 " +
+			"sends each immediately",
+		Source: "the papers do not batch packets; the idea is Nagle's algorithm, RFC 896",
 	}
 }
 

@@ -60,8 +60,8 @@ func Memberships() []MembershipInfo {
 
 func staticMembership() MembershipInfo {
 	return MembershipInfo{
-		Name: Static, Summary: "the peers come from the topology, and stay",
-		Doc:     "A node keeps its neighbors in the graph as its peers. Nobody replaces those that die.",
+		Name: Static, Summary: "fixed peers from the topology, without failure detection",
+		Doc:     "A node's peers are its neighbors in the topology. Dead peers are not replaced.",
 		Source:  "the Python program gossip-network-example",
 		prepare: func(values) (func(Peers) membership, bool) { return nil, true },
 	}
@@ -186,11 +186,12 @@ func choiceParam(name, choices, doc, source string) Param {
 }
 
 func orOff(p Param) Param {
-	p.Optional, p.Doc = true, p.Doc+"; 0 is off"
+	p.Optional, p.Doc = true, p.Doc+"; 0 disables this"
 	return p
 }
 
 func reconnectParam() Param {
-	return orOff(timeParam("reconnect", "5s", "time between two calls to lost members, which heal partitions",
-		"our choice: people watch; serf has 30s"))
+	return orOff(timeParam("reconnect", "5s",
+		"time between attempts to reconnect to lost members, which heals partitions",
+		"our choice: short enough to watch a partition heal; serf uses 30s"))
 }

@@ -54,43 +54,47 @@ type announcement struct {
 const maxAnnounceAge = 10 * time.Second
 
 func plumtreeProtocol() ProtocolInfo {
-	const machine = "our choice: longer than a busy machine holds a process up; ports of the paper's code " +
-		"for fast networks have 80ms, 40ms and 5ms"
+	const machine = "our choice: longer than scheduling delays on a busy machine; ports of the paper's " +
+		"code for fast networks use "
 	milliseconds := func(n int64) int64 { return n * int64(time.Millisecond) }
 	return ProtocolInfo{
 		Name:    "plumtree",
-		Summary: "push along a tree that builds itself, announce on the other links",
+		Summary: "push messages along a self-repairing spanning tree; announce them on other links",
 		Doc: `
-Messages are pushed along the links of a tree and announced on the others. A duplicate prunes a link
-from the tree, but no node's last; a message that is announced but does not come is asked for, which
-grafts the link to the tree again. Once the tree stands, each node gets each message once.`[1:],
+Nodes push messages along the links of a spanning tree (eager push) and only announce them on the other
+links (lazy push). A duplicate prunes its link from the tree, unless that is a node's last tree link. If
+an announced message does not arrive in time, the node requests it, which grafts that link onto the
+tree. Once the tree has formed, each node receives each message once.`[1:],
 		Source:             "Leitão, Pereira, Rodrigues, SRDS 2007",
 		GuaranteesDelivery: true,
 		Params: []Param{{
 			Name: "graft_timeout", Type: Duration, Min: milliseconds(1), Max: milliseconds(60_000),
 			Default: "200ms",
-			Doc: "how long an announced message may take at least before it is asked for; longer while " +
-				"messages are slow",
-			Source: machine,
+			Doc: "minimum time that a node waits for an announced message before requesting it; the wait " +
+				"grows while messages arrive slowly",
+			Source: machine + "80ms",
 		}, {
 			Name: "graft_jitter", Type: Integer, Unit: "percent", Max: 1000, Default: "100",
-			Doc:    "each wait is drawn from graft_timeout to this far above; 0 is as in the paper",
-			Source: "our choice: the first to ask serves its neighbors before they ask",
+			Doc: "maximum random extension of graft_timeout, in percent; the paper uses 0",
+			Source: "our choice: the first node to request a message forwards it before its " +
+				"peers request it too",
 		}, {
 			Name: "graft_retry", Type: Duration, Min: milliseconds(1), Max: milliseconds(60_000),
 			Default: "100ms",
-			Doc:     "how long it may take before the next announcer is asked", Source: machine,
+			Doc: "time that a node waits for a requested message before asking the next " +
+				"peer that announced it", Source: machine + "40ms",
 		}, {
 			Name: "announce_delay", Type: Duration, Min: milliseconds(1), Max: milliseconds(60_000),
 			Default: "5ms", Optional: true,
-			Doc:    "how long announcements wait for others, to leave together; 0 sends each at once",
-			Source: machine,
+			Doc:    "time for which announcements are held to be sent in one batch; 0 sends each immediately",
+			Source: machine + "5ms",
 		}, {
 			Name: "threshold", Type: Integer, Unit: "hops", Min: 1, Max: 1_000_000,
 			Default: "0", Optional: true,
-			Doc: "an announced path that is so much shorter takes the place of the one in the tree; 0 is off",
-			Source: "our choice: with several senders at once, what shortens the way from one lengthens " +
-				"that from another; Leitão et al. 2007, section 4.2, use 7 with one",
+			Doc: "number of hops that an announced path must save to replace the path in the tree; 0 " +
+				"disables this optimization",
+			Source: "our choice: with several origins, shortening the paths from one lengthens those from " +
+				"another; Leitão et al. 2007, section 4.2, use 7 with a single origin",
 		}},
 		prefetch: prefetchPlumtree,
 		prepare: func(v values) func() protocolState {

@@ -19,21 +19,20 @@ type pushSum struct {
 
 func pushSumProtocol() ProtocolInfo {
 	return ProtocolInfo{
-		Name: "pushsum",
-		Summary: "compute the mean or the sum of all nodes' values " +
-			"by passing on half of a sum and of its weight",
+		Name:    "pushsum",
+		Summary: "push-sum: compute the mean or the sum of all nodes' values",
 		Doc: `
-Every node begins with a value, its sum, and a weight. Each cycle it sends half of its sum and half of
-its weight to a random peer, and adds what arrives. The ratio of the two is its estimate, and all
-estimates approach the mean of the values, or their sum if only node 1 has a weight. No messages are
-spread. What is lost with a link or a node that fails is missing from then on.`[1:],
+Each node holds a sum, initially its own value, and a weight. In each cycle it sends half of both to a
+random peer, and it adds whatever it receives. Its estimate is the sum divided by the weight. All
+estimates converge to the mean of the values, or to their sum if only node 1 starts with a weight. No
+messages are spread. Any sum and weight lost with a failed link or node stays missing from the result.`[1:],
 		Source:       "Kempe, Dobra, Gehrke, FOCS 2003, section 2",
 		RelaysAtOnce: true, // no message is relayed, so none waits
 		Aggregates:   true, ContactsPeers: true,
 		Params: append([]Param{{
 			Name: "weight", Type: Choice, Choices: []string{"all", "one"}, Default: "all",
-			Doc: "who begins with a weight of 1: all nodes, and the estimate is the mean; one, node 1, " +
-				"and the estimate is the sum. The others have 0",
+			Doc: "which nodes start with weight 1 instead of 0: all (the estimate is the mean) or one " +
+				"(only node 1; the estimate is the sum)",
 			Source: "Kempe, Dobra, Gehrke 2003, section 2",
 		}}, aggregationParams()...),
 		prefetch: prefetchPushSum,

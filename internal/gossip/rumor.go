@@ -79,10 +79,10 @@ func rumorProtocol() ProtocolInfo {
 		Name:    "rumor",
 		Summary: "rumor mongering: infective nodes contact random peers until they lose interest",
 		Doc: `
-A node that gets a message becomes infective. Each cycle it contacts random peers, to push its hot
-messages, to pull theirs, or both, until it loses interest. While answers are late it sends a message
-ever more rarely. It is probabilistic by nature: a message may die out before it has reached every node,
-and nothing repairs that. See hybrid.`[1:],
+A node that receives a message becomes infective. In each cycle it contacts random peers to push its hot
+rumors, pull theirs, or both, until it loses interest. While replies are overdue, it backs off and sends
+a message less and less often. Delivery is probabilistic: a message may die out before it reaches every
+node, and nothing repairs that. The protocol hybrid adds that repair.`[1:],
 		Source:        "Demers et al. 1987, section 1.4",
 		ContactsPeers: true,
 		Params:        rumorParams(),
@@ -98,30 +98,32 @@ func rumorParams() []Param {
 	params := []Param{
 		{
 			Name: "fanout", Type: Integer, Unit: "peers", Min: 1, Max: 1024, Default: "1",
-			Doc: "how many different peers a node contacts in a cycle", Source: demersTable1,
+			Doc: "number of distinct peers that a node contacts per cycle", Source: demersTable1,
 		}, {
 			Name: "mode", Type: Choice, Choices: []string{"push", "pull", "pushpull"}, Default: "push",
-			Doc: "push: infective nodes send; pull: every node asks; pushpull: both", Source: demersTable1,
+			Doc: "direction of an exchange: push (infective nodes send their rumors), pull (every node " +
+				"asks for rumors) or pushpull (both)", Source: demersTable1,
 		}, {
 			Name: "feedback", Type: Boolean, Default: "true",
-			Doc: "only contacts that the receiver did not need make a node lose interest; false (blind): " +
-				"every contact does",
+			Doc: "if true, only contacts with peers that already had the message make a node lose " +
+				"interest; if false (blind), every contact does",
 			Source: demersTable1,
 		}, {
 			Name: "stop", Type: Choice, Choices: []string{"counter", "coin", "heard", "never"},
 			Default: "counter",
-			Doc: "a node loses interest: counter, after k useless cycles in a row; coin, with " +
-				"probability 1/k after each useless contact; heard, when it has received the message k " +
-				"times, which the last ones never do; never",
+			Doc: "when a node stops spreading a message: counter (after k consecutive cycles without a " +
+				"useful contact), coin (with probability 1/k after each useless contact), heard (after " +
+				"receiving it k times, which the last nodes never do) or never",
 			Source: demersTable1,
 		}, {
 			Name: "k", Type: Integer, Min: 1, Max: 1_000_000, Default: "5",
-			Doc: "the k of stop", Source: demersTable1 + ": at k=5 a thousandth of the sites is missed",
+			Doc: "threshold of the stop rule: k cycles for counter, probability 1/k for " +
+				"coin, k copies for heard", Source: demersTable1 + ", where k=5 misses 0.1% of the nodes",
 		},
 		peersParam(),
 	}
-	const source = "our choice: a thousand times a round trip on one machine"
-	return append(params, cycleParams("", "50ms", "1s", "a node learns nothing new", source)...)
+	const source = "our choice: about 1,000 round trips on one machine"
+	return append(params, cycleParams("", "rumor", "50ms", "1s", "a node learns nothing new", source)...)
 }
 
 func (v values) rumor() *rumorConfig {

@@ -8,9 +8,7 @@ import (
 // sampling is the peer sampling service (Jelasity et al., TOCS 2007, section 2). In each cycle a node swaps
 // half of its view with a partner.
 //
-// Both sides let their view grow older after the merge. If the side that begins did so when it sends, all
-// that it receives would stay one younger than at its partner, and healing would prefer some members to
-// others.
+// Both sides age their views after the merge; see exchange.
 type sampling struct {
 	view
 	partialView
@@ -35,25 +33,33 @@ const (
 func samplingMembership() MembershipInfo {
 	const paper = "Jelasity et al. 2007"
 	return MembershipInfo{
-		Name: "sampling", Summary: "peer sampling: a small view that changes with every exchange",
+		Name: "sampling", Summary: "peer sampling: a small random view that changes with every exchange",
 		Doc: `
-Each node has a view of some members, each with an age. In every cycle it swaps half of the view with one of
-them, so that the view stays a random sample of the network. There are no standing links: the protocol must
-be one that contacts its peers, and is hybrid unless you name another.`[1:],
+Each node has a partial view of the network, in which every member has an age. In each cycle it
+exchanges half of its view with one of these members, so the view remains a random sample of the
+network. There are no persistent links, so the protocol must be one that contacts its peers in cycles.
+The default protocol is hybrid.`[1:],
 		Source: "Jelasity, Voulgaris, Guerraoui, Kermarrec, van Steen, TOCS 2007",
 		Params: []Param{
-			countParam("size", "30", 4, maxViewSize, "members in a view, c in the paper", paper),
+			countParam("size", "30", 4, maxViewSize, "number of members in a view (c in the paper)", paper),
 			countParam("heal", "0", 0, maxViewSize/2,
-				"H: a view that is too large first drops up to so many of its oldest", paper+": the swapper"),
+				"maximum number of oldest members dropped when a view overflows after an "+
+					"exchange (H in the paper)", paper+", the swapper policy"),
 			countParam("swap", "15", 0, maxViewSize/2,
-				"S: then up to so many of those just sent, and then random ones", paper+": the swapper"),
-			choiceParam("select", "rand head tail", "the partner: any, the youngest, or the oldest", paper),
-			choiceParam("mode", "pushpull push pull", "the node that begins gives and takes, only gives, or "+
-				"only takes; with pull nobody learns of a new node", paper),
-			timeParam("interval", "1s", "time between two cycles of a node", "our choice"),
-			countParam("fanout", "1", 1, maxViewSize, "partners in a cycle", paper),
-			orOff(timeParam("timeout", "2s", "a partner that does not answer for so long leaves the view",
-				"our choice: without it select=tail calls the dead for ever; the paper has 0")),
+				"maximum number of members just sent that are dropped when a view still overflows after "+
+					"healing; any further excess is dropped at "+
+					"random (S in the paper)", paper+", the swapper policy"),
+			choiceParam("select", "rand head tail", "which member of the view becomes the exchange "+
+				"partner: rand (a random one), head (the youngest) or tail (the oldest)", paper),
+			choiceParam("mode", "pushpull push pull", "direction of a view exchange: pushpull (both ways), "+
+				"push (the initiator only sends) or pull (it only receives, so no node "+
+				"learns of new nodes)", paper),
+			timeParam("interval", "1s", "time between a node's view exchanges", "our choice"),
+			countParam("fanout", "1", 1, maxViewSize, "number of exchange partners per cycle", paper),
+			orOff(timeParam("timeout", "2s",
+				"time after which a partner that has not replied is removed from the view",
+				"our choice: without a timeout, select=tail keeps contacting dead "+
+					"members; the paper uses 0")),
 			reconnectParam(), quickStartParam(),
 		},
 		prepare: func(v values) (func(Peers) membership, bool) {
@@ -186,6 +192,12 @@ func (s *sampling) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacke
 	}
 }
 
+// exchange handles a request or its reply.
+//
+// Both sides must age their views after the merge. If the initiator aged its view when it sends, the members
+// that it receives would stay one cycle younger than the same members at its partner. Healing keeps the
+// youngest, so it would favor members that are contacted often, and these would be contacted even more often.
+// That skews the distribution of in-degrees.
 func (s *sampling) exchange(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
 	if kind == Shuffle && s.cfg.pull {
 		n.sendMembers(Shuffled, from, MemberPacket{List: s.offer(n), Datagram: true})

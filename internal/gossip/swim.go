@@ -65,45 +65,62 @@ const (
 func (s *swim) udpPasses() bool { return s.tcpAcks < minTCPAcks }
 
 func swimMembership() MembershipInfo {
-	const lan, lifeguard = "memberlist, for a LAN", "Dadgar et al. 2018"
 	return MembershipInfo{
-		Name: "swim", Summary: "every node knows all members, and probes find the dead",
+		Name: "swim", Summary: "SWIM: every node knows all members and detects failures by probing",
 		Doc: `
-In each period a node probes one member by UDP. Without an answer it lets others try, and then suspects the
-member. One that does not refute that in time is dead. News travels on the probes. The nodes that start a
-network know each other, whatever the topology is. The peers are the neighbors on hash rings over the living
+In each protocol period a node probes one member over UDP. If there is no reply, it asks other members
+to probe indirectly, and then suspects the member. A suspect that does not refute the suspicion in time
+is declared dead. Membership updates are piggybacked on the probes. The initial nodes of a network all
+know each other, regardless of the topology. A node's peers are its neighbors on hash rings of the live
 members.`[1:],
 		Source:   "Das, Gupta, Motivala, DSN 2002 (SWIM); Dadgar, Phillips, Currey, DSN 2018 (Lifeguard)",
 		FullView: true,
-		Params: []Param{
-			timeParam("interval", "1s", "the period: time between two probes of a node", lan),
-			timeParam("timeout", "500ms", "wait for an answer before others try; half a period at most", lan),
-			countParam("indirect", "3", 0, 64, "k: members that are asked to try", lan),
-			switchParam("tcp", "try on a link, too, and send news that way while UDP does not pass", lan),
-			countParam("suspicion", "4", 1, 1000,
-				"a suspicion lasts at least so many periods, times log10 of the members from 10 on", lan),
-			switchParam("health", "Lifeguard: a node that misses answers or is suspected probes more slowly",
-				lifeguard),
-			switchParam("confirm", "Lifeguard: a suspicion lasts longer until others confirm it", lifeguard),
-			countParam("suspicion_max", "6", 1, 100, "so many times longer it lasts unconfirmed", lan),
-			countParam("confirmations", "2", 1, 16, "K: so many bring it down to the least", lan),
-			switchParam("buddy", "Lifeguard: a probe tells a suspect of the suspicion", lifeguard),
-			switchParam("verify", "ask a member itself before believing that it is gone, or that it exists",
-				"our choice: else one lie buries it; the papers have false"),
-			countParam("retransmit", "4", 1, 100, "news is sent so often, times log10 of the members", lan),
-			countParam("fanout", "3", 0, 64, "members that get news between probes; 0 is as in SWIM", lan),
-			timeParam("gossip_interval", "200ms", "how often they get it, while there is some", lan),
-			orOff(timeParam("sync", "30s",
-				"time between two comparisons of whole lists, once more for each doubling of 32 members",
-				lan)),
-			reconnectParam(),
-			countParam("rings", "2", 0, 16, "each ring gives two peers; with 0 all members are peers, "+
-				"without standing links", "our choice: like a random graph of degree 4"),
-		},
+		Params:   swimParams(),
 		prepare: func(v values) (func(Peers) membership, bool) {
 			cfg := v.swim()
 			return func(contacts Peers) membership { return newSwim(cfg, contacts) }, cfg.rings > 0
 		},
+	}
+}
+
+func swimParams() []Param {
+	const lan, lifeguard = "memberlist's LAN configuration", "Dadgar et al. 2018"
+	return []Param{
+		timeParam("interval", "1s", "protocol period: time between a node's probes", lan),
+		timeParam("timeout", "500ms", "time that a node waits for the reply to a probe before it probes "+
+			"indirectly; capped at half of swim_interval", lan),
+		countParam("indirect", "3", 0, 64,
+			"number of members asked to probe indirectly (k in the SWIM paper)", lan),
+		switchParam("tcp",
+			"retry an unanswered probe over TCP, and send updates over TCP while UDP is blocked", lan),
+		countParam("suspicion", "4", 1, 1000,
+			"minimum suspicion timeout in protocol periods; multiplied by log10(n) for n > 10 members", lan),
+		switchParam("health",
+			"Lifeguard's local health: a node that misses replies or is suspected probes more slowly",
+			lifeguard),
+		switchParam("confirm", "Lifeguard's dynamic suspicion timeout: it starts at its maximum and "+
+			"shrinks as other members confirm the suspicion", lifeguard),
+		countParam("suspicion_max", "6", 1, 100, "maximum suspicion timeout, as a multiple of the minimum; "+
+			"applies while a suspicion is unconfirmed", lan),
+		countParam("confirmations", "2", 1, 16, "number of independent confirmations that reduce the "+
+			"suspicion timeout to its minimum (K in the Lifeguard paper)", lan),
+		switchParam("buddy", "Lifeguard's buddy system: a probe tells a suspected member of the suspicion",
+			lifeguard),
+		switchParam("verify",
+			"ask a member directly before accepting a report that it has joined, left or died",
+			"our choice: otherwise one false report gets a live member declared dead; the papers use false"),
+		countParam("retransmit", "4", 1, 100, "retransmission multiplier: with n members, a node sends "+
+			"each update swim_retransmit x ceil(log10(n+1)) times", lan),
+		countParam("fanout", "3", 0, 64, "number of members that a node gossips updates to between probes; "+
+			"0 only piggybacks updates on probes, as in the SWIM paper", lan),
+		timeParam("gossip_interval", "200ms",
+			"time between rounds of gossip while a node has updates to send", lan),
+		orOff(timeParam("sync", "30s", "time between full comparisons of member lists; "+
+			"twice as long from 32 other members, three times from 64, and so on", lan)),
+		reconnectParam(),
+		countParam("rings", "2", 0, 16, "number of hash rings, each of which gives a node two peers; "+
+			"0 makes all members peers, without persistent links",
+			"our choice: resembles a random graph of degree 4"),
 	}
 }
 

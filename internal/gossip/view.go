@@ -109,8 +109,9 @@ const (
 
 func quickStartParam() Param {
 	return countParam("quick_start", "20", 0, 1000,
-		"a new node makes so many cycles as quickly as answers come, to know more than its contacts",
-		"our choice: enough to mix the views of a line; the papers have 0")
+		"number of initial cycles that a new node runs as fast as replies arrive, to learn of more "+
+			"members than its seed nodes",
+		"our choice: enough to mix the views of a line topology; the papers use 0")
 }
 
 // maxLost bounds the lost members that a node remembers. One that answers is enough to heal a partition.
