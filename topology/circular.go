@@ -16,7 +16,7 @@ func circularKind() Kind {
 		aliases: []string{"ring", "cycle", "circle"},
 		check: func(s Spec) *ParamError {
 			if s.N < 3 {
-				return refuse(nodesParam, "a ring must have at least 3", set(nodesParam, 3))
+				return refuse(nodesParam, "a ring needs at least 3 nodes", set(nodesParam, 3))
 			}
 			return nil
 		},

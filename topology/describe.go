@@ -88,7 +88,7 @@ func (d *Description) describeComplete() {
 	}
 	one := Figure{Value: 1, Exact: true}
 	gap, connectivity := Figure{Value: n / (n - 1), Exact: true}, Figure{Value: n - 1, Exact: true,
-		How: "no removal splits a complete graph: by convention"}
+		How: "by convention: removing nodes never disconnects a complete graph"}
 	switch d.Nodes {
 	case 0:
 		triangles.How = "there are no nodes"

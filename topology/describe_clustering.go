@@ -107,7 +107,7 @@ func sampledClustering(g *Graph) (local, global Figure) {
 			joinedByPairs++
 		}
 	}
-	how := fmt.Sprintf("share of %d sampled pairs of neighbors", wedgeSamples)
+	how := fmt.Sprintf("estimated from %d sampled pairs of neighbors", wedgeSamples)
 	return Figure{Value: float64(joined) / wedgeSamples, How: how},
 		Figure{Value: float64(joinedByPairs) / wedgeSamples, How: how}
 }

@@ -68,7 +68,7 @@ func (c *fanCount) run() Figure {
 		return Figure{Value: float64(c.k), Exact: true}
 	}
 	return Figure{Value: float64(c.k), How: fmt.Sprintf(
-		"at most; at least 2, and no smaller cut was found from %d of %d nodes", done, n)}
+		"at most this value, and at least 2: checking %d of %d nodes found no smaller cut", done, n)}
 }
 
 // batches makes the checks 0 to count-1 and lowers k to the smallest result. It returns how many checks it

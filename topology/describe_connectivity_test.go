@@ -72,5 +72,5 @@ func TestConnectivityWithoutPatience(t *testing.T) {
 	e.stepFactor = 0
 	got := connectivity(shape(t, 1<<9, hypercube(9, 1)...), 1, e)
 	assert.Equal(t, Figure{Value: 9,
-		How: "at most; at least 2, and no smaller cut was found from 9 of 512 nodes"}, got)
+		How: "at most this value, and at least 2: checking 9 of 512 nodes found no smaller cut"}, got)
 }

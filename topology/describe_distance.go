@@ -50,7 +50,8 @@ func boundDiameter(g *Graph, first searchResult, components int, e effort) Figur
 	second := searchAll(g, far, e)
 	searches := len(first.ends) + len(second.ends)
 	low := max(first.ends[0].depth, second.ends[0].depth)
-	d := Figure{Value: float64(low), How: fmt.Sprintf("at least: the longest of %d searches", searches)}
+	d := Figure{Value: float64(low), How: fmt.Sprintf(
+		"at least this value, the longest distance in %d breadth-first searches", searches)}
 	if components > 1 {
 		return d
 	}

@@ -29,7 +29,7 @@ func spectralGap(g *Graph, components int, e effort) Figure {
 			return Figure{Value: gap, Exact: true}
 		case steps > 8*n+100, steps > 1e6, !e.affords(steps*stepCost*5/4, 3):
 			return Figure{Value: gap, How: fmt.Sprintf(
-				"at most: Lanczos's method has not converged after %.0f steps (residual %.1g)",
+				"at most this value: the Lanczos method did not converge in %.0f steps, residual %.1g",
 				steps, residual)}
 		}
 	}

@@ -38,8 +38,8 @@ func erdosKind() Kind {
 				return nil
 			}
 			return refuse("edge_probability", fmt.Sprintf(
-				"must be at least ln n / n = %s: "+
-					"below this threshold a graph of %d nodes is seldom connected",
+				"must be at least ln n / n = %s: below this threshold a graph of %d "+
+					"nodes is rarely connected",
 				numberText(least), s.N), set("edge_probability", least),
 				set("edge_probability", round4(2*threshold(s.N))))
 		},
@@ -49,7 +49,8 @@ func erdosKind() Kind {
 		},
 		whyDisconnected: func(s Spec, attempts int) *ParamError {
 			return refuse("edge_probability", fmt.Sprintf(
-				"none of %d attempts was connected, which is bad luck near the threshold, ln n / n = %s",
+				"none of %d attempts gave a connected graph, which can happen near the "+
+					"threshold ln n / n = %s",
 				attempts, numberText(round4(threshold(s.N)))),
 				set("edge_probability", round4(2*threshold(s.N))))
 		},

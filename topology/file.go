@@ -34,8 +34,8 @@ func fileKind() Kind {
 				g, err = renumber(g, s.Path)
 			}
 			if err != nil {
-				return nil, &hintedError{err, "name a file with a line for each edge, like 1 2, " +
-					"or node-link JSON, as gossip plot network.json exports it"}
+				return nil, &hintedError{err, "use a file with one edge per line, such as \"1 2\", or " +
+					"node-link JSON as exported by gossip plot network.json"}
 			}
 			return g, nil
 		},
@@ -45,11 +45,12 @@ func fileKind() Kind {
 // renumber checks the graph that was read from path, and gives its nodes the ids 1 to n.
 func renumber(g *Graph, path string) (*Graph, error) {
 	if g.n < 1 || g.n > MaxNodes {
-		return nil, fmt.Errorf("%s has %s: the number must be from 1 to %d", path, nodesText(g.n), MaxNodes)
+		return nil, fmt.Errorf(
+			"%s has %s: the number of nodes must be from 1 to %d", path, nodesText(g.n), MaxNodes)
 	}
 	if parts := Components(g); len(parts) > 1 {
-		return nil, fmt.Errorf("%s is not connected: it falls into %d components, "+
-			"those of the nodes %s; join them by edges", path, len(parts), exampleNodes(parts))
+		return nil, fmt.Errorf("%s is not connected: it has %d components, which contain the nodes %s; "+
+			"add edges between them", path, len(parts), exampleNodes(parts))
 	}
 	renumbered := *g
 	renumbered.ids, renumbered.fileIDs = nil, g.ids
@@ -92,12 +93,12 @@ func readFile(path string) (*Graph, error) {
 // only serves to refuse formats that are not read.
 func readGraph(r *bufio.Reader, ending string) (*Graph, error) {
 	if slices.Contains([]string{".dot", ".gv", ".gexf", ".graphml"}, ending) {
-		return nil, fmt.Errorf("%s files are not read", ending)
+		return nil, fmt.Errorf("reading %s files is not supported", ending)
 	}
 	const byteOrderMark = "\ufeff"
 	start, err := r.Peek(512) // other errors come back when the graph is read
 	if errors.Is(err, io.EOF) && len(start) == 0 {
-		return nil, errors.New("there is nothing in it")
+		return nil, errors.New("the file is empty")
 	}
 	if strings.HasPrefix(string(start), byteOrderMark) {
 		if _, err := r.Discard(len(byteOrderMark)); err != nil {
@@ -113,12 +114,12 @@ func readGraph(r *bufio.Reader, ending string) (*Graph, error) {
 // assemble returns the graph with these nodes and edges, given in any order. It fails if one is repeated.
 func assemble(ids []int, edges []edge) (*Graph, error) {
 	if len(ids) == 0 {
-		return nil, errors.New("there are no nodes in it")
+		return nil, errors.New("the file has no nodes")
 	}
 	slices.Sort(ids)
 	for i := 1; i < len(ids); i++ {
 		if ids[i] == ids[i-1] {
-			return nil, fmt.Errorf("node %d stands twice", ids[i])
+			return nil, fmt.Errorf("node %d appears twice", ids[i])
 		}
 	}
 	slices.SortFunc(edges, compareEdges)
@@ -151,7 +152,7 @@ func parseEdge(from, to, weight string) (edge, error) {
 		return edge{}, err
 	}
 	if a == b {
-		return edge{}, fmt.Errorf("the edge %d-%d joins a node to itself: such loops are not taken", a, b)
+		return edge{}, fmt.Errorf("edge %d-%d is a self-loop, which is not allowed", a, b)
 	}
 	w, err := parseWeight(weight)
 	return edge{min(a, b), max(a, b), w}, err
@@ -165,13 +166,13 @@ func parseID(text string) (int32, error) {
 	case text == "":
 		return 0, errors.New("a node id is missing")
 	case err == nil && id == 0:
-		return 0, errors.New("0 is not a node id: ids begin with 1; add 1 to all of them")
+		return 0, errors.New("0 is not a node id: ids start at 1, so add 1 to every id")
 	case err == nil && id < 0:
-		return 0, fmt.Errorf("%d is not a node id: ids are whole numbers from 1", id)
+		return 0, fmt.Errorf("%d is not a node id: ids are positive integers", id)
 	case err == nil, errors.Is(err, strconv.ErrRange):
-		return 0, fmt.Errorf("%s is too large for a node id: the largest is %d", truncated(text), maxID)
+		return 0, fmt.Errorf("%s is too large for a node id: the maximum is %d", truncated(text), maxID)
 	}
-	return 0, fmt.Errorf("%q is not a node id: ids are whole numbers from 1, such as 3 or \"3\"; "+
+	return 0, fmt.Errorf("%q is not a node id: ids are positive integers, such as 3 or \"3\"; "+
 		"number the nodes first", truncated(text))
 }
 

@@ -37,10 +37,10 @@ func TestFileRefuses(t *testing.T) {
 	}
 	for name, test := range map[string]struct{ text, err string }{
 		"two components": {"1 2\n7 8\n",
-			"is not connected: it falls into 2 components, those of the nodes 1 and 7"},
-		"three components": {"1 2\n7 8\n8 9\n4 5\n", "3 components, those of the nodes 1, 4 and 7"},
+			"is not connected: it has 2 components, which contain the nodes 1 and 7"},
+		"three components": {"1 2\n7 8\n8 9\n4 5\n", "3 components, which contain the nodes 1, 4 and 7"},
 		"twelve components": {pieces.String(),
-			"12 components, those of the nodes 1, 11, 21, 31, 41, 51, 61, 71, 81, 91, ...; "},
+			"12 components, which contain the nodes 1, 11, 21, 31, 41, 51, 61, 71, 81, 91, ...; "},
 		"a loop":   {"1 1\n", ""},
 		"nonsense": {"one two\n", ""},
 	} {
@@ -56,7 +56,7 @@ func TestFileRefuses(t *testing.T) {
 	_, err := Generate(Spec{Kind: File, Path: filepath.Join(t.TempDir(), "missing")})
 	assert.ErrorIs(t, err, os.ErrNotExist)
 	_, err = renumber(&Graph{first: []int{0}}, "empty.edges")
-	assert.EqualError(t, err, "empty.edges has 0 nodes: the number must be from 1 to 10000000")
+	assert.EqualError(t, err, "empty.edges has 0 nodes: the number of nodes must be from 1 to 10000000")
 }
 
 // Reading a written file returns the same graph.

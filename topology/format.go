@@ -45,7 +45,7 @@ func FormatFromPath(path string) (Format, error) {
 	case ".gexf":
 		return GEXF, nil
 	default:
-		return "", fmt.Errorf("the ending %q names no graph format: use .txt, .json, .dot or .gexf", ending)
+		return "", fmt.Errorf("unknown graph file extension %q: use .txt, .json, .dot or .gexf", ending)
 	}
 }
 

@@ -45,11 +45,11 @@ func readEdgeList(r io.Reader) (*Graph, error) {
 			ids = append(ids, int(e.a), int(e.b))
 			edges = append(edges, e)
 		default:
-			return nil, fmt.Errorf("line %d: there are more than two ids and a weight: "+
-				"write one edge on each line", number)
+			return nil, fmt.Errorf("line %d: too many fields: write one edge per line, as two ids "+
+				"and an optional weight", number)
 		}
 		if len(edges) > MaxEdges {
-			return nil, fmt.Errorf("it has more than %d edges, which is the limit", MaxEdges)
+			return nil, fmt.Errorf("the file exceeds the limit of %d edges", MaxEdges)
 		}
 	}
 	if errors.Is(lines.Err(), bufio.ErrTooLong) {
@@ -65,8 +65,8 @@ func readEdgeList(r io.Reader) (*Graph, error) {
 	for i := 1; i < len(edges); i++ {
 		last, e := edges[i-1], edges[i]
 		if last.a == e.a && last.b == e.b {
-			return nil, fmt.Errorf("the edge %d-%d stands twice, with the weights %s and %s: "+
-				"give it the same one both times (a missing one is 1)",
+			return nil, fmt.Errorf("edge %d-%d appears twice, with the weights %s and %s: use the same "+
+				"weight both times (the default is 1)",
 				e.a, e.b, weightText(last.weight), weightText(e.weight))
 		}
 	}

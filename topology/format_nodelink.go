@@ -46,17 +46,17 @@ func readNodeLink(r io.Reader) (*Graph, error) {
 	}
 	switch {
 	case limited.N == 0:
-		return nil, fmt.Errorf("it is longer than %d MiB, the limit for JSON: write it as an edge list",
+		return nil, fmt.Errorf("the file exceeds the limit of %d MiB for JSON: use an edge list instead",
 			jsonLimit>>20)
 	case err != nil:
-		return nil, fmt.Errorf("it is not node-link JSON, like %s: %w",
+		return nil, fmt.Errorf("expected node-link JSON such as %s: %w",
 			`{"nodes": [{"id": 1}, {"id": 2}], "links": [{"source": 1, "target": 2}]}`, err)
 	case decoder.More():
-		return nil, errors.New("more follows after the graph")
+		return nil, errors.New("unexpected data after the graph")
 	case file.Directed:
-		return nil, errors.New("the graph is directed: only undirected graphs are taken")
+		return nil, errors.New("the graph is directed: only undirected graphs are supported")
 	case file.Multigraph:
-		return nil, errors.New("the graph is a multigraph: only simple graphs are taken")
+		return nil, errors.New("the graph is a multigraph: only simple graphs are supported")
 	}
 	var nodes []int
 	for i, node := range file.Nodes {

@@ -26,7 +26,7 @@ func TestFormatFromPath(t *testing.T) {
 		assert.Equal(t, want, got, path)
 	}
 	_, err := FormatFromPath("net.xlsx")
-	assert.EqualError(t, err, `the ending ".xlsx" names no graph format: use .txt, .json, .dot or .gexf`)
+	assert.EqualError(t, err, `unknown graph file extension ".xlsx": use .txt, .json, .dot or .gexf`)
 }
 
 // Reading a written graph returns the same graph.
@@ -149,13 +149,14 @@ func TestReadFile(t *testing.T) {
 	assert.ErrorContains(t, err, "is a directory")
 	for _, ending := range []string{".dot", ".gexf", ".graphml"} {
 		_, err = readFile(write("x"+ending, "1 2"))
-		assert.EqualError(t, err, "read graph: "+dir+"/x"+ending+": "+ending+" files are not read")
+		assert.EqualError(t, err,
+			"read graph: "+dir+"/x"+ending+": reading "+ending+" files is not supported")
 	}
 	_, err = readFile(write("empty", ""))
-	assert.EqualError(t, err, "read graph: "+dir+"/empty: there is nothing in it")
+	assert.EqualError(t, err, "read graph: "+dir+"/empty: the file is empty")
 	_, err = readFile(write("empty.json", ""))
-	assert.EqualError(t, err, "read graph: "+dir+"/empty.json: there is nothing in it")
+	assert.EqualError(t, err, "read graph: "+dir+"/empty.json: the file is empty")
 	_, err = readFile(write("bad.txt", "1 2\n1 1\n"))
 	assert.EqualError(t, err,
-		"read graph: "+dir+"/bad.txt: line 2: the edge 1-1 joins a node to itself: such loops are not taken")
+		"read graph: "+dir+"/bad.txt: line 2: edge 1-1 is a self-loop, which is not allowed")
 }

@@ -45,7 +45,7 @@ func NewGraph(n int, edges [][2]int32) (*Graph, error) {
 func NewGraphWithIDs(ids []int, edges [][2]int32) (*Graph, error) {
 	for i, id := range ids {
 		if id < 1 || i > 0 && id <= ids[i-1] {
-			return nil, fmt.Errorf("node ids must be positive and ascending, and id %d is not", id)
+			return nil, fmt.Errorf("node ids must be positive and ascending, but id %d is not", id)
 		}
 	}
 	return build(len(ids), slices.Clone(ids), edges)
@@ -81,7 +81,7 @@ func build(n int, ids []int, edges [][2]int32) (*Graph, error) {
 		row := g.row(i)
 		for j := 1; j < len(row); j++ {
 			if row[j] == row[j-1] {
-				return nil, fmt.Errorf("edge %d-%d stands twice", g.ID(i), g.ID(int(row[j])))
+				return nil, fmt.Errorf("edge %d-%d appears twice", g.ID(i), g.ID(int(row[j])))
 			}
 		}
 	}

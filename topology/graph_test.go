@@ -44,7 +44,7 @@ func TestNewGraphRefuses(t *testing.T) {
 		"node 0":         {3, [][2]int32{{0, 1}}, "edge 0-1 names a node that does not exist"},
 		"node n+1":       {3, [][2]int32{{1, 4}}, "edge 1-4 names a node that does not exist"},
 		"loop":           {3, [][2]int32{{2, 2}}, "edge 2-2 joins a node to itself"},
-		"double":         {3, [][2]int32{{1, 2}, {2, 1}}, "edge 1-2 stands twice"},
+		"double":         {3, [][2]int32{{1, 2}, {2, 1}}, "edge 1-2 appears twice"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {

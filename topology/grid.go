@@ -103,7 +103,8 @@ func checkPower(dims, least int) func(Spec) *ParamError {
 		if side >= least && power(side, dims) == s.N {
 			return nil
 		}
-		bound := fmt.Sprintf("the number must be a %s", map[int]string{2: "square", 3: "cube"}[dims])
+		bound := fmt.Sprintf(
+			"the number of nodes must be a perfect %s", map[int]string{2: "square", 3: "cube"}[dims])
 		if least > 1 {
 			bound += fmt.Sprintf(" of at least %d", power(least, dims))
 		}

@@ -52,7 +52,7 @@ func (p Param) Parse(text string) (float64, error) {
 	}
 	v, err := strconv.ParseFloat(text, 64)
 	if err != nil {
-		return 0, fmt.Errorf("%s must be %s, and %q is not", withSpaces(p.Name), what, text)
+		return 0, fmt.Errorf("%s must be %s, not %q", withSpaces(p.Name), what, text)
 	}
 	return v, nil
 }
@@ -186,11 +186,11 @@ func (s *Spec) SetArgument(kind Kind, args []string) error {
 	i := slices.IndexFunc(kind.Params, Param.Positional)
 	if i < 0 {
 		return refuseArgument(kind.argumentHint(),
-			"topology %s takes no argument, and %q is one", kind.Name, args[1])
+			"topology %s takes no argument, but got %q", kind.Name, args[1])
 	}
 	if len(args) > 2 {
 		return refuseArgument("write "+kind.Synopsis(),
-			"topology %s takes one argument, and %q is one too many", kind.Name, args[2])
+			"topology %s takes one argument, but also got %q", kind.Name, args[2])
 	}
 	param := kind.Params[i]
 	if param.Type == Path {
@@ -210,10 +210,10 @@ func (s *Spec) SetArgument(kind Kind, args []string) error {
 func (k Kind) argumentHint() string {
 	for _, param := range k.Params {
 		if !param.Positional() {
-			return fmt.Sprintf("the %s is given by --%s", withSpaces(param.Name), param.Flag)
+			return fmt.Sprintf("set the %s with --%s", withSpaces(param.Name), param.Flag)
 		}
 	}
-	return "leave it out; the number of nodes, where a command lets you choose it, is given by -n"
+	return "omit the argument; set the number of nodes with -n, if the command has that flag"
 }
 
 // CheckFlag returns an error if the kind lacks the named parameter, which the flag sets.
@@ -230,6 +230,7 @@ func (k Kind) CheckFlag(name, flag string) error {
 			others = append(others, other.Name)
 		}
 	}
-	return refuseArgument(fmt.Sprintf("leave --%s out, or choose %s", flag, strings.Join(others, " or ")),
+	return refuseArgument(fmt.Sprintf(
+		"omit --%s, or choose the topology %s", flag, strings.Join(others, " or ")),
 		"topology %s has no %s", k.Name, withSpaces(name))
 }

@@ -98,11 +98,11 @@ func TestParamParse(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, 3.0, v)
 	_, err = degree.Parse("three")
-	assert.EqualError(t, err, `degree must be a whole number, and "three" is not`)
+	assert.EqualError(t, err, `degree must be a whole number, not "three"`)
 	probability := Param{Name: "edge_probability", Type: Float}
 	v, err = probability.Parse("NaN")
 	require.NoError(t, err, "bounds are for Resolved to judge")
 	assert.True(t, math.IsNaN(v))
 	_, err = probability.Parse("")
-	assert.EqualError(t, err, `edge probability must be a number, and "" is not`)
+	assert.EqualError(t, err, `edge probability must be a number, not ""`)
 }

@@ -36,7 +36,7 @@ func (e *ParamError) Error() string { return fmt.Sprintf("%s: %s: %s", e.Kind, e
 // Hint names the nearest values that work, below and above. The spec is valid after one of these changes.
 func (e *ParamError) Hint() string {
 	if len(e.Works) == 0 {
-		return "name a file with the edges of a graph"
+		return "give the path of a file with the edges of a graph"
 	}
 	var alone, together []string  // parameters that can be changed alone; all other changes, as text
 	values := map[string]string{} // of the parameters in alone

@@ -32,7 +32,7 @@ func TestPickPeers(t *testing.T) {
 	assert.Equal(t, []int{1, 3, 4, 8, 9}, all)
 
 	_, err = PickPeers(g, 6, rng)
-	assert.EqualError(t, err, "a new node cannot have 6 peers in a network of 5: the most is 5")
+	assert.EqualError(t, err, "a new node cannot have 6 peers in a network of 5: the maximum is 5")
 	_, err = PickPeers(g, 0, rng)
-	assert.EqualError(t, err, "a new node with 0 peers would be on its own: the least is 1")
+	assert.EqualError(t, err, "a new node with 0 peers would be isolated: the minimum is 1")
 }

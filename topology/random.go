@@ -42,7 +42,7 @@ func randomKind() Kind {
 		edges:    func(s Spec) float64 { return float64(s.N) * s.float("degree") / 2 },
 		generate: generateRandom,
 		whyDisconnected: func(s Spec, attempts int) *ParamError {
-			return refuse("degree", fmt.Sprintf("none of %d attempts was connected", attempts),
+			return refuse("degree", fmt.Sprintf("none of %d attempts gave a connected graph", attempts),
 				set("degree", min(s.float("degree")+2, float64(s.N-1))))
 		},
 	}
@@ -57,10 +57,10 @@ func checkRandom(s Spec) *ParamError {
 		return refuse("degree", fmt.Sprintf("must be below the number of nodes, %d", n),
 			degree(n-1), nodes(d+1))
 	case d == 0 && n > 1:
-		return refuse("degree", "without neighbors a network has 1 node", degree(2), degree(1), nodes(1))
+		return refuse("degree", "works only for a network of 1 node", degree(2), degree(1), nodes(1))
 	case d == 1 && n > 2:
-		return refuse("degree", "with one neighbor each, the nodes fall into separate pairs; "+
-			"that works with 2 nodes only", degree(2), nodes(2))
+		return refuse("degree",
+			"works only for 2 nodes; more would form disconnected pairs", degree(2), nodes(2))
 	case n*d%2 == 1:
 		return refuse("degree", fmt.Sprintf(
 			"nodes times degree must be even, because an edge has two ends, and %d x %d = %d is odd",

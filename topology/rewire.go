@@ -105,10 +105,10 @@ func (p *Plan) add(a, b int) { p.Add = append(p.Add, [2]int{min(a, b), max(a, b)
 // The degree must be from 1 to the number of nodes.
 func PickPeers(g *Graph, degree int, rng *rand.Rand) ([]int, error) {
 	if degree < 1 {
-		return nil, fmt.Errorf("a new node with %d peers would be on its own: the least is 1", degree)
+		return nil, fmt.Errorf("a new node with %d peers would be isolated: the minimum is 1", degree)
 	}
 	if degree > g.Len() {
-		return nil, fmt.Errorf("a new node cannot have %d peers in a network of %d: the most is %d",
+		return nil, fmt.Errorf("a new node cannot have %d peers in a network of %d: the maximum is %d",
 			degree, g.Len(), g.Len())
 	}
 	order := rng.Perm(g.Len())

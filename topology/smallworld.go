@@ -34,7 +34,7 @@ func smallWorldKind() Kind {
 		edges:    func(s Spec) float64 { return float64(s.N) * s.float("k") / 2 },
 		generate: generateSmallWorld,
 		whyDisconnected: func(s Spec, attempts int) *ParamError {
-			return refuse("k", fmt.Sprintf("none of %d attempts was connected", attempts),
+			return refuse("k", fmt.Sprintf("none of %d attempts gave a connected graph", attempts),
 				set("k", s.float("k")+2), set("rewire_probability", 0))
 		},
 	}
@@ -44,7 +44,7 @@ func checkSmallWorld(s Spec) *ParamError {
 	n, k := s.N, s.int("k")
 	switch {
 	case k%2 == 1:
-		return refuse("k", "must be even, one half for each side of the ring",
+		return refuse("k", "must be even, because a node has k/2 neighbors on each side",
 			set("k", float64(k-1)), set("k", float64(k+1)))
 	case k >= n:
 		return refuse("k", fmt.Sprintf("must be below the number of nodes, %d", n),

@@ -149,12 +149,12 @@ func (s Spec) checkValues(kind Kind) (Spec, *ParamError) {
 	}
 	if kind.Name == File {
 		if s.Path == "" {
-			return r, refuse("path", "a file must be named")
+			return r, refuse("path", "a file is required")
 		}
 		return r, nil
 	}
 	if s.N < 1 || s.N > MaxNodes {
-		return r, refuse(nodesParam, fmt.Sprintf("the number must be from 1 to %d", MaxNodes),
+		return r, refuse(nodesParam, fmt.Sprintf("the number of nodes must be from 1 to %d", MaxNodes),
 			set(nodesParam, float64(min(max(s.N, 1), MaxNodes))))
 	}
 	for _, p := range kind.Params {
@@ -199,7 +199,7 @@ func (s Spec) checkEdgeCount(kind Kind) *ParamError {
 	for _, param := range append([]string{nodesParam}, slices.Sorted(maps.Keys(s.Values))...) {
 		fixes = append(fixes, s.largestAllowed(kind, param))
 	}
-	return refuse(nodesParam, fmt.Sprintf("that would take %s edges, and %d is the limit",
+	return refuse(nodesParam, fmt.Sprintf("the graph would have %s edges, but the limit is %d",
 		numberText(math.Round(edges)), MaxEdges), fixes...)
 }
 

@@ -56,14 +56,14 @@ func TestBounds(t *testing.T) {
 		spec      Spec
 		err, hint string
 	}{
-		"no nodes": {Spec{Kind: Line}, "line: 0 nodes: the number must be from 1 to 10000000",
+		"no nodes": {Spec{Kind: Line}, "line: 0 nodes: the number of nodes must be from 1 to 10000000",
 			"use 1 node"},
-		"negative nodes": {Spec{Kind: Circular, N: -5}, "circular: -5 nodes: the number must be from 1",
-			"use 3 nodes"},
+		"negative nodes": {Spec{Kind: Circular, N: -5},
+			"circular: -5 nodes: the number of nodes must be from 1", "use 3 nodes"},
 		"too many nodes": {Spec{Kind: Full, N: 1e7 + 1},
-			"full: 10000001 nodes: the number must be from 1", "use 10000000 nodes"},
-		"too many to square": {Spec{Kind: Torus, N: 2e7}, "torus: 20000000 nodes: the number must be from 1",
-			"use 9998244 nodes"},
+			"full: 10000001 nodes: the number of nodes must be from 1", "use 10000000 nodes"},
+		"too many to square": {Spec{Kind: Torus, N: 2e7},
+			"torus: 20000000 nodes: the number of nodes must be from 1", "use 9998244 nodes"},
 		"foreign parameter": {Spec{Kind: Line, N: 5, Values: values("degree", 3)},
 			"line: degree 3: line has no such parameter", "use no degree"},
 		"not a number": {Spec{Kind: Random, N: 16, Values: values("degree", math.NaN())},
@@ -76,9 +76,9 @@ func TestBounds(t *testing.T) {
 		"fraction": {Spec{Kind: Random, N: 16, Values: values("degree", 2.5)},
 			"random: degree 2.5: must be a whole number", "use degree 2 or 3"},
 
-		"ring of 1": {Spec{Kind: Circular, N: 1}, "circular: 1 node: a ring must have at least 3",
+		"ring of 1": {Spec{Kind: Circular, N: 1}, "circular: 1 node: a ring needs at least 3 nodes",
 			"use 3 nodes"},
-		"ring of 2": {Spec{Kind: Circular, N: 2}, "circular: 2 nodes: a ring must have at least 3",
+		"ring of 2": {Spec{Kind: Circular, N: 2}, "circular: 2 nodes: a ring needs at least 3 nodes",
 			"use 3 nodes"},
 
 		"odd stubs": {Spec{Kind: Random, N: 9, Values: values("degree", 5)}, "9 x 5 = 45 is odd",
@@ -91,10 +91,10 @@ func TestBounds(t *testing.T) {
 		"negative degree": {Spec{Kind: Random, N: 16, Values: values("degree", -3)},
 			"random: degree -3: must be at least 0", "use degree 2"},
 		"degree 0": {Spec{Kind: Random, N: 16, Values: values("degree", 0)},
-			"random: degree 0: without neighbors", "use degree 2, or 1 node"},
+			"random: degree 0: works only for a network of 1 node", "use degree 2, or 1 node"},
 		"degree 1": {Spec{Kind: Random, N: 16, Values: values("degree", 1)},
-			"separate pairs; that works with 2 nodes only", "use degree 2, or 2 nodes"},
-		"degree 1 of 9": {Spec{Kind: Random, N: 9, Values: values("degree", 1)}, "separate pairs",
+			"only for 2 nodes; more would form disconnected pairs", "use degree 2, or 2 nodes"},
+		"degree 1 of 9": {Spec{Kind: Random, N: 9, Values: values("degree", 1)}, "disconnected pairs",
 			"use degree 2, or 2 nodes"},
 
 		"edges n": {Spec{Kind: PowerLaw, N: 3},
@@ -109,17 +109,17 @@ func TestBounds(t *testing.T) {
 			"turan: partitions 1: must be at least 2", "use partitions 2, or 1 node"},
 		"b = 0": {Spec{Kind: Tree, N: 16, Values: values("branching", 0)},
 			"tree: branching 0: must be at least 1", "use branching 1"},
-		"square": {Spec{Kind: Grid, N: 15}, "grid: 15 nodes: the number must be a square",
+		"square": {Spec{Kind: Grid, N: 15}, "grid: 15 nodes: the number of nodes must be a perfect square",
 			"use 9 or 16 nodes"},
-		"torus 4": {Spec{Kind: Torus, N: 4}, "torus: 4 nodes: the number must be a square of at least 9",
-			"use 9 nodes"},
-		"torus 15": {Spec{Kind: Torus, N: 15}, "torus: 15 nodes: the number must be a square",
-			"use 9 or 16 nodes"},
-		"cube": {Spec{Kind: Grid3D, N: 16}, "grid3d: 16 nodes: the number must be a cube",
+		"torus 4": {Spec{Kind: Torus, N: 4},
+			"torus: 4 nodes: the number of nodes must be a perfect square of at least 9", "use 9 nodes"},
+		"torus 15": {Spec{Kind: Torus, N: 15},
+			"torus: 15 nodes: the number of nodes must be a perfect square", "use 9 or 16 nodes"},
+		"cube": {Spec{Kind: Grid3D, N: 16}, "grid3d: 16 nodes: the number of nodes must be a perfect cube",
 			"use 8 or 27 nodes"},
-		"imp2d": {Spec{Kind: Imp2D, N: 17}, "imp2d: 17 nodes: the number must be a square",
+		"imp2d": {Spec{Kind: Imp2D, N: 17}, "imp2d: 17 nodes: the number of nodes must be a perfect square",
 			"use 16 or 25 nodes"},
-		"imp3d": {Spec{Kind: Imp3D, N: 28}, "imp3d: 28 nodes: the number must be a cube",
+		"imp3d": {Spec{Kind: Imp3D, N: 28}, "imp3d: 28 nodes: the number of nodes must be a perfect cube",
 			"use 27 or 64 nodes"},
 
 		"k odd": {Spec{Kind: SmallWorld, N: 16, Values: values("k", 5)},
@@ -139,14 +139,14 @@ func TestBounds(t *testing.T) {
 			"erdos: edge probability 2: must be at most 1", "use edge probability 1"},
 
 		"too many edges, turan": {Spec{Kind: Turan, N: 1e6},
-			"turan: 1000000 nodes: that would take 375000000000 edges, and 268435456 is the limit",
+			"turan: 1000000 nodes: the graph would have 375000000000 edges, but the limit is 268435456",
 			"use 26754 nodes"},
 		"too many edges, random": {Spec{Kind: Random, N: 1e6, Values: values("degree", 1001)},
-			"that would take 500500000 edges", "use 536334 nodes, or degree 536"},
+			"the graph would have 500500000 edges", "use 536334 nodes, or degree 536"},
 		"too many edges, powerlaw": {Spec{Kind: PowerLaw, N: 1e5, Values: values("edges", 5e4)},
-			"that would take 2500000000 edges", "use 55368 nodes, or edges 2760"},
+			"the graph would have 2500000000 edges", "use 55368 nodes, or edges 2760"},
 		"too many edges, erdos": {Spec{Kind: Erdos, N: 1e6, Values: values("edge_probability", 0.5)},
-			"that would take 249999750000 edges", "use 32768 nodes, or edge probability 0.0005366"},
+			"the graph would have 249999750000 edges", "use 32768 nodes, or edge probability 0.0005366"},
 
 		"two at once": {Spec{Kind: Random, N: 15, Values: values("degree", 2.5)}, "must be a whole number",
 			"use degree 2"},
@@ -154,8 +154,8 @@ func TestBounds(t *testing.T) {
 			"use degree 0"},
 		"n and degree": {Spec{Kind: SmallWorld, N: 2, Values: values("k", 3)},
 			"smallworld: k 3: must be even", "use k 2 with 3 nodes, or k 4 with 5 nodes"},
-		"no path": {Spec{Kind: File}, "file: path: a file must be named",
-			"name a file with the edges of a graph"},
+		"no path": {Spec{Kind: File}, "file: path: a file is required",
+			"give the path of a file with the edges of a graph"},
 		"file parameter": {Spec{Kind: File, Path: "x", Values: values("path", 1)},
 			"file: path 1: file has no such parameter", "use no path"},
 	}
@@ -274,7 +274,7 @@ func TestLuckless(t *testing.T) {
 	k, err := Lookup(s.Kind)
 	require.NoError(t, err)
 	bad := k.whyDisconnected(s, 50).complete(s, k)
-	assert.EqualError(t, bad, "smallworld: k 2: none of 50 attempts was connected")
+	assert.EqualError(t, bad, "smallworld: k 2: none of 50 attempts gave a connected graph")
 	assert.Equal(t, "use k 4, or rewire probability 0", bad.Hint())
 
 	s = Spec{Kind: Random, N: 8}
@@ -283,7 +283,7 @@ func TestLuckless(t *testing.T) {
 	resolved, err := s.Resolved()
 	require.NoError(t, err)
 	bad = k.whyDisconnected(resolved, 1000).complete(s, k)
-	assert.EqualError(t, bad, "random: degree 3 (the default): none of 1000 attempts was connected")
+	assert.EqualError(t, bad, "random: degree 3 (the default): none of 1000 attempts gave a connected graph")
 	assert.Equal(t, "use degree 5", bad.Hint())
 
 	s = Spec{Kind: Erdos, N: 8, Values: values("edge_probability", 0.26)}
@@ -291,7 +291,7 @@ func TestLuckless(t *testing.T) {
 	require.NoError(t, err)
 	bad = k.whyDisconnected(s, 1000).complete(s, k)
 	assert.ErrorContains(t, bad,
-		"none of 1000 attempts was connected, which is bad luck near the threshold, ln n / n = 0.2599")
+		"none of 1000 attempts gave a connected graph, which can happen near the threshold ln n / n = 0.2599")
 	assert.Equal(t, "use edge probability 0.5199", bad.Hint())
 }
 

@@ -22,7 +22,7 @@ func (g *Graph) WithWeights(weight func(a, b int) float64) (*Graph, error) {
 	w := *g
 	if w.first == nil { // only stored edges can have weights
 		if w.EdgeCount() > MaxEdges {
-			return nil, fmt.Errorf("%d edges are too many to have weights: the limit is %d",
+			return nil, fmt.Errorf("a weighted graph cannot have %d edges: the limit is %d",
 				w.EdgeCount(), MaxEdges)
 		}
 		w = *complement(fromList(w.n, nil))
@@ -37,7 +37,7 @@ func (g *Graph) WithWeights(weight func(a, b int) float64) (*Graph, error) {
 			}
 			x := weight(w.ID(i), w.ID(j))
 			if err := checkWeight(x); err != nil {
-				return nil, fmt.Errorf("the edge %d-%d: %w", w.ID(i), w.ID(j), err)
+				return nil, fmt.Errorf("edge %d-%d: %w", w.ID(i), w.ID(j), err)
 			}
 			back, _ := slices.BinarySearch(w.row(j), int32(i))
 			w.weight[at], w.weight[w.first[j]+back] = x, x

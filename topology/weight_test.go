@@ -41,11 +41,11 @@ func TestWithWeightsRefuses(t *testing.T) {
 	for _, bad := range []float64{0, -1, MinWeight / 2, MaxWeight * 2, math.NaN(), math.Inf(1),
 		math.Inf(-1)} {
 		_, err := g.WithWeights(func(a, _ int) float64 { return []float64{1, bad}[a-1] })
-		assert.ErrorContains(t, err, "the edge 2-3: ")
+		assert.ErrorContains(t, err, "edge 2-3: ")
 		assert.ErrorContains(t, err, "is not a weight: weights are numbers from 0.000001 to 1000000")
 	}
 	_, err := completeGraph(MaxNodes).WithWeights(func(int, int) float64 { return 2 })
-	assert.ErrorContains(t, err, "too many to have weights")
+	assert.ErrorContains(t, err, "a weighted graph cannot have")
 }
 
 // An edge has the same weight from both ends, by Weight and by edges. A complete graph with weights is still
@@ -124,9 +124,9 @@ func TestReadRefusesWeights(t *testing.T) {
 		{"word", EdgeList, "1 3 heavy", `line 1: "heavy"` + numbers},
 		{"dictionary", EdgeList, "1 3 {'weight': None}", `line 1: "None"` + numbers},
 		{"dictionary cut", EdgeList, "1 3 {'weight':}", `line 1: ""` + numbers},
-		{"two weights", EdgeList, "1 3 2\n3 1 4\n", "the edge 1-3 stands twice, with the weights 2 and 4: " +
-			"give it the same one both times (a missing one is 1)"},
-		{"one weight", EdgeList, "1 3\n3 1 4\n", "the edge 1-3 stands twice, with the weights 1 and 4"},
+		{"two weights", EdgeList, "1 3 2\n3 1 4\n", "edge 1-3 appears twice, with the weights 2 and 4: " +
+			"use the same weight both times (the default is 1)"},
+		{"one weight", EdgeList, "1 3\n3 1 4\n", "edge 1-3 appears twice, with the weights 1 and 4"},
 		{"zero", NodeLink, link("0"), `element 1 of "links": "0"` + numbers},
 		{"list", NodeLink, link("[1]"), `element 1 of "links": "[1]"` + numbers},
 		{"word", NodeLink, link(`"heavy"`), `element 1 of "links": "heavy"` + numbers},

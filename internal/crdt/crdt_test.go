@@ -157,16 +157,16 @@ func TestRefusedWrites(t *testing.T) {
 	r := replica(1)
 	write(t, r, 1, "set register x", "add-element set x", fmt.Sprint("add counter ", MaxCount))
 	for want, w := range map[string]Write{
-		"is none of":            {Op: "put", Key: "k"},
-		"this one has 0":        {Op: Set},
-		"this one has 1025":     {Op: Set, Key: strings.Repeat("k", MaxKey+1)},
+		"unknown operation":     {Op: "put", Key: "k"},
+		"bytes, not 0":          {Op: Set},
+		"bytes, not 1025":       {Op: Set, Key: strings.Repeat("k", MaxKey+1)},
 		"control character":     {Op: Set, Key: "a\nb"},
 		"UTF-8":                 {Op: Set, Key: "k", Value: "\xff"},
 		"has 65537 bytes":       {Op: Set, Key: "k", Value: strings.Repeat("x", MaxValue+1)},
 		"element is empty":      {Op: AddElement, Key: "k"},
 		"only add takes":        {Op: Set, Key: "k", Amount: 1},
-		"an amount is between":  {Op: Add, Key: "k", Amount: math.MinInt64},
-		"would pass":            {Op: Add, Key: "counter", Amount: 1},
+		"must be between":       {Op: Add, Key: "k", Amount: math.MinInt64},
+		"would exceed":          {Op: Add, Key: "counter", Amount: 1},
 		`"register" is a regis`: {Op: Add, Key: "register"},
 		`"set" is a set`:        {Op: Set, Key: "set"},
 		`"counter" is a counte`: {Op: RemoveElement, Key: "counter", Value: "x"},

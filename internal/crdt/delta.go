@@ -36,11 +36,11 @@ func (d Delta) Check() error {
 	const never = 1 << 62 // far enough below an overflow for clocks and versions to go on
 	isBad := func(s Seen) bool { return s.Version < 1 || max(s.Version, s.Forgotten) > never }
 	if slices.ContainsFunc(d.Seen, isBad) {
-		return errors.New("a delta goes up to an impossible version")
+		return errors.New("delta has a version that is out of range")
 	}
 	for _, e := range d.Entries {
 		if e == nil || isBad(Seen{ID: e.ID}) || e.Time > never {
-			return errors.New("an entry has an impossible version or time")
+			return errors.New("entry has a version or time that is out of range")
 		}
 		if err := e.Check(); err != nil {
 			return err

@@ -46,13 +46,13 @@ type Write struct {
 // ParseWrite reads the words of a command, like add visits 5.
 func ParseWrite(words []string) (w Write, err error) {
 	if len(words) < 2 || len(words) > 3 || len(words) == 2 && words[0] != string(Delete) {
-		return w, errors.New("a write is like: set color green, add visits 5, delete color")
+		return w, errors.New("expected a write such as 'set color green', 'add visits 5' or 'delete color'")
 	}
 	w = Write{Op: Op(words[0]), Key: words[1], Value: strings.Join(words[2:], "")}
 	if w.Op == Add {
 		digits := strings.TrimSpace(w.Value)
 		if w.Amount, err = strconv.ParseInt(digits, 10, 64); err != nil {
-			return w, fmt.Errorf("the amount %.40q is no whole number up to %d", digits, MaxCount)
+			return w, fmt.Errorf("the amount %.40q is not an integer between -%d and %[2]d", digits, MaxCount)
 		}
 		w.Value = ""
 	}
@@ -64,9 +64,10 @@ func (w Write) Check() error {
 	_, isKnown := kinds[w.Op]
 	switch {
 	case !isKnown:
-		return fmt.Errorf("%.40q is none of set, delete, add, add-element, remove-element", w.Op)
+		return fmt.Errorf(
+			"unknown operation %.40q; use set, delete, add, add-element or remove-element", w.Op)
 	case w.Key == "" || len(w.Key) > MaxKey:
-		return fmt.Errorf("a key has 1 to %d bytes, and this one has %d", MaxKey, len(w.Key))
+		return fmt.Errorf("a key must have 1 to %d bytes, not %d", MaxKey, len(w.Key))
 	case !utf8.ValidString(w.Key) || !utf8.ValidString(w.Value):
 		return errors.New("keys and values must be UTF-8")
 	case strings.ContainsFunc(w.Key, unicode.IsControl):
@@ -78,7 +79,7 @@ func (w Write) Check() error {
 	case w.Value != "" && (w.Op == Add || w.Op == Delete), w.Amount != 0 && w.Op != Add:
 		return errors.New("only add takes an amount, and add and delete take no value")
 	case w.Amount < -MaxCount || w.Amount > MaxCount:
-		return fmt.Errorf("an amount is between -%d and %[1]d", MaxCount)
+		return fmt.Errorf("the amount must be between -%d and %[1]d", MaxCount)
 	}
 	return nil
 }

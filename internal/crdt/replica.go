@@ -92,7 +92,8 @@ func (r *Replica) Prepare(now int64, w Write) (Delta, error) {
 	if w.Op == Add {
 		count, _ := r.Read(w.Key).Value.(int64)
 		if abs(count+w.Amount) > max(MaxCount, abs(count)) || abs(e.Amount) > MaxCount {
-			return Delta{}, fmt.Errorf("%q, or this node's part of it, would pass ±%d", w.Key, MaxCount)
+			return Delta{}, fmt.Errorf(
+				"counter %q, or this node's contribution to it, would exceed ±%d", w.Key, MaxCount)
 		}
 	}
 	e.Saw = lastOfEach(e.Saw)
@@ -105,7 +106,7 @@ func abs(x int64) int64 { return max(x, -x) }
 func (r *Replica) checkKind(w Write) error {
 	has, wanted := valueOf(w.Key, r.keys[w.Key], 1).Kind, kinds[w.Op]
 	if has != "" && wanted != "" && has != wanted {
-		return fmt.Errorf("%q is a %s, and %s is for a %s; delete the key first", w.Key, has, w.Op, wanted)
+		return fmt.Errorf("%q is a %s, but %s needs a %s; delete the key first", w.Key, has, w.Op, wanted)
 	}
 	return nil
 }

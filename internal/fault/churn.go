@@ -21,20 +21,20 @@ func (k Kind) parseInterval(f *Fault, values map[string]string) (err error) {
 	text, given := values[keyEvery]
 	switch {
 	case given && !k.repeats:
-		return k.refuse("%s takes no time behind %q", k.Name, keyEvery)
+		return k.refuse("%s takes no interval after %q", k.Name, keyEvery)
 	case !k.repeats:
 		return nil
 	case !given:
-		return k.refuse("%s lacks the time behind %q", k.Name, keyEvery)
+		return k.refuse("%s needs an interval after %q", k.Name, keyEvery)
 	}
 	if f.every, err = f.clock.Parse(text); err != nil {
 		return problem.Wrap(err, keyEvery)
 	}
 	switch {
 	case f.every == 0:
-		return refuse(`write a time above 0 behind "every"`, "there is no time between the beats")
+		return refuse(`write a time greater than 0 after "every"`, "the churn interval is 0")
 	case f.every > (math.MaxInt64-f.from)/defaultBeats:
-		return refuse("write shorter times", "it would end too far away")
+		return refuse("write shorter times", "the end time is out of range")
 	}
 	return nil
 }
@@ -43,12 +43,15 @@ func checkChurn(f Fault, n int) error {
 	share, most := f.targets[0], min(maxBeats, maxBeatsTimesNodes/n)
 	switch beats, _ := f.beats(); {
 	case share.Which != Percentage:
-		return refuse("write a share such as 5%; crash takes other nodes", "%q is not a share", share)
+		return refuse(
+			"write a percentage such as 5%; to crash specific nodes, use crash",
+			"%q is not a percentage", share)
 	case share.Count(n) == n:
-		return refuse("write a smaller share", "nobody would be left of %s", human.Amount(n, "node"))
+		return refuse("write a smaller percentage",
+			"it would crash every node in a network of %s", human.Amount(n, "node"))
 	case beats > int64(most):
-		return refuse(`write a longer time behind "every", or an earlier end behind "to"`,
-			"these are %d beats, and %d are the most for %s", beats, most, human.Amount(n, "node"))
+		return refuse(`write a longer interval after "every", or an earlier end time after "to"`,
+			"it has %d churn intervals, but the maximum is %d for %s", beats, most, human.Amount(n, "node"))
 	}
 	return nil
 }

@@ -44,14 +44,14 @@ func TestChurnBeats(t *testing.T) {
 
 func TestBadChurn(t *testing.T) {
 	for text, want := range map[string]string{
-		"churn 5%":                 `lacks the time behind "every"`,
-		"churn 5% every 0s":        "no time between the beats",
+		"churn 5%":                 `needs an interval after "every"`,
+		"churn 5% every 0s":        "the churn interval is 0",
 		"churn 5% every -1s":       "negative",
-		"churn 5% every 2000000h":  "too far away",
-		"churn 5% every 1ms to 1h": "3600000 beats, and 100 are the most",
-		"churn 100% every 1s":      "nobody would be left",
-		"churn 3,7 every 1s":       "not a share",
-		"crash 5% every 1s":        `takes no time behind "every"`,
+		"churn 5% every 2000000h":  "end time is out of range",
+		"churn 5% every 1ms to 1h": "3600000 churn intervals, but the maximum is 100",
+		"churn 100% every 1s":      "it would crash every node",
+		"churn 3,7 every 1s":       "not a percentage",
+		"crash 5% every 1s":        `takes no interval after "every"`,
 	} {
 		f, err := Parse(text, Clock{})
 		if err == nil {

@@ -26,13 +26,13 @@ func (c Clock) Parse(text string) (time.Duration, error) {
 	d, err := time.ParseDuration(text)
 	if err != nil {
 		if text != "" && strings.Trim(text, "0123456789.") == "" {
-			hint := "write " + text + "s or " + text + "ms; rounds are counted in the synchronous model alone"
-			return 0, refuse(hint, "%q is a plain number, and times are durations here", text)
+			hint := "write " + text + "s or " + text + "ms; only the synchronous model counts time in rounds"
+			return 0, refuse(hint, "the time %q has no unit", text)
 		}
 		return 0, refuse("write a time such as 2s, 150ms or 1m30s", "%q is not a time", text)
 	}
 	if d < 0 {
-		return 0, refuse("times count from the start of the run: 0s is the earliest",
+		return 0, refuse("times count from the start of the run, so the earliest is 0s",
 			"the time %s is negative", text)
 	}
 	return d, nil
@@ -46,11 +46,11 @@ func (c Clock) parseRounds(text string) (time.Duration, error) {
 		return time.Duration(rounds) * c.Round, nil
 	case err == nil:
 		last := strconv.FormatInt(math.MaxInt64/int64(c.Round), 10)
-		return 0, refuse("at most "+last+" rounds can be counted", "round %s is too far away", text)
+		return 0, refuse("the maximum is "+last+" rounds", "round %s is out of range", text)
 	}
 	if _, err := time.ParseDuration(text); err == nil && text != "" {
-		return 0, refuse(hint+"; durations belong to the asynchronous model",
-			"%q is a duration, and times are counted in rounds here", text)
+		return 0, refuse(hint+"; durations apply only to the asynchronous model",
+			"%q is a duration, but the synchronous model counts time in rounds", text)
 	}
 	return 0, refuse(hint, "%q is not a number of rounds", text)
 }

@@ -172,7 +172,7 @@ func crash(f Fault, net *network) ([]Change, error) {
 
 // restart refuses nodes that certainly did not crash before.
 func restart(f Fault, net *network) ([]Change, error) {
-	const hint = "a restart is for nodes that crashed before it"
+	const hint = "restart applies only to nodes that crashed earlier"
 	if !net.anyCrash {
 		return nil, refuse(hint, "no node is dead at %s", f.clock.Format(f.from))
 	}
@@ -204,10 +204,10 @@ func checkPartition(f Fault, n int) error {
 	switch {
 	case total > n:
 		return refuse("make the groups smaller",
-			"the groups would have %s, and there are %d", human.Amount(total, "node"), n)
+			"the groups need %s, but the network has only %d", human.Amount(total, "node"), n)
 	case total == n && len(f.targets) == 1:
-		return refuse("name some of the nodes: those in no group are one more group",
-			"one group of all %d nodes separates nobody", n)
+		return refuse("list only some of the nodes; the others form one more group",
+			"a single group of all %d nodes does not partition the network", n)
 	}
 	return nil
 }
@@ -224,8 +224,8 @@ func checkCut(f Fault, n int) error {
 	if !isDrawn || to.Which == All || to.Which == Rest || from.Count(n)+to.Count(n) <= n {
 		return nil
 	}
-	return refuse("make them smaller, or write all or rest behind the arrow",
-		"%s and %s are more than there are", from, to)
+	return refuse("select fewer nodes, or write all or rest after the arrow",
+		"%s and %s add up to more nodes than the network has", from, to)
 }
 
 func slow(f Fault, net *network) ([]Change, error) {

@@ -58,8 +58,8 @@ func (l Latency) Times(factor float64) Latency {
 
 // NoZonesError says that a flag or metric is about zones, and that a kind of topology has none.
 func NoZonesError(kind, what string) error {
-	return refuse("leave it out, or choose a topology like zones 4",
-		"topology %s has no zones, so %s has no meaning", kind, what)
+	return refuse("omit it, or choose a topology with zones, such as zones 4",
+		"topology %s has no zones, so %s does not apply", kind, what)
 }
 
 // MaxLatency is the largest time that ParseLatency accepts.
@@ -79,13 +79,13 @@ func ParseLatency(text string) (Latency, error) {
 	if strings.Contains(text, "..") {
 		low, high, err := parseTimes(text, "..", "5ms..20ms")
 		if err == nil && low > high {
-			err = fmt.Errorf("%s runs downwards; write %v..%v", text, high, low)
+			err = fmt.Errorf("the range %s is reversed; write %v..%v", text, high, low)
 		}
 		return Uniform(low, high), err
 	}
 	if kind, _, ok := strings.Cut(text, ":"); ok {
 		return Latency{}, fmt.Errorf(
-			"there is no latency %q; there are exp:MEAN and normal:MEAN,DEVIATION", kind)
+			"unknown latency distribution %q; use exp:MEAN or normal:MEAN,DEVIATION", kind)
 	}
 	d, err := parseTime(text)
 	return Constant(d), err
@@ -94,7 +94,7 @@ func ParseLatency(text string) (Latency, error) {
 func parseTimes(text, separator, example string) (a, b time.Duration, err error) {
 	first, second, ok := strings.Cut(text, separator)
 	if !ok {
-		return 0, 0, fmt.Errorf("%q must be two times, like %s", text, example)
+		return 0, 0, fmt.Errorf("%q must be two durations, such as %s", text, example)
 	}
 	if a, err = parseTime(first); err != nil {
 		return 0, 0, err
@@ -106,7 +106,7 @@ func parseTimes(text, separator, example string) (a, b time.Duration, err error)
 func parseTime(text string) (time.Duration, error) {
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 || d > MaxLatency {
-		return 0, fmt.Errorf("%q is not a time from 0 to %v, like 10ms", text, MaxLatency)
+		return 0, fmt.Errorf("%q is not a duration from 0 to %v, such as 10ms", text, MaxLatency)
 	}
 	return d, nil
 }

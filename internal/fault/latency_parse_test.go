@@ -29,17 +29,17 @@ func TestParseLatency(t *testing.T) {
 
 func TestParseLatencyRefuses(t *testing.T) {
 	for text, want := range map[string]string{
-		"":             `"" is not a time`,
-		"10":           "like 10ms",
+		"":             `"" is not a duration`,
+		"10":           "such as 10ms",
 		"-1ms":         "from 0 to 1h0m0s",
 		"2h":           "from 0 to 1h0m0s",
 		"20ms..5ms":    "write 5ms..20ms",
-		"5ms..":        `"" is not a time`,
-		"exp:":         `"" is not a time`,
-		"exp:x":        `"x" is not a time`,
-		"normal:10ms":  "two times, like normal:10ms,2ms",
-		"uniform:1ms":  `no latency "uniform"`,
-		"normal:1ms,x": `"x" is not a time`,
+		"5ms..":        `"" is not a duration`,
+		"exp:":         `"" is not a duration`,
+		"exp:x":        `"x" is not a duration`,
+		"normal:10ms":  "two durations, such as normal:10ms,2ms",
+		"uniform:1ms":  `unknown latency distribution "uniform"`,
+		"normal:1ms,x": `"x" is not a duration`,
 	} {
 		_, err := ParseLatency(text)
 		assert.ErrorContains(t, err, want, text)

@@ -32,14 +32,14 @@ type Nodes struct {
 // Range is the ids from First to Last, including both.
 type Range struct{ First, Last int }
 
-const nodesHint = "write node ids and ranges such as 3,7,10..20, a share such as 30%, or all"
+const nodesHint = "write node ids and ranges such as 3,7,10..20, a percentage such as 30%, or all"
 
 // parseNodes reads a choice of nodes.
 func parseNodes(text string) (Nodes, error) {
 	text = strings.TrimSpace(text)
 	switch strings.ToLower(text) {
 	case "":
-		return Nodes{}, refuse(nodesHint, "no nodes are named")
+		return Nodes{}, refuse(nodesHint, "no nodes are given")
 	case "all":
 		return Nodes{Which: All}, nil
 	case "rest":
@@ -66,7 +66,7 @@ func ParseIDs(text string, n int) ([]int, error) {
 		nodes = Nodes{Ranges: []Range{{1, n}}}
 	}
 	if err == nil && nodes.Which != Named {
-		err = fmt.Errorf("%q names no certain nodes", text)
+		err = fmt.Errorf("%q is not a list of node ids", text)
 	}
 	if err := cmp.Or(err, nodes.checkSize(n)); err != nil {
 		return nil, err
@@ -77,12 +77,13 @@ func ParseIDs(text string, n int) ([]int, error) {
 func parseShare(text string) (Nodes, error) {
 	percent, err := strconv.ParseFloat(text, 64)
 	if err != nil || strings.Trim(text, "0123456789.") != "" {
-		return Nodes{}, refuse("write a share such as 30% or 2.5%",
-			"%q is not a share of the nodes", text+"%")
+		return Nodes{}, refuse("write a percentage such as 30% or 2.5%",
+			"%q is not a percentage", text+"%")
 	}
 	share := Nodes{Which: Percentage, Percent: percent}
 	if percent > 100 {
-		return Nodes{}, refuse("a share is from 0% to 100%", "%s is not a share of the nodes", share)
+		return Nodes{}, refuse("write a percentage from 0% to 100%",
+			"the percentage %s is out of range", share)
 	}
 	return share, nil
 }
@@ -99,15 +100,15 @@ func parseRange(text string) (Range, error) {
 			hint := nodesHint
 			if share, err := strconv.ParseFloat(text, 64); err == nil && share > 0 && share < 1 {
 				percent := formatFloat(math.Round(share*1e6) / 1e4)
-				hint = "a share of the nodes is written in percent: " + percent + "%"
+				hint = "write a fraction of the nodes as a percentage: " + percent + "%"
 			}
-			return Range{}, refuse(hint, "%q is not a node", text)
+			return Range{}, refuse(hint, "%q is not a node id", text)
 		}
 		ids[i] = int(id)
 	}
 	r := Range{ids[0], ids[1]}
 	if r.First < 1 {
-		return r, refuse("node ids begin at 1", "there is no node %d", r.First)
+		return r, refuse("node ids start at 1", "there is no node %d", r.First)
 	}
 	if r.Last < r.First {
 		return r, refuse(fmt.Sprintf("write %d..%d", max(r.Last, 1), r.First),
@@ -121,7 +122,7 @@ func parseGroups(parts []string) ([]Nodes, error) {
 	var groups []Nodes
 	for _, part := range parts {
 		if strings.TrimSpace(part) == "" {
-			const hint = "name the nodes of each group; those in no group are one more group by themselves"
+			const hint = "list the nodes of each group; unlisted nodes form one more group"
 			return nil, refuse(hint, "a group is empty")
 		}
 		g, err := parseNodes(part)
@@ -129,14 +130,14 @@ func parseGroups(parts []string) ([]Nodes, error) {
 		case err != nil:
 			return nil, err
 		case g.Which == All || g.Which == Rest:
-			return nil, refuse("name some of the nodes: those in no group are one more group",
+			return nil, refuse("list only some of the nodes; the others form one more group",
 				"%q is not a group", g)
 		case g.Which == Percentage && g.Percent == 0:
-			return nil, refuse("give each group a share above 0%", "a group is empty")
+			return nil, refuse("give each group a percentage above 0%", "a group is empty")
 		}
 		for _, earlier := range groups {
 			if id := sharedNode(earlier, g); id != 0 {
-				return nil, refuse("a node can be in one group only",
+				return nil, refuse("a node can be in only one group",
 					"node %d is in two groups, %s and %s", id, earlier, g)
 			}
 		}
@@ -175,7 +176,7 @@ func (nodes Nodes) checkSize(n int) error {
 	for _, r := range nodes.Ranges {
 		if r.Last > n {
 			return refuse(fmt.Sprintf("node ids are 1 to %d", n),
-				"there is no node %d among %s", r.Last, human.Amount(n, "node"))
+				"there is no node %d in a network of %s", r.Last, human.Amount(n, "node"))
 		}
 	}
 	if nodes.Which == Percentage && nodes.Percent > 0 && nodes.Count(n) == 0 {

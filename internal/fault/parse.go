@@ -58,11 +58,11 @@ func Parse(text string, clock Clock) (Fault, error) {
 // parse reads a kind, its nodes, and then values behind keywords in any order.
 func parse(text string, clock Clock) (f Fault, err error) {
 	if strings.ContainsAny(text, ";\n") {
-		return f, refuse("give each fault a flag of its own", "this is more than one fault")
+		return f, refuse("pass each fault separately", "this is more than one fault")
 	}
 	fields := strings.Fields(text)
 	if len(fields) == 0 {
-		return f, refuse("write a fault such as 'crash 30% at 2s'", "there is no text")
+		return f, refuse("write a fault such as 'crash 30% at 2s'", "the fault is empty")
 	}
 	kind, err := LookupKind(strings.ToLower(fields[0]))
 	if err != nil {
@@ -78,10 +78,10 @@ func parse(text string, clock Clock) (f Fault, err error) {
 	for len(rest) > 0 {
 		key := strings.ToLower(rest[0])
 		if _, twice := values[key]; twice {
-			return f, kind.refuse("%q stands there twice", key)
+			return f, kind.refuse("%q appears twice", key)
 		}
 		if values[key], rest = untilKeyword(rest[1:], keywords); values[key] == "" {
-			return f, kind.refuse("nothing stands behind %q", key)
+			return f, kind.refuse("missing value after %q", key)
 		}
 	}
 	if f.factor, err = kind.parseFactor(values); err != nil {
@@ -109,17 +109,17 @@ func (k Kind) parseTargets(text string) ([]Nodes, error) {
 	hasArrow := strings.Contains(text, arrow)
 	switch {
 	case text == "" && k.separator == bar:
-		return nil, k.refuse("%s lacks the groups", k.Name)
+		return nil, k.refuse("%s needs groups of nodes", k.Name)
 	case text == "":
-		return nil, k.refuse("%s lacks the nodes", k.Name)
+		return nil, k.refuse("%s needs target nodes", k.Name)
 	case hasArrow && k.separator != arrow:
-		return nil, k.refuse("%s takes no nodes behind an arrow", k.Name)
+		return nil, k.refuse("%s takes no arrow", k.Name)
 	case k.separator == bar:
 		return parseGroups(strings.Split(text, bar))
 	case strings.Contains(text, bar):
 		return nil, k.refuse("%s takes no groups", k.Name)
 	case !hasArrow && k.separator == arrow:
-		return nil, k.refuse("%s lacks the nodes behind an arrow", k.Name)
+		return nil, k.refuse("%s needs an arrow followed by nodes", k.Name)
 	}
 	var targets []Nodes
 	for _, part := range strings.SplitN(text, arrow, 2) {
@@ -130,7 +130,7 @@ func (k Kind) parseTargets(text string) ([]Nodes, error) {
 		targets = append(targets, nodes)
 	}
 	if targets[0].Which == Rest {
-		return nil, refuse(nodesHint, "there is nothing that %q could be the rest of", "rest")
+		return nil, refuse(nodesHint, "%q is allowed only after the arrow of a cut", "rest")
 	}
 	return targets, nil
 }
@@ -140,24 +140,25 @@ func (k Kind) parseFactor(values map[string]string) (factor float64, err error) 
 	text, given := values[keyBy]
 	switch {
 	case given && !k.hasFactor:
-		return 0, k.refuse("%s takes no factor behind %q", k.Name, keyBy)
+		return 0, k.refuse("%s takes no factor after %q", k.Name, keyBy)
 	case !k.hasFactor:
 		return 0, nil
 	case !given:
-		return 0, k.refuse("%s lacks the factor behind %q", k.Name, keyBy)
+		return 0, k.refuse("%s needs a factor after %q", k.Name, keyBy)
 	}
 	if factor, err = strconv.ParseFloat(text, 64); err != nil {
 		return 0, refuse("write a factor from 1 to 1000", "%q is not a factor", text)
 	}
 	if !(factor >= 1 && factor <= 1000) { // also refuses NaN
-		return 0, refuse("a factor is from 1 to 1000", "the factor %s is out of bounds", formatFloat(factor))
+		return 0, refuse(
+			"write a factor from 1 to 1000", "the factor %s is out of range", formatFloat(factor))
 	}
 	return factor, nil
 }
 
 // parseTimes reads when the fault begins and ends. Without a beginning it is there from the start.
 func (k Kind) parseTimes(f *Fault, values map[string]string) error {
-	const noEnd = "leave the end away: then it lasts until the end of the run"
+	const noEnd = "omit the end time to keep the fault active until the run ends"
 	times := make(map[string]time.Duration)
 	for _, key := range []string{keyAt, keyFrom, keyFor, keyTo} {
 		text, given := values[key]
@@ -165,7 +166,7 @@ func (k Kind) parseTimes(f *Fault, values map[string]string) error {
 			continue
 		}
 		if key != keyAt && k.end == "" {
-			return k.refuse("%s takes no time behind %q", k.Name, key)
+			return k.refuse("%s takes no time after %q", k.Name, key)
 		}
 		var err error
 		if times[key], err = f.clock.Parse(text); err != nil {
@@ -174,7 +175,7 @@ func (k Kind) parseTimes(f *Fault, values map[string]string) error {
 	}
 	for _, same := range [][2]string{{keyAt, keyFrom}, {keyFor, keyTo}} {
 		if values[same[0]] != "" && values[same[1]] != "" {
-			return refuse("leave one of them away", "%q and %q say the same", same[0], same[1])
+			return refuse("use only one of them", "%q and %q cannot be combined", same[0], same[1])
 		}
 	}
 	f.from = times[keyAt] + times[keyFrom] // one of them is 0
@@ -182,13 +183,13 @@ func (k Kind) parseTimes(f *Fault, values map[string]string) error {
 	to, hasEnd := times[keyTo]
 	if hasLength {
 		if length > math.MaxInt64-f.from {
-			return refuse(noEnd, "it would end too far away")
+			return refuse(noEnd, "the end time is out of range")
 		}
 		to = f.from + length
 	}
 	if (hasLength || hasEnd) && to <= f.from {
-		return refuse("let it end after it begins, or "+noEnd,
-			"it ends at %s, and begins at %s", f.clock.Format(to), f.clock.Format(f.from))
+		return refuse("choose a later end time, or "+noEnd,
+			"the end time %s is not after the start time %s", f.clock.Format(to), f.clock.Format(f.from))
 	}
 	f.to = to
 	return nil

@@ -56,8 +56,10 @@ func (p Plan) Validate(n int) error {
 			}
 		}
 	}
-	const hint = "leave some nodes alive, or restart some: for TIME, or a fault such as restart all at TIME"
-	return refuse(hint, "fault %q: nobody would be left of %s", p[lastCrash.Number], human.Amount(n, "node"))
+	const hint = "leave some nodes alive, or restart some with \"for TIME\" or a fault such as " +
+		"'restart all at TIME'"
+	return refuse(hint, "fault %q: it would leave no live node in a network of %s",
+		p[lastCrash.Number], human.Amount(n, "node"))
 }
 
 // Timeline lists the changes of a network of n nodes. A seed draws the same nodes on every machine. Timeline
@@ -71,7 +73,7 @@ func (p Plan) Timeline(n int, seed uint64, spared ...int) (Timeline, error) {
 // build makes the timeline, and returns how many nodes are alive at its end.
 func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int, err error) {
 	if n < 1 {
-		return nil, 0, refuse("faults need a network with nodes", "there are %d nodes", n)
+		return nil, 0, refuse("faults need a network with nodes", "the network has %d nodes", n)
 	}
 	type step struct {
 		Fault

@@ -209,7 +209,7 @@ func TestNobodyIsLeftExactlyWhereItIsRefused(t *testing.T) {
 		case err == nil:
 			assert.Positive(t, alive)
 		case alive > 0:
-			assert.NotContains(t, err.Error(), "nobody would be left")
+			assert.NotContains(t, err.Error(), "would leave no live node")
 		default:
 			refused++
 		}

@@ -222,7 +222,7 @@ func TestNoDrawOfACrashTakesTheSpared(t *testing.T) {
 		})
 	}
 	err := plan(t, "crash 100% at 1s", Clock{}).Validate(10)
-	assert.ErrorContains(t, err, "nobody would be left", "one node is no network")
+	assert.ErrorContains(t, err, "no live node", "one node is no network")
 }
 
 // TestDrawsAreFair counts how often each of 20 nodes is among 25 % of them, over many seeds.
@@ -249,39 +249,40 @@ func TestValidateRefuses(t *testing.T) {
 		want, hint string
 	}{
 		{"node 2000 of 1000", "reset 1 at 1s; partition 1..5 | 2000 from 1s", 1000,
-			`fault "partition 1..5 | 2000 from 1s": there is no node 2000 among 1000 nodes`,
+			`fault "partition 1..5 | 2000 from 1s": there is no node 2000 in a network of 1000 nodes`,
 			"node ids are 1 to 1000"},
-		{"range beyond the last", "crash 5..11 at 1s", 10, "no node 11 among 10 nodes", "1 to 10"},
+		{"range beyond the last", "crash 5..11 at 1s", 10, "no node 11 in a network of 10 nodes", "1 to 10"},
 		{"beyond the arrow", "cut 1 -> 11 from 1s", 10, "no node 11", "1 to 10"},
 		{"share of less than half a node", "crash 1% at 1s", 10, "1% of 10 nodes is less than half a node",
 			"at least 5%"},
 		{"group of less than half a node", "partition 1% from 1s", 10, "less than half a node",
 			"at least 5%"},
-		{"one group of all", "partition 1..10 from 1s", 10, "one group of all 10 nodes separates nobody",
+		{"one group of all", "partition 1..10 from 1s", 10, "group of all 10 nodes does not partition",
 			"one more group"},
-		{"one drawn group of all", "partition 100% from 1s", 10, "separates nobody", "one more group"},
+		{"one drawn group of all", "partition 100% from 1s", 10, "does not partition", "one more group"},
 		{"groups of more than all", "partition 1..5 | 60% from 1s", 10,
-			"the groups would have 11 nodes, and there are 10", "smaller"},
-		{"cut between more than all", "cut 60% -> 50% from 1s", 10, "60% and 50% are more than there are",
+			"the groups need 11 nodes, but the network has only 10", "smaller"},
+		{"cut between more than all", "cut 60% -> 50% from 1s", 10, "60% and 50% add up to more nodes",
 			"all or rest"},
-		{"restart where nobody crashes", "restart all at 9s", 10, "no node is dead at 9s", "crashed before"},
+		{"restart where nobody crashes", "restart all at 9s", 10, "no node is dead at 9s", "crashed earlier"},
 		{"restart of one that never crashes", "crash 3 at 1s; restart 3,4 at 9s", 10,
-			`fault "restart 3,4 at 9s": node 4 is alive at 9s`, "crashed before"},
+			`fault "restart 3,4 at 9s": node 4 is alive at 9s`, "crashed earlier"},
 		{"restart before the crash", "restart 3 at 1s; crash 3 at 2s", 10, "no node is dead at 1s",
-			"crashed before"},
-		{"crash of all", "crash all at 1s", 10, `fault "crash all at 1s": nobody would be left of 10 nodes`,
-			"restart all at TIME"},
-		{"crash of all shares", "crash 100% at 1s", 10, "nobody would be left", "restart"},
-		{"crash of all ids", "crash 1..6 at 1s; crash 4..10 at 2s", 10, `fault "crash 4..10 at 2s": nobody`,
+			"crashed earlier"},
+		{"crash of all", "crash all at 1s", 10,
+			`fault "crash all at 1s": it would leave no live node in a network of 10 nodes`, "restart all at TIME"},
+		{"crash of all shares", "crash 100% at 1s", 10, "no live node", "restart"},
+		{"crash of all ids", "crash 1..6 at 1s; crash 4..10 at 2s", 10,
+			`fault "crash 4..10 at 2s": it would leave no live node`, "restart"},
+		{"crash of the only one", "crash 1 at 1s", 1, "it would leave no live node in a network of 1 node",
 			"restart"},
-		{"crash of the only one", "crash 1 at 1s", 1, "nobody would be left of 1 node", "restart"},
-		{"crash of share after share", "crash 50% at 1s; crash 50% at 2s", 1, "nobody would be left",
+		{"crash of share after share", "crash 50% at 1s; crash 50% at 2s", 1, "no live node",
 			"restart"},
 		{"crash of all after a return", "crash all at 1s for 1s; crash all at 3s", 10,
-			`fault "crash all at 3s": nobody`, "restart"},
-		{"restart of a share of nothing", "crash all at 1s; restart 0% at 2s", 10, "nobody would be left",
+			`fault "crash all at 3s": it would leave no live node`, "restart"},
+		{"restart of a share of nothing", "crash all at 1s; restart 0% at 2s", 10, "no live node",
 			"restart"},
-		{"no nodes", "reset 1 at 1s", 0, "there are 0 nodes", "a network with nodes"},
+		{"no nodes", "reset 1 at 1s", 0, "the network has 0 nodes", "a network with nodes"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := plan(t, c.plan, Clock{})

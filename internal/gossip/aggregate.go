@@ -46,10 +46,10 @@ func checkValue(value float64) error {
 
 func (s SumWeight) check() error {
 	if !(math.Abs(s.Sum) <= maxMass) {
-		return fmt.Errorf("a share of %v is beyond what values can add up to", s.Sum)
+		return fmt.Errorf("received sum %v is out of range", s.Sum)
 	}
 	if !(s.Weight >= 0 && s.Weight <= maxMass) {
-		return fmt.Errorf("a share with a weight of %v, which must be 0 or more", s.Weight)
+		return fmt.Errorf("received weight %v is negative or out of range", s.Weight)
 	}
 	return nil
 }
@@ -93,7 +93,7 @@ func (n *Node) SumWeight() SumWeight {
 func (n *Node) addInput(amount float64) error {
 	a, ok := n.protocol.(aggregator)
 	if !ok {
-		return errors.New("the protocol computes nothing, so it has no input")
+		return errors.New("the protocol does not aggregate values, so it takes no input")
 	}
 	a.addMass(n, SumWeight{Sum: amount})
 	return nil

@@ -22,7 +22,7 @@ type antiEntropyConfig struct {
 func antiEntropyProtocol() ProtocolInfo {
 	return ProtocolInfo{
 		Name:    "antientropy",
-		Summary: "anti-entropy: periodically reconcile all messages with a random peer",
+		Summary: "periodically reconcile all messages with a random peer",
 		Doc: `
 In each cycle a node chooses a peer, and the two exchange the messages that one has and the other lacks.
 They find these by comparing fingerprints of ranges of message ids, so the cost depends on the

@@ -30,7 +30,7 @@ func cycleParams(prefix, activity, interval, maxInterval, idle, source string) [
 			Source: "our choice, known as lazy gossip",
 		}, {
 			Name: prefix + "jitter", Type: Integer, Unit: "percent", Max: 100, Default: "10",
-			Doc:    "maximum random deviation of each " + activity + " interval in either direction, in percent",
+			Doc:    "maximum random deviation (±) of each " + activity + " interval, in percent",
 			Source: "our choice: keeps the nodes' cycles from synchronizing",
 		},
 	}
@@ -48,9 +48,9 @@ func (v values) cycleConfig(prefix string, timer Timer) cycleConfig {
 func (v values) checkIntervals(prefix string) error {
 	if c := v.cycleConfig(prefix, 0); c.maxInterval != 0 && c.maxInterval < c.interval {
 		return &ParamError{
-			text: fmt.Sprintf("%smax_interval=%s is below %sinterval=%s",
+			text: fmt.Sprintf("%smax_interval=%s is shorter than %sinterval=%s",
 				prefix, FormatDuration(c.maxInterval), prefix, FormatDuration(c.interval)),
-			hint: fmt.Sprintf("%smax_interval=0 keeps the interval fixed", prefix),
+			hint: fmt.Sprintf("raise it, or set %smax_interval=0 to keep the interval fixed", prefix),
 		}
 	}
 	return nil

@@ -18,11 +18,11 @@ func TestImpossibleEventsAreRefused(t *testing.T) {
 		"too many relays": {Event{Kind: Publish, Text: "x", Relays: 65},
 			"relay limit 65 is not between 1 and 64"},
 		"an empty text":   {Event{Kind: Publish, Relays: 1}, "the text is empty"},
-		"half a letter":   {Event{Kind: Publish, Text: "\xc3", Relays: 1}, "the text is not UTF-8"},
-		"no packet":       {Event{Kind: Receive, Peer: 2}, "a packet arrives, and there is none"},
-		"no peer":         {Event{Kind: LinkUp}, "a link changes, and it leads to no peer"},
-		"no kind":         {Event{}, "an event of unknown kind 0"},
-		"an unknown kind": {Event{Kind: 200}, "an event of unknown kind 200"},
+		"half a letter":   {Event{Kind: Publish, Text: "\xc3", Relays: 1}, "the text is not valid UTF-8"},
+		"no packet":       {Event{Kind: Receive, Peer: 2}, "receive event has no packet"},
+		"no peer":         {Event{Kind: LinkUp}, "link event has no peer"},
+		"no kind":         {Event{}, "unknown event kind 0"},
+		"an unknown kind": {Event{Kind: 200}, "unknown event kind 200"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := member(t, 1, 0, []NodeID{2}, "dedup")

@@ -50,7 +50,7 @@ const maxForced = 3
 func hyParViewMembership() MembershipInfo {
 	const paper = "Leitão et al. 2007, for 10,000 nodes"
 	return MembershipInfo{
-		Name: "hyparview", Summary: "HyParView: a small active view of peers, and a passive " +
+		Name: "hyparview", Summary: "a small active view of peers, and a passive " +
 			"view to replace them",
 		Doc: `
 Each node has a small active view and a larger passive view. The members of the active view are its

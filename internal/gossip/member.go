@@ -86,11 +86,11 @@ func (n *Node) checkMembers(from NodeID, p *MemberPacket) error {
 	case p == nil:
 		return errNoContent
 	case from < 1 || from > largest || from == n.id:
-		return fmt.Errorf("node %d is no other node of this network", from)
+		return fmt.Errorf("sender %d is not another node of this network", from)
 	}
 	for _, d := range p.List {
 		if d.ID < 1 || max(d.ID, d.Accuser) > largest || d.State > Left {
-			return fmt.Errorf("member %d cannot be: the ids of this network are 1 to %d, and states 0 to %d",
+			return fmt.Errorf("invalid entry for member %d: ids must be 1 to %d, and states 0 to %d",
 				d.ID, largest, Left)
 		}
 	}

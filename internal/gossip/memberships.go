@@ -81,7 +81,8 @@ func LookupMembership(name string) (MembershipInfo, error) {
 	}
 	return MembershipInfo{}, &ParamError{
 		text: fmt.Sprintf("there is no membership %q", name),
-		hint: "there are " + strings.Join(names, ", ") + "; gossip describe-membership explains them",
+		hint: "the memberships " +
+			"are " + strings.Join(names, ", ") + "; see gossip describe-membership",
 	}
 }
 

@@ -31,7 +31,7 @@ type Message struct {
 
 func checkPublished(text string, relays uint8) error {
 	if !utf8.ValidString(text) {
-		return errors.New("the text is not UTF-8")
+		return errors.New("the text is not valid UTF-8")
 	}
 	return checkRelayed(text, relays)
 }
@@ -60,15 +60,15 @@ func ParseID(id string) (text string, ns int64, err error) {
 func ParseIDBytes(id []byte) (text []byte, ns int64, err error) {
 	cut := bytes.LastIndexByte(id, '_')
 	if cut < 0 {
-		return nil, 0, errors.New("a message id is <text>_<unix ns>, and this one has no underscore")
+		return nil, 0, errors.New("message id has no underscore; expected <text>_<unix ns>")
 	}
 	if cut == 0 {
-		return nil, 0, errors.New("a message id is <text>_<unix ns>, and the text of this one is empty")
+		return nil, 0, errors.New("message id has an empty text; expected <text>_<unix ns>")
 	}
 	digits := id[cut+1:]
 	ns, err = strconv.ParseInt(string(digits), 10, 64)
 	if err != nil || digits[0] < '1' || digits[0] > '9' { // neither a sign nor a leading zero
-		return nil, 0, fmt.Errorf("a message id is <text>_<unix ns>, and %.40q is no such time", digits)
+		return nil, 0, fmt.Errorf("message id has the invalid time %.40q; expected <text>_<unix ns>", digits)
 	}
 	return id[:cut], ns, nil
 }

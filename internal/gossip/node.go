@@ -201,7 +201,7 @@ func (n *Node) handle(ev *Event) error {
 	case AddInput:
 		return n.addInput(ev.Amount)
 	default:
-		return fmt.Errorf("an event of unknown kind %d", ev.Kind)
+		return fmt.Errorf("unknown event kind %d", ev.Kind)
 	}
 	return nil
 }
@@ -359,17 +359,17 @@ func (n *Node) arrivalsExpected() int {
 }
 
 var (
-	errNoPeer    = errors.New("a link changes, and it leads to no peer")
-	errNoPacket  = errors.New("a packet arrives, and there is none")
-	errNoContent = errors.New("a control packet without content")
-	errNoMessage = errors.New("a relay without a message")
+	errNoPeer    = errors.New("link event has no peer")
+	errNoPacket  = errors.New("receive event has no packet")
+	errNoContent = errors.New("control packet has no content")
+	errNoMessage = errors.New("relay has no message")
 )
 
 // Check reports what is wrong with a packet that came from the given peer. A driver calls it for each
 // packet from outside.
 func (n *Node) Check(from NodeID, p Packet) error {
 	if p.Kind == 0 || int(p.Kind) >= len(packetKinds) {
-		return fmt.Errorf("a packet of unknown kind %d", p.Kind)
+		return fmt.Errorf("unknown packet kind %d", p.Kind)
 	}
 	switch p.Kind.Carries() {
 	case MessageContent:

@@ -138,8 +138,9 @@ func parseParams(kind, name string, declared []Param, given map[string]string) (
 		value, ok := p.parse(text)
 		if !ok {
 			return nil, &ParamError{
-				text: fmt.Sprintf("%s=%s: %s of %s %s is %s", p.Name, text, p.Name, kind, name, p.Bounds()),
-				hint: fmt.Sprintf("the default is %s=%s; gossip describe-%s %s", p.Name, p.Default, kind,
+				text: fmt.Sprintf(
+					"%s=%s: %s of %s %s must be %s", p.Name, text, p.Name, kind, name, p.Bounds()),
+				hint: fmt.Sprintf("the default is %s=%s; see gossip describe-%s %s", p.Name, p.Default, kind,
 					name),
 			}
 		}
@@ -161,7 +162,7 @@ func (p *Protocol) checkNames(params map[string]string) error {
 		if slices.Contains(have, name) {
 			continue
 		}
-		hint := "it has " + strings.Join(have, ", ")
+		hint := "its parameters are " + strings.Join(have, ", ")
 		return &ParamError{fmt.Sprintf("protocol %s has no parameter %q", subject, name), hint}
 	}
 	return nil

@@ -43,7 +43,8 @@ func NewProtocolOver(membership, name string, given map[string]string) (_ *Proto
 		params[p.membership.FullName(param, name)] = text
 	}
 	if len(params) < len(given) {
-		return nil, &ParamError{"a parameter is given twice", "give it by its short or by its full name"}
+		return nil, &ParamError{"a parameter is given twice",
+			"use either its short name or its full name, not both"}
 	}
 	if err := p.prepareMembership(params); err != nil {
 		return nil, err
@@ -97,13 +98,15 @@ func (p *Protocol) checkTogether() error {
 	}
 	switch {
 	case p.HasMembership() && p.Pairing() != "":
-		return &ParamError{"pairs are drawn from the graph, so they need the membership static",
-			"leave pairing out: then nodes choose from their views"}
+		return &ParamError{"this pairing draws pairs from the topology, so it needs the static membership",
+			"omit the parameter pairing, so that nodes choose partners from their views"}
 	case !p.standingLinks && !p.info.ContactsPeers:
 		return &ParamError{
-			text: fmt.Sprintf("protocol %s needs standing links, and membership %s has none here",
+			text: fmt.Sprintf(
+				"protocol %s needs persistent links, which membership %s does not keep with these settings",
 				p.info.Name, p.membership.Name),
-			hint: "choose a protocol that contacts its peers, like hybrid, or the membership hyparview",
+			hint: "choose a protocol that contacts its peers in cycles, such as hybrid, or use " +
+				"--membership hyparview",
 		}
 	}
 	return nil

@@ -123,6 +123,6 @@ func LookupProtocol(name string) (ProtocolInfo, error) {
 	}
 	return ProtocolInfo{}, &ParamError{
 		text: fmt.Sprintf("there is no protocol %q", name),
-		hint: "there are " + strings.Join(names, ", ") + "; gossip describe-protocol explains them",
+		hint: "the protocols are " + strings.Join(names, ", ") + "; see gossip describe-protocol",
 	}
 }

@@ -20,7 +20,7 @@ type pushSum struct {
 func pushSumProtocol() ProtocolInfo {
 	return ProtocolInfo{
 		Name:    "pushsum",
-		Summary: "push-sum: compute the mean or the sum of all nodes' values",
+		Summary: "compute the mean or the sum of all nodes' values by passing on sums and weights",
 		Doc: `
 Each node holds a sum, initially its own value, and a weight. In each cycle it sends half of both to a
 random peer, and it adds whatever it receives. Its estimate is the sum divided by the weight. All

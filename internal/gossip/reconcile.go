@@ -40,13 +40,14 @@ func (p *SyncPacket) check() error {
 				return fmt.Errorf("key %d of range %d of a reconciliation is out of order", j+1, i+1)
 			}
 			if !k.valid() {
-				return fmt.Errorf("key %d of range %d of a reconciliation is that of no message", j+1, i+1)
+				return fmt.Errorf(
+					"key %d of range %d of a reconciliation is not a valid message key", j+1, i+1)
 			}
 		}
 	}
 	for i, k := range p.Want {
 		if !k.valid() {
-			return fmt.Errorf("key %d that a reconciliation asks for is that of no message", i+1)
+			return fmt.Errorf("requested key %d of a reconciliation is not a valid message key", i+1)
 		}
 	}
 	return nil

@@ -33,7 +33,7 @@ const (
 func samplingMembership() MembershipInfo {
 	const paper = "Jelasity et al. 2007"
 	return MembershipInfo{
-		Name: "sampling", Summary: "peer sampling: a small random view that changes with every exchange",
+		Name: "sampling", Summary: "peer sampling with a small random view that changes with every exchange",
 		Doc: `
 Each node has a partial view of the network, in which every member has an age. In each cycle it
 exchanges half of its view with one of these members, so the view remains a random sample of the

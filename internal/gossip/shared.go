@@ -61,7 +61,7 @@ func NewShared(cfg SharedConfig) (*Shared, error) {
 			MaxNodeID, cfg.MaxNodes)
 	}
 	if cfg.Rand == nil {
-		return nil, fmt.Errorf("there is no source of randomness")
+		return nil, fmt.Errorf("no random number generator is configured")
 	}
 	if cfg.MaxNodes == 0 {
 		cfg.MaxNodes = DefaultMaxNodes

@@ -58,7 +58,7 @@ var stateTiming = cycleConfig{
 	interval: 200 * time.Millisecond, maxInterval: 2 * time.Second, jitter: 10, timer: timerShare,
 }
 
-var errNoWrite = errors.New("a client writes, and there is no write")
+var errNoWrite = errors.New("write event has no write operation")
 
 // State returns the shared state. It may be read between two Steps, and is nil until an event concerns it.
 func (n *Node) State() *crdt.Replica {

@@ -66,7 +66,7 @@ func (s *swim) udpPasses() bool { return s.tcpAcks < minTCPAcks }
 
 func swimMembership() MembershipInfo {
 	return MembershipInfo{
-		Name: "swim", Summary: "SWIM: every node knows all members and detects failures by probing",
+		Name: "swim", Summary: "every node knows all members and detects failures by probing",
 		Doc: `
 In each protocol period a node probes one member over UDP. If there is no reply, it asks other members
 to probe indirectly, and then suspects the member. A suspect that does not refute the suspicion in time
