@@ -18,18 +18,21 @@ type membershipList []membershipResult
 func newDescribeMembershipCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:        "describe-membership [NAME]",
-		Short:      "Explain how nodes find peers and replace the dead",
+		Short:      "Describe the memberships and their parameters",
 		SuggestFor: []string{"membership", "memberships"},
 		Long: `
-List the memberships, or explain one with its parameters. start-network and simulate take them as --membership
-NAME --param NAME=VALUE. With any but static the topology only says who knows whom at the start.
+List the memberships, or describe one with its parameters. A membership protocol lets nodes discover peers,
+detect failures and replace dead peers. The default, static, does none of this and keeps the peers of the
+topology. With any other membership, the topology only determines which nodes know each other at the start.
 
-You may shorten swim_interval to interval, and so on, unless you name a --protocol that has such a parameter
-too.
+To use a membership, pass --membership NAME to start-network or simulate, and set its parameters with --param
+NAME=VALUE. Parameter names start with the name of the membership, as in swim_interval. You can omit that
+prefix unless you also pass a --protocol that has a parameter of the same name.
 
-With a membership, simulate has these metrics, too:
+With a membership, simulate reports additional metrics, such as detection times and false positives. See
+gossip help simulate-metrics.
 
-` + metricEntries(true) + "\n" + exitStatus(),
+` + exitStatus(),
 		Example: "  gossip describe-membership\n  gossip describe-membership swim",
 		Args:    wants("[the name of a membership]"),
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -52,7 +55,7 @@ With a membership, simulate has these metrics, too:
 
 func (l membershipList) WriteText(p human.Page) error {
 	var t human.Table
-	t.Row("MEMBERSHIP", "RULE")
+	t.Row("MEMBERSHIP", "SUMMARY")
 	for _, m := range l {
 		t.Row(m.Name, m.Summary)
 	}

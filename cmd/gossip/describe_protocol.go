@@ -34,16 +34,15 @@ type paramResult struct {
 func newDescribeProtocolCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:        "describe-protocol [NAME]",
-		Short:      "Explain the protocols and their parameters",
+		Short:      "Describe the protocols and their parameters",
 		SuggestFor: []string{"protocol"},
 		Long: `
-List the protocols, or explain one: its rule and where that was published, what it promises, and its
-parameters with their bounds and defaults. start-network and simulate take them as --protocol NAME --param
-NAME=VALUE.
+List the protocols, or describe one: how it works, where it was published, what it guarantees, and its
+parameters with their defaults and allowed values. To use a protocol, pass --protocol NAME to start-network or
+simulate, and set its parameters with --param NAME=VALUE.
 
-All protocols that spread messages bring each message to every living node that can be reached, except
-rumor, which is probabilistic by nature. pushsum and averaging spread no messages: they compute the mean
-of a value at each node.
+Every protocol that spreads messages delivers each message to every reachable live node, except rumor, which
+is probabilistic. pushsum and averaging spread no messages: they compute the mean of the nodes' values.
 
 ` + exitStatus(),
 		Example: `  gossip describe-protocol
@@ -70,7 +69,7 @@ of a value at each node.
 
 func (l protocolList) WriteText(p human.Page) error {
 	var t human.Table
-	t.Row("PROTOCOL", "REACHES", "RULE")
+	t.Row("PROTOCOL", "REACHES", "SUMMARY")
 	for _, protocol := range l {
 		reaches := "every node"
 		switch {
@@ -88,7 +87,7 @@ func (r protocolResult) WriteText(p human.Page) error {
 	writeParagraphs(p, r.Name+": "+r.Summary, r.Doc)
 	var head human.Table
 	head.Row("source", r.Source)
-	head.Row("promise", promise(r.ProtocolInfo))
+	head.Row("guarantee", promise(r.ProtocolInfo))
 	head.Write(p)
 	return writeParams(p, r.Params)
 }
@@ -108,7 +107,7 @@ func writeParams(p human.Page, params []paramResult) error {
 	}
 	p.Printf("\n")
 	var t human.Table
-	t.Row("PARAMETER", "TYPE", "DEFAULT", "BOUNDS")
+	t.Row("PARAMETER", "TYPE", "DEFAULT", "VALUES")
 	for _, param := range params {
 		kind := string(param.Type)
 		if param.Unit != "" {
@@ -120,7 +119,7 @@ func writeParams(p human.Page, params []paramResult) error {
 	for _, param := range params {
 		p.Printf("\n%s\n", param.Name)
 		p.Paragraph(param.Doc)
-		p.Paragraph("default " + param.Default + ": " + param.Source)
+		p.Paragraph("default: " + param.Default + " (" + param.Source + ")")
 	}
 	return nil
 }
@@ -129,11 +128,11 @@ func writeParams(p human.Page, params []paramResult) error {
 func promise(info gossip.ProtocolInfo) string {
 	switch {
 	case info.Aggregates:
-		return "no messages are spread; all estimates approach one number, which is right if nothing is lost"
+		return "spreads no messages; all estimates converge to one value, which is exact if nothing is lost"
 	case info.GuaranteesDelivery:
-		return "every living node gets every accepted message, once the living nodes are connected"
+		return "every live node receives every accepted message, once the live nodes are connected"
 	}
-	return "none: " + info.Name + " alone is probabilistic by nature, and a message may miss nodes"
+	return "none: " + info.Name + " is probabilistic, so a message may miss some nodes"
 }
 
 func newProtocolResult(info gossip.ProtocolInfo) protocolResult {

@@ -25,18 +25,22 @@ func newDescribeTopologyCommand(c *cli) *cobra.Command {
 	var exact bool
 	cmd := &cobra.Command{
 		Use:        "describe-topology KIND [PARAM]",
-		Short:      "Measure a topology, without a network",
+		Short:      "Measure a topology without starting a network",
 		SuggestFor: []string{"topology"},
 		Long: `
-Measure a topology: nodes, edges, degrees, diameter, mean path length, clustering, connectivity (how many
-nodes must fail before the rest can split) and spectral gap. It takes up to a million nodes and more; what
-takes too long to compute exactly is sampled, and marked. gossip help topologies lists the kinds.
+Generate a topology and print its graph metrics: nodes, edges, degrees, diameter, mean path length,
+clustering, transitivity, connectivity and spectral gap. Connectivity is the minimum number of nodes that must
+fail to disconnect the rest. No network is started. gossip help topologies lists the kinds of topology and
+their parameters.
+
+The graph can have a million nodes or more. A metric that would take too long to compute exactly is estimated
+and marked with "about", unless you pass --exact.
 
 ` + exitStatus(),
 		Example: `  gossip describe-topology random 3 -n 16
   gossip describe-topology powerlaw -n 100000 --seed 1
   gossip describe-topology file edges.txt -o json`,
-		Args: wants("KIND: "+human.Or(kindNames()), "[the parameter of the kind]"),
+		Args: wants("KIND: "+human.Or(kindNames()), "[the parameter of the topology]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			spec, err := layout.spec(args, nodes)
 			if err != nil {
@@ -57,7 +61,7 @@ takes too long to compute exactly is sampled, and marked. gossip help topologies
 	fs := cmd.Flags()
 	fs.VarP(human.IntFlag(&nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
 	layout.addFlags(fs)
-	fs.BoolVar(&exact, "exact", false, "compute every figure exactly, however long it takes")
+	fs.BoolVar(&exact, "exact", false, "compute every metric exactly, however long it takes")
 	return cmd
 }
 
@@ -79,7 +83,7 @@ func (r *describeTopologyResult) WriteText(p human.Page) error {
 	t.Row("degree", degreeText(r.Degree))
 	if r.Components != 1 {
 		largest := human.Amount(r.LargestComponent, "node")
-		t.Row("components", fmt.Sprintf("%d, the largest of %s", r.Components, largest))
+		t.Row("components", fmt.Sprintf("%d, the largest with %s", r.Components, largest))
 	}
 	t.Row("diameter", figureText(r.Diameter))
 	t.Row("mean path length", figureText(r.MeanPathLength))
@@ -112,7 +116,7 @@ func topologyText(t cluster.Topology) string {
 func degreeText(d topology.DegreeSummary) string {
 	const shown = 8
 	if len(d.Counts) == 1 {
-		return fmt.Sprintf("%d everywhere", d.Min)
+		return fmt.Sprintf("%d at every node", d.Min)
 	}
 	text := fmt.Sprintf("%d to %d, mean %s", d.Min, d.Max, human.Number(d.Mean))
 	if len(d.Counts) > shown {
