@@ -48,8 +48,8 @@ func (e *ClosedError) Hint() string {
 	if e.Node == 0 {
 		return ""
 	}
-	return fmt.Sprintf("gossip list-nodes shows whether it still runs; "+
-		"gossip restart-node %d starts it again", e.Node)
+	return fmt.Sprintf(
+		"gossip list-nodes shows whether it is still running; gossip restart-node %d restarts it", e.Node)
 }
 
 // Dial connects to a node and asks it who it is.

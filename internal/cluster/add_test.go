@@ -68,12 +68,12 @@ func TestAddNodeRefused(t *testing.T) {
 		text string
 	}{
 		"no such peer":   {AddOptions{Peers: []int{1, 9}}, problem.NoSuchNode, "no node 9"},
-		"a peer twice":   {AddOptions{Peers: []int{1, 4, 1}}, problem.Invalid, "peer 1 stands twice"},
+		"a peer twice":   {AddOptions{Peers: []int{1, 4, 1}}, problem.Invalid, "peer 1 is listed twice"},
 		"a dead peer":    {AddOptions{Peers: []int{1, 2}}, problem.Failed, "node 2 is dead"},
 		"a stalled peer": {AddOptions{Peers: []int{1, 3}}, problem.TimedOut, "nothing was changed: node 3"},
-		"degree too big": {AddOptions{Degree: 3}, problem.Invalid, "in which 2 answer"},
+		"degree too big": {AddOptions{Degree: 3}, problem.Invalid, "responding nodes is 2"},
 		"no degree":      {AddOptions{Degree: -1}, problem.Invalid, "cannot have -1 peers"},
-		"taken port":     {AddOptions{Peers: []int{1}, Port: &busy}, problem.Busy, "is taken"},
+		"taken port":     {AddOptions{Peers: []int{1}, Port: &busy}, problem.Busy, "is in use"},
 		"no such port":   {AddOptions{Peers: []int{1}, Port: &huge}, problem.Invalid, "port 70000"},
 		"no program":     {AddOptions{Peers: []int{1}}, problem.Failed, "spawn node 5"},
 	}

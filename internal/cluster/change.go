@@ -29,8 +29,8 @@ func (n *Network) update(ctx context.Context, do func(s *State) error) error {
 	if err := n.state.checkPeers(); err != nil {
 		name := n.state.Network
 		return &problem.Error{Kind: problem.Failed, Err: err,
-			Text: fmt.Sprintf("nothing was changed: it is not on record who knows whom in network %q", name),
-			Hint: fmt.Sprintf("gossip stop-network -N %s, and start it again", name)}
+			Text: fmt.Sprintf("nothing was changed: network %q has no valid record of its links", name),
+			Hint: fmt.Sprintf("run gossip stop-network -N %s, then start the network again", name)}
 	}
 	if err := n.finish(ctx); err != nil {
 		return err
@@ -89,7 +89,8 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 		before.Nodes[i].NotInformed = node.NotInformed || now != node
 	}
 	if err := n.saveState(before); err != nil {
-		return problem.WithHint(errors.Join(because, err), "the change is recorded: the next one finishes it")
+		return problem.WithHint(errors.Join(because, err),
+			"the change is recorded, and the next change to the network will complete it")
 	}
 	undoing, cancel := context.WithTimeout(context.WithoutCancel(ctx), readyTimeout(len(before.Nodes), 0))
 	defer cancel()
@@ -98,7 +99,7 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 	}
 	untold := slices.DeleteFunc(n.notInformed(), func(id int) bool { return !n.Alive(id) })
 	return &problem.Error{Kind: problem.KindOf(because), Err: because,
-		Text: fmt.Sprintf("the change failed, and could not be taken back at %s", human.Nodes(untold)),
+		Text: fmt.Sprintf("the change failed and could not be rolled back at %s", human.Nodes(untold)),
 		Hint: fmt.Sprintf("gossip list-nodes -N %s shows which nodes answer", n.state.Network)}
 }
 

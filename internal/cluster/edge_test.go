@@ -146,7 +146,7 @@ func TestRollback(t *testing.T) {
 		})
 	})
 	require.ErrorIs(t, err, problem.TimedOut)
-	assert.ErrorContains(t, err, "could not be taken back at node 1",
+	assert.ErrorContains(t, err, "could not be rolled back at node 1",
 		"nobody knows what it did, until it answers")
 	send(t, nodeOf(t, network, 1), unix.SIGCONT)
 	assert.Equal(t, before, edges(t, network))

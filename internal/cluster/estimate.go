@@ -86,15 +86,15 @@ func (c Cost) check(m limits) error {
 	files, tasks, memory := c.Nodes+filesAtStart, c.Nodes*tasksPerNode, c.memory()
 	switch {
 	case files > m.files:
-		return problem.Usagef("starting %s needs %s open files, and a process may open %s",
+		return problem.Usagef("starting %s needs %s open files, but the limit per process is %s",
 			human.Count(c.Nodes, "node"), human.Thousands(files), human.Thousands(m.files)).
 			WithHint("start fewer nodes, or raise the limit (ulimit -n)")
 	case tasks > m.tasks:
-		return problem.Usagef("starting %s needs about %s processes and threads, and the limit is %s",
+		return problem.Usagef("starting %s needs about %s processes and threads, but the limit is %s",
 			human.Count(c.Nodes, "node"), human.Thousands(tasks), human.Thousands(m.tasks)).
 			WithHint("start fewer nodes, or raise the limit (ulimit -u)")
 	case memory > m.memoryBytes:
-		return problem.Usagef("starting %s with %s needs about %s of memory, and %s is available",
+		return problem.Usagef("starting %s with %s needs about %s of memory, but only %s is available",
 			human.Count(c.Nodes, "node"), human.Count(c.Links, "link"),
 			human.RoundSize(memory), human.RoundSize(m.memoryBytes)).
 			WithHint(fewerNodesHint)
@@ -107,12 +107,12 @@ func (c Cost) checkLinks(m limits) error {
 	files := c.MaxDegree + filesPerNode
 	switch {
 	case c.Links > maxLinks:
-		return problem.Usagef("%s nodes would need %s links, each of them two sockets; "+
-			"the limit is %s links a network",
+		return problem.Usagef(
+			"%s nodes would need %s links of two sockets each; the limit is %s links per network",
 			human.Thousands(c.Nodes), human.Thousands(c.Links), human.Thousands(maxLinks)).
 			WithHint(fewerNodesHint)
 	case files > m.files:
-		return problem.Usagef("a node with %s needs %s open files, and a process may open %s",
+		return problem.Usagef("a node with %s needs %s open files, but the limit per process is %s",
 			human.Count(c.MaxDegree, "link"), human.Thousands(files), human.Thousands(m.files)).
 			WithHint(fewerNodesHint + ", or raise the limit (ulimit -n)")
 	}
@@ -134,9 +134,9 @@ func checkCores(nodes int, period time.Duration, cores, timesTheWork int) error 
 	if nodes <= most {
 		return nil
 	}
-	return problem.Usagef("with a membership whose interval is %v, %s can keep up with %s, not %s", period,
-		human.Count(cores, "core"), human.Count(most, "node"), human.Thousands(nodes)).
-		WithHint("use fewer nodes, a longer interval (gossip describe-membership), or gossip simulate")
+	return problem.Usagef("with a membership interval of %v, %s can run at most %s, not %s", period,
+		human.Count(cores, "CPU core"), human.Count(most, "node"), human.Thousands(nodes)).
+		WithHint("use fewer nodes, a longer interval (see gossip describe-membership), or gossip simulate")
 }
 
 func thisMachine() limits {

@@ -28,15 +28,15 @@ func TestCheck(t *testing.T) {
 		"1,000 nodes":     {Cost{1000, 1500, 3}, limits{8 << 30, 30000, 4096}, ""},
 		"full with 1,000": {Cost{1000, 499_500, 999}, plenty, "1,000 nodes would need 499,500 links"},
 		"at the limit":    {Cost{448, maxLinks, 447}, plenty, ""},
-		"above the limit": {Cost{448, maxLinks + 1, 447}, plenty, "the limit is 100,000 links a network"},
+		"above the limit": {Cost{448, maxLinks + 1, 447}, plenty, "the limit is 100,000 links per network"},
 		"a hub": {Cost{2000, 1999, 1999}, with(func(m *limits) { m.files = 1024 }),
-			"a node with 1,999 links needs 2,023 open files, and a process may open 1,024"},
+			"a node with 1,999 links needs 2,023 open files, but the limit per process is 1,024"},
 		"too many sockets": {Cost{2000, 2000, 2}, with(func(m *limits) { m.files = 1024 }),
 			"starting 2,000 nodes needs 2,064 open files"},
 		"processes": {Cost{1000, 1000, 2}, with(func(m *limits) { m.tasks = 4000 }),
-			"about 9,000 processes and threads, and the limit is 4,000"},
+			"about 9,000 processes and threads, but the limit is 4,000"},
 		"memory": {Cost{1000, 1000, 2}, with(func(m *limits) { m.memoryBytes = 512 << 20 }),
-			"and 512 MiB is available"},
+			"but only 512 MiB is available"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -64,6 +64,7 @@ func TestAMembershipMustNotKeepAllCoresBusy(t *testing.T) {
 	t.Parallel()
 	assert.NoError(t, checkCores(100_000, 0, 2, 1), "static")
 	assert.NoError(t, checkCores(1000, 5*time.Second, 2, 1))
-	assert.ErrorContains(t, checkCores(1000, time.Second, 2, 1), "can keep up with 400 nodes, not 1,000")
-	assert.ErrorContains(t, checkCores(100, time.Second, 2, 8), "2 cores can keep up with 50 nodes, not 100")
+	assert.ErrorContains(t, checkCores(1000, time.Second, 2, 1), "can run at most 400 nodes, not 1,000")
+	assert.ErrorContains(t, checkCores(100, time.Second, 2, 8),
+		"2 CPU cores can run at most 50 nodes, not 100")
 }

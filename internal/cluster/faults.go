@@ -106,8 +106,8 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 	isSlow := func(c fault.Change) bool { return c.Kind == fault.Slow }
 	isLatency := func(f Fault) bool { return f.Latency != "" }
 	if slices.ContainsFunc(line, isSlow) && !slices.ContainsFunc(n.state.Faults, isLatency) {
-		return nil, problem.Usagef("nothing can be slow: the links have no latency").
-			WithHint("gossip fault --latency 50ms gives them one")
+		return nil, problem.Usagef("a slow fault multiplies the latency, but the links have none").
+			WithHint("add latency first, for example with gossip fault --latency 50ms")
 	}
 	return line[min(len(crashed.Nodes), 1):], nil
 }
@@ -178,7 +178,7 @@ func (n *Network) Heal(ctx context.Context, names ...string) ([]Fault, error) {
 		isNamed := func(f Fault) bool { return f.Name == name }
 		if !slices.ContainsFunc(n.state.Faults, isNamed) {
 			return nil, problem.Usagef("there is no fault %q", name).
-				WithHint("gossip faults lists those in force")
+				WithHint("gossip faults lists the active faults")
 		}
 	}
 	return n.changeFaults(ctx, func(f Fault) bool {
@@ -200,7 +200,7 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(Fault) bool, beg
 		survives := func(id int) bool { return n.Alive(id) && !next.inFault(fault.Down, id) }
 		if !slices.ContainsFunc(s.ids(), survives) {
 			return problem.Usagef("this would leave no node alive").
-				WithHint("gossip stop-network ends all nodes; gossip fault 'pause all' suspends them")
+				WithHint("gossip stop-network stops all nodes; gossip fault 'pause all' suspends them")
 		}
 		if err := s.checkReachable(slices.Concat(crashed, paused, resumed, restarted)...); err != nil {
 			return nothingChanged(ctx, err)

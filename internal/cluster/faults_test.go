@@ -305,7 +305,7 @@ func TestRunFaultsUndoesWhatItBegan(t *testing.T) {
 
 	_, err = network.Heal(t.Context(), "pause-9")
 	require.ErrorIs(t, err, problem.Invalid)
-	assert.Equal(t, "gossip faults lists those in force", problem.HintOf(err))
+	assert.Equal(t, "gossip faults lists the active faults", problem.HintOf(err))
 	_, err = network.Timeline(planOf(t, "slow 2 by 3"), 1)
 	require.ErrorIs(t, err, problem.Invalid)
 }
@@ -354,7 +354,7 @@ func TestHealWithoutAPort(t *testing.T) {
 	require.NoError(t, err)
 	_, err = network.Heal(ctx)
 	require.ErrorIs(t, err, problem.Busy)
-	assert.Equal(t, "when the port is free, gossip heal tries again", problem.HintOf(err))
+	assert.Equal(t, "run gossip heal again when the port is free", problem.HintOf(err))
 	assert.Len(t, lab.processes(), 2)
 	require.NoError(t, taken.Close())
 	assert.Equal(t, []string{"crash: crash 2,3"}, inForce(t, network))

@@ -80,7 +80,7 @@ func graphOf(infos []NodeInfo) (*topology.Graph, error) {
 		})
 	}
 	if err != nil {
-		return nil, problem.Wrap(err, "make a graph of what the nodes say")
+		return nil, problem.Wrap(err, "build a graph from the peers that the nodes report")
 	}
 	return g, nil
 }
@@ -110,7 +110,7 @@ func (n *Network) Disconnect(ctx context.Context, a, b int) (EdgeReport, error) 
 func (n *Network) changeEdge(ctx context.Context, a, b int, connected bool) (report EdgeReport, err error) {
 	report.A, report.B, report.Connected = a, b, connected
 	if a == b {
-		return report, problem.Usagef("a node is not its own peer").WithHint("name two different nodes")
+		return report, problem.Usagef("a node cannot be its own peer").WithHint("name two different nodes")
 	}
 	if err := n.state.checkStatic(); err != nil {
 		return report, err

@@ -56,7 +56,8 @@ func TakeOver() (*Handover, error) {
 		in.Listener, err = net.FileListener(file)
 	}
 	if err != nil {
-		return nil, problem.Usagef("--inherit is for start-network, which hands a node its open port")
+		return nil, problem.Usagef(
+			"--inherit is only for nodes launched by start-network, which passes them an open port")
 	}
 	in.report = os.NewFile(reportFD, "report")
 	return in, nil
@@ -156,7 +157,7 @@ func (in *Handover) Released() error {
 	if _, err := lifeline.Read(make([]byte, 1)); err != nil { // one byte: the others are for other nodes
 		s := in.recordedIn()
 		if s == nil || in.info.EndWithParent {
-			return fmt.Errorf("the process that started this node ended without letting go of it: %w", err)
+			return fmt.Errorf("the process that started this node exited before detaching it: %w", err)
 		}
 		if in.IsSuccessor() {
 			if _, err := s.endProcess(context.Background(), in.info.Before, nil, false); err != nil {

@@ -130,7 +130,7 @@ func (s *State) checkReachable(ids ...int) error {
 
 func unreachableError(id int, why error) error {
 	return &problem.Error{Kind: problem.TimedOut, Text: fmt.Sprintf("node %d is unreachable", id), Err: why,
-		Hint: "try again when its host is back; gossip list-nodes shows that"}
+		Hint: "try again when its host is reachable; check with gossip list-nodes"}
 }
 
 // local is this machine.

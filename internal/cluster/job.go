@@ -164,7 +164,7 @@ func (d StateDir) askNomad(ctx context.Context, verb string, job *Job, lock *hel
 	defer context.AfterFunc(ctx, func() { _ = p.input.Close() })()
 	_, err = p.input.Write(wire.AppendJSON(nil, job))
 	if err = errors.Join(err, json.NewDecoder(output).Decode(&reply)); err != nil {
-		return p, JobReply{MayExist: true}, problem.Wrap(err, "the process that talks to Nomad gave no reply")
+		return p, JobReply{MayExist: true}, problem.Wrap(err, "no reply from the Nomad helper process")
 	}
 	if reply.Error != nil {
 		return p, reply, cmp.Or(context.Cause(ctx), error(reply.Error))

@@ -51,14 +51,14 @@ func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) 
 // choosePeers returns the requested peers, or picks some; ascending.
 func (s *State) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
 	if s.NextID > s.MaxNodes {
-		return nil, problem.Usagef("all node ids are used up: those of this network end at %d", s.MaxNodes).
+		return nil, problem.Usagef("no node ids are left: the maximum id in this network is %d", s.MaxNodes).
 			WithHint("start a new network")
 	}
 	if len(o.Peers) > 0 {
 		peers := slices.Sorted(slices.Values(o.Peers))
 		for i, id := range peers {
 			if i > 0 && peers[i-1] == id {
-				return nil, problem.Usagef("peer %d stands twice", id).WithHint("name each peer once")
+				return nil, problem.Usagef("peer %d is listed twice", id).WithHint("name each peer once")
 			}
 		}
 		return peers, nil
@@ -72,7 +72,7 @@ func (s *State) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
 	if len(replying) == 0 {
 		return nil, &problem.Error{Kind: problem.TimedOut,
 			Text: fmt.Sprintf("no node of network %q answers; nothing was changed", s.Network),
-			Hint: fmt.Sprintf("gossip list-nodes -N %s shows how they are", s.Network)}
+			Hint: fmt.Sprintf("gossip list-nodes -N %s shows the state of each node", s.Network)}
 	}
 	g, err := graphOf(replying)
 	if err != nil {
@@ -84,7 +84,7 @@ func (s *State) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
 		degree = max(1, min(int(math.Round(mean)), g.Len()))
 	}
 	if degree < 0 || degree > g.Len() {
-		return nil, problem.Usagef("a new node cannot have %s in a network in which %d answer",
+		return nil, problem.Usagef("a new node cannot have %s: the number of responding nodes is %d",
 			human.Count(degree, "peer"), g.Len()).
 			WithHint(fmt.Sprintf("use a degree of 1 to %d", g.Len()))
 	}
@@ -134,9 +134,10 @@ func (n *Network) bindNew(ctx context.Context, next *State, portNumber *int) (*l
 	} else if next.PortsOrigin == 0 { // each host has found a block of its own
 		wanted = 0
 	}
-	const hint = "--port 0 takes any free port"
+	const hint = "use --port 0 to pick any free port"
 	if wanted < 0 || wanted > lastPort {
-		return nil, problem.Usagef("node %d cannot listen on port %d: ports end at %d", id, wanted, lastPort).
+		return nil, problem.Usagef(
+			"node %d cannot listen on port %d: the highest port is %d", id, wanted, lastPort).
 			WithHint(hint)
 	}
 	next.NextID++

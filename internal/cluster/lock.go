@@ -123,5 +123,5 @@ func (d StateDir) lockedError(network string) error {
 	}
 	return &problem.Error{Kind: problem.Busy,
 		Text: fmt.Sprintf("another command%s is changing network %q", holder, network),
-		Hint: "try again when it is done"}
+		Hint: "try again when that command has finished"}
 }

@@ -25,9 +25,10 @@ func (s *State) checkStatic() error {
 	if !s.HasMembership() {
 		return nil
 	}
-	return problem.Usagef("the nodes of network %q choose their peers themselves, by %s", s.Network,
+	return problem.Usagef("the nodes of network %q choose their own peers, with the membership %s", s.Network,
 		s.Membership).
-		WithHint("gossip fault breaks links; to set edges by hand, start a network without --membership")
+		WithHint(
+			"use gossip fault to break links; to set links manually, start a network without --membership")
 }
 
 // peersToSend returns what a node is told of others. With a membership that is its contacts, and the faults

@@ -63,7 +63,7 @@ func (d StateDir) Open(network string) (*Network, error) {
 	if n.state.wasStopped() {
 		return nil, cmp.Or(d.releaseEnded(network), s.endedError("was stopped"))
 	}
-	died := s.endedError("is not running: it was not stopped, but its processes are gone")
+	died := s.endedError("is not running: its processes have exited, although it was not stopped")
 	if len(s.Hosts) > 0 { // not recorded: a firewall can refuse connections to slices that live
 		return nil, problem.WithHint(died, "gossip stop-network -N "+network+" releases its hosts\n"+
 			problem.HintOf(died))
@@ -141,7 +141,8 @@ func (s *State) sameBoot() bool {
 func (n *Network) Reload() (*Network, error) {
 	now, err := n.dir.Open(n.state.Network)
 	if err == nil && now.state.StartID != n.state.StartID {
-		return nil, notRunning(n.state.Network, "network %q was stopped meanwhile", n.state.Network)
+		return nil, notRunning(n.state.Network,
+			"network %q was stopped while this command was running", n.state.Network)
 	}
 	return now, err
 }
@@ -195,9 +196,9 @@ func (s *State) dial(ctx context.Context, node NodeState) (*client.Client, error
 	}
 	if !p.Alive {
 		return nil, &problem.Error{Kind: problem.Failed,
-			Text: fmt.Sprintf("node %d is dead: its process has ended", node.ID),
-			Hint: fmt.Sprintf("gossip restart-node %d starts it again; "+
-				"gossip remove-node %[1]d makes its peers forget it", node.ID)}
+			Text: fmt.Sprintf("node %d is dead: its process has exited", node.ID),
+			Hint: fmt.Sprintf("gossip restart-node %d restarts it; gossip remove-node %[1]d "+
+				"removes it from the network", node.ID)}
 	}
 	if p.Suspended {
 		return nil, s.stalledError(node, errors.New("its process is suspended"))
@@ -214,7 +215,7 @@ func (s *State) dial(ctx context.Context, node NodeState) (*client.Client, error
 	if who := c.Identity(); who.StartID != s.StartID || who.Node != node.ID {
 		c.Close()
 		return nil, &problem.Error{Kind: problem.Failed,
-			Text: fmt.Sprintf("node %d does not answer at %s, but %s of network %q does",
+			Text: fmt.Sprintf("expected node %d at %s, but found %s of network %q",
 				node.ID, node.Addr, who.Name, who.Network),
 			Hint: fmt.Sprintf("gossip list-nodes -N %s", s.Network)}
 	}
@@ -230,8 +231,8 @@ func (s *State) stalledError(node NodeState, err error) error {
 	e := problem.Wrap(err, "node %d does not answer", node.ID)
 	if e.Kind == problem.TimedOut || p.Suspended {
 		e.Kind = problem.TimedOut
-		e.Hint = fmt.Sprintf("if a fault paused it, gossip heal lets it go on; "+
-			"gossip restart-node %d puts a new process in its place", node.ID)
+		e.Hint = fmt.Sprintf("if a fault paused it, gossip heal resumes it; gossip restart-node %d "+
+			"replaces its process", node.ID)
 	}
 	return e
 }

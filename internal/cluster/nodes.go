@@ -87,7 +87,7 @@ func (s *State) snapshots(ctx context.Context, ids []int) ([]NodeInfo, error) {
 		return s.snapshot(ctx, node)
 	})
 	if ctx.Err() != nil {
-		return infos, problem.Wrap(context.Cause(ctx), "ask the nodes how they are")
+		return infos, problem.Wrap(context.Cause(ctx), "query the status of the nodes")
 	}
 	return infos, nil
 }
@@ -136,7 +136,8 @@ func (n *Network) reloadState() error {
 		return err
 	}
 	if s.ended() || s.StartID != n.state.StartID {
-		return notRunning(n.state.Network, "network %q was stopped meanwhile", n.state.Network)
+		return notRunning(n.state.Network,
+			"network %q was stopped while this command was running", n.state.Network)
 	}
 	n.state = *s
 	return nil

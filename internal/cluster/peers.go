@@ -37,7 +37,7 @@ func (s *State) Peers(id int) []wire.Peer {
 // start.
 func (s *State) checkPeers() error {
 	if s.Format < stateFormat {
-		return errors.New("an older gossip started it")
+		return errors.New("it was started by an older version of gossip")
 	}
 	rewritten, weights := s.clone(), make(map[[2]int]float64)
 	for _, node := range s.Nodes {
@@ -51,11 +51,11 @@ func (s *State) checkPeers() error {
 		back := weights[[2]int{edge[1], edge[0]}]
 		inRange := weight >= topology.MinWeight && weight <= topology.MaxWeight
 		if edge[0] == edge[1] || back != weight || !inRange {
-			return fmt.Errorf("the peers of nodes %d and %d do not fit together", edge[0], edge[1])
+			return fmt.Errorf("the peer lists of nodes %d and %d are inconsistent", edge[0], edge[1])
 		}
 	}
 	if !slices.Equal(rewritten.Nodes, s.Nodes) {
-		return errors.New("the peers are not written as gossip writes them")
+		return errors.New("the peer lists are malformed")
 	}
 	return nil
 }

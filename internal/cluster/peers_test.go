@@ -234,7 +234,7 @@ func TestOlderNetworksAreNotChanged(t *testing.T) {
 	require.NoError(t, err)
 	publish(t, network, 1, "is used")
 	_, err = network.RestartNode(ctx, 2)
-	assert.ErrorContains(t, err, "an older gossip started it")
+	assert.ErrorContains(t, err, "it was started by an older version of gossip")
 	assert.Len(t, edges(t, network), 3)
 	require.NoError(t, network.Stop(ctx))
 }
@@ -252,7 +252,8 @@ func TestRecordsThatCannotBeUsed(t *testing.T) {
 		network, err := lab.Open(good.Network)
 		require.NoError(t, err)
 		_, err = network.RestartNode(within(t, patience), 1)
-		require.ErrorContains(t, err, "nothing was changed: it is not on record who knows whom", "%q", peers)
+		require.ErrorContains(t, err,
+			`nothing was changed: network "`+good.Network+`" has no valid record of its links`, "%q", peers)
 		assert.True(t, network.Alive(1))
 	}
 	require.NoError(t, lab.writeState(&good))

@@ -38,7 +38,7 @@ func ReadKey(path string) (*secure.Key, error) {
 	key, err := secure.ReadKey(path)
 	if err != nil {
 		return nil, problem.Usagef("read the key: %v", err).
-			WithHint("copy the file of the other hosts, with mode 0600; gossip slice makes a new one")
+			WithHint("copy the key file from another host, with mode 0600; gossip slice creates a new key")
 	}
 	return key, nil
 }
@@ -79,8 +79,8 @@ func (s *State) checkAddresses() error {
 	if inside < 0 || !slices.ContainsFunc(s.Nodes, func(node NodeState) bool { return !isLoopback(node) }) {
 		return nil
 	}
-	return problem.Usagef("host %s is reached on loopback, where the other hosts cannot reach it",
-		s.HostName(s.Nodes[inside].ID)).WithHint("name each slice by an address that all hosts can reach")
+	return problem.Usagef("host %s has a loopback address, which the other hosts cannot reach",
+		s.HostName(s.Nodes[inside].ID)).WithHint("list each slice by an address that all hosts can reach")
 }
 
 // placeNew gives a new node to the host with the fewest, among those whose slice replies.
@@ -114,13 +114,13 @@ func (s *State) allReachable() bool { return len(s.reachable()) == len(s.Hosts) 
 func (o StartOptions) checkPlacement() error {
 	switch hosts := o.Hosts(); {
 	case hosts > o.Graph.Len():
-		return problem.Usagef("%s cannot share %s", human.Count(hosts, "host"),
+		return problem.Usagef("there are more hosts than nodes: %s for %s", human.Count(hosts, "host"),
 			human.Count(o.Graph.Len(), "node")).WithHint("use fewer hosts, or more nodes")
 	case hosts > 0 && o.EndWithParent:
-		return problem.Usagef("nodes on other hosts cannot end with this process")
+		return problem.Usagef("nodes on other hosts cannot be tied to the lifetime of this process")
 	case o.Job != nil && o.Durable:
-		return problem.Usagef("a network on Nomad cannot be durable: its files end with its job").
-			WithHint("leave out --durable, or start the slices yourself and name them by --slices")
+		return problem.Usagef("a network on Nomad cannot be durable: its files are deleted with its job").
+			WithHint("omit --durable, or start the slices yourself and list them with --slices")
 	}
 	return nil
 }

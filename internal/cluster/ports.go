@@ -118,7 +118,8 @@ func bindPorts(ctx context.Context, host string, origin int, ids []int, withUDP 
 			taken = min(taken, nomadPort)
 		}
 		if low, high = freeRange(last, taken); low > high {
-			return nil, 0, problem.Usagef("there is no block of %s", human.Count(last, "port")).
+			return nil, 0, problem.Usagef(
+				"the port range has no room for a block of %s", human.Count(last, "port")).
 				WithHint("start fewer nodes")
 		}
 	}
@@ -155,9 +156,9 @@ func address(host string, port int) string { return net.JoinHostPort(host, strco
 // checkPorts refuses an origin that is negative or too high for the last node.
 func checkPorts(origin, last int) error {
 	if origin < 0 || origin > 0 && origin+last > lastPort {
-		return problem.Usagef("node %d cannot listen on port %d: ports end at %d",
+		return problem.Usagef("node %d cannot listen on port %d: the highest port is %d",
 			last, origin+last, lastPort).
-			WithHint(fmt.Sprintf("--ports-origin %d is the largest that works, and 0 finds a free block",
+			WithHint(fmt.Sprintf("use --ports-origin %d or lower, or 0 to find a free block of ports",
 				max(0, lastPort-last)))
 	}
 	return nil
@@ -187,10 +188,10 @@ func portError(ctx context.Context, err error, addr string, id int) error {
 	switch {
 	case errors.Is(err, unix.EADDRINUSE):
 		e.Kind, e.Err = problem.Busy, nil
-		e.Text = fmt.Sprintf("port %s, meant for node %d, is taken%s", port, id, portUser(ctx, addr))
+		e.Text = fmt.Sprintf("port %s for node %d is in use%s", port, id, portUser(ctx, addr))
 		e.Hint = "--ports-origin 0 finds free ports"
 	case errors.Is(err, unix.EACCES):
-		e.Text = fmt.Sprintf("no permission to listen on port %s, meant for node %d", port, id)
+		e.Text = fmt.Sprintf("no permission to listen on port %s for node %d", port, id)
 		e.Hint = "--ports-origin 7000 is the default; 0 finds free ports"
 	case errors.Is(err, unix.EMFILE) || errors.Is(err, unix.ENFILE):
 		e.Kind, e.Text = problem.Failed, fmt.Sprintf("bind port %s for node %d", port, id)
@@ -198,8 +199,8 @@ func portError(ctx context.Context, err error, addr string, id int) error {
 	case ctx.Err() != nil:
 		return problem.Wrap(context.Cause(ctx), "bind ports")
 	default:
-		e.Text = fmt.Sprintf("listen on %s, meant for node %d", addr, id)
-		e.Hint = "name an address of this machine; 127.0.0.1 is the default"
+		e.Text = fmt.Sprintf("listen on %s for node %d", addr, id)
+		e.Hint = "use an address of this machine; the default is 127.0.0.1"
 	}
 	return e
 }

@@ -50,7 +50,7 @@ func identify(n NodeState, answered bool) error {
 		return errProcessEnded
 	}
 	if !answered {
-		return errors.New("its process cannot be told from others on this system; end it by hand")
+		return errors.New("its process cannot be identified safely on this system; stop it manually")
 	}
 	return nil
 }

@@ -36,7 +36,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 			return &problem.Error{Kind: problem.TimedOut,
 				Text: fmt.Sprintf("%d of %s were not ready after %v: %s%s", len(ids),
 					human.Count(len(l.children), "node"), timeout, human.Ranges(ids), l.logTail(ids[0])),
-				Hint: "nothing new was left running; on a busy machine, start fewer nodes"}
+				Hint: "none of the new nodes was left running; on a busy machine, start fewer nodes"}
 		}
 		_ = l.ready.SetReadDeadline(time.Now().Add(pollEvery))
 		piece, err := reports.ReadString('\n')
@@ -69,7 +69,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 func (l *localLaunch) startError(id int, reason string) error {
 	return &problem.Error{Kind: problem.Failed,
 		Text: fmt.Sprintf("node %d did not start: %s%s", id, reason, l.logTail(id)),
-		Hint: "nothing new was left running"}
+		Hint: "none of the new nodes was left running"}
 }
 
 // firstEnded returns a node whose process has ended, and how it ended; 0 if there is none.
@@ -79,9 +79,9 @@ func (l *localLaunch) firstEnded() (id int, how string) {
 		switch {
 		case !ended:
 		case status.Signaled():
-			return c.node.ID, fmt.Sprintf("it was ended by a signal (%s)", status.Signal())
+			return c.node.ID, fmt.Sprintf("it was terminated by a signal (%s)", status.Signal())
 		default:
-			return c.node.ID, fmt.Sprintf("it ended with exit status %d", status.ExitStatus())
+			return c.node.ID, fmt.Sprintf("it exited with status %d", status.ExitStatus())
 		}
 	}
 	return 0, ""
@@ -101,7 +101,7 @@ func (l *localLaunch) logTail(id int) string {
 	if lines[0] == "" {
 		return ""
 	}
-	text := fmt.Sprintf("; the end of the log of node %d:", id)
+	text := fmt.Sprintf("; the log of node %d ends with:", id)
 	for _, line := range lines[max(0, len(lines)-maxLines):] {
 		text += "\n  " + human.Printable(line)
 	}

@@ -45,10 +45,10 @@ func (d StateDir) release(ctx context.Context, network string) error {
 	}
 	if err != nil {
 		return problem.Wrap(err, "network %q may still have processes on other hosts", network).
-			WithHint(fmt.Sprintf("gossip stop-network -N %s tries again; "+
-				"if they are gone for good, remove %s", network, d.networkDir(network)))
+			WithHint(fmt.Sprintf("retry with gossip stop-network -N %s; if the hosts are "+
+				"permanently gone, remove %s", network, d.networkDir(network)))
 	}
-	return stateFailed(os.Remove(d.hostsPath(network)), "forget the hosts of network %q", network)
+	return stateFailed(os.Remove(d.hostsPath(network)), "remove the host list of network %q", network)
 }
 
 func (d StateDir) releaseHosts(ctx context.Context, s *State) error {

@@ -286,17 +286,19 @@ func (c *sliceConn) call(ctx context.Context, q request, partial func(reply)) (r
 
 // explain says what it means that a connection to the slice has failed.
 func (r *remote) explain(err error) error {
-	e := problem.Wrap(err, "reach the slice of host %s at %s", r.name, r.addr)
+	e := problem.Wrap(err, "connect to the slice of host %s at %s", r.name, r.addr)
 	switch {
 	case sliceHasEnded(err):
-		e.Hint = fmt.Sprintf("it does not run; gossip slice -N %s starts one there", r.network)
+		e.Hint = fmt.Sprintf(
+			"the slice is not running; start it on that host with gossip slice -N %s", r.network)
 	case errors.Is(err, secure.ErrOtherKey):
-		e.Hint = "copy one key file to all hosts; gossip slice --help says where it is"
+		e.Hint = "copy the same key file to all hosts; see gossip slice --help for its location"
 	case secure.IsHangUp(err):
-		e.Hint = "it may have been killed: look at its log. On Nomad, --host-memory gives it more memory"
+		e.Hint = "the slice may have been killed, so check its log; on Nomad, --host-memory " +
+			"gives it more memory"
 	case e.Kind == problem.TimedOut:
 		e.Text, e.Err = fmt.Sprintf("host %s does not answer at %s", r.name, r.addr), nil
-		e.Hint = "look at the host and its slice; firewalls must allow this port and those of the nodes"
+		e.Hint = "check the host and its slice; firewalls must allow this port and the ports of the nodes"
 	}
 	return e
 }

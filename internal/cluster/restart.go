@@ -74,9 +74,10 @@ func (n *Network) replaceProcess(ctx context.Context, id int) (messagesLost bool
 	next.endOutage(id)
 	l, err := n.bind(ctx, &next, ids)
 	if err != nil {
-		hint := fmt.Sprintf("gossip restart-node %d tries again", id)
+		hint := fmt.Sprintf("retry with gossip restart-node %d", id)
 		if sliceHasEnded(err) {
-			hint = fmt.Sprintf("start that slice again; or gossip remove-node %d, and gossip add-node", id)
+			hint = fmt.Sprintf(
+				"restart that slice, or replace the node with gossip remove-node %d and gossip add-node", id)
 		}
 		return false, problem.WithHint(nothingChanged(ctx, err), hint)
 	}
@@ -103,7 +104,7 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 	next := n.state.clone()
 	l, err := n.bind(ctx, &next, dead)
 	if errors.Is(err, problem.Busy) {
-		return problem.WithHint(err, "when the port is free, gossip heal tries again")
+		return problem.WithHint(err, "run gossip heal again when the port is free")
 	}
 	if err != nil {
 		return err

@@ -184,7 +184,7 @@ func TestRestartNodeRefused(t *testing.T) {
 	_, err = network.RestartNode(ctx, 2)
 	require.ErrorIs(t, err, problem.Busy)
 	assert.ErrorContains(t, err, "nothing was changed: port ")
-	assert.ErrorContains(t, err, "is taken")
+	assert.ErrorContains(t, err, "is in use")
 	assert.Equal(t, before, network.State())
 	require.NoError(t, taken.Close())
 

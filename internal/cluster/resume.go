@@ -79,8 +79,8 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*State, er
 		return nil, err
 	}
 	if err := d.ensureEnded(ctx, s); err != nil {
-		return nil, problem.WithHint(err, "gossip restart-node brings single nodes back; "+
-			"to resume all, first gossip stop-network -N "+network)
+		return nil, problem.WithHint(err, "gossip restart-node restarts single nodes; to resume the whole "+
+			"network, first run gossip stop-network -N "+network)
 	}
 	if !s.Durable {
 		return nil, &problem.Error{Kind: problem.NotRunning,
@@ -139,5 +139,5 @@ func (d StateDir) removeOtherJournals(s *State) {
 func (s *State) journalsName() string { return fmt.Sprint("journals-", s.CreatedNS) }
 
 func resumeHint(network string) string {
-	return "gossip start-network --resume -N " + network + " brings it back"
+	return "gossip start-network --resume -N " + network + " resumes it"
 }

@@ -60,7 +60,7 @@ func (d StateDir) RunSlice(ctx context.Context, o SliceOptions) error {
 		launching: make(chan struct{}, 1), nodes: make(map[int]NodeState)}
 	if s.lock, err = d.lock(ctx, o.Network, stopLockWait); err != nil {
 		return problem.Wrap(err, "use %s", d.Path).
-			WithHint("if another slice uses it, give each a --state-dir")
+			WithHint("if another slice uses this directory, give each slice its own --state-dir")
 	}
 	defer s.lock.Close()
 	if s.lifeline, err = newLifeline(); err != nil {
@@ -188,13 +188,14 @@ func (c *sliceCaller) send(r reply) error { return json.NewEncoder(c.conn).Encod
 // bind begins a launch. The nodes listen on the address at which the command has reached this host.
 func (c *sliceCaller) bind(ctx context.Context, q request) (bound bindReply, err error) {
 	if q.State == nil || len(q.IDs) == 0 || c.launch != nil {
-		return bound, errors.New("there is nothing to bind")
+		return bound, errors.New(
+			"invalid bind request: no nodes are given, or a launch is already in progress")
 	}
 	select {
 	case c.launching <- struct{}{}:
 	case <-time.After(lockWait):
-		return bound, &problem.Error{Kind: problem.Busy, Text: "its slice is starting other nodes",
-			Hint: "try again; is one slice named twice?"}
+		return bound, &problem.Error{Kind: problem.Busy, Text: "its slice is busy starting other nodes",
+			Hint: "try again, and check that no slice is listed twice"}
 	}
 	q.State.Host, _, _ = net.SplitHostPort(c.conn.LocalAddr().String())
 	if err = c.switchTo(q.State, q.IDs); err == nil {
@@ -216,8 +217,10 @@ func (s *slice) switchTo(next *State, ids []int) error {
 	}
 	if living := livingProcesses(slices.Collect(maps.Values(s.nodes))); len(living) > 0 {
 		return &problem.Error{Kind: problem.Busy,
-			Text: "its slice still runs " + human.Count(len(living), "node") + " of another start",
-			Hint: "gossip stop-network where that was started; or end the slice, and its nodes end with it"}
+			Text: "its slice still runs " + human.Count(len(living), "node") + " from another " +
+				"start of the network",
+			Hint: "run gossip stop-network where that network was started, or stop the slice, which " +
+				"also stops its nodes"}
 	}
 	if err := next.checkShare(ids); err != nil {
 		return err

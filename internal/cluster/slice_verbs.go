@@ -71,8 +71,8 @@ const (
 // handle carries out one request.
 func (c *sliceCaller) handle(ctx context.Context, q request) (r reply, err error) {
 	if q.Protocol != sliceProtocol {
-		return r, &problem.Error{Text: "its gossip is of another version",
-			Hint: "install the same on all hosts"}
+		return r, &problem.Error{Text: "its slice runs a different version of gossip",
+			Hint: "install the same version on all hosts"}
 	}
 	n, nodes := c.current(q.StartID)
 	if err := c.checkServes(q, n.state.StartID); err != nil {
@@ -126,12 +126,13 @@ func (c *sliceCaller) handle(ctx context.Context, q request) (r reply, err error
 func (s *slice) checkServes(q request, startID string) error {
 	if q.Network != s.network {
 		return &problem.Error{Kind: problem.NotRunning,
-			Text: fmt.Sprintf("its slice is for network %q", s.network),
+			Text: fmt.Sprintf("its slice serves network %q", s.network),
 			Hint: "start it with gossip slice -N " + q.Network}
 	}
 	if q.Verb == verbProcesses && q.StartID != startID {
 		if _, others := s.current(startID); len(livingProcesses(others)) > 0 {
-			return &problem.Error{Kind: problem.NotRunning, Text: "its slice runs the nodes of another start"}
+			return &problem.Error{Kind: problem.NotRunning, Text: "its slice runs nodes from another " +
+				"start of the network"}
 		}
 	}
 	return nil
@@ -141,7 +142,7 @@ func (s *slice) checkServes(q request, startID string) error {
 func (c *sliceCaller) handleLaunch(ctx context.Context, q request) (r reply, err error) {
 	switch {
 	case c.launch == nil:
-		return r, fmt.Errorf("%q is unknown, or out of order", q.Verb)
+		return r, fmt.Errorf("request %q is unknown or out of order", q.Verb)
 	case q.Verb == verbOpenGate:
 		return r, c.launch.openGate(ctx)
 	case q.Verb == verbSpawn && q.State != nil:
@@ -153,7 +154,7 @@ func (c *sliceCaller) handleLaunch(ctx context.Context, q request) (r reply, err
 		r.MessagesLost, err = c.commit(context.WithoutCancel(ctx), c.adopt(q.State))
 		return r, err
 	}
-	return r, errors.New("it is no step of a launch")
+	return r, errors.New("the request is not a valid step of a launch")
 }
 
 func livingProcesses(nodes []NodeState) map[int]processState {

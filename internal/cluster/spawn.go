@@ -143,7 +143,7 @@ func (l *localLaunch) prepare(ctx context.Context) (err error) {
 	}
 	if l.next.Durable {
 		if err := os.MkdirAll(l.dir.journalDir(l.next), 0o700); err != nil {
-			return stateFailed(err, "create the directory of the journals")
+			return stateFailed(err, "create the journal directory")
 		}
 	}
 	if l.null, err = os.Open(os.DevNull); err == nil {
@@ -304,7 +304,7 @@ func (l *localLaunch) killAll() error {
 	defer cancel()
 	for _, c := range l.children {
 		if err := c.wait(ctx); err != nil {
-			return problem.Wrap(err, "wait for the end of node %d (process %d)", c.node.ID, c.node.PID)
+			return problem.Wrap(err, "wait for node %d (process %d) to exit", c.node.ID, c.node.PID)
 		}
 	}
 	return nil

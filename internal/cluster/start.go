@@ -60,7 +60,7 @@ func (o StartOptions) complete() (StartOptions, error) {
 	}
 	last := o.Graph.ID(o.Graph.Len() - 1)
 	if last > gossip.MaxNodeID {
-		return o, problem.Usagef("node id %d is above the largest one, %d", last, gossip.MaxNodeID)
+		return o, problem.Usagef("node id %d exceeds the maximum, %d", last, gossip.MaxNodeID)
 	}
 	if err := checkZones(o.Spec.Kind, o.Links); err != nil {
 		return o, err
@@ -184,9 +184,9 @@ func (d StateDir) checkNameFree(ctx context.Context, network string) error {
 	}
 	if s.Durable && s.summary().Condition == Died {
 		return &problem.Error{Kind: problem.Busy,
-			Text: fmt.Sprintf("durable network %q has died, and a new one would delete its messages",
+			Text: fmt.Sprintf("durable network %q has died, and starting a new one would delete its messages",
 				network),
-			Hint: resumeHint(network) + "\ngossip stop-network -N " + network + " allows a new one"}
+			Hint: resumeHint(network) + "\ngossip stop-network -N " + network + " lets you start a new one"}
 	}
 	return d.ensureEnded(ctx, s)
 }
@@ -200,8 +200,8 @@ func (d StateDir) ensureEnded(ctx context.Context, s *State) error {
 	if living := s.countAlive(); living > 0 {
 		return &problem.Error{Kind: problem.Busy,
 			Text: fmt.Sprintf("network %q is already running, with %s", network, human.Count(living, "node")),
-			Hint: fmt.Sprintf("gossip stop-network -N %s, "+
-				"or start another one beside it with -N NAME", network)}
+			Hint: fmt.Sprintf(
+				"stop it with gossip stop-network -N %s, or start a second network with -N NAME", network)}
 	}
 	return d.release(ctx, network)
 }

@@ -97,7 +97,7 @@ func TestStartIsAllOrNothing(t *testing.T) {
 		text    []string
 	}{
 		"a node dies": {"die@3", patience, 0, problem.Failed,
-			[]string{"node 3 did not start", "exit status 7", "dies on purpose"}},
+			[]string{"node 3 did not start", "exited with status 7", "dies on purpose"}},
 		"a node reports": {"fail@2", patience, 0, problem.Failed,
 			[]string{"node 2 did not start: on purpose"}},
 		"a node is never done": {"mute@4", 300 * time.Millisecond, 3, problem.TimedOut,
@@ -293,7 +293,7 @@ func TestStartInvalidBesideRunning(t *testing.T) {
 	o.PortsOrigin = 65533
 	_, err := lab.Start(within(t, patience), o)
 	assert.ErrorIs(t, err, problem.Invalid)
-	assert.ErrorContains(t, err, "ports end at 65535")
+	assert.ErrorContains(t, err, "the highest port is 65535")
 }
 
 func TestMaxNodesLeavesRoom(t *testing.T) {
@@ -307,7 +307,7 @@ func TestMaxNodesLeavesRoom(t *testing.T) {
 	}
 	full := &State{NextID: 1025, MaxNodes: 1024}
 	_, err := full.choosePeers(t.Context(), AddOptions{})
-	assert.ErrorContains(t, err, "those of this network end at 1024")
+	assert.ErrorContains(t, err, "the maximum id in this network is 1024")
 	assert.ErrorIs(t, err, problem.Invalid)
 }
 

@@ -114,7 +114,7 @@ func (s *State) clone() State {
 // check refuses a state that could make us signal a wrong process or dial a wrong node.
 func (s *State) check(network string) error {
 	if s.Format < 1 || s.Format > tlsFormat {
-		return fmt.Errorf("its format is %d, and this gossip reads %d", s.Format, tlsFormat)
+		return fmt.Errorf("it has format version %d, but this gossip reads only 1 to %d", s.Format, tlsFormat)
 	}
 	if s.Network != network {
 		return fmt.Errorf("it belongs to network %q", s.Network)
@@ -145,9 +145,10 @@ func (s State) SpreadsMessages() error {
 		return nil
 	}
 	return &problem.Error{
-		Text: fmt.Sprintf("network %q spreads no messages: its protocol, %s, "+
-			"computes something from the values of its nodes", s.Network, row.Name),
-		Hint: "gossip list-nodes shows what they estimate; start-network --protocol takes others"}
+		Text: fmt.Sprintf("network %q spreads no messages: its protocol, %s, aggregates "+
+			"the values of its nodes", s.Network, row.Name),
+		Hint: "gossip list-nodes shows their estimates; to send messages, start a network " +
+			"with another --protocol"}
 }
 
 // Settings returns the name of the protocol and all its parameters. What this version does not know stays
@@ -182,13 +183,13 @@ func (d StateDir) readState(network string) (*State, error) {
 	if err != nil {
 		return nil, &problem.Error{Kind: problem.Failed, Err: err,
 			Text: fmt.Sprintf("the state file %s cannot be used", path),
-			Hint: fmt.Sprintf("end its nodes by hand if any are left "+
-				"(pgrep -af -- '--network %s ' finds them), then remove %s", network, filepath.Dir(path))}
+			Hint: fmt.Sprintf("stop any remaining nodes manually (pgrep -af -- '--network %s ' finds "+
+				"them), then remove %s", network, filepath.Dir(path))}
 	}
 	if !s.ended() {
 		if err := s.readKey(); err != nil {
 			return nil, &problem.Error{Text: fmt.Sprintf("network %q cannot be reached", network), Err: err,
-				Hint: "put the file back; if the network is gone, remove " + filepath.Dir(path)}
+				Hint: "restore the key file; if the network no longer exists, remove " + filepath.Dir(path)}
 		}
 		s.noteChanges(data)
 	}

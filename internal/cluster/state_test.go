@@ -73,7 +73,7 @@ func TestStateDamaged(t *testing.T) {
 		"empty":           {nil, "unexpected end"},
 		"cut off":         {whole[:len(whole)/2], "unexpected end"},
 		"no JSON":         {[]byte("\x00\x00\x00"), "invalid character"},
-		"future format":   {edit(func(s *State) { s.Format = 99 }), "format is 99"},
+		"future format":   {edit(func(s *State) { s.Format = 99 }), "format version 99"},
 		"other network":   {edit(func(s *State) { s.Network = "x" }), `belongs to network "x"`},
 		"init":            {edit(func(s *State) { s.Nodes[0].PID = 1 }), "process id 1"},
 		"process group":   {edit(func(s *State) { s.Nodes[0].PID = -7 }), "process id -7"},

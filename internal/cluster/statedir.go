@@ -36,8 +36,8 @@ func DefaultDir(getenv func(string) string) (string, error) {
 	if home := getenv("HOME"); filepath.IsAbs(home) {
 		return filepath.Join(home, ".local", "state", "gossip"), nil
 	}
-	return "", problem.Usagef("no place for the state of networks: HOME is not set").
-		WithHint("name a directory with --state-dir or GOSSIP_STATE_DIR")
+	return "", problem.Usagef("cannot locate the state directory: HOME is not set").
+		WithHint("set a directory with --state-dir or GOSSIP_STATE_DIR")
 }
 
 // stateFailed wraps an error of the file system, if there is one, and hints at the way out: another
@@ -48,7 +48,7 @@ func stateFailed(err error, format string, args ...any) error {
 	}
 	e := problem.Wrap(err, format, args...)
 	if e.Hint == "" {
-		e.Hint = "--state-dir or GOSSIP_STATE_DIR names another directory"
+		e.Hint = "choose another directory with --state-dir or GOSSIP_STATE_DIR"
 	}
 	return e
 }
@@ -59,7 +59,7 @@ const maxNameLength = 64
 // ValidName checks the name of a network. A valid name is one harmless path element, and is never taken
 // for a flag.
 func ValidName(name string) error {
-	hint := "use 1 to 64 of A-Z a-z 0-9 . _ -, beginning with none of . and -"
+	hint := "use 1 to 64 characters from A-Z a-z 0-9 . _ -, not starting with . or -"
 	switch {
 	case name == "":
 		return problem.Usagef("the name of a network cannot be empty").WithHint(hint)

@@ -105,7 +105,7 @@ func (d StateDir) endNodes(ctx context.Context, s *State) error {
 		err = s.endLocal(ctx, s.Nodes, true)
 	}
 	if err != nil && ctx.Err() != nil {
-		return problem.Wrap(context.Cause(ctx), "stop network %q: not all nodes have ended", s.Network)
+		return problem.Wrap(context.Cause(ctx), "stop network %q: not all nodes have exited", s.Network)
 	}
 	if err == nil {
 		_ = d.markEnded(s)
@@ -141,11 +141,11 @@ func (s *State) endProcess(ctx context.Context, node NodeState, c *client.Client
 		return false, nil
 	}
 	if err != nil {
-		return false, problem.Wrap(err, "end node %d (process %d)", node.ID, node.PID)
+		return false, problem.Wrap(err, "stop node %d (process %d)", node.ID, node.PID)
 	}
 	defer p.close()
 	if ctx.Err() != nil { // the node may not have had the time to reply
-		return false, problem.Wrap(context.Cause(ctx), "end node %d", node.ID)
+		return false, problem.Wrap(context.Cause(ctx), "stop node %d", node.ID)
 	}
 	stopping := false // the node has accepted the request to stop
 	if replied {
@@ -164,8 +164,8 @@ func (s *State) endProcess(ctx context.Context, node NodeState, c *client.Client
 		return messagesLost, nil
 	}
 	return messagesLost, &problem.Error{Kind: problem.TimedOut,
-		Text: fmt.Sprintf("node %d (process %d) did not end", node.ID, node.PID),
-		Hint: "look at the process with ps; it may hang inside the kernel"}
+		Text: fmt.Sprintf("node %d (process %d) did not exit", node.ID, node.PID),
+		Hint: "inspect the process with ps; it may be blocked in the kernel"}
 }
 
 // end sends the process a signal and reports whether it has ended within the grace period.

@@ -171,7 +171,7 @@ func TestDiedNetworkIsNoticed(t *testing.T) {
 
 	_, err = lab.Open(lab.name)
 	require.ErrorIs(t, err, problem.NotRunning)
-	assert.ErrorContains(t, err, "its processes are gone")
+	assert.ErrorContains(t, err, "its processes have exited")
 	all, err = lab.Networks(ctx)
 	require.NoError(t, err)
 	assert.NotZero(t, all[0].EndedNS, "it is on record")

@@ -128,9 +128,9 @@ func (s *State) restructured(spec topology.Spec, living []int) (State, error) {
 		return State{}, err
 	}
 	if g.Len() != len(living) {
-		return State{}, problem.Usagef("the graph has %s, and %s run",
+		return State{}, problem.Usagef("the graph has %s, but the network has %s running",
 			human.Amount(g.Len(), "node"), human.Amount(len(living), "node")).
-			WithHint("add or remove nodes, or name a graph of that size")
+			WithHint("add or remove nodes, or use a graph of the same size")
 	}
 	next := s.clone()
 	for i, node := range next.Nodes {

@@ -131,7 +131,7 @@ func (l *lab) sliceIsKilled() {
 	require.NoError(l, slices[1].Process.Kill())
 	l.awaitProcesses(4)
 	assert.Equal(l, "running,running,dead,dead,running,running", l.field("list-nodes", "nodes.*.state"))
-	assert.Contains(l, l.fails(exitFailed, "restart-node 3"), "start that slice again")
+	assert.Contains(l, l.fails(exitFailed, "restart-node 3"), "restart that slice")
 	assert.NotEqual(l, "127.0.0.2", l.field("add-node --peers 1", "host"))
 	l.do("remove-node 4")
 
@@ -200,7 +200,7 @@ func (l *lab) slicesSeemGone() {
 func (l *lab) sliceIsNamedTwice() {
 	addr := l.startSlice("127.0.0.1:0").addr
 	twice := addr + "," + strings.Replace(addr, "127.0.0.1", "[::ffff:127.0.0.1]", 1)
-	assert.Contains(l, l.fails(exitBusy, "start-network -n 4 --slices "+twice), "named twice")
+	assert.Contains(l, l.fails(exitBusy, "start-network -n 4 --slices "+twice), "listed twice")
 }
 
 // A slice goes on for a moment after its command has died, so the outcome is awaited.

@@ -27,12 +27,13 @@ type Client struct{ api *api.Client }
 func NewClient() (*Client, error) {
 	client, err := api.NewClient(api.DefaultConfig())
 	if err != nil {
-		return nil, problem.Usagef("the settings of Nomad: %v", err).WithHint(settingsHint)
+		return nil, problem.Usagef("invalid Nomad settings: %v", err).WithHint(settingsHint)
 	}
 	return &Client{client}, nil
 }
 
-const settingsHint = "NOMAD_ADDR, NOMAD_TOKEN and the other NOMAD_* variables must suit nomad job status"
+const settingsHint = "check NOMAD_ADDR, NOMAD_TOKEN and the other NOMAD_* variables: nomad job " +
+	"status must work with them"
 
 func (c *Client) failed(err error, what string) error {
 	return problem.Wrap(err, "%s on Nomad at %s", what, c.api.Address()).WithHint(settingsHint)
@@ -47,7 +48,7 @@ func (c *Client) find(ctx context.Context, j cluster.Job) (*api.Job, error) {
 	job, _, err := c.api.Jobs().Info(jobID(j), query(ctx))
 	reply, isReply := errors.AsType[api.UnexpectedResponseError](err)
 	if err != nil && (!isReply || reply.StatusCode() != http.StatusNotFound) {
-		return nil, c.failed(err, "look for the job "+jobID(j))
+		return nil, c.failed(err, "look up the job "+jobID(j))
 	}
 	return job, nil
 }
@@ -66,7 +67,7 @@ func (c *Client) Check(ctx context.Context, j cluster.Job) error {
 
 func takenError(what, removal string) error {
 	return &problem.Error{Kind: problem.Busy, Text: "Nomad already has a " + what,
-		Hint: "choose another name with -N NAME; if nobody needs it, " + removal}
+		Hint: "choose another name with -N NAME, or, if it is no longer needed, remove it with " + removal}
 }
 
 // Place makes the variable and the job, and waits until all slices run. After an error call Remove.
@@ -98,7 +99,7 @@ func (c *Client) Place(ctx context.Context, j cluster.Job) ([]cluster.Host, erro
 		hosts, err := c.runningHosts(ctx, j, registered.EvalID)
 		if ctx.Err() != nil {
 			return nil, problem.Wrap(ctx.Err(), "wait until Nomad runs %s", human.Count(j.Hosts, "slice")).
-				WithHint("nomad node status shows how the hosts are; --timeout waits longer")
+				WithHint("check the hosts with nomad node status, or raise --timeout")
 		}
 		if err != nil || len(hosts) == j.Hosts {
 			return hosts, err
@@ -119,7 +120,7 @@ func (c *Client) runningHosts(ctx context.Context, j cluster.Job, evalID string)
 	for _, metric := range eval.FailedTGAllocs {
 		return nil, &problem.Error{Text: fmt.Sprintf("Nomad failed to place %d of %s: %s",
 			metric.CoalescedFailures+1, human.Count(j.Hosts, "slice"), reasons(metric)),
-			Hint: "each needs a host of its own with the driver raw_exec; see --hosts and --host-memory"}
+			Hint: "each slice needs its own host with the raw_exec driver; see --hosts and --host-memory"}
 	}
 	options := query(ctx)
 	options.Params = map[string]string{"resources": "true"}
@@ -141,7 +142,8 @@ func (c *Client) runningHosts(ctx context.Context, j cluster.Job, evalID string)
 		default:
 			return nil, &problem.Error{
 				Text: fmt.Sprintf("the slice on host %s is %s%s", a.NodeName, a.ClientStatus, events(a)),
-				Hint: fmt.Sprintf("each host needs this gossip at %s, or at --program", j.Program)}
+				Hint: fmt.Sprintf(
+					"each host needs this version of gossip at %s; --program sets another path", j.Program)}
 		}
 	}
 	slices.SortFunc(hosts, func(a, b cluster.Host) int { return cmp.Compare(a.Name, b.Name) })

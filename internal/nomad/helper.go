@@ -24,7 +24,8 @@ func RunHelper(args []string) int {
 	var job cluster.Job
 	if len(args) != 1 || !slices.Contains([]string{"print", "place", "remove"}, args[0]) ||
 		in.Decode(&job) != nil {
-		fmt.Fprintf(os.Stderr, "error: %s is run by gossip start-network --on nomad\n", cluster.NomadHelper)
+		fmt.Fprintf(os.Stderr, "error: %s is a helper for gossip start-network --on nomad; do "+
+			"not run it directly\n", cluster.NomadHelper)
 		return problem.Invalid.ExitCode()
 	}
 	client, err := NewClient()

@@ -26,7 +26,7 @@ func variablePath(j cluster.Job) string { return "nomad/jobs/" + jobID(j) }
 func Describe(j cluster.Job) (*api.Job, error) {
 	if !regexp.MustCompile(`^[A-Za-z0-9-]{0,55}[A-Za-z0-9]$`).MatchString(j.Network) {
 		return nil, problem.Usagef("Nomad does not allow the name %q for a service", jobID(j)).
-			WithHint("name the network with up to 56 of A-Z a-z 0-9 and -")
+			WithHint("use a network name of at most 56 characters from A-Z a-z 0-9 and -")
 	}
 	job := &api.Job{
 		ID: new(jobID(j)), Name: new(jobID(j)), Type: new(api.JobTypeService), Datacenters: []string{"*"},

@@ -24,7 +24,7 @@ import (
 const minSecret, maxSecret = 16, 4 << 10
 
 // ErrOtherKey means that the other end of a connection belongs to another network.
-var ErrOtherKey = errors.New("it has another key")
+var ErrOtherKey = errors.New("the other side uses a different key")
 
 // Key is the key of a network.
 type Key struct {
@@ -42,7 +42,7 @@ func ReadKey(path string) (*Key, error) {
 		return nil, err
 	}
 	if !info.Mode().IsRegular() || info.Mode()&0o077 != 0 {
-		return nil, fmt.Errorf("%s must be a file of mode 0600, and is %v", path, info.Mode())
+		return nil, fmt.Errorf("%s must be a regular file with mode 0600, but has mode %v", path, info.Mode())
 	}
 	file, err := os.Open(path)
 	if err != nil {
@@ -52,7 +52,7 @@ func ReadKey(path string) (*Key, error) {
 	secret, err := io.ReadAll(io.LimitReader(file, 2*maxSecret))
 	secret = bytes.TrimSpace(secret) // editors and templates add a newline
 	if err != nil || len(secret) < minSecret || len(secret) > maxSecret {
-		return nil, cmp.Or(err, fmt.Errorf("%s must have %d to %d bytes", path, minSecret, maxSecret))
+		return nil, cmp.Or(err, fmt.Errorf("%s must contain %d to %d bytes", path, minSecret, maxSecret))
 	}
 	return &Key{Secret: secret, config: sync.OnceValue(func() *tls.Config { return configOf(secret) })}, nil
 }

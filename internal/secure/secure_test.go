@@ -111,7 +111,7 @@ func TestSilentCallersKeepNobodyOut(t *testing.T) {
 func TestBadKeyFiles(t *testing.T) {
 	for want, path := range map[string]string{
 		"mode 0600":    writeKey(t, ours, 0o640),
-		"is d":         t.TempDir(),
+		"has mode d":   t.TempDir(),
 		"16 to 4096":   writeKey(t, "short", 0o600),
 		"4096 bytes":   writeKey(t, strings.Repeat("x", maxSecret+1), 0o600),
 		"no such file": filepath.Join(t.TempDir(), "key"),
