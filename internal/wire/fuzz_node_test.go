@@ -138,7 +138,7 @@ func FuzzNode(f *testing.F) {
 	})
 }
 
-// Nodes send the fingerprints that PROTOCOL.md defines.
+// Nodes send the fingerprints that doc/wire-protocol.md defines.
 func TestFingerprintsAreThoseOfTheProtocol(t *testing.T) {
 	mix := func(x uint64) uint64 {
 		x ^= x >> 30

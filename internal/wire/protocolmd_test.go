@@ -11,12 +11,13 @@ import (
 	"gossip/internal/gossip"
 )
 
-// PROTOCOL.md shows packets exactly as nodes write them.
+// doc/wire-protocol.md shows packets exactly as nodes write them.
 func TestThePacketsInTheProtocol(t *testing.T) {
-	text, err := os.ReadFile("PROTOCOL.md")
+	text, err := os.ReadFile("../../doc/wire-protocol.md")
 	require.NoError(t, err)
 	shown := map[gossip.PacketKind]bool{}
-	for line := range strings.Lines(string(text)) {
+	unwrapped := strings.ReplaceAll(string(text), "\n        ", "") // a long example continues with a deeper indent
+	for line := range strings.Lines(unwrapped) {
 		packet, ok := strings.CutPrefix(line, "    /")
 		if !ok {
 			continue
