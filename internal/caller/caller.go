@@ -19,7 +19,7 @@ const (
 	Owner                // the user of this process, or root
 )
 
-var errNoSocket = errors.New("no process holds such a socket")
+var errNoSocket = errors.New("no process owns the socket")
 
 // Of returns who holds the other end of a connection. If this end has dialed, ask after the other one has
 // answered: a socket belongs to nobody until it is accepted.
@@ -41,7 +41,7 @@ func Of(conn net.Conn) Kind {
 // Check returns an error if this system cannot tell who calls. It tries that with the listener itself.
 func Check(l net.Listener) error {
 	if _, err := userOf(addrPort(l.Addr()), netip.AddrPort{}); err != nil {
-		return fmt.Errorf("this system cannot tell which user is at the other end of a connection: %w", err)
+		return fmt.Errorf("this system cannot identify the user at the other end of a connection: %w", err)
 	}
 	return nil
 }

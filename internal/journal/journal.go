@@ -60,7 +60,7 @@ func Open(path string, read func(record []byte) error) (j *Journal, damage strin
 func openLocked(path string, flags int) (*os.File, error) {
 	file, err := os.OpenFile(path, os.O_RDWR|flags, 0o600)
 	if err == nil && syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == syscall.EWOULDBLOCK {
-		return nil, errors.Join(fmt.Errorf("another process uses %s", path), file.Close())
+		return nil, errors.Join(fmt.Errorf("%s is in use by another process", path), file.Close())
 	}
 	return file, err
 }

@@ -66,7 +66,7 @@ func TestRewriteReplacesAllAndKeepsTheLock(t *testing.T) {
 	require.NoError(t, j.Rewrite(bytes.Lines([]byte("new\n"))))
 	j.Append([]byte("newer\n"))
 	_, _, err := Open(path, nil)
-	require.ErrorContains(t, err, "another process uses")
+	require.ErrorContains(t, err, "is in use by another process")
 	require.NoError(t, j.Close())
 	j, records, damage := open(t, path)
 	defer j.Close()

@@ -13,7 +13,7 @@ import (
 )
 
 var errNotOwner = errors.New(
-	"a node talks only to the user who started it, and to root, unless it has --open")
+	"permission denied: without --open, a node serves only the user who started it and root")
 
 // asksKernel reports whether the node learns from the kernel who calls. That works only on loopback.
 func (c Config) asksKernel() bool { return !c.Open && c.TLS == nil }
@@ -24,11 +24,11 @@ func (c Config) checkAccess() error {
 		return nil
 	}
 	if addr, ok := c.Listener.Addr().(*net.TCPAddr); !ok || !addr.IP.IsLoopback() {
-		return fmt.Errorf("at %s a node cannot tell who calls: choose a loopback address, "+
-			"give it a --key-file, or serve everybody with --open", c.Addr)
+		return fmt.Errorf("a node cannot identify callers at %s: listen on a loopback address, "+
+			"use --key-file, or allow all callers with --open", c.Addr)
 	}
 	if err := caller.Check(c.Listener); err != nil {
-		return fmt.Errorf("%w; --open serves everybody", err)
+		return fmt.Errorf("%w; use --open to allow all callers", err)
 	}
 	return nil
 }

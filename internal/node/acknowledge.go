@@ -61,7 +61,7 @@ func (n *Node) replicate(accepted []gossip.Packet) (holders int, diskErr error) 
 func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders int, diskErr error) {
 	for _, p := range c.accepted {
 		if diskErr != nil {
-			replyError(out, fmt.Errorf("%w; the message may spread all the same", errDisk(n.cfg.ID, diskErr)))
+			replyError(out, fmt.Errorf("%w; the message may still spread", errDisk(n.cfg.ID, diskErr)))
 			continue
 		}
 		r := wire.PostReply{ID: p.Message.ID(), Node: n.cfg.ID, Holders: holders}

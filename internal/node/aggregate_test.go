@@ -71,7 +71,7 @@ func TestWhoAggregatesSpreadsNoMessages(t *testing.T) {
 	t.Parallel()
 	nw := launch(t, ring(5), aggregating("pushsum", nil))
 	_, err := nw.client(1).Publish(ctx(t), "hello", 1)
-	assert.ErrorContains(t, err, "pushsum spreads no messages")
+	assert.ErrorContains(t, err, "pushsum does not spread messages")
 	all, err := nw.client(1).Messages(ctx(t), wire.All)
 	require.NoError(t, err)
 	assert.Empty(t, all)

@@ -51,8 +51,8 @@ func checkAwait(wanted wire.AwaitRequest) error {
 	negative := min(wanted.TimeNS, wanted.FromNS, wanted.ToNS) < 0 || wanted.Messages < 0 || wanted.Origin < 0
 	oneSpan := wanted.TimeNS == 0 && wanted.Origin > 0 && wanted.FromNS <= wanted.ToNS
 	if negative || wanted.Origin > gossip.MaxNodeID || hasSpan(wanted) && !oneSpan {
-		return errors.New("what is awaited is a message, by origin and time_ns, or a number of messages, " +
-			"in all or of an origin from from_ns to to_ns")
+		return errors.New("/AWAIT takes origin and time_ns for one message, or messages for a count; " +
+			"origin, from_ns and to_ns restrict the count to a time range; no value may be negative")
 	}
 	return nil
 }

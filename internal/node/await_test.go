@@ -151,19 +151,19 @@ func TestAwaitASpanThatFills(t *testing.T) {
 func TestAwaitRefuses(t *testing.T) {
 	t.Parallel()
 	nw := pair(t)
-	const wanted = "by origin and time_ns, or a number"
+	const wanted = "origin and time_ns for one message, or messages"
 	cases := map[string]struct{ request, want string }{
 		"a negative time":     {`/AWAIT:{"time_ns":-1}`, wanted},
 		"a negative number":   {`/AWAIT:{"messages":-1}`, wanted},
 		"a huge origin":       {`/AWAIT:{"origin":16777217,"time_ns":1}`, wanted},
-		"a negative span":     {`/AWAIT:{"origin":1,"from_ns":-1,"to_ns":1}`, "from_ns to to_ns"},
-		"a span backwards":    {`/AWAIT:{"origin":1,"from_ns":2,"to_ns":1}`, "from_ns to to_ns"},
-		"a span without end":  {`/AWAIT:{"origin":1,"from_ns":2}`, "from_ns to to_ns"},
-		"a span of nobody":    {`/AWAIT:{"from_ns":1,"to_ns":2}`, "from_ns to to_ns"},
-		"a span and a time":   {`/AWAIT:{"origin":1,"from_ns":1,"to_ns":2,"time_ns":1}`, "from_ns to to_ns"},
+		"a negative span":     {`/AWAIT:{"origin":1,"from_ns":-1,"to_ns":1}`, "from_ns and to_ns restrict"},
+		"a span backwards":    {`/AWAIT:{"origin":1,"from_ns":2,"to_ns":1}`, "from_ns and to_ns restrict"},
+		"a span without end":  {`/AWAIT:{"origin":1,"from_ns":2}`, "from_ns and to_ns restrict"},
+		"a span of nobody":    {`/AWAIT:{"from_ns":1,"to_ns":2}`, "from_ns and to_ns restrict"},
+		"a span and a time":   {`/AWAIT:{"origin":1,"from_ns":1,"to_ns":2,"time_ns":1}`, "from_ns and to_ns restrict"},
 		"a negative timeout":  {`/AWAIT:{"messages":1,"timeout_ms":-1}`, "between 0 and 600000"},
 		"a huge timeout":      {`/AWAIT:{"messages":1,"timeout_ms":600001}`, "between 0 and 600000"},
-		"bad JSON":            {`/AWAIT:{"messages":1`, "bad JSON"},
+		"bad JSON":            {`/AWAIT:{"messages":1`, "invalid JSON"},
 		"ready, huge timeout": {`/READY:{"timeout_ms":600001}`, "between 0 and 600000"},
 	}
 	for name, c := range cases {

@@ -105,16 +105,16 @@ func (c Config) Validate() error {
 	case c.Listener == nil:
 		return errors.New("a node needs a listener")
 	case c.Datagrams != nil && (len(c.Key) < MinKeySize || !c.hasMembership()):
-		return fmt.Errorf("datagrams are for a membership, and need a key of at least %d bytes", MinKeySize)
+		return fmt.Errorf("datagrams require a membership and a key of at least %d bytes", MinKeySize)
 	case c.TLS != nil && (c.Open || c.Datagrams != nil):
-		return errors.New("a node with TLS is not open, and sends no datagrams")
+		return errors.New("TLS cannot be combined with --open or with datagrams")
 	case c.Log == nil:
 		return errors.New("a node needs a logger")
 	case min(c.TextLimit, c.OutboxLimit, c.MaxConnections, c.Nodes) < 1, min(c.StoreLimit, c.InputBudget) < 1:
 		return errors.New("every limit of a node must be at least 1")
 	case min(c.RequestTimeout, c.IdleTimeout, c.StallTime, c.StopTimeout, c.RedialMin) <= 0,
 		c.RedialMax < c.RedialMin:
-		return errors.New("every time limit of a node must be positive")
+		return errors.New("every timeout of a node must be positive")
 	}
 	_, err := c.checkPeers(c.Peers)
 	return cmp.Or(err, c.checkAccess(), c.checkJournal())
@@ -122,8 +122,7 @@ func (c Config) Validate() error {
 
 func (c Config) newCore(peers gossip.Peers) (*gossip.Node, error) {
 	if pairing := c.Protocol.Pairing(); pairing != "" {
-		return nil, fmt.Errorf("pairs are drawn for it (%s), and for nodes of their own nobody does that",
-			pairing)
+		return nil, fmt.Errorf("pairing=%s works only in the simulator, which chooses the pairs", pairing)
 	}
 	seed := cmp.Or(c.Seed, rand.Uint64())
 	return gossip.New(gossip.Config{
@@ -148,7 +147,7 @@ func (c Config) checkDegree(peers int) error {
 		limit = min(limit, max(socketLimit()-minConnections, 0))
 	}
 	if peers > limit {
-		return fmt.Errorf("%d peers are too many: --max-nodes and the limit of open files allow %d",
+		return fmt.Errorf("too many peers (%d): --max-nodes and the open file limit allow at most %d",
 			peers, limit)
 	}
 	return nil
@@ -162,17 +161,16 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 	byID := make(map[gossip.NodeID]wire.Peer, len(peers))
 	for _, p := range peers {
 		if p.ID < 1 || p.ID > gossip.MaxNodeID {
-			return nil, fmt.Errorf("peer %d: not a node id, a number between 1 and %d",
-				p.ID, gossip.MaxNodeID)
+			return nil, fmt.Errorf("peer %d: the id must be between 1 and %d", p.ID, gossip.MaxNodeID)
 		}
 		if c.hasMembership() && p.ID > c.largestID() {
-			return nil, fmt.Errorf("peer %d: the ids of this network end at %d", p.ID, c.largestID())
+			return nil, fmt.Errorf("peer %d: the largest id in this network is %d", p.ID, c.largestID())
 		}
 		if p.ID == c.ID {
 			return nil, fmt.Errorf("node %d cannot be its own peer", c.ID)
 		}
 		if _, twice := byID[gossip.NodeID(p.ID)]; twice {
-			return nil, fmt.Errorf("peer %d stands twice in the list", p.ID)
+			return nil, fmt.Errorf("peer %d is listed twice", p.ID)
 		}
 		if err := CheckAddr(p.Addr); err != nil {
 			return nil, fmt.Errorf("peer %d: the address %.80q %w", p.ID, p.Addr, err)
@@ -185,7 +183,7 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 			return nil, fmt.Errorf("peer %d: the loss %g is not between 0 and 1", p.ID, p.Loss)
 		}
 		if _, err := fault.ParseLatency(cmp.Or(p.Latency, "0s")); err != nil {
-			return nil, fmt.Errorf("peer %d: the latency: %w", p.ID, err)
+			return nil, fmt.Errorf("peer %d: invalid latency: %w", p.ID, err)
 		}
 		byID[gossip.NodeID(p.ID)] = p
 	}
@@ -200,7 +198,7 @@ func CheckAddr(addr string) error {
 		return errors.New("is not host:port")
 	}
 	if n, err := strconv.ParseUint(port, 10, 16); err != nil || n == 0 {
-		return errors.New("has no port from 1 to 65535")
+		return errors.New("needs a port between 1 and 65535")
 	}
 	return nil
 }

@@ -130,7 +130,7 @@ func (cs *connections) tooMany() error {
 }
 
 func errTooMany(limit int) error {
-	return fmt.Errorf("too many connections, the limit is %d: try again later", limit)
+	return fmt.Errorf("too many connections (the limit is %d); try again later", limit)
 }
 
 // Open files that are not for links.

@@ -90,7 +90,7 @@ func (n *Node) receiveDatagram(datagram []byte) error {
 	var at time.Duration
 	_, err := fmt.Sscanf(string(header), wire.VerbFrom+":%d,%d,", &from, &at)
 	if err != nil || !hmac.Equal(header, n.cfg.header(from, gossip.NodeID(n.cfg.ID), at, body)) {
-		return errors.New("it is not signed with the key of the network")
+		return errors.New("the datagram is not signed with the network's key")
 	}
 	n.do(func(s *state) {
 		if at >= s.overlay.createdAt {
@@ -110,7 +110,7 @@ func (s *state) receiveSigned(from gossip.NodeID, body []byte) error {
 		return err
 	}
 	if !packet.Kind.OfMembership() {
-		return fmt.Errorf("%s needs a link", packet.Kind.Verb())
+		return fmt.Errorf("%s must be sent over a link, not in a datagram", packet.Kind.Verb())
 	}
 	packet.Control.Members.Datagram = true
 	return s.receivePacket(from, packet)

@@ -78,11 +78,11 @@ func (s *state) learnAddresses(from gossip.NodeID, payload []byte) error {
 		digits, addr, _ := strings.Cut(word, "=")
 		id, err := wire.ParseNodeID([]byte(digits))
 		if err != nil || int(id) > s.cfg.largestID() || CheckAddr(addr) != nil {
-			return fmt.Errorf("%.40q is not ID=HOST:PORT of a node of this network", word)
+			return fmt.Errorf("invalid address %.40q; expected ID=HOST:PORT with an id of this network", word)
 		}
 		host, _, _ := net.SplitHostPort(addr)
 		if s.cfg.asksKernel() && !IsLoopback(host) {
-			return fmt.Errorf("%.40q lies beyond loopback, and this node is not --open", word)
+			return fmt.Errorf("%.40q is not a loopback address, and this node runs without --open", word)
 		}
 		_, known := s.overlay.directory.find(id)
 		mayChange := id == from && !net.ParseIP(host).IsUnspecified() // 0.0.0.0 would lead to this machine

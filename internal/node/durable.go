@@ -70,7 +70,7 @@ func (s *state) restoreState(record []byte) error {
 		return err
 	}
 	if d.Number != s.stateRecords+1 {
-		return errors.New("a record before it is missing")
+		return errors.New("an earlier record is missing")
 	}
 	s.stateRecords++
 	s.core.RestoreState(s.clock.now, d.Delta)

@@ -82,11 +82,11 @@ func TestBadLinesGetAnErrorAndHarmNothing(t *testing.T) {
 	addr := nw.nodes[1].addr
 	cases := map[string]struct{ line, want string }{
 		"unknown verb":          {"/DANCE:now\n", "unknown verb"},
-		"no colon":              {"/PEERS\n", "no colon"},
+		"no colon":              {"/PEERS\n", "missing colon"},
 		"http":                  {"GET / HTTP/1.1\r\nHost: x\r\n\r\n", "not a request"},
 		"binary":                {"\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03\n", "not"},
 		"empty line":            {"\n", "empty line"},
-		"not UTF-8":             {"/NEW:1|\xff\xfe\n", "not UTF-8"},
+		"not UTF-8":             {"/NEW:1|\xff\xfe\n", "not valid UTF-8"},
 		"relay limit a letter":  {"/NEW:x|hello", "relay limit"},
 		"relay limit 0":         {"/NEW:0|hello", "relay limit"},
 		"relay limit 65":        {"/NEW:65|hello", "relay limit"},
@@ -95,28 +95,28 @@ func TestBadLinesGetAnErrorAndHarmNothing(t *testing.T) {
 		"forged path: no peer":  {`/RELAY:1|["a_7", [2, 99]]`, "not a peer"},
 		"forged path: itself":   {`/RELAY:1|["a_7", [2, 1]]`, "not a peer"},
 		"forged path: in place": {`/RELAY:1|["a_7", [2, 2]]`, "to itself"},
-		"bad selection":         {"/GET:some|all\n", "none of all, unread, read"},
+		"bad selection":         {"/GET:some|all\n", "expected all, unread or read"},
 		"remove nobody":         {"/REMOVE:\n", "not a node id"},
 		"remove a stranger":     {"/REMOVE:77\n", "not a peer"},
 		"remove a minus":        {"/REMOVE:-2\n", "not a node id"},
-		"connect to nobody":     {`/CONNECT:{}`, "not a node id"},
-		"connect to port 0":     {`/CONNECT:{"id":9,"addr":"127.0.0.1:0"}`, "no port from 1 to 65535"},
-		"a long list of zeros":  {`/REPLACE:[` + strings.Repeat("0,", 1<<20) + `0]`, "commas, in one line"},
+		"connect to nobody":     {`/CONNECT:{}`, "the id must be between 1 and"},
+		"connect to port 0":     {`/CONNECT:{"id":9,"addr":"127.0.0.1:0"}`, "needs a port between 1 and 65535"},
+		"a long list of zeros":  {`/REPLACE:[` + strings.Repeat("0,", 1<<20) + `0]`, "or more than 262144 commas"},
 		"peer: ourselves":       {`/REPLACE:[{"id":1,"addr":"127.0.0.1:1"}]`, "its own peer"},
 		"peer without address":  {`/REPLACE:[{"id":9,"addr":"nowhere"}]`, "not host:port"},
-		"peer without a port":   {`/REPLACE:[{"id":9,"addr":"127.0.0.1:"}]`, "no port from 1 to 65535"},
-		"peer at port 0":        {`/REPLACE:[{"id":9,"addr":"127.0.0.1:0"}]`, "no port from 1 to 65535"},
-		"peer at a huge port":   {`/REPLACE:[{"id":9,"addr":"127.0.0.1:65536"}]`, "no port from 1 to 65535"},
-		"peer at a named port":  {`/REPLACE:[{"id":9,"addr":"127.0.0.1:http"}]`, "no port from 1 to 65535"},
-		"replace with no port":  {`/REPLACE:[{"id":9,"addr":"[::1]:-1"}]`, "no port from 1 to 65535"},
-		"peer without an id":    {`/REPLACE:[{}]`, "not a node id"},
+		"peer without a port":   {`/REPLACE:[{"id":9,"addr":"127.0.0.1:"}]`, "needs a port between 1 and 65535"},
+		"peer at port 0":        {`/REPLACE:[{"id":9,"addr":"127.0.0.1:0"}]`, "needs a port between 1 and 65535"},
+		"peer at a huge port":   {`/REPLACE:[{"id":9,"addr":"127.0.0.1:65536"}]`, "needs a port between 1 and 65535"},
+		"peer at a named port":  {`/REPLACE:[{"id":9,"addr":"127.0.0.1:http"}]`, "needs a port between 1 and 65535"},
+		"replace with no port":  {`/REPLACE:[{"id":9,"addr":"[::1]:-1"}]`, "needs a port between 1 and 65535"},
+		"peer without an id":    {`/REPLACE:[{}]`, "the id must be between 1 and"},
 		"replace with twins":    {`/REPLACE:[{"id":9,"addr":"a:1"},{"id":9,"addr":"a:2"}]`, "twice"},
-		"stop another run":      {`/STOP:{"run":"run-0"}`, "another run"},
+		"stop another run":      {`/STOP:{"run":"run-0"}`, "run token does not match"},
 		"link from a stranger":  {`/OPEN:{"peer":9,"network":"test","run":"run-1"}` + "\n", "not a peer"},
-		"link from another run": {`/OPEN:{"peer":2,"network":"test","run":"run-0"}` + "\n", "another run"},
+		"link from another run": {`/OPEN:{"peer":2,"network":"test","run":"run-0"}` + "\n", "run token does not match"},
 		"link from nobody":      {`/OPEN:{"peer":-2,"network":"test","run":"run-1"}` + "\n", "not a node id"},
 		"open without newline":  {`/OPEN:{}`, "newline"},
-		"open a session twice":  {"/OPEN:{}\n/OPEN:{}\n", "this one is open already"},
+		"open a session twice":  {"/OPEN:{}\n/OPEN:{}\n", "this connection is already open"},
 		"cut in a session":      {"/OPEN:{}\n/REMOVE:2", ""},
 	}
 	for name, c := range cases {
@@ -160,7 +160,7 @@ func TestALineOverTheLimitIsNeverBuffered(t *testing.T) {
 	}()
 	answer, err := io.ReadAll(conn)
 	require.NoError(t, err, "the answer survives the unread input")
-	assert.Contains(t, failure(t, string(answer)), "over the limit")
+	assert.Contains(t, failure(t, string(answer)), "exceeds the limit")
 	nw.healthy("still here")
 }
 
@@ -171,7 +171,7 @@ func TestTextLimit(t *testing.T) {
 	_, err := c.Publish(ctx(t), strings.Repeat("x", 1000), 1)
 	require.NoError(t, err)
 	_, err = c.Publish(ctx(t), strings.Repeat("x", 1001), 1)
-	require.ErrorContains(t, err, "the text has 1001 bytes, the limit is 1000")
+	require.ErrorContains(t, err, "the text has 1001 bytes, but the limit is 1000")
 	long := talk(t, nw.nodes[1].addr, "/NEW:1|"+strings.Repeat("x", 1001))
 	require.Contains(t, failure(t, long), "limit is 1000")
 }
@@ -220,7 +220,7 @@ func TestTooManyConnections(t *testing.T) {
 	}
 	answer, err := io.ReadAll(idle[0])
 	require.NoError(t, err)
-	assert.Contains(t, failure(t, string(answer)), "too many connections, the limit is 20")
+	assert.Contains(t, failure(t, string(answer)), "too many connections (the limit is 20)")
 	nw.healthy("served all the same")
 }
 
@@ -252,7 +252,7 @@ func TestIncompleteLinesShareABudget(t *testing.T) {
 	}
 	// At most one fits, and gets no reply before the end of its line.
 	for range clients - 1 {
-		assert.Contains(t, <-answers, "too much input")
+		assert.Contains(t, <-answers, "input buffers are full")
 	}
 	nw.healthy("while one line goes on")
 	for _, conn := range open {
@@ -275,7 +275,7 @@ func TestLinksWorkWhenStrangersHaveUsedTheBudgetUp(t *testing.T) {
 			return err
 		}
 		busy := talk(t, nw.nodes[2].addr, "/PEERS:"+strings.Repeat("x", 5000))
-		if !strings.Contains(busy, "too much input") {
+		if !strings.Contains(busy, "input buffers are full") {
 			return errors.New("the budget is not used up yet")
 		}
 		return nil

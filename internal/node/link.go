@@ -129,13 +129,13 @@ func (n *Node) introduce(conn net.Conn, in *wire.Reader, id gossip.NodeID) error
 		wire.ErrorReply
 	}
 	if err := json.Unmarshal(line, &reply); err != nil {
-		return errors.New("it does not answer like a gossip node")
+		return errors.New("the reply is not from a gossip node")
 	}
 	if reply.Error != "" {
 		return errors.New(reply.Error)
 	}
 	if reply.Node != int(id) {
-		return fmt.Errorf("node %d answers there", reply.Node)
+		return fmt.Errorf("the address belongs to node %d", reply.Node)
 	}
 	return nil
 }
@@ -180,7 +180,7 @@ func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined fun
 	err := n.readLink(l)
 	stop()
 	n.do(func(s *state) {
-		l.ended = cmp.Or(l.ended, err, errors.New("no goodbye: the process of the peer may be gone"))
+		l.ended = cmp.Or(l.ended, err, errors.New("closed without notice: the peer may have crashed"))
 		s.detach(l)
 		l.out.close()
 	})
@@ -192,7 +192,7 @@ func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined fun
 }
 
 func errOtherRun(c Config) error {
-	return fmt.Errorf("this is node %d of network %q in another run than yours", c.ID, c.Network)
+	return fmt.Errorf("network or run token does not match: this is node %d of network %q", c.ID, c.Network)
 }
 
 type refusedError struct{ error }

@@ -61,7 +61,7 @@ func TestOneContactIsEnoughToJoin(t *testing.T) {
 			nw.believes(4, 1, "alive")
 			nw.publish(1, "hello")
 			nw.holds(1)
-			assert.Contains(t, talk(t, nw.nodes[1].addr, "/REMOVE:2\n"), "chooses its peers itself")
+			assert.Contains(t, talk(t, nw.nodes[1].addr, "/REMOVE:2\n"), "membership protocol chooses them")
 		})
 	}
 }
@@ -110,9 +110,9 @@ func TestOnlySignedDatagramsCount(t *testing.T) {
 	for body, want := range map[string]string{
 		"/AT:\n/NEWS:[0,[5000,0,0,0]]\n":     "ids of this network",
 		"/AT:\n/NEWS:[0,[2,4,0,0]]\n":        "/NEWS takes",
-		"/AT:3=192.0.2.1:53\n/NEWS:[0]\n":    "beyond loopback",
-		"/AT:5000=127.0.0.1:1\n/NEWS:[0]\n":  "not ID=HOST:PORT",
-		"/AT:\n/RELAY:1|[\"text_7\", [2]]\n": "needs a link",
+		"/AT:3=192.0.2.1:53\n/NEWS:[0]\n":    "is not a loopback address",
+		"/AT:5000=127.0.0.1:1\n/NEWS:[0]\n":  "expected ID=HOST:PORT",
+		"/AT:\n/RELAY:1|[\"text_7\", [2]]\n": "must be sent over a link",
 	} {
 		assert.ErrorContains(t, node.receiveDatagram(sign(node.cfg, 1, body)), want)
 	}

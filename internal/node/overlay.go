@@ -35,7 +35,7 @@ const (
 	maxLinksToOne = 4
 )
 
-var errOwnPeers = errors.New("this node has a membership, and chooses its peers itself")
+var errOwnPeers = errors.New("cannot change peers: this node's membership protocol chooses them")
 
 // join gives the core its contacts, and lets it enter the network.
 func (s *state) join(peers []wire.Peer) {
@@ -71,7 +71,7 @@ func (s *state) setConditions(peers []wire.Peer) (changed bool) {
 	}
 	for _, l := range slices.Clone(o.links) {
 		if now := o.conditions[l.peer]; now.Separated || before[l.peer].Loss == 1 && now.Loss < 1 {
-			s.endLink(l, errors.New("a fault has broken it"))
+			s.endLink(l, errors.New("closed by an injected fault"))
 		}
 	}
 	return !maps.Equal(before, o.conditions)
@@ -110,7 +110,7 @@ func (n *Node) dialOnce(l *link, addr string) {
 func (s *state) checkNewLink(id gossip.NodeID) error {
 	switch {
 	case int(id) == s.cfg.ID || int(id) > s.cfg.largestID():
-		return fmt.Errorf("node %d is no other node of this network", id)
+		return fmt.Errorf("node %d is not a valid peer id in this network", id)
 	case s.overlay.conditions[id].Separated:
 		return errSeparated(s.cfg.ID, id)
 	case len(s.overlay.linksTo(id)) >= maxLinksToOne || len(s.overlay.links) >= socketLimit()-minConnections:

@@ -119,7 +119,7 @@ func errNoPeer(other gossip.NodeID, node int) error {
 }
 
 func errSeparated(node int, peer gossip.NodeID) error {
-	return fmt.Errorf("node %d is separated from node %d for now", node, peer)
+	return fmt.Errorf("node %d is separated from node %d by an active fault", node, peer)
 }
 
 // catchUp fetches what the journal may lack. Protocols that guarantee delivery ask anyway.

@@ -27,11 +27,11 @@ func (n *Node) publish(c *connection, parse parseText, payload []byte) error {
 func (s *state) publish(text string, relays uint8) (*gossip.Message, error) {
 	switch {
 	case len(text) > s.cfg.TextLimit:
-		return nil, fmt.Errorf("the text has %d bytes, the limit is %d", len(text), s.cfg.TextLimit)
+		return nil, fmt.Errorf("the text has %d bytes, but the limit is %d", len(text), s.cfg.TextLimit)
 	case s.draining:
 		return nil, errStopping(s.cfg.ID)
 	case s.protocol.Aggregates:
-		return nil, fmt.Errorf("%s spreads no messages; its result is the estimate in the answer to /STATUS",
+		return nil, fmt.Errorf("protocol %s does not spread messages; /STATUS returns its estimate",
 			s.protocol.Name)
 	case s.diskErr != nil:
 		return nil, errDisk(s.cfg.ID, s.diskErr)
@@ -42,13 +42,13 @@ func (s *state) publish(text string, relays uint8) (*gossip.Message, error) {
 	}
 	why := "is full"
 	if !s.core.Store().Full() {
-		why = "has no room for so long a text"
+		why = "has no room for a text of this size"
 	}
-	return nil, fmt.Errorf("node %d %s: its messages take %d bytes, the limit is %d; "+
-		"start a network with a larger --store-limit, or with a short --retain",
+	return nil, fmt.Errorf("node %d %s: its messages use %d bytes, and the limit is %d; "+
+		"start a network with a larger --store-limit or a short --retain",
 		s.cfg.ID, why, s.core.Store().Bytes(), s.cfg.StoreLimit)
 }
 
 func errDisk(id int, err error) error {
-	return fmt.Errorf("node %d cannot write to its disk: %w", id, err)
+	return fmt.Errorf("node %d cannot write to disk: %w", id, err)
 }

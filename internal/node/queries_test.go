@@ -61,7 +61,7 @@ func TestTraceByIDAndByText(t *testing.T) {
 	for request, want := range map[string]string{
 		`/TRACE:{"id":"a"}`:   "no underscore",
 		`/TRACE:{"id":"a_b"}`: "no such time",
-		`/TRACE:["a_7"]`:      "bad JSON",
+		`/TRACE:["a_7"]`:      "invalid JSON",
 	} {
 		assert.Contains(t, failure(t, talk(t, nw.nodes[1].addr, request)), want)
 	}
@@ -94,5 +94,5 @@ func TestDeliveriesComeInPages(t *testing.T) {
 	none, err := c.Deliveries(ctx(t), messages+1)
 	require.NoError(t, err)
 	assert.Empty(t, none)
-	assert.Contains(t, failure(t, talk(t, nw.nodes[1].addr, `/DELIVERIES:{"from":-1}`)), "0 or more")
+	assert.Contains(t, failure(t, talk(t, nw.nodes[1].addr, `/DELIVERIES:{"from":-1}`)), "must not be negative")
 }

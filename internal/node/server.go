@@ -14,7 +14,7 @@ import (
 	"gossip/internal/wire"
 )
 
-var errDisconnected = errors.New("the connection ended")
+var errDisconnected = errors.New("the connection was closed")
 
 // serve handles a connection: one request and its reply, or any number of them after /OPEN.
 func (n *Node) serve(c *connection) {
@@ -43,7 +43,7 @@ func (n *Node) serve(c *connection) {
 			n.keepOpen(c, in, out, payload, stop)
 			return
 		}
-		bad = fmt.Errorf("%s needs a newline at its end", wire.VerbOpen)
+		bad = fmt.Errorf("%s must end with a newline", wire.VerbOpen)
 	}
 	if bad == nil {
 		bad = n.handle(c, verb, payload, nil, out)
@@ -77,7 +77,7 @@ func (n *Node) next(c *connection, in *wire.Reader, timeout time.Duration) ([]by
 	case err == io.EOF:
 		return nil, errDisconnected
 	case err == wire.ErrTooLong:
-		return nil, fmt.Errorf("line over the limit of %d bytes", n.cfg.lineLimit())
+		return nil, fmt.Errorf("the line exceeds the limit of %d bytes", n.cfg.lineLimit())
 	case err == wire.ErrBusy:
 		return nil, err
 	case n.ctx.Err() != nil:
@@ -85,7 +85,7 @@ func (n *Node) next(c *connection, in *wire.Reader, timeout time.Duration) ([]by
 	case c.evicted.Load():
 		return nil, n.conns.tooMany()
 	case errors.Is(err, os.ErrDeadlineExceeded):
-		return nil, fmt.Errorf("no complete line within %s", timeout)
+		return nil, fmt.Errorf("timeout: no complete line within %s", timeout)
 	}
 	return nil, errDisconnected
 }
@@ -140,7 +140,7 @@ func (n *Node) keepOpen(c *connection, in *wire.Reader, out *bufio.Writer, paylo
 		}
 		line, err := n.next(c, in, n.cfg.IdleTimeout)
 		if err == wire.ErrUnterminated {
-			err = errors.New("the stream ended within a line")
+			err = errors.New("the stream ended in the middle of a line")
 		}
 		if err != nil {
 			n.hangUp(c, in, out, err)

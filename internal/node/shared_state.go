@@ -84,7 +84,7 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 		for i := range query.Writes {
 			if err = s.writeForClient(&query.Writes[i]); err != nil {
 				if i > 0 {
-					err = fmt.Errorf("%w; the %d writes before this one were made", err, i)
+					err = fmt.Errorf("%w; the %d writes before this one were applied", err, i)
 				}
 				return
 			}
@@ -103,7 +103,7 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 	})
 	if disk := n.state.journal; disk != nil { // it never changes, and has locks of its own
 		if err := disk.Sync(); err != nil {
-			return nil, fmt.Errorf("%w; the write may spread all the same", errDisk(n.cfg.ID, err))
+			return nil, fmt.Errorf("%w; the write may still spread", errDisk(n.cfg.ID, err))
 		}
 	}
 	return result, nil
@@ -112,7 +112,7 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 func (s *state) writeForClient(w *crdt.Write) error {
 	switch {
 	case strings.HasPrefix(w.Key, tagsPrefix):
-		return fmt.Errorf("keys that begin with %s hold the tags of nodes, which --tag sets", tagsPrefix)
+		return fmt.Errorf("keys that begin with %s are reserved for node tags; set tags with --tag", tagsPrefix)
 	case s.draining:
 		return errStopping(s.cfg.ID)
 	case s.diskErr != nil:
@@ -121,7 +121,7 @@ func (s *state) writeForClient(w *crdt.Write) error {
 	_, err := s.step(gossip.Event{Kind: gossip.Write, Write: w})
 	if err == gossip.ErrFull {
 		return fmt.Errorf("node %d is full: its keys have reached the limit of %d bytes; "+
-			"delete some, or start a network with a larger --store-limit", s.cfg.ID, s.cfg.StoreLimit)
+			"delete some keys, or start a network with a larger --store-limit", s.cfg.ID, s.cfg.StoreLimit)
 	}
 	return err
 }

@@ -129,7 +129,7 @@ func TestAFullNodeTakesOnlyDeletions(t *testing.T) {
 	assert.Equal(t, 1, nw.write(1, "set a "+strings.Repeat("x", 1000)))
 	_, err := nw.client(1).Write(ctx(t), []crdt.Write{{Op: crdt.Delete, Key: "b"}, {Op: crdt.Set, Key: "b"}})
 	assert.ErrorContains(t, err, "node 1 is full")
-	assert.ErrorContains(t, err, "the 1 writes before this one were made")
+	assert.ErrorContains(t, err, "the 1 writes before this one were applied")
 	nw.write(1, "delete a")
 	nw.write(1, "set b 1")
 }
@@ -141,7 +141,7 @@ func TestWrongRequestsForState(t *testing.T) {
 		`/WRITE:{}`:           "/WRITE takes",
 		`/WRITE:{"writes":3}`: "must be a list",
 		`/WRITE:{"writes":[{"op":"set","key":"a"},{"op":"put","key":"b"}]}`: "is none of",
-		`/WRITE:{"writes":[{"op":"set","key":"a","value":"\ud800"}]}`:       "not UTF-8",
+		`/WRITE:{"writes":[{"op":"set","key":"a","value":"\ud800"}]}`:       "not valid UTF-8",
 		`/READ:{"key":3}`:        "must be a string",
 		`/INPUT:{}`:              "input must be a number",
 		`/INPUT:{"input":1e300}`: "input must be a number",

@@ -121,7 +121,7 @@ func handleDeliveries(_ context.Context, n *Node, payload []byte, out *bufio.Wri
 		return err
 	}
 	if query.From < 0 {
-		return errors.New("from must be a position in the order of delivery, 0 or more")
+		return errors.New(`"from" must not be negative`)
 	}
 	var start, end int
 	n.do(func(s *state) { start, end = s.core.Store().Start(), s.core.Store().End() })

@@ -78,7 +78,7 @@ func (n *Node) handleUnidentified(line []byte, rest *wire.Reader) error {
 		if verb == wire.VerbOpen && hasGivenUp(payload, rest) {
 			return nil
 		}
-		err = needsOwnerError{fmt.Errorf("%.40q is only for callers that wait for the reply", verb)}
+		err = needsOwnerError{fmt.Errorf("%.40q requires the caller to wait for the reply", verb)}
 	}
 	return err
 }
@@ -128,10 +128,10 @@ func (n *Node) reserveUnidentified(s *state, size int) error {
 	// towards a second, larger bound, so that the owner loses no messages to them.
 	store, share := s.core.Store(), s.cfg.StoreLimit/8
 	if store.BytesWithoutRepeats()+int64(size) > share || store.Bytes()+int64(size) > 3*share {
-		return needsOwnerError{errors.New("the rest of the store is for callers that wait for the reply")}
+		return needsOwnerError{errors.New("store quota exceeded for callers that do not wait for the reply")}
 	}
 	if !n.unidentifiedBurst.AllowN(time.Now(), size) {
-		return needsOwnerError{errors.New("too much at once from callers that do not wait for the reply")}
+		return needsOwnerError{errors.New("rate limit exceeded for callers that do not wait for the reply")}
 	}
 	return nil
 }

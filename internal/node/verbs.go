@@ -26,10 +26,10 @@ type run func(ctx context.Context, n *Node, payload []byte, out *bufio.Writer) e
 var verbs = []handler{
 	{verb: wire.VerbNew, parseText: wire.ParseNew},
 	{verb: wire.VerbPost, parseText: wire.ParsePost},
-	{verb: wire.VerbOpen, run: misplaced(wire.VerbOpen + " comes once, at the beginning of a session, " +
-		"and this one is open already")},
-	{verb: wire.VerbWatch, run: misplaced(wire.VerbWatch + " needs a session: " +
-		"say " + wire.VerbOpen + ":{} first")},
+	{verb: wire.VerbOpen, run: misplaced(wire.VerbOpen + " must be the first line of a connection, " +
+		"and this connection is already open")},
+	{verb: wire.VerbWatch, run: misplaced(wire.VerbWatch + " requires a persistent connection: " +
+		"send " + wire.VerbOpen + ":{} first")},
 	{verb: wire.VerbRelay, run: handleRelay},
 	{verb: wire.VerbGet, run: handleGet},
 	{verb: wire.VerbPeers, run: handlePeers},
@@ -70,7 +70,7 @@ func unknownVerb(verb string) error {
 	for i, h := range verbs {
 		names[i] = h.verb
 	}
-	return fmt.Errorf("unknown verb %.40q; there is %s", verb, strings.Join(names, " "))
+	return fmt.Errorf("unknown verb %.40q; the verbs are %s", verb, strings.Join(names, " "))
 }
 
 // misplaced refuses a verb that is allowed only elsewhere in a connection.

@@ -138,7 +138,7 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 
 func (s *state) subscribe(w *watcher) error {
 	if len(s.watchers) >= maxWatchers {
-		return fmt.Errorf("node %d has %d watchers already, and takes no more: end one",
+		return fmt.Errorf("node %d has reached the limit of %d watchers; stop one and try again",
 			s.cfg.ID, maxWatchers)
 	}
 	s.watchers = append(s.watchers, w)

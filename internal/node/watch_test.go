@@ -188,10 +188,10 @@ func TestWatchNeedsASession(t *testing.T) {
 	t.Parallel()
 	nw := pair(t)
 	refused := talk(t, nw.nodes[1].addr, "/WATCH:{}\n")
-	assert.Contains(t, failure(t, refused), "needs a session: say /OPEN:{} first")
+	assert.Contains(t, failure(t, refused), "requires a persistent connection: send /OPEN:{} first")
 	answer := strings.Split(talk(t, nw.nodes[1].addr, "/OPEN:{}\n/WATCH:[]\n/PEERS:\n"), "\n")
 	require.Len(t, answer, 4)
-	assert.Contains(t, failure(t, answer[1]), "bad JSON")
+	assert.Contains(t, failure(t, answer[1]), "invalid JSON")
 	assert.Contains(t, answer[2], "Gossip-Node-2", "the session goes on")
 	nw.nodes[1].watching(t, 0)
 }
@@ -206,7 +206,7 @@ func TestANodeHasABoundedNumberOfWatchers(t *testing.T) {
 	}
 	c := nw.client(1)
 	err := c.Watch(ctx(t), wire.WatchRequest{Links: true}, func(wire.Event) {})
-	require.ErrorContains(t, err, "has 64 watchers already")
+	require.ErrorContains(t, err, "has reached the limit of 64 watchers")
 	_, err = c.Status(ctx(t))
 	require.NoError(t, err, "the session of the refused one goes on")
 	for _, conn := range all {

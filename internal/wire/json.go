@@ -97,7 +97,7 @@ func appendASCII(b, json []byte) []byte {
 }
 
 // errLoneSurrogate refuses half of a surrogate pair: the JSON decoder would replace it by U+FFFD.
-var errLoneSurrogate = errors.New(`not UTF-8: half of a surrogate pair, like \ud800, without the other half`)
+var errLoneSurrogate = errors.New(`not valid UTF-8: it contains an unpaired surrogate such as \ud800`)
 
 // lostSurrogate reports whether the JSON decoder replaced half of a surrogate pair: then the text has more
 // U+FFFD than its JSON.

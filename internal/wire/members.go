@@ -52,8 +52,8 @@ func parseMembers(_ *Parser, kind gossip.PacketKind, payload []byte) (gossip.Pac
 		ok = ok && s.take(']')
 	}
 	if !ok || !s.take(']') || s.end() != nil {
-		return gossip.Packet{}, fmt.Errorf("%s takes [<number>, [<node>, <state>, <number>, <node>], ...], "+
-			"and got %s", kind.Verb(), excerpt(payload))
+		return gossip.Packet{}, fmt.Errorf("invalid payload %s; "+
+			"%s takes [<number>, [<node>, <state>, <number>, <node>], ...]", excerpt(payload), kind.Verb())
 	}
 	return gossip.Packet{Control: &gossip.Control{Members: p}}, nil
 }
@@ -101,7 +101,7 @@ func ParseSample(payload []byte) (count int, order gossip.SampleOrder, err error
 	}
 	i := slices.Index(orders, r.By)
 	if err == nil && (r.Count < 1 || i < 0) {
-		err = errors.New("count must be 1 or more, and by one of " + strings.Join(orders, ", "))
+		err = errors.New(`"count" must be at least 1, and "by" must be one of ` + strings.Join(orders, ", "))
 	}
 	return r.Count, gossip.SampleOrder(i), err
 }

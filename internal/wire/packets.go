@@ -49,7 +49,7 @@ func (parser *Parser) Line(line []byte) (gossip.Packet, error) {
 	}
 	kind := gossip.PacketKindOf(verb)
 	if kind == 0 {
-		return gossip.Packet{}, fmt.Errorf("%.40q is no verb of a link", verb)
+		return gossip.Packet{}, fmt.Errorf("unknown verb %.40q on a link", verb)
 	}
 	p, err := codecs[kind.Carries()].parse(parser, kind, payload)
 	p.Kind = kind
@@ -73,10 +73,10 @@ func parseSignal(_ *Parser, kind gossip.PacketKind, payload []byte) (p gossip.Pa
 	case kind == gossip.Poke && string(payload) == droppedPayload:
 		p.Number = gossip.Dropped
 	case kind == gossip.Poke && len(payload) > 0:
-		err = fmt.Errorf("%s takes %q or no payload, and got %s",
+		err = fmt.Errorf("%s takes %q or no payload, but got %s",
 			kind.Verb(), droppedPayload, excerpt(payload))
 	case len(payload) > 0:
-		err = fmt.Errorf("%s takes no payload, and got %s", kind.Verb(), excerpt(payload))
+		err = fmt.Errorf("%s takes no payload, but got %s", kind.Verb(), excerpt(payload))
 	}
 	return p, err
 }
@@ -108,7 +108,7 @@ func parseNotices(_ *Parser, kind gossip.PacketKind, payload []byte) (gossip.Pac
 
 func (s *scanner) notices() ([]gossip.Notice, error) {
 	if !s.take('[') {
-		return nil, errors.New("no list")
+		return nil, errors.New("expected a list")
 	}
 	var notices []gossip.Notice
 	if s.take(']') {
@@ -124,14 +124,14 @@ func (s *scanner) notices() ([]gossip.Notice, error) {
 			return notices, s.end()
 		}
 		if !s.take(',') {
-			return nil, errors.New("no end of the list")
+			return nil, errors.New("unterminated list")
 		}
 	}
 }
 
 func (s *scanner) end() error {
 	if s.peek() != 0 {
-		return errors.New("something after the end")
+		return errors.New("unexpected data after the list")
 	}
 	return nil
 }
@@ -140,20 +140,20 @@ func (s *scanner) end() error {
 func (s *scanner) notice() (gossip.Notice, error) {
 	var n gossip.Notice
 	if !s.take('[') {
-		return n, errors.New("no triple")
+		return n, errors.New("expected a list of three numbers")
 	}
 	var v [3]int64
 	for i, maxValue := range []int64{gossip.MaxNodeID, math.MaxInt64, math.MaxUint32} {
 		if i > 0 && !s.take(',') {
-			return n, errors.New("no three numbers")
+			return n, errors.New("expected three numbers")
 		}
 		var ok bool
 		if v[i], ok = s.number(maxValue); !ok {
-			return n, errors.New("a bad number")
+			return n, errors.New("invalid number")
 		}
 	}
 	if v[0] < 1 || v[1] < 1 || !s.take(']') {
-		return n, errors.New("no node and time")
+		return n, errors.New("expected three numbers with a positive origin and time")
 	}
 	return gossip.Notice{Key: gossip.Key{Origin: gossip.NodeID(v[0]), Time: v[1]}, Value: uint32(v[2])}, nil
 }

@@ -57,8 +57,8 @@ func TestDecodeChecks(t *testing.T) {
 	for line, want := range map[string]string{
 		`/RELAY:1|["a_7", [1, 8]]`: "the path ends at node 8, but the relay comes from node 3",
 		"/PUSH:[1,-1]":             "a share with a weight of -1, which must be 0 or more",
-		"/PRUNE":                   `no colon after the verb in "/PRUNE"; a request is /VERB:payload`,
-		"/STOP:":                   `"/STOP" is no verb of a link`,
+		"/PRUNE":                   `missing colon after the verb in "/PRUNE"; expected /VERB:payload`,
+		"/STOP:":                   `unknown verb "/STOP" on a link`,
 	} {
 		_, err := Decode([]byte(line), 3, emptyNode(t))
 		require.EqualError(t, err, want)

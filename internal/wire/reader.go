@@ -9,9 +9,9 @@ import (
 
 // Errors of Reader.Line.
 var (
-	ErrTooLong      = errors.New("line over the limit")
-	ErrBusy         = errors.New("too much input is waiting in this node; try again later")
-	ErrUnterminated = errors.New("the stream ended within a line")
+	ErrTooLong      = errors.New("line too long")
+	ErrBusy         = errors.New("the node's input buffers are full; try again later")
+	ErrUnterminated = errors.New("the stream ended in the middle of a line")
 )
 
 const (

@@ -73,7 +73,7 @@ func (parser *Parser) parseRelay(_ gossip.PacketKind, payload []byte) (p gossip.
 	s := scanner{rest: payload}
 	digits := s.until('|')
 	if digits == nil {
-		return p, fmt.Errorf(`no | in %s; /RELAY takes <relay limit>|["<id>", [<path>]]`, excerpt(payload))
+		return p, fmt.Errorf(`missing "|" in %s; /RELAY takes <relay limit>|["<id>", [<path>]]`, excerpt(payload))
 	}
 	if p.Relays, err = parseRelays(digits); err != nil {
 		return p, err
@@ -87,7 +87,7 @@ func (parser *Parser) parseRelay(_ gossip.PacketKind, payload []byte) (p gossip.
 		return p, err
 	}
 	if parser.MaxPath != nil && len(parser.ids) > parser.MaxPath(p.Relays) {
-		return p, fmt.Errorf("the path has %d nodes, and in this network none has more than %d",
+		return p, fmt.Errorf("the path has %d nodes, but the limit in this network is %d",
 			len(parser.ids), parser.MaxPath(p.Relays))
 	}
 	if parser.Paths == nil {
@@ -123,19 +123,19 @@ func (s *scanner) until(c byte) []byte {
 // idAndPath reads ["<id>", [<path>]]. The id may alias the input.
 func (s *scanner) idAndPath(ids *[]gossip.NodeID) (id []byte, err error) {
 	if !s.take('[') {
-		return nil, errors.New("no list")
+		return nil, errors.New("expected a list")
 	}
 	if id, err = s.str(); err != nil {
 		return nil, err
 	}
 	if !s.take(',') {
-		return nil, errors.New("no comma after the id")
+		return nil, errors.New("missing comma after the id")
 	}
 	if *ids, err = s.path((*ids)[:0]); err != nil {
 		return nil, err
 	}
 	if !s.take(']') || s.peek() != 0 {
-		return nil, errors.New("something after the path")
+		return nil, errors.New("expected the end of the list after the path")
 	}
 	return id, nil
 }
@@ -166,7 +166,7 @@ func (s *scanner) take(c byte) bool {
 // str reads a JSON string. The result may alias the input.
 func (s *scanner) str() ([]byte, error) {
 	if s.peek() != '"' {
-		return nil, errors.New("no string")
+		return nil, errors.New("expected a string")
 	}
 	i := 1 + plainPrefix(s.rest[1:])
 	if i < len(s.rest) && s.rest[i] == '"' {
@@ -179,13 +179,13 @@ func (s *scanner) str() ([]byte, error) {
 		case c == '\\':
 			i++
 		case c < 0x20:
-			return nil, errors.New("a raw control character")
+			return nil, errors.New("unescaped control character")
 		case c == '"':
 			token := s.rest[:i+1]
 			s.rest = s.rest[i+1:]
 			var text string
 			if err := json.Unmarshal(token, &text); err != nil {
-				return nil, errors.New("a bad escape")
+				return nil, errors.New("invalid escape sequence")
 			}
 			if lostSurrogate(text, token) {
 				return nil, errLoneSurrogate
@@ -193,7 +193,7 @@ func (s *scanner) str() ([]byte, error) {
 			return []byte(text), nil
 		}
 	}
-	return nil, errors.New("no end of the string")
+	return nil, errors.New("unterminated string")
 }
 
 // plainPrefix returns how many bytes at the beginning of b need no escape: printable ASCII but quotes and
@@ -220,20 +220,19 @@ func hasSpecial(w uint64) bool {
 // path reads a JSON list of node ids and appends them to ids.
 func (s *scanner) path(ids []gossip.NodeID) ([]gossip.NodeID, error) {
 	if !s.take('[') {
-		return ids, errors.New("no path")
+		return ids, errors.New("missing path")
 	}
 	for {
 		id, ok := s.nodeID()
 		if !ok {
-			return ids, fmt.Errorf("a path element that is not a node id, a number between 1 and %d,",
-				gossip.MaxNodeID)
+			return ids, fmt.Errorf("path element is not a node id (1 to %d)", gossip.MaxNodeID)
 		}
 		ids = append(ids, gossip.NodeID(id))
 		if s.take(']') {
 			return ids, nil
 		}
 		if !s.take(',') {
-			return ids, errors.New("no end of the path")
+			return ids, errors.New("unterminated path")
 		}
 	}
 }

@@ -28,7 +28,7 @@ func parseValue(_ *Parser, _ gossip.PacketKind, payload []byte) (p gossip.Packet
 	value, number, err := parsePair(payload)
 	p.SumWeight.Sum, p.Number = value, uint16(number)
 	if err == nil && float64(p.Number) != number {
-		err = fmt.Errorf("%v in %s is no number of an exchange", number, excerpt(payload))
+		err = fmt.Errorf("exchange number %v in %s is not an integer between 0 and 65535", number, excerpt(payload))
 	}
 	return p, err
 }
@@ -42,7 +42,7 @@ func parsePair(payload []byte) (first, second float64, err error) {
 		return 0, 0, err
 	}
 	if len(pair) != 2 || pair[0] == nil || pair[1] == nil {
-		return 0, 0, fmt.Errorf("%s is no pair of numbers", excerpt(payload))
+		return 0, 0, fmt.Errorf("%s is not a pair of numbers", excerpt(payload))
 	}
 	return *pair[0], *pair[1], nil
 }

@@ -103,13 +103,13 @@ func parseSync(_ *Parser, _ gossip.PacketKind, payload []byte) (p gossip.Packet,
 		neither := !out.List && (err != nil || len(sum) != 16)
 		switch {
 		case both, neither:
-			return p, fmt.Errorf("range %d in %s has neither keys, "+
-				"nor a fingerprint of 32 hex digits and a count", i+1, excerpt(payload))
+			return p, fmt.Errorf("range %d in %s must have either keys, "+
+				"or a fingerprint of 32 hex digits and a count", i+1, excerpt(payload))
 		case out.List:
 			out.Keys = keysOf(*r.Keys)
 			hashes, err := hex.DecodeString(r.Hashes)
 			if err != nil || len(hashes)%4 != 0 {
-				return p, fmt.Errorf("the hashes of range %d in %s do not have 8 hex digits each",
+				return p, fmt.Errorf("the hashes of range %d in %s must have 8 hex digits each",
 					i+1, excerpt(payload))
 			}
 			for hash := range slices.Chunk(hashes, 4) {

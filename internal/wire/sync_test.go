@@ -51,22 +51,22 @@ func FuzzSync(f *testing.F) {
 func TestParseSyncRefuses(t *testing.T) {
 	sum := `"fingerprint":"00000000000000000000000000000000"`
 	for payload, want := range map[string]string{
-		``:             "bad JSON",
-		`[]`:           "it is a list, and must be an object",
-		`{"session":1`: "bad JSON",
-		`{"session":4294967296}`: "session is 4294967296, and must be " +
-			"a whole number from 0 to 4294967295",
-		`{"session":-1}`:                              "session is -1, and must be",
-		`{"take":1}`:                                  "take is a number, and must be true or false",
-		`{"want":{}}`:                                 "want is an object, and must be a list",
-		`{"want":[[1,9223372036854775808]]}`:          "bad JSON",
-		`{"want":[[1,7]]}]`:                           "bad JSON",
+		``:             "invalid JSON",
+		`[]`:           "the payload is a list, but must be an object",
+		`{"session":1`: "invalid JSON",
+		`{"session":4294967296}`: "session is 4294967296, but must be " +
+			"an integer from 0 to 4294967295",
+		`{"session":-1}`:                              "session is -1, but must be",
+		`{"take":1}`:                                  "take is a number, but must be true or false",
+		`{"want":{}}`:                                 "want is an object, but must be a list",
+		`{"want":[[1,9223372036854775808]]}`:          "invalid JSON",
+		`{"want":[[1,7]]}]`:                           "invalid JSON",
 		`{"ranges":[{}]}`:                             "range 1 in",
-		`{"ranges":[{"count":1}]}`:                    "has neither keys",
-		`{"ranges":[{"keys":[],` + sum + `}]}`:        "has neither keys",
-		`{"ranges":[{"keys":[],"count":1}]}`:          "has neither keys",
-		`{"ranges":[{` + sum + `,"count":-1}]}`:       "ranges.count is -1, and must be",
-		`{"ranges":[{"keys":[],"fingerprint":"00"}]}`: "has neither keys",
+		`{"ranges":[{"count":1}]}`:                    "must have either keys",
+		`{"ranges":[{"keys":[],` + sum + `}]}`:        "must have either keys",
+		`{"ranges":[{"keys":[],"count":1}]}`:          "must have either keys",
+		`{"ranges":[{` + sum + `,"count":-1}]}`:       "ranges.count is -1, but must be",
+		`{"ranges":[{"keys":[],"fingerprint":"00"}]}`: "must have either keys",
 		`{"ranges":[{"fingerprint":"00"}]}`:           "32 hex digits",
 		strings.Replace(`{"ranges":[{X}]}`, "X", strings.Replace(sum, "0", "g", 1), 1): "32 hex digits",
 	} {

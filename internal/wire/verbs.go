@@ -53,17 +53,17 @@ func Split(line []byte) (verb string, payload []byte, err error) {
 // split is Split without an allocation, for packets.
 func split(line []byte) (verb, payload []byte, err error) {
 	if len(line) == 0 {
-		return nil, nil, errors.New("empty line; a request is /VERB:payload")
+		return nil, nil, errors.New("empty line; expected /VERB:payload")
 	}
 	if !utf8.Valid(line) {
-		return nil, nil, errors.New("not UTF-8")
+		return nil, nil, errors.New("the line is not valid UTF-8")
 	}
 	if line[0] != '/' {
-		return nil, nil, fmt.Errorf("%s is not a request; a request is /VERB:payload", excerpt(line))
+		return nil, nil, fmt.Errorf("%s is not a request; expected /VERB:payload", excerpt(line))
 	}
 	cut := bytes.IndexByte(line, ':')
 	if cut < 0 {
-		return nil, nil, fmt.Errorf("no colon after the verb in %s; a request is /VERB:payload",
+		return nil, nil, fmt.Errorf("missing colon after the verb in %s; expected /VERB:payload",
 			excerpt(line))
 	}
 	return line[:cut], line[cut+1:], nil
@@ -82,7 +82,7 @@ func excerpt(b []byte) string {
 func ParseNew(payload []byte) (relays uint8, text string, err error) {
 	limit, rest, ok := bytes.Cut(payload, []byte("|"))
 	if !ok {
-		return 0, "", fmt.Errorf("no | in %s; /NEW takes <relay limit>|<text>", excerpt(payload))
+		return 0, "", fmt.Errorf(`missing "|" in %s; /NEW takes <relay limit>|<text>`, excerpt(payload))
 	}
 	if relays, err = parseRelays(limit); err != nil {
 		return 0, "", err
@@ -143,7 +143,7 @@ func parseRelays(digits []byte) (uint8, error) {
 func ParseNodeID(digits []byte) (gossip.NodeID, error) {
 	n, err := strconv.ParseUint(string(digits), 10, 32)
 	if err != nil || n < 1 || n > gossip.MaxNodeID {
-		return 0, fmt.Errorf("%s is not a node id, a number between 1 and %d",
+		return 0, fmt.Errorf("%s is not a node id (1 to %d)",
 			excerpt(digits), gossip.MaxNodeID)
 	}
 	return gossip.NodeID(n), nil
@@ -165,7 +165,7 @@ func ParseGet(payload []byte) (which, paths string, err error) {
 	which, paths, ok := strings.Cut(string(payload), "|")
 	if !ok {
 		const form = "<all|unread|read>|<all|shortest|longest|shortest & longest>"
-		return "", "", fmt.Errorf("no | in %s; /GET takes "+form, excerpt(payload))
+		return "", "", fmt.Errorf(`missing "|" in %s; /GET takes `+form, excerpt(payload))
 	}
 	if _, err = ParseWhich([]byte(which)); err != nil {
 		return "", "", err
@@ -174,7 +174,7 @@ func ParseGet(payload []byte) (which, paths string, err error) {
 	case All, Shortest, Longest, ShortestAndLongest:
 		return which, paths, nil
 	}
-	return "", "", fmt.Errorf("%s is none of all, shortest, longest, shortest & longest",
+	return "", "", fmt.Errorf("unknown path filter %s; expected all, shortest, longest or shortest & longest",
 		excerpt([]byte(paths)))
 }
 
@@ -184,14 +184,14 @@ func ParseWhich(payload []byte) (string, error) {
 	case All, Unread, Read:
 		return which, nil
 	}
-	return "", fmt.Errorf("%s is none of all, unread, read", excerpt(payload))
+	return "", fmt.Errorf("unknown message filter %s; expected all, unread or read", excerpt(payload))
 }
 
 // ParseJSON parses a payload that is one JSON value into v. It ignores unknown fields, so that a later
 // version can add some.
 func ParseJSON(payload []byte, v any) error {
 	if err := json.Unmarshal(payload, v); err != nil {
-		return fmt.Errorf("bad JSON in %s: %w", excerpt(payload), explainJSONError(err))
+		return fmt.Errorf("invalid JSON in %s: %w", excerpt(payload), explainJSONError(err))
 	}
 	return nil
 }
@@ -204,7 +204,8 @@ const maxLists = 1 << 17
 func ParseLists(payload []byte, v any) error {
 	count := func(c string) int { return bytes.Count(payload, []byte(c)) }
 	if count("[")+count("{") > maxLists || count(",") > 2*maxLists {
-		return fmt.Errorf("more than %d lists and objects, or %d commas, in one line", maxLists, 2*maxLists)
+		return fmt.Errorf("the line has more than %d lists and objects, or more than %d commas",
+			maxLists, 2*maxLists)
 	}
 	return ParseJSON(payload, v)
 }
@@ -229,12 +230,12 @@ func explainJSONError(err error) error {
 	if !ok {
 		return err
 	}
-	subject := "it"
+	subject := "the payload"
 	if wrong.Field != "" {
 		subject = wrong.Field
 	}
 	value, expected := describeValue(wrong.Value), describeType(wrong.Type)
-	return fmt.Errorf("%s is %s, and must be %s", subject, value, expected)
+	return fmt.Errorf("%s is %s, but must be %s", subject, value, expected)
 }
 
 // describeValue translates the Value of an UnmarshalTypeError.
@@ -246,7 +247,7 @@ func describeValue(value string) string {
 	case "array":
 		return "a list"
 	case "bool":
-		return "true or false"
+		return "a boolean"
 	case "object":
 		return "an object"
 	}
@@ -265,9 +266,9 @@ func describeType(t reflect.Type) string {
 	case reflect.Float64:
 		return "a number"
 	case reflect.Int, reflect.Int64:
-		return "a whole number"
+		return "an integer"
 	case reflect.Uint32:
-		return "a whole number from 0 to 4294967295"
+		return "an integer from 0 to 4294967295"
 	}
 	return "an object"
 }

@@ -25,8 +25,8 @@ func TestSplit(t *testing.T) {
 	bad := map[string]struct{ line, want string }{
 		"empty":        {"", "empty line"},
 		"no slash":     {"NEW:1|a", "not a request"},
-		"no colon":     {"/NEW", "no colon"},
-		"not UTF-8":    {"/NEW:1|\xff", "not UTF-8"},
+		"no colon":     {"/NEW", "missing colon"},
+		"not UTF-8":    {"/NEW:1|\xff", "not valid UTF-8"},
 		"binary":       {"\x00\x01\x02", "not a request"},
 		"http request": {"GET / HTTP/1.1", "not a request"},
 	}
