@@ -87,10 +87,10 @@ func sendToRealNodes(p tab) {
 	p.wait("gossip.player.playing && gossip.player.t > 0")
 	p.press(kb.End)
 	assert.Equal(p, "16 of 16 nodes", p.text(".count"))
-	assert.Equal(p, "it began here", p.text("#node p"))
+	assert.Equal(p, "origin of the message", p.text("#node p"))
 
 	p.press("u")
-	p.wait("document.querySelector('#node').textContent.includes('paused: let it go on (U)')")
+	p.wait("document.querySelector('#node').textContent.includes('resume (U)')")
 	p.press("u")
 	p.wait("document.querySelector('#node').textContent.includes('pause (U)')")
 
@@ -151,7 +151,7 @@ func changeSettings(p tab) {
 	value[bool](p, "history.back() ?? true")
 	p.wait("gossip.sides[0].data.protocol === 'dedup'")
 	assert.False(p, value[bool](p, "fetch = () => Promise.reject(), "+change))
-	assert.Contains(p, p.text("#error"), "has ended")
+	assert.Contains(p, p.text("#error"), "Cannot reach the server")
 }
 
 // showACrowd has 159,600 packets, of which more than 100,000 are on their way at once.

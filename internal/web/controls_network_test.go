@@ -92,7 +92,7 @@ func breakAndHeal(p tab) {
 	p.expect("%s.includes('partition 1..3')", inForce)
 	p.click(nodeButton("u"))
 	p.expect("%s.includes('pause 2')", inForce)
-	p.expect("%s.textContent.startsWith('paused')", element(nodeButton("u")))
+	p.expect("%s.textContent.startsWith('resume')", element(nodeButton("u")))
 	p.click(nodeButton("u"))
 	p.expect("!%s.includes('pause 2') && nodes.textContent === 'nodes: 6 running'", inForce)
 	p.click("#heal")
@@ -102,7 +102,7 @@ func breakAndHeal(p tab) {
 func replaceNodes(p tab) {
 	yes, no := page.HandleJavaScriptDialogParams{Accept: true}, page.HandleJavaScriptDialogParams{}
 	clickNode(p, 0, 2)
-	assert.Equal(p, "Remove node 3 for good?", p.clickAndAnswer(nodeButton("x"), no))
+	assert.Equal(p, "Permanently remove node 3?", p.clickAndAnswer(nodeButton("x"), no))
 	p.click(nodeButton("k"))
 	p.expect("nodes.textContent === 'nodes: 5 running, 1 dead' && gossip.sides[0].recording.down(0)[0] === 2")
 	assert.Contains(p, p.clickAndAnswer(nodeButton("r"), yes), "Restart node 3?")

@@ -33,7 +33,7 @@ func useAllSettings(p tab) {
 	p.click("[popovertarget=all-settings]")
 	p.fill("#all-settings [name='right.synchronous']", "true")
 	p.click("#all-settings button")
-	p.expect("error.matches(':popover-open') && error.textContent.includes('cannot share a clock')")
+	p.expect("error.matches(':popover-open') && error.textContent.includes('Cannot compare a run in rounds')")
 	p.click("#error")
 	p.expect("!error.matches(':popover-open')")
 	assert.True(p, value[bool](p, element("#all-settings")+".matches(':popover-open')"),

@@ -24,7 +24,7 @@ func (o Options) do(r *http.Request) (string, error) {
 	var words []string
 	if err := json.NewDecoder(r.Body).Decode(&words); err != nil || len(words) == 0 ||
 		!slices.Contains(commands, words[0]) {
-		return "", problem.Usagef("the page has no command %q", words)
+		return "", problem.Usagef("the web UI cannot run the command %q", words)
 	}
 	isFault, ctx := words[0] == "fault", r.Context()
 	if isFault {

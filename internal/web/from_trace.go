@@ -46,13 +46,14 @@ func readTrace(in io.Reader) (*Recording, error) {
 	}
 	h := trace.Header()
 	if h.NumNodes > maxNodes {
-		return nil, problem.Usagef("the page shows at most %d nodes, not %d", maxNodes, h.NumNodes).
-			WithHint("gossip simulate itself takes millions")
+		return nil, problem.Usagef("the web UI shows at most %d nodes, but this run has %d",
+			maxNodes, h.NumNodes).
+			WithHint("use fewer nodes, or run gossip simulate without --ui")
 	}
 	spec := topology.Spec{Kind: h.Topology, N: h.NumNodes, Values: h.Values, Path: h.Path, Seed: h.Seed}
 	graph, err := topology.Generate(spec)
 	if err == nil && graph.Len() != h.NumNodes {
-		err = problem.Usagef("%s has changed since: it has %d nodes, and the run had %d",
+		err = problem.Usagef("%s has changed since the run: it has %d nodes, but the run had %d",
 			h.Path, graph.Len(), h.NumNodes)
 	}
 	if err != nil {
@@ -86,8 +87,8 @@ func readTrace(in io.Reader) (*Recording, error) {
 			return nil, err
 		}
 		if len(r.Packets.Kind) > maxPackets {
-			return nil, problem.Usagef("nodes send more than %d packets, too many to show", maxPackets).
-				WithHint("take fewer nodes, or a protocol that sends less")
+			return nil, problem.Usagef("the run has more than %d packets, too many to show", maxPackets).
+				WithHint("use fewer nodes, or a protocol that sends fewer packets")
 		}
 	}
 	r.End = r.time(trace.End().At)
@@ -169,8 +170,8 @@ func (r *traceRecorder) addWithMembers(record *sim.TraceRecord) error {
 		}
 	}
 	if r.Members.size > maxMembersSize {
-		return problem.Usagef("views and suspicions change too often to show them").
-			WithHint("take fewer nodes, or end the run earlier with the setting until")
+		return problem.Usagef("the run has too many membership changes to show").
+			WithHint("use fewer nodes, or shorten the run with --until")
 	}
 	return nil
 }

@@ -16,7 +16,7 @@ func guard(token string, next http.Handler) http.Handler {
 		host := url.URL{Host: r.Host}
 		if addr, _ := netip.ParseAddr(host.Hostname()); host.Hostname() != "localhost" && !addr.IsLoopback() {
 			// A foreign name that means 127.0.0.1 would make this page one of that site.
-			http.Error(w, "this page is for the machine on which it runs", http.StatusForbidden)
+			http.Error(w, "the web UI is only available at localhost or a loopback address", http.StatusForbidden)
 			return
 		}
 		header := w.Header()
@@ -38,7 +38,7 @@ func guard(token string, next http.Handler) http.Handler {
 		own, err := r.Cookie(cookie)
 		bearer := strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
 		if !valid(bearer) && (err != nil || !valid(own.Value)) {
-			http.Error(w, "open the address that gossip ui has printed", http.StatusUnauthorized)
+			http.Error(w, "missing or invalid token: open the URL that gossip ui printed", http.StatusUnauthorized)
 			return
 		}
 		next.ServeHTTP(w, r)

@@ -19,7 +19,7 @@ type nodeMap struct {
 func placeNodes(r *http.Request) (placed nodeMap, err error) {
 	var network Recording // without what happened
 	if err := json.NewDecoder(r.Body).Decode(&network); err != nil {
-		return placed, problem.Usagef("the network cannot be read: %v", err)
+		return placed, problem.Usagef("invalid graph in the request: %v", err)
 	}
 	edges := make([][2]int32, len(network.Edges)/2)
 	for i := range edges {

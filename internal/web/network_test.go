@@ -129,7 +129,7 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	assert.Equal(t, http.StatusBadRequest, reply.Code)
 	assert.Contains(t, reply.Body.String(), `"hint":"its nodes are 1-16"`)
 	reply = post(t, o, "/do", `["stop-network"]`)
-	assert.Contains(t, reply.Body.String(), "the page has no command")
+	assert.Contains(t, reply.Body.String(), "the web UI cannot run the command")
 }
 
 func TestAMessageNewerThanThePageWaitsForItsBurst(t *testing.T) {

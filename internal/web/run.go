@@ -32,8 +32,9 @@ func (o Options) run(r *http.Request) (*Recording, error) {
 		return nil, problem.AsUsage(err)
 	}
 	if len(design.Points) > 1 {
-		return nil, problem.Usagef("the page shows one run, and these are %d points", len(design.Points)).
-			WithHint("give each setting one value; the other side can have another one")
+		return nil, problem.Usagef("the web UI shows one run, but the settings define %d points",
+			len(design.Points)).
+			WithHint("give each setting one value; use the right side to compare a second value")
 	}
 	if err := design.Fit(cluster.MemoryAvailable()); err != nil {
 		return nil, err
@@ -45,8 +46,8 @@ func (o Options) run(r *http.Request) (*Recording, error) {
 		recording, err = simulate(r.Context(), design)
 	}
 	if err == nil && len(recording.Messages) == 0 {
-		err = problem.Usagef("the page shows how messages spread, and this run has none").
-			WithHint("take another protocol: gossip help protocols")
+		err = problem.Usagef("the web UI shows how messages spread, but this run has no messages").
+			WithHint("choose another protocol; see gossip help protocols")
 	}
 	return recording, err
 }
@@ -86,7 +87,7 @@ func runProcesses(ctx context.Context, design *experiment.Design, program string
 		return nil, err
 	}
 	if len(messages) == 0 {
-		return nil, problem.Usagef("no node took the message").WithHint("let the faults begin later")
+		return nil, problem.Usagef("no node accepted the message").WithHint("start the faults later")
 	}
 	r := &Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name}
 	spec := design.Points[0].Setup.Topology

@@ -61,7 +61,7 @@ func answer[T any](f func(*http.Request) (T, error)) http.Handler {
 // replay records the trace that was handed over.
 func (o Options) replay(*http.Request) (*Recording, error) {
 	if o.Trace == "" {
-		return nil, problem.Usagef("no trace was handed over").WithHint("gossip replay FILE")
+		return nil, problem.Usagef("no trace file is loaded").WithHint("run gossip replay FILE")
 	}
 	file, err := os.Open(o.Trace)
 	if err != nil {

@@ -48,18 +48,18 @@ func TestARunBecomesARecording(t *testing.T) {
 
 func TestBadRequestsAreExplained(t *testing.T) {
 	for _, bad := range [][3]string{
-		{"/map", "x", "cannot be read"},
+		{"/map", "x", "invalid graph in the request"},
 		{"/map", "{}", "without nodes"},
 		{"/map", `{"ids": [1, 2], "edges": [0, 2]}`, "3"},
 		{"/map", `{"ids": [1, 2], "groups": [0]}`, "the partitions of 1"},
 		{"/run", "topology=moebius", "moebius"},
 		{"/run", "synchronous=maybe", "synchronous: it must be true or false"},
-		{"/run", "num-nodes=8,10", "these are 2 points"},
+		{"/run", "num-nodes=8,10", "the settings define 2 points"},
 		{"/run", "num-nodes=30000", "at most 20000 nodes"},
-		{"/run", "protocol=pushsum&num-nodes=8", "this run has none"},
-		{"/do", `["stop-network"]`, "the page has no command"},
-		{"/do", "7", "the page has no command"},
-		{"/replay", "", "no trace was handed over"},
+		{"/run", "protocol=pushsum&num-nodes=8", "this run has no messages"},
+		{"/do", `["stop-network"]`, "the web UI cannot run the command"},
+		{"/do", "7", "the web UI cannot run the command"},
+		{"/replay", "", "no trace file is loaded"},
 	} {
 		reply := post(t, Options{}, bad[0], bad[1])
 		assert.Equal(t, http.StatusBadRequest, reply.Code, bad)

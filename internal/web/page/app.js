@@ -59,7 +59,8 @@ async function load(settings, at = 0) {
       return { ...data, title: [data.title, ...differences].join(', '), topology: flags.get('topology') };
     }));
     if (new Set(recordings.map((data) => data.round > 0)).size > 1) {
-      throw new Error('One side has rounds and the other has milliseconds, so they cannot share a clock.');
+      throw new Error('Cannot compare a run in rounds with a run in milliseconds. Set "synchronous" on both ' +
+        'sides or on neither.');
     }
     takeOver(page.settings, isStep ? 'pushState' : 'replaceState');
     page.simulated = true;
@@ -145,8 +146,8 @@ function showLegend(theme, { messages: all, hasKeys }) {
   const hues = Array.from({ length: Math.min(messages, maxHues) }, (_, i) => messageColor(i));
   const colors = messages > 1 ? hues : theme.ramp;
   const bands = colors.map((color, i) => `${color} 0 ${100 * (i + 1) / colors.length}%`);
-  legend.querySelector('h2').textContent = messages > 1 ? `Which ${hasKeys ? 'value' : 'message'} a node has`
-    : 'When a node got it';
+  legend.querySelector('h2').textContent = messages > 1 ? `${hasKeys ? 'Values' : 'Messages'} held by each node`
+    : 'Delivery time, early to late';
   legend.querySelector('.ramp').style.background = `linear-gradient(90deg, ${bands})`;
   legend.querySelectorAll('.first, .duplicate').forEach((sign) => sign.parentElement.hidden = messages > 1);
   legend.querySelectorAll('i').forEach((sign) => sign.style.color = theme[sign.className]);
@@ -186,7 +187,7 @@ async function ask(path, body = {}, signal) {
   try {
     const sent = body instanceof URLSearchParams ? body : JSON.stringify(body);
     const reply = await fetch(path, { method: 'POST', body: sent, signal }).catch(() => {
-      throw new Error('The program behind this page has ended. Start it again: gossip ui');
+      throw new Error('Cannot reach the server. Restart it with: gossip ui');
     });
     const text = await reply.text();
     if (reply.ok) {

@@ -147,7 +147,7 @@ export function choose(page, node) {
 
 export function crashAction(page, node) {
   const id = page.sides[0].recording.ids[node];
-  return { label: 'crash it now', key: 'k', run: () => addFault(page, `crash ${id}`), danger: true };
+  return { label: 'crash now', key: 'k', run: () => addFault(page, `crash ${id}`), danger: true };
 }
 
 // A fault right after this moment leaves the past as it was, since the seed is the same: only the future

@@ -11,9 +11,9 @@ const maxSpans = 600; // points in the chart of estimates
 const benchSeconds = 10;
 
 const charts = {
-  'Deliveries, copies too many a second': ['deliveries', 'duplicates'],
-  'Time to the last node (ms)': ['slowest'],
-  'Kilobytes a second': ['kilobytes'],
+  'Deliveries and duplicates per second': ['deliveries', 'duplicates'],
+  'Time to last delivery (ms)': ['slowest'],
+  'Kilobytes per second': ['kilobytes'],
 };
 
 export async function showNetwork(page) {
@@ -28,7 +28,7 @@ export async function showNetwork(page) {
   for (;;) {
     if (!document.hidden) {
       await readLines(connection.signal, (line) => network.take(line)).catch(() => {
-        find('said').textContent = document.hidden ? '' : 'No connection: does gossip ui still run?';
+        find('said').textContent = document.hidden ? '' : 'Connection lost. Is gossip ui still running?';
       });
     }
     await new Promise((resolve) => setTimeout(resolve, 1000));
@@ -59,7 +59,7 @@ class Network {
       const unit = { length: 1, name: 's' };
       return new Chart(find('live'), title, { lines: linesOf(names), format: number, unit });
     });
-    find('sent').textContent = 'Click a node, then send it a text.'; // until there is a message
+    find('sent').textContent = 'Select a node, then send a message from it.'; // until there is a message
     page.nodeActions = (node) => this.actions(node, page.sides[0].recording.ids[node]);
     page.onrestyle = () => this.recolor();
     page.addFault = (words) => this.run('fault', words);
@@ -87,18 +87,18 @@ class Network {
   actions(node, id) {
     const pause = this.state.faults.find(({ name, nodes }) => name.startsWith('pause') && nodes.includes(id));
     const ask = (question, command) => confirm(question) && this.run(command, id);
-    const restart = () => ask(`Restart node ${id}? It loses its messages.`, 'restart-node');
-    const remove = () => ask(`Remove node ${id} for good?`, 'remove-node');
+    const restart = () => ask(`Restart node ${id}? It will lose the messages in its memory.`, 'restart-node');
+    const remove = () => ask(`Permanently remove node ${id}?`, 'remove-node');
     const enter = (question, example, command) => {
       const words = prompt(question, example)?.trim().split(/ +(.*)/, 2);
       return words && this.run(command, '--node', id, '--', ...words);
     };
     return [
       { label: 'send', key: 'm', run: () => this.send() },
-      this.estimates ? { label: 'input', key: 'v', run: () => enter('Its new input:', '1000', 'set-input') }
-        : { label: 'set a key', key: 'v', run: () => enter('A key and its value:', 'drink tea', 'set') },
+      this.estimates ? { label: 'set input', key: 'v', run: () => enter('New input value:', '1000', 'set-input') }
+        : { label: 'set a key', key: 'v', run: () => enter('Key and value:', 'drink tea', 'set') },
       { label: 'crash', key: 'k', run: () => this.run('fault', `crash ${id}`), danger: true },
-      pause ? { label: 'paused: let it go on', key: 'u', run: () => this.run('heal', pause.name) }
+      pause ? { label: 'resume', key: 'u', run: () => this.run('heal', pause.name) }
         : { label: 'pause', key: 'u', run: () => this.run('fault', `pause ${id}`) },
       { label: 'restart', key: 'r', run: restart },
       { label: 'cut', key: 'c', run: () => this.run('fault', `cut ${id} -> all`) },
@@ -196,7 +196,7 @@ class Network {
   list(recording) {
     const [{ text, origin, at }, ...rest] = recording.messages;
     const more = rest.length > 0 ? ` and ${rest.length} more` : '';
-    const how = at < 0 ? 'came late' : `from node ${recording.ids[origin]}`;
+    const how = at < 0 ? 'delivered late' : `from node ${recording.ids[origin]}`;
     const button = document.createElement('button');
     button.textContent = `${text.length > 30 ? `${text.slice(0, 29)}…` : text}${more}, ${how}`;
     button.addEventListener('click', () => this.show(recording));
@@ -246,7 +246,7 @@ function linesOf(names) {
 // shorten leaves out faults, which are listed while they are in force, seeds, and most lines about a load.
 function shorten(said) {
   const load = said.match(/^(delivered|latency) .*/gm);
-  const known = /^(\S+: .* (at [\d:]+|is over)|seed: .*)$/gm;
+  const known = /^(Injected ".*|Cleared ".*|seed: .*)$/gm;
   return load?.join('\n').replace(/ +/g, ' ') ?? said.replace(known, '');
 }
 

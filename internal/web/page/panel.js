@@ -7,11 +7,11 @@ const points = 160; // of each curve
 
 const rows = {
   'packets sent': ({ now }) => number(now.sent),
-  'for each node': ({ now, recording }) => (now.sent / recording.n).toFixed(2),
-  'copies too many': ({ now }) => number(now.duplicates),
+  'packets per node': ({ now, recording }) => (now.sent / recording.n).toFixed(2),
+  'duplicates': ({ now }) => number(now.duplicates),
   'longest path': ({ now }) => hops(now.hops),
-  'half had it at': (side) => side.half <= side.t ? side.time(side.half) : '–',
-  'all had it at': (side) => side.all <= side.t ? side.time(side.all) : '–',
+  'time to 50%': (side) => side.half <= side.t ? side.time(side.half) : '–',
+  'time to 100%': (side) => side.all <= side.t ? side.time(side.all) : '–',
 };
 
 export class Figures {
@@ -40,8 +40,8 @@ export class Figures {
     const flying = (side) => lineOf(side, (t) => side.recording.flying(t));
     this.charts.forEach((old) => old.remove());
     this.charts = [
-      chart('Nodes that have it', coverage(sides), { range: [0, 100], format: (value) => `${value} %` }),
-      chart('Packets on their way', sides.map(flying), { format: number }),
+      chart('Coverage', coverage(sides), { range: [0, 100], format: (value) => `${value}%` }),
+      chart('Packets in flight', sides.map(flying), { format: number }),
     ];
   }
 
@@ -79,11 +79,11 @@ export function describeNode(side, node) {
     return 'crashed';
   }
   if (last < 0) {
-    return 'has nothing yet';
+    return 'not reached yet';
   }
   const message = deliveries.message[last];
-  const name = messages.length > 1 ? messages[message].text : 'it';
+  const name = messages.length > 1 ? messages[message].text : 'the message';
   const path = recording.path(node, t, message).map((index) => recording.ids[index]);
-  const way = `over ${hops(path.length - 1)}: ${path.join(' → ')}`;
-  return path.length > 1 ? `got ${name} at ${side.time(deliveries.at[last])}, ${way}` : `${name} began here`;
+  const way = `after ${hops(path.length - 1)}: ${path.join(' → ')}`;
+  return path.length > 1 ? `received ${name} at ${side.time(deliveries.at[last])} ${way}` : `origin of ${name}`;
 }

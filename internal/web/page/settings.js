@@ -84,8 +84,8 @@ function fitTo(membership, former, settings) {
 
 // fillTable makes a row of every flag, with a field for each side.
 export function fillTable(body, flags, settings) {
-  const topology = { name: 'topology', usage: 'kind and parameter, see gossip help topologies', value: '' };
-  const processes = { name: 'processes', usage: 'real processes instead of the simulator', value: 'false' };
+  const topology = { name: 'topology', usage: 'kind and parameter; see gossip help topologies', value: '' };
+  const processes = { name: 'processes', usage: 'run real processes, not the simulator', value: 'false' };
   const shown = [topology, ...flags, processes].filter((flag) => !hidden.includes(flag.name));
   body.replaceChildren(...shown.map(({ name, usage, value }) => {
     const row = document.getElementById('setting').content.cloneNode(true);
