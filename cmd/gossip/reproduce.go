@@ -21,7 +21,7 @@ func newReproduceCommand(c *cli) *cobra.Command {
 	seed := human.Seed{Value: study.PresetSeed, Given: true}
 	cmd := &cobra.Command{
 		Use:   "reproduce [TABLE]...",
-		Short: "Run published experiments, and compare figures",
+		Short: "Rerun experiments from papers and check the results",
 		Long:  reproduceHelp(),
 		Example: `  gossip reproduce --list
   gossip reproduce demers1
@@ -38,8 +38,8 @@ func newReproduceCommand(c *cli) *cobra.Command {
 				return c.print(tableList(tables))
 			}
 			if figure.plot != "" && len(tables) > 1 {
-				return problem.Usagef("a figure shows one experiment, not %d", len(tables)).
-					WithHint("name one: gossip reproduce " + tables[0].Name + " --plot " + figure.plot)
+				return problem.Usagef("--plot can show only one experiment, not %d", len(tables)).
+					WithHint("choose one: gossip reproduce " + tables[0].Name + " --plot " + figure.plot)
 			}
 			if err := figure.checkPlot(); err != nil {
 				return err
@@ -50,13 +50,14 @@ func newReproduceCommand(c *cli) *cobra.Command {
 	}
 	fs := cmd.Flags()
 	fs.Var(human.IntFlag(&opts.Runs, 0, 1, maxReproduceRuns), "runs",
-		"runs of each series (default as many as the table says)")
+		"number of runs per series (default depends on the experiment)")
 	fs.Lookup("runs").DefValue = "" // the usage text says the default
-	fs.Var(&seed, "seed", "the same seed gives the same figures")
-	fs.BoolVar(&opts.Quick, "quick", false, "smaller networks and fewer runs, for a look in seconds")
-	fs.BoolVar(&list, "list", false, "list the experiments, and run none")
-	fs.Var(human.TextFlag(&figure.plot, "", fileNoun), "plot", "draw a figure to a `file`: svg, png or pdf")
-	fs.Var(human.TextFlag(&figure.title, "", "a text"), "title", "the `text` above the figure")
+	fs.Var(&seed, "seed", "random seed; the same seed gives the same results")
+	fs.BoolVar(&opts.Quick, "quick", false, "use smaller networks and fewer runs, to finish in seconds")
+	fs.BoolVar(&list, "list", false, "list the experiments and their sources without running them")
+	fs.Var(human.TextFlag(&figure.plot, "", fileNoun), "plot",
+		"write a plot of one experiment's results against its targets to `file` (.svg, .png or .pdf)")
+	fs.Var(human.TextFlag(&figure.title, "", "a title"), "title", "use this `text` as the title of the plot")
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(drawingEndings()...)})
 	return cmd
 }
@@ -65,20 +66,30 @@ func newReproduceCommand(c *cli) *cobra.Command {
 const maxReproduceRuns = 100_000
 
 func reproduceHelp() string {
+	columns := entry("PAPER", "values published in the paper, or computed from its formulas") +
+		entry("EXPECTED", "replaces PAPER if any target is our own derivation; a note marks each of these") +
+		entry("INDEPENDENT", "values from "+study.IndependentSource+", not from a published table")
 	var b strings.Builder
 	fmt.Fprintf(&b, `
-Run a published experiment, or all of them, and print the paper's figures beside ours. No network is needed.
+Run experiments from the gossip literature in the simulator, and compare our results with target values.
+Without a TABLE, all experiments run. No running network is needed. The output of each experiment names its
+sources and the gossip simulate commands that repeat its runs.
 
-PAPER is what was printed, or the value of a formula, and OTHER an independent simulation. Behind them
-stands how far our figure is above or below, in standard errors of both sides combined; up to %v of them
-agree. "exact" means that each single run gave what theory says. --plot draws it: each dot is our figure
-divided by the published one.
+The targets are in these columns:
 
-If a figure differs for a known reason, a note says why. Any other difference is marked with an
-exclamation mark, and the exit code is %d. The lines of gossip simulate above the figures repeat the runs.
+%s
+All targets of sampling and hyparview are from that implementation.
+
+The number in parentheses after a target is how far our result is above or below it, in combined standard
+errors. A result agrees if it is within %v standard errors (3 in swim), or within the bounds that a note
+gives. "exact" means that every single run matched the target. In a --plot, each dot is our result divided by
+its target.
+
+If a result differs for a known reason, a note explains why. Any other difference is marked with an
+exclamation mark, and the exit code is %d.
 
 TABLES
-`, study.MaxDeviation, exitGoal)
+`, columns, study.MaxDeviation, exitGoal)
 	for _, t := range study.Tables(study.ReproduceOptions{}) {
 		b.WriteString(entry(t.Name, t.Title))
 	}
@@ -109,7 +120,7 @@ func findTables(names []string, o study.ReproduceOptions) ([]study.Table, error)
 			return nil, err
 		}
 		if slices.Contains(names[:i], name) {
-			return nil, problem.Usagef("%s is named twice", name).WithHint("name each experiment once")
+			return nil, problem.Usagef("%s is listed twice", name).WithHint("list each experiment only once")
 		}
 		tables = append(tables, t)
 	}
@@ -149,7 +160,7 @@ func runReproduce(ctx context.Context, c *cli, tables []study.Table, figure figu
 	}
 	if first := result.Tables[0]; figure.plot != "" && len(first.Rows) > 0 {
 		if err := figure.savePlot(first.Chart()); err != nil {
-			return fmt.Errorf("the figure was not written: %w", err)
+			return fmt.Errorf("the plot was not written: %w", err)
 		}
 	}
 	if result.Interrupted {
@@ -162,7 +173,7 @@ type tableList []study.Table
 
 func (l tableList) WriteText(p human.Page) error {
 	var t human.Table
-	t.Row("TABLE", "EXPERIMENT AND SOURCE")
+	t.Row("TABLE", "EXPERIMENT AND SOURCE OF ITS TARGETS")
 	for _, row := range l {
 		t.Row(row.Name, row.Title)
 		t.Row("", row.Source)

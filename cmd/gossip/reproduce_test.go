@@ -23,7 +23,7 @@ func TestReproduceInterrupted(t *testing.T) {
 		},
 		"text": func(t *testing.T, stdout string) {
 			assert.Contains(t, stdout,
-				"\ninterrupted: 0 of 5 series were finished; the others are not judged\n")
+				"\ninterrupted: 0 of 5 series finished; the others have no verdict\n")
 			assert.NotContains(t, stdout, "VERDICT", "there is nothing to put into the table")
 		},
 	} {

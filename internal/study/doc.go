@@ -1,7 +1,7 @@
 // Package study uses simulations to answer questions.
 //
 //   - Advise says what each protocol needs to be reliable, and recommends one.
-//   - Table.Reproduce runs a published experiment, and compares the results with the published ones.
+//   - Table.Reproduce runs an experiment from the literature, and compares the results with its targets.
 //   - UseProcesses lets an experiment run in real processes; TraceProcesses tells how its messages spread.
 //   - Comparison.Run compares the simulator with real processes.
 //
@@ -42,5 +42,5 @@
 // exact value of each run, the row is exact: it fails if one run differs.
 //
 // For a new experiment write a file with its Table, like table_averaging.go: the arguments of simulate, and
-// the published figures of each point. Then add it to Tables.
+// the targets of each point, each with its Origin. Then add it to Tables.
 package study

@@ -24,11 +24,11 @@ type ReproduceOptions struct {
 	Workers int    // runs at the same time; 0: one for each processor
 }
 
-// Table is one published experiment, ready to be run.
+// Table is one experiment with its targets, ready to be run.
 type Table struct {
 	Name    string `json:"name"`
 	Title   string `json:"title"`
-	Source  string `json:"source"`  // of the figures
+	Source  string `json:"source"`  // of the targets
 	Setting string `json:"setting"` // what is run, in words
 	Command string `json:"command"` // for a shell; one command for each series, separated by "; "
 
@@ -36,7 +36,7 @@ type Table struct {
 	options ReproduceOptions
 }
 
-// series is a sweep of simulate, and the published figures of its points.
+// series is a sweep of simulate, and the targets of its points.
 type series struct {
 	args    string // of gossip simulate; * stands for the values of the points
 	runs    int    // of each point
@@ -96,7 +96,7 @@ func LookupTable(name string, o ReproduceOptions) (Table, error) {
 	if near := human.Nearest(name, names); len(near) > 0 {
 		hint = "did you mean " + human.Or(near) + "?"
 	}
-	return Table{}, problem.Usagef("there is no experiment %q", name).WithHint(hint)
+	return Table{}, problem.Usagef("unknown experiment %q", name).WithHint(hint)
 }
 
 // Reproduction is the result of a table.
@@ -174,12 +174,12 @@ func (s *series) run(ctx context.Context, workers int, progress func(int, int)) 
 // WriteText writes what was run, and a table of the figures with notes.
 func (r Reproduction) WriteText(p human.Page) error {
 	p.Printf("%s: %s\n", r.Name, r.Title)
-	p.Paragraph(r.Source)
-	p.Paragraph(r.Setting)
-	ran := fmt.Sprintf("%s of each series at the most, seed %d, %s s",
+	p.Paragraph("Source: " + r.Source)
+	p.Paragraph("Setup: " + r.Setting)
+	ran := fmt.Sprintf("Up to %s per series, seed %d, %s s",
 		human.Count(r.Runs, "run"), r.Seed, human.Rounded(r.Seconds))
 	if r.options.Quick {
-		ran += "; --quick: fewer series, and networks that may be smaller than this says"
+		ran += "; --quick: fewer series, and networks may be smaller than described above"
 	}
 	p.Paragraph(ran)
 	for command := range strings.SplitSeq(r.Command, "; ") {
@@ -190,7 +190,7 @@ func (r Reproduction) WriteText(p human.Page) error {
 		writeRows(p, r.Rows)
 	}
 	if r.Interrupted {
-		p.Printf("interrupted: %s of %s series were finished; the others are not judged\n",
+		p.Printf("interrupted: %s of %s series finished; the others have no verdict\n",
 			human.Thousands(r.Finished), human.Thousands(r.Series))
 	}
 	return nil
@@ -229,16 +229,16 @@ func (r *Reproductions) Add(report Reproduction) {
 
 // Disagreement returns an error if figures differ without a known reason.
 func (r *Reproductions) Disagreement() error {
-	text := fmt.Sprintf("%d figures differ by more than the noise, in tables", r.failed)
+	text := fmt.Sprintf("%d results differ significantly from their targets", r.failed)
 	switch r.failed {
 	case 0:
 		return nil
 	case 1:
-		text = "1 figure differs by more than the noise, in a table"
+		text = "1 result differs significantly from its target"
 	}
 	return &problem.Error{Kind: problem.Missed,
-		Text: text + " of " + human.Or(r.failedTables) + " where none should",
-		Hint: "another --seed, or more --runs, tells chance from a difference"}
+		Text: text + " in " + human.And(r.failedTables),
+		Hint: "try another --seed or more --runs to tell random variation from a real difference"}
 }
 
 // shellWords splits arguments at blanks that are not in single quotes.

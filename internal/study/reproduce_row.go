@@ -20,8 +20,37 @@ type Reference struct {
 	StdErr float64 `json:"stderr"`
 }
 
-// printed reads a published figure. The error of 0.18 is half a unit of its last digit, that of 16.79±.06 is
-// half the margin, and that of 11 to 13 is half the range.
+// Origin says where the first target of a figure comes from. Its second target is always from
+// IndependentSource.
+type Origin string
+
+const (
+	Published    Origin = "published"     // a value that the paper prints
+	PaperFormula Origin = "paper_formula" // the value of a formula of the paper
+	Derived      Origin = "derived"       // our own derivation
+)
+
+// IndependentSource is where the targets called independent come from.
+const IndependentSource = "an independent implementation written for this project"
+
+// independentOnly describes these targets where they could be taken for published ones.
+const independentOnly = "from " + IndependentSource + ", not from a published table"
+
+// secondTargets ends the source of a table that has independent targets beside its first ones.
+const secondTargets = "; further targets from " + IndependentSource
+
+// fromMemory marks what was published, but what we could not look up.
+const fromMemory = "quoted from memory, not checked against the paper"
+
+// words names an origin in text.
+func (o Origin) words() string {
+	return map[Origin]string{
+		Published: "published value", PaperFormula: "formula of the paper", Derived: "our own derivation",
+	}[o]
+}
+
+// printed reads a target as it is written. The error of 0.18 is half a unit of its last digit, that of
+// 16.79±.06 is half the margin, and that of 11 to 13 is half the range.
 func printed(text string) *Reference {
 	value, margin, _ := strings.Cut(text, "±")
 	low, high, isRange := strings.Cut(value, " to ")
@@ -66,12 +95,14 @@ func (r *Reference) deviation(mean, stderr, tolerance float64) float64 {
 // figure is one quantity of a point, and what we compare it with.
 type figure struct {
 	Quantity    string     `json:"quantity"`          // as the source calls it
-	Paper       *Reference `json:"paper"`             // nil: the source gives none
+	Paper       *Reference `json:"paper"`             // the first target, not always from a paper; nil: none
+	Origin      Origin     `json:"origin,omitempty"`  // of the first target
 	Formula     string     `json:"formula,omitempty"` // "" if the paper measured the figure
-	Independent *Reference `json:"independent"`       // from another simulator; nil: none
+	Independent *Reference `json:"independent"`       // from IndependentSource; nil: none
 	// Bounds, unless nil, decide instead of the standard errors: the mean must lie between them.
 	Bounds *[2]float64 `json:"bounds,omitempty"`
 
+	label        string  // names the quantity in text and plots; "": Quantity does
 	maxDeviation float64 // from the paper; 0 means MaxDeviation
 	measured     string  // name of the measured value or metric; "": the same as Quantity
 	equals       string  // name of a measured value that must be equal in every run; it replaces Paper
@@ -80,7 +111,14 @@ type figure struct {
 	note         string
 }
 
-// near returns a figure that must be within some percent of one run of another simulator.
+func (f figure) name() string { return cmp.Or(f.label, f.Quantity) }
+
+func (f figure) labeled(label string) figure {
+	f.label = label
+	return f
+}
+
+// near returns a figure that must be within some percent of a result of the independent implementation.
 func near(quantity, other string, percent float64) figure {
 	r := printed(other)
 	margin := r.Value * percent / 100
@@ -139,7 +177,7 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 		}
 	}
 	if len(ours) == 0 {
-		return Row{}, fmt.Errorf("no run has a value of %s", f.Quantity)
+		return Row{}, fmt.Errorf("no run has a value for %s", f.Quantity)
 	}
 	mean := experiment.StatOf(ours)
 	r := Row{figure: f, Mean: mean.Mean, Runs: len(ours), Exact: f.equals != "",
@@ -156,7 +194,7 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 			break
 		}
 		r.Verdict, r.Failed = Differs, true
-		r.Note = fmt.Sprintf("none of the runs should differ, and %d of %d did", differing, r.Runs)
+		r.Note = fmt.Sprintf("every run must match exactly, but %d of %d differ", differing, r.Runs)
 	case f.Bounds != nil:
 		if nearest := min(max(r.Mean, f.Bounds[0]), f.Bounds[1]); !same(r.Mean, nearest) {
 			r.Verdict, r.Failed = Differs, true
@@ -189,7 +227,14 @@ func (r *Row) compare() {
 func writeRows(p human.Page, rows []Row) {
 	var t human.Table
 	var notes []string
-	t.Row("QUANTITY", "PAPER", "OTHER", "OURS", "VERDICT")
+	hasFirst := slices.ContainsFunc(rows, func(r Row) bool { return r.Paper != nil })
+	hasIndependent := slices.ContainsFunc(rows, func(r Row) bool { return r.Independent != nil })
+	addRow := func(quantity, first, independent, ours, verdict string) {
+		t.Row(slices.Concat([]string{quantity}, pick(hasFirst, []string{first}, nil),
+			pick(hasIndependent, []string{independent}, nil), []string{ours, verdict})...)
+	}
+	hasDerived := slices.ContainsFunc(rows, func(r Row) bool { return r.Origin == Derived })
+	addRow("QUANTITY", pick(hasDerived, "EXPECTED", "PAPER"), "INDEPENDENT", "OURS", "VERDICT")
 	for i, row := range rows {
 		if i == 0 || row.Case != rows[i-1].Case {
 			t.Row(row.Case)
@@ -200,7 +245,7 @@ func writeRows(p human.Page, rows []Row) {
 		}
 		formula := row.Formula
 		if formula != "" {
-			formula = "formula: " + formula
+			formula = row.Origin.words() + ": " + formula
 		}
 		for _, note := range []string{formula, row.boundsText(), row.Note} {
 			if note == "" {
@@ -211,12 +256,16 @@ func writeRows(p human.Page, rows []Row) {
 			}
 			verdict += fmt.Sprintf(" [%d]", slices.Index(notes, note)+1)
 		}
-		t.Row("  "+row.Quantity, referenceText(row.Paper, row.Deviation, row.Exact),
+		addRow("  "+row.name(), referenceText(row.Paper, row.Deviation, row.Exact),
 			referenceText(row.Independent, row.FromOther, false), measuredText(row), verdict)
 	}
 	t.Write(p)
+	if hasIndependent {
+		p.Paragraph("INDEPENDENT: " + independentOnly)
+	}
 	if slices.ContainsFunc(rows, func(r Row) bool { return r.Deviation != nil && !r.Exact }) {
-		p.Paragraph("±: one standard error; (+0.7): ours is 0.7 errors of both sides above")
+		p.Paragraph("±: one standard error; (+0.7): our result is 0.7 combined standard errors above " +
+			"the target")
 	}
 	for i, note := range notes {
 		p.Paragraph(fmt.Sprintf("[%d] %s", i+1, note))
@@ -228,7 +277,7 @@ func (f figure) boundsText() string {
 	case f.Bounds == nil:
 		return ""
 	case f.Bounds[0] == f.Bounds[1]:
-		return "must be exact"
+		return "must match exactly"
 	case f.Bounds[1] == math.MaxFloat64:
 		return fmt.Sprintf("must be at least %.5g", f.Bounds[0])
 	}
@@ -258,9 +307,9 @@ func measuredText(r Row) string {
 	return fmt.Sprintf("%.*f ±%.*f", decimals, r.Mean, decimals, *r.StdErr)
 }
 
-// Chart divides our figures by the published ones. Where a bar reaches the line at 1, the two agree.
+// Chart divides our figures by their targets. Where a bar reaches the line at 1, the two agree.
 func (r Reproduction) Chart() render.Chart {
-	ours := render.Series{Name: fmt.Sprintf("ours, ±%d standard errors of both", MaxDeviation), Apart: true}
+	ours := render.Series{Name: fmt.Sprintf("ours, ±%d combined standard errors", MaxDeviation), Apart: true}
 	var names []string
 	for _, row := range slices.Backward(r.Rows) { // the first row is at the top
 		theirs := cmp.Or(row.Paper, row.Independent)
@@ -272,14 +321,33 @@ func (r Reproduction) Chart() render.Chart {
 			margin = (MaxDeviation*math.Hypot(*row.StdErr, theirs.StdErr) + row.tolerance) / theirs.Value
 		}
 		names = append(names,
-			fmt.Sprintf("%s, %s: %s, ours %s", row.Case, row.Quantity, theirs.Text, measuredText(row)))
+			fmt.Sprintf("%s, %s: %s, ours %s", row.Case, row.name(), theirs.Text, measuredText(row)))
 		ours.X, ours.Y = append(ours.X, ratio), append(ours.Y, float64(len(names)))
 		ours.Low, ours.High = append(ours.Low, max(0, ratio-margin)), append(ours.High, ratio+margin)
 	}
-	line := render.Series{Name: "published, or by formula", X: []float64{1, 1}, Y: []float64{0.5, float64(len(names)) + 0.5}}
+	label := "our result divided by the target"
+	if !slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Paper != nil }) {
+		label += " (not from a published table)"
+	}
 	return render.Chart{
 		Title:    strings.ToUpper(r.Title[:1]) + r.Title[1:],
-		Subtitle: human.Amount(r.Runs, "run") + ", " + r.Source, Series: []render.Series{ours, line},
-		X: render.Axis{Label: "our figure, divided by the published one"}, Y: render.Axis{Names: names},
+		Subtitle: human.Amount(r.Runs, "run") + ", " + r.Source,
+		Series:   append([]render.Series{ours}, r.targetLines()...),
+		X:        render.Axis{Label: label}, Y: render.Axis{Names: names},
 	}
+}
+
+// targetLines returns the line at 1 of Chart, as one series for each origin of targets.
+func (r Reproduction) targetLines() (lines []render.Series) {
+	for i, row := range r.Rows {
+		name := "target: " + cmp.Or(row.Origin.words(), "from "+IndependentSource)
+		k := slices.IndexFunc(lines, func(s render.Series) bool { return s.Name == name })
+		if k < 0 {
+			k, lines = len(lines), append(lines, render.Series{Name: name})
+		}
+		y := float64(len(r.Rows) - i)
+		lines[k].X = append(lines[k].X, 1, 1, math.NaN()) // NaN leaves a gap
+		lines[k].Y = append(lines[k].Y, y+0.5, y-0.5, math.NaN())
+	}
+	return lines
 }

@@ -51,7 +51,7 @@ func checkChart(t *testing.T, r Reproduction) {
 	require.Len(t, ours.X, len(r.Rows))
 	for i, row := range r.Rows {
 		k := len(r.Rows) - 1 - i // the first row is at the top
-		assert.Contains(t, chart.Y.Names[k], row.Case+", "+row.Quantity)
+		assert.Contains(t, chart.Y.Names[k], row.Case+", "+row.name())
 		if row.Paper != nil && row.Verdict != Unjudged && row.Bounds == nil {
 			reaches := ours.Low[k] <= 1 && 1 <= ours.High[k]
 			assert.Equal(t, row.Exact || math.Abs(*row.Deviation) <= MaxDeviation, reaches, chart.Y.Names[k])
@@ -142,7 +142,7 @@ func TestJudge(t *testing.T) {
 		})
 	}
 	_, err := (&figure{Quantity: "a thing", measured: "unheard of"}).row(measured(1))
-	assert.EqualError(t, err, "no run has a value of a thing")
+	assert.EqualError(t, err, "no run has a value for a thing")
 }
 
 func TestSameSeedSameFigures(t *testing.T) {

@@ -6,14 +6,14 @@ import "math"
 func averaging(quick bool) Table {
 	factor := func(value float64, formula, other string) []figure {
 		return []figure{{Quantity: "factor", measured: "variance_factor",
-			Paper: computed(value), Formula: formula, Independent: printed(other)}}
+			Paper: computed(value), Origin: PaperFormula, Formula: formula, Independent: printed(other)}}
 	}
 	return Table{
-		Name: "averaging", Title: "push-pull averaging: variance factor of a cycle",
-		Source: "Jelasity, Montresor, Babaoglu, ACM TOCS 2005, section 3",
-		Setting: "100,000 nodes that all know each other, values uniform in [0, 1), 20 cycles; the factor " +
-			"is the geometric mean over the cycles. Nodes act in turn, in another order in each cycle, and " +
-			"no two exchanges overlap",
+		Name: "averaging", Title: "push-pull averaging: variance factor per cycle",
+		Source: "formulas of Jelasity, Montresor, Babaoglu, ACM TOCS 2005, section 3" + secondTargets,
+		Setting: "complete graph of 100,000 nodes, values uniform in [0, 1), 20 cycles. The factor is " +
+			"the geometric mean over the cycles. Nodes act one at a time, in a new random order in each " +
+			"cycle, so exchanges never overlap",
 		series: []series{{
 			args: "full -n " + pick(quick, "1500", "100000") + " --synchronous --protocol averaging " +
 				"--param pairing=* --values uniform --error 0 --until 20 --metrics variance_factor",

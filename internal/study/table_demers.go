@@ -7,16 +7,16 @@ import (
 
 const (
 	demersSource  = "Demers et al., PODC 1987"
-	demersSetting = "1,000 sites that all know each other, synchronous rounds, one update; s: part of the " +
-		"sites that never gets it, m: updates sent for each site, t_avg and t_last: rounds until a site, " +
-		"and the last one, gets it"
+	demersSetting = "complete graph of 1,000 sites, synchronous rounds, one update. s: fraction of the " +
+		"sites that never receive the update; m: updates sent per site; t_avg: mean rounds until a site " +
+		"receives it; t_last: rounds until the last site receives it"
 
-	unresolvedMean = "unresolved: the paper's t_avg is above a mean over the sites that get the update, " +
-		"which must be near log2 n (10 rounds), as table 3 itself has it, and a mean over messages does " +
-		"not fit either"
-	fewRuns = "the paper does not say how many runs a figure is the mean of; in pull the first rounds, in " +
-		"which nobody asks the one site that knows, make t_avg vary by 1.3 rounds from run to run, so a " +
-		"mean of 100 runs is off by this much now and then"
+	unresolvedMean = "unresolved: the paper's t_avg is higher than the mean over the sites that receive " +
+		"the update, which must be near log2 n (10 rounds), as it is in table 3. A mean over the messages " +
+		"sent does not match either"
+	fewRuns = "the paper does not say how many runs it averages. With pull, several rounds can pass before " +
+		"any site asks the origin, so t_avg varies by 1.3 rounds between runs, and a mean of 100 runs " +
+		"occasionally differs by as much as seen here"
 )
 
 func demers1(quick bool) Table {
@@ -43,7 +43,8 @@ func demers2(quick bool) Table {
 }
 
 func demers3(quick bool) Table {
-	t := Table{Name: "demers3", Title: "rumor mongering: pull, feedback, counter", Source: "table 3"}
+	t := Table{Name: "demers3", Title: "rumor mongering: pull, feedback, counter",
+		Source: "table 3 (" + fromMemory + ")"}
 	return demers(quick, t, "--param mode=pull", fewRuns, [][2]string{
 		{"0.031    2.7 9.97  17.6", "0.0315±.0003     2.700±.002 10.18±.06 17.59±.09"},
 		{"0.00058  4.5 10.07 15.4", "0.00057±.00003   4.487±.002 10.09±.06 15.25±.08"},
@@ -52,7 +53,7 @@ func demers3(quick bool) Table {
 }
 
 // demers completes a table with a row for each k from 1. Its values s, m, t_avg and t_last are from the
-// paper, and then from another simulator. explanation says why t_avg differs.
+// paper, and then from the independent implementation. explanation says why t_avg differs.
 func demers(quick bool, t Table, params, explanation string, rows [][2]string) Table {
 	s := series{
 		args: "full -n 1000 --synchronous --protocol rumor " + params +
@@ -63,13 +64,15 @@ func demers(quick bool, t Table, params, explanation string, rows [][2]string) T
 		paper, other := strings.Fields(row[0]), strings.Fields(row[1])
 		k := strconv.Itoa(i + 1)
 		s.points = append(s.points, point{k, "k=" + k, []figure{
-			{Quantity: "s", measured: "residue", Paper: printed(paper[0]), Independent: printed(other[0])},
-			{Quantity: "m", measured: "traffic", Paper: printed(paper[1]), Independent: printed(other[1])},
-			{Quantity: "t_avg", Paper: printed(paper[2]), Independent: printed(other[2]),
+			{Quantity: "s", measured: "residue", Paper: printed(paper[0]), Origin: Published,
+				Independent: printed(other[0])},
+			{Quantity: "m", measured: "traffic", Paper: printed(paper[1]), Origin: Published,
+				Independent: printed(other[1])},
+			{Quantity: "t_avg", Paper: printed(paper[2]), Origin: Published, Independent: printed(other[2]),
 				explanation: explanation},
-			{Quantity: "t_last", Paper: printed(paper[3]), Independent: printed(other[3])},
+			{Quantity: "t_last", Paper: printed(paper[3]), Origin: Published, Independent: printed(other[3])},
 		}})
 	}
-	t.Source, t.Setting, t.series = demersSource+", "+t.Source, demersSetting, []series{s}
+	t.Source, t.Setting, t.series = demersSource+", "+t.Source+secondTargets, demersSetting, []series{s}
 	return t
 }

@@ -18,28 +18,35 @@ func demers45(quick bool) Table {
 	compare := &Reference{Text: "3.7/5.9", Value: 3.7 / 5.9, StdErr: 3.7 / 5.9 * math.Hypot(.05/3.7, .05/5.9)}
 	return Table{
 		Name: "demers45", Title: "anti-entropy: push-pull, uniform partners",
-		Source: demersSource + ", tables 4 and 5, uniform rows",
-		Setting: "300 sites that all know each other, synchronous rounds, one update, without a connection " +
-			"limit (table 4) and with 1, hunt 0 (table 5); conversations: those that are accepted, for " +
-			"each site and round",
+		Source: demersSource + ", tables 4 and 5, uniform rows (" + fromMemory + "); the conversations " +
+			"per site are our own derivation" + secondTargets,
+		Setting: "complete graph of 300 sites, synchronous rounds, one update; no connection limit " +
+			"(table 4), and connection limit 1 with hunt 0 (table 5). conversations: accepted contacts " +
+			"per site and round",
 		series: []series{{
 			args: "full -n 300 --synchronous --protocol antientropy --connection-limit * " +
 				"--metrics t_last,t_avg",
 			runs: pick(quick, 30, 400), measure: conversationRun,
 			points: []point{
 				{"0", "no limit", []figure{
-					{Quantity: "t_last", Paper: printed("7.8"), Independent: printed("7.82±.05")},
-					{Quantity: "t_avg", Paper: printed("5.3"), Independent: printed("5.33")},
-					{Quantity: "conversations", equals: "one", Formula: "1"},
+					{Quantity: "t_last", Paper: printed("7.8"), Origin: Published,
+						Independent: printed("7.82±.05")},
+					{Quantity: "t_avg", Paper: printed("5.3"), Origin: Published,
+						Independent: printed("5.33")},
+					{Quantity: "conversations", equals: "one", Origin: Derived,
+						Formula: "every site makes 1 contact per round"},
 				}},
 				{"1", "limit 1", []figure{
-					{Quantity: "t_last", Paper: printed("11.0"), Independent: printed("11.1±.1")},
-					{Quantity: "t_avg", Paper: printed("7.0"), Independent: printed("7.09")},
-					{Quantity: "conversations", Paper: computed(1 - notCalled),
+					{Quantity: "t_last", Paper: printed("11.0"), Origin: Published,
+						Independent: printed("11.1±.1")},
+					{Quantity: "t_avg", Paper: printed("7.0"), Origin: Published,
+						Independent: printed("7.09")},
+					{Quantity: "conversations", Paper: computed(1 - notCalled), Origin: Derived,
 						Formula: "1 - (1-1/(n-1))^(n-1)", Independent: printed("0.632")},
-					{Quantity: "to table 4", measured: "conversations", Paper: compare,
-						note: "the paper's figures are comparisons for each link, ours for each site; " +
-							"of both the ratio is that of the tables"},
+					{Quantity: "to table 4", label: "ratio to table 4", measured: "conversations",
+						Paper: compare, Origin: Published,
+						note: "the paper counts comparisons per link and we count them per site, so this " +
+							"row compares the ratio of table 5 to table 4"},
 				}},
 			},
 		}},

@@ -14,10 +14,9 @@ import (
 func flood(quick bool) Table {
 	return Table{
 		Name: "flood", Title: "flooding: time and payload on random regular graphs",
-		Source: "exact: breadth-first search; common knowledge",
-		Setting: "dedup from node 1, each packet takes a second, a new graph in each run; time: until all " +
-			"have the message, against the eccentricity of node 1; payload: copies sent, against the sum " +
-			"of the degrees - (n - 1). Both must be equal in every run",
+		Source: "our own derivation, exact for each graph (breadth-first search)" + secondTargets,
+		Setting: "protocol dedup, one message from node 1, latency 1 s, a new graph in each run. time: " +
+			"seconds to full coverage; payload: copies sent. Both must match the expected value in every run",
 		series: []series{
 			floodSeries(1000, pick(quick, 10, 100), "11 to 13", "6 to 7", "5"),
 			floodSeries(10_000, 50, "15 to 16", "8 to 9", "6 to 7"),
@@ -32,10 +31,10 @@ func floodSeries(n, runs int, others ...string) series {
 		"random * -n %d --latency 1s --protocol dedup --metrics t_100,payload_messages", n)}
 	for i, degree := range []string{"3", "5", "8"} {
 		s.points = append(s.points, point{degree, "random " + degree + " " + powerText(n), []figure{
-			{Quantity: "time", measured: "t_100", equals: "eccentricity", Formula: "eccentricity",
-				Independent: printed(others[i])},
+			{Quantity: "time", measured: "t_100", equals: "eccentricity",
+				Origin: Derived, Formula: "eccentricity of the origin", Independent: printed(others[i])},
 			{Quantity: "payload", measured: "payload_messages", equals: "links",
-				Formula: "sum of degrees - (n-1)"},
+				Origin: Derived, Formula: "sum of degrees - (n-1)"},
 		}})
 	}
 	return s

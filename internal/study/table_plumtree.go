@@ -17,29 +17,32 @@ func plumtree(quick bool) Table {
 		if i > messages {
 			continue
 		}
-		rmr := figure{Quantity: fmt.Sprintf("RMR of message %d", i), equals: "nothing", Formula: "0"}
+		rmr := figure{Quantity: fmt.Sprintf("RMR of message %d", i), equals: "nothing",
+			Origin: Derived, Formula: "0, because a tree delivers no duplicates"}
 		if i == 1 {
 			rmr.equals, rmr.Formula = "first", "(sum of degrees - (n-1))/(n-1) - 1, d-2 in the limit"
 		}
 		ldh := figure{Quantity: fmt.Sprintf("LDH of message %d", i), equals: "eccentricity",
-			Formula: "eccentricity"}
+			Origin: Derived, Formula: "eccentricity of the origin"}
 		if !quick {
 			rmr.Independent, ldh.Independent = printed(pick(i == 1, "2.998", "0")), printed("9")
 		}
 		p.figures = append(p.figures, rmr, ldh)
 	}
 	p.figures = append(p.figures,
-		figure{Quantity: "PRUNE", equals: "outside", Formula: "a packet for each copy too much of message 1"},
-		figure{Quantity: "IHAVE of the last", equals: "outside",
-			Formula: "a packet in each direction of a link outside the tree"})
+		figure{Quantity: "PRUNE", equals: "outside",
+			Origin: Derived, Formula: "one packet per duplicate of message 1"},
+		figure{Quantity: "IHAVE of the last", label: "IHAVE, last message", equals: "outside",
+			Origin: Derived, Formula: "one packet in each direction of every link outside the tree"})
 	return Table{
-		Name: "plumtree", Title: "Plumtree: redundancy and last delivery hop, message by message",
-		Source: "Leitão, Pereira, Rodrigues, SRDS 2007, section 4",
-		Setting: "10,000 nodes on a random 5-regular graph (the paper has a HyParView overlay with active " +
-			"views of 5, whose degrees vary: the independent figures are from one), 100 messages of node 1 " +
-			"half a minute apart, each packet takes a second, GRAFT after 6 s and then 2 s, no " +
-			"optimization. RMR: copies for each node that needs one, less 1; LDH: most hops; PRUNE and " +
-			"IHAVE: packets for each node. The command shows means over the messages",
+		Name: "plumtree", Title: "Plumtree: redundancy and last delivery hop per message",
+		Source: "our own derivation, exact for each graph" + secondTargets + "; protocol and metrics from " +
+			"Leitão, Pereira, Rodrigues, SRDS 2007, section 4",
+		Setting: "random 5-regular graph of 10,000 nodes, 100 messages from node 1 at intervals of 30 s, " +
+			"latency 1 s, GRAFT timeouts of 6 s and then 2 s, no tree optimization. The paper and the " +
+			"independent implementation use a HyParView overlay with active view size 5, whose degrees " +
+			"vary. RMR: copies per delivery, minus 1; LDH: maximum hop count; PRUNE and IHAVE: packets " +
+			"per node. The command below prints means over all messages",
 		series: []series{{
 			args: fmt.Sprintf("random 5 -n %d --latency 1s --protocol plumtree --param graft_timeout=6s "+
 				"--param graft_retry=2s --param graft_jitter=0 --param announce_delay=0 --param threshold=0 "+

@@ -18,17 +18,19 @@ func pushSum(quick bool) Table {
 			all = append(all, figure{Quantity: roundsTo(bound), Independent: printed(rounds[i])})
 		}
 		return append(all,
-			figure{Quantity: "slope", Paper: computed(math.Log2(1e4)), Formula: "log2 10^4"},
-			figure{Quantity: "factor", Paper: computed(0.5 - 0.5/n), Formula: "1/2 - 1/(2n)",
-				Independent: printed(factor), note: "the factor of the paper is that of a potential of " +
-					"the shares, which bounds the squared error of the estimates"})
+			figure{Quantity: "slope", Paper: computed(math.Log2(1e4)), Origin: Derived, Formula: "log2 10^4"},
+			figure{Quantity: "factor", Paper: computed(0.5 - 0.5/n), Origin: PaperFormula,
+				Formula: "1/2 - 1/(2n)", Independent: printed(factor),
+				note: "the paper's factor applies to a potential function, which bounds the squared error " +
+					"of the estimates"})
 	}
 	return Table{
-		Name: "pushsum", Title: "push-sum: rounds to an error, and squared error of a round",
-		Source: "Kempe, Dobra, Gehrke, FOCS 2003, section 2",
-		Setting: "nodes that all know each other, values uniform in [0, 1), synchronous rounds; rounds: " +
-			"until the largest relative error is below the bound; slope: rounds for a hundredth of the " +
-			"error; factor: of the estimates' variance from round 20 to round 40, geometric mean",
+		Name: "pushsum", Title: "push-sum: rounds to an error bound, and variance factor",
+		Source: "the factor is a formula of Kempe, Dobra, Gehrke, FOCS 2003, section 2 (" + fromMemory +
+			"); the slope is our own derivation" + secondTargets,
+		Setting: "complete graph, values uniform in [0, 1), synchronous rounds. rounds: rounds until the " +
+			"maximum relative error is below the bound; slope: rounds to reduce the error by a factor of " +
+			"100; factor: variance factor per round, geometric mean over rounds 20 to 40",
 		series: []series{{
 			args: "full -n * --synchronous --protocol pushsum --values uniform --error 0.01,0.0001,1e-06 " +
 				"--metrics rounds",

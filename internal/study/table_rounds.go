@@ -23,11 +23,12 @@ func rounds(quick bool) Table {
 		}
 	}
 	return Table{
-		Name: "rounds", Title: "rounds of push, pull and push-pull to reach all",
-		Source: "Frieze and Grimmett 1985, Pittel 1987 (push); Karp et al., FOCS 2000 (push-pull); " +
-			"Fountoulakis and Panagiotou 2010 (push on random regular graphs)",
-		Setting: "a rumor that nobody loses interest in, synchronous rounds; all: rounds until everybody " +
-			"has it, avg: until a node has it; full: everybody knows everybody, random d: a random " +
+		Name: "rounds", Title: "push, pull and push-pull: rounds to full coverage",
+		Source: "formulas of Frieze and Grimmett 1985 and Pittel 1987 (push), and of Fountoulakis and " +
+			"Panagiotou 2010 (push on random regular graphs; " + fromMemory + "); the push-pull formula " +
+			"is our own refinement of log3 n + O(log log n) in Karp et al., FOCS 2000" + secondTargets,
+		Setting: "one rumor that nodes never stop spreading, synchronous rounds. all: rounds until every " +
+			"node has it; avg: mean rounds until a node has it; full: complete graph; random d: random " +
 			"d-regular graph",
 		series: all,
 	}
@@ -36,15 +37,16 @@ func rounds(quick bool) Table {
 // upToConstant is the tolerance for theorems that hold up to an unknown constant. We measured 0 to 1.6.
 const upToConstant = 2
 
-// completeRounds runs each mode on a complete graph. push, pull and pushpull are results of another
-// simulator, or "": rounds until all nodes have the rumor, and the mean until a node has it.
+// completeRounds runs each mode on a complete graph. push, pull and pushpull are results of the independent
+// implementation, or "": rounds until all nodes have the rumor, and the mean until a node has it.
 func completeRounds(n, runs int, push, pull, pushpull string) series {
 	ln := math.Log(float64(n))
-	mode := func(name, other, formula string, expected float64) point {
+	mode := func(name, other string, origin Origin, formula string, expected float64) point {
 		all := figure{Quantity: "all", measured: "t_100"}
 		if formula != "" {
 			all.Paper, all.Formula, all.tolerance = computed(expected), formula, upToConstant
-			all.note = fmt.Sprintf("formulas with O(1): what goes beyond %d rounds is a deviation",
+			all.Origin = origin
+			all.note = fmt.Sprintf("for a formula with O(1), only the difference beyond %d rounds counts",
 				upToConstant)
 		}
 		p := point{name, "full " + powerText(n) + " " + name, []figure{all}}
@@ -57,18 +59,18 @@ func completeRounds(n, runs int, push, pull, pushpull string) series {
 	}
 	s := series{runs: runs, args: fmt.Sprintf(
 		"full -n %d --synchronous --protocol rumor --param mode=* --param stop=never --metrics t_100", n)}
-	s.points = []point{mode("push", push, "log2 n + ln n + O(1)", ln/math.Ln2+ln)}
+	s.points = []point{mode("push", push, PaperFormula, "log2 n + ln n + O(1)", ln/math.Ln2+ln)}
 	if pull != "" {
 		s.args += ",t_avg"
-		s.points = append(s.points, mode("pull", pull, "", 0))
+		s.points = append(s.points, mode("pull", pull, "", "", 0))
 	}
 	expected := ln/math.Log(3) + math.Log2(ln)
-	s.points = append(s.points, mode("pushpull", pushpull, "log3 n + log2 ln n + O(1)", expected))
+	s.points = append(s.points, mode("pushpull", pushpull, Derived, "log3 n + log2 ln n + O(1)", expected))
 	return s
 }
 
-// regularRounds runs push on random regular graphs of degree 5 and 8. others are results of another
-// simulator.
+// regularRounds runs push on random regular graphs of degree 5 and 8. others are results of the independent
+// implementation.
 func regularRounds(n, runs int, others ...string) series {
 	s := series{runs: runs, args: fmt.Sprintf("random * -n %d --synchronous --protocol rumor "+
 		"--param mode=push --param stop=never --metrics t_100", n)}
@@ -78,7 +80,8 @@ func regularRounds(n, runs int, others ...string) series {
 		name := fmt.Sprintf("random %v %s push", d, powerText(n))
 		s.points = append(s.points, point{fmt.Sprint(d), name, []figure{{
 			Quantity: "all", measured: "t_100", Independent: printed(other), tolerance: upToConstant,
-			Paper: computed(rate * math.Log(float64(n))), Formula: fmt.Sprintf("%.3f ln n + o(ln n)", rate),
+			Paper: computed(rate * math.Log(float64(n))), Origin: PaperFormula,
+			Formula: fmt.Sprintf("%.3f ln n + o(ln n)", rate),
 		}}})
 	}
 	return s

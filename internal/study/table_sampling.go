@@ -40,11 +40,10 @@ func sampling(quick bool) Table {
 	}
 	return Table{
 		Name: "sampling", Title: "peer sampling: in-degree, clustering and healing",
-		Source: "Jelasity et al., TOCS 2007, sections 4 and 5; the figures are from another simulator",
-		Setting: "10,000 nodes with views of 30, push-pull with a random partner, exchanges that take " +
-			"no time, 100 cycles. Dead links are counted some cycles after half of the nodes " +
-			"crashed; only their age removes them. Their number swings by a tenth with the cycle " +
-			"in which the crash comes",
+		Source: "targets " + independentOnly + "; protocol from Jelasity et al., TOCS 2007, sections 4 and 5",
+		Setting: "10,000 nodes, view size 30, push-pull with a random partner, zero latency, 100 cycles. " +
+			"Dead links are counted 5 and 10 cycles after half of the nodes crash, and are removed only " +
+			"by aging. Their number varies by 10% depending on the cycle of the crash",
 		series: all[:pick(quick, 4, 5)],
 	}
 }
