@@ -14,7 +14,9 @@ import (
 	"gossip/topology"
 )
 
-// doc/maelstrom.md has the measurements behind these defaults.
+// With these defaults a message takes two hops, and either hub may fail. The linger is 80 ms and not 100 ms,
+// so that the slowest message stays below 300 ms under the stand-in for Maelstrom (workbench_test.go) even
+// when it does not hold back clients' requests. BenchmarkMaelstrom measures the alternatives.
 const (
 	maelstromTopology = topology.Hubs
 	maelstromProtocol = "dedup"
@@ -34,17 +36,17 @@ func newMaelstromCommand(c *cli) *cobra.Command {
 	var o maelstromOptions
 	cmd := &cobra.Command{
 		Use:   "maelstrom [TOPOLOGY [PARAM]]",
-		Short: "Be a node of Jepsen's Maelstrom, an outside judge",
+		Short: "Run as a node under Jepsen's Maelstrom test harness",
 		Long: `
-Be a node of Maelstrom, the workbench of Jepsen: read its lines of JSON from standard input, and write ours
-to standard output. Maelstrom starts the nodes itself. They serve the workloads broadcast and g-set with
-messages, and g-counter and pn-counter with the shared state.
+Run as a node under Maelstrom, Jepsen's workbench for testing distributed systems. Maelstrom starts the nodes
+itself, and exchanges JSON messages with them on standard input and standard output. The broadcast and g-set
+workloads are served with gossip messages, and g-counter and pn-counter with the shared state.
 
-TOPOLOGY is ` + maelstromTopology + ` unless you name another, see gossip help topologies. With "given"
-the nodes take the one that Maelstrom sends; only the workload broadcast sends one.
+The default TOPOLOGY is ` + maelstromTopology + `; see gossip help topologies. With the topology "given", the
+nodes use the topology that Maelstrom sends. Only the broadcast workload sends one.
 
-Every protocol has linger=` + maelstromLinger + ` unless you set it. doc/maelstrom.md has the figures to
-expect.
+The linger parameter defaults to ` + maelstromLinger + ` for every protocol. See doc/maelstrom.md for
+measured results.
 
 ` + exitStatus(),
 		Example: `  maelstrom test -w broadcast --node-count 25 --time-limit 20 --rate 100 \
@@ -58,10 +60,11 @@ expect.
 	}
 	fs := cmd.Flags()
 	o.protocol.AddFlagsWithoutMembership(fs, maelstromProtocol)
-	fs.BoolVar(&o.counter, "counter", false, "answer a read with 0 and not [] before the first add")
+	fs.BoolVar(&o.counter, "counter", false,
+		"for the g-counter and pn-counter workloads: answer reads with 0 instead of [] before the first add")
 	o.layout.addFlags(fs)
 	o.layout.seed.Given = true // each node generates the graph, so none may draw a seed
-	fs.Lookup("seed").Usage = "of a random graph (default 0)"
+	fs.Lookup("seed").Usage = "random seed for generating the topology (default 0)"
 	registerCompletions(cmd, map[string]completer{"protocol": completeProtocols, "param": completeParams})
 	return cmd
 }
@@ -76,7 +79,7 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 	}
 	if args[0] != givenTopology {
 		if _, err := topology.Lookup(args[0]); err != nil {
-			hint := problem.HintOf(err) + "\nMaelstrom's own is called given"
+			hint := problem.HintOf(err) + "\nto use the topology that Maelstrom sends, choose given"
 			return problem.Usagef("%v", err).WithHint(hint)
 		}
 		spec, err := o.layout.specWithoutSize(args)
@@ -86,10 +89,10 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 		cfg.Peers = func(id, n int) ([]int, error) { return neighborsIn(spec, id, n) }
 	} else if len(args) > 1 || len(o.layout.values) > 0 {
 		return problem.Usagef("topology %s takes no parameters", givenTopology).
-			WithHint("Maelstrom's own --topology chooses it")
+			WithHint("choose the topology with Maelstrom's own --topology flag")
 	}
 	if c.errTerminal {
-		c.note("waiting for Maelstrom's lines on standard input; see gossip maelstrom --help")
+		c.note("waiting for Maelstrom messages on standard input; see gossip maelstrom --help")
 	}
 	return maelstrom.Run(ctx, cfg, c.in, c.out)
 }
@@ -97,7 +100,7 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
 	if info, _ := gossip.LookupProtocol(o.protocol.Name); info.Aggregates {
 		return nil, problem.Usagef("protocol %s computes a mean and spreads no messages", info.Name).
-			WithHint("choose another, or leave --protocol out")
+			WithHint("choose another protocol, or omit --protocol")
 	}
 	if !o.protocol.Params.Has("linger") {
 		o.protocol.Params = append(o.protocol.Params, gossip.Setting{Name: "linger", Value: maelstromLinger})
@@ -113,7 +116,7 @@ func neighborsIn(spec topology.Spec, id, n int) ([]int, error) {
 		return nil, problem.AsUsage(err)
 	}
 	if graph.Len() != n {
-		return nil, problem.Usagef("the file has %s, and the test has %d",
+		return nil, problem.Usagef("the topology file has %s, but the test has %d",
 			human.Amount(graph.Len(), "node"), n).WithHint("change Maelstrom's --node-count")
 	}
 	return graph.NeighborIDs(id), nil

@@ -53,7 +53,8 @@ func TestLongMaelstromAims(t *testing.T) {
 	assert.Less(t, v.slowest, 300*time.Millisecond)
 }
 
-// TestLongWorkbenchAgreesWithMaelstrom has the figures that Maelstrom itself gave for this protocol and topology.
+// TestLongWorkbenchAgreesWithMaelstrom has the results that Maelstrom itself gave for a prototype with the
+// same protocol and topology.
 func TestLongWorkbenchAgreesWithMaelstrom(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
@@ -162,7 +163,8 @@ func TestMaelstromProcesses(t *testing.T) {
 	assertValid(t, tr.run(t))
 }
 
-// BenchmarkMaelstrom makes the rows of doc/maelstrom.md with real processes. Each takes 30 s.
+// BenchmarkMaelstrom measures the defaults and their alternatives under the stand-in, with real processes.
+// Each setting takes 30 s.
 func BenchmarkMaelstrom(b *testing.B) {
 	cut, prompt := challenge(""), challenge("")
 	cut.nemesis, prompt.promptClients = partition(func(i int) bool { return i < 12 }), true

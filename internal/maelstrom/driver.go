@@ -82,7 +82,7 @@ func (d *driver) step(ev gossip.Event) error {
 func (d *driver) receive(from gossip.NodeID, b batch) error {
 	l := d.links[from]
 	if l == nil {
-		return errors.New("the sender is no peer")
+		return errors.New("the sender is not a peer")
 	}
 	l.hasGap, l.received = l.hasGap || b.Number != l.received+1, b.Number
 	if l.hasGap && d.now >= l.reportedAt+time.Second {

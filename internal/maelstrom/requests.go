@@ -36,10 +36,12 @@ type reply struct {
 }
 
 var (
-	errNoRequest   = errors.New("a request needs a src, and a body with a msg_id")
-	errUnsupported = errors.New("the workloads are broadcast, g-set, g-counter and pn-counter")
-	errNoInit      = errors.New("init has to come first")
-	errNoPeers     = errors.New("the node waits for a topology; only broadcast sends one, so name one")
+	errNoRequest   = errors.New("a request needs a src and a body with a msg_id")
+	errUnsupported = errors.New("unsupported request type; " +
+		"the workloads are broadcast, g-set, g-counter and pn-counter")
+	errNoInit  = errors.New("the node is not initialized; send init first")
+	errNoPeers = errors.New("the node is waiting for a topology, which only the broadcast workload " +
+		"sends; for other workloads, choose a TOPOLOGY other than given")
 )
 
 // codeOf returns Maelstrom's code for an error. Each says that the request had no effect.
@@ -86,11 +88,11 @@ func (n *node) serve(r request, answer *reply) error {
 func (n *node) init(name string, names []string) error {
 	switch {
 	case n.name != "":
-		return fmt.Errorf("this is node %s already", n.name)
+		return fmt.Errorf("the node is already initialized as %s", n.name)
 	case name == "" || !slices.Contains(names, name):
 		return fmt.Errorf("node_id %q is not among the node_ids", name)
 	case len(slices.Compact(slices.Sorted(slices.Values(names)))) < len(names):
-		return errors.New("a name is twice among the node_ids")
+		return errors.New("node_ids contains a duplicate")
 	}
 	n.name, n.names = name, names
 	if n.cfg.Peers == nil {
@@ -117,13 +119,14 @@ func (n *node) takeTopology(topology map[string][]string) error {
 	}
 	neighbors, isListed := topology[n.name]
 	if !isListed {
-		return fmt.Errorf("the topology lacks node %s", n.name)
+		return fmt.Errorf("node %s is missing from the topology", n.name)
 	}
 	var peers gossip.PeerList
 	for _, name := range neighbors {
 		id := n.id(name)
 		if id == 0 || name == n.name || slices.Contains(peers, id) {
-			return fmt.Errorf("neighbor %q of node %s is unknown, itself, or there twice", name, n.name)
+			return fmt.Errorf("neighbor %q of node %s is unknown, the node itself, or a duplicate",
+				name, n.name)
 		}
 		peers = append(peers, id)
 	}
