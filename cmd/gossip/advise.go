@@ -18,19 +18,22 @@ func newAdviseCommand(c *cli) *cobra.Command {
 	seed := human.Seed{Value: study.PresetSeed, Given: true}
 	cmd := &cobra.Command{
 		Use:   "advise",
-		Short: "Say which protocol to take, and how to set it",
+		Short: "Recommend a protocol and settings for a reliability goal",
 		Long: `
-Say which protocol to take, and how to set it, so that a message reaches every living node though packets
-get lost and nodes have crashed. Theory predicts the least degree, fanout or k that each protocol needs,
-and simulations check it.
+Recommend a protocol and its settings, so that a message reaches every live node with the given probability
+despite packet loss and crashed nodes. Formulas predict the minimum degree, fanout or k that each protocol
+needs, and simulations check the predictions.
 
-The table has a line of theory for each protocol, and below it what simulations came to: in how many runs
-all living nodes were reached, and when. PAYLOAD and CONTROL are packets for one message in the whole
-network. --theory leaves the simulations out, and shows the formulas instead.
+The table has one row with the prediction for each protocol. The row below it has the simulation results: how
+many runs reached all live nodes, and the mean time to the last delivery. PAYLOAD and CONTROL count the
+packets that the whole network sends per message. --theory skips the simulations and prints the formulas
+instead.
 
-The reliability counts first, and then what --prefer says. The answer ends with a command line that
-repeats the simulation. --loss is for networks that send datagrams: the links of start-network lose
-nothing, unless it gets --loss, too.
+Among the protocols that meet --reliability, the recommendation is the best by --prefer. The output ends with
+two commands: one starts the recommended network, and the other repeats its simulation.
+
+--loss models a datagram network. The links of start-network lose no packets unless you also pass --loss to
+it.
 
 ` + exitStatus(exitGoal),
 		Example: `  gossip advise --num-nodes 1000 --reliability 0.9999
@@ -44,24 +47,26 @@ nothing, unless it gets --loss, too.
 		},
 	}
 	chance := func(value *float64, name string, preset, low, high float64, usage string) {
-		cmd.Flags().Var(human.NumberFlag(value, preset, low, high, "share",
-			"a share like 0.02 or 2%,"), name, usage)
+		cmd.Flags().Var(human.NumberFlag(value, preset, low, high, "fraction",
+			"a fraction (like 0.02 or 2%)"), name, usage)
 	}
 	fs := cmd.Flags()
 	fs.VarP(human.IntFlag(&q.Nodes, 1000, study.MinNodes, study.MaxNodes), "num-nodes", "n",
-		"number of nodes, crashed ones included")
-	chance(&q.Loss, "loss", 0, 0, study.MaxChance, "chance of a packet to vanish")
-	chance(&q.Crash, "crash", 0, 0, study.MaxChance, "part of the nodes that has crashed")
+		"number of nodes, including crashed ones")
+	chance(&q.Loss, "loss", 0, 0, study.MaxChance, "`probability` that a packet is lost, like 5% or 0.05")
+	chance(&q.Crash, "crash", 0, 0, study.MaxChance,
+		"fraction of the nodes that have crashed, like 10% or 0.1")
 	chance(&q.Reliability, "reliability", 0.9999, study.MinReliability, study.MaxReliability,
-		"wanted chance to reach all living nodes")
+		"required `probability` that a message reaches all live nodes")
 	fs.Var(human.ChoiceFlag(&q.Topology, topology.Random, topology.Full), "topology",
-		"random: random regular, or full: everybody knows everybody")
+		"`kind` of topology: random (a random regular graph) or full (a complete graph)")
 	fs.Var(human.IntFlag(&q.Degree, 0, 0, study.MaxDegree), "degree",
-		"peers of each node with random; 0: what each protocol needs")
+		"number of peers per node in the random topology (default as many as each protocol needs)")
 	fs.Var(human.ChoiceFlag(&q.Prefer, study.PreferMessages, study.PreferTime), "prefer",
-		"what counts first: messages, the fewest packets; or time, the fastest")
-	fs.Var(&seed, "seed", "the same seed makes the same simulations")
-	fs.BoolVar(&o.Theory, "theory", false, "predict only, and simulate nothing")
+		"`cost` to minimize: messages (fewest packets) or time (fastest delivery)")
+	fs.Var(&seed, "seed", "random seed for the simulations; the same seed gives the same results")
+	fs.BoolVar(&o.Theory, "theory", false,
+		"print only the predictions and their formulas; run no simulations")
 	registerCompletions(cmd, map[string]completer{
 		"topology": completeWords(topology.Random, topology.Full),
 		"prefer":   completeWords(string(study.PreferMessages), string(study.PreferTime)),
@@ -82,8 +87,8 @@ func runAdvise(ctx context.Context, c *cli, q study.Question, o study.AdviseOpti
 	}
 	err = c.print(answer)
 	if err == nil && answer.Recommended == nil {
-		err = &problem.Error{Kind: problem.Missed, Text: "no protocol meets the reliability",
-			Hint: "ask for less, or allow a greater --degree"}
+		err = &problem.Error{Kind: problem.Missed, Text: "no protocol meets the reliability target",
+			Hint: "lower --reliability, or allow a higher --degree"}
 	}
 	return err
 }

@@ -26,19 +26,20 @@ func newCompareCommand(c *cli) *cobra.Command {
 		Use:   "compare [KIND [PARAM]]",
 		Short: "Compare the simulator with real processes",
 		Long: `
-Run the same topology, protocol and messages in real processes and in 100 simulated runs, and compare the
-metrics (gossip help simulate-metrics). Without a KIND it is random 3. The real network is one of its own,
-and is stopped at the end.
+Run the same topology, protocol and messages once with real processes and 100 times in the simulator, and
+compare the metrics (see gossip help simulate-metrics). KIND and PARAM choose the topology; the default is
+random 3. The real network is temporary, and is stopped afterwards.
 
-What the graph and the protocol determine must be equal. Else the metric is marked as DIFFERENT, and the
-exit code is 3. Other metrics are inside or outside the range of 95 % of the runs.
+A deterministic metric, one that depends only on the graph and the protocol, must be equal on both sides. If
+it is not, it is marked DIFFERENT and the exit code is 3. Every other metric is marked as inside or outside
+the range that covers 95% of the simulated runs.
 
-With a --membership the degrees are compared, too. With swim an eighth of the nodes is killed at the end, to
-compare how soon that is detected.
+--latency and --loss apply to every link, both real and simulated. Without --latency, the simulator uses the
+latency measured on the real network. Real messages then take longer than simulated ones, because many nodes
+share a few CPU cores.
 
-With --latency and --loss all links are that slow and lossy, on both sides. Without a --latency the simulator
-takes over what was measured, and real messages take longer than simulated ones: many nodes share few
-processors.
+With --membership, the node degrees are compared as well. With --membership swim, an eighth of the nodes are
+killed at the end to compare failure detection times.
 
 ` + exitStatus(exitGoal, exitTimedOut),
 		Example: `  gossip compare
@@ -61,10 +62,10 @@ processors.
 	opts.topology.addFlags(fs)
 	opts.protocol.AddFlags(fs)
 	fs.Var(human.IntFlag(&opts.Messages, 5, 1, 1000), "messages",
-		"number of messages, the first from node 1, the second from node 2, and so on")
+		"number of messages to publish: the first from node 1, the second from node 2, and so on")
 	addLinkFlags(fs, &opts.Network.Latency, &opts.Network.Between, &opts.Network.Loss)
 	fs.DurationVar(&opts.Timeout, "timeout", 30*time.Second,
-		"how long a message may take to be everywhere, and the network to be quiet")
+		"maximum time to wait for each message to reach every node and for the network to become idle")
 	registerProtocolCompletions(cmd)
 	return cmd
 }
@@ -76,11 +77,11 @@ func (o *compareOptions) parse(args []string, given func(flag string) bool) (err
 	}
 	if info := o.Protocol.Info(); info.Aggregates && given("messages") {
 		return problem.Usagef("protocol %s computes a mean and spreads no messages, "+
-			"so --messages has no meaning", info.Name).
-			WithHint("leave it out; the mean is that of the ids of the nodes")
+			"so --messages does not apply", info.Name).
+			WithHint("omit it; the nodes average their ids")
 	}
 	if o.Timeout <= 0 {
-		return problem.Usagef("--timeout must be more than 0").WithHint("30s is the default")
+		return problem.Usagef("--timeout must be positive").WithHint("the default is 30s")
 	}
 	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, given("num-nodes"), 0)
 	return err

@@ -35,13 +35,16 @@ func newReplayCommand(c *cli) *cobra.Command {
 	var opts replayOptions
 	cmd := &cobra.Command{
 		Use:   "replay FILE",
-		Short: "Watch again what a simulation did",
+		Short: "Replay the trace of a simulation",
 		Long: `
-Watch again what a simulation did: open a trace that simulate --trace has written on the page of gossip ui.
-Where the output is no terminal, or with --plain, it is lines of text and a summary.
+Replay a trace file written by gossip simulate --trace. On a terminal, the trace opens in the web UI. With
+--plain, or if standard output is not a terminal, the command prints one line per event and a summary. With
+-o json, it prints the lines of the trace file unchanged.
 
---from, --until and --node choose the lines that are printed; the summary is about all events up to
---until. A file that was changed or cut is an error. With -o json the lines are those of the file.
+--from, --until and --node select the events to print. The summary covers all events up to --until. These
+flags imply --plain, and so do a --message other than 1 and a trace without messages.
+
+A trace that was modified or truncated is reported as an error.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip simulate random 3 -n 64 --protocol rumor --trace run.jsonl
@@ -52,20 +55,22 @@ Where the output is no terminal, or with --plain, it is lines of text and a summ
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := human.TextFlag(&opts.file, "", fileNoun).Set(args[0]); err != nil {
 				return problem.Usagef("FILE is empty: %v", err).
-					WithHint("gossip simulate --trace FILE writes one")
+					WithHint("create a trace with gossip simulate --trace FILE")
 			}
 			return runReplay(cmd.Context(), c, &opts)
 		},
 		ValidArgsFunction: completeFirst(completeFiles()),
 	}
 	fs := cmd.Flags()
-	fs.BoolVar(&opts.plain, "plain", false, "print lines, on a terminal, too")
-	fs.Var(human.TextFlag(&opts.from, "", "a time, or a round"), "from",
-		"leave out what happened before this `time` (12ms), or round")
-	fs.Var(human.TextFlag(&opts.until, "", "a time, or a round"), "until", "end at this `time`, or round")
-	fs.StringSliceVar(&opts.nodes, "node", nil, "only what happened at these `nodes`, or on their links")
+	fs.BoolVar(&opts.plain, "plain", false, "print the events as text instead of opening the web UI")
+	fs.Var(human.TextFlag(&opts.from, "", "a time or a round number"), "from",
+		"skip events before this `time`, like 12ms, or before this round in a synchronous run")
+	fs.Var(human.TextFlag(&opts.until, "", "a time or a round number"), "until",
+		"stop at this `time`, like 50ms, or after this round in a synchronous run")
+	fs.StringSliceVar(&opts.nodes, "node", nil,
+		"print only events at these `nodes` or on their links, like 3,7")
 	fs.Var(human.IntFlag(&opts.message, 1, 1, experiment.MaxMessages), "message",
-		"the message in the summary")
+		"`number` of the message whose coverage the summary reports")
 	opts.page.addTo(fs)
 	return cmd
 }
@@ -89,7 +94,7 @@ func runReplay(ctx context.Context, c *cli, opts *replayOptions) error {
 	}
 	if bad, ok := errors.AsType[*sim.TraceError](err); ok {
 		return problem.WithHint(fmt.Errorf("%s, %w", opts.file, bad),
-			"gossip simulate --trace FILE writes traces that this program reads")
+			"create a valid trace with gossip simulate --trace FILE")
 	}
 	return err
 }
@@ -101,7 +106,7 @@ func openTrace(ctx context.Context, path string) (*os.File, error) {
 	}
 	if err != nil {
 		return nil, problem.Usagef("read the trace %s: %v", path, errors.Unwrap(err)).
-			WithHint("gossip simulate --trace FILE writes one")
+			WithHint("create a trace with gossip simulate --trace FILE")
 	}
 	return file, nil
 }
@@ -114,7 +119,7 @@ func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions, 
 	}
 	if info.IsDir() {
 		return problem.Usagef("%s is a directory", opts.file).
-			WithHint("name a file that simulate --trace has written")
+			WithHint("give a trace file written by gossip simulate --trace")
 	}
 	onPage := opts.page.given() || c.outTerminal && !c.wantsJSON()
 	if opts.plain || opts.from+opts.until != "" || nodes != nil || opts.message != 1 {
@@ -184,7 +189,7 @@ func (o *replayOptions) window(h *sim.TraceHeader, nodes []gossip.NodeID) (w rep
 	}
 	for _, id := range nodes {
 		if int(id) > h.NumNodes {
-			return w, problem.Usagef("--node %d: the nodes are 1 to %d", id, h.NumNodes)
+			return w, problem.Usagef("--node %d: node ids range from 1 to %d", id, h.NumNodes)
 		}
 	}
 	if o.message > max(h.Messages, 1) {
@@ -200,7 +205,7 @@ func parseTraceTime(h *sim.TraceHeader, text string) (time.Duration, error) {
 		digits, ok := gossip.IntegerDigits(text)
 		round, err := strconv.ParseInt(digits, 10, 64)
 		if !ok || err != nil || round < 0 || round > (1<<62)/h.RoundNS {
-			return 0, fmt.Errorf("%q must be the number of a round, for the run went in rounds", text)
+			return 0, fmt.Errorf("%q must be a round number, because the run is synchronous", text)
 		}
 		return time.Duration(round * h.RoundNS), nil
 	}

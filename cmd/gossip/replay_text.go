@@ -54,7 +54,7 @@ func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *human.Table 
 	table.Row("run", fmt.Sprintf("%s, %s, %s, seed %d",
 		human.Printable(h.Protocol), human.Printable(h.Topology), human.Amount(h.NumNodes, "node"), h.Seed))
 	table.Row("records", human.Thousands(t.records))
-	ended := "not read to its end"
+	ended := "stopped by --until"
 	if end != nil {
 		ended = string(end.Reason)
 	}
@@ -68,7 +68,7 @@ func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *human.Table 
 		table.Row("messages", fmt.Sprintf("%s accepted, delivered %s",
 			human.Thousands(t.accepted), human.Count(t.counts[sim.Delivered], "time")))
 		living := h.NumNodes - len(t.crashed)
-		table.Row(fmt.Sprintf("message %d", t.message), fmt.Sprintf("at %s of %s living nodes (%s)",
+		table.Row(fmt.Sprintf("message %d", t.message), fmt.Sprintf("at %s of %s live nodes (%s)",
 			human.Thousands(len(t.holders)), human.Thousands(living), human.Percent(len(t.holders), living)))
 	}
 	if end != nil {
@@ -89,31 +89,31 @@ func recordText(r *sim.TraceRecord, p human.Painter) string {
 	node, peer := p.Number(int(r.Node)), p.Number(int(r.Peer))
 	switch r.Kind {
 	case sim.Published:
-		return fmt.Sprintf("a client gives node %s a message", node)
+		return fmt.Sprintf("a client submits a message to node %s", node)
 	case sim.Delivered:
 		if r.Peer == 0 {
-			return fmt.Sprintf("node %s has accepted message %d, \"%s\"",
+			return fmt.Sprintf("node %s accepts message %d, \"%s\"",
 				node, r.Message, human.Printable(r.Text))
 		}
-		return fmt.Sprintf("node %s has got message %d from %s, hop %d%s",
+		return fmt.Sprintf("node %s delivers message %d from %s, hop %d%s",
 			node, r.Message, peer, r.Hop, pathNote(r.Path, p))
 	case sim.Sent:
-		return fmt.Sprintf("node %s sends %s %s", node, peer, packetText(r))
+		return fmt.Sprintf("node %s sends %s to %s", node, packetText(r), peer)
 	case sim.Doubled:
-		return fmt.Sprintf("%s from node %s will arrive at %s twice", packetText(r), node, peer)
+		return fmt.Sprintf("%s from node %s to %s is duplicated", packetText(r), node, peer)
 	case sim.Lost:
 		return fmt.Sprintf("%s from node %s to %s is lost", packetText(r), node, peer)
 	case sim.Received:
 		return fmt.Sprintf("%s from node %s arrives at %s", packetText(r), peer, node)
 	case sim.TimerFired:
-		return fmt.Sprintf("a timer of node %s is due", node)
+		return fmt.Sprintf("a timer fires at node %s", node)
 	case sim.LinkWentUp:
-		return fmt.Sprintf("node %s has its link to %s back", node, peer)
+		return fmt.Sprintf("node %s regains its link to %s", node, peer)
 	case sim.LinkWentDown:
 		return fmt.Sprintf("node %s loses its link to %s", node, peer)
 	case sim.ViewChanged:
 		peers := human.Ranges(gossip.PeerIDs(new(gossip.PeerList(r.Peers))))
-		return fmt.Sprintf("node %s has the peers: %s", node, cmp.Or(peers, "none"))
+		return fmt.Sprintf("node %s now has peers: %s", node, cmp.Or(peers, "none"))
 	case sim.MemberChanged:
 		return fmt.Sprintf("node %s considers %s %s", node, peer, human.Printable(r.State+" ("+r.Cause+")"))
 	case sim.KeyChanged:
@@ -121,7 +121,7 @@ func recordText(r *sim.TraceRecord, p human.Painter) string {
 	case sim.Crashed:
 		return fmt.Sprintf("node %s crashes", node)
 	case sim.Restarted:
-		return fmt.Sprintf("node %s begins anew", node)
+		return fmt.Sprintf("node %s restarts", node)
 	}
 	return r.Kind.String()
 }
@@ -153,19 +153,19 @@ func packetText(r *sim.TraceRecord) string {
 		}
 		return fmt.Sprintf("message %d", r.Message)
 	case gossip.SumWeightContent:
-		return fmt.Sprintf("a share of %g, weight %g", r.Sum, r.Weight)
+		return fmt.Sprintf("sum %g with weight %g", r.Sum, r.Weight)
 	case gossip.ValueContent:
 		return fmt.Sprintf("%s %g", r.Packet, r.Sum)
 	case gossip.SyncContent:
-		return fmt.Sprintf("sync: %s, %s, %s asked for",
+		return fmt.Sprintf("sync: %s, %s, %s requested",
 			human.Amount(r.Ranges, "range"), human.Amount(r.Keys, "key"), human.Amount(r.Want, "message"))
 	}
 	about := ""
 	switch n := len(r.Messages); {
 	case n == 1:
-		about = fmt.Sprintf(" of message %d", r.Messages[0])
+		about = fmt.Sprintf(" for message %d", r.Messages[0])
 	case n > 1:
-		about = fmt.Sprintf(" of %d messages", n)
+		about = fmt.Sprintf(" for %d messages", n)
 	}
 	return r.Packet.String() + about
 }

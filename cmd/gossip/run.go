@@ -2,7 +2,6 @@ package main
 
 import (
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"gossip/internal/human"
 )
@@ -11,15 +10,18 @@ func newRunCommand(c *cli) *cobra.Command {
 	opts := &simulateOptions{real: true}
 	cmd := &cobra.Command{
 		Use:   "run FILE",
-		Short: "Run a scenario of simulate in real processes",
+		Short: "Run a scenario file with real processes",
 		Long: `
-Run a scenario file (gossip help scenarios) in real processes instead of the simulator, and measure the same
-metrics. The network is one of its own, and is stopped at the end. There is one run of each point, unless
-the file says how many. Flags of gossip simulate replace what stands in the file.
+Run a scenario file (see gossip help scenarios) with real processes instead of the simulator, and report the
+same metrics. Each run starts a temporary network and stops it afterwards. Flags override the settings in
+the file, and accept lists and ranges as in gossip simulate.
 
-Real processes have no synchronous rounds, no datagrams and no bandwidth. The times of many nodes on few
-processors mean something only if links are slow: without a latency in the file it is 5ms..20ms, as in the
-simulator.
+When many nodes share a few CPU cores, the measured times are meaningful only if link latency outweighs CPU
+time. The default latency is 5ms..20ms, as in the simulator.
+
+These settings work only in the simulator: --synchronous, --connection-limit, --hunt, --datagrams,
+--duplicate, --bandwidth, --latency-per, --settle, --warmup, --write, --values, --trace and --trace-hash.
+Aggregation protocols cannot be combined with --fault.
 
 ` + exitStatus(exitTimedOut, exitBusy),
 		Example: `  gossip run experiment.toml
@@ -36,8 +38,22 @@ simulator.
 		ValidArgsFunction: completeFiles(),
 	}
 	opts.addFlags(cmd)
-	cmd.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = true }) // gossip simulate --help has them
+	for _, name := range []string{"synchronous", "connection-limit", "hunt", "datagrams", "duplicate",
+		"bandwidth", "latency-per", "settle", "warmup", "write", "values", "trace", "trace-hash",
+		"scenario"} {
+		cmd.Flags().Lookup(name).Hidden = true // they do not work here, but a scenario file may have them
+	}
+	for name, usage := range map[string]string{
+		"runs": "`number` of runs per point (default 1)",
+		"seed": "random seed for the topology, the origins and the faults (default random)",
+		"rate": "`number` of messages published per second (default all at once)",
+		"until": "maximum `time` to wait for the network to become idle after the last message and " +
+			"fault, or for aggregation to converge (default 30s)",
+	} {
+		cmd.Flags().Lookup(name).Usage = usage
+	}
+	cmd.SetUsageFunc(writeScenarioUsage)
 	cmd.Flags().VarP(human.ChoiceFlag(&c.output, outputText, outputJSON, outputCSV), "output", "o",
-		"text, json or csv")
+		"output format: text, json or csv")
 	return cmd
 }

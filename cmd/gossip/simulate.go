@@ -20,22 +20,33 @@ func newSimulateCommand(c *cli) *cobra.Command {
 	opts := new(simulateOptions)
 	cmd := &cobra.Command{
 		Use:   "simulate [TOPOLOGY [PARAM]]",
-		Short: "Predict what a network does, at any size",
+		Short: "Simulate a network of any size and report metrics",
 		Long: `
-Run the protocol of real nodes in a simulator, many times. TOPOLOGY is random 3, or full with --synchronous.
-Lists, as 1e3,1e4 or 1..5, make a table or a figure.
+Simulate a gossip network and report metrics such as coverage, traffic and delivery time. The simulator runs
+the same protocol code as real nodes, in virtual time. It repeats each simulation several times and prints
+means with 95% confidence intervals; gossip help simulate-metrics defines the metrics.
+
+TOPOLOGY and PARAM choose the graph (see gossip help topologies). The default is random 3, or full with
+--synchronous.
+
+To sweep over a setting, give it a list (1e3,1e4) or a range (1..5, or 0..50%:10% with a step). Each
+combination of values is a point, and gets one row in the table or one point in the --plot. This works for
+TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that take a value, except --write,
+--values and --fault. See gossip help scenarios for more on sweeps and for scenario files.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip simulate -n 1000 --protocol rumor --param k=1..5 --synchronous
-  gossip simulate random 4 --membership static,hyparview --fault 'crash 50%'`,
+  gossip simulate random 4 --membership static,hyparview --fault 'crash 50%'
+  gossip simulate --protocol dedup --loss 0..50%:10% --metric coverage \
+    --plot loss.svg`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if opts.merge {
 				return runMerge(cmd.Context(), c, opts, args)
 			}
 			if opts.shard.Count > 0 && cmd.Flags().Changed("output") && !c.wantsJSON() {
-				return problem.Usagef("a shard prints JSON, not %s", c.output).
-					WithHint("leave -o out here, and give it to --merge")
+				return problem.Usagef("--shard prints JSON, not %s", c.output).
+					WithHint("omit -o here, and pass it to --merge instead")
 			}
 			opts.Topology = args
 			if err := opts.read(cmd.Context()); err != nil {
@@ -46,15 +57,17 @@ Lists, as 1e3,1e4 or 1..5, make a table or a figure.
 		ValidArgsFunction: completeTopology,
 	}
 	opts.addFlags(cmd)
-	cmd.Flags().BoolVar(&opts.ui, "ui", false, "watch it in the browser, see gossip ui")
+	cmd.Flags().BoolVar(&opts.ui, "ui", false, "open the simulation in the web UI; see gossip help ui")
 	opts.page.addTo(cmd.Flags())
 	opts.addShardFlags(cmd)
 	for _, name := range []string{"no-browser", "listen"} {
-		cmd.Flags().Lookup(name).Hidden = true // gossip ui --help has them
+		f := cmd.Flags().Lookup(name)
+		f.Usage = "with --ui: " + f.Usage
 	}
+	cmd.SetUsageFunc(writeScenarioUsage)
 	// This flag replaces the one that all commands share.
 	cmd.Flags().VarP(human.ChoiceFlag(&c.output, outputText, outputJSON, outputCSV), "output", "o",
-		"text, json or csv")
+		"output format: text, json or csv")
 	for _, other := range []string{"trace", "plot", "output"} {
 		cmd.MarkFlagsMutuallyExclusive("ui", other)
 	}
@@ -66,14 +79,16 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command) {
 	fs := cmd.Flags()
 	o.Scenario = experiment.NewScenario(fs)
 	fs.Var(human.TextFlag(&o.file, "", fileNoun), "scenario",
-		"read a `file`, see gossip help scenarios")
+		"read the settings from a TOML `file`; flags override it; see gossip help scenarios")
 	fs.Var(human.TextFlag(&o.trace, "", fileNoun), "trace",
-		"write the first run to a `file`, for replay")
+		"write every event of the first run to a trace `file` for gossip replay")
 	fs.Var(human.TextFlag(&o.plot, "", fileNoun), "plot",
-		"draw a figure: `file`.svg, .png or .pdf")
-	fs.Var(human.TextFlag(&o.title, "", "a text"), "title", "`text` above the figure")
+		"write a plot to `file` (.svg, .png or .pdf): a metric against the first numeric setting of a "+
+			"sweep, or else coverage over time")
+	fs.Var(human.TextFlag(&o.title, "", "a title"), "title", "use this `text` as the title of the plot")
 	fs.Var(human.TextFlag(&o.Metric, "", "the name of a metric"), "metric",
-		"`name` of the metric in the figure")
+		"`name` of the one metric on the y axis of --plot in a numeric sweep (default the first of "+
+			"--metrics, or else t_last; end_time for aggregation, t_agree for writes)")
 	registerProtocolCompletions(cmd)
 	registerCompletions(cmd, map[string]completer{
 		"scenario": completeFiles(), "values": completeFiles(), "trace": completeFiles(),
@@ -130,8 +145,8 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 		return err
 	}
 	if err := opts.saveFigure(report); err != nil {
-		return problem.WithHint(fmt.Errorf("the figure was not written: %w", err),
-			"the same --seed makes the same runs again")
+		return problem.WithHint(fmt.Errorf("the plot was not written: %w", err),
+			"the same --seed repeats the same runs")
 	}
 	if report.Interrupted {
 		return ctx.Err() // an interrupted command has an exit code of its own
@@ -215,7 +230,7 @@ func (o *simulateOptions) read(ctx context.Context) error {
 		}
 		if err != nil {
 			return problem.Usagef("--scenario: %v", err).
-				WithHint("name a TOML file, see gossip help scenarios")
+				WithHint("give the path of a TOML file; see gossip help scenarios")
 		}
 		if err := o.ReadFile(o.file, content); err != nil {
 			return err

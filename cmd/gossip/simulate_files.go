@@ -28,8 +28,8 @@ type simulateOptions struct {
 // checkFigure refuses a --plot that cannot be drawn.
 func (o *simulateOptions) checkFigure(d *experiment.Design) error {
 	if o.plot == "" && o.Metric != "" {
-		return problem.Usagef("--metric is for --plot").
-			WithHint("add --plot FILE, or choose the columns of the table by --metrics")
+		return problem.Usagef("--metric needs --plot").
+			WithHint("add --plot FILE, or use --metrics to choose the metrics to print")
 	}
 	if err := o.checkPlot(); err != nil || o.plot == "" {
 		return err
@@ -54,15 +54,15 @@ func (o *simulateOptions) checkTrace(d *experiment.Design) error {
 	case o.trace == "":
 		return nil
 	case o.real:
-		return problem.Usagef("--trace is for the simulator").
+		return problem.Usagef("--trace works only in the simulator").
 			WithHint("gossip simulate --scenario FILE --trace FILE")
 	case o.trace == "-":
-		return problem.Usagef("--trace writes to a file, and - is none").
-			WithHint("the results go to the standard output; name a file for the trace")
+		return problem.Usagef("--trace cannot write to standard output (-)").
+			WithHint("the results go to standard output; give a file name for the trace")
 	case len(d.Points) > 1:
-		return problem.Usagef("--trace writes down one run, and these are %s points",
+		return problem.Usagef("--trace records a single run, but the sweep has %s points",
 			human.Thousands(len(d.Points))).
-			WithHint("give each flag one value; --trace-hash is for sweeps, too")
+			WithHint("give each flag one value, or use --trace-hash, which also works for sweeps")
 	}
 	return checkWritable("the trace", o.trace)
 }
@@ -96,14 +96,14 @@ func (o *simulateOptions) checkFiles(d *experiment.Design) error {
 	}
 	files := []file{
 		{"--scenario", o.file, false}, {"--values", values, false},
-		{"the file of the topology", d.Points[0].Setup.Topology.Path, false},
+		{"the topology file", d.Points[0].Setup.Topology.Path, false},
 		{"--trace", o.trace, true}, {"--plot", o.plot, true},
 	}
 	for i, f := range files {
 		for _, other := range files[:i] {
 			if f.written && f.path != "" && other.path != "" && sameFile(f.path, other.path) {
 				return problem.Usagef("%s and %s are the same file, %s", other.what, f.what, f.path).
-					WithHint("name another file for " + f.what)
+					WithHint("choose a different file for " + f.what)
 			}
 		}
 	}

@@ -41,7 +41,7 @@ func TestTargetsOfSimulate(t *testing.T) {
 		"values of two names": {append(values("v"), "--trace", "hard"),
 			"--values and --trace are the same file, hard"},
 		"the topology": {[]string{"file", "g.txt", "--trace", "./g.txt"},
-			"the file of the topology and --trace are the same file, ./g.txt"},
+			"the topology file and --trace are the same file, ./g.txt"},
 		"each other": {[]string{"full", "-n", "2", "--trace", "both.svg", "--plot", "./both.svg"},
 			"--trace and --plot are the same file, ./both.svg"},
 		"each other, as it was": {[]string{"full", "-n", "2", "--trace", "old.svg", "--plot", "old.svg"},
@@ -50,7 +50,7 @@ func TestTargetsOfSimulate(t *testing.T) {
 			"--trace and --plot are the same file, way/x.svg"},
 		"of one name elsewhere": {[]string{"full", "-n", "2", "--trace", "dir/y.svg", "--plot", "y.svg"}, ""},
 		"nothing is lost": {[]string{"--values", "/dev/null", "--protocol", "pushsum",
-			"--trace", "/dev/null"}, "there is no number in it"},
+			"--trace", "/dev/null"}, "the file contains no numbers"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			code, stdout, stderr := execute(t,

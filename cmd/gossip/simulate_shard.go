@@ -14,11 +14,14 @@ import (
 )
 
 func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
-	cmd.Flags().Func("shard", "make share `I/N` of the runs, as JSON", func(text string) (err error) {
+	const shardUsage = "split the runs into N shards, run only shard `I/N`, like 3/40, and print it as " +
+		"JSON for --merge; needs --seed"
+	cmd.Flags().Func("shard", shardUsage, func(text string) (err error) {
 		o.shard, err = experiment.ParseShard(text)
 		return err
 	})
-	cmd.Flags().BoolVar(&o.merge, "merge", false, "join the files of shards: --merge FILE...")
+	cmd.Flags().BoolVar(&o.merge, "merge", false,
+		"combine the files that --shard wrote, given as arguments, and print the results of the whole sweep")
 	cmd.MarkFlagsMutuallyExclusive("shard", "ui")
 	for _, other := range []string{"shard", "scenario", "trace", "ui"} {
 		cmd.MarkFlagsMutuallyExclusive("merge", other)
@@ -28,7 +31,7 @@ func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
 // checkShard is the check of a shard. It does not look at the file of the figure: the merge writes that.
 func (o *simulateOptions) checkShard(d *experiment.Design) error {
 	if !o.Seed.Given {
-		return problem.Usagef("--shard needs a seed: without one, each shard would draw another").
+		return problem.Usagef("--shard needs a seed: without one, each shard would use a different one").
 			WithHint("add --seed 1, or seed = 1 to the scenario file")
 	}
 	if o.shard.Number > 1 {

@@ -249,7 +249,7 @@ func TestMemoryIsRefusedBeforeAnyRun(t *testing.T) {
 				return
 			}
 			require.Error(t, err)
-			assert.Contains(t, err.Error(), "and 16 GiB are available")
+			assert.Contains(t, err.Error(), "but only 16 GiB is available")
 			assert.Contains(t, problem.HintOf(err), tt.hint)
 		})
 	}
@@ -299,7 +299,7 @@ func (w *tripwire) Write(p []byte) (int, error) {
 // Ctrl-C prints the runs that are finished, and every format says that some are missing.
 func TestSimulateInterrupted(t *testing.T) {
 	t.Parallel()
-	const said = `interrupted: [0-9,]+ of 800,000 runs were finished`
+	const said = `interrupted: [0-9,]+ of 800,000 runs finished`
 	drawn := filepath.Join(t.TempDir(), "x.svg")
 	for name, tt := range map[string]struct {
 		args  []string

@@ -36,8 +36,8 @@ func Points(axes []Axis) ([]Point, error) {
 	count := 1
 	for _, axis := range axes {
 		if count *= len(axis.Values); count > MaxPoints {
-			return nil, problem.Usagef("these are more than %d combinations of values", MaxPoints).
-				WithHint("sweep over fewer values, or over fewer quantities at once")
+			return nil, problem.Usagef("the sweep has more than %d combinations of values", MaxPoints).
+				WithHint("sweep over fewer values, or over fewer flags at once")
 		}
 	}
 	points := make([]Point, count)
@@ -114,7 +114,7 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 	kinds, err := NewAxis("topology", name, Words("a topology"))
 	if err != nil {
 		return nil, problem.Usagef("TOPOLOGY: %v", err).
-			WithHint("name one, like random, or several separated by commas, like line,full")
+			WithHint("give one topology, like random, or a comma-separated list, like line,full")
 	}
 	var kind topology.Kind
 	for _, v := range kinds.Values {
@@ -126,8 +126,8 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 		return []Axis{kinds}, nil
 	}
 	if kinds.Swept() {
-		return nil, problem.Usagef("%q is the parameter of one topology, and these are several: %s",
-			s.Topology[1], name).WithHint("leave it out, or simulate one topology after the other")
+		return nil, problem.Usagef("the topology parameter %q cannot be used with several topologies: %s",
+			s.Topology[1], name).WithHint("omit the parameter, or simulate one topology at a time")
 	}
 	argument, err := argumentAxis(kind, s.Topology)
 	return []Axis{kinds, argument}, err
@@ -137,7 +137,8 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 // which one it is.
 func TopologyError(err error, args []string) error {
 	if err != nil && len(args) == 0 {
-		err = problem.WithHint(err, problem.HintOf(err)+"\nthe default is random 3; name another, like full")
+		err = problem.WithHint(err,
+			problem.HintOf(err)+"\nthe default topology is random 3; choose another, like full")
 	}
 	return problem.AsUsage(err)
 }

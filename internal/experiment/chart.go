@@ -32,8 +32,8 @@ func (d *Design) ChooseFigure() error {
 	}
 	switch {
 	case curves > maxCurves:
-		return problem.Usagef("the figure would have %d curves, and nobody tells apart more than %d",
-			curves, maxCurves).WithHint("sweep over fewer values, or leave --plot out")
+		return problem.Usagef("the plot would have %d curves; the maximum is %d",
+			curves, maxCurves).WithHint("sweep over fewer values, or omit --plot")
 	case d.figure.x == "":
 		return d.checkCoverage()
 	case d.scenario.Metric != "":
@@ -53,12 +53,12 @@ func (d *Design) ChooseFigure() error {
 // checkCoverage prepares the figure of the coverage over time: all runs record it.
 func (d *Design) checkCoverage() error {
 	if d.scenario.Metric != "" {
-		return problem.Usagef("--metric has no meaning where no number varies: " +
-			"the figure is the coverage over time").
-			WithHint("leave --metric out, or sweep over a number: -n 100,1000,10000")
+		return problem.Usagef("--metric needs a sweep over a numeric value; " +
+			"without one, the plot shows coverage over time").
+			WithHint("omit --metric, or sweep over a number: -n 100,1000,10000")
 	}
 	if slices.ContainsFunc(d.Points, designPoint.aggregates) {
-		return problem.Usagef("aggregation covers nobody, so there is no coverage over time to draw").
+		return problem.Usagef("cannot plot coverage over time: aggregation protocols spread no messages").
 			WithHint("sweep over a number: -n 100,1000,10000")
 	}
 	for _, p := range d.Points {
@@ -75,7 +75,7 @@ func (r *Report) Chart() (render.Chart, error) {
 	case f.x == "":
 		return r.coverageChart(), nil
 	case !r.hasMetric(f.metric.Name):
-		return render.Chart{}, fmt.Errorf("no run has a value of %s", f.metric.Name)
+		return render.Chart{}, fmt.Errorf("no run has a value for %s", f.metric.Name)
 	default:
 		return r.metricChart(f.x, f.metric), nil
 	}

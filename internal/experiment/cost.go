@@ -80,7 +80,7 @@ func (d *Design) GCPercent() int {
 // one does.
 func (d *Design) Fit(available int64) error {
 	if d.memory > available {
-		return problem.Usagef("one run needs about %s of memory, and %s are available",
+		return problem.Usagef("one run needs about %s of memory, but only %s is available",
 			human.RoundSize(d.memory), human.RoundSize(available)).WithHint(d.memoryHint())
 	}
 	d.Workers = min(runtime.GOMAXPROCS(0), d.Runs*len(d.Points))

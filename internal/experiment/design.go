@@ -85,7 +85,7 @@ func (d *Design) addPoint(p designPoint) error {
 	}
 	feedback := gossip.Setting{Name: "feedback", Value: "true"}
 	if s.Network.Loss > 0 && slices.Contains(s.Protocol.Settings(), feedback) {
-		d.addNote("lost answers keep a rumor hot, so it reaches more nodes with loss")
+		d.addNote("lost feedback makes nodes spread a rumor longer, so packet loss increases its coverage")
 	}
 	d.Points = append(d.Points, p)
 	memory, runTime := s.estimateMembership()
@@ -112,8 +112,9 @@ func (d *Design) setRuns() error {
 		d.Runs = presetRuns(d.runTime)
 	}
 	if total := d.Runs * len(d.Points); total > MaxRuns {
-		return problem.Usagef("%s of %s points are %s runs, and %s are the most", human.Count(d.Runs, "run"),
-			human.Thousands(len(d.Points)), human.Thousands(total), human.Thousands(MaxRuns)).
+		return problem.Usagef("the sweep has %s runs (%s per point, %s points); the maximum is %s",
+			human.Thousands(total), human.Thousands(d.Runs), human.Thousands(len(d.Points)),
+			human.Thousands(MaxRuns)).
 			WithHint("use a smaller --runs, or sweep over fewer values")
 	}
 	return nil

@@ -16,7 +16,7 @@ func TestMemoryIsRefusedWithFigures(t *testing.T) {
 	d := &Design{scenario: NewScenario(pflag.NewFlagSet("", pflag.ContinueOnError)),
 		Points: make([]designPoint, 1), Runs: 1, memory: 3 << 30}
 	err := d.Fit(2 << 30)
-	assert.EqualError(t, err, "one run needs about 3.0 GiB of memory, and 2.0 GiB are available")
+	assert.EqualError(t, err, "one run needs about 3.0 GiB of memory, but only 2.0 GiB is available")
 	assert.ErrorIs(t, err, problem.Invalid)
 }
 

@@ -21,7 +21,7 @@ const (
 	topologyKey = "topology"
 	paramsKey   = "params"
 
-	mustBeValue = "%s must be a number, a text, a truth, or a list of those"
+	mustBeValue = "%s must be a number, a string, a boolean, or an array of these"
 )
 
 // scenarioFile is a scenario file that is being read. Its keys set flags.
@@ -34,8 +34,8 @@ type scenarioFile struct {
 // ReadFile fills the scenario from a file. Flags that were given take precedence.
 func (s *Scenario) ReadFile(path string, content []byte) error {
 	if len(bytes.TrimSpace(content)) == 0 {
-		return problem.Usagef("--scenario %s: there is nothing in it", path).
-			WithHint("leave it out, or see gossip help scenarios")
+		return problem.Usagef("--scenario %s: the file is empty", path).
+			WithHint("see gossip help scenarios for the format, or omit --scenario")
 	}
 	file := scenarioFile{path: path, text: string(content), flags: s.flags}
 	values := make(map[string]any)
@@ -52,14 +52,15 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 		case name == topologyKey:
 			text, ok := scenarioValue(values[name])
 			if !ok || strings.TrimSpace(text) == "" {
-				return file.keyError(name, `write a text such as "random 3"`, "%s must be a text", name)
+				return file.keyError(name, `write topology = "random 3"`,
+					"%s must be a non-empty string", name)
 			}
 			if len(s.Topology) == 0 {
 				s.Topology = strings.Fields(text)
 			}
 		case name == paramsKey && len(key) == 1:
 			if _, ok := values[name].(map[string]any); !ok {
-				return file.keyError(name, "write [params], and below it a line such as k = 3",
+				return file.keyError(name, "write [params], followed by lines such as k = 3",
 					"%s must be a table", name)
 			}
 		case name != paramsKey:
@@ -83,8 +84,8 @@ func (s *scenarioFile) syntaxError(bad toml.ParseError) error {
 		case errors.Is(err, strconv.ErrRange):
 			return s.set("seed", "seed", literal)
 		case err == nil && seed > math.MaxInt64:
-			return s.keyError("seed", fmt.Sprintf(`write it as a text: seed = "%d"`, seed),
-				"seed: a number in TOML is at most %d", int64(math.MaxInt64))
+			return s.keyError("seed", fmt.Sprintf(`write it as a string: seed = "%d"`, seed),
+				"seed: a TOML integer can be at most %d", int64(math.MaxInt64))
 		}
 	}
 	return problem.Usagef("%s, line %d: %s", s.path, bad.Position.Line, bad.Message)
@@ -101,11 +102,11 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 				names = append(names, f.Name)
 			}
 		})
-		hint := "its keys are " + strings.Join(names, ", ")
+		hint := "valid keys are " + strings.Join(names, ", ")
 		if near := human.Nearest(strings.ReplaceAll(key, "_", "-"), names); len(near) > 0 {
 			hint = "did you mean " + human.Or(near) + "?"
 		}
-		return s.keyError(key, hint, "there is no key %q in a scenario", key)
+		return s.keyError(key, hint, "unknown scenario key %q", key)
 	}
 	if s.flags.Changed(key) {
 		return nil
@@ -130,7 +131,7 @@ func (s *scenarioFile) setTexts(key string, value any) error {
 		text, ok := each.(string)
 		if !ok {
 			return s.keyError(key, `write fault = ["crash 30% at 2s"] above the first table`,
-				"a %s must be a text", key)
+				"a %s must be a string", key)
 		}
 		if err := s.set(key, key, text); err != nil {
 			return err

@@ -13,7 +13,7 @@ import (
 	"gossip/internal/sim"
 )
 
-const remakeHint = "make the part again: gossip simulate ... --shard I/N > FILE"
+const remakeHint = "run the shard again: gossip simulate ... --shard I/N > FILE"
 
 // Merge fills the scenario from the parts in some files, and returns the report of the whole sweep. It reads
 // no other files. Flags that choose how results are shown take precedence; other flags are refused.
@@ -21,8 +21,8 @@ const remakeHint = "make the part again: gossip simulate ... --shard I/N > FILE"
 func (s *Scenario) Merge(paths []string) (*Report, error) {
 	if given := s.givenFlags().Settings; len(given) > 0 {
 		name, _, _ := strings.Cut(given[0], "=")
-		return nil, problem.Usagef("--%s does not go with --merge: the runs are made already", name).
-			WithHint("leave it out; the parts have all that was given with --shard")
+		return nil, problem.Usagef("--%s cannot be used with --merge: the runs are already complete", name).
+			WithHint("omit the flag; the shard files record the settings of the sweep")
 	}
 	parts, err := readParts(paths)
 	if err != nil {
@@ -60,15 +60,17 @@ func readParts(paths []string) ([]*Part, error) {
 		if p.Version != first.Version {
 			return nil, problem.Usagef("%s is from gossip %s, and %s is from gossip %s",
 				first.path, first.Version, path, p.Version).
-				WithHint("make all parts with one version: runs may differ between versions")
+				WithHint("run all shards with the same version: results may differ between versions")
 		}
 		if difference := first.difference(p); difference != "" {
-			return nil, problem.Usagef("%s and %s do not belong together: %s", first.path, path, difference).
-				WithHint("make all parts from the same command line and files, with another I in --shard I/N")
+			return nil, problem.Usagef("%s and %s are from different sweeps: %s",
+				first.path, path, difference).
+				WithHint("use the same command line and input files for all shards; " +
+					"change only I in --shard I/N")
 		}
 		if other := parts[p.Number-1]; other != nil {
-			return nil, problem.Usagef("shard %d is there twice: %s and %s", p.Number, other.path, path).
-				WithHint("leave one of them out")
+			return nil, problem.Usagef("shard %d is given twice: %s and %s", p.Number, other.path, path).
+				WithHint("omit one of the two files")
 		}
 		parts[p.Number-1] = p
 	}
@@ -79,8 +81,8 @@ func readParts(paths []string) ([]*Part, error) {
 		}
 	}
 	if len(missing) > 0 {
-		return nil, problem.Usagef("of %d shards, these are missing: %s", len(parts), human.Ranges(missing)).
-			WithHint(fmt.Sprintf("name their files too, or make them: --shard %d/%d", missing[0], len(parts)))
+		return nil, problem.Usagef("missing shards: %s (of %d)", human.Ranges(missing), len(parts)).
+			WithHint(fmt.Sprintf("pass their files too, or run them: --shard %d/%d", missing[0], len(parts)))
 	}
 	return parts, nil
 }
@@ -88,19 +90,19 @@ func readParts(paths []string) ([]*Part, error) {
 func readPart(path string) (*Part, error) {
 	file, err := os.Open(path)
 	if err != nil {
-		return nil, problem.Usagef("--merge: %v", err).WithHint("name the files that --shard wrote")
+		return nil, problem.Usagef("--merge: %v", err).WithHint("pass the files that --shard wrote")
 	}
 	defer file.Close()
 	p, decoder := &Part{path: path}, json.NewDecoder(file)
 	switch err := decoder.Decode(p); {
 	case err == io.EOF, err == io.ErrUnexpectedEOF:
-		return nil, problem.Usagef("%s is empty or cut off: its shard did not finish", path).
+		return nil, problem.Usagef("%s is empty or truncated: its shard did not finish", path).
 			WithHint(remakeHint)
 	case err != nil, !p.valid(), decoder.More():
-		return nil, problem.Usagef("%s is not the output of one --shard", path).
-			WithHint("name the files that --shard wrote, and no others")
+		return nil, problem.Usagef("%s is not the output of a single --shard command", path).
+			WithHint("pass only the files that --shard wrote")
 	case p.Checksum != p.checksum():
-		return nil, problem.Usagef("%s is damaged or was edited: its checksum is wrong", path).
+		return nil, problem.Usagef("%s is damaged or was edited: checksum mismatch", path).
 			WithHint(remakeHint)
 	}
 	return p, nil
@@ -110,12 +112,12 @@ func readPart(path string) (*Part, error) {
 func (p *Part) difference(other *Part) string {
 	switch {
 	case p.Count != other.Count:
-		return fmt.Sprintf("they are of %d and of %d shards", p.Count, other.Count)
+		return fmt.Sprintf("one has %d shards, the other %d", p.Count, other.Count)
 	case !slices.Equal(p.Settings, other.Settings):
-		return fmt.Sprintf("their settings or the order of them differ\n%s\n%s",
+		return fmt.Sprintf("their settings differ in value or order\n%s\n%s",
 			strings.Join(p.Settings, " "), strings.Join(other.Settings, " "))
 	case p.Inputs != other.Inputs:
-		return "the file of the topology or of --values had other contents"
+		return "the topology file or the --values file had different contents"
 	}
 	return ""
 }
@@ -137,7 +139,8 @@ func (s *Scenario) designOf(p *Part) (*Design, error) {
 // fill puts the runs of a part at their places among all runs.
 func (p *Part) fill(made []*Run, d *Design) error {
 	if !slices.EqualFunc(p.Runs, p.indexes(d), func(r partRun, i int) bool { return r.Index == i }) {
-		return problem.Usagef("%s does not have the runs of shard %d", p.path, p.Number).WithHint(remakeHint)
+		return problem.Usagef("%s does not contain the runs of shard %d", p.path, p.Number).
+			WithHint(remakeHint)
 	}
 	for _, r := range p.Runs {
 		run := &Run{Number: r.Index % d.Runs, Hash: r.Hash,
@@ -145,7 +148,7 @@ func (p *Part) fill(made []*Run, d *Design) error {
 		run.Seed = RunSeed(d.scenario.Seed.Value, run.Number)
 		for name, value := range r.Metrics {
 			if !slices.ContainsFunc(sim.Metrics(), func(m sim.Metric) bool { return m.Name == name }) {
-				return problem.Usagef("%s: there is no metric %q", p.path, name).WithHint(remakeHint)
+				return problem.Usagef("%s: unknown metric %q", p.path, name).WithHint(remakeHint)
 			}
 			run.Set(name, value)
 		}

@@ -74,8 +74,8 @@ func (s *Scenario) setTopology(setup *Setup, p Point) error {
 	}
 	n := s.graph.Nodes
 	if s.given("num-nodes") && n != spec.N {
-		return problem.Usagef("the file has %s, not %d", human.Amount(n, "node"), spec.N).
-			WithHint("leave -n out")
+		return problem.Usagef("the topology file has %s, but -n is %d", human.Amount(n, "node"), spec.N).
+			WithHint("omit -n")
 	}
 	setup.Topology.N = n
 	return nil
@@ -105,12 +105,12 @@ func (s *Scenario) setProtocol(setup *Setup, p Point) error {
 		return problem.AsUsage(err)
 	}
 	if pairing := protocol.Pairing(); pairing != "" && !s.synchronous {
-		return problem.Usagef("protocol %s with %s pairs needs somebody who sees all nodes "+
-			"and draws the pairs", info.Name, pairing).WithHint("add --synchronous")
+		return problem.Usagef("protocol %s with pairing=%s needs synchronous rounds, "+
+			"because the pairs are chosen centrally", info.Name, pairing).WithHint("add --synchronous")
 	}
 	if protocol.Linger() > 0 && s.synchronous {
-		return problem.Usagef("linger has no meaning with --synchronous").
-			WithHint("the packets of a round leave together anyway; leave one of the two out")
+		return problem.Usagef("linger cannot be used with --synchronous").
+			WithHint("the packets of a round are already sent together; omit linger or --synchronous")
 	}
 	setup.Protocol = protocol
 	return s.checkProtocol(protocol)
@@ -131,8 +131,8 @@ func zeroPaceParams(info gossip.ProtocolInfo, params map[string]string) error {
 		case !given:
 			params[name] = "0"
 		case strings.HasSuffix(name, "jitter") && value != "0":
-			return problem.Usagef("%s=%s has no meaning with --synchronous: all nodes act in each round",
-				name, value).WithHint("leave " + name + " out; it is 0 then")
+			return problem.Usagef("%s=%s cannot be used with --synchronous: all nodes act in every round",
+				name, value).WithHint("omit " + name + "; it defaults to 0 with --synchronous")
 		}
 	}
 	return nil
@@ -157,13 +157,13 @@ func (s *Scenario) setQuantities(setup *Setup, p Point) error {
 	case s.given("latency-between") && setup.Topology.Kind != topology.Zones:
 		return fault.NoZonesError(setup.Topology.Kind, "--latency-between")
 	case setup.Rounds.Hunt > 0 && setup.Rounds.ConnectionLimit == 0:
-		return problem.Usagef("nobody hunts where no connection is rejected").
-			WithHint("add --connection-limit 1, or leave --hunt out")
+		return problem.Usagef("--hunt needs a connection limit: without one, no contact is rejected").
+			WithHint("add --connection-limit 1, or omit --hunt")
 	case aggregates && listed > 0 && listed != nodes:
-		hint := "a number in each line, the first for node 1"
+		hint := "give one number per line and node, starting with node 1"
 		nodesFromFile := setup.Topology.Kind == topology.File
 		if !s.given("num-nodes") && !nodesFromFile {
-			hint = fmt.Sprintf("add -n %d, or give %s", listed, hint)
+			hint = fmt.Sprintf("add -n %d, or %s", listed, hint)
 		}
 		return problem.Usagef("%s has %s for %s",
 			s.Values, human.Amount(listed, "value"), human.Amount(nodes, "node")).WithHint(hint)
@@ -174,8 +174,8 @@ func (s *Scenario) setQuantities(setup *Setup, p Point) error {
 			load.Warmup, human.Count(load.Count, "message")).
 			WithHint(fmt.Sprintf("add --messages %d", load.Warmup+1))
 	case load.Node > nodes:
-		return problem.Usagef("--from %d: the nodes are 1 to %d", load.Node, nodes).
-			WithHint("name one of them, or all, or random")
+		return problem.Usagef("--from %d: node ids range from 1 to %d", load.Node, nodes).
+			WithHint("use a node id in that range, all, or random")
 	}
 	return s.setRate(setup, p["rate"])
 }
@@ -219,8 +219,8 @@ func (s *Scenario) setFaults(setup *Setup, _ Point) error {
 			return problem.AsUsage(err)
 		}
 		if kind, err := fault.LookupKind(f.Kind); err == nil && kind.Timed && s.synchronous {
-			return problem.Usagef("the fault %q has no meaning with --synchronous", f).
-				WithHint("in rounds nothing takes any time; leave one of the two out")
+			return problem.Usagef("the fault %q cannot be used with --synchronous", f).
+				WithHint("synchronous rounds do not model delays; omit the fault or --synchronous")
 		}
 		setup.Faults = append(setup.Faults, f)
 	}
@@ -300,8 +300,8 @@ func (s *Scenario) setUntil(setup *Setup, _ Point) error {
 	if !s.synchronous {
 		d, err := time.ParseDuration(s.until)
 		if err != nil || d <= 0 || d > year {
-			return problem.Usagef("--until %s: it must be a time above 0 and up to a year, like 30s",
-				s.until).WithHint("rounds are counted with --synchronous alone")
+			return problem.Usagef("--until %s: it must be a positive duration of at most a year, like 30s",
+				s.until).WithHint("to give a number of rounds, add --synchronous")
 		}
 		setup.Until = d
 		return nil
@@ -313,8 +313,8 @@ func (s *Scenario) setUntil(setup *Setup, _ Point) error {
 	}
 	round := sim.RoundLength(setup.Protocol)
 	if time.Duration(rounds) > math.MaxInt64/4/round {
-		return problem.Usagef("--until %s: %.0f rounds of %v cannot be counted", s.until, rounds, round).
-			WithHint("use a shorter interval")
+		return problem.Usagef("--until %s: %.0f rounds of %v overflow the simulated clock",
+			s.until, rounds, round).WithHint("use fewer rounds or a shorter protocol interval")
 	}
 	setup.Until = time.Duration(rounds) * round
 	return nil

@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -54,7 +55,7 @@ func (q *quantity) String() string {
 	return strings.Join(words, ",")
 }
 
-func (q *quantity) Type() string { return "list" }
+func (q *quantity) Type() string { return "number" }
 
 // axis returns the values under the name that the quantity has in results.
 func (q *quantity) axis() Axis {
@@ -81,58 +82,71 @@ func quantities() []*quantity {
 		{flag: "num-nodes", shorthand: "n", preset: "1000", domain: ids,
 			usage: "number of nodes", words: "number of nodes"},
 		{flag: "membership", domain: Domain{noun: "a membership", canonical: canonicalMembership},
-			usage: "see gossip describe-membership"},
+			usage: "`name` of the membership protocol; see gossip describe-membership (default static)"},
 		{flag: "settle", domain: Between(DurationValue, "0s", "24h"),
-			usage: "it runs so long first (default 10 periods)",
+			usage: "warm-up `time` for the membership before the run starts, like 30s " +
+				"(default 10 membership periods)",
 			apply: func(s *Setup, v Value) { s.Settle = new(time.Duration(v.Number * 1e9)) }},
 		{flag: "latency", preset: "5ms..20ms", model: asynchronous, domain: latency,
-			usage: "how long packets take",
+			usage: "one-way packet `delay`: constant (10ms), uniform (5ms..20ms), exponential (exp:10ms) " +
+				"or normal (normal:10ms,2ms)",
 			apply: func(s *Setup, v Value) { s.Network.Latency, _ = fault.ParseLatency(v.Text) }},
 		{flag: "latency-between", model: asynchronous, domain: latency,
-			usage: "the same between zones; 0: as --latency", words: "latency between zones",
+			usage: "one-way packet `delay` between zones of the zones topology, like 40ms; " +
+				"0s or unset uses --latency",
+			words: "latency between zones",
 			apply: func(s *Setup, v Value) { s.Network.Between, _ = fault.ParseLatency(v.Text) }},
 		{flag: "latency-per", model: asynchronous, domain: Words("message or link", "message", "link"),
-			usage: "drawn for each message (default) or link",
+			usage: "`scope` of a random latency: message draws one for every packet, link draws one " +
+				"for each direction of a link (default message)",
 			apply: func(s *Setup, v Value) { s.Network.PerLink = v.Text == "link" }},
 		{flag: "loss", domain: chance,
-			usage: "chance that a packet vanishes, like 2%", words: "packet loss",
+			usage: "`probability` that a packet is lost, like 2% or 0.02", words: "packet loss",
 			apply: func(s *Setup, v Value) { s.Network.Loss = v.Number }},
 		{flag: "duplicate", domain: chance,
-			usage: "chance that a packet arrives twice", words: "packet duplication",
+			usage: "`probability` that a packet arrives twice, like 1% or 0.01", words: "packet duplication",
 			apply: func(s *Setup, v Value) { s.Network.Duplicate = v.Number }},
 		{flag: "bandwidth", model: asynchronous, domain: Between(Size, "1", "1000GB"),
-			usage: "bytes a second of a link, like 1MiB", words: "bandwidth per second",
+			usage: "`bytes` per second in each direction of a link, like 1MiB (default unlimited)",
+			words: "bandwidth per second",
 			apply: func(s *Setup, v Value) { s.Network.Bandwidth = int64(v.Number) }},
 		{flag: "connection-limit", model: synchronous, class: contacting, domain: whole(0, 1_000_000),
-			usage: "contacts that a node accepts in a round",
+			usage: "maximum `number` of contacts that a node accepts per round; needs --synchronous " +
+				"(default 0, unlimited)",
 			apply: func(s *Setup, v Value) { s.Rounds.ConnectionLimit = v.Int() }},
 		{flag: "hunt", model: synchronous, class: contacting, domain: whole(0, 1_000_000),
-			usage: "other peers that a rejected node tries",
+			usage: "`number` of other peers that a node tries in the same round after a peer at its " +
+				"--connection-limit rejects it (default 0)",
 			apply: func(s *Setup, v Value) { s.Rounds.Hunt = v.Int() }},
 		{flag: "messages", class: spreading, domain: whole(1, MaxMessages),
-			usage: "number of messages (default 1)",
+			usage: "`number` of messages to publish per run (default 1)",
 			apply: func(s *Setup, v Value) { s.Load.Count = v.Int() }},
 		{flag: "warmup", class: spreading, domain: whole(0, MaxMessages-1),
-			usage: "first messages that the metrics leave out",
+			usage: "`number` of initial messages to exclude from the metrics, for example while plumtree " +
+				"builds its tree",
 			apply: func(s *Setup, v Value) { s.Load.Warmup = v.Int() }},
 		{flag: "from", class: spreading,
-			domain: Domain{noun: "all, random, or the number of a node",
+			domain: Domain{noun: "all, random, or a node id",
 				canonical: canonicalOrigin, numbers: &ids},
-			usage: "origin: a node, all or random (default 1)",
+			usage: "`origin` of the messages: a node id, all (every node in turn) or random (default 1)",
 			apply: func(s *Setup, v Value) {
 				s.Load.From = v.Text
 				s.Load.Node, _ = human.ParseNode(v.Text)
 			}},
 		{flag: "rate", class: spreading, domain: Between(Decimal, "0.001", "1000000000"),
-			usage: "messages a second, or a round"},
+			usage: "`number` of messages published per second, or per round with --synchronous " +
+				"(default all at once)"},
 		{flag: "size", class: spreading, domain: Between(Size, "1", strconv.Itoa(gossip.DefaultTextLimit)),
-			usage: "size of each text, like 1KiB", words: "text size",
+			usage: "`size` of the text of each message, like 1KiB (default a few bytes)",
+			words: "message size",
 			apply: func(s *Setup, v Value) { s.Load.Size = v.Int() }},
 		{flag: "relays", shorthand: "r", class: spreading, domain: whole(1, gossip.MaxRelays),
-			usage: "relay limit, for flood (default 1)",
+			usage: "relay `limit` of protocol flood: how many times a node may forward a message to each " +
+				"peer (default 1)",
 			apply: func(s *Setup, v Value) { s.Load.Relays = v.Int() }},
 		{flag: "error", class: aggregating, domain: chance,
-			usage: "largest error of a mean (default 1e-6)",
+			usage: "relative `tolerance` for aggregation: a run has converged when every estimate is this " +
+				"close to the true mean (default 1e-6)",
 			apply: func(s *Setup, v Value) { s.Error = v.Number }},
 	}
 }
@@ -185,7 +199,7 @@ func topologyQuantities() []*quantity {
 			}
 			flags = append(flags, &quantity{
 				flag: p.Flag, topologyParam: p.Name, domain: topologyParamDomain(p),
-				usage: kind.Name + ": " + p.Doc,
+				usage: fmt.Sprintf("%s: %s (default %s)", kind.Name, p.Doc, p.Default),
 			})
 		}
 	}
@@ -199,7 +213,7 @@ func canonicalOrigin(text string) (string, error) {
 	}
 	node, err := human.ParseNode(text)
 	if err != nil {
-		return "", errors.New("it must be all, random, or the number of a node")
+		return "", errors.New("it must be all, random, or a node id")
 	}
 	return strconv.Itoa(node), nil
 }

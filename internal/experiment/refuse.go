@@ -47,16 +47,16 @@ func (s *Scenario) checkModel() error {
 	for _, q := range s.quantities {
 		switch {
 		case s.given(q.flag) && q.model == asynchronous && s.synchronous:
-			return problem.Usagef("--%s has no meaning with --synchronous", q.flag).
-				WithHint("in rounds nothing takes any time; leave one of the two out")
+			return problem.Usagef("--%s cannot be used with --synchronous", q.flag).
+				WithHint("synchronous rounds do not model delays; omit one of the two flags")
 		case s.given(q.flag) && q.model == synchronous && !s.synchronous:
-			return problem.Usagef("--%s belongs to the synchronous model", q.flag).
+			return problem.Usagef("--%s applies only to synchronous rounds", q.flag).
 				WithHint("add --synchronous")
 		}
 	}
 	if s.datagrams && s.synchronous {
-		return problem.Usagef("--datagrams has no meaning with --synchronous").
-			WithHint("in rounds nothing overtakes anything; leave one of the two out")
+		return problem.Usagef("--datagrams cannot be used with --synchronous").
+			WithHint("synchronous rounds do not model packet reordering; omit one of the two flags")
 	}
 	return nil
 }
@@ -87,27 +87,27 @@ func (s *Scenario) checkProtocol(protocol *gossip.Protocol) error {
 func meaninglessError(what string, protocol *gossip.Protocol) *problem.Error {
 	info := protocol.Info()
 	if info.Aggregates {
-		return problem.Usagef("protocol %s computes a mean and spreads no messages, so %s has no meaning",
-			info.Name, what).WithHint("leave it out; --values chooses what the mean is of")
+		return problem.Usagef("protocol %s computes a mean and spreads no messages, so %s does not apply",
+			info.Name, what).WithHint("omit it; --values sets the values to average")
 	}
-	return problem.Usagef("protocol %s spreads messages and computes nothing, so %s has no meaning",
-		info.Name, what).WithHint("leave it out, or choose --protocol pushsum or averaging")
+	return problem.Usagef("protocol %s spreads messages and computes no mean, so %s does not apply",
+		info.Name, what).WithHint("omit it, or choose --protocol pushsum or averaging")
 }
 
 func noMembershipError(what string) error {
-	return problem.Usagef("the peers are static, so %s has no meaning", what).
-		WithHint("leave it out, or add a --membership: gossip describe-membership lists them")
+	return problem.Usagef("%s needs a membership protocol, but the peers are static", what).
+		WithHint("omit it, or add --membership NAME; gossip describe-membership lists the names")
 }
 
 func noContactsError(flag string, protocol *gossip.Protocol) error {
 	name := protocol.Info().Name
 	if pairing := protocol.Pairing(); pairing != "" {
-		return problem.Usagef("the %s pairs of protocol %s are drawn for the nodes, so %s has no meaning",
-			pairing, name, flag).
-			WithHint("leave it out, or let the nodes choose their peers: gossip describe-protocol " + name)
+		return problem.Usagef("protocol %s with pairing=%s chooses the pairs centrally, so %s does not apply",
+			name, pairing, flag).
+			WithHint("omit it, or let the nodes choose their peers: gossip describe-protocol " + name)
 	}
-	return problem.Usagef("the nodes of protocol %s contact nobody of their own accord, so %s has no meaning",
-		name, flag).WithHint("leave it out, or choose --protocol " + human.Or(contactingProtocols()))
+	return problem.Usagef("protocol %s does not contact peers periodically, so %s does not apply",
+		name, flag).WithHint("omit it, or choose --protocol " + human.Or(contactingProtocols()))
 }
 
 // canHave reports whether runs of the point can have a value of a metric.
@@ -159,18 +159,18 @@ func (d *Design) checkMetric(flag string, m sim.Metric) error {
 			protocols = append(protocols, name)
 		}
 	}
-	note := fmt.Sprintf("the metric %s has no meaning for %s", m.Name, human.And(protocols))
+	note := fmt.Sprintf("the metric %s does not apply to %s", m.Name, human.And(protocols))
 	switch {
 	case len(lacking) == 0:
 		return nil
 	case len(lacking) == len(d.Points):
 		return lacking[0].metricError(flag+" "+m.Name, m)
 	case lacking[0].lacksZonesFor(m):
-		note = "only the topology zones has the metric " + m.Name
+		note = "the metric " + m.Name + " applies only to the zones topology"
 	case m.NeedsMembership():
-		note = "the metrics of memberships have no meaning for static"
+		note = "membership metrics do not apply to --membership static"
 	case lacking[0].tooManyNodesFor(m):
-		note = "the bytes of aggregation are not counted among so many nodes: some points have no " + m.Name
+		note = "aggregation bytes are not counted in very large networks, so some points have no " + m.Name
 	}
 	d.addNote(note)
 	return nil
@@ -187,18 +187,18 @@ func (p *designPoint) metricError(what string, m sim.Metric) error {
 	err := meaninglessError(what, p.Setup.Protocol)
 	switch {
 	case m.NeedsWrites():
-		return problem.Usagef("nobody writes, so %s has no meaning", what).
+		return problem.Usagef("%s needs writes to the shared state, but the run has none", what).
 			WithHint("add --write 'set color green'")
 	case p.lacksZonesFor(m):
 		return fault.NoZonesError(p.Setup.Topology.Kind, what)
 	case m.NeedsMembership():
 		return noMembershipError(what)
 	case p.tooManyNodesFor(m):
-		return problem.Usagef("the bytes of aggregation are not counted among %s, so %s has no meaning",
+		return problem.Usagef("aggregation bytes are not counted in a network of %s, so %s is not available",
 			human.Count(p.Setup.Topology.N, "node"), what).
-			WithHint("leave it out, or simulate fewer nodes")
+			WithHint("omit it, or simulate fewer nodes")
 	case p.aggregates():
-		return err.WithHint("leave it out, or choose among " + human.And(AggregateMetrics()))
+		return err.WithHint("omit it, or choose from " + human.And(AggregateMetrics()))
 	}
 	return err
 }
@@ -213,8 +213,8 @@ func (d *Design) RelayLimitNote() string {
 	if used || !given {
 		return ""
 	}
-	return "note: --relays changes nothing: the limit is obeyed by protocol " +
-		human.And(relayLimitProtocols()) + " alone"
+	return "note: --relays has no effect: the relay limit applies only to protocol " +
+		human.And(relayLimitProtocols())
 }
 
 // parseMetrics reads names of metrics, separated by commas.
@@ -226,7 +226,7 @@ func parseMetrics(text string) ([]sim.Metric, error) {
 			return nil, err
 		}
 		if slices.Contains(chosen, m) {
-			return nil, fmt.Errorf("%s is there twice", name)
+			return nil, fmt.Errorf("%s is listed twice", name)
 		}
 		chosen = append(chosen, m)
 	}
@@ -247,9 +247,9 @@ func lookupMetric(name string) (sim.Metric, error) {
 		return sim.Metrics()[i], nil
 	}
 	if near := human.Nearest(name, names); name != "" && len(near) > 0 {
-		return sim.Metric{}, fmt.Errorf("there is no metric %q; did you mean %s?", name, human.Or(near))
+		return sim.Metric{}, fmt.Errorf("unknown metric %q; did you mean %s?", name, human.Or(near))
 	}
-	return sim.Metric{}, fmt.Errorf("there is no metric %q; there are %s", name, strings.Join(names, ", "))
+	return sim.Metric{}, fmt.Errorf("unknown metric %q; the metrics are %s", name, strings.Join(names, ", "))
 }
 
 // metricNamed returns a metric that is known to exist.

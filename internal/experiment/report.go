@@ -58,7 +58,7 @@ func (r *Report) Notes() (notes []string) {
 		notes = append(notes, "trace hash "+hash)
 	}
 	if r.Interrupted {
-		notes = append(notes, r.interruptedText()+" were finished")
+		notes = append(notes, r.interruptedText()+" finished")
 	}
 	return notes
 }
@@ -113,7 +113,7 @@ func (r *Report) WriteText(p human.Page) error {
 		r.metricTable().Write(p)
 		if hops := r.Points[0].Hops; len(hops) > 0 {
 			p.Printf("\n")
-			p.Paragraph("deliveries by hop, mean: " + hopsText(hops))
+			p.Paragraph("mean deliveries by hop: " + hopsText(hops))
 		}
 	}
 	if r.design.scenario.everyRun {
@@ -151,7 +151,7 @@ func (r *Report) head() *human.Table {
 	}
 	runs := human.Amount(r.design.Runs, "run")
 	if len(r.design.Points) > 1 {
-		runs += " of each point"
+		runs += " per point"
 	}
 	if r.design.scenario.Runs == 0 {
 		runs += " (--runs for more)"
@@ -164,7 +164,7 @@ func (r *Report) head() *human.Table {
 // metricTable has a row for each metric of the one point.
 func (r *Report) metricTable() *human.Table {
 	var t human.Table
-	t.Row("METRIC", "MEAN", "± 95 %", "SD", "MIN", "MAX", "UNIT")
+	t.Row("METRIC", "MEAN", "±95% CI", "SD", "MIN", "MAX", "UNIT")
 	for _, m := range r.metrics() {
 		st := r.Points[0].Metrics[m.Name]
 		if st == nil {

@@ -55,27 +55,37 @@ func NewScenario(flags *pflag.FlagSet) *Scenario {
 		return text, nil
 	}
 	flags.Var(human.NewFlag(&s.protocol, gossip.Protocols()[0].Name, "names", addProtocol, strings.Clone),
-		"protocol", "see gossip help protocols")
-	flags.Var(&s.params, "param", "a parameter, as `NAME=LIST`; repeat for each")
+		"protocol", "`name` of the gossip protocol; see gossip help protocols")
+	flags.Var(&s.params, "param",
+		"set a protocol or membership parameter as `NAME=VALUE`, like k=3 or k=1..5; can be repeated")
 	flags.Var(human.IntFlag(&s.Runs, 0, 1, MaxRuns), "runs",
-		"runs of each point (default 20 or fewer)")
-	flags.Var(&s.Seed, "seed", "repeats the same runs (default drawn)")
+		"`number` of runs per point (default 20, or as few as 3 for large simulations)")
+	flags.Var(&s.Seed, "seed", "random seed; the same seed repeats the same runs (default random)")
 	flags.Lookup("runs").DefValue = "" // its help already says it
-	flags.BoolVar(&s.synchronous, "synchronous", false, "time in rounds, as in the papers")
+	flags.BoolVar(&s.synchronous, "synchronous", false,
+		"simulate synchronous rounds, as most papers do, instead of continuous time with latencies")
 	addFlags(flags, s.quantities[1:])
-	flags.BoolVar(&s.datagrams, "datagrams", false, "packets may overtake each other on a link")
+	flags.BoolVar(&s.datagrams, "datagrams", false,
+		"allow packets on a link to arrive out of order, as with UDP")
 	flags.Var(human.TextFlag(&s.Values, "ids", "ids, uniform, or the name of a file"), "values",
-		"a `file`, or uniform:0..100")
-	flags.StringArrayVar(&s.faults, "fault", nil, "a `fault`, see gossip help faults")
-	flags.StringArrayVar(&s.writes, "write", nil, "a `write`: 'set color green on 3 at 20ms'")
+		"`source` of the values that aggregation protocols average: ids (the node ids), uniform (0 to 1), "+
+			"uniform:LOW..HIGH, or a file with one number per line")
+	flags.StringArrayVar(&s.faults, "fault", nil,
+		"inject a `fault`, like 'crash 30% at 2s'; can be repeated; see gossip help faults")
+	flags.StringArrayVar(&s.writes, "write", nil,
+		"apply a `write` to the shared state, like 'set color green on 3 at 20ms' (node 3, after 20ms); "+
+			"can be repeated")
 	flags.Var(human.TextFlag(&s.until, "", "a time like 30s, or a number of rounds"), "until",
-		"`time` or round at which runs end at last")
+		"maximum simulated `time` of a run, like 30s, or a number of rounds with --synchronous (default 1h, "+
+			"or 100000 rounds); if set, a run with a membership continues until then")
 	addFlags(flags, s.topologyParams)
 	flags.Var(human.NewFlag(&s.metrics, nil, "names", parseMetrics, func(m []sim.Metric) string {
 		return strings.Join(metricNames(m), ",")
-	}), "metrics", "to show, see gossip help simulate-metrics")
-	flags.BoolVar(&s.everyRun, "every-run", false, "show each run, too")
-	flags.BoolVar(&s.traceHash, "trace-hash", false, "show a hash of all that happens")
+	}), "metrics",
+		"comma-separated `names` of the metrics to print in the results; see gossip help simulate-metrics")
+	flags.BoolVar(&s.everyRun, "every-run", false, "also print the results of each individual run")
+	flags.BoolVar(&s.traceHash, "trace-hash", false,
+		"print a hash of all simulated events, to check that two simulations are identical")
 	return s
 }
 

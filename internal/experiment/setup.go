@@ -188,7 +188,7 @@ func (g *Graphs) Generate(spec topology.Spec) (*topology.Graph, error) {
 // ReadValues reads what aggregation computes the mean of: ids, uniform, uniform:LOW..HIGH, or the name of a
 // file.
 func ReadValues(name string) (Values, error) {
-	const hint = "--values takes ids, uniform, uniform:0..100, or a file with a number in each line"
+	const hint = "--values takes ids, uniform, uniform:0..100, or a file with one number per line"
 	switch name {
 	case "ids":
 		return Values{}, nil
@@ -198,7 +198,7 @@ func ReadValues(name string) (Values, error) {
 	if span, isUniform := strings.CutPrefix(name, "uniform:"); isUniform {
 		ends, err := readNumbers(strings.NewReader(strings.Replace(span, "..", "\n", 1)))
 		if err != nil || len(ends) != 2 || ends[0] > ends[1] {
-			return Values{}, problem.Usagef("--values: %q is no range from a low to a high number", span).
+			return Values{}, problem.Usagef("--values: %q is not a numeric range LOW..HIGH", span).
 				WithHint(hint)
 		}
 		return Values{Uniform: true, Low: ends[0], High: ends[1]}, nil
@@ -228,17 +228,18 @@ func readNumbers(in io.Reader) ([]float64, error) {
 		}
 		x, err := strconv.ParseFloat(text, 64)
 		if err != nil || !(math.Abs(x) <= largest) {
-			return nil, fmt.Errorf("line %d: %.40q is not a number up to %g", line, text, largest)
+			return nil, fmt.Errorf("line %d: %.40q is not a number from %g to %g",
+				line, text, -largest, largest)
 		}
 		if numbers = append(numbers, x); len(numbers) > topology.MaxNodes {
-			return nil, fmt.Errorf("there are more than %d numbers", topology.MaxNodes)
+			return nil, fmt.Errorf("the file has more than %d numbers", topology.MaxNodes)
 		}
 	}
 	switch err := lines.Err(); {
 	case errors.Is(err, bufio.ErrTooLong):
-		return nil, fmt.Errorf("line %d is longer than any number", line)
+		return nil, fmt.Errorf("line %d is too long to be a number", line)
 	case err == nil && len(numbers) == 0:
-		return nil, errors.New("there is no number in it")
+		return nil, errors.New("the file contains no numbers")
 	default:
 		return numbers, err
 	}

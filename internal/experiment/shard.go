@@ -32,7 +32,7 @@ func ParseShard(text string) (Shard, error) {
 	if s := (Shard{number, count}); s.valid() {
 		return s, nil
 	}
-	return Shard{}, fmt.Errorf("it must be I/N like 3/40, with I from 1 to N, and N up to %d", MaxRuns)
+	return Shard{}, fmt.Errorf("it must be I/N, like 3/40, with I from 1 to N and N at most %d", MaxRuns)
 }
 
 func (s Shard) valid() bool { return 1 <= s.Number && s.Number <= s.Count && s.Count <= MaxRuns }

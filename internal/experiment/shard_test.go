@@ -26,10 +26,10 @@ func TestMergeRefusesWrongRuns(t *testing.T) {
 		change func(*Part)
 		want   string
 	}{
-		"index too large": {func(p *Part) { p.Runs[1].Index = 99 }, "does not have the runs of shard 1"},
-		"run twice":       {func(p *Part) { p.Runs[1].Index = 0 }, "does not have the runs of shard 1"},
-		"run missing":     {func(p *Part) { p.Runs = p.Runs[:1] }, "does not have the runs of shard 1"},
-		"unknown metric":  {func(p *Part) { p.Runs[0].Metrics["joy"] = 1 }, `there is no metric "joy"`},
+		"index too large": {func(p *Part) { p.Runs[1].Index = 99 }, "does not contain the runs of shard 1"},
+		"run twice":       {func(p *Part) { p.Runs[1].Index = 0 }, "does not contain the runs of shard 1"},
+		"run missing":     {func(p *Part) { p.Runs = p.Runs[:1] }, "does not contain the runs of shard 1"},
+		"unknown metric":  {func(p *Part) { p.Runs[0].Metrics["joy"] = 1 }, `unknown metric "joy"`},
 		"unknown flag":    {func(p *Part) { p.Settings[0] = "joy=1" }, "joy"},
 	} {
 		t.Run(name, func(t *testing.T) {

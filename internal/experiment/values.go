@@ -106,8 +106,8 @@ type Domain struct {
 
 // DomainOf returns the domain of all values of a kind.
 func DomainOf(k Kind) Domain {
-	noun := [...]string{"a word", "true or false", "a whole number", "a number", "a share like 0.02 or 2%,",
-		"a size like 1MiB or 100000", "a duration like 10ms"}[k]
+	noun := [...]string{"a word", "true or false", "a whole number", "a number",
+		"a fraction (like 0.02 or 2%)", "a size like 1MiB or 100000", "a duration like 10ms"}[k]
 	d := Domain{kind: k, noun: noun, low: math.Inf(-1), high: math.Inf(1)}
 	if k == BoolValue {
 		d.words = []string{"true", "false"}
@@ -169,7 +169,7 @@ func (d Domain) Parse(text string) ([]Value, error) {
 			return nil, err
 		}
 		if len(values)+len(more) > MaxPoints {
-			return nil, fmt.Errorf("these are more than %d values", MaxPoints)
+			return nil, fmt.Errorf("the list has more than %d values", MaxPoints)
 		}
 		values = append(values, more...)
 	}
@@ -196,9 +196,9 @@ func (d Domain) checkDistinct(values []Value) error {
 		case !twice:
 			seen[key] = v.Text
 		case first == v.Text:
-			return fmt.Errorf("%s is there twice", v.Text)
+			return fmt.Errorf("%s is listed twice", v.Text)
 		default:
-			return fmt.Errorf("%s is there twice: %s is the same", first, v.Text)
+			return fmt.Errorf("%s is listed twice: %s is the same value", first, v.Text)
 		}
 	}
 	return nil
@@ -267,10 +267,10 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	if stepped {
 		var ok bool
 		if step, ok = d.kind.parse(by); !ok {
-			return nil, fmt.Errorf("the step %q of %s must be of the kind that the values are", by, text)
+			return nil, fmt.Errorf("the step %q of %s must have the same type as the values", by, text)
 		}
 		if step <= 0 {
-			return nil, fmt.Errorf("the step %q of %s must be more than 0", by, text)
+			return nil, fmt.Errorf("the step %q of %s must be positive", by, text)
 		}
 	}
 	length := to.Number - from.Number
@@ -280,7 +280,7 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	case step == 0:
 		return nil, fmt.Errorf("%s needs a step, like %s..%s:STEP", text, low, high)
 	case length < 0:
-		return nil, fmt.Errorf("%s runs downwards; write %s..%s", text, high, low)
+		return nil, fmt.Errorf("the range %s is descending; write %s..%s", text, high, low)
 	case length/step >= MaxPoints:
 		return nil, fmt.Errorf("%s has more than %d values", text, MaxPoints)
 	}

@@ -46,7 +46,7 @@ func parseWrite(words []string, clock fault.Clock) (w sim.Write, err error) {
 		case len(rest) > 1 && rest[0] == "at":
 			w.At, err = clock.Parse(rest[1])
 		default:
-			return w, errors.New("only on NODE and at TIME may follow; a key and a value are one word each")
+			return w, errors.New(`expected "on NODE" or "at TIME"; keys and values cannot contain spaces`)
 		}
 	}
 	return w, err

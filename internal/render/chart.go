@@ -70,7 +70,7 @@ func (c Chart) check() error {
 	case len(c.Series) == 0:
 		return fmt.Errorf("cannot draw a chart without a series")
 	case len(c.Series) > maxSeries:
-		return fmt.Errorf("cannot draw %d curves in one chart: more than %d nobody tells apart; "+
+		return fmt.Errorf("cannot draw %d curves in one chart: the maximum is %d; "+
 			"draw several charts", len(c.Series), maxSeries)
 	}
 	for i, s := range c.Series {
@@ -83,10 +83,10 @@ func (c Chart) check() error {
 	case len(c.X.scaled(x)) > 0 && len(c.Y.scaled(y)) > 0:
 		return nil
 	case c.X.Log || c.Y.Log:
-		return fmt.Errorf("cannot draw a chart without a point that is finite and, on a logarithmic axis, " +
-			"above 0; a linear axis shows 0 too")
+		return fmt.Errorf("cannot draw a chart without a finite point; a logarithmic axis also needs " +
+			"a value above 0, so use a linear axis to show 0")
 	}
-	return fmt.Errorf("cannot draw a chart without a point that is finite")
+	return fmt.Errorf("cannot draw a chart without a finite point")
 }
 
 // check is for the series with the given index.
@@ -97,11 +97,11 @@ func (s Series) check(index int) error {
 	}
 	switch {
 	case len(s.X) != len(s.Y):
-		return fmt.Errorf("cannot draw %s: %d values of x and %d of y", name, len(s.X), len(s.Y))
+		return fmt.Errorf("cannot draw %s: %d x values, but %d y values", name, len(s.X), len(s.Y))
 	case (s.Low == nil) != (s.High == nil):
-		return fmt.Errorf("cannot draw %s: a band needs Low and High, or neither", name)
+		return fmt.Errorf("cannot draw %s: a band needs both Low and High", name)
 	case s.Low != nil && (len(s.Low) != len(s.X) || len(s.High) != len(s.X)):
-		return fmt.Errorf("cannot draw %s: %d points, but %d low and %d high ends of their band",
+		return fmt.Errorf("cannot draw %s: %d points, but %d lower and %d upper bounds",
 			name, len(s.X), len(s.Low), len(s.High))
 	}
 	return nil

@@ -87,21 +87,21 @@ func TestChartErrors(t *testing.T) {
 		want  string
 	}{
 		{"no series", Chart{}, "cannot draw a chart without a series"},
-		{"too many series", Chart{Series: make([]Series, maxSeries+1)}, "more than 24"},
+		{"too many series", Chart{Series: make([]Series, maxSeries+1)}, "the maximum is 24"},
 		{"x and y of different lengths",
 			Chart{Series: []Series{good[0], {Name: "b", X: []float64{1, 2}, Y: []float64{1}}}},
-			`cannot draw series 2 ("b"): 2 values of x and 1 of y`},
+			`cannot draw series 2 ("b"): 2 x values, but 1 y values`},
 		{"half a band", Chart{Series: []Series{{X: []float64{1}, Y: []float64{1}, Low: []float64{1}}}},
-			"cannot draw series 1: a band needs Low and High"},
+			"cannot draw series 1: a band needs both Low and High"},
 		{"a band of another length", Chart{Series: []Series{{X: []float64{1}, Y: []float64{1},
 			Low: []float64{1, 2}, High: []float64{1}}}},
-			"cannot draw series 1: 1 points, but 2 low and 1 high ends"},
-		{"no point", Chart{Series: []Series{{}}}, "without a point that is finite"},
+			"cannot draw series 1: 1 points, but 2 lower and 1 upper bounds"},
+		{"no point", Chart{Series: []Series{{}}}, "without a finite point"},
 		{"no finite point", Chart{Series: []Series{{X: []float64{1, math.Inf(1)}, Y: []float64{nan, 1}}}},
-			"without a point that is finite"},
+			"without a finite point"},
 		{"no point for a logarithmic axis",
 			Chart{Y: Axis{Log: true}, Series: []Series{{X: []float64{1}, Y: []float64{0}}}},
-			"a linear axis shows 0 too"},
+			"use a linear axis to show 0"},
 	} {
 		for _, format := range []Format{SVG, PNG, PDF} {
 			var out bytes.Buffer
@@ -110,7 +110,7 @@ func TestChartErrors(t *testing.T) {
 		}
 	}
 	assert.ErrorContains(t, DrawChart(&bytes.Buffer{}, Chart{Series: good}, Format("gif")),
-		`no such format: "gif"`)
+		`unknown format "gif"`)
 	for _, format := range []Format{SVG, PNG, PDF} {
 		assert.ErrorIs(t, DrawChart(&brokenWriter{left: 500}, smallChart(), format), errFull, format)
 	}

@@ -39,7 +39,7 @@ func FormatFromPath(path string) (Format, error) {
 	case SVG, PNG, PDF:
 		return f, nil
 	}
-	return "", fmt.Errorf("cannot draw to %q: the file of a drawing ends in .svg, .png or .pdf", path)
+	return "", fmt.Errorf("cannot draw to %q: the file extension must be .svg, .png or .pdf", path)
 }
 
 // maxNodes bounds a drawing: with more, a node would be smaller than a pixel.
@@ -70,10 +70,10 @@ func check(g *topology.Graph, opts Options) error {
 	case n == 0:
 		return fmt.Errorf("cannot draw a network without nodes")
 	case n > maxNodes:
-		return fmt.Errorf("cannot draw %d nodes: more than %d would be smaller than a pixel each; "+
-			"export the graph (.gexf, .json) to a program for large graphs instead", n, maxNodes)
+		return fmt.Errorf("cannot draw %d nodes: with more than %d, each would be smaller than a pixel; "+
+			"export the graph as .gexf or .json and open it in a tool for large graphs", n, maxNodes)
 	case opts.Groups != nil && len(opts.Groups) != n:
-		return fmt.Errorf("cannot draw %d nodes with the partitions of %d", n, len(opts.Groups))
+		return fmt.Errorf("cannot draw %d nodes: the list of groups has length %d", n, len(opts.Groups))
 	}
 	return nil
 }

@@ -79,8 +79,8 @@ func TestDrawErrors(t *testing.T) {
 	}{
 		{"no nodes", nobody, SVG, Options{}, "without nodes"},
 		{"too many nodes", crowd, SVG, Options{}, "more than 20000"},
-		{"partitions of another graph", three, SVG, Options{Groups: []int{0, 1}}, "partitions of 2"},
-		{"no such format", three, Format("gif"), Options{}, "no such format"},
+		{"partitions of another graph", three, SVG, Options{Groups: []int{0, 1}}, "groups has length 2"},
+		{"no such format", three, Format("gif"), Options{}, "unknown format"},
 	} {
 		var out bytes.Buffer
 		err := Draw(&out, tc.graph, tc.format, tc.opts)

@@ -36,7 +36,7 @@ func (f *figure) write(w io.Writer, format Format) error {
 	case PDF:
 		return f.writePDF(w)
 	}
-	return fmt.Errorf("no such format: %q", string(format))
+	return fmt.Errorf("unknown format %q", string(format))
 }
 
 // A shape consists of paths with the same look. They are filled, or stroked, or both.

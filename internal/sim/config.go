@@ -107,18 +107,19 @@ func Ends() []End { return []End{Quiet, Covered, Converged, Settled, Stuck, Expi
 // Validate reports the first thing that is wrong with the config.
 func (c Config) Validate() error {
 	if c.Graph == nil || c.Graph.Len() == 0 || c.Protocol == nil {
-		return errors.New("a simulation needs a graph with nodes, and a protocol")
+		return errors.New("a simulation needs a non-empty graph and a protocol")
 	}
 	n := c.Graph.Len()
 	for i, m := range c.Messages {
 		switch {
 		case m.Origin < 1 || m.Origin > n:
-			return fmt.Errorf("message %d originates at node %d, and the nodes are 1 to %d", i+1, m.Origin, n)
+			return fmt.Errorf("message %d originates at node %d, but node ids range from 1 to %d",
+				i+1, m.Origin, n)
 		case m.Relays > gossip.MaxRelays:
-			return fmt.Errorf("message %d has a relay limit of %d, and %d is the greatest",
+			return fmt.Errorf("message %d has a relay limit of %d; the maximum is %d",
 				i+1, m.Relays, gossip.MaxRelays)
 		case m.At < 0 || i > 0 && m.At < c.Messages[i-1].At:
-			return fmt.Errorf("message %d comes before the one before it", i+1)
+			return fmt.Errorf("message %d is out of order: times must be ascending and not negative", i+1)
 		}
 	}
 	for i, w := range c.Writes {
@@ -127,16 +128,16 @@ func (c Config) Validate() error {
 		}
 	}
 	if c.Warmup != 0 && (c.Warmup < 0 || c.Warmup >= len(c.Messages)) {
-		return fmt.Errorf("%d of %d messages cannot be to warm up", c.Warmup, len(c.Messages))
+		return fmt.Errorf("cannot use %d of %d messages for the warm-up", c.Warmup, len(c.Messages))
 	}
 	if c.Values != nil && len(c.Values) != n {
 		return fmt.Errorf("there are %d values for %d nodes", len(c.Values), n)
 	}
 	if (c.Zones != nil || c.Network.Between != fault.Latency{}) && len(c.Zones) != n {
-		return fmt.Errorf("there are zones for %d of %d nodes", len(c.Zones), n)
+		return fmt.Errorf("zones are given for %d of %d nodes", len(c.Zones), n)
 	}
 	if c.Error < 0 || c.Until < 0 || c.Settle != nil && *c.Settle < 0 {
-		return errors.New("an error and a time cannot be negative")
+		return errors.New("the error bound, time limit and settle time cannot be negative")
 	}
 	return c.Network.validate(c.Rounds)
 }
@@ -147,7 +148,7 @@ func (n Network) validate(r Rounds) error {
 		value float64
 	}{{"loss", n.Loss}, {"duplicate", n.Duplicate}} {
 		if !(p.value >= 0 && p.value <= 1) { // also if it is NaN
-			return fmt.Errorf("%s must be a probability from 0 to 1, and %v is not", p.name, p.value)
+			return fmt.Errorf("%s must be a probability from 0 to 1, not %v", p.name, p.value)
 		}
 	}
 	if n.Bandwidth < 0 || r.ConnectionLimit < 0 || r.Hunt < 0 {
@@ -155,15 +156,15 @@ func (n Network) validate(r Rounds) error {
 	}
 	if !r.Synchronous {
 		if r.ConnectionLimit > 0 || r.Hunt > 0 {
-			return errors.New("a connection limit and hunting belong to the synchronous model")
+			return errors.New("a connection limit and hunting apply only to the synchronous model")
 		}
 		return nil
 	}
 	if cmp.Or(n.Latency, n.Between) != (fault.Latency{}) || n.PerLink || n.Bandwidth > 0 || n.Datagrams {
-		return errors.New("latency and bandwidth have no meaning in the synchronous model")
+		return errors.New("latency and bandwidth do not apply to the synchronous model")
 	}
 	if r.Hunt > 0 && r.ConnectionLimit == 0 {
-		return errors.New("nobody hunts where no connection is rejected: hunt needs a connection limit")
+		return errors.New("hunt needs a connection limit: without one, no contact is rejected")
 	}
 	return nil
 }

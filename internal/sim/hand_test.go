@@ -376,28 +376,28 @@ func TestWhatMakesNoSenseIsRefused(t *testing.T) {
 		change func(*Config)
 		says   string
 	}{
-		"no graph":    {func(c *Config) { c.Graph = nil }, "needs a graph"},
+		"no graph":    {func(c *Config) { c.Graph = nil }, "needs a non-empty graph"},
 		"no protocol": {func(c *Config) { c.Protocol = nil }, "and a protocol"},
 		"an origin that is not": {func(c *Config) { c.Messages = []Message{{Origin: 4}} },
-			"node 4, and the nodes are 1 to 3"},
+			"node 4, but node ids range from 1 to 3"},
 		"the origin zero": {func(c *Config) { c.Messages = []Message{{}} }, "node 0"},
 		"messages out of order": {func(c *Config) {
 			c.Messages = []Message{{Origin: 1, At: 2}, {Origin: 1, At: 1}}
-		}, "message 2 comes before"},
+		}, "message 2 is out of order"},
 		"a relay limit": {func(c *Config) { c.Messages = []Message{{Origin: 1, Relays: 65}} },
-			"65, and 64"},
+			"65; the maximum is 64"},
 		"a chance above one":    {func(c *Config) { c.Network.Loss = 1.5 }, "loss must be a probability"},
 		"a chance that is none": {func(c *Config) { c.Network.Duplicate = -1 }, "duplicate must be"},
 		"values":                {func(c *Config) { c.Values = []float64{1} }, "1 values for 3 nodes"},
 		"a negative time":       {func(c *Config) { c.Until = -1 }, "cannot be negative"},
 		"a limit without rounds": {func(c *Config) { c.Rounds.ConnectionLimit = 1 },
-			"belong to the synchronous model"},
+			"apply only to the synchronous model"},
 		"hunting without a limit": {func(c *Config) { c.Rounds = Rounds{Synchronous: true, Hunt: 1} },
 			"hunt needs a connection limit"},
 		"latency in rounds": {func(c *Config) {
 			c.Rounds.Synchronous = true
 			c.Network.Latency = fault.Constant(1)
-		}, "no meaning"},
+		}, "do not apply"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cfg := Config{Graph: g, Protocol: newProtocol(t, "flood"), Messages: []Message{{Origin: 1}}}

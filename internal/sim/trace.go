@@ -119,13 +119,13 @@ func NewTraceHeader(cfg Config, spec topology.Spec) TraceHeader {
 func (h TraceHeader) check() error {
 	switch {
 	case h.Format != traceFormat:
-		return fmt.Errorf("its format is %.40q, and this program reads %s", h.Format, traceFormat)
+		return fmt.Errorf("unsupported format %.40q; this program reads %s", h.Format, traceFormat)
 	case h.NumNodes < 1 || h.NumNodes > gossip.MaxNodeID:
-		return fmt.Errorf("num_nodes is %d, and a run has 1 to %d", h.NumNodes, gossip.MaxNodeID)
+		return fmt.Errorf("num_nodes is %d, but must be from 1 to %d", h.NumNodes, gossip.MaxNodeID)
 	case h.Topology == "" || h.Protocol == "":
-		return errors.New("it names no topology or no protocol")
+		return errors.New("the topology or the protocol is missing")
 	case h.Synchronous != (h.RoundNS > 0) || h.RoundNS < 0:
-		return errors.New("a synchronous run has a positive round_ns, and no other run has one")
+		return errors.New("round_ns must be positive in a synchronous run, and absent otherwise")
 	case h.Messages < 0 || h.Faults < 0:
 		return errors.New("messages and faults cannot be negative")
 	}

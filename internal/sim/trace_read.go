@@ -79,7 +79,7 @@ func NewTraceReader(in io.Reader) (*TraceReader, error) {
 	r.lines.Split(withLineEnds)
 	line, err := r.nextLine()
 	if errors.Is(err, io.EOF) {
-		return nil, &TraceError{1, errors.New("there is nothing: a trace begins with a header")}
+		return nil, &TraceError{1, errors.New("the file is empty: expected a trace header")}
 	}
 	if err != nil {
 		return nil, err
@@ -89,7 +89,7 @@ func NewTraceReader(in io.Reader) (*TraceReader, error) {
 		err = bad // a wrong format explains more than an error of JSON
 	}
 	if err != nil {
-		return nil, &TraceError{1, fmt.Errorf("this is not the header of a trace: %w", err)}
+		return nil, &TraceError{1, fmt.Errorf("invalid trace header: %w", err)}
 	}
 	r.headerHash = hashOf(line)
 	return r, nil
@@ -118,7 +118,7 @@ func (r *TraceReader) End() TraceEnd { return r.end }
 func (r *TraceReader) Next() (*TraceRecord, error) {
 	line, err := r.advance()
 	if errors.Is(err, io.EOF) && r.end.At != r.at {
-		err = &TraceError{r.line, errors.New("the end is not at the time of the last record")}
+		err = &TraceError{r.line, errors.New("the end record and the last event have different times")}
 	}
 	if err != nil {
 		return nil, err
@@ -141,7 +141,7 @@ func (r *TraceReader) advance() ([]byte, error) {
 	line, err := r.nextLine()
 	switch {
 	case errors.Is(err, io.EOF):
-		err = errors.New("the trace breaks off behind this line: it has no end")
+		err = errors.New("the trace is truncated after this line: the end record is missing")
 		return nil, &TraceError{r.line, err}
 	case err != nil:
 		return nil, err
@@ -163,7 +163,7 @@ func (r *TraceReader) parse(line []byte) error {
 		PacketKind string `json:"packet"`
 	}{TraceRecord: &r.record}
 	if err := json.Unmarshal(line, &parsed); err != nil {
-		return fmt.Errorf("this is not a record of a trace: %w", err)
+		return fmt.Errorf("invalid trace record: %w", err)
 	}
 	beyondASCII := func(c rune) bool { return c > '~' } // a terminal might take it for a command
 	kind := slices.Index(eventNames[:], parsed.Event)
@@ -176,17 +176,17 @@ func (r *TraceReader) parse(line []byte) error {
 	}
 	switch record := &r.record; {
 	case bytes.ContainsFunc(line, beyondASCII):
-		return errors.New("it is not in plain ASCII")
+		return errors.New("the record contains non-ASCII characters")
 	case kind < 1:
-		return fmt.Errorf("there is no event %.40q", parsed.Event)
+		return fmt.Errorf("unknown event %.40q", parsed.Event)
 	case packet < 0 && RecordKind(kind).hasPacket():
-		return fmt.Errorf("there is no packet %.40q", parsed.PacketKind)
+		return fmt.Errorf("unknown packet type %.40q", parsed.PacketKind)
 	case record.Node < 1 || slices.Contains(record.Peers, 0):
-		return errors.New("it names no node")
+		return errors.New("a node id is missing or 0")
 	case int(highest) > r.header.NumNodes:
-		return fmt.Errorf("there is no node %d: the nodes are 1 to %d", highest, r.header.NumNodes)
+		return fmt.Errorf("unknown node %d: node ids range from 1 to %d", highest, r.header.NumNodes)
 	case record.At < r.at:
-		return fmt.Errorf("time goes back, from %d to %d ns", r.at, record.At)
+		return fmt.Errorf("time goes backward, from %d to %d ns", r.at, record.At)
 	}
 	r.at = r.record.At
 	r.record.Kind = RecordKind(kind)
@@ -205,15 +205,15 @@ func (r *TraceReader) checkEnd(line []byte) error {
 	records := int64(r.line - 2) // without the header and the end
 	switch {
 	case err != nil:
-		err = fmt.Errorf("this is not the end of a trace: %w", err)
+		err = fmt.Errorf("invalid end record: %w", err)
 	case !slices.Contains(Ends(), r.end.Reason):
-		err = fmt.Errorf("no run ends because of %.40q", r.end.Reason)
+		err = fmt.Errorf("unknown end reason %.40q", r.end.Reason)
 	case r.end.Records != records:
-		err = fmt.Errorf("the end speaks of %d records, and there are %d", r.end.Records, records)
+		err = fmt.Errorf("the end record counts %d records, but the trace has %d", r.end.Records, records)
 	case r.end.Header != r.headerHash:
-		err = errors.New("the header is not the one that the end was written for: another hash")
+		err = errors.New("the header was modified: hash mismatch")
 	case r.end.Hash != hex.EncodeToString(r.recordsHash.Sum(nil)):
-		err = errors.New("the records are not those that the end was written for: another hash")
+		err = errors.New("the records were modified: hash mismatch")
 	}
 	if err != nil {
 		return &TraceError{r.line, err}
@@ -221,7 +221,7 @@ func (r *TraceReader) checkEnd(line []byte) error {
 	if _, err := r.nextLine(); err != nil {
 		return err
 	}
-	return &TraceError{r.line, errors.New("something stands behind the end")}
+	return &TraceError{r.line, errors.New("unexpected data after the end record")}
 }
 
 // nextLine returns the next line with its line end.
@@ -236,11 +236,11 @@ func (r *TraceReader) nextLine() ([]byte, error) {
 		r.line++
 		return line, nil
 	case errors.Is(err, bufio.ErrTooLong):
-		return nil, &TraceError{r.line + 1, fmt.Errorf("it is longer than %d bytes", maxTraceLine)}
+		return nil, &TraceError{r.line + 1, fmt.Errorf("the line is longer than %d bytes", maxTraceLine)}
 	case err != nil:
-		return nil, fmt.Errorf("read a trace behind line %d: %w", r.line, err)
+		return nil, fmt.Errorf("read the trace after line %d: %w", r.line, err)
 	case len(line) > 0:
-		return nil, &TraceError{r.line + 1, errors.New("it is cut in the middle")}
+		return nil, &TraceError{r.line + 1, errors.New("the line is truncated")}
 	}
 	return nil, io.EOF
 }

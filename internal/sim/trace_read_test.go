@@ -41,61 +41,61 @@ func TestBadTraces(t *testing.T) {
 	header := func(old, with string) string { return strings.Replace(goodHeader, old, with, 1) }
 	line := func(text string) string { return goodHeader + goodStart + text + "\n" }
 	for name, c := range map[string]struct{ text, want string }{
-		"nothing": {"", "line 1: there is nothing"},
+		"nothing": {"", "line 1: the file is empty"},
 		"another file": {"# README\n",
-			"line 1: this is not the header of a trace: its format is \"\""},
+			"line 1: invalid trace header: unsupported format \"\""},
 		"another version": {header("-2", "-1"),
-			`its format is "gossip-simulation-1", and this program reads gossip-simulation-2`},
+			`unsupported format "gossip-simulation-1"; this program reads gossip-simulation-2`},
 		"no nodes":            {header(`"num_nodes":3`, `"num_nodes":0`), "num_nodes is 0"},
 		"too many nodes":      {header(`"num_nodes":3`, `"num_nodes":99999999`), "num_nodes is 99999999"},
-		"no protocol":         {header("flood", ""), "names no topology or no protocol"},
-		"rounds without time": {header(`:false`, `:true`), "positive round_ns"},
+		"no protocol":         {header("flood", ""), "the topology or the protocol is missing"},
+		"rounds without time": {header(`:false`, `:true`), "round_ns must be positive"},
 		"negative messages":   {header(`"messages":1`, `"messages":-1`), "cannot be negative"},
-		"header cut":          {goodHeader[:40], "line 1: it is cut in the middle"},
+		"header cut":          {goodHeader[:40], "line 1: the line is truncated"},
 		"header twice": {strings.TrimSpace(goodHeader) + goodHeader,
-			"line 1: this is not the header of a trace"},
-		"no end": {goodHeader + goodStart, "line 4: the trace breaks off behind this line"},
+			"line 1: invalid trace header"},
+		"no end": {goodHeader + goodStart, "line 4: the trace is truncated after this line"},
 		"cut in the middle": {(goodHeader + goodStart)[:len(goodHeader)+20],
-			"line 2: it is cut in the middle"},
-		"empty line": {line(""), "line 5: this is not a record of a trace"},
+			"line 2: the line is truncated"},
+		"empty line": {line(""), "line 5: invalid trace record"},
 		"not JSON": {line("hello"),
-			"line 5: this is not a record of a trace: invalid character 'h'"},
-		"negative node": {line(`{"t":1,"event":"timer","node":-1}`), "this is not a record of a trace"},
+			"line 5: invalid trace record: invalid character 'h'"},
+		"negative node": {line(`{"t":1,"event":"timer","node":-1}`), "invalid trace record"},
 		"huge time": {line(`{"t":99999999999999999999,"event":"timer","node":1}`),
-			"this is not a record of a trace"},
+			"invalid trace record"},
 		"back in time": {line(`{"t":5,"event":"timer","node":1}` + "\n" + `{"t":4,"event":"timer","node":1}`),
-			"line 6: time goes back, from 5 to 4 ns"},
-		"negative time": {line(`{"t":-1,"event":"timer","node":1}`), "time goes back, from 0 to -1 ns"},
-		"unknown event": {line(`{"t":1,"event":"party","node":1}`), `there is no event "party"`},
-		"no event":      {line(`{"t":1,"node":1}`), `there is no event ""`},
+			"line 6: time goes backward, from 5 to 4 ns"},
+		"negative time": {line(`{"t":-1,"event":"timer","node":1}`), "time goes backward, from 0 to -1 ns"},
+		"unknown event": {line(`{"t":1,"event":"party","node":1}`), `unknown event "party"`},
+		"no event":      {line(`{"t":1,"node":1}`), `unknown event ""`},
 		"unknown node": {line(`{"t":1,"event":"timer","node":4}`),
-			"line 5: there is no node 4: the nodes are 1 to 3"},
-		"no node":      {line(`{"t":1,"event":"timer"}`), "it names no node"},
-		"unknown peer": {line(`{"t":1,"event":"link-up","node":1,"peer":9}`), "there is no node 9"},
+			"line 5: unknown node 4: node ids range from 1 to 3"},
+		"no node":      {line(`{"t":1,"event":"timer"}`), "a node id is missing or 0"},
+		"unknown peer": {line(`{"t":1,"event":"link-up","node":1,"peer":9}`), "unknown node 9"},
 		"unknown packet": {line(`{"t":1,"event":"sent","node":1,"peer":2,"packet":"bomb"}`),
-			`there is no packet "bomb"`},
-		"no packet": {line(`{"t":1,"event":"sent","node":1,"peer":2}`), `there is no packet ""`},
+			`unknown packet type "bomb"`},
+		"no packet": {line(`{"t":1,"event":"sent","node":1,"peer":2}`), `unknown packet type ""`},
 		"not ASCII": {line(`{"t":1,"event":"delivered","node":1,"message":2,"text":"ä"}`),
-			"it is not in plain ASCII"},
+			"contains non-ASCII characters"},
 		"control character": {line(`{"t":1,"event":"delivered","node":1,"message":2,"text":"` +
 			"\x1b" + `[31m"}`),
 			"invalid character"},
 		"end for no reason": {line(`{"t":0,"event":"end","reason":"bored",` +
 			`"records":3,"header_sha256":"","sha256":""}`),
-			`no run ends because of "bored"`},
+			`unknown end reason "bored"`},
 		"end elsewhere": {line(`{"t":1,"event":"end","reason":"quiet","records":3,"header_sha256":"` +
 			hashOf([]byte(goodHeader)) + `","sha256":"` + hashOf([]byte(goodStart)) + `"}`),
-			"not at the time of the last record"},
+			"the end record and the last event have different times"},
 		"end of another kind": {line(`{"t":0,"event":"end","reason":7}`),
-			"line 5: this is not the end of a trace"},
+			"line 5: invalid end record"},
 		"a record missing": {line(`{"t":0,"event":"end","reason":"quiet",` +
 			`"records":4,"header_sha256":"","sha256":""}`),
-			"speaks of 4 records, and there are 3"},
+			"counts 4 records, but the trace has 3"},
 		"no hash of a header": {line(`{"t":0,"event":"end","reason":"quiet","records":3,"sha256":"00"}`),
-			"line 5: the header is not the one that the end was written for"},
+			"line 5: the header was modified: hash mismatch"},
 		"a record changed": {line(`{"t":0,"event":"end","reason":"quiet","records":3,"header_sha256":"` +
 			hashOf([]byte(goodHeader)) + `","sha256":"00"}`),
-			"the records are not those that the end was written for"},
+			"the records were modified: hash mismatch"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := readTrace(strings.NewReader(c.text))
@@ -114,21 +114,21 @@ func TestTraceBehindItsEnd(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, 41, records)
 	_, err = readTrace(strings.NewReader(text + "\n"))
-	require.ErrorContains(t, err, "line 44: something stands behind the end")
+	require.ErrorContains(t, err, "line 44: unexpected data after the end record")
 	half := strings.NewReader(text[:len(text)/2])
 	_, err = readTrace(io.MultiReader(half, iotest.ErrReader(io.ErrNoProgress)))
 	require.ErrorIs(t, err, io.ErrNoProgress)
-	require.ErrorContains(t, err, "read a trace behind line")
+	require.ErrorContains(t, err, "read the trace after line")
 }
 
 // TestChangedTraces: the reader notices changes that leave a valid trace, such as another seed or time.
 func TestChangedTraces(t *testing.T) {
 	text := traceOf(t, NewWorker(), tracedRuns(t)["flood"])
 	for name, c := range map[string]struct{ old, with, want string }{
-		"seed":     {`"seed":7`, `"seed":8`, "the header is not the one"},
-		"latency":  {`"latency":"5ms..20ms"`, `"latency":"5ms..21ms"`, "the header is not the one"},
-		"messages": {`"messages":1`, `"messages":2`, "the header is not the one"},
-		"a hop":    {`"hop":1`, `"hop":2`, "the records are not those"},
+		"seed":     {`"seed":7`, `"seed":8`, "the header was modified"},
+		"latency":  {`"latency":"5ms..20ms"`, `"latency":"5ms..21ms"`, "the header was modified"},
+		"messages": {`"messages":1`, `"messages":2`, "the header was modified"},
+		"a hop":    {`"hop":1`, `"hop":2`, "the records were modified"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			changed := strings.Replace(text, c.old, c.with, 1)
@@ -148,7 +148,7 @@ func TestChangedTraces(t *testing.T) {
 func TestLongLines(t *testing.T) {
 	long := strings.NewReader(strings.Repeat("1", maxTraceLine+1<<20))
 	_, err := readTrace(io.MultiReader(strings.NewReader(goodHeader), long))
-	require.ErrorContains(t, err, "line 2: it is longer than 16777216 bytes")
+	require.ErrorContains(t, err, "line 2: the line is longer than 16777216 bytes")
 	assert.Greater(t, long.Len(), 1<<19, "it stops reading")
 }
 

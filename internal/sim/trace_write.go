@@ -90,7 +90,7 @@ func hashOf(b []byte) string {
 func NewTraceWriter(out io.Writer, header TraceHeader) (*Hasher, error) {
 	line, err := json.Marshal(header)
 	if err != nil {
-		return nil, fmt.Errorf("write the header of a trace: %w", err)
+		return nil, fmt.Errorf("write the trace header: %w", err)
 	}
 	line = append(line, '\n')
 	if _, err := out.Write(line); err != nil {

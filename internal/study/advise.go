@@ -39,19 +39,20 @@ const (
 func (q Question) validate() error {
 	switch {
 	case q.living() < 2:
-		return problem.Usagef("of %d nodes only %v would live", q.Nodes, q.living()).
-			WithHint("ask for more nodes, or a smaller crash")
+		return problem.Usagef("only %v of %d nodes would survive the crash; at least 2 must",
+			q.living(), q.Nodes).
+			WithHint("raise --num-nodes or lower --crash")
 	case q.Topology == topology.Full && q.Degree != 0:
-		return problem.Usagef("where everybody knows everybody there is no degree to choose").
-			WithHint("leave the degree out, or choose the topology random")
+		return problem.Usagef("--degree cannot be used with --topology full: the degree is fixed").
+			WithHint("omit --degree, or use --topology random")
 	case q.Topology == topology.Full && q.Nodes > maxFullNodes:
-		return problem.Usagef("%d nodes that all know each other have more links than can be", q.Nodes).
-			WithHint(fmt.Sprintf("ask for at most %d nodes, or choose the topology random", maxFullNodes))
+		return problem.Usagef("a complete graph of %d nodes has too many links", q.Nodes).
+			WithHint(fmt.Sprintf("use at most %d nodes, or --topology random", maxFullNodes))
 	case q.Degree != 0 && (q.Degree < minDegree || q.Degree > min(MaxDegree, q.Nodes-1)):
 		return problem.Usagef("the degree must be from %d to %d", minDegree, min(MaxDegree, q.Nodes-1)).
-			WithHint("leave it out: each protocol then gets the degree that it needs")
+			WithHint("omit --degree to give each protocol the degree that it needs")
 	case q.Degree%2 == 1 && q.Nodes%2 == 1:
-		return problem.Usagef("nodes times degree must be even, and %d x %d is odd", q.Nodes, q.Degree).
+		return problem.Usagef("nodes times degree must be even, but %d x %d is odd", q.Nodes, q.Degree).
 			WithHint("choose an even degree")
 	}
 	return nil
@@ -126,8 +127,8 @@ func Advise(ctx context.Context, q Question, o AdviseOptions) (Advice, error) {
 		return Advice{}, err
 	}
 	if o.Theory && q.Prefer == PreferTime {
-		return Advice{}, problem.Usagef("theory alone does not know which protocol is the fastest").
-			WithHint("simulations measure the time: leave out --theory, or --prefer time")
+		return Advice{}, problem.Usagef("--prefer time cannot be used with --theory").
+			WithHint("only simulations measure delivery times; omit one of the two flags")
 	}
 	a := Advice{Question: q, Living: int(q.living()), Seed: o.Seed, Rule: ruleText(q.Prefer, o.Theory)}
 	for _, c := range protocols() {
@@ -173,16 +174,17 @@ const costTolerance = 0.1
 // ruleText describes how recommend chooses.
 func ruleText(prefer Preference, theory bool) string {
 	costs := "the fewest packets, then the shortest time"
-	known := "Packets are those of theory where it knows them, and times those of simulations"
+	known := "Packet counts are predicted where a formula exists, and times are simulated"
 	switch {
 	case prefer == PreferTime:
 		costs = "the shortest time, then the fewest packets"
 	case theory:
-		costs = "the fewest packets, then what sends without waiting"
-		known = "Packets are those of theory, or estimates where they depend on the time"
+		costs = "the fewest packets, then forwarding without delay"
+		known = "Packet counts are predicted, or estimated where they depend on the delivery time"
 	}
-	return fmt.Sprintf("first the reliability, by theory unless simulations contradict; then %s, "+
-		"then the least payload. %s; up to %.0f %% above the least they count as equal",
+	return fmt.Sprintf("among the protocols that meet the reliability target (as predicted, unless "+
+		"simulations contradict it), choose by %s, then the fewest payload packets. %s; values within "+
+		"%.0f%% of the best count as equal",
 		costs, known, 100*costTolerance)
 }
 

@@ -59,12 +59,13 @@ const levelDegree = "degree"
 func protocols() []Candidate {
 	return []Candidate{{
 		Protocol: "dedup", Level: levelDegree, asynchronous: true,
-		Formula: "a link brings nothing with u = 1 - a (1 - u^(d-1)); missed s = u^d; all reached e^(-L s)",
+		Formula: "a link fails to deliver with probability u = 1 - a (1 - u^(d-1)); s = u^d; " +
+			"reliability = e^(-L s)",
 		Source:  "percolation on random regular graphs; e^(-e^-c) of Erdős and Rényi",
 		predict: func(q Question, d, _ float64) Prediction { return q.predictRelay(d) },
 	}, {
 		Protocol: "flood", Level: levelDegree, asynchronous: true,
-		Formula: "reaches as dedup; a copy over each link in each direction",
+		Formula: "same reliability as dedup; one copy per link and direction",
 		Source:  "percolation on random regular graphs; e^(-e^-c) of Erdős and Rényi",
 		predict: func(q Question, d, _ float64) Prediction {
 			p := q.predictRelay(d)
@@ -75,8 +76,9 @@ func protocols() []Candidate {
 		},
 	}, {
 		Protocol: "plumtree", Level: levelDegree, asynchronous: true, buildsTree: true,
-		Formula: "reaches as dedup, for each link brings the message or its announcement; once the tree " +
-			"stands L-1 payloads, p of them twice; an announcement in each direction of the other links",
+		Formula: "same reliability as dedup, because every link carries the message or its announcement; " +
+			"once the tree is built, L-1 payload packets, of which a fraction p is sent twice, and one " +
+			"announcement per direction on the other links",
 		Source: "Leitão, Pereira, Rodrigues 2007, section 4",
 		predict: func(q Question, d, _ float64) Prediction {
 			p := q.predictRelay(d)
@@ -91,9 +93,10 @@ func protocols() []Candidate {
 		},
 	}, {
 		Protocol: "rumor", Variant: "once", Level: "fanout",
-		fixed:   "mode=push feedback=false stop=counter k=1",
-		Formula: "a F = ln L + c: all reached e^(-e^-c), corrected for a degree d: a link is used with F/d",
-		Source:  "Kermarrec, Massoulié, Ganesh 2003",
+		fixed: "mode=push feedback=false stop=counter k=1",
+		Formula: "with fanout F and a F = ln L + c, reliability = e^(-e^-c); corrected for degree d, " +
+			"where a link is used with probability F/d",
+		Source: "Kermarrec, Massoulié, Ganesh 2003",
 		predict: func(q Question, d, fanout float64) Prediction {
 			arrival := q.arrivalChance()
 			diesOut := cutOffChance(fanout, fanout, arrival)
@@ -104,9 +107,9 @@ func protocols() []Candidate {
 	}, {
 		Protocol: "rumor", Variant: "feedback", Level: "k",
 		fixed: "mode=push stop=coin",
-		Formula: "s = e^(-(k'+1)(1-s)), k' = k/(1-p) as lost answers cool nobody, corrected for a " +
-			"degree d, of which some are dead and some stop early; all reached e^(-L s); " +
-			"m = (1-s)(k'+1)/(1-p)",
+		Formula: "s = e^(-(k'+1)(1-s)), with k' = k/(1-p) because lost feedback stops no sender; " +
+			"corrected for degree d, where some peers have crashed and some stop early; " +
+			"reliability = e^(-L s); copies per node m = (1-s)(k'+1)/(1-p)",
 		Source: "Demers et al. 1987, section 1.4",
 		predict: func(q Question, d, k float64) Prediction {
 			p := q.predictSpread(q.residue(d, k), 0)
@@ -116,7 +119,7 @@ func protocols() []Candidate {
 	}, {
 		Protocol: "hybrid",
 		fixed:    "mode=push stop=coin k=2",
-		Formula:  "rumor mongering, and in every 10th round a step of anti-entropy; reaches as antientropy",
+		Formula:  "rumor mongering with anti-entropy in every 10th round; same reliability as antientropy",
 		Source:   "Demers et al. 1987, section 1.5",
 		predict: func(q Question, d, _ float64) Prediction {
 			p := q.predictReconciliation(d, 0)
@@ -126,16 +129,17 @@ func protocols() []Candidate {
 		},
 	}, {
 		Protocol: "antientropy",
-		Formula: "all are reached unless a living node has only crashed peers: e^(-L f^d). It never stops: " +
-			"cost until all are reached",
+		Formula: "reaches every live node that has a live peer: reliability = e^(-L f^d). It never stops, " +
+			"so its cost is counted until full coverage",
 		Source:  "Demers et al. 1987, section 1.3",
 		predict: Question.predictReconciliation,
 	}, {
 		Protocol: "rumor", Variant: "pushpull",
-		fixed:   "mode=pushpull stop=never",
-		Formula: "reaches as antientropy; log3 n + log2 ln n rounds with all as peers, and no loss or crash",
+		fixed: "mode=pushpull stop=never",
+		Formula: "same reliability as antientropy; about log3 n + log2 ln n rounds on a complete graph " +
+			"without loss or crashes",
 		Source:  "Karp, Schindelhauer, Shenker, Vöcking, FOCS 2000",
-		Unfit:   "nodes never stop to send: it is here as the bound of what random contacts can do",
+		Unfit:   "nodes never stop sending; listed only as a bound on what random contacts can achieve",
 		predict: Question.predictReconciliation,
 	}}
 }

@@ -13,27 +13,28 @@ import (
 // WriteText writes the question, the candidates and the recommendation.
 func (a Advice) WriteText(page human.Page) error {
 	living := human.Thousands(a.Living)
-	page.Paragraph(fmt.Sprintf("%s nodes, of which %s crashed; %s%% of the packets are lost. "+
-		"Wanted: a message reaches all %s living nodes with a chance of %v.",
+	page.Paragraph(fmt.Sprintf("%s nodes, of which %s have crashed; %s%% packet loss. "+
+		"Target: a message reaches all %s live nodes with probability %v.",
 		human.Thousands(a.Nodes), human.Thousands(a.Nodes-a.Living), human.Number(100*a.Loss),
 		living, a.Reliability))
 	page.Printf("\n")
 	a.table().Write(page)
 	page.Printf("\n")
 	if len(a.Candidates[0].Checks) == 0 { // the question was for theory alone
-		page.Paragraph(fmt.Sprintf("L = %s living nodes, p = %v, f = %v, d peers, a = (1-p)(1-f), "+
-			"s: part of the living nodes that is missed", living, a.Loss, a.Crash))
+		page.Paragraph(fmt.Sprintf("In the formulas, L = %s live nodes, p = %v (packet loss), "+
+			"f = %v (crashed fraction), a = (1-p)(1-f), d is the degree, and s is the fraction of live "+
+			"nodes that the message misses.", living, a.Loss, a.Crash))
 		for _, c := range a.Candidates {
 			page.Paragraph(fmt.Sprintf("%s: %s [%s]", c.name(), c.Formula, c.Source))
 		}
 		page.Printf("\n")
 	} else {
-		page.Paragraph("Lines without runs are theory; --theory explains it.")
+		page.Paragraph("Rows without a run count are predictions; --theory shows their formulas.")
 	}
 	a.writeResolution(page)
 	if a.Loss > 0 {
-		page.Paragraph("Loss is that of datagrams. The links of start-network lose nothing, unless it gets " +
-			"--loss, too.")
+		page.Paragraph("Packet loss models a datagram network. The links of start-network lose no packets " +
+			"unless you also pass --loss to it.")
 	}
 	if a.Recommended != nil {
 		a.writeRecommended(page)
@@ -44,12 +45,12 @@ func (a Advice) WriteText(page human.Page) error {
 // table returns a table with a line for each prediction, and one for each check.
 func (a Advice) table() *human.Table {
 	var t human.Table
-	t.Row("PROTOCOL", "SETTING", "PEERS", "REACHES ALL", "TIME", "PAYLOAD", "CONTROL")
+	t.Row("PROTOCOL", "SETTING", "PEERS", "RELIABILITY", "TIME", "PAYLOAD", "CONTROL")
 	for _, c := range a.Candidates {
 		name, peers, mark := c.name(), strconv.Itoa(c.Degree), ""
 		switch {
 		case !c.Meets:
-			mark = "falls short"
+			mark = "below target"
 		case c.Unfit != "":
 			mark = "never stops"
 		}
@@ -93,25 +94,27 @@ func (a Advice) writeResolution(page human.Page) {
 	for _, c := range a.Candidates {
 		tooFew = tooFew || len(c.Checks) > 0 && c.Checks[0].Runs < needed
 		if len(c.Checks) > 1 {
-			lowerLevels = " So lines with a weaker setting follow, at which failures can be counted."
+			lowerLevels = " The extra rows test the prediction at a weaker setting, where failures are " +
+				"frequent enough to count."
 		}
 	}
 	if tooFew {
-		page.Paragraph(fmt.Sprintf("The simulations cannot tell %v from 1: "+
-			"that takes %s runs without a failure.%s", a.Reliability, human.Thousands(needed), lowerLevels))
+		page.Paragraph(fmt.Sprintf("There are too few runs to confirm a reliability of %v: "+
+			"that would take %s runs without a failure.%s",
+			a.Reliability, human.Thousands(needed), lowerLevels))
 	}
 }
 
 func (a Advice) writeRecommended(page human.Page) {
-	page.Paragraph("Rule: " + a.Rule + ".")
+	page.Paragraph("Selection rule: " + a.Rule + ".")
 	best := a.Candidates[a.Recommended.Candidate]
 	text := "Recommended: " + best.name()
 	if p := best.Predicted.Packets; p != nil {
-		text += fmt.Sprintf(", by theory %s packets a message, %s of them with payload",
+		text += fmt.Sprintf(". Predicted cost: %s packets per message, %s of them with payload",
 			whole(p.all()), whole(p.Payload))
 	}
 	if len(best.Checks) > 0 {
-		text += ", in simulations " + best.Checks[0].time() + " to the last node"
+		text += ". Simulated time to the last delivery: " + best.Checks[0].time()
 	}
 	text += "."
 	var equal []string
@@ -119,19 +122,18 @@ func (a Advice) writeRecommended(page human.Page) {
 		equal = append(equal, a.Candidates[i].name())
 	}
 	if len(equal) > 0 {
-		text += fmt.Sprintf(" Equal to it in %s: %s.", a.Prefer, strings.Join(equal, "; "))
+		text += fmt.Sprintf(" Equally good in %s: %s.", a.Prefer, strings.Join(equal, "; "))
 	}
 	page.Paragraph(text)
 	if (cluster.Cost{Nodes: a.Nodes, Links: a.Nodes * best.Degree / 2}).Check() != nil {
-		page.Paragraph("So many processes are more than this machine carries; " +
-			"gossip simulate shows what they would do.")
+		page.Paragraph("This machine cannot run that many processes; use gossip simulate instead.")
 	}
 	page.Printf("\n%s\n\n", human.FoldCommand(a.Recommended.Command))
 	size := ""
 	if simulated := best.forSimulation().question.Nodes; simulated != a.Nodes {
-		size = ", with " + human.Count(simulated, "node")
+		size = " with " + human.Count(simulated, "node")
 	}
-	page.Paragraph("This checks it" + size + ":")
+	page.Paragraph("To check the recommendation in the simulator" + size + ":")
 	page.Printf("\n%s\n", human.FoldCommand(a.Recommended.CheckCommand))
 }
 

@@ -28,12 +28,12 @@ func TestValidate(t *testing.T) {
 		text string
 	}{
 		{"nobody left", with(func(q *Question) { q.Nodes, q.Crash = 8, 0.9 }),
-			"of 8 nodes only 1 would live"},
+			"only 1 of 8 nodes would survive"},
 		{"degree of a complete graph", with(func(q *Question) { q.Topology, q.Degree = topology.Full, 4 }),
-			"no degree to choose"},
+			"--degree cannot be used with --topology full"},
 		{"too large a complete graph",
 			with(func(q *Question) { q.Topology, q.Nodes = topology.Full, 20_000 }),
-			"more links than can be"},
+			"has too many links"},
 		{"degree too small", with(func(q *Question) { q.Degree = 2 }), "the degree must be from 3 to 999"},
 		{"odd times odd", with(func(q *Question) { q.Nodes, q.Degree = 99, 3 }), "99 x 3 is odd"},
 	} {
@@ -100,7 +100,7 @@ func TestTheoryKnowsNoTime(t *testing.T) {
 		AdviseOptions{Theory: true})
 	var bad *problem.Error
 	require.ErrorAs(t, err, &bad)
-	assert.Contains(t, bad.Hint, "leave out --theory")
+	assert.Contains(t, bad.Hint, "omit one of the two flags")
 }
 
 // TestLongSimulationsAgree compares theory with the simulator, for a question where failures are frequent.

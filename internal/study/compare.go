@@ -45,7 +45,8 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	}
 	if worst, _ := real.Value("relative_error"); worst > meanTolerance {
 		return Compared{}, &problem.Error{Kind: problem.Missed,
-			Text: fmt.Sprintf("the real nodes had no mean after %v: an estimate is off by %g", c.Timeout, worst),
+			Text: fmt.Sprintf("the real nodes did not converge within %v: the maximum relative error is %g",
+				c.Timeout, worst),
 			Hint: "give them more time with --timeout"}
 	}
 	c.latencyFrom = "--latency, on both sides"

@@ -101,8 +101,8 @@ func (r Compared) Disagreement() error {
 		return nil
 	}
 	return &problem.Error{Kind: problem.Missed,
-		Text: "the real processes differ in what the graph and the protocol determine",
-		Hint: "the same --seed lays out the same network again"}
+		Text: "the real network differs from the simulator in a deterministic metric",
+		Hint: "see the rows marked DIFFERENT; the same --seed generates the same topology again"}
 }
 
 func (r Compared) WriteText(p human.Page) error {
@@ -123,7 +123,7 @@ func (r Compared) WriteText(p human.Page) error {
 	head.Write(p)
 	p.Printf("\n")
 	var t human.Table
-	t.Row("METRIC", "REAL", "SIMULATED", "95 % OF RUNS", "", "UNIT")
+	t.Row("METRIC", "REAL", "SIMULATED", "95% OF RUNS", "", "UNIT")
 	for _, m := range r.Metrics {
 		text, unit := human.FourDigits, m.Unit
 		if unit == "s" { // it may be microseconds

@@ -49,7 +49,7 @@ type processes struct {
 func (p *processes) run(ctx context.Context) (outcome, error) {
 	dir, err := os.MkdirTemp("", "gossip-run-")
 	if err != nil {
-		return outcome{}, fmt.Errorf("make a directory for the state of the network: %w", err)
+		return outcome{}, fmt.Errorf("create the state directory of the network: %w", err)
 	}
 	p.running, err = cluster.StateDir{Path: dir, Executable: p.program}.Start(ctx, cluster.StartOptions{
 		Network: "run", Graph: p.Graph, Spec: p.spec, EndWithParent: true,
@@ -139,7 +139,7 @@ func request[T any](ctx context.Context, node int, ask func(context.Context) (T,
 	if problem.KindOf(err) == problem.TimedOut {
 		err = &problem.Error{Kind: problem.TimedOut,
 			Text: fmt.Sprintf("node %d did not answer within %v", node, timeout),
-			Hint: "its process was suspended, or the machine has too much to do: fewer nodes (-n) need less"}
+			Hint: "its process is suspended, or the machine is overloaded; try fewer nodes (-n)"}
 	}
 	return reply, err
 }
@@ -186,7 +186,7 @@ func (p *processes) spread(ctx context.Context) (real outcome, err error) {
 			return real, err
 		}
 		if lost := append(message.Dead, message.Unanswered...); len(lost) > 0 && len(p.Faults) == 0 {
-			return real, fmt.Errorf("%s of the network died or stopped answering", human.Nodes(lost))
+			return real, fmt.Errorf("%s exited or stopped responding", human.Nodes(lost))
 		}
 		real.messages = append(real.messages, message)
 	}

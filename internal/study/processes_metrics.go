@@ -28,20 +28,20 @@ func UseProcesses(d *experiment.Design, runsGiven bool) error {
 		case s.Rounds.Synchronous:
 			what = "synchronous rounds"
 		case links != (sim.Network{}):
-			what = "links with datagrams, duplicates, a bandwidth or a latency of their own"
+			what = "--datagrams, --duplicate, --bandwidth or --latency-per link"
 		case info.Aggregates && (len(s.Faults) > 0 || s.Values.Uniform || s.Values.Listed != nil):
-			what = "faults or values for protocols that compute a mean"
+			what = "--fault or --values with an aggregation protocol"
 		case len(s.Writes) > 0:
-			what = "writes in a scenario: gossip set makes them in a running network"
+			what = "--write; use gossip set on a running network instead"
 		case s.Settle != nil:
-			what = "time to settle: they begin when they have joined"
+			what = "--settle; the run starts as soon as the nodes have joined"
 		case s.Load.Warmup > 0:
-			what = "messages to warm up"
+			what = "--warmup"
 		default:
 			continue
 		}
-		return problem.Usagef("real processes have no %s", what).
-			WithHint("leave that out, or simulate it: gossip simulate --scenario FILE")
+		return problem.Usagef("real processes do not support %s", what).
+			WithHint("remove the setting, or use the simulator: gossip simulate --scenario FILE")
 	}
 	if d.Workers = 1; !runsGiven {
 		d.Runs = 1
