@@ -58,23 +58,24 @@ func collectNode(n cluster.NodeInfo, metrics chan<- prometheus.Metric) {
 		}
 	}
 	metrics <- prometheus.MustNewConstHistogram(
-		describe("delivery_seconds", "Time from the origin of a message to its first arrival."),
+		describe("delivery_seconds", "Time from acceptance of a message at its origin to delivery here."),
 		uint64(arrived), n.Traffic.DelaySum.Seconds(), buckets, id)
 	add("node_up", gauge, 1, upHelp)
-	add("accepted_total", counter, int64(n.Messages)-arrived, "Messages that clients gave to the node.")
-	add("deliveries_total", counter, int64(n.Messages), "Messages that the node has, from clients and peers.")
-	add("relays_total", counter, n.Traffic.RelaysSent, "Messages sent to peers, repairs included.")
-	add("duplicates_total", counter, n.Traffic.RelaysReceived-arrived, "Copies too many that came.")
-	add("repairs_total", counter, n.Traffic.Repaired, "Messages that the node got by reconciliation.")
+	add("accepted_total", counter, int64(n.Messages)-arrived, "Messages accepted from clients.")
+	add("deliveries_total", counter, int64(n.Messages), "Messages held by the node, from clients and peers.")
+	add("relays_total", counter, n.Traffic.RelaysSent, "Messages sent to peers, including repairs.")
+	add("duplicates_total", counter, n.Traffic.RelaysReceived-arrived, "Duplicate messages received.")
+	add("repairs_total", counter, n.Traffic.Repaired, "Messages received through reconciliation.")
 	add("sent_bytes_total", counter, n.Traffic.BytesSent, "Bytes sent to peers.")
-	add("overflows_total", counter, n.Traffic.Overflows, "How often a peer was too slow, and lost packets.")
-	add("links_up", gauge, int64(len(n.Peers)-len(n.Down)), "Peers to which there is a link.")
-	add("links_down", gauge, int64(len(n.Down)), "Peers to which there is no link.")
-	add("members", gauge, int64(len(n.Peers)), "Other nodes that the node knows.")
-	add("memory_bytes", gauge, n.PSSBytes, "Memory of the process, with its part of what it shares.")
+	add("overflows_total", counter, n.Traffic.Overflows,
+		"Times a peer's send queue overflowed and dropped packets.")
+	add("links_up", gauge, int64(len(n.Peers)-len(n.Down)), "Peers whose link is up.")
+	add("links_down", gauge, int64(len(n.Down)), "Peers whose link is down.")
+	add("members", gauge, int64(len(n.Peers)), "Other nodes known to the node.")
+	add("memory_bytes", gauge, n.PSSBytes, "Proportional set size (PSS) of the node's process.")
 }
 
-const upHelp = "Whether the node answers: 1 or 0."
+const upHelp = "Whether the node responds (1) or not (0)."
 
 func describe(name, help string) *prometheus.Desc {
 	return prometheus.NewDesc("gossip_"+name, help, []string{"node"}, nil)

@@ -45,7 +45,7 @@ func IntFlag(to *int, preset, low, high int) *Flag[int] {
 		digits, ok := gossip.IntegerDigits(text)
 		n, err := strconv.Atoi(digits)
 		if !ok || err != nil || n < low || n > high {
-			return 0, fmt.Errorf("it must be a whole number from %d to %d", low, high)
+			return 0, fmt.Errorf("it must be an integer from %d to %d", low, high)
 		}
 		return n, nil
 	}
@@ -84,7 +84,7 @@ func plainText[T ~string](text T) string { return string(text) }
 func TextFlag(to *string, preset, noun string) *Flag[string] {
 	read := func(text string) (string, error) {
 		if text == "" {
-			return "", fmt.Errorf("it must be %s; an unset variable of the shell is empty", noun)
+			return "", fmt.Errorf("it must be %s (is a shell variable unset?)", noun)
 		}
 		return text, nil
 	}
@@ -122,7 +122,7 @@ func (s *Seed) Set(text string) error {
 	digits, ok := gossip.IntegerDigits(text)
 	n, err := strconv.ParseUint(digits, 10, 64)
 	if !ok || err != nil {
-		return fmt.Errorf("it must be a whole number from 0 to %d", uint64(1<<64-1))
+		return fmt.Errorf("it must be an integer from 0 to %d", uint64(1<<64-1))
 	}
 	s.Value, s.Given = n, true
 	return nil
@@ -144,7 +144,7 @@ type Params []gossip.Setting
 func (p *Params) Set(text string) error {
 	name, value, ok := strings.Cut(text, "=")
 	if !ok || name == "" || value == "" {
-		return errors.New("it must be the name of a parameter and its value, like fanout=2")
+		return errors.New("it must be NAME=VALUE, such as fanout=2")
 	}
 	*p = append(*p, gossip.Setting{Name: name, Value: value})
 	return nil
@@ -193,7 +193,7 @@ func ExplainFlagError(flag *pflag.Flag, err error) error {
 			return errors.New("it must be true or false")
 		}
 	case "duration":
-		return errors.New("it must be a time like 500ms, 30s or 1h30m")
+		return errors.New("it must be a duration such as 500ms, 30s or 1h30m")
 	}
 	return err
 }
@@ -204,7 +204,7 @@ type Fraction float64
 func (f *Fraction) Set(text string) error {
 	value, err := ParseShare(text)
 	if err != nil || !(value > 0 && value <= 1) {
-		return errors.New("it must be above 0% and up to 100%, like 100%, 99.5% or 0.9")
+		return errors.New("it must be above 0% and at most 100%, such as 100%, 99.5% or 0.9")
 	}
 	*f = Fraction(value)
 	return nil
@@ -214,7 +214,7 @@ func (f *Fraction) String() string {
 	return strconv.FormatFloat(math.Round(float64(*f)*1e10)/1e8, 'f', -1, 64) + "%"
 }
 
-func (f *Fraction) Type() string { return "share" }
+func (f *Fraction) Type() string { return "fraction" }
 
 // Of returns how many of n things are at least this fraction, but never 0.
 func (f *Fraction) Of(n int) int {

@@ -33,7 +33,7 @@ func TestIntFlag(t *testing.T) {
 	for _, text := range []string{"", "0", "-1", "x", "1.5", "1.5e0", "1e-1", "1000001", "1e7", "1e19",
 		"1e300", "1e9999", "99999999999999999999", "0x10", "1_000"} {
 		before := value
-		assert.EqualError(t, flag.Set(text), "it must be a whole number from 1 to 1000000", text)
+		assert.EqualError(t, flag.Set(text), "it must be an integer from 1 to 1000000", text)
 		assert.Equal(t, before, value, text)
 	}
 }
@@ -46,7 +46,7 @@ func TestSeed(t *testing.T) {
 	require.NoError(t, s.Set("1e19"))
 	assert.Equal(t, "10000000000000000000", s.String())
 	for _, text := range []string{"18446744073709551616", "2e19", "-1", "1.5", ""} {
-		assert.EqualError(t, s.Set(text), "it must be a whole number from 0 to 18446744073709551615", text)
+		assert.EqualError(t, s.Set(text), "it must be an integer from 0 to 18446744073709551615", text)
 	}
 }
 

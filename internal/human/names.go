@@ -14,8 +14,8 @@ import (
 // LookupProtocol returns the protocol with a name. If there is none, the hint suggests similar names.
 func LookupProtocol(name string) (gossip.ProtocolInfo, error) {
 	if name == "" {
-		return gossip.ProtocolInfo{}, problem.Usagef("the name of a protocol cannot be empty").
-			WithHint("there are " + strings.Join(protocolNames(), ", "))
+		return gossip.ProtocolInfo{}, problem.Usagef("the protocol name cannot be empty").
+			WithHint("the protocols are " + strings.Join(protocolNames(), ", "))
 	}
 	info, err := gossip.LookupProtocol(name)
 	if err == nil {
@@ -91,14 +91,14 @@ func Nearest(word string, names []string) []string {
 const NodePrefix = "Gossip-Node-"
 
 // NodesHint says where users find the numbers of nodes.
-const NodesHint = "gossip list-nodes shows which nodes there are"
+const NodesHint = "gossip list-nodes lists the nodes"
 
 // ParseNode reads the number or the name of a node.
 func ParseNode(s string) (int, error) {
 	digits := strings.TrimPrefix(s, NodePrefix)
 	n, err := strconv.ParseUint(digits, 10, 32)
 	if err != nil || n < 1 || n > gossip.MaxNodeID {
-		return 0, problem.Usagef("%q is not a node: a node is a number from 1 to %d, or its name (%s3)", s,
+		return 0, problem.Usagef("invalid node %q: it must be an ID from 1 to %d, or a name such as %s3", s,
 			gossip.MaxNodeID, NodePrefix).
 			WithHint(NodesHint)
 	}

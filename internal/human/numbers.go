@@ -134,7 +134,7 @@ func ParseSize(s string) (int64, error) {
 	digits, ok := gossip.IntegerDigits(number)
 	n, err := strconv.ParseInt(digits, 10, 64)
 	if !ok || err != nil || n < 1 || n > math.MaxInt64/factor {
-		return 0, fmt.Errorf("it must be a size of at least one byte, like 512MiB, 2GB or 100000")
+		return 0, fmt.Errorf("it must be a size of at least one byte, such as 512MiB, 2GB or 100000")
 	}
 	return n * factor, nil
 }

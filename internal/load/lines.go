@@ -77,13 +77,13 @@ func (s Sent) Wait(ctx context.Context, w *observe.Waiter, node *client.Client) 
 	_, first, err := gossip.ParseID(s.FirstID)
 	_, last, err2 := gossip.ParseID(s.LastID)
 	if err := errors.Join(err, err2); err != nil {
-		return nil, fmt.Errorf("node %d answered: %w", s.Node, err)
+		return nil, fmt.Errorf("invalid reply from node %d: %w", s.Node, err)
 	}
 	asking, cancel := context.WithTimeout(ctx, observe.Timeout)
 	defer cancel()
 	there, err := node.Await(asking, wire.AwaitRequest{Origin: s.Node, FromNS: first, ToNS: last})
 	if err != nil {
-		return nil, fmt.Errorf("ask node %d what it accepted: %w", s.Node, err)
+		return nil, fmt.Errorf("query the messages that node %d accepted: %w", s.Node, err)
 	}
 	return w.Wait(ctx, wire.AwaitRequest{Origin: s.Node, FromNS: first, ToNS: last,
 		Messages: max(there.Messages, s.Accepted)})
@@ -119,8 +119,8 @@ func (s *lineStream) endError(ctx context.Context, err error) error {
 	case !errors.Is(s.readErr, io.EOF):
 		reason := cmp.Or(errors.Unwrap(s.readErr), s.readErr) // without the name of the file
 		return problem.WithHint(fmt.Errorf("read standard input: %w; %s", reason, accepted),
-			fmt.Sprintf("what is sent is the lines of a file, gossip send-message %[1]d - <texts, "+
-				"or of a program: seq 5 | gossip send-message %[1]d -", node))
+			fmt.Sprintf("redirect a file (gossip send-message %[1]d - <texts) "+
+				"or use a pipe (seq 5 | gossip send-message %[1]d -)", node))
 	}
 	return nil
 }
@@ -194,7 +194,7 @@ func (s *lineStream) refuse(number int, why error) {
 	s.Refused(number, why)
 }
 
-var errLineTooLong = errors.New("the line is longer than a message may be")
+var errLineTooLong = errors.New("the line exceeds the maximum message size")
 
 // nextLine returns the next line without its end (LF or CR LF). After errLineTooLong there may be further
 // lines. The buffer of the reader must hold a line of the greatest length.

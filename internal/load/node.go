@@ -139,7 +139,7 @@ func (n *target) fetch(ctx context.Context, network Network, clocks *cluster.Clo
 		}
 		return err
 	}
-	n.ask(ctx, network, observe.Timeout, "ask node %d what arrived", fetch)
+	n.ask(ctx, network, observe.Timeout, "fetch the deliveries of node %d", fetch)
 	for i, d := range arrived {
 		arrived[i][2] = clocks.Convert(n.id, d[2])
 	}

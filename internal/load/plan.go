@@ -55,12 +55,12 @@ func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 	}
 	switch {
 	case room < 1:
-		full := errors.New("no node may take more messages: what they store is at its limit")
-		return p, problem.WithHint(full, "start the network again, with a larger --store-limit")
+		full := errors.New("there is no room for more messages: the nodes have reached their store limit")
+		return p, problem.WithHint(full, "restart the network with a larger --store-limit")
 	case p.Messages > room:
 		return p, problem.Usagef("%d messages of %s are too many: each node would have to store all of them",
 			p.Messages, human.RoundSize(int64(p.Size))).
-			WithHint(fmt.Sprintf("at most %d fit the store limit and the memory of this machine", room))
+			WithHint(fmt.Sprintf("at most %d fit within the store limit and this machine's memory", room))
 	case p.Messages == 0:
 		p.Messages, p.limit = min(presetMessages(nodes, p.Rate, worksInCycles(row)), room), publishLimit
 	}
@@ -121,11 +121,11 @@ func (p Plan) text(number int) string {
 func (p Plan) words(clients int) string {
 	text := fmt.Sprintf("%s of %s, ", human.Amount(p.Messages, "message"), human.RoundSize(int64(p.Size)))
 	if p.Rate > 0 {
-		return text + human.Number(p.Rate) + " a second"
+		return text + human.Number(p.Rate) + " per second"
 	}
-	text += fmt.Sprintf("up to %d unanswered", p.Window)
+	text += fmt.Sprintf("up to %d in flight", p.Window)
 	if clients > 1 {
-		text += " at each node"
+		text += " per node"
 	}
 	return text
 }

@@ -96,8 +96,8 @@ func TestBenchPlan(t *testing.T) {
 		"a rate": {options(func(o *Plan) { o.Rate, o.Messages = 10, 5 }), 5,
 			Plan{Messages: 5, Size: 64, Window: rateWindow, Rate: 10, Timeout: presetTimeout}, ""},
 		"too many":  {options(func(o *Plan) { o.Messages = 6 }), 5, Plan{}, "are too many"},
-		"full":      {options(func(*Plan) {}), 0, Plan{}, "at its limit"},
-		"full, one": {options(func(o *Plan) { o.Messages = 1 }), 0, Plan{}, "at its limit"},
+		"full":      {options(func(*Plan) {}), 0, Plan{}, "reached their store limit"},
+		"full, one": {options(func(o *Plan) { o.Messages = 1 }), 0, Plan{}, "reached their store limit"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := tt.options.fit(gossip.Protocols()[0], 16, tt.room)

@@ -113,52 +113,53 @@ func (r Result) WriteText(p human.Page) error {
 	rounded := human.Rounded
 	accepted := strconv.Itoa(r.Messages)
 	if r.Refused > 0 {
-		accepted += fmt.Sprintf(", and %d refused", r.Refused)
+		accepted += fmt.Sprintf(" (%d refused)", r.Refused)
 	}
 	delivered := shareText(r.DeliveredFraction)
 	if r.Complete < r.Messages {
 		delivered += fmt.Sprintf("; %d of %s reached all %s", r.Complete,
 			human.Amount(r.Messages, "message"), human.Amount(r.Nodes, "node"))
 	} else {
-		delivered += fmt.Sprintf(" at %s", human.Amount(r.Nodes, "node"))
+		delivered += fmt.Sprintf(" on %s", human.Amount(r.Nodes, "node"))
 	}
 	var t human.Table
 	t.Row("protocol", r.Protocol)
 	t.Row("load", r.load)
 	t.Row("accepted", accepted)
 	t.Row("delivered", delivered)
-	t.Row("throughput", fmt.Sprintf("%s messages/s, %s deliveries/s, over %s s",
+	t.Row("throughput", fmt.Sprintf("%s messages/s, %s deliveries/s over %s s",
 		rounded(r.MessagesPerS), rounded(r.DeliveriesPerS), rounded(r.Seconds)))
-	t.Row("latency", r.LatencyMS.text()+" from acceptance to all")
+	t.Row("latency", r.LatencyMS.text("to reach all nodes"))
 	if r.LatencyFromPlanMS != nil {
-		t.Row("", r.LatencyFromPlanMS.text()+" from the planned time")
-		t.Row("", fmt.Sprintf("bench itself was behind its plan by up to %s ms", rounded(r.BehindMS)))
+		t.Row("", r.LatencyFromPlanMS.text("from the scheduled send time"))
+		t.Row("send lag", fmt.Sprintf("up to %s ms behind schedule", rounded(r.BehindMS)))
 	}
-	t.Row("relays", fmt.Sprintf("%s a delivery, and %s control packets",
+	t.Row("packets", fmt.Sprintf("%s relays and %s control packets per delivery",
 		rounded(r.RelaysPerDelivery), rounded(r.ControlPerDelivery)))
-	t.Row("bytes", rounded(r.BytesPerDelivery)+" a delivery")
+	t.Row("bytes", rounded(r.BytesPerDelivery)+" per delivery")
 	nodes, own := "-", rounded(r.OwnCPUSeconds)+" s"
 	if r.CPUSecondsPer1000 != nil {
-		nodes = rounded(*r.CPUSecondsPer1000) + " s for 1,000 messages, all nodes"
-		own += fmt.Sprintf(", %s%% of what nodes and bench used", rounded(100**r.OwnCPUFractionOfAll))
+		nodes = rounded(*r.CPUSecondsPer1000) + " s per 1,000 messages, summed over all nodes"
+		own += fmt.Sprintf(" (%s%% of the total for nodes and bench)", rounded(100**r.OwnCPUFractionOfAll))
 	}
-	t.Row("CPU", nodes)
-	t.Row("own CPU", own)
+	t.Row("node CPU", nodes)
+	t.Row("bench CPU", own)
 	memory := "-"
 	if r.PSSBytes > 0 {
-		memory = human.RoundSize(r.PSSBytes) + " a node (PSS)"
+		memory = human.RoundSize(r.PSSBytes) + " per node (PSS)"
 	}
 	t.Row("memory", memory)
 	return t.Write(p)
 }
 
-func (l Latency) text() string {
+// text writes the percentiles, followed by what they measure.
+func (l Latency) text(measured string) string {
 	rounded := human.Rounded
 	if l.P50 == nil {
-		return "none"
+		return "unknown: no message reached all nodes"
 	}
-	return fmt.Sprintf("median %s ms, 99%% %s ms, max %s ms",
-		rounded(*l.P50), rounded(*l.P99), rounded(*l.Max))
+	return fmt.Sprintf("p50 %s ms, p99 %s ms, max %s ms %s",
+		rounded(*l.P50), rounded(*l.P99), rounded(*l.Max), measured)
 }
 
 // shareText writes a part in percent. It is never rounded up to 100%.

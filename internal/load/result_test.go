@@ -42,8 +42,8 @@ func TestUnknownProcessorTime(t *testing.T) {
 	assert.Nil(t, result.CPUSecondsPer1000)
 	assert.Nil(t, result.OwnCPUFractionOfAll)
 	require.NoError(t, result.WriteText(human.Page{Writer: &out}))
-	assert.Regexp(t, `(?m)^CPU +-$`, out.String())
-	assert.Regexp(t, `(?m)^own CPU +0 s$`, out.String())
+	assert.Regexp(t, `(?m)^node CPU +-$`, out.String())
+	assert.Regexp(t, `(?m)^bench CPU +0 s$`, out.String())
 }
 
 func TestRounded(t *testing.T) {

@@ -69,7 +69,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 		return 0, err
 	}
 	if slices.Contains(r.network.State().NodeArgs, "--retain") {
-		r.note("note: messages that the nodes forget during the run (--retain) count as missing")
+		r.note("note: messages that the nodes discard during the run (--retain) count as missing")
 	}
 	limit := storeLimitOf(r.network.State())
 	each := 700 + int64(r.plan.Size)*6/5 // approximate bytes of a stored message
@@ -79,7 +79,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 			if info.ID == r.plan.From {
 				return 0, info.Problem
 			}
-			r.note("note: node %d is %s, and left out", info.ID, info.State)
+			r.note("note: node %d is %s and is excluded", info.ID, info.State)
 			continue
 		}
 		n := &target{id: info.ID, pid: info.PID, traffic: info.Status.Traffic,
@@ -91,7 +91,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 		}
 	}
 	if len(r.origins) == 0 {
-		return 0, &problem.Error{Kind: problem.TimedOut, Text: "no node answers", Hint: r.hint()}
+		return 0, &problem.Error{Kind: problem.TimedOut, Text: "no node responds", Hint: r.hint()}
 	}
 	return int(min(minRoom, cluster.MemoryAvailable()/(each*int64(len(r.nodes))))), nil
 }
@@ -116,7 +116,7 @@ func (r *run) measure(ctx context.Context) error {
 	}
 	if ctx.Err() == nil {
 		broken := func(n *target) error { return n.broken }
-		warnByReason(r.note, "not submitted to any more", r.origins, broken)
+		warnByReason(r.note, "no longer being sent messages", r.origins, broken)
 	}
 	warnByReason(r.note, "refusing messages", r.origins, func(n *target) error { return n.refusal })
 	if err := r.collect(ctx, last.Add(r.plan.Timeout)); err != nil {
@@ -208,12 +208,12 @@ func (r *run) noneAccepted() error {
 	for _, n := range r.origins {
 		refused, unanswered = refused+n.refused, unanswered+n.unanswered
 	}
-	err := &problem.Error{Kind: problem.Failed, Text: "no node took a message",
-		Hint: r.hint() + " shows how the nodes are"}
+	err := &problem.Error{Kind: problem.Failed, Text: "no node accepted a message",
+		Hint: r.hint() + " shows the state of the nodes"}
 	switch {
 	case unanswered > 0:
 		err.Kind = problem.TimedOut
-		err.Text = fmt.Sprintf("no node answered what it was given: up to %s may have been accepted",
+		err.Text = fmt.Sprintf("no node acknowledged a message: up to %s may have been accepted",
 			human.Count(unanswered, "message"))
 	case refused > 0:
 		err.Text = fmt.Sprintf("no node accepted a message: %s refused", human.CountWere(refused, "message"))

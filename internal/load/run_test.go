@@ -51,10 +51,10 @@ func TestNothingWasAccepted(t *testing.T) {
 	}{
 		"refused": {3, 0, problem.Failed, "no node accepted a message: 3 messages were refused"},
 		"unanswered": {0, 2000, problem.TimedOut,
-			"no node answered what it was given: up to 2,000 messages may have been accepted"},
+			"no node acknowledged a message: up to 2,000 messages may have been accepted"},
 		"both": {1, 1, problem.TimedOut,
-			"no node answered what it was given: up to 1 message may have been accepted"},
-		"nothing": {0, 0, problem.Failed, "no node took a message"},
+			"no node acknowledged a message: up to 1 message may have been accepted"},
+		"nothing": {0, 0, problem.Failed, "no node accepted a message"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := run{network: ClusterNetwork{new(cluster.Network)},

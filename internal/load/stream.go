@@ -17,7 +17,7 @@ import (
 const replyGrace = 3 * time.Second
 
 // errNoReply means that a node left messages without any reply.
-var errNoReply = errors.New("no answer")
+var errNoReply = errors.New("no response")
 
 // A Source returns the next message when it is due, or false if there is none or ctx has ended.
 type Source func(ctx context.Context) (message client.PublishRequest, more bool)

@@ -18,9 +18,9 @@ import (
 
 const usage = `Usage: gossip-node --id ID --listen HOST:PORT [--peer ID=HOST:PORT]...
 
-Run one node in the foreground. gossip starts this program for each node of a
-network. It does the same as gossip node, with less memory: see
-gossip node --help.
+Run a single node in the foreground. gossip starts this program once per node
+of a network. It is equivalent to gossip node but uses less memory; see
+gossip node --help for details.
 
 Flags:
 `
@@ -44,7 +44,7 @@ func parseAndRun(ctx context.Context, args []string, stdout, stderr io.Writer) e
 	flags.SortFlags, flags.Usage = false, func() {}
 	o.AddFlags(flags)
 	flags.StringVarP(&o.Network, "network", "N", cmp.Or(os.Getenv("GOSSIP_NETWORK"), "default"),
-		"`name` of the network (or GOSSIP_NETWORK)")
+		"`name` of the network; can also be set with GOSSIP_NETWORK")
 	showVersion := flags.Bool("version", false, "print the version")
 	switch err := flags.Parse(args); {
 	case errors.Is(err, pflag.ErrHelp):
@@ -56,7 +56,7 @@ func parseAndRun(ctx context.Context, args []string, stdout, stderr io.Writer) e
 		_, err = fmt.Fprintln(stdout, cluster.NodeProgram, version.Current())
 		return err
 	case flags.NArg() > 0:
-		return problem.Usagef("%s has no use for the argument %q", cluster.NodeProgram, flags.Arg(0))
+		return problem.Usagef("unexpected argument %q for %s", flags.Arg(0), cluster.NodeProgram)
 	}
 	for _, name := range RequiredFlags() {
 		if !flags.Changed(name) {

@@ -32,7 +32,7 @@ func TestCommandLinesOfTheNodeProgram(t *testing.T) {
 		"--id 1":                   {2, "", "needs --listen"},
 		"--id x":                   {2, "", `invalid argument "x" for "--id"`},
 		"--colour":                 {2, "", "unknown flag: --colour"},
-		node + "start":             {2, "", `no use for the argument "start"`},
+		node + "start":             {2, "", `unexpected argument "start"`},
 		node + "-N ../x":           {2, "", "the name of a network"},
 		node + "--protocol floood": {2, "", "hint: did you mean flood?"},
 		node + "--listen " + taken.Addr().String(): {11, "", "hint: choose another port"},

@@ -34,37 +34,41 @@ func RequiredFlags() []string { return []string{"id", "listen"} }
 
 // AddFlags declares the flags of a node.
 func (o *Options) AddFlags(fs *pflag.FlagSet) {
-	fs.Var(human.IntFlag(&o.ID, 0, 1, gossip.MaxNodeID), "id", "`number` of the node")
-	fs.StringVar(&o.Addr, "listen", "", "`address` to listen on, as host:port")
-	fs.Func("peer", "a `peer`, as ID=HOST:PORT[@WEIGHT]; repeat for each", o.addPeer)
+	fs.Var(human.IntFlag(&o.ID, 0, 1, gossip.MaxNodeID), "id",
+		"`ID` of this node, a positive integer (required)")
+	fs.StringVar(&o.Addr, "listen", "", "`address` to listen on, as HOST:PORT (required)")
+	fs.Func("peer", "`peer` to link to, as ID=HOST:PORT[@WEIGHT]; can be repeated", o.addPeer)
 	o.protocol.AddFlags(fs)
-	fs.Func("value", "`number` to average (default its id)", func(text string) error {
+	const valueUsage = "`number` that this node contributes if the protocol computes a mean (default: its ID)"
+	fs.Func("value", valueUsage, func(text string) error {
 		x, err := ParseInput(text)
 		o.Value = &x
 		return err
 	})
-	AddTagFlag(fs, &o.Tags, "a tag, as `NAME=VALUE`; repeat for each")
-	fs.StringVar(&o.StartID, "run", "", "`token` that all nodes of the network share")
+	AddTagFlag(fs, &o.Tags, "tag of this node, as `NAME=VALUE`; can be repeated")
+	fs.StringVar(&o.StartID, "run", "",
+		"`token` shared by all nodes of a network, which keeps different networks apart; not a secret")
 	fs.Var(human.IntFlag(&o.MaxNodes, gossip.DefaultMaxNodes, 1, gossip.MaxNodeID), "max-nodes",
-		"largest `number` of a node, the same at every node")
+		"highest node `ID` allowed in the network; must be the same on every node")
 	fs.Var(human.IntFlag(&o.Nodes, o.Nodes, 1, gossip.MaxNodeID), "num-nodes",
-		"`number` of nodes, the same at every node; bounds paths")
-	fs.StringVar(&o.keyFile, "key-file", "", "`file` with the key of the network")
-	fs.BoolVar(&o.tls, "tls", false, "use TLS also on loopback")
-	fs.BoolVar(&o.Open, "open", false, "serve everybody")
-	fs.StringVar(&o.DurableDir, "durable", "", "keep messages and state in this `directory`")
+		"`number` of nodes in the network, used to limit path lengths; must be the same on every node")
+	fs.StringVar(&o.keyFile, "key-file", "",
+		"`file` with the network's secret key, for TLS or for signing UDP packets")
+	fs.BoolVar(&o.tls, "tls", false, "use TLS even on a loopback address; requires --key-file")
+	fs.BoolVar(&o.Open, "open", false, "accept connections from anyone, not only from you and root")
+	fs.StringVar(&o.DurableDir, "durable", "", "store messages and shared state on disk in this `directory`")
 	AddRetainFlag(fs, &o.Retain)
 	AddGraceFlag(fs, &o.Grace)
-	fs.Var(human.SizeFlag(&o.TextLimit, o.TextLimit), "text-limit", "`size` of the largest text")
+	fs.Var(human.SizeFlag(&o.TextLimit, o.TextLimit), "text-limit", "maximum `size` of a message's text")
 	fs.Var(human.SizeFlag(&o.StoreLimit, o.StoreLimit), "store-limit",
-		"`size` of all messages that the node stores")
+		"maximum total `size` of the messages that the node stores")
 	fs.Var(human.SizeFlag(&o.OutboxLimit, o.OutboxLimit), "outbox-limit",
-		"`size` of what may wait for one peer; more is sent later")
+		"maximum `size` of the send queue for each peer; messages that do not fit are sent later")
 	fs.Var(human.IntFlag(&o.MaxConnections, o.MaxConnections, 1, 1<<20), "max-connections",
-		"`number` of clients; one more replaces the most silent")
+		"maximum `number` of client connections; a new connection beyond that replaces the longest idle one")
 	fs.TextVar(&o.logLevel, "log-level", slog.LevelInfo,
-		"`level`: debug, info, warn or error")
-	fs.BoolVar(&o.inherit, "inherit", false, "take over what start-network prepared")
+		"minimum `level` to log: debug, info, warn or error")
+	fs.BoolVar(&o.inherit, "inherit", false, "use the resources inherited from start-network")
 	_ = fs.MarkHidden("inherit") // the flag is there
 }
 
@@ -73,7 +77,7 @@ func (o *Options) addPeer(text string) error {
 	digits, rest, ok := strings.Cut(text, "=")
 	id, err := human.ParseNode(digits)
 	if !ok || err != nil {
-		return errors.New("it must be the number of a node and its address, like 2=127.0.0.1:9002")
+		return errors.New("it must be ID=HOST:PORT, such as 2=127.0.0.1:9002")
 	}
 	addr, digits, weighted := strings.Cut(rest, "@")
 	if err := node.CheckAddr(addr); err != nil {

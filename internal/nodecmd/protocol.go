@@ -23,14 +23,15 @@ type ProtocolFlags struct {
 // AddFlags declares all three flags.
 func (p *ProtocolFlags) AddFlags(fs *pflag.FlagSet) {
 	p.AddFlagsWithoutMembership(fs, DefaultProtocol)
-	fs.StringVar(&p.membership, "membership", gossip.Static, "`name`, like swim")
+	fs.StringVar(&p.membership, "membership", gossip.Static,
+		"`name` of the membership protocol, such as swim; gossip describe-membership lists them")
 }
 
 // AddFlagsWithoutMembership declares --protocol, with this default, and --param.
 func (p *ProtocolFlags) AddFlagsWithoutMembership(fs *pflag.FlagSet, preset string) {
 	p.flags = fs
-	fs.StringVar(&p.Name, "protocol", preset, "`name`, see gossip help protocols")
-	fs.Var(&p.Params, "param", "a parameter, as `NAME=VALUE`; repeat for each")
+	fs.StringVar(&p.Name, "protocol", preset, "`name` of the gossip protocol; gossip help protocols lists them")
+	fs.Var(&p.Params, "param", "protocol parameter as `NAME=VALUE`, such as fanout=2; can be repeated")
 }
 
 // Parse returns the protocol with its parameters set, for real nodes.
@@ -60,8 +61,7 @@ func checkPairing(protocol *gossip.Protocol) error {
 	if pairing == "" {
 		return nil
 	}
-	return problem.Usagef("the pairs of nodes that meet would have to be drawn (%s), "+
-		"and real nodes have nobody who does", pairing).
-		WithHint("leave that parameter out; " +
-			"the synchronous simulator can draw them: gossip simulate --synchronous")
+	return problem.Usagef("pairing=%s needs a central coordinator to pair the nodes, "+
+		"and a real network has none", pairing).
+		WithHint("omit the pairing parameter, or use gossip simulate --synchronous")
 }

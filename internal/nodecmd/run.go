@@ -32,8 +32,8 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 		return err
 	}
 	if info := protocol.Info(); o.Value != nil && !info.Aggregates {
-		return problem.Usagef("--value is for a protocol that aggregates, and %s does not", info.Name).
-			WithHint("leave it out, or choose one: gossip describe-protocol")
+		return problem.Usagef("protocol %s does not compute a mean, so --value does not apply", info.Name).
+			WithHint("omit --value, or add --protocol pushsum")
 	}
 	o.Protocol, o.Version = protocol, version.Number
 	if err := o.readKey(); err != nil {
@@ -70,7 +70,7 @@ func (o *Options) readKey() (err error) {
 	host, _, _ := net.SplitHostPort(o.Addr)
 	switch {
 	case o.keyFile == "" && o.tls:
-		return problem.Usagef("--tls needs a --key-file")
+		return problem.Usagef("--tls requires --key-file")
 	case o.keyFile == "":
 		return nil
 	case o.tls || !o.Open && !node.IsLoopback(host):
@@ -80,7 +80,7 @@ func (o *Options) readKey() (err error) {
 	}
 	if err != nil {
 		return problem.Usagef("--key-file: %v", err).
-			WithHint("make one: (umask 77; head -c 32 /dev/urandom > key)")
+			WithHint("create a key with: (umask 77; head -c 32 /dev/urandom > key)")
 	}
 	return nil
 }
@@ -145,7 +145,7 @@ func (o *Options) runSpawned(ctx context.Context) error {
 func Listen(ctx context.Context, addr string) (net.Listener, error) {
 	if _, _, err := net.SplitHostPort(addr); err != nil {
 		return nil, problem.Usagef("--listen %q is not host:port", addr).
-			WithHint("write it like 127.0.0.1:7001")
+			WithHint("use an address such as 127.0.0.1:7001")
 	}
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", addr)
 	if err != nil {
@@ -156,7 +156,7 @@ func Listen(ctx context.Context, addr string) (net.Listener, error) {
 
 func listenError(err error, addr string) error {
 	failed := problem.Wrap(err, "listen on %s", addr)
-	failed.Hint = "choose another port, or 0 for any that is free"
+	failed.Hint = "choose another port, or port 0 to pick a free one"
 	if errors.Is(err, syscall.EADDRINUSE) {
 		failed.Kind = problem.Busy
 	}
@@ -178,6 +178,6 @@ func EndingSignals() []os.Signal {
 // WarnIfOpenBeyondLoopback warns about --open at an address that other machines can reach.
 func WarnIfOpenBeyondLoopback(stderr io.Writer, host string) {
 	if !node.IsLoopback(host) {
-		fmt.Fprintf(stderr, "warning: everybody who can reach %s can read, change and stop the network\n", host)
+		fmt.Fprintf(stderr, "warning: anyone who can reach %s can read, change and stop the network\n", host)
 	}
 }

@@ -33,8 +33,8 @@ func AddTag(tags []string, tag string) ([]string, error) {
 	tags = slices.DeleteFunc(tags, func(old string) bool { return strings.HasPrefix(old, name+"=") })
 	isTag := regexp.MustCompile(`^[\w.-]+=[^\pZ\pC\x{fffd}]*$`).MatchString(tag)
 	if !isTag || len(tag) > maxBytes || len(tags) == maxTags {
-		return nil, fmt.Errorf("a tag is like role=cache, without blanks; a node has %d of up to %d bytes",
-			maxTags, maxBytes)
+		return nil, fmt.Errorf("a tag must be NAME=VALUE without spaces, such as role=cache; "+
+			"a node can have at most %d tags of up to %d bytes each", maxTags, maxBytes)
 	}
 	return slices.Sorted(slices.Values(append(tags, tag))), nil
 }
@@ -49,9 +49,10 @@ func AddTagFlag(fs *pflag.FlagSet, tags *[]string, usage string) {
 
 // AddGraceFlag declares --grace.
 func AddGraceFlag(fs *pflag.FlagSet, grace *time.Duration) {
-	fs.Func("grace", "`time` to keep deletions (default 1h)", func(text string) (err error) {
+	const usage = "`duration` for which tombstones of deleted keys and set elements are kept (default 1h)"
+	fs.Func("grace", usage, func(text string) (err error) {
 		if *grace, err = time.ParseDuration(text); err != nil || *grace < time.Second {
-			return errors.New("it must be a time of 1s or more, like 10m")
+			return errors.New("it must be a duration of at least 1s, such as 10m")
 		}
 		return nil
 	})
@@ -59,9 +60,10 @@ func AddGraceFlag(fs *pflag.FlagSet, grace *time.Duration) {
 
 // AddRetainFlag declares --retain.
 func AddRetainFlag(fs *pflag.FlagSet, retain *time.Duration) {
-	fs.Func("retain", "forget messages of this `age`, like 10m", func(text string) (err error) {
+	const usage = "discard messages older than this `duration`, such as 10m (default: keep all messages)"
+	fs.Func("retain", usage, func(text string) (err error) {
 		if *retain, err = time.ParseDuration(text); err != nil || *retain != 0 && *retain < time.Second {
-			return errors.New("it must be a time of 1s or more, like 10m, or 0 to keep all")
+			return errors.New("it must be a duration of at least 1s, such as 10m, or 0 to keep all messages")
 		}
 		return nil
 	})
@@ -76,7 +78,7 @@ func ReadInput(path string, maxSize int64) ([]byte, error) {
 	defer file.Close()
 	content, err := io.ReadAll(io.LimitReader(file, maxSize+1))
 	if int64(len(content)) > maxSize {
-		return nil, fmt.Errorf("%s: there are more than %d bytes in it", path, maxSize)
+		return nil, fmt.Errorf("%s: the file is larger than %d bytes", path, maxSize)
 	}
 	return content, err
 }

@@ -82,7 +82,7 @@ func Ask[T any](ctx context.Context, network *cluster.Network, node int,
 	}
 	defer c.Close()
 	if reply, err = request(c, ctx); err != nil {
-		return reply, fmt.Errorf("ask node %d: %w", node, err)
+		return reply, fmt.Errorf("query node %d: %w", node, err)
 	}
 	return reply, nil
 }

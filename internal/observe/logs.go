@@ -65,12 +65,12 @@ func OpenLogs(home cluster.StateDir, network string, node int) (*Logs, error) {
 	l := &Logs{dir: filepath.Join(home.Path, network), node: node, files: make(map[int]*logFile)}
 	if there := l.find(); !there {
 		return nil, &problem.Error{Kind: problem.NotRunning,
-			Text: fmt.Sprintf("there are no logs of a network named %q", network),
+			Text: fmt.Sprintf("there are no logs for a network named %q", network),
 			Hint: "gossip start-network -N " + network}
 	}
 	if len(l.files) == 0 {
 		return nil, &problem.Error{Kind: problem.NoSuchNode,
-			Text: fmt.Sprintf("network %q has no log of node %d", network, node),
+			Text: fmt.Sprintf("network %q has no log for node %d", network, node),
 			Hint: "gossip list-nodes -N " + network}
 	}
 	return l, nil

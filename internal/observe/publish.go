@@ -54,7 +54,7 @@ func Publish(ctx context.Context, network *cluster.Network, node int, text strin
 	}
 	_, ns, err := gossip.ParseID(accepted.ID)
 	if err != nil {
-		return none, fmt.Errorf("node %d answered: %w", node, err)
+		return none, fmt.Errorf("invalid reply from node %d: %w", node, err)
 	}
 	published.Spread, err = waiter.Wait(ctx, wire.AwaitRequest{Origin: node, TimeNS: ns})
 	return published, err
@@ -83,14 +83,14 @@ func CheckText(text string) error {
 	const limit = gossip.DefaultTextLimit
 	switch {
 	case text == "":
-		return problem.Usagef("the text of a message cannot be empty").
-			WithHint("give a text, or - to send each line of standard input")
+		return problem.Usagef("the message text cannot be empty").
+			WithHint("pass a text, or - to send each line of standard input")
 	case !utf8.ValidString(text):
-		return problem.Usagef("the text of a message must be UTF-8, and this one is not")
+		return problem.Usagef("the message text is not valid UTF-8")
 	case len(text) > limit:
-		return problem.Usagef("the text has %s, more than a message may have",
+		return problem.Usagef("the message text is too large (%s)",
 			human.RoundSize(int64(len(text)))).
-			WithHint("send it in pieces of at most " + human.RoundSize(limit))
+			WithHint("split it into messages of at most " + human.RoundSize(limit))
 	}
 	return nil
 }
@@ -137,7 +137,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, o WaitOptions,
 		return nil, err
 	}
 	if len(dead) > 0 {
-		note("note: %s dead: not counted", human.NodesAre(dead))
+		note("note: %s dead and not counted", human.NodesAre(dead))
 	}
 	return &Waiter{o, network, clients, network.Clocks(ctx)}, nil
 }
@@ -150,7 +150,7 @@ func (w *Waiter) Close() {
 }
 
 // errNodeEnded means that a node has ended during the wait.
-var errNodeEnded = errors.New("the node has ended")
+var errNodeEnded = errors.New("the node has exited")
 
 // errUnreachable means that the host of a node is silent. It may be so for long, so nobody waits for it.
 var errUnreachable = errors.New("the node is unreachable")
@@ -205,14 +205,14 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 		return nil, ctx.Err()
 	case living == 0:
 		return spread, &problem.Error{Kind: problem.NotRunning,
-			Text: "all nodes ended while the command waited"}
+			Text: "all nodes exited while the command was waiting"}
 	case len(unreachable) > 0:
 		slices.Sort(unreachable)
 		return spread, &problem.Error{Kind: problem.Missed,
-			Text: fmt.Sprintf("%d of %s (%s) were reached, and the goal was %v; %s unreachable", reached,
+			Text: fmt.Sprintf("reached only %d of %s (%s), but the goal was %v: %s unreachable", reached,
 				human.Amount(living, "node"), human.Percent(reached, living), &w.Coverage,
 				human.NodesAre(unreachable)),
-			Hint: "gossip list-nodes shows the hosts, and what their nodes have when they are back"}
+			Hint: "gossip list-nodes shows the hosts and, once they are reachable, each node's message count"}
 	}
 	return spread, w.missedError(spread, lacking, wanted.Messages > 0)
 }
@@ -220,7 +220,7 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 // missedError is the error when too few nodes were reached in time.
 func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
 	slices.Sort(lacking)
-	lack, what := "lack", "it"
+	lack, what := "lack", "the message"
 	if len(lacking) == 1 {
 		lack = "lacks"
 	}
@@ -228,7 +228,7 @@ func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
 		what = "some of the messages"
 	}
 	return &problem.Error{Kind: problem.Missed,
-		Text: fmt.Sprintf("%d of %s (%s) were reached within %v, and the goal was %v: %s %s %s",
+		Text: fmt.Sprintf("reached only %d of %s (%s) within %v, but the goal was %v: %s %s %s",
 			s.Reached, human.Amount(s.Nodes, "node"), human.Percent(s.Reached, s.Nodes),
 			w.Timeout, &w.Coverage, human.Nodes(lacking), lack, what),
 		Hint: missedHint(w.network.State().ProtocolInfo(), several)}
@@ -239,15 +239,15 @@ func missedHint(protocol gossip.ProtocolInfo, several bool) string {
 	dying := protocol.Name != "" && !protocol.GuaranteesDelivery
 	switch {
 	case dying && several:
-		return fmt.Sprintf("protocol %s promises nothing, and messages may have died out: "+
+		return fmt.Sprintf("protocol %s does not guarantee delivery, so messages may have died out; "+
 			"gossip list-nodes shows how many each node has", protocol.Name)
 	case dying:
-		return fmt.Sprintf("protocol %s promises nothing, and the message may have died out: "+
-			"gossip trace shows how far it came", protocol.Name)
+		return fmt.Sprintf("protocol %s does not guarantee delivery, so the message may have died out; "+
+			"gossip trace shows how far it spread", protocol.Name)
 	case several:
-		return "they spread on: gossip list-nodes shows how many each node has"
+		return "the messages are still spreading; gossip list-nodes shows how many each node has"
 	}
-	return "it spreads on: gossip trace shows how far it is"
+	return "the message is still spreading; gossip trace shows its progress"
 }
 
 // await waits until one node has the wanted messages, and returns how long after their acceptance that

@@ -59,18 +59,15 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 // Notes says what the trace lacks.
 func (t *Traced) Notes() (notes []string) {
 	if len(t.Unanswered) > 0 {
-		verb := "live but do"
-		if len(t.Unanswered) == 1 {
-			verb = "lives but does"
-		}
-		notes = append(notes, fmt.Sprintf("note: %s %s not answer: counted as not reached",
-			human.Nodes(t.Unanswered), verb))
+		notes = append(notes, fmt.Sprintf("note: %s alive but not responding, and counted as not reached",
+			human.NodesAre(t.Unanswered)))
 	}
 	if len(t.Dead) > 0 {
-		notes = append(notes, fmt.Sprintf("note: %s dead: not counted", human.NodesAre(t.Dead)))
+		notes = append(notes, fmt.Sprintf("note: %s dead and not counted", human.NodesAre(t.Dead)))
 	}
 	if t.FromFirstArrival {
-		notes = append(notes, "note: the clock of the origin is unknown: times count from the first arrival")
+		notes = append(notes,
+			"note: the origin's clock offset is unknown, so times are relative to the first arrival")
 	}
 	return notes
 }
@@ -209,19 +206,19 @@ func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.Tr
 	case replied == 0 && lastErr != nil:
 		return none, lastErr
 	}
-	nobody := fmt.Sprintf("none of the %d nodes that answer holds a", replied)
+	nobody := fmt.Sprintf("none of the %d responding nodes has the", replied)
 	if replied == 1 {
-		nobody = "the one node that answers holds no"
+		nobody = "the only responding node does not have the"
 	}
 	return none, &problem.Error{Kind: problem.NoSuchNode,
 		Text: fmt.Sprintf("%s message %q", nobody, human.Excerpt(message, 80)),
-		Hint: "gossip get-messages NODE shows what a node holds"}
+		Hint: "gossip get-messages NODE lists a node's messages"}
 }
 
 // ambiguousError is the error for a text that several messages have. Its hint lists the latest.
 func ambiguousError(text string, found []wire.TracedMessage) error {
 	slices.SortFunc(found, func(a, b wire.TracedMessage) int { return cmp.Compare(a.TimeNS, b.TimeNS) })
-	hint := "name one of them by its id:"
+	hint := "select one of them by its ID:"
 	for _, m := range found[max(len(found)-wire.MaxTraced, 0):] {
 		hint += fmt.Sprintf("\n%q, from node %d at %s", m.ID, m.Origin, clock(m.TimeNS))
 	}
@@ -252,13 +249,13 @@ func (t Traced) WriteText(p human.Page) error {
 func (t *Traced) carrierStatus(node int) string {
 	switch {
 	case slices.ContainsFunc(t.Deliveries, func(d Copy) bool { return d.Node == node }):
-		return "has got it anew"
+		return "lost the message and received it again"
 	case slices.Contains(t.Unanswered, node):
-		return "does not answer"
+		return "not responding"
 	case slices.Contains(t.Missing, node):
-		return "does not hold it any more"
+		return "no longer has the message"
 	}
-	return "gone"
+	return "dead or removed"
 }
 
 // shownCopies is how many duplicates are shown for each node.
@@ -266,7 +263,7 @@ const shownCopies = 4
 
 // WriteDuplicates writes by whom the nodes were sent the message again.
 func (t Traced) WriteDuplicates(p human.Page) error {
-	p.Printf("\nDuplicates at each node\n")
+	p.Printf("\nDuplicates per node\n")
 	var table human.Table
 	for copies := t.Redundant; len(copies) > 0; {
 		node, n := copies[0].Node, 0
@@ -285,7 +282,7 @@ func (t Traced) WriteDuplicates(p human.Page) error {
 		copies = copies[n:]
 	}
 	if t.WithoutPath > 0 {
-		table.Row("", "", fmt.Sprintf("and %d of which the nodes keep only the number", t.WithoutPath))
+		table.Row("", "", fmt.Sprintf("and %d more that were counted but not recorded", t.WithoutPath))
 	}
 	return table.Write(p)
 }
@@ -295,7 +292,7 @@ func (t *Traced) summary() *human.Table {
 	coverage := fmt.Sprintf("%d of %s (%s)",
 		t.Reached, human.Amount(t.Nodes, "node"), human.Percent(t.Reached, t.Nodes))
 	if len(t.Missing) > 0 {
-		coverage += "; without it: " + human.Ranges(t.Missing)
+		coverage += "; not reached: " + human.Ranges(t.Missing)
 	}
 	table.Row("Coverage", coverage)
 	for _, m := range t.Milestones {
@@ -305,18 +302,18 @@ func (t *Traced) summary() *human.Table {
 	table.Row("Last delivery hop", strconv.Itoa(t.LDH))
 	hops := make([]string, len(t.Hops))
 	for hop, nodes := range t.Hops {
-		hops[hop] = fmt.Sprintf("%d:%s%d", hop, human.NoBreak, nodes)
+		hops[hop] = strings.ReplaceAll(fmt.Sprintf("%d at hop %d", nodes, hop), " ", human.NoBreak)
 	}
 	table.Row("Nodes by hop", strings.Join(hops, ", "))
-	table.Row("Payload relays", strconv.Itoa(t.Relays))
+	table.Row("Relays received", strconv.Itoa(t.Relays))
 	table.Row("Duplicates", strconv.Itoa(len(t.Redundant)+t.WithoutPath))
 	rmr := fmt.Sprintf("%.2f", t.RMR)
 	if t.Reached < t.Nodes {
-		rmr += " (no measure of redundancy below full coverage)"
+		rmr += " (meaningful only at 100% coverage)"
 	}
-	table.Row("RMR", rmr)
+	table.Row("Redundancy (RMR)", rmr)
 	if c := t.Clocks; c != nil {
-		table.Row("Clocks", fmt.Sprintf("±%s between hosts, after correcting offsets of up to %s",
+		table.Row("Clock uncertainty", fmt.Sprintf("±%s between hosts, after correcting offsets up to %s",
 			human.ShortTime(c.Uncertainty), human.ShortTime(c.Spread)))
 	}
 	return table

@@ -47,8 +47,8 @@ func TestTheMessageThatIsMeant(t *testing.T) {
 		"an id before a text": {"a_9", said([]wire.TracedMessage{one}, []wire.TracedMessage{other}), "a_9",
 			"", 0},
 		"none": {"a", said(nil, nil), "",
-			`none of the 2 nodes that answer holds a message "a"`, problem.NoSuchNode},
-		"none, of one node": {"a", said(nil), "", `the one node that answers holds no message "a"`,
+			`none of the 2 responding nodes has the message "a"`, problem.NoSuchNode},
+		"none, of one node": {"a", said(nil), "", `the only responding node does not have the message "a"`,
 			problem.NoSuchNode},
 		"no answer at all": {"a", []reply[[]wire.TracedMessage]{{node: 1, err: silent}}, "",
 			"node 1 does not answer", problem.TimedOut},
@@ -104,22 +104,22 @@ func TestTraceReport(t *testing.T) {
 	assert.Contains(t, out.String(), `
 1  +0ms
 ├─ 2  +0.001ms
-└─ (5)  does not answer
-   └─ (6)  gone
-      └─ (7)  does not hold it any more
+└─ (5)  not responding
+   └─ (6)  dead or removed
+      └─ (7)  no longer has the message
          └─ 3  +0.001ms
 
-Coverage           3 of 5 nodes (60%); without it: 5, 7
+Coverage           3 of 5 nodes (60%); not reached: 5, 7
 Time to 50%        +0.001ms (3 nodes)
 Last delivery hop  4
-Nodes by hop       0: 1, 1: 1, 2: 0, 3: 0, 4: 1
-Payload relays     11
+Nodes by hop       1 at hop 0, 1 at hop 1, 0 at hop 2, 0 at hop 3, 1 at hop 4
+Relays received    11
 Duplicates         9
-RMR                1.75 (no measure of redundancy below full coverage)
+Redundancy (RMR)   1.75 (meaningful only at 100% coverage)
 
-Duplicates at each node
+Duplicates per node
   2  from 4 +2.0ms, from 4 +2.0ms, from 4 +2.0ms, from 4 +2.0ms and 2 more
-     and 3 of which the nodes keep only the number
+     and 3 more that were counted but not recorded
 `)
 }
 

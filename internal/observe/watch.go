@@ -62,14 +62,17 @@ func (e Event) text(p human.Painter) string {
 		if e.Repair {
 			by = ", by repair"
 		}
-		return fmt.Sprintf("got %s from %s, hop %d%s", text, p.Number(e.From), e.Hops, by)
+		return fmt.Sprintf("received %s from %s, hop %d%s", text, p.Number(e.From), e.Hops, by)
 	case wire.LinkEvent:
 		return fmt.Sprintf("link to %s %s", p.Number(e.Peer), human.Printable(e.Link))
 	case wire.MemberEvent:
 		return fmt.Sprintf("member %s %s (%s)", p.Number(e.Peer), human.Printable(e.Member),
 			Why(e.Cause, e.From))
 	case wire.ViewEvent:
-		return "has peers " + cmp.Or(human.Ranges(e.Peers), "no more")
+		if len(e.Peers) == 0 {
+			return "has no peers"
+		}
+		return "has peers " + human.Ranges(e.Peers)
 	case wire.StateEvent:
 		if e.From == 0 {
 			return human.Printable(human.KeyValue(e.Key, e.Kind, e.Value)) + ", written here"
@@ -78,9 +81,9 @@ func (e Event) text(p human.Painter) string {
 	case wire.EstimateEvent:
 		return fmt.Sprintf("estimates %.6g", *cmp.Or(e.Estimate, new(math.NaN())))
 	case wire.MissedEvent:
-		return fmt.Sprintf("missed %s: this watch was too slow", human.Count(e.Missed, "event"))
+		return fmt.Sprintf("missed %s: the watcher could not keep up", human.Count(e.Missed, "event"))
 	case nodeEvent:
-		return e.State
+		return cmp.Or(map[string]string{nodeBack: "is back", nodeEnded: "exited"}[e.State], e.State)
 	}
 	return human.Printable(e.Event.Event)
 }
@@ -88,9 +91,10 @@ func (e Event) text(p human.Painter) string {
 // Why says in words why a node thinks something of a member.
 func Why(cause string, by int) string {
 	if by != 0 {
-		return fmt.Sprintf("told by %d", by)
+		return fmt.Sprintf("reported by %d", by)
 	}
-	return human.Printable(cause)
+	words := map[string]string{"contact": "initial contact", "itself": "this node"}
+	return cmp.Or(words[cause], human.Printable(cause))
 }
 
 // WatchOptions say what is watched, and who gets the events. Only one function is called at a time.
