@@ -44,8 +44,9 @@ func newAddNodeCommand(c *cli) *cobra.Command {
 		Use:   "add-node [--peers 3,7 | --degree 3]",
 		Short: "Add a node to the running network",
 		Long: `
-Add a node to the running network, with links to the peers that --peers names, or to some random ones. The
-command returns when the links are up. The node gets the messages that were sent before it came.
+Add a node to the running network and link it to the nodes listed in --peers, or to randomly chosen nodes.
+The command returns when the links are up. The new node also receives the messages that were sent before it
+joined.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip add-node\n  gossip add-node --peers 3,7\n  gossip add-node --degree 4 --seed 7",
@@ -75,13 +76,13 @@ command returns when the links are up. The node gets the messages that were sent
 		},
 	}
 	fs := cmd.Flags()
-	fs.Func("peers", "`numbers` of its peers, separated by commas", peers.Set)
+	fs.Func("peers", "comma-separated `IDs` of the new node's peers, such as 3,7", peers.Set)
 	fs.Var(human.IntFlag(&opts.Degree, 0, 1, gossip.MaxNodeID), "degree",
-		"number of random peers (default the average)")
+		"number of peers to choose at random (default: the network's mean degree)")
 	fs.Lookup("degree").DefValue = "0" // the usage text says the default
-	fs.Var(&seed, "seed", "repeats the same choice (default drawn)")
+	fs.Var(&seed, "seed", "seed for the random choice of peers (default: random)")
 	fs.Var(human.IntFlag(&port, 0, 0, 65535), "port",
-		"`port` to listen on; 0: any (default the next one)")
+		"`port` that the new node listens on; 0 picks a free port (default: the next port in sequence)")
 	cmd.MarkFlagsMutuallyExclusive("peers", "degree")
 	registerCompletions(cmd, map[string]completer{"peers": c.completeNodeList})
 	return cmd

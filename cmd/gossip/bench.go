@@ -19,21 +19,25 @@ func newBenchCommand(c *cli) *cobra.Command {
 	var plan load.Plan
 	cmd := &cobra.Command{
 		Use:   "bench [--rate R | --window W] [--messages N]",
-		Short: "Load the network and measure what it does",
+		Short: "Measure throughput and latency under load",
 		Long: `
-Load the running network: submit messages, wait until they have arrived everywhere, and report messages and
-deliveries a second, latencies, relays and bytes for each delivery, processor time, and memory.
+Benchmark the running network. The command sends messages, waits until they have reached every node, and
+reports throughput, latency, relays and bytes per delivery, CPU time and memory use.
 
-With --window, the default, each client submits its next message when fewer than W of its own are
-unanswered: the network is always busy, and the latency is that under full load. With --rate all clients
-together submit R messages a second, evenly spaced. Then there is also the latency from the planned time
-of each message, which includes the delay of late submissions.
+By default the load is closed-loop: there is one client per node, and each client keeps up to --window
+messages in flight (sent, but not yet acknowledged by its node). This keeps the network busy, so the latency
+is measured under full load.
 
-Other messages that are sent meanwhile count in relays, bytes and processor time. "own CPU" is what bench
-itself used, on the same machine. The messages stay in the network.
+With --rate the load is open-loop: the clients together send R messages per second, evenly spaced. The
+report then also shows the latency from each message's scheduled send time, which includes any delay in
+sending it.
 
-Without --messages it takes ten seconds at most. That a message did not reach all nodes in time is a result
-(delivered_fraction), and no error. Ctrl-C ends the run, and prints what was measured until then.
+Without --messages the benchmark takes at most ten seconds. Ctrl-C stops it early and prints the results so
+far. A message that does not reach every node in time is not an error; it lowers the delivered percentage
+(delivered_fraction in JSON).
+
+Other traffic during the benchmark is included in the relays, bytes and CPU time. "bench CPU" is the CPU
+time that this command itself used. The messages remain stored in the network afterwards.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip bench
@@ -60,29 +64,29 @@ func addPlanFlags(fs *pflag.FlagSet, plan *load.Plan) {
 	)
 	preset := load.DefaultPlan()
 	fs.Var(human.NumberFlag(&plan.Rate, 0, minRate, maxRate, "rate", "a number"), "rate",
-		"submit `R` messages a second in all")
+		"send at a fixed total rate of `R` messages per second")
 	fs.Lookup("rate").DefValue = "" // by default, the window sets the speed
 	fs.Var(human.IntFlag(&plan.Window, preset.Window, 1, maxWindow), "window",
-		"each client has up to `W` messages unanswered")
+		"keep up to `W` unacknowledged messages in flight per client")
 	fs.Var(human.BoundedSizeFlag(&plan.Size, preset.Size, gossip.DefaultTextLimit), "size",
-		"`size` of each text")
+		"`size` of each message's text, in bytes or with a unit, such as 1KiB")
 	fs.Var(human.IntFlag(&plan.Messages, 0, 1, maxMessages), "messages",
-		"submit `N` messages in all (default up to 10,000)")
+		"send `N` messages in total (default: up to 10,000)")
 	fs.Lookup("messages").DefValue = "" // the usage text says the default
 	fs.Var(human.NewFlag(&plan.From, 0, "node", readOrigin, originName), "from",
-		"submit to `all` nodes, in turn, or to one")
+		"`node` to send the messages to, or \"all\" for every node in turn")
 	fs.DurationVar(&plan.Timeout, "timeout", preset.Timeout,
-		"longest wait for arrivals at the end")
+		"maximum time to wait for deliveries after the last message is sent")
 }
 
 // checkPlan checks what single flags cannot check.
 func checkPlan(plan load.Plan, windowGiven bool) error {
 	if plan.Rate > 0 && windowGiven {
-		return problem.Usagef("--rate and --window do not go together").
-			WithHint("--rate keeps to a plan, whatever the network does; --window keeps the network busy")
+		return problem.Usagef("--rate and --window cannot be used together").
+			WithHint("use --rate for a fixed send rate, or --window to send as fast as the network allows")
 	}
 	if plan.Timeout < time.Millisecond || plan.Timeout > 10*time.Minute {
-		return problem.Usagef("--timeout must be from 1ms to 10m, and %v is not", plan.Timeout)
+		return problem.Usagef("--timeout must be from 1ms to 10m, not %v", plan.Timeout)
 	}
 	return nil
 }
@@ -120,7 +124,7 @@ func readOrigin(text string) (int, error) {
 	}
 	id, err := human.ParseNode(text)
 	if err != nil {
-		err = errors.New("it must be all, or the number of a node")
+		err = errors.New(`it must be "all" or a node ID`)
 	}
 	return id, err
 }

@@ -84,11 +84,12 @@ func newCLI(s streams) *cli {
 
 // addFlags declares the flags that all commands share.
 func (c *cli) addFlags(fs *pflag.FlagSet) {
-	fs.StringVarP(&c.network, "network", "N", c.network, "`name` (or GOSSIP_NETWORK)")
+	fs.StringVarP(&c.network, "network", "N", c.network,
+		"`name` of the network; can also be set with GOSSIP_NETWORK")
 	fs.StringVar(&c.stateDir, "state-dir", "",
-		"`directory` of all networks (or GOSSIP_STATE_DIR)")
+		"`directory` that holds the state and logs of all networks; can also be set with GOSSIP_STATE_DIR")
 	fs.VarP(human.ChoiceFlag(&c.output, outputText, outputJSON), "output", "o", "output format: text or json")
-	fs.BoolVar(&c.noColor, "no-color", false, "never color the output (or NO_COLOR)")
+	fs.BoolVar(&c.noColor, "no-color", false, "disable colored output; can also be set with NO_COLOR")
 }
 
 // begin checks the shared flags before a command runs.
@@ -99,8 +100,8 @@ func (c *cli) begin(cmd *cobra.Command, _ []string) error {
 	if err := cmd.ValidateFlagGroups(); err != nil { // it ends with: [flag flag] were all set
 		_, flags, _ := strings.Cut(err.Error(), "none of the others can be; [")
 		flags, _, _ = strings.Cut(flags, "]")
-		return problem.Usagef("--%s do not go together", strings.ReplaceAll(flags, " ", " and --")).
-			WithHint("choose one")
+		return problem.Usagef("--%s cannot be used together", strings.ReplaceAll(flags, " ", " and --")).
+			WithHint("use only one of them")
 	}
 	if err := cluster.ValidName(c.network); err != nil {
 		return problem.AsUsage(err)

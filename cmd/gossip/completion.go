@@ -30,8 +30,8 @@ func newCompletionCommand(c *cli) *cobra.Command {
 		Use:   "completion {bash | zsh | fish | powershell}",
 		Short: "Print the completion script for a shell",
 		Long: `
-Print the script that teaches a shell to complete the words of gossip: commands, flags, the names
-of networks, the numbers of their nodes, topologies.
+Print a shell completion script for gossip. It completes commands, flags, network names, node IDs and
+topologies. To enable it, run the line for your shell:
 
   bash        source <(gossip completion bash)
   zsh         gossip completion zsh > "${fpath[1]}/_gossip"
@@ -50,8 +50,8 @@ of networks, the numbers of their nodes, topologies.
 				"powershell": root.GenPowerShellCompletionWithDesc,
 			}[shell]
 			if !ok {
-				return problem.Usagef("there is no completion for %q", shell).
-					WithHint("the shells are bash, zsh, fish and powershell")
+				return problem.Usagef("unsupported shell %q", shell).
+					WithHint("the supported shells are bash, zsh, fish and powershell")
 			}
 			var script bytes.Buffer
 			if err := generate(&script); err != nil {

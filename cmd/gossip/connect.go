@@ -8,15 +8,16 @@ import (
 )
 
 func newConnectCommand(c *cli) *cobra.Command {
-	return edgeCommand(c, true, "connect", "Make two nodes peers of each other", `
-Make two nodes peers of each other, while the network runs. The command returns when the link between
-them is up. Both ends change or neither does.`)
+	return edgeCommand(c, true, "connect", "Add a link between two nodes", `
+Add a link between two nodes of the running network, making each a peer of the other. The command returns
+when the link is up. The change is applied to both nodes or to neither.`)
 }
 
 func newDisconnectCommand(c *cli) *cobra.Command {
-	return edgeCommand(c, false, "disconnect", "Make two nodes forget each other", `
-Make two peers forget each other, while the network runs. Both ends change or neither does; an end
-that has died is skipped, with a warning. If the network falls apart by it, a warning says so.`)
+	return edgeCommand(c, false, "disconnect", "Remove the link between two nodes", `
+Remove the link between two nodes of the running network, so that they are no longer peers. The change is
+applied to both nodes or to neither, except that a dead node is skipped with a warning. The command also
+warns if removing the link splits the network.`)
 }
 
 // edgeCommand returns the command connect or disconnect.
@@ -26,7 +27,7 @@ func edgeCommand(c *cli, connect bool, name, short, long string) *cobra.Command 
 		Short:   short,
 		Long:    long + "\n\n" + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip " + name + " 3 9",
-		Args:    wants("the number of a node", "the number of another node"),
+		Args:    wants("a node ID", "a second node ID"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			a, err := human.ParseNode(args[0])
 			if err != nil {
@@ -37,7 +38,7 @@ func edgeCommand(c *cli, connect bool, name, short, long string) *cobra.Command 
 				return err
 			}
 			if a == b {
-				return problem.Usagef("a node is not its own peer: name two different nodes").
+				return problem.Usagef("node %d cannot be its own peer: specify two different nodes", a).
 					WithHint(human.NodesHint)
 			}
 			network, err := c.open(a, b)

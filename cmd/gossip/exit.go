@@ -32,36 +32,38 @@ const (
 
 type exitCode struct {
 	Code    int    `json:"code"`
-	Meaning string `json:"meaning"`
+	Meaning string `json:"meaning"` // must not change: programs may match on it
+	Text    string `json:"-"`       // the meaning as the help words it
 }
 
 // exitCodes lists every exit code, ascending.
 func exitCodes() []exitCode {
 	return []exitCode{
-		{exitDone, "done"},
-		{exitFailed, "failed"},
-		{exitUsage, "wrong command line: nothing was touched"},
-		{exitGoal, "goal not met: too few nodes were reached, or figures differ"},
-		{exitTimedOut, "timed out"},
-		{exitNotRunning, "network not running"},
-		{exitBusy, "busy: the port is taken, the network is running already or being changed"},
-		{exitNoSuchNode, "no such node or message"},
-		{exitInterrupted, "interrupted"},
+		{exitDone, "done", "success"},
+		{exitFailed, "failed", "failure"},
+		{exitUsage, "wrong command line: nothing was touched",
+			"usage error: the command line is invalid, and nothing was changed"},
+		{exitGoal, "goal not met: too few nodes were reached, or figures differ",
+			"goal not met: too few nodes were reached, or the results differ"},
+		{exitTimedOut, "timed out", "timeout"},
+		{exitNotRunning, "network not running", "the network is not running"},
+		{exitBusy, "busy: the port is taken, the network is running already or being changed",
+			"busy: a port is in use, or the network is already running or locked"},
+		{exitNoSuchNode, "no such node or message", "no such node or message"},
+		{exitInterrupted, "interrupted", "interrupted"},
 	}
 }
 
 // exitStatus returns the EXIT STATUS section of a command's help: the codes that all commands have, and more.
 func exitStatus(more ...int) string {
 	codes := append([]int{exitDone, exitFailed, exitUsage, exitInterrupted}, more...)
-	var list []string
+	text := "EXIT STATUS"
 	for _, c := range exitCodes() {
 		if slices.Contains(codes, c.Code) {
-			meaning, _, _ := strings.Cut(c.Meaning, ":")
-			list = append(list, strings.ReplaceAll(fmt.Sprint(c.Code, " ", meaning), " ", human.NoBreak))
+			text += fmt.Sprintf("\n  %3d  %s", c.Code, c.Text)
 		}
 	}
-	lines := human.Wrap(strings.Join(list, ", "), human.Width-2)
-	return "EXIT STATUS\n" + human.Indent(strings.Join(lines, "\n"))
+	return text
 }
 
 // errorReport is an error as users see it. Its JSON form must not change.
@@ -101,8 +103,7 @@ func wants(names ...string) cobra.PositionalArgs {
 		case len(args) < needed:
 			return problem.Usagef("%s needs %s", cmd.Name(), names[len(args)]).WithHint(hint)
 		case len(args) > len(names):
-			return problem.Usagef("%s has no use for the argument %q", cmd.Name(), args[len(names)]).
-				WithHint(hint)
+			return problem.Usagef("unexpected argument %q for %s", args[len(names)], cmd.Name()).WithHint(hint)
 		}
 		return nil
 	}
@@ -113,23 +114,24 @@ func (c *cli) flagError(cmd *cobra.Command, err error) error {
 	if !cmd.HasParent() && cmd.Flags().NArg() > 0 {
 		return unknownCommand(cmd, cmd.Flags().Arg(0))
 	}
+	const dashHint = `put -- before an argument that begins with "-"`
 	hint := fmt.Sprintf("%s --help", cmd.CommandPath())
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
-		return problem.Usagef("%q is not a value for --%s: %v", invalid.GetValue(), invalid.GetFlag().Name,
+		return problem.Usagef("invalid value %q for --%s: %v", invalid.GetValue(), invalid.GetFlag().Name,
 			human.ExplainFlagError(invalid.GetFlag(), errors.Unwrap(invalid))).
 			WithHint(hint)
 	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		digits := unknown.GetSpecifiedShortnames()
 		if digits != "" && '0' <= digits[0] && digits[0] <= '9' { // a negative number
-			what := "a node: the numbers of nodes are positive"
+			what := "a node ID: node IDs are positive"
 			if cmd.Flags().Lookup("rewire-probability") != nil { // the command takes a topology
-				what = "a parameter: those of topologies are not negative"
+				what = "a parameter: topology parameters cannot be negative"
 			}
 			return problem.Usagef("-%s is neither a flag nor %s", digits, what).
-				WithHint(`a text that begins with "-" goes after --`)
+				WithHint(dashHint)
 		}
-		hint += "\n" + `what begins with "-" and is no flag goes after --`
+		hint += "\n" + dashHint
 		if digits == "" {
 			hint = c.meantFlag(cmd.Flags(), unknown.GetSpecifiedName(), hint)
 		}
@@ -147,12 +149,12 @@ func (c *cli) meantFlag(flags *pflag.FlagSet, name, otherwise string) string {
 	for _, info := range gossip.Protocols() {
 		isParam := slices.ContainsFunc(info.Params, func(p gossip.Param) bool { return p.Name == name })
 		if isParam && flags.Lookup("param") != nil {
-			return fmt.Sprintf("%s is a parameter of protocols like %s: --param %s=%s",
+			return fmt.Sprintf("%s is a parameter of protocols such as %s: use --param %s=%s",
 				name, info.Name, name, value)
 		}
 	}
 	if name == "topology" && flags.Lookup("rewire-probability") != nil {
-		return "a topology needs no flag: write just " + value
+		return "the topology is an argument, not a flag: write " + value + " without --topology"
 	}
 	var names []string
 	flags.VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
@@ -175,5 +177,5 @@ func unknownCommand(root *cobra.Command, word string) error {
 	if word != "" && len(near) > 0 {
 		hint = "did you mean " + human.Or(near) + "?"
 	}
-	return problem.Usagef("there is no command %q", word).WithHint(hint)
+	return problem.Usagef("unknown command %q", word).WithHint(hint)
 }

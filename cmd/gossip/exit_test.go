@@ -107,7 +107,7 @@ func TestAsksForJSON(t *testing.T) {
 func TestExitStatusNamesTheCodes(t *testing.T) {
 	t.Parallel()
 	text := exitStatus(exitNotRunning)
-	assert.Contains(t, text, "10 network not running")
-	assert.Contains(t, text, "130 interrupted")
+	assert.Contains(t, text, "\n   10  the network is not running\n")
+	assert.Contains(t, text, "\n  130  interrupted")
 	assert.NotContains(t, text, "12 ")
 }

@@ -21,25 +21,44 @@ type faultsResult struct {
 	Faults []cluster.Fault `json:"faults"`
 }
 
+// WriteText writes a line for each fault that was injected or cleared.
 func (r faultsResult) WriteText(p human.Page) error {
 	for _, f := range r.Faults {
-		state := "at " + time.Unix(0, f.SinceNS).Format(time.TimeOnly)
 		if f.Over {
-			state = "is over"
+			p.Printf("Cleared %q\n", f.Text)
+		} else {
+			p.Printf("Injected %q at %s (name: %s)\n", f.Text, injectionTime(f), f.Name)
 		}
-		p.Printf("%s: %s %s\n", f.Name, f.Text, state)
 	}
 	return nil
 }
 
+// activeFaultsResult lists the active faults. As text it is a table.
+type activeFaultsResult faultsResult
+
+func (r activeFaultsResult) WriteText(p human.Page) error {
+	if len(r.Faults) == 0 {
+		return nil
+	}
+	var t human.Table
+	t.Row("NAME", "SINCE", "FAULT")
+	for _, f := range r.Faults {
+		t.Row(f.Name, injectionTime(f), f.Text)
+	}
+	return t.Write(p)
+}
+
+func injectionTime(f cluster.Fault) string { return time.Unix(0, f.SinceNS).Format(time.TimeOnly) }
+
 // addLinkFlags declares the flags for what happens on all links.
 func addLinkFlags(fs *pflag.FlagSet, latency, between *fault.Latency, loss *float64) {
 	fs.Var(human.NewFlag(latency, fault.Latency{}, "", fault.ParseLatency, fault.Latency.String), "latency",
-		"`time` that packets take on every link: 50ms, 50ms..200ms, exp:50ms")
+		"one-way `delay` on every link: constant (50ms), uniform (50ms..200ms) or exponential (exp:50ms)")
 	fs.Var(human.NewFlag(between, fault.Latency{}, "", fault.ParseLatency, fault.Latency.String),
-		"latency-between", "`time` between zones instead")
-	fs.Var(human.NumberFlag(loss, 0, 0, 1, "share", "a share like 2%"), "loss",
-		"`share` of the packets that gets lost on every link, like 2%")
+		"latency-between",
+		"one-way `delay` on links between zones, such as 80ms; overrides --latency on those links")
+	fs.Var(human.NumberFlag(loss, 0, 0, 1, "fraction", "a fraction (such as 0.02 or 2%)"), "loss",
+		"`fraction` of packets to drop on every link, such as 0.02 or 2%")
 }
 
 // noteLoss warns if packets get lost and the protocol does not make up for that.
@@ -47,8 +66,8 @@ func (c *cli) noteLoss(of cluster.State) {
 	isLoss := func(f cluster.Fault) bool { return f.Loss > 0 }
 	info := of.ProtocolInfo()
 	if slices.ContainsFunc(of.Faults, isLoss) && !info.Aggregates && !info.RepairsLoss() {
-		c.note("warning: messages will be missing: %s does not look for what got lost; "+
-			"start-network --protocol hybrid does", info.Name)
+		c.note("warning: nodes will miss messages because protocol %s does not recover from packet loss; "+
+			"start the network with --protocol hybrid to avoid this", info.Name)
 	}
 }
 
@@ -58,17 +77,20 @@ func newFaultCommand(c *cli) *cobra.Command {
 	var length time.Duration
 	seed := human.Seed{Value: rand.Uint64N(randomSeedLimit)}
 	cmd := &cobra.Command{
-		Use:   "fault ['FAULT' [--for TIME]] [--latency TIME] [--loss SHARE]",
-		Short: "Let something go wrong in the running network",
+		Use:   "fault ['FAULT' [--for TIME]] [--latency DELAY] [--loss FRACTION]",
+		Short: "Inject a fault into the running network",
 		Long: `
-Crash, restart or pause nodes, or break links. A FAULT is written as for gossip simulate, and its times
-count from now; gossip help faults lists the kinds. Each change is printed, with the nodes that were drawn.
+Inject a fault into the running network: crash, restart or pause nodes, or disrupt links. FAULT has the same
+syntax as in gossip simulate, with times measured from now; gossip help faults lists all kinds. The command
+prints each fault as it is injected or cleared, with the nodes it affects and the name that gossip heal
+accepts.
 
-A fault that begins now and has no end stays until gossip heal undoes it. For churn and any other the
-command stays until the last change. Ctrl-C ends it earlier, and undoes what it has begun.
+If the fault starts now and has no end time, the command returns at once and the fault stays active until
+you run gossip heal. For any other fault, including churn, the command keeps running until the last
+scheduled change. Ctrl-C stops it early and clears the faults that it injected.
 
---latency and --loss are for all links, and --latency-between for those between zones, until they are set
-again; 0 ends them.
+--latency and --loss apply to all links, and --latency-between to the links between zones. Each stays active
+until you set it again; a value of 0 clears it.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip fault 'partition 1..8 | 9..16' --for 10s
@@ -81,8 +103,8 @@ again; 0 ends them.
 			text, given := strings.Join(args, " "), cmd.Flags().Changed
 			switch {
 			case len(args) > 1:
-				return problem.Usagef("the fault is more than one argument").
-					WithHint("quote it, else the shell takes | and > for itself: gossip fault 'cut 3 -> 9'")
+				return problem.Usagef("the fault must be a single argument, but there are %d", len(args)).
+					WithHint("quote it, which also protects | and > from the shell: gossip fault 'cut 3 -> 9'")
 			case given("for") && text == "":
 				return problem.Usagef("--for needs a fault").WithHint("gossip fault 'pause 3' --for 10s")
 			case given("for"):
@@ -110,8 +132,8 @@ again; 0 ends them.
 		},
 	}
 	addLinkFlags(cmd.Flags(), &latency, &between, &loss)
-	cmd.Flags().DurationVar(&length, "for", 0, "end the fault after this time")
-	cmd.Flags().Var(&seed, "seed", "draws the same nodes again")
+	cmd.Flags().DurationVar(&length, "for", 0, "clear the fault after this time, such as 10s")
+	cmd.Flags().Var(&seed, "seed", "seed for the random choice of affected nodes (default: random)")
 	return cmd
 }
 
@@ -135,7 +157,7 @@ func runFault(ctx context.Context, c *cli, links []cluster.Fault, plan fault.Pla
 		return err
 	}
 	if len(line) == 0 && plan != nil {
-		c.noteUnlessJSON("nothing to do: gossip list-nodes shows which nodes live")
+		c.noteUnlessJSON("nothing to do: the fault affects no nodes; gossip list-nodes shows their state")
 	}
 	return network.RunFaults(ctx, line, func(f cluster.Fault) {
 		_ = errors.Join(c.print(faultsResult{[]cluster.Fault{f}}), c.out.Flush()) // errors come again
@@ -145,9 +167,9 @@ func runFault(ctx context.Context, c *cli, links []cluster.Fault, plan fault.Pla
 func newFaultsCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:   "faults",
-		Short: "List the faults in force; the help lists all kinds",
-		Long: "List the faults in force in the network, with their names for gossip heal.\n\n" +
-			"All kinds, for gossip fault and for gossip simulate --fault:\n\n" +
+		Short: "List the active faults",
+		Long: "List the active faults of the network, each with the name that gossip heal accepts.\n\n" +
+			"gossip fault and gossip simulate --fault accept these kinds of fault:\n\n" +
 			human.Indent(fault.Help()) + "\n" + exitStatus(exitNotRunning),
 		Example: "  gossip faults",
 		Args:    wants(),
@@ -157,9 +179,9 @@ func newFaultsCommand(c *cli) *cobra.Command {
 				return err
 			}
 			if len(network.State().Faults) == 0 {
-				c.noteUnlessJSON("no faults are in force")
+				c.noteUnlessJSON("no active faults")
 			}
-			return c.print(faultsResult{human.OrEmpty(network.State().Faults)})
+			return c.print(activeFaultsResult{human.OrEmpty(network.State().Faults)})
 		},
 	}
 }
@@ -167,11 +189,13 @@ func newFaultsCommand(c *cli) *cobra.Command {
 func newHealCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:   "heal [NAME]...",
-		Short: "Undo faults",
+		Short: "Clear active faults",
 		Long: `
-Undo the faults of these names, which gossip faults lists: links come up, paused nodes go on, and crashed
-nodes are started again. Without a name all are undone but the latencies and the loss of the links:
-they stay until you name them.
+Clear the named faults: links are restored, paused nodes resume, and crashed nodes are restarted. gossip
+faults lists the names.
+
+Without a NAME, all faults are cleared except the link settings latency, latency-between and loss. To clear
+those, name them explicitly.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip heal\n  gossip heal partition slow-2\n  gossip heal latency loss",
@@ -184,7 +208,7 @@ they stay until you name them.
 			defer holdSignals()() // half of a change would be a riddle
 			healed, err := network.Heal(cmd.Context(), names...)
 			if healed == nil && err == nil {
-				c.noteUnlessJSON("nothing to undo; gossip faults lists what is in force")
+				c.noteUnlessJSON("nothing to heal; gossip faults lists the active faults")
 			}
 			return errors.Join(err, c.print(faultsResult{human.OrEmpty(healed)}))
 		},

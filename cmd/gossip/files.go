@@ -16,7 +16,7 @@ import (
 )
 
 // fileNoun says in errors what the value of a flag for a file must be.
-const fileNoun = "the name of a file"
+const fileNoun = "a file name"
 
 // checkWritable fails if the file at path cannot be created or replaced. The error names it by what, such as
 // "the trace". Nothing is left behind.
@@ -38,7 +38,7 @@ func checkWritable(what, path string) error {
 		}
 	}
 	return problem.Usagef("cannot write %s: %v", what, err).
-		WithHint("name a file in a directory that exists and that you may write to")
+		WithHint("choose a file in an existing, writable directory")
 }
 
 // runInterruptible returns the result of work, or the error of ctx if that ends first. The abandoned work
@@ -102,12 +102,12 @@ func (o *figureOptions) checkPlot() error {
 	case o.plot == "" && o.title == "":
 		return nil
 	case o.plot == "":
-		return problem.Usagef("--title is for --plot").WithHint("add --plot FILE")
+		return problem.Usagef("--title requires --plot").WithHint("add --plot FILE")
 	case err != nil:
-		return problem.Usagef("cannot draw to %q: its ending names no format", o.plot).
-			WithHint("figures end in .svg, .png or .pdf")
+		return problem.Usagef("cannot plot to %q: unsupported file extension", o.plot).
+			WithHint("use .svg, .png or .pdf")
 	}
-	return checkWritable("the figure", o.plot)
+	return checkWritable("the plot", o.plot)
 }
 
 func (o *figureOptions) savePlot(chart render.Chart) error {

@@ -24,11 +24,13 @@ type getResult struct {
 func newGetCommand(c *cli) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "get [KEY]",
-		Short: "Show a key of the shared state, or all",
+		Short: "Read a key of the shared state, or list all keys",
 		Long: `
-Show the value of a key as one node has it now: a write at another node may still be on its way. A set has a
-line for each element. If the key has no value, the exit code is 1. Without a KEY all keys are listed,
-except those of tags.
+Print the value of a key in the shared state. A set is printed with one element per line. Without a KEY, the
+command lists all keys except those that hold node tags.
+
+The value is read from a single node, so it may not yet reflect a recent write at another node. If the key
+has no value, the exit code is 1.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip get color --node 9\n  gossip get -o json",
@@ -64,7 +66,8 @@ func runGet(ctx context.Context, c *cli, node, key string) error {
 		return c.print(getAllResult(reply), network.State())
 	case len(reply.Values) == 0:
 		return &problem.Error{Text: fmt.Sprintf("node %d has no key %q", id, key),
-			Hint: "it was never written, is deleted, or has not arrived yet; gossip get lists all keys"}
+			Hint: "the key was never written, was deleted, or has not reached this node yet; " +
+				"gossip get lists all keys"}
 	case c.wantsJSON():
 		return c.printJSON(getResult{id, reply.Values[0]})
 	}

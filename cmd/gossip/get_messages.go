@@ -35,25 +35,28 @@ func newGetMessagesCommand(c *cli) *cobra.Command {
 	opts := getMessagesOptions{which: wire.All}
 	cmd := &cobra.Command{
 		Use:        "get-messages NODE [unread | read | all] [-p | -A] [-t]",
-		Short:      "Show the messages of a node, and the paths they took",
+		Short:      "Show a node's messages and the paths they took",
 		SuggestFor: []string{"messages", "read"},
 		Long: `
-Show the messages that a node holds, in the order in which they arrived, each with the paths by which it
-arrived. A message is unread until it was shown once.
+Show the messages stored at a node, in order of arrival, each with the paths by which it arrived. The second
+argument selects unread, read or all messages (the default). A message counts as unread until it has been
+shown once.
 
-  -p     the shortest paths      -t     [13:05:59] after the text
-  -pp    the longest paths       -tt    [13:05:59 - 22/11/2026] after the text
-  -ppp   both                    -ttt   date, time and zone, before the text
+Repeat -p to choose the paths, and -t to choose the timestamp format:
+
+  -p     shortest paths          -t     [13:05:59] after the text
+  -pp    longest paths           -tt    [13:05:59 - 22/11/2026] after the text
+  -ppp   shortest and longest    -ttt   date, time and zone before the text
   -A     all paths (default)
 
-The time is that at which the origin accepted the message, in the local time zone.
+The timestamp is the time at which the origin accepted the message, in the local time zone.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip get-messages 10
   gossip get-messages 6 -ppp
   gossip get-messages 4 unread -t
   gossip get-messages 4 -o json | jq -r '.messages[].text'`,
-		Args: wants("the number of a node", "[unread, read or all]"),
+		Args: wants("a node ID", "[unread, read or all]"),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if opts.node, err = human.ParseNode(args[0]); err != nil {
 				return err
@@ -87,10 +90,11 @@ The time is that at which the origin accepted the message, in the local time zon
 		ValidArgsFunction: completeFirst(c.completeNodes, completeWords(wire.Unread, wire.Read, wire.All)),
 	}
 	fs := cmd.Flags()
-	fs.CountVarP(&opts.path, "path", "p", "show the shortest paths; twice: the longest; three times: both")
+	fs.CountVarP(&opts.path, "path", "p",
+		"show only the shortest paths (-p), the longest (-pp), or both (-ppp)")
 	fs.BoolVarP(&opts.allPaths, "all-paths", "A", false, "show all paths (the default)")
 	fs.CountVarP(&opts.time, "time", "t",
-		"show the time; twice: and the date; three times: in full, in front")
+		"show each message's time (-t), time and date (-tt), or full timestamp (-ttt)")
 	cmd.MarkFlagsMutuallyExclusive("path", "all-paths")
 	return cmd
 }
@@ -99,14 +103,14 @@ The time is that at which the origin accepted the message, in the local time zon
 func (o getMessagesOptions) validate() error {
 	switch {
 	case o.which != wire.All && o.which != wire.Unread && o.which != wire.Read:
-		return problem.Usagef("%q is none of unread, read and all", o.which).
-			WithHint(fmt.Sprintf("gossip get-messages %d all shows all messages that the node has", o.node))
+		return problem.Usagef("invalid filter %q: it must be unread, read or all", o.which).
+			WithHint(fmt.Sprintf("gossip get-messages %d all shows every message of the node", o.node))
 	case o.path < 0 || o.path > 3:
 		return problem.Usagef("-p cannot be given %d times", o.path).
 			WithHint("-p shows the shortest paths, -pp the longest, -ppp both")
 	case o.time < 0 || o.time > 3:
 		return problem.Usagef("-t cannot be given %d times", o.time).
-			WithHint("-t shows the time, -tt the date too, -ttt both in front of the text")
+			WithHint("-t shows the time, -tt the time and date, -ttt the full timestamp")
 	}
 	return nil
 }

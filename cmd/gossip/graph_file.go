@@ -36,13 +36,13 @@ func newGraphFile(path string) (f graphFile, err error) {
 		f.export, err = topology.FormatFromPath(path)
 	}
 	if err != nil {
-		hint := "drawings end in .svg, .png or .pdf, exports in .dot, .gexf or .json"
+		hint := "use .svg, .png or .pdf for a plot, or .dot, .gexf or .json to export the graph"
 		if strings.EqualFold(filepath.Ext(path), ".graphml") {
-			hint = "use .gexf or .json: programs that read GraphML read one of them, too"
+			hint = "use .gexf or .json: tools that read GraphML also read one of these formats"
 		}
-		return f, problem.Usagef("cannot draw to %q: its ending names no format", path).WithHint(hint)
+		return f, problem.Usagef("cannot plot to %q: unsupported file extension", path).WithHint(hint)
 	}
-	return f, checkWritable("the picture", path)
+	return f, checkWritable("the plot", path)
 }
 
 // save draws or exports a graph. The state completes the options of a drawing.
@@ -85,8 +85,8 @@ func (f plotFlag) checkArgs(args []string) error {
 	if !slices.Contains(graphFileEndings(), strings.TrimPrefix(strings.ToLower(filepath.Ext(last)), ".")) {
 		return nil
 	}
-	return problem.Usagef("%q is not part of a topology", last).
-		WithHint(fmt.Sprintf("for a picture in that file write --plot=%s", last))
+	return problem.Usagef("%q is not a topology argument", last).
+		WithHint(fmt.Sprintf("to plot to that file, write --plot=%s", last))
 }
 
 // graphFile returns the file that was asked for.

@@ -22,21 +22,27 @@ func newListMembersCommand(c *cli) *cobra.Command {
 	var tags []string
 	cmd := &cobra.Command{
 		Use:        "list-members [NODE] [--tag NAME=VALUE]...",
-		Short:      "List whom a node considers alive, suspect, dead or left",
+		Short:      "List the members that a node knows, and their state",
 		SuggestFor: []string{"members"},
 		Long: `
-List the members that a node knows: whether it considers them alive, suspect, dead or left, since when, and
-who told it or how it found out. Without a NODE the first one that answers is asked.
+List the members that a node knows. For each member, the table shows its state as seen by that node (alive,
+suspect, dead or left), since when it has had that state, whether it is a peer, and how the node learned of
+the state. Without a NODE, the command queries the first node that responds.
 
-With the membership swim a node knows all others. With sampling it knows its view, and with hyparview its
-peers and its passive view, where a dead member stays "alive" until it is tried. With static it knows its
-peers; one without a link is suspect.
+Which members a node knows depends on the membership protocol:
 
-Tags come from start-network --tag, and spread as shared state. A member that is dead or has left has none.
+  static     its peers; a peer whose link is down is suspect
+  sampling   its view
+  hyparview  its peers and its passive view; a dead member of the passive view
+             stays "alive" until the node tries to contact it
+  swim       all other nodes
+
+Tags are set with start-network --tag and spread as shared state. A member that is dead or has left has no
+tags.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip list-members\n  gossip list-members 3 --tag role=cache -o json",
-		Args:    wants("[the number of a node]"),
+		Args:    wants("[a node ID]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ids, network, err := c.openNodeOrAll(args)
 			for _, id := range ids {
@@ -51,7 +57,7 @@ Tags come from start-network --tag, and spread as shared state. A member that is
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
-	nodecmd.AddTagFlag(cmd.Flags(), &tags, "only members with this `NAME=VALUE`; repeat for each")
+	nodecmd.AddTagFlag(cmd.Flags(), &tags, "list only members with the tag `NAME=VALUE`; can be repeated")
 	return cmd
 }
 
@@ -84,7 +90,7 @@ func (c *cli) openNodeOrAll(args []string) (ids []int, network *cluster.Network,
 func (r listMembersResult) WriteText(p human.Page) error {
 	p.Printf("%s knows these members:\n", p.Name(r.Node))
 	var t human.Table
-	head := []string{"MEMBER", "ADDRESS", "STATE", "SINCE", "PEER", "WHY"}
+	head := []string{"MEMBER", "ADDRESS", "STATE", "SINCE", "PEER", "REASON"}
 	if slices.ContainsFunc(r.Members, func(m wire.Member) bool { return len(m.Tags) > 0 }) {
 		head = append(head, "TAGS")
 	}

@@ -21,8 +21,15 @@ func newListNetworksCommand(c *cli) *cobra.Command {
 		Short:      "List all networks, running or not",
 		SuggestFor: []string{"status", "ls", "networks"},
 		Long: `
-List every network of this user: those that run or are being started, those of which some nodes have
-died or are unreachable (partly), and those that have ended, as long as their logs are kept.
+List all of your networks, including those that are no longer running but whose logs are still kept. A
+network is in one of these states:
+
+  starting  another command is starting it
+  running   all nodes are running
+  partly    some nodes have died or are unreachable
+  stopped   it was stopped
+  died      all nodes have exited, although the network was not stopped
+  damaged   its state file cannot be read
 
 ` + exitStatus(),
 		Example: "  gossip list-networks\n  gossip list-networks -o json",

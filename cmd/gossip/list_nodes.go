@@ -39,19 +39,25 @@ func newListNodesCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:        "list-nodes",
 		Aliases:    []string{"ps"},
-		Short:      "List the nodes of the network and how they are",
+		Short:      "List the nodes of the network and their status",
 		SuggestFor: []string{"status", "ls", "nodes"},
 		Long: `
-List the nodes of the network, for short also by gossip ps: address, process, state, peers, messages,
-memory and time since the start. With a protocol that computes a mean, the estimate of each node takes the
-place of messages.
+List the nodes of the network with their address, process ID, state, message count, memory use, uptime and
+peers. gossip ps is an alias. If the protocol computes a mean, each node's estimate replaces the message
+count. If the network spans several machines, each node's host is shown too.
 
-A node is running, stalled (it does not answer within two seconds), or dead (its process has ended). In a
-network on several machines it has a host, and is unreachable while that does not answer.
+A node is in one of these states:
 
-A ! follows a peer to which there is no link now. A node that is full had no room for a message, see
-start-network --store-limit. Below the table stand the members that nodes consider suspect, dead or left, the
-faults in force, and the requests that nodes refused because they did not know the caller to be their owner.
+  running      it responds
+  stalled      it did not respond within two seconds
+  dead         its process has exited
+  unreachable  its host does not respond (only on several machines)
+
+A "!" after a peer means that the link to that peer is down. "(full)" after the message count means that the
+node had no room to store a message; see start-network --store-limit.
+
+Below the table, the command lists any members that nodes consider suspect, dead or left, the active faults,
+and any requests that nodes refused because they could not identify the caller as their owner.
 
 ` + exitStatus(exitNotRunning),
 		Example: "  gossip list-nodes\n  gossip ps -N demo -o json",
@@ -121,7 +127,11 @@ func (r listNodesResult) WriteText(p human.Page) error {
 		row(p.Number(n.ID), n.Host, n.Addr, strconv.Itoa(n.PID), string(n.State),
 			holds, memory, uptime, peers)
 	}
-	err := errors.Join(t.Write(p), r.Opinions.WriteText(p), r.faultsResult.WriteText(p))
+	err := errors.Join(t.Write(p), r.Opinions.WriteText(p))
+	if len(r.Faults) > 0 {
+		p.Printf("\nActive faults:\n")
+		err = errors.Join(err, activeFaultsResult(r.faultsResult).WriteText(p))
+	}
 	r.writeRefusals(p)
 	return err
 }
@@ -147,14 +157,15 @@ func (r listNodesResult) writeRefusals(p human.Page) {
 	p.Printf("\n")
 	write := func(count int64, thing, whose string, nodes []int) {
 		if count > 0 {
-			text := fmt.Sprintf("Refused at %s: %s %s", human.Nodes(nodes), human.Count(int(count), thing), whose)
+			text := fmt.Sprintf("Refused by %s: %s %s", human.Nodes(nodes),
+				human.Count(int(count), thing), whose)
 			p.Printf("%s\n", strings.Join(human.Wrap(text, human.Width), "\n"))
 		}
 	}
 	write(total.OtherUsers, "connection", "from other users", byOtherUsers)
-	write(total.Unidentified, "request", "from callers that hung up before they were identified",
+	write(total.Unidentified, "request", "from callers that disconnected before they were identified",
 		byUnidentified)
-	p.Printf("hint: start-network --open serves every caller; gossip logs has the details\n")
+	p.Printf("hint: start-network --open accepts any caller; gossip logs has the details\n")
 }
 
 // peerText lists the peers of a node, or counts them if they are many. A ! marks those without a link.

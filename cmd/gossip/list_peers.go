@@ -15,13 +15,14 @@ func newListPeersCommand(c *cli) *cobra.Command {
 		Short:      "List the peers of a node",
 		SuggestFor: []string{"peers", "neighbors"},
 		Long: `
-List the peers of a node: the nodes that it knows and sends to. --depth K also lists their peers, and so
-on, as a tree of K levels. Peers of a node are listed once; where it stands again, an ellipsis (…) follows
-it.
+List the peers of a node: the nodes that it knows and sends messages to.
+
+With --depth K, the command also lists the peers of those peers, and so on, as a tree of K levels. Each node
+is expanded only once; where it appears again, it is marked with an ellipsis (…).
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip list-peers 4\n  gossip list-peers 4 --depth 3",
-		Args:    wants("the number of a node"),
+		Args:    wants("a node ID"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			id, network, err := c.openNode(args[0])
 			if err != nil {
@@ -35,6 +36,6 @@ it.
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
-	cmd.Flags().Var(human.IntFlag(&depth, 1, 1, maxDepth), "depth", "levels of peers")
+	cmd.Flags().Var(human.IntFlag(&depth, 1, 1, maxDepth), "depth", "number of levels of peers to list")
 	return cmd
 }

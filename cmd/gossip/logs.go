@@ -14,18 +14,23 @@ func newLogsCommand(c *cli) *cobra.Command {
 	var maxLines int // 0 for all
 	cmd := &cobra.Command{
 		Use:   "logs [NODE]",
-		Short: "Show the logs of one node or of all",
+		Short: "Show the logs of one node or of all nodes",
 		Long: `
-Show what a node has logged; without a NODE what all have, in the order of time. The logs of a network that
-has ended can be read until it is started again. They tell of lost links, faults, slow peers and repairs.
+Show the log of a node. Without a NODE, the logs of all nodes are merged in time order. Logs record events
+such as lost links, faults, slow peers and repairs. The logs of a stopped network remain available until it
+is started again.
 
-With --follow the command goes on with what is logged from now on, until Ctrl-C; the exit code is then 0.
-With -o json each line is an object, like {"level":"WARN","msg":"link lost","node":3,"peer":7}. A line of
-another kind, such as one of a stack trace, is {"node":3,"text":"..."}.
+With --follow, the command keeps printing new lines until you press Ctrl-C, and then exits with code 0.
+
+With -o json, each line is printed as an object. A line that is not a log record, such as part of a stack
+trace, has only the fields "node" and "text":
+
+  {"level":"WARN","msg":"link lost","node":3,"peer":7}
+  {"node":3,"text":"..."}
 
 ` + exitStatus(exitNotRunning, exitNoSuchNode),
 		Example: "  gossip logs 3\n  gossip logs -n 20 -f",
-		Args:    wants("[the number of a node]"),
+		Args:    wants("[a node ID]"),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			node := 0 // all of them
 			if len(args) > 0 {
@@ -38,7 +43,7 @@ another kind, such as one of a stack trace, is {"node":3,"text":"..."}.
 				return err
 			}
 			for _, err := range stateDir.CopyLogs(cmd.Context(), c.network) {
-				c.note("warning: logs are missing: %s", human.Printable(err.Error()))
+				c.note("warning: some logs could not be fetched: %s", human.Printable(err.Error()))
 			}
 			logs, err := observe.OpenLogs(stateDir, c.network, node)
 			if err != nil {
@@ -62,9 +67,9 @@ another kind, such as one of a stack trace, is {"node":3,"text":"..."}.
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
-	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "go on with what is logged from now on")
+	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "keep printing new log lines as they are written")
 	cmd.Flags().VarP(human.IntFlag(&maxLines, 0, 0, 1<<30), "lines", "n",
-		"show only the last `lines`; 0 shows all")
+		"show only the last `N` lines; 0 shows all lines")
 	return cmd
 }
 

@@ -13,12 +13,14 @@ func newMetricsCommand(c *cli) *cobra.Command {
 	var addr string
 	cmd := &cobra.Command{
 		Use:        "metrics [--listen HOST:PORT | -o text | -o json]",
-		Short:      "Serve the figures of all nodes for Prometheus",
+		Short:      "Serve the metrics of all nodes for Prometheus",
 		SuggestFor: []string{"prometheus", "exporter", "stats"},
 		Long: `
-Serve the figures of all nodes for Prometheus, at http://HOST:PORT/metrics, until Ctrl-C; the exit code is
-then 0. With -o text or -o json they are printed once instead. Nodes that do not reply within five seconds
-have gossip_node_up 0. While the network is stopped, Prometheus shows the target as down.
+Serve the metrics of all nodes for Prometheus at http://HOST:PORT/metrics. The command runs until you press
+Ctrl-C, and then exits with code 0. With -o text or -o json, it prints the metrics once instead.
+
+gossip_node_up is 0 for a node that does not respond within five seconds. While the network is stopped,
+Prometheus shows the target as down.
 
 ` + exitStatus(exitNotRunning, exitBusy),
 		Example: "  gossip metrics\n  gossip metrics -o text | grep links_down",
@@ -46,13 +48,14 @@ have gossip_node_up 0. While the network is stopped, Prometheus shows the target
 			if err != nil {
 				return err
 			}
-			c.printf("Metrics of network %s are at http://%s/metrics\n", c.network, listener.Addr())
+			c.printf("Serving metrics of network %s at http://%s/metrics\n", c.network, listener.Addr())
 			if err := c.flush(); err != nil {
 				return errors.Join(err, listener.Close())
 			}
 			return serve(cmd.Context(), listener, metricsMux(dir, c.network))
 		},
 	}
-	cmd.Flags().StringVar(&addr, "listen", "127.0.0.1:9464", "`address` to serve at; port 0 is any free one")
+	cmd.Flags().StringVar(&addr, "listen", "127.0.0.1:9464",
+		"`address` to serve the metrics on, as HOST:PORT; port 0 picks a free port")
 	return cmd
 }

@@ -12,18 +12,21 @@ func newNodeCommand(c *cli) *cobra.Command {
 		Use:   "node --id ID --listen HOST:PORT [--peer ID=HOST:PORT]...",
 		Short: "Run one node in the foreground",
 		Long: `
-Run one node of a network in the foreground, by hand or under any process manager. start-network runs one
-such process for each node, or the smaller program gossip-node if that is installed beside gossip. The node
-logs to standard error. On SIGTERM, Ctrl-C or the request /STOP it first hands on what it accepted, and then
-ends.
+Run a single node in the foreground, by hand or under a process manager. The node logs to standard error. On
+SIGTERM, Ctrl-C or a /STOP request, it forwards the messages that it has accepted and then exits.
 
-Two nodes are linked when each names the other as a --peer. Both must speak the same protocol. The weight
-of a peer, 1 unless given, is for protocols with peers=weighted.
+start-network runs this command once per node, or the smaller gossip-node program if that is installed next
+to gossip.
 
-With a --membership one --peer that runs is enough to join. Nodes that share a --key-file use UDP, too.
+Two nodes are linked when each lists the other with --peer. Both must use the same protocol. A peer's weight
+defaults to 1, and is used only by protocols with the parameter peers=weighted.
 
-The node serves only the user who runs it, and root. Beyond loopback it serves those who prove its
---key-file, over TLS and without UDP. With --open it serves everybody.
+With a --membership protocol, one running --peer is enough as a seed node to join the network. Nodes that
+share a --key-file also use UDP.
+
+By default the node accepts connections only from the user who runs it and from root. On a non-loopback
+address, it accepts callers that authenticate with the key in --key-file, over TLS, and does not use UDP.
+With --open, it accepts any caller.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip node --id 1 --listen 127.0.0.1:9001 --peer 2=127.0.0.1:9002

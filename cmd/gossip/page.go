@@ -75,7 +75,7 @@ func (c *cli) noteUnlessJSON(format string, args ...any) {
 // noteDead warns that dead nodes did not take part in a change.
 func (c *cli) noteDead(dead []int) {
 	if len(dead) > 0 {
-		c.noteUnlessJSON("warning: %s dead and could not be told", human.NodesAre(dead))
+		c.noteUnlessJSON("warning: %s dead and could not be notified of the change", human.NodesAre(dead))
 	}
 }
 
@@ -84,7 +84,7 @@ func (c *cli) noteSplit(parts [][]int, split bool) {
 	if !split {
 		return
 	}
-	c.note("warning: the network is in %d parts now:", len(parts))
+	c.note("warning: the network is now split into %d components:", len(parts))
 	for _, part := range parts {
 		c.note("  %s", human.Ranges(part))
 	}
@@ -93,7 +93,8 @@ func (c *cli) noteSplit(parts [][]int, split bool) {
 // noteMessagesLost warns if messages or keys were lost with the process of a node.
 func (c *cli) noteMessagesLost(node int, lost bool) {
 	if lost {
-		c.note("warning: no peer took over the messages or keys of %s%d: those that only it had are lost",
+		c.note("warning: %s%d could not hand over its messages or keys to a peer; "+
+			"any that were stored only there are lost",
 			human.NodePrefix, node)
 	}
 }
@@ -101,7 +102,8 @@ func (c *cli) noteMessagesLost(node int, lost bool) {
 // noteDamage warns if something was wrong with the journal of a node.
 func (c *cli) noteDamage(node int, damage string) {
 	if damage != "" {
-		c.note("warning: the journal of %s%d was damaged: %s; the node asks its peers for what it lacks",
+		c.note("warning: the journal of %s%d was damaged: %s; "+
+			"the node will fetch the missing data from its peers",
 			human.NodePrefix, node, damage)
 	}
 }
@@ -116,13 +118,13 @@ func noteRenumbered(c *cli, fileIDs []int) {
 			continue
 		}
 		if len(changes) == shown {
-			changes = append(changes, "and so on (describe-topology -o json has file_ids of all)")
+			changes = append(changes, "and so on (see file_ids in describe-topology -o json)")
 			break
 		}
 		changes = append(changes, fmt.Sprintf("%d is now %d", id, i+1))
 	}
 	if len(changes) > 0 && !c.quiet {
-		c.noteUnlessJSON("note: the ids in the file have gaps, so nodes got new ones: %s",
+		c.noteUnlessJSON("note: the node IDs in the file have gaps, so the nodes were renumbered: %s",
 			strings.Join(changes, ", "))
 	}
 }

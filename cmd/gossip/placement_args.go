@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"gossip/internal/cluster"
 	"gossip/internal/human"
@@ -31,33 +30,27 @@ type placementArgs struct {
 	printJob bool
 }
 
-func (p *placementArgs) flags() *pflag.FlagSet {
-	fs := pflag.NewFlagSet("", pflag.ContinueOnError)
-	fs.SortFlags = false
-	fs.Func("slices", "run on these `hosts`, see gossip help slice", p.addSlices)
-	fs.StringVar(&p.keyFile, "key-file", "", "with --slices: another `file` with their key")
-	fs.Func("on", "let `nomad` choose --hosts N machines", func(name string) error {
+func (p *placementArgs) addFlags(cmd *cobra.Command) {
+	fs := cmd.Flags()
+	fs.Func("slices", "run the nodes on these `hosts`, a comma-separated list of HOST[:PORT]; "+
+		"each must be running gossip slice", p.addSlices)
+	fs.StringVar(&p.keyFile, "key-file", "",
+		"`file` with the network key, for --slices (default: .keys/NETWORK in the state directory)")
+	fs.Func("on", "run the nodes on machines chosen by this `scheduler`; only nomad is supported, "+
+		"and it requires --hosts", func(name string) error {
 		if p.engine = name; name != "nomad" {
-			return errors.New("it must be nomad; on other engines start gossip slice, and use --slices")
+			return errors.New("it must be nomad; with another scheduler, run gossip slice and use --slices")
 		}
 		return nil
 	})
-	fs.Var(human.IntFlag(&p.job.Hosts, 0, 1, 10_000), "hosts", "`number` of machines")
-	fs.StringVar(&p.job.Program, "program", "", "`path` of gossip on them (default as here)")
-	fs.Var(human.SizeFlag(&p.job.MemoryBytes, 0), "host-memory", "of each (default an estimate)")
+	fs.Var(human.IntFlag(&p.job.Hosts, 0, 1, 10_000), "hosts", "`number` of machines to use with --on nomad")
+	fs.StringVar(&p.job.Program, "program", "",
+		"`path` of the gossip executable on the machines, for --on nomad (default: the same path as here)")
+	fs.Var(human.SizeFlag(&p.job.MemoryBytes, 0), "host-memory",
+		"memory to reserve on each machine, for --on nomad, such as 2GiB (default: an estimate)")
 	fs.Lookup("host-memory").DefValue = "0" // the usage text says the default
-	fs.BoolVar(&p.printJob, "print-job", false, "only print the job, as JSON")
-	return fs
-}
-
-// placementHelp lists the flags. The help of start-network has room only for two of them.
-func placementHelp() string { return new(placementArgs).flags().FlagUsages() }
-
-func (p *placementArgs) addFlags(cmd *cobra.Command) {
-	p.flags().VisitAll(func(f *pflag.Flag) {
-		f.Hidden = f.Name != "slices" && f.Name != "on"
-		cmd.Flags().AddFlag(f)
-	})
+	fs.BoolVar(&p.printJob, "print-job", false,
+		"with --on nomad, print the Nomad job as JSON instead of starting the network")
 	for _, local := range []string{"host", "open"} {
 		cmd.MarkFlagsMutuallyExclusive("slices", "on", local)
 	}
@@ -72,10 +65,10 @@ func (p *placementArgs) addSlices(list string) error {
 			addr = net.JoinHostPort(addr, slicePort)
 		}
 		if host, _, _ := net.SplitHostPort(addr); host == "" || node.CheckAddr(addr) != nil {
-			return errors.New("it must be hosts, each with or without its port, like hosta,hostb:7401")
+			return errors.New("it must be a comma-separated list of HOST[:PORT], such as hosta,hostb:7401")
 		}
 		if slices.Contains(p.slices, addr) {
-			return fmt.Errorf("%s stands twice", addr)
+			return fmt.Errorf("%s is listed twice", addr)
 		}
 		p.slices = append(p.slices, addr)
 	}
@@ -87,14 +80,15 @@ func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Pla
 	none := cluster.Placement{}
 	for _, name := range []string{"hosts", "program", "host-memory", "print-job"} {
 		if given(name) && p.engine == "" {
-			return none, problem.Usagef("--%s is for --on nomad", name).WithHint("gossip help slice")
+			return none, problem.Usagef("--%s requires --on nomad", name).WithHint("gossip help slice")
 		}
 	}
 	switch {
 	case given("key-file") && p.slices == nil:
-		return none, problem.Usagef("--key-file is for --slices").WithHint("other networks get a new key")
+		return none, problem.Usagef("--key-file requires --slices").
+			WithHint("omit --key-file: without --slices, a new key is generated when one is needed")
 	case p.engine != "" && p.job.Hosts == 0:
-		return none, problem.Usagef("--on nomad needs a number of machines").WithHint("add --hosts 3")
+		return none, problem.Usagef("--on nomad requires the number of machines").WithHint("add --hosts 3")
 	case p.engine != "":
 		return cluster.Placement{Job: &p.job}, nil
 	case p.slices == nil:

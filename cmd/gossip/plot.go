@@ -22,19 +22,23 @@ func newPlotCommand(c *cli) *cobra.Command {
 	var message string
 	cmd := &cobra.Command{
 		Use:        "plot [FILE]",
-		Short:      "Draw the network, or how a message spread",
+		Short:      "Plot the network, or how a message spread",
 		SuggestFor: []string{"draw", "topology"},
 		Long: `
-Draw the network as it runs now: the living nodes, and who knows whom. A node that does not answer is
-hollow. With --message it is how one message spread: colors say after how many hops each node had it, and
-hollow nodes do not have it. MESSAGE is the id of a message, or its text.
+Plot the current topology of the network: the live nodes and the links between them. A node that does not
+respond is drawn hollow.
 
-Without a FILE it is <network>.svg, here. The ending of FILE chooses the format:
+With --message, the plot shows how one message spread. A node's color shows the number of hops that the
+message took to reach it, and nodes that do not have the message are hollow.
 
-  .svg .png .pdf     drawings
-  .dot .gexf .json   for other programs; start-network file reads .json again
+The plot is written to FILE, by default <network>.svg in the current directory. The file extension selects
+the format:
 
-` + exitStatus(exitNotRunning),
+  .svg .png .pdf     image
+  .dot .gexf .json   graph data for other tools; "start-network file" can read
+                     the .json format
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip plot
   gossip plot --message "Hello World" spread.pdf
   gossip plot -N demo demo.gexf`,
@@ -43,7 +47,8 @@ Without a FILE it is <network>.svg, here. The ending of FILE chooses the format:
 			target := plotFlag(plotDefault)
 			if len(args) > 0 {
 				if err := target.Set(args[0]); err != nil {
-					return problem.Usagef("FILE is empty: %v", err).WithHint("leave it out for <network>.svg")
+					return problem.Usagef("FILE is empty: %v", err).
+						WithHint("omit FILE to write <network>.svg")
 				}
 			}
 			file, err := target.graphFile(c.network)
@@ -51,8 +56,8 @@ Without a FILE it is <network>.svg, here. The ending of FILE chooses the format:
 				return err
 			}
 			if message != "" && file.export != "" {
-				return problem.Usagef("--message needs a drawing, and %q is an export", file.path).
-					WithHint("name a .svg, .png or .pdf; gossip trace MESSAGE -o dot exports the spread")
+				return problem.Usagef("--message requires an image format, but %q is graph data", file.path).
+					WithHint("use .svg, .png or .pdf, or export the tree with gossip trace MESSAGE -o dot")
 			}
 			network, err := c.open()
 			if err != nil {
@@ -76,14 +81,14 @@ Without a FILE it is <network>.svg, here. The ending of FILE chooses the format:
 			if c.wantsJSON() {
 				return c.printJSON(plotResult{c.network, file.path, graph.Len(), graph.EdgeCount()})
 			}
-			c.printf("Gossip network drawn to %s (%s, %s)\n", human.Printable(file.path),
+			c.printf("Gossip network plotted to %s (%s, %s)\n", human.Printable(file.path),
 				human.Amount(graph.Len(), "node"), human.Amount(graph.EdgeCount(), "edge"))
 			return nil
 		},
 		ValidArgsFunction: completeFirst(completeFiles(graphFileEndings()...)),
 	}
-	cmd.Flags().Var(human.TextFlag(&message, "", "the id or the text of a message"), "message",
-		"draw how this `message` spread, see trace")
+	cmd.Flags().Var(human.TextFlag(&message, "", "a message ID or text"), "message",
+		"plot how this `message` spread, given by its ID or its text")
 	return cmd
 }
 

@@ -45,16 +45,17 @@ func newRemoveNodeCommand(c *cli) *cobra.Command {
 		Short:      "Remove a node from the running network",
 		SuggestFor: []string{"kill", "rm", "delete"},
 		Long: `
-Stop a node, and make its peers forget it. It first hands on what it has accepted, and a warning says if
-no peer took it within two seconds. A warning also says if the rest of the network falls apart. Removing
-the last node stops the network.
+Stop a node and remove it from the peer lists of the other nodes. Removing the last node stops the network.
 
-With --rewire the nodes that lost a peer are connected to each other where that is possible, and the
-network stays connected.
+Before it exits, the node hands its messages and keys over to its peers. The command warns if no peer takes
+them within two seconds, or if the removal splits the network.
+
+With --rewire, the nodes that lost a peer are linked to each other where possible, so that the network stays
+connected.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip remove-node 9\n  gossip remove-node 9 --rewire",
-		Args:    wants("the number of a node"),
+		Args:    wants("a node ID"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			id, network, err := c.openNode(args[0])
 			if err != nil {
@@ -74,16 +75,16 @@ network stays connected.
 			}
 			err = c.print(r, before)
 			if len(report.NotInformed) > 0 {
-				c.noteUnlessJSON("warning: %s dead or did not answer, and may still have %s%d as a peer",
+				c.noteUnlessJSON("warning: %s dead or not responding, and may still list %s%d as a peer",
 					human.NodesAre(report.NotInformed), human.NodePrefix, id)
 			}
 			if len(plan.Unrestored) > 0 {
-				c.noteUnlessJSON("note: %s left with a peer less than before: no further edge was possible",
-					human.NodesAre(plan.Unrestored))
+				c.noteUnlessJSON("note: %s lost a peer that --rewire could not replace",
+					human.Nodes(plan.Unrestored))
 			}
 			if len(plan.Raised) > 0 {
-				c.noteUnlessJSON("note: %s given a peer more than before, to keep the network in one piece",
-					human.NodesAre(plan.Raised))
+				c.noteUnlessJSON("note: %s gained an extra peer to keep the network connected",
+					human.Nodes(plan.Raised))
 			}
 			c.noteMessagesLost(id, report.MessagesLost)
 			c.noteSplit(report.Components, report.Split)
@@ -91,6 +92,6 @@ network stays connected.
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
-	cmd.Flags().BoolVar(&opts.Rewire, "rewire", false, "connect the nodes that lost a peer to each other")
+	cmd.Flags().BoolVar(&opts.Rewire, "rewire", false, "link the removed node's peers to each other")
 	return cmd
 }

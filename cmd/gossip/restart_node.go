@@ -17,20 +17,20 @@ func (r restartNodeResult) WriteText(p human.Page) error {
 func newRestartNodeCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:        "restart-node NODE",
-		Short:      "Replace the process of a node by a new one",
+		Short:      "Restart a node in a new process",
 		SuggestFor: []string{"kill"},
 		Long: `
-Start a new process for a node, with the same number, address and peers, and then end the old one. It gets
-the messages from its peers, and from its disk if the network is durable. The command returns when its links
-are up; it does not wait for peers that do not answer.
+Restart a node: start a new process with the same ID, address and peers, and then stop the old one. The new
+process fetches the messages from its peers, and from disk if the network is durable. The command returns
+when the node's links are up; it does not wait for peers that do not respond.
 
-A node that runs first hands on what it has accepted, and a warning says if no peer took it within two
-seconds. A node that does not answer is killed, and one that has died is started again. If the new process
-does not come up, nothing is changed.
+A running node first hands its messages and keys over to its peers, and the command warns if no peer takes
+them within two seconds. A node that does not respond is killed, and a dead node is simply started again. If
+the new process fails to start, nothing is changed.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip restart-node 12",
-		Args:    wants("the number of a node"),
+		Args:    wants("a node ID"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			id, network, err := c.openNode(args[0])
 			if err != nil {
@@ -43,11 +43,11 @@ does not come up, nothing is changed.
 			err = c.print(restartNodeResult{r}, network.State())
 			switch {
 			case len(r.Unreachable) > 0:
-				c.noteUnlessJSON("note: %s dead or did not answer: the link comes up when it is back",
+				c.noteUnlessJSON("note: %s dead or not responding; a link comes up when its peer is back",
 					human.NodesAre(r.Unreachable))
 			case len(r.Peers) == 0 && len(network.State().Nodes) > 1:
-				c.noteUnlessJSON("note: nobody who answers knows %s%d: "+
-					"gossip connect %[2]d NODE joins it to others", human.NodePrefix, id)
+				c.noteUnlessJSON("note: no responding node has %s%d as a peer; "+
+					"link it with gossip connect %[2]d NODE", human.NodePrefix, id)
 			}
 			c.noteDamage(id, r.Damage)
 			c.noteMessagesLost(id, r.MessagesLost)

@@ -10,15 +10,17 @@ func newRestructureNetworkCommand(c *cli) *cobra.Command {
 	var layout topologyArgs
 	cmd := &cobra.Command{
 		Use:   "restructure-network KIND [PARAM]",
-		Short: "Lay a new topology over the running nodes",
+		Short: "Change the topology of the running network",
 		Long: `
-Lay a new topology over the running nodes. No process is restarted, and no message is lost. Either all
-nodes get their new peers, or all keep the old ones. Nodes that have died are left out, with a warning.
-gossip help topologies lists the kinds.
+Change the topology of the running network. KIND is the new topology and PARAM is its parameter; gossip help
+topologies lists them.
+
+No node is restarted and no message is lost. Either all nodes switch to their new peers, or all keep their
+old ones. Dead nodes are left out, with a warning.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip restructure-network circular\n  gossip restructure-network random 4 --seed 7",
-		Args:    wants("KIND: "+human.Or(kindNames()), "[the parameter of the kind]"),
+		Args:    wants("KIND: "+human.Or(kindNames()), "[a topology parameter]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			spec, err := layout.specWithoutSize(args)
 			if err != nil {
@@ -34,7 +36,7 @@ gossip help topologies lists the kinds.
 			}
 			layout.noteSeed(c, spec)
 			c.noteDead(report.Dead)
-			return c.printNodes(report, network.State(), "Restructured", "%s has now", report.Nodes)
+			return c.printNodes(report, network.State(), "Restructured", "%s now has", report.Nodes)
 		},
 		ValidArgsFunction: completeTopology,
 	}

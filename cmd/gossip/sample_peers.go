@@ -23,23 +23,30 @@ func newSamplePeersCommand(c *cli) *cobra.Command {
 	}
 	cmd := &cobra.Command{
 		Use:        "sample-peers NODE [COUNT] [--by uniform | head | tail]",
-		Short:      "Ask a node for peers to talk to",
+		Short:      "Query a node's peer sampling service",
 		SuggestFor: []string{"sample"},
 		Long: `
-Ask a node for COUNT different members that it considers alive: one unless you say so, and fewer if it knows
-fewer. This is the peer sampling service, and works with every membership. Programs say /SAMPLE.
+Ask a node for COUNT distinct members that it considers alive. COUNT defaults to 1, and the node returns
+fewer members if it knows fewer. This is the peer sampling service, which works with every membership
+protocol. Programs can use it through the /SAMPLE request.
 
-uniform gives no member again until it has given all. head gives the youngest, and tail the oldest. With the
-membership sampling an age grows with each exchange; with others it is the periods since the node learned
-of the member.
+--by selects which members are returned:
+
+  uniform  random members; none is repeated until all have been returned
+  head     the youngest members
+  tail     the oldest members
+
+With --membership sampling, a member's age grows with each exchange. With other membership protocols, it is
+the number of periods since the node learned of the member.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip sample-peers 4\n  gossip sample-peers 4 3 --by tail",
-		Args:    wants("the number of a node", "[how many peers]"),
+		Args:    wants("a node ID", "[a peer count]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 1 {
 				if err := count.Set(args[1]); err != nil {
-					return problem.Usagef("COUNT %q: %v", args[1], err).WithHint("gossip sample-peers 4 3")
+					return problem.Usagef("invalid COUNT %q: %v", args[1], err).
+						WithHint("gossip sample-peers 4 3")
 				}
 			}
 			id, network, err := c.openNode(args[0])
@@ -54,14 +61,15 @@ of the member.
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
-	cmd.Flags().Var(human.ChoiceFlag(&query.By, gossip.SampleOrders()...), "by", "uniform, head or tail")
+	cmd.Flags().Var(human.ChoiceFlag(&query.By, gossip.SampleOrders()...), "by",
+		"`order` in which members are chosen: uniform, head or tail")
 	registerCompletions(cmd, map[string]completer{"by": completeWords(gossip.SampleOrders()...)})
 	return cmd
 }
 
 func (r samplePeersResult) WriteText(p human.Page) error {
 	if len(r.Peers) == 0 {
-		p.Printf("%s knows no living member\n", p.Name(r.Node))
+		p.Printf("%s knows no live members\n", p.Name(r.Node))
 	}
 	for _, peer := range r.Peers {
 		p.Printf("* %s (%s), age %d\n", p.Name(peer.ID), human.Printable(peer.Addr), peer.Age)

@@ -141,7 +141,7 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 	}
 	result, err := wait(time.Second)
 	require.ErrorContains(t, err,
-		"1 of 2 nodes (50%) were reached within 1s, and the goal was 100%: node 2 lacks some of the messages")
+		"reached only 1 of 2 nodes (50%) within 1s, but the goal was 100%: node 2 lacks some of the messages")
 	assert.Equal(t, exitGoal, diagnose(err).Code)
 	assert.Equal(t, 1, result.Reached)
 
@@ -165,11 +165,11 @@ func TestWaitShowsProgress(t *testing.T) {
 			assert.Equal(t, exitGoal, code)
 			const erase = "\r\x1b[K"
 			if terminal {
-				assert.Contains(t, s.stderr.String(), erase+"1 of 2 nodes have it"+erase)
+				assert.Contains(t, s.stderr.String(), erase+"reached 1 of 2 nodes"+erase)
 			} else {
-				assert.NotContains(t, s.stderr.String(), "have it")
+				assert.NotContains(t, s.stderr.String(), "reached 1 of")
 			}
-			assert.Regexp(t, `(^|\x1b\[K)error: 1 of 2 nodes \(50%\) were reached`, s.stderr.String())
+			assert.Regexp(t, `(^|\x1b\[K)error: reached only 1 of 2 nodes \(50%\)`, s.stderr.String())
 		}
 	}
 }

@@ -23,24 +23,26 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 	var waits bool
 	show := c.progress()
 	wait := observe.WaitOptions{Coverage: 1, Progress: func(reached, living int) {
-		show("%d of %s have it", reached, human.Amount(living, "node"))
+		show("reached %d of %s", reached, human.Amount(living, "node"))
 	}}
 	cmd := &cobra.Command{
 		Use:        "send-message NODE TEXT | send-message NODE -",
-		Short:      "Give a node a message to spread, or a stream of them",
+		Short:      "Send a message, or a stream of messages, to a node",
 		SuggestFor: []string{"publish", "post"},
 		Long: `
-Give a text to a node, which makes it a message and spreads it. The command returns when a second node
-holds it, too, and warns if none does. With --wait it returns when all living nodes have it, or the part that
---coverage names, and says how long that took. If --timeout is over first, the exit code is 3.
+Send a message to a node, which spreads it through the network. The command returns once a second node also
+holds the message, and warns if no peer confirms it.
 
-A text is any UTF-8 of up to 1 MiB. Put -- before one that begins with a hyphen. With --relays R each node
-may send the message R times to each peer, so it arrives by R times as many paths.
+With --wait, the command returns when all live nodes have the message, or the fraction given by --coverage,
+and reports how long that took. If --timeout expires first, the exit code is 3.
 
-With - instead of a text, each line of the standard input is a message. Empty lines are skipped. A line
-that cannot be sent is reported with its number, the others are sent all the same, and the exit code is 1.
-With --wait a node counts when it has all of them. A node closes a connection on which nothing comes for 5
-minutes.
+TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that begins with a hyphen. With --relays R, each
+node may forward the message R times to each peer, so it arrives by R times as many paths.
+
+If TEXT is -, each line of standard input is sent as a message, and empty lines are skipped. A line that
+cannot be sent is reported with its line number; the other lines are still sent, and the exit code is 1.
+With --wait, a node counts as reached once it has all the messages. The node closes the connection if it is
+idle for 5 minutes.
 
 ` + exitStatus(exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip send-message 1 "Hello World"
@@ -49,7 +51,7 @@ minutes.
   gossip send-message 1 banana --wait --coverage 99% --timeout 2s
   seq 100000 | gossip send-message 1 - --wait`,
 		Args: func(cmd *cobra.Command, args []string) error {
-			err := wants("the number of a node", "a text")(cmd, args)
+			err := wants("a node ID", "a message text")(cmd, args)
 			if len(args) <= 2 {
 				return err
 			}
@@ -77,10 +79,11 @@ minutes.
 	}
 	fs := cmd.Flags()
 	fs.VarP(human.IntFlag(&opts.Relays, 1, 1, gossip.MaxRelays), "relays", "r",
-		"how often a node may send the message to each peer, 1 to 64")
-	fs.BoolVar(&waits, "wait", false, "return when the living nodes have it")
-	fs.Var(&wait.Coverage, "coverage", "with --wait: the part that is enough")
-	fs.DurationVar(&wait.Timeout, "timeout", 10*time.Second, "with --wait: how long to wait")
+		"maximum number of times a node forwards the message to each peer, from 1 to 64")
+	fs.BoolVar(&waits, "wait", false, "wait until the message has reached the live nodes")
+	fs.Var(&wait.Coverage, "coverage",
+		"with --wait, the `fraction` of live nodes that the message must reach, such as 99% or 0.99")
+	fs.DurationVar(&wait.Timeout, "timeout", 10*time.Second, "with --wait, the maximum time to wait")
 	registerCompletions(cmd, map[string]completer{"coverage": completeWords("100%", "99%", "90%", "50%")})
 	return cmd
 }
@@ -89,12 +92,13 @@ minutes.
 func checkWait(given *pflag.FlagSet, waits bool, wait observe.WaitOptions) error {
 	for _, name := range []string{"coverage", "timeout"} {
 		if !waits && given.Changed(name) {
-			return problem.Usagef("--%s is for --wait, which was not given", name).
-				WithHint(fmt.Sprintf("add --wait, or leave --%s out", name))
+			return problem.Usagef("--%s requires --wait", name).
+				WithHint(fmt.Sprintf("add --wait, or omit --%s", name))
 		}
 	}
 	if wait.Timeout <= 0 {
-		return problem.Usagef("--timeout must be more than 0").WithHint("10s is the default")
+		return problem.Usagef("--timeout must be positive, not %v", wait.Timeout).
+			WithHint("the default is 10s")
 	}
 	return nil
 }

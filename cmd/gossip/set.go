@@ -21,12 +21,13 @@ import (
 func newSetCommand(c *cli) *cobra.Command {
 	cmd := newWriteCommand(c, &cobra.Command{
 		Use:   "set KEY VALUE | set -",
-		Short: "Give a key of the shared state a value",
+		Short: "Set a key of the shared state to a value",
 		Long: `
-Give a key a value of up to 64 KiB; gossip carries it to all nodes. Of two writes to one key the later one
-wins everywhere. A key is a register like this one, a counter (add), or a set (add-element).
+Set a key of the shared state to a value of up to 64 KiB. The write spreads to all nodes by gossip. The key
+is a last-writer-wins register: of two writes to the same key, the later one wins on every node. A key can
+instead be a counter (see gossip add) or a set (see gossip add-element).
 
-With - each line of the standard input is a key, a blank and a value.`,
+With - as the only argument, the command reads standard input. Each line is a key, a space and a value.`,
 		Example: "  gossip set color green --node 3\n  seq 20000 | sed 's/.*/key& value&/' | gossip set -",
 	})
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
@@ -43,8 +44,9 @@ func newDeleteCommand(c *cli) *cobra.Command {
 		Use:   "delete KEY",
 		Short: "Delete a key of the shared state",
 		Long: `
-Delete a key of any kind. What this node had of it stays deleted for ever. An earlier write that has not
-reached this node is deleted, too, if it comes within the --grace of the network.`,
+Delete a key of the shared state, whether it is a register, a counter or a set. The writes to the key that
+this node has seen are deleted permanently. An earlier write that has not reached this node yet is also
+deleted, provided that it arrives before the tombstone expires (see start-network --grace).`,
 		Example: "  gossip delete color",
 		Args:    wants("a key"),
 	})
@@ -53,10 +55,10 @@ reached this node is deleted, too, if it comes within the --grace of the network
 func newAddCommand(c *cli) *cobra.Command {
 	return newWriteCommand(c, &cobra.Command{
 		Use:   "add KEY AMOUNT",
-		Short: "Add to a counter of the shared state",
+		Short: "Add to a counter in the shared state",
 		Long: `
-Add a whole number, which may be negative, to a counter. What is added at different nodes at the same time
-all counts.`,
+Add an integer, which may be negative, to a counter in the shared state. Concurrent additions at different
+nodes are all counted.`,
 		Example: "  gossip add visits 5 --node 2\n  gossip add stock -3",
 		Args:    wants("a key", "an amount"),
 	})
@@ -65,8 +67,8 @@ all counts.`,
 func newAddElementCommand(c *cli) *cobra.Command {
 	return newWriteCommand(c, &cobra.Command{
 		Use:     "add-element KEY ELEMENT",
-		Short:   "Add an element to a set of the shared state",
-		Long:    "Add an element to a set.",
+		Short:   "Add an element to a set in the shared state",
+		Long:    "Add an element to a set in the shared state.",
 		Example: "  gossip add-element team bob",
 		Args:    wants("a key", "an element"),
 	})
@@ -75,10 +77,11 @@ func newAddElementCommand(c *cli) *cobra.Command {
 func newRemoveElementCommand(c *cli) *cobra.Command {
 	return newWriteCommand(c, &cobra.Command{
 		Use:   "remove-element KEY ELEMENT",
-		Short: "Remove an element from a set of the shared state",
+		Short: "Remove an element from a set in the shared state",
 		Long: `
-Remove an element from a set. That undoes the additions that have reached this node. If another node adds the
-element at the same time, it stays. A set without elements is no key any more.`,
+Remove an element from a set in the shared state. This cancels only the additions that have reached this
+node, so if another node adds the element concurrently, the element stays in the set. Removing the last
+element deletes the key.`,
 		Example: "  gossip remove-element team bob",
 		Args:    wants("a key", "an element"),
 	})
@@ -88,7 +91,7 @@ element at the same time, it stays. A set without elements is no key any more.`,
 func newWriteCommand(c *cli, cmd *cobra.Command) *cobra.Command {
 	cmd.Long += `
 
-The command returns when a second node holds the write, too, and warns if none does.
+The command returns once a second node also holds the write, and warns if no peer confirms it.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode)
 	node := c.addNodeFlag(cmd)
@@ -111,7 +114,7 @@ The command returns when a second node holds the write, too, and warns if none d
 
 // readPairs reads all lines before the first is sent, so that a bad one changes nothing.
 func readPairs(in io.Reader) (writes []crdt.Write, _ error) {
-	const hint = "each line is a key, a blank, and a value of up to 64 KiB"
+	const hint = "each line must be a key, a space, and a value of up to 64 KiB"
 	lines, number := bufio.NewScanner(in), 1
 	lines.Buffer(nil, 2*crdt.MaxValue)
 	for ; lines.Scan(); number++ {
@@ -120,7 +123,7 @@ func readPairs(in io.Reader) (writes []crdt.Write, _ error) {
 		}
 		key, value, hasBlank := strings.Cut(lines.Text(), " ")
 		if !hasBlank { // as in color=green, which would be a key without a value
-			return nil, problem.Usagef("line %d has no blank behind its key", number).WithHint(hint)
+			return nil, problem.Usagef("line %d has no space after its key", number).WithHint(hint)
 		}
 		writes = append(writes, crdt.Write{Op: crdt.Set, Key: key, Value: value})
 		if err := writes[len(writes)-1].Check(); err != nil {

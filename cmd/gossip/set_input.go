@@ -22,10 +22,10 @@ type setInputResult struct {
 func newSetInputCommand(c *cli) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "set-input NUMBER",
-		Short: "Change the number that a node brings to the mean",
+		Short: "Change a node's input to the computed mean",
 		Long: `
-Change the input of a node in a network that computes a mean, with the protocol pushsum or averaging. The
-estimates of all nodes then move to the new mean; gossip watch and gossip ui show how.
+Change a node's input value in a network that computes a mean (protocol pushsum or averaging). The estimates
+of all nodes then converge to the new mean, which you can follow with gossip watch or gossip ui.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip start-network --protocol pushsum --values uniform:0..100\n" +
@@ -36,7 +36,7 @@ estimates of all nodes then move to the new mean; gossip watch and gossip ui sho
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		input, err := nodecmd.ParseInput(args[0])
 		if err != nil {
-			return problem.Usagef("the input %q: %v", args[0], err)
+			return problem.Usagef("invalid input %q: %v", args[0], err)
 		}
 		id, network, err := c.openNodeOrFirst(cmd.Context(), *node)
 		if err != nil {
@@ -44,7 +44,7 @@ estimates of all nodes then move to the new mean; gossip watch and gossip ui sho
 		}
 		if info := network.State().ProtocolInfo(); !info.Aggregates {
 			return &problem.Error{
-				Text: fmt.Sprintf("protocol %s computes nothing, so it has no input", info.Name),
+				Text: fmt.Sprintf("protocol %s does not compute a mean, so nodes have no input", info.Name),
 				Hint: "gossip start-network --protocol pushsum starts a network that computes a mean"}
 		}
 		set := func(to *client.Client, ctx context.Context) (wire.ChangeReply, error) {
@@ -59,6 +59,6 @@ estimates of all nodes then move to the new mean; gossip watch and gossip ui sho
 }
 
 func (r setInputResult) WriteText(p human.Page) error {
-	p.Printf("%s has the input %g\n", p.Name(r.Node), r.Input)
+	p.Printf("Input of %s set to %g\n", p.Name(r.Node), r.Input)
 	return nil
 }

@@ -18,21 +18,25 @@ func newSliceCommand(c *cli) *cobra.Command {
 	var addr, keyFile string
 	cmd := &cobra.Command{
 		Use:   "slice [--listen HOST:PORT]",
-		Short: "Run some nodes of a network on several machines",
+		Short: "Host part of a network that spans several machines",
 		Long: `
-Run a share of the nodes of a network for gossip start-network on another machine. A slice stays until
-Ctrl-C or SIGTERM, and its nodes end with it. It serves one network, that of -N, and stays for its next start.
+Run a slice: a server that runs some of a network's nodes on this machine. Start a slice on each host, and
+then run gossip start-network --slices with the list of hosts. All other commands then work as they do on a
+single machine.
 
-It obeys only those who prove the key of that network, by TLS 1.3. The key is the file .keys/NETWORK in the
-state directory (~/.local/state/gossip), which is made if it is missing. Unless the machines share their home
-directories, copy one such file to all hosts and to where you give the commands, with mode 0600.
+A slice serves one network, the one named by -N, and remains available for the next start when that network
+is stopped. It runs until Ctrl-C or SIGTERM, and its nodes exit with it.
 
-These flags of gossip start-network put a network on other machines:
+A slice accepts only clients that authenticate with the network's key, over TLS 1.3. The key is read from
+.keys/NETWORK in the state directory (~/.local/state/gossip), and is generated if that file does not exist.
+Unless the machines share a home directory, copy one key file, with mode 0600, to every host and to the
+machine where you run the commands.
 
-` + placementHelp() + `
-With --on nomad there is no need to start slices or to copy keys. NOMAD_ADDR and the other NOMAD_* variables
-say which Nomad it is. The nodes get free ports, unless --ports-origin is given. All other commands work as
-they do on one machine.
+With gossip start-network --on nomad --hosts N, you do not need to start slices or copy keys. NOMAD_ADDR and
+the other NOMAD_* environment variables select the Nomad cluster. gossip help start-network lists the
+related flags.
+
+In both cases the nodes listen on free ports, unless you pass --ports-origin to start-network.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip slice
@@ -50,7 +54,7 @@ they do on one machine.
 				return err
 			}
 			if created, err := secure.CreateKey(o.KeyFile); err != nil {
-				return problem.Wrap(err, "make a key").WithHint("--key-file names another file")
+				return problem.Wrap(err, "create the key file").WithHint("choose another file with --key-file")
 			} else if created {
 				o.Log.Info("made a new key: all hosts and commands need this one", "key_file", o.KeyFile)
 			}
@@ -62,8 +66,9 @@ they do on one machine.
 			return dir.RunSlice(cmd.Context(), o)
 		},
 	}
-	cmd.Flags().StringVar(&addr, "listen", ":"+slicePort, "`address` to listen on, as host:port")
-	cmd.Flags().StringVar(&keyFile, "key-file", "", "another `file` with the key")
+	cmd.Flags().StringVar(&addr, "listen", ":"+slicePort, "`address` to listen on, as HOST:PORT")
+	cmd.Flags().StringVar(&keyFile, "key-file", "",
+		"`file` with the network key (default: .keys/NETWORK in the state directory)")
 	registerCompletions(cmd, map[string]completer{"key-file": completeFiles()})
 	return cmd
 }

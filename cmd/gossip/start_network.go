@@ -67,16 +67,23 @@ func newStartNetworkCommand(c *cli) *cobra.Command {
 		Short:      "Start a network",
 		SuggestFor: []string{"up", "create"},
 		Long: `
-Start a network of nodes, each a process of its own, and return when every node answers and has its peers.
-If anything fails, nothing is left running. Without a KIND of topology it is random 3: everybody has 3
-random peers. gossip help topologies lists the kinds.
+Start a network in which each node is a separate process. The command returns when every node responds and
+is linked to its peers. If the start fails, no process is left running.
 
-Without --latency many first copies come by a detour: the nodes race for the processors. After a stop or a
-reboot, --resume brings a --durable network back with its messages and keys; a new one of the same name
-deletes them.
+KIND is the topology and PARAM is its parameter; gossip help topologies lists them. The default is "random
+3", in which every node has 3 random peers.
+
+Without --latency, CPU scheduling decides which copy of a message arrives first, so many deliveries do not
+take the shortest path.
+
+A network started with --durable keeps its messages and keys on disk, and --resume restarts it with that
+data after a stop or a reboot. Starting a new network with the same name deletes the data.
+
+To run the nodes on several machines, use --slices or --on nomad; see gossip help slice.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
-		Example: `  gossip start-network zones 4 -n 32 --latency 2ms --latency-between 80ms
+		Example: `  gossip start-network
+  gossip start-network zones 4 -n 32 --latency 2ms --latency-between 80ms
   gossip start-network -n 100 --membership swim --tag 1..4:role=cache
   gossip start-network random 5 --seed 7 -N demo --ports-origin 0 --plot=a.png
   gossip start-network file edges.txt --protocol rumor --param fanout=2`,
@@ -85,8 +92,8 @@ deletes them.
 			started := time.Now()
 			opts.Network, opts.Progress = c.network, c.readyProgress()
 			if opts.ReadyTimeout < 0 {
-				return problem.Usagef("--timeout cannot be negative").
-					WithHint("leave it out, and it depends on the number of nodes")
+				return problem.Usagef("--timeout cannot be negative: %v", opts.ReadyTimeout).
+					WithHint("omit it to use a timeout that grows with the size of the network")
 			}
 			if opts.resume {
 				return runResume(cmd, c, &opts, started)
@@ -101,28 +108,32 @@ deletes them.
 	}
 	fs := cmd.Flags()
 	fs.VarP(human.IntFlag(&opts.nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
-	plot := fs.VarPF(&opts.plot, "plot", "P", "draw the network; write --plot=FILE")
+	plot := fs.VarPF(&opts.plot, "plot", "P",
+		"plot the topology to a file; to choose the file, write --plot=FILE with the equals sign")
 	plot.NoOptDefVal = plotDefault
 	opts.topology.addFlags(fs)
 	opts.protocol.AddFlags(fs)
 	addLinkFlags(fs, &opts.latency, &opts.between, &opts.loss)
 	fs.Var(human.IntFlag(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
-		"node 1 gets the port after this; 0 finds free ones")
-	fs.StringVar(&opts.Host, "host", "127.0.0.1", "`address` to listen on")
+		"base `port`: node N listens on this port plus N; 0 picks free ports")
+	fs.StringVar(&opts.Host, "host", "127.0.0.1", "IP `address` that the nodes listen on")
 	c.addListFlags(cmd)
-	fs.BoolVar(&opts.foreground, "foreground", false, "stay, and stop the network on Ctrl-C")
+	fs.BoolVar(&opts.foreground, "foreground", false, "stay in the foreground, and stop the network on Ctrl-C")
 	fs.DurationVar(&opts.ReadyTimeout, "timeout", 0,
-		"longest start (default 10s and 20ms a node)")
+		"maximum time to wait for the nodes to start (default: 10s, plus 20ms per node and 1ms per link)")
 	fs.Var(human.SizeFlag(&opts.storeLimit, 512<<20), "store-limit",
-		"what each node may store")
+		"maximum total size of the messages that each node stores")
 	nodecmd.AddRetainFlag(fs, &opts.retain)
 	nodecmd.AddGraceFlag(fs, &opts.grace)
-	fs.StringArrayVar(&opts.tags, "tag", nil, "a `tag`, like 1..4:role=cache; repeatable")
-	fs.StringVar(&opts.values, "values", "ids", "`inputs` of a mean: uniform:0..100, a file")
-	fs.Lookup("values").DefValue = "" // it would take another line
-	fs.BoolVar(&opts.Durable, "durable", false, "keep messages and keys on disk")
-	fs.BoolVar(&opts.resume, "resume", false, "bring a durable network back as it was")
-	fs.BoolVar(&opts.open, "open", false, "serve everybody, not only you and root")
+	fs.StringArrayVar(&opts.tags, "tag", nil,
+		"`tag` for a set of nodes, as NODES:NAME=VALUE, such as 1..4:role=cache; can be repeated")
+	fs.StringVar(&opts.values, "values", "ids",
+		"`inputs` of the nodes, for a protocol that computes a mean: ids (each node's ID), uniform, "+
+			"uniform:LOW..HIGH, or a file with one number per line")
+	fs.BoolVar(&opts.Durable, "durable", false,
+		"store messages and keys on disk, so that they survive a restart")
+	fs.BoolVar(&opts.resume, "resume", false, "restart a durable network with its saved settings and data")
+	fs.BoolVar(&opts.open, "open", false, "accept connections from anyone, not only from you and root")
 	opts.placement.addFlags(cmd)
 	registerProtocolCompletions(cmd)
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(graphFileEndings()...)})
@@ -140,8 +151,8 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 		return file, err
 	}
 	if net.ParseIP(o.Host) == nil && o.Host != "localhost" {
-		return file, problem.Usagef("--host must be an address of this machine, and %q is none", o.Host).
-			WithHint("127.0.0.1 is the default; 0.0.0.0 listens everywhere; --slices names other machines")
+		return file, problem.Usagef("--host must be an IP address of this machine, not %q", o.Host).
+			WithHint("the default is 127.0.0.1; use 0.0.0.0 for all interfaces, or --slices for other machines")
 	}
 	o.TLS = !node.IsLoopback(o.Host) && !o.open
 	if o.Placement, err = o.placement.parse(c, given); err != nil {
@@ -181,7 +192,7 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 // passValues gives each node its input.
 func (o *startNetworkOptions) passValues(protocol gossip.ProtocolInfo) error {
 	if !protocol.Aggregates {
-		return problem.Usagef("protocol %s computes nothing, so --values has no meaning", protocol.Name).
+		return problem.Usagef("protocol %s does not compute a mean, so --values does not apply", protocol.Name).
 			WithHint("add --protocol pushsum")
 	}
 	values, err := experiment.ReadValues(o.values)
@@ -189,7 +200,7 @@ func (o *startNetworkOptions) passValues(protocol gossip.ProtocolInfo) error {
 	if inputs != nil && len(inputs) != n {
 		return problem.Usagef("%s has %s for %s", o.values,
 			human.Amount(len(inputs), "value"), human.Amount(n, "node")).
-			WithHint("a number in each line, the first for node 1")
+			WithHint("the file needs one number per line and node, starting with node 1")
 	}
 	for i, x := range inputs {
 		o.OwnArgs[o.Graph.ID(i)] = []string{fmt.Sprintf("--value=%g", x)}
@@ -208,7 +219,7 @@ func (o *startNetworkOptions) passTags() error {
 		}
 		if err != nil {
 			return problem.Usagef("--tag %s: %v", text, err).
-				WithHint("write it like 1..4:role=cache, or all:zone=a")
+				WithHint("use NODES:NAME=VALUE, such as 1..4:role=cache or all:zone=a")
 		}
 	}
 	for id := range tags {
@@ -240,8 +251,8 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 	}
 	plotErr := file.save(network.State(), opts.Graph, render.Options{})
 	if plotErr != nil {
-		plotErr = fmt.Errorf("the network runs, but its picture was not written: %w", plotErr)
-		plotErr = problem.WithHint(plotErr, "gossip plot draws a running network")
+		plotErr = fmt.Errorf("the network is running, but the plot could not be written: %w", plotErr)
+		plotErr = problem.WithHint(plotErr, "run gossip plot to try again")
 	}
 	if opts.foreground {
 		if plotErr != nil {
@@ -261,8 +272,8 @@ func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started ti
 		}
 	})
 	if len(extra) > 0 {
-		return problem.Usagef("--resume brings a network back as it was, and cannot change it").
-			WithHint("leave out " + human.Printable(strings.Join(extra, " ")))
+		return problem.Usagef("--resume restarts a network with its saved settings, and cannot change them").
+			WithHint("omit " + human.Printable(strings.Join(extra, " ")))
 	}
 	stateDir, err := c.findStateDir()
 	if err != nil {
@@ -304,7 +315,8 @@ func printStarted(c *cli, state cluster.State, r startNetworkResult) error {
 	r.Network, r.Topology, r.Membership = state.Network, state.Topology,
 		cmp.Or(state.Membership, gossip.Static)
 	if state.HasMembership() && !c.quiet {
-		c.noteUnlessJSON("the nodes choose their peers by %s; gossip list-nodes shows them", state.Membership)
+		c.noteUnlessJSON("membership %s chooses the peers; gossip list-nodes shows the current ones",
+			state.Membership)
 	}
 	r.Protocol.Name, r.Protocol.Params = state.Settings()
 	var nodes []cluster.NewPeers
@@ -315,8 +327,8 @@ func printStarted(c *cli, state cluster.State, r startNetworkResult) error {
 	}
 	err := errors.Join(c.printNodes(r, state, "Started", "Starting %s with", nodes), c.out.Flush())
 	if err != nil {
-		return problem.WithHint(fmt.Errorf("the network runs, but its nodes could not be listed: %w", err),
-			"gossip stop-network -N "+c.network)
+		err = fmt.Errorf("the network is running, but its nodes could not be listed: %w", err)
+		return problem.WithHint(err, "gossip stop-network -N "+c.network)
 	}
 	return nil
 }
@@ -324,7 +336,7 @@ func printStarted(c *cli, state cluster.State, r startNetworkResult) error {
 // addListFlags declares the flags for how much a command says about all nodes.
 func (c *cli) addListFlags(cmd *cobra.Command) {
 	cmd.Flags().BoolVarP(&c.quiet, "quiet", "q", false, "print only warnings and errors")
-	cmd.Flags().BoolVarP(&c.verbose, "verbose", "v", false, "list the nodes, even if there are many")
+	cmd.Flags().BoolVarP(&c.verbose, "verbose", "v", false, "list every node, even if there are 50 or more")
 	cmd.MarkFlagsMutuallyExclusive("quiet", "verbose")
 }
 
@@ -351,7 +363,7 @@ func (c *cli) printNodes(result any, of cluster.State, done, intro string, nodes
 // stayInForeground waits until the user ends the command, and then stops the network. It also returns when
 // another command has stopped the network.
 func stayInForeground(ctx context.Context, c *cli, network *cluster.Network) error {
-	c.note("the network runs until Ctrl-C")
+	c.note("the network is running; press Ctrl-C to stop it")
 	over, err := observe.AwaitEnd(ctx, network)
 	if err != nil {
 		return err

@@ -40,5 +40,5 @@ func TestLogsOfNobody(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "slow", "lock"), nil, 0o600))
 	code, _, stderr := execute(t, "logs", "-N", "slow", "--state-dir", dir)
 	assert.Equal(t, exitNotRunning, code, stderr)
-	assert.Contains(t, stderr, `no logs of a network named "slow"`)
+	assert.Contains(t, stderr, `no logs for a network named "slow"`)
 }

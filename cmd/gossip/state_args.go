@@ -12,7 +12,7 @@ import (
 
 // addNodeFlag declares --node, for openNodeOrFirst.
 func (c *cli) addNodeFlag(cmd *cobra.Command) *string {
-	node := cmd.Flags().String("node", "", "the `node` to ask (default the first that answers)")
+	node := cmd.Flags().String("node", "", "`ID` of the node to contact (default: the first that responds)")
 	registerCompletions(cmd, map[string]completer{"node": c.completeNodes})
 	return node
 }

@@ -33,19 +33,21 @@ func newStopNetworkCommand(c *cli) *cobra.Command {
 		Short:      "Stop the network",
 		SuggestFor: []string{"kill", "down"},
 		Long: `
-Stop every node of the network. Afterwards no process is left and no port is taken; the logs can be read
-until the network is started again. The messages end with the nodes, unless the network is durable: then
-start-network --resume brings all back, and start-network without --resume deletes them.
+Stop every node of the network and release its ports. The logs remain available until the network is started
+again.
 
-With --all every network is stopped, and it is no error if there is none.
+The messages are lost unless the network is durable. For a durable network, start-network --resume restores
+them, and start-network without --resume deletes them.
+
+With --all, the command stops every network, and succeeds even if none is running.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip stop-network\n  gossip stop-network -N demo\n  gossip stop-network --all",
 		Args:    wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if all && cmd.Flags().Changed("network") {
-				return problem.Usagef("--all stops every network and -N one: they do not go together").
-					WithHint("choose one of them")
+				return problem.Usagef("--all and --network cannot be used together").
+					WithHint("use --all to stop every network, or -N NAME to stop one")
 			}
 			if all {
 				return c.stopAll(cmd.Context())

@@ -27,20 +27,21 @@ type topologyArgs struct {
 }
 
 func (t *topologyArgs) addFlags(fs *pflag.FlagSet) {
-	fs.Var(&t.seed, "seed", "repeats the same graph (default drawn)")
+	fs.Var(&t.seed, "seed", "seed for random topologies; the same seed gives the same graph (default: random)")
 	t.values = make(map[string]float64)
 	for _, kind := range topology.Kinds() {
 		for _, param := range kind.Params {
 			if param.Positional() || fs.Lookup(param.Flag) != nil {
 				continue
 			}
-			usage := fmt.Sprintf("%s: %s (default %s)", kind.Name, param.Doc, param.Default)
-			fs.Func(param.Flag, usage, func(text string) (err error) {
+			usage := fmt.Sprintf("for the %s topology: %s (default %s)", kind.Name, param.Doc, param.Default)
+			read := func(text string) (_ string, err error) {
 				if t.values[param.Name], err = human.ParseShare(text); err != nil {
 					t.values[param.Name], err = param.Parse(text) // its error says more
 				}
-				return err
-			})
+				return text, err
+			}
+			fs.Var(human.NewFlag(new(string), "", "number", read, strings.Clone), param.Flag, usage)
 		}
 	}
 }
@@ -95,7 +96,7 @@ func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int) (
 	graph, err := cluster.GenerateGraph(spec, hosts)
 	if err == nil && given && graph.Len() != n {
 		err = problem.Usagef("the file has %s, not %d", human.Amount(graph.Len(), "node"), n).
-			WithHint("leave -n out")
+			WithHint("omit -n: the file determines the number of nodes")
 	}
 	return spec, graph, err
 }

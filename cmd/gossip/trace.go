@@ -15,35 +15,44 @@ func newTraceCommand(c *cli) *cobra.Command {
 	var duplicates bool
 	cmd := &cobra.Command{
 		Use:   "trace MESSAGE [-o tree | json | dot]",
-		Short: "Show who got a message from whom, and when",
+		Short: "Show how a message spread through the network",
 		Long: `
-Show how one message spread: who got it from whom, and when. MESSAGE is its id, or its text if only one
-message has that text.
+Show how a message spread: a tree of which node received it from which peer and when, followed by a summary.
+MESSAGE is the message's ID, or its text if no other message has the same text.
 
-  coverage           part of the living nodes that has the message
-  RMR                relative message redundancy: relays that arrived for each
-                     node that needed one, less 1; a perfect tree has 0
-  last delivery hop  most hops of a first arrival
+The summary includes these metrics:
 
-In the tree, a node in parentheses passed the message on, but has ended since or lost the message.
+  Coverage           fraction of the live nodes that have the message
+  Time to 50%        time until 50% of the live nodes had it; likewise for 90%,
+                     99% and 100%
+  Last delivery hop  highest hop count of any delivery (first arrival)
+  Relays received    copies received from peers, including duplicates
+  Duplicates         copies received by a node that already had the message
+  Redundancy (RMR)   relative message redundancy: relays received per live node
+                     other than the origin, minus 1; 0 for a perfect tree
 
-In JSON, "time" is in ms and "time_ns" in ns since "accepted_ns", a Unix time; "from" is 0 at the origin.
--o dot is for graphviz.
+A node shown in parentheses forwarded the message, but has since exited, lost the message or stopped
+responding.
 
-On several hosts the times are corrected for the offsets of their clocks, and Clocks says how exact that is.
+If the network spans several hosts, times are corrected for the clock offsets between them, and "Clock
+uncertainty" shows the remaining error.
+
+-o dot prints the tree for Graphviz. With -o json, "accepted_ns" is the Unix time at which the origin
+accepted the message, "time" and "time_ns" are the milliseconds and nanoseconds since then, and "from" is 0
+at the origin.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip trace "Hello World"
   gossip trace "Hello World_1795401784123456001" -o json | jq .coverage
   gossip trace "Hello World" -o dot | dot -Tsvg > trace.svg`,
-		Args: wants("the id or the text of a message"),
+		Args: wants("a message ID or text"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case args[0] == "":
-				return problem.Usagef("the id or the text of a message cannot be empty").
-					WithHint("gossip get-messages NODE shows what a node holds")
+				return problem.Usagef("the message ID or text cannot be empty").
+					WithHint("gossip get-messages NODE lists a node's messages")
 			case !utf8.ValidString(args[0]):
-				return problem.Usagef("the id or the text of a message must be UTF-8, and this one is not")
+				return problem.Usagef("the message ID or text is not valid UTF-8")
 			}
 			network, err := c.open()
 			if err != nil {
@@ -72,10 +81,10 @@ On several hosts the times are corrected for the offsets of their clocks, and Cl
 			return err
 		},
 	}
-	cmd.Flags().BoolVar(&duplicates, "duplicates", false, "list also who sent it in vain")
+	cmd.Flags().BoolVar(&duplicates, "duplicates", false, "also list the duplicates that each node received")
 	// This flag replaces the one that all commands share.
 	format := human.ChoiceFlag(&c.output, outputTree, outputText, outputJSON, outputDOT)
-	cmd.Flags().VarP(format, "output", "o", "tree, json or dot")
+	cmd.Flags().VarP(format, "output", "o", "output format: tree, json or dot")
 	registerCompletions(cmd, map[string]completer{"output": completeWords("tree", "json", "dot")})
 	return cmd
 }

@@ -14,15 +14,15 @@ func newUICommand(c *cli) *cobra.Command {
 	var lesson int
 	cmd := &cobra.Command{
 		Use:        "ui [--lesson[=N]]",
-		Short:      "Watch gossip spread, in the browser",
+		Short:      "Open the web UI to watch gossip spread",
 		SuggestFor: []string{"web", "browser", "gui", "page", "lesson"},
 		Long: `
-Watch gossip spread, in the browser. The page shows the network that runs, or else a simulation: play,
-stop, rewind, crash a node, and compare two protocols side by side. It is there until Ctrl-C; the exit
-code is then 0.
+Open the web UI in a browser. It shows the running network, or a simulation if no network is running. You
+can play, pause and rewind, crash a node, and compare two protocols side by side. The command serves the UI
+until you press Ctrl-C, and then exits with code 0.
 
-Only you can use the page: its address has a token, and other users of the machine get no answer. To see it
-from another machine, run there:
+Only you can use the web UI: its URL contains an access token, and connections from other users of the
+machine are refused. To use it from another machine, run this command on that machine:
 
   ssh -t -L 8080:127.0.0.1:8080 HOST gossip ui --listen 127.0.0.1:8080
 
@@ -47,13 +47,13 @@ from another machine, run there:
 			} else if _, err := c.open(); err == nil {
 				settings.Set("show", "network")
 			} else if cmd.Flags().Changed("network") {
-				c.note("note: %v; the page begins with a simulation", err)
+				c.note("note: %v; the web UI will show a simulation instead", err)
 			}
 			return page.open(cmd.Context(), c, "", settings)
 		},
 	}
 	fs := cmd.Flags()
-	fs.Var(human.IntFlag(&lesson, 0, 1, 99), "lesson", "begin with the first lesson, or with number `N`")
+	fs.Var(human.IntFlag(&lesson, 0, 1, 99), "lesson", "open lesson `N`, or the first lesson if N is omitted")
 	fs.Lookup("lesson").NoOptDefVal, fs.Lookup("lesson").DefValue = "1", ""
 	page.addTo(fs)
 	return cmd

@@ -13,7 +13,7 @@ func newVersionCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
 		Short: "Print the version",
-		Long: "Print the version of gossip, the commit and the Go version that it was built from.\n\n" +
+		Long: "Print the version of gossip, the commit it was built from, and the Go version.\n\n" +
 			exitStatus(),
 		Example: "  gossip version\n  gossip version -o json",
 		Args:    wants(),

@@ -34,22 +34,28 @@ func newWatchCommand(c *cli) *cobra.Command {
 	var opts watchOptions
 	cmd := &cobra.Command{
 		Use:   "watch [--messages] [--links] [--members] [--state] [--for DURATION]",
-		Short: "Show deliveries, keys, links and suspicions live",
+		Short: "Stream events from the running network",
 		Long: `
-Show what happens in the network, a line for each event: first arrivals of messages, links that come up or
-go down, nodes that end, come back or join, what nodes with a membership think of each other, new
-values of keys, and new estimates of a mean. Flags choose some of these.
-Events that come within 20 ms are put in the order of time.
+Print events from the running network as they happen, one per line: message deliveries, links going up or
+down, membership changes, changes to the shared state, new estimates of a mean, and nodes that join, exit or
+come back. Use the flags to select event types. Without them, all types except views are shown.
 
-It ends with Ctrl-C, after the time of --for, or when the network stops; the exit code is then 0.
+The command runs until you press Ctrl-C, the --for duration elapses or the network stops, and then exits
+with code 0.
 
-New nodes are looked for every second; what happened at a node before that is not shown. A watcher that
-cannot keep up does not slow the network: it misses events, and the line "missed" says how many.
+Events that arrive within 20 ms of each other are sorted by time. New nodes are discovered once per second,
+and their earlier events are not shown. If the command cannot keep up, it does not slow the network down:
+events are dropped, and a "missed" line reports how many.
 
-In JSON, "event" is delivery, link, member, view, state, estimate, missed or node,
-and time_ns is Unix time. A delivery has no "from" at
-the origin, and "repair" if the node had to ask for the message. "state" of a node is joined, back or ended.
-A "value" has at most 200 characters, and a deleted key has no "kind".
+With -o json, each event is an object. Its fields include:
+
+  event    delivery, link, member, view, state, estimate, missed or node
+  time_ns  Unix time in nanoseconds
+  from     in a delivery, the sender; absent at the origin
+  repair   in a delivery, set if the node had to request the message
+  state    in a node event: joined, back, ended or unreachable
+  value    in a state event, the value, truncated to 200 characters
+  kind     in a state event, the kind of key; absent if the key was deleted
 
 ` + exitStatus(exitNotRunning),
 		Example: `  gossip watch
@@ -58,20 +64,22 @@ A "value" has at most 200 characters, and a deleted key has no "kind".
 		Args: wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if opts.duration < 0 || opts.duration == 0 && cmd.Flags().Changed("for") {
-				return problem.Usagef("--for must be more than 0").
-					WithHint("without it the watch goes on until Ctrl-C")
+				return problem.Usagef("--for must be positive, not %v", opts.duration).
+					WithHint("omit --for to watch until Ctrl-C")
 			}
 			return runWatch(cmd.Context(), c, opts)
 		},
 	}
-	cmd.Flags().BoolVar(&opts.Deliveries, "messages", false, "show deliveries of messages")
-	cmd.Flags().BoolVar(&opts.Links, "links", false, "show changes of links")
+	cmd.Flags().BoolVar(&opts.Deliveries, "messages", false, "show message deliveries")
+	cmd.Flags().BoolVar(&opts.Links, "links", false, "show links going up or down")
 	cmd.Flags().BoolVar(&opts.Members, "members", false,
-		"show who is considered alive, suspect, dead or left")
-	cmd.Flags().BoolVar(&opts.Views, "views", false, "show each new view of a membership; not by default")
-	cmd.Flags().BoolVar(&opts.State, "state", false, "show changes of the shared state")
-	cmd.Flags().BoolVar(&opts.Estimates, "estimates", false, "show each new estimate of pushsum or averaging")
-	cmd.Flags().DurationVar(&opts.duration, "for", 0, "end after this time")
+		"show when a node marks a member as alive, suspect, dead or left")
+	cmd.Flags().BoolVar(&opts.Views, "views", false,
+		"show changes to each node's membership view (not shown by default)")
+	cmd.Flags().BoolVar(&opts.State, "state", false, "show changes to the shared state")
+	cmd.Flags().BoolVar(&opts.Estimates, "estimates", false,
+		"show each new estimate of the mean (protocols pushsum and averaging)")
+	cmd.Flags().DurationVar(&opts.duration, "for", 0, "stop watching after this time, such as 10s")
 	return cmd
 }
 
@@ -111,7 +119,7 @@ func (o watchOptions) noteStart(c *cli, nodes int, unreachable []int) {
 	}
 	c.note("watching %s of network %q %s", human.Count(nodes, "node"), c.network, until)
 	if len(unreachable) > 0 {
-		c.note("note: no answer from %s", human.Nodes(unreachable))
+		c.note("note: no response from %s", human.Nodes(unreachable))
 	}
 }
 

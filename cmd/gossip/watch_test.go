@@ -26,6 +26,6 @@ func TestAWatchSaysWhomItWatches(t *testing.T) {
 	s := newTestStreams(nil)
 	c := newCLI(s.streams)
 	watchOptions{}.noteStart(c, 1, []int{2})
-	assert.Equal(t, "watching 1 node of network \"default\" until Ctrl-C\nnote: no answer from node 2\n",
+	assert.Equal(t, "watching 1 node of network \"default\" until Ctrl-C\nnote: no response from node 2\n",
 		s.stderr.String())
 }

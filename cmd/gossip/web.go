@@ -34,9 +34,9 @@ type pageFlags struct {
 const anyPort = "127.0.0.1:0"
 
 func (p *pageFlags) addTo(flags *pflag.FlagSet) {
-	flags.BoolVar(&p.noBrowser, "no-browser", false, "only print the address of the page")
+	flags.BoolVar(&p.noBrowser, "no-browser", false, "print the URL of the web UI without opening a browser")
 	flags.Var(human.NewFlag(&p.listen, anyPort, "address", readLoopback, strings.Clone), "listen",
-		"of the page; port 0 is any free one")
+		"loopback `address` to serve the web UI on, as HOST:PORT; port 0 picks a free port")
 }
 
 func (p *pageFlags) given() bool { return p.noBrowser || p.listen != anyPort }
@@ -45,11 +45,11 @@ func (p *pageFlags) given() bool { return p.noBrowser || p.listen != anyPort }
 func readLoopback(text string) (string, error) {
 	host, _, err := net.SplitHostPort(text)
 	if err != nil {
-		return "", errors.New("it must be host:port, like 127.0.0.1:8080")
+		return "", errors.New("it must be HOST:PORT, such as 127.0.0.1:8080")
 	}
 	if addr, err := netip.ParseAddr(host); host != "localhost" && (err != nil || !addr.IsLoopback()) {
-		return "", errors.New("the page is for this machine, so it must be like 127.0.0.1:8080; " +
-			"ssh -L 8080:127.0.0.1:8080 leads there from another one")
+		return "", errors.New("it must be a loopback address, such as 127.0.0.1:8080; " +
+			"to reach the web UI from another machine, use ssh -L 8080:127.0.0.1:8080")
 	}
 	return text, nil
 }
@@ -79,7 +79,7 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 	if c.wantsJSON() {
 		fmt.Fprintf(c.out, "{\"url\":%q}\n", address)
 	} else {
-		fmt.Fprintln(c.out, "The page is at", address)
+		fmt.Fprintln(c.out, "The web UI is at", address)
 	}
 	if err := c.flush(); err != nil {
 		return errors.Join(err, listener.Close())
@@ -87,7 +87,7 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 	if !p.noBrowser {
 		go func() {
 			if err := openBrowser(address); err != nil {
-				fmt.Fprintf(c.err, "no browser opens (%v): open the address yourself\n", err)
+				fmt.Fprintf(c.err, "cannot open a browser (%v); open the URL manually\n", err)
 			}
 		}()
 	}
