@@ -55,7 +55,7 @@ func TestDiagnose(t *testing.T) {
 func TestHints(t *testing.T) {
 	t.Parallel()
 	ended := &client.ClosedError{Node: 4, Addr: "h:1"}
-	restart := "gossip list-nodes shows whether it still runs; gossip restart-node 4 starts it again"
+	restart := "gossip list-nodes shows whether it is still running; gossip restart-node 4 restarts it"
 	for name, tt := range map[string]struct {
 		err  error
 		want string

@@ -166,7 +166,7 @@ func (l *lab) nodeIsLate() {
 	assert.Contains(l, strings.Join(strings.Fields(l.do("list-nodes")), " "), fmt.Sprintf(
 		"Refused at node 2: %d requests from callers that hung up before they were identified "+
 			"hint: start-network --open", refused))
-	l.await("logs 2", "is only for callers that wait")
+	l.await("logs 2", "requires the caller to wait")
 	l.await("logs 2", "refused to remove a living peer")
 	assert.Equal(l, before.Peers, l.status(2).Peers)
 }

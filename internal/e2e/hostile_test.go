@@ -100,7 +100,7 @@ func TestARealNodeUnderAttack(t *testing.T) {
 		}
 		_ = conn.CloseWrite()
 		answer, _ := io.ReadAll(conn)
-		assert.Contains(t, string(answer), "over the limit")
+		assert.Contains(t, string(answer), "exceeds the limit")
 	})
 
 	most := connectionsAtOnce(t)

@@ -83,7 +83,7 @@ func (l *lab) strangerTriesEveryVerb() {
 		require.Contains(l, strings.Join(l.everyVerb(), " "), verb+":")
 	}
 	for _, line := range l.everyVerb() {
-		assert.Contains(l, l.sayAsNobody(2, line), `{"error":"a node talks only to the user`, line)
+		assert.Contains(l, l.sayAsNobody(2, line), `{"error":"permission denied: without --open, a node serves only the user`, line)
 	}
 	assert.Equal(l, before.Peers, l.status(2).Peers)
 	assert.Zero(l, l.status(2).Messages)
@@ -120,7 +120,7 @@ func (l *lab) forgedRelays() {
 		"the path has 500001")
 	assert.Zero(l, l.status(1).Traffic.RelaysSent)
 	assert.Contains(l, l.say(1, "/REPLACE:["+strings.Repeat(`{"id":2},`, 99_999)+"{}]"),
-		"100000 peers are too many")
+		"too many peers (100000)")
 	for ns := range 170 {
 		require.Empty(l, l.say(1, fmt.Sprintf(`/RELAY:1|["%s_%d", [2]]`, strings.Repeat("x", 512<<10), ns+1)))
 	}

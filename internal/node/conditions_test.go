@@ -328,7 +328,7 @@ func TestBadConditionsAreRefused(t *testing.T) {
 	t.Parallel()
 	nw := launch(t, map[int][]int{1: {}})
 	for bad, why := range map[string]string{
-		`"loss":1.1`: "the loss 1.1 is", `"loss":-1`: "the loss -1 is", `"latency":"fast"`: `invalid latency: "fast" is not a time`,
+		`"loss":1.1`: "the loss 1.1 is", `"loss":-1`: "the loss -1 is", `"latency":"fast"`: `invalid latency: "fast" is not a duration`,
 	} {
 		answer := talk(t, nw.nodes[1].addr, `/CONNECT:{"id":7,"addr":"127.0.0.1:1",`+bad+"}\n")
 		assert.Contains(t, failure(t, answer), "peer 7: "+why)

@@ -60,7 +60,7 @@ func TestTraceByIDAndByText(t *testing.T) {
 	assert.Empty(t, traced)
 	for request, want := range map[string]string{
 		`/TRACE:{"id":"a"}`:   "no underscore",
-		`/TRACE:{"id":"a_b"}`: "no such time",
+		`/TRACE:{"id":"a_b"}`: "invalid time",
 		`/TRACE:["a_7"]`:      "invalid JSON",
 	} {
 		assert.Contains(t, failure(t, talk(t, nw.nodes[1].addr, request)), want)

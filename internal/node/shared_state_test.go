@@ -140,7 +140,7 @@ func TestWrongRequestsForState(t *testing.T) {
 	for request, want := range map[string]string{
 		`/WRITE:{}`:           "/WRITE takes",
 		`/WRITE:{"writes":3}`: "must be a list",
-		`/WRITE:{"writes":[{"op":"set","key":"a"},{"op":"put","key":"b"}]}`: "is none of",
+		`/WRITE:{"writes":[{"op":"set","key":"a"},{"op":"put","key":"b"}]}`: "unknown operation",
 		`/WRITE:{"writes":[{"op":"set","key":"a","value":"\ud800"}]}`:       "not valid UTF-8",
 		`/READ:{"key":3}`:        "must be a string",
 		`/INPUT:{}`:              "input must be a number",
