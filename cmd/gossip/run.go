@@ -28,6 +28,11 @@ Aggregation protocols cannot be combined with --fault.
   gossip run experiment.toml -n 64 --latency 50ms..200ms --runs 5 -o json`,
 		Args: wants("the name of a scenario file"),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			for _, name := range []string{"scenario", "trace-hash"} {
+				if cmd.Flags().Changed(name) {
+					c.note("note: --%s works only with gossip simulate, and is ignored", name)
+				}
+			}
 			opts.file = args[0]
 			if err := opts.read(cmd.Context()); err != nil {
 				return err
