@@ -46,43 +46,29 @@ func writeUsage(cmd *cobra.Command) error {
 		fmt.Fprintf(out, "Examples:\n%s\n", cmd.Example)
 	} else {
 		for _, group := range cmd.Groups() {
-			writeGroup(out, cmd, group)
+			writeCommands(out, group.Title, cmd, func(sub *cobra.Command) bool { return sub.GroupID == group.ID })
 		}
-		fmt.Fprint(out, "gossip help NAME explains a command, or one of these topics:\n ")
-		for _, sub := range cmd.Commands() {
-			if sub.IsAdditionalHelpTopicCommand() {
-				fmt.Fprint(out, " ", sub.Name())
-			}
-		}
-		fmt.Fprintln(out)
+		writeCommands(out, "Help Topics:", cmd, (*cobra.Command).IsAdditionalHelpTopicCommand)
+		fmt.Fprintln(out, `Run "gossip help NAME" to read about a command or a topic.`)
 	}
 	if cmd.HasAvailableLocalFlags() {
 		fmt.Fprintf(out, "\nFlags:\n%s", cmd.LocalFlags().FlagUsagesWrapped(human.Width))
 	}
-	if cmd.HasParent() {
-		fmt.Fprintln(out, "\nShared flags: -N NETWORK, -o json, --state-dir DIR, --no-color (gossip --help)")
+	if cmd.HasAvailableInheritedFlags() {
+		fmt.Fprintf(out, "\nGlobal Flags:\n%s", cmd.InheritedFlags().FlagUsagesWrapped(human.Width))
 	}
 	return nil
 }
 
-// writeGroup lists the commands of a group. Where the names say enough they share a line, so that the help
-// fits a screen.
-func writeGroup(out io.Writer, root *cobra.Command, group *cobra.Group) {
-	fmt.Fprint(out, group.Title)
-	onlyNames := group.ID == "state" || group.ID == "program"
-	if onlyNames {
-		fmt.Fprint(out, "\n")
-	}
+// writeCommands lists the selected subcommands of root under a title, each with its summary.
+func writeCommands(out io.Writer, title string, root *cobra.Command, selected func(*cobra.Command) bool) {
+	fmt.Fprintln(out, title)
 	for _, sub := range root.Commands() {
-		switch {
-		case sub.GroupID != group.ID || !sub.IsAvailableCommand():
-		case onlyNames:
-			fmt.Fprint(out, "  ", sub.Name())
-		default:
-			fmt.Fprintf(out, "\n  %-19s %s", sub.Name(), sub.Short)
+		if !sub.Hidden && selected(sub) {
+			fmt.Fprintf(out, "  %-20s %s\n", sub.Name(), sub.Short)
 		}
 	}
-	fmt.Fprint(out, "\n\n")
+	fmt.Fprintln(out)
 }
 
 // setHelp makes help obey -o json, and fit a terminal of 80 columns.
@@ -138,10 +124,10 @@ func reflow(text string) string {
 func newHelpCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:   "help [command or topic]",
-		Short: "Explain a command or a topic",
+		Short: "Show the help of a command or a topic",
 		Long: `
-Explain a command or a topic; gossip --help lists both. With -o json the help of a command is an
-object with its usage, description, examples and flags. The exit codes and the metrics are lists.
+Show the help of a command or a topic; gossip --help lists both. With -o json, the help of a command is an
+object with its usage, description, examples and flags, and the topics exit-codes and simulate-metrics are arrays.
 
 ` + exitStatus(),
 		Example: "  gossip help start-network\n  gossip help simulate-metrics -o json",

@@ -5,11 +5,13 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"unicode/utf8"
 
 	"gossip/internal/human"
+	"gossip/internal/sim"
 	"gossip/internal/testenv"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -111,6 +113,26 @@ func TestEveryCommandExplainsItself(t *testing.T) {
 	}
 }
 
+func TestHelpDescribesEveryCommandAndTopic(t *testing.T) {
+	t.Parallel()
+	_, help, _ := execute(t, "--help")
+	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
+	root.InitDefaultHelpCmd()
+	for _, cmd := range root.Commands() {
+		if !cmd.Hidden {
+			assert.Regexp(t, `(?m)^  `+cmd.Name()+` +`+regexp.QuoteMeta(cmd.Short)+`$`, help)
+		}
+	}
+}
+
+func TestHelpDefinesEveryMetricOnce(t *testing.T) {
+	t.Parallel()
+	_, help, _ := execute(t, "help", "simulate-metrics")
+	for _, m := range sim.Metrics() {
+		assert.Equal(t, 1, strings.Count(help, "\n  "+m.Name+" "), m.Name)
+	}
+}
+
 // TestHelpFitsATerminal checks that nobody has to scroll sideways.
 func TestHelpFitsATerminal(t *testing.T) {
 	t.Parallel()
@@ -166,7 +188,7 @@ func TestFullDisk(t *testing.T) {
 	s.out = bufio.NewWriter(full)
 	assert.Equal(t, exitFailed, runProgram([]string{"start-network", "line", "-n", "1", "--ports-origin", "0",
 		"--state-dir", dir}, s.streams))
-	assert.Contains(t, s.stderr.String(), "the network runs")
+	assert.Contains(t, s.stderr.String(), "the network is running")
 	assert.Contains(t, s.stderr.String(), "hint: gossip stop-network -N default")
 	code, stdout, stderr := execute(t, "stop-network", "--state-dir", dir)
 	assert.Equal(t, exitDone, code, stderr)

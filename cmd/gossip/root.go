@@ -14,33 +14,33 @@ type commandGroup struct {
 // nodes may start at once, and building all commands would slow them down.
 func commandGroups(args []string) []commandGroup {
 	if len(args) > 0 && args[0] == "node" {
-		return []commandGroup{{"program", "The Program:", []func(*cli) *cobra.Command{newNodeCommand}}}
+		return []commandGroup{{"program", "Other Commands:", []func(*cli) *cobra.Command{newNodeCommand}}}
 	}
 	return []commandGroup{
-		{"start", "Start Here:", []func(*cli) *cobra.Command{
+		{"start", "Getting Started:", []func(*cli) *cobra.Command{
 			newUICommand, newStartNetworkCommand, newSendMessageCommand, newTraceCommand,
 			newStopNetworkCommand,
 		}},
-		{"look", "Look:", []func(*cli) *cobra.Command{
+		{"look", "Inspect a Network:", []func(*cli) *cobra.Command{
 			newGetMessagesCommand, newPlotCommand, newWatchCommand, newListNodesCommand, newListPeersCommand,
 			newListMembersCommand, newSamplePeersCommand, newListNetworksCommand, newLogsCommand,
 			newMetricsCommand,
 		}},
-		{"change", "Change the Network:", []func(*cli) *cobra.Command{
+		{"change", "Change a Network:", []func(*cli) *cobra.Command{
 			newAddNodeCommand, newRemoveNodeCommand, newRestartNodeCommand,
 			newConnectCommand, newDisconnectCommand, newRestructureNetworkCommand,
 			newFaultCommand, newFaultsCommand, newHealCommand,
 		}},
-		{"state", "Share Keys, Counters, Sets and a Mean:", []func(*cli) *cobra.Command{
+		{"state", "Shared State:", []func(*cli) *cobra.Command{
 			newSetCommand, newGetCommand, newDeleteCommand, newAddCommand, newAddElementCommand,
 			newRemoveElementCommand, newSetInputCommand,
 		}},
-		{"measure", "Choose and Measure:", []func(*cli) *cobra.Command{
+		{"measure", "Simulate and Measure:", []func(*cli) *cobra.Command{
 			newDescribeTopologyCommand, newDescribeProtocolCommand, newDescribeMembershipCommand,
 			newAdviseCommand, newSimulateCommand, newRunCommand, newReplayCommand, newReproduceCommand,
 			newCompareCommand, newBenchCommand,
 		}},
-		{"program", "The Program:", []func(*cli) *cobra.Command{
+		{"program", "Other Commands:", []func(*cli) *cobra.Command{
 			newNodeCommand, newSliceCommand, newMaelstromCommand, newVersionCommand, newCompletionCommand,
 			newManCommand, newTopologiesTopic, newProtocolsTopic, newScenariosTopic, newMetricsTopic,
 			newGlossaryTopic, newExitCodesTopic,
@@ -54,8 +54,13 @@ func newRootCommand(c *cli, groups []commandGroup) *cobra.Command {
 		Use:   "gossip",
 		Short: "A laboratory for gossip networks",
 		Long: `
-Start a network of real processes, send messages, see every path. Try it:
-  gossip start-network && gossip send-message 1 Hello && gossip ui`,
+gossip is a laboratory for gossip networks. It runs networks of real processes, traces how messages spread
+through them, injects faults, and simulates the same protocols with up to millions of nodes. To try it:
+
+  gossip start-network
+  gossip send-message 1 Hello
+  gossip ui
+  gossip stop-network`,
 		Args:                       cobra.ArbitraryArgs,
 		SilenceErrors:              true,
 		SilenceUsage:               true,

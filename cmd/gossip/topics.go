@@ -6,7 +6,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/experiment"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/nodecmd"
@@ -36,7 +35,8 @@ func entry(name, text string) string {
 }
 
 func newTopologiesTopic(c *cli) *cobra.Command {
-	text := "The kinds of topology, and which numbers of nodes n they take:\n\n"
+	text := "A topology is the graph that determines the peers of each node. These kinds are available; " +
+		"n is the number of nodes.\n\n"
 	for _, kind := range topology.Kinds() {
 		summary := kind.Summary
 		if kind.Nodes != "any number" {
@@ -54,29 +54,29 @@ func newTopologiesTopic(c *cli) *cobra.Command {
 			text += entry("", fmt.Sprintf("%s: %s; %s", name, param.Doc, param.Bounds))
 		}
 	}
-	return newTopic(c, "topologies", "Who knows whom: the kinds of graphs",
-		text+"\ngossip describe-topology KIND measures one.", nil)
+	return newTopic(c, "topologies", "The kinds of graph that connect the nodes",
+		text+"\nRun gossip describe-topology KIND to see the properties of a graph.", nil)
 }
 
 func newProtocolsTopic(c *cli) *cobra.Command {
-	text := "The protocols, which --protocol NAME chooses. The default is " + nodecmd.DefaultProtocol + ".\n\n"
+	text := "Select a protocol with --protocol NAME. The default is " + nodecmd.DefaultProtocol + ".\n\n"
 	for _, info := range gossip.Protocols() {
 		text += entry(info.Name, info.Summary)
 	}
-	return newTopic(c, "protocols", "How messages spread",
-		text+"\ngossip describe-protocol NAME explains one, and what --param NAME=VALUE sets.", nil)
+	return newTopic(c, "protocols", "The protocols that spread messages or compute a mean",
+		text+"\nRun gossip describe-protocol NAME to read about a protocol and its parameters.", nil)
 }
 
 func newScenariosTopic(c *cli) *cobra.Command {
-	return newTopic(c, "scenarios", "Sweeps, and experiments in files", `
-Wherever gossip simulate takes a number, it takes several: a list like 1e3,1e4,1e5, or a range like 1..5
-or 0..50%:10%, which goes from 0 to 50% in steps of 10%. This holds for flags, for parameters of protocols
-and of topologies, and --protocol and TOPOLOGY take lists of names. All combinations make the rows of one
-table, and with --plot a figure.
+	return newTopic(c, "scenarios", "Parameter sweeps and scenario files", `
+A sweep simulates every combination of several values. Where gossip simulate takes a number that describes the
+network, the messages or the protocol, it also takes a list such as 1e3,1e4,1e5, a range such as 1..5, or a range
+with a step such as 0..50%:10%. --protocol, --membership and TOPOLOGY take lists of names. Each combination is a
+point of the sweep and a row of the result table; --plot draws the results.
 
-A scenario is such an experiment in a TOML file, for gossip simulate --scenario FILE, and for gossip run
-FILE, which runs it in real processes. Its keys are the names of the flags, and "topology". Flags on the
-command line override it. The table params has the parameters of the protocol, and comes last:
+A scenario is a sweep stored in a TOML file. gossip simulate --scenario FILE simulates it, and gossip run FILE
+runs it with real processes. Its keys are "topology" and the names of the flags; flags on the command line
+override them. The table "params" holds the protocol parameters and must come last:
 
   topology = "random 6"
   num-nodes = [100, 1000]
@@ -87,66 +87,65 @@ command line override it. The table params has the parameters of the protocol, a
   k = "1..5"`, nil)
 }
 
-func newMetricsTopic(c *cli) *cobra.Command {
-	text := "The metrics of gossip simulate; -o json adds the source of each:\n\n" + metricEntries(false)
-	text += "\nA time that did not come, such as that to full coverage, has no value in that run. " +
-		"Protocols that compute a mean have " + human.And(experiment.AggregateMetrics()) +
-		"; all others have all but those of aggregation. gossip help describe-membership has more."
-	return newTopic(c, "simulate-metrics", "What the metrics of simulate mean", text, sim.Metrics())
+// metricGroup holds the metrics that the same kinds of run report.
+type metricGroup struct {
+	title   string
+	prefix  string // of the definitions; the title makes it redundant
+	metrics []sim.Metric
 }
 
-// metricEntries lists the metrics of memberships, or all others.
-func metricEntries(ofMemberships bool) (text string) {
+// metricGroups returns all metrics of the simulator, each in one group.
+func metricGroups() []metricGroup {
+	const spreading, aggregation, all, membership, writes = 0, 1, 2, 3, 4
+	groups := []metricGroup{
+		spreading:   {title: "Protocols that spread messages"},
+		aggregation: {title: "Protocols that compute a mean", prefix: "aggregation: "},
+		all:         {title: "All protocols"},
+		membership:  {title: "Runs with a membership other than static", prefix: "membership: "},
+		writes:      {title: "Runs that write shared state", prefix: "shared state: "},
+	}
 	for _, m := range sim.Metrics() {
-		if m.NeedsMembership() == ofMemberships {
-			unit := strings.Replace(m.Unit, "time", "s, or rounds", 1)
-			text += entry(m.Name, fmt.Sprintf("%s [%s]", strings.TrimPrefix(m.Doc, "membership: "), unit))
+		i := all
+		switch {
+		case m.NeedsMembership():
+			i = membership
+		case m.NeedsWrites():
+			i = writes
+		case !m.Possible(gossip.ProtocolInfo{Aggregates: true}, 1):
+			i = spreading
+		case !m.Possible(gossip.ProtocolInfo{}, 1):
+			i = aggregation
+		}
+		m.Doc = strings.TrimPrefix(m.Doc, groups[i].prefix)
+		groups[i].metrics = append(groups[i].metrics, m)
+	}
+	return groups
+}
+
+func newMetricsTopic(c *cli) *cobra.Command {
+	text := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds with " +
+		"--synchronous. Live nodes are those that are alive at the end of the run. With several messages, a " +
+		"per-message metric is the mean over the messages. A metric has no value in a run in which its event " +
+		"does not occur, such as t_100 if a node is never reached. " +
+		"With -o json, each metric also has the source of its definition.\n"
+	for _, group := range metricGroups() {
+		text += "\n" + group.title + ":\n\n"
+		for _, m := range group.metrics {
+			text += entry(m.Name, fmt.Sprintf("%s [%s]", m.Doc, m.Unit))
 		}
 	}
-	return text
+	return newTopic(c, "simulate-metrics", "The metrics that simulations report", text, sim.Metrics())
 }
 
 func newExitCodesTopic(c *cli) *cobra.Command {
-	text := "Every command ends with one of these exit codes:\n\n"
+	text := "Every command exits with one of these codes:\n\n"
 	for _, e := range exitCodes() {
-		text += fmt.Sprintf("  %3d  %s\n", e.Code, e.Meaning)
+		text += fmt.Sprintf("  %3d  %s\n", e.Code, e.Text)
 	}
 	text += `
-With -o json an error is one JSON line on stderr, with the same code in it:
+With -o json, an error is one line of JSON on stderr that includes the exit code:
 
   {"error":"no network named \"demo\" is running",
    "hint":"gossip start-network -N demo","code":10}`
-	return newTopic(c, "exit-codes", "What the exit codes mean", text, exitCodes())
-}
-
-func newGlossaryTopic(c *cli) *cobra.Command {
-	text := "Words that help and results use:\n\n"
-	for _, term := range [][2]string{
-		{"anti-entropy", "two nodes compare all that they have, and send each other what is missing"},
-		{"coverage", "the part of the living nodes that has a message; the rest is the residue"},
-		{"cycle", "what a node does by itself after each interval; articles say cycle time or period"},
-		{"degree", "how many peers a node has"},
-		{"delivery", "the first arrival of a message at a node; later ones are duplicates"},
-		{"diameter", "how many hops the two nodes that are farthest apart need"},
-		{"fanout", "how many peers a node contacts in a cycle"},
-		{"flooding", "each node sends what is new to all its peers"},
-		{"gossip", "nodes tell what they know to some others, who tell it on, until all know it"},
-		{"hop", "one step of a message from a node to a peer"},
-		{"key", "a name in the shared state of a network: a register, a counter or a set"},
-		{"membership", "how nodes find their peers and notice who is gone; what one knows is its view"},
-		{"message", "a text, with the node that accepted it and the time"},
-		{"node", "a participant of the network: a process, or a simulated one"},
-		{"origin", "the node to which a client gave the message"},
-		{"path", "the nodes that a copy of a message visited, the origin first"},
-		{"peer", "a node that another one knows and sends to"},
-		{"push, pull", "to send news unasked; to ask for them"},
-		{"relay", "a node sends a message on to a peer; the relay limit is how often it may do so"},
-		{"round", "a step of a synchronous simulation, in which each node has one cycle"},
-		{"rumor mongering", "a node pushes what is new to random peers, until it loses interest"},
-		{"slice", "a process that runs the nodes of one host, in a network on several machines"},
-		{"topology", "the graph that says who is a peer of whom"},
-	} {
-		text += entry(term[0], term[1])
-	}
-	return newTopic(c, "glossary", "What the words mean", text, nil)
+	return newTopic(c, "exit-codes", "The exit codes of all commands", text, exitCodes())
 }

@@ -1,0 +1,64 @@
+package main
+
+import "github.com/spf13/cobra"
+
+func newGlossaryTopic(c *cli) *cobra.Command {
+	text := "Terms used in the help, in results and in the manual:\n\n"
+	for _, t := range glossary() {
+		text += entry(t.name, t.meaning)
+	}
+	return newTopic(c, "glossary", "Terms used in the help and in results", text, nil)
+}
+
+type definition struct{ name, meaning string }
+
+// glossary returns the terms in alphabetical order. make doc copies them to doc/glossary.md.
+func glossary() []definition {
+	return []definition{
+		{"ancestor", "the Python program gossip-network-example, whose commands, output and line protocol gossip keeps"},
+		{"anti-entropy", "periodic reconciliation with a random peer"},
+		{"churn", "nodes crash and restart continually"},
+		{"contacts", "the seed nodes: the members that a node knows when it starts"},
+		{"control packet", "a packet that carries no message"},
+		{"coverage", "the fraction of live nodes that have a message"},
+		{"cycle", "the periodic action of a node, once per interval; also called gossip period"},
+		{"degree", "the number of peers of a node"},
+		{"delivery", "the first arrival of a message at a node; later arrivals are duplicates"},
+		{"diameter", "the number of hops between the two nodes that are farthest apart"},
+		{"fanout", "the number of peers that a node contacts per cycle"},
+		{"flooding", "every node forwards a message to all its other peers"},
+		{"gossip", "spreading information by repeated exchanges between each node and a few peers"},
+		{"holder", "a node that is known to store a message or a write"},
+		{"hop", "one step of a message from a node to a peer"},
+		{"journal", "the file in which a durable node stores its messages and shared state"},
+		{"key", "a name in the shared state; its value is a register, a counter or a set"},
+		{"link", "the connection between two peers"},
+		{"membership", "the protocol by which nodes discover peers and detect failures"},
+		{"message", "a text, identified by its origin and the time at which it was accepted"},
+		{"network", "the nodes that one start-network command started, under one name"},
+		{"node", "a participant in a network: a process, or a simulated one"},
+		{"origin", "the node that accepted a message from a client"},
+		{"overlay", "the graph of peers that a membership builds and repairs at run time"},
+		{"packet", "one line of the wire protocol, sent from one node to another"},
+		{"path", "the nodes that a copy of a message visited, starting at the origin"},
+		{"peer", "a node that another node knows and sends to; a neighbor in the graph"},
+		{"point", "one combination of the values of a sweep"},
+		{"push, pull", "to send messages without being asked; to request them from a peer"},
+		{"reconciliation", "two nodes compare their messages and send each other the missing ones"},
+		{"relay", "one transmission of a message over a link"},
+		{"relay limit", "how often flood may send a message over a link in each direction"},
+		{"residue", "the fraction of live nodes that never receive a message"},
+		{"round", "one step of a synchronous simulation, in which every node has one cycle"},
+		{"rumor mongering", "a node pushes a new message to random peers until it loses interest"},
+		{"run", "one simulation, from start to end"},
+		{"shard", "a subset of the runs of a sweep; its result file is a part"},
+		{"slice", "a process that runs the nodes of one host in a cluster"},
+		{"spare", "a backup copy of a new message that a peer keeps in case the origin crashes"},
+		{"stalled", "the state of a node whose process exists but does not reply"},
+		{"store", "the messages that a node keeps in memory"},
+		{"sweep", "simulations of every combination of several values"},
+		{"tombstone", "the record of a deletion in the shared state, kept for the grace period"},
+		{"topology", "the graph that determines the initial peers of each node"},
+		{"view", "the members that a node knows"},
+	}
+}
