@@ -164,15 +164,15 @@ func parseID(text string) (int32, error) {
 	case err == nil && id >= 1 && id <= maxID:
 		return int32(id), nil
 	case text == "":
-		return 0, errors.New("a node id is missing")
+		return 0, errors.New("a node ID is missing")
 	case err == nil && id == 0:
-		return 0, errors.New("0 is not a node id: ids start at 1, so add 1 to every id")
+		return 0, errors.New("0 is not a node ID: IDs start at 1, so add 1 to every ID")
 	case err == nil && id < 0:
-		return 0, fmt.Errorf("%d is not a node id: ids are positive integers", id)
+		return 0, fmt.Errorf("%d is not a node ID: IDs are positive integers", id)
 	case err == nil, errors.Is(err, strconv.ErrRange):
-		return 0, fmt.Errorf("%s is too large for a node id: the maximum is %d", truncated(text), maxID)
+		return 0, fmt.Errorf("%s is too large for a node ID: the maximum is %d", truncated(text), maxID)
 	}
-	return 0, fmt.Errorf("%q is not a node id: ids are positive integers, such as 3 or \"3\"; "+
+	return 0, fmt.Errorf("%q is not a node ID: IDs are positive integers, such as 3 or \"3\"; "+
 		"number the nodes first", truncated(text))
 }
 

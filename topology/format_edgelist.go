@@ -45,7 +45,7 @@ func readEdgeList(r io.Reader) (*Graph, error) {
 			ids = append(ids, int(e.a), int(e.b))
 			edges = append(edges, e)
 		default:
-			return nil, fmt.Errorf("line %d: too many fields: write one edge per line, as two ids "+
+			return nil, fmt.Errorf("line %d: too many fields: write one edge per line, as two IDs "+
 				"and an optional weight", number)
 		}
 		if len(edges) > MaxEdges {

@@ -45,7 +45,7 @@ func NewGraph(n int, edges [][2]int32) (*Graph, error) {
 func NewGraphWithIDs(ids []int, edges [][2]int32) (*Graph, error) {
 	for i, id := range ids {
 		if id < 1 || i > 0 && id <= ids[i-1] {
-			return nil, fmt.Errorf("node ids must be positive and ascending, but id %d is not", id)
+			return nil, fmt.Errorf("node IDs must be positive and ascending, but ID %d is not", id)
 		}
 	}
 	return build(len(ids), slices.Clone(ids), edges)

@@ -78,7 +78,7 @@ func (o *compareOptions) parse(args []string, given func(flag string) bool) (err
 	if info := o.Protocol.Info(); info.Aggregates && given("messages") {
 		return problem.Usagef("protocol %s computes a mean and spreads no messages, "+
 			"so --messages does not apply", info.Name).
-			WithHint("omit it; the nodes average their ids")
+			WithHint("omit it; the nodes average their IDs")
 	}
 	if o.Timeout <= 0 {
 		return problem.Usagef("--timeout must be positive").WithHint("the default is 30s")

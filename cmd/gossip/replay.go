@@ -189,7 +189,7 @@ func (o *replayOptions) window(h *sim.TraceHeader, nodes []gossip.NodeID) (w rep
 	}
 	for _, id := range nodes {
 		if int(id) > h.NumNodes {
-			return w, problem.Usagef("--node %d: node ids range from 1 to %d", id, h.NumNodes)
+			return w, problem.Usagef("--node %d: node IDs range from 1 to %d", id, h.NumNodes)
 		}
 	}
 	if o.message > max(h.Messages, 1) {

@@ -50,7 +50,7 @@ var errPageOpens = errors.New("the page opens")
 type refuseAddress struct{ io.Writer }
 
 func (w refuseAddress) Write(b []byte) (int, error) {
-	if bytes.HasPrefix(b, []byte("The page is at")) {
+	if bytes.HasPrefix(b, []byte("The web UI is at")) {
 		return 0, errPageOpens
 	}
 	return w.Writer.Write(b)

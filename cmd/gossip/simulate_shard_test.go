@@ -167,7 +167,7 @@ func TestBadShardsAndParts(t *testing.T) {
 		"--seed 1 --shard 1/99999999999999999999": "I from 1 to N",
 		"--shard 1/2":                             "needs a seed",
 		"--seed 1 --shard 1/2 -o csv":             "prints JSON, not csv",
-		"--seed 1 --shard 1/2 --ui":               "do not go together",
+		"--seed 1 --shard 1/2 --ui":               "cannot be used together",
 		"--seed 1 --shard 1/2 --metric ldh":       "needs a sweep over a numeric value",
 		"--scenario x.toml":                       `unknown scenario key "shard"`,
 		"--scenario y.toml":                       `unknown scenario key "merge"`,
@@ -190,9 +190,9 @@ func TestBadShardsAndParts(t *testing.T) {
 		"--merge both":                            "not the output of a single --shard",
 		"--merge a b --seed 1":                    "--seed cannot be used with --merge",
 		"--merge a b --trace-hash":                "--trace-hash cannot be used with --merge",
-		"--merge a b --scenario x.toml":           "do not go together",
-		"--merge a b --shard 1/2":                 "do not go together",
-		"--merge a b --title x":                   "--title is for --plot",
+		"--merge a b --scenario x.toml":           "cannot be used together",
+		"--merge a b --shard 1/2":                 "cannot be used together",
+		"--merge a b --title x":                   "--title requires --plot",
 		"--merge a b --metrics coverage":          "does not apply",
 	} {
 		code, stdout, stderr := execute(t, slices.Insert(strings.Fields(line), 0, "simulate")...)

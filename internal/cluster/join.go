@@ -51,7 +51,7 @@ func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) 
 // choosePeers returns the requested peers, or picks some; ascending.
 func (s *State) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
 	if s.NextID > s.MaxNodes {
-		return nil, problem.Usagef("no node ids are left: the maximum id in this network is %d", s.MaxNodes).
+		return nil, problem.Usagef("no node IDs are left: the maximum ID in this network is %d", s.MaxNodes).
 			WithHint("start a new network")
 	}
 	if len(o.Peers) > 0 {

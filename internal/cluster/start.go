@@ -60,7 +60,7 @@ func (o StartOptions) complete() (StartOptions, error) {
 	}
 	last := o.Graph.ID(o.Graph.Len() - 1)
 	if last > gossip.MaxNodeID {
-		return o, problem.Usagef("node id %d exceeds the maximum, %d", last, gossip.MaxNodeID)
+		return o, problem.Usagef("node ID %d exceeds the maximum, %d", last, gossip.MaxNodeID)
 	}
 	if err := checkZones(o.Spec.Kind, o.Links); err != nil {
 		return o, err

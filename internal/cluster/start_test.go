@@ -307,7 +307,7 @@ func TestMaxNodesLeavesRoom(t *testing.T) {
 	}
 	full := &State{NextID: 1025, MaxNodes: 1024}
 	_, err := full.choosePeers(t.Context(), AddOptions{})
-	assert.ErrorContains(t, err, "the maximum id in this network is 1024")
+	assert.ErrorContains(t, err, "the maximum ID in this network is 1024")
 	assert.ErrorIs(t, err, problem.Invalid)
 }
 

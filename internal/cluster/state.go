@@ -122,11 +122,11 @@ func (s *State) check(network string) error {
 	last := 0
 	for _, n := range s.Nodes {
 		if n.ID <= last || n.ID >= s.NextID {
-			return fmt.Errorf("node ids are not ascending from 1 to %d", s.NextID-1)
+			return fmt.Errorf("node IDs are not ascending from 1 to %d", s.NextID-1)
 		}
 		last = n.ID
 		if n.PID <= 1 {
-			return fmt.Errorf("node %d cannot have the process id %d", n.ID, n.PID)
+			return fmt.Errorf("node %d cannot have the process ID %d", n.ID, n.PID)
 		}
 	}
 	return nil

@@ -75,8 +75,8 @@ func TestStateDamaged(t *testing.T) {
 		"no JSON":         {[]byte("\x00\x00\x00"), "invalid character"},
 		"future format":   {edit(func(s *State) { s.Format = 99 }), "format version 99"},
 		"other network":   {edit(func(s *State) { s.Network = "x" }), `belongs to network "x"`},
-		"init":            {edit(func(s *State) { s.Nodes[0].PID = 1 }), "process id 1"},
-		"process group":   {edit(func(s *State) { s.Nodes[0].PID = -7 }), "process id -7"},
+		"init":            {edit(func(s *State) { s.Nodes[0].PID = 1 }), "process ID 1"},
+		"process group":   {edit(func(s *State) { s.Nodes[0].PID = -7 }), "process ID -7"},
 		"ids out of turn": {edit(func(s *State) { s.Nodes[0].ID = 4 }), "not ascending"},
 		"id to come":      {edit(func(s *State) { s.NextID = 4 }), "not ascending"},
 	}

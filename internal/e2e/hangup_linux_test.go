@@ -145,7 +145,7 @@ func (l *lab) strangerHangsUp(start func(*lab, string)) {
 		return s.Refused.OtherUsers+s.Refused.Unidentified == int64(len(lines))
 	})
 	assert.Equal(l, before.Peers, l.status(2).Peers)
-	assert.Regexp(l, `(?s)Refused at node 2: .*hint: start-network --open`, l.do("list-nodes"))
+	assert.Regexp(l, `(?s)Refused by node 2: .*hint: start-network --open`, l.do("list-nodes"))
 }
 
 // nodeIsLate pauses a node until the kernel has forgotten who its callers were.
@@ -164,7 +164,7 @@ func (l *lab) nodeIsLate() {
 	l.awaitField("list-nodes", "nodes.*.refused.unidentified", fmt.Sprint("0,", refused))
 	l.awaitField("list-nodes", "nodes.1.messages", "2")
 	assert.Contains(l, strings.Join(strings.Fields(l.do("list-nodes")), " "), fmt.Sprintf(
-		"Refused at node 2: %d requests from callers that hung up before they were identified "+
+		"Refused by node 2: %d requests from callers that disconnected before they were identified "+
 			"hint: start-network --open", refused))
 	l.await("logs 2", "requires the caller to wait")
 	l.await("logs 2", "refused to remove a living peer")

@@ -98,7 +98,9 @@ func (l *lab) hostIsSilent() {
 	cluster.Each([]func(){
 		func() { assert.Equal(l, up+silent, l.field("list-nodes", "nodes.*.state")) },
 		func() { assert.Equal(l, "partly", l.field("list-networks", "networks.0.state")) },
-		func() { assert.Contains(l, l.do("logs"), "logs are missing: host 127.0.0.3 does not answer") },
+		func() {
+			assert.Contains(l, l.do("logs"), "some logs could not be fetched: host 127.0.0.3 does not answer")
+		},
 		func() {
 			assert.Contains(l, l.fails(exitGoal, "send-message 1 hello --wait --timeout 1h"),
 				"nodes 5, 6 are unreachable")
@@ -300,7 +302,7 @@ func (l *lab) clockIsAhead() {
 	traced, err := observe.Trace(testenv.Patience(l.T), l.network(), "from2")
 	require.NoError(l, err)
 	isPlausible(time.Since(time.Unix(0, traced.AcceptedNS)), "accepted")
-	assert.Contains(l, l.do("trace from2"), "times count from the first arrival")
+	assert.Contains(l, l.do("trace from2"), "times are relative to the first arrival")
 }
 
 func (l *lab) callersHaveNoKey() {

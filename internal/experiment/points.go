@@ -174,8 +174,8 @@ func (s *Scenario) setQuantities(setup *Setup, p Point) error {
 			load.Warmup, human.Count(load.Count, "message")).
 			WithHint(fmt.Sprintf("add --messages %d", load.Warmup+1))
 	case load.Node > nodes:
-		return problem.Usagef("--from %d: node ids range from 1 to %d", load.Node, nodes).
-			WithHint("use a node id in that range, all, or random")
+		return problem.Usagef("--from %d: node IDs range from 1 to %d", load.Node, nodes).
+			WithHint("use a node ID in that range, all, or random")
 	}
 	return s.setRate(setup, p["rate"])
 }

@@ -126,9 +126,9 @@ func quantities() []*quantity {
 				"builds its tree",
 			apply: func(s *Setup, v Value) { s.Load.Warmup = v.Int() }},
 		{flag: "from", class: spreading,
-			domain: Domain{noun: "all, random, or a node id",
+			domain: Domain{noun: "all, random, or a node ID",
 				canonical: canonicalOrigin, numbers: &ids},
-			usage: "`origin` of the messages: a node id, all (every node in turn) or random (default 1)",
+			usage: "`origin` of the messages: a node ID, all (every node in turn) or random (default 1)",
 			apply: func(s *Setup, v Value) {
 				s.Load.From = v.Text
 				s.Load.Node, _ = human.ParseNode(v.Text)
@@ -213,7 +213,7 @@ func canonicalOrigin(text string) (string, error) {
 	}
 	node, err := human.ParseNode(text)
 	if err != nil {
-		return "", errors.New("it must be all, random, or a node id")
+		return "", errors.New("it must be all, random, or a node ID")
 	}
 	return strconv.Itoa(node), nil
 }

@@ -17,7 +17,7 @@ func Help() string {
 		b.WriteString(k.Synopsis + "\n" + paragraph(doc))
 		b.WriteString("    '" + strings.Join(k.Examples, "', '") + "'\n")
 	}
-	b.WriteString("\nNODES\n" + paragraph("Node ids and ranges (3,7,10..20), a percentage (30%), or all. A "+
+	b.WriteString("\nNODES\n" + paragraph("Node IDs and ranges (3,7,10..20), a percentage (30%), or all. A "+
 		"percentage selects at random, by the seed, among the nodes that are live at that time."))
 	b.WriteString("TIME\n" + paragraph("A duration (2s, 150ms), counted from the start of the run or of "+
 		"the gossip fault command. In the synchronous model it is a number of rounds (3). A fault without "+

@@ -32,7 +32,7 @@ type Nodes struct {
 // Range is the ids from First to Last, including both.
 type Range struct{ First, Last int }
 
-const nodesHint = "write node ids and ranges such as 3,7,10..20, a percentage such as 30%, or all"
+const nodesHint = "write node IDs and ranges such as 3,7,10..20, a percentage such as 30%, or all"
 
 // parseNodes reads a choice of nodes.
 func parseNodes(text string) (Nodes, error) {
@@ -66,7 +66,7 @@ func ParseIDs(text string, n int) ([]int, error) {
 		nodes = Nodes{Ranges: []Range{{1, n}}}
 	}
 	if err == nil && nodes.Which != Named {
-		err = fmt.Errorf("%q is not a list of node ids", text)
+		err = fmt.Errorf("%q is not a list of node IDs", text)
 	}
 	if err := cmp.Or(err, nodes.checkSize(n)); err != nil {
 		return nil, err
@@ -102,13 +102,13 @@ func parseRange(text string) (Range, error) {
 				percent := formatFloat(math.Round(share*1e6) / 1e4)
 				hint = "write a fraction of the nodes as a percentage: " + percent + "%"
 			}
-			return Range{}, refuse(hint, "%q is not a node id", text)
+			return Range{}, refuse(hint, "%q is not a node ID", text)
 		}
 		ids[i] = int(id)
 	}
 	r := Range{ids[0], ids[1]}
 	if r.First < 1 {
-		return r, refuse("node ids start at 1", "there is no node %d", r.First)
+		return r, refuse("node IDs start at 1", "there is no node %d", r.First)
 	}
 	if r.Last < r.First {
 		return r, refuse(fmt.Sprintf("write %d..%d", max(r.Last, 1), r.First),
@@ -175,13 +175,13 @@ func (r Range) String() string {
 func (nodes Nodes) checkSize(n int) error {
 	for _, r := range nodes.Ranges {
 		if r.Last > n {
-			return refuse(fmt.Sprintf("node ids are 1 to %d", n),
+			return refuse(fmt.Sprintf("node IDs are 1 to %d", n),
 				"there is no node %d in a network of %s", r.Last, human.Amount(n, "node"))
 		}
 	}
 	if nodes.Which == Percentage && nodes.Percent > 0 && nodes.Count(n) == 0 {
 		least := formatFloat(math.Ceil(5000/float64(n)) / 100)
-		return refuse("write at least "+least+"%, or node ids",
+		return refuse("write at least "+least+"%, or node IDs",
 			"%s of %s is less than half a node", nodes, human.Amount(n, "node"))
 	}
 	return nil

@@ -250,7 +250,7 @@ func TestValidateRefuses(t *testing.T) {
 	}{
 		{"node 2000 of 1000", "reset 1 at 1s; partition 1..5 | 2000 from 1s", 1000,
 			`fault "partition 1..5 | 2000 from 1s": there is no node 2000 in a network of 1000 nodes`,
-			"node ids are 1 to 1000"},
+			"node IDs are 1 to 1000"},
 		{"range beyond the last", "crash 5..11 at 1s", 10, "no node 11 in a network of 10 nodes", "1 to 10"},
 		{"beyond the arrow", "cut 1 -> 11 from 1s", 10, "no node 11", "1 to 10"},
 		{"share of less than half a node", "crash 1% at 1s", 10, "1% of 10 nodes is less than half a node",

@@ -25,7 +25,7 @@ func antiEntropyProtocol() ProtocolInfo {
 		Summary: "periodically reconcile all messages with a random peer",
 		Doc: `
 In each cycle a node chooses a peer, and the two exchange the messages that one has and the other lacks.
-They find these by comparing fingerprints of ranges of message ids, so the cost depends on the
+They find these by comparing fingerprints of ranges of message IDs, so the cost depends on the
 difference between the two sets, not on their size.`[1:],
 		Source:             "Demers et al. 1987, section 1.3; Meyer 2022 (range-based set reconciliation)",
 		GuaranteesDelivery: true, ContactsPeers: true,

@@ -60,15 +60,15 @@ func ParseID(id string) (text string, ns int64, err error) {
 func ParseIDBytes(id []byte) (text []byte, ns int64, err error) {
 	cut := bytes.LastIndexByte(id, '_')
 	if cut < 0 {
-		return nil, 0, errors.New("message id has no underscore; expected <text>_<unix ns>")
+		return nil, 0, errors.New("message ID has no underscore; expected <text>_<unix ns>")
 	}
 	if cut == 0 {
-		return nil, 0, errors.New("message id has an empty text; expected <text>_<unix ns>")
+		return nil, 0, errors.New("message ID has an empty text; expected <text>_<unix ns>")
 	}
 	digits := id[cut+1:]
 	ns, err = strconv.ParseInt(string(digits), 10, 64)
 	if err != nil || digits[0] < '1' || digits[0] > '9' { // neither a sign nor a leading zero
-		return nil, 0, fmt.Errorf("message id has the invalid time %.40q; expected <text>_<unix ns>", digits)
+		return nil, 0, fmt.Errorf("message ID has the invalid time %.40q; expected <text>_<unix ns>", digits)
 	}
 	return id[:cut], ns, nil
 }

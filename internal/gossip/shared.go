@@ -57,7 +57,7 @@ type NodeConfig struct {
 // NewShared returns a Shared that no node uses yet.
 func NewShared(cfg SharedConfig) (*Shared, error) {
 	if cfg.MaxNodes < 0 || cfg.MaxNodes > MaxNodeID {
-		return nil, fmt.Errorf("the largest node id must be between 1 and %d, not %d",
+		return nil, fmt.Errorf("the largest node ID must be between 1 and %d, not %d",
 			MaxNodeID, cfg.MaxNodes)
 	}
 	if cfg.Rand == nil {
@@ -89,7 +89,7 @@ func NewShared(cfg SharedConfig) (*Shared, error) {
 // its peers are up.
 func (s *Shared) Init(n *Node, cfg NodeConfig) error {
 	if cfg.ID < 1 || int(cfg.ID) > s.cfg.MaxNodes {
-		return fmt.Errorf("node id %d is not between 1 and %d, the largest id of this network",
+		return fmt.Errorf("node ID %d is not between 1 and %d, the largest ID of this network",
 			cfg.ID, s.cfg.MaxNodes)
 	}
 	if cfg.Peers == nil {

@@ -161,10 +161,10 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 	byID := make(map[gossip.NodeID]wire.Peer, len(peers))
 	for _, p := range peers {
 		if p.ID < 1 || p.ID > gossip.MaxNodeID {
-			return nil, fmt.Errorf("peer %d: the id must be between 1 and %d", p.ID, gossip.MaxNodeID)
+			return nil, fmt.Errorf("peer %d: the ID must be between 1 and %d", p.ID, gossip.MaxNodeID)
 		}
 		if c.hasMembership() && p.ID > c.largestID() {
-			return nil, fmt.Errorf("peer %d: the largest id in this network is %d", p.ID, c.largestID())
+			return nil, fmt.Errorf("peer %d: the largest ID in this network is %d", p.ID, c.largestID())
 		}
 		if p.ID == c.ID {
 			return nil, fmt.Errorf("node %d cannot be its own peer", c.ID)

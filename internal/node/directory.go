@@ -78,7 +78,7 @@ func (s *state) learnAddresses(from gossip.NodeID, payload []byte) error {
 		digits, addr, _ := strings.Cut(word, "=")
 		id, err := wire.ParseNodeID([]byte(digits))
 		if err != nil || int(id) > s.cfg.largestID() || CheckAddr(addr) != nil {
-			return fmt.Errorf("invalid address %.40q; expected ID=HOST:PORT with an id of this network", word)
+			return fmt.Errorf("invalid address %.40q; expected ID=HOST:PORT with an ID of this network", word)
 		}
 		host, _, _ := net.SplitHostPort(addr)
 		if s.cfg.asksKernel() && !IsLoopback(host) {

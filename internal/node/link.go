@@ -146,7 +146,7 @@ func (n *Node) accept(conn net.Conn, in *wire.Reader, open wire.OpenRequest, joi
 		return &refusedError{errOtherRun(n.cfg)}
 	}
 	if open.Peer < 0 || open.Peer > gossip.MaxNodeID {
-		return &refusedError{fmt.Errorf("%d is not a node id", open.Peer)}
+		return &refusedError{fmt.Errorf("%d is not a node ID", open.Peer)}
 	}
 	l := newLink(gossip.NodeID(open.Peer), conn, in)
 	return n.runLink(n.ctx, l, wire.AppendJSON(nil, n.identity), joined)

@@ -110,7 +110,7 @@ func (n *Node) dialOnce(l *link, addr string) {
 func (s *state) checkNewLink(id gossip.NodeID) error {
 	switch {
 	case int(id) == s.cfg.ID || int(id) > s.cfg.largestID():
-		return fmt.Errorf("node %d is not a valid peer id in this network", id)
+		return fmt.Errorf("node %d is not a valid peer ID in this network", id)
 	case s.overlay.conditions[id].Separated:
 		return errSeparated(s.cfg.ID, id)
 	case len(s.overlay.linksTo(id)) >= maxLinksToOne || len(s.overlay.links) >= socketLimit()-minConnections:

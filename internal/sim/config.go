@@ -113,7 +113,7 @@ func (c Config) Validate() error {
 	for i, m := range c.Messages {
 		switch {
 		case m.Origin < 1 || m.Origin > n:
-			return fmt.Errorf("message %d originates at node %d, but node ids range from 1 to %d",
+			return fmt.Errorf("message %d originates at node %d, but node IDs range from 1 to %d",
 				i+1, m.Origin, n)
 		case m.Relays > gossip.MaxRelays:
 			return fmt.Errorf("message %d has a relay limit of %d; the maximum is %d",

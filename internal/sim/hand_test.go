@@ -379,7 +379,7 @@ func TestWhatMakesNoSenseIsRefused(t *testing.T) {
 		"no graph":    {func(c *Config) { c.Graph = nil }, "needs a non-empty graph"},
 		"no protocol": {func(c *Config) { c.Protocol = nil }, "and a protocol"},
 		"an origin that is not": {func(c *Config) { c.Messages = []Message{{Origin: 4}} },
-			"node 4, but node ids range from 1 to 3"},
+			"node 4, but node IDs range from 1 to 3"},
 		"the origin zero": {func(c *Config) { c.Messages = []Message{{}} }, "node 0"},
 		"messages out of order": {func(c *Config) {
 			c.Messages = []Message{{Origin: 1, At: 2}, {Origin: 1, At: 1}}

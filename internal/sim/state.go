@@ -19,7 +19,7 @@ type Write struct {
 // Check reports what is wrong with the write in a run of n nodes.
 func (w Write) Check(n int) error {
 	if w.Node < 1 || w.Node > n || w.At < 0 {
-		return fmt.Errorf("a write needs a node id from 1 to %d and a time that is not negative", n)
+		return fmt.Errorf("a write needs a node ID from 1 to %d and a time that is not negative", n)
 	}
 	return w.Write.Check()
 }

@@ -182,9 +182,9 @@ func (r *TraceReader) parse(line []byte) error {
 	case packet < 0 && RecordKind(kind).hasPacket():
 		return fmt.Errorf("unknown packet type %.40q", parsed.PacketKind)
 	case record.Node < 1 || slices.Contains(record.Peers, 0):
-		return errors.New("a node id is missing or 0")
+		return errors.New("a node ID is missing or 0")
 	case int(highest) > r.header.NumNodes:
-		return fmt.Errorf("unknown node %d: node ids range from 1 to %d", highest, r.header.NumNodes)
+		return fmt.Errorf("unknown node %d: node IDs range from 1 to %d", highest, r.header.NumNodes)
 	case record.At < r.at:
 		return fmt.Errorf("time goes backward, from %d to %d ns", r.at, record.At)
 	}

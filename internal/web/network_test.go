@@ -109,7 +109,7 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	assert.Equal(t, 4, state.Changes.Node[slices.Index(state.Changes.Peer, -1)])
 
 	reply = post(t, o, "/do", `["fault", "pause 6 for 5s"]`)
-	assert.Contains(t, reply.Body.String(), "pause: pause 6 at ", "the answer does not wait for the end")
+	assert.Contains(t, reply.Body.String(), `Injected \"pause 6\" at `, "the answer does not wait for the end")
 	await("state", func(s networkState) bool { return s.States[5] == cluster.NodeStalled })
 	await("state", func(s networkState) bool { return s.States[5] == cluster.NodeRunning })
 

@@ -51,7 +51,7 @@ func TestBadRequestsAreExplained(t *testing.T) {
 		{"/map", "x", "invalid graph in the request"},
 		{"/map", "{}", "without nodes"},
 		{"/map", `{"ids": [1, 2], "edges": [0, 2]}`, "3"},
-		{"/map", `{"ids": [1, 2], "groups": [0]}`, "the partitions of 1"},
+		{"/map", `{"ids": [1, 2], "groups": [0]}`, "groups has length 1"},
 		{"/run", "topology=moebius", "moebius"},
 		{"/run", "synchronous=maybe", "synchronous: it must be true or false"},
 		{"/run", "num-nodes=8,10", "the settings define 2 points"},

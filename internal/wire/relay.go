@@ -129,7 +129,7 @@ func (s *scanner) idAndPath(ids *[]gossip.NodeID) (id []byte, err error) {
 		return nil, err
 	}
 	if !s.take(',') {
-		return nil, errors.New("missing comma after the id")
+		return nil, errors.New("missing comma after the ID")
 	}
 	if *ids, err = s.path((*ids)[:0]); err != nil {
 		return nil, err
@@ -225,7 +225,7 @@ func (s *scanner) path(ids []gossip.NodeID) ([]gossip.NodeID, error) {
 	for {
 		id, ok := s.nodeID()
 		if !ok {
-			return ids, fmt.Errorf("path element is not a node id (1 to %d)", gossip.MaxNodeID)
+			return ids, fmt.Errorf("path element is not a node ID (1 to %d)", gossip.MaxNodeID)
 		}
 		ids = append(ids, gossip.NodeID(id))
 		if s.take(']') {

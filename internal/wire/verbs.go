@@ -143,7 +143,7 @@ func parseRelays(digits []byte) (uint8, error) {
 func ParseNodeID(digits []byte) (gossip.NodeID, error) {
 	n, err := strconv.ParseUint(string(digits), 10, 32)
 	if err != nil || n < 1 || n > gossip.MaxNodeID {
-		return 0, fmt.Errorf("%s is not a node id (1 to %d)",
+		return 0, fmt.Errorf("%s is not a node ID (1 to %d)",
 			excerpt(digits), gossip.MaxNodeID)
 	}
 	return gossip.NodeID(n), nil
