@@ -5,11 +5,10 @@ GO      ?= go
 BIN     ?= bin
 PREFIX  ?= /usr/local
 FUZZ    ?= 30s
-RUNS    ?= 3
+RUNS    ?= 5
 SOAK    ?= 10m
 SEEDS   ?= 500
 CHECKS  ?= 1000
-LINGERS ?= dedup,dedup/1ms,dedup/5ms,dedup/20ms
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
 # Property tests draw the same cases each time, so that a failure is the fault of a change and not of the
@@ -34,7 +33,7 @@ RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_li
 RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
 
 .PHONY: build
-build: ## build bin/gossip, and bin/gossip-node, from which nodes take less memory
+build: ## build bin/gossip, and bin/gossip-node, with which nodes use less memory
 	$(GO) build -o $(BIN)/ ./cmd/...
 
 .PHONY: demo
@@ -46,7 +45,7 @@ test: build ## run the tests of every command and package, in under 2 minutes
 	$(TEST) -p 4 -short ./...
 
 .PHONY: test-long
-test-long: build ## run the long tests: browser, Nomad, papers, chaos, installation
+test-long: build ## run the long tests: browser, Nomad, papers, chaos, installation, the manual
 	$(TEST) -run '^TestLong' $(WITH_LONG_TESTS)
 
 .PHONY: race
@@ -91,45 +90,44 @@ fmt: ## format the sources
 	gofmt -w cmd internal topology scripts
 
 .PHONY: cover
-cover: ## say how much of each package the tests reach
+cover: ## report the test coverage of each package
 	$(GO) test -short -cover ./...
 
 .PHONY: bench
-bench: build ## measure real networks, alone and against others, topologies, the simulator and the page
-	$(GO) run ./scripts/bench -program $(BIN)/gossip -runs $(RUNS)
-	$(GO) run ./scripts/bench -program $(BIN)/gossip -runs $(RUNS) -nodes '' -compare 16 -rate 2000 \
-		-only $(LINGERS) -protocols $(LINGERS)
-	$(GO) test -run '^$$' -bench Relay ./internal/node
-	$(GO) test -run '^$$' -bench Member -benchtime 1x ./internal/node ./internal/sim
-	$(GO) test -run '^$$' -bench . ./internal/caller
-	$(GO) test -run '^$$' -bench 'Generate|Describe' -benchtime 1x ./topology
-	$(GO) test -run '^$$' -bench . -benchtime 1x ./internal/render
-	$(GO) test -run '^$$' -bench 'Message|Averaging|Rumor|Demers' ./internal/sim
-	$(GO) test -run '^$$' -bench Queue ./internal/sim
-	$(GO) test -run '^$$' -bench . -benchtime 1x ./internal/web
+bench: build ## measure the figures of doc/measurements.md in one run; takes about 20 minutes
+	GO=$(GO) scripts/measure.sh $(BIN)/gossip $(RUNS)
+
+.PHONY: bench-go
+bench-go: ## run every Go benchmark once, except that of make maelstrom
+	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./internal/... ./topology/...
 
 .PHONY: maelstrom
-maelstrom: ## measure gossip maelstrom under the stand-in for Maelstrom: 14 settings, 30 s each
+maelstrom: ## measure gossip maelstrom under our own imitation of Maelstrom: 14 settings, 30 s each
 	$(GO) test -run '^$$' -bench Maelstrom -timeout 20m ./cmd/gossip
 
 .PHONY: sim
-sim: ## put every protocol through SEEDS (500) random fault plans in the simulator
+sim: ## test every protocol with SEEDS (500) random fault plans in the simulator
 	$(GO) test -count=1 -run 'Storms|Mass|Mend' ./internal/sim -seeds $(SEEDS)
 
 .PHONY: reproduce
-reproduce: build ## run every published experiment at full size, and hold its figures against ours
+reproduce: build ## compare the simulator with published results, formulas and an independent implementation
 	$(BIN)/gossip reproduce
 
 .PHONY: soak
-soak: build ## keep a network under load and faults for SOAK (10m), and look for what is lost or leaks
+soak: build ## keep a network under load and faults for SOAK (10m), and check for lost messages and leaks
 	$(GO) run ./scripts/soak -program $(BIN)/gossip -duration $(SOAK)
 
 .PHONY: hosts
 hosts: build ## as root: a network on three network namespaces, one of which is cut off for a minute
 	scripts/hosts.sh $(BIN)/gossip $(RUNS)
 
+.PHONY: doc
+doc: build ## update the generated tables of the manual, and the output that it shows
+	$(TEST) -run '^TestReferenceTables$$' ./cmd/gossip -update
+	$(TEST) -run '^Test(Readme|LongManual)$$' ./internal/e2e -update
+
 .PHONY: man
-man: build ## write the manual pages to man/
+man: build ## write the man pages to man/
 	rm -rf man
 	$(BIN)/gossip gen-man man
 
