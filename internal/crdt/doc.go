@@ -1,6 +1,6 @@
 // Package crdt is the shared state of a network at one node: registers, counters and sets that can be merged
 // in any order, any number of times. It is pure, like package gossip, which carries the state from node to
-// node. doc/shared-state.md has the reasons.
+// node. doc/shared-state.md describes it for users.
 //
 // Each write becomes an Entry. Its owner, one life of one node, gives it the next version. A Replica knows
 // for each owner up to which version it has seen all entries, and keeps those that no other entry replaces.
@@ -17,4 +17,12 @@
 // Only a complete delta may be merged: a part of it can lack an entry, and also the one that has replaced it.
 //
 // A replica forgets old deletions. Whoever has missed one needs a reset, see Replica.NeedsReset.
+//
+// Three rules differ from the paper, so that no acknowledged write is lost:
+//
+//   - A restarted node is a new owner. If it continued its old versions it could reuse one, because the only
+//     peer that has its last write may be unreachable.
+//   - The parts of a delta are merged together. If the sender crashed between two parts, an entry that the
+//     second part replaces would otherwise look deleted.
+//   - A reset covers all owners, because one node can delete what another has written.
 package crdt

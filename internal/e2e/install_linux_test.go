@@ -98,6 +98,8 @@ func assertInstalled(t *testing.T, prefix string) {
 		"zsh/site-functions/_gossip":            {"#compdef gossip"},
 		"fish/vendor_completions.d/gossip.fish": {"complete -c gossip"},
 		"doc/gossip/README.md":                  {"make demo"},
+		"doc/gossip/CHANGELOG.md":               {"# Changelog"},
+		"doc/gossip/doc/wire-protocol.md":       {"/NEW"},
 		"doc/gossip/NOTICES.txt": {"The Go Authors", "github.com/spf13/cobra v", "Mozilla Public License",
 			"SIL OPEN FONT LICENSE", "The FreeType Project LICENSE", "Cephes", "uPlot"},
 	} {

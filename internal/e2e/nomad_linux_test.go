@@ -22,7 +22,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-var update = flag.Bool("update", false, "write the golden job anew")
+var update = flag.Bool("update", false, "rewrite the golden job and the output that the manual shows")
 
 func TestNomad(t *testing.T) {
 	t.Parallel()

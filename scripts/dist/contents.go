@@ -88,9 +88,8 @@ func documentation(ctx context.Context, program string) (files []file, _ error) 
 	for pattern, to := range map[string]string{
 		filepath.Join(man, "*.1"): "share/man/man1/",
 		"README.md":               docDir,
+		"CHANGELOG.md":            docDir,
 		"doc/*.*":                 docDir + "doc/",
-		"internal/wire/*.md":      docDir + "internal/wire/",
-		"internal/sim/*.md":       docDir + "internal/sim/",
 	} {
 		paths, _ := filepath.Glob(pattern) // the pattern is valid
 		for _, path := range paths {
