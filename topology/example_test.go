@@ -33,7 +33,7 @@ func ExampleParamError() {
 	}
 	// Output:
 	// random: degree 3: nodes times degree must be even, because an edge has two ends, and 9 x 3 = 27 is odd
-	// use degree 2 or 4, or 8 or 10 nodes
+	// use degree 2 or 4, or a network of 8 or 10 nodes
 }
 
 // The table of kinds has what a program needs to offer them.

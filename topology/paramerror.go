@@ -58,6 +58,9 @@ func (e *ParamError) Hint() string {
 	}
 	for i, param := range alone {
 		alone[i] = e.valueText(param, values[param])
+		if i > 0 && param == nodesParam { // "degree 2 or 4, or 4 or 6 nodes" would read as a list of degrees
+			alone[i] = "a network of " + alone[i]
+		}
 	}
 	return "use " + strings.Join(append(alone, together...), ", or ")
 }

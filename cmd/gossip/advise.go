@@ -29,8 +29,12 @@ many runs reached all live nodes, and the mean time to the last delivery. PAYLOA
 packets that the whole network sends per message. --theory skips the simulations and prints the formulas
 instead.
 
-Among the protocols that meet --reliability, the recommendation is the best by --prefer. The output ends with
-two commands: one starts the recommended network, and the other repeats its simulation.
+Among the protocols that meet --reliability, the command recommends the one that sends the fewest packets,
+or the fastest one with --prefer time. The recommendation comes with two commands: one starts the recommended
+network, and the other repeats its simulation.
+
+Times assume a latency of 10ms per packet. For a protocol that works in rounds, a round takes one interval of
+the protocol.
 
 --loss models a datagram network. The links of start-network lose no packets unless you also pass --loss to
 it.
@@ -61,7 +65,7 @@ it.
 	fs.Var(human.ChoiceFlag(&q.Topology, topology.Random, topology.Full), "topology",
 		"`kind` of topology: random (a random regular graph) or full (a complete graph)")
 	fs.Var(human.IntFlag(&q.Degree, 0, 0, study.MaxDegree), "degree",
-		"number of peers per node in the random topology (default as many as each protocol needs)")
+		"number of peers per node in the random topology (default: as many as each protocol needs)")
 	fs.Var(human.ChoiceFlag(&q.Prefer, study.PreferMessages, study.PreferTime), "prefer",
 		"`cost` to minimize: messages (fewest packets) or time (fastest delivery)")
 	fs.Var(&seed, "seed", "random seed for the simulations; the same seed gives the same results")

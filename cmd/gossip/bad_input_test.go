@@ -23,7 +23,7 @@ type badLine struct {
 func TestBadCommandLines(t *testing.T) {
 	t.Parallel()
 	for _, tt := range slices.Concat(ofTheProgram(), ofMessages(), ofNodes(), ofTopologies(), ofOthers(),
-		ofSimulations(), ofTraces()) {
+		ofSimulations(), ofTraces(), ofNearMisses()) {
 		t.Run(tt.name, func(t *testing.T) {
 			code, stdout, stderr := execute(t, tt.args...)
 			assert.Equal(t, exitUsage, code, stderr)
@@ -42,6 +42,47 @@ func TestBadCommandLines(t *testing.T) {
 			assert.NotEmpty(t, d.Error)
 			assert.NotEmpty(t, d.Hint, "what next")
 		})
+	}
+}
+
+// ofNearMisses returns command lines whose hint spells out what was probably meant.
+func ofNearMisses() []badLine {
+	words := strings.Fields
+	return []badLine{
+		{"no fault", words("fault"), "specify a fault, --latency or --loss", "gossip help faults"},
+		{"unquoted fault", words("fault crash 3"), "a single argument", "gossip fault 'crash 3'\n"},
+		{"--for with latency", words("fault --latency 50ms --loss 1% --for 1s"), "--for does not apply",
+			"gossip heal latency loss\n"},
+		{"--for alone", words("fault --for 1s"), "--for needs a fault", "'pause 3' --for 10s"},
+		{"latency as a fault", []string{"fault", "latency 20ms"}, "not a kind of fault", "--latency 20ms\n"},
+		{"unquoted loss as a fault", words("fault loss 2%"), "not a kind of fault", "--loss 2%\n"},
+		{"loss as a simulated fault", []string{"simulate", "--fault", "loss 3% at 1s"}, "not a kind of fault",
+			"--loss "},
+		{"latency with a factor", []string{"fault", "latency 7 by 10"}, "no fault", `did you mean "slow"?`},
+		{"text without a node", words("send-message Hello"), "needs a message text", "send-message NODE TEXT"},
+		{"value without a key", words("add 5"), "needs an amount", "usage: gossip add KEY AMOUNT\n"},
+		{"scenario as a topology", words("simulate a.toml"), "no topology", "simulate --scenario a.toml\n"},
+		{"size as a topology", words("start-network 32"), "no topology", "write -n 32\n"},
+		{"sizes as a topology", words("simulate 1e3,1e4"), "no topology", "write -n 1e3,1e4\n"},
+		{"size where there is no -n", words("restructure-network 32"), "no topology", "the topologies are"},
+		{"param of other protocols", words("simulate --param k=3"), `has no parameter "k"`,
+			"protocols that have k: rumor, hybrid\n"},
+		{"percentages without a step", words("simulate --loss 0..50%"), "like 0..50%:5%", ""},
+		{"reliability without %", words("advise --reliability 99.9"), "did you mean 99.9%?", ""},
+		{"loss without %", words("simulate --loss 5"), "did you mean 5%?", ""},
+		{"coverage without %", words("send-message 1 x --wait --coverage 99"), "did you mean 99%?", ""},
+		{"latency without a unit", words("start-network --latency 50"), "missing a unit, as in 50ms", ""},
+		{"latency too long", words("start-network --latency 2h"), "from 0 to 1h, such as", ""},
+	}
+}
+
+func TestDashHintOnlyWhereThereAreArguments(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]bool{"advise --protocol dedup": false, "advise -5": false,
+		"send-message 1 --xyzzy": true, "trace --xyzzy": true} {
+		code, _, stderr := execute(t, strings.Fields(line)...)
+		assert.Equal(t, exitUsage, code, line)
+		assert.Equal(t, want, strings.Contains(stderr, "put -- before"), stderr)
 	}
 }
 
@@ -109,7 +150,7 @@ func ofMessages() []badLine {
 		{"timeout 0", []string{"send-message", "1", "a", "--wait", "--timeout", "0s"},
 			"--timeout must be positive", "10s"},
 		{"timeout x", []string{"send-message", "1", "a", "--wait", "--timeout", "10"},
-			`invalid value "10" for --timeout: it must be a duration such as 500ms`, "--help"},
+			`invalid value "10" for --timeout: it must be a duration with a unit, such as 500ms`, "--help"},
 		{"a hyphen too many", []string{"send-message", "1", "-", "-"}, `unexpected argument "-"`, ""},
 		{"trace nothing", []string{"trace"}, "trace needs a message ID or text",
 			"gossip trace --help"},
@@ -174,7 +215,7 @@ func ofTopologies() []badLine {
 			"use a file with one edge per line"},
 		{"no such file to describe", []string{"describe-topology", "file", "nowhere.txt"}, "nowhere.txt",
 			"use a file with one edge per line"},
-		{"stray picture", []string{"start-network", "--plot", "x.svg"}, `"x.svg" is not a topology argument`,
+		{"stray picture", []string{"start-network", "--plot", "x.svg"}, `equals sign before the file name "x.svg"`,
 			"--plot=x.svg"},
 		{"stray picture after kind", []string{"start-network", "random", "--plot", "x.PNG"}, `"x.PNG"`,
 			"--plot=x.PNG"},
@@ -236,12 +277,12 @@ func ofOthers() []badLine {
 		{"connect one", []string{"connect", "1"}, "needs a second node ID", ""},
 		{"connect itself", []string{"connect", "1", "1"}, "two different nodes", "gossip list-nodes"},
 		{"disconnect x", []string{"disconnect", "1", "x"}, `invalid node "x"`, ""},
-		{"restructure nothing", []string{"restructure-network"}, "needs KIND", ""},
+		{"restructure nothing", []string{"restructure-network"}, "needs a topology", ""},
 		{"restructure, a file name", []string{"restructure-network", "randm"}, "no topology", "random"},
 		{"plot nothing", []string{"plot", ""}, "FILE is empty", "omit FILE"},
 		{"plot format", []string{"plot", "x.doc"}, `cannot plot to "x.doc"`, ""},
 		{"logs lines", []string{"logs", "-n", "-1"}, "--lines", ""},
-		{"describe nothing", []string{"describe-topology"}, "needs KIND", ""},
+		{"describe nothing", []string{"describe-topology"}, "needs a topology", ""},
 		{"describe protocol", []string{"describe-protocol", "rumour"}, `no protocol "rumour"`,
 			"did you mean rumor?"},
 		{"describe two protocols", []string{"describe-protocol", "rumor", "flood"},

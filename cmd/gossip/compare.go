@@ -23,11 +23,11 @@ type compareOptions struct {
 func newCompareCommand(c *cli) *cobra.Command {
 	var opts compareOptions
 	cmd := &cobra.Command{
-		Use:   "compare [KIND [PARAM]]",
+		Use:   "compare [TOPOLOGY [PARAM]]",
 		Short: "Compare the simulator with real processes",
 		Long: `
 Run the same topology, protocol and messages once with real processes and 100 times in the simulator, and
-compare the metrics (see gossip help simulate-metrics). KIND and PARAM choose the topology; the default is
+compare the metrics (see gossip help simulate-metrics). TOPOLOGY and PARAM choose the graph; the default is
 random 3. The real network is temporary, and is stopped afterwards.
 
 A deterministic metric, one that depends only on the graph and the protocol, must be equal on both sides. If

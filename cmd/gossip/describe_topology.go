@@ -24,7 +24,7 @@ func newDescribeTopologyCommand(c *cli) *cobra.Command {
 	var nodes int
 	var exact bool
 	cmd := &cobra.Command{
-		Use:        "describe-topology KIND [PARAM]",
+		Use:        "describe-topology TOPOLOGY [PARAM]",
 		Short:      "Measure a topology without starting a network",
 		SuggestFor: []string{"topology"},
 		Long: `
@@ -40,7 +40,7 @@ and marked with "about", unless you pass --exact.
 		Example: `  gossip describe-topology random 3 -n 16
   gossip describe-topology powerlaw -n 100000 --seed 1
   gossip describe-topology file edges.txt -o json`,
-		Args: wants("KIND: "+human.Or(kindNames()), "[the parameter of the topology]"),
+		Args: wants("a topology: "+human.Or(kindNames()), "[the parameter of the topology]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			spec, err := layout.spec(args, nodes)
 			if err != nil {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -55,12 +56,15 @@ func exitCodes() []exitCode {
 }
 
 // exitStatus returns the EXIT STATUS section of a command's help: the codes that all commands have, and more.
-func exitStatus(more ...int) string {
+func exitStatus(more ...int) string { return exitStatusWith(nil, more...) }
+
+// exitStatusWith is exitStatus for a command that has more exact words for some of its codes.
+func exitStatusWith(own map[int]string, more ...int) string {
 	codes := append([]int{exitDone, exitFailed, exitUsage, exitInterrupted}, more...)
 	text := "EXIT STATUS"
 	for _, c := range exitCodes() {
 		if slices.Contains(codes, c.Code) {
-			text += fmt.Sprintf("\n  %3d  %s", c.Code, c.Text)
+			text += fmt.Sprintf("\n  %3d  %s", c.Code, cmp.Or(own[c.Code], c.Text))
 		}
 	}
 	return text
@@ -101,6 +105,9 @@ func wants(names ...string) cobra.PositionalArgs {
 		hint := fmt.Sprintf("%s --help", cmd.CommandPath())
 		switch {
 		case len(args) < needed:
+			if needed > 1 { // the argument that was given may be the one that we ask for
+				hint = "usage: " + cmd.UseLine() + "\n" + hint
+			}
 			return problem.Usagef("%s needs %s", cmd.Name(), names[len(args)]).WithHint(hint)
 		case len(args) > len(names):
 			return problem.Usagef("unexpected argument %q for %s", args[len(names)], cmd.Name()).WithHint(hint)
@@ -123,7 +130,8 @@ func (c *cli) flagError(cmd *cobra.Command, err error) error {
 	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		digits := unknown.GetSpecifiedShortnames()
-		if digits != "" && '0' <= digits[0] && digits[0] <= '9' { // a negative number
+		takesArgs := takesArguments(cmd)
+		if takesArgs && digits != "" && '0' <= digits[0] && digits[0] <= '9' { // a negative number
 			what := "a node ID: node IDs are positive"
 			if cmd.Flags().Lookup("rewire-probability") != nil { // the command takes a topology
 				what = "a parameter: topology parameters cannot be negative"
@@ -131,12 +139,24 @@ func (c *cli) flagError(cmd *cobra.Command, err error) error {
 			return problem.Usagef("-%s is neither a flag nor %s", digits, what).
 				WithHint(dashHint)
 		}
-		hint += "\n" + dashHint
+		if takesArgs {
+			hint += "\n" + dashHint
+		}
 		if digits == "" {
 			hint = c.meantFlag(cmd.Flags(), unknown.GetSpecifiedName(), hint)
 		}
 	}
 	return problem.Usagef("%v", err).WithHint(hint)
+}
+
+// takesArguments reports whether a command accepts arguments. None needs more than two.
+func takesArguments(cmd *cobra.Command) bool {
+	return cmd.ValidateArgs([]string{"1"}) == nil || cmd.ValidateArgs([]string{"1", "2"}) == nil
+}
+
+func flagNames(flags *pflag.FlagSet) (names []string) {
+	flags.VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	return names
 }
 
 // meantFlag returns a hint to what an unknown flag may stand for.
@@ -156,9 +176,7 @@ func (c *cli) meantFlag(flags *pflag.FlagSet, name, otherwise string) string {
 	if name == "topology" && flags.Lookup("rewire-probability") != nil {
 		return "the topology is an argument, not a flag: write " + value + " without --topology"
 	}
-	var names []string
-	flags.VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
-	if near := human.Nearest(name, names); len(near) > 0 {
+	if near := human.Nearest(name, flagNames(flags)); len(near) > 0 {
 		return "did you mean --" + strings.Join(near, " or --") + "?"
 	}
 	return otherwise

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -53,7 +54,8 @@ func injectionTime(f cluster.Fault) string { return time.Unix(0, f.SinceNS).Form
 // addLinkFlags declares the flags for what happens on all links.
 func addLinkFlags(fs *pflag.FlagSet, latency, between *fault.Latency, loss *float64) {
 	fs.Var(human.NewFlag(latency, fault.Latency{}, "", fault.ParseLatency, fault.Latency.String), "latency",
-		"one-way `delay` on every link: constant (50ms), uniform (50ms..200ms) or exponential (exp:50ms)")
+		"one-way `delay` on every link: constant (50ms), uniform (50ms..200ms), exponential (exp:50ms) "+
+			"or normal (normal:50ms,10ms)")
 	fs.Var(human.NewFlag(between, fault.Latency{}, "", fault.ParseLatency, fault.Latency.String),
 		"latency-between",
 		"one-way `delay` on links between zones, such as 80ms; overrides --latency on those links")
@@ -86,30 +88,23 @@ prints each fault as it is injected or cleared, with the nodes it affects and th
 accepts.
 
 If the fault starts now and has no end time, the command returns at once and the fault stays active until
-you run gossip heal. For any other fault, including churn, the command keeps running until the last
-scheduled change. Ctrl-C stops it early and clears the faults that it injected.
+you run gossip heal. For any other fault, and for churn (nodes that crash and restart repeatedly), the command
+keeps running until the last scheduled change. Ctrl-C stops it early and clears the faults that it injected.
 
 --latency and --loss apply to all links, and --latency-between to the links between zones. Each stays active
-until you set it again; a value of 0 clears it.
+until you set it again or clear it by name, as in gossip heal latency; a value of 0 also clears it. --for does
+not apply to them. A slow fault multiplies the latency, so it needs one.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip fault 'partition 1..8 | 9..16' --for 10s
   gossip fault 'crash 30% at 2s for 5s'
   gossip fault 'cut 3 -> 9'
+  gossip fault 'slow 7 by 10' --latency 50ms
   gossip fault --latency 50ms..200ms --loss 2%
-  gossip fault 'slow 7 by 10'`,
+  gossip heal cut slow latency loss`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			text, given := strings.Join(args, " "), cmd.Flags().Changed
-			switch {
-			case len(args) > 1:
-				return problem.Usagef("the fault must be a single argument, but there are %d", len(args)).
-					WithHint("quote it, which also protects | and > from the shell: gossip fault 'cut 3 -> 9'")
-			case given("for") && text == "":
-				return problem.Usagef("--for needs a fault").WithHint("gossip fault 'pause 3' --for 10s")
-			case given("for"):
-				text += " for " + length.String()
-			}
 			var links []cluster.Fault
 			if given("latency") {
 				links = append(links, cluster.Latency(latency))
@@ -119,6 +114,12 @@ until you set it again; a value of 0 clears it.
 			}
 			if given("loss") {
 				links = append(links, cluster.Loss(loss))
+			}
+			if err := checkFaultArgs(args, links, given("for")); err != nil {
+				return err
+			}
+			if given("for") {
+				text += " for " + length.String()
 			}
 			var plan fault.Plan
 			if text != "" || links == nil {
@@ -132,9 +133,47 @@ until you set it again; a value of 0 clears it.
 		},
 	}
 	addLinkFlags(cmd.Flags(), &latency, &between, &loss)
-	cmd.Flags().DurationVar(&length, "for", 0, "clear the fault after this time, such as 10s")
+	cmd.Flags().DurationVar(&length, "for", 0, "clear FAULT after this time, such as 10s")
 	cmd.Flags().Var(&seed, "seed", "seed for the random choice of affected nodes (default: random)")
 	return cmd
+}
+
+// checkFaultArgs checks that the arguments of gossip fault go with its link settings and with --for.
+func checkFaultArgs(args []string, links []cluster.Fault, timed bool) error {
+	text := strings.Join(args, " ")
+	switch {
+	case len(args) > 1 && !fault.IsLinkSetting(args[0]): // for those, the parser has the better hint
+		return problem.Usagef("the fault must be a single argument, but there are %d", len(args)).
+			WithHint("quote it, which also protects | and > from the shell: gossip fault '" +
+				strings.ReplaceAll(text, "'", `'\''`) + "'")
+	case timed && text == "" && links != nil:
+		return problem.Usagef("--for does not apply to latency and loss, which stay active until cleared").
+			WithHint("omit --for, and later run gossip heal " + strings.Join(faultNames(links), " "))
+	case timed && text == "":
+		return problem.Usagef("--for needs a fault").WithHint("gossip fault 'pause 3' --for 10s")
+	case len(args) == 0 && links == nil:
+		return problem.Usagef("specify a fault, --latency or --loss").
+			WithHint("write a fault such as 'crash 30% at 2s'; gossip help faults lists all kinds")
+	}
+	return nil
+}
+
+func faultNames(faults []cluster.Fault) (names []string) {
+	for _, f := range faults {
+		names = append(names, f.Name)
+	}
+	return names
+}
+
+// nothingHealed says why heal without a name cleared nothing. Only link settings can be active then.
+func nothingHealed(active []cluster.Fault) string {
+	if len(active) == 0 {
+		return "nothing to heal: no faults are active"
+	}
+	names := faultNames(active)
+	return fmt.Sprintf("nothing was cleared; still active: %s\n"+
+		"hint: link settings are cleared only by name: gossip heal %s",
+		human.And(names), strings.Join(names, " "))
 }
 
 // runFault sets the latency and the loss of all links, if they are given, and then makes the faults.
@@ -167,7 +206,7 @@ func runFault(ctx context.Context, c *cli, links []cluster.Fault, plan fault.Pla
 func newFaultsCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:   "faults",
-		Short: "List the active faults",
+		Short: "List the active faults (its help has the fault syntax)",
 		Long: "List the active faults of the network, each with the name that gossip heal accepts.\n\n" +
 			"gossip fault and gossip simulate --fault accept these kinds of fault:\n\n" +
 			human.Indent(fault.Help()) + "\n" + exitStatus(exitNotRunning),
@@ -208,7 +247,7 @@ those, name them explicitly.
 			defer holdSignals()() // half of a change would be a riddle
 			healed, err := network.Heal(cmd.Context(), names...)
 			if healed == nil && err == nil {
-				c.noteUnlessJSON("nothing to heal; gossip faults lists the active faults")
+				c.noteUnlessJSON("%s", nothingHealed(network.State().Faults))
 			}
 			return errors.Join(err, c.print(faultsResult{human.OrEmpty(healed)}))
 		},

@@ -21,7 +21,10 @@ func glossary() []definition {
 		{"contacts", "the seed nodes: the members that a node knows when it starts"},
 		{"control packet", "a packet that carries no message"},
 		{"coverage", "the fraction of live nodes that have a message"},
+		{"crashed", "the state of a node whose process has exited; list-nodes shows it as dead"},
 		{"cycle", "the periodic action of a node, once per interval; also called gossip period"},
+		{"dead", "crashed, or declared dead by a membership, which can also happen to a live node that " +
+			"does not respond"},
 		{"degree", "the number of peers of a node"},
 		{"delivery", "the first arrival of a message at a node; later arrivals are duplicates"},
 		{"diameter", "the number of hops between the two nodes that are farthest apart"},
@@ -36,6 +39,8 @@ func glossary() []definition {
 		{"membership", "the protocol by which nodes discover peers and detect failures"},
 		{"message", "a text, identified by its origin and the time at which it was accepted"},
 		{"network", "the nodes that one start-network command started, under one name"},
+		{"network key", "the secret with which the nodes, slices and clients of a network authenticate " +
+			"each other across machines"},
 		{"node", "a participant in a network: a process, or a simulated one"},
 		{"origin", "the node that accepted a message from a client"},
 		{"overlay", "the graph of peers that a membership builds and repairs at run time"},
@@ -43,8 +48,11 @@ func glossary() []definition {
 		{"path", "the nodes that a copy of a message visited, starting at the origin"},
 		{"peer", "a node that another node knows and sends to; a neighbor in the graph"},
 		{"point", "one combination of the values of a sweep"},
+		{"probe", "a ping with which a membership checks that a member is alive"},
 		{"push, pull", "to send messages without being asked; to request them from a peer"},
 		{"reconciliation", "two nodes compare their messages and send each other the missing ones"},
+		{"redundancy (RMR)", "relative message redundancy: the copies received per delivery from a peer, " +
+			"minus 1; 0 means no duplicates"},
 		{"relay", "one transmission of a message over a link"},
 		{"relay limit", "how often flood may send a message over a link in each direction"},
 		{"residue", "the fraction of live nodes that never receive a message"},
@@ -59,6 +67,7 @@ func glossary() []definition {
 		{"sweep", "simulations of every combination of several values"},
 		{"tombstone", "the record of a deletion in the shared state, kept for the grace period"},
 		{"topology", "the graph that determines the initial peers of each node"},
+		{"traffic", "the number of copies of a message that were sent, divided by the number of nodes"},
 		{"view", "the members that a node knows"},
 	}
 }

@@ -85,7 +85,7 @@ func (f plotFlag) checkArgs(args []string) error {
 	if !slices.Contains(graphFileEndings(), strings.TrimPrefix(strings.ToLower(filepath.Ext(last)), ".")) {
 		return nil
 	}
-	return problem.Usagef("%q is not a topology argument", last).
+	return problem.Usagef("--plot needs an equals sign before the file name %q", last).
 		WithHint(fmt.Sprintf("to plot to that file, write --plot=%s", last))
 }
 

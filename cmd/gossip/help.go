@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -37,9 +38,23 @@ type helpFlagResult struct {
 	Shared    bool   `json:"shared,omitempty"` // all commands have it
 }
 
+// flagGroup is a section of the flags in a command's help.
+type flagGroup struct {
+	title string
+	flags string // their names, in order; "" stands for all flags that no other group names
+}
+
+// groupFlags makes the help of a command list its flags in groups.
+func groupFlags(cmd *cobra.Command, groups ...flagGroup) {
+	cmd.SetUsageFunc(func(cmd *cobra.Command) error {
+		writeUsage(cmd, groups)
+		return nil
+	})
+}
+
 // writeUsage writes the help below the description. A template would be shorter, but makes the linker keep
 // all methods: the program would have 20 MB instead of 14.
-func writeUsage(cmd *cobra.Command) error {
+func writeUsage(cmd *cobra.Command, groups []flagGroup) {
 	out := cmd.OutOrStdout()
 	if cmd.HasParent() {
 		fmt.Fprintf(out, "Usage:\n  %s\n\n", cmd.UseLine())
@@ -51,14 +66,50 @@ func writeUsage(cmd *cobra.Command) error {
 		writeCommands(out, "Help Topics:", cmd, (*cobra.Command).IsAdditionalHelpTopicCommand)
 		fmt.Fprintln(out, `Run "gossip help NAME" to read about a command or a topic.`)
 	}
-	if cmd.HasAvailableLocalFlags() {
-		fmt.Fprintf(out, "\nFlags:\n%s", cmd.LocalFlags().FlagUsagesWrapped(human.Width))
+	var named []string
+	for _, group := range groups {
+		named = append(named, strings.Fields(group.flags)...)
 	}
-	if cmd.HasAvailableInheritedFlags() {
-		fmt.Fprintf(out, "\nGlobal Flags:\n%s", cmd.InheritedFlags().FlagUsagesWrapped(human.Width))
+	local := cmd.LocalFlags()
+	for _, group := range groups {
+		names := strings.Fields(group.flags)
+		if group.flags == "" {
+			names = slices.DeleteFunc(flagNames(local), func(name string) bool { return slices.Contains(named, name) })
+		}
+		writeFlags(out, group.title, local, names)
 	}
-	return nil
+	writeFlags(out, "Global Flags:", cmd.InheritedFlags(), flagNames(cmd.InheritedFlags()))
 }
+
+// writeFlags lists those of the named flags that are in the set under a title, unless there are none.
+func writeFlags(out io.Writer, title string, set *pflag.FlagSet, names []string) {
+	shown := &pflag.FlagSet{} // unsorted
+	for _, name := range names {
+		if f := set.Lookup(name); f != nil {
+			shown.AddFlag(flagAsShown(*f))
+		}
+	}
+	if shown.HasAvailableFlags() {
+		fmt.Fprintf(out, "\n%s\n%s", title, shown.FlagUsagesWrapped(human.Width))
+	}
+}
+
+// flagAsShown changes a copy of a flag so that pflag prints an optional value as --plot[=FILE], and omits a
+// default of 0s as it does for its own durations.
+func flagAsShown(f pflag.Flag) *pflag.Flag {
+	if placeholder, usage := pflag.UnquoteUsage(&f); f.NoOptDefVal != "" && placeholder != "" {
+		f.Value, f.NoOptDefVal, f.Usage = untypedValue{f.Value}, placeholder, usage
+	}
+	if f.DefValue == "0s" {
+		f.DefValue = "0"
+	}
+	return &f
+}
+
+// untypedValue is a value for which pflag prints no placeholder.
+type untypedValue struct{ pflag.Value }
+
+func (untypedValue) Type() string { return "" }
 
 // writeCommands lists the selected subcommands of root under a title, each with its summary.
 func writeCommands(out io.Writer, title string, root *cobra.Command, selected func(*cobra.Command) bool) {
@@ -74,7 +125,7 @@ func writeCommands(out io.Writer, title string, root *cobra.Command, selected fu
 // setHelp makes help obey -o json, and fit a terminal of 80 columns.
 func setHelp(c *cli, root *cobra.Command) {
 	root.SetHelpCommand(newHelpCommand(c))
-	root.SetUsageFunc(writeUsage)
+	groupFlags(root, flagGroup{title: "Flags:"}) // commands inherit it
 	text := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
 		cmd.Long = reflow(cmd.Long)

@@ -93,8 +93,8 @@ func (c *cli) noteSplit(parts [][]int, split bool) {
 // noteMessagesLost warns if messages or keys were lost with the process of a node.
 func (c *cli) noteMessagesLost(node int, lost bool) {
 	if lost {
-		c.note("warning: %s%d could not hand over its messages or keys to a peer; "+
-			"any that were stored only there are lost",
+		c.note("warning: %s%d could not hand over its messages or shared state to a peer; "+
+			"anything that was stored only there is lost",
 			human.NodePrefix, node)
 	}
 }

@@ -47,7 +47,7 @@ func newRemoveNodeCommand(c *cli) *cobra.Command {
 		Long: `
 Stop a node and remove it from the peer lists of the other nodes. Removing the last node stops the network.
 
-Before it exits, the node hands its messages and keys over to its peers. The command warns if no peer takes
+Before it exits, the node hands its messages and shared state over to its peers. The command warns if no peer takes
 them within two seconds, or if the removal splits the network.
 
 With --rewire, the nodes that lost a peer are linked to each other where possible, so that the network stays

@@ -50,7 +50,7 @@ func newReproduceCommand(c *cli) *cobra.Command {
 	}
 	fs := cmd.Flags()
 	fs.Var(human.IntFlag(&opts.Runs, 0, 1, maxReproduceRuns), "runs",
-		"number of runs per series (default depends on the experiment)")
+		"number of runs per series (default: depends on the experiment)")
 	fs.Lookup("runs").DefValue = "" // the usage text says the default
 	fs.Var(&seed, "seed", "random seed; the same seed gives the same results")
 	fs.BoolVar(&opts.Quick, "quick", false, "use smaller networks and fewer runs, to finish in seconds")

@@ -24,7 +24,7 @@ Restart a node: start a new process with the same ID, address and peers, and the
 process fetches the messages from its peers, and from disk if the network is durable. The command returns
 when the node's links are up; it does not wait for peers that do not respond.
 
-A running node first hands its messages and keys over to its peers, and the command warns if no peer takes
+A running node first hands its messages and shared state over to its peers, and the command warns if no peer takes
 them within two seconds. A node that does not respond is killed, and a dead node is simply started again. If
 the new process fails to start, nothing is changed.
 

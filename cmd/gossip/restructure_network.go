@@ -9,10 +9,10 @@ import (
 func newRestructureNetworkCommand(c *cli) *cobra.Command {
 	var layout topologyArgs
 	cmd := &cobra.Command{
-		Use:   "restructure-network KIND [PARAM]",
+		Use:   "restructure-network TOPOLOGY [PARAM]",
 		Short: "Change the topology of the running network",
 		Long: `
-Change the topology of the running network. KIND is the new topology and PARAM is its parameter; gossip help
+Change the topology of the running network. TOPOLOGY and PARAM choose the new graph; gossip help
 topologies lists them.
 
 No node is restarted and no message is lost. Either all nodes switch to their new peers, or all keep their
@@ -20,7 +20,7 @@ old ones. Dead nodes are left out, with a warning.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip restructure-network circular\n  gossip restructure-network random 4 --seed 7",
-		Args:    wants("KIND: "+human.Or(kindNames()), "[a topology parameter]"),
+		Args:    wants("a topology: "+human.Or(kindNames()), "[a topology parameter]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			spec, err := layout.specWithoutSize(args)
 			if err != nil {

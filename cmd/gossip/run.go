@@ -12,9 +12,12 @@ func newRunCommand(c *cli) *cobra.Command {
 		Use:   "run FILE",
 		Short: "Run a scenario file with real processes",
 		Long: `
-Run a scenario file (see gossip help scenarios) with real processes instead of the simulator, and report the
-same metrics. Each run starts a temporary network and stops it afterwards. Flags override the settings in
-the file, and accept lists and ranges as in gossip simulate.
+Run a scenario file (see gossip help scenarios) with real processes instead of the simulator. Each run
+starts a temporary network and stops it afterwards. Flags override the settings in the file, and accept lists
+and ranges as in gossip simulate.
+
+The metrics are defined as in gossip simulate, but some are not measured here, such as batches,
+between_messages, between_bytes, max_load, lost and events.
 
 When many nodes share a few CPU cores, the measured times are meaningful only if link latency outweighs CPU
 time. The default latency is 5ms..20ms, as in the simulator.
@@ -50,14 +53,14 @@ Aggregation protocols cannot be combined with --fault.
 	}
 	for name, usage := range map[string]string{
 		"runs": "`number` of runs per point (default 1)",
-		"seed": "random seed for the topology, the origins and the faults (default random)",
-		"rate": "`number` of messages published per second (default all at once)",
+		"seed": "random seed for the topology, the origins and the faults (default: random)",
+		"rate": "`number` of messages published per second (default: all at once)",
 		"until": "maximum `time` to wait for the network to become idle after the last message and " +
 			"fault, or for aggregation to converge (default 30s)",
 	} {
 		cmd.Flags().Lookup(name).Usage = usage
 	}
-	cmd.SetUsageFunc(writeScenarioUsage)
+	groupFlags(cmd, scenarioFlagGroups()...)
 	cmd.Flags().VarP(human.ChoiceFlag(&c.output, outputText, outputJSON, outputCSV), "output", "o",
 		"output format: text, json or csv")
 	return cmd

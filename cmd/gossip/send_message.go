@@ -30,21 +30,24 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 		Short:      "Send a message, or a stream of messages, to a node",
 		SuggestFor: []string{"publish", "post"},
 		Long: `
-Send a message to a node, which spreads it through the network. The command returns once a second node also
-holds the message, and warns if no peer confirms it.
+Send a message to a node, which spreads it through the network. The command returns as soon as another node
+also holds the message, and warns if no peer confirms it.
 
-With --wait, the command returns when all live nodes have the message, or the fraction given by --coverage,
-and reports how long that took. If --timeout expires first, the exit code is 3.
+With --wait, the command returns when all live nodes (or the --coverage fraction of them) have the message,
+and reports how long that took. If --timeout expires first, the exit code is 3, not 4.
 
 TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that begins with a hyphen. With --relays R, each
 node may forward the message R times to each peer, so it arrives by R times as many paths.
 
 If TEXT is -, each line of standard input is sent as a message, and empty lines are skipped. A line that
 cannot be sent is reported with its line number; the other lines are still sent, and the exit code is 1.
-With --wait, a node counts as reached once it has all the messages. The node closes the connection if it is
-idle for 5 minutes.
+With --wait, a node counts as reached once it has all the messages. If no line arrives for 5 minutes, the
+node disconnects.
 
-` + exitStatus(exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),
+` + exitStatusWith(map[int]string{
+			exitGoal:     "goal not met: with --wait, the message reached too few nodes in time",
+			exitTimedOut: "timeout: NODE itself did not respond, for example because it is paused",
+		}, exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip send-message 1 "Hello World"
   gossip send-message 8 banana --relays 3 --wait
   gossip send-message 1 -- "-5 degrees"

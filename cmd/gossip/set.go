@@ -91,7 +91,7 @@ element deletes the key.`,
 func newWriteCommand(c *cli, cmd *cobra.Command) *cobra.Command {
 	cmd.Long += `
 
-The command returns once a second node also holds the write, and warns if no peer confirms it.
+The command returns as soon as another node also holds the write, and warns if no peer confirms it.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode)
 	node := c.addNodeFlag(cmd)

@@ -22,7 +22,7 @@ type setInputResult struct {
 func newSetInputCommand(c *cli) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "set-input NUMBER",
-		Short: "Change a node's input to the computed mean",
+		Short: "Change the value that a node contributes to the mean",
 		Long: `
 Change a node's input value in a network that computes a mean (protocol pushsum or averaging). The estimates
 of all nodes then converge to the new mean, which you can follow with gossip watch or gossip ui.

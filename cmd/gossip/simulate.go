@@ -64,7 +64,7 @@ TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that tak
 		f := cmd.Flags().Lookup(name)
 		f.Usage = "with --ui: " + f.Usage
 	}
-	cmd.SetUsageFunc(writeScenarioUsage)
+	groupFlags(cmd, scenarioFlagGroups()...)
 	// This flag replaces the one that all commands share.
 	cmd.Flags().VarP(human.ChoiceFlag(&c.output, outputText, outputJSON, outputCSV), "output", "o",
 		"output format: text, json or csv")
@@ -73,6 +73,20 @@ TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that tak
 	}
 	registerCompletions(cmd, map[string]completer{"output": completeWords("text", "json", "csv")})
 	return cmd
+}
+
+// scenarioFlagGroups returns the sections of the help of simulate and run. The first one names no flags,
+// because the table of topologies says which there are.
+func scenarioFlagGroups() []flagGroup {
+	return []flagGroup{
+		{"Topology Flags:", ""},
+		{"Protocol Flags:", "protocol param membership settle"},
+		{"Workload Flags:", "messages warmup from rate size relays write values error"},
+		{"Network Flags:", "latency latency-between latency-per loss duplicate bandwidth datagrams fault " +
+			"synchronous connection-limit hunt"},
+		{"Run Flags:", "scenario runs seed until shard merge"},
+		{"Output Flags:", "output metrics every-run plot metric title trace trace-hash ui no-browser listen"},
+	}
 }
 
 func (o *simulateOptions) addFlags(cmd *cobra.Command) {
@@ -87,8 +101,9 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command) {
 			"sweep, or else coverage over time")
 	fs.Var(human.TextFlag(&o.title, "", "a title"), "title", "use this `text` as the title of the plot")
 	fs.Var(human.TextFlag(&o.Metric, "", "the name of a metric"), "metric",
-		"`name` of the one metric on the y axis of --plot in a numeric sweep (default the first of "+
-			"--metrics, or else t_last; end_time for aggregation, t_agree for writes)")
+		"`name` of the one metric on the y axis of --plot in a numeric sweep (default: the first of "+
+			"--metrics). Without either flag, the plot shows t_last for messages, end_time for "+
+			"aggregation, and t_agree for writes alone")
 	registerProtocolCompletions(cmd)
 	registerCompletions(cmd, map[string]completer{
 		"scenario": completeFiles(), "values": completeFiles(), "trace": completeFiles(),

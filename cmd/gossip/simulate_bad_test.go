@@ -72,7 +72,7 @@ func ofSimulations() []badLine {
 		line("loss", "it must be a fraction (like 0.02 or 2%) from 0 to 1", "", "--loss", "1.5"),
 		line("loss in a list", `"1.5" is not a fraction`, "", "--loss", "0,1.5"),
 		line("duplicate", "it must be a fraction (like 0.02 or 2%) from 0 to 1", "", "--duplicate", "-0.1"),
-		line("latency without a unit", `"5" is not a duration from 0 to 1h0m0s, such as 10ms`, "", "--latency", "5"),
+		line("latency without a unit", `"5" is missing a unit, as in 5ms`, "", "--latency", "5"),
 		line("latency downwards", "write 5ms..20ms", "", "--latency", "20ms..5ms"),
 		line("unknown latency", `unknown latency distribution "pareto"`, "", "--latency", "pareto:5ms"),
 		line("latency per node", "it must be message or link", "", "--latency-per", "node"),

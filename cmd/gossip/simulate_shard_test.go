@@ -173,7 +173,7 @@ func TestBadShardsAndParts(t *testing.T) {
 		"--scenario y.toml":                       `unknown scenario key "merge"`,
 		"--merge":                                 "needs the files",
 		"--merge nowhere":                         "no such file",
-		"--merge of9":                             "missing shards: 1, 3-9 (of 9)",
+		"--merge of9":                             "missing shards: 1, 3..9 (of 9)",
 		"--merge a b a":                           "shard 1 is given twice",
 		"--merge a of9":                           "one has 2 shards, the other 9",
 		"--merge a seed":                          "seed=2",

@@ -63,25 +63,26 @@ type startNetworkResult struct {
 func newStartNetworkCommand(c *cli) *cobra.Command {
 	var opts startNetworkOptions
 	cmd := &cobra.Command{
-		Use:        "start-network [KIND [PARAM]]",
+		Use:        "start-network [TOPOLOGY [PARAM]]",
 		Short:      "Start a network",
 		SuggestFor: []string{"up", "create"},
 		Long: `
 Start a network in which each node is a separate process. The command returns when every node responds and
 is linked to its peers. If the start fails, no process is left running.
 
-KIND is the topology and PARAM is its parameter; gossip help topologies lists them. The default is "random
-3", in which every node has 3 random peers.
+TOPOLOGY and PARAM choose the graph; gossip help topologies lists them. The default is "random 3",
+in which every node has 3 random peers.
 
 Without --latency, CPU scheduling decides which copy of a message arrives first, so many deliveries do not
 take the shortest path.
 
-A network started with --durable keeps its messages and keys on disk, and --resume restarts it with that
-data after a stop or a reboot. Starting a new network with the same name deletes the data.
+A network started with --durable keeps its messages and shared state on disk, and --resume restarts it with
+that data after a stop or a reboot. Starting a new network with the same name deletes the data.
 
 To run the nodes on several machines, use --slices or --on nomad; see gossip help slice.
 
-` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
+` + exitStatusWith(map[int]string{exitNotRunning: "with --resume: there is no durable network to resume"},
+			exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip start-network
   gossip start-network zones 4 -n 32 --latency 2ms --latency-between 80ms
   gossip start-network -n 100 --membership swim --tag 1..4:role=cache
@@ -109,7 +110,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	fs := cmd.Flags()
 	fs.VarP(human.IntFlag(&opts.nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
 	plot := fs.VarPF(&opts.plot, "plot", "P",
-		"plot the topology to a file; to choose the file, write --plot=FILE with the equals sign")
+		"plot the topology to FILE, which must follow an equals sign; --plot alone writes "+plotDefault)
 	plot.NoOptDefVal = plotDefault
 	opts.topology.addFlags(fs)
 	opts.protocol.AddFlags(fs)
@@ -131,10 +132,18 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 		"`inputs` of the nodes, for a protocol that computes a mean: ids (each node's ID), uniform, "+
 			"uniform:LOW..HIGH, or a file with one number per line")
 	fs.BoolVar(&opts.Durable, "durable", false,
-		"store messages and keys on disk, so that they survive a restart")
+		"store messages and shared state on disk, so that they survive a restart")
 	fs.BoolVar(&opts.resume, "resume", false, "restart a durable network with its saved settings and data")
 	fs.BoolVar(&opts.open, "open", false, "accept connections from anyone, not only from you and root")
 	opts.placement.addFlags(cmd)
+	groupFlags(cmd,
+		flagGroup{"Topology Flags:", ""},
+		flagGroup{"Protocol Flags:", "protocol param membership tag values"},
+		flagGroup{"Network Flags:", "latency latency-between loss ports-origin host open"},
+		flagGroup{"Storage Flags:", "durable resume store-limit retain grace"},
+		flagGroup{"Cluster Flags:", "slices key-file on hosts program host-memory print-job"},
+		flagGroup{"Run Flags:", "foreground timeout"},
+		flagGroup{"Output Flags:", "plot quiet verbose"})
 	registerProtocolCompletions(cmd)
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(graphFileEndings()...)})
 	return cmd

@@ -55,7 +55,7 @@ func newTopologiesTopic(c *cli) *cobra.Command {
 		}
 	}
 	return newTopic(c, "topologies", "The kinds of graph that connect the nodes",
-		text+"\nRun gossip describe-topology KIND to see the properties of a graph.", nil)
+		text+"\nRun gossip describe-topology TOPOLOGY to see the properties of a graph.", nil)
 }
 
 func newProtocolsTopic(c *cli) *cobra.Command {

@@ -18,8 +18,8 @@ import (
 // randomSeedLimit keeps the seeds that we choose short enough to type again.
 const randomSeedLimit = 1_000_000
 
-// topologyArgs are the arguments and flags that describe a graph: KIND [PARAM], --seed, and the flags of some
-// kinds. The table in package topology says which kinds there are, and what they take.
+// topologyArgs are the arguments and flags that describe a graph: TOPOLOGY [PARAM], --seed, and the flags of
+// some kinds. The table in package topology says which kinds there are, and what they take.
 type topologyArgs struct {
 	seed         human.Seed
 	values       map[string]float64 // of the flags that are given, by the name of the parameter
@@ -51,7 +51,7 @@ func (t *topologyArgs) addFlags(fs *pflag.FlagSet) {
 func (t *topologyArgs) spec(args []string, n int) (topology.Spec, error) {
 	spec, err := t.specWithoutSize(args)
 	if err != nil {
-		return spec, err
+		return spec, experiment.ExplainMisplaced(err, args)
 	}
 	spec.N = n
 	spec, err = spec.Resolved()

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -26,6 +28,14 @@ type Fault struct {
 	fault.Change           // of other faults
 	Run             int64  `json:"run,omitempty"`  // the call of RunFaults that has begun it
 	Over            bool   `json:"over,omitempty"` // never in the state
+}
+
+// Quoted returns the text of the fault for a hint: in quotes, and shortened if it lists many nodes.
+func (f Fault) Quoted() string { return strconv.Quote(human.Excerpt(f.Text, 48)) }
+
+// Blocks reports whether the fault keeps packets from live nodes.
+func (f Fault) Blocks() bool {
+	return f.Kind == fault.Split || f.Kind == fault.Cut || f.Kind == fault.Pause
 }
 
 // Latency is the fault that packets take time on all links. 0 ends it.
@@ -177,13 +187,30 @@ func (n *Network) Heal(ctx context.Context, names ...string) ([]Fault, error) {
 	for _, name := range names {
 		isNamed := func(f Fault) bool { return f.Name == name }
 		if !slices.ContainsFunc(n.state.Faults, isNamed) {
-			return nil, problem.Usagef("there is no fault %q", name).
-				WithHint("gossip faults lists the active faults")
+			return nil, problem.Usagef("there is no fault %q", name).WithHint(n.state.healHint(name, names))
 		}
 	}
 	return n.changeFaults(ctx, func(f Fault) bool {
 		return slices.Contains(names, f.Name) || len(names) == 0 && f.Kind != 0
 	})
+}
+
+// healHint gives the name of the fault that was probably meant by a word, which is one of all the words that
+// Heal got. Users tend to repeat the text of the fault.
+func (s *State) healHint(word string, all []string) string {
+	compact := func(text string) string { return strings.Join(strings.Fields(text), "") }
+	kind, _, _ := strings.Cut(word, " ")
+	i := slices.IndexFunc(s.Faults, func(f Fault) bool {
+		return compact(f.Text) == compact(word) || compact(f.Text) == compact(strings.Join(all, ""))
+	})
+	if i < 0 {
+		i = slices.IndexFunc(s.Faults, func(f Fault) bool { return f.Name == kind })
+	}
+	if i < 0 {
+		return "gossip faults lists the active faults"
+	}
+	return fmt.Sprintf("heal takes the name of a fault: gossip heal %s clears %s", s.Faults[i].Name,
+		s.Faults[i].Quoted())
 }
 
 // changeFaults ends some faults and begins others, and makes nodes and links follow: it informs the nodes

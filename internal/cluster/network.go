@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/client"
+	"gossip/internal/fault"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 )
@@ -197,8 +198,7 @@ func (s *State) dial(ctx context.Context, node NodeState) (*client.Client, error
 	if !p.Alive {
 		return nil, &problem.Error{Kind: problem.Failed,
 			Text: fmt.Sprintf("node %d is dead: its process has exited", node.ID),
-			Hint: fmt.Sprintf("gossip restart-node %d restarts it; gossip remove-node %[1]d "+
-				"removes it from the network", node.ID)}
+			Hint: s.deadHint(node.ID)}
 	}
 	if p.Suspended {
 		return nil, s.stalledError(node, errors.New("its process is suspended"))
@@ -220,6 +220,17 @@ func (s *State) dial(ctx context.Context, node NodeState) (*client.Client, error
 			Hint: fmt.Sprintf("gossip list-nodes -N %s", s.Network)}
 	}
 	return c, nil
+}
+
+// deadHint says what to do about a node whose process has exited.
+func (s *State) deadHint(id int) string {
+	for _, f := range s.Faults {
+		if f.Kind == fault.Down && slices.Contains(f.Nodes, id) {
+			return fmt.Sprintf("the fault %s stopped it; gossip heal %s restarts it", f.Quoted(), f.Name)
+		}
+	}
+	return fmt.Sprintf("gossip restart-node %d restarts it; gossip remove-node %[1]d removes it from the network",
+		id)
 }
 
 // stalledError is the error for a node whose process runs but that did not reply.

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -250,7 +251,8 @@ func (c *sliceCaller) commit(ctx context.Context, next *State) (messagesLost boo
 		c.nodes[node.ID] = node
 	}
 	c.mu.Unlock()
-	c.log.Info("nodes started", "nodes", human.Ranges(idsOf(c.pending)))
+	c.log.Info("nodes started", "nodes", // scripts may read the record, so it keeps its form: 1-4
+		strings.ReplaceAll(human.Ranges(idsOf(c.pending)), "..", "-"))
 	return messagesLost, err
 }
 

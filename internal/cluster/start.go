@@ -201,7 +201,8 @@ func (d StateDir) ensureEnded(ctx context.Context, s *State) error {
 		return &problem.Error{Kind: problem.Busy,
 			Text: fmt.Sprintf("network %q is already running, with %s", network, human.Count(living, "node")),
 			Hint: fmt.Sprintf(
-				"stop it with gossip stop-network -N %s, or start a second network with -N NAME", network)}
+				"stop it with gossip stop-network -N %s, or start a second network with "+
+					"-N NAME --ports-origin 0", network)}
 	}
 	return d.release(ctx, network)
 }

@@ -119,7 +119,7 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 	var kind topology.Kind
 	for _, v := range kinds.Values {
 		if kind, err = topology.Lookup(v.Text); err != nil {
-			return nil, problem.AsUsage(err)
+			return nil, ExplainMisplaced(problem.AsUsage(err), s.Topology)
 		}
 	}
 	if len(s.Topology) < 2 {
@@ -141,6 +141,21 @@ func TopologyError(err error, args []string) error {
 			problem.HintOf(err)+"\nthe default topology is random 3; choose another, like full")
 	}
 	return problem.AsUsage(err)
+}
+
+// ExplainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if the first one is a
+// number of nodes or a scenario file instead.
+func ExplainMisplaced(err error, args []string) error {
+	if len(args) == 0 {
+		return err
+	}
+	if _, notNumbers := DomainOf(Whole).Parse(args[0]); notNumbers == nil {
+		return problem.WithHint(err, "to set the number of nodes, write -n "+args[0])
+	}
+	if strings.HasSuffix(args[0], ".toml") {
+		return problem.WithHint(err, "to simulate a scenario file, run gossip simulate --scenario "+args[0])
+	}
+	return err
 }
 
 // argumentAxis returns the positional parameter of a topology.

@@ -85,7 +85,7 @@ func quantities() []*quantity {
 			usage: "`name` of the membership protocol; see gossip describe-membership (default static)"},
 		{flag: "settle", domain: Between(DurationValue, "0s", "24h"),
 			usage: "warm-up `time` for the membership before the run starts, like 30s " +
-				"(default 10 membership periods)",
+				"(default: 10 membership periods)",
 			apply: func(s *Setup, v Value) { s.Settle = new(time.Duration(v.Number * 1e9)) }},
 		{flag: "latency", preset: "5ms..20ms", model: asynchronous, domain: latency,
 			usage: "one-way packet `delay`: constant (10ms), uniform (5ms..20ms), exponential (exp:10ms) " +
@@ -97,8 +97,8 @@ func quantities() []*quantity {
 			words: "latency between zones",
 			apply: func(s *Setup, v Value) { s.Network.Between, _ = fault.ParseLatency(v.Text) }},
 		{flag: "latency-per", model: asynchronous, domain: Words("message or link", "message", "link"),
-			usage: "`scope` of a random latency: message draws one for every packet, link draws one " +
-				"for each direction of a link (default message)",
+			usage: "`scope` of a random latency: draw a latency for each packet (message) or once per " +
+				"link direction (link) (default message)",
 			apply: func(s *Setup, v Value) { s.Network.PerLink = v.Text == "link" }},
 		{flag: "loss", domain: chance,
 			usage: "`probability` that a packet is lost, like 2% or 0.02", words: "packet loss",
@@ -107,12 +107,12 @@ func quantities() []*quantity {
 			usage: "`probability` that a packet arrives twice, like 1% or 0.01", words: "packet duplication",
 			apply: func(s *Setup, v Value) { s.Network.Duplicate = v.Number }},
 		{flag: "bandwidth", model: asynchronous, domain: Between(Size, "1", "1000GB"),
-			usage: "`bytes` per second in each direction of a link, like 1MiB (default unlimited)",
+			usage: "`bytes` per second in each direction of a link, like 1MiB (default: unlimited)",
 			words: "bandwidth per second",
 			apply: func(s *Setup, v Value) { s.Network.Bandwidth = int64(v.Number) }},
 		{flag: "connection-limit", model: synchronous, class: contacting, domain: whole(0, 1_000_000),
 			usage: "maximum `number` of contacts that a node accepts per round; needs --synchronous " +
-				"(default 0, unlimited)",
+				"(default: 0, unlimited)",
 			apply: func(s *Setup, v Value) { s.Rounds.ConnectionLimit = v.Int() }},
 		{flag: "hunt", model: synchronous, class: contacting, domain: whole(0, 1_000_000),
 			usage: "`number` of other peers that a node tries in the same round after a peer at its " +
@@ -135,9 +135,9 @@ func quantities() []*quantity {
 			}},
 		{flag: "rate", class: spreading, domain: Between(Decimal, "0.001", "1000000000"),
 			usage: "`number` of messages published per second, or per round with --synchronous " +
-				"(default all at once)"},
+				"(default: all at once)"},
 		{flag: "size", class: spreading, domain: Between(Size, "1", strconv.Itoa(gossip.DefaultTextLimit)),
-			usage: "`size` of the text of each message, like 1KiB (default a few bytes)",
+			usage: "`size` of the text of each message, like 1KiB (default: a few bytes)",
 			words: "message size",
 			apply: func(s *Setup, v Value) { s.Load.Size = v.Int() }},
 		{flag: "relays", shorthand: "r", class: spreading, domain: whole(1, gossip.MaxRelays),

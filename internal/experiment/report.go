@@ -113,7 +113,7 @@ func (r *Report) WriteText(p human.Page) error {
 		r.metricTable().Write(p)
 		if hops := r.Points[0].Hops; len(hops) > 0 {
 			p.Printf("\n")
-			p.Paragraph("mean deliveries by hop: " + hopsText(hops))
+			p.Paragraph("mean deliveries: " + hopsText(hops))
 		}
 	}
 	if r.design.scenario.everyRun {

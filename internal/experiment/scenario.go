@@ -13,7 +13,7 @@ import (
 // Scenario says what to simulate, in the words of a command line. Several values make a sweep: each
 // combination is a point.
 type Scenario struct {
-	Topology []string // KIND [PARAM]; KIND can be several
+	Topology []string // TOPOLOGY [PARAM]; TOPOLOGY can be several
 	Runs     int      // of each point; 0: see presetRuns
 	Seed     human.Seed
 	Values   string // what aggregation computes the mean of, see ReadValues
@@ -59,8 +59,8 @@ func NewScenario(flags *pflag.FlagSet) *Scenario {
 	flags.Var(&s.params, "param",
 		"set a protocol or membership parameter as `NAME=VALUE`, like k=3 or k=1..5; can be repeated")
 	flags.Var(human.IntFlag(&s.Runs, 0, 1, MaxRuns), "runs",
-		"`number` of runs per point (default 20, or as few as 3 for large simulations)")
-	flags.Var(&s.Seed, "seed", "random seed; the same seed repeats the same runs (default random)")
+		"`number` of runs per point (default: 20, or as few as 3 for large simulations)")
+	flags.Var(&s.Seed, "seed", "random seed; the same seed repeats the same runs (default: random)")
 	flags.Lookup("runs").DefValue = "" // its help already says it
 	flags.BoolVar(&s.synchronous, "synchronous", false,
 		"simulate synchronous rounds, as most papers do, instead of continuous time with latencies")
@@ -68,7 +68,7 @@ func NewScenario(flags *pflag.FlagSet) *Scenario {
 	flags.BoolVar(&s.datagrams, "datagrams", false,
 		"allow packets on a link to arrive out of order, as with UDP")
 	flags.Var(human.TextFlag(&s.Values, "ids", "ids, uniform, or the name of a file"), "values",
-		"`source` of the values that aggregation protocols average: ids (the node ids), uniform (0 to 1), "+
+		"`source` of the values that aggregation protocols average: ids (the node IDs), uniform (0 to 1), "+
 			"uniform:LOW..HIGH, or a file with one number per line")
 	flags.StringArrayVar(&s.faults, "fault", nil,
 		"inject a `fault`, like 'crash 30% at 2s'; can be repeated; see gossip help faults")
@@ -76,8 +76,8 @@ func NewScenario(flags *pflag.FlagSet) *Scenario {
 		"apply a `write` to the shared state, like 'set color green on 3 at 20ms' (node 3, after 20ms); "+
 			"can be repeated")
 	flags.Var(human.TextFlag(&s.until, "", "a time like 30s, or a number of rounds"), "until",
-		"maximum simulated `time` of a run, like 30s, or a number of rounds with --synchronous (default 1h, "+
-			"or 100000 rounds); if set, a run with a membership continues until then")
+		"maximum simulated `time` of a run, like 30s, or a number of rounds with --synchronous (default: 1h, "+
+			"or 100000 rounds); if set, a run with a membership other than static continues until then")
 	addFlags(flags, s.topologyParams)
 	flags.Var(human.NewFlag(&s.metrics, nil, "names", parseMetrics, func(m []sim.Metric) string {
 		return strings.Join(metricNames(m), ",")

@@ -118,7 +118,20 @@ func axisText(a Axis) string {
 	return strings.Join(words, ", ")
 }
 
-// endsText says how runs ended: quiet, or quiet 18, until 2.
+// endMeaning explains why a run ended.
+func endMeaning(end sim.End) string {
+	return map[sim.End]string{
+		sim.Quiet:     "nothing left to spread",
+		sim.Covered:   "all live nodes reached",
+		sim.Converged: "estimates within the tolerance",
+		sim.Settled:   "estimates stopped changing",
+		sim.Stuck:     "remaining nodes unreachable",
+		sim.Expired:   "time limit reached",
+	}[end]
+}
+
+// endsText says how runs ended: quiet (nothing left to spread), or 18 runs quiet (nothing left to spread), 2 runs until
+// (time limit reached).
 func (r *Report) endsText() string {
 	var parts []string
 	for _, end := range sim.Ends() {
@@ -126,11 +139,12 @@ func (r *Report) endsText() string {
 		for _, p := range r.Points {
 			n += p.Ends[end]
 		}
+		reason := fmt.Sprintf("%s (%s)", end, endMeaning(end))
 		if n == r.Made {
-			return string(end)
+			return reason
 		}
 		if n > 0 {
-			parts = append(parts, fmt.Sprintf("%s %d", end, n))
+			parts = append(parts, strings.ReplaceAll(human.Count(n, "run")+" "+reason, " ", human.NoBreak))
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -175,7 +189,7 @@ func meanText(s Stat) (mean, ci string) {
 	if places == 0 {
 		return human.Rounded(s.Mean), human.Rounded(*s.CI95)
 	}
-	return strconv.FormatFloat(s.Mean, 'f', places, 64), strconv.FormatFloat(*s.CI95, 'f', places, 64)
+	return human.Fixed(s.Mean, places), human.Fixed(*s.CI95, places)
 }
 
 // hopsText lists the mean number of deliveries at each hop.
@@ -183,7 +197,8 @@ func hopsText(hops []float64) string {
 	const shown = 24
 	var parts []string
 	for hop, deliveries := range hops[:min(len(hops), shown)] {
-		parts = append(parts, fmt.Sprintf("%d:%s%s", hop, human.NoBreak, human.FourDigits(deliveries)))
+		text := fmt.Sprintf("%s at hop %d", human.FourDigits(deliveries), hop)
+		parts = append(parts, strings.ReplaceAll(text, " ", human.NoBreak))
 	}
 	if more := len(hops) - shown; more > 0 {
 		parts = append(parts, fmt.Sprintf("and %s more", human.Amount(more, "hop")))

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gossip/internal/human"
+	"gossip/internal/sim"
 )
 
 func TestMeanText(t *testing.T) {
@@ -31,6 +32,22 @@ func TestMeanText(t *testing.T) {
 }
 
 func TestHopsText(t *testing.T) {
-	assert.Equal(t, "0: 1, 1: 2.5", strings.ReplaceAll(hopsText([]float64{1, 2.5}), human.NoBreak, " "))
+	assert.Equal(t, "1 at hop 0, 2.5 at hop 1", strings.ReplaceAll(hopsText([]float64{1, 2.5}), human.NoBreak, " "))
 	assert.Contains(t, hopsText(make([]float64, 25)), ", and 1 hop more")
+}
+
+func TestEndsText(t *testing.T) {
+	for _, end := range sim.Ends() {
+		assert.NotEmpty(t, endMeaning(end), end)
+	}
+	r := Report{Made: 90, Points: []Summary{{Ends: map[sim.End]int{sim.Quiet: 89, sim.Covered: 1}}}}
+	assert.Equal(t, "89 runs quiet (nothing left to spread), 1 run covered (all live nodes reached)",
+		strings.ReplaceAll(r.endsText(), human.NoBreak, " "))
+}
+
+func TestThousandsAreSeparatedAlike(t *testing.T) {
+	assert.Equal(t, "4,000", statText(&Stat{Mean: 4000}))
+	assert.Equal(t, "1,000", statText(&Stat{Mean: 999.96}))
+	assert.Equal(t, "7,085±45.5", statText(&Stat{Mean: 7085, CI95: new(45.5)}))
+	assert.Equal(t, "1,051.8±3.4", statText(&Stat{Mean: 1051.8, CI95: new(3.4)}))
 }

@@ -163,7 +163,7 @@ func (d Domain) Parse(text string) ([]Value, error) {
 	for _, piece := range splitList(text) {
 		more, err := d.parsePiece(strings.TrimSpace(piece))
 		if bad, ok := errors.AsType[*invalidValue](err); ok && bad.text == text {
-			return nil, errors.New("it must be " + d.noun) // it was the only value
+			return nil, errors.New("it must be " + bad.noun) // it was the only value
 		}
 		if err != nil {
 			return nil, err
@@ -237,7 +237,7 @@ func (d Domain) parseValue(text string) (Value, error) {
 	}
 	x, ok := d.kind.parse(text)
 	if !ok || x < d.low || x > d.high {
-		return Value{}, &invalidValue{text, d.noun}
+		return Value{}, &invalidValue{text, d.noun + human.SuggestPercent(text, d.low, d.high)}
 	}
 	rewrite := d.kind == Whole || !json.Valid([]byte(text))
 	if d.kind == DurationValue {
@@ -276,7 +276,11 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	length := to.Number - from.Number
 	switch {
 	case step == 0 && length > 0:
-		return nil, fmt.Errorf("%s needs a step, like %s..%s:%s", text, low, high, d.kind.format(length/10))
+		tenth := d.kind.format(length / 10)
+		if strings.HasSuffix(high, "%") {
+			tenth = new(human.Fraction(length / 10)).String()
+		}
+		return nil, fmt.Errorf("%s needs a step, like %s..%s:%s", text, low, high, tenth)
 	case step == 0:
 		return nil, fmt.Errorf("%s needs a step, like %s..%s:STEP", text, low, high)
 	case length < 0:

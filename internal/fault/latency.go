@@ -105,8 +105,13 @@ func parseTimes(text, separator, example string) (a, b time.Duration, err error)
 
 func parseTime(text string) (time.Duration, error) {
 	d, err := time.ParseDuration(text)
+	if err != nil && strings.Trim(text, ".0123456789") == "" {
+		if _, err := time.ParseDuration(text + "ms"); err == nil {
+			return 0, fmt.Errorf("%q is missing a unit, as in %sms", text, text)
+		}
+	}
 	if err != nil || d < 0 || d > MaxLatency {
-		return 0, fmt.Errorf("%q is not a duration from 0 to %v, such as 10ms", text, MaxLatency)
+		return 0, fmt.Errorf("%q is not a duration from 0 to %gh, such as 10ms", text, MaxLatency.Hours())
 	}
 	return d, nil
 }

@@ -30,9 +30,9 @@ func TestParseLatency(t *testing.T) {
 func TestParseLatencyRefuses(t *testing.T) {
 	for text, want := range map[string]string{
 		"":             `"" is not a duration`,
-		"10":           "such as 10ms",
-		"-1ms":         "from 0 to 1h0m0s",
-		"2h":           "from 0 to 1h0m0s",
+		"10":           "missing a unit, as in 10ms",
+		"-1ms":         "from 0 to 1h, such as 10ms",
+		"2h":           "from 0 to 1h, such as 10ms",
 		"20ms..5ms":    "write 5ms..20ms",
 		"5ms..":        `"" is not a duration`,
 		"exp:":         `"" is not a duration`,

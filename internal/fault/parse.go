@@ -64,6 +64,9 @@ func parse(text string, clock Clock) (f Fault, err error) {
 	if len(fields) == 0 {
 		return f, refuse("write a fault such as 'crash 30% at 2s'", "the fault is empty")
 	}
+	if IsLinkSetting(fields[0]) && !slices.Contains(fields, keyBy) { // with a factor, slow was meant
+		return f, linkSettingError(fields)
+	}
 	kind, err := LookupKind(strings.ToLower(fields[0]))
 	if err != nil {
 		return f, err
@@ -91,6 +94,23 @@ func parse(text string, clock Clock) (f Fault, err error) {
 		err = kind.parseInterval(&f, values)
 	}
 	return f, err
+}
+
+// IsLinkSetting reports whether a word names a setting of all links, which is a flag and not a kind of fault.
+func IsLinkSetting(word string) bool {
+	return slices.Contains([]string{"latency", "latency-between", "loss"}, strings.ToLower(word))
+}
+
+// linkSettingError points from a fault such as "loss 5%" to the flag.
+func linkSettingError(fields []string) error {
+	name, value := strings.ToLower(fields[0]), "50ms"
+	if len(fields) == 2 {
+		value = fields[1]
+	} else if name == "loss" {
+		value = "5%"
+	}
+	return refuse(fmt.Sprintf("use the flag instead: --%s %s", name, value),
+		"%s is a setting of the links, not a kind of fault", name)
 }
 
 // untilKeyword joins the fields before the first keyword, and returns the others.

@@ -129,7 +129,7 @@ func (c Change) String() string {
 	var sides []string
 	for _, ids := range slices.Concat(c.Groups, [][]int{c.Nodes, c.Others}) {
 		if len(ids) > 0 {
-			sides = append(sides, strings.NewReplacer("-", "..", " ", "").Replace(human.Ranges(ids)))
+			sides = append(sides, strings.ReplaceAll(human.Ranges(ids), " ", ""))
 		}
 	}
 	text := kind.Name + " " + strings.Join(sides, " "+kind.separator+" ")

@@ -90,7 +90,7 @@ func (n *Node) checkMembers(from NodeID, p *MemberPacket) error {
 	}
 	for _, d := range p.List {
 		if d.ID < 1 || max(d.ID, d.Accuser) > largest || d.State > Left {
-			return fmt.Errorf("invalid entry for member %d: ids must be 1 to %d, and states 0 to %d",
+			return fmt.Errorf("invalid entry for member %d: IDs must be 1 to %d, and states 0 to %d",
 				d.ID, largest, Left)
 		}
 	}

@@ -163,9 +163,22 @@ func (p *Protocol) checkNames(params map[string]string) error {
 			continue
 		}
 		hint := "its parameters are " + strings.Join(have, ", ")
+		if others := protocolsWith(name); others != nil {
+			hint += fmt.Sprintf("\nprotocols that have %s: %s", name, strings.Join(others, ", "))
+		}
 		return &ParamError{fmt.Sprintf("protocol %s has no parameter %q", subject, name), hint}
 	}
 	return nil
+}
+
+// protocolsWith lists the protocols that have a parameter.
+func protocolsWith(param string) (names []string) {
+	for _, info := range Protocols() {
+		if slices.ContainsFunc(info.Params, func(p Param) bool { return p.Name == param }) {
+			names = append(names, info.Name)
+		}
+	}
+	return names
 }
 
 // IntegerDigits reads a whole number as people type it, such as 1000, 1e6 or 1.5e3. It returns the number in

@@ -60,11 +60,21 @@ func NumberFlag(to *float64, preset, low, high float64, kind, noun string) *Flag
 		x, err := ParseShare(text)
 		notShare := high > 1 && strings.HasSuffix(text, "%")
 		if err != nil || notShare || !(x >= low && x <= high) {
-			return 0, fmt.Errorf("it must be %s from %s to %s", noun, write(low), write(high))
+			return 0, fmt.Errorf("it must be %s from %s to %s%s", noun, write(low), write(high),
+				SuggestPercent(text, low, high))
 		}
 		return x, nil
 	}
 	return NewFlag(to, preset, kind, read, write)
+}
+
+// SuggestPercent returns the end of an error about a fraction from low to high, if the text lacks only a
+// percent sign: "; did you mean 99.9%?". Otherwise it returns "".
+func SuggestPercent(text string, low, high float64) string {
+	if x, err := ParseShare(text + "%"); err == nil && high <= 1 && x > 0.01 && x >= low && x <= high {
+		return "; did you mean " + text + "%?"
+	}
+	return ""
 }
 
 // ChoiceFlag is a flag for one of several words. The first one is the preset.
@@ -193,7 +203,7 @@ func ExplainFlagError(flag *pflag.Flag, err error) error {
 			return errors.New("it must be true or false")
 		}
 	case "duration":
-		return errors.New("it must be a duration such as 500ms, 30s or 1h30m")
+		return errors.New("it must be a duration with a unit, such as 500ms, 30s or 1h30m")
 	}
 	return err
 }
@@ -204,7 +214,8 @@ type Fraction float64
 func (f *Fraction) Set(text string) error {
 	value, err := ParseShare(text)
 	if err != nil || !(value > 0 && value <= 1) {
-		return errors.New("it must be above 0% and at most 100%, such as 100%, 99.5% or 0.9")
+		return errors.New("it must be above 0% and at most 100%, such as 100%, 99.5% or 0.9" +
+			SuggestPercent(text, 0, 1))
 	}
 	*f = Fraction(value)
 	return nil

@@ -56,7 +56,7 @@ func join[T ~string](words []T, last string) string {
 	return text
 }
 
-// Ranges writes ascending numbers in short: 1-11, 13, 14.
+// Ranges writes ascending numbers in short, as faults and sweeps take them: 1..11, 13, 14.
 func Ranges(ids []int) string {
 	var parts []string
 	for len(ids) > 0 {
@@ -65,7 +65,7 @@ func Ranges(ids []int) string {
 			n++
 		}
 		if n > 2 {
-			parts = append(parts, fmt.Sprintf("%d-%d", ids[0], ids[n-1]))
+			parts = append(parts, fmt.Sprintf("%d..%d", ids[0], ids[n-1]))
 		} else {
 			n = 1
 			parts = append(parts, strconv.Itoa(ids[0]))

@@ -42,6 +42,15 @@ func Percent(part, whole int) string {
 // Thousands writes a number with commas: 12,345.
 func Thousands(n int) string { return withCommas(strconv.Itoa(n)) }
 
+// Fixed writes a number with commas and the given number of decimals: 1,051.8.
+func Fixed(x float64, decimals int) string {
+	whole, fraction, ok := strings.Cut(strconv.FormatFloat(x, 'f', decimals, 64), ".")
+	if !ok {
+		return withCommas(whole)
+	}
+	return withCommas(whole) + "." + fraction
+}
+
 func withCommas(digits string) string {
 	for i := len(digits) - 3; i > 0 && digits[i-1] != '-'; i -= 3 {
 		digits = digits[:i] + "," + digits[i:]
@@ -92,9 +101,9 @@ func ShortTime(d time.Duration) string {
 // Milliseconds returns a duration in ms, for JSON.
 func Milliseconds(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
 
-// FourDigits writes a number with four significant digits, or as an integer from 10,000 on.
+// FourDigits writes a number with four significant digits, or as an integer from 1,000 on.
 func FourDigits(x float64) string {
-	if math.Abs(x) >= 10_000 && math.Abs(x) < 1e15 {
+	if math.Abs(x) >= 999.95 && math.Abs(x) < 1e15 {
 		return Thousands(int(math.Round(x)))
 	}
 	return strconv.FormatFloat(x, 'g', 4, 64)

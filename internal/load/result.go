@@ -131,7 +131,7 @@ func (r Result) WriteText(p human.Page) error {
 		rounded(r.MessagesPerS), rounded(r.DeliveriesPerS), rounded(r.Seconds)))
 	t.Row("latency", r.LatencyMS.text("to reach all nodes"))
 	if r.LatencyFromPlanMS != nil {
-		t.Row("", r.LatencyFromPlanMS.text("from the scheduled send time"))
+		t.Row("", r.LatencyFromPlanMS.text("(the same latency, counted from the scheduled send time)"))
 		t.Row("send lag", fmt.Sprintf("up to %s ms behind schedule", rounded(r.BehindMS)))
 	}
 	t.Row("packets", fmt.Sprintf("%s relays and %s control packets per delivery",

@@ -25,7 +25,7 @@ func TestComplaints(t *testing.T) {
 		{id: 4, refusal: errors.New("node 4 is stopping")}, {id: 5},
 		{id: 6, refusal: errors.New("full")}, {id: 8, refusal: errors.New("\x1b[31m")},
 	}, refusal)
-	assert.Equal(t, `warning: nodes 1-3, 6 are refusing messages: full
+	assert.Equal(t, `warning: nodes 1..3, 6 are refusing messages: full
 warning: node 4 is refusing messages: node 4 is stopping
 warning: node 8 is refusing messages: \x1b[31m
 `, notes.String())
@@ -40,7 +40,7 @@ func TestComplaintsOfManyKinds(t *testing.T) {
 	note := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	warnByReason(note, "refusing messages", nodes, func(n *target) error { return n.refusal })
 	assert.Len(t, lines, 11)
-	assert.Equal(t, "warning: nodes 11-14 are refusing messages, for other reasons", lines[10])
+	assert.Equal(t, "warning: nodes 11..14 are refusing messages, for other reasons", lines[10])
 }
 
 func TestNothingWasAccepted(t *testing.T) {

@@ -108,7 +108,7 @@ func TestOnlySignedDatagramsCount(t *testing.T) {
 		assert.ErrorContains(t, node.receiveDatagram(forged), "not signed", "%q", forged)
 	}
 	for body, want := range map[string]string{
-		"/AT:\n/NEWS:[0,[5000,0,0,0]]\n":     "ids must be 1 to",
+		"/AT:\n/NEWS:[0,[5000,0,0,0]]\n":     "IDs must be 1 to",
 		"/AT:\n/NEWS:[0,[2,4,0,0]]\n":        "/NEWS takes",
 		"/AT:3=192.0.2.1:53\n/NEWS:[0]\n":    "is not a loopback address",
 		"/AT:5000=127.0.0.1:1\n/NEWS:[0]\n":  "expected ID=HOST:PORT",

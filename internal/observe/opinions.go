@@ -46,7 +46,7 @@ func OpinionsOf(nodes []cluster.NodeInfo) Opinions {
 	return slices.SortedFunc(maps.Values(byMember), func(a, b *Opinion) int { return a.Member - b.Member })
 }
 
-// WriteText writes a table with the numbers of nodes, and one row for all members that have the same ones.
+// WriteText says how many nodes hold each opinion, in one sentence for all members with the same counts.
 func (opinions Opinions) WriteText(p human.Page) error {
 	if len(opinions) == 0 {
 		return nil
@@ -59,8 +59,7 @@ func (opinions Opinions) WriteText(p human.Page) error {
 			rows = append(rows, row)
 		}
 	}
-	var t human.Table
-	t.Row("SEEN AS", "MEMBERS")
+	p.Printf("\n")
 	for _, row := range rows {
 		var words []string
 		for i, state := range []string{"suspect", "dead", "left"} {
@@ -68,8 +67,8 @@ func (opinions Opinions) WriteText(p human.Page) error {
 				words = append(words, state+" by "+human.Amount(row[i], "node"))
 			}
 		}
-		t.Row(strings.Join(words, ", "), human.Ranges(members[row]))
+		text := "N" + strings.TrimPrefix(human.NodesAre(members[row]), "n") + " seen as " + human.And(words)
+		p.Printf("%s\n", strings.Join(human.Wrap(text, human.Width), "\n"))
 	}
-	p.Printf("\n")
-	return t.Write(p)
+	return nil
 }

@@ -1,10 +1,12 @@
 package observe
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 	"unicode/utf8"
@@ -227,11 +229,26 @@ func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
 	if several {
 		what = "some of the messages"
 	}
+	state := w.network.State()
+	if now, err := w.network.Reload(); err == nil { // faults may have changed during the wait
+		state = now.State()
+	}
 	return &problem.Error{Kind: problem.Missed,
 		Text: fmt.Sprintf("reached only %d of %s (%s) within %v, but the goal was %v: %s %s %s",
 			s.Reached, human.Amount(s.Nodes, "node"), human.Percent(s.Reached, s.Nodes),
 			w.Timeout, &w.Coverage, human.Nodes(lacking), lack, what),
-		Hint: missedHint(w.network.State().ProtocolInfo(), several)}
+		Hint: cmp.Or(blockedHint(state.Faults), missedHint(state.ProtocolInfo(), several))}
+}
+
+// blockedHint names the faults that keep messages from nodes, one per line; "" if there are none.
+func blockedHint(faults []cluster.Fault) string {
+	var lines []string
+	for _, f := range faults {
+		if f.Blocks() {
+			lines = append(lines, fmt.Sprintf("the fault %s is active; gossip heal %s clears it", f.Quoted(), f.Name))
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 // missedHint says what happens to messages that did not reach enough nodes in time.

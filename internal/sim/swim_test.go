@@ -369,7 +369,7 @@ func TestInventedMembersEvictNobody(t *testing.T) {
 
 			beyond := &gossip.MemberPacket{List: []gossip.Descriptor{alive(10_021, 0)}}
 			err := node.Check(3, gossip.Packet{Kind: gossip.News, Control: &gossip.Control{Members: beyond}})
-			assert.ErrorContains(t, err, "ids must be 1 to 10020")
+			assert.ErrorContains(t, err, "IDs must be 1 to 10020")
 		})
 	}
 }

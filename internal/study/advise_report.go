@@ -10,7 +10,7 @@ import (
 	"gossip/internal/human"
 )
 
-// WriteText writes the question, the candidates and the recommendation.
+// WriteText writes the question, the candidates, the recommendation and the notes.
 func (a Advice) WriteText(page human.Page) error {
 	living := human.Thousands(a.Living)
 	page.Paragraph(fmt.Sprintf("%s nodes, of which %s have crashed; %s%% packet loss. "+
@@ -19,7 +19,17 @@ func (a Advice) WriteText(page human.Page) error {
 		living, a.Reliability))
 	page.Printf("\n")
 	a.table().Write(page)
+	for _, c := range a.Candidates {
+		if c.Unfit != "" {
+			page.Paragraph(unfitMark + " Never recommended: " + c.Unfit + ".")
+		}
+	}
 	page.Printf("\n")
+	if a.Recommended != nil {
+		a.writeRecommended(page)
+		page.Printf("\n")
+		page.Paragraph("Selection rule: " + a.Rule + ".")
+	}
 	if len(a.Candidates[0].Checks) == 0 { // the question was for theory alone
 		page.Paragraph(fmt.Sprintf("In the formulas, L = %s live nodes, p = %v (packet loss), "+
 			"f = %v (crashed fraction), a = (1-p)(1-f), d is the degree, and s is the fraction of live "+
@@ -27,7 +37,6 @@ func (a Advice) WriteText(page human.Page) error {
 		for _, c := range a.Candidates {
 			page.Paragraph(fmt.Sprintf("%s: %s [%s]", c.name(), c.Formula, c.Source))
 		}
-		page.Printf("\n")
 	} else {
 		page.Paragraph("Rows without a run count are predictions; --theory shows their formulas.")
 	}
@@ -36,11 +45,11 @@ func (a Advice) WriteText(page human.Page) error {
 		page.Paragraph("Packet loss models a datagram network. The links of start-network lose no packets " +
 			"unless you also pass --loss to it.")
 	}
-	if a.Recommended != nil {
-		a.writeRecommended(page)
-	}
 	return nil
 }
+
+// unfitMark follows the name of a candidate that is never recommended, and begins the footnote that says why.
+const unfitMark = "*"
 
 // table returns a table with a line for each prediction, and one for each check.
 func (a Advice) table() *human.Table {
@@ -48,11 +57,11 @@ func (a Advice) table() *human.Table {
 	t.Row("PROTOCOL", "SETTING", "PEERS", "RELIABILITY", "TIME", "PAYLOAD", "CONTROL")
 	for _, c := range a.Candidates {
 		name, peers, mark := c.name(), strconv.Itoa(c.Degree), ""
-		switch {
-		case !c.Meets:
+		if !c.Meets {
 			mark = "below target"
-		case c.Unfit != "":
-			mark = "never stops"
+		}
+		if c.Unfit != "" {
+			name += unfitMark
 		}
 		predicted := func(chosen int, p Prediction) {
 			setting, payload, control := "-", "-", "-"
@@ -64,15 +73,17 @@ func (a Advice) table() *human.Table {
 			}
 			t.Row(name, setting, peers, chanceText(p.Reliability), "-", payload, control)
 			if mark != "" {
-				t.Row("  " + mark)
+				t.Row("", "", "", mark) // below the reliability
 			}
 			name, mark = "", ""
 		}
 		if len(c.Checks) == 0 || c.Checks[0].Nodes != a.Nodes {
 			predicted(c.Chosen, c.Predicted)
 		}
-		for _, check := range c.Checks {
-			if check.Nodes != a.Nodes {
+		for i, check := range c.Checks {
+			if i > 0 && check.Nodes == c.Checks[0].Nodes {
+				name = "  weaker setting"
+			} else if check.Nodes != a.Nodes {
 				name = "  " + human.Thousands(check.Nodes) + " nodes"
 			}
 			if check.Chosen != c.Chosen {
@@ -94,7 +105,7 @@ func (a Advice) writeResolution(page human.Page) {
 	for _, c := range a.Candidates {
 		tooFew = tooFew || len(c.Checks) > 0 && c.Checks[0].Runs < needed
 		if len(c.Checks) > 1 {
-			lowerLevels = " The extra rows test the prediction at a weaker setting, where failures are " +
+			lowerLevels = " The rows for a weaker setting test the prediction where failures are " +
 				"frequent enough to count."
 		}
 	}
@@ -106,7 +117,6 @@ func (a Advice) writeResolution(page human.Page) {
 }
 
 func (a Advice) writeRecommended(page human.Page) {
-	page.Paragraph("Selection rule: " + a.Rule + ".")
 	best := a.Candidates[a.Recommended.Candidate]
 	text := "Recommended: " + best.name()
 	if p := best.Predicted.Packets; p != nil {
@@ -122,7 +132,8 @@ func (a Advice) writeRecommended(page human.Page) {
 		equal = append(equal, a.Candidates[i].name())
 	}
 	if len(equal) > 0 {
-		text += fmt.Sprintf(" Equally good in %s: %s.", a.Prefer, strings.Join(equal, "; "))
+		alike := pick(a.Prefer == PreferTime, "are about as fast", "need about as many packets")
+		text += fmt.Sprintf(" Alternatives that %s: %s.", alike, strings.Join(equal, "; "))
 	}
 	page.Paragraph(text)
 	if (cluster.Cost{Nodes: a.Nodes, Links: a.Nodes * best.Degree / 2}).Check() != nil {

@@ -274,6 +274,9 @@ func writeRows(p human.Page, rows []Row) {
 
 func (f figure) boundsText() string {
 	switch {
+	case f.Bounds == nil && f.maxDeviation > 0:
+		return fmt.Sprintf("must be within %v combined standard errors, not the usual %d", f.maxDeviation,
+			MaxDeviation)
 	case f.Bounds == nil:
 		return ""
 	case f.Bounds[0] == f.Bounds[1]:

@@ -127,7 +127,7 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 
 	reply = post(t, o, "/do", `["remove-node", "99"]`)
 	assert.Equal(t, http.StatusBadRequest, reply.Code)
-	assert.Contains(t, reply.Body.String(), `"hint":"its nodes are 1-16"`)
+	assert.Contains(t, reply.Body.String(), `"hint":"its nodes are 1..16"`)
 	reply = post(t, o, "/do", `["stop-network"]`)
 	assert.Contains(t, reply.Body.String(), "the web UI cannot run the command")
 }

@@ -52,7 +52,7 @@ func runRawNode(_ context.Context, args []string) error {
 	}
 	id, err := strconv.ParseUint(args[1], 10, 32)
 	if err != nil {
-		return fmt.Errorf("node id: %w", err)
+		return fmt.Errorf("node ID: %w", err)
 	}
 	return rawflood.Run(uint32(id), os.Stdin, os.Stdout)
 }

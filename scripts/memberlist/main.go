@@ -37,11 +37,11 @@ func main() {
 // run runs a node until in ends.
 func run(args []string, in io.Reader, out io.WriteCloser) error {
 	if len(args) != 2 || args[0] != "local" && args[0] != "fast" {
-		return fmt.Errorf("want local or fast, and the id of the node; got %q", args)
+		return fmt.Errorf("want local or fast, and the ID of the node; got %q", args)
 	}
 	id, err := strconv.ParseUint(args[1], 10, 32)
 	if err != nil {
-		return fmt.Errorf("node id: %w", err)
+		return fmt.Errorf("node ID: %w", err)
 	}
 	n, err := newNode(uint32(id), args[0] == "fast")
 	if err != nil {

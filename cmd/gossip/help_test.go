@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -12,27 +13,33 @@ import (
 	"gossip/topology"
 )
 
-// The help of simulate lists each flag once, and a new flag does not end up among those of the topology.
-func TestFlagGroupsOfSimulate(t *testing.T) {
+// A help with groups lists each flag once, and a new flag does not end up among those of the topology.
+func TestFlagGroups(t *testing.T) {
 	t.Parallel()
+	checkFlagGroups(t, newSimulateCommand, "num-nodes")
+	checkFlagGroups(t, newStartNetworkCommand, "num-nodes", "seed")
+}
+
+func checkFlagGroups(t *testing.T, construct func(*cli) *cobra.Command, ofTopology ...string) {
+	t.Helper()
+	cmd := construct(newCLI(newTestStreams(nil).streams))
 	listed := func(text string) (names []string) {
 		for _, match := range regexp.MustCompile(`(?m)^  (?:-\w,|   ) --([\w-]+)`).FindAllStringSubmatch(text, -1) {
 			names = append(names, match[1])
 		}
 		return names
 	}
-	_, help, _ := execute(t, "simulate", "--help")
+	_, help, _ := execute(t, cmd.Name(), "--help")
 	_, help, _ = strings.Cut(help, "\nTopology Flags:\n")
 	help, _, _ = strings.Cut(help, "\nGlobal Flags:\n")
 
 	var all []string
-	newSimulateCommand(newCLI(newTestStreams(nil).streams)).Flags().VisitAll(func(f *pflag.Flag) {
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		all = append(all, f.Name)
 	})
 	require.NotEmpty(t, all)
 	assert.ElementsMatch(t, all, listed(strings.Replace(help, "--help", "", 1)))
 
-	ofTopology := []string{"num-nodes"}
 	for _, kind := range topology.Kinds() {
 		for _, param := range kind.Params {
 			ofTopology = append(ofTopology, param.Flag)
@@ -40,4 +47,14 @@ func TestFlagGroupsOfSimulate(t *testing.T) {
 	}
 	first, _, _ := strings.Cut(help, "\nProtocol Flags:\n")
 	assert.Subset(t, ofTopology, listed(first))
+}
+
+func TestHelpShowsOptionalValuesAndNoZeroDefaults(t *testing.T) {
+	t.Parallel()
+	_, help, _ := execute(t, "start-network", "--help")
+	assert.Contains(t, help, "--plot[=FILE] ")
+	assert.NotContains(t, help, "0s)")
+	assert.Contains(t, help, "10  with --resume: ")
+	_, help, _ = execute(t, "ui", "--help")
+	assert.Contains(t, help, "--lesson[=N] ")
 }
