@@ -64,7 +64,7 @@ func (opinions Opinions) WriteText(p human.Page) error {
 		var words []string
 		for i, state := range []string{"suspect", "dead", "left"} {
 			if row[i] > 0 {
-				words = append(words, state+" by "+human.Amount(row[i], "node"))
+				words = append(words, strings.ReplaceAll(state+" by "+human.Amount(row[i], "node"), " ", human.NoBreak))
 			}
 		}
 		text := "N" + strings.TrimPrefix(human.NodesAre(members[row]), "n") + " seen as " + human.And(words)

@@ -82,7 +82,8 @@ func regularRounds(n, runs int, others ...string) series {
 			Quantity: "all", measured: "t_100", Independent: printed(other), tolerance: upToConstant,
 			Paper: computed(rate * math.Log(float64(n))), Origin: PaperFormula,
 			Formula: fmt.Sprintf("%.3f ln n + o(ln n)", rate),
-			note:    fmt.Sprintf("for a formula with o(ln n), only the difference beyond %d rounds counts", upToConstant),
+			note: fmt.Sprintf("for a formula with o(ln n), only the difference beyond %d rounds counts",
+				upToConstant),
 		}}})
 	}
 	return s
