@@ -20,9 +20,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// arrows lists, from the bottom up, which rooms each room may use, and which libraries besides the standard
-// one. Rooms in internal have only their last name. A new package needs a row here; doc/architecture.md says
-// what each is for.
+// arrows lists, from the lowest layer up, which packages each package may import, and which libraries besides
+// the standard one. Packages in internal have only their last name. A new package needs a row here;
+// doc/architecture.md says what each is for.
 func arrows() [][2]string {
 	return [][2]string{
 		{"problem", ""},
@@ -113,10 +113,10 @@ func TestArrowsPointDown(t *testing.T) {
 	all := packages(t)
 	imports := make(map[string][]string)
 	for _, p := range all {
-		imports[room(p.ImportPath)] = p.Imports
+		imports[shortName(p.ImportPath)] = p.Imports
 	}
 	assert.Len(t, all, len(arrows()), "each package has its row, and each row its package")
-	var below []string // the rooms in the rows before
+	var below []string // the packages in the rows before
 	for _, row := range arrows() {
 		name, uses := row[0], strings.Fields(row[1])
 		require.Contains(t, imports, name)
@@ -145,21 +145,21 @@ func TestArrowsPointDown(t *testing.T) {
 // ours reports whether a package belongs to this module.
 func ours(path string) bool { return strings.HasPrefix(path, "gossip/") }
 
-// room returns the name of a package in the table.
-func room(path string) string {
+// shortName returns the name of a package in the table.
+func shortName(path string) string {
 	return strings.TrimPrefix(strings.TrimPrefix(path, "gossip/"), "internal/")
 }
 
-// isFrom reports whether a package is the given room, or belongs to the given library.
+// isFrom reports whether a package is the given one, or belongs to the given library.
 func isFrom(imported, used string) bool {
-	return ours(imported) && room(imported) == used ||
+	return ours(imported) && shortName(imported) == used ||
 		slices.ContainsFunc(libraries()[used],
 			func(path string) bool { return strings.HasPrefix(imported, path) })
 }
 
-// TestFilesHaveFloors checks that no two files of this folder use each other, directly or through others. So
+// TestFilesAreLayered checks that no two files of this folder use each other, directly or through others. So
 // readers can go from main.go down.
-func TestFilesHaveFloors(t *testing.T) {
+func TestFilesAreLayered(t *testing.T) {
 	t.Parallel()
 	fset := token.NewFileSet()
 	paths, err := filepath.Glob("*.go")

@@ -84,9 +84,10 @@ func (d *Design) addPoint(p designPoint) error {
 		return err
 	}
 	feedback := gossip.Setting{Name: "feedback", Value: "true"}
-	if s.Network.Loss > 0 && s.Protocol.Info().Name == "rumor" && slices.Contains(s.Protocol.Settings(), feedback) {
-		d.addNote("with protocol rumor, lost feedback makes nodes spread a message longer, so packet loss " +
-			"increases coverage")
+	if info := s.Protocol.Info(); s.Network.Loss > 0 && !info.GuaranteesDelivery &&
+		slices.Contains(s.Protocol.Settings(), feedback) {
+		d.addNote("with protocol " + info.Name + ", lost feedback makes nodes spread a message longer, so " +
+			"packet loss increases coverage")
 	}
 	d.Points = append(d.Points, p)
 	memory, runTime := s.estimateMembership()

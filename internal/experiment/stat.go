@@ -130,8 +130,8 @@ func endMeaning(end sim.End) string {
 	}[end]
 }
 
-// endsText says how runs ended: quiet (nothing left to spread), or 18 runs quiet (nothing left to spread), 2 runs until
-// (time limit reached).
+// endsText says how runs ended: quiet (nothing left to spread), or 18 runs quiet (nothing left to spread),
+// 2 runs until (time limit reached).
 func (r *Report) endsText() string {
 	var parts []string
 	for _, end := range sim.Ends() {
