@@ -37,6 +37,7 @@ type spawnInfo struct {
 	Before        NodeState // the node as it was recorded; its PID is 0 if it had no process yet
 	BootNS        int64     // see State
 	EndWithParent bool
+	Founder       bool // see Handover.IsFounder
 }
 
 // Handover is the node's side of a launch.
@@ -103,6 +104,9 @@ func (in *Handover) Log() io.Writer {
 // IsSuccessor reports whether this process replaces another one of the same node. Then it calls AwaitTurn
 // before it runs the node.
 func (in *Handover) IsSuccessor() bool { return in.info.Before.PID != 0 }
+
+// IsFounder reports whether this process starts together with all other nodes, and has lost no journal.
+func (in *Handover) IsFounder() bool { return in.info.Founder }
 
 // AwaitTurn tells the starter that this process is ready, and waits until it is recorded and the old one has
 // ended. It returns the recorded peers, so that the node has them even if the starter dies.

@@ -42,7 +42,7 @@ type bindReply struct {
 
 type spawnOptions struct {
 	Timeout   time.Duration
-	WithPeers bool // else the nodes are informed later
+	WithPeers bool // all nodes of the network start; else the nodes are informed later
 }
 
 // bind begins a launch of some nodes of next. It binds all their ports or none.

@@ -128,12 +128,18 @@ func (l *localLaunch) spawn(ctx context.Context, next *State, o spawnOptions, pr
 			peers = next.Peers(node.ID)
 		}
 		node.Addr = l.ports[i].addr
-		if err := l.spawnNode(&node, l.ports[i], peers); err != nil {
+		if err := l.spawnNode(&node, l.ports[i], peers, o.WithPeers && !l.lacksJournal(node.ID)); err != nil {
 			return nil, err
 		}
 		spawned = append(spawned, node)
 	}
 	return spawned, l.waitReady(ctx, o.Timeout, progress)
+}
+
+// lacksJournal reports whether a node of a resumed network has lost its journal.
+func (l *localLaunch) lacksJournal(id int) bool {
+	_, err := os.Stat(journal.Path(l.dir.journalDir(l.next), id))
+	return l.next.Resumed && err != nil
 }
 
 // prepare finds the program, and makes the files that all new nodes share.
@@ -212,7 +218,7 @@ func (l *localLaunch) isRecorded() bool {
 // free when the node has died. The node has a session of its own, so that Ctrl-C in the starter's terminal
 // does not reach it. It gets none of the starter's streams, so that nobody who reads them waits for the
 // node.
-func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer) error {
+func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer, isFounder bool) error {
 	defer p.close()
 	// A restarted node appends to the old log, which may tell why the old process ended.
 	path := l.dir.logPath(l.next.Network, node.ID)
@@ -222,7 +228,7 @@ func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer) erro
 	}
 	defer log.Close()
 	endWithParent, lifeline := l.lifeline != nil, cmp.Or(l.lifeline, l.ownLifeline)
-	info := wire.AppendJSON(nil, spawnInfo{l.dir, l.next.Network, *node, l.next.BootNS, endWithParent})
+	info := wire.AppendJSON(nil, spawnInfo{l.dir, l.next.Network, *node, l.next.BootNS, endWithParent, isFounder})
 	line := slices.Concat(l.command, l.next.nodeFlags(*node, peers))
 	if l.next.Durable {
 		line = append(line, "--durable", l.dir.journalDir(l.next))

@@ -37,6 +37,10 @@ type StatePacket struct {
 	From   crdt.Owner `json:"from,omitzero"`    // Delta
 	crdt.Delta
 	Changed []string `json:"-"` // StateChanged: the keys
+
+	// Only the driver sets and reads these.
+	Incomplete bool `json:"incomplete,omitempty"` // Offer, Delta: the sender may lack older writes
+	CutOff     bool `json:"cut_off,omitempty"`    // Delta: and there is a node that it cannot reach
 }
 
 const (
@@ -77,6 +81,11 @@ func (n *Node) HasFetchedState() bool {
 	s := n.sharing()
 	isAwaited := func(t *pull) bool { return t.isFetch && !t.isOverdue() }
 	return s != nil && s.hasPulled && !slices.ContainsFunc(s.pulls, isAwaited)
+}
+
+// IsPulling reports whether the node is getting the state of a peer, or plans to.
+func (n *Node) IsPulling(peer NodeID) bool {
+	return n.sharing() != nil && n.sharing().pullFrom(peer) != nil
 }
 
 // Confirmed reports whether a peer is known to have the writes of this node up to a version.

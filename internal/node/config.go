@@ -43,6 +43,9 @@ type Config struct {
 	Open bool
 	// DurableDir is the directory for the journal of the node's messages. Without it none is written.
 	DurableDir string
+	// Founder says that the node starts together with all others, and with its journal if it had one. It has
+	// then missed nothing of the shared state.
+	Founder bool
 	// NotBefore is the earliest time at which the node's clock starts, since the Unix epoch. If the machine's
 	// clock was set back, this keeps the node from using the message times of its earlier process again.
 	NotBefore time.Duration

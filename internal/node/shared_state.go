@@ -30,30 +30,9 @@ func (n *Node) awaitPeer(ctx context.Context, until func(*state) bool) bool {
 	})
 }
 
-// fetchState gets the shared state from a few peers before the first client sees it: the node may have been
-// restarted. A node that is cut off answers with what it has. After one wait in vain it waits no more.
-func (n *Node) fetchState(ctx context.Context) {
-	const few = 3 // the peer that has offered first may lack the last writes
-	isOver := func(s *state) bool { return s.hasAsked && s.core.HasFetchedState() || s.gaveUpFetch }
-	n.do(func(s *state) {
-		if isOver(s) {
-			return
-		}
-		peers := slices.DeleteFunc(slices.Clone(s.keepers()), func(p *peer) bool { return !p.isReachable() })
-		for _, p := range peers[:min(len(peers), few)] {
-			s.hasAsked = true
-			s.step(gossip.Event{Kind: gossip.FetchState, Peer: p.id})
-		}
-	})
-	if !n.awaitPeer(ctx, isOver) && ctx.Err() == nil {
-		n.do(func(s *state) { s.gaveUpFetch = true })
-	}
-}
-
 // readState returns a key, or all but those of tags.
 func readState(ctx context.Context, n *Node, query wire.ReadRequest) (any, error) {
-	n.fetchState(ctx)
-	result := wire.ReadReply{Node: n.cfg.ID, Values: []crdt.Value{}}
+	result := wire.ReadReply{Node: n.cfg.ID, Incomplete: n.fetchState(ctx), Values: []crdt.Value{}}
 	n.do(func(s *state) {
 		if v := s.read(query.Key); v.Kind != "" {
 			result.Values = append(result.Values, v)
@@ -78,7 +57,7 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 	if err := wire.ParseWrites(payload, &query); err != nil {
 		return nil, err
 	}
-	n.fetchState(ctx)
+	incomplete := n.fetchState(ctx)
 	var version uint64
 	n.do(func(s *state) {
 		for i := range query.Writes {
@@ -94,7 +73,7 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 	if err != nil {
 		return nil, err
 	}
-	result := wire.WriteReply{Node: n.cfg.ID, Writes: len(query.Writes), Holders: 1}
+	result := wire.WriteReply{Node: n.cfg.ID, Writes: len(query.Writes), Holders: 1, Incomplete: incomplete}
 	n.awaitPeer(ctx, func(s *state) bool {
 		if s.core.Confirmed(version) {
 			result.Holders = 2

@@ -43,9 +43,8 @@ type state struct {
 	rewrittenSize int64            // of the journal, when it was last rewritten
 	nextRewrite   time.Duration    // the earliest time after one that failed
 
-	stateRecords int  // records of the shared state in the journal
-	hasAsked     bool // peers for the shared state
-	gaveUpFetch  bool // see fetchState
+	stateRecords int // records of the shared state in the journal
+	fetch        stateFetch
 
 	started  bool // the core had its Start
 	draining bool
@@ -84,6 +83,7 @@ func newState(cfg Config) (_ *state, err error) {
 	if cfg.DurableDir != "" {
 		err = s.openJournal()
 	}
+	s.fetch.isComplete = cfg.Founder && s.damage == ""
 	return s, err
 }
 
@@ -155,7 +155,12 @@ func (s *state) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
 		s.traffic.ControlReceived++
 	}
 	s.packet = packet
-	s.step(gossip.Event{Kind: gossip.Receive, Peer: from, Packet: &s.packet})
+	ev := gossip.Event{Kind: gossip.Receive, Peer: from, Packet: &s.packet}
+	if packet.Kind == gossip.Offer || packet.Kind == gossip.Delta {
+		s.receiveState(ev)
+	} else {
+		s.step(ev)
+	}
 	s.packet = gossip.Packet{}
 	return nil
 }
@@ -261,6 +266,7 @@ func (s *state) send(a *gossip.Action) {
 	if p == nil || p.link == nil || p.link.dropping {
 		return
 	}
+	s.markIncomplete(a.Packet)
 	limit := s.cfg.OutboxLimit
 	resent := s.resentNextCycle(a.Packet.Kind)
 	if resent {

@@ -118,7 +118,7 @@ func (o *Options) runSpawned(ctx context.Context) error {
 			return err
 		}
 	}
-	o.NotBefore = in.Now()
+	o.NotBefore, o.Founder = in.Now(), in.IsFounder()
 	n, err := node.New(o.Config)
 	if err == nil && o.Protocol.HasMembership() {
 		err = in.AwaitOthers()

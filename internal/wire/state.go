@@ -60,6 +60,8 @@ type WriteReply struct {
 	Node    int `json:"node"`
 	Writes  int `json:"writes"`
 	Holders int `json:"holders"` // as in PostReply
+
+	Incomplete bool `json:"incomplete,omitempty"` // as in ReadReply
 }
 
 // ReadRequest is the payload of /READ.
@@ -69,8 +71,9 @@ type ReadRequest struct {
 
 // ReadReply is the reply to /READ.
 type ReadReply struct {
-	Node   int          `json:"node"`
-	Values []crdt.Value `json:"values"` // ascending by key; only of keys that have a value
+	Node       int          `json:"node"`
+	Incomplete bool         `json:"incomplete,omitempty"` // the node may lack state from before its start
+	Values     []crdt.Value `json:"values"`               // ascending by key; only of keys that have a value
 }
 
 // InputRequest is the payload of /INPUT. The reply is a ChangeReply.

@@ -1,0 +1,133 @@
+package node
+
+import (
+	"context"
+	"slices"
+
+	"gossip/internal/gossip"
+)
+
+// stateFetch tracks whether a node has the shared state that the network had before the node started. Such a
+// node is complete, and stays so. doc/wire-protocol.md has the rules.
+type stateFetch struct {
+	isComplete bool
+	hasAsked   bool // some peer
+	hadPeers   bool // at some request of a client
+	gaveUp     bool // a wait was in vain, so that requests wait no more
+
+	// vouches has the peers that were asked last. It is true for those that answered and are not cut off.
+	vouches map[gossip.NodeID]bool
+}
+
+// fetchState gets the shared state from peers before a client sees it: the node may have been restarted. A
+// node that is cut off answers with what it has. It reports whether the node is still incomplete.
+func (n *Node) fetchState(ctx context.Context) (incomplete bool) {
+	const few = 3 // the peer that has offered first may lack the last writes
+	n.do(func(s *state) {
+		if !s.fetch.gaveUp && !s.hasFetched() {
+			peers := slices.DeleteFunc(slices.Clone(s.keepers()), isUnreachable)
+			s.askForState(peers[:min(len(peers), few)])
+		}
+	})
+	n.awaitFetch(ctx)
+	n.do(func(s *state) {
+		if incomplete = !s.isComplete(); incomplete {
+			s.askForState(s.keepers())
+		}
+	})
+	if incomplete {
+		n.awaitFetch(ctx)
+		n.do(func(s *state) { incomplete = !s.isComplete() })
+	}
+	return incomplete
+}
+
+func isUnreachable(p *peer) bool { return !p.isReachable() }
+
+func (s *state) hasFetched() bool { return s.fetch.hasAsked && s.core.HasFetchedState() }
+
+func (s *state) isFetching() bool {
+	for id := range s.fetch.vouches {
+		if s.core.IsPulling(id) {
+			return true
+		}
+	}
+	return false
+}
+
+func (s *state) askForState(peers []*peer) {
+	before := s.fetch.vouches
+	s.fetch.vouches = make(map[gossip.NodeID]bool, len(peers))
+	for _, p := range slices.Clone(peers) { // a step can change the list
+		if s.fetch.vouches[p.id] = before[p.id]; p.isReachable() {
+			s.fetch.hasAsked = true
+			s.step(gossip.Event{Kind: gossip.FetchState, Peer: p.id})
+		}
+	}
+}
+
+func (n *Node) awaitFetch(ctx context.Context) {
+	isOver := func(s *state) bool { return s.fetch.gaveUp || s.hasFetched() || !s.isFetching() }
+	if !n.awaitPeer(ctx, isOver) && ctx.Err() == nil {
+		n.do(func(s *state) { s.fetch.gaveUp = true })
+	}
+}
+
+// isComplete decides whether the node is complete. Without a complete peer it is so if there is nobody else
+// to ask, as in a network of one node, or after all nodes were restarted.
+func (s *state) isComplete() bool {
+	f := &s.fetch
+	if f.isComplete {
+		return true
+	}
+	f.hadPeers = f.hadPeers || len(s.cfg.Peers)+len(s.peers)+len(s.members()) > 0 ||
+		s.overlay != nil && len(s.overlay.contacts) > 0
+	allVouch := len(f.vouches) > 0 && !s.isCutOff()
+	for _, vouches := range f.vouches {
+		allVouch = allVouch && vouches
+	}
+	if s.overlay == nil {
+		allVouch = allVouch && !slices.ContainsFunc(s.peers, func(p *peer) bool { return !f.vouches[p.id] })
+	}
+	f.isComplete = allVouch || !f.hadPeers
+	return f.isComplete
+}
+
+// isCutOff reports whether the node knows of a node that it should reach and cannot.
+func (s *state) isCutOff() bool {
+	if s.overlay == nil {
+		return slices.ContainsFunc(s.peers, isUnreachable)
+	}
+	for _, c := range s.overlay.conditions {
+		if c.Separated || c.Loss == 1 {
+			return true
+		}
+	}
+	for m := range s.core.Members() {
+		if m.State == gossip.Suspect || m.State == gossip.Dead {
+			return true
+		}
+	}
+	return false
+}
+
+// markIncomplete makes an Offer or a Delta that an incomplete node sends say so.
+func (s *state) markIncomplete(p gossip.Packet) {
+	if !s.fetch.isComplete && (p.Kind == gossip.Offer || p.Kind == gossip.Delta) {
+		p.Control.State.Incomplete = true
+		p.Control.State.CutOff = p.Kind == gossip.Delta && s.isCutOff()
+	}
+}
+
+// receiveState passes an Offer or a Delta to the core, and notes if the node then has all that the peer has.
+func (s *state) receiveState(ev gossip.Event) {
+	kind, p, wasPulling := ev.Packet.Kind, ev.Packet.Control.State, s.core.IsPulling(ev.Peer)
+	s.step(ev)
+	isFetched := kind == gossip.Delta && !p.More && wasPulling && !s.core.IsPulling(ev.Peer)
+	isEqual := kind == gossip.Offer && s.core.HasState() && p.Hash == s.core.State().Hash()
+	if (isFetched || isEqual) && !p.Incomplete {
+		s.fetch.isComplete = true
+	} else if _, wasAsked := s.fetch.vouches[ev.Peer]; wasAsked && isFetched {
+		s.fetch.vouches[ev.Peer] = !p.CutOff
+	}
+}
