@@ -124,6 +124,9 @@ func (r listNodesResult) WriteText(p human.Page) error {
 		if x, ok := n.Estimate.(*float64); ok && x != nil {
 			holds = strconv.FormatFloat(*x, 'g', 10, 64)
 		}
+		if n.StateFull {
+			holds += human.NoBreak + "(state" + human.NoBreak + "full)"
+		}
 		row(p.Number(n.ID), n.Host, n.Addr, strconv.Itoa(n.PID), string(n.State),
 			holds, memory, uptime, peers)
 	}

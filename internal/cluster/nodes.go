@@ -41,6 +41,8 @@ type NodeInfo struct {
 	Traffic  wire.Traffic `json:"traffic"`
 	Refused  wire.Refused `json:"refused"`
 
+	StateFull bool `json:"state_full,omitempty"` // see wire.Status
+
 	Members *wire.MemberSummary `json:"members,omitempty"` // nil without a membership
 
 	Uptime  time.Duration `json:"-"`
@@ -122,6 +124,7 @@ func (s *State) snapshot(ctx context.Context, node NodeState) NodeInfo {
 	}
 	info.Messages, info.Unread, info.Traffic = info.Status.Messages, info.Status.Unread, info.Status.Traffic
 	info.Full, info.Members, info.Refused = info.Status.Full, info.Status.Members, info.Status.Refused
+	info.StateFull = info.Status.StateFull
 	info.Uptime = max(0, time.Since(time.Unix(0, info.Status.StartedNS))) // the clocks of hosts differ
 	return info
 }

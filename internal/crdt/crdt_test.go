@@ -37,7 +37,7 @@ func pull(to, from *Replica, budget int) (moved int) {
 			all, more = Delta{Reset: true}, true
 		}
 	}
-	to.Merge(all)
+	to.Merge(to.FollowUp(0, all, to.Merge(all)))
 	return moved
 }
 
@@ -121,7 +121,7 @@ func TestAForgottenDeletionStillDeletes(t *testing.T) {
 	write(t, here, 20, "delete color", "remove-element team bob", "delete n")
 	write(t, away, 20, "set new kept")
 	here.Forget(100)
-	assert.Len(t, here.keys, 1, "the deletions take no room any more")
+	assert.Zero(t, here.Usage().Tombstones, "the deletions take no room any more")
 
 	newcomer := merged(away)
 	for _, pair := range [][2]*Replica{{here, away}, {away, here}, {newcomer, away}} {
@@ -158,6 +158,7 @@ func TestRefusedWrites(t *testing.T) {
 	write(t, r, 1, "set register x", "add-element set x", fmt.Sprint("add counter ", MaxCount))
 	for want, w := range map[string]Write{
 		"unknown operation":     {Op: "put", Key: "k"},
+		`operation "undo"`:      {Op: Undo, Key: "k"},
 		"bytes, not 0":          {Op: Set},
 		"bytes, not 1025":       {Op: Set, Key: strings.Repeat("k", MaxKey+1)},
 		"control character":     {Op: Set, Key: "a\nb"},
@@ -184,6 +185,7 @@ func TestImpossibleDeltas(t *testing.T) {
 		`{"entries":[null]}`, `{"seen":[{"node":1}]}`, `{"seen":[{"version":18446744073709551615}]}`,
 		`{"entries":[{"op":"set","key":"k"}]}`, `{"entries":[{"version":1,"op":"set"}]}`,
 		`{"entries":[{"version":1,"op":"set","key":"k","time":9223372036854775807}]}`,
+		`{"entries":[{"version":1,"op":"undo","key":"k"}]}`, `{"seen":[{"version":2,"after":2}]}`,
 	} {
 		var d Delta
 		require.NoError(t, json.Unmarshal([]byte(text), &d))
@@ -191,9 +193,9 @@ func TestImpossibleDeltas(t *testing.T) {
 	}
 }
 
-// history lets three replicas write few keys and pull from each other at random, with clocks that jump. It
+// randomHistory lets three replicas write few keys and pull from each other at random, with clocks that jump. It
 // calls pulled after each pull.
-func history(t *rapid.T, forgets bool, pulled func(r *Replica)) (all []*Replica, added int64) {
+func randomHistory(t *rapid.T, forgets bool, pulled func(r *Replica)) (all []*Replica, added int64) {
 	all = []*Replica{replica(1), replica(2), replica(3)}
 	some := rapid.SampledFrom(all)
 	ops := rapid.SampledFrom([]Op{"pull", AddElement, RemoveElement, Add, Set, Delete, "count", "forget"})
@@ -231,7 +233,7 @@ func assertSame(t *rapid.T, a, b *Replica, law string) {
 
 func TestMergeLaws(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		all, added := history(t, false, func(*Replica) {})
+		all, added := randomHistory(t, false, func(*Replica) {})
 		a, b, c := all[0], all[1], all[2]
 		assertSame(t, merged(a, b), merged(b, a), "any order")
 		assertSame(t, merged(a, b), merged(a, b, a, merged(b, a), b), "any repetition")
@@ -245,7 +247,7 @@ func TestMergeLaws(t *testing.T) {
 func TestLateDeltas(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var late []Delta
-		all, _ := history(t, false, func(r *Replica) { late = append(late, r.Delta(nil, math.MaxInt)) })
+		all, _ := randomHistory(t, false, func(r *Replica) { late = append(late, r.Delta(nil, math.MaxInt)) })
 		r := merged(all...)
 		for _, d := range late {
 			d.Reset = rapid.Bool().Draw(t, "reset")
@@ -257,7 +259,7 @@ func TestLateDeltas(t *testing.T) {
 
 func TestDeltasAreBoundedAndNeeded(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		all, _ := history(t, false, func(*Replica) {})
+		all, _ := randomHistory(t, false, func(*Replica) {})
 		to, from, budget := all[0], all[1], rapid.IntRange(1000, 3000).Draw(t, "budget")
 		var got Delta
 		sent := make(map[ID]bool)
@@ -265,7 +267,7 @@ func TestDeltasAreBoundedAndNeeded(t *testing.T) {
 			part := from.Delta(to.Digest(got), budget)
 			assert.LessOrEqual(t, part.Bytes(), budget)
 			for _, e := range part.Entries {
-				assert.False(t, sent[e.ID] || e.Version <= to.version(e.Owner), "the peer has %v", e)
+				assert.False(t, sent[e.ID] || to.seen.covers(seenOf(e)), "the peer has %v", e)
 				sent[e.ID] = true
 			}
 			got.Append(part)
@@ -281,10 +283,10 @@ func TestDeltasAreBoundedAndNeeded(t *testing.T) {
 func TestNothingComesBack(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		before := make(map[*Replica]Delta)
-		all, added := history(t, true, func(r *Replica) {
+		all, added := randomHistory(t, true, func(r *Replica) {
 			now, had := r.Delta(nil, math.MaxInt), before[r]
 			for _, s := range had.Seen {
-				assert.GreaterOrEqual(t, r.version(s.Owner), s.Version)
+				assert.True(t, r.seen.covers(s))
 				for _, e := range now.Entries {
 					if e.Owner == s.Owner && e.Version <= s.Version {
 						assert.Contains(t, had.Entries, e)
@@ -325,14 +327,4 @@ func TestForgettingKeepsTheResult(t *testing.T) {
 			}
 		}
 	})
-}
-
-func BenchmarkPull50000Keys(b *testing.B) {
-	full := replica(1)
-	for i := range 50_000 {
-		write(b, full, 1, fmt.Sprintf("set key%d value", i))
-	}
-	for b.Loop() {
-		pull(replica(2), full, 96<<10)
-	}
 }

@@ -3,8 +3,8 @@
 // node. doc/shared-state.md describes it for users.
 //
 // Each write becomes an Entry. Its owner, one life of one node, gives it the next version. A Replica knows
-// for each owner up to which version it has seen all entries, and keeps those that no other entry replaces.
-// So an entry that was seen and is not there is gone for good, and is never taken again.
+// which versions of each owner it has seen, and keeps the entries that no other entry replaces. So an entry
+// that was seen and is not there is deleted, and is never taken again.
 //
 // Replicas catch up by digests and deltas (scuttlebutt: van Renesse, Dumitriu, Gough, Thomas 2008):
 //
@@ -12,17 +12,20 @@
 //	for more := true; more; more = all.More {
 //		all.Append(theirs.Delta(ours.Digest(all), budget))
 //	}
-//	ours.Merge(all)
+//	changed := ours.Merge(all)
+//	ours.Merge(ours.FollowUp(now, all, changed))
 //
 // Only a complete delta may be merged: a part of it can lack an entry, and also the one that has replaced it.
 //
 // A replica forgets old deletions. Whoever has missed one needs a reset, see Replica.NeedsReset.
 //
-// Three rules differ from the paper, so that no acknowledged write is lost:
+// Four rules differ from the paper, so that no acknowledged write is lost:
 //
 //   - A restarted node is a new owner. If it continued its old versions it could reuse one, because the only
 //     peer that has its last write may be unreachable.
 //   - The parts of a delta are merged together. If the sender crashed between two parts, an entry that the
 //     second part replaces would otherwise look deleted.
 //   - A reset covers all owners, because one node can delete what another has written.
+//   - A digest lists ranges of versions, not only the highest. A replica whose journal has lost a record would
+//     otherwise never get the entry again, and would tell its peers that it was deleted.
 package crdt

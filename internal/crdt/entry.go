@@ -2,6 +2,7 @@ package crdt
 
 import (
 	"cmp"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"slices"
@@ -9,12 +10,14 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/cespare/xxhash/v2"
 )
 
 // Op is what a write does. Each is named after its command.
 type Op string
 
-// The operations.
+// The operations of clients.
 const (
 	Set           Op = "set"
 	Delete        Op = "delete"
@@ -22,6 +25,10 @@ const (
 	AddElement    Op = "add-element"
 	RemoveElement Op = "remove-element"
 )
+
+// Undo is the operation of an entry that deletes one owner's additions to a counter, see counter.go. Replicas
+// write it, not clients.
+const Undo Op = "undo"
 
 // kinds says which kind of value each operation is for.
 var kinds = map[Op]string{
@@ -32,7 +39,7 @@ var kinds = map[Op]string{
 const (
 	MaxKey   = 1 << 10   // bytes
 	MaxValue = 64 << 10  // bytes of a value or an element
-	MaxCount = 1<<53 - 1 // of a counter, in both directions: every reader of JSON gets it exactly
+	MaxCount = 1<<53 - 1 // of a counter at its writer, in both directions: every reader of JSON gets it exactly
 )
 
 // Write is what a client asks for.
@@ -95,86 +102,114 @@ func (o Owner) compare(other Owner) int {
 	return cmp.Or(cmp.Compare(o.Node, other.Node), cmp.Compare(o.Born, other.Born))
 }
 
-// ID names an entry. In a digest it stands for all entries of the owner up to this one.
+// ID names an entry.
 type ID struct {
 	Owner
 	Version uint64 `json:"version"` // from 1
+}
+
+func compareIDs(a, b ID) int {
+	if a.Owner != b.Owner {
+		return a.compare(b.Owner)
+	}
+	return cmp.Compare(a.Version, b.Version)
+}
+
+// hash returns 0 for version 0: an owner without entries makes no difference.
+func (id ID) hash() uint64 {
+	if id.Version == 0 {
+		return 0
+	}
+	b := binary.BigEndian.AppendUint32(make([]byte, 0, 20), id.Node)
+	b = binary.BigEndian.AppendUint64(b, uint64(id.Born))
+	return xxhash.Sum64(binary.BigEndian.AppendUint64(b, id.Version))
 }
 
 // Entry is a write that a node has accepted. It never changes, so replicas may share it.
 type Entry struct {
 	ID
 	Write
-	Time int64 `json:"time"`          // Unix ns; later than that of all entries that the owner had seen
-	Saw  []ID  `json:"saw,omitempty"` // the last writes of each owner to this element that the owner had seen
+	Time int64 `json:"time"` // Unix ns; later than that of all entries that the owner had seen
+
+	// Saw lists the last writes of each owner to this element that the owner had seen. In an Undo it is the
+	// last addition that is deleted.
+	Saw []ID `json:"saw,omitempty"`
+	// First is the version of the first addition in the total of an Add or an Undo; 0 if there is only one.
+	First uint64 `json:"first,omitempty"`
+	// Final marks an Undo whose total has no later additions, so that it can expire like a tombstone.
+	Final bool `json:"final,omitempty"`
+}
+
+// check reports what is wrong with an entry from outside.
+func (e *Entry) check() error {
+	w := e.Write
+	if w.Op == Undo {
+		if len(e.Saw) != 1 {
+			return errors.New("an undo entry must name one addition in saw")
+		}
+		w.Op = Add
+	}
+	return w.Check()
 }
 
 // replaces reports whether e makes another entry of its key needless. The relation is transitive, so a
 // replica ends with the same entries in whatever order they come.
 func (e *Entry) replaces(old *Entry) bool {
-	switch e.Op {
-	case Set, Delete:
-		return cmp.Or(cmp.Compare(e.Time, old.Time), e.compare(old.Owner)) > 0
-	case Add:
-		return old.Op == Add && e.Owner == old.Owner && e.Version > old.Version
+	switch e.class() {
+	case registerClass:
+		return old.Op != Undo && e.isLater(old.Time, old.Owner)
+	case addClass, undoClass:
+		return e.replacesInCounter(old)
 	}
 	covers := func(saw ID) bool { return saw.Owner == old.Owner && saw.Version >= old.Version }
 	return e.element() == old.element() && slices.ContainsFunc(e.Saw, covers)
 }
 
+// isLater reports whether e comes after a write that an owner made at a time.
+func (e *Entry) isLater(time int64, owner Owner) bool {
+	return cmp.Or(cmp.Compare(e.Time, time), e.compare(owner)) > 0
+}
+
+// class groups the entries of a key. A replica keeps them in this order.
+type class int
+
+const (
+	registerClass class = iota // Set and Delete; a key has at most one
+	addClass
+	undoClass
+	elementClass
+	removalClass
+)
+
+func (e *Entry) class() class {
+	switch e.Op {
+	case Add:
+		return addClass
+	case Undo:
+		return undoClass
+	case AddElement:
+		return elementClass
+	case RemoveElement:
+		return removalClass
+	}
+	return registerClass
+}
+
 // element returns "" for an entry that is not about an element of a set.
 func (e *Entry) element() string {
-	if e.Op == AddElement || e.Op == RemoveElement {
+	if e.class() >= elementClass {
 		return e.Value
 	}
 	return ""
 }
 
-func (e *Entry) isDeletion() bool { return e.Op == Delete || e.Op == RemoveElement }
+// isTombstone reports whether the entry expires, see Replica.Forget.
+func (e *Entry) isTombstone() bool {
+	return e.Op == Delete || e.Op == RemoveElement || e.Op == Undo && e.Final
+}
 
 // idBytes is a bound for an ID in JSON, and about what it takes in memory with its surroundings.
 const idBytes = 128
 
 // size estimates the bytes of an entry, in memory and in a delta.
 func (e *Entry) size() int { return len(e.Key) + len(e.Value) + idBytes*(2+len(e.Saw)) }
-
-// Value is what a key reads as.
-type Value struct {
-	Key   string `json:"key"`
-	Kind  string `json:"kind"`  // register, counter or set; "" if the key has no value
-	Value any    `json:"value"` // a string, an int64 or an ascending []string; nil if the key has no value
-}
-
-// valueOf merges the entries of a key, but at most so many elements. Nodes that knew nothing of each other
-// may have written different kinds. Then a set hides a counter, and both hide a register. The register is the
-// oldest, or it would have replaced them.
-func valueOf(key string, entries []*Entry, maxElements int) Value {
-	v, count := Value{Key: key}, int64(0)
-	var elements []string
-	for _, e := range entries {
-		if len(elements) == maxElements {
-			break
-		}
-		switch {
-		case e.Op == AddElement:
-			elements = append(elements, e.Value)
-		case e.Op == Add:
-			count += e.Amount
-			v.Kind, v.Value = kinds[Add], count
-		case e.Op == Set && v.Kind == "":
-			v.Kind, v.Value = kinds[Set], e.Value
-		}
-	}
-	if elements != nil {
-		v.Kind, v.Value = kinds[AddElement], slices.Compact(elements)
-	}
-	return v
-}
-
-// String writes the value for people; also one that was read from JSON.
-func (v Value) String() string {
-	if count, isNumber := v.Value.(float64); isNumber {
-		return fmt.Sprint(int64(count))
-	}
-	return fmt.Sprint(v.Value)
-}

@@ -4,72 +4,66 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"math"
 	"slices"
-	"sort"
 )
 
 // Replica is the state as one node has it.
 type Replica struct {
-	self   Owner
-	clock  int64               // the latest time of all entries that were seen
-	owners []*owner            // ascending
-	keys   map[string][]*Entry // ascending by element, so those without one come first
-	bytes  int64
-	hash   Hash
-}
-
-// owner is what a replica has of one owner.
-type owner struct {
-	Seen
-	entries []*Entry // ascending by version
-}
-
-// Seen says how far a replica knows an owner.
-type Seen struct {
-	ID
-	Forgotten uint64 `json:"forgotten,omitempty"` // the version of the last deletion that is forgotten
+	self      Owner
+	clock     int64 // the latest time of all entries that were seen
+	seen      ranges
+	forgotten map[Owner]uint64 // the version of each owner's last tombstone that has expired
+	entries   index
+	hash      Hash
+	usage     Usage
+	undos     int // entries with that operation
+	history   history
 }
 
 // Hash is the same at replicas that have nothing to tell each other.
 type Hash struct {
 	Versions uint64 `json:"versions"` // of the digest
-	Entries  uint64 `json:"entries"`  // without the deletions, which each replica forgets by itself
+	Entries  uint64 `json:"entries"`  // without the tombstones, which each replica forgets by itself
+}
+
+// Usage estimates the memory of a replica, in bytes.
+type Usage struct {
+	Total      int64
+	Tombstones int64 // a part of Total
+	Removed    int64 // all entries that the replica has ever dropped; a clone keeps those after it in memory
 }
 
 // New returns an empty replica that writes as the given owner.
-func New(self Owner) *Replica { return &Replica{self: self, keys: make(map[string][]*Entry)} }
+func New(self Owner) *Replica { return &Replica{self: self, entries: newIndex()} }
+
+// Clone returns a snapshot that later changes do not affect. It shares the entries with the replica, and takes
+// time only in proportion to the owners. The two must not be used concurrently, and only one may write.
+func (r *Replica) Clone() *Replica {
+	c := *r
+	c.seen, c.forgotten, c.entries = slices.Clone(r.seen), maps.Clone(r.forgotten), r.entries.clone()
+	c.history = history{}
+	return &c
+}
 
 // Self returns the last write of this replica. Its version is 0 before the first.
-func (r *Replica) Self() ID { return ID{r.self, r.version(r.self)} }
+func (r *Replica) Self() ID {
+	if own := r.seen.of(r.self); len(own) > 0 {
+		return own[len(own)-1].ID
+	}
+	return ID{Owner: r.self}
+}
 
 // Hash returns the zero value until the replica has seen an entry.
 func (r *Replica) Hash() Hash { return r.hash }
 
-// Bytes estimates the memory of all entries.
-func (r *Replica) Bytes() int64 { return r.bytes }
+// Bytes returns Usage().Total.
+func (r *Replica) Bytes() int64 { return r.Usage().Total }
 
-// Read returns the value of a key.
-func (r *Replica) Read(key string) Value { return valueOf(key, r.keys[key], math.MaxInt) }
-
-// Excerpt returns the kind of a key and the beginning of its value as text; both are "" if it has no value.
-func (r *Replica) Excerpt(key string) (kind, text string) {
-	const maxRunes = 200
-	if v := valueOf(key, r.keys[key], maxRunes); v.Kind != "" {
-		return v.Kind, fmt.Sprintf("%.*s", maxRunes, v)
-	}
-	return "", ""
-}
-
-// ReadAll returns the values of all keys that have one, ascending by key.
-func (r *Replica) ReadAll() []Value {
-	all := []Value{}
-	for _, key := range slices.Sorted(maps.Keys(r.keys)) {
-		if v := r.Read(key); v.Kind != "" {
-			all = append(all, v)
-		}
-	}
-	return all
+// Usage returns what the entries and the digest take.
+func (r *Replica) Usage() Usage {
+	u := r.usage
+	u.Total += idBytes * int64(len(r.seen))
+	return u
 }
 
 // Prepare returns the delta that makes a write, at a time in Unix ns. The caller has to merge it before it
@@ -78,34 +72,41 @@ func (r *Replica) Prepare(now int64, w Write) (Delta, error) {
 	if err := cmp.Or(w.Check(), r.checkKind(w)); err != nil {
 		return Delta{}, err
 	}
-	e := &Entry{ID: r.Self(), Write: w, Time: max(now, r.clock+1)}
-	e.Version++
-	from, to := positionOf(r.keys[w.Key], e.element())
-	for _, old := range r.keys[w.Key][from:to] {
-		if e.element() != "" {
+	e := &Entry{Write: w}
+	entries := []*Entry{e}
+	switch w.Op {
+	case Add:
+		if err := r.prepareAdd(e); err != nil {
+			return Delta{}, err
+		}
+	case Delete:
+		entries = append(r.undoAdditions(w.Key), e)
+	case AddElement, RemoveElement:
+		for _, old := range r.entries.ofElement(w.Key, w.Value) {
 			e.Saw = append(append(e.Saw, old.ID), old.Saw...)
 		}
-		if w.Op == Add && old.Owner == r.self {
-			e.Amount += old.Amount
-		}
+		e.Saw = lastOfEach(e.Saw)
 	}
-	if w.Op == Add {
-		count, _ := r.Read(w.Key).Value.(int64)
-		if abs(count+w.Amount) > max(MaxCount, abs(count)) || abs(e.Amount) > MaxCount {
-			return Delta{}, fmt.Errorf(
-				"counter %q, or this node's contribution to it, would exceed ±%d", w.Key, MaxCount)
-		}
-	}
-	e.Saw = lastOfEach(e.Saw)
-	return Delta{Entries: []*Entry{e}}, nil
+	return r.stamp(now, entries), nil
 }
 
-func abs(x int64) int64 { return max(x, -x) }
+// stamp gives new entries the next versions and times.
+func (r *Replica) stamp(now int64, entries []*Entry) Delta {
+	id, time := r.Self(), max(now, r.clock+1)
+	for i, e := range entries {
+		id.Version++
+		e.ID, e.Time = id, time+int64(i)
+	}
+	return Delta{Entries: entries}
+}
 
 // checkKind refuses a write to a key that has another kind of value.
 func (r *Replica) checkKind(w Write) error {
-	has, wanted := valueOf(w.Key, r.keys[w.Key], 1).Kind, kinds[w.Op]
-	if has != "" && wanted != "" && has != wanted {
+	wanted := kinds[w.Op]
+	if wanted == "" {
+		return nil
+	}
+	if has := r.read(w.Key, 1).Kind; has != "" && has != wanted {
 		return fmt.Errorf("%q is a %s, but %s needs a %s; delete the key first", w.Key, has, w.Op, wanted)
 	}
 	return nil
@@ -119,105 +120,64 @@ func lastOfEach(ids []ID) []ID {
 	return slices.CompactFunc(ids, func(a, b ID) bool { return a.Owner == b.Owner })
 }
 
-// positionOf returns where the entries of an element are among those of a key.
-func positionOf(entries []*Entry, element string) (from, to int) {
-	return sort.Search(len(entries), func(i int) bool { return entries[i].element() >= element }),
-		sort.Search(len(entries), func(i int) bool { return entries[i].element() > element })
-}
-
-// insert adds the next entry of an owner, and removes those that it replaces. It reports false, and changes
-// nothing, if the entry is replaced itself.
-func (r *Replica) insert(o *owner, e *Entry) bool {
-	entries := r.keys[e.Key]
-	_, plain := positionOf(entries, "")
-	from, to := positionOf(entries, e.element())
-	wins := func(other *Entry) bool { return other.replaces(e) }
-	if slices.ContainsFunc(entries[:plain], wins) || slices.ContainsFunc(entries[from:to], wins) {
+// insert adds an entry, unless it is replaced already, and removes those that it replaces. It reports whether
+// the value of the key may have changed.
+func (r *Replica) insert(e *Entry) bool {
+	rivals := r.entries.rivals(e)
+	if slices.ContainsFunc(rivals, func(other *Entry) bool { return other.replaces(e) }) {
 		return false
 	}
-	if e.Op == Set || e.Op == Delete {
-		to = len(entries)
-	}
-	r.remove(slices.Clone(entries[from:to]), e.replaces)
-	_, at := positionOf(r.keys[e.Key], e.element())
-	r.keys[e.Key], o.entries = slices.Insert(r.keys[e.Key], at, e), append(o.entries, e)
-	r.count(e, 1)
-	return true
-}
-
-// remove removes some of the candidates, which are entries of the replica, and returns their keys.
-func (r *Replica) remove(candidates []*Entry, goes func(*Entry) bool) (keys []string) {
-	for _, e := range slices.Backward(candidates) { // so that less has to move
-		if !goes(e) {
+	for _, old := range rivals {
+		if !e.replaces(old) {
 			continue
 		}
-		entries, o := r.keys[e.Key], r.owner(e.Owner)
-		at, _ := positionOf(entries, e.element())
-		at += slices.Index(entries[at:], e)
-		if r.keys[e.Key] = slices.Delete(entries, at, at+1); len(entries) == 1 {
-			delete(r.keys, e.Key)
+		r.remove(old)
+		if e.Op == Add && old.Op == Add && e.Owner == r.self {
+			r.history.add(old)
 		}
-		at = o.after(e.Version - 1)
-		o.entries = slices.Delete(o.entries, at, at+1)
-		r.count(e, -1)
-		keys = append(keys, e.Key)
 	}
-	return keys
+	r.entries.insert(e)
+	r.count(e, 1)
+	return e.Op != Undo || sameTotal(rivals, e, Add) != nil
+}
+
+func (r *Replica) remove(e *Entry) {
+	r.entries.remove(e)
+	r.count(e, -1)
+	r.usage.Removed += int64(e.size())
 }
 
 // count notes an entry that comes (1) or goes (-1).
-func (r *Replica) count(e *Entry, sign int64) {
-	r.bytes += sign * int64(e.size())
-	if !e.isDeletion() {
+func (r *Replica) count(e *Entry, sign int) {
+	r.usage.Total += int64(sign * e.size())
+	if e.isTombstone() {
+		r.usage.Tombstones += int64(sign * e.size())
+	} else {
 		r.hash.Entries ^= e.hash()
 	}
+	if e.Op == Undo {
+		r.undos += sign
+	}
 }
 
-// Forget forgets the deletions from before a time in Unix ns.
+// Forget discards the tombstones from before a time in Unix ns.
 func (r *Replica) Forget(before int64) {
-	for _, o := range r.owners {
-		var old []*Entry
-		for _, e := range o.entries {
-			if e.isDeletion() && e.Time < before {
-				old, o.Forgotten = append(old, e), max(o.Forgotten, e.Version)
-			}
+	for {
+		e, exists := r.entries.tombstones.Min()
+		if !exists || e.Time >= before {
+			return
 		}
-		r.remove(old, (*Entry).isDeletion)
+		r.remove(e)
+		r.noteForgotten(e.Owner, e.Version)
 	}
 }
 
-func (r *Replica) find(who Owner) (int, bool) {
-	return slices.BinarySearchFunc(r.owners, who, func(o *owner, who Owner) int { return o.compare(who) })
-}
-
-// version returns the last version of an owner that was seen; 0 if there is none.
-func (r *Replica) version(who Owner) uint64 {
-	if i, known := r.find(who); known {
-		return r.owners[i].Version
+func (r *Replica) noteForgotten(owner Owner, version uint64) {
+	if version <= r.forgotten[owner] {
+		return
 	}
-	return 0
-}
-
-// owner adds the owner if it is new.
-func (r *Replica) owner(who Owner) *owner {
-	i, known := r.find(who)
-	if !known {
-		r.owners = slices.Insert(r.owners, i, &owner{Seen: Seen{ID: ID{Owner: who}}})
+	if r.forgotten == nil {
+		r.forgotten = make(map[Owner]uint64)
 	}
-	return r.owners[i]
-}
-
-// noteSeen notes that all entries of an owner up to a version were seen, and reports whether that is new.
-func (r *Replica) noteSeen(o *owner, version uint64) bool {
-	if version <= o.Version {
-		return false
-	}
-	r.hash.Versions ^= o.hash() ^ ID{o.Owner, version}.hash()
-	o.Version = version
-	return true
-}
-
-// after returns the position of the first entry with a higher version.
-func (o *owner) after(version uint64) int {
-	return sort.Search(len(o.entries), func(i int) bool { return o.entries[i].Version > version })
+	r.forgotten[owner] = version
 }

@@ -32,6 +32,9 @@ type SharedConfig struct {
 
 	Grace  time.Duration // how long deletions in the shared state are remembered; 0 means DefaultGrace
 	Budget int           // bytes of a Delta; 0 means DefaultBudget
+	// Dense says that each node is a peer of a large fraction of all nodes. Offers to a few random peers then
+	// reach all nodes.
+	Dense bool
 
 	// Rand is the only source of randomness.
 	Rand *rand.Rand

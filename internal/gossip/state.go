@@ -3,6 +3,7 @@ package gossip
 import (
 	"cmp"
 	"errors"
+	"math"
 	"slices"
 	"time"
 
@@ -19,10 +20,13 @@ import (
 // A node pulls from one peer at a time, so it gets each entry once. A node without state offers nothing.
 type sharing struct {
 	replica    *crdt.Replica
-	pulls      []*pull // at most one for each peer, in the order of their offers
+	pulls      []*pull     // at most one for each peer, in the order of their offers
+	transfers  []*transfer // at most one for each peer, oldest first
 	cycleTimer cycleTimer
 	retry      resettableTimer
 	offeredAt  time.Duration // when the node last offered news; 0 if a peer has spoken since
+	hasNews    bool          // that the next cycle has to offer, see manyPeers
+	pacedUntil time.Duration // until then, news waits for the next cycle
 	confirmed  uint64        // a peer has the writes of this node up to this version
 	hasPulled  bool          // some pull was completed
 	handedOn   bool          // since the Leave, a peer was found to have all that this node has
@@ -30,13 +34,18 @@ type sharing struct {
 
 // StatePacket is the content of an Offer, a Pull, a Delta, and a StateChanged action.
 type StatePacket struct {
-	Number uint32     `json:"number,omitempty"` // the same in a Pull and its first Delta
-	Next   uint32     `json:"next,omitempty"`   // Delta: the Number of a part that follows unasked
-	Hash   crdt.Hash  `json:"hash,omitzero"`    // Offer, Delta: of the sender's replica
-	Digest []crdt.ID  `json:"digest,omitempty"` // Pull; Offer: only what the sender has of the receiver
-	From   crdt.Owner `json:"from,omitzero"`    // Delta
-	crdt.Delta
-	Changed []string `json:"-"` // StateChanged: the keys
+	Number     uint32      `json:"number,omitempty"` // the same in a Pull and its first Delta
+	Next       uint32      `json:"next,omitempty"`   // Delta: the Number of a part that follows unasked
+	Hash       crdt.Hash   `json:"hash,omitzero"`    // Offer, Delta: of the sender's replica
+	Window     int         `json:"window,omitempty"` // Pull: the size of the answer, in budgets; 0 means firstWindow
+	Digest     []crdt.Seen `json:"digest,omitempty"` // Pull; Offer: only what the sender has of the receiver
+	From       crdt.Owner  `json:"from,omitzero"`    // Delta
+	crdt.Delta             // in a Pull, More says that it continues a delta
+	Changed    []string    `json:"-"` // StateChanged: the keys
+
+	// Volatile is set by the driver of a durable node that cannot write its journal. Such an Offer or Delta
+	// confirms nothing.
+	Volatile bool `json:"volatile,omitempty"`
 
 	// Only the driver sets and reads these.
 	Incomplete bool `json:"incomplete,omitempty"` // Offer, Delta: the sender may lack older writes
@@ -48,12 +57,11 @@ const (
 	DefaultGrace = time.Hour
 	// DefaultBudget bounds a Delta, in bytes. The largest entry fits into it.
 	DefaultBudget = 96 << 10
-	// partsAtOnce is how many of them answer one Pull. They fill a tenth of an outbox.
-	partsAtOnce = 16
 
-	// News goes to all peers if there are standing links, up to maxOffers of them. Else it goes to fewOffers
-	// random peers, since each takes a new link. That misses one node of 400, until a cycle finds it.
-	maxOffers = 1024
+	// News goes to all peers, since a leaf has no other source; to more than manyPeers at most once in a
+	// cycle. It goes to fewOffers random peers if each would take a new link, or if the graph is large and
+	// dense. That misses one node of 400, until a cycle finds it.
+	manyPeers = 1024
 	fewOffers = 6
 )
 
@@ -79,13 +87,46 @@ func (n *Node) HasState() bool { return n.State() != nil && n.State().Hash() != 
 // named unless they are overdue.
 func (n *Node) HasFetchedState() bool {
 	s := n.sharing()
-	isAwaited := func(t *pull) bool { return t.isFetch && !t.isOverdue() }
+	isAwaited := func(t *pull) bool { return t.isFetch && !t.isOverdue() && !t.isBlocked() }
 	return s != nil && s.hasPulled && !slices.ContainsFunc(s.pulls, isAwaited)
+}
+
+// StateOverflows reports whether the node lacks the state of a peer because it has no room for it.
+func (n *Node) StateOverflows() bool {
+	s := n.sharing()
+	return s != nil && slices.ContainsFunc(s.pulls, func(t *pull) bool { return t.refused != nil })
+}
+
+// PulledBytes returns the size of the parts of deltas that wait for their last one.
+func (n *Node) PulledBytes() (size int64) {
+	if s := n.sharing(); s != nil {
+		for _, t := range s.pulls {
+			size += t.gotBytes
+		}
+	}
+	return size
+}
+
+// StateFull reports whether the shared state has reached its limit, so that clients can only delete.
+func (n *Node) StateFull() bool {
+	limit := n.store.shared.limits.Store
+	return limit > 0 && n.State() != nil && n.State().Bytes() >= limit
+}
+
+// maxStateBytes bounds the shared state, whatever peers send, and also the parts of deltas that wait for their
+// last one. The states of two full nodes fit into it.
+func (n *Node) maxStateBytes() int64 {
+	const slack = 1 << 20 // each has passed its limit by its last write
+	if limit := n.store.shared.limits.Store; limit > 0 && limit < math.MaxInt64/4 {
+		return 2*limit + slack
+	}
+	return math.MaxInt64
 }
 
 // IsPulling reports whether the node is getting the state of a peer, or plans to.
 func (n *Node) IsPulling(peer NodeID) bool {
-	return n.sharing() != nil && n.sharing().pullFrom(peer) != nil
+	s := n.sharing()
+	return s != nil && s.pullFrom(peer) != nil && !s.pullFrom(peer).isBlocked()
 }
 
 // Confirmed reports whether a peer is known to have the writes of this node up to a version.
@@ -121,9 +162,11 @@ func (s *sharing) write(n *Node, w *crdt.Write) error {
 	if err != nil {
 		return err
 	}
-	limit := n.store.shared.limits.Store
-	if w.Op != crdt.Delete && w.Op != crdt.RemoveElement && limit > 0 && s.replica.Bytes() >= limit {
-		return ErrFull
+	if n.StateFull() { // a tombstone can be larger than what it deletes, so it has some more room
+		limit := n.store.shared.limits.Store
+		if w.Op != crdt.Delete && w.Op != crdt.RemoveElement || !s.replica.Fits(d, limit+limit/2+2*crdt.MaxValue) {
+			return ErrFull
+		}
 	}
 	s.merge(n, 0, d)
 	return nil
@@ -133,10 +176,16 @@ func (s *sharing) write(n *Node, w *crdt.Write) error {
 func (s *sharing) merge(n *Node, from NodeID, d crdt.Delta) {
 	before := s.replica.Hash()
 	changed := s.replica.Merge(d)
+	if own := s.replica.FollowUp(int64(n.now()), d, changed); len(own.Entries) > 0 {
+		changed = append(changed, s.replica.Merge(own)...)
+		slices.Sort(changed)
+		changed, d.Entries = slices.Compact(changed), slices.Concat(d.Entries, own.Entries)
+	}
 	if s.replica.Hash() != before {
 		news := &StatePacket{Delta: d, Changed: changed}
 		n.addAction(StateChanged, from).Packet.Control = &Control{State: news}
 		s.offerNews(n, from)
+		s.limitSnapshots(n)
 	}
 }
 
@@ -146,12 +195,21 @@ func (s *sharing) offerNews(n *Node, except NodeID) {
 		return // one offer is enough for a batch of writes
 	}
 	s.offeredAt = n.now()
-	if !n.store.shared.cfg.Protocol.StandingLinks() || n.peers.Len() > maxOffers {
+	cfg, hasMany := &n.store.shared.cfg, n.peers.Len() > manyPeers
+	switch {
+	case !cfg.Protocol.StandingLinks() || hasMany && cfg.Dense:
 		for _, peer := range drawSome(n, n.peers, fewOffers, except) {
 			s.offer(n, peer)
 		}
-		return
+	case hasMany && n.now() < s.pacedUntil:
+		s.hasNews = true
+	default:
+		s.offerToAll(n, except)
 	}
+}
+
+func (s *sharing) offerToAll(n *Node, except NodeID) {
+	s.hasNews, s.pacedUntil = false, n.now()+stateTiming.interval
 	for k := range n.peers.Len() {
 		if peer := n.peers.At(k); peer != except {
 			s.offer(n, peer)
@@ -173,12 +231,10 @@ func (s *sharing) receive(n *Node, from NodeID, kind PacketKind, p *StatePacket)
 	s.offeredAt = 0
 	switch kind {
 	case Offer:
-		self := s.replica.Self()
-		if i := slices.IndexFunc(p.Digest, func(id crdt.ID) bool { return id.Owner == self.Owner }); i >= 0 {
-			s.confirmed = max(s.confirmed, p.Digest[i].Version)
-		}
-		s.noteHash(n, p.Hash)
-		s.ensurePull(from).offered = p.Hash
+		s.noteHolder(n, p)
+		s.endTransfer(from, true)
+		t := s.ensurePull(from)
+		t.offered, t.heardAt = p.Hash, n.now()
 	case Pull:
 		s.answer(n, from, p)
 	case Delta:
@@ -201,8 +257,17 @@ func (s *sharing) leave(n *Node) {
 	}
 }
 
-func (s *sharing) noteHash(n *Node, theirs crdt.Hash) {
-	s.handedOn = s.handedOn || n.sessions.leaveRequested && theirs.Versions == s.replica.Hash().Versions
+// noteHolder notes what an Offer, or the last part of a Delta, says that a peer holds of this node's state.
+func (s *sharing) noteHolder(n *Node, p *StatePacket) {
+	if p.Volatile {
+		return
+	}
+	for _, row := range p.Digest {
+		if row.Owner == s.replica.Self().Owner && row.After == 0 {
+			s.confirmed = max(s.confirmed, row.Version)
+		}
+	}
+	s.handedOn = s.handedOn || n.sessions.leaveRequested && p.Hash.Versions == s.replica.Hash().Versions
 }
 
 // stateHandedOn is HandedOn for the shared state.
@@ -214,9 +279,11 @@ func (s *sharing) linkChanged(n *Node, kind EventKind, peer NodeID) {
 	case t != nil && kind == LinkDown:
 		s.endPull(t)
 	case t != nil && !t.isWaiting():
-		s.request(n, t) // the last request, or its answer, may have been dropped
+		s.repeat(n, t) // the last request, or its answer, may have been dropped
 	}
-	if kind != LinkDown {
+	if kind == LinkDown {
+		s.endTransfer(peer, false)
+	} else {
 		s.offer(n, peer)
 	}
 	s.runPulls(n)
@@ -228,9 +295,22 @@ func (s *sharing) timerFired(n *Node, timer Timer) {
 	}
 	if s.cycleTimer.due(n, &stateTiming, timer) {
 		s.replica.Forget(int64(n.now() - cmp.Or(n.store.shared.cfg.Grace, DefaultGrace)))
-		if n.peers.Len() > 0 {
+		s.expire(n)
+		if s.hasNews {
+			s.offerToAll(n, 0)
+		} else if n.peers.Len() > 0 {
 			s.offer(n, drawOne(n, n.peers))
 		}
 		s.cycleTimer.setNext(n, &stateTiming, true)
 	}
+}
+
+// maxSilence is after how long a peer that does not continue a transfer, or offers nothing, counts as gone.
+const maxSilence = 2 * maxSessionTimeout
+
+// expire forgets the snapshots and the refusals for peers that are gone.
+func (s *sharing) expire(n *Node) {
+	since := n.now() - maxSilence
+	s.transfers = slices.DeleteFunc(s.transfers, func(t *transfer) bool { return t.usedAt < since })
+	s.pulls = slices.DeleteFunc(s.pulls, func(t *pull) bool { return t.refused != nil && t.heardAt < since })
 }

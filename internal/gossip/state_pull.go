@@ -11,19 +11,52 @@ import (
 // pull is the transfer of one delta from a peer.
 type pull struct {
 	peer    NodeID
-	offered crdt.Hash  // by the peer, lately
-	isFetch bool       // a FetchState event asked for it, whatever the peer offers
-	got     crdt.Delta // the parts so far
-	from    crdt.Owner // the life of the peer that has sent them
-	number  uint32     // that the next part must have
-	tries   int        // to get that part
-	retryAt time.Duration
+	offered crdt.Hash     // by the peer, lately
+	heardAt time.Duration // of its last offer or part
+	isFetch bool          // a FetchState event asked for it, whatever the peer offers
+	refused *refusal      // nil unless the last delta of the peer found no room
+
+	got      crdt.Delta // the parts so far
+	gotBytes int64
+	from     crdt.Owner // the life of the peer that has sent them
+	number   uint32     // that the next part must have
+	tries    int        // to get that part
+	retryAt  time.Duration
+
+	askedAt time.Duration // for the current window
+	firstAt time.Duration // when its first part came; 0 before
+	partAt  time.Duration // when the last part came, or askedAt
 }
+
+// refusal is why a node does not pull from a peer again at once.
+type refusal struct {
+	theirs   crdt.Hash
+	ourBytes int64
+	until    time.Duration
+}
+
+const (
+	// refusalPause is the least time between two attempts to get a state that did not fit.
+	refusalPause = 5 * time.Second
+	// longRoundTrip is from which round trip on a larger window is worth its memory.
+	longRoundTrip = 100 * time.Millisecond
+)
 
 func (t *pull) isWaiting() bool { return t.tries == 0 }
 
 // isOverdue reports whether the peer has not answered in time. It may be stuck, so other pulls do not wait.
 func (t *pull) isOverdue() bool { return t.tries > 1 }
+
+func (t *pull) isBlocked() bool { return t.refused != nil && t.isWaiting() }
+
+// mayStart reports whether a waiting pull can succeed: after a refusal, one of the two states must have changed.
+func (s *sharing) mayStart(n *Node, t *pull) bool {
+	r := t.refused
+	return r == nil || n.now() >= r.until && (t.offered != r.theirs || s.replica.Bytes() < r.ourBytes)
+}
+
+// stop drops the parts, and makes the pull wait for its turn again.
+func (t *pull) stop() { t.got, t.gotBytes, t.tries = crdt.Delta{}, 0, 0 }
 
 func (s *sharing) pullFrom(peer NodeID) *pull {
 	if i := slices.IndexFunc(s.pulls, func(t *pull) bool { return t.peer == peer }); i >= 0 {
@@ -32,8 +65,8 @@ func (s *sharing) pullFrom(peer NodeID) *pull {
 	return nil
 }
 
-// ensurePull plans a pull from a peer unless there is one. If that has begun, its last part will have all
-// news.
+// ensurePull plans a pull from a peer unless there is one. If that has begun, either its last part has all
+// news, or another offer follows it.
 func (s *sharing) ensurePull(peer NodeID) *pull {
 	if s.pullFrom(peer) == nil {
 		s.pulls = append(s.pulls, &pull{peer: peer})
@@ -52,14 +85,14 @@ func (s *sharing) runPulls(n *Node) {
 	isBusy := false
 	for _, t := range s.pulls {
 		if !t.isWaiting() && t.retryAt <= n.now() {
-			s.request(n, t)
+			s.repeat(n, t)
 		}
 		isBusy = isBusy || !t.isWaiting() && !t.isOverdue()
 	}
 	for _, t := range s.pulls {
-		if t.isWaiting() && !isBusy {
+		if t.isWaiting() && !isBusy && s.mayStart(n, t) {
 			t.got.Reset = s.replica.Hash() == crdt.Hash{} // an empty replica asks for everything anyway
-			s.requestNext(n, t)
+			s.requestNext(n, t, 0)
 			isBusy = true
 		}
 		if !t.isWaiting() {
@@ -69,66 +102,98 @@ func (s *sharing) runPulls(n *Node) {
 }
 
 // requestNext draws the number, so that a delta for an earlier life of this node is not taken for the answer.
-func (s *sharing) requestNext(n *Node, t *pull) {
+func (s *sharing) requestNext(n *Node, t *pull, window int) {
 	t.number, t.tries = n.random().Uint32(), 0
-	s.request(n, t)
+	t.askedAt, t.firstAt, t.partAt = n.now(), 0, n.now()
+	s.request(n, t, window)
 }
 
-// request keeps the number, so that an answer counts however late it is.
-func (s *sharing) request(n *Node, t *pull) {
+// repeat keeps the number, so that an answer counts however late it is. It asks for only one part, because on
+// a slow link the first answer is still in flight.
+func (s *sharing) repeat(n *Node, t *pull) { s.request(n, t, 1) }
+
+func (s *sharing) request(n *Node, t *pull, window int) {
 	t.tries++
 	t.retryAt = n.now() + min(time.Duration(t.tries)*sessionTimeout, maxSessionTimeout)
-	n.sendState(Pull, t.peer, StatePacket{Number: t.number, Digest: s.replica.Digest(t.got)})
-}
-
-// answer sends the next parts of a delta. Each names the number of the one that follows, so that the parts of
-// two answers cannot be mixed.
-func (s *sharing) answer(n *Node, peer NodeID, request *StatePacket) {
-	budget := cmp.Or(n.store.shared.cfg.Budget, DefaultBudget)
-	part := StatePacket{Next: request.Number, Hash: s.replica.Hash(), From: s.replica.Self().Owner}
-	digest := slices.Clone(request.Digest)
-	for count := 1; count == 1 || part.Next != 0; count++ {
-		part.Delta, part.Number, part.Next = s.replica.Delta(digest, budget), part.Next, 0
-		if part.More && count < partsAtOnce {
-			part.Next = n.random().Uint32() | 1
-		}
-		n.sendState(Delta, peer, part)
-		for _, row := range part.Seen {
-			digest = append(digest, row.ID)
-		}
-	}
+	p := StatePacket{Number: t.number, Window: window, Digest: s.replica.Digest(t.got)}
+	p.More = t.got.More
+	n.sendState(Pull, t.peer, p)
 }
 
 func (s *sharing) takePart(n *Node, t *pull, p *StatePacket) {
 	isSameLife := len(t.got.Seen) == 0 || t.from == p.From
-	t.from = p.From
+	waited := n.now() - t.partAt
+	t.from, t.heardAt, t.partAt = p.From, n.now(), n.now()
 	t.got.Append(p.Delta)
+	t.gotBytes += int64(p.Bytes())
 	switch {
 	case !isSameLife:
 		s.endPull(t)
-	case s.replica.NeedsReset(t.got):
+	case !t.got.Reset && s.replica.NeedsReset(crdt.Delta{Seen: p.Seen}):
 		s.reset(n, t)
+	case t.gotBytes > n.maxStateBytes():
+		s.refuse(n, t, p.Hash)
 	case p.More && p.Next != 0:
-		t.number, t.tries, t.retryAt = p.Next, 1, n.now()+sessionTimeout
+		t.firstAt = cmp.Or(t.firstAt, n.now())
+		t.number, t.tries = p.Next, 1
+		t.retryAt = n.now() + min(max(2*waited, sessionTimeout), maxSessionTimeout) // the link may be narrow
 	case p.More:
-		s.requestNext(n, t)
+		s.requestNext(n, t, t.nextWindow(n.now()))
 	default:
-		s.finish(n, t, p.Hash)
+		s.finish(n, t, p)
+	}
+	if p.More {
+		s.limitParts(n)
+	}
+}
+
+// nextWindow asks for more at once if the wait for the last window was longer than its transmission.
+func (t *pull) nextWindow(now time.Duration) int {
+	if t.firstAt != 0 && t.firstAt-t.askedAt > max(now-t.firstAt, longRoundTrip) {
+		return maxWindow
+	}
+	return 0
+}
+
+// limitParts stops pulls until the parts of all fit into the limit: first those whose peer has long been
+// silent, and then the youngest.
+func (s *sharing) limitParts(n *Node) {
+	excess := n.PulledBytes() - n.maxStateBytes()
+	for _, onlySilent := range []bool{true, false} {
+		for _, t := range slices.Backward(s.pulls) {
+			if excess > 0 && t.gotBytes > 0 && (!onlySilent || n.now()-t.partAt > maxSessionTimeout) {
+				excess -= t.gotBytes
+				t.stop()
+			}
+		}
 	}
 }
 
 // reset begins a pull again, and asks for all entries.
 func (s *sharing) reset(n *Node, t *pull) {
-	t.got = crdt.Delta{Reset: true}
-	s.requestNext(n, t)
+	t.got, t.gotBytes = crdt.Delta{Reset: true}, 0
+	s.requestNext(n, t, 0)
+}
+
+// refuse gives up a delta for which there is no room. The peer may still have room for this node's state.
+func (s *sharing) refuse(n *Node, t *pull, theirs crdt.Hash) {
+	t.stop()
+	t.offered, t.isFetch = theirs, false
+	t.refused = &refusal{theirs: theirs, ourBytes: s.replica.Bytes(), until: n.now() + refusalPause}
+	s.offer(n, t.peer)
 }
 
 // finish merges a complete delta. If both nodes have seen the same and still differ, one of them had
 // forgotten a deletion when an older write came.
-func (s *sharing) finish(n *Node, t *pull, theirs crdt.Hash) {
+func (s *sharing) finish(n *Node, t *pull, last *StatePacket) {
+	theirs := last.Hash
+	if !s.replica.Fits(t.got, n.maxStateBytes()) {
+		s.refuse(n, t, theirs)
+		return
+	}
 	s.merge(n, t.peer, t.got)
 	s.hasPulled = true
-	s.noteHash(n, theirs)
+	s.noteHolder(n, last)
 	ours := s.replica.Hash()
 	if ours.Versions == theirs.Versions && ours != theirs && !t.got.Reset {
 		s.reset(n, t)

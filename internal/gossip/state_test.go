@@ -1,7 +1,9 @@
 package gossip
 
 import (
+	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 	"time"
 
@@ -53,4 +55,110 @@ func TestALeavingNodeWaitsUntilAPeerHasItsState(t *testing.T) {
 	assert.False(t, n.HandedOn())
 	step(stateFromPeer(Offer, StatePacket{Hash: offer.Hash}), Pull)
 	assert.True(t, n.HandedOn())
+}
+
+// limitedSharer is sharer for a node with a store limit and two peers. Its clock is the first argument.
+func limitedSharer(t *testing.T, limit int64) (*Node, func(time.Duration, Event) []*StatePacket) {
+	n, err := New(Config{ID: 1, Peers: &PeerList{2, 3}, Rand: rand.New(rand.NewPCG(1, 1)),
+		Limits: Limits{Store: limit}})
+	require.NoError(t, err)
+	return n, func(now time.Duration, ev Event) (sent []*StatePacket) {
+		actions, err := n.Step(now, ev, nil)
+		require.NoError(t, err)
+		for _, a := range actions {
+			if a.Kind == Send && a.Packet.Kind != Offer {
+				sent = append(sent, a.Packet.Control.State)
+			}
+		}
+		return sent
+	}
+}
+
+var largeValue = strings.Repeat("x", 60_000)
+
+// largeDelta returns a delta with one entry of node 2.
+func largeDelta(version uint64, op crdt.Op, key string) crdt.Delta {
+	e := &crdt.Entry{ID: crdt.ID{Owner: crdt.Owner{Node: 2}, Version: version}, Time: int64(version)}
+	if e.Op, e.Key = op, key; op == crdt.Set {
+		e.Value = largeValue
+	}
+	return crdt.Delta{Seen: []crdt.Seen{{ID: e.ID, After: version - 1}}, Entries: []*crdt.Entry{e}}
+}
+
+func TestEndlessPartsAreBounded(t *testing.T) {
+	n, step := limitedSharer(t, 1<<20)
+	numbers := map[NodeID]uint32{2: step(time.Second, Event{Kind: FetchState, Peer: 2})[0].Number}
+	requests := step(3*time.Second, Event{Kind: FetchState, Peer: 3}) // the first is overdue
+	numbers[3] = requests[len(requests)-1].Number
+	for version := uint64(1); version < 200; version++ {
+		for _, peer := range []NodeID{2, 3} {
+			part := StatePacket{Number: numbers[peer], Next: numbers[peer], Hash: crdt.Hash{Versions: 1}}
+			part.Delta = largeDelta(version, crdt.Set, fmt.Sprint(version))
+			part.More = true
+			ev := stateFromPeer(Delta, part)
+			ev.Peer = peer
+			step(3*time.Second, ev)
+			require.LessOrEqual(t, n.PulledBytes(), int64(3<<20))
+		}
+	}
+	assert.True(t, n.StateOverflows())
+	assert.Zero(t, n.PulledBytes())
+}
+
+func TestThePeersStateIsBoundedUntilItShrinks(t *testing.T) {
+	n, step := limitedSharer(t, 1<<20)
+	now, version := time.Second, uint64(0)
+	offer := func(op crdt.Op, key string) (wasPulled bool) {
+		version++
+		hash := crdt.Hash{Versions: version}
+		requests := step(now, stateFromPeer(Offer, StatePacket{Hash: hash}))
+		for _, r := range requests {
+			step(now, stateFromPeer(Delta, StatePacket{Number: r.Number, Hash: hash, Delta: largeDelta(version, op, key)}))
+		}
+		return len(requests) > 0
+	}
+	for !n.StateOverflows() {
+		require.True(t, offer(crdt.Set, fmt.Sprint(version)))
+		require.LessOrEqual(t, n.State().Bytes(), int64(3<<20))
+	}
+	assert.Greater(t, n.State().Bytes(), int64(2<<20), "the states of two full nodes fit")
+	assert.False(t, offer(crdt.Delete, "1"), "it pauses")
+	now += refusalPause
+	assert.True(t, offer(crdt.Delete, "1"))
+	assert.Empty(t, n.State().Read("1").Kind)
+	assert.False(t, n.StateOverflows())
+}
+
+func TestOnlyTheOldestSnapshotKeepsManyReplacedEntries(t *testing.T) {
+	n, step := limitedSharer(t, 1<<20)
+	overwrite := func() {
+		for i := range 10 {
+			step(time.Second, Event{Kind: Write, Write: &crdt.Write{Op: crdt.Set, Key: fmt.Sprint(i), Value: largeValue}})
+		}
+	}
+	overwrite()
+	for _, peer := range []NodeID{3, 2} {
+		ev := stateFromPeer(Pull, StatePacket{Window: 1})
+		ev.Peer = peer
+		assert.Len(t, step(time.Second, ev), 1)
+	}
+	overwrite()
+	assert.Len(t, n.sharing().transfers, 2)
+	overwrite()
+	require.Len(t, n.sharing().transfers, 1)
+	assert.Equal(t, NodeID(3), n.sharing().transfers[0].peer)
+	step(time.Hour, Event{Kind: TimerFired, Timer: timerShare})
+	assert.Empty(t, n.sharing().transfers, "the peer has stopped asking")
+}
+
+func TestAVolatilePeerConfirmsNothing(t *testing.T) {
+	n, step := sharer(t)
+	offer := step(Event{Kind: Write, Write: &crdt.Write{Op: crdt.Set, Key: "k"}}, Offer)
+	step(Event{Kind: Leave}, Pull)
+	reply := StatePacket{Hash: offer.Hash, Digest: n.State().DigestOf(1), Volatile: true}
+	step(stateFromPeer(Offer, reply), Pull)
+	assert.False(t, n.Confirmed(1) || n.HandedOn())
+	reply.Volatile = false
+	step(stateFromPeer(Offer, reply), Pull)
+	assert.True(t, n.Confirmed(1) && n.HandedOn())
 }

@@ -1,27 +1,23 @@
 package journal
 
 import (
-	"bufio"
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io"
 	"io/fs"
 	"iter"
-	"math"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
 	"syscall"
 )
 
 // Journal is an open journal. It is safe for concurrent use.
 type Journal struct {
-	path string
+	path   string
+	format int // at Open; 0 if the header was broken
 
 	syncing sync.Mutex // held during an fsync, and before mu; guards synced
 	synced  int64      // the size at the last fsync
@@ -34,16 +30,14 @@ type Journal struct {
 }
 
 const (
-	headerFormat = "gossip journal 1 %020d\n"
-	headerSize   = 38
-	sumSize      = len("01234567 ")
-	maxPending   = 64 << 20 // bytes that wait for room on the disk
+	maxBuffered = 1 << 20  // bytes that Append keeps without trying to write them
+	maxPending  = 64 << 20 // bytes that wait for room on the disk
 )
 
 // Open opens or creates a journal, and calls read for each sound record. damage says what was wrong with the
 // others, or with the file; "" if nothing. It stays in the file until Rewrite.
 func Open(path string, read func(record []byte) error) (j *Journal, damage string, err error) {
-	j = &Journal{path: path}
+	j = &Journal{path: path, format: Format}
 	j.file, err = openLocked(path, 0)
 	if errors.Is(err, fs.ErrNotExist) {
 		return j, "", j.Rewrite(slices.Values([][]byte{}))
@@ -65,44 +59,15 @@ func openLocked(path string, flags int) (*os.File, error) {
 	return file, err
 }
 
-func (j *Journal) load(read func(record []byte) error) (damage string, err error) {
-	var found []string
-	var wanted int64
-	header := make([]byte, headerSize)
-	_, _ = j.file.ReadAt(header, 0) // the zeros after a short read are no header
-	if _, err := fmt.Sscanf(string(header), headerFormat, &wanted); err != nil {
-		found = append(found, "its first line is broken")
-	}
-	j.size = headerSize
-	in, unreadable := bufio.NewReader(io.NewSectionReader(j.file, headerSize, math.MaxInt64)), 0
-	line, err := in.ReadBytes('\n')
-	for ; err == nil; line, err = in.ReadBytes('\n') {
-		j.size += int64(len(line))
-		record := line[min(sumSize, len(line)):]
-		if !bytes.HasPrefix(line, appendSum(nil, record)) || read(record) != nil {
-			unreadable += len(line)
-		}
-	}
-	if err != io.EOF {
-		return "", err
-	}
-	if unreadable > 0 {
-		found = append(found, fmt.Sprintf("%d bytes are unreadable", unreadable))
-	}
-	if len(line) > 0 || j.size < wanted {
-		found = append(found, "its end is cut off")
-	}
-	return strings.Join(found, ", and "), nil
-}
-
-func appendSum(b, record []byte) []byte { return fmt.Appendf(b, "%08x ", crc32.ChecksumIEEE(record)) }
-
-// Append adds a record: one line, with its newline. It stays in memory until Flush.
+// Append adds a record: one line, with its newline. It can stay in memory until Flush.
 func (j *Journal) Append(record []byte) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	if j.broken == nil {
-		j.pending = append(appendSum(j.pending, record), record...)
+	if j.broken != nil {
+		return
+	}
+	if j.pending = append(appendSum(j.pending, record), record...); len(j.pending) >= maxBuffered {
+		_ = j.flush() // Flush gets the error again
 	}
 }
 
@@ -111,6 +76,10 @@ func (j *Journal) Append(record []byte) {
 func (j *Journal) Flush() error {
 	j.mu.Lock()
 	defer j.mu.Unlock()
+	return j.flush()
+}
+
+func (j *Journal) flush() error {
 	if j.broken != nil || len(j.pending) == 0 {
 		return j.broken
 	}
@@ -129,7 +98,7 @@ func (j *Journal) write() error {
 	n, err := j.file.Write(j.pending)
 	j.size, j.pending = j.size+int64(n), j.pending[n:]
 	if err == nil {
-		_, err = j.file.WriteAt(fmt.Appendf(nil, headerFormat, j.size), 0)
+		_, err = j.file.WriteAt(header(Format, j.size), 0)
 	}
 	// Leave out the name of the file, which may be that from before a rename.
 	return cmp.Or(errors.Unwrap(err), err)
@@ -153,6 +122,9 @@ func (j *Journal) Sync() error {
 	j.synced = size
 	return err
 }
+
+// IsOutdated reports whether the file had an earlier format when it was opened.
+func (j *Journal) IsOutdated() bool { return j.format < Format }
 
 // Size returns the bytes of the file.
 func (j *Journal) Size() int64 {
@@ -187,12 +159,14 @@ func (j *Journal) Rewrite(records iter.Seq[[]byte]) error {
 
 func (j *Journal) fill(records iter.Seq[[]byte]) error {
 	for record := range records {
-		if j.Append(record); len(j.pending) < 1<<20 {
+		if j.pending = append(appendSum(j.pending, record), record...); len(j.pending) < maxBuffered {
 			continue
 		}
+		buffer := j.pending
 		if err := j.write(); err != nil {
 			return err
 		}
+		j.pending = buffer[:0]
 	}
 	return cmp.Or(j.write(), j.file.Sync())
 }

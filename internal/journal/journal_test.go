@@ -3,8 +3,10 @@ package journal
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -55,7 +57,7 @@ func TestAllDamageIsNoticedAndCostsOnlyWhatItHits(t *testing.T) {
 		changed[i] ^= 0x40
 		records, damage = read(changed)
 		assert.NotEmpty(t, damage, "changed at %d", i)
-		assert.GreaterOrEqual(t, len(records), len(all)-2, "changed at %d", i)
+		assert.GreaterOrEqual(t, len(records), len(all)-1, "changed at %d", i)
 	}
 }
 
@@ -72,4 +74,36 @@ func TestRewriteReplacesAllAndKeepsTheLock(t *testing.T) {
 	defer j.Close()
 	assert.Equal(t, "new\nnewer\n", string(bytes.Join(records, nil)))
 	assert.Empty(t, damage)
+}
+
+func TestADamagedFileIsKeptEachTime(t *testing.T) {
+	path := Path(t.TempDir(), 1)
+	for i, content := range []string{"first damage", "second damage"} {
+		require.NoError(t, os.WriteFile(path, []byte(content), 0o600))
+		j, _, damage := open(t, path)
+		require.NotEmpty(t, damage)
+		kept, err := j.KeepCopy()
+		require.NoError(t, errors.Join(err, j.Rewrite(bytes.Lines(nil)), j.Close()))
+		assert.Equal(t, fmt.Sprint(path, ".damaged-", i+1), kept)
+		got, err := os.ReadFile(kept)
+		require.NoError(t, err)
+		assert.Equal(t, content, string(got))
+	}
+}
+
+func TestOtherFormats(t *testing.T) {
+	path := Path(t.TempDir(), 1)
+	long := strings.Repeat("x", 200_000) + "\n"
+	records := string(appendSum(nil, []byte(long))) + long
+	old := fmt.Sprintf("gossip journal 1 %020d\n%s", headerSize+len(records), records)
+	require.NoError(t, os.WriteFile(path, []byte(old), 0o600))
+	j, got, damage := open(t, path)
+	assert.Equal(t, [][]byte{[]byte(long)}, got)
+	assert.Empty(t, damage)
+	assert.True(t, j.IsOutdated())
+	require.NoError(t, j.Close())
+
+	require.NoError(t, os.WriteFile(path, header(Format+1, headerSize), 0o600))
+	_, _, err := Open(path, nil)
+	assert.ErrorContains(t, err, "has format 3, which only a later version")
 }

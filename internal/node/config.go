@@ -43,6 +43,9 @@ type Config struct {
 	Open bool
 	// DurableDir is the directory for the journal of the node's messages. Without it none is written.
 	DurableDir string
+	// OnLargeState is called when the shared state begins or ends to take most of the node's memory. It must not
+	// block, and may be nil.
+	OnLargeState func(isLarge bool)
 	// Founder says that the node starts together with all others, and with its journal if it had one. It has
 	// then missed nothing of the shared state.
 	Founder bool

@@ -3,7 +3,6 @@ package node
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -12,7 +11,6 @@ import (
 	"strconv"
 	"time"
 
-	"gossip/internal/crdt"
 	"gossip/internal/gossip"
 	"gossip/internal/journal"
 	"gossip/internal/wire"
@@ -34,12 +32,22 @@ func (c Config) checkJournal() error {
 // openJournal opens the journal of a durable node, and gives the core its messages and its state.
 func (s *state) openJournal() (err error) {
 	path := journal.Path(s.cfg.DurableDir, s.cfg.ID)
-	if s.journal, s.damage, err = journal.Open(path, s.restore); err != nil {
+	var format1 format1Reader
+	s.journal, s.damage, err = journal.Open(path, func(record []byte) error { return s.restore(record, &format1) })
+	if err != nil {
 		return fmt.Errorf("open the journal: %w", err)
 	}
 	if s.damage != "" {
+		kept, err := s.journal.KeepCopy()
+		if err != nil {
+			return errors.Join(fmt.Errorf("the journal %s is damaged (%s), and keeping a copy failed: %w; "+
+				"make room in its directory, or move the file away", path, s.damage, err), s.journal.Close())
+		}
 		s.cfg.Log.Warn("the journal is damaged", "file", path, "damage", s.damage,
-			"messages", s.core.Store().Len())
+			"messages", s.core.Store().Len(), "copy", kept)
+		s.damage += "; the damaged file is kept as " + kept
+	}
+	if s.damage != "" || s.journal.IsOutdated() {
 		s.rewriteJournal()
 	}
 	return nil
@@ -52,35 +60,19 @@ func journalRecord(m *gossip.Message, relays uint8, first gossip.Arrival) []byte
 	return wire.AppendPacket(append(b, ' '), p)
 }
 
-// journalDelta is the record of a change of the shared state.
-type journalDelta struct {
-	Number int `json:"number"` // from 1
-	crdt.Delta
-}
-
-func stateRecord(number int, d crdt.Delta) []byte {
-	return wire.AppendJSON(nil, journalDelta{number, d})
-}
-
-// restoreState stops at the first record that is missing. Each delta builds on those before it: with a gap
-// the node would take the missing entries for deleted.
-func (s *state) restoreState(record []byte) error {
-	var d journalDelta
-	if err := cmp.Or(json.Unmarshal(record, &d), d.Check()); err != nil {
-		return err
-	}
-	if d.Number != s.stateRecords+1 {
-		return errors.New("an earlier record is missing")
-	}
-	s.stateRecords++
-	s.core.RestoreState(s.clock.now, d.Delta)
-	return nil
-}
-
-// restore gives the core the content of a journalRecord or a stateRecord.
-func (s *state) restore(record []byte) error {
+// restore gives the core the content of a record.
+func (s *state) restore(record []byte, format1 *format1Reader) error {
 	if bytes.HasPrefix(record, []byte("{")) {
-		return s.restoreState(record)
+		parse := parseStateRecord
+		if bytes.HasPrefix(record, []byte(format1Prefix)) {
+			parse = format1.parse
+		}
+		d, err := parse(record)
+		if err == nil {
+			s.core.RestoreState(s.clock.now, d)
+			s.noteStateSize()
+		}
+		return err
 	}
 	digits, payload, _ := bytes.Cut(record, []byte(" "+wire.VerbRelay+":"))
 	at, err := strconv.ParseInt(string(digits), 10, 64)
@@ -106,7 +98,7 @@ func (s *state) flushJournal() {
 	const slack = 1 << 20
 	size := s.journal.Size()
 	// Escapes can make a text larger in the file than in the store, so the file must have grown, too.
-	if size > 2*max(s.core.Store().Bytes(), s.rewrittenSize)+slack && s.clock.now >= s.nextRewrite {
+	if size > 2*max(s.core.Store().Bytes()+s.stateUsage().Total, s.rewrittenSize)+slack && s.clock.now >= s.nextRewrite {
 		s.rewriteJournal()
 	}
 	before := s.diskErr
@@ -116,11 +108,12 @@ func (s *state) flushJournal() {
 }
 
 func (s *state) rewriteJournal() {
-	stateRecords := 0
 	err := s.journal.Rewrite(func(yield func([]byte) bool) {
 		if replica := s.core.State(); replica != nil {
-			if stateRecords++; !yield(stateRecord(1, replica.Delta(nil, math.MaxInt))) {
-				return
+			for record := range stateRecords(replica.Delta(nil, math.MaxInt)) {
+				if !yield(record) {
+					return
+				}
 			}
 		}
 		for _, r := range s.core.Store().From(0) {
@@ -140,5 +133,18 @@ func (s *state) rewriteJournal() {
 		s.nextRewrite = s.clock.now + 10*time.Second
 		return
 	}
-	s.rewrittenSize, s.stateRecords = s.journal.Size(), stateRecords
+	s.rewrittenSize = s.journal.Size()
+}
+
+// markVolatile keeps a packet from confirming what the node holds while its journal lacks some of it.
+func (s *state) markVolatile(p gossip.Packet) {
+	isState := p.Kind == gossip.Offer || p.Kind == gossip.Delta
+	if s.journal == nil || !isState && p.Kind != gossip.Sync || s.journal.Flush() == nil {
+		return
+	}
+	if isState {
+		p.Control.State.Volatile = true
+	} else {
+		p.Control.Sync.Full = true // so a stopping peer does not count its messages as handed over
+	}
 }

@@ -23,6 +23,7 @@ type peer struct {
 	stop    context.CancelFunc // ends the dialer; nil if the peer dials
 	since   time.Duration      // when its link came up or went down
 
+	isVolatile      bool  // its last packet of the shared state said that it cannot write its journal
 	removalRequests int64 // of unidentified callers, that wait for its death
 }
 

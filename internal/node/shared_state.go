@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -28,20 +29,6 @@ func (n *Node) awaitPeer(ctx context.Context, until func(*state) bool) bool {
 	return n.await(ctx, func(s *state) bool {
 		return until(s) || !slices.ContainsFunc(s.peers, (*peer).isReachable)
 	})
-}
-
-// readState returns a key, or all but those of tags.
-func readState(ctx context.Context, n *Node, query wire.ReadRequest) (any, error) {
-	result := wire.ReadReply{Node: n.cfg.ID, Incomplete: n.fetchState(ctx), Values: []crdt.Value{}}
-	n.do(func(s *state) {
-		if v := s.read(query.Key); v.Kind != "" {
-			result.Values = append(result.Values, v)
-		} else if query.Key == "" && s.core.State() != nil {
-			isTags := func(v crdt.Value) bool { return strings.HasPrefix(v.Key, tagsPrefix) }
-			result.Values = slices.DeleteFunc(s.core.State().ReadAll(), isTags)
-		}
-	})
-	return result, nil
 }
 
 func (s *state) read(key string) crdt.Value {
@@ -78,7 +65,8 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 		if s.core.Confirmed(version) {
 			result.Holders = 2
 		}
-		return result.Holders == 2
+		canConfirm := func(p *peer) bool { return p.isReachable() && !p.isVolatile }
+		return result.Holders == 2 || !slices.ContainsFunc(s.peers, canConfirm)
 	})
 	if disk := n.state.journal; disk != nil { // it never changes, and has locks of its own
 		if err := disk.Sync(); err != nil {
@@ -99,19 +87,64 @@ func (s *state) writeForClient(w *crdt.Write) error {
 	}
 	_, err := s.step(gossip.Event{Kind: gossip.Write, Write: w})
 	if err == gossip.ErrFull {
-		return fmt.Errorf("node %d is full: its keys have reached the limit of %d bytes; "+
-			"delete some keys, or start a network with a larger --store-limit", s.cfg.ID, s.cfg.StoreLimit)
+		return s.errStateFull()
 	}
 	return err
+}
+
+// errStateFull says what would make room. A deleted key keeps a tombstone, so deleting helps at once only if
+// the values are large.
+func (s *state) errStateFull() error {
+	usage, grace := s.stateUsage(), gossip.FormatDuration(cmp.Or(s.cfg.Grace, gossip.DefaultGrace))
+	text := fmt.Sprintf("node %d is full: its keys have reached the limit of %d bytes", s.cfg.ID, s.cfg.StoreLimit)
+	if usage.Tombstones > 0 {
+		text += fmt.Sprintf(", and %d bytes are tombstones of deleted keys and elements", usage.Tombstones)
+	}
+	return fmt.Errorf("%s; deleting a key frees its value at once, but its tombstone of over 256 bytes only "+
+		"after --grace (%s); for more room, start a network with a larger --store-limit", text, grace)
+}
+
+func (s *state) stateUsage() crdt.Usage {
+	if s.core.State() == nil {
+		return crdt.Usage{}
+	}
+	return s.core.State().Usage()
+}
+
+// noteStateSize calls Config.OnLargeState when the shared state becomes large, or is no longer so.
+func (s *state) noteStateSize() {
+	const large = 4 << 20
+	size := s.stateUsage().Total + s.core.PulledBytes()
+	if isLarge := size > max(large, s.core.Store().Bytes()); isLarge != s.stateIsLarge {
+		if s.stateIsLarge = isLarge; s.cfg.OnLargeState != nil {
+			s.cfg.OnLargeState(isLarge)
+		}
+	}
+}
+
+// noteStatePacket is called after the core has had an Offer or a Delta.
+func (s *state) noteStatePacket(from gossip.NodeID, packet *gossip.StatePacket) {
+	if p := s.peer(from); p != nil {
+		p.isVolatile = packet.Volatile
+	}
+	s.noteStateSize()
+	before := s.stateOverflows
+	if s.stateOverflows = s.core.StateOverflows(); s.stateOverflows && !before {
+		s.cfg.Log.Warn("no room for the shared state of a peer: delete keys, or raise --store-limit",
+			"peer", from, "state_bytes", s.stateUsage().Total, "limit_bytes", s.cfg.StoreLimit)
+	}
 }
 
 // noteState tells the journal and the watchers of a change.
 func (s *state) noteState(a *gossip.Action) {
 	news := a.Packet.Control.State
 	if s.journal != nil {
-		s.stateRecords++
-		s.journal.Append(stateRecord(s.stateRecords, news.Delta))
+		for record := range stateRecords(news.Delta) {
+			s.journal.Append(record)
+		}
 	}
+	s.limitReaders()
+	s.noteStateSize()
 	wants := func(q wire.WatchRequest) bool { return q.State }
 	if !slices.ContainsFunc(s.watchers, func(w *watcher) bool { return wants(w.query) }) {
 		return

@@ -1,9 +1,11 @@
 package node
 
 import (
+	"bufio"
 	"bytes"
+	"cmp"
+	"fmt"
 	"net"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -12,7 +14,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/crdt"
-	"gossip/internal/journal"
 	"gossip/internal/wire"
 )
 
@@ -101,28 +102,6 @@ func TestADeletionOutlastsItsGrace(t *testing.T) {
 	assert.Equal(t, "kept=yes", nw.keys(2))
 }
 
-// With a gap in its journal a node would take the missing entry for deleted, and tell its peers so.
-func TestADamagedJournalDeletesNothing(t *testing.T) {
-	t.Parallel()
-	dir := t.TempDir()
-	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, func(c *Config) { c.DurableDir = dir })
-	for _, key := range []string{"a", "broken", "c"} {
-		nw.write(1, "set "+key+" 1")
-	}
-	nw.restart(1, func(*Config) {
-		content, err := os.ReadFile(journal.Path(dir, 1))
-		require.NoError(t, err)
-		content = bytes.Replace(content, []byte("broken"), []byte("BROKEN"), 1)
-		require.NoError(t, os.WriteFile(journal.Path(dir, 1), content, 0o600))
-	})
-	assert.Equal(t, "a=1 broken=1 c=1", nw.keys(1))
-	nw.write(1, "set d 1")
-	nw.nodes[2].end(t)
-	delete(nw.nodes, 2)
-	nw.restart(1, func(c *Config) { c.Peers = nil })
-	assert.Equal(t, "a=1 broken=1 c=1 d=1", nw.keys(1), "the journal was made whole")
-}
-
 func TestAFullNodeTakesOnlyDeletions(t *testing.T) {
 	t.Parallel()
 	nw := start(t, map[int][]int{1: {}}, func(c *Config) { c.StoreLimit = 1000 })
@@ -130,8 +109,80 @@ func TestAFullNodeTakesOnlyDeletions(t *testing.T) {
 	_, err := nw.client(1).Write(ctx(t), []crdt.Write{{Op: crdt.Delete, Key: "b"}, {Op: crdt.Set, Key: "b"}})
 	assert.ErrorContains(t, err, "node 1 is full")
 	assert.ErrorContains(t, err, "the 1 writes before this one were applied")
+	assert.ErrorContains(t, err, "257 bytes are tombstones")
+	assert.ErrorContains(t, err, "only after --grace (1h)")
+	assert.True(t, must(nw.client(1).Status(ctx(t)))(t).StateFull)
 	nw.write(1, "delete a")
+	assert.False(t, must(nw.client(1).Status(ctx(t)))(t).StateFull)
 	nw.write(1, "set b 1")
+}
+
+// fill writes keys with large values at a node.
+func (nw *network) fill(node int, prefix string, keys int) {
+	for i := range keys {
+		nw.write(node, fmt.Sprint("set ", prefix, i, " ", strings.Repeat("x", 60_000)))
+	}
+}
+
+func TestANodeSaysThatAPeersStateDoesNotFit(t *testing.T) {
+	t.Parallel()
+	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, func(c *Config) {
+		if c.ID == 2 {
+			c.StoreLimit = 1000
+		}
+	})
+	nw.setConditions(1, 2, wire.Conditions{Separated: true})
+	nw.fill(1, "k", 20)
+	nw.setConditions(1, 2, wire.Conditions{})
+	require.True(t, nw.nodes[2].node.await(ctx(t), func(s *state) bool { return s.core.StateOverflows() }))
+	reply := must(nw.client(2).Read(ctx(t), "k1"))(t)
+	assert.Equal(t, wire.ReadReply{Node: 2, Incomplete: true, Values: []crdt.Value{}}, reply)
+	assert.True(t, must(nw.client(2).Status(ctx(t)))(t).StateFull)
+}
+
+func TestAReadIsOneSnapshotInManyPages(t *testing.T) {
+	t.Parallel()
+	nw := start(t, map[int][]int{1: {}}, func(c *Config) { c.Tags = []string{"a=b"} })
+	writes := []crdt.Write{{Op: crdt.Add, Key: "count", Amount: -3}, {Op: crdt.Set, Key: "z", Value: "<é\n>"}}
+	for i := range 600 {
+		writes = append(writes, crdt.Write{Op: crdt.Set, Key: fmt.Sprint("k", i)},
+			crdt.Write{Op: crdt.AddElement, Key: "set", Value: fmt.Sprint(i)})
+	}
+	must(nw.client(1).Write(ctx(t), writes))(t)
+	n, want := nw.nodes[1].node, wire.ReadReply{Node: 1}
+	n.do(func(s *state) { want.Values = s.core.State().ReadAll()[1:] }) // without the tags
+
+	var got bytes.Buffer
+	out := bufio.NewWriterSize(writerFunc(func(b []byte) (int, error) {
+		nw.write(1, "delete z")
+		return got.Write(b)
+	}), 4096)
+	require.NoError(t, cmp.Or(handleRead(ctx(t), n, []byte("{}"), out), out.Flush()))
+	assert.JSONEq(t, string(wire.AppendJSON(nil, want)), got.String())
+	n.do(func(s *state) { assert.Empty(t, s.readers) })
+}
+
+type writerFunc func([]byte) (int, error)
+
+func (f writerFunc) Write(b []byte) (int, error) { return f(b) }
+
+func TestASlowReaderDoesNotKeepReplacedEntries(t *testing.T) {
+	t.Parallel()
+	nw := start(t, map[int][]int{1: {}}, func(c *Config) { c.StoreLimit = 200_000 })
+	for i := range 300 {
+		nw.write(1, fmt.Sprintf("set k%03d old", i))
+	}
+	n, reader := nw.nodes[1].node, new(stateReader)
+	n.do(func(s *state) { s.nextPage(reader) })
+	for range 5 {
+		nw.fill(1, "k29", 1)
+	}
+	n.do(func(s *state) {
+		assert.Nil(t, reader.snapshot)
+		rest, isLast := s.nextPage(reader)
+		assert.True(t, isLast)
+		assert.Len(t, rest, 300-256)
+	})
 }
 
 func TestWrongRequestsForState(t *testing.T) {

@@ -43,8 +43,10 @@ type state struct {
 	rewrittenSize int64            // of the journal, when it was last rewritten
 	nextRewrite   time.Duration    // the earliest time after one that failed
 
-	stateRecords int // records of the shared state in the journal
-	fetch        stateFetch
+	fetch          stateFetch
+	readers        []*stateReader // those that have a snapshot
+	stateOverflows bool           // the last result of the core's StateOverflows
+	stateIsLarge   bool           // the last argument of Config.OnLargeState
 
 	started  bool // the core had its Start
 	draining bool
@@ -158,6 +160,7 @@ func (s *state) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
 	ev := gossip.Event{Kind: gossip.Receive, Peer: from, Packet: &s.packet}
 	if packet.Kind == gossip.Offer || packet.Kind == gossip.Delta {
 		s.receiveState(ev)
+		s.noteStatePacket(from, packet.Control.State)
 	} else {
 		s.step(ev)
 	}
@@ -267,6 +270,7 @@ func (s *state) send(a *gossip.Action) {
 		return
 	}
 	s.markIncomplete(a.Packet)
+	s.markVolatile(a.Packet)
 	limit := s.cfg.OutboxLimit
 	resent := s.resentNextCycle(a.Packet.Kind)
 	if resent {

@@ -39,6 +39,7 @@ func (n *Node) fetchState(ctx context.Context) (incomplete bool) {
 		n.awaitFetch(ctx)
 		n.do(func(s *state) { incomplete = !s.isComplete() })
 	}
+	n.do(func(s *state) { incomplete = incomplete || s.core.StateOverflows() })
 	return incomplete
 }
 
@@ -123,7 +124,8 @@ func (s *state) markIncomplete(p gossip.Packet) {
 func (s *state) receiveState(ev gossip.Event) {
 	kind, p, wasPulling := ev.Packet.Kind, ev.Packet.Control.State, s.core.IsPulling(ev.Peer)
 	s.step(ev)
-	isFetched := kind == gossip.Delta && !p.More && wasPulling && !s.core.IsPulling(ev.Peer)
+	isFetched := kind == gossip.Delta && !p.More && wasPulling && !s.core.IsPulling(ev.Peer) &&
+		!s.core.StateOverflows()
 	isEqual := kind == gossip.Offer && s.core.HasState() && p.Hash == s.core.State().Hash()
 	if (isFetched || isEqual) && !p.Incomplete {
 		s.fetch.isComplete = true

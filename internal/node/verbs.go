@@ -45,7 +45,7 @@ var verbs = []handler{
 	{verb: wire.VerbMembers, run: handleMembers},
 	{verb: wire.VerbSample, run: handleSample},
 	{verb: wire.VerbWrite, run: inJSON(writeState), waits: true},
-	{verb: wire.VerbRead, run: inJSON(readState), waits: true},
+	{verb: wire.VerbRead, run: handleRead, waits: true},
 	{verb: wire.VerbInput, run: inJSON(setInput)},
 	{verb: wire.VerbStop, run: handleStop},
 }
@@ -218,6 +218,8 @@ func (s *state) status() wire.Status {
 		StoredBytes: store.Bytes(),
 		Forgotten:   store.End() - store.Len(),
 		Full:        store.Full(),
+		StateBytes:  s.stateUsage().Total,
+		StateFull:   s.core.StateFull() || s.core.StateOverflows(),
 		Damage:      s.damage,
 		Peers:       make([]wire.PeerStatus, len(s.peers)),
 		Draining:    s.draining,

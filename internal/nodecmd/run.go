@@ -25,6 +25,18 @@ import (
 // under load.
 const gcNode = 200
 
+// gcLargeState replaces gcNode while the shared state takes most of the memory. Overwriting keys makes as much
+// garbage as it stores, so the process would always be at three times the size of its state, plus its buffers.
+const gcLargeState = 50
+
+func setGCPercent(hasLargeState bool) {
+	if hasLargeState {
+		debug.SetGCPercent(gcLargeState)
+	} else {
+		debug.SetGCPercent(gcNode)
+	}
+}
+
 // Run runs the node until ctx ends or a client says /STOP. The log and warnings go to stderr.
 func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 	protocol, err := o.protocol.Parse()
@@ -41,7 +53,8 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 	}
 	o.logTo(stderr)
 	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(gcNode)
+		setGCPercent(false)
+		o.OnLargeState = setGCPercent
 	}
 	if o.inherit {
 		return o.runSpawned(ctx)

@@ -55,7 +55,7 @@ func (s *simulation) stuck() bool {
 			return false // every node reaches every other one
 		}
 		if s.n >= onDemandFrom {
-			return s.stuckInParts()
+			return stuckInParts(s, func(i int) int { return s.nodes[i].Store().Len() })
 		}
 	}
 	for i := range s.nodes {
@@ -115,9 +115,9 @@ func (s *simulation) reachesAny(i int) bool {
 }
 
 // stuckInParts is stuck for complete graphs with too many links to visit. Nothing can spread any more if in
-// each part of a split network all nodes have equally many messages.
-func (s *simulation) stuckInParts() bool {
-	parts := make(map[string]int) // messages per node, by part
+// each part of a split network all nodes hold the same.
+func stuckInParts[T comparable](s *simulation, holdings func(node int) T) bool {
+	parts := make(map[string]T)
 	var groups []byte
 	for i := range s.nodes {
 		if s.faults.silent(uint32(i)) {
@@ -129,12 +129,12 @@ func (s *simulation) stuckInParts() bool {
 				groups = binary.AppendUvarint(groups, uint64(b.group[i]))
 			}
 		}
-		messages := s.nodes[i].Store().Len()
+		held := holdings(i)
 		others, known := parts[string(groups)]
 		switch {
 		case !known:
-			parts[string(groups)] = messages
-		case messages != others && s.links.loss < certain:
+			parts[string(groups)] = held
+		case held != others && s.links.loss < certain:
 			return false
 		}
 	}

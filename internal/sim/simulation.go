@@ -82,6 +82,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	s.shared, err = gossip.NewShared(gossip.SharedConfig{
 		MaxNodes: s.n, Protocol: cfg.Protocol, Rand: rand.New(s.nodeRandom), PathsKept: pathsKept(cfg, s.n),
 		AcceptsContact: acceptsContact, HuntLimit: cfg.Rounds.Hunt, Grace: cfg.Grace, Budget: cfg.Budget,
+		Dense: len(cfg.Writes) > 0 && isDense(cfg.Graph),
 	})
 	if err != nil {
 		return err

@@ -2,10 +2,13 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"gossip/internal/crdt"
+	"gossip/internal/fault"
 	"gossip/internal/gossip"
+	"gossip/topology"
 )
 
 // Write is a change of the shared state by a client. A dead node does not take it, and no node takes one for
@@ -33,6 +36,8 @@ type sharing struct {
 	lastWrite  int64
 	lastChange int64
 	nextCheck  int64
+
+	couldSpread int64 // when peersDisagree was last true
 }
 
 func (s *simulation) write(i uint32, w *Write) {
@@ -56,8 +61,19 @@ func (s *simulation) noteState(i uint32, a *gossip.Action) {
 	}
 }
 
+// isDense reports whether each node is a neighbor of at least a quarter of all nodes.
+func isDense(g *topology.Graph) bool {
+	for i := range g.Len() {
+		if 4*g.Degree(i) < g.Len() {
+			return false
+		}
+	}
+	return true
+}
+
 // stateSpreads reports whether a run must go on for its shared state. Nodes with state never rest, so we look
-// every 100 ms whether they agree, and give up when nothing has happened for maxIdlePeriods seconds.
+// every 100 ms whether they agree. When nothing has happened for maxIdlePeriods seconds, we look whether they
+// still can.
 func (s *simulation) stateSpreads() bool {
 	if len(s.cfg.Writes) == 0 {
 		return false
@@ -66,31 +82,66 @@ func (s *simulation) stateSpreads() bool {
 		return true
 	}
 	s.sharing.nextCheck = s.now + int64(100*time.Millisecond)
-	last := s.sharing.lastChange
+	if _, agreeing := s.commonState(); agreeing == s.faults.living {
+		return false
+	}
+	last := max(s.sharing.lastChange, s.sharing.couldSpread)
 	if n := len(s.cfg.Faults); n > 0 {
 		last = max(last, int64(s.cfg.Faults[n-1].At))
 	}
-	return s.agreeing() < s.faults.living && s.now-last < maxIdlePeriods*int64(time.Second)
+	if s.now-last >= maxIdlePeriods*int64(time.Second) {
+		if !s.peersDisagree() {
+			return false
+		}
+		s.sharing.couldSpread = s.now
+	}
+	return true
 }
 
-// agreeing returns the largest number of living nodes that have the same state.
-func (s *simulation) agreeing() (most int) {
-	nodes := make(map[crdt.Hash]int)
-	for i := range s.nodes {
-		var hash crdt.Hash
-		if replica := s.nodes[i].State(); replica != nil {
-			hash = replica.Hash()
+// peersDisagree reports whether two peers that reach each other have different states.
+func (s *simulation) peersDisagree() bool {
+	first, _ := s.cfg.Graph.Adjacency()
+	hasCut := slices.ContainsFunc(s.faults.active, func(b *linkBreak) bool { return b.kind == fault.Cut })
+	if first == nil && !s.members.on && !hasCut {
+		return !stuckInParts(s, s.stateHash)
+	}
+	common, _ := s.commonState()
+	for i := range uint32(s.n) {
+		hash, peers := s.stateHash(int(i)), s.nodes[i].Peers()
+		if hash == common && !s.members.on {
+			continue // the other end of the link finds it
 		}
-		if !s.faults.down(uint32(i)) {
-			nodes[hash]++
-			most = max(most, nodes[hash])
+		for k := range peers.Len() {
+			if j := uint32(peers.At(k) - 1); hash != s.stateHash(int(j)) && s.reaches(i, j) && s.reaches(j, i) {
+				return true
+			}
 		}
 	}
-	return most
+	return false
+}
+
+func (s *simulation) stateHash(i int) (hash crdt.Hash) {
+	if replica := s.nodes[i].State(); replica != nil {
+		hash = replica.Hash()
+	}
+	return hash
+}
+
+// commonState returns the state that the most live nodes have, and their number.
+func (s *simulation) commonState() (common crdt.Hash, most int) {
+	nodes := make(map[crdt.Hash]int)
+	for i := range s.nodes {
+		if hash := s.stateHash(i); !s.faults.down(uint32(i)) {
+			if nodes[hash]++; nodes[hash] > most {
+				common, most = hash, nodes[hash]
+			}
+		}
+	}
+	return common, most
 }
 
 func (s *simulation) setStateMetrics(r *Result) {
-	agreeing := s.agreeing()
+	_, agreeing := s.commonState()
 	r.Set("agreement", float64(agreeing)/float64(r.Living))
 	if agreeing == r.Living {
 		r.Set("t_agree", s.inUnits(float64(s.sharing.lastChange-s.sharing.lastWrite)))

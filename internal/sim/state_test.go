@@ -107,8 +107,8 @@ func stateStorm(t *testing.T, protocol *gossip.Protocol, seed uint64) {
 		cfg.Network.Loss, cfg.Network.Duplicate, cfg.Network.Datagrams = .2, .1, true
 	}
 	texts := []string{"add n 1", "add n 1", "set k%d v", "set k%d w", "delete k%d", "add-element s e%d",
-		"remove-element s e%d"}
-	for range 60 {
+		"remove-element s e%d", "add c 1", "add c 1", "delete c"}
+	for range 80 {
 		text := strings.Replace(texts[rng.IntN(len(texts))], "%d", fmt.Sprint(rng.IntN(8)), 1)
 		cfg.Writes = append(cfg.Writes, writeAt(t, time.Duration(rng.IntN(2500))*ms, 1+rng.IntN(n), text))
 	}

@@ -50,7 +50,7 @@ func states() *rapid.Generator[*gossip.StatePacket] {
 		return &gossip.StatePacket{
 			Number: rapid.Uint32().Draw(t, "number"),
 			Hash:   crdt.Hash{Entries: rapid.Uint64().Draw(t, "hash")},
-			Digest: []crdt.ID{id}, From: owner, Delta: crdt.Delta{
+			Digest: []crdt.Seen{{ID: id}}, From: owner, Delta: crdt.Delta{
 				Seen:    []crdt.Seen{{ID: id, Forgotten: 1}},
 				Entries: []*crdt.Entry{{ID: id, Write: write, Time: 1, Saw: []crdt.ID{id}}},
 			},

@@ -59,12 +59,14 @@ type Status struct {
 	Messages    int          `json:"messages"`
 	Unread      int          `json:"unread"`
 	StoredBytes int64        `json:"stored_bytes"`
-	Forgotten   int          `json:"forgotten,omitempty"` // messages that became too old
-	Full        bool         `json:"full,omitempty"`      // the last new message found no room
-	Damage      string       `json:"damage,omitempty"`    // what was wrong with its journal at the start
-	Peers       []PeerStatus `json:"peers"`               // ascending by id
-	Draining    bool         `json:"draining"`            // the node is stopping
-	Dropped     int          `json:"dropped"`             // relays whose path was too long for a line
+	Forgotten   int          `json:"forgotten,omitempty"`   // messages that became too old
+	Full        bool         `json:"full,omitempty"`        // the last new message found no room
+	StateBytes  int64        `json:"state_bytes,omitempty"` // of the shared state
+	StateFull   bool         `json:"state_full,omitempty"`  // it has no room for clients' writes or a peer's state
+	Damage      string       `json:"damage,omitempty"`      // what was wrong with its journal at the start
+	Peers       []PeerStatus `json:"peers"`                 // ascending by id
+	Draining    bool         `json:"draining"`              // the node is stopping
+	Dropped     int          `json:"dropped"`               // relays whose path was too long for a line
 	Protocol    string       `json:"protocol"`
 	Params      []Param      `json:"params"` // all, in the order of the protocol's declaration
 	Traffic     Traffic      `json:"traffic"`

@@ -1,0 +1,212 @@
+package crdt
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"sort"
+)
+
+// A counter has one Add entry for each owner, with the running total of that owner's additions. A Delete
+// removes the entry, but an owner that has not learned of the deletion continues its total, and so would bring
+// the deleted additions back. Undo entries prevent that: each names an addition, and its Amount is the total up
+// to that addition, which readers subtract.
+//
+//   - The node that deletes a counter writes an Undo for each total that it has seen.
+//   - An owner that learns of a deletion too late writes an Undo for its additions from before the deletion.
+//   - An Undo does not expire while its total can continue, however long the owner is out of reach. When the
+//     total has ended, its node writes the Undo again as Final, which makes it a tombstone.
+
+// last returns the last addition in the total of an Add or an Undo.
+func (e *Entry) last() ID {
+	if e.Op == Undo {
+		return e.Saw[0]
+	}
+	return e.ID
+}
+
+// first returns the first addition in the total of an Add or an Undo. It identifies the total.
+func (e *Entry) first() ID { return ID{e.last().Owner, cmp.Or(e.First, e.last().Version)} }
+
+// replacesInCounter is replaces for an Add or an Undo.
+func (e *Entry) replacesInCounter(old *Entry) bool {
+	if old.Op != Add && old.Op != Undo || e.last().Owner != old.last().Owner {
+		return false
+	}
+	ours, theirs := e.last().Version, old.last().Version
+	switch {
+	case e.Op == Add:
+		return old.Op == Add && ours > theirs
+	case old.Op == Add:
+		return ours >= theirs
+	}
+	return ours > theirs || ours == theirs && e.isLater(old.Time, old.Owner)
+}
+
+// sameTotal returns the Add or the Undo among entries that is about the same total as e, or nil.
+func sameTotal(entries []*Entry, e *Entry, op Op) *Entry {
+	for _, other := range entries {
+		if other.Op == op && other.first() == e.first() {
+			return other
+		}
+	}
+	return nil
+}
+
+// maxSum is where the value of a counter saturates. Only hundreds of nodes that each add MaxCount at the same
+// time can reach it.
+const maxSum = 1 << 62
+
+// sumOf returns the value of a counter with these entries.
+func sumOf(entries []*Entry) int64 {
+	var undone map[ID]int64 // nil nearly always
+	for _, e := range entries {
+		if e.Op == Undo {
+			if undone == nil {
+				undone = make(map[ID]int64)
+			}
+			undone[e.first()] = e.Amount
+		}
+	}
+	exact, rough := int64(0), 0.0 // the first can wrap around, and the second tells when
+	for _, e := range entries {
+		if e.Op == Add {
+			amount := e.Amount - undone[e.first()]
+			exact, rough = exact+amount, rough+float64(amount)
+		}
+	}
+	if math.Abs(rough) > maxSum {
+		return int64(math.Copysign(maxSum, rough))
+	}
+	return exact
+}
+
+// prepareAdd turns the amount of a new addition into the running total of this replica.
+func (r *Replica) prepareAdd(e *Entry) error {
+	entries := r.entries.ofKey(e.Key, undoClass)
+	before := sumOf(entries)
+	after := before + e.Amount
+	if own := r.ownAddition(entries); own != nil {
+		e.Amount, e.First = e.Amount+own.Amount, own.first().Version
+	}
+	if abs(after) > max(MaxCount, abs(before)) || abs(e.Amount) > MaxCount {
+		return fmt.Errorf("counter %q, or this node's contribution to it, would exceed ±%d", e.Key, MaxCount)
+	}
+	return nil
+}
+
+func abs(x int64) int64 { return max(x, -x) }
+
+func (r *Replica) ownAddition(entries []*Entry) *Entry {
+	if i := slices.IndexFunc(entries, func(e *Entry) bool { return e.Op == Add && e.Owner == r.self }); i >= 0 {
+		return entries[i]
+	}
+	return nil
+}
+
+// undoOf returns an Undo, without ID and time, for the total of an Add or of another Undo.
+func undoOf(e *Entry, final bool) *Entry {
+	return &Entry{Write: Write{Op: Undo, Key: e.Key, Amount: e.Amount}, Saw: []ID{e.last()}, First: e.First,
+		Final: final}
+}
+
+// undoAdditions returns the Undo entries that go with a Delete. The replica's own total needs none, because
+// it ends with the Delete.
+func (r *Replica) undoAdditions(key string) (undos []*Entry) {
+	for _, e := range r.entries.ofKey(key, addClass) {
+		if e.Op == Add && e.Owner != r.self {
+			undos = append(undos, undoOf(e, e.Node == r.self.Node))
+		}
+	}
+	return undos
+}
+
+// FollowUp returns the Undo entries that this replica has to write after it has merged a delta that has changed
+// some keys. They are nearly always none. The caller merges them like a delta from Prepare.
+func (r *Replica) FollowUp(now int64, merged Delta, changed []string) Delta {
+	if r.undos == 0 && r.history.isEmpty() {
+		return Delta{}
+	}
+	keys := slices.Clone(changed)
+	for _, e := range merged.Entries {
+		if e.Op == Undo {
+			keys = append(keys, e.Key)
+		}
+	}
+	slices.Sort(keys)
+	var undos []*Entry
+	for _, key := range slices.Compact(keys) {
+		entries := r.entries.ofKey(key, undoClass)
+		if undo := r.undoEarlierAdditions(entries); undo != nil {
+			undos = append(undos, undo)
+		}
+		for _, e := range entries {
+			if e.Op != Undo || e.last().Node != r.self.Node {
+				continue
+			}
+			if hasEnded := sameTotal(entries, e, Add) == nil; hasEnded != e.Final {
+				undos = append(undos, undoOf(e, hasEnded))
+			}
+		}
+	}
+	return r.stamp(now, undos)
+}
+
+// undoEarlierAdditions returns an Undo if the replica's total has additions from before the key's Set or
+// Delete that are not undone yet, and else nil.
+func (r *Replica) undoEarlierAdditions(entries []*Entry) *Entry {
+	own := r.ownAddition(entries)
+	if own == nil || entries[0].class() != registerClass {
+		return nil
+	}
+	undone := own.first().Version - 1
+	if undo := sameTotal(entries, own, Undo); undo != nil {
+		undone = undo.last().Version
+	}
+	last := r.history.lastBefore(entries[0], r.self)
+	if last.version <= undone {
+		return nil
+	}
+	earlier := *own
+	earlier.Version, earlier.Amount = last.version, last.total
+	return undoOf(&earlier, false)
+}
+
+// history has the times and totals of a replica's own additions that later ones have replaced. It keeps two
+// generations, so at least the last maxHistory.
+type history struct {
+	older, newer map[string][]addition // by key, ascending
+	count        int                   // in newer
+}
+
+const maxHistory = 1 << 15
+
+type addition struct {
+	version     uint64
+	time, total int64
+}
+
+func (h *history) isEmpty() bool { return h.newer == nil }
+
+func (h *history) add(e *Entry) {
+	if h.newer == nil || h.count == maxHistory {
+		h.older, h.newer, h.count = h.newer, make(map[string][]addition), 0
+	}
+	h.newer[e.Key] = append(h.newer[e.Key], addition{e.Version, e.Time, e.Amount})
+	h.count++
+}
+
+// lastBefore returns the owner's last addition that a Set or a Delete replaces. Its version is 0 if there is
+// none.
+func (h *history) lastBefore(deletion *Entry, owner Owner) (last addition) {
+	for _, additions := range [][]addition{h.older[deletion.Key], h.newer[deletion.Key]} {
+		deleted := sort.Search(len(additions), func(i int) bool {
+			return !deletion.isLater(additions[i].time, owner)
+		})
+		if deleted > 0 {
+			last = additions[deleted-1]
+		}
+	}
+	return last
+}

@@ -1,0 +1,114 @@
+package crdt
+
+import (
+	"iter"
+	"slices"
+	"strings"
+
+	"github.com/google/btree"
+)
+
+// index holds the entries of a replica in three orders. Each change takes logarithmic time, and a clone
+// takes constant time, because the trees are copied on write.
+type index struct {
+	byKey      *btree.BTreeG[*Entry] // then by class, element and ID
+	byID       *btree.BTreeG[*Entry]
+	tombstones *btree.BTreeG[*Entry] // by time
+}
+
+func newIndex() index {
+	const degree = 16
+	free := btree.NewFreeListG[*Entry](0) // a simulation has a replica for each of a million nodes
+	return index{
+		byKey:      btree.NewWithFreeListG(degree, lessByKey, free),
+		byID:       btree.NewWithFreeListG(degree, lessByID, free),
+		tombstones: btree.NewWithFreeListG(degree, lessByTime, free),
+	}
+}
+
+func lessByKey(a, b *Entry) bool {
+	if order := strings.Compare(a.Key, b.Key); order != 0 {
+		return order < 0
+	}
+	classA, classB := a.class(), b.class()
+	switch {
+	case classA != classB:
+		return classA < classB
+	case classA >= elementClass && a.Value != b.Value:
+		return a.Value < b.Value
+	}
+	return lessByID(a, b)
+}
+
+func lessByID(a, b *Entry) bool { return compareIDs(a.ID, b.ID) < 0 }
+
+func lessByTime(a, b *Entry) bool { return a.Time < b.Time || a.Time == b.Time && lessByID(a, b) }
+
+func (x index) clone() index { return index{x.byKey.Clone(), x.byID.Clone(), x.tombstones.Clone()} }
+
+func (x index) insert(e *Entry) {
+	x.byKey.ReplaceOrInsert(e)
+	x.byID.ReplaceOrInsert(e)
+	if e.isTombstone() {
+		x.tombstones.ReplaceOrInsert(e)
+	}
+}
+
+func (x index) remove(e *Entry) {
+	x.byKey.Delete(e)
+	x.byID.Delete(e)
+	if e.isTombstone() {
+		x.tombstones.Delete(e)
+	}
+}
+
+// from yields the entries in the order of keys, starting with those of the key, class and element of a write.
+// The index must not change meanwhile.
+func (x index) from(w Write) iter.Seq[*Entry] {
+	return func(yield func(*Entry) bool) {
+		first := &Entry{ID: ID{Owner: Owner{Born: -1 << 63}}, Write: w}
+		x.byKey.AscendGreaterOrEqual(first, yield)
+	}
+}
+
+// ofKey returns the entries of a key up to a class.
+func (x index) ofKey(key string, last class) (entries []*Entry) {
+	for e := range x.from(Write{Op: Set, Key: key}) {
+		if e.Key != key || e.class() > last {
+			break
+		}
+		entries = append(entries, e)
+	}
+	return entries
+}
+
+// ofElement returns the additions and removals of one element.
+func (x index) ofElement(key, element string) (entries []*Entry) {
+	for _, op := range []Op{AddElement, RemoveElement} {
+		for e := range x.from(Write{Op: op, Key: key, Value: element}) {
+			if e.Key != key || e.Op != op || e.Value != element {
+				break
+			}
+			entries = append(entries, e)
+		}
+	}
+	return entries
+}
+
+// rivals returns the entries that e can replace, or be replaced by.
+func (x index) rivals(e *Entry) []*Entry {
+	switch e.class() {
+	case registerClass:
+		return x.ofKey(e.Key, removalClass)
+	case addClass, undoClass:
+		return x.ofKey(e.Key, undoClass)
+	}
+	return slices.Concat(x.ofKey(e.Key, registerClass), x.ofElement(e.Key, e.Value))
+}
+
+// within yields the entries of a range, ascending by version. The index must not change meanwhile.
+func (x index) within(s Seen) iter.Seq[*Entry] {
+	return func(yield func(*Entry) bool) {
+		x.byID.AscendRange(&Entry{ID: ID{s.Owner, s.After + 1}}, &Entry{ID: ID{s.Owner, s.Version + 1}}, yield)
+	}
+}
