@@ -233,6 +233,9 @@ func (s *sharing) receive(n *Node, from NodeID, kind PacketKind, p *StatePacket)
 	case Offer:
 		s.noteHolder(n, p)
 		s.endTransfer(from, true)
+		if len(s.pulls) >= manyPeers && s.pullFrom(from) == nil {
+			return // the peer offers again in a later cycle
+		}
 		t := s.ensurePull(from)
 		t.offered, t.heardAt = p.Hash, n.now()
 	case Pull:

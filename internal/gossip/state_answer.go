@@ -80,8 +80,8 @@ func (s *sharing) limitSnapshots(n *Node) {
 }
 
 // IsStale reports whether a clone of the shared state may keep too many replaced entries in memory: more than
-// the size of the state and 64 MiB, or more than the store limit.
+// half of the state and 32 MiB, or more than half of the store limit.
 func (n *Node) IsStale(snapshot *crdt.Replica) bool {
 	now, limit := n.State().Usage(), n.store.shared.limits.Store
-	return limit > 0 && now.Removed-snapshot.Usage().Removed > min(max(now.Total, 64<<20), limit)
+	return limit > 0 && now.Removed-snapshot.Usage().Removed > min(max(now.Total, 64<<20), limit)/2
 }

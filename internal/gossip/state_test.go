@@ -130,7 +130,7 @@ func TestThePeersStateIsBoundedUntilItShrinks(t *testing.T) {
 }
 
 func TestOnlyTheOldestSnapshotKeepsManyReplacedEntries(t *testing.T) {
-	n, step := limitedSharer(t, 1<<20)
+	n, step := limitedSharer(t, 2<<20)
 	overwrite := func() {
 		for i := range 10 {
 			step(time.Second, Event{Kind: Write, Write: &crdt.Write{Op: crdt.Set, Key: fmt.Sprint(i), Value: largeValue}})

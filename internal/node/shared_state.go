@@ -111,11 +111,12 @@ func (s *state) stateUsage() crdt.Usage {
 	return s.core.State().Usage()
 }
 
-// noteStateSize calls Config.OnLargeState when the shared state becomes large, or is no longer so.
+// noteStateSize calls Config.OnLargeState when the shared state, or the messages, have grown to take most of
+// the memory.
 func (s *state) noteStateSize() {
 	const large = 4 << 20
-	size := s.stateUsage().Total + s.core.PulledBytes()
-	if isLarge := size > max(large, s.core.Store().Bytes()); isLarge != s.stateIsLarge {
+	state, messages := s.stateUsage().Total+s.core.PulledBytes(), s.core.Store().Bytes()
+	if isLarge := state > messages; max(state, messages) > large && isLarge != s.stateIsLarge {
 		if s.stateIsLarge = isLarge; s.cfg.OnLargeState != nil {
 			s.cfg.OnLargeState(isLarge)
 		}
