@@ -96,6 +96,7 @@ done
 benchmark Members -benchtime 1x ./internal/sim
 
 section 'Shared state'
+benchmark DurableKeys -benchtime 3x ./internal/node
 seq 50000 | sed 's/.*/key& value&/' >"$work/keys"
 for _ in $(seq "$runs"); do
 	start

@@ -54,7 +54,8 @@ A node is in one of these states:
   unreachable  its host does not respond (only on several machines)
 
 A "!" after a peer means that the link to that peer is down. "(full)" after the message count means that the
-node had no room to store a message; see start-network --store-limit.
+node had no room to store a message; see start-network --store-limit. "(state full)" means the same for the
+shared state.
 
 Below the table, the command lists any members that nodes consider suspect, dead or left, the active faults,
 and any requests that nodes refused because they could not identify the caller as their owner.

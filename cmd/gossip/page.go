@@ -103,7 +103,7 @@ func (c *cli) noteMessagesLost(node int, lost bool) {
 func (c *cli) noteDamage(node int, damage string) {
 	if damage != "" {
 		c.note("warning: the journal of %s%d was damaged: %s; "+
-			"the node will fetch the missing data from its peers",
+			"the node fetches the missing data if a peer has it",
 			human.NodePrefix, node, damage)
 	}
 }

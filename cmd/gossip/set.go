@@ -46,7 +46,8 @@ func newDeleteCommand(c *cli) *cobra.Command {
 		Long: `
 Delete a key of the shared state, whether it is a register, a counter or a set. The writes to the key that
 this node has seen are deleted permanently. An earlier write that has not reached this node yet is also
-deleted, provided that it arrives before the tombstone expires (see start-network --grace).`,
+deleted, provided that it arrives before the tombstone expires (see start-network --grace). Of a counter, only
+the additions after the deletion remain.`,
 		Example: "  gossip delete color",
 		Args:    wants("a key"),
 	})

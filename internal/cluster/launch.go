@@ -132,7 +132,7 @@ func (l *launch) close(err error) error {
 
 // run is all steps after bind, for nodes of a running network. join has to record next.
 func (l *launch) run(ctx context.Context, join func() error) error {
-	err := l.spawn(ctx, spawnOptions{Timeout: readyTimeout(l.total, 0)}, nil)
+	err := l.spawn(ctx, spawnOptions{Timeout: readyTimeout(l.total, 0) + l.readingTime()}, nil)
 	if err != nil {
 		return l.close(nothingChanged(ctx, err))
 	}

@@ -89,7 +89,7 @@ func (n *Network) replaceProcess(ctx context.Context, id int) (messagesLost bool
 		if messagesLost, err = l.hosts[0].endReplaced(ctx); err != nil {
 			return err
 		}
-		return n.rejoin(ctx, ids)
+		return n.rejoin(ctx, ids, l.readingTime())
 	})
 	return messagesLost && !next.Durable, err
 }
@@ -113,13 +113,22 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 		if err := n.saveState(next); err != nil {
 			return err
 		}
-		return n.rejoin(ctx, dead)
+		return n.rejoin(ctx, dead, l.readingTime())
 	})
 }
 
 // rejoin waits until the new processes of nodes answer, and informs their peers, which may have missed a
-// change.
-func (n *Network) rejoin(ctx context.Context, ids []int) error {
+// change. A process answers only after it has read its journal, which may take the given time.
+func (n *Network) rejoin(ctx context.Context, ids []int, reading time.Duration) error {
+	waiting, cancel := context.WithTimeout(ctx, reading)
+	defer cancel()
+	for _, id := range ids {
+		node, _ := n.state.node(id)
+		_ = pollUntil(waiting, func() bool { // the next request reports a node that still does not answer
+			return waiting.Err() != nil || !n.state.inspect(node).canReply() ||
+				n.state.snapshot(waiting, node).State == NodeRunning
+		})
+	}
 	if n.state.HasMembership() {
 		return nil // they read their contacts in the state file, and find their peers themselves
 	}

@@ -46,14 +46,12 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	var damaged []Damage
 	o.Placement = Placement{} // the hosts are on record
 	err = n.startOrUndo(ctx, o.StartOptions, func(l *launch, _ *nomadProcess) error {
-		var reading time.Duration // of all journals: one core needs a twentieth of this
 		for _, id := range s.ids() {
-			size, exists := l.journals[id]
-			if reading += time.Duration(size>>20) * 200 * time.Millisecond; !exists {
+			if _, exists := l.journals[id]; !exists {
 				damaged = append(damaged, Damage{id, "it is missing"})
 			}
 		}
-		o.ReadyTimeout = cmp.Or(o.ReadyTimeout, readyTimeout(len(s.Nodes), s.costOf(s.ids()).Links)+reading)
+		o.ReadyTimeout = cmp.Or(o.ReadyTimeout, readyTimeout(len(s.Nodes), s.costOf(s.ids()).Links)+l.readingTime())
 		return l.close(n.launchAll(ctx, o.StartOptions, l, nil))
 	})
 	if err != nil {
@@ -110,6 +108,16 @@ func (s *State) prepareResume(o ResumeOptions) error {
 	}
 	s.PortsOrigin = o.PortsOrigin
 	return checkPorts(o.PortsOrigin, s.NextID-1)
+}
+
+// readingTime is how long the new processes may take to read their journals. With small keys, one core needs a
+// fifth of it.
+func (l *launch) readingTime() time.Duration {
+	var size int64
+	for _, bytes := range l.journals {
+		size += bytes
+	}
+	return time.Duration(size>>20) * 400 * time.Millisecond
 }
 
 // JournalPath returns where a node of a durable network keeps its messages.
