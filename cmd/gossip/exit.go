@@ -75,7 +75,14 @@ type errorReport struct {
 	Error string `json:"error"`
 	Hint  string `json:"hint"`
 	Code  int    `json:"code"`
+
+	Incomplete bool `json:"incomplete,omitempty"` // see incompleteError
 }
+
+// incompleteError is an error that may be due to a node that has not fetched the shared state.
+type incompleteError struct{ error }
+
+func (e incompleteError) Unwrap() error { return e.error }
 
 // diagnose turns an error into a report. Its kind decides the exit code.
 func diagnose(err error) errorReport {
@@ -86,7 +93,8 @@ func diagnose(err error) errorReport {
 	if errors.Is(err, problem.Invalid) || errors.As(err, new(*topology.ParamError)) {
 		kind = problem.Invalid
 	}
-	return errorReport{Error: err.Error(), Hint: problem.HintOf(err), Code: kind.ExitCode()}
+	return errorReport{Error: err.Error(), Hint: problem.HintOf(err), Code: kind.ExitCode(),
+		Incomplete: errors.As(err, new(incompleteError))}
 }
 
 func (r errorReport) printText(w io.Writer) { human.WriteError(w, r.Error, r.Hint) }

@@ -14,10 +14,10 @@ import (
 	"gossip/internal/wire"
 )
 
-type getAllResult wire.ReadReply
-
+// getResult is the JSON of a single key.
 type getResult struct {
-	Node int `json:"node"`
+	Node       int  `json:"node"`
+	Incomplete bool `json:"incomplete,omitempty"`
 	crdt.Value
 }
 
@@ -31,6 +31,8 @@ command lists all keys except those that hold node tags.
 
 The value is read from a single node, so it may not yet reflect a recent write at another node. If the key
 has no value, the exit code is 1.
+
+` + incompleteHelp + `
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip get color --node 9\n  gossip get -o json",
@@ -51,34 +53,64 @@ has no value, the exit code is 1.
 }
 
 func runGet(ctx context.Context, c *cli, node, key string) error {
-	id, network, err := c.openNodeOrFirst(ctx, node)
+	id, network, err := c.openNodeForState(ctx, node)
 	if err != nil {
 		return err
 	}
-	read := func(from *client.Client, ctx context.Context) (wire.ReadReply, error) {
-		return from.Read(ctx, key)
+	fetch := func(from *client.Client, ctx context.Context) (*client.Reply, error) {
+		return from.FetchValues(ctx, key)
 	}
-	reply, err := observe.Ask(ctx, network, id, read)
-	switch {
-	case err != nil:
+	reply, err := observe.Ask(ctx, network, id, fetch)
+	if err != nil {
 		return err
-	case key == "":
-		return c.print(getAllResult(reply), network.State())
-	case len(reply.Values) == 0:
-		return &problem.Error{Text: fmt.Sprintf("node %d has no key %q", id, key),
-			Hint: "the key was never written, was deleted, or has not reached this node yet; " +
-				"gossip get lists all keys"}
+	}
+	defer reply.Close()
+	switch {
+	case key != "":
+		err = c.printKey(ctx, reply, key)
 	case c.wantsJSON():
-		return c.printJSON(getResult{id, reply.Values[0]})
+		err = c.printKeysAsJSON(ctx, reply)
+	default:
+		err = writeKeys(ctx, c.page(network.State()), reply)
 	}
-	lines, isSet := reply.Values[0].Value.([]any)
-	if !isSet {
-		lines = []any{reply.Values[0]}
+	if err == nil || !c.wantsJSON() { // an error in JSON has the field, and is alone on stderr
+		c.noteIncomplete(id, reply.Incomplete)
 	}
-	for _, line := range lines {
-		c.printValue(fmt.Sprint(line))
+	return err
+}
+
+func (c *cli) printKey(ctx context.Context, reply *client.Reply, key string) error {
+	found, out := false, jsonStream{s: &c.streams}
+	err := reply.EachValue(ctx, func(v client.Value) {
+		switch found = true; {
+		case c.wantsJSON():
+			printValueAsJSON(&out, getResult{reply.Node, reply.Incomplete, withoutElements(v)}, v)
+		case v.Scalar != nil:
+			c.printValue(fmt.Sprint(v.Scalar))
+		default:
+			for element := range v.Elements.All() {
+				c.printValue(element)
+			}
+		}
+	})
+	if err == nil && !found {
+		return errNoKey(reply, key)
 	}
-	return nil
+	if err == nil && c.wantsJSON() {
+		c.printf("\n")
+	}
+	return err
+}
+
+func errNoKey(reply *client.Reply, key string) error {
+	err := &problem.Error{Text: fmt.Sprintf("node %d has no key %q", reply.Node, key),
+		Hint: "the key was never written, was deleted, or has not reached this node yet; " +
+			"gossip get lists all keys"}
+	if !reply.Incomplete {
+		return err
+	}
+	return incompleteError{err.WithHint("the key may exist at other nodes, since this one has not fetched " +
+		"the shared state; choose another with --node")}
 }
 
 // printValue gives scripts the exact bytes, and protects a terminal from them.
@@ -89,15 +121,65 @@ func (c *cli) printValue(text string) {
 	c.printf("%s\n", text)
 }
 
-func (r getAllResult) WriteText(p human.Page) error {
-	if len(r.Values) == 0 {
-		p.Printf("%s has no keys\n", p.Name(r.Node))
+func (c *cli) printKeysAsJSON(ctx context.Context, reply *client.Reply) error {
+	out := jsonStream{s: &c.streams}
+	out.open(wire.ReadReply{Node: reply.Node, Incomplete: reply.Incomplete, Values: []crdt.Value{}})
+	err := reply.EachValue(ctx, func(v client.Value) { printValueAsJSON(&out, withoutElements(v), v) })
+	if err == nil {
+		out.end()
+	}
+	return err
+}
+
+// printValueAsJSON prints an object that ends with withoutElements(v), and fills in the elements of a set.
+func printValueAsJSON(out *jsonStream, object any, v client.Value) {
+	if v.Scalar != nil {
+		out.value(object)
+		return
+	}
+	out.open(object)
+	for element := range v.Elements.All() {
+		out.value(element)
+	}
+	out.close()
+}
+
+func withoutElements(v client.Value) crdt.Value {
+	if v.Scalar == nil {
+		return crdt.Value{Key: v.Key, Kind: v.Kind, Value: []string{}}
+	}
+	return crdt.Value{Key: v.Key, Kind: v.Kind, Value: v.Scalar}
+}
+
+// writeKeys writes the table of all keys. It reads the reply twice, first for the widths of the columns.
+func writeKeys(ctx context.Context, p human.Page, reply *client.Reply) error {
+	var widths human.Columns
+	err := reply.EachValue(ctx, func(v client.Value) { widths.Fit(human.Printable(v.Key), v.Kind) })
+	if err != nil {
+		return err
+	}
+	if widths == nil {
+		p.Printf("%s has no keys\n", p.Name(reply.Node))
 		return nil
 	}
-	var t human.Table
-	t.Row("KEY", "KIND", "VALUE")
-	for _, v := range r.Values {
-		t.Row(human.Printable(v.Key), v.Kind, human.Printable(human.Excerpt(v.String(), 50)))
+	widths.Fit("KEY", "KIND", "VALUE")
+	p.Printf("%s", widths.Line("KEY", "KIND", "VALUE"))
+	return reply.EachValue(ctx, func(v client.Value) {
+		p.Printf("%s", widths.Line(human.Printable(v.Key), v.Kind, human.Printable(excerptOf(v))))
+	})
+}
+
+// excerptOf returns the beginning of a value. A set is written as [a b c].
+func excerptOf(v client.Value) string {
+	const limit = 50
+	if v.Scalar != nil {
+		return human.Excerpt(fmt.Sprint(v.Scalar), limit)
 	}
-	return t.Write(p)
+	var first []string
+	for element := range v.Elements.All() {
+		if first = append(first, human.Excerpt(element, limit)); len(first) == limit {
+			break
+		}
+	}
+	return human.Excerpt(fmt.Sprint(first), limit)
 }

@@ -1,11 +1,13 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/client"
 	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
@@ -20,12 +22,7 @@ type getMessagesOptions struct {
 	time     int // how often -t was given
 }
 
-type getMessagesResult struct {
-	Node     int                `json:"node"`
-	Messages []messageResult    `json:"messages"`
-	opts     getMessagesOptions // how the text shows them
-}
-
+// messageResult is a message in JSON.
 type messageResult struct {
 	wire.StoredMessage
 	Relays *int `json:"relays,omitempty"` // always nil: hides the field of StoredMessage, which is for nodes
@@ -67,25 +64,7 @@ The timestamp is the time at which the origin accepted the message, in the local
 			if err := opts.validate(); err != nil {
 				return err
 			}
-			network, err := c.open(opts.node)
-			if err != nil {
-				return err
-			}
-			messages, err := observe.Messages(cmd.Context(), network, opts.node, opts.which, opts.selection())
-			if err != nil {
-				return err
-			}
-			r := getMessagesResult{Node: opts.node, Messages: []messageResult{}, opts: opts}
-			for _, message := range messages {
-				r.Messages = append(r.Messages, messageResult{StoredMessage: message})
-			}
-			if err := c.print(r, network.State()); err != nil {
-				return err
-			}
-			if len(messages) == 0 {
-				c.noteUnlessJSON("(no messages)")
-			}
-			return nil
+			return runGetMessages(cmd.Context(), c, opts)
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes, completeWords(wire.Unread, wire.Read, wire.All)),
 	}
@@ -120,17 +99,55 @@ func (o getMessagesOptions) selection() string {
 	return [...]string{wire.All, wire.Shortest, wire.Longest, wire.ShortestAndLongest}[o.path]
 }
 
-// WriteText writes the messages like the original Python program.
-func (r getMessagesResult) WriteText(p human.Page) error {
-	p.Printf("Fetched %s messages from %s; showing %s path(s):\n", r.opts.which, p.Name(r.Node),
-		r.opts.selection())
-	for _, m := range r.Messages {
-		p.Printf("\n• %s\n", stamped(human.Printable(m.Text), time.Unix(0, m.TimeNS), r.opts.time))
-		for _, path := range m.Paths {
+func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error {
+	network, err := c.open(opts.node)
+	if err != nil {
+		return err
+	}
+	reply, err := observe.Messages(ctx, network, opts.node, opts.which)
+	if err != nil {
+		return err
+	}
+	defer reply.Close()
+	if c.wantsJSON() {
+		return opts.printJSON(ctx, c, reply)
+	}
+	count, err := opts.writeText(ctx, c.page(network.State()), reply)
+	if err == nil && count == 0 {
+		c.note("(no messages)")
+	}
+	return err
+}
+
+func (o getMessagesOptions) printJSON(ctx context.Context, c *cli, reply *client.Reply) error {
+	out := jsonStream{s: &c.streams}
+	out.open(wire.MessagesReply{Node: o.node, Messages: []wire.StoredMessage{}})
+	err := reply.EachMessage(ctx, func(m client.Message) {
+		m.Paths = [][]int{}
+		out.open(messageResult{StoredMessage: m.StoredMessage})
+		for path := range m.SelectPaths(o.selection()) {
+			out.value(path)
+		}
+		out.close()
+	})
+	if err == nil {
+		out.end()
+	}
+	return err
+}
+
+// writeText writes the messages like the original Python program, and returns their number.
+func (o getMessagesOptions) writeText(ctx context.Context, p human.Page, reply *client.Reply) (int, error) {
+	p.Printf("Fetched %s messages from %s; showing %s path(s):\n", o.which, p.Name(o.node), o.selection())
+	count := 0
+	err := reply.EachMessage(ctx, func(m client.Message) {
+		count++
+		p.Printf("\n• %s\n", stamped(human.Printable(m.Text), time.Unix(0, m.TimeNS), o.time))
+		for path := range m.SelectPaths(o.selection()) {
 			p.Printf("  ↳ %s\n", p.Numbers(path, " ➜ "))
 		}
-	}
-	return nil
+	})
+	return count, err
 }
 
 // stamped adds the time to a text. The form is how often -t was given.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 	"time"
@@ -16,7 +17,10 @@ import (
 	"gossip/internal/wire"
 )
 
-type listMembersResult wire.MembersReply
+type listMembersResult struct {
+	wire.MembersReply
+	Incomplete bool `json:"incomplete,omitempty"` // only with --tag
+}
 
 func newListMembersCommand(c *cli) *cobra.Command {
 	var tags []string
@@ -38,19 +42,21 @@ Which members a node knows depends on the membership protocol:
   swim       all other nodes
 
 Tags are set with start-network --tag and spread as shared state. A member that is dead or has left has no
-tags.
+tags. With --tag, the command warns if the node may lack tags, as gossip get does for keys.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip list-members\n  gossip list-members 3 --tag role=cache -o json",
 		Args:    wants("[a node ID]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(tags) > 0 {
+				return runListTagged(cmd.Context(), c, args, tags)
+			}
 			ids, network, err := c.openNodeOrAll(args)
 			for _, id := range ids {
 				var members wire.MembersReply
 				members, err = observe.Ask(cmd.Context(), network, id, (*client.Client).Members)
 				if err == nil {
-					members.Members = withTags(members.Members, tags)
-					return c.print(listMembersResult(members), network.State())
+					return c.print(listMembersResult{MembersReply: members}, network.State())
 				}
 			}
 			return err
@@ -59,6 +65,34 @@ tags.
 	}
 	nodecmd.AddTagFlag(cmd.Flags(), &tags, "list only members with the tag `NAME=VALUE`; can be repeated")
 	return cmd
+}
+
+// runListTagged lists the members with tags, which are a part of the shared state.
+func runListTagged(ctx context.Context, c *cli, args, tags []string) error {
+	node := ""
+	if len(args) > 0 {
+		if _, err := human.ParseNode(args[0]); err != nil {
+			return err
+		}
+		node = args[0]
+	}
+	id, network, err := c.openNodeForState(ctx, node)
+	if err != nil {
+		return err
+	}
+	ask := func(from *client.Client, ctx context.Context) (r listMembersResult, err error) {
+		if r.Incomplete, err = from.FetchState(ctx); err == nil {
+			r.MembersReply, err = from.Members(ctx)
+		}
+		return r, err
+	}
+	result, err := observe.Ask(ctx, network, id, ask)
+	if err != nil {
+		return err
+	}
+	result.Members = withTags(result.Members, tags)
+	defer c.noteIncomplete(id, result.Incomplete)
+	return c.print(result, network.State())
 }
 
 func withTags(members []wire.Member, tags []string) []wire.Member {

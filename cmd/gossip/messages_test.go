@@ -26,15 +26,20 @@ func TestStamped(t *testing.T) {
 	}
 }
 
+func textOfMessages(t *testing.T, opts getMessagesOptions, messages ...wire.StoredMessage) string {
+	var text strings.Builder
+	line := wire.AppendJSON(nil, wire.MessagesReply{Node: opts.node, Messages: human.OrEmpty(messages)})
+	count, err := opts.writeText(t.Context(), human.Page{Writer: &text}, playedMessages(t, line))
+	require.NoError(t, err)
+	assert.Len(t, messages, count)
+	return text.String()
+}
+
 func TestTextOfMessages(t *testing.T) {
 	t.Parallel()
-	var text strings.Builder
-	r := getMessagesResult{Node: 10, opts: getMessagesOptions{which: wire.All}, Messages: []messageResult{
-		{StoredMessage: wire.StoredMessage{Text: "Hello World",
-			Paths: [][]int{{1, 10}, {1, 14, 12, 4, 9, 10}}}},
-		{StoredMessage: wire.StoredMessage{Text: "a\x1b[2J\nb 👍", Paths: [][]int{{10}}}},
-	}}
-	require.NoError(t, r.WriteText(human.Page{Writer: &text}))
+	text := textOfMessages(t, getMessagesOptions{node: 10, which: wire.All},
+		wire.StoredMessage{Text: "Hello World", Paths: [][]int{{1, 10}, {1, 14, 12, 4, 9, 10}}},
+		wire.StoredMessage{Text: "a\x1b[2J\nb 👍", Paths: [][]int{{10}}})
 	assert.Equal(t, `Fetched all messages from Gossip-Node-10; showing all path(s):
 
 • Hello World
@@ -43,16 +48,13 @@ func TestTextOfMessages(t *testing.T) {
 
 • a\x1b[2J\nb 👍
   ↳ 10
-`, text.String())
+`, text)
 }
 
 func TestTextOfNoMessages(t *testing.T) {
 	t.Parallel()
-	var text strings.Builder
-	r := getMessagesResult{Node: 3, opts: getMessagesOptions{which: wire.Unread, path: 3}}
-	require.NoError(t, r.WriteText(human.Page{Writer: &text}))
 	assert.Equal(t, "Fetched unread messages from Gossip-Node-3; showing shortest & longest path(s):\n",
-		text.String())
+		textOfMessages(t, getMessagesOptions{node: 3, which: wire.Unread, path: 3}))
 }
 
 func TestSelectionOfP(t *testing.T) {

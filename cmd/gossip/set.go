@@ -94,6 +94,8 @@ func newWriteCommand(c *cli, cmd *cobra.Command) *cobra.Command {
 
 The command returns as soon as another node also holds the write, and warns if no peer confirms it.
 
+` + incompleteHelp + `
+
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode)
 	node := c.addNodeFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -140,7 +142,7 @@ func readPairs(in io.Reader) (writes []crdt.Write, _ error) {
 type writeResult wire.WriteReply
 
 func runWrites(ctx context.Context, c *cli, node string, writes []crdt.Write) error {
-	id, network, err := c.openNodeOrFirst(ctx, node)
+	id, network, err := c.openNodeForState(ctx, node)
 	if err != nil {
 		return err
 	}
@@ -157,8 +159,10 @@ func runWrites(ctx context.Context, c *cli, node string, writes []crdt.Write) er
 			return err
 		}
 		result.Writes, result.Holders = result.Writes+reply.Writes, reply.Holders
+		result.Incomplete = result.Incomplete || reply.Incomplete
 		writes = writes[wire.BatchLength(writes):]
 	}
+	c.noteIncomplete(id, result.Incomplete)
 	c.noteHolders(network.State(), id, result.Holders, "the write")
 	return c.print(result, network.State())
 }

@@ -4,10 +4,14 @@ import (
 	"context"
 	"regexp"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/human"
+	"gossip/internal/observe"
 )
 
 // addNodeFlag declares --node, for openNodeOrFirst.
@@ -34,6 +38,39 @@ func (c *cli) openNodeOrFirst(ctx context.Context, arg string) (int, *cluster.Ne
 		}
 	}
 	return 0, nil, err
+}
+
+// incompleteHelp is a paragraph of the help of the commands that call openNodeForState.
+const incompleteHelp = `A restarted node that cannot reach its peers may lack keys. The command then warns, and
+its JSON has "incomplete":true. Unless you name a node, it prefers one that has the shared state.`
+
+// openNodeForState is openNodeOrFirst, but prefers a node that has fetched the shared state.
+func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.Network, error) {
+	const searchTime = 10 * time.Second // a node takes up to half of it to give up on its peers
+	first, network, err := c.openNodeOrFirst(ctx, arg)
+	if err != nil || arg != "" {
+		return first, network, err
+	}
+	search, cancel := context.WithTimeout(ctx, searchTime)
+	defer cancel()
+	for _, node := range network.State().Nodes {
+		if node.ID < first || search.Err() != nil {
+			continue
+		}
+		incomplete, err := observe.Ask(search, network, node.ID, (*client.Client).FetchState)
+		if err == nil && !incomplete {
+			return node.ID, network, nil
+		}
+	}
+	return first, network, nil
+}
+
+// noteIncomplete warns if a node has not fetched the shared state. It does so with -o json, too.
+func (c *cli) noteIncomplete(node int, incomplete bool) {
+	if incomplete {
+		c.note("warning: the shared state of %s%d may be incomplete: since its start, it has reached no peer "+
+			"that has the state", human.NodePrefix, node)
+	}
 }
 
 // allowNegative lets add and set-input take -3 without a -- before it. It puts a blank before such a number,

@@ -3,6 +3,7 @@ package client
 import (
 	"bufio"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -109,9 +110,11 @@ func (c *Client) Publish(ctx context.Context, text string, relays int) (wire.Pos
 // read.
 func (c *Client) Messages(ctx context.Context, which string) ([]wire.StoredMessage, error) {
 	var reply wire.MessagesReply
-	err := c.send(ctx, append([]byte(wire.VerbMessages+":"+which), '\n'), &reply)
+	err := c.send(ctx, messagesRequest(which), &reply)
 	return reply.Messages, err
 }
+
+func messagesRequest(which string) []byte { return []byte(wire.VerbMessages + ":" + which + "\n") }
 
 // Peers returns the peers of the node, ascending by id.
 func (c *Client) Peers(ctx context.Context) ([]wire.Peer, error) {
@@ -146,10 +149,23 @@ func (c *Client) Write(ctx context.Context, writes []crdt.Write) (reply wire.Wri
 	return reply, err
 }
 
-// Read returns a key of the shared state, or with "" all.
+// Read returns a key of the shared state, or with "" all. The value of a counter is a json.Number.
 func (c *Client) Read(ctx context.Context, key string) (reply wire.ReadReply, _ error) {
-	err := c.call(ctx, wire.VerbRead, wire.ReadRequest{Key: key}, &reply)
+	err := c.exchange(ctx, wire.AppendRequest(nil, wire.VerbRead, wire.ReadRequest{Key: key}), func() error {
+		return c.decodeLine(func(d *decoder) error {
+			exact := json.NewDecoder(d.in)
+			exact.UseNumber()
+			return exact.Decode(&reply)
+		})
+	})
 	return reply, err
+}
+
+// FetchState makes the node fetch the shared state from its peers, unless it has done so. It reports whether
+// the node is still incomplete.
+func (c *Client) FetchState(ctx context.Context) (incomplete bool, _ error) {
+	reply, err := c.Read(ctx, "@tags/0") // any read does it, and this key never has a value
+	return reply.Incomplete, err
 }
 
 // SetInput changes the number that the node brings to an aggregation.
@@ -195,6 +211,11 @@ func (c *Client) call(ctx context.Context, verb string, payload, reply any) erro
 
 // send writes one request line and decodes the reply.
 func (c *Client) send(ctx context.Context, request []byte, reply any) error {
+	return c.exchange(ctx, request, func() error { return c.readReply(reply) })
+}
+
+// exchange writes one request line, and calls read for the reply.
+func (c *Client) exchange(ctx context.Context, request []byte, read func() error) error {
 	if err := ctx.Err(); err != nil {
 		return c.explain(ctx, err)
 	}
@@ -202,7 +223,7 @@ func (c *Client) send(ctx context.Context, request []byte, reply any) error {
 	if _, err := c.conn.Write(request); err != nil {
 		return c.explain(ctx, err)
 	}
-	err := c.readReply(reply)
+	err := read()
 	_, refused := errors.AsType[*RemoteError](err)
 	if err == nil || refused {
 		return err
@@ -231,5 +252,6 @@ func (c *Client) explain(ctx context.Context, err error) error {
 // closedByNode reports whether the other side closed the connection. Which error we get depends on what it
 // had read, and on what we do next.
 func closedByNode(err error) bool {
-	return err == io.EOF || errors.Is(err, syscall.EPIPE) || errors.Is(err, syscall.ECONNRESET)
+	return err == io.EOF || err == io.ErrUnexpectedEOF ||
+		errors.Is(err, syscall.EPIPE) || errors.Is(err, syscall.ECONNRESET)
 }

@@ -2,11 +2,8 @@ package client
 
 import (
 	"bufio"
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"time"
 
 	"gossip/internal/wire"
@@ -99,9 +96,32 @@ func (c *Client) Await(ctx context.Context, wanted wire.AwaitRequest) (wire.Awai
 
 // Trace returns what the node knows about how messages reached it.
 func (c *Client) Trace(ctx context.Context, query wire.TraceRequest) ([]wire.TracedMessage, error) {
-	var reply wire.TraceReply
-	err := c.call(ctx, wire.VerbTrace, query, &reply)
-	return reply.Messages, err
+	return c.TraceSharing(ctx, query, func(text string) string { return text })
+}
+
+// TraceSharing is Trace, but keeps each ID and text as the equal string that share returns. All nodes send the
+// same texts, and a caller that asks many needs only one copy.
+func (c *Client) TraceSharing(ctx context.Context, query wire.TraceRequest,
+	share func(string) string) (traced []wire.TracedMessage, _ error) {
+	read := func(d *decoder) error {
+		return d.object(func(name string) error {
+			if name != "messages" {
+				return d.skip()
+			}
+			return d.list(func() error {
+				var m wire.TracedMessage
+				err := d.decode(&m)
+				m.ID, m.Text = share(m.ID), share(m.Text)
+				traced = append(traced, m)
+				return err
+			})
+		})
+	}
+	request := wire.AppendRequest(nil, wire.VerbTrace, query)
+	if err := c.exchange(ctx, request, func() error { return c.decodeLine(read) }); err != nil {
+		return nil, err
+	}
+	return traced, nil
 }
 
 // Deliveries returns the first arrival of each message, in order, from the given position on.
@@ -149,41 +169,4 @@ func (c *Client) readPostReply() (wire.PostReply, error) {
 		return reply, c.unexpectedReply(err)
 	}
 	return reply, nil
-}
-
-// readReply decodes one line from the node.
-func (c *Client) readReply(reply any) error {
-	line, err := c.readLine()
-	if err != nil {
-		return err
-	}
-	if err := json.Unmarshal(line, reply); err != nil {
-		return c.unexpectedReply(err)
-	}
-	return nil
-}
-
-// readLine reads one line, which is valid until the next call. A refusal becomes a *RemoteError.
-func (c *Client) readLine() ([]byte, error) {
-	line, err := c.in.ReadSlice('\n')
-	if err == bufio.ErrBufferFull {
-		start := bytes.Clone(line)
-		var rest []byte
-		rest, err = c.in.ReadBytes('\n')
-		line = append(start, rest...)
-	}
-	if err != nil {
-		return nil, err
-	}
-	if bytes.HasPrefix(line, []byte(`{"error":`)) {
-		var failure wire.ErrorReply
-		if err := json.Unmarshal(line, &failure); err == nil {
-			return nil, &RemoteError{Text: failure.Error}
-		}
-	}
-	return line, nil
-}
-
-func (c *Client) unexpectedReply(err error) error {
-	return fmt.Errorf("%s does not answer like a gossip node: %w", c.conn.RemoteAddr(), err)
 }

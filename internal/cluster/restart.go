@@ -62,7 +62,7 @@ func (s *State) awaitSharedState(ctx context.Context, node NodeState) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	if c, err := s.dial(ctx, node); err == nil {
-		_, _ = c.Read(ctx, "any key") // the node goes on fetching in any case
+		_, _ = c.FetchState(ctx) // the node goes on fetching in any case
 		_ = c.Close()
 	}
 }

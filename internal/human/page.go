@@ -34,14 +34,9 @@ func (t *Table) Row(cells ...string) { t.rows = append(t.rows, cells) }
 
 // Write prints the table, with two spaces between columns.
 func (t *Table) Write(w io.Writer) error {
-	var widths []int // with the two spaces
+	var widths Columns
 	for _, row := range t.rows {
-		for i, cell := range row {
-			if i == len(widths) {
-				widths = append(widths, 0)
-			}
-			widths[i] = max(widths[i], columns(cell)+2)
-		}
+		widths.Fit(row...)
 	}
 	for i, end := 0, 0; i < len(widths) && t.Keys > 0; i++ {
 		if end += widths[i]; end-2 > Width && i > t.Keys {
@@ -50,19 +45,9 @@ func (t *Table) Write(w io.Writer) error {
 	}
 	var b strings.Builder
 	for _, row := range t.rows {
-		start := 0
-		for i, cell := range row {
-			if i < len(row)-1 {
-				cell += strings.Repeat(" ", widths[i]-columns(cell))
-			} else if start+columns(cell) > Width {
-				cell = strings.Join(Wrap(cell, Width-start), "\n"+strings.Repeat(" ", start))
-			}
-			b.WriteString(cell)
-			start += widths[i]
-		}
-		b.WriteByte('\n')
+		b.WriteString(widths.Line(row...))
 	}
-	_, err := io.WriteString(w, strings.ReplaceAll(b.String(), NoBreak, " "))
+	_, err := io.WriteString(w, b.String())
 	return err
 }
 
@@ -76,4 +61,35 @@ func (t *Table) writeParts(w io.Writer, n int) error {
 	_ = first.Write(w) // the other write fails, too
 	fmt.Fprintln(w)
 	return rest.Write(w)
+}
+
+// Columns has the widths of the columns of a table, each with the two spaces that follow it. It prints a table
+// that is too large for a Table: call Fit for all rows, and then Line for each.
+type Columns []int
+
+// Fit widens the columns for a row.
+func (c *Columns) Fit(cells ...string) {
+	for i, cell := range cells {
+		if i == len(*c) {
+			*c = append(*c, 0)
+		}
+		(*c)[i] = max((*c)[i], columns(cell)+2)
+	}
+}
+
+// Line returns the text of a row, with its newline.
+func (c Columns) Line(cells ...string) string {
+	var b strings.Builder
+	start := 0
+	for i, cell := range cells {
+		if i < len(cells)-1 {
+			cell += strings.Repeat(" ", c[i]-columns(cell))
+		} else if start+columns(cell) > Width {
+			cell = strings.Join(Wrap(cell, Width-start), "\n"+strings.Repeat(" ", start))
+		}
+		b.WriteString(cell)
+		start += c[i]
+	}
+	b.WriteByte('\n')
+	return strings.ReplaceAll(b.String(), NoBreak, " ")
 }

@@ -8,7 +8,6 @@ import (
 	"gossip/internal/client"
 	"gossip/internal/cluster"
 	"gossip/internal/human"
-	"gossip/internal/wire"
 )
 
 // Timeout limits the reply of one node to one request: long enough for a store full of messages.
@@ -87,9 +86,8 @@ func Ask[T any](ctx context.Context, network *cluster.Network, node int,
 	return reply, nil
 }
 
-// Messages fetches all, unread or read messages of a node, each with the selected paths.
-func Messages(ctx context.Context, network *cluster.Network, node int,
-	which, paths string) ([]wire.StoredMessage, error) {
+// Messages fetches all, unread or read messages of a node.
+func Messages(ctx context.Context, network *cluster.Network, node int, which string) (*client.Reply, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	client, err := network.Dial(ctx, node)
@@ -97,12 +95,9 @@ func Messages(ctx context.Context, network *cluster.Network, node int,
 		return nil, err
 	}
 	defer client.Close()
-	messages, err := client.Messages(ctx, which)
+	messages, err := client.FetchMessages(ctx, which)
 	if err != nil {
 		return nil, fmt.Errorf("get the messages of node %d: %w", node, err)
-	}
-	for i := range messages {
-		messages[i].Paths = wire.SelectPaths(messages[i].Paths, func(p []int) int { return len(p) }, paths)
 	}
 	return messages, nil
 }

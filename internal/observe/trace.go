@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"gossip/internal/cluster"
@@ -38,8 +39,13 @@ type Traced struct {
 func Trace(ctx context.Context, network *cluster.Network, message string) (Traced, error) {
 	asking, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
+	var texts sync.Map
+	share := func(text string) string {
+		first, _ := texts.LoadOrStore(text, text)
+		return first.(string)
+	}
 	replies, dead := askAll(network, func(node int) ([]wire.TracedMessage, error) {
-		return askForMessage(asking, network, node, message)
+		return askForMessage(asking, network, node, message, share)
 	})
 	if ctx.Err() != nil {
 		return Traced{}, ctx.Err()
@@ -74,19 +80,19 @@ func (t *Traced) Notes() (notes []string) {
 
 // askForMessage asks one node for a message by its id. If the node has none, it asks by the text.
 func askForMessage(ctx context.Context, network *cluster.Network, node int,
-	message string) ([]wire.TracedMessage, error) {
+	message string, share func(string) string) ([]wire.TracedMessage, error) {
 	client, err := network.Dial(ctx, node)
 	if err != nil {
 		return nil, err
 	}
 	defer client.Close()
 	if _, _, err := gossip.ParseID(message); err == nil {
-		traced, err := client.Trace(ctx, wire.TraceRequest{ID: message})
+		traced, err := client.TraceSharing(ctx, wire.TraceRequest{ID: message}, share)
 		if err != nil || len(traced) > 0 {
 			return traced, err
 		}
 	}
-	return client.Trace(ctx, wire.TraceRequest{Text: message})
+	return client.TraceSharing(ctx, wire.TraceRequest{Text: message}, share)
 }
 
 // newTraced finds the message in the replies, and summarizes how it spread.

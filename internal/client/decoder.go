@@ -1,0 +1,168 @@
+package client
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+)
+
+// decoder reads a large JSON value piece by piece. json.Decoder can do that too, but takes several times as
+// long for a reply with many small values.
+type decoder struct {
+	in     *bufio.Reader
+	offset int64  // bytes read
+	raw    []byte // the last value of readRaw
+}
+
+func newDecoder(r io.Reader) *decoder { return &decoder{in: bufio.NewReaderSize(r, 16<<10)} }
+
+// peek skips white space, and returns the byte that follows. A value is never complete at the end of the input.
+func (d *decoder) peek() (byte, error) {
+	for {
+		c, err := d.readByte()
+		if err != nil {
+			return 0, err
+		}
+		if c != ' ' && c != '\t' && c != '\r' && c != '\n' {
+			return c, d.unreadByte()
+		}
+	}
+}
+
+func (d *decoder) readByte() (byte, error) {
+	c, err := d.in.ReadByte()
+	if d.offset++; err == io.EOF {
+		err = io.ErrUnexpectedEOF
+	}
+	return c, err
+}
+
+func (d *decoder) unreadByte() error {
+	d.offset--
+	return d.in.UnreadByte()
+}
+
+func (d *decoder) expect(wanted byte) error {
+	c, err := d.peek()
+	if err != nil {
+		return err
+	}
+	if c != wanted {
+		return fmt.Errorf("expected %q at byte %d, but found %q", wanted, d.offset, c)
+	}
+	_, err = d.readByte()
+	return err
+}
+
+// object calls field for each field of an object. That has to read the value.
+func (d *decoder) object(field func(name string) error) error {
+	var name string
+	return d.sequence('{', '}', func() error {
+		if err := d.decode(&name); err != nil {
+			return err
+		}
+		if err := d.expect(':'); err != nil {
+			return err
+		}
+		return field(name)
+	})
+}
+
+// list calls element for each element of a list. That has to read it.
+func (d *decoder) list(element func() error) error { return d.sequence('[', ']', element) }
+
+func (d *decoder) sequence(opening, closing byte, element func() error) error {
+	for separator := opening; ; separator = ',' {
+		if err := d.expect(separator); err != nil {
+			return err
+		}
+		if c, _ := d.peek(); c != closing || separator != opening {
+			if err := element(); err != nil {
+				return err
+			}
+		}
+		if c, err := d.peek(); err != nil || c == closing {
+			return d.expect(closing)
+		}
+	}
+}
+
+// readRaw reads the text of one value into d.raw, without checking it.
+func (d *decoder) readRaw() error {
+	d.raw = d.raw[:0]
+	_, err := d.peek()
+	for depth, inString, isEscaped := 0, false, false; err == nil; {
+		var c byte
+		switch c, err = d.readByte(); {
+		case inString:
+			inString, isEscaped = c != '"' || isEscaped, c == '\\' && !isEscaped
+		case c == '"':
+			inString = true
+		case c == '[' || c == '{':
+			depth++
+		case depth == 0 && (c == ',' || c == ':' || c == ']' || c == '}'):
+			return d.unreadByte()
+		case c == ']' || c == '}':
+			depth--
+		}
+		d.raw = append(d.raw, c)
+	}
+	return err
+}
+
+func (d *decoder) skip() error { return d.decode(new(json.RawMessage)) }
+
+// decode reads a value in an object or a list, like json.Unmarshal. It has shortcuts for the common ones.
+func (d *decoder) decode(v any) (err error) {
+	if err := d.readRaw(); err != nil {
+		return err
+	}
+	isDone := false
+	switch v := v.(type) {
+	case *string:
+		*v, isDone = plainString(d.raw)
+	case *int:
+		*v, err = strconv.Atoi(string(d.raw))
+		isDone = err == nil
+	case *int64:
+		*v, err = strconv.ParseInt(string(d.raw), 10, 64)
+		isDone = err == nil
+	case *[]int:
+		*v, isDone = plainNumbers(d.raw)
+	}
+	if isDone {
+		return nil
+	}
+	return json.Unmarshal(d.raw, v)
+}
+
+// plainString decodes a string of ASCII without escapes.
+func plainString(raw []byte) (_ string, ok bool) {
+	isSpecial := func(c byte) bool { return c < ' ' || c > '~' || c == '\\' || c == '"' }
+	last := len(raw) - 1
+	if last < 1 || raw[0] != '"' || raw[last] != '"' || slices.ContainsFunc(raw[1:last], isSpecial) {
+		return "", false
+	}
+	return string(raw[1:last]), true
+}
+
+// plainNumbers decodes a list of integers without white space.
+func plainNumbers(raw []byte) (_ []int, ok bool) {
+	last := len(raw) - 1
+	if last < 1 || raw[0] != '[' || raw[last] != ']' {
+		return nil, false
+	}
+	numbers := make([]int, 0, bytes.Count(raw, []byte(","))+1)
+	for digits := range bytes.SplitSeq(raw[1:last], []byte(",")) {
+		n, err := strconv.Atoi(string(digits))
+		if err != nil {
+			return nil, false
+		}
+		numbers = append(numbers, n)
+	}
+	return numbers, true
+}

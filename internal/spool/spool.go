@@ -1,0 +1,69 @@
+package spool
+
+import (
+	"bytes"
+	"io"
+	"os"
+)
+
+// memoryLimit is how many bytes a Spool keeps in memory. Most streams are shorter, and need no file.
+const memoryLimit = 1 << 20
+
+// Spool holds what is written to it, in a temporary file that has no name. If that cannot be written, it
+// holds the rest in memory. The zero value is empty.
+type Spool struct {
+	file   *os.File // nil while everything is in memory
+	inFile int64    // bytes
+	tail   []byte   // what follows them
+	failed bool     // the file takes no more
+}
+
+// Write implements io.Writer. It never fails.
+func (s *Spool) Write(b []byte) (int, error) {
+	if len(s.tail)+len(b) > memoryLimit && !s.failed {
+		s.failed = s.flush() != nil
+	}
+	s.tail = append(s.tail, b...)
+	return len(b), nil
+}
+
+func (s *Spool) flush() (err error) {
+	if s.file == nil {
+		if s.file, err = os.CreateTemp("", "gossip-"); err != nil {
+			return err
+		}
+		if err := os.Remove(s.file.Name()); err != nil {
+			return err
+		}
+	}
+	if _, err := s.file.Write(s.tail); err != nil {
+		return err
+	}
+	s.inFile, s.tail = s.inFile+int64(len(s.tail)), s.tail[:0]
+	return nil
+}
+
+// ReadAt implements io.ReaderAt.
+func (s *Spool) ReadAt(b []byte, offset int64) (n int, err error) {
+	if offset < s.inFile {
+		n, err = s.file.ReadAt(b[:min(int64(len(b)), s.inFile-offset)], offset)
+		if err != nil || n == len(b) {
+			return n, err
+		}
+	}
+	more, err := bytes.NewReader(s.tail).ReadAt(b[n:], offset+int64(n)-s.inFile)
+	return n + more, err
+}
+
+// Reader returns a new reader of all that was written so far.
+func (s *Spool) Reader() *io.SectionReader {
+	return io.NewSectionReader(s, 0, s.inFile+int64(len(s.tail)))
+}
+
+// Close frees the file.
+func (s *Spool) Close() error {
+	if s.file == nil {
+		return nil
+	}
+	return s.file.Close()
+}
