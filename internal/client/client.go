@@ -26,7 +26,8 @@ type Client struct {
 
 // RemoteError says why a node refused a request.
 type RemoteError struct {
-	Text string
+	Text  string
+	Write *wire.RefusedWrite // nil unless the node says which write of a /WRITE it refused
 }
 
 func (e *RemoteError) Error() string { return e.Text }

@@ -46,18 +46,17 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 	}
 	incomplete := n.fetchState(ctx)
 	var version uint64
+	applied := 0
 	n.do(func(s *state) {
-		for i := range query.Writes {
-			if err = s.writeForClient(&query.Writes[i]); err != nil {
-				if i > 0 {
-					err = fmt.Errorf("%w; the %d writes before this one were applied", err, i)
-				}
+		for ; applied < len(query.Writes); applied++ {
+			if err = s.writeForClient(&query.Writes[applied]); err != nil {
+				err = &wire.RefusedWrite{Reason: err, Applied: applied}
 				return
 			}
+			version = s.core.State().Self().Version
 		}
-		version = s.core.State().Self().Version
 	})
-	if err != nil {
+	if applied == 0 {
 		return nil, err
 	}
 	result := wire.WriteReply{Node: n.cfg.ID, Writes: len(query.Writes), Holders: 1, Incomplete: incomplete}
@@ -73,7 +72,7 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 			return nil, fmt.Errorf("%w; the write may still spread", errDisk(n.cfg.ID, err))
 		}
 	}
-	return result, nil
+	return result, err // the writes before a refused one are as safe as any
 }
 
 func (s *state) writeForClient(w *crdt.Write) error {

@@ -84,7 +84,7 @@ func reply(out *bufio.Writer, v any) error {
 	return nil
 }
 
-func replyError(out *bufio.Writer, err error) { _ = reply(out, wire.ErrorReply{Error: err.Error()}) }
+func replyError(out *bufio.Writer, err error) { _ = reply(out, wire.NewErrorReply(err)) }
 
 func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) (err error) {
 	n.do(func(s *state) {

@@ -302,8 +302,3 @@ type StopReply struct {
 	// also true if there were none, or if the whole network stops.
 	HandedOn bool `json:"handed_on"`
 }
-
-// ErrorReply is the reply to a request that failed.
-type ErrorReply struct {
-	Error string `json:"error"`
-}

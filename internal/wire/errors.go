@@ -1,0 +1,47 @@
+package wire
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+)
+
+// ErrorReply is the reply to a request that failed.
+type ErrorReply struct {
+	Error   string `json:"error"`
+	Applied *int   `json:"applied,omitempty"` // only for a RefusedWrite
+}
+
+// NewErrorReply returns the reply for an error.
+func NewErrorReply(err error) ErrorReply {
+	reply := ErrorReply{Error: err.Error()}
+	if refused, ok := errors.AsType[*RefusedWrite](err); ok {
+		reply.Applied = &refused.Applied
+	}
+	return reply
+}
+
+// RefusedWrite is the error of a /WRITE of which the node refused a write, and those after it.
+type RefusedWrite struct {
+	Reason  error
+	Applied int // the writes before it
+}
+
+func (e *RefusedWrite) Error() string { return e.Reason.Error() + appliedNote(e.Applied) }
+
+func (e *RefusedWrite) Unwrap() error { return e.Reason }
+
+// RefusedWrite returns the error that the reply was made from, or nil if that was of another kind.
+func (r ErrorReply) RefusedWrite() *RefusedWrite {
+	if r.Applied == nil {
+		return nil
+	}
+	return &RefusedWrite{errors.New(strings.TrimSuffix(r.Error, appliedNote(*r.Applied))), *r.Applied}
+}
+
+func appliedNote(applied int) string {
+	if applied == 0 {
+		return ""
+	}
+	return fmt.Sprintf("; the %d writes before this one were applied", applied)
+}
