@@ -1,20 +1,19 @@
 package main
 
 import (
-	"bufio"
 	"context"
-	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/client"
+	"gossip/internal/cluster"
 	"gossip/internal/crdt"
 	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/spool"
 	"gossip/internal/wire"
 )
 
@@ -27,7 +26,9 @@ Set a key of the shared state to a value of up to 64 KiB. The write spreads to a
 is a last-writer-wins register: of two writes to the same key, the later one wins on every node. A key can
 instead be a counter (see gossip add) or a set (see gossip add-element).
 
-With - as the only argument, the command reads standard input. Each line is a key, a space and a value.`,
+With - as the only argument, the command reads standard input. Each line is a key, a space or tab, and a
+value, which is the rest of the line; blank lines are skipped. All lines are checked before the first write,
+and then written in order. If a write fails, the error gives the line at which to continue.`,
 		Example: "  gossip set color green --node 3\n  seq 20000 | sed 's/.*/key& value&/' | gossip set -",
 	})
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
@@ -100,71 +101,69 @@ The command returns as soon as another node also holds the write, and warns if n
 	node := c.addNodeFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if cmd.Name() == string(crdt.Set) && len(args) == 1 {
-			writes, err := readPairs(c.in)
-			if err != nil {
-				return err
-			}
-			return runWrites(cmd.Context(), c, *node, writes)
+			return runSetLines(cmd.Context(), c, *node)
 		}
 		w, err := crdt.ParseWrite(append([]string{cmd.Name()}, args...))
 		if err != nil {
 			return problem.AsUsage(err)
 		}
-		return runWrites(cmd.Context(), c, *node, []crdt.Write{w})
+		return runWrite(cmd.Context(), c, *node, w)
 	}
 	return cmd
 }
 
-// readPairs reads all lines before the first is sent, so that a bad one changes nothing.
-func readPairs(in io.Reader) (writes []crdt.Write, _ error) {
-	const hint = "each line must be a key, a space, and a value of up to 64 KiB"
-	lines, number := bufio.NewScanner(in), 1
-	lines.Buffer(nil, 2*crdt.MaxValue)
-	for ; lines.Scan(); number++ {
-		if lines.Text() == "" {
-			continue
-		}
-		key, value, hasBlank := strings.Cut(lines.Text(), " ")
-		if !hasBlank { // as in color=green, which would be a key without a value
-			return nil, problem.Usagef("line %d has no space after its key", number).WithHint(hint)
-		}
-		writes = append(writes, crdt.Write{Op: crdt.Set, Key: key, Value: value})
-		if err := writes[len(writes)-1].Check(); err != nil {
-			return nil, problem.Usagef("line %d: %v", number, err).WithHint(hint)
-		}
-	}
-	if err := lines.Err(); err != nil {
-		return nil, problem.Usagef("line %d: %v", number, err).WithHint(hint)
-	}
-	return writes, nil
-}
-
-type writeResult wire.WriteReply
-
-func runWrites(ctx context.Context, c *cli, node string, writes []crdt.Write) error {
+func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
 	id, network, err := c.openNodeForState(ctx, node)
 	if err != nil {
 		return err
 	}
-	result := writeResult{Node: id, Holders: 2}
-	writeBatch := func(to *client.Client, ctx context.Context) (wire.WriteReply, error) {
-		return to.Write(ctx, writes[:wire.BatchLength(writes)])
+	reply, err := sendWrites(ctx, network, id, []crdt.Write{w})
+	if err != nil {
+		return err
 	}
-	for len(writes) > 0 {
-		reply, err := observe.Ask(ctx, network, id, writeBatch)
-		if err != nil && result.Writes > 0 {
-			err = fmt.Errorf("after %s: %w", human.Count(result.Writes, "write"), err)
-		}
-		if err != nil {
-			return err
-		}
-		result.Writes, result.Holders = result.Writes+reply.Writes, reply.Holders
-		result.Incomplete = result.Incomplete || reply.Incomplete
-		writes = writes[wire.BatchLength(writes):]
+	return c.printWritten(network, reply)
+}
+
+func runSetLines(ctx context.Context, c *cli, node string) error {
+	var input spool.Spool
+	defer input.Close()
+	total, err := countPairs(ctx, io.TeeReader(c.in, &input)) // first, so that a bad line changes nothing
+	if err != nil {
+		return err
 	}
-	c.noteIncomplete(id, result.Incomplete)
-	c.noteHolders(network.State(), id, result.Holders, "the write")
-	return c.print(result, network.State())
+	id, network, err := c.openNodeForState(ctx, node)
+	if err != nil {
+		return err
+	}
+	show := c.progress()
+	w := batchWriter{
+		result: wire.WriteReply{Node: id, Holders: 2},
+		send:   func(writes []crdt.Write) (wire.WriteReply, error) { return sendWrites(ctx, network, id, writes) },
+		progress: func(applied int) {
+			show("%s of %s accepted", human.Thousands(applied), human.Count(total, "write"))
+		},
+	}
+	err = w.writeAll(input.Reader())
+	if c.eraseProgress(); err != nil {
+		return err
+	}
+	return c.printWritten(network, w.result)
+}
+
+func sendWrites(ctx context.Context, network *cluster.Network, node int,
+	writes []crdt.Write) (wire.WriteReply, error) {
+	write := func(to *client.Client, ctx context.Context) (wire.WriteReply, error) {
+		return to.Write(ctx, writes)
+	}
+	return observe.Ask(ctx, network, node, write)
+}
+
+type writeResult wire.WriteReply
+
+func (c *cli) printWritten(network *cluster.Network, reply wire.WriteReply) error {
+	c.noteIncomplete(reply.Node, reply.Incomplete)
+	c.noteHolders(network.State(), reply.Node, reply.Holders, "the write")
+	return c.print(writeResult(reply), network.State())
 }
 
 func (r writeResult) WriteText(p human.Page) error {

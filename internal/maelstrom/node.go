@@ -97,15 +97,20 @@ func Run(ctx context.Context, cfg Config, in io.Reader, out *bufio.Writer) error
 func readLines(ctx context.Context, in io.Reader, lines chan<- []byte) error {
 	scanner := bufio.NewScanner(in)
 	scanner.Buffer(nil, maxLine)
-	for scanner.Scan() {
+	number := 1
+	for ; scanner.Scan(); number++ {
 		select {
 		case lines <- bytes.Clone(scanner.Bytes()):
 		case <-ctx.Done():
 			return ctx.Err()
 		}
 	}
-	if err := scanner.Err(); err != nil {
-		return fmt.Errorf("read a line of at most %d MiB: %w", maxLine>>20, err)
+	switch err := scanner.Err(); {
+	case errors.Is(err, bufio.ErrTooLong):
+		return fmt.Errorf("line %d is too long: a message must be one line of at most %d MiB",
+			number, maxLine>>20)
+	case err != nil:
+		return fmt.Errorf("read line %d: %w", number, err)
 	}
 	return nil
 }

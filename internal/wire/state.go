@@ -3,6 +3,8 @@ package wire
 import (
 	"errors"
 	"fmt"
+	"strings"
+	"unicode/utf8"
 
 	"gossip/internal/crdt"
 	"gossip/internal/gossip"
@@ -33,26 +35,19 @@ func ParseWrites(payload []byte, r *WriteRequest) error {
 	if len(r.Writes) == 0 {
 		return errors.New(VerbWrite + ` takes {"writes":[{"op":"set","key":"color","value":"green"}, ...]}`)
 	}
+	var texts strings.Builder // that may have lost a surrogate
 	for _, w := range r.Writes {
 		if err := w.Check(); err != nil {
 			return err
 		}
-		if lostSurrogate(w.Key+w.Value, payload) {
-			return fmt.Errorf("the key or value is %w", errLoneSurrogate)
+		if strings.ContainsRune(w.Key, utf8.RuneError) || strings.ContainsRune(w.Value, utf8.RuneError) {
+			texts.WriteString(w.Key + w.Value)
 		}
+	}
+	if lostSurrogate(texts.String(), payload) {
+		return fmt.Errorf("the key or value is %w", errLoneSurrogate)
 	}
 	return nil
-}
-
-// BatchLength returns how many of the first writes surely fit into one /WRITE; at least one.
-func BatchLength(writes []crdt.Write) int {
-	room := maxLists // every byte might be a brace
-	for i, w := range writes {
-		if room -= len(w.Key) + len(w.Value) + 64; room < 0 {
-			return i
-		}
-	}
-	return len(writes)
 }
 
 // WriteReply is the reply to /WRITE.
