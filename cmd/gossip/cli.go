@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"fmt"
 	"io"
 	"os"
 	"os/signal"
@@ -9,6 +10,7 @@ import (
 	"regexp"
 	"runtime/debug"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -71,6 +73,8 @@ type cli struct {
 
 	args   []string // the command line
 	parsed bool     // the command line is valid, and the command has begun
+
+	warnings sync.Map // see warnOnce
 }
 
 // newCLI returns a cli with the defaults. GOSSIP_NETWORK overrides the name of the network.
@@ -115,12 +119,20 @@ func (c *cli) wantsJSON() bool { return c.output == outputJSON }
 
 // findStateDir returns the directory with the state of all networks.
 func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
+	dir.Warn = c.warnOnce
 	if c.stateDir != "" {
 		dir.Path, err = filepath.Abs(c.stateDir)
 	} else {
 		dir.Path, err = cluster.DefaultDir(c.getenv)
 	}
 	return dir, err
+}
+
+// warnOnce prints a warning unless it was printed before. Any goroutine may call it.
+func (c *cli) warnOnce(text string) {
+	if _, isOld := c.warnings.LoadOrStore(text, true); !isOld {
+		fmt.Fprintf(c.err, "warning: %s\n", human.Printable(text))
+	}
 }
 
 // open returns the network of --network. It fails if the network lacks one of the given nodes.

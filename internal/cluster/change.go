@@ -28,9 +28,14 @@ func (n *Network) update(ctx context.Context, do func(s *State) error) error {
 	}
 	if err := n.state.checkPeers(); err != nil {
 		name := n.state.Network
+		stop := "run gossip stop-network -N " + name + ", then"
+		hint := stop + " start the network again"
+		if n.state.Durable { // that would delete its journals
+			hint = n.dir.abandonHint(name, stop)
+		}
 		return &problem.Error{Kind: problem.Failed, Err: err,
 			Text: fmt.Sprintf("nothing was changed: network %q has no valid record of its links", name),
-			Hint: fmt.Sprintf("run gossip stop-network -N %s, then start the network again", name)}
+			Hint: hint}
 	}
 	if err := n.finish(ctx); err != nil {
 		return err

@@ -57,6 +57,7 @@
 // each network has a directory, mode 0700:
 //
 //	<network>/network.json       the state file (State): written aside, flushed and renamed
+//	<network>/network.json.backup  its copy, if the network is durable; read if the state file is damaged
 //	<network>/lock               locked by flock while a command changes the network; holds its process id
 //	<network>/key                signs datagrams, or is for TLS, unless slices have their own
 //	<network>/hosts.json         what has to be released on other hosts

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -45,8 +44,8 @@ func (d StateDir) release(ctx context.Context, network string) error {
 	}
 	if err != nil {
 		return problem.Wrap(err, "network %q may still have processes on other hosts", network).
-			WithHint(fmt.Sprintf("retry with gossip stop-network -N %s; if the hosts are "+
-				"permanently gone, remove %s", network, d.networkDir(network)))
+			WithHint(d.abandonHint(network,
+				"retry with gossip stop-network -N "+network+"; if the hosts are permanently gone,"))
 	}
 	return stateFailed(os.Remove(d.hostsPath(network)), "remove the host list of network %q", network)
 }

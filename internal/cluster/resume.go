@@ -86,7 +86,8 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*State, er
 			Hint: "gossip start-network --durable -N " + network}
 	}
 	if err := s.checkPeers(); err != nil {
-		return nil, problem.Wrap(err, "network %q cannot be resumed", network)
+		return nil, problem.Wrap(err, "network %q cannot be resumed", network).
+			WithHint(d.abandonHint(network, "correct the peers in "+d.statePath(network)+", or"))
 	}
 	return s, nil
 }
@@ -135,7 +136,11 @@ func (d StateDir) journalDirs(network string) []string {
 	return names
 }
 
+// removeOtherJournals removes what an earlier durable network of the same name has left.
 func (d StateDir) removeOtherJournals(s *State) {
+	if !s.Durable {
+		_ = os.Remove(filepath.Join(d.networkDir(s.Network), backupFile))
+	}
 	for _, name := range d.journalDirs(s.Network) {
 		if name != s.journalsName() {
 			_ = os.RemoveAll(filepath.Join(d.networkDir(s.Network), name)) // or the next start does

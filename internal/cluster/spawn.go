@@ -138,8 +138,7 @@ func (l *localLaunch) spawn(ctx context.Context, next *State, o spawnOptions, pr
 
 // lacksJournal reports whether a node of a resumed network has lost its journal.
 func (l *localLaunch) lacksJournal(id int) bool {
-	_, err := os.Stat(journal.Path(l.dir.journalDir(l.next), id))
-	return l.next.Resumed && err != nil
+	return l.next.Resumed && !exists(journal.Path(l.dir.journalDir(l.next), id))
 }
 
 // prepare finds the program, and makes the files that all new nodes share.
@@ -148,8 +147,8 @@ func (l *localLaunch) prepare(ctx context.Context) (err error) {
 		return err
 	}
 	if l.next.Durable {
-		if err := os.MkdirAll(l.dir.journalDir(l.next), 0o700); err != nil {
-			return stateFailed(err, "create the journal directory")
+		if err := l.dir.makeJournalDir(l.next); err != nil {
+			return err
 		}
 	}
 	if l.null, err = os.Open(os.DevNull); err == nil {

@@ -157,7 +157,7 @@ func (n *Network) replaceEarlier(l *launch, launchAll func() error) error {
 	kept := []string{keyName, hostsFile}
 	earlier, err := d.readState(name)
 	if err == nil && earlier.Durable {
-		kept = append(kept, earlier.journalsName(), stateFile)
+		kept = append(kept, earlier.journalsName(), stateFile, backupFile)
 	}
 	if err := d.emptyDir(name, kept...); err != nil {
 		return l.close(err)
@@ -182,6 +182,12 @@ func (d StateDir) checkNameFree(ctx context.Context, network string) error {
 	if err != nil {
 		return err
 	}
+	if s.fromBackup && !s.anyAlive() {
+		return &problem.Error{Kind: problem.Busy,
+			Text: fmt.Sprintf("the state file of durable network %q is damaged, and starting a new one would "+
+				"delete its journals", network),
+			Hint: resumeHint(network) + " from the backup of that file"}
+	}
 	if s.Durable && s.summary().Condition == Died {
 		return &problem.Error{Kind: problem.Busy,
 			Text: fmt.Sprintf("durable network %q has died, and starting a new one would delete its messages",
@@ -198,11 +204,15 @@ func (d StateDir) ensureEnded(ctx context.Context, s *State) error {
 	}
 	network := s.Network
 	if living := s.countAlive(); living > 0 {
-		return &problem.Error{Kind: problem.Busy,
+		err := &problem.Error{Kind: problem.Busy,
 			Text: fmt.Sprintf("network %q is already running, with %s", network, human.Count(living, "node")),
 			Hint: fmt.Sprintf(
 				"stop it with gossip stop-network -N %s, or start a second network with "+
 					"-N NAME --ports-origin 0", network)}
+		if s.Durable {
+			err.Hint += "\nit is durable: a new network of that name deletes its journals"
+		}
+		return err
 	}
 	return d.release(ctx, network)
 }

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -60,6 +59,8 @@ type State struct {
 	Changing bool `json:"changing,omitempty"`
 	Removing int  `json:"removing,omitempty"` // the id of a node
 	Stopping bool `json:"stopping,omitempty"`
+
+	fromBackup bool // the state file is damaged or missing
 }
 
 // NodeState is what is recorded about one node.
@@ -168,32 +169,23 @@ func (s State) Settings() (protocol string, params map[string]string) {
 // readState reads the state of a network. It needs no lock, because the file is replaced as a whole.
 // Without a file the error is fs.ErrNotExist.
 func (d StateDir) readState(network string) (*State, error) {
-	path := filepath.Join(d.networkDir(network), stateFile)
-	data, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) {
+	file, err := d.readSoundCopy(network)
+	if err != nil {
 		return nil, err
 	}
-	if err != nil {
-		return nil, stateFailed(err, "read the state of network %q", network)
-	}
-	var s State
-	if err = json.Unmarshal(data, &s); err == nil {
-		err = s.check(network)
-	}
-	if err != nil {
-		return nil, &problem.Error{Kind: problem.Failed, Err: err,
-			Text: fmt.Sprintf("the state file %s cannot be used", path),
-			Hint: fmt.Sprintf("stop any remaining nodes manually (pgrep -af -- '--network %s ' finds "+
-				"them), then remove %s", network, filepath.Dir(path))}
-	}
+	s := &file.state
 	if !s.ended() {
 		if err := s.readKey(); err != nil {
 			return nil, &problem.Error{Text: fmt.Sprintf("network %q cannot be reached", network), Err: err,
-				Hint: "restore the key file; if the network no longer exists, remove " + filepath.Dir(path)}
+				Hint: d.abandonHint(network, "restore the key file; if the network no longer runs,")}
 		}
-		s.noteChanges(data)
+		s.noteChanges(file.data)
 	}
-	return &s, nil
+	return s, nil
+}
+
+func (d StateDir) statePath(network string) string {
+	return filepath.Join(d.networkDir(network), stateFile)
 }
 
 // stateWith returns the state of a running network if a node has this process in it, else nil.
@@ -212,11 +204,12 @@ func (d StateDir) stateWith(network string, id, pid int) *State {
 // the new state.
 func (d StateDir) writeState(s *State) error {
 	data, err := json.MarshalIndent(s, "", " ")
-	if err == nil {
-		err = replaceFile(filepath.Join(d.networkDir(s.Network), stateFile), append(data, '\n'))
+	if data = append(data, '\n'); err == nil {
+		err = replaceFile(d.statePath(s.Network), data)
 	}
 	// Other commands see the change already, so an error here cannot take it back.
 	if err == nil && s.Durable {
+		d.backUp(s, data)
 		_ = errors.Join(journal.SyncPath(d.networkDir(s.Network)), journal.SyncPath(d.Path))
 	}
 	return stateFailed(err, "write the state of network %q", s.Network)

@@ -18,6 +18,8 @@ type StateDir struct {
 	// Executable is the gossip program; empty means the program of this process. Nodes run it, or the
 	// NodeProgram beside it.
 	Executable string
+	// Warn, unless nil, is told each time that a damaged state file is replaced by its backup.
+	Warn func(text string) `json:"-"`
 }
 
 // DefaultDir returns this user's state directory, see the package documentation. It creates nothing.
