@@ -6,8 +6,8 @@ import (
 	"gossip/internal/human"
 )
 
-// jsonStream prints a large JSON result in pieces, with the same bytes as printJSON. Write errors are found by
-// flush.
+// jsonStream prints a large JSON result in pieces, with the same bytes as printJSON. Write errors are found
+// by flush.
 type jsonStream struct {
 	s        *streams
 	needsSep bool // the next value follows another one in its list

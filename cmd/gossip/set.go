@@ -138,7 +138,9 @@ func runSetLines(ctx context.Context, c *cli, node string) error {
 	show := c.progress()
 	w := batchWriter{
 		result: wire.WriteReply{Node: id, Holders: 2},
-		send:   func(writes []crdt.Write) (wire.WriteReply, error) { return sendWrites(ctx, network, id, writes) },
+		send: func(writes []crdt.Write) (wire.WriteReply, error) {
+			return sendWrites(ctx, network, id, writes)
+		},
 		progress: func(applied int) {
 			show("%s of %s accepted", human.Thousands(applied), human.Count(total, "write"))
 		},

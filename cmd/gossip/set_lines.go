@@ -33,7 +33,8 @@ type batchWriter struct {
 	result  wire.WriteReply // so far
 }
 
-// writeAll sends the lines of an input. An interrupt ends it when send fails, so that the error has the count.
+// writeAll sends the lines of an input. An interrupt ends it when send fails, so that the error has the
+// count.
 func (w *batchWriter) writeAll(in io.Reader) error {
 	w.maxSize = minBatch
 	if err := readPairs(in, w.add); err != nil {

@@ -20,7 +20,8 @@ type decoder struct {
 
 func newDecoder(r io.Reader) *decoder { return &decoder{in: bufio.NewReaderSize(r, 16<<10)} }
 
-// peek skips white space, and returns the byte that follows. A value is never complete at the end of the input.
+// peek skips white space, and returns the byte that follows. A value is never complete at the end of the
+// input.
 func (d *decoder) peek() (byte, error) {
 	for {
 		c, err := d.readByte()

@@ -99,8 +99,8 @@ func (c *Client) Trace(ctx context.Context, query wire.TraceRequest) ([]wire.Tra
 	return c.TraceSharing(ctx, query, func(text string) string { return text })
 }
 
-// TraceSharing is Trace, but keeps each ID and text as the equal string that share returns. All nodes send the
-// same texts, and a caller that asks many needs only one copy.
+// TraceSharing is Trace, but keeps each ID and text as the equal string that share returns. All nodes send
+// the same texts, and a caller that asks many needs only one copy.
 func (c *Client) TraceSharing(ctx context.Context, query wire.TraceRequest,
 	share func(string) string) (traced []wire.TracedMessage, _ error) {
 	read := func(d *decoder) error {

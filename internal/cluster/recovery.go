@@ -16,8 +16,8 @@ import (
 const (
 	// backupFile is a copy of the state file of a durable network, without which it could not be resumed.
 	backupFile = stateFile + ".backup"
-	// unrecordedFile is in a directory of journals until its network is recorded. It tells what a killed start
-	// has left from journals whose state file is lost.
+	// unrecordedFile is in a directory of journals until its network is recorded. It tells what a killed
+	// start has left from journals whose state file is lost.
 	unrecordedFile = "unrecorded"
 )
 
@@ -117,7 +117,8 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// newestJournals returns the last directory with journals of a network that was recorded; "" if there is none.
+// newestJournals returns the last directory with journals of a network that was recorded; "" if there is
+// none.
 func (d StateDir) newestJournals(network string) string {
 	for _, name := range slices.Backward(d.journalDirs(network)) {
 		dir := filepath.Join(d.networkDir(network), name)
@@ -140,8 +141,8 @@ func lastJournal(dir string) (last int) {
 	return last
 }
 
-// abandonHint says how to get rid of a network that cannot be used any more, after the given words. Every hint
-// to remove its directory comes from here, so that none costs the journals.
+// abandonHint says how to get rid of a network that cannot be used any more, after the given words. Every
+// hint to remove its directory comes from here, so that none costs the journals.
 func (d StateDir) abandonHint(network, when string) string {
 	journals := d.newestJournals(network)
 	if journals == "" {

@@ -14,7 +14,8 @@ import (
 	"gossip/internal/problem"
 )
 
-// unrecordedJournal returns a stopped durable network that is not recorded yet, and the journal of its node 4.
+// unrecordedJournal returns a stopped durable network that is not recorded yet, and the journal of its node
+// 4.
 func unrecordedJournal(t *testing.T) (_ StateDir, _ *State, path string) {
 	home, s := StateDir{Path: t.TempDir()}, sampleState()
 	s.Durable, s.EndedNS = true, 6

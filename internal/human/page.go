@@ -63,8 +63,8 @@ func (t *Table) writeParts(w io.Writer, n int) error {
 	return rest.Write(w)
 }
 
-// Columns has the widths of the columns of a table, each with the two spaces that follow it. It prints a table
-// that is too large for a Table: call Fit for all rows, and then Line for each.
+// Columns has the widths of the columns of a table, each with the two spaces that follow it. It prints a
+// table that is too large for a Table: call Fit for all rows, and then Line for each.
 type Columns []int
 
 // Fit widens the columns for a row.
