@@ -93,6 +93,17 @@ func (s *State) conditions(from, to int) (c wire.Conditions) {
 	return c
 }
 
+// hidesNodes reports whether an active fault may keep nodes out of the reach of some that are starting.
+func (s *State) hidesNodes(starting []int) bool {
+	staysAway := func(id int) bool { return !slices.Contains(starting, id) }
+	return slices.ContainsFunc(s.Faults, func(f Fault) bool {
+		if f.Kind == fault.Down || f.Kind == fault.Pause {
+			return slices.ContainsFunc(f.Nodes, staysAway)
+		}
+		return f.Kind == fault.Split || f.Kind == fault.Cut || f.Kind == fault.Reset
+	})
+}
+
 func groupOf(id int, groups [][]int) int {
 	return slices.IndexFunc(groups, func(ids []int) bool { return slices.Contains(ids, id) })
 }

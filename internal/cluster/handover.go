@@ -38,6 +38,7 @@ type spawnInfo struct {
 	BootNS        int64     // see State
 	EndWithParent bool
 	Founder       bool // see Handover.IsFounder
+	HiddenNodes   bool // see Handover.HasHiddenNodes
 }
 
 // Handover is the node's side of a launch.
@@ -107,6 +108,9 @@ func (in *Handover) IsSuccessor() bool { return in.info.Before.PID != 0 }
 
 // IsFounder reports whether this process starts together with all other nodes, and has lost no journal.
 func (in *Handover) IsFounder() bool { return in.info.Founder }
+
+// HasHiddenNodes reports whether an active fault may keep some nodes out of reach when this process starts.
+func (in *Handover) HasHiddenNodes() bool { return in.info.HiddenNodes }
 
 // AwaitTurn tells the starter that this process is ready, and waits until it is recorded and the old one has
 // ended. It returns the recorded peers, so that the node has them even if the starter dies.

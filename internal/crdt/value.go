@@ -13,13 +13,8 @@ type Value struct {
 	Value any    `json:"value"` // a string, an int64 or an ascending []string; nil if the key has no value
 }
 
-// String writes the value for people; also one that was read from JSON.
-func (v Value) String() string {
-	if count, isNumber := v.Value.(float64); isNumber {
-		return fmt.Sprint(int64(count))
-	}
-	return fmt.Sprint(v.Value)
-}
+// String writes the value for people.
+func (v Value) String() string { return fmt.Sprint(v.Value) }
 
 // Read returns the value of a key.
 func (r *Replica) Read(key string) Value { return r.read(key, math.MaxInt) }

@@ -49,6 +49,9 @@ type Config struct {
 	// Founder says that the node starts together with all others, and with its journal if it had one. It has
 	// then missed nothing of the shared state.
 	Founder bool
+	// HiddenNodes says that a fault may keep some nodes out of reach, also beyond the peers of this node's peers.
+	// It holds until the node's peers or their conditions change.
+	HiddenNodes bool
 	// NotBefore is the earliest time at which the node's clock starts, since the Unix epoch. If the machine's
 	// clock was set back, this keeps the node from using the message times of its earlier process again.
 	NotBefore time.Duration

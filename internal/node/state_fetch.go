@@ -88,7 +88,8 @@ func (s *state) isComplete() bool {
 		allVouch = allVouch && vouches
 	}
 	if s.overlay == nil {
-		allVouch = allVouch && !slices.ContainsFunc(s.peers, func(p *peer) bool { return !f.vouches[p.id] })
+		allVouch = allVouch && !s.cfg.HiddenNodes &&
+			!slices.ContainsFunc(s.peers, func(p *peer) bool { return !f.vouches[p.id] })
 	}
 	f.isComplete = allVouch || !f.hadPeers
 	return f.isComplete

@@ -159,6 +159,7 @@ func (n *Node) change(apply func(*state) (changed bool, err error)) (_ any, err 
 			return
 		}
 		result.Changed, err = apply(s)
+		s.cfg.HiddenNodes = s.cfg.HiddenNodes && !result.Changed
 	})
 	return result, err
 }

@@ -131,7 +131,7 @@ func (o *Options) runSpawned(ctx context.Context) error {
 			return err
 		}
 	}
-	o.NotBefore, o.Founder = in.Now(), in.IsFounder()
+	o.NotBefore, o.Founder, o.HiddenNodes = in.Now(), in.IsFounder(), in.HasHiddenNodes()
 	n, err := node.New(o.Config)
 	if err == nil && o.Protocol.HasMembership() {
 		err = in.AwaitOthers()
