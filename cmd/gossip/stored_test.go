@@ -141,6 +141,31 @@ func TestStoredState4AndJournal1(t *testing.T) {
 	assert.Equal(t, "112\n", run("get visits --node 1"))
 }
 
+// Node 3 has no peers. The damage hits the record in which node 1 sets the color to red, before green.
+func TestDamageInJournal1CostsOneRecord(t *testing.T) {
+	run, dir := storedNetwork(t, "state-4")
+	const name = "journals-1798261974152051964/node-3.journal"
+	damaged := strings.Replace(readStored(t, "state-4/"+name), `"red"`, `"rex"`, 1)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(damaged), 0o600))
+	code, _, stderr := execute(t, "start-network", "--resume", "--ports-origin", "0", "-N", "stored",
+		"--state-dir", filepath.Dir(dir))
+	require.Equal(t, exitDone, code, stderr)
+	assert.Contains(t, stderr, "is kept as "+filepath.Join(dir, name)+".damaged-1")
+	expected := readStored(t, "state-4/expected/keys-3.json")
+	assertKeeps(t, decode(t, expected), decode(t, run("get --node 3 -o json")), "keys")
+}
+
+func TestStoredJournal2(t *testing.T) {
+	run, _ := storedNetwork(t, "journal-2")
+	run("start-network --resume --ports-origin 0")
+	for _, node := range []string{"1", "2"} {
+		assert.Equal(t, "hello", field(t, run("get-messages "+node+" -o json"), "messages.*.text"))
+		assert.Equal(t, "color,hits,team", field(t, run("get -o json --node "+node), "values.*.key"))
+		assert.Equal(t, "yellow\n1\nann\n",
+			run("get color --node "+node)+run("get hits --node "+node)+run("get team --node "+node))
+	}
+}
+
 func TestStoredState5(t *testing.T) {
 	run, dir := storedNetwork(t, "state-5", "192.0.2.1", "127.0.0.1")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "key"), []byte(rand.Text()+rand.Text()), 0o600))
