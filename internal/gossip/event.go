@@ -88,6 +88,7 @@ const (
 	timerNack      // SWIM: the same for an indirect probe
 	timerSuspicion // SWIM: a suspicion ends
 	timerGossip    // SWIM: send news
+	timerCheck     // SWIM: the next round of checks of direct reachability
 )
 
 // resettableTimer is a timer of which only the last setting counts. It holds the time when it is due, 0

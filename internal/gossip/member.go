@@ -51,7 +51,7 @@ type Member struct {
 type Descriptor struct {
 	ID      NodeID
 	Number  uint32 // as in Member
-	Accuser NodeID // of a Suspect: whose probe it has missed
+	Accuser NodeID // whose probe it has missed; swim, of the sender itself: see swim_bridges.go
 	State   MemberState
 }
 

@@ -1,6 +1,7 @@
 package gossip
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 	"time"
@@ -8,13 +9,14 @@ import (
 
 // swim is SWIM (Das, Gupta, Motivala, DSN 2002) with Lifeguard (Dadgar, Phillips, Currey, DSN 2018). This
 // file has the probes; swim_news.go has what a node believes and passes on, swim_list.go its list of members,
-// and swim_rings.go its peers.
+// swim_rings.go its peers, and swim_reach.go the members that it cannot reach directly.
 type swim struct {
 	Peers // the list, or the peers of the rings
 	cfg   *swimConfig
 	self  Descriptor
 	list  memberList
 	rings rings
+	reach reach
 
 	probe      probe
 	forOthers  []indirectProbe // oldest first
@@ -28,6 +30,7 @@ type swim struct {
 
 	period, probeTimer, nackTimer, suspicionTimer, gossipTimer resettableTimer
 	nextSync, nextCall                                         time.Duration
+	lastCalled                                                 int  // position among the gone members
 	synced                                                     bool // a member has answered a Digest
 }
 
@@ -46,14 +49,6 @@ type indirectProbe struct {
 	nackAt              time.Duration // 0 if no Nack is to be sent
 }
 
-// swimConfig holds the parameters; all nodes share it.
-type swimConfig struct {
-	interval, timeout, gossipInterval, sync, reconnect time.Duration
-	indirect, fanout, retransmit, rings                int
-	suspicion, suspicionMax, confirmations             int
-	health, confirm, buddy, tcp, verify                bool
-}
-
 const (
 	maxHealth    = 8  // S in the Lifeguard paper
 	maxForOthers = 64 // indirect probes that a node remembers
@@ -64,81 +59,10 @@ const (
 
 func (s *swim) udpPasses() bool { return s.tcpAcks < minTCPAcks }
 
-func swimMembership() MembershipInfo {
-	return MembershipInfo{
-		Name: "swim", Summary: "every node knows all members and detects failures by probing",
-		Doc: `
-In each protocol period a node probes one member over UDP. If there is no reply, it asks other members
-to probe indirectly, and then suspects the member. A suspect that does not refute the suspicion in time
-is declared dead. Membership updates are piggybacked on the probes. The initial nodes of a network all
-know each other, regardless of the topology. A node's peers are its neighbors on hash rings of the live
-members.`[1:],
-		Source:   "Das, Gupta, Motivala, DSN 2002 (SWIM); Dadgar, Phillips, Currey, DSN 2018 (Lifeguard)",
-		FullView: true,
-		Params:   swimParams(),
-		prepare: func(v values) (func(Peers) membership, bool) {
-			cfg := v.swim()
-			return func(contacts Peers) membership { return newSwim(cfg, contacts) }, cfg.rings > 0
-		},
-	}
-}
-
-func swimParams() []Param {
-	const lan, lifeguard = "memberlist's LAN configuration", "Dadgar et al. 2018"
-	return []Param{
-		timeParam("interval", "1s", "protocol period: time between a node's probes", lan),
-		timeParam("timeout", "500ms", "time that a node waits for the reply to a probe before it probes "+
-			"indirectly; capped at half of swim_interval", lan),
-		countParam("indirect", "3", 0, 64,
-			"number of members asked to probe indirectly (k in the SWIM paper)", lan),
-		switchParam("tcp",
-			"retry an unanswered probe over TCP, and send updates over TCP while UDP is blocked", lan),
-		countParam("suspicion", "4", 1, 1000,
-			"minimum suspicion timeout in protocol periods; multiplied by log10(n) for n > 10 members", lan),
-		switchParam("health",
-			"Lifeguard's local health: a node that misses replies or is suspected probes more slowly",
-			lifeguard),
-		switchParam("confirm", "Lifeguard's dynamic suspicion timeout: it starts at its maximum and "+
-			"shrinks as other members confirm the suspicion", lifeguard),
-		countParam("suspicion_max", "6", 1, 100, "maximum suspicion timeout, as a multiple of the minimum; "+
-			"applies while a suspicion is unconfirmed", lan),
-		countParam("confirmations", "2", 1, 16, "number of independent confirmations that reduce the "+
-			"suspicion timeout to its minimum (K in the Lifeguard paper)", lan),
-		switchParam("buddy", "Lifeguard's buddy system: a probe tells a suspected member of the suspicion",
-			lifeguard),
-		switchParam("verify",
-			"ask a member directly before accepting a report that it has joined, left or died",
-			"our choice: otherwise one false report gets a live member declared dead; the papers use false"),
-		countParam("retransmit", "4", 1, 100, "retransmission multiplier: with n members, a node sends "+
-			"each update swim_retransmit x ceil(log10(n+1)) times", lan),
-		countParam("fanout", "3", 0, 64, "number of members that a node gossips updates to between probes; "+
-			"0 only piggybacks updates on probes, as in the SWIM paper", lan),
-		timeParam("gossip_interval", "200ms",
-			"time between rounds of gossip while a node has updates to send", lan),
-		orOff(timeParam("sync", "30s", "time between full comparisons of member lists; "+
-			"twice as long from 32 other members, three times from 64, and so on", lan)),
-		reconnectParam(),
-		countParam("rings", "2", 0, 16, "number of hash rings, each of which gives a node two peers; "+
-			"0 makes all members peers, without persistent links",
-			"our choice: resembles a random graph of degree 4"),
-	}
-}
-
-func (v values) swim() *swimConfig {
-	return &swimConfig{
-		interval: v.duration("interval"), timeout: min(v.duration("timeout"), v.duration("interval")/2),
-		gossipInterval: v.duration("gossip_interval"), sync: v.duration("sync"),
-		reconnect: v.duration("reconnect"), indirect: v.count("indirect"), fanout: v.count("fanout"),
-		retransmit: v.count("retransmit"), rings: v.count("rings"), suspicion: v.count("suspicion"),
-		suspicionMax: v.count("suspicion_max"), confirmations: v.count("confirmations"),
-		health: v.flag("health"), confirm: v.flag("confirm"), buddy: v.flag("buddy"), tcp: v.flag("tcp"),
-		verify: v.flag("verify"),
-	}
-}
-
 func newSwim(cfg *swimConfig, contacts Peers) *swim {
 	s := &swim{cfg: cfg, list: memberList{contacts: contacts}, suspicions: make(map[NodeID]*suspicion)}
-	s.rings = rings{living: &s.list, nearest: make([]ringNeighbor, 2*cfg.rings)}
+	s.reach.interval = cfg.interval
+	s.rings = rings{living: &s.list, reach: &s.reach, nearest: make([]ringNeighbor, 2*cfg.rings)}
 	s.Peers = &s.list
 	if cfg.rings > 0 {
 		s.Peers = &s.rings.peers
@@ -182,13 +106,19 @@ func (s *swim) timerFired(n *Node, timer Timer) {
 		s.startProbe(n)
 		s.mend(n)
 	case timer == timerProbe && s.probeTimer.due(n) && s.probe.target != 0:
-		s.askForHelp(n)
+		if s.probe.helped {
+			s.askForMoreHelp(n)
+		} else {
+			s.askForHelp(n)
+		}
 	case timer == timerNack && s.nackTimer.due(n):
 		s.sendNacks(n)
 	case timer == timerSuspicion && s.suspicionTimer.due(n):
 		s.endSuspicions(n)
 	case timer == timerGossip && s.gossipTimer.due(n):
 		s.gossip(n)
+	case timer == timerCheck && s.reach.timer.due(n):
+		s.runChecks(n)
 	}
 }
 
@@ -202,21 +132,36 @@ func (s *swim) startProbe(n *Node) {
 }
 
 // ping sends a Ping as a datagram, and returns its number.
-func (s *swim) ping(n *Node, id NodeID) uint32 {
+func (s *swim) ping(n *Node, id NodeID, list ...Descriptor) uint32 {
 	s.lastNumber++
-	s.send(n, Ping, id, MemberPacket{Number: s.lastNumber, Datagram: true})
+	s.send(n, Ping, id, MemberPacket{List: list, Number: s.lastNumber, Datagram: true})
 	return s.lastNumber
 }
 
 func (s *swim) askForHelp(n *Node) {
 	p := &s.probe
-	p.helpers = drawSome(n, &s.list, s.cfg.indirect, p.target)
+	p.helpers = s.drawHelpers(n, p.target, s.cfg.indirect)
 	p.helped = len(p.helpers) > 0
 	for _, id := range p.helpers {
 		s.send(n, PingFor, id, MemberPacket{Number: p.number, List: descriptors(p.target), Datagram: true})
 	}
 	if s.cfg.tcp {
 		s.send(n, Ping, p.target, MemberPacket{Number: p.number})
+	}
+	if s.cfg.rings > 0 {
+		s.reach.check(n, p.target)
+	}
+	// A node in poor health must not add to the load.
+	if m, _ := s.list.get(p.target); s.cfg.verify && p.helped && s.health == 0 && m.State == Alive {
+		s.probeTimer.set(n, timerProbe, n.now()+(s.cfg.interval-s.cfg.timeout)/2)
+	}
+}
+
+// askForMoreHelp prevents a suspicion if cuts are in the way of the first helpers, too.
+func (s *swim) askForMoreHelp(n *Node) {
+	p := &s.probe
+	for _, id := range s.drawHelpers(n, p.target, manyHelpers) {
+		s.send(n, PingFor, id, MemberPacket{Number: p.number, List: descriptors(p.target), Datagram: true})
 	}
 }
 
@@ -226,6 +171,7 @@ func (s *swim) endProbe(n *Node) {
 		return
 	}
 	m, _ := s.list.get(s.probe.target)
+	s.reach.noteHelper(m.ID, 0)
 	if !s.probe.helped || len(s.probe.helpers) > 0 {
 		s.changeHealth(+1)
 	}
@@ -252,6 +198,9 @@ func (s *swim) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
 		}
 		s.learn(n, from, d)
 	}
+	if s.cfg.rings > 0 {
+		s.receiveForRings(n, from, kind, p)
+	}
 	switch kind {
 	case Ping:
 		s.send(n, Ack, from, MemberPacket{Number: p.Number, Datagram: p.Datagram})
@@ -265,8 +214,32 @@ func (s *swim) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
 		}
 	case Digest, MemberList:
 		s.receiveSync(n, from, kind, p)
-	default:
-		s.rings.receive(n, from, kind)
+	}
+}
+
+// receiveForRings handles what a packet says about links.
+func (s *swim) receiveForRings(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
+	r := &s.rings
+	if kind == Ack || kind == Nack || kind == MemberList || kind == Accept {
+		s.noteAnswer(n, from, kind, p)
+	}
+	for _, d := range p.List {
+		switch {
+		case d.State != Alive || d.Accuser == 0:
+		case d.ID == from:
+			r.noteWitness(n, from, d.Accuser, kind == Neighbor)
+		case d.ID == n.id && r.peers.has(d.Accuser): // the node has missed its probe
+			s.reach.check(n, d.Accuser)
+		}
+	}
+	if kind == Neighbor || kind == Accept || kind == Disconnect {
+		r.receive(n, from, kind, p)
+	}
+	switch {
+	case kind == Ping && p.Number&peerFlag != 0 && !r.peers.has(from) && !r.wants(from):
+		n.signal(Disconnect, from)
+	case kind == Neighbor && (s.reach.isSilent(from) || p.Number == urgent && !s.list.lives(from)):
+		s.sendCheck(n, from, false) // its answer would make it usable
 	}
 }
 
@@ -278,6 +251,7 @@ func (s *swim) receiveAck(n *Node, from NodeID, p *MemberPacket) {
 		if m, _ := s.list.get(from); s.tcpAcks == minTCPAcks && m.State == Alive {
 			n.notify(Member{ID: from, Cause: OnlyTCP})
 		}
+		s.reach.noteHelper(s.probe.target, from)
 		s.probe.target = 0
 		s.probeTimer.drop(n, timerProbe)
 		s.changeHealth(-1)
@@ -293,7 +267,8 @@ func (s *swim) probeFor(n *Node, asker NodeID, p *MemberPacket) {
 	if len(p.List) == 0 || p.List[0].ID == n.id {
 		return
 	}
-	o := indirectProbe{asker: asker, number: s.ping(n, p.List[0].ID), askerNumber: p.Number}
+	missed := Descriptor{ID: p.List[0].ID, Accuser: asker}
+	o := indirectProbe{asker: asker, number: s.ping(n, missed.ID, missed), askerNumber: p.Number}
 	if s.cfg.health {
 		o.nackAt = n.now() + s.cfg.timeout*4/5 // in time for the end of the asker's period
 		s.nackTimer.advance(n, timerNack, o.nackAt)
@@ -320,7 +295,8 @@ func (s *swim) mend(n *Node) {
 	if gone := s.list.gone; len(gone) > 0 && n.takeTurn(&s.nextCall, s.cfg.reconnect) {
 		// All nodes together call each lost member about once, not each of them.
 		if i := n.random().IntN(max(len(gone), s.list.Len())); i < len(gone) {
-			s.send(n, Digest, s.list.idAt(int(gone[i])), MemberPacket{Number: s.digest()})
+			s.lastCalled = cmp.Or(s.lastCalled, i) + 1 // in turn, since only one may be within reach
+			s.send(n, Digest, s.list.idAt(int(gone[s.lastCalled%len(gone)])), MemberPacket{Number: s.digest()})
 		}
 	}
 	s.rings.retry(n)

@@ -82,6 +82,9 @@ func (s *swim) believe(n *Node, by NodeID, d Descriptor) {
 	s.list.set(m)
 	s.announce(n, d.ID)
 	s.rings.update(n, d.ID)
+	if d.State == Alive && s.reach.isSilent(d.ID) {
+		s.reach.planRound(n)
+	}
 }
 
 // suspect begins a suspicion, or counts a confirmation of it.
@@ -170,7 +173,9 @@ func (s *swim) endSuspicions(n *Node) {
 // send adds to a packet the node's own word, what it holds against the receiver, and news. So a member that
 // was buried learns of it with the first answer that it gets.
 func (s *swim) send(n *Node, kind PacketKind, to NodeID, p MemberPacket) {
-	p.List = append(p.List, s.self)
+	self := s.self
+	self.Accuser = s.rings.witnessFor(n, to)
+	p.List = append(p.List, self)
 	if d := s.describe(to); d.State.Gone() || d.State == Suspect && s.cfg.buddy {
 		p.List = append(p.List, d)
 	}

@@ -6,22 +6,34 @@ import "slices"
 // a node links with the next one on either side. So nodes with equal lists choose each other, and one ring
 // alone connects all of them.
 //
-// A node passes over a member to which it gets no link. So the rings close long before the dead are declared.
+// A node passes over a member to which it gets no link, or that is silent. So the rings close long before the
+// dead are declared. The next member may have a nearer neighbor; it accepts an urgent request all the same.
 type rings struct {
 	living      *memberList
+	reach       *reach
 	nearest     []ringNeighbor // two for each ring
-	peers       view           // those of nearest that have chosen this node, too
-	unreachable []NodeID
+	bridges     []bridge
+	peers       view
+	watches     []watch  // one for each peer
+	unreachable []NodeID // the link to them has failed
 }
 
 type ringNeighbor struct {
 	id       NodeID // 0 if the node is alone
+	asked    bool   // in this period
+	isUrgent bool   // it was asked in vain in an earlier period
 	distance uint64
-	asked    bool // in this period
+}
+
+func ringPosition(ring int, id NodeID) uint64 { return Scramble(uint64(2*ring)<<32 | uint64(id)) }
+
+func (r *rings) isNearest(id NodeID) bool {
+	return slices.ContainsFunc(r.nearest, func(near ringNeighbor) bool { return near.id == id })
 }
 
 func (r *rings) wants(id NodeID) bool {
-	return slices.ContainsFunc(r.nearest, func(near ringNeighbor) bool { return near.id == id })
+	i := r.findBridge(id)
+	return r.isNearest(id) || i >= 0 && r.bridges[i].isNeeded && r.isUsable(id)
 }
 
 func (r *rings) lacks(near ringNeighbor) bool { return near.id != 0 && !r.peers.has(near.id) }
@@ -30,10 +42,10 @@ func (r *rings) complete() bool { return !slices.ContainsFunc(r.nearest, r.lacks
 
 // consider takes a member wherever it is nearer than the one so far.
 func (r *rings) consider(n *Node, id NodeID) {
-	for i := 0; i < len(r.nearest); i += 2 {
-		ahead := Scramble(uint64(i)<<32|uint64(id)) - Scramble(uint64(i)<<32|uint64(n.id))
+	for ring := range len(r.nearest) / 2 {
+		ahead := ringPosition(ring, id) - ringPosition(ring, n.id)
 		for side, distance := range [...]uint64{ahead, -ahead} {
-			near := &r.nearest[i+side]
+			near := &r.nearest[2*ring+side]
 			if (near.id == 0 || distance < near.distance) && r.isUsable(id) {
 				*near = ringNeighbor{id: id, distance: distance}
 			}
@@ -42,7 +54,7 @@ func (r *rings) consider(n *Node, id NodeID) {
 }
 
 func (r *rings) isUsable(id NodeID) bool {
-	return r.living.lives(id) && !slices.Contains(r.unreachable, id)
+	return r.living.lives(id) && !slices.Contains(r.unreachable, id) && !r.reach.isSilent(id)
 }
 
 // rebuild finds the nearest members anew, where they cannot be used.
@@ -52,7 +64,7 @@ func (r *rings) rebuild(n *Node) {
 			r.nearest[i] = ringNeighbor{}
 		}
 	}
-	if hasGap := r.wants(0); hasGap {
+	if hasGap := r.isNearest(0); hasGap {
 		for position := range r.living.size() {
 			r.consider(n, r.living.idAt(position))
 		}
@@ -69,57 +81,89 @@ func (r *rings) update(n *Node, id NodeID) {
 	r.rebuild(n)
 }
 
-// relink makes the peers follow the rings.
+// relink makes the peers follow the rings. A peer that still wants a link that the node drops asks again.
 func (r *rings) relink(n *Node) {
-	for _, peer := range slices.Backward(r.peers) {
-		if !r.wants(peer.ID) {
-			r.peers.unlink(n, peer.ID)
-			n.signal(Disconnect, peer.ID)
+	for i, w := range slices.Backward(r.watches) {
+		switch {
+		case r.wants(w.id):
+			r.watches[i].isGuest = false
+		case !w.isGuest || !r.isUsable(w.id):
+			r.unlink(n, w.id)
+			n.signal(Disconnect, w.id)
 		}
 	}
 	for i, near := range r.nearest {
 		if r.lacks(near) && !near.asked {
 			r.nearest[i].asked = true
-			n.signal(Neighbor, near.id)
+			r.ask(n, near)
 		}
+	}
+	r.askForBridges(n)
+}
+
+func (r *rings) ask(n *Node, near ringNeighbor) {
+	r.reach.check(n, near.id)
+	if near.isUrgent || len(r.reach.silent) > 0 {
+		n.sendMembers(Neighbor, near.id, MemberPacket{Number: urgent})
+	} else {
+		n.signal(Neighbor, near.id)
 	}
 }
 
 // retry asks again those that have refused or were not reached.
 func (r *rings) retry(n *Node) {
-	for i := range r.nearest {
-		r.nearest[i].asked = false
+	for i, near := range r.nearest {
+		r.nearest[i].isUrgent, r.nearest[i].asked = near.asked && r.lacks(near), false
+	}
+	for i := range r.bridges {
+		r.bridges[i].asked = false
 	}
 	r.relink(n)
 	for _, id := range r.unreachable {
 		n.signal(Neighbor, id)
 	}
+	r.checkQuietPeers(n)
+}
+
+// link adds a peer, or renews its link. It is not known yet that packets reach the peer.
+func (r *rings) link(n *Node, id NodeID) {
+	if !r.peers.has(id) {
+		r.watches = append(r.watches, watch{id: id, isGuest: !r.wants(id), sentAt: n.now()})
+	}
+	r.peers.link(n, id)
+}
+
+func (r *rings) unlink(n *Node, id NodeID) {
+	r.watches = slices.DeleteFunc(r.watches, func(w watch) bool { return w.id == id })
+	r.peers.unlink(n, id)
 }
 
 func (r *rings) linkFailed(n *Node, id NodeID) {
+	r.unlink(n, id)
 	if r.wants(id) {
 		r.unreachable = append(r.unreachable, id)
-		r.peers.unlink(n, id)
 		r.rebuild(n)
 	}
 }
 
-func (r *rings) receive(n *Node, from NodeID, kind PacketKind) {
-	if kind != Neighbor && kind != Accept && kind != Disconnect {
-		return
-	}
+// receive handles a Neighbor, an Accept or a Disconnect.
+func (r *rings) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
 	r.unreachable = without(r.unreachable, from)
 	r.consider(n, from)
 	switch {
 	case kind == Disconnect:
-		r.peers.unlink(n, from)
-	case !r.wants(from):
-		n.signal(Disconnect, from)
-	case kind == Neighbor:
+		r.noteRefusal(n, from)
+		r.unlink(n, from)
+	case kind == Neighbor && (r.wants(from) || p.Number == urgent && r.isUsable(from)):
 		n.signal(Accept, from) // before all that the protocol sends
-		r.peers.link(n, from)
-	case !r.peers.has(from):
-		r.peers.link(n, from)
+		r.link(n, from)
+	case kind == Accept && r.peers.has(from):
+	case kind == Accept && r.wants(from):
+		r.link(n, from)
+		r.noteHeard(n, from)
+	default:
+		r.unlink(n, from)
+		n.signal(Disconnect, from)
 	}
 	r.relink(n)
 }

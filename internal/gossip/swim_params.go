@@ -1,0 +1,84 @@
+package gossip
+
+import "time"
+
+// swimConfig holds the parameters; all nodes share it.
+type swimConfig struct {
+	interval, timeout, gossipInterval, sync, reconnect time.Duration
+	indirect, fanout, retransmit, rings                int
+	suspicion, suspicionMax, confirmations             int
+	health, confirm, buddy, tcp, verify                bool
+}
+
+func swimMembership() MembershipInfo {
+	return MembershipInfo{
+		Name: "swim", Summary: "every node knows all members and detects failures by probing",
+		Doc: `
+In each protocol period a node probes one member over UDP. If there is no reply, it asks other members
+to probe indirectly, and then suspects the member. A suspect that does not refute the suspicion in time
+is declared dead. Membership updates are piggybacked on the probes. The initial nodes of a network all
+know each other, regardless of the topology. A node's peers are its neighbors on hash rings of the live
+members.`[1:],
+		Source:   "Das, Gupta, Motivala, DSN 2002 (SWIM); Dadgar, Phillips, Currey, DSN 2018 (Lifeguard)",
+		FullView: true,
+		Params:   swimParams(),
+		prepare: func(v values) (func(Peers) membership, bool) {
+			cfg := v.swim()
+			return func(contacts Peers) membership { return newSwim(cfg, contacts) }, cfg.rings > 0
+		},
+	}
+}
+
+func swimParams() []Param {
+	const lan, lifeguard = "memberlist's LAN configuration", "Dadgar et al. 2018"
+	return []Param{
+		timeParam("interval", "1s", "protocol period: time between a node's probes", lan),
+		timeParam("timeout", "500ms", "time that a node waits for the reply to a probe before it probes "+
+			"indirectly; capped at half of swim_interval", lan),
+		countParam("indirect", "3", 0, 64,
+			"number of members asked to probe indirectly (k in the SWIM paper)", lan),
+		switchParam("tcp",
+			"retry an unanswered probe over TCP, and send updates over TCP while UDP is blocked", lan),
+		countParam("suspicion", "4", 1, 1000,
+			"minimum suspicion timeout in protocol periods; multiplied by log10(n) for n > 10 members", lan),
+		switchParam("health",
+			"Lifeguard's local health: a node that misses replies or is suspected probes more slowly",
+			lifeguard),
+		switchParam("confirm", "Lifeguard's dynamic suspicion timeout: it starts at its maximum and "+
+			"shrinks as other members confirm the suspicion", lifeguard),
+		countParam("suspicion_max", "6", 1, 100, "maximum suspicion timeout, as a multiple of the minimum; "+
+			"applies while a suspicion is unconfirmed", lan),
+		countParam("confirmations", "2", 1, 16, "number of independent confirmations that reduce the "+
+			"suspicion timeout to its minimum (K in the Lifeguard paper)", lan),
+		switchParam("buddy", "Lifeguard's buddy system: a probe tells a suspected member of the suspicion",
+			lifeguard),
+		switchParam("verify",
+			"ask a member directly before accepting a report that it has joined, left or died, and ask "+
+				"up to 16 members to probe indirectly before suspecting one",
+			"our choice: otherwise one false report gets a live member declared dead; the papers use false"),
+		countParam("retransmit", "4", 1, 100, "retransmission multiplier: with n members, a node sends "+
+			"each update swim_retransmit x ceil(log10(n+1)) times", lan),
+		countParam("fanout", "3", 0, 64, "number of members that a node gossips updates to between probes; "+
+			"0 only piggybacks updates on probes, as in the SWIM paper", lan),
+		timeParam("gossip_interval", "200ms",
+			"time between rounds of gossip while a node has updates to send", lan),
+		orOff(timeParam("sync", "30s", "time between full comparisons of member lists; "+
+			"twice as long from 32 other members, three times from 64, and so on", lan)),
+		reconnectParam(),
+		countParam("rings", "2", 0, 16, "number of hash rings, each of which gives a node two peers; "+
+			"0 makes all members peers, without persistent links",
+			"our choice: resembles a random graph of degree 4"),
+	}
+}
+
+func (v values) swim() *swimConfig {
+	return &swimConfig{
+		interval: v.duration("interval"), timeout: min(v.duration("timeout"), v.duration("interval")/2),
+		gossipInterval: v.duration("gossip_interval"), sync: v.duration("sync"),
+		reconnect: v.duration("reconnect"), indirect: v.count("indirect"), fanout: v.count("fanout"),
+		retransmit: v.count("retransmit"), rings: v.count("rings"), suspicion: v.count("suspicion"),
+		suspicionMax: v.count("suspicion_max"), confirmations: v.count("confirmations"),
+		health: v.flag("health"), confirm: v.flag("confirm"), buddy: v.flag("buddy"), tcp: v.flag("tcp"),
+		verify: v.flag("verify"),
+	}
+}
