@@ -35,6 +35,7 @@ type Event struct {
 	Kind   EventKind
 	Relays uint8 // Publish: the relay limit, 1 to MaxRelays
 	Timer  Timer
+	IsLate bool // Join: the network has run without this node, so contacts may be dead
 	Peer   NodeID
 	Packet *Packet // Receive: the node may change it, and does not keep it after the Step
 	Text   string  // Publish: UTF-8, not empty

@@ -131,6 +131,9 @@ func (n *Node) handleAsMember(ev *Event) bool {
 	switch m := n.membership(); {
 	case n.hasQuit:
 	case ev.Kind == Join:
+		if s, ok := m.(*swim); ok && ev.IsLate {
+			s.distrustContacts()
+		}
 		m.join(n)
 	case ev.Kind == Quit:
 		m.quit(n)

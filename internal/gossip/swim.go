@@ -18,6 +18,8 @@ type swim struct {
 	rings rings
 	reach reach
 
+	unconfirmed map[NodeID]bool // contacts, see swim_contacts.go
+
 	probe      probe
 	forOthers  []indirectProbe // oldest first
 	lastNumber uint32          // of a Ping
@@ -70,7 +72,6 @@ func newSwim(cfg *swimConfig, contacts Peers) *swim {
 	return s
 }
 
-func (s *swim) members(yield func(Member) bool) { s.list.all(yield) }
 func (s *swim) member(id NodeID) (Member, bool) { return s.list.get(id) }
 func (s *swim) linkFailed(n *Node, id NodeID)   { s.rings.linkFailed(n, id) }
 func (s *swim) joined() bool                    { return s.list.Len() == 0 || s.synced && s.rings.complete() }
@@ -198,6 +199,9 @@ func (s *swim) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
 		}
 		s.learn(n, from, d)
 	}
+	if s.unconfirmed != nil {
+		s.confirmContacts(from, kind, p)
+	}
 	if s.cfg.rings > 0 {
 		s.receiveForRings(n, from, kind, p)
 	}
@@ -306,8 +310,11 @@ func (s *swim) syncInterval() time.Duration {
 	return s.cfg.sync * time.Duration(1+bits.Len(uint(s.list.Len()/32)))
 }
 
-// digest is the same at two nodes that agree on who lives.
+// digest is the same at two nodes that agree on who lives. A node with unconfirmed contacts agrees with none.
 func (s *swim) digest() uint32 {
+	if s.unconfirmed != nil {
+		return digestOf(Member{ID: s.self.ID, Number: s.list.digest})
+	}
 	return s.list.digest ^ digestOf(Member{ID: s.self.ID, Number: s.self.Number})
 }
 
@@ -322,7 +329,9 @@ const wantsList = 1
 
 // receiveSync exchanges whole lists if the digests differ.
 func (s *swim) receiveSync(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
-	s.synced = s.synced || kind == MemberList
+	if kind == MemberList {
+		s.synced = s.askContacts(n) || s.synced
+	}
 	switch {
 	case kind == Digest && p.Number == s.digest():
 		s.send(n, MemberList, from, MemberPacket{})

@@ -78,6 +78,7 @@ func (s *swim) believe(n *Node, by NodeID, d Descriptor) {
 	}
 	if d.State != Suspect {
 		delete(s.suspicions, d.ID)
+		s.confirm(d.ID)
 	}
 	s.list.set(m)
 	s.announce(n, d.ID)
@@ -197,9 +198,11 @@ func (s *swim) describe(id NodeID) Descriptor {
 }
 
 func (s *swim) describeAll() []Descriptor {
-	list := make([]Descriptor, s.list.size())
-	for i := range list {
-		list[i] = s.describe(s.list.idAt(i))
+	list := make([]Descriptor, 0, s.list.size())
+	for position := range s.list.size() {
+		if id := s.list.idAt(position); !s.unconfirmed[id] {
+			list = append(list, s.describe(id))
+		}
 	}
 	return list
 }

@@ -48,7 +48,7 @@ func (s *state) join(peers []wire.Peer) {
 	}
 	slices.Sort(o.contacts)
 	s.setConditions(peers)
-	s.step(gossip.Event{Kind: gossip.Join})
+	s.step(gossip.Event{Kind: gossip.Join, IsLate: s.cfg.JoinsLate})
 	if s.journal != nil && !s.cfg.Protocol.StandingLinks() { // else followPeers does it
 		for _, p := range s.keepers() {
 			s.catchUp(p.id)

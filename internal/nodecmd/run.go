@@ -62,7 +62,7 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 	if o.Listener, err = Listen(ctx, o.Addr); err != nil {
 		return err
 	}
-	o.Addr = o.Listener.Addr().String()
+	o.Addr, o.JoinsLate = o.Listener.Addr().String(), true
 	if o.Key != nil {
 		if o.Datagrams, err = new(net.ListenConfig).ListenPacket(ctx, "udp", o.Addr); err != nil {
 			return errors.Join(listenError(err, o.Addr), o.Listener.Close())
@@ -131,7 +131,8 @@ func (o *Options) runSpawned(ctx context.Context) error {
 			return err
 		}
 	}
-	o.NotBefore, o.Founder, o.HiddenNodes = in.Now(), in.IsFounder(), in.HasHiddenNodes()
+	o.NotBefore, o.JoinsLate = in.Now(), in.IsSuccessor() || o.ID > o.Nodes
+	o.Founder, o.HiddenNodes = in.IsFounder(), in.HasHiddenNodes()
 	n, err := node.New(o.Config)
 	if err == nil && o.Protocol.HasMembership() {
 		err = in.AwaitOthers()
