@@ -55,7 +55,8 @@ type Config struct {
 	// NotBefore is the earliest time at which the node's clock starts, since the Unix epoch. If the machine's
 	// clock was set back, this keeps the node from using the message times of its earlier process again.
 	NotBefore time.Duration
-	// JoinsLate says that the network may have run without this process, so contacts may be dead.
+	// JoinsLate says that the network may have run without this process, so contacts may be dead, and its
+	// ID may be in use.
 	JoinsLate bool
 	// Nodes is the size of the network at its start. It bounds paths, see gossip.Node.MaxPath.
 	Nodes int

@@ -93,11 +93,25 @@ func (n *Node) receiveDatagram(datagram []byte) error {
 		return errors.New("the datagram is not signed with the network's key")
 	}
 	n.do(func(s *state) {
-		if at >= s.overlay.createdAt {
+		if at < s.overlay.createdAt {
+			return
+		}
+		if addr := senderAddr(from, body); s.hasMoved(from, addr) {
+			n.holdDatagram(s, from, addr, bytes.Clone(body))
+		} else {
 			err = s.receiveSigned(from, body)
 		}
 	})
 	return err
+}
+
+// senderAddr returns the address with which the /AT line of a datagram begins; "" if that is not the sender's.
+func senderAddr(from gossip.NodeID, body []byte) string {
+	rest, found := bytes.CutPrefix(body, fmt.Appendf(nil, "%s:%d=", wire.VerbAt, from))
+	if end := bytes.IndexAny(rest, " \n"); found && end >= 0 {
+		return string(rest[:end])
+	}
+	return ""
 }
 
 func (s *state) receiveSigned(from gossip.NodeID, body []byte) error {

@@ -110,7 +110,8 @@ func (n *Node) handshake(ctx context.Context, id gossip.NodeID, addr string) (ne
 }
 
 func (n *Node) introduce(conn net.Conn, in *wire.Reader, id gossip.NodeID) error {
-	open := wire.OpenRequest{Peer: n.cfg.ID, Network: n.cfg.Network, StartID: n.cfg.StartID}
+	open := wire.OpenRequest{Peer: n.cfg.ID, Network: n.cfg.Network, StartID: n.cfg.StartID,
+		Addr: n.cfg.Addr, StartedNS: n.started.UnixNano()}
 	if _, err := conn.Write(wire.AppendRequest(nil, wire.VerbOpen, open)); err != nil {
 		return err
 	}
@@ -131,6 +132,9 @@ func (n *Node) introduce(conn net.Conn, in *wire.Reader, id gossip.NodeID) error
 	if err := json.Unmarshal(line, &reply); err != nil {
 		return errors.New("the reply is not from a gossip node")
 	}
+	if CheckAddr(reply.FirstAddr) == nil {
+		n.giveUpID(reply.FirstAddr)
+	}
 	if reply.Error != "" {
 		return errors.New(reply.Error)
 	}
@@ -147,6 +151,11 @@ func (n *Node) accept(conn net.Conn, in *wire.Reader, open wire.OpenRequest, joi
 	}
 	if open.Peer < 0 || open.Peer > gossip.MaxNodeID {
 		return &refusedError{fmt.Errorf("%d is not a node ID", open.Peer)}
+	}
+	if CheckAddr(open.Addr) == nil { // older versions send none
+		if err := n.admitProcess(gossip.NodeID(open.Peer), process{open.Addr, open.StartedNS}); err != nil {
+			return &refusedError{err}
+		}
 	}
 	l := newLink(gossip.NodeID(open.Peer), conn, in)
 	return n.runLink(n.ctx, l, wire.AppendJSON(nil, n.identity), joined)

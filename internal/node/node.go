@@ -40,6 +40,8 @@ type Node struct {
 	stop    sync.Once
 	stopped chan struct{} // closed when the node has carried out a /STOP
 
+	displaced chan *DuplicateError // see giveUpID
+
 	ctx    context.Context // ends the tasks
 	cancel context.CancelFunc
 }
@@ -62,6 +64,8 @@ func New(cfg Config) (*Node, error) {
 		started: time.Now(),
 		stopped: make(chan struct{}),
 		repeats: repeats,
+
+		displaced: make(chan *DuplicateError, 1),
 
 		queueLength:       min(max(socketLimit()/8, 0), maxQueueLength),
 		unidentifiedInput: wire.NewBudget(maxUnidentifiedInput),
@@ -90,12 +94,16 @@ func New(cfg Config) (*Node, error) {
 var ErrAbandoned = errors.New("the node is abandoned")
 
 // Run serves until ctx ends or a client says /STOP. Then it hands on what the node accepted, and returns when
-// all connections are closed. It returns an error only if the listener or the journal fails.
+// all connections are closed. It returns an error only if the listener or the journal fails, or a
+// DuplicateError.
 func (n *Node) Run(ctx context.Context) error {
 	peers := len(n.state.cfg.Peers)
 	n.do(n.start)
 	if n.cfg.Datagrams != nil {
 		n.tasks.Go(n.readDatagrams)
+	}
+	if n.cfg.JoinsLate && !n.cfg.hasMembership() {
+		n.tasks.Go(func() { n.awaitDialers(slices.Clone(n.cfg.Peers)) })
 	}
 	failed := make(chan error, 1)
 	n.tasks.Go(func() { failed <- n.listen() })
@@ -108,6 +116,8 @@ func (n *Node) Run(ctx context.Context) error {
 		n.drain(errors.Is(context.Cause(ctx), ErrAbandoned))
 	case <-n.stopped:
 	case err = <-failed:
+	case err = <-n.displaced:
+		n.drain(true) // a goodbye would be taken for that of the other node
 	}
 	n.do(func(*state) { n.cancel() }) // under the lock, so that no task begins after it
 	_ = n.cfg.Listener.Close()

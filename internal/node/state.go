@@ -35,6 +35,8 @@ type state struct {
 	waits       []*wait
 	watchers    []*watcher
 
+	claims map[gossip.NodeID]*idClaims // see duplicates.go
+
 	keeper gossip.NodeID // the peer that has confirmed a /KEEP last
 
 	journal       *journal.Journal // nil unless the node is durable

@@ -84,7 +84,13 @@ func reply(out *bufio.Writer, v any) error {
 	return nil
 }
 
-func replyError(out *bufio.Writer, err error) { _ = reply(out, wire.NewErrorReply(err)) }
+func replyError(out *bufio.Writer, err error) {
+	r := wire.NewErrorReply(err)
+	if duplicate := (*DuplicateError)(nil); errors.As(err, &duplicate) {
+		r.FirstAddr = duplicate.First
+	}
+	_ = reply(out, r)
+}
 
 func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) (err error) {
 	n.do(func(s *state) {

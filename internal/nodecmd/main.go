@@ -22,6 +22,10 @@ Run a single node in the foreground. gossip starts this program once per node
 of a network. It is equivalent to gossip node but uses less memory; see
 gossip node --help for details.
 
+Example:
+  gossip-node --id 2 --listen 127.0.0.1:9002 --run lab1 --membership swim \
+    --peer 1=127.0.0.1:9001
+
 Flags:
 `
 

@@ -75,7 +75,20 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 	if o.Open {
 		WarnIfOpenBeyondLoopback(stderr, o.Listener.Addr().(*net.TCPAddr).IP.String())
 	}
-	return n.Run(ctx)
+	if o.Protocol.HasMembership() && o.StartID == "" {
+		fmt.Fprintln(stderr, "warning: without --run, this node can merge separate groups of nodes, with their "+
+			"messages and shared state; give all nodes of one network the same --run TOKEN, and other "+
+			"networks another")
+	}
+	return explainDuplicate(n.Run(ctx))
+}
+
+func explainDuplicate(err error) error {
+	if duplicate := (*node.DuplicateError)(nil); errors.As(err, &duplicate) {
+		return &problem.Error{Kind: problem.Busy, Err: err,
+			Hint: fmt.Sprintf("choose another --id, or stop the node at %s first", duplicate.First)}
+	}
+	return err
 }
 
 // readKey reads the key, which is either for TLS or for datagrams.
@@ -131,8 +144,8 @@ func (o *Options) runSpawned(ctx context.Context) error {
 			return err
 		}
 	}
-	o.NotBefore, o.JoinsLate = in.Now(), in.IsSuccessor() || o.ID > o.Nodes
-	o.Founder, o.HiddenNodes = in.IsFounder(), in.HasHiddenNodes()
+	o.NotBefore, o.Founder, o.HiddenNodes = in.Now(), in.IsFounder(), in.HasHiddenNodes()
+	o.JoinsLate = o.Protocol.HasMembership() && (in.IsSuccessor() || o.ID > o.Nodes)
 	n, err := node.New(o.Config)
 	if err == nil && o.Protocol.HasMembership() {
 		err = in.AwaitOthers()

@@ -10,6 +10,8 @@ import (
 type ErrorReply struct {
 	Error   string `json:"error"`
 	Applied *int   `json:"applied,omitempty"` // only for a RefusedWrite
+	// FirstAddr is in the refusal of a link whose peer ID an older process has: where that one listens.
+	FirstAddr string `json:"first_addr,omitempty"`
 }
 
 // NewErrorReply returns the reply for an error.

@@ -19,6 +19,10 @@ type OpenRequest struct {
 	Peer    int    `json:"peer,omitempty"`
 	Network string `json:"network,omitempty"`
 	StartID string `json:"run,omitempty"`
+
+	// These tell two processes with the same ID apart.
+	Addr      string `json:"addr,omitempty"`       // where the peer listens
+	StartedNS int64  `json:"started_ns,omitempty"` // Unix ns
 }
 
 // Peer is a peer of a node, with the address where it listens.
