@@ -152,8 +152,8 @@ func (s *swim) askForHelp(n *Node) {
 	if s.cfg.rings > 0 {
 		s.reach.check(n, p.target)
 	}
-	// A node in poor health must not add to the load.
-	if m, _ := s.list.get(p.target); s.cfg.verify && p.helped && s.health == 0 && m.State == Alive {
+	isSlow := s.health > 0 || s.reach.roundTrip > s.cfg.timeout // more helpers would only add to the load
+	if m, _ := s.list.get(p.target); s.cfg.verify && p.helped && !isSlow && m.State == Alive {
 		s.probeTimer.set(n, timerProbe, n.now()+(s.cfg.interval-s.cfg.timeout)/2)
 	}
 }
@@ -310,7 +310,7 @@ func (s *swim) syncInterval() time.Duration {
 	return s.cfg.sync * time.Duration(1+bits.Len(uint(s.list.Len()/32)))
 }
 
-// digest is the same at two nodes that agree on who lives. A node with unconfirmed contacts agrees with none.
+// digest is the same at two nodes that agree on who lives, and have no unconfirmed contacts.
 func (s *swim) digest() uint32 {
 	if s.unconfirmed != nil {
 		return digestOf(Member{ID: s.self.ID, Number: s.list.digest})

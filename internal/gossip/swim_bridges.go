@@ -8,8 +8,8 @@ import (
 // Passing over silent members does not always connect the rings: the one working link between two groups
 // need not join neighbors. Bridges do.
 //
-// In each packet, a node names its witness for the receiver: of its peers on the shorter arc of the first ring
-// between the two, the one nearest to the receiver. Two nodes link if neither reaches the witness of the
+// In each packet, a node names its witness for the receiver: of its peers on the shorter arc of the first
+// ring between the two, the one nearest to the receiver. Two nodes link if neither reaches the witness of the
 // other. So two nodes that reach each other are either peers, or one has a peer that is nearer to the other
 // and reaches it. By induction over the distance, the overlay connects them.
 
@@ -72,7 +72,8 @@ func (r *rings) askForBridges(n *Node) {
 		if isDue && !r.peers.has(b.id) && r.isUsable(b.id) && !r.isNearest(b.id) {
 			r.bridges[i].asked = true
 			r.reach.check(n, b.id)
-			n.sendMembers(Neighbor, b.id, MemberPacket{List: []Descriptor{{ID: n.id, Accuser: r.witnessFor(n, b.id)}}})
+			self := Descriptor{ID: n.id, Accuser: r.witnessFor(n, b.id)}
+			n.sendMembers(Neighbor, b.id, MemberPacket{List: []Descriptor{self}})
 		}
 	}
 }

@@ -32,8 +32,8 @@ func (s *swim) confirmContacts(from NodeID, kind PacketKind, p *MemberPacket) {
 	}
 }
 
-// askContacts asks some of the contacts that a MemberList has left open, and reports whether it has asked all.
-// The sender of the list may have joined late, too.
+// askContacts asks some of the contacts that a MemberList has left open, and reports whether it has asked
+// all. The sender of the list may have joined late, too.
 func (s *swim) askContacts(n *Node) bool {
 	if s.unconfirmed == nil {
 		return true

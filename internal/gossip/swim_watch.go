@@ -6,8 +6,8 @@ import (
 )
 
 // A node notices a silent peer without heartbeats, so an idle network sends nothing but its probes. It checks
-// a peer that has missed a probe, a peer whose probe it has missed, and a peer to which it has sent packets of
-// the protocol or of the shared state without hearing anything back.
+// a peer that has missed a probe, a peer whose probe it has missed, and a peer to which it has sent packets
+// of the protocol or of the shared state without hearing anything back.
 
 // watch is what a node knows about the link to one peer.
 type watch struct {

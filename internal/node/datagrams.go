@@ -105,7 +105,7 @@ func (n *Node) receiveDatagram(datagram []byte) error {
 	return err
 }
 
-// senderAddr returns the address with which the /AT line of a datagram begins; "" if that is not the sender's.
+// senderAddr returns the first address in the /AT line of a datagram; "" if that is not the sender's.
 func senderAddr(from gossip.NodeID, body []byte) string {
 	rest, found := bytes.CutPrefix(body, fmt.Appendf(nil, "%s:%d=", wire.VerbAt, from))
 	if end := bytes.IndexAny(rest, " \n"); found && end >= 0 {
