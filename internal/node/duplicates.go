@@ -16,8 +16,8 @@ import (
 )
 
 // Nodes that are run by hand can share an ID by mistake. A node that hears of a known ID from another address
-// asks the old address who is there. If nobody with that ID is, the node has moved. Otherwise the process that
-// started first keeps the ID, so all nodes decide alike, and the other one ends when a link is refused.
+// asks the old address who is there. If nobody with that ID is, the node has moved. Otherwise the process
+// that started first keeps the ID, so all nodes decide alike, and the other ends when a link is refused.
 
 const (
 	// inquiryTimeout bounds how long a node that has moved waits for a host that is gone.
@@ -35,7 +35,8 @@ type DuplicateError struct {
 }
 
 func (e *DuplicateError) Error() string {
-	return fmt.Sprintf("duplicate node ID %d: the node at %s had it before the node at %s", e.ID, e.First, e.Later)
+	return fmt.Sprintf("duplicate node ID %d: the node at %s had it before the node at %s",
+		e.ID, e.First, e.Later)
 }
 
 // process is one process that has a node ID.
@@ -65,7 +66,8 @@ func (s *state) claimsOf(id gossip.NodeID) *idClaims {
 // mayDial reports whether an address that a peer gives as its own leads to that peer.
 func (c Config) mayDial(addr string) bool {
 	host, _, _ := net.SplitHostPort(addr)
-	return CheckAddr(addr) == nil && !net.ParseIP(host).IsUnspecified() && (!c.asksKernel() || IsLoopback(host))
+	return CheckAddr(addr) == nil && !net.ParseIP(host).IsUnspecified() &&
+		(!c.asksKernel() || IsLoopback(host))
 }
 
 // rivalOf returns the address of another process that may have the ID of a claimant, or "".
@@ -106,7 +108,7 @@ func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) 
 			refusal = s.noteDuplicate(id, rival, claimant)
 			return
 		}
-		if lives && rival.startedNS > claimant.startedNS { // if they are equal, one process has both addresses
+		if lives && rival.startedNS > claimant.startedNS { // equal times mean one process
 			s.endLinksTo(id, s.noteDuplicate(id, claimant, rival))
 		}
 		s.claimsOf(id).holder = claimant
@@ -117,8 +119,8 @@ func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) 
 	return refusal
 }
 
-// endLinksTo makes the later of two processes open a new link, which is refused. Without a membership, the link
-// of the first one replaces its link anyway.
+// endLinksTo makes the later of two processes open a new link, which is refused. Without a membership, the
+// link of the first one replaces its link anyway.
 func (s *state) endLinksTo(id gossip.NodeID, why error) {
 	if s.overlay != nil && len(s.overlay.linksTo(id)) > 0 {
 		s.endLink(s.overlay.linksTo(id)[0], why)

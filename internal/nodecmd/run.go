@@ -76,9 +76,9 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 		WarnIfOpenBeyondLoopback(stderr, o.Listener.Addr().(*net.TCPAddr).IP.String())
 	}
 	if o.Protocol.HasMembership() && o.StartID == "" {
-		fmt.Fprintln(stderr, "warning: without --run, this node can merge separate groups of nodes, with their "+
-			"messages and shared state; give all nodes of one network the same --run TOKEN, and other "+
-			"networks another")
+		fmt.Fprintln(stderr, "warning: without --run, this node can merge separate groups of nodes, with "+
+			"their messages and shared state; give all nodes of a network the same --run TOKEN, and each "+
+			"network its own")
 	}
 	return explainDuplicate(n.Run(ctx))
 }

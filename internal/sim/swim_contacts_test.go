@@ -32,11 +32,13 @@ func TestRestartedSwimNodeNeverListsTheDeadAsAlive(t *testing.T) {
 		"unheard":            {"crash 1 at 40s for 1s", "cut 1 -> rest from 39s to 44s"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			cfg := withFaults(t, over(t, "swim", "dedup", ""), "full", nodes, 1, append(restart, "crash 30")...)
+			faults := append(restart, "crash 30")
+			cfg := withFaults(t, over(t, "swim", "dedup", ""), "full", nodes, 1, faults...)
 			cfg.Until = 70 * time.Second
 			w := NewWorker()
 			cfg.Observer = ObserverFunc(func(r Record) {
-				if r.Node == 1 && r.At >= 41*time.Second && slices.Contains(listedAlive(&w.sim.nodes[0]), nodes) {
+				isBack := r.Node == 1 && r.At >= 41*time.Second
+				if isBack && slices.Contains(listedAlive(&w.sim.nodes[0]), nodes) {
 					require.Fail(t, "node 1 lists the dead node as alive", "at %s", r.At)
 				}
 			})

@@ -91,7 +91,7 @@ func TestSwimChecksCostLittle(t *testing.T) {
 	assert.Less(t, load(60), 2.25)
 }
 
-// cutsAllBut returns the faults that leave only some pairs of nodes working. One direction of the others works.
+// cutsAllBut returns the faults that cut one direction between all pairs of nodes but some.
 func cutsAllBut(n int, works func(a, b int) bool) (faults []string) {
 	for a := 1; a <= n; a++ {
 		var others []string
@@ -122,8 +122,8 @@ func TestSwimConnectsAnyConnectedGraph(t *testing.T) {
 			parent[id] = 1 + rng.IntN(id-1)
 		}
 		for name, works := range map[string]func(a, b int) bool{
-			"a tree":                 func(a, b int) bool { return parent[b] == a },
-			"two groups, one bridge": func(a, b int) bool { return (a <= n/2) == (b <= n/2) || a == 1 && b == n },
+			"tree":   func(a, b int) bool { return parent[b] == a },
+			"groups": func(a, b int) bool { return (a <= n/2) == (b <= n/2) || a == 1 && b == n },
 		} {
 			protocol := over(t, "swim", "dedup", fmt.Sprint("rings=", 1+seed%2))
 			cfg := withFaults(t, protocol, "full", n, uint64(seed), cutsAllBut(n, works)...)
