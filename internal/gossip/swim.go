@@ -11,12 +11,13 @@ import (
 // file has the probes; swim_news.go has what a node believes and passes on, swim_list.go its list of members,
 // swim_rings.go its peers, and swim_reach.go the members that it cannot reach directly.
 type swim struct {
-	Peers // the list, or the peers of the rings
-	cfg   *swimConfig
-	self  Descriptor
-	list  memberList
-	rings rings
-	reach reach
+	Peers  // direct, or the peers of the rings
+	cfg    *swimConfig
+	self   Descriptor
+	list   memberList
+	rings  rings
+	direct directPeers
+	reach  reach
 
 	unconfirmed map[NodeID]bool // contacts, see swim_contacts.go
 
@@ -65,7 +66,8 @@ func newSwim(cfg *swimConfig, contacts Peers) *swim {
 	s := &swim{cfg: cfg, list: memberList{contacts: contacts}, suspicions: make(map[NodeID]*suspicion)}
 	s.reach.interval = cfg.interval
 	s.rings = rings{living: &s.list, reach: &s.reach, nearest: make([]ringNeighbor, 2*cfg.rings)}
-	s.Peers = &s.list
+	s.direct.list = &s.list
+	s.Peers = &s.direct
 	if cfg.rings > 0 {
 		s.Peers = &s.rings.peers
 	}
@@ -77,7 +79,7 @@ func (s *swim) linkFailed(n *Node, id NodeID)   { s.rings.linkFailed(n, id) }
 func (s *swim) joined() bool                    { return s.list.Len() == 0 || s.synced && s.rings.complete() }
 
 func (s *swim) isPeer(id NodeID) bool {
-	return s.rings.peers.has(id) || s.cfg.rings == 0 && s.list.lives(id)
+	return s.rings.peers.has(id) || s.cfg.rings == 0 && s.isDirectPeer(id)
 }
 
 func (s *swim) join(n *Node) {
@@ -149,7 +151,7 @@ func (s *swim) askForHelp(n *Node) {
 	if s.cfg.tcp {
 		s.send(n, Ping, p.target, MemberPacket{Number: p.number})
 	}
-	if s.cfg.rings > 0 {
+	if s.cfg.checksReach() {
 		s.reach.check(n, p.target)
 	}
 	isSlow := s.health > 0 || s.reach.roundTrip > s.cfg.timeout // more helpers would only add to the load
@@ -202,8 +204,8 @@ func (s *swim) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
 	if s.unconfirmed != nil {
 		s.confirmContacts(from, kind, p)
 	}
-	if s.cfg.rings > 0 {
-		s.receiveForRings(n, from, kind, p)
+	if s.cfg.checksReach() {
+		s.receiveForPeers(n, from, kind, p)
 	}
 	switch kind {
 	case Ping:
@@ -221,8 +223,8 @@ func (s *swim) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
 	}
 }
 
-// receiveForRings handles what a packet says about links.
-func (s *swim) receiveForRings(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
+// receiveForPeers handles what a packet says about links, and about who reaches whom.
+func (s *swim) receiveForPeers(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
 	r := &s.rings
 	if kind == Ack || kind == Nack || kind == MemberList || kind == Accept {
 		s.noteAnswer(n, from, kind, p)

@@ -26,9 +26,19 @@ type memberList struct {
 func (l *memberList) Len() int { return l.size() - len(l.gone) }
 
 // At implements Peers.
-func (l *memberList) At(i int) NodeID {
-	goneBefore := sort.Search(len(l.gone), func(k int) bool { return int(l.gone[k])-k > i })
-	return l.idAt(i + goneBefore)
+func (l *memberList) At(i int) NodeID { return l.idAt(positionWithout(l.gone, i)) }
+
+// positionWithout returns position number i of those that are not skipped.
+func positionWithout(skipped []int32, i int) int {
+	return i + sort.Search(len(skipped), func(k int) bool { return int(skipped[k])-k > i })
+}
+
+func (l *memberList) positionOf(id NodeID) (_ int32, known bool) {
+	if position, isContact := l.findContact(id); isContact {
+		return int32(position), true
+	}
+	i := slices.Index(l.others, id)
+	return int32(l.contacts.Len() + i), i >= 0
 }
 
 func (l *memberList) size() int { return l.contacts.Len() + len(l.others) }
@@ -101,14 +111,11 @@ func (l *memberList) set(m Member) {
 	if old.State.Gone() == m.State.Gone() {
 		return
 	}
-	position, isContact := l.findContact(m.ID)
-	if !isContact {
-		position = l.contacts.Len() + slices.Index(l.others, m.ID)
-	}
-	if i, wasGone := slices.BinarySearch(l.gone, int32(position)); wasGone {
+	position, _ := l.positionOf(m.ID)
+	if i, wasGone := slices.BinarySearch(l.gone, position); wasGone {
 		l.gone = slices.Delete(l.gone, i, i+1)
 	} else {
-		l.gone = slices.Insert(l.gone, i, int32(position))
+		l.gone = slices.Insert(l.gone, i, position)
 	}
 }
 

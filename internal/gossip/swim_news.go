@@ -82,7 +82,7 @@ func (s *swim) believe(n *Node, by NodeID, d Descriptor) {
 	}
 	s.list.set(m)
 	s.announce(n, d.ID)
-	s.rings.update(n, d.ID)
+	s.updatePeers(n, d.ID)
 	if d.State == Alive && s.reach.isSilent(d.ID) {
 		s.reach.planRound(n)
 	}

@@ -10,6 +10,9 @@ type swimConfig struct {
 	health, confirm, buddy, tcp, verify                bool
 }
 
+// checksReach reports whether nodes look for silent members. SWIM as in the papers does not.
+func (c *swimConfig) checksReach() bool { return c.rings > 0 || c.verify }
+
 func swimMembership() MembershipInfo {
 	return MembershipInfo{
 		Name: "swim", Summary: "every node knows all members and detects failures by probing",

@@ -7,7 +7,7 @@ import (
 )
 
 // reach is what a node of swim knows about the members that it cannot reach directly. SWIM itself does not
-// care, since an indirect probe shows that such a member lives. The rings do: a link to it carries nothing.
+// care, since an indirect probe shows that such a member lives. Protocols do: nothing reaches it as a peer.
 //
 // A check is a few Pings, one in each round. A member that answers none is silent until it answers again.
 // Checks never make a member a suspect.
@@ -116,6 +116,9 @@ func (s *swim) noteSilent(n *Node, id NodeID) {
 			s.reach.check(n, peer.ID)
 		}
 	}
+	if s.cfg.rings == 0 { // rings follow at the end of the round
+		s.updatePeers(n, id)
+	}
 }
 
 // survey checks all members in turn while some silent one is considered alive, which means that links are
@@ -168,7 +171,7 @@ func (s *swim) noteAnswer(n *Node, from NodeID, kind PacketKind, p *MemberPacket
 		s.retrySilent(n)
 	}
 	if wasSilent || hadBridges {
-		s.rings.update(n, from)
+		s.updatePeers(n, from)
 	}
 }
 

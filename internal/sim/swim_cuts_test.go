@@ -69,11 +69,17 @@ func TestSwimFindsSilentLinksWithoutMessages(t *testing.T) {
 
 // The first three helpers of a probe can all be cut off from its target.
 func TestSwimSuspectsNobodyWhomAHelperReaches(t *testing.T) {
-	x := newStage(t, over(t, "swim", "dedup", ""), 12, 12)
-	x.drops = func(from, to gossip.NodeID, _ *gossip.Packet) bool { return to == 1 && from > 2 }
-	x.wait(time.Minute)
-	assert.Zero(t, x.changesTo(gossip.Suspect))
-	assert.Equal(t, []int{2}, x.peersOf(1))
+	for _, params := range []string{"rings=2", "rings=0"} {
+		x := newStage(t, over(t, "swim", "hybrid", params), 12, 12)
+		before := x.overlay()
+		x.drops = func(from, to gossip.NodeID, _ *gossip.Packet) bool { return to == 1 && from > 2 }
+		x.wait(time.Minute)
+		assert.Zero(t, x.changesTo(gossip.Suspect), params)
+		assert.Equal(t, []int{2}, x.peersOf(1), params)
+		x.drops = nil
+		x.wait(10 * time.Second)
+		assert.Equal(t, before, x.overlay(), params)
+	}
 }
 
 func TestSwimChecksCostLittle(t *testing.T) {
