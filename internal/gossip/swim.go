@@ -302,7 +302,8 @@ func (s *swim) mend(n *Node) {
 		// All nodes together call each lost member about once, not each of them.
 		if i := n.random().IntN(max(len(gone), s.list.Len())); i < len(gone) {
 			s.lastCalled = cmp.Or(s.lastCalled, i) + 1 // in turn, since only one may be within reach
-			s.send(n, Digest, s.list.idAt(int(gone[s.lastCalled%len(gone)])), MemberPacket{Number: s.digest()})
+			id := s.list.idAt(int(gone[s.lastCalled%len(gone)]))
+			s.send(n, Digest, id, MemberPacket{Number: s.digest()})
 		}
 	}
 	s.rings.retry(n)
