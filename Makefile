@@ -8,6 +8,7 @@ FUZZ    ?= 30s
 RUNS    ?= 5
 SOAK    ?= 10m
 SEEDS   ?= 500
+PLANS   ?= 1000
 CHECKS  ?= 1000
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
@@ -108,6 +109,10 @@ maelstrom: ## measure gossip maelstrom under our own imitation of Maelstrom: 14 
 .PHONY: sim
 sim: ## test every protocol with SEEDS (500) random fault plans in the simulator
 	$(GO) test -count=1 -run 'Storms|Mass|Mend' ./internal/sim -seeds $(SEEDS)
+
+.PHONY: heal
+heal: ## test that the overlay of every membership heals, with PLANS (1000) random fault plans each
+	$(GO) test -count=1 -timeout 0 -run 'OverlaysHeal' ./internal/sim -plans $(PLANS)
 
 .PHONY: reproduce
 reproduce: build ## compare the simulator with published results, formulas and an independent implementation

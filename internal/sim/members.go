@@ -202,7 +202,7 @@ func (s *simulation) setMemberMetrics(r *Result) {
 		return
 	}
 	overlay, known := s.overlay(), 0
-	overlay.SetMetrics(r)
+	overlay.SetMetrics(r, s.cfg.Faults[:s.faults.applied])
 	if s.cfg.Protocol.Membership().FullView {
 		return
 	}

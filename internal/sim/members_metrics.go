@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/topology"
 )
@@ -13,8 +14,8 @@ import (
 // Overlay has the peers of each living node, by id. Real networks are measured with it, too.
 type Overlay map[int][]int
 
-// SetMetrics sets the metrics of who has whom as a peer.
-func (o Overlay) SetMetrics(r *Result) {
+// SetMetrics sets the metrics of who has whom as a peer, after the given changes.
+func (o Overlay) SetMetrics(r *Result, applied fault.Timeline) {
 	inDegree := make(map[int]int, len(o))
 	var links, squares, dead, oneSided int
 	for id, peers := range o {
@@ -39,10 +40,44 @@ func (o Overlay) SetMetrics(r *Result) {
 	r.Set("dead_links", float64(dead))
 	r.Set("one_sided", float64(oneSided))
 	r.Set("clustering", topology.Clustering(graph))
-	r.Set("components", float64(len(topology.Components(graph))))
+	r.Set("components", float64(o.working(applied).components()))
 }
 
 func (o Overlay) components() int { return len(topology.Components(o.graph())) }
+
+// working returns the overlay without the links on which a cut or a partition drops packets, in either
+// direction, after the given changes.
+func (o Overlay) working(applied fault.Timeline) Overlay {
+	var active fault.Timeline
+	for _, c := range applied {
+		switch c.Kind {
+		case fault.Cut, fault.Split:
+			active = append(active, c)
+		case fault.CutEnd, fault.SplitEnd:
+			active = slices.DeleteFunc(active, func(begin fault.Change) bool { return begin.Number == c.Number })
+		}
+	}
+	if len(active) == 0 {
+		return o
+	}
+	working := make(Overlay, len(o))
+	for id, peers := range o {
+		working[id] = slices.DeleteFunc(slices.Clone(peers), func(peer int) bool {
+			return slices.ContainsFunc(active, func(c fault.Change) bool { return separates(c, id, peer) })
+		})
+	}
+	return working
+}
+
+// separates reports whether a cut or a partition drops packets between two nodes, in either direction.
+func separates(c fault.Change, a, b int) bool {
+	in := func(ids []int, id int) bool {
+		_, found := slices.BinarySearch(ids, id)
+		return found
+	}
+	return in(c.Nodes, a) && in(c.Others, b) || in(c.Nodes, b) && in(c.Others, a) ||
+		slices.ContainsFunc(c.Groups, func(group []int) bool { return in(group, a) != in(group, b) })
+}
 
 // graph has an edge where one living node has another as a peer.
 func (o Overlay) graph() *topology.Graph {

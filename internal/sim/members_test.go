@@ -147,7 +147,7 @@ func TestPullStarves(t *testing.T) {
 
 func TestMetricsOfMembershipsByHand(t *testing.T) {
 	var r Result
-	Overlay{1: {2, 3}, 2: {1, 3}, 3: {9}, 4: {}}.SetMetrics(&r)
+	Overlay{1: {2, 3}, 2: {1, 3}, 3: {9}, 4: {}}.SetMetrics(&r, nil)
 	var d Detection
 	d.Noticed(1, 9, gossip.Suspect, false)
 	d.Noticed(2, 9, gossip.Dead, true)
@@ -161,6 +161,19 @@ func TestMetricsOfMembershipsByHand(t *testing.T) {
 		"components": 2, "detect_first": 2, "detect_dead": 5, "detect_last": 9, "false_suspicions": 1,
 		"false_positives": 0,
 	}, r)
+}
+
+func TestComponentsCountOnlyWorkingLinks(t *testing.T) {
+	for faults, want := range map[string]float64{
+		"cut 1 -> 2": 1, "cut 1,3 -> 2": 2, "cut 2 -> rest": 2, "cut 2 -> rest for 1s": 1,
+		"partition 1 | 2": 3, "partition 1,2": 2, "partition 1,2 for 1s": 1,
+	} {
+		var r Result
+		ring := Overlay{1: {2, 4}, 2: {1, 3}, 3: {2, 4}, 4: {1, 3}}
+		ring.SetMetrics(&r, withFaults(t, nil, "circular", 4, 1, faults).Faults)
+		got, _ := r.Value("components")
+		assert.Equal(t, want, got, faults)
+	}
 }
 
 // BenchmarkMembers simulates 10,000 members for 100 periods, of which 10 crash.

@@ -170,7 +170,7 @@ var metrics = [...]Metric{
 			"end of the run"},
 	{"components", "parts", "connected components", views, membership,
 		"membership: number of connected components of the undirected overlay of live nodes at the end " +
-			"of the run; 1 means that the overlay is connected"},
+			"of the run, without links that a cut or a partition blocks; 1 means that the overlay is connected"},
 	{"dead_links", "links", "links to crashed nodes", views, membership,
 		"membership: total links from live nodes to crashed peers at the end of the run"},
 	{"one_sided", "links", "asymmetric links", common, membership,

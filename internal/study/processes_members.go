@@ -22,7 +22,7 @@ func (p *processes) measureOverlay(ctx context.Context, r *sim.Result) error {
 		}
 	}
 	if err == nil && len(overlay) > 0 {
-		overlay.SetMetrics(r)
+		overlay.SetMetrics(r, p.Faults)
 	}
 	return err
 }

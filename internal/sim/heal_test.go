@@ -1,0 +1,74 @@
+package sim_test
+
+import (
+	"flag"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/experiment"
+	"gossip/internal/gossip"
+	"gossip/internal/sim"
+	"gossip/internal/testenv"
+)
+
+var plans = flag.Int("plans", 40, "how many random fault plans each membership has to heal from")
+
+// quickPlans is how many of them make test runs.
+const quickPlans = 8
+
+func TestLongOverlaysHeal(t *testing.T) {
+	testenv.Long(t)
+	TestOverlaysHeal(t)
+}
+
+// TestOverlaysHeal: if the live nodes can reach each other, the overlay becomes connected and every message
+// reaches all of them. The static membership replaces no peer, so its faults all end.
+func TestOverlaysHeal(t *testing.T) {
+	for _, m := range gossip.Memberships() {
+		t.Run(m.Name, func(t *testing.T) {
+			t.Parallel()
+			w := sim.NewWorker()
+			for _, seed := range testenv.Cases(t, quickPlans, *plans) {
+				args := drawPlan(m, uint64(seed))
+				if failure := checkHealing(t, w, uint64(seed), args); failure != "" {
+					t.Errorf("seed %d: %s; to replay it:\n%s", seed, failure, commandLine(args))
+				}
+			}
+		})
+	}
+}
+
+// checkHealing runs gossip simulate with the given arguments, and returns what has not healed, or "".
+func checkHealing(t *testing.T, w *sim.Worker, seed uint64, args []string) (failure string) {
+	design, err := experiment.ParseDesign(args...)
+	require.NoError(t, err, commandLine(args))
+	cfg, err := design.Points[0].Setup.Config(seed)
+	require.NoError(t, err, commandLine(args))
+	r, err := w.Run(t.Context(), cfg)
+	require.NoError(t, err, commandLine(args))
+	if parts, measured := r.Value("components"); measured && parts != 1 {
+		return fmt.Sprintf("the overlay has %v components", parts)
+	}
+	holders := w.Holders()
+	for i, count := range holders {
+		isLost := count == 0 && i < len(holders)-1 // its origin was down, or all its holders crashed
+		if count != r.Living && !isLost {
+			return fmt.Sprintf("message %d of %d reached %d of %d live nodes", i+1, len(holders), count, r.Living)
+		}
+	}
+	return ""
+}
+
+func commandLine(args []string) string {
+	line := "gossip simulate"
+	for _, arg := range args {
+		if strings.Contains(arg, " ") {
+			arg = "'" + arg + "'"
+		}
+		line += " " + arg
+	}
+	return line + " --metrics components,coverage"
+}
