@@ -8,13 +8,15 @@ import (
 // hyParView is HyParView (Leitão, Pereira, Rodrigues, DSN 2007). The peers are a small active view, which is
 // the same at both ends of a link. Shuffles keep a larger passive view fresh, and that replaces lost peers.
 //
-// Three rules go beyond the paper:
+// Four rules go beyond the paper:
 //
 //   - No member enters the active view before it has answered, so invented members take nobody's place.
 //   - A node repeats its Accept to all peers in each cycle. That shows peers that stand still, and links of
 //     which only one end knows because a packet got lost.
-//   - A request is urgent not only for a node without peers, but also to a member that was lost, and if two
-//     places stay empty. Else parts of a network whose views are full would never meet again.
+//   - A request is urgent not only for a node without peers, but also to a peer that was lost, and if two
+//     places stay empty. That mixes the parts of a network after a partition, though their views are full.
+//   - Nodes find out whether the overlay is split, and then join its parts with a bridge: a link that no
+//     request displaces. See hyparview_split.go.
 type hyParView struct {
 	partialView
 	cfg        *hyParViewConfig
@@ -24,75 +26,34 @@ type hyParView struct {
 	offered    []Descriptor  // in the last shuffle
 	tries      int           // how many more members may refuse before the node waits for the next cycle
 	forced     int           // urgent requests to fill the view, in this cycle
-	nextBridge time.Duration // when a member that was lost may take a peer's place again
-}
-
-// hyParViewConfig holds the parameters; all nodes share it.
-type hyParViewConfig struct {
-	active, passive, shuffleActive, shufflePassive, quickStart int
-	activeWalk, passiveWalk, silence                           uint32
-	interval, reconnect                                        time.Duration
+	evictions  int           // how often peers have dropped this node since its view was last nearly full
+	returned   NodeID        // a peer that was lost, and is still to be asked; 0 if there is none
+	nextReturn time.Duration // when such a member may take a peer's place again
+	bridges    []NodeID      // the peers whose links have joined parts of the overlay
+	nextBridge time.Duration // when the node may ask for another bridge
+	root       rootElection
 }
 
 // The priorities of a Neighbor request.
 const (
-	ifRoom  = iota
-	urgent  // the receiver drops another peer if it must
-	joining // the same, and it tells others of the sender: JOIN in the paper
+	ifRoom   = iota
+	urgent   // the receiver drops another peer if it must
+	joining  // the same, and it tells others of the sender: JOIN in the paper
+	bridging // the link joins two parts of the overlay: the receiver exceeds its view if it must
 )
+
+// formerPeer is the Number of a lost member that was in the active view.
+const formerPeer = 1
 
 // maxRefusals bounds the search for a peer: in a network whose views are full, each try is a link in vain.
 const maxRefusals = 12
 
-// maxForced ends the game in which nodes without peers push each other out of the one view that they know.
-const maxForced = 3
-
-func hyParViewMembership() MembershipInfo {
-	const paper = "Leitão et al. 2007, for 10,000 nodes"
-	return MembershipInfo{
-		Name: "hyparview", Summary: "a small active view of peers, and a passive " +
-			"view to replace them",
-		Doc: `
-Each node has a small active view and a larger passive view. The members of the active view are its
-peers, to which it keeps persistent links. The passive view is refreshed by shuffles with other nodes.
-When the link to a peer breaks, a member of the passive view replaces that peer immediately. Every
-protocol runs over HyParView, and plumtree was designed for it.`[1:],
-		Source: "Leitão, Pereira, Rodrigues, DSN 2007",
-		Params: []Param{
-			countParam("active", "5", 3, 64, "size of the active view, which holds a node's peers", paper),
-			countParam("passive", "30", 4, maxViewSize,
-				"size of the passive view, which holds replacements for failed peers", paper),
-			countParam("active_walk", "6", 0, 16,
-				"length in hops of the random walks of joins and shuffles (ARWL in the paper)",
-				paper),
-			countParam("passive_walk", "3", 0, 16,
-				"number of hops left in a join's random walk at which the new node is added to a passive "+
-					"view (PRWL in the paper)", paper),
-			countParam("shuffle_active", "3", 0, 64,
-				"number of members of the active view sent in a shuffle", paper),
-			countParam("shuffle_passive", "4", 0, 64,
-				"number of members of the passive view sent in a shuffle", paper),
-			timeParam("interval", "5s",
-				"time between a node's cycles of shuffles and heartbeats",
-				"our choice: keeps an idle network cheap"),
-			countParam("silence", "3", 2, 1000, "number of cycles after which a silent peer is declared dead",
-				"our choice; the paper detects only broken links"),
-			reconnectParam(), quickStartParam(),
-		},
-		prepare: func(v values) (func(Peers) membership, bool) {
-			cfg := &hyParViewConfig{
-				active: v.count("active"), passive: v.count("passive"), quickStart: v.count("quick_start"),
-				shuffleActive: v.count("shuffle_active"), shufflePassive: v.count("shuffle_passive"),
-				activeWalk: uint32(v["active_walk"]), passiveWalk: uint32(v["passive_walk"]),
-				silence: uint32(v["silence"]), interval: v.duration("interval"),
-				reconnect: v.duration("reconnect"),
-			}
-			return func(contacts Peers) membership {
-				return &hyParView{cfg: cfg, partialView: partialView{contacts: contacts}}
-			}, true
-		},
-	}
-}
+// Nodes that lack peers and can reach only one member push each other out of its view. maxForced bounds their
+// urgent requests in a cycle, and after maxEvictions they send none, so that the overlay comes to rest.
+const (
+	maxForced    = 3
+	maxEvictions = 6
+)
 
 func (h *hyParView) Len() int              { return len(h.active) }
 func (h *hyParView) At(i int) NodeID       { return h.active[i].ID }
@@ -110,6 +71,7 @@ func (h *hyParView) member(id NodeID) (Member, bool) {
 // join first fills the passive view in the quick cycles. If all nodes of a line joined their neighbors at
 // once, they would form islands.
 func (h *hyParView) join(n *Node) {
+	h.root.claim(n, h.cfg)
 	h.addContacts(n)
 	h.startCycles(n, h.cfg.interval, h.cfg.quickStart+1) // the last one asks for the first peer
 	for _, m := range h.passive {                        // all at once, since most may be dead
@@ -159,13 +121,32 @@ func (h *hyParView) cycle(n *Node) {
 			continue
 		}
 		h.active[i].Number++
-		n.signal(Accept, peer.ID)
+	}
+	h.root.cycle(n, h.cfg)
+	h.sendHeartbeats(n, 0)
+	if !h.lacksPeers() {
+		h.evictions = 0
 	}
 	if n.takeTurn(&h.nextCall, h.cfg.reconnect) {
 		h.callLost(n)
+		h.probe(n)
 	}
+	h.askReturned(n)
 	if len(h.active) > 0 {
 		h.shuffle(n, drawOne(n, h), MemberPacket{Number: h.cfg.activeWalk})
+	} else if len(h.passive) > 0 {
+		h.shuffle(n, drawOne(n, &h.passive), MemberPacket{Datagram: true})
+	}
+}
+
+// lacksPeers reports whether at least two places of the active view are empty.
+func (h *hyParView) lacksPeers() bool { return h.cfg.active-len(h.active) >= 2 }
+
+// askReturned asks the latest peer that was lost and is back, unless the node has just asked another one.
+func (h *hyParView) askReturned(n *Node) {
+	if h.passive.has(h.returned) && n.takeTurn(&h.nextReturn, h.cfg.reconnect) {
+		h.ask(n, h.returned, urgent)
+		h.returned = 0
 	}
 }
 
@@ -188,8 +169,8 @@ func (h *hyParView) fill(n *Node) {
 			continue
 		}
 		h.tries--
-		isUrgent := empty == h.cfg.active || h.tries == 0 && h.cfg.active-len(h.active) >= 2
-		if isUrgent && h.forced < maxForced {
+		isUrgent := empty == h.cfg.active || h.tries == 0 && h.lacksPeers()
+		if isUrgent && h.forced < maxForced && h.evictions < maxEvictions {
 			h.forced++
 			h.ask(n, next.ID, urgent)
 		} else {
@@ -213,21 +194,25 @@ func (h *hyParView) receive(n *Node, from NodeID, kind PacketKind, p *MemberPack
 	if i := h.active.index(from); i >= 0 {
 		h.active[i].Number = 0
 	}
-	wasLost := kind != Goodbye && h.noteHeard(n, from)
+	if id, hops := departureIn(n, from, kind, p); id != 0 {
+		h.receiveDeparture(n, from, id, hops)
+		return
+	}
+	lost, wasLost := findMember(from, h.lost)
+	h.noteHeard(n, from)
+	h.reserve.add(from)
 	switch kind {
 	case Neighbor:
 		h.receiveNeighbor(n, from, p.Number)
 	case Accept:
 		h.receiveAccept(n, from)
+		h.receiveHeartbeat(n, from, p.List)
 	case Disconnect:
-		h.asked.remove(from)
-		h.demote(n, from)
+		h.receiveDisconnect(n, from)
 	case Ping:
-		n.sendMembers(Ack, from, MemberPacket{Datagram: true})
+		h.answerProbe(n, from, p.List)
 	case Ack:
-		h.addPassive(n, from, descriptors(from), nil)
-	case Goodbye:
-		h.drop(n, from, Left, Told)
+		h.receiveAck(n, from, p.List)
 	case ForwardJoin, Shuffle:
 		h.walk(n, from, kind, p)
 	case Shuffled:
@@ -238,11 +223,27 @@ func (h *hyParView) receive(n *Node, from NodeID, kind PacketKind, p *MemberPack
 		h.hurry(n)
 	}
 	if wasLost {
-		h.addPassive(n, from, descriptors(from), nil)
-		if n.takeTurn(&h.nextBridge, h.cfg.reconnect) {
-			h.ask(n, from, urgent)
-		}
-		h.callLost(n) // a partition may be over
+		h.welcomeBack(n, lost)
+	}
+	h.fill(n)
+}
+
+// welcomeBack handles a lost member that has sent a packet. Only a former peer may displace another one, or
+// else each request that gets lost would change the overlay.
+func (h *hyParView) welcomeBack(n *Node, m Member) {
+	h.addPassive(n, m.ID, descriptors(m.ID), nil)
+	if m.Number == formerPeer {
+		h.returned = m.ID
+		h.askReturned(n)
+	}
+	h.callLost(n) // a partition may be over
+}
+
+func (h *hyParView) receiveDeparture(n *Node, from, id NodeID, hops uint32) {
+	h.noteDeparture(n, from, id, hops, false)
+	h.passive.remove(id)
+	if id == from {
+		h.drop(n, id, Left, Told)
 	}
 	h.fill(n)
 }
@@ -253,7 +254,7 @@ func (h *hyParView) receiveNeighbor(n *Node, from NodeID, priority uint32) {
 		return
 	}
 	n.signal(Accept, from) // before all that the protocol sends
-	h.promote(n, from)
+	h.promote(n, from, priority)
 	for _, peer := range h.active {
 		if priority == joining && peer.ID != from {
 			n.sendMembers(ForwardJoin, peer.ID,
@@ -266,49 +267,80 @@ func (h *hyParView) receiveAccept(n *Node, from NodeID) {
 	switch request, wasAsked := findMember(from, h.asked); {
 	case h.active.has(from):
 	case wasAsked && h.makeRoom(n, from, request.Number):
-		h.promote(n, from)
+		h.promote(n, from, request.Number)
 	default:
 		h.asked.remove(from)
 		n.signal(Disconnect, from)
 	}
 }
 
-// makeRoom reports whether a member can be a peer. If that is urgent, a random other one has to go.
+func (h *hyParView) receiveDisconnect(n *Node, from NodeID) {
+	h.asked.remove(from)
+	if h.demote(n, from) {
+		h.evictions++
+	}
+}
+
+// makeRoom reports whether a member can be a peer. If that is urgent, a random other one has to go, but not
+// the other end of a bridge.
 func (h *hyParView) makeRoom(n *Node, id NodeID, priority uint32) bool {
 	if len(h.active) < h.cfg.active || h.active.has(id) {
 		return true
 	}
-	if priority != ifRoom {
-		other := drawOne(n, h)
-		h.demote(n, other)
-		n.signal(Disconnect, other)
+	if priority == ifRoom {
+		return false
 	}
-	return priority != ifRoom
+	others := slices.DeleteFunc(slices.Clone(h.active), func(m Member) bool {
+		return slices.Contains(h.bridges, m.ID)
+	})
+	if len(others) == 0 {
+		return priority == bridging && len(h.active) < h.cfg.active+maxExtraBridges
+	}
+	other := drawOne(n, &others)
+	h.demote(n, other)
+	n.signal(Disconnect, other)
+	return true
 }
 
-func (h *hyParView) promote(n *Node, id NodeID) {
+func (h *hyParView) promote(n *Node, id NodeID, priority uint32) {
 	h.asked.remove(id)
 	h.passive.remove(id)
 	h.active.link(n, id)
-}
-
-func (h *hyParView) demote(n *Node, id NodeID) {
-	if h.active.unlink(n, id) {
-		h.addPassive(n, id, descriptors(id), nil)
-		h.tries = maxRefusals
+	if priority == bridging && !slices.Contains(h.bridges, id) {
+		h.bridges = append(h.bridges, id)
 	}
 }
 
+// demote moves a member from the active view to the passive one, and reports whether it was a peer.
+func (h *hyParView) demote(n *Node, id NodeID) bool {
+	wasPeer := h.unlink(n, id)
+	if wasPeer {
+		h.addPassive(n, id, descriptors(id), nil)
+		h.tries = maxRefusals
+	}
+	return wasPeer
+}
+
+func (h *hyParView) unlink(n *Node, id NodeID) bool {
+	h.bridges = slices.DeleteFunc(h.bridges, func(peer NodeID) bool { return peer == id })
+	return h.active.unlink(n, id)
+}
+
+// linkFailed ignores a node that was only probed or answered: it is in no view.
 func (h *hyParView) linkFailed(n *Node, id NodeID) {
-	h.drop(n, id, Dead, LinkLost)
-	h.fill(n)
+	if _, known := h.member(id); known || h.asked.has(id) {
+		h.drop(n, id, Dead, LinkLost)
+		h.fill(n)
+	}
 }
 
 func (h *hyParView) drop(n *Node, id NodeID, state MemberState, cause Cause) {
 	h.noteLost(n, id, state, cause)
 	h.asked.remove(id)
 	h.passive.remove(id)
-	h.active.unlink(n, id)
+	if h.unlink(n, id) {
+		h.lost[h.lost.index(id)].Number = formerPeer
+	}
 	h.tries, h.forced = maxRefusals, 0
 }
 

@@ -25,7 +25,7 @@ const (
 	Shuffle     // some members, the first of which wants others back; Number: hops still to walk
 	Shuffled    // the answer; HyParView: Number is the quick cycles that the sender has left
 	Neighbor    // the sender wants to be a peer; Number: the priority
-	Accept      // the receiver is a peer of the sender
+	Accept      // the receiver is a peer of the sender; HyParView: List may have the sender's root
 	Disconnect  // it is not
 	ForwardJoin // HyParView: the first of List has joined; Number: hops still to walk
 	Goodbye     // the sender leaves the network
@@ -33,7 +33,7 @@ const (
 	Ack         // the member lives
 	PingFor     // SWIM: the receiver should probe the first of List, and pass the Ack on
 	Nack        // SWIM: it got no Ack so far
-	News        // SWIM: nothing else
+	News        // SWIM: nothing else; others: the one in List has left, and Number is the hops still to go
 	Digest      // SWIM: Number is a hash of the sender's list; a MemberList replies
 	MemberList  // SWIM: all members if the lists differ; Number: 1 if the receiver should send its own
 )

@@ -12,9 +12,11 @@ import (
 type sampling struct {
 	view
 	partialView
-	cfg     *samplingConfig
-	asked   view // partners that have not answered, and since when
-	mustAge bool // the view has not grown older for the last request yet
+	cfg      *samplingConfig
+	asked    view   // partners that have not answered, and since when
+	mustAge  bool   // the view has not grown older for the last request yet
+	replied  NodeID // the last partner that has answered; 0 if none has
+	timedOut bool   // a request has got no answer since the last reconnect
 }
 
 // samplingConfig holds the parameters; all nodes share it.
@@ -92,7 +94,7 @@ func (s *sampling) join(n *Node) {
 	s.startCycles(n, s.cfg.interval, s.cfg.quickStart)
 }
 
-// quit tells the view. The node cannot know in whose views it is.
+// quit tells the view, which passes the news on.
 func (s *sampling) quit(n *Node) {
 	for _, m := range s.view {
 		n.sendMembers(Goodbye, m.ID, MemberPacket{Datagram: true})
@@ -109,9 +111,10 @@ func (s *sampling) timerFired(n *Node, _ Timer) {
 	}
 	for len(s.asked) > 0 && n.now()-s.asked[0].Since >= s.cfg.timeout {
 		s.drop(n, s.asked[0].ID, Dead, NoAnswer)
+		s.timedOut = true
 	}
 	if n.takeTurn(&s.nextCall, s.cfg.reconnect) {
-		s.callLost(n)
+		s.reconnect(n)
 	}
 	s.cfg.order.sort(s.view, n.random())
 	for _, partner := range slices.Clone(s.view[:min(s.cfg.fanout, len(s.view))]) {
@@ -126,9 +129,15 @@ func (s *sampling) timerFired(n *Node, _ Timer) {
 	}
 }
 
-// callLost also calls a contact if the node is alone, or cannot know whom it has lost.
-func (s *sampling) callLost(n *Node) {
+// reconnect begins exchanges with members outside the view. One exchange joins two parts of an overlay. It
+// also calls a contact if the node is alone, or cannot know whom it has lost.
+func (s *sampling) reconnect(n *Node) {
 	s.request(n, s.nextLost())
+	s.request(n, s.nextToProbe(n, s.view))
+	if s.timedOut && !s.view.has(s.replied) { // it may be the only member that the node can reach
+		s.request(n, s.replied)
+	}
+	s.timedOut = false
 	if s.contacts.Len() > 0 && (len(s.view) == 0 || !s.cfg.noticesSilence()) {
 		s.request(n, drawOne(n, s.contacts))
 	}
@@ -174,11 +183,19 @@ func (s *sampling) moveOldestToEnd(count int) {
 }
 
 func (s *sampling) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
-	if kind == Goodbye {
-		s.drop(n, from, Left, Told)
+	if id, hops := departureIn(n, from, kind, p); id != 0 {
+		s.noteDeparture(n, from, id, hops, true)
+		if id == from {
+			s.drop(n, id, Left, Told)
+		} else if s.view.remove(id) {
+			n.addAction(NewPeers, 0)
+		}
 		return
 	}
 	s.asked.remove(from)
+	if kind == Shuffled {
+		s.replied = from
+	}
 	if s.noteHeard(n, from) {
 		s.request(n, s.nextLost()) // a partition may be over
 	}
@@ -241,7 +258,8 @@ func (s *sampling) age() {
 }
 
 func (s *sampling) linkFailed(n *Node, id NodeID) {
-	if s.cfg.noticesSilence() { // else no answer would ever show that the member is back
+	// Without replies, nothing would ever show that the member is back.
+	if s.cfg.noticesSilence() && (s.view.has(id) || s.asked.has(id)) {
 		s.drop(n, id, Dead, LinkLost)
 	}
 }

@@ -225,7 +225,7 @@ func (s *state) sweep() {
 	o.directory.sweep(func(id gossip.NodeID) bool {
 		_, isMember := s.core.Member(id)
 		_, isContact := slices.BinarySearch(o.contacts, id)
-		return isMember || isContact || s.peer(id) != nil
+		return isMember || isContact || s.core.InReserve(id) || s.peer(id) != nil
 	})
 }
 

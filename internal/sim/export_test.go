@@ -8,3 +8,6 @@ func (w *Worker) Holders() []int {
 	}
 	return holders
 }
+
+// HasCuts reports whether some links are still blocked at the end of the worker's last run.
+func (w *Worker) HasCuts() bool { return len(w.sim.faults.active) > 0 }

@@ -3,6 +3,7 @@ package sim_test
 import (
 	"flag"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -49,17 +50,40 @@ func checkHealing(t *testing.T, w *sim.Worker, seed uint64, args []string) (fail
 	require.NoError(t, err, commandLine(args))
 	r, err := w.Run(t.Context(), cfg)
 	require.NoError(t, err, commandLine(args))
-	if parts, measured := r.Value("components"); measured && parts != 1 {
+	holders := w.Holders()
+	parts, measured := r.Value("components")
+	if measured && parts != 1 && !cfg.Protocol.StandingLinks() && w.HasCuts() {
+		parts = componentsOverTime(t, w, cfg)
+	}
+	if measured && parts != 1 {
 		return fmt.Sprintf("the overlay has %v components", parts)
 	}
-	holders := w.Holders()
 	for i, count := range holders {
 		isLost := count == 0 && i < len(holders)-1 // its origin was down, or all its holders crashed
 		if count != r.Living && !isLost {
-			return fmt.Sprintf("message %d of %d reached %d of %d live nodes", i+1, len(holders), count, r.Living)
+			return fmt.Sprintf("message %d of %d reached %d of %d live nodes",
+				i+1, len(holders), count, r.Living)
 		}
 	}
 	return ""
+}
+
+// componentsOverTime repeats a run, and counts the components of all views since its last message. A view that
+// is a new random sample in each cycle cannot always include the few members that cuts leave to a node.
+func componentsOverTime(t *testing.T, w *sim.Worker, cfg sim.Config) float64 {
+	views := make(sim.Overlay)
+	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
+		if id := int(r.Node); r.Kind == sim.ViewChanged && r.At >= cfg.Until-spreadingTime {
+			peers := append(views[id], gossip.PeerIDs(r.Peers)...)
+			slices.Sort(peers)
+			views[id] = slices.Compact(peers)
+		}
+	})
+	r, err := w.Run(t.Context(), cfg)
+	require.NoError(t, err)
+	views.SetMetrics(&r, cfg.Faults)
+	parts, _ := r.Value("components")
+	return parts + float64(r.Living-len(views)) // a node whose view never changes exchanges it with nobody
 }
 
 func commandLine(args []string) string {

@@ -1,0 +1,54 @@
+package gossip
+
+import "time"
+
+// A node that leaves cannot know in whose views it is. It says Goodbye to its peers, and these flood the news
+// through the overlay. Otherwise the other nodes would declare it dead when they next contact it.
+//
+// The news is hearsay, so it only removes a member from a view that holds samples, and keeps it out until it
+// answers a Ping. A member is listed as left only if it has said so itself, or cannot be reached.
+const (
+	// departureHops bounds the path of the news. An overlay of a million nodes with 3 peers each needs about 25.
+	departureHops = 32
+	// departureFanout is the number of peers to which a node passes the news. If they are random, it misses
+	// one node in e^departureFanout.
+	departureFanout = 12
+	// departureEcho is how long further news of a member counts as a duplicate, not as another departure.
+	departureEcho = 5 * time.Second
+)
+
+// departureIn returns the member of whose departure a packet tells, and how many hops that news may still
+// travel. The member is 0 if the packet tells of none.
+func departureIn(n *Node, from NodeID, kind PacketKind, p *MemberPacket) (id NodeID, hops uint32) {
+	switch {
+	case kind == Goodbye:
+		return from, departureHops
+	case kind == News && len(p.List) == 1 && p.List[0].State == Left && p.List[0].ID != n.id:
+		return p.List[0].ID, min(p.Number, departureHops)
+	}
+	return 0, 0
+}
+
+// noteDeparture remembers that a member has left, and passes that on unless it is a duplicate.
+func (v *partialView) noteDeparture(n *Node, by, id NodeID, hops uint32, asDatagram bool) {
+	if i := v.lost.index(id); i >= 0 && v.lost[i].State == Dead {
+		v.lost[i] = Member{ID: id, Since: n.now(), By: by, State: Left, Cause: Told}
+		n.notify(v.lost[i])
+	}
+	if at, known := v.departed[id]; known && n.now()-at < departureEcho {
+		return
+	}
+	if v.departed == nil {
+		v.departed = make(map[NodeID]time.Duration)
+	}
+	v.departed[id] = n.now()
+	if hops == 0 {
+		return
+	}
+	news := MemberPacket{List: []Descriptor{{ID: id, State: Left}}, Number: hops - 1, Datagram: asDatagram}
+	for _, peer := range drawSome(n, n.peers, departureFanout, by) {
+		if peer != id {
+			n.sendMembers(News, peer, news)
+		}
+	}
+}

@@ -1,0 +1,143 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/gossip"
+)
+
+// requireConnected runs dedup over HyParView for some time, with each of some seeds.
+func requireConnected(t *testing.T, params, kind string, n int, until time.Duration, seeds []uint64,
+	faults ...string) {
+	t.Helper()
+	for _, seed := range seeds {
+		cfg := withFaults(t, over(t, "hyparview", "dedup", params), kind, n, seed, faults...)
+		cfg.Until = until
+		requireFigures(t, figures{"components": 1, "coverage": 1}, run(t, cfg))
+	}
+}
+
+// The second partition leaves two cliques with full views, which have just asked for a lost peer.
+func TestHyParViewHealsSoonAfterTwoShortPartitions(t *testing.T) {
+	requireConnected(t, "", "full", 12, 15*time.Second, []uint64{1, 2, 3, 4},
+		"partition 1..6 from 0s to 1s", "partition 1..6 from 2s to 3s")
+}
+
+// With these seeds the joins form an island whose views are full, and no member is lost.
+func TestHyParViewJoinsIslands(t *testing.T) {
+	seeds := []uint64{430, 466, 483}
+	for _, seed := range seeds {
+		cfg := withFaults(t, over(t, "hyparview", "dedup", "active=3 reconnect=0"), "star", 8, seed)
+		cfg.Until = time.Second
+		requireFigures(t, figures{"components": 2}, run(t, cfg))
+	}
+	requireConnected(t, "active=3", "star", 8, time.Second, seeds)
+}
+
+func TestHyParViewUsesTheOnlyLinksThatWork(t *testing.T) {
+	t.Run("one pair", func(t *testing.T) {
+		requireConnected(t, "active=3", "line", 20, 3*time.Minute, []uint64{1, 2},
+			"cut 1..9 -> 11..20", "cut 10 -> 11..19")
+	})
+	t.Run("more leaves than places in the view of the hub", func(t *testing.T) {
+		var cuts []string
+		for id := 2; id < 10; id++ {
+			cuts = append(cuts, fmt.Sprintf("cut %d -> %d..10", id, id+1))
+		}
+		requireConnected(t, "active=3", "full", 10, 3*time.Minute, []uint64{1, 2}, cuts...)
+	})
+}
+
+// urgentRequests counts the requests since a time that may displace a peer.
+func urgentRequests(t *testing.T, cfg Config, since time.Duration) (count int) {
+	cfg.Observer = ObserverFunc(func(r Record) {
+		if r.Kind == Sent && r.At >= since && r.Packet.Kind == gossip.Neighbor &&
+			r.Packet.Control.Members.Number > 0 {
+			count++
+		}
+	})
+	run(t, cfg)
+	return count
+}
+
+// Neither probes, nor the election of another root, nor lost requests displace peers.
+func TestAConnectedHyParViewKeepsItsLinks(t *testing.T) {
+	cfg := withFaults(t, over(t, "hyparview", "dedup", ""), "random", 100, 1, "crash 1 at 20s")
+	cfg.Until = 2 * time.Minute
+	assert.Zero(t, urgentRequests(t, cfg, 25*time.Second))
+
+	cfg = withFaults(t, over(t, "hyparview", "dedup", ""), "line", 11, 1) // one place stays empty
+	cfg.Until, cfg.Network.Loss = 5*time.Minute, 0.02
+	assert.Zero(t, urgentRequests(t, cfg, 0))
+}
+
+// Nodes 1 and 30 know each other only through their reserves: their contacts and views are dead.
+func TestTheLastSurvivorsFindEachOther(t *testing.T) {
+	for name, params := range map[string]string{"sampling": "size=4", "hyparview": "active=3 passive=4"} {
+		for seed := range uint64(3) {
+			cfg := withFaults(t, over(t, name, "", params), "line", 30, seed, "crash 2..29")
+			cfg.Settle, cfg.Until = new(time.Minute), 3*time.Minute
+			requireFigures(t, figures{"components": 1, "coverage": 1}, run(t, cfg))
+		}
+	}
+}
+
+// opinionsOf counts the live nodes that list a member, by the state that they give it.
+func (x *stage) opinionsOf(id gossip.NodeID) map[gossip.MemberState]int {
+	opinions := map[gossip.MemberState]int{}
+	for i := range x.nodes {
+		if m, known := x.nodes[i].Member(id); known && !x.faults.dead[i] {
+			opinions[m.State]++
+		}
+	}
+	return opinions
+}
+
+func TestAMemberThatLeavesIsNotDeclaredDead(t *testing.T) {
+	for name, params := range map[string]string{"sampling": "size=8", "hyparview": ""} {
+		t.Run(name, func(t *testing.T) {
+			x := newStage(t, over(t, name, "", params), 40, 40)
+			for i := uint32(20); i < 40; i++ {
+				x.step(i, gossip.Event{Kind: gossip.Quit})
+				x.faults.dead[i] = true
+				x.wait(50 * ms)
+			}
+			x.wait(20 * time.Second)
+			assert.Zero(t, x.changesTo(gossip.Dead))
+			for id := gossip.NodeID(21); id <= 40; id++ {
+				assert.Zero(t, x.opinionsOf(id)[gossip.Alive], "member %d", id)
+			}
+
+			x.begin(40, &gossip.PeerList{1})
+			x.wait(20 * time.Second)
+			require.Greater(t, x.opinionsOf(40)[gossip.Alive], 1, "it is back")
+			x.isolate(40)
+			x.wait(30 * time.Second)
+			assert.Positive(t, x.opinionsOf(40)[gossip.Dead])
+			assert.Zero(t, x.opinionsOf(40)[gossip.Left])
+		})
+	}
+}
+
+func TestForgedDeparturesRemoveNobodyForGood(t *testing.T) {
+	for _, name := range []string{"sampling", "hyparview"} {
+		x := newStage(t, over(t, name, "", ""), 12, 12)
+		x.wait(10 * time.Second)
+		peers := gossip.PeerIDs(x.nodes[0].Peers())
+		for id := range gossip.NodeID(12) {
+			x.forge(3, gossip.News, left(id+1, 0))
+			if id+1 == 3 { // news of the sender itself is as good as its Goodbye
+				peers = slices.DeleteFunc(peers, func(peer int) bool { return peer == 3 })
+			}
+		}
+		x.wait(30 * time.Second)
+		assert.Subset(t, gossip.PeerIDs(x.nodes[0].Peers()), peers, name)
+		assert.Zero(t, x.changesTo(gossip.Dead), name)
+	}
+}
