@@ -18,6 +18,8 @@ const (
 	minHealingTime = 2 * time.Minute
 	healingPeriods = 60
 	spreadingTime  = time.Minute
+	// Without standing links, a node that can reach only one member of its view may draw others for minutes.
+	spreadingTimeWithCuts = 4 * time.Minute
 
 	messageInterval = 10 * time.Second
 )
@@ -54,10 +56,14 @@ func drawPlan(m gossip.MembershipInfo, seed uint64) []string {
 	if m.Name != gossip.Static && p.IntN(4) == 0 {
 		p.permanentCrash()
 	}
+	spreading := spreadingTime
 	if m.Name != gossip.Static && p.IntN(3) == 0 {
 		p.permanentCuts()
+		if !protocol.StandingLinks() {
+			spreading = spreadingTimeWithCuts
+		}
 	}
-	p.addMessages(p.end + max(minHealingTime, healingPeriods*protocol.Period()))
+	p.addMessages(p.end+max(minHealingTime, healingPeriods*protocol.Period()), spreading)
 	return append(p.args, "--runs", "1", "--seed", fmt.Sprint(seed))
 }
 
@@ -99,13 +105,13 @@ func (p *plan) drawProtocol(m gossip.MembershipInfo) *gossip.Protocol {
 }
 
 // addMessages lets the nodes publish in turn, until a live node has done so after the given time.
-func (p *plan) addMessages(healed time.Duration) {
+func (p *plan) addMessages(healed, spreading time.Duration) {
 	last := int(healed/messageInterval) + 1
 	for slices.Contains(p.crashed, last%p.n+1) {
 		last++
 	}
 	p.add("--messages", strconv.Itoa(last+1), "--from", "all", "--rate", fmt.Sprint(1/messageInterval.Seconds()),
-		"--until", (time.Duration(last)*messageInterval + spreadingTime).String())
+		"--until", (time.Duration(last)*messageInterval + spreading).String())
 }
 
 // upTo returns a time from 1 ms to the limit.

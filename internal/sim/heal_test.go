@@ -68,7 +68,7 @@ func checkHealing(t *testing.T, w *sim.Worker, seed uint64, args []string) (fail
 	return ""
 }
 
-// componentsOverTime repeats a run, and counts the components of all views since its last message. A view that
+// componentsOverTime repeats a run, and counts the components of all views of its last minute. A view that
 // is a new random sample in each cycle cannot always include the few members that cuts leave to a node.
 func componentsOverTime(t *testing.T, w *sim.Worker, cfg sim.Config) float64 {
 	views := make(sim.Overlay)
