@@ -128,8 +128,7 @@ func (h *hyParView) cycle(n *Node) {
 		h.evictions = 0
 	}
 	if n.takeTurn(&h.nextCall, h.cfg.reconnect) {
-		h.callLost(n)
-		h.probe(n)
+		h.referMembers(n, h.callLost(n), h.probe(n))
 	}
 	h.askReturned(n)
 	if len(h.active) > 0 {
@@ -150,10 +149,13 @@ func (h *hyParView) askReturned(n *Node) {
 	}
 }
 
-func (h *hyParView) callLost(n *Node) {
-	if id := h.nextLost(); id != 0 {
+// callLost returns the member that it has called, or 0.
+func (h *hyParView) callLost(n *Node) NodeID {
+	id := h.nextLost()
+	if id != 0 {
 		h.shuffle(n, id, MemberPacket{Datagram: true})
 	}
+	return id
 }
 
 // fill asks members of the passive view to take the empty places of the active one.
@@ -188,7 +190,7 @@ func (h *hyParView) ask(n *Node, id NodeID, priority uint32) {
 }
 
 func (h *hyParView) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacket) {
-	if len(p.List) > 1+h.cfg.shuffleActive+h.cfg.shufflePassive {
+	if kind != PingFor && len(p.List) > 1+h.cfg.shuffleActive+h.cfg.shufflePassive {
 		return
 	}
 	if i := h.active.index(from); i >= 0 {
@@ -211,6 +213,8 @@ func (h *hyParView) receive(n *Node, from NodeID, kind PacketKind, p *MemberPack
 		h.receiveDisconnect(n, from)
 	case Ping:
 		h.answerProbe(n, from, p.List)
+	case PingFor:
+		h.receiveReferral(n, from, p.List)
 	case Ack:
 		h.receiveAck(n, from, p.List)
 	case ForwardJoin, Shuffle:
@@ -246,102 +250,6 @@ func (h *hyParView) receiveDeparture(n *Node, from, id NodeID, hops uint32) {
 		h.drop(n, id, Left, Told)
 	}
 	h.fill(n)
-}
-
-func (h *hyParView) receiveNeighbor(n *Node, from NodeID, priority uint32) {
-	if !h.makeRoom(n, from, priority) {
-		n.signal(Disconnect, from)
-		return
-	}
-	n.signal(Accept, from) // before all that the protocol sends
-	h.promote(n, from, priority)
-	for _, peer := range h.active {
-		if priority == joining && peer.ID != from {
-			n.sendMembers(ForwardJoin, peer.ID,
-				MemberPacket{List: descriptors(from), Number: h.cfg.activeWalk})
-		}
-	}
-}
-
-func (h *hyParView) receiveAccept(n *Node, from NodeID) {
-	switch request, wasAsked := findMember(from, h.asked); {
-	case h.active.has(from):
-	case wasAsked && h.makeRoom(n, from, request.Number):
-		h.promote(n, from, request.Number)
-	default:
-		h.asked.remove(from)
-		n.signal(Disconnect, from)
-	}
-}
-
-func (h *hyParView) receiveDisconnect(n *Node, from NodeID) {
-	h.asked.remove(from)
-	if h.demote(n, from) {
-		h.evictions++
-	}
-}
-
-// makeRoom reports whether a member can be a peer. If that is urgent, a random other one has to go, but not
-// the other end of a bridge.
-func (h *hyParView) makeRoom(n *Node, id NodeID, priority uint32) bool {
-	if len(h.active) < h.cfg.active || h.active.has(id) {
-		return true
-	}
-	if priority == ifRoom {
-		return false
-	}
-	others := slices.DeleteFunc(slices.Clone(h.active), func(m Member) bool {
-		return slices.Contains(h.bridges, m.ID)
-	})
-	if len(others) == 0 {
-		return priority == bridging && len(h.active) < h.cfg.active+maxExtraBridges
-	}
-	other := drawOne(n, &others)
-	h.demote(n, other)
-	n.signal(Disconnect, other)
-	return true
-}
-
-func (h *hyParView) promote(n *Node, id NodeID, priority uint32) {
-	h.asked.remove(id)
-	h.passive.remove(id)
-	h.active.link(n, id)
-	if priority == bridging && !slices.Contains(h.bridges, id) {
-		h.bridges = append(h.bridges, id)
-	}
-}
-
-// demote moves a member from the active view to the passive one, and reports whether it was a peer.
-func (h *hyParView) demote(n *Node, id NodeID) bool {
-	wasPeer := h.unlink(n, id)
-	if wasPeer {
-		h.addPassive(n, id, descriptors(id), nil)
-		h.tries = maxRefusals
-	}
-	return wasPeer
-}
-
-func (h *hyParView) unlink(n *Node, id NodeID) bool {
-	h.bridges = slices.DeleteFunc(h.bridges, func(peer NodeID) bool { return peer == id })
-	return h.active.unlink(n, id)
-}
-
-// linkFailed ignores a node that was only probed or answered: it is in no view.
-func (h *hyParView) linkFailed(n *Node, id NodeID) {
-	if _, known := h.member(id); known || h.asked.has(id) {
-		h.drop(n, id, Dead, LinkLost)
-		h.fill(n)
-	}
-}
-
-func (h *hyParView) drop(n *Node, id NodeID, state MemberState, cause Cause) {
-	h.noteLost(n, id, state, cause)
-	h.asked.remove(id)
-	h.passive.remove(id)
-	if h.unlink(n, id) {
-		h.lost[h.lost.index(id)].Number = formerPeer
-	}
-	h.tries, h.forced = maxRefusals, 0
 }
 
 // shuffle offers the node itself and some of both views.

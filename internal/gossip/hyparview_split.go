@@ -109,9 +109,10 @@ func (h *hyParView) receiveHeartbeat(n *Node, from NodeID, list []Descriptor) {
 }
 
 // probe asks members whether they have another root. A node that lacks peers is more likely to be cut off.
-func (h *hyParView) probe(n *Node) {
+// It returns the first of these members, or 0.
+func (h *hyParView) probe(n *Node) NodeID {
 	if !h.root.isSettled() {
-		return
+		return 0
 	}
 	members := []NodeID{h.nextToProbe(n, h.active)}
 	if h.lacksPeers() {
@@ -125,6 +126,7 @@ func (h *hyParView) probe(n *Node) {
 			n.sendMembers(Ping, id, MemberPacket{List: []Descriptor{h.root.current}, Datagram: true})
 		}
 	}
+	return members[0]
 }
 
 // answerProbe names the root only if it differs. The prober then asks for the bridge, since only the reply

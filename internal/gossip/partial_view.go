@@ -1,6 +1,7 @@
 package gossip
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -159,6 +160,24 @@ func (v *partialView) nextToProbe(n *Node, peers view) NodeID {
 		}
 	}
 	return 0
+}
+
+// referMembers names two members that the node has just tried to contact to a random peer, if it has lost
+// any. After a cut, that peer may be the only node that can reach them, and may never have heard of them.
+func (v *partialView) referMembers(n *Node, lost, probed NodeID) {
+	if lost != 0 && n.peers.Len() > 0 {
+		list := descriptors(lost, cmp.Or(probed, lost))
+		n.sendMembers(PingFor, drawOne(n, n.peers), MemberPacket{List: slices.Compact(list), Datagram: true})
+	}
+}
+
+// receiveReferral puts the members of referMembers into the reserve, where they wait for their turn.
+func (v *partialView) receiveReferral(n *Node, from NodeID, list []Descriptor) {
+	for _, d := range list[:min(len(list), 2)] {
+		if d.ID != n.id {
+			v.verify(n, from, d.ID)
+		}
+	}
 }
 
 // InReserve reports whether the node may contact a node that is not among its Members. The driver has to keep

@@ -132,8 +132,10 @@ func (s *sampling) timerFired(n *Node, _ Timer) {
 // reconnect begins exchanges with members outside the view. One exchange joins two parts of an overlay. It
 // also calls a contact if the node is alone, or cannot know whom it has lost.
 func (s *sampling) reconnect(n *Node) {
-	s.request(n, s.nextLost())
-	s.request(n, s.nextToProbe(n, s.view))
+	lost, probed := s.nextLost(), s.nextToProbe(n, s.view)
+	s.request(n, lost)
+	s.request(n, probed)
+	s.referMembers(n, lost, probed)
 	if s.timedOut && !s.view.has(s.replied) { // it may be the only member that the node can reach
 		s.request(n, s.replied)
 	}
@@ -202,6 +204,8 @@ func (s *sampling) receive(n *Node, from NodeID, kind PacketKind, p *MemberPacke
 	switch {
 	case kind == Ping:
 		n.sendMembers(Ack, from, MemberPacket{Datagram: true})
+	case kind == PingFor:
+		s.receiveReferral(n, from, p.List)
 	case kind == Ack:
 		s.merge(n, from, descriptors(from))
 	case (kind == Shuffle || kind == Shuffled) && len(p.List) <= s.cfg.size/2:

@@ -88,6 +88,32 @@ func TestTheLastSurvivorsFindEachOther(t *testing.T) {
 	}
 }
 
+// Node 3 has lost node 4, and only node 1 can reach that. Node 1 has never heard of it.
+func TestAPeerIsToldOfLostMembers(t *testing.T) {
+	for _, name := range []string{"sampling", "hyparview"} {
+		x := newStage(t, over(t, name, "", ""), 3, 4)
+		x.drops = func(from, to gossip.NodeID, p *gossip.Packet) bool {
+			namesIt := p.Kind.OfMembership() &&
+				slices.ContainsFunc(p.Control.Members.List, func(d gossip.Descriptor) bool { return d.ID == 4 })
+			return min(from, to) < 3 && (max(from, to) == 4 || namesIt)
+		}
+		x.begin(4, &gossip.PeerList{3})
+		x.wait(10 * time.Second)
+		hide := x.drops
+		x.drops = func(from, to gossip.NodeID, p *gossip.Packet) bool {
+			return max(from, to) == 4 || hide(from, to, p)
+		}
+		x.wait(time.Minute)
+		_, known := x.nodes[0].Member(4)
+		require.False(t, known, name)
+		x.drops = func(from, to gossip.NodeID, _ *gossip.Packet) bool {
+			return max(from, to) == 4 && min(from, to) != 1
+		}
+		x.wait(time.Minute)
+		assert.True(t, x.nodes[0].IsPeer(4), name)
+	}
+}
+
 // opinionsOf counts the live nodes that list a member, by the state that they give it.
 func (x *stage) opinionsOf(id gossip.NodeID) map[gossip.MemberState]int {
 	opinions := map[gossip.MemberState]int{}
