@@ -169,13 +169,11 @@ func (f writerFunc) Write(b []byte) (int, error) { return f(b) }
 func TestASlowReaderDoesNotKeepReplacedEntries(t *testing.T) {
 	t.Parallel()
 	nw := start(t, map[int][]int{1: {}}, func(c *Config) { c.StoreLimit = 200_000 })
-	for i := range 300 {
-		nw.write(1, fmt.Sprintf("set k%03d old", i))
-	}
 	n, reader := nw.nodes[1].node, new(stateReader)
+	writeKeys(t, n, 300, crdt.Write{Op: crdt.Set})
 	n.do(func(s *state) { s.nextPage(reader) })
 	for range 5 {
-		nw.fill(1, "k29", 1)
+		nw.fill(1, "key9", 1)
 	}
 	n.do(func(s *state) {
 		assert.Nil(t, reader.snapshot)
