@@ -51,7 +51,8 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 				damaged = append(damaged, Damage{id, "it is missing"})
 			}
 		}
-		o.ReadyTimeout = cmp.Or(o.ReadyTimeout, readyTimeout(len(s.Nodes), s.costOf(s.ids()).Links)+l.readingTime())
+		linking := readyTimeout(len(s.Nodes), s.costOf(s.ids()).Links)
+		o.ReadyTimeout = cmp.Or(o.ReadyTimeout, linking+l.readingTime())
 		return l.close(n.launchAll(ctx, o.StartOptions, l, nil))
 	})
 	if err != nil {

@@ -228,7 +228,8 @@ func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer, isFo
 	defer log.Close()
 	endWithParent, lifeline := l.lifeline != nil, cmp.Or(l.lifeline, l.ownLifeline)
 	info := wire.AppendJSON(nil, spawnInfo{
-		l.dir, l.next.Network, *node, l.next.BootNS, endWithParent, isFounder, l.next.hidesNodes(idsOf(l.before)),
+		l.dir, l.next.Network, *node, l.next.BootNS, endWithParent,
+		isFounder, l.next.hidesNodes(idsOf(l.before)),
 	})
 	line := slices.Concat(l.command, l.next.nodeFlags(*node, peers))
 	if l.next.Durable {

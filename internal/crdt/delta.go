@@ -82,7 +82,8 @@ func (d Delta) Split() iter.Seq2[Seen, *Entry] {
 		for _, row := range d.covered() {
 			for ; len(entries) > 0 && compareIDs(entries[0].ID, row.ID) <= 0; entries = entries[1:] {
 				e := entries[0]
-				if e.Version > row.After && !yield(Seen{ID: e.ID, After: row.After, Forgotten: row.Forgotten}, e) {
+				piece := Seen{ID: e.ID, After: row.After, Forgotten: row.Forgotten}
+				if e.Version > row.After && !yield(piece, e) {
 					return
 				}
 				row.After = e.Version

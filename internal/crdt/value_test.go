@@ -41,7 +41,9 @@ func TestPagesAddUpToTheValues(t *testing.T) {
 func TestACloneDoesNotChange(t *testing.T) {
 	r := filled(t, 200, "set key%d old")
 	want, hash, clone := r.ReadAll(), r.Hash(), r.Clone()
-	got := readInPages(clone, Cursor{}, 7, func() { write(t, r, 2, "delete key199", "set key99 new", "set z new") })
+	got := readInPages(clone, Cursor{}, 7, func() {
+		write(t, r, 2, "delete key199", "set key99 new", "set z new")
+	})
 	assert.Equal(t, want, got)
 	assert.Equal(t, hash, merged(clone).Hash())
 }

@@ -31,7 +31,7 @@ const (
 	Goodbye     // the sender leaves the network
 	Ping        // an Ack with the same Number replies; with SWIM all from here on have news in List
 	Ack         // the member lives
-	PingFor     // SWIM: the receiver should probe the first of List, and pass the Ack on; others: List is for its reserve
+	PingFor     // SWIM: probe the first of List, and pass the Ack on; others: keep List in reserve
 	Nack        // SWIM: it got no Ack so far
 	News        // SWIM: nothing else; others: the one in List has left, and Number is the hops still to go
 	Digest      // SWIM: Number is a hash of the sender's list; a MemberList replies

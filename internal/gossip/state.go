@@ -37,7 +37,7 @@ type StatePacket struct {
 	Number     uint32      `json:"number,omitempty"` // the same in a Pull and its first Delta
 	Next       uint32      `json:"next,omitempty"`   // Delta: the Number of a part that follows unasked
 	Hash       crdt.Hash   `json:"hash,omitzero"`    // Offer, Delta: of the sender's replica
-	Window     int         `json:"window,omitempty"` // Pull: the size of the answer, in budgets; 0 means firstWindow
+	Window     int         `json:"window,omitempty"` // Pull: see firstWindow, which 0 stands for
 	Digest     []crdt.Seen `json:"digest,omitempty"` // Pull; Offer: only what the sender has of the receiver
 	From       crdt.Owner  `json:"from,omitzero"`    // Delta
 	crdt.Delta             // in a Pull, More says that it continues a delta
@@ -164,7 +164,8 @@ func (s *sharing) write(n *Node, w *crdt.Write) error {
 	}
 	if n.StateFull() { // a tombstone can be larger than what it deletes, so it has some more room
 		limit := n.store.shared.limits.Store
-		if w.Op != crdt.Delete && w.Op != crdt.RemoveElement || !s.replica.Fits(d, limit+limit/2+2*crdt.MaxValue) {
+		isDeletion := w.Op == crdt.Delete || w.Op == crdt.RemoveElement
+		if !isDeletion || !s.replica.Fits(d, limit+limit/2+2*crdt.MaxValue) {
 			return ErrFull
 		}
 	}

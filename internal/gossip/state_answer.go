@@ -33,7 +33,8 @@ func (s *sharing) answer(n *Node, peer NodeID, request *StatePacket) {
 	i := slices.IndexFunc(s.transfers, func(t *transfer) bool { return t.peer == peer })
 	if i < 0 {
 		if s.sendWindow(n, peer, s.replica, request) {
-			s.transfers = append(s.transfers, &transfer{peer: peer, snapshot: s.replica.Clone(), usedAt: n.now()})
+			t := &transfer{peer: peer, snapshot: s.replica.Clone(), usedAt: n.now()}
+			s.transfers = append(s.transfers, t)
 		}
 		return
 	}

@@ -49,7 +49,8 @@ func (t *pull) isOverdue() bool { return t.tries > 1 }
 
 func (t *pull) isBlocked() bool { return t.refused != nil && t.isWaiting() }
 
-// mayStart reports whether a waiting pull can succeed: after a refusal, one of the two states must have changed.
+// mayStart reports whether a waiting pull can succeed: after a refusal, one of the two states must have
+// changed.
 func (s *sharing) mayStart(n *Node, t *pull) bool {
 	r := t.refused
 	return r == nil || n.now() >= r.until && (t.offered != r.theirs || s.replica.Bytes() < r.ourBytes)

@@ -113,7 +113,8 @@ func TestThePeersStateIsBoundedUntilItShrinks(t *testing.T) {
 		hash := crdt.Hash{Versions: version}
 		requests := step(now, stateFromPeer(Offer, StatePacket{Hash: hash}))
 		for _, r := range requests {
-			step(now, stateFromPeer(Delta, StatePacket{Number: r.Number, Hash: hash, Delta: largeDelta(version, op, key)}))
+			reply := StatePacket{Number: r.Number, Hash: hash, Delta: largeDelta(version, op, key)}
+			step(now, stateFromPeer(Delta, reply))
 		}
 		return len(requests) > 0
 	}
@@ -133,7 +134,8 @@ func TestOnlyTheOldestSnapshotKeepsManyReplacedEntries(t *testing.T) {
 	n, step := limitedSharer(t, 2<<20)
 	overwrite := func() {
 		for i := range 10 {
-			step(time.Second, Event{Kind: Write, Write: &crdt.Write{Op: crdt.Set, Key: fmt.Sprint(i), Value: largeValue}})
+			w := crdt.Write{Op: crdt.Set, Key: fmt.Sprint(i), Value: largeValue}
+			step(time.Second, Event{Kind: Write, Write: &w})
 		}
 	}
 	overwrite()

@@ -43,14 +43,14 @@ type Config struct {
 	Open bool
 	// DurableDir is the directory for the journal of the node's messages. Without it none is written.
 	DurableDir string
-	// OnLargeState is called when the shared state begins or ends to take most of the node's memory. It must not
-	// block, and may be nil.
+	// OnLargeState is called with true when the shared state has grown to take most of the node's memory, and
+	// with false when the messages have. It must not block, and may be nil.
 	OnLargeState func(isLarge bool)
 	// Founder says that the node starts together with all others, and with its journal if it had one. It has
 	// then missed nothing of the shared state.
 	Founder bool
-	// HiddenNodes says that a fault may keep some nodes out of reach, also beyond the peers of this node's peers.
-	// It holds until the node's peers or their conditions change.
+	// HiddenNodes says that a fault may keep some nodes out of reach, also beyond the peers of this
+	// node's peers. It holds until the node's peers or their conditions change.
 	HiddenNodes bool
 	// NotBefore is the earliest time at which the node's clock starts, since the Unix epoch. If the machine's
 	// clock was set back, this keeps the node from using the message times of its earlier process again.

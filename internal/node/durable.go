@@ -33,8 +33,8 @@ func (c Config) checkJournal() error {
 func (s *state) openJournal() (err error) {
 	path := journal.Path(s.cfg.DurableDir, s.cfg.ID)
 	var format1 format1Reader
-	s.journal, s.damage, err = journal.Open(path, func(record []byte) error { return s.restore(record, &format1) })
-	if err != nil {
+	restore := func(record []byte) error { return s.restore(record, &format1) }
+	if s.journal, s.damage, err = journal.Open(path, restore); err != nil {
 		return fmt.Errorf("open the journal: %w", err)
 	}
 	if s.damage != "" {
@@ -96,9 +96,9 @@ func (s *state) persist(p gossip.Packet) {
 // flushJournal writes what was appended, and keeps the file from growing with what is forgotten or replaced.
 func (s *state) flushJournal() {
 	const slack = 1 << 20
-	size := s.journal.Size()
+	size, content := s.journal.Size(), s.core.Store().Bytes()+s.stateUsage().Total
 	// Escapes can make a text larger in the file than in the store, so the file must have grown, too.
-	if size > 2*max(s.core.Store().Bytes()+s.stateUsage().Total, s.rewrittenSize)+slack && s.clock.now >= s.nextRewrite {
+	if size > 2*max(content, s.rewrittenSize)+slack && s.clock.now >= s.nextRewrite {
 		s.rewriteJournal()
 	}
 	before := s.diskErr

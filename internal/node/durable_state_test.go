@@ -80,7 +80,8 @@ func TestAGapInFormat1(t *testing.T) {
 	replica := crdt.New(crdt.Owner{Node: 1})
 	for _, record := range []string{
 		`1,` + row(2, 3) + "," + entry(3), // the second, with versions 4 to 6, is missing
-		`3,` + row(2, 9) + "," + entry(8), `4,` + row(2, 12) + "," + entry(12), `5,` + row(3, 4), `6,` + row(3, 6),
+		`3,` + row(2, 9) + "," + entry(8), `4,` + row(2, 12) + "," + entry(12),
+		`5,` + row(3, 4), `6,` + row(3, 6),
 	} {
 		replica.Merge(must(reader.parse([]byte(format1Prefix + record + "}")))(t))
 	}

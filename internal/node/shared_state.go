@@ -95,7 +95,8 @@ func (s *state) writeForClient(w *crdt.Write) error {
 // the values are large.
 func (s *state) errStateFull() error {
 	usage, grace := s.stateUsage(), gossip.FormatDuration(cmp.Or(s.cfg.Grace, gossip.DefaultGrace))
-	text := fmt.Sprintf("node %d is full: its keys have reached the limit of %d bytes", s.cfg.ID, s.cfg.StoreLimit)
+	text := fmt.Sprintf("node %d is full: its keys have reached the limit of %d bytes",
+		s.cfg.ID, s.cfg.StoreLimit)
 	if usage.Tombstones > 0 {
 		text += fmt.Sprintf(", and %d bytes are tombstones of deleted keys and elements", usage.Tombstones)
 	}

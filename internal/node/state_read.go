@@ -67,7 +67,9 @@ func handleRead(ctx context.Context, n *Node, payload []byte, out *bufio.Writer)
 			}
 		}
 	}
-	n.do(func(s *state) { s.readers = slices.DeleteFunc(s.readers, func(x *stateReader) bool { return x == r }) })
+	n.do(func(s *state) {
+		s.readers = slices.DeleteFunc(s.readers, func(other *stateReader) bool { return other == r })
+	})
 	fmt.Fprintln(out, w.end+"]}")
 	return nil
 }

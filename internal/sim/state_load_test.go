@@ -27,7 +27,8 @@ func largeWrites(count, keys int, period time.Duration) (writes []Write) {
 	return writes
 }
 
-// The writes are faster than the link can carry. The peers lag, but they always have all writes up to some point.
+// The writes are faster than the link can carry. The peers lag, but they always have all writes up to
+// some point.
 func TestHeavyWritesOnASlowLink(t *testing.T) {
 	const keys, count, period = 200, 800, 50 * ms
 	cfg := withFaults(t, newProtocol(t, "dedup"), "line", 3, 1)

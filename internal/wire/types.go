@@ -66,7 +66,7 @@ type Status struct {
 	Forgotten   int          `json:"forgotten,omitempty"`   // messages that became too old
 	Full        bool         `json:"full,omitempty"`        // the last new message found no room
 	StateBytes  int64        `json:"state_bytes,omitempty"` // of the shared state
-	StateFull   bool         `json:"state_full,omitempty"`  // it has no room for clients' writes or a peer's state
+	StateFull   bool         `json:"state_full,omitempty"`  // no room for writes, or for a peer's state
 	Damage      string       `json:"damage,omitempty"`      // what was wrong with its journal at the start
 	Peers       []PeerStatus `json:"peers"`                 // ascending by id
 	Draining    bool         `json:"draining"`              // the node is stopping
