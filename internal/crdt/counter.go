@@ -13,10 +13,11 @@ import (
 // the deleted additions back. Undo entries prevent that: each names an addition, and its Amount is the total up
 // to that addition, which readers subtract.
 //
-//   - The node that deletes a counter writes an Undo for each total that it has seen.
+//   - The node that deletes a counter writes an Undo for each total that it has seen. Any other node writes one
+//     if the deletion removes an addition that no Undo covers.
 //   - An owner that learns of a deletion too late writes an Undo for its additions from before the deletion.
-//   - An Undo does not expire while its total can continue, however long the owner is out of reach. When the
-//     total has ended, its node writes the Undo again as Final, which makes it a tombstone.
+//   - An Undo does not expire while its total can have later additions, however long these are out of reach.
+//     When the owner knows that there are none, it writes the Undo again as Final, which makes it a tombstone.
 
 // last returns the last addition in the total of an Add or an Undo.
 func (e *Entry) last() ID {
@@ -111,46 +112,73 @@ func undoOf(e *Entry, final bool) *Entry {
 		Final: final}
 }
 
+// KeepsEarlierLives tells the replica that it has all writes of the earlier lives of its node, because they
+// were in its journal.
+func (r *Replica) KeepsEarlierLives() { r.hasEarlierLives = true }
+
+// knowsAllOf reports whether the replica has seen all writes of an owner.
+func (r *Replica) knowsAllOf(o Owner) bool {
+	return o == r.self || r.hasEarlierLives && o.Node == r.self.Node
+}
+
 // undoAdditions returns the Undo entries that go with a Delete. The replica's own total needs none, because
 // it ends with the Delete.
 func (r *Replica) undoAdditions(key string) (undos []*Entry) {
 	for _, e := range r.entries.ofKey(key, addClass) {
 		if e.Op == Add && e.Owner != r.self {
-			undos = append(undos, undoOf(e, e.Node == r.self.Node))
+			undos = append(undos, undoOf(e, r.knowsAllOf(e.Owner)))
 		}
 	}
 	return undos
 }
 
-// FollowUp returns the Undo entries that this replica has to write after it has merged a delta that has changed
-// some keys. They are nearly always none. The caller merges them like a delta from Prepare.
+// noteReplaced is called for each entry that another one replaces during a Merge.
+func (r *Replica) noteReplaced(old, by *Entry) {
+	switch {
+	case old.Op != Add:
+	case by.Op == Add && old.Owner == r.self:
+		r.history.add(old)
+	case by.class() == registerClass && old.Owner != r.self && old.Owner != by.Owner:
+		r.deleted = append(r.deleted, old)
+	}
+}
+
+// FollowUp returns the Undo entries that this replica has to write right after it has merged a delta that has
+// changed some keys. They are nearly always none. The caller merges them like a delta from Prepare.
 func (r *Replica) FollowUp(now int64, merged Delta, changed []string) Delta {
-	if r.undos == 0 && r.history.isEmpty() {
-		return Delta{}
-	}
-	keys := slices.Clone(changed)
-	for _, e := range merged.Entries {
-		if e.Op == Undo {
-			keys = append(keys, e.Key)
-		}
-	}
-	slices.Sort(keys)
 	var undos []*Entry
-	for _, key := range slices.Compact(keys) {
-		entries := r.entries.ofKey(key, undoClass)
-		if undo := r.undoEarlierAdditions(entries); undo != nil {
-			undos = append(undos, undo)
+	for _, e := range r.deleted {
+		isUndone := func(other *Entry) bool { return other.Op == Undo && other.replaces(e) }
+		if !slices.ContainsFunc(r.entries.ofKey(e.Key, undoClass), isUndone) {
+			undos = append(undos, undoOf(e, r.knowsAllOf(e.Owner)))
 		}
-		for _, e := range entries {
-			if e.Op != Undo || e.last().Node != r.self.Node {
-				continue
+	}
+	if r.undos > 0 || !r.history.isEmpty() {
+		keys := slices.Clone(changed)
+		for _, e := range merged.Entries {
+			if e.Op == Undo {
+				keys = append(keys, e.Key)
 			}
-			if hasEnded := sameTotal(entries, e, Add) == nil; hasEnded != e.Final {
-				undos = append(undos, undoOf(e, hasEnded))
-			}
+		}
+		slices.Sort(keys)
+		for _, key := range slices.Compact(keys) {
+			undos = append(undos, r.undosAsOwner(r.entries.ofKey(key, undoClass))...)
 		}
 	}
 	return r.stamp(now, undos)
+}
+
+// undosAsOwner returns the Undo entries that only this replica can write for a key with these entries.
+func (r *Replica) undosAsOwner(entries []*Entry) (undos []*Entry) {
+	if undo := r.undoEarlierAdditions(entries); undo != nil {
+		undos = append(undos, undo)
+	}
+	for _, e := range entries {
+		if e.Op == Undo && !e.Final && r.knowsAllOf(e.last().Owner) && sameTotal(entries, e, Add) == nil {
+			undos = append(undos, undoOf(e, true))
+		}
+	}
+	return undos
 }
 
 // undoEarlierAdditions returns an Undo if the replica's total has additions from before the key's Set or
@@ -164,7 +192,7 @@ func (r *Replica) undoEarlierAdditions(entries []*Entry) *Entry {
 	if undo := sameTotal(entries, own, Undo); undo != nil {
 		undone = undo.last().Version
 	}
-	last := r.history.lastBefore(entries[0], r.self)
+	last := r.history.lastBefore(entries[0], own)
 	if last.version <= undone {
 		return nil
 	}
@@ -176,8 +204,8 @@ func (r *Replica) undoEarlierAdditions(entries []*Entry) *Entry {
 // history has the times and totals of a replica's own additions that later ones have replaced. It keeps two
 // generations, so at least the last maxHistory.
 type history struct {
-	older, newer map[string][]addition // by key, ascending
-	count        int                   // in newer
+	older, newer map[ID][]addition // by the first of their total, ascending
+	count        int               // in newer
 }
 
 const maxHistory = 1 << 15
@@ -191,18 +219,18 @@ func (h *history) isEmpty() bool { return h.newer == nil }
 
 func (h *history) add(e *Entry) {
 	if h.newer == nil || h.count == maxHistory {
-		h.older, h.newer, h.count = h.newer, make(map[string][]addition), 0
+		h.older, h.newer, h.count = h.newer, make(map[ID][]addition), 0
 	}
-	h.newer[e.Key] = append(h.newer[e.Key], addition{e.Version, e.Time, e.Amount})
+	h.newer[e.first()] = append(h.newer[e.first()], addition{e.Version, e.Time, e.Amount})
 	h.count++
 }
 
-// lastBefore returns the owner's last addition that a Set or a Delete replaces. Its version is 0 if there is
-// none.
-func (h *history) lastBefore(deletion *Entry, owner Owner) (last addition) {
-	for _, additions := range [][]addition{h.older[deletion.Key], h.newer[deletion.Key]} {
+// lastBefore returns the last addition of a total that a Set or a Delete replaces. Its version is 0 if there
+// is none.
+func (h *history) lastBefore(deletion, total *Entry) (last addition) {
+	for _, additions := range [][]addition{h.older[total.first()], h.newer[total.first()]} {
 		deleted := sort.Search(len(additions), func(i int) bool {
-			return !deletion.isLater(additions[i].time, owner)
+			return !deletion.isLater(additions[i].time, total.Owner)
 		})
 		if deleted > 0 {
 			last = additions[deleted-1]

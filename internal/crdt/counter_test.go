@@ -41,13 +41,16 @@ func TestDeletedAdditionsStayDeleted(t *testing.T) {
 }
 
 func TestADeletedCounterLeavesNothing(t *testing.T) {
-	for name, laterLife := range map[string]bool{"the adder lives": false, "the adder has restarted": true} {
+	for name, laterLife := range map[string]bool{"the adder lives": false, "it is back from its journal": true} {
 		t.Run(name, func(t *testing.T) {
 			adder, deleter := deletedBehindTheAdder(t)
 			exchange(deleter, adder)
 			write(t, deleter, 40, "delete hits")
 			if laterLife {
+				journal := adder.Delta(nil, math.MaxInt)
 				adder = New(Owner{Node: 2, Born: 2})
+				adder.Merge(journal)
+				adder.KeepsEarlierLives()
 			}
 			exchange(adder, deleter)
 			for _, r := range []*Replica{adder, deleter} {
@@ -58,14 +61,25 @@ func TestADeletedCounterLeavesNothing(t *testing.T) {
 	}
 }
 
-// The new life first learns of the deletion, and then of the last addition of the old one.
+// A life without a journal cannot know of the last addition of the one before.
 func TestALateAdditionOfAnEarlierLife(t *testing.T) {
 	old, deleter := deletedBehindTheAdder(t)
-	restarted := New(Owner{Node: 2, Born: 2})
-	exchange(restarted, deleter)
-	pull(restarted, old, 1000)
-	exchange(deleter, restarted)
+	exchange(New(Owner{Node: 2, Born: 2}), deleter)
 	deleter.Forget(math.MaxInt64)
+	pull(deleter, old, 1000)
+	assert.Equal(t, "hits=1", reads(deleter))
+}
+
+// Only a third replica sees both the addition and the deletion before the tombstone expires.
+func TestAnAdditionThatTheDeleterNeverSaw(t *testing.T) {
+	adder, deleter, third := replica(1), replica(2), replica(3)
+	write(t, adder, 10, "add hits 100")
+	pull(third, adder, 1000)
+	write(t, deleter, 20, "delete hits")
+	write(t, adder, 30, "add hits 1")
+	exchange(third, deleter)
+	deleter.Forget(math.MaxInt64)
+	pull(deleter, adder, 1000)
 	assert.Equal(t, "hits=1", reads(deleter))
 }
 
@@ -88,8 +102,8 @@ func TestACounterIsTheSumSinceItsDeletion(t *testing.T) {
 			require.NoError(t, err)
 			r.Merge(r.FollowUp(0, d, r.Merge(d)))
 		}
-		for _, i := range []int{1, 2, 1, 2, 1, 2} { // all learn of the deletion, and then of the reactions to it
-			exchange(all[0], all[i])
+		for i := range 10 { // all learn of the deletion, and then of the reactions to it
+			exchange(all[0], all[1+i%2])
 		}
 		for _, r := range all {
 			got, _ := r.Read("n").Value.(int64)

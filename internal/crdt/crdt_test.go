@@ -26,9 +26,8 @@ func write(t testing.TB, r *Replica, now int64, texts ...string) {
 	}
 }
 
-// pull is the loop of the package's documentation, with resets. It returns the number of entries that moved.
-func pull(to, from *Replica, budget int) (moved int) {
-	var all Delta
+// fetch is the loop of the package's documentation, with resets. It also counts the entries that moved.
+func fetch(to, from *Replica, budget int) (all Delta, moved int) {
 	for more := true; more; {
 		part := from.Delta(to.Digest(all), budget)
 		all.Append(part)
@@ -37,15 +36,22 @@ func pull(to, from *Replica, budget int) (moved int) {
 			all, more = Delta{Reset: true}, true
 		}
 	}
+	return all, moved
+}
+
+// pull fetches and merges as a node does, and returns the number of entries that moved.
+func pull(to, from *Replica, budget int) int {
+	all, moved := fetch(to, from, budget)
 	to.Merge(to.FollowUp(0, all, to.Merge(all)))
 	return moved
 }
 
-// merged returns a new replica that has pulled from the others, in this order.
+// merged returns a new replica that has merged the others, in this order, and has written nothing.
 func merged(from ...*Replica) *Replica {
 	r := replica(99)
 	for _, other := range from {
-		pull(r, other, math.MaxInt)
+		all, _ := fetch(r, other, math.MaxInt)
+		r.Merge(all)
 	}
 	return r
 }
@@ -193,8 +199,8 @@ func TestImpossibleDeltas(t *testing.T) {
 	}
 }
 
-// randomHistory lets three replicas write few keys and pull from each other at random, with clocks that jump. It
-// calls pulled after each pull.
+// randomHistory lets three replicas write few keys and pull from each other at random, with clocks that jump.
+// It calls pulled after each pull.
 func randomHistory(t *rapid.T, forgets bool, pulled func(r *Replica)) (all []*Replica, added int64) {
 	all = []*Replica{replica(1), replica(2), replica(3)}
 	some := rapid.SampledFrom(all)

@@ -196,7 +196,7 @@ func (r *Replica) Fits(d Delta, limit int64) bool {
 // Merge takes a complete delta, and returns the keys whose entries have changed, ascending.
 func (r *Replica) Merge(d Delta) (changed []string) {
 	covered := d.covered()
-	if d.Reset {
+	if r.deleted = nil; d.Reset {
 		changed = r.removeMissing(covered, d.Entries)
 	}
 	for _, e := range d.Entries {

@@ -212,4 +212,9 @@ func (e *Entry) isTombstone() bool {
 const idBytes = 128
 
 // size estimates the bytes of an entry, in memory and in a delta.
-func (e *Entry) size() int { return len(e.Key) + len(e.Value) + idBytes*(2+len(e.Saw)) }
+func (e *Entry) size() int {
+	if e.Op == Undo { // no more than the addition that it replaces
+		return len(e.Key) + 2*idBytes
+	}
+	return len(e.Key) + len(e.Value) + idBytes*(2+len(e.Saw))
+}

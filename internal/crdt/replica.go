@@ -16,8 +16,12 @@ type Replica struct {
 	entries   index
 	hash      Hash
 	usage     Usage
-	undos     int // entries with that operation
-	history   history
+
+	// For counters, see counter.go.
+	undos           int // entries with that operation
+	history         history
+	deleted         []*Entry // the additions of others that a deletion has replaced in the last Merge
+	hasEarlierLives bool
 }
 
 // Hash is the same at replicas that have nothing to tell each other.
@@ -120,20 +124,27 @@ func lastOfEach(ids []ID) []ID {
 	return slices.CompactFunc(ids, func(a, b ID) bool { return a.Owner == b.Owner })
 }
 
+// Holds reports whether a Delete or a RemoveElement would remove a value.
+func (r *Replica) Holds(w Write) bool {
+	if w.Op == RemoveElement {
+		entries := r.entries.ofElement(w.Key, w.Value)
+		return len(entries) > 0 && entries[0].Op == AddElement
+	}
+	return r.read(w.Key, 1).Kind != ""
+}
+
 // insert adds an entry, unless it is replaced already, and removes those that it replaces. It reports whether
 // the value of the key may have changed.
 func (r *Replica) insert(e *Entry) bool {
 	rivals := r.entries.rivals(e)
-	if slices.ContainsFunc(rivals, func(other *Entry) bool { return other.replaces(e) }) {
+	if i := slices.IndexFunc(rivals, func(other *Entry) bool { return other.replaces(e) }); i >= 0 {
+		r.noteReplaced(e, rivals[i])
 		return false
 	}
 	for _, old := range rivals {
-		if !e.replaces(old) {
-			continue
-		}
-		r.remove(old)
-		if e.Op == Add && old.Op == Add && e.Owner == r.self {
-			r.history.add(old)
+		if e.replaces(old) {
+			r.remove(old)
+			r.noteReplaced(old, e)
 		}
 	}
 	r.entries.insert(e)
@@ -160,13 +171,16 @@ func (r *Replica) count(e *Entry, sign int) {
 	}
 }
 
-// Forget discards the tombstones from before a time in Unix ns.
-func (r *Replica) Forget(before int64) {
+// Forget discards the tombstones from before a time in Unix ns. It returns a delta that does the same when a
+// journal is read; without rows if there were none.
+func (r *Replica) Forget(before int64) Delta {
+	d := Delta{Reset: true}
 	for {
 		e, exists := r.entries.tombstones.Min()
 		if !exists || e.Time >= before {
-			return
+			return d
 		}
+		d.Seen = append(d.Seen, Seen{ID: e.ID, After: e.Version - 1, Forgotten: e.Version})
 		r.remove(e)
 		r.noteForgotten(e.Owner, e.Version)
 	}
@@ -180,4 +194,27 @@ func (r *Replica) noteForgotten(owner Owner, version uint64) {
 		r.forgotten = make(map[Owner]uint64)
 	}
 	r.forgotten[owner] = version
+}
+
+// DoubtReplaced is for a replica whose journal has lost records. One of them may have replaced an entry that
+// a peer still holds, and that would now count as deleted. So the replica drops the versions that it does not
+// hold from its digest, and peers send them again if they have them. After a tombstone has expired it does
+// nothing, since that could bring back what was deleted.
+func (r *Replica) DoubtReplaced() {
+	const maxRows = 1 << 15 // so that a digest of all of them fits into a packet
+	if len(r.forgotten) > 0 {
+		return
+	}
+	var held ranges
+	r.hash.Versions = 0
+	for _, row := range r.seen {
+		for e := range r.entries.within(row) {
+			if len(held) >= maxRows {
+				r.hash.Versions ^= held.add(Seen{ID: row.ID, After: e.Version - 1})
+				break
+			}
+			r.hash.Versions ^= held.add(seenOf(e))
+		}
+	}
+	r.seen = held
 }

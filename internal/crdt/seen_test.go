@@ -89,6 +89,18 @@ func TestLostPiecesAreFetchedAgain(t *testing.T) {
 	})
 }
 
+func TestALostEntryDoesNotDeleteWhatItReplaced(t *testing.T) {
+	origin := replica(1)
+	write(t, origin, 1, "add hits 100", "set k old", "set other x")
+	peer := merged(origin)
+	write(t, origin, 2, "add hits 1", "set k new")
+	damaged := restored(origin.Delta(nil, math.MaxInt), func(_ Seen, e *Entry) bool { return e.Key == "hits" })
+	damaged.DoubtReplaced()
+	exchange(peer, damaged)
+	assert.Equal(t, "hits=100 k=new other=x", reads(damaged))
+	assert.Equal(t, peer.Hash(), damaged.Hash())
+}
+
 func TestADigestWithManyGapsStaysSmall(t *testing.T) {
 	whole := filled(t, 4*maxGaps, "set key%d value")
 	damaged := restored(whole.Delta(nil, math.MaxInt), func(s Seen, _ *Entry) bool { return s.Version%2 == 0 })

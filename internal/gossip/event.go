@@ -56,6 +56,7 @@ const (
 	NewPeers                           // the membership has changed Node.Peers
 	Notify                             // the node now thinks that Action.Peer has Action.State
 	StateChanged                       // Action.Packet.Control.State was merged; Action.Peer is as in Deliver
+	StateExpired                       // Action.Packet.Control.State removes tombstones; only a journal needs it
 )
 
 // Action is one thing that the driver has to do. The order in which Step returns actions counts.

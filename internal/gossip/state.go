@@ -132,8 +132,8 @@ func (n *Node) IsPulling(peer NodeID) bool {
 // Confirmed reports whether a peer is known to have the writes of this node up to a version.
 func (n *Node) Confirmed(version uint64) bool { return n.sharing().confirmed >= version }
 
-// RestoreState merges the delta of a StateChanged action that an earlier process of this node had. It is for
-// the time before Start.
+// RestoreState merges the delta of a StateChanged or StateExpired action that an earlier process of this node
+// had. It is for the time before Start.
 func (n *Node) RestoreState(now time.Duration, d crdt.Delta) {
 	n.store.shared.now = now
 	n.ensureSharing().replica.Merge(d)
@@ -162,15 +162,19 @@ func (s *sharing) write(n *Node, w *crdt.Write) error {
 	if err != nil {
 		return err
 	}
-	if n.StateFull() { // a tombstone can be larger than what it deletes, so it has some more room
-		limit := n.store.shared.limits.Store
-		isDeletion := w.Op == crdt.Delete || w.Op == crdt.RemoveElement
-		if !isDeletion || !s.replica.Fits(d, limit+limit/2+2*crdt.MaxValue) {
-			return ErrFull
-		}
+	if n.StateFull() && !s.mayDelete(n, *w, d) {
+		return ErrFull
 	}
 	s.merge(n, 0, d)
 	return nil
+}
+
+// mayDelete reports whether a full node takes a write. It can always delete what it holds, although the
+// tombstones may be larger. Other deletions only add tombstones, so they have a limit.
+func (s *sharing) mayDelete(n *Node, w crdt.Write, d crdt.Delta) bool {
+	limit := n.store.shared.limits.Store
+	return (w.Op == crdt.Delete || w.Op == crdt.RemoveElement) &&
+		(s.replica.Holds(w) || s.replica.Fits(d, limit+limit/2+2*crdt.MaxValue))
 }
 
 // merge merges a complete delta, and passes the news on.
@@ -298,7 +302,6 @@ func (s *sharing) timerFired(n *Node, timer Timer) {
 		s.runPulls(n)
 	}
 	if s.cycleTimer.due(n, &stateTiming, timer) {
-		s.replica.Forget(int64(n.now() - cmp.Or(n.store.shared.cfg.Grace, DefaultGrace)))
 		s.expire(n)
 		if s.hasNews {
 			s.offerToAll(n, 0)
@@ -312,8 +315,11 @@ func (s *sharing) timerFired(n *Node, timer Timer) {
 // maxSilence is after how long a peer that does not continue a transfer, or offers nothing, counts as gone.
 const maxSilence = 2 * maxSessionTimeout
 
-// expire forgets the snapshots and the refusals for peers that are gone.
+// expire forgets old tombstones, and the snapshots and the refusals for peers that are gone.
 func (s *sharing) expire(n *Node) {
+	if d := s.replica.Forget(int64(n.now() - cmp.Or(n.store.shared.cfg.Grace, DefaultGrace))); d.Seen != nil {
+		n.addAction(StateExpired, 0).Packet.Control = &Control{State: &StatePacket{Delta: d}}
+	}
 	since := n.now() - maxSilence
 	s.transfers = slices.DeleteFunc(s.transfers, func(t *transfer) bool { return t.usedAt < since })
 	s.pulls = slices.DeleteFunc(s.pulls, func(t *pull) bool { return t.refused != nil && t.heardAt < since })

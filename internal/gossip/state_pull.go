@@ -50,10 +50,13 @@ func (t *pull) isOverdue() bool { return t.tries > 1 }
 func (t *pull) isBlocked() bool { return t.refused != nil && t.isWaiting() }
 
 // mayStart reports whether a waiting pull can succeed: after a refusal, one of the two states must have
-// changed.
+// changed. A hash does not show that tombstones have expired, so it also tries again after a long time.
 func (s *sharing) mayStart(n *Node, t *pull) bool {
 	r := t.refused
-	return r == nil || n.now() >= r.until && (t.offered != r.theirs || s.replica.Bytes() < r.ourBytes)
+	if r == nil || n.now() >= r.until+maxSilence {
+		return true
+	}
+	return n.now() >= r.until && (t.offered != r.theirs || s.replica.Bytes() < r.ourBytes)
 }
 
 // stop drops the parts, and makes the pull wait for its turn again.
@@ -129,7 +132,7 @@ func (s *sharing) takePart(n *Node, t *pull, p *StatePacket) {
 	t.gotBytes += int64(p.Bytes())
 	switch {
 	case !isSameLife:
-		s.endPull(t)
+		t.stop()
 	case !t.got.Reset && s.replica.NeedsReset(crdt.Delta{Seen: p.Seen}):
 		s.reset(n, t)
 	case t.gotBytes > n.maxStateBytes():

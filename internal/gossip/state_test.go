@@ -125,9 +125,39 @@ func TestThePeersStateIsBoundedUntilItShrinks(t *testing.T) {
 	assert.Greater(t, n.State().Bytes(), int64(2<<20), "the states of two full nodes fit")
 	assert.False(t, offer(crdt.Delete, "1"), "it pauses")
 	now += refusalPause
+	sameOffer := stateFromPeer(Offer, StatePacket{Hash: crdt.Hash{Versions: version - 1}})
+	assert.Empty(t, step(now, sameOffer), "nothing has changed")
 	assert.True(t, offer(crdt.Delete, "1"))
 	assert.Empty(t, n.State().Read("1").Kind)
 	assert.False(t, n.StateOverflows())
+}
+
+// The peer's tombstones may have expired, which does not change its hash.
+func TestARefusedStateIsTriedAgain(t *testing.T) {
+	n, step := limitedSharer(t, 1)
+	offer := StatePacket{Hash: crdt.Hash{Versions: 1}}
+	reply := StatePacket{Number: step(time.Second, stateFromPeer(Offer, offer))[0].Number, Hash: offer.Hash}
+	for version := range uint64(20) {
+		reply.Append(largeDelta(version+1, crdt.Set, "k"))
+	}
+	step(time.Second, stateFromPeer(Delta, reply))
+	require.True(t, n.StateOverflows())
+	assert.Len(t, step(time.Second+refusalPause+maxSilence, stateFromPeer(Offer, offer)), 1)
+}
+
+func TestAFullNodeCanDeleteTheCountersOfOthers(t *testing.T) {
+	n, _ := limitedSharer(t, 200_000)
+	var counters crdt.Delta
+	for version := range uint64(2000) {
+		counters.Append(largeDelta(version+1, crdt.Add, fmt.Sprint(version)))
+	}
+	n.RestoreState(time.Second, counters)
+	remove := func(key string) error {
+		_, err := n.Step(time.Second, Event{Kind: Write, Write: &crdt.Write{Op: crdt.Delete, Key: key}}, nil)
+		return err
+	}
+	assert.NoError(t, remove("7"))
+	assert.ErrorIs(t, remove("no such key"), ErrFull)
 }
 
 func TestOnlyTheOldestSnapshotKeepsManyReplacedEntries(t *testing.T) {

@@ -58,6 +58,11 @@ func TestAllDamageIsNoticedAndCostsOnlyWhatItHits(t *testing.T) {
 		records, damage = read(changed)
 		assert.NotEmpty(t, damage, "changed at %d", i)
 		assert.GreaterOrEqual(t, len(records), len(all)-1, "changed at %d", i)
+		if whole[i] == '\n' {
+			changed[i-1] ^= 0x40
+			records, _ = read(changed)
+			assert.GreaterOrEqual(t, len(records), len(all)-1, "two bytes changed at %d", i)
+		}
 	}
 }
 

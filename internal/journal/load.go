@@ -104,7 +104,7 @@ func readRecords(line []byte, read func(record []byte) error) (unreadable int) {
 	for len(line) > 0 {
 		length := firstRecord(line)
 		if length == 0 {
-			return unreadable + len(line)
+			return unreadable + readLastRecord(line, read)
 		}
 		if line[length-1] != '\n' {
 			line[length-1] = '\n'
@@ -135,6 +135,21 @@ func firstRecord(line []byte) int {
 		}
 	}
 	return 0
+}
+
+// readLastRecord looks for a sound record at the end of a damaged line, and returns how many bytes precede it.
+func readLastRecord(line []byte, read func(record []byte) error) (unreadable int) {
+	const maxTries = 100 // each reads the rest of the line
+	for start, tries := 1, 0; start+sumSize < len(line) && tries < maxTries; start++ {
+		sum, record := line[start:start+sumSize], line[start+sumSize:]
+		if sum[sumSize-1] != ' ' || len(bytes.Trim(sum[:sumSize-1], "0123456789abcdef")) > 0 {
+			continue
+		}
+		if tries++; bytes.Equal(sum, appendSum(nil, record)) && read(record) == nil {
+			return start
+		}
+	}
+	return len(line)
 }
 
 // KeepCopy copies the file to a new one beside it, and returns the path of that. If the disk is too full, it

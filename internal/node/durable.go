@@ -37,6 +37,13 @@ func (s *state) openJournal() (err error) {
 	if s.journal, s.damage, err = journal.Open(path, restore); err != nil {
 		return fmt.Errorf("open the journal: %w", err)
 	}
+	switch replica := s.core.State(); {
+	case replica == nil:
+	case s.damage == "":
+		replica.KeepsEarlierLives()
+	case len(s.cfg.Peers) > 0:
+		replica.DoubtReplaced()
+	}
 	if s.damage != "" {
 		kept, err := s.journal.KeepCopy()
 		if err != nil {

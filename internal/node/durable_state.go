@@ -9,8 +9,8 @@ import (
 	"gossip/internal/wire"
 )
 
-// stateRecord is a record of the shared state in a journal: one piece of crdt.Delta.Split. It does not depend
-// on other records. If it is lost, the node knows that it lacks these versions, and gets them from a peer.
+// stateRecord is a record of the shared state in a journal: one piece of crdt.Delta.Split. It can be read
+// without the others. If it is lost, the node knows that it lacks these versions, and gets them from a peer.
 type stateRecord struct {
 	crdt.Entry        // only its ID if the range has no entry
 	After      uint64 `json:"after,omitempty"` // the record covers the versions above this one
@@ -51,11 +51,11 @@ func parseStateRecord(line []byte) (crdt.Delta, error) {
 // format1Prefix starts a record of the shared state in a journal of format 1.
 const format1Prefix = `{"number":`
 
-// format1Reader reads those records. Each is a numbered delta, whose rows say only where they end: they start
-// where the previous record about the same owner ended.
+// format1Reader reads those records. Each is a numbered delta, whose rows say only where they end. After a
+// missing record, nothing says where they start, so only the entries count.
 type format1Reader struct {
 	number int
-	ends   map[crdt.Owner]uint64 // since the last missing record; nil if none is missing
+	hasGap bool
 }
 
 func (r *format1Reader) parse(line []byte) (crdt.Delta, error) {
@@ -66,25 +66,9 @@ func (r *format1Reader) parse(line []byte) (crdt.Delta, error) {
 	if err := cmp.Or(json.Unmarshal(line, &record), record.Check()); err != nil {
 		return crdt.Delta{}, err
 	}
-	if record.Number != r.number+1 {
-		r.ends = make(map[crdt.Owner]uint64)
+	r.number, r.hasGap = record.Number, r.hasGap || record.Number != r.number+1
+	if r.hasGap && !record.Reset { // a reset has all versions
+		record.Seen = nil
 	}
-	r.number = record.Number
-	if r.ends == nil || record.Reset { // a reset has all versions
-		return record.Delta, nil
-	}
-	d := record.Delta
-	for _, e := range d.Entries {
-		if _, known := r.ends[e.Owner]; !known {
-			r.ends[e.Owner] = e.Version - 1
-		}
-	}
-	for i, row := range d.Seen {
-		start, known := r.ends[row.Owner]
-		if d.Seen[i].After = start; !known {
-			d.Seen[i].After = row.Version // an empty range
-		}
-		r.ends[row.Owner] = max(start, row.Version)
-	}
-	return d, nil
+	return record.Delta, nil
 }

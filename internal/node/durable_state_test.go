@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/crdt"
 	"gossip/internal/journal"
+	"gossip/internal/wire"
 )
 
 // durableIn also shortens the wait of a node that stops, because these tests have peers that take nothing.
@@ -68,6 +69,36 @@ func TestDamageCostsOneKeyAlsoAfterARewrite(t *testing.T) {
 	}
 }
 
+func TestDamageFallsBackToWhatAPeerHas(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, durableIn(dir))
+	nw.write(1, "add hits 100")
+	nw.write(1, "set other x")
+	nw.setConditions(1, 2, wire.Conditions{Separated: true})
+	nw.write(1, "add hits 1")
+	nw.nodes[1].node.do((*state).rewriteJournal)
+	nw.restart(1, func(*Config) { damage(t, dir, "hits") })
+	assert.Equal(t, "hits=100 other=x", nw.keys(1))
+}
+
+// A write that comes after the tombstone has expired is a new write, also when the journal is read.
+func TestAnExpiredTombstoneStaysExpired(t *testing.T) {
+	t.Parallel()
+	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, durableIn(t.TempDir()), separate(1, 2),
+		func(c *Config) { c.Grace = time.Millisecond })
+	nw.write(2, "set k late")
+	nw.write(1, "delete k")
+	hasExpired := func(s *state) bool { return s.stateUsage().Tombstones == 0 }
+	require.True(t, nw.nodes[1].node.await(ctx(t), hasExpired))
+	nw.heal(1, 2)
+	require.True(t, nw.nodes[1].node.await(ctx(t), func(s *state) bool { return s.read("k").Kind != "" }))
+	nw.nodes[2].end(t)
+	delete(nw.nodes, 2)
+	nw.restart(1, func(c *Config) { c.Peers = nil })
+	assert.Equal(t, "k=late", nw.keys(1))
+}
+
 // The rows of format 1 say only where they end.
 func TestAGapInFormat1(t *testing.T) {
 	entry := func(version int) string {
@@ -80,8 +111,7 @@ func TestAGapInFormat1(t *testing.T) {
 	replica := crdt.New(crdt.Owner{Node: 1})
 	for _, record := range []string{
 		`1,` + row(2, 3) + "," + entry(3), // the second, with versions 4 to 6, is missing
-		`3,` + row(2, 9) + "," + entry(8), `4,` + row(2, 12) + "," + entry(12),
-		`5,` + row(3, 4), `6,` + row(3, 6),
+		`3,` + row(2, 9) + "," + entry(8), `4,` + row(2, 12) + "," + entry(12), `5,` + row(3, 4),
 	} {
 		replica.Merge(must(reader.parse([]byte(format1Prefix + record + "}")))(t))
 	}
@@ -90,7 +120,7 @@ func TestAGapInFormat1(t *testing.T) {
 	for _, s := range replica.Digest(crdt.Delta{}) {
 		seen = append(seen, fmt.Sprintf("%d:%d..%d", s.Node, s.After+1, s.Version))
 	}
-	assert.Equal(t, []string{"2:1..3", "2:8..12", "3:5..6"}, seen)
+	assert.Equal(t, []string{"2:1..3", "2:8..8", "2:12..12"}, seen)
 }
 
 func TestAPeerThatCannotWriteItsJournalHoldsNothing(t *testing.T) {

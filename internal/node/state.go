@@ -201,6 +201,8 @@ func (s *state) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 		case gossip.StateChanged:
 			s.noteState(a)
 			hasNewState = a.Peer != 0
+		case gossip.StateExpired:
+			s.noteState(a)
 		}
 	}
 	clear(s.actions) // so that they keep no path in memory

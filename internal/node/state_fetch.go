@@ -115,9 +115,9 @@ func (s *state) isCutOff() bool {
 
 // markIncomplete makes an Offer or a Delta that an incomplete node sends say so.
 func (s *state) markIncomplete(p gossip.Packet) {
-	if !s.fetch.isComplete && (p.Kind == gossip.Offer || p.Kind == gossip.Delta) {
+	if (!s.fetch.isComplete || s.stateOverflows) && (p.Kind == gossip.Offer || p.Kind == gossip.Delta) {
 		p.Control.State.Incomplete = true
-		p.Control.State.CutOff = p.Kind == gossip.Delta && s.isCutOff()
+		p.Control.State.CutOff = p.Kind == gossip.Delta && (s.stateOverflows || s.isCutOff())
 	}
 }
 
