@@ -13,8 +13,8 @@ import (
 // the deleted additions back. Undo entries prevent that: each names an addition, and its Amount is the total up
 // to that addition, which readers subtract.
 //
-//   - The node that deletes a counter writes an Undo for each total that it has seen. Any other node writes one
-//     if the deletion removes an addition that no Undo covers.
+//   - A node writes an Undo when a deletion removes another owner's addition that no Undo covers yet. Usually
+//     that is the deleting node.
 //   - An owner that learns of a deletion too late writes an Undo for its additions from before the deletion.
 //   - An Undo does not expire while its total can have later additions, however long these are out of reach.
 //     When the owner knows that there are none, it writes the Undo again as Final, which makes it a tombstone.
@@ -112,24 +112,13 @@ func undoOf(e *Entry, final bool) *Entry {
 		Final: final}
 }
 
-// KeepsEarlierLives tells the replica that it has all writes of the earlier lives of its node, because they
-// were in its journal.
-func (r *Replica) KeepsEarlierLives() { r.hasEarlierLives = true }
+// MarkOwnWritesComplete tells the replica that it has all writes of the earlier lives of its node, because
+// they were in its journal.
+func (r *Replica) MarkOwnWritesComplete() { r.hasEarlierLives = true }
 
 // knowsAllOf reports whether the replica has seen all writes of an owner.
 func (r *Replica) knowsAllOf(o Owner) bool {
 	return o == r.self || r.hasEarlierLives && o.Node == r.self.Node
-}
-
-// undoAdditions returns the Undo entries that go with a Delete. The replica's own total needs none, because
-// it ends with the Delete.
-func (r *Replica) undoAdditions(key string) (undos []*Entry) {
-	for _, e := range r.entries.ofKey(key, addClass) {
-		if e.Op == Add && e.Owner != r.self {
-			undos = append(undos, undoOf(e, r.knowsAllOf(e.Owner)))
-		}
-	}
-	return undos
 }
 
 // noteReplaced is called for each entry that another one replaces during a Merge.

@@ -10,8 +10,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// deletedBehindTheAdder returns a replica that has added 100 and then 1, and one that has deleted the 100.
-func deletedBehindTheAdder(t *testing.T) (adder, deleter *Replica) {
+// concurrentAddAndDelete returns a replica that has added 100 and then 1, and one that has deleted the 100.
+func concurrentAddAndDelete(t *testing.T) (adder, deleter *Replica) {
 	adder, deleter = replica(2), replica(1)
 	write(t, adder, 10, "add hits 100")
 	pull(deleter, adder, 1000)
@@ -27,7 +27,7 @@ func TestDeletedAdditionsStayDeleted(t *testing.T) {
 		"after the key is used again": func(r *Replica) { write(t, r, 25, "set hits x", "delete hits") },
 	} {
 		t.Run(name, func(t *testing.T) {
-			adder, deleter := deletedBehindTheAdder(t)
+			adder, deleter := concurrentAddAndDelete(t)
 			between(deleter)
 			pull(deleter, adder, 1000)
 			assert.Equal(t, "hits=1", reads(deleter), "before the adder learns of the deletion")
@@ -43,14 +43,14 @@ func TestDeletedAdditionsStayDeleted(t *testing.T) {
 func TestADeletedCounterLeavesNothing(t *testing.T) {
 	for name, laterLife := range map[string]bool{"the adder lives": false, "it is back from its journal": true} {
 		t.Run(name, func(t *testing.T) {
-			adder, deleter := deletedBehindTheAdder(t)
+			adder, deleter := concurrentAddAndDelete(t)
 			exchange(deleter, adder)
 			write(t, deleter, 40, "delete hits")
 			if laterLife {
 				journal := adder.Delta(nil, math.MaxInt)
 				adder = New(Owner{Node: 2, Born: 2})
 				adder.Merge(journal)
-				adder.KeepsEarlierLives()
+				adder.MarkOwnWritesComplete()
 			}
 			exchange(adder, deleter)
 			for _, r := range []*Replica{adder, deleter} {
@@ -63,7 +63,7 @@ func TestADeletedCounterLeavesNothing(t *testing.T) {
 
 // A life without a journal cannot know of the last addition of the one before.
 func TestALateAdditionOfAnEarlierLife(t *testing.T) {
-	old, deleter := deletedBehindTheAdder(t)
+	old, deleter := concurrentAddAndDelete(t)
 	exchange(New(Owner{Node: 2, Born: 2}), deleter)
 	deleter.Forget(math.MaxInt64)
 	pull(deleter, old, 1000)

@@ -22,7 +22,7 @@ func write(t testing.TB, r *Replica, now int64, texts ...string) {
 		require.NoError(t, err)
 		d, err := r.Prepare(now, w)
 		require.NoError(t, err)
-		r.Merge(d)
+		r.Merge(r.FollowUp(now, d, r.Merge(d)))
 	}
 }
 
@@ -225,7 +225,7 @@ func randomHistory(t *rapid.T, forgets bool, pulled func(r *Replica)) (all []*Re
 			w.Value = rapid.SampledFrom([]string{"x", "y"}).Draw(t, "value")
 		}
 		if d, err := r.Prepare(now, w); err == nil { // else it is no write, or of another kind
-			r.Merge(d)
+			r.Merge(r.FollowUp(now, d, r.Merge(d)))
 		}
 	}
 	return all, added

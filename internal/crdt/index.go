@@ -95,8 +95,8 @@ func (x index) ofElement(key, element string) (entries []*Entry) {
 	return entries
 }
 
-// rivals returns the entries that e can replace, or be replaced by.
-func (x index) rivals(e *Entry) []*Entry {
+// related returns the entries that e can replace, or be replaced by.
+func (x index) related(e *Entry) []*Entry {
 	switch e.class() {
 	case registerClass:
 		return x.ofKey(e.Key, removalClass)

@@ -70,28 +70,25 @@ func (r *Replica) Usage() Usage {
 	return u
 }
 
-// Prepare returns the delta that makes a write, at a time in Unix ns. The caller has to merge it before it
-// prepares the next one.
+// Prepare returns the delta that makes a write, at a time in Unix ns. The caller has to merge it, and its
+// FollowUp, before it prepares the next one.
 func (r *Replica) Prepare(now int64, w Write) (Delta, error) {
 	if err := cmp.Or(w.Check(), r.checkKind(w)); err != nil {
 		return Delta{}, err
 	}
 	e := &Entry{Write: w}
-	entries := []*Entry{e}
 	switch w.Op {
 	case Add:
 		if err := r.prepareAdd(e); err != nil {
 			return Delta{}, err
 		}
-	case Delete:
-		entries = append(r.undoAdditions(w.Key), e)
 	case AddElement, RemoveElement:
 		for _, old := range r.entries.ofElement(w.Key, w.Value) {
 			e.Saw = append(append(e.Saw, old.ID), old.Saw...)
 		}
 		e.Saw = lastOfEach(e.Saw)
 	}
-	return r.stamp(now, entries), nil
+	return r.stamp(now, []*Entry{e}), nil
 }
 
 // stamp gives new entries the next versions and times.
@@ -136,12 +133,12 @@ func (r *Replica) Holds(w Write) bool {
 // insert adds an entry, unless it is replaced already, and removes those that it replaces. It reports whether
 // the value of the key may have changed.
 func (r *Replica) insert(e *Entry) bool {
-	rivals := r.entries.rivals(e)
-	if i := slices.IndexFunc(rivals, func(other *Entry) bool { return other.replaces(e) }); i >= 0 {
-		r.noteReplaced(e, rivals[i])
+	related := r.entries.related(e)
+	if i := slices.IndexFunc(related, func(other *Entry) bool { return other.replaces(e) }); i >= 0 {
+		r.noteReplaced(e, related[i])
 		return false
 	}
-	for _, old := range rivals {
+	for _, old := range related {
 		if e.replaces(old) {
 			r.remove(old)
 			r.noteReplaced(old, e)
@@ -149,7 +146,7 @@ func (r *Replica) insert(e *Entry) bool {
 	}
 	r.entries.insert(e)
 	r.count(e, 1)
-	return e.Op != Undo || sameTotal(rivals, e, Add) != nil
+	return e.Op != Undo || sameTotal(related, e, Add) != nil
 }
 
 func (r *Replica) remove(e *Entry) {
@@ -196,11 +193,11 @@ func (r *Replica) noteForgotten(owner Owner, version uint64) {
 	r.forgotten[owner] = version
 }
 
-// DoubtReplaced is for a replica whose journal has lost records. One of them may have replaced an entry that
+// TrimDigest is for a replica whose journal has lost records. One of them may have replaced an entry that
 // a peer still holds, and that would now count as deleted. So the replica drops the versions that it does not
 // hold from its digest, and peers send them again if they have them. After a tombstone has expired it does
 // nothing, since that could bring back what was deleted.
-func (r *Replica) DoubtReplaced() {
+func (r *Replica) TrimDigest() {
 	const maxRows = 1 << 15 // so that a digest of all of them fits into a packet
 	if len(r.forgotten) > 0 {
 		return

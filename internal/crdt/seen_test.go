@@ -95,7 +95,7 @@ func TestALostEntryDoesNotDeleteWhatItReplaced(t *testing.T) {
 	peer := merged(origin)
 	write(t, origin, 2, "add hits 1", "set k new")
 	damaged := restored(origin.Delta(nil, math.MaxInt), func(_ Seen, e *Entry) bool { return e.Key == "hits" })
-	damaged.DoubtReplaced()
+	damaged.TrimDigest()
 	exchange(peer, damaged)
 	assert.Equal(t, "hits=100 k=new other=x", reads(damaged))
 	assert.Equal(t, peer.Hash(), damaged.Hash())

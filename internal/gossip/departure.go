@@ -5,7 +5,7 @@ import "time"
 // A node that leaves cannot know in whose views it is. It says Goodbye to its peers, and these flood the news
 // through the overlay. Otherwise the other nodes would declare it dead when they next contact it.
 //
-// The news is hearsay, so it only removes a member from a view that holds samples, and keeps it out until it
+// The news is unverified, so it only removes a member from a view that holds samples, and keeps it out until it
 // answers a Ping. A member is listed as left only if it has said so itself, or cannot be reached.
 const (
 	// departureHops bounds the path of the news. An overlay of a million nodes with 3 peers each needs about 25.

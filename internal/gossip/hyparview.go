@@ -49,7 +49,7 @@ const formerPeer = 1
 const maxRefusals = 12
 
 // Nodes that lack peers and can reach only one member push each other out of its view. maxForced bounds their
-// urgent requests in a cycle, and after maxEvictions they send none, so that the overlay comes to rest.
+// urgent requests in a cycle, and after maxEvictions they send none, so that the overlay becomes stable.
 const (
 	maxForced    = 3
 	maxEvictions = 6
@@ -70,7 +70,7 @@ func (h *hyParView) member(id NodeID) (Member, bool) {
 
 // join first fills the passive view in the quick cycles. If all nodes of a line joined their neighbors at
 // once, they would form islands.
-func (h *hyParView) join(n *Node) {
+func (h *hyParView) join(n *Node, _ bool) {
 	h.root.claim(n, h.cfg)
 	h.addContacts(n)
 	h.startCycles(n, h.cfg.interval, h.cfg.quickStart+1) // the last one asks for the first peer
@@ -227,14 +227,14 @@ func (h *hyParView) receive(n *Node, from NodeID, kind PacketKind, p *MemberPack
 		h.hurry(n)
 	}
 	if wasLost {
-		h.welcomeBack(n, lost)
+		h.readmit(n, lost)
 	}
 	h.fill(n)
 }
 
-// welcomeBack handles a lost member that has sent a packet. Only a former peer may displace another one, or
+// readmit handles a lost member that has sent a packet. Only a former peer may displace another one, or
 // else each request that gets lost would change the overlay.
-func (h *hyParView) welcomeBack(n *Node, m Member) {
+func (h *hyParView) readmit(n *Node, m Member) {
 	h.addPassive(n, m.ID, descriptors(m.ID), nil)
 	if m.Number == formerPeer {
 		h.returned = m.ID

@@ -9,6 +9,13 @@ import (
 	"time"
 )
 
+// trafficObserver is a membership that also sees the packets of the protocol and of the shared state.
+type trafficObserver interface {
+	// afterEvent is called after each event, whose actions begin at position first. The event is a copy,
+	// because a pointer would make it escape to the heap in every Step.
+	afterEvent(n *Node, ev Event, first int)
+}
+
 // membership is how one node finds its peers and notices who is gone. It is the Peers of that node, so
 // protocols do not know of it. Its methods are called by Node.Step.
 type membership interface {
@@ -19,8 +26,8 @@ type membership interface {
 	members(yield func(Member) bool)
 	member(id NodeID) (Member, bool)
 
-	// join enters the network through the contacts.
-	join(n *Node)
+	// join enters the network through the contacts. If the node is late, some of them may be dead.
+	join(n *Node, isLate bool)
 	// joined reports whether the node has the peers that it can get.
 	joined() bool
 	// quit says goodbye. No other method gets an event afterwards.
@@ -131,10 +138,7 @@ func (n *Node) handleAsMember(ev *Event) bool {
 	switch m := n.membership(); {
 	case n.hasQuit:
 	case ev.Kind == Join:
-		if s, ok := m.(*swim); ok && ev.IsLate {
-			s.distrustContacts()
-		}
-		m.join(n)
+		m.join(n, ev.IsLate)
 	case ev.Kind == Quit:
 		m.quit(n)
 		n.hasQuit = true

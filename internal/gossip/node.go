@@ -114,8 +114,10 @@ func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, er
 	if l, ok := n.protocol.(*lingering); ok && err == nil {
 		l.afterEvent(n, &ev, len(actions))
 	}
-	if s, ok := n.peers.(*swim); ok && err == nil {
-		s.rings.afterEvent(n, &ev, len(actions))
+	if n.hasMembership && err == nil {
+		if m, ok := n.peers.(trafficObserver); ok {
+			m.afterEvent(n, ev, len(actions))
+		}
 	}
 	return shared.actions, err
 }

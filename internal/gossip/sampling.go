@@ -89,7 +89,7 @@ func (s *sampling) members(yield func(Member) bool) {
 func (s *sampling) member(id NodeID) (Member, bool) { return findMember(id, s.view, s.lost) }
 func (s *sampling) joined() bool                    { return s.quickCycles == 0 }
 
-func (s *sampling) join(n *Node) {
+func (s *sampling) join(n *Node, _ bool) {
 	s.merge(n, 0, descriptors(drawSome(n, s.contacts, s.cfg.size, 0)...))
 	s.startCycles(n, s.cfg.interval, s.cfg.quickStart)
 }

@@ -82,7 +82,10 @@ func (s *swim) isPeer(id NodeID) bool {
 	return s.rings.peers.has(id) || s.cfg.rings == 0 && s.isDirectPeer(id)
 }
 
-func (s *swim) join(n *Node) {
+func (s *swim) join(n *Node, isLate bool) {
+	if isLate {
+		s.markUnconfirmed()
+	}
 	s.self.ID = n.id
 	s.list.addContacts(n.now())
 	s.sync(n)

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Passing over silent members does not always connect the rings: the one working link between two groups
+// Skipping silent members does not always connect the rings: the one working link between two groups
 // need not join neighbors. Bridges do.
 //
 // In each packet, a node names its witness for the receiver: of its peers on the shorter arc of the first

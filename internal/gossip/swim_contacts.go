@@ -7,8 +7,8 @@ package gossip
 // maxAskedContacts is how many unconfirmed contacts a node asks at once.
 const maxAskedContacts = 16
 
-// distrustContacts is called before join.
-func (s *swim) distrustContacts() {
+// markUnconfirmed marks all contacts as unconfirmed.
+func (s *swim) markUnconfirmed() {
 	s.unconfirmed = make(map[NodeID]bool, s.list.contacts.Len())
 	for i := range s.list.contacts.Len() {
 		s.unconfirmed[s.list.contacts.At(i)] = true
@@ -21,7 +21,7 @@ func (s *swim) confirm(id NodeID) {
 	}
 }
 
-// confirmContacts handles a packet that the node has learned from. Only a MemberList vouches for others: the
+// confirmContacts handles a packet that the node has learned from. Only a MemberList confirms other members: the
 // list of a PingFor has a member that may be dead.
 func (s *swim) confirmContacts(from NodeID, kind PacketKind, p *MemberPacket) {
 	s.confirm(from)

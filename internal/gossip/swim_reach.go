@@ -175,7 +175,7 @@ func (s *swim) noteAnswer(n *Node, from NodeID, kind PacketKind, p *MemberPacket
 	}
 }
 
-// drawHelpers returns members for an indirect probe, and passes over silent ones. Few may reach a silent
+// drawHelpers returns members for an indirect probe, and skips silent ones. Few may reach a silent
 // target, so it begins with the one that did so last, or else returns more.
 func (s *swim) drawHelpers(n *Node, target NodeID, count int) []NodeID {
 	r := &s.reach

@@ -6,7 +6,7 @@ import "slices"
 // a node links with the next one on either side. So nodes with equal lists choose each other, and one ring
 // alone connects all of them.
 //
-// A node passes over a member to which it gets no link, or that is silent. So the rings close long before the
+// A node skips a member to which it gets no link, or that is silent. So the rings close long before the
 // dead are declared. The next member may have a nearer neighbor; it accepts an urgent request all the same.
 type rings struct {
 	living      *memberList
@@ -86,8 +86,8 @@ func (r *rings) relink(n *Node) {
 	for i, w := range slices.Backward(r.watches) {
 		switch {
 		case r.wants(w.id):
-			r.watches[i].isGuest = false
-		case !w.isGuest || !r.isUsable(w.id):
+			r.watches[i].isInbound = false
+		case !w.isInbound || !r.isUsable(w.id):
 			r.unlink(n, w.id)
 			n.signal(Disconnect, w.id)
 		}
@@ -128,7 +128,7 @@ func (r *rings) retry(n *Node) {
 // link adds a peer, or renews its link. It is not known yet that packets reach the peer.
 func (r *rings) link(n *Node, id NodeID) {
 	if !r.peers.has(id) {
-		r.watches = append(r.watches, watch{id: id, isGuest: !r.wants(id), sentAt: n.now()})
+		r.watches = append(r.watches, watch{id: id, isInbound: !r.wants(id), sentAt: n.now()})
 	}
 	r.peers.link(n, id)
 }

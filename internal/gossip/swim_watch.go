@@ -11,10 +11,10 @@ import (
 
 // watch is what a node knows about the link to one peer.
 type watch struct {
-	id      NodeID
-	isGuest bool          // only the peer wants the link
-	heardAt time.Duration // the last answer, or packet that is not of the membership
-	sentAt  time.Duration // the first packet since then that is not of the membership; 0 if there is none
+	id        NodeID
+	isInbound bool          // only the peer wants the link
+	heardAt   time.Duration // the last answer, or packet that is not of the membership
+	sentAt    time.Duration // the first packet since then that is not of the membership; 0 if there is none
 }
 
 // quietPeriods is the least time between two checks of a link that works, in protocol periods.
@@ -27,8 +27,9 @@ func (r *rings) watchOf(id NodeID) *watch {
 	return nil
 }
 
-// afterEvent notes the packets of an event, and of the actions from position first on.
-func (r *rings) afterEvent(n *Node, ev *Event, first int) {
+// afterEvent implements trafficObserver.
+func (s *swim) afterEvent(n *Node, ev Event, first int) {
+	r := &s.rings
 	if ev.Kind == Receive && ev.Packet != nil && !ev.Packet.Kind.OfMembership() {
 		r.noteHeard(n, ev.Peer)
 	}

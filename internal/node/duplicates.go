@@ -70,8 +70,8 @@ func (c Config) mayDial(addr string) bool {
 		(!c.asksKernel() || IsLoopback(host))
 }
 
-// rivalOf returns the address of another process that may have the ID of a claimant, or "".
-func (s *state) rivalOf(id gossip.NodeID, claimant process) (addr string) {
+// otherAddrOf returns the address of another process that may have the ID of a claimant, or "".
+func (s *state) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
 	var holder process
 	if c := s.claims[id]; c != nil {
 		holder = c.holder
@@ -96,20 +96,20 @@ func (s *state) rivalOf(id gossip.NodeID, claimant process) (addr string) {
 
 // admitProcess decides whether a process may use an ID. It can take as long as inquiryTimeout.
 func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) {
-	var rival process
-	n.do(func(s *state) { rival.addr = s.rivalOf(id, claimant) })
-	if rival.addr == "" {
+	var other process
+	n.do(func(s *state) { other.addr = s.otherAddrOf(id, claimant) })
+	if other.addr == "" {
 		return nil
 	}
-	status, lives := n.inquire(int(id), rival.addr)
-	rival.startedNS = status.StartedNS
+	status, lives := n.inquire(int(id), other.addr)
+	other.startedNS = status.StartedNS
 	n.do(func(s *state) {
-		if lives && rival.startedNS < claimant.startedNS {
-			refusal = s.noteDuplicate(id, rival, claimant)
+		if lives && other.startedNS < claimant.startedNS {
+			refusal = s.noteDuplicate(id, other, claimant)
 			return
 		}
-		if lives && rival.startedNS > claimant.startedNS { // equal times mean one process
-			s.endLinksTo(id, s.noteDuplicate(id, claimant, rival))
+		if lives && other.startedNS > claimant.startedNS { // equal times mean one process
+			s.endLinksTo(id, s.noteDuplicate(id, claimant, other))
 		}
 		s.claimsOf(id).holder = claimant
 		if s.overlay != nil && s.cfg.mayDial(claimant.addr) {
@@ -223,12 +223,12 @@ func (n *Node) checkDialer(dialer wire.Peer) (isDone bool) {
 	if !lives || i < 0 || status.Peers[i].Addr == n.cfg.Addr || !n.cfg.mayDial(status.Peers[i].Addr) {
 		return false
 	}
-	self, rival := process{n.cfg.Addr, n.started.UnixNano()}, process{addr: status.Peers[i].Addr}
-	switch status, lives = n.inquire(n.cfg.ID, rival.addr); {
+	self, other := process{n.cfg.Addr, n.started.UnixNano()}, process{addr: status.Peers[i].Addr}
+	switch status, lives = n.inquire(n.cfg.ID, other.addr); {
 	case lives && status.StartedNS < self.startedNS:
-		n.giveUpID(rival.addr)
+		n.giveUpID(other.addr)
 	case lives && status.StartedNS > self.startedNS:
-		n.do(func(s *state) { _ = s.noteDuplicate(s.core.ID(), self, rival) })
+		n.do(func(s *state) { _ = s.noteDuplicate(s.core.ID(), self, other) })
 	}
 	return false
 }

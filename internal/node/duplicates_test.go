@@ -88,7 +88,7 @@ func TestAnotherNameOfAnAddressIsNoDuplicate(t *testing.T) {
 	})
 }
 
-// Node 1 meets the later of two processes first, and must not hold that against the other.
+// Node 1 hears from the later of two processes first. The earlier one must still keep the ID.
 func TestFirstNodeKeepsItsIDWhereItIsKnownLater(t *testing.T) {
 	t.Parallel()
 	nw := launch(t, map[int][]int{1: {}, 2: {}, 3: {}}, asMember(t, "swim", "100ms"))

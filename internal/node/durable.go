@@ -40,9 +40,9 @@ func (s *state) openJournal() (err error) {
 	switch replica := s.core.State(); {
 	case replica == nil:
 	case s.damage == "":
-		replica.KeepsEarlierLives()
+		replica.MarkOwnWritesComplete()
 	case len(s.cfg.Peers) > 0:
-		replica.DoubtReplaced()
+		replica.TrimDigest()
 	}
 	if s.damage != "" {
 		kept, err := s.journal.KeepCopy()

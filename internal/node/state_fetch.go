@@ -15,8 +15,8 @@ type stateFetch struct {
 	hadPeers   bool // at some request of a client
 	gaveUp     bool // a wait was in vain, so that requests wait no more
 
-	// vouches has the peers that were asked last. It is true for those that answered and are not cut off.
-	vouches map[gossip.NodeID]bool
+	// confirms has the peers that were asked last. It is true for those that answered and are not cut off.
+	confirms map[gossip.NodeID]bool
 }
 
 // fetchState gets the shared state from peers before a client sees it: the node may have been restarted. A
@@ -48,7 +48,7 @@ func isUnreachable(p *peer) bool { return !p.isReachable() }
 func (s *state) hasFetched() bool { return s.fetch.hasAsked && s.core.HasFetchedState() }
 
 func (s *state) isFetching() bool {
-	for id := range s.fetch.vouches {
+	for id := range s.fetch.confirms {
 		if s.core.IsPulling(id) {
 			return true
 		}
@@ -57,10 +57,10 @@ func (s *state) isFetching() bool {
 }
 
 func (s *state) askForState(peers []*peer) {
-	before := s.fetch.vouches
-	s.fetch.vouches = make(map[gossip.NodeID]bool, len(peers))
+	before := s.fetch.confirms
+	s.fetch.confirms = make(map[gossip.NodeID]bool, len(peers))
 	for _, p := range slices.Clone(peers) { // a step can change the list
-		if s.fetch.vouches[p.id] = before[p.id]; p.isReachable() {
+		if s.fetch.confirms[p.id] = before[p.id]; p.isReachable() {
 			s.fetch.hasAsked = true
 			s.step(gossip.Event{Kind: gossip.FetchState, Peer: p.id})
 		}
@@ -83,15 +83,15 @@ func (s *state) isComplete() bool {
 	}
 	f.hadPeers = f.hadPeers || len(s.cfg.Peers)+len(s.peers)+len(s.members()) > 0 ||
 		s.overlay != nil && len(s.overlay.contacts) > 0
-	allVouch := len(f.vouches) > 0 && !s.isCutOff()
-	for _, vouches := range f.vouches {
-		allVouch = allVouch && vouches
+	allConfirm := len(f.confirms) > 0 && !s.isCutOff()
+	for _, confirms := range f.confirms {
+		allConfirm = allConfirm && confirms
 	}
 	if s.overlay == nil {
-		allVouch = allVouch && !s.cfg.HiddenNodes &&
-			!slices.ContainsFunc(s.peers, func(p *peer) bool { return !f.vouches[p.id] })
+		allConfirm = allConfirm && !s.cfg.HiddenNodes &&
+			!slices.ContainsFunc(s.peers, func(p *peer) bool { return !f.confirms[p.id] })
 	}
-	f.isComplete = allVouch || !f.hadPeers
+	f.isComplete = allConfirm || !f.hadPeers
 	return f.isComplete
 }
 
@@ -130,7 +130,7 @@ func (s *state) receiveState(ev gossip.Event) {
 	isEqual := kind == gossip.Offer && s.core.HasState() && p.Hash == s.core.State().Hash()
 	if (isFetched || isEqual) && !p.Incomplete {
 		s.fetch.isComplete = true
-	} else if _, wasAsked := s.fetch.vouches[ev.Peer]; wasAsked && isFetched {
-		s.fetch.vouches[ev.Peer] = !p.CutOff
+	} else if _, wasAsked := s.fetch.confirms[ev.Peer]; wasAsked && isFetched {
+		s.fetch.confirms[ev.Peer] = !p.CutOff
 	}
 }
