@@ -167,8 +167,8 @@ func (r listNodesResult) writeRefusals(p human.Page) {
 		}
 	}
 	write(total.OtherUsers, "connection", "from other users", byOtherUsers)
-	write(total.Unidentified, "request", "from callers that disconnected before they were identified",
-		byUnidentified)
+	write(total.Unidentified, "request",
+		"from callers that disconnected before they were identified, or are unknown to the kernel", byUnidentified)
 	p.Printf("hint: start-network --open accepts any caller; gossip logs has the details\n")
 }
 

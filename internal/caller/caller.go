@@ -17,9 +17,16 @@ const (
 	Stranger Kind = iota // another user, or the kernel cannot be asked
 	HungUp               // it is closed, and the kernel no longer knows whose it was
 	Owner                // the user of this process, or root
+	// Foreign is a caller at a loopback address whose socket is in another kernel or network namespace, such as
+	// a Windows program that calls into WSL 2.
+	Foreign
 )
 
-var errNoSocket = errors.New("no process owns the socket")
+var (
+	errNoSocket = errors.New("the kernel has no such socket")
+	errNoUser   = errors.New("no process owns the socket")
+	errUnmapped = errors.New("this user namespace has no ID for the user, who therefore looks like all others")
+)
 
 // Of returns who holds the other end of a connection. If this end has dialed, ask after the other one has
 // answered: a socket belongs to nobody until it is accepted.
@@ -27,9 +34,11 @@ func Of(conn net.Conn) Kind {
 	const root = 0
 	user, err := userOf(addrPort(conn.RemoteAddr()), addrPort(conn.LocalAddr()))
 	switch {
-	case err == errNoSocket:
+	case err == errNoSocket && isEstablished(conn):
+		return Foreign
+	case err == errNoSocket, err == errNoUser:
 		return HungUp
-	case err != nil, user != root && user != os.Geteuid():
+	case err != nil, user != root && user != os.Geteuid(), isAmbiguous(user):
 		return Stranger
 	case !isConnected(conn):
 		// After a reset the addresses are free, and the owner's next connection may have them.
@@ -40,10 +49,24 @@ func Of(conn net.Conn) Kind {
 
 // Check returns an error if this system cannot tell who calls. It tries that with the listener itself.
 func Check(l net.Listener) error {
-	if _, err := userOf(addrPort(l.Addr()), netip.AddrPort{}); err != nil {
+	_, err := userOf(addrPort(l.Addr()), netip.AddrPort{})
+	if err == nil && isAmbiguous(os.Geteuid()) {
+		err = errUnmapped
+	}
+	if err != nil {
 		return fmt.Errorf("this system cannot identify the user at the other end of a connection: %w", err)
 	}
 	return nil
+}
+
+// CheckSystem is Check for a program that has no listener yet. It is nil if there is no loopback address to try.
+func CheckSystem() error {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return nil
+	}
+	defer l.Close()
+	return Check(l)
 }
 
 func addrPort(addr net.Addr) netip.AddrPort {
@@ -51,13 +74,17 @@ func addrPort(addr net.Addr) netip.AddrPort {
 	return netip.AddrPortFrom(tcp.AddrPort().Addr().Unmap(), tcp.AddrPort().Port())
 }
 
-func isConnected(conn net.Conn) (connected bool) {
-	raw, err := conn.(syscall.Conn).SyscallConn()
-	if err == nil {
-		_ = raw.Control(func(fd uintptr) {
-			_, err := syscall.Getpeername(int(fd))
-			connected = err == nil
-		})
+func isConnected(conn net.Conn) bool {
+	return holds(conn, func(socket int) bool {
+		_, err := syscall.Getpeername(socket)
+		return err == nil
+	})
+}
+
+// holds applies a test to the socket of a connection. It is false for a closed one.
+func holds(conn net.Conn, test func(socket int) bool) (result bool) {
+	if raw, err := conn.(syscall.Conn).SyscallConn(); err == nil {
+		_ = raw.Control(func(fd uintptr) { result = test(int(fd)) })
 	}
-	return connected
+	return result
 }

@@ -1,3 +1,5 @@
+//go:build !portable
+
 package caller
 
 import (
@@ -100,6 +102,17 @@ func TestTheSamePortAtAnotherAddressIsAnotherSocket(t *testing.T) {
 	other := netip.AddrPortFrom(netip.MustParseAddr("127.0.0.2"), addrPort(client.LocalAddr()).Port())
 	_, err := userOf(other, addrPort(client.RemoteAddr()))
 	assert.Equal(t, errNoSocket, err)
+}
+
+func TestOnlyAFullMapLeavesTheOverflowUserUnambiguous(t *testing.T) {
+	for mapping, all := range map[string]bool{
+		"         0          0 4294967295\n": true,
+		"0 0 1000\n1000 1000 4294966295\n":   true,
+		"0 1000 1\n1 100000 65536\n":         false,
+		"":                                   false,
+	} {
+		assert.Equal(t, all, mapsAllUsers(mapping), mapping)
+	}
 }
 
 func BenchmarkOf(b *testing.B) {

@@ -7,7 +7,8 @@
 //		conn.Close()
 //	}
 //
-// Only Linux can tell, by sock_diag(7). Elsewhere Check fails, and everybody is a Stranger.
+// Only Linux can tell, by sock_diag(7). Elsewhere, and under WSL 1 and gVisor, Check fails, and everybody is a
+// Stranger. It also fails in a user namespace that does not map the user of this process.
 //
 // A caller that has closed its socket stays known for about 40 ms from Linux 6.17 on, and not at all on older
 // kernels. So ask right after Accept.

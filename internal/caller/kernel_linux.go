@@ -1,9 +1,12 @@
+//go:build !portable
+
 package caller
 
 import (
 	"encoding/binary"
 	"fmt"
 	"math"
+	"net"
 	"net/netip"
 	"sync"
 
@@ -60,12 +63,21 @@ func userOf(local, remote netip.AddrPort) (int, error) {
 		return 0, errNoSocket
 	case err != nil:
 		return 0, err
+	case r.ID.RemotePort != q.ID.RemotePort: // the kernel has found a listener at its port instead
+		return 0, errNoSocket
 	case !r.hasUser(keepsUserAfterClose()):
-		return 0, errNoSocket
-	case r.ID.RemotePort != q.ID.RemotePort: // gone: the kernel has found a listener at its port instead
-		return 0, errNoSocket
+		return 0, errNoUser
 	}
 	return int(r.User), nil
+}
+
+// isEstablished reports whether the other end has neither closed nor reset the connection.
+func isEstablished(conn net.Conn) bool {
+	const established = 1
+	return holds(conn, func(socket int) bool {
+		info, err := unix.GetsockoptTCPInfo(socket, unix.IPPROTO_TCP, unix.TCP_INFO)
+		return err == nil && info.State == established
+	})
 }
 
 // finWait1 is the state of a socket whose FIN is not acknowledged yet. On loopback it lasts about 40 ms, the

@@ -1,10 +1,13 @@
-//go:build !linux
+//go:build !linux || portable
 
 package caller
 
 import (
 	"errors"
+	"net"
 	"net/netip"
 )
 
 func userOf(_, _ netip.AddrPort) (int, error) { return 0, errors.ErrUnsupported }
+
+func isEstablished(net.Conn) bool { return false }

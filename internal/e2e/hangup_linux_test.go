@@ -164,8 +164,8 @@ func (l *lab) nodeIsLate() {
 	l.awaitField("list-nodes", "nodes.*.refused.unidentified", fmt.Sprint("0,", refused))
 	l.awaitField("list-nodes", "nodes.1.messages", "2")
 	assert.Contains(l, strings.Join(strings.Fields(l.do("list-nodes")), " "), fmt.Sprintf(
-		"Refused by node 2: %d requests from callers that disconnected before they were identified "+
-			"hint: start-network --open", refused))
+		"Refused by node 2: %d requests from callers that disconnected before they were identified, "+
+			"or are unknown to the kernel hint: start-network --open", refused))
 	l.await("logs 2", "requires the caller to wait")
 	l.await("logs 2", "refused to remove a living peer")
 	assert.Equal(l, before.Peers, l.status(2).Peers)

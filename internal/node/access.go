@@ -28,7 +28,7 @@ func (c Config) checkAccess() error {
 			"use --key-file, or allow all callers with --open", c.Addr)
 	}
 	if err := caller.Check(c.Listener); err != nil {
-		return fmt.Errorf("%w; use --open to allow all callers", err)
+		return fmt.Errorf("%w; use --open or GOSSIP_OPEN=1 to allow all callers", err)
 	}
 	return nil
 }
@@ -57,7 +57,7 @@ func (n *Node) identify(conn net.Conn) *connection {
 		return nil
 	}
 	c := newConnection(newRawConn(conn))
-	c.hungUp = who == caller.HungUp
+	c.unidentified, c.foreign = who != caller.Owner, who == caller.Foreign
 	return c
 }
 
@@ -74,7 +74,7 @@ func (n *Node) admitWithKey(plain net.Conn) {
 // admit starts to serve a connection, unless there are too many. It never waits for the caller.
 func (n *Node) admit(c *connection) {
 	if err := n.conns.add(c, n.connectionLimit()); err != nil {
-		if c.hungUp { // a known caller could have replaced a silent connection
+		if c.unidentified { // a known caller could have replaced a silent connection
 			n.refused.unidentified.Add(1)
 		}
 		n.refuse(c, err)
@@ -87,7 +87,7 @@ func (n *Node) admit(c *connection) {
 	n.tasks.Go(func() {
 		defer c.markRead()
 		notifyBeforeWait(c.Conn, c.markRead)
-		if c.hungUp {
+		if c.unidentified {
 			n.serveUnidentified(c)
 		} else {
 			n.serve(c)

@@ -17,7 +17,8 @@ import (
 // connection is a TCP connection that is not a link.
 type connection struct {
 	net.Conn
-	hungUp        bool            // before the node could ask who it was
+	unidentified  bool            // it has hung up before the node could ask who it was, or is foreign
+	foreign       bool            // see caller.Foreign
 	markRead      func()          // tells admit that the first request is read and counted; may be called again
 	accepted      []gossip.Packet // published, and not answered yet
 	silentSince   atomic.Int64    // Unix ns; 0 while the node works for the client
@@ -78,7 +79,7 @@ func (cs *connections) add(c *connection, limit int) error {
 	defer cs.mu.Unlock()
 	cs.limit = limit
 	for len(cs.all) >= limit {
-		if c.hungUp || !cs.evictOne() {
+		if c.unidentified || !cs.evictOne() {
 			return errTooMany(limit)
 		}
 	}
@@ -96,7 +97,7 @@ func (cs *connections) evictOne() bool {
 	var oldestSince int64
 	for c := range cs.all {
 		since := c.silentSince.Load()
-		if c.hungUp {
+		if c.unidentified {
 			since = 1
 		}
 		if since > 0 && (oldest == nil || since < oldestSince) {

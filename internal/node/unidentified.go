@@ -38,8 +38,12 @@ func (c Config) unidentifiedBurst() *rate.Limiter {
 // needsOwnerError is the refusal of a request that the node would have carried out for its owner.
 type needsOwnerError struct{ error }
 
-// serveUnidentified handles what an unidentified caller has left behind. Nobody reads a reply, so refusals
-// are logged, and counted if the owner would have been served.
+var errUnidentified = errors.New("permission denied: the kernel cannot identify this caller, as for a " +
+	"Windows program that calls into WSL 2; start the network with --open or GOSSIP_OPEN=1 to serve it")
+
+// serveUnidentified handles the request of an unidentified caller. Most have gone, so refusals are logged, and
+// counted if the owner would have been served. A caller with its socket in another kernel may wait, even after
+// it has closed its half of the connection, so it is told too.
 func (n *Node) serveUnidentified(c *connection) {
 	defer c.Close()
 	defer n.conns.remove(c)
@@ -49,20 +53,29 @@ func (n *Node) serveUnidentified(c *connection) {
 	line, err := n.next(c, in, n.cfg.RequestTimeout)
 	switch {
 	case err == nil || err == wire.ErrUnterminated:
-		err = n.handleUnidentified(line, in)
+		err = n.handleUnidentified(c, line, in)
 	case err == wire.ErrBusy || c.evicted.Load():
 		err = needsOwnerError{err}
 	}
 	if err == nil || err == errDisconnected {
 		return
 	}
+	reply := err
 	if _, needsOwner := errors.AsType[needsOwnerError](err); needsOwner {
 		n.refused.unidentified.Add(1)
+		reply = errUnidentified
 	}
-	n.cfg.Log.Warn("refused a caller that had hung up", "err", err)
+	// So short a line fits into the socket.
+	_, _ = c.Write(wire.AppendJSON(nil, wire.ErrorReply{Error: reply.Error()}))
+	if c.foreign {
+		n.cfg.Log.Warn("refused a caller that the kernel cannot identify", "remote_addr", c.RemoteAddr(),
+			"err", reply)
+	} else {
+		n.cfg.Log.Warn("refused a caller that had hung up", "err", err)
+	}
 }
 
-func (n *Node) handleUnidentified(line []byte, rest *wire.Reader) error {
+func (n *Node) handleUnidentified(c *connection, line []byte, rest *wire.Reader) error {
 	verb, payload, err := wire.Split(line)
 	if err != nil {
 		return err
@@ -75,7 +88,7 @@ func (n *Node) handleUnidentified(line []byte, rest *wire.Reader) error {
 	case wire.VerbRemove:
 		n.do(func(s *state) { err = n.removeUnidentified(s, payload) })
 	default:
-		if verb == wire.VerbOpen && hasGivenUp(payload, rest) {
+		if verb == wire.VerbOpen && !c.foreign && hasGivenUp(payload, rest) {
 			return nil
 		}
 		err = needsOwnerError{fmt.Errorf("%.40q requires the caller to wait for the reply", verb)}

@@ -1,3 +1,5 @@
+//go:build !portable
+
 package secure
 
 import "golang.org/x/sys/unix"
