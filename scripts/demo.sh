@@ -4,7 +4,8 @@
 # are taken, it takes others.
 set -euo pipefail
 
-program=$(realpath "${1:?usage: scripts/demo.sh path/to/gossip}")
+program=${1:?usage: scripts/demo.sh path/to/gossip}
+program=$(cd "$(dirname "$program")" && pwd)/$(basename "$program") # older Macs have no realpath
 work=$(dirname "$program")/demo
 mkdir -p "$work"
 cd "$work"
@@ -25,6 +26,19 @@ gossip() {
 	printf '\n'
 	"$program" "$@"
 }
+
+# Where the kernel cannot identify callers, as on macOS, nodes start only with GOSSIP_OPEN.
+exports="PATH=$(printf %q "$(dirname "$program")"):\$PATH"
+refusal=$("$program" start-network line -n 1 --ports-origin 0 -N probe -q 2>&1) || true
+"$program" stop-network -N probe >/dev/null 2>&1 || true
+case $refusal in
+*GOSSIP_OPEN=1*)
+	printf 'This system cannot identify callers, so the nodes must accept those of every user.\n'
+	printf '\n$ export GOSSIP_OPEN=1\n'
+	export GOSSIP_OPEN=1
+	exports="$exports GOSSIP_OPEN=1"
+	;;
+esac
 
 busy=11
 gossip start-network random 3 --seed 7 || {
@@ -48,7 +62,7 @@ $work/spread.svg
 
 Try next:
 
-  export PATH=$(printf %q "$(dirname "$program")"):\$PATH
+  export $exports
   gossip start-network                 # 16 nodes, until gossip stop-network
   gossip send-message 1 "Hello World"
   gossip ui                            # watch and change the network in the browser

@@ -18,6 +18,7 @@ type compareOptions struct {
 	topology topologyArgs
 	protocol nodecmd.ProtocolFlags
 	nodes    int
+	open     nodecmd.OpenFlag
 }
 
 func newCompareCommand(c *cli) *cobra.Command {
@@ -66,6 +67,7 @@ killed at the end to compare failure detection times.
 	addLinkFlags(fs, &opts.Network.Latency, &opts.Network.Between, &opts.Network.Loss)
 	fs.DurationVar(&opts.Timeout, "timeout", 30*time.Second,
 		"maximum time to wait for each message to reach every node and for the network to become idle")
+	opts.open.AddTo(fs)
 	registerProtocolCompletions(cmd)
 	return cmd
 }
@@ -87,7 +89,10 @@ func (o *compareOptions) parse(args []string, given func(flag string) bool) (err
 	return err
 }
 
-func runCompare(ctx context.Context, c *cli, opts *compareOptions) error {
+func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
+	if opts.Nodes.Open, err = opts.open.OnLoopback(c.getenv); err != nil {
+		return err
+	}
 	opts.topology.noteSeedAndIDs(c, opts.Spec, opts.Graph)
 	defer holdSignals()() // until the network is stopped
 	report, err := opts.Run(ctx)

@@ -44,7 +44,7 @@ func arrows() [][2]string {
 		{"node", "caller journal secure crdt gossip fault wire rate"},
 		{"maelstrom", "crdt gossip wire"},
 		{"sim", "crdt gossip fault topology wire"},
-		{"cluster", "problem version journal secure gossip fault topology human wire client sync sys rate"},
+		{"cluster", "problem version caller journal secure gossip fault topology human wire client sync sys rate"},
 		{"nodecmd", "problem version secure gossip topology human wire node cluster pflag"},
 		{"exporter", "problem wire cluster prometheus"},
 		{"nomad", "problem human cluster hashicorp"},

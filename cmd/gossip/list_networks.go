@@ -24,12 +24,13 @@ func newListNetworksCommand(c *cli) *cobra.Command {
 List all of your networks, including those that are no longer running but whose logs are still kept. A
 network is in one of these states:
 
-  starting  another command is starting it
-  running   all nodes are running
-  partly    some nodes have died or are unreachable
-  stopped   it was stopped
-  died      all nodes have exited, although the network was not stopped
-  damaged   its state file cannot be read
+  starting   another command is starting it
+  running    all nodes are running
+  partly     some nodes have died or are unreachable
+  stopped    it was stopped
+  died       all nodes have exited, although the network was not stopped
+  damaged    its state file cannot be read
+  elsewhere  it was started on another machine or in another container
 
 ` + exitStatus(),
 		Example: "  gossip list-networks\n  gossip list-networks -o json",

@@ -33,7 +33,7 @@ error that names both addresses. A node that has ended may restart on another ad
 
 By default the node accepts connections only from the user who runs it and from root. On a non-loopback
 address, it accepts callers that authenticate with the key in --key-file, over TLS, and does not use UDP.
-With --open, it accepts any caller.
+With --open, it accepts any caller. GOSSIP_OPEN=1 has the same effect, but only on a loopback address.
 
 ` + exitStatusWith(map[int]string{exitBusy: "busy: the port or the node ID is in use"}, exitBusy),
 		Example: `  gossip node --id 1 --listen 127.0.0.1:9001 --run lab1 --peer 2=127.0.0.1:9002

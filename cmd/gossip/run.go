@@ -46,6 +46,7 @@ Aggregation protocols cannot be combined with --fault.
 		ValidArgsFunction: completeFiles(),
 	}
 	opts.addFlags(cmd)
+	opts.open.AddTo(cmd.Flags())
 	for _, name := range []string{"synchronous", "connection-limit", "hunt", "datagrams", "duplicate",
 		"bandwidth", "latency-per", "settle", "warmup", "write", "values", "trace", "trace-hash",
 		"scenario"} {

@@ -84,7 +84,7 @@ func scenarioFlagGroups() []flagGroup {
 		{"Workload Flags:", "messages warmup from rate size relays write values error"},
 		{"Network Flags:", "latency latency-between latency-per loss duplicate bandwidth datagrams fault " +
 			"synchronous connection-limit hunt"},
-		{"Run Flags:", "scenario runs seed until shard merge"},
+		{"Run Flags:", "scenario runs seed until shard merge open"},
 		{"Output Flags:", "output metrics every-run plot metric title trace trace-hash ui no-browser listen"},
 	}
 }
@@ -136,7 +136,11 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 		return err
 	}
 	if opts.real {
-		if err := study.UseProcesses(d, opts.Runs > 0); err != nil {
+		isOpen, err := opts.open.OnLoopback(c.getenv)
+		if err != nil {
+			return err
+		}
+		if err := study.UseProcesses(d, opts.Runs > 0, study.NodeOptions{Open: isOpen}); err != nil {
 			return err
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/experiment"
 	"gossip/internal/human"
+	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 )
 
@@ -20,6 +21,7 @@ type simulateOptions struct {
 	real  bool // run real processes instead of the simulator
 	ui    bool // show it on the page instead of running it here
 	page  pageFlags
+	open  nodecmd.OpenFlag // only for run
 	shard experiment.Shard // zero: all runs
 	merge bool             // the arguments are parts of shards
 	figureOptions

@@ -38,7 +38,7 @@ type startNetworkOptions struct {
 	grace      time.Duration
 	tags       []string // NODES:NAME=VALUE
 	values     string
-	open       bool
+	open       nodecmd.OpenFlag
 	resume     bool
 	foreground bool
 	latency    fault.Latency
@@ -134,7 +134,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	fs.BoolVar(&opts.Durable, "durable", false,
 		"store messages and shared state on disk, so that they survive a restart")
 	fs.BoolVar(&opts.resume, "resume", false, "restart a durable network with its saved settings and data")
-	fs.BoolVar(&opts.open, "open", false, "accept connections from anyone, not only from you and root")
+	opts.open.AddTo(fs)
 	opts.placement.addFlags(cmd)
 	groupFlags(cmd,
 		flagGroup{"Topology Flags:", ""},
@@ -163,10 +163,15 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 		return file, problem.Usagef("--host must be an IP address of this machine, not %q", o.Host).
 			WithHint("the default is 127.0.0.1; use 0.0.0.0 for all interfaces, or --slices for other machines")
 	}
-	o.TLS = !node.IsLoopback(o.Host) && !o.open
 	if o.Placement, err = o.placement.parse(c, given); err != nil {
 		return file, err
 	}
+	if o.Open = o.open.IsSet(); o.Hosts() == 0 && node.IsLoopback(o.Host) {
+		if o.Open, err = o.open.OnLoopback(c.getenv); err != nil {
+			return file, err
+		}
+	}
+	o.TLS = !node.IsLoopback(o.Host) && !o.Open
 	if o.Hosts() > 0 && !given("ports-origin") {
 		o.PortsOrigin = 0 // others use these machines too, and node 400 would get the port of a slice
 	}
@@ -181,9 +186,6 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 	}
 	if o.grace > 0 {
 		o.NodeArgs = append(o.NodeArgs, "--grace", o.grace.String())
-	}
-	if o.open {
-		o.NodeArgs = append(o.NodeArgs, "--open")
 	}
 	o.Links = []cluster.Fault{cluster.Latency(o.latency), cluster.LatencyBetween(o.between),
 		cluster.Loss(o.loss)}
@@ -273,7 +275,7 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 }
 
 func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started time.Time) error {
-	allowed := strings.Fields("resume durable ports-origin foreground timeout quiet verbose")
+	allowed := strings.Fields("resume durable open ports-origin foreground timeout quiet verbose")
 	extra := cmd.Flags().Args()
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
 		if f.Changed && !slices.Contains(allowed, f.Name) {
@@ -288,11 +290,17 @@ func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started ti
 	if err != nil {
 		return err
 	}
+	if opts.Open, err = opts.open.OnLoopback(c.getenv); err != nil {
+		return err
+	}
 	network, damaged, err := stateDir.Resume(cmd.Context(), cluster.ResumeOptions{
 		StartOptions: opts.StartOptions, MovePorts: cmd.Flags().Changed("ports-origin")})
 	c.eraseProgress()
 	if err != nil {
 		return err
+	}
+	if opts.open.IsSet() && network.State().KeyFile != "" {
+		c.note("note: --open is ignored: the network uses TLS, and serves callers that have its key")
 	}
 	for _, d := range damaged {
 		c.noteDamage(d.Node, d.What)

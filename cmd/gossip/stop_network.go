@@ -27,9 +27,9 @@ func (r stopNetworkResult) WriteText(p human.Page) error {
 }
 
 func newStopNetworkCommand(c *cli) *cobra.Command {
-	var all bool
+	var all, forget bool
 	cmd := &cobra.Command{
-		Use:        "stop-network [--all]",
+		Use:        "stop-network [--all | --forget]",
 		Short:      "Stop the network",
 		SuggestFor: []string{"kill", "down"},
 		Long: `
@@ -40,6 +40,10 @@ The messages are lost unless the network is durable. For a durable network, star
 them, and start-network without --resume deletes them.
 
 With --all, the command stops every network, and succeeds even if none is running.
+
+If machines or containers share the state directory, a network can be stopped only where it was started. If
+that machine has been restarted, renamed or removed, --forget records the network as stopped. It ends no
+process on that machine.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip stop-network\n  gossip stop-network -N demo\n  gossip stop-network --all",
@@ -52,20 +56,25 @@ With --all, the command stops every network, and succeeds even if none is runnin
 			if all {
 				return c.stopAll(cmd.Context())
 			}
-			if err := c.stopOne(cmd.Context()); err != nil {
+			if err := c.stopOne(cmd.Context(), forget); err != nil {
 				return err
 			}
 			return c.print(stopNetworkResult{Stopped: []string{c.network}})
 		},
 	}
 	cmd.Flags().BoolVar(&all, "all", false, "stop every network")
+	cmd.Flags().BoolVar(&forget, "forget", false, "record a network of another machine as stopped")
+	cmd.MarkFlagsMutuallyExclusive("all", "forget")
 	return cmd
 }
 
-func (c *cli) stopOne(ctx context.Context) error {
+func (c *cli) stopOne(ctx context.Context, forget bool) error {
 	stateDir, err := c.findStateDir()
 	if err != nil {
 		return err
+	}
+	if forget {
+		return stateDir.Forget(ctx, c.network)
 	}
 	return stateDir.Stop(ctx, c.network)
 }

@@ -21,8 +21,8 @@ Open the web UI in a browser. It shows the running network, or a simulation if n
 can play, pause and rewind, crash a node, and compare two protocols side by side. The command serves the UI
 until you press Ctrl-C, and then exits with code 0.
 
-Only you can use the web UI: its URL contains an access token, and connections from other users of the
-machine are refused. To use it from another machine, run this command on that machine:
+Only you can use the web UI: its URL contains an access token, and on Linux, connections from other users
+of the machine are refused. To use it from another machine, run this command on that machine:
 
   ssh -t -L 8080:127.0.0.1:8080 HOST gossip ui --listen 127.0.0.1:8080
 
@@ -56,5 +56,6 @@ machine are refused. To use it from another machine, run this command on that ma
 	fs.Var(human.IntFlag(&lesson, 0, 1, 99), "lesson", "open lesson `N`, or the first lesson if N is omitted")
 	fs.Lookup("lesson").NoOptDefVal, fs.Lookup("lesson").DefValue = "1", ""
 	page.addTo(fs)
+	page.openNodes.AddTo(fs)
 	return cmd
 }

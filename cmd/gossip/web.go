@@ -10,10 +10,7 @@ import (
 	"net/netip"
 	"net/url"
 	"os"
-	"os/exec"
-	"runtime"
 	"strings"
-	"syscall"
 
 	"github.com/spf13/pflag"
 
@@ -29,6 +26,7 @@ import (
 type pageFlags struct {
 	noBrowser bool
 	listen    string
+	openNodes nodecmd.OpenFlag // only ui declares the flag
 }
 
 const anyPort = "127.0.0.1:0"
@@ -64,6 +62,10 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 	if err != nil {
 		return err
 	}
+	options := web.Options{StateDir: dir, Network: c.network, Trace: trace, Token: rand.Text()}
+	if options.OpenNodes, err = p.openNodes.OnLoopback(c.getenv); err != nil {
+		return err
+	}
 	listener, err := nodecmd.Listen(ctx, p.listen)
 	if err != nil {
 		return err
@@ -73,8 +75,7 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 	if caller.Check(listener) == nil {
 		listener = caller.OwnerListener{Listener: listener}
 	}
-	token := rand.Text()
-	address := fmt.Sprintf("http://%s/?token=%s&%s", listener.Addr(), token, settings.Encode())
+	address := fmt.Sprintf("http://%s/?token=%s&%s", listener.Addr(), options.Token, settings.Encode())
 	address = strings.TrimSuffix(address, "&")
 	if c.wantsJSON() {
 		fmt.Fprintf(c.out, "{\"url\":%q}\n", address)
@@ -86,13 +87,13 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 	}
 	if !p.noBrowser {
 		go func() {
-			if err := openBrowser(address); err != nil {
+			if err := openBrowser(address, c.getenv); err != nil {
 				fmt.Fprintf(c.err, "cannot open a browser (%v); open the URL manually\n", err)
 			}
 		}()
 	}
 	mux := metricsMux(dir, c.network)
-	mux.Handle("/", web.NewHandler(web.Options{StateDir: dir, Network: c.network, Trace: trace, Token: token}))
+	mux.Handle("/", web.NewHandler(options))
 	return serve(ctx, listener, mux)
 }
 
@@ -112,17 +113,4 @@ func serve(ctx context.Context, listener net.Listener, handler http.Handler) err
 		return err
 	}
 	return <-ended
-}
-
-// openBrowser opens an address in the browser. It may return only when the browser ends.
-func openBrowser(address string) error {
-	opener := "xdg-open"
-	if runtime.GOOS == "darwin" {
-		opener = "open"
-	} else if os.Getenv("DISPLAY")+os.Getenv("WAYLAND_DISPLAY")+os.Getenv("BROWSER") == "" {
-		return errors.New("there is no display")
-	}
-	cmd := exec.Command(opener, address)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // else Ctrl-C would end the browser, too
-	return cmd.Run()
 }

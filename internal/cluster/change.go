@@ -8,8 +8,6 @@ import (
 	"reflect"
 	"slices"
 
-	"golang.org/x/sys/unix"
-
 	"gossip/internal/fault"
 	"gossip/internal/human"
 	"gossip/internal/problem"
@@ -62,9 +60,9 @@ func (n *Network) finish(ctx context.Context) error {
 	if s.Changing {
 		// A slice may have started a node that was not recorded any more.
 		Each(s.remotes(), func(r *remote) error { return r.keepOnly(ctx, s.ids()) })
-		var faultless State
-		s.signal(s.hitUnlike(faultless, fault.Down), unix.SIGKILL)
-		s.signal(s.hitUnlike(faultless, fault.Pause), unix.SIGSTOP)
+		if err := s.enforceOutages(); err != nil {
+			return problem.Wrap(err, "complete an interrupted change of network %q", s.Network)
+		}
 	}
 	if n.Alive(s.Removing) && s.countAlive() == 1 { // all others have died since: nobody could take over
 		s.Removing = 0

@@ -3,12 +3,13 @@
 // # Starting a network
 //
 // Start takes the network's lock, binds the port of every node, and starts `gossip-node --inherit ...`, or
-// else `gossip node`, for each, with a session and a log file of its own. A node gets four open files:
+// else `gossip node`, for each, with a session and a log file of its own. A node gets these open files:
 //
 //	3  its bound port: nobody else can take it, and peers can connect before the node runs
 //	4  a pipe that all nodes share, into which each writes "ready <id>" or "fail <id> <reason>"
 //	5  the lifeline: a pipe that all nodes share, from which each reads one byte
 //	6  the lock of the network, which the node holds until it knows that it stays
+//	10 the presence file, whose shared lock the node holds until it ends
 //
 // With a membership it also gets its UDP port (7), its contacts (8), and the gate (9): a pipe that ends when
 // all nodes are ready, so that they begin together.
@@ -40,8 +41,9 @@
 // The state file also has the faults in force. What they do to links goes to the nodes with their peers, so
 // all of the above holds for it, too, and other changes go on beside faults.
 //
-// A signal only goes to a process that is provably the recorded one. On Linux its start time and the boot
-// id must match, and the signal goes to a handle (pidfd) that can never mean another process.
+// A signal only goes to a process that is provably the recorded one. Its start time and the boot id must
+// match, and on Linux the signal goes to a handle (pidfd) that can never mean another process. Process ids
+// mean nothing on another machine or in another container, so a network that was started there is left alone.
 //
 // # Other hosts
 //
@@ -59,6 +61,7 @@
 //	<network>/network.json       the state file (State): written aside, flushed and renamed
 //	<network>/network.json.backup  its copy, if the network is durable; read if the state file is damaged
 //	<network>/lock               locked by flock while a command changes the network; holds its process id
+//	<network>/presence           locked by flock while a node on this machine runs
 //	<network>/key                signs datagrams, or is for TLS, unless slices have their own
 //	<network>/hosts.json         what has to be released on other hosts
 //	<network>/node-<id>.log      the node's standard output and error; older lines are in node-<id>.log.1

@@ -17,7 +17,6 @@ import (
 const (
 	memoryPerNode = 4 << 20  // bytes of an idle node: 1.7 MiB, of which the kernel has 0.4 MiB
 	memoryPerLink = 64 << 10 // bytes of both ends of a link: 46 KiB, of which the kernel has 12 KiB
-	tasksPerNode  = 9        // threads of a node, which count as processes: 7 to 9
 	filesPerNode  = 24       // open files of a node besides its links: 11, and some for its clients
 	filesAtStart  = 64       // open files of the starter besides one for each node
 
@@ -62,7 +61,7 @@ func (s *State) checkShare(ids []int) error {
 			timesTheWork = 8
 		}
 	}
-	return checkCores(len(ids), protocol.Period(), runtime.NumCPU(), timesTheWork)
+	return checkCores(len(ids), protocol.Period(), min(runtime.NumCPU(), coreQuota()), timesTheWork)
 }
 
 // limits are the available resources. math.MaxInt64 and math.MaxInt mean no limit.
@@ -77,7 +76,10 @@ var noLimits = limits{math.MaxInt64, math.MaxInt, math.MaxInt}
 // Check refuses a network that needs more than this machine or its limits allow.
 func (c Cost) Check() error { return c.check(thisMachine()) }
 
-const fewerNodesHint = "use fewer nodes, or a sparser topology"
+const (
+	fewerNodesHint = "use fewer nodes, or a sparser topology"
+	moreTasksHint  = "start fewer nodes, or raise the limit (ulimit -u)"
+)
 
 func (c Cost) check(m limits) error {
 	if err := c.checkLinks(m); err != nil {
@@ -92,7 +94,7 @@ func (c Cost) check(m limits) error {
 	case tasks > m.tasks:
 		return problem.Usagef("starting %s needs about %s processes and threads, but the limit is %s",
 			human.Count(c.Nodes, "node"), human.Thousands(tasks), human.Thousands(m.tasks)).
-			WithHint("start fewer nodes, or raise the limit (ulimit -u)")
+			WithHint(moreTasksHint)
 	case memory > m.memoryBytes:
 		return problem.Usagef("starting %s with %s needs about %s of memory, but only %s is available",
 			human.Count(c.Nodes, "node"), human.Count(c.Links, "link"),
@@ -140,18 +142,26 @@ func checkCores(nodes int, period time.Duration, cores, timesTheWork int) error 
 }
 
 func thisMachine() limits {
-	m := limits{MemoryAvailable(), tasksAvailable(), hardLimit(unix.RLIMIT_NOFILE)}
+	_, files := resourceLimit(unix.RLIMIT_NOFILE) // a Go program raises its soft limit of files, and no other
+	m := limits{MemoryAvailable(), tasksAvailable(), files}
 	if unix.Geteuid() != 0 { // the limit of processes does not apply to the superuser
-		m.tasks = min(m.tasks, hardLimit(unix.RLIMIT_NPROC))
+		tasks, _ := resourceLimit(unix.RLIMIT_NPROC)
+		m.tasks = min(m.tasks, tasks)
 	}
 	return m
 }
 
-// hardLimit returns the hard limit of a resource. A Go program raises its soft limit of open files to it.
-func hardLimit(resource int) int {
+// resourceLimit returns the limits of a resource; math.MaxInt where there is none.
+func resourceLimit(resource int) (soft, hard int) {
 	var limit unix.Rlimit
-	if unix.Getrlimit(resource, &limit) != nil || limit.Max >= math.MaxInt32 {
-		return math.MaxInt // there is none
+	if unix.Getrlimit(resource, &limit) != nil {
+		return math.MaxInt, math.MaxInt
 	}
-	return int(limit.Max)
+	asInt := func(value uint64) int {
+		if value >= math.MaxInt32 {
+			return math.MaxInt
+		}
+		return int(value)
+	}
+	return asInt(uint64(limit.Cur)), asInt(uint64(limit.Max)) // they are signed on some systems
 }

@@ -240,7 +240,9 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(Fault) bool, beg
 			return problem.Usagef("this would leave no node alive").
 				WithHint("gossip stop-network stops all nodes; gossip fault 'pause all' suspends them")
 		}
-		if err := s.checkReachable(slices.Concat(crashed, paused, resumed, restarted)...); err != nil {
+		signalled := slices.Concat(crashed, paused, resumed)
+		err := cmp.Or(s.checkReachable(slices.Concat(signalled, restarted)...), s.checkSignals(signalled))
+		if err != nil {
 			return nothingChanged(ctx, err)
 		}
 		if err := n.startAgain(ctx, restarted); err != nil {
@@ -253,15 +255,16 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(Fault) bool, beg
 				next.Nodes[i].NotInformed = true
 			}
 		}
-		before.signal(resumed, unix.SIGCONT)
-		if err := n.saveState(next); err != nil {
+		if err = before.signal(resumed, unix.SIGCONT); err == nil {
+			err = n.saveState(next)
+		}
+		if err != nil {
 			return errors.Join(nothingChanged(ctx, err), n.finish(ctx)) // the old faults are in force again
 		}
 		changed = list
-		s.signal(crashed, unix.SIGKILL)
+		notCrashed := s.signal(crashed, unix.SIGKILL)
 		_, missed := n.inform(ctx, n.notInformed())
-		s.signal(paused, unix.SIGSTOP)
-		return missed
+		return cmp.Or(notCrashed, s.signal(paused, unix.SIGSTOP), missed)
 	})
 	return changed, err
 }
@@ -303,7 +306,7 @@ func (s *State) inFault(kind fault.ChangeKind, id int) bool {
 }
 
 // Kill ends the processes of nodes. Unlike a crash it records nothing, so it happens at once.
-func (n *Network) Kill(ids []int) { n.state.signal(ids, unix.SIGKILL) }
+func (n *Network) Kill(ids []int) error { return n.state.signal(ids, unix.SIGKILL) }
 
 // endOutage removes nodes from crashes and pauses: their processes are new, or the nodes are removed.
 func (s *State) endOutage(ids ...int) {

@@ -25,6 +25,7 @@ const (
 	datagramsFD // only with a membership, like the next two
 	contactsFD
 	gateFD
+	presenceFD // stays open until the process ends
 )
 
 // handoverVariable is the environment variable that has the spawnInfo, as JSON.

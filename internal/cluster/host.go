@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -24,7 +23,7 @@ type host interface {
 	// usage returns what the processes use, by node. Their memory takes longer to read.
 	usage(nodes []NodeState, withMemory bool) map[int]usage
 	// signal sends a signal, and waits for its effect. Dead nodes need none.
-	signal(nodes []NodeState, sig unix.Signal)
+	signal(nodes []NodeState, sig unix.Signal) error
 	// end ends a node, which first hands on what it accepted.
 	end(ctx context.Context, s *State, node NodeState) (messagesLost bool, _ error)
 	syncJournal(n *Network, id int)
@@ -101,13 +100,6 @@ func (s *State) shares(ids []int) (shares []share) {
 
 func (s *State) inspect(node NodeState) processState { return s.hostOf(node.ID).inspect(node) }
 
-func (s *State) signal(ids []int, sig unix.Signal) {
-	Each(s.shares(ids), func(sh share) error {
-		sh.host.signal(sh.nodes, sig)
-		return nil
-	})
-}
-
 func (s *State) usage(withMemory bool) map[int]usage {
 	all := make(map[int]usage)
 	ask := func(sh share) map[int]usage { return sh.host.usage(sh.nodes, withMemory) }
@@ -151,21 +143,6 @@ func (local) usage(nodes []NodeState, withMemory bool) map[int]usage {
 		all[node.ID] = used
 	}
 	return all
-}
-
-func (local) signal(nodes []NodeState, sig unix.Signal) {
-	ctx, cancel := context.WithTimeout(context.Background(), killWait)
-	defer cancel()
-	Each(nodes, func(node NodeState) error {
-		p, err := find(node, false)
-		if err != nil {
-			return err
-		}
-		defer p.close()
-		return errors.Join(p.signal(sig), pollUntil(ctx, func() bool {
-			return ended(node) || sig != unix.SIGKILL && suspended(node) == (sig == unix.SIGSTOP)
-		}))
-	})
 }
 
 func (local) end(ctx context.Context, s *State, node NodeState) (bool, error) {

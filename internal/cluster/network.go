@@ -47,6 +47,9 @@ func (d StateDir) Open(network string) (*Network, error) {
 		return nil, cmp.Or(d.releaseEnded(network),
 			notRunning(network, "no network named %q is running", network))
 	}
+	if _, isElsewhere := errors.AsType[*elsewhereError](err); isElsewhere && busy {
+		return nil, d.lockedError(network) // it may be being resumed here
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -16,12 +16,13 @@ type NetworkStatus string
 
 // The values of NetworkStatus.
 const (
-	Starting      NetworkStatus = "starting" // it is being started by another command
-	Running       NetworkStatus = "running"  // every node's process runs
-	PartlyRunning NetworkStatus = "partly"   // some processes have died, or are unreachable
-	Stopped       NetworkStatus = "stopped"  // it was stopped; its logs are still there
-	Died          NetworkStatus = "died"     // all its processes have ended, though nobody stopped it
-	Damaged       NetworkStatus = "damaged"  // its state file cannot be read
+	Starting      NetworkStatus = "starting"  // it is being started by another command
+	Running       NetworkStatus = "running"   // every node's process runs
+	PartlyRunning NetworkStatus = "partly"    // some processes have died, or are unreachable
+	Stopped       NetworkStatus = "stopped"   // it was stopped; its logs are still there
+	Died          NetworkStatus = "died"      // all its processes have ended, though nobody stopped it
+	Damaged       NetworkStatus = "damaged"   // its state file cannot be read
+	Elsewhere     NetworkStatus = "elsewhere" // it was started on another machine, or in another container
 )
 
 // Summary describes one network in the list of all.
@@ -37,7 +38,8 @@ type Summary struct {
 	CreatedNS   int64         `json:"started_ns"`         // Unix ns
 	EndedNS     int64         `json:"ended_ns,omitempty"` // 0 while it runs
 	Durable     bool          `json:"durable,omitempty"`
-	Problem     string        `json:"problem,omitempty"` // why the network is Damaged
+	Problem     string        `json:"problem,omitempty"` // why the network is Damaged or Elsewhere
+	Machine     string        `json:"machine,omitempty"` // the host name where it was started
 }
 
 // maxEndedKept is the number of ended networks whose directories are kept, so that their logs can be read.
@@ -56,7 +58,11 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 			return nil, problem.Wrap(context.Cause(ctx), "list the networks")
 		}
 		s, err := d.readState(name)
-		switch {
+		switch away, isElsewhere := errors.AsType[*elsewhereError](err); {
+		case isElsewhere:
+			sum := away.state.summary()
+			sum.Condition, sum.Alive, sum.EndedNS, sum.Problem = Elsewhere, 0, 0, away.where
+			list = append(list, sum)
 		case errors.Is(err, fs.ErrNotExist):
 			if d.isBeingChanged(name) { // else its start was killed, or it has just been removed
 				list = append(list, Summary{Network: name, Condition: Starting})
@@ -74,7 +80,7 @@ func (s *State) summary() Summary {
 	living, unreachable := s.countProcesses()
 	sum := Summary{Network: s.Network, Nodes: len(s.Nodes), Alive: living, CreatedNS: s.CreatedNS,
 		EndedNS: s.EndedNS, Host: s.Host, PortsOrigin: s.PortsOrigin, Topology: s.Topology,
-		Durable: s.Durable}
+		Durable: s.Durable, Machine: s.Machine.Name}
 	for _, h := range s.Hosts {
 		sum.Hosts = append(sum.Hosts, h.Name)
 	}

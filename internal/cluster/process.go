@@ -3,26 +3,82 @@ package cluster
 import (
 	"context"
 	"errors"
+	"net"
 	"os"
 	"time"
 
 	"golang.org/x/sys/unix"
 )
 
-// errProcessEnded means that the recorded process does not run any more. Another process may have its id.
-var errProcessEnded = errors.New("process is gone")
+var (
+	// errProcessEnded means that the recorded process does not run any more. Another process may have its id.
+	errProcessEnded = errors.New("process is gone")
+	errNoStartTime  = errors.New("an earlier version of gossip has started it, and has not recorded its " +
+		"start time; stop the network and start it again")
+)
 
-// Each operating system has its own version of these functions (process_linux.go, process_other.go):
+// Each operating system has its own version of these functions (process_linux.go, process_darwin.go,
+// process_other.go). The build tag "portable" selects the last on Linux, so that it can be tested.
 //
 //	bootID() string                        names this boot of the machine; "" where unknown
-//	startTime(pid) (uint64, error)         when the process started, in ticks; 0 where unknown
-//	alive(NodeState) bool                  the recorded process runs; a zombie does not
-//	ended(NodeState) bool                  the process is gone; its exit status is collected
-//	suspended(NodeState) bool              it is stopped by SIGSTOP and cannot answer
-//	identify(NodeState, answered) error    nil if the process is provably the recorded one
-//	inspect(NodeState) processState        alive, suspended and more, at once
-//	nodeAttributes(endWithParent)          how a node is spawned
-//	MemoryOf(pid) int64                    its share of the memory, in bytes
+//	readProcess(pid) (processInfo, error)  errProcessEnded if no process has the id
+
+// processInfo is what the system tells about a process.
+type processInfo struct {
+	start     uint64 // in a unit of the system; differs between processes that get the same id
+	suspended bool   // by SIGSTOP
+	zombie    bool   // it has ended, but its parent has not read its exit status yet
+	cpuTicks  uint64 // grows while the process uses a processor; 0 where unknown
+}
+
+func startTime(pid int) (uint64, error) {
+	p, err := readProcess(pid)
+	return p.start, err
+}
+
+// readRecorded reads the recorded process of a node. If that has ended, the error is errProcessEnded, and its
+// exit status is collected; after any other error it may still run.
+func readRecorded(n NodeState) (processInfo, error) {
+	p, err := readProcess(n.PID)
+	switch isRecorded := n.StartTime != 0 || startTimesAlwaysRecorded; {
+	case err != nil:
+		return p, err
+	case isRecorded && p.start != n.StartTime: // another process has the id now
+		return processInfo{}, errProcessEnded
+	case p.zombie:
+		reap(n.PID)
+		return p, errProcessEnded
+	case !isRecorded:
+		return p, errNoStartTime
+	}
+	return p, nil
+}
+
+// inspect says how the recorded process is. One that cannot be identified is alive if its port is open.
+func inspect(n NodeState) processState {
+	p, err := readRecorded(n)
+	if err != nil {
+		return processState{Alive: err != errProcessEnded && !refusesConnections(n.Addr)}
+	}
+	return processState{Alive: true, Suspended: p.suspended, CPUTicks: p.cpuTicks}
+}
+
+func refusesConnections(addr string) bool {
+	conn, err := net.DialTimeout("tcp", addr, time.Second)
+	if err == nil {
+		conn.Close()
+	}
+	return errors.Is(err, unix.ECONNREFUSED)
+}
+
+func alive(n NodeState) bool { return inspect(n).Alive }
+
+func suspended(n NodeState) bool { return inspect(n).Suspended }
+
+func ended(n NodeState) bool {
+	_, err := readRecorded(n)
+	return err == errProcessEnded
+}
 
 // A process is a handle on the process of a node. On Linux it never means another process that got the
 // same id.
@@ -40,8 +96,11 @@ func find(n NodeState, answered bool) (*process, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := identify(n, answered); err != nil {
+	if _, err := readRecorded(n); err != nil && (err != errNoStartTime || !answered) {
 		_ = handle.Release()
+		if err == errNoStartTime && !alive(n) {
+			err = errProcessEnded
+		}
 		return nil, err
 	}
 	return &process{node: n, handle: handle}, nil
@@ -103,15 +162,4 @@ func uptime() time.Duration {
 	var t unix.Timespec
 	_ = unix.ClockGettime(unix.CLOCK_MONOTONIC, &t) // every system has this clock
 	return time.Duration(t.Nano())
-}
-
-// ProcessorTime returns the processor time of a process; 0 if it has ended, or the system does not tell.
-// It reads the clock of the process, because /proc counts in steps of 10 ms, too large for a short run.
-func ProcessorTime(pid int) time.Duration {
-	const schedClock = 2 // CPUCLOCK_SCHED of Linux: user and system time, as the scheduler saw it
-	var used unix.Timespec
-	if unix.ClockGettime(int32(^pid<<3|schedClock), &used) != nil {
-		return 0
-	}
-	return time.Duration(used.Nano())
 }

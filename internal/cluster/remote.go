@@ -166,9 +166,10 @@ func (r *remote) usage(nodes []NodeState, withMemory bool) map[int]usage {
 	return reply.Usage
 }
 
-func (r *remote) signal(nodes []NodeState, sig unix.Signal) {
-	_, _ = r.change(context.Background(),
+func (r *remote) signal(nodes []NodeState, sig unix.Signal) error {
+	_, err := r.change(context.Background(),
 		request{Verb: verbSignal, IDs: idsOf(nodes), Signal: unix.SignalName(sig)})
+	return err
 }
 
 func (r *remote) end(ctx context.Context, _ *State, node NodeState) (bool, error) {

@@ -17,7 +17,7 @@ import (
 
 // ResumeOptions say how a network is brought back.
 type ResumeOptions struct {
-	StartOptions      // only Network, EndWithParent, ReadyTimeout and Progress count
+	StartOptions      // only Network, Open, EndWithParent, ReadyTimeout and Progress count
 	MovePorts    bool // PortsOrigin counts, too
 }
 
@@ -75,7 +75,7 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*State, er
 		return nil, &problem.Error{Kind: problem.NotRunning,
 			Text: fmt.Sprintf("there is no network %q to resume", network), Hint: "gossip list-networks"}
 	case err != nil:
-		return nil, err
+		return nil, nameTaken(err)
 	}
 	if err := d.ensureEnded(ctx, s); err != nil {
 		return nil, problem.WithHint(err, "gossip restart-node restarts single nodes; to resume the whole "+
@@ -104,6 +104,9 @@ func (s *State) prepareResume(o ResumeOptions) error {
 		if s.Nodes[i].PID = 0; o.MovePorts {
 			s.Nodes[i].Addr = ""
 		}
+	}
+	if o.Open && s.KeyFile == "" {
+		s.open()
 	}
 	if !o.MovePorts {
 		return nil

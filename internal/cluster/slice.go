@@ -1,12 +1,12 @@
 package cluster
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"log/slog"
 	"maps"
+	"math"
 	"net"
 	"os"
 	"path/filepath"
@@ -118,7 +118,7 @@ func (s *slice) current(startID string) (_ *Network, nodes []NodeState) {
 // adopt makes the state of a command that of a network on this machine. Only this slice knows its processes.
 func (s *slice) adopt(next *State) *State {
 	next.Network, next.Hosts, next.Job, next.KeyFile, next.key = s.network, nil, nil, s.keyFile, s.key
-	next.BootID, next.BootNS = bootID(), 0
+	next.BootID, next.Machine, next.BootNS = bootID(), currentMachine(), 0
 	if own, err := s.dir.readState(s.network); err == nil && own.sameBoot() && own.StartID == next.StartID {
 		next.BootNS = own.BootNS
 	}
@@ -126,9 +126,11 @@ func (s *slice) adopt(next *State) *State {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for i, node := range next.Nodes {
-		// An old process that is not ours gets no start time, so that it counts as ended.
-		own := s.nodes[node.ID]
-		next.Nodes[i].PID, next.Nodes[i].StartTime = cmp.Or(own.PID, node.PID), own.StartTime
+		own, isOwn := s.nodes[node.ID]
+		if !isOwn { // no process has this start time, so that an old one of another host counts as ended
+			own.PID, own.StartTime = node.PID, math.MaxUint64
+		}
+		next.Nodes[i].PID, next.Nodes[i].StartTime = own.PID, own.StartTime
 	}
 	return next
 }

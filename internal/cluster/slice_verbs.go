@@ -86,7 +86,7 @@ func (c *sliceCaller) handle(ctx context.Context, q request) (r reply, err error
 	case verbUsage:
 		r.Usage = local{}.usage(named, q.WithMemory)
 	case verbSignal:
-		local{}.signal(named, unix.SignalNum(q.Signal))
+		err = local{}.signal(named, unix.SignalNum(q.Signal))
 	case verbEnd:
 		if len(named) > 0 {
 			r.MessagesLost, err = local{}.end(ctx, &n.state, named[0])

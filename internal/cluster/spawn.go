@@ -55,6 +55,7 @@ type localLaunch struct {
 	command     []string  // that runs a node, see nodeCommand
 	ownLifeline *lifeline // nil if the nodes end with this process
 	null        *os.File  // standard input of the nodes
+	presence    *os.File  // see presenceFile
 	gate        *os.File  // closed when all nodes are ready
 	gateRead    *os.File  // its other end, for the nodes
 	ready       *os.File  // the nodes report here that they are ready
@@ -151,6 +152,9 @@ func (l *localLaunch) prepare(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	if l.presence, err = l.dir.lockPresence(l.next.Network); err != nil {
+		return err
+	}
 	if l.null, err = os.Open(os.DevNull); err == nil {
 		l.gateRead, l.gate, err = os.Pipe()
 	}
@@ -191,7 +195,7 @@ func (l *localLaunch) close(failed bool) (err error) {
 	}
 	l.ownLifeline.close()
 	l.ports.close()
-	for _, f := range []*os.File{l.null, l.gate, l.gateRead, l.ready, l.readyWrite} {
+	for _, f := range []*os.File{l.null, l.presence, l.gate, l.gateRead, l.ready, l.readyWrite} {
 		f.Close() // does nothing if f is nil
 	}
 	for _, c := range l.children {
@@ -235,14 +239,15 @@ func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer, isFo
 	if l.next.Durable {
 		line = append(line, "--durable", l.dir.journalDir(l.next))
 	}
-	files := []*os.File{l.null, log, log, p.file, l.readyWrite, lifeline.read, l.lock.File}
+	files := []*os.File{l.null, log, log, listenerFD: p.file, reportFD: l.readyWrite,
+		lifelineFD: lifeline.read, lockFD: l.lock.File, presenceFD: l.presence}
 	if l.next.HasMembership() {
 		contacts, err := l.contactsFile(node.ID)
 		if err != nil {
 			return stateFailed(err, "write the contacts of node %d", node.ID)
 		}
 		defer contacts.Close()
-		files = append(files, p.udp, contacts, l.gateRead)
+		files[datagramsFD], files[contactsFD], files[gateFD] = p.udp, contacts, l.gateRead
 	}
 	if l.next.hasDatagrams() {
 		line = append(line, "--key-file", l.keyPath())
@@ -253,14 +258,20 @@ func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer, isFo
 		Files: files,
 		Sys:   nodeAttributes(endWithParent),
 	})
+	if errors.Is(err, unix.EAGAIN) {
+		return problem.Wrap(err, "spawn node %d: a limit on processes and threads is reached", node.ID).
+			WithHint(moreTasksHint)
+	}
 	if err != nil {
 		return problem.Wrap(err, "spawn node %d", node.ID)
 	}
 	node.PID = started.Pid
 	if node.StartTime, err = startTime(node.PID); err != nil {
-		_ = started.Kill()
-		_, _ = started.Wait()
-		return problem.Wrap(err, "identify the process of node %d", node.ID)
+		killErr := started.Kill()
+		if killErr == nil {
+			_, _ = started.Wait()
+		}
+		return errors.Join(problem.Wrap(err, "identify the process of node %d", node.ID), killErr)
 	}
 	l.children = append(l.children, &process{node: *node, handle: started})
 	return nil
@@ -305,8 +316,12 @@ func (s *State) nodeFlags(node NodeState, peers []wire.Peer) []string {
 }
 
 func (l *localLaunch) killAll() error {
+	var failed error
 	for _, c := range l.children {
-		_ = c.signal(unix.SIGKILL)
+		failed = cmp.Or(failed, signalError(c.node, c.signal(unix.SIGKILL)))
+	}
+	if failed != nil {
+		return failed
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), killWait)
 	defer cancel()

@@ -25,6 +25,7 @@ type StartOptions struct {
 	Host        string // address to listen on; empty means 127.0.0.1
 	PortsOrigin int    // node i listens on this + i; 0 finds a free block
 	TLS         bool   // with a new key. On other hosts it is always used
+	Open        bool   // the nodes serve all callers; not with TLS
 	Placement
 
 	Protocol   string            // of every node, also of those added later; empty means the default
@@ -133,7 +134,10 @@ func (n *Network) startOrUndo(ctx context.Context, o StartOptions,
 		}
 	}
 	if s.StartID = rand.Text(); len(s.Hosts)+o.Hosts() == 0 {
-		s.BootID = bootID()
+		s.BootID, s.Machine = bootID(), currentMachine()
+	}
+	if err := s.checkCallers(); err != nil {
+		return err
 	}
 	if err := n.makeKey(); err != nil {
 		return err
@@ -180,7 +184,7 @@ func (d StateDir) checkNameFree(ctx context.Context, network string) error {
 		return d.release(ctx, network)
 	}
 	if err != nil {
-		return err
+		return nameTaken(err)
 	}
 	if s.fromBackup && !s.anyAlive() {
 		return &problem.Error{Kind: problem.Busy,
@@ -234,6 +238,9 @@ func newState(o StartOptions) State {
 	}
 	for id := range o.Graph.IDs() {
 		state.Nodes = append(state.Nodes, NodeState{ID: id, Group: NoGroup})
+	}
+	if o.Open {
+		state.open()
 	}
 	state.setGraph(o.Spec, o.Graph, state.ids())
 	state.replaceFaults(nil, o.Links)

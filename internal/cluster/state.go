@@ -27,9 +27,10 @@ const (
 type State struct {
 	Format      int               `json:"format"`
 	Network     string            `json:"network"`
-	StartID     string            `json:"run"`     // random, different for each start
-	BootID      string            `json:"boot_id"` // of the machine at the start; empty where unknown
-	BootNS      int64             `json:"boot_ns"` // when that booted; stays if its clock is set back
+	StartID     string            `json:"run"`              // random, different for each start
+	BootID      string            `json:"boot_id"`          // of the machine at the start; empty where unknown
+	BootNS      int64             `json:"boot_ns"`          // when that booted; stays if its clock is set back
+	Machine     Machine           `json:"machine,omitzero"` // zero with Hosts, and from earlier versions
 	CreatedNS   int64             `json:"created_ns"`
 	EndedNS     int64             `json:"ended_ns,omitempty"` // 0 while it runs
 	Died        bool              `json:"died,omitempty"`     // its processes ended without a stop
@@ -68,7 +69,7 @@ type NodeState struct {
 	ID          int    `json:"id"`
 	Addr        string `json:"addr"` // host:port
 	PID         int    `json:"pid"`
-	StartTime   uint64 `json:"start_time"`       // of the process, in clock ticks since boot; 0 where unknown
+	StartTime   uint64 `json:"start_time"`       // of the process, see processInfo; 0 where unknown
 	Group       int    `json:"group"`            // e.g. the Turán partition, from 0; NoGroup if none
 	Peers       string `json:"peers"`            // see State.Peers
 	NotInformed bool   `json:"untold,omitempty"` // the node may not know these peers
@@ -167,13 +168,16 @@ func (s State) Settings() (protocol string, params map[string]string) {
 }
 
 // readState reads the state of a network. It needs no lock, because the file is replaced as a whole.
-// Without a file the error is fs.ErrNotExist.
+// Without a file the error is fs.ErrNotExist; for a network out of reach, it has an elsewhereError.
 func (d StateDir) readState(network string) (*State, error) {
 	file, err := d.readSoundCopy(network)
 	if err != nil {
 		return nil, err
 	}
 	s := &file.state
+	if err := d.locate(s); err != nil {
+		return nil, err
+	}
 	if !s.ended() {
 		if err := s.readKey(); err != nil {
 			return nil, &problem.Error{Text: fmt.Sprintf("network %q cannot be reached", network), Err: err,

@@ -157,24 +157,27 @@ func (s *State) endProcess(ctx context.Context, node NodeState, c *client.Client
 			return messagesLost, nil
 		}
 	}
-	if !stopping && !suspended(node) && p.end(ctx, unix.SIGTERM, termGrace) {
-		return messagesLost, nil
+	if !stopping && !suspended(node) {
+		if hasEnded, err := p.end(ctx, unix.SIGTERM, termGrace); hasEnded || err != nil {
+			return messagesLost, err
+		}
 	}
-	if ctx.Err() == nil && p.end(ctx, unix.SIGKILL, killWait) {
-		return messagesLost, nil
+	if ctx.Err() == nil {
+		if hasEnded, err := p.end(ctx, unix.SIGKILL, killWait); hasEnded || err != nil {
+			return messagesLost, err
+		}
 	}
 	return messagesLost, &problem.Error{Kind: problem.TimedOut,
-		Text: fmt.Sprintf("node %d (process %d) did not exit", node.ID, node.PID),
-		Hint: "inspect the process with ps; it may be blocked in the kernel"}
+		Text: fmt.Sprintf("node %d (process %d) did not exit", node.ID, node.PID), Hint: blockedHint}
 }
 
-// end sends the process a signal and reports whether it has ended within the grace period.
-func (p *process) end(ctx context.Context, sig unix.Signal, grace time.Duration) bool {
+// end sends the process a signal and reports whether it has ended within the grace period. It fails only if
+// the signal cannot be sent.
+func (p *process) end(ctx context.Context, sig unix.Signal, grace time.Duration) (hasEnded bool, _ error) {
 	waiting, cancel := context.WithTimeout(ctx, grace)
 	defer cancel()
-	err := p.signal(sig)
-	if err == nil {
-		err = p.wait(waiting)
+	if err := p.signal(sig); err != nil {
+		return errors.Is(err, errProcessEnded), signalError(p.node, err)
 	}
-	return err == nil || errors.Is(err, errProcessEnded)
+	return p.wait(waiting) == nil, nil
 }

@@ -95,7 +95,9 @@ func TestForeignProcessIsNeverSignalled(t *testing.T) {
 			send(t, original.Nodes[1], unix.SIGKILL)
 			forged := network.State()
 			forged.Nodes[1].PID, forged.Nodes[1].StartTime = bystander.PID, bystander.StartTime
-			change(&forged)
+			if change(&forged); forged.BootID != original.BootID { // no node survives a reboot
+				require.NoError(t, network.Kill(original.ids()))
+			}
 			require.NoError(t, lab.writeState(&forged))
 
 			if opened, err := lab.Open(lab.name); err == nil {

@@ -27,6 +27,7 @@ type lab struct {
 	name         string   // of its network; its processes are found by it
 	placement    []string // further arguments for new networks
 	env          []string
+	wrapper      []string // a command that runs the program, such as unshare
 }
 
 // newLab returns a lab whose network is stopped at the end of the test.
@@ -59,7 +60,8 @@ func (l *lab) command(line string) *exec.Cmd {
 	if !slices.Contains(args, "--all") {
 		args = append(args, "-N", l.name)
 	}
-	cmd := exec.Command(l.program, append(args, "--state-dir", l.dir)...)
+	args = slices.Concat(l.wrapper, []string{l.program}, args, []string{"--state-dir", l.dir})
+	cmd := exec.Command(args[0], args[1:]...)
 	cmd.Env = append(os.Environ(), l.env...)
 	return cmd
 }

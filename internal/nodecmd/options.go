@@ -20,6 +20,7 @@ import (
 type Options struct {
 	node.Config
 	protocol ProtocolFlags
+	open     OpenFlag
 	logLevel slog.Level
 	inherit  bool
 	keyFile  string
@@ -55,7 +56,7 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.keyFile, "key-file", "",
 		"`file` with the network's secret key, for TLS or for signing UDP packets")
 	fs.BoolVar(&o.tls, "tls", false, "use TLS even on a loopback address; requires --key-file")
-	fs.BoolVar(&o.Open, "open", false, "accept connections from anyone, not only from you and root")
+	o.open.AddTo(fs)
 	fs.StringVar(&o.DurableDir, "durable", "", "store messages and shared state on disk in this `directory`")
 	AddRetainFlag(fs, &o.Retain)
 	AddGraceFlag(fs, &o.Grace)

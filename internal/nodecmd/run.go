@@ -48,6 +48,9 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 			WithHint("omit --value, or add --protocol pushsum")
 	}
 	o.Protocol, o.Version = protocol, version.Number
+	if err := o.readOpen(); err != nil {
+		return err
+	}
 	if err := o.readKey(); err != nil {
 		return err
 	}
@@ -87,6 +90,16 @@ func explainDuplicate(err error) error {
 	if duplicate := (*node.DuplicateError)(nil); errors.As(err, &duplicate) {
 		return &problem.Error{Kind: problem.Busy, Err: err,
 			Hint: fmt.Sprintf("choose another --id, or stop the node at %s first", duplicate.First)}
+	}
+	return err
+}
+
+// readOpen decides whether the node serves all callers. A spawned node has the setting of its network,
+// whatever the environment of the command that restarts it.
+func (o *Options) readOpen() (err error) {
+	host, _, _ := net.SplitHostPort(o.Addr)
+	if o.Open = o.open.IsSet(); !o.inherit && !o.tls && node.IsLoopback(host) {
+		o.Open, err = o.open.OnLoopback(os.Getenv)
 	}
 	return err
 }

@@ -22,6 +22,7 @@ type Comparison struct {
 	Protocol *gossip.Protocol
 	Messages int
 	Timeout  time.Duration // to reach all nodes, and until the network is quiet
+	Nodes    NodeOptions
 
 	Network     sim.Network // of both sides; without a latency Run sets what it measures
 	latencyFrom string      // says where the latency of the simulator is from
@@ -31,7 +32,7 @@ type Comparison struct {
 func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	p := processes{
 		Config: sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Network, Error: meanTolerance},
-		spec:   c.Spec, inTurn: true, timeout: c.Timeout,
+		spec:   c.Spec, inTurn: true, timeout: c.Timeout, options: c.Nodes,
 	}
 	p.Zones = topology.ZonesOf(c.Spec, c.Graph)
 	if !c.Protocol.Info().Aggregates {

@@ -30,11 +30,17 @@ type outcome struct {
 	roundTrips []time.Duration  // of requests to nodes; only if inTurn is set
 }
 
+// NodeOptions say how the processes of a temporary network are started.
+type NodeOptions struct {
+	Program string // see cluster.StateDir.Executable
+	Open    bool   // see cluster.StartOptions
+}
+
 // processes does in real processes what a simulation would do.
 type processes struct {
 	sim.Config
 	spec    topology.Spec // of the graph, for the record and the zones
-	program string        // see cluster.StateDir.Executable
+	options NodeOptions
 	inTurn  bool          // publish each message only when the network is quiet, whatever its time
 	timeout time.Duration // until the network is quiet after the last message and fault
 
@@ -51,8 +57,9 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	if err != nil {
 		return outcome{}, fmt.Errorf("create the state directory of the network: %w", err)
 	}
-	p.running, err = cluster.StateDir{Path: dir, Executable: p.program}.Start(ctx, cluster.StartOptions{
-		Network: "run", Graph: p.Graph, Spec: p.spec, EndWithParent: true,
+	stateDir := cluster.StateDir{Path: dir, Executable: p.options.Program}
+	p.running, err = stateDir.Start(ctx, cluster.StartOptions{
+		Network: "run", Graph: p.Graph, Spec: p.spec, EndWithParent: true, Open: p.options.Open,
 		Protocol: p.Protocol.Info().Name, Params: human.Params(p.Protocol.Settings()).Values(),
 		Links: []cluster.Fault{cluster.Latency(p.Network.Latency), cluster.LatencyBetween(p.Network.Between),
 			cluster.Loss(p.Network.Loss)},

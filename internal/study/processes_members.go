@@ -46,6 +46,7 @@ func (p *processes) measureDetection(ctx context.Context, crash fault.Timeline, 
 	watching, done := context.WithTimeout(ctx, p.timeout)
 	defer done()
 	var detection sim.Detection
+	var notKilled error
 	victims := crash[0].Nodes
 	awaited := len(victims) * (len(p.nodes) - len(victims))
 	err := observe.Watch(watching, p.running, observe.WatchOptions{
@@ -54,7 +55,9 @@ func (p *processes) measureDetection(ctx context.Context, crash fault.Timeline, 
 			for _, id := range victims {
 				detection.Crashed(time.Duration(time.Now().UnixNano()), id)
 			}
-			p.running.Kill(victims)
+			if notKilled = p.running.Kill(victims); notKilled != nil {
+				done()
+			}
 		},
 		Over: done,
 		Tell: func(events []observe.Event) error {
@@ -72,6 +75,9 @@ func (p *processes) measureDetection(ctx context.Context, crash fault.Timeline, 
 			return nil
 		},
 	})
+	if notKilled != nil {
+		return notKilled
+	}
 	detection.SetMetrics(r, func(ns float64) float64 { return ns / 1e9 })
 	return err
 }

@@ -18,7 +18,7 @@ import (
 
 // UseProcesses lets an experiment run in real processes, one run after the other. Without --runs there is one
 // run of each point. It refuses what real processes cannot do.
-func UseProcesses(d *experiment.Design, runsGiven bool) error {
+func UseProcesses(d *experiment.Design, runsGiven bool, o NodeOptions) error {
 	for _, p := range d.Points {
 		s := p.Setup
 		info, links := s.Protocol.Info(), s.Network
@@ -47,14 +47,14 @@ func UseProcesses(d *experiment.Design, runsGiven bool) error {
 		d.Runs = 1
 	}
 	d.Make = func(ctx context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
-		real, err := newProcesses(cfg, "").run(ctx)
+		real, err := newProcesses(cfg, o).run(ctx)
 		return experiment.Run{Result: real.Result}, err
 	}
 	return nil
 }
 
-func newProcesses(cfg sim.Config, program string) *processes {
-	p := &processes{Config: cfg, program: program, timeout: cmp.Or(cfg.Until, 30*time.Second)}
+func newProcesses(cfg sim.Config, o NodeOptions) *processes {
+	p := &processes{Config: cfg, options: o, timeout: cmp.Or(cfg.Until, 30*time.Second)}
 	if cfg.Zones != nil { // a network finds the zones of its nodes from these two numbers
 		p.spec = topology.Spec{Kind: topology.Zones, N: len(cfg.Zones),
 			Values: map[string]float64{"zones": float64(slices.Max(cfg.Zones) + 1)}}
@@ -62,15 +62,15 @@ func newProcesses(cfg sim.Config, program string) *processes {
 	return p
 }
 
-// TraceProcesses makes one run of an experiment in real processes of the given gossip program. It returns
-// what was run, and how each message spread.
-func TraceProcesses(ctx context.Context, d *experiment.Design, program string) (made sim.Config,
+// TraceProcesses makes one run of an experiment in real processes. It returns what was run, and how each
+// message spread.
+func TraceProcesses(ctx context.Context, d *experiment.Design, o NodeOptions) (made sim.Config,
 	messages []observe.Traced, err error) {
-	if err := UseProcesses(d, false); err != nil {
+	if err := UseProcesses(d, false, o); err != nil {
 		return made, nil, err
 	}
 	d.Make = func(ctx context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
-		real, err := newProcesses(cfg, program).run(ctx)
+		real, err := newProcesses(cfg, o).run(ctx)
 		made, messages = cfg, real.messages
 		return experiment.Run{Result: real.Result}, err
 	}

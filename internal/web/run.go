@@ -41,7 +41,8 @@ func (o Options) run(r *http.Request) (*Recording, error) {
 	}
 	var recording *Recording
 	if useProcesses {
-		recording, err = runProcesses(r.Context(), design, o.StateDir.Executable)
+		recording, err = runProcesses(r.Context(), design,
+			study.NodeOptions{Program: o.StateDir.Executable, Open: o.OpenNodes})
 	} else {
 		recording, err = simulate(r.Context(), design)
 	}
@@ -81,8 +82,8 @@ func simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 }
 
 // runProcesses makes the same run in real processes, and records what they report.
-func runProcesses(ctx context.Context, design *experiment.Design, program string) (*Recording, error) {
-	cfg, messages, err := study.TraceProcesses(ctx, design, program)
+func runProcesses(ctx context.Context, design *experiment.Design, o study.NodeOptions) (*Recording, error) {
+	cfg, messages, err := study.TraceProcesses(ctx, design, o)
 	if err != nil {
 		return nil, err
 	}

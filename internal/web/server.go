@@ -20,6 +20,8 @@ type Options struct {
 	Network  string
 	Trace    string // the file that POST /replay reads; "" if there is none
 	Token    string // whoever has it may use the page
+	// OpenNodes makes the nodes of runs in real processes serve all callers.
+	OpenNodes bool
 }
 
 // NewHandler returns the page with all that it asks for.

@@ -1,0 +1,107 @@
+package cluster
+
+import (
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/problem"
+)
+
+// startAs starts a network, and records it as if the change had been true at its start. The nodes are killed
+// at the end of the test.
+func (l lab) startAs(t *testing.T, change func(*State)) *Network {
+	network := l.start(t, 2)
+	t.Cleanup(func() { assert.NoError(t, network.Kill([]int{1, 2})) })
+	forged := network.State()
+	change(&forged)
+	require.NoError(t, l.writeState(&forged))
+	return network
+}
+
+func onLogin2(s *State) { s.BootID, s.Machine.Name, s.Machine.ID = "another", "login2", "another" }
+
+func inAContainer(s *State) { s.Machine.Namespaces = "pid:[1]" }
+
+// assertLeftAlone checks that no command takes the network for dead, replaces it, or writes its state.
+func (l lab) assertLeftAlone(t *testing.T, where string) {
+	t.Helper()
+	ctx := within(t, patience)
+	before, err := os.ReadFile(l.statePath(l.name))
+	require.NoError(t, err)
+
+	_, err = l.Open(l.name)
+	assert.ErrorContains(t, err, where)
+	assert.NotErrorIs(t, err, problem.NotRunning)
+	assert.ErrorContains(t, l.Stop(ctx, l.name), where)
+	_, err = l.StopAll(ctx)
+	assert.ErrorContains(t, err, where)
+	_, err = l.Start(ctx, l.options(t, 2))
+	assert.ErrorIs(t, err, problem.Busy)
+	_, _, err = l.Resume(ctx, ResumeOptions{StartOptions: StartOptions{Network: l.name}})
+	assert.ErrorIs(t, err, problem.Busy)
+	all, err := l.Networks(ctx)
+	require.NoError(t, err)
+	assert.Equal(t, Elsewhere, all[0].Condition)
+	assert.Contains(t, all[0].Problem, where)
+
+	after, err := os.ReadFile(l.statePath(l.name))
+	require.NoError(t, err)
+	assert.Equal(t, string(before), string(after))
+}
+
+func TestANetworkThatRunsElsewhereIsLeftAlone(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		change func(*State)
+		where  string
+	}{
+		"another machine":        {onLogin2, "it runs on login2"},
+		"another container":      {inAContainer, "it runs in another container"},
+		"a clone of the machine": {func(s *State) { s.BootID = "another" }, "it runs on "},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			lab := newLab(t)
+			lab.startAs(t, test.change)
+			lab.assertLeftAlone(t, test.where)
+			assert.ErrorContains(t, lab.Forget(t.Context(), lab.name), test.where)
+			assert.Len(t, lab.processes(), 2)
+		})
+	}
+}
+
+// Some network file systems show no locks of other machines, so a free lock proves nothing.
+func TestOnlyTheUserCanSayThatAnotherMachineIsGone(t *testing.T) {
+	t.Parallel()
+	lab := newLab(t)
+	require.NoError(t, lab.startAs(t, onLogin2).Kill([]int{1, 2}))
+	lab.assertLeftAlone(t, "it was started on login2, and may still run there")
+	_, err := lab.Open(lab.name)
+	assert.Contains(t, problem.HintOf(err), "gossip stop-network --forget -N "+lab.name)
+
+	require.NoError(t, lab.Forget(t.Context(), lab.name))
+	assert.Equal(t, currentMachine(), lab.start(t, 2).State().Machine)
+}
+
+func TestTheEndOfAContainerIsNoticed(t *testing.T) {
+	t.Parallel()
+	lab := newLab(t)
+	require.NoError(t, lab.startAs(t, inAContainer).Kill([]int{1, 2}))
+	_, err := lab.Open(lab.name)
+	assert.ErrorIs(t, err, problem.NotRunning)
+}
+
+// An earlier version writes this state when it looks from another container.
+func TestANetworkThatIsWronglyRecordedAsDeadCanBeStopped(t *testing.T) {
+	t.Parallel()
+	lab := newLab(t)
+	lab.startAs(t, func(s *State) { s.Machine, s.Died, s.EndedNS = Machine{}, true, 1 })
+	all, err := lab.Networks(t.Context())
+	require.NoError(t, err)
+	assert.Equal(t, Running, all[0].Condition)
+	require.NoError(t, lab.Stop(within(t, patience), lab.name))
+	assert.Empty(t, lab.processes())
+}

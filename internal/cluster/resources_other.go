@@ -1,0 +1,38 @@
+//go:build !linux || portable
+
+package cluster
+
+import (
+	"math"
+	"os"
+	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// tasksPerNode is what a node counts against the limit on processes. Its threads do not count here.
+const tasksPerNode = 1
+
+func nodeAttributes(bool) *syscall.SysProcAttr { return &syscall.SysProcAttr{Setsid: true} }
+
+// MemoryOf returns 0: this system does not tell the memory of a process.
+func MemoryOf(int) int64 { return 0 }
+
+// ProcessorTime returns the processor time of this process, and 0 for any other: the system does not tell it.
+func ProcessorTime(pid int) time.Duration {
+	var used unix.Rusage
+	if pid != os.Getpid() || unix.Getrusage(unix.RUSAGE_SELF, &used) != nil {
+		return 0
+	}
+	return time.Duration(used.Utime.Nano() + used.Stime.Nano())
+}
+
+// MemoryAvailable returns no limit: this system does not tell it without privileges or cgo.
+func MemoryAvailable() int64 { return math.MaxInt64 }
+
+// tasksAvailable returns no limit: only that of the user counts.
+func tasksAvailable() int { return math.MaxInt }
+
+// coreQuota returns no limit.
+func coreQuota() int { return math.MaxInt }
