@@ -32,6 +32,9 @@ network is in one of these states:
   damaged    its state file cannot be read
   elsewhere  it was started on another machine or in another container
 
+A network that was stopped, has died or failed to start can still hold other hosts, for example if its Nomad
+job could not be removed. The list then says so (holds_hosts in JSON), and gossip stop-network releases them.
+
 ` + exitStatus(),
 		Example: "  gossip list-networks\n  gossip list-networks -o json",
 		Args:    wants(),
@@ -47,6 +50,10 @@ network is in one of these states:
 			for _, n := range networks {
 				if n.Problem != "" {
 					c.noteUnlessJSON("network %q: %s", n.Network, human.Printable(n.Problem))
+				}
+				if n.HoldsHosts {
+					c.noteUnlessJSON("network %q may still have a Nomad job, a key or processes on other "+
+						"hosts\nhint: gossip stop-network -N %[1]s releases them", n.Network)
 				}
 			}
 			if len(networks) == 0 {
@@ -65,18 +72,22 @@ func (r listNetworksResult) WriteText(p human.Page) error {
 	t.Row("NETWORK", "STATE", "NODES", "TOPOLOGY", "PORTS", "STARTED")
 	for _, n := range r.Networks {
 		nodes := strconv.Itoa(n.Nodes)
-		switch n.Condition {
-		case cluster.Starting, cluster.Damaged: // nothing else is known
-			t.Row(n.Network, string(n.Condition), "-", "-", "-", "-")
+		state := string(n.Condition)
+		if n.HoldsHosts {
+			state += ", holds hosts"
+		}
+		switch {
+		case n.CreatedNS == 0: // there is no state file to tell the rest
+			t.Row(n.Network, state, "-", "-", "-", "-")
 			continue
-		case cluster.PartlyRunning:
+		case n.Condition == cluster.PartlyRunning:
 			nodes = fmt.Sprintf("%d of %d", n.Alive, n.Nodes)
 		}
 		ports := fmt.Sprintf("%s:%d+", n.Host, n.PortsOrigin)
 		if len(n.Hosts) > 0 {
 			ports = "on " + human.Count(len(n.Hosts), "host")
 		}
-		t.Row(n.Network, string(n.Condition), nodes, n.Topology.Kind, ports,
+		t.Row(n.Network, state, nodes, n.Topology.Kind, ports,
 			time.Unix(0, n.CreatedNS).Format(time.DateTime))
 	}
 	return t.Write(p)

@@ -16,6 +16,7 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/human"
 	"gossip/internal/node"
+	"gossip/internal/nomad"
 	"gossip/internal/problem"
 )
 
@@ -44,10 +45,13 @@ func (p *placementArgs) addFlags(cmd *cobra.Command) {
 		return nil
 	})
 	fs.Var(human.IntFlag(&p.job.Hosts, 0, 1, 10_000), "hosts", "`number` of machines to use with --on nomad")
+	fs.StringVar(&p.job.NodePool, "node-pool", "",
+		"Nomad node `pool` to take the machines from, for --on nomad (default: the pool named default)")
 	fs.StringVar(&p.job.Program, "program", "",
 		"`path` of the gossip executable on the machines, for --on nomad (default: the same path as here)")
 	fs.Var(human.SizeFlag(&p.job.MemoryBytes, 0), "host-memory",
-		"memory to reserve on each machine, for --on nomad, such as 2GiB (default: an estimate)")
+		"memory to reserve on each machine, for --on nomad, such as 2GiB; at least 10MiB "+
+			"(default: an estimate)")
 	fs.Lookup("host-memory").DefValue = "0" // the usage text says the default
 	fs.BoolVar(&p.printJob, "print-job", false,
 		"with --on nomad, print the Nomad job as JSON instead of starting the network")
@@ -78,7 +82,7 @@ func (p *placementArgs) addSlices(list string) error {
 // parse checks that the flags go together.
 func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Placement, error) {
 	none := cluster.Placement{}
-	for _, name := range []string{"hosts", "program", "host-memory", "print-job"} {
+	for _, name := range []string{"hosts", "node-pool", "program", "host-memory", "print-job"} {
 		if given(name) && p.engine == "" {
 			return none, problem.Usagef("--%s requires --on nomad", name).WithHint("gossip help slice")
 		}
@@ -90,7 +94,7 @@ func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Pla
 	case p.engine != "" && p.job.Hosts == 0:
 		return none, problem.Usagef("--on nomad requires the number of machines").WithHint("add --hosts 3")
 	case p.engine != "":
-		return cluster.Placement{Job: &p.job}, nil
+		return cluster.Placement{Job: &p.job}, nomad.CheckOptions(p.job)
 	case p.slices == nil:
 		return none, nil
 	}

@@ -141,7 +141,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 		flagGroup{"Protocol Flags:", "protocol param membership tag values"},
 		flagGroup{"Network Flags:", "latency latency-between loss ports-origin host open"},
 		flagGroup{"Storage Flags:", "durable resume store-limit retain grace"},
-		flagGroup{"Cluster Flags:", "slices key-file on hosts program host-memory print-job"},
+		flagGroup{"Cluster Flags:", "slices key-file on hosts node-pool program host-memory print-job"},
 		flagGroup{"Run Flags:", "foreground timeout"},
 		flagGroup{"Output Flags:", "plot quiet verbose"})
 	registerProtocolCompletions(cmd)

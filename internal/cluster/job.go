@@ -26,6 +26,8 @@ type Job struct {
 	Program     string `json:"program"`      // gossip on the hosts; empty means the path that it has here
 	MemoryBytes int64  `json:"memory_bytes"` // of each host; 0 means an estimate
 
+	NodePool string `json:"node_pool,omitempty"` // empty means Nomad's default
+
 	// The rest is set by this package.
 	Timeout time.Duration `json:"timeout_ns"` // of the placement
 	Nodes   int           `json:"nodes"`      // of each host
@@ -40,7 +42,7 @@ type JobReply struct {
 	Hosts    []Host          `json:",omitempty"` // for "place"
 	Job      json.RawMessage `json:",omitempty"` // for "print"
 	Error    *problem.Error  `json:",omitempty"`
-	MayExist bool            `json:",omitempty"` // the job may exist in spite of the error
+	MayExist bool            `json:",omitempty"` // the job or its key may exist in spite of the error
 }
 
 // complete fills in the job for a network.
@@ -78,10 +80,15 @@ func (d StateDir) PrintJob(ctx context.Context, o StartOptions) (json.RawMessage
 func (n *Network) placeJob(ctx context.Context, job Job, timeout time.Duration) (_ *nomadProcess, err error) {
 	s := &n.state
 	job.Timeout = timeout
-	if s.Job, err = job.complete(n.dir, s); err == nil {
-		err = n.dir.recordHosts(s)
+	if s.Job, err = job.complete(n.dir, s); err != nil {
+		return nil, err
 	}
-	if err != nil {
+	// The check comes before the record: a token that fails it could not confirm that nothing is held.
+	check, _, err := n.dir.askNomad(ctx, "check", s.Job, nil)
+	if check.close(); err != nil {
+		return nil, err
+	}
+	if err := n.dir.recordHosts(s); err != nil {
 		return nil, err
 	}
 	p, reply, err := n.dir.askNomad(ctx, "place", s.Job, n.lock)

@@ -40,6 +40,10 @@ type Summary struct {
 	Durable     bool          `json:"durable,omitempty"`
 	Problem     string        `json:"problem,omitempty"` // why the network is Damaged or Elsewhere
 	Machine     string        `json:"machine,omitempty"` // the host name where it was started
+
+	// HoldsHosts is true if the network has ended or failed to start, but may still have a job, a key or
+	// processes on other machines. Stop releases them.
+	HoldsHosts bool `json:"holds_hosts,omitempty"`
 }
 
 // maxEndedKept is the number of ended networks whose directories are kept, so that their logs can be read.
@@ -66,11 +70,15 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 		case errors.Is(err, fs.ErrNotExist):
 			if d.isBeingChanged(name) { // else its start was killed, or it has just been removed
 				list = append(list, Summary{Network: name, Condition: Starting})
+			} else if d.holdsUnusedHosts(name) {
+				list = append(list, Summary{Network: name, Condition: Died, HoldsHosts: true})
 			}
 		case err != nil:
 			list = append(list, Summary{Network: name, Condition: Damaged, Problem: err.Error()})
 		default:
-			list = append(list, s.summary())
+			sum := s.summary()
+			sum.HoldsHosts = (s.wasStopped() || sum.Condition == Died) && d.holdsUnusedHosts(name)
+			list = append(list, sum)
 		}
 	}
 	return list, nil

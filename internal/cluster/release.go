@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"gossip/internal/problem"
 	"gossip/internal/wire"
@@ -24,6 +25,11 @@ func (d StateDir) hostsPath(network string) string {
 func (d StateDir) holdsHosts(network string) bool {
 	_, err := os.Stat(d.hostsPath(network))
 	return err == nil
+}
+
+// holdsUnusedHosts reports whether a network that does not run waits for stop-network to release its hosts.
+func (d StateDir) holdsUnusedHosts(network string) bool {
+	return d.holdsHosts(network) && !d.locked(network)
 }
 
 func (d StateDir) recordHosts(s *State) error {
@@ -43,11 +49,35 @@ func (d StateDir) release(ctx context.Context, network string) error {
 		err = d.releaseHosts(ctx, &s)
 	}
 	if err != nil {
-		return problem.Wrap(err, "network %q may still have processes on other hosts", network).
-			WithHint(d.abandonHint(network,
-				"retry with gossip stop-network -N "+network+"; if the hosts are permanently gone,"))
+		return d.releaseError(network, s.Job != nil, err)
 	}
 	return stateFailed(os.Remove(d.hostsPath(network)), "remove the host list of network %q", network)
+}
+
+func (d StateDir) releaseError(network string, onNomad bool, err error) error {
+	retry := "retry with gossip stop-network -N " + network
+	if !onNomad {
+		return problem.Wrap(err, "network %q may still have processes on other hosts", network).
+			WithHint(d.abandonHint(network, retry+"; if the hosts are permanently gone,"))
+	}
+	return problem.Wrap(err, "network %q may still have its job or its key on Nomad", network).
+		WithHint(joinHints(problem.HintOf(err), d.abandonHint(network,
+			retry+"; if the job and the key, or the whole cluster, are gone,")))
+}
+
+// withLeftovers adds to the error of a start that its hosts could not be released. The result wraps neither
+// error, because an interrupted command would print only that it was interrupted.
+func withLeftovers(err, left error) error {
+	return &problem.Error{Kind: problem.KindOf(err), Text: errors.Join(err, left).Error(),
+		Hint: joinHints(problem.HintOf(err), problem.HintOf(left))}
+}
+
+// joinHints returns two hints, each of which may be empty, without repeating the first.
+func joinHints(first, second string) string {
+	if strings.Contains(second, first) {
+		return second
+	}
+	return strings.TrimSpace(first + "\n" + second)
 }
 
 func (d StateDir) releaseHosts(ctx context.Context, s *State) error {

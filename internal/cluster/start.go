@@ -124,7 +124,7 @@ func (n *Network) startOrUndo(ctx context.Context, o StartOptions,
 		}
 		n.lifeline.close()
 		if left := n.dir.release(context.WithoutCancel(ctx), s.Network); left != nil {
-			err = errors.Join(err, left)
+			err = withLeftovers(err, left)
 		}
 		n.dir.removeUnused(s.Network)
 	}()

@@ -58,7 +58,11 @@ func (d StateDir) Stop(ctx context.Context, network string) error {
 			return (&Network{dir: d, state: *s}).Stop(ctx)
 		}
 	}
+	held := d.holdsHosts(network)
 	n, err := d.Open(network)
+	if held && errors.Is(err, problem.NotRunning) && !d.holdsHosts(network) {
+		return nil // Open has released what a failed start had left
+	}
 	if err != nil {
 		return err
 	}
@@ -75,13 +79,12 @@ func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 	stopped = []string{}
 	var failures []error
 	for _, name := range names {
-		network, err := d.Open(name)
-		switch {
-		case err == nil:
-			err = network.Stop(ctx)
-		case d.holdsHosts(name):
+		var network *Network
+		if d.holdsHosts(name) {
 			err = d.Stop(ctx, name)
-		case errors.Is(err, problem.NotRunning):
+		} else if network, err = d.Open(name); err == nil {
+			err = network.Stop(ctx)
+		} else if errors.Is(err, problem.NotRunning) {
 			continue // if it has died, Open has recorded that
 		}
 		if err != nil {

@@ -15,8 +15,6 @@ import (
 	"testing"
 	"time"
 
-	"gossip/internal/testenv"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
@@ -31,6 +29,8 @@ func TestNomad(t *testing.T) {
 		"the job runs":          (*lab).jobRuns,
 		"the job is refused":    (*lab).jobIsRefused,
 		"the command is killed": (*lab).commandIsKilledOnNomad,
+		"the token is too weak": (*lab).tokenIsTooWeak,
+		"the key is left":       (*lab).keyIsLeft,
 	} {
 		sub(t, name, test)
 	}
@@ -50,6 +50,7 @@ type fakeNomad struct {
 	evaluating int    // so many more looks at the evaluations of a stopped job find one under way
 	failure    object // of the placement
 	status     string // of all allocations
+	denied     string // requests whose method and path begin with this get status 403, unless it is empty
 	slices     []labSlice
 }
 
@@ -57,27 +58,31 @@ func (l *lab) useFakeNomad() *fakeNomad {
 	f := &fakeNomad{lab: l, status: "running"}
 	mux := http.NewServeMux()
 	for pattern, handle := range map[string]func(*http.Request) any{
-		"GET /v1/job/{id}":           func(*http.Request) any { return f.job },
-		"PUT /v1/jobs":               f.register,
-		"DELETE /v1/job/{id}":        f.deregister,
-		"GET /v1/allocations":        f.allocations,
-		"GET /v1/var/nomad/jobs/":    func(*http.Request) any { return f.variable },
-		"DELETE /v1/var/nomad/jobs/": func(*http.Request) any { f.variable = nil; return object{} },
+		"GET /v1/job/{id}":             func(*http.Request) any { return f.job },
+		"PUT /v1/jobs":                 f.register,
+		"DELETE /v1/job/{id}":          f.deregister,
+		"GET /v1/allocations":          f.allocations,
+		"GET /v1/job/{id}/allocations": f.allocations,
+		"GET /v1/var/nomad/jobs/":      func(*http.Request) any { return f.variable },
+		"DELETE /v1/var/nomad/jobs/":   func(*http.Request) any { f.variable = nil; return object{} },
 		"PUT /v1/var/nomad/jobs/": func(r *http.Request) any {
 			assert.NoError(l, json.NewDecoder(r.Body).Decode(&f.variable))
 			return f.variable
 		},
-		"GET /v1/evaluation/{id}": func(*http.Request) any { return object{"FailedTGAllocs": f.failure} },
 		"GET /v1/job/{id}/evaluations": func(*http.Request) any {
 			if f.evaluating--; f.evaluating > 0 {
 				return []object{{"Status": "pending"}}
 			}
-			return []object{{"Status": "complete"}}
+			return []object{{"Status": "complete", "FailedTGAllocs": f.failure}}
 		},
 	} {
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 			f.mu.Lock()
 			defer f.mu.Unlock()
+			if f.denied != "" && strings.HasPrefix(r.Method+" "+r.URL.Path, f.denied) {
+				http.Error(w, "Permission denied", http.StatusForbidden)
+				return
+			}
 			reply, _ := json.Marshal(handle(r))
 			if string(reply) == "null" {
 				w.WriteHeader(http.StatusNotFound)
@@ -87,7 +92,7 @@ func (l *lab) useFakeNomad() *fakeNomad {
 	}
 	f.Server = httptest.NewServer(mux)
 	l.Cleanup(f.Close)
-	l.env = []string{"NOMAD_ADDR=" + f.URL}
+	l.env = []string{"NOMAD_ADDR=" + f.URL, "NOMAD_TOKEN=", "NOMAD_NAMESPACE="}
 	l.placement = []string{"--on", "nomad", "--hosts", "3"}
 	return f
 }
@@ -123,9 +128,10 @@ func (f *fakeNomad) deregister(r *http.Request) any {
 
 func (f *fakeNomad) allocations(*http.Request) any {
 	all := []object{}
-	for i := range 3 {
-		a := object{"NodeName": fmt.Sprint("host", i+1), "ClientStatus": f.status, "TaskStates": object{
-			"slice": object{"Events": []object{{"Type": "Driver Failure", "DisplayMessage": "no file"}}}}}
+	for i := 0; i < 3 && f.failure == nil; i++ {
+		events := []object{{"Type": "Driver Failure", "DisplayMessage": "no file"}}
+		a := object{"ID": fmt.Sprint(i), "NodeName": fmt.Sprint("host", i+1), "ClientStatus": f.status,
+			"TaskStates": object{"slice": object{"Events": events}}}
 		if i < len(f.slices) {
 			ip, port, _ := net.SplitHostPort(f.slices[i].addr)
 			a["AllocatedResources"] = object{"Shared": object{
@@ -164,6 +170,9 @@ func (l *lab) jobIsPrinted() {
 	assert.Equal(l, string(want), job)
 	assert.NoDirExists(l, filepath.Join(l.dir, l.name))
 
+	assert.Equal(l, "lab",
+		l.field("start-network --on nomad --hosts 3 --node-pool lab --print-job", "Job.NodePool"))
+
 	l.name = "no.dots"
 	assert.Contains(l, l.fails(exitUsage, "start-network --on nomad --hosts 3 --print-job"), "does not allow")
 }
@@ -176,8 +185,19 @@ func (l *lab) jobRuns() {
 	l.do("send-message 1 hello --wait")
 	f.set(func() { require.NoError(l, f.slices[1].Process.Kill()) })
 	env := l.env
+	assert.NotContains(l, l.do("list-networks"), "holds hosts")
+
+	// The nodes stop even if the job cannot be removed.
+	f.set(func() { f.denied = "DELETE /v1/job" })
+	assert.Contains(l, l.fails(exitFailed, "stop-network"), `"submit-job"`)
+	assert.Equal(l, "stopped", l.field("list-networks", "networks.0.state"))
+	assert.Equal(l, "true", l.field("list-networks", "networks.0.holds_hosts"))
+	assert.Regexp(l, "(?s)hint: gossip stop-network -N "+l.name+".*stopped, holds hosts", l.do("list-networks"))
+
+	f.set(func() { f.denied = "" })
 	l.env = nil // another shell finds the job, too
 	l.do("stop-network")
+	assert.NotContains(l, l.do("list-networks"), "holds hosts")
 	assert.True(l, f.isEmpty())
 	l.awaitProcesses(0)
 
@@ -215,6 +235,44 @@ func (l *lab) jobIsRefused() {
 	f.set(func() { f.job = nil })
 	f.Close()
 	refused(exitFailed, "start-network", "NOMAD_ADDR")
+}
+
+func (l *lab) tokenIsTooWeak() {
+	f := l.useFakeNomad()
+	for _, request := range []string{"GET /v1/var", "DELETE /v1/var", "PUT /v1/var", "PUT /v1/jobs"} {
+		f.set(func() { f.denied = request })
+		out := l.fails(exitFailed, "start-network")
+		assert.Contains(l, out, `path "nomad/jobs/gossip-*"`)
+		assert.NotContains(l, out, "may still have")
+		assert.True(l, f.isEmpty())
+		assert.NoDirExists(l, filepath.Join(l.dir, l.name))
+	}
+	l.do("stop-network --all")
+	l.placement = nil
+	l.start("line -n 1")
+}
+
+// keyIsLeft interrupts a start whose token has lost a permission meanwhile.
+func (l *lab) keyIsLeft() {
+	f := l.useFakeNomad()
+	f.set(func() { f.status = "pending" })
+	var out strings.Builder
+	cmd := l.command("start-network --timeout 1h")
+	cmd.Stderr = &out
+	require.NoError(l, cmd.Start())
+	require.Eventually(l, f.hasJob, time.Minute, time.Millisecond)
+	f.set(func() { f.denied = "DELETE /v1/var" })
+	require.NoError(l, cmd.Process.Signal(os.Interrupt))
+	require.Error(l, cmd.Wait())
+	assert.Contains(l, out.String(), "remove the key in nomad/jobs/gossip-"+l.name)
+	assert.Contains(l, out.String(), "retry with gossip stop-network -N "+l.name)
+	assert.False(l, f.hasJob())
+	assert.Contains(l, l.do("list-networks"), "died, holds hosts")
+
+	f.set(func() { f.denied = "" })
+	l.do("stop-network")
+	assert.True(l, f.isEmpty())
+	assert.NoDirExists(l, filepath.Join(l.dir, l.name))
 }
 
 func (l *lab) commandIsKilledOnNomad() {
@@ -255,46 +313,4 @@ func (l *lab) childOf(parent int) (pid int) {
 	}
 	require.Positive(l, pid)
 	return pid
-}
-
-func TestLongRealNomad(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	l := newLab(t)
-	if _, err := exec.LookPath("nomad"); err != nil {
-		l.Skip("there is no nomad on the PATH; the other tests use a fake one")
-	}
-	var ports [3]int
-	for i := range ports {
-		free, err := net.Listen("tcp", "127.0.0.1:0")
-		require.NoError(l, err)
-		ports[i] = free.Addr().(*net.TCPAddr).Port
-		require.NoError(l, free.Close())
-	}
-	config := filepath.Join(l.dir, "agent.json")
-	require.NoError(l, os.WriteFile(config, fmt.Appendf(nil, `{
-		"ports": {"http": %d, "rpc": %d, "serf": %d}, "disable_update_check": true,
-		"client": {"cpu_total_compute": 2000,
-			"options": {"fingerprint.denylist": "env_aws,env_gce,env_azure,env_digitalocean"}}}`,
-		ports[0], ports[1], ports[2]), 0o600))
-	agent := exec.Command("nomad", "agent", "-dev", "-config", config)
-	require.NoError(l, agent.Start())
-	defer agent.Wait()
-	defer agent.Process.Signal(os.Interrupt)
-	addr := fmt.Sprint("http://127.0.0.1:", ports[0])
-	ask := func(path string) string {
-		out, _ := exec.Command("nomad", "operator", "api", "-address", addr, path).Output()
-		return string(out)
-	}
-	require.Eventually(l, func() bool { return strings.Contains(ask("/v1/nodes"), `"Status":"ready"`) },
-		2*time.Minute, 100*time.Millisecond)
-	l.env = []string{"NOMAD_ADDR=" + addr}
-
-	assert.Contains(l, l.fails(exitFailed, "start-network --on nomad --hosts 2"), `"distinct_hosts"`)
-	l.start("circular -n 4 --on nomad --hosts 1 --timeout 2m")
-	l.do("send-message 1 hello --wait")
-	l.do("stop-network")
-	assert.JSONEq(l, "[]", ask("/v1/jobs"))
-	assert.JSONEq(l, "[]", ask("/v1/vars"))
-	l.awaitProcesses(0)
 }

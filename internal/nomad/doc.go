@@ -5,7 +5,8 @@
 // that has made them, so that nobody removes those of another.
 //
 //	c, err := nomad.NewClient() // from NOMAD_ADDR and the like
-//	hosts, err := c.Place(ctx, job)
+//	err = c.Check(ctx, job)
+//	hosts, mayExist, err := c.Place(ctx, job)
 //	err = c.Remove(ctx, job)
 //
 // gossip does this in a child process, see RunHelper.

@@ -8,13 +8,17 @@ import (
 	"os/signal"
 	"slices"
 	"syscall"
+	"time"
 
 	"gossip/internal/cluster"
 	"gossip/internal/problem"
 )
 
+// removeTimeout limits the removal of a job with all its retries.
+const removeTimeout = 10 * time.Second
+
 // RunHelper is the process that gossip starts with the argument cluster.NomadHelper, and one more: print,
-// place or remove. It returns the exit code.
+// check, place or remove. It returns the exit code.
 //
 // It reads a cluster.Job from its standard input, and prints a cluster.JobReply. After place it reads on: if
 // its input ends before another value, gossip has failed or was killed, and the job is removed again.
@@ -22,7 +26,7 @@ func RunHelper(args []string) int {
 	signal.Ignore(syscall.SIGPIPE) // there is still work to do if nobody reads the reply
 	in := json.NewDecoder(os.Stdin)
 	var job cluster.Job
-	if len(args) != 1 || !slices.Contains([]string{"print", "place", "remove"}, args[0]) ||
+	if len(args) != 1 || !slices.Contains([]string{"print", "check", "place", "remove"}, args[0]) ||
 		in.Decode(&job) != nil {
 		fmt.Fprintf(os.Stderr, "error: %s is a helper for gossip start-network --on nomad; do "+
 			"not run it directly\n", cluster.NomadHelper)
@@ -34,6 +38,10 @@ func RunHelper(args []string) int {
 		reply(printJob(job))
 	case err != nil:
 		reply(cluster.JobReply{}, err)
+	case args[0] == "check":
+		ctx, cancel, _ := untilInputEnds(job, in)
+		defer cancel()
+		reply(cluster.JobReply{}, client.Check(ctx, job))
 	case args[0] == "place":
 		place(client, job, in)
 	default:
@@ -55,21 +63,24 @@ func printJob(job cluster.Job) (r cluster.JobReply, _ error) {
 	return r, err
 }
 
-func place(client *Client, job cluster.Job, in *json.Decoder) {
+// untilInputEnds returns a context that ends with the timeout of the job, or with the input. The channel
+// then says whether the input had another value.
+func untilInputEnds(job cluster.Job, in *json.Decoder) (context.Context, context.CancelFunc, <-chan bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), job.Timeout)
-	defer cancel()
 	keep := make(chan bool, 1)
 	go func() {
 		keep <- in.Decode(new(any)) == nil
 		cancel()
 	}()
-	if err := client.Check(ctx, job); err != nil {
-		reply(cluster.JobReply{}, err)
-		return
-	}
-	hosts, err := client.Place(ctx, job)
+	return ctx, cancel, keep
+}
+
+func place(client *Client, job cluster.Job, in *json.Decoder) {
+	ctx, cancel, keep := untilInputEnds(job, in)
+	defer cancel()
+	hosts, mayExist, err := client.Place(ctx, job)
 	if err != nil {
-		reply(cluster.JobReply{MayExist: remove(client, job) != nil}, err)
+		reply(cluster.JobReply{MayExist: mayExist && remove(client, job) != nil}, err)
 		return
 	}
 	if reply(cluster.JobReply{Hosts: hosts}, nil); !<-keep {
@@ -78,7 +89,7 @@ func place(client *Client, job cluster.Job, in *json.Decoder) {
 }
 
 func remove(client *Client, job cluster.Job) error {
-	ctx, cancel := context.WithTimeout(context.Background(), RequestTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), removeTimeout)
 	defer cancel()
 	return client.Remove(ctx, job)
 }

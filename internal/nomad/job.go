@@ -8,10 +8,12 @@ import (
 	"github.com/hashicorp/nomad/api"
 
 	"gossip/internal/cluster"
+	"gossip/internal/human"
 	"gossip/internal/problem"
 )
 
 const (
+	groupName = "slices"
 	portLabel = "control"
 	// The names of the key in the variable, and of the start there and in the job.
 	keyItem, startItem = "key", "run"
@@ -21,6 +23,20 @@ func jobID(j cluster.Job) string { return "gossip-" + j.Network }
 
 // variablePath is where the tasks of a job may read without further rights.
 func variablePath(j cluster.Job) string { return "nomad/jobs/" + jobID(j) }
+
+// CheckOptions refuses the settings of a job that Nomad would refuse. It needs no connection.
+func CheckOptions(j cluster.Job) error {
+	if least := int64(*api.MinResources().MemoryMB) << 20; j.MemoryBytes != 0 && j.MemoryBytes < least {
+		return problem.Usagef("--host-memory %s is below Nomad's minimum, %s",
+			human.FormatSize(j.MemoryBytes), human.FormatSize(least)).
+			WithHint("omit --host-memory to reserve 256 MiB plus about 5 MiB per node")
+	}
+	if !regexp.MustCompile(`^[A-Za-z0-9_-]{0,128}$`).MatchString(j.NodePool) {
+		return problem.Usagef("Nomad does not allow the name %q for a node pool", j.NodePool).
+			WithHint("nomad node pool list shows the pools")
+	}
+	return nil
+}
 
 // Describe returns a job as Nomad takes it.
 func Describe(j cluster.Job) (*api.Job, error) {
@@ -32,7 +48,7 @@ func Describe(j cluster.Job) (*api.Job, error) {
 		ID: new(jobID(j)), Name: new(jobID(j)), Type: new(api.JobTypeService), Datacenters: []string{"*"},
 		Constraints: []*api.Constraint{{Operand: api.ConstraintDistinctHosts, RTarget: "true"}},
 		TaskGroups: []*api.TaskGroup{{
-			Name: new("slices"), Count: new(j.Hosts),
+			Name: new(groupName), Count: new(j.Hosts),
 			// A new slice would have no nodes, and another address. A silent one may come back.
 			RestartPolicy:    &api.RestartPolicy{Attempts: new(0), Mode: new("fail")},
 			ReschedulePolicy: &api.ReschedulePolicy{Attempts: new(0), Unlimited: new(false)},
@@ -43,6 +59,9 @@ func Describe(j cluster.Job) (*api.Job, error) {
 			Services: []*api.Service{{Name: jobID(j), Provider: "nomad", PortLabel: portLabel}},
 			Tasks:    []*api.Task{sliceTask(j)},
 		}},
+	}
+	if j.NodePool != "" {
+		job.NodePool = &j.NodePool
 	}
 	if j.StartID != "" {
 		job.SetMeta(startItem, j.StartID)

@@ -1,0 +1,63 @@
+package nomad
+
+import (
+	"context"
+	"time"
+
+	"github.com/hashicorp/nomad/api"
+
+	"gossip/internal/cluster"
+)
+
+// blockingTime is how long Nomad may hold a blocking query. It must be well below requestTimeout.
+const blockingTime = 5 * time.Second
+
+// A watch follows a list on Nomad with blocking queries.
+type watch[T any] struct {
+	client *Client
+	fetch  func(*api.QueryOptions) ([]T, *api.QueryMeta, error)
+	list   []T    // as last read
+	index  uint64 // of that list; 0 makes the next query return at once
+}
+
+func (c *Client) watchEvaluations(j cluster.Job) *watch[*api.Evaluation] {
+	fetch := func(q *api.QueryOptions) ([]*api.Evaluation, *api.QueryMeta, error) {
+		return c.api.Jobs().Evaluations(jobID(j), q)
+	}
+	return &watch[*api.Evaluation]{client: c, fetch: fetch}
+}
+
+// watchAllocations leaves out the allocations of earlier jobs of the same name.
+func (c *Client) watchAllocations(j cluster.Job) *watch[*api.AllocationListStub] {
+	fetch := func(q *api.QueryOptions) ([]*api.AllocationListStub, *api.QueryMeta, error) {
+		return c.api.Jobs().Allocations(jobID(j), false, q)
+	}
+	return &watch[*api.AllocationListStub]{client: c, fetch: fetch}
+}
+
+// awaitChange reads the list when it has changed, at the latest after blockingTime. The first call does not
+// wait.
+func (w *watch[T]) awaitChange(ctx context.Context) error {
+	return w.client.retry(ctx, func(ctx context.Context) error {
+		q := query(ctx)
+		q.WaitIndex, q.WaitTime = w.index, blockingTime
+		list, meta, err := w.fetch(q)
+		if err != nil {
+			w.index = 0 // so that the next attempt shows at once whether Nomad works again
+			return err
+		}
+		w.list, w.index = list, max(meta.LastIndex, 1)
+		return nil
+	})
+}
+
+// refresh reads the list without waiting.
+func (w *watch[T]) refresh(ctx context.Context) error {
+	w.index = 0
+	return w.awaitChange(ctx)
+}
+
+// isPending reports whether an evaluation is under way. One that waits for a silent host does not count.
+func isPending(e *api.Evaluation) bool {
+	return e.Status == api.EvalStatusPending && e.WaitUntil.IsZero()
+}
