@@ -105,7 +105,7 @@ func (s *state) askToKeep(p *peer, c *confirmation, request []byte) bool {
 		return false
 	}
 	l := p.link
-	if l.givenUp || len(l.keepRequests) >= s.cfg.MaxConnections || slices.Contains(c.asked, l) {
+	if l.givenUp || l.isOld || len(l.keepRequests) >= s.cfg.MaxConnections || slices.Contains(c.asked, l) {
 		return false
 	}
 	if !l.out.overtake(request, s.cfg.OutboxLimit) {

@@ -33,6 +33,7 @@ type link struct {
 
 	isForgotten bool          // the core knows that it has ended, and gets nothing more from it
 	sentAt      time.Duration // when the last packet leaves
+	isOld       bool          // see noteOldPeer
 
 	// For acknowledge.go, and guarded likewise.
 	heardAt      time.Duration   // when the last line came

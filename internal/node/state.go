@@ -138,6 +138,7 @@ func (s *state) handleLine(l *link, line []byte) error {
 		l.ended = io.EOF
 	case len(line) > 0 && line[0] == '{':
 		s.cfg.Log.Warn("a peer complains", "peer", l.peer, "line", string(line[:min(len(line), 200)]))
+		s.noteOldPeer(l, line)
 	default:
 		packet, err := s.parser.Line(line)
 		if err != nil {
@@ -275,6 +276,9 @@ func (s *state) send(a *gossip.Action) {
 	}
 	s.markIncomplete(a.Packet)
 	s.markVolatile(a.Packet)
+	if p.link.isOld {
+		a.Packet = forOldPeer(a.Packet)
+	}
 	limit := s.cfg.OutboxLimit
 	resent := s.resentNextCycle(a.Packet.Kind)
 	if resent {
@@ -323,7 +327,7 @@ func (s *state) countSent(kind gossip.PacketKind) {
 		s.traffic.ControlBytesSent += size
 		return
 	}
-	s.traffic.RelaysSent++
+	s.traffic.CountRelay(kind)
 }
 
 // resentNextCycle reports whether such packets are sent again in the next cycle, so that one may be dropped.

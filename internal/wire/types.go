@@ -96,6 +96,7 @@ type Param struct {
 // Traffic counts the packets between a node and its peers since it started. Bytes are those of whole lines.
 // Dropped packets are not counted.
 type Traffic struct {
+	deprecatedTraffic
 	RelaysSent       int64 `json:"relays_sent"` // /RELAY and /REPAIR
 	ControlSent      int64 `json:"control_sent"`
 	BytesSent        int64 `json:"bytes_sent"`

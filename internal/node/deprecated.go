@@ -1,0 +1,36 @@
+package node
+
+import (
+	"bytes"
+	"slices"
+
+	"gossip/internal/gossip"
+)
+
+// This file lets a node exchange messages with a peer of release 7dd5df4. Such a peer refuses the fields and
+// verbs that were added later, and has the same version number. So only its errors identify it.
+
+// noteOldPeer adapts a link if an error line from its peer is one of that release.
+func (s *state) noteOldPeer(l *link, complaint []byte) {
+	says := func(text string) bool { return bytes.Contains(complaint, []byte(text)) }
+	if l.isOld || !says("is unknown, comes twice, or has no value") && !says("is no verb of a link") {
+		return
+	}
+	l.isOld = true
+	s.refuseKeeps(l)
+	s.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer}) // both ends repeat the refused reconciliation
+}
+
+// forOldPeer returns a packet without the optional fields that such a peer refuses.
+func forOldPeer(p gossip.Packet) gossip.Packet {
+	if p.Kind != gossip.Sync {
+		return p
+	}
+	sync := p.Control.Sync
+	sync.Full, sync.Ranges = false, slices.Clone(sync.Ranges)
+	for i := range sync.Ranges {
+		sync.Ranges[i].TextHashes = nil
+	}
+	p.Control = &gossip.Control{Sync: sync}
+	return p
+}
