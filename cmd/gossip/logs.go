@@ -23,7 +23,7 @@ is started again.
 With --follow, the command keeps printing new lines until you press Ctrl-C, and then exits with code 0.
 
 With -o json, each line is printed as an object. A line that is not a log record, such as part of a stack
-trace, has only the fields "node" and "text":
+trace, has its content in the field "text":
 
   {"level":"WARN","msg":"link lost","node":3,"peer":7}
   {"node":3,"text":"..."}

@@ -44,6 +44,7 @@ var logField = sync.OnceValue(func() *regexp.Regexp {
 // MarshalJSON makes a field of each name=value. A line without a time, as in a stack trace, is a text.
 func (l LogLine) MarshalJSON() ([]byte, error) {
 	fields := map[string]any{"node": l.Node}
+	l.addDeprecatedFields(fields)
 	if !strings.HasPrefix(l.Text, "time=") {
 		fields["text"] = l.Text
 		return json.Marshal(fields)

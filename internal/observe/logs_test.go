@@ -78,15 +78,19 @@ func TestLogLineAsJSON(t *testing.T) {
 		assert.EqualValues(t, value, fields["value"], text.String())
 		assert.Equal(t, []any{3., 7., "link lost", "WARN", "x"},
 			[]any{fields["node"], fields["peer"], fields["msg"], fields["level"], fields["last"]})
-		assert.Len(t, fields, 7)
+		assert.Equal(t, text.String(), fields["line"].(string)+"\n")
+		assert.Len(t, fields, 8)
 	}
 	for _, text := range []string{"\tmain.go:7 +0x1d a=b", ""} {
 		line, err := json.Marshal(LogLine{Node: 3, Text: text})
 		require.NoError(t, err)
-		want, err := json.Marshal(map[string]any{"node": 3, "text": text})
+		want, err := json.Marshal(map[string]any{"node": 3, "text": text, "line": text})
 		require.NoError(t, err)
 		assert.Equal(t, string(want), string(line))
 	}
+	line, err := json.Marshal(LogLine{Node: 3, Text: "time=now line=own"})
+	require.NoError(t, err)
+	assert.Contains(t, string(line), `"line":"own"`, "an attribute has precedence")
 }
 
 func TestALogIsFollowedThroughItsRotation(t *testing.T) {
