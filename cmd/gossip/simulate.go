@@ -26,8 +26,8 @@ Simulate a gossip network and report metrics such as coverage, traffic and deliv
 the same protocol code as real nodes, in virtual time. It repeats each simulation several times and prints
 means with 95% confidence intervals; gossip help simulate-metrics defines the metrics.
 
-TOPOLOGY and PARAM choose the graph (see gossip help topologies). The default is random 3, or full with
---synchronous.
+TOPOLOGY and PARAM choose the graph (see gossip help topologies). The default is random 3. It is full with
+--synchronous, and if a number of nodes is odd or less than 4, which random 3 does not allow.
 
 To sweep over a setting, give it a list (1e3,1e4) or a range (1..5, or 0..50%:10% with a step). Each
 combination of values is a point, and gets one row in the table or one point in the --plot. This works for
@@ -127,6 +127,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 		return err
 	}
 	if opts.ui {
+		noteTopology(c, d)
 		return opts.page.open(ctx, c, "", d.Settings())
 	}
 	if err := opts.check(d); err != nil {
@@ -225,6 +226,7 @@ func (o *simulateOptions) check(d *experiment.Design) error {
 
 // printNotes prints what users should know and the result does not say.
 func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
+	noteTopology(c, d)
 	if !c.wantsJSON() {
 		if !o.Seed.Given {
 			c.noteRandomSeed(o.Seed.Value)
@@ -236,6 +238,13 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	noteRenumbered(c, d.FileIDs)
 	if note := d.RelayLimitNote(); note != "" && !c.wantsJSON() {
 		c.note("%s", note)
+	}
+}
+
+// noteTopology says if the topology is not the default, also with JSON: it changes every result.
+func noteTopology(c *cli, d *experiment.Design) {
+	if d.TopologyNote != "" {
+		c.note("note: %s", d.TopologyNote)
 	}
 }
 

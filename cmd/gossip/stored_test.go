@@ -206,7 +206,9 @@ func TestStoredSweepParts(t *testing.T) {
 // What a scenario simulates must stay the same. Its results may change with the protocols.
 func TestStoredScenarios(t *testing.T) {
 	t.Parallel()
-	for commit, seed := range map[string]string{"7dd5df4": "1", "8fedcfe": "18446744073709551615"} {
+	for commit, seed := range map[string]string{
+		"7dd5df4": "1", "7dd5df4-tables": "1", "8fedcfe": "18446744073709551615",
+	} {
 		path := filepath.Join(storedDir, "scenarios", commit+".toml")
 		assertKeepsColumns(t, readStored(t, "scenarios/"+commit+".csv"),
 			succeed(t, "simulate", "--scenario", path, "-o", "csv"))

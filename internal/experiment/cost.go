@@ -4,6 +4,7 @@ import (
 	"math"
 	"runtime"
 	"slices"
+	"strings"
 	"time"
 
 	"gossip/internal/gossip"
@@ -100,7 +101,7 @@ func (d *Design) memoryHint() string {
 			ways = append(ways, "a smaller --"+flag)
 		}
 	}
-	return "use " + human.Or(ways)
+	return strings.TrimSpace("use " + human.Or(ways) + "\n" + d.TopologyNote)
 }
 
 // Time of a run on one core, rounded up. It was measured with up to a million packets in flight.

@@ -33,6 +33,8 @@ type Design struct {
 
 	FileIDs []int    // ids of nodes 1, 2, ... in the topology file; nil if they are the same
 	Notes   []string // what the result will lack
+
+	TopologyNote string // why the topology is not the default, although none was given; "" if it is
 }
 
 // Design checks the scenario and makes its points.
@@ -40,6 +42,7 @@ func (s *Scenario) Design() (*Design, error) {
 	if err := s.checkModel(); err != nil {
 		return nil, err
 	}
+	topologyNote := s.fallBackToFull()
 	given := s.givenFlags() // before axes completes the names of parameters
 	axes, err := s.axes()
 	if err != nil {
@@ -49,7 +52,7 @@ func (s *Scenario) Design() (*Design, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := &Design{scenario: s, given: given, Make: s.makeRun}
+	d := &Design{scenario: s, given: given, Make: s.makeRun, TopologyNote: topologyNote}
 	for _, axis := range axes {
 		if axis.Swept() {
 			d.swept = append(d.swept, axis)

@@ -111,7 +111,14 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 	if s.flags.Changed(key) {
 		return nil
 	}
-	if key == "fault" || key == "write" {
+	switch key {
+	case "fault":
+		texts, err := s.withFaultTexts(value)
+		if err != nil {
+			return err
+		}
+		return s.setTexts(key, texts)
+	case "write":
 		return s.setTexts(key, value)
 	}
 	text, ok := scenarioValue(value)
@@ -162,17 +169,22 @@ func (s *scenarioFile) set(key, flag, text string) error {
 
 // keyError returns an error about a key, with the line where it stands.
 func (s *scenarioFile) keyError(key, hint string, format string, args ...any) error {
-	where := s.path
+	return problem.Usagef("%s: %s", s.position(key, 1), fmt.Sprintf(format, args...)).WithHint(hint)
+}
+
+// position returns the path of the file, with the line of the nth occurrence of a key if there is one.
+func (s *scenarioFile) position(key string, nth int) string {
 	number := 0
 	for line := range strings.Lines(s.text) {
 		number++
 		name, _, _ := strings.Cut(line, "=")
 		if strings.Trim(name, " \t\r\n[]\"'") == key {
-			where += fmt.Sprintf(", line %d", number)
-			break
+			if nth--; nth == 0 {
+				return fmt.Sprintf("%s, line %d", s.path, number)
+			}
 		}
 	}
-	return problem.Usagef("%s: %s", where, fmt.Sprintf(format, args...)).WithHint(hint)
+	return s.path
 }
 
 // scenarioValue writes a value as a flag takes it. It reports false if no flag takes such a value.

@@ -25,6 +25,9 @@ const (
 	keyTo   = "to"
 )
 
+// keywords returns the words that stand before a value.
+func keywords() []string { return []string{keyBy, keyEvery, keyAt, keyFrom, keyFor, keyTo} }
+
 // LookupKind returns the kind of the given name. The error suggests the kind that was probably meant.
 func LookupKind(name string) (Kind, error) {
 	kinds := Kinds()
@@ -72,8 +75,7 @@ func parse(text string, clock Clock) (f Fault, err error) {
 		return f, err
 	}
 	f.Kind, f.clock = kind.Name, clock
-	keywords := []string{keyBy, keyEvery, keyAt, keyFrom, keyFor, keyTo}
-	targets, rest := untilKeyword(fields[1:], keywords)
+	targets, rest := untilKeyword(fields[1:], keywords())
 	if f.targets, err = kind.parseTargets(targets); err != nil {
 		return f, err
 	}
@@ -83,7 +85,7 @@ func parse(text string, clock Clock) (f Fault, err error) {
 		if _, twice := values[key]; twice {
 			return f, kind.refuse("%q appears twice", key)
 		}
-		if values[key], rest = untilKeyword(rest[1:], keywords); values[key] == "" {
+		if values[key], rest = untilKeyword(rest[1:], keywords()); values[key] == "" {
 			return f, kind.refuse("missing value after %q", key)
 		}
 	}

@@ -1,0 +1,125 @@
+package fault
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// This file reads the [[fault]] tables of scenario files that were written for release 7dd5df4.
+
+// The keys of a table, besides the keywords of Parse.
+const (
+	keyKind   = "kind"
+	keyNodes  = "nodes"
+	keyOthers = "others" // the nodes after the arrow of a cut
+	keyGroups = "groups"
+)
+
+// TextOfTable converts a decoded TOML table to the text that Parse reads:
+//
+//	[[fault]]
+//	kind = "crash"
+//	nodes = [3, "7..9"]
+//	at = "2s"
+//
+// It checks the keys, the types and the nodes. Parse checks the rest.
+func TextOfTable(table map[string]any) (string, error) {
+	keys := append([]string{keyKind, keyNodes, keyOthers, keyGroups}, keywords()...)
+	for _, key := range slices.Sorted(maps.Keys(table)) {
+		if !slices.Contains(keys, key) {
+			return "", refuse("valid keys are "+strings.Join(keys, ", "), "unknown key %q", key)
+		}
+	}
+	name, ok := table[keyKind].(string)
+	if !ok {
+		return "", refuse(`write kind = "crash"; gossip help faults lists the kinds`,
+			"the key %q is missing or not a string", keyKind)
+	}
+	kind, err := LookupKind(name)
+	if err != nil {
+		return "", err
+	}
+	text, err := kind.targetsOfTable(table)
+	if err != nil {
+		return "", err
+	}
+	for _, key := range keywords() {
+		if value, given := table[key]; given {
+			word, ok := scalarText(value)
+			if !ok || len(strings.Fields(word)) != 1 {
+				return "", refuse(`write a time like "2s", a number of rounds, or a factor`,
+					"%s must be a single value, as a string or a number", key)
+			}
+			text += " " + key + " " + word
+		}
+	}
+	return name + " " + text, nil
+}
+
+// targetsOfTable returns the part of the text that selects the nodes.
+func (k Kind) targetsOfTable(table map[string]any) (string, error) {
+	needed := []string{keyNodes}
+	if k.separator == arrow {
+		needed = []string{keyNodes, keyOthers}
+	} else if k.separator == bar && (table[keyGroups] != nil || table[keyNodes] == nil) {
+		needed = []string{keyGroups} // otherwise nodes stands for groups
+	}
+	hint := "give the targets of " + k.Name + ` as "` + strings.Join(needed, `" and "`) + `"`
+	var parts []string
+	for _, key := range []string{keyNodes, keyOthers, keyGroups} {
+		value, given := table[key]
+		switch isNeeded := slices.Contains(needed, key); {
+		case given && !isNeeded:
+			return "", refuse(hint, "%s does not take the key %q", k.Name, key)
+		case !given && isNeeded:
+			return "", refuse(hint, "%s needs the key %q", k.Name, key)
+		case !given:
+			continue
+		}
+		choices, isList := value.([]any)
+		if !isList || key != keyGroups {
+			choices = []any{value}
+		}
+		for _, choice := range choices {
+			text, ok := nodesText(choice)
+			if !ok {
+				return "", refuse(`write nodes like "30%" or [3, 7, "10..20"]`,
+					"%s must be a string, a node ID, or an array of these", key)
+			}
+			parts = append(parts, text)
+		}
+	}
+	text := strings.Join(parts, " "+k.separator+" ")
+	_, err := k.parseTargets(text) // here, so that Parse cannot take a part of it for a time
+	return text, err
+}
+
+// nodesText converts a choice of nodes: a string, an ID, or an array of IDs and ranges.
+func nodesText(value any) (string, bool) {
+	list, isList := value.([]any)
+	if !isList {
+		return scalarText(value)
+	}
+	texts := make([]string, len(list))
+	for i, each := range list {
+		var ok bool
+		if texts[i], ok = scalarText(each); !ok {
+			return "", false
+		}
+	}
+	return strings.Join(texts, ","), true
+}
+
+func scalarText(value any) (string, bool) {
+	switch v := value.(type) {
+	case string:
+		return v, true
+	case int64:
+		return strconv.FormatInt(v, 10), true
+	case float64:
+		return formatFloat(v), true
+	}
+	return "", false
+}
