@@ -57,6 +57,7 @@ it.
 	fs := cmd.Flags()
 	fs.VarP(human.IntFlag(&q.Nodes, 1000, study.MinNodes, study.MaxNodes), "num-nodes", "n",
 		"number of nodes, including crashed ones")
+	addNodesAlias(cmd, &q.Nodes)
 	chance(&q.Loss, "loss", 0, 0, study.MaxChance, "`probability` that a packet is lost, like 5% or 0.05")
 	chance(&q.Crash, "crash", 0, 0, study.MaxChance,
 		"fraction of the nodes that have crashed, like 10% or 0.1")

@@ -184,7 +184,8 @@ func (c *cli) meantFlag(flags *pflag.FlagSet, name, otherwise string) string {
 	if name == "topology" && flags.Lookup("rewire-probability") != nil {
 		return "the topology is an argument, not a flag: write " + value + " without --topology"
 	}
-	if near := human.Nearest(name, flagNames(flags)); len(near) > 0 {
+	shown := slices.DeleteFunc(flagNames(flags), func(name string) bool { return flags.Lookup(name).Hidden })
+	if near := human.Nearest(name, shown); len(near) > 0 {
 		return "did you mean --" + strings.Join(near, " or --") + "?"
 	}
 	return otherwise

@@ -139,7 +139,7 @@ func setHelp(c *cli, root *cobra.Command) {
 
 func newHelpResult(cmd *cobra.Command) helpResult {
 	r := helpResult{Command: cmd.CommandPath(), Usage: cmd.UseLine(), Summary: cmd.Short,
-		Description: cmd.Long, Examples: cmd.Example, Flags: []helpFlagResult{}}
+		Description: cmd.Long, Examples: examplesOf(cmd), Flags: []helpFlagResult{}}
 	for _, sub := range cmd.Commands() {
 		topic := sub.IsAdditionalHelpTopicCommand()
 		if topic || sub.IsAvailableCommand() {

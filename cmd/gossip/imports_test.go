@@ -32,6 +32,7 @@ func arrows() [][2]string {
 		{"caller", "sys"},
 		{"journal", ""},
 		{"spool", ""},
+		{"spreadtime", ""},
 		{"secure", "sys"},
 		{"crdt", "btree xxhash"},
 		{"gossip", "crdt xxhash"},
@@ -51,7 +52,8 @@ func arrows() [][2]string {
 		{"experiment", "problem crdt gossip fault topology human render sim cobra gonum sync sys toml"},
 		{"observe", "problem gossip human wire client cluster"},
 		{"load", "problem gossip human wire client cluster observe gonum"},
-		{"study", "problem gossip fault topology human wire client render sim cluster experiment observe"},
+		{"study", "problem spreadtime gossip fault topology human wire client render sim cluster experiment " +
+			"observe"},
 		{"web", "problem gossip fault topology human wire render sim cluster experiment observe study cobra toml"},
 		{"scripts/bench/rawflood", ""},
 		{"scripts/dist", "version"},

@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/exporter"
 	"gossip/internal/nodecmd"
+	"gossip/internal/problem"
 )
 
 func newMetricsCommand(c *cli) *cobra.Command {
@@ -22,11 +23,17 @@ Ctrl-C, and then exits with code 0. With -o text or -o json, it prints the metri
 gossip_node_up is 0 for a node that does not respond within five seconds. While the network is stopped,
 Prometheus shows the target as down.
 
+The metrics of simulations are a different set; see gossip help simulate-metrics.
+
 ` + exitStatus(exitNotRunning, exitBusy),
 		Example: "  gossip metrics\n  gossip metrics -o text | grep links_down",
 		Args:    wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			network, err := c.open()
+			if problem.KindOf(err) == problem.NotRunning {
+				err = problem.WithHint(err,
+					problem.HintOf(err)+"\nfor the metrics of simulations, see gossip help simulate-metrics")
+			}
 			if err != nil {
 				return err
 			}

@@ -43,6 +43,7 @@ type Prediction struct {
 	*Packets            // nil if they depend on the time until all nodes have it
 
 	totalPackets float64 // an estimate if Packets is nil
+	setting      predictedSetting
 }
 
 // Packets are the packets that the whole network sends for one message.
@@ -249,6 +250,7 @@ func (c Candidate) atLevel(q Question, level int) Candidate {
 		c.Params[name] = value
 	}
 	c.Predicted = c.predict(q, float64(c.Degree), float64(level))
+	c.Predicted.setting = predictedSetting{c.Protocol, c.Variant, q, c.Degree, level}
 	if c.Predicted.Packets != nil {
 		c.Predicted.totalPackets = c.Predicted.all()
 	}

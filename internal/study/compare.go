@@ -44,42 +44,56 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	if err != nil {
 		return Compared{}, err
 	}
-	if worst, _ := real.Value("relative_error"); worst > meanTolerance {
-		return Compared{}, &problem.Error{Kind: problem.Missed,
-			Text: fmt.Sprintf("the real nodes did not converge within %v: the maximum relative error is %g",
-				c.Timeout, worst),
-			Hint: "give them more time with --timeout"}
-	}
+	var measured time.Duration
 	c.latencyFrom = "--latency, on both sides"
 	if c.Network.Latency == (fault.Latency{}) {
 		slices.Sort(real.roundTrips)
-		c.Network.Latency = fault.Exponential(real.roundTrips[len(real.roundTrips)/2] / 2)
+		measured = real.roundTrips[len(real.roundTrips)/2] / 2
+		c.Network.Latency = fault.Exponential(measured)
 		c.latencyFrom = "half the median round trip to the real nodes"
 	}
 	cfg := p.Config
 	cfg.Network = c.Network
-	simulated, err := c.simulate(ctx, cfg, real)
-	if err != nil {
-		return Compared{}, err
-	}
-	cfg.Network.Latency, cfg.Network.Between = fault.Exponential(c.Network.LongestLatency()), fault.Latency{}
-	irregular, err := c.simulate(ctx, cfg, real)
-	return newCompared(c, real.Result, simulated, irregular), err
-}
-
-// simulatedRuns is how often the simulator repeats a comparison, to say how much its results vary.
-const simulatedRuns = 100
-
-// simulate repeats in the simulator what the real network did: the same messages at the same nodes and times.
-// It returns the metrics of all runs by name, ascending.
-func (c *Comparison) simulate(ctx context.Context, cfg sim.Config, real outcome) (
-	map[string][]float64, error) {
-	for i, m := range real.messages {
+	for i, m := range real.messages { // the simulator gets them at the same times
 		cfg.Messages[i].At = time.Duration(m.AcceptedNS - real.messages[0].AcceptedNS)
 		if i > 0 { // the clocks of two processes may differ a little
 			cfg.Messages[i].At = max(cfg.Messages[i].At, cfg.Messages[i-1].At)
 		}
 	}
+	report, err := c.compare(ctx, cfg, real.Result)
+	if err == nil {
+		err = report.addSingleRun(ctx, cfg, real, measured)
+	}
+	return report, err
+}
+
+// compare compares the real metrics with those of the simulator. If the real nodes did not converge, the
+// report has no metrics.
+func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Result) (Compared, error) {
+	if worst, _ := real.Value("relative_error"); worst > meanTolerance {
+		r := newCompared(c, sim.Result{}, nil, nil)
+		r.Agree, r.Metrics = false, []comparedMetric{}
+		r.unconverged = &problem.Error{Kind: problem.Missed,
+			Text: fmt.Sprintf("the real nodes did not converge within %v: the maximum relative error is %g",
+				c.Timeout, worst),
+			Hint: "give them more time with --timeout"}
+		return r, nil
+	}
+	simulated, err := c.simulate(ctx, cfg)
+	if err != nil {
+		return Compared{}, err
+	}
+	cfg.Network.Latency, cfg.Network.Between = fault.Exponential(c.Network.LongestLatency()), fault.Latency{}
+	irregular, err := c.simulate(ctx, cfg)
+	return newCompared(c, real, simulated, irregular), err
+}
+
+// simulatedRuns is how often the simulator repeats a comparison, to say how much its results vary.
+const simulatedRuns = 100
+
+// simulate repeats in the simulator what the real network did. It returns the metrics of all runs by name,
+// ascending.
+func (c *Comparison) simulate(ctx context.Context, cfg sim.Config) (map[string][]float64, error) {
 	all := make(map[string][]float64)
 	for worker, run := sim.NewWorker(), 0; run < simulatedRuns; run++ {
 		cfg.Seed = experiment.RunSeed(c.Spec.Seed, run)

@@ -30,6 +30,9 @@ type Compared struct {
 	Agree      bool              `json:"agree"` // no metric is different
 	Metrics    []comparedMetric  `json:"metrics"`
 	FileIDs    []int             `json:"file_ids,omitempty"` // see topology.Graph.Renumbered
+	singleRunComparison
+
+	unconverged error // set if the real nodes did not compute the mean in time
 }
 
 // comparedMetric is a metric of the real network beside those of the simulated runs, if they have it.
@@ -95,10 +98,10 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 // same allows for rounding.
 func same(a, b float64) bool { return math.Abs(a-b) <= 1e-9*math.Abs(b) }
 
-// Disagreement returns an error if something differs that must be equal.
+// Disagreement returns an error if a deterministic metric differs, or if the real nodes did not converge.
 func (r Compared) Disagreement() error {
-	if r.Agree {
-		return nil
+	if r.Agree || r.unconverged != nil {
+		return r.unconverged
 	}
 	return &problem.Error{Kind: problem.Missed,
 		Text: "the real network differs from the simulator in a deterministic metric",
@@ -106,6 +109,9 @@ func (r Compared) Disagreement() error {
 }
 
 func (r Compared) WriteText(p human.Page) error {
+	if r.unconverged != nil {
+		return nil // there are no metrics, and Disagreement says why
+	}
 	var head human.Table
 	head.Row("network", human.Printable(r.Topology.Kind)+", "+human.Amount(r.NumNodes, "node")+", seed "+
 		strconv.FormatUint(r.Seed, 10))

@@ -28,6 +28,7 @@ type outcome struct {
 	sim.Result
 	messages   []observe.Traced // in the order of their acceptance
 	roundTrips []time.Duration  // of requests to nodes; only if inTurn is set
+	estimates  []float64        // of aggregation, at node 1, 2, ...
 }
 
 // NodeOptions say how the processes of a temporary network are started.
@@ -332,7 +333,7 @@ const meanTolerance = 1e-6
 func (p *processes) aggregate(ctx context.Context) (real outcome, err error) {
 	mean, worst := float64(len(p.clients)+1)/2, 0.0
 	err = p.poll(ctx, func() (bool, error) {
-		worst = 0
+		worst, real.estimates = 0, nil
 		for _, c := range p.clients {
 			s, err := request(ctx, c.Identity().Node, c.Status)
 			if err != nil {
@@ -340,6 +341,7 @@ func (p *processes) aggregate(ctx context.Context) (real outcome, err error) {
 			}
 			estimate := cmp.Or(s.Estimate, new(float64)) // a node without one is all wrong
 			worst = max(worst, math.Abs(*estimate-mean)/mean)
+			real.estimates = append(real.estimates, *estimate)
 		}
 		return worst <= cmp.Or(p.Error, meanTolerance), nil
 	})

@@ -1,0 +1,147 @@
+package spreadtime
+
+import "math"
+
+// Network is a random regular graph in which one live node has a message.
+type Network struct {
+	Living float64 // number of live nodes, at least 2
+	Degree int     // peers of each node, including crashed ones
+	Alive  float64 // fraction of the nodes that is alive, above 0
+	Loss   float64 // chance that a packet is lost, below 1
+}
+
+// Cost is the time and the packets that a protocol that never stops needs to reach all nodes.
+type Cost struct {
+	Rounds  float64
+	Payload float64 // packets with the message, in the whole network
+	Control float64 // packets without it
+}
+
+// maxRounds ends a recursion that does not converge.
+const maxRounds = 100_000
+
+// arrives is the chance that a packet between two live nodes arrives.
+func (n Network) arrives() float64 { return 1 - n.Loss }
+
+// passes is the chance that a peer is alive and a packet to it arrives.
+func (n Network) passes() float64 { return n.Alive * n.arrives() }
+
+// Relay returns the rounds of a message that each node forwards once to all its peers.
+func (n Network) Relay() float64 { return n.Fanout(n.Degree) }
+
+// Fanout returns the rounds of a message that each node forwards once to a number of random peers.
+func (n Network) Fanout(fanout int) float64 { return n.forward(fanout).rounds() }
+
+func (n Network) forward(fanout int) course {
+	degree, others := float64(n.Degree), 1-1/n.Living
+	chance := n.passes() * float64(fanout) / degree
+	c := course{[]float64{others}, n.Living}
+	for silent, settled := 1.0, false; !settled; { // silent: the chance that a link has not delivered
+		silent = 1 - chance*(1-others*math.Pow(silent, degree-1))
+		settled = c.add(others * math.Pow(silent, degree))
+	}
+	if chance == 1 { // the graph is connected
+		c.missed[len(c.missed)-1] = 0
+	}
+	return c
+}
+
+// Mongering returns the rounds of rumor mongering by push, with feedback and a coin of 1/k.
+func (n Network) Mongering(k int) float64 {
+	e := newEpidemic(n)
+	c := e.newCourse()
+	for range maxRounds {
+		e.monger(float64(k))
+		c.add(e.missed())
+		if e.eager*n.Living < 1e-9 { // no node is left that would push to one without the message
+			break
+		}
+	}
+	return c.rounds()
+}
+
+// AntiEntropy returns the cost of reconciling with a random peer in each round.
+func (n Network) AntiEntropy() Cost {
+	e := newEpidemic(n)
+	c, copies := e.newCourse(), 0.0
+	for settled := false; !settled; {
+		copies += e.reconcile()
+		settled = c.add(e.missed())
+	}
+	return Cost{Rounds: c.rounds(), Payload: n.Living * copies / n.arrives(),
+		Control: c.rounds() * n.Living * (n.Alive + n.passes())}
+}
+
+// PushPull returns the cost of a rumor that all nodes push and pull in each round.
+func (n Network) PushPull() Cost {
+	e := newEpidemic(n)
+	c := e.newCourse()
+	for settled := false; !settled; {
+		e.exchange(n.arrives(), n.arrives()*n.arrives()) // a pull takes a request and a reply
+		settled = c.add(e.missed())
+	}
+	cost := Cost{Rounds: c.rounds(), Control: c.rounds() * n.Living * n.Alive}
+	for _, missed := range c.missed {
+		cost.Payload += c.unfinished(missed) * n.Living * (1 - missed) * (n.Alive + n.passes())
+	}
+	return cost
+}
+
+// Hybrid returns the cost of Mongering with a round of AntiEntropy once in a period of rounds.
+func (n Network) Hybrid(k, period int) (cost Cost) {
+	e := newEpidemic(n)
+	c := e.newCourse()
+	for settled := false; !settled; {
+		before := c
+		for round := 1; round <= period; round++ {
+			cost.Payload += n.Living * e.hot * n.Alive
+			cost.Control += n.Living * e.hot * n.passes()
+			e.monger(float64(k))
+			if round == period {
+				unfinished := -math.Expm1(-n.Living * e.missed())
+				cost.Control += unfinished * n.Living * (n.Alive + n.passes())
+				cost.Payload += n.Living * e.reconcile() / n.arrives()
+			}
+			c.add(e.missed())
+		}
+		settled = before.settlesAt(e.missed())
+	}
+	cost.Rounds = c.rounds()
+	return cost
+}
+
+// course is how a message spreads.
+type course struct {
+	missed []float64 // missed[t] is the chance that a live node lacks the message after t rounds
+	living float64
+}
+
+// residue returns the fraction of the nodes that lacks the message after the last round.
+func (c course) residue() float64 { return c.missed[len(c.missed)-1] }
+
+// add adds a round, and reports whether the recursion has converged.
+func (c *course) add(missed float64) (settled bool) {
+	settled = c.settlesAt(missed)
+	c.missed = append(c.missed, missed)
+	return settled
+}
+
+// settlesAt reports whether the recursion has converged if this is its next value.
+func (c course) settlesAt(next float64) bool {
+	last := c.residue()
+	stalled := last-next < 1e-12*last && last < 1-2/c.living // the first rounds change little, too
+	return stalled || next*c.living < 1e-15 || len(c.missed) > maxRounds
+}
+
+// unfinished returns the chance that a delivery is still to come while a fraction of the nodes is missed.
+func (c course) unfinished(missed float64) float64 {
+	return -math.Expm1(-c.living * (missed - c.residue()))
+}
+
+// rounds returns the expected number of rounds until the last delivery.
+func (c course) rounds() (sum float64) {
+	for _, missed := range c.missed {
+		sum += c.unfinished(missed)
+	}
+	return sum
+}
