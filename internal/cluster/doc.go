@@ -12,7 +12,7 @@
 //	10 the presence file, whose shared lock the node holds until it ends
 //
 // With a membership it also gets its UDP port (7), its contacts (8), and the gate (9): a pipe that ends when
-// all nodes are ready, so that they begin together.
+// all nodes are ready, so that they begin together. Without one, it gets file 8 if its links have faults.
 //
 // When all nodes are ready, Start writes the state file, and then one byte for each node into the
 // lifeline. From then on the nodes run without the starter. If the starter dies before, the lifeline ends,

@@ -22,10 +22,10 @@ const (
 	reportFD
 	lifelineFD
 	lockFD
-	datagramsFD // only with a membership, like the next two
-	contactsFD
-	gateFD
-	presenceFD // stays open until the process ends
+	datagramsFD // only with a membership
+	contactsFD  // see Handover.Contacts
+	gateFD      // only with a membership
+	presenceFD  // stays open until the process ends
 )
 
 // handoverVariable is the environment variable that has the spawnInfo, as JSON.
@@ -40,6 +40,7 @@ type spawnInfo struct {
 	EndWithParent bool
 	Founder       bool // see Handover.IsFounder
 	HiddenNodes   bool // see Handover.HasHiddenNodes
+	HasContacts   bool // see Handover.Contacts
 }
 
 // Handover is the node's side of a launch.
@@ -66,20 +67,25 @@ func TakeOver() (*Handover, error) {
 	return in, nil
 }
 
-// ForMembership returns the UDP socket, if it is wanted, and the contacts of a node with a membership.
-func (in *Handover) ForMembership(withUDP bool) (_ net.PacketConn, contacts []wire.Peer, _ error) {
+// Contacts returns the peers of the node with the faults of their links, or with a membership its contacts.
+// If the starter has passed none, it returns the peers of the command line.
+func (in *Handover) Contacts(commandLine []wire.Peer) (contacts []wire.Peer, _ error) {
+	if !in.info.HasContacts {
+		return commandLine, nil
+	}
 	list := os.NewFile(contactsFD, "contacts")
 	defer list.Close()
 	if err := json.NewDecoder(list).Decode(&contacts); err != nil {
-		return nil, nil, fmt.Errorf("read the contacts: %w", err)
+		return nil, fmt.Errorf("read the contacts: %w", err)
 	}
-	if !withUDP {
-		return nil, contacts, nil
-	}
+	return contacts, nil
+}
+
+// Datagrams returns the UDP socket of a node that has a membership and no TLS.
+func (in *Handover) Datagrams() (net.PacketConn, error) {
 	socket := os.NewFile(datagramsFD, "datagrams")
 	defer socket.Close() // the result has a copy
-	datagrams, err := net.FilePacketConn(socket)
-	return datagrams, contacts, err
+	return net.FilePacketConn(socket)
 }
 
 // AwaitOthers tells the starter that this process is ready, and waits until all are, or the starter has

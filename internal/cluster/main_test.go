@@ -111,6 +111,9 @@ func runTestNode(args []string) error {
 		return err
 	}
 	n.cfg.Listener = in.Listener
+	if n.cfg.Peers, err = in.Contacts(n.cfg.Peers); err != nil {
+		return err
+	}
 	ctx, cancel := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer cancel()
 	recorded := make(chan bool, 1)

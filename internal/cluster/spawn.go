@@ -231,9 +231,11 @@ func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer, isFo
 	}
 	defer log.Close()
 	endWithParent, lifeline := l.lifeline != nil, cmp.Or(l.lifeline, l.ownLifeline)
+	// A command line has no faults, and the first packets of a node must not escape them.
+	hasContacts := l.next.HasMembership() || len(peers) > 0 && len(l.next.Faults) > 0
 	info := wire.AppendJSON(nil, spawnInfo{
 		l.dir, l.next.Network, *node, l.next.BootNS, endWithParent,
-		isFounder, l.next.hidesNodes(idsOf(l.before)),
+		isFounder, l.next.hidesNodes(idsOf(l.before)), hasContacts,
 	})
 	line := slices.Concat(l.command, l.next.nodeFlags(*node, peers))
 	if l.next.Durable {
@@ -241,13 +243,16 @@ func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer, isFo
 	}
 	files := []*os.File{l.null, log, log, listenerFD: p.file, reportFD: l.readyWrite,
 		lifelineFD: lifeline.read, lockFD: l.lock.File, presenceFD: l.presence}
-	if l.next.HasMembership() {
+	if hasContacts {
 		contacts, err := l.contactsFile(node.ID)
 		if err != nil {
 			return stateFailed(err, "write the contacts of node %d", node.ID)
 		}
 		defer contacts.Close()
-		files[datagramsFD], files[contactsFD], files[gateFD] = p.udp, contacts, l.gateRead
+		files[contactsFD] = contacts
+	}
+	if l.next.HasMembership() {
+		files[datagramsFD], files[gateFD] = p.udp, l.gateRead
 	}
 	if l.next.hasDatagrams() {
 		line = append(line, "--key-file", l.keyPath())

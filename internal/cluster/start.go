@@ -254,13 +254,9 @@ func (n *Network) launchAll(ctx context.Context, o StartOptions, l *launch, job 
 		return err
 	}
 	for i := range state.Nodes {
-		// A command line has the peers, but no faults; a list of contacts has both.
-		state.Nodes[i].NotInformed = len(state.Faults) > 0 && !state.HasMembership()
+		state.Nodes[i].NotInformed = false // each gets its peers at its start
 	}
 	if err := l.spawn(ctx, spawnOptions{Timeout: o.ReadyTimeout, WithPeers: true}, o.Progress); err != nil {
-		return err
-	}
-	if _, err := n.inform(ctx, n.notInformed()); err != nil {
 		return err
 	}
 	if state.HasMembership() {

@@ -137,8 +137,8 @@ func (o *Options) runSpawned(ctx context.Context) error {
 	}
 	o.Listener = in.Listener
 	o.logTo(in.Log())
-	if o.Protocol.HasMembership() {
-		o.Datagrams, o.Peers, err = in.ForMembership(o.TLS == nil)
+	if o.Peers, err = in.Contacts(o.Peers); err == nil && o.Protocol.HasMembership() && o.TLS == nil {
+		o.Datagrams, err = in.Datagrams()
 	}
 	if err := cmp.Or(err, o.Validate()); err != nil {
 		return in.Failed(err)
