@@ -5,13 +5,37 @@ import "slices"
 // Components returns the ids of the nodes of each connected component, ascending. The components come in
 // the order of their lowest ids.
 func Components(g *Graph) [][]int {
-	label, count := labelComponents(g)
+	return componentsWithout(g, -1)
+}
+
+// Splits returns the components into which the component of a node falls when that node is removed, in the
+// form of Components: one if the rest stays connected, none if the node has no neighbors or does not exist.
+func Splits(g *Graph, id int) [][]int {
+	self, ok := g.Index(id)
+	if !ok {
+		return nil
+	}
+	isNeighbor := func(other int) bool { return g.HasEdgeBetween(int64(id), int64(other)) }
+	var parts [][]int
+	for _, part := range componentsWithout(g, self) {
+		if slices.ContainsFunc(part, isNeighbor) {
+			parts = append(parts, part)
+		}
+	}
+	return parts
+}
+
+// componentsWithout is Components without the node that has the index skip; -1 skips none.
+func componentsWithout(g *Graph, skip int) [][]int {
+	label, count := labelWithout(g, skip)
 	if count == 0 {
 		return nil
 	}
 	parts := make([][]int, count)
 	for i, l := range label {
-		parts[l] = append(parts[l], g.ID(i))
+		if i != skip {
+			parts[l] = append(parts[l], g.ID(i))
+		}
 	}
 	return parts
 }
@@ -24,13 +48,22 @@ func connected(g *Graph) bool {
 
 // labelComponents returns the component of every node index: 0 to count-1, in the order of their lowest
 // indexes.
-func labelComponents(g *Graph) (label []int32, count int) {
+func labelComponents(g *Graph) (label []int32, count int) { return labelWithout(g, -1) }
+
+// labelWithout is labelComponents without the node that has the index skip, whose label means nothing.
+func labelWithout(g *Graph, skip int) (label []int32, count int) {
 	label = make([]int32, g.Len())
 	if g.first == nil { // complete: one component, and a search would take quadratic time
+		if skip >= 0 {
+			return label, min(1, g.Len()-1)
+		}
 		return label, min(1, g.Len())
 	}
 	for i := range label {
 		label[i] = -1
+	}
+	if skip >= 0 {
+		label[skip] = 0 // the search does not enter a node with a label
 	}
 	queue := make([]int32, 0, g.Len())
 	for start := range label {
@@ -52,10 +85,10 @@ func labelComponents(g *Graph) (label []int32, count int) {
 	return label, count
 }
 
-// cutNodes returns the ids of the articulation points, ascending: nodes whose removal increases the number
+// CutNodes returns the ids of the articulation points, ascending: nodes whose removal increases the number
 // of components. See R. Tarjan, Depth-first search and linear graph algorithms, SIAM J. Comput. 1 (1972),
 // section 3.
-func cutNodes(g *Graph) []int {
+func CutNodes(g *Graph) []int {
 	if g.first == nil {
 		return nil
 	}

@@ -33,7 +33,7 @@ func TestCut(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			assert.Equal(t, test.components, Components(test.g))
 			assert.Equal(t, len(test.components) <= 1, connected(test.g))
-			assert.Equal(t, test.cutNodes, cutNodes(test.g))
+			assert.Equal(t, test.cutNodes, CutNodes(test.g))
 		})
 	}
 }
@@ -41,7 +41,7 @@ func TestCut(t *testing.T) {
 // A recursive search would overflow the stack here.
 func TestCutNodesOfALongPath(t *testing.T) {
 	g := pathShape(t, 1_000_000)
-	assert.Len(t, cutNodes(g), 999_998)
+	assert.Len(t, CutNodes(g), 999_998)
 }
 
 func TestCutAgainstGonum(t *testing.T) {
@@ -58,7 +58,7 @@ func TestCutAgainstGonum(t *testing.T) {
 				cuts = append(cuts, id)
 			}
 		}
-		require.Equal(t, cuts, cutNodes(g))
+		require.Equal(t, cuts, CutNodes(g))
 	})
 }
 

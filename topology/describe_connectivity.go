@@ -9,7 +9,7 @@ func connectivity(g *Graph, components int, e effort) Figure {
 	if components > 1 {
 		return Figure{Exact: true, How: "the graph is disconnected"}
 	}
-	if len(cutNodes(g)) > 0 {
+	if len(CutNodes(g)) > 0 {
 		return Figure{Value: 1, Exact: true}
 	}
 	if least := degrees(g).Min; least > 2 {

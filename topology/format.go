@@ -2,6 +2,7 @@ package topology
 
 import (
 	"bufio"
+	"encoding/hex"
 	"encoding/xml"
 	"fmt"
 	"io"
@@ -18,7 +19,7 @@ import (
 )
 
 // A Format is a way to write a graph into a file. Edge lists and node-link JSON can also be read (see
-// File), and keep ids, isolated nodes and weights.
+// Read), and keep ids, isolated nodes and weights.
 type Format string
 
 // The formats.
@@ -31,6 +32,8 @@ const (
 	DOT Format = "DOT"
 	// GEXF is Gephi's format, version 1.2.
 	GEXF Format = "GEXF"
+	// GraphML is the XML format of networkx, igraph and yEd.
+	GraphML Format = "GraphML"
 )
 
 // FormatFromPath returns the format for the ending of a file name.
@@ -44,8 +47,11 @@ func FormatFromPath(path string) (Format, error) {
 		return DOT, nil
 	case ".gexf":
 		return GEXF, nil
+	case ".graphml":
+		return GraphML, nil
 	default:
-		return "", fmt.Errorf("unknown graph file extension %q: use .txt, .json, .dot or .gexf", ending)
+		return "", fmt.Errorf(
+			"unknown graph file extension %q: use .txt, .json, .dot, .gexf or .graphml", ending)
 	}
 }
 
@@ -54,6 +60,23 @@ type WriteOptions struct {
 	Name  string                // of the graph
 	Facts map[string]any        // about the graph, such as its kind and seed: texts and numbers
 	Node  func(id int) NodeInfo // about each node; an edge list leaves it out
+
+	// Attributes are facts about the graph that are written in this order, except in JSON.
+	//
+	// Deprecated: Use Facts.
+	Attributes []Attribute
+	// Label returns the label of a node.
+	//
+	// Deprecated: Use Node.
+	Label func(id int) string
+	// Group returns the number of the group of a node.
+	//
+	// Deprecated: Use Node.
+	Group func(id int) int
+	// Color returns the color of a node, such as "#0072B2", or "" for none.
+	//
+	// Deprecated: Use Node.
+	Color func(id int) string
 }
 
 // NodeInfo describes a node in the attributes that Gephi, Graphviz and networkx read.
@@ -65,22 +88,25 @@ type NodeInfo struct {
 
 // Write writes a graph. All formats but the edge list build the whole file in memory first.
 func Write(w io.Writer, g *Graph, format Format, opts WriteOptions) error {
-	if opts.Node == nil {
-		opts.Node = func(id int) NodeInfo { return NodeInfo{Label: fmt.Sprint(id)} }
+	c := opts.contents(format)
+	if err := c.addDeprecated(g, opts); err != nil {
+		return err
 	}
 	buffered := bufio.NewWriter(w)
 	var err error
 	switch format {
 	case EdgeList:
-		err = writeEdgeList(buffered, g, opts)
+		err = writeEdgeList(buffered, g, c)
 	case NodeLink:
-		err = writeNodeLink(buffered, g, opts)
+		err = writeNodeLink(buffered, g, c)
 	case DOT:
-		err = writeDOT(buffered, g, opts)
+		err = writeDOT(buffered, g, c)
 	case GEXF:
-		err = writeGEXF(buffered, g, opts)
+		err = writeGEXF(buffered, g, c)
+	case GraphML:
+		err = writeGraphML(buffered, g, c)
 	default:
-		err = fmt.Errorf("%q is not a graph format", string(format))
+		err = unknownFormat(format)
 	}
 	if err != nil {
 		return err
@@ -88,17 +114,62 @@ func Write(w io.Writer, g *Graph, format Format, opts WriteOptions) error {
 	return buffered.Flush()
 }
 
-func (o WriteOptions) factNames() []string { return slices.Sorted(maps.Keys(o.Facts)) }
+func unknownFormat(format Format) error {
+	return fmt.Errorf("%q is not a graph format", string(format))
+}
 
-func writeDOT(w io.Writer, g *Graph, opts WriteOptions) error {
+// contents is what the writers put into a file besides nodes and edges.
+type contents struct {
+	name    string
+	facts   []fact
+	node    func(id int) NodeInfo
+	labeled bool // the labels are written; GEXF always has them
+}
+
+type fact struct {
+	key   string
+	value any
+}
+
+// contents sorts the facts by key, and labels the nodes with their IDs if there is no Node. GraphML begins
+// with the kind and the seed, and has no default labels.
+func (o WriteOptions) contents(format Format) contents {
+	c := contents{name: o.Name, node: o.Node, labeled: o.Node != nil || format != GraphML}
+	if c.node == nil {
+		c.node = func(id int) NodeInfo { return NodeInfo{Label: fmt.Sprint(id)} }
+	}
+	var first, others []fact
+	for _, key := range slices.Sorted(maps.Keys(o.Facts)) {
+		if format == GraphML && (key == "kind" || key == "seed") {
+			first = append(first, fact{key, o.Facts[key]})
+		} else {
+			others = append(others, fact{key, o.Facts[key]})
+		}
+	}
+	c.facts = append(first, others...)
+	return c
+}
+
+// parseColor returns the red, green and blue of a color.
+func parseColor(text string) ([]byte, error) {
+	rgb, err := hex.DecodeString(strings.TrimPrefix(text, "#"))
+	if err != nil || len(rgb) != 3 || text[0] != '#' {
+		return nil, fmt.Errorf("%q is not a color such as #0072B2", text)
+	}
+	return rgb, nil
+}
+
+func writeDOT(w io.Writer, g *Graph, c contents) error {
 	d := dotGraph{UndirectedGraph: simple.NewUndirectedGraph()}
-	for _, name := range opts.factNames() {
-		d.facts.add(name, opts.Facts[name])
+	for _, f := range c.facts {
+		d.facts.add(f.key, f.value)
 	}
 	for id := range g.IDs() {
 		node := dotNode{Node: simple.Node(id)}
-		info := opts.Node(id)
-		node.add("label", info.Label)
+		info := c.node(id)
+		if c.labeled {
+			node.add("label", info.Label)
+		}
 		if info.Group != nil {
 			node.add("group", info.Group)
 		}
@@ -115,7 +186,7 @@ func writeDOT(w io.Writer, g *Graph, opts WriteOptions) error {
 		}
 		d.SetEdge(edge)
 	}
-	text, err := dot.Marshal(d, strconv.Quote(opts.Name), "", "\t")
+	text, err := dot.Marshal(d, strconv.Quote(c.name), "", "\t")
 	if err != nil {
 		return fmt.Errorf("encode DOT: %w", err)
 	}
@@ -154,10 +225,10 @@ func (a *attributes) add(key string, value any) {
 
 // writeGEXF writes GEXF 1.2. Facts go into the description, because GEXF has no attributes for a whole
 // graph.
-func writeGEXF(w io.Writer, g *Graph, opts WriteOptions) error {
-	about := []string{"name=" + opts.Name}
-	for _, name := range opts.factNames() {
-		about = append(about, fmt.Sprintf("%s=%v", name, opts.Facts[name]))
+func writeGEXF(w io.Writer, g *Graph, c contents) error {
+	about := []string{"name=" + c.name}
+	for _, f := range c.facts {
+		about = append(about, fmt.Sprintf("%s=%v", f.key, f.value))
 	}
 	file := gexf12.Content{
 		Version: "1.2",
@@ -167,7 +238,7 @@ func writeGEXF(w io.Writer, g *Graph, opts WriteOptions) error {
 	}
 	groups := []gexf12.Attribute{{ID: "group", Title: "group", Type: "integer"}}
 	for id := range g.IDs() {
-		info := opts.Node(id)
+		info := c.node(id)
 		node := gexf12.Node{ID: strconv.Itoa(id), Label: info.Label}
 		if info.Group != nil {
 			file.Graph.Attributes = []gexf12.Attributes{{Class: "node", Attributes: groups}}
@@ -175,11 +246,11 @@ func writeGEXF(w io.Writer, g *Graph, opts WriteOptions) error {
 			node.AttValues = &gexf12.AttValues{AttValues: []gexf12.AttValue{value}}
 		}
 		if info.Color != "" {
-			var c gexf12.Color
-			if _, err := fmt.Sscanf(info.Color, "#%02x%02x%02x", &c.R, &c.G, &c.B); err != nil {
+			node.Color = new(gexf12.Color)
+			_, err := fmt.Sscanf(info.Color, "#%02x%02x%02x", &node.Color.R, &node.Color.G, &node.Color.B)
+			if err != nil {
 				return fmt.Errorf("%q is not a color such as #0072B2: %w", info.Color, err)
 			}
-			node.Color = &c
 		}
 		file.Graph.Nodes.Nodes = append(file.Graph.Nodes.Nodes, node)
 	}
@@ -191,6 +262,10 @@ func writeGEXF(w io.Writer, g *Graph, opts WriteOptions) error {
 		}
 		file.Graph.Edges.Edges = append(file.Graph.Edges.Edges, edge)
 	}
+	return writeXML(w, file)
+}
+
+func writeXML(w io.Writer, file any) error {
 	if _, err := io.WriteString(w, xml.Header); err != nil {
 		return err
 	}

@@ -105,12 +105,13 @@ func edgeColumns(line string, inDictionary *regexp.Regexp) []string {
 
 // writeEdgeList writes the name and the facts as comments, then the nodes without neighbors, then the
 // edges.
-func writeEdgeList(w io.Writer, g *Graph, opts WriteOptions) error {
-	if opts.Name != "" {
-		fmt.Fprintf(w, "# name %s\n", opts.Name)
+func writeEdgeList(w io.Writer, g *Graph, c contents) error {
+	oneLine := strings.NewReplacer("\n", " ", "\r", " ").Replace
+	if c.name != "" {
+		fmt.Fprintln(w, oneLine("# name "+c.name))
 	}
-	for _, name := range opts.factNames() {
-		fmt.Fprintf(w, "# %s %v\n", name, opts.Facts[name])
+	for _, f := range c.facts {
+		fmt.Fprintln(w, oneLine(fmt.Sprintf("# %s %v", f.key, f.value)))
 	}
 	for i := range g.Len() {
 		if g.Degree(i) == 0 {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 )
 
 // nodeLink is a graph in the JSON of d3 and of networkx's node_link_data. Reading uses the ids, the weights
@@ -89,16 +88,19 @@ func jsonText(value any) string {
 }
 
 // writeNodeLink writes JSON that networkx reads with node_link_graph(data, edges="links").
-func writeNodeLink(w io.Writer, g *Graph, opts WriteOptions) error {
-	facts := maps.Clone(opts.Facts)
-	if facts == nil {
-		facts = map[string]any{}
+func writeNodeLink(w io.Writer, g *Graph, c contents) error {
+	facts := make(map[string]any)
+	for _, f := range c.facts {
+		facts[f.key] = f.value
 	}
-	facts["name"] = opts.Name
+	facts["name"] = c.name
 	file := nodeLink{Graph: facts, Nodes: []jsonNode{}, Links: []jsonLink{}}
 	for id := range g.IDs() {
-		info := opts.Node(id)
-		node := jsonNode{ID: id, Label: info.Label, Group: info.Group}
+		info := c.node(id)
+		node := jsonNode{ID: id, Group: info.Group}
+		if c.labeled {
+			node.Label = info.Label
+		}
 		if info.Color != "" {
 			node.Color = info.Color
 		}

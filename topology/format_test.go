@@ -14,19 +14,20 @@ import (
 	"pgregory.net/rapid"
 )
 
-func allFormats() []Format { return []Format{EdgeList, NodeLink, DOT, GEXF} }
+func allFormats() []Format { return []Format{EdgeList, NodeLink, DOT, GEXF, GraphML} }
 
 func TestFormatFromPath(t *testing.T) {
 	for path, want := range map[string]Format{
 		"a.txt": EdgeList, "a.edges": EdgeList, "dir.json/a.CSV": EdgeList,
-		"net.json": NodeLink, "x.y.dot": DOT, "x.gv": DOT, "/tmp/X.GEXF": GEXF,
+		"net.json": NodeLink, "x.y.dot": DOT, "x.gv": DOT, "/tmp/X.GEXF": GEXF, "x.graphml": GraphML,
 	} {
 		got, err := FormatFromPath(path)
 		require.NoError(t, err)
 		assert.Equal(t, want, got, path)
 	}
 	_, err := FormatFromPath("net.xlsx")
-	assert.EqualError(t, err, `unknown graph file extension ".xlsx": use .txt, .json, .dot or .gexf`)
+	assert.EqualError(t, err,
+		`unknown graph file extension ".xlsx": use .txt, .json, .dot, .gexf or .graphml`)
 }
 
 // Reading a written graph returns the same graph.

@@ -94,22 +94,35 @@ func Kinds() []Kind {
 	}
 }
 
-// Lookup returns the kind with the given name. Its error hints at the kind that was probably meant, or
-// lists all.
+// Lookup returns the kind with the given name, or an *UnknownKindError.
 func Lookup(name string) (Kind, error) {
 	kinds := Kinds()
-	var names []string
 	for _, k := range kinds {
 		if k.Name == name {
 			return k, nil
 		}
+	}
+	return Kind{}, &UnknownKindError{Name: name, Nearest: nearestKind(kinds, name)}
+}
+
+// An UnknownKindError says that no kind has a name.
+type UnknownKindError struct {
+	Name    string
+	Nearest string // the kind that was probably meant; "" if none is near
+}
+
+func (e *UnknownKindError) Error() string { return fmt.Sprintf("there is no topology %q", e.Name) }
+
+// Hint names the kind that was probably meant, or lists all.
+func (e *UnknownKindError) Hint() string {
+	if e.Nearest != "" {
+		return fmt.Sprintf("did you mean %q?", e.Nearest)
+	}
+	var names []string
+	for _, k := range Kinds() {
 		names = append(names, k.Name)
 	}
-	hint := "the topologies are " + strings.Join(names, ", ")
-	if nearest := nearestKind(kinds, name); nearest != "" {
-		hint = fmt.Sprintf("did you mean %q?", nearest)
-	}
-	return Kind{}, &hintedError{fmt.Errorf("there is no topology %q", name), hint}
+	return "the topologies are " + strings.Join(names, ", ")
 }
 
 // nearestKind returns the kind whose name or alias is the fewest edits away, or "" if that is more than a

@@ -74,7 +74,7 @@ func TestLookup(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			_, err := Lookup(test.name)
-			var unknown *hintedError
+			var unknown *UnknownKindError
 			require.ErrorAs(t, err, &unknown)
 			assert.Contains(t, err.Error(), `there is no topology "`+test.name+`"`)
 			assert.Contains(t, unknown.Hint(), test.hint)

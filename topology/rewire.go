@@ -10,9 +10,13 @@ import (
 // A Plan says how to repair a network after a node was removed. Add holds the new edges, as pairs of node
 // ids a < b. All lists are ascending.
 type Plan struct {
-	Add        [][2]int
-	Unrestored []int // former neighbors that get no new neighbor
-	Raised     []int // former neighbors that get two, to keep the network connected
+	Add [][2]int `json:"add"`
+	// Remove lists edges to remove.
+	//
+	// Deprecated: PlanRewire removes no edges, so Add is the whole change.
+	Remove     [][2]int `json:"remove"`
+	Unrestored []int    `json:"unrestored"` // former neighbors that get no new neighbor
+	Raised     []int    `json:"raised"`     // former neighbors that get two, to keep the network connected
 }
 
 // PlanRewire plans how to repair a network after a node was removed. g is the graph without that node. The

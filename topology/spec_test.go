@@ -252,7 +252,7 @@ func TestEstimateEdges(t *testing.T) {
 
 func TestUnknownKind(t *testing.T) {
 	_, err := Generate(Spec{Kind: "ring", N: 9})
-	var unknown *hintedError
+	var unknown *UnknownKindError
 	assert.ErrorAs(t, err, &unknown)
 	_, err = Spec{Kind: "ring", N: 9}.Resolved()
 	assert.ErrorAs(t, err, &unknown)

@@ -149,6 +149,7 @@ func TestWriteWeights(t *testing.T) {
 		NodeLink: `{"source":1,"target":2,"weight":0.000001}`,
 		DOT:      "1 -- 2 [weight=\"0.000001\"];\n\t2 -- 3 [weight=\"1\"];",
 		GEXF:     `<edge id="1" source="2" target="3" weight="1">`,
+		GraphML:  `<data key="edge_weight">0.000001</data>`,
 	} {
 		var text strings.Builder
 		require.NoError(t, Write(&text, g, format, WriteOptions{}))

@@ -19,7 +19,7 @@ import (
 func drawingEndings() []string { return []string{"svg", "png", "pdf"} }
 
 // graphFileEndings lists the endings of files that a network can be drawn or exported to.
-func graphFileEndings() []string { return append(drawingEndings(), "dot", "gexf", "json") }
+func graphFileEndings() []string { return append(drawingEndings(), "dot", "gexf", "graphml", "json") }
 
 // graphFile is a file to which a network is drawn or exported. The zero value means no file.
 type graphFile struct {
@@ -36,11 +36,8 @@ func newGraphFile(path string) (f graphFile, err error) {
 		f.export, err = topology.FormatFromPath(path)
 	}
 	if err != nil {
-		hint := "use .svg, .png or .pdf for a plot, or .dot, .gexf or .json to export the graph"
-		if strings.EqualFold(filepath.Ext(path), ".graphml") {
-			hint = "use .gexf or .json: tools that read GraphML also read one of these formats"
-		}
-		return f, problem.Usagef("cannot plot to %q: unsupported file extension", path).WithHint(hint)
+		return f, problem.Usagef("cannot plot to %q: unsupported file extension", path).
+			WithHint("use .svg, .png or .pdf for a plot, or .dot, .gexf, .graphml or .json to export the graph")
 	}
 	return f, checkWritable("the plot", path)
 }

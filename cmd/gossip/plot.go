@@ -34,9 +34,9 @@ message took to reach it, and nodes that do not have the message are hollow.
 The plot is written to FILE, by default <network>.svg in the current directory. The file extension selects
 the format:
 
-  .svg .png .pdf     image
-  .dot .gexf .json   graph data for other tools; "start-network file" can read
-                     the .json format
+  .svg .png .pdf              image
+  .dot .gexf .graphml .json   graph data for other tools; "start-network file"
+                              can read the .json format
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip plot

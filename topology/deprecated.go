@@ -1,0 +1,153 @@
+package topology
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Connected reports whether a path joins every two nodes. A graph with one node or none is connected.
+//
+// Deprecated: Use len(Components(g)) <= 1.
+func Connected(g *Graph) bool { return connected(g) }
+
+// Renumbered returns the IDs, by index, that the nodes had in the file of the graph, or nil if they kept
+// them.
+//
+// Deprecated: Use [Graph.FileIDs].
+func (g *Graph) Renumbered() []int { return g.FileIDs() }
+
+// WeightBetween returns the weight of the edge between the nodes with the given IDs, and whether there is
+// such an edge.
+//
+// Deprecated: Use [Graph.Neighbors] and [Graph.Weight].
+func (g *Graph) WeightBetween(a, b int) (w float64, ok bool) {
+	if !g.HasEdgeBetween(int64(a), int64(b)) {
+		return 0, false
+	}
+	if !g.Weighted() {
+		return 1, true
+	}
+	i, _ := g.Index(a)
+	j, _ := g.Index(b)
+	k, _ := slices.BinarySearch(g.row(i), int32(j))
+	return g.Weight(i, k), true
+}
+
+// String returns the type as help shows it.
+//
+// Deprecated: Use string(t).
+func (t ParamType) String() string { return string(t) }
+
+// DescribeOptions says how much effort DescribeWith spends.
+//
+// Deprecated: Pass Exact to [Describe].
+type DescribeOptions struct {
+	Exact   bool // measure every figure exactly, however long it takes
+	Samples int  // nodes from which distances are measured if not from all; zero means 96
+	Workers int  // goroutines, on which only the time depends; zero means one for each core
+}
+
+// DescribeWith is Describe with options.
+//
+// Deprecated: Use [Describe], unless you need Samples or Workers.
+func DescribeWith(g *Graph, opts DescribeOptions) Description {
+	e := usualEffort()
+	e.samples = cmp.Or(max(opts.Samples, 0), e.samples)
+	e.workers = cmp.Or(max(opts.Workers, 0), e.workers)
+	if opts.Exact {
+		e.stepFactor = math.Inf(1)
+	}
+	return describe(g, e)
+}
+
+// An Attribute is a fact about a graph.
+//
+// Deprecated: Use an entry of WriteOptions.Facts.
+type Attribute struct {
+	Key   string // letters, digits and underscores
+	Value any    // a string, a bool, or a number
+}
+
+// addDeprecated adds the deprecated fields of the options. If one is set, it refuses whatever some format
+// cannot hold, so that options which work for one format work for all.
+func (c *contents) addDeprecated(g *Graph, o WriteOptions) error {
+	if len(o.Attributes) == 0 && o.Label == nil && o.Group == nil && o.Color == nil {
+		return nil
+	}
+	if err := checkText(o.Name); err != nil {
+		return fmt.Errorf("the name of the graph: %w", err)
+	}
+	if err := c.addAttributes(o.Attributes); err != nil {
+		return err
+	}
+	c.labeled = o.Node != nil || o.Label != nil
+	base := c.node
+	c.node = func(id int) NodeInfo {
+		info := base(id)
+		if o.Label != nil {
+			info.Label = o.Label(id)
+		}
+		if o.Group != nil {
+			info.Group = o.Group(id)
+		}
+		if o.Color != nil {
+			info.Color = o.Color(id)
+		}
+		return info
+	}
+	return c.checkNodes(g)
+}
+
+func (c *contents) addAttributes(attributes []Attribute) error {
+	identifier := regexp.MustCompile(`^[A-Za-z_]\w*$`)
+	for _, a := range attributes {
+		if !identifier.MatchString(a.Key) {
+			return fmt.Errorf("attribute %q: a key is letters, digits and underscores, and does not begin "+
+				"with a digit", a.Key)
+		}
+		if a.Key == "name" || slices.ContainsFunc(c.facts, func(f fact) bool { return f.key == a.Key }) {
+			return fmt.Errorf("attribute %q appears twice", a.Key)
+		}
+		value, err := plainValue(a.Value)
+		if text, ok := value.(string); ok {
+			err = checkText(text)
+		}
+		if err != nil {
+			return fmt.Errorf("attribute %q: %w", a.Key, err)
+		}
+		c.facts = append(c.facts, fact{a.Key, value})
+	}
+	return nil
+}
+
+func (c *contents) checkNodes(g *Graph) error {
+	for id := range g.IDs() {
+		info := c.node(id)
+		if err := checkText(info.Label); err != nil {
+			return fmt.Errorf("the label of node %d: %w", id, err)
+		}
+		if _, err := parseColor(cmp.Or(info.Color, "#000000")); err != nil {
+			return fmt.Errorf("the color of node %d: %w", id, err)
+		}
+	}
+	return nil
+}
+
+// checkText refuses text that XML cannot hold.
+func checkText(s string) error {
+	if !utf8.ValidString(s) {
+		return fmt.Errorf("%q is not UTF-8", s)
+	}
+	if strings.ContainsFunc(s, func(r rune) bool {
+		return unicode.IsControl(r) && r != '\n' && r != '\t' || r == 0xfffe || r == 0xffff
+	}) {
+		return fmt.Errorf("%q has a control character", s)
+	}
+	return nil
+}

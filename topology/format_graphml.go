@@ -1,0 +1,160 @@
+package topology
+
+import (
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"reflect"
+	"slices"
+	"strconv"
+)
+
+// graphML and the types below it are the elements of a GraphML file (U. Brandes and others, GraphML progress
+// report: structural layer proposal, GD 2001).
+type graphML struct {
+	XMLName xml.Name     `xml:"http://graphml.graphdrawing.org/xmlns graphml"`
+	Keys    []graphMLKey `xml:"key"`
+	Graph   struct {
+		EdgeDefault string        `xml:"edgedefault,attr"`
+		Data        []graphMLData `xml:"data"`
+		Nodes       []graphMLNode `xml:"node"`
+		Edges       []graphMLEdge `xml:"edge"`
+	} `xml:"graph"`
+}
+
+type graphMLKey struct {
+	ID   string `xml:"id,attr"`
+	For  string `xml:"for,attr"`
+	Name string `xml:"attr.name,attr"`
+	Type string `xml:"attr.type,attr"`
+}
+
+type graphMLData struct {
+	Key   string `xml:"key,attr"`
+	Value string `xml:",chardata"`
+}
+
+type graphMLNode struct {
+	ID   int           `xml:"id,attr"`
+	Data []graphMLData `xml:"data"`
+}
+
+type graphMLEdge struct {
+	Source int32         `xml:"source,attr"`
+	Target int32         `xml:"target,attr"`
+	Data   []graphMLData `xml:"data"`
+}
+
+func writeGraphML(w io.Writer, g *Graph, c contents) error {
+	var file graphML
+	file.Graph.EdgeDefault = "undirected"
+	if c.name != "" {
+		file.Graph.Data = append(file.Graph.Data, file.data("graph", "name", "string", c.name))
+	}
+	for _, f := range c.facts {
+		if f.key != "name" || c.name == "" {
+			kind, text := graphMLValue(f.value)
+			file.Graph.Data = append(file.Graph.Data, file.data("graph", f.key, kind, text))
+		}
+	}
+	for id := range g.IDs() {
+		if err := file.addNode(id, c.node(id), c.labeled); err != nil {
+			return err
+		}
+	}
+	for e := range g.edges() {
+		edge := graphMLEdge{Source: e.a, Target: e.b}
+		if g.Weighted() {
+			edge.Data = append(edge.Data, file.data("edge", "weight", "double", weightText(e.weight)))
+		}
+		file.Graph.Edges = append(file.Graph.Edges, edge)
+	}
+	if err := writeXML(w, file); err != nil {
+		return err
+	}
+	_, err := io.WriteString(w, "\n")
+	return err
+}
+
+// addNode adds the color twice: as text, and as the numbers r, g and b, which Gephi reads.
+func (f *graphML) addNode(id int, info NodeInfo, labeled bool) error {
+	node := graphMLNode{ID: id}
+	add := func(name, kind, text string) { node.Data = append(node.Data, f.data("node", name, kind, text)) }
+	if labeled {
+		add("label", "string", info.Label)
+	}
+	if info.Group != nil {
+		kind, text := graphMLValue(info.Group)
+		add("group", kind, text)
+	}
+	if info.Color != "" {
+		rgb, err := parseColor(info.Color)
+		if err != nil {
+			return err
+		}
+		add("color", "string", info.Color)
+		for i, name := range []string{"r", "g", "b"} {
+			add(name, "int", strconv.Itoa(int(rgb[i])))
+		}
+	}
+	f.Graph.Nodes = append(f.Graph.Nodes, node)
+	return nil
+}
+
+// data returns an attribute of a graph, node or edge, and declares its key. A key whose values have different
+// types is declared as a string.
+func (f *graphML) data(owner, name, kind, text string) graphMLData {
+	i := slices.IndexFunc(f.Keys, func(k graphMLKey) bool { return k.For == owner && k.Name == name })
+	if i < 0 {
+		i, f.Keys = len(f.Keys), append(f.Keys, graphMLKey{owner + "_" + name, owner, name, kind})
+	}
+	if f.Keys[i].Type != kind {
+		f.Keys[i].Type = "string"
+	}
+	return graphMLData{f.Keys[i].ID, text}
+}
+
+// graphMLValue returns the GraphML type of a value, and its text.
+func graphMLValue(value any) (kind, text string) {
+	plain, err := plainValue(value)
+	if err != nil {
+		return "string", fmt.Sprint(value)
+	}
+	switch plain.(type) {
+	case bool:
+		kind = "boolean"
+	case int64:
+		kind = "long"
+	case float64:
+		kind = "double"
+	default:
+		kind = "string"
+	}
+	return kind, fmt.Sprint(plain)
+}
+
+// plainValue converts a value to a string, a bool, an int64 or a finite float64.
+func plainValue(value any) (any, error) {
+	v := reflect.ValueOf(value)
+	switch {
+	case !v.IsValid():
+		return nil, errors.New("the value is missing")
+	case v.Kind() == reflect.String:
+		return v.String(), nil
+	case v.Kind() == reflect.Bool:
+		return v.Bool(), nil
+	case v.CanInt():
+		return v.Int(), nil
+	case v.CanUint() && v.Uint() > math.MaxInt64: // half of all seeds, which other programs cannot hold
+		return strconv.FormatUint(v.Uint(), 10), nil
+	case v.CanUint():
+		return int64(v.Uint()), nil
+	case v.CanFloat() && (math.IsInf(v.Float(), 0) || math.IsNaN(v.Float())):
+		return nil, fmt.Errorf("%v is not a number that files can hold", value)
+	case v.CanFloat():
+		return v.Float(), nil
+	}
+	return nil, fmt.Errorf("a %T is neither text nor number", value)
+}
