@@ -80,3 +80,13 @@ func withoutNode(t require.TestingT, g *Graph, id int) *Graph {
 	ids := slices.DeleteFunc(slices.Collect(g.IDs()), func(other int) bool { return other == id })
 	return fromPairs(t, ids, pairs)
 }
+
+func TestSplits(t *testing.T) {
+	g, err := NewGraphWithIDs([]int{2, 3, 5, 7, 11, 13}, [][2]int32{{2, 5}, {3, 7}, {7, 11}})
+	require.NoError(t, err)
+	for id, want := range map[int][][]int{7: {{3}, {11}}, 3: {{7, 11}}, 2: {{5}}, 13: nil, 4: nil} {
+		assert.Equal(t, want, Splits(g, id), id)
+	}
+	assert.Equal(t, [][]int{{1, 3}}, Splits(completeGraph(3), 2))
+	assert.Nil(t, Splits(completeGraph(1), 1))
+}

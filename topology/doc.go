@@ -15,6 +15,9 @@
 //   - Time and memory are in proportion to nodes and edges, up to [MaxNodes] and [MaxEdges]. The complete
 //     graph stores no edges.
 //
+// [Read] and [ReadFile] read a graph from an edge list or node-link JSON, and [Write] also writes DOT, GEXF
+// and GraphML.
+//
 // A Graph implements gonum's graph.Undirected, so gonum's algorithms run on it.
 //
 // # Adding a kind

@@ -42,7 +42,7 @@ func TestFileRefuses(t *testing.T) {
 		"twelve components": {pieces.String(),
 			"12 components, which contain the nodes 1, 11, 21, 31, 41, 51, 61, 71, 81, 91, ...; "},
 		"a loop":   {"1 1\n", ""},
-		"nonsense": {"one two\n", ""},
+		"nonsense": {"one two three\n", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			path := writeEdges(t, test.text)

@@ -10,10 +10,7 @@ import (
 
 // read reads a graph in one of the formats that can be read.
 func read(text string, format Format) (*Graph, error) {
-	if format == NodeLink {
-		return readNodeLink(strings.NewReader(text))
-	}
-	return readEdgeList(strings.NewReader(text))
+	return Read(strings.NewReader(text), format)
 }
 
 func TestReadAccepts(t *testing.T) {
@@ -63,12 +60,9 @@ func TestReadRefuses(t *testing.T) {
 		text   string
 		want   string
 	}{
-		{"name", EdgeList, "1 2\n1 n3\n",
-			`line 2: "n3" is not a node ID: IDs are positive integers, such as 3 or "3"; ` +
-				"number the nodes first"},
+		{"name among IDs", EdgeList, "1 2\n1 n3\n", `line 2: "n3" is not a node ID, but at least half`},
 		{"fraction", EdgeList, "1 2.0", `line 1: "2.0" is not a node ID`},
-		{"zero", EdgeList, "0 1", "line 1: 0 is not a node ID: IDs start at 1, so add 1 to every ID"},
-		{"negative", EdgeList, "1 -3", "line 1: -3 is not a node ID: IDs are positive integers"},
+		{"negative", EdgeList, "1 -3", "line 1: -3 is not a node ID: IDs are not negative"},
 		{"huge", EdgeList, "1 1000000001",
 			"line 1: 1000000001 is too large for a node ID: the maximum is 1000000000"},
 		{"beyond 64 bits", EdgeList, "1 99999999999999999999", "line 1: 99999999999999999999 is too large"},
@@ -102,11 +96,7 @@ func TestReadRefuses(t *testing.T) {
 		{"node no object", NodeLink, `{"nodes": [{"id": 1}, 2]}`, `unexpected number at "nodes"`},
 		{"no id", NodeLink, `{"nodes": [{"name": 1}]}`, `element 1 of "nodes": a node ID is missing`},
 		{"null id", NodeLink, `{"nodes": [{"id": null}]}`, `element 1 of "nodes": a node ID is missing`},
-		{"name", NodeLink, `{"nodes": [{"id": "n3"}]}`,
-			`element 1 of "nodes": "n3" is not a node ID: IDs are positive integers`},
 		{"fraction", NodeLink, `{"nodes": [{"id": 1.5}]}`, `element 1 of "nodes": "1.5" is not a node ID`},
-		{"zero", NodeLink, `{"nodes": [{"id": 0}]}`,
-			`element 1 of "nodes": 0 is not a node ID: IDs start at 1`},
 		{"huge", NodeLink, `{"nodes": [{"id": 5000000000}]}`,
 			`element 1 of "nodes": 5000000000 is too large`},
 		{"node twice", NodeLink, `{"nodes": [{"id": 1}, {"id": 1}]}`, "node 1 appears twice"},

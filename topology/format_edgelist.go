@@ -2,105 +2,225 @@ package topology
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 )
 
-// readEdgeList reads a text with one edge on each line: two node ids, separated by blanks, a comma or a
-// semicolon.
+// readEdgeList reads a text with one edge on each line: two nodes, separated by blanks, a comma or a
+// semicolon (see splitter). The first line may be a header.
 //
 //	# a comment, up to the end of the line; % begins one, too
 //	1 2
 //	3,4
-//	7          a line with one id is a node, which may have no neighbors
+//	7          a line with one ID is a node, which may have no neighbors
 //	1 5 0.25   a third column is the weight of the edge; the default is 1
 //	1 6 {'weight': 0.25, 'color': 'red'}   the weight may be in a dictionary, as networkx writes it
 //
-// An edge may be repeated, in either order, if its weight is the same each time.
+// Nodes may have names instead of IDs, such as Berlin, "New York" or (0, 1). An edge may be repeated, in
+// either order, if its weight is the same each time.
 func readEdgeList(r io.Reader) (*Graph, error) {
-	var ids []int
-	var edges []edge
-	inDictionary := regexp.MustCompile(`(?:^{|,)\s*['"]weight['"]\s*:([^,}]*)`)
+	var l edgeList
 	lines := bufio.NewScanner(r)
-	number := 1
-	for ; lines.Scan(); number++ {
-		columns := edgeColumns(lines.Text(), inDictionary)
-		switch len(columns) {
-		case 0:
-		case 1:
-			id, err := parseID(columns[0])
-			if err != nil {
-				return nil, fmt.Errorf("line %d: %w", number, err)
-			}
-			ids = append(ids, int(id))
-		case 2, 3:
-			e, err := parseEdge(columns[0], columns[1], append(columns, "1")[2])
-			if err != nil {
-				return nil, fmt.Errorf("line %d: %w", number, err)
-			}
-			ids = append(ids, int(e.a), int(e.b))
-			edges = append(edges, e)
-		default:
-			return nil, fmt.Errorf("line %d: too many fields: write one edge per line, as two IDs "+
-				"and an optional weight", number)
+	for l.line = 1; lines.Scan(); l.line++ {
+		if err := l.addLine(lines.Text()); err != nil {
+			return nil, fmt.Errorf("line %d: %w", l.line, err)
 		}
-		if len(edges) > MaxEdges {
+		if len(l.edges) > MaxEdges {
 			return nil, fmt.Errorf("the file exceeds the limit of %d edges", MaxEdges)
 		}
 	}
 	if errors.Is(lines.Err(), bufio.ErrTooLong) {
 		return nil, fmt.Errorf("line %d is longer than %d bytes: this is not an edge list",
-			number, bufio.MaxScanTokenSize)
+			l.line, bufio.MaxScanTokenSize)
 	}
 	if lines.Err() != nil {
 		return nil, lines.Err()
 	}
-	slices.Sort(ids)
-	slices.SortFunc(edges, compareEdges)
-	edges = slices.Compact(edges)
+	if h := l.header; h != nil {
+		if err := l.resolveHeader(); err != nil {
+			return nil, cmp.Or(l.checkNames(), fmt.Errorf("line %d: %w", h.line, err))
+		}
+	}
+	if err := cmp.Or(l.checkNames(), l.checkLayout()); err != nil {
+		return nil, err
+	}
+	return l.graph()
+}
+
+// An edgeList is an edge list that is being read.
+type edgeList struct {
+	splitter splitter
+	line     int
+	header   *header // nil if there is none
+
+	nodes nodeTable
+	keys  []int // of the nodes in the order of the file, with repetitions
+	edges []edge
+
+	words     int   // how often a node was given by a name that is not a number
+	strayText error // for the first node that is an error in a file of numbers
+
+	hasLoneNode, hasLoneDictionary, hasThirdField, hasDictionary bool // in any line so far
+}
+
+const blanksHint = "if names contain blanks, put them in double quotes, or separate them with commas or tabs"
+
+func (l *edgeList) addLine(text string) error {
+	fields, dictionary, err := l.splitter.split(text)
+	switch {
+	case err != nil, len(fields) == 0 && dictionary == "":
+		return err
+	case l.header == nil && len(l.keys) == 0 && dictionary == "":
+		if l.header = newHeader(l.line, fields); l.header != nil {
+			return l.header.check()
+		}
+	case l.header != nil && !l.header.mayBeEdge():
+		if fields, err = l.header.pick(fields); err != nil {
+			return err
+		}
+	}
+	return l.addFields(fields, dictionary)
+}
+
+// addFields adds a node, or an edge with an optional weight.
+func (l *edgeList) addFields(fields []string, dictionary string) error {
+	weight, hasWeight := dictionaryWeight(dictionary)
+	hasNames := l.splitter.separator != 0
+	l.hasDictionary = l.hasDictionary || dictionary != ""
+	switch {
+	case len(fields) > 3, len(fields) == 3 && (hasWeight || hasNames && dictionary != ""):
+		text := "too many fields: write one edge per line, as two IDs and an optional weight"
+		if hasNames {
+			text += "; " + blanksHint
+		}
+		return errors.New(text)
+	case len(fields) < 2 && hasWeight:
+		return errors.New("a node ID is missing before the dictionary")
+	case len(fields) < 2:
+		l.hasLoneDictionary = l.hasLoneDictionary || dictionary != ""
+		return l.addLoneNode(fields)
+	case len(fields) == 3:
+		weight, l.hasThirdField = fields[2], true
+	case !hasWeight:
+		weight = "1"
+	}
+	a, errA := l.key(fields[0], dictionary != "")
+	b, errB := l.key(fields[1], dictionary != "")
+	if errA != nil || errB != nil {
+		return cmp.Or(errA, errB)
+	}
+	e, err := l.nodes.edge(a, b, withoutNumPyType(weight))
+	l.keys, l.edges = append(l.keys, int(a), int(b)), append(l.edges, e)
+	return err
+}
+
+// addLoneNode refuses a name: a single word is more likely a title or part of another format than a node.
+func (l *edgeList) addLoneNode(fields []string) error {
+	if len(fields) == 0 {
+		return nil
+	}
+	id, ok := parseID(fields[0])
+	switch {
+	case ok:
+		l.keys, l.hasLoneNode = append(l.keys, int(id)), true
+		return nil
+	case isNumber(fields[0]):
+		return badID(fields[0])
+	}
+	return fmt.Errorf("%s is not a node ID or an edge: write two nodes per line, with the same separator "+
+		"in every line, and begin other text with #", quoted(fields[0]))
+}
+
+// key returns the key of a node. Before a dictionary, a name is certainly not stray text.
+func (l *edgeList) key(text string, beforeDictionary bool) (int32, error) {
+	if id, ok := parseID(text); ok {
+		return id, nil
+	}
+	number := isNumber(text)
+	if text == "" || number && strings.Contains(text, ".") { // 2.0 would not be the same node as 2
+		return 0, badID(text)
+	}
+	if err := checkName(text); err != nil {
+		return 0, err
+	}
+	if !number {
+		l.words++
+	}
+	switch {
+	case l.strayText != nil:
+	case number:
+		l.strayText = fmt.Errorf("line %d: %w", l.line, badID(text))
+	case !beforeDictionary:
+		l.strayText = fmt.Errorf("line %d: %s is not a node ID, but at least half of the nodes in the file are "+
+			"numbers: correct it, or use node-link JSON to mix names and numbers", l.line, quoted(text))
+	}
+	return l.nodes.nameKey(text)
+}
+
+// checkName refuses binary data, other encodings, and the elements of a JSON array.
+func checkName(text string) error {
+	switch {
+	case !utf8.ValidString(text):
+		return fmt.Errorf("%s is not a node ID, and not UTF-8 text: save the file as UTF-8", quoted(text))
+	case strings.ContainsFunc(text, unicode.IsControl):
+		return fmt.Errorf("%s is not a node ID: a name cannot contain control characters", quoted(text))
+	case strings.Count(text, "[") != strings.Count(text, "]"):
+		return fmt.Errorf("%s is not a node ID: write the edges without brackets", quoted(text))
+	}
+	return nil
+}
+
+// checkNames refuses names among mostly numbers, where they are more likely typing errors, missing values
+// such as NA, or a repeated header than nodes.
+func (l *edgeList) checkNames() error {
+	if 2*l.words > len(l.keys) {
+		return nil
+	}
+	return l.strayText
+}
+
+// checkLayout refuses two layouts that are common among files with names or with IDs from 0, and that would
+// give a wrong graph as an edge list: adjacency lists, and a first line of counts.
+func (l *edgeList) checkLayout() error {
+	if len(l.keys) == 0 || slices.Min(l.keys) > 0 {
+		return nil
+	}
+	if l.hasLoneDictionary || l.hasLoneNode && l.hasThirdField {
+		return errors.New("the file appears to be an adjacency list, because it has both lines with one node " +
+			"and further fields: write one edge per line")
+	}
+	if l.splitter.separator == 0 && !l.hasLoneNode && len(l.edges) > 1 &&
+		l.keys[0] == slices.Max(l.keys[2:])+1 && l.keys[1] == len(l.edges)-1 && !l.hasDictionary {
+		return fmt.Errorf("the first line, \"%d %d\", is either an edge or the numbers of nodes and edges: "+
+			"delete the numbers, or move the edge to the end", l.keys[0], l.keys[1])
+	}
+	return nil
+}
+
+// graph merges repeated edges, and returns the graph.
+func (l *edgeList) graph() (*Graph, error) {
+	slices.Sort(l.keys)
+	slices.SortFunc(l.edges, compareEdges)
+	edges := slices.Compact(l.edges)
 	for i := 1; i < len(edges); i++ {
 		last, e := edges[i-1], edges[i]
 		if last.a == e.a && last.b == e.b {
-			return nil, fmt.Errorf("edge %d-%d appears twice, with the weights %s and %s: use the same "+
+			return nil, fmt.Errorf("edge %s appears twice, with the weights %s and %s: use the same "+
 				"weight both times (the default is 1)",
-				e.a, e.b, weightText(last.weight), weightText(e.weight))
+				l.nodes.edgeLabel(e), weightText(last.weight), weightText(e.weight))
 		}
 	}
-	return assemble(slices.Compact(ids), edges)
-}
-
-// edgeColumns returns the ids in a line, and the weight if there is one. inDictionary finds the weight in a
-// Python dictionary.
-func edgeColumns(line string, inDictionary *regexp.Regexp) []string {
-	dictionary := ""
-	if at := strings.IndexAny(line, "#%{"); at >= 0 {
-		if line[at] == '{' {
-			dictionary = line[at:]
-		}
-		line = line[:at]
+	g, err := l.nodes.graph(slices.Compact(l.keys), edges)
+	if err == nil && l.header != nil {
+		g.file.Remark = l.header.remark()
 	}
-	line = strings.TrimRight(line, " \t\r,;")
-	columns := strings.Fields(line)
-	if strings.ContainsAny(line, ",;") {
-		columns = nil
-		for part := range strings.SplitSeq(strings.ReplaceAll(line, ";", ","), ",") {
-			fields := strings.Fields(part)
-			if len(fields) == 0 {
-				fields = []string{""} // an id is missing
-			}
-			columns = append(columns, fields...)
-		}
-	}
-	if dictionary != "" { // to search an empty text would take longer than all else here
-		if weight := inDictionary.FindStringSubmatch(dictionary); weight != nil {
-			columns = append(columns, strings.TrimSpace(weight[1]))
-		}
-	}
-	return columns
+	return g, err
 }
 
 // writeEdgeList writes the name and the facts as comments, then the nodes without neighbors, then the

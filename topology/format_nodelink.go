@@ -1,10 +1,13 @@
 package topology
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 )
 
 // nodeLink is a graph in the JSON of d3 and of networkx's node_link_data. Reading uses the ids, the weights
@@ -15,11 +18,11 @@ type nodeLink struct {
 	Graph      any        `json:"graph"`
 	Nodes      []jsonNode `json:"nodes"`
 	Links      []jsonLink `json:"links"`
-	Edges      []jsonLink `json:"edges,omitempty"` // another name for the links, read only
+	Edges      []jsonLink `json:"edges"` // the same: networkx reads this key from 3.6 on, and "links" before
 }
 
 type jsonNode struct {
-	ID    any `json:"id"` // ids and weights may be strings
+	ID    any `json:"id"` // a number, a string or a list; a weight may be a string, too
 	Label any `json:"label,omitempty"`
 	Group any `json:"group,omitempty"`
 	Color any `json:"color,omitempty"`
@@ -57,26 +60,103 @@ func readNodeLink(r io.Reader) (*Graph, error) {
 	case file.Multigraph:
 		return nil, errors.New("the graph is a multigraph: only simple graphs are supported")
 	}
-	var nodes []int
-	for i, node := range file.Nodes {
-		id, err := parseID(jsonText(node.ID))
+	return file.graph()
+}
+
+func (f *nodeLink) graph() (*Graph, error) {
+	var nodes nodeTable
+	var keys []int
+	for i, node := range f.Nodes {
+		key, err := nodes.jsonKey(node.ID)
 		if err != nil {
 			return nil, fmt.Errorf(`element %d of "nodes": %w`, i+1, err)
 		}
-		nodes = append(nodes, int(id))
+		keys = append(keys, int(key))
 	}
-	var edges []edge
-	for i, link := range append(file.Links, file.Edges...) {
+	links, err := nodes.jsonEdges("links", f.Links)
+	if err != nil {
+		return nil, err
+	}
+	edges, err := nodes.jsonEdges("edges", f.Edges)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(edges) == 0:
+		edges = links
+	case len(links) > 0 && !slices.Equal(links, edges):
+		return nil, fmt.Errorf(`"links" and "edges" differ at the edge %s: delete one of the two lists`,
+			nodes.edgeLabel(firstDifference(links, edges)))
+	}
+	return nodes.graph(keys, edges)
+}
+
+// jsonEdges returns the edges of the list with the given name, ascending.
+func (t *nodeTable) jsonEdges(name string, links []jsonLink) ([]edge, error) {
+	edges := make([]edge, len(links))
+	for i, link := range links {
 		if link.Weight == nil {
 			link.Weight = 1
 		}
-		e, err := parseEdge(jsonText(link.Source), jsonText(link.Target), jsonText(link.Weight))
-		if err != nil {
-			return nil, fmt.Errorf(`element %d of "links": %w`, i+1, err)
+		a, errA := t.jsonKey(link.Source)
+		b, errB := t.jsonKey(link.Target)
+		err := cmp.Or(errA, errB)
+		if err == nil {
+			edges[i], err = t.edge(a, b, jsonText(link.Weight))
 		}
-		edges = append(edges, e)
+		if err != nil {
+			return nil, fmt.Errorf("element %d of %q: %w", i+1, name, err)
+		}
 	}
-	return assemble(nodes, edges)
+	slices.SortFunc(edges, compareEdges)
+	return edges, nil
+}
+
+// firstDifference returns the first edge that only one of two different, ascending lists has.
+func firstDifference(x, y []edge) edge {
+	for len(x) > 0 && len(y) > 0 && x[0] == y[0] {
+		x, y = x[1:], y[1:]
+	}
+	return slices.MinFunc(slices.Concat(x, y), compareEdges)
+}
+
+// jsonKey returns the key of a node.
+func (t *nodeTable) jsonKey(value any) (int32, error) {
+	if list, ok := value.([]any); ok {
+		var name strings.Builder
+		writeTuple(&name, list)
+		return t.nameKey(name.String())
+	}
+	text := jsonText(value)
+	if id, ok := parseID(text); ok {
+		return id, nil
+	}
+	if _, ok := value.(string); ok && text != "" {
+		return t.nameKey(text)
+	}
+	return 0, badID(text)
+}
+
+// writeTuple writes a list as Python prints the tuple that it stands for, so that a node has the same name as
+// in an edge list.
+func writeTuple(b *strings.Builder, list []any) {
+	b.WriteByte('(')
+	for i, element := range list {
+		if i > 0 {
+			b.WriteString(", ")
+		}
+		switch element := element.(type) {
+		case []any:
+			writeTuple(b, element)
+		case string:
+			b.WriteString("'" + strings.ReplaceAll(element, "'", `\'`) + "'")
+		default:
+			fmt.Fprint(b, element)
+		}
+	}
+	if len(list) == 1 {
+		b.WriteByte(',')
+	}
+	b.WriteByte(')')
 }
 
 // jsonText returns a string or number as text, "" if it is missing.
@@ -87,7 +167,7 @@ func jsonText(value any) string {
 	return fmt.Sprint(value)
 }
 
-// writeNodeLink writes JSON that networkx reads with node_link_graph(data, edges="links").
+// writeNodeLink writes JSON that networkx's node_link_graph reads with its defaults.
 func writeNodeLink(w io.Writer, g *Graph, c contents) error {
 	facts := make(map[string]any)
 	for _, f := range c.facts {
@@ -113,6 +193,7 @@ func writeNodeLink(w io.Writer, g *Graph, c contents) error {
 		}
 		file.Links = append(file.Links, link)
 	}
+	file.Edges = file.Links
 	encoder := json.NewEncoder(w)
 	encoder.SetEscapeHTML(false)
 	return encoder.Encode(file)

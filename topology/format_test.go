@@ -138,26 +138,26 @@ func TestReadFile(t *testing.T) {
 		"other.dat":  "\ufeff1 2\n2 3",
 		"marked.csv": "\ufeff1,2\r\n2,3\r\n",
 	} {
-		g, err := readFile(write(name, text))
+		g, err := ReadFile(write(name, text))
 		require.NoError(t, err, name)
 		assert.Equal(t, [][2]int{{1, 2}, {2, 3}}, pairList(g), name)
 	}
 
-	_, err := readFile(filepath.Join(dir, "missing.txt"))
+	_, err := ReadFile(filepath.Join(dir, "missing.txt"))
 	assert.ErrorIs(t, err, os.ErrNotExist)
 	assert.EqualError(t, err, "read graph: open "+dir+"/missing.txt: no such file or directory")
-	_, err = readFile(dir)
+	_, err = ReadFile(dir)
 	assert.ErrorContains(t, err, "is a directory")
 	for _, ending := range []string{".dot", ".gexf", ".graphml"} {
-		_, err = readFile(write("x"+ending, "1 2"))
+		_, err = ReadFile(write("x"+ending, "1 2"))
 		assert.EqualError(t, err,
 			"read graph: "+dir+"/x"+ending+": reading "+ending+" files is not supported")
 	}
-	_, err = readFile(write("empty", ""))
+	_, err = ReadFile(write("empty", ""))
 	assert.EqualError(t, err, "read graph: "+dir+"/empty: the file is empty")
-	_, err = readFile(write("empty.json", ""))
+	_, err = ReadFile(write("empty.json", ""))
 	assert.EqualError(t, err, "read graph: "+dir+"/empty.json: the file is empty")
-	_, err = readFile(write("bad.txt", "1 2\n1 1\n"))
+	_, err = ReadFile(write("bad.txt", "1 2\n1 1\n"))
 	assert.EqualError(t, err,
 		"read graph: "+dir+"/bad.txt: line 2: edge 1-1 is a self-loop, which is not allowed")
 }

@@ -29,8 +29,8 @@ type Graph struct {
 	first []int
 	adj   []int32
 
-	weight  []float64 // weight[k] belongs to the edge in adj[k]; nil if all are 1
-	fileIDs []int     // see FileIDs
+	weight []float64 // weight[k] belongs to the edge in adj[k]; nil if all are 1
+	file   FileInfo
 }
 
 var _ graph.Undirected = (*Graph)(nil)

@@ -16,7 +16,10 @@ import (
 type describeTopologyResult struct {
 	Topology cluster.Topology `json:"topology"`
 	topology.Description
-	FileIDs []int `json:"file_ids,omitempty"` // see topology.Graph.Renumbered
+	FileIDs   []int    `json:"file_ids,omitempty"` // see topology.FileInfo
+	FileNames []string `json:"file_names,omitempty"`
+
+	file topology.FileInfo
 }
 
 func newDescribeTopologyCommand(c *cli) *cobra.Command {
@@ -53,7 +56,7 @@ and marked with "about", unless you pass --exact.
 			if err != nil {
 				return err
 			}
-			noteRenumbered(c, r.FileIDs)
+			noteGraphFile(c, r.file)
 			return c.print(r)
 		},
 		ValidArgsFunction: completeTopology,
@@ -71,8 +74,9 @@ func measure(spec topology.Spec, exact bool) (*describeTopologyResult, error) {
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
+	file := graph.FileInfo()
 	return &describeTopologyResult{cluster.TopologyOf(spec),
-		topology.Describe(graph, exact), graph.FileIDs()}, nil
+		topology.Describe(graph, exact), file.IDs, file.Names, file}, nil
 }
 
 func (r *describeTopologyResult) WriteText(p human.Page) error {

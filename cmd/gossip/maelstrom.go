@@ -86,7 +86,7 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 		if err != nil {
 			return err
 		}
-		cfg.Peers = func(id, n int) ([]int, error) { return neighborsIn(spec, id, n) }
+		cfg.Peers = func(id, n int) ([]int, error) { return neighborsIn(c, spec, id, n) }
 	} else if len(args) > 1 || len(o.layout.values) > 0 {
 		return problem.Usagef("topology %s takes no parameters", givenTopology).
 			WithHint("choose the topology with Maelstrom's own --topology flag")
@@ -109,7 +109,7 @@ func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
 }
 
 // neighborsIn returns the neighbors of a node in a graph of n nodes.
-func neighborsIn(spec topology.Spec, id, n int) ([]int, error) {
+func neighborsIn(c *cli, spec topology.Spec, id, n int) ([]int, error) {
 	spec.N = n
 	graph, err := topology.Generate(spec)
 	if err != nil {
@@ -119,5 +119,6 @@ func neighborsIn(spec topology.Spec, id, n int) ([]int, error) {
 		return nil, problem.Usagef("the topology file has %s, but the test has %d",
 			human.Amount(graph.Len(), "node"), n).WithHint("change Maelstrom's --node-count")
 	}
+	noteGraphFile(c, graph.FileInfo())
 	return graph.NeighborIDs(id), nil
 }

@@ -2,12 +2,12 @@ package main
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"gossip/internal/cluster"
 	"gossip/internal/human"
 	"gossip/internal/render"
+	"gossip/topology"
 )
 
 // printf prints a part of the result. Write errors are found by flush.
@@ -108,24 +108,10 @@ func (c *cli) noteDamage(node int, damage string) {
 	}
 }
 
-// noteRenumbered says which nodes have other ids than in the file of the topology. fileIDs has the ids in the
-// file of nodes 1, 2 and so on; it is nil if they are the same.
-func noteRenumbered(c *cli, fileIDs []int) {
-	const shown = 4
-	var changes []string
-	for i, id := range fileIDs {
-		if id == i+1 {
-			continue
-		}
-		if len(changes) == shown {
-			changes = append(changes, "and so on (see file_ids in describe-topology -o json)")
-			break
-		}
-		changes = append(changes, fmt.Sprintf("%d is now %d", id, i+1))
-	}
-	if len(changes) > 0 && !c.quiet {
-		c.noteUnlessJSON("note: the node IDs in the file have gaps, so the nodes were renumbered: %s",
-			strings.Join(changes, ", "))
+// noteGraphFile says how the graph differs from the file of the topology, such as in the IDs of its nodes.
+func noteGraphFile(c *cli, file topology.FileInfo) {
+	if note := file.Note(); note != "" && !c.quiet {
+		c.noteUnlessJSON("note: %s", note)
 	}
 }
 

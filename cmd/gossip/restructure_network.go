@@ -35,6 +35,7 @@ old ones. Dead nodes are left out, with a warning.
 				return err
 			}
 			layout.noteSeed(c, spec)
+			noteGraphFile(c, report.File)
 			c.noteDead(report.Dead)
 			return c.printNodes(report, network.State(), "Restructured", "%s now has", report.Nodes)
 		},

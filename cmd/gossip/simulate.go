@@ -235,7 +235,7 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 			c.note("note: %s", note)
 		}
 	}
-	noteRenumbered(c, d.FileIDs)
+	noteGraphFile(c, d.File)
 	if note := d.RelayLimitNote(); note != "" && !c.wantsJSON() {
 		c.note("%s", note)
 	}

@@ -56,7 +56,7 @@ type startNetworkResult struct {
 	Membership string              `json:"membership"`
 	Nodes      []startedNodeResult `json:"nodes"`
 	ReadyMS    int64               `json:"ready_ms"`
-	FileIDs    []int               `json:"file_ids,omitempty"` // see topology.Graph.Renumbered
+	FileIDs    []int               `json:"file_ids,omitempty"` // see topology.Graph.FileIDs
 	Damaged    []cluster.Damage    `json:"damaged,omitempty"`  // journals, at --resume
 }
 

@@ -104,7 +104,7 @@ func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int) (
 // noteSeedAndIDs prints a seed that we chose, and which ids differ from those in a file.
 func (t *topologyArgs) noteSeedAndIDs(c *cli, spec topology.Spec, graph *topology.Graph) {
 	t.noteSeed(c, spec)
-	noteRenumbered(c, graph.FileIDs())
+	noteGraphFile(c, graph.FileInfo())
 }
 
 // noteSeed prints the seed if we chose it.

@@ -80,6 +80,8 @@ type RestructureReport struct {
 	Topology Topology   `json:"topology"`
 	Nodes    []NewPeers `json:"nodes"` // the living ones
 	Dead     []int      `json:"dead"`  // nodes that have died and were left out, ascending
+
+	File topology.FileInfo `json:"-"` // of the new graph
 }
 
 // NewPeers are the new peers of a node.
@@ -100,11 +102,11 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 		if err != nil {
 			return err
 		}
-		next, err := s.restructured(spec, living)
+		next, file, err := s.restructured(spec, living)
 		if err != nil {
 			return err
 		}
-		report = RestructureReport{Network: next.Network, Topology: next.Topology, Dead: dead}
+		report = RestructureReport{Network: next.Network, Topology: next.Topology, Dead: dead, File: file}
 		for _, id := range living {
 			report.Nodes = append(report.Nodes, NewPeers{id, next.PeerIDs(id)})
 		}
@@ -117,18 +119,18 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 }
 
 // restructured returns the state with the new topology. Dead nodes have no peers in it.
-func (s *State) restructured(spec topology.Spec, living []int) (State, error) {
+func (s *State) restructured(spec topology.Spec, living []int) (State, topology.FileInfo, error) {
 	spec.N = len(living)
 	spec, err := spec.Resolved()
 	if err != nil {
-		return State{}, problem.AsUsage(err)
+		return State{}, topology.FileInfo{}, problem.AsUsage(err)
 	}
 	g, err := GenerateGraph(spec, len(s.Hosts))
 	if err != nil {
-		return State{}, err
+		return State{}, topology.FileInfo{}, err
 	}
 	if g.Len() != len(living) {
-		return State{}, problem.Usagef("the graph has %s, but the network has %s running",
+		return State{}, topology.FileInfo{}, problem.Usagef("the graph has %s, but the network has %s running",
 			human.Amount(g.Len(), "node"), human.Amount(len(living), "node")).
 			WithHint("add or remove nodes, or use a graph of the same size")
 	}
@@ -140,8 +142,8 @@ func (s *State) restructured(spec topology.Spec, living []int) (State, error) {
 	next.setGraph(spec, g, living)
 	for _, sh := range next.shares(living) { // other hosts are taken to be like this machine
 		if err := next.costOf(idsOf(sh.nodes)).checkLinks(thisMachine()); err != nil {
-			return State{}, err
+			return State{}, topology.FileInfo{}, err
 		}
 	}
-	return next, nil
+	return next, g.FileInfo(), nil
 }

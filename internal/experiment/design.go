@@ -31,8 +31,8 @@ type Design struct {
 		metric sim.Metric
 	}
 
-	FileIDs []int    // ids of nodes 1, 2, ... in the topology file; nil if they are the same
-	Notes   []string // what the result will lack
+	File  topology.FileInfo // how the graph differs from the topology file
+	Notes []string          // what the result will lack
 
 	TopologyNote string // why the topology is not the default, although none was given; "" if it is
 }
@@ -82,7 +82,8 @@ func (d *Design) addPoint(p designPoint) error {
 	var edges float64
 	var err error
 	if s.Topology.Kind == topology.File {
-		edges, d.FileIDs = float64(d.scenario.graph.Edges), d.scenario.graph.IDs
+		g := d.scenario.graph
+		edges, d.File = float64(g.Edges), topology.FileInfo{IDs: g.IDs, Names: g.Names, Remark: g.Remark}
 	} else if edges, err = topology.EstimateEdges(s.Topology); err != nil {
 		return err
 	}

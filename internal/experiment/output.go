@@ -74,7 +74,7 @@ func (r *Report) Result() Result {
 	s := r.design.scenario
 	result := Result{
 		Seed: s.Seed.Value, Runs: r.design.Runs, Unit: r.unitOf("time"), Faults: r.design.faults(),
-		Interrupted: r.Interrupted, FileIDs: r.design.FileIDs, TraceHash: r.traceHash(),
+		Interrupted: r.Interrupted, FileIDs: r.design.File.IDs, TraceHash: r.traceHash(),
 	}
 	metrics := r.metrics()
 	for _, p := range r.Points {

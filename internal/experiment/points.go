@@ -70,7 +70,8 @@ func (s *Scenario) setTopology(setup *Setup, p Point) error {
 		if err != nil {
 			return problem.AsUsage(err)
 		}
-		s.graph = fileGraph{graph.Len(), graph.EdgeCount(), graph.FileIDs()}
+		file := graph.FileInfo()
+		s.graph = fileGraph{graph.Len(), graph.EdgeCount(), file.IDs, file.Names, file.Remark}
 	}
 	n := s.graph.Nodes
 	if s.given("num-nodes") && n != spec.N {

@@ -41,6 +41,9 @@ type fileGraph struct {
 	Nodes int   `json:"nodes"`
 	Edges int   `json:"edges"`
 	IDs   []int `json:"file_ids,omitempty"`
+
+	Names  []string `json:"file_names,omitempty"`
+	Remark string   `json:"remark,omitempty"`
 }
 
 // NewScenario adds the flags of a scenario to a set.

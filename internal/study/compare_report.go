@@ -29,7 +29,7 @@ type Compared struct {
 	Loss       float64           `json:"loss"`  // 0 to 1
 	Agree      bool              `json:"agree"` // no metric is different
 	Metrics    []comparedMetric  `json:"metrics"`
-	FileIDs    []int             `json:"file_ids,omitempty"` // see topology.Graph.Renumbered
+	FileIDs    []int             `json:"file_ids,omitempty"` // see topology.Graph.FileIDs
 	singleRunComparison
 
 	unconverged error // set if the real nodes did not compute the mean in time

@@ -1,0 +1,177 @@
+package topology
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// A splitter splits the lines of an edge list into fields.
+//
+// As long as the lines begin with integers, blanks, commas and semicolons all separate fields. Names may
+// contain these, so the first other line chooses one separator for the rest of the file.
+type splitter struct {
+	separator rune     // a tab, a semicolon, a comma, or a space for any blanks; 0 if none is chosen
+	fields    []string // reused for every line
+}
+
+// split returns the fields of a line, without empty ones at the end, and the Python dictionary that follows
+// them, if any. The fields are valid until the next call.
+func (s *splitter) split(line string) (fields []string, dictionary string, err error) {
+	if s.separator == 0 {
+		s.fields, dictionary = splitNumbers(s.fields[:0], line)
+		if n := len(s.fields); n == 0 || isInteger(s.fields[0]) && (n == 1 || isInteger(s.fields[1])) {
+			return s.fields, dictionary, nil
+		}
+		s.separator = chooseSeparator(line)
+	}
+	s.fields, dictionary, err = splitAt(s.fields[:0], line, s.separator)
+	return s.fields, dictionary, err
+}
+
+// splitNumbers appends the fields of a line that has no names.
+func splitNumbers(fields []string, line string) (_ []string, dictionary string) {
+	if at := strings.IndexAny(line, "#%{"); at >= 0 {
+		if line[at] == '{' {
+			dictionary = line[at:]
+		}
+		line = line[:at]
+	}
+	line = strings.TrimRight(line, " \t\r,;")
+	if !strings.ContainsAny(line, ",;") {
+		return slices.AppendSeq(fields, strings.FieldsSeq(line)), dictionary
+	}
+	for part := range strings.SplitSeq(strings.ReplaceAll(line, ";", ","), ",") {
+		before := len(fields)
+		if fields = slices.AppendSeq(fields, strings.FieldsSeq(part)); len(fields) == before {
+			fields = append(fields, "") // an ID is missing
+		}
+	}
+	return fields, dictionary
+}
+
+// chooseSeparator returns the first of tab, semicolon and comma that splits the line, or else a space.
+func chooseSeparator(line string) rune {
+	for _, separator := range "\t;," {
+		fields, _, err := splitAt(nil, line, separator)
+		if err == nil && len(fields) >= 2 && strings.TrimRight(fields[0], ",;") == fields[0] {
+			return separator
+		}
+	}
+	return ' '
+}
+
+// splitAt appends the fields of a line that has one kind of separator.
+func splitAt(fields []string, line string, separator rune) (_ []string, dictionary string, err error) {
+	isPadding := func(r rune) bool { return unicode.IsSpace(r) && (r != '\t' || separator != '\t') }
+	for {
+		line = strings.TrimLeftFunc(line, isPadding)
+		if line == "" || line[0] == '#' || line[0] == '%' {
+			break
+		}
+		if line[0] == '{' {
+			dictionary = line
+			break
+		}
+		var field string
+		if line[0] != '"' {
+			field, line = cutField(line, separator)
+		} else if field, line, err = cutQuotedField(line, separator); err != nil {
+			return nil, "", err
+		}
+		fields = append(fields, strings.TrimSpace(field))
+	}
+	for len(fields) > 0 && fields[len(fields)-1] == "" {
+		fields = fields[:len(fields)-1]
+	}
+	return fields, dictionary, nil
+}
+
+// cutField cuts a line at its first separator outside parentheses, so that a tuple is one field. A comment or
+// a dictionary ends the field only after a blank, so that C# is a name.
+func cutField(line string, separator rune) (field, rest string) {
+	depth, afterBlank := 0, false
+	for i, r := range line {
+		switch {
+		case r == '(':
+			depth++
+		case r == ')' && depth > 0:
+			depth--
+		case depth > 0:
+		case r == separator, separator == ' ' && unicode.IsSpace(r):
+			return line[:i], line[i+utf8.RuneLen(r):]
+		case afterBlank && (r == '#' || r == '%' || r == '{'):
+			return line[:i], line[i:]
+		}
+		afterBlank = unicode.IsSpace(r)
+	}
+	return line, ""
+}
+
+// cutQuotedField is cutField for a field in double quotes, within which a quote is doubled, as in CSV.
+func cutQuotedField(line string, separator rune) (field, rest string, err error) {
+	end := 1
+	for {
+		at := strings.IndexByte(line[end:], '"')
+		if at < 0 {
+			return "", "", errors.New("a closing quote is missing")
+		}
+		end += at + 1
+		if !strings.HasPrefix(line[end:], `"`) {
+			break
+		}
+		end++
+	}
+	extra, rest := cutField(line[end:], separator)
+	if strings.TrimSpace(extra) != "" {
+		return "", "", errors.New(`text follows a closing quote: use one kind of separator, and write "" for ` +
+			"a quote within a name")
+	}
+	return strings.ReplaceAll(line[1:end-1], `""`, `"`), rest, nil
+}
+
+// dictionaryWeight returns the text of the value that a Python dictionary has for the key weight, and whether
+// it has that key.
+func dictionaryWeight(dictionary string) (string, bool) {
+	depth := 0
+	for i := 0; i < len(dictionary); i++ {
+		switch c := dictionary[i]; c {
+		case '{', '[', '(':
+			depth++
+		case '}', ']', ')':
+			if depth--; depth == 0 {
+				return "", false
+			}
+		case '\'', '"':
+			start := i + 1
+			for i++; i < len(dictionary) && dictionary[i] != c; i++ {
+				if dictionary[i] == '\\' {
+					i++
+				}
+			}
+			if depth != 1 || i >= len(dictionary) || dictionary[start:i] != "weight" {
+				continue
+			}
+			if value, isKey := strings.CutPrefix(strings.TrimSpace(dictionary[i+1:]), ":"); isKey {
+				if end := strings.IndexAny(value, ",}"); end >= 0 {
+					value = value[:end]
+				}
+				return strings.TrimSpace(value), true
+			}
+		}
+	}
+	return "", false
+}
+
+// withoutNumPyType returns 0.25 for np.float64(0.25), which is how NumPy 2 prints a number. It leaves other
+// texts unchanged.
+func withoutNumPyType(text string) string {
+	if strings.HasPrefix(text, "np.") && strings.HasSuffix(text, ")") {
+		if _, number, ok := strings.Cut(text[:len(text)-1], "("); ok {
+			return number
+		}
+	}
+	return text
+}
