@@ -86,7 +86,7 @@ type NodeInfo struct {
 	Group any    // the number of its group; nil for none
 }
 
-// Write writes a graph. All formats but the edge list build the whole file in memory first.
+// Write writes a graph. Node-link JSON, DOT and GEXF are built in memory first.
 func Write(w io.Writer, g *Graph, format Format, opts WriteOptions) error {
 	c := opts.contents(format)
 	if err := c.addDeprecated(g, opts); err != nil {
@@ -159,7 +159,14 @@ func parseColor(text string) ([]byte, error) {
 	return rgb, nil
 }
 
+// maxDOTEdges bounds the memory of gonum's encoder, which needs several hundred bytes an edge.
+const maxDOTEdges = 10_000_000
+
 func writeDOT(w io.Writer, g *Graph, c contents) error {
+	if g.EdgeCount() > maxDOTEdges {
+		return fmt.Errorf("%d edges are too many for DOT, whose limit is %d: write an edge list or GraphML",
+			g.EdgeCount(), maxDOTEdges)
+	}
 	d := dotGraph{UndirectedGraph: simple.NewUndirectedGraph()}
 	for _, f := range c.facts {
 		d.facts.add(f.key, f.value)

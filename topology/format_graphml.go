@@ -20,7 +20,7 @@ type graphML struct {
 		EdgeDefault string        `xml:"edgedefault,attr"`
 		Data        []graphMLData `xml:"data"`
 		Nodes       []graphMLNode `xml:"node"`
-		Edges       []graphMLEdge `xml:"edge"`
+		Edges       graphMLEdges  `xml:"edge"`
 	} `xml:"graph"`
 }
 
@@ -47,6 +47,26 @@ type graphMLEdge struct {
 	Data   []graphMLData `xml:"data"`
 }
 
+// graphMLEdges encodes the edges one at a time, because there may be too many to store.
+type graphMLEdges struct {
+	g         *Graph
+	weightKey string
+}
+
+// MarshalXML implements xml.Marshaler.
+func (edges graphMLEdges) MarshalXML(encoder *xml.Encoder, start xml.StartElement) error {
+	for e := range edges.g.edges() {
+		edge := graphMLEdge{Source: e.a, Target: e.b}
+		if edges.g.Weighted() {
+			edge.Data = []graphMLData{{edges.weightKey, weightText(e.weight)}}
+		}
+		if err := encoder.EncodeElement(edge, start); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 func writeGraphML(w io.Writer, g *Graph, c contents) error {
 	var file graphML
 	file.Graph.EdgeDefault = "undirected"
@@ -64,12 +84,9 @@ func writeGraphML(w io.Writer, g *Graph, c contents) error {
 			return err
 		}
 	}
-	for e := range g.edges() {
-		edge := graphMLEdge{Source: e.a, Target: e.b}
-		if g.Weighted() {
-			edge.Data = append(edge.Data, file.data("edge", "weight", "double", weightText(e.weight)))
-		}
-		file.Graph.Edges = append(file.Graph.Edges, edge)
+	file.Graph.Edges.g = g
+	if g.Weighted() {
+		file.Graph.Edges.weightKey = file.data("edge", "weight", "double", "").Key
 	}
 	if err := writeXML(w, file); err != nil {
 		return err

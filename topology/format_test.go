@@ -106,6 +106,7 @@ func TestWriteRefuses(t *testing.T) {
 	red := WriteOptions{Node: func(int) NodeInfo { return NodeInfo{Color: "red"} }}
 	assert.ErrorContains(t, Write(&bytes.Buffer{}, g, GEXF, red), `"red" is not a color such as #0072B2`)
 	assert.EqualError(t, Write(&bytes.Buffer{}, g, "GML", WriteOptions{}), `"GML" is not a graph format`)
+	assert.ErrorContains(t, Write(&bytes.Buffer{}, completeGraph(5000), DOT, WriteOptions{}), "too many for DOT")
 }
 
 // Write reports a full disk, and stops early.
@@ -115,6 +116,7 @@ func TestWriteFails(t *testing.T) {
 			os.ErrClosed, format)
 	}
 	assert.ErrorIs(t, Write(fullDisk{}, completeGraph(1_000_000), EdgeList, WriteOptions{}), os.ErrClosed)
+	assert.ErrorIs(t, Write(fullDisk{}, completeGraph(100_000), GraphML, WriteOptions{}), os.ErrClosed)
 }
 
 type fullDisk struct{}
