@@ -66,16 +66,26 @@ type edgeList struct {
 	words     int   // how often a node was given by a name that is not a number
 	strayText error // for the first node that is an error in a file of numbers
 
+	doubtfulComment int // the first comment line that could begin with a name, such as #go; 0 if none
+
 	hasLoneNode, hasLoneDictionary, hasThirdField, hasDictionary bool // in any line so far
 }
 
 const blanksHint = "if names contain blanks, put them in double quotes, or separate them with commas or tabs"
 
 func (l *edgeList) addLine(text string) error {
+	if strings.IndexByte(strings.TrimSpace(text), '\r') >= 0 { // further edges could hide in a comment
+		return errors.New("a line ends with CR alone: save the file with LF or CRLF line ends")
+	}
 	fields, dictionary, err := l.splitter.split(text)
 	switch {
-	case err != nil, len(fields) == 0 && dictionary == "":
+	case err != nil:
 		return err
+	case len(fields) == 0 && dictionary == "":
+		if l.splitter.separator != 0 && beginsComment(text) && isGlued(text) {
+			l.doubtfulComment = cmp.Or(l.doubtfulComment, l.line)
+		}
+		return nil
 	case l.header == nil && len(l.keys) == 0 && dictionary == "":
 		if l.header = newHeader(l.line, fields); l.header != nil {
 			return l.header.check()
@@ -217,10 +227,23 @@ func (l *edgeList) graph() (*Graph, error) {
 		}
 	}
 	g, err := l.nodes.graph(slices.Compact(l.keys), edges)
-	if err == nil && l.header != nil {
-		g.file.Remark = l.header.remark()
+	if err == nil {
+		g.file.Remark = l.remark()
 	}
 	return g, err
+}
+
+// remark names the lines that were not read as edges, but might have been.
+func (l *edgeList) remark() string {
+	var remarks []string
+	if l.header != nil {
+		remarks = append(remarks, l.header.remark())
+	}
+	if l.doubtfulComment > 0 {
+		remarks = append(remarks, fmt.Sprintf("lines that begin with # or %%, such as line %d, were read as "+
+			"comments (put such a name in double quotes)", l.doubtfulComment))
+	}
+	return strings.Join(remarks, "; ")
 }
 
 // writeEdgeList writes the name and the facts as comments, then the nodes without neighbors, then the

@@ -67,8 +67,11 @@ func chooseSeparator(line string) rune {
 func splitAt(fields []string, line string, separator rune) (_ []string, dictionary string, err error) {
 	isPadding := func(r rune) bool { return unicode.IsSpace(r) && (r != '\t' || separator != '\t') }
 	for {
+		padded := line
 		line = strings.TrimLeftFunc(line, isPadding)
-		if line == "" || line[0] == '#' || line[0] == '%' {
+		// Directly after a separator, #0072B2 or #N/A is a field.
+		followsSeparator := len(fields) > 0 && separator != ' ' && line == padded
+		if line == "" || beginsComment(line) && !(followsSeparator && isGlued(line)) {
 			break
 		}
 		if line[0] == '{' {
@@ -88,6 +91,11 @@ func splitAt(fields []string, line string, separator rune) (_ []string, dictiona
 	}
 	return fields, dictionary, nil
 }
+
+func beginsComment(text string) bool { return text != "" && (text[0] == '#' || text[0] == '%') }
+
+// isGlued reports whether no blank follows the comment sign with which a text begins.
+func isGlued(text string) bool { return len(text) > 1 && text[1] != ' ' && text[1] != '\t' }
 
 // cutField cuts a line at its first separator outside parentheses, so that a tuple is one field. A comment or
 // a dictionary ends the field only after a blank, so that C# is a name.

@@ -91,6 +91,10 @@ func TestReadNamesAndHeaders(t *testing.T) {
 		"after comments":    {"# net\n\nFromNodeId\tToNodeId\n0\t1\n", "0-1", "line 3 was read as a header"},
 		"Gephi": {"Source,Target,Type,Id,Weight\n1,2,Undirected,0,2\n", "1-2:2",
 			header + ` (ignored columns: "Type", "Id")`},
+		"a color": {"from,to,color,weight\n1,2,#0072B2,3 # blue\n", "1-2:3",
+			header + ` (ignored columns: "color")`},
+		"hashtags": {"a,#go\n#go,b\n", "#go-a",
+			"lines that begin with # or %, such as line 2, were read as comments (put such a name in double quotes)"},
 		"pandas index": {",source,target\n0,5,6\n1,6,7\n", "5-6 | 6-7", header},
 		"no weights":   {"node_1,node_2,year\n1,2,1999\n", "1-2", header + ` (ignored columns: "year")`},
 	} {
@@ -134,6 +138,7 @@ func TestReadRefusesOtherLayouts(t *testing.T) {
 		"XML":              {"<?xml version=\"1.0\"?>\n<graphml/>\n", "appears to be XML"},
 		"UTF-16":           {"\xff\xfe1\x00 \x002\x00", "save it as UTF-8"},
 		"UTF-16, no mark":  {"1\x00 \x002\x00", "control characters"},
+		"CR line ends":     {"0 1 {}\r1 2 {}\r", "a line ends with CR alone"},
 		"gzip":             {"\x1f\x8b\b\x00", "decompress it first"},
 	} {
 		t.Run(name, func(t *testing.T) {
