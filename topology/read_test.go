@@ -93,8 +93,8 @@ func TestReadNamesAndHeaders(t *testing.T) {
 			header + ` (ignored columns: "Type", "Id")`},
 		"a color": {"from,to,color,weight\n1,2,#0072B2,3 # blue\n", "1-2:3",
 			header + ` (ignored columns: "color")`},
-		"hashtags": {"a,#go\n#go,b\n", "#go-a",
-			"lines that begin with # or %, such as line 2, were read as comments (put such a name in double quotes)"},
+		"hashtags": {"a,#go\n#go,b\n", "#go-a", "lines that begin with # or %, such as line 2, " +
+			"were read as comments (put such a name in double quotes)"},
 		"pandas index": {",source,target\n0,5,6\n1,6,7\n", "5-6 | 6-7", header},
 		"no weights":   {"node_1,node_2,year\n1,2,1999\n", "1-2", header + ` (ignored columns: "year")`},
 	} {
