@@ -2,6 +2,7 @@ package topology
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"math"
 	"regexp"
@@ -43,6 +44,16 @@ func (g *Graph) WeightBetween(a, b int) (w float64, ok bool) {
 //
 // Deprecated: Use string(t).
 func (t ParamType) String() string { return string(t) }
+
+// MarshalJSON writes the keys of both releases: those of 7dd5df4 in lower case, with [] for an empty list, and
+// the names of the fields, as 8fedcfe did.
+func (p Plan) MarshalJSON() ([]byte, error) {
+	return json.Marshal(map[string]any{
+		"add": append([][2]int{}, p.Add...), "remove": append([][2]int{}, p.Remove...),
+		"unrestored": append([]int{}, p.Unrestored...), "raised": append([]int{}, p.Raised...),
+		"Add": p.Add, "Unrestored": p.Unrestored, "Raised": p.Raised,
+	})
+}
 
 // DescribeOptions says how much effort DescribeWith spends.
 //

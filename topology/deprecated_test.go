@@ -31,10 +31,12 @@ func TestDeprecatedWrappers(t *testing.T) {
 
 	plan, err := json.Marshal(Plan{[][2]int{{1, 2}}, [][2]int{{3, 4}}, []int{5}, []int{6}})
 	require.NoError(t, err)
-	assert.JSONEq(t, `{"add": [[1,2]], "remove": [[3,4]], "unrestored": [5], "raised": [6]}`, string(plan))
+	assert.JSONEq(t, `{"add": [[1,2]], "remove": [[3,4]], "unrestored": [5], "raised": [6],
+		"Add": [[1,2]], "Unrestored": [5], "Raised": [6]}`, string(plan))
 	plan, err = json.Marshal(PlanRewire(g, nil))
 	require.NoError(t, err)
-	assert.JSONEq(t, `{"add": [], "remove": [], "unrestored": [], "raised": []}`, string(plan))
+	assert.JSONEq(t, `{"add": [], "remove": [], "unrestored": [], "raised": [],
+		"Add": null, "Unrestored": null, "Raised": null}`, string(plan))
 }
 
 func written(t *testing.T, g *Graph, format Format, opts WriteOptions) string {

@@ -2,7 +2,6 @@ package topology
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -18,13 +17,6 @@ type Plan struct {
 	Remove     [][2]int `json:"remove"`
 	Unrestored []int    `json:"unrestored"` // former neighbors that get no new neighbor
 	Raised     []int    `json:"raised"`     // former neighbors that get two, to keep the network connected
-}
-
-// MarshalJSON writes an empty list as [], not as null.
-func (p Plan) MarshalJSON() ([]byte, error) {
-	type plain Plan // without this method
-	return json.Marshal(plain{append([][2]int{}, p.Add...), append([][2]int{}, p.Remove...),
-		append([]int{}, p.Unrestored...), append([]int{}, p.Raised...)})
 }
 
 // PlanRewire plans how to repair a network after a node was removed. g is the graph without that node. The
