@@ -44,6 +44,7 @@ type NodeInfo struct {
 	StateFull bool `json:"state_full,omitempty"` // see wire.Status
 
 	Members *wire.MemberSummary `json:"members,omitempty"` // nil without a membership
+	Counts  *wire.Counts        `json:"counts,omitempty"`  // see wire.Status
 
 	Uptime  time.Duration `json:"-"`
 	Problem error         `json:"-"` // why it does not reply
@@ -124,7 +125,7 @@ func (s *State) snapshot(ctx context.Context, node NodeState) NodeInfo {
 	}
 	info.Messages, info.Unread, info.Traffic = info.Status.Messages, info.Status.Unread, info.Status.Traffic
 	info.Full, info.Members, info.Refused = info.Status.Full, info.Status.Members, info.Status.Refused
-	info.StateFull = info.Status.StateFull
+	info.StateFull, info.Counts = info.Status.StateFull, info.Status.Counts
 	info.Uptime = max(0, time.Since(time.Unix(0, info.Status.StartedNS))) // the clocks of hosts differ
 	return info
 }

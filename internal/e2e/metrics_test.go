@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"syscall"
 	"testing"
 
@@ -60,7 +61,12 @@ func TestPrometheusReadsTheMetrics(t *testing.T) {
 	manual, err := os.ReadFile("../../doc/monitoring.md")
 	require.NoError(t, err)
 	for _, name := range regexp.MustCompile(`gossip_\w+`).FindAllString(string(manual), -1) {
-		assert.Contains(t, text, "\n"+name+"{", "monitoring.md uses it")
+		if name != "gossip_memory_bytes" || runtime.GOOS == "linux" {
+			assert.Regexp(t, `\n`+name+`(_count)?{`, text, "monitoring.md uses it")
+		}
+	}
+	for _, declared := range regexp.MustCompile(`# TYPE (\w+) (\w+)`).FindAllStringSubmatch(text, -1) {
+		assert.Regexp(t, "`"+declared[1]+"`[^|]*\\| "+declared[2]+" ", string(manual), "the table lists it")
 	}
 	assert.Regexp(t, `gossip_delivery_seconds_sum{node="3"} \S*[1-9]`, text)
 

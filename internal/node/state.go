@@ -32,6 +32,7 @@ type state struct {
 	firstUnread int // clients have read all messages before this position
 	dropped     int // relays that were too long for a line
 	traffic     wire.Traffic
+	counts      wire.Counts
 	waits       []*wait
 	watchers    []*watcher
 
@@ -154,11 +155,7 @@ func (s *state) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
 	if err := s.core.Check(from, packet); err != nil {
 		return err
 	}
-	if packet.Kind.Payload() {
-		s.traffic.RelaysReceived++
-	} else if !packet.Kind.OfMembership() {
-		s.traffic.ControlReceived++
-	}
+	s.countReceived(&packet)
 	s.packet = packet
 	ev := gossip.Event{Kind: gossip.Receive, Peer: from, Packet: &s.packet}
 	if packet.Kind == gossip.Offer || packet.Kind == gossip.Delta {
@@ -235,15 +232,11 @@ func (s *state) deliver(a *gossip.Action) {
 		w.delivered(s.cfg.ID, s.clock.now, a)
 	}
 	if a.Peer == 0 {
-		return // a client published it here
+		s.counts.Accepted++ // a client published it here
+		return
 	}
 	delay := max(0, s.clock.now-time.Duration(a.Packet.Message.Time)) // the clocks of two machines differ
-	i := 0
-	for i < len(wire.DelayBounds) && delay > wire.DelayBounds[i] {
-		i++
-	}
-	s.traffic.Delays[i]++
-	s.traffic.DelaySum += delay
+	s.countDelay(delay)
 	if a.Packet.Kind == gossip.Repair {
 		s.traffic.Repaired++
 		isRoutine := s.protocol.RepairsLoss() && delay <= 10*time.Second

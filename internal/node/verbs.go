@@ -234,6 +234,7 @@ func (s *state) status() wire.Status {
 		Protocol:    s.protocol.Name,
 		Params:      s.params,
 		Traffic:     s.traffic,
+		Counts:      new(s.counts),
 	}
 	for i, p := range s.peers {
 		status.Peers[i] = wire.PeerStatus{Peer: p.Peer, Link: wire.LinkDown}

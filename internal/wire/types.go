@@ -74,11 +74,20 @@ type Status struct {
 	Protocol    string       `json:"protocol"`
 	Params      []Param      `json:"params"` // all, in the order of the protocol's declaration
 	Traffic     Traffic      `json:"traffic"`
+	Counts      *Counts      `json:"counts,omitempty"` // nil from a node of an older release
 	Refused     Refused      `json:"refused,omitzero"`
 	Estimate    *float64     `json:"estimate,omitempty"` // nil: none yet, or the protocol has none
 
 	Membership string         `json:"membership,omitempty"` // "" for static
 	Members    *MemberSummary `json:"members,omitempty"`    // nil for static
+}
+
+// Counts are totals since the process of a node started. They never fall, and leave out the messages that it
+// restored from its journal.
+type Counts struct {
+	Accepted     int64   `json:"accepted"`      // messages from clients
+	Duplicates   int64   `json:"duplicates"`    // relays of messages that were in the store
+	DelaySeconds float64 `json:"delay_seconds"` // Traffic.DelaySum, which stops at 292 years, without a limit
 }
 
 // Refused counts what a node has refused since it started because the caller was not known to be its owner.

@@ -1,0 +1,48 @@
+package cluster
+
+import (
+	"context"
+	"maps"
+)
+
+// Survey is Nodes for a caller with a deadline: it returns as soon as ctx ends. A node that has not replied
+// by then is stalled, and the memory that was not measured by then is 0. A silent host does not delay the
+// nodes of other hosts; the requests to it end in the background, within hostTimeout.
+func (n *Network) Survey(ctx context.Context) []NodeInfo {
+	s := n.state // a copy, because requests may outlast this call
+	shares := s.shares(s.ids())
+	replies, usages := make(chan NodeInfo, len(s.Nodes)), make(chan map[int]usage, len(shares))
+	free := make(chan struct{}, maxParallel)
+	for _, sh := range shares {
+		go func() { usages <- sh.host.usage(sh.nodes, true) }()
+		go func() {
+			sh.host.inspect(sh.nodes[0]) // waits for a silent host without taking a slot
+			Each(sh.nodes, func(node NodeState) error {
+				free <- struct{}{}
+				replies <- s.snapshot(ctx, node)
+				<-free
+				return nil
+			})
+		}()
+	}
+	replied, used := make(map[int]NodeInfo), make(map[int]usage)
+	for missing := len(s.Nodes) + len(shares); missing > 0 && ctx.Err() == nil; missing-- {
+		select {
+		case info := <-replies:
+			replied[info.ID] = info
+		case some := <-usages:
+			maps.Copy(used, some)
+		case <-ctx.Done():
+		}
+	}
+	infos := make([]NodeInfo, len(s.Nodes))
+	for i, node := range s.Nodes {
+		info, hasReplied := replied[node.ID]
+		if !hasReplied {
+			info = NodeInfo{ID: node.ID, Addr: node.Addr, PID: node.PID, State: NodeStalled, Problem: ctx.Err()}
+		}
+		info.PSSBytes = used[node.ID].PSSBytes
+		infos[i] = info
+	}
+	return infos
+}
