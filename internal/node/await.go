@@ -14,14 +14,51 @@ import (
 // storeWaiter is the wait of a client for messages in the store, with the reply so far.
 type storeWaiter struct {
 	wanted wire.AwaitRequest
-	seen   int // positions of the store that were checked; only for a span of time
+	text   string       // of the message, if it is wanted by its ID
+	seen   int          // positions of the store that were checked; only for a span of time or an ID
+	keys   []gossip.Key // those with the time of the ID; a conflict may still bring the wanted text
 	wire.AwaitReply
+}
+
+// newStoreWaiter checks a request, and replaces its IDs by their times.
+func newStoreWaiter(wanted wire.AwaitRequest) (*storeWaiter, error) {
+	w := new(storeWaiter)
+	if wanted.ID != "" && wanted.Messages != 0 {
+		return nil, errors.New("/AWAIT takes either id for one message, or messages for a count")
+	}
+	for _, f := range []struct {
+		name, id, timeName string
+		ns                 *int64
+	}{
+		{"id", wanted.ID, "time_ns", &wanted.TimeNS},
+		{"from_id", wanted.FromID, "from_ns", &wanted.FromNS},
+		{"to_id", wanted.ToID, "to_ns", &wanted.ToNS},
+	} {
+		if f.id == "" {
+			continue
+		}
+		if *f.ns != 0 {
+			return nil, fmt.Errorf("/AWAIT takes either %s or %s, not both", f.name, f.timeName)
+		}
+		text, ns, err := gossip.ParseID(f.id)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", f.name, err)
+		}
+		if *f.ns = ns; f.name == "id" {
+			w.text = text
+		}
+	}
+	w.wanted = wanted
+	return w, checkAwait(wanted)
 }
 
 // satisfied reports whether the store has what the client waits for. For a span of time it resumes where the
 // last call stopped, so that a wait costs little per delivery.
 func (w *storeWaiter) satisfied(store *gossip.Store) bool {
 	origin := gossip.NodeID(w.wanted.Origin)
+	if w.wanted.ID != "" {
+		return w.holdsID(store)
+	}
 	if !hasSpan(w.wanted) {
 		w.Messages, w.Held = store.End(), store.End() >= w.wanted.Messages
 		if w.wanted.TimeNS != 0 {
@@ -45,6 +82,39 @@ func (w *storeWaiter) satisfied(store *gossip.Store) bool {
 	return w.Held
 }
 
+// holdsID is satisfied for a message ID. That does not name the origin, so the store is searched, unless the
+// request does.
+func (w *storeWaiter) holdsID(store *gossip.Store) bool {
+	if w.wanted.Origin != 0 {
+		w.keys = append(w.keys[:0], gossip.Key{Origin: gossip.NodeID(w.wanted.Origin), Time: w.wanted.TimeNS})
+	} else {
+		w.searchKeys(store)
+	}
+	w.Messages = store.End()
+	for _, key := range w.keys {
+		if at, found := store.Find(key); found && store.At(at).Message.Text == w.text {
+			w.Held, w.ReceivedNS = true, int64(store.At(at).Arrivals[0].At)
+		}
+	}
+	return w.Held
+}
+
+// searchKeys adds the keys with the wanted time from the positions that are new. It begins with the latest,
+// which clients mostly ask for.
+func (w *storeWaiter) searchKeys(store *gossip.Store) {
+	for i := store.End() - 1; i >= max(w.seen, store.Start()); i-- {
+		if !store.Has(i) {
+			continue
+		}
+		if m := store.At(i).Message; m.Time == w.wanted.TimeNS {
+			if w.keys = append(w.keys, m.Key); m.Text == w.text {
+				break
+			}
+		}
+	}
+	w.seen = store.End()
+}
+
 func hasSpan(wanted wire.AwaitRequest) bool { return wanted.FromNS != 0 || wanted.ToNS != 0 }
 
 func checkAwait(wanted wire.AwaitRequest) error {
@@ -52,14 +122,15 @@ func checkAwait(wanted wire.AwaitRequest) error {
 	oneSpan := wanted.TimeNS == 0 && wanted.Origin > 0 && wanted.FromNS <= wanted.ToNS
 	if negative || wanted.Origin > gossip.MaxNodeID || hasSpan(wanted) && !oneSpan {
 		return errors.New("/AWAIT takes origin and time_ns for one message, or messages for a count; " +
-			"origin, from_ns and to_ns restrict the count to a time range; no value may be negative")
+			"origin, from_ns and to_ns restrict the count to a time range; no value may be negative; " +
+			"id, from_id and to_id can replace the times")
 	}
 	return nil
 }
 
 // awaitMessages waits until the node has the wanted messages, or ctx ends.
-func (n *Node) awaitMessages(ctx context.Context, wanted wire.AwaitRequest) wire.AwaitReply {
-	w := &storeWaiter{wanted: wanted, AwaitReply: wire.AwaitReply{Node: n.cfg.ID}}
+func (n *Node) awaitMessages(ctx context.Context, w *storeWaiter) wire.AwaitReply {
+	w.Node = n.cfg.ID
 	satisfied := func(s *state) bool { return w.satisfied(s.core.Store()) }
 	if !n.await(ctx, satisfied) {
 		n.do(func(s *state) { satisfied(s) }) // for the reply

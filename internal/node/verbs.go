@@ -205,7 +205,8 @@ func handleStop(_ context.Context, n *Node, payload []byte, out *bufio.Writer) e
 }
 
 func await(ctx context.Context, n *Node, wanted wire.AwaitRequest) (any, error) {
-	if err := checkAwait(wanted); err != nil {
+	w, err := newStoreWaiter(wanted)
+	if err != nil {
 		return nil, err
 	}
 	ctx, cancel, err := waitContext(ctx, wanted.TimeoutMS)
@@ -213,7 +214,7 @@ func await(ctx context.Context, n *Node, wanted wire.AwaitRequest) (any, error) 
 		return nil, err
 	}
 	defer cancel()
-	return n.awaitMessages(ctx, wanted), nil
+	return n.awaitMessages(ctx, w), nil
 }
 
 func (s *state) status() wire.Status {

@@ -178,9 +178,15 @@ type ReadyReply struct {
 	Down  []int `json:"down"` // peers without a link, ascending
 }
 
-// AwaitRequest is the payload of /AWAIT. It asks for one message, by Origin and TimeNS, or for a number of
-// Messages. With Origin, FromNS and ToNS only those count that this origin accepted in this time, inclusive.
+// AwaitRequest is the payload of /AWAIT. It asks for one message, by ID or by Origin and TimeNS, or for a
+// number of Messages. With Origin, FromNS and ToNS only those count that this origin accepted in this time,
+// inclusive.
 type AwaitRequest struct {
+	// Message IDs stand for TimeNS, FromNS and ToNS, which clients without 64-bit integers would round.
+	ID     string `json:"id,omitempty"`
+	FromID string `json:"from_id,omitempty"`
+	ToID   string `json:"to_id,omitempty"`
+
 	Origin    int   `json:"origin,omitempty"`
 	TimeNS    int64 `json:"time_ns,omitempty"`
 	FromNS    int64 `json:"from_ns,omitempty"`
