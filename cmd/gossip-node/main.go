@@ -4,15 +4,12 @@
 package main
 
 import (
-	"context"
 	"os"
-	"os/signal"
 
 	"gossip/internal/nodecmd"
 )
 
 func main() {
-	ctx, release := signal.NotifyContext(context.Background(), nodecmd.EndingSignals()...)
-	context.AfterFunc(ctx, release) // a second signal ends the process at once
-	os.Exit(nodecmd.Main(ctx, os.Args[1:], os.Stdout, os.Stderr))
+	ctx, process := nodecmd.NewProcess()
+	process.Exit(nodecmd.Main(ctx, os.Args[1:], process.Stdout, process.Stderr))
 }

@@ -30,16 +30,18 @@ type streams struct {
 	outTerminal bool
 	errTerminal bool
 	getenv      func(string) string
+	process     *nodecmd.Process // nil if the streams are not those of the process
 }
 
-func processStreams() streams {
+func processStreams(process *nodecmd.Process) streams {
 	return streams{
 		in:          os.Stdin,
-		out:         bufio.NewWriter(os.Stdout),
-		err:         os.Stderr,
+		out:         bufio.NewWriter(process.Stdout),
+		err:         process.Stderr,
 		outTerminal: term.IsTerminal(int(os.Stdout.Fd())),
 		errTerminal: term.IsTerminal(int(os.Stderr.Fd())),
 		getenv:      os.Getenv,
+		process:     process,
 	}
 }
 

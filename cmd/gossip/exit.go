@@ -51,7 +51,7 @@ func exitCodes() []exitCode {
 		{exitBusy, "busy: the port is taken, the network is running already or being changed",
 			"busy: a port is in use, or the network is already running or locked"},
 		{exitNoSuchNode, "no such node or message", "no such node or message"},
-		{exitInterrupted, "interrupted", "interrupted"},
+		{exitInterrupted, "interrupted", "interrupted by Ctrl-C (SIGINT), SIGTERM or SIGHUP"},
 	}
 }
 

@@ -108,6 +108,6 @@ func TestExitStatusNamesTheCodes(t *testing.T) {
 	t.Parallel()
 	text := exitStatus(exitNotRunning)
 	assert.Contains(t, text, "\n   10  the network is not running\n")
-	assert.Contains(t, text, "\n  130  interrupted")
+	assert.Contains(t, text, "\n  130  interrupted by Ctrl-C (SIGINT), SIGTERM or SIGHUP")
 	assert.NotContains(t, text, "12 ")
 }

@@ -15,6 +15,7 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/fault"
 	"gossip/internal/human"
+	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 )
 
@@ -89,7 +90,8 @@ accepts.
 
 If the fault starts now and has no end time, the command returns at once and the fault stays active until
 you run gossip heal. For any other fault, and for churn (nodes that crash and restart repeatedly), the command
-keeps running until the last scheduled change. Ctrl-C stops it early and clears the faults that it injected.
+keeps running until the last scheduled change. Ctrl-C, SIGTERM or closing the terminal stops it early and clears
+the faults that it injected. If its output is a closed pipe, it still follows the schedule.
 
 --latency and --loss apply to all links, and --latency-between to the links between zones. Each stays active
 until you set it again or clear it by name, as in gossip heal latency; a value of 0 also clears it. --for does
@@ -179,6 +181,7 @@ func nothingHealed(active []cluster.Fault) string {
 // runFault sets the latency and the loss of all links, if they are given, and then makes the faults.
 func runFault(ctx context.Context, c *cli, links []cluster.Fault, plan fault.Plan,
 	seed uint64) error {
+	c.process.OnClosedPipe(nodecmd.PipeWaits) // an experiment must not depend on who reads the output
 	network, err := c.open()
 	if err != nil {
 		return err
@@ -240,6 +243,7 @@ those, name them explicitly.
 		Example: "  gossip heal\n  gossip heal partition slow-2\n  gossip heal latency loss",
 		Args:    cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, names []string) error {
+			c.process.OnClosedPipe(nodecmd.PipeWaits)
 			network, err := c.open()
 			if err != nil {
 				return err

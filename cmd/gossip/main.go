@@ -18,7 +18,6 @@ import (
 	"context"
 	"errors"
 	"os"
-	"os/signal"
 
 	"github.com/spf13/cobra"
 
@@ -33,16 +32,12 @@ func main() {
 		os.Exit(nomad.RunHelper(os.Args[2:]))
 	}
 	cobra.EnableCommandSorting = false // the table in root.go has the order of the help
-	os.Exit(runProgram(os.Args[1:], processStreams()))
+	ctx, process := nodecmd.NewProcess()
+	process.Exit(runCommandLine(ctx, os.Args[1:], processStreams(process)))
 }
 
-// runProgram executes the command line and returns the exit code.
-func runProgram(args []string, s streams) int {
-	ctx, release := signal.NotifyContext(context.Background(), nodecmd.EndingSignals()...)
-	defer release()
-	// The first signal asks the command to end in good order. A second one ends the process at once.
-	context.AfterFunc(ctx, release)
-
+// runCommandLine executes the command line and returns the exit code. The end of ctx interrupts the command.
+func runCommandLine(ctx context.Context, args []string, s streams) int {
 	if len(args) > 0 && args[0] == "--version" {
 		args = append([]string{"version"}, args[1:]...)
 	}
@@ -59,6 +54,9 @@ func runProgram(args []string, s streams) int {
 	}
 	if err == nil {
 		return exitDone
+	}
+	if s.process.IsDueToClosedPipe(err) {
+		return exitFailed
 	}
 	report := diagnose(err)
 	if ctx.Err() != nil {

@@ -3,6 +3,7 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -205,3 +206,6 @@ func BenchmarkTree(b *testing.B) {
 		})
 	}
 }
+
+// runProgram executes a command line in this process, without interruption.
+func runProgram(args []string, s streams) int { return runCommandLine(context.Background(), args, s) }

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/human"
+	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 )
 
@@ -53,6 +54,7 @@ process on that machine.
 				return problem.Usagef("--all and --network cannot be used together").
 					WithHint("use --all to stop every network, or -N NAME to stop one")
 			}
+			c.process.OnClosedPipe(nodecmd.PipeWaits)
 			if all {
 				return c.stopAll(cmd.Context())
 			}

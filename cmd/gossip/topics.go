@@ -143,6 +143,12 @@ func newExitCodesTopic(c *cli) *cobra.Command {
 		text += fmt.Sprintf("  %3d  %s\n", e.Code, e.Text)
 	}
 	text += `
+The code is 130 for all three signals; SIGTERM does not give 143. Commands that run until they are
+interrupted, such as watch, ui, metrics and node, exit with 0.
+
+If its output is a closed pipe, a command cleans up and then ends silently by SIGPIPE, which shells report as
+141. Only watch exits with 0.
+
 With -o json, an error is one line of JSON on stderr that includes the exit code:
 
   {"error":"no network named \"demo\" is running",

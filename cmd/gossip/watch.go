@@ -4,14 +4,13 @@ import (
 	"context"
 	"errors"
 	"io"
-	"os"
-	"os/signal"
 	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/human"
+	"gossip/internal/nodecmd"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/wire"
@@ -93,11 +92,7 @@ func runWatch(ctx context.Context, c *cli, opts watchOptions) error {
 		ctx, cancel = context.WithTimeout(ctx, opts.duration)
 		defer cancel()
 	}
-	// Without this, SIGPIPE would end the process when the output is closed. Now the write fails instead.
-	pipe := make(chan os.Signal, 1)
-	signal.Notify(pipe, syscall.SIGPIPE)
-	defer signal.Stop(pipe)
-
+	c.process.OnClosedPipe(nodecmd.PipeIsIgnored) // gossip watch | head is an ordinary way to end it
 	page := c.page(network.State())
 	err = observe.Watch(ctx, network, observe.WatchOptions{
 		Query: opts.query(),

@@ -9,7 +9,6 @@ import (
 	"log/slog"
 	"net"
 	"os"
-	"os/signal"
 	"runtime/debug"
 	"syscall"
 
@@ -201,18 +200,6 @@ func listenError(err error, addr string) error {
 		failed.Kind = problem.Busy
 	}
 	return failed
-}
-
-// EndingSignals lists the signals that end a command in good order. A signal that the process was started to
-// ignore, as by nohup, stays ignored.
-func EndingSignals() []os.Signal {
-	signals := []os.Signal{syscall.SIGTERM}
-	for _, s := range []os.Signal{os.Interrupt, syscall.SIGHUP} {
-		if !signal.Ignored(s) {
-			signals = append(signals, s)
-		}
-	}
-	return signals
 }
 
 // WarnIfOpenBeyondLoopback warns about --open at an address that other machines can reach.

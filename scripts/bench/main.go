@@ -26,6 +26,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster"
+	"gossip/internal/nodecmd"
 	"gossip/scripts/bench/rawflood"
 )
 
@@ -33,7 +34,8 @@ import (
 const rawNode = "raw-node"
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := signal.NotifyContext(context.Background(), nodecmd.EndingSignals()...)
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // a closed pipe must not leave nodes behind
 	defer stop()
 	run := runBench
 	if len(os.Args) > 1 && os.Args[1] == rawNode {

@@ -35,11 +35,13 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/gossip"
+	"gossip/internal/nodecmd"
 	"gossip/topology"
 )
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := signal.NotifyContext(context.Background(), nodecmd.EndingSignals()...)
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // a closed pipe must not leave nodes behind
 	defer stop()
 	s := &soak{expected: make(map[gossip.Key]bool)}
 	if err := run(ctx, s, os.Args[1:]); err != nil {

@@ -1,0 +1,103 @@
+package nodecmd
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"os/signal"
+	"sync/atomic"
+	"syscall"
+)
+
+// Process lets a command clean up before a signal or a closed pipe ends it.
+type Process struct {
+	Stdout, Stderr io.Writer // the command must write to these
+
+	interrupt context.CancelFunc
+	pipes     chan os.Signal
+	rule      atomic.Int32            // a PipeRule
+	closed    atomic.Pointer[os.File] // the stream whose reader has gone, if any
+}
+
+// PipeRule says what happens when a command writes to a standard stream that nobody reads any more. In each
+// case the write fails with EPIPE.
+type PipeRule int32
+
+const (
+	// PipeInterrupts, the default, interrupts the command as Ctrl-C does. Then the process ends by SIGPIPE.
+	PipeInterrupts PipeRule = iota
+	// PipeWaits lets the command finish its work. Then the process ends by SIGPIPE.
+	PipeWaits
+	// PipeIsIgnored leaves the error and the exit code to the command.
+	PipeIsIgnored
+)
+
+// NewProcess takes over the signals of the process. The context ends when the command is to end in good order.
+// A second SIGINT or SIGTERM ends the process at once. A second SIGHUP does not: when a terminal is closed,
+// both the shell and the kernel send one.
+func NewProcess() (context.Context, *Process) {
+	if !signal.Ignored(syscall.SIGHUP) {
+		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
+	}
+	signaled, release := signal.NotifyContext(context.Background(), EndingSignals()...)
+	context.AfterFunc(signaled, release)
+	ctx, interrupt := context.WithCancel(signaled)
+	p := &Process{interrupt: interrupt, pipes: make(chan os.Signal, 1)}
+	p.Stdout, p.Stderr = stream{os.Stdout, p}, stream{os.Stderr, p}
+	signal.Notify(p.pipes, syscall.SIGPIPE) // never read, because sockets raise it, too
+	return ctx, p
+}
+
+// OnClosedPipe sets the rule for closed pipes. p may be nil.
+func (p *Process) OnClosedPipe(rule PipeRule) {
+	if p != nil {
+		p.rule.Store(int32(rule))
+	}
+}
+
+// IsDueToClosedPipe reports whether an error only follows from a closed pipe, and so needs no message. p may
+// be nil.
+func (p *Process) IsDueToClosedPipe(err error) bool {
+	return p != nil && p.closed.Load() != nil &&
+		(errors.Is(err, syscall.EPIPE) || errors.Is(err, context.Canceled))
+}
+
+// Exit ends the process with an exit code, or by SIGPIPE if a pipe was closed, as shells expect.
+func (p *Process) Exit(code int) {
+	if file := p.closed.Load(); file != nil {
+		signal.Stop(p.pipes)
+		_, _ = file.WriteString("\n") // the runtime dies only of a SIGPIPE that such a write raises
+		code = 128 + int(syscall.SIGPIPE)
+	}
+	os.Exit(code)
+}
+
+// stream is standard output or standard error.
+type stream struct {
+	file    *os.File
+	process *Process
+}
+
+func (s stream) Write(b []byte) (int, error) {
+	n, err := s.file.Write(b)
+	if rule := PipeRule(s.process.rule.Load()); errors.Is(err, syscall.EPIPE) && rule != PipeIsIgnored {
+		s.process.closed.Store(s.file)
+		if rule == PipeInterrupts {
+			s.process.interrupt()
+		}
+	}
+	return n, err
+}
+
+// EndingSignals lists the signals that end a command in good order. A signal that the process was started to
+// ignore, as by nohup, stays ignored.
+func EndingSignals() []os.Signal {
+	signals := []os.Signal{syscall.SIGTERM}
+	for _, s := range []os.Signal{os.Interrupt, syscall.SIGHUP} {
+		if !signal.Ignored(s) {
+			signals = append(signals, s)
+		}
+	}
+	return signals
+}
