@@ -65,20 +65,27 @@ func manPage(name string, cmd *cobra.Command) string {
 	text = heading.ReplaceAllStringFunc(roff(text), func(line string) string {
 		return ".SH " + strings.ToUpper(strings.TrimSuffix(line, ":")) + "\n.nf"
 	})
+	fallback := ""
+	if strings.Contains(text, roff("ő")) { // groff lacks it for PostScript and Latin-1
+		fallback = ".fchar " + roff("ő") + " o\n"
+	}
 	return fmt.Sprintf(`.TH %s 1 "" "gossip %s" "gossip manual"
-.SH NAME
+%s.SH NAME
 %s \- %s
 .SH DESCRIPTION
 .nf
 %s
 .SH SEE ALSO
 gossip(1), gossip\-exit\-codes(1)
-`, roff(strings.ToUpper(name)), version.Number, roff(name), roff(cmd.Short), text)
+`, roff(strings.ToUpper(name)), version.Number, fallback, roff(name), roff(cmd.Short), text)
 }
 
-// roff escapes text for a man page: backslashes, hyphens, and what would be a request at the beginning of a
-// line.
+// roff escapes text for a man page: backslashes, hyphens, what would be a request at the beginning of a line,
+// and all that is not ASCII, which groff would read as Latin-1.
 func roff(text string) string {
 	text = strings.NewReplacer(`\`, `\e`, `-`, `\-`).Replace(text)
+	text = regexp.MustCompile(`[[:^ascii:]]`).ReplaceAllStringFunc(text, func(char string) string {
+		return fmt.Sprintf(`\[u%04X]`, []rune(char)[0])
+	})
 	return regexp.MustCompile(`(?m)^[.']`).ReplaceAllString(text, `\&$0`)
 }

@@ -26,6 +26,7 @@ func TestManPages(t *testing.T) {
 		for _, section := range []string{".TH ", ".SH NAME\n", ".SH DESCRIPTION\n", ".SH SEE ALSO\n"} {
 			assert.Contains(t, string(page), section, name)
 		}
+		assert.NotRegexp(t, `[[:^ascii:]]`, string(page), name)
 		checkWithMan(t, filepath.Join(dir, name))
 	}
 	page, err := os.ReadFile(filepath.Join(dir, "gossip-get-messages.1"))
@@ -40,7 +41,7 @@ func checkWithMan(t *testing.T, path string) {
 	if err != nil {
 		return
 	}
-	out, err := exec.Command(groff, "-man", "-Kutf8", "-Tutf8", "-ww", "-z", path).CombinedOutput()
+	out, err := exec.Command(groff, "-man", "-ww", "-z", path).CombinedOutput()
 	require.NoError(t, err)
 	assert.Empty(t, string(out))
 }
@@ -49,4 +50,5 @@ func TestRoff(t *testing.T) {
 	t.Parallel()
 	assert.Equal(t, `\&.TH`, roff(".TH"))
 	assert.Equal(t, `a\eb\-c`, roff(`a\b-c`))
+	assert.Equal(t, `Erd\[u0151]s \[u00B1] \[u1D45B]`, roff("Erdős ± 𝑛"))
 }
