@@ -13,14 +13,20 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 const noticesIntro = `Third-party software in gossip
 
-The programs contain the components below, each under the terms that follow its name. The source of
-a Go module is available with: go mod download MODULE@VERSION
+The programs contain the components below, each under the terms that follow its name. None of them is
+modified. The source of a Go module is available with: go mod download MODULE@VERSION
 
-Portions of this software are copyright The FreeType Project (www.freetype.org). All rights reserved.
+The modules under the Mozilla Public License 2.0 also have their source at https://MODULE, and
+github.com/hashicorp/nomad/api in the directory api of https://github.com/hashicorp/nomad.
+
+This software is based in part on the work of the FreeType Team: it uses github.com/golang/freetype
+under the FreeType License, not under the GNU General Public License. Portions of this software are
+copyright The FreeType Project (www.freetype.org). All rights reserved.
 `
 
 // component is a part of the programs that has a licence of its own.
@@ -52,10 +58,23 @@ func notices(ctx context.Context, p platform) ([]byte, error) {
 				return nil, err
 			}
 			rule := strings.Repeat("=", 80)
-			fmt.Fprintf(text, "\n%s\n%s: %s\n%s\n\n%s\n", rule, name, path, rule, bytes.TrimSpace(content))
+			fmt.Fprintf(text, "\n%s\n%s: %s\n%s\n\n%s\n", rule, name, path, rule,
+				asUTF8(bytes.TrimSpace(content)))
 		}
 	}
 	return text.Bytes(), nil
+}
+
+// asUTF8 reads a text that is not UTF-8 as Latin-1, which the FreeType License is.
+func asUTF8(text []byte) string {
+	if utf8.Valid(text) {
+		return string(text)
+	}
+	chars := make([]rune, len(text))
+	for i, b := range text {
+		chars[i] = rune(b)
+	}
+	return string(chars)
 }
 
 // listComponents returns the modules that the programs import, Go itself, and the library in the web UI, by

@@ -1,6 +1,6 @@
 module gossip/scripts/memberlist
 
-go 1.26
+go 1.26.0
 
 require github.com/hashicorp/memberlist v0.7.0
 
