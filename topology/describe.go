@@ -68,7 +68,7 @@ func describe(g *Graph, e effort) Description {
 		sizes[l]++
 		d.LargestComponent = max(d.LargestComponent, sizes[l])
 	}
-	if d.Edges == d.Nodes*(d.Nodes-1)/2 {
+	if g.edgeTotal() == pairCount(d.Nodes) {
 		d.describeComplete()
 		return d
 	}
@@ -127,7 +127,7 @@ func degrees(g *Graph) DegreeSummary {
 		s.Counts = append(s.Counts, DegreeCount{Degree: degree, Nodes: nodes[degree]})
 	}
 	s.Min, s.Max = s.Counts[0].Degree, s.Counts[len(s.Counts)-1].Degree
-	s.Mean = 2 * float64(g.EdgeCount()) / float64(g.Len())
+	s.Mean = 2 * g.edgeTotal() / float64(g.Len())
 	return s
 }
 

@@ -87,7 +87,7 @@ func TestDescribeApart(t *testing.T) {
 
 func TestDescribeImplicitComplete(t *testing.T) {
 	d := Describe(completeGraph(1_000_000), false)
-	assert.Equal(t, 499_999_500_000, d.Edges)
+	assert.Equal(t, min(499_999_500_000, math.MaxInt), d.Edges)
 	assert.Equal(t, []DegreeCount{{999_999, 1_000_000}}, d.Degree.Counts)
 	assert.Equal(t, 999_999., d.Connectivity.Value)
 	assert.Equal(t, 1., d.MeanPathLength.Value)

@@ -13,7 +13,7 @@ type edgeSet interface {
 // newEdgeSet returns an empty set for n nodes and about the given number of edges. It is a matrix if the
 // graph is small or dense, else lists.
 func newEdgeSet(n, edges int) edgeSet {
-	if n <= 1024 || n*n/8 <= 16*edges {
+	if n <= 1024 || int64(n)*int64(n)/8 <= 16*int64(edges) {
 		return newMatrix(n)
 	}
 	l := make(neighborLists, n)

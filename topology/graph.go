@@ -130,12 +130,16 @@ func (g *Graph) row(i int) []int32 { return g.adj[g.first[i]:g.first[i+1]] }
 // Len returns the number of nodes.
 func (g *Graph) Len() int { return g.n }
 
-// EdgeCount returns the number of edges.
-func (g *Graph) EdgeCount() int {
+// EdgeCount returns the number of edges. Where an int has 32 bits, a complete graph of more than 65,536 nodes
+// has too many, and the result is math.MaxInt.
+func (g *Graph) EdgeCount() int { return int(min(g.edgeTotal(), math.MaxInt)) }
+
+// edgeTotal is the exact number of edges on every platform.
+func (g *Graph) edgeTotal() float64 {
 	if g.first == nil {
-		return g.n * (g.n - 1) / 2
+		return pairCount(g.n)
 	}
-	return len(g.adj) / 2
+	return float64(len(g.adj) / 2)
 }
 
 // ID returns the id of the node with index i.

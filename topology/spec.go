@@ -66,7 +66,7 @@ func EstimateEdges(s Spec) (float64, error) {
 		if err != nil {
 			return 0, err
 		}
-		return float64(g.EdgeCount()), nil
+		return g.edgeTotal(), nil
 	}
 	return kind.edges(resolved), nil
 }

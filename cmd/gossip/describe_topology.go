@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 
@@ -73,6 +74,10 @@ func measure(spec topology.Spec, exact bool) (*describeTopologyResult, error) {
 	graph, err := topology.Generate(spec)
 	if err != nil {
 		return nil, problem.AsUsage(err)
+	}
+	if graph.EdgeCount() == math.MaxInt {
+		return nil, problem.Usagef("the graph has too many edges for a 32-bit program to count").
+			WithHint("use at most 65536 nodes, or a 64-bit build")
 	}
 	file := graph.FileInfo()
 	return &describeTopologyResult{cluster.TopologyOf(spec),

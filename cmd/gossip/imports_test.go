@@ -42,7 +42,7 @@ func arrows() [][2]string {
 		{"wire", "crdt gossip"},
 		{"render", "topology human drawing"},
 		{"client", "crdt secure spool wire"},
-		{"node", "caller journal secure crdt gossip fault wire rate"},
+		{"node", "caller journal secure crdt gossip fault wire sys rate"},
 		{"maelstrom", "crdt gossip wire"},
 		{"sim", "crdt gossip fault topology wire"},
 		{"cluster", "problem version caller journal secure gossip fault topology human wire client sync sys rate"},

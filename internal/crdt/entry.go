@@ -37,9 +37,11 @@ var kinds = map[Op]string{
 
 // Limits of a write.
 const (
-	MaxKey   = 1 << 10   // bytes
-	MaxValue = 64 << 10  // bytes of a value or an element
-	MaxCount = 1<<53 - 1 // of a counter at its writer, in both directions: every reader of JSON gets it exactly
+	MaxKey   = 1 << 10  // bytes
+	MaxValue = 64 << 10 // bytes of a value or an element
+
+	// MaxCount limits a counter at its writer, in both directions: every reader of JSON gets it exactly.
+	MaxCount int64 = 1<<53 - 1
 )
 
 // Write is what a client asks for.

@@ -80,6 +80,7 @@ func (d *Design) GCPercent() int {
 // Fit sets Workers to the number of runs that fit the available bytes at the same time. It fails if not even
 // one does.
 func (d *Design) Fit(available int64) error {
+	available = min(available, math.MaxInt) // the address space of a 32-bit program
 	if d.memory > available {
 		return problem.Usagef("one run needs about %s of memory, but only %s is available",
 			human.RoundSize(d.memory), human.RoundSize(available)).WithHint(d.memoryHint())

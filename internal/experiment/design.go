@@ -117,9 +117,9 @@ func (d *Design) setRuns() error {
 	if d.Runs = d.scenario.Runs; d.Runs == 0 {
 		d.Runs = presetRuns(d.runTime)
 	}
-	if total := d.Runs * len(d.Points); total > MaxRuns {
+	if total := float64(d.Runs) * float64(len(d.Points)); total > MaxRuns {
 		return problem.Usagef("the sweep has %s runs (%s per point, %s points); the maximum is %s",
-			human.Thousands(total), human.Thousands(d.Runs), human.Thousands(len(d.Points)),
+			human.Fixed(total, 0), human.Thousands(d.Runs), human.Thousands(len(d.Points)),
 			human.Thousands(MaxRuns)).
 			WithHint("use a smaller --runs, or sweep over fewer values")
 	}

@@ -12,6 +12,9 @@ import (
 
 // TestANodeIsSmall: a simulation has millions of nodes, and each event uses a random one.
 func TestANodeIsSmall(t *testing.T) {
+	if unsafe.Sizeof(0) < 8 {
+		t.Skip("a node is smaller with 32-bit pointers")
+	}
 	assert.EqualValues(t, 128, unsafe.Sizeof(Node{}))
 }
 

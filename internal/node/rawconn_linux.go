@@ -8,6 +8,8 @@ import (
 	"net"
 	"syscall"
 	"unsafe"
+
+	"golang.org/x/sys/unix"
 )
 
 // rawConn is a TCP connection that reads and writes without telling Go's scheduler. The scheduler would wake
@@ -106,7 +108,7 @@ func (c *rawDatagrams) WriteTo(b []byte, addr net.Addr) (int, error) {
 		return 0, syscall.EAFNOSUPPORT
 	}
 	return len(b), c.raw.conn.Control(func(fd uintptr) {
-		_, _, _ = syscall.RawSyscall6(syscall.SYS_SENDTO, fd, uintptr(unsafe.Pointer(unsafe.SliceData(b))),
+		_, _, _ = syscall.RawSyscall6(unix.SYS_SENDTO, fd, uintptr(unsafe.Pointer(unsafe.SliceData(b))),
 			uintptr(len(b)), 0, uintptr(unsafe.Pointer(&to)), unsafe.Sizeof(to))
 	})
 }

@@ -38,7 +38,7 @@ const (
 // with the weight 1/d². This is the stress model of Kamada and Kawai (1989).
 func stressTerms(g *topology.Graph, rng *rand.Rand) []distanceTerm {
 	n, arcs := g.Len(), g.Len()+2*g.EdgeCount()
-	if n*(n-1)/2 <= exactTerms && n*arcs <= exactSteps {
+	if wide := int64(n); wide*(wide-1)/2 <= exactTerms && wide*int64(arcs) <= exactSteps {
 		return allPairTerms(g)
 	}
 	pivots := min(maxPivots, sparseTerms/n, sparseSteps/arcs)

@@ -140,7 +140,7 @@ func (e *estimates) setMetrics(s *simulation, r *Result) {
 	}
 	e.noteVariance(s)
 	if e.lastVarianceRound > 0 && e.firstVariance > 0 {
-		r.Set("variance_factor", math.Pow(e.lastVariance/e.firstVariance, 1/float64(e.lastVarianceRound)))
+		r.Set("variance_factor", nthRoot(e.lastVariance/e.firstVariance, int64(e.lastVarianceRound)))
 	}
 	var worst float64
 	held := s.tally.massInFlight + s.tally.lostMass

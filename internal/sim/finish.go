@@ -122,7 +122,7 @@ func (s *simulation) setSpreadMetrics(r *Result) {
 func nodesFor(living, percent int) int { return (living*percent + 99) / 100 }
 
 type hopCount struct {
-	count, sum int   // at living nodes
+	count, sum int64 // at living nodes
 	byPeer     int64 // deliveries by a peer, not by a client
 	relayed    int64 // same, including those at nodes that ended since
 }
@@ -161,7 +161,7 @@ func (s *simulation) followDeliveries(r *Result, accepted int) ([]messageSpread,
 		}
 		r.Hops[d.hop]++
 		h.count++
-		h.sum += int(d.hop)
+		h.sum += int64(d.hop)
 		x.nodes++
 		x.sum += since
 		x.last = since
