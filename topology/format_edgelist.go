@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -47,7 +48,7 @@ func readEdgeList(r io.Reader) (*Graph, error) {
 			return nil, cmp.Or(l.checkNames(), fmt.Errorf("line %d: %w", h.line, err))
 		}
 	}
-	if err := cmp.Or(l.checkNames(), l.checkLayout()); err != nil {
+	if err := cmp.Or(l.checkNames(), l.checkLayout(), l.checkZeros()); err != nil {
 		return nil, err
 	}
 	return l.graph()
@@ -65,6 +66,8 @@ type edgeList struct {
 
 	words     int   // how often a node was given by a name that is not a number
 	strayText error // for the first node that is an error in a file of numbers
+
+	padded map[string]int // how often each ID with leading zeros occurs
 
 	doubtfulComment int // the first comment line that could begin with a name, such as #go; 0 if none
 
@@ -88,6 +91,9 @@ func (l *edgeList) addLine(text string) error {
 		return nil
 	case l.header == nil && len(l.keys) == 0 && dictionary == "":
 		if l.header = newHeader(l.line, fields); l.header != nil {
+			if !l.header.mayBeEdge() {
+				l.splitter.columns = len(fields)
+			}
 			return l.header.check()
 		}
 	case l.header != nil && !l.header.mayBeEdge():
@@ -150,6 +156,12 @@ func (l *edgeList) addLoneNode(fields []string) error {
 // key returns the key of a node. Before a dictionary, a name is certainly not stray text.
 func (l *edgeList) key(text string, beforeDictionary bool) (int32, error) {
 	if id, ok := parseID(text); ok {
+		if len(text) > 1 && text[0] == '0' {
+			if l.padded == nil {
+				l.padded = make(map[string]int)
+			}
+			l.padded[text]++
+		}
 		return id, nil
 	}
 	number := isNumber(text)
@@ -209,6 +221,26 @@ func (l *edgeList) checkLayout() error {
 		l.keys[0] == slices.Max(l.keys[2:])+1 && l.keys[1] == len(l.edges)-1 && !l.hasDictionary {
 		return fmt.Errorf("the first line, \"%d %d\", is either an edge or the numbers of nodes and edges: "+
 			"delete the numbers, or move the edge to the end", l.keys[0], l.keys[1])
+	}
+	return nil
+}
+
+// checkZeros refuses a file that has both 01 and 1, which may be codes of two nodes. In a plain list of IDs
+// from 1 they are the same node.
+func (l *edgeList) checkZeros() error {
+	if len(l.padded) == 0 || l.splitter.separator == 0 && slices.Min(l.keys) > 0 {
+		return nil
+	}
+	ends := make(map[int32]int)
+	for _, e := range l.edges {
+		ends[e.a]++
+		ends[e.b]++
+	}
+	for _, text := range slices.Sorted(maps.Keys(l.padded)) {
+		if id, _ := parseID(text); ends[id] != l.padded[text] {
+			return fmt.Errorf("the ID %d is written both as %s and in another way: use one spelling, or "+
+				"begin the names of different nodes with a letter", id, truncated(text))
+		}
 	}
 	return nil
 }

@@ -14,6 +14,7 @@ import (
 // contain these, so the first other line chooses one separator for the rest of the file.
 type splitter struct {
 	separator rune     // a tab, a semicolon, a comma, or a space for any blanks; 0 if none is chosen
+	columns   int      // of the header, if that cannot be an edge; else 0
 	fields    []string // reused for every line
 }
 
@@ -27,7 +28,7 @@ func (s *splitter) split(line string) (fields []string, dictionary string, err e
 		}
 		s.separator = chooseSeparator(line)
 	}
-	s.fields, dictionary, err = splitAt(s.fields[:0], line, s.separator)
+	s.fields, dictionary, err = s.splitAt(s.fields[:0], line)
 	return s.fields, dictionary, err
 }
 
@@ -55,7 +56,7 @@ func splitNumbers(fields []string, line string) (_ []string, dictionary string) 
 // chooseSeparator returns the first of tab, semicolon and comma that splits the line, or else a space.
 func chooseSeparator(line string) rune {
 	for _, separator := range "\t;," {
-		fields, _, err := splitAt(nil, line, separator)
+		fields, _, err := (&splitter{separator: separator}).splitAt(nil, line)
 		if err == nil && len(fields) >= 2 && strings.TrimRight(fields[0], ",;") == fields[0] {
 			return separator
 		}
@@ -64,24 +65,23 @@ func chooseSeparator(line string) rune {
 }
 
 // splitAt appends the fields of a line that has one kind of separator.
-func splitAt(fields []string, line string, separator rune) (_ []string, dictionary string, err error) {
-	isPadding := func(r rune) bool { return unicode.IsSpace(r) && (r != '\t' || separator != '\t') }
+func (s *splitter) splitAt(fields []string, line string) (_ []string, dictionary string, err error) {
+	isPadding := func(r rune) bool { return unicode.IsSpace(r) && (r != '\t' || s.separator != '\t') }
 	for {
-		padded := line
-		line = strings.TrimLeftFunc(line, isPadding)
-		// Directly after a separator, #0072B2 or #N/A is a field.
-		followsSeparator := len(fields) > 0 && separator != ' ' && line == padded
-		if line == "" || beginsComment(line) && !(followsSeparator && isGlued(line)) {
+		if line = strings.TrimLeftFunc(line, isPadding); line == "" || len(fields) == 0 && beginsComment(line) {
 			break
 		}
-		if line[0] == '{' {
-			dictionary = line
+		endsFields := s.beginsTrailer(len(fields))
+		if endsFields(line) {
+			if line[0] == '{' {
+				dictionary = line
+			}
 			break
 		}
 		var field string
 		if line[0] != '"' {
-			field, line = cutField(line, separator)
-		} else if field, line, err = cutQuotedField(line, separator); err != nil {
+			field, line = cutField(line, s.separator, endsFields)
+		} else if field, line, err = cutQuotedField(line, s.separator, endsFields); err != nil {
 			return nil, "", err
 		}
 		fields = append(fields, strings.TrimSpace(field))
@@ -92,25 +92,41 @@ func splitAt(fields []string, line string, separator rune) (_ []string, dictiona
 	return fields, dictionary, nil
 }
 
+// beginsTrailer returns a test for whether the rest of a line, in the given column, is a comment or a
+// dictionary. Unless blanks separate the fields, it is strict, because #N/A, Room #1 and {x} are values in CSV.
+func (s *splitter) beginsTrailer(column int) func(rest string) bool {
+	return func(rest string) bool {
+		switch {
+		case !beginsComment(rest) && rest[0] != '{':
+			return false
+		case s.separator == ' ':
+			return true
+		case column < s.columns-1 && strings.ContainsRune(rest, s.separator): // further columns follow
+			return false
+		case rest[0] == '{':
+			return strings.IndexAny(rest, `'"}`) == 1
+		}
+		return !isGlued(rest)
+	}
+}
+
 func beginsComment(text string) bool { return text != "" && (text[0] == '#' || text[0] == '%') }
 
 // isGlued reports whether no blank follows the comment sign with which a text begins.
 func isGlued(text string) bool { return len(text) > 1 && text[1] != ' ' && text[1] != '\t' }
 
-// cutField cuts a line at its first separator outside parentheses, so that a tuple is one field. A comment or
-// a dictionary ends the field only after a blank, so that C# is a name.
-func cutField(line string, separator rune) (field, rest string) {
-	depth, afterBlank := 0, false
+// cutField cuts a line at its first separator outside a pair of parentheses, so that a tuple is one field. A
+// comment or a dictionary ends the field only after a blank, so that C# is a name.
+func cutField(line string, separator rune, beginsTrailer func(string) bool) (field, rest string) {
+	tupleEnd, afterBlank := 0, false
 	for i, r := range line {
 		switch {
+		case i < tupleEnd:
 		case r == '(':
-			depth++
-		case r == ')' && depth > 0:
-			depth--
-		case depth > 0:
+			tupleEnd = i + tupleLength(line[i:])
 		case r == separator, separator == ' ' && unicode.IsSpace(r):
 			return line[:i], line[i+utf8.RuneLen(r):]
-		case afterBlank && (r == '#' || r == '%' || r == '{'):
+		case afterBlank && beginsTrailer(line[i:]):
 			return line[:i], line[i:]
 		}
 		afterBlank = unicode.IsSpace(r)
@@ -118,8 +134,26 @@ func cutField(line string, separator rune) (field, rest string) {
 	return line, ""
 }
 
+// tupleLength returns the length of a text up to the parenthesis that closes its first; 0 if none does soon.
+func tupleLength(text string) int {
+	const maxLength = 1024 // so that a line of open parentheses takes linear time
+	depth := 0
+	for i := range min(len(text), maxLength) {
+		switch text[i] {
+		case '(':
+			depth++
+		case ')':
+			if depth--; depth == 0 {
+				return i + 1
+			}
+		}
+	}
+	return 0
+}
+
 // cutQuotedField is cutField for a field in double quotes, within which a quote is doubled, as in CSV.
-func cutQuotedField(line string, separator rune) (field, rest string, err error) {
+func cutQuotedField(line string, separator rune, beginsTrailer func(string) bool) (
+	field, rest string, err error) {
 	end := 1
 	for {
 		at := strings.IndexByte(line[end:], '"')
@@ -132,7 +166,7 @@ func cutQuotedField(line string, separator rune) (field, rest string, err error)
 		}
 		end++
 	}
-	extra, rest := cutField(line[end:], separator)
+	extra, rest := cutField(line[end:], separator, beginsTrailer)
 	if strings.TrimSpace(extra) != "" {
 		return "", "", errors.New(`text follows a closing quote: use one kind of separator, and write "" for ` +
 			"a quote within a name")

@@ -95,6 +95,11 @@ func TestReadNamesAndHeaders(t *testing.T) {
 			header + ` (ignored columns: "color")`},
 		"hashtags": {"a,#go\n#go,b\n", "#go-a", "lines that begin with # or %, such as line 2, " +
 			"were read as comments (put such a name in double quotes)"},
+		"signs in other columns": {"from,to,label,weight\n1,2,{'a': 1},5\n2,3,slow (old,6\n3,4,# of hops,7\n4,5, #1,8\n",
+			"1-2:5 | 2-3:6 | 3-4:7 | 4-5:8", header + ` (ignored columns: "label")`},
+		"signs in names": {"Room #1,Hall\nHall,Room #2 # new\nHall,Room (a,3\nHall,Room {b}\n",
+			"Hall-Room #1 | Hall-Room #2 | Hall-Room (a:3 | Hall-Room {b}", ""},
+		"padded IDs":   {"00 01\n01 11\n", "0-1 | 1-11", ""},
 		"pandas index": {",source,target\n0,5,6\n1,6,7\n", "5-6 | 6-7", header},
 		"no weights":   {"node_1,node_2,year\n1,2,1999\n", "1-2", header + ` (ignored columns: "year")`},
 	} {
@@ -118,6 +123,7 @@ func TestReadRefusesOtherLayouts(t *testing.T) {
 		"short line":       {"id,from,to\n1,2\n", "line 2: the header has 3 fields, but this line has 2"},
 		"repeated header":  {"from,to\n1,2\n2,3\nfrom,to\n", `line 4: "from" is not a node ID`},
 		"missing value":    {"from,to\n1,2\n2,NA\n", `line 3: "NA" is not a node ID`},
+		"two spellings":    {"\"01\",\"10\"\n\"10\",\"1\"\n", "the ID 1 is written both as 01 and"},
 		"title":            {"Edges\n1 2\n", `line 1: "Edges" is not a node ID or an edge`},
 		"two separators":   {"a,b\nb c\n", `line 2: "b c" is not a node ID or an edge`},
 		"blanks in names":  {"Node 1 2 {}\n", "put them in double quotes"},
