@@ -86,6 +86,7 @@ func (l *lab) useFakeNomad() *fakeNomad {
 			reply, _ := json.Marshal(handle(r))
 			if string(reply) == "null" {
 				w.WriteHeader(http.StatusNotFound)
+				reply = []byte("job not found") // the client ignores the text for a variable
 			}
 			_, _ = w.Write(reply)
 		})

@@ -154,8 +154,10 @@ func ownsJob(j cluster.Job, job *api.Job) bool { return job != nil && job.Meta[s
 
 func ownsKey(j cluster.Job, v *api.Variable) bool { return v != nil && v.Items[startItem] == j.StartID }
 
+// ignoreNotFound returns nil if Nomad says that a job does not exist. A proxy that has lost its route replies
+// with the same status, but not with these words.
 func ignoreNotFound(err error) error {
-	if status, _ := replyOf(err); status == http.StatusNotFound {
+	if status, body := replyOf(err); status == http.StatusNotFound && strings.Contains(body, "job not found") {
 		return nil
 	}
 	return err

@@ -148,6 +148,11 @@ func TestRemoveRemovesWhatItCan(t *testing.T) {
 			"remove the job gossip-n on Nomad at http://nomad.invalid: HTTP 403: Permission denied")
 		assert.Nil(m, m.variable)
 	})
+	withMock(t, "a proxy without a route", func(m *mock) {
+		m.mustStart()
+		m.refuse("GET /v1/", 404, "404 page not found")
+		require.ErrorContains(m, m.remove(), "remove the job gossip-n on Nomad at http://nomad.invalid: HTTP 404")
+	})
 	withMock(t, "the job", func(m *mock) {
 		m.mustStart()
 		m.refuse("DELETE /v1/var", 503, "")

@@ -71,8 +71,8 @@ func alloc(host, status string) *api.AllocationListStub {
 
 func (m *mock) addRoutes() {
 	for pattern, handle := range map[string]func(*http.Request) (int, any){
-		"GET /v1/job/{id}":             func(*http.Request) (int, any) { return found(m.job) },
-		"GET /v1/var/":                 func(*http.Request) (int, any) { return found(m.variable) },
+		"GET /v1/job/{id}":             func(*http.Request) (int, any) { return found(m.job, "job") },
+		"GET /v1/var/":                 func(*http.Request) (int, any) { return found(m.variable, "variable") },
 		"GET /v1/job/{id}/evaluations": func(*http.Request) (int, any) { return 200, m.evals },
 		"GET /v1/job/{id}/allocations": func(*http.Request) (int, any) { return 200, m.allocs },
 		"GET /v1/allocations":          func(*http.Request) (int, any) { return 200, m.allocs },
@@ -98,9 +98,9 @@ func (m *mock) addRoutes() {
 	}
 }
 
-func found[T any](value *T) (int, any) {
+func found[T any](value *T, kind string) (int, any) {
 	if value == nil {
-		return 404, "not found"
+		return 404, kind + " not found"
 	}
 	return 200, value
 }

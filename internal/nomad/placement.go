@@ -189,6 +189,9 @@ func (c *Client) hostsOf(ctx context.Context, j cluster.Job, running []*api.Allo
 // describeSlice returns the status of an allocation, and the events of its task, a line each.
 func describeSlice(a *api.AllocationListStub) string {
 	text := fmt.Sprintf("the slice on host %s is %s", a.NodeName, a.ClientStatus)
+	if a.ClientStatus == api.AllocClientStatusFailed {
+		text = fmt.Sprintf("the slice on host %s has failed", a.NodeName)
+	}
 	if len(a.TaskStates) == 0 {
 		return text + ", and the host has reported no events"
 	}
