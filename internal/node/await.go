@@ -26,13 +26,16 @@ func newStoreWaiter(wanted wire.AwaitRequest) (*storeWaiter, error) {
 	if wanted.ID != "" && wanted.Messages != 0 {
 		return nil, errors.New("/AWAIT takes either id for one message, or messages for a count")
 	}
+	if wanted.FromID != "" && wanted.ToID == "" && wanted.ToNS == 0 {
+		return nil, errors.New("/AWAIT needs to_id with from_id")
+	}
 	for _, f := range []struct {
 		name, id, timeName string
 		ns                 *int64
 	}{
-		{"id", wanted.ID, "time_ns", &wanted.TimeNS},
-		{"from_id", wanted.FromID, "from_ns", &wanted.FromNS},
-		{"to_id", wanted.ToID, "to_ns", &wanted.ToNS},
+		{"id", string(wanted.ID), "time_ns", &wanted.TimeNS},
+		{"from_id", string(wanted.FromID), "from_ns", &wanted.FromNS},
+		{"to_id", string(wanted.ToID), "to_ns", &wanted.ToNS},
 	} {
 		if f.id == "" {
 			continue

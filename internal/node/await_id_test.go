@@ -37,11 +37,11 @@ func TestAwaitByID(t *testing.T) {
 func TestAwaitIDsOverTheWire(t *testing.T) {
 	t.Parallel()
 	nw := pair(t)
-	var ids []string
+	var ids []wire.OptionalID
 	for _, text := range []string{"one", "two", "three", "four"} {
 		accepted, err := nw.client(1).Publish(ctx(t), text, 1)
 		require.NoError(t, err)
-		ids = append(ids, accepted.ID)
+		ids = append(ids, wire.OptionalID(accepted.ID))
 	}
 	c, timeout := nw.client(2), testTimeout.Milliseconds()
 	a, err := c.Await(ctx(t), wire.AwaitRequest{ID: ids[3], TimeoutMS: timeout})
@@ -59,6 +59,7 @@ func TestAwaitIDsOverTheWire(t *testing.T) {
 	for bad, want := range map[wire.AwaitRequest]string{
 		{ID: "one"}:                                     "id: message ID has no underscore",
 		{Origin: 1, ToID: "one_-1"}:                     "to_id: message ID has the invalid time",
+		{Origin: 1, FromID: ids[0]}:                     "needs to_id",
 		{ID: ids[0], TimeNS: 1}:                         "either id or time_ns",
 		{ID: ids[0], Messages: 1}:                       "either id for one message",
 		{Origin: 1, ID: ids[0], ToID: ids[1]}:           "restrict the count",
@@ -67,5 +68,11 @@ func TestAwaitIDsOverTheWire(t *testing.T) {
 	} {
 		_, err := c.Await(ctx(t), bad)
 		assert.ErrorContains(t, err, want)
+	}
+}
+
+func TestAnEmptyIDIsNotAWaitForNothing(t *testing.T) {
+	for _, payload := range []string{`{"id":""}`, `{"id":null}`, `{"id":7}`, `{"to_id":""}`} {
+		assert.ErrorContains(t, wire.ParseJSON([]byte(payload), new(wire.AwaitRequest)), "not empty", payload)
 	}
 }

@@ -1,6 +1,8 @@
 package wire
 
 import (
+	"encoding/json"
+	"errors"
 	"time"
 )
 
@@ -178,14 +180,25 @@ type ReadyReply struct {
 	Down  []int `json:"down"` // peers without a link, ascending
 }
 
+// OptionalID is a message ID in a request, or "" if the request has none.
+type OptionalID string
+
+// UnmarshalJSON refuses an empty ID and null. They would make a request that waits for nothing.
+func (id *OptionalID) UnmarshalJSON(data []byte) error {
+	if json.Unmarshal(data, (*string)(id)) != nil || *id == "" {
+		return errors.New("a message ID must be a string that is not empty")
+	}
+	return nil
+}
+
 // AwaitRequest is the payload of /AWAIT. It asks for one message, by ID or by Origin and TimeNS, or for a
 // number of Messages. With Origin, FromNS and ToNS only those count that this origin accepted in this time,
 // inclusive.
 type AwaitRequest struct {
 	// Message IDs stand for TimeNS, FromNS and ToNS, which clients without 64-bit integers would round.
-	ID     string `json:"id,omitempty"`
-	FromID string `json:"from_id,omitempty"`
-	ToID   string `json:"to_id,omitempty"`
+	ID     OptionalID `json:"id,omitempty"`
+	FromID OptionalID `json:"from_id,omitempty"`
+	ToID   OptionalID `json:"to_id,omitempty"`
 
 	Origin    int   `json:"origin,omitempty"`
 	TimeNS    int64 `json:"time_ns,omitempty"`
