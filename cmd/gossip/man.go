@@ -66,8 +66,10 @@ func manPage(name string, cmd *cobra.Command) string {
 		return ".SH " + strings.ToUpper(strings.TrimSuffix(line, ":")) + "\n.nf"
 	})
 	fallback := ""
-	if strings.Contains(text, roff("ő")) { // groff lacks it for PostScript and Latin-1
-		fallback = ".fchar " + roff("ő") + " o\n"
+	for _, pair := range [][2]string{{"ő", "o"}, {"á", "a"}, {"ã", "a"}, {"é", "e"}, {"…", "..."}} {
+		if strings.Contains(text, roff(pair[0])) { // some devices of groff lack it
+			fallback += ".fchar " + roff(pair[0]) + " " + pair[1] + "\n"
+		}
 	}
 	return fmt.Sprintf(`.TH %s 1 "" "gossip %s" "gossip manual"
 %s.SH NAME
