@@ -25,17 +25,21 @@ const (
 var (
 	errNoSocket = errors.New("the kernel has no such socket")
 	errNoUser   = errors.New("no process owns the socket")
-	errUnmapped = errors.New("this user namespace has no ID for the user, who therefore looks like all others")
+	errUnmapped = errors.New("this user namespace shows the user with the same ID as all unmapped users")
 )
 
 // Of returns who holds the other end of a connection. If this end has dialed, ask after the other one has
 // answered: a socket belongs to nobody until it is accepted.
 func Of(conn net.Conn) Kind {
 	const root = 0
-	user, err := userOf(addrPort(conn.RemoteAddr()), addrPort(conn.LocalAddr()))
+	from, to := addrPort(conn.RemoteAddr()), addrPort(conn.LocalAddr())
+	user, err := userOf(from, to)
+	if err == errNoSocket && mayBeForeign(conn) {
+		if user, err = userOnAnyInterface(from, to); err == errNoSocket {
+			return Foreign
+		}
+	}
 	switch {
-	case err == errNoSocket && isEstablished(conn):
-		return Foreign
 	case err == errNoSocket, err == errNoUser:
 		return HungUp
 	case err != nil, user != root && user != os.Geteuid(), isAmbiguous(user):

@@ -5,6 +5,7 @@ package caller
 import (
 	"net"
 	"net/netip"
+	"syscall"
 	"testing"
 	"time"
 
@@ -102,6 +103,22 @@ func TestTheSamePortAtAnotherAddressIsAnotherSocket(t *testing.T) {
 	other := netip.AddrPortFrom(netip.MustParseAddr("127.0.0.2"), addrPort(client.LocalAddr()).Port())
 	_, err := userOf(other, addrPort(client.RemoteAddr()))
 	assert.Equal(t, errNoSocket, err)
+}
+
+func TestASocketThatIsBoundToAnInterfaceIsFound(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer l.Close()
+	dialer := net.Dialer{Control: func(_, _ string, socket syscall.RawConn) error {
+		return socket.Control(func(fd uintptr) { assert.NoError(t, syscall.BindToDevice(int(fd), "lo")) })
+	}}
+	client, err := dialer.Dial("tcp", l.Addr().String())
+	require.NoError(t, err)
+	defer client.Close()
+	server, err := l.Accept()
+	require.NoError(t, err)
+	defer server.Close()
+	assert.Equal(t, Owner, Of(server))
 }
 
 func TestOnlyAFullMapLeavesTheOverflowUserUnambiguous(t *testing.T) {

@@ -8,6 +8,9 @@ import (
 	"math"
 	"net"
 	"net/netip"
+	"os"
+	"path/filepath"
+	"slices"
 	"sync"
 
 	"golang.org/x/sys/unix"
@@ -47,12 +50,32 @@ var (
 // userOf returns the user of the socket with exactly these addresses. It does not ask for a dump, as
 // libraries do: that compares only ports, and anybody can have the same port at 127.0.0.2.
 func userOf(local, remote netip.AddrPort) (int, error) {
+	const loopback = 1 // its index in every network namespace
+	return userOn(loopback, local, remote)
+}
+
+// userOnAnyInterface is userOf for a socket that may be bound to any network interface.
+func userOnAnyInterface(local, remote netip.AddrPort) (int, error) {
+	interfaces, err := net.Interfaces()
+	if err != nil {
+		return 0, err
+	}
+	for _, i := range interfaces {
+		if user, err := userOn(i.Index, local, remote); err != errNoSocket {
+			return user, err
+		}
+	}
+	return 0, errNoSocket
+}
+
+// userOn finds a socket that is bound to the network interface with this index, or to none.
+func userOn(index int, local, remote netip.AddrPort) (int, error) {
 	q := request{Family: unix.AF_INET6, Protocol: unix.IPPROTO_TCP, States: math.MaxUint32}
 	q.Len, q.Type, q.Flags = uint32(binary.Size(q)), unix.SOCK_DIAG_BY_FAMILY, unix.NLM_F_REQUEST
 	if local.Addr().Is4() {
 		q.Family = unix.AF_INET
 	}
-	q.ID.Cookie = math.MaxUint64 // any
+	q.ID.Cookie, q.ID.Interface = math.MaxUint64, uint32(index) // any cookie
 	binary.BigEndian.PutUint16(q.ID.LocalPort[:], local.Port())
 	binary.BigEndian.PutUint16(q.ID.RemotePort[:], remote.Port())
 	copy(q.ID.Local[:], local.Addr().AsSlice())
@@ -69,6 +92,19 @@ func userOf(local, remote netip.AddrPort) (int, error) {
 		return 0, errNoUser
 	}
 	return int(r.User), nil
+}
+
+// mayBeForeign reports whether a connection can come from another kernel: it is open at both ends, and an
+// interface admits packets with loopback addresses, which Linux drops by default.
+func mayBeForeign(conn net.Conn) bool {
+	if !isEstablished(conn) {
+		return false
+	}
+	settings, _ := filepath.Glob("/proc/sys/net/ipv4/conf/*/route_localnet") // the pattern is right
+	return slices.ContainsFunc(settings, func(path string) bool {
+		value, _ := os.ReadFile(path)
+		return string(value) == "1\n"
+	})
 }
 
 // isEstablished reports whether the other end has neither closed nor reset the connection.

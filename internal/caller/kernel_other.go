@@ -10,4 +10,6 @@ import (
 
 func userOf(_, _ netip.AddrPort) (int, error) { return 0, errors.ErrUnsupported }
 
-func isEstablished(net.Conn) bool { return false }
+func userOnAnyInterface(_, _ netip.AddrPort) (int, error) { return 0, errors.ErrUnsupported }
+
+func mayBeForeign(net.Conn) bool { return false }
