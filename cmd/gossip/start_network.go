@@ -278,7 +278,8 @@ func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started ti
 		return err
 	}
 	network, damaged, err := stateDir.Resume(cmd.Context(), cluster.ResumeOptions{
-		StartOptions: opts.StartOptions, MovePorts: cmd.Flags().Changed("ports-origin")})
+		StartOptions: opts.StartOptions, MovePorts: cmd.Flags().Changed("ports-origin"),
+		SetAccess: cmd.Flags().Changed("open")})
 	c.eraseProgress()
 	if err != nil {
 		return err

@@ -42,9 +42,9 @@ them, and start-network without --resume deletes them.
 
 With --all, the command stops every network, and succeeds even if none is running.
 
-If machines or containers share the state directory, a network can be stopped only where it was started. If
-that machine has been restarted, renamed or removed, --forget records the network as stopped. It ends no
-process on that machine.
+If machines or containers share the state directory, a network can be stopped only where it was started, and
+--all skips it elsewhere with a warning. If its machine has been restarted, renamed or removed, --forget
+records the network as stopped. It ends no process on that machine.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip stop-network\n  gossip stop-network -N demo\n  gossip stop-network --all",
@@ -75,10 +75,15 @@ func (c *cli) stopOne(ctx context.Context, forget bool) error {
 	if err != nil {
 		return err
 	}
-	if forget {
-		return stateDir.Forget(ctx, c.network)
+	if !forget {
+		return stateDir.Stop(ctx, c.network)
 	}
-	return stateDir.Stop(ctx, c.network)
+	machine, err := stateDir.Forget(ctx, c.network)
+	if err == nil && machine != "" {
+		c.noteUnlessJSON("note: the network is only recorded as stopped; no process on %s was ended",
+			human.Printable(machine))
+	}
+	return err
 }
 
 func (c *cli) stopAll(ctx context.Context) error {

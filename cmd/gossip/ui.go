@@ -22,7 +22,7 @@ can play, pause and rewind, crash a node, and compare two protocols side by side
 until you press Ctrl-C, and then exits with code 0.
 
 Only you can use the web UI: its URL contains an access token, and on Linux, connections from other users
-of the machine are refused. To use it from another machine, run this command on that machine:
+of the machine are refused. /metrics needs no token. To use it from another machine, run this command on that machine:
 
   ssh -t -L 8080:127.0.0.1:8080 HOST gossip ui --listen 127.0.0.1:8080
 

@@ -14,10 +14,11 @@ const openFlag = "--open"
 
 func (s *State) isOpen() bool { return slices.Contains(s.NodeArgs, openFlag) }
 
-// open makes all nodes that start from now on serve every caller.
-func (s *State) open() {
-	if !s.isOpen() {
-		s.NodeArgs = append(slices.Clip(s.NodeArgs), openFlag)
+// setOpen sets whether the nodes that start from now on serve every caller.
+func (s *State) setOpen(isOpen bool) {
+	s.NodeArgs = slices.DeleteFunc(slices.Clone(s.NodeArgs), func(arg string) bool { return arg == openFlag })
+	if isOpen {
+		s.NodeArgs = append(s.NodeArgs, openFlag)
 	}
 }
 
@@ -28,6 +29,19 @@ func (s *State) checkCallers() error {
 	}
 	if err := caller.CheckSystem(); err != nil {
 		return problem.WithHint(err, openHint)
+	}
+	return nil
+}
+
+// checkNamespaces fails if a node that this process starts could not work with the others of its network.
+func (s *State) checkNamespaces() error {
+	const hint = "run the command where the network was started"
+	if started := s.Machine.NetNamespace; started != "" && started != currentMachine().NetNamespace {
+		return &problem.Error{Text: "a node that starts here could not reach the others: they run in another " +
+			"network namespace", Hint: hint}
+	}
+	if err := s.checkCallers(); err != nil {
+		return problem.WithHint(err, hint)
 	}
 	return nil
 }

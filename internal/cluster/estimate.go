@@ -78,7 +78,7 @@ func (c Cost) Check() error { return c.check(thisMachine()) }
 
 const (
 	fewerNodesHint = "use fewer nodes, or a sparser topology"
-	moreTasksHint  = "start fewer nodes, or raise the limit (ulimit -u)"
+	moreTasksHint  = "start fewer nodes, or raise the limit (ulimit -u, or pids.max of the control group)"
 )
 
 func (c Cost) check(m limits) error {

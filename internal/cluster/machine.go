@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/client"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 )
@@ -29,6 +30,8 @@ type Machine struct {
 	ID   string `json:"id,omitempty"` // a hash of /etc/machine-id, which is itself confidential
 	// Namespaces names those of Linux that change the id or the start time that a process is seen with.
 	Namespaces string `json:"namespaces,omitempty"`
+	// NetNamespace is where the nodes listen. Their processes can be seen from any other.
+	NetNamespace string `json:"net_namespace,omitempty"`
 }
 
 // currentMachine leaves empty what this system does not have.
@@ -40,6 +43,7 @@ func currentMachine() (m Machine) {
 	pids, _ := os.Readlink("/proc/self/ns/pid")
 	times, _ := os.Readlink("/proc/self/ns/time")
 	m.Namespaces = strings.TrimSpace(pids + " " + times)
+	m.NetNamespace, _ = os.Readlink("/proc/self/ns/net")
 	return m
 }
 
@@ -72,20 +76,20 @@ func nameTaken(err error) error {
 }
 
 // locate returns an elsewhereError unless this process can tell whether the network runs. It also corrects a
-// state that says that the network has died, although its processes run: earlier versions record that when
-// they look from another machine or container.
+// state that says that the network has ended, although its processes run: Forget records that, and so do
+// earlier versions when they look from another machine or container.
 func (d StateDir) locate(s *State) error {
-	if len(s.Hosts) > 0 || s.ended() && !s.Died {
+	isDoubtful := s.Died || s.Forgotten
+	if len(s.Hosts) > 0 || s.ended() && !isDoubtful {
 		return nil
 	}
 	here, there := currentMachine(), s.Machine
 	isRecorded, sameBoot := there != Machine{}, s.BootID == "" || s.BootID == bootID()
 	sameKernel := sameBoot && s.BootID != ""
-	sameMachine := sameKernel || !isRecorded ||
-		there.ID == here.ID && (there.Name == here.Name || isPrivateDisk(d.Path))
+	sameMachine := sameKernel || !isRecorded || d.isSameMachine(here, there)
 	if sameMachine && sameBoot && (!isRecorded || there.Namespaces == here.Namespaces) {
-		if (s.Died || !isRecorded) && slices.ContainsFunc(s.Nodes, alive) {
-			s.EndedNS, s.Died = 0, false
+		if (isDoubtful || !isRecorded) && slices.ContainsFunc(s.Nodes, alive) {
+			s.EndedNS, s.Died, s.Forgotten = 0, false, false
 			return nil
 		}
 		if isRecorded {
@@ -93,7 +97,8 @@ func (d StateDir) locate(s *State) error {
 		}
 	}
 	name := human.Printable(cmp.Or(there.Name, "another machine"))
-	switch isAlive := d.hasPresence(s.Network); {
+	// Nodes of earlier versions hold no presence file.
+	switch isAlive := d.hasPresence(s.Network) || !isRecorded && sameKernel && s.anyNodeAnswers(); {
 	case isAlive && sameKernel:
 		return &elsewhereError{s, "it runs in another container or namespace" + onMachine(there), true}
 	case isAlive:
@@ -104,6 +109,27 @@ func (d StateDir) locate(s *State) error {
 	return nil
 }
 
+// isSameMachine compares this machine with one that has another boot ID.
+func (d StateDir) isSameMachine(here, there Machine) bool {
+	isLinux := there.Namespaces != "" // a container can share a private disk of a Mac
+	return there.ID == here.ID && (there.Name == here.Name || !isLinux && isPrivateDisk(d.Path))
+}
+
+// anyNodeAnswers reports whether a node of this start replies at its address. It does not try TLS, since the
+// addresses may then be those of other hosts.
+func (s *State) anyNodeAnswers() bool {
+	ctx, cancel := context.WithTimeout(context.Background(), idleTimeout)
+	defer cancel()
+	return s.KeyFile == "" && slices.Contains(Each(s.Nodes, func(node NodeState) bool {
+		c, err := client.Dial(ctx, node.Addr)
+		if err != nil {
+			return false
+		}
+		defer c.Close()
+		return c.Identity().StartID == s.StartID
+	}), true)
+}
+
 func onMachine(m Machine) string {
 	if m.Name == "" {
 		return ""
@@ -111,23 +137,24 @@ func onMachine(m Machine) string {
 	return ", on " + human.Printable(m.Name)
 }
 
-// Forget records that a network of another machine has ended, without reaching it. It is for a machine that
-// was restarted, renamed or removed. Any other network is stopped as by Stop.
-func (d StateDir) Forget(ctx context.Context, network string) error {
+// Forget records that a network of another machine has ended, without reaching it, and returns the name of that
+// machine. It is for one that was restarted, renamed or removed. Any other network is stopped as by Stop.
+func (d StateDir) Forget(ctx context.Context, network string) (machine string, _ error) {
 	stopErr := d.Stop(ctx, network)
 	if away, ok := errors.AsType[*elsewhereError](stopErr); !ok || away.isAlive {
-		return stopErr
+		return "", stopErr
 	}
 	lock, err := d.lock(ctx, network, stopLockWait)
 	if err != nil {
-		return err
+		return "", err
 	}
 	defer lock.Close()
 	_, err = d.readState(network)
 	if away, ok := errors.AsType[*elsewhereError](err); ok && !away.isAlive {
-		return d.markEnded(away.state)
+		away.state.Forgotten = true
+		return away.state.Machine.Name, d.markEnded(away.state)
 	}
-	return cmp.Or(err, d.lockedError(network)) // another command has changed it meanwhile
+	return "", cmp.Or(err, d.lockedError(network)) // another command has changed it meanwhile
 }
 
 func (d StateDir) presencePath(network string) string {

@@ -36,8 +36,12 @@ func (l lab) assertLeftAlone(t *testing.T, where string) {
 	assert.ErrorContains(t, err, where)
 	assert.NotErrorIs(t, err, problem.NotRunning)
 	assert.ErrorContains(t, l.Stop(ctx, l.name), where)
-	_, err = l.StopAll(ctx)
-	assert.ErrorContains(t, err, where)
+	var warning string
+	l.Warn = func(text string) { warning = text }
+	stopped, err := l.StopAll(ctx)
+	assert.NoError(t, err)
+	assert.Empty(t, stopped)
+	assert.Contains(t, warning, where)
 	_, err = l.Start(ctx, l.options(t, 2))
 	assert.ErrorIs(t, err, problem.Busy)
 	_, _, err = l.Resume(ctx, ResumeOptions{StartOptions: StartOptions{Network: l.name}})
@@ -67,7 +71,8 @@ func TestANetworkThatRunsElsewhereIsLeftAlone(t *testing.T) {
 			lab := newLab(t)
 			lab.startAs(t, test.change)
 			lab.assertLeftAlone(t, test.where)
-			assert.ErrorContains(t, lab.Forget(t.Context(), lab.name), test.where)
+			_, err := lab.Forget(t.Context(), lab.name)
+			assert.ErrorContains(t, err, test.where)
 			assert.Len(t, lab.processes(), 2)
 		})
 	}
@@ -82,7 +87,9 @@ func TestOnlyTheUserCanSayThatAnotherMachineIsGone(t *testing.T) {
 	_, err := lab.Open(lab.name)
 	assert.Contains(t, problem.HintOf(err), "gossip stop-network --forget -N "+lab.name)
 
-	require.NoError(t, lab.Forget(t.Context(), lab.name))
+	machine, err := lab.Forget(t.Context(), lab.name)
+	require.NoError(t, err)
+	assert.Equal(t, "login2", machine)
 	assert.Equal(t, currentMachine(), lab.start(t, 2).State().Machine)
 }
 
@@ -94,14 +101,33 @@ func TestTheEndOfAContainerIsNoticed(t *testing.T) {
 	assert.ErrorIs(t, err, problem.NotRunning)
 }
 
-// An earlier version writes this state when it looks from another container.
-func TestANetworkThatIsWronglyRecordedAsDeadCanBeStopped(t *testing.T) {
+func TestANetworkThatIsWronglyRecordedAsEndedCanBeStopped(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(*State){
+		"by an earlier version in a container": func(s *State) { s.Machine, s.Died, s.EndedNS = Machine{}, true, 1 },
+		"by Forget":                            func(s *State) { s.Forgotten, s.EndedNS = true, 1 },
+	} {
+		t.Run(name, func(t *testing.T) {
+			lab := newLab(t)
+			lab.startAs(t, change)
+			all, err := lab.Networks(t.Context())
+			require.NoError(t, err)
+			assert.Equal(t, Running, all[0].Condition)
+			require.NoError(t, lab.Stop(within(t, patience), lab.name))
+			assert.Empty(t, lab.processes())
+		})
+	}
+}
+
+// It has neither a record of its machine nor a presence file, and its processes cannot be found from here.
+func TestANetworkOfAnEarlierVersionIsFoundByItsPorts(t *testing.T) {
 	t.Parallel()
 	lab := newLab(t)
-	lab.startAs(t, func(s *State) { s.Machine, s.Died, s.EndedNS = Machine{}, true, 1 })
-	all, err := lab.Networks(t.Context())
-	require.NoError(t, err)
-	assert.Equal(t, Running, all[0].Condition)
-	require.NoError(t, lab.Stop(within(t, patience), lab.name))
-	assert.Empty(t, lab.processes())
+	lab.startAs(t, func(s *State) {
+		s.Machine = Machine{}
+		s.Nodes[0].StartTime++
+		s.Nodes[1].StartTime++
+	})
+	require.NoError(t, os.Remove(lab.presencePath(lab.name)))
+	lab.assertLeftAlone(t, "it runs in another container")
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"os"
+	"strings"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -28,6 +29,7 @@ type processInfo struct {
 	start     uint64 // in a unit of the system; differs between processes that get the same id
 	suspended bool   // by SIGSTOP
 	zombie    bool   // it has ended, but its parent has not read its exit status yet
+	command   string // only where start changes when the clock is set
 	cpuTicks  uint64 // grows while the process uses a processor; 0 where unknown
 }
 
@@ -43,8 +45,8 @@ func readRecorded(n NodeState) (processInfo, error) {
 	switch isRecorded := n.StartTime != 0 || startTimesAlwaysRecorded; {
 	case err != nil:
 		return p, err
-	case isRecorded && p.start != n.StartTime: // another process has the id now
-		return processInfo{}, errProcessEnded
+	case isRecorded && p.start != n.StartTime && !strings.Contains(p.command, " --listen "+n.Addr+" "):
+		return processInfo{}, errProcessEnded // another process has the id now
 	case p.zombie:
 		reap(n.PID)
 		return p, errProcessEnded

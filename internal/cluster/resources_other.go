@@ -14,7 +14,11 @@ import (
 // tasksPerNode is what a node counts against the limit on processes. Its threads do not count here.
 const tasksPerNode = 1
 
-func nodeAttributes(bool) *syscall.SysProcAttr { return &syscall.SysProcAttr{Setsid: true} }
+// nodeAttributes lets a suspended node go on when its parent dies, so that it ends, too: POSIX sends SIGHUP and
+// SIGCONT to a process group that loses the last parent in its session.
+func nodeAttributes(endWithParent bool) *syscall.SysProcAttr {
+	return &syscall.SysProcAttr{Setpgid: endWithParent, Setsid: !endWithParent}
+}
 
 // MemoryOf returns 0: this system does not tell the memory of a process.
 func MemoryOf(int) int64 { return 0 }

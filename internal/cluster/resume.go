@@ -19,6 +19,9 @@ import (
 type ResumeOptions struct {
 	StartOptions      // only Network, Open, EndWithParent, ReadyTimeout and Progress count
 	MovePorts    bool // PortsOrigin counts, too
+	// SetAccess makes Open replace the saved setting, unless the network has TLS. Without it, Open counts only
+	// if the nodes could not start otherwise.
+	SetAccess bool
 }
 
 // Damage is what was wrong with the journal of a node.
@@ -96,6 +99,7 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*State, er
 // prepareResume makes the state that of a network whose processes are yet to be started.
 func (s *State) prepareResume(o ResumeOptions) error {
 	s.EndedNS, s.Died, s.Stopping, s.Resumed = 0, false, false, true
+	s.Forgotten = false
 	s.Faults = slices.DeleteFunc(s.Faults, func(f Fault) bool { return f.Kind != 0 })
 	if s.BootID != bootID() {
 		s.BootNS = 0
@@ -105,8 +109,8 @@ func (s *State) prepareResume(o ResumeOptions) error {
 			s.Nodes[i].Addr = ""
 		}
 	}
-	if o.Open && s.KeyFile == "" {
-		s.open()
+	if o.SetAccess && s.KeyFile == "" || s.checkCallers() != nil {
+		s.setOpen(o.Open)
 	}
 	if !o.MovePorts {
 		return nil

@@ -70,6 +70,9 @@ type replacedNode struct {
 }
 
 func (local) bind(ctx context.Context, n *Network, next *State, ids []int) (hostLaunch, bindReply, error) {
+	if err := next.checkNamespaces(); err != nil {
+		return nil, bindReply{}, err
+	}
 	l := &localLaunch{Network: n, next: next}
 	for _, id := range ids {
 		node, _ := next.node(id)

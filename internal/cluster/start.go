@@ -240,7 +240,7 @@ func newState(o StartOptions) State {
 		state.Nodes = append(state.Nodes, NodeState{ID: id, Group: NoGroup})
 	}
 	if o.Open {
-		state.open()
+		state.setOpen(true)
 	}
 	state.setGraph(o.Spec, o.Graph, state.ids())
 	state.replaceFaults(nil, o.Links)

@@ -32,8 +32,9 @@ type State struct {
 	BootNS      int64             `json:"boot_ns"`          // when that booted; stays if its clock is set back
 	Machine     Machine           `json:"machine,omitzero"` // zero with Hosts, and from earlier versions
 	CreatedNS   int64             `json:"created_ns"`
-	EndedNS     int64             `json:"ended_ns,omitempty"` // 0 while it runs
-	Died        bool              `json:"died,omitempty"`     // its processes ended without a stop
+	EndedNS     int64             `json:"ended_ns,omitempty"`  // 0 while it runs
+	Died        bool              `json:"died,omitempty"`      // its processes ended without a stop
+	Forgotten   bool              `json:"forgotten,omitempty"` // it was recorded as stopped from another machine
 	Host        string            `json:"host"`
 	PortsOrigin int               `json:"ports_origin"` // node i listens on this + i, unless told otherwise
 	Topology    Topology          `json:"topology"`

@@ -18,7 +18,8 @@ type StateDir struct {
 	// Executable is the gossip program; empty means the program of this process. Nodes run it, or the
 	// NodeProgram beside it.
 	Executable string
-	// Warn, unless nil, is told each time that a damaged state file is replaced by its backup.
+	// Warn, unless nil, is told each time that a damaged state file is replaced by its backup, and of each
+	// network that StopAll skips.
 	Warn func(text string) `json:"-"`
 }
 

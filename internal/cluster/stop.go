@@ -70,7 +70,7 @@ func (d StateDir) Stop(ctx context.Context, network string) error {
 }
 
 // StopAll stops every running network, also after a failure, and returns their names; nil if they cannot
-// be listed.
+// be listed. It skips those of other machines and containers.
 func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 	names, err := d.names()
 	if err != nil {
@@ -86,6 +86,12 @@ func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 			err = network.Stop(ctx)
 		} else if errors.Is(err, problem.NotRunning) {
 			continue // if it has died, Open has recorded that
+		}
+		if away, isElsewhere := errors.AsType[*elsewhereError](err); isElsewhere {
+			if d.Warn != nil {
+				d.Warn(fmt.Sprintf("network %q was not stopped: %s", name, away.where))
+			}
+			continue
 		}
 		if err != nil {
 			failures = append(failures, fmt.Errorf("network %q: %w", name, err))

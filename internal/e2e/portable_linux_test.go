@@ -8,8 +8,10 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -27,9 +29,10 @@ func TestLongPortableCode(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "gossip")
 	shell(t, ".", "go", "build", "-race=false", "-tags", "portable", "-o", program, "gossip/cmd/gossip")
 	for name, test := range map[string]func(*lab){
-		"faults take effect":           (*lab).portableFaults,
-		"every command can be open":    (*lab).portableCommands,
-		"a network without start time": (*lab).portableEarlierVersion,
+		"faults take effect":                 (*lab).portableFaults,
+		"every command can be open":          (*lab).portableCommands,
+		"wrong or missing start times":       (*lab).portableStartTimes,
+		"a paused node ends with its parent": (*lab).portableParentIsKilled,
 		"the demo": func(l *lab) {
 			assert.Regexp(l, `(?s)\$ export GOSSIP_OPEN=1.*↳ 1 ➜ .*Gossip network stopped.*export PATH=.* GOSSIP_OPEN=1`,
 				shell(l.T, "../..", "scripts/demo.sh", l.program))
@@ -61,19 +64,49 @@ func (l *lab) portableFaults() {
 	assert.Zero(l, l.processes())
 }
 
-// Earlier versions recorded no start times on these systems.
-func (l *lab) portableEarlierVersion() {
+// Setting the clock changes the start times that ps shows, and earlier versions recorded none.
+func (l *lab) portableStartTimes() {
 	l.start("line -n 2 --open")
 	path := filepath.Join(l.dir, l.name, "network.json")
 	state, err := os.ReadFile(path)
 	require.NoError(l, err)
-	state = regexp.MustCompile(`"start_time": \d+`).ReplaceAll(state, []byte(`"start_time": 0`))
-	require.NoError(l, os.WriteFile(path, state, 0o600))
+	setStartTimes := func(value string) {
+		changed := regexp.MustCompile(`("start_time": )\d+`).ReplaceAll(state, []byte("${1}"+value))
+		require.NoError(l, os.WriteFile(path, changed, 0o600))
+	}
 
+	setStartTimes("1")
+	l.do("fault pause 2 for 1ms")
+
+	setStartTimes("0")
 	l.do("send-message 1 hello --wait")
 	assert.Contains(l, l.fails(1, "fault crash 2"), "nothing was changed: send a signal to node 2")
 	l.do("stop-network")
 	assert.Zero(l, l.processes())
+}
+
+func (l *lab) portableParentIsKilled() {
+	scenario := filepath.Join(l.TempDir(), "pause.toml")
+	text := "topology = 'line'\nnum-nodes = 2\nfault = ['pause 2 for 10m']\n"
+	require.NoError(l, os.WriteFile(scenario, []byte(text), 0o600))
+	l.env = []string{"TMPDIR=" + l.TempDir()}
+	run := l.command("run --open " + scenario)
+	require.NoError(l, run.Start())
+	children := func() string {
+		out, _ := exec.Command("ps", "-o", "stat=,pid=", "--ppid", strconv.Itoa(run.Process.Pid)).Output()
+		return string(out)
+	}
+	var paused []string
+	require.Eventually(l, func() bool {
+		paused = regexp.MustCompile(`T\S* +(\d+)`).FindStringSubmatch(children())
+		return paused != nil
+	}, time.Minute, 50*time.Millisecond)
+	require.NoError(l, run.Process.Kill())
+	require.Error(l, run.Wait())
+	assert.Eventually(l, func() bool {
+		line, _ := os.ReadFile("/proc/" + paused[1] + "/cmdline")
+		return len(line) == 0
+	}, time.Minute, 10*time.Millisecond)
 }
 
 func (l *lab) portableCommands() {

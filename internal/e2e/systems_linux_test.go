@@ -60,6 +60,8 @@ func (l *lab) lookFromAnotherNamespace() {
 	assert.Contains(l, container.fails(11, "start-network --ports-origin 0"), "it runs in another container")
 	assert.Equal(l, "elsewhere", container.field("list-networks", "networks.0.state"))
 	assert.Contains(l, container.do("logs 1"), "node=1")
+	offline := l.under("unshare", "--net", "sh", "-c", `ip link set lo up && exec "$@"`, "sh")
+	assert.Contains(l, offline.fails(1, "restart-node 2"), "they run in another network namespace")
 	l.do("send-message 1 hello --wait")
 	l.do("stop-network")
 	assert.Zero(l, l.processes())
@@ -72,7 +74,7 @@ func (l *lab) lookFromAnotherNamespace() {
 func (l *lab) unmappedUser() {
 	unmapped := l.under("unshare", "--user")
 	said := unmapped.fails(1, "start-network line -n 2 --ports-origin 0")
-	assert.Contains(l, said, "this user namespace has no ID for the user")
+	assert.Contains(l, said, "the same ID as all unmapped users")
 	assert.Contains(l, said, "GOSSIP_OPEN=1")
 	assert.Contains(l, unmapped.fails(2, "node --id 1 --listen 127.0.0.1:0"), "GOSSIP_OPEN=1")
 
@@ -106,9 +108,11 @@ func (l *lab) openVariableHasLimits() {
 	l.do("restart-node 2")
 	assert.Contains(l, l.sayAsNobody(2, "/PEERS:"), "permission denied", "a node has the setting of its network")
 	l.do("stop-network")
-	l.do("start-network --resume --ports-origin 0")
-	assert.Contains(l, l.sayAsNobody(2, "/PEERS:"), "Gossip-Node-1")
-	l.do("stop-network")
+	for _, step := range [][2]string{{"", "denied"}, {"--open", "Node-1"}, {"", "Node-1"}, {"--open=false", "denied"}} {
+		l.do("start-network --resume --ports-origin 0 " + step[0])
+		assert.Contains(l, l.sayAsNobody(2, "/PEERS:"), step[1], "only the flag changes a saved setting")
+		l.do("stop-network")
+	}
 
 	l.start("line -n 2 --open=false")
 	assert.Contains(l, l.sayAsNobody(2, "/PEERS:"), "permission denied", "the flag has precedence")
