@@ -40,6 +40,10 @@ func TestLongPortableCode(t *testing.T) {
 	} {
 		sub(t, name, func(l *lab) {
 			l.program = program
+			defer func() { // only this build can identify the processes that it has recorded
+				_ = l.command("stop-network").Run()
+				assert.Zero(l, l.processes())
+			}()
 			test(l)
 		})
 	}
