@@ -7,30 +7,21 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
-	"golang.org/x/sys/unix"
-
-	"gossip/internal/client"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 )
-
-// presenceFile has a shared lock that every node on this machine holds until it ends. Unlike a process id,
-// the lock can be seen from other containers, and on most network file systems from other machines.
-const presenceFile = "presence"
 
 // Machine says where the processes of a network were started. Several machines and containers can share a
 // state directory, but the recorded processes can be found only there.
 type Machine struct {
 	Name string `json:"name"`         // the host name
 	ID   string `json:"id,omitempty"` // a hash of /etc/machine-id, which is itself confidential
-	// Namespaces names those of Linux that change the id or the start time that a process is seen with.
+	// Namespaces names the PID and time namespaces of Linux. In others, a process has another ID or start time.
 	Namespaces string `json:"namespaces,omitempty"`
-	// NetNamespace is where the nodes listen. Their processes can be seen from any other.
+	// NetNamespace names the network namespace in which the nodes listen.
 	NetNamespace string `json:"net_namespace,omitempty"`
 }
 
@@ -51,7 +42,7 @@ func currentMachine() (m Machine) {
 type elsewhereError struct {
 	state   *State
 	where   string // a sentence about the network
-	isAlive bool   // its nodes hold the presence file; else nothing is known
+	isAlive bool   // its nodes are known to run
 }
 
 func (e *elsewhereError) Error() string {
@@ -75,35 +66,58 @@ func nameTaken(err error) error {
 	return err
 }
 
-// locate returns an elsewhereError unless this process can tell whether the network runs. It also corrects a
-// state that says that the network has ended, although its processes run: Forget records that, and so do
-// earlier versions when they look from another machine or container.
+// vantage says from where this process looks at a network, relative to where that was started.
+type vantage int
+
+const (
+	sameProcesses vantage = iota // the recorded process IDs are valid here
+	sameKernel                   // they may be those of another container
+	afterReboot                  // the machine has been restarted
+	anotherMachine
+)
+
+// vantageOf assumes this machine if the state names none.
+func (d StateDir) vantageOf(s *State) vantage {
+	here, there := currentMachine(), s.Machine
+	isNamed := there != Machine{}
+	isThisBoot := s.BootID == bootID() && s.BootID != ""
+	switch {
+	case !isThisBoot && isNamed && !d.isSameMachine(here, there):
+		return anotherMachine
+	case !isThisBoot && s.BootID != "":
+		return afterReboot
+	case isNamed && there.Namespaces == here.Namespaces:
+		return sameProcesses
+	}
+	return sameKernel
+}
+
+// locate returns an elsewhereError unless this process can tell whether the network runs. If the state says that
+// the network has died or was forgotten, but its processes run, locate corrects the state.
 func (d StateDir) locate(s *State) error {
-	isDoubtful := s.Died || s.Forgotten
-	if len(s.Hosts) > 0 || s.ended() && !isDoubtful {
+	if len(s.Hosts) > 0 || s.ended() && !s.Died && !s.Forgotten {
 		return nil
 	}
-	here, there := currentMachine(), s.Machine
-	isRecorded, sameBoot := there != Machine{}, s.BootID == "" || s.BootID == bootID()
-	sameKernel := sameBoot && s.BootID != ""
-	sameMachine := sameKernel || !isRecorded || d.isSameMachine(here, there)
-	if sameMachine && sameBoot && (!isRecorded || there.Namespaces == here.Namespaces) {
-		if (isDoubtful || !isRecorded) && slices.ContainsFunc(s.Nodes, alive) {
-			s.EndedNS, s.Died, s.Forgotten = 0, false, false
-			return nil
-		}
-		if isRecorded {
-			return nil
-		}
+	from, isUnnamed := d.vantageOf(s), s.Machine == Machine{}
+	if from == sameProcesses && !s.ended() {
+		return nil
 	}
-	name := human.Printable(cmp.Or(there.Name, "another machine"))
-	// Nodes of earlier versions hold no presence file.
-	switch isAlive := d.hasPresence(s.Network) || !isRecorded && sameKernel && s.anyNodeAnswers(); {
-	case isAlive && sameKernel:
-		return &elsewhereError{s, "it runs in another container or namespace" + onMachine(there), true}
+	mayBeHere := from == sameProcesses || from == sameKernel && isUnnamed
+	if mayBeHere && slices.ContainsFunc(s.Nodes, alive) {
+		s.EndedNS, s.Died, s.Forgotten = 0, false, false
+		return nil
+	}
+	if from == sameProcesses {
+		return nil
+	}
+	name := human.Printable(cmp.Or(s.Machine.Name, "another machine"))
+	// The nodes of a state that names no machine hold no presence file.
+	switch isAlive := d.hasPresence(s.Network) || mayBeHere && s.anyNodeAnswers(); {
+	case isAlive && from == sameKernel:
+		return &elsewhereError{s, "it runs in another container or namespace" + onMachine(s.Machine), true}
 	case isAlive:
 		return &elsewhereError{s, "it runs on " + name, true}
-	case !sameMachine && !s.ended():
+	case from == anotherMachine && !s.ended():
 		return &elsewhereError{s, "it was started on " + name + ", and may still run there", false}
 	}
 	return nil
@@ -113,21 +127,6 @@ func (d StateDir) locate(s *State) error {
 func (d StateDir) isSameMachine(here, there Machine) bool {
 	isLinux := there.Namespaces != "" // a container can share a private disk of a Mac
 	return there.ID == here.ID && (there.Name == here.Name || !isLinux && isPrivateDisk(d.Path))
-}
-
-// anyNodeAnswers reports whether a node of this start replies at its address. It does not try TLS, since the
-// addresses may then be those of other hosts.
-func (s *State) anyNodeAnswers() bool {
-	ctx, cancel := context.WithTimeout(context.Background(), idleTimeout)
-	defer cancel()
-	return s.KeyFile == "" && slices.Contains(Each(s.Nodes, func(node NodeState) bool {
-		c, err := client.Dial(ctx, node.Addr)
-		if err != nil {
-			return false
-		}
-		defer c.Close()
-		return c.Identity().StartID == s.StartID
-	}), true)
 }
 
 func onMachine(m Machine) string {
@@ -155,36 +154,4 @@ func (d StateDir) Forget(ctx context.Context, network string) (machine string, _
 		return away.state.Machine.Name, d.markEnded(away.state)
 	}
 	return "", cmp.Or(err, d.lockedError(network)) // another command has changed it meanwhile
-}
-
-func (d StateDir) presencePath(network string) string {
-	return filepath.Join(d.networkDir(network), presenceFile)
-}
-
-// lockPresence returns the presence file with its shared lock, which nodes inherit.
-func (d StateDir) lockPresence(network string) (*os.File, error) {
-	file, err := os.OpenFile(d.presencePath(network), os.O_RDWR|os.O_CREATE, 0o600)
-	if err == nil {
-		if err = unix.Flock(int(file.Fd()), unix.LOCK_SH); err != nil {
-			file.Close()
-		}
-	}
-	return file, stateFailed(err, "lock the presence file of network %q", network)
-}
-
-// hasPresence reports whether a node holds the presence file. The test takes the lock for a moment, so it is
-// repeated: another command may be making the same test.
-func (d StateDir) hasPresence(network string) bool {
-	file, err := os.OpenFile(d.presencePath(network), os.O_RDWR, 0) // NFS needs write access for this lock
-	if err != nil {
-		if file, err = os.Open(d.presencePath(network)); err != nil { // it may be mounted read-only
-			return false
-		}
-	}
-	defer file.Close()
-	ctx, cancel := context.WithTimeout(context.Background(), 100*time.Millisecond)
-	defer cancel()
-	return pollUntil(ctx, func() bool {
-		return !errors.Is(unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB), unix.EWOULDBLOCK)
-	}) != nil
 }

@@ -14,8 +14,8 @@ import (
 var (
 	// errProcessEnded means that the recorded process does not run any more. Another process may have its id.
 	errProcessEnded = errors.New("process is gone")
-	errNoStartTime  = errors.New("an earlier version of gossip has started it, and has not recorded its " +
-		"start time; stop the network and start it again")
+	errNoStartTime  = errors.New("the state file has no start time by which to identify the process; " +
+		"stop the network and start it again")
 )
 
 // Each operating system has its own version of these functions (process_linux.go, process_darwin.go,
@@ -29,7 +29,7 @@ type processInfo struct {
 	start     uint64 // in a unit of the system; differs between processes that get the same id
 	suspended bool   // by SIGSTOP
 	zombie    bool   // it has ended, but its parent has not read its exit status yet
-	command   string // only where start changes when the clock is set
+	command   string // its command line, on systems where setting the clock changes start; else ""
 	cpuTicks  uint64 // grows while the process uses a processor; 0 where unknown
 }
 

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// startTimesAlwaysRecorded is true if every version of gossip has recorded start times on this system.
+// startTimesAlwaysRecorded is true if every state file of this system has start times, so that 0 is a real one.
 const startTimesAlwaysRecorded = true
 
 // bootID names this boot of the machine. After a reboot no recorded process can be alive.

@@ -30,7 +30,7 @@ type State struct {
 	StartID     string            `json:"run"`              // random, different for each start
 	BootID      string            `json:"boot_id"`          // of the machine at the start; empty where unknown
 	BootNS      int64             `json:"boot_ns"`          // when that booted; stays if its clock is set back
-	Machine     Machine           `json:"machine,omitzero"` // zero with Hosts, and from earlier versions
+	Machine     Machine           `json:"machine,omitzero"` // zero with Hosts, or if unknown
 	CreatedNS   int64             `json:"created_ns"`
 	EndedNS     int64             `json:"ended_ns,omitempty"`  // 0 while it runs
 	Died        bool              `json:"died,omitempty"`      // its processes ended without a stop

@@ -86,8 +86,8 @@ func (l *lab) terminalIsClosed() {
 	require.NoError(l, err)
 	defer log.Close()
 	cmd := l.command("start-network line -n 2 --ports-origin 0 --foreground")
-	if signal.Ignored(syscall.SIGHUP) {
-		l.Skip("the command would inherit that SIGHUP is ignored")
+	if signal.Ignored(syscall.SIGHUP) { // as under nohup; a signal that is caught instead is not inherited
+		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
 	}
 	cmd.Stderr = log
 	require.NoError(l, cmd.Start())

@@ -12,10 +12,8 @@ import (
 
 // TestANodeIsSmall: a simulation has millions of nodes, and each event uses a random one.
 func TestANodeIsSmall(t *testing.T) {
-	if unsafe.Sizeof(0) < 8 {
-		t.Skip("a node is smaller with 32-bit pointers")
-	}
-	assert.EqualValues(t, 128, unsafe.Sizeof(Node{}))
+	sizeByWord := map[uintptr]uintptr{8: 128, 4: 80}
+	assert.Equal(t, sizeByWord[unsafe.Sizeof(0)], unsafe.Sizeof(Node{}))
 }
 
 // TestWhoContactsPeers compares ContactsPeers with what a node does with a message of its own and one of a
