@@ -5,17 +5,17 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/advise"
 	"gossip/internal/experiment"
 	"gossip/internal/human"
 	"gossip/internal/problem"
-	"gossip/internal/study"
 	"gossip/topology"
 )
 
 func newAdviseCommand(c *cli) *cobra.Command {
-	var q study.Question
-	var o study.AdviseOptions
-	seed := human.Seed{Value: study.PresetSeed, Given: true}
+	var q advise.Question
+	var o advise.Options
+	seed := human.Seed{Value: experiment.PresetSeed, Given: true}
 	cmd := &cobra.Command{
 		Use:   "advise",
 		Short: "Recommend a protocol and settings for a reliability goal",
@@ -55,37 +55,37 @@ it.
 			"a fraction (like 0.02 or 2%)"), name, usage)
 	}
 	fs := cmd.Flags()
-	fs.VarP(human.IntFlag(&q.Nodes, 1000, study.MinNodes, study.MaxNodes), "num-nodes", "n",
+	fs.VarP(human.IntFlag(&q.Nodes, 1000, advise.MinNodes, advise.MaxNodes), "num-nodes", "n",
 		"number of nodes, including crashed ones")
 	addNodesAlias(cmd, &q.Nodes)
-	chance(&q.Loss, "loss", 0, 0, study.MaxChance, "`probability` that a packet is lost, like 5% or 0.05")
-	chance(&q.Crash, "crash", 0, 0, study.MaxChance,
+	chance(&q.Loss, "loss", 0, 0, advise.MaxChance, "`probability` that a packet is lost, like 5% or 0.05")
+	chance(&q.Crash, "crash", 0, 0, advise.MaxChance,
 		"fraction of the nodes that have crashed, like 10% or 0.1")
-	chance(&q.Reliability, "reliability", 0.9999, study.MinReliability, study.MaxReliability,
+	chance(&q.Reliability, "reliability", 0.9999, advise.MinReliability, advise.MaxReliability,
 		"required `probability` that a message reaches all live nodes")
 	fs.Var(human.ChoiceFlag(&q.Topology, topology.Random, topology.Full), "topology",
 		"`kind` of topology: random (a random regular graph) or full (a complete graph)")
-	fs.Var(human.IntFlag(&q.Degree, 0, 0, study.MaxDegree), "degree",
+	fs.Var(human.IntFlag(&q.Degree, 0, 0, advise.MaxDegree), "degree",
 		"number of peers per node in the random topology (default: as many as each protocol needs)")
-	fs.Var(human.ChoiceFlag(&q.Prefer, study.PreferMessages, study.PreferTime), "prefer",
+	fs.Var(human.ChoiceFlag(&q.Prefer, advise.PreferMessages, advise.PreferTime), "prefer",
 		"`cost` to minimize: messages (fewest packets) or time (fastest delivery)")
 	fs.Var(&seed, "seed", "random seed for the simulations; the same seed gives the same results")
 	fs.BoolVar(&o.Theory, "theory", false,
 		"print only the predictions and their formulas; run no simulations")
 	registerCompletions(cmd, map[string]completer{
 		"topology": completeWords(topology.Random, topology.Full),
-		"prefer":   completeWords(string(study.PreferMessages), string(study.PreferTime)),
+		"prefer":   completeWords(string(advise.PreferMessages), string(advise.PreferTime)),
 	})
 	return cmd
 }
 
-func runAdvise(ctx context.Context, c *cli, q study.Question, o study.AdviseOptions) error {
+func runAdvise(ctx context.Context, c *cli, q advise.Question, o advise.Options) error {
 	c.setGCPercent(experiment.GCSmallRuns)
 	show := c.progress()
 	o.Progress = func(what string, done, total int) {
 		show("simulating %s: %s of %s", what, human.Thousands(done), human.Count(total, "run"))
 	}
-	answer, err := study.Advise(ctx, q, o)
+	answer, err := advise.Run(ctx, q, o)
 	c.eraseProgress()
 	if err != nil {
 		return err

@@ -10,8 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/advise"
 	"gossip/internal/human"
-	"gossip/internal/study"
+	"gossip/internal/reproduce"
 	"gossip/internal/testenv"
 	"gossip/topology"
 )
@@ -19,12 +20,12 @@ import (
 // TestAdviceCanBeFollowed checks that start-network accepts the flags that advise recommends.
 func TestAdviceCanBeFollowed(t *testing.T) {
 	t.Parallel()
-	for _, q := range []study.Question{
+	for _, q := range []advise.Question{
 		{Nodes: 8, Reliability: 0.9}, {Nodes: 100, Loss: 0.1, Crash: 0.2, Reliability: 0.99},
 		{Nodes: 101, Crash: 0.1, Reliability: 0.99},
 		{Nodes: 64, Crash: 0.1, Reliability: 0.99, Topology: topology.Full},
 	} {
-		a, err := study.Advise(t.Context(), q, study.AdviseOptions{Theory: true})
+		a, err := advise.Run(t.Context(), q, advise.Options{Theory: true})
 		require.NoError(t, err)
 		best := a.Candidates[a.Recommended.Candidate]
 		require.Equal(t, best.Start, strings.Fields(a.Recommended.Command))
@@ -37,7 +38,7 @@ func TestAdviceCanBeFollowed(t *testing.T) {
 			cmd := &cobra.Command{}
 			opts.topology.addFlags(cmd.Flags())
 			opts.protocol.AddFlags(cmd.Flags())
-			cmd.Flags().VarP(human.IntFlag(&opts.nodes, 16, 1, study.MaxNodes), "num-nodes", "n", "")
+			cmd.Flags().VarP(human.IntFlag(&opts.nodes, 16, 1, advise.MaxNodes), "num-nodes", "n", "")
 			require.NoError(t, cmd.ParseFlags(words[2:]))
 			_, err = opts.topology.spec(cmd.Flags().Args(), opts.nodes)
 			require.NoError(t, err, words)
@@ -58,15 +59,15 @@ func TestAdviceCanBeFollowed(t *testing.T) {
 func TestLongAdviceIsChecked(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	for _, q := range []study.Question{
+	for _, q := range []advise.Question{
 		{Nodes: 20, Loss: 0.1, Crash: 0.145, Reliability: 0.9},
 		{Nodes: 21, Reliability: 0.9, Topology: topology.Full},
-		{Nodes: 30, Crash: 0.07, Reliability: 0.99, Prefer: study.PreferTime},
+		{Nodes: 30, Crash: 0.07, Reliability: 0.99, Prefer: advise.PreferTime},
 	} {
-		a, err := study.Advise(t.Context(), q, study.AdviseOptions{Seed: 7})
+		a, err := advise.Run(t.Context(), q, advise.Options{Seed: 7})
 		require.NoError(t, err)
-		q.Prefer = study.PreferMessages
-		theory, err := study.Advise(t.Context(), q, study.AdviseOptions{Seed: 7, Theory: true})
+		q.Prefer = advise.PreferMessages
+		theory, err := advise.Run(t.Context(), q, advise.Options{Seed: 7, Theory: true})
 		require.NoError(t, err)
 		for i, candidate := range a.Candidates {
 			assert.Equal(t, candidate.Repeat, theory.Candidates[i].Repeat)
@@ -94,7 +95,7 @@ func TestLongAdviceIsChecked(t *testing.T) {
 // TestReproducedCommands checks that simulate accepts the command lines that reproduce prints.
 func TestReproducedCommands(t *testing.T) {
 	t.Parallel()
-	for _, table := range study.Tables(study.ReproduceOptions{Seed: 1}) {
+	for _, table := range reproduce.Tables(reproduce.Options{Seed: 1}) {
 		for _, line := range strings.Split(table.Command, "; ") {
 			words := shellWords(line)
 			require.Equal(t, []string{"gossip", "simulate"}, words[:2], table.Name)
@@ -110,7 +111,7 @@ func TestLongReproducedRuns(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	computed := []string{"conversations", "to table 4", "slope"} // simulate does not show these
-	for _, table := range study.Tables(study.ReproduceOptions{Runs: 2, Seed: 9, Quick: true}) {
+	for _, table := range reproduce.Tables(reproduce.Options{Runs: 2, Seed: 9, Quick: true}) {
 		if table.Name == "plumtree" {
 			continue // its figures are of single messages, and those of simulate are means
 		}
@@ -118,7 +119,7 @@ func TestLongReproducedRuns(t *testing.T) {
 			continue // most of their figures come from single events, and the others take long to make twice
 		}
 		t.Run(table.Name, func(t *testing.T) {
-			report, err := table.Reproduce(t.Context(), nil)
+			report, err := table.Run(t.Context(), nil)
 			require.NoError(t, err)
 			shown := make(map[string]bool)
 			for _, line := range strings.Split(report.Command, "; ") {

@@ -9,12 +9,12 @@ import (
 	"gossip/internal/human"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
-	"gossip/internal/study"
+	"gossip/internal/realrun"
 )
 
 // compareOptions are the flags of compare, and the comparison that they describe.
 type compareOptions struct {
-	study.Comparison
+	realrun.Comparison
 	topology topologyArgs
 	protocol nodecmd.ProtocolFlags
 	nodes    int

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster"
-	"gossip/internal/study"
+	"gossip/internal/realrun"
 	"gossip/internal/testenv"
 )
 
@@ -48,7 +48,7 @@ func TestTheTwoDriversAgree(t *testing.T) {
 			code, stdout, stderr := execute(t,
 				append([]string{"compare", "--seed", "7", "-o", "json"}, args...)...)
 			require.Equal(t, exitDone, code, "%s\n%s", stdout, stderr)
-			var r study.Compared
+			var r realrun.Compared
 			require.NoError(t, json.Unmarshal([]byte(stdout), &r))
 			assert.True(t, r.Agree)
 			assert.NotEmpty(t, r.Metrics)

@@ -5,9 +5,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/advise"
 	"gossip/internal/human"
 	"gossip/internal/problem"
-	"gossip/internal/study"
 )
 
 // This file has the flags and JSON fields that exist only for scripts written for release 7dd5df4. No help
@@ -17,7 +17,7 @@ import (
 func addNodesAlias(cmd *cobra.Command, nodes *int) {
 	var alias int
 	fs := cmd.Flags()
-	fs.Var(human.IntFlag(&alias, 0, study.MinNodes, study.MaxNodes), "nodes", "")
+	fs.Var(human.IntFlag(&alias, 0, advise.MinNodes, advise.MaxNodes), "nodes", "")
 	fs.Lookup("nodes").Hidden = true
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		if !fs.Changed("nodes") {

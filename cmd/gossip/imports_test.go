@@ -32,7 +32,7 @@ func arrows() [][2]string {
 		{"caller", "sys"},
 		{"journal", ""},
 		{"spool", ""},
-		{"spreadtime", ""},
+		{"advise/spreadtime", ""},
 		{"secure", "sys"},
 		{"crdt", "btree xxhash"},
 		{"gossip", "crdt xxhash"},
@@ -52,9 +52,11 @@ func arrows() [][2]string {
 		{"experiment", "problem crdt gossip fault topology human render sim cobra gonum sync sys toml"},
 		{"observe", "problem gossip human wire client cluster"},
 		{"load", "problem gossip human wire client cluster observe gonum"},
-		{"study", "problem spreadtime gossip fault topology human wire client render sim cluster experiment " +
-			"observe"},
-		{"web", "problem gossip fault topology human wire render sim cluster experiment observe study cobra toml"},
+		{"advise", "problem advise/spreadtime gossip fault topology human sim cluster experiment"},
+		{"reproduce", "problem gossip topology human render sim experiment"},
+		{"realrun", "problem gossip fault topology human wire client sim cluster experiment observe"},
+		{"web", "problem gossip fault topology human wire render sim cluster experiment observe realrun " +
+			"cobra toml"},
 		{"scripts/bench/rawflood", ""},
 		{"scripts/dist", "version"},
 		{"scripts/soak", "everything"},

@@ -11,14 +11,14 @@ import (
 	"gossip/internal/experiment"
 	"gossip/internal/human"
 	"gossip/internal/problem"
-	"gossip/internal/study"
+	"gossip/internal/reproduce"
 )
 
 func newReproduceCommand(c *cli) *cobra.Command {
-	var opts study.ReproduceOptions
+	var opts reproduce.Options
 	var list bool
 	var figure figureOptions
-	seed := human.Seed{Value: study.PresetSeed, Given: true}
+	seed := human.Seed{Value: experiment.PresetSeed, Given: true}
 	cmd := &cobra.Command{
 		Use:   "reproduce [TABLE]...",
 		Short: "Rerun experiments from papers and check the results",
@@ -68,7 +68,7 @@ const maxReproduceRuns = 100_000
 func reproduceHelp() string {
 	columns := entry("PAPER", "values published in the paper, or computed from its formulas") +
 		entry("EXPECTED", "replaces PAPER if any target is our own derivation; a note marks each of these") +
-		entry("INDEPENDENT", "values from "+study.IndependentSource+", not from a published table")
+		entry("INDEPENDENT", "values from "+reproduce.IndependentSource+", not from a published table")
 	var b strings.Builder
 	fmt.Fprintf(&b, `
 Run experiments from the gossip literature in the simulator, and compare our results with target values.
@@ -89,8 +89,8 @@ If a result differs for a known reason, a note explains why. Any other differenc
 exclamation mark, and the exit code is %d.
 
 TABLES
-`, columns, study.MaxDeviation, exitGoal)
-	for _, t := range study.Tables(study.ReproduceOptions{}) {
+`, columns, reproduce.MaxDeviation, exitGoal)
+	for _, t := range reproduce.Tables(reproduce.Options{}) {
 		b.WriteString(entry(t.Name, t.Title))
 	}
 	return b.String() + "\n" + exitStatus(exitGoal)
@@ -100,7 +100,7 @@ TABLES
 func completeTables(_ *cobra.Command, args []string, _ string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
 	var words []cobra.Completion
-	for _, t := range study.Tables(study.ReproduceOptions{}) {
+	for _, t := range reproduce.Tables(reproduce.Options{}) {
 		if !slices.Contains(args, t.Name) {
 			words = append(words, cobra.CompletionWithDesc(t.Name, t.Title))
 		}
@@ -109,13 +109,13 @@ func completeTables(_ *cobra.Command, args []string, _ string) (
 }
 
 // findTables returns the named experiments, or all if no name is given.
-func findTables(names []string, o study.ReproduceOptions) ([]study.Table, error) {
+func findTables(names []string, o reproduce.Options) ([]reproduce.Table, error) {
 	if len(names) == 0 {
-		return study.Tables(o), nil
+		return reproduce.Tables(o), nil
 	}
-	var tables []study.Table
+	var tables []reproduce.Table
 	for i, name := range names {
-		t, err := study.LookupTable(name, o)
+		t, err := reproduce.Lookup(name, o)
 		if err != nil {
 			return nil, err
 		}
@@ -127,14 +127,14 @@ func findTables(names []string, o study.ReproduceOptions) ([]study.Table, error)
 	return tables, nil
 }
 
-func runReproduce(ctx context.Context, c *cli, tables []study.Table, figure figureOptions) error {
-	var result study.Reproductions
+func runReproduce(ctx context.Context, c *cli, tables []reproduce.Table, figure figureOptions) error {
+	var result reproduce.Results
 	c.setGCPercent(experiment.GCSmallRuns)
 	for i, t := range tables {
 		if c.errTerminal {
 			fmt.Fprint(c.err, t.Name) // until there is progress to show
 		}
-		report, err := t.Reproduce(ctx, c.runProgress())
+		report, err := t.Run(ctx, c.runProgress())
 		c.eraseProgress()
 		if err != nil {
 			return err
@@ -169,7 +169,7 @@ func runReproduce(ctx context.Context, c *cli, tables []study.Table, figure figu
 	return result.Disagreement()
 }
 
-type tableList []study.Table
+type tableList []reproduce.Table
 
 func (l tableList) WriteText(p human.Page) error {
 	var t human.Table

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/study"
+	"gossip/internal/realrun"
 	"gossip/internal/testenv"
 )
 
@@ -86,7 +86,7 @@ func TestLongRealLinksAgreeWithTheSimulator(t *testing.T) {
 		code, stdout, stderr := execute(t, "compare", "random", "4", "-n", "100", "--latency", "50ms..200ms",
 			"--messages", "10", "--seed", "7", "-o", "json")
 		require.Equal(t, exitDone, code, "%s\n%s", stdout, stderr)
-		var r study.Compared
+		var r realrun.Compared
 		require.NoError(t, json.Unmarshal([]byte(stdout), &r))
 		outside = nil
 		compared := 0

@@ -12,8 +12,8 @@ import (
 	"gossip/internal/human"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
+	"gossip/internal/realrun"
 	"gossip/internal/sim"
-	"gossip/internal/study"
 )
 
 func newSimulateCommand(c *cli) *cobra.Command {
@@ -141,7 +141,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 		if err != nil {
 			return err
 		}
-		if err := study.UseProcesses(d, opts.Runs > 0, study.NodeOptions{Open: isOpen}); err != nil {
+		if err := realrun.Prepare(d, opts.Runs > 0, realrun.NodeOptions{Open: isOpen}); err != nil {
 			return err
 		}
 	}

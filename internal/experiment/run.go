@@ -107,6 +107,10 @@ func (s *Scenario) makeRun(ctx context.Context, worker *sim.Worker, cfg sim.Conf
 	return run, err
 }
 
+// PresetSeed is the default seed of advise and reproduce. It is fixed, so that users get the figures of the
+// documentation.
+const PresetSeed = 1
+
 // RunSeed returns the seed of a run, counted from 0. Run 0 has the seed of the experiment, so that other
 // commands can repeat it.
 func RunSeed(seed uint64, run int) uint64 {

@@ -205,3 +205,8 @@ func hopsText(hops []float64) string {
 	}
 	return strings.Join(parts, ", ")
 }
+
+// NearlyEqual reports whether a value differs from a reference by no more than rounding errors.
+func NearlyEqual(value, reference float64) bool {
+	return math.Abs(value-reference) <= 1e-9*math.Abs(reference)
+}

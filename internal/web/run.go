@@ -16,7 +16,7 @@ import (
 	"gossip/internal/fault"
 	"gossip/internal/human"
 	"gossip/internal/problem"
-	"gossip/internal/study"
+	"gossip/internal/realrun"
 )
 
 // run makes the run that the settings of the page describe. They are flags of gossip simulate, by name.
@@ -42,7 +42,7 @@ func (o Options) run(r *http.Request) (*Recording, error) {
 	var recording *Recording
 	if useProcesses {
 		recording, err = runProcesses(r.Context(), design,
-			study.NodeOptions{Program: o.StateDir.Executable, Open: o.OpenNodes})
+			realrun.NodeOptions{Program: o.StateDir.Executable, Open: o.OpenNodes})
 	} else {
 		recording, err = simulate(r.Context(), design)
 	}
@@ -82,8 +82,8 @@ func simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 }
 
 // runProcesses makes the same run in real processes, and records what they report.
-func runProcesses(ctx context.Context, design *experiment.Design, o study.NodeOptions) (*Recording, error) {
-	cfg, messages, err := study.TraceProcesses(ctx, design, o)
+func runProcesses(ctx context.Context, design *experiment.Design, o realrun.NodeOptions) (*Recording, error) {
+	cfg, messages, err := realrun.Trace(ctx, design, o)
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,258 @@
+package advise
+
+import (
+	"fmt"
+	"math"
+	"strings"
+
+	"gossip/topology"
+)
+
+// Candidate is a protocol with settings for a question. Theory chooses the settings.
+type Candidate struct {
+	Protocol  string            `json:"protocol"`
+	Variant   string            `json:"variant,omitempty"`
+	Level     string            `json:"level,omitempty"` // what Run can choose: degree, fanout or k
+	Chosen    int               `json:"chosen,omitempty"`
+	Degree    int               `json:"degree"`
+	Params    map[string]string `json:"params"`
+	RoundMS   float64           `json:"round_ms"` // the protocol's interval, or the latency of a packet
+	Formula   string            `json:"formula"`
+	Source    string            `json:"source"`
+	Predicted Prediction        `json:"predicted"`
+	Checks    []Check           `json:"checks"`
+	Meets     bool              `json:"meets"`           // it is reliable enough, see Candidate.meets
+	Unfit     string            `json:"unfit,omitempty"` // why it is never recommended
+
+	Start  []string `json:"-"` // the command that starts a network
+	Repeat []string `json:"-"` // the command that repeats the runs of the first check
+
+	fixed        string // parameters besides the level
+	asynchronous bool   // no rounds: each packet takes packetTime
+	buildsTree   bool   // the first message builds a tree; nodes ask for messages that get lost on it
+	predict      func(q Question, degree, level float64) Prediction
+
+	question Question // that the settings are for
+	params   []string // all parameters, as --param takes them
+}
+
+// Prediction is what theory says about one message.
+type Prediction struct {
+	Reliability float64 `json:"reliability"` // the chance that it reaches every living node
+	Coverage    float64 `json:"coverage"`    // the expected part of the living nodes that it reaches
+	*Packets            // nil if they depend on the time until all nodes have it
+
+	totalPackets float64 // an estimate if Packets is nil
+	setting      predictedSetting
+}
+
+// Packets are the packets that the whole network sends for one message.
+type Packets struct {
+	Payload float64 `json:"payload_packets"` // with the message
+	Control float64 `json:"control_packets"` // without it
+}
+
+func (p Packets) all() float64 { return p.Payload + p.Control }
+
+const levelDegree = "degree"
+
+// protocols returns the table of all candidates, without settings.
+func protocols() []Candidate {
+	return []Candidate{{
+		Protocol: "dedup", Level: levelDegree, asynchronous: true,
+		Formula: "a link fails to deliver with probability u = 1 - a (1 - u^(d-1)); s = u^d; " +
+			"reliability = e^(-L s)",
+		Source:  "percolation on random regular graphs; e^(-e^-c) of Erdős and Rényi",
+		predict: func(q Question, d, _ float64) Prediction { return q.predictRelay(d) },
+	}, {
+		Protocol: "flood", Level: levelDegree, asynchronous: true,
+		Formula: "same reliability as dedup; one copy per link and direction",
+		Source:  "percolation on random regular graphs; e^(-e^-c) of Erdős and Rényi",
+		predict: func(q Question, d, _ float64) Prediction {
+			p := q.predictRelay(d)
+			// A node that receives the message again also sends it to the peer that the first copy came from.
+			again := 1 - math.Pow(1-q.arrivalChance()*p.Coverage, d-1)
+			p.Payload += p.Coverage * q.living() * again
+			return p
+		},
+	}, {
+		Protocol: "plumtree", Level: levelDegree, asynchronous: true, buildsTree: true,
+		Formula: "same reliability as dedup, because every link carries the message or its announcement; " +
+			"once the tree is built, L-1 payload packets, of which a fraction p is sent twice, and one " +
+			"announcement per direction on the other links",
+		Source: "Leitão, Pereira, Rodrigues 2007, section 4",
+		predict: func(q Question, d, _ float64) Prediction {
+			p := q.predictRelay(d)
+			reached := math.Max(1, p.Coverage*q.living())
+			tree := reached - 1
+			others := math.Max(0, p.Payload-tree)
+			// A needless link stays in the tree if both the copy from its other end and the PRUNE were lost.
+			wasted := others * q.Loss * (1 - (1-q.Loss)*(1-q.Loss))
+			again := reached * q.Loss // copies that got lost in the tree: nodes ask for them
+			p.Packets = &Packets{Payload: tree + wasted + again, Control: others - wasted + again}
+			return p
+		},
+	}, {
+		Protocol: "rumor", Variant: "once", Level: "fanout",
+		fixed: "mode=push feedback=false stop=counter k=1",
+		Formula: "with fanout F and a F = ln L + c, reliability = e^(-e^-c); corrected for degree d, " +
+			"where a link is used with probability F/d",
+		Source: "Kermarrec, Massoulié, Ganesh 2003",
+		predict: func(q Question, d, fanout float64) Prediction {
+			arrival := q.arrivalChance()
+			diesOut := cutOffChance(fanout, fanout, arrival)
+			p := q.predictSpread(cutOffChance(d, d-1, arrival*fanout/d), diesOut)
+			p.Packets = &Packets{Payload: p.Coverage * q.living() * fanout * q.aliveChance()}
+			return p
+		},
+	}, {
+		Protocol: "rumor", Variant: "feedback", Level: "k",
+		fixed: "mode=push stop=coin",
+		Formula: "s = e^(-(k'+1)(1-s)), with k' = k/(1-p) because lost feedback stops no sender; " +
+			"corrected for degree d, where some peers have crashed and some stop early; " +
+			"reliability = e^(-L s); copies per node m = (1-s)(k'+1)/(1-p)",
+		Source: "Demers et al. 1987, section 1.4",
+		predict: func(q Question, d, k float64) Prediction {
+			p := q.predictSpread(q.residue(d, k), 0)
+			p.Packets = q.mongeringPackets(p.Coverage, k)
+			return p
+		},
+	}, {
+		Protocol: "hybrid",
+		fixed:    "mode=push stop=coin k=2",
+		Formula:  "rumor mongering with anti-entropy in every 10th round; same reliability as antientropy",
+		Source:   "Demers et al. 1987, section 1.5",
+		predict: func(q Question, d, _ float64) Prediction {
+			p := q.predictReconciliation(d, 0)
+			// It reconciles in a tenth of the rounds, but needs about 2/(1-f) times as many rounds.
+			p.totalPackets = q.mongeringPackets(1, 2).all() + p.totalPackets/(5*q.aliveChance())
+			return p
+		},
+	}, {
+		Protocol: "antientropy",
+		Formula: "reaches every live node that has a live peer: reliability = e^(-L f^d). It never stops, " +
+			"so its cost is counted until full coverage",
+		Source:  "Demers et al. 1987, section 1.3",
+		predict: Question.predictReconciliation,
+	}, {
+		Protocol: "rumor", Variant: "pushpull",
+		fixed: "mode=pushpull stop=never",
+		Formula: "same reliability as antientropy; about log3 n + log2 ln n rounds on a complete graph " +
+			"without loss or crashes",
+		Source:  "Karp, Schindelhauer, Shenker, Vöcking, FOCS 2000",
+		Unfit:   "nodes never stop sending; listed only as a bound on what random contacts can achieve",
+		predict: Question.predictReconciliation,
+	}}
+}
+
+// predictSpread predicts for a message that misses each living node with a chance. diesOut is the chance that
+// it never gets far from its origin.
+func (q Question) predictSpread(missed, diesOut float64) Prediction {
+	return Prediction{
+		Reliability: (1 - diesOut) * math.Exp(-(q.living()-1)*missed),
+		Coverage:    math.Max((1-diesOut)*(1-missed), 1/q.living()),
+	}
+}
+
+// predictRelay predicts for a message that each node relays once, over all links except the one that it came
+// from.
+func (q Question) predictRelay(degree float64) Prediction {
+	missed := cutOffChance(degree, degree-1, q.arrivalChance())
+	p := q.predictSpread(missed, missed)
+	reached := math.Max(1, p.Coverage*q.living()) // rounding can make it a little less than 1
+	p.Packets = &Packets{Payload: reached*(degree*q.aliveChance()-1) + 1}
+	return p
+}
+
+// mongeringPackets returns what rumor mongering with feedback sends until the message has this coverage.
+func (q Question) mongeringPackets(coverage, k float64) *Packets {
+	arrived := q.living() * coverage * (k/(1-q.Loss) + 1) // each push that arrives gets a reply
+	return &Packets{Payload: arrived / (1 - q.Loss), Control: arrived}
+}
+
+// predictReconciliation predicts for a message that spreads until all nodes with a living peer have it.
+func (q Question) predictReconciliation(degree, _ float64) Prediction {
+	alone := math.Pow(1-q.aliveChance(), degree)
+	p := q.predictSpread(alone, alone)
+	rounds := math.Log2(q.living()) / (q.arrivalChance() * (1 - q.Loss)) // roughly; more with few peers
+	p.totalPackets = rounds * q.living() * (q.aliveChance() + q.arrivalChance())
+	return p
+}
+
+// cutOffChance returns the chance that a message passes none of the links of a node. others is the number of
+// further links of each node behind them. chance is that of passing one link.
+func cutOffChance(links, others, chance float64) float64 {
+	none := leastRoot(func(none float64) float64 { return math.Pow(1-chance*(1-none), others) })
+	return math.Pow(1-chance*(1-none), links)
+}
+
+// residue returns the part s of the nodes that rumor mongering misses. In a complete graph s = e^(-a (1-s)),
+// where a is k/(1-p) + 1. With few peers, it matters that some have crashed and some stop early.
+func (q Question) residue(degree, k float64) float64 {
+	// The chance that a peer with the message does not push it to a given node.
+	notPushed := math.Exp(-1/(degree*q.aliveChance())) / (1 + k/(q.arrivalChance()*(degree-1+q.Loss)))
+	return leastRoot(func(s float64) float64 {
+		return math.Pow(1-q.aliveChance()*(1-s)*(1-notPushed), degree)
+	})
+}
+
+// leastRoot returns the least chance x with f(x) = x. f must grow with x.
+func leastRoot(f func(x float64) float64) float64 {
+	x := f(0)
+	for range 100_000 { // it converges slowly near a threshold
+		next := f(x)
+		if next-x <= 1e-12*x {
+			break
+		}
+		x = next
+	}
+	return x
+}
+
+// forQuestion returns the candidate at the lowest level that is reliable enough, or else at the highest one.
+func (c Candidate) forQuestion(q Question) Candidate {
+	for level, maxLevel := c.levels(q); ; level++ {
+		set := c.atLevel(q, level)
+		if set.Predicted.Reliability >= q.Reliability || level >= maxLevel {
+			return set
+		}
+	}
+}
+
+func (c Candidate) levels(q Question) (low, high int) {
+	const maxK = 200 // each step divides the part of missed nodes by e
+	switch c.Level {
+	case levelDegree:
+		if q.Topology == topology.Full || q.Degree > 0 {
+			return q.peers(), q.peers()
+		}
+		return minDegree, min(MaxDegree, q.Nodes-1)
+	case "fanout":
+		return 1, min(MaxDegree, q.peers())
+	case "k":
+		return 1, maxK
+	}
+	return 0, 0
+}
+
+// atLevel returns the candidate with the settings for a level.
+func (c Candidate) atLevel(q Question, level int) Candidate {
+	c.question, c.Chosen, c.Degree, c.params = q, level, q.peers(), strings.Fields(c.fixed)
+	if c.Level == levelDegree {
+		c.Degree = min(q.evenDegree(level), q.Nodes-1)
+		c.Chosen = c.Degree
+	} else if c.Level != "" {
+		c.params = append(c.params, fmt.Sprintf("%s=%d", c.Level, level))
+	}
+	c.Params = make(map[string]string)
+	for _, param := range c.params {
+		name, value, _ := strings.Cut(param, "=")
+		c.Params[name] = value
+	}
+	c.Predicted = c.predict(q, float64(c.Degree), float64(level))
+	c.Predicted.setting = predictedSetting{c.Protocol, c.Variant, q, c.Degree, level}
+	if c.Predicted.Packets != nil {
+		c.Predicted.totalPackets = c.Predicted.all()
+	}
+	return c
+}

@@ -1,0 +1,129 @@
+package realrun
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gossip/internal/experiment"
+	"gossip/internal/fault"
+	"gossip/internal/gossip"
+	"gossip/internal/problem"
+	"gossip/internal/sim"
+	"gossip/topology"
+)
+
+// Comparison says what real processes and the simulator both do.
+type Comparison struct {
+	Spec     topology.Spec
+	Graph    *topology.Graph
+	Protocol *gossip.Protocol
+	Messages int
+	Timeout  time.Duration // to reach all nodes, and until the network is quiet
+	Nodes    NodeOptions
+
+	Network     sim.Network // of both sides; without a latency Run sets what it measures
+	latencyFrom string      // says where the latency of the simulator is from
+}
+
+// Run starts real processes, then makes many simulated runs, and compares their metrics.
+func (c *Comparison) Run(ctx context.Context) (Compared, error) {
+	p := processes{
+		Config: sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Network, Error: meanTolerance},
+		spec:   c.Spec, inTurn: true, timeout: c.Timeout, options: c.Nodes,
+	}
+	p.Zones = topology.ZonesOf(c.Spec, c.Graph)
+	if !c.Protocol.Info().Aggregates {
+		for i := range c.Messages {
+			p.Messages = append(p.Messages, sim.Message{Origin: i%c.Graph.Len() + 1})
+		}
+	}
+	real, err := p.run(ctx)
+	if err != nil {
+		return Compared{}, err
+	}
+	var measured time.Duration
+	c.latencyFrom = "--latency, on both sides"
+	if c.Network.Latency == (fault.Latency{}) {
+		slices.Sort(real.roundTrips)
+		measured = real.roundTrips[len(real.roundTrips)/2] / 2
+		c.Network.Latency = fault.Exponential(measured)
+		c.latencyFrom = "half the median round trip to the real nodes"
+	}
+	cfg := p.Config
+	cfg.Network = c.Network
+	for i, m := range real.messages { // the simulator gets them at the same times
+		cfg.Messages[i].At = time.Duration(m.AcceptedNS - real.messages[0].AcceptedNS)
+		if i > 0 { // the clocks of two processes may differ a little
+			cfg.Messages[i].At = max(cfg.Messages[i].At, cfg.Messages[i-1].At)
+		}
+	}
+	report, err := c.compare(ctx, cfg, real.Result)
+	if err == nil {
+		err = report.addSingleRun(ctx, cfg, real, measured)
+	}
+	return report, err
+}
+
+// compare compares the real metrics with those of the simulator. If the real nodes did not converge, the
+// report has no metrics.
+func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Result) (Compared, error) {
+	if worst, _ := real.Value("relative_error"); worst > meanTolerance {
+		r := newCompared(c, sim.Result{}, nil, nil)
+		r.Agree, r.Metrics = false, []comparedMetric{}
+		r.unconverged = &problem.Error{Kind: problem.Missed,
+			Text: fmt.Sprintf("the real nodes did not converge within %v: the maximum relative error is %g",
+				c.Timeout, worst),
+			Hint: "give them more time with --timeout"}
+		return r, nil
+	}
+	simulated, err := c.simulate(ctx, cfg)
+	if err != nil {
+		return Compared{}, err
+	}
+	cfg.Network.Latency, cfg.Network.Between = fault.Exponential(c.Network.LongestLatency()), fault.Latency{}
+	irregular, err := c.simulate(ctx, cfg)
+	return newCompared(c, real, simulated, irregular), err
+}
+
+// simulatedRuns is how often the simulator repeats a comparison, to say how much its results vary.
+const simulatedRuns = 100
+
+// simulate repeats in the simulator what the real network did. It returns the metrics of all runs by name,
+// ascending.
+func (c *Comparison) simulate(ctx context.Context, cfg sim.Config) (map[string][]float64, error) {
+	all := make(map[string][]float64)
+	for worker, run := sim.NewWorker(), 0; run < simulatedRuns; run++ {
+		cfg.Seed = experiment.RunSeed(c.Spec.Seed, run)
+		result, err := worker.Run(ctx, cfg)
+		if err != nil {
+			return nil, err
+		}
+		if err := addDetection(ctx, worker, cfg, &result); err != nil {
+			return nil, err
+		}
+		for m, value := range result.Values {
+			all[m.Name] = append(all[m.Name], value)
+		}
+	}
+	for _, values := range all {
+		slices.Sort(values)
+	}
+	return all, nil
+}
+
+// addDetection adds the metrics of a second run, with the crash that real processes get after their messages.
+func addDetection(ctx context.Context, worker *sim.Worker, cfg sim.Config, r *sim.Result) (err error) {
+	if cfg.Faults, cfg.Messages = crashToDetect(cfg), nil; cfg.Faults == nil {
+		return nil
+	}
+	crashed, err := worker.Run(ctx, cfg)
+	for m, value := range crashed.Values {
+		if strings.HasPrefix(m.Name, "detect_") || strings.HasPrefix(m.Name, "false_") {
+			r.Set(m.Name, value)
+		}
+	}
+	return err
+}

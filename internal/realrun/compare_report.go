@@ -1,0 +1,142 @@
+package realrun
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"gossip/internal/cluster"
+	"gossip/internal/experiment"
+	"gossip/internal/gossip"
+	"gossip/internal/human"
+	"gossip/internal/problem"
+	"gossip/internal/sim"
+)
+
+// Compared is what compare prints with -o json.
+type Compared struct {
+	Topology   cluster.Topology  `json:"topology"`
+	NumNodes   int               `json:"num_nodes"`
+	Protocol   string            `json:"protocol"`
+	Membership string            `json:"membership"`
+	Params     map[string]string `json:"params"`
+	Seed       uint64            `json:"seed"`    // of the graph and of the first simulated run
+	Latency    string            `json:"latency"` // as --latency takes it
+	From       string            `json:"latency_from"`
+	Between    string            `json:"latency_between,omitempty"`
+	Loss       float64           `json:"loss"`  // 0 to 1
+	Agree      bool              `json:"agree"` // no metric is different
+	Metrics    []comparedMetric  `json:"metrics"`
+	FileIDs    []int             `json:"file_ids,omitempty"` // see topology.Graph.FileIDs
+	singleRunComparison
+
+	unconverged error // set if the real nodes did not compute the mean in time
+}
+
+// comparedMetric is a metric of the real network beside those of the simulated runs, if they have it.
+type comparedMetric struct {
+	Name      string   `json:"name"`
+	Unit      string   `json:"unit"`
+	Real      float64  `json:"real"`
+	Simulated *float64 `json:"simulated"` // the mean
+	Low       *float64 `json:"low"`       // 95 % of the runs are between Low and High
+	High      *float64 `json:"high"`
+	Verdict   verdict  `json:"verdict"`
+}
+
+// verdict says whether the real metric could be that of a simulated run.
+type verdict string
+
+const (
+	equal     verdict = "equal"     // to what the graph and the protocol determine
+	different verdict = "DIFFERENT" // from that, so something is wrong
+	inside    verdict = "inside"    // the range of most simulated runs
+	outside   verdict = "outside"   // of that range: processors matter, or it is chance
+)
+
+// newCompared compares the real metrics with those of simulated runs, which are ascending. What is the same
+// in all runs, also with irregular latencies, only the graph and the protocol determine.
+func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string][]float64) Compared {
+	r := Compared{
+		Topology: cluster.TopologyOf(c.Spec), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
+		Protocol: c.Protocol.Info().Name, Params: human.Params(c.Protocol.Settings()).Values(),
+		Membership: c.Protocol.Membership().Name,
+		Seed:       c.Spec.Seed, Latency: c.Network.Latency.String(), From: c.latencyFrom,
+		Loss: c.Network.Loss,
+	}
+	if c.Network.Between.Longest() > 0 {
+		r.Between = c.Network.Between.String()
+	}
+	for metric, value := range real.Values {
+		m := comparedMetric{Name: metric.Name, Unit: strings.Replace(metric.Unit, "time", "s", 1), Real: value,
+			Verdict: outside}
+		if runs := simulated[metric.Name]; len(runs) > 0 {
+			m.Simulated = new(experiment.StatOf(runs).Mean)
+			m.Low, m.High = &runs[len(runs)*25/1000], &runs[(len(runs)-1)*975/1000]
+			if value >= *m.Low && value <= *m.High {
+				m.Verdict = inside
+			}
+		}
+		runs := slices.Concat(simulated[metric.Name], irregular[metric.Name])
+		// No graph determines the links of a membership, but its promise holds.
+		canBeFixed := !c.Protocol.HasMembership() || metric.Name == "components" ||
+			metric.Name == "coverage" && c.Protocol.Info().GuaranteesDelivery
+		if canBeFixed && len(runs) == 2*simulatedRuns &&
+			experiment.NearlyEqual(slices.Min(runs), slices.Max(runs)) {
+			m.Verdict = different
+			if experiment.NearlyEqual(value, runs[0]) {
+				m.Verdict = equal
+			}
+		}
+		r.Metrics = append(r.Metrics, m)
+	}
+	r.Agree = !slices.ContainsFunc(r.Metrics, func(m comparedMetric) bool { return m.Verdict == different })
+	return r
+}
+
+// Disagreement returns an error if a deterministic metric differs, or if the real nodes did not converge.
+func (r Compared) Disagreement() error {
+	if r.Agree || r.unconverged != nil {
+		return r.unconverged
+	}
+	return &problem.Error{Kind: problem.Missed,
+		Text: "the real network differs from the simulator in a deterministic metric",
+		Hint: "see the rows marked DIFFERENT; the same --seed generates the same topology again"}
+}
+
+func (r Compared) WriteText(p human.Page) error {
+	if r.unconverged != nil {
+		return nil // there are no metrics, and Disagreement says why
+	}
+	var head human.Table
+	head.Row("network", human.Printable(r.Topology.Kind)+", "+human.Amount(r.NumNodes, "node")+", seed "+
+		strconv.FormatUint(r.Seed, 10))
+	head.Row("protocol", r.Protocol)
+	if r.Membership != gossip.Static {
+		head.Row("membership", r.Membership)
+	}
+	head.Row("latency", r.Latency+" ("+r.From+")")
+	if r.Between != "" {
+		head.Row("between zones", r.Between)
+	}
+	if r.Loss > 0 {
+		head.Row("loss", new(human.Fraction(r.Loss)).String())
+	}
+	head.Write(p)
+	p.Printf("\n")
+	var t human.Table
+	t.Row("METRIC", "REAL", "SIMULATED", "95% OF RUNS", "", "UNIT")
+	for _, m := range r.Metrics {
+		text, unit := human.FourDigits, m.Unit
+		if unit == "s" { // it may be microseconds
+			text, unit = func(s float64) string { return human.ShortTime(time.Duration(s * 1e9)) }, "time"
+		}
+		simulated, between := "-", "-"
+		if m.Simulated != nil {
+			simulated, between = text(*m.Simulated), text(*m.Low)+" to "+text(*m.High)
+		}
+		t.Row(m.Name, text(m.Real), simulated, between, string(m.Verdict), unit)
+	}
+	return t.Write(p)
+}

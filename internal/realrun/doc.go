@@ -1,0 +1,15 @@
+// Package realrun executes the configuration of a simulation in real processes, and measures the same
+// metrics as the simulator.
+//
+//   - Prepare makes an experiment run in real processes.
+//   - Trace makes one run, and returns how each message spread.
+//   - Comparison.Run compares real processes with many simulated runs.
+//
+// For example:
+//
+//	design, err := experiment.ParseDesign("ring", "-n", "8", "--protocol", "dedup")
+//	err = realrun.Prepare(design, false, realrun.NodeOptions{})
+//	report, err := design.Run(ctx, nil)
+//
+// Each run starts a network of its own in a temporary state directory, and always stops it.
+package realrun

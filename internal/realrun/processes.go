@@ -1,0 +1,351 @@
+package realrun
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"gossip/internal/client"
+	"gossip/internal/cluster"
+	"gossip/internal/fault"
+	"gossip/internal/human"
+	"gossip/internal/observe"
+	"gossip/internal/problem"
+	"gossip/internal/sim"
+	"gossip/internal/wire"
+	"gossip/topology"
+)
+
+// outcome is what a real network did.
+type outcome struct {
+	sim.Result
+	messages   []observe.Traced // in the order of their acceptance
+	roundTrips []time.Duration  // of requests to nodes; only if inTurn is set
+	estimates  []float64        // of aggregation, at node 1, 2, ...
+}
+
+// NodeOptions say how the processes of a temporary network are started.
+type NodeOptions struct {
+	Program string // see cluster.StateDir.Executable
+	Open    bool   // see cluster.StartOptions
+}
+
+// processes does in real processes what a simulation would do.
+type processes struct {
+	sim.Config
+	spec    topology.Spec // of the graph, for the record and the zones
+	options NodeOptions
+	inTurn  bool          // publish each message only when the network is quiet, whatever its time
+	timeout time.Duration // until the network is quiet after the last message and fault
+
+	running *cluster.Network
+	nodes   []cluster.NodeState // at the start; the network itself is busy while it makes faults
+	clients []*client.Client    // of the nodes that answer
+	expired bool                // the timeout was over before the network was quiet
+}
+
+// run starts a network, measures it, and always stops it. Its state is in a temporary directory. If this
+// process is killed, the nodes end, too: paused ones as soon as they go on.
+func (p *processes) run(ctx context.Context) (outcome, error) {
+	dir, err := os.MkdirTemp("", "gossip-run-")
+	if err != nil {
+		return outcome{}, fmt.Errorf("create the state directory of the network: %w", err)
+	}
+	stateDir := cluster.StateDir{Path: dir, Executable: p.options.Program}
+	p.running, err = stateDir.Start(ctx, cluster.StartOptions{
+		Network: "run", Graph: p.Graph, Spec: p.spec, EndWithParent: true, Open: p.options.Open,
+		Protocol: p.Protocol.Info().Name, Params: human.Params(p.Protocol.Settings()).Values(),
+		Links: []cluster.Fault{cluster.Latency(p.Network.Latency), cluster.LatencyBetween(p.Network.Between),
+			cluster.Loss(p.Network.Loss)},
+		Membership: p.Protocol.Membership().Name,
+	})
+	if err != nil {
+		return outcome{}, errors.Join(err, os.RemoveAll(dir))
+	}
+	p.nodes = p.running.State().Nodes
+	real, err := p.measure(ctx)
+	p.disconnect()
+	if ctx.Err() != nil {
+		err = ctx.Err() // the other errors follow from it
+	}
+	stopping, cancel := context.WithTimeout(context.WithoutCancel(ctx), 30*time.Second)
+	defer cancel()
+	if err := p.running.Stop(stopping); err != nil {
+		return outcome{}, problem.WithHint(fmt.Errorf("the network could not be stopped: %w", err),
+			"gossip stop-network --all --state-dir "+dir)
+	}
+	return real, errors.Join(err, os.RemoveAll(dir))
+}
+
+func (p *processes) measure(ctx context.Context) (real outcome, err error) {
+	if err := p.connect(ctx); err != nil {
+		return real, err
+	}
+	if p.Protocol.Info().Aggregates {
+		real, err = p.aggregate(ctx)
+	} else {
+		real, err = p.spread(ctx)
+	}
+	real.Seed, real.End = p.Seed, sim.Quiet
+	if p.expired {
+		real.End = sim.Expired
+	}
+	for _, node := range p.nodes {
+		if p.running.Alive(node.ID) {
+			real.Living++
+		}
+	}
+	const requests = 5 // to each node
+	for i := 0; p.inTurn && err == nil && i < requests*len(p.clients); i++ {
+		start, c := time.Now(), p.clients[i%len(p.clients)]
+		_, err = request(ctx, c.Identity().Node, c.Status)
+		real.roundTrips = append(real.roundTrips, time.Since(start))
+	}
+	if err == nil && p.Protocol.HasOverlay() {
+		err = p.measureOverlay(ctx, &real.Result)
+	}
+	if crash := crashToDetect(p.Config); err == nil && p.inTurn && crash != nil {
+		err = p.measureDetection(ctx, crash, &real.Result)
+	}
+	return real, err
+}
+
+// connect opens a connection to each node. After faults, some nodes may not answer.
+func (p *processes) connect(ctx context.Context) error {
+	p.disconnect()
+	for _, node := range p.nodes {
+		c, err := p.running.Dial(ctx, node.ID)
+		if err == nil {
+			p.clients = append(p.clients, c)
+		} else if len(p.Faults) == 0 || ctx.Err() != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *processes) disconnect() {
+	for _, c := range p.clients {
+		_ = c.Close()
+	}
+	p.clients = nil
+}
+
+// request asks a node for something, with a timeout. A suspended process never replies.
+func request[T any](ctx context.Context, node int, ask func(context.Context) (T, error)) (T, error) {
+	const timeout = 10 * time.Second
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	reply, err := ask(ctx)
+	if problem.KindOf(err) == problem.TimedOut {
+		err = &problem.Error{Kind: problem.TimedOut,
+			Text: fmt.Sprintf("node %d did not answer within %v", node, timeout),
+			Hint: "its process is suspended, or the machine is overloaded; try fewer nodes (-n)"}
+	}
+	return reply, err
+}
+
+// poll calls check again and again until it is done or fails. After the timeout it returns without an error.
+func (p *processes) poll(ctx context.Context, check func() (done bool, err error)) error {
+	deadline := time.Now().Add(p.timeout)
+	for p.expired = false; observe.Sleep(ctx, 10*time.Millisecond); {
+		p.expired = time.Now().After(deadline)
+		if done, err := check(); done || err != nil || p.expired {
+			return err
+		}
+	}
+	return ctx.Err()
+}
+
+// spread publishes the messages and makes the faults, waits until the network is quiet, and traces the
+// messages.
+func (p *processes) spread(ctx context.Context) (real outcome, err error) {
+	if err := p.waitQuiet(ctx, 0); err != nil { // at the start, the nodes reconcile over new links
+		return real, err
+	}
+	before, _, err := p.traffic(ctx, 0)
+	if err != nil {
+		return real, err
+	}
+	ids, err := p.publishAll(ctx)
+	if err == nil && len(p.Faults) > 0 {
+		err = p.connect(ctx)
+	}
+	if err == nil {
+		err = p.waitQuiet(ctx, len(ids))
+	}
+	if err != nil {
+		return real, err
+	}
+	after, _, err := p.traffic(ctx, 0)
+	if err != nil {
+		return real, err
+	}
+	for _, id := range ids {
+		message, err := observe.Trace(ctx, p.running, id)
+		if err != nil {
+			return real, err
+		}
+		if lost := append(message.Dead, message.Unanswered...); len(lost) > 0 && len(p.Faults) == 0 {
+			return real, fmt.Errorf("%s exited or stopped responding", human.Nodes(lost))
+		}
+		real.messages = append(real.messages, message)
+	}
+	real.setSpread()
+	isCrash := func(c fault.Change) bool { return c.Kind == fault.Down }
+	if !slices.ContainsFunc(p.Faults, isCrash) { // a process that ended takes its counters with it
+		real.setTraffic(before, after, p.Graph.Len())
+	}
+	return real, nil
+}
+
+// publishAll publishes all messages and makes the faults, each at its time. It returns the ids of the
+// messages that a node accepted. Faults from the start are there before the first message.
+func (p *processes) publishAll(ctx context.Context) (ids []string, err error) {
+	accepted, errs := make([]string, len(p.Messages)), make([]error, len(p.Messages)+1)
+	var working sync.WaitGroup
+	made := make(chan cluster.Fault, 2*len(p.Faults)) // each begins and ends
+	working.Go(func() {
+		defer close(made)
+		errs[len(p.Messages)] = p.running.RunFaults(ctx, p.Faults, func(f cluster.Fault) { made <- f })
+	})
+	for _, c := range p.Faults {
+		if c.At == 0 {
+			<-made
+		}
+	}
+	start := time.Now() // as in RunFaults
+	for i, m := range p.Messages {
+		observe.Sleep(ctx, time.Until(start.Add(m.At)))
+		working.Go(func() { // the origin may be paused
+			if accepted[i], errs[i] = p.publish(ctx, i); len(p.Faults) > 0 && ctx.Err() == nil {
+				errs[i] = nil // the origin has crashed
+			}
+		})
+		if p.inTurn {
+			working.Wait()
+			if errs[i] == nil {
+				errs[i] = p.waitQuiet(ctx, i+1)
+			}
+			if errs[i] != nil {
+				break
+			}
+		}
+	}
+	working.Wait()
+	ids = slices.DeleteFunc(accepted, func(id string) bool { return id == "" })
+	return ids, errors.Join(errs...)
+}
+
+// publish gives a message to its origin.
+func (p *processes) publish(ctx context.Context, index int) (id string, err error) {
+	m := p.Messages[index]
+	id, err = request(ctx, m.Origin, func(ctx context.Context) (string, error) {
+		c, err := client.Dial(ctx, p.nodes[m.Origin-1].Addr)
+		if err != nil {
+			return "", err
+		}
+		defer c.Close()
+		accepted, err := c.Publish(ctx, cmp.Or(m.Text, "m"+strconv.Itoa(index+1)), max(int(m.Relays), 1))
+		return accepted.ID, err
+	})
+	if err != nil {
+		return "", fmt.Errorf("submit message %d: %w", index+1, err)
+	}
+	return id, nil
+}
+
+// traffic returns the traffic of all nodes together. all is false if a node has fewer messages than given, or
+// if a link is still to come up.
+func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic, all bool, err error) {
+	for _, c := range p.clients {
+		s, err := request(ctx, c.Identity().Node, c.Status)
+		if err != nil || s.Messages < messages || slices.ContainsFunc(s.Peers, p.isComing) {
+			return sum, false, err
+		}
+		sum.RelaysSent += s.Traffic.RelaysSent
+		sum.RelaysReceived += s.Traffic.RelaysReceived
+		sum.ControlSent += s.Traffic.ControlSent
+		sum.BytesSent += s.Traffic.BytesSent
+		sum.ControlBytesSent += s.Traffic.ControlBytesSent
+	}
+	return sum, true, nil
+}
+
+// isComing reports whether a link is down although both nodes answer and nothing separates them.
+func (p *processes) isComing(link wire.PeerStatus) bool {
+	return link.Link == wire.LinkDown && !link.Separated &&
+		slices.ContainsFunc(p.clients, func(c *client.Client) bool { return c.Identity().Node == link.ID })
+}
+
+// waitQuiet waits until nodes send no more relays, and no control packets except those of cycles. If
+// everything gets everywhere, it also waits until all nodes have the messages.
+func (p *processes) waitQuiet(ctx context.Context, messages int) error {
+	reliable := p.Network.Loss == 0 && len(p.Faults) == 0
+	_, cycles := p.Protocol.Interval()
+	if guaranteed := p.Protocol.Info().GuaranteesDelivery; !guaranteed || !reliable && !cycles {
+		messages = 0
+	}
+	var last wire.Traffic
+	quiet := time.Now()
+	return p.poll(ctx, func() (bool, error) {
+		now, all, err := p.traffic(ctx, messages)
+		relaying := now.RelaysSent != last.RelaysSent || reliable && now.RelaysSent != now.RelaysReceived
+		controlling := !cycles && now.ControlSent != last.ControlSent
+		if !all || relaying || controlling {
+			last, quiet = now, time.Now()
+		}
+		return time.Since(quiet) >= p.quietTime(), err
+	})
+}
+
+// quietTime returns how long no relay must be sent until we expect no more. A packet may linger or be on its
+// way, and nodes may pause for their longest interval. If delivery is guaranteed, waitQuiet counts the
+// messages instead.
+func (p *processes) quietTime() time.Duration {
+	slowest := 1.0
+	for _, c := range p.Faults {
+		slowest = max(slowest, c.Factor)
+	}
+	quiet := 60*time.Millisecond + time.Duration(slowest*float64(p.Network.LongestLatency()))
+	quiet += p.Protocol.Linger()
+	interval, cycles := p.Protocol.Interval()
+	if !cycles || p.Protocol.Info().GuaranteesDelivery {
+		return quiet
+	}
+	// It is 0 if the interval never grows.
+	maxInterval, _ := time.ParseDuration(human.Params(p.Protocol.Settings()).Values()["max_interval"])
+	maxInterval = max(maxInterval, interval)
+	return quiet + maxInterval + maxInterval/5
+}
+
+// meanTolerance is the part of the mean by which an estimate may be off.
+const meanTolerance = 1e-6
+
+// aggregate waits until all nodes have the mean of their ids, but at most for the timeout.
+func (p *processes) aggregate(ctx context.Context) (real outcome, err error) {
+	mean, worst := float64(len(p.clients)+1)/2, 0.0
+	err = p.poll(ctx, func() (bool, error) {
+		worst, real.estimates = 0, nil
+		for _, c := range p.clients {
+			s, err := request(ctx, c.Identity().Node, c.Status)
+			if err != nil {
+				return false, err
+			}
+			estimate := cmp.Or(s.Estimate, new(float64)) // a node without one is all wrong
+			worst = max(worst, math.Abs(*estimate-mean)/mean)
+			real.estimates = append(real.estimates, *estimate)
+		}
+		return worst <= cmp.Or(p.Error, meanTolerance), nil
+	})
+	real.Set("end_time", time.Since(time.Unix(0, p.running.State().CreatedNS)).Seconds())
+	real.Set("relative_error", worst)
+	return real, err
+}

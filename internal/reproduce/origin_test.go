@@ -1,0 +1,89 @@
+package reproduce
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/human"
+)
+
+// unmeasured returns the rows of a table without running it.
+func unmeasured(table Table) Result {
+	r := Result{Table: table}
+	for _, s := range table.series {
+		for _, p := range s.points {
+			for _, f := range p.figures {
+				if f.equals != "" {
+					f.Paper = computed(1) // a run would set it
+				}
+				r.Rows = append(r.Rows, Row{Case: p.name, figure: f, Verdict: Unjudged})
+			}
+		}
+	}
+	return r
+}
+
+// Wherever targets are shown, it says where they are from, and only those of a paper are shown as such.
+func TestOriginsOfTargets(t *testing.T) {
+	const (
+		independent  Origin = "independent"
+		ours                = "an independent implementation written for this project"
+		notPublished        = "from " + ours + ", not from a published table"
+	)
+	want := map[string][]Origin{
+		"demers1":   {Published, independent},
+		"demers2":   {Published, independent},
+		"demers3":   {Published, independent},
+		"demers45":  {Published, Derived, independent},
+		"rounds":    {PaperFormula, Derived, independent},
+		"averaging": {PaperFormula, independent},
+		"pushsum":   {PaperFormula, Derived, independent},
+		"flood":     {Derived, independent},
+		"plumtree":  {Derived, independent},
+		"sampling":  {independent},
+		"hyparview": {independent},
+		"swim":      {PaperFormula, Derived},
+		"lifeguard": {Published, PaperFormula, Derived},
+	}
+	for _, table := range Tables(Options{}) {
+		t.Run(table.Name, func(t *testing.T) {
+			r, has := unmeasured(table), make(map[Origin]bool)
+			for _, row := range r.Rows {
+				require.Equal(t, row.Paper != nil, row.Origin != "", "%s %s", row.Case, row.Quantity)
+				if row.Paper != nil {
+					has[row.Origin] = true
+					assert.Equal(t, row.Origin == Published, row.Formula == "", "a note shows each formula")
+				}
+				if row.Independent != nil {
+					has[independent] = true
+				}
+			}
+			assert.Len(t, has, len(want[table.Name]))
+			assert.Subset(t, has, want[table.Name])
+
+			var out strings.Builder
+			require.NoError(t, r.WriteText(human.Page{Writer: &out}))
+			text, chart, legend := strings.Join(strings.Fields(out.String()), " "), r.Chart(), ""
+			for _, s := range chart.Series {
+				legend += s.Name + "\n"
+			}
+			ofPaper := has[Published] || has[PaperFormula]
+			assert.Equal(t, ofPaper && !has[Derived], strings.Contains(text, "QUANTITY PAPER"), text)
+			assert.Equal(t, has[Derived], strings.Contains(text, "] our own derivation: "), text)
+			assert.Equal(t, has[Derived], strings.Contains(table.Source, "our own"), table.Source)
+			assert.Equal(t, has[Derived], strings.Contains(legend, "our own derivation"), legend)
+			assert.Equal(t, has[Published], strings.Contains(legend, "published"), legend)
+			assert.Equal(t, has[independent], strings.Contains(text, "INDEPENDENT: "+notPublished), text)
+			assert.Equal(t, has[independent], strings.Contains(table.Source, ours), table.Source)
+			if !ofPaper && !has[Derived] {
+				assert.Contains(t, table.Source, notPublished)
+				assert.Contains(t, legend, ours)
+				assert.Contains(t, chart.X.Label, "not from a published table")
+			}
+			assert.NotContains(t, text, "other simulator")
+		})
+	}
+}

@@ -1,0 +1,78 @@
+package reproduce
+
+import (
+	"strconv"
+	"strings"
+)
+
+const (
+	demersSource  = "Demers et al., PODC 1987"
+	demersSetting = "complete graph of 1,000 sites, synchronous rounds, one update. s: fraction of the " +
+		"sites that never receive the update; m: updates sent per site; t_avg: mean rounds until a site " +
+		"receives it; t_last: rounds until the last site receives it"
+
+	unresolvedMean = "unresolved: the paper's t_avg is higher than the mean over the sites that receive " +
+		"the update, which must be near log2 n (10 rounds), as it is in table 3. A mean over the messages " +
+		"sent does not match either"
+	fewRuns = "the paper does not say how many runs it averages. With pull, several rounds can pass before " +
+		"any site asks the origin, so t_avg varies by 1.3 rounds between runs, and a mean of 100 runs " +
+		"occasionally differs by as much as seen here"
+)
+
+func demers1(quick bool) Table {
+	t := Table{Name: "demers1", Title: "rumor mongering: push, feedback, counter", Source: "table 1"}
+	return demers(quick, t, "--param mode=push", unresolvedMean, [][2]string{
+		{"0.18   1.7 11.0 16.8", "0.1747±.0007   1.744±.002 9.80  16.79±.06"},
+		{"0.037  3.3 12.1 16.9", "0.0367±.0003   3.300±.002 9.96  16.98±.05"},
+		{"0.011  4.5 12.5 17.4", "0.0107±.0002   4.534±.002 10.03 17.30±.05"},
+		{"0.0036 5.6 12.7 17.5", "0.00351±.0001  5.637±.002 10.06 17.55±.05"},
+		{"0.0012 6.7 12.8 17.7", "0.00125±.00005 6.681±.002 10.07 17.67±.05"},
+	})
+}
+
+func demers2(quick bool) Table {
+	const params = "--param mode=push --param feedback=false --param stop=coin"
+	t := Table{Name: "demers2", Title: "rumor mongering: push, blind, coin", Source: "table 2"}
+	return demers(quick, t, params, unresolvedMean, [][2]string{
+		{"0.96  0.04 19   38", "0.9592±.0009 0.0408±.0009 20.4±.5 39.8±.9"},
+		{"0.20  1.6  17   33", "0.2042±.0013 1.592±.004   15.7    32.9±.2"},
+		{"0.060 2.8  15   32", "0.0601±.001  2.822±.005   13.4    31.7±.2"},
+		{"0.021 3.9  14.1 32", "0.0204±.001  3.917±.007   12.4    32.3±.2"},
+		{"0.008 4.9  13.8 32", "0.0070±.0001 4.965±.007   11.8    32.5±.3"},
+	})
+}
+
+func demers3(quick bool) Table {
+	t := Table{Name: "demers3", Title: "rumor mongering: pull, feedback, counter",
+		Source: "table 3 (" + fromMemory + ")"}
+	return demers(quick, t, "--param mode=pull", fewRuns, [][2]string{
+		{"0.031    2.7 9.97  17.6", "0.0315±.0003     2.700±.002 10.18±.06 17.59±.09"},
+		{"0.00058  4.5 10.07 15.4", "0.00057±.00003   4.487±.002 10.09±.06 15.25±.08"},
+		{"0.000004 6.1 10.08 14.0", "0.000003±.000002 6.088±.002 10.08±.06 13.96±.06"},
+	})
+}
+
+// demers completes a table with a row for each k from 1. Its values s, m, t_avg and t_last are from the
+// paper, and then from the independent implementation. explanation says why t_avg differs.
+func demers(quick bool, t Table, params, explanation string, rows [][2]string) Table {
+	s := series{
+		args: "full -n 1000 --synchronous --protocol rumor " + params +
+			" --param k=* --metrics residue,traffic,t_avg,t_last",
+		runs: pick(quick, 60, 2000),
+	}
+	for i, row := range rows[:pick(quick, 2, len(rows))] {
+		paper, other := strings.Fields(row[0]), strings.Fields(row[1])
+		k := strconv.Itoa(i + 1)
+		s.points = append(s.points, point{k, "k=" + k, []figure{
+			{Quantity: "s", measured: "residue", Paper: printed(paper[0]), Origin: Published,
+				Independent: printed(other[0])},
+			{Quantity: "m", measured: "traffic", Paper: printed(paper[1]), Origin: Published,
+				Independent: printed(other[1])},
+			{Quantity: "t_avg", Paper: printed(paper[2]), Origin: Published, Independent: printed(other[2]),
+				explanation: explanation},
+			{Quantity: "t_last", Paper: printed(paper[3]), Origin: Published, Independent: printed(other[3])},
+		}})
+	}
+	t.Source, t.Setting, t.series = demersSource+", "+t.Source+secondTargets, demersSetting, []series{s}
+	return t
+}
