@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/ctxtime"
 	"gossip/internal/human"
 	"gossip/internal/observe"
 )
@@ -59,7 +60,7 @@ trace, has its content in the field "text":
 					maxLines = 0 // show all that is logged from now on
 				}
 				err = printLog(c, node == 0, lines)
-				if err != nil || !follow || !observe.Sleep(cmd.Context(), 200*time.Millisecond) {
+				if err != nil || !follow || !ctxtime.Sleep(cmd.Context(), 200*time.Millisecond) {
 					return err
 				}
 				stateDir.CopyLogs(cmd.Context(), c.network) // the lines of a silent host come later

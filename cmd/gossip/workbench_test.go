@@ -21,7 +21,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/observe"
+	"gossip/internal/ctxtime"
 )
 
 // workbench stands in for Maelstrom. It knows nothing of our nodes but their command line.
@@ -271,7 +271,7 @@ func (w *workbench) deliver(to int, m *member, in io.Writer) {
 	}
 }
 
-func (w *workbench) pause(d time.Duration) { observe.Sleep(w.ctx, d) }
+func (w *workbench) pause(d time.Duration) { ctxtime.Sleep(w.ctx, d) }
 
 // cut loses the messages for which isCut holds, until the next call.
 func (w *workbench) cut(isCut func(from, to int) bool) {

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"gossip/internal/client"
+	"gossip/internal/ctxtime"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
-	"gossip/internal/observe"
 	"gossip/internal/problem"
 )
 
@@ -88,7 +88,7 @@ func worksInCycles(row gossip.ProtocolInfo) bool {
 func (p Plan) Source(begin time.Time, first, clients int) Source {
 	number := first
 	return func(ctx context.Context) (client.PublishRequest, bool) {
-		if number >= p.Messages || !observe.Sleep(ctx, time.Until(begin.Add(p.due(number)))) {
+		if number >= p.Messages || !ctxtime.Sleep(ctx, time.Until(begin.Add(p.due(number)))) {
 			return client.PublishRequest{}, false
 		}
 		message := client.PublishRequest{Number: number, Text: p.text(number), Relays: 1}

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"gossip/internal/cluster"
+	"gossip/internal/ctxtime"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
-	"gossip/internal/observe"
 	"gossip/internal/problem"
 )
 
@@ -260,7 +260,7 @@ func (r *run) waitForRelays(ctx context.Context) (err error) {
 	if r.usage, err = r.measureUsage(context.WithoutCancel(ctx)); err != nil {
 		return err
 	}
-	for end := time.Now().Add(maxWait); time.Now().Before(end) && observe.Sleep(ctx, interval); {
+	for end := time.Now().Add(maxWait); time.Now().Before(end) && ctxtime.Sleep(ctx, interval); {
 		now, err := r.measureUsage(context.WithoutCancel(ctx))
 		if err != nil {
 			return err

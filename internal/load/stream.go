@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"gossip/internal/client"
-	"gossip/internal/observe"
+	"gossip/internal/ctxtime"
 	"gossip/internal/wire"
 )
 
@@ -82,7 +82,7 @@ func (s *Stream) feed(ctx context.Context, next Source, messages chan<- client.P
 func (s *Stream) checkReplies(ctx context.Context, giveUp func()) {
 	for silent, interval := time.Duration(0), s.ReplyTimeout/4; silent <= s.ReplyTimeout; silent += interval {
 		before := s.answered.Load()
-		if !observe.Sleep(ctx, interval) {
+		if !ctxtime.Sleep(ctx, interval) {
 			return
 		}
 		if s.answered.Load() > before || s.Unanswered() <= 0 {

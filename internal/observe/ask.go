@@ -16,17 +16,6 @@ const Timeout = time.Minute
 // retryAfter is the time after which a node that did not reply is asked again.
 const retryAfter = 250 * time.Millisecond
 
-// Sleep waits for a time, and returns false if ctx has ended.
-func Sleep(ctx context.Context, d time.Duration) bool {
-	if d > 0 {
-		select {
-		case <-time.After(d):
-		case <-ctx.Done():
-		}
-	}
-	return ctx.Err() == nil
-}
-
 // reply is what a living node replied, or why it did not.
 type reply[T any] struct {
 	node  int

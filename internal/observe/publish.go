@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/ctxtime"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
@@ -284,7 +285,7 @@ func (w *Waiter) await(ctx context.Context, id int, c *client.Client,
 				return time.Duration(max(w.clocks.Convert(id, a.ReceivedNS)-accepted, 0)), nil
 			}
 		}
-		if !Sleep(ctx, retryAfter) {
+		if !ctxtime.Sleep(ctx, retryAfter) {
 			return 0, ctx.Err()
 		}
 		network, err := w.network.Reload()

@@ -12,6 +12,7 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/ctxtime"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/wire"
@@ -118,7 +119,7 @@ func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error 
 	w.network.Store(network)
 	w.clocks.Store(network.Clocks(ctx))
 	w.nodes.Go(func() {
-		for Sleep(ctx, 10*time.Second) { // clocks drift, and silent hosts come back
+		for ctxtime.Sleep(ctx, 10*time.Second) { // clocks drift, and silent hosts come back
 			w.clocks.Store(w.network.Load().Clocks(ctx))
 		}
 	})
@@ -211,7 +212,7 @@ func (w *watcher) follow(ctx context.Context, id int, c *client.Client, state st
 			w.send(ctx, nodeChanged(id, state))
 			state = nodeBack
 		}
-		if !Sleep(ctx, retryAfter) {
+		if !ctxtime.Sleep(ctx, retryAfter) {
 			return
 		}
 		if c, _ = w.network.Load().Dial(ctx, id); c != nil {
@@ -245,7 +246,7 @@ func (w *watcher) send(ctx context.Context, e Event) {
 // AwaitEnd waits until the network or ctx ends. It is an error if the network ended although nobody
 // stopped it.
 func AwaitEnd(ctx context.Context, network *cluster.Network) (ended bool, err error) {
-	for Sleep(ctx, 500*time.Millisecond) {
+	for ctxtime.Sleep(ctx, 500*time.Millisecond) {
 		if _, err = network.Reload(); err != nil {
 			if ended, err = network.HasEnded(err); ended {
 				return true, err

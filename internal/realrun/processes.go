@@ -14,6 +14,7 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/ctxtime"
 	"gossip/internal/fault"
 	"gossip/internal/human"
 	"gossip/internal/observe"
@@ -155,7 +156,7 @@ func request[T any](ctx context.Context, node int, ask func(context.Context) (T,
 // poll calls check again and again until it is done or fails. After the timeout it returns without an error.
 func (p *processes) poll(ctx context.Context, check func() (done bool, err error)) error {
 	deadline := time.Now().Add(p.timeout)
-	for p.expired = false; observe.Sleep(ctx, 10*time.Millisecond); {
+	for p.expired = false; ctxtime.Sleep(ctx, 10*time.Millisecond); {
 		p.expired = time.Now().After(deadline)
 		if done, err := check(); done || err != nil || p.expired {
 			return err
@@ -223,7 +224,7 @@ func (p *processes) publishAll(ctx context.Context) (ids []string, err error) {
 	}
 	start := time.Now() // as in RunFaults
 	for i, m := range p.Messages {
-		observe.Sleep(ctx, time.Until(start.Add(m.At)))
+		ctxtime.Sleep(ctx, time.Until(start.Add(m.At)))
 		working.Go(func() { // the origin may be paused
 			if accepted[i], errs[i] = p.publish(ctx, i); len(p.Faults) > 0 && ctx.Err() == nil {
 				errs[i] = nil // the origin has crashed

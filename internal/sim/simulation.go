@@ -25,7 +25,7 @@ type simulation struct {
 	networkRandom *rand.Rand // for the network model
 	links         links
 	faults        faults
-	tally         counters
+	tally         tally
 	carrier       carrier
 	actions       []gossip.Action
 	active        activeNodes

@@ -8,7 +8,8 @@ import (
 	"gossip/internal/wire"
 )
 
-type counters struct {
+// tally counts the packets and the deliveries of a run.
+type tally struct {
 	sim            *simulation
 	events         int64
 	lost           int64
@@ -64,8 +65,8 @@ type delivery struct {
 // numbers would take longer than everything else.
 const skipBytesFrom = 10_001
 
-func (t *counters) prepare(s *simulation) {
-	*t = counters{
+func (t *tally) prepare(s *simulation) {
+	*t = tally{
 		sim: s, load: resized(t.load, s.n), copiesByNode: t.copiesByNode,
 		messages: resized(t.messages, len(s.cfg.Messages)), indexes: map[gossip.Key]int32{}, accepting: -1,
 		log: t.log[:0], logMessages: t.logMessages[:0], logStart: map[uint32]int32{},
@@ -80,7 +81,7 @@ func (t *counters) prepare(s *simulation) {
 }
 
 // prepareCopiesByNode allocates copiesByNode only if nodes end, to save memory and time.
-func (t *counters) prepareCopiesByNode() {
+func (t *tally) prepareCopiesByNode() {
 	if !slices.ContainsFunc(t.sim.cfg.Faults, func(c fault.Change) bool { return c.Kind == fault.Down }) {
 		t.copiesByNode = nil
 		return
@@ -90,7 +91,7 @@ func (t *counters) prepareCopiesByNode() {
 }
 
 // countSent returns the size of the packet in bytes.
-func (t *counters) countSent(from, to uint32, p *gossip.Packet) int {
+func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	t.load[from]++
 	size := t.size(p)
 	c := &t.control
@@ -110,7 +111,7 @@ func (t *counters) countSent(from, to uint32, p *gossip.Packet) int {
 }
 
 // size returns the bytes of a packet on the wire. Most packets differ from the one before only in the path.
-func (t *counters) size(p *gossip.Packet) int {
+func (t *tally) size(p *gossip.Packet) int {
 	if !p.Kind.Payload() {
 		if t.skipBytes && p.Kind.Aggregates() {
 			return 0
@@ -129,7 +130,7 @@ func (t *counters) size(p *gossip.Packet) int {
 }
 
 // addInFlight counts copies of p that leave (1) or arrive (-1).
-func (t *counters) addInFlight(p *gossip.Packet, copies int) {
+func (t *tally) addInFlight(p *gossip.Packet, copies int) {
 	if p.Kind.Payload() {
 		t.copiesInFlight += copies
 	} else if p.Kind.Aggregates() {
@@ -138,18 +139,18 @@ func (t *counters) addInFlight(p *gossip.Packet, copies int) {
 }
 
 // countDuplicate counts the second copy that the network made of a packet.
-func (t *counters) countDuplicate(p *gossip.Packet) {
+func (t *tally) countDuplicate(p *gossip.Packet) {
 	t.addInFlight(p, 1)
 	t.lostMass -= p.Mass().Sum
 }
 
-func (t *counters) countLost(p *gossip.Packet) {
+func (t *tally) countLost(p *gossip.Packet) {
 	t.lost++
 	t.addInFlight(p, -1)
 	t.lostMass += p.Mass().Sum
 }
 
-func (t *counters) countReceived(to uint32, p *gossip.Packet) {
+func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 	t.load[to]++
 	t.addInFlight(p, -1)
 	if p.Kind.Payload() {
@@ -161,7 +162,7 @@ func (t *counters) countReceived(to uint32, p *gossip.Packet) {
 }
 
 // resetCounts forgets the packets of the warmup.
-func (t *counters) resetCounts() {
+func (t *tally) resetCounts() {
 	t.payload, t.control, t.lost, t.arrived, t.arrivedAtDead = packetCount{}, packetCount{}, 0, 0, 0
 	t.between, t.joinedBatch = packetCount{}, 0
 	clear(t.load)
@@ -171,12 +172,12 @@ func (t *counters) resetCounts() {
 
 // beginPublish notes that a node gets a message from a client now. If the node accepts it, addDelivery is
 // called next.
-func (t *counters) beginPublish(index int, now int64) {
+func (t *tally) beginPublish(index int, now int64) {
 	t.messages[index].at = now
 	t.accepting = int32(index)
 }
 
-func (t *counters) addDelivery(i uint32, now int64, m *gossip.Message, path *gossip.Path) {
+func (t *tally) addDelivery(i uint32, now int64, m *gossip.Message, path *gossip.Path) {
 	index := int32(0)
 	if t.accepting >= 0 { // the origin accepts it
 		index, t.accepting = t.accepting, -1
@@ -202,7 +203,7 @@ func (t *counters) addDelivery(i uint32, now int64, m *gossip.Message, path *gos
 }
 
 // nodeEnded notes that a node lost its messages and its mass.
-func (t *counters) nodeEnded(i uint32) {
+func (t *tally) nodeEnded(i uint32) {
 	store := t.sim.nodes[i].Store()
 	for k := range store.Len() {
 		t.messages[t.indexes[store.At(k).Message.Key]].holders--
@@ -214,7 +215,7 @@ func (t *counters) nodeEnded(i uint32) {
 }
 
 // recount updates what depends on the number of living nodes.
-func (t *counters) recount() {
+func (t *tally) recount() {
 	t.incomplete, t.heldByNone = 0, 0
 	for _, x := range t.messages {
 		if x.accepted && x.holders < t.sim.faults.living {
@@ -227,12 +228,12 @@ func (t *counters) recount() {
 }
 
 // covered reports whether every living node has all messages that any living node has or will receive.
-func (t *counters) covered() bool {
+func (t *tally) covered() bool {
 	return t.incomplete == 0 || t.copiesInFlight == 0 && t.incomplete == t.heldByNone
 }
 
 // stillHeld reports whether the node of the k-th delivery is alive and has not restarted since.
-func (t *counters) stillHeld(k int, d delivery) bool {
+func (t *tally) stillHeld(k int, d delivery) bool {
 	if len(t.logStart) == 0 {
 		return true
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster"
+	"gossip/internal/ctxtime"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
@@ -32,7 +33,7 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request) {
 		_, _ = w.Write(append(line, '\n')) // if the page has gone, the context ends
 		_ = http.NewResponseController(w).Flush()
 	}
-	for wait := time.Duration(0); observe.Sleep(r.Context(), wait); wait = time.Second {
+	for wait := time.Duration(0); ctxtime.Sleep(r.Context(), wait); wait = time.Second {
 		network, err := o.StateDir.Open(o.Network)
 		if err != nil {
 			send("ended", map[string]string{"message": err.Error(), "hint": problem.HintOf(err)})
@@ -86,7 +87,7 @@ func (f *follower) note(events []observe.Event) error {
 // lookAround asks the nodes how they are, again and again, but rests for most of the time. When messages have
 // arrived, it asks how.
 func (f *follower) lookAround(ctx context.Context) {
-	for next := time.Now(); observe.Sleep(ctx, 50*time.Millisecond); {
+	for next := time.Now(); ctxtime.Sleep(ctx, 50*time.Millisecond); {
 		// A paused node makes the rest longer than a suspicion lasts.
 		isUrgent := f.membersChanged.Load() && time.Since(f.looked) > time.Second/2
 		if start := time.Now(); start.After(next) || isUrgent {

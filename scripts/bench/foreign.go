@@ -18,8 +18,8 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/ctxtime"
 	"gossip/internal/load"
-	"gossip/internal/observe"
 	"gossip/internal/wire"
 	"gossip/scripts/bench/rawflood"
 	"gossip/topology"
@@ -187,7 +187,7 @@ func (n *foreignNode) Await(ctx context.Context, wanted wire.AwaitRequest) (wire
 		var count [3]int64
 		err := n.control.Call("Node.Count", 0, &count)
 		held := int(count[0]) >= wanted.Messages
-		if err != nil || held || !observe.Sleep(ctx, 20*time.Millisecond) {
+		if err != nil || held || !ctxtime.Sleep(ctx, 20*time.Millisecond) {
 			return wire.AwaitReply{Node: n.id, Held: held}, err
 		}
 	}

@@ -15,10 +15,10 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/ctxtime"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/load"
-	"gossip/internal/observe"
 	"gossip/internal/wire"
 )
 
@@ -81,7 +81,7 @@ func dial(ctx context.Context, addr string) (*client.Client, error) {
 	defer cancel()
 	for {
 		c, err := client.Dial(ctx, addr)
-		if err == nil || !observe.Sleep(ctx, 50*time.Millisecond) {
+		if err == nil || !ctxtime.Sleep(ctx, 50*time.Millisecond) {
 			return c, err
 		}
 	}
@@ -193,7 +193,7 @@ func (s *soak) killAllAndResume(ctx context.Context) error {
 		_ = syscall.Kill(node.PID, syscall.SIGKILL) // it has just replied, so it is ours
 	}
 	isAlive := func(node cluster.NodeInfo) bool { return s.network.Alive(node.ID) }
-	for slices.ContainsFunc(nodes, isAlive) && observe.Sleep(ctx, 10*time.Millisecond) {
+	for slices.ContainsFunc(nodes, isAlive) && ctxtime.Sleep(ctx, 10*time.Millisecond) {
 	}
 	s.faults, s.kills = s.faults+1, s.kills+s.nodes
 	resumed, _, err := s.home.Resume(ctx, cluster.ResumeOptions{
