@@ -125,9 +125,9 @@ func metricGroups() []metricGroup {
 func newMetricsTopic(c *cli) *cobra.Command {
 	text := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds with " +
 		"--synchronous. Live nodes are those that are alive at the end of the run. With several messages, a " +
-		"per-message metric is the mean over the messages. A metric has no value in a run in which its event " +
-		"does not occur, such as t_100 if a node is never reached. " +
-		"With -o json, each metric also has the source of its definition.\n"
+		"per-message metric is the mean over the messages, but rmr, ldh and mean_hop take all deliveries " +
+		"together. A metric has no value in a run in which its event does not occur, such as t_100 if a " +
+		"node is never reached. With -o json, each metric also has the source of its definition.\n"
 	for _, group := range metricGroups() {
 		text += "\n" + group.title + ":\n\n"
 		for _, m := range group.metrics {

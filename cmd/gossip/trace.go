@@ -28,8 +28,11 @@ The summary includes these metrics:
   Last delivery hop  highest hop count of any delivery (first arrival)
   Relays received    copies received from peers, including duplicates
   Duplicates         copies received by a node that already had the message
-  Redundancy (RMR)   relative message redundancy: relays received per live node
-                     other than the origin, minus 1; 0 for a perfect tree
+  Redundancy (RMR)   relative message redundancy: relays received per delivery
+                     from a peer, minus 1; 0 for a perfect tree, and if no peer
+                     delivered the message
+
+The metrics are defined as in gossip simulate, and computed from what the live nodes report.
 
 A node shown in parentheses forwarded the message, but has since exited, lost the message or stopped
 responding.

@@ -76,6 +76,8 @@ type target struct {
 	lastNS  int64         // the time of the last of these messages
 	missing int           // messages of the run that are not among them
 
+	countedPID int // the process whose deliveries have been counted; 0 if there is none
+
 	// For nodes at which messages are published:
 	accepted   []message
 	refused    int

@@ -7,10 +7,9 @@ import (
 	"strconv"
 	"time"
 
-	"gonum.org/v1/gonum/stat"
-
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/spread"
 	"gossip/internal/wire"
 )
 
@@ -56,11 +55,8 @@ func newLatency(sorted []float64) Latency {
 	if len(sorted) == 0 {
 		return Latency{}
 	}
-	at := func(share float64) *float64 {
-		ms := stat.Quantile(share, stat.Empirical, sorted, nil)
-		return &ms
-	}
-	return Latency{P50: at(0.5), P99: at(0.99), Max: at(1)}
+	percentile := func(percent int) *float64 { return new(sorted[spread.Rank(percent, len(sorted))-1]) }
+	return Latency{P50: percentile(50), P99: percentile(99), Max: percentile(100)}
 }
 
 // result computes the figures of a run.
@@ -192,6 +188,13 @@ func (table messageTable) add(node int, deliveries []wire.Delivery) (own int) {
 		}
 	}
 	return own
+}
+
+// forgetDeliveries undoes all calls of add.
+func (table messageTable) forgetDeliveries() {
+	for _, m := range table {
+		m.reached, m.last = 0, 0
+	}
 }
 
 // totals are the figures of all messages at the living nodes.

@@ -1,6 +1,7 @@
 package load
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -240,15 +241,36 @@ func (r *run) collect(ctx context.Context, deadline time.Time) error {
 		if err := r.waitForRelays(ctx); err != nil {
 			return err
 		}
-		complete := true
-		for _, n := range r.nodes {
-			if n.err == nil {
-				n.missing -= r.messages.add(n.id, n.fetch(fetching, r.network, r.clocks))
-			}
-			complete = complete && (n.missing == 0 || n.err != nil)
-		}
+		r.countDeliveries(fetching)
+		complete := !slices.ContainsFunc(r.nodes, func(n *target) bool { return n.missing != 0 && n.err == nil })
 		if complete || ctx.Err() != nil || !time.Now().Before(deadline) {
 			return nil
+		}
+	}
+}
+
+// countDeliveries fetches and counts the new deliveries of all nodes that reply. Only live nodes count. So if
+// a node has crashed or restarted since its deliveries were counted, the count starts over.
+func (r *run) countDeliveries(ctx context.Context) {
+	r.fetchDeliveries(ctx)
+	hasEnded := func(n *target) bool {
+		return n.countedPID != 0 && (!r.usage.living[n.id] || n.pid != n.countedPID)
+	}
+	if !slices.ContainsFunc(r.nodes, hasEnded) {
+		return
+	}
+	r.messages.forgetDeliveries()
+	for _, n := range r.nodes {
+		n.countedPID, n.fetched, n.lastNS, n.missing = 0, 0, 0, len(r.messages)
+	}
+	r.fetchDeliveries(ctx)
+}
+
+func (r *run) fetchDeliveries(ctx context.Context) {
+	for _, n := range r.nodes {
+		if n.err == nil && r.usage.living[n.id] {
+			n.missing -= r.messages.add(n.id, n.fetch(ctx, r.network, r.clocks))
+			n.countedPID = cmp.Or(n.countedPID, n.pid)
 		}
 	}
 }

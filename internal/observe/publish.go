@@ -17,6 +17,7 @@ import (
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/spread"
 	"gossip/internal/wire"
 )
 
@@ -197,27 +198,27 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 		}
 	}
 	reached := len(times)
-	spread := &Spread{Reached: reached, Nodes: living, Coverage: float64(reached) / float64(max(living, 1))}
+	result := &Spread{Reached: reached, Nodes: living, Coverage: spread.Coverage(reached, living)}
 	switch {
 	case living > 0 && reached >= enough:
 		slices.Sort(times)
 		took := human.Milliseconds(times[enough-1])
-		spread.TookMS = &took
-		return spread, nil
+		result.TookMS = &took
+		return result, nil
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
 	case living == 0:
-		return spread, &problem.Error{Kind: problem.NotRunning,
+		return result, &problem.Error{Kind: problem.NotRunning,
 			Text: "all nodes exited while the command was waiting"}
 	case len(unreachable) > 0:
 		slices.Sort(unreachable)
-		return spread, &problem.Error{Kind: problem.Missed,
+		return result, &problem.Error{Kind: problem.Missed,
 			Text: fmt.Sprintf("reached only %d of %s (%s), but the goal was %v: %s unreachable", reached,
 				human.Amount(living, "node"), human.Percent(reached, living), &w.Coverage,
 				human.NodesAre(unreachable)),
 			Hint: "gossip list-nodes shows the hosts and, once they are reachable, each node's message count"}
 	}
-	return spread, w.missedError(spread, lacking, wanted.Messages > 0)
+	return result, w.missedError(result, lacking, wanted.Messages > 0)
 }
 
 // missedError is the error when too few nodes were reached in time.

@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/spread"
 )
 
 // Node is a living node, with its arrivals of the message.
@@ -29,7 +30,7 @@ type Summary struct {
 	Reached     int         `json:"reached"`        // living nodes that have the message
 	Coverage    float64     `json:"coverage"`       // Reached / Nodes, 0 to 1
 	Relays      int         `json:"payload_relays"` // copies that a peer sent and that arrived
-	RMR         float64     `json:"rmr"`            // a measure of redundancy only if Coverage is 1
+	RMR         float64     `json:"rmr"`            // see spread.Redundancy
 	LDH         int         `json:"ldh"`
 	Milestones  []Milestone `json:"milestones"` // those that were reached, of 50, 90, 99 and 100 %
 	Hops        []int       `json:"hops"`       // Hops[h] is the number of deliveries at hop h
@@ -65,7 +66,7 @@ func (m Moment) At() time.Duration { return time.Duration(m.TimeNS) }
 
 // Summarize computes the figures of a message. living must have all living nodes, ascending.
 func Summarize(origin int, living []Node) Summary {
-	s := Summary{Origin: origin, Nodes: len(living), Milestones: []Milestone{}, Hops: []int{},
+	s := Summary{Origin: origin, Nodes: len(living), Milestones: []Milestone{},
 		Deliveries: []Copy{}, Redundant: []Copy{}, Missing: []int{}}
 	for _, node := range living {
 		if len(node.Arrivals) == 0 {
@@ -80,33 +81,40 @@ func Summarize(origin int, living []Node) Summary {
 	}
 	slices.SortStableFunc(s.Deliveries, func(a, b Copy) int { return cmp.Compare(a.TimeNS, b.TimeNS) })
 	s.Reached = len(s.Deliveries)
-	s.Coverage = float64(s.Reached) / float64(max(s.Nodes, 1))
-	accepted := 0 // by clients
+	s.Coverage = spread.Coverage(s.Reached, s.Nodes)
+	s.Relays = len(s.Redundant) + s.WithoutPath
 	for _, d := range s.Deliveries {
-		for len(s.Hops) <= d.Hop {
-			s.Hops = append(s.Hops, 0)
-		}
-		s.Hops[d.Hop]++
-		if d.Hop == 0 {
-			accepted++
+		if d.Hop > 0 { // the origin got the message from a client
+			s.Relays++
 		}
 	}
-	s.LDH = max(len(s.Hops)-1, 0)
-	// A delivery at hop 0 is no relay. All other arrivals are, also those at the origin.
-	s.Relays = s.Reached - accepted + len(s.Redundant) + s.WithoutPath
-	if receivers := s.Nodes - accepted; receivers > 0 {
-		s.RMR = float64(s.Relays-receivers) / float64(receivers)
-	}
-	for _, percent := range [...]int{50, 90, 99, 100} {
-		needed := (s.Nodes*percent + 99) / 100 // rounded up
-		if needed > 0 && needed <= s.Reached {
-			s.Milestones = append(s.Milestones, Milestone{percent, needed, s.Deliveries[needed-1].Moment})
-		}
+	tally := Tally(s)
+	s.RMR, _ = tally.Redundancy()
+	s.LDH, s.Hops = tally.LastHop(), human.OrEmpty(tally.Hops())
+	for _, m := range tally.Milestones(0) {
+		s.Milestones = append(s.Milestones, Milestone{m.Percent, m.Nodes, momentOf(m.Delay)})
 	}
 	return s
 }
 
+// Tally returns the tally of messages that were traced at the same live nodes.
+func Tally(messages ...Summary) *spread.Tally {
+	live := 0
+	for _, m := range messages {
+		live = max(live, m.Nodes)
+	}
+	tally := spread.NewTally(len(messages), live)
+	for i, m := range messages {
+		for _, d := range m.Deliveries {
+			tally.AddDelivery(i, d.Hop, d.At())
+		}
+		tally.AddCopies(m.Relays)
+	}
+	return tally
+}
+
+func momentOf(at time.Duration) Moment { return Moment{human.Milliseconds(at), int64(at)} }
+
 func newCopy(node int, a Arrival) Copy {
-	at := max(a.At, 0)
-	return Copy{node, int(a.Path.Before()), max(a.Path.Len()-1, 0), Moment{human.Milliseconds(at), int64(at)}}
+	return Copy{node, int(a.Path.Before()), max(a.Path.Len()-1, 0), momentOf(max(a.At, 0))}
 }

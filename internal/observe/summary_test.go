@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"gossip/internal/gossip"
+	"gossip/internal/human"
 )
 
 // copyBy is an arrival after some ms by a path.
@@ -63,17 +64,19 @@ func TestSummarize(t *testing.T) {
 		"a line, from its middle": {3, line(), 5, 1, 4, 0, 2, []int{1, 2, 2}, []int{}},
 		"only the origin":         {1, perfectTree()[:1], 1, 1, 0, 0, 0, []int{1}, []int{}},
 		"nobody":                  {1, nil, 0, 0, 0, 0, 0, []int{}, []int{}},
-		"one, which has nothing":  {1, []Node{{ID: 1}}, 0, 0, 0, -1, 0, []int{}, []int{1}},
+		"one, which has nothing":  {1, []Node{{ID: 1}}, 0, 0, 0, 0, 0, []int{}, []int{1}},
 		"half of them": {1, []Node{perfectTree()[0], perfectTree()[1], {ID: 3}, {ID: 4}}, 2,
-			0.5, 1, 1.0/3 - 1, 1, []int{1, 1}, []int{3, 4}},
+			0.5, 1, 0, 1, []int{1, 1}, []int{3, 4}},
 		"the origin is gone": {1, perfectTree()[1:], 3, 1, 3, 0, 2, []int{0, 2, 1}, []int{}},
 		"a carrier is gone": {1, append(perfectTree()[:1], perfectTree()[2:]...), 3, 1, 2, 0, 2,
 			[]int{1, 1, 1}, []int{}},
 		"a carrier is empty again": {1, []Node{perfectTree()[0], {ID: 2}, perfectTree()[3]}, 2, 2.0 / 3, 1,
-			-0.5, 2, []int{1, 0, 1}, []int{2}},
+			0, 2, []int{1, 0, 1}, []int{2}},
 		"the origin was restarted and got it back": {
 			1, append([]Node{{ID: 1, Arrivals: []Arrival{copyBy(9000, 1, 2, 1)}}}, perfectTree()[1:]...),
 			4, 1, 4, 0, 2, []int{0, 2, 2}, []int{}},
+		"nodes that were not reached do not hide duplicates": {1, append(triangle(), Node{ID: 4}, Node{ID: 5}),
+			3, 0.6, 6, 2, 1, []int{1, 2}, []int{4, 5}},
 		"arrivals that nobody kept": {1, []Node{perfectTree()[0],
 			{ID: 2, Arrivals: []Arrival{copyBy(1, 1, 2)}, WithoutPath: 5}},
 			2, 1, 6, 5, 1, []int{1, 1}, []int{}},
@@ -128,6 +131,17 @@ func TestMilestones(t *testing.T) {
 	living[199].Arrivals = nil
 	assert.Equal(t, []Milestone{at(50, 100, 100), at(90, 180, 180), at(99, 198, 198)},
 		Summarize(1, living).Milestones)
+}
+
+// With the same percentage, send-message --wait --coverage waits for as many nodes as the milestone needs.
+func TestMilestonesRoundLikeTheWait(t *testing.T) {
+	var living []Node
+	for id := 1; id <= 300; id++ {
+		living = append(living, Node{ID: id, Arrivals: []Arrival{copyBy(0, 1)}})
+		for _, m := range Summarize(1, living).Milestones {
+			require.Equal(t, new(human.Fraction(m.Percent)/100).Of(id), m.Nodes, "%d%% of %d", m.Percent, id)
+		}
+	}
 }
 
 func TestJSONHasNoNull(t *testing.T) {

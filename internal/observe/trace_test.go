@@ -115,7 +115,7 @@ Last delivery hop  4
 Nodes by hop       1 at hop 0, 1 at hop 1, 0 at hop 2, 0 at hop 3, 1 at hop 4
 Relays received    11
 Duplicates         9
-Redundancy (RMR)   1.75 (meaningful only at 100% coverage)
+Redundancy (RMR)   4.50 (meaningful only at 100% coverage)
 
 Duplicates per node
   2  from 4 +2.0ms, from 4 +2.0ms, from 4 +2.0ms, from 4 +2.0ms and 2 more

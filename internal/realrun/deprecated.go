@@ -274,13 +274,8 @@ func spreadFigures(real, simulated outcome) (pairs []figurePair) {
 	}
 	add("last delivery hop", "hops",
 		meanOf(func(m observe.Traced) (float64, bool) { return float64(m.LDH), m.Reached > 0 }))
-	add("mean hop", "hops", meanOf(func(m observe.Traced) (float64, bool) {
-		hops := 0
-		for _, d := range m.Deliveries {
-			hops += d.Hop
-		}
-		return float64(hops) / float64(m.Reached), m.Reached > 0
-	}))
+	add("mean hop", "hops",
+		meanOf(func(m observe.Traced) (float64, bool) { return observe.Tally(m.Summary).MeanHop() }))
 	add("coverage", "fraction", meanOf(func(m observe.Traced) (float64, bool) { return m.Coverage, true }))
 	add("redundancy (RMR)", "ratio",
 		meanOf(func(m observe.Traced) (float64, bool) { return m.RMR, m.Coverage == 1 }))

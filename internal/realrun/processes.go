@@ -27,6 +27,7 @@ import (
 // outcome is what a real network did.
 type outcome struct {
 	sim.Result
+	accepted   []wire.PostReply // the replies of the origins
 	messages   []observe.Traced // in the order of their acceptance
 	roundTrips []time.Duration  // of requests to nodes; only if inTurn is set
 	estimates  []float64        // of aggregation, at node 1, 2, ...
@@ -92,7 +93,7 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 	if p.Protocol.Info().Aggregates {
 		real, err = p.aggregate(ctx)
 	} else {
-		real, err = p.spread(ctx)
+		real, err = p.disseminate(ctx)
 	}
 	real.Seed, real.End = p.Seed, sim.Quiet
 	if p.expired {
@@ -111,6 +112,10 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 	}
 	if err == nil && p.Protocol.HasOverlay() {
 		err = p.measureOverlay(ctx, &real.Result)
+	}
+	if err == nil && len(p.Messages) > 0 { // after the overlay, because it resumes paused nodes
+		real.messages, err = p.traceAll(ctx, real.accepted)
+		real.setSpread()
 	}
 	if crash := crashToDetect(p.Config); err == nil && p.inTurn && crash != nil {
 		err = p.measureDetection(ctx, crash, &real.Result)
@@ -165,9 +170,8 @@ func (p *processes) poll(ctx context.Context, check func() (done bool, err error
 	return ctx.Err()
 }
 
-// spread publishes the messages and makes the faults, waits until the network is quiet, and traces the
-// messages.
-func (p *processes) spread(ctx context.Context) (real outcome, err error) {
+// disseminate publishes the messages, makes the faults, and waits until the network is quiet.
+func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	if err := p.waitQuiet(ctx, 0); err != nil { // at the start, the nodes reconcile over new links
 		return real, err
 	}
@@ -175,12 +179,12 @@ func (p *processes) spread(ctx context.Context) (real outcome, err error) {
 	if err != nil {
 		return real, err
 	}
-	ids, err := p.publishAll(ctx)
+	real.accepted, err = p.publishAll(ctx)
 	if err == nil && len(p.Faults) > 0 {
 		err = p.connect(ctx)
 	}
 	if err == nil {
-		err = p.waitQuiet(ctx, len(ids))
+		err = p.waitQuiet(ctx, len(real.accepted))
 	}
 	if err != nil {
 		return real, err
@@ -189,28 +193,18 @@ func (p *processes) spread(ctx context.Context) (real outcome, err error) {
 	if err != nil {
 		return real, err
 	}
-	for _, id := range ids {
-		message, err := observe.Trace(ctx, p.running, id)
-		if err != nil {
-			return real, err
-		}
-		if lost := append(message.Dead, message.Unanswered...); len(lost) > 0 && len(p.Faults) == 0 {
-			return real, fmt.Errorf("%s exited or stopped responding", human.Nodes(lost))
-		}
-		real.messages = append(real.messages, message)
-	}
-	real.setSpread()
+	// A crashed process takes its counters with it, and a paused one does not report them.
 	isCrash := func(c fault.Change) bool { return c.Kind == fault.Down }
-	if !slices.ContainsFunc(p.Faults, isCrash) { // a process that ended takes its counters with it
+	if !slices.ContainsFunc(p.Faults, isCrash) && len(p.clients) == len(p.nodes) {
 		real.setTraffic(before, after, p.Graph.Len())
 	}
 	return real, nil
 }
 
-// publishAll publishes all messages and makes the faults, each at its time. It returns the ids of the
-// messages that a node accepted. Faults from the start are there before the first message.
-func (p *processes) publishAll(ctx context.Context) (ids []string, err error) {
-	accepted, errs := make([]string, len(p.Messages)), make([]error, len(p.Messages)+1)
+// publishAll publishes all messages and makes the faults, each at its time. It returns the replies of
+// the nodes that accepted a message. Faults from the start are there before the first message.
+func (p *processes) publishAll(ctx context.Context) ([]wire.PostReply, error) {
+	accepted, errs := make([]wire.PostReply, len(p.Messages)), make([]error, len(p.Messages)+1)
 	var working sync.WaitGroup
 	made := make(chan cluster.Fault, 2*len(p.Faults)) // each begins and ends
 	working.Go(func() {
@@ -241,26 +235,25 @@ func (p *processes) publishAll(ctx context.Context) (ids []string, err error) {
 		}
 	}
 	working.Wait()
-	ids = slices.DeleteFunc(accepted, func(id string) bool { return id == "" })
-	return ids, errors.Join(errs...)
+	accepted = slices.DeleteFunc(accepted, func(reply wire.PostReply) bool { return reply.ID == "" })
+	return accepted, errors.Join(errs...)
 }
 
 // publish gives a message to its origin.
-func (p *processes) publish(ctx context.Context, index int) (id string, err error) {
+func (p *processes) publish(ctx context.Context, index int) (wire.PostReply, error) {
 	m := p.Messages[index]
-	id, err = request(ctx, m.Origin, func(ctx context.Context) (string, error) {
+	accepted, err := request(ctx, m.Origin, func(ctx context.Context) (wire.PostReply, error) {
 		c, err := client.Dial(ctx, p.nodes[m.Origin-1].Addr)
 		if err != nil {
-			return "", err
+			return wire.PostReply{}, err
 		}
 		defer c.Close()
-		accepted, err := c.Publish(ctx, cmp.Or(m.Text, "m"+strconv.Itoa(index+1)), max(int(m.Relays), 1))
-		return accepted.ID, err
+		return c.Publish(ctx, cmp.Or(m.Text, "m"+strconv.Itoa(index+1)), max(int(m.Relays), 1))
 	})
 	if err != nil {
-		return "", fmt.Errorf("submit message %d: %w", index+1, err)
+		return wire.PostReply{}, fmt.Errorf("submit message %d: %w", index+1, err)
 	}
-	return id, nil
+	return accepted, nil
 }
 
 // traffic returns the traffic of all nodes together. all is false if a node has fewer messages than given, or

@@ -52,8 +52,8 @@ func hyParViewRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experimen
 			m["share with 5 peers"] += 1 / nodes
 		}
 	}
-	for i, copies := range count.copies {
-		m[fmt.Sprintf("RMR of message %d", i+1)] = float64(copies)/(nodes-1) - 1
+	for i := range count.copies {
+		m[fmt.Sprintf("RMR of message %d", i+1)] = count.redundancy(i)
 	}
 	return experiment.Run{Result: r, Measured: m}, err
 }

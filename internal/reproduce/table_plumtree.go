@@ -7,6 +7,7 @@ import (
 	"gossip/internal/experiment"
 	"gossip/internal/gossip"
 	"gossip/internal/sim"
+	"gossip/internal/spread"
 )
 
 // plumtree measures how Plumtree builds its tree, message by message.
@@ -67,7 +68,7 @@ func plumtreeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment
 		"IHAVE of the last": float64(count.announced[messages-1]) / nodes,
 	}
 	for i := range messages {
-		m[fmt.Sprintf("RMR of message %d", i+1)] = float64(count.copies[i])/(nodes-1) - 1
+		m[fmt.Sprintf("RMR of message %d", i+1)] = count.redundancy(i)
 		m[fmt.Sprintf("LDH of message %d", i+1)] = float64(count.hops[i])
 	}
 	return experiment.Run{Result: r, Measured: m}, err
@@ -76,16 +77,22 @@ func plumtreeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment
 // messageCount is a sim.Observer that counts packets by message. Each message is everywhere before the next
 // one is published.
 type messageCount struct {
-	now       int // index of the message that was published last
-	copies    []int
-	hops      []int
-	announced []int
-	prunes    int
+	now        int // index of the message that was published last
+	copies     []int
+	deliveries []int // from peers
+	hops       []int
+	announced  []int
+	prunes     int
 }
 
 func newMessageCount(messages int) *messageCount {
-	return &messageCount{now: -1,
-		copies: make([]int, messages), hops: make([]int, messages), announced: make([]int, messages)}
+	return &messageCount{now: -1, copies: make([]int, messages), deliveries: make([]int, messages),
+		hops: make([]int, messages), announced: make([]int, messages)}
+}
+
+func (c *messageCount) redundancy(message int) float64 {
+	rmr, _ := spread.Redundancy(c.copies[message], c.deliveries[message])
+	return rmr
 }
 
 func (c *messageCount) Observe(r sim.Record) {
@@ -94,6 +101,9 @@ func (c *messageCount) Observe(r sim.Record) {
 		c.now++
 	case sim.Delivered:
 		c.hops[c.now] = max(c.hops[c.now], r.Packet.Path.Len()-1)
+		if r.Peer != 0 {
+			c.deliveries[c.now]++
+		}
 	case sim.Received:
 		switch {
 		case r.Packet.Kind.Payload():

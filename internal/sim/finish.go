@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"time"
+
+	"gossip/internal/spread"
 )
 
 // setMetrics fills in the result.
@@ -45,139 +47,78 @@ func (s *simulation) setMetrics(r *Result) {
 	}
 }
 
-// inUnits converts ns to rounds or seconds.
-func (s *simulation) inUnits(ns float64) float64 {
+// timeUnit returns the unit of the times in a result: a round or a second.
+func (s *simulation) timeUnit() time.Duration {
 	if s.cfg.Rounds.Synchronous {
-		return ns / float64(s.rounds.length)
+		return time.Duration(s.rounds.length)
 	}
-	return ns / float64(time.Second)
+	return time.Second
 }
 
-// messageSpread is how one message spread among the nodes that live at the end.
-type messageSpread struct {
-	nodes     int
-	byPeer    int // nodes that got it from a peer, not from a client
-	sum, last int64
-	at        [len(milestones)]int64 // when each was reached
-}
+// inUnits converts ns to rounds or seconds.
+func (s *simulation) inUnits(ns float64) float64 { return ns / float64(s.timeUnit()) }
 
-// milestones are percentages of the living nodes. The metrics t_50 and so on have their times.
-var milestones = [...]int{50, 90, 99, 100}
-
-// setSpreadMetrics sets the metrics of spreading. With several messages they are means.
+// setSpreadMetrics sets the metrics of the messages that were accepted after the warmup.
 func (s *simulation) setSpreadMetrics(r *Result) {
-	t := &s.tally
-	accepted := t.accepted
-	for i := range s.cfg.Warmup {
-		if t.messages[i].accepted {
-			t.messages[i].accepted = false
-			accepted--
-		}
-	}
+	numbers, accepted := s.numberMeasuredMessages()
 	r.Set("accepted", float64(accepted))
 	if accepted == 0 || r.Living == 0 {
 		return
 	}
-	reached, hops := s.followDeliveries(r, accepted)
-	mean := func(metric string, of func(x *messageSpread) (float64, bool)) {
-		sum, all := 0.0, true
-		for i := range reached {
-			if t.messages[i].accepted {
-				value, ok := of(&reached[i])
-				sum += value
-				all = all && ok
-			}
-		}
-		if all {
-			r.Set(metric, sum/float64(accepted))
-		}
+	measured := spread.NewTally(accepted, r.Living)
+	delays := s.addArrivals(measured, numbers)
+	for name, value := range measured.Metrics(s.timeUnit()) {
+		r.Set(name, value)
 	}
-	living := float64(r.Living)
-	mean("coverage", func(x *messageSpread) (float64, bool) { return float64(x.nodes) / living, true })
-	mean("residue", func(x *messageSpread) (float64, bool) {
-		return float64(r.Living-x.nodes) / living, true
-	})
-	mean("t_last", func(x *messageSpread) (float64, bool) { return s.inUnits(float64(x.last)), x.nodes > 0 })
-	mean("t_avg", func(x *messageSpread) (float64, bool) {
-		return s.inUnits(float64(x.sum) / float64(x.byPeer)), x.byPeer > 0
-	})
-	for k, percent := range milestones {
-		mean("t_"+strconv.Itoa(percent), func(x *messageSpread) (float64, bool) {
-			return s.inUnits(float64(x.at[k])), x.nodes >= nodesFor(r.Living, percent)
-		})
-	}
-	perNode := float64(accepted) * float64(s.n)
-	r.Set("traffic", float64(t.payload.packets)/perNode)
-	if hops.count > 0 {
-		r.Set("ldh", float64(len(r.Hops)-1))
-		r.Set("mean_hop", float64(hops.sum)/float64(hops.count))
-	}
-	r.Set("duplicates", float64(t.arrived-t.arrivedAtDead-hops.byPeer)/float64(accepted)/living)
-	if hops.relayed > 0 {
-		r.Set("rmr", float64(t.arrived)/float64(hops.relayed)-1)
+	r.Set("traffic", spread.Traffic(s.tally.payload.packets, accepted, s.n))
+	r.Hops = measured.Hops()
+	if s.cfg.Curve {
+		r.Curve = s.curve(delays, accepted*r.Living)
 	}
 }
 
-// nodesFor returns a percentage of the living nodes, rounded up.
-func nodesFor(living, percent int) int { return (living*percent + 99) / 100 }
+// notMeasured is the number of a message that belongs to the warmup, or that no node accepted.
+const notMeasured = -1
 
-type hopCount struct {
-	count, sum int64 // at living nodes
-	byPeer     int64 // deliveries by a peer, not by a client
-	relayed    int64 // same, including those at nodes that ended since
+// numberMeasuredMessages numbers the messages that count for the metrics, from 0. numbers[i] belongs to
+// message i of the configuration.
+func (s *simulation) numberMeasuredMessages() (numbers []int, count int) {
+	numbers = make([]int, len(s.tally.messages))
+	for i, m := range s.tally.messages {
+		numbers[i] = notMeasured
+		if m.accepted && i >= s.cfg.Warmup {
+			numbers[i] = count
+			count++
+		}
+	}
+	return numbers, count
 }
 
-// followDeliveries evaluates the deliveries in order of time. It sets r.Hops and r.Curve.
-func (s *simulation) followDeliveries(r *Result, accepted int) ([]messageSpread, hopCount) {
+// addArrivals adds the deliveries and copies of the run to measured. If the run records a curve, it returns
+// the delays of the deliveries at live nodes.
+func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays []int64) {
 	t := &s.tally
-	reached := make([]messageSpread, len(t.messages))
-	var h hopCount
-	var thresholds [len(milestones)]int
-	for i, percent := range milestones {
-		thresholds[i] = nodesFor(r.Living, percent)
-	}
-	var times []int64 // for the curve
+	crashedDeliveries := 0
 	for k, d := range t.log {
 		index := 0
 		if len(t.logMessages) > 0 {
 			index = int(t.logMessages[k])
 		}
-		if !t.messages[index].accepted {
-			continue // of the warmup
-		}
-		if d.hop > 0 {
-			h.relayed++
-		}
-		if !t.stillHeld(k, d) {
-			continue
-		}
-		x, since := &reached[index], d.at-t.messages[index].at
-		if d.hop > 0 {
-			x.byPeer++
-			h.byPeer++
-		}
-		for len(r.Hops) <= int(d.hop) {
-			r.Hops = append(r.Hops, 0)
-		}
-		r.Hops[d.hop]++
-		h.count++
-		h.sum += int64(d.hop)
-		x.nodes++
-		x.sum += since
-		x.last = since
-		for i, need := range thresholds {
-			if x.nodes == need {
-				x.at[i] = since
+		switch {
+		case numbers[index] == notMeasured:
+		case t.stillHeld(k, d):
+			delay := d.at - t.messages[index].at
+			measured.AddDelivery(numbers[index], int(d.hop), time.Duration(delay))
+			if s.cfg.Curve {
+				delays = append(delays, delay)
 			}
-		}
-		if s.cfg.Curve {
-			times = append(times, since)
+		case d.hop > 0:
+			crashedDeliveries++
 		}
 	}
-	if s.cfg.Curve {
-		r.Curve = s.curve(times, accepted*r.Living)
-	}
-	return reached, h
+	measured.AddCopies(int(t.arrived - t.arrivedAtDead))
+	measured.AddCrashed(int(t.arrivedAtDead), crashedDeliveries)
+	return delays
 }
 
 func textOf(m *Message, index int) string {

@@ -53,8 +53,7 @@ func (m Metric) Possible(info gossip.ProtocolInfo, nodes int) bool {
 // NeedsZones reports whether only runs with zones have the metric.
 func (m Metric) NeedsZones() bool { return strings.HasPrefix(m.Name, "between_") }
 
-// Metrics returns all metrics. With several messages they are means over the messages. Coverage and times
-// refer to the nodes that live at the end.
+// Metrics returns all metrics. Package spread computes those of how messages spread.
 func Metrics() []Metric { return metrics[:] }
 
 const (
@@ -117,7 +116,7 @@ var metrics = [...]Metric{
 			"node, only copies since the restart count"},
 	{"rmr", "ratio", "duplicates per delivery", leitao, spreading,
 		"relative message redundancy: copies received per delivery from a peer, minus 1; 0 for a " +
-			"spanning tree. Leitão et al. define it only for full coverage"},
+			"spanning tree, and never negative. It compares protocols only at equal coverage"},
 	{"ldh", "hops", "last delivery hop", leitao, spreading,
 		"last delivery hop: the maximum hop count of any delivery at a live node"},
 	{"mean_hop", "hops", "mean hop count", common, spreading,

@@ -1,0 +1,23 @@
+package spread
+
+// Coverage returns the fraction of the live nodes that have a message. It is 0 if no node is live.
+func Coverage(reached, live int) float64 { return float64(reached) / float64(max(live, 1)) }
+
+// Redundancy returns the copies per delivery from a peer, minus 1. The copies include those that were
+// deliveries. Without a delivery the redundancy is not defined, and the result is 0.
+func Redundancy(copies, deliveries int) (rmr float64, defined bool) {
+	if deliveries == 0 {
+		return 0, false
+	}
+	return float64(copies)/float64(deliveries) - 1, true
+}
+
+// Traffic returns the packets sent with a message, per message and node (m in Demers et al. 1987). Unlike
+// the metrics of a Tally, it includes lost packets and crashed nodes.
+func Traffic(sent int64, messages, nodes int) float64 {
+	return float64(sent) / (float64(messages) * float64(nodes))
+}
+
+// Rank returns how many of n things are at least the given percentage of them. It is also the position,
+// counted from 1, of that percentile among n ascending values.
+func Rank(percent, n int) int { return (n*percent + 99) / 100 }

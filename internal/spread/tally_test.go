@@ -1,0 +1,83 @@
+package spread
+
+import (
+	"maps"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+)
+
+type delivery struct{ hop, ms int }
+
+// tallyOf returns the tally of messages with the given deliveries.
+func tallyOf(live, copies int, messages ...[]delivery) *Tally {
+	tally := NewTally(len(messages), live)
+	for i, deliveries := range messages {
+		for _, d := range deliveries {
+			tally.AddDelivery(i, d.hop, time.Duration(d.ms)*time.Millisecond)
+		}
+	}
+	tally.AddCopies(copies)
+	return tally
+}
+
+func TestMetrics(t *testing.T) {
+	type metrics = map[string]float64
+	tree := []delivery{{0, 0}, {1, 1}, {1, 2}, {2, 6}}
+	crashedAfterwards := tallyOf(2, 2, []delivery{{0, 0}, {1, 4}})
+	crashedAfterwards.AddCrashed(3, 1)
+	tests := map[string]struct {
+		tally *Tally
+		want  metrics // all that are defined
+	}{
+		"a perfect tree": {tallyOf(4, 3, tree), metrics{
+			"coverage": 1, "residue": 0, "duplicates": 0, "rmr": 0, "ldh": 2, "mean_hop": 1,
+			"t_avg": 3, "t_last": 6, "t_50": 1, "t_90": 6, "t_99": 6, "t_100": 6}},
+		"a flooded triangle": {tallyOf(3, 6, []delivery{{0, 0}, {1, 1}, {1, 1}}), metrics{
+			"coverage": 1, "residue": 0, "duplicates": 4.0 / 3, "rmr": 2, "ldh": 1, "mean_hop": 2.0 / 3,
+			"t_avg": 1, "t_last": 1, "t_50": 1, "t_90": 1, "t_99": 1, "t_100": 1}},
+		"a line of five without its middle": {tallyOf(4, 1, []delivery{{0, 0}, {1, 5}}), metrics{
+			"coverage": 0.5, "residue": 0.5, "duplicates": 0, "rmr": 0, "ldh": 1, "mean_hop": 0.5,
+			"t_avg": 5, "t_last": 5, "t_50": 5}},
+		"the origin is cut off": {tallyOf(4, 0, tree[:1]), metrics{
+			"coverage": 0.25, "residue": 0.75, "duplicates": 0, "ldh": 0, "mean_hop": 0, "t_last": 0}},
+		"the origin is the only node": {tallyOf(1, 0, tree[:1]), metrics{
+			"coverage": 1, "residue": 0, "duplicates": 0, "ldh": 0, "mean_hop": 0,
+			"t_last": 0, "t_50": 0, "t_90": 0, "t_99": 0, "t_100": 0}},
+		"the origin has crashed": {tallyOf(3, 3, tree[1:]), metrics{
+			"coverage": 1, "residue": 0, "duplicates": 0, "rmr": 0, "ldh": 2, "mean_hop": 4.0 / 3,
+			"t_avg": 3, "t_last": 6, "t_50": 2, "t_90": 6, "t_99": 6, "t_100": 6}},
+		"a crashed node counts only for the redundancy": {crashedAfterwards, metrics{
+			"coverage": 1, "residue": 0, "duplicates": 0.5, "rmr": 1.5, "ldh": 1, "mean_hop": 0.5,
+			"t_avg": 4, "t_last": 4, "t_50": 0, "t_90": 4, "t_99": 4, "t_100": 4}},
+		"one of two messages stops halfway": {tallyOf(4, 6, tree, []delivery{{0, 0}, {1, 5}}), metrics{
+			"coverage": 0.75, "residue": 0.25, "duplicates": 0.25, "rmr": 0.5, "ldh": 2, "mean_hop": 5.0 / 6,
+			"t_avg": 4, "t_last": 5.5, "t_50": 3}},
+		"no live node has the message": {tallyOf(2, 0, nil),
+			metrics{"coverage": 0, "residue": 1, "duplicates": 0}},
+		"no live nodes": {tallyOf(0, 0, nil), metrics{}},
+		"no messages":   {tallyOf(4, 0), metrics{}},
+	}
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			assert.Equal(t, test.want, maps.Collect(test.tally.Metrics(time.Millisecond)))
+		})
+	}
+}
+
+func TestHopsAndMilestones(t *testing.T) {
+	tally := tallyOf(5, 2, []delivery{{0, 0}, {3, 1}, {1, 7}})
+	assert.Equal(t, []int{1, 1, 0, 1}, tally.Hops())
+	assert.Equal(t, []Milestone{{Percent: 50, Nodes: 3, Delay: 7 * time.Millisecond}}, tally.Milestones(0))
+	assert.Empty(t, tallyOf(0, 0, nil).Milestones(0))
+}
+
+func TestRankRoundsUp(t *testing.T) {
+	assert.Equal(t, []int{1, 2, 3, 99, 100, 990_000},
+		[]int{Rank(50, 1), Rank(50, 4), Rank(50, 5), Rank(99, 100), Rank(99, 101), Rank(99, 1_000_000)})
+}
+
+func TestTraffic(t *testing.T) {
+	assert.Equal(t, 1.5, Traffic(12, 2, 4))
+}
