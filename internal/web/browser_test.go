@@ -37,6 +37,7 @@ func TestLongThePage(t *testing.T) {
 		"several messages":                      sendSeveral,
 		"a network with a membership mends":     mendANetwork,
 		"conflicting writes merge":              mergeWrites,
+		"the metrics are those of simulate":     showTheSimulatorsMetrics,
 		"a lesson":                              takeALesson,
 		"a saved page plays without the server": playASavedPage,
 	} {

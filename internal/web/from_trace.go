@@ -92,7 +92,18 @@ func readTrace(in io.Reader) (*Recording, error) {
 		}
 	}
 	r.End = r.time(trace.End().At)
+	r.keepInFlight()
 	return &r.Recording, nil
+}
+
+// keepInFlight makes the packets that have not arrived by the end of the run land after it. The page would
+// otherwise count them as duplicates.
+func (r *traceRecorder) keepInFlight() {
+	for _, packets := range r.onTheWay {
+		for _, i := range packets {
+			r.Packets.End[i] = max(r.Packets.End[i], r.End+1)
+		}
+	}
 }
 
 // time returns µs.

@@ -62,12 +62,12 @@ function lineOf(side, value) {
 
 // coverage has a line for each side, or for each message of a single side.
 function coverage(sides) {
-  const [{ recording }] = sides;
+  const [{ recording, spread }] = sides;
   if (sides.length > 1 || recording.messages.length === 1) {
-    return sides.map((side) => lineOf(side, (t) => 100 * side.at(t).coverage));
+    return sides.map((side) => lineOf(side, (t) => 100 * side.spread.at(t).coverage));
   }
   return recording.messages.slice(0, maxHues).map(({ text }, i) => (
-    { name: text, color: messageColor(i), value: (t) => 100 * recording.holders(t, i) / recording.n }
+    { name: text, color: messageColor(i), value: (t) => 100 * spread.coverageOf(i, t) }
   ));
 }
 

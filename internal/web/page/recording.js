@@ -16,6 +16,7 @@ export class Recording {
     this.packets = withoutNulls(data.packets);
     this.deliveries = withoutNulls(data.deliveries);
     this.outages = listOutages(withoutNulls(data.changes));
+    this.crashes = Map.groupBy(this.outages.filter(isCrash), (outage) => outage.node);
     this.turns = this.outages.flatMap((outage) => [outage.from, outage.to]).sort(ascending);
     const { start, end } = this.packets;
     // Packets of a round take no time. To be seen, they travel during the round before.
@@ -35,12 +36,9 @@ export class Recording {
 
   #sortDeliveries() {
     const { node, at, message } = this.deliveries;
-    const crashes = Map.groupBy(this.outages.filter(isCrash), (outage) => outage.node);
-    const nextCrash = (i) => crashes.get(node[i])?.find(({ to }) => to > at[i]);
     const all = range(0, at.length);
     const replacedAt = this.#followKeys();
-    const crashAt = (i) => Math.max(at[i], nextCrash(i)?.from ?? Infinity);
-    const lostAt = (i) => Math.min(crashAt(i), replacedAt[i] ?? Infinity);
+    const lostAt = (i) => Math.min(this.nextCrash(node[i], at[i]), replacedAt[i] ?? Infinity);
     this.lostAt = all.map(lostAt);
     this.byNode = Map.groupBy(all, (i) => node[i]);
     const lists = [...Map.groupBy(all, (i) => message[i]), [-1, all]];
@@ -75,6 +73,11 @@ export class Recording {
     const { at, message } = this.deliveries;
     const delays = at.map((time, i) => time - this.messages[message[i]].at).sort(ascending);
     return delays[Math.floor(delays.length * 0.98)] || 1;
+  }
+
+  // nextCrash returns when a node loses what it received at time t, or Infinity.
+  nextCrash(node, t) {
+    return Math.max(t, this.crashes.get(node)?.find(({ to }) => to > t)?.from ?? Infinity);
   }
 
   // holders counts the nodes that have the message; who crashed has lost it. For all messages, it is the sum.
@@ -156,7 +159,7 @@ export function countUntil(times, t) {
   return low;
 }
 
-const ascending = (a, b) => a - b;
+export const ascending = (a, b) => a - b;
 const isCrash = (outage) => outage.peer < 0;
 
 function withoutNulls(lists) {

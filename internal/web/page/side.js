@@ -1,7 +1,8 @@
 // One side of the picture: a network, and in large figures how many of its nodes have the message.
 import { maxHues, messageColor } from './colors.js';
-import { Recording, countUntil, kinds } from './recording.js';
+import { Recording } from './recording.js';
 import { rings } from './rings.js';
+import { Spread } from './spread.js';
 import { View } from './view.js';
 
 const maps = new Map(); // by network: two sides often have the same one, and so has the next run
@@ -21,16 +22,9 @@ export class Side {
     this.values = messages.slice(0, hasKeys && messages.length > 1 ? maxHues : 0).map(({ text }, i) =>
       Object.assign(document.createElement('div'), { textContent: text, style: `--hue:${messageColor(i)}` }));
     this.caption.children[4].append(...this.values);
-    const crashes = this.recording.outages.filter((outage) => outage.peer < 0);
-    this.crashes = crashes.map((outage) => outage.from);
-    this.restarts = crashes.map((outage) => outage.to).sort((a, b) => a - b);
-    const { deliveries: { hop }, packets } = this.recording;
-    let longest = 0;
-    this.longest = hop.map((hops) => longest = Math.max(longest, hops));
-    const duplicates = packets.end.filter((_, i) => packets.kind[i] === kinds.duplicate);
-    this.duplicates = duplicates.sort((a, b) => a - b); // when they arrived
-    this.half = this.reached(0.5);
-    this.all = this.reached(1);
+    this.spread = new Spread(this.recording);
+    this.half = this.spread.timeTo(50);
+    this.all = this.spread.timeTo(100);
     this.resized = new ResizeObserver(() => {
       this.view.reserved = { width: this.caption.offsetWidth + 30, height: this.caption.offsetHeight + 12 };
       this.view.resize();
@@ -50,24 +44,6 @@ export class Side {
       return Array.from({ length: end / round + 1 }, (_, i) => i * round);
     }
     return Object.values(Object.fromEntries(hop.map((count, i) => [count, at[i]]))); // the last one of each
-  }
-
-  // at returns the figures of a moment. Only living nodes count.
-  at(t) {
-    const { n, finals, packets, deliveries } = this.recording;
-    const living = n - countUntil(this.crashes, t) + countUntil(this.restarts, t);
-    const wanted = living * finals.length;
-    const has = this.recording.upToDate(t);
-    return {
-      has, wanted, coverage: wanted > 0 ? has / wanted : 0,
-      hops: this.longest[countUntil(deliveries.at, t) - 1] ?? 0,
-      sent: countUntil(packets.start, t), duplicates: countUntil(this.duplicates, t),
-    };
-  }
-
-  // reached returns when this share of the nodes first had it, or undefined.
-  reached(share) {
-    return this.recording.deliveries.at.find((t) => this.at(t).coverage >= share);
   }
 
   // usualLayout is a map where one can read it: for few nodes and for regular networks.
@@ -108,7 +84,7 @@ export class Side {
 
   draw(t) {
     this.t = t;
-    this.now = this.at(t);
+    this.now = this.spread.at(t);
     this.view.draw(t);
     this.values.forEach((value, i) => value.classList.toggle('later', this.recording.messages[i].at > t));
     const { has, wanted, coverage } = this.now;

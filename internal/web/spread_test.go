@@ -1,0 +1,60 @@
+package web
+
+import (
+	"net/url"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/experiment"
+)
+
+// designOf returns the single run that the page makes for a query string.
+func designOf(t testing.TB, query string) *experiment.Design {
+	t.Helper()
+	settings, err := url.ParseQuery(query)
+	require.NoError(t, err)
+	design, err := experiment.ParseDesign(append(wordsOf(settings), "--runs=1")...)
+	require.NoError(t, err)
+	return design
+}
+
+// Node 2 is paused until after the end of the run, so the packet to it never arrives.
+func TestAPacketInFlightAtTheEndNeverLands(t *testing.T) {
+	r, err := simulate(t.Context(), designOf(t,
+		"topology=line&num-nodes=2&protocol=dedup&latency=10ms&fault=pause 2 at 0s for 1s&until=100ms"))
+	require.NoError(t, err)
+	assert.Greater(t, r.Packets.End[slices.Index(r.Packets.Kind, duplicate)], r.End)
+}
+
+// showTheSimulatorsMetrics compares the figures of the page at the end of a run with those of simulate.
+func showTheSimulatorsMetrics(p tab) {
+	const figures = `(({ spread, data }) => {
+		const { coverage, wanted, hops, duplicates } = spread.at(data.end);
+		const all = { coverage, ldh: hops, duplicates: duplicates / wanted,
+			t_50: spread.timeTo(50) / 1e6, t_100: spread.timeTo(100) / 1e6 };
+		return Object.fromEntries(Object.entries(all).filter(([, value]) => !Number.isNaN(value)));
+	})(gossip.sides[0])`
+	for _, query := range []string{
+		"topology=line&num-nodes=5&protocol=dedup&fault=crash 3 at 0s",
+		"topology=line&num-nodes=5&protocol=dedup&fault=crash 4..5 at 1s",
+		"topology=line&num-nodes=5&protocol=dedup&fault=pause 3 at 0s&fault=crash 3..5 at 1s",
+		"topology=random 3&num-nodes=20&protocol=flood&fault=crash 2..9 at 30ms for 1s",
+		"topology=random 3&num-nodes=20&protocol=rumor&fault=partition 1..10 at 0s",
+		"topology=full&num-nodes=20&protocol=flood&until=25ms",
+	} {
+		query += "&seed=3"
+		report, err := designOf(p, query).Run(p.Context(), nil)
+		require.NoError(p, err)
+		p.open(query)
+		shown := value[map[string]float64](p, figures)
+		for _, name := range []string{"coverage", "ldh", "duplicates", "t_50", "t_100"} {
+			want, defined := report.Points[0].Runs[0].Value(name)
+			got, isShown := shown[name]
+			assert.Equal(p, defined, isShown, "%s of %s", name, query)
+			assert.InDelta(p, want, got, 1e-6, "%s of %s", name, query) // the page has whole µs
+		}
+	}
+}
