@@ -142,6 +142,7 @@ func (f *flood) receive(n *Node, from NodeID, p *Packet) {
 	r := n.store.record(i).Relays
 	c := f.countsOf(n, i).at(from, 0)
 	if c.accepted >= r {
+		n.store.countArrival(i)
 		return
 	}
 	c.accepted++

@@ -291,8 +291,9 @@ func (n *Node) dispatch(from NodeID, p *Packet) {
 	case p.Kind == Sync:
 		n.ensureSessions().receive(n, from, &p.Control.Sync)
 	case p.Kind == Repair:
-		if _, known := n.store.Find(p.Message.Key); known {
-			return // it came in another way first, and a repair brings no paths
+		if i, known := n.store.Find(p.Message.Key); known {
+			n.store.countArrival(i) // it came in another way first, and a repair brings no paths
+			return
 		}
 		i, _ := n.storeArrival(from, p)
 		if !n.protocol.repaired(n, i) {

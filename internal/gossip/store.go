@@ -227,6 +227,9 @@ func (s *Store) addArrival(n *Node, i int, path *Path, all bool) *Path {
 	return path
 }
 
+// countArrival counts a duplicate of the message at position i without keeping its path.
+func (s *Store) countArrival(i int) { s.record(i).WithoutPath++ }
+
 // addArrivalHere adds an arrival by a path that ends at this node.
 func (s *Store) addArrivalHere(n *Node, i int, path *Path, at time.Duration) {
 	r := s.record(i)

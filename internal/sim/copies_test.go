@@ -1,0 +1,48 @@
+package sim
+
+import (
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/fault"
+	"gossip/internal/gossip"
+)
+
+// Real nodes report the copies of a message from their stores. For trace and run to agree with the simulator,
+// a protocol must record every copy that arrives, even if it has no use for it.
+func TestStoresCountEveryCopy(t *testing.T) {
+	w := NewWorker()
+	for _, info := range gossip.Protocols() {
+		for seed := uint64(0); seed < 10 && !info.Aggregates; seed++ {
+			const n = 12
+			_, err := w.Run(t.Context(), Config{
+				Graph: graph(t, "powerlaw", n, seed), Protocol: newProtocol(t, info.Name), Seed: seed,
+				Network:  Network{Latency: fault.Uniform(1*ms, 40*ms), Duplicate: 0.1},
+				Faults:   randomFaults(rand.New(rand.NewPCG(seed, 1)), n),
+				Messages: []Message{{Origin: 1}, {Origin: 2, At: 50 * ms}}, Until: 10 * time.Minute,
+			})
+			require.NoError(t, err)
+			stored := 0
+			for i := range w.sim.nodes {
+				stored += copiesIn(w.sim.nodes[i].Store())
+			}
+			require.EqualValues(t, w.sim.tally.arrived-w.sim.tally.arrivedAtDead, stored,
+				"%s, seed %d", info.Name, seed)
+		}
+	}
+}
+
+// copiesIn returns the number of arrivals from peers that a store has recorded.
+func copiesIn(store *gossip.Store) (copies int) {
+	for k := range store.Len() {
+		r := store.At(k)
+		copies += len(r.Arrivals) + int(r.WithoutPath)
+		if r.Arrivals[0].Path.Len() == 1 { // the message came from a client
+			copies--
+		}
+	}
+	return copies
+}
