@@ -58,8 +58,8 @@ func arrows() [][2]string {
 		{"reproduce", "problem spread gossip topology human render sim experiment"},
 		{"realrun", "problem ctxtime spread gossip fault topology human wire client sim cluster " +
 			"experiment observe"},
-		{"web", "problem ctxtime gossip fault topology human wire render sim cluster experiment observe realrun " +
-			"cobra toml"},
+		{"web", "problem ctxtime gossip fault topology human wire render sim cluster experiment " +
+			"observe realrun cobra toml"},
 		{"scripts/bench/rawflood", ""},
 		{"scripts/dist", "version"},
 		{"scripts/soak", "everything"},

@@ -16,8 +16,8 @@ import (
 type Question struct {
 	Nodes       int        `json:"nodes"`
 	Loss        float64    `json:"loss"`        // the chance that a packet is lost
-	Crash       float64    `json:"crash"`       // the part of the nodes that has crashed
-	Reliability float64    `json:"reliability"` // the wanted chance to reach every living node
+	Crash       float64    `json:"crash"`       // the fraction of the nodes that has crashed
+	Reliability float64    `json:"reliability"` // the wanted chance to reach every live node
 	Topology    string     `json:"topology"`    // topology.Random, which is regular, or topology.Full
 	Degree      int        `json:"-"`           // of a random graph; 0: what each protocol needs
 	Prefer      Preference `json:"prefer"`
@@ -168,7 +168,7 @@ const (
 	PreferTime     Preference = "time"     // until the last node has it
 )
 
-// costTolerance is the part by which equal costs may differ. Predictions are off by as much.
+// costTolerance is the fraction by which equal costs may differ. Predictions are off by as much.
 const costTolerance = 0.1
 
 // ruleText describes how recommend chooses.

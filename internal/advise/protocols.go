@@ -38,8 +38,8 @@ type Candidate struct {
 
 // Prediction is what theory says about one message.
 type Prediction struct {
-	Reliability float64 `json:"reliability"` // the chance that it reaches every living node
-	Coverage    float64 `json:"coverage"`    // the expected part of the living nodes that it reaches
+	Reliability float64 `json:"reliability"` // the chance that it reaches every live node
+	Coverage    float64 `json:"coverage"`    // the expected fraction of the live nodes that it reaches
 	*Packets            // nil if they depend on the time until all nodes have it
 
 	totalPackets float64 // an estimate if Packets is nil
@@ -145,7 +145,7 @@ func protocols() []Candidate {
 	}}
 }
 
-// predictSpread predicts for a message that misses each living node with a chance. diesOut is the chance that
+// predictSpread predicts for a message that misses each live node with a chance. diesOut is the chance that
 // it never gets far from its origin.
 func (q Question) predictSpread(missed, diesOut float64) Prediction {
 	return Prediction{
@@ -186,8 +186,8 @@ func cutOffChance(links, others, chance float64) float64 {
 	return math.Pow(1-chance*(1-none), links)
 }
 
-// residue returns the part s of the nodes that rumor mongering misses. In a complete graph s = e^(-a (1-s)),
-// where a is k/(1-p) + 1. With few peers, it matters that some have crashed and some stop early.
+// residue returns the fraction s of the nodes that rumor mongering misses. In a complete graph s = e^(-a
+// (1-s)), where a is k/(1-p) + 1. With few peers, it matters that some have crashed and some stop early.
 func (q Question) residue(degree, k float64) float64 {
 	// The chance that a peer with the message does not push it to a given node.
 	notPushed := math.Exp(-1/(degree*q.aliveChance())) / (1 + k/(q.arrivalChance()*(degree-1+q.Loss)))
@@ -220,7 +220,7 @@ func (c Candidate) forQuestion(q Question) Candidate {
 }
 
 func (c Candidate) levels(q Question) (low, high int) {
-	const maxK = 200 // each step divides the part of missed nodes by e
+	const maxK = 200 // each step divides the fraction of missed nodes by e
 	switch c.Level {
 	case levelDegree:
 		if q.Topology == topology.Full || q.Degree > 0 {

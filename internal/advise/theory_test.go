@@ -10,8 +10,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// residue returns the part s of the nodes that rumor mongering misses in a complete graph: the root below 1
-// of s = e^(-a (1-s)). With a coin of 1/k, a is k+1 with feedback (Demers et al. 1987, section 1.4), and k
+// residue returns the fraction s of the nodes that rumor mongering misses in a complete graph: the root below
+// 1 of s = e^(-a (1-s)). With a coin of 1/k, a is k+1 with feedback (Demers et al. 1987, section 1.4), and k
 // without. If a is 1 or less, there is no such root, and the residue is 1.
 func residue(a float64) float64 {
 	if a <= 1 {

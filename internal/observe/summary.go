@@ -10,7 +10,7 @@ import (
 	"gossip/internal/spread"
 )
 
-// Node is a living node, with its arrivals of the message.
+// Node is a live node, with its arrivals of the message.
 type Node struct {
 	ID          int
 	Arrivals    []Arrival // in order; the first is the delivery
@@ -26,8 +26,8 @@ type Arrival struct {
 // Summary has the figures of one message. Its lists are never nil, so that JSON has no null.
 type Summary struct {
 	Origin      int         `json:"origin"`
-	Nodes       int         `json:"nodes"`          // living
-	Reached     int         `json:"reached"`        // living nodes that have the message
+	Nodes       int         `json:"nodes"`          // the number of live nodes
+	Reached     int         `json:"reached"`        // live nodes that have the message
 	Coverage    float64     `json:"coverage"`       // Reached / Nodes, 0 to 1
 	Relays      int         `json:"payload_relays"` // copies that a peer sent and that arrived
 	RMR         float64     `json:"rmr"`            // see spread.Redundancy
@@ -37,7 +37,7 @@ type Summary struct {
 	Deliveries  []Copy      `json:"deliveries"` // in order of time
 	Redundant   []Copy      `json:"redundant"`  // in the order of nodes and arrivals
 	WithoutPath int         `json:"unkept"`     // duplicates that are not in Redundant
-	Missing     []int       `json:"missing"`    // living nodes without the message, ascending
+	Missing     []int       `json:"missing"`    // live nodes without the message, ascending
 }
 
 // Copy is one arrival at one node.
@@ -48,10 +48,10 @@ type Copy struct {
 	Moment
 }
 
-// Milestone is the moment at which a part of the living nodes had the message.
+// Milestone is the moment at which a percentage of the live nodes had the message.
 type Milestone struct {
 	Percent int `json:"percent"`
-	Nodes   int `json:"nodes"` // the number of nodes that this part is
+	Nodes   int `json:"nodes"` // the number of nodes that this percentage needs
 	Moment
 }
 
@@ -64,7 +64,7 @@ type Moment struct {
 // At returns the time as a duration.
 func (m Moment) At() time.Duration { return time.Duration(m.TimeNS) }
 
-// Summarize computes the figures of a message. living must have all living nodes, ascending.
+// Summarize computes the figures of a message. living must have all live nodes, ascending.
 func Summarize(origin int, living []Node) Summary {
 	s := Summary{Origin: origin, Nodes: len(living), Milestones: []Milestone{},
 		Deliveries: []Copy{}, Redundant: []Copy{}, Missing: []int{}}

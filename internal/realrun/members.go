@@ -12,7 +12,7 @@ import (
 	"gossip/internal/wire"
 )
 
-// measureOverlay sets the metrics of who has whom as a peer.
+// measureOverlay sets the metrics of the overlay that the peer lists of the nodes form.
 func (p *processes) measureOverlay(ctx context.Context, r *sim.Result) error {
 	nodes, err := p.running.Nodes(ctx)
 	overlay := make(sim.Overlay)
@@ -28,7 +28,7 @@ func (p *processes) measureOverlay(ctx context.Context, r *sim.Result) error {
 }
 
 // crashToDetect returns the crash whose detection compare measures: of the last eighth of the nodes. Only a
-// membership with a full view takes it upon itself to notice every crash.
+// membership with a full view detects every crash.
 func crashToDetect(cfg sim.Config) fault.Timeline {
 	n := cfg.Graph.Len()
 	if !cfg.Protocol.Membership().FullView || cfg.Protocol.Info().Aggregates || n < 2 {
@@ -41,7 +41,7 @@ func crashToDetect(cfg sim.Config) fault.Timeline {
 	return fault.Timeline{crash}
 }
 
-// measureDetection kills nodes, and watches until all others consider them dead, or the timeout is over.
+// measureDetection kills nodes, and watches until all others declare them dead, or the timeout is over.
 func (p *processes) measureDetection(ctx context.Context, crash fault.Timeline, r *sim.Result) error {
 	watching, done := context.WithTimeout(ctx, p.timeout)
 	defer done()

@@ -29,8 +29,8 @@ type outcome struct {
 	sim.Result
 	accepted   []wire.PostReply // the replies of the origins
 	messages   []observe.Traced // in the order of their acceptance
-	roundTrips []time.Duration  // of requests to nodes; only if inTurn is set
-	estimates  []float64        // of aggregation, at node 1, 2, ...
+	roundTrips []time.Duration  // the durations of status requests; only if inTurn is set
+	estimates  []float64        // the final estimates of node 1, 2, ... in an aggregation
 }
 
 // NodeOptions say how the processes of a temporary network are started.
@@ -39,22 +39,22 @@ type NodeOptions struct {
 	Open    bool   // see cluster.StartOptions
 }
 
-// processes does in real processes what a simulation would do.
+// processes executes the configuration of a simulation in real processes.
 type processes struct {
 	sim.Config
 	spec    topology.Spec // of the graph, for the record and the zones
 	options NodeOptions
 	inTurn  bool          // publish each message only when the network is quiet, whatever its time
-	timeout time.Duration // until the network is quiet after the last message and fault
+	timeout time.Duration // limits the wait for a quiet network after the last message and fault
 
 	running *cluster.Network
-	nodes   []cluster.NodeState // at the start; the network itself is busy while it makes faults
-	clients []*client.Client    // of the nodes that answer
+	nodes   []cluster.NodeState // a copy from the start, because running is in use while it applies faults
+	clients []*client.Client    // connections to the nodes that respond
 	expired bool                // the timeout was over before the network was quiet
 }
 
 // run starts a network, measures it, and always stops it. Its state is in a temporary directory. If this
-// process is killed, the nodes end, too: paused ones as soon as they go on.
+// process is killed, the nodes end, too: paused ones as soon as they resume.
 func (p *processes) run(ctx context.Context) (outcome, error) {
 	dir, err := os.MkdirTemp("", "gossip-run-")
 	if err != nil {
@@ -261,7 +261,7 @@ func (p *processes) publish(ctx context.Context, index int) (wire.PostReply, err
 func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic, all bool, err error) {
 	for _, c := range p.clients {
 		s, err := request(ctx, c.Identity().Node, c.Status)
-		if err != nil || s.Messages < messages || slices.ContainsFunc(s.Peers, p.isComing) {
+		if err != nil || s.Messages < messages || slices.ContainsFunc(s.Peers, p.isConnecting) {
 			return sum, false, err
 		}
 		sum.RelaysSent += s.Traffic.RelaysSent
@@ -273,14 +273,14 @@ func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic
 	return sum, true, nil
 }
 
-// isComing reports whether a link is down although both nodes answer and nothing separates them.
-func (p *processes) isComing(link wire.PeerStatus) bool {
+// isConnecting reports whether a link is down although both nodes answer and nothing separates them.
+func (p *processes) isConnecting(link wire.PeerStatus) bool {
 	return link.Link == wire.LinkDown && !link.Separated &&
 		slices.ContainsFunc(p.clients, func(c *client.Client) bool { return c.Identity().Node == link.ID })
 }
 
 // waitQuiet waits until nodes send no more relays, and no control packets except those of cycles. If
-// everything gets everywhere, it also waits until all nodes have the messages.
+// delivery is guaranteed, it also waits until all nodes have the messages.
 func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	reliable := p.Network.Loss == 0 && len(p.Faults) == 0
 	_, cycles := p.Protocol.Interval()
@@ -320,10 +320,10 @@ func (p *processes) quietTime() time.Duration {
 	return quiet + maxInterval + maxInterval/5
 }
 
-// meanTolerance is the part of the mean by which an estimate may be off.
+// meanTolerance is the fraction of the mean by which an estimate may be off.
 const meanTolerance = 1e-6
 
-// aggregate waits until all nodes have the mean of their ids, but at most for the timeout.
+// aggregate waits until all nodes have the mean of their IDs, but at most for the timeout.
 func (p *processes) aggregate(ctx context.Context) (real outcome, err error) {
 	mean, worst := float64(len(p.clients)+1)/2, 0.0
 	err = p.poll(ctx, func() (bool, error) {

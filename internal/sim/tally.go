@@ -30,8 +30,8 @@ type tally struct {
 	published  int   // messages from clients, also those that dead nodes did not accept
 	accepting  int32 // index of the message that its origin is accepting, or -1
 	accepted   int
-	incomplete int // accepted messages that some living node lacks
-	heldByNone int // accepted messages that no living node has
+	incomplete int // accepted messages that some live node lacks
+	heldByNone int // accepted messages that no live node has
 
 	log         []delivery       // ascending by time
 	logMessages []int32          // index of the message of each delivery; empty if there is only one message
@@ -50,7 +50,7 @@ type packetCount struct{ packets, bytes int64 }
 type messageState struct {
 	key      gossip.Key
 	at       int64 // when it was accepted, ns
-	holders  int   // living nodes that have it
+	holders  int   // live nodes that have it
 	accepted bool
 }
 
@@ -214,7 +214,7 @@ func (t *tally) nodeEnded(i uint32) {
 	t.lostMass += t.sim.nodes[i].SumWeight().Sum
 }
 
-// recount updates what depends on the number of living nodes.
+// recount updates what depends on the number of live nodes.
 func (t *tally) recount() {
 	t.incomplete, t.heldByNone = 0, 0
 	for _, x := range t.messages {
@@ -227,7 +227,7 @@ func (t *tally) recount() {
 	}
 }
 
-// covered reports whether every living node has all messages that any living node has or will receive.
+// covered reports whether every live node has all messages that any live node has or will receive.
 func (t *tally) covered() bool {
 	return t.incomplete == 0 || t.copiesInFlight == 0 && t.incomplete == t.heldByNone
 }
