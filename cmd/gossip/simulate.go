@@ -7,11 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/cluster"
 	"gossip/internal/experiment"
 	"gossip/internal/human"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 	"gossip/internal/realrun"
 	"gossip/internal/sim"
 )
@@ -133,7 +133,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	if err := opts.check(d); err != nil {
 		return err
 	}
-	if err := d.Fit(cluster.MemoryAvailable()); err != nil {
+	if err := d.Fit(proc.MemoryAvailable()); err != nil {
 		return err
 	}
 	if opts.real {

@@ -10,6 +10,8 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/human"
+	"gossip/internal/parallel"
+	"gossip/internal/poll"
 	"gossip/internal/problem"
 )
 
@@ -59,7 +61,7 @@ func (n *Network) finish(ctx context.Context) error {
 	}
 	if s.Changing {
 		// A slice may have started a node that was not recorded any more.
-		Each(s.remotes(), func(r *remote) error { return r.keepOnly(ctx, s.ids()) })
+		parallel.Each(s.remotes(), func(r *remote) error { return r.keepOnly(ctx, s.ids()) })
 		if err := s.enforceOutages(); err != nil {
 			return problem.Wrap(err, "complete an interrupted change of network %q", s.Network)
 		}
@@ -161,7 +163,7 @@ func (n *Network) informAndWait(ctx context.Context, ids []int) (changed bool, e
 	if changed, err = n.inform(ctx, ids); err != nil {
 		return changed, err
 	}
-	errs := Each(ids, func(id int) error { return n.state.awaitLinks(ctx, id, ids) })
+	errs := parallel.Each(ids, func(id int) error { return n.state.awaitLinks(ctx, id, ids) })
 	return changed, cmp.Or(errs...)
 }
 
@@ -181,7 +183,7 @@ func (n *Network) notInformed() (ids []int) {
 func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err error) {
 	ids = slices.Compact(slices.Sorted(slices.Values(ids)))
 	changes := make([]bool, len(n.state.Nodes))
-	failures := Each(ids, func(id int) (failure error) {
+	failures := parallel.Each(ids, func(id int) (failure error) {
 		at, _ := n.state.position(id)
 		changes[at], failure = n.state.informNode(ctx, n.state.Nodes[at])
 		return failure
@@ -218,7 +220,7 @@ func (s *State) awaitLinks(ctx context.Context, id int, ids []int) error {
 	defer cancel()
 	node, _ := s.node(id)
 	var down []int
-	err := pollUntil(ctx, func() bool {
+	err := poll.Until(ctx, func() bool {
 		info := s.snapshot(ctx, node)
 		down = slices.DeleteFunc(info.Down, func(id int) bool {
 			peer, _ := s.node(id)

@@ -5,6 +5,9 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"gossip/internal/parallel"
+	"gossip/internal/proc"
 )
 
 // Clocks says how the clocks of the nodes differ. The zero value is that of a network on this machine.
@@ -68,7 +71,7 @@ func (n *Network) Clocks(ctx context.Context) *Clocks {
 // measureOffsets holds the clocks of slices against now. It leaves out those that do not reply.
 func (s *State) measureOffsets(ctx context.Context, addrs []string, now func() int64) map[string]clockOffset {
 	offsets := make(map[string]clockOffset)
-	for i, offset := range Each(addrs, func(addr string) *clockOffset {
+	for i, offset := range parallel.Each(addrs, func(addr string) *clockOffset {
 		r := &remote{addr: addr, network: s.Network, startID: s.StartID, key: s.key}
 		return r.measureOffset(ctx, now)
 	}) {
@@ -103,10 +106,4 @@ func (r *remote) measureOffset(ctx context.Context, now func() int64) *clockOffs
 }
 
 // nowNS returns what the clocks of the nodes on this machine show, see Handover.Now.
-func (s *State) nowNS() int64 { return max(time.Now().UnixNano(), s.BootNS+int64(uptime())) }
-
-// bootNS returns when this machine has booted, by its clock of now.
-func bootNS() int64 {
-	now := time.Now().UnixNano()
-	return now - int64(uptime())
-}
+func (s *State) nowNS() int64 { return max(time.Now().UnixNano(), s.BootNS+int64(proc.Uptime())) }

@@ -5,11 +5,12 @@ import (
 	"runtime"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
-
-	"golang.org/x/sys/unix"
+	"gossip/internal/proc"
 )
 
 // What a network costs, rounded up. Measured in idle networks of 16 to 1,000 nodes, on Linux 6.18 with two
@@ -61,7 +62,7 @@ func (s *State) checkShare(ids []int) error {
 			timesTheWork = 8
 		}
 	}
-	return checkCores(len(ids), protocol.Period(), min(runtime.NumCPU(), coreQuota()), timesTheWork)
+	return checkCores(len(ids), protocol.Period(), min(runtime.NumCPU(), proc.CoreQuota()), timesTheWork)
 }
 
 // limits are the available resources. math.MaxInt64 and math.MaxInt mean no limit.
@@ -85,7 +86,7 @@ func (c Cost) check(m limits) error {
 	if err := c.checkLinks(m); err != nil {
 		return err
 	}
-	files, tasks, memory := c.Nodes+filesAtStart, c.Nodes*tasksPerNode, c.memory()
+	files, tasks, memory := c.Nodes+filesAtStart, c.Nodes*proc.TasksPerNode, c.memory()
 	switch {
 	case files > m.files:
 		return problem.Usagef("starting %s needs %s open files, but the limit per process is %s",
@@ -143,7 +144,7 @@ func checkCores(nodes int, period time.Duration, cores, timesTheWork int) error 
 
 func thisMachine() limits {
 	_, files := resourceLimit(unix.RLIMIT_NOFILE) // a Go program raises its soft limit of files, and no other
-	m := limits{MemoryAvailable(), tasksAvailable(), files}
+	m := limits{proc.MemoryAvailable(), proc.TasksAvailable(), files}
 	if unix.Geteuid() != 0 { // the limit of processes does not apply to the superuser
 		tasks, _ := resourceLimit(unix.RLIMIT_NPROC)
 		m.tasks = min(m.tasks, tasks)

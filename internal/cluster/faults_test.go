@@ -317,7 +317,7 @@ func TestANodeMissesTheEndOfAFault(t *testing.T) {
 	mustRun(t, network, "partition 1,2 | 3,4")
 	pid := nodeOf(t, network, 3).PID
 	require.NoError(t, unix.Kill(pid, unix.SIGSTOP))
-	eventually(t, "node 3 is suspended", func() bool { return suspended(nodeOf(t, network, 3)) })
+	eventually(t, "node 3 is suspended", func() bool { return processOf(nodeOf(t, network, 3)).Inspect().Suspended })
 	healed, err := network.Heal(within(t, patience))
 	require.ErrorContains(t, err, "node 3 does not answer")
 	assert.Len(t, healed, 1)

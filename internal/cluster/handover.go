@@ -12,7 +12,9 @@ import (
 	"syscall"
 	"time"
 
+	"gossip/internal/poll"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 	"gossip/internal/wire"
 )
 
@@ -102,7 +104,7 @@ func (in *Handover) AwaitOthers() error {
 
 // Now returns the time of the network, since the Unix epoch. It is later than that of the
 // machine if the machine's clock was set back.
-func (in *Handover) Now() time.Duration { return time.Duration(in.info.BootNS) + uptime() }
+func (in *Handover) Now() time.Duration { return time.Duration(in.info.BootNS) + proc.Uptime() }
 
 // Log returns the log of the node.
 func (in *Handover) Log() io.Writer {
@@ -126,8 +128,8 @@ func (in *Handover) AwaitTurn(ctx context.Context) ([]wire.Peer, error) {
 		return nil, err
 	}
 	var s *State
-	err := pollUntil(ctx, func() bool {
-		if ended(in.info.Before) {
+	err := poll.Until(ctx, func() bool {
+		if processOf(in.info.Before).HasEnded() {
 			s = in.recordedIn()
 		}
 		return s != nil
@@ -175,7 +177,7 @@ func (in *Handover) Released() error {
 			return fmt.Errorf("the process that started this node exited before detaching it: %w", err)
 		}
 		if in.IsSuccessor() {
-			if _, err := s.endProcess(context.Background(), in.info.Before, nil, false); err != nil {
+			if err := processOf(in.info.Before).End(context.Background(), proc.EndOptions{}); err != nil {
 				return err
 			}
 		}

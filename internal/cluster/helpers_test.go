@@ -17,6 +17,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/client"
+	"gossip/internal/poll"
+	"gossip/internal/proc"
 	"gossip/internal/wire"
 	"gossip/topology"
 )
@@ -142,7 +144,7 @@ func eachProcess(visit func(pid int, dir string)) {
 // eventually waits until the condition holds.
 func eventually(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	require.NoError(t, pollUntil(within(t, patience), holds), what)
+	require.NoError(t, poll.Until(within(t, patience), holds), what)
 }
 
 // becomesFree waits until the address can be bound. Tests of another package run at the same time, and may
@@ -213,7 +215,7 @@ func sleeper(t *testing.T) NodeState {
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 	})
-	start, err := startTime(cmd.Process.Pid)
+	start, err := proc.StartTime(cmd.Process.Pid)
 	require.NoError(t, err)
 	return NodeState{ID: 1, PID: cmd.Process.Pid, StartTime: start}
 }

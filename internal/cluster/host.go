@@ -11,7 +11,9 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/journal"
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 )
 
 // A host does all that has to be done on the machine of a node: to its port, its process and its files. It is
@@ -31,12 +33,9 @@ type host interface {
 	removeFiles(n *Network, id int)
 }
 
-// processState says how the process of a node is.
+// processState describes the process of a node. It counts as alive if its host is unreachable.
 type processState struct {
-	Alive     bool // or its host is unreachable, so that it may be
-	Suspended bool
-	CPUTicks  uint64 // grows while the process uses a processor
-
+	proc.Status
 	unreachable error // why its host does not reply
 }
 
@@ -103,7 +102,7 @@ func (s *State) inspect(node NodeState) processState { return s.hostOf(node.ID).
 func (s *State) usage(withMemory bool) map[int]usage {
 	all := make(map[int]usage)
 	ask := func(sh share) map[int]usage { return sh.host.usage(sh.nodes, withMemory) }
-	for _, some := range Each(s.shares(s.ids()), ask) {
+	for _, some := range parallel.Each(s.shares(s.ids()), ask) {
 		maps.Copy(all, some)
 	}
 	return all
@@ -128,7 +127,15 @@ func unreachableError(id int, why error) error {
 // local is this machine.
 type local struct{}
 
-func (local) inspect(node NodeState) processState { return inspect(node) }
+func processOf(node NodeState) proc.Process {
+	return proc.Process{Node: node.ID, PID: node.PID, StartTime: node.StartTime, Addr: node.Addr}
+}
+
+func alive(node NodeState) bool { return processOf(node).Inspect().Alive }
+
+func (local) inspect(node NodeState) processState {
+	return processState{Status: processOf(node).Inspect()}
+}
 
 func (local) usage(nodes []NodeState, withMemory bool) map[int]usage {
 	all := make(map[int]usage)
@@ -136,9 +143,9 @@ func (local) usage(nodes []NodeState, withMemory bool) map[int]usage {
 		if !alive(node) {
 			continue
 		}
-		used := usage{CPU: ProcessorTime(node.PID)}
+		used := usage{CPU: proc.ProcessorTime(node.PID)}
 		if withMemory {
-			used.PSSBytes = MemoryOf(node.PID)
+			used.PSSBytes = proc.MemoryOf(node.PID)
 		}
 		all[node.ID] = used
 	}

@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"time"
 
+	"gossip/internal/parallel"
+	"gossip/internal/poll"
 	"gossip/internal/problem"
 	"gossip/internal/wire"
 )
@@ -118,8 +120,8 @@ func (d StateDir) removeJob(ctx context.Context, s *State) error {
 func (s *State) awaitSlices(ctx context.Context, listening bool) {
 	ctx, cancel := context.WithTimeout(ctx, hostTimeout)
 	defer cancel()
-	Each(s.reachable(), func(r *remote) error {
-		return pollUntil(ctx, func() bool {
+	parallel.Each(s.reachable(), func(r *remote) error {
+		return poll.Until(ctx, func() bool {
 			_, err := r.call(ctx, request{Verb: verbClock}, nil)
 			return sliceHasEnded(err) != listening
 		})

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"gossip/internal/parallel"
 )
 
 // A launch is a set of node processes that are being started, on one host or several. Its steps are bind,
@@ -54,7 +56,7 @@ func (n *Network) bind(ctx context.Context, next *State, ids []int) (*launch, er
 		err error
 	}
 	var err error
-	for _, r := range Each(next.shares(ids), func(sh share) (r result) {
+	for _, r := range parallel.Each(next.shares(ids), func(sh share) (r result) {
 		r.launch, r.bindReply, r.err = sh.host.bind(ctx, n, next, idsOf(sh.nodes))
 		return r
 	}) {
@@ -102,7 +104,7 @@ func (l *launch) spawn(ctx context.Context, o spawnOptions, progress func(ready,
 		return err
 	}
 	l.next.setProcesses(spawned)
-	return cmp.Or(Each(l.hosts, func(h hostLaunch) error { return h.openGate(ctx) })...)
+	return cmp.Or(parallel.Each(l.hosts, func(h hostLaunch) error { return h.openGate(ctx) })...)
 }
 
 func (s *State) setProcesses(of []NodeState) {
@@ -116,7 +118,7 @@ func (s *State) setProcesses(of []NodeState) {
 // commit goes on if ctx ends, so that the caller knows what the hosts have done.
 func (l *launch) commit(ctx context.Context) error {
 	ctx = context.WithoutCancel(ctx)
-	return cmp.Or(Each(l.hosts, func(h hostLaunch) error { return h.commit(ctx, l.next) })...)
+	return cmp.Or(parallel.Each(l.hosts, func(h hostLaunch) error { return h.commit(ctx, l.next) })...)
 }
 
 // close ends the launch, which has failed unless err is nil. It returns err, with what else went wrong.

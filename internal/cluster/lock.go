@@ -11,9 +11,10 @@ import (
 	"strconv"
 	"time"
 
-	"gossip/internal/problem"
-
 	"golang.org/x/sys/unix"
+
+	"gossip/internal/poll"
+	"gossip/internal/problem"
 )
 
 const lockFile = "lock"
@@ -36,7 +37,7 @@ func (l *heldLock) Close() error {
 func (d StateDir) lock(ctx context.Context, network string, wait time.Duration) (held *heldLock, err error) {
 	waiting, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
-	_ = pollUntil(waiting, func() bool { // flock itself has no timeout
+	_ = poll.Until(waiting, func() bool { // flock itself has no timeout
 		held, err = d.tryLock(network)
 		return held != nil || err != nil
 	})
@@ -109,7 +110,7 @@ func (d StateDir) lockHolder(network string) int {
 func (d StateDir) isBeingChanged(network string) (locked bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), lockWait)
 	defer cancel()
-	_ = pollUntil(ctx, func() bool {
+	_ = poll.Until(ctx, func() bool {
 		locked = d.locked(network)
 		return !locked || unix.Kill(d.lockHolder(network), 0) != unix.ESRCH
 	})

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"time"
+
+	"gossip/internal/parallel"
 )
 
 // logNames matches the logs of all nodes, the rotated ones too.
@@ -32,7 +34,7 @@ func (d StateDir) CopyLogs(ctx context.Context, network string) []error {
 	if err != nil || s.ended() {
 		return nil // they were copied at its end
 	}
-	errs := Each(s.remotes(), func(r *remote) error { return d.copyLogs(ctx, r) })
+	errs := parallel.Each(s.remotes(), func(r *remote) error { return d.copyLogs(ctx, r) })
 	return slices.DeleteFunc(errs, func(err error) bool { return err == nil })
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 )
 
 // Machine says where the processes of a network were started. Several machines and containers can share a
@@ -80,7 +81,7 @@ const (
 func (d StateDir) vantageOf(s *State) vantage {
 	here, there := currentMachine(), s.Machine
 	isNamed := there != Machine{}
-	isThisBoot := s.BootID == bootID() && s.BootID != ""
+	isThisBoot := s.BootID == proc.BootID() && s.BootID != ""
 	switch {
 	case !isThisBoot && isNamed && !d.isSameMachine(here, there):
 		return anotherMachine

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"gossip/internal/gossip"
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
 	"gossip/internal/secure"
 	"gossip/internal/wire"
@@ -69,7 +70,7 @@ func (l *localLaunch) contactsFile(id int) (*os.File, error) {
 func (s *State) awaitJoined(ctx context.Context, ids ...int) error {
 	waiting, cancel := context.WithTimeout(ctx, readyTimeout(len(ids), 0))
 	defer cancel()
-	Each(ids, func(id int) error {
+	parallel.Each(ids, func(id int) error {
 		node, _ := s.node(id)
 		c, err := s.dial(waiting, node)
 		if err != nil {

@@ -14,6 +14,7 @@ import (
 	"gossip/internal/fault"
 	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 )
 
 // A Network is a running network, with its state at the time when it was opened. Several processes may use
@@ -137,7 +138,7 @@ func (s *State) anyAlive() bool {
 // sameBoot reports whether the network can still be running: it was not stopped, and the machine was not
 // rebooted.
 func (s *State) sameBoot() bool {
-	return !s.ended() && (s.BootID == "" || s.BootID == bootID())
+	return !s.ended() && (s.BootID == "" || s.BootID == proc.BootID())
 }
 
 // Reload opens the network again with its current state. If it was stopped, the error is NotRunning, even

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"sync"
 	"time"
 
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
 	"gossip/internal/wire"
 )
@@ -65,7 +65,7 @@ func (n *Network) Nodes(ctx context.Context) ([]NodeInfo, error) {
 	return infos, err
 }
 
-// ProcessorTimes returns what the living nodes have used, by id. See ProcessorTime.
+// ProcessorTimes returns what the living nodes have used, by id. See proc.ProcessorTime.
 func (n *Network) ProcessorTimes() map[int]time.Duration {
 	times := make(map[int]time.Duration)
 	for id, used := range n.state.usage(false) {
@@ -85,7 +85,7 @@ func idsOf(nodes []NodeState) []int {
 }
 
 func (s *State) snapshots(ctx context.Context, ids []int) ([]NodeInfo, error) {
-	infos := Each(ids, func(id int) NodeInfo {
+	infos := parallel.Each(ids, func(id int) NodeInfo {
 		node, _ := s.node(id)
 		return s.snapshot(ctx, node)
 	})
@@ -182,24 +182,4 @@ func requestContext(ctx context.Context, cpuTicks func() uint64) (context.Contex
 		}
 	}()
 	return request, func() { end(nil) }
-}
-
-// maxParallel is the number of nodes that are asked at the same time. Each takes a socket or two.
-const maxParallel = 128
-
-// Each calls ask for all elements, at most maxParallel at the same time, and returns the results in the
-// same order.
-func Each[T, A any](list []T, ask func(T) A) []A {
-	results := make([]A, len(list))
-	var workers sync.WaitGroup
-	free := make(chan struct{}, maxParallel)
-	for i, one := range list {
-		free <- struct{}{}
-		workers.Go(func() {
-			results[i] = ask(one)
-			<-free
-		})
-	}
-	workers.Wait()
-	return results
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/poll"
 	"gossip/internal/wire"
 	"gossip/topology"
 )
@@ -300,7 +301,7 @@ func TestInterruptedRestartIsCompleted(t *testing.T) {
 	shape, old := edges(t, network), nodeOf(t, network, 3)
 	ctx, interrupt := context.WithCancel(within(t, patience))
 	go func() {
-		_ = pollUntil(ctx, func() bool { return !alive(old) })
+		_ = poll.Until(ctx, func() bool { return !alive(old) })
 		interrupt()
 	}()
 	_, err := network.RestartNode(ctx, 3)

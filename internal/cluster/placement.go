@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"gossip/internal/human"
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
 	"gossip/internal/secure"
 )
@@ -88,7 +89,7 @@ func (s *State) placeNew(ctx context.Context, id int) {
 	if len(s.Hosts) == 0 {
 		return
 	}
-	counts := Each(s.remotes(), func(r *remote) int {
+	counts := parallel.Each(s.remotes(), func(r *remote) int {
 		if reply, err := r.callIfReachable(ctx, request{Verb: verbProcesses}, nil); err == nil {
 			return len(reply.Processes)
 		}
@@ -100,7 +101,7 @@ func (s *State) placeNew(ctx context.Context, id int) {
 
 // reachable returns the hosts that are not silent.
 func (s *State) reachable() []*remote {
-	return slices.DeleteFunc(Each(s.remotes(), func(r *remote) *remote {
+	return slices.DeleteFunc(parallel.Each(s.remotes(), func(r *remote) *remote {
 		if _, err := r.processes(); err != nil {
 			return nil
 		}

@@ -11,6 +11,8 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/client"
+	"gossip/internal/parallel"
+	"gossip/internal/poll"
 )
 
 // presenceFile has a shared lock that every node on this machine holds until it ends. Unlike a process id,
@@ -44,7 +46,7 @@ func (d StateDir) hasPresence(network string) bool {
 	defer file.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), 100*time.Millisecond)
 	defer cancel()
-	return pollUntil(ctx, func() bool {
+	return poll.Until(ctx, func() bool {
 		return !errors.Is(unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB), unix.EWOULDBLOCK)
 	}) != nil
 }
@@ -54,7 +56,7 @@ func (d StateDir) hasPresence(network string) bool {
 func (s *State) anyNodeAnswers() bool {
 	ctx, cancel := context.WithTimeout(context.Background(), idleTimeout)
 	defer cancel()
-	return s.KeyFile == "" && slices.Contains(Each(s.Nodes, func(node NodeState) bool {
+	return s.KeyFile == "" && slices.Contains(parallel.Each(s.Nodes, func(node NodeState) bool {
 		c, err := client.Dial(ctx, node.Addr)
 		if err != nil {
 			return false

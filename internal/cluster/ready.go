@@ -13,7 +13,9 @@ import (
 	"time"
 
 	"gossip/internal/human"
+	"gossip/internal/poll"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 )
 
 // waitReady waits for "ready <id>" from every node. It fails when one ends or reports
@@ -22,7 +24,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 	l.readyWrite.Close() // the nodes hold the other ends
 	waiting := make(map[int]bool, len(l.children))
 	for _, c := range l.children {
-		waiting[c.node.ID] = true
+		waiting[c.Node] = true
 	}
 	reports := bufio.NewReader(l.ready)
 	line := ""          // the beginning of a report
@@ -38,7 +40,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 					human.Count(len(l.children), "node"), timeout, human.Ranges(ids), l.logTail(ids[0])),
 				Hint: "none of the new nodes was left running; on a busy machine, start fewer nodes"}
 		}
-		_ = l.ready.SetReadDeadline(time.Now().Add(pollEvery))
+		_ = l.ready.SetReadDeadline(time.Now().Add(poll.Interval))
 		piece, err := reports.ReadString('\n')
 		line += piece
 		switch {
@@ -59,7 +61,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 		default:
 			ended, how = l.firstEnded()
 			if err == io.EOF { // all nodes have closed the pipe
-				time.Sleep(pollEvery)
+				time.Sleep(poll.Interval)
 			}
 		}
 	}
@@ -75,13 +77,13 @@ func (l *localLaunch) startError(id int, reason string) error {
 // firstEnded returns a node whose process has ended, and how it ended; 0 if there is none.
 func (l *localLaunch) firstEnded() (id int, how string) {
 	for _, c := range l.children {
-		status, ended := reap(c.node.PID)
+		status, ended := proc.Reap(c.PID)
 		switch {
 		case !ended:
 		case status.Signaled():
-			return c.node.ID, fmt.Sprintf("it was terminated by a signal (%s)", status.Signal())
+			return c.Node, fmt.Sprintf("it was terminated by a signal (%s)", status.Signal())
 		default:
-			return c.node.ID, fmt.Sprintf("it exited with status %d", status.ExitStatus())
+			return c.Node, fmt.Sprintf("it exited with status %d", status.ExitStatus())
 		}
 	}
 	return 0, ""

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
 	"gossip/internal/wire"
 )
@@ -83,7 +84,7 @@ func joinHints(first, second string) string {
 func (d StateDir) releaseHosts(ctx context.Context, s *State) error {
 	err := s.readKey()
 	if err == nil {
-		err = cmp.Or(Each(s.remotes(), func(r *remote) error {
+		err = cmp.Or(parallel.Each(s.remotes(), func(r *remote) error {
 			err := r.keepOnly(ctx, nil)
 			if err == nil {
 				_ = d.copyLogs(ctx, r) // they are not worth a job that stays
@@ -117,7 +118,7 @@ func (d StateDir) releaseEnded(network string) error {
 // removeRemoteJournals deletes the journals of a network that nobody will resume, where its slices run.
 func (s *State) removeRemoteJournals() {
 	if s.Durable && s.readKey() == nil {
-		Each(s.remotes(), func(r *remote) error {
+		parallel.Each(s.remotes(), func(r *remote) error {
 			q := request{Verb: verbRemoveJournals, CreatedNS: s.CreatedNS}
 			_, err := r.change(context.Background(), q)
 			return err

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 	"gossip/internal/secure"
 )
 
@@ -155,7 +156,7 @@ func (r *remote) call(ctx context.Context, q request, partial func(reply)) (repl
 func (r *remote) inspect(node NodeState) processState {
 	all, err := r.processes()
 	if err != nil {
-		return processState{Alive: true, unreachable: err}
+		return processState{Status: proc.Status{Alive: true}, unreachable: err}
 	}
 	return all[node.ID]
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/poll"
 	"gossip/internal/problem"
 )
 
@@ -124,7 +125,7 @@ func (n *Network) rejoin(ctx context.Context, ids []int, reading time.Duration) 
 	defer cancel()
 	for _, id := range ids {
 		node, _ := n.state.node(id)
-		_ = pollUntil(waiting, func() bool { // the next request reports a node that still does not answer
+		_ = poll.Until(waiting, func() bool { // the next request reports a node that still does not answer
 			return waiting.Err() != nil || !n.state.inspect(node).canReply() ||
 				n.state.snapshot(waiting, node).State == NodeRunning
 		})

@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/journal"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 )
 
 // ResumeOptions say how a network is brought back.
@@ -101,7 +102,7 @@ func (s *State) prepareResume(o ResumeOptions) error {
 	s.EndedNS, s.Died, s.Stopping, s.Resumed = 0, false, false, true
 	s.Forgotten = false
 	s.Faults = slices.DeleteFunc(s.Faults, func(f Fault) bool { return f.Kind != 0 })
-	if s.BootID != bootID() {
+	if s.BootID != proc.BootID() {
 		s.BootNS = 0
 	}
 	for i := range s.Nodes {

@@ -18,7 +18,9 @@ import (
 	"golang.org/x/time/rate"
 
 	"gossip/internal/human"
+	"gossip/internal/poll"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 	"gossip/internal/secure"
 )
 
@@ -89,7 +91,7 @@ func (s *slice) serve(ctx context.Context, listener *net.TCPListener) {
 	for ctx.Err() == nil {
 		plain, err := listener.Accept()
 		if err != nil { // probably too many open files: some will be closed
-			time.Sleep(pollEvery)
+			time.Sleep(poll.Interval)
 			continue
 		}
 		callers.Go(func() {
@@ -118,11 +120,11 @@ func (s *slice) current(startID string) (_ *Network, nodes []NodeState) {
 // adopt makes the state of a command that of a network on this machine. Only this slice knows its processes.
 func (s *slice) adopt(next *State) *State {
 	next.Network, next.Hosts, next.Job, next.KeyFile, next.key = s.network, nil, nil, s.keyFile, s.key
-	next.BootID, next.Machine, next.BootNS = bootID(), currentMachine(), 0
+	next.BootID, next.Machine, next.BootNS = proc.BootID(), currentMachine(), 0
 	if own, err := s.dir.readState(s.network); err == nil && own.sameBoot() && own.StartID == next.StartID {
 		next.BootNS = own.BootNS
 	}
-	next.BootNS = max(next.BootNS, bootNS())
+	next.BootNS = max(next.BootNS, proc.BootTimeNS())
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for i, node := range next.Nodes {

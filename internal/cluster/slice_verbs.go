@@ -160,7 +160,7 @@ func (c *sliceCaller) handleLaunch(ctx context.Context, q request) (r reply, err
 func livingProcesses(nodes []NodeState) map[int]processState {
 	living := make(map[int]processState)
 	for _, node := range nodes {
-		if p := inspect(node); p.Alive {
+		if p := (local{}).inspect(node); p.Alive {
 			living[node.ID] = p
 		}
 	}

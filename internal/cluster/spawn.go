@@ -13,17 +13,14 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"gossip/internal/client"
 	"gossip/internal/journal"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 	"gossip/internal/wire"
-
-	"golang.org/x/sys/unix"
 )
-
-// killWait limits the wait after SIGKILL. Only a process that hangs inside the kernel needs longer than a
-// moment.
-const killWait = 5 * time.Second
 
 // A lifeline is a pipe from which each new node reads one byte. The nodes notice if their starter dies,
 // because only it holds the other end.
@@ -60,7 +57,7 @@ type localLaunch struct {
 	gateRead    *os.File  // its other end, for the nodes
 	ready       *os.File  // the nodes report here that they are ready
 	readyWrite  *os.File  // its other end, for the nodes
-	children    []*process
+	children    []*proc.Handle
 }
 
 // replacedNode is a living process that shares its port with a new one, so that nobody else can take it.
@@ -119,7 +116,7 @@ func (l *localLaunch) bindPorts(ctx context.Context) (err error) {
 
 func (l *localLaunch) spawn(ctx context.Context, next *State, o spawnOptions, progress func(int)) (
 	spawned []NodeState, _ error) {
-	l.next, next.BootNS = next, max(next.BootNS, bootNS())
+	l.next, next.BootNS = next, max(next.BootNS, proc.BootTimeNS())
 	if err := l.prepare(ctx); err != nil {
 		return nil, err
 	}
@@ -190,10 +187,10 @@ func (l *localLaunch) endReplaced(ctx context.Context) (messagesLost bool, _ err
 
 func (l *localLaunch) close(failed bool) (err error) {
 	if failed && !l.isRecorded() {
-		err = l.killAll()
+		err = proc.KillAll(l.children)
 	} else if l.ownLifeline != nil {
 		// A node that gets no byte reads the state file, which takes longer.
-		_ = l.ownLifeline.write.SetWriteDeadline(time.Now().Add(killWait))
+		_ = l.ownLifeline.write.SetWriteDeadline(time.Now().Add(proc.KillWait))
 		_, _ = l.ownLifeline.write.Write(make([]byte, len(l.children)))
 	}
 	l.ownLifeline.close()
@@ -202,7 +199,7 @@ func (l *localLaunch) close(failed bool) (err error) {
 		f.Close() // does nothing if f is nil
 	}
 	for _, c := range l.children {
-		c.close()
+		c.Close()
 	}
 	for _, old := range l.replaced {
 		if old.client != nil {
@@ -216,8 +213,8 @@ func (l *localLaunch) isRecorded() bool {
 	if len(l.children) == 0 {
 		return false
 	}
-	first := l.children[0].node // all are recorded at once
-	return l.dir.stateWith(l.next.Network, first.ID, first.PID) != nil
+	first := l.children[0] // all are recorded at once
+	return l.dir.stateWith(l.next.Network, first.Node, first.PID) != nil
 }
 
 // spawnNode starts the process of one node on its bound port. It closes the port here, so that the port is
@@ -264,7 +261,7 @@ func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer, isFo
 		Dir:   "/", // so that other file systems can be unmounted
 		Env:   append(environment(os.Environ()), handoverVariable+"="+string(info)),
 		Files: files,
-		Sys:   nodeAttributes(endWithParent),
+		Sys:   proc.NodeAttributes(endWithParent),
 	})
 	if errors.Is(err, unix.EAGAIN) {
 		return problem.Wrap(err, "spawn node %d: a limit on processes and threads is reached", node.ID).
@@ -273,15 +270,12 @@ func (l *localLaunch) spawnNode(node *NodeState, p port, peers []wire.Peer, isFo
 	if err != nil {
 		return problem.Wrap(err, "spawn node %d", node.ID)
 	}
-	node.PID = started.Pid
-	if node.StartTime, err = startTime(node.PID); err != nil {
-		killErr := started.Kill()
-		if killErr == nil {
-			_, _ = started.Wait()
-		}
-		return errors.Join(problem.Wrap(err, "identify the process of node %d", node.ID), killErr)
+	child, err := proc.Adopt(started, node.ID, node.Addr)
+	if err != nil {
+		return err
 	}
-	l.children = append(l.children, &process{node: *node, handle: started})
+	node.PID, node.StartTime = child.PID, child.StartTime
+	l.children = append(l.children, child)
 	return nil
 }
 
@@ -321,22 +315,4 @@ func (s *State) nodeFlags(node NodeState, peers []wire.Peer) []string {
 		line = append(line, "--peer", word)
 	}
 	return line
-}
-
-func (l *localLaunch) killAll() error {
-	var failed error
-	for _, c := range l.children {
-		failed = cmp.Or(failed, signalError(c.node, c.signal(unix.SIGKILL)))
-	}
-	if failed != nil {
-		return failed
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), killWait)
-	defer cancel()
-	for _, c := range l.children {
-		if err := c.wait(ctx); err != nil {
-			return problem.Wrap(err, "wait for node %d (process %d) to exit", c.node.ID, c.node.PID)
-		}
-	}
-	return nil
 }

@@ -13,6 +13,7 @@ import (
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 	"gossip/topology"
 )
 
@@ -134,7 +135,7 @@ func (n *Network) startOrUndo(ctx context.Context, o StartOptions,
 		}
 	}
 	if s.StartID = rand.Text(); len(s.Hosts)+o.Hosts() == 0 {
-		s.BootID, s.Machine = bootID(), currentMachine()
+		s.BootID, s.Machine = proc.BootID(), currentMachine()
 	}
 	if err := s.checkCallers(); err != nil {
 		return err

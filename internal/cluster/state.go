@@ -70,7 +70,7 @@ type NodeState struct {
 	ID          int    `json:"id"`
 	Addr        string `json:"addr"` // host:port
 	PID         int    `json:"pid"`
-	StartTime   uint64 `json:"start_time"`       // of the process, see processInfo; 0 where unknown
+	StartTime   uint64 `json:"start_time"`       // of the process, see proc.StartTime; 0 where unknown
 	Group       int    `json:"group"`            // e.g. the Turán partition, from 0; NoGroup if none
 	Peers       string `json:"peers"`            // see State.Peers
 	NotInformed bool   `json:"untold,omitempty"` // the node may not know these peers

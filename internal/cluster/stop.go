@@ -7,20 +7,16 @@ import (
 	"io/fs"
 	"time"
 
-	"golang.org/x/sys/unix"
-
 	"gossip/internal/client"
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 	"gossip/internal/wire"
 )
 
-const (
-	// drainGrace is how long a node may take to hand on what it accepted and to exit. It gives up by
-	// itself after two seconds.
-	drainGrace = 4 * time.Second
-	// termGrace is the same for a node that did not answer and was sent SIGTERM.
-	termGrace = 3 * time.Second
-)
+// drainGrace is how long a node may take to hand on what it accepted and to exit. It gives up by itself after
+// two seconds.
+const drainGrace = 4 * time.Second
 
 // Stop stops the network: every node sends what is under way and exits, or is ended by signals. Without an
 // error no process is left. The logs stay until the next start. It is no error if the network was stopped
@@ -124,7 +120,7 @@ func (d StateDir) endNodes(ctx context.Context, s *State) error {
 
 // endLocal ends nodes on this machine, all at once. See endProcess.
 func (s *State) endLocal(ctx context.Context, nodes []NodeState, whole bool) error {
-	return errors.Join(Each(nodes, func(node NodeState) error {
+	return errors.Join(parallel.Each(nodes, func(node NodeState) error {
 		_, err := s.endNode(ctx, node, whole)
 		return err
 	})...)
@@ -139,54 +135,20 @@ func (s *State) endNode(ctx context.Context, node NodeState, whole bool) (messag
 	return s.endProcess(ctx, node, c, whole)
 }
 
-// endProcess ends the process of a node and waits for that. It first sends a request unless c is nil, then
-// SIGTERM, at last SIGKILL; a suspended node reacts only to the last. Unless the whole network ends, the node
-// hands on what it accepted, and messagesLost is true if no peer took it.
+// endProcess ends the process of a node and waits for that. It sends a request before any signal, unless c is
+// nil. Unless the whole network ends, the node hands on what it accepted, and messagesLost is true if no peer
+// took it.
 func (s *State) endProcess(ctx context.Context, node NodeState, c *client.Client, whole bool) (
-	messagesLost bool, _ error) {
-	replied := c != nil
-	p, err := find(node, replied && c.Identity().PID == node.PID)
-	if errors.Is(err, errProcessEnded) {
-		return false, nil
-	}
-	if err != nil {
-		return false, problem.Wrap(err, "stop node %d (process %d)", node.ID, node.PID)
-	}
-	defer p.close()
-	if ctx.Err() != nil { // the node may not have had the time to reply
-		return false, problem.Wrap(context.Cause(ctx), "stop node %d", node.ID)
-	}
-	stopping := false // the node has accepted the request to stop
-	if replied {
-		draining, cancel := context.WithTimeout(ctx, drainGrace)
-		defer cancel()
-		reply, err := c.Stop(draining, wire.StopRequest{StartID: s.StartID, WholeNetwork: whole})
-		stopping, messagesLost = err == nil, err == nil && !reply.HandedOn
-		if stopping && p.wait(draining) == nil {
-			return messagesLost, nil
+	messagesLost bool, err error) {
+	var o proc.EndOptions
+	if c != nil {
+		o.HasIdentifiedItself, o.Grace = c.Identity().PID == node.PID, drainGrace
+		o.Request = func(ctx context.Context) bool {
+			reply, err := c.Stop(ctx, wire.StopRequest{StartID: s.StartID, WholeNetwork: whole})
+			messagesLost = err == nil && !reply.HandedOn
+			return err == nil
 		}
 	}
-	if !stopping && !suspended(node) {
-		if hasEnded, err := p.end(ctx, unix.SIGTERM, termGrace); hasEnded || err != nil {
-			return messagesLost, err
-		}
-	}
-	if ctx.Err() == nil {
-		if hasEnded, err := p.end(ctx, unix.SIGKILL, killWait); hasEnded || err != nil {
-			return messagesLost, err
-		}
-	}
-	return messagesLost, &problem.Error{Kind: problem.TimedOut,
-		Text: fmt.Sprintf("node %d (process %d) did not exit", node.ID, node.PID), Hint: blockedHint}
-}
-
-// end sends the process a signal and reports whether it has ended within the grace period. It fails only if
-// the signal cannot be sent.
-func (p *process) end(ctx context.Context, sig unix.Signal, grace time.Duration) (hasEnded bool, _ error) {
-	waiting, cancel := context.WithTimeout(ctx, grace)
-	defer cancel()
-	if err := p.signal(sig); err != nil {
-		return errors.Is(err, errProcessEnded), signalError(p.node, err)
-	}
-	return p.wait(waiting) == nil, nil
+	err = processOf(node).End(ctx, o)
+	return messagesLost, err
 }

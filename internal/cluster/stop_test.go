@@ -7,25 +7,26 @@ import (
 	"path/filepath"
 	"testing"
 
-	"gossip/internal/problem"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
+
+	"gossip/internal/problem"
+	"gossip/internal/proc"
 )
 
 // send signals a node that this test has started.
 func send(t *testing.T, node NodeState, sig unix.Signal) {
 	t.Helper()
-	p, err := find(node, true)
+	p, err := processOf(node).Find(true)
 	require.NoError(t, err)
-	defer p.close()
-	require.NoError(t, p.signal(sig))
+	defer p.Close()
+	require.NoError(t, p.Signal(sig))
 	switch sig {
 	case unix.SIGKILL:
-		require.NoError(t, p.wait(within(t, patience)))
+		require.NoError(t, p.Wait(within(t, patience)))
 	case unix.SIGSTOP:
-		eventually(t, "the node is suspended", func() bool { return suspended(node) })
+		eventually(t, "the node is suspended", func() bool { return processOf(node).Inspect().Suspended })
 	}
 }
 
@@ -210,7 +211,7 @@ func TestRebootIsNoticed(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, lab.writeState(s))
 	l.Close()
-	if bootID() == "" {
+	if proc.BootID() == "" {
 		return // this system does not tell one boot from another
 	}
 	_, err = lab.Open(lab.name)

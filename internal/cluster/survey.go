@@ -3,6 +3,8 @@ package cluster
 import (
 	"context"
 	"maps"
+
+	"gossip/internal/parallel"
 )
 
 // Survey is Nodes for a caller with a deadline: it returns as soon as ctx ends. A node that has not replied
@@ -12,12 +14,12 @@ func (n *Network) Survey(ctx context.Context) []NodeInfo {
 	s := n.state // a copy, because requests may outlast this call
 	shares := s.shares(s.ids())
 	replies, usages := make(chan NodeInfo, len(s.Nodes)), make(chan map[int]usage, len(shares))
-	free := make(chan struct{}, maxParallel)
+	free := make(chan struct{}, parallel.Limit)
 	for _, sh := range shares {
 		go func() { usages <- sh.host.usage(sh.nodes, true) }()
 		go func() {
 			sh.host.inspect(sh.nodes[0]) // waits for a silent host without taking a slot
-			Each(sh.nodes, func(node NodeState) error {
+			parallel.Each(sh.nodes, func(node NodeState) error {
 				free <- struct{}{}
 				replies <- s.snapshot(ctx, node)
 				<-free

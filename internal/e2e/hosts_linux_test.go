@@ -22,6 +22,7 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/observe"
+	"gossip/internal/parallel"
 	"gossip/internal/testenv"
 	"gossip/internal/wire"
 )
@@ -95,7 +96,7 @@ func (l *lab) hostIsSilent() {
 	signalHost(nodes, unix.SIGSTOP)
 	const up, silent = "running,running,running,running,", "unreachable,unreachable"
 	// They run at once, so that the test waits for the host only once.
-	cluster.Each([]func(){
+	parallel.Each([]func(){
 		func() { assert.Equal(l, up+silent, l.field("list-nodes", "nodes.*.state")) },
 		func() { assert.Equal(l, "partly", l.field("list-networks", "networks.0.state")) },
 		func() {

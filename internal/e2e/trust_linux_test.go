@@ -22,7 +22,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/cluster"
+	"gossip/internal/proc"
 	"gossip/internal/testenv"
 	"gossip/internal/wire"
 )
@@ -148,8 +148,8 @@ func (l *lab) slowReaders() {
 		_, err := conn.Read(make([]byte, 1))
 		require.NoError(l, err)
 	}
-	l.Logf("%d MiB", cluster.MemoryOf(node.PID)>>20)
-	assert.Less(l, cluster.MemoryOf(node.PID), int64(memoryBound))
+	l.Logf("%d MiB", proc.MemoryOf(node.PID)>>20)
+	assert.Less(l, proc.MemoryOf(node.PID), int64(memoryBound))
 }
 
 func (l *lab) fewFiles() {

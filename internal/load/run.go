@@ -15,6 +15,7 @@ import (
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 )
 
 // replyTimeout is the longest time without any reply from a node that gets messages.
@@ -94,7 +95,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	if len(r.origins) == 0 {
 		return 0, &problem.Error{Kind: problem.TimedOut, Text: "no node responds", Hint: r.hint()}
 	}
-	return int(min(minRoom, cluster.MemoryAvailable()/(each*int64(len(r.nodes))))), nil
+	return int(min(minRoom, proc.MemoryAvailable()/(each*int64(len(r.nodes))))), nil
 }
 
 func (r *run) hint() string { return "gossip list-nodes -N " + r.network.State().Network }
@@ -149,7 +150,7 @@ func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
 	for _, n := range r.nodes {
 		n.cpu = used[n.id]
 	}
-	r.ownBefore = cluster.ProcessorTime(os.Getpid())
+	r.ownBefore = proc.ProcessorTime(os.Getpid())
 	begin := time.Now()
 	if r.plan.limit > 0 {
 		var cancel context.CancelFunc
@@ -237,7 +238,7 @@ func (r *run) collect(ctx context.Context, deadline time.Time) error {
 			}
 		}
 		all.Wait()
-		r.own = cluster.ProcessorTime(os.Getpid()) - r.ownBefore
+		r.own = proc.ProcessorTime(os.Getpid()) - r.ownBefore
 		if err := r.waitForRelays(ctx); err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 	"gossip/internal/client"
 	"gossip/internal/cluster"
 	"gossip/internal/human"
+	"gossip/internal/parallel"
 )
 
 // Timeout limits the reply of one node to one request: long enough for a store full of messages.
@@ -26,7 +27,7 @@ type reply[T any] struct {
 // askAll asks all nodes at the same time. It returns the replies of the living ones, and the dead nodes;
 // both by id.
 func askAll[T any](network *cluster.Network, ask func(node int) (T, error)) (living []reply[T], dead []int) {
-	replies := cluster.Each(network.State().Nodes, func(node cluster.NodeState) reply[T] {
+	replies := parallel.Each(network.State().Nodes, func(node cluster.NodeState) reply[T] {
 		value, err := ask(node.ID)
 		return reply[T]{node.ID, value, err}
 	})

@@ -11,11 +11,11 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"gossip/internal/cluster"
 	"gossip/internal/experiment"
 	"gossip/internal/fault"
 	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/proc"
 	"gossip/internal/realrun"
 )
 
@@ -36,7 +36,7 @@ func (o Options) run(r *http.Request) (*Recording, error) {
 			len(design.Points)).
 			WithHint("give each setting one value; use the right side to compare a second value")
 	}
-	if err := design.Fit(cluster.MemoryAvailable()); err != nil {
+	if err := design.Fit(proc.MemoryAvailable()); err != nil {
 		return nil, err
 	}
 	var recording *Recording

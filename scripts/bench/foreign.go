@@ -20,6 +20,8 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/ctxtime"
 	"gossip/internal/load"
+	"gossip/internal/parallel"
+	"gossip/internal/proc"
 	"gossip/internal/wire"
 	"gossip/scripts/bench/rawflood"
 	"gossip/topology"
@@ -97,7 +99,7 @@ func spawn(ctx context.Context, id int, command ...string) (*foreignNode, error)
 
 // Stop ends all processes and waits for them.
 func (f foreign) Stop(context.Context) error {
-	return errors.Join(cluster.Each(f, (*foreignNode).stop)...)
+	return errors.Join(parallel.Each(f, (*foreignNode).stop)...)
 }
 
 // stop closes the input of the process, which ends it, and waits for the end.
@@ -119,7 +121,7 @@ func (f foreign) Clocks(context.Context) *cluster.Clocks { return new(cluster.Cl
 func (f foreign) ProcessorTimes() map[int]time.Duration {
 	times := make(map[int]time.Duration)
 	for _, n := range f {
-		times[n.id] = cluster.ProcessorTime(n.cmd.Process.Pid)
+		times[n.id] = proc.ProcessorTime(n.cmd.Process.Pid)
 	}
 	return times
 }
@@ -135,7 +137,7 @@ func (f foreign) Nodes(context.Context) ([]cluster.NodeInfo, error) {
 		pid := n.cmd.Process.Pid
 		infos[i] = cluster.NodeInfo{
 			ID: n.id, PID: pid, State: cluster.NodeRunning,
-			Messages: int(count[0]), PSSBytes: cluster.MemoryOf(pid),
+			Messages: int(count[0]), PSSBytes: proc.MemoryOf(pid),
 			Status: wire.Status{Traffic: wire.Traffic{RelaysSent: count[1], BytesSent: count[2]}},
 		}
 	}

@@ -1,4 +1,4 @@
-package cluster
+package proc
 
 import (
 	"fmt"
@@ -8,8 +8,8 @@ import (
 
 const startTimesAlwaysRecorded = false
 
-// bootID names this boot of the machine. After a reboot no recorded process can be alive.
-func bootID() string {
+// BootID names this boot of the machine. After a reboot no recorded process can be alive.
+func BootID() string {
 	id, _ := unix.Sysctl("kern.bootsessionuuid")
 	return id
 }
@@ -24,7 +24,7 @@ func readProcess(pid int) (processInfo, error) {
 		return processInfo{}, fmt.Errorf("read the status of process %d: %w", pid, err)
 	}
 	if len(found) == 0 {
-		return processInfo{}, errProcessEnded
+		return processInfo{}, ErrEnded
 	}
 	p := &found[0].Proc
 	return processInfo{start: uint64(p.P_starttime.Nano() / 1000), suspended: p.P_stat == stopped,

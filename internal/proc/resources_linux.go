@@ -1,6 +1,6 @@
 //go:build !portable
 
-package cluster
+package proc
 
 import (
 	"fmt"
@@ -11,11 +11,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// tasksPerNode is what a node counts against the limits on processes. Linux counts its 7 to 9 threads.
-const tasksPerNode = 9
+// TasksPerNode is what a node counts against the limits on processes. Linux counts its 7 to 9 threads.
+const TasksPerNode = 9
 
-// nodeAttributes lets a suspended node go on when its parent dies, so that it notices and ends, too.
-func nodeAttributes(endWithParent bool) *syscall.SysProcAttr {
+// NodeAttributes lets a suspended node go on when its parent dies, so that it notices and ends, too.
+func NodeAttributes(endWithParent bool) *syscall.SysProcAttr {
 	if endWithParent {
 		return &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGCONT}
 	}
@@ -50,8 +50,8 @@ func MemoryAvailable() int64 {
 	return available
 }
 
-// tasksAvailable returns how many processes and threads the kernel and the control group allow.
-func tasksAvailable() int {
+// TasksAvailable returns how many processes and threads the kernel and the control group allow.
+func TasksAvailable() int {
 	tasks := ownCgroups().tasksLeft()
 	for _, path := range []string{"/proc/sys/kernel/pid_max", "/proc/sys/kernel/threads-max"} {
 		if limit, ok := readNumber(path); ok {
@@ -61,5 +61,5 @@ func tasksAvailable() int {
 	return int(min(tasks, math.MaxInt))
 }
 
-// coreQuota returns the CPU quota of the control group in cores, rounded up.
-func coreQuota() int { return int(min(ownCgroups().cores(), math.MaxInt)) }
+// CoreQuota returns the CPU quota of the control group in cores, rounded up.
+func CoreQuota() int { return int(min(ownCgroups().cores(), math.MaxInt)) }

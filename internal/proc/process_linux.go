@@ -1,6 +1,6 @@
 //go:build !portable
 
-package cluster
+package proc
 
 import (
 	"bytes"
@@ -17,8 +17,8 @@ import (
 // startTimesAlwaysRecorded is true if every state file of this system has start times, so that 0 is a real one.
 const startTimesAlwaysRecorded = true
 
-// bootID names this boot of the machine. After a reboot no recorded process can be alive.
-func bootID() string {
+// BootID names this boot of the machine. After a reboot no recorded process can be alive.
+func BootID() string {
 	id, _ := os.ReadFile("/proc/sys/kernel/random/boot_id")
 	return strings.TrimSpace(string(id))
 }
@@ -39,7 +39,7 @@ func (s stat) zombie() bool { return s.state == 'X' || s.state == 'Z' && s.threa
 func readProcess(pid int) (processInfo, error) {
 	line, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, unix.ESRCH) {
-		return processInfo{}, errProcessEnded
+		return processInfo{}, ErrEnded
 	}
 	if err != nil {
 		return processInfo{}, err

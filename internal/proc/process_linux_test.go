@@ -1,17 +1,20 @@
 //go:build !portable
 
-package cluster
+package proc
 
 import (
 	"context"
 	"fmt"
-	osexec "os/exec"
+	"os/exec"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
+
+	"gossip/internal/poll"
+	"gossip/internal/testenv"
 )
 
 func TestParseStat(t *testing.T) {
@@ -42,31 +45,32 @@ func TestParseStat(t *testing.T) {
 func TestProcessIdentity(t *testing.T) {
 	t.Parallel()
 	node := sleeper(t)
-	assert.True(t, alive(node))
-	p, err := find(node, false)
+	assert.True(t, node.Inspect().Alive)
+	p, err := node.Find(false)
 	require.NoError(t, err)
-	defer p.close()
+	defer p.Close()
 
 	other := node
 	other.StartTime--
-	assert.False(t, alive(other), "a process that got the id of another one")
-	_, err = find(other, true)
-	assert.ErrorIs(t, err, errProcessEnded)
+	assert.False(t, other.Inspect().Alive, "a process that got the id of another one")
+	_, err = other.Find(true)
+	assert.ErrorIs(t, err, ErrEnded)
 
-	require.NoError(t, p.signal(unix.SIGSTOP))
-	eventually(t, "it is suspended", func() bool { return suspended(node) })
-	assert.True(t, alive(node))
+	require.NoError(t, p.Signal(unix.SIGSTOP))
+	require.NoError(t, poll.Until(testenv.Patience(t), func() bool { return node.Inspect().Suspended }),
+		"it is suspended")
+	assert.True(t, node.Inspect().Alive)
 
 	waiting, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
-	assert.ErrorIs(t, p.wait(waiting), context.DeadlineExceeded)
+	assert.ErrorIs(t, p.Wait(waiting), context.DeadlineExceeded)
 
-	require.NoError(t, p.signal(unix.SIGKILL))
-	require.NoError(t, p.wait(within(t, patience)), "a wait works again after a deadline")
-	assert.False(t, alive(node))
-	assert.ErrorIs(t, p.signal(unix.SIGTERM), errProcessEnded)
-	_, err = find(node, false)
-	assert.ErrorIs(t, err, errProcessEnded)
+	require.NoError(t, p.Signal(unix.SIGKILL))
+	require.NoError(t, p.Wait(testenv.Patience(t)), "a wait works again after a deadline")
+	assert.False(t, node.Inspect().Alive)
+	assert.ErrorIs(t, p.Signal(unix.SIGTERM), ErrEnded)
+	_, err = node.Find(false)
+	assert.ErrorIs(t, err, ErrEnded)
 }
 
 // The first thread of a process may end before the others.
@@ -81,13 +85,14 @@ func TestEndingIsNotEnded(t *testing.T) {
 
 func TestZombieIsDead(t *testing.T) {
 	t.Parallel()
-	cmd := osexec.Command("true")
+	cmd := exec.Command("true")
 	require.NoError(t, cmd.Start())
-	start, err := startTime(cmd.Process.Pid)
+	start, err := StartTime(cmd.Process.Pid)
 	require.NoError(t, err)
-	node := NodeState{ID: 1, PID: cmd.Process.Pid, StartTime: start}
-	eventually(t, "it has ended", func() bool { return !alive(node) })
-	assert.NotContains(t, zombies(), node.PID, "a child that is found dead is collected")
+	node := Process{Node: 1, PID: cmd.Process.Pid, StartTime: start}
+	require.NoError(t, poll.Until(testenv.Patience(t), func() bool { return !node.Inspect().Alive }),
+		"it has ended")
+	assert.NoDirExists(t, fmt.Sprint("/proc/", node.PID), "a child that is found dead is collected")
 	_ = cmd.Wait()
 }
 
@@ -99,6 +104,20 @@ func TestMemoryOf(t *testing.T) {
 
 func TestBootID(t *testing.T) {
 	t.Parallel()
-	assert.Len(t, bootID(), 36)
-	assert.Equal(t, bootID(), bootID())
+	assert.Len(t, BootID(), 36)
+	assert.Equal(t, BootID(), BootID())
+}
+
+// sleeper starts a process that does nothing.
+func sleeper(t *testing.T) Process {
+	t.Helper()
+	cmd := exec.Command("sleep", "60")
+	require.NoError(t, cmd.Start())
+	t.Cleanup(func() {
+		_ = cmd.Process.Kill()
+		_ = cmd.Wait()
+	})
+	start, err := StartTime(cmd.Process.Pid)
+	require.NoError(t, err)
+	return Process{Node: 1, PID: cmd.Process.Pid, StartTime: start}
 }

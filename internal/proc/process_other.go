@@ -1,6 +1,6 @@
 //go:build (!linux && !darwin) || (linux && portable)
 
-package cluster
+package proc
 
 import (
 	"errors"
@@ -15,19 +15,20 @@ import (
 
 const startTimesAlwaysRecorded = false
 
-func bootID() string { return "" }
+// BootID returns "": this system does not tell one boot from another.
+func BootID() string { return "" }
 
 // readProcess asks ps, and has the start time in seconds. That moves when the clock is set.
 func readProcess(pid int) (processInfo, error) {
 	isGone := func() bool { return pid <= 0 || errors.Is(unix.Kill(pid, 0), unix.ESRCH) }
 	if isGone() {
-		return processInfo{}, errProcessEnded
+		return processInfo{}, ErrEnded
 	}
 	ps := exec.Command("ps", "-ww", "-o", "stat=", "-o", "lstart=", "-o", "args=", "-p", strconv.Itoa(pid))
 	ps.Env = []string{"LC_ALL=C", "TZ=UTC0"}
 	line, err := ps.Output()
 	if err != nil && isGone() {
-		return processInfo{}, errProcessEnded
+		return processInfo{}, ErrEnded
 	}
 	if err != nil {
 		return processInfo{}, fmt.Errorf("ask ps about process %d: %w", pid, err)

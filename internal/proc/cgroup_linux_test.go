@@ -1,6 +1,6 @@
 //go:build !portable
 
-package cluster
+package proc
 
 import (
 	"math"

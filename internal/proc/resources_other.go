@@ -1,6 +1,6 @@
 //go:build !linux || portable
 
-package cluster
+package proc
 
 import (
 	"math"
@@ -11,12 +11,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// tasksPerNode is what a node counts against the limit on processes. Its threads do not count here.
-const tasksPerNode = 1
+// TasksPerNode is what a node counts against the limit on processes. Its threads do not count here.
+const TasksPerNode = 1
 
-// nodeAttributes lets a suspended node go on when its parent dies, so that it ends, too: POSIX sends SIGHUP and
+// NodeAttributes lets a suspended node go on when its parent dies, so that it ends, too: POSIX sends SIGHUP and
 // SIGCONT to a process group that loses the last parent in its session.
-func nodeAttributes(endWithParent bool) *syscall.SysProcAttr {
+func NodeAttributes(endWithParent bool) *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: endWithParent, Setsid: !endWithParent}
 }
 
@@ -35,8 +35,8 @@ func ProcessorTime(pid int) time.Duration {
 // MemoryAvailable returns no limit: this system does not tell it without privileges or cgo.
 func MemoryAvailable() int64 { return math.MaxInt64 }
 
-// tasksAvailable returns no limit: only that of the user counts.
-func tasksAvailable() int { return math.MaxInt }
+// TasksAvailable returns no limit: only that of the user counts.
+func TasksAvailable() int { return math.MaxInt }
 
-// coreQuota returns no limit.
-func coreQuota() int { return math.MaxInt }
+// CoreQuota returns no limit.
+func CoreQuota() int { return math.MaxInt }

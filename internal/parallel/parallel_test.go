@@ -1,4 +1,4 @@
-package cluster
+package parallel
 
 import (
 	"slices"
@@ -12,7 +12,7 @@ import (
 func TestEachAsksEachOnce(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		list := rapid.SliceOfN(rapid.Int(), 0, 3*maxParallel).Draw(t, "list")
+		list := rapid.SliceOfN(rapid.Int(), 0, 3*Limit).Draw(t, "list")
 		var asked atomic.Int32
 		answers := Each(list, func(i int) int {
 			asked.Add(1)

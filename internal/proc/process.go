@@ -1,0 +1,113 @@
+package proc
+
+import (
+	"errors"
+	"net"
+	"strings"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+var (
+	// ErrEnded means that the process does not run any more. Another process may have its ID.
+	ErrEnded       = errors.New("process is gone")
+	errNoStartTime = errors.New("the state file has no start time by which to identify the process; " +
+		"stop the network and start it again")
+)
+
+// A Process identifies the process of a node on this machine. It may have ended.
+type Process struct {
+	Node      int // the ID of the node, for error messages
+	PID       int
+	StartTime uint64 // see the function StartTime; 0 where unknown
+	Addr      string // where the node listens, which identifies it if the start time cannot
+}
+
+// Status describes a process at one moment. Slices send it as JSON, so its fields keep their names.
+type Status struct {
+	Alive     bool
+	Suspended bool
+	CPUTicks  uint64 // grows while the process uses a processor; 0 where unknown
+}
+
+// Inspect returns the status of the process. One that cannot be identified is alive if its port is open.
+func (p Process) Inspect() Status {
+	info, err := p.read()
+	if err != nil {
+		return Status{Alive: err != ErrEnded && !refusesConnections(p.Addr)}
+	}
+	return Status{Alive: true, Suspended: info.suspended, CPUTicks: info.cpuTicks}
+}
+
+// HasEnded reports whether the system says that the process has ended.
+func (p Process) HasEnded() bool {
+	_, err := p.read()
+	return err == ErrEnded
+}
+
+// Each operating system has its own version of these functions:
+//
+//	BootID() string                        names this boot of the machine; "" where unknown
+//	readProcess(pid) (processInfo, error)  returns ErrEnded if no process has the ID
+
+// processInfo is what the system tells about a process.
+type processInfo struct {
+	start     uint64 // in a unit of the system; differs between processes that get the same ID
+	suspended bool   // by SIGSTOP
+	zombie    bool   // it has ended, but its parent has not read its exit status yet
+	command   string // its command line, on systems where setting the clock changes start; else ""
+	cpuTicks  uint64 // grows while the process uses a processor; 0 where unknown
+}
+
+// read asks the system about the process. If the process has ended, the error is ErrEnded, and its exit status
+// is collected; after any other error it may still run.
+func (p Process) read() (processInfo, error) {
+	info, err := readProcess(p.PID)
+	switch hasStartTime := p.StartTime != 0 || startTimesAlwaysRecorded; {
+	case err != nil:
+		return info, err
+	case hasStartTime && info.start != p.StartTime && !strings.Contains(info.command, " --listen "+p.Addr+" "):
+		return processInfo{}, ErrEnded // another process has the ID
+	case info.zombie:
+		Reap(p.PID)
+		return info, ErrEnded
+	case !hasStartTime:
+		return info, errNoStartTime
+	}
+	return info, nil
+}
+
+func refusesConnections(addr string) bool {
+	conn, err := net.DialTimeout("tcp", addr, time.Second)
+	if err == nil {
+		conn.Close()
+	}
+	return errors.Is(err, unix.ECONNREFUSED)
+}
+
+// StartTime returns when a process started, in a unit of the system. It differs between processes that get
+// the same ID.
+func StartTime(pid int) (uint64, error) {
+	info, err := readProcess(pid)
+	return info.start, err
+}
+
+// Reap collects the exit status of a child of this process, if the child has ended.
+func Reap(pid int) (status unix.WaitStatus, hasEnded bool) {
+	got, err := unix.Wait4(pid, &status, unix.WNOHANG, nil)
+	return status, err == nil && got == pid
+}
+
+// Uptime returns the time since the machine booted. Setting the clock does not change it.
+func Uptime() time.Duration {
+	var t unix.Timespec
+	_ = unix.ClockGettime(unix.CLOCK_MONOTONIC, &t) // every system has this clock
+	return time.Duration(t.Nano())
+}
+
+// BootTimeNS returns when the machine booted, in Unix ns by the current setting of its clock.
+func BootTimeNS() int64 {
+	now := time.Now().UnixNano()
+	return now - int64(Uptime())
+}
