@@ -29,7 +29,7 @@ TEST = GOGC=400 GOSSIP_TEST_PROGRAM='$(abspath $(BIN))/gossip' $(GO) test -count
 WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./scripts ./topology)))
 
 # What make race runs: the packages that start goroutines, and the tests of the commands that do.
-RACE_PACKAGES = $(addprefix ./internal/,client cluster experiment load node nodecmd observe web)
+RACE_PACKAGES = $(addprefix ./internal/,client cluster/... experiment load node nodecmd observe parallel web)
 RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch
 RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
 
@@ -68,7 +68,7 @@ dist: build ## write reproducible archives for PLATFORMS, and their checksums, t
 
 .PHONY: e2e
 e2e: build ## run the tests with real processes only, the long ones too
-	$(TEST) ./cmd/gossip ./internal/e2e ./internal/cluster ./internal/node
+	$(TEST) ./cmd/gossip ./internal/e2e ./internal/cluster/... ./internal/proc ./internal/node
 
 .PHONY: fuzz
 fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases for every property

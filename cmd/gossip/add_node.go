@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 )
@@ -20,7 +21,7 @@ type startedNodeResult struct {
 	Host  string `json:"host,omitempty"`
 }
 
-func newStartedNode(of *cluster.State, node cluster.NodeState, peers []int) startedNodeResult {
+func newStartedNode(of *record.Network, node record.Node, peers []int) startedNodeResult {
 	return startedNodeResult{node.ID, node.Addr, node.PID, peers, of.HostName(node.ID)}
 }
 

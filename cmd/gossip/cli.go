@@ -17,6 +17,8 @@ import (
 	"golang.org/x/term"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/human"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
@@ -76,7 +78,8 @@ type cli struct {
 	args   []string // the command line
 	parsed bool     // the command line is valid, and the command has begun
 
-	warnings sync.Map // see warnOnce
+	warnings  sync.Map      // see warnOnce
+	slicePool *cluster.Pool // the connections to other hosts; runCommandLine closes it
 }
 
 // newCLI returns a cli with the defaults. GOSSIP_NETWORK overrides the name of the network.
@@ -109,7 +112,7 @@ func (c *cli) begin(cmd *cobra.Command, _ []string) error {
 		return problem.Usagef("--%s cannot be used together", strings.ReplaceAll(flags, " ", " and --")).
 			WithHint("use only one of them")
 	}
-	if err := cluster.ValidName(c.network); err != nil {
+	if err := record.ValidName(c.network); err != nil {
 		return problem.AsUsage(err)
 	}
 	c.parsed = true
@@ -121,11 +124,11 @@ func (c *cli) wantsJSON() bool { return c.output == outputJSON }
 
 // findStateDir returns the directory with the state of all networks.
 func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
-	dir.Warn = c.warnOnce
+	dir.Warn, dir.Slices = c.warnOnce, c.slicePool
 	if c.stateDir != "" {
 		dir.Path, err = filepath.Abs(c.stateDir)
 	} else {
-		dir.Path, err = cluster.DefaultDir(c.getenv)
+		dir.Path, err = statedir.DefaultRoot(c.getenv)
 	}
 	return dir, err
 }

@@ -8,14 +8,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/topology"
 )
 
 type describeTopologyResult struct {
-	Topology cluster.Topology `json:"topology"`
+	Topology record.Topology `json:"topology"`
 	topology.Description
 	FileIDs   []int    `json:"file_ids,omitempty"` // see topology.FileInfo
 	FileNames []string `json:"file_names,omitempty"`
@@ -80,7 +80,7 @@ func measure(spec topology.Spec, exact bool) (*describeTopologyResult, error) {
 			WithHint("use at most 65536 nodes, or a 64-bit build")
 	}
 	file := graph.FileInfo()
-	return &describeTopologyResult{cluster.TopologyOf(spec),
+	return &describeTopologyResult{record.TopologyOf(spec),
 		topology.Describe(graph, exact), file.IDs, file.Names, file}, nil
 }
 
@@ -104,7 +104,7 @@ func (r *describeTopologyResult) WriteText(p human.Page) error {
 }
 
 // topologyText writes a topology in words: random, degree 3, seed 7.
-func topologyText(t cluster.Topology) string {
+func topologyText(t record.Topology) string {
 	parts := []string{t.Kind}
 	kind, _ := topology.Lookup(t.Kind) // the kind is known to exist
 	for _, param := range kind.Params {

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/fault"
 	"gossip/internal/human"
 	"gossip/internal/nodecmd"
@@ -20,7 +20,7 @@ import (
 )
 
 type faultsResult struct {
-	Faults []cluster.Fault `json:"faults"`
+	Faults []record.Fault `json:"faults"`
 }
 
 // WriteText writes a line for each fault that was injected or cleared.
@@ -50,7 +50,7 @@ func (r activeFaultsResult) WriteText(p human.Page) error {
 	return t.Write(p)
 }
 
-func injectionTime(f cluster.Fault) string { return time.Unix(0, f.SinceNS).Format(time.TimeOnly) }
+func injectionTime(f record.Fault) string { return time.Unix(0, f.SinceNS).Format(time.TimeOnly) }
 
 // addLinkFlags declares the flags for what happens on all links.
 func addLinkFlags(fs *pflag.FlagSet, latency, between *fault.Latency, loss *float64) {
@@ -65,8 +65,8 @@ func addLinkFlags(fs *pflag.FlagSet, latency, between *fault.Latency, loss *floa
 }
 
 // noteLoss warns if packets get lost and the protocol does not make up for that.
-func (c *cli) noteLoss(of cluster.State) {
-	isLoss := func(f cluster.Fault) bool { return f.Loss > 0 }
+func (c *cli) noteLoss(of record.Network) {
+	isLoss := func(f record.Fault) bool { return f.Loss > 0 }
 	info := of.ProtocolInfo()
 	if slices.ContainsFunc(of.Faults, isLoss) && !info.Aggregates && !info.RepairsLoss() {
 		c.note("warning: nodes will miss messages because protocol %s does not recover from packet loss; "+
@@ -107,15 +107,15 @@ not apply to them. A slow fault multiplies the latency, so it needs one.
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			text, given := strings.Join(args, " "), cmd.Flags().Changed
-			var links []cluster.Fault
+			var links []record.Fault
 			if given("latency") {
-				links = append(links, cluster.Latency(latency))
+				links = append(links, record.Latency(latency))
 			}
 			if given("latency-between") {
-				links = append(links, cluster.LatencyBetween(between))
+				links = append(links, record.LatencyBetween(between))
 			}
 			if given("loss") {
-				links = append(links, cluster.Loss(loss))
+				links = append(links, record.Loss(loss))
 			}
 			if err := checkFaultArgs(args, links, given("for")); err != nil {
 				return err
@@ -141,7 +141,7 @@ not apply to them. A slow fault multiplies the latency, so it needs one.
 }
 
 // checkFaultArgs checks that the arguments of gossip fault go with its link settings and with --for.
-func checkFaultArgs(args []string, links []cluster.Fault, timed bool) error {
+func checkFaultArgs(args []string, links []record.Fault, timed bool) error {
 	text := strings.Join(args, " ")
 	switch {
 	case len(args) > 1 && !fault.IsLinkSetting(args[0]): // for those, the parser has the better hint
@@ -160,7 +160,7 @@ func checkFaultArgs(args []string, links []cluster.Fault, timed bool) error {
 	return nil
 }
 
-func faultNames(faults []cluster.Fault) (names []string) {
+func faultNames(faults []record.Fault) (names []string) {
 	for _, f := range faults {
 		names = append(names, f.Name)
 	}
@@ -168,7 +168,7 @@ func faultNames(faults []cluster.Fault) (names []string) {
 }
 
 // nothingHealed says why heal without a name cleared nothing. Only link settings can be active then.
-func nothingHealed(active []cluster.Fault) string {
+func nothingHealed(active []record.Fault) string {
 	if len(active) == 0 {
 		return "nothing to heal: no faults are active"
 	}
@@ -179,7 +179,7 @@ func nothingHealed(active []cluster.Fault) string {
 }
 
 // runFault sets the latency and the loss of all links, if they are given, and then makes the faults.
-func runFault(ctx context.Context, c *cli, links []cluster.Fault, plan fault.Plan,
+func runFault(ctx context.Context, c *cli, links []record.Fault, plan fault.Plan,
 	seed uint64) error {
 	c.process.OnClosedPipe(nodecmd.PipeWaits) // an experiment must not depend on who reads the output
 	network, err := c.open()
@@ -201,8 +201,8 @@ func runFault(ctx context.Context, c *cli, links []cluster.Fault, plan fault.Pla
 	if len(line) == 0 && plan != nil {
 		c.noteUnlessJSON("nothing to do: the fault affects no nodes; gossip list-nodes shows their state")
 	}
-	return network.RunFaults(ctx, line, func(f cluster.Fault) {
-		_ = errors.Join(c.print(faultsResult{[]cluster.Fault{f}}), c.out.Flush()) // errors come again
+	return network.RunFaults(ctx, line, func(f record.Fault) {
+		_ = errors.Join(c.print(faultsResult{[]record.Fault{f}}), c.out.Flush()) // errors come again
 	})
 }
 

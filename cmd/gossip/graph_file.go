@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/render"
@@ -43,7 +43,7 @@ func newGraphFile(path string) (f graphFile, err error) {
 }
 
 // save draws or exports a graph. The state completes the options of a drawing.
-func (f graphFile) save(state cluster.State, graph *topology.Graph, o render.Options) error {
+func (f graphFile) save(state record.Network, graph *topology.Graph, o render.Options) error {
 	if f.path == "" {
 		return nil
 	}
@@ -99,7 +99,7 @@ func (f plotFlag) graphFile(network string) (graphFile, error) {
 
 // exportOptions returns what an export has besides nodes and edges: how the network was made, and the name,
 // color and partition of each node.
-func exportOptions(state cluster.State) topology.WriteOptions {
+func exportOptions(state record.Network) topology.WriteOptions {
 	facts := map[string]any{"kind": state.Topology.Kind}
 	if kind, err := topology.Lookup(state.Topology.Kind); err == nil && kind.Random {
 		facts["seed"] = state.Topology.Seed
@@ -121,8 +121,8 @@ func exportOptions(state cluster.State) topology.WriteOptions {
 }
 
 // hasGroups reports whether the topology has partitions.
-func hasGroups(state cluster.State) bool {
-	return slices.ContainsFunc(state.Nodes, func(n cluster.NodeState) bool {
-		return n.Group != cluster.NoGroup
+func hasGroups(state record.Network) bool {
+	return slices.ContainsFunc(state.Nodes, func(n record.Node) bool {
+		return n.Group != record.NoGroup
 	})
 }

@@ -50,20 +50,26 @@ func arrows() [][2]string {
 		{"node", "caller journal secure crdt gossip fault wire sys rate"},
 		{"maelstrom", "crdt gossip wire"},
 		{"sim", "spread crdt gossip topology fault wire"},
+		{"cluster/record", "problem gossip topology human fault wire"},
+		{"cluster/statedir", "problem journal poll parallel proc secure human wire client cluster/record " +
+			"sys"},
+		{"cluster/handover", "problem poll proc wire cluster/record cluster/statedir"},
+		{"nomad", "problem human wire cluster/record cluster/statedir hashicorp"},
 		{"cluster", "problem version caller journal poll parallel proc secure gossip topology human fault " +
-			"wire client sync sys rate"},
-		{"nomad", "problem human cluster hashicorp"},
-		{"nodecmd", "problem version secure gossip topology human wire node cluster pflag"},
+			"wire client cluster/record cluster/statedir cluster/handover nomad sync sys rate"},
+		{"nodecmd", "problem version secure gossip topology human wire node cluster/record " +
+			"cluster/handover pflag"},
 		{"exporter", "problem wire cluster prometheus"},
 		{"experiment", "problem crdt gossip topology human fault render sim gonum sync sys pflag toml"},
-		{"observe", "problem ctxtime parallel spread gossip human wire client cluster"},
-		{"load", "problem ctxtime proc spread gossip human wire client cluster observe"},
+		{"observe", "problem ctxtime parallel spread gossip human wire client cluster/record " +
+			"cluster/statedir cluster"},
+		{"load", "problem ctxtime proc spread gossip human wire client cluster/record cluster observe"},
 		{"advise", "problem advise/spreadtime gossip topology human fault sim cluster experiment"},
 		{"reproduce", "problem spread gossip topology human render sim experiment"},
-		{"realrun", "problem ctxtime spread gossip topology human fault wire client sim cluster " +
-			"experiment observe"},
-		{"web", "problem ctxtime proc gossip topology human fault wire render sim cluster experiment " +
-			"observe realrun pflag toml"},
+		{"realrun", "problem ctxtime spread gossip topology human fault wire client sim cluster/record " +
+			"cluster experiment observe"},
+		{"web", "problem ctxtime proc gossip topology human fault wire render sim cluster/record cluster " +
+			"experiment observe realrun pflag toml"},
 		{"scripts/bench/rawflood", ""},
 		{"scripts/dist", "version"},
 		{"scripts/soak", "everything"},
@@ -244,4 +250,15 @@ func TestTheCoreIsPure(t *testing.T) {
 			}
 		}
 	}
+}
+
+// TestTheRecordIsPlainData checks that the methods of a record cannot reach a file, a socket or a process.
+// Its row in arrows limits the packages of this module that it imports.
+func TestTheRecordIsPlainData(t *testing.T) {
+	t.Parallel()
+	pure := []string{"cmp", "encoding/json", "errors", "fmt", "maps", "slices", "strconv", "strings", "time"}
+	all := packages(t)
+	i := slices.IndexFunc(all, func(p listedPackage) bool { return shortName(p.ImportPath) == "cluster/record" })
+	require.NotEqual(t, -1, i)
+	assert.Subset(t, pure, slices.DeleteFunc(all[i].Imports, ours))
 }

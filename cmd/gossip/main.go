@@ -28,7 +28,7 @@ import (
 )
 
 func main() {
-	if len(os.Args) > 1 && os.Args[1] == cluster.NomadHelper {
+	if len(os.Args) > 1 && os.Args[1] == nomad.HelperArgument {
 		os.Exit(nomad.RunHelper(os.Args[2:]))
 	}
 	cobra.EnableCommandSorting = false // the table in root.go has the order of the help
@@ -42,7 +42,8 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 		args = append([]string{"version"}, args[1:]...)
 	}
 	c := newCLI(s)
-	c.args = args
+	c.args, c.slicePool = args, new(cluster.Pool)
+	defer c.slicePool.Close()
 	root := newRootCommand(c, commandGroups(args))
 	root.SetArgs(allowNegative(root, args))
 	cmd, err := root.ExecuteContextC(ctx)

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/render"
 	"gossip/topology"
@@ -39,7 +39,7 @@ func (s *streams) printJSON(v any) error {
 
 // print prints a result as JSON or text. Text about a network has the colors of its drawings, if its state is
 // given.
-func (c *cli) print(result interface{ WriteText(human.Page) error }, of ...cluster.State) error {
+func (c *cli) print(result interface{ WriteText(human.Page) error }, of ...record.Network) error {
 	if c.wantsJSON() {
 		return c.printJSON(result)
 	}
@@ -47,7 +47,7 @@ func (c *cli) print(result interface{ WriteText(human.Page) error }, of ...clust
 }
 
 // page returns where a result is written as text, in color if the terminal shows colors.
-func (c *cli) page(of ...cluster.State) human.Page {
+func (c *cli) page(of ...record.Network) human.Page {
 	if c.noColor || !c.outTerminal || c.getenv("NO_COLOR") != "" || c.getenv("TERM") == "dumb" {
 		return human.Page{Writer: c.out}
 	}
@@ -57,8 +57,8 @@ func (c *cli) page(of ...cluster.State) human.Page {
 }
 
 // colorGroup returns the group whose color a node has, in drawings and on the terminal.
-func colorGroup(id int, of ...cluster.State) int {
-	group := cluster.NoGroup
+func colorGroup(id int, of ...record.Network) int {
+	group := record.NoGroup
 	for _, state := range of {
 		group = state.Group(id)
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/render"
 )
 
@@ -43,7 +43,7 @@ func TestColorsOfThePictures(t *testing.T) {
 	t.Parallel()
 	c := newCLI(newTestStreams(nil).streams)
 	c.outTerminal = true
-	p := c.page(cluster.State{Nodes: []cluster.NodeState{{ID: 3, Group: cluster.NoGroup}, {ID: 4, Group: 1}}})
+	p := c.page(record.Network{Nodes: []record.Node{{ID: 3, Group: record.NoGroup}, {ID: 4, Group: 1}}})
 	assert.Equal(t, render.ANSI(render.NodeGroup(3), "3"), p.Number(3))
 	assert.Equal(t, render.ANSI(1, "4"), p.Number(4))
 	assert.Equal(t, render.ANSI(2, "3"), c.page().Number(3))

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/node"
 	"gossip/internal/nomad"
@@ -27,7 +28,7 @@ type placementArgs struct {
 	slices   []string
 	keyFile  string
 	engine   string
-	job      cluster.Job
+	job      record.Job
 	printJob bool
 }
 

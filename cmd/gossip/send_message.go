@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/load"
@@ -134,7 +134,7 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 }
 
 // noteHolders warns if what a node has accepted is safe at no other.
-func (c *cli) noteHolders(of cluster.State, node, holders int, what string) {
+func (c *cli) noteHolders(of record.Network, node, holders int, what string) {
 	risk := "dies"
 	if of.Durable {
 		risk = "loses its journal"

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 	"gossip/internal/secure"
@@ -49,7 +50,8 @@ In both cases the nodes listen on free ports, unless you pass --ports-origin to 
 			if err != nil {
 				return err
 			}
-			o := cluster.SliceOptions{Network: c.network, Log: slog.New(slog.NewTextHandler(c.err, nil))}
+			o := cluster.Options{Dir: statedir.NetworkDir{Root: dir.Path, Network: c.network, Warn: dir.Warn},
+				Log: slog.New(slog.NewTextHandler(c.err, nil))}
 			if o.KeyFile, err = filepath.Abs(cmp.Or(keyFile, dir.DefaultKeyFile(c.network))); err != nil {
 				return err
 			}
@@ -63,7 +65,7 @@ In both cases the nodes listen on free ports, unless you pass --ports-origin to 
 				return err
 			}
 			o.Listener = listener.(*net.TCPListener)
-			return dir.RunSlice(cmd.Context(), o)
+			return cluster.Run(cmd.Context(), o)
 		},
 	}
 	cmd.Flags().StringVar(&addr, "listen", ":"+slicePort, "`address` to listen on, as HOST:PORT")

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/experiment"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
@@ -171,8 +172,8 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 	if o.grace > 0 {
 		o.NodeArgs = append(o.NodeArgs, "--grace", o.grace.String())
 	}
-	o.Links = []cluster.Fault{cluster.Latency(o.latency), cluster.LatencyBetween(o.between),
-		cluster.Loss(o.loss)}
+	o.Links = []record.Fault{record.Latency(o.latency), record.LatencyBetween(o.between),
+		record.Loss(o.loss)}
 	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, given("num-nodes"), o.Hosts())
 	if err != nil {
 		return file, err

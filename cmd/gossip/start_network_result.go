@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/gossip"
 	"gossip/internal/nodecmd"
 	"gossip/internal/observe"
@@ -16,8 +17,8 @@ import (
 )
 
 type startNetworkResult struct {
-	Network  string           `json:"network"`
-	Topology cluster.Topology `json:"topology"`
+	Network  string          `json:"network"`
+	Topology record.Topology `json:"topology"`
 	Protocol struct {
 		Name   string            `json:"name"`
 		Params map[string]string `json:"params"` // all parameters
@@ -45,7 +46,7 @@ func announceStart(ctx context.Context, c *cli, network *cluster.Network, r star
 }
 
 // printStarted completes a result with the nodes and their peers, and prints it.
-func printStarted(c *cli, state cluster.State, r startNetworkResult) error {
+func printStarted(c *cli, state record.Network, r startNetworkResult) error {
 	c.noteLoss(state)
 	if state.KeyFile == "" {
 		nodecmd.WarnIfOpenBeyondLoopback(c.err, state.Host)
@@ -75,7 +76,7 @@ func (c *cli) addListFlags(cmd *cobra.Command) {
 
 // printNodes prints a result as JSON, or its nodes with their peers: each after an intro with its name, or
 // all in one line if they are many.
-func (c *cli) printNodes(result any, of cluster.State, done, intro string, nodes []cluster.NewPeers) error {
+func (c *cli) printNodes(result any, of record.Network, done, intro string, nodes []cluster.NewPeers) error {
 	switch {
 	case c.wantsJSON():
 		return c.printJSON(result)

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/testenv"
 )
 
@@ -100,7 +100,7 @@ func storedNetwork(t *testing.T, fixture string, oldAndNew ...string) (run func(
 	text := replacer.Replace(readStored(t, fixture+"/network.json"))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "network.json"), []byte(text), 0o600))
 
-	var state cluster.State
+	var state record.Network
 	require.NoError(t, json.Unmarshal([]byte(text), &state))
 	rewritten, err := json.Marshal(state)
 	require.NoError(t, err)

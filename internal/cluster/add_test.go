@@ -79,7 +79,7 @@ func TestAddNodeRefused(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			network.dir.Executable = map[bool]string{true: "/nowhere/gossip"}[name == "no program"]
+			network.stateDir.Executable = map[bool]string{true: "/nowhere/gossip"}[name == "no program"]
 			_, err := network.AddNode(ctx, test.o)
 			require.Error(t, err)
 			assert.ErrorIs(t, err, test.code)

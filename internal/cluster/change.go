@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/fault"
 	"gossip/internal/human"
 	"gossip/internal/parallel"
@@ -15,23 +16,23 @@ import (
 	"gossip/internal/problem"
 )
 
-// update calls do with the current state, and holds the lock of the network meanwhile.
-func (n *Network) update(ctx context.Context, do func(s *State) error) error {
-	lock, err := n.dir.lock(ctx, n.state.Network, lockWait)
+// update reads the record again and calls do, which changes it. It holds the lock of the network meanwhile.
+func (n *Network) update(ctx context.Context, do func() error) error {
+	lock, err := n.dir.Lock(ctx, n.stateDir.lockWait())
 	if err != nil {
 		return err
 	}
 	defer lock.Close()
 	n.lock = lock
-	if err := n.reloadState(); err != nil {
+	if err := n.reloadRecord(); err != nil {
 		return err
 	}
-	if err := n.state.checkPeers(); err != nil {
-		name := n.state.Network
+	if err := n.record.CheckPeers(); err != nil {
+		name := n.record.Network
 		stop := "run gossip stop-network -N " + name + ", then"
 		hint := stop + " start the network again"
-		if n.state.Durable { // that would delete its journals
-			hint = n.dir.abandonHint(name, stop)
+		if n.record.Durable { // that would delete its journals
+			hint = n.dir.AbandonHint(stop)
 		}
 		return &problem.Error{Kind: problem.Failed, Err: err,
 			Text: fmt.Sprintf("nothing was changed: network %q has no valid record of its links", name),
@@ -40,36 +41,35 @@ func (n *Network) update(ctx context.Context, do func(s *State) error) error {
 	if err := n.finish(ctx); err != nil {
 		return err
 	}
-	n.state.Changing = true
-	if err := n.saveState(n.state); err != nil {
+	n.record.Changing = true
+	if err := n.saveRecord(n.record); err != nil {
 		return nothingChanged(ctx, err)
 	}
-	err = do(&n.state)
+	err = do()
 	// After an interrupt nodes may lack their peers, though nothing is wrong with them.
 	// A silent host may have missed a part, too.
-	n.state.Changing = ctx.Err() != nil && len(n.notInformed()) > 0 || !n.state.allReachable()
-	_ = n.saveState(n.state) // the change is recorded already; the next command would only check it again
+	n.record.Changing = ctx.Err() != nil && len(n.notInformed()) > 0 || !n.allReachable()
+	_ = n.saveRecord(n.record) // the change is recorded already; the next command would only check it again
 	return err
 }
 
 // finish makes processes and links what the state file says. They differ if a command was killed, or if a
 // node was stalled. Each step does no harm if it was done before.
 func (n *Network) finish(ctx context.Context) error {
-	s := &n.state
-	if s.Stopping {
-		return cmp.Or(n.dir.endNodes(ctx, s), s.endedError("was stopped"))
+	if n.record.Stopping {
+		return cmp.Or(n.endNodes(ctx), n.endedError("was stopped"))
 	}
-	if s.Changing {
+	if n.record.Changing {
 		// A slice may have started a node that was not recorded any more.
-		parallel.Each(s.remotes(), func(r *remote) error { return r.keepOnly(ctx, s.ids()) })
-		if err := s.enforceOutages(); err != nil {
-			return problem.Wrap(err, "complete an interrupted change of network %q", s.Network)
+		parallel.Each(n.sliceClients(), func(c *Client) error { return c.KeepOnly(ctx, n.record.IDs()) })
+		if err := n.enforceOutages(); err != nil {
+			return problem.Wrap(err, "complete an interrupted change of network %q", n.record.Network)
 		}
 	}
-	if n.Alive(s.Removing) && s.countAlive() == 1 { // all others have died since: nobody could take over
-		s.Removing = 0
+	if n.Alive(n.record.Removing) && n.countAlive() == 1 { // all others have died since: nobody could take over
+		n.record.Removing = 0
 	}
-	if s.Removing == 0 {
+	if n.record.Removing == 0 {
 		_, _ = n.inform(ctx, n.notInformed()) // the next change tries again
 		return nil
 	}
@@ -78,22 +78,22 @@ func (n *Network) finish(ctx context.Context) error {
 	return err
 }
 
-// changeOrRevert calls do. If do fails, it restores the old state and peers, even if ctx has ended.
+// changeOrRevert calls do. If do fails, it restores the old record and peers, even if ctx has ended.
 func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
-	before := n.state.clone()
+	before := n.record.Clone()
 	because := do()
 	if because == nil {
 		return nil
 	}
-	if reflect.DeepEqual(before, n.state) {
+	if reflect.DeepEqual(before, n.record) {
 		return nothingChanged(ctx, because)
 	}
-	before.NextID = n.state.NextID // a node may know the new id already
+	before.NextID = n.record.NextID // a node may know the new ID already
 	for i, node := range before.Nodes {
-		now, _ := n.state.node(node.ID)
+		now, _ := n.record.Node(node.ID)
 		before.Nodes[i].NotInformed = node.NotInformed || now != node
 	}
-	if err := n.saveState(before); err != nil {
+	if err := n.saveRecord(before); err != nil {
 		return problem.WithHint(errors.Join(because, err),
 			"the change is recorded, and the next change to the network will complete it")
 	}
@@ -105,7 +105,7 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 	untold := slices.DeleteFunc(n.notInformed(), func(id int) bool { return !n.Alive(id) })
 	return &problem.Error{Kind: problem.KindOf(because), Err: because,
 		Text: fmt.Sprintf("the change failed and could not be rolled back at %s", human.Nodes(untold)),
-		Hint: fmt.Sprintf("gossip list-nodes -N %s shows which nodes answer", n.state.Network)}
+		Hint: fmt.Sprintf("gossip list-nodes -N %s shows which nodes answer", n.record.Network)}
 }
 
 func nothingChanged(ctx context.Context, err error) error {
@@ -115,30 +115,30 @@ func nothingChanged(ctx context.Context, err error) error {
 	return problem.Wrap(err, "nothing was changed")
 }
 
-func (n *Network) saveState(s State) error {
-	if err := n.dir.writeState(&s); err != nil {
+func (n *Network) saveRecord(next record.Network) error {
+	if err := n.dir.Write(&next); err != nil {
 		return err
 	}
-	n.state = s
+	n.record = next
 	return nil
 }
 
 // checkReplies fails unless each of the nodes replies or, with allowDead, is dead.
-func (s *State) checkReplies(ctx context.Context, ids []int, allowDead bool) (living, dead []int, err error) {
+func (n *Network) checkReplies(ctx context.Context, ids []int, allowDead bool) (living, dead []int, err error) {
 	dead = []int{} // an empty list in JSON, not null
 	for _, id := range ids {
-		if _, err := s.node(id); err != nil {
+		if _, err := n.record.Node(id); err != nil {
 			return nil, nil, err
 		}
 	}
-	infos, err := s.snapshots(ctx, ids)
+	infos, err := n.snapshots(ctx, ids)
 	if err != nil {
 		return nil, nil, nothingChanged(ctx, err)
 	}
 	for _, node := range infos {
 		switch {
-		case node.State == NodeRunning, s.inFault(fault.Pause, node.ID): // paused ones are informed later
-			living = append(living, node.ID)
+		case node.State == NodeRunning, n.record.InFault(fault.Pause, node.ID):
+			living = append(living, node.ID) // paused ones are informed later
 		case node.State == NodeDead && allowDead:
 			dead = append(dead, node.ID)
 		default:
@@ -148,11 +148,11 @@ func (s *State) checkReplies(ctx context.Context, ids []int, allowDead bool) (li
 	return living, dead, nil
 }
 
-// changePeers saves next and informs the given nodes. It reports whether the state or a node had to
+// changePeers saves next and informs the given nodes. It reports whether the record or a node had to
 // change.
-func (n *Network) changePeers(ctx context.Context, next State, ids []int) (changed bool, err error) {
-	differs := !slices.Equal(n.state.Nodes, next.Nodes)
-	if err = n.saveState(next); err == nil {
+func (n *Network) changePeers(ctx context.Context, next record.Network, ids []int) (changed bool, err error) {
+	differs := !slices.Equal(n.record.Nodes, next.Nodes)
+	if err = n.saveRecord(next); err == nil {
 		changed, err = n.informAndWait(ctx, ids)
 	}
 	return changed || differs, err
@@ -163,13 +163,13 @@ func (n *Network) informAndWait(ctx context.Context, ids []int) (changed bool, e
 	if changed, err = n.inform(ctx, ids); err != nil {
 		return changed, err
 	}
-	errs := parallel.Each(ids, func(id int) error { return n.state.awaitLinks(ctx, id, ids) })
+	errs := parallel.Each(ids, func(id int) error { return n.awaitLinks(ctx, id, ids) })
 	return changed, cmp.Or(errs...)
 }
 
 // notInformed lists the nodes that may not know their peers, ascending.
 func (n *Network) notInformed() (ids []int) {
-	for _, node := range n.state.Nodes {
+	for _, node := range n.record.Nodes {
 		if node.NotInformed {
 			ids = append(ids, node.ID)
 		}
@@ -182,52 +182,52 @@ func (n *Network) notInformed() (ids []int) {
 // no error.
 func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err error) {
 	ids = slices.Compact(slices.Sorted(slices.Values(ids)))
-	changes := make([]bool, len(n.state.Nodes))
+	changes := make([]bool, len(n.record.Nodes))
 	failures := parallel.Each(ids, func(id int) (failure error) {
-		at, _ := n.state.position(id)
-		changes[at], failure = n.state.informNode(ctx, n.state.Nodes[at])
+		at, _ := n.record.Position(id)
+		changes[at], failure = n.informNode(ctx, n.record.Nodes[at])
 		return failure
 	})
 	for i, id := range ids {
-		at, _ := n.state.position(id)
-		node := &n.state.Nodes[at]
+		at, _ := n.record.Position(id)
+		node := &n.record.Nodes[at]
 		node.NotInformed = failures[i] != nil
-		if failures[i] != nil && n.Alive(id) && !n.state.inFault(fault.Pause, id) && !n.Unreachable(id) {
+		if failures[i] != nil && n.Alive(id) && !n.record.InFault(fault.Pause, id) && !n.Unreachable(id) {
 			err = problem.Wrap(failures[i], "change the peers of node %d", id)
 		}
 	}
 	return slices.Contains(changes, true), err
 }
 
-func (s *State) informNode(ctx context.Context, node NodeState) (changed bool, err error) {
-	c, err := s.dial(ctx, node)
+func (n *Network) informNode(ctx context.Context, node record.Node) (changed bool, err error) {
+	c, err := n.dial(ctx, node)
 	if err != nil {
 		return false, err
 	}
 	defer c.Close()
-	request, cancel := s.requestContext(ctx, node)
+	request, cancel := n.requestContext(ctx, node)
 	defer cancel()
-	return c.SetPeers(request, s.peersToSend(node.ID, false))
+	return c.SetPeers(request, n.record.PeersToSend(node.ID, false))
 }
 
 // awaitLinks waits for the links from a node to its peers among ids, except to those that were not
 // informed, are dead, suspended or unreachable, or are kept apart by a fault.
-func (s *State) awaitLinks(ctx context.Context, id int, ids []int) error {
-	if s.HasMembership() {
-		return s.awaitJoined(ctx, id)
+func (n *Network) awaitLinks(ctx context.Context, id int, ids []int) error {
+	if n.record.HasMembership() {
+		return n.awaitJoined(ctx, id)
 	}
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout(len(ids), 0))
 	defer cancel()
-	node, _ := s.node(id)
+	node, _ := n.record.Node(id)
 	var down []int
 	err := poll.Until(ctx, func() bool {
-		info := s.snapshot(ctx, node)
+		info := n.snapshot(ctx, node)
 		down = slices.DeleteFunc(info.Down, func(id int) bool {
-			peer, _ := s.node(id)
-			return !slices.Contains(ids, id) || peer.NotInformed || !s.inspect(peer).canReply() ||
-				s.conditions(node.ID, id).Separated
+			peer, _ := n.record.Node(id)
+			return !slices.Contains(ids, id) || peer.NotInformed || !n.inspect(peer).CanReply() ||
+				n.record.Conditions(node.ID, id).Separated
 		})
-		return !s.inspect(node).canReply() || info.State == NodeRunning && len(down) == 0
+		return !n.inspect(node).CanReply() || info.State == NodeRunning && len(down) == 0
 	})
 	if err != nil && len(down) == 0 {
 		return problem.Wrap(err, "node %d does not answer", id)

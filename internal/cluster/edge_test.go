@@ -133,13 +133,13 @@ func TestRollback(t *testing.T) {
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 5)
-	before, record := edges(t, network), network.State()
+	before, rec := edges(t, network), network.State()
 	send(t, nodeOf(t, network, 1), unix.SIGSTOP)
-	err := network.update(ctx, func(s *State) error {
-		next := s.clone()
-		next.connect(3, 5)
-		next.disconnect(4, 5)
-		next.connect(1, 3)
+	err := network.update(ctx, func() error {
+		next := network.State()
+		next.Connect(3, 5)
+		next.Disconnect(4, 5)
+		next.Connect(1, 3)
 		return network.changeOrRevert(ctx, func() error {
 			_, err := network.changePeers(ctx, next, []int{1, 3, 4, 5})
 			return err
@@ -152,6 +152,6 @@ func TestRollback(t *testing.T) {
 	assert.Equal(t, before, edges(t, network))
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
-	record.Nodes[0].NotInformed = true
-	assert.Equal(t, record, opened.State())
+	rec.Nodes[0].NotInformed = true
+	assert.Equal(t, rec, opened.State())
 }

@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
@@ -33,31 +34,32 @@ type Cost struct {
 	MaxDegree int // 0 before the graph is known
 }
 
-// costOf returns the cost of some nodes. A link to another node counts half.
-func (s *State) costOf(ids []int) Cost {
+// CostOf returns the cost of some nodes. A link to another node counts half.
+func CostOf(rec *record.Network, ids []int) Cost {
 	c, linkEnds := Cost{Nodes: len(ids)}, 0
 	for _, id := range ids {
-		degree := len(s.Peers(id))
+		degree := len(rec.Peers(id))
 		c.MaxDegree, linkEnds = max(c.MaxDegree, degree), linkEnds+degree
 	}
 	c.Links = linkEnds / 2
 	return c
 }
 
-func (c Cost) memory() int64 { return int64(c.Nodes)*memoryPerNode + int64(c.Links)*memoryPerLink }
+// Memory returns the bytes that the idle network needs.
+func (c Cost) Memory() int64 { return int64(c.Nodes)*memoryPerNode + int64(c.Links)*memoryPerLink }
 
-// checkShare refuses nodes that are too much for this machine.
-func (s *State) checkShare(ids []int) error {
-	if err := s.costOf(ids).Check(); err != nil {
+// CheckCapacity refuses nodes that are too much for this machine.
+func CheckCapacity(rec *record.Network, ids []int) error {
+	if err := CostOf(rec, ids).Check(); err != nil {
 		return err
 	}
-	protocol, err := gossip.NewProtocolOver(s.Membership, s.Protocol, s.Params)
+	protocol, err := gossip.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
 	if err != nil {
 		return nil // the nodes say what is wrong
 	}
 	// With TLS a packet to a member that is no peer takes a handshake, not a datagram. SWIM sends the most.
 	timesTheWork := 1
-	if s.KeyFile != "" {
+	if rec.KeyFile != "" {
 		if timesTheWork = 3; protocol.Membership().FullView {
 			timesTheWork = 8
 		}
@@ -72,10 +74,16 @@ type limits struct {
 	files       int // for one process
 }
 
-var noLimits = limits{math.MaxInt64, math.MaxInt, math.MaxInt}
-
 // Check refuses a network that needs more than this machine or its limits allow.
 func (c Cost) Check() error { return c.check(thisMachine()) }
+
+// CheckSize refuses only a network that is too large for any machine.
+func (c Cost) CheckSize() error {
+	return c.check(limits{memoryBytes: math.MaxInt64, tasks: math.MaxInt, files: math.MaxInt})
+}
+
+// CheckLinks is the part of Check for nodes that run already and get new links.
+func (c Cost) CheckLinks() error { return c.checkLinks(thisMachine()) }
 
 const (
 	fewerNodesHint = "use fewer nodes, or a sparser topology"
@@ -86,7 +94,7 @@ func (c Cost) check(m limits) error {
 	if err := c.checkLinks(m); err != nil {
 		return err
 	}
-	files, tasks, memory := c.Nodes+filesAtStart, c.Nodes*proc.TasksPerNode, c.memory()
+	files, tasks, memory := c.Nodes+filesAtStart, c.Nodes*proc.TasksPerNode, c.Memory()
 	switch {
 	case files > m.files:
 		return problem.Usagef("starting %s needs %s open files, but the limit per process is %s",
@@ -105,7 +113,6 @@ func (c Cost) check(m limits) error {
 	return nil
 }
 
-// checkLinks is the part of check for nodes that run already.
 func (c Cost) checkLinks(m limits) error {
 	files := c.MaxDegree + filesPerNode
 	switch {
@@ -122,7 +129,7 @@ func (c Cost) checkLinks(m limits) error {
 	return nil
 }
 
-// checkCores refuses nodes whose membership could keep all cores busy. They would take each other for dead,
+// checkCores refuses nodes whose membership could keep all cores busy. They would declare each other dead,
 // and that is still more work.
 func checkCores(nodes int, period time.Duration, cores, timesTheWork int) error {
 	const (

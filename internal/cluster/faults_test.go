@@ -12,27 +12,18 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/fault"
 	"gossip/internal/problem"
 	"gossip/internal/wire"
 )
-
-func planOf(t *testing.T, texts ...string) (plan fault.Plan) {
-	t.Helper()
-	for _, text := range texts {
-		f, err := fault.Parse(text, fault.Clock{})
-		require.NoError(t, err)
-		plan = append(plan, f)
-	}
-	return plan
-}
 
 // run runs faults, and returns what was made, as a user reads it.
 func run(ctx context.Context, t *testing.T, n *Network, texts ...string) (made []string, err error) {
 	t.Helper()
 	line, err := n.Timeline(planOf(t, texts...), 1)
 	require.NoError(t, err)
-	err = n.RunFaults(ctx, line, func(f Fault) {
+	err = n.RunFaults(ctx, line, func(f record.Fault) {
 		if f.Over {
 			f.Text += " is over"
 		}
@@ -59,65 +50,6 @@ func inForce(t *testing.T, n *Network) []string {
 	return texts
 }
 
-// What the faults do to the links is what they do in the simulator.
-func TestConditions(t *testing.T) {
-	t.Parallel()
-	latency := Latency(fault.Uniform(10*time.Millisecond, 20*time.Millisecond))
-	tests := map[string]struct {
-		faults []string
-		links  []Fault
-		want   map[[2]int]wire.Conditions // the others have none, or those of links
-	}{
-		"none": {},
-		"two groups and the rest": {[]string{"partition 1,2 | 3"}, nil, map[[2]int]wire.Conditions{
-			{1, 3}: {Separated: true}, {3, 1}: {Separated: true}, {1, 4}: {Separated: true},
-			{4, 1}: {Separated: true}, {2, 3}: {Separated: true}, {3, 2}: {Separated: true},
-			{2, 4}: {Separated: true}, {4, 2}: {Separated: true}, {3, 4}: {Separated: true},
-			{4, 3}: {Separated: true}}},
-		"a cut has a direction": {[]string{"cut 1 -> 2,3"}, nil,
-			map[[2]int]wire.Conditions{{1, 2}: {Loss: 1}, {1, 3}: {Loss: 1}}},
-		"the largest factor counts": {[]string{"slow 1 by 2", "slow 1,2 by 3"}, []Fault{latency},
-			map[[2]int]wire.Conditions{
-				{1, 2}: {Latency: "30ms..60ms"}, {2, 1}: {Latency: "30ms..60ms"},
-				{1, 3}: {Latency: "30ms..60ms"}, {3, 1}: {Latency: "30ms..60ms"},
-				{1, 4}: {Latency: "30ms..60ms"}, {4, 1}: {Latency: "30ms..60ms"},
-				{2, 3}: {Latency: "30ms..60ms"}, {3, 2}: {Latency: "30ms..60ms"},
-				{2, 4}: {Latency: "30ms..60ms"}, {4, 2}: {Latency: "30ms..60ms"}}},
-		"all at once": {[]string{"cut 1 -> 2", "partition 1"}, []Fault{latency, Loss(.02)},
-			map[[2]int]wire.Conditions{
-				{1, 2}: {Latency: "10ms..20ms", Loss: 1, Separated: true},
-				{2, 1}: {Latency: "10ms..20ms", Loss: .02, Separated: true},
-				{1, 3}: {Latency: "10ms..20ms", Loss: .02, Separated: true},
-				{3, 1}: {Latency: "10ms..20ms", Loss: .02, Separated: true},
-				{1, 4}: {Latency: "10ms..20ms", Loss: .02, Separated: true},
-				{4, 1}: {Latency: "10ms..20ms", Loss: .02, Separated: true}}},
-		"processes": {[]string{"crash 1", "pause 2"}, nil, nil},
-	}
-	for name, test := range tests {
-		t.Run(name, func(t *testing.T) {
-			var s State
-			s.replaceFaults(nil, test.links)
-			line, err := planOf(t, test.faults...).Timeline(4, 1)
-			require.NoError(t, err)
-			usual := s.conditions(1, 2)
-			for _, c := range line {
-				s.Faults = append(s.Faults, Fault{Change: c})
-			}
-			for from := 1; from <= 4; from++ {
-				for to := 1; to <= 4; to++ {
-					want, listed := test.want[[2]int{from, to}]
-					if !listed {
-						want = usual
-					}
-					if from != to {
-						assert.Equal(t, want, s.conditions(from, to), "%d -> %d", from, to)
-					}
-				}
-			}
-		})
-	}
-}
-
 // conditionsAt returns what the nodes of a network themselves say of their links.
 func conditionsAt(t *testing.T, n *Network) map[[2]int]wire.Conditions {
 	t.Helper()
@@ -139,7 +71,7 @@ func TestFaultsOfLinks(t *testing.T) {
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 4)
-	o.Links = []Fault{Latency(fault.Constant(time.Millisecond))}
+	o.Links = []record.Fault{record.Latency(fault.Constant(time.Millisecond))}
 	network, err := lab.Start(ctx, o)
 	require.NoError(t, err)
 	slowly := wire.Conditions{Latency: "1ms"}
@@ -184,7 +116,7 @@ func TestFaultsOfLinks(t *testing.T) {
 	assert.Equal(t, usual, conditionsAt(t, network))
 	linked(t, network)
 	assert.Equal(t, []string{"latency: latency 1ms"}, inForce(t, network))
-	changed, err := network.SetLinks(ctx, Latency(fault.Latency{}), Loss(.5))
+	changed, err := network.SetLinks(ctx, record.Latency(fault.Latency{}), record.Loss(.5))
 	require.NoError(t, err)
 	require.Len(t, changed, 2)
 	assert.Equal(t, []any{"latency 1ms", true, "loss 50%", false},
@@ -231,7 +163,7 @@ func TestFaultsOfProcesses(t *testing.T) {
 
 	// A share is one of those that live, and somebody always stays.
 	mustRun(t, network, "crash 3")
-	require.NoError(t, network.update(ctx, func(*State) error { return network.startAgain(ctx, []int{3}) }))
+	require.NoError(t, network.update(ctx, func() error { return network.startAgain(ctx, []int{3}) }))
 	_, err = network.Heal(ctx) // as after a heal that was killed before it recorded that node 3 lives
 	require.NoError(t, err)
 	assert.Empty(t, inForce(t, network))
@@ -243,10 +175,9 @@ func TestFaultsOfProcesses(t *testing.T) {
 	assert.Len(t, lab.processes(), 2)
 	_, err = network.Heal(ctx, "crash", "crash-2")
 	require.NoError(t, err)
-	state := network.State()
-	assert.Equal(t, 4, state.countAlive())
-	network.lifeline.close() // as when this process ends
-	eventually(t, "all nodes have ended", func() bool { return state.countAlive() == 0 })
+	assert.Equal(t, 4, network.countAlive())
+	network.lifeline.Close() // as when this process ends
+	eventually(t, "all nodes have ended", func() bool { return network.countAlive() == 0 })
 }
 
 // The time that it takes to make the first faults must not shorten them.
@@ -257,7 +188,7 @@ func TestTimeBeginsWhenTheFirstFaultsAreInForce(t *testing.T) {
 	line, err := network.Timeline(plan, 1)
 	require.NoError(t, err)
 	var begun, over time.Time
-	require.NoError(t, network.RunFaults(within(t, patience), line, func(f Fault) {
+	require.NoError(t, network.RunFaults(within(t, patience), line, func(f record.Fault) {
 		if f.Over {
 			over = time.Now()
 		} else {
@@ -277,7 +208,7 @@ func TestRunFaultsUndoesWhatItBegan(t *testing.T) {
 	enough := errors.New("enough")
 	line, err := network.Timeline(planOf(t, "pause 2 for 1h", "crash 3"), 1)
 	require.NoError(t, err)
-	err = network.RunFaults(ctx, line, func(f Fault) {
+	err = network.RunFaults(ctx, line, func(f record.Fault) {
 		if f.Name == "crash" && !f.Over {
 			all := []string{"pause: pause 1", "pause-2: pause 2", "crash: crash 3"}
 			assert.Equal(t, all, inForce(t, network))
@@ -292,7 +223,7 @@ func TestRunFaultsUndoesWhatItBegan(t *testing.T) {
 	// If somebody else heals the fault earlier, there is nothing left to end.
 	line, err = network.Timeline(planOf(t, "partition 3 for 1ms"), 1)
 	require.NoError(t, err)
-	err = network.RunFaults(t.Context(), line, func(f Fault) {
+	err = network.RunFaults(t.Context(), line, func(f record.Fault) {
 		other, err := network.Reload()
 		require.NoError(t, err)
 		if !f.Over {
@@ -317,7 +248,7 @@ func TestANodeMissesTheEndOfAFault(t *testing.T) {
 	mustRun(t, network, "partition 1,2 | 3,4")
 	pid := nodeOf(t, network, 3).PID
 	require.NoError(t, unix.Kill(pid, unix.SIGSTOP))
-	eventually(t, "node 3 is suspended", func() bool { return processOf(nodeOf(t, network, 3)).Inspect().Suspended })
+	eventually(t, "node 3 is suspended", func() bool { return suspended(nodeOf(t, network, 3)) })
 	healed, err := network.Heal(within(t, patience))
 	require.ErrorContains(t, err, "node 3 does not answer")
 	assert.Len(t, healed, 1)
@@ -333,7 +264,7 @@ func TestAnInterruptedHealReachesAllNodes(t *testing.T) {
 	network := newLab(t).start(t, 4)
 	mustRun(t, network, "partition 1,2 | 3,4")
 	ctx, cancel := context.WithCancel(within(t, patience))
-	_, err := network.changeFaults(ctx, func(Fault) bool {
+	_, err := network.changeFaults(ctx, func(record.Fault) bool {
 		cancel()
 		return true
 	})
@@ -362,4 +293,14 @@ func TestHealWithoutAPort(t *testing.T) {
 	require.NoError(t, err)
 	assert.Empty(t, inForce(t, network))
 	linked(t, network)
+}
+
+func planOf(t *testing.T, texts ...string) (plan fault.Plan) {
+	t.Helper()
+	for _, text := range texts {
+		f, err := fault.Parse(text, fault.Clock{})
+		require.NoError(t, err)
+		plan = append(plan, f)
+	}
+	return plan
 }

@@ -12,10 +12,10 @@ import (
 // Graph returns the graph of the living nodes, as they report it now, and the stalled or unreachable nodes,
 // ascending. An edge needs the reports of both ends; if one is silent, or with a membership, one is enough.
 func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, err error) {
-	if err := n.reloadState(); err != nil {
+	if err := n.reloadRecord(); err != nil {
 		return nil, nil, err
 	}
-	infos, err := n.state.snapshots(ctx, n.state.ids())
+	infos, err := n.snapshots(ctx, n.record.IDs())
 	if err != nil {
 		return nil, nil, err
 	}
@@ -30,8 +30,8 @@ func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, 
 
 // components returns the components of the living network, see topology.Components, and whether the given
 // nodes are in more than one. It works even if ctx has ended, because it describes the result of a change.
-func (s *State) components(ctx context.Context, ids []int) (parts [][]int, split bool, err error) {
-	infos, err := s.snapshots(context.WithoutCancel(ctx), s.ids())
+func (n *Network) components(ctx context.Context, ids []int) (parts [][]int, split bool, err error) {
+	infos, err := n.snapshots(context.WithoutCancel(ctx), n.record.IDs())
 	if err != nil {
 		return nil, false, err
 	}
@@ -112,19 +112,19 @@ func (n *Network) changeEdge(ctx context.Context, a, b int, connected bool) (rep
 	if a == b {
 		return report, problem.Usagef("a node cannot be its own peer").WithHint("name two different nodes")
 	}
-	if err := n.state.checkStatic(); err != nil {
+	if err := n.checkStatic(); err != nil {
 		return report, err
 	}
 	ends := []int{a, b}
-	err = n.update(ctx, func(s *State) (err error) {
-		if _, report.Dead, err = s.checkReplies(ctx, ends, !connected); err != nil {
+	err = n.update(ctx, func() (err error) {
+		if _, report.Dead, err = n.checkReplies(ctx, ends, !connected); err != nil {
 			return err
 		}
-		next := s.clone()
+		next := n.record.Clone()
 		if connected {
-			next.connect(a, b)
+			next.Connect(a, b)
 		} else {
-			next.disconnect(a, b)
+			next.Disconnect(a, b)
 		}
 		err = n.changeOrRevert(ctx, func() (err error) {
 			report.Changed, err = n.changePeers(ctx, next, ends)
@@ -133,7 +133,7 @@ func (n *Network) changeEdge(ctx context.Context, a, b int, connected bool) (rep
 		if err != nil || connected {
 			return err
 		}
-		report.Components, report.Split, err = s.components(ctx, ends)
+		report.Components, report.Split, err = n.components(ctx, ends)
 		report.Split = report.Split && report.Changed
 		return err
 	})

@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"fmt"
+	"math"
 	"net"
 	"os"
 	"os/exec"
@@ -17,6 +18,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/client"
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/poll"
 	"gossip/internal/proc"
 	"gossip/internal/wire"
@@ -72,7 +75,7 @@ type lab struct {
 // newLab returns a lab. At the end of the test it checks that no process is left running.
 func newLab(t *testing.T) lab {
 	t.Helper()
-	l := lab{StateDir: StateDir{Path: filepath.Join(t.TempDir(), "state")}}
+	l := lab{StateDir: StateDir{Path: filepath.Join(t.TempDir(), "state"), LockWait: patience}}
 	l.name = fmt.Sprintf("lab-%d-%d", os.Getpid(), time.Now().UnixNano())
 	t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), patience)
@@ -147,22 +150,6 @@ func eventually(t *testing.T, what string, holds func() bool) {
 	require.NoError(t, poll.Until(within(t, patience), holds), what)
 }
 
-// becomesFree waits until the address can be bound. Tests of another package run at the same time, and may
-// use the port for a while.
-func becomesFree(t *testing.T, addr string) {
-	t.Helper()
-	eventually(t, addr+" can be bound", func() bool { return free(addr) })
-}
-
-// free reports whether the address can be bound.
-func free(addr string) bool {
-	l, err := net.Listen("tcp", addr)
-	if err == nil {
-		l.Close()
-	}
-	return err == nil
-}
-
 // health maps the nodes of a network to their states.
 func health(t *testing.T, n *Network) map[int]NodeStatus {
 	t.Helper()
@@ -188,10 +175,10 @@ func edges(t *testing.T, n *Network) [][2]int {
 }
 
 // nodeOf returns the recorded state of one node.
-func nodeOf(t *testing.T, n *Network, id int) NodeState {
+func nodeOf(t *testing.T, n *Network, id int) record.Node {
 	t.Helper()
 	s := n.State()
-	node, err := s.node(id)
+	node, err := s.Node(id)
 	require.NoError(t, err)
 	return node
 }
@@ -207,7 +194,7 @@ func rerun(t *testing.T, args ...string) *exec.Cmd {
 }
 
 // sleeper starts a process that does nothing, and returns the state of a node with this process.
-func sleeper(t *testing.T) NodeState {
+func sleeper(t *testing.T) record.Node {
 	t.Helper()
 	cmd := exec.Command("sleep", "60")
 	require.NoError(t, cmd.Start())
@@ -217,5 +204,40 @@ func sleeper(t *testing.T) NodeState {
 	})
 	start, err := proc.StartTime(cmd.Process.Pid)
 	require.NoError(t, err)
-	return NodeState{ID: 1, PID: cmd.Process.Pid, StartTime: start}
+	return record.Node{ID: 1, PID: cmd.Process.Pid, StartTime: start}
 }
+
+func sampleRecord() *record.Network {
+	return &record.Network{Format: record.PlainFormat, Network: "net", StartID: "token", BootID: "boot",
+		CreatedNS: 5, Host: "127.0.0.1", PortsOrigin: 7000, NextID: 5,
+		Topology: record.Topology{Kind: "random", Seed: math.MaxUint64, Params: map[string]any{"degree": 3.0}},
+		Protocol: "rumor", Params: map[string]string{"fanout": "2", "mode": "pull"},
+		NodeArgs: []string{"--store-limit", "1MiB"},
+		Nodes: []record.Node{
+			{ID: 1, Addr: "127.0.0.1:7001", PID: 100, StartTime: 12345, Group: record.NoGroup},
+			{ID: 4, Addr: "127.0.0.1:7004", PID: 101, StartTime: 12346, Group: 2}},
+	}
+}
+
+// becomesFree waits until the address can be bound. Tests of another package run at the same time, and may
+// use the port for a while.
+func becomesFree(t *testing.T, addr string) {
+	t.Helper()
+	eventually(t, addr+" can be bound", func() bool { return free(addr) })
+}
+
+// free reports whether the address can be bound.
+func free(addr string) bool {
+	l, err := net.Listen("tcp", addr)
+	if err == nil {
+		l.Close()
+	}
+	return err == nil
+}
+
+// dir returns the directory of the lab's network.
+func (l lab) dir() statedir.NetworkDir { return l.dirOf(l.name) }
+
+func alive(node record.Node) bool { return statedir.ProcessOf(node).Inspect().Alive }
+
+func suspended(node record.Node) bool { return statedir.ProcessOf(node).Inspect().Suspended }

@@ -7,7 +7,9 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/topology"
@@ -23,25 +25,25 @@ type AddOptions struct {
 
 // AddReport says what AddNode did.
 type AddReport struct {
-	Node  NodeState
+	Node  record.Node
 	Peers []int // ascending
 }
 
-// AddNode starts a node with a new id, makes it a peer of others and waits for the links. If that fails,
+// AddNode starts a node with a new ID, makes it a peer of others and waits for the links. If that fails,
 // nothing is changed.
 func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) {
 	var report AddReport
-	err := n.update(ctx, func(s *State) error {
-		peers, err := s.choosePeers(ctx, o)
+	err := n.update(ctx, func() error {
+		peers, err := n.choosePeers(ctx, o)
 		if err != nil {
 			return err
 		}
-		if _, _, err = s.checkReplies(ctx, peers, false); err != nil {
+		if _, _, err = n.checkReplies(ctx, peers, false); err != nil {
 			return err
 		}
 		report.Peers = peers
 		if report.Node, err = n.add(ctx, peers, o.Port); err == nil {
-			n.state.awaitSharedState(ctx, report.Node)
+			n.awaitSharedState(ctx, report.Node)
 		}
 		return err
 	})
@@ -49,10 +51,10 @@ func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) 
 }
 
 // choosePeers returns the requested peers, or picks some; ascending.
-func (s *State) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
-	if s.NextID > s.MaxNodes {
-		return nil, problem.Usagef("no node IDs are left: the maximum ID in this network is %d", s.MaxNodes).
-			WithHint("start a new network")
+func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
+	if n.record.NextID > n.record.MaxNodes {
+		return nil, problem.Usagef("no node IDs are left: the maximum ID in this network is %d",
+			n.record.MaxNodes).WithHint("start a new network")
 	}
 	if len(o.Peers) > 0 {
 		peers := slices.Sorted(slices.Values(o.Peers))
@@ -63,7 +65,7 @@ func (s *State) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
 		}
 		return peers, nil
 	}
-	nodes, err := s.snapshots(ctx, s.ids())
+	nodes, err := n.snapshots(ctx, n.record.IDs())
 	if err != nil {
 		return nil, nothingChanged(ctx, err)
 	}
@@ -71,8 +73,8 @@ func (s *State) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
 	replying := slices.DeleteFunc(nodes, func(node NodeInfo) bool { return node.State != NodeRunning })
 	if len(replying) == 0 {
 		return nil, &problem.Error{Kind: problem.TimedOut,
-			Text: fmt.Sprintf("no node of network %q answers; nothing was changed", s.Network),
-			Hint: fmt.Sprintf("gossip list-nodes -N %s shows the state of each node", s.Network)}
+			Text: fmt.Sprintf("no node of network %q answers; nothing was changed", n.record.Network),
+			Hint: fmt.Sprintf("gossip list-nodes -N %s shows the state of each node", n.record.Network)}
 	}
 	g, err := graphOf(replying)
 	if err != nil {
@@ -88,27 +90,27 @@ func (s *State) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
 			human.Count(degree, "peer"), g.Len()).
 			WithHint(fmt.Sprintf("use a degree of 1 to %d", g.Len()))
 	}
-	peers, err := topology.PickPeers(g, degree, rand.New(rand.NewPCG(o.Seed, uint64(s.NextID))))
+	peers, err := topology.PickPeers(g, degree, rand.New(rand.NewPCG(o.Seed, uint64(n.record.NextID))))
 	if err != nil {
-		return nil, problem.Wrap(err, "pick peers for node %d", s.NextID)
+		return nil, problem.Wrap(err, "pick peers for node %d", n.record.NextID)
 	}
 	return peers, nil
 }
 
 // add starts the next node and connects it to its peers. The node is recorded only when it runs.
-func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (NodeState, error) {
-	next := n.state.clone()
+func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (record.Node, error) {
+	next := n.record.Clone()
 	id := next.NextID
 	l, err := n.bindNew(ctx, &next, portNumber)
 	if err != nil {
-		return NodeState{}, err
+		return record.Node{}, err
 	}
 	for _, peer := range peers {
-		next.connect(id, peer)
+		next.Connect(id, peer)
 	}
 	concerned := append([]int{id}, peers...)
 	if next.HasMembership() && len(next.Faults) > 0 { // any node may meet the new one
-		concerned = next.ids()
+		concerned = next.IDs()
 	}
 	err = l.run(ctx, func() error {
 		return n.changeOrRevert(ctx, func() error {
@@ -117,16 +119,16 @@ func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (NodeSt
 		})
 	})
 	if n.CheckNode(id) != nil {
-		next.hostOf(id).removeFiles(n, id)
+		n.removeFiles(&next, id)
 	}
 	if err != nil {
-		return NodeState{}, err
+		return record.Node{}, err
 	}
-	return n.state.node(id)
+	return n.record.Node(id)
 }
 
 // bindNew adds a node to next, and binds its port.
-func (n *Network) bindNew(ctx context.Context, next *State, portNumber *int) (*launch, error) {
+func (n *Network) bindNew(ctx context.Context, next *record.Network, portNumber *int) (*launch, error) {
 	id := next.NextID
 	wanted := next.PortsOrigin + id
 	if portNumber != nil {
@@ -135,14 +137,15 @@ func (n *Network) bindNew(ctx context.Context, next *State, portNumber *int) (*l
 		wanted = 0
 	}
 	const hint = "use --port 0 to pick any free port"
-	if wanted < 0 || wanted > lastPort {
+	if wanted < 0 || wanted > LastPort {
 		return nil, problem.Usagef(
-			"node %d cannot listen on port %d: the highest port is %d", id, wanted, lastPort).
+			"node %d cannot listen on port %d: the highest port is %d", id, wanted, LastPort).
 			WithHint(hint)
 	}
 	next.NextID++
-	next.Nodes = append(next.Nodes, NodeState{ID: id, Addr: address("", wanted), Group: NoGroup})
-	next.placeNew(ctx, id)
+	next.Nodes = append(next.Nodes,
+		record.Node{ID: id, Addr: ":" + strconv.Itoa(wanted), Group: record.NoGroup})
+	n.placeNew(ctx, next, id)
 	l, err := n.bind(ctx, next, []int{id})
 	if errors.Is(err, problem.Busy) {
 		err = problem.WithHint(err, hint)

@@ -7,29 +7,33 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/problem"
 )
 
 // startAs starts a network, and records it as if the change had been true at its start. The nodes are killed
 // at the end of the test.
-func (l lab) startAs(t *testing.T, change func(*State)) *Network {
+func (l lab) startAs(t *testing.T, change func(*record.Network)) *Network {
 	network := l.start(t, 2)
 	t.Cleanup(func() { assert.NoError(t, network.Kill([]int{1, 2})) })
 	forged := network.State()
 	change(&forged)
-	require.NoError(t, l.writeState(&forged))
+	require.NoError(t, l.dir().Write(&forged))
 	return network
 }
 
-func onLogin2(s *State) { s.BootID, s.Machine.Name, s.Machine.ID = "another", "login2", "another" }
+func onLogin2(s *record.Network) {
+	s.BootID, s.Machine.Name, s.Machine.ID = "another", "login2", "another"
+}
 
-func inAContainer(s *State) { s.Machine.Namespaces = "pid:[1]" }
+func inAContainer(s *record.Network) { s.Machine.Namespaces = "pid:[1]" }
 
 // assertLeftAlone checks that no command takes the network for dead, replaces it, or writes its state.
 func (l lab) assertLeftAlone(t *testing.T, where string) {
 	t.Helper()
 	ctx := within(t, patience)
-	before, err := os.ReadFile(l.statePath(l.name))
+	before, err := os.ReadFile(l.dir().RecordPath())
 	require.NoError(t, err)
 
 	_, err = l.Open(l.name)
@@ -51,7 +55,7 @@ func (l lab) assertLeftAlone(t *testing.T, where string) {
 	assert.Equal(t, Elsewhere, all[0].Condition)
 	assert.Contains(t, all[0].Problem, where)
 
-	after, err := os.ReadFile(l.statePath(l.name))
+	after, err := os.ReadFile(l.dir().RecordPath())
 	require.NoError(t, err)
 	assert.Equal(t, string(before), string(after))
 }
@@ -59,12 +63,12 @@ func (l lab) assertLeftAlone(t *testing.T, where string) {
 func TestANetworkThatRunsElsewhereIsLeftAlone(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct {
-		change func(*State)
+		change func(*record.Network)
 		where  string
 	}{
 		"another machine":        {onLogin2, "it runs on login2"},
 		"another container":      {inAContainer, "it runs in another container"},
-		"a clone of the machine": {func(s *State) { s.BootID = "another" }, "it runs on "},
+		"a clone of the machine": {func(s *record.Network) { s.BootID = "another" }, "it runs on "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -90,7 +94,7 @@ func TestOnlyTheUserCanSayThatAnotherMachineIsGone(t *testing.T) {
 	machine, err := lab.Forget(t.Context(), lab.name)
 	require.NoError(t, err)
 	assert.Equal(t, "login2", machine)
-	assert.Equal(t, currentMachine(), lab.start(t, 2).State().Machine)
+	assert.Equal(t, statedir.CurrentMachine(), lab.start(t, 2).State().Machine)
 }
 
 func TestTheEndOfAContainerIsNoticed(t *testing.T) {
@@ -103,9 +107,11 @@ func TestTheEndOfAContainerIsNoticed(t *testing.T) {
 
 func TestANetworkThatIsWronglyRecordedAsEndedCanBeStopped(t *testing.T) {
 	t.Parallel()
-	for name, change := range map[string]func(*State){
-		"by an earlier version in a container": func(s *State) { s.Machine, s.Died, s.EndedNS = Machine{}, true, 1 },
-		"by Forget":                            func(s *State) { s.Forgotten, s.EndedNS = true, 1 },
+	for name, change := range map[string]func(*record.Network){
+		"by an earlier version in a container": func(s *record.Network) {
+			s.Machine, s.Died, s.EndedNS = record.Machine{}, true, 1
+		},
+		"by Forget": func(s *record.Network) { s.Forgotten, s.EndedNS = true, 1 },
 	} {
 		t.Run(name, func(t *testing.T) {
 			lab := newLab(t)
@@ -123,11 +129,11 @@ func TestANetworkThatIsWronglyRecordedAsEndedCanBeStopped(t *testing.T) {
 func TestANetworkOfAnEarlierVersionIsFoundByItsPorts(t *testing.T) {
 	t.Parallel()
 	lab := newLab(t)
-	lab.startAs(t, func(s *State) {
-		s.Machine = Machine{}
+	lab.startAs(t, func(s *record.Network) {
+		s.Machine = record.Machine{}
 		s.Nodes[0].StartTime++
 		s.Nodes[1].StartTime++
 	})
-	require.NoError(t, os.Remove(lab.presencePath(lab.name)))
+	require.NoError(t, os.Remove(lab.dir().PresencePath()))
 	lab.assertLeftAlone(t, "it runs in another container")
 }

@@ -15,6 +15,7 @@ import (
 	"go.uber.org/goleak"
 
 	"gossip/internal/client"
+	"gossip/internal/cluster/handover"
 	"gossip/internal/node"
 	"gossip/internal/wire"
 )
@@ -32,7 +33,6 @@ func TestMain(m *testing.M) {
 	}
 	// Under the race detector a process sleeps for a second before it exits, unless told otherwise.
 	_ = os.Setenv("GORACE", "atexit_sleep_ms=0")
-	lockWait, stopLockWait = patience, patience // for busy machines
 	goleak.VerifyTestMain(m, goleak.Cleanup(func(code int) {
 		// Only now: while tests run in parallel, each has children that have just ended.
 		if left := zombies(); len(left) > 0 {
@@ -106,7 +106,7 @@ func runTestNode(args []string) error {
 		return err
 	}
 	n.cfg.Log = slog.New(slog.NewTextHandler(os.Stderr, nil))
-	in, err := TakeOver()
+	in, err := handover.TakeOver()
 	if err != nil {
 		return err
 	}
@@ -130,7 +130,8 @@ func runTestNode(args []string) error {
 	case "fail":
 		return in.Failed(errors.New("on purpose"))
 	case "babble":
-		fmt.Fprintln(in.report, "hello world")
+		const reportFD = 4 // see handover.Files
+		_, _ = syscall.Write(reportFD, []byte("hello world\n"))
 	case "obstinate":
 		told := make(chan os.Signal, 1)
 		signal.Notify(told, syscall.SIGTERM)
@@ -147,7 +148,7 @@ func runTestNode(args []string) error {
 	return n.serve(ctx, in, recorded)
 }
 
-func (n testNode) serve(ctx context.Context, in *Handover, recorded <-chan bool) error {
+func (n testNode) serve(ctx context.Context, in *handover.Handover, recorded <-chan bool) error {
 	member, err := node.New(n.cfg)
 	if err != nil {
 		return err

@@ -1,13 +1,14 @@
 package cluster
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io/fs"
 	"slices"
-	"time"
 
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
 )
 
@@ -27,32 +28,28 @@ const (
 
 // Summary describes one network in the list of all.
 type Summary struct {
-	Network     string        `json:"network"`
-	Condition   NetworkStatus `json:"state"`
-	Nodes       int           `json:"nodes"` // in an ended network: those at its end
-	Alive       int           `json:"alive"`
-	Topology    Topology      `json:"topology"`
-	Host        string        `json:"host"`
-	Hosts       []string      `json:"hosts,omitempty"` // instead of Host: the names of other machines
-	PortsOrigin int           `json:"ports_origin"`
-	CreatedNS   int64         `json:"started_ns"`         // Unix ns
-	EndedNS     int64         `json:"ended_ns,omitempty"` // 0 while it runs
-	Durable     bool          `json:"durable,omitempty"`
-	Problem     string        `json:"problem,omitempty"` // why the network is Damaged or Elsewhere
-	Machine     string        `json:"machine,omitempty"` // the host name where it was started
+	Network     string          `json:"network"`
+	Condition   NetworkStatus   `json:"state"`
+	Nodes       int             `json:"nodes"` // in an ended network: those at its end
+	Alive       int             `json:"alive"`
+	Topology    record.Topology `json:"topology"`
+	Host        string          `json:"host"`
+	Hosts       []string        `json:"hosts,omitempty"` // instead of Host: the names of other machines
+	PortsOrigin int             `json:"ports_origin"`
+	CreatedNS   int64           `json:"started_ns"`         // Unix ns
+	EndedNS     int64           `json:"ended_ns,omitempty"` // 0 while it runs
+	Durable     bool            `json:"durable,omitempty"`
+	Problem     string          `json:"problem,omitempty"` // why the network is Damaged or Elsewhere
+	Machine     string          `json:"machine,omitempty"` // the host name where it was started
 
 	// HoldsHosts is true if the network has ended or failed to start, but may still have a job, a key or
 	// processes on other machines. Stop releases them.
 	HoldsHosts bool `json:"holds_hosts,omitempty"`
 }
 
-// maxEndedKept is the number of ended networks whose directories are kept, so that their logs can be read.
-// Durable ones do not count, and always stay.
-const maxEndedKept = 16
-
 // Networks lists the networks of this user, running or not, in the order of their names.
 func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
-	names, err := d.names()
+	names, err := statedir.Networks(d.Path)
 	if err != nil {
 		return nil, err
 	}
@@ -61,14 +58,15 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 		if ctx.Err() != nil {
 			return nil, problem.Wrap(context.Cause(ctx), "list the networks")
 		}
-		s, err := d.readState(name)
-		switch away, isElsewhere := errors.AsType[*elsewhereError](err); {
+		n, err := d.read(name)
+		switch away, isElsewhere := errors.AsType[*statedir.ElsewhereError](err); {
 		case isElsewhere:
-			sum := away.state.summary()
-			sum.Condition, sum.Alive, sum.EndedNS, sum.Problem = Elsewhere, 0, 0, away.where
+			sum := d.newNetwork(*away.Record).summary()
+			sum.Condition, sum.Alive, sum.EndedNS, sum.Problem = Elsewhere, 0, 0, away.Where
 			list = append(list, sum)
 		case errors.Is(err, fs.ErrNotExist):
-			if d.isBeingChanged(name) { // else its start was killed, or it has just been removed
+			// Unless it is being started, its start was killed, or it has just been removed.
+			if d.dirOf(name).IsBeingChanged(d.lockWait()) {
 				list = append(list, Summary{Network: name, Condition: Starting})
 			} else if d.holdsUnusedHosts(name) {
 				list = append(list, Summary{Network: name, Condition: Died, HoldsHosts: true})
@@ -76,24 +74,25 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 		case err != nil:
 			list = append(list, Summary{Network: name, Condition: Damaged, Problem: err.Error()})
 		default:
-			sum := s.summary()
-			sum.HoldsHosts = (s.wasStopped() || sum.Condition == Died) && d.holdsUnusedHosts(name)
+			sum := n.summary()
+			sum.HoldsHosts = (n.record.WasStopped() || sum.Condition == Died) && d.holdsUnusedHosts(name)
 			list = append(list, sum)
 		}
 	}
 	return list, nil
 }
 
-func (s *State) summary() Summary {
-	living, unreachable := s.countProcesses()
-	sum := Summary{Network: s.Network, Nodes: len(s.Nodes), Alive: living, CreatedNS: s.CreatedNS,
-		EndedNS: s.EndedNS, Host: s.Host, PortsOrigin: s.PortsOrigin, Topology: s.Topology,
-		Durable: s.Durable, Machine: s.Machine.Name}
-	for _, h := range s.Hosts {
+func (n *Network) summary() Summary {
+	living, unreachable := n.countProcesses()
+	rec := &n.record
+	sum := Summary{Network: rec.Network, Nodes: len(rec.Nodes), Alive: living, CreatedNS: rec.CreatedNS,
+		EndedNS: rec.EndedNS, Host: rec.Host, PortsOrigin: rec.PortsOrigin, Topology: rec.Topology,
+		Durable: rec.Durable, Machine: rec.Machine.Name}
+	for _, h := range rec.Hosts {
 		sum.Hosts = append(sum.Hosts, h.Name)
 	}
 	switch {
-	case living+unreachable == 0 && s.wasStopped():
+	case living+unreachable == 0 && rec.WasStopped():
 		sum.Condition = Stopped
 	case living+unreachable == 0:
 		sum.Condition = Died
@@ -107,60 +106,26 @@ func (s *State) summary() Summary {
 
 // markDied records that a network has died, unless another command is changing it.
 func (d StateDir) markDied(network string) {
-	lock, err := d.tryLock(network)
+	lock, err := d.dirOf(network).TryLock()
 	if lock == nil || err != nil {
 		return
 	}
 	defer lock.Close()
-	s, err := d.readState(network)
-	if err != nil || s.ended() || s.anyAlive() {
+	n, err := d.read(network)
+	if err != nil || n.record.HasEnded() || n.anyAlive() {
 		return
 	}
-	s.Died = true
-	_ = d.markEnded(s)
+	n.record.Died = true
+	_ = n.dir.MarkEnded(&n.record)
 }
 
-// markEnded records that a network has ended. The caller holds its lock.
-func (d StateDir) markEnded(s *State) error {
-	s.EndedNS = time.Now().UnixNano()
-	if err := d.writeState(s); err != nil {
-		return err
+// CopyLogs copies the logs that have changed on other hosts into the directory of a network. It returns an
+// error for each host that does not reply.
+func (d StateDir) CopyLogs(ctx context.Context, network string) []error {
+	n, err := d.read(network)
+	if err != nil || n.record.HasEnded() {
+		return nil // they were copied at its end
 	}
-	d.removeOldest(s.Network)
-	return nil
-}
-
-// removeOldest removes the directories of killed starts and of the networks that ended first, but not of
-// the one that the caller has locked. It ignores errors: the next network that ends calls it again.
-func (d StateDir) removeOldest(except string) {
-	names, _ := d.names()
-	var ended []*State
-	for _, name := range names {
-		s, err := d.readState(name)
-		switch {
-		case name == except:
-		case errors.Is(err, fs.ErrNotExist):
-			d.removeIfEnded(name)
-		case err == nil && s.ended() && !s.Durable:
-			ended = append(ended, s)
-		}
-	}
-	slices.SortFunc(ended, func(a, b *State) int { return cmp.Compare(b.EndedNS, a.EndedNS) })
-	for _, old := range ended[min(len(ended), maxEndedKept-1):] {
-		d.removeIfEnded(old.Network)
-	}
-}
-
-// removeIfEnded removes the directory of a network that has ended or never started.
-func (d StateDir) removeIfEnded(network string) {
-	lock, err := d.tryLock(network)
-	if lock == nil || err != nil {
-		return // another command is using it
-	}
-	defer lock.Close()
-	s, err := d.readState(network)
-	hasEnded := errors.Is(err, fs.ErrNotExist) || err == nil && s.ended() && !s.Durable
-	if hasEnded && !d.holdsHosts(network) {
-		_ = d.removeDir(network)
-	}
+	errs := parallel.Each(n.sliceClients(), func(c *Client) error { return c.CopyLogs(ctx, n.dir) })
+	return slices.DeleteFunc(errs, func(err error) bool { return err == nil })
 }

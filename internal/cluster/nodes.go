@@ -2,10 +2,9 @@ package cluster
 
 import (
 	"context"
-	"errors"
-	"io/fs"
 	"time"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/parallel"
 	"gossip/internal/problem"
 	"gossip/internal/wire"
@@ -54,40 +53,30 @@ type NodeInfo struct {
 // Nodes asks every node for its status. A node that does not reply in time is stalled, which is no error. If
 // ctx ends, Nodes also returns what it knows until then.
 func (n *Network) Nodes(ctx context.Context) ([]NodeInfo, error) {
-	if err := n.reloadState(); err != nil {
+	if err := n.reloadRecord(); err != nil {
 		return nil, err
 	}
-	infos, err := n.state.snapshots(ctx, n.state.ids())
-	used := n.state.usage(true)
+	infos, err := n.snapshots(ctx, n.record.IDs())
+	used := n.usage(true)
 	for i, info := range infos {
 		infos[i].PSSBytes = used[info.ID].PSSBytes
 	}
 	return infos, err
 }
 
-// ProcessorTimes returns what the living nodes have used, by id. See proc.ProcessorTime.
+// ProcessorTimes returns what the live nodes have used, by ID. See proc.ProcessorTime.
 func (n *Network) ProcessorTimes() map[int]time.Duration {
 	times := make(map[int]time.Duration)
-	for id, used := range n.state.usage(false) {
+	for id, used := range n.usage(false) {
 		times[id] = used.CPU
 	}
 	return times
 }
 
-func (s *State) ids() []int { return idsOf(s.Nodes) }
-
-func idsOf(nodes []NodeState) []int {
-	ids := make([]int, len(nodes))
-	for i, node := range nodes {
-		ids[i] = node.ID
-	}
-	return ids
-}
-
-func (s *State) snapshots(ctx context.Context, ids []int) ([]NodeInfo, error) {
+func (n *Network) snapshots(ctx context.Context, ids []int) ([]NodeInfo, error) {
 	infos := parallel.Each(ids, func(id int) NodeInfo {
-		node, _ := s.node(id)
-		return s.snapshot(ctx, node)
+		node, _ := n.record.Node(id)
+		return n.snapshot(ctx, node)
 	})
 	if ctx.Err() != nil {
 		return infos, problem.Wrap(context.Cause(ctx), "query the status of the nodes")
@@ -95,13 +84,13 @@ func (s *State) snapshots(ctx context.Context, ids []int) ([]NodeInfo, error) {
 	return infos, nil
 }
 
-// snapshot asks one node for its status, with the timeouts of requestContext.
-func (s *State) snapshot(ctx context.Context, node NodeState) NodeInfo {
-	info := NodeInfo{ID: node.ID, Addr: node.Addr, Host: s.HostName(node.ID), PID: node.PID,
+// snapshot asks one node for its status, with the timeouts of RequestContext.
+func (n *Network) snapshot(ctx context.Context, node record.Node) NodeInfo {
+	info := NodeInfo{ID: node.ID, Addr: node.Addr, Host: n.record.HostName(node.ID), PID: node.PID,
 		State: NodeRunning, Peers: []int{}, Down: []int{}}
-	c, err := s.dial(ctx, node)
+	c, err := n.dial(ctx, node)
 	if err == nil {
-		request, cancel := s.requestContext(ctx, node)
+		request, cancel := n.requestContext(ctx, node)
 		info.Status, err = c.Status(request)
 		info.PID = c.Identity().PID // a slice may have replaced it for a command that was killed
 		cancel()
@@ -109,8 +98,8 @@ func (s *State) snapshot(ctx context.Context, node NodeState) NodeInfo {
 	}
 	if err != nil {
 		info.State, info.Problem = NodeDead, err
-		switch p := s.inspect(node); {
-		case p.unreachable != nil:
+		switch p := n.inspect(node); {
+		case p.Unreachable != nil:
 			info.State = NodeUnreachable
 		case p.Alive:
 			info.State = NodeStalled
@@ -128,58 +117,4 @@ func (s *State) snapshot(ctx context.Context, node NodeState) NodeInfo {
 	info.StateFull, info.Counts = info.Status.StateFull, info.Status.Counts
 	info.Uptime = max(0, time.Since(time.Unix(0, info.Status.StartedNS))) // the clocks of hosts differ
 	return info
-}
-
-// reloadState reads the state file again. It fails if the network was stopped since it was opened.
-func (n *Network) reloadState() error {
-	s, err := n.dir.readState(n.state.Network)
-	if errors.Is(err, fs.ErrNotExist) {
-		return notRunning(n.state.Network, "network %q was stopped", n.state.Network)
-	}
-	if err != nil {
-		return err
-	}
-	if s.ended() || s.StartID != n.state.StartID {
-		return notRunning(n.state.Network,
-			"network %q was stopped while this command was running", n.state.Network)
-	}
-	n.state = *s
-	return nil
-}
-
-const (
-	// idleTimeout is the timeout for a node that uses no processor time. A healthy node replies within
-	// milliseconds.
-	idleTimeout = 2 * time.Second
-	// busyTimeout is the timeout for a node that uses processor time: on a busy machine nodes are slow.
-	busyTimeout = 15 * time.Second
-)
-
-func (s *State) requestContext(ctx context.Context, node NodeState) (context.Context, context.CancelFunc) {
-	h := s.hostOf(node.ID)
-	return requestContext(ctx, func() uint64 { return h.inspect(node).CPUTicks })
-}
-
-// requestContext returns the context of one request to a node. It ends with ctx, when the node has used no
-// processor time for idleTimeout, or after busyTimeout.
-func requestContext(ctx context.Context, cpuTicks func() uint64) (context.Context, context.CancelFunc) {
-	bounded, release := context.WithTimeout(ctx, busyTimeout)
-	request, end := context.WithCancelCause(bounded)
-	go func() {
-		defer release()
-		for before := cpuTicks(); ; {
-			select {
-			case <-request.Done():
-				return
-			case <-time.After(idleTimeout):
-			}
-			now := cpuTicks()
-			if now == before || now == 0 { // 0: its host has become unreachable
-				end(context.DeadlineExceeded)
-				return
-			}
-			before = now
-		}
-	}()
-	return request, func() { end(nil) }
 }

@@ -9,43 +9,8 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/poll"
-	"gossip/internal/wire"
 	"gossip/topology"
 )
-
-func TestPeersOnRecord(t *testing.T) {
-	t.Parallel()
-	s := &State{Nodes: make([]NodeState, 6), NextID: 7}
-	for i := range s.Nodes {
-		s.Nodes[i] = NodeState{ID: i + 1, Addr: "a:1"}
-	}
-	text := func() (all []string) {
-		for _, node := range s.Nodes {
-			all = append(all, node.Peers)
-		}
-		return all
-	}
-	g, err := topology.NewGraph(4, [][2]int32{{1, 2}, {1, 3}, {1, 4}, {3, 4}})
-	require.NoError(t, err)
-	g, err = g.WithWeights(func(a, b int) float64 {
-		return map[int]float64{3: 1, 4: 1e-6, 5: 1e-6, 7: 2.5}[a+b]
-	})
-	require.NoError(t, err)
-	s.setGraph(topology.Spec{}, g, []int{1, 2, 3, 6})
-	assert.Equal(t, []string{"2 3@1e-06 6@1e-06", "1", "1@1e-06 6@2.5", "", "", "1@1e-06 3@2.5"}, text())
-	assert.Equal(t, []wire.Peer{{ID: 1, Addr: "a:1", Weight: 1e-6}, {ID: 6, Addr: "a:1", Weight: 2.5}},
-		s.Peers(3))
-
-	s.connect(5, 1)
-	s.connect(4, 1)
-	s.connect(3, 1)
-	assert.Equal(t, []string{"2 3@1e-06 4-5 6@1e-06", "1", "1@1e-06 6@2.5", "1", "1", "1@1e-06 3@2.5"},
-		text(), "an edge keeps its weight")
-	assert.Equal(t, []int{2, 3, 4, 5, 6}, s.PeerIDs(1))
-	s.disconnect(1, 3)
-	s.disconnect(2, 3)
-	assert.Equal(t, []string{"2 4-5 6@1e-06", "1", "6@2.5", "1", "1", "1@1e-06 3@2.5"}, text())
-}
 
 // linked waits until every node has a link to each of its peers.
 func linked(t *testing.T, n *Network) {
@@ -184,8 +149,8 @@ func TestKilledChangeIsCompleted(t *testing.T) {
 	star, err := topology.NewGraph(6, [][2]int32{{1, 2}, {1, 3}, {1, 4}, {1, 5}, {1, 6}})
 	require.NoError(t, err)
 	next := network.State()
-	next.setGraph(topology.Spec{Kind: topology.Star}, star, next.ids())
-	require.NoError(t, lab.writeState(&next))
+	next.SetGraph(topology.Spec{Kind: topology.Star}, star, next.IDs())
+	require.NoError(t, lab.dir().Write(&next))
 	assert.Equal(t, ring, edges(t, network))
 
 	peers, away := restarted(t, network, 4)
@@ -204,9 +169,9 @@ func TestWhoMissedAChangeIsTold(t *testing.T) {
 	ctx := within(t, patience)
 	network := lab.start(t, 6)
 	next := network.State()
-	next.connect(1, 3)
-	next.connect(1, 4)
-	require.NoError(t, lab.writeState(&next))
+	next.Connect(1, 3)
+	next.Connect(1, 4)
+	require.NoError(t, lab.dir().Write(&next))
 	send(t, nodeOf(t, network, 3), unix.SIGSTOP)
 	_, err := network.Disconnect(ctx, 5, 6)
 	require.NoError(t, err)
@@ -230,7 +195,7 @@ func TestOlderNetworksAreNotChanged(t *testing.T) {
 	for i := range old.Nodes {
 		old.Nodes[i].Peers = ""
 	}
-	require.NoError(t, lab.writeState(&old))
+	require.NoError(t, lab.dir().Write(&old))
 	network, err := lab.Open(old.Network)
 	require.NoError(t, err)
 	publish(t, network, 1, "is used")
@@ -247,9 +212,9 @@ func TestRecordsThatCannotBeUsed(t *testing.T) {
 	good := lab.start(t, 5).State()
 	for _, peers := range []string{"", "2", "2@nan 5", "2@NaN 5", "2@-3 5@-3", "2-2000000000", "2 5 9",
 		"1-2 5", "2 2 5", "2,5", "abc", "2@2 5"} {
-		bad := good.clone()
+		bad := good.Clone()
 		bad.Nodes[0].Peers, bad.Nodes[0].NotInformed = peers, true
-		require.NoError(t, lab.writeState(&bad))
+		require.NoError(t, lab.dir().Write(&bad))
 		network, err := lab.Open(good.Network)
 		require.NoError(t, err)
 		_, err = network.RestartNode(within(t, patience), 1)
@@ -257,7 +222,7 @@ func TestRecordsThatCannotBeUsed(t *testing.T) {
 			`nothing was changed: network "`+good.Network+`" has no valid record of its links`, "%q", peers)
 		assert.True(t, network.Alive(1))
 	}
-	require.NoError(t, lab.writeState(&good))
+	require.NoError(t, lab.dir().Write(&good))
 }
 
 // A dead end cannot be informed, which does not count as a change.
@@ -280,8 +245,8 @@ func TestWhoMayExistAloneIsTold(t *testing.T) {
 	alone, err := topology.NewGraph(4, [][2]int32{{1, 2}, {2, 3}})
 	require.NoError(t, err)
 	next := network.State()
-	next.setGraph(topology.Spec{Kind: topology.File}, alone, next.ids())
-	require.NoError(t, lab.writeState(&next)) // and then the command was killed
+	next.SetGraph(topology.Spec{Kind: topology.File}, alone, next.IDs())
+	require.NoError(t, lab.dir().Write(&next)) // and then the command was killed
 	_, err = network.Connect(within(t, patience), 1, 3)
 	require.NoError(t, err)
 	assert.Equal(t, [][2]int{{1, 2}, {1, 3}, {2, 3}}, edges(t, network))

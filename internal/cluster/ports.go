@@ -12,14 +12,17 @@ import (
 	"strconv"
 	"syscall"
 
+	"golang.org/x/sys/unix"
+
+	"gossip/internal/client"
 	"gossip/internal/human"
 	"gossip/internal/problem"
-
-	"golang.org/x/sys/unix"
 )
 
+// LastPort is the highest port number.
+const LastPort = 65535
+
 const (
-	lastPort = 65535
 	// firstFreePort is where the search for a free block begins, above the ports of well-known services.
 	firstFreePort = 10000
 	// ephemeralPort is where Linux begins with the ports of outgoing connections by default. These could
@@ -153,13 +156,13 @@ func bindBlock(ctx context.Context, host string, origin int, ids []int, withUDP 
 
 func address(host string, port int) string { return net.JoinHostPort(host, strconv.Itoa(port)) }
 
-// checkPorts refuses an origin that is negative or too high for the last node.
-func checkPorts(origin, last int) error {
-	if origin < 0 || origin > 0 && origin+last > lastPort {
+// CheckPorts refuses an origin that is negative or too high for the last node.
+func CheckPorts(origin, last int) error {
+	if origin < 0 || origin > 0 && origin+last > LastPort {
 		return problem.Usagef("node %d cannot listen on port %d: the highest port is %d",
-			last, origin+last, lastPort).
+			last, origin+last, LastPort).
 			WithHint(fmt.Sprintf("use --ports-origin %d or lower, or 0 to find a free block of ports",
-				max(0, lastPort-last)))
+				max(0, LastPort-last)))
 	}
 	return nil
 }
@@ -170,7 +173,7 @@ func freeRange(last, ephemeral int) (low, high int) {
 	if high = ephemeral - 1 - last; high >= firstFreePort {
 		return firstFreePort, high
 	}
-	return 1024, lastPort - last
+	return 1024, LastPort - last
 }
 
 // ephemeralStart returns the first port that the system uses for outgoing connections.
@@ -203,4 +206,18 @@ func portError(ctx context.Context, err error, addr string, id int) error {
 		e.Hint = "use an address of this machine; the default is 127.0.0.1"
 	}
 	return e
+}
+
+// portUser describes the node that listens on an address; "" if there is none.
+func portUser(ctx context.Context, addr string) string {
+	ctx, cancel := context.WithTimeout(ctx, idleTimeout)
+	defer cancel()
+	c, err := client.Dial(ctx, addr)
+	if err != nil {
+		return ""
+	}
+	defer c.Close()
+	who := c.Identity()
+	return fmt.Sprintf(" by %s of network %q (process %d)",
+		human.Printable(who.Name), human.Printable(who.Network), who.PID)
 }

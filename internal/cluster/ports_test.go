@@ -5,10 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"gossip/internal/problem"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/internal/problem"
+	"gossip/internal/testenv"
 )
 
 func TestFreeBlock(t *testing.T) {
@@ -23,7 +24,7 @@ func TestFreeBlock(t *testing.T) {
 		assert.Equal(t, &net.TCPAddr{IP: net.IP{127, 0, 0, 1}, Port: origin + id},
 			mustResolve(t, bound[i].addr))
 		assert.False(t, free(bound[i].addr))
-		conn, err := net.DialTimeout("tcp", bound[i].addr, patience)
+		conn, err := new(net.Dialer).DialContext(testenv.Patience(t), "tcp", bound[i].addr)
 		require.NoError(t, err, "a bound port takes connections before its node runs")
 		conn.Close()
 	}

@@ -9,23 +9,23 @@ import (
 	"syscall"
 	"time"
 
+	"gossip/internal/cluster/handover"
 	"gossip/internal/problem"
 	"gossip/internal/version"
 )
 
-// NodeProgram is the name of the optional program that only runs a node, with less memory than gossip.
-const NodeProgram = "gossip-node"
-
 const (
 	// versionTimeout bounds the wait for a program to print its version, which takes milliseconds.
 	versionTimeout = 5 * time.Second
-	// sameBuildWindow is how much older than gossip a NodeProgram can be if both were built together.
+	// sameBuildWindow is how much older than gossip gossip-node can be if both were built together.
 	sameBuildWindow = time.Minute
 )
 
-func (d StateDir) executable() (string, error) {
-	if d.Executable != "" {
-		return d.Executable, nil
+// Program returns the path of the gossip program: executable, or if that is empty, the program of this
+// process.
+func Program(executable string) (string, error) {
+	if executable != "" {
+		return executable, nil
 	}
 	program, err := os.Executable()
 	if err != nil {
@@ -34,16 +34,16 @@ func (d StateDir) executable() (string, error) {
 	return program, nil
 }
 
-// nodeCommand returns the program that runs a node, and its arguments before the flags: the NodeProgram
+// nodeCommand returns the program that runs a node, and its arguments before the flags: gossip-node
 // beside gossip if it is of the same build, else `gossip node`.
-func (d StateDir) nodeCommand(ctx context.Context) ([]string, error) {
-	program, err := d.executable()
+func nodeCommand(ctx context.Context, executable string) ([]string, error) {
+	program, err := Program(executable)
 	if err != nil {
 		return nil, err
 	}
 	if resolved, err := filepath.EvalSymlinks(program); err == nil {
-		lean := filepath.Join(filepath.Dir(resolved), NodeProgram)
-		if d.isSameBuild(ctx, resolved, lean) {
+		lean := filepath.Join(filepath.Dir(resolved), handover.NodeProgram)
+		if isSameBuild(ctx, resolved, lean, executable == "") {
 			return []string{lean}, nil
 		}
 	}
@@ -52,7 +52,7 @@ func (d StateDir) nodeCommand(ctx context.Context) ([]string, error) {
 
 // isSameBuild reports whether lean was built from the same source as the gossip program. In a directory
 // such as /tmp anybody can leave a file of that name, so lean must also have the owner of gossip.
-func (d StateDir) isSameBuild(ctx context.Context, program, lean string) bool {
+func isSameBuild(ctx context.Context, program, lean string, isThisProgram bool) bool {
 	leanFile, err := os.Lstat(lean)
 	if err != nil || !leanFile.Mode().IsRegular() {
 		return false
@@ -62,7 +62,7 @@ func (d StateDir) isSameBuild(ctx context.Context, program, lean string) bool {
 		return false
 	}
 	build := version.Current().String()
-	if d.Executable != "" {
+	if !isThisProgram {
 		build = askVersion(ctx, program)
 	}
 	if build == "" || askVersion(ctx, lean) != build {

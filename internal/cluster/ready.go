@@ -8,18 +8,17 @@ import (
 	"maps"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
+	"gossip/internal/cluster/handover"
 	"gossip/internal/human"
 	"gossip/internal/poll"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
 )
 
-// waitReady waits for "ready <id>" from every node. It fails when one ends or reports
-// "fail <id> <reason>".
+// waitReady waits until every node reports that it is ready. It fails when one ends or reports a failure.
 func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, progress func(ready int)) error {
 	l.readyWrite.Close() // the nodes hold the other ends
 	waiting := make(map[int]bool, len(l.children))
@@ -45,15 +44,13 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 		line += piece
 		switch {
 		case err == nil:
-			verb, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
-			digits, reason, _ := strings.Cut(rest, " ")
-			id, _ := strconv.Atoi(digits)
+			report := handover.ParseReport(line)
 			line = ""
-			switch verb { // a node that reports anything else times out
-			case "fail":
-				return l.startError(id, human.Printable(reason))
-			case "ready":
-				delete(waiting, id)
+			switch report.Verb { // a node that reports anything else times out
+			case handover.ReportFailed:
+				return l.startError(report.Node, human.Printable(report.Reason))
+			case handover.ReportReady:
+				delete(waiting, report.Node)
 				progress(len(l.children) - len(waiting))
 			}
 		case ended != 0: // its last report has been read
@@ -92,7 +89,7 @@ func (l *localLaunch) firstEnded() (id int, how string) {
 // logTail returns the last lines of a node's log, to be added to an error.
 func (l *localLaunch) logTail(id int) string {
 	const maxLines, maxBytes = 6, 4096
-	log, err := os.Open(l.dir.logPath(l.next.Network, id))
+	log, err := os.Open(l.host.Dir.LogPath(id))
 	if err != nil {
 		return ""
 	}

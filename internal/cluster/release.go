@@ -3,66 +3,45 @@ package cluster
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"io/fs"
-	"os"
-	"path/filepath"
 	"strings"
 
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/parallel"
 	"gossip/internal/problem"
-	"gossip/internal/wire"
 )
-
-// hostsFile exists while a network holds something on other machines: a job, or nodes that outlive this
-// process. It is written first, so that the next command can release what a killed one has left.
-const hostsFile = "hosts.json"
-
-func (d StateDir) hostsPath(network string) string {
-	return filepath.Join(d.networkDir(network), hostsFile)
-}
-
-func (d StateDir) holdsHosts(network string) bool {
-	_, err := os.Stat(d.hostsPath(network))
-	return err == nil
-}
 
 // holdsUnusedHosts reports whether a network that does not run waits for stop-network to release its hosts.
 func (d StateDir) holdsUnusedHosts(network string) bool {
-	return d.holdsHosts(network) && !d.locked(network)
-}
-
-func (d StateDir) recordHosts(s *State) error {
-	hosts := State{Network: s.Network, StartID: s.StartID, KeyFile: s.KeyFile, Hosts: s.Hosts, Job: s.Job}
-	return stateFailed(replaceFile(d.hostsPath(s.Network), wire.AppendJSON(nil, hosts)),
-		"record the hosts of network %q", s.Network)
+	return d.dirOf(network).HoldsHosts() && !d.dirOf(network).IsLocked()
 }
 
 // release ends all that a network has on other machines, and copies its logs. The caller holds the lock.
 func (d StateDir) release(ctx context.Context, network string) error {
-	data, err := os.ReadFile(d.hostsPath(network))
+	dir := d.dirOf(network)
+	hosts, err := dir.ReadHosts()
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	var s State
-	if err = cmp.Or(err, json.Unmarshal(data, &s)); err == nil {
-		err = d.releaseHosts(ctx, &s)
+	if err == nil {
+		err = d.newNetwork(hosts).releaseHosts(ctx)
 	}
 	if err != nil {
-		return d.releaseError(network, s.Job != nil, err)
+		return releaseError(dir, hosts.Job != nil, err)
 	}
-	return stateFailed(os.Remove(d.hostsPath(network)), "remove the host list of network %q", network)
+	return dir.ForgetHosts()
 }
 
-func (d StateDir) releaseError(network string, onNomad bool, err error) error {
+func releaseError(dir statedir.NetworkDir, onNomad bool, err error) error {
+	network := dir.Network
 	retry := "retry with gossip stop-network -N " + network
 	if !onNomad {
 		return problem.Wrap(err, "network %q may still have processes on other hosts", network).
-			WithHint(d.abandonHint(network, retry+"; if the hosts are permanently gone,"))
+			WithHint(dir.AbandonHint(retry + "; if the hosts are permanently gone,"))
 	}
 	return problem.Wrap(err, "network %q may still have its job or its key on Nomad", network).
-		WithHint(joinHints(problem.HintOf(err), d.abandonHint(network,
+		WithHint(joinHints(problem.HintOf(err), dir.AbandonHint(
 			retry+"; if the job and the key, or the whole cluster, are gone,")))
 }
 
@@ -81,47 +60,45 @@ func joinHints(first, second string) string {
 	return strings.TrimSpace(first + "\n" + second)
 }
 
-func (d StateDir) releaseHosts(ctx context.Context, s *State) error {
-	err := s.readKey()
+func (n *Network) releaseHosts(ctx context.Context) error {
+	err := n.readKey()
 	if err == nil {
-		err = cmp.Or(parallel.Each(s.remotes(), func(r *remote) error {
-			err := r.keepOnly(ctx, nil)
+		err = cmp.Or(parallel.Each(n.sliceClients(), func(c *Client) error {
+			err := c.KeepOnly(ctx, nil)
 			if err == nil {
-				_ = d.copyLogs(ctx, r) // they are not worth a job that stays
+				_ = c.CopyLogs(ctx, n.dir) // they are not worth a job that stays
 			}
 			return err
 		})...)
 	}
-	if s.Job != nil { // Nomad also ends the slices of silent hosts, when these are back
-		return d.removeJob(ctx, s)
+	if n.record.Job != nil { // Nomad also ends the slices of silent hosts, when these are back
+		return n.removeJob(ctx)
 	}
 	return err
 }
 
 // releaseEnded is release for a network that has ended or never started, unless it is locked.
 func (d StateDir) releaseEnded(network string) error {
-	if !d.holdsHosts(network) {
+	if !d.dirOf(network).HoldsHosts() {
 		return nil
 	}
-	lock, err := d.tryLock(network)
+	lock, err := d.dirOf(network).TryLock()
 	if lock == nil {
 		return err
 	}
 	defer lock.Close()
-	if s, err := d.readState(network); err == nil && !s.ended() && !s.Stopping {
+	if n, err := d.read(network); err == nil && !n.record.HasEnded() && !n.record.Stopping {
 		return nil // it has been started meanwhile
 	}
-	defer d.removeUnused(network)
+	defer d.dirOf(network).RemoveIfUnused()
 	return d.release(context.Background(), network)
 }
 
 // removeRemoteJournals deletes the journals of a network that nobody will resume, where its slices run.
-func (s *State) removeRemoteJournals() {
-	if s.Durable && s.readKey() == nil {
-		parallel.Each(s.remotes(), func(r *remote) error {
-			q := request{Verb: verbRemoveJournals, CreatedNS: s.CreatedNS}
-			_, err := r.change(context.Background(), q)
-			return err
+func (n *Network) removeRemoteJournals() {
+	if n.record.Durable && n.readKey() == nil {
+		parallel.Each(n.sliceClients(), func(c *Client) error {
+			return c.RemoveJournals(n.record.CreatedNS)
 		})
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gossip/internal/cluster/record"
 	"gossip/topology"
 )
 
@@ -30,24 +31,24 @@ type RemoveReport struct {
 // does not reply, nothing is changed. Removing the last living node stops the network.
 func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (RemoveReport, error) {
 	var report RemoveReport
-	err := n.update(ctx, func(s *State) error {
-		node, err := s.node(id)
+	err := n.update(ctx, func() error {
+		node, err := n.record.Node(id)
 		if err != nil {
 			return err
 		}
-		if err := s.checkReachable(id); err != nil {
+		if err := n.checkReachable(id); err != nil {
 			return nothingChanged(ctx, err)
 		}
-		others := slices.DeleteFunc(s.ids(), func(other int) bool { return other == id })
+		others := slices.DeleteFunc(n.record.IDs(), func(other int) bool { return other == id })
 		if !slices.ContainsFunc(others, n.Alive) {
 			report.Stopped = true
-			return n.dir.endNodes(ctx, s)
+			return n.endNodes(ctx)
 		}
-		if !s.HasMembership() { // else its peers replace it themselves
-			report.Neighbors = s.PeerIDs(id)
+		if !n.record.HasMembership() { // else its peers replace it themselves
+			report.Neighbors = n.record.PeerIDs(id)
 		}
 		if o.Rewire {
-			nodes, err := s.snapshots(ctx, others)
+			nodes, err := n.snapshots(ctx, others)
 			if err != nil {
 				return nothingChanged(ctx, err)
 			}
@@ -64,22 +65,22 @@ func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (Remo
 
 // remove records the new edges and the removal at once. Until the edges are there, both can be reverted. The
 // rest is completed even if ctx ends.
-func (n *Network) remove(ctx context.Context, node NodeState, report *RemoveReport) error {
-	next := n.state.clone()
+func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveReport) error {
+	next := n.record.Clone()
 	next.Removing = node.ID
 	concerned := slices.Clone(report.Neighbors)
 	for _, edge := range report.Plan.Add {
-		next.connect(edge[0], edge[1])
+		next.Connect(edge[0], edge[1])
 		concerned = append(concerned, edge[:]...)
 	}
 	slices.Sort(concerned)
 	concerned = slices.Compact(concerned)
-	if _, _, err := n.state.checkReplies(ctx, concerned, true); err != nil {
+	if _, _, err := n.checkReplies(ctx, concerned, true); err != nil {
 		return err
 	}
 	err := n.changeOrRevert(ctx, func() error {
 		if len(report.Plan.Add) == 0 {
-			return n.saveState(next)
+			return n.saveRecord(next)
 		}
 		_, err := n.changePeers(ctx, next, concerned)
 		return err
@@ -93,35 +94,35 @@ func (n *Network) remove(ctx context.Context, node NodeState, report *RemoveRepo
 	report.NotInformed = slices.DeleteFunc(n.notInformed(), func(id int) bool {
 		return !slices.Contains(report.Neighbors, id)
 	})
-	report.Components, report.Split, err = n.state.components(ctx, report.Neighbors)
+	report.Components, report.Split, err = n.components(ctx, report.Neighbors)
 	return err
 }
 
-// finishRemoval ends the node of State.Removing, and makes the state and its neighbors forget it.
+// finishRemoval ends the node that is being removed, and makes the record and its neighbors forget it.
 func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err error) {
-	s := &n.state
-	node, err := s.node(s.Removing)
-	canHandOn := s.inspect(node).canReply()
+	rec := &n.record
+	node, err := rec.Node(rec.Removing)
+	canHandOn := n.inspect(node).CanReply()
 	if err == nil {
-		messagesLost, err = s.hostOf(node.ID).end(ctx, s, node)
+		messagesLost, err = n.hostOf(rec, node.ID).End(ctx, node)
 	}
 	if err != nil {
 		return false, err
 	}
-	neighbors := s.PeerIDs(node.ID)
+	neighbors := rec.PeerIDs(node.ID)
 	for _, neighbor := range neighbors {
-		s.disconnect(node.ID, neighbor)
-		if s.Durable { // its journal may soon have the only copies
-			s.hostOf(neighbor).syncJournal(n, neighbor)
+		rec.Disconnect(node.ID, neighbor)
+		if rec.Durable { // its journal may soon have the only copies
+			n.hostOf(rec, neighbor).SyncJournal(neighbor)
 		}
 	}
-	s.endOutage(node.ID)
-	s.Nodes = slices.DeleteFunc(s.Nodes, func(other NodeState) bool { return other.ID == node.ID })
-	s.Removing = 0
+	rec.EndOutage(node.ID)
+	rec.Nodes = slices.DeleteFunc(rec.Nodes, func(other record.Node) bool { return other.ID == node.ID })
+	rec.Removing = 0
 	_, _ = n.inform(ctx, neighbors)
-	if s.Durable && (messagesLost || !canHandOn) {
+	if rec.Durable && (messagesLost || !canHandOn) {
 		return true, nil // its journal stays, since it may have the only copies
 	}
-	s.hostOf(node.ID).removeFiles(n, node.ID)
+	n.removeFiles(rec, node.ID)
 	return messagesLost, nil
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/poll"
 	"gossip/internal/problem"
 )
@@ -25,30 +26,30 @@ type RestartReport struct {
 	MessagesLost bool `json:"forsaken"`
 }
 
-// RestartNode replaces the process of a node by a new one with the same id, address and peers. That gets the
+// RestartNode replaces the process of a node by a new one with the same ID, address and peers. That gets the
 // messages from its peers, and from its journal if the network is durable. RestartNode waits for the links to
 // all peers that are not dead or stalled. If the new process does not start, nothing is changed.
 func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error) {
 	var report RestartReport
-	err := n.update(ctx, func(s *State) error {
-		node, err := s.node(id)
+	err := n.update(ctx, func() error {
+		node, err := n.record.Node(id)
 		if err != nil {
 			return err
 		}
-		if err := s.checkReachable(id); err != nil {
+		if err := n.checkReachable(id); err != nil {
 			return nothingChanged(ctx, err)
 		}
-		report.Was, report.Peers = s.snapshot(ctx, node).State, s.PeerIDs(id)
+		report.Was, report.Peers = n.snapshot(ctx, node).State, n.record.PeerIDs(id)
 		if report.MessagesLost, err = n.replaceProcess(ctx, id); err != nil {
 			return err
 		}
 		ctx := context.WithoutCancel(ctx)
-		_ = s.awaitLinks(ctx, id, report.Peers) // without a link in time a peer counts as stalled
-		node, _ = s.node(id)
-		s.awaitSharedState(ctx, node)
-		info := s.snapshot(ctx, node)
+		_ = n.awaitLinks(ctx, id, report.Peers) // without a link in time a peer counts as stalled
+		node, _ = n.record.Node(id)
+		n.awaitSharedState(ctx, node)
+		info := n.snapshot(ctx, node)
 		report.Node, report.Addr, report.PID, report.Unreachable = id, node.Addr, node.PID, info.Down
-		if s.HasMembership() {
+		if n.record.HasMembership() {
 			report.Peers = info.Peers
 		}
 		report.Damage = info.Status.Damage
@@ -59,10 +60,10 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 
 // awaitSharedState waits until a new process has the keys of its peers, which a node fetches before it
 // answers a read. Otherwise restarts of all nodes in turn could be faster than the keys.
-func (s *State) awaitSharedState(ctx context.Context, node NodeState) {
+func (n *Network) awaitSharedState(ctx context.Context, node record.Node) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	if c, err := s.dial(ctx, node); err == nil {
+	if c, err := n.dial(ctx, node); err == nil {
 		_, _ = c.FetchState(ctx) // the node goes on fetching in any case
 		_ = c.Close()
 	}
@@ -71,23 +72,23 @@ func (s *State) awaitSharedState(ctx context.Context, node NodeState) {
 // replaceProcess ends the old process of a node only when the new one is ready and recorded: in the state
 // file, or by its slice.
 func (n *Network) replaceProcess(ctx context.Context, id int) (messagesLost bool, _ error) {
-	next, ids := n.state.clone(), []int{id}
-	next.endOutage(id)
+	next, ids := n.record.Clone(), []int{id}
+	next.EndOutage(id)
 	l, err := n.bind(ctx, &next, ids)
 	if err != nil {
 		hint := fmt.Sprintf("retry with gossip restart-node %d", id)
-		if sliceHasEnded(err) {
+		if HasEnded(err) {
 			hint = fmt.Sprintf(
 				"restart that slice, or replace the node with gossip remove-node %d and gossip add-node", id)
 		}
 		return false, problem.WithHint(nothingChanged(ctx, err), hint)
 	}
 	err = l.run(ctx, func() (err error) {
-		if err := n.saveState(next); err != nil {
+		if err := n.saveRecord(next); err != nil {
 			return nothingChanged(ctx, err)
 		}
 		ctx := context.WithoutCancel(ctx)
-		if messagesLost, err = l.hosts[0].endReplaced(ctx); err != nil {
+		if messagesLost, err = l.hosts[0].EndReplaced(ctx); err != nil {
 			return err
 		}
 		return n.rejoin(ctx, ids, l.readingTime())
@@ -102,7 +103,7 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 	if len(dead) == 0 {
 		return nil
 	}
-	next := n.state.clone()
+	next := n.record.Clone()
 	l, err := n.bind(ctx, &next, dead)
 	if errors.Is(err, problem.Busy) {
 		return problem.WithHint(err, "run gossip heal again when the port is free")
@@ -111,7 +112,7 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 		return err
 	}
 	return l.run(ctx, func() error {
-		if err := n.saveState(next); err != nil {
+		if err := n.saveRecord(next); err != nil {
 			return err
 		}
 		return n.rejoin(ctx, dead, l.readingTime())
@@ -124,13 +125,13 @@ func (n *Network) rejoin(ctx context.Context, ids []int, reading time.Duration) 
 	waiting, cancel := context.WithTimeout(ctx, reading)
 	defer cancel()
 	for _, id := range ids {
-		node, _ := n.state.node(id)
+		node, _ := n.record.Node(id)
 		_ = poll.Until(waiting, func() bool { // the next request reports a node that still does not answer
-			return waiting.Err() != nil || !n.state.inspect(node).canReply() ||
-				n.state.snapshot(waiting, node).State == NodeRunning
+			return waiting.Err() != nil || !n.inspect(node).CanReply() ||
+				n.snapshot(waiting, node).State == NodeRunning
 		})
 	}
-	if n.state.HasMembership() {
+	if n.record.HasMembership() {
 		return nil // they read their contacts in the state file, and find their peers themselves
 	}
 	if _, err := n.inform(ctx, ids); err != nil {
@@ -138,7 +139,7 @@ func (n *Network) rejoin(ctx context.Context, ids []int, reading time.Duration) 
 	}
 	var peers []int
 	for _, id := range ids {
-		peers = append(peers, n.state.PeerIDs(id)...)
+		peers = append(peers, n.record.PeerIDs(id)...)
 	}
 	_, _ = n.inform(ctx, peers) // the next change tries again
 	return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/problem"
 	"gossip/topology"
 )
@@ -43,12 +44,12 @@ func holdsEach(t *testing.T, n *Network, messages int) {
 func TestRestartNode(t *testing.T) {
 	t.Parallel()
 	tests := map[string]struct {
-		before func(t *testing.T, node NodeState)
+		before func(t *testing.T, node record.Node)
 		was    NodeStatus
 	}{
-		"running":   {func(*testing.T, NodeState) {}, NodeRunning},
-		"dead":      {func(t *testing.T, node NodeState) { send(t, node, unix.SIGKILL) }, NodeDead},
-		"suspended": {func(t *testing.T, node NodeState) { send(t, node, unix.SIGSTOP) }, NodeStalled},
+		"running":   {func(*testing.T, record.Node) {}, NodeRunning},
+		"dead":      {func(t *testing.T, node record.Node) { send(t, node, unix.SIGKILL) }, NodeDead},
+		"suspended": {func(t *testing.T, node record.Node) { send(t, node, unix.SIGSTOP) }, NodeStalled},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -156,11 +157,11 @@ func TestRestartNodeWhilePeersStall(t *testing.T) {
 	require.NoError(t, err)
 	stalled := nodeOf(t, network, 2)
 	send(t, stalled, unix.SIGSTOP)
-	network.state.connect(1, 2)
+	network.record.Connect(1, 2)
 	_, err = network.inform(ctx, []int{1})
 	require.NoError(t, err)
-	require.NoError(t, network.state.awaitLinks(ctx, 1, []int{2, 3}))
-	assert.Equal(t, []int{2}, network.state.snapshot(ctx, nodeOf(t, network, 1)).Down)
+	require.NoError(t, network.awaitLinks(ctx, 1, []int{2, 3}))
+	assert.Equal(t, []int{2}, network.snapshot(ctx, nodeOf(t, network, 1)).Down)
 	send(t, stalled, unix.SIGCONT)
 	_, err = network.inform(ctx, []int{2})
 	require.NoError(t, err)
@@ -211,7 +212,7 @@ func TestRestartNodeThatFails(t *testing.T) {
 	network := lab.start(t, 3)
 	forged := network.State()
 	forged.NodeArgs = []string{"--fault", "die@2"}
-	require.NoError(t, lab.writeState(&forged))
+	require.NoError(t, lab.dir().Write(&forged))
 	_, err := network.RestartNode(ctx, 2)
 	require.Error(t, err)
 	assert.ErrorContains(t, err, "nothing was changed: node 2 did not start")
@@ -235,8 +236,7 @@ func TestARestartedNodeIsBoundLikeTheOthers(t *testing.T) {
 	require.NoError(t, err)
 	_, err = network.RestartNode(ctx, 2)
 	require.NoError(t, err)
-	state := network.State()
-	require.Equal(t, 3, state.countAlive())
-	network.lifeline.close() // as when this process ends
-	eventually(t, "all nodes have ended", func() bool { return state.countAlive() == 0 })
+	require.Equal(t, 3, network.countAlive())
+	network.lifeline.Close() // as when this process ends
+	eventually(t, "all nodes have ended", func() bool { return network.countAlive() == 0 })
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/problem"
 	"gossip/topology"
 )
@@ -45,7 +46,7 @@ func TestRestructure(t *testing.T) {
 	for i, info := range nodes {
 		assert.Equal(t, before.Nodes[i].PID, info.PID, "nobody was restarted")
 		assert.Empty(t, info.Down)
-		assert.Equal(t, map[int]int{1: NoGroup, 2: 0, 3: 0, 4: 1, 5: 1, 6: 1}[info.ID],
+		assert.Equal(t, map[int]int{1: record.NoGroup, 2: 0, 3: 0, 4: 1, 5: 1, 6: 1}[info.ID],
 			nodeOf(t, network, info.ID).Group)
 	}
 	opened, err := lab.Open(lab.name)
@@ -59,7 +60,7 @@ func TestRestructureIsAllOrNothing(t *testing.T) {
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 4)
-	before, record := edges(t, network), network.State()
+	before, rec := edges(t, network), network.State()
 
 	send(t, nodeOf(t, network, 2), unix.SIGSTOP)
 	_, err := network.Restructure(ctx, twoGroups(0))
@@ -76,5 +77,5 @@ func TestRestructureIsAllOrNothing(t *testing.T) {
 	assert.Equal(t, before, edges(t, network))
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
-	assert.Equal(t, record, opened.State())
+	assert.Equal(t, rec, opened.State())
 }

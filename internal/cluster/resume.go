@@ -6,12 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
-	"path/filepath"
 	"slices"
-	"time"
 
-	"gossip/internal/journal"
+	"gossip/internal/cluster/record"
+	"gossip/internal/nomad"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
 )
@@ -34,35 +32,35 @@ type Damage struct {
 // Resume starts a durable network again that has died or was stopped, with its nodes, edges, settings and
 // messages. Of its faults only the latency and the loss stay. If Resume fails, it can be tried again.
 func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Damage, error) {
-	lock, err := d.lock(ctx, o.Network, lockWait)
+	lock, err := d.dirOf(o.Network).Lock(ctx, d.lockWait())
 	if err != nil {
 		return nil, nil, err
 	}
 	defer lock.Close()
-	s, err := d.readResumable(ctx, o.Network)
+	n, err := d.readResumable(ctx, o.Network)
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := s.prepareResume(o); err != nil {
+	if err := n.prepareResume(o); err != nil {
 		return nil, nil, err
 	}
-	n := &Network{dir: d, lock: lock, state: *s}
+	n.lock = lock
 	var damaged []Damage
 	o.Placement = Placement{} // the hosts are on record
-	err = n.startOrUndo(ctx, o.StartOptions, func(l *launch, _ *nomadProcess) error {
-		for _, id := range s.ids() {
+	err = n.startOrUndo(ctx, o.StartOptions, func(l *launch, _ *nomad.PendingJob) error {
+		for _, id := range n.record.IDs() {
 			if _, exists := l.journals[id]; !exists {
 				damaged = append(damaged, Damage{id, "it is missing"})
 			}
 		}
-		linking := readyTimeout(len(s.Nodes), s.costOf(s.ids()).Links)
+		linking := readyTimeout(len(n.record.Nodes), CostOf(&n.record, n.record.IDs()).Links)
 		o.ReadyTimeout = cmp.Or(o.ReadyTimeout, linking+l.readingTime())
 		return l.close(n.launchAll(ctx, o.StartOptions, l, nil))
 	})
 	if err != nil {
 		return nil, nil, err
 	}
-	infos, _ := n.state.snapshots(context.WithoutCancel(ctx), s.ids()) // only ctx could fail it
+	infos, _ := n.snapshots(context.WithoutCancel(ctx), n.record.IDs()) // only ctx could fail it
 	for _, info := range infos {
 		if info.Status.Damage != "" {
 			damaged = append(damaged, Damage{info.ID, info.Status.Damage})
@@ -71,94 +69,55 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	return n, damaged, nil
 }
 
-func (d StateDir) readResumable(ctx context.Context, network string) (*State, error) {
-	s, err := d.readState(network)
+func (d StateDir) readResumable(ctx context.Context, network string) (*Network, error) {
+	n, err := d.read(network)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		d.removeUnused(network)
+		d.dirOf(network).RemoveIfUnused()
 		return nil, &problem.Error{Kind: problem.NotRunning,
 			Text: fmt.Sprintf("there is no network %q to resume", network), Hint: "gossip list-networks"}
 	case err != nil:
 		return nil, nameTaken(err)
 	}
-	if err := d.ensureEnded(ctx, s); err != nil {
+	if err := n.ensureEnded(ctx); err != nil {
 		return nil, problem.WithHint(err, "gossip restart-node restarts single nodes; to resume the whole "+
 			"network, first run gossip stop-network -N "+network)
 	}
-	if !s.Durable {
+	if !n.record.Durable {
 		return nil, &problem.Error{Kind: problem.NotRunning,
 			Text: fmt.Sprintf("network %q cannot be resumed: it was started without --durable", network),
 			Hint: "gossip start-network --durable -N " + network}
 	}
-	if err := s.checkPeers(); err != nil {
+	if err := n.record.CheckPeers(); err != nil {
 		return nil, problem.Wrap(err, "network %q cannot be resumed", network).
-			WithHint(d.abandonHint(network, "correct the peers in "+d.statePath(network)+", or"))
+			WithHint(n.dir.AbandonHint("correct the peers in " + n.dir.RecordPath() + ", or"))
 	}
-	return s, nil
+	return n, nil
 }
 
-// prepareResume makes the state that of a network whose processes are yet to be started.
-func (s *State) prepareResume(o ResumeOptions) error {
-	s.EndedNS, s.Died, s.Stopping, s.Resumed = 0, false, false, true
-	s.Forgotten = false
-	s.Faults = slices.DeleteFunc(s.Faults, func(f Fault) bool { return f.Kind != 0 })
-	if s.BootID != proc.BootID() {
-		s.BootNS = 0
+// prepareResume makes the record that of a network whose processes are yet to be started.
+func (n *Network) prepareResume(o ResumeOptions) error {
+	rec := &n.record
+	rec.EndedNS, rec.Died, rec.Stopping, rec.Resumed = 0, false, false, true
+	rec.Forgotten = false
+	rec.Faults = slices.DeleteFunc(rec.Faults, func(f record.Fault) bool { return f.Kind != 0 })
+	if rec.BootID != proc.BootID() {
+		rec.BootNS = 0
 	}
-	for i := range s.Nodes {
-		if s.Nodes[i].PID = 0; o.MovePorts {
-			s.Nodes[i].Addr = ""
+	for i := range rec.Nodes {
+		if rec.Nodes[i].PID = 0; o.MovePorts {
+			rec.Nodes[i].Addr = ""
 		}
 	}
-	if o.SetAccess && s.KeyFile == "" || s.checkCallers() != nil {
-		s.setOpen(o.Open)
+	if o.SetAccess && rec.KeyFile == "" || CheckCallers(rec) != nil {
+		rec.SetOpen(o.Open)
 	}
 	if !o.MovePorts {
 		return nil
 	}
-	s.PortsOrigin = o.PortsOrigin
-	return checkPorts(o.PortsOrigin, s.NextID-1)
+	rec.PortsOrigin = o.PortsOrigin
+	return CheckPorts(o.PortsOrigin, rec.NextID-1)
 }
-
-// readingTime is how long the new processes may take to read their journals. With small keys, one core needs a
-// fifth of it.
-func (l *launch) readingTime() time.Duration {
-	var size int64
-	for _, bytes := range l.journals {
-		size += bytes
-	}
-	return time.Duration(size>>20) * 400 * time.Millisecond
-}
-
-// JournalPath returns where a node of a durable network keeps its messages.
-func (n *Network) JournalPath(id int) string {
-	return journal.Path(n.dir.journalDir(&n.state), id)
-}
-
-func (d StateDir) journalDir(s *State) string {
-	return filepath.Join(d.networkDir(s.Network), s.journalsName())
-}
-
-// journalDirs returns the names of the directories with journals, also of earlier networks of that name.
-func (d StateDir) journalDirs(network string) []string {
-	names, _ := fs.Glob(os.DirFS(d.networkDir(network)), "journals-*") // the pattern is right
-	return names
-}
-
-// removeOtherJournals removes what an earlier durable network of the same name has left.
-func (d StateDir) removeOtherJournals(s *State) {
-	if !s.Durable {
-		_ = os.Remove(filepath.Join(d.networkDir(s.Network), backupFile))
-	}
-	for _, name := range d.journalDirs(s.Network) {
-		if name != s.journalsName() {
-			_ = os.RemoveAll(filepath.Join(d.networkDir(s.Network), name)) // or the next start does
-		}
-	}
-}
-
-// journalsName names the directory of the journals. A later network of the same name has another one.
-func (s *State) journalsName() string { return fmt.Sprint("journals-", s.CreatedNS) }
 
 func resumeHint(network string) string {
 	return "gossip start-network --resume -N " + network + " resumes it"

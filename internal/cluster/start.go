@@ -10,8 +10,11 @@ import (
 	"maps"
 	"time"
 
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/nomad"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
 	"gossip/topology"
@@ -19,8 +22,8 @@ import (
 
 // StartOptions describe a network to be started.
 type StartOptions struct {
-	Network string          // see ValidName
-	Graph   *topology.Graph // its ids become the ids of the nodes, its weights those of the links
+	Network string          // see record.ValidName
+	Graph   *topology.Graph // its IDs become the IDs of the nodes, its weights those of the links
 	Spec    topology.Spec   // of the graph, for the record
 
 	Host        string // address to listen on; empty means 127.0.0.1
@@ -37,7 +40,7 @@ type StartOptions struct {
 
 	Durable bool // the nodes keep journals, and Resume can bring the network back
 
-	Links []Fault // Latency, LatencyBetween and Loss, if any
+	Links []record.Fault // record.Latency, record.LatencyBetween and record.Loss, if any
 
 	// EndWithParent ends the nodes when this process ends, even by SIGKILL. That includes nodes that the
 	// returned Network adds or restarts, but not those that another process adds. Keep the Network as long
@@ -54,7 +57,7 @@ type StartOptions struct {
 const defaultHost = "127.0.0.1"
 
 func (o StartOptions) complete() (StartOptions, error) {
-	if err := ValidName(o.Network); err != nil {
+	if err := record.ValidName(o.Network); err != nil {
 		return o, err
 	}
 	if o.Graph == nil || o.Graph.Len() == 0 {
@@ -64,7 +67,7 @@ func (o StartOptions) complete() (StartOptions, error) {
 	if last > gossip.MaxNodeID {
 		return o, problem.Usagef("node ID %d exceeds the maximum, %d", last, gossip.MaxNodeID)
 	}
-	if err := checkZones(o.Spec.Kind, o.Links); err != nil {
+	if err := record.CheckZones(o.Spec.Kind, o.Links); err != nil {
 		return o, err
 	}
 	if err := o.checkPlacement(); err != nil {
@@ -74,7 +77,7 @@ func (o StartOptions) complete() (StartOptions, error) {
 		o.Host, o.TLS = "", true
 	}
 	o.ReadyTimeout = cmp.Or(o.ReadyTimeout, readyTimeout(o.Graph.Len(), o.Graph.EdgeCount()))
-	return o, checkPorts(o.PortsOrigin, last)
+	return o, CheckPorts(o.PortsOrigin, last)
 }
 
 func readyTimeout(nodes, links int) time.Duration {
@@ -88,23 +91,23 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := &Network{dir: d, state: newState(o)}
+	n := d.newNetwork(newRecord(o))
 	if o.TLS {
-		n.state.Format, n.state.KeyFile = tlsFormat, cmp.Or(o.KeyFile, n.keyPath())
+		n.record.Format, n.record.KeyFile = record.TLSFormat, cmp.Or(o.KeyFile, n.dir.KeyPath())
 	}
 	if o.Hosts() == 0 {
-		if err := n.state.checkShare(n.state.ids()); err != nil {
+		if err := CheckCapacity(&n.record, n.record.IDs()); err != nil {
 			return nil, err
 		}
 	}
-	if n.lock, err = d.lock(ctx, o.Network, lockWait); err != nil {
+	if n.lock, err = n.dir.Lock(ctx, d.lockWait()); err != nil {
 		return nil, err
 	}
 	defer n.lock.Close()
 	if err := d.checkNameFree(ctx, o.Network); err != nil {
 		return nil, err
 	}
-	err = n.startOrUndo(ctx, o, func(l *launch, job *nomadProcess) error {
+	err = n.startOrUndo(ctx, o, func(l *launch, job *nomad.PendingJob) error {
 		return n.replaceEarlier(l, func() error { return n.launchAll(ctx, o, l, job) })
 	})
 	if err != nil {
@@ -116,28 +119,27 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 // startOrUndo finds the hosts, binds the ports of all nodes, and calls rest, which has to close the launch.
 // After a failure it releases the hosts.
 func (n *Network) startOrUndo(ctx context.Context, o StartOptions,
-	rest func(*launch, *nomadProcess) error) (err error) {
-	s := &n.state
-	var job *nomadProcess
+	rest func(*launch, *nomad.PendingJob) error) (err error) {
+	var job *nomad.PendingJob
 	defer func() {
-		if job.close(); err == nil {
+		if job.Close(); err == nil {
 			return
 		}
-		n.lifeline.close()
-		if left := n.dir.release(context.WithoutCancel(ctx), s.Network); left != nil {
+		n.lifeline.Close()
+		if left := n.stateDir.release(context.WithoutCancel(ctx), n.record.Network); left != nil {
 			err = withLeftovers(err, left)
 		}
-		n.dir.removeUnused(s.Network)
+		n.dir.RemoveIfUnused()
 	}()
 	if o.EndWithParent {
-		if n.lifeline, err = newLifeline(); err != nil {
+		if n.lifeline, err = NewLifeline(); err != nil {
 			return err
 		}
 	}
-	if s.StartID = rand.Text(); len(s.Hosts)+o.Hosts() == 0 {
-		s.BootID, s.Machine = proc.BootID(), currentMachine()
+	if n.record.StartID = rand.Text(); len(n.record.Hosts)+o.Hosts() == 0 {
+		n.record.BootID, n.record.Machine = proc.BootID(), statedir.CurrentMachine()
 	}
-	if err := s.checkCallers(); err != nil {
+	if err := CheckCallers(&n.record); err != nil {
 		return err
 	}
 	if err := n.makeKey(); err != nil {
@@ -148,7 +150,7 @@ func (n *Network) startOrUndo(ctx context.Context, o StartOptions,
 			return err
 		}
 	}
-	l, err := n.bind(ctx, s, s.ids())
+	l, err := n.bind(ctx, &n.record, n.record.IDs())
 	if err != nil {
 		return err
 	}
@@ -158,20 +160,19 @@ func (n *Network) startOrUndo(ctx context.Context, o StartOptions,
 // replaceEarlier calls launchAll and closes the launch. It removes what an earlier network of that name has
 // left; a durable one can be resumed until the new one is recorded.
 func (n *Network) replaceEarlier(l *launch, launchAll func() error) error {
-	d, name := n.dir, n.state.Network
-	kept := []string{keyName, hostsFile}
-	earlier, err := d.readState(name)
-	if err == nil && earlier.Durable {
-		kept = append(kept, earlier.journalsName(), stateFile, backupFile)
+	kept := []string{statedir.KeyFile, statedir.HostsFile}
+	earlier, err := n.stateDir.read(n.record.Network)
+	if err == nil && earlier.record.Durable {
+		kept = append(kept, earlier.record.JournalsName(), statedir.RecordFile, statedir.BackupFile)
 	}
-	if err := d.emptyDir(name, kept...); err != nil {
+	if err := n.dir.Empty(kept...); err != nil {
 		return l.close(err)
 	}
 	if err := l.close(launchAll()); err != nil {
-		n.state.removeRemoteJournals()
-		return errors.Join(err, d.emptyDir(name, kept...))
+		n.removeRemoteJournals()
+		return errors.Join(err, n.dir.Empty(kept...))
 	}
-	d.removeOtherJournals(&n.state)
+	n.dir.RemoveOtherJournals(&n.record)
 	if earlier != nil {
 		earlier.removeRemoteJournals()
 	}
@@ -180,104 +181,120 @@ func (n *Network) replaceEarlier(l *launch, launchAll func() error) error {
 
 // checkNameFree fails if a network of that name is running, or has died with messages on the disk.
 func (d StateDir) checkNameFree(ctx context.Context, network string) error {
-	s, err := d.readState(network)
+	n, err := d.read(network)
 	if errors.Is(err, fs.ErrNotExist) {
 		return d.release(ctx, network)
 	}
 	if err != nil {
 		return nameTaken(err)
 	}
-	if s.fromBackup && !s.anyAlive() {
+	if n.isFromBackup && !n.anyAlive() {
 		return &problem.Error{Kind: problem.Busy,
 			Text: fmt.Sprintf("the state file of durable network %q is damaged, and starting a new one would "+
 				"delete its journals", network),
 			Hint: resumeHint(network) + " from the backup of that file"}
 	}
-	if s.Durable && s.summary().Condition == Died {
+	if n.record.Durable && n.summary().Condition == Died {
 		return &problem.Error{Kind: problem.Busy,
 			Text: fmt.Sprintf("durable network %q has died, and starting a new one would delete its messages",
 				network),
 			Hint: resumeHint(network) + "\ngossip stop-network -N " + network + " lets you start a new one"}
 	}
-	return d.ensureEnded(ctx, s)
+	return n.ensureEnded(ctx)
 }
 
 // ensureEnded fails if the network runs. It finishes a stop that was interrupted.
-func (d StateDir) ensureEnded(ctx context.Context, s *State) error {
-	if s.Stopping && !s.ended() {
-		return d.endNodes(ctx, s)
+func (n *Network) ensureEnded(ctx context.Context) error {
+	if n.record.Stopping && !n.record.HasEnded() {
+		return n.endNodes(ctx)
 	}
-	network := s.Network
-	if living := s.countAlive(); living > 0 {
+	network := n.record.Network
+	if living := n.countAlive(); living > 0 {
 		err := &problem.Error{Kind: problem.Busy,
 			Text: fmt.Sprintf("network %q is already running, with %s", network, human.Count(living, "node")),
 			Hint: fmt.Sprintf(
 				"stop it with gossip stop-network -N %s, or start a second network with "+
 					"-N NAME --ports-origin 0", network)}
-		if s.Durable {
+		if n.record.Durable {
 			err.Hint += "\nit is durable: a new network of that name deletes its journals"
 		}
 		return err
 	}
-	return d.release(ctx, network)
+	return n.stateDir.release(ctx, network)
 }
 
-// removeUnused removes the directory of a network if it was only created for the lock.
-func (d StateDir) removeUnused(network string) {
-	if _, err := d.readState(network); errors.Is(err, fs.ErrNotExist) && !d.holdsHosts(network) {
-		_ = d.removeDir(network)
+// nameTaken turns an ElsewhereError into the error of a start under a name that is in use.
+func nameTaken(err error) error {
+	if away, ok := errors.AsType[*statedir.ElsewhereError](err); ok {
+		return &problem.Error{Kind: problem.Busy, Err: away, Hint: away.Hint()}
 	}
+	return err
 }
 
-func newState(o StartOptions) State {
+// makeKey makes a new key if the network needs one, and does not have that of its slices.
+func (n *Network) makeKey() error {
+	if n.record.HasDatagrams() || n.record.KeyFile == n.dir.KeyPath() {
+		if err := n.dir.WriteNewKey(); err != nil {
+			return err
+		}
+	}
+	return n.readKey()
+}
+
+func (n *Network) readKey() (err error) {
+	n.key, err = statedir.KeyOf(&n.record)
+	return err
+}
+
+// launchAll spawns all nodes, waits until they are ready, and records them.
+func (n *Network) launchAll(ctx context.Context, o StartOptions, l *launch, job *nomad.PendingJob) error {
+	if err := n.checkAddresses(); err != nil {
+		return err
+	}
+	for i := range n.record.Nodes {
+		n.record.Nodes[i].NotInformed = false // each gets its peers at its start
+	}
+	spawning := SpawnOptions{Timeout: o.ReadyTimeout, WithPeers: true}
+	if err := l.spawn(ctx, spawning, o.Progress); err != nil {
+		return err
+	}
+	if n.record.HasMembership() {
+		if err := n.awaitJoined(ctx, n.record.IDs()...); err != nil {
+			return err
+		}
+	}
+	if len(n.record.Hosts) > 0 {
+		if err := n.dir.RecordHosts(&n.record); err != nil {
+			return err
+		}
+	}
+	job.Keep()
+	if err := l.commit(ctx); err != nil {
+		return err
+	}
+	return n.dir.Write(&n.record)
+}
+
+func newRecord(o StartOptions) record.Network {
 	last := o.Graph.ID(o.Graph.Len() - 1)
-	state := State{
-		Format: stateFormat, Network: o.Network, Durable: o.Durable,
+	rec := record.Network{
+		Format: record.PlainFormat, Network: o.Network, Durable: o.Durable,
 		CreatedNS: time.Now().UnixNano(), Host: o.Host, PortsOrigin: o.PortsOrigin,
 		Protocol: o.Protocol, Membership: o.Membership, Params: maps.Clone(o.Params), NodeArgs: o.NodeArgs,
 		NextID: last + 1, MaxNodes: maxNodes(last), StartNodes: o.Graph.Len(), OwnArgs: o.OwnArgs,
 	}
 	for id := range o.Graph.IDs() {
-		state.Nodes = append(state.Nodes, NodeState{ID: id, Group: NoGroup})
+		rec.Nodes = append(rec.Nodes, record.Node{ID: id, Group: record.NoGroup})
 	}
 	if o.Open {
-		state.setOpen(true)
+		rec.SetOpen(true)
 	}
-	state.setGraph(o.Spec, o.Graph, state.ids())
-	state.replaceFaults(nil, o.Links)
-	return state
+	rec.SetGraph(o.Spec, o.Graph, rec.IDs())
+	rec.ReplaceFaults(nil, o.Links, time.Now())
+	return rec
 }
 
-// launchAll spawns all nodes, waits until they are ready, and records them.
-func (n *Network) launchAll(ctx context.Context, o StartOptions, l *launch, job *nomadProcess) error {
-	state := &n.state
-	if err := state.checkAddresses(); err != nil {
-		return err
-	}
-	for i := range state.Nodes {
-		state.Nodes[i].NotInformed = false // each gets its peers at its start
-	}
-	if err := l.spawn(ctx, spawnOptions{Timeout: o.ReadyTimeout, WithPeers: true}, o.Progress); err != nil {
-		return err
-	}
-	if state.HasMembership() {
-		if err := state.awaitJoined(ctx, state.ids()...); err != nil {
-			return err
-		}
-	}
-	if len(state.Hosts) > 0 {
-		if err := n.dir.recordHosts(state); err != nil {
-			return err
-		}
-	}
-	job.keep()
-	if err := l.commit(ctx); err != nil {
-		return err
-	}
-	return n.dir.writeState(state)
-}
-
-// maxNodes returns the largest id that a node can ever get. The nodes derive their message times from it,
+// maxNodes returns the largest ID that a node can ever get. The nodes derive their message times from it,
 // so it cannot grow later. Three times as many nodes can be added as there are at the start.
 func maxNodes(lastID int) int {
 	return min(max(gossip.DefaultMaxNodes, 4*lastID), gossip.MaxNodeID)

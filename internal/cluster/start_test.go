@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"errors"
+	"net"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -14,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/gossip"
 	"gossip/internal/problem"
 )
@@ -63,7 +65,7 @@ func TestStartAndStop(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, all, 1)
 	assert.Equal(t, Stopped, all[0].Condition)
-	assert.Equal(t, TopologyOf(o.Spec), all[0].Topology)
+	assert.Equal(t, record.TopologyOf(o.Spec), all[0].Topology)
 	require.NoError(t, network.Stop(ctx), "stopping what was stopped is no error")
 }
 
@@ -194,12 +196,10 @@ func TestStartOnTakenPort(t *testing.T) {
 	var err error
 	eventually(t, "the port of node 2 is taken, and not one before it that somebody else has drawn",
 		func() bool {
-			bound, origin, e := bindPorts(t.Context(), defaultHost, 0, []int{1, 2, 3}, false)
+			taken, e := net.Listen("tcp", defaultHost+":0")
 			require.NoError(t, e)
-			defer bound.close()
-			bound[0].file.Close()
-			bound[2].file.Close()
-			o.PortsOrigin = origin
+			defer taken.Close()
+			o.PortsOrigin = taken.Addr().(*net.TCPAddr).Port - 2
 			_, err = lab.Start(within(t, patience), o)
 			require.ErrorIs(t, err, problem.Busy)
 			return !strings.Contains(err.Error(), "node 1")
@@ -305,14 +305,8 @@ func TestMaxNodesLeavesRoom(t *testing.T) {
 	for _, test := range tests {
 		assert.Equal(t, test.want, maxNodes(test.last), "last id %d", test.last)
 	}
-	full := &State{NextID: 1025, MaxNodes: 1024}
+	full := StateDir{}.newNetwork(record.Network{NextID: 1025, MaxNodes: 1024})
 	_, err := full.choosePeers(t.Context(), AddOptions{})
 	assert.ErrorContains(t, err, "the maximum ID in this network is 1024")
 	assert.ErrorIs(t, err, problem.Invalid)
-}
-
-func TestNodesKeepToOneProcessorUnlessTold(t *testing.T) {
-	t.Parallel()
-	assert.Equal(t, []string{"A=1", "GOMAXPROCS=1"}, environment([]string{"A=1"}))
-	assert.Equal(t, []string{"GOMAXPROCS=4", "A=1"}, environment([]string{"GOMAXPROCS=4", "A=1"}))
 }

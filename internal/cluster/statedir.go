@@ -1,142 +1,61 @@
 package cluster
 
 import (
-	"errors"
-	"fmt"
-	"io/fs"
-	"os"
-	"path/filepath"
-	"slices"
-	"strings"
+	"cmp"
+	"time"
 
-	"gossip/internal/problem"
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 )
 
-// StateDir is the directory with the state of all networks. Each has a directory in it.
+// StateDir is the directory with the files of all networks, and the settings with which this process uses
+// them. Package statedir describes its content.
 type StateDir struct {
 	Path string // absolute
 	// Executable is the gossip program; empty means the program of this process. Nodes run it, or the
-	// NodeProgram beside it.
+	// handover.NodeProgram beside it.
 	Executable string
 	// Warn, unless nil, is told each time that a damaged state file is replaced by its backup, and of each
 	// network that StopAll skips.
-	Warn func(text string) `json:"-"`
+	Warn func(text string)
+	// LockWait is how long to wait for another command that changes the same network; 0 means
+	// statedir.LockWait, and statedir.StopLockWait for a stop.
+	LockWait time.Duration
+	// Slices has the connections to other hosts, for all networks that are opened here; the caller closes it.
+	// If it is nil, each Network and its reloads have a pool of their own.
+	Slices *Pool
 }
 
-// DefaultDir returns this user's state directory, see the package documentation. It creates nothing.
-func DefaultDir(getenv func(string) string) (string, error) {
-	if dir := getenv("GOSSIP_STATE_DIR"); dir != "" {
-		abs, err := filepath.Abs(dir)
-		if err != nil {
-			return "", problem.Wrap(err, "find the state directory %q", dir)
-		}
-		return abs, nil
-	}
-	// The XDG specification says that a relative path is to be ignored.
-	if dir := getenv("XDG_STATE_HOME"); filepath.IsAbs(dir) {
-		return filepath.Join(dir, "gossip"), nil
-	}
-	if home := getenv("HOME"); filepath.IsAbs(home) {
-		return filepath.Join(home, ".local", "state", "gossip"), nil
-	}
-	return "", problem.Usagef("cannot locate the state directory: HOME is not set").
-		WithHint("set a directory with --state-dir or GOSSIP_STATE_DIR")
+// dirOf returns the directory of a network.
+func (d StateDir) dirOf(network string) statedir.NetworkDir {
+	return statedir.NetworkDir{Root: d.Path, Network: network, Warn: d.Warn}
 }
 
-// stateFailed wraps an error of the file system, if there is one, and hints at the way out: another
-// directory.
-func stateFailed(err error, format string, args ...any) error {
-	if err == nil {
-		return nil
+func (d StateDir) lockWait() time.Duration { return cmp.Or(d.LockWait, statedir.LockWait) }
+
+func (d StateDir) stopLockWait() time.Duration { return cmp.Or(d.LockWait, statedir.StopLockWait) }
+
+// newNetwork returns the Network for a record, without its key.
+func (d StateDir) newNetwork(rec record.Network) *Network {
+	if d.Slices == nil {
+		d.Slices = new(Pool)
 	}
-	e := problem.Wrap(err, format, args...)
-	if e.Hint == "" {
-		e.Hint = "choose another directory with --state-dir or GOSSIP_STATE_DIR"
-	}
-	return e
+	return &Network{stateDir: d, dir: d.dirOf(rec.Network), record: rec}
 }
 
-// maxNameLength limits the names of networks: they become file names.
-const maxNameLength = 64
-
-// ValidName checks the name of a network. A valid name is one harmless path element, and is never taken
-// for a flag.
-func ValidName(name string) error {
-	hint := "use 1 to 64 characters from A-Z a-z 0-9 . _ -, not starting with . or -"
-	switch {
-	case name == "":
-		return problem.Usagef("the name of a network cannot be empty").WithHint(hint)
-	case len(name) > maxNameLength:
-		return problem.Usagef("the name of a network cannot have %d characters", len(name)).WithHint(hint)
-	case name[0] == '.' || name[0] == '-':
-		return problem.Usagef("the name of a network cannot begin with %q", name[:1]).WithHint(hint)
-	}
-	for _, r := range name {
-		if !strings.ContainsRune("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-", r) {
-			return problem.Usagef("the name of a network cannot contain %q", r).WithHint(hint)
-		}
-	}
-	return nil
-}
-
-// networkDir returns the directory with the state file, the lock and the logs of a network.
-func (d StateDir) networkDir(network string) string { return filepath.Join(d.Path, network) }
-
-func (d StateDir) logPath(network string, id int) string {
-	return filepath.Join(d.networkDir(network), fmt.Sprintf("node-%d.log", id))
-}
-
-// names lists the networks that have a directory, in alphabetical order.
-func (d StateDir) names() ([]string, error) {
-	entries, err := os.ReadDir(d.Path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
+// read returns a network as it is recorded, whether it runs or not. Its errors are those of
+// statedir.NetworkDir.Read.
+func (d StateDir) read(network string) (*Network, error) {
+	loaded, err := d.dirOf(network).Read()
 	if err != nil {
-		return nil, stateFailed(err, "read the state directory")
+		return nil, err
 	}
-	var names []string
-	for _, e := range entries {
-		if e.IsDir() && ValidName(e.Name()) == nil {
-			names = append(names, e.Name())
+	n := d.newNetwork(loaded.Record)
+	n.key, n.isFromBackup = loaded.Key, loaded.FromBackup
+	if !n.record.HasEnded() {
+		for _, c := range n.sliceClients() {
+			c.NoteRecord(loaded.Checksum)
 		}
 	}
-	return names, nil
-}
-
-// makeDir creates the directory of a network. Only its owner may read the messages in it.
-func (d StateDir) makeDir(network string) error {
-	dir := d.networkDir(network)
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return stateFailed(err, "create the state directory of network %q", network)
-	}
-	return stateFailed(os.Chmod(dir, 0o700), "protect the state directory of network %q", network)
-}
-
-// emptyDir removes everything from the directory of a network except the given names and the lock, which the
-// caller holds.
-func (d StateDir) emptyDir(network string, except ...string) error {
-	dir := d.networkDir(network)
-	entries, err := os.ReadDir(dir)
-	for _, e := range entries {
-		if err == nil && e.Name() != lockFile && !slices.Contains(except, e.Name()) {
-			err = os.RemoveAll(filepath.Join(dir, e.Name()))
-		}
-	}
-	return stateFailed(err, "clean the state directory of network %q", network)
-}
-
-// removeDir removes the directory of a network; the caller holds its lock. The lock file goes last: a
-// command that waits for it then begins anew, see tryLock. If another one has created a new lock by then,
-// the directory stays.
-func (d StateDir) removeDir(network string) error {
-	if err := d.emptyDir(network); err != nil {
-		return err
-	}
-	dir := d.networkDir(network)
-	if err := os.Remove(filepath.Join(dir, lockFile)); err != nil {
-		return stateFailed(err, "remove the lock of network %q", network)
-	}
-	os.Remove(dir)
-	return nil
+	return n, nil
 }

@@ -1,62 +1,56 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
-	"time"
 
-	"gossip/internal/client"
-	"gossip/internal/parallel"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/problem"
-	"gossip/internal/proc"
-	"gossip/internal/wire"
 )
-
-// drainGrace is how long a node may take to hand on what it accepted and to exit. It gives up by itself after
-// two seconds.
-const drainGrace = 4 * time.Second
 
 // Stop stops the network: every node sends what is under way and exits, or is ended by signals. Without an
 // error no process is left. The logs stay until the next start. It is no error if the network was stopped
 // already.
 func (n *Network) Stop(ctx context.Context) error {
-	lock, err := n.dir.lock(ctx, n.state.Network, stopLockWait)
+	lock, err := n.dir.Lock(ctx, n.stateDir.stopLockWait())
 	if err != nil {
 		return err
 	}
 	defer lock.Close()
-	s, err := n.dir.readState(n.state.Network)
+	now, err := n.stateDir.read(n.record.Network)
 	if errors.Is(err, fs.ErrNotExist) {
-		n.dir.removeUnused(n.state.Network)
+		n.dir.RemoveIfUnused()
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	if (!s.ended() || s.Durable && s.Died) && s.StartID == n.state.StartID {
-		if err := n.dir.endNodes(ctx, s); err != nil {
+	if rec := &now.record; (!rec.HasEnded() || rec.Durable && rec.Died) && rec.StartID == n.record.StartID {
+		if err := now.endNodes(ctx); err != nil {
 			return err
 		}
-		n.state = *s
+		n.record = now.record
 	}
-	n.lifeline.close()
+	n.lifeline.Close()
 	return nil
 }
 
 // Stop stops a network by its name. That includes one whose stop was interrupted, one on other hosts that has
 // died, and a durable one that has died: a new network may replace that only afterwards.
 func (d StateDir) Stop(ctx context.Context, network string) error {
-	if s, err := d.readState(network); err == nil {
-		interrupted := s.Stopping && !s.ended()
-		if interrupted || !s.ended() && len(s.Hosts) > 0 || s.Durable && s.summary().Condition == Died {
-			return (&Network{dir: d, state: *s}).Stop(ctx)
+	if n, err := d.read(network); err == nil {
+		interrupted := n.record.Stopping && !n.record.HasEnded()
+		runsOnOtherHosts := !n.record.HasEnded() && len(n.record.Hosts) > 0
+		if interrupted || runsOnOtherHosts || n.record.Durable && n.summary().Condition == Died {
+			return n.Stop(ctx)
 		}
 	}
-	held := d.holdsHosts(network)
+	held := d.dirOf(network).HoldsHosts()
 	n, err := d.Open(network)
-	if held && errors.Is(err, problem.NotRunning) && !d.holdsHosts(network) {
+	if held && errors.Is(err, problem.NotRunning) && !d.dirOf(network).HoldsHosts() {
 		return nil // Open has released what a failed start had left
 	}
 	if err != nil {
@@ -68,7 +62,7 @@ func (d StateDir) Stop(ctx context.Context, network string) error {
 // StopAll stops every running network, also after a failure, and returns their names; nil if they cannot
 // be listed. It skips those of other machines and containers.
 func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
-	names, err := d.names()
+	names, err := statedir.Networks(d.Path)
 	if err != nil {
 		return nil, err
 	}
@@ -76,16 +70,16 @@ func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 	var failures []error
 	for _, name := range names {
 		var network *Network
-		if d.holdsHosts(name) {
+		if d.dirOf(name).HoldsHosts() {
 			err = d.Stop(ctx, name)
 		} else if network, err = d.Open(name); err == nil {
 			err = network.Stop(ctx)
 		} else if errors.Is(err, problem.NotRunning) {
 			continue // if it has died, Open has recorded that
 		}
-		if away, isElsewhere := errors.AsType[*elsewhereError](err); isElsewhere {
+		if away, isElsewhere := errors.AsType[*statedir.ElsewhereError](err); isElsewhere {
 			if d.Warn != nil {
-				d.Warn(fmt.Sprintf("network %q was not stopped: %s", name, away.where))
+				d.Warn(fmt.Sprintf("network %q was not stopped: %s", name, away.Where))
 			}
 			continue
 		}
@@ -100,55 +94,41 @@ func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 
 // endNodes ends every living node, and records that the network has ended. It works on a full disk, too;
 // afterwards the network may count as one that died.
-func (d StateDir) endNodes(ctx context.Context, s *State) error {
-	s.Stopping, s.Died = true, false
-	_ = d.writeState(s)
+func (n *Network) endNodes(ctx context.Context) error {
+	n.record.Stopping, n.record.Died = true, false
+	_ = n.dir.Write(&n.record)
 	var err error
-	if len(s.Hosts) > 0 {
-		err = d.release(ctx, s.Network)
-	} else if s.sameBoot() {
-		err = s.endLocal(ctx, s.Nodes, true)
+	if len(n.record.Hosts) > 0 {
+		err = n.stateDir.release(ctx, n.record.Network)
+	} else if statedir.CanBeRunning(&n.record) {
+		err = n.local().EndAll(ctx, n.record.Nodes, true)
 	}
 	if err != nil && ctx.Err() != nil {
-		return problem.Wrap(context.Cause(ctx), "stop network %q: not all nodes have exited", s.Network)
+		return problem.Wrap(context.Cause(ctx), "stop network %q: not all nodes have exited", n.record.Network)
 	}
 	if err == nil {
-		_ = d.markEnded(s)
+		_ = n.dir.MarkEnded(&n.record)
 	}
 	return err
 }
 
-// endLocal ends nodes on this machine, all at once. See endProcess.
-func (s *State) endLocal(ctx context.Context, nodes []NodeState, whole bool) error {
-	return errors.Join(parallel.Each(nodes, func(node NodeState) error {
-		_, err := s.endNode(ctx, node, whole)
-		return err
-	})...)
-}
-
-// endNode connects to a node, and calls endProcess.
-func (s *State) endNode(ctx context.Context, node NodeState, whole bool) (messagesLost bool, _ error) {
-	c, err := s.dial(ctx, node)
-	if err == nil {
-		defer c.Close()
+// Forget records that a network of another machine has ended, without reaching it, and returns the name of
+// that machine. It is for one that was restarted, renamed or removed. Any other network is stopped as by
+// Stop.
+func (d StateDir) Forget(ctx context.Context, network string) (machine string, _ error) {
+	stopErr := d.Stop(ctx, network)
+	if away, ok := errors.AsType[*statedir.ElsewhereError](stopErr); !ok || away.IsAlive {
+		return "", stopErr
 	}
-	return s.endProcess(ctx, node, c, whole)
-}
-
-// endProcess ends the process of a node and waits for that. It sends a request before any signal, unless c is
-// nil. Unless the whole network ends, the node hands on what it accepted, and messagesLost is true if no peer
-// took it.
-func (s *State) endProcess(ctx context.Context, node NodeState, c *client.Client, whole bool) (
-	messagesLost bool, err error) {
-	var o proc.EndOptions
-	if c != nil {
-		o.HasIdentifiedItself, o.Grace = c.Identity().PID == node.PID, drainGrace
-		o.Request = func(ctx context.Context) bool {
-			reply, err := c.Stop(ctx, wire.StopRequest{StartID: s.StartID, WholeNetwork: whole})
-			messagesLost = err == nil && !reply.HandedOn
-			return err == nil
-		}
+	lock, err := d.dirOf(network).Lock(ctx, d.stopLockWait())
+	if err != nil {
+		return "", err
 	}
-	err = processOf(node).End(ctx, o)
-	return messagesLost, err
+	defer lock.Close()
+	_, err = d.dirOf(network).Read()
+	if away, ok := errors.AsType[*statedir.ElsewhereError](err); ok && !away.IsAlive {
+		away.Record.Forgotten = true
+		return away.Record.Machine.Name, d.dirOf(network).MarkEnded(away.Record)
+	}
+	return "", cmp.Or(err, d.dirOf(network).LockedError()) // another command has changed it meanwhile
 }

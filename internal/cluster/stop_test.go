@@ -11,14 +11,16 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
 )
 
 // send signals a node that this test has started.
-func send(t *testing.T, node NodeState, sig unix.Signal) {
+func send(t *testing.T, node record.Node, sig unix.Signal) {
 	t.Helper()
-	p, err := processOf(node).Find(true)
+	p, err := statedir.ProcessOf(node).Find(true)
 	require.NoError(t, err)
 	defer p.Close()
 	require.NoError(t, p.Signal(sig))
@@ -26,7 +28,7 @@ func send(t *testing.T, node NodeState, sig unix.Signal) {
 	case unix.SIGKILL:
 		require.NoError(t, p.Wait(within(t, patience)))
 	case unix.SIGSTOP:
-		eventually(t, "the node is suspended", func() bool { return processOf(node).Inspect().Suspended })
+		eventually(t, "the node is suspended", func() bool { return suspended(node) })
 	}
 }
 
@@ -82,9 +84,9 @@ func TestStalledNodeHangsNobody(t *testing.T) {
 // for a node, as if its id had been used again.
 func TestForeignProcessIsNeverSignalled(t *testing.T) {
 	t.Parallel()
-	tests := map[string]func(*State){
-		"another start time": func(s *State) { s.Nodes[1].StartTime-- },
-		"another boot":       func(s *State) { s.BootID = "an-earlier-one" },
+	tests := map[string]func(*record.Network){
+		"another start time": func(s *record.Network) { s.Nodes[1].StartTime-- },
+		"another boot":       func(s *record.Network) { s.BootID = "an-earlier-one" },
 	}
 	for name, change := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -97,9 +99,9 @@ func TestForeignProcessIsNeverSignalled(t *testing.T) {
 			forged := network.State()
 			forged.Nodes[1].PID, forged.Nodes[1].StartTime = bystander.PID, bystander.StartTime
 			if change(&forged); forged.BootID != original.BootID { // no node survives a reboot
-				require.NoError(t, network.Kill(original.ids()))
+				require.NoError(t, network.Kill(original.IDs()))
 			}
-			require.NoError(t, lab.writeState(&forged))
+			require.NoError(t, lab.dir().Write(&forged))
 
 			if opened, err := lab.Open(lab.name); err == nil {
 				assert.Equal(t, NodeDead, health(t, opened)[2])
@@ -108,7 +110,7 @@ func TestForeignProcessIsNeverSignalled(t *testing.T) {
 				assert.ErrorIs(t, err, problem.NotRunning)
 			}
 			assert.True(t, alive(bystander))
-			require.NoError(t, lab.writeState(&original), "the truth, so that the lab is left clean")
+			require.NoError(t, lab.dir().Write(&original), "the truth, so that the lab is left clean")
 		})
 	}
 }
@@ -187,7 +189,7 @@ func TestNetworkThatIsBeingChangedIsNotOver(t *testing.T) {
 	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 1)
-	lock, err := lab.lock(t.Context(), lab.name, 0) // as a restart of the only node does
+	lock, err := lab.dir().Lock(t.Context(), 0) // as a restart of the only node does
 	require.NoError(t, err)
 	send(t, network.State().Nodes[0], unix.SIGKILL)
 	_, why := network.Reload()
@@ -205,11 +207,11 @@ func TestNetworkThatIsBeingChangedIsNotOver(t *testing.T) {
 func TestRebootIsNoticed(t *testing.T) {
 	t.Parallel()
 	lab := newLab(t)
-	s := sampleState()
+	s := sampleRecord()
 	s.Network, s.BootID, s.Nodes[0] = lab.name, "an-earlier-one", sleeper(t)
-	l, err := lab.lock(t.Context(), lab.name, 0)
+	l, err := lab.dir().Lock(t.Context(), 0)
 	require.NoError(t, err)
-	require.NoError(t, lab.writeState(s))
+	require.NoError(t, lab.dir().Write(s))
 	l.Close()
 	if proc.BootID() == "" {
 		return // this system does not tell one boot from another
@@ -224,28 +226,28 @@ func TestEndedNetworksDoNotPileUp(t *testing.T) {
 	t.Parallel()
 	home := StateDir{Path: t.TempDir()}
 	write := func(name string, ended int64) {
-		l, err := home.lock(t.Context(), name, 0)
+		l, err := home.dirOf(name).Lock(t.Context(), 0)
 		require.NoError(t, err)
 		defer l.Close()
-		s := sampleState()
+		s := sampleRecord()
 		s.Network, s.EndedNS = name, ended
-		require.NoError(t, home.writeState(s))
+		require.NoError(t, home.dirOf(name).Write(s))
 	}
 	for i := range 40 {
 		write(fmt.Sprintf("net%02d", i), int64(1000+i))
 	}
-	require.NoError(t, home.makeDir("killed-start"))
-	l, err := home.lock(t.Context(), "last", 0)
+	require.NoError(t, os.Mkdir(home.dirOf("killed-start").Path(), 0o700))
+	l, err := home.dirOf("last").Lock(t.Context(), 0)
 	require.NoError(t, err)
 	defer l.Close()
-	s := sampleState()
+	s := sampleRecord()
 	s.Network = "last"
-	require.NoError(t, home.markEnded(s))
+	require.NoError(t, home.dirOf("last").MarkEnded(s))
 	all, err := home.Networks(t.Context())
 	require.NoError(t, err)
-	assert.Len(t, all, maxEndedKept)
+	assert.Len(t, all, statedir.MaxEndedKept)
 	assert.Equal(t, "last", all[0].Network)
-	assert.Equal(t, "net39", all[maxEndedKept-1].Network, "the latest ones stay")
+	assert.Equal(t, "net39", all[statedir.MaxEndedKept-1].Network, "the latest ones stay")
 	assert.NoDirExists(t, filepath.Join(home.Path, "net00"))
 	assert.NoDirExists(t, filepath.Join(home.Path, "killed-start"))
 }

@@ -4,31 +4,32 @@ import (
 	"context"
 	"maps"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/parallel"
 )
 
 // Survey is Nodes for a caller with a deadline: it returns as soon as ctx ends. A node that has not replied
 // by then is stalled, and the memory that was not measured by then is 0. A silent host does not delay the
-// nodes of other hosts; the requests to it end in the background, within hostTimeout.
+// nodes of other hosts; the requests to it end in the background, within Timeout.
 func (n *Network) Survey(ctx context.Context) []NodeInfo {
-	s := n.state // a copy, because requests may outlast this call
-	shares := s.shares(s.ids())
-	replies, usages := make(chan NodeInfo, len(s.Nodes)), make(chan map[int]usage, len(shares))
+	n = new(*n) // a copy, because requests may outlast this call
+	shares := n.shares(&n.record, n.record.IDs())
+	replies, usages := make(chan NodeInfo, len(n.record.Nodes)), make(chan map[int]Usage, len(shares))
 	free := make(chan struct{}, parallel.Limit)
 	for _, sh := range shares {
-		go func() { usages <- sh.host.usage(sh.nodes, true) }()
+		go func() { usages <- sh.host.Usage(sh.nodes, true) }()
 		go func() {
-			sh.host.inspect(sh.nodes[0]) // waits for a silent host without taking a slot
-			parallel.Each(sh.nodes, func(node NodeState) error {
+			sh.host.Inspect(sh.nodes[0]) // waits for a silent host without taking a slot
+			parallel.Each(sh.nodes, func(node record.Node) error {
 				free <- struct{}{}
-				replies <- s.snapshot(ctx, node)
+				replies <- n.snapshot(ctx, node)
 				<-free
 				return nil
 			})
 		}()
 	}
-	replied, used := make(map[int]NodeInfo), make(map[int]usage)
-	for missing := len(s.Nodes) + len(shares); missing > 0 && ctx.Err() == nil; missing-- {
+	replied, used := make(map[int]NodeInfo), make(map[int]Usage)
+	for missing := len(n.record.Nodes) + len(shares); missing > 0 && ctx.Err() == nil; missing-- {
 		select {
 		case info := <-replies:
 			replied[info.ID] = info
@@ -37,8 +38,8 @@ func (n *Network) Survey(ctx context.Context) []NodeInfo {
 		case <-ctx.Done():
 		}
 	}
-	infos := make([]NodeInfo, len(s.Nodes))
-	for i, node := range s.Nodes {
+	infos := make([]NodeInfo, len(n.record.Nodes))
+	for i, node := range n.record.Nodes {
 		info, hasReplied := replied[node.ID]
 		if !hasReplied {
 			info = NodeInfo{ID: node.ID, Addr: node.Addr, PID: node.PID, State: NodeStalled, Problem: ctx.Err()}

@@ -2,9 +2,8 @@ package cluster
 
 import (
 	"context"
-	"encoding/json"
-	"maps"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/topology"
@@ -18,11 +17,12 @@ func GenerateGraph(spec topology.Spec, hosts int) (*topology.Graph, error) {
 		if err != nil {
 			return nil, problem.AsUsage(err)
 		}
-		cost, available := Cost{Nodes: spec.N, Links: int(edges)}, thisMachine()
 		if hosts > 0 { // each checks its own limits later
-			cost, available = Cost{Nodes: spec.N / hosts, Links: int(edges) / hosts}, noLimits
+			err = Cost{Nodes: spec.N / hosts, Links: int(edges) / hosts}.CheckSize()
+		} else {
+			err = Cost{Nodes: spec.N, Links: int(edges)}.Check()
 		}
-		if err := cost.check(available); err != nil {
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -30,56 +30,12 @@ func GenerateGraph(spec topology.Spec, hosts int) (*topology.Graph, error) {
 	return graph, problem.AsUsage(err)
 }
 
-// TopologyOf returns the topology in the form of the state file and of JSON.
-func TopologyOf(spec topology.Spec) Topology {
-	t := Topology{Kind: spec.Kind, Seed: spec.Seed, Params: make(map[string]any)}
-	for name, value := range spec.Values {
-		t.Params[name] = value
-	}
-	if spec.Path != "" {
-		t.Params["path"] = spec.Path
-	}
-	return t
-}
-
-// Topology says how the graph of a network was made.
-type Topology struct {
-	Kind   string
-	Seed   uint64
-	Params map[string]any // by the names of topology.Param
-}
-
-// MarshalJSON writes kind, seed and the parameters into one flat object.
-func (t Topology) MarshalJSON() ([]byte, error) {
-	flat := maps.Collect(maps.All(t.Params))
-	flat["kind"], flat["seed"] = t.Kind, t.Seed
-	return json.Marshal(flat)
-}
-
-// UnmarshalJSON reads what MarshalJSON wrote. Numbers among the parameters become float64.
-func (t *Topology) UnmarshalJSON(data []byte) error {
-	var named struct {
-		Kind string `json:"kind"`
-		Seed uint64 `json:"seed"`
-	}
-	if err := json.Unmarshal(data, &named); err != nil {
-		return err
-	}
-	t.Kind, t.Seed, t.Params = named.Kind, named.Seed, nil
-	if err := json.Unmarshal(data, &t.Params); err != nil {
-		return err
-	}
-	delete(t.Params, "kind")
-	delete(t.Params, "seed")
-	return nil
-}
-
 // RestructureReport says what Restructure did.
 type RestructureReport struct {
-	Network  string     `json:"network"`
-	Topology Topology   `json:"topology"`
-	Nodes    []NewPeers `json:"nodes"` // the living ones
-	Dead     []int      `json:"dead"`  // nodes that have died and were left out, ascending
+	Network  string          `json:"network"`
+	Topology record.Topology `json:"topology"`
+	Nodes    []NewPeers      `json:"nodes"` // the living ones
+	Dead     []int           `json:"dead"`  // nodes that have died and were left out, ascending
 
 	File topology.FileInfo `json:"-"` // of the new graph
 }
@@ -94,15 +50,15 @@ type NewPeers struct {
 // of the new graph is the k-th living node by id; spec.N is ignored. Restructure waits for the new links.
 func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (RestructureReport, error) {
 	var report RestructureReport
-	if err := n.state.checkStatic(); err != nil {
+	if err := n.checkStatic(); err != nil {
 		return report, err
 	}
-	err := n.update(ctx, func(s *State) error {
-		living, dead, err := s.checkReplies(ctx, s.ids(), true)
+	err := n.update(ctx, func() error {
+		living, dead, err := n.checkReplies(ctx, n.record.IDs(), true)
 		if err != nil {
 			return err
 		}
-		next, file, err := s.restructured(spec, living)
+		next, file, err := n.restructured(spec, living)
 		if err != nil {
 			return err
 		}
@@ -118,31 +74,32 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 	return report, err
 }
 
-// restructured returns the state with the new topology. Dead nodes have no peers in it.
-func (s *State) restructured(spec topology.Spec, living []int) (State, topology.FileInfo, error) {
+// restructured returns the record with the new topology. Dead nodes have no peers in it.
+func (n *Network) restructured(spec topology.Spec, living []int) (record.Network, topology.FileInfo, error) {
 	spec.N = len(living)
 	spec, err := spec.Resolved()
 	if err != nil {
-		return State{}, topology.FileInfo{}, problem.AsUsage(err)
+		return record.Network{}, topology.FileInfo{}, problem.AsUsage(err)
 	}
-	g, err := GenerateGraph(spec, len(s.Hosts))
+	g, err := GenerateGraph(spec, len(n.record.Hosts))
 	if err != nil {
-		return State{}, topology.FileInfo{}, err
+		return record.Network{}, topology.FileInfo{}, err
 	}
 	if g.Len() != len(living) {
-		return State{}, topology.FileInfo{}, problem.Usagef("the graph has %s, but the network has %s running",
+		return record.Network{}, topology.FileInfo{}, problem.Usagef(
+			"the graph has %s, but the network has %s running",
 			human.Amount(g.Len(), "node"), human.Amount(len(living), "node")).
 			WithHint("add or remove nodes, or use a graph of the same size")
 	}
-	next := s.clone()
+	next := n.record.Clone()
 	for i, node := range next.Nodes {
-		next.Nodes[i].Group = NoGroup
-		next.setPeers(node.ID, nil)
+		next.Nodes[i].Group = record.NoGroup
+		next.SetPeers(node.ID, nil)
 	}
-	next.setGraph(spec, g, living)
-	for _, sh := range next.shares(living) { // other hosts are taken to be like this machine
-		if err := next.costOf(idsOf(sh.nodes)).checkLinks(thisMachine()); err != nil {
-			return State{}, topology.FileInfo{}, err
+	next.SetGraph(spec, g, living)
+	for _, sh := range n.shares(&next, living) { // other hosts are taken to be like this machine
+		if err := CostOf(&next, record.IDsOf(sh.nodes)).CheckLinks(); err != nil {
+			return record.Network{}, topology.FileInfo{}, err
 		}
 	}
 	return next, g.FileInfo(), nil

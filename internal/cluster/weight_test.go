@@ -18,16 +18,6 @@ func weighted(t *testing.T) *topology.Graph {
 	return g
 }
 
-func TestCommandLineHasWeights(t *testing.T) {
-	t.Parallel()
-	s := State{Network: "net", StartID: "token", MaxNodes: 64}
-	line := s.nodeFlags(NodeState{ID: 1, Addr: "127.0.0.1:7001"},
-		[]wire.Peer{{ID: 2, Addr: "127.0.0.1:7002", Weight: 2.5}, {ID: 3, Addr: "127.0.0.1:7003"},
-			{ID: 4, Addr: "[::1]:7004", Weight: 1e-6}})
-	assert.Equal(t, []string{"--peer", "2=127.0.0.1:7002@2.5", "--peer", "3=127.0.0.1:7003", "--peer",
-		"4=[::1]:7004@0.000001"}, line[len(line)-6:])
-}
-
 // says returns a node that replies, or one that does not.
 func says(id int, health NodeStatus, peers ...wire.Peer) NodeInfo {
 	v := NodeInfo{ID: id, State: health}

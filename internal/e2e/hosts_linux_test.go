@@ -21,6 +21,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/observe"
 	"gossip/internal/parallel"
 	"gossip/internal/testenv"
@@ -87,7 +88,7 @@ func (l *lab) hostIsSilent() {
 	slices := l.useSlices()
 	l.start("full -n 6")
 	l.do("fault partition 6")
-	signalHost := func(nodes []cluster.NodeState, sig unix.Signal) {
+	signalHost := func(nodes []record.Node, sig unix.Signal) {
 		for _, pid := range []int{slices[2].Process.Pid, nodes[4].PID, nodes[5].PID} {
 			require.NoError(l, unix.Kill(pid, sig))
 		}
@@ -243,7 +244,7 @@ func (l *lab) clockIsAhead() {
 	require.NoError(l, err)
 	data, err := os.ReadFile(paths[0])
 	require.NoError(l, err)
-	var state cluster.State
+	var state record.Network
 	require.NoError(l, json.Unmarshal(data, &state))
 	state.BootNS += int64(time.Hour) // as if the clock of that machine had been an hour ahead
 	require.NoError(l, os.WriteFile(paths[0], wire.AppendJSON(nil, state), 0o600))

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/handover"
 	"gossip/internal/testenv"
 	"gossip/internal/version"
 )
@@ -72,7 +72,7 @@ func TestLongInstallation(t *testing.T) {
 		assert.Empty(l, shell(l.T, source, "git", "status", "--porcelain"))
 		require.NoError(l, os.RemoveAll(source))
 		assertInstalled(l.T, prefix)
-		use(l, prefix, cluster.NodeProgram)
+		use(l, prefix, handover.NodeProgram)
 	})
 	sub(t, "make dist", func(l *lab) {
 		platform := "PLATFORMS=" + runtime.GOOS + "/" + runtime.GOARCH
@@ -85,7 +85,7 @@ func TestLongInstallation(t *testing.T) {
 		shell(l.T, prefix, "tar", "-xzf", filepath.Join(source, "dist", archive), "--strip-components=1")
 		require.NoError(l, os.RemoveAll(source))
 		assertInstalled(l.T, prefix)
-		use(l, prefix, cluster.NodeProgram)
+		use(l, prefix, handover.NodeProgram)
 	})
 }
 

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/testenv"
 	"gossip/internal/wire"
 )
@@ -82,7 +83,7 @@ func (l *lab) network() *cluster.Network {
 	return network
 }
 
-func (l *lab) node(id int) cluster.NodeState { return l.network().State().Nodes[id-1] }
+func (l *lab) node(id int) record.Node { return l.network().State().Nodes[id-1] }
 
 func (l *lab) status(id int) wire.Status {
 	c := dialNode(l.T, l.network(), id)

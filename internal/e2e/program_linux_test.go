@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/handover"
 	"gossip/internal/testenv"
 	"gossip/internal/version"
 )
@@ -120,10 +120,10 @@ func TestWhichProgramNodesRun(t *testing.T) {
 		},
 	} {
 		sub(t, name, func(l *lab) {
-			l.program = copyOfProgram(l.T, cluster.NodeProgram)
+			l.program = copyOfProgram(l.T, handover.NodeProgram)
 			want := "gossip"
-			if change(l, filepath.Join(filepath.Dir(l.program), cluster.NodeProgram)) {
-				want = cluster.NodeProgram
+			if change(l, filepath.Join(filepath.Dir(l.program), handover.NodeProgram)) {
+				want = handover.NodeProgram
 			}
 			l.start("line -n 2")
 			assert.Equal(l, want, l.nodeProgram())

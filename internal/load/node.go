@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/gossip"
 	"gossip/internal/observe"
 	"gossip/internal/wire"
@@ -27,7 +28,7 @@ type Node interface {
 
 // A Network can be loaded.
 type Network interface {
-	State() cluster.State
+	State() record.Network
 	Nodes(ctx context.Context) ([]cluster.NodeInfo, error)
 	ProcessorTimes() map[int]time.Duration // by node
 	Clocks(ctx context.Context) *cluster.Clocks

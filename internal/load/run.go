@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
@@ -100,7 +101,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 
 func (r *run) hint() string { return "gossip list-nodes -N " + r.network.State().Network }
 
-func storeLimitOf(state cluster.State) int64 {
+func storeLimitOf(state record.Network) int64 {
 	i := slices.Index(state.NodeArgs, "--store-limit") + 1
 	if i > 0 && i < len(state.NodeArgs) {
 		if limit, err := human.ParseSize(state.NodeArgs[i]); err == nil {

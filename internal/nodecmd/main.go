@@ -10,7 +10,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/handover"
+	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/version"
@@ -37,14 +38,14 @@ func Main(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	}
 	kind, hint := problem.KindOf(err), problem.HintOf(err)
 	if kind == problem.Invalid {
-		hint = cmp.Or(hint, cluster.NodeProgram+" --help")
+		hint = cmp.Or(hint, handover.NodeProgram+" --help")
 	}
 	human.WriteError(stderr, err.Error(), hint)
 	return kind.ExitCode()
 }
 
 func parseAndRun(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	o, flags := NewOptions(), pflag.NewFlagSet(cluster.NodeProgram, pflag.ContinueOnError)
+	o, flags := NewOptions(), pflag.NewFlagSet(handover.NodeProgram, pflag.ContinueOnError)
 	flags.SortFlags, flags.Usage = false, func() {}
 	o.AddFlags(flags)
 	flags.StringVarP(&o.Network, "network", "N", cmp.Or(os.Getenv("GOSSIP_NETWORK"), "default"),
@@ -57,17 +58,17 @@ func parseAndRun(ctx context.Context, args []string, stdout, stderr io.Writer) e
 	case err != nil:
 		return problem.AsUsage(err)
 	case *showVersion:
-		_, err = fmt.Fprintln(stdout, cluster.NodeProgram, version.Current())
+		_, err = fmt.Fprintln(stdout, handover.NodeProgram, version.Current())
 		return err
 	case flags.NArg() > 0:
-		return problem.Usagef("unexpected argument %q for %s", flags.Arg(0), cluster.NodeProgram)
+		return problem.Usagef("unexpected argument %q for %s", flags.Arg(0), handover.NodeProgram)
 	}
 	for _, name := range RequiredFlags() {
 		if !flags.Changed(name) {
-			return problem.Usagef("%s needs --%s", cluster.NodeProgram, name)
+			return problem.Usagef("%s needs --%s", handover.NodeProgram, name)
 		}
 	}
-	if err := cluster.ValidName(o.Network); err != nil {
+	if err := record.ValidName(o.Network); err != nil {
 		return err
 	}
 	return o.Run(ctx, stderr)

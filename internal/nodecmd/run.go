@@ -12,7 +12,7 @@ import (
 	"runtime/debug"
 	"syscall"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/handover"
 	"gossip/internal/node"
 	"gossip/internal/problem"
 	"gossip/internal/secure"
@@ -130,7 +130,7 @@ func (o *Options) logTo(w io.Writer) {
 // runSpawned runs a node for start-network or compare, and reports when it is ready. If the starter dies
 // before it has recorded the node, the node ends, because nobody else knows of it.
 func (o *Options) runSpawned(ctx context.Context) error {
-	in, err := cluster.TakeOver()
+	in, err := handover.TakeOver()
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,8 @@ import (
 
 	"github.com/hashicorp/nomad/api"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/problem"
 )
 
@@ -39,7 +40,7 @@ func newClient(config *api.Config) (*Client, error) {
 }
 
 // Check fails if the job cannot be placed, or if the token could not remove its key. It changes nothing.
-func (c *Client) Check(ctx context.Context, j cluster.Job) error {
+func (c *Client) Check(ctx context.Context, j record.Job) error {
 	if _, err := Describe(j); err != nil {
 		return err
 	}
@@ -68,7 +69,7 @@ func (c *Client) Check(ctx context.Context, j cluster.Job) error {
 
 // Place makes the variable and the job after Check has succeeded, and waits until all slices run. If
 // mayExist is true after an error, call Remove.
-func (c *Client) Place(ctx context.Context, j cluster.Job) (_ []cluster.Host, mayExist bool, _ error) {
+func (c *Client) Place(ctx context.Context, j record.Job) (_ []record.Host, mayExist bool, _ error) {
 	c.hasAnswered.Store(true)
 	job, err := Describe(j)
 	if err != nil {
@@ -86,8 +87,8 @@ func (c *Client) Place(ctx context.Context, j cluster.Job) (_ []cluster.Host, ma
 }
 
 // storeKey creates the variable. mayExist is false if it is certain that no attempt has created it.
-func (c *Client) storeKey(ctx context.Context, j cluster.Job) (mayExist bool, _ error) {
-	key, err := cluster.ReadKey(j.KeyFile)
+func (c *Client) storeKey(ctx context.Context, j record.Job) (mayExist bool, _ error) {
+	key, err := statedir.ReadKey(j.KeyFile)
 	if err != nil {
 		return false, err
 	}
@@ -108,7 +109,7 @@ func (c *Client) storeKey(ctx context.Context, j cluster.Job) (mayExist bool, _ 
 }
 
 // register creates the job, and returns the Raft index of its creation.
-func (c *Client) register(ctx context.Context, j cluster.Job, job *api.Job) (index uint64, _ error) {
+func (c *Client) register(ctx context.Context, j record.Job, job *api.Job) (index uint64, _ error) {
 	err := c.retryCreation(ctx, func(w *api.WriteOptions) error {
 		registered, _, err := c.api.Jobs().EnforceRegister(job, 0, w)
 		if err == nil {
@@ -133,7 +134,7 @@ func (c *Client) register(ctx context.Context, j cluster.Job, job *api.Job) (ind
 }
 
 // findJob returns the job of that network, whoever has made it; nil if there is none.
-func (c *Client) findJob(ctx context.Context, j cluster.Job) (job *api.Job, _ error) {
+func (c *Client) findJob(ctx context.Context, j record.Job) (job *api.Job, _ error) {
 	err := c.retry(ctx, func(ctx context.Context) (err error) {
 		job, _, err = c.api.Jobs().Info(jobID(j), query(ctx))
 		return err
@@ -142,7 +143,7 @@ func (c *Client) findJob(ctx context.Context, j cluster.Job) (job *api.Job, _ er
 }
 
 // findKey returns the variable of that network, whoever has made it; nil if there is none.
-func (c *Client) findKey(ctx context.Context, j cluster.Job) (variable *api.Variable, _ error) {
+func (c *Client) findKey(ctx context.Context, j record.Job) (variable *api.Variable, _ error) {
 	err := c.retry(ctx, func(ctx context.Context) (err error) {
 		variable, _, err = c.api.Variables().Peek(variablePath(j), query(ctx))
 		return err
@@ -150,9 +151,9 @@ func (c *Client) findKey(ctx context.Context, j cluster.Job) (variable *api.Vari
 	return variable, err
 }
 
-func ownsJob(j cluster.Job, job *api.Job) bool { return job != nil && job.Meta[startItem] == j.StartID }
+func ownsJob(j record.Job, job *api.Job) bool { return job != nil && job.Meta[startItem] == j.StartID }
 
-func ownsKey(j cluster.Job, v *api.Variable) bool { return v != nil && v.Items[startItem] == j.StartID }
+func ownsKey(j record.Job, v *api.Variable) bool { return v != nil && v.Items[startItem] == j.StartID }
 
 // ignoreNotFound returns nil if Nomad says that a job does not exist. A proxy that has lost its route replies
 // with the same status, but not with these words.

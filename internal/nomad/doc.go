@@ -9,5 +9,6 @@
 //	hosts, mayExist, err := c.Place(ctx, job)
 //	err = c.Remove(ctx, job)
 //
-// gossip does this in a child process, see RunHelper.
+// A command does this through a Helper, which starts gossip again as a child process that calls RunHelper. The
+// child removes the job if the command is killed before the network is recorded.
 package nomad

@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"strings"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 )
@@ -98,11 +98,11 @@ func splitErrors(message string) (lines []string) {
 	return lines
 }
 
-func jobTaken(j cluster.Job) error {
+func jobTaken(j record.Job) error {
 	return takenError("job "+jobID(j), "nomad job stop -purge "+jobID(j))
 }
 
-func keyTaken(j cluster.Job) error {
+func keyTaken(j record.Job) error {
 	return takenError("variable "+variablePath(j), "nomad var purge "+variablePath(j))
 }
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/nomad/api"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 )
@@ -19,13 +19,13 @@ const (
 	keyItem, startItem = "key", "run"
 )
 
-func jobID(j cluster.Job) string { return "gossip-" + j.Network }
+func jobID(j record.Job) string { return "gossip-" + j.Network }
 
 // variablePath is where the tasks of a job may read without further rights.
-func variablePath(j cluster.Job) string { return "nomad/jobs/" + jobID(j) }
+func variablePath(j record.Job) string { return "nomad/jobs/" + jobID(j) }
 
 // CheckOptions refuses the settings of a job that Nomad would refuse. It needs no connection.
-func CheckOptions(j cluster.Job) error {
+func CheckOptions(j record.Job) error {
 	if least := int64(*api.MinResources().MemoryMB) << 20; j.MemoryBytes != 0 && j.MemoryBytes < least {
 		return problem.Usagef("--host-memory %s is below Nomad's minimum, %s",
 			human.FormatSize(j.MemoryBytes), human.FormatSize(least)).
@@ -39,7 +39,7 @@ func CheckOptions(j cluster.Job) error {
 }
 
 // Describe returns a job as Nomad takes it.
-func Describe(j cluster.Job) (*api.Job, error) {
+func Describe(j record.Job) (*api.Job, error) {
 	if !regexp.MustCompile(`^[A-Za-z0-9-]{0,55}[A-Za-z0-9]$`).MatchString(j.Network) {
 		return nil, problem.Usagef("Nomad does not allow the name %q for a service", jobID(j)).
 			WithHint("use a network name of at most 56 characters from A-Z a-z 0-9 and -")
@@ -69,7 +69,7 @@ func Describe(j cluster.Job) (*api.Job, error) {
 	return job, nil
 }
 
-func sliceTask(j cluster.Job) *api.Task {
+func sliceTask(j record.Job) *api.Task {
 	const sliceMHz, nodeMHz = 100, 2 // idle; a task may use more while the host has it
 	template := fmt.Sprintf("{{ with nomadVar %q }}{{ .%s }}{{ end }}", variablePath(j), keyItem)
 	return &api.Task{

@@ -17,7 +17,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/secure"
 )
 
@@ -28,7 +28,7 @@ const jobIndex = 100
 type mock struct {
 	*testing.T
 	client *Client
-	spec   cluster.Job
+	spec   record.Job
 	mux    *http.ServeMux
 
 	// intercept, unless nil, handles each request. pass hands it to Nomad.
@@ -52,7 +52,7 @@ func withMock(t *testing.T, name string, test func(*mock)) {
 		require.NoError(t, err)
 		synctest.Test(t, func(t *testing.T) {
 			m := &mock{T: t, mux: http.NewServeMux(), index: jobIndex, changed: make(chan struct{}),
-				spec:   cluster.Job{Hosts: 2, Network: "n", StartID: "ours", KeyFile: keyFile},
+				spec:   record.Job{Hosts: 2, Network: "n", StartID: "ours", KeyFile: keyFile},
 				allocs: []*api.AllocationListStub{alloc("b", "running"), alloc("a", "running")}}
 			m.client, err = newClient(&api.Config{Address: "http://nomad.invalid", SecretID: "secret",
 				HttpClient: &http.Client{Transport: m}})
@@ -215,7 +215,7 @@ func (m *mock) aMinute() context.Context {
 }
 
 // start checks and places the job.
-func (m *mock) start() (_ []cluster.Host, mayExist bool, _ error) {
+func (m *mock) start() (_ []record.Host, mayExist bool, _ error) {
 	if err := m.client.Check(m.aMinute(), m.spec); err != nil {
 		return nil, false, err
 	}
@@ -225,7 +225,7 @@ func (m *mock) start() (_ []cluster.Host, mayExist bool, _ error) {
 func (m *mock) mustStart() {
 	hosts, _, err := m.start()
 	require.NoError(m, err)
-	require.Equal(m, []cluster.Host{{Name: "a", Addr: "a:7400"}, {Name: "b", Addr: "b:7400"}}, hosts)
+	require.Equal(m, []record.Host{{Name: "a", Addr: "a:7400"}, {Name: "b", Addr: "b:7400"}}, hosts)
 }
 
 func (m *mock) startError() error {

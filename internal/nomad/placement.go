@@ -13,21 +13,21 @@ import (
 
 	"github.com/hashicorp/nomad/api"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 )
 
 // A placement is what Nomad has last reported about a job that is starting.
 type placement struct {
-	job         cluster.Job
+	job         record.Job
 	createIndex uint64 // of the job
 	evaluations *watch[*api.Evaluation]
 	allocations *watch[*api.AllocationListStub]
 }
 
 // awaitHosts waits until all slices run, and returns their hosts, by name. It fails if some never will.
-func (c *Client) awaitHosts(ctx context.Context, j cluster.Job, createIndex uint64) ([]cluster.Host, error) {
+func (c *Client) awaitHosts(ctx context.Context, j record.Job, createIndex uint64) ([]record.Host, error) {
 	p := placement{j, createIndex, c.watchEvaluations(j), c.watchAllocations(j)}
 	for ; ; pause(ctx, minPause) { // which limits the rate of queries while many allocations change
 		if err := p.awaitChange(ctx); err != nil {
@@ -157,8 +157,8 @@ func (p placement) timeoutError() *problem.Error {
 }
 
 // hostsOf returns the hosts of running allocations, by name. The list of a job's allocations lacks their ports.
-func (c *Client) hostsOf(ctx context.Context, j cluster.Job, running []*api.AllocationListStub) (
-	hosts []cluster.Host, _ error) {
+func (c *Client) hostsOf(ctx context.Context, j record.Job, running []*api.AllocationListStub) (
+	hosts []record.Host, _ error) {
 	addrs := make(map[string]string) // by the ID of the allocation
 	err := c.retry(ctx, func(ctx context.Context) error {
 		q := query(ctx)
@@ -180,9 +180,9 @@ func (c *Client) hostsOf(ctx context.Context, j cluster.Job, running []*api.Allo
 			return nil, &problem.Error{Text: "Nomad reports no port for the slice on host " + a.NodeName,
 				Hint: "start the network again"}
 		}
-		hosts = append(hosts, cluster.Host{Name: a.NodeName, Addr: addrs[a.ID]})
+		hosts = append(hosts, record.Host{Name: a.NodeName, Addr: addrs[a.ID]})
 	}
-	slices.SortFunc(hosts, func(a, b cluster.Host) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(hosts, func(a, b record.Host) int { return cmp.Compare(a.Name, b.Name) })
 	return hosts, nil
 }
 

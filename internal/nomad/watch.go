@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/nomad/api"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 )
 
 // blockingTime is how long Nomad may hold a blocking query. It must be well below requestTimeout.
@@ -20,7 +20,7 @@ type watch[T any] struct {
 	index  uint64 // of that list; 0 makes the next query return at once
 }
 
-func (c *Client) watchEvaluations(j cluster.Job) *watch[*api.Evaluation] {
+func (c *Client) watchEvaluations(j record.Job) *watch[*api.Evaluation] {
 	fetch := func(q *api.QueryOptions) ([]*api.Evaluation, *api.QueryMeta, error) {
 		return c.api.Jobs().Evaluations(jobID(j), q)
 	}
@@ -28,7 +28,7 @@ func (c *Client) watchEvaluations(j cluster.Job) *watch[*api.Evaluation] {
 }
 
 // watchAllocations leaves out the allocations of earlier jobs of the same name.
-func (c *Client) watchAllocations(j cluster.Job) *watch[*api.AllocationListStub] {
+func (c *Client) watchAllocations(j record.Job) *watch[*api.AllocationListStub] {
 	fetch := func(q *api.QueryOptions) ([]*api.AllocationListStub, *api.QueryMeta, error) {
 		return c.api.Jobs().Allocations(jobID(j), false, q)
 	}

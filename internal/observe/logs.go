@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/problem"
 )
 
@@ -118,7 +119,7 @@ type logFile struct {
 // older file.
 func (f *logFile) read() ([]LogLine, error) {
 	var older []LogLine
-	rotated := f.path + cluster.RotatedSuffix
+	rotated := f.path + statedir.RotatedSuffix
 	if info, err := os.Stat(rotated); err == nil && !info.ModTime().Equal(f.rotatedAt) {
 		if older, err = f.readFile(rotated); err != nil {
 			return nil, err

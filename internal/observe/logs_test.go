@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/statedir"
 )
 
 func TestLogFile(t *testing.T) {
@@ -98,7 +99,7 @@ func TestALogIsFollowedThroughItsRotation(t *testing.T) {
 	require.NoError(t, os.WriteFile(f.path, []byte("a\n"), 0o600))
 	_, err := f.read()
 	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(f.path+cluster.RotatedSuffix, []byte("a\nb\n"), 0o600))
+	require.NoError(t, os.WriteFile(f.path+statedir.RotatedSuffix, []byte("a\nb\n"), 0o600))
 	require.NoError(t, os.WriteFile(f.path, []byte("c\nd\n"), 0o600))
 	lines, err := f.read()
 	require.NoError(t, err)

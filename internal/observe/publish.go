@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
@@ -243,7 +244,7 @@ func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
 }
 
 // blockedHint names the faults that keep messages from nodes, one per line; "" if there are none.
-func blockedHint(faults []cluster.Fault) string {
+func blockedHint(faults []record.Fault) string {
 	var lines []string
 	for _, f := range faults {
 		if f.Blocks() {

@@ -1,8 +1,8 @@
 // Package proc identifies, signals and measures the process of one node, and reads the limits of this process.
 //
-// A process ID alone does not identify a process, because the system uses it again. A Process therefore also has
-// the start time, and a signal goes only to a Handle, which Find returns if the start time matches. On Linux the
-// handle is a pidfd, which can never refer to another process.
+// A process ID alone does not identify a process, because the system uses it again. A Process therefore also
+// has the start time, and a signal goes only to a Handle, which Find returns if the start time matches. On
+// Linux the handle is a pidfd, which can never refer to another process.
 //
 //	process := proc.Process{Node: 3, PID: pid, StartTime: start, Addr: "127.0.0.1:7003"}
 //	if process.Inspect().Alive {

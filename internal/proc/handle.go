@@ -37,7 +37,8 @@ func (p Process) Find(hasIdentifiedItself bool) (*Handle, error) {
 	return &Handle{Process: p, system: system}, nil
 }
 
-// Adopt returns a handle on a child that was just started for a node. It kills a child that it cannot identify.
+// Adopt returns a handle on a child that was just started for a node. It kills a child that it cannot
+// identify.
 func Adopt(child *os.Process, node int, addr string) (*Handle, error) {
 	start, err := StartTime(child.Pid)
 	if err != nil {

@@ -14,7 +14,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// startTimesAlwaysRecorded is true if every state file of this system has start times, so that 0 is a real one.
+// startTimesAlwaysRecorded is true if every state file of this system has start times, so that 0 is a real
+// one.
 const startTimesAlwaysRecorded = true
 
 // BootID names this boot of the machine. After a reboot no recorded process can be alive.

@@ -14,8 +14,8 @@ import (
 // TasksPerNode is what a node counts against the limit on processes. Its threads do not count here.
 const TasksPerNode = 1
 
-// NodeAttributes lets a suspended node go on when its parent dies, so that it ends, too: POSIX sends SIGHUP and
-// SIGCONT to a process group that loses the last parent in its session.
+// NodeAttributes lets a suspended node go on when its parent dies, so that it ends, too: POSIX sends SIGHUP
+// and SIGCONT to a process group that loses the last parent in its session.
 func NodeAttributes(endWithParent bool) *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: endWithParent, Setsid: !endWithParent}
 }

@@ -24,8 +24,8 @@ const (
 const blockedHint = "inspect the process with ps; it may be blocked in the kernel, or held by a debugger"
 
 // SignalAndWait sends a signal, and waits until the process has ended after SIGKILL, is suspended after
-// SIGSTOP, or runs after SIGCONT. Signal 0 only checks that signals can be sent. A process that has ended is no
-// error.
+// SIGSTOP, or runs after SIGCONT. Signal 0 only checks that signals can be sent. A process that has ended is
+// no error.
 func (p Process) SignalAndWait(sig unix.Signal) error {
 	h, err := p.Find(false)
 	if err != nil {
@@ -56,8 +56,8 @@ type EndOptions struct {
 }
 
 // End ends the process and waits for that. It first makes the request of the options, then sends SIGTERM, and
-// at last SIGKILL. It omits SIGTERM if the process has accepted the request or is suspended. A process that has
-// ended is no error.
+// at last SIGKILL. It omits SIGTERM if the process has accepted the request or is suspended. A process that
+// has ended is no error.
 func (p Process) End(ctx context.Context, o EndOptions) error {
 	h, err := p.Find(o.HasIdentifiedItself)
 	if errors.Is(err, ErrEnded) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/experiment"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
@@ -16,7 +16,7 @@ import (
 
 // Compared is what compare prints with -o json.
 type Compared struct {
-	Topology   cluster.Topology  `json:"topology"`
+	Topology   record.Topology   `json:"topology"`
 	NumNodes   int               `json:"num_nodes"`
 	Protocol   string            `json:"protocol"`
 	Membership string            `json:"membership"`
@@ -59,7 +59,7 @@ const (
 // in all runs, also with irregular latencies, only the graph and the protocol determine.
 func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string][]float64) Compared {
 	r := Compared{
-		Topology: cluster.TopologyOf(c.Spec), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
+		Topology: record.TopologyOf(c.Spec), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
 		Protocol: c.Protocol.Info().Name, Params: human.Params(c.Protocol.Settings()).Values(),
 		Membership: c.Protocol.Membership().Name,
 		Seed:       c.Spec.Seed, Latency: c.Network.Latency.String(), From: c.latencyFrom,

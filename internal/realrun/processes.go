@@ -14,6 +14,7 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/fault"
 	"gossip/internal/human"
@@ -48,9 +49,9 @@ type processes struct {
 	timeout time.Duration // limits the wait for a quiet network after the last message and fault
 
 	running *cluster.Network
-	nodes   []cluster.NodeState // a copy from the start, because running is in use while it applies faults
-	clients []*client.Client    // connections to the nodes that respond
-	expired bool                // the timeout was over before the network was quiet
+	nodes   []record.Node    // a copy from the start, because running is in use while it applies faults
+	clients []*client.Client // connections to the nodes that respond
+	expired bool             // the timeout was over before the network was quiet
 }
 
 // run starts a network, measures it, and always stops it. Its state is in a temporary directory. If this
@@ -64,8 +65,8 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	p.running, err = stateDir.Start(ctx, cluster.StartOptions{
 		Network: "run", Graph: p.Graph, Spec: p.spec, EndWithParent: true, Open: p.options.Open,
 		Protocol: p.Protocol.Info().Name, Params: human.Params(p.Protocol.Settings()).Values(),
-		Links: []cluster.Fault{cluster.Latency(p.Network.Latency), cluster.LatencyBetween(p.Network.Between),
-			cluster.Loss(p.Network.Loss)},
+		Links: []record.Fault{record.Latency(p.Network.Latency), record.LatencyBetween(p.Network.Between),
+			record.Loss(p.Network.Loss)},
 		Membership: p.Protocol.Membership().Name,
 	})
 	if err != nil {
@@ -206,10 +207,10 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 func (p *processes) publishAll(ctx context.Context) ([]wire.PostReply, error) {
 	accepted, errs := make([]wire.PostReply, len(p.Messages)), make([]error, len(p.Messages)+1)
 	var working sync.WaitGroup
-	made := make(chan cluster.Fault, 2*len(p.Faults)) // each begins and ends
+	made := make(chan record.Fault, 2*len(p.Faults)) // each begins and ends
 	working.Go(func() {
 		defer close(made)
-		errs[len(p.Messages)] = p.running.RunFaults(ctx, p.Faults, func(f cluster.Fault) { made <- f })
+		errs[len(p.Messages)] = p.running.RunFaults(ctx, p.Faults, func(f record.Fault) { made <- f })
 	})
 	for _, c := range p.Faults {
 		if c.At == 0 {

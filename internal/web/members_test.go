@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/wire"
 )
 
@@ -23,7 +24,7 @@ func TestProbesAndLostLinksAreNotRecorded(t *testing.T) {
 }
 
 func TestRunningNodesTellOfTheirMembers(t *testing.T) {
-	r := restingNetwork(cluster.State{Membership: "swim"}, []cluster.NodeInfo{
+	r := restingNetwork(record.Network{Membership: "swim"}, []cluster.NodeInfo{
 		{ID: 2, State: cluster.NodeStalled},
 		{ID: 3, Peers: []int{2}, Members: &wire.MemberSummary{Suspect: []int{2}, Left: []int{1}}},
 	})

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
@@ -109,7 +110,7 @@ func (f *follower) lookAround(ctx context.Context) {
 type networkState struct {
 	Recording
 	States []cluster.NodeStatus `json:"states"` // by index
-	Faults []cluster.Fault      `json:"faults"`
+	Faults []record.Fault       `json:"faults"`
 }
 
 // load is what all nodes have counted until a moment. What a node has counted is lost when it ends.
@@ -160,12 +161,12 @@ func (f *follower) look(ctx context.Context) {
 }
 
 // restingNetwork is a recording of the network without messages. What is down is so from its start.
-func restingNetwork(state cluster.State, nodes []cluster.NodeInfo) Recording {
+func restingNetwork(state record.Network, nodes []cluster.NodeInfo) Recording {
 	r := Recording{Title: "network " + state.Network, Kind: state.Topology.Kind, Seed: state.Topology.Seed}
 	r.Protocol, _ = state.Settings()
 	for _, node := range nodes {
 		r.IDs = append(r.IDs, node.ID)
-		if group := state.Group(node.ID); group != cluster.NoGroup || r.Groups != nil {
+		if group := state.Group(node.ID); group != record.NoGroup || r.Groups != nil {
 			r.Groups = append(r.Groups, group)
 		}
 	}

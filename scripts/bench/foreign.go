@@ -18,6 +18,7 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/load"
 	"gossip/internal/parallel"
@@ -112,7 +113,7 @@ func (n *foreignNode) stop() error {
 }
 
 // State is empty: another program has no recorded state.
-func (f foreign) State() cluster.State { return cluster.State{} }
+func (f foreign) State() record.Network { return record.Network{} }
 
 func (f foreign) Dial(_ context.Context, id int) (load.Node, error) { return f[id-1], nil }
 

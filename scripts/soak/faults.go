@@ -15,6 +15,7 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
@@ -30,7 +31,7 @@ const (
 
 // publish publishes messages at a node until ctx ends. After the node was killed, it goes on with the new
 // process.
-func (s *soak) publish(ctx context.Context, node cluster.NodeState) error {
+func (s *soak) publish(ctx context.Context, node record.Node) error {
 	plan := load.Plan{Messages: math.MaxInt, Size: s.size, Rate: s.rate}
 	next := plan.Source(time.Now(), node.ID-1, s.nodes)
 	counted := func(streaming context.Context) (message client.PublishRequest, more bool) {
@@ -135,7 +136,7 @@ func (s *soak) fault(ctx context.Context) (string, error) {
 		return "", err
 	}
 	var cutting error
-	err = s.network.RunFaults(ctx, line, func(f cluster.Fault) {
+	err = s.network.RunFaults(ctx, line, func(f record.Fault) {
 		if f.Kind == fault.Down && !f.Over {
 			cutting = s.cutJournal(node)
 		}

@@ -1,4 +1,4 @@
-package cluster
+package statedir
 
 import "golang.org/x/sys/unix"
 

@@ -1,4 +1,4 @@
-package cluster
+package statedir
 
 import (
 	"bytes"
@@ -10,19 +10,20 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/journal"
 	"gossip/internal/problem"
 )
 
 // unrecordedJournal returns a stopped durable network that is not recorded yet, and the journal of its node
 // 4.
-func unrecordedJournal(t *testing.T) (_ StateDir, _ *State, path string) {
-	home, s := StateDir{Path: t.TempDir()}, sampleState()
+func unrecordedJournal(t *testing.T) (_ NetworkDir, _ *record.Network, path string) {
+	dir, s := NetworkDir{Root: t.TempDir(), Network: "net"}, sampleRecord()
 	s.Durable, s.EndedNS = true, 6
-	require.NoError(t, home.makeJournalDir(s))
-	path = journal.Path(home.journalDir(s), 4)
+	require.NoError(t, dir.MakeJournalDir(s))
+	path = journal.Path(dir.JournalDir(s), 4)
 	require.NoError(t, os.WriteFile(path, nil, 0o600))
-	return home, s, path
+	return dir, s, path
 }
 
 func TestNoDamageOfTheStateFileCostsTheJournals(t *testing.T) {
@@ -37,38 +38,36 @@ func TestNoDamageOfTheStateFileCostsTheJournals(t *testing.T) {
 		"not durable": replace(`"durable"`, `"durabld"`),
 		"other time":  replace(`"created_ns": 5`, `"created_ns": 7`),
 	} {
-		home, want, path := unrecordedJournal(t)
-		require.NoError(t, home.writeState(want))
-		data, err := os.ReadFile(home.statePath("net"))
+		dir, want, path := unrecordedJournal(t)
+		require.NoError(t, dir.Write(want))
+		data, err := os.ReadFile(dir.RecordPath())
 		require.NoError(t, err)
-		require.NoError(t, os.Remove(home.statePath("net")))
+		require.NoError(t, os.Remove(dir.RecordPath()))
 		if data = damage(data); data != nil {
-			require.NoError(t, os.WriteFile(home.statePath("net"), data, 0o600))
+			require.NoError(t, os.WriteFile(dir.RecordPath(), data, 0o600))
 		}
-		got, err := home.readState("net")
+		got, err := dir.Read()
 		require.NoError(t, err, name)
-		want.fromBackup = true
-		assert.Equal(t, want, got, name)
-		assert.ErrorIs(t, home.checkNameFree(t.Context(), "net"), problem.Busy, name)
+		assert.Equal(t, *want, got.Record, name)
+		assert.True(t, got.FromBackup, name)
 
-		require.NoError(t, os.Remove(filepath.Join(home.networkDir("net"), backupFile)))
-		if _, err = home.readState("net"); name != "other time" { // which is valid, with a missing journal
+		require.NoError(t, os.Remove(filepath.Join(dir.Path(), BackupFile)))
+		if _, err = dir.Read(); name != "other time" { // which is valid, with a missing journal
 			assert.Contains(t, problem.HintOf(err), "start-network line -n 4 --durable", name)
 			assert.NotContains(t, problem.HintOf(err), "remove", name)
-			assert.Error(t, home.checkNameFree(t.Context(), "net"), name)
 		}
-		home.removeUnused("net")
-		home.removeOldest("")
-		home.removeIfEnded("net")
+		dir.RemoveIfUnused()
+		NetworkDir{Root: dir.Root}.removeOldest()
+		dir.removeIfEnded()
 		assert.FileExists(t, path, name)
 	}
 }
 
 func TestTheJournalsOfAKilledStartAreRemoved(t *testing.T) {
 	t.Parallel()
-	home, _, path := unrecordedJournal(t)
-	_, err := home.readState("net")
+	dir, _, path := unrecordedJournal(t)
+	_, err := dir.Read()
 	assert.ErrorIs(t, err, fs.ErrNotExist)
-	home.removeOldest("")
+	NetworkDir{Root: dir.Root}.removeOldest()
 	assert.NoFileExists(t, path)
 }

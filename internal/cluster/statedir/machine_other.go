@@ -1,6 +1,6 @@
 //go:build !darwin
 
-package cluster
+package statedir
 
 // isPrivateDisk reports false: any directory may be exported to other machines.
 func isPrivateDisk(string) bool { return false }

@@ -1,4 +1,4 @@
-package cluster
+package statedir
 
 import (
 	"context"
@@ -17,39 +17,35 @@ import (
 
 func TestLock(t *testing.T) {
 	t.Parallel()
-	home := StateDir{Path: t.TempDir()}
-	assert.False(t, home.locked("net"))
-	first, err := home.lock(t.Context(), "net", time.Second)
+	dir := NetworkDir{Root: t.TempDir(), Network: "net"}
+	assert.False(t, dir.IsLocked())
+	first, err := dir.Lock(t.Context(), time.Second)
 	require.NoError(t, err)
-	assert.True(t, home.locked("net"))
-	_, err = home.Open("net")
-	require.ErrorIs(t, err, problem.Busy, "a network that is being started")
+	assert.True(t, dir.IsLocked())
 
-	_, err = home.lock(t.Context(), "net", 50*time.Millisecond)
+	_, err = dir.Lock(t.Context(), 50*time.Millisecond)
 	require.ErrorIs(t, err, problem.Busy)
 	assert.ErrorContains(t, err, "another command (process "+strconv.Itoa(os.Getpid())+")")
 
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	_, err = home.lock(ctx, "net", time.Minute)
+	_, err = dir.Lock(ctx, time.Minute)
 	assert.ErrorIs(t, err, context.Canceled)
 
-	other, err := home.lock(t.Context(), "other", 0)
+	other, err := NetworkDir{Root: dir.Root, Network: "other"}.Lock(t.Context(), 0)
 	require.NoError(t, err, "another network is another lock")
 	other.Close()
 
 	first.Close()
-	assert.False(t, home.locked("net"))
-	_, err = home.Open("net")
-	require.ErrorIs(t, err, problem.NotRunning)
-	second, err := home.lock(t.Context(), "net", 0)
+	assert.False(t, dir.IsLocked())
+	second, err := dir.Lock(t.Context(), 0)
 	require.NoError(t, err)
 	second.Close()
 }
 
 func TestLockWaitsForItsHolder(t *testing.T) {
 	t.Parallel()
-	home := StateDir{Path: t.TempDir()}
+	dir := NetworkDir{Root: t.TempDir(), Network: "net"}
 	inside, most := 0, 0
 	var mu sync.Mutex // guards inside and most
 	count := func(by int) {
@@ -61,7 +57,7 @@ func TestLockWaitsForItsHolder(t *testing.T) {
 	var holders sync.WaitGroup
 	for range 8 {
 		holders.Go(func() {
-			l, err := home.lock(t.Context(), "net", patience)
+			l, err := dir.Lock(t.Context(), 3*time.Minute)
 			if !assert.NoError(t, err) {
 				return
 			}
@@ -78,17 +74,17 @@ func TestLockWaitsForItsHolder(t *testing.T) {
 // deleted file.
 func TestLockOfRemovedDirectory(t *testing.T) {
 	t.Parallel()
-	home := StateDir{Path: t.TempDir()}
+	dir := NetworkDir{Root: t.TempDir(), Network: "net"}
 	var holders sync.WaitGroup
 	for range 8 {
 		holders.Go(func() {
 			for range 20 {
-				l, err := home.lock(t.Context(), "net", patience)
+				l, err := dir.Lock(t.Context(), 3*time.Minute)
 				if !assert.NoError(t, err) {
 					return
 				}
-				assert.True(t, sameFile(l.File, filepath.Join(home.networkDir("net"), lockFile)))
-				assert.NoError(t, home.removeDir("net"))
+				assert.True(t, sameFile(l.File, filepath.Join(dir.Path(), lockFile)))
+				assert.NoError(t, dir.remove())
 				l.Close()
 			}
 		})
@@ -98,12 +94,12 @@ func TestLockOfRemovedDirectory(t *testing.T) {
 
 func TestStateDirectoryIsPrivate(t *testing.T) {
 	t.Parallel()
-	home := StateDir{Path: filepath.Join(t.TempDir(), "a", "b")}
-	require.NoError(t, os.MkdirAll(home.networkDir("net"), 0o755))
-	l, err := home.lock(t.Context(), "net", 0)
+	dir := NetworkDir{Root: filepath.Join(t.TempDir(), "a", "b"), Network: "net"}
+	require.NoError(t, os.MkdirAll(dir.Path(), 0o755))
+	l, err := dir.Lock(t.Context(), 0)
 	require.NoError(t, err)
 	defer l.Close()
-	info, err := os.Stat(home.networkDir("net"))
+	info, err := os.Stat(dir.Path())
 	require.NoError(t, err)
 	assert.Equal(t, os.FileMode(0o700), info.Mode().Perm())
 }

@@ -1,4 +1,4 @@
-package cluster
+package statedir
 
 import (
 	"bytes"
@@ -20,41 +20,44 @@ import (
 const lockFile = "lock"
 
 // How long a command waits for another one that changes the same network. Starting a thousand nodes takes
-// seconds. Stop waits longer, because the other command may be stopping the network already.
-var lockWait, stopLockWait = 5 * time.Second, 15 * time.Second
+// seconds. A stop waits longer, because the other command may be stopping the network already.
+const (
+	LockWait     = 5 * time.Second
+	StopLockWait = 15 * time.Second
+)
 
-// heldLock is the lock of a network. The nodes that a command starts share it: if the command is killed, the
+// Lock is the lock of a network. The nodes that a command starts share it: if the command is killed, the
 // next one waits until each of them has decided to stay, or has ended.
-type heldLock struct{ *os.File }
+type Lock struct{ *os.File }
 
 // Close releases the lock, also for those nodes.
-func (l *heldLock) Close() error {
+func (l *Lock) Close() error {
 	return errors.Join(unix.Flock(int(l.Fd()), unix.LOCK_UN), l.File.Close())
 }
 
-// lock takes the lock of a network until it is closed or the process ends. It creates the
+// Lock takes the lock of a network until it is closed or the process ends. It creates the
 // network's directory if it is missing. If the lock is not free in time, the error is Busy.
-func (d StateDir) lock(ctx context.Context, network string, wait time.Duration) (held *heldLock, err error) {
+func (d NetworkDir) Lock(ctx context.Context, wait time.Duration) (held *Lock, err error) {
 	waiting, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	_ = poll.Until(waiting, func() bool { // flock itself has no timeout
-		held, err = d.tryLock(network)
+		held, err = d.TryLock()
 		return held != nil || err != nil
 	})
 	switch {
 	case held != nil || err != nil:
 		return held, err
 	case ctx.Err() != nil:
-		return nil, problem.Wrap(context.Cause(ctx), "wait for the lock of network %q", network)
+		return nil, problem.Wrap(context.Cause(ctx), "wait for the lock of network %q", d.Network)
 	}
-	return nil, d.lockedError(network)
+	return nil, d.LockedError()
 }
 
-// tryLock returns the lock, or nil if another command holds it.
-func (d StateDir) tryLock(network string) (*heldLock, error) {
-	path := filepath.Join(d.networkDir(network), lockFile)
+// TryLock returns the lock, or nil if another command holds it.
+func (d NetworkDir) TryLock() (*Lock, error) {
+	path := filepath.Join(d.Path(), lockFile)
 	var file *os.File
-	err := d.makeDir(network)
+	err := d.create()
 	if err == nil {
 		file, err = os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
 	}
@@ -63,14 +66,14 @@ func (d StateDir) tryLock(network string) (*heldLock, error) {
 		return nil, nil // another command is removing the directory: try again
 	}
 	if err != nil {
-		return nil, stateFailed(err, "open the lock of network %q", network)
+		return nil, WrapError(err, "open the lock of network %q", d.Network)
 	}
 	if err := unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB); err != nil {
 		file.Close()
 		if errors.Is(err, unix.EWOULDBLOCK) {
 			return nil, nil
 		}
-		return nil, stateFailed(err, "lock network %q", network)
+		return nil, WrapError(err, "lock network %q", d.Network)
 	}
 	if !sameFile(file, path) {
 		file.Close() // the file was removed while we waited for it: its lock excludes nobody
@@ -79,12 +82,12 @@ func (d StateDir) tryLock(network string) (*heldLock, error) {
 	if file.Truncate(0) == nil {
 		fmt.Fprintf(file, "%d\n", os.Getpid())
 	}
-	return &heldLock{file}, nil
+	return &Lock{file}, nil
 }
 
-// locked reports whether a command holds the lock of a network. It creates nothing.
-func (d StateDir) locked(network string) bool {
-	file, err := os.Open(filepath.Join(d.networkDir(network), lockFile))
+// IsLocked reports whether a command holds the lock of a network. It creates nothing.
+func (d NetworkDir) IsLocked() bool {
+	file, err := os.Open(filepath.Join(d.Path(), lockFile))
 	if err != nil {
 		return false
 	}
@@ -100,29 +103,31 @@ func sameFile(file *os.File, path string) bool {
 }
 
 // lockHolder returns the process that has taken the lock last; 0 if that is unknown.
-func (d StateDir) lockHolder(network string) int {
-	text, _ := os.ReadFile(filepath.Join(d.networkDir(network), lockFile))
+func (d NetworkDir) lockHolder() int {
+	text, _ := os.ReadFile(filepath.Join(d.Path(), lockFile))
 	pid, _ := strconv.Atoi(string(bytes.TrimSpace(text)))
 	return pid
 }
 
-// isBeingChanged reports whether a living command holds the lock. It waits for the nodes of a killed one.
-func (d StateDir) isBeingChanged(network string) (locked bool) {
-	ctx, cancel := context.WithTimeout(context.Background(), lockWait)
+// IsBeingChanged reports whether a running command holds the lock. If the command was killed, it
+// waits at most the given time for its nodes to release the lock.
+func (d NetworkDir) IsBeingChanged(wait time.Duration) (locked bool) {
+	ctx, cancel := context.WithTimeout(context.Background(), wait)
 	defer cancel()
 	_ = poll.Until(ctx, func() bool {
-		locked = d.locked(network)
-		return !locked || unix.Kill(d.lockHolder(network), 0) != unix.ESRCH
+		locked = d.IsLocked()
+		return !locked || unix.Kill(d.lockHolder(), 0) != unix.ESRCH
 	})
 	return locked
 }
 
-func (d StateDir) lockedError(network string) error {
+// LockedError returns the Busy error for a network whose lock another command holds.
+func (d NetworkDir) LockedError() error {
 	holder := ""
-	if pid := d.lockHolder(network); pid != 0 {
+	if pid := d.lockHolder(); pid != 0 {
 		holder = fmt.Sprintf(" (process %d)", pid)
 	}
 	return &problem.Error{Kind: problem.Busy,
-		Text: fmt.Sprintf("another command%s is changing network %q", holder, network),
+		Text: fmt.Sprintf("another command%s is changing network %q", holder, d.Network),
 		Hint: "try again when that command has finished"}
 }

@@ -1,4 +1,4 @@
-package cluster
+package handover
 
 import (
 	"context"
@@ -12,50 +12,25 @@ import (
 	"syscall"
 	"time"
 
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/poll"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
 	"gossip/internal/wire"
 )
 
-// The files of a spawned node, see the package documentation.
-const (
-	listenerFD = 3 + iota
-	reportFD
-	lifelineFD
-	lockFD
-	datagramsFD // only with a membership
-	contactsFD  // see Handover.Contacts
-	gateFD      // only with a membership
-	presenceFD  // stays open until the process ends
-)
-
-// handoverVariable is the environment variable that has the spawnInfo, as JSON.
-const handoverVariable = "GOSSIP_HANDOVER"
-
-// spawnInfo is what a node needs to know about the command that starts it.
-type spawnInfo struct {
-	Dir           StateDir
-	Network       string
-	Before        NodeState // the node as it was recorded; its PID is 0 if it had no process yet
-	BootNS        int64     // see State
-	EndWithParent bool
-	Founder       bool // see Handover.IsFounder
-	HiddenNodes   bool // see Handover.HasHiddenNodes
-	HasContacts   bool // see Handover.Contacts
-}
-
 // Handover is the node's side of a launch.
 type Handover struct {
 	Listener net.Listener
-	info     spawnInfo
+	info     Info
 	report   *os.File // nil after the one line
 }
 
 // TakeOver opens the files that the starter of this process prepared.
 func TakeOver() (*Handover, error) {
 	in := new(Handover)
-	err := json.Unmarshal([]byte(os.Getenv(handoverVariable)), &in.info)
+	err := json.Unmarshal([]byte(os.Getenv(infoVariable)), &in.info)
 	if err == nil {
 		file := os.NewFile(listenerFD, "listener")
 		defer file.Close() // the listener has a copy
@@ -91,7 +66,8 @@ func (in *Handover) Datagrams() (net.PacketConn, error) {
 }
 
 // AwaitOthers tells the starter that this process is ready, and waits until all are, or the starter has
-// ended. Nodes with a membership begin together: else the first would bury those that do not run yet.
+// ended. Nodes with a membership begin together: else the first would declare those dead
+// that do not run yet.
 func (in *Handover) AwaitOthers() error {
 	if err := in.Ready(); err != nil {
 		return err
@@ -108,7 +84,7 @@ func (in *Handover) Now() time.Duration { return time.Duration(in.info.BootNS) +
 
 // Log returns the log of the node.
 func (in *Handover) Log() io.Writer {
-	return rotatingLog{os.Stderr, in.info.Dir.logPath(in.info.Network, in.info.Before.ID)}
+	return in.dir().RotatingLog(os.Stderr, in.info.Before.ID)
 }
 
 // IsSuccessor reports whether this process replaces another one of the same node. Then it calls AwaitTurn
@@ -127,30 +103,30 @@ func (in *Handover) AwaitTurn(ctx context.Context) ([]wire.Peer, error) {
 	if err := in.Ready(); err != nil {
 		return nil, err
 	}
-	var s *State
+	var rec *record.Network
 	err := poll.Until(ctx, func() bool {
-		if processOf(in.info.Before).HasEnded() {
-			s = in.recordedIn()
+		if statedir.ProcessOf(in.info.Before).HasEnded() {
+			rec = in.recordedIn()
 		}
-		return s != nil
+		return rec != nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	return s.peersToSend(in.info.Before.ID, true), nil
+	return rec.PeersToSend(in.info.Before.ID, true), nil
 }
 
-// recordedIn returns the state of the network if it has this process, else nil.
-func (in *Handover) recordedIn() *State {
-	return in.info.Dir.stateWith(in.info.Network, in.info.Before.ID, os.Getpid())
+// recordedIn returns the record of the network if it has this process, else nil.
+func (in *Handover) recordedIn() *record.Network {
+	return in.dir().RecordWith(in.info.Before.ID, os.Getpid())
 }
 
 // Ready tells the starter that the node replies and has all its links.
-func (in *Handover) Ready() error { return in.writeReport("ready", "") }
+func (in *Handover) Ready() error { return in.writeReport(ReportReady, "") }
 
 // Failed tells the starter why the node cannot run, and returns the reason.
 func (in *Handover) Failed(reason error) error {
-	return errors.Join(reason, in.writeReport("fail", strings.ReplaceAll(reason.Error(), "\n", " ")))
+	return errors.Join(reason, in.writeReport(ReportFailed, strings.ReplaceAll(reason.Error(), "\n", " ")))
 }
 
 // writeReport writes one line, once. It is short enough not to mix with those of other nodes.
@@ -172,12 +148,12 @@ func (in *Handover) Released() error {
 	lifeline := os.NewFile(lifelineFD, "lifeline")
 	defer lifeline.Close()
 	if _, err := lifeline.Read(make([]byte, 1)); err != nil { // one byte: the others are for other nodes
-		s := in.recordedIn()
-		if s == nil || in.info.EndWithParent {
+		if in.recordedIn() == nil || in.info.EndWithParent {
 			return fmt.Errorf("the process that started this node exited before detaching it: %w", err)
 		}
 		if in.IsSuccessor() {
-			if err := processOf(in.info.Before).End(context.Background(), proc.EndOptions{}); err != nil {
+			old := statedir.ProcessOf(in.info.Before)
+			if err := old.End(context.Background(), proc.EndOptions{}); err != nil {
 				return err
 			}
 		}
@@ -185,26 +161,6 @@ func (in *Handover) Released() error {
 	return syscall.Close(lockFD)
 }
 
-const (
-	// RotatedSuffix ends the name of the file with the older lines of a log.
-	RotatedSuffix = ".1"
-	maxLogSize    = 1 << 20
-)
-
-// rotatingLog is a log whose lines move to a second file at maxLogSize. It copies them and does not rename
-// the file, because that is also the standard error, to which Go writes a crash.
-type rotatingLog struct {
-	file *os.File // open to append
-	path string
-}
-
-// Write implements io.Writer.
-func (l rotatingLog) Write(b []byte) (int, error) {
-	if info, err := l.file.Stat(); err == nil && info.Size()+int64(len(b)) > maxLogSize {
-		if older, err := os.ReadFile(l.path); err == nil {
-			_ = replaceFile(l.path+RotatedSuffix, older) // on a full disk they are lost
-		}
-		_ = l.file.Truncate(0)
-	}
-	return l.file.Write(b)
+func (in *Handover) dir() statedir.NetworkDir {
+	return statedir.NetworkDir{Root: in.info.Dir.Path, Network: in.info.Network}
 }

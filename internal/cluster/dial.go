@@ -1,0 +1,115 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"gossip/internal/client"
+	"gossip/internal/cluster/record"
+	"gossip/internal/fault"
+	"gossip/internal/problem"
+	"gossip/internal/secure"
+)
+
+// Dial connects to a node on a host, with the timeouts of RequestContext, and checks that it is the recorded
+// one. key is nil without TLS.
+func Dial(ctx context.Context, h Host, rec *record.Network, key *secure.Key, node record.Node) (
+	*client.Client, error) {
+	status := h.Inspect(node)
+	if status.Unreachable != nil {
+		return nil, UnreachableError(node.ID, status.Unreachable)
+	}
+	if !status.Alive {
+		return nil, &problem.Error{Kind: problem.Failed,
+			Text: fmt.Sprintf("node %d is dead: its process has exited", node.ID),
+			Hint: deadHint(rec, node.ID)}
+	}
+	if status.Suspended {
+		return nil, stalledError(h, node, errors.New("its process is suspended"))
+	}
+	request, cancel := RequestContext(ctx, h, node)
+	defer cancel()
+	c, err := client.DialWithKey(request, node.Addr, key)
+	if errors.Is(err, unix.ECONNREFUSED) {
+		h.DiscardStatus() // the node has just ended
+	}
+	if err != nil {
+		return nil, stalledError(h, node, err)
+	}
+	if who := c.Identity(); who.StartID != rec.StartID || who.Node != node.ID {
+		c.Close()
+		return nil, &problem.Error{Kind: problem.Failed,
+			Text: fmt.Sprintf("expected node %d at %s, but found %s of network %q",
+				node.ID, node.Addr, who.Name, who.Network),
+			Hint: fmt.Sprintf("gossip list-nodes -N %s", rec.Network)}
+	}
+	return c, nil
+}
+
+// deadHint says what to do about a node whose process has exited.
+func deadHint(rec *record.Network, id int) string {
+	for _, f := range rec.Faults {
+		if f.Kind == fault.Down && slices.Contains(f.Nodes, id) {
+			return fmt.Sprintf("the fault %s stopped it; gossip heal %s restarts it", f.Quoted(), f.Name)
+		}
+	}
+	return fmt.Sprintf(
+		"gossip restart-node %d restarts it; gossip remove-node %[1]d removes it from the network", id)
+}
+
+// stalledError is the error for a node whose process runs but that did not reply.
+func stalledError(h Host, node record.Node, err error) error {
+	status := h.Inspect(node)
+	if status.Unreachable != nil {
+		return UnreachableError(node.ID, status.Unreachable)
+	}
+	e := problem.Wrap(err, "node %d does not answer", node.ID)
+	if e.Kind == problem.TimedOut || status.Suspended {
+		e.Kind = problem.TimedOut
+		e.Hint = fmt.Sprintf("if a fault paused it, gossip heal resumes it; gossip restart-node %d "+
+			"replaces its process", node.ID)
+	}
+	return e
+}
+
+const (
+	// idleTimeout is the timeout for a node that uses no processor time. A healthy node replies within
+	// milliseconds.
+	idleTimeout = 2 * time.Second
+	// busyTimeout is the timeout for a node that uses processor time: on a busy machine nodes are slow.
+	busyTimeout = 15 * time.Second
+)
+
+// RequestContext returns the context of one request to a node on a host. It ends with ctx, when the node has
+// used no processor time for 2 s, or after 15 s.
+func RequestContext(ctx context.Context, h Host, node record.Node) (context.Context, context.CancelFunc) {
+	return requestContext(ctx, func() uint64 { return h.Inspect(node).CPUTicks })
+}
+
+// requestContext is RequestContext for a node whose processor time cpuTicks returns.
+func requestContext(ctx context.Context, cpuTicks func() uint64) (context.Context, context.CancelFunc) {
+	bounded, release := context.WithTimeout(ctx, busyTimeout)
+	request, end := context.WithCancelCause(bounded)
+	go func() {
+		defer release()
+		for before := cpuTicks(); ; {
+			select {
+			case <-request.Done():
+				return
+			case <-time.After(idleTimeout):
+			}
+			now := cpuTicks()
+			if now == before || now == 0 { // 0: its host has become unreachable
+				end(context.DeadlineExceeded)
+				return
+			}
+			before = now
+		}
+	}()
+	return request, func() { end(nil) }
+}

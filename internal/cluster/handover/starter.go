@@ -1,0 +1,87 @@
+package handover
+
+import (
+	"os"
+	"strconv"
+	"strings"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/wire"
+)
+
+// NodeProgram is the name of the optional program that only runs a node, with less memory than gossip.
+const NodeProgram = "gossip-node"
+
+// The numbers of the files of a spawned node.
+const (
+	listenerFD = 3 + iota
+	reportFD
+	lifelineFD
+	lockFD
+	datagramsFD
+	contactsFD
+	gateFD
+	presenceFD
+)
+
+// Files are the open files that a starter gives to a node.
+type Files struct {
+	Input    *os.File // the standard input
+	Log      *os.File // the standard output and error
+	Listener *os.File // the bound TCP port: nobody else can take it, and peers can connect before the node runs
+	Report   *os.File // a pipe that all nodes share, into which each writes one Report
+	Lifeline *os.File // a pipe that all nodes share, from which each reads one byte, see Handover.Released
+	Lock     *os.File // the lock of the network, which the node holds until it knows that it stays
+	Presence *os.File // the presence file, whose shared lock the node holds until it ends
+
+	Contacts  *os.File // nil unless Info.HasContacts is true
+	Datagrams *os.File // the bound UDP port; nil without a membership, or with TLS
+	Gate      *os.File // a pipe that ends when all nodes are ready; nil without a membership
+}
+
+// ByNumber returns the files as os.ProcAttr takes them.
+func (f Files) ByNumber() []*os.File {
+	return []*os.File{f.Input, f.Log, f.Log, listenerFD: f.Listener, reportFD: f.Report,
+		lifelineFD: f.Lifeline, lockFD: f.Lock, datagramsFD: f.Datagrams, contactsFD: f.Contacts,
+		gateFD: f.Gate, presenceFD: f.Presence}
+}
+
+// infoVariable is the environment variable that has the Info, as JSON.
+const infoVariable = "GOSSIP_HANDOVER"
+
+// Info is what a node needs to know about the command that starts it. Its fields keep their names, because a
+// slice may start a program that was updated while the slice ran.
+type Info struct {
+	Dir           struct{ Path string } // the state directory
+	Network       string
+	Before        record.Node // the node as it was recorded; its PID is 0 if it had no process yet
+	BootNS        int64       // see record.Network
+	EndWithParent bool
+	Founder       bool // see Handover.IsFounder
+	HiddenNodes   bool // see Handover.HasHiddenNodes
+	HasContacts   bool // see Handover.Contacts
+}
+
+// EnvironmentEntry returns the entry that passes the Info in the environment of the node.
+func (i Info) EnvironmentEntry() string { return infoVariable + "=" + string(wire.AppendJSON(nil, i)) }
+
+// The verbs of a Report.
+const (
+	ReportReady  = "ready"
+	ReportFailed = "fail"
+)
+
+// A Report is the line that a node writes to its starter: "ready <id>" or "fail <id> <reason>".
+type Report struct {
+	Verb   string
+	Node   int
+	Reason string
+}
+
+// ParseReport splits a line. Any text gives a Report, so the caller must ignore verbs that it does not know.
+func ParseReport(line string) Report {
+	verb, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
+	digits, reason, _ := strings.Cut(rest, " ")
+	id, _ := strconv.Atoi(digits)
+	return Report{Verb: verb, Node: id, Reason: reason}
+}

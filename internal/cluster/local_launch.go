@@ -1,0 +1,198 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net"
+	"os"
+	"time"
+
+	"gossip/internal/client"
+	"gossip/internal/cluster/record"
+	"gossip/internal/problem"
+	"gossip/internal/proc"
+	"gossip/internal/wire"
+)
+
+// A localLaunch is a Launch on this machine.
+type localLaunch struct {
+	host     Local
+	next     *record.Network // the record that the launch prepares
+	before   []record.Node   // the nodes with their old processes, if they had any
+	ports    ports           // of those nodes, in the same order
+	replaced []replacedNode
+
+	command     []string  // that runs a node, see nodeCommand
+	ownLifeline *Lifeline // nil if the nodes end with this process
+	null        *os.File  // standard input of the nodes
+	presence    *os.File  // see handover.Files
+	gate        *os.File  // closed when all nodes are ready
+	gateRead    *os.File  // its other end, for the nodes
+	ready       *os.File  // the nodes report here that they are ready
+	readyWrite  *os.File  // its other end, for the nodes
+	children    []*proc.Handle
+}
+
+// replacedNode is a live process that shares its port with a new one, so that nobody else can take it.
+type replacedNode struct {
+	record.Node
+	client *client.Client // nil if it does not reply
+}
+
+// Bind implements Host.
+func (h Local) Bind(ctx context.Context, next *record.Network, ids []int) (Launch, Bound, error) {
+	if err := checkNamespaces(next); err != nil {
+		return nil, Bound{}, err
+	}
+	l := &localLaunch{host: h, next: next}
+	for _, id := range ids {
+		node, _ := next.Node(id)
+		l.before = append(l.before, node)
+	}
+	if err := l.bindPorts(ctx); err != nil {
+		return nil, Bound{}, errors.Join(err, l.Close(true))
+	}
+	bound := Bound{Addrs: make(map[int]string), Journals: make(map[int]int64)}
+	for i, id := range ids {
+		bound.Addrs[id] = l.ports[i].addr
+		if !next.Durable {
+			continue
+		}
+		if info, err := os.Stat(h.Dir.JournalPath(next, id)); err == nil {
+			bound.Journals[id] = info.Size()
+		}
+	}
+	return l, bound, nil
+}
+
+func (l *localLaunch) bindPorts(ctx context.Context) (err error) {
+	rec := l.next
+	if l.before[0].Addr == "" {
+		ids := record.IDsOf(l.before)
+		l.ports, rec.PortsOrigin, err = bindPorts(ctx, rec.Host, rec.PortsOrigin, ids, rec.HasDatagrams())
+		return err
+	}
+	for _, node := range l.before {
+		isAlive := node.PID != 0 && l.host.Inspect(node).Alive
+		if isAlive { // dial now: later the new process could get the connection
+			c, _ := Dial(ctx, l.host, rec, l.host.Key, node)
+			l.replaced = append(l.replaced, replacedNode{node, c})
+		}
+		ip, number, _ := net.SplitHostPort(node.Addr)
+		addr := net.JoinHostPort(cmp.Or(ip, rec.Host), number)
+		p, err := bindPort(ctx, addr, isAlive, rec.HasDatagrams())
+		if err != nil {
+			return portError(ctx, err, addr, node.ID)
+		}
+		l.ports = append(l.ports, p)
+	}
+	return nil
+}
+
+func (l *localLaunch) Spawn(ctx context.Context, next *record.Network, o SpawnOptions, progress func(int)) (
+	spawned []record.Node, _ error) {
+	l.next, next.BootNS = next, max(next.BootNS, proc.BootTimeNS())
+	if err := l.prepare(ctx); err != nil {
+		return nil, err
+	}
+	for i, node := range l.before {
+		if ctx.Err() != nil {
+			return nil, problem.Wrap(context.Cause(ctx), "spawn the nodes")
+		}
+		var peers []wire.Peer
+		if o.WithPeers {
+			peers = next.Peers(node.ID)
+		}
+		node.Addr = l.ports[i].addr
+		if err := l.spawnNode(&node, l.ports[i], peers, o.WithPeers && !l.lacksJournal(node.ID)); err != nil {
+			return nil, err
+		}
+		spawned = append(spawned, node)
+	}
+	return spawned, l.waitReady(ctx, o.Timeout, progress)
+}
+
+// lacksJournal reports whether a node of a resumed network has lost its journal.
+func (l *localLaunch) lacksJournal(id int) bool {
+	if !l.next.Resumed {
+		return false
+	}
+	_, err := os.Stat(l.host.Dir.JournalPath(l.next, id))
+	return err != nil
+}
+
+// prepare finds the program, and makes the files that all new nodes share.
+func (l *localLaunch) prepare(ctx context.Context) (err error) {
+	if l.command, err = nodeCommand(ctx, l.host.Executable); err != nil {
+		return err
+	}
+	if l.next.Durable {
+		if err := l.host.Dir.MakeJournalDir(l.next); err != nil {
+			return err
+		}
+	}
+	if l.presence, err = l.host.Dir.LockPresence(); err != nil {
+		return err
+	}
+	if l.null, err = os.Open(os.DevNull); err == nil {
+		l.gateRead, l.gate, err = os.Pipe()
+	}
+	if err == nil {
+		l.ready, l.readyWrite, err = os.Pipe()
+	}
+	if err != nil {
+		return problem.Wrap(err, "prepare to spawn nodes")
+	}
+	if l.host.Lifeline == nil {
+		l.ownLifeline, err = NewLifeline()
+	}
+	return err
+}
+
+func (l *localLaunch) OpenGate(context.Context) error { return l.gate.Close() }
+
+// Commit has nothing to do: if this process dies, the nodes read in the state file whether they stay.
+func (l *localLaunch) Commit(context.Context, *record.Network) error { return nil }
+
+func (l *localLaunch) EndReplaced(ctx context.Context) (messagesLost bool, _ error) {
+	for _, old := range l.replaced {
+		lost, err := endProcess(ctx, old.Node, old.client, wire.StopRequest{StartID: l.next.StartID})
+		if messagesLost = messagesLost || lost; err != nil {
+			return messagesLost, err
+		}
+	}
+	return messagesLost, nil
+}
+
+func (l *localLaunch) Close(hasFailed bool) (err error) {
+	if hasFailed && !l.isRecorded() {
+		err = proc.KillAll(l.children)
+	} else if l.ownLifeline != nil {
+		// A node that gets no byte reads the state file, which takes longer.
+		_ = l.ownLifeline.write.SetWriteDeadline(time.Now().Add(proc.KillWait))
+		_, _ = l.ownLifeline.write.Write(make([]byte, len(l.children)))
+	}
+	l.ownLifeline.Close()
+	l.ports.close()
+	for _, f := range []*os.File{l.null, l.presence, l.gate, l.gateRead, l.ready, l.readyWrite} {
+		f.Close() // does nothing if f is nil
+	}
+	for _, c := range l.children {
+		c.Close()
+	}
+	for _, old := range l.replaced {
+		if old.client != nil {
+			old.client.Close()
+		}
+	}
+	return err
+}
+
+func (l *localLaunch) isRecorded() bool {
+	if len(l.children) == 0 {
+		return false
+	}
+	first := l.children[0] // all are recorded at once
+	return l.host.Dir.RecordWith(first.Node, first.PID) != nil
+}

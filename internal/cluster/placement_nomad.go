@@ -1,0 +1,92 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"time"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/nomad"
+	"gossip/internal/parallel"
+	"gossip/internal/poll"
+)
+
+// PrintJob returns the job that Start would register, as Nomad's JSON.
+func (d StateDir) PrintJob(ctx context.Context, o StartOptions) (json.RawMessage, error) {
+	o, err := o.complete()
+	if err != nil {
+		return nil, err
+	}
+	helper, err := d.newNetwork(newRecord(o)).recordJob(*o.Job)
+	if err != nil {
+		return nil, err
+	}
+	return helper.Print(ctx)
+}
+
+// recordJob completes the job that the user has chosen, puts it into the record, and returns its helper.
+func (n *Network) recordJob(job record.Job) (nomad.Helper, error) {
+	const spare = 256 << 20 // for the slice, for messages, and for added nodes
+	n.record.Job = &job
+	helper, err := n.nomadHelper()
+	cost := CostOf(&n.record, n.record.IDs())
+	job.Nodes = (cost.Nodes + job.Hosts - 1) / job.Hosts
+	job.Network, job.StartID, job.KeyFile = n.record.Network, n.record.StartID, n.record.KeyFile
+	job.MemoryBytes = cmp.Or(job.MemoryBytes, spare+cost.Memory()/int64(job.Hosts)*5/4)
+	job.Env, job.Program = append(job.Env, nomad.Environment()...), cmp.Or(job.Program, helper.Program)
+	return helper, err
+}
+
+func (n *Network) nomadHelper() (nomad.Helper, error) {
+	program, err := Program(n.stateDir.Executable)
+	return nomad.Helper{Program: program, Job: n.record.Job}, err
+}
+
+// placeJob registers the job, and waits until its slices listen.
+func (n *Network) placeJob(ctx context.Context, job record.Job, timeout time.Duration) (
+	*nomad.PendingJob, error) {
+	job.Timeout = timeout
+	helper, err := n.recordJob(job)
+	if err != nil {
+		return nil, err
+	}
+	// The check comes before the record: a token that fails it could not confirm that nothing is held.
+	if err := helper.Check(ctx); err != nil {
+		return nil, err
+	}
+	if err := n.dir.RecordHosts(&n.record); err != nil {
+		return nil, err
+	}
+	pending, mayExist, err := helper.Place(ctx, n.lock.File)
+	if err != nil {
+		if !mayExist {
+			_ = n.dir.ForgetHosts() // or the next command finds that nothing is held
+		}
+		return nil, err
+	}
+	n.record.Hosts = pending.Hosts
+	n.awaitSlices(ctx, true)
+	return pending, nil
+}
+
+// removeJob removes the job, and waits until its slices have ended.
+func (n *Network) removeJob(ctx context.Context) error {
+	helper, err := n.nomadHelper()
+	if err == nil {
+		err = helper.Remove(ctx)
+	}
+	if err == nil && n.key != nil {
+		n.awaitSlices(ctx, false)
+	}
+	return err
+}
+
+// awaitSlices waits a while until the slices listen, or have ended. It does not wait for silent hosts.
+func (n *Network) awaitSlices(ctx context.Context, listening bool) {
+	ctx, cancel := context.WithTimeout(ctx, Timeout)
+	defer cancel()
+	parallel.Each(n.reachableHosts(), func(h record.Host) error {
+		return poll.Until(ctx, func() bool { return n.sliceClient(h).IsListening(ctx) == listening })
+	})
+}

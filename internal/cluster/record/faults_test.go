@@ -1,0 +1,97 @@
+package record
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/fault"
+	"gossip/internal/wire"
+	"gossip/topology"
+)
+
+func TestLatencyDependsOnZonesAlone(t *testing.T) {
+	t.Parallel()
+	within, between := Latency(fault.Constant(time.Millisecond)), LatencyBetween(fault.Constant(time.Second))
+	slow := Fault{Change: fault.Change{Kind: fault.Slow, Nodes: []int{4}, Factor: 2}}
+	for _, faults := range [][]Fault{{within, between, slow}, {slow, between, within}} {
+		s := Network{Topology: Topology{Kind: topology.Zones}, Faults: faults, Nodes: []Node{
+			{ID: 1}, {ID: 2}, {ID: 3, Group: 1}, {ID: 4, Group: 1}, {ID: 5, Group: NoGroup}}}
+		for to, want := range map[int]string{2: "1ms", 3: "1s", 4: "2s", 5: "1s"} {
+			assert.Equal(t, want, s.Conditions(1, to).Latency, "to node %d", to)
+		}
+		s.Topology.Kind = topology.Turan
+		assert.Equal(t, "1ms", s.Conditions(1, 3).Latency, "partitions are no zones")
+	}
+}
+
+// What the faults do to the links is what they do in the simulator.
+func TestConditions(t *testing.T) {
+	t.Parallel()
+	latency := Latency(fault.Uniform(10*time.Millisecond, 20*time.Millisecond))
+	tests := map[string]struct {
+		faults []string
+		links  []Fault
+		want   map[[2]int]wire.Conditions // the others have none, or those of links
+	}{
+		"none": {},
+		"two groups and the rest": {[]string{"partition 1,2 | 3"}, nil, map[[2]int]wire.Conditions{
+			{1, 3}: {Separated: true}, {3, 1}: {Separated: true}, {1, 4}: {Separated: true},
+			{4, 1}: {Separated: true}, {2, 3}: {Separated: true}, {3, 2}: {Separated: true},
+			{2, 4}: {Separated: true}, {4, 2}: {Separated: true}, {3, 4}: {Separated: true},
+			{4, 3}: {Separated: true}}},
+		"a cut has a direction": {[]string{"cut 1 -> 2,3"}, nil,
+			map[[2]int]wire.Conditions{{1, 2}: {Loss: 1}, {1, 3}: {Loss: 1}}},
+		"the largest factor counts": {[]string{"slow 1 by 2", "slow 1,2 by 3"}, []Fault{latency},
+			map[[2]int]wire.Conditions{
+				{1, 2}: {Latency: "30ms..60ms"}, {2, 1}: {Latency: "30ms..60ms"},
+				{1, 3}: {Latency: "30ms..60ms"}, {3, 1}: {Latency: "30ms..60ms"},
+				{1, 4}: {Latency: "30ms..60ms"}, {4, 1}: {Latency: "30ms..60ms"},
+				{2, 3}: {Latency: "30ms..60ms"}, {3, 2}: {Latency: "30ms..60ms"},
+				{2, 4}: {Latency: "30ms..60ms"}, {4, 2}: {Latency: "30ms..60ms"}}},
+		"all at once": {[]string{"cut 1 -> 2", "partition 1"}, []Fault{latency, Loss(.02)},
+			map[[2]int]wire.Conditions{
+				{1, 2}: {Latency: "10ms..20ms", Loss: 1, Separated: true},
+				{2, 1}: {Latency: "10ms..20ms", Loss: .02, Separated: true},
+				{1, 3}: {Latency: "10ms..20ms", Loss: .02, Separated: true},
+				{3, 1}: {Latency: "10ms..20ms", Loss: .02, Separated: true},
+				{1, 4}: {Latency: "10ms..20ms", Loss: .02, Separated: true},
+				{4, 1}: {Latency: "10ms..20ms", Loss: .02, Separated: true}}},
+		"processes": {[]string{"crash 1", "pause 2"}, nil, nil},
+	}
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			var s Network
+			s.ReplaceFaults(nil, test.links, time.Time{})
+			line, err := planOf(t, test.faults...).Timeline(4, 1)
+			require.NoError(t, err)
+			usual := s.Conditions(1, 2)
+			for _, c := range line {
+				s.Faults = append(s.Faults, Fault{Change: c})
+			}
+			for from := 1; from <= 4; from++ {
+				for to := 1; to <= 4; to++ {
+					want, listed := test.want[[2]int{from, to}]
+					if !listed {
+						want = usual
+					}
+					if from != to {
+						assert.Equal(t, want, s.Conditions(from, to), "%d -> %d", from, to)
+					}
+				}
+			}
+		})
+	}
+}
+
+func planOf(t *testing.T, texts ...string) (plan fault.Plan) {
+	t.Helper()
+	for _, text := range texts {
+		f, err := fault.Parse(text, fault.Clock{})
+		require.NoError(t, err)
+		plan = append(plan, f)
+	}
+	return plan
+}

@@ -1,0 +1,157 @@
+package record
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"gossip/internal/human"
+	"gossip/internal/problem"
+)
+
+// The values of Network.Format that this version writes. They are raised when older versions must not change
+// the network.
+const (
+	PlainFormat = 4
+	TLSFormat   = 5 // of networks with a KeyFile, which older versions cannot reach
+)
+
+// Network is what is recorded about a network: enough to find and identify its processes, and to give each
+// node its peers. Its JSON is the state file.
+type Network struct {
+	Format      int               `json:"format"`
+	Network     string            `json:"network"`
+	StartID     string            `json:"run"`              // random, different for each start
+	BootID      string            `json:"boot_id"`          // of the machine at the start; empty where unknown
+	BootNS      int64             `json:"boot_ns"`          // when that booted; stays if its clock is set back
+	Machine     Machine           `json:"machine,omitzero"` // zero with Hosts, or if unknown
+	CreatedNS   int64             `json:"created_ns"`
+	EndedNS     int64             `json:"ended_ns,omitempty"`  // 0 while it runs
+	Died        bool              `json:"died,omitempty"`      // its processes ended without a stop
+	Forgotten   bool              `json:"forgotten,omitempty"` // a user on another machine declared it stopped
+	Host        string            `json:"host"`
+	PortsOrigin int               `json:"ports_origin"` // node i listens on this + i, unless told otherwise
+	Topology    Topology          `json:"topology"`
+	Protocol    string            `json:"protocol,omitempty"`
+	Membership  string            `json:"membership,omitempty"`
+	Params      map[string]string `json:"params,omitempty"` // of both, as given
+	NextID      int               `json:"next_id"`          // IDs are never used twice
+	MaxNodes    int               `json:"max_nodes"`        // the largest ID of any node; fixed at the start
+	StartNodes  int               `json:"start_nodes"`      // the number of nodes at the start
+	Durable     bool              `json:"durable,omitempty"`
+	Resumed     bool              `json:"resumed,omitempty"`
+	NodeArgs    []string          `json:"node_args,omitempty"`
+	OwnArgs     map[int][]string  `json:"own_args,omitempty"` // never changes
+	Nodes       []Node            `json:"nodes"`              // ascending by ID
+	Faults      []Fault           `json:"faults,omitempty"`   // in force, in the order in which they began
+
+	// These are set only for a network beyond loopback.
+	KeyFile string `json:"key_file,omitempty"` // all connections prove it, by TLS
+	Hosts   []Host `json:"hosts,omitempty"`    // none if all nodes run on this machine
+	Job     *Job   `json:"job,omitempty"`
+
+	// These say what a command is in the middle of. If it is killed, the next one completes that: see package
+	// cluster.
+	Changing bool `json:"changing,omitempty"`
+	Removing int  `json:"removing,omitempty"` // the ID of a node
+	Stopping bool `json:"stopping,omitempty"`
+}
+
+// Node is what is recorded about one node.
+type Node struct {
+	ID          int    `json:"id"`
+	Addr        string `json:"addr"` // host:port
+	PID         int    `json:"pid"`
+	StartTime   uint64 `json:"start_time"`       // of the process, see proc.StartTime; 0 where unknown
+	Group       int    `json:"group"`            // e.g. the Turán partition, from 0; NoGroup if none
+	Peers       string `json:"peers"`            // see Network.Peers
+	NotInformed bool   `json:"untold,omitempty"` // the node may not know these peers
+}
+
+// NoGroup is the group of a node whose topology has no groups, or that joined later.
+const NoGroup = -1
+
+// HasEnded reports whether the network was stopped, or was found dead.
+func (r *Network) HasEnded() bool { return r.EndedNS != 0 }
+
+// Node returns the node with the given ID. If there is none, the hint of the error lists the nodes.
+func (r *Network) Node(id int) (Node, error) {
+	i, found := r.Position(id)
+	if !found {
+		return Node{}, &problem.Error{Kind: problem.NoSuchNode,
+			Text: fmt.Sprintf("network %q has no node %d", r.Network, id),
+			Hint: "its nodes are " + human.Ranges(r.IDs())}
+	}
+	return r.Nodes[i], nil
+}
+
+// Position returns the index of a node in Nodes, and whether the node exists.
+func (r *Network) Position(id int) (int, bool) {
+	return slices.BinarySearchFunc(r.Nodes, id, func(n Node, id int) int { return n.ID - id })
+}
+
+// Group returns the group of a node; NoGroup if the node has none or does not exist.
+func (r Network) Group(id int) int {
+	if at, found := r.Position(id); found {
+		return r.Nodes[at].Group
+	}
+	return NoGroup
+}
+
+// Clone returns a copy whose nodes, parameters, faults and hosts can be changed without changing the original.
+func (r *Network) Clone() Network {
+	c := *r
+	c.Nodes = slices.Clone(r.Nodes)
+	c.Params = maps.Clone(r.Params)
+	c.Faults = slices.Clone(r.Faults)
+	c.Hosts = slices.Clone(r.Hosts)
+	return c
+}
+
+// Validate refuses a record that could make a command signal a wrong process or dial a wrong node.
+func (r *Network) Validate(network string) error {
+	if r.Format < 1 || r.Format > TLSFormat {
+		return fmt.Errorf("it has format version %d, but this gossip reads only 1 to %d", r.Format, TLSFormat)
+	}
+	if r.Network != network {
+		return fmt.Errorf("it belongs to network %q", r.Network)
+	}
+	last := 0
+	for _, n := range r.Nodes {
+		if n.ID <= last || n.ID >= r.NextID {
+			return fmt.Errorf("node IDs are not ascending from 1 to %d", r.NextID-1)
+		}
+		last = n.ID
+		if n.PID <= 1 {
+			return fmt.Errorf("node %d cannot have the process ID %d", n.ID, n.PID)
+		}
+	}
+	return nil
+}
+
+// WasStopped reports whether a network without processes was stopped. Otherwise it has died.
+func (r *Network) WasStopped() bool { return r.HasEnded() && !r.Died || r.Stopping }
+
+// IDs returns the IDs of all nodes, ascending.
+func (r *Network) IDs() []int { return IDsOf(r.Nodes) }
+
+// IDsOf returns the IDs of some nodes, in their order.
+func IDsOf(nodes []Node) []int {
+	ids := make([]int, len(nodes))
+	for i, node := range nodes {
+		ids[i] = node.ID
+	}
+	return ids
+}
+
+// SetProcesses copies the process IDs and start times of some nodes into the record.
+func (r *Network) SetProcesses(of []Node) {
+	for _, node := range of {
+		if at, found := r.Position(node.ID); found {
+			r.Nodes[at].PID, r.Nodes[at].StartTime = node.PID, node.StartTime
+		}
+	}
+}
+
+// JournalsName names the directory of the journals. A later network of the same name has another one.
+func (r *Network) JournalsName() string { return fmt.Sprint("journals-", r.CreatedNS) }

@@ -1,0 +1,63 @@
+package record
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"gossip/internal/gossip"
+	"gossip/internal/problem"
+)
+
+// ProtocolInfo returns the protocol of the network; the zero value if this version does not know it.
+func (r Network) ProtocolInfo() gossip.ProtocolInfo {
+	row, _ := gossip.LookupProtocol(r.Protocol)
+	return row
+}
+
+// SpreadsMessages returns an error if the nodes compute something instead, and so refuse messages.
+func (r Network) SpreadsMessages() error {
+	row := r.ProtocolInfo()
+	if !row.Aggregates {
+		return nil
+	}
+	return &problem.Error{
+		Text: fmt.Sprintf("network %q spreads no messages: its protocol, %s, aggregates "+
+			"the values of its nodes", r.Network, row.Name),
+		Hint: "gossip list-nodes shows their estimates; to send messages, start a network " +
+			"with another --protocol"}
+}
+
+// Settings returns the name of the protocol and all its parameters. What this version does not know stays
+// as recorded.
+func (r Network) Settings() (protocol string, params map[string]string) {
+	p, err := gossip.NewProtocolOver(r.Membership, r.Protocol, r.Params)
+	if err != nil {
+		return r.Protocol, maps.Collect(maps.All(r.Params)) // a copy that is never nil: JSON shows an object
+	}
+	params = make(map[string]string)
+	for _, setting := range p.Settings() {
+		params[setting.Name] = setting.Value
+	}
+	return p.Info().Name, params
+}
+
+// HasMembership reports whether the nodes find their peers themselves. The recorded peers of a node are then
+// only its first contacts.
+func (r Network) HasMembership() bool { return r.Membership != "" && r.Membership != gossip.Static }
+
+// HasDatagrams reports whether the nodes use UDP. With TLS they do not: datagrams are not encrypted.
+func (r *Network) HasDatagrams() bool { return r.HasMembership() && r.KeyFile == "" }
+
+const openFlag = "--open"
+
+// IsOpen reports whether the nodes serve every caller.
+func (r *Network) IsOpen() bool { return slices.Contains(r.NodeArgs, openFlag) }
+
+// SetOpen sets whether the nodes that start from now on serve every caller.
+func (r *Network) SetOpen(isOpen bool) {
+	r.NodeArgs = slices.DeleteFunc(slices.Clone(r.NodeArgs), func(arg string) bool { return arg == openFlag })
+	if isOpen {
+		r.NodeArgs = append(r.NodeArgs, openFlag)
+	}
+}

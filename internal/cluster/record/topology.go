@@ -1,0 +1,52 @@
+package record
+
+import (
+	"encoding/json"
+	"maps"
+
+	"gossip/topology"
+)
+
+// Topology says how the graph of a network was made.
+type Topology struct {
+	Kind   string
+	Seed   uint64
+	Params map[string]any // by the names of topology.Param
+}
+
+// TopologyOf returns the topology in the form of the state file and of JSON.
+func TopologyOf(spec topology.Spec) Topology {
+	t := Topology{Kind: spec.Kind, Seed: spec.Seed, Params: make(map[string]any)}
+	for name, value := range spec.Values {
+		t.Params[name] = value
+	}
+	if spec.Path != "" {
+		t.Params["path"] = spec.Path
+	}
+	return t
+}
+
+// MarshalJSON writes kind, seed and the parameters into one flat object.
+func (t Topology) MarshalJSON() ([]byte, error) {
+	flat := maps.Collect(maps.All(t.Params))
+	flat["kind"], flat["seed"] = t.Kind, t.Seed
+	return json.Marshal(flat)
+}
+
+// UnmarshalJSON reads what MarshalJSON wrote. Numbers among the parameters become float64.
+func (t *Topology) UnmarshalJSON(data []byte) error {
+	var named struct {
+		Kind string `json:"kind"`
+		Seed uint64 `json:"seed"`
+	}
+	if err := json.Unmarshal(data, &named); err != nil {
+		return err
+	}
+	t.Kind, t.Seed, t.Params = named.Kind, named.Seed, nil
+	if err := json.Unmarshal(data, &t.Params); err != nil {
+		return err
+	}
+	delete(t.Params, "kind")
+	delete(t.Params, "seed")
+	return nil
+}

@@ -1,0 +1,58 @@
+package cluster
+
+import (
+	"context"
+
+	"gossip/internal/cluster/record"
+)
+
+// Bind implements Host.
+func (c *Client) Bind(ctx context.Context, next *record.Network, ids []int) (Launch, Bound, error) {
+	conn, err := c.dial(ctx)
+	if err != nil {
+		return nil, Bound{}, err
+	}
+	reply, err := conn.call(ctx, request{Verb: verbBind, Record: next, IDs: ids}, nil)
+	if err != nil {
+		conn.close()
+	}
+	return &clientLaunch{client: c, conn: conn}, reply.Bound, err
+}
+
+// A clientLaunch lasts as long as its connection. If that ends before the commit, the slice kills the nodes.
+type clientLaunch struct {
+	client       *Client
+	conn         *clientConn
+	messagesLost bool
+}
+
+func (l *clientLaunch) Spawn(ctx context.Context, next *record.Network, o SpawnOptions,
+	progress func(int)) ([]record.Node, error) {
+	done, err := l.conn.call(ctx, request{Verb: verbSpawn, Record: next, Spawn: o},
+		func(partial reply) { progress(partial.Ready) })
+	return done.Nodes, err
+}
+
+func (l *clientLaunch) OpenGate(ctx context.Context) error {
+	_, err := l.conn.call(ctx, request{Verb: verbOpenGate}, nil)
+	l.client.DiscardStatus()
+	return err
+}
+
+// Commit lets the slice do the rest of the launch, since it cannot read the state file to find out later.
+func (l *clientLaunch) Commit(ctx context.Context, next *record.Network) error {
+	reply, err := l.conn.call(ctx, request{Verb: verbCommit, Record: next}, nil)
+	l.messagesLost = reply.MessagesLost
+	l.client.DiscardStatus()
+	return err
+}
+
+func (l *clientLaunch) EndReplaced(context.Context) (bool, error) { return l.messagesLost, nil }
+
+func (l *clientLaunch) Close(hasFailed bool) error {
+	if hasFailed { // wait until nothing is left, unless the connection is broken
+		_, _ = l.conn.call(context.Background(), request{Verb: verbAbort}, nil)
+	}
+	l.conn.close()
+	return nil
+}

@@ -1,0 +1,66 @@
+package cluster
+
+import (
+	"context"
+	"math"
+	"time"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/parallel"
+	"gossip/internal/proc"
+	"gossip/internal/secure"
+)
+
+// ClockOffset is how far a clock is ahead of another, give or take the uncertainty.
+type ClockOffset struct{ Ahead, Uncertainty time.Duration }
+
+// MeasureOffsets compares the clocks of some slices of a network with now, which returns Unix ns. The result
+// is by address, and leaves out the slices that do not reply.
+func MeasureOffsets(ctx context.Context, rec *record.Network, key *secure.Key, addrs []string,
+	now func() int64) map[string]ClockOffset {
+	offsets := make(map[string]ClockOffset)
+	for i, offset := range parallel.Each(addrs, func(addr string) *ClockOffset {
+		to := endpoint{addr: addr, network: rec.Network, startID: rec.StartID, key: key}
+		return to.measureOffset(ctx, now)
+	}) {
+		if offset != nil {
+			offsets[addrs[i]] = *offset
+		}
+	}
+	return offsets
+}
+
+// MeasureOffsets has the slice compare the clocks of other slices with its own. The result is by address, and
+// leaves out the slices that do not reply.
+func (c *Client) MeasureOffsets(ctx context.Context, addrs []string) map[string]ClockOffset {
+	reply, _ := c.call(ctx, request{Verb: verbOffsets, Addrs: addrs}, nil)
+	return reply.Offsets
+}
+
+// measureOffset is Cristian's algorithm (1989): the slice has read its clock at some time of a round trip, so
+// the shortest of several is the most exact. It returns nil if that fails.
+func (e endpoint) measureOffset(ctx context.Context, now func() int64) *ClockOffset {
+	const roundTrips = 8
+	conn, err := e.dial(ctx)
+	if err != nil {
+		return nil
+	}
+	defer conn.close()
+	best := ClockOffset{Uncertainty: math.MaxInt64}
+	for range roundTrips {
+		sent := now()
+		reply, err := conn.call(ctx, request{Verb: verbClock}, nil)
+		if err != nil {
+			return nil
+		}
+		if half := time.Duration(now()-sent) / 2; half < best.Uncertainty {
+			best = ClockOffset{time.Duration(reply.NowNS-sent) - half, half}
+		}
+	}
+	return &best
+}
+
+// nowNS returns what the clocks of the nodes on this machine show, see handover.Handover.Now.
+func nowNS(rec *record.Network) int64 {
+	return max(time.Now().UnixNano(), rec.BootNS+int64(proc.Uptime()))
+}

@@ -1,0 +1,102 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"gossip/internal/problem"
+	"gossip/internal/secure"
+)
+
+// An endpoint says how a slice is reached, and for which start of which network.
+type endpoint struct {
+	name, addr       string // of the host and of its slice
+	network, startID string
+	key              *secure.Key
+}
+
+// call makes one request on a connection of its own.
+func (e endpoint) call(ctx context.Context, q request, partial func(reply)) (reply, error) {
+	conn, err := e.dial(ctx)
+	if err != nil {
+		return reply{}, err
+	}
+	defer conn.close()
+	return conn.call(ctx, q, partial)
+}
+
+// clientConn is a connection to a slice, on the side of a command.
+type clientConn struct {
+	endpoint
+	conn net.Conn
+	in   *json.Decoder
+}
+
+func (c *clientConn) close() { c.conn.Close() }
+
+func (e endpoint) dial(ctx context.Context) (*clientConn, error) {
+	ctx, cancel := context.WithTimeout(ctx, Timeout)
+	defer cancel()
+	conn, err := e.key.Dial(ctx, e.addr)
+	if secure.IsHangUp(err) { // the slice may just be ending: then the host refuses the next try
+		conn, err = e.key.Dial(ctx, e.addr)
+	}
+	if err != nil {
+		return nil, e.explain(err)
+	}
+	return &clientConn{endpoint: e, conn: conn, in: json.NewDecoder(conn)}, nil
+}
+
+// call makes a request. It passes the replies before the last one to partial, unless that is nil.
+func (c *clientConn) call(ctx context.Context, q request, partial func(reply)) (reply, error) {
+	defer context.AfterFunc(ctx, c.close)()
+	q.Protocol, q.Network, q.StartID = protocolVersion, c.network, c.startID
+	_ = c.conn.SetDeadline(time.Now().Add(Timeout))
+	err := json.NewEncoder(c.conn).Encode(q)
+	for err == nil {
+		var r reply
+		_ = c.conn.SetDeadline(time.Now().Add(Timeout))
+		switch err = c.in.Decode(&r); {
+		case err != nil:
+		case r.Error != nil:
+			return r, problem.Wrap(r.Error, "host %s", c.name)
+		case r.Done:
+			return r, nil
+		case partial != nil:
+			partial(r)
+		}
+	}
+	c.close()
+	return reply{}, c.explain(cmp.Or(context.Cause(ctx), err))
+}
+
+// HasEnded reports whether an error of a Client means that the slice does not run. Its nodes end with it.
+func HasEnded(err error) bool {
+	return errors.Is(err, unix.ECONNREFUSED) || errors.Is(err, problem.NotRunning)
+}
+
+// explain says what it means that a connection to the slice has failed.
+func (e endpoint) explain(err error) error {
+	failure := problem.Wrap(err, "connect to the slice of host %s at %s", e.name, e.addr)
+	switch {
+	case HasEnded(err):
+		failure.Hint = fmt.Sprintf(
+			"the slice is not running; start it on that host with gossip slice -N %s", e.network)
+	case errors.Is(err, secure.ErrOtherKey):
+		failure.Hint = "copy the same key file to all hosts; see gossip slice --help for its location"
+	case secure.IsHangUp(err):
+		failure.Hint = "the slice may have been killed, so check its log; on Nomad, --host-memory " +
+			"gives it more memory"
+	case failure.Kind == problem.TimedOut:
+		failure.Text, failure.Err = fmt.Sprintf("host %s does not answer at %s", e.name, e.addr), nil
+		failure.Hint = "check the host and its slice; firewalls must allow this port and the ports of the nodes"
+	}
+	return failure
+}

@@ -1,0 +1,73 @@
+package cluster
+
+import (
+	"time"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/problem"
+	"gossip/internal/proc"
+)
+
+const (
+	// Timeout is how long a slice may be silent before its host counts as unreachable.
+	Timeout = 4 * time.Second
+	// heartbeat is how often a slice sends an empty reply, to show that it still works on a request.
+	heartbeat = 500 * time.Millisecond
+)
+
+// protocolVersion is raised when requests or replies change.
+const protocolVersion = 1
+
+// A request is what a command asks of a slice, as JSON. The slice replies until one reply is Done.
+type request struct {
+	Protocol         int
+	Verb             string
+	Network, StartID string
+
+	IDs        []int                `json:",omitempty"` // of nodes
+	Record     *record.Network      `json:"State,omitempty"`
+	Spawn      SpawnOptions         `json:",omitzero"`
+	Signal     string               `json:",omitempty"` // its name: the numbers differ between systems
+	WithMemory bool                 `json:",omitempty"`
+	CreatedNS  int64                `json:",omitempty"` // names the journals of a network
+	Copied     map[string]FileStamp `json:",omitempty"` // logs, by name
+	Addrs      []string             `json:",omitempty"` // of other slices
+}
+
+// A reply is a heartbeat, a part of a result, or with Done the end of a request.
+type reply struct {
+	Done  bool           `json:",omitempty"`
+	Error *problem.Error `json:",omitempty"`
+
+	Processes    map[int]proc.Status    `json:",omitempty"`
+	Usage        map[int]Usage          `json:",omitempty"`
+	Bound        Bound                  `json:",omitzero"`
+	Ready        int                    `json:",omitempty"`
+	Nodes        []record.Node          `json:",omitempty"`
+	MessagesLost bool                   `json:",omitempty"`
+	Log          *LogCopy               `json:",omitempty"`
+	NowNS        int64                  `json:",omitempty"`
+	Offsets      map[string]ClockOffset `json:",omitempty"` // by address
+}
+
+// The verbs of requests. Most are methods of Host and Launch.
+const (
+	verbProcesses      = "processes"
+	verbUsage          = "usage"
+	verbSignal         = "signal"
+	verbEnd            = "end"
+	verbKeepOnly       = "keep-only"
+	verbSyncJournals   = "sync-journals"
+	verbRemove         = "remove"
+	verbRemoveJournals = "remove-journals"
+	verbLogs           = "logs"
+	verbClock          = "clock"
+	verbOffsets        = "offsets"
+
+	// The steps of a launch, on one connection.
+	verbBind     = "bind"
+	verbSpawn    = "spawn"
+	verbOpenGate = "open-gate"
+	verbCommit   = "commit"
+	verbAbort    = "abort"
+)

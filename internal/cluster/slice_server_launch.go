@@ -1,0 +1,125 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net"
+	"slices"
+	"strings"
+	"time"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
+	"gossip/internal/human"
+	"gossip/internal/problem"
+)
+
+// bind begins a launch. The nodes listen on the address at which the command has reached this host.
+func (c *serverConn) bind(ctx context.Context, q request) (bound Bound, err error) {
+	if q.Record == nil || len(q.IDs) == 0 || c.launch != nil {
+		return bound, errors.New(
+			"invalid bind request: no nodes are given, or a launch is already in progress")
+	}
+	select {
+	case c.launching <- struct{}{}:
+	case <-time.After(statedir.LockWait):
+		return bound, &problem.Error{Kind: problem.Busy, Text: "its slice is busy starting other nodes",
+			Hint: "try again, and check that no slice is listed twice"}
+	}
+	q.Record.Host, _, _ = net.SplitHostPort(c.conn.LocalAddr().String())
+	if err = c.switchTo(q.Record, q.IDs); err == nil {
+		local, _ := c.current(q.StartID)
+		c.launch, bound, err = local.Bind(ctx, c.adopt(q.Record), q.IDs)
+	}
+	if err != nil {
+		<-c.launching
+	}
+	return bound, err
+}
+
+// switchTo prepares for the nodes of another start, unless those of the last one still run.
+func (s *server) switchTo(next *record.Network, ids []int) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if next.StartID == s.record.StartID {
+		return nil
+	}
+	if live := liveProcesses(slices.Collect(maps.Values(s.nodes))); len(live) > 0 {
+		return &problem.Error{Kind: problem.Busy,
+			Text: "its slice still runs " + human.Count(len(live), "node") + " from another " +
+				"start of the network",
+			Hint: "run gossip stop-network where that network was started, or stop the slice, which " +
+				"also stops its nodes"}
+	}
+	if err := CheckCapacity(next, ids); err != nil {
+		return err
+	}
+	if !next.Resumed { // journals stay until a command says that nobody will resume them
+		if err := s.dir.Empty(s.dir.JournalDirs()...); err != nil {
+			return err
+		}
+	}
+	clear(s.nodes)
+	s.record.StartID = next.StartID
+	return nil
+}
+
+// handleLaunch carries out the steps between bind and close.
+func (c *serverConn) handleLaunch(ctx context.Context, q request) (r reply, err error) {
+	switch {
+	case c.launch == nil:
+		return r, fmt.Errorf("request %q is unknown or out of order", q.Verb)
+	case q.Verb == verbOpenGate:
+		return r, c.launch.OpenGate(ctx)
+	case q.Verb == verbSpawn && q.Record != nil:
+		r.Nodes, err = c.launch.Spawn(ctx, c.adopt(q.Record), q.Spawn,
+			func(ready int) { _ = c.send(reply{Ready: ready}) })
+		c.spawned(r.Nodes)
+		return r, err
+	case q.Verb == verbCommit && q.Record != nil:
+		r.MessagesLost, err = c.commit(context.WithoutCancel(ctx), c.adopt(q.Record))
+		return r, err
+	}
+	return r, errors.New("the request is not a valid step of a launch")
+}
+
+func (s *server) spawned(nodes []record.Node) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.pending = nodes
+}
+
+// commit records the new processes, and ends those that they replace.
+func (c *serverConn) commit(ctx context.Context, next *record.Network) (messagesLost bool, err error) {
+	next.SetProcesses(c.pending)
+	err = c.dir.Write(next)
+	defer c.closeLaunch(err != nil)
+	if err != nil {
+		return false, err
+	}
+	messagesLost, err = c.launch.EndReplaced(ctx)
+	c.mu.Lock()
+	c.record = *next
+	for _, node := range c.pending {
+		c.nodes[node.ID] = node
+	}
+	c.mu.Unlock()
+	c.log.Info("nodes started", "nodes", // scripts may read this line, so it keeps its form: 1-4
+		strings.ReplaceAll(human.Ranges(record.IDsOf(c.pending)), "..", "-"))
+	return messagesLost, err
+}
+
+// closeLaunch ends the launch, if there is one. If it has failed, its processes are killed.
+func (c *serverConn) closeLaunch(failed bool) {
+	if c.launch == nil {
+		return
+	}
+	if err := c.launch.Close(failed); err != nil {
+		c.log.Error("nodes of a failed start are left", "err", err)
+	}
+	c.launch = nil
+	c.spawned(nil)
+	<-c.launching
+}

@@ -1,0 +1,134 @@
+package statedir
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/problem"
+)
+
+// A NetworkDir is the directory with the state file, the lock and the logs of one network. It need not exist.
+type NetworkDir struct {
+	Root    string // the state directory; absolute
+	Network string // the name of the network, see record.ValidName
+	// Warn, unless nil, is called each time that the backup is read in place of a damaged state file.
+	Warn func(text string)
+}
+
+// Path returns the path of the directory.
+func (d NetworkDir) Path() string { return filepath.Join(d.Root, d.Network) }
+
+// create creates the directory of a network. Only its owner may read the messages in it.
+func (d NetworkDir) create() error {
+	dir := d.Path()
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return WrapError(err, "create the state directory of network %q", d.Network)
+	}
+	return WrapError(os.Chmod(dir, 0o700), "protect the state directory of network %q", d.Network)
+}
+
+// Empty removes everything from the directory of a network except the given names and the lock, which the
+// caller holds.
+func (d NetworkDir) Empty(except ...string) error {
+	dir := d.Path()
+	entries, err := os.ReadDir(dir)
+	for _, e := range entries {
+		if err == nil && e.Name() != lockFile && !slices.Contains(except, e.Name()) {
+			err = os.RemoveAll(filepath.Join(dir, e.Name()))
+		}
+	}
+	return WrapError(err, "clean the state directory of network %q", d.Network)
+}
+
+// remove removes the directory of a network; the caller holds its lock. The lock file goes last: a
+// command that waits for it then begins anew, see TryLock. If another one has created a new lock by then,
+// the directory stays.
+func (d NetworkDir) remove() error {
+	if err := d.Empty(); err != nil {
+		return err
+	}
+	dir := d.Path()
+	if err := os.Remove(filepath.Join(dir, lockFile)); err != nil {
+		return WrapError(err, "remove the lock of network %q", d.Network)
+	}
+	os.Remove(dir)
+	return nil
+}
+
+// DefaultRoot returns this user's state directory, see the package documentation. It creates nothing.
+func DefaultRoot(getenv func(string) string) (string, error) {
+	if dir := getenv("GOSSIP_STATE_DIR"); dir != "" {
+		abs, err := filepath.Abs(dir)
+		if err != nil {
+			return "", problem.Wrap(err, "find the state directory %q", dir)
+		}
+		return abs, nil
+	}
+	// The XDG specification says that a relative path is to be ignored.
+	if dir := getenv("XDG_STATE_HOME"); filepath.IsAbs(dir) {
+		return filepath.Join(dir, "gossip"), nil
+	}
+	if home := getenv("HOME"); filepath.IsAbs(home) {
+		return filepath.Join(home, ".local", "state", "gossip"), nil
+	}
+	return "", problem.Usagef("cannot locate the state directory: HOME is not set").
+		WithHint("set a directory with --state-dir or GOSSIP_STATE_DIR")
+}
+
+// Networks lists the networks that have a directory in a state directory, in alphabetical order.
+func Networks(root string) ([]string, error) {
+	entries, err := os.ReadDir(root)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, WrapError(err, "read the state directory")
+	}
+	var names []string
+	for _, e := range entries {
+		if e.IsDir() && record.ValidName(e.Name()) == nil {
+			names = append(names, e.Name())
+		}
+	}
+	return names, nil
+}
+
+// WrapError wraps an error of the file system, if there is one, and adds the hint to choose another
+// state directory.
+func WrapError(err error, format string, args ...any) error {
+	if err == nil {
+		return nil
+	}
+	e := problem.Wrap(err, format, args...)
+	if e.Hint == "" {
+		e.Hint = "choose another directory with --state-dir or GOSSIP_STATE_DIR"
+	}
+	return e
+}
+
+// replaceFile writes aside, flushes and renames. The name aside is fixed, so that killed writers leave at
+// most one file.
+func replaceFile(path string, data []byte) error {
+	aside := path + ".new"
+	f, err := os.OpenFile(aside, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(data)
+	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
+		err = os.Rename(aside, path)
+	}
+	if err != nil {
+		os.Remove(aside)
+	}
+	return err
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}

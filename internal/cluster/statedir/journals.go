@@ -1,0 +1,80 @@
+package statedir
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/journal"
+)
+
+// JournalDir returns the directory with the journals of a durable network.
+func (d NetworkDir) JournalDir(rec *record.Network) string {
+	return filepath.Join(d.Path(), rec.JournalsName())
+}
+
+// JournalPath returns where a node of a durable network keeps its messages.
+func (d NetworkDir) JournalPath(rec *record.Network, id int) string {
+	return journal.Path(d.JournalDir(rec), id)
+}
+
+// JournalDirs returns the names of the directories with journals, also of earlier networks of that name.
+func (d NetworkDir) JournalDirs() []string {
+	names, _ := fs.Glob(os.DirFS(d.Path()), "journals-*") // the pattern is right
+	return names
+}
+
+// RemoveOtherJournals removes what an earlier durable network of the same name has left.
+func (d NetworkDir) RemoveOtherJournals(rec *record.Network) {
+	if !rec.Durable {
+		_ = os.Remove(filepath.Join(d.Path(), BackupFile))
+	}
+	for _, name := range d.JournalDirs() {
+		if name != rec.JournalsName() {
+			_ = os.RemoveAll(filepath.Join(d.Path(), name)) // or the next start does
+		}
+	}
+}
+
+// MakeJournalDir creates the directory for the journals of a network, unless it exists.
+func (d NetworkDir) MakeJournalDir(rec *record.Network) error {
+	if d.hasJournalDir(rec) {
+		return nil
+	}
+	err := os.MkdirAll(d.JournalDir(rec), 0o700)
+	if err == nil {
+		err = os.WriteFile(filepath.Join(d.JournalDir(rec), unrecordedFile), nil, 0o600)
+	}
+	return WrapError(err, "create the journal directory")
+}
+
+func (d NetworkDir) hasJournalDir(rec *record.Network) bool {
+	return rec.Durable && exists(d.JournalDir(rec))
+}
+
+// newestJournals returns the last directory with journals of a network that was recorded; "" if there is
+// none.
+func (d NetworkDir) newestJournals() string {
+	for _, name := range slices.Backward(d.JournalDirs()) {
+		dir := filepath.Join(d.Path(), name)
+		if lastJournal(dir) > 0 && !exists(filepath.Join(dir, unrecordedFile)) {
+			return dir
+		}
+	}
+	return ""
+}
+
+// lastJournal returns the largest ID of a node that has a journal in a directory; 0 if none has.
+func lastJournal(dir string) (last int) {
+	entries, _ := os.ReadDir(dir)
+	for _, e := range entries {
+		var id int
+		if _, err := fmt.Sscanf(e.Name(), "node-%d.journal", &id); err == nil {
+			last = max(last, id)
+		}
+	}
+	return last
+}

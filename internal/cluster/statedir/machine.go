@@ -1,0 +1,134 @@
+package statedir
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/human"
+	"gossip/internal/proc"
+)
+
+// CurrentMachine describes this machine. It leaves empty what this system does not have.
+func CurrentMachine() (m record.Machine) {
+	m.Name, _ = os.Hostname()
+	if id, _ := os.ReadFile("/etc/machine-id"); len(id) > 0 {
+		m.ID = fmt.Sprintf("%.8x", sha256.Sum256(append([]byte("gossip "), id...)))
+	}
+	pids, _ := os.Readlink("/proc/self/ns/pid")
+	times, _ := os.Readlink("/proc/self/ns/time")
+	m.Namespaces = strings.TrimSpace(pids + " " + times)
+	m.NetNamespace, _ = os.Readlink("/proc/self/ns/net")
+	return m
+}
+
+// ElsewhereError means that a network may run, but that its processes cannot be seen from here.
+type ElsewhereError struct {
+	Record  *record.Network
+	Where   string // a sentence about the network
+	IsAlive bool   // its nodes are known to run
+}
+
+func (e *ElsewhereError) Error() string {
+	return fmt.Sprintf("network %q is out of reach: %s", e.Record.Network, e.Where)
+}
+
+// Hint is for problem.HintOf.
+func (e *ElsewhereError) Hint() string {
+	hint := "run the command there, or use another network name (-N) or --state-dir here"
+	if !e.IsAlive {
+		hint += "\nif the network no longer runs: gossip stop-network --forget -N " + e.Record.Network
+	}
+	return hint
+}
+
+// vantage says from where this process looks at a network, relative to where that was started.
+type vantage int
+
+const (
+	sameProcesses vantage = iota // the recorded process IDs are valid here
+	sameKernel                   // they may be those of another container
+	afterReboot                  // the machine has been restarted
+	anotherMachine
+)
+
+// vantageOf assumes this machine if the record names none.
+func (d NetworkDir) vantageOf(rec *record.Network) vantage {
+	here, there := CurrentMachine(), rec.Machine
+	isNamed := there != record.Machine{}
+	isThisBoot := rec.BootID == proc.BootID() && rec.BootID != ""
+	switch {
+	case !isThisBoot && isNamed && !d.isSameMachine(here, there):
+		return anotherMachine
+	case !isThisBoot && rec.BootID != "":
+		return afterReboot
+	case isNamed && there.Namespaces == here.Namespaces:
+		return sameProcesses
+	}
+	return sameKernel
+}
+
+// locate returns an ElsewhereError unless this process can tell whether the network runs. If the record says
+// that the network has died or was forgotten, but its processes run, locate corrects the record.
+func (d NetworkDir) locate(rec *record.Network) error {
+	if len(rec.Hosts) > 0 || rec.HasEnded() && !rec.Died && !rec.Forgotten {
+		return nil
+	}
+	from, isUnnamed := d.vantageOf(rec), rec.Machine == record.Machine{}
+	if from == sameProcesses && !rec.HasEnded() {
+		return nil
+	}
+	mayBeHere := from == sameProcesses || from == sameKernel && isUnnamed
+	if mayBeHere && AnyAlive(rec.Nodes) {
+		rec.EndedNS, rec.Died, rec.Forgotten = 0, false, false
+		return nil
+	}
+	if from == sameProcesses {
+		return nil
+	}
+	name := human.Printable(cmp.Or(rec.Machine.Name, "another machine"))
+	// The nodes of a record that names no machine hold no presence file.
+	switch isAlive := d.hasPresence() || mayBeHere && anyNodeAnswers(rec); {
+	case isAlive && from == sameKernel:
+		return &ElsewhereError{Record: rec, IsAlive: true,
+			Where: "it runs in another container or namespace" + onMachine(rec.Machine)}
+	case isAlive:
+		return &ElsewhereError{Record: rec, IsAlive: true, Where: "it runs on " + name}
+	case from == anotherMachine && !rec.HasEnded():
+		return &ElsewhereError{Record: rec, Where: "it was started on " + name + ", and may still run there"}
+	}
+	return nil
+}
+
+// isSameMachine compares this machine with one that has another boot ID.
+func (d NetworkDir) isSameMachine(here, there record.Machine) bool {
+	isLinux := there.Namespaces != "" // a container can share a private disk of a Mac
+	return there.ID == here.ID && (there.Name == here.Name || !isLinux && isPrivateDisk(d.Root))
+}
+
+func onMachine(m record.Machine) string {
+	if m.Name == "" {
+		return ""
+	}
+	return ", on " + human.Printable(m.Name)
+}
+
+// CanBeRunning reports whether a network can still have processes: it has not ended, and the machine was not
+// rebooted.
+func CanBeRunning(rec *record.Network) bool {
+	return !rec.HasEnded() && (rec.BootID == "" || rec.BootID == proc.BootID())
+}
+
+// ProcessOf returns the recorded process of a node. It is meaningful only on the machine of the node.
+func ProcessOf(node record.Node) proc.Process {
+	return proc.Process{Node: node.ID, PID: node.PID, StartTime: node.StartTime, Addr: node.Addr}
+}
+
+// AnyAlive reports whether the process of one of the nodes runs on this machine.
+func AnyAlive(nodes []record.Node) bool {
+	return slices.ContainsFunc(nodes, func(node record.Node) bool { return ProcessOf(node).Inspect().Alive })
+}

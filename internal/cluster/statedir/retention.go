@@ -1,0 +1,70 @@
+package statedir
+
+import (
+	"cmp"
+	"errors"
+	"io/fs"
+	"slices"
+	"time"
+
+	"gossip/internal/cluster/record"
+)
+
+// MaxEndedKept is the number of ended networks whose directories are kept, so that their logs can be read.
+// Durable ones do not count, and always stay.
+const MaxEndedKept = 16
+
+// MarkEnded records that a network has ended. The caller holds its lock.
+func (d NetworkDir) MarkEnded(rec *record.Network) error {
+	rec.EndedNS = time.Now().UnixNano()
+	if err := d.Write(rec); err != nil {
+		return err
+	}
+	d.removeOldest()
+	return nil
+}
+
+// removeOldest removes the directories of killed starts and of the networks that ended first, but not this
+// one, which the caller has locked. It ignores errors: the next network that ends calls it again.
+func (d NetworkDir) removeOldest() {
+	sibling := func(name string) NetworkDir { return NetworkDir{Root: d.Root, Network: name, Warn: d.Warn} }
+	names, _ := Networks(d.Root)
+	var ended []*record.Network
+	for _, name := range names {
+		loaded, err := sibling(name).Read()
+		switch {
+		case name == d.Network:
+		case errors.Is(err, fs.ErrNotExist):
+			sibling(name).removeIfEnded()
+		case err == nil && isRemovable(&loaded.Record):
+			ended = append(ended, &loaded.Record)
+		}
+	}
+	slices.SortFunc(ended, func(a, b *record.Network) int { return cmp.Compare(b.EndedNS, a.EndedNS) })
+	for _, old := range ended[min(len(ended), MaxEndedKept-1):] {
+		sibling(old.Network).removeIfEnded()
+	}
+}
+
+func isRemovable(rec *record.Network) bool { return rec.HasEnded() && !rec.Durable }
+
+// removeIfEnded removes the directory of a network that has ended or never started.
+func (d NetworkDir) removeIfEnded() {
+	lock, err := d.TryLock()
+	if lock == nil || err != nil {
+		return // another command is using it
+	}
+	defer lock.Close()
+	loaded, err := d.Read()
+	hasEnded := errors.Is(err, fs.ErrNotExist) || err == nil && isRemovable(&loaded.Record)
+	if hasEnded && !d.HoldsHosts() {
+		_ = d.remove()
+	}
+}
+
+// RemoveIfUnused removes the directory of a network if it was only created for the lock.
+func (d NetworkDir) RemoveIfUnused() {
+	if _, err := d.Read(); errors.Is(err, fs.ErrNotExist) && !d.HoldsHosts() {
+		_ = d.remove()
+	}
+}
