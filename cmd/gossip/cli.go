@@ -18,6 +18,7 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/human"
 	"gossip/internal/nodecmd"
@@ -78,8 +79,8 @@ type cli struct {
 	args   []string // the command line
 	parsed bool     // the command line is valid, and the command has begun
 
-	warnings  sync.Map      // see warnOnce
-	slicePool *cluster.Pool // the connections to other hosts; runCommandLine closes it
+	warnings  sync.Map    // see warnOnce
+	slicePool *slice.Pool // the connections to other hosts; runCommandLine closes it
 }
 
 // newCLI returns a cli with the defaults. GOSSIP_NETWORK overrides the name of the network.

@@ -54,9 +54,13 @@ func arrows() [][2]string {
 		{"cluster/statedir", "problem journal poll parallel proc secure human wire client cluster/record " +
 			"sys"},
 		{"cluster/handover", "problem poll proc wire cluster/record cluster/statedir"},
+		{"cluster/host", "problem version caller journal poll parallel proc secure gossip human fault " +
+			"wire client cluster/record cluster/statedir cluster/handover sys"},
+		{"cluster/slice", "problem poll parallel proc secure human cluster/record cluster/statedir " +
+			"cluster/host sys rate"},
 		{"nomad", "problem human wire cluster/record cluster/statedir hashicorp"},
-		{"cluster", "problem version caller journal poll parallel proc secure gossip topology human fault " +
-			"wire client cluster/record cluster/statedir cluster/handover nomad sync sys rate"},
+		{"cluster", "problem poll parallel proc secure gossip topology human fault wire client " +
+			"cluster/record cluster/statedir cluster/host cluster/slice nomad sync sys"},
 		{"nodecmd", "problem version secure gossip topology human wire node cluster/record " +
 			"cluster/handover pflag"},
 		{"exporter", "problem wire cluster prometheus"},
@@ -64,7 +68,7 @@ func arrows() [][2]string {
 		{"observe", "problem ctxtime parallel spread gossip human wire client cluster/record " +
 			"cluster/statedir cluster"},
 		{"load", "problem ctxtime proc spread gossip human wire client cluster/record cluster observe"},
-		{"advise", "problem advise/spreadtime gossip topology human fault sim cluster experiment"},
+		{"advise", "problem advise/spreadtime gossip topology human fault sim cluster/host experiment"},
 		{"reproduce", "problem spread gossip topology human render sim experiment"},
 		{"realrun", "problem ctxtime spread gossip topology human fault wire client sim cluster/record " +
 			"cluster experiment observe"},

@@ -21,7 +21,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/nodecmd"
 	"gossip/internal/nomad"
 	"gossip/internal/problem"
@@ -42,7 +42,7 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 		args = append([]string{"version"}, args[1:]...)
 	}
 	c := newCLI(s)
-	c.args, c.slicePool = args, new(cluster.Pool)
+	c.args, c.slicePool = args, new(slice.Pool)
 	defer c.slicePool.Close()
 	root := newRootCommand(c, commandGroups(args))
 	root.SetArgs(allowNegative(root, args))

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
@@ -50,7 +50,7 @@ In both cases the nodes listen on free ports, unless you pass --ports-origin to 
 			if err != nil {
 				return err
 			}
-			o := cluster.Options{Dir: statedir.NetworkDir{Root: dir.Path, Network: c.network, Warn: dir.Warn},
+			o := slice.Options{Dir: statedir.NetworkDir{Root: dir.Path, Network: c.network, Warn: dir.Warn},
 				Log: slog.New(slog.NewTextHandler(c.err, nil))}
 			if o.KeyFile, err = filepath.Abs(cmp.Or(keyFile, dir.DefaultKeyFile(c.network))); err != nil {
 				return err
@@ -65,7 +65,7 @@ In both cases the nodes listen on free ports, unless you pass --ports-origin to 
 				return err
 			}
 			o.Listener = listener.(*net.TCPListener)
-			return cluster.Run(cmd.Context(), o)
+			return slice.Run(cmd.Context(), o)
 		},
 	}
 	cmd.Flags().StringVar(&addr, "listen", ":"+slicePort, "`address` to listen on, as HOST:PORT")

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/cluster"
+	"gossip/internal/cluster/host"
 	"gossip/internal/human"
 )
 
@@ -139,7 +139,7 @@ func (a Advice) writeRecommended(page human.Page) {
 		text += fmt.Sprintf(" Alternatives that %s: %s.", alike, strings.Join(equal, "; "))
 	}
 	page.Paragraph(text)
-	if (cluster.Cost{Nodes: a.Nodes, Links: a.Nodes * best.Degree / 2}).Check() != nil {
+	if (host.Cost{Nodes: a.Nodes, Links: a.Nodes * best.Degree / 2}).Check() != nil {
 		page.Paragraph("This machine cannot run that many processes; use gossip simulate instead.")
 	}
 	page.Printf("\n%s\n\n", human.FoldCommand(a.Recommended.Command))

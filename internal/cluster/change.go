@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/fault"
 	"gossip/internal/human"
 	"gossip/internal/parallel"
@@ -61,7 +62,7 @@ func (n *Network) finish(ctx context.Context) error {
 	}
 	if n.record.Changing {
 		// A slice may have started a node that was not recorded any more.
-		parallel.Each(n.sliceClients(), func(c *Client) error { return c.KeepOnly(ctx, n.record.IDs()) })
+		parallel.Each(n.sliceClients(), func(c *slice.Client) error { return c.KeepOnly(ctx, n.record.IDs()) })
 		if err := n.enforceOutages(); err != nil {
 			return problem.Wrap(err, "complete an interrupted change of network %q", n.record.Network)
 		}

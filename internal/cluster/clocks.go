@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
 )
 
 // Clocks says how the clocks of the nodes differ. The zero value is that of a network on this machine.
@@ -15,8 +16,8 @@ type Clocks struct {
 	// Spread is the difference between the clocks of the hosts that differ most.
 	Spread time.Duration `json:"spread_ns"`
 
-	hosts   record.Network         // only its Hosts are set
-	offsets map[string]ClockOffset // from the clock of this machine, by the address of the slice
+	hosts   record.Network               // only its Hosts are set
+	offsets map[string]slice.ClockOffset // from the clock of this machine, by the address of the slice
 }
 
 // Convert returns what the clock of this machine showed when that of a node showed the given Unix ns.
@@ -30,7 +31,7 @@ func (c *Clocks) Convert(node int, ns int64) int64 {
 // Knows reports whether the clock of a node was measured. If not, Convert cannot correct it.
 func (c *Clocks) Knows(node int) bool {
 	i := c.hosts.HostIndex(node)
-	return i < 0 || c.offsets[c.hosts.Hosts[i].Addr] != ClockOffset{}
+	return i < 0 || c.offsets[c.hosts.Hosts[i].Addr] != slice.ClockOffset{}
 }
 
 // Clocks measures the clocks of the hosts that are reachable. One of them measures the others, because hosts
@@ -42,8 +43,8 @@ func (n *Network) Clocks(ctx context.Context) *Clocks {
 		addrs = append(addrs, h.Addr)
 	}
 	now := func() int64 { return time.Now().UnixNano() }
-	c.offsets = MeasureOffsets(ctx, &n.record, n.key, addrs, now)
-	addrs = slices.DeleteFunc(addrs, func(addr string) bool { return c.offsets[addr] == ClockOffset{} })
+	c.offsets = slice.MeasureOffsets(ctx, &n.record, n.key, addrs, now)
+	addrs = slices.DeleteFunc(addrs, func(addr string) bool { return c.offsets[addr] == slice.ClockOffset{} })
 	if len(addrs) < 2 {
 		return c
 	}
@@ -54,7 +55,7 @@ func (n *Network) Clocks(ctx context.Context) *Clocks {
 		best := c.offsets[addr]
 		best.Uncertainty += first.Uncertainty
 		if o, ok := measured[addr]; ok && o.Uncertainty < best.Uncertainty {
-			best = ClockOffset{Ahead: first.Ahead + o.Ahead, Uncertainty: o.Uncertainty}
+			best = slice.ClockOffset{Ahead: first.Ahead + o.Ahead, Uncertainty: o.Uncertainty}
 		}
 		c.offsets[addr], aheads, errs = best, append(aheads, best.Ahead), append(errs, best.Uncertainty)
 	}

@@ -39,9 +39,9 @@
 //
 // # Other hosts
 //
-// All that touches the machine of a node goes through a Host. Without a Placement that is Local.
-// Else it is a Client from the pool StateDir.Slices. A slice cannot read the state file, so a launch
-// has one more step just before the record: the commit. A host that is silent for Timeout is
+// All that touches the machine of a node goes through a host.Host. Without a Placement that is host.Local.
+// Else it is a slice.Client from the pool StateDir.Slices. A slice cannot read the state file, so a launch
+// has one more step just before the record: the commit. A host that is silent for slice.Timeout is
 // unreachable: its nodes count as alive, changes that need them are refused, and the record says Changing
 // until it is back.
 //

@@ -5,23 +5,25 @@ import (
 	"maps"
 
 	"gossip/internal/client"
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/parallel"
 )
 
 // local returns this machine as a host of the network.
-func (n *Network) local() Local {
-	return Local{Dir: n.dir, Record: &n.record, Key: n.key, Executable: n.stateDir.Executable,
+func (n *Network) local() host.Local {
+	return host.Local{Dir: n.dir, Record: &n.record, Key: n.key, Executable: n.stateDir.Executable,
 		Lock: n.lock, Lifeline: n.lifeline}
 }
 
-func (n *Network) sliceClient(h record.Host) *Client {
+func (n *Network) sliceClient(h record.Host) *slice.Client {
 	return n.stateDir.Slices.Client(&n.record, h, n.key)
 }
 
 // sliceClients returns the clients for all other hosts, in the order of the record.
-func (n *Network) sliceClients() (all []*Client) {
+func (n *Network) sliceClients() (all []*slice.Client) {
 	for _, h := range n.record.Hosts {
 		all = append(all, n.sliceClient(h))
 	}
@@ -30,7 +32,7 @@ func (n *Network) sliceClients() (all []*Client) {
 
 // hostOf returns the host of a node. The record is that of the network, or the next one, which may have more
 // nodes.
-func (n *Network) hostOf(rec *record.Network, id int) Host {
+func (n *Network) hostOf(rec *record.Network, id int) host.Host {
 	if i := rec.HostIndex(id); i >= 0 {
 		return n.sliceClient(rec.Hosts[i])
 	}
@@ -39,7 +41,7 @@ func (n *Network) hostOf(rec *record.Network, id int) Host {
 
 // A share is some nodes of one host.
 type share struct {
-	host  Host
+	host  host.Host
 	nodes []record.Node
 }
 
@@ -59,21 +61,21 @@ func (n *Network) shares(rec *record.Network, ids []int) (shares []share) {
 	return shares
 }
 
-func (n *Network) inspect(node record.Node) Status {
+func (n *Network) inspect(node record.Node) host.Status {
 	return n.hostOf(&n.record, node.ID).Inspect(node)
 }
 
 func (n *Network) dial(ctx context.Context, node record.Node) (*client.Client, error) {
-	return Dial(ctx, n.hostOf(&n.record, node.ID), &n.record, n.key, node)
+	return host.Dial(ctx, n.hostOf(&n.record, node.ID), &n.record, n.key, node)
 }
 
 func (n *Network) requestContext(ctx context.Context, node record.Node) (context.Context, context.CancelFunc) {
-	return RequestContext(ctx, n.hostOf(&n.record, node.ID), node)
+	return host.RequestContext(ctx, n.hostOf(&n.record, node.ID), node)
 }
 
-func (n *Network) usage(withMemory bool) map[int]Usage {
-	all := make(map[int]Usage)
-	ask := func(sh share) map[int]Usage { return sh.host.Usage(sh.nodes, withMemory) }
+func (n *Network) usage(withMemory bool) map[int]host.Usage {
+	all := make(map[int]host.Usage)
+	ask := func(sh share) map[int]host.Usage { return sh.host.Usage(sh.nodes, withMemory) }
 	for _, some := range parallel.Each(n.shares(&n.record, n.record.IDs()), ask) {
 		maps.Copy(all, some)
 	}
@@ -94,7 +96,7 @@ func (n *Network) checkReachable(ids ...int) error {
 	for _, id := range ids {
 		node, _ := n.record.Node(id)
 		if err := n.inspect(node).Unreachable; err != nil {
-			return UnreachableError(id, err)
+			return host.UnreachableError(id, err)
 		}
 	}
 	return nil
@@ -102,7 +104,7 @@ func (n *Network) checkReachable(ids ...int) error {
 
 // reachableHosts returns the other hosts that are not silent. It asks all of them at once.
 func (n *Network) reachableHosts() (reachable []record.Host) {
-	for i, isReachable := range parallel.Each(n.sliceClients(), (*Client).IsReachable) {
+	for i, isReachable := range parallel.Each(n.sliceClients(), (*slice.Client).IsReachable) {
 		if isReachable {
 			reachable = append(reachable, n.record.Hosts[i])
 		}
@@ -144,7 +146,7 @@ func (n *Network) anyAlive() bool {
 	}
 	found := make(chan bool, len(n.record.Hosts))
 	for _, c := range n.sliceClients() {
-		go func() { found <- c.MayHaveNodes() }() // ends within Timeout
+		go func() { found <- c.MayHaveNodes() }() // ends within slice.Timeout
 	}
 	for range n.record.Hosts {
 		if <-found {

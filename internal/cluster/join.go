@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/problem"
@@ -137,9 +138,9 @@ func (n *Network) bindNew(ctx context.Context, next *record.Network, portNumber 
 		wanted = 0
 	}
 	const hint = "use --port 0 to pick any free port"
-	if wanted < 0 || wanted > LastPort {
+	if wanted < 0 || wanted > host.LastPort {
 		return nil, problem.Usagef(
-			"node %d cannot listen on port %d: the highest port is %d", id, wanted, LastPort).
+			"node %d cannot listen on port %d: the highest port is %d", id, wanted, host.LastPort).
 			WithHint(hint)
 	}
 	next.NextID++

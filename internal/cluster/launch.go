@@ -10,15 +10,16 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/parallel"
 )
 
 // A launch is a set of node processes that are being started, on one host or several. Its steps are bind,
-// spawn, commit, Launch.EndReplaced and close. The caller writes the record right after the commit.
+// spawn, commit, host.Launch.EndReplaced and close. The caller writes the record right after the commit.
 type launch struct {
 	next     *record.Network // the next record of the network; it gets the addresses and the processes
-	hosts    []Launch
+	hosts    []host.Launch
 	total    int           // nodes
 	journals map[int]int64 // the sizes of the journals in bytes, by node
 }
@@ -27,8 +28,8 @@ type launch struct {
 func (n *Network) bind(ctx context.Context, next *record.Network, ids []int) (*launch, error) {
 	l := &launch{next: next, total: len(ids), journals: make(map[int]int64)}
 	type result struct {
-		launch Launch
-		Bound
+		launch host.Launch
+		host.Bound
 		err error
 	}
 	var err error
@@ -54,7 +55,7 @@ func (n *Network) bind(ctx context.Context, next *record.Network, ids []int) (*l
 }
 
 // spawn starts the processes, waits until all are ready, and notes them in next. progress may be nil.
-func (l *launch) spawn(ctx context.Context, o SpawnOptions, progress func(ready, total int)) error {
+func (l *launch) spawn(ctx context.Context, o host.SpawnOptions, progress func(ready, total int)) error {
 	hosts, spawning := errgroup.WithContext(ctx) // if one fails, the others would wait for their links to it
 	var mu sync.Mutex                            // guards the following
 	var spawned []record.Node
@@ -80,13 +81,13 @@ func (l *launch) spawn(ctx context.Context, o SpawnOptions, progress func(ready,
 		return err
 	}
 	l.next.SetProcesses(spawned)
-	return cmp.Or(parallel.Each(l.hosts, func(h Launch) error { return h.OpenGate(ctx) })...)
+	return cmp.Or(parallel.Each(l.hosts, func(h host.Launch) error { return h.OpenGate(ctx) })...)
 }
 
 // commit goes on if ctx ends, so that the caller knows what the hosts have done.
 func (l *launch) commit(ctx context.Context) error {
 	ctx = context.WithoutCancel(ctx)
-	return cmp.Or(parallel.Each(l.hosts, func(h Launch) error { return h.Commit(ctx, l.next) })...)
+	return cmp.Or(parallel.Each(l.hosts, func(h host.Launch) error { return h.Commit(ctx, l.next) })...)
 }
 
 // close ends the launch, which has failed unless err is nil. It returns err, with what else went wrong.
@@ -102,7 +103,7 @@ func (l *launch) close(err error) error {
 
 // run is all steps after bind, for nodes of a running network. join has to record next.
 func (l *launch) run(ctx context.Context, join func() error) error {
-	err := l.spawn(ctx, SpawnOptions{Timeout: readyTimeout(l.total, 0) + l.readingTime()}, nil)
+	err := l.spawn(ctx, host.SpawnOptions{Timeout: readyTimeout(l.total, 0) + l.readingTime()}, nil)
 	if err != nil {
 		return l.close(nothingChanged(ctx, err))
 	}

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 
 	"gossip/internal/client"
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/problem"
@@ -25,7 +26,7 @@ type Network struct {
 	isFromBackup bool        // the state file is damaged or missing
 
 	lock     *statedir.Lock // while this process changes the network
-	lifeline *Lifeline      // nil unless the nodes end with this process, see StartOptions
+	lifeline *host.Lifeline // nil unless the nodes end with this process, see StartOptions
 }
 
 // State returns a copy of the record.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/parallel"
 	"gossip/internal/problem"
@@ -126,6 +127,6 @@ func (d StateDir) CopyLogs(ctx context.Context, network string) []error {
 	if err != nil || n.record.HasEnded() {
 		return nil // they were copied at its end
 	}
-	errs := parallel.Each(n.sliceClients(), func(c *Client) error { return c.CopyLogs(ctx, n.dir) })
+	errs := parallel.Each(n.sliceClients(), func(c *slice.Client) error { return c.CopyLogs(ctx, n.dir) })
 	return slices.DeleteFunc(errs, func(err error) bool { return err == nil })
 }

@@ -84,7 +84,7 @@ func (n *Network) snapshots(ctx context.Context, ids []int) ([]NodeInfo, error) 
 	return infos, nil
 }
 
-// snapshot asks one node for its status, with the timeouts of RequestContext.
+// snapshot asks one node for its status, with the timeouts of host.RequestContext.
 func (n *Network) snapshot(ctx context.Context, node record.Node) NodeInfo {
 	info := NodeInfo{ID: node.ID, Addr: node.Addr, Host: n.record.HostName(node.ID), PID: node.PID,
 		State: NodeRunning, Peers: []int{}, Down: []int{}}

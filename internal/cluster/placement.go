@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/human"
 	"gossip/internal/nomad"
 	"gossip/internal/parallel"
@@ -74,7 +75,7 @@ func (n *Network) placeNew(ctx context.Context, next *record.Network, id int) {
 	if len(next.Hosts) == 0 {
 		return
 	}
-	counts := parallel.Each(n.sliceClients(), func(c *Client) int {
+	counts := parallel.Each(n.sliceClients(), func(c *slice.Client) int {
 		if count, err := c.CountNodes(ctx); err == nil {
 			return count
 		}

@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"time"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/nomad"
 	"gossip/internal/parallel"
 	"gossip/internal/poll"
@@ -30,7 +32,7 @@ func (n *Network) recordJob(job record.Job) (nomad.Helper, error) {
 	const spare = 256 << 20 // for the slice, for messages, and for added nodes
 	n.record.Job = &job
 	helper, err := n.nomadHelper()
-	cost := CostOf(&n.record, n.record.IDs())
+	cost := host.CostOf(&n.record, n.record.IDs())
 	job.Nodes = (cost.Nodes + job.Hosts - 1) / job.Hosts
 	job.Network, job.StartID, job.KeyFile = n.record.Network, n.record.StartID, n.record.KeyFile
 	job.MemoryBytes = cmp.Or(job.MemoryBytes, spare+cost.Memory()/int64(job.Hosts)*5/4)
@@ -39,7 +41,7 @@ func (n *Network) recordJob(job record.Job) (nomad.Helper, error) {
 }
 
 func (n *Network) nomadHelper() (nomad.Helper, error) {
-	program, err := Program(n.stateDir.Executable)
+	program, err := host.Program(n.stateDir.Executable)
 	return nomad.Helper{Program: program, Job: n.record.Job}, err
 }
 
@@ -84,7 +86,7 @@ func (n *Network) removeJob(ctx context.Context) error {
 
 // awaitSlices waits a while until the slices listen, or have ended. It does not wait for silent hosts.
 func (n *Network) awaitSlices(ctx context.Context, listening bool) {
-	ctx, cancel := context.WithTimeout(ctx, Timeout)
+	ctx, cancel := context.WithTimeout(ctx, slice.Timeout)
 	defer cancel()
 	parallel.Each(n.reachableHosts(), func(h record.Host) error {
 		return poll.Until(ctx, func() bool { return n.sliceClient(h).IsListening(ctx) == listening })

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"strings"
 
+	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/parallel"
 	"gossip/internal/problem"
@@ -63,7 +64,7 @@ func joinHints(first, second string) string {
 func (n *Network) releaseHosts(ctx context.Context) error {
 	err := n.readKey()
 	if err == nil {
-		err = cmp.Or(parallel.Each(n.sliceClients(), func(c *Client) error {
+		err = cmp.Or(parallel.Each(n.sliceClients(), func(c *slice.Client) error {
 			err := c.KeepOnly(ctx, nil)
 			if err == nil {
 				_ = c.CopyLogs(ctx, n.dir) // they are not worth a job that stays
@@ -97,7 +98,7 @@ func (d StateDir) releaseEnded(network string) error {
 // removeRemoteJournals deletes the journals of a network that nobody will resume, where its slices run.
 func (n *Network) removeRemoteJournals() {
 	if n.record.Durable && n.readKey() == nil {
-		parallel.Each(n.sliceClients(), func(c *Client) error {
+		parallel.Each(n.sliceClients(), func(c *slice.Client) error {
 			return c.RemoveJournals(n.record.CreatedNS)
 		})
 	}

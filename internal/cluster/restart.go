@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/poll"
 	"gossip/internal/problem"
 )
@@ -77,7 +78,7 @@ func (n *Network) replaceProcess(ctx context.Context, id int) (messagesLost bool
 	l, err := n.bind(ctx, &next, ids)
 	if err != nil {
 		hint := fmt.Sprintf("retry with gossip restart-node %d", id)
-		if HasEnded(err) {
+		if slice.HasEnded(err) {
 			hint = fmt.Sprintf(
 				"restart that slice, or replace the node with gossip remove-node %d and gossip add-node", id)
 		}

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"slices"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/nomad"
 	"gossip/internal/problem"
@@ -53,7 +54,7 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 				damaged = append(damaged, Damage{id, "it is missing"})
 			}
 		}
-		linking := readyTimeout(len(n.record.Nodes), CostOf(&n.record, n.record.IDs()).Links)
+		linking := readyTimeout(len(n.record.Nodes), host.CostOf(&n.record, n.record.IDs()).Links)
 		o.ReadyTimeout = cmp.Or(o.ReadyTimeout, linking+l.readingTime())
 		return l.close(n.launchAll(ctx, o.StartOptions, l, nil))
 	})
@@ -109,14 +110,14 @@ func (n *Network) prepareResume(o ResumeOptions) error {
 			rec.Nodes[i].Addr = ""
 		}
 	}
-	if o.SetAccess && rec.KeyFile == "" || CheckCallers(rec) != nil {
+	if o.SetAccess && rec.KeyFile == "" || host.CheckCallers(rec) != nil {
 		rec.SetOpen(o.Open)
 	}
 	if !o.MovePorts {
 		return nil
 	}
 	rec.PortsOrigin = o.PortsOrigin
-	return CheckPorts(o.PortsOrigin, rec.NextID-1)
+	return host.CheckPorts(o.PortsOrigin, rec.NextID-1)
 }
 
 func resumeHint(network string) string {

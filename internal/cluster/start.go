@@ -10,6 +10,7 @@ import (
 	"maps"
 	"time"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/gossip"
@@ -77,7 +78,7 @@ func (o StartOptions) complete() (StartOptions, error) {
 		o.Host, o.TLS = "", true
 	}
 	o.ReadyTimeout = cmp.Or(o.ReadyTimeout, readyTimeout(o.Graph.Len(), o.Graph.EdgeCount()))
-	return o, CheckPorts(o.PortsOrigin, last)
+	return o, host.CheckPorts(o.PortsOrigin, last)
 }
 
 func readyTimeout(nodes, links int) time.Duration {
@@ -96,7 +97,7 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 		n.record.Format, n.record.KeyFile = record.TLSFormat, cmp.Or(o.KeyFile, n.dir.KeyPath())
 	}
 	if o.Hosts() == 0 {
-		if err := CheckCapacity(&n.record, n.record.IDs()); err != nil {
+		if err := host.CheckCapacity(&n.record, n.record.IDs()); err != nil {
 			return nil, err
 		}
 	}
@@ -132,14 +133,14 @@ func (n *Network) startOrUndo(ctx context.Context, o StartOptions,
 		n.dir.RemoveIfUnused()
 	}()
 	if o.EndWithParent {
-		if n.lifeline, err = NewLifeline(); err != nil {
+		if n.lifeline, err = host.NewLifeline(); err != nil {
 			return err
 		}
 	}
 	if n.record.StartID = rand.Text(); len(n.record.Hosts)+o.Hosts() == 0 {
 		n.record.BootID, n.record.Machine = proc.BootID(), statedir.CurrentMachine()
 	}
-	if err := CheckCallers(&n.record); err != nil {
+	if err := host.CheckCallers(&n.record); err != nil {
 		return err
 	}
 	if err := n.makeKey(); err != nil {
@@ -254,7 +255,7 @@ func (n *Network) launchAll(ctx context.Context, o StartOptions, l *launch, job 
 	for i := range n.record.Nodes {
 		n.record.Nodes[i].NotInformed = false // each gets its peers at its start
 	}
-	spawning := SpawnOptions{Timeout: o.ReadyTimeout, WithPeers: true}
+	spawning := host.SpawnOptions{Timeout: o.ReadyTimeout, WithPeers: true}
 	if err := l.spawn(ctx, spawning, o.Progress); err != nil {
 		return err
 	}

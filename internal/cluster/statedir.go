@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
 )
 
@@ -23,7 +24,7 @@ type StateDir struct {
 	LockWait time.Duration
 	// Slices has the connections to other hosts, for all networks that are opened here; the caller closes it.
 	// If it is nil, each Network and its reloads have a pool of their own.
-	Slices *Pool
+	Slices *slice.Pool
 }
 
 // dirOf returns the directory of a network.
@@ -38,7 +39,7 @@ func (d StateDir) stopLockWait() time.Duration { return cmp.Or(d.LockWait, state
 // newNetwork returns the Network for a record, without its key.
 func (d StateDir) newNetwork(rec record.Network) *Network {
 	if d.Slices == nil {
-		d.Slices = new(Pool)
+		d.Slices = new(slice.Pool)
 	}
 	return &Network{stateDir: d, dir: d.dirOf(rec.Network), record: rec}
 }

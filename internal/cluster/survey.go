@@ -4,17 +4,18 @@ import (
 	"context"
 	"maps"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/parallel"
 )
 
 // Survey is Nodes for a caller with a deadline: it returns as soon as ctx ends. A node that has not replied
 // by then is stalled, and the memory that was not measured by then is 0. A silent host does not delay the
-// nodes of other hosts; the requests to it end in the background, within Timeout.
+// nodes of other hosts; the requests to it end in the background, within slice.Timeout.
 func (n *Network) Survey(ctx context.Context) []NodeInfo {
 	n = new(*n) // a copy, because requests may outlast this call
 	shares := n.shares(&n.record, n.record.IDs())
-	replies, usages := make(chan NodeInfo, len(n.record.Nodes)), make(chan map[int]Usage, len(shares))
+	replies, usages := make(chan NodeInfo, len(n.record.Nodes)), make(chan map[int]host.Usage, len(shares))
 	free := make(chan struct{}, parallel.Limit)
 	for _, sh := range shares {
 		go func() { usages <- sh.host.Usage(sh.nodes, true) }()
@@ -28,7 +29,7 @@ func (n *Network) Survey(ctx context.Context) []NodeInfo {
 			})
 		}()
 	}
-	replied, used := make(map[int]NodeInfo), make(map[int]Usage)
+	replied, used := make(map[int]NodeInfo), make(map[int]host.Usage)
 	for missing := len(n.record.Nodes) + len(shares); missing > 0 && ctx.Err() == nil; missing-- {
 		select {
 		case info := <-replies:

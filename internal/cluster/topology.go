@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/human"
 	"gossip/internal/problem"
@@ -18,9 +19,9 @@ func GenerateGraph(spec topology.Spec, hosts int) (*topology.Graph, error) {
 			return nil, problem.AsUsage(err)
 		}
 		if hosts > 0 { // each checks its own limits later
-			err = Cost{Nodes: spec.N / hosts, Links: int(edges) / hosts}.CheckSize()
+			err = host.Cost{Nodes: spec.N / hosts, Links: int(edges) / hosts}.CheckSize()
 		} else {
-			err = Cost{Nodes: spec.N, Links: int(edges)}.Check()
+			err = host.Cost{Nodes: spec.N, Links: int(edges)}.Check()
 		}
 		if err != nil {
 			return nil, err
@@ -98,7 +99,7 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 	}
 	next.SetGraph(spec, g, living)
 	for _, sh := range n.shares(&next, living) { // other hosts are taken to be like this machine
-		if err := CostOf(&next, record.IDsOf(sh.nodes)).CheckLinks(); err != nil {
+		if err := host.CostOf(&next, record.IDsOf(sh.nodes)).CheckLinks(); err != nil {
 			return record.Network{}, topology.FileInfo{}, err
 		}
 	}

@@ -1,8 +1,9 @@
-package cluster
+package slice
 
 import (
 	"time"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
@@ -24,14 +25,14 @@ type request struct {
 	Verb             string
 	Network, StartID string
 
-	IDs        []int                `json:",omitempty"` // of nodes
-	Record     *record.Network      `json:"State,omitempty"`
-	Spawn      SpawnOptions         `json:",omitzero"`
-	Signal     string               `json:",omitempty"` // its name: the numbers differ between systems
-	WithMemory bool                 `json:",omitempty"`
-	CreatedNS  int64                `json:",omitempty"` // names the journals of a network
-	Copied     map[string]FileStamp `json:",omitempty"` // logs, by name
-	Addrs      []string             `json:",omitempty"` // of other slices
+	IDs        []int                     `json:",omitempty"` // of nodes
+	Record     *record.Network           `json:"State,omitempty"`
+	Spawn      host.SpawnOptions         `json:",omitzero"`
+	Signal     string                    `json:",omitempty"` // its name: the numbers differ between systems
+	WithMemory bool                      `json:",omitempty"`
+	CreatedNS  int64                     `json:",omitempty"` // names the journals of a network
+	Copied     map[string]host.FileStamp `json:",omitempty"` // logs, by name
+	Addrs      []string                  `json:",omitempty"` // of other slices
 }
 
 // A reply is a heartbeat, a part of a result, or with Done the end of a request.
@@ -40,17 +41,17 @@ type reply struct {
 	Error *problem.Error `json:",omitempty"`
 
 	Processes    map[int]proc.Status    `json:",omitempty"`
-	Usage        map[int]Usage          `json:",omitempty"`
-	Bound        Bound                  `json:",omitzero"`
+	Usage        map[int]host.Usage     `json:",omitempty"`
+	Bound        host.Bound             `json:",omitzero"`
 	Ready        int                    `json:",omitempty"`
 	Nodes        []record.Node          `json:",omitempty"`
 	MessagesLost bool                   `json:",omitempty"`
-	Log          *LogCopy               `json:",omitempty"`
+	Log          *host.LogCopy          `json:",omitempty"`
 	NowNS        int64                  `json:",omitempty"`
 	Offsets      map[string]ClockOffset `json:",omitempty"` // by address
 }
 
-// The verbs of requests. Most are methods of Host and Launch.
+// The verbs of requests. Most are methods of host.Host and host.Launch.
 const (
 	verbProcesses      = "processes"
 	verbUsage          = "usage"

@@ -1,16 +1,17 @@
-package cluster
+package slice
 
 import (
 	"context"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 )
 
-// Bind implements Host.
-func (c *Client) Bind(ctx context.Context, next *record.Network, ids []int) (Launch, Bound, error) {
+// Bind implements host.Host.
+func (c *Client) Bind(ctx context.Context, next *record.Network, ids []int) (host.Launch, host.Bound, error) {
 	conn, err := c.dial(ctx)
 	if err != nil {
-		return nil, Bound{}, err
+		return nil, host.Bound{}, err
 	}
 	reply, err := conn.call(ctx, request{Verb: verbBind, Record: next, IDs: ids}, nil)
 	if err != nil {
@@ -26,7 +27,7 @@ type clientLaunch struct {
 	messagesLost bool
 }
 
-func (l *clientLaunch) Spawn(ctx context.Context, next *record.Network, o SpawnOptions,
+func (l *clientLaunch) Spawn(ctx context.Context, next *record.Network, o host.SpawnOptions,
 	progress func(int)) ([]record.Node, error) {
 	done, err := l.conn.call(ctx, request{Verb: verbSpawn, Record: next, Spawn: o},
 		func(partial reply) { progress(partial.Ready) })

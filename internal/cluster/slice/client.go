@@ -1,4 +1,4 @@
-package cluster
+package slice
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/proc"
@@ -17,7 +18,7 @@ import (
 // processesTTL is how long a list of processes is used again, so that a thousand nodes cost one request.
 const processesTTL = 100 * time.Millisecond
 
-// A Client is the Host for a machine that is reached through its slice. It belongs to a Pool. Several
+// A Client is the host.Host for a machine that is reached through its slice. It belongs to a Pool. Several
 // goroutines may use it at once.
 type Client struct {
 	endpoint
@@ -71,7 +72,7 @@ func (c *Client) askForProcesses(ctx context.Context, list *processList) {
 	}
 }
 
-// DiscardStatus implements Host. A host that is unreachable stays so.
+// DiscardStatus implements host.Host. A host that is unreachable stays so.
 func (c *Client) DiscardStatus() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -132,30 +133,30 @@ func (c *Client) change(ctx context.Context, q request) (reply, error) {
 	return reply, err
 }
 
-// Inspect implements Host.
-func (c *Client) Inspect(node record.Node) Status {
+// Inspect implements host.Host.
+func (c *Client) Inspect(node record.Node) host.Status {
 	all, err := c.processes()
 	if err != nil {
-		return Status{Status: proc.Status{Alive: true}, Unreachable: err}
+		return host.Status{Status: proc.Status{Alive: true}, Unreachable: err}
 	}
-	return Status{Status: all[node.ID]}
+	return host.Status{Status: all[node.ID]}
 }
 
-// Usage implements Host.
-func (c *Client) Usage(nodes []record.Node, withMemory bool) map[int]Usage {
+// Usage implements host.Host.
+func (c *Client) Usage(nodes []record.Node, withMemory bool) map[int]host.Usage {
 	reply, _ := c.callIfReachable(context.Background(),
 		request{Verb: verbUsage, IDs: record.IDsOf(nodes), WithMemory: withMemory}, nil)
 	return reply.Usage
 }
 
-// Signal implements Host.
+// Signal implements host.Host.
 func (c *Client) Signal(nodes []record.Node, sig unix.Signal) error {
 	_, err := c.change(context.Background(),
 		request{Verb: verbSignal, IDs: record.IDsOf(nodes), Signal: unix.SignalName(sig)})
 	return err
 }
 
-// End implements Host.
+// End implements host.Host.
 func (c *Client) End(ctx context.Context, node record.Node) (bool, error) {
 	reply, err := c.change(ctx, request{Verb: verbEnd, IDs: []int{node.ID}})
 	return reply.MessagesLost, err
@@ -167,12 +168,12 @@ func (c *Client) KeepOnly(ctx context.Context, ids []int) error {
 	return err
 }
 
-// SyncJournal implements Host.
+// SyncJournal implements host.Host.
 func (c *Client) SyncJournal(id int) {
 	_, _ = c.callIfReachable(context.Background(), request{Verb: verbSyncJournals, IDs: []int{id}}, nil)
 }
 
-// RemoveFiles implements Host.
+// RemoveFiles implements host.Host.
 func (c *Client) RemoveFiles(id int) {
 	_, _ = c.change(context.Background(), request{Verb: verbRemove, IDs: []int{id}})
 }
@@ -186,7 +187,7 @@ func (c *Client) RemoveJournals(createdNS int64) error {
 // CopyLogs copies the logs that have changed on the host into the directory of the network on this machine.
 func (c *Client) CopyLogs(ctx context.Context, dir statedir.NetworkDir) error {
 	var saving error
-	_, err := c.callIfReachable(ctx, request{Verb: verbLogs, Copied: LogStamps(dir)}, func(partial reply) {
+	_, err := c.callIfReachable(ctx, request{Verb: verbLogs, Copied: host.LogStamps(dir)}, func(partial reply) {
 		if partial.Log != nil {
 			saving = cmp.Or(saving, partial.Log.Save(dir))
 		}

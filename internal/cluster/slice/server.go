@@ -1,4 +1,4 @@
-package cluster
+package slice
 
 import (
 	"context"
@@ -15,6 +15,7 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/poll"
@@ -41,7 +42,7 @@ type server struct {
 	key       *secure.Key
 	log       *slog.Logger
 	lock      *statedir.Lock
-	lifeline  *Lifeline
+	lifeline  *host.Lifeline
 	launching chan struct{} // holds a value during a launch
 
 	mu      sync.Mutex
@@ -67,7 +68,7 @@ func Run(ctx context.Context, o Options) error {
 			WithHint("if another slice uses this directory, give each slice its own --state-dir")
 	}
 	defer s.lock.Close()
-	if s.lifeline, err = NewLifeline(); err != nil {
+	if s.lifeline, err = host.NewLifeline(); err != nil {
 		return err
 	}
 	defer s.lifeline.Close()
@@ -110,13 +111,13 @@ func (s *server) serve(ctx context.Context, listener *net.TCPListener) {
 
 // current returns this host with a copy of the record, and its processes. A caller of another start has no
 // processes here.
-func (s *server) current(startID string) (_ Local, nodes []record.Node) {
+func (s *server) current(startID string) (_ host.Local, nodes []record.Node) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if startID == s.record.StartID {
 		nodes = append(slices.Collect(maps.Values(s.nodes)), s.pending...)
 	}
-	return Local{Dir: s.dir, Record: new(s.record), Key: s.key, Lock: s.lock, Lifeline: s.lifeline}, nodes
+	return host.Local{Dir: s.dir, Record: new(s.record), Key: s.key, Lock: s.lock, Lifeline: s.lifeline}, nodes
 }
 
 // adopt makes the record of a command that of a network on this machine. Only this slice knows its processes.
@@ -144,7 +145,7 @@ func (s *server) adopt(next *record.Network) *record.Network {
 type serverConn struct {
 	*server
 	conn   net.Conn
-	launch Launch // from bind to commit
+	launch host.Launch // from bind to commit
 }
 
 func (c *serverConn) serve(ctx context.Context) {

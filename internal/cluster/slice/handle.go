@@ -1,4 +1,4 @@
-package cluster
+package slice
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/problem"
@@ -50,7 +51,7 @@ func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error)
 		}
 	case verbLogs:
 		if local.Record.StartID == q.StartID {
-			err = SendLogs(c.dir, q.Copied, func(log *LogCopy) error {
+			err = host.SendLogs(c.dir, q.Copied, func(log *host.LogCopy) error {
 				return c.send(reply{Log: log})
 			})
 		}

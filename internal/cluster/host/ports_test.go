@@ -1,4 +1,4 @@
-package cluster
+package host
 
 import (
 	"net"
@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/poll"
 	"gossip/internal/problem"
 	"gossip/internal/testenv"
 )
@@ -93,4 +94,20 @@ func TestPortsOnAnyIPv4(t *testing.T) {
 	require.NoError(t, err)
 	defer bound.close()
 	assert.True(t, strings.HasPrefix(bound[0].addr, "0.0.0.0:"), bound[0].addr)
+}
+
+// becomesFree waits until the address can be bound. Tests of another package run at the same time, and may
+// use the port for a while.
+func becomesFree(t *testing.T, addr string) {
+	t.Helper()
+	require.NoError(t, poll.Until(testenv.Patience(t), func() bool { return free(addr) }), addr+" can be bound")
+}
+
+// free reports whether the address can be bound.
+func free(addr string) bool {
+	l, err := net.Listen("tcp", addr)
+	if err == nil {
+		l.Close()
+	}
+	return err == nil
 }

@@ -1,4 +1,4 @@
-package cluster
+package slice
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/human"
@@ -17,7 +18,7 @@ import (
 )
 
 // bind begins a launch. The nodes listen on the address at which the command has reached this host.
-func (c *serverConn) bind(ctx context.Context, q request) (bound Bound, err error) {
+func (c *serverConn) bind(ctx context.Context, q request) (bound host.Bound, err error) {
 	if q.Record == nil || len(q.IDs) == 0 || c.launch != nil {
 		return bound, errors.New(
 			"invalid bind request: no nodes are given, or a launch is already in progress")
@@ -53,7 +54,7 @@ func (s *server) switchTo(next *record.Network, ids []int) error {
 			Hint: "run gossip stop-network where that network was started, or stop the slice, which " +
 				"also stops its nodes"}
 	}
-	if err := CheckCapacity(next, ids); err != nil {
+	if err := host.CheckCapacity(next, ids); err != nil {
 		return err
 	}
 	if !next.Resumed { // journals stay until a command says that nobody will resume them

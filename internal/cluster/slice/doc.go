@@ -1,0 +1,17 @@
+// Package slice has both ends of the connection between a command and another host. A slice is the process
+// `gossip slice`, which runs some nodes of a network on that host. Its nodes always end with it.
+//
+// Run is the slice, and carries out requests with host.Local. A Client is the host.Host of a command, and
+// sends each call to the slice:
+//
+//	pool := new(slice.Pool)
+//	defer pool.Close()
+//	status := pool.Client(rec, rec.Hosts[0], key).Inspect(node)
+//
+// Requests and replies are JSON over TLS, and both ends prove the key of the network. A launch uses one
+// connection from the bind to the commit, and the slice kills the new nodes if that connection ends early: it
+// cannot read the state file of the command to find out whether they were recorded.
+//
+// A host that is silent for Timeout is unreachable, and its nodes count as alive. A host that refuses the
+// connection has no slice, and so no nodes.
+package slice
