@@ -42,7 +42,7 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 		args = append([]string{"version"}, args[1:]...)
 	}
 	c := newCLI(s)
-	c.args, c.slicePool = args, new(slice.Pool)
+	c.args, c.slicePool = args, slice.NewPool()
 	defer c.slicePool.Close()
 	root := newRootCommand(c, commandGroups(args))
 	root.SetArgs(allowNegative(root, args))

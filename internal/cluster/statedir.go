@@ -23,7 +23,7 @@ type StateDir struct {
 	// statedir.LockWait, and statedir.StopLockWait for a stop.
 	LockWait time.Duration
 	// Slices has the connections to other hosts, for all networks that are opened here; the caller closes it.
-	// If it is nil, each Network and its reloads have a pool of their own.
+	// If it is nil, each Network and its reloads have a pool of their own, which keeps no connection open.
 	Slices *slice.Pool
 }
 

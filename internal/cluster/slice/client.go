@@ -12,6 +12,7 @@ import (
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
+	"gossip/internal/problem"
 	"gossip/internal/proc"
 )
 
@@ -60,7 +61,7 @@ func (c *Client) processes() (map[int]proc.Status, error) {
 
 func (c *Client) askForProcesses(ctx context.Context, list *processList) {
 	defer close(list.done)
-	reply, err := c.call(ctx, request{Verb: verbProcesses}, nil)
+	reply, err := c.query(ctx, request{Verb: verbProcesses}, nil)
 	if !HasEnded(err) {
 		list.byNode, list.err = reply.Processes, err
 	}
@@ -103,7 +104,7 @@ func (c *Client) MayHaveNodes() bool {
 
 // CountNodes asks the slice for the number of its live nodes. It fails if the slice has ended.
 func (c *Client) CountNodes(ctx context.Context) (int, error) {
-	reply, err := c.callIfReachable(ctx, request{Verb: verbProcesses}, nil)
+	reply, err := c.queryIfReachable(ctx, request{Verb: verbProcesses}, nil)
 	return len(reply.Processes), err
 }
 
@@ -113,17 +114,53 @@ func (c *Client) IsListening(ctx context.Context) bool {
 	return !HasEnded(err)
 }
 
-// callIfReachable does not wait again for a host that is unreachable.
-func (c *Client) callIfReachable(ctx context.Context, q request, partial func(reply)) (reply, error) {
+// query makes a request that changes nothing, on the idle connection if there is one. If the slice has closed
+// that, query repeats the request on a new one. A request that changes something must not be repeated, and so
+// uses call.
+func (c *Client) query(ctx context.Context, q request, partial func(reply)) (reply, error) {
+	if conn := c.pool.takeIdle(c); conn != nil {
+		r, err := c.queryOn(ctx, conn, q, partial)
+		if err == nil || r.Error != nil || ctx.Err() != nil || problem.KindOf(err) == problem.TimedOut {
+			return r, err
+		}
+	}
+	conn, err := c.dial(ctx)
+	if err != nil {
+		return reply{}, err
+	}
+	return c.queryOn(ctx, conn, q, partial)
+}
+
+// queryOn makes a request, and then gives the connection to the pool, or closes it after an error.
+func (c *Client) queryOn(ctx context.Context, conn *clientConn, q request, partial func(reply)) (reply, error) {
+	r, err := conn.call(ctx, q, partial)
+	if err != nil {
+		conn.close()
+		return r, err
+	}
+	c.pool.putIdle(c, conn)
+	return r, nil
+}
+
+// queryIfReachable is query, but does not wait again for a host that is unreachable.
+func (c *Client) queryIfReachable(ctx context.Context, q request, partial func(reply)) (reply, error) {
 	if _, err := c.processes(); err != nil {
 		return reply{}, err
 	}
-	return c.call(ctx, q, partial)
+	return c.query(ctx, q, partial)
+}
+
+// callIfReachable is call, but does not wait again for a host that is unreachable.
+func (c *Client) callIfReachable(ctx context.Context, q request) (reply, error) {
+	if _, err := c.processes(); err != nil {
+		return reply{}, err
+	}
+	return c.call(ctx, q, nil)
 }
 
 // change makes a request that ends processes or signals them. A slice that is gone has none.
 func (c *Client) change(ctx context.Context, q request) (reply, error) {
-	reply, err := c.callIfReachable(ctx, q, nil)
+	reply, err := c.callIfReachable(ctx, q)
 	if HasEnded(err) {
 		err = nil
 	}
@@ -144,7 +181,7 @@ func (c *Client) Inspect(node record.Node) host.Status {
 
 // Usage implements host.Host.
 func (c *Client) Usage(nodes []record.Node, withMemory bool) map[int]host.Usage {
-	reply, _ := c.callIfReachable(context.Background(),
+	reply, _ := c.queryIfReachable(context.Background(),
 		request{Verb: verbUsage, IDs: record.IDsOf(nodes), WithMemory: withMemory}, nil)
 	return reply.Usage
 }
@@ -170,7 +207,7 @@ func (c *Client) KeepOnly(ctx context.Context, ids []int) error {
 
 // SyncJournal implements host.Host.
 func (c *Client) SyncJournal(id int) {
-	_, _ = c.callIfReachable(context.Background(), request{Verb: verbSyncJournals, IDs: []int{id}}, nil)
+	_, _ = c.callIfReachable(context.Background(), request{Verb: verbSyncJournals, IDs: []int{id}})
 }
 
 // RemoveFiles implements host.Host.
@@ -187,7 +224,8 @@ func (c *Client) RemoveJournals(createdNS int64) error {
 // CopyLogs copies the logs that have changed on the host into the directory of the network on this machine.
 func (c *Client) CopyLogs(ctx context.Context, dir statedir.NetworkDir) error {
 	var saving error
-	_, err := c.callIfReachable(ctx, request{Verb: verbLogs, Copied: host.LogStamps(dir)}, func(partial reply) {
+	q := request{Verb: verbLogs, Copied: host.LogStamps(dir)}
+	_, err := c.queryIfReachable(ctx, q, func(partial reply) {
 		if partial.Log != nil {
 			saving = cmp.Or(saving, partial.Log.Save(dir))
 		}

@@ -4,7 +4,7 @@
 // Run is the slice, and carries out requests with host.Local. A Client is the host.Host of a command, and
 // sends each call to the slice:
 //
-//	pool := new(slice.Pool)
+//	pool := slice.NewPool()
 //	defer pool.Close()
 //	status := pool.Client(rec, rec.Hosts[0], key).Inspect(node)
 //

@@ -10,20 +10,37 @@ import (
 	"gossip/internal/secure"
 )
 
-// unusedClientAge is how long a Pool keeps a Client that nobody asks for. Each start of a network has new
-// ones.
-const unusedClientAge = 10 * time.Minute
+const (
+	// unusedClientAge is how long a Pool keeps a Client that nobody asks for. Each start of a network has new
+	// ones.
+	unusedClientAge = 10 * time.Minute
+	// idleTimeout is how long a Pool keeps a connection without a request. It is short because TCP backs off
+	// while a host is cut off, and an old connection can then stay silent although the host is back.
+	idleTimeout = 5 * time.Second
+)
 
-// A Pool owns the clients of a program, and the requests that they make in the background. It has one Client
-// for each slice and start, so a command waits for a silent host once, however often it opens the network.
+// A Pool owns the clients of a program, their idle connections, and the requests that they make in the
+// background. It has one Client for each slice and start, so a command waits for a silent host once, however
+// often it opens the network.
 //
-// Several goroutines may use a Pool at once. The zero value is ready to use.
+// Several goroutines may use a Pool at once. The zero value keeps no idle connections, and so need not be
+// closed.
 type Pool struct {
 	mu         sync.Mutex
 	clients    map[clientKey]*pooledClient
+	idle       map[*Client]idleConn         // nil if the pool keeps none
 	cancels    map[*context.CancelFunc]bool // of the background requests that are under way
 	isClosed   bool
 	background sync.WaitGroup
+}
+
+// NewPool returns a Pool that keeps one connection to each slice open between queries, so that a caller that
+// polls needs no new TLS handshake each time. The caller closes it.
+func NewPool() *Pool { return &Pool{idle: make(map[*Client]idleConn)} }
+
+type idleConn struct {
+	conn   *clientConn
+	expiry *time.Timer
 }
 
 type clientKey struct{ startID, addr string }
@@ -52,15 +69,47 @@ func (p *Pool) Client(rec *record.Network, h record.Host, key *secure.Key) *Clie
 	return p.clients[id].Client
 }
 
-// Close interrupts the background requests and waits for them. Afterwards all hosts count as unreachable.
+// Close closes the idle connections, interrupts the background requests and waits for them. Afterwards all
+// hosts count as unreachable.
 func (p *Pool) Close() {
 	p.mu.Lock()
-	p.isClosed = true
+	for _, idle := range p.idle {
+		idle.expiry.Stop()
+		idle.conn.close()
+	}
+	p.idle, p.isClosed = nil, true
 	for cancel := range p.cancels {
 		(*cancel)()
 	}
 	p.mu.Unlock()
 	p.background.Wait()
+}
+
+// takeIdle removes the idle connection of a client from the pool and returns it; nil if there is none.
+func (p *Pool) takeIdle(c *Client) *clientConn {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	idle, exists := p.idle[c]
+	if exists {
+		idle.expiry.Stop()
+		delete(p.idle, c)
+	}
+	return idle.conn
+}
+
+// putIdle keeps a connection for the next query of a client, or closes it.
+func (p *Pool) putIdle(c *Client, conn *clientConn) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if _, hasOne := p.idle[c]; hasOne || p.idle == nil {
+		conn.close()
+		return
+	}
+	p.idle[c] = idleConn{conn: conn, expiry: time.AfterFunc(idleTimeout, func() {
+		if expired := p.takeIdle(c); expired != nil {
+			expired.close()
+		}
+	})}
 }
 
 // inBackground runs a request in a new goroutine, with a context that ends when the pool is closed.
