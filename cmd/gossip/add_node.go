@@ -72,8 +72,8 @@ joined.
 			if seedIsRandom {
 				c.noteRandomSeed(seed.Value)
 			}
-			state := network.State()
-			return c.print(newStartedNode(&state, report.Node, report.Peers), state)
+			rec := network.Record()
+			return c.print(newStartedNode(&rec, report.Node, report.Peers), rec)
 		},
 	}
 	fs := cmd.Flags()

@@ -103,7 +103,7 @@ func runBench(ctx context.Context, c *cli, plan load.Plan) error {
 	if err != nil {
 		return err
 	}
-	if err := c.print(result, network.State()); err != nil {
+	if err := c.print(result, network.Record()); err != nil {
 		return err
 	}
 	return ctx.Err() // an interrupted command has an exit code of its own

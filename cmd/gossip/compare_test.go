@@ -77,7 +77,7 @@ func startCompare(t *testing.T, args ...string) (compare *exec.Cmd, network *clu
 		return err
 	})
 	t.Cleanup(func() {
-		for _, node := range network.State().Nodes {
+		for _, node := range network.Record().Nodes {
 			if t.Failed() && testenv.IsRunning(node.PID) {
 				_ = syscall.Kill(node.PID, syscall.SIGKILL)
 			}
@@ -90,7 +90,7 @@ func startCompare(t *testing.T, args ...string) (compare *exec.Cmd, network *clu
 func requireEnded(t *testing.T, network *cluster.Network) {
 	t.Helper()
 	testenv.Until(t, func() error {
-		for _, node := range network.State().Nodes {
+		for _, node := range network.Record().Nodes {
 			if testenv.IsRunning(node.PID) {
 				return fmt.Errorf("node %d, process %d, is left", node.ID, node.PID)
 			}
@@ -111,8 +111,8 @@ func TestCompareLeavesNothingBehind(t *testing.T) {
 	left, err := os.ReadDir(dir)
 	require.NoError(t, err)
 	assert.Empty(t, left)
-	require.Len(t, network.State().Nodes, 4)
-	for _, node := range network.State().Nodes {
+	require.Len(t, network.Record().Nodes, 4)
+	for _, node := range network.Record().Nodes {
 		assert.ErrorIs(t, syscall.Kill(node.PID, 0), syscall.ESRCH, "node %d", node.ID)
 	}
 }
@@ -123,8 +123,8 @@ func TestAKilledCompareLeavesNoProcess(t *testing.T) {
 	// Rumor mongering rests for half an hour between cycles, so no answer comes in time.
 	compare, network, _ := startCompare(t, "random", "3", "-n", "8", "--protocol", "rumor",
 		"--param", "interval=30m", "--param", "max_interval=30m", "--timeout", "1h")
-	require.Len(t, network.State().Nodes, 8)
-	for _, node := range network.State().Nodes {
+	require.Len(t, network.Record().Nodes, 8)
+	for _, node := range network.Record().Nodes {
 		require.NoError(t, syscall.Kill(node.PID, 0), "node %d runs", node.ID)
 	}
 	require.NoError(t, compare.Process.Kill())
@@ -143,7 +143,7 @@ func TestCompareEndsIfANodeIsSuspended(t *testing.T) {
 		}
 		return err
 	})
-	require.NoError(t, syscall.Kill(network.State().Nodes[1].PID, syscall.SIGSTOP))
+	require.NoError(t, syscall.Kill(network.Record().Nodes[1].PID, syscall.SIGSTOP))
 	require.Error(t, compare.Wait())
 	assert.Equal(t, exitTimedOut, compare.ProcessState.ExitCode())
 	assert.Contains(t, fmt.Sprint(compare.Stderr), "node 2 did not answer within 10s")

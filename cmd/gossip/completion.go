@@ -161,7 +161,7 @@ func (c *cli) nodesExcept(words []string, prefix string) (ids []cobra.Completion
 			named[id] = true
 		}
 	}
-	for _, node := range network.State().Nodes {
+	for _, node := range network.Record().Nodes {
 		if !named[node.ID] {
 			ids = append(ids, cobra.CompletionWithDesc(prefix+strconv.Itoa(node.ID), node.Addr))
 		}

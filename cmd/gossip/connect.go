@@ -61,7 +61,7 @@ func edgeCommand(c *cli, connect bool, name, short, long string) *cobra.Command 
 			if !report.Changed {
 				outcome = already
 			}
-			p := c.page(network.State())
+			p := c.page(network.Record())
 			p.Printf("%s and %s are %s\n", p.Name(a), p.Name(b), outcome)
 			return nil
 		},

@@ -192,7 +192,7 @@ func runFault(ctx context.Context, c *cli, links []record.Fault, plan fault.Plan
 		if err := errors.Join(err, c.print(faultsResult{human.OrEmpty(changed)})); err != nil {
 			return err
 		}
-		c.noteLoss(network.State())
+		c.noteLoss(network.Record())
 	}
 	line, err := network.Timeline(plan, seed)
 	if err != nil {
@@ -220,10 +220,10 @@ func newFaultsCommand(c *cli) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if len(network.State().Faults) == 0 {
+			if len(network.Record().Faults) == 0 {
 				c.noteUnlessJSON("no active faults")
 			}
-			return c.print(activeFaultsResult{human.OrEmpty(network.State().Faults)})
+			return c.print(activeFaultsResult{human.OrEmpty(network.Record().Faults)})
 		},
 	}
 }
@@ -251,7 +251,7 @@ those, name them explicitly.
 			defer holdSignals()() // half of a change would be a riddle
 			healed, err := network.Heal(cmd.Context(), names...)
 			if healed == nil && err == nil {
-				c.noteUnlessJSON("%s", nothingHealed(network.State().Faults))
+				c.noteUnlessJSON("%s", nothingHealed(network.Record().Faults))
 			}
 			return errors.Join(err, c.print(faultsResult{human.OrEmpty(healed)}))
 		},

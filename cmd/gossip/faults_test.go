@@ -67,8 +67,8 @@ func TestImpatientInterruptsOfAFault(t *testing.T) {
 	inForce := func(number int) func() error {
 		return func() error {
 			network, err := dir.Open("default")
-			if err == nil && len(network.State().Faults) != number {
-				err = fmt.Errorf("in force: %v", network.State().Faults)
+			if err == nil && len(network.Record().Faults) != number {
+				err = fmt.Errorf("in force: %v", network.Record().Faults)
 			}
 			return err
 		}

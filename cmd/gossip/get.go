@@ -71,7 +71,7 @@ func runGet(ctx context.Context, c *cli, node, key string) error {
 	case c.wantsJSON():
 		err = c.printKeysAsJSON(ctx, reply)
 	default:
-		err = writeKeys(ctx, c.page(network.State()), reply)
+		err = writeKeys(ctx, c.page(network.Record()), reply)
 	}
 	if err == nil || !c.wantsJSON() { // an error in JSON has the field, and is alone on stderr
 		c.noteIncomplete(id, reply.Incomplete)

@@ -112,7 +112,7 @@ func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error 
 	if c.wantsJSON() {
 		return opts.printJSON(ctx, c, reply)
 	}
-	count, err := opts.writeText(ctx, c.page(network.State()), reply)
+	count, err := opts.writeText(ctx, c.page(network.Record()), reply)
 	if err == nil && count == 0 {
 		c.note("(no messages)")
 	}

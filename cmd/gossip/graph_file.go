@@ -43,19 +43,19 @@ func newGraphFile(path string) (f graphFile, err error) {
 }
 
 // save draws or exports a graph. The state completes the options of a drawing.
-func (f graphFile) save(state record.Network, graph *topology.Graph, o render.Options) error {
+func (f graphFile) save(rec record.Network, graph *topology.Graph, o render.Options) error {
 	if f.path == "" {
 		return nil
 	}
 	return saveFile(f.path, func(w io.Writer) error {
 		if f.export != "" {
-			return topology.Write(w, graph, f.export, exportOptions(state))
+			return topology.Write(w, graph, f.export, exportOptions(rec))
 		}
-		o.Kind, o.Seed = state.Topology.Kind, state.Topology.Seed
-		o.Title = cmp.Or(o.Title, fmt.Sprintf("Gossip network %q: %s", state.Network, o.Kind))
-		if hasGroups(state) {
+		o.Kind, o.Seed = rec.Topology.Kind, rec.Topology.Seed
+		o.Title = cmp.Or(o.Title, fmt.Sprintf("Gossip network %q: %s", rec.Network, o.Kind))
+		if hasGroups(rec) {
 			for id := range graph.IDs() {
-				o.Groups = append(o.Groups, state.Group(id))
+				o.Groups = append(o.Groups, rec.Group(id))
 			}
 		}
 		return render.Draw(w, graph, f.render, o)
@@ -99,30 +99,30 @@ func (f plotFlag) graphFile(network string) (graphFile, error) {
 
 // exportOptions returns what an export has besides nodes and edges: how the network was made, and the name,
 // color and partition of each node.
-func exportOptions(state record.Network) topology.WriteOptions {
-	facts := map[string]any{"kind": state.Topology.Kind}
-	if kind, err := topology.Lookup(state.Topology.Kind); err == nil && kind.Random {
-		facts["seed"] = state.Topology.Seed
+func exportOptions(rec record.Network) topology.WriteOptions {
+	facts := map[string]any{"kind": rec.Topology.Kind}
+	if kind, err := topology.Lookup(rec.Topology.Kind); err == nil && kind.Random {
+		facts["seed"] = rec.Topology.Seed
 	}
-	for name, value := range state.Topology.Params {
+	for name, value := range rec.Topology.Params {
 		if number, ok := value.(float64); ok {
 			facts[name] = number
 		}
 	}
-	grouped := hasGroups(state)
-	return topology.WriteOptions{Name: state.Network, Facts: facts, Node: func(id int) topology.NodeInfo {
-		color := render.Color(colorGroup(id, state)).String()
+	grouped := hasGroups(rec)
+	return topology.WriteOptions{Name: rec.Network, Facts: facts, Node: func(id int) topology.NodeInfo {
+		color := render.Color(colorGroup(id, rec)).String()
 		info := topology.NodeInfo{Label: fmt.Sprint(human.NodePrefix, id), Color: color}
 		if grouped {
-			info.Group = state.Group(id)
+			info.Group = rec.Group(id)
 		}
 		return info
 	}}
 }
 
 // hasGroups reports whether the topology has partitions.
-func hasGroups(state record.Network) bool {
-	return slices.ContainsFunc(state.Nodes, func(n record.Node) bool {
+func hasGroups(rec record.Network) bool {
+	return slices.ContainsFunc(rec.Nodes, func(n record.Node) bool {
 		return n.Group != record.NoGroup
 	})
 }

@@ -56,7 +56,7 @@ tags. With --tag, the command warns if the node may lack tags, as gossip get doe
 				var members wire.MembersReply
 				members, err = observe.Ask(cmd.Context(), network, id, (*client.Client).Members)
 				if err == nil {
-					return c.print(listMembersResult{MembersReply: members}, network.State())
+					return c.print(listMembersResult{MembersReply: members}, network.Record())
 				}
 			}
 			return err
@@ -92,7 +92,7 @@ func runListTagged(ctx context.Context, c *cli, args, tags []string) error {
 	}
 	result.Members = withTags(result.Members, tags)
 	defer c.noteIncomplete(id, result.Incomplete)
-	return c.print(result, network.State())
+	return c.print(result, network.Record())
 }
 
 func withTags(members []wire.Member, tags []string) []wire.Member {
@@ -115,7 +115,7 @@ func (c *cli) openNodeOrAll(args []string) (ids []int, network *cluster.Network,
 	if network, err = c.open(); err != nil {
 		return nil, nil, err
 	}
-	for _, node := range network.State().Nodes {
+	for _, node := range network.Record().Nodes {
 		ids = append(ids, node.ID)
 	}
 	return ids, network, nil

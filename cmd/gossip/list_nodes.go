@@ -72,11 +72,11 @@ and any requests that nodes refused because they could not identify the caller a
 			if err != nil {
 				return err
 			}
-			state := network.State()
-			r := listNodesResult{Network: state.Network, aggregates: state.ProtocolInfo().Aggregates,
-				faultsResult: faultsResult{human.OrEmpty(state.Faults)}}
-			r.Protocol, r.Params = state.Settings()
-			r.Membership = cmp.Or(state.Membership, gossip.Static)
+			rec := network.Record()
+			r := listNodesResult{Network: rec.Network, aggregates: rec.ProtocolInfo().Aggregates,
+				faultsResult: faultsResult{human.OrEmpty(rec.Faults)}}
+			r.Protocol, r.Params = rec.Settings()
+			r.Membership = cmp.Or(rec.Membership, gossip.Static)
 			r.Opinions = observe.OpinionsOf(nodes)
 			for _, n := range nodes {
 				node := nodeResult{NodeInfo: n, UptimeMS: n.Uptime.Milliseconds()}
@@ -85,7 +85,7 @@ and any requests that nodes refused because they could not identify the caller a
 				}
 				r.Nodes = append(r.Nodes, node)
 			}
-			return c.print(r, state)
+			return c.print(r, rec)
 		},
 	}
 }

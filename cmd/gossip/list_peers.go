@@ -32,7 +32,7 @@ is expanded only once; where it appears again, it is marked with an ellipsis (â€
 			if err != nil {
 				return err
 			}
-			return c.print(peers, network.State())
+			return c.print(peers, network.Record())
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}

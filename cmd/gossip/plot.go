@@ -75,7 +75,7 @@ the format:
 				}
 				options = spreadOptions(traced)
 			}
-			if err := file.save(network.State(), graph, options); err != nil {
+			if err := file.save(network.Record(), graph, options); err != nil {
 				return err
 			}
 			if c.wantsJSON() {

@@ -61,7 +61,7 @@ connected.
 			if err != nil {
 				return err
 			}
-			before := network.State() // it still has the color of the node
+			before := network.Record() // it still has the color of the node
 			report, err := network.RemoveNode(cmd.Context(), id, opts)
 			if err != nil {
 				return err

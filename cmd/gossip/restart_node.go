@@ -40,12 +40,12 @@ the new process fails to start, nothing is changed.
 			if err != nil {
 				return err
 			}
-			err = c.print(restartNodeResult{r}, network.State())
+			err = c.print(restartNodeResult{r}, network.Record())
 			switch {
 			case len(r.Unreachable) > 0:
 				c.noteUnlessJSON("note: %s dead or not responding; a link comes up when its peer is back",
 					human.NodesAre(r.Unreachable))
-			case len(r.Peers) == 0 && len(network.State().Nodes) > 1:
+			case len(r.Peers) == 0 && len(network.Record().Nodes) > 1:
 				c.noteUnlessJSON("note: no responding node has %s%d as a peer; "+
 					"link it with gossip connect %[2]d NODE", human.NodePrefix, id)
 			}

@@ -37,7 +37,7 @@ old ones. Dead nodes are left out, with a warning.
 			layout.noteSeed(c, spec)
 			noteGraphFile(c, report.File)
 			c.noteDead(report.Dead)
-			return c.printNodes(report, network.State(), "Restructured", "%s now has", report.Nodes)
+			return c.printNodes(report, network.Record(), "Restructured", "%s now has", report.Nodes)
 		},
 		ValidArgsFunction: completeTopology,
 	}

@@ -57,7 +57,7 @@ the number of periods since the node learned of the member.
 			if err != nil {
 				return err
 			}
-			return c.print(samplePeersResult(peers), network.State())
+			return c.print(samplePeersResult(peers), network.Record())
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}

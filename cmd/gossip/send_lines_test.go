@@ -101,7 +101,7 @@ func dialNode(t *testing.T, network *cluster.Network, id int) *client.Client {
 // relay sends a message of node 1 to node 2.
 func relay(t *testing.T, network *cluster.Network, id string) {
 	t.Helper()
-	conn, err := net.Dial("tcp", network.State().Nodes[1].Addr)
+	conn, err := net.Dial("tcp", network.Record().Nodes[1].Addr)
 	require.NoError(t, err)
 	defer conn.Close()
 	_, err = fmt.Fprintf(conn, "/RELAY:1|[%q, [1]]", id)

@@ -116,9 +116,9 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 	}
 	opts.Note = c.note
 	opts.Accepted = func(holders int) error { // printed now, because waiting may take long
-		defer c.noteHolders(network.State(), node, holders, "the message")
+		defer c.noteHolders(network.Record(), node, holders, "the message")
 		if !c.wantsJSON() {
-			c.printf("Message sent to %s\n", c.page(network.State()).Name(node))
+			c.printf("Message sent to %s\n", c.page(network.Record()).Name(node))
 		}
 		return c.flush()
 	}
@@ -127,7 +127,7 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 	if published.ID == "" {
 		return missed
 	}
-	if err := c.print(published, network.State()); err != nil {
+	if err := c.print(published, network.Record()); err != nil {
 		return err
 	}
 	return missed
@@ -159,7 +159,7 @@ func runSendLines(ctx context.Context, c *cli, to, relays int, wanted *observe.W
 	if err != nil {
 		return err
 	}
-	l := &sendLines{c: c, name: c.page(network.State()).Name(to)}
+	l := &sendLines{c: c, name: c.page(network.Record()).Name(to)}
 	show := c.progress()
 	sent, broken := load.Lines(ctx, c.in, network, to, load.LineOptions{
 		Relays: relays, Wait: wanted, Note: c.note,
@@ -173,8 +173,8 @@ func runSendLines(ctx context.Context, c *cli, to, relays int, wanted *observe.W
 	if sent.Node == 0 {
 		return broken
 	}
-	c.noteHolders(network.State(), to, sent.Holders, "some of the messages")
-	if err := c.print(sent, network.State()); err != nil {
+	c.noteHolders(network.Record(), to, sent.Holders, "some of the messages")
+	if err := c.print(sent, network.Record()); err != nil {
 		return err
 	}
 	return l.finalError(sent.Refused, broken)

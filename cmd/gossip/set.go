@@ -164,8 +164,8 @@ type writeResult wire.WriteReply
 
 func (c *cli) printWritten(network *cluster.Network, reply wire.WriteReply) error {
 	c.noteIncomplete(reply.Node, reply.Incomplete)
-	c.noteHolders(network.State(), reply.Node, reply.Holders, "the write")
-	return c.print(writeResult(reply), network.State())
+	c.noteHolders(network.Record(), reply.Node, reply.Holders, "the write")
+	return c.print(writeResult(reply), network.Record())
 }
 
 func (r writeResult) WriteText(p human.Page) error {

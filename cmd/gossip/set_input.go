@@ -42,7 +42,7 @@ of all nodes then converge to the new mean, which you can follow with gossip wat
 		if err != nil {
 			return err
 		}
-		if info := network.State().ProtocolInfo(); !info.Aggregates {
+		if info := network.Record().ProtocolInfo(); !info.Aggregates {
 			return &problem.Error{
 				Text: fmt.Sprintf("protocol %s does not compute a mean, so nodes have no input", info.Name),
 				Hint: "gossip start-network --protocol pushsum starts a network that computes a mean"}
@@ -53,7 +53,7 @@ of all nodes then converge to the new mean, which you can follow with gossip wat
 		if _, err := observe.Ask(cmd.Context(), network, id, set); err != nil {
 			return err
 		}
-		return c.print(setInputResult{id, input}, network.State())
+		return c.print(setInputResult{id, input}, network.Record())
 	}
 	return cmd
 }

@@ -245,7 +245,7 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}
-	plotErr := file.save(network.State(), opts.Graph, render.Options{})
+	plotErr := file.save(network.Record(), opts.Graph, render.Options{})
 	if plotErr != nil {
 		plotErr = fmt.Errorf("the network is running, but the plot could not be written: %w", plotErr)
 		plotErr = problem.WithHint(plotErr, "run gossip plot to try again")
@@ -285,7 +285,7 @@ func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started ti
 	if err != nil {
 		return err
 	}
-	if opts.open.IsSet() && network.State().KeyFile != "" {
+	if opts.open.IsSet() && network.Record().KeyFile != "" {
 		c.note("note: --open is ignored: the network uses TLS, and serves callers that have its key")
 	}
 	for _, d := range damaged {

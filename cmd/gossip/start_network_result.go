@@ -33,7 +33,7 @@ type startNetworkResult struct {
 // announceStart prints the result. If that fails, a network in the foreground ends with its command.
 func announceStart(ctx context.Context, c *cli, network *cluster.Network, r startNetworkResult,
 	foreground bool) error {
-	err := printStarted(c, network.State(), r)
+	err := printStarted(c, network.Record(), r)
 	if err == nil {
 		return nil
 	}
@@ -46,25 +46,25 @@ func announceStart(ctx context.Context, c *cli, network *cluster.Network, r star
 }
 
 // printStarted completes a result with the nodes and their peers, and prints it.
-func printStarted(c *cli, state record.Network, r startNetworkResult) error {
-	c.noteLoss(state)
-	if state.KeyFile == "" {
-		nodecmd.WarnIfOpenBeyondLoopback(c.err, state.Host)
+func printStarted(c *cli, rec record.Network, r startNetworkResult) error {
+	c.noteLoss(rec)
+	if rec.KeyFile == "" {
+		nodecmd.WarnIfOpenBeyondLoopback(c.err, rec.Host)
 	}
-	r.Network, r.Topology, r.Membership = state.Network, state.Topology,
-		cmp.Or(state.Membership, gossip.Static)
-	if state.HasMembership() && !c.quiet {
+	r.Network, r.Topology, r.Membership = rec.Network, rec.Topology,
+		cmp.Or(rec.Membership, gossip.Static)
+	if rec.HasMembership() && !c.quiet {
 		c.noteUnlessJSON("membership %s chooses the peers; gossip list-nodes shows the current ones",
-			state.Membership)
+			rec.Membership)
 	}
-	r.Protocol.Name, r.Protocol.Params = state.Settings()
+	r.Protocol.Name, r.Protocol.Params = rec.Settings()
 	var nodes []cluster.NewPeers
-	for _, node := range state.Nodes {
-		peers := state.PeerIDs(node.ID)
-		r.Nodes = append(r.Nodes, newStartedNode(&state, node, peers))
+	for _, node := range rec.Nodes {
+		peers := rec.PeerIDs(node.ID)
+		r.Nodes = append(r.Nodes, newStartedNode(&rec, node, peers))
 		nodes = append(nodes, cluster.NewPeers{ID: node.ID, Peers: peers})
 	}
-	return errors.Join(c.printNodes(r, state, "Started", "Starting %s with", nodes), c.out.Flush())
+	return errors.Join(c.printNodes(r, rec, "Started", "Starting %s with", nodes), c.out.Flush())
 }
 
 // addListFlags declares the flags for how much a command says about all nodes.

@@ -31,7 +31,7 @@ func (c *cli) openNodeOrFirst(ctx context.Context, arg string) (int, *cluster.Ne
 	if err != nil {
 		return 0, nil, err
 	}
-	for _, node := range network.State().Nodes {
+	for _, node := range network.Record().Nodes {
 		connected, failed := network.Dial(ctx, node.ID)
 		if err = failed; err == nil {
 			return node.ID, network, connected.Close()
@@ -53,7 +53,7 @@ func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.N
 	}
 	search, cancel := context.WithTimeout(ctx, searchTime)
 	defer cancel()
-	for _, node := range network.State().Nodes {
+	for _, node := range network.Record().Nodes {
 		if node.ID < first || search.Err() != nil {
 			continue
 		}

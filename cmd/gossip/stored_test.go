@@ -78,9 +78,9 @@ func assertKeepsColumns(t *testing.T, old, now string) {
 		records, err := csv.NewReader(strings.NewReader(text)).ReadAll()
 		require.NoError(t, err)
 		require.Greater(t, len(records), 1)
-		for _, record := range records[1:] {
+		for _, cells := range records[1:] {
 			row := make(map[string]any)
-			for i, cell := range record {
+			for i, cell := range cells {
 				row[records[0][i]] = cell
 			}
 			rows = append(rows, row)

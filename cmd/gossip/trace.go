@@ -69,11 +69,11 @@ at the origin.
 			case outputJSON:
 				return c.printJSON(traced)
 			case outputDOT:
-				state := network.State()
-				color := func(node int) string { return render.Color(colorGroup(node, state)).String() }
+				rec := network.Record()
+				color := func(node int) string { return render.Color(colorGroup(node, rec)).String() }
 				err = traced.WriteDOT(c.out, color)
 			default:
-				page := c.page(network.State())
+				page := c.page(network.Record())
 				if err = traced.WriteText(page); err == nil && duplicates {
 					err = traced.WriteDuplicates(page)
 				}

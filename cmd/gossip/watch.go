@@ -93,7 +93,7 @@ func runWatch(ctx context.Context, c *cli, opts watchOptions) error {
 		defer cancel()
 	}
 	c.process.OnClosedPipe(nodecmd.PipeIsIgnored) // gossip watch | head is an ordinary way to end it
-	page := c.page(network.State())
+	page := c.page(network.Record())
 	err = observe.Watch(ctx, network, observe.WatchOptions{
 		Query: opts.query(),
 		Begun: func(nodes int, unreachable []int) { opts.noteStart(c, nodes, unreachable) },

@@ -47,7 +47,7 @@ func TestAddNode(t *testing.T) {
 	assert.Equal(t, []int{1, 2, 3, 4, 5}, report.Peers)
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
-	assert.Equal(t, network.State(), opened.State())
+	assert.Equal(t, network.Record(), opened.Record())
 }
 
 func TestAddNodeRefused(t *testing.T) {
@@ -61,7 +61,7 @@ func TestAddNodeRefused(t *testing.T) {
 	require.NoError(t, err)
 	defer taken.Close()
 	busy, huge := taken.Addr().(*net.TCPAddr).Port, 70000
-	before := network.State()
+	before := network.Record()
 	tests := map[string]struct {
 		o    AddOptions
 		code problem.Kind
@@ -84,7 +84,7 @@ func TestAddNodeRefused(t *testing.T) {
 			require.Error(t, err)
 			assert.ErrorIs(t, err, test.code)
 			assert.ErrorContains(t, err, test.text)
-			assert.Equal(t, before, network.State())
+			assert.Equal(t, before, network.Record())
 		})
 	}
 	assert.Len(t, lab.processes(), 3)
@@ -106,7 +106,7 @@ func TestAddNodeWhereNoneAnswers(t *testing.T) {
 		assert.ErrorContains(t, err, "no node of network")
 		assert.Contains(t, failure.Hint, "gossip list-nodes")
 	}
-	assert.Len(t, network.State().Nodes, 2)
+	assert.Len(t, network.Record().Nodes, 2)
 }
 
 // A node that does not come up leaves no trace at its peers.
@@ -135,5 +135,5 @@ func TestAddNodeThatFails(t *testing.T) {
 	_, err = os.Stat(filepath.Join(lab.Path, lab.name, "node-4.log"))
 	assert.ErrorIs(t, err, os.ErrNotExist)
 
-	assert.Equal(t, 4, network.State().NextID, "nobody has heard of node 4")
+	assert.Equal(t, 4, network.Record().NextID, "nobody has heard of node 4")
 }

@@ -133,10 +133,10 @@ func TestRollback(t *testing.T) {
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 5)
-	before, rec := edges(t, network), network.State()
+	before, rec := edges(t, network), network.Record()
 	send(t, nodeOf(t, network, 1), unix.SIGSTOP)
 	err := network.update(ctx, func() error {
-		next := network.State()
+		next := network.Record()
 		next.Connect(3, 5)
 		next.Disconnect(4, 5)
 		next.Connect(1, 3)
@@ -153,5 +153,5 @@ func TestRollback(t *testing.T) {
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
 	rec.Nodes[0].NotInformed = true
-	assert.Equal(t, rec, opened.State())
+	assert.Equal(t, rec, opened.Record())
 }

@@ -44,7 +44,7 @@ func inForce(t *testing.T, n *Network) []string {
 	now, err := n.Reload()
 	require.NoError(t, err)
 	texts := []string{}
-	for _, f := range now.State().Faults {
+	for _, f := range now.Record().Faults {
 		texts = append(texts, f.Name+": "+f.Text)
 	}
 	return texts

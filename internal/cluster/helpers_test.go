@@ -177,7 +177,7 @@ func edges(t *testing.T, n *Network) [][2]int {
 // nodeOf returns the recorded state of one node.
 func nodeOf(t *testing.T, n *Network, id int) record.Node {
 	t.Helper()
-	s := n.State()
+	s := n.Record()
 	node, err := s.Node(id)
 	require.NoError(t, err)
 	return node

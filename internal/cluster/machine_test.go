@@ -17,7 +17,7 @@ import (
 func (l lab) startAs(t *testing.T, change func(*record.Network)) *Network {
 	network := l.start(t, 2)
 	t.Cleanup(func() { assert.NoError(t, network.Kill([]int{1, 2})) })
-	forged := network.State()
+	forged := network.Record()
 	change(&forged)
 	require.NoError(t, l.dir().Write(&forged))
 	return network
@@ -94,7 +94,7 @@ func TestOnlyTheUserCanSayThatAnotherMachineIsGone(t *testing.T) {
 	machine, err := lab.Forget(t.Context(), lab.name)
 	require.NoError(t, err)
 	assert.Equal(t, "login2", machine)
-	assert.Equal(t, statedir.CurrentMachine(), lab.start(t, 2).State().Machine)
+	assert.Equal(t, statedir.CurrentMachine(), lab.start(t, 2).Record().Machine)
 }
 
 func TestTheEndOfAContainerIsNoticed(t *testing.T) {

@@ -29,8 +29,8 @@ type Network struct {
 	lifeline *host.Lifeline // nil unless the nodes end with this process, see StartOptions
 }
 
-// State returns a copy of the record.
-func (n *Network) State() record.Network { return n.record.Clone() }
+// Record returns a copy of the record.
+func (n *Network) Record() record.Network { return n.record.Clone() }
 
 // LogPath returns where a node writes its log.
 func (n *Network) LogPath(id int) string { return n.dir.LogPath(id) }

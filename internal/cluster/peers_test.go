@@ -148,7 +148,7 @@ func TestKilledChangeIsCompleted(t *testing.T) {
 	ring := edges(t, network)
 	star, err := topology.NewGraph(6, [][2]int32{{1, 2}, {1, 3}, {1, 4}, {1, 5}, {1, 6}})
 	require.NoError(t, err)
-	next := network.State()
+	next := network.Record()
 	next.SetGraph(topology.Spec{Kind: topology.Star}, star, next.IDs())
 	require.NoError(t, lab.dir().Write(&next))
 	assert.Equal(t, ring, edges(t, network))
@@ -168,7 +168,7 @@ func TestWhoMissedAChangeIsTold(t *testing.T) {
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 6)
-	next := network.State()
+	next := network.Record()
 	next.Connect(1, 3)
 	next.Connect(1, 4)
 	require.NoError(t, lab.dir().Write(&next))
@@ -190,7 +190,7 @@ func TestOlderNetworksAreNotChanged(t *testing.T) {
 	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
-	old := lab.start(t, 3).State()
+	old := lab.start(t, 3).Record()
 	old.Format = 1
 	for i := range old.Nodes {
 		old.Nodes[i].Peers = ""
@@ -209,7 +209,7 @@ func TestOlderNetworksAreNotChanged(t *testing.T) {
 func TestRecordsThatCannotBeUsed(t *testing.T) {
 	t.Parallel()
 	lab := newLab(t)
-	good := lab.start(t, 5).State()
+	good := lab.start(t, 5).Record()
 	for _, peers := range []string{"", "2", "2@nan 5", "2@NaN 5", "2@-3 5@-3", "2-2000000000", "2 5 9",
 		"1-2 5", "2 2 5", "2,5", "abc", "2@2 5"} {
 		bad := good.Clone()
@@ -244,7 +244,7 @@ func TestWhoMayExistAloneIsTold(t *testing.T) {
 	network := lab.start(t, 4)
 	alone, err := topology.NewGraph(4, [][2]int32{{1, 2}, {2, 3}})
 	require.NoError(t, err)
-	next := network.State()
+	next := network.Record()
 	next.SetGraph(topology.Spec{Kind: topology.File}, alone, next.IDs())
 	require.NoError(t, lab.dir().Write(&next)) // and then the command was killed
 	_, err = network.Connect(within(t, patience), 1, 3)

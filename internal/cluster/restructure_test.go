@@ -32,7 +32,7 @@ func TestRestructure(t *testing.T) {
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 6)
-	before := network.State()
+	before := network.Record()
 	send(t, nodeOf(t, network, 1), unix.SIGKILL)
 
 	report, err := network.Restructure(ctx, twoGroups(0))
@@ -51,7 +51,7 @@ func TestRestructure(t *testing.T) {
 	}
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
-	assert.Equal(t, report.Topology, opened.State().Topology)
+	assert.Equal(t, report.Topology, opened.Record().Topology)
 	assert.Equal(t, topology.Turan, report.Topology.Kind)
 }
 
@@ -60,7 +60,7 @@ func TestRestructureIsAllOrNothing(t *testing.T) {
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 4)
-	before, rec := edges(t, network), network.State()
+	before, rec := edges(t, network), network.Record()
 
 	send(t, nodeOf(t, network, 2), unix.SIGSTOP)
 	_, err := network.Restructure(ctx, twoGroups(0))
@@ -77,5 +77,5 @@ func TestRestructureIsAllOrNothing(t *testing.T) {
 	assert.Equal(t, before, edges(t, network))
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
-	assert.Equal(t, rec, opened.State())
+	assert.Equal(t, rec, opened.Record())
 }

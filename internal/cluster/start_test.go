@@ -51,10 +51,10 @@ func TestStartAndStop(t *testing.T) {
 
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
-	assert.Equal(t, network.State(), opened.State(), "what was recorded is what was started")
+	assert.Equal(t, network.Record(), opened.Record(), "what was recorded is what was started")
 	require.NoError(t, opened.Stop(ctx))
 	assert.Empty(t, lab.processes())
-	for _, node := range network.State().Nodes {
+	for _, node := range network.Record().Nodes {
 		becomesFree(t, node.Addr)
 		assert.FileExists(t, network.LogPath(node.ID), "logs stay readable")
 	}
@@ -223,7 +223,7 @@ func TestStartBesideAnother(t *testing.T) {
 	assert.ErrorContains(t, err, "already running, with 3 nodes")
 
 	o.Network += "-second"
-	o.PortsOrigin = first.State().PortsOrigin
+	o.PortsOrigin = first.Record().PortsOrigin
 	eventually(t, "the node that has the port says who it is", func() bool {
 		_, err = lab.Start(ctx, o)
 		require.ErrorIs(t, err, problem.Busy)

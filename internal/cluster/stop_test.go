@@ -94,9 +94,9 @@ func TestForeignProcessIsNeverSignalled(t *testing.T) {
 			ctx := within(t, patience)
 			bystander := sleeper(t)
 			network := lab.start(t, 3)
-			original := network.State()
+			original := network.Record()
 			send(t, original.Nodes[1], unix.SIGKILL)
-			forged := network.State()
+			forged := network.Record()
 			forged.Nodes[1].PID, forged.Nodes[1].StartTime = bystander.PID, bystander.StartTime
 			if change(&forged); forged.BootID != original.BootID { // no node survives a reboot
 				require.NoError(t, network.Kill(original.IDs()))
@@ -167,7 +167,7 @@ func TestDiedNetworkIsNoticed(t *testing.T) {
 	lab := newLab(t)
 	ctx := within(t, patience)
 	network := lab.start(t, 3)
-	for _, node := range network.State().Nodes {
+	for _, node := range network.Record().Nodes {
 		send(t, node, unix.SIGKILL)
 	}
 	all, err := lab.Networks(ctx)
@@ -191,7 +191,7 @@ func TestNetworkThatIsBeingChangedIsNotOver(t *testing.T) {
 	network := lab.start(t, 1)
 	lock, err := lab.dir().Lock(t.Context(), 0) // as a restart of the only node does
 	require.NoError(t, err)
-	send(t, network.State().Nodes[0], unix.SIGKILL)
+	send(t, network.Record().Nodes[0], unix.SIGKILL)
 	_, why := network.Reload()
 	require.ErrorIs(t, why, problem.NotRunning)
 	over, err := network.HasEnded(why)

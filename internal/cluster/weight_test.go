@@ -67,15 +67,15 @@ func TestProtocolIsRecorded(t *testing.T) {
 	require.NoError(t, err)
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
-	s := opened.State()
+	s := opened.Record()
 	assert.Equal(t, "rumor", s.Protocol)
 	assert.Equal(t, map[string]string{"fanout": "2"}, s.Params)
 	s.Params["fanout"] = "3"
-	assert.Equal(t, "2", opened.State().Params["fanout"], "it is the caller's")
+	assert.Equal(t, "2", opened.Record().Params["fanout"], "it is the caller's")
 
 	_, err = network.RestartNode(ctx, 2)
 	require.NoError(t, err)
-	assert.Equal(t, "rumor", network.State().Protocol)
+	assert.Equal(t, "rumor", network.Record().Protocol)
 	report, err := network.Restructure(ctx, graphFile(t, "1 2 2.5\n1 3 1\n2 3 1\n"))
 	require.NoError(t, err)
 	assert.Equal(t, NewPeers{1, []int{2, 3}}, report.Nodes[0])

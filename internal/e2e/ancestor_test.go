@@ -102,14 +102,14 @@ func TestTheAncestorsClientWorksHere(t *testing.T) {
 	t.Parallel()
 	network := startReal(t, topology.Spec{Kind: "random", N: 16, Values: map[string]float64{"degree": 3},
 		Seed: 7})
-	state := network.State()
+	rec := network.Record()
 	client := func(id int) ancestorClient {
-		return ancestorClient{t, fmt.Sprintf("127.0.0.1:%d", state.PortsOrigin+id)}
+		return ancestorClient{t, fmt.Sprintf("127.0.0.1:%d", rec.PortsOrigin+id)}
 	}
 
 	ids, names := client(4).peers()
 	require.Len(t, ids, 3)
-	assert.Equal(t, fmt.Sprintf("Gossip-Node-%d (127.0.0.1:%d)", ids[0], state.PortsOrigin+ids[0]), names[0])
+	assert.Equal(t, fmt.Sprintf("Gossip-Node-%d (127.0.0.1:%d)", ids[0], rec.PortsOrigin+ids[0]), names[0])
 
 	assert.Empty(t, client(3).messages("all", "all"), "{} if there is nothing")
 
@@ -149,7 +149,7 @@ func TestTheAncestorsClientWorksHere(t *testing.T) {
 
 	// Its remove-node signals the process, and tells the peers at once.
 	ids, _ = client(12).peers()
-	require.NoError(t, syscall.Kill(state.Nodes[11].PID, syscall.SIGTERM))
+	require.NoError(t, syscall.Kill(rec.Nodes[11].PID, syscall.SIGTERM))
 	for _, id := range ids {
 		client(id).removePeer(12)
 	}

@@ -80,7 +80,7 @@ func (l *lab) noMessageIsLost(start func(*lab, string)) {
 func (l *lab) theDeadAreRemoved(start func(*lab, string)) {
 	const nodes = 12
 	start(l, fmt.Sprint("full -n ", nodes))
-	all := l.network().State().Nodes
+	all := l.network().Record().Nodes
 	for victim := nodes; victim > 1; victim-- {
 		require.NoError(l, unix.Kill(all[victim-1].PID, unix.SIGTERM))
 		for id := 1; id < victim; id++ {
@@ -109,7 +109,7 @@ func TestTheOwnerRemovesLivingPeersAndHangsUp(t *testing.T) {
 	for try := 1; ; try++ {
 		l.start(fmt.Sprint("full -n ", nodes))
 		refused := int64(0)
-		for _, node := range l.network().State().Nodes {
+		for _, node := range l.network().Record().Nodes {
 			for peer := 1; peer <= nodes; peer++ {
 				if peer != node.ID {
 					ancestorClient{t, node.Addr}.removePeer(peer)

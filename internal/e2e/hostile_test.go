@@ -31,7 +31,7 @@ func attack(t *testing.T, name string, strike func(t *testing.T, addr string),
 	args ...string) {
 	t.Run(name, func(t *testing.T) {
 		network := startReal(t, topology.Spec{Kind: "circular", N: 3}, args...)
-		addr := network.State().Nodes[0].Addr
+		addr := network.Record().Nodes[0].Addr
 		over := make(chan struct{})
 		var watching sync.WaitGroup
 		most := int64(0)

@@ -93,7 +93,7 @@ func (l *lab) hostIsSilent() {
 			require.NoError(l, unix.Kill(pid, sig))
 		}
 	}
-	nodes := l.network().State().Nodes
+	nodes := l.network().Record().Nodes
 	signalHost(nodes, unix.SIGSTOP)
 	const up, silent = "running,running,running,running,", "unreachable,unreachable"
 	// They run at once, so that the test waits for the host only once.
@@ -186,12 +186,12 @@ func (l *lab) slicesSeemGone() {
 	l.useSlices()
 	l.start("circular -n 3")
 	path := filepath.Join(l.dir, l.name, "network.json")
-	state := l.network().State()
-	right := wire.AppendJSON(nil, state)
-	for i := range state.Hosts {
-		state.Hosts[i].Addr = "127.0.0.1:1"
+	rec := l.network().Record()
+	right := wire.AppendJSON(nil, rec)
+	for i := range rec.Hosts {
+		rec.Hosts[i].Addr = "127.0.0.1:1"
 	}
-	wrong := wire.AppendJSON(nil, state)
+	wrong := wire.AppendJSON(nil, rec)
 	require.NoError(l, os.WriteFile(path, wrong, 0o600))
 	l.fails(exitNotRunning, "list-nodes")
 	now, err := os.ReadFile(path)
@@ -244,10 +244,10 @@ func (l *lab) clockIsAhead() {
 	require.NoError(l, err)
 	data, err := os.ReadFile(paths[0])
 	require.NoError(l, err)
-	var state record.Network
-	require.NoError(l, json.Unmarshal(data, &state))
-	state.BootNS += int64(time.Hour) // as if the clock of that machine had been an hour ahead
-	require.NoError(l, os.WriteFile(paths[0], wire.AppendJSON(nil, state), 0o600))
+	var rec record.Network
+	require.NoError(l, json.Unmarshal(data, &rec))
+	rec.BootNS += int64(time.Hour) // as if the clock of that machine had been an hour ahead
+	require.NoError(l, os.WriteFile(paths[0], wire.AppendJSON(nil, rec), 0o600))
 	l.do("restart-node 2")
 
 	const plausible = time.Minute

@@ -31,7 +31,7 @@ func (l *lab) picture() string {
 	require.NoError(l, err)
 	nodes, err := network.Nodes(testenv.Patience(l.T))
 	require.NoError(l, err)
-	text := fmt.Sprint(l.processes(), " processes, ", len(network.State().Faults), " faults")
+	text := fmt.Sprint(l.processes(), " processes, ", len(network.Record().Faults), " faults")
 	for _, node := range nodes {
 		text += "; " + string(node.State)
 		for _, p := range node.Status.Peers {
@@ -79,7 +79,7 @@ func (l *lab) expand(line string) string {
 	if !strings.Contains(line, "LAST") {
 		return line
 	}
-	nodes := l.network().State().Nodes
+	nodes := l.network().Record().Nodes
 	return strings.Replace(line, "LAST", strconv.Itoa(nodes[len(nodes)-1].ID), 1)
 }
 

@@ -83,7 +83,7 @@ func (l *lab) network() *cluster.Network {
 	return network
 }
 
-func (l *lab) node(id int) record.Node { return l.network().State().Nodes[id-1] }
+func (l *lab) node(id int) record.Node { return l.network().Record().Nodes[id-1] }
 
 func (l *lab) status(id int) wire.Status {
 	c := dialNode(l.T, l.network(), id)
@@ -120,7 +120,7 @@ func (l *lab) await(line, text string) {
 func (l *lab) kill(ids ...int) {
 	network := l.network()
 	for _, id := range ids {
-		require.NoError(l, unix.Kill(network.State().Nodes[id-1].PID, unix.SIGKILL))
+		require.NoError(l, unix.Kill(network.Record().Nodes[id-1].PID, unix.SIGKILL))
 	}
 	require.Eventually(l, func() bool { return !slices.ContainsFunc(ids, network.Alive) },
 		time.Minute, time.Millisecond)

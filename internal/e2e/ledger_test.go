@@ -162,7 +162,7 @@ func (l *ledger) settle(t *testing.T, network *cluster.Network) {
 	t.Helper()
 	l.close(t)
 	var nodes []*client.Client
-	for _, n := range network.State().Nodes {
+	for _, n := range network.Record().Nodes {
 		nodes = append(nodes, dialNode(t, network, n.ID))
 	}
 	owed := l.owed()

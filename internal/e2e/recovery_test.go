@@ -39,7 +39,7 @@ func TestASmallOutboxLosesNothing(t *testing.T) {
 // overflowed fails until the outbox for a node has been full at enough other nodes.
 func (o *ordeal) overflowed(node, others int) error {
 	full := 0
-	for _, n := range o.network.State().Nodes {
+	for _, n := range o.network.Record().Nodes {
 		log, err := os.ReadFile(o.network.LogPath(n.ID))
 		if err != nil {
 			return err

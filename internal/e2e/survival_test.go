@@ -33,7 +33,7 @@ func begin(t *testing.T, what traffic, nodeArgs ...string) *ordeal {
 	t.Helper()
 	network := startReal(t, topology.Spec{Kind: topology.Random, N: survivors, Seed: 7}, nodeArgs...)
 	o := &ordeal{ledger: newLedger(), network: network, clients: map[int]*client.Client{}, load: what}
-	for _, n := range network.State().Nodes {
+	for _, n := range network.Record().Nodes {
 		o.clients[n.ID] = dialNode(t, network, n.ID)
 	}
 	for _, e := range o.links(t) {
@@ -88,7 +88,7 @@ func (o *ordeal) links(t *testing.T) (edges [][2]int) {
 // process returns the process of a node.
 func (o *ordeal) process(t *testing.T, id int) *os.Process {
 	t.Helper()
-	for _, n := range o.network.State().Nodes {
+	for _, n := range o.network.Record().Nodes {
 		if n.ID == id {
 			p, err := os.FindProcess(n.PID)
 			require.NoError(t, err)

@@ -91,7 +91,7 @@ func (l *lab) signalsAreRefused() {
 		assert.Regexp(l, `^error: nothing was changed: send a signal to node 2 \(process \d+\): operation not permitted`,
 			other.fails(1, line))
 	}
-	assert.Empty(l, l.network().State().Faults)
+	assert.Empty(l, l.network().Record().Faults)
 	assert.Contains(l, other.fails(1, "stop-network"), "operation not permitted")
 	assert.Equal(l, 2, l.processes())
 }
@@ -118,7 +118,7 @@ func (l *lab) openVariableHasLimits() {
 	assert.Contains(l, l.sayAsNobody(2, "/PEERS:"), "permission denied", "the flag has precedence")
 	l.do("stop-network")
 	l.start("line -n 2 --host 0.0.0.0")
-	assert.NotEmpty(l, l.network().State().KeyFile, "beyond loopback the variable does not turn off TLS")
+	assert.NotEmpty(l, l.network().Record().KeyFile, "beyond loopback the variable does not turn off TLS")
 
 	l.env = []string{"GOSSIP_OPEN=yes"}
 	assert.Contains(l, l.fails(2, "compare"), `GOSSIP_OPEN must be 1 or 0, not "yes"`)

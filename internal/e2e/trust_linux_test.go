@@ -66,11 +66,11 @@ func (l *lab) everyVerb() []string {
 		`/CONNECT:{"id":1,"addr":"127.0.0.1:1"}`, "/REPLACE:[]", "/READY:{}", "/MEMBERS:", "/SAMPLE:",
 		"/AWAIT:{}", "/TRACE:{}", "/DELIVERIES:{}", "/WATCH:{}", l.openAs(1),
 		`/WRITE:{"writes":[{"op":"set","key":"x"}]}`, "/READ:{}", `/INPUT:{"input":1}`,
-		fmt.Sprintf(`/STOP:{"run":%q}`, l.network().State().StartID)}
+		fmt.Sprintf(`/STOP:{"run":%q}`, l.network().Record().StartID)}
 }
 
 func (l *lab) openAs(peer int) string {
-	return fmt.Sprintf(`/OPEN:{"peer":%d,"network":%q,"run":%q}`, peer, l.name, l.network().State().StartID)
+	return fmt.Sprintf(`/OPEN:{"peer":%d,"network":%q,"run":%q}`, peer, l.name, l.network().Record().StartID)
 }
 
 func (l *lab) strangerTriesEveryVerb() {
@@ -216,10 +216,10 @@ func (l *lab) twoTexts() {
 // The test leaves the machine's clock alone. It writes the state file as if the clock had been an hour ahead.
 func (l *lab) clockIsSetBack() {
 	l.start("line -n 1")
-	state, last := l.network().State(), time.Now().Add(time.Hour).UnixNano()
-	state.BootNS += int64(time.Hour)
+	rec, last := l.network().Record(), time.Now().Add(time.Hour).UnixNano()
+	rec.BootNS += int64(time.Hour)
 	require.NoError(l,
-		os.WriteFile(filepath.Join(l.dir, l.name, "network.json"), wire.AppendJSON(nil, state), 0o600))
+		os.WriteFile(filepath.Join(l.dir, l.name, "network.json"), wire.AppendJSON(nil, rec), 0o600))
 	for range 2 {
 		l.do("restart-node 1")
 		key, err := newLedger().publish(testenv.Patience(l.T), dialNode(l.T, l.network(), 1))

@@ -83,6 +83,6 @@ func scrape(ctx context.Context, dir cluster.StateDir, name string, wait time.Du
 		return nil, problem.Wrap(bounded.Err(), "find the nodes of network %q within %v", name, wait)
 	}
 	registry := prometheus.NewRegistry()
-	registry.MustRegister(collector{network.Survey(bounded), network.State().Durable})
+	registry.MustRegister(collector{network.Survey(bounded), network.Record().Durable})
 	return registry, ctx.Err()
 }

@@ -28,7 +28,7 @@ type Node interface {
 
 // A Network can be loaded.
 type Network interface {
-	State() record.Network
+	Record() record.Network
 	Nodes(ctx context.Context) ([]cluster.NodeInfo, error)
 	ProcessorTimes() map[int]time.Duration // by node
 	Clocks(ctx context.Context) *cluster.Clocks

@@ -64,7 +64,7 @@ func (r *run) result(interrupted bool) Result {
 	t := r.messages.totals(r.usage.living)
 	messages, deliveries, seconds := float64(len(r.messages)), float64(t.deliveries), t.span.Seconds()
 	result := Result{
-		Network: r.network.State().Network, Nodes: len(r.usage.living),
+		Network: r.network.Record().Network, Nodes: len(r.usage.living),
 		Messages: len(r.messages), Complete: len(t.accepted),
 		SizeBytes: r.plan.Size, Window: r.plan.Window, Rate: r.plan.Rate, Seconds: seconds,
 		MessagesPerS:       ratio(messages, seconds),
@@ -77,7 +77,7 @@ func (r *run) result(interrupted bool) Result {
 		OwnCPUSeconds:      r.own.Seconds(),
 		PSSBytes:           r.usage.pssBytes, Interrupted: interrupted, load: r.plan.words(len(r.origins)),
 	}
-	result.Protocol, result.Params = r.network.State().Settings()
+	result.Protocol, result.Params = r.network.Record().Settings()
 	if r.usage.cpu > 0 { // else the system does not tell
 		each := ratio(r.usage.cpu.Seconds()*1000, messages)
 		share := ratio(r.own.Seconds(), (r.own + r.usage.cpu).Seconds())

@@ -47,7 +47,7 @@ type usage struct {
 
 // Run publishes messages in a network, and measures it until all have arrived or ctx ends.
 func Run(ctx context.Context, network Network, p Plan, note func(string, ...any)) (Result, error) {
-	if err := network.State().SpreadsMessages(); err != nil {
+	if err := network.Record().SpreadsMessages(); err != nil {
 		return Result{}, err
 	}
 	r := &run{network: network, note: note, plan: p, messages: messageTable{}}
@@ -55,7 +55,7 @@ func Run(ctx context.Context, network Network, p Plan, note func(string, ...any)
 	if err != nil {
 		return Result{}, err
 	}
-	if r.plan, err = p.fit(network.State().ProtocolInfo(), len(r.nodes), room); err != nil {
+	if r.plan, err = p.fit(network.Record().ProtocolInfo(), len(r.nodes), room); err != nil {
 		return Result{}, err
 	}
 	if err := r.measure(ctx); err != nil {
@@ -71,10 +71,10 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	if slices.Contains(r.network.State().NodeArgs, "--retain") {
+	if slices.Contains(r.network.Record().NodeArgs, "--retain") {
 		r.note("note: messages that the nodes discard during the run (--retain) count as missing")
 	}
-	limit := storeLimitOf(r.network.State())
+	limit := storeLimitOf(r.network.Record())
 	each := 700 + int64(r.plan.Size)*6/5 // approximate bytes of a stored message
 	minRoom := int64(math.MaxInt32)
 	for _, info := range infos {
@@ -99,12 +99,12 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	return int(min(minRoom, proc.MemoryAvailable()/(each*int64(len(r.nodes))))), nil
 }
 
-func (r *run) hint() string { return "gossip list-nodes -N " + r.network.State().Network }
+func (r *run) hint() string { return "gossip list-nodes -N " + r.network.Record().Network }
 
-func storeLimitOf(state record.Network) int64 {
-	i := slices.Index(state.NodeArgs, "--store-limit") + 1
-	if i > 0 && i < len(state.NodeArgs) {
-		if limit, err := human.ParseSize(state.NodeArgs[i]); err == nil {
+func storeLimitOf(rec record.Network) int64 {
+	i := slices.Index(rec.NodeArgs, "--store-limit") + 1
+	if i > 0 && i < len(rec.NodeArgs) {
+		if limit, err := human.ParseSize(rec.NodeArgs[i]); err == nil {
 			return limit
 		}
 	}

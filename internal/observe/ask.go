@@ -28,7 +28,7 @@ type reply[T any] struct {
 // askAll asks all nodes at the same time. It returns the replies of the living ones, and the dead nodes;
 // both by id.
 func askAll[T any](network *cluster.Network, ask func(node int) (T, error)) (living []reply[T], dead []int) {
-	replies := parallel.Each(network.State().Nodes, func(node record.Node) reply[T] {
+	replies := parallel.Each(network.Record().Nodes, func(node record.Node) reply[T] {
 		value, err := ask(node.ID)
 		return reply[T]{node.ID, value, err}
 	})

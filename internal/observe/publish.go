@@ -73,7 +73,7 @@ func OpenOrigin(ctx context.Context, network *cluster.Network, node int, wait *W
 		return nil, nil, err
 	}
 	var waiter *Waiter
-	if err = network.State().SpreadsMessages(); err == nil && wait != nil {
+	if err = network.Record().SpreadsMessages(); err == nil && wait != nil {
 		waiter, err = newWaiter(ctx, network, *wait, note)
 	}
 	if err != nil {
@@ -232,15 +232,15 @@ func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
 	if several {
 		what = "some of the messages"
 	}
-	state := w.network.State()
+	rec := w.network.Record()
 	if now, err := w.network.Reload(); err == nil { // faults may have changed during the wait
-		state = now.State()
+		rec = now.Record()
 	}
 	return &problem.Error{Kind: problem.Missed,
 		Text: fmt.Sprintf("reached only %d of %s (%s) within %v, but the goal was %v: %s %s %s",
 			s.Reached, human.Amount(s.Nodes, "node"), human.Percent(s.Reached, s.Nodes),
 			w.Timeout, &w.Coverage, human.Nodes(lacking), lack, what),
-		Hint: cmp.Or(blockedHint(state.Faults), missedHint(state.ProtocolInfo(), several))}
+		Hint: cmp.Or(blockedHint(rec.Faults), missedHint(rec.ProtocolInfo(), several))}
 }
 
 // blockedHint names the faults that keep messages from nodes, one per line; "" if there are none.

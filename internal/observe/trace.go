@@ -51,7 +51,7 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 		return Traced{}, ctx.Err()
 	}
 	t, err := newTraced(message, replies, dead, network.Clocks(ctx))
-	if err != nil || !network.State().HasMembership() {
+	if err != nil || !network.Record().HasMembership() {
 		return t, err
 	}
 	if network, err = network.Reload(); err != nil { // Nodes changes its network, and callers share theirs

@@ -191,7 +191,7 @@ func (w *watcher) refresh(ctx context.Context) (ended bool, err error) {
 		return ended, err
 	}
 	w.network.Store(now)
-	for _, node := range now.State().Nodes {
+	for _, node := range now.Record().Nodes {
 		if before.CheckNode(node.ID) != nil {
 			w.nodes.Go(func() { w.follow(ctx, node.ID, nil, nodeJoined) })
 		}

@@ -72,7 +72,7 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	if err != nil {
 		return outcome{}, errors.Join(err, os.RemoveAll(dir))
 	}
-	p.nodes = p.running.State().Nodes
+	p.nodes = p.running.Record().Nodes
 	real, err := p.measure(ctx)
 	p.disconnect()
 	if ctx.Err() != nil {
@@ -340,7 +340,7 @@ func (p *processes) aggregate(ctx context.Context) (real outcome, err error) {
 		}
 		return worst <= cmp.Or(p.Error, meanTolerance), nil
 	})
-	real.Set("end_time", time.Since(time.Unix(0, p.running.State().CreatedNS)).Seconds())
+	real.Set("end_time", time.Since(time.Unix(0, p.running.Record().CreatedNS)).Seconds())
 	real.Set("relative_error", worst)
 	return real, err
 }

@@ -47,7 +47,7 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 // resumePaused ends the pauses that are still in force, and reports whether there were any.
 func (p *processes) resumePaused(ctx context.Context) (resumed bool, err error) {
 	var pauses []string
-	for _, f := range p.running.State().Faults {
+	for _, f := range p.running.Record().Faults {
 		if f.Kind == fault.Pause {
 			pauses = append(pauses, f.Name)
 		}

@@ -34,7 +34,7 @@ func metricsWithFaults(t *testing.T, before, after fault.Change) map[string]floa
 		cluster.StartOptions{Network: "test", Graph: graph, Protocol: "dedup", EndWithParent: true})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, p.running.Stop(context.Background())) })
-	p.nodes = p.running.State().Nodes
+	p.nodes = p.running.Record().Nodes
 	apply := func(c fault.Change) {
 		require.NoError(t, p.running.RunFaults(ctx, fault.Timeline{c}, func(cluster.Fault) {}))
 	}

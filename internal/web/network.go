@@ -139,11 +139,11 @@ func (f *follower) look(ctx context.Context) {
 	if len(nodes) == 0 || ctx.Err() != nil {
 		return // the network has ended, and the watch will notice
 	}
-	state := f.network.State()
-	f.resting, f.latency, f.running = restingNetwork(state, nodes), 0, 0
+	rec := f.network.Record()
+	f.resting, f.latency, f.running = restingNetwork(rec, nodes), 0, 0
 	f.looked = time.Now()
 	done := load{At: f.looked.UnixMilli(), SlowestMS: f.burst.takeSlowest()}
-	s := networkState{Recording: f.resting, Faults: human.OrEmpty(state.Faults)}
+	s := networkState{Recording: f.resting, Faults: human.OrEmpty(rec.Faults)}
 	for _, node := range nodes {
 		s.States = append(s.States, node.State)
 		done.add(node.Traffic)
@@ -151,7 +151,7 @@ func (f *follower) look(ctx context.Context) {
 			f.running++
 		}
 	}
-	for _, c := range state.Faults {
+	for _, c := range rec.Faults {
 		if latency, err := fault.ParseLatency(c.Latency); err == nil {
 			f.latency = max(f.latency, latency.Longest())
 		}
@@ -161,12 +161,12 @@ func (f *follower) look(ctx context.Context) {
 }
 
 // restingNetwork is a recording of the network without messages. What is down is so from its start.
-func restingNetwork(state record.Network, nodes []cluster.NodeInfo) Recording {
-	r := Recording{Title: "network " + state.Network, Kind: state.Topology.Kind, Seed: state.Topology.Seed}
-	r.Protocol, _ = state.Settings()
+func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) Recording {
+	r := Recording{Title: "network " + rec.Network, Kind: rec.Topology.Kind, Seed: rec.Topology.Seed}
+	r.Protocol, _ = rec.Settings()
 	for _, node := range nodes {
 		r.IDs = append(r.IDs, node.ID)
-		if group := state.Group(node.ID); group != record.NoGroup || r.Groups != nil {
+		if group := rec.Group(node.ID); group != record.NoGroup || r.Groups != nil {
 			r.Groups = append(r.Groups, group)
 		}
 	}
@@ -174,17 +174,17 @@ func restingNetwork(state record.Network, nodes []cluster.NodeInfo) Recording {
 		if node.State == cluster.NodeDead {
 			r.Changes.add(i, -1, 0, false)
 		}
-		for _, peer := range state.Peers(node.ID) {
+		for _, peer := range rec.Peers(node.ID) {
 			at := slices.Index(r.IDs, peer.ID)
 			if at > i { // each edge once
 				r.Edges = append(r.Edges, i, at)
 			}
-			if !state.HasMembership() && (peer.Loss == 1 || slices.Contains(node.Down, peer.ID)) {
+			if !rec.HasMembership() && (peer.Loss == 1 || slices.Contains(node.Down, peer.ID)) {
 				r.Changes.add(i, at, 0, false)
 			}
 		}
 	}
-	protocol, err := gossip.NewProtocolOver(state.Membership, state.Protocol, state.Params)
+	protocol, err := gossip.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
 	if err == nil && protocol.HasMembership() {
 		r.setMembership(protocol)
 		r.Members.addRunning(nodes)

@@ -113,7 +113,7 @@ func (n *foreignNode) stop() error {
 }
 
 // State is empty: another program has no recorded state.
-func (f foreign) State() record.Network { return record.Network{} }
+func (f foreign) Record() record.Network { return record.Network{} }
 
 func (f foreign) Dial(_ context.Context, id int) (load.Node, error) { return f[id-1], nil }
 

@@ -81,7 +81,7 @@ func (s *soak) checkMemory() error {
 // files counts the open files of each node; 0 where unknown.
 func (s *soak) files() ([]int, error) {
 	open := make([]int, s.nodes)
-	for i, n := range s.network.State().Nodes {
+	for i, n := range s.network.Record().Nodes {
 		entries, err := os.ReadDir(fmt.Sprintf("/proc/%d/fd", n.PID))
 		if err != nil && !errors.Is(err, os.ErrNotExist) {
 			return nil, err

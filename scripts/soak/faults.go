@@ -171,7 +171,7 @@ func (s *soak) attack(node int) error {
 	lines := []string{"bad line", "/MESSAGES:all",
 		`/RELAY:64|["x_7", [` + strings.Repeat("1,2,", 5000) + "1]]"}
 	for _, line := range slices.Repeat(lines, 20) {
-		conn, err := net.Dial("tcp", s.network.State().Nodes[node-1].Addr)
+		conn, err := net.Dial("tcp", s.network.Record().Nodes[node-1].Addr)
 		if err != nil {
 			return err
 		}

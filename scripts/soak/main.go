@@ -136,7 +136,7 @@ func (s *soak) run(ctx context.Context) error {
 	defer stop()
 	failures := make([]error, s.nodes)
 	var publishers sync.WaitGroup
-	for i, node := range s.network.State().Nodes {
+	for i, node := range s.network.Record().Nodes {
 		publishers.Go(func() { failures[i] = s.publish(publishing, node) })
 	}
 	err = s.loadAndSample(ctx)
