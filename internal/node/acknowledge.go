@@ -29,7 +29,7 @@ type confirmation struct {
 	holders int     // this node, and the peers that have confirmed
 }
 
-func (c *confirmation) isSettled(*state) bool { return c.holders > 1 || len(c.waiting) == 0 }
+func (c *confirmation) isSettled(*driver) bool { return c.holders > 1 || len(c.waiting) == 0 }
 
 // acknowledge answers the messages that a client has published since the last call. They share one round trip
 // to a peer, and one fsync.
@@ -51,7 +51,7 @@ func (n *Node) replicate(accepted []gossip.Packet) (holders int, diskErr error) 
 		request = wire.AppendKeep(request, p)
 	}
 	holders = n.findHolders(append(request, keptRequest+"\n"...))
-	if disk := n.state.journal; disk != nil { // it never changes, and has locks of its own
+	if disk := n.driver.journal; disk != nil { // it never changes, and has locks of its own
 		diskErr = disk.Sync()
 	}
 	return holders, diskErr
@@ -73,7 +73,7 @@ func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders int, disk
 // findHolders asks the peer that has confirmed last. If that one refuses or is slow, it asks all others.
 func (n *Node) findHolders(request []byte) (holders int) {
 	c := &confirmation{holders: 1}
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		if !s.askToKeep(s.peer(s.keeper), c, request) {
 			s.askAllToKeep(c, request)
 		}
@@ -82,7 +82,7 @@ func (n *Node) findHolders(request []byte) (holders int) {
 		ctx, cancel := context.WithTimeout(n.ctx, n.cfg.StallTime)
 		n.await(ctx, c.isSettled)
 		cancel()
-		n.do(func(s *state) {
+		n.do(func(s *driver) {
 			if c.holders == 1 {
 				s.giveUpSilent(c, round >= maxConfirmRounds)
 				s.askAllToKeep(c, request)
@@ -93,14 +93,14 @@ func (n *Node) findHolders(request []byte) (holders int) {
 	return holders
 }
 
-func (s *state) askAllToKeep(c *confirmation, request []byte) {
+func (s *driver) askAllToKeep(c *confirmation, request []byte) {
 	for _, p := range s.keepers() {
 		s.askToKeep(p, c, request)
 	}
 }
 
 // askToKeep sends the request to a peer, and reports false if no answer can be expected. p may be nil.
-func (s *state) askToKeep(p *peer, c *confirmation, request []byte) bool {
+func (s *driver) askToKeep(p *peer, c *confirmation, request []byte) bool {
 	if !p.isReachable() {
 		return false
 	}
@@ -117,7 +117,7 @@ func (s *state) askToKeep(p *peer, c *confirmation, request []byte) bool {
 }
 
 // giveUpSilent ends the wait for the peers from which nothing has come for StallTime, or for all.
-func (s *state) giveUpSilent(c *confirmation, all bool) {
+func (s *driver) giveUpSilent(c *confirmation, all bool) {
 	c.waiting = slices.DeleteFunc(c.waiting, func(l *link) bool {
 		l.givenUp = all || s.clock.now-l.heardAt >= s.cfg.StallTime
 		return l.givenUp
@@ -125,7 +125,7 @@ func (s *state) giveUpSilent(c *confirmation, all bool) {
 }
 
 // receiveKept handles a peer's answer to its oldest request.
-func (s *state) receiveKept(l *link, kept bool) {
+func (s *driver) receiveKept(l *link, kept bool) {
 	if len(l.keepRequests) == 0 {
 		return
 	}
@@ -139,14 +139,14 @@ func (s *state) receiveKept(l *link, kept bool) {
 }
 
 // refuseKeeps answers the open requests of a link that has ended.
-func (s *state) refuseKeeps(l *link) {
+func (s *driver) refuseKeeps(l *link) {
 	for len(l.keepRequests) > 0 {
 		s.receiveKept(l, false)
 	}
 }
 
 // keep handles the payload of a /KEEP line.
-func (s *state) keep(l *link, payload []byte) error {
+func (s *driver) keep(l *link, payload []byte) error {
 	p, err := s.parser.Relay(payload)
 	if err == nil {
 		err = s.core.Check(l.peer, p)
@@ -164,7 +164,7 @@ func (s *state) keep(l *link, payload []byte) error {
 }
 
 // replyKept tells a peer whether this node has kept all that it was asked to since the last request.
-func (s *state) replyKept(l *link) {
+func (s *driver) replyKept(l *link) {
 	answer := keptAll
 	if l.refusedKeep || s.journal != nil && s.journal.Flush() != nil {
 		answer = keptNotAll

@@ -29,7 +29,7 @@ func TestOnlyAPeerThatKeepsTheMessageIsAHolder(t *testing.T) {
 			c.StoreLimit = 1
 		}
 	})
-	nw.nodes[1].node.do(func(s *state) { s.keeper = 2 })
+	nw.nodes[1].node.do(func(s *driver) { s.keeper = 2 })
 	assert.Equal(t, 2, nw.holders(1), "node 2 is full, and node 3 is asked next")
 	nw.setConditions(1, 3, wire.Conditions{Latency: "1h"})
 	assert.Equal(t, 2, nw.holders(1), "a latency is for packets")
@@ -51,7 +51,7 @@ func TestAPeerThatDoesNotConfirmIsGivenUp(t *testing.T) {
 		}()
 		assert.Equal(t, 1, nw.holders(9))
 		assert.Equal(t, 1, nw.holders(9))
-		nw.nodes[9].node.do(func(s *state) { assert.Len(t, s.peers[0].link.keepRequests, 1) })
+		nw.nodes[9].node.do(func(s *driver) { assert.Len(t, s.peers[0].link.keepRequests, 1) })
 		require.NoError(t, peer.Close())
 	}
 }
@@ -86,6 +86,6 @@ func TestARewrittenJournalHasTheSpares(t *testing.T) {
 	nw := pair(t, patient, func(c *Config) { c.DurableDir = dir })
 	nw.setConditions(1, 2, wire.Conditions{Latency: "1h"})
 	require.Equal(t, 2, nw.holders(1))
-	nw.nodes[2].node.do((*state).rewriteJournal)
+	nw.nodes[2].node.do((*driver).rewriteJournal)
 	assert.Contains(t, string(must(os.ReadFile(journal.Path(dir, 2)))(t)), `["x_`)
 }

@@ -101,7 +101,7 @@ func TestConfigOfAggregation(t *testing.T) {
 			cfg := DefaultConfig()
 			cfg.ID, cfg.Protocol = 1, protocolOf("averaging", nil)
 			c.change(&cfg)
-			_, err := newState(cfg)
+			_, err := newDriver(cfg)
 			assert.ErrorContains(t, err, c.want)
 		})
 	}

@@ -8,7 +8,7 @@ import "context"
 const highWater = 128 << 10
 
 // congested returns the links for which clients must wait, with the bytes that were ever written to each.
-func (s *state) congested() map[*link]int64 {
+func (s *driver) congested() map[*link]int64 {
 	var full map[*link]int64 // nil nearly always
 	links := 0
 	for _, p := range s.peers {
@@ -33,17 +33,17 @@ func (s *state) congested() map[*link]int64 {
 func (n *Node) waitForRoom(ctx context.Context) {
 	for ctx.Err() == nil {
 		var full map[*link]int64
-		n.do(func(s *state) { full = s.congested() })
+		n.do(func(s *driver) { full = s.congested() })
 		if len(full) == 0 {
 			return
 		}
 		stall, cancel := context.WithTimeout(ctx, n.cfg.StallTime)
-		hasRoom := n.await(stall, func(s *state) bool { return len(s.congested()) == 0 })
+		hasRoom := n.await(stall, func(s *driver) bool { return len(s.congested()) == 0 })
 		cancel()
 		if hasRoom {
 			continue // too early to say that a link has stalled
 		}
-		n.do(func(*state) {
+		n.do(func(*driver) {
 			for l, written := range full {
 				l.stalled = l.stalled || l.out.backlog() > 0 && l.out.written == written
 			}

@@ -45,7 +45,7 @@ func (r *running) clientsWait(t *testing.T, want bool) {
 	t.Helper()
 	eventually(t, func() error {
 		var waits bool
-		r.node.do(func(s *state) { waits = len(s.waits) > 0 })
+		r.node.do(func(s *driver) { waits = len(s.waits) > 0 })
 		if waits != want {
 			return fmt.Errorf("do clients wait? %v", waits)
 		}
@@ -87,7 +87,7 @@ func TestClientsDoNotWaitForPeersThatStall(t *testing.T) {
 		pokes = append(pokes, p.count(gossip.Poke.Verb()))
 	}
 	eventually(t, func() (err error) {
-		nw.nodes[9].node.do(func(s *state) {
+		nw.nodes[9].node.do(func(s *driver) {
 			for _, p := range s.peers {
 				if p.link.dropping || p.link.stalled {
 					err = fmt.Errorf("peer %d has taken everything, and counts as stalled", p.id)
@@ -119,7 +119,7 @@ func TestAPeerIsStalledOnlyAfterStallTime(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		s, links := threePeers(t, "flood")
-		n := &Node{cfg: s.cfg, state: s, ctx: t.Context()}
+		n := &Node{cfg: s.cfg, driver: s, ctx: t.Context()}
 		for _, l := range links {
 			l.out.append(make([]byte, 2*highWater), s.cfg.OutboxLimit)
 		}
@@ -129,7 +129,7 @@ func TestAPeerIsStalledOnlyAfterStallTime(t *testing.T) {
 			close(done)
 		}()
 		synctest.Wait()
-		n.do(func(*state) {
+		n.do(func(*driver) {
 			takeAll(links[0])
 			takeAll(links[1])
 		})

@@ -47,7 +47,7 @@ func (p *peer) setConditions(c wire.Conditions) {
 
 // linkOf returns the link of a node to its only peer, nil if it is down.
 func (r *running) linkOf() (l *link) {
-	r.node.do(func(s *state) { l = s.peers[0].link })
+	r.node.do(func(s *driver) { l = s.peers[0].link })
 	return l
 }
 
@@ -86,7 +86,7 @@ func TestPacketsTakeTheirLatencyAndKeepTheirOrder(t *testing.T) {
 
 // carried returns a function that gives a packet to peer 1 of a node at the given time, and one that returns
 // what the writer of the link can take at a time.
-func carried(t *testing.T) (s *state, put func(at time.Duration, line string), taken func(time.Duration) string) {
+func carried(t *testing.T) (s *driver, put func(at time.Duration, line string), taken func(time.Duration) string) {
 	s, links := threePeers(t, "dedup")
 	s.alarm = time.NewTimer(time.Hour)
 	put = func(at time.Duration, line string) {
@@ -236,9 +236,9 @@ func TestACutLosesOneDirectionAndThenBothReconcile(t *testing.T) {
 			up := nw.nodes[from].linkOf()
 			nw.setConditions(from, to, wire.Conditions{Loss: 1})
 			var before, after int64
-			nw.nodes[from].node.do(func(*state) { before = up.out.written + int64(up.out.backlog()) })
+			nw.nodes[from].node.do(func(*driver) { before = up.out.written + int64(up.out.backlog()) })
 			nw.publish(from, "lost")
-			nw.nodes[from].node.do(func(s *state) {
+			nw.nodes[from].node.do(func(s *driver) {
 				after = up.out.written + int64(up.out.backlog())
 				assert.Positive(t, s.traffic.RelaysSent)
 			})
@@ -268,7 +268,7 @@ func TestSeparatedPeersHaveNoLinkUntilItIsOver(t *testing.T) {
 			assert.Nil(t, nw.nodes[first].linkOf(), "it ends at once")
 			nw.setConditions(second, first, wire.Conditions{Separated: true})
 			assert.Nil(t, nw.nodes[second].linkOf())
-			nw.nodes[1].node.do(func(s *state) { assert.Nil(t, s.peers[0].stop, "it does not dial") })
+			nw.nodes[1].node.do(func(s *driver) { assert.Nil(t, s.peers[0].stop, "it does not dial") })
 			nw.linked() // nobody waits for this link
 			open := `{"peer":1,"network":"test","run":"run-1"}`
 			answer, err := io.ReadAll(strangerAs(t, nw.nodes[2].addr, open))

@@ -153,7 +153,7 @@ func socketLimit() int {
 // connectionLimit leaves a file for each link, and for each connection that waits to be admitted.
 func (n *Node) connectionLimit() int {
 	var peers int
-	n.do(func(s *state) { peers = len(s.peers) })
+	n.do(func(s *driver) { peers = len(s.peers) })
 	return min(n.cfg.MaxConnections, max(socketLimit()-peers-n.queueLength, minConnections))
 }
 

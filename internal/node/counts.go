@@ -9,7 +9,7 @@ import (
 )
 
 // countReceived counts a packet from a peer, before the core handles it.
-func (s *state) countReceived(p *gossip.Packet) {
+func (s *driver) countReceived(p *gossip.Packet) {
 	switch {
 	case p.Kind.Payload():
 		s.traffic.RelaysReceived++
@@ -22,7 +22,7 @@ func (s *state) countReceived(p *gossip.Packet) {
 }
 
 // countDelay counts a message from a peer by its age at the first arrival.
-func (s *state) countDelay(delay time.Duration) {
+func (s *driver) countDelay(delay time.Duration) {
 	i := 0
 	for i < len(wire.DelayBounds) && delay > wire.DelayBounds[i] {
 		i++

@@ -32,7 +32,7 @@ func (c Config) header(from, to gossip.NodeID, at time.Duration, body []byte) []
 
 // sendOfMembership sends a packet of the membership. On a link it gets room beyond the limit: a peer that is
 // slow must not take this node for dead.
-func (s *state) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
+func (s *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 	s.traffic.MemberSent++
 	s.traffic.MemberBytesSent += int64(wire.Size(p))
 	s.line = wire.AppendPacket(s.appendAddresses(s.line[:0], p.Control.Members.List), p)
@@ -43,7 +43,7 @@ func (s *state) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 }
 
 // sendDatagram reports false if the lines have to take a link instead.
-func (s *state) sendDatagram(to gossip.NodeID, body []byte) bool {
+func (s *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
 	socket, known := s.cfg.Datagrams, s.overlay.directory.addr(to)
 	if known == "" {
 		return s.peer(to) == nil // else it is lost
@@ -92,7 +92,7 @@ func (n *Node) receiveDatagram(datagram []byte) error {
 	if err != nil || !hmac.Equal(header, n.cfg.header(from, gossip.NodeID(n.cfg.ID), at, body)) {
 		return errors.New("the datagram is not signed with the network's key")
 	}
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		if at < s.overlay.createdAt {
 			return
 		}
@@ -114,7 +114,7 @@ func senderAddr(from gossip.NodeID, body []byte) string {
 	return ""
 }
 
-func (s *state) receiveSigned(from gossip.NodeID, body []byte) error {
+func (s *driver) receiveSigned(from gossip.NodeID, body []byte) error {
 	addresses, line, _ := bytes.Cut(bytes.TrimPrefix(body, []byte(wire.VerbAt+":")), []byte("\n"))
 	if err := s.learnAddresses(from, addresses); err != nil {
 		return err

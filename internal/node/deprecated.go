@@ -11,7 +11,7 @@ import (
 // verbs that were added later, and has the same version number. So only its errors identify it.
 
 // noteOldPeer adapts a link if an error line from its peer is one of that release.
-func (s *state) noteOldPeer(l *link, complaint []byte) {
+func (s *driver) noteOldPeer(l *link, complaint []byte) {
 	says := func(text string) bool { return bytes.Contains(complaint, []byte(text)) }
 	if l.isOld || !says("is unknown, comes twice, or has no value") && !says("is no verb of a link") {
 		return

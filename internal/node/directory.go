@@ -62,7 +62,7 @@ func (d *directory) sweep(isNeeded func(gossip.NodeID) bool) {
 }
 
 // appendAddresses appends the /AT line that goes before a packet: where this node and the members listen.
-func (s *state) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
+func (s *driver) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
 	b = fmt.Appendf(b, "%s:%d=%s", wire.VerbAt, s.cfg.ID, s.cfg.Addr)
 	for _, d := range members {
 		if addr := s.overlay.directory.addr(d.ID); addr != "" && !d.State.Gone() {
@@ -73,7 +73,7 @@ func (s *state) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
 }
 
 // learnAddresses handles the payload of an /AT line. Only a member itself can change its address.
-func (s *state) learnAddresses(from gossip.NodeID, payload []byte) error {
+func (s *driver) learnAddresses(from gossip.NodeID, payload []byte) error {
 	for word := range strings.FieldsSeq(string(payload)) {
 		digits, addr, _ := strings.Cut(word, "=")
 		id, err := wire.ParseNodeID([]byte(digits))

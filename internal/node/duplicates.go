@@ -53,7 +53,7 @@ type idClaims struct {
 }
 
 // claimsOf must get only IDs that the network can have.
-func (s *state) claimsOf(id gossip.NodeID) *idClaims {
+func (s *driver) claimsOf(id gossip.NodeID) *idClaims {
 	if s.claims == nil {
 		s.claims = make(map[gossip.NodeID]*idClaims)
 	}
@@ -71,7 +71,7 @@ func (c Config) mayDial(addr string) bool {
 }
 
 // otherAddrOf returns the address of another process that may have the ID of a claimant, or "".
-func (s *state) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
+func (s *driver) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
 	var holder process
 	if c := s.claims[id]; c != nil {
 		holder = c.holder
@@ -97,13 +97,13 @@ func (s *state) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
 // admitProcess decides whether a process may use an ID. It can take as long as inquiryTimeout.
 func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) {
 	var other process
-	n.do(func(s *state) { other.addr = s.otherAddrOf(id, claimant) })
+	n.do(func(s *driver) { other.addr = s.otherAddrOf(id, claimant) })
 	if other.addr == "" {
 		return nil
 	}
 	status, lives := n.inquire(int(id), other.addr)
 	other.startedNS = status.StartedNS
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		if lives && other.startedNS < claimant.startedNS {
 			refusal = s.noteDuplicate(id, other, claimant)
 			return
@@ -121,13 +121,13 @@ func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) 
 
 // endLinksTo makes the later of two processes open a new link, which is refused. Without a membership, the
 // link of the first one replaces its link anyway.
-func (s *state) endLinksTo(id gossip.NodeID, why error) {
+func (s *driver) endLinksTo(id gossip.NodeID, why error) {
 	if s.overlay != nil && len(s.overlay.linksTo(id)) > 0 {
 		s.endLink(s.overlay.linksTo(id)[0], why)
 	}
 }
 
-func (s *state) noteDuplicate(id gossip.NodeID, first, later process) *DuplicateError {
+func (s *driver) noteDuplicate(id gossip.NodeID, first, later process) *DuplicateError {
 	if c := s.claimsOf(id); s.clock.now >= c.nextWarning {
 		c.nextWarning = s.clock.now + warningPause
 		s.cfg.Log.Warn("duplicate node ID: two live nodes have it; give the later one another --id",
@@ -137,14 +137,14 @@ func (s *state) noteDuplicate(id gossip.NodeID, first, later process) *Duplicate
 }
 
 // hasMoved reports whether a member gives another address than it had.
-func (s *state) hasMoved(id gossip.NodeID, addr string) bool {
+func (s *driver) hasMoved(id gossip.NodeID, addr string) bool {
 	known := s.overlay.directory.addr(id)
 	return known != "" && known != addr && s.cfg.mayDial(addr)
 }
 
 // holdDatagram handles a datagram once the new address of its sender is admitted. Others that come from there
 // meanwhile are lost.
-func (n *Node) holdDatagram(s *state, from gossip.NodeID, addr string, body []byte) {
+func (n *Node) holdDatagram(s *driver, from gossip.NodeID, addr string, body []byte) {
 	c := s.claimsOf(from)
 	if s.clock.now < c.nextInquiry || n.ctx.Err() != nil {
 		return
@@ -156,7 +156,7 @@ func (n *Node) holdDatagram(s *state, from gossip.NodeID, addr string, body []by
 			status.StartedNS = math.MaxInt64 // it may move, but not displace a live node
 		}
 		if n.admitProcess(from, process{addr, status.StartedNS}) == nil {
-			n.do(func(s *state) {
+			n.do(func(s *driver) {
 				c.nextInquiry = 0
 				_ = s.receiveSigned(from, body) // an invalid one counts as lost
 			})
@@ -211,7 +211,7 @@ func (n *Node) awaitDialers(dialers []wire.Peer) {
 
 // checkDialer reports whether there is nothing left to ask of a peer.
 func (n *Node) checkDialer(dialer wire.Peer) (isDone bool) {
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		p := s.peer(gossip.NodeID(dialer.ID))
 		isDone = p == nil || p.link != nil || dialer.ID > s.cfg.ID
 	})
@@ -228,7 +228,7 @@ func (n *Node) checkDialer(dialer wire.Peer) (isDone bool) {
 	case lives && status.StartedNS < self.startedNS:
 		n.giveUpID(other.addr)
 	case lives && status.StartedNS > self.startedNS:
-		n.do(func(s *state) { _ = s.noteDuplicate(s.core.ID(), self, other) })
+		n.do(func(s *driver) { _ = s.noteDuplicate(s.core.ID(), self, other) })
 	}
 	return false
 }

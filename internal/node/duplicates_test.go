@@ -99,7 +99,7 @@ func TestFirstNodeKeepsItsIDWhereItIsKnownLater(t *testing.T) {
 	go func() { ended <- later.Run(running) }()
 	nw.believes(1, 2, "alive")
 
-	first.node.do(func(s *state) {
+	first.node.do(func(s *driver) {
 		require.NoError(t, s.learnAddresses(3, fmt.Appendf(nil, "1=%s", nw.nodes[1].addr)))
 		s.reach(1)
 	})

@@ -30,7 +30,7 @@ func (c Config) checkJournal() error {
 }
 
 // openJournal opens the journal of a durable node, and gives the core its messages and its state.
-func (s *state) openJournal() (err error) {
+func (s *driver) openJournal() (err error) {
 	path := journal.Path(s.cfg.DurableDir, s.cfg.ID)
 	var format1 format1Reader
 	restore := func(record []byte) error { return s.restore(record, &format1) }
@@ -68,7 +68,7 @@ func journalRecord(m *gossip.Message, relays uint8, first gossip.Arrival) []byte
 }
 
 // restore gives the core the content of a record.
-func (s *state) restore(record []byte, format1 *format1Reader) error {
+func (s *driver) restore(record []byte, format1 *format1Reader) error {
 	if bytes.HasPrefix(record, []byte("{")) {
 		parse := parseStateRecord
 		if bytes.HasPrefix(record, []byte(format1Prefix)) {
@@ -94,14 +94,14 @@ func (s *state) restore(record []byte, format1 *format1Reader) error {
 }
 
 // persist appends a message to the journal, if the node has one. The path of the packet ends at this node.
-func (s *state) persist(p gossip.Packet) {
+func (s *driver) persist(p gossip.Packet) {
 	if s.journal != nil {
 		s.journal.Append(journalRecord(p.Message, p.Relays, gossip.Arrival{Path: p.Path, At: s.clock.now}))
 	}
 }
 
 // flushJournal writes what was appended, and keeps the file from growing with what is forgotten or replaced.
-func (s *state) flushJournal() {
+func (s *driver) flushJournal() {
 	const slack = 1 << 20
 	size, content := s.journal.Size(), s.core.Store().Bytes()+s.stateUsage().Total
 	// Escapes can make a text larger in the file than in the store, so the file must have grown, too.
@@ -114,7 +114,7 @@ func (s *state) flushJournal() {
 	}
 }
 
-func (s *state) rewriteJournal() {
+func (s *driver) rewriteJournal() {
 	err := s.journal.Rewrite(func(yield func([]byte) bool) {
 		if replica := s.core.State(); replica != nil {
 			for record := range stateRecords(replica.Delta(nil, math.MaxInt)) {
@@ -144,7 +144,7 @@ func (s *state) rewriteJournal() {
 }
 
 // markVolatile keeps a packet from confirming what the node holds while its journal lacks some of it.
-func (s *state) markVolatile(p gossip.Packet) {
+func (s *driver) markVolatile(p gossip.Packet) {
 	isState := p.Kind == gossip.Offer || p.Kind == gossip.Delta
 	if s.journal == nil || !isState && p.Kind != gossip.Sync || s.journal.Flush() == nil {
 		return

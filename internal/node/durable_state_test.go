@@ -58,7 +58,7 @@ func TestDamageCostsOneKeyAlsoAfterARewrite(t *testing.T) {
 	for _, text := range []string{"set a 0", "set a 1", "set broken 1", "add c 1", "set later 1", "add c 1"} {
 		nw.write(1, text)
 	}
-	nw.nodes[1].node.do((*state).rewriteJournal)
+	nw.nodes[1].node.do((*driver).rewriteJournal)
 	for i, c := range []struct{ hit, left string }{{"broken", "a=1 c=2 later=1"}, {"later", "a=1 c=2"}} {
 		var damaged []byte
 		nw.restart(1, func(*Config) { damaged = damage(t, dir, c.hit) })
@@ -77,7 +77,7 @@ func TestDamageFallsBackToWhatAPeerHas(t *testing.T) {
 	nw.write(1, "set other x")
 	nw.setConditions(1, 2, wire.Conditions{Separated: true})
 	nw.write(1, "add hits 1")
-	nw.nodes[1].node.do((*state).rewriteJournal)
+	nw.nodes[1].node.do((*driver).rewriteJournal)
 	nw.restart(1, func(*Config) { damage(t, dir, "hits") })
 	assert.Equal(t, "hits=100 other=x", nw.keys(1))
 }
@@ -89,10 +89,10 @@ func TestAnExpiredTombstoneStaysExpired(t *testing.T) {
 		func(c *Config) { c.Grace = time.Millisecond })
 	nw.write(2, "set k late")
 	nw.write(1, "delete k")
-	hasExpired := func(s *state) bool { return s.stateUsage().Tombstones == 0 }
+	hasExpired := func(s *driver) bool { return s.stateUsage().Tombstones == 0 }
 	require.True(t, nw.nodes[1].node.await(ctx(t), hasExpired))
 	nw.heal(1, 2)
-	require.True(t, nw.nodes[1].node.await(ctx(t), func(s *state) bool { return s.read("k").Kind != "" }))
+	require.True(t, nw.nodes[1].node.await(ctx(t), func(s *driver) bool { return s.read("k").Kind != "" }))
 	nw.nodes[2].end(t)
 	delete(nw.nodes, 2)
 	nw.restart(1, func(c *Config) { c.Peers = nil })
@@ -148,6 +148,6 @@ func TestMessagesAreNotHandedToAPeerWithoutJournal(t *testing.T) {
 // breakDisk makes all further writes to the journal of a node fail, until the test ends.
 func (nw *network) breakDisk(id int) {
 	n := nw.nodes[id].node
-	n.do(func(s *state) { require.NoError(nw.t, s.journal.Close()) })
-	nw.t.Cleanup(func() { n.do((*state).rewriteJournal) })
+	n.do(func(s *driver) { require.NoError(nw.t, s.journal.Close()) })
+	nw.t.Cleanup(func() { n.do((*driver).rewriteJournal) })
 }

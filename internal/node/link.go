@@ -166,7 +166,7 @@ func (n *Node) accept(conn net.Conn, in *wire.Reader, open wire.OpenRequest, joi
 // node refuses it, runLink returns a refusedError, and closes the connection if there is no greeting.
 func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined func()) error {
 	var refused error
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		if refused = s.attach(l, greeting); refused == nil {
 			joined()
 			_ = l.conn.SetDeadline(time.Time{}) // here, because ending a link sets one
@@ -185,18 +185,18 @@ func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined fun
 	var writer sync.WaitGroup
 	writer.Go(func() { n.writeLink(l) })
 	stop := context.AfterFunc(ctx, func() {
-		n.do(func(*state) { l.closeWhenSent(n.cfg.StopTimeout) })
+		n.do(func(*driver) { l.closeWhenSent(n.cfg.StopTimeout) })
 	})
 	err := n.readLink(l)
 	stop()
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		l.ended = cmp.Or(l.ended, err, errors.New("closed without notice: the peer may have crashed"))
 		s.detach(l)
 		l.out.close()
 	})
 	_ = l.conn.SetWriteDeadline(time.Now().Add(n.cfg.StopTimeout))
 	writer.Wait()
-	n.do(func(*state) { l.out.discard() })
+	n.do(func(*driver) { l.out.discard() })
 	_ = l.conn.Close()
 	return err
 }
@@ -213,7 +213,7 @@ func (n *Node) writeLink(l *link) {
 		chunk, closed := n.nextChunk(l, 0)
 		for len(chunk) > 0 {
 			if _, err := l.conn.Write(chunk); err != nil {
-				n.do(func(*state) { l.ended = cmp.Or(l.ended, err) })
+				n.do(func(*driver) { l.ended = cmp.Or(l.ended, err) })
 				l.abort()
 				return
 			}
@@ -231,7 +231,7 @@ func (n *Node) writeLink(l *link) {
 
 // nextChunk records how much of the last chunk was written. It returns the next one, and whether to end then.
 func (n *Node) nextChunk(l *link, written int) (chunk []byte, closed bool) {
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		l.out.release(s.clock.now)
 		chunk, closed = l.out.next(written), l.out.closed
 		if len(chunk) == 0 {
@@ -251,7 +251,7 @@ func (n *Node) readLink(l *link) error {
 		if err != nil {
 			return err
 		}
-		n.do(func(s *state) {
+		n.do(func(s *driver) {
 			s.receive(l, line)
 			for l.in.Ready() && err == nil {
 				if line, err = l.in.Line(); err == nil {

@@ -41,7 +41,7 @@ func TestALinkEndsThoughItsPeerIsRemovedAtOnce(t *testing.T) {
 		defer near.Close()
 		conn := deadlineConn{near, func() {
 			if n.mu.TryLock() {
-				n.dropPeer(n.state, 1)
+				n.dropPeer(n.driver, 1)
 				n.mu.Unlock()
 			}
 		}}
@@ -51,7 +51,7 @@ func TestALinkEndsThoughItsPeerIsRemovedAtOnce(t *testing.T) {
 			ended <- n.runLink(n.ctx, l, []byte("greeting\n"), func() {})
 		}()
 		synctest.Wait()
-		n.do(func(s *state) { n.dropPeer(s, 1) })
+		n.do(func(s *driver) { n.dropPeer(s, 1) })
 		select {
 		case err := <-ended:
 			require.NoError(t, err)

@@ -74,7 +74,7 @@ func TestTheLogTellsOfALostLinkAndItsRepair(t *testing.T) {
 	var log logText
 	nw := launch(t, map[int][]int{1: {2}, 2: {1}}, log.config)
 	nw.linked()
-	nw.nodes[1].node.do(func(s *state) {
+	nw.nodes[1].node.do(func(s *driver) {
 		s.peers[0].link.abort()
 		for i := range 5 {
 			_, err := s.publish(fmt.Sprint(i), 1)

@@ -11,7 +11,7 @@ import (
 )
 
 // members returns the other nodes that this one knows, ascending. Static peers without a link are suspect.
-func (s *state) members() (members []gossip.Member) {
+func (s *driver) members() (members []gossip.Member) {
 	if s.overlay != nil {
 		byID := func(a, b gossip.Member) int { return cmp.Compare(a.ID, b.ID) }
 		return slices.SortedFunc(s.core.Members(), byID)
@@ -26,7 +26,7 @@ func (s *state) members() (members []gossip.Member) {
 	return members
 }
 
-func (s *state) addrOf(member gossip.NodeID) string {
+func (s *driver) addrOf(member gossip.NodeID) string {
 	if s.overlay != nil {
 		return s.overlay.directory.addr(member)
 	}
@@ -34,7 +34,7 @@ func (s *state) addrOf(member gossip.NodeID) string {
 }
 
 // isPeer reports whether the protocol sends to a node.
-func (s *state) isPeer(id gossip.NodeID) bool {
+func (s *driver) isPeer(id gossip.NodeID) bool {
 	if s.overlay != nil {
 		return s.core.IsPeer(id)
 	}
@@ -44,7 +44,7 @@ func (s *state) isPeer(id gossip.NodeID) bool {
 func handleMembers(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
 	all := []wire.Member{{ID: n.cfg.ID, Addr: n.cfg.Addr, State: gossip.Alive.String(), Cause: "itself",
 		SinceNS: n.started.UnixNano(), Tags: n.cfg.Tags}}
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		for _, m := range s.members() {
 			member := wire.Member{
 				ID: int(m.ID), Addr: s.addrOf(m.ID), State: m.State.String(), SinceNS: int64(m.Since),
@@ -69,7 +69,7 @@ func handleSample(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 		return err
 	}
 	peers := []wire.SampledPeer{}
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		isDoubtful := func(m gossip.Member) bool { return m.State != gossip.Alive }
 		living := slices.DeleteFunc(s.members(), isDoubtful)
 		for i, m := range living {
@@ -84,7 +84,7 @@ func handleSample(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 
 // describeMembers fills in the peers and the members of a node with a membership. A peer counts as linked,
 // since the first packet would open a link.
-func (s *state) describeMembers(status *wire.Status) {
+func (s *driver) describeMembers(status *wire.Status) {
 	ids := [...][]int{gossip.Alive: {}, gossip.Suspect: {}, gossip.Dead: {}, gossip.Left: {}}
 	status.Peers = []wire.PeerStatus{}
 	for _, m := range s.members() {
@@ -100,7 +100,7 @@ func (s *state) describeMembers(status *wire.Status) {
 }
 
 // noteMember tells the log and the watchers that the core has changed its mind about a member.
-func (s *state) noteMember(a *gossip.Action) {
+func (s *driver) noteMember(a *gossip.Action) {
 	e := wire.Event{Event: wire.MemberEvent, Peer: int(a.Peer), Member: a.State.String(),
 		Cause: a.Cause.String()}
 	if m, _ := s.core.Member(a.Peer); a.Cause == gossip.Told {

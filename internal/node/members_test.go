@@ -126,12 +126,12 @@ func TestOnlySignedDatagramsCount(t *testing.T) {
 	nw.believes(1, 2, "left")
 }
 
-// stateAmong returns the state of a node with contacts, whose links never come up.
-func stateAmong(t testing.TB, contacts int) *state {
+// driverAmong returns the state of a node with contacts, whose links never come up.
+func driverAmong(t testing.TB, contacts int) *driver {
 	cfg := DefaultConfig()
 	cfg.ID, cfg.MaxNodes, cfg.Log = 1, 20_000, slog.New(slog.DiscardHandler)
 	asMember(t, "swim", "1h")(&cfg)
-	s, err := newState(cfg)
+	s, err := newDriver(cfg)
 	require.NoError(t, err)
 	s.alarm, s.overlay.dial = time.NewTimer(time.Hour), func(*link, string) {}
 	var peers []wire.Peer
@@ -144,7 +144,7 @@ func stateAmong(t testing.TB, contacts int) *state {
 
 func TestHearsayOnlyFillsGapsInTheDirectory(t *testing.T) {
 	t.Parallel()
-	s := stateAmong(t, 2)
+	s := driverAmong(t, 2)
 	require.NoError(t, s.learnAddresses(2, []byte("2=127.0.0.1:20 3=127.0.0.1:30 4=127.0.0.1:40")))
 	addresses := func() []string { return []string{s.addrOf(2), s.addrOf(3), s.addrOf(4)} }
 	assert.Equal(t, []string{"127.0.0.1:20", "127.0.0.1:3", "127.0.0.1:40"}, addresses())
@@ -159,9 +159,9 @@ func BenchmarkMemberMemory(b *testing.B) {
 		b.Run(fmt.Sprint(members), func(b *testing.B) {
 			for b.Loop() {
 				empty := heap()
-				alone := stateAmong(b, 0)
+				alone := driverAmong(b, 0)
 				before := 2*heap() - empty // with what the next node needs without members
-				s := stateAmong(b, members)
+				s := driverAmong(b, members)
 				b.ReportMetric(float64(heap()-before)/float64(members), "B/idle-member")
 				for id := range gossip.NodeID(members) {
 					news := &gossip.MemberPacket{List: []gossip.Descriptor{{ID: id + 2, Number: 1}}}
@@ -169,7 +169,7 @@ func BenchmarkMemberMemory(b *testing.B) {
 					require.NoError(b, s.receivePacket(2, p))
 				}
 				b.ReportMetric(float64(heap()-before)/float64(members), "B/changed-member")
-				runtime.KeepAlive([]*state{alone, s})
+				runtime.KeepAlive([]*driver{alone, s})
 			}
 		})
 	}

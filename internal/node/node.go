@@ -33,8 +33,8 @@ type Node struct {
 	unidentifiedInput *wire.Budget
 	unidentifiedBurst *rate.Limiter
 
-	mu    sync.Mutex // guards state
-	state *state
+	mu     sync.Mutex // guards driver
+	driver *driver
 
 	tasks   sync.WaitGroup // listener, connections, dialers
 	stop    sync.Once
@@ -53,13 +53,13 @@ func New(cfg Config) (*Node, error) {
 	}
 	repeats := newRepeatCounter(cfg.Log.Handler())
 	cfg.Log, cfg.Datagrams = slog.New(repeats), newRawDatagrams(cfg.Datagrams)
-	s, err := newState(cfg)
+	s, err := newDriver(cfg)
 	if err != nil {
 		return nil, err
 	}
 	n := &Node{
 		cfg:     cfg,
-		state:   s,
+		driver:  s,
 		budget:  wire.NewBudget(cfg.InputBudget),
 		started: time.Now(),
 		stopped: make(chan struct{}),
@@ -80,8 +80,8 @@ func New(cfg Config) (*Node, error) {
 			n.addPeer(s, p)
 		}
 	}
-	s.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*state).fireTimers) })
-	s.news = time.AfterFunc(math.MaxInt64, func() { n.do((*state).logRepaired) })
+	s.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).fireTimers) })
+	s.news = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).logRepaired) })
 	n.ctx, n.cancel = context.WithCancel(context.Background())
 	n.identity = wire.Identity{
 		Node: cfg.ID, Name: nameOf(cfg.ID), Network: cfg.Network, StartID: cfg.StartID,
@@ -97,7 +97,7 @@ var ErrAbandoned = errors.New("the node is abandoned")
 // all connections are closed. It returns an error only if the listener or the journal fails, or a
 // DuplicateError.
 func (n *Node) Run(ctx context.Context) error {
-	peers := len(n.state.cfg.Peers)
+	peers := len(n.driver.cfg.Peers)
 	n.do(n.start)
 	if n.cfg.Datagrams != nil {
 		n.tasks.Go(n.readDatagrams)
@@ -108,7 +108,7 @@ func (n *Node) Run(ctx context.Context) error {
 	failed := make(chan error, 1)
 	n.tasks.Go(func() { failed <- n.listen() })
 	n.cfg.Log.Info("node started", "node", n.cfg.ID, "addr", n.cfg.Addr, "peers", peers,
-		"protocol", n.state.protocol.Name)
+		"protocol", n.driver.protocol.Name)
 
 	var err error
 	select {
@@ -119,18 +119,18 @@ func (n *Node) Run(ctx context.Context) error {
 	case err = <-n.displaced:
 		n.drain(true) // a goodbye would be taken for that of the other node
 	}
-	n.do(func(*state) { n.cancel() }) // under the lock, so that no task begins after it
+	n.do(func(*driver) { n.cancel() }) // under the lock, so that no task begins after it
 	_ = n.cfg.Listener.Close()
 	if n.cfg.Datagrams != nil {
 		_ = n.cfg.Datagrams.Close()
 	}
 	n.tasks.Wait()
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		s.alarm.Stop()
 		s.timers = gossip.Timers{} // if the alarm is waiting for the lock, it must not set the next one
 	})
-	if n.state.journal != nil {
-		err = errors.Join(err, n.state.journal.Close())
+	if n.driver.journal != nil {
+		err = errors.Join(err, n.driver.journal.Close())
 	}
 	n.repeats.report()
 	n.cfg.Log.Info("node stopped", "node", n.cfg.ID)
@@ -138,7 +138,7 @@ func (n *Node) Run(ctx context.Context) error {
 }
 
 // start starts the core. The core expects links to be up, so start tells it that they are down.
-func (n *Node) start(s *state) {
+func (n *Node) start(s *driver) {
 	static := s.peers
 	if s.overlay != nil {
 		s.join(s.cfg.Peers)
@@ -153,50 +153,50 @@ func (n *Node) start(s *state) {
 }
 
 // do calls f with the state, under the lock, and then ends the waits that f satisfied. f must not block.
-func (n *Node) do(f func(s *state)) {
+func (n *Node) do(f func(s *driver)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.state.clock.tick()
-	f(n.state)
-	if n.state.journal != nil {
-		n.state.flushJournal() // before a peer can hear that this node has a message
+	n.driver.clock.tick()
+	f(n.driver)
+	if n.driver.journal != nil {
+		n.driver.flushJournal() // before a peer can hear that this node has a message
 	}
-	n.state.endWaits()
+	n.driver.endWaits()
 }
 
 // Ready waits until the node has its links or has joined, or ctx ends. It returns the ids of peers without a
 // link.
 func (n *Node) Ready(ctx context.Context) []int {
 	down := []int{}
-	if !n.await(ctx, (*state).isReady) {
-		n.do(func(s *state) { down = s.linksDown() })
+	if !n.await(ctx, (*driver).isReady) {
+		n.do(func(s *driver) { down = s.linksDown() })
 	}
 	return down
 }
 
 // wait is a call of Node.await.
 type wait struct {
-	until func(*state) bool
+	until func(*driver) bool
 	over  chan struct{} // closed when until returned true
 }
 
 // await waits until a condition holds. It reports false if ctx or the node ended first.
-func (n *Node) await(ctx context.Context, until func(*state) bool) bool {
+func (n *Node) await(ctx context.Context, until func(*driver) bool) bool {
 	w := &wait{until, make(chan struct{})}
-	n.do(func(s *state) { s.waits = append(s.waits, w) })
+	n.do(func(s *driver) { s.waits = append(s.waits, w) })
 	select {
 	case <-w.over:
 		return true
 	case <-ctx.Done():
 	case <-n.ctx.Done():
 	}
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		s.waits = slices.DeleteFunc(s.waits, func(other *wait) bool { return other == w })
 	})
 	return false
 }
 
-func (s *state) endWaits() {
+func (s *driver) endWaits() {
 	s.waits = slices.DeleteFunc(s.waits, func(w *wait) bool {
 		held := w.until(s)
 		if held {
@@ -212,13 +212,13 @@ func (s *state) endWaits() {
 func (n *Node) drain(whole bool) (unsent int, handedOn bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), n.cfg.StopTimeout)
 	defer cancel()
-	n.do(func(s *state) { s.leave(whole) })
-	n.await(ctx, func(s *state) bool { return !s.core.Leaving() })
+	n.do(func(s *driver) { s.leave(whole) })
+	n.await(ctx, func(s *driver) bool { return !s.core.Leaving() })
 	if n.cfg.hasMembership() && !whole {
-		n.do(func(s *state) { s.step(gossip.Event{Kind: gossip.Quit}) })
+		n.do(func(s *driver) { s.step(gossip.Event{Kind: gossip.Quit}) })
 	}
-	n.await(ctx, func(s *state) bool { return s.backlog() == 0 })
-	n.do(func(s *state) { unsent, handedOn = s.backlog(), whole || s.core.HandedOn() })
+	n.await(ctx, func(s *driver) bool { return s.backlog() == 0 })
+	n.do(func(s *driver) { unsent, handedOn = s.backlog(), whole || s.core.HandedOn() })
 	if unsent > 0 || !handedOn {
 		n.cfg.Log.Warn("stopping with messages that peers did not take",
 			"bytes", unsent, "handed_on", handedOn)
@@ -227,7 +227,7 @@ func (n *Node) drain(whole bool) (unsent int, handedOn bool) {
 }
 
 // backlog returns the number of bytes in the outboxes of all links.
-func (s *state) backlog() int {
+func (s *driver) backlog() int {
 	waiting := 0
 	for _, p := range s.peers {
 		if p.link != nil {
@@ -239,7 +239,7 @@ func (s *state) backlog() int {
 
 // leave starts to hand on messages that only this node may have: outboxes may have been full, or links down,
 // when the protocol sent them.
-func (s *state) leave(whole bool) {
+func (s *driver) leave(whole bool) {
 	again := s.draining
 	s.draining = true
 	for _, p := range s.peers {

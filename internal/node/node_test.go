@@ -264,8 +264,8 @@ func TestALateAlarmSetsNoOther(t *testing.T) {
 	r := nw.nodes[9]
 	r.end(t)
 	delete(nw.nodes, 9)
-	r.node.do((*state).fireTimers)
-	assert.False(t, r.node.state.alarm.Stop(), "an alarm is set")
+	r.node.do((*driver).fireTimers)
+	assert.False(t, r.node.driver.alarm.Stop(), "an alarm is set")
 }
 
 func TestRunSaysThatTheListenerFailed(t *testing.T) {

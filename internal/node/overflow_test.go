@@ -27,7 +27,7 @@ func launchWithPeers(t *testing.T, stall time.Duration, peers ...int) (*network,
 		all = append(all, nw.play(id, 9))
 	}
 	nw.linked()
-	nw.nodes[9].node.do(func(s *state) {
+	nw.nodes[9].node.do(func(s *driver) {
 		for _, p := range s.peers {
 			p.link.givenUp = true // they confirm nothing, and clients shall wait only for outboxes
 		}
@@ -71,7 +71,7 @@ func TestLongWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
 			require.NoError(t, err)
 			nw.linked()
 			var up *link
-			nw.nodes[1].node.do(func(s *state) { up = s.peers[0].link })
+			nw.nodes[1].node.do(func(s *driver) { up = s.peers[0].link })
 
 			g.hold(true)
 			const messages = 150
@@ -90,7 +90,7 @@ func TestLongWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
 			}
 			g.hold(false)
 			nw.holds(messages)
-			nw.nodes[1].node.do(func(s *state) { assert.Same(t, up, s.peers[0].link, "the link stayed up") })
+			nw.nodes[1].node.do(func(s *driver) { assert.Same(t, up, s.peers[0].link, "the link stayed up") })
 		})
 	}
 }
@@ -105,7 +105,7 @@ func TestMemoryIsBoundedAgainstAPeerThatAsksAndNeverReads(t *testing.T) {
 
 	flood := nw.play(1, 9)
 	var want []string
-	nw.nodes[9].node.do(func(s *state) {
+	nw.nodes[9].node.do(func(s *driver) {
 		for i := range s.core.Store().Len() {
 			want = append(want, fmt.Sprintf("[9,%d]", s.core.Store().At(i).Message.Time))
 		}
@@ -119,7 +119,7 @@ func TestMemoryIsBoundedAgainstAPeerThatAsksAndNeverReads(t *testing.T) {
 	}
 	eventually(t, func() error {
 		var received int64
-		nw.nodes[9].node.do(func(s *state) {
+		nw.nodes[9].node.do(func(s *driver) {
 			received = s.traffic.ControlReceived
 			assert.LessOrEqual(t, s.peers[0].link.out.backlog(), s.cfg.OutboxLimit)
 		})
@@ -138,7 +138,7 @@ func TestALinkToARemovedPeerEndsThoughItDoesNotRead(t *testing.T) {
 	nw.play(1, 9)
 	nw.linked()
 	var gone *link
-	nw.nodes[9].node.do(func(s *state) {
+	nw.nodes[9].node.do(func(s *driver) {
 		gone = s.peers[0].link
 	})
 	nw.nodes[9].accept(t, 12, strings.Repeat("x", 1<<20-2)) // more than sockets hold, and less than an outbox
@@ -146,7 +146,7 @@ func TestALinkToARemovedPeerEndsThoughItDoesNotRead(t *testing.T) {
 	require.NoError(t, err)
 	eventually(t, func() error {
 		waiting := 0
-		nw.nodes[9].node.do(func(*state) { waiting = gone.out.backlog() })
+		nw.nodes[9].node.do(func(*driver) { waiting = gone.out.backlog() })
 		if waiting > 0 {
 			return fmt.Errorf("%d bytes wait for a peer that was removed", waiting)
 		}

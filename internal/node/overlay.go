@@ -15,7 +15,7 @@ import (
 )
 
 // overlay is the links of a node with a membership. The core chooses the peers, and may send to any node:
-// the first packet opens a link. So state.peers holds not the peers of the core, but the nodes to which there
+// the first packet opens a link. So driver.peers holds not the peers of the core, but the nodes to which there
 // is a link. If two nodes dial each other at once, each sends on its own link and reads both.
 type overlay struct {
 	contacts   gossip.PeerList // the core has a pointer to it
@@ -38,7 +38,7 @@ const (
 var errOwnPeers = errors.New("cannot change peers: this node's membership protocol chooses them")
 
 // join gives the core its contacts, and lets it enter the network.
-func (s *state) join(peers []wire.Peer) {
+func (s *driver) join(peers []wire.Peer) {
 	o := s.overlay
 	for _, p := range peers {
 		if !p.OnlyConditions {
@@ -57,7 +57,7 @@ func (s *state) join(peers []wire.Peer) {
 }
 
 // setConditions sets the conditions on the way to all nodes. A link is made anew after a cut, as in addPeer.
-func (s *state) setConditions(peers []wire.Peer) (changed bool) {
+func (s *driver) setConditions(peers []wire.Peer) (changed bool) {
 	o := s.overlay
 	before := o.conditions
 	o.conditions = make(map[gossip.NodeID]wire.Conditions)
@@ -78,7 +78,7 @@ func (s *state) setConditions(peers []wire.Peer) (changed bool) {
 }
 
 // reach returns a node with a link to it. If the link cannot be opened, the core learns that later.
-func (s *state) reach(id gossip.NodeID) *peer {
+func (s *driver) reach(id gossip.NodeID) *peer {
 	if p := s.peer(id); p != nil {
 		return p
 	}
@@ -99,15 +99,15 @@ func (n *Node) dialOnce(l *link, addr string) {
 	n.tasks.Go(func() {
 		conn, in, err := n.handshake(n.ctx, l.peer, addr)
 		if err != nil {
-			n.do(func(s *state) { s.endLink(l, err) })
+			n.do(func(s *driver) { s.endLink(l, err) })
 			return
 		}
-		n.do(func(*state) { l.conn, l.in = conn, in })
+		n.do(func(*driver) { l.conn, l.in = conn, in })
 		_ = n.runLink(n.ctx, l, nil, func() {}) // it ends with endLink
 	})
 }
 
-func (s *state) checkNewLink(id gossip.NodeID) error {
+func (s *driver) checkNewLink(id gossip.NodeID) error {
 	switch {
 	case int(id) == s.cfg.ID || int(id) > s.cfg.largestID():
 		return fmt.Errorf("node %d is not a valid peer ID in this network", id)
@@ -124,7 +124,7 @@ func (o *overlay) linksTo(id gossip.NodeID) []*link {
 }
 
 // attachToOverlay is attach for a node with a membership. It takes a link from any node of the network.
-func (s *state) attachToOverlay(l *link, greeting []byte) error {
+func (s *driver) attachToOverlay(l *link, greeting []byte) error {
 	if greeting == nil { // this node has dialed, and may have given up since
 		return l.ended
 	}
@@ -136,7 +136,7 @@ func (s *state) attachToOverlay(l *link, greeting []byte) error {
 	return nil
 }
 
-func (s *state) addLink(l *link) {
+func (s *driver) addLink(l *link) {
 	l.heardAt = s.clock.now
 	s.overlay.links = append(s.overlay.links, l)
 	if i, known := s.find(l.peer); !known {
@@ -147,13 +147,13 @@ func (s *state) addLink(l *link) {
 }
 
 // stopSending makes the next packet open a new link.
-func (s *state) stopSending(l *link) {
+func (s *driver) stopSending(l *link) {
 	s.peers = slices.DeleteFunc(s.peers, func(p *peer) bool { return p.link == l })
 }
 
 // endLink is called when a link has ended: with io.EOF on purpose. Else it takes all links to that node with
 // it, so that both ends learn of the failure, and nothing older arrives after it.
-func (s *state) endLink(l *link, why error) {
+func (s *driver) endLink(l *link, why error) {
 	if l.isForgotten {
 		return
 	}
@@ -180,7 +180,7 @@ func (s *state) endLink(l *link, why error) {
 	s.step(gossip.Event{Kind: gossip.LinkDown, Peer: l.peer})
 }
 
-func (s *state) removeLink(l *link) {
+func (s *driver) removeLink(l *link) {
 	l.isForgotten = true
 	s.overlay.links = slices.DeleteFunc(s.overlay.links, func(other *link) bool { return other == l })
 	s.stopSending(l)
@@ -188,7 +188,7 @@ func (s *state) removeLink(l *link) {
 }
 
 // followPeers is called after a step in which the core has changed its peers.
-func (s *state) followPeers() {
+func (s *driver) followPeers() {
 	before, now := s.overlay.standing, gossip.PeerIDs(s.core.Peers())
 	s.report(wire.Event{Event: wire.ViewEvent, Peers: now}, func(q wire.WatchRequest) bool { return q.Views })
 	if !s.cfg.Protocol.StandingLinks() {
@@ -209,7 +209,7 @@ func (s *state) followPeers() {
 }
 
 // sweep closes the links that are not needed, and forgets such addresses.
-func (s *state) sweep() {
+func (s *driver) sweep() {
 	o := s.overlay
 	if s.clock.now < o.nextSweep {
 		return
@@ -231,7 +231,7 @@ func (s *state) sweep() {
 
 // keepers returns the peers that may be asked to hold a message. Without standing links they are a few random
 // ones, since each takes a new link.
-func (s *state) keepers() (keepers []*peer) {
+func (s *driver) keepers() (keepers []*peer) {
 	const few = 3
 	if s.overlay == nil {
 		return s.peers

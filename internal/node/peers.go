@@ -43,7 +43,7 @@ func (l *peerList) Weight(i int) uint64 {
 }
 
 // find returns the position of a peer, or where to insert it, and whether there is one.
-func (s *state) find(id gossip.NodeID) (int, bool) {
+func (s *driver) find(id gossip.NodeID) (int, bool) {
 	return slices.BinarySearchFunc(s.peers, id, func(p *peer, id gossip.NodeID) int {
 		return cmp.Compare(p.id, id)
 	})
@@ -53,7 +53,7 @@ func (s *state) find(id gossip.NodeID) (int, bool) {
 const fewPeers = 8
 
 // peer returns the peer of the given id, nil if there is none.
-func (s *state) peer(id gossip.NodeID) *peer {
+func (s *driver) peer(id gossip.NodeID) *peer {
 	if len(s.peers) <= fewPeers {
 		for _, p := range s.peers {
 			if p.id == id {
@@ -69,7 +69,7 @@ func (s *state) peer(id gossip.NodeID) *peer {
 }
 
 // linksDown returns the ids of the peers without a link, ascending. Those that are separated need none.
-func (s *state) linksDown() []int {
+func (s *driver) linksDown() []int {
 	down := []int{}
 	for _, p := range s.peers {
 		if p.link == nil && !p.Separated {
@@ -80,7 +80,7 @@ func (s *state) linksDown() []int {
 }
 
 // isReady reports whether the node has all its links; with a membership, whether it has joined.
-func (s *state) isReady() bool {
+func (s *driver) isReady() bool {
 	if s.overlay != nil {
 		return s.core.Joined()
 	}
@@ -89,7 +89,7 @@ func (s *state) isReady() bool {
 
 // attach makes l the link to its peer, and sends the greeting. It replaces an older link: the peer would not
 // open a second one if the first still worked.
-func (s *state) attach(l *link, greeting []byte) error {
+func (s *driver) attach(l *link, greeting []byte) error {
 	if s.overlay != nil {
 		return s.attachToOverlay(l, greeting)
 	}
@@ -124,14 +124,14 @@ func errSeparated(node int, peer gossip.NodeID) error {
 }
 
 // catchUp fetches what the journal may lack. Protocols that guarantee delivery ask anyway.
-func (s *state) catchUp(from gossip.NodeID) {
+func (s *driver) catchUp(from gossip.NodeID) {
 	if s.journal != nil && !s.protocol.GuaranteesDelivery {
 		s.step(gossip.Event{Kind: gossip.CatchUp, Peer: from})
 	}
 }
 
 // detach takes a link from its peer, unless another one has replaced it.
-func (s *state) detach(l *link) {
+func (s *driver) detach(l *link) {
 	if s.overlay != nil {
 		s.endLink(l, l.ended)
 		return
@@ -151,7 +151,7 @@ func (s *state) detach(l *link) {
 
 // addPeer adds or changes a peer. Like dropPeer and setPeers, it reports whether that changed anything. A
 // link that is cut stays up, with a loss of 1. It is made anew after the cut, so that both ends reconcile.
-func (n *Node) addPeer(s *state, added wire.Peer) bool {
+func (n *Node) addPeer(s *driver, added wire.Peer) bool {
 	id := gossip.NodeID(added.ID)
 	i, known := s.find(id)
 	if known {
@@ -191,7 +191,7 @@ func (p *peer) set(to wire.Peer) {
 
 // expectLink tells the core that the link to a peer is down, and dials the peer if its id is higher and it is
 // not separated.
-func (n *Node) expectLink(s *state, p *peer) {
+func (n *Node) expectLink(s *driver, p *peer) {
 	s.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
 	if int(p.id) > s.cfg.ID && !p.Separated {
 		ctx, cancel := context.WithCancel(n.ctx)
@@ -201,7 +201,7 @@ func (n *Node) expectLink(s *state, p *peer) {
 	}
 }
 
-func (n *Node) dropPeer(s *state, id gossip.NodeID) bool {
+func (n *Node) dropPeer(s *driver, id gossip.NodeID) bool {
 	i, known := s.find(id)
 	if !known {
 		return false
@@ -218,7 +218,7 @@ func (n *Node) dropPeer(s *state, id gossip.NodeID) bool {
 	return true
 }
 
-func (n *Node) setPeers(s *state, peers map[gossip.NodeID]wire.Peer) bool {
+func (n *Node) setPeers(s *driver, peers map[gossip.NodeID]wire.Peer) bool {
 	changed := false
 	for _, p := range slices.Clone(s.peers) {
 		if _, stays := peers[p.id]; !stays {

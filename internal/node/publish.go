@@ -17,14 +17,14 @@ func (n *Node) publish(c *connection, parse parseText, payload []byte) error {
 	}
 	n.waitForRoom(n.ctx)
 	var m *gossip.Message
-	n.do(func(s *state) { m, err = s.publish(text, relays) })
+	n.do(func(s *driver) { m, err = s.publish(text, relays) })
 	if err == nil {
 		c.accepted = append(c.accepted, gossip.Packet{Message: m, Relays: relays})
 	}
 	return err
 }
 
-func (s *state) publish(text string, relays uint8) (*gossip.Message, error) {
+func (s *driver) publish(text string, relays uint8) (*gossip.Message, error) {
 	switch {
 	case len(text) > s.cfg.TextLimit:
 		return nil, fmt.Errorf("the text has %d bytes, but the limit is %d", len(text), s.cfg.TextLimit)

@@ -23,11 +23,11 @@ func BenchmarkRelay(b *testing.B) {
 
 // threePeers returns the state of node 4, which does not run, and its links to peers 1, 2 and 3. The links
 // have no writers.
-func threePeers(tb testing.TB, protocol string) (*state, []*link) {
+func threePeers(tb testing.TB, protocol string) (*driver, []*link) {
 	cfg := DefaultConfig()
 	cfg.ID, cfg.Addr = 4, "127.0.0.1:7004"
 	cfg.Protocol, cfg.Log = protocolOf(protocol, nil), slog.New(slog.DiscardHandler)
-	s, err := newState(cfg)
+	s, err := newDriver(cfg)
 	require.NoError(tb, err)
 	var links []*link
 	for id := gossip.NodeID(1); id <= 3; id++ {

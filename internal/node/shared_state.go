@@ -23,15 +23,15 @@ func tagsKey(id int) string { return tagsPrefix + strconv.Itoa(id) }
 
 // awaitPeer waits for something that needs a peer, unless none can be reached. It reports false if the time
 // was over first.
-func (n *Node) awaitPeer(ctx context.Context, until func(*state) bool) bool {
+func (n *Node) awaitPeer(ctx context.Context, until func(*driver) bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, maxConfirmRounds*n.cfg.StallTime)
 	defer cancel()
-	return n.await(ctx, func(s *state) bool {
+	return n.await(ctx, func(s *driver) bool {
 		return until(s) || !slices.ContainsFunc(s.peers, (*peer).isReachable)
 	})
 }
 
-func (s *state) read(key string) crdt.Value {
+func (s *driver) read(key string) crdt.Value {
 	if s.core.State() == nil {
 		return crdt.Value{Key: key}
 	}
@@ -47,7 +47,7 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 	incomplete := n.fetchState(ctx)
 	var version uint64
 	applied := 0
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		for ; applied < len(query.Writes); applied++ {
 			if err = s.writeForClient(&query.Writes[applied]); err != nil {
 				err = &wire.RefusedWrite{Reason: err, Applied: applied}
@@ -60,14 +60,14 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 		return nil, err
 	}
 	result := wire.WriteReply{Node: n.cfg.ID, Writes: len(query.Writes), Holders: 1, Incomplete: incomplete}
-	n.awaitPeer(ctx, func(s *state) bool {
+	n.awaitPeer(ctx, func(s *driver) bool {
 		if s.core.Confirmed(version) {
 			result.Holders = 2
 		}
 		canConfirm := func(p *peer) bool { return p.isReachable() && !p.isVolatile }
 		return result.Holders == 2 || !slices.ContainsFunc(s.peers, canConfirm)
 	})
-	if disk := n.state.journal; disk != nil { // it never changes, and has locks of its own
+	if disk := n.driver.journal; disk != nil { // it never changes, and has locks of its own
 		if err := disk.Sync(); err != nil {
 			return nil, fmt.Errorf("%w; the write may still spread", errDisk(n.cfg.ID, err))
 		}
@@ -75,7 +75,7 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 	return result, err // the writes before a refused one are as safe as any
 }
 
-func (s *state) writeForClient(w *crdt.Write) error {
+func (s *driver) writeForClient(w *crdt.Write) error {
 	switch {
 	case strings.HasPrefix(w.Key, tagsPrefix):
 		return fmt.Errorf("keys that begin with %s are reserved for node tags; set tags with --tag", tagsPrefix)
@@ -93,7 +93,7 @@ func (s *state) writeForClient(w *crdt.Write) error {
 
 // errStateFull says what would make room. A deleted key keeps a tombstone, so deleting helps at once only if
 // the values are large.
-func (s *state) errStateFull() error {
+func (s *driver) errStateFull() error {
 	usage, grace := s.stateUsage(), gossip.FormatDuration(cmp.Or(s.cfg.Grace, gossip.DefaultGrace))
 	text := fmt.Sprintf("node %d is full: its keys have reached the limit of %d bytes",
 		s.cfg.ID, s.cfg.StoreLimit)
@@ -104,7 +104,7 @@ func (s *state) errStateFull() error {
 		"after --grace (%s); for more room, start a network with a larger --store-limit", text, grace)
 }
 
-func (s *state) stateUsage() crdt.Usage {
+func (s *driver) stateUsage() crdt.Usage {
 	if s.core.State() == nil {
 		return crdt.Usage{}
 	}
@@ -113,7 +113,7 @@ func (s *state) stateUsage() crdt.Usage {
 
 // noteStateSize calls Config.OnLargeState when the shared state, or the messages, have grown to take most of
 // the memory.
-func (s *state) noteStateSize() {
+func (s *driver) noteStateSize() {
 	const large = 4 << 20
 	state, messages := s.stateUsage().Total+s.core.PulledBytes(), s.core.Store().Bytes()
 	if isLarge := state > messages; max(state, messages) > large && isLarge != s.stateIsLarge {
@@ -124,7 +124,7 @@ func (s *state) noteStateSize() {
 }
 
 // noteStatePacket is called after the core has had an Offer or a Delta.
-func (s *state) noteStatePacket(from gossip.NodeID, packet *gossip.StatePacket) {
+func (s *driver) noteStatePacket(from gossip.NodeID, packet *gossip.StatePacket) {
 	if p := s.peer(from); p != nil {
 		p.isVolatile = packet.Volatile
 	}
@@ -137,7 +137,7 @@ func (s *state) noteStatePacket(from gossip.NodeID, packet *gossip.StatePacket) 
 }
 
 // noteState tells the journal and the watchers of a change.
-func (s *state) noteState(a *gossip.Action) {
+func (s *driver) noteState(a *gossip.Action) {
 	news := a.Packet.Control.State
 	if s.journal != nil {
 		for record := range stateRecords(news.Delta) {
@@ -158,7 +158,7 @@ func (s *state) noteState(a *gossip.Action) {
 }
 
 // announceTags replaces the tags of an earlier life of this node.
-func (s *state) announceTags() {
+func (s *driver) announceTags() {
 	w := crdt.Write{Op: crdt.Set, Key: tagsKey(s.cfg.ID), Value: strings.Join(s.cfg.Tags, " ")}
 	if w.Value == "" {
 		w.Op = crdt.Delete
@@ -168,7 +168,7 @@ func (s *state) announceTags() {
 	}
 }
 
-func (s *state) tagsOf(id int) []string {
+func (s *driver) tagsOf(id int) []string {
 	text, _ := s.read(tagsKey(id)).Value.(string)
 	return strings.Fields(text)
 }
@@ -178,7 +178,7 @@ func setInput(_ context.Context, n *Node, query wire.InputRequest) (any, error) 
 	if query.Input == nil || math.Abs(*query.Input) > gossip.MaxValue {
 		return nil, errors.New("input must be a number from -1e290 to 1e290")
 	}
-	return n.change(func(s *state) (bool, error) {
+	return n.change(func(s *driver) (bool, error) {
 		amount := *query.Input - s.cfg.value()
 		_, err := s.step(gossip.Event{Kind: gossip.AddInput, Amount: amount})
 		if err == nil {

@@ -20,16 +20,16 @@ import (
 func loneNode(tb testing.TB, dir string) *Node {
 	cfg := DefaultConfig()
 	cfg.ID, cfg.Addr, cfg.DurableDir, cfg.Log = 1, "127.0.0.1:7001", dir, slog.New(slog.DiscardHandler)
-	s, err := newState(cfg)
+	s, err := newDriver(cfg)
 	require.NoError(tb, err)
 	s.alarm = time.NewTimer(time.Hour)
-	return &Node{cfg: cfg, state: s, ctx: tb.Context()}
+	return &Node{cfg: cfg, driver: s, ctx: tb.Context()}
 }
 
 // writeKeys writes keys in batches of 1,000.
 func writeKeys(tb testing.TB, n *Node, keys int, w crdt.Write) {
 	for first := 0; first < keys; first += 1000 {
-		n.do(func(s *state) {
+		n.do(func(s *driver) {
 			for i := first; i < min(first+1000, keys); i++ {
 				w.Key = fmt.Sprint("key", i)
 				if err := s.writeForClient(&w); err != nil {
@@ -75,11 +75,11 @@ func BenchmarkDurableKeys(b *testing.B) {
 				measure("write", func() { writeKeys(b, n, keys, crdt.Write{Op: crdt.Set, Value: "first"}) })
 				measure("overwrite", func() { writeKeys(b, n, keys, crdt.Write{Op: crdt.Set, Value: "second"}) })
 				measure("read", func() { readKeys(b, n) })
-				require.NoError(b, n.state.journal.Close())
+				require.NoError(b, n.driver.journal.Close())
 				measure("resume", func() { n = loneNode(b, dir) })
 				heap = float64(memStats().HeapAlloc) - float64(empty)
 				measure("delete", func() { writeKeys(b, n, keys, crdt.Write{Op: crdt.Delete}) })
-				require.NoError(b, n.state.journal.Close())
+				require.NoError(b, n.driver.journal.Close())
 			}
 			for step, sum := range took {
 				b.ReportMetric(float64(sum)/float64(b.N*keys), step+"-ns/key")

@@ -23,31 +23,31 @@ type stateFetch struct {
 // node that is cut off answers with what it has. It reports whether the node is still incomplete.
 func (n *Node) fetchState(ctx context.Context) (incomplete bool) {
 	const few = 3 // the peer that has offered first may lack the last writes
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		if !s.fetch.gaveUp && !s.hasFetched() {
 			peers := slices.DeleteFunc(slices.Clone(s.keepers()), isUnreachable)
 			s.askForState(peers[:min(len(peers), few)])
 		}
 	})
 	n.awaitFetch(ctx)
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		if incomplete = !s.isComplete(); incomplete {
 			s.askForState(s.keepers())
 		}
 	})
 	if incomplete {
 		n.awaitFetch(ctx)
-		n.do(func(s *state) { incomplete = !s.isComplete() })
+		n.do(func(s *driver) { incomplete = !s.isComplete() })
 	}
-	n.do(func(s *state) { incomplete = incomplete || s.core.StateOverflows() })
+	n.do(func(s *driver) { incomplete = incomplete || s.core.StateOverflows() })
 	return incomplete
 }
 
 func isUnreachable(p *peer) bool { return !p.isReachable() }
 
-func (s *state) hasFetched() bool { return s.fetch.hasAsked && s.core.HasFetchedState() }
+func (s *driver) hasFetched() bool { return s.fetch.hasAsked && s.core.HasFetchedState() }
 
-func (s *state) isFetching() bool {
+func (s *driver) isFetching() bool {
 	for id := range s.fetch.confirms {
 		if s.core.IsPulling(id) {
 			return true
@@ -56,7 +56,7 @@ func (s *state) isFetching() bool {
 	return false
 }
 
-func (s *state) askForState(peers []*peer) {
+func (s *driver) askForState(peers []*peer) {
 	before := s.fetch.confirms
 	s.fetch.confirms = make(map[gossip.NodeID]bool, len(peers))
 	for _, p := range slices.Clone(peers) { // a step can change the list
@@ -68,15 +68,15 @@ func (s *state) askForState(peers []*peer) {
 }
 
 func (n *Node) awaitFetch(ctx context.Context) {
-	isOver := func(s *state) bool { return s.fetch.gaveUp || s.hasFetched() || !s.isFetching() }
+	isOver := func(s *driver) bool { return s.fetch.gaveUp || s.hasFetched() || !s.isFetching() }
 	if !n.awaitPeer(ctx, isOver) && ctx.Err() == nil {
-		n.do(func(s *state) { s.fetch.gaveUp = true })
+		n.do(func(s *driver) { s.fetch.gaveUp = true })
 	}
 }
 
 // isComplete decides whether the node is complete. Without a complete peer it is so if there is nobody else
 // to ask, as in a network of one node, or after all nodes were restarted.
-func (s *state) isComplete() bool {
+func (s *driver) isComplete() bool {
 	f := &s.fetch
 	if f.isComplete {
 		return true
@@ -96,7 +96,7 @@ func (s *state) isComplete() bool {
 }
 
 // isCutOff reports whether the node knows of a node that it should reach and cannot.
-func (s *state) isCutOff() bool {
+func (s *driver) isCutOff() bool {
 	if s.overlay == nil {
 		return slices.ContainsFunc(s.peers, isUnreachable)
 	}
@@ -114,7 +114,7 @@ func (s *state) isCutOff() bool {
 }
 
 // markIncomplete makes an Offer or a Delta that an incomplete node sends say so.
-func (s *state) markIncomplete(p gossip.Packet) {
+func (s *driver) markIncomplete(p gossip.Packet) {
 	if (!s.fetch.isComplete || s.stateOverflows) && (p.Kind == gossip.Offer || p.Kind == gossip.Delta) {
 		p.Control.State.Incomplete = true
 		p.Control.State.CutOff = p.Kind == gossip.Delta && (s.stateOverflows || s.isCutOff())
@@ -122,7 +122,7 @@ func (s *state) markIncomplete(p gossip.Packet) {
 }
 
 // receiveState passes an Offer or a Delta to the core, and notes if the node then has all that the peer has.
-func (s *state) receiveState(ev gossip.Event) {
+func (s *driver) receiveState(ev gossip.Event) {
 	kind, p, wasPulling := ev.Packet.Kind, ev.Packet.Control.State, s.core.IsPulling(ev.Peer)
 	s.step(ev)
 	isFetched := kind == gossip.Delta && !p.More && wasPulling && !s.core.IsPulling(ev.Peer) &&

@@ -21,7 +21,7 @@ type stateReader struct {
 }
 
 // nextPage returns the next values. They share their strings with the state.
-func (s *state) nextPage(r *stateReader) (page []crdt.Value, isLast bool) {
+func (s *driver) nextPage(r *stateReader) (page []crdt.Value, isLast bool) {
 	const pageSize = 256
 	source := cmp.Or(r.snapshot, s.core.State())
 	if source == nil {
@@ -36,7 +36,7 @@ func (s *state) nextPage(r *stateReader) (page []crdt.Value, isLast bool) {
 }
 
 // limitReaders drops the stale snapshots. Their readers continue with the current state.
-func (s *state) limitReaders() {
+func (s *driver) limitReaders() {
 	s.readers = slices.DeleteFunc(s.readers, func(r *stateReader) bool {
 		if s.core.IsStale(r.snapshot) {
 			r.snapshot = nil
@@ -60,14 +60,14 @@ func handleRead(ctx context.Context, n *Node, payload []byte, out *bufio.Writer)
 	r, w := &stateReader{cursor: crdt.Cursor{Only: query.Key}}, valueWriter{out: out}
 	for isLast := false; !isLast && w.err == nil; { // Flush returns the error
 		var page []crdt.Value
-		n.do(func(s *state) { page, isLast = s.nextPage(r) })
+		n.do(func(s *driver) { page, isLast = s.nextPage(r) })
 		for _, v := range page {
 			if query.Key != "" || !strings.HasPrefix(v.Key, tagsPrefix) {
 				w.write(v)
 			}
 		}
 	}
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		s.readers = slices.DeleteFunc(s.readers, func(other *stateReader) bool { return other == r })
 	})
 	fmt.Fprintln(out, w.end+"]}")

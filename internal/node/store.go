@@ -16,7 +16,7 @@ type span struct{ from, to int }
 
 // fetch returns where all, read or unread messages are, and where the unread ones began. They are read now.
 func (n *Node) fetch(which string) (wanted span, firstUnread int) {
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		wanted.to, firstUnread = s.core.Store().End(), s.firstUnread
 		switch which {
 		case wire.Read:
@@ -35,7 +35,7 @@ func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, comma string, wri
 	const pageSize = 32
 	for separator := ""; wanted.from < wanted.to; wanted.from += pageSize {
 		var page [pageSize]gossip.Record
-		n.do(func(s *state) {
+		n.do(func(s *driver) {
 			store := s.core.Store()
 			wanted.from = max(wanted.from, store.Start())
 			for k := range min(pageSize, wanted.to-wanted.from) {
@@ -102,7 +102,7 @@ func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) 
 // records returns the latest messages; with a text or a time (Unix ns), only those that have it.
 func (n *Node) records(text string, ns int64) []gossip.Record {
 	var found []gossip.Record
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		store := s.core.Store()
 		for i := store.End() - 1; i >= store.Start() && len(found) < wire.MaxTraced; i-- {
 			r := store.At(i)
@@ -124,7 +124,7 @@ func handleDeliveries(_ context.Context, n *Node, payload []byte, out *bufio.Wri
 		return errors.New(`"from" must not be negative`)
 	}
 	var start, end int
-	n.do(func(s *state) { start, end = s.core.Store().Start(), s.core.Store().End() })
+	n.do(func(s *driver) { start, end = s.core.Store().Start(), s.core.Store().End() })
 	from := min(max(query.From, start), end)
 	wanted := span{from, min(from+wire.MaxDeliveries, end)}
 	w := &wire.RecordWriter{Writer: out}

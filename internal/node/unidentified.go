@@ -82,11 +82,11 @@ func (n *Node) handleUnidentified(c *connection, line []byte, rest *wire.Reader)
 	}
 	switch verb {
 	case wire.VerbNew:
-		n.do(func(s *state) { err = n.publishUnidentified(s, payload) })
+		n.do(func(s *driver) { err = n.publishUnidentified(s, payload) })
 	case wire.VerbRelay:
-		n.do(func(s *state) { err = n.relayUnidentified(s, payload) })
+		n.do(func(s *driver) { err = n.relayUnidentified(s, payload) })
 	case wire.VerbRemove:
-		n.do(func(s *state) { err = n.removeUnidentified(s, payload) })
+		n.do(func(s *driver) { err = n.removeUnidentified(s, payload) })
 	default:
 		if verb == wire.VerbOpen && !c.foreign && hasGivenUp(payload, rest) {
 			return nil
@@ -103,7 +103,7 @@ func hasGivenUp(payload []byte, rest *wire.Reader) bool {
 	return wire.ParseJSON(payload, &open) == nil && open.Peer != 0 || rest.Wait() != nil
 }
 
-func (n *Node) publishUnidentified(s *state, payload []byte) error {
+func (n *Node) publishUnidentified(s *driver, payload []byte) error {
 	relays, text, err := wire.ParseNew(payload)
 	if err == nil {
 		err = n.reserveUnidentified(s, len(text))
@@ -114,7 +114,7 @@ func (n *Node) publishUnidentified(s *state, payload []byte) error {
 	return err
 }
 
-func (n *Node) relayUnidentified(s *state, payload []byte) error {
+func (n *Node) relayUnidentified(s *driver, payload []byte) error {
 	packet, err := s.parseOneShotRelay(payload)
 	from := packet.Path.Last()
 	if err == nil {
@@ -135,7 +135,7 @@ func (n *Node) relayUnidentified(s *state, payload []byte) error {
 }
 
 // reserveUnidentified fails unless unidentified callers may add a message of this size.
-func (n *Node) reserveUnidentified(s *state, size int) error {
+func (n *Node) reserveUnidentified(s *driver, size int) error {
 	size += messageOverhead
 	// With a high relay limit the paths of a few hundred messages can take the whole share. They count only
 	// towards a second, larger bound, so that the owner loses no messages to them.
@@ -152,7 +152,7 @@ func (n *Node) reserveUnidentified(s *state, size int) error {
 // removeUnidentified removes a peer as soon as it is found dead. The Python program signals a node and asks
 // its peers at once, so the death may be a moment away. Until then the request counts as refused. The wait
 // takes no connection, and one goroutine for each peer.
-func (n *Node) removeUnidentified(s *state, payload []byte) error {
+func (n *Node) removeUnidentified(s *driver, payload []byte) error {
 	id, err := wire.ParseNodeID(payload)
 	if err != nil {
 		return err
@@ -176,7 +176,7 @@ func (n *Node) removeUnidentified(s *state, payload []byte) error {
 func (n *Node) removeWhenDead(p *peer, addr string) {
 	for waiting := int64(1); waiting > 0; {
 		isDead := n.awaitDeath(p, addr)
-		n.do(func(s *state) {
+		n.do(func(s *driver) {
 			if isDead && p.link == nil && s.peer(p.id) == p {
 				n.dropPeer(s, p.id)
 			}
@@ -198,7 +198,7 @@ func (n *Node) awaitDeath(p *peer, addr string) bool {
 	ctx, cancel := context.WithTimeout(n.ctx, 2*n.cfg.StopTimeout+n.cfg.StallTime)
 	defer cancel()
 	pause := deathProbeInterval
-	for n.await(ctx, func(*state) bool { return p.link == nil }) {
+	for n.await(ctx, func(*driver) bool { return p.link == nil }) {
 		conn, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
 		if errors.Is(err, syscall.ECONNREFUSED) {
 			return true

@@ -170,7 +170,7 @@ func TestUnidentifiedCallersRemoveOnlyTheDead(t *testing.T) {
 		}
 	}
 	eventually(t, func() (err error) {
-		nw.nodes[1].node.do(func(s *state) {
+		nw.nodes[1].node.do(func(s *driver) {
 			for _, p := range s.peers {
 				if p.removalRequests > 0 {
 					err = fmt.Errorf("requests for node %d wait", p.id)

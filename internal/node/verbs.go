@@ -93,7 +93,7 @@ func replyError(out *bufio.Writer, err error) {
 }
 
 func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) (err error) {
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		var packet gossip.Packet
 		if packet, err = s.parseOneShotRelay(payload); err == nil {
 			err = s.receivePacket(packet.Path.Last(), packet)
@@ -104,7 +104,7 @@ func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) (e
 
 func handlePeers(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
 	var peers []wire.PeerStatus
-	n.do(func(s *state) { peers = s.status().Peers })
+	n.do(func(s *driver) { peers = s.status().Peers })
 	_, _ = out.Write(wire.AppendPeers(nil, peers, nameOf))
 	return nil
 }
@@ -118,7 +118,7 @@ func handleRemove(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 		return errOwnPeers
 	}
 	changed := false
-	n.do(func(s *state) { changed = n.dropPeer(s, id) })
+	n.do(func(s *driver) { changed = n.dropPeer(s, id) })
 	if !changed {
 		return errNoPeer(id, n.cfg.ID)
 	}
@@ -132,7 +132,7 @@ func connectPeer(_ context.Context, n *Node, p wire.Peer) (any, error) {
 	if _, err := n.cfg.checkPeers([]wire.Peer{p}); err != nil {
 		return nil, err
 	}
-	return n.change(func(s *state) (bool, error) {
+	return n.change(func(s *driver) (bool, error) {
 		if known := s.peer(gossip.NodeID(p.ID)); known != nil {
 			p.Weight = cmp.Or(p.Weight, known.Weight)
 		} else if err := s.cfg.checkDegree(len(s.peers) + 1); err != nil {
@@ -152,14 +152,14 @@ func replacePeers(_ context.Context, n *Node, payload json.RawMessage) (any, err
 		return nil, err
 	}
 	if n.cfg.hasMembership() {
-		return n.change(func(s *state) (bool, error) { return s.setConditions(list), nil })
+		return n.change(func(s *driver) (bool, error) { return s.setConditions(list), nil })
 	}
-	return n.change(func(s *state) (bool, error) { return n.setPeers(s, peers), nil })
+	return n.change(func(s *driver) (bool, error) { return n.setPeers(s, peers), nil })
 }
 
-func (n *Node) change(apply func(*state) (changed bool, err error)) (_ any, err error) {
+func (n *Node) change(apply func(*driver) (changed bool, err error)) (_ any, err error) {
 	result := wire.ChangeReply{Node: n.cfg.ID}
-	n.do(func(s *state) {
+	n.do(func(s *driver) {
 		if s.draining {
 			err = errStopping(n.cfg.ID)
 			return
@@ -172,7 +172,7 @@ func (n *Node) change(apply func(*state) (changed bool, err error)) (_ any, err 
 
 func handleStatus(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
 	var status wire.Status
-	n.do(func(s *state) { status = s.status() })
+	n.do(func(s *driver) { status = s.status() })
 	status.Identity, status.StartedNS, status.Refused = n.identity, n.started.UnixNano(), n.refused.status()
 	return reply(out, status)
 }
@@ -185,7 +185,7 @@ func ready(ctx context.Context, n *Node, wait wire.ReadyRequest) (any, error) {
 	defer cancel()
 	var r wire.ReadyReply
 	n.Ready(ctx)
-	n.do(func(s *state) { r.Ready, r.Down = s.isReady(), s.linksDown() })
+	n.do(func(s *driver) { r.Ready, r.Down = s.isReady(), s.linksDown() })
 	return r, nil
 }
 
@@ -217,7 +217,7 @@ func await(ctx context.Context, n *Node, wanted wire.AwaitRequest) (any, error) 
 	return n.awaitMessages(ctx, w), nil
 }
 
-func (s *state) status() wire.Status {
+func (s *driver) status() wire.Status {
 	store := s.core.Store()
 	status := wire.Status{
 		Addr:        s.cfg.Addr,

@@ -70,13 +70,13 @@ func (w *watcher) delivered(node int, now time.Duration, a *gossip.Action) {
 	})
 }
 
-func (s *state) reportLink(peer gossip.NodeID, state string) {
+func (s *driver) reportLink(peer gossip.NodeID, state string) {
 	e := wire.Event{Event: wire.LinkEvent, Peer: int(peer), Link: state}
 	s.report(e, func(q wire.WatchRequest) bool { return q.Links })
 }
 
 // reportEstimate tells watchers of an estimate that has changed in its first six digits.
-func (s *state) reportEstimate() {
+func (s *driver) reportEstimate() {
 	now, exists := s.core.Estimate()
 	for _, w := range s.watchers {
 		isNew := w.estimate == nil || math.Abs(now-*w.estimate) > 1e-6*math.Abs(now)+1e-12
@@ -89,7 +89,7 @@ func (s *state) reportEstimate() {
 }
 
 // report passes an event of this moment to the watchers that want it.
-func (s *state) report(e wire.Event, wants func(wire.WatchRequest) bool) {
+func (s *driver) report(e wire.Event, wants func(wire.WatchRequest) bool) {
 	for _, w := range s.watchers {
 		if wants(w.query) {
 			e.Node, e.TimeNS = s.cfg.ID, int64(s.clock.tick())
@@ -111,7 +111,7 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 		return errDisconnected
 	}
 	var refused error
-	n.do(func(s *state) { refused = s.subscribe(w) })
+	n.do(func(s *driver) { refused = s.subscribe(w) })
 	if refused != nil {
 		return refused
 	}
@@ -123,7 +123,7 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 	reading.Go(func() {
 		in.Release()
 		_, _ = io.Copy(io.Discard, c.Conn) // until the client hangs up, or the node stops
-		n.do(func(s *state) { s.removeWatcher(w) })
+		n.do(func(s *driver) { s.removeWatcher(w) })
 		c.finish(n.cfg.StopTimeout) // the client may still take the last events
 	})
 	for range w.wake {
@@ -136,7 +136,7 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 	return errDisconnected
 }
 
-func (s *state) subscribe(w *watcher) error {
+func (s *driver) subscribe(w *watcher) error {
 	if len(s.watchers) >= maxWatchers {
 		return fmt.Errorf("node %d has reached the limit of %d watchers; stop one and try again",
 			s.cfg.ID, maxWatchers)
@@ -147,7 +147,7 @@ func (s *state) subscribe(w *watcher) error {
 }
 
 // removeWatcher ends a subscription. The watcher can still take the events that wait.
-func (s *state) removeWatcher(w *watcher) {
+func (s *driver) removeWatcher(w *watcher) {
 	s.watchers = slices.DeleteFunc(s.watchers, func(other *watcher) bool { return other == w })
 	close(w.wake)
 }

@@ -14,8 +14,8 @@ import (
 	"gossip/internal/wire"
 )
 
-// state is what changes while a node runs. Node.mu guards it: see Node.do.
-type state struct {
+// driver is what changes while a node runs. Node.mu guards it: see Node.do.
+type driver struct {
 	cfg         Config
 	core        *gossip.Node
 	protocol    gossip.ProtocolInfo
@@ -61,13 +61,13 @@ type state struct {
 	encoded gossip.Packet // the packet in line
 }
 
-func newState(cfg Config) (_ *state, err error) {
+func newDriver(cfg Config) (_ *driver, err error) {
 	if cfg.Protocol == nil {
 		if cfg.Protocol, err = gossip.NewProtocol("", nil); err != nil {
 			return nil, err
 		}
 	}
-	s := &state{cfg: cfg, protocol: cfg.Protocol.Info(), params: []wire.Param{}}
+	s := &driver{cfg: cfg, protocol: cfg.Protocol.Info(), params: []wire.Param{}}
 	for _, setting := range cfg.Protocol.Settings() {
 		s.params = append(s.params, wire.Param(setting))
 	}
@@ -93,7 +93,7 @@ func newState(cfg Config) (_ *state, err error) {
 }
 
 // fireTimers passes the timers that are due to the core, and sets the alarm for the next one.
-func (s *state) fireTimers() {
+func (s *driver) fireTimers() {
 	if s.overlay != nil {
 		s.sweep()
 	}
@@ -107,14 +107,14 @@ func (s *state) fireTimers() {
 	}
 }
 
-func (s *state) setAlarm() {
+func (s *driver) setAlarm() {
 	if at, waits := s.timers.Next(); waits {
 		s.alarm.Reset(at - s.clock.now)
 	}
 }
 
 // receive handles a line from a link. The peer gets an error for a bad one. Its own errors are only logged.
-func (s *state) receive(l *link, line []byte) {
+func (s *driver) receive(l *link, line []byte) {
 	if l.isForgotten {
 		return // the link was replaced, or its peer removed: the next link makes up for it
 	}
@@ -125,7 +125,7 @@ func (s *state) receive(l *link, line []byte) {
 	}
 }
 
-func (s *state) handleLine(l *link, line []byte) error {
+func (s *driver) handleLine(l *link, line []byte) error {
 	switch payload, isKeep := bytes.CutPrefix(line, []byte(wire.VerbKeep+":")); {
 	case isKeep && utf8.Valid(payload):
 		return s.keep(l, payload)
@@ -151,7 +151,7 @@ func (s *state) handleLine(l *link, line []byte) error {
 }
 
 // receivePacket checks a packet and passes it to the core. The copy in the state saves an allocation.
-func (s *state) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
+func (s *driver) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
 	if err := s.core.Check(from, packet); err != nil {
 		return err
 	}
@@ -170,7 +170,7 @@ func (s *state) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
 
 // step passes an event to the core and carries out its actions. It returns the first message that was
 // delivered, nil if there was none. Only a client's request can cause an error.
-func (s *state) step(ev gossip.Event) (delivered *gossip.Message, err error) {
+func (s *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 	if s.actions, err = s.core.Step(s.clock.now, ev, s.actions[:0]); err != nil {
 		return nil, err
 	}
@@ -217,7 +217,7 @@ func (s *state) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 	return delivered, nil
 }
 
-func (s *state) noteConflict(a *gossip.Action) {
+func (s *driver) noteConflict(a *gossip.Action) {
 	m := a.Packet.Message
 	s.cfg.Log.Warn("conflict: two texts have the same origin and time", "origin", m.Origin, "time_ns", m.Time,
 		"peer", a.Peer, "kept", fmt.Sprintf("%.40s", m.Text), "replaced", a.Kind == gossip.Replace)
@@ -226,7 +226,7 @@ func (s *state) noteConflict(a *gossip.Action) {
 	}
 }
 
-func (s *state) deliver(a *gossip.Action) {
+func (s *driver) deliver(a *gossip.Action) {
 	s.persist(a.Packet)
 	for _, w := range s.watchers {
 		w.delivered(s.cfg.ID, s.clock.now, a)
@@ -248,14 +248,14 @@ func (s *state) deliver(a *gossip.Action) {
 	}
 }
 
-func (s *state) logRepaired() {
+func (s *driver) logRepaired() {
 	s.cfg.Log.Info("reconciliation brought missing messages", "messages", s.repaired)
 	s.repaired = 0
 }
 
 // send puts a packet into the outbox of a peer, or drops it if there is no link or no room. The core makes up
 // for it when the link is up and has room again.
-func (s *state) send(a *gossip.Action) {
+func (s *driver) send(a *gossip.Action) {
 	if a.Packet.Kind.OfMembership() {
 		s.sendOfMembership(a.Peer, a.Packet)
 		return
@@ -297,14 +297,14 @@ func (s *state) send(a *gossip.Action) {
 
 // carry puts the packet in s.line into the outbox of a peer, or loses it, as the conditions say. It reports
 // false if there is no room. What gets lost counts as sent: the sender does not notice.
-func (s *state) carry(p *peer, limit int) bool {
+func (s *driver) carry(p *peer, limit int) bool {
 	delay, isLost := s.drawFate(p)
 	p.link.sentAt = s.clock.now + delay
 	return isLost || p.link.out.hold(s.line, limit, s.clock.now, delay)
 }
 
 // drawFate draws what the conditions of a peer do to one packet.
-func (s *state) drawFate(p *peer) (delay time.Duration, isLost bool) {
+func (s *driver) drawFate(p *peer) (delay time.Duration, isLost bool) {
 	if p.Latency != "" && !s.draining {
 		delay = time.Duration(p.latency.Draw(rand.Uint64()))
 	}
@@ -312,7 +312,7 @@ func (s *state) drawFate(p *peer) (delay time.Duration, isLost bool) {
 }
 
 // countSent counts the packet in s.line as sent.
-func (s *state) countSent(kind gossip.PacketKind) {
+func (s *driver) countSent(kind gossip.PacketKind) {
 	size := int64(len(s.line))
 	s.traffic.BytesSent += size
 	if !kind.Payload() {
@@ -324,11 +324,11 @@ func (s *state) countSent(kind gossip.PacketKind) {
 }
 
 // resentNextCycle reports whether such packets are sent again in the next cycle, so that one may be dropped.
-func (s *state) resentNextCycle(kind gossip.PacketKind) bool {
+func (s *driver) resentNextCycle(kind gossip.PacketKind) bool {
 	return s.protocol.ContactsPeers && kind == gossip.Relay
 }
 
-func (s *state) write(l *link, b []byte) {
+func (s *driver) write(l *link, b []byte) {
 	if !l.dropping && !l.out.append(b, s.cfg.OutboxLimit) {
 		s.overflow(l)
 	}
@@ -336,7 +336,7 @@ func (s *state) write(l *link, b []byte) {
 
 // overflow is called when an outbox refused bytes. If it is closed, the link is about to end. If it is full,
 // the link drops everything until it is empty.
-func (s *state) overflow(l *link) {
+func (s *driver) overflow(l *link) {
 	if l.out.closed {
 		return
 	}
@@ -348,7 +348,7 @@ func (s *state) overflow(l *link) {
 
 // drained is called when the writer of a link has nothing to do. If packets were dropped, the core must know
 // when the peer has all others.
-func (s *state) drained(l *link) {
+func (s *driver) drained(l *link) {
 	l.stalled = false
 	if !l.dropping || len(l.out.held) > 0 {
 		return
@@ -361,7 +361,7 @@ func (s *state) drained(l *link) {
 
 // parseOneShotRelay parses a relay that did not come over a link. Its sender is the last node of its path,
 // which must be a peer.
-func (s *state) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
+func (s *driver) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
 	packet, err := s.parser.Relay(payload)
 	if from := packet.Path.Last(); err == nil && !s.isPeer(from) {
 		err = fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, s.cfg.ID)
