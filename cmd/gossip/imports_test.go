@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -42,7 +43,7 @@ func arrows() [][2]string {
 		{"crdt", "btree xxhash"},
 		{"gossip", "crdt xxhash"},
 		{"topology", "gonum"},
-		{"human", "problem gossip cobra"},
+		{"human", "problem gossip pflag"},
 		{"fault", "problem gossip human"},
 		{"wire", "crdt gossip"},
 		{"render", "topology human drawing"},
@@ -89,7 +90,7 @@ func libraries() map[string][]string {
 		"gonum":      {"gonum.org/v1/gonum/"},
 		"sync":       {"golang.org/x/sync/"},
 		"sys":        {"golang.org/x/sys/"},
-		"cobra":      {"github.com/spf13/"},
+		"cobra":      {"github.com/spf13/cobra"},
 		"pflag":      {"github.com/spf13/pflag"},
 		"toml":       {"github.com/BurntSushi/toml"},
 		"prometheus": {"github.com/prometheus/"},
@@ -112,12 +113,18 @@ func impure() []string {
 type listedPackage struct {
 	ImportPath string
 	Imports    []string
+	Deps       []string // all packages that it imports, directly or not
 }
+
+// listModule runs go list once for all tests.
+var listModule = sync.OnceValues(func() ([]byte, error) {
+	return exec.Command("go", "list", "-buildvcs=false", "-json=ImportPath,Imports,Deps", "gossip/...").Output()
+})
 
 // packages lists the packages of this module.
 func packages(t *testing.T) []listedPackage {
 	t.Helper()
-	out, err := exec.Command("go", "list", "-json=ImportPath,Imports", "gossip/...").Output()
+	out, err := listModule()
 	require.NoError(t, err)
 	var all []listedPackage
 	for decoder := json.NewDecoder(strings.NewReader(string(out))); ; {
@@ -162,6 +169,28 @@ func TestArrowsPointDown(t *testing.T) {
 				"%s must not import %s", name, imported)
 		}
 		below = append(below, name)
+	}
+}
+
+// TestNodesNeedNoCommandLineLibrary checks indirect imports too, which the table of arrows does not restrict.
+func TestNodesNeedNoCommandLineLibrary(t *testing.T) {
+	t.Parallel()
+	dependencies := make(map[string][]string)
+	for _, p := range packages(t) {
+		dependencies[shortName(p.ImportPath)] = p.Deps
+	}
+	for name, forbidden := range map[string][]string{
+		"human":           {"cobra"},
+		"node":            {"cobra"},
+		"cmd/gossip-node": {"cobra"},
+	} {
+		require.NotEmpty(t, dependencies[name], name)
+		for _, library := range forbidden {
+			require.Contains(t, libraries(), library)
+			for _, dependency := range dependencies[name] {
+				assert.False(t, isFrom(dependency, library), "%s must not depend on %s", name, dependency)
+			}
+		}
 	}
 }
 

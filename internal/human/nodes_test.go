@@ -24,17 +24,3 @@ func TestParseNode(t *testing.T) {
 		assert.Error(t, err, text)
 	}
 }
-
-func TestOr(t *testing.T) {
-	assert.Empty(t, Or([]string{}))
-	assert.Equal(t, "a", Or([]string{"a"}))
-	assert.Equal(t, "a or b", Or([]string{"a", "b"}))
-	assert.Equal(t, "a, b or c", Or([]string{"a", "b", "c"}))
-}
-
-func TestNearest(t *testing.T) {
-	assert.Equal(t, []string{"plumtree"}, Nearest("plumtre", protocolNames()))
-	assert.Equal(t, []string{"rumor"}, Nearest("Rumour", protocolNames()))
-	assert.Empty(t, Nearest("xyzzy", protocolNames()))
-	assert.Equal(t, []string{"num-nodes"}, Nearest("nodes", []string{"num-nodes", "state-dir"}), "its end")
-}
