@@ -84,7 +84,7 @@ joined.
 	fs.Var(&seed, "seed", "seed for the random choice of peers (default: random)")
 	fs.Var(human.IntFlag(&port, 0, 0, 65535), "port",
 		"`port` that the new node listens on; 0 picks a free port (default: the next port in sequence)")
-	cmd.MarkFlagsMutuallyExclusive("peers", "degree")
+	markExclusive(cmd, "peers", "degree")
 	registerCompletions(cmd, map[string]completer{"peers": c.completeNodeList})
 	return cmd
 }

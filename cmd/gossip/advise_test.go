@@ -36,7 +36,7 @@ func TestAdviceCanBeFollowed(t *testing.T) {
 
 			var opts startNetworkOptions
 			cmd := &cobra.Command{}
-			opts.topology.addFlags(cmd.Flags())
+			opts.topology.addTo(cmd)
 			opts.protocol.AddFlags(cmd.Flags())
 			cmd.Flags().VarP(human.IntFlag(&opts.nodes, 16, 1, advise.MaxNodes), "num-nodes", "n", "")
 			require.NoError(t, cmd.ParseFlags(words[2:]))

@@ -107,11 +107,8 @@ func (c *cli) begin(cmd *cobra.Command, _ []string) error {
 	if err := cmd.ValidateRequiredFlags(); err != nil {
 		return problem.Usagef("%v", err)
 	}
-	if err := cmd.ValidateFlagGroups(); err != nil { // it ends with: [flag flag] were all set
-		_, flags, _ := strings.Cut(err.Error(), "none of the others can be; [")
-		flags, _, _ = strings.Cut(flags, "]")
-		return problem.Usagef("--%s cannot be used together", strings.ReplaceAll(flags, " ", " and --")).
-			WithHint("use only one of them")
+	if err := checkExclusive(cmd.Flags()); err != nil {
+		return err
 	}
 	if err := record.ValidName(c.network); err != nil {
 		return problem.AsUsage(err)

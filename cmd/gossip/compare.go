@@ -60,7 +60,7 @@ killed at the end to compare failure detection times.
 	}
 	fs := cmd.Flags()
 	fs.VarP(human.IntFlag(&opts.nodes, 16, 1, 256), "num-nodes", "n", "number of nodes")
-	opts.topology.addFlags(fs)
+	opts.topology.addTo(cmd)
 	opts.protocol.AddFlags(fs)
 	fs.Var(human.IntFlag(&opts.Messages, 5, 1, 1000), "messages",
 		"number of messages to publish: the first from node 1, the second from node 2, and so on")

@@ -64,7 +64,7 @@ and marked with "about", unless you pass --exact.
 	}
 	fs := cmd.Flags()
 	fs.VarP(human.IntFlag(&nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
-	layout.addFlags(fs)
+	layout.addTo(cmd)
 	fs.BoolVar(&exact, "exact", false, "compute every metric exactly, however long it takes")
 	return cmd
 }

@@ -141,7 +141,7 @@ func (c *cli) flagError(cmd *cobra.Command, err error) error {
 		takesArgs := takesArguments(cmd)
 		if takesArgs && digits != "" && '0' <= digits[0] && digits[0] <= '9' { // a negative number
 			what := "a node ID: node IDs are positive"
-			if cmd.Flags().Lookup("rewire-probability") != nil { // the command takes a topology
+			if takesTopology(cmd) {
 				what = "a parameter: topology parameters cannot be negative"
 			}
 			return problem.Usagef("-%s is neither a flag nor %s", digits, what).
@@ -151,7 +151,7 @@ func (c *cli) flagError(cmd *cobra.Command, err error) error {
 			hint += "\n" + dashHint
 		}
 		if digits == "" {
-			hint = c.meantFlag(cmd.Flags(), unknown.GetSpecifiedName(), hint)
+			hint = c.meantFlag(cmd, unknown.GetSpecifiedName(), hint)
 		}
 	}
 	return problem.Usagef("%v", err).WithHint(hint)
@@ -168,7 +168,7 @@ func flagNames(flags *pflag.FlagSet) (names []string) {
 }
 
 // meantFlag returns a hint to what an unknown flag may stand for.
-func (c *cli) meantFlag(flags *pflag.FlagSet, name, otherwise string) string {
+func (c *cli) meantFlag(cmd *cobra.Command, name, otherwise string) string {
 	_, rest, _ := strings.Cut(strings.Join(c.args, "=")+"=", "--"+name+"=")
 	value, _, _ := strings.Cut(rest, "=") // what was typed behind the flag
 	if value == "" || value[0] == '-' {
@@ -176,15 +176,15 @@ func (c *cli) meantFlag(flags *pflag.FlagSet, name, otherwise string) string {
 	}
 	for _, info := range gossip.Protocols() {
 		isParam := slices.ContainsFunc(info.Params, func(p gossip.Param) bool { return p.Name == name })
-		if isParam && flags.Lookup("param") != nil {
+		if isParam && cmd.Flag("param") != nil { // the hint must not name a flag that the command lacks
 			return fmt.Sprintf("%s is a parameter of protocols such as %s: use --param %s=%s",
 				name, info.Name, name, value)
 		}
 	}
-	if name == "topology" && flags.Lookup("rewire-probability") != nil {
+	if name == "topology" && takesTopology(cmd) {
 		return "the topology is an argument, not a flag: write " + value + " without --topology"
 	}
-	shown := slices.DeleteFunc(flagNames(flags), func(name string) bool { return flags.Lookup(name).Hidden })
+	shown := slices.DeleteFunc(flagNames(cmd.Flags()), func(name string) bool { return cmd.Flag(name).Hidden })
 	if near := human.Nearest(name, shown); len(near) > 0 {
 		return "did you mean --" + strings.Join(near, " or --") + "?"
 	}

@@ -74,7 +74,7 @@ The timestamp is the time at which the origin accepted the message, in the local
 	fs.BoolVarP(&opts.allPaths, "all-paths", "A", false, "show all paths (the default)")
 	fs.CountVarP(&opts.time, "time", "t",
 		"show each message's time (-t), time and date (-tt), or full timestamp (-ttt)")
-	cmd.MarkFlagsMutuallyExclusive("path", "all-paths")
+	markExclusive(cmd, "path", "all-paths")
 	return cmd
 }
 

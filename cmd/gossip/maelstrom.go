@@ -62,7 +62,7 @@ measured results.
 	o.protocol.AddFlagsWithoutMembership(fs, maelstromProtocol)
 	fs.BoolVar(&o.counter, "counter", false,
 		"for the g-counter and pn-counter workloads: answer reads with 0 instead of [] before the first add")
-	o.layout.addFlags(fs)
+	o.layout.addTo(cmd)
 	o.layout.seed.Given = true // each node generates the graph, so none may draw a seed
 	fs.Lookup("seed").Usage = "random seed for generating the topology (default 0)"
 	registerCompletions(cmd, map[string]completer{"protocol": completeProtocols, "param": completeParams})

@@ -57,7 +57,7 @@ func (p *placementArgs) addFlags(cmd *cobra.Command) {
 	fs.BoolVar(&p.printJob, "print-job", false,
 		"with --on nomad, print the Nomad job as JSON instead of starting the network")
 	for _, local := range []string{"host", "open"} {
-		cmd.MarkFlagsMutuallyExclusive("slices", "on", local)
+		markExclusive(cmd, "slices", "on", local)
 	}
 	registerCompletions(cmd, map[string]completer{"on": completeWords("nomad"), "key-file": completeFiles()})
 }

@@ -41,7 +41,7 @@ old ones. Dead nodes are left out, with a warning.
 		},
 		ValidArgsFunction: completeTopology,
 	}
-	layout.addFlags(cmd.Flags())
+	layout.addTo(cmd)
 	c.addListFlags(cmd)
 	return cmd
 }

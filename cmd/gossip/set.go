@@ -55,7 +55,7 @@ the additions after the deletion remain.`,
 }
 
 func newAddCommand(c *cli) *cobra.Command {
-	return newWriteCommand(c, &cobra.Command{
+	cmd := newWriteCommand(c, &cobra.Command{
 		Use:   "add KEY AMOUNT",
 		Short: "Add to a counter in the shared state",
 		Long: `
@@ -64,6 +64,8 @@ nodes are all counted.`,
 		Example: "  gossip add visits 5 --node 2\n  gossip add stock -3",
 		Args:    wants("a key", "an amount"),
 	})
+	markSignedArgument(cmd, 1)
+	return cmd
 }
 
 func newAddElementCommand(c *cli) *cobra.Command {

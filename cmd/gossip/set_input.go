@@ -32,6 +32,7 @@ of all nodes then converge to the new mean, which you can follow with gossip wat
 			"  gossip set-input 1000 --node 3",
 		Args: wants("a number"),
 	}
+	markSignedArgument(cmd, 0)
 	node := c.addNodeFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		input, err := nodecmd.ParseInput(args[0])

@@ -56,6 +56,7 @@ TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that tak
 		},
 		ValidArgsFunction: completeTopology,
 	}
+	markTakesTopology(cmd)
 	opts.addFlags(cmd)
 	cmd.Flags().BoolVar(&opts.ui, "ui", false, "open the simulation in the web UI; see gossip help ui")
 	opts.page.addTo(cmd.Flags())
@@ -69,7 +70,7 @@ TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that tak
 	cmd.Flags().VarP(human.ChoiceFlag(&c.output, outputText, outputJSON, outputCSV), "output", "o",
 		"output format: text, json or csv")
 	for _, other := range []string{"trace", "plot", "output"} {
-		cmd.MarkFlagsMutuallyExclusive("ui", other)
+		markExclusive(cmd, "ui", other)
 	}
 	registerCompletions(cmd, map[string]completer{"output": completeWords("text", "json", "csv")})
 	return cmd

@@ -22,9 +22,9 @@ func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
 	})
 	cmd.Flags().BoolVar(&o.merge, "merge", false,
 		"combine the files that --shard wrote, given as arguments, and print the results of the whole sweep")
-	cmd.MarkFlagsMutuallyExclusive("shard", "ui")
+	markExclusive(cmd, "shard", "ui")
 	for _, other := range []string{"shard", "scenario", "trace", "ui"} {
-		cmd.MarkFlagsMutuallyExclusive("merge", other)
+		markExclusive(cmd, "merge", other)
 	}
 }
 

@@ -97,7 +97,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	plot := fs.VarPF(&opts.plot, "plot", "P",
 		"plot the topology to FILE, which must follow an equals sign; --plot alone writes "+plotDefault)
 	plot.NoOptDefVal = plotDefault
-	opts.topology.addFlags(fs)
+	opts.topology.addTo(cmd)
 	opts.protocol.AddFlags(fs)
 	addLinkFlags(fs, &opts.latency, &opts.between, &opts.loss)
 	fs.Var(human.IntFlag(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",

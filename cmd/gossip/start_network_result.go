@@ -71,7 +71,7 @@ func printStarted(c *cli, rec record.Network, r startNetworkResult) error {
 func (c *cli) addListFlags(cmd *cobra.Command) {
 	cmd.Flags().BoolVarP(&c.quiet, "quiet", "q", false, "print only warnings and errors")
 	cmd.Flags().BoolVarP(&c.verbose, "verbose", "v", false, "list every node, even if there are 50 or more")
-	cmd.MarkFlagsMutuallyExclusive("quiet", "verbose")
+	markExclusive(cmd, "quiet", "verbose")
 }
 
 // printNodes prints a result as JSON, or its nodes with their peers: each after an intro with its name, or

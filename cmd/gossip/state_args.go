@@ -73,16 +73,15 @@ func (c *cli) noteIncomplete(node int, incomplete bool) {
 	}
 }
 
-// allowNegative lets add and set-input take -3 without a -- before it. It puts a blank before such a number,
-// so that it is no flag.
+// allowNegative lets a command with a signed argument take -3 without a -- before it. It puts a space before
+// such a number, so that the parser does not take it for a flag.
 func allowNegative(root *cobra.Command, args []string) []string {
 	cmd, _, _ := root.Find(args)
-	first := slices.Index(args, cmd.Name()) + 1
-	if cmd.Name() == "add" {
-		first++ // behind the key
-	} else if cmd.Name() != "set-input" {
+	index, ok := signedArgument(cmd)
+	if !ok {
 		return args
 	}
+	first := slices.Index(args, cmd.Name()) + 1 + index
 	args, negative := slices.Clone(args), regexp.MustCompile(`^-[\d.]`)
 	for i := first; i < len(args) && !slices.Contains(args[:i], "--"); i++ {
 		if negative.MatchString(args[i]) {

@@ -66,7 +66,7 @@ restarted, renamed or removed, --forget records its network as stopped, without 
 	}
 	cmd.Flags().BoolVar(&all, "all", false, "stop every network")
 	cmd.Flags().BoolVar(&forget, "forget", false, "record a network of another machine as stopped")
-	cmd.MarkFlagsMutuallyExclusive("all", "forget")
+	markExclusive(cmd, "all", "forget")
 	return cmd
 }
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"gossip/internal/cluster"
 	"gossip/internal/experiment"
@@ -26,7 +25,10 @@ type topologyArgs struct {
 	seedIsRandom bool               // the seed was not given, and the graph depends on it
 }
 
-func (t *topologyArgs) addFlags(fs *pflag.FlagSet) {
+// addTo declares the arguments and flags on a command.
+func (t *topologyArgs) addTo(cmd *cobra.Command) {
+	markTakesTopology(cmd)
+	fs := cmd.Flags()
 	fs.Var(&t.seed, "seed", "seed for random topologies; the same seed gives the same graph (default: random)")
 	t.values = make(map[string]float64)
 	for _, kind := range topology.Kinds() {

@@ -3,7 +3,7 @@ package main
 import (
 	"testing"
 
-	"github.com/spf13/pflag"
+	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -15,8 +15,9 @@ import (
 func parseTopology(t *testing.T, n int, line ...string) (topology.Spec, *topologyArgs, error) {
 	t.Helper()
 	var args topologyArgs
-	fs := pflag.NewFlagSet("test", pflag.ContinueOnError)
-	args.addFlags(fs)
+	cmd := &cobra.Command{}
+	args.addTo(cmd)
+	fs := cmd.Flags()
 	require.NoError(t, fs.Parse(line))
 	spec, err := args.spec(fs.Args(), n)
 	return spec, &args, err
