@@ -92,9 +92,9 @@ joined.
 // nodeList is a flag value: the numbers of nodes, separated by commas.
 type nodeList []int
 
-func (l *nodeList) Set(text string) error {
+func (l *nodeList) Set(arg string) error {
 	*l = nil
-	for word := range strings.SplitSeq(text, ",") {
+	for word := range strings.SplitSeq(arg, ",") {
 		id, err := human.ParseNode(strings.TrimSpace(word))
 		if err != nil {
 			return err

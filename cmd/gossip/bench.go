@@ -118,11 +118,11 @@ func (c *cli) completeOrigins(cmd *cobra.Command, args []string, word string) (
 }
 
 // readOrigin reads which node gets the messages; 0 means all nodes.
-func readOrigin(text string) (int, error) {
-	if text == "all" {
+func readOrigin(arg string) (int, error) {
+	if arg == "all" {
 		return 0, nil
 	}
-	id, err := human.ParseNode(text)
+	id, err := human.ParseNode(arg)
 	if err != nil {
 		err = errors.New(`it must be "all" or a node ID`)
 	}

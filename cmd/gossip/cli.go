@@ -132,9 +132,9 @@ func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
 }
 
 // warnOnce prints a warning unless it was printed before. Any goroutine may call it.
-func (c *cli) warnOnce(text string) {
-	if _, isOld := c.warnings.LoadOrStore(text, true); !isOld {
-		fmt.Fprintf(c.err, "warning: %s\n", human.Printable(text))
+func (c *cli) warnOnce(warning string) {
+	if _, isOld := c.warnings.LoadOrStore(warning, true); !isOld {
+		fmt.Fprintf(c.err, "warning: %s\n", human.Printable(warning))
 	}
 }
 

@@ -93,8 +93,8 @@ func (r protocolResult) WriteText(p human.Page) error {
 }
 
 func writeParagraphs(p human.Page, texts ...string) {
-	for _, text := range texts {
-		p.Printf("%s\n\n", strings.Join(human.Wrap(text, human.Width), "\n"))
+	for _, paragraph := range texts {
+		p.Printf("%s\n\n", strings.Join(human.Wrap(paragraph, human.Width), "\n"))
 	}
 }
 

@@ -127,25 +127,25 @@ func degreeText(d topology.DegreeSummary) string {
 	if len(d.Counts) == 1 {
 		return fmt.Sprintf("%d at every node", d.Min)
 	}
-	text := fmt.Sprintf("%d to %d, mean %s", d.Min, d.Max, human.Number(d.Mean))
+	summary := fmt.Sprintf("%d to %d, mean %s", d.Min, d.Max, human.Number(d.Mean))
 	if len(d.Counts) > shown {
-		return text + fmt.Sprintf(" (%d different degrees)", len(d.Counts))
+		return summary + fmt.Sprintf(" (%d different degrees)", len(d.Counts))
 	}
 	var counts []string
 	for _, count := range d.Counts {
 		counts = append(counts, fmt.Sprintf("%d of degree %d", count.Nodes, count.Degree))
 	}
-	return text + " (" + strings.Join(counts, ", ") + ")"
+	return summary + " (" + strings.Join(counts, ", ") + ")"
 }
 
 // figureText writes a figure, whether it is exact, and how it was found.
 func figureText(f topology.Figure) string {
-	text := human.Number(f.Value)
+	formatted := human.Number(f.Value)
 	if !f.Exact {
-		text = "about " + text
+		formatted = "about " + formatted
 	}
 	if f.How != "" {
-		text += " (" + f.How + ")"
+		formatted += " (" + f.How + ")"
 	}
-	return text
+	return formatted
 }

@@ -114,11 +114,11 @@ func errNoKey(reply *client.Reply, key string) error {
 }
 
 // printValue gives scripts the exact bytes, and protects a terminal from them.
-func (c *cli) printValue(text string) {
+func (c *cli) printValue(value string) {
 	if c.outTerminal {
-		text = human.Printable(text)
+		value = human.Printable(value)
 	}
-	c.printf("%s\n", text)
+	c.printf("%s\n", value)
 }
 
 func (c *cli) printKeysAsJSON(ctx context.Context, reply *client.Reply) error {

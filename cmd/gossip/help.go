@@ -164,9 +164,9 @@ func newHelpResult(cmd *cobra.Command) helpResult {
 }
 
 // reflow wraps the paragraphs of a help text. Lines that begin with a space stay as they are.
-func reflow(text string) string {
+func reflow(help string) string {
 	paragraph := regexp.MustCompile(`(?m)^\S.*(\n\S.*)*`)
-	return paragraph.ReplaceAllStringFunc(strings.TrimSpace(text), func(lines string) string {
+	return paragraph.ReplaceAllStringFunc(strings.TrimSpace(help), func(lines string) string {
 		return strings.Join(human.Wrap(lines, human.Width), "\n")
 	})
 }

@@ -117,11 +117,11 @@ func TestKeysInPiecesAreTheOutputOfTheWhole(t *testing.T) {
 		one := playedValues(t, wire.AppendJSON(nil, wire.ReadReply{Node: 4, Values: []crdt.Value{v}}))
 		printKey := func(c *cli) error { return c.printKey(t.Context(), one, v.Key) }
 		assert.Equal(t, wholeJSON(t, getResult{Node: 4, Value: v}), printed(t, outputJSON, printKey))
-		text := fmt.Sprint(v.Value)
+		wantText := fmt.Sprint(v.Value)
 		if elements, isSet := v.Value.([]string); isSet {
-			text = strings.Join(elements, "\n")
+			wantText = strings.Join(elements, "\n")
 		}
-		assert.Equal(t, text+"\n", printed(t, outputText, printKey))
+		assert.Equal(t, wantText+"\n", printed(t, outputText, printKey))
 	}
 	assert.Equal(t, printed(t, outputText, func(c *cli) error { return table.Write(c.out) }),
 		printed(t, outputText, func(c *cli) error { return writeKeys(t.Context(), c.page(), reply) }))

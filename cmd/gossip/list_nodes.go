@@ -161,9 +161,9 @@ func (r listNodesResult) writeRefusals(p human.Page) {
 	p.Printf("\n")
 	write := func(count int64, thing, whose string, nodes []int) {
 		if count > 0 {
-			text := fmt.Sprintf("Refused by %s: %s %s", human.Nodes(nodes),
+			sentence := fmt.Sprintf("Refused by %s: %s %s", human.Nodes(nodes),
 				human.Count(int(count), thing), whose)
-			p.Printf("%s\n", strings.Join(human.Wrap(text, human.Width), "\n"))
+			p.Printf("%s\n", strings.Join(human.Wrap(sentence, human.Width), "\n"))
 		}
 	}
 	write(total.OtherUsers, "connection", "from other users", byOtherUsers)

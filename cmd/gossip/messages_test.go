@@ -27,12 +27,12 @@ func TestStamped(t *testing.T) {
 }
 
 func textOfMessages(t *testing.T, opts getMessagesOptions, messages ...wire.StoredMessage) string {
-	var text strings.Builder
+	var output strings.Builder
 	line := wire.AppendJSON(nil, wire.MessagesReply{Node: opts.node, Messages: human.OrEmpty(messages)})
-	count, err := opts.writeText(t.Context(), human.Page{Writer: &text}, playedMessages(t, line))
+	count, err := opts.writeText(t.Context(), human.Page{Writer: &output}, playedMessages(t, line))
 	require.NoError(t, err)
 	assert.Len(t, messages, count)
-	return text.String()
+	return output.String()
 }
 
 func TestTextOfMessages(t *testing.T) {

@@ -51,8 +51,8 @@ func (c *cli) page(of ...record.Network) human.Page {
 	if c.noColor || !c.outTerminal || c.getenv("NO_COLOR") != "" || c.getenv("TERM") == "dumb" {
 		return human.Page{Writer: c.out}
 	}
-	return human.Page{Writer: c.out, Painter: func(node int, text string) string {
-		return render.ANSI(colorGroup(node, of...), text)
+	return human.Page{Writer: c.out, Painter: func(node int, label string) string {
+		return render.ANSI(colorGroup(node, of...), label)
 	}}
 }
 

@@ -62,16 +62,16 @@ func countPairs(ctx context.Context, in io.Reader) (total int, _ error) {
 	return total, err
 }
 
-func parsePair(number int, text string) (crdt.Write, error) {
-	gap := strings.IndexAny(text, " \t")
+func parsePair(number int, line string) (crdt.Write, error) {
+	gap := strings.IndexAny(line, " \t")
 	if gap < 0 { // as in color=green, which would be a key without a value
 		err := problem.Usagef("line %d has no space after its key", number).WithHint(pairHint)
-		if strings.Contains(text, human.NoBreak) {
+		if strings.Contains(line, human.NoBreak) {
 			err.Text += ", only a no-break space (U+00A0)"
 		}
 		return crdt.Write{}, err
 	}
-	w := crdt.Write{Op: crdt.Set, Key: text[:gap], Value: text[gap+1:]}
+	w := crdt.Write{Op: crdt.Set, Key: line[:gap], Value: line[gap+1:]}
 	if err := w.Check(); err != nil {
 		return w, problem.Usagef("line %d: %v", number, err).WithHint(pairHint)
 	}

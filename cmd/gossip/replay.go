@@ -154,8 +154,8 @@ func checkTrace(ctx context.Context, file io.ReadSeeker) (sim.TraceHeader, error
 
 // nodeIDs reads the values of --node.
 func (o *replayOptions) nodeIDs() (ids []gossip.NodeID, err error) {
-	for _, text := range o.nodes {
-		id, err := human.ParseNode(strings.TrimSpace(text))
+	for _, arg := range o.nodes {
+		id, err := human.ParseNode(strings.TrimSpace(arg))
 		if err != nil {
 			return nil, err
 		}

@@ -203,14 +203,14 @@ func (l *sendLines) finalError(refused int, broken error) error {
 	if refused == 0 || broken != nil && !l.c.wantsJSON() {
 		return broken
 	}
-	text := human.CountWere(refused, "line") + " refused"
+	message := human.CountWere(refused, "line") + " refused"
 	if l.c.wantsJSON() {
-		text += ": " + strings.Join(l.reasons, "; ")
+		message += ": " + strings.Join(l.reasons, "; ")
 	}
 	if broken != nil {
-		return fmt.Errorf("%w; %s", broken, text)
+		return fmt.Errorf("%w; %s", broken, message)
 	}
-	return errors.New(text)
+	return errors.New(message)
 }
 
 // printSummary prints how many messages were sent, before we wait for them.
@@ -224,9 +224,9 @@ func (l *sendLines) printSummary(sent load.Sent) error {
 
 func (l *sendLines) summary(sent load.Sent) string {
 	accepted := human.Count(sent.Accepted, "message")
-	text := fmt.Sprintf("%s sent to %s in %.2f s", accepted, l.name, sent.Seconds)
+	sentence := fmt.Sprintf("%s sent to %s in %.2f s", accepted, l.name, sent.Seconds)
 	if sent.Refused > 0 {
-		text += fmt.Sprintf(", %s refused", human.Thousands(sent.Refused))
+		sentence += fmt.Sprintf(", %s refused", human.Thousands(sent.Refused))
 	}
-	return text
+	return sentence
 }

@@ -28,21 +28,21 @@ func newTopic(c *cli, name, summary, text string, data any) *cobra.Command {
 }
 
 // entry returns the lines of a list in a help text: a name, and beside it what it means.
-func entry(name, text string) string {
-	const column = 22 // where the text begins
-	lines := human.Wrap(text, human.Width-column)
+func entry(name, meaning string) string {
+	const column = 22 // where the meaning begins
+	lines := human.Wrap(meaning, human.Width-column)
 	return fmt.Sprintf("  %-*s%s\n", column-2, name, strings.Join(lines, "\n"+strings.Repeat(" ", column)))
 }
 
 func newTopologiesTopic(c *cli) *cobra.Command {
-	text := "A topology is the graph that determines the peers of each node. These kinds are available; " +
+	help := "A topology is the graph that determines the peers of each node. These kinds are available; " +
 		"n is the number of nodes.\n\n"
 	for _, kind := range topology.Kinds() {
 		summary := kind.Summary
 		if kind.Nodes != "any number" {
 			summary += "; nodes: " + kind.Nodes
 		}
-		text += entry(kind.Synopsis(), summary)
+		help += entry(kind.Synopsis(), summary)
 		for _, param := range kind.Params {
 			name := human.Words(param.Name)
 			if !param.Positional() {
@@ -51,11 +51,11 @@ func newTopologiesTopic(c *cli) *cobra.Command {
 			if param.Default != "" {
 				name += " (default " + param.Default + ")"
 			}
-			text += entry("", fmt.Sprintf("%s: %s; %s", name, param.Doc, param.Bounds))
+			help += entry("", fmt.Sprintf("%s: %s; %s", name, param.Doc, param.Bounds))
 		}
 	}
 	return newTopic(c, "topologies", "The kinds of graph that connect the nodes",
-		text+"\nRun gossip describe-topology TOPOLOGY to see the properties of a graph.", nil)
+		help+"\nRun gossip describe-topology TOPOLOGY to see the properties of a graph.", nil)
 }
 
 func newProtocolsTopic(c *cli) *cobra.Command {

@@ -37,11 +37,11 @@ func (t *topologyArgs) addTo(cmd *cobra.Command) {
 				continue
 			}
 			usage := fmt.Sprintf("for the %s topology: %s (default %s)", kind.Name, param.Doc, param.Default)
-			read := func(text string) (_ string, err error) {
-				if t.values[param.Name], err = human.ParseShare(text); err != nil {
-					t.values[param.Name], err = param.Parse(text) // its error says more
+			read := func(arg string) (_ string, err error) {
+				if t.values[param.Name], err = human.ParseShare(arg); err != nil {
+					t.values[param.Name], err = param.Parse(arg) // its error says more
 				}
-				return text, err
+				return arg, err
 			}
 			fs.Var(human.NewFlag(new(string), "", "number", read, strings.Clone), param.Flag, usage)
 		}

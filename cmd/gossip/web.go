@@ -31,9 +31,9 @@ type pageFlags struct {
 
 const anyPort = "127.0.0.1:0"
 
-func (p *pageFlags) addTo(flags *pflag.FlagSet) {
-	flags.BoolVar(&p.noBrowser, "no-browser", false, "print the URL of the web UI without opening a browser")
-	flags.Var(human.NewFlag(&p.listen, anyPort, "address", readLoopback, strings.Clone), "listen",
+func (p *pageFlags) addTo(fs *pflag.FlagSet) {
+	fs.BoolVar(&p.noBrowser, "no-browser", false, "print the URL of the web UI without opening a browser")
+	fs.Var(human.NewFlag(&p.listen, anyPort, "address", readLoopback, strings.Clone), "listen",
 		"loopback `address` to serve the web UI on, as HOST:PORT; port 0 picks a free port")
 }
 

@@ -157,11 +157,11 @@ func (r *Report) axisRunsNote(m sim.Metric) string {
 	if low == r.design.Runs {
 		return ""
 	}
-	text := human.Thousands(low)
+	counts := human.Thousands(low)
 	if high > low {
-		text += " to " + human.Thousands(high)
+		counts += " to " + human.Thousands(high)
 	}
-	return fmt.Sprintf(", in %s of %s", text, human.Count(r.design.Runs, "run"))
+	return fmt.Sprintf(", in %s of %s", counts, human.Count(r.design.Runs, "run"))
 }
 
 // newAxis returns an axis. It shows fractions in percent.
@@ -269,8 +269,8 @@ func (r *Report) caption() string {
 // faultsText lists faults, or counts them if the list is too long for a subtitle.
 func faultsText(faults []string) string {
 	const maxLength = 60
-	if text := strings.Join(faults, ", "); utf8.RuneCountInString(text) <= maxLength {
-		return text
+	if joined := strings.Join(faults, ", "); utf8.RuneCountInString(joined) <= maxLength {
+		return joined
 	}
 	return human.Amount(len(faults), "fault")
 }

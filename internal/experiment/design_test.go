@@ -31,9 +31,9 @@ func TestFromWordsToACurve(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, chart.Series, 1)
 	assert.Equal(t, []float64{10, 20}, chart.Series[0].X)
-	var text strings.Builder
-	require.NoError(t, report.WriteText(human.Page{Writer: &text}))
-	assert.Contains(t, text.String(), "num_nodes 10, 20\n")
+	var output strings.Builder
+	require.NoError(t, report.WriteText(human.Page{Writer: &output}))
+	assert.Contains(t, output.String(), "num_nodes 10, 20\n")
 }
 
 // A flag that is repeated means a list, as --param and --fault suggest.

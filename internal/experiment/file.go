@@ -121,11 +121,11 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 	case "write":
 		return s.setTexts(key, value)
 	}
-	text, ok := scenarioValue(value)
+	arg, ok := scenarioValue(value)
 	if !ok {
 		return s.keyError(key, "see gossip simulate --help", mustBeValue, key)
 	}
-	return s.set(key, key, text)
+	return s.set(key, key, arg)
 }
 
 // setTexts sets the faults or the writes: a text as the flag takes it, or a list of them.

@@ -207,11 +207,11 @@ func topologyQuantities() []*quantity {
 }
 
 // canonicalOrigin returns the number of a node that may be given by its name.
-func canonicalOrigin(text string) (string, error) {
-	if text == "all" || text == "random" {
-		return text, nil
+func canonicalOrigin(arg string) (string, error) {
+	if arg == "all" || arg == "random" {
+		return arg, nil
 	}
-	node, err := human.ParseNode(text)
+	node, err := human.ParseNode(arg)
 	if err != nil {
 		return "", errors.New("it must be all, random, or a node ID")
 	}

@@ -225,11 +225,11 @@ func (r *Report) runTable() *human.Table {
 		for _, run := range p.Runs {
 			row := append(r.sweptTexts(p), strconv.Itoa(run.Number+1))
 			for _, m := range columns {
-				text := "-"
+				cell := "-"
 				if value, ok := run.Value(m.Name); ok {
-					text = human.FourDigits(value)
+					cell = human.FourDigits(value)
 				}
-				row = append(row, text)
+				row = append(row, cell)
 			}
 			t.Row(append(row, string(run.End), strconv.FormatUint(run.Seed, 10))...)
 		}
@@ -248,13 +248,13 @@ func (r *Report) sweptHeads() (heads []string) {
 // sweptTexts returns the values of a point that vary.
 func (r *Report) sweptTexts(p Summary) (cells []string) {
 	for _, axis := range r.design.swept {
-		text := p.values[axis.Name].Text
+		cell := p.values[axis.Name].Text
 		for _, s := range p.settings {
 			if axis.Name == "topology" && s.Owner == axis.Name {
-				text += " " + s.Value.Text // random 3
+				cell += " " + s.Value.Text // random 3
 			}
 		}
-		cells = append(cells, human.Printable(text))
+		cells = append(cells, human.Printable(cell))
 	}
 	return cells
 }

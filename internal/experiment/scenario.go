@@ -47,47 +47,47 @@ type fileGraph struct {
 }
 
 // NewScenario adds the flags of a scenario to a set.
-func NewScenario(flags *pflag.FlagSet) *Scenario {
-	s := &Scenario{flags: flags, quantities: quantities(), topologyParams: topologyQuantities()}
-	flags.SortFlags = false
-	addFlags(flags, s.quantities[:1]) // the number of nodes stands before the protocol in the help
+func NewScenario(fs *pflag.FlagSet) *Scenario {
+	s := &Scenario{flags: fs, quantities: quantities(), topologyParams: topologyQuantities()}
+	fs.SortFlags = false
+	addFlags(fs, s.quantities[:1]) // the number of nodes stands before the protocol in the help
 	addProtocol := func(text string) (string, error) {
 		if s.given("protocol") {
 			text = s.protocol + "," + text // the flag is repeated
 		}
 		return text, nil
 	}
-	flags.Var(human.NewFlag(&s.protocol, gossip.Protocols()[0].Name, "names", addProtocol, strings.Clone),
+	fs.Var(human.NewFlag(&s.protocol, gossip.Protocols()[0].Name, "names", addProtocol, strings.Clone),
 		"protocol", "`name` of the gossip protocol; see gossip help protocols")
-	flags.Var(&s.params, "param",
+	fs.Var(&s.params, "param",
 		"set a protocol or membership parameter as `NAME=VALUE`, like k=3 or k=1..5; can be repeated")
-	flags.Var(human.IntFlag(&s.Runs, 0, 1, MaxRuns), "runs",
+	fs.Var(human.IntFlag(&s.Runs, 0, 1, MaxRuns), "runs",
 		"`number` of runs per point (default: 20, or as few as 3 for large simulations)")
-	flags.Var(&s.Seed, "seed", "random seed; the same seed repeats the same runs (default: random)")
-	flags.Lookup("runs").DefValue = "" // its help already says it
-	flags.BoolVar(&s.synchronous, "synchronous", false,
+	fs.Var(&s.Seed, "seed", "random seed; the same seed repeats the same runs (default: random)")
+	fs.Lookup("runs").DefValue = "" // its help already says it
+	fs.BoolVar(&s.synchronous, "synchronous", false,
 		"simulate synchronous rounds, as most papers do, instead of continuous time with latencies")
-	addFlags(flags, s.quantities[1:])
-	flags.BoolVar(&s.datagrams, "datagrams", false,
+	addFlags(fs, s.quantities[1:])
+	fs.BoolVar(&s.datagrams, "datagrams", false,
 		"allow packets on a link to arrive out of order, as with UDP")
-	flags.Var(human.TextFlag(&s.Values, "ids", "ids, uniform, or the name of a file"), "values",
+	fs.Var(human.TextFlag(&s.Values, "ids", "ids, uniform, or the name of a file"), "values",
 		"`source` of the values that aggregation protocols average: ids (the node IDs), uniform (0 to 1), "+
 			"uniform:LOW..HIGH, or a file with one number per line")
-	flags.StringArrayVar(&s.faults, "fault", nil,
+	fs.StringArrayVar(&s.faults, "fault", nil,
 		"inject a `fault`, like 'crash 30% at 2s'; can be repeated; see gossip help faults")
-	flags.StringArrayVar(&s.writes, "write", nil,
+	fs.StringArrayVar(&s.writes, "write", nil,
 		"apply a `write` to the shared state, like 'set color green on 3 at 20ms' (node 3, after 20ms); "+
 			"can be repeated")
-	flags.Var(human.TextFlag(&s.until, "", "a time like 30s, or a number of rounds"), "until",
+	fs.Var(human.TextFlag(&s.until, "", "a time like 30s, or a number of rounds"), "until",
 		"maximum simulated `time` of a run, like 30s, or a number of rounds with --synchronous (default: 1h, "+
 			"or 100000 rounds); if set, a run with a membership other than static continues until then")
-	addFlags(flags, s.topologyParams)
-	flags.Var(human.NewFlag(&s.metrics, nil, "names", parseMetrics, func(m []sim.Metric) string {
+	addFlags(fs, s.topologyParams)
+	fs.Var(human.NewFlag(&s.metrics, nil, "names", parseMetrics, func(m []sim.Metric) string {
 		return strings.Join(metricNames(m), ",")
 	}), "metrics",
 		"comma-separated `names` of the metrics to print in the results; see gossip help simulate-metrics")
-	flags.BoolVar(&s.everyRun, "every-run", false, "also print the results of each individual run")
-	flags.BoolVar(&s.traceHash, "trace-hash", false,
+	fs.BoolVar(&s.everyRun, "every-run", false, "also print the results of each individual run")
+	fs.BoolVar(&s.traceHash, "trace-hash", false,
 		"print a hash of all simulated events, to check that two simulations are identical")
 	return s
 }

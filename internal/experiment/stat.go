@@ -197,8 +197,8 @@ func hopsText(hops []float64) string {
 	const shown = 24
 	var parts []string
 	for hop, deliveries := range hops[:min(len(hops), shown)] {
-		text := fmt.Sprintf("%s at hop %d", human.FourDigits(deliveries), hop)
-		parts = append(parts, strings.ReplaceAll(text, " ", human.NoBreak))
+		phrase := fmt.Sprintf("%s at hop %d", human.FourDigits(deliveries), hop)
+		parts = append(parts, strings.ReplaceAll(phrase, " ", human.NoBreak))
 	}
 	if more := len(hops) - shown; more > 0 {
 		parts = append(parts, fmt.Sprintf("and %s more", human.Amount(more, "hop")))

@@ -58,24 +58,24 @@ func (v Value) MarshalJSON() ([]byte, error) {
 }
 
 // parse reads a number of this kind.
-func (k Kind) parse(text string) (x float64, ok bool) {
+func (k Kind) parse(arg string) (x float64, ok bool) {
 	switch k {
 	case Whole:
-		digits, ok := gossip.IntegerDigits(text)
+		digits, ok := gossip.IntegerDigits(arg)
 		n, err := strconv.ParseInt(digits, 10, 64)
 		return float64(n), ok && err == nil
 	case Size:
-		n, err := human.ParseSize(text)
+		n, err := human.ParseSize(arg)
 		return float64(n), err == nil
 	case DurationValue:
-		d, err := time.ParseDuration(text)
+		d, err := time.ParseDuration(arg)
 		return d.Seconds(), err == nil
 	}
-	x, err := human.ParseShare(text)
-	if k != Share && strings.HasSuffix(text, "%") {
+	x, err := human.ParseShare(arg)
+	if k != Share && strings.HasSuffix(arg, "%") {
 		return 0, false
 	}
-	return x, err == nil && strings.Trim(text, "+-.0123456789eE%") == "" // refuses Inf and 0x1p4
+	return x, err == nil && strings.Trim(arg, "+-.0123456789eE%") == "" // refuses Inf and 0x1p4
 }
 
 // format writes a number so that parse returns the same one.

@@ -14,13 +14,13 @@ import (
 
 // setWrites reads --write. A run with writes has messages only if --messages says so.
 func (s *Scenario) setWrites(setup *Setup, _ Point) error {
-	for _, text := range s.writes {
-		w, err := parseWrite(strings.Fields(text), s.clock(setup))
+	for _, arg := range s.writes {
+		w, err := parseWrite(strings.Fields(arg), s.clock(setup))
 		if err == nil {
 			err = w.Check(setup.Topology.N)
 		}
 		if err != nil {
-			return problem.Usagef("--write %q: %v", human.Excerpt(text, 60), err).
+			return problem.Usagef("--write %q: %v", human.Excerpt(arg, 60), err).
 				WithHint("write it like 'set color green on 3 at 20ms'; the defaults are node 1 and 0s")
 		}
 		setup.Writes = append(setup.Writes, w)

@@ -26,7 +26,7 @@ func Help() string {
 }
 
 // paragraph wraps and indents a text.
-func paragraph(text string) string {
+func paragraph(prose string) string {
 	const indent, width = "    ", 78
-	return indent + strings.Join(human.Wrap(text, width-len(indent)), "\n"+indent) + "\n"
+	return indent + strings.Join(human.Wrap(prose, width-len(indent)), "\n"+indent) + "\n"
 }

@@ -132,9 +132,9 @@ func (c Change) String() string {
 			sides = append(sides, strings.ReplaceAll(human.Ranges(ids), " ", ""))
 		}
 	}
-	text := kind.Name + " " + strings.Join(sides, " "+kind.separator+" ")
+	phrase := kind.Name + " " + strings.Join(sides, " "+kind.separator+" ")
 	if c.Factor > 0 {
-		text += " by " + formatFloat(c.Factor)
+		phrase += " by " + formatFloat(c.Factor)
 	}
-	return text
+	return phrase
 }

@@ -17,7 +17,7 @@ import (
 type Flag[T any] struct {
 	variable *T
 	kind     string // what the help calls it
-	read     func(text string) (T, error)
+	read     func(arg string) (T, error)
 	write    func(T) string
 }
 
@@ -28,8 +28,8 @@ func NewFlag[T any](to *T, preset T, kind string,
 	return &Flag[T]{to, kind, read, write}
 }
 
-func (f *Flag[T]) Set(text string) error {
-	value, err := f.read(text)
+func (f *Flag[T]) Set(arg string) error {
+	value, err := f.read(arg)
 	if err == nil {
 		*f.variable = value
 	}
@@ -41,8 +41,8 @@ func (f *Flag[T]) Type() string   { return f.kind }
 
 // IntFlag is a flag for an integer from low to high, which may be written like 1e6.
 func IntFlag(to *int, preset, low, high int) *Flag[int] {
-	read := func(text string) (int, error) {
-		digits, ok := gossip.IntegerDigits(text)
+	read := func(arg string) (int, error) {
+		digits, ok := gossip.IntegerDigits(arg)
 		n, err := strconv.Atoi(digits)
 		if !ok || err != nil || n < low || n > high {
 			return 0, fmt.Errorf("it must be an integer from %d to %d", low, high)
@@ -56,55 +56,55 @@ func IntFlag(to *int, preset, low, high int) *Flag[int] {
 // If high is at most 1, the number may be written as a percentage.
 func NumberFlag(to *float64, preset, low, high float64, kind, noun string) *Flag[float64] {
 	write := func(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
-	read := func(text string) (float64, error) {
-		x, err := ParseShare(text)
-		notShare := high > 1 && strings.HasSuffix(text, "%")
+	read := func(arg string) (float64, error) {
+		x, err := ParseShare(arg)
+		notShare := high > 1 && strings.HasSuffix(arg, "%")
 		if err != nil || notShare || !(x >= low && x <= high) {
 			return 0, fmt.Errorf("it must be %s from %s to %s%s", noun, write(low), write(high),
-				SuggestPercent(text, low, high))
+				SuggestPercent(arg, low, high))
 		}
 		return x, nil
 	}
 	return NewFlag(to, preset, kind, read, write)
 }
 
-// SuggestPercent returns the end of an error about a fraction from low to high, if the text lacks only a
+// SuggestPercent returns the end of an error about a fraction from low to high, if the argument lacks only a
 // percent sign: "; did you mean 99.9%?". Otherwise it returns "".
-func SuggestPercent(text string, low, high float64) string {
-	if x, err := ParseShare(text + "%"); err == nil && high <= 1 && x > 0.01 && x >= low && x <= high {
-		return "; did you mean " + text + "%?"
+func SuggestPercent(arg string, low, high float64) string {
+	if x, err := ParseShare(arg + "%"); err == nil && high <= 1 && x > 0.01 && x >= low && x <= high {
+		return "; did you mean " + arg + "%?"
 	}
 	return ""
 }
 
 // ChoiceFlag is a flag for one of several words. The first one is the preset.
 func ChoiceFlag[T ~string](to *T, words ...T) *Flag[T] {
-	read := func(text string) (T, error) {
-		if !slices.Contains(words, T(text)) {
+	read := func(arg string) (T, error) {
+		if !slices.Contains(words, T(arg)) {
 			return "", fmt.Errorf("it must be %s", Or(words))
 		}
-		return T(text), nil
+		return T(arg), nil
 	}
 	return NewFlag(to, words[0], "format", read, plainText)
 }
 
-func plainText[T ~string](text T) string { return string(text) }
+func plainText[T ~string](arg T) string { return string(arg) }
 
 // TextFlag is a flag for a text. An empty value is refused: it usually comes from an unset shell variable.
 func TextFlag(to *string, preset, noun string) *Flag[string] {
-	read := func(text string) (string, error) {
-		if text == "" {
+	read := func(arg string) (string, error) {
+		if arg == "" {
 			return "", fmt.Errorf("it must be %s (is a shell variable unset?)", noun)
 		}
-		return text, nil
+		return arg, nil
 	}
 	return NewFlag(to, preset, "string", read, plainText)
 }
 
 // SizeFlag is a flag for a number of bytes, written like 512MiB, 2GB or 100000.
 func SizeFlag[T int | int64](to *T, preset T) *Flag[T] {
-	read := func(text string) (T, error) {
-		size, err := ParseSize(text)
+	read := func(arg string) (T, error) {
+		size, err := ParseSize(arg)
 		return T(size), err
 	}
 	return NewFlag(to, preset, "size", read, func(size T) string { return FormatSize(int64(size)) })
@@ -112,8 +112,8 @@ func SizeFlag[T int | int64](to *T, preset T) *Flag[T] {
 
 // BoundedSizeFlag is a flag for a number of bytes up to a limit.
 func BoundedSizeFlag(to *int, preset, limit int) *Flag[int] {
-	read := func(text string) (int, error) {
-		size, err := ParseSize(text)
+	read := func(arg string) (int, error) {
+		size, err := ParseSize(arg)
 		if err != nil || size > int64(limit) {
 			return 0, fmt.Errorf("it must be a size from 1 to %d bytes (%s)", limit, RoundSize(int64(limit)))
 		}
@@ -128,8 +128,8 @@ type Seed struct {
 	Given bool
 }
 
-func (s *Seed) Set(text string) error {
-	digits, ok := gossip.IntegerDigits(text)
+func (s *Seed) Set(arg string) error {
+	digits, ok := gossip.IntegerDigits(arg)
 	n, err := strconv.ParseUint(digits, 10, 64)
 	if !ok || err != nil {
 		return fmt.Errorf("it must be an integer from 0 to %d", uint64(1<<64-1))
@@ -151,8 +151,8 @@ func (s *Seed) Type() string { return "number" }
 type Params []gossip.Setting
 
 // Set accepts a parameter that was given before: cobra parses a command line twice to complete it.
-func (p *Params) Set(text string) error {
-	name, value, ok := strings.Cut(text, "=")
+func (p *Params) Set(arg string) error {
+	name, value, ok := strings.Cut(arg, "=")
 	if !ok || name == "" || value == "" {
 		return errors.New("it must be NAME=VALUE, such as fanout=2")
 	}
@@ -211,11 +211,11 @@ func ExplainFlagError(flag *pflag.Flag, err error) error {
 // Fraction is a pflag.Value above 0 and up to 1, written like 100%, 99.5% or 0.9.
 type Fraction float64
 
-func (f *Fraction) Set(text string) error {
-	value, err := ParseShare(text)
+func (f *Fraction) Set(arg string) error {
+	value, err := ParseShare(arg)
 	if err != nil || !(value > 0 && value <= 1) {
 		return errors.New("it must be above 0% and at most 100%, such as 100%, 99.5% or 0.9" +
-			SuggestPercent(text, 0, 1))
+			SuggestPercent(arg, 0, 1))
 	}
 	*f = Fraction(value)
 	return nil

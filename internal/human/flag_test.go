@@ -50,20 +50,6 @@ func TestSeed(t *testing.T) {
 	}
 }
 
-func TestParseShare(t *testing.T) {
-	for text, want := range map[string]float64{
-		"2%": 0.02, "0.02": 0.02, "2.3%": 0.023, "0.1 %": 0.001, "100%": 1, "0%": 0, "1e-6": 1e-6, "5": 5,
-	} {
-		got, err := ParseShare(text)
-		require.NoError(t, err, text)
-		assert.Equal(t, want, got, "%s, to the last bit", text)
-	}
-	for _, text := range []string{"", "%", "%2", "2%%", "two", "x%"} {
-		_, err := ParseShare(text)
-		assert.Error(t, err, text)
-	}
-}
-
 func TestFraction(t *testing.T) {
 	for text, want := range map[string]string{
 		"100%": "100%", "1": "100%", "99.5%": "99.5%", "0.9": "90%", " 50 % ": "50%", "0.1%": "0.1%",

@@ -72,3 +72,17 @@ func TestSizes(t *testing.T) {
 	assert.Equal(t, "12 KiB", RoundSize(12<<10))
 	assert.Equal(t, "17 B", RoundSize(17))
 }
+
+func TestParseShare(t *testing.T) {
+	for text, want := range map[string]float64{
+		"2%": 0.02, "0.02": 0.02, "2.3%": 0.023, "0.1 %": 0.001, "100%": 1, "0%": 0, "1e-6": 1e-6, "5": 5,
+	} {
+		got, err := ParseShare(text)
+		require.NoError(t, err, text)
+		assert.Equal(t, want, got, "%s, to the last bit", text)
+	}
+	for _, text := range []string{"", "%", "%2", "2%%", "two", "x%"} {
+		_, err := ParseShare(text)
+		assert.Error(t, err, text)
+	}
+}

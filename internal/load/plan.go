@@ -119,13 +119,13 @@ func (p Plan) text(number int) string {
 }
 
 func (p Plan) words(clients int) string {
-	text := fmt.Sprintf("%s of %s, ", human.Amount(p.Messages, "message"), human.RoundSize(int64(p.Size)))
+	phrase := fmt.Sprintf("%s of %s, ", human.Amount(p.Messages, "message"), human.RoundSize(int64(p.Size)))
 	if p.Rate > 0 {
-		return text + human.Number(p.Rate) + " per second"
+		return phrase + human.Number(p.Rate) + " per second"
 	}
-	text += fmt.Sprintf("up to %d in flight", p.Window)
+	phrase += fmt.Sprintf("up to %d in flight", p.Window)
 	if clients > 1 {
-		text += " per node"
+		phrase += " per node"
 	}
-	return text
+	return phrase
 }

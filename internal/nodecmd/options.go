@@ -74,8 +74,8 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 }
 
 // addPeer reads a peer, ID=HOST:PORT[@WEIGHT].
-func (o *Options) addPeer(text string) error {
-	digits, rest, ok := strings.Cut(text, "=")
+func (o *Options) addPeer(arg string) error {
+	digits, rest, ok := strings.Cut(arg, "=")
 	id, err := human.ParseNode(digits)
 	if !ok || err != nil {
 		return errors.New("it must be ID=HOST:PORT, such as 2=127.0.0.1:9002")

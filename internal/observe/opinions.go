@@ -67,8 +67,8 @@ func (opinions Opinions) WriteText(p human.Page) error {
 				words = append(words, strings.ReplaceAll(state+" by "+human.Amount(row[i], "node"), " ", human.NoBreak))
 			}
 		}
-		text := "N" + strings.TrimPrefix(human.NodesAre(members[row]), "n") + " seen as " + human.And(words)
-		p.Printf("%s\n", strings.Join(human.Wrap(text, human.Width), "\n"))
+		sentence := "N" + strings.TrimPrefix(human.NodesAre(members[row]), "n") + " seen as " + human.And(words)
+		p.Printf("%s\n", strings.Join(human.Wrap(sentence, human.Width), "\n"))
 	}
 	return nil
 }

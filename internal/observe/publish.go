@@ -84,17 +84,17 @@ func OpenOrigin(ctx context.Context, network *cluster.Network, node int, wait *W
 }
 
 // CheckText refuses a text that no node would accept.
-func CheckText(text string) error {
+func CheckText(message string) error {
 	const limit = gossip.DefaultTextLimit
 	switch {
-	case text == "":
+	case message == "":
 		return problem.Usagef("the message text cannot be empty").
 			WithHint("pass a text, or - to send each line of standard input")
-	case !utf8.ValidString(text):
+	case !utf8.ValidString(message):
 		return problem.Usagef("the message text is not valid UTF-8")
-	case len(text) > limit:
+	case len(message) > limit:
 		return problem.Usagef("the message text is too large (%s)",
-			human.RoundSize(int64(len(text)))).
+			human.RoundSize(int64(len(message)))).
 			WithHint("split it into messages of at most " + human.RoundSize(limit))
 	}
 	return nil

@@ -222,7 +222,7 @@ func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.Tr
 }
 
 // ambiguousError is the error for a text that several messages have. Its hint lists the latest.
-func ambiguousError(text string, found []wire.TracedMessage) error {
+func ambiguousError(messageText string, found []wire.TracedMessage) error {
 	slices.SortFunc(found, func(a, b wire.TracedMessage) int { return cmp.Compare(a.TimeNS, b.TimeNS) })
 	hint := "select one of them by its ID:"
 	for _, m := range found[max(len(found)-wire.MaxTraced, 0):] {
@@ -232,7 +232,8 @@ func ambiguousError(text string, found []wire.TracedMessage) error {
 	if len(found) >= wire.MaxTraced {
 		number += " or more"
 	}
-	return problem.WithHint(fmt.Errorf("%s messages have the text %q", number, human.Excerpt(text, 80)), hint)
+	err := fmt.Errorf("%s messages have the text %q", number, human.Excerpt(messageText, 80))
+	return problem.WithHint(err, hint)
 }
 
 func clock(unixNS int64) string { return time.Unix(0, unixNS).Format("15:04:05.000000") }
@@ -280,11 +281,11 @@ func (t Traced) WriteDuplicates(p human.Page) error {
 				words = append(words, fmt.Sprintf("from %d +%s", copies[n].From, after))
 			}
 		}
-		text := strings.Join(words, ", ")
+		senders := strings.Join(words, ", ")
 		if n > shownCopies {
-			text += fmt.Sprintf(" and %d more", n-shownCopies)
+			senders += fmt.Sprintf(" and %d more", n-shownCopies)
 		}
-		table.Row("", p.Number(node), text)
+		table.Row("", p.Number(node), senders)
 		copies = copies[n:]
 	}
 	if t.WithoutPath > 0 {

@@ -51,19 +51,19 @@ func (e Event) WriteText(p human.Page) error {
 func (e Event) text(p human.Painter) string {
 	switch e.Event.Event {
 	case wire.DeliveryEvent:
-		text, _, err := gossip.ParseID(e.ID)
+		excerpt, _, err := gossip.ParseID(e.ID)
 		if err != nil {
-			text = e.ID
+			excerpt = e.ID
 		}
-		text = `"` + human.Printable(human.Excerpt(text, 24)) + `"`
+		excerpt = `"` + human.Printable(human.Excerpt(excerpt, 24)) + `"`
 		if e.From == 0 {
-			return "accepted " + text
+			return "accepted " + excerpt
 		}
 		by := ""
 		if e.Repair {
 			by = ", by repair"
 		}
-		return fmt.Sprintf("received %s from %s, hop %d%s", text, p.Number(e.From), e.Hops, by)
+		return fmt.Sprintf("received %s from %s, hop %d%s", excerpt, p.Number(e.From), e.Hops, by)
 	case wire.LinkEvent:
 		return fmt.Sprintf("link to %s %s", p.Number(e.Peer), human.Printable(e.Link))
 	case wire.MemberEvent:

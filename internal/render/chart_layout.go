@@ -209,21 +209,21 @@ func (l *chartLayout) describe() {
 		names = append(names, name)
 	}
 	axis := func(name string, s scale) string {
-		text := name + " axis"
+		description := name + " axis"
 		if s.axis.Label != "" {
-			text += " (" + s.axis.Label + ")"
+			description += " (" + s.axis.Label + ")"
 		}
 		if s.axis.Log {
-			text += ", logarithmic,"
+			description += ", logarithmic,"
 		}
 		if s.zero {
-			text += " with 0 and"
+			description += " with 0 and"
 		}
 		unit := 1.0
 		if s.axis.Percent {
 			unit = 100
 		}
-		return text + fmt.Sprintf(" from %.6g to %.6g", unit*s.low, unit*s.high)
+		return description + fmt.Sprintf(" from %.6g to %.6g", unit*s.low, unit*s.high)
 	}
 	l.figure.name = cmp.Or(l.chart.Title, "Chart")
 	l.figure.summary = fmt.Sprintf("A chart of %s: %s. %s; %s.", human.Amount(len(names), "curve"),

@@ -72,14 +72,14 @@ func linearLabel(v, largest float64, power int) string {
 func withCommas(v float64, decimals int) string {
 	whole, fraction, _ := strings.Cut(strconv.FormatFloat(math.Abs(v), 'f', decimals, 64), ".")
 	n, _ := strconv.Atoi(whole) // cannot fail: large numbers are written as powers of ten
-	text := human.Thousands(n)
+	grouped := human.Thousands(n)
 	if fraction != "" {
-		text += "." + fraction
+		grouped += "." + fraction
 	}
 	if v < 0 {
-		return minus + text
+		return minus + grouped
 	}
-	return text
+	return grouped
 }
 
 const minus = "−" // as wide as a plus, unlike the hyphen

@@ -131,11 +131,11 @@ func peerList(in input, i int) string {
 	for k := range listed {
 		listed[k] = strconv.Itoa(in.graph.ID(ns.At(k)))
 	}
-	text := human.Amount(ns.Len(), "peer") + ": " + strings.Join(listed, ", ")
+	tooltip := human.Amount(ns.Len(), "peer") + ": " + strings.Join(listed, ", ")
 	if more := ns.Len() - maxListed; more > 0 {
-		text += fmt.Sprintf(" and %d more", more)
+		tooltip += fmt.Sprintf(" and %d more", more)
 	}
-	return text
+	return tooltip
 }
 
 // figure returns the scene as shapes, circles and lines of text, for formats that know no edges.

@@ -41,13 +41,13 @@ func (s *scene) legend() (lines []line) {
 	size, steps := 0.7*s.titleSize, min(s.lastHop, 7) // more do not fit
 	at := point{margin + size, margin + 3.5*s.titleSize}
 	for k := 0; k <= steps && steps > 0; k++ {
-		hop, text := k*s.lastHop/steps, "origin"
+		hop, label := k*s.lastHop/steps, "origin"
 		if hop > 0 {
-			text = human.Amount(hop, "hop")
+			label = human.Amount(hop, "hop")
 		}
 		lines = append(lines,
 			line{text: "■", at: at, anchor: end, size: 1.4 * size, color: s.hopColor(hop)},
-			line{text: text, at: at.plus(point{0.3 * size, 0}), size: size, color: titleColor()})
+			line{text: label, at: at.plus(point{0.3 * size, 0}), size: size, color: titleColor()})
 		at.x += 6 * size
 	}
 	return lines

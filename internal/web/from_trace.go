@@ -146,8 +146,8 @@ func (r *traceRecorder) add(record *sim.TraceRecord) {
 		}
 		r.Deliveries.add(node, peer, at, record.Hop, message)
 	case sim.KeyChanged:
-		text := human.KeyValue(record.Key, record.ValueKind, record.Text)
-		message = r.addValue(r.held, node, peer, at, record.Key, text)
+		label := human.KeyValue(record.Key, record.ValueKind, record.Text)
+		message = r.addValue(r.held, node, peer, at, record.Key, label)
 		if message >= 0 && peer >= 0 && r.arrived < len(r.Packets.Kind) {
 			r.Packets.Kind[r.arrived], r.Packets.Message[r.arrived] = firstCopy, message
 		}
