@@ -25,8 +25,8 @@ const maxConfirmRounds = 10
 // confirmation is the search for a second holder of some messages.
 type confirmation struct {
 	asked   []*link
-	waiting []*link // those that can still answer
-	holders int     // this node, and the peers that have confirmed
+	waiting []*link // the asked links that can still answer
+	holders int     // counts this node and the peers that have confirmed
 }
 
 func (c *confirmation) isSettled(*driver) bool { return c.holders > 1 || len(c.waiting) == 0 }

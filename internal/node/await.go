@@ -14,9 +14,9 @@ import (
 // storeWaiter is the wait of a client for messages in the store, with the reply so far.
 type storeWaiter struct {
 	wanted wire.AwaitRequest
-	text   string       // of the message, if it is wanted by its ID
+	text   string       // the text of the message, if it is wanted by its ID
 	seen   int          // positions of the store that were checked; only for a span of time or an ID
-	keys   []gossip.Key // those with the time of the ID; a conflict may still bring the wanted text
+	keys   []gossip.Key // the keys with the time of the ID; a conflict may still bring the wanted text
 	wire.AwaitReply
 }
 

@@ -38,7 +38,7 @@ func (nw *network) setConditions(from, to int, c wire.Conditions) (changed bool)
 	return changed
 }
 
-// setConditions changes the conditions of a peer in the state.
+// setConditions changes the conditions of a peer in the driver.
 func (p *peer) setConditions(c wire.Conditions) {
 	to := p.Peer
 	to.Conditions = c

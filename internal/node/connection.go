@@ -20,7 +20,7 @@ type connection struct {
 	unidentified  bool            // it has hung up before the node could ask who it was, or is foreign
 	foreign       bool            // see caller.Foreign
 	markRead      func()          // tells admit that the first request is read and counted; may be called again
-	accepted      []gossip.Packet // published, and not answered yet
+	accepted      []gossip.Packet // messages that are published and whose reply is pending
 	silentSince   atomic.Int64    // Unix ns; 0 while the node works for the client
 	evicted       atomic.Bool
 	cancelRequest atomic.Pointer[context.CancelFunc] // nil if no request waits
@@ -69,7 +69,7 @@ func (c *connection) allowWrite(until time.Time) {
 
 type connections struct {
 	mu    sync.Mutex
-	limit int // at the last add
+	limit int // the limit that the last call of add was given
 	all   map[*connection]struct{}
 }
 

@@ -20,7 +20,7 @@ func relayFrom(peer gossip.NodeID, text string, ns int64) gossip.Packet {
 func TestOnlyCopiesOfStoredMessagesAreDuplicates(t *testing.T) {
 	t.Parallel()
 	s, _ := threePeers(t, "dedup")
-	s.news, s.alarm = time.NewTimer(time.Hour), time.NewTimer(time.Hour)
+	s.repairLog, s.alarm = time.NewTimer(time.Hour), time.NewTimer(time.Hour)
 	peer := s.peers[0].id
 	for range 3 {
 		require.NoError(t, s.receivePacket(peer, relayFrom(peer, "thrice", 1)))

@@ -16,7 +16,7 @@ import (
 // directory has the addresses of members. The core knows only their ids.
 type directory struct {
 	entries []address // ascending by id
-	swept   int       // how many there were after the last sweep
+	swept   int       // the number of entries after the last sweep
 }
 
 // address takes 16 bytes, since a node may know thousands.
@@ -64,9 +64,9 @@ func (d *directory) sweep(isNeeded func(gossip.NodeID) bool) {
 // appendAddresses appends the /AT line that goes before a packet: where this node and the members listen.
 func (s *driver) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
 	b = fmt.Appendf(b, "%s:%d=%s", wire.VerbAt, s.cfg.ID, s.cfg.Addr)
-	for _, d := range members {
-		if addr := s.overlay.directory.addr(d.ID); addr != "" && !d.State.Gone() {
-			b = fmt.Appendf(b, " %d=%s", d.ID, addr)
+	for _, m := range members {
+		if addr := s.overlay.directory.addr(m.ID); addr != "" && !m.State.Gone() {
+			b = fmt.Appendf(b, " %d=%s", m.ID, addr)
 		}
 	}
 	return append(b, '\n')

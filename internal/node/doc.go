@@ -5,11 +5,11 @@
 //	peer ────> link reader ───────────┤
 //	alarm for timers ─────────────────┤
 //	                                  ▼
-//	                               Node.do ──> state: core, peers, timers
+//	                               Node.do ──> driver: core, peers, timers
 //	                                              │
 //	peer <──── link writer <─────────────────── outbox
 //
-// Each connection, link writer and dialer has its own goroutine. They share the state, which Node.mu guards,
+// Each connection, link writer and dialer has its own goroutine. They share the driver, which Node.mu guards,
 // and use it only inside Node.do. Nobody waits for the network there: packets go into bounded outboxes.
 // Between two peers the node with the lower id dials. doc/wire-protocol.md describes what they send.
 //

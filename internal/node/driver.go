@@ -14,7 +14,8 @@ import (
 	"gossip/internal/wire"
 )
 
-// driver is what changes while a node runs. Node.mu guards it: see Node.do.
+// driver passes events to the protocol core and carries out its actions. It holds everything that changes
+// while a node runs. Node.mu guards it: see Node.do.
 type driver struct {
 	cfg         Config
 	core        *gossip.Node
@@ -26,11 +27,11 @@ type driver struct {
 	clock       clock
 	timers      gossip.Timers
 	alarm       *time.Timer // calls fireTimers when the first timer is due
-	news        *time.Timer // calls logRepaired
-	repaired    int         // messages for the next line of logRepaired
+	repairLog   *time.Timer // calls logRepaired
+	repaired    int         // counts the messages that reconciliation has brought since the last logRepaired
 	parser      *wire.Parser
-	firstUnread int // clients have read all messages before this position
-	dropped     int // relays that were too long for a line
+	firstUnread int // clients have read all messages before this position in the store
+	dropped     int // counts the relays that were too long for a line
 	traffic     wire.Traffic
 	counts      wire.Counts
 	waits       []*wait
@@ -38,27 +39,27 @@ type driver struct {
 
 	claims map[gossip.NodeID]*idClaims // see duplicates.go
 
-	keeper gossip.NodeID // the peer that has confirmed a /KEEP last
+	keeper gossip.NodeID // the peer that confirmed the latest /KEEP
 
 	journal       *journal.Journal // nil unless the node is durable
-	damage        string           // of the journal, at the start
+	damage        string           // describes the damage that the journal had when the node started
 	diskErr       error            // why the last write to the journal failed
-	rewrittenSize int64            // of the journal, when it was last rewritten
-	nextRewrite   time.Duration    // the earliest time after one that failed
+	rewrittenSize int64            // the size of the journal after its last rewrite
+	nextRewrite   time.Duration    // the earliest time at which a failed rewrite is retried
 
 	fetch          stateFetch
-	readers        []*stateReader // those that have a snapshot
+	readers        []*stateReader // the /READ requests that hold a snapshot of the shared state
 	stateOverflows bool           // the last result of the core's StateOverflows
 	stateIsLarge   bool           // the last argument of Config.OnLargeState
 
-	started  bool // the core had its Start
-	draining bool
+	started  bool // the core has received its Start event
+	draining bool // the node is stopping, and accepts no new messages or writes
 
-	// Reused for each event, to save allocations.
+	// These buffers are reused for each event, to save allocations.
 	actions []gossip.Action
 	packet  gossip.Packet
 	line    []byte
-	encoded gossip.Packet // the packet in line
+	encoded gossip.Packet // the packet whose encoding is in line
 }
 
 func newDriver(cfg Config) (_ *driver, err error) {
@@ -150,7 +151,7 @@ func (s *driver) handleLine(l *link, line []byte) error {
 	return nil
 }
 
-// receivePacket checks a packet and passes it to the core. The copy in the state saves an allocation.
+// receivePacket checks a packet and passes it to the core. The copy in the driver saves an allocation.
 func (s *driver) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
 	if err := s.core.Check(from, packet); err != nil {
 		return err
@@ -242,7 +243,7 @@ func (s *driver) deliver(a *gossip.Action) {
 		isRoutine := s.protocol.RepairsLoss() && delay <= 10*time.Second
 		if !isRoutine {
 			if s.repaired++; s.repaired == 1 {
-				s.news.Reset(time.Second) // one line for all that come until then
+				s.repairLog.Reset(time.Second) // one line for all that come until then
 			}
 		}
 	}

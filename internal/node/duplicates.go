@@ -31,7 +31,7 @@ const (
 // DuplicateError says that two live nodes have the same ID. Node.Run returns it at the later one.
 type DuplicateError struct {
 	ID           int
-	First, Later string // their addresses
+	First, Later string // the addresses of the two processes
 }
 
 func (e *DuplicateError) Error() string {
@@ -47,8 +47,8 @@ type process struct {
 
 // idClaims is what a node remembers about the processes that have the ID of another node.
 type idClaims struct {
-	holder      process       // that was admitted last, if it came from an unexpected address
-	nextInquiry time.Duration // about a datagram
+	holder      process       // the process admitted last, if it came from an unexpected address
+	nextInquiry time.Duration // the earliest time at which a datagram may cause another inquiry
 	nextWarning time.Duration
 }
 

@@ -74,9 +74,9 @@ func (s *driver) restore(record []byte, format1 *format1Reader) error {
 		if bytes.HasPrefix(record, []byte(format1Prefix)) {
 			parse = format1.parse
 		}
-		d, err := parse(record)
+		delta, err := parse(record)
 		if err == nil {
-			s.core.RestoreState(s.clock.now, d)
+			s.core.RestoreState(s.clock.now, delta)
 			s.noteStateSize()
 		}
 		return err

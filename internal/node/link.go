@@ -29,15 +29,15 @@ type link struct {
 	out      *outbox
 	dropping bool  // the outbox was full: everything is dropped until it is empty
 	stalled  bool  // nothing moved for Config.StallTime: clients do not wait for it
-	ended    error // why; io.EOF if a side ends it on purpose
+	ended    error // why the link ended; io.EOF if either side ended it on purpose
 
-	isForgotten bool          // the core knows that it has ended, and gets nothing more from it
+	isForgotten bool          // the core knows that the link has ended, and gets no more of its packets
 	sentAt      time.Duration // when the last packet leaves
-	isOld       bool          // see noteOldPeer
+	isOld       bool          // the peer runs an earlier release; see noteOldPeer
 
-	// For acknowledge.go, and guarded likewise.
+	// acknowledge.go uses these fields. Node.mu guards them, too.
 	heardAt      time.Duration   // when the last line came
-	keepRequests []*confirmation // that the peer has not answered, oldest first
+	keepRequests []*confirmation // the requests that the peer has not answered, oldest first
 	givenUp      bool            // the peer is not asked again before it answers
 	refusedKeep  bool            // this node has refused a /KEEP since the peer's last request
 }

@@ -126,7 +126,7 @@ func TestOnlySignedDatagramsCount(t *testing.T) {
 	nw.believes(1, 2, "left")
 }
 
-// driverAmong returns the state of a node with contacts, whose links never come up.
+// driverAmong returns the driver of a node with contacts, whose links never come up.
 func driverAmong(t testing.TB, contacts int) *driver {
 	cfg := DefaultConfig()
 	cfg.ID, cfg.MaxNodes, cfg.Log = 1, 20_000, slog.New(slog.DiscardHandler)

@@ -25,7 +25,7 @@ type Node struct {
 	started  time.Time
 	repeats  *repeatCounter
 
-	queueLength int // of the connections that are identified and not admitted yet
+	queueLength int // how many identified connections may wait to be admitted
 	requests    requestLoad
 	refused     refusals
 
@@ -74,14 +74,14 @@ func New(cfg Config) (*Node, error) {
 	n.requests.changed.L = &n.requests.mu
 	if s.overlay != nil {
 		s.overlay.dial = n.dialOnce
-		n.cfg.Peers = nil // the state has them until it starts
+		n.cfg.Peers = nil // the driver keeps the contacts until it starts
 	} else {
 		for _, p := range cfg.Peers {
 			n.addPeer(s, p)
 		}
 	}
 	s.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).fireTimers) })
-	s.news = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).logRepaired) })
+	s.repairLog = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).logRepaired) })
 	n.ctx, n.cancel = context.WithCancel(context.Background())
 	n.identity = wire.Identity{
 		Node: cfg.ID, Name: nameOf(cfg.ID), Network: cfg.Network, StartID: cfg.StartID,
@@ -152,7 +152,7 @@ func (n *Node) start(s *driver) {
 	s.announceTags()
 }
 
-// do calls f with the state, under the lock, and then ends the waits that f satisfied. f must not block.
+// do calls f with the driver, under the lock, and then ends the waits that f satisfied. f must not block.
 func (n *Node) do(f func(s *driver)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -20,8 +20,8 @@ import (
 type overlay struct {
 	contacts   gossip.PeerList // the core has a pointer to it
 	directory  directory
-	conditions map[gossip.NodeID]wire.Conditions // only those that do something
-	links      []*link                           // all, also those that are being opened or closed
+	conditions map[gossip.NodeID]wire.Conditions // has only the conditions that affect a link
+	links      []*link                           // includes links that are being opened or closed
 	standing   []int                             // the peers of the core, if it has standing links
 	dial       func(l *link, addr string)        // opens and serves a link in the background
 	createdAt  time.Duration                     // older datagrams were not for this process

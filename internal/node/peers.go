@@ -17,14 +17,14 @@ import (
 // peer is a node that this one sends to.
 type peer struct {
 	wire.Peer
-	id      gossip.NodeID      // its ID
-	latency fault.Sampler      // its Latency
-	link    *link              // nil while it is down
+	id      gossip.NodeID      // Peer.ID as the core takes it
+	latency fault.Sampler      // Peer.Latency, parsed
+	link    *link              // nil while the link is down
 	stop    context.CancelFunc // ends the dialer; nil if the peer dials
 	since   time.Duration      // when its link came up or went down
 
 	isVolatile      bool  // its last packet of the shared state said that it cannot write its journal
-	removalRequests int64 // of unidentified callers, that wait for its death
+	removalRequests int64 // counts the requests of unidentified callers that wait for the peer to die
 }
 
 // isReachable reports whether packets to the peer can arrive. p may be nil.

@@ -21,7 +21,7 @@ func BenchmarkRelay(b *testing.B) {
 	}
 }
 
-// threePeers returns the state of node 4, which does not run, and its links to peers 1, 2 and 3. The links
+// threePeers returns the driver of node 4, which does not run, and its links to peers 1, 2 and 3. The links
 // have no writers.
 func threePeers(tb testing.TB, protocol string) (*driver, []*link) {
 	cfg := DefaultConfig()

@@ -10,10 +10,10 @@ import (
 // stateFetch tracks whether a node has the shared state that the network had before the node started. Such a
 // node is complete, and stays so. doc/wire-protocol.md has the rules.
 type stateFetch struct {
-	isComplete bool
-	hasAsked   bool // some peer
-	hadPeers   bool // at some request of a client
-	gaveUp     bool // a wait was in vain, so that requests wait no more
+	isComplete     bool
+	stateRequested bool // the shared state has been requested from at least one peer
+	hadPeers       bool // the node knew of another node during at least one request of a client
+	gaveUp         bool // a wait for the shared state has failed, so later requests do not wait
 
 	// confirms has the peers that were asked last. It is true for those that answered and are not cut off.
 	confirms map[gossip.NodeID]bool
@@ -45,7 +45,7 @@ func (n *Node) fetchState(ctx context.Context) (incomplete bool) {
 
 func isUnreachable(p *peer) bool { return !p.isReachable() }
 
-func (s *driver) hasFetched() bool { return s.fetch.hasAsked && s.core.HasFetchedState() }
+func (s *driver) hasFetched() bool { return s.fetch.stateRequested && s.core.HasFetchedState() }
 
 func (s *driver) isFetching() bool {
 	for id := range s.fetch.confirms {
@@ -61,7 +61,7 @@ func (s *driver) askForState(peers []*peer) {
 	s.fetch.confirms = make(map[gossip.NodeID]bool, len(peers))
 	for _, p := range slices.Clone(peers) { // a step can change the list
 		if s.fetch.confirms[p.id] = before[p.id]; p.isReachable() {
-			s.fetch.hasAsked = true
+			s.fetch.stateRequested = true
 			s.step(gossip.Event{Kind: gossip.FetchState, Peer: p.id})
 		}
 	}

@@ -77,8 +77,8 @@ func handleRead(ctx context.Context, n *Node, payload []byte, out *bufio.Writer)
 // valueWriter writes the elements of a JSON list of values, and joins the pieces of a set.
 type valueWriter struct {
 	out *bufio.Writer
-	key string // of the last value
-	end string // what closes the last value
+	key string // the key of the last value
+	end string // the text that closes the last value
 	buf []byte
 	err error
 }

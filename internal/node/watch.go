@@ -23,7 +23,7 @@ type watcher struct {
 	query wire.WatchRequest
 	wake  chan struct{} // capacity 1: events wait; closed when no more will come
 
-	estimate *float64 // the last one that it was told; Node.mu guards it
+	estimate *float64 // the last estimate that the client was sent; Node.mu guards it
 
 	mu     sync.Mutex
 	lines  []byte     // the events that wait
