@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"gossip/internal/cluster"
 	"gossip/internal/human"
@@ -91,11 +90,6 @@ func completeFiles(endings ...string) completer {
 	return cobra.FixedCompletions(endings, cobra.ShellCompDirectiveFilterFileExt)
 }
 
-// completeNothing offers neither words nor files.
-func completeNothing(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	return nil, cobra.ShellCompDirectiveNoFileComp
-}
-
 // registerCompletions sets the completers of flags, by the names of the flags.
 func registerCompletions(cmd *cobra.Command, flags map[string]completer) {
 	for name, complete := range flags {
@@ -103,18 +97,6 @@ func registerCompletions(cmd *cobra.Command, flags map[string]completer) {
 			panic("gossip: " + err.Error()) // the command has no such flag
 		}
 	}
-}
-
-// disableFileCompletion stops the shell from offering files for arguments and flags without a completer.
-func disableFileCompletion(cmd *cobra.Command) {
-	if cmd.ValidArgsFunction == nil {
-		cmd.ValidArgsFunction = completeNothing
-	}
-	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		if _, has := cmd.GetFlagCompletionFunc(f.Name); !has {
-			registerCompletions(cmd, map[string]completer{f.Name: completeNothing})
-		}
-	})
 }
 
 // completeNetworks offers the networks that are running.

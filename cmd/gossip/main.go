@@ -3,7 +3,7 @@
 //
 // Each command has a file, or a few whose names begin with its own. A constructor declares the arguments and
 // flags; a run function calls the package that does the work, and prints the result. To add a command, write
-// such a file and add its constructor to the table in root.go.
+// such a file and add its name and constructor to the table in root.go.
 //
 // Commands share these files: cli.go finds the network, page.go prints results, exit.go maps errors to exit
 // codes, annotations.go records what a command declares about its command line, completion.go completes words

@@ -147,16 +147,24 @@ func TestHelpFitsATerminal(t *testing.T) {
 	}
 }
 
-// TestNodeIsBuiltAlone checks that gossip node has the same flags when only that command is built.
-func TestNodeIsBuiltAlone(t *testing.T) {
+// TestEachCommandIsBuiltAlone checks that the table has the name of each command, and that a command has the
+// same flags and help when only that command is built.
+func TestEachCommandIsBuiltAlone(t *testing.T) {
 	t.Parallel()
-	flags := func(args ...string) string {
-		root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(args))
-		cmd, _, err := root.Find([]string{"node"})
-		require.NoError(t, err)
-		return cmd.LocalFlags().FlagUsages()
+	build := func(args ...string) []*cobra.Command {
+		return newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(args)).Commands()
 	}
-	assert.Equal(t, flags(), flags("node"))
+	all := build()
+	for _, cmd := range all {
+		if cmd.Name() == "gen-man" {
+			assert.Len(t, build(cmd.Name()), len(all))
+			continue
+		}
+		alone := build(cmd.Name())
+		require.Len(t, alone, 1, cmd.Name())
+		assert.Equal(t, cmd.LocalFlags().FlagUsages(), alone[0].LocalFlags().FlagUsages())
+		assert.Equal(t, newHelpResult(cmd), newHelpResult(alone[0]))
+	}
 }
 
 func TestHelpIsAResult(t *testing.T) {

@@ -4,48 +4,105 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// command is a row of the table of commands.
+type command struct {
+	name      string
+	construct func(*cli) *cobra.Command
+}
+
 // commandGroup is a heading of the help with its commands.
 type commandGroup struct {
 	id, title string
-	commands  []func(*cli) *cobra.Command
+	commands  []command
 }
 
-// commandGroups returns the table of all commands. For `gossip node` it has only that command: hundreds of
-// nodes may start at once, and building all commands would slow them down.
-func commandGroups(args []string) []commandGroup {
-	if len(args) > 0 && args[0] == "node" {
-		return []commandGroup{{"program", "Other Commands:", []func(*cli) *cobra.Command{newNodeCommand}}}
-	}
+// allCommands returns the table of all commands and help topics, in the order of the help.
+func allCommands() []commandGroup {
 	return []commandGroup{
-		{"start", "Getting Started:", []func(*cli) *cobra.Command{
-			newUICommand, newStartNetworkCommand, newSendMessageCommand, newTraceCommand,
-			newStopNetworkCommand,
+		{"start", "Getting Started:", []command{
+			{"ui", newUICommand},
+			{"start-network", newStartNetworkCommand},
+			{"send-message", newSendMessageCommand},
+			{"trace", newTraceCommand},
+			{"stop-network", newStopNetworkCommand},
 		}},
-		{"look", "Inspect a Network:", []func(*cli) *cobra.Command{
-			newGetMessagesCommand, newPlotCommand, newWatchCommand, newListNodesCommand, newListPeersCommand,
-			newListMembersCommand, newSamplePeersCommand, newListNetworksCommand, newLogsCommand,
-			newMetricsCommand,
+		{"look", "Inspect a Network:", []command{
+			{"get-messages", newGetMessagesCommand},
+			{"plot", newPlotCommand},
+			{"watch", newWatchCommand},
+			{"list-nodes", newListNodesCommand},
+			{"list-peers", newListPeersCommand},
+			{"list-members", newListMembersCommand},
+			{"sample-peers", newSamplePeersCommand},
+			{"list-networks", newListNetworksCommand},
+			{"logs", newLogsCommand},
+			{"metrics", newMetricsCommand},
 		}},
-		{"change", "Change a Network:", []func(*cli) *cobra.Command{
-			newAddNodeCommand, newRemoveNodeCommand, newRestartNodeCommand,
-			newConnectCommand, newDisconnectCommand, newRestructureNetworkCommand,
-			newFaultCommand, newFaultsCommand, newHealCommand,
+		{"change", "Change a Network:", []command{
+			{"add-node", newAddNodeCommand},
+			{"remove-node", newRemoveNodeCommand},
+			{"restart-node", newRestartNodeCommand},
+			{"connect", newConnectCommand},
+			{"disconnect", newDisconnectCommand},
+			{"restructure-network", newRestructureNetworkCommand},
+			{"fault", newFaultCommand},
+			{"faults", newFaultsCommand},
+			{"heal", newHealCommand},
 		}},
-		{"state", "Shared State:", []func(*cli) *cobra.Command{
-			newSetCommand, newGetCommand, newDeleteCommand, newAddCommand, newAddElementCommand,
-			newRemoveElementCommand, newSetInputCommand,
+		{"state", "Shared State:", []command{
+			{"set", newSetCommand},
+			{"get", newGetCommand},
+			{"delete", newDeleteCommand},
+			{"add", newAddCommand},
+			{"add-element", newAddElementCommand},
+			{"remove-element", newRemoveElementCommand},
+			{"set-input", newSetInputCommand},
 		}},
-		{"measure", "Simulate and Measure:", []func(*cli) *cobra.Command{
-			newDescribeTopologyCommand, newDescribeProtocolCommand, newDescribeMembershipCommand,
-			newAdviseCommand, newSimulateCommand, newRunCommand, newReplayCommand, newReproduceCommand,
-			newCompareCommand, newBenchCommand,
+		{"measure", "Simulate and Measure:", []command{
+			{"describe-topology", newDescribeTopologyCommand},
+			{"describe-protocol", newDescribeProtocolCommand},
+			{"describe-membership", newDescribeMembershipCommand},
+			{"advise", newAdviseCommand},
+			{"simulate", newSimulateCommand},
+			{"run", newRunCommand},
+			{"replay", newReplayCommand},
+			{"reproduce", newReproduceCommand},
+			{"compare", newCompareCommand},
+			{"bench", newBenchCommand},
 		}},
-		{"program", "Other Commands:", []func(*cli) *cobra.Command{
-			newNodeCommand, newSliceCommand, newMaelstromCommand, newVersionCommand, newCompletionCommand,
-			newManCommand, newTopologiesTopic, newProtocolsTopic, newScenariosTopic, newMetricsTopic,
-			newGlossaryTopic, newExitCodesTopic,
+		{"program", "Other Commands:", []command{
+			{"node", newNodeCommand},
+			{"slice", newSliceCommand},
+			{"maelstrom", newMaelstromCommand},
+			{"version", newVersionCommand},
+			{"completion", newCompletionCommand},
+			{"gen-man", newManCommand},
+			{"topologies", newTopologiesTopic},
+			{"protocols", newProtocolsTopic},
+			{"scenarios", newScenariosTopic},
+			{"simulate-metrics", newMetricsTopic},
+			{"glossary", newGlossaryTopic},
+			{"exit-codes", newExitCodesTopic},
 		}},
 	}
+}
+
+// commandGroups returns the commands that a command line needs. If it begins with the name of a command, it
+// needs only that one. Building all commands with their help texts takes longer than most of them run.
+func commandGroups(args []string) []commandGroup {
+	groups := allCommands()
+	if len(args) == 0 || args[0] == "gen-man" { // gen-man describes all commands
+		return groups
+	}
+	for _, group := range groups {
+		for _, row := range group.commands {
+			if row.name == args[0] {
+				group.commands = []command{row}
+				return []commandGroup{group}
+			}
+		}
+	}
+	return groups
 }
 
 // newRootCommand builds the command tree.
@@ -78,12 +135,12 @@ through them, injects faults, and simulates the same protocols with up to millio
 	root.SetErr(c.err)
 	root.SetFlagErrorFunc(c.flagError)
 	setHelp(c, root)
-	root.SetHelpCommandGroupID("program")
+	root.SetHelpCommandGroupID(groups[len(groups)-1].id)
 	for _, group := range groups {
 		root.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
-		for _, construct := range group.commands {
-			cmd := construct(c)
-			disableFileCompletion(cmd)
+		for _, row := range group.commands {
+			cmd := row.construct(c)
+			cmd.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 			if cmd.Runnable() {
 				cmd.GroupID = group.id
 			}
@@ -99,7 +156,7 @@ through them, injects faults, and simulates the same protocols with up to millio
 	root.PersistentFlags().SortFlags = false
 	c.addFlags(root.PersistentFlags()) // last: commands with their own --output have changed the preset
 	registerCompletions(root, map[string]completer{
-		"network": c.completeNetworks, "output": completeWords("text", "json"),
+		"network": c.completeNetworks, "state-dir": completeFiles(), "output": completeWords("text", "json"),
 	})
 	return root
 }
