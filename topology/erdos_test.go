@@ -49,13 +49,13 @@ func TestErdosPairs(t *testing.T) {
 		sum := 0
 		for seed := range uint64(graphs) {
 			for _, e := range drawPairs(n, p, newRandomSource(seed, 0)) {
-				require.True(t, 0 <= e[1] && e[1] < e[0] && e[0] < n, "%v", e)
 				counts[e]++
 				sum++
 			}
 		}
 		assert.Len(t, counts, n*(n-1)/2)
 		for e, count := range counts {
+			require.True(t, 0 <= e[1] && e[1] < e[0] && e[0] < n, "%v", e)
 			assert.InDelta(t, p*graphs, count, 4.5*math.Sqrt(p*(1-p)*graphs), "pair %v, p = %g", e, p)
 		}
 		mean := p * pairCount(n) * graphs

@@ -238,8 +238,13 @@ func sound(t require.TestingT, g *Graph) {
 		ends += ns.Len()
 		for k := range ns.Len() {
 			j := ns.At(k)
-			require.True(t, k == 0 || ns.At(k-1) < j, "neighbors of %d ascend", i+1)
-			require.True(t, j != i && g.hasEdge(j, i), "edge %d-%d", i+1, j+1)
+			// A call of require for each of millions of edges would take most of the time.
+			if k > 0 && ns.At(k-1) >= j {
+				require.Fail(t, "the neighbors do not ascend", "node %d", i+1)
+			}
+			if j == i || !g.hasEdge(j, i) {
+				require.Fail(t, "an edge is a loop, or has only one direction", "edge %d-%d", i+1, j+1)
+			}
 		}
 	}
 	require.Equal(t, 2*g.EdgeCount(), ends)

@@ -20,6 +20,7 @@ func TestManPages(t *testing.T) {
 	assert.Contains(t, names, "gossip.1")
 	assert.Contains(t, names, "gossip-start-network.1")
 	assert.Contains(t, names, "gossip-exit-codes.1")
+	var paths []string
 	for _, name := range names {
 		page, err := os.ReadFile(filepath.Join(dir, name))
 		require.NoError(t, err)
@@ -27,21 +28,22 @@ func TestManPages(t *testing.T) {
 			assert.Contains(t, string(page), section, name)
 		}
 		assert.NotRegexp(t, `[[:^ascii:]]`, string(page), name)
-		checkWithMan(t, filepath.Join(dir, name))
+		paths = append(paths, filepath.Join(dir, name))
 	}
+	checkWithGroff(t, paths)
 	page, err := os.ReadFile(filepath.Join(dir, "gossip-get-messages.1"))
 	require.NoError(t, err)
 	assert.Contains(t, string(page), ".SH EXIT STATUS\n")
 	assert.Contains(t, string(page), `\-\-all\-paths`)
 }
 
-// checkWithMan formats a page with man, if it is installed, and accepts no warning.
-func checkWithMan(t *testing.T, path string) {
+// checkWithGroff formats pages with groff, if it is installed, and accepts no warning. A warning names its file.
+func checkWithGroff(t *testing.T, paths []string) {
 	groff, err := exec.LookPath("groff")
 	if err != nil {
 		return
 	}
-	out, err := exec.Command(groff, "-man", "-ww", "-z", path).CombinedOutput()
+	out, err := exec.Command(groff, append([]string{"-man", "-ww", "-z"}, paths...)...).CombinedOutput()
 	require.NoError(t, err)
 	assert.Empty(t, string(out))
 }

@@ -97,7 +97,7 @@ func TestSimulateASweep(t *testing.T) {
 	t.Parallel()
 	line, r := simulated(t, "random", "3,4", "--protocol", "rumor", "-n", "20,40",
 		"--param", "mode=push,pull", "--param", "k=2",
-		"--loss", "0.1", "--seed", "5", "--runs", "2", "--every-run")
+		"--loss", "0.1", "--seed", "5", "--runs", "2", "--every-run", "--until", "1m")
 	assert.Equal(t, uint64(5), r.Seed)
 	assert.Equal(t, 2, r.Runs)
 	require.Len(t, r.Points, 8)
@@ -116,7 +116,7 @@ func TestSimulateASweep(t *testing.T) {
 	assert.Equal(t, 5.0, r.Points[7].Results[0]["seed"], "the first run has the seed of the experiment")
 	again, _ := simulated(t, "random", "3,4", "--protocol", "rumor", "-n", "20,40",
 		"--param", "mode=push,pull", "--param", "k=2",
-		"--loss", "0.1", "--seed", "5", "--runs", "2", "--every-run")
+		"--loss", "0.1", "--seed", "5", "--runs", "2", "--every-run", "--until", "1m")
 	assert.Equal(t, line, again, "the same seed, the same result")
 }
 

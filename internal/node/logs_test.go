@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"log/slog"
+	"regexp"
 	"sync"
 	"testing"
 	"time"
@@ -37,8 +38,9 @@ func (l *logText) config(c *Config) { c.Log = slog.New(slog.NewTextHandler(l, ni
 
 func (l *logText) eventually(t *testing.T, pattern string) {
 	t.Helper()
+	wanted := regexp.MustCompile(pattern)
 	eventually(t, func() error {
-		if !assert.Regexp(new(testing.T), pattern, l.String()) {
+		if !wanted.MatchString(l.String()) {
 			return fmt.Errorf("the log lacks %s: %s", pattern, l)
 		}
 		return nil

@@ -129,10 +129,9 @@ func ctx(t *testing.T) context.Context {
 // eventually calls check until it succeeds.
 func eventually(t *testing.T, check func() error) {
 	t.Helper()
-	tick := time.NewTicker(2 * time.Millisecond)
-	defer tick.Stop()
 	enough := time.After(testTimeout)
-	for {
+	// The pause grows, so that a long wait leaves the processors to the other tests.
+	for pause := 2 * time.Millisecond; ; pause = min(pause*5/4, 25*time.Millisecond) {
 		err := check()
 		if err == nil {
 			return
@@ -140,7 +139,7 @@ func eventually(t *testing.T, check func() error) {
 		select {
 		case <-enough:
 			require.NoError(t, err)
-		case <-tick.C:
+		case <-time.After(pause):
 		}
 	}
 }
