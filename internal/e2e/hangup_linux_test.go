@@ -25,15 +25,20 @@ import (
 // TestCallersThatHangUp sends requests as the ancestor's client does: it closes without reading a reply.
 func TestCallersThatHangUp(t *testing.T) {
 	t.Parallel()
-	for kernel, start := range map[string]func(*lab, string){
-		"this kernel":   func(l *lab, args string) { l.start(args) },
-		"an old kernel": (*lab).startOnOldKernel,
-	} {
-		sub(t, "no message is lost on "+kernel, func(l *lab) { l.noMessageIsLost(start) })
+	for kernel, start := range kernels() {
+		sub(t, "no message is lost on "+kernel, func(l *lab) { l.noMessageIsLost(start, 20) })
 		sub(t, "the dead are removed on "+kernel, func(l *lab) { l.theDeadAreRemoved(start) })
 		sub(t, "another user cuts nothing on "+kernel, func(l *lab) { l.strangerHangsUp(start) })
 	}
 	sub(t, "a late node", (*lab).nodeIsLate)
+}
+
+// kernels returns a function that starts a network for each kind of kernel.
+func kernels() map[string]func(*lab, string) {
+	return map[string]func(*lab, string){
+		"this kernel":   func(l *lab, args string) { l.start(args) },
+		"an old kernel": (*lab).startOnOldKernel,
+	}
 }
 
 // startOnOldKernel starts a network whose nodes are told that the kernel is Linux 2.6. So they cannot identify
@@ -54,16 +59,20 @@ func (l *lab) startOnOldKernel(args string) {
 
 func (l *lab) ancestor(id int) ancestorClient { return ancestorClient{l.T, l.node(id).Addr} }
 
-func (l *lab) noMessageIsLost(start func(*lab, string)) {
+// noMessageIsLost sends costlyPairs pairs of messages with the highest relay limit, among many cheap ones. Each
+// of them travels around the ring 64 times.
+func (l *lab) noMessageIsLost(start func(*lab, string), costlyPairs int) {
 	start(l, "circular -n 4")
 	client, sent := l.ancestor(1), 0
-	for _, relays := range []int{1, 64} {
-		for range 400 {
+	sendPairs := func(pairs, relays int) {
+		for range pairs {
 			client.sendMessage(fmt.Sprint("new ", sent), relays)
 			client.relay(fmt.Sprint("relayed ", sent, "_", time.Now().UnixNano()), relays, 2)
 			sent += 2
 		}
 	}
+	sendPairs(400, 1)
+	sendPairs(costlyPairs, 64)
 	for range 5000 {
 		client.sendMessage(fmt.Sprint("burst ", sent), 1)
 		sent++

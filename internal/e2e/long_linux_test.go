@@ -17,4 +17,7 @@ func TestLongFailures(t *testing.T) {
 	t.Run("memberships", TestMemberships)
 	sub(t, "the disk is full", (*lab).diskIsFull)
 	sub(t, "slow readers", (*lab).slowReaders)
+	for kernel, start := range kernels() {
+		sub(t, "no message is lost on "+kernel, func(l *lab) { l.noMessageIsLost(start, 400) })
+	}
 }
