@@ -26,6 +26,9 @@ export GOFLAGS := $(filter-out -trimpath -buildvcs=%,$(shell $(GO) env GOFLAGS))
 # A larger heap saves time in the linker and in the tests.
 TEST = GOGC=400 GOSSIP_TEST_PROGRAM='$(abspath $(BIN))/gossip' $(GO) test -count=1 -vet=off -parallel 8
 
+# The packages whose tests wait longest start first, so that the others compute meanwhile.
+WAITING_PACKAGES = ./cmd/gossip ./internal/e2e ./internal/web
+
 WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./scripts ./topology)))
 
 # What make race runs: the packages that start goroutines, and the tests of the commands that do.
@@ -43,7 +46,7 @@ demo: build ## run a network from start to stop, and show each command
 
 .PHONY: test
 test: build ## run the tests of every command and package, in under 2 minutes
-	$(TEST) -p 4 -short ./...
+	$(TEST) -p 4 -short $(WAITING_PACKAGES) ./...
 
 .PHONY: test-long
 test-long: build ## run the long tests: browser, Nomad, papers, chaos, installation, the manual

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -40,13 +41,29 @@ func TestLongScripts(t *testing.T) {
 	runScripts(t, filepath.Join("testdata", "script", "long"))
 }
 
+// scriptsIn lists the scripts of a directory, with the slowest last. Package testing tends to resume parallel
+// subtests in reverse order, so these start first, and wait while the others compute.
+func scriptsIn(t *testing.T, dir string) []string {
+	paths, err := filepath.Glob(filepath.Join(dir, "*.txtar"))
+	require.NoError(t, err)
+	require.NotEmpty(t, paths)
+	slowest := []string{"fault.txtar", "send_message_wait.txtar", "slices.txtar", "state.txtar", "bench.txtar"}
+	rank := func(path string) int { return slices.Index(slowest, filepath.Base(path)) }
+	slices.SortStableFunc(paths, func(a, b string) int { return rank(a) - rank(b) })
+	return paths
+}
+
 func runScripts(t *testing.T, dir string) {
 	t.Parallel()
 	testscript.Run(t, testscript.Params{
-		Dir:                 dir,
+		Files:               scriptsIn(t, dir),
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 		Setup: func(env *testscript.Env) error {
+			// The built program has gossip-node beside it, which starts twice as fast as the test binary.
+			if program := testenv.Prebuilt(); program != "" {
+				env.Setenv("PATH", filepath.Dir(program)+string(filepath.ListSeparator)+env.Getenv("PATH"))
+			}
 			state := filepath.Join(env.WorkDir, ".state")
 			env.Setenv("GOSSIP_STATE_DIR", state)
 			env.Setenv("TZ", "UTC")

@@ -5,6 +5,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime/debug"
+	"slices"
 	"sync"
 	"testing"
 )
@@ -42,6 +44,17 @@ func Program(t testing.TB) string {
 		t.Fatal(err)
 	}
 	return filepath.Join(buildDir, "gossip")
+}
+
+// Prebuilt returns the gossip program that make has built, or "" if there is none. It also returns "" under
+// the race detector and while coverage is measured, because only the test binary is instrumented then.
+func Prebuilt() string {
+	info, ok := debug.ReadBuildInfo()
+	isRace := ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
+	if isRace || testing.CoverMode() != "" {
+		return ""
+	}
+	return os.Getenv(programVariable)
 }
 
 var build = sync.OnceValue(func() error {
