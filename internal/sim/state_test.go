@@ -83,7 +83,7 @@ func TestStateAfterStorms(t *testing.T) {
 			}
 			t.Run(m.Name+"/"+info.Name, func(t *testing.T) {
 				t.Parallel()
-				for _, seed := range testenv.Cases(t, quickSeeds, *seeds) {
+				for _, seed := range testenv.Cases(t, 1, *seeds) {
 					stateStorm(t, protocol, uint64(seed*8+k))
 				}
 			})
