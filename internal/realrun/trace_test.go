@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/fault"
 	"gossip/internal/observe"
 	"gossip/internal/sim"
@@ -36,7 +37,7 @@ func metricsWithFaults(t *testing.T, before, after fault.Change) map[string]floa
 	t.Cleanup(func() { assert.NoError(t, p.running.Stop(context.Background())) })
 	p.nodes = p.running.Record().Nodes
 	apply := func(c fault.Change) {
-		require.NoError(t, p.running.RunFaults(ctx, fault.Timeline{c}, func(cluster.Fault) {}))
+		require.NoError(t, p.running.RunFaults(ctx, fault.Timeline{c}, func(record.Fault) {}))
 	}
 
 	apply(before)
