@@ -77,7 +77,7 @@ func (o *compareOptions) parse(args []string, given func(flag string) bool) (err
 	if o.Protocol, err = o.protocol.Parse(); err != nil {
 		return err
 	}
-	if info := o.Protocol.Info(); info.Aggregates && given("messages") {
+	if info := o.Protocol.Info(); info.Aggregates() && given("messages") {
 		return problem.Usagef("protocol %s computes a mean and spreads no messages, "+
 			"so --messages does not apply", info.Name).
 			WithHint("omit it; the nodes average their IDs")

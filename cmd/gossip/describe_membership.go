@@ -3,13 +3,14 @@ package main
 import (
 	"github.com/spf13/cobra"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 )
 
 type membershipResult struct {
-	gossip.MembershipInfo
+	description
 	Params []paramResult `json:"params"`
 }
 
@@ -38,18 +39,25 @@ gossip help simulate-metrics.
 		RunE: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				var list membershipList
-				for _, info := range gossip.Memberships() {
-					list = append(list, membershipResult{info, newParamResults(info.FullParams())})
+				for _, info := range catalog.Memberships() {
+					list = append(list, newMembershipResult(info))
 				}
 				return c.print(list)
 			}
-			info, err := gossip.LookupMembership(args[0])
+			info, err := catalog.LookupMembership(args[0])
 			if err != nil {
 				return problem.AsUsage(err)
 			}
-			return c.print(membershipResult{info, newParamResults(info.FullParams())})
+			return c.print(newMembershipResult(info))
 		},
 		ValidArgsFunction: completeFirst(completeMemberships),
+	}
+}
+
+func newMembershipResult(info gossip.MembershipInfo) membershipResult {
+	return membershipResult{
+		description: description{Name: info.Name, Summary: info.Summary, Doc: info.Doc, Source: info.Source},
+		Params:      newParamResults(info.FullParams()),
 	}
 }
 

@@ -5,30 +5,42 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/param"
 )
 
 type protocolResult struct {
-	gossip.ProtocolInfo
-	Params []paramResult `json:"params"`
+	description
+	IsReliable    bool          `json:"promises"`
+	IsAggregation bool          `json:"aggregates"`
+	Params        []paramResult `json:"params"`
+}
+
+// description is what the results for a protocol and for a membership have in common.
+type description struct {
+	Name    string `json:"name"`
+	Summary string `json:"summary"`
+	Doc     string `json:"doc"`
+	Source  string `json:"source"`
 }
 
 type protocolList []protocolResult
 
 // paramResult is a parameter of a protocol. Values are written as --param takes them.
 type paramResult struct {
-	Name    string           `json:"name"`
-	Type    gossip.ParamType `json:"type"`
-	Unit    string           `json:"unit,omitempty"`
-	Min     string           `json:"min,omitempty"`
-	Max     string           `json:"max,omitempty"`
-	ZeroOff bool             `json:"zero_is_off,omitempty"` // 0 is allowed, even below min
-	Bounds  string           `json:"bounds"`
-	Choices []string         `json:"choices,omitempty"`
-	Default string           `json:"default"`
-	Doc     string           `json:"doc"`
-	Source  string           `json:"source"` // of the default
+	Name    string     `json:"name"`
+	Type    param.Type `json:"type"`
+	Unit    string     `json:"unit,omitempty"`
+	Min     string     `json:"min,omitempty"`
+	Max     string     `json:"max,omitempty"`
+	ZeroOff bool       `json:"zero_is_off,omitempty"` // 0 is allowed, even below min
+	Bounds  string     `json:"bounds"`
+	Choices []string   `json:"choices,omitempty"`
+	Default string     `json:"default"`
+	Doc     string     `json:"doc"`
+	Source  string     `json:"source"` // of the default
 }
 
 func newDescribeProtocolCommand(c *cli) *cobra.Command {
@@ -52,12 +64,12 @@ is probabilistic. pushsum and averaging spread no messages: they compute the mea
 		RunE: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				var list protocolList
-				for _, info := range gossip.Protocols() {
+				for _, info := range catalog.Protocols() {
 					list = append(list, newProtocolResult(info))
 				}
 				return c.print(list)
 			}
-			info, err := human.LookupProtocol(args[0])
+			info, err := catalog.ParseProtocol(args[0])
 			if err != nil {
 				return err
 			}
@@ -73,9 +85,9 @@ func (l protocolList) WriteText(p human.Page) error {
 	for _, protocol := range l {
 		reaches := "every node"
 		switch {
-		case protocol.Aggregates:
+		case protocol.IsAggregation:
 			reaches = "-"
-		case !protocol.GuaranteesDelivery:
+		case !protocol.IsReliable:
 			reaches = "most nodes"
 		}
 		t.Row(protocol.Name, reaches, protocol.Summary)
@@ -87,7 +99,7 @@ func (r protocolResult) WriteText(p human.Page) error {
 	writeParagraphs(p, r.Name+": "+r.Summary, r.Doc)
 	var head human.Table
 	head.Row("source", r.Source)
-	head.Row("guarantee", promise(r.ProtocolInfo))
+	head.Row("guarantee", r.guarantee())
 	head.Write(p)
 	return writeParams(p, r.Params)
 }
@@ -124,27 +136,31 @@ func writeParams(p human.Page, params []paramResult) error {
 	return nil
 }
 
-// promise says which nodes get a message.
-func promise(info gossip.ProtocolInfo) string {
+// guarantee says which nodes get a message.
+func (r protocolResult) guarantee() string {
 	switch {
-	case info.Aggregates:
+	case r.IsAggregation:
 		return "spreads no messages; all estimates converge to one value, which is exact if nothing is lost"
-	case info.GuaranteesDelivery:
+	case r.IsReliable:
 		return "every live node receives every accepted message, once the live nodes are connected"
 	}
-	return "none: " + info.Name + " is probabilistic, so a message may miss some nodes"
+	return "none: " + r.Name + " is probabilistic, so a message may miss some nodes"
 }
 
 func newProtocolResult(info gossip.ProtocolInfo) protocolResult {
-	return protocolResult{info, newParamResults(info.Params)}
+	return protocolResult{
+		description: description{Name: info.Name, Summary: info.Summary, Doc: info.Doc, Source: info.Source},
+		IsReliable:  info.Goal == gossip.Reliable, IsAggregation: info.Aggregates(),
+		Params: newParamResults(info.AllParams()),
+	}
 }
 
-func newParamResults(params []gossip.Param) []paramResult {
+func newParamResults(params []param.Param) []paramResult {
 	r := make([]paramResult, len(params))
 	for i, p := range params {
 		r[i] = paramResult{Name: p.Name, Type: p.Type, Unit: p.Unit, Bounds: p.Bounds(),
 			Choices: p.Choices, ZeroOff: p.Optional, Default: p.Default, Doc: p.Doc, Source: p.Source}
-		if p.Type == gossip.Duration || p.Type == gossip.Integer {
+		if p.Type == param.Duration || p.Type == param.Integer {
 			r[i].Min, r[i].Max = p.Format(p.Min), p.Format(p.Max)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"gossip/internal/gossip"
+	"gossip/internal/catalog"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/topology"
@@ -174,12 +174,9 @@ func (c *cli) meantFlag(cmd *cobra.Command, name, otherwise string) string {
 	if value == "" || value[0] == '-' {
 		value = "VALUE"
 	}
-	for _, info := range gossip.Protocols() {
-		isParam := slices.ContainsFunc(info.Params, func(p gossip.Param) bool { return p.Name == name })
-		if isParam && cmd.Flag("param") != nil { // the hint must not name a flag that the command lacks
-			return fmt.Sprintf("%s is a parameter of protocols such as %s: use --param %s=%s",
-				name, info.Name, name, value)
-		}
+	if protocols := catalog.ProtocolsWith(name); protocols != nil && cmd.Flag("param") != nil {
+		return fmt.Sprintf("%s is a parameter of protocols such as %s: use --param %s=%s",
+			name, protocols[0], name, value)
 	}
 	if name == "topology" && takesTopology(cmd) {
 		return "the topology is an argument, not a flag: write " + value + " without --topology"

@@ -13,9 +13,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/cluster"
 	"gossip/internal/fault"
-	"gossip/internal/gossip"
 	"gossip/internal/sim"
 	"gossip/internal/testenv"
 	"gossip/topology"
@@ -27,12 +27,12 @@ func TestLongWhoRepairsLoss(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	const runs = 200
-	for _, info := range gossip.Protocols() {
-		if info.Aggregates {
+	for _, info := range catalog.Protocols() {
+		if info.Aggregates() {
 			continue
 		}
 		t.Run(info.Name, func(t *testing.T) {
-			protocol, err := gossip.NewProtocol(info.Name, nil)
+			protocol, err := catalog.NewProtocol(info.Name, nil)
 			require.NoError(t, err)
 			complete := 0
 			for seed := range uint64(runs) {

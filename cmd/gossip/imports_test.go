@@ -22,8 +22,8 @@ import (
 )
 
 // arrows lists, from the lowest layer up, which packages each package may import, and which libraries besides
-// the standard one. Packages in internal have only their last name. A new package needs a row here;
-// doc/architecture.md says what each is for.
+// the standard one. Packages in internal have only their last name. A new package needs a row here, unless
+// it is a protocol or a membership: these share the row plugIns. doc/architecture.md says what each is for.
 func arrows() [][2]string {
 	return [][2]string{
 		{"problem", ""},
@@ -40,41 +40,48 @@ func arrows() [][2]string {
 		{"spread", ""},
 		{"advise/spreadtime", ""},
 		{"secure", "sys"},
+		{"slab", ""},
+		{"param", ""},
 		{"crdt", "btree xxhash"},
-		{"gossip", "crdt xxhash"},
+		{"gossip", "slab param crdt xxhash"},
+		{"sample", "gossip"},
+		{"plug-ins", "slab param gossip sample"},
 		{"topology", "gonum"},
-		{"human", "problem gossip pflag"},
-		{"fault", "problem gossip human"},
-		{"wire", "crdt gossip"},
+		{"human", "problem param gossip pflag"},
+		{"catalog", "problem param gossip plug-ins human"},
+		{"fault", "problem param gossip human"},
+		{"wire", "crdt gossip sample"},
+		{"gossip/gossiptest", "testenv slab param gossip wire testify"},
 		{"render", "topology human drawing"},
 		{"client", "spool secure crdt wire"},
-		{"node", "caller journal secure crdt gossip fault wire sys rate"},
+		{"node", "caller journal secure param crdt gossip sample catalog fault wire sys rate"},
 		{"maelstrom", "crdt gossip wire"},
-		{"sim", "spread crdt gossip topology fault wire"},
-		{"cluster/record", "problem gossip topology human fault wire"},
+		{"sim", "spread crdt gossip topology catalog fault wire"},
+		{"cluster/record", "problem gossip topology human catalog fault wire"},
 		{"cluster/statedir", "problem journal poll parallel proc secure human wire client cluster/record " +
 			"sys"},
 		{"cluster/handover", "problem poll proc wire cluster/record cluster/statedir"},
-		{"cluster/host", "problem version caller journal poll parallel proc secure gossip human fault " +
+		{"cluster/host", "problem version caller journal poll parallel proc secure human catalog fault " +
 			"wire client cluster/record cluster/statedir cluster/handover sys"},
 		{"cluster/slice", "problem poll parallel proc secure human cluster/record cluster/statedir " +
 			"cluster/host sys rate"},
 		{"nomad", "problem human wire cluster/record cluster/statedir hashicorp"},
 		{"cluster", "problem poll parallel proc secure gossip topology human fault wire client " +
 			"cluster/record cluster/statedir cluster/host cluster/slice nomad sync sys"},
-		{"nodecmd", "problem version secure gossip topology human wire node cluster/record " +
+		{"nodecmd", "problem version secure gossip topology human catalog wire node cluster/record " +
 			"cluster/handover pflag"},
 		{"exporter", "problem wire cluster prometheus"},
-		{"experiment", "problem crdt gossip topology human fault render sim gonum sync sys pflag toml"},
+		{"experiment", "problem param crdt gossip topology human catalog fault render sim gonum sync sys " +
+			"pflag toml"},
 		{"observe", "problem ctxtime parallel spread gossip human wire client cluster/record " +
 			"cluster/statedir cluster"},
 		{"load", "problem ctxtime proc spread gossip human wire client cluster/record cluster observe"},
-		{"advise", "problem advise/spreadtime gossip topology human fault sim cluster/host experiment"},
-		{"reproduce", "problem spread gossip topology human render sim experiment"},
-		{"realrun", "problem ctxtime spread gossip topology human fault wire client sim cluster/record " +
-			"cluster experiment observe"},
-		{"web", "problem ctxtime proc gossip topology human fault wire render sim cluster/record cluster " +
-			"experiment observe realrun pflag toml"},
+		{"advise", "problem advise/spreadtime topology human catalog fault sim cluster/host experiment"},
+		{"reproduce", "problem spread gossip plug-ins topology human catalog render sim experiment"},
+		{"realrun", "problem ctxtime spread gossip topology human catalog fault wire client sim " +
+			"cluster/record cluster experiment observe"},
+		{"web", "problem ctxtime proc gossip topology human catalog fault wire render sim cluster/record " +
+			"cluster experiment observe realrun pflag toml"},
 		{"scripts/bench/rawflood", ""},
 		{"scripts/dist", "version"},
 		{"scripts/soak", "everything"},
@@ -97,6 +104,7 @@ func libraries() map[string][]string {
 		"hashicorp":  {"github.com/hashicorp/nomad/api"},
 		"btree":      {"github.com/google/btree"},
 		"xxhash":     {"github.com/cespare/xxhash/"},
+		"testify":    {"github.com/stretchr/testify/"},
 		"rate":       {"golang.org/x/time/rate"},
 		"drawing": {"git.sr.ht/~sbinet/gg", "codeberg.org/go-pdf/fpdf", "codeberg.org/go-fonts/liberation/",
 			"golang.org/x/image/", "golang.org/x/text/"},
@@ -143,9 +151,13 @@ func TestArrowsPointDown(t *testing.T) {
 	all := packages(t)
 	imports := make(map[string][]string)
 	for _, p := range all {
-		imports[shortName(p.ImportPath)] = p.Imports
+		name := shortName(p.ImportPath)
+		if name == plugIns { // they may import each other
+			p.Imports = slices.DeleteFunc(p.Imports, func(path string) bool { return isFrom(path, plugIns) })
+		}
+		imports[name] = append(imports[name], p.Imports...)
 	}
-	assert.Len(t, all, len(arrows()), "each package has its row, and each row its package")
+	assert.Len(t, imports, len(arrows()), "each package has its row, and each row its package")
 	var below []string // the packages in the rows before
 	for _, row := range arrows() {
 		name, uses := row[0], strings.Fields(row[1])
@@ -197,9 +209,16 @@ func TestNodesNeedNoCommandLineLibrary(t *testing.T) {
 // ours reports whether a package belongs to this module.
 func ours(path string) bool { return strings.HasPrefix(path, "gossip/") }
 
+// plugIns is the name in the table of all packages in internal/protocol and internal/membership.
+const plugIns = "plug-ins"
+
 // shortName returns the name of a package in the table.
 func shortName(path string) string {
-	return strings.TrimPrefix(strings.TrimPrefix(path, "gossip/"), "internal/")
+	name := strings.TrimPrefix(strings.TrimPrefix(path, "gossip/"), "internal/")
+	if strings.HasPrefix(name, "protocol/") || strings.HasPrefix(name, "membership/") {
+		return plugIns
+	}
+	return name
 }
 
 // isFrom reports whether a package is the given one, or belongs to the given library.
@@ -269,17 +288,19 @@ func (noPackages) Import(of string) (*types.Package, error) {
 	return p, nil
 }
 
+// TestTheCoreIsPure checks the core, the protocols, the memberships, and the packages that they import.
 func TestTheCoreIsPure(t *testing.T) {
 	t.Parallel()
+	names := []string{"crdt", "slab", "param", "gossip", "sample", plugIns}
 	core := slices.DeleteFunc(packages(t), func(p listedPackage) bool {
-		return p.ImportPath != "gossip/internal/gossip" && p.ImportPath != "gossip/internal/crdt"
+		return !slices.Contains(names, shortName(p.ImportPath))
 	})
-	require.Len(t, core, 2)
+	require.Greater(t, len(core), len(names))
 	for _, p := range core {
 		for _, imported := range p.Imports {
 			for _, bad := range impure() {
 				assert.False(t, imported == bad || strings.HasPrefix(imported, bad+"/"),
-					"the core imports %s", imported)
+					"%s imports %s", p.ImportPath, imported)
 			}
 		}
 	}

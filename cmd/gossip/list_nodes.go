@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/catalog"
 	"gossip/internal/cluster"
-	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/wire"
@@ -73,10 +73,10 @@ and any requests that nodes refused because they could not identify the caller a
 				return err
 			}
 			rec := network.Record()
-			r := listNodesResult{Network: rec.Network, aggregates: rec.ProtocolInfo().Aggregates,
+			r := listNodesResult{Network: rec.Network, aggregates: rec.ProtocolInfo().Aggregates(),
 				faultsResult: faultsResult{human.OrEmpty(rec.Faults)}}
 			r.Protocol, r.Params = rec.Settings()
-			r.Membership = cmp.Or(rec.Membership, gossip.Static)
+			r.Membership = cmp.Or(rec.Membership, catalog.Static)
 			r.Opinions = observe.OpinionsOf(nodes)
 			for _, n := range nodes {
 				node := nodeResult{NodeInfo: n, UptimeMS: n.Uptime.Milliseconds()}

@@ -6,10 +6,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/maelstrom"
 	"gossip/internal/nodecmd"
+	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/topology"
 )
@@ -98,12 +100,12 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 }
 
 func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
-	if info, _ := gossip.LookupProtocol(o.protocol.Name); info.Aggregates {
+	if info, _ := catalog.LookupProtocol(o.protocol.Name); info.Aggregates() {
 		return nil, problem.Usagef("protocol %s computes a mean and spreads no messages", info.Name).
 			WithHint("choose another protocol, or omit --protocol")
 	}
 	if !o.protocol.Params.Has("linger") {
-		o.protocol.Params = append(o.protocol.Params, gossip.Setting{Name: "linger", Value: maelstromLinger})
+		o.protocol.Params = append(o.protocol.Params, param.Setting{Name: "linger", Value: maelstromLinger})
 	}
 	return o.protocol.Parse()
 }

@@ -5,8 +5,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/param"
 )
 
 func registerProtocolCompletions(cmd *cobra.Command) {
@@ -17,7 +19,7 @@ func registerProtocolCompletions(cmd *cobra.Command) {
 
 func completeProtocols(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var words []cobra.Completion
-	for _, info := range gossip.Protocols() {
+	for _, info := range catalog.Protocols() {
 		words = append(words, cobra.CompletionWithDesc(info.Name, info.Summary))
 	}
 	return words, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
@@ -25,7 +27,7 @@ func completeProtocols(*cobra.Command, []string, string) ([]cobra.Completion, co
 
 func completeMemberships(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var words []cobra.Completion
-	for _, info := range gossip.Memberships() {
+	for _, info := range catalog.Memberships() {
 		words = append(words, cobra.CompletionWithDesc(info.Name, info.Summary))
 	}
 	return words, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
@@ -34,18 +36,18 @@ func completeMemberships(*cobra.Command, []string, string) ([]cobra.Completion, 
 // completeParams offers the parameters of the chosen protocol and membership, and after the = values.
 func completeParams(cmd *cobra.Command, _ []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
-	info, err := gossip.LookupProtocol(cmd.Flag("protocol").Value.String())
+	info, err := catalog.LookupProtocol(cmd.Flag("protocol").Value.String())
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
 	var membership gossip.MembershipInfo
 	if flag := cmd.Flag("membership"); flag != nil {
-		membership, _ = gossip.LookupMembership(flag.Value.String())
+		membership, _ = catalog.LookupMembership(flag.Value.String())
 	}
 	name, _, chosen := strings.Cut(word, "=")
 	given, _ := cmd.Flag("param").Value.(*human.Params)
 	var words []cobra.Completion
-	for _, p := range append(info.Params, membership.FullParams()...) {
+	for _, p := range append(info.AllParams(), membership.FullParams()...) {
 		if !chosen {
 			if !given.Has(p.Name) {
 				words = append(words, cobra.CompletionWithDesc(p.Name+"=", p.Doc))
@@ -67,11 +69,11 @@ func completeParams(cmd *cobra.Command, _ []string, word string) (
 }
 
 // offeredValues returns all values of a parameter if they are few, otherwise its default.
-func offeredValues(p gossip.Param) []string {
+func offeredValues(p param.Param) []string {
 	switch p.Type {
-	case gossip.Choice:
+	case param.Choice:
 		return p.Choices
-	case gossip.Boolean:
+	case param.Boolean:
 		return []string{"true", "false"}
 	}
 	return []string{p.Default}

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
@@ -109,11 +110,11 @@ func topologyTable() string {
 
 func protocolTable() string {
 	table := tableHeader("Protocol", "Rule", "Reaches every node", "Source")
-	for _, info := range gossip.Protocols() {
+	for _, info := range catalog.Protocols() {
 		guarantee := "not always"
-		if info.Aggregates {
+		if info.Aggregates() {
 			guarantee = "has no messages"
-		} else if info.GuaranteesDelivery {
+		} else if info.Goal == gossip.Reliable {
 			guarantee = "yes"
 		}
 		table += tableRow(backquoted(info.Name), info.Summary, guarantee, info.Source)
@@ -126,8 +127,8 @@ func protocolParamTable() string {
 	type param struct{ name, value, doc string }
 	var params []param
 	protocols := make(map[param][]string)
-	for _, info := range gossip.Protocols() {
-		for _, p := range info.Params {
+	for _, info := range catalog.Protocols() {
+		for _, p := range info.AllParams() {
 			key := param{p.Name, p.Default, p.Doc}
 			if protocols[key] == nil {
 				params = append(params, key)
@@ -144,7 +145,7 @@ func protocolParamTable() string {
 
 func membershipParamTables() string {
 	var tables []string
-	for _, info := range gossip.Memberships() {
+	for _, info := range catalog.Memberships() {
 		table := tableHeader("Parameter of "+backquoted(info.Name), "Default", "Meaning")
 		for _, p := range info.Params {
 			table += tableRow(backquoted(p.Name), backquoted(p.Default), p.Doc)

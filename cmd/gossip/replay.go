@@ -18,6 +18,7 @@ import (
 	"gossip/internal/experiment"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 )
@@ -202,7 +203,7 @@ func (o *replayOptions) window(h *sim.TraceHeader, nodes []gossip.NodeID) (w rep
 // parseTraceTime reads a time that the user typed: a round of a synchronous run, or else a duration.
 func parseTraceTime(h *sim.TraceHeader, text string) (time.Duration, error) {
 	if h.Synchronous {
-		digits, ok := gossip.IntegerDigits(text)
+		digits, ok := param.NormalizeInteger(text)
 		round, err := strconv.ParseInt(digits, 10, 64)
 		if !ok || err != nil || round < 0 || round > (1<<62)/h.RoundNS {
 			return 0, fmt.Errorf("%q must be a round number, because the run is synchronous", text)

@@ -146,7 +146,7 @@ func pathNote(path []gossip.NodeID, p human.Painter) string {
 
 // packetText names a packet and what it carries.
 func packetText(r *sim.TraceRecord) string {
-	switch r.Packet.Carries() {
+	switch r.Packet.Content {
 	case gossip.MessageContent:
 		if r.Packet == gossip.Repair {
 			return fmt.Sprintf("message %d (repair)", r.Message)
@@ -156,6 +156,8 @@ func packetText(r *sim.TraceRecord) string {
 		return fmt.Sprintf("sum %g with weight %g", r.Sum, r.Weight)
 	case gossip.ValueContent:
 		return fmt.Sprintf("%s %g", r.Packet, r.Sum)
+	case gossip.BodyContent:
+		return strings.TrimSpace(r.Packet.Name + " " + human.Printable(r.Body))
 	case gossip.SyncContent:
 		return fmt.Sprintf("sync: %s, %s, %s requested",
 			human.Amount(r.Ranges, "range"), human.Amount(r.Keys, "key"), human.Amount(r.Want, "message"))

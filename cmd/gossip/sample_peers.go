@@ -10,6 +10,7 @@ import (
 	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/sample"
 	"gossip/internal/wire"
 )
 
@@ -18,7 +19,7 @@ type samplePeersResult wire.SampleReply
 func newSamplePeersCommand(c *cli) *cobra.Command {
 	var query wire.SampleRequest
 	count := human.IntFlag(&query.Count, 1, 1, gossip.MaxNodeID)
-	sample := func(node *client.Client, ctx context.Context) (wire.SampleReply, error) {
+	request := func(node *client.Client, ctx context.Context) (wire.SampleReply, error) {
 		return node.Sample(ctx, query)
 	}
 	cmd := &cobra.Command{
@@ -53,7 +54,7 @@ the number of periods since the node learned of the member.
 			if err != nil {
 				return err
 			}
-			peers, err := observe.Ask(cmd.Context(), network, id, sample)
+			peers, err := observe.Ask(cmd.Context(), network, id, request)
 			if err != nil {
 				return err
 			}
@@ -61,9 +62,9 @@ the number of periods since the node learned of the member.
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
-	cmd.Flags().Var(human.ChoiceFlag(&query.By, gossip.SampleOrders()...), "by",
+	cmd.Flags().Var(human.ChoiceFlag(&query.By, sample.Orders()...), "by",
 		"`order` in which members are chosen: uniform, head or tail")
-	registerCompletions(cmd, map[string]completer{"by": completeWords(gossip.SampleOrders()...)})
+	registerCompletions(cmd, map[string]completer{"by": completeWords(sample.Orders()...)})
 	return cmd
 }
 

@@ -43,7 +43,7 @@ of all nodes then converge to the new mean, which you can follow with gossip wat
 		if err != nil {
 			return err
 		}
-		if info := network.Record().ProtocolInfo(); !info.Aggregates {
+		if info := network.Record().ProtocolInfo(); !info.Aggregates() {
 			return &problem.Error{
 				Text: fmt.Sprintf("protocol %s does not compute a mean, so nodes have no input", info.Name),
 				Hint: "gossip start-network --protocol pushsum starts a network that computes a mean"}

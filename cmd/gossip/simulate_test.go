@@ -17,19 +17,19 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/experiment"
-	"gossip/internal/gossip"
 	"gossip/internal/problem"
 )
 
 // All columns of a table have different names, whatever flags are given.
 func TestColumnsOfCSV(t *testing.T) {
 	t.Parallel()
-	for _, row := range gossip.Protocols() {
+	for _, row := range catalog.Protocols() {
 		line := []string{"simulate", "-n", "2", "--protocol", row.Name, "--synchronous", "--loss", "0.1",
 			"--duplicate", "0.1", "--until", "1",
 			"--runs", "1", "--seed", "1", "-o", "csv"}
-		if row.Aggregates {
+		if row.Aggregates() {
 			line = append(line, "--error", "0.1")
 		} else {
 			line = append(line, "--messages", "2", "--from", "1", "--rate", "100", "--size", "9",

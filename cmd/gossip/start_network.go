@@ -187,7 +187,7 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 
 // passValues gives each node its input.
 func (o *startNetworkOptions) passValues(protocol gossip.ProtocolInfo) error {
-	if !protocol.Aggregates {
+	if !protocol.Aggregates() {
 		return problem.Usagef("protocol %s does not compute a mean, so --values does not apply", protocol.Name).
 			WithHint("add --protocol pushsum")
 	}

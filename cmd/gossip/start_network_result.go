@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/catalog"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/gossip"
 	"gossip/internal/nodecmd"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
@@ -52,7 +52,7 @@ func printStarted(c *cli, rec record.Network, r startNetworkResult) error {
 		nodecmd.WarnIfOpenBeyondLoopback(c.err, rec.Host)
 	}
 	r.Network, r.Topology, r.Membership = rec.Network, rec.Topology,
-		cmp.Or(rec.Membership, gossip.Static)
+		cmp.Or(rec.Membership, catalog.Static)
 	if rec.HasMembership() && !c.quiet {
 		c.noteUnlessJSON("membership %s chooses the peers; gossip list-nodes shows the current ones",
 			rec.Membership)

@@ -2,13 +2,14 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
-	"gossip/internal/nodecmd"
 	"gossip/internal/sim"
 	"gossip/topology"
 )
@@ -59,8 +60,8 @@ func newTopologiesTopic(c *cli) *cobra.Command {
 }
 
 func newProtocolsTopic(c *cli) *cobra.Command {
-	text := "Select a protocol with --protocol NAME. The default is " + nodecmd.DefaultProtocol + ".\n\n"
-	for _, info := range gossip.Protocols() {
+	text := "Select a protocol with --protocol NAME. The default is " + catalog.DefaultProtocol + ".\n\n"
+	for _, info := range catalog.Protocols() {
 		text += entry(info.Name, info.Summary)
 	}
 	return newTopic(c, "protocols", "The protocols that spread messages or compute a mean",
@@ -96,22 +97,25 @@ type metricGroup struct {
 
 // metricGroups returns all metrics of the simulator, each in one group.
 func metricGroups() []metricGroup {
-	const spreading, aggregation, all, membership, writes = 0, 1, 2, 3, 4
+	const spreading, aggregation, all, membership, writes, ofRows = 0, 1, 2, 3, 4, 5
 	groups := []metricGroup{
 		spreading:   {title: "Protocols that spread messages"},
 		aggregation: {title: "Protocols that compute a mean", prefix: "aggregation: "},
 		all:         {title: "All protocols"},
 		membership:  {title: "Runs with a membership other than static", prefix: "membership: "},
 		writes:      {title: "Runs that write shared state", prefix: "shared state: "},
+		ofRows:      {title: "Single protocols and memberships"},
 	}
 	for _, m := range sim.Metrics() {
 		i := all
 		switch {
+		case m.Owner() != "":
+			i = ofRows
 		case m.NeedsMembership():
 			i = membership
 		case m.NeedsWrites():
 			i = writes
-		case !m.Possible(gossip.ProtocolInfo{Aggregates: true}, 1):
+		case !m.Possible(gossip.ProtocolInfo{Goal: gossip.Aggregation}, 1):
 			i = spreading
 		case !m.Possible(gossip.ProtocolInfo{}, 1):
 			i = aggregation
@@ -119,7 +123,7 @@ func metricGroups() []metricGroup {
 		m.Doc = strings.TrimPrefix(m.Doc, groups[i].prefix)
 		groups[i].metrics = append(groups[i].metrics, m)
 	}
-	return groups
+	return slices.DeleteFunc(groups, func(g metricGroup) bool { return g.metrics == nil })
 }
 
 func newMetricsTopic(c *cli) *cobra.Command {

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/experiment"
-	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -40,12 +40,12 @@ func (c *Candidate) simulate(ctx context.Context, o Options) error {
 	c.Repeat = small.checkCommand(o.Seed)
 	c.RoundMS = human.Milliseconds(packetTime)
 	if !c.asynchronous {
-		protocol, err := gossip.NewProtocol(c.Protocol, c.Params)
+		protocol, err := catalog.NewProtocol(c.Protocol, c.Params)
 		if err != nil {
 			return err
 		}
 		c.RoundMS = human.Milliseconds(sim.RoundLength(protocol))
-		for _, param := range protocol.Info().Params {
+		for _, param := range protocol.Params() {
 			if strings.HasSuffix(param.Name, "max_interval") { // rounds never slow down, so nodes must not
 				c.Start = append(c.Start, "--param", param.Name+"=0")
 			}

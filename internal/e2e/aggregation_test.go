@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/gossip"
+	"gossip/internal/catalog"
 	"gossip/internal/testenv"
 	"gossip/topology"
 )
@@ -16,8 +16,8 @@ import (
 // and links come up.
 func TestProcessesAgreeOnTheMean(t *testing.T) {
 	t.Parallel()
-	for _, row := range gossip.Protocols() {
-		if !row.Aggregates {
+	for _, row := range catalog.Protocols() {
+		if !row.Aggregates() {
 			continue
 		}
 		t.Run(row.Name, func(t *testing.T) {

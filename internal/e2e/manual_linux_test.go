@@ -49,7 +49,12 @@ func followPage(t *testing.T, path string) {
 	if _, err := exec.LookPath("python3"); err != nil && strings.Contains(string(content), "$ python3 ") {
 		t.Skip("this page needs python3")
 	}
-	if len(steps) == 0 || !inNetworkNamespace(t) {
+	program := testenv.Program(t)
+	if slices.ContainsFunc(steps, step.changesSource) && !isInNetworkNamespace() {
+		program = buildWithChanges(t, string(content), steps)
+	}
+	steps = slices.DeleteFunc(steps, step.changesSource)
+	if len(steps) == 0 || !inNetworkNamespaceWith(t, program) {
 		return
 	}
 	r, shift := newReader(t), 0
@@ -71,15 +76,21 @@ func followPage(t *testing.T, path string) {
 
 // inNetworkNamespace reports whether this process has a network namespace of its own, in which the default
 // ports are free. If not, it runs the current test in a process that has one, and passes on the result.
-func inNetworkNamespace(t *testing.T) bool {
-	const variable = "GOSSIP_TEST_NAMESPACE"
-	if os.Getenv(variable) != "" {
+func inNetworkNamespace(t *testing.T) bool { return inNetworkNamespaceWith(t, testenv.Program(t)) }
+
+const namespaceVariable = "GOSSIP_TEST_NAMESPACE"
+
+func isInNetworkNamespace() bool { return os.Getenv(namespaceVariable) != "" }
+
+// inNetworkNamespaceWith is inNetworkNamespace with another gossip program.
+func inNetworkNamespaceWith(t *testing.T, program string) bool {
+	if isInNetworkNamespace() {
 		enableLoopback(t)
 		return true
 	}
 	cmd := exec.Command(os.Args[0], "-test.run=^"+strings.ReplaceAll(t.Name(), "/", "$/^")+"$",
 		fmt.Sprint("-update=", *update))
-	cmd.Env = append(os.Environ(), variable+"=1", "GOSSIP_TEST_PROGRAM="+testenv.Program(t))
+	cmd.Env = append(os.Environ(), namespaceVariable+"=1", "GOSSIP_TEST_PROGRAM="+program)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: unix.CLONE_NEWNET}
 	if os.Geteuid() != 0 {
 		cmd.SysProcAttr.Cloneflags |= unix.CLONE_NEWUSER

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/cluster"
-	"gossip/internal/gossip"
 	"gossip/internal/testenv"
 	"gossip/topology"
 )
@@ -20,7 +20,7 @@ import (
 // TestMemberships lets real processes lose their peers and find others.
 func TestMemberships(t *testing.T) {
 	t.Parallel()
-	memberships := gossip.Memberships()[1:]
+	memberships := catalog.Memberships()[1:]
 	slices.Reverse(memberships) // swim first: it is the quickest
 	for _, i := range testenv.Cases(t, 1, len(memberships)) {
 		m := memberships[i]

@@ -20,7 +20,7 @@ import (
 func TestASmallOutboxLosesNothing(t *testing.T) {
 	t.Parallel()
 	for _, row := range promising() {
-		if !row.RelaysAtOnce {
+		if !row.Floods() {
 			continue // these protocols queue little for a peer that does not answer
 		}
 		t.Run(row.Name, func(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/client"
 	"gossip/internal/cluster"
 	"gossip/internal/gossip"
@@ -50,7 +51,7 @@ func speaking(row gossip.ProtocolInfo) []string {
 	args := []string{"--protocol", row.Name}
 	quick := map[string]string{"interval": "20ms", "max_interval": "200ms", "backstop_interval": "100ms",
 		"backstop_max_interval": "500ms"}
-	for _, p := range row.Params {
+	for _, p := range row.AllParams() {
 		if value, ok := quick[p.Name]; ok {
 			args = append(args, "--param", p.Name+"="+value)
 		}
@@ -61,8 +62,8 @@ func speaking(row gossip.ProtocolInfo) []string {
 // promising returns the protocols that guarantee delivery.
 func promising() []gossip.ProtocolInfo {
 	var rows []gossip.ProtocolInfo
-	for _, row := range gossip.Protocols() {
-		if row.GuaranteesDelivery {
+	for _, row := range catalog.Protocols() {
+		if row.Goal == gossip.Reliable {
 			rows = append(rows, row)
 		}
 	}

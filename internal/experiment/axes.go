@@ -7,8 +7,10 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/topology"
 )
@@ -88,13 +90,11 @@ func (s *Scenario) axes() ([]Axis, error) {
 
 // topologyParamName returns the name of a parameter in results, with a prefix if a protocol has one of that
 // name.
-func topologyParamName(param string) string {
-	for _, info := range gossip.Protocols() {
-		if slices.ContainsFunc(info.Params, func(p gossip.Param) bool { return p.Name == param }) {
-			return "topology_" + param
-		}
+func topologyParamName(name string) string {
+	if catalog.ProtocolsWith(name) != nil {
+		return "topology_" + name
 	}
-	return param
+	return name
 }
 
 // topologyAxes returns the kinds of topologies and, if given, the positional parameter. Without a topology it
@@ -178,7 +178,7 @@ func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
 // memberships returns those of --membership, or the default.
 func (s *Scenario) memberships() (rows []gossip.MembershipInfo) {
 	for name := range strings.SplitSeq(s.flags.Lookup("membership").Value.String(), ",") {
-		row, _ := gossip.LookupMembership(name) // the flag has checked it
+		row, _ := catalog.LookupMembership(name) // the flag has checked it
 		rows = append(rows, row)
 	}
 	return rows
@@ -191,13 +191,13 @@ func (s *Scenario) completeProtocol() {
 	for _, m := range s.memberships() {
 		settings := []map[string]string{nil}
 		for i, param := range s.params {
-			s.params[i].Name = m.FullName(param.Name, named)
+			s.params[i].Name = catalog.FullParamName(m, named, param.Name)
 			for _, text := range strings.Split(strings.ReplaceAll(param.Value, "..", ","), ",") {
 				settings = append(settings, map[string]string{s.params[i].Name: text})
 			}
 		}
 		for _, params := range settings {
-			p, err := gossip.NewProtocolOver(m.Name, "", params)
+			p, err := catalog.NewProtocolOver(m.Name, "", params)
 			if err == nil && !p.StandingLinks() && !s.given("protocol") {
 				s.protocol = p.Info().Name
 			}
@@ -207,7 +207,7 @@ func (s *Scenario) completeProtocol() {
 
 func (s *Scenario) protocolAxis() (Axis, error) {
 	if s.protocol == "" {
-		_, err := human.LookupProtocol("")
+		_, err := catalog.ParseProtocol("")
 		return Axis{}, err
 	}
 	axis, err := NewAxis("protocol", s.protocol, Words("a protocol"))
@@ -215,7 +215,7 @@ func (s *Scenario) protocolAxis() (Axis, error) {
 		return axis, problem.Usagef("--protocol: %v", err)
 	}
 	for _, v := range axis.Values {
-		if _, err := human.LookupProtocol(v.Text); err != nil {
+		if _, err := catalog.ParseProtocol(v.Text); err != nil {
 			return axis, err
 		}
 	}
@@ -229,26 +229,26 @@ func (s *Scenario) paramAxes(protocol string) ([]Axis, error) {
 		return nil, problem.Usagef("--param: %s is given twice", twice).
 			WithHint(fmt.Sprintf("give several values at once: --param %s=A,B", twice))
 	}
-	info, _ := gossip.LookupProtocol(protocol) // protocolAxis has checked it
-	memberships := s.memberships()
+	info, _ := catalog.LookupProtocol(protocol) // protocolAxis has checked it
+	declared, memberships := info.AllParams(), s.memberships()
 	for _, m := range memberships {
-		info.Params = append(info.Params, m.FullParams()...)
+		declared = append(declared, m.FullParams()...)
 	}
 	var axes []Axis
-	for _, param := range s.params {
-		i := slices.IndexFunc(info.Params, func(p gossip.Param) bool { return p.Name == param.Name })
+	for _, given := range s.params {
+		i := param.Index(declared, given.Name)
 		if i < 0 {
-			_, err := gossip.NewProtocolOver(memberships[0].Name, info.Name,
-				map[string]string{param.Name: param.Value})
+			_, err := catalog.NewProtocolOver(memberships[0].Name, info.Name,
+				map[string]string{given.Name: given.Value})
 			return nil, problem.AsUsage(err)
 		}
-		if info.Params[i].Unit == "percent" { // lists of whole numbers have no place for the sign
-			param.Value = strings.ReplaceAll(param.Value, "%", "")
+		if declared[i].Unit == "percent" { // lists of whole numbers have no place for the sign
+			given.Value = strings.ReplaceAll(given.Value, "%", "")
 		}
-		axis, err := NewAxis(param.Name, param.Value, paramDomain(info.Params[i]))
+		axis, err := NewAxis(given.Name, given.Value, paramDomain(declared[i]))
 		if err != nil {
-			return nil, problem.Usagef("--param %s: %v", param.Name, err).
-				WithHint(param.Name + " of protocol " + info.Name + " is " + info.Params[i].Bounds())
+			return nil, problem.Usagef("--param %s: %v", given.Name, err).
+				WithHint(given.Name + " of protocol " + info.Name + " is " + declared[i].Bounds())
 		}
 		axes = append(axes, axis)
 	}

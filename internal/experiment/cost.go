@@ -35,13 +35,13 @@ func (s *Setup) estimateMemory(nodes int, edges float64) int64 {
 	messages := float64(s.Load.Count)
 	need += messages * float64(s.Load.Size) * memoryPerTextByte // nodes share the texts
 	switch _, cycles := s.Protocol.Interval(); {
-	case s.Protocol.Info().Aggregates:
+	case s.Protocol.Info().Aggregates():
 	case cycles:
 		need += n*memoryPerTimers + n*messages*memoryPerRumor
 	default:
 		copies := 2 * edges * messages // each link carries each message once in each direction
 		isTree := edges < n            // no copy comes back there, so the relay limit changes nothing
-		if s.Protocol.Info().UsesRelayLimit && !isTree {
+		if s.Protocol.Info().Style == gossip.RepeatedFlooding && !isTree {
 			copies *= float64(max(s.Load.Relays, 1))
 		}
 		packet := float64(memoryPerPacket)
@@ -118,13 +118,13 @@ func estimateTime(protocol *gossip.Protocol, nodes int, edges float64, messages,
 	n := float64(nodes)
 	var estimate float64
 	switch _, cycles := protocol.Interval(); {
-	case protocol.Info().Aggregates:
+	case protocol.Info().Aggregates():
 		estimate = n * float64(timePerAggregate)
 	case cycles:
 		estimate = n * float64(messages) * float64(timePerDelivery)
 	default:
 		packets := 2 * edges * float64(messages)
-		if protocol.Info().UsesRelayLimit {
+		if protocol.Info().Style == gossip.RepeatedFlooding {
 			packets *= float64(max(relays, 1))
 		}
 		estimate = packets * float64(timePerPacket)

@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -87,8 +88,8 @@ func (d *Design) addPoint(p designPoint) error {
 	} else if edges, err = topology.EstimateEdges(s.Topology); err != nil {
 		return err
 	}
-	feedback := gossip.Setting{Name: "feedback", Value: "true"}
-	if info := s.Protocol.Info(); s.Network.Loss > 0 && !info.GuaranteesDelivery &&
+	feedback := param.Setting{Name: "feedback", Value: "true"}
+	if info := s.Protocol.Info(); s.Network.Loss > 0 && info.Goal != gossip.Reliable &&
 		slices.Contains(s.Protocol.Settings(), feedback) {
 		d.addNote("with protocol " + info.Name + ", lost feedback makes nodes spread a message longer, so " +
 			"packet loss increases coverage")

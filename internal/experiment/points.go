@@ -8,9 +8,11 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -23,7 +25,7 @@ type designPoint struct {
 	Setup    *Setup    // makes its runs
 }
 
-func (p designPoint) aggregates() bool { return p.Setup.Protocol.Info().Aggregates }
+func (p designPoint) aggregates() bool { return p.Setup.Protocol.Info().Aggregates() }
 
 // Setting is a quantity and its value.
 type Setting struct {
@@ -83,7 +85,7 @@ func (s *Scenario) setTopology(setup *Setup, p Point) error {
 }
 
 func (s *Scenario) setProtocol(setup *Setup, p Point) error {
-	info, _ := gossip.LookupProtocol(p["protocol"].Text) // protocolAxis has checked it
+	info, _ := catalog.LookupProtocol(p["protocol"].Text) // protocolAxis has checked it
 	params := make(map[string]string)
 	for _, param := range s.params {
 		params[param.Name] = p[param.Name].Text
@@ -101,11 +103,11 @@ func (s *Scenario) setProtocol(setup *Setup, p Point) error {
 			return err
 		}
 	}
-	protocol, err := gossip.NewProtocolOver(membership, info.Name, params)
+	protocol, err := catalog.NewProtocolOver(membership, info.Name, params)
 	if err != nil {
 		return problem.AsUsage(err)
 	}
-	if pairing := protocol.Pairing(); pairing != "" && !s.synchronous {
+	if pairing := protocol.Pairing(); pairing != gossip.NoPairing && !s.synchronous {
 		return problem.Usagef("protocol %s with pairing=%s needs synchronous rounds, "+
 			"because the pairs are chosen centrally", info.Name, pairing).WithHint("add --synchronous")
 	}
@@ -117,21 +119,17 @@ func (s *Scenario) setProtocol(setup *Setup, p Point) error {
 	return s.checkProtocol(protocol)
 }
 
-// paceParams lists the parameters that keep real nodes out of step. In rounds they are 0 unless given.
-func paceParams() []string {
-	return []string{"jitter", "max_interval", "backstop_jitter", "backstop_max_interval"}
-}
-
-// zeroPaceParams sets the paceParams of a protocol to 0 unless they are given. It refuses a jitter.
+// zeroPaceParams sets the parameters to 0 that would keep nodes from acting in every round, unless they are
+// given. It refuses those that must be 0.
 func zeroPaceParams(info gossip.ProtocolInfo, params map[string]string) error {
-	for _, param := range info.Params {
-		name := param.Name
+	for _, p := range info.Params {
+		name := p.Name
 		value, given := params[name]
 		switch {
-		case !slices.Contains(paceParams(), name):
+		case p.InRounds == param.Unchanged:
 		case !given:
 			params[name] = "0"
-		case strings.HasSuffix(name, "jitter") && value != "0":
+		case p.InRounds == param.AlwaysZero && value != "0":
 			return problem.Usagef("%s=%s cannot be used with --synchronous: all nodes act in every round",
 				name, value).WithHint("omit " + name + "; it defaults to 0 with --synchronous")
 		}
@@ -141,7 +139,7 @@ func zeroPaceParams(info gossip.ProtocolInfo, params map[string]string) error {
 
 // setQuantities applies the values of the quantities, and checks whether they go together.
 func (s *Scenario) setQuantities(setup *Setup, p Point) error {
-	aggregates := setup.Protocol.Info().Aggregates
+	aggregates := setup.Protocol.Info().Aggregates()
 	setup.Rounds.Synchronous, setup.Network.Datagrams = s.synchronous, s.datagrams
 	if aggregates {
 		setup.Error = 1e-6
@@ -247,16 +245,17 @@ func (s *Scenario) settings(p Point, setup *Setup) []Setting {
 		add("path", Value{Text: spec.Path})
 	}
 	add("protocol", Value{Text: info.Name})
+	declared := setup.Protocol.Params()
 	for i, param := range setup.Protocol.Settings() {
 		if _, given := p[param.Name]; param.Name == "linger" && !given {
 			continue // all protocols have it, so it would fill a column of every table
 		}
-		values, err := paramDomain(info.Params[i]).Parse(param.Value)
+		values, err := paramDomain(declared[i]).Parse(param.Value)
 		if err != nil { // Settings may show a value in a form that Parse does not read
 			values = []Value{{Text: param.Value}}
 		}
 		owner := "protocol"
-		if i >= len(info.Params)-len(setup.Protocol.Membership().Params) {
+		if i >= len(info.AllParams()) {
 			owner = "membership"
 		}
 		all = append(all, Setting{param.Name, values[0], owner})
@@ -283,7 +282,7 @@ func (s *Scenario) settings(p Point, setup *Setup) []Setting {
 	if len(s.writes) > 0 {
 		add("writes", Value{Text: strings.Join(s.writes, "; ")})
 	}
-	if info.Aggregates {
+	if info.Aggregates() {
 		add("values", Value{Text: s.Values})
 	}
 	return all

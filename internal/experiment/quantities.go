@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
@@ -182,7 +183,7 @@ func canonicalLatency(text string) (string, error) {
 }
 
 func canonicalMembership(text string) (string, error) {
-	info, err := gossip.LookupMembership(text)
+	info, err := catalog.LookupMembership(text)
 	if err != nil {
 		return "", errors.New(problem.HintOf(problem.AsUsage(err)))
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gossip/internal/gossip"
+	"gossip/internal/catalog"
 	"gossip/topology"
 )
 
@@ -38,8 +38,8 @@ func TestNamesOfQuantities(t *testing.T) {
 			}
 		}
 	}
-	for _, row := range gossip.Protocols() {
-		for _, p := range row.Params {
+	for _, row := range catalog.Protocols() {
+		for _, p := range row.AllParams() {
 			assert.NotContains(t, taken, p.Name)
 			for _, kind := range topology.Kinds() {
 				for _, shape := range kind.Params {

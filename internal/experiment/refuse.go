@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
@@ -26,7 +27,7 @@ const (
 // protocolsWhere lists the names of the protocols for which a condition holds.
 func protocolsWhere(holds func(gossip.ProtocolInfo) bool) []string {
 	var names []string
-	for _, info := range gossip.Protocols() {
+	for _, info := range catalog.Protocols() {
 		if holds(info) {
 			names = append(names, info.Name)
 		}
@@ -35,11 +36,11 @@ func protocolsWhere(holds func(gossip.ProtocolInfo) bool) []string {
 }
 
 func contactingProtocols() []string {
-	return protocolsWhere(func(info gossip.ProtocolInfo) bool { return info.ContactsPeers })
+	return protocolsWhere(func(info gossip.ProtocolInfo) bool { return info.Style == gossip.Periodic })
 }
 
 func relayLimitProtocols() []string {
-	return protocolsWhere(func(info gossip.ProtocolInfo) bool { return info.UsesRelayLimit })
+	return protocolsWhere(func(info gossip.ProtocolInfo) bool { return info.Style == gossip.RepeatedFlooding })
 }
 
 // checkModel refuses flags of the other model of time.
@@ -66,7 +67,7 @@ func (s *Scenario) checkProtocol(protocol *gossip.Protocol) error {
 		if !s.given(q.flag) {
 			continue
 		}
-		switch aggregates := protocol.Info().Aggregates; {
+		switch aggregates := protocol.Info().Aggregates(); {
 		case q.class == spreading && aggregates, q.class == aggregating && !aggregates:
 			return meaninglessError("--"+q.flag, protocol)
 		case q.class == contacting && !protocol.ContactsPeers():
@@ -76,7 +77,7 @@ func (s *Scenario) checkProtocol(protocol *gossip.Protocol) error {
 	if s.given("settle") && !s.given("membership") {
 		return noMembershipError("--settle")
 	}
-	if s.given("values") && !protocol.Info().Aggregates {
+	if s.given("values") && !protocol.Info().Aggregates() {
 		return meaninglessError("--values", protocol)
 	}
 	return nil
@@ -86,7 +87,7 @@ func (s *Scenario) checkProtocol(protocol *gossip.Protocol) error {
 // others compute a mean.
 func meaninglessError(what string, protocol *gossip.Protocol) *problem.Error {
 	info := protocol.Info()
-	if info.Aggregates {
+	if info.Aggregates() {
 		return problem.Usagef("protocol %s computes a mean and spreads no messages, so %s does not apply",
 			info.Name, what).WithHint("omit it; --values sets the values to average")
 	}
@@ -114,6 +115,9 @@ func noContactsError(flag string, protocol *gossip.Protocol) error {
 func (p *designPoint) canHave(m sim.Metric) bool {
 	if m.NeedsWrites() {
 		return len(p.Setup.Writes) > 0
+	}
+	if m.Owner() != "" {
+		return m.IsAmong(p.Setup.Protocol.Metrics())
 	}
 	if m.NeedsMembership() {
 		return p.Setup.Protocol.HasMembership()
@@ -165,6 +169,8 @@ func (d *Design) checkMetric(flag string, m sim.Metric) error {
 		return nil
 	case len(lacking) == len(d.Points):
 		return lacking[0].metricError(flag+" "+m.Name, m)
+	case m.Owner() != "":
+		note = "the metric " + m.Name + " applies only to " + m.Owner()
 	case lacking[0].lacksZonesFor(m):
 		note = "the metric " + m.Name + " applies only to the zones topology"
 	case m.NeedsMembership():
@@ -186,6 +192,9 @@ func (d *Design) addNote(note string) {
 func (p *designPoint) metricError(what string, m sim.Metric) error {
 	err := meaninglessError(what, p.Setup.Protocol)
 	switch {
+	case m.Owner() != "":
+		return problem.Usagef("%s is measured only by %s", what, m.Owner()).
+			WithHint("omit it, or add --" + m.Owner())
 	case m.NeedsWrites():
 		return problem.Usagef("%s needs writes to the shared state, but the run has none", what).
 			WithHint("add --write 'set color green'")
@@ -208,7 +217,7 @@ func (d *Design) RelayLimitNote() string {
 	given, used := false, false
 	for _, p := range d.Points {
 		given = given || p.Setup.Load.Relays > 1
-		used = used || p.Setup.Protocol.Info().UsesRelayLimit
+		used = used || p.Setup.Protocol.Info().Style == gossip.RepeatedFlooding
 	}
 	if used || !given {
 		return ""
@@ -261,6 +270,7 @@ func metricNamed(name string) sim.Metric {
 // AggregateMetrics lists the metrics of protocols that compute a mean. Very large networks lack some of them.
 func AggregateMetrics() []string {
 	return metricNames(slices.DeleteFunc(slices.Clone(sim.Metrics()), func(m sim.Metric) bool {
-		return m.NeedsMembership() || m.NeedsWrites() || !m.Possible(gossip.ProtocolInfo{Aggregates: true}, 1)
+		aggregation := gossip.ProtocolInfo{Goal: gossip.Aggregation}
+		return m.NeedsMembership() || m.NeedsWrites() || !m.Possible(aggregation, 1)
 	}))
 }

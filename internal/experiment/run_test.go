@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
-	"gossip/internal/gossip"
 	"gossip/internal/sim"
 	"gossip/topology"
 )
@@ -143,7 +143,7 @@ func TestWorkers(t *testing.T) {
 }
 
 func TestSetup(t *testing.T) {
-	rule, err := gossip.NewProtocol("dedup", nil)
+	rule, err := catalog.NewProtocol("dedup", nil)
 	require.NoError(t, err)
 	s := Setup{
 		Topology: topology.Spec{Kind: "random", N: 10, Values: map[string]float64{"degree": 3}, Seed: 1},
@@ -186,7 +186,7 @@ func TestSetup(t *testing.T) {
 // If all messages have the same origin, a random crash spares it. Without the origin there is nothing to
 // measure.
 func TestCrashesSpareTheOneOrigin(t *testing.T) {
-	rule, err := gossip.NewProtocol("dedup", nil)
+	rule, err := catalog.NewProtocol("dedup", nil)
 	require.NoError(t, err)
 	crash, err := fault.Parse("crash 90% at 1s", fault.Clock{})
 	require.NoError(t, err)
@@ -305,7 +305,7 @@ func TestMemory(t *testing.T) {
 		{"flood", 100_000, 99_999, Load{Count: 1, Relays: 64}, sim.Rounds{}, 56_760}, // a line
 		{"flood", 10, 45, Load{Count: 1000, Size: 1 << 20}, sim.Rounds{}, 1_228_940},
 	} {
-		rule, err := gossip.NewProtocol(tt.protocol, nil)
+		rule, err := catalog.NewProtocol(tt.protocol, nil)
 		require.NoError(t, err)
 		s := Setup{Protocol: rule, Load: tt.load, Rounds: tt.rounds}
 		got := s.estimateMemory(tt.nodes, tt.edges) >> 10
@@ -345,7 +345,7 @@ func TestPresetRuns(t *testing.T) {
 		"nothing to do":             {"dedup", 1, 0, 1, 1, 0, 20},
 	} {
 		t.Run(name, func(t *testing.T) {
-			rule, err := gossip.NewProtocol(tt.protocol, nil)
+			rule, err := catalog.NewProtocol(tt.protocol, nil)
 			require.NoError(t, err)
 			effort := estimateTime(rule, tt.nodes, tt.edges, tt.messages, tt.relays)
 			assert.Equal(t, tt.effort, effort)

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"gossip/internal/gossip"
+	"gossip/internal/catalog"
 	"gossip/internal/human"
 	"gossip/internal/sim"
 )
@@ -57,7 +57,7 @@ func NewScenario(fs *pflag.FlagSet) *Scenario {
 		}
 		return text, nil
 	}
-	fs.Var(human.NewFlag(&s.protocol, gossip.Protocols()[0].Name, "names", addProtocol, strings.Clone),
+	fs.Var(human.NewFlag(&s.protocol, catalog.DefaultProtocol, "names", addProtocol, strings.Clone),
 		"protocol", "`name` of the gossip protocol; see gossip help protocols")
 	fs.Var(&s.params, "param",
 		"set a protocol or membership parameter as `NAME=VALUE`, like k=3 or k=1..5; can be repeated")

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/param"
 	"gossip/topology"
 )
 
@@ -61,7 +61,7 @@ func (v Value) MarshalJSON() ([]byte, error) {
 func (k Kind) parse(arg string) (x float64, ok bool) {
 	switch k {
 	case Whole:
-		digits, ok := gossip.IntegerDigits(arg)
+		digits, ok := param.NormalizeInteger(arg)
 		n, err := strconv.ParseInt(digits, 10, 64)
 		return float64(n), ok && err == nil
 	case Size:
@@ -84,7 +84,7 @@ func (k Kind) format(x float64) string {
 	case Size:
 		return human.FormatSize(int64(x))
 	case DurationValue:
-		return gossip.FormatDuration(time.Duration(math.Round(x * float64(time.Second))))
+		return param.FormatDuration(time.Duration(math.Round(x * float64(time.Second))))
 	}
 	const digits = 15 // a float64 has 17, but sums are wrong in the last two: 0.30000000000000004
 	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', digits, 64), 64)
@@ -128,15 +128,15 @@ func Between(k Kind, low, high string) Domain {
 }
 
 // paramDomain returns the domain of a parameter of a protocol. The protocol checks the bounds.
-func paramDomain(p gossip.Param) Domain {
+func paramDomain(p param.Param) Domain {
 	switch p.Type {
-	case gossip.Boolean:
+	case param.Boolean:
 		return DomainOf(BoolValue)
-	case gossip.Choice:
+	case param.Choice:
 		return Words("one of "+strings.Join(p.Choices, ", "), p.Choices...)
-	case gossip.Duration:
+	case param.Duration:
 		return DomainOf(DurationValue)
-	case gossip.Integer:
+	case param.Integer:
 		return DomainOf(Whole)
 	}
 	return DomainOf(Decimal)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/param"
 )
 
 // Clock says how times are written. The zero value reads durations, such as 2s and 150ms.
@@ -60,5 +60,5 @@ func (c Clock) Format(d time.Duration) string {
 	if c.Round > 0 && d%c.Round == 0 {
 		return strconv.FormatInt(int64(d/c.Round), 10)
 	}
-	return gossip.FormatDuration(d)
+	return param.FormatDuration(d)
 }

@@ -1,6 +1,10 @@
 package gossip
 
-import "slices"
+import (
+	"slices"
+
+	"gossip/internal/param"
+)
 
 // Weights can be implemented by the Peers of a node, for peers=weighted. Without it all peers weigh the same.
 type Weights interface {
@@ -10,29 +14,30 @@ type Weights interface {
 // MaxWeight is the largest weight of a peer. A million of them can be added without overflow.
 const MaxWeight = 1 << 43
 
-// chooser chooses a peer to contact. The node must have one.
-type chooser func(n *Node) NodeID
+// Chooser chooses a peer to contact, and may have state. The node must have a peer.
+type Chooser func(e *Env) NodeID
 
 type chooserRow struct {
 	name, doc string
-	create    func() chooser
+	create    func() Chooser
 }
 
 // choosers is the table of ways to choose a peer. The first is the default.
 func choosers() []chooserRow {
 	return []chooserRow{
-		{"uniform", "independently at random", func() chooser { return uniform }},
-		{"roundrobin", "in random order, without replacement", func() chooser {
+		{"uniform", "independently at random", func() Chooser { return uniform }},
+		{"roundrobin", "in random order, without replacement", func() Chooser {
 			return new(roundRobin).choose
 		}},
 		{"weighted", "in proportion to the edge weights of the " +
-			"topology file, 1 by default", func() chooser { return weighted }},
+			"topology file, 1 by default", func() Chooser { return weighted }},
 	}
 }
 
-func peersParam() Param {
-	p := Param{
-		Name: "peers", Type: Choice, Doc: "how a node chooses the peer to contact:",
+// PeersParam declares the parameter peers, which selects a Chooser.
+func PeersParam() param.Param {
+	p := param.Param{
+		Name: "peers", Type: param.Choice, Doc: "how a node chooses the peer to contact:",
 		Source: "Demers et al. 1987, section 1: uniform choice",
 	}
 	for i, c := range choosers() {
@@ -46,22 +51,28 @@ func peersParam() Param {
 	return p
 }
 
-func uniform(n *Node) NodeID { return n.peers.At(n.random().IntN(n.peers.Len())) }
+// ChooserFor reads the value of PeersParam, and returns a function that creates the Chooser of each node.
+func ChooserFor(v param.Values) func() Chooser {
+	rows, name := choosers(), v.Choice("peers")
+	return rows[slices.IndexFunc(rows, func(row chooserRow) bool { return row.name == name })].create
+}
 
-func weighted(n *Node) NodeID {
+func uniform(e *Env) NodeID { return e.DrawOne(e.peers) }
+
+func weighted(e *Env) NodeID {
 	var sum uint64
-	weights, ok := n.peers.(Weights)
-	for i := 0; ok && i < n.peers.Len(); i++ {
+	weights, ok := e.peers.(Weights)
+	for i := 0; ok && i < e.peers.Len(); i++ {
 		sum += weights.Weight(i)
 	}
 	if sum == 0 {
-		return uniform(n)
+		return uniform(e)
 	}
-	drawn, i := n.random().Uint64N(sum), 0
+	drawn, i := e.Rand().Uint64N(sum), 0
 	for ; drawn >= weights.Weight(i); i++ {
 		drawn -= weights.Weight(i)
 	}
-	return n.peers.At(i)
+	return e.peers.At(i)
 }
 
 // roundRobin returns all peers in random order before it shuffles them again. It takes four bytes for each
@@ -71,73 +82,97 @@ type roundRobin struct {
 	next  int
 }
 
-func (r *roundRobin) choose(n *Node) NodeID {
-	if n.hasMembership {
-		return r.chooseByID(n)
+func (r *roundRobin) choose(e *Env) NodeID {
+	if e.hasMembership {
+		return r.chooseByID(e)
 	}
-	if r.next >= len(r.order) || len(r.order) != n.peers.Len() {
-		r.shuffle(n)
+	if r.next >= len(r.order) || len(r.order) != e.peers.Len() {
+		r.shuffle(e)
 	}
 	r.next++
-	return n.peers.At(int(r.order[r.next-1]))
+	return e.peers.At(int(r.order[r.next-1]))
 }
 
-func (r *roundRobin) chooseByID(n *Node) NodeID {
+func (r *roundRobin) chooseByID(e *Env) NodeID {
 	for {
 		if r.next >= len(r.order) {
-			r.shuffle(n)
+			r.shuffle(e)
 			for i, position := range r.order {
-				r.order[i] = int32(n.peers.At(int(position)))
+				r.order[i] = int32(e.peers.At(int(position)))
 			}
 		}
 		r.next++
-		if id := NodeID(r.order[r.next-1]); n.IsPeer(id) {
+		if id := NodeID(r.order[r.next-1]); e.node().IsPeer(id) {
 			return id
 		}
 	}
 }
 
-func (r *roundRobin) shuffle(n *Node) {
+func (r *roundRobin) shuffle(e *Env) {
 	r.order, r.next = r.order[:0], 0
-	for i := range n.peers.Len() {
+	for i := range e.peers.Len() {
 		r.order = append(r.order, int32(i))
 	}
-	n.random().Shuffle(len(r.order), func(i, j int) { r.order[i], r.order[j] = r.order[j], r.order[i] })
+	e.Rand().Shuffle(len(r.order), func(i, j int) { r.order[i], r.order[j] = r.order[j], r.order[i] })
 }
 
-// contactPeers returns up to count different peers that accept a contact, in space. It stops after some
-// tries, because a chooser with very unequal weights repeats itself.
-func contactPeers(n *Node, c chooser, count int, space []NodeID) []NodeID {
+// Contact chooses a peer that accepts a contact, and reports whether it found one.
+func (c Chooser) Contact(e *Env) (NodeID, bool) {
+	if e.peers.Len() == 0 {
+		return 0, false
+	}
+	return c.hunt(e, c(e))
+}
+
+// ContactMany returns up to count different peers that accept a contact, in the memory of space. It stops
+// after some tries, because a Chooser with very unequal weights repeats itself.
+func (c Chooser) ContactMany(e *Env, count int, space []NodeID) []NodeID {
 	chosen := space[:0]
-	if n.peers.Len() <= count {
-		for i := range n.peers.Len() {
-			chosen = append(chosen, n.peers.At(i))
+	if e.peers.Len() <= count {
+		for i := range e.peers.Len() {
+			chosen = append(chosen, e.peers.At(i))
 		}
 	}
-	for tries := 0; len(chosen) < min(count, n.peers.Len()) && tries < 16*count; tries++ {
-		if peer := c(n); !slices.Contains(chosen, peer) {
+	for tries := 0; len(chosen) < min(count, e.peers.Len()) && tries < 16*count; tries++ {
+		if peer := c(e); !slices.Contains(chosen, peer) {
 			chosen = append(chosen, peer)
 		}
 	}
 	accepted := chosen[:0]
 	for _, peer := range chosen {
-		if peer, ok := n.contact(c, peer); ok {
+		if peer, ok := c.hunt(e, peer); ok {
 			accepted = append(accepted, peer)
 		}
 	}
 	return accepted
 }
 
-// contact returns the peer if it accepts a contact, else the first of up to HuntLimit others that does.
-func (n *Node) contact(c chooser, peer NodeID) (NodeID, bool) {
-	cfg := &n.store.shared.cfg
+// hunt returns the peer if it accepts a contact, else the first of up to HuntLimit others that does.
+func (c Chooser) hunt(e *Env, peer NodeID) (NodeID, bool) {
+	cfg := &e.arena.cfg
 	if cfg.AcceptsContact == nil || cfg.AcceptsContact(peer) {
 		return peer, true
 	}
 	for range cfg.HuntLimit {
-		if peer = c(n); cfg.AcceptsContact(peer) {
+		if peer = c(e); cfg.AcceptsContact(peer) {
 			return peer, true
 		}
 	}
 	return 0, false
+}
+
+// DrawOne returns a random node of a list, which must not be empty.
+func (e *Env) DrawOne(from Peers) NodeID { return from.At(e.Rand().IntN(from.Len())) }
+
+// DrawSome returns up to count different nodes of a list, in random order. It never returns except.
+func (e *Env) DrawSome(from Peers, count int, except NodeID) []NodeID {
+	size := min(count+1, from.Len())
+	drawn := make([]NodeID, 0, size)
+	for len(drawn) < size {
+		if id := e.DrawOne(from); !slices.Contains(drawn, id) {
+			drawn = append(drawn, id)
+		}
+	}
+	drawn = slices.DeleteFunc(drawn, func(id NodeID) bool { return id == except })
+	return drawn[:min(count, len(drawn))]
 }

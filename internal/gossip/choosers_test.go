@@ -19,9 +19,9 @@ var _ Weights = (*weighed)(nil)
 func (w *weighed) Weight(i int) uint64 { return w.weights[i] }
 
 // chooserOf returns a chooser by its name, and a node to use it with.
-func chooserOf(t *testing.T, name string, peers Peers) (chooser, *Node) {
+func chooserOf(t *testing.T, name string, peers Peers) (Chooser, *Node) {
 	t.Helper()
-	n, err := New(Config{ID: 1, Peers: peers, Rand: rand.New(rand.NewPCG(11, 12))})
+	n, err := New(Config{ID: 1, Protocol: testProtocol(), Peers: peers, Rand: rand.New(rand.NewPCG(11, 12))})
 	require.NoError(t, err)
 	for _, c := range choosers() {
 		if c.name == name {
@@ -34,12 +34,12 @@ func chooserOf(t *testing.T, name string, peers Peers) (chooser, *Node) {
 
 // requireFrequencies chooses many times, and compares the counts with the weights by a chi-square test. The
 // limit is the 99.99 % quantile for the degrees of freedom. The seed is fixed.
-func requireFrequencies(t *testing.T, c chooser, n *Node, weights map[NodeID]float64, limit float64) {
+func requireFrequencies(t *testing.T, c Chooser, n *Node, weights map[NodeID]float64, limit float64) {
 	t.Helper()
 	const draws = 100_000
 	counts, total := map[NodeID]int{}, 0.
 	for range draws {
-		counts[c(n)]++
+		counts[c(n.env())]++
 	}
 	for _, w := range weights {
 		total += w
@@ -92,7 +92,7 @@ func TestRoundRobinRepeatsNobodyUntilAllWereUsed(t *testing.T) {
 		var order [7]NodeID
 		seen := map[NodeID]bool{}
 		for i := range order {
-			order[i] = c(n)
+			order[i] = c(n.env())
 			require.False(t, seen[order[i]])
 			seen[order[i]] = true
 		}
@@ -101,7 +101,7 @@ func TestRoundRobinRepeatsNobodyUntilAllWereUsed(t *testing.T) {
 	assert.Greater(t, len(orders), 90, "it shuffles anew each time")
 	peers = peers[:3] // some peers are removed
 	for range 20 {
-		assert.Contains(t, []NodeID{2, 3, 4}, c(n))
+		assert.Contains(t, []NodeID{2, 3, 4}, c(n.env()))
 	}
 }
 
@@ -111,7 +111,7 @@ func TestContactsNeverRepeat(t *testing.T) {
 			chooser, n := chooserOf(t, c.name, &weighed{PeerList{2, 3, 4, 5, 6, 7, 8},
 				[]uint64{1, 1, 1, 1, 1, 1, MaxWeight}})
 			for range 100 {
-				chosen := contactPeers(n, chooser, count, nil)
+				chosen := chooser.ContactMany(n.env(), count, nil)
 				assert.LessOrEqual(t, len(chosen), min(count, 7))
 				assert.NotEmpty(t, chosen)
 				seen := map[NodeID]bool{}

@@ -44,10 +44,10 @@ var ErrConflict = errors.New("a stored message has the same origin and time")
 //
 // A message that this node lacks may be stored elsewhere. So if its origin could have given out its time, it
 // gets another origin: the peer at the end of its path, or else this node. Its id stays the same. Of arbitrary
-// times, this affects one in SharedConfig.MaxNodes or fewer.
+// times, this affects one in ArenaConfig.MaxNodes or fewer.
 func (n *Node) Unverified(p Packet, since int64) (Packet, error) {
-	m, shared := p.Message, n.store.shared
-	if n.lookUp(m.Key) == nil && m.Time >= since && shared.couldIssue(m.Key) {
+	m, arena := p.Message, n.arena
+	if n.lookUp(m.Key) == nil && m.Time >= since && arena.couldIssue(m.Key) {
 		path := []NodeID{p.Path.Last()}
 		if path[0] == m.Origin {
 			path = []NodeID{n.id, m.Origin}
@@ -66,10 +66,10 @@ func (n *Node) lookUp(key Key) *Message {
 	if i, known := n.store.Find(key); known {
 		return n.store.record(i).Message
 	}
-	return n.store.shared.limits.spares[key].Message
+	return n.arena.admission.spares[key].Message
 }
 
 // couldIssue reports whether a node of this network could have published a message with this key.
-func (s *Shared) couldIssue(key Key) bool {
-	return int(key.Origin) <= s.cfg.MaxNodes && key.Time%s.modulus == int64(key.Origin)%s.modulus
+func (a *Arena) couldIssue(key Key) bool {
+	return int(key.Origin) <= a.cfg.MaxNodes && key.Time%a.modulus == int64(key.Origin)%a.modulus
 }

@@ -3,102 +3,119 @@ package gossip
 import (
 	"fmt"
 	"time"
+
+	"gossip/internal/param"
 )
 
-// cycleConfig says when a node has its next cycle: after an interval with jitter, which may grow while
+// CycleConfig says when a node has its next cycle: after an interval with jitter, which may grow while
 // nothing happens.
-type cycleConfig struct {
-	interval    time.Duration
-	maxInterval time.Duration // the interval doubles up to this while the node is idle; 0: it never grows
-	jitter      int64         // percent
-	timer       Timer         // starts a cycle
+type CycleConfig struct {
+	Interval    time.Duration
+	MaxInterval time.Duration // the interval doubles up to this while the node is idle; 0: it never grows
+	Jitter      int64         // percent
+	Timer       Timer         // starts a cycle
 }
 
-// cycleParams declares the parameters of a cycleConfig. The text activity says what the cycles are for, and
-// idle when the interval grows.
-func cycleParams(prefix, activity, interval, maxInterval, idle, source string) []Param {
+// CycleParams declares the parameters interval, max_interval and jitter of a CycleConfig.
+type CycleParams struct {
+	Prefix      string // before each name, if a protocol has several kinds of cycles
+	Activity    string // what the cycles are for, such as "exchange"
+	Idle        string // when the interval grows, such as "a node learns nothing new"
+	Interval    string // the default
+	MaxInterval string // the default
+	Source      string // of the default interval
+	Timer       Timer
+}
+
+// Params returns the declarations.
+func (c CycleParams) Params() []param.Param {
 	const shortest, longest = int64(time.Millisecond), int64(time.Hour)
-	return []Param{
+	return []param.Param{
 		{
-			Name: prefix + "interval", Type: Duration, Min: shortest, Max: longest, Default: interval,
-			Doc: "time between a node's " + activity + " cycles", Source: source,
+			Name: c.Prefix + "interval", Type: param.Duration, Min: shortest, Max: longest, Default: c.Interval,
+			Doc: "time between a node's " + c.Activity + " cycles", Source: c.Source,
 		}, {
-			Name: prefix + "max_interval", Type: Duration, Min: shortest, Max: longest,
-			Default: maxInterval, Optional: true,
-			Doc: "upper limit for the " + activity + " interval, which doubles while " + idle +
+			Name: c.Prefix + "max_interval", Type: param.Duration, Min: shortest, Max: longest,
+			Default: c.MaxInterval, Optional: true, InRounds: param.ZeroByDefault,
+			Doc: "upper limit for the " + c.Activity + " interval, which doubles while " + c.Idle +
 				" and is reset as soon as that changes; 0 keeps it fixed, as in the papers",
 			Source: "our choice, known as lazy gossip",
 		}, {
-			Name: prefix + "jitter", Type: Integer, Unit: "percent", Max: 100, Default: "10",
-			Doc:    "maximum random deviation (±) of each " + activity + " interval, in percent",
-			Source: "our choice: keeps the nodes' cycles from synchronizing",
+			Name: c.Prefix + "jitter", Type: param.Integer, Unit: "percent", Max: 100, Default: "10",
+			InRounds: param.AlwaysZero,
+			Doc:      "maximum random deviation (±) of each " + c.Activity + " interval, in percent",
+			Source:   "our choice: keeps the nodes' cycles from synchronizing",
 		},
 	}
 }
 
-func (v values) cycleConfig(prefix string, timer Timer) cycleConfig {
-	return cycleConfig{
-		interval:    v.duration(prefix + "interval"),
-		maxInterval: v.duration(prefix + "max_interval"),
-		jitter:      v[prefix+"jitter"],
-		timer:       timer,
+// Config reads the values of the parameters, and refuses a max_interval below the interval.
+func (c CycleParams) Config(v param.Values) (CycleConfig, error) {
+	v = v.Under(c.Prefix)
+	cfg := CycleConfig{
+		Interval: v.Duration("interval"), MaxInterval: v.Duration("max_interval"),
+		Jitter: int64(v.Int("jitter")), Timer: c.Timer,
 	}
-}
-
-func (v values) checkIntervals(prefix string) error {
-	if c := v.cycleConfig(prefix, 0); c.maxInterval != 0 && c.maxInterval < c.interval {
-		return &ParamError{
-			text: fmt.Sprintf("%smax_interval=%s is shorter than %sinterval=%s",
-				prefix, FormatDuration(c.maxInterval), prefix, FormatDuration(c.interval)),
-			hint: fmt.Sprintf("raise it, or set %smax_interval=0 to keep the interval fixed", prefix),
+	if cfg.MaxInterval != 0 && cfg.MaxInterval < cfg.Interval {
+		return cfg, &param.Error{
+			Text: fmt.Sprintf("%smax_interval=%s is shorter than %sinterval=%s",
+				c.Prefix, param.FormatDuration(cfg.MaxInterval), c.Prefix, param.FormatDuration(cfg.Interval)),
+			Advice: fmt.Sprintf("raise it, or set %smax_interval=0 to keep the interval fixed", c.Prefix),
 		}
 	}
-	return nil
+	return cfg, nil
 }
 
-// cycleTimer starts the cycles of one node.
-type cycleTimer struct {
-	timer    resettableTimer
+// CycleTimer starts the cycles of one node.
+type CycleTimer struct {
+	alarm    Alarm
 	interval time.Duration // the current one; 0 before the first cycle
 }
 
-// setFirst sets the first cycle. With jitter it comes at a random moment of the interval, so that nodes
+// SetFirst sets the first cycle. With jitter it comes at a random moment of the interval, so that nodes
 // that start together do not act together.
-func (c *cycleTimer) setFirst(n *Node, cfg *cycleConfig) {
-	c.interval = cfg.interval
-	if cfg.jitter == 0 {
-		c.timer.set(n, cfg.timer, n.now()+cfg.interval)
+func (c *CycleTimer) SetFirst(e *Env, cfg *CycleConfig) {
+	c.interval = cfg.Interval
+	if cfg.Jitter == 0 {
+		c.alarm.Set(e, cfg.Timer, e.Now()+cfg.Interval)
 		return
 	}
-	c.timer.set(n, cfg.timer, n.within(cfg.interval))
+	c.alarm.Set(e, cfg.Timer, e.Within(cfg.Interval))
 }
 
-func (c *cycleTimer) due(n *Node, cfg *cycleConfig, timer Timer) bool {
-	return timer == cfg.timer && c.timer.due(n)
+// Due reports whether a timer that has fired starts a cycle.
+func (c *CycleTimer) Due(e *Env, cfg *CycleConfig, timer Timer) bool {
+	return timer == cfg.Timer && c.alarm.Due(e)
 }
 
-// setNext sets the next cycle. After an idle one the interval doubles, if it may grow.
-func (c *cycleTimer) setNext(n *Node, cfg *cycleConfig, idle bool) {
-	c.interval = min(2*c.interval, cfg.maxInterval)
+// SetNext sets the next cycle. After an idle one the interval doubles, if it may grow.
+func (c *CycleTimer) SetNext(e *Env, cfg *CycleConfig, idle bool) {
+	c.interval = min(2*c.interval, cfg.MaxInterval)
 	if !idle || c.interval == 0 {
-		c.interval = cfg.interval
+		c.interval = cfg.Interval
 	}
-	c.timer.set(n, cfg.timer, n.now()+cfg.withJitter(n, c.interval))
+	c.alarm.Set(e, cfg.Timer, e.Now()+cfg.withJitter(e, c.interval))
 }
 
-// speedUp is called when there is news: the next cycle comes after one normal interval at the latest.
-func (c *cycleTimer) speedUp(n *Node, cfg *cycleConfig) {
-	c.interval = cfg.interval
-	latest := n.now() + cfg.interval + cfg.interval*time.Duration(cfg.jitter)/100
-	if c.timer == 0 || time.Duration(c.timer) > latest {
-		c.timer.set(n, cfg.timer, n.now()+cfg.withJitter(n, cfg.interval))
+// SpeedUp is called when there is news: the next cycle comes after one normal interval at the latest.
+func (c *CycleTimer) SpeedUp(e *Env, cfg *CycleConfig) {
+	c.interval = cfg.Interval
+	latest := e.Now() + cfg.Interval + cfg.Interval*time.Duration(cfg.Jitter)/100
+	if c.alarm == 0 || time.Duration(c.alarm) > latest {
+		c.alarm.Set(e, cfg.Timer, e.Now()+cfg.withJitter(e, cfg.Interval))
 	}
 }
 
-func (c *cycleConfig) withJitter(n *Node, interval time.Duration) time.Duration {
-	spread := int64(interval) * c.jitter / 100
+// Interval returns the current interval, without jitter.
+func (c *CycleTimer) Interval() time.Duration { return c.interval }
+
+// HasSlowedDown reports whether the interval has grown.
+func (c *CycleTimer) HasSlowedDown(cfg *CycleConfig) bool { return c.interval > cfg.Interval }
+
+func (c *CycleConfig) withJitter(e *Env, interval time.Duration) time.Duration {
+	spread := int64(interval) * c.Jitter / 100
 	if spread == 0 {
 		return interval
 	}
-	return interval + time.Duration(n.random().Int64N(2*spread+1)-spread)
+	return interval + time.Duration(e.Rand().Int64N(2*spread+1)-spread)
 }

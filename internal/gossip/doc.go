@@ -16,6 +16,26 @@
 // runs in real processes on TCP (package node), in tests, and in simulations with a virtual clock (package
 // sim).
 //
+// # Protocols and memberships
+//
+// The core knows no protocol and no membership. Each is a package with a row in package catalog.
+//
+//   - A protocol decides which messages a node sends to which peers, or computes a result from one value of
+//     each node. Its row is a ProtocolInfo. At each node it is a Behavior, which acts through an Env.
+//   - A membership finds peers and detects failures. Its row is a MembershipInfo. At each node it is a
+//     Membership, which acts through a MemberEnv.
+//
+// Both declare their own packets (PacketKind), timers (Timer, Alarm), parameters (package param) and metrics
+// (Metric). doc/extending.md has a worked example.
+//
+// The core gives every protocol the Store of messages with their paths, and reconciliation: reconcile.go finds
+// the messages that one of two nodes lacks, and sessions.go decides when to do this, and with whom. limits.go,
+// conflict.go and spare.go filter messages before a protocol sees them, and linger.go batches the packets that
+// it has sent.
+//
+// Write events change the shared state, on which all nodes agree in the end. That needs nothing from a driver,
+// protocol or membership: see shared_state.go, and package crdt.
+//
 // # How to write a driver
 //
 //   - One goroutine at a time calls Step, with a time that never decreases.
@@ -34,7 +54,7 @@
 // PeerList and Timers are enough for a simple driver. doc/drivers.md walks through one, that of package
 // maelstrom.
 //
-// # Memberships
+// # Drivers and memberships
 //
 // With a membership a node finds its peers itself, and the driver's list is only its contacts. The rules for
 // the driver change:
@@ -45,34 +65,4 @@
 //   - LinkDown says that a link broke or could not be opened. There is no LinkUp.
 //   - The driver closes links that are idle, and reports LinkClosed. With Protocol.StandingLinks it keeps
 //     those to peers.
-//
-// A new membership is a file with the methods of membership, and a row in memberships.go.
-//
-// # Shared state
-//
-// Write events change keys that all nodes agree on in the end. That needs nothing more of a driver, protocol
-// or membership: see state.go, and package crdt.
-//
-// # How to add a protocol
-//
-// A protocol decides which messages a node sends to which peers, or computes something from one value of
-// each node.
-//
-//   - Write its file: a type with the methods of protocolState, and a function that returns its
-//     ProtocolInfo with its parameters. The smallest example is dedup.go. Protocols that compute something
-//     also implement aggregator.
-//   - Add its row to Protocols, in protocols.go. Validation, help, completion and the tests that put every
-//     protocol through chaos follow from the row.
-//   - If it needs packets of its own, add a constant and a row for each to packet.go, and an example to
-//     doc/wire-protocol.md.
-//   - Add a scenario to the scripts in transcript_test.go, and write the new golden files:
-//     go test ./internal/gossip ./internal/sim -run 'Scripts|GoldenTraces' -update
-//
-// A packet that carries what no other does needs a Content in packet.go, a codec in internal/wire/packets.go,
-// and a case in internal/sim/trace_encode.go that says what traces show of it.
-//
-// All protocols share the Store of messages with their paths, and reconciliation: reconcile.go finds the
-// messages that one of two nodes lacks, and sessions.go decides when to do this, and with whom. They also
-// share what stands before them: limits.go, conflict.go and spare.go, and what stands behind them:
-// linger.go. A protocol that remembers positions in the store needs the method forgot.
 package gossip

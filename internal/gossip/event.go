@@ -26,7 +26,7 @@ const (
 
 	// Only with a membership:
 	Join       // enter the network through the contacts; it comes before all other events
-	Quit       // say goodbye, after the Leave is done
+	Quit       // announce the departure, after the Leave is done
 	LinkClosed // the link to Event.Peer was not needed any more, and has ended in good order
 )
 
@@ -68,60 +68,4 @@ type Action struct {
 	Peer   NodeID        // Send: the receiver; Deliver: the sender, 0 if a client published it here
 	At     time.Duration // SetTimer: since the Unix epoch
 	Packet Packet
-}
-
-// Timer says what a timer is for. Drivers only hand it back. Each SetTimer fires once; none has to be
-// cancelled, since a node ignores a timer that it no longer needs.
-type Timer uint8
-
-const (
-	timerSession     Timer = iota + 1 // a reply in a reconciliation is overdue, or a Poke is due
-	timerCycle                        // the next cycle of rumor mongering or aggregation
-	timerAntiEntropy                  // the next cycle of anti-entropy
-	timerAnnounce                     // Plumtree sends its announcements
-	timerGraft                        // Plumtree: an announced message is overdue
-	timerForget                       // messages have become too old, see Limits.Retain
-	timerLinger                       // packets have waited long enough, see linger.go
-	timerShare                        // the next cycle of the shared state
-	timerPull                         // a part of the shared state is overdue
-
-	timerPeriod    // the next cycle of a membership; all timers from here on are its own
-	timerProbe     // SWIM: the answer to a probe is overdue
-	timerNack      // SWIM: the same for an indirect probe
-	timerSuspicion // SWIM: a suspicion ends
-	timerGossip    // SWIM: send news
-	timerCheck     // SWIM: the next round of checks of direct reachability
-)
-
-// resettableTimer is a timer of which only the last setting counts. It holds the time when it is due, 0
-// if it is not set.
-type resettableTimer time.Duration
-
-func (t *resettableTimer) set(n *Node, timer Timer, at time.Duration) {
-	if time.Duration(*t) != at {
-		*t = resettableTimer(at)
-		a := n.addAction(SetTimer, 0)
-		a.Timer, a.At = timer, at
-	}
-}
-
-// advance sets the timer unless it is due earlier anyway.
-func (t *resettableTimer) advance(n *Node, timer Timer, at time.Duration) {
-	if *t == 0 || time.Duration(*t) > at {
-		t.set(n, timer, at)
-	}
-}
-
-func (t *resettableTimer) drop(n *Node, timer Timer) {
-	*t = 0
-	n.addAction(DropTimer, 0).Timer = timer
-}
-
-// due reports whether the timer is due. If so, it is no longer set.
-func (t *resettableTimer) due(n *Node) bool {
-	if *t == 0 || n.now() < time.Duration(*t) {
-		return false
-	}
-	*t = 0
-	return true
 }

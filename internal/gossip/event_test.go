@@ -25,7 +25,7 @@ func TestImpossibleEventsAreRefused(t *testing.T) {
 		"an unknown kind": {Event{Kind: 200}, "unknown event kind 200"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			n := member(t, 1, 0, []NodeID{2}, "dedup")
+			n := newTestNode(t, 2)
 			before := []Action{{Kind: SetTimer}}
 			actions, err := n.Step(time.Second, c.ev, before)
 			require.EqualError(t, err, c.want)
@@ -33,26 +33,27 @@ func TestImpossibleEventsAreRefused(t *testing.T) {
 			assert.Zero(t, n.Store().Len())
 		})
 	}
-	n := member(t, 1, 0, []NodeID{2}, "dedup")
+	n := newTestNode(t, 2)
 	empty := Packet{Kind: Relay, Relays: 1, Path: NewPath([]NodeID{2}), Message: &Message{Key: Key{2, 1}}}
 	assert.EqualError(t, n.Check(2, empty), "the text is empty")
 }
 
 func TestTimersComeInOrder(t *testing.T) {
+	const first, second, third, late Timer = 7, 3, 1, 2
 	var q Timers
 	_, waits := q.Next()
 	assert.False(t, waits)
-	assert.True(t, q.Set(5, timerCycle), "it is the first")
-	assert.False(t, q.Set(9, timerGraft))
-	assert.False(t, q.Set(5, timerSession), "of two at the same time, that which was set first")
-	assert.True(t, q.Set(3, timerAntiEntropy))
+	assert.True(t, q.Set(5, second), "it is the first")
+	assert.False(t, q.Set(9, late))
+	assert.False(t, q.Set(5, third), "of two at the same time, that which was set first")
+	assert.True(t, q.Set(3, first))
 	_, due := q.Due(2)
 	assert.False(t, due)
 	var fired []Timer
 	for timer, due := q.Due(5); due; timer, due = q.Due(5) {
 		fired = append(fired, timer)
 	}
-	assert.Equal(t, []Timer{timerAntiEntropy, timerCycle, timerSession}, fired)
+	assert.Equal(t, []Timer{first, second, third}, fired)
 	at, waits := q.Next()
 	assert.True(t, waits)
 	assert.Equal(t, time.Duration(9), at)

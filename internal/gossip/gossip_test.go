@@ -1,7 +1,6 @@
 package gossip
 
 import (
-	"math/rand/v2"
 	"testing"
 	"time"
 
@@ -59,7 +58,7 @@ func TestPathsShareTheirBeginning(t *testing.T) {
 func TestTimesAreUniqueInTheNetwork(t *testing.T) {
 	seen := map[int64]NodeID{}
 	for _, id := range []NodeID{1, 2, 511, 1023, 1024} {
-		n, err := New(Config{ID: id, Peers: new(PeerList), Rand: testRand()})
+		n, err := New(Config{ID: id, Protocol: testProtocol(), Peers: new(PeerList), Rand: testRand()})
 		require.NoError(t, err)
 		for range 1000 { // all in the same nanosecond
 			n.mustStep(time.Second, Event{Kind: Publish, Text: "x", Relays: 1}, nil)
@@ -88,15 +87,16 @@ func TestTimesNeverGoBack(t *testing.T) {
 	}
 }
 
-func testRand() *rand.Rand { return rand.New(rand.NewPCG(1, 2)) }
-
 func TestConfigIsChecked(t *testing.T) {
+	protocol := testProtocol()
 	cases := map[string]Config{
-		"no id":            {Peers: new(PeerList), Rand: testRand()},
-		"id over the most": {ID: 1025, Peers: new(PeerList), Rand: testRand()},
-		"no peers":         {ID: 1, Rand: testRand()},
-		"no randomness":    {ID: 1, Peers: new(PeerList)},
-		"too many nodes":   {ID: 1, Peers: new(PeerList), MaxNodes: MaxNodeID + 1, Rand: testRand()},
+		"no protocol":      {ID: 1, Peers: new(PeerList), Rand: testRand()},
+		"no id":            {Protocol: protocol, Peers: new(PeerList), Rand: testRand()},
+		"id over the most": {Protocol: protocol, ID: 1025, Peers: new(PeerList), Rand: testRand()},
+		"no peers":         {Protocol: protocol, ID: 1, Rand: testRand()},
+		"no randomness":    {Protocol: protocol, ID: 1, Peers: new(PeerList)},
+		"too many nodes": {Protocol: protocol, ID: 1, Peers: new(PeerList), MaxNodes: MaxNodeID + 1,
+			Rand: testRand()},
 	}
 	for name, cfg := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -113,9 +113,9 @@ func TestNoKeyIsUsedTwice(t *testing.T) {
 		return n.mustStep(time.Second, Event{Kind: Publish, Text: "a", Relays: 1}, nil)[0].Packet.Message
 	}
 	peers := PeerList{2}
-	before, err := New(Config{ID: 1, Peers: &peers, Rand: testRand()})
+	before, err := New(Config{ID: 1, Protocol: testProtocol(), Peers: &peers, Rand: testRand()})
 	require.NoError(t, err)
-	after, err := New(Config{ID: 1, Peers: &peers, Rand: testRand()})
+	after, err := New(Config{ID: 1, Protocol: testProtocol(), Peers: &peers, Rand: testRand()})
 	require.NoError(t, err)
 	old := publish(before)
 	back := Packet{Kind: Repair, Message: old, Path: NewPath([]NodeID{1, 2}), Relays: 1}
@@ -128,7 +128,8 @@ func TestNoKeyIsUsedTwice(t *testing.T) {
 
 func TestCheckRefusesForgedPackets(t *testing.T) {
 	peers := PeerList{2, 3}
-	n, err := New(Config{ID: 1, Peers: &peers, Rand: testRand(), Limits: Limits{Text: 4}})
+	n, err := New(Config{ID: 1, Protocol: testProtocol(), Peers: &peers, Rand: testRand(),
+		Limits: Limits{Text: 4}})
 	require.NoError(t, err)
 	packet := func(text string, relays uint8, path ...NodeID) Packet {
 		key := Key{Origin: 5, Time: 1024}
@@ -156,7 +157,7 @@ func TestCheckRefusesForgedPackets(t *testing.T) {
 }
 
 func TestStoreCountsItsMemory(t *testing.T) {
-	n, err := New(Config{ID: 1, Peers: new(PeerList), Rand: testRand()})
+	n, err := New(Config{ID: 1, Protocol: testProtocol(), Peers: new(PeerList), Rand: testRand()})
 	require.NoError(t, err)
 	n.mustStep(0, Event{Kind: Publish, Text: "12345", Relays: 1}, nil)
 	assert.EqualValues(t, recordBytes+5+arrivalBytes+pathBytes, n.Store().Bytes())

@@ -10,7 +10,7 @@ import (
 // TestIndexFindsEveryKey adds messages nearly in the order of their times, and looks up keys that are in the
 // store and keys that are not.
 func TestIndexFindsEveryKey(t *testing.T) {
-	n, err := New(Config{ID: 1, Peers: &PeerList{2}, Rand: rand.New(rand.NewPCG(1, 2))})
+	n, err := New(Config{ID: 1, Protocol: testProtocol(), Peers: &PeerList{2}, Rand: testRand()})
 	require.NoError(t, err)
 	random := rand.New(rand.NewPCG(3, 4))
 	order := random.Perm(300)

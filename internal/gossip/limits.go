@@ -14,14 +14,14 @@ type Limits struct {
 	Store  int64         // see Store.Bytes; the shared state may take as much again
 	Retain time.Duration // the age at which messages are forgotten; the same at all nodes
 	Nodes  int           // the size of the network, for MaxPath and Founders; the same at all nodes
-	Grace  time.Duration // see SharedConfig.Grace
+	Grace  time.Duration // see ArenaConfig.Grace
 }
 
 // ErrFull is the error for a published text or a write for which there is no room.
 var ErrFull = errors.New("no room for the message")
 
-// limits are the Limits, with what a node has to remember because of them.
-type limits struct {
+// admission decides which messages a node stores: it holds the Limits, and the state that they need.
+type admission struct {
 	Limits
 	horizon int64 // messages from before this time are forgotten
 	full    bool  // see Store.Full
@@ -30,18 +30,18 @@ type limits struct {
 	spares  map[Key]Packet // see Node.KeepSpare
 }
 
-// maxLead is how far the time of a message may be ahead of the clock where that time matters: a message from
-// the far future would never be forgotten.
-const maxLead = time.Minute
+// MaxClockLead is how far a time from another node may be ahead of the clock where that time matters: a
+// message from the far future would never be forgotten.
+const MaxClockLead = time.Minute
 
-// MaxPath returns the most nodes that the path of a relay can have. With flood a copy can pass each node
-// twice as often as its relay limit says. Drivers refuse longer paths before they allocate them.
+// MaxPath returns the most nodes that the path of a relay can have. With RepeatedFlooding a copy can pass
+// each node twice as often as its relay limit says. Drivers refuse longer paths before they allocate them.
 func (n *Node) MaxPath(relays uint8) int {
-	shared := n.store.shared
-	if shared.limits.Nodes == 0 {
+	arena := n.arena
+	if arena.admission.Nodes == 0 {
 		return math.MaxInt
 	}
-	return max(shared.cfg.MaxNodes, 2*int(relays)*shared.limits.Nodes)
+	return max(arena.cfg.MaxNodes, 2*int(relays)*arena.admission.Nodes)
 }
 
 // screen handles the messages that protocols do not see: those with another text for a stored key, those of
@@ -79,7 +79,7 @@ func (n *Node) screen(from NodeID, p *Packet) bool {
 // passOn relays a message for which there is no room, once. It goes to all peers whatever the protocol is:
 // they cannot ask for it later.
 func (n *Node) passOn(from NodeID, p *Packet) {
-	l := &n.store.shared.limits
+	l := &n.arena.admission
 	l.missed = true
 	if l.passed.has(p.Message.Key) || n.store.isAhead(p.Message.Key) {
 		return
@@ -91,11 +91,11 @@ func (n *Node) passOn(from NodeID, p *Packet) {
 
 // Full reports whether the last new message found no room, and none was forgotten since. A store that is half
 // empty is not full: only that text was too large.
-func (s *Store) Full() bool { return s.shared.limits.full }
+func (s *Store) Full() bool { return s.arena.admission.full }
 
 // tryRoom reports whether there is room for a new message, and notes the result for Full.
 func (s *Store) tryRoom(text string) bool {
-	l := &s.shared.limits
+	l := &s.arena.admission
 	fits := l.Store == 0 || s.Bytes()+recordBytes+int64(len(text))+s.arrivalSize() <= l.Store
 	l.full = !fits && s.Bytes() > l.Store/2
 	return fits
@@ -104,44 +104,44 @@ func (s *Store) tryRoom(text string) bool {
 // hasRoomForPath reports whether to keep the path of a duplicate. The last quarter of the store is for
 // messages.
 func (s *Store) hasRoomForPath() bool {
-	limit := s.shared.limits.Store
+	limit := s.arena.admission.Store
 	return limit == 0 || s.Bytes()+s.arrivalSize() <= limit-limit/4
 }
 
 // arrivalSize returns the most that the arrival of the current packet can add to Bytes.
-func (s *Store) arrivalSize() int64 { return arrivalBytes + s.shared.paths.bytes + pathBytes }
+func (s *Store) arrivalSize() int64 { return arrivalBytes + s.arena.paths.bytes + pathBytes }
 
 // retains reports whether the store keeps messages of this age.
 func (s *Store) retains(key Key) bool {
-	l := &s.shared.limits
+	l := &s.arena.admission
 	return l.Retain == 0 || key.Time >= l.horizon && !s.isAhead(key)
 }
 
-func (s *Store) isAhead(key Key) bool { return key.Time > int64(s.shared.now+maxLead) }
+func (s *Store) isAhead(key Key) bool { return key.Time > int64(s.arena.now+MaxClockLead) }
 
 // declines reports whether it is useless to ask for a message: the node would neither keep it nor pass it on.
 func (s *Store) declines(key Key) bool {
-	return !s.retains(key) || s.Full() && s.shared.limits.passed.has(key)
+	return !s.retains(key) || s.Full() && s.arena.admission.passed.has(key)
 }
 
 // forgetOld forgets the messages that are too old, and fetches those for which there was no room. It runs at
 // round times, so that all nodes forget the same messages at the same moment.
 func (n *Node) forgetOld() {
-	l := &n.store.shared.limits
+	l := &n.arena.admission
 	if l.Retain == 0 {
 		return
 	}
 	period := min(l.Retain/10, time.Second)
 	tick := n.now().Truncate(period)
-	new(resettableTimer).set(n, timerForget, tick+period)
+	new(Alarm).Set(n.env(), timerForget, tick+period)
 	l.horizon = int64(tick - l.Retain)
 	before := n.store.Bytes()
 	n.store.forgetBefore(l.horizon)
 	if n.store.Bytes() == before {
 		return
 	}
-	n.protocol.forgot(n)
-	if l.missed && n.guaranteesDelivery {
+	n.behavior.Forgot(n.env())
+	if l.missed && n.isReliable {
 		for k := range n.peers.Len() {
 			n.ensureSessions().pullFrom(n, n.peers.At(k))
 		}
@@ -165,9 +165,9 @@ func (s *Store) forgetBefore(horizon int64) {
 	for more.start < s.end && !s.Has(more.start) {
 		more.start++
 	}
-	more.rest.dropBefore(more.start - 1)
-	s.shared.lastLookup = lastLookup{}
-	for key, spare := range s.shared.limits.spares {
+	more.rest.DropBefore(more.start - 1)
+	s.arena.lastLookup = lastLookup{}
+	for key, spare := range s.arena.admission.spares {
 		if key.Time < horizon {
 			s.releaseSpare(spare.Message)
 		}

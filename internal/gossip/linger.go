@@ -3,6 +3,8 @@ package gossip
 import (
 	"slices"
 	"time"
+
+	"gossip/internal/param"
 )
 
 // lingering lets the packets of any protocol wait for each other, so that they leave in one Step. A driver
@@ -16,14 +18,13 @@ import (
 //
 // The packets of a membership never wait: it would take their delay for a failure.
 type lingering struct {
-	protocolState
 	linger time.Duration
 
 	waiting     []waitingPacket
 	messages    int                    // waiting packets that carry a message
 	textBytes   int                    // of these messages
 	peerHas     map[peerMessage]string // texts that peers have sent since the first packet began to wait
-	timer       resettableTimer
+	timer       Alarm
 	sentAt      time.Duration // when the node last sent
 	publishedAt time.Duration // when a message from a client last left at once
 }
@@ -46,9 +47,9 @@ const (
 )
 
 // lingerParam ends at sessionTimeout: a reply that waited longer would count as overdue.
-func lingerParam() Param {
-	return Param{
-		Name: "linger", Type: Duration, Min: int64(time.Millisecond), Max: int64(sessionTimeout),
+func lingerParam() param.Param {
+	return param.Param{
+		Name: "linger", Type: param.Duration, Min: int64(time.Millisecond), Max: int64(sessionTimeout),
 		Default: "0", Optional: true,
 		Doc: "time for which a busy node holds packets to send them in one batch; 0 " +
 			"sends each immediately",
@@ -59,20 +60,20 @@ func lingerParam() Param {
 // afterEvent takes the packets that have to wait out of the actions from position first on.
 func (l *lingering) afterEvent(n *Node, ev *Event, first int) {
 	l.noteArrival(n, ev)
-	shared := n.store.shared
-	kept := shared.actions[:first]
+	arena := n.arena
+	kept := arena.actions[:first]
 	wasEmpty := len(l.waiting) == 0
-	for _, a := range shared.actions[first:] {
+	for _, a := range arena.actions[first:] {
 		if a.Kind == Send && !a.Packet.Kind.OfMembership() {
 			l.add(a.Peer, a.Packet)
 		} else {
 			kept = append(kept, a)
 		}
 	}
-	clear(shared.actions[len(kept):])
-	shared.actions = kept
+	clear(arena.actions[len(kept):])
+	arena.actions = kept
 
-	isOver := l.timer.due(n)
+	isOver := l.timer.Due(n.env())
 	wasSilent := wasEmpty && n.now() >= l.sentAt+l.linger
 	joinsLast := wasEmpty && n.now() == l.sentAt // what came in one batch goes on in one
 	switch {
@@ -83,13 +84,13 @@ func (l *lingering) afterEvent(n *Node, ev *Event, first int) {
 	case isOver, wasSilent, joinsLast, l.isFull(n), isHandingOn(n, ev):
 		l.flush(n)
 	case wasEmpty:
-		l.timer.set(n, timerLinger, n.now()+l.linger)
+		l.timer.Set(n.env(), timerLinger, n.now()+l.linger)
 	}
 }
 
 // noteArrival remembers that a peer has a message, unless the protocol promises a number of copies.
 func (l *lingering) noteArrival(n *Node, ev *Event) {
-	promisesCopies := n.store.shared.cfg.Protocol.info.UsesRelayLimit
+	promisesCopies := n.Protocol().info.Style == RepeatedFlooding
 	if ev.Kind != Receive || !ev.Packet.Kind.Payload() || l.messages == 0 || promisesCopies {
 		return
 	}
@@ -113,13 +114,13 @@ func (l *lingering) isFull(n *Node) bool {
 }
 
 // isHandingOn reports whether this node or a peer hands on its messages before it ends. Drivers give that
-// little time. A peer shows it by a reconciliation that only pushes; that of antientropy with mode=push looks
-// the same.
+// little time. A peer shows it by a reconciliation that only pushes, so a protocol's own reconciliations of
+// that kind never wait either.
 func isHandingOn(n *Node, ev *Event) bool {
 	if ev.Kind == Receive && ev.Packet.Kind == Sync && !ev.Packet.Control.Sync.Pull {
 		return true
 	}
-	return n.sessions != nil && n.sessions.leaveRequested
+	return n.leaveRequested()
 }
 
 // flush sends the waiting packets in their order.
@@ -136,6 +137,5 @@ func (l *lingering) flush(n *Node) {
 	l.messages, l.textBytes, l.timer, l.sentAt = 0, 0, 0, n.now()
 }
 
-func (l *lingering) active() bool { return l.messages > 0 || l.protocolState.active() }
-
-func (l *lingering) pushes() bool { return l.messages > 0 || pushes(l.protocolState) }
+// holdsMessages reports whether a packet with a message waits to be sent.
+func (n *Node) holdsMessages() bool { return n.lingers && n.extras.linger.messages > 0 }

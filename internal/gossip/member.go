@@ -1,9 +1,6 @@
 package gossip
 
-import (
-	"fmt"
-	"time"
-)
+import "time"
 
 // MemberState is what one node thinks of another.
 type MemberState uint8
@@ -13,7 +10,7 @@ const (
 	Alive   MemberState = iota
 	Suspect             // it has missed a probe, and may still refute that
 	Dead
-	Left // it said goodbye
+	Left // it announced its departure
 )
 
 func (s MemberState) String() string { return [...]string{"alive", "suspect", "dead", "left"}[s] }
@@ -39,68 +36,28 @@ func (c Cause) String() string {
 
 // Member is what a node knows of another one.
 type Member struct {
-	ID     NodeID
-	Number uint32        // sampling: the age; swim: the incarnation; hyparview: see its views
-	Since  time.Duration // when it got this state or entered the view, since the Unix epoch
-	By     NodeID        // who told of it; 0 if nobody did
-	State  MemberState
-	Cause  Cause
+	ID          NodeID
+	Incarnation uint32        // a version that the member raises to refute a suspicion; 0 if there is none
+	Since       time.Duration // when it got this state or entered the view, since the Unix epoch
+	By          NodeID        // the node that reported it; 0 if none did
+	State       MemberState
+	Cause       Cause
 }
 
-// Descriptor is what a packet says about a member. Addresses are the business of the driver.
+// Descriptor is what a packet says about a member. The driver adds the address of that member.
 type Descriptor struct {
 	ID      NodeID
-	Number  uint32 // as in Member
-	Accuser NodeID // whose probe it has missed; swim, of the sender itself: see swim_bridges.go
+	Number  uint32 // the membership defines its meaning, such as an age or an incarnation
+	Accuser NodeID // a second node that the entry is about, such as the one whose probe was missed; or 0
 	State   MemberState
 }
 
 // MemberPacket is the content of the packets of all memberships.
 type MemberPacket struct {
 	List     []Descriptor
-	Number   uint32 // see the kinds of packets
+	Number   uint32 // the kind of the packet defines its meaning
 	Datagram bool   // it needs no link, and may get lost or overtake others; the driver sets it on arrival
 }
 
 // Datagram reports whether the packet travels without a link.
 func (p *Packet) Datagram() bool { return p.Kind.OfMembership() && p.Control.Members.Datagram }
-
-func (n *Node) sendMembers(kind PacketKind, to NodeID, p MemberPacket) {
-	n.send(to, Packet{Kind: kind, Control: &Control{Members: &p}})
-}
-
-// noMembers is the content of all packets that say no more than their kind. A Control never changes.
-var noMembers = &Control{Members: new(MemberPacket)}
-
-func (n *Node) signal(kind PacketKind, to NodeID) { n.send(to, Packet{Kind: kind, Control: noMembers}) }
-
-func (n *Node) notify(m Member) {
-	a := n.addAction(Notify, m.ID)
-	a.State, a.Cause = m.State, m.Cause
-}
-
-// checkMembers refuses ids that no node of the network can have. That bounds every list of members.
-func (n *Node) checkMembers(from NodeID, p *MemberPacket) error {
-	largest := NodeID(n.store.shared.cfg.MaxNodes)
-	switch {
-	case p == nil:
-		return errNoContent
-	case from < 1 || from > largest || from == n.id:
-		return fmt.Errorf("sender %d is not another node of this network", from)
-	}
-	for _, d := range p.List {
-		if d.ID < 1 || max(d.ID, d.Accuser) > largest || d.State > Left {
-			return fmt.Errorf("invalid entry for member %d: IDs must be 1 to %d, and states 0 to %d",
-				d.ID, largest, Left)
-		}
-	}
-	return nil
-}
-
-func descriptors(ids ...NodeID) []Descriptor {
-	list := make([]Descriptor, len(ids))
-	for i, id := range ids {
-		list[i].ID = id
-	}
-	return list
-}

@@ -1,5 +1,7 @@
 package gossip
 
+import "gossip/internal/slab"
+
 // Path lists the nodes that one copy of a message visited, from its origin to the node that holds it. A
 // node can be in it more than once. A nil Path is empty. Paths never change, so they can share their
 // beginnings: a longer path costs one element more.
@@ -20,7 +22,7 @@ func (p *Path) Append(node NodeID) *Path { return new(PathAllocator).Append(p, n
 // PathAllocator allocates paths. Without a cache it does so in blocks, which stay in memory as long as any
 // path in them. With a cache it cannot: each block would point to an older one, and none would ever be freed.
 type PathAllocator struct {
-	blocks slab[Path]
+	blocks slab.Allocator[Path]
 	// recent caches paths by their hash, so that a path that comes again takes no memory. In a small
 	// network nearly all do. It is nil without a cache.
 	recent []*Path
@@ -62,7 +64,7 @@ func (a *PathAllocator) Append(p *Path, node NodeID) *Path {
 	a.bytes += pathBytes
 	var next *Path
 	if a.recent == nil {
-		next = &a.blocks.take(1)[0]
+		next = &a.blocks.Take(1)[0]
 	} else {
 		next = new(Path)
 		a.recent[hash%recentPaths], a.newest = next, next

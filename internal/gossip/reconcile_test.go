@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"gossip/internal/testenv"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"gossip/internal/testenv"
 )
 
 // exchange says what one reconciliation cost, and how it went.
@@ -102,7 +102,7 @@ func randomMessages(rng *rand.Rand, n int, text string) []*Message {
 }
 
 func storeOf(messages ...[]*Message) *Store {
-	s := &Store{shared: new(Shared)}
+	s := &Store{arena: new(Arena)}
 	for _, some := range messages {
 		for _, m := range some {
 			s.add(m, 1)
@@ -167,7 +167,7 @@ func TestLongReconcileEmptyWithMany(t *testing.T) {
 				t.Run(name, func(t *testing.T) {
 					full := storeOf(randomMessages(rand.New(rand.NewPCG(1, 1)), many,
 						strings.Repeat("x", size)))
-					a, b := full, &Store{shared: new(Shared)}
+					a, b := full, &Store{arena: new(Arena)}
 					if emptyBegins {
 						a, b = b, a
 					}
@@ -336,14 +336,14 @@ func requireReconciledQuick(t testing.TB, a, b *Store) exchange {
 
 func TestCostFollowsTheDifference(t *testing.T) {
 	cost := func(n, d int) float64 {
-		var bytes []float64
-		for seed := range 5 {
+		const runs = 5
+		bytes := 0
+		for seed := range runs {
 			rng := rand.New(rand.NewPCG(uint64(seed), uint64(n+d)))
 			all, more := randomMessages(rng, n, "x"), randomMessages(rng, d, "x")
-			bytes = append(bytes, float64(requireReconciledQuick(t, storeOf(all),
-				storeOf(all, more)).bytes()))
+			bytes += requireReconciledQuick(t, storeOf(all), storeOf(all, more)).bytes()
 		}
-		return sampleOf(bytes).mean
+		return float64(bytes) / runs
 	}
 	small, large := cost(500, 10), cost(32_000, 10)
 	t.Logf("10 of 500: %.0f bytes; 10 of 32,000: %.0f", small, large)
@@ -388,8 +388,7 @@ func TestCheckRefusesMalformedReconciliations(t *testing.T) {
 	for name, p := range bad {
 		t.Run(name, func(t *testing.T) {
 			assert.Error(t, p.check())
-			n, err := New(Config{ID: 1, Peers: &PeerList{2}, Rand: testRand()})
-			require.NoError(t, err)
+			n := newTestNode(t, 2)
 			assert.Error(t, n.Check(2, Packet{Kind: Sync, Control: &Control{Sync: p}}))
 		})
 	}

@@ -2,6 +2,7 @@ package gossip
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"time"
 )
@@ -17,14 +18,12 @@ type sessions struct {
 	active         []session
 	pullQueue      []NodeID // peers to pull from next, each only once
 	lastNumber     uint32   // of the last session
-	timer          resettableTimer
+	timer          Alarm
 	peerProgress   peerProgress // found out by sessions that only push
 	pendingPoke    pendingPoke
 	replyTime      time.Duration // how long replies took lately; 0 before the first
 	leaveRequested bool          // a Leave event came
 	handedOn       bool          // since then, a peer was found to have all messages of the node
-
-	sharing *sharing // nil without shared state; it is here because a Node has no room for it
 }
 
 // pendingPoke is a planned Poke: a peer sent new messages unasked, and our other peers must learn of them.
@@ -101,8 +100,8 @@ func (s *sessions) restart(n *Node, peer NodeID) {
 	}
 }
 
-// startRound starts the session of an anti-entropy cycle, unless an earlier one with the
-// same peer still waits for a reply: if each cycle started it again, it would never end.
+// startRound starts a session for Env.Reconcile, unless an earlier one with the same peer still waits for a
+// reply: if each cycle started it again, it would never end.
 func (s *sessions) startRound(n *Node, begun session) {
 	for _, a := range s.active {
 		if a.peer == begun.peer && !a.repair && !a.leave && n.now() < a.requestedAt+s.replyTimeout() {
@@ -277,10 +276,10 @@ func (s *sessions) linkDown(n *Node, peer NodeID) {
 }
 
 // timerFired sends a Poke that is due, and ends the sessions whose peer is overdue. Repairs are retried after
-// the next planned session has started, and so is what a leaving node hands on. Anti-entropy is not retried:
-// its next cycle comes anyway.
+// the next planned session has started, and so is what a leaving node hands on. The sessions of
+// Env.Reconcile are not retried, because the protocol starts the next one in its next cycle.
 func (s *sessions) timerFired(n *Node) {
-	if !s.timer.due(n) {
+	if !s.timer.Due(n.env()) {
 		return
 	}
 	if s.pendingPoke.at != 0 && s.pendingPoke.at <= n.now() {
@@ -318,7 +317,7 @@ func (s *sessions) setTimer(n *Node) {
 		}
 	}
 	if first != 0 {
-		s.timer.advance(n, timerSession, first)
+		s.timer.Advance(n.env(), timerSession, first)
 	}
 }
 
@@ -339,4 +338,28 @@ func (s *sessions) leaving(n *Node) bool {
 		return true
 	}
 	return slices.ContainsFunc(s.active, func(a session) bool { return a.leave })
+}
+
+// peerProgress says how many messages each peer is known to have, counted from the first one in this
+// node's store. A node that only pushes may slow down when its peers lack nothing.
+type peerProgress map[NodeID]int
+
+// allMessages is the progress of a peer without a link: both ends reconcile when the link comes up.
+const allMessages = math.MaxInt
+
+func (p *peerProgress) set(peer NodeID, messages int) {
+	if *p == nil {
+		*p = make(peerProgress)
+	}
+	(*p)[peer] = messages
+}
+
+// complete reports whether every peer has all messages of the node.
+func (p peerProgress) complete(n *Node) bool {
+	for k := range n.peers.Len() {
+		if p[n.peers.At(k)] < n.store.end {
+			return false
+		}
+	}
+	return true
 }

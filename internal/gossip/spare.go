@@ -14,7 +14,7 @@ import (
 // the link to the origin goes down before, the spare is delivered.
 func (n *Node) KeepSpare(p Packet) (kept, isNew bool) {
 	s, m := &n.store, p.Message
-	l := &s.shared.limits
+	l := &s.arena.admission
 	if i, known := s.Find(m.Key); known {
 		return s.record(i).Message.Text == m.Text, false
 	}
@@ -34,18 +34,18 @@ func (n *Node) KeepSpare(p Packet) (kept, isNew bool) {
 }
 
 // Spares yields the spares, in any order.
-func (n *Node) Spares() iter.Seq[Packet] { return maps.Values(n.store.shared.limits.spares) }
+func (n *Node) Spares() iter.Seq[Packet] { return maps.Values(n.arena.admission.spares) }
 
 // spareSize is the room that a spare reserves for its delivery.
 func spareSize(m *Message) int64 { return recordBytes + int64(len(m.Text)) + arrivalBytes + pathBytes }
 
 // releaseSpare removes and returns the spare of a message, if there is one.
 func (s *Store) releaseSpare(m *Message) (spare Packet, kept bool) {
-	spare, kept = s.shared.limits.spares[m.Key]
+	spare, kept = s.arena.admission.spares[m.Key]
 	if !kept || spare.Message.Text != m.Text {
 		return Packet{}, false
 	}
-	delete(s.shared.limits.spares, m.Key)
+	delete(s.arena.admission.spares, m.Key)
 	s.more.bytes -= spareSize(m)
 	return spare, true
 }
@@ -53,7 +53,7 @@ func (s *Store) releaseSpare(m *Message) (spare Packet, kept bool) {
 // deliverSpares delivers the spares of an origin, or with 0 all, as if a reconciliation had brought them.
 func (n *Node) deliverSpares(origin NodeID) {
 	var due []Packet
-	for key, spare := range n.store.shared.limits.spares {
+	for key, spare := range n.arena.admission.spares {
 		if key.Origin == origin || origin == 0 {
 			due = append(due, spare)
 		}

@@ -3,6 +3,8 @@ package gossip
 import (
 	"iter"
 	"time"
+
+	"gossip/internal/slab"
 )
 
 // Arrival is one copy of a message that the node received.
@@ -24,24 +26,24 @@ type Record struct {
 // Store holds the messages of one node. The position of a message is its number in the order of delivery,
 // from 0. It never changes: a forgotten message leaves a gap.
 type Store struct {
-	shared *Shared
-	first  Record // not in more: most simulated nodes have one message
-	end    int
-	more   *records // nil while there is only one message
+	arena *Arena
+	first Record // not in more: most simulated nodes have one message
+	end   int
+	more  *records // nil while there is only one message
 }
 
 // records is what only a store with several messages needs.
 type records struct {
-	rest        chunks[Record] // all but the first; a gap is a zero Record
-	bytes       int64          // of these, and of the spares
-	repeatBytes int64          // the part of bytes that is due to relay limits above 1, see Record.repeatBytes
-	index       index          // nil while a scan is faster
-	sorted      keySet         // the keys at the last reconciliation
-	start       int            // all positions before it are gaps
-	forgotten   int            // the number of gaps
+	rest        slab.Chunks[Record] // all but the first; a gap is a zero Record
+	bytes       int64               // of these, and of the spares
+	repeatBytes int64               // the part of bytes that is due to relay limits above 1, see Record.repeatBytes
+	index       index               // nil while a scan is faster
+	sorted      keySet              // the keys at the last reconciliation
+	start       int                 // all positions before it are gaps
+	forgotten   int                 // the number of gaps
 }
 
-// lastLookup remembers the last Find in the stores of a Shared. A packet is looked up twice: in Check
+// lastLookup remembers the last Find in the stores of an Arena. A packet is looked up twice: in Check
 // and in Step.
 type lastLookup struct {
 	store    *Store
@@ -112,7 +114,7 @@ func (s *Store) record(i int) *Record {
 	if i == 0 {
 		return &s.first
 	}
-	return s.more.rest.at(i - 1)
+	return s.more.rest.At(i - 1)
 }
 
 func (s *Store) moreRecords() *records {
@@ -158,7 +160,7 @@ func (s *Store) charge(i int, bytes int64) {
 
 // Find returns the position of a message, and whether the node has it.
 func (s *Store) Find(key Key) (int, bool) {
-	m := &s.shared.lastLookup
+	m := &s.arena.lastLookup
 	if m.key != key || m.store != s {
 		at, found := s.find(key)
 		*m = lastLookup{s, key, at, found}
@@ -191,13 +193,13 @@ func (s *Store) add(m *Message, relays uint8) int {
 	i := s.end
 	s.end++
 	r := Record{Message: m, Relays: relays, bytes: recordBytes + int64(len(m.Text))}
-	s.shared.lastLookup = lastLookup{s, m.Key, i, true}
+	s.arena.lastLookup = lastLookup{s, m.Key, i, true}
 	if i == 0 {
 		s.first = r
 		return i
 	}
 	more := s.moreRecords()
-	more.rest.add(r)
+	more.rest.Add(r)
 	more.bytes += r.bytes
 	if i == scanLimit {
 		more.index = index{}
@@ -219,10 +221,10 @@ func (s *Store) addArrival(n *Node, i int, path *Path, all bool) *Path {
 	enough := !all && n.pathsFull(len(r.Arrivals))
 	if enough || len(r.Arrivals) > 0 && !s.hasRoomForPath() {
 		r.WithoutPath++
-		s.shared.paths.discard()
+		s.arena.paths.discard()
 		return nil
 	}
-	path = s.shared.paths.Append(path, n.id)
+	path = s.arena.paths.Append(path, n.id)
 	s.addArrivalHere(n, i, path, n.now())
 	return path
 }
@@ -234,11 +236,11 @@ func (s *Store) countArrival(i int) { s.record(i).WithoutPath++ }
 func (s *Store) addArrivalHere(n *Node, i int, path *Path, at time.Duration) {
 	r := s.record(i)
 	if r.Arrivals == nil {
-		r.Arrivals = s.shared.arrivals.take(n.arrivalsExpected())[:0]
+		r.Arrivals = s.arena.arrivals.Take(n.arrivalsExpected())[:0]
 	}
 	r.Arrivals = append(r.Arrivals, Arrival{Path: path, At: at})
 	before := r.repeatBytes()
-	s.charge(i, arrivalBytes+s.shared.paths.takeBytes())
+	s.charge(i, arrivalBytes+s.arena.paths.takeBytes())
 	if i > 0 {
 		s.more.repeatBytes += r.repeatBytes() - before
 	}
@@ -259,4 +261,25 @@ func (s *Store) sortedKeys() keySet {
 	}
 	more.sorted.add(added)
 	return more.sorted
+}
+
+// minPathsKept is the number of paths that a node keeps for each message; with more peers it keeps one
+// for each. Without a limit, protocols that send a message again and again could fill the memory.
+const minPathsKept = 64
+
+// pathsFull reports whether a message with so many arrivals gets no more paths.
+func (n *Node) pathsFull(arrivals int) bool {
+	if keep := n.arena.cfg.PathsKept; keep > 0 {
+		return arrivals >= keep
+	}
+	return arrivals >= minPathsKept && arrivals > n.peers.Len()
+}
+
+// arrivalsExpected returns for how many arrivals of a message to allocate memory at once: one from each
+// peer, as in flooding on a sparse graph.
+func (n *Node) arrivalsExpected() int {
+	if degree := n.peers.Len(); degree > 0 && degree <= 4 {
+		return degree
+	}
+	return 1
 }

@@ -9,7 +9,8 @@ import (
 )
 
 func TestBytesWithoutRepeats(t *testing.T) {
-	n, err := New(Config{ID: 1, Peers: everyone{1, 2}, Rand: testRand(), Limits: Limits{Retain: time.Minute}})
+	n, err := New(Config{ID: 1, Protocol: testProtocol(), Peers: &PeerList{2}, Rand: testRand(),
+		Limits: Limits{Retain: time.Minute}})
 	require.NoError(t, err)
 	n.mustStep(time.Hour, Event{Kind: Start}, nil)
 	const message, arrival = recordBytes + 1, arrivalBytes + pathBytes

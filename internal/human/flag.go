@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"gossip/internal/gossip"
+	"gossip/internal/param"
 )
 
 // Flag is a pflag.Value for a variable of any type.
@@ -42,7 +42,7 @@ func (f *Flag[T]) Type() string   { return f.kind }
 // IntFlag is a flag for an integer from low to high, which may be written like 1e6.
 func IntFlag(to *int, preset, low, high int) *Flag[int] {
 	read := func(arg string) (int, error) {
-		digits, ok := gossip.IntegerDigits(arg)
+		digits, ok := param.NormalizeInteger(arg)
 		n, err := strconv.Atoi(digits)
 		if !ok || err != nil || n < low || n > high {
 			return 0, fmt.Errorf("it must be an integer from %d to %d", low, high)
@@ -129,7 +129,7 @@ type Seed struct {
 }
 
 func (s *Seed) Set(arg string) error {
-	digits, ok := gossip.IntegerDigits(arg)
+	digits, ok := param.NormalizeInteger(arg)
 	n, err := strconv.ParseUint(digits, 10, 64)
 	if !ok || err != nil {
 		return fmt.Errorf("it must be an integer from 0 to %d", uint64(1<<64-1))
@@ -148,7 +148,7 @@ func (s *Seed) String() string {
 func (s *Seed) Type() string { return "number" }
 
 // Params is a pflag.Value for the parameters of a protocol. Each use of the flag adds one.
-type Params []gossip.Setting
+type Params []param.Setting
 
 // Set accepts a parameter that was given before: cobra parses a command line twice to complete it.
 func (p *Params) Set(arg string) error {
@@ -156,7 +156,7 @@ func (p *Params) Set(arg string) error {
 	if !ok || name == "" || value == "" {
 		return errors.New("it must be NAME=VALUE, such as fanout=2")
 	}
-	*p = append(*p, gossip.Setting{Name: name, Value: value})
+	*p = append(*p, param.Setting{Name: name, Value: value})
 	return nil
 }
 
@@ -173,7 +173,7 @@ func (p *Params) Type() string { return "paramArray" }
 
 // Has reports whether a parameter was given.
 func (p Params) Has(name string) bool {
-	return slices.ContainsFunc(p, func(s gossip.Setting) bool { return s.Name == name })
+	return slices.ContainsFunc(p, func(s param.Setting) bool { return s.Name == name })
 }
 
 // Repeated returns a parameter that was given more than once, or "".

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/param"
 )
 
 // Rounded writes a number with three digits, or as an integer from 100 on.
@@ -140,7 +140,7 @@ func ParseSize(s string) (int64, error) {
 			break
 		}
 	}
-	digits, ok := gossip.IntegerDigits(number)
+	digits, ok := param.NormalizeInteger(number)
 	n, err := strconv.ParseInt(digits, 10, 64)
 	if !ok || err != nil || n < 1 || n > math.MaxInt64/factor {
 		return 0, fmt.Errorf("it must be a size of at least one byte, such as 512MiB, 2GB or 100000")

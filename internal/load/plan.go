@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -62,7 +61,7 @@ func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 			p.Messages, human.RoundSize(int64(p.Size))).
 			WithHint(fmt.Sprintf("at most %d fit within the store limit and this machine's memory", room))
 	case p.Messages == 0:
-		p.Messages, p.limit = min(presetMessages(nodes, p.Rate, worksInCycles(row)), room), publishLimit
+		p.Messages, p.limit = min(presetMessages(nodes, p.Rate, row.Style == gossip.Periodic), room), publishLimit
 	}
 	return p, nil
 }
@@ -77,11 +76,6 @@ func presetMessages(nodes int, rate float64, cyclic bool) int {
 		n = min(n, int(rate*presetSeconds))
 	}
 	return max(n, 1)
-}
-
-// worksInCycles reports whether nodes act at intervals: then more messages mean more work in each cycle.
-func worksInCycles(row gossip.ProtocolInfo) bool {
-	return slices.ContainsFunc(row.Params, func(p gossip.Param) bool { return p.Name == "interval" })
 }
 
 // Source returns the messages of one of several clients: first, first+clients and so on.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"gossip/internal/gossip"
+	"gossip/internal/catalog"
 )
 
 func TestPresetMessages(t *testing.T) {
@@ -33,13 +33,6 @@ func TestPresetMessages(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			assert.Equal(t, tt.want, presetMessages(tt.nodes, tt.rate, tt.cyclic))
 		})
-	}
-}
-
-func TestWorksInCycles(t *testing.T) {
-	for _, row := range gossip.Protocols() {
-		want := row.Name == "rumor" || row.Name == "antientropy" || row.Name == "hybrid" || row.Aggregates
-		assert.Equal(t, want, worksInCycles(row), row.Name)
 	}
 }
 
@@ -100,7 +93,7 @@ func TestBenchPlan(t *testing.T) {
 		"full, one": {options(func(o *Plan) { o.Messages = 1 }), 0, Plan{}, "reached their store limit"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := tt.options.fit(gossip.Protocols()[0], 16, tt.room)
+			got, err := tt.options.fit(catalog.Protocols()[0], 16, tt.room)
 			if tt.error != "" {
 				require.ErrorContains(t, err, tt.error)
 				return

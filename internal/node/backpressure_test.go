@@ -84,7 +84,7 @@ func TestClientsDoNotWaitForPeersThatStall(t *testing.T) {
 	assert.GreaterOrEqual(t, s.Traffic.Overflows, int64(2), "each gets the rest later")
 	var pokes []<-chan int
 	for _, p := range peers { // now they read, and learn that messages were dropped
-		pokes = append(pokes, p.count(gossip.Poke.Verb()))
+		pokes = append(pokes, p.count(gossip.Poke.Verb))
 	}
 	eventually(t, func() (err error) {
 		nw.nodes[9].node.do(func(s *driver) {

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/gossip"
+	"gossip/internal/protocol/epidemic"
 	"gossip/internal/wire"
 )
 
@@ -146,9 +147,9 @@ func TestPacketsGetLost(t *testing.T) {
 		s.peers[0].setConditions(wire.Conditions{Loss: loss})
 		const packets = 10_000
 		for range packets {
-			s.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: gossip.Request}})
+			s.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: epidemic.Request}})
 		}
-		left := strings.Count(taken(0), gossip.Request.Verb())
+		left := strings.Count(taken(0), epidemic.Request.Verb)
 		deviation := math.Sqrt(packets * loss * (1 - loss))
 		assert.InDelta(t, packets*(1-loss), left, 6*deviation, "loss %g", loss)
 		assert.EqualValues(t, packets, s.traffic.ControlSent, "the sender notices nothing")
@@ -164,7 +165,7 @@ func TestHeldPacketsCountTowardsTheLimitOnly(t *testing.T) {
 	one.setConditions(wire.Conditions{Latency: "10ms"})
 	put(0, strings.Repeat("x", s.cfg.OutboxLimit))
 	assert.Empty(t, s.congested())
-	s.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: gossip.Request}})
+	s.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: epidemic.Request}})
 	assert.True(t, one.link.dropping)
 	s.drained(one.link) // the writer has nothing to do, but the peer has not got everything
 	assert.True(t, one.link.dropping)

@@ -124,7 +124,7 @@ func (s *driver) receiveSigned(from gossip.NodeID, body []byte) error {
 		return err
 	}
 	if !packet.Kind.OfMembership() {
-		return fmt.Errorf("%s must be sent over a link, not in a datagram", packet.Kind.Verb())
+		return fmt.Errorf("%s must be sent over a link, not in a datagram", packet.Kind.Verb)
 	}
 	packet.Control.Members.Datagram = true
 	return s.receivePacket(from, packet)

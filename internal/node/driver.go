@@ -9,8 +9,10 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/journal"
+	"gossip/internal/sample"
 	"gossip/internal/wire"
 )
 
@@ -23,7 +25,7 @@ type driver struct {
 	params      []wire.Param
 	peers       peerList // ascending by id; the core has a pointer to it, unless there is an overlay
 	overlay     *overlay // nil without a membership
-	sampler     gossip.Sampler
+	sampler     sample.Sampler
 	clock       clock
 	timers      gossip.Timers
 	alarm       *time.Timer // calls fireTimers when the first timer is due
@@ -64,7 +66,7 @@ type driver struct {
 
 func newDriver(cfg Config) (_ *driver, err error) {
 	if cfg.Protocol == nil {
-		if cfg.Protocol, err = gossip.NewProtocol("", nil); err != nil {
+		if cfg.Protocol, err = catalog.NewProtocol("", nil); err != nil {
 			return nil, err
 		}
 	}
@@ -212,7 +214,7 @@ func (s *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 	if hasNewState {
 		s.announceTags()
 	}
-	if s.protocol.Aggregates {
+	if s.protocol.Aggregates() {
 		s.reportEstimate()
 	}
 	return delivered, nil
@@ -313,7 +315,7 @@ func (s *driver) drawFate(p *peer) (delay time.Duration, isLost bool) {
 }
 
 // countSent counts the packet in s.line as sent.
-func (s *driver) countSent(kind gossip.PacketKind) {
+func (s *driver) countSent(kind *gossip.PacketKind) {
 	size := int64(len(s.line))
 	s.traffic.BytesSent += size
 	if !kind.Payload() {
@@ -325,8 +327,8 @@ func (s *driver) countSent(kind gossip.PacketKind) {
 }
 
 // resentNextCycle reports whether such packets are sent again in the next cycle, so that one may be dropped.
-func (s *driver) resentNextCycle(kind gossip.PacketKind) bool {
-	return s.protocol.ContactsPeers && kind == gossip.Relay
+func (s *driver) resentNextCycle(kind *gossip.PacketKind) bool {
+	return s.protocol.Style == gossip.Periodic && kind == gossip.Relay
 }
 
 func (s *driver) write(l *link, b []byte) {

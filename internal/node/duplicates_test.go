@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/gossip"
+	"gossip/internal/catalog"
 	"gossip/internal/wire"
 )
 
@@ -45,7 +45,7 @@ func eachKindOfPair(t *testing.T, test func(t *testing.T, nw *network, log *logT
 		})
 	}
 	run("static")
-	for _, m := range gossip.Memberships()[1:] {
+	for _, m := range catalog.Memberships()[1:] {
 		run(m.Name, asMember(t, m.Name, "20ms"))
 		run(m.Name+" with UDP", asMember(t, m.Name, "20ms"), withUDP)
 	}

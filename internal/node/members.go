@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gossip/internal/gossip"
+	"gossip/internal/sample"
 	"gossip/internal/wire"
 )
 
@@ -49,9 +50,7 @@ func handleMembers(_ context.Context, n *Node, _ []byte, out *bufio.Writer) erro
 			member := wire.Member{
 				ID: int(m.ID), Addr: s.addrOf(m.ID), State: m.State.String(), SinceNS: int64(m.Since),
 				By: int(m.By), Cause: m.Cause.String(), Peer: s.isPeer(m.ID), Age: s.core.Age(m, s.clock.now),
-			}
-			if s.cfg.Protocol.Membership().FullView {
-				member.Incarnation = m.Number
+				Incarnation: m.Incarnation,
 			}
 			if !m.State.Gone() {
 				member.Tags = s.tagsOf(member.ID)
@@ -70,13 +69,14 @@ func handleSample(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 	}
 	peers := []wire.SampledPeer{}
 	n.do(func(s *driver) {
-		isDoubtful := func(m gossip.Member) bool { return m.State != gossip.Alive }
-		living := slices.DeleteFunc(s.members(), isDoubtful)
-		for i, m := range living {
-			living[i].Number = s.core.Age(m, s.clock.now)
+		var living []sample.Candidate
+		for _, m := range s.members() {
+			if m.State == gossip.Alive {
+				living = append(living, sample.Candidate{ID: m.ID, Age: s.core.Age(m, s.clock.now)})
+			}
 		}
-		for _, m := range s.sampler.Sample(s.core, living, count, order) {
-			peers = append(peers, wire.SampledPeer{ID: int(m.ID), Addr: s.addrOf(m.ID), Age: m.Number})
+		for _, m := range s.sampler.Sample(living, count, order, s.core.Rand()) {
+			peers = append(peers, wire.SampledPeer{ID: int(m.ID), Addr: s.addrOf(m.ID), Age: m.Age})
 		}
 	})
 	return reply(out, wire.SampleReply{Node: n.cfg.ID, Peers: peers})

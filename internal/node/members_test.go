@@ -12,13 +12,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
+	"gossip/internal/membership/view"
 	"gossip/internal/wire"
 )
 
 // asMember gives a node a membership with a period, and no UDP.
 func asMember(t testing.TB, membership, period string) func(*Config) {
-	protocol, err := gossip.NewProtocolOver(membership, "", map[string]string{"interval": period})
+	protocol, err := catalog.NewProtocolOver(membership, "", map[string]string{"interval": period})
 	require.NoError(t, err)
 	return func(c *Config) { c.Protocol = protocol }
 }
@@ -54,7 +56,7 @@ func chain() map[int][]int { return map[int][]int{1: {}, 2: {1}, 3: {2}, 4: {3}}
 
 func TestOneContactIsEnoughToJoin(t *testing.T) {
 	t.Parallel()
-	for _, m := range gossip.Memberships()[1:] {
+	for _, m := range catalog.Memberships()[1:] {
 		t.Run(m.Name, func(t *testing.T) {
 			nw := start(t, chain(), asMember(t, m.Name, "200ms"))
 			nw.believes(1, 4, "alive")
@@ -165,7 +167,7 @@ func BenchmarkMemberMemory(b *testing.B) {
 				b.ReportMetric(float64(heap()-before)/float64(members), "B/idle-member")
 				for id := range gossip.NodeID(members) {
 					news := &gossip.MemberPacket{List: []gossip.Descriptor{{ID: id + 2, Number: 1}}}
-					p := gossip.Packet{Kind: gossip.News, Control: &gossip.Control{Members: news}}
+					p := gossip.Packet{Kind: view.News, Control: &gossip.Control{Members: news}}
 					require.NoError(b, s.receivePacket(2, p))
 				}
 				b.ReportMetric(float64(heap()-before)/float64(members), "B/changed-member")

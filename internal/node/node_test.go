@@ -15,8 +15,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
+	"gossip/internal/catalog"
 	"gossip/internal/client"
 	"gossip/internal/gossip"
+	"gossip/internal/testenv"
 	"gossip/internal/wire"
 )
 
@@ -49,6 +51,23 @@ func (nw *network) linked() {
 	nw.t.Helper()
 	for id, r := range nw.nodes {
 		require.Empty(nw.t, r.node.Ready(ctx(nw.t)), "node %d has no link to these", id)
+	}
+}
+
+// reconciled waits until the empty nodes have reconciled over their new links. A message that is published
+// earlier may also arrive as a repair.
+func (nw *network) reconciled() {
+	nw.t.Helper()
+	for id, r := range nw.nodes {
+		testenv.Until(nw.t, func() (err error) {
+			r.node.do(func(s *driver) {
+				// Each peer sends one request, and one reply.
+				if got := s.traffic.ControlReceived; got < int64(2*len(nw.peers[id])) {
+					err = fmt.Errorf("node %d has received only %d control packets", id, got)
+				}
+			})
+			return err
+		})
 	}
 }
 
@@ -242,7 +261,7 @@ func TestNewMakesOneCore(t *testing.T) {
 	cfg := DefaultConfig()
 	cfg.ID, cfg.Listener, cfg.Log = 1, l, slog.New(slog.DiscardHandler)
 	core := testing.AllocsPerRun(100, func() {
-		protocol, err := gossip.NewProtocol("", nil)
+		protocol, err := catalog.NewProtocol("", nil)
 		require.NoError(t, err)
 		_, err = gossip.New(gossip.Config{
 			ID: 1, Peers: new(gossip.PeerList), Protocol: protocol, Rand: rand.New(rand.NewPCG(1, 2)),

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/gossip"
+	"gossip/internal/catalog"
 	"gossip/internal/testenv"
 	"gossip/internal/wire"
 )
@@ -79,10 +79,10 @@ func TestLongWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
 				_, err := one.Publish(ctx(t), fmt.Sprint(i, strings.Repeat("x", 100_000)), 1)
 				require.NoError(t, err)
 			}
-			row := must(gossip.LookupProtocol(name))(t)
+			row := must(catalog.LookupProtocol(name))(t)
 			s, err := one.Status(ctx(t))
 			require.NoError(t, err)
-			if row.RelaysAtOnce {
+			if row.Floods() {
 				assert.Positive(t, s.Traffic.Overflows)
 			}
 			if name == "hybrid" {

@@ -125,7 +125,7 @@ func errSeparated(node int, peer gossip.NodeID) error {
 
 // catchUp fetches what the journal may lack. Protocols that guarantee delivery ask anyway.
 func (s *driver) catchUp(from gossip.NodeID) {
-	if s.journal != nil && !s.protocol.GuaranteesDelivery {
+	if s.journal != nil && s.protocol.Goal != gossip.Reliable {
 		s.step(gossip.Event{Kind: gossip.CatchUp, Peer: from})
 	}
 }

@@ -10,24 +10,25 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/wire"
 )
 
 // protocolOf returns a protocol with its parameters.
 func protocolOf(protocol string, params map[string]string) *gossip.Protocol {
-	p, err := gossip.NewProtocol(protocol, params)
+	p, err := catalog.NewProtocol(protocol, params)
 	if err != nil {
 		panic(err)
 	}
 	return p
 }
 
-// each runs a test with every protocol that spreads messages. Rumor mongering must never lose interest:
-// otherwise it does not guarantee delivery.
+// each runs a test with every protocol that can guarantee delivery. For this, rumor mongering must never lose
+// interest.
 func each(t *testing.T, run func(t *testing.T, row gossip.ProtocolInfo, use func(*Config))) {
-	for _, row := range gossip.Protocols() {
-		if row.Aggregates {
+	for _, row := range catalog.Protocols() {
+		if row.Goal != gossip.Reliable && row.Name != "rumor" {
 			continue
 		}
 		t.Run(row.Name, func(t *testing.T) {
@@ -67,7 +68,7 @@ func TestEveryProtocolReachesEveryNodeByTruePaths(t *testing.T) {
 			s, err := nw.client(id).Status(ctx(t))
 			require.NoError(t, err)
 			assert.Equal(t, row.Name, s.Protocol)
-			assert.Len(t, s.Params, len(row.Params))
+			assert.Len(t, s.Params, len(row.AllParams()))
 			assert.Positive(t, s.Traffic.BytesSent)
 		}
 	})
@@ -79,10 +80,9 @@ func withoutCycles(row gossip.ProtocolInfo) func(*Config) {
 	return func(c *Config) {
 		c.StopTimeout = testTimeout / 2
 		params := make(map[string]string)
-		for _, p := range row.Params {
-			if p.Name == "interval" || p.Name == "backstop_interval" {
-				prefix := strings.TrimSuffix(p.Name, "interval")
-				params[p.Name], params[prefix+"max_interval"] = "1h", "0"
+		for _, p := range row.AllParams() {
+			if prefix, isLimit := strings.CutSuffix(p.Name, "max_interval"); isLimit {
+				params[prefix+"interval"], params[p.Name] = "1h", "0"
 			}
 		}
 		c.Protocol = protocolOf(row.Name, params)
@@ -132,7 +132,7 @@ func (nw *network) repairs() (sum int64) {
 func TestANodeThatComesBackEmptyGetsTheHistory(t *testing.T) {
 	t.Parallel()
 	each(t, func(t *testing.T, row gossip.ProtocolInfo, use func(*Config)) {
-		if !row.GuaranteesDelivery {
+		if row.Goal != gossip.Reliable {
 			return
 		}
 		nw := start(t, ring(5), use)
@@ -156,7 +156,7 @@ func TestANodeThatComesBackEmptyGetsTheHistory(t *testing.T) {
 		})
 		require.NoError(t, err)
 		assert.True(t, a.Held, "%d of %d messages", a.Messages, messages)
-		if row.RelaysAtOnce { // otherwise the cycles of its peers bring some messages a second time
+		if row.Floods() { // otherwise the cycles of its peers bring some messages a second time
 			repairs := nw.repairs() - before
 			assert.GreaterOrEqual(t, repairs, int64(messages))
 			assert.Less(t, repairs, int64(2*messages), "few messages come twice")

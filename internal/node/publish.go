@@ -30,7 +30,7 @@ func (s *driver) publish(text string, relays uint8) (*gossip.Message, error) {
 		return nil, fmt.Errorf("the text has %d bytes, but the limit is %d", len(text), s.cfg.TextLimit)
 	case s.draining:
 		return nil, errStopping(s.cfg.ID)
-	case s.protocol.Aggregates:
+	case s.protocol.Aggregates():
 		return nil, fmt.Errorf("protocol %s does not spread messages; /STATUS returns its estimate",
 			s.protocol.Name)
 	case s.diskErr != nil:

@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/crdt"
 	"gossip/internal/gossip"
+	"gossip/internal/param"
 	"gossip/internal/wire"
 )
 
@@ -94,7 +95,7 @@ func (s *driver) writeForClient(w *crdt.Write) error {
 // errStateFull says what would make room. A deleted key keeps a tombstone, so deleting helps at once only if
 // the values are large.
 func (s *driver) errStateFull() error {
-	usage, grace := s.stateUsage(), gossip.FormatDuration(cmp.Or(s.cfg.Grace, gossip.DefaultGrace))
+	usage, grace := s.stateUsage(), param.FormatDuration(cmp.Or(s.cfg.Grace, gossip.DefaultGrace))
 	text := fmt.Sprintf("node %d is full: its keys have reached the limit of %d bytes",
 		s.cfg.ID, s.cfg.StoreLimit)
 	if usage.Tombstones > 0 {

@@ -236,6 +236,7 @@ func (s *driver) status() wire.Status {
 		Params:      s.params,
 		Traffic:     s.traffic,
 		Counts:      new(s.counts),
+		Metrics:     s.core.Measurements(),
 	}
 	for i, p := range s.peers {
 		status.Peers[i] = wire.PeerStatus{Peer: p.Peer, Link: wire.LinkDown}

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/gossip"
 	"gossip/internal/version"
 	"gossip/internal/wire"
 )
@@ -42,10 +41,6 @@ func TestCommandLinesOfTheNodeProgram(t *testing.T) {
 		assert.Contains(t, stdout.String(), want.stdout, line)
 		assert.Contains(t, stderr.String(), want.stderr, line)
 	}
-}
-
-func TestDefaultProtocol(t *testing.T) {
-	assert.Equal(t, gossip.Protocols()[0].Name, DefaultProtocol)
 }
 
 func TestPeerFlag(t *testing.T) {

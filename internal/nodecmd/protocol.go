@@ -3,16 +3,13 @@ package nodecmd
 import (
 	"github.com/spf13/pflag"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 )
 
-// DefaultProtocol is the first protocol of the table. It is named here, because building the table would
-// delay each node that starts.
-const DefaultProtocol = "flood"
-
-// ProtocolFlags are the flags --protocol, --membership and --param. Package gossip says what they take.
+// ProtocolFlags are the flags --protocol, --membership and --param. Package catalog says what they take.
 type ProtocolFlags struct {
 	flags      *pflag.FlagSet
 	membership string
@@ -22,8 +19,8 @@ type ProtocolFlags struct {
 
 // AddFlags declares all three flags.
 func (p *ProtocolFlags) AddFlags(fs *pflag.FlagSet) {
-	p.AddFlagsWithoutMembership(fs, DefaultProtocol)
-	fs.StringVar(&p.membership, "membership", gossip.Static,
+	p.AddFlagsWithoutMembership(fs, catalog.DefaultProtocol)
+	fs.StringVar(&p.membership, "membership", catalog.Static,
 		"`name` of the membership protocol, such as swim; gossip describe-membership lists them")
 }
 
@@ -36,7 +33,7 @@ func (p *ProtocolFlags) AddFlagsWithoutMembership(fs *pflag.FlagSet, preset stri
 
 // Parse returns the protocol with its parameters set, for real nodes.
 func (p *ProtocolFlags) Parse() (*gossip.Protocol, error) {
-	if _, err := human.LookupProtocol(p.Name); err != nil {
+	if _, err := catalog.ParseProtocol(p.Name); err != nil {
 		return nil, err
 	}
 	if name := p.Params.Repeated(); name != "" {
@@ -45,12 +42,12 @@ func (p *ProtocolFlags) Parse() (*gossip.Protocol, error) {
 	if p.flags.Changed("membership") && !p.flags.Changed("protocol") {
 		p.Name = "" // the default depends on the membership
 	}
-	protocol, err := gossip.NewProtocolOver(p.membership, p.Name, p.Params.Values())
+	protocol, err := catalog.NewProtocolOver(p.membership, p.Name, p.Params.Values())
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
 	for i, param := range p.Params {
-		p.Params[i].Name = protocol.Membership().FullName(param.Name, p.Name)
+		p.Params[i].Name = catalog.FullParamName(protocol.Membership(), p.Name, param.Name)
 	}
 	return protocol, checkPairing(protocol)
 }
@@ -58,7 +55,7 @@ func (p *ProtocolFlags) Parse() (*gossip.Protocol, error) {
 // checkPairing refuses a protocol in which somebody must choose the pairs of nodes that exchange.
 func checkPairing(protocol *gossip.Protocol) error {
 	pairing := protocol.Pairing()
-	if pairing == "" {
+	if pairing == gossip.NoPairing {
 		return nil
 	}
 	return problem.Usagef("pairing=%s needs a central coordinator to pair the nodes, "+

@@ -42,7 +42,7 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if info := protocol.Info(); o.Value != nil && !info.Aggregates {
+	if info := protocol.Info(); o.Value != nil && !info.Aggregates() {
 		return problem.Usagef("protocol %s does not compute a mean, so --value does not apply", info.Name).
 			WithHint("omit --value, or add --protocol pushsum")
 	}

@@ -5,11 +5,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gossip/internal/gossip"
+	"gossip/internal/catalog"
 )
 
 func TestWhatBecomesOfAMissedGoal(t *testing.T) {
-	for _, row := range gossip.Protocols() {
+	for _, row := range catalog.Protocols() {
 		for _, several := range []bool{false, true} {
 			assert.Contains(t, missedHint(row, several), "gossip ", row.Name)
 		}

@@ -35,7 +35,7 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 		spec:   c.Spec, inTurn: true, timeout: c.Timeout, options: c.Nodes,
 	}
 	p.Zones = topology.ZonesOf(c.Spec, c.Graph)
-	if !c.Protocol.Info().Aggregates {
+	if !c.Protocol.Info().Aggregates() {
 		for i := range c.Messages {
 			p.Messages = append(p.Messages, sim.Message{Origin: i%c.Graph.Len() + 1})
 		}

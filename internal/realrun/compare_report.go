@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/cluster/record"
 	"gossip/internal/experiment"
 	"gossip/internal/gossip"
@@ -81,7 +82,7 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 		runs := slices.Concat(simulated[metric.Name], irregular[metric.Name])
 		// No graph determines the links of a membership, but its promise holds.
 		canBeFixed := !c.Protocol.HasMembership() || metric.Name == "components" ||
-			metric.Name == "coverage" && c.Protocol.Info().GuaranteesDelivery
+			metric.Name == "coverage" && c.Protocol.Info().Goal == gossip.Reliable
 		if canBeFixed && len(runs) == 2*simulatedRuns &&
 			experiment.NearlyEqual(slices.Min(runs), slices.Max(runs)) {
 			m.Verdict = different
@@ -113,7 +114,7 @@ func (r Compared) WriteText(p human.Page) error {
 	head.Row("network", human.Printable(r.Topology.Kind)+", "+human.Amount(r.NumNodes, "node")+", seed "+
 		strconv.FormatUint(r.Seed, 10))
 	head.Row("protocol", r.Protocol)
-	if r.Membership != gossip.Static {
+	if r.Membership != catalog.Static {
 		head.Row("membership", r.Membership)
 	}
 	head.Row("latency", r.Latency+" ("+r.From+")")

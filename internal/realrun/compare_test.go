@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
@@ -52,7 +53,7 @@ func TestMetricsAreThoseOfTheSimulator(t *testing.T) {
 	require.NoError(t, err)
 	for _, protocol := range []string{"flood", "rumor", "plumtree"} {
 		t.Run(protocol, func(t *testing.T) {
-			rule, err := gossip.NewProtocol(protocol, nil)
+			rule, err := catalog.NewProtocol(protocol, nil)
 			require.NoError(t, err)
 			log := &arrivalLog{nodes: 40, index: make(map[gossip.Key]int)}
 			result, err := sim.Run(t.Context(), sim.Config{
@@ -84,7 +85,7 @@ func TestVerdicts(t *testing.T) {
 	for i := range varied {
 		varied[i], shared[i] = float64(i+1), 0.3
 	}
-	rule, err := gossip.NewProtocol("flood", nil)
+	rule, err := catalog.NewProtocol("flood", nil)
 	require.NoError(t, err)
 	c := &Comparison{Spec: topology.Spec{Kind: "line", N: 2}, Graph: new(topology.Graph), Protocol: rule,
 		Network: sim.Network{Latency: fault.Constant(time.Millisecond), Loss: 0.02}, latencyFrom: "here"}

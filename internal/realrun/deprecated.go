@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
@@ -95,7 +96,7 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 		r.Messages = append(r.Messages,
 			messagePair{m.Text, m.Origin, spreadOf(m), spreadOf(simulated.messages[i])})
 	}
-	if cfg.Protocol.Info().Aggregates {
+	if cfg.Protocol.Info().Aggregates() {
 		r.Must = []countCheck{checkEstimates(real, simulated)}
 		r.May = []figurePair{pairOf("time to converge", "ms", real, simulated, timeToConverge)}
 	} else {
@@ -154,8 +155,8 @@ func (r *Compared) checkCounts(real, simulated outcome) []countCheck {
 		})
 	}
 	checks := []countCheck{checkCount("messages accepted", len(real.messages), len(simulated.messages))}
-	info, _ := gossip.LookupProtocol(r.Protocol) // the comparison has run it
-	if info.GuaranteesDelivery && r.Loss == 0 && isDeterministic("coverage") {
+	info, _ := catalog.LookupProtocol(r.Protocol) // the comparison has run it
+	if info.Goal == gossip.Reliable && r.Loss == 0 && isDeterministic("coverage") {
 		checks = append(checks, checkDeliveries(r.NumNodes, real, simulated))
 	}
 	if !isDeterministic("payload_messages") {

@@ -27,7 +27,7 @@ func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) error {
 			what = "synchronous rounds"
 		case links != (sim.Network{}):
 			what = "--datagrams, --duplicate, --bandwidth or --latency-per link"
-		case info.Aggregates && (len(s.Faults) > 0 || s.Values.Uniform || s.Values.Listed != nil):
+		case info.Aggregates() && (len(s.Faults) > 0 || s.Values.Uniform || s.Values.Listed != nil):
 			what = "--fault or --values with an aggregation protocol"
 		case len(s.Writes) > 0:
 			what = "--write; use gossip set on a running network instead"

@@ -1,9 +1,12 @@
 package realrun
 
 import (
+	"context"
+	"slices"
 	"time"
 
 	"gossip/internal/observe"
+	"gossip/internal/sim"
 	"gossip/internal/spread"
 	"gossip/internal/wire"
 )
@@ -32,4 +35,18 @@ func (o *outcome) setTraffic(before, after wire.Traffic, n int) {
 	o.Set("payload_bytes", float64(after.BytesSent-before.BytesSent-controlBytes))
 	o.Set("control_bytes", float64(controlBytes))
 	o.Set("traffic", spread.Traffic(relays, len(o.accepted), n))
+}
+
+// collectMeasurements sets the metrics that the protocol and the membership define for themselves.
+func (p *processes) collectMeasurements(ctx context.Context, r *sim.Result) error {
+	var nodes []map[string]float64
+	for _, c := range p.clients {
+		status, err := request(ctx, c.Identity().Node, c.Status)
+		if err != nil {
+			return err
+		}
+		nodes = append(nodes, status.Metrics)
+	}
+	r.SetMeasurements(slices.Values(nodes))
+	return nil
 }

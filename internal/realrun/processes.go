@@ -17,6 +17,7 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/fault"
+	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
@@ -91,7 +92,7 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 	if err := p.connect(ctx); err != nil {
 		return real, err
 	}
-	if p.Protocol.Info().Aggregates {
+	if p.Protocol.Info().Aggregates() {
 		real, err = p.aggregate(ctx)
 	} else {
 		real, err = p.disseminate(ctx)
@@ -110,6 +111,9 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 		start, c := time.Now(), p.clients[i%len(p.clients)]
 		_, err = request(ctx, c.Identity().Node, c.Status)
 		real.roundTrips = append(real.roundTrips, time.Since(start))
+	}
+	if err == nil && len(p.Protocol.Metrics()) > 0 {
+		err = p.collectMeasurements(ctx, &real.Result)
 	}
 	if err == nil && p.Protocol.HasOverlay() {
 		err = p.measureOverlay(ctx, &real.Result)
@@ -285,7 +289,7 @@ func (p *processes) isConnecting(link wire.PeerStatus) bool {
 func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	reliable := p.Network.Loss == 0 && len(p.Faults) == 0
 	_, cycles := p.Protocol.Interval()
-	if guaranteed := p.Protocol.Info().GuaranteesDelivery; !guaranteed || !reliable && !cycles {
+	if guaranteed := p.Protocol.Info().Goal == gossip.Reliable; !guaranteed || !reliable && !cycles {
 		messages = 0
 	}
 	var last wire.Traffic
@@ -311,13 +315,11 @@ func (p *processes) quietTime() time.Duration {
 	}
 	quiet := 60*time.Millisecond + time.Duration(slowest*float64(p.Network.LongestLatency()))
 	quiet += p.Protocol.Linger()
-	interval, cycles := p.Protocol.Interval()
-	if !cycles || p.Protocol.Info().GuaranteesDelivery {
+	_, cycles := p.Protocol.Interval()
+	if !cycles || p.Protocol.Info().Goal == gossip.Reliable {
 		return quiet
 	}
-	// It is 0 if the interval never grows.
-	maxInterval, _ := time.ParseDuration(human.Params(p.Protocol.Settings()).Values()["max_interval"])
-	maxInterval = max(maxInterval, interval)
+	maxInterval := p.Protocol.MaxInterval()
 	return quiet + maxInterval + maxInterval/5
 }
 

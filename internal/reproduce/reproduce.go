@@ -55,7 +55,7 @@ type measure func(context.Context, *sim.Worker, sim.Config) (experiment.Run, err
 func Tables(o Options) []Table {
 	tables := []Table{
 		demers1(o.Quick), demers2(o.Quick), demers3(o.Quick), demers45(o.Quick),
-		rounds(o.Quick), averaging(o.Quick), pushSum(o.Quick), flood(o.Quick), plumtree(o.Quick),
+		rounds(o.Quick), averaging(o.Quick), pushSum(o.Quick), flood(o.Quick), plumtreeTable(o.Quick),
 		sampling(o.Quick), hyParView(o.Quick), swim(o.Quick), lifeguard(o.Quick),
 	}
 	for i := range tables {

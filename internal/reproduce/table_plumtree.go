@@ -5,13 +5,13 @@ import (
 	"fmt"
 
 	"gossip/internal/experiment"
-	"gossip/internal/gossip"
+	"gossip/internal/protocol/plumtree"
 	"gossip/internal/sim"
 	"gossip/internal/spread"
 )
 
-// plumtree measures how Plumtree builds its tree, message by message.
-func plumtree(quick bool) Table {
+// plumtreeTable measures how Plumtree builds its tree, message by message.
+func plumtreeTable(quick bool) Table {
 	n, messages := pick(quick, 1000, 10_000), pick(quick, 10, 100)
 	p := point{name: "random 5 " + powerText(n)}
 	for _, i := range []int{1, 2, 10, 100} {
@@ -108,9 +108,9 @@ func (c *messageCount) Observe(r sim.Record) {
 		switch {
 		case r.Packet.Kind.Payload():
 			c.copies[c.now]++
-		case r.Packet.Kind == gossip.IHave:
+		case r.Packet.Kind == plumtree.IHave:
 			c.announced[c.now]++
-		case r.Packet.Kind == gossip.Prune:
+		case r.Packet.Kind == plumtree.Prune:
 			c.prunes++
 		}
 	}

@@ -7,9 +7,11 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/experiment"
 	"gossip/internal/gossip"
 	"gossip/internal/human"
+	"gossip/internal/membership/view"
 	"gossip/internal/sim"
 )
 
@@ -73,7 +75,7 @@ func probesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.R
 		if r.Kind == sim.Crashed {
 			undetected[r.Node] = true
 		}
-		if r.Kind != sim.Sent || r.Packet.Kind != gossip.Ping {
+		if r.Kind != sim.Sent || r.Packet.Kind != view.Ping {
 			return
 		}
 		if undetected[r.Peer] {
@@ -161,7 +163,7 @@ func lifeguardRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run exper
 	for i, on := range []string{"false", "true"} {
 		params := human.Params(cfg.Protocol.Settings()).Values()
 		params["swim_health"], params["swim_confirm"], params["swim_buddy"] = on, on, on
-		if cfg.Protocol, err = gossip.NewProtocolOver("swim", "", params); err != nil {
+		if cfg.Protocol, err = catalog.NewProtocolOver("swim", "", params); err != nil {
 			return run, err
 		}
 		cfg.Observer = sim.ObserverFunc(func(r sim.Record) {

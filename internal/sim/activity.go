@@ -19,11 +19,11 @@ type activeNodes struct {
 func (a *activeNodes) prepare(s *simulation) {
 	*a = activeNodes{active: a.active, nextCheck: idleRounds * int64(RoundLength(s.cfg.Protocol))}
 	info := s.cfg.Protocol.Info()
-	if info.Aggregates {
+	if info.Aggregates() {
 		return
 	}
 	a.endless = s.cfg.Protocol.Endless()
-	a.counted = !info.GuaranteesDelivery && !a.endless
+	a.counted = info.Goal != gossip.Reliable && !a.endless
 	if a.counted {
 		a.active = resized(a.active, s.n)
 		clear(a.active)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/topology"
@@ -18,7 +19,7 @@ func newProtocol(t testing.TB, name string, params ...string) *gossip.Protocol {
 	for i := 0; i < len(params); i += 2 {
 		set[params[i]] = params[i+1]
 	}
-	r, err := gossip.NewProtocol(name, set)
+	r, err := catalog.NewProtocol(name, set)
 	require.NoError(t, err)
 	return r
 }

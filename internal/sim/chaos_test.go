@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/testenv"
@@ -89,8 +90,8 @@ func randomFaults(rng *rand.Rand, n int) fault.Timeline {
 // one direction, links break. After that, every protocol that guarantees delivery brings all messages that
 // any node still has to all nodes.
 func TestStormsThenCoverage(t *testing.T) {
-	for _, info := range gossip.Protocols() {
-		if info.Aggregates {
+	for _, info := range catalog.Protocols() {
+		if info.Aggregates() {
 			continue
 		}
 		t.Run(info.Name, func(t *testing.T) {
@@ -119,7 +120,7 @@ func TestStormsThenCoverage(t *testing.T) {
 				require.NoError(t, err, again)
 				require.Equal(t, n, r.Living, again)
 				requireSafe(t, &w.sim, again)
-				if !info.GuaranteesDelivery {
+				if info.Goal != gossip.Reliable {
 					continue
 				}
 				require.NotEqual(t, Expired, r.End, again)
@@ -187,19 +188,19 @@ func TestMassIsConserved(t *testing.T) {
 // TestAnEmptiedNetwork: for some time no node is alive.
 func TestAnEmptiedNetwork(t *testing.T) {
 	all := []int{1, 2, 3, 4}
-	for _, info := range gossip.Protocols() {
+	for _, info := range catalog.Protocols() {
 		cfg := Config{
 			Graph: graph(t, topology.Full, 4, 0), Protocol: newProtocol(t, info.Name), Until: time.Minute,
 			Messages: []Message{{Origin: 1}, {At: 30 * ms, Origin: 1}, {At: time.Second, Origin: 2}},
 			Faults: fault.Timeline{{At: 20 * ms, Kind: fault.Down, Nodes: all},
 				{At: 50 * ms, Kind: fault.Up, Nodes: all}},
 		}
-		if info.Aggregates {
+		if info.Aggregates() {
 			cfg.Messages = nil
 		}
 		r := run(t, cfg)
 		assert.Equal(t, 4, r.Living)
-		if info.GuaranteesDelivery {
+		if info.Goal == gossip.Reliable {
 			assert.Equal(t, Covered, r.End, info.Name)
 			requireFigures(t, figures{"accepted": 2}, r)
 		}
@@ -259,7 +260,7 @@ func (s *stillness) Observe(r Record) {
 // TestAPausedNodeStandsStill, and afterwards it learns what it missed: links that went down and up, nodes
 // that began anew, and messages from clients.
 func TestAPausedNodeStandsStill(t *testing.T) {
-	for _, info := range gossip.Protocols() {
+	for _, info := range catalog.Protocols() {
 		for _, synchronous := range []bool{false, true} {
 			cfg := Config{
 				Graph: graph(t, topology.Random, 20, 4), Protocol: newProtocol(t, info.Name), Seed: 4,
@@ -281,14 +282,14 @@ func TestAPausedNodeStandsStill(t *testing.T) {
 				{At: 6 * length, Kind: fault.SplitEnd, Number: 2, Groups: [][]int{{2, 4, 6, 8, 10}}},
 				{At: still.to, Kind: fault.Resume, Nodes: still.nodes},
 			}
-			if !info.Aggregates {
+			if !info.Aggregates() {
 				cfg.Messages = []Message{{Origin: 1}, {At: 2 * length, Origin: 2},
 					{At: 2 * length, Origin: 12}}
 			}
 			r := run(t, cfg)
 			assert.Positive(t, still.seen)
 			assert.NotEqual(t, Expired, r.End, "%s, synchronous %v", info.Name, synchronous)
-			if info.GuaranteesDelivery {
+			if info.Goal == gossip.Reliable {
 				assert.Equal(t, Covered, r.End, "%s, synchronous %v", info.Name, synchronous)
 				requireFigures(t, figures{"accepted": 3, "coverage": 1}, r)
 			}
@@ -317,21 +318,21 @@ func TestNobodyIsPairedWhileItIsPaused(t *testing.T) {
 
 // TestAPauseWithoutAnEnd does not keep a run from ending. The paused node lives, so not all are covered.
 func TestAPauseWithoutAnEnd(t *testing.T) {
-	for _, info := range gossip.Protocols() {
+	for _, info := range catalog.Protocols() {
 		for _, kind := range []string{topology.Full, topology.Random} {
 			for _, synchronous := range []bool{false, true} {
 				cfg := Config{
 					Graph: graph(t, kind, 20, 4), Protocol: newProtocol(t, info.Name), Seed: 4,
 					Rounds: Rounds{Synchronous: synchronous}, Faults: pause(0, 0, 2, 3),
 				}
-				if !info.Aggregates {
+				if !info.Aggregates() {
 					cfg.Messages = []Message{{Origin: 1}, {At: ms, Origin: 2}}
 				}
 				r := run(t, cfg)
 				name := fmt.Sprintf("%s, %s, synchronous %v", info.Name, kind, synchronous)
 				assert.Equal(t, 20, r.Living, name)
 				assert.NotContains(t, []End{Expired, Covered}, r.End, name)
-				if info.GuaranteesDelivery {
+				if info.Goal == gossip.Reliable {
 					requireFigures(t, figures{"accepted": 1, "coverage": 18.0 / 20}, r)
 				}
 			}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 )
@@ -15,8 +16,8 @@ import (
 // a protocol must record every copy that arrives, even if it has no use for it.
 func TestStoresCountEveryCopy(t *testing.T) {
 	w := NewWorker()
-	for _, info := range gossip.Protocols() {
-		for seed := uint64(0); seed < 10 && !info.Aggregates; seed++ {
+	for _, info := range catalog.Protocols() {
+		for seed := uint64(0); seed < 10 && !info.Aggregates(); seed++ {
 			const n = 12
 			_, err := w.Run(t.Context(), Config{
 				Graph: graph(t, "powerlaw", n, seed), Protocol: newProtocol(t, info.Name), Seed: seed,

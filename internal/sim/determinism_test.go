@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/topology"
@@ -51,7 +52,7 @@ func TestSameSeedSameRun(t *testing.T) {
 		{At: 400 * ms, Kind: fault.Resume, Number: 2, Nodes: []int{1, 5, 9}},
 	}
 	worker := NewWorker()
-	for _, info := range gossip.Protocols() {
+	for _, info := range catalog.Protocols() {
 		for name, change := range map[string]func(*Config){
 			"uniform": func(c *Config) { c.Network.Latency = fault.Uniform(5*ms, 20*ms) },
 			"per link": func(c *Config) {
@@ -77,7 +78,7 @@ func TestSameSeedSameRun(t *testing.T) {
 					Messages: []Message{{Origin: 1}, {At: 40 * ms, Origin: 9, Text: `"two" \ ☂`, Relays: 2},
 						{At: 41 * ms, Origin: 9}},
 				}
-				if info.Aggregates {
+				if info.Aggregates() {
 					cfg.Messages = nil
 				}
 				change(&cfg)

@@ -1,7 +1,7 @@
 // Package sim simulates a gossip network in virtual time. It runs the same protocol core as real nodes.
 //
 //	graph, _ := topology.Generate(topology.Spec{Kind: "random", N: 1_000_000, Seed: 7})
-//	protocol, _ := gossip.NewProtocol("dedup", nil)
+//	protocol, _ := catalog.NewProtocol("dedup", nil)
 //	result, err := sim.Run(ctx, sim.Config{
 //		Graph: graph, Protocol: protocol, Seed: 7,
 //		Network:  sim.Network{Latency: fault.Uniform(5*time.Millisecond, 20*time.Millisecond)},

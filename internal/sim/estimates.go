@@ -30,7 +30,7 @@ const nearZero = 1e-9
 func (e *estimates) prepare(s *simulation) {
 	*e = estimates{}
 	protocol := s.cfg.Protocol
-	if e.aggregates = protocol.Info().Aggregates; !e.aggregates {
+	if e.aggregates = protocol.Info().Aggregates(); !e.aggregates {
 		return
 	}
 	e.roundLength = int64(RoundLength(protocol))

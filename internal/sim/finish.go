@@ -38,6 +38,9 @@ func (s *simulation) setMetrics(r *Result) {
 	if s.members.on {
 		s.setMemberMetrics(r)
 	}
+	if len(s.cfg.Protocol.Metrics()) > 0 {
+		r.SetMeasurements(s.measurements)
+	}
 	if len(s.cfg.Writes) > 0 {
 		s.setStateMetrics(r)
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
-	"gossip/internal/gossip"
 	"gossip/topology"
 )
 
@@ -342,12 +342,12 @@ func TestEveryMetricIsDescribed(t *testing.T) {
 // its protocol.
 func TestEveryMetricIsPossibleWhereItIs(t *testing.T) {
 	const n = 20
-	for _, info := range gossip.Protocols() {
+	for _, info := range catalog.Protocols() {
 		cfg := Config{
 			Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, info.Name),
 			Until: 10 * time.Second,
 		}
-		if !info.Aggregates {
+		if !info.Aggregates() {
 			cfg.Messages = []Message{{Origin: 1}}
 		}
 		r := run(t, cfg)
@@ -362,7 +362,7 @@ func TestEveryMetricIsPossibleWhereItIs(t *testing.T) {
 	})
 	_, measured := r.Value("control_bytes")
 	assert.False(t, measured)
-	info, err := gossip.LookupProtocol("pushsum")
+	info, err := catalog.LookupProtocol("pushsum")
 	require.NoError(t, err)
 	at := slices.IndexFunc(Metrics(), func(m Metric) bool { return m.Name == "control_bytes" })
 	controlBytes := Metrics()[at]

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/topology"
 )
@@ -53,11 +54,11 @@ func drawPlan(m gossip.MembershipInfo, seed uint64) []string {
 		pick(p, p.shortPartitions, p.shortPartitions, p.partition, p.temporaryCut, p.lossBursts, p.nodeFault,
 			p.nodeFault, p.churn)()
 	}
-	if m.Name != gossip.Static && p.IntN(4) == 0 {
+	if m.Name != catalog.Static && p.IntN(4) == 0 {
 		p.permanentCrash()
 	}
 	spreading := spreadingTime
-	if m.Name != gossip.Static && p.IntN(3) == 0 {
+	if m.Name != catalog.Static && p.IntN(3) == 0 {
 		p.permanentCuts()
 		if !protocol.StandingLinks() {
 			spreading = spreadingTimeWithCuts
@@ -90,9 +91,9 @@ func (p *plan) drawProtocol(m gossip.MembershipInfo) *gossip.Protocol {
 		p.add("--param", name+"="+value)
 	}
 	var usable []*gossip.Protocol
-	for _, info := range gossip.Protocols() {
-		protocol, err := gossip.NewProtocolOver(m.Name, info.Name, params)
-		if err == nil && info.GuaranteesDelivery {
+	for _, info := range catalog.Protocols() {
+		protocol, err := catalog.NewProtocolOver(m.Name, info.Name, params)
+		if err == nil && info.Goal == gossip.Reliable {
 			usable = append(usable, protocol)
 		}
 	}

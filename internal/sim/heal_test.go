@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/experiment"
 	"gossip/internal/gossip"
 	"gossip/internal/sim"
@@ -28,7 +29,7 @@ func TestLongOverlaysHeal(t *testing.T) {
 // TestOverlaysHeal: if the live nodes can reach each other, the overlay becomes connected and every message
 // reaches all of them. The static membership replaces no peer, so its faults all end.
 func TestOverlaysHeal(t *testing.T) {
-	for _, m := range gossip.Memberships() {
+	for _, m := range catalog.Memberships() {
 		t.Run(m.Name, func(t *testing.T) {
 			t.Parallel()
 			w := sim.NewWorker()

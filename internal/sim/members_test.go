@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/testenv"
@@ -23,7 +24,7 @@ func over(t testing.TB, membership, protocol, params string) *gossip.Protocol {
 		name, value, _ := strings.Cut(word, "=")
 		set[name] = value
 	}
-	p, err := gossip.NewProtocolOver(membership, protocol, set)
+	p, err := catalog.NewProtocolOver(membership, protocol, set)
 	require.NoError(t, err)
 	return p
 }
@@ -46,10 +47,10 @@ func withFaults(t testing.TB, protocol *gossip.Protocol, kind string, n int, see
 // Every protocol that guarantees delivery does so over every membership, after short storms and after long
 // ones.
 func TestStormsOverMemberships(t *testing.T) {
-	for _, m := range gossip.Memberships()[1:] {
-		for k, info := range gossip.Protocols() {
-			_, err := gossip.NewProtocolOver(m.Name, info.Name, nil)
-			if err != nil || !info.GuaranteesDelivery {
+	for _, m := range catalog.Memberships()[1:] {
+		for k, info := range catalog.Protocols() {
+			_, err := catalog.NewProtocolOver(m.Name, info.Name, nil)
+			if err != nil || info.Goal != gossip.Reliable {
 				continue
 			}
 			t.Run(m.Name+"/"+info.Name, func(t *testing.T) {
@@ -60,7 +61,7 @@ func TestStormsOverMemberships(t *testing.T) {
 					rng := rand.New(rand.NewPCG(seed, uint64(k)))
 					n, stretch := 4+rng.IntN(30), time.Duration(1+seed%3*15)
 					params := map[string]string{"linger": lingerFor(seed)}
-					protocol, err := gossip.NewProtocolOver(m.Name, info.Name, params)
+					protocol, err := catalog.NewProtocolOver(m.Name, info.Name, params)
 					require.NoError(t, err)
 					cfg := withFaults(t, protocol, "line", n, seed)
 					cfg.Faults, cfg.ThroughWire = randomFaults(rng, n), seed%4 == 0
@@ -102,7 +103,7 @@ func TestNetworksMendThemselves(t *testing.T) {
 }
 
 func TestMembershipsInBothModelsOfTime(t *testing.T) {
-	for _, m := range gossip.Memberships()[1:] {
+	for _, m := range catalog.Memberships()[1:] {
 		cfg := withFaults(t, over(t, m.Name, "", ""), "random", 20, 1, "crash 3 at 1s for 3s")
 		cfg.Network.Loss, cfg.Until = 0.05, 6*time.Second
 		w := NewWorker()
@@ -178,7 +179,7 @@ func TestComponentsCountOnlyWorkingLinks(t *testing.T) {
 
 // BenchmarkMembers simulates 10,000 members for 100 periods, of which 10 crash.
 func BenchmarkMembers(b *testing.B) {
-	for _, m := range gossip.Memberships()[1:] {
+	for _, m := range catalog.Memberships()[1:] {
 		b.Run(m.Name, func(b *testing.B) {
 			cfg := withFaults(b, over(b, m.Name, "", ""), "random", 10_000, 1, "crash 0.1%")
 			cfg.Until = 100 * cfg.Protocol.Period()

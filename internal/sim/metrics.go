@@ -28,6 +28,7 @@ const (
 	bytesCounted       // all runs except aggregation from skipBytesFrom nodes on
 	membership         // runs with a membership
 	sharedState        // runs with writes
+	ofRow              // runs with the protocol or the membership that defines it
 )
 
 // NeedsMembership reports whether only runs with a membership can have the metric.
@@ -37,15 +38,17 @@ func (m Metric) NeedsMembership() bool { return m.scope == membership }
 func (m Metric) NeedsWrites() bool { return m.scope == sharedState }
 
 // Possible reports whether runs of a protocol with this many nodes can have the metric. A run may still
-// lack it.
+// lack it, and for the metric of a membership it returns false.
 func (m Metric) Possible(info gossip.ProtocolInfo, nodes int) bool {
 	switch m.scope {
 	case spreading:
-		return !info.Aggregates
+		return !info.Aggregates()
 	case aggregation:
-		return info.Aggregates
+		return info.Aggregates()
+	case ofRow:
+		return m.IsAmong(info.Metrics)
 	case bytesCounted:
-		return !info.Aggregates || nodes < skipBytesFrom
+		return !info.Aggregates() || nodes < skipBytesFrom
 	}
 	return true
 }
@@ -54,15 +57,15 @@ func (m Metric) Possible(info gossip.ProtocolInfo, nodes int) bool {
 func (m Metric) NeedsZones() bool { return strings.HasPrefix(m.Name, "between_") }
 
 // Metrics returns all metrics. Package spread computes those of how messages spread.
-func Metrics() []Metric { return metrics[:] }
+func Metrics() []Metric { return append(metrics[:len(metrics):len(metrics)], rowMetrics()...) }
 
 const (
-	demers   = "Demers et al. 1987, section 1.4"
-	leitao   = "Leitão et al. 2007 (Plumtree), section 4"
-	common   = "common"
-	jelasity = "Jelasity et al. 2005, section 3"
-	views    = "Jelasity et al. 2007, section 4"
-	swim     = "Das et al. 2002; Dadgar et al. 2018"
+	demers     = "Demers et al. 1987, section 1.4"
+	leitao     = "Leitão et al. 2007 (Plumtree), section 4"
+	common     = "common"
+	jelasity   = "Jelasity et al. 2005, section 3"
+	views      = "Jelasity et al. 2007, section 4"
+	swimPapers = "Das et al. 2002; Dadgar et al. 2018"
 )
 
 var metrics = [...]Metric{
@@ -139,24 +142,24 @@ var metrics = [...]Metric{
 			"values; undefined if all values are 0"},
 	{"rounds", "rounds", "rounds until the run ends", "Kempe et al. 2003", aggregation,
 		"aggregation: number of rounds, or protocol cycles in continuous time, until the run ends"},
-	{"detect_first", "time", "until a crash is first detected", swim, membership,
+	{"detect_first", "time", "until a crash is first detected", swimPapers, membership,
 		"membership: time from a crash until the first node suspects the crashed node or declares it " +
 			"dead, averaged over the detected crashes"},
-	{"detect_dead", "time", "until a crashed node is declared dead", swim, membership,
+	{"detect_dead", "time", "until a crashed node is declared dead", swimPapers, membership,
 		"membership: time from a crash until the first node declares the crashed node dead, averaged " +
 			"over the crashed nodes that were declared dead"},
-	{"detect_last", "time", "until the last node learns of a crash", swim, membership,
+	{"detect_last", "time", "until the last node learns of a crash", swimPapers, membership,
 		"membership: time from a crash until the last node declares the crashed node dead, among the " +
 			"nodes that do so before the run ends; averaged over the crashed nodes that were declared dead"},
-	{"false_suspicions", "events", "false suspicions", swim, membership,
+	{"false_suspicions", "events", "false suspicions", swimPapers, membership,
 		"membership: number of times that a node suspected a node that had not crashed; suspicions " +
 			"learned from other nodes do not count"},
-	{"false_positives", "events", "live nodes declared dead", swim, membership,
+	{"false_positives", "events", "live nodes declared dead", swimPapers, membership,
 		"membership: number of times that a node declared a node dead that had not crashed, including " +
 			"paused and partitioned nodes; declarations learned from other nodes do not count"},
-	{"member_load", "packets", "membership packets per node and period", swim, membership,
+	{"member_load", "packets", "membership packets per node and period", swimPapers, membership,
 		"membership: number of membership packets sent per live node and membership period"},
-	{"member_bytes", "bytes", "membership bytes per node and period", swim, membership,
+	{"member_bytes", "bytes", "membership bytes per node and period", swimPapers, membership,
 		"membership: size of the membership packets sent per live node and membership period, " +
 			"excluding the addresses and signatures that real nodes add"},
 	{"in_degree", "nodes", "mean in-degree", views, membership,
@@ -198,6 +201,7 @@ type Result struct {
 	Curve    []Point // mean coverage by time since publishing, see Config.Curve; nil if none was accepted
 	values   [len(metrics)]float64
 	measured [len(metrics)]bool
+	ofRows   map[string]float64 // see SetMeasurements
 }
 
 type Point struct {
@@ -212,7 +216,8 @@ func (r *Result) Value(name string) (float64, bool) {
 			return r.values[i], r.measured[i]
 		}
 	}
-	return 0, false
+	value, measured := r.ofRows[name]
+	return value, measured
 }
 
 // Values iterates over the metrics that the run has.
@@ -222,12 +227,27 @@ func (r *Result) Values(yield func(Metric, float64) bool) {
 			return
 		}
 	}
+	if r.ofRows == nil {
+		return
+	}
+	for _, m := range rowMetrics() {
+		if value, measured := r.ofRows[m.Name]; measured && !yield(m, value) {
+			return
+		}
+	}
 }
 
 // Set sets a metric. It ignores infinite values and NaN, which JSON cannot express.
 func (r *Result) Set(name string, value float64) {
-	if !math.IsNaN(value) && !math.IsInf(value, 0) {
-		i := slices.IndexFunc(metrics[:], func(m Metric) bool { return m.Name == name })
-		r.values[i], r.measured[i] = value, true
+	if math.IsNaN(value) || math.IsInf(value, 0) {
+		return
 	}
+	if i := slices.IndexFunc(metrics[:], func(m Metric) bool { return m.Name == name }); i >= 0 {
+		r.values[i], r.measured[i] = value, true
+		return
+	}
+	if r.ofRows == nil {
+		r.ofRows = make(map[string]float64)
+	}
+	r.ofRows[name] = value
 }

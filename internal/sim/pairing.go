@@ -6,14 +6,14 @@ import "gossip/internal/gossip"
 // section 4.1: GETPAIR_RAND and GETPAIR_PM). There are as many exchanges as nodes.
 func (r *rounds) drawPairs() {
 	switch r.sim.cfg.Protocol.Pairing() {
-	case "random":
+	case gossip.RandomPairs:
 		for range r.sim.n {
 			a := uint32(r.sim.networkRandom.IntN(r.sim.n))
 			if b := r.sim.peers.random(a, r.sim.networkRandom); b != a {
 				r.exchange(a, b)
 			}
 		}
-	case "matching":
+	case gossip.Matchings:
 		r.drawMatching()
 		r.drawMatching()
 	}

@@ -13,8 +13,7 @@ type pool struct {
 type pooledPacket struct {
 	packet gossip.Packet
 	events int32 // events that refer to the packet
-	_      int32
-	_      int64 // padding: an element fills a cache line
+	_      int32 // padding: an element fills a cache line
 }
 
 func (p *pool) reset() { p.free, p.len, p.last = p.free[:0], 0, -1 }

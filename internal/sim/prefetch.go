@@ -1,6 +1,10 @@
 package sim
 
-import "math/rand/v2"
+import (
+	"math/rand/v2"
+
+	"gossip/internal/gossip"
+)
 
 // prefetchFrom is the number of nodes from which they do not fit the cache of a processor core.
 const prefetchFrom = 4_000
@@ -10,7 +14,7 @@ const prefetchFrom = 4_000
 // what it reads.
 func (s *simulation) prefetch(events []event) {
 	var sum int
-	floods := s.cfg.Protocol.Info().UsesRelayLimit // relays later arrivals, too
+	floods := s.cfg.Protocol.Info().Style == gossip.RepeatedFlooding // relays later arrivals, too
 	for i := range events {
 		e := &events[i]
 		if !e.byNode() {

@@ -92,16 +92,16 @@ func (r *rounds) carry(from, to uint32, p *gossip.Packet) {
 }
 
 // listFor returns the list for packets of this kind that are sent now.
-func (r *rounds) listFor(kind gossip.PacketKind) *blocks[packetInFlight] {
+func (r *rounds) listFor(kind *gossip.PacketKind) *blocks[packetInFlight] {
 	to := &r.nextRound
 	switch {
-	case r.phase == phaseContacts && (kind == gossip.Exchange || kind == gossip.Correct):
+	case r.phase == phaseContacts && kind.Phase == gossip.ExchangePhase:
 		to = &r.exchanges
-	case r.phase == phaseContacts && (kind.Payload() || kind == gossip.Delta):
+	case r.phase == phaseContacts && kind.Phase == gossip.MessagePhase:
 		to = &r.messages
 	case r.phase == phaseContacts:
 		to = &r.control
-	case r.phase == phaseMessages && kind == gossip.Feedback:
+	case r.phase == phaseMessages && kind.Phase == gossip.FeedbackPhase:
 		to = &r.feedback
 	}
 	return to
@@ -156,7 +156,7 @@ func (r *rounds) run(ctx context.Context) (End, error) {
 func (r *rounds) isOver() bool {
 	return r.sim.isOver() ||
 		!r.sim.pending() && r.sim.queue.len == 0 && len(r.nextTimers) == 0 && r.nextRound.len == 0 &&
-			r.sim.cfg.Protocol.Pairing() == ""
+			r.sim.cfg.Protocol.Pairing() == gossip.NoPairing
 }
 
 // batchSize is how many nodes or packets are prefetched together.

@@ -18,7 +18,7 @@ type simulation struct {
 	now           int64         // ns since the start
 	queue         queue
 	packets       pool
-	shared        *gossip.Shared
+	arena         *gossip.Arena
 	nodeRandom    *rand.PCG // for the nodes
 	nodes         []gossip.Node
 	peers         peerSet
@@ -79,7 +79,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	}
 	var err error
 	s.nodeRandom = rand.NewPCG(cfg.Seed, streamNodes)
-	s.shared, err = gossip.NewShared(gossip.SharedConfig{
+	s.arena, err = gossip.NewArena(gossip.ArenaConfig{
 		MaxNodes: s.n, Protocol: cfg.Protocol, Rand: rand.New(s.nodeRandom), PathsKept: pathsKept(cfg, s.n),
 		AcceptsContact: acceptsContact, HuntLimit: cfg.Rounds.Hunt, Grace: cfg.Grace, Budget: cfg.Budget,
 		Dense: len(cfg.Writes) > 0 && isDense(cfg.Graph),
@@ -112,7 +112,7 @@ const onePathFrom = 20_000
 // that send again and again cause many arrivals, whose paths would take most of the memory at a million
 // nodes. Results need only their number.
 func pathsKept(cfg Config, nodes int) int {
-	if info := cfg.Protocol.Info(); nodes >= onePathFrom && !info.RelaysAtOnce {
+	if info := cfg.Protocol.Info(); nodes >= onePathFrom && !info.Floods() {
 		return 1
 	}
 	return 0
@@ -131,7 +131,7 @@ func (s *simulation) create(i int) error {
 		value = s.cfg.Values[i]
 	}
 	node := gossip.NodeConfig{ID: gossip.NodeID(i + 1), Peers: s.contactsOf(i), Value: value}
-	return s.shared.Init(&s.nodes[i], node)
+	return s.arena.Init(&s.nodes[i], node)
 }
 
 func (s *simulation) start(ctx context.Context) error {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/crdt"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
@@ -75,9 +76,9 @@ func (a *stateAudit) Observe(r Record) {
 // TestStateAfterStorms: with every protocol over every membership, beside messages. Nodes crash and restart
 // empty, packets get lost, doubled and overtaken, deltas have many parts, and deletions are soon forgotten.
 func TestStateAfterStorms(t *testing.T) {
-	for _, m := range gossip.Memberships() {
-		for k, info := range gossip.Protocols() {
-			protocol, err := gossip.NewProtocolOver(m.Name, info.Name, nil)
+	for _, m := range catalog.Memberships() {
+		for k, info := range catalog.Protocols() {
+			protocol, err := catalog.NewProtocolOver(m.Name, info.Name, nil)
 			if err != nil {
 				continue // they do not go together
 			}
@@ -99,10 +100,10 @@ func stateStorm(t *testing.T, protocol *gossip.Protocol, seed uint64) {
 		Network: Network{Latency: fault.Uniform(ms, 40*ms)}, Budget: 1500, Grace: 300 * ms,
 		ThroughWire: seed%2 == 0,
 	}
-	if !protocol.Info().Aggregates {
+	if !protocol.Info().Aggregates() {
 		cfg.Messages = []Message{{At: 2 * time.Second, Origin: 1}}
 	}
-	if !protocol.HasMembership() && !protocol.Info().Aggregates && seed%3 == 0 {
+	if !protocol.HasMembership() && !protocol.Info().Aggregates() && seed%3 == 0 {
 		cfg.Messages = nil // most protocols do not make up for loss
 		cfg.Network.Loss, cfg.Network.Duplicate, cfg.Network.Datagrams = .2, .1, true
 	}

@@ -10,8 +10,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
+	"gossip/internal/membership/hyparview"
+	"gossip/internal/membership/swim"
+	"gossip/internal/membership/view"
 )
 
 // stage is a simulation that a test moves on by hand, and into which it forges packets.
@@ -30,11 +34,11 @@ func newStage(t *testing.T, protocol *gossip.Protocol, founders, largest int) *s
 		Network: Network{Latency: fault.Uniform(ms, ms)}, Faults: make(fault.Timeline, 1),
 		Observer: ObserverFunc(func(r Record) { x.records = append(x.records, r) }),
 	}))
-	shared, err := gossip.NewShared(gossip.SharedConfig{MaxNodes: largest, Founders: founders,
+	arena, err := gossip.NewArena(gossip.ArenaConfig{MaxNodes: largest, Founders: founders,
 		Protocol: protocol,
 		Rand:     x.networkRandom})
 	require.NoError(t, err)
-	x.carrier, x.shared = x, shared
+	x.carrier, x.arena = x, arena
 	for i := founders; i < largest; i++ {
 		x.faults.dead[i] = true
 	}
@@ -48,7 +52,7 @@ func newStage(t *testing.T, protocol *gossip.Protocol, founders, largest int) *s
 
 func (x *stage) begin(id gossip.NodeID, contacts gossip.Peers) {
 	x.faults.dead[id-1] = false
-	require.NoError(x, x.shared.Init(&x.nodes[id-1], gossip.NodeConfig{ID: id, Peers: contacts}))
+	require.NoError(x, x.arena.Init(&x.nodes[id-1], gossip.NodeConfig{ID: id, Peers: contacts}))
 	x.step(uint32(id-1), gossip.Event{Kind: gossip.Join})
 }
 
@@ -72,25 +76,25 @@ func (x *stage) isolate(ids ...gossip.NodeID) {
 }
 
 // forge gives node 1 a packet.
-func (x *stage) forge(from gossip.NodeID, kind gossip.PacketKind, list ...gossip.Descriptor) {
+func (x *stage) forge(from gossip.NodeID, kind *gossip.PacketKind, list ...gossip.Descriptor) {
 	p := gossip.Packet{Kind: kind, Control: &gossip.Control{Members: &gossip.MemberPacket{List: list}}}
 	require.NoError(x, x.nodes[0].Check(from, p))
 	x.receive(uint32(from-1), 0, &p)
 }
 
 // tell gives node 1 news from node 3.
-func (x *stage) tell(list ...gossip.Descriptor) { x.forge(3, gossip.News, list...) }
+func (x *stage) tell(list ...gossip.Descriptor) { x.forge(3, view.News, list...) }
 
 // holds checks what node 1 thinks of a member.
 func (x *stage) holds(want gossip.Descriptor) {
 	x.Helper()
 	m, known := x.nodes[0].Member(want.ID)
 	require.True(x, known)
-	assert.Equal(x, fmt.Sprint(want.State, want.Number), fmt.Sprint(m.State, m.Number), "member %d", want.ID)
+	assert.Equal(x, fmt.Sprint(want.State, want.Number), fmt.Sprint(m.State, m.Incarnation), "member %d", want.ID)
 }
 
 // sent returns the packets of a kind that node 1 has sent.
-func (x *stage) sent(kind gossip.PacketKind) []Record {
+func (x *stage) sent(kind *gossip.PacketKind) []Record {
 	return slices.DeleteFunc(slices.Clone(x.records), func(r Record) bool {
 		return r.Kind != Sent || r.Node != 1 || r.Packet.Kind != kind
 	})
@@ -108,7 +112,7 @@ func (x *stage) said(d gossip.Descriptor) (times int) {
 
 // periods returns the seconds between the probes of node 1, which must not have probed for others.
 func (x *stage) periods() (seconds []float64) {
-	pings := x.sent(gossip.Ping)
+	pings := x.sent(view.Ping)
 	for i := 1; i < len(pings); i++ {
 		seconds = append(seconds, (pings[i].At - pings[i-1].At).Seconds())
 	}
@@ -175,10 +179,10 @@ func (x *stage) failProbes(withNacks bool) {
 		if from == 1 {
 			p.Control.Members.List = p.Control.Members.List[:1]
 		}
-		helps := p.Kind == gossip.Ping && slices.ContainsFunc(x.sent(gossip.PingFor), func(r Record) bool {
+		helps := p.Kind == view.Ping && slices.ContainsFunc(x.sent(view.PingFor), func(r Record) bool {
 			return r.Peer == from && r.At == time.Duration(x.now)-ms
 		})
-		return helps || to == 1 && (p.Kind == gossip.Ack || p.Kind == gossip.Nack && !withNacks)
+		return helps || to == 1 && (p.Kind == view.Ack || p.Kind == swim.Nack && !withNacks)
 	}
 }
 
@@ -236,7 +240,7 @@ func TestSwimScenarios(t *testing.T) {
 		}},
 		{"MergeState", "", func(x *stage) {
 			x.tell(suspect(2, 0, 3))
-			x.forge(3, gossip.MemberList, alive(2, 2), suspect(4, 0, 3), dead(5, 0), alive(9, 2))
+			x.forge(3, swim.MemberList, alive(2, 2), suspect(4, 0, 3), dead(5, 0), alive(9, 2))
 			x.holds(alive(2, 2))
 			x.holds(suspect(4, 0, 0))
 			x.holds(suspect(5, 0, 0))
@@ -245,7 +249,7 @@ func TestSwimScenarios(t *testing.T) {
 		{"ProbeNode, indirect", "", func(x *stage) {
 			x.drops = func(from, to gossip.NodeID, _ *gossip.Packet) bool { return from+to == 3 }
 			x.wait(30 * second)
-			assert.NotEmpty(x, x.sent(gossip.PingFor))
+			assert.NotEmpty(x, x.sent(view.PingFor))
 			assert.Zero(x, x.changesTo(gossip.Suspect))
 		}},
 		{"ProbeNode_FallbackTCP", "tcp=true", func(x *stage) {
@@ -317,7 +321,7 @@ func buddy(want gossip.Descriptor) func(*stage) {
 		x.drops = func(_, _ gossip.NodeID, _ *gossip.Packet) bool { return true }
 		x.tell(suspect(2, 0, 3))
 		for range 4 {
-			x.forge(3, gossip.Ping)
+			x.forge(3, view.Ping)
 		}
 		x.drops = nil
 		x.wait(15 * time.Second)
@@ -345,15 +349,15 @@ func TestInventedMembersEvictNobody(t *testing.T) {
 	for id := range gossip.NodeID(10_000) {
 		invented = append(invented, alive(id+21, 0))
 	}
-	for _, m := range gossip.Memberships()[1:] {
+	for _, m := range catalog.Memberships()[1:] {
 		t.Run(m.Name, func(t *testing.T) {
 			x := newStage(t, over(t, m.Name, "", ""), 20, 10_020)
 			x.wait(time.Minute)
 			x.cfg.Observer = nil
 			node := &x.nodes[0]
 			before := gossip.PeerIDs(node.Peers())
-			for _, kind := range []gossip.PacketKind{gossip.Shuffle, gossip.Shuffled, gossip.ForwardJoin,
-				gossip.MemberList} {
+			for _, kind := range []*gossip.PacketKind{view.Shuffle, view.Shuffled, hyparview.ForwardJoin,
+				swim.MemberList} {
 				x.forge(3, kind, invented...)
 				for some := range slices.Chunk(invented, 8) {
 					x.forge(3, kind, some...)
@@ -368,7 +372,7 @@ func TestInventedMembersEvictNobody(t *testing.T) {
 				"the others, and some that are lost")
 
 			beyond := &gossip.MemberPacket{List: []gossip.Descriptor{alive(10_021, 0)}}
-			err := node.Check(3, gossip.Packet{Kind: gossip.News, Control: &gossip.Control{Members: beyond}})
+			err := node.Check(3, gossip.Packet{Kind: view.News, Control: &gossip.Control{Members: beyond}})
 			assert.ErrorContains(t, err, "IDs must be 1 to 10020")
 		})
 	}

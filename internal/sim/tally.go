@@ -124,7 +124,7 @@ func (t *tally) size(p *gossip.Packet) int {
 		t.lastMessage, t.lastMessageBytes = p.Message, wire.Size(relay)-path
 	}
 	if p.Kind == gossip.Repair {
-		path += len(gossip.Repair.Verb()) - len(gossip.Relay.Verb())
+		path += len(gossip.Repair.Verb) - len(gossip.Relay.Verb)
 	}
 	return t.lastMessageBytes + path
 }

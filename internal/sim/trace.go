@@ -149,8 +149,6 @@ var eventNames = [...]string{
 	KeyChanged: "key",
 }
 
-var packetKinds = gossip.PacketKinds()
-
 // String returns the name in a trace.
 func (k RecordKind) String() string {
 	if int(k) < len(eventNames) && eventNames[k] != "" {

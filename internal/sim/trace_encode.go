@@ -16,6 +16,7 @@ type traceEncoder struct {
 	lastKey    gossip.Key         // key and number of the last message
 	lastNumber int
 	path       []gossip.NodeID
+	body       []byte
 }
 
 func (e *traceEncoder) append(b []byte, r *Record) []byte {
@@ -65,7 +66,7 @@ func (e *traceEncoder) appendDelivery(b []byte, r *Record) []byte {
 func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 	p := &r.Packet
 	b = append(append(append(b, `,"packet":"`...), p.Kind.String()...), '"')
-	switch p.Kind.Carries() {
+	switch p.Kind.Content {
 	case gossip.MessageContent:
 		b = appendField(b, "message", int64(e.numberOf(p.Message.Key)))
 		b = appendField(b, "hop", int64(p.Path.Len()))
@@ -85,6 +86,10 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 		b = appendField(b, "entries", int64(len(p.Control.State.Entries)))
 	case gossip.ValueContent:
 		b = appendNumber(b, "sum", p.SumWeight.Sum)
+	}
+	if p.Kind.Parse != nil {
+		e.body = p.Control.Body.Append(e.body[:0])
+		b = appendExcerpt(append(b, `,"body":`...), string(e.body))
 	}
 	return b
 }

@@ -13,16 +13,17 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 )
 
 // TraceRecord is a line between the header and the end of a trace. Fields that its kind does not have are
 // zero. Slices are valid until the next line is read.
 type TraceRecord struct {
-	Raw    []byte            `json:"-"` // with its line end
-	Round  int64             `json:"-"` // 0 in an asynchronous run
-	Kind   RecordKind        `json:"-"`
-	Packet gossip.PacketKind `json:"-"` // 0 if there is none
+	Raw    []byte             `json:"-"` // with its line end
+	Round  int64              `json:"-"` // 0 in an asynchronous run
+	Kind   RecordKind         `json:"-"`
+	Packet *gossip.PacketKind `json:"-"` // nil if there is none
 
 	At   time.Duration `json:"t"`
 	Node gossip.NodeID `json:"node"`
@@ -34,6 +35,7 @@ type TraceRecord struct {
 	Path    []gossip.NodeID `json:"path"`    // of a delivery or an arrival, to Node
 
 	Messages []int   `json:"messages"` // that a control packet lists
+	Body     string  `json:"body"`     // its beginning, see gossip.Body
 	Sum      float64 `json:"sum"`      // see gossip.SumWeight
 	Weight   float64 `json:"weight"`
 	Ranges   int     `json:"ranges"` // number of ranges in a reconciliation packet
@@ -64,6 +66,7 @@ type TraceReader struct {
 	at          time.Duration // time of the last record
 	header      TraceHeader
 	headerHash  string
+	packetKinds []*gossip.PacketKind
 	recordsHash hash.Hash
 	record      TraceRecord
 	end         TraceEnd
@@ -91,8 +94,16 @@ func NewTraceReader(in io.Reader) (*TraceReader, error) {
 	if err != nil {
 		return nil, &TraceError{1, fmt.Errorf("invalid trace header: %w", err)}
 	}
-	r.headerHash = hashOf(line)
+	r.headerHash, r.packetKinds = hashOf(line), packetKindsOf(r.header)
 	return r, nil
+}
+
+// packetKindsOf returns the kinds that the packets of a trace can have. Those of its protocol and membership
+// come first, because other rows may use the same names.
+func packetKindsOf(h TraceHeader) []*gossip.PacketKind {
+	protocol, _ := catalog.LookupProtocol(h.Protocol) // an unknown one has no kinds of its own
+	membership, _ := catalog.LookupMembership(h.Membership)
+	return slices.Concat(protocol.Packets, membership.Packets, catalog.PacketKinds())
 }
 
 // withLineEnds splits a trace into lines. They keep their ends, because the hashes include these.
@@ -167,7 +178,7 @@ func (r *TraceReader) parse(line []byte) error {
 	}
 	beyondASCII := func(c rune) bool { return c > '~' } // a terminal might take it for a command
 	kind := slices.Index(eventNames[:], parsed.Event)
-	packet := slices.IndexFunc(packetKinds, func(k gossip.PacketKind) bool {
+	packet := slices.IndexFunc(r.packetKinds, func(k *gossip.PacketKind) bool {
 		return k.String() == parsed.PacketKind
 	})
 	highest := max(r.record.Node, r.record.Peer)
@@ -191,7 +202,7 @@ func (r *TraceReader) parse(line []byte) error {
 	r.at = r.record.At
 	r.record.Kind = RecordKind(kind)
 	if packet >= 0 {
-		r.record.Packet = packetKinds[packet]
+		r.record.Packet = r.packetKinds[packet]
 	}
 	if r.header.Synchronous {
 		r.record.Round = int64(r.record.At) / r.header.RoundNS

@@ -178,7 +178,7 @@ func FuzzTrace(f *testing.F) {
 				return
 			}
 			if record.Node < 1 || int(record.Node) > n || int(record.Peer) > n ||
-				eventNames[record.Kind] == "" || record.Kind.hasPacket() && record.Packet == 0 {
+				eventNames[record.Kind] == "" || record.Kind.hasPacket() && record.Packet == nil {
 				t.Fatalf("%+v", record)
 			}
 		}

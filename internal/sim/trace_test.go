@@ -19,8 +19,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
-	"gossip/internal/gossip"
 	"gossip/internal/testenv"
 	"gossip/topology"
 )
@@ -67,12 +67,12 @@ func tracedRuns(t testing.TB) map[string]Config {
 			Messages: []Message{{Origin: 1}}},
 		"rumor": synchronous(t, 50, "rumor", "k", "2"),
 	}
-	for _, p := range gossip.Protocols() {
+	for _, p := range catalog.Protocols() {
 		cfg := Config{
 			Graph: hundred, Protocol: newProtocol(t, p.Name), Seed: 7, Network: lossy, Faults: timeline,
 			Messages: several, Until: 20 * time.Second,
 		}
-		if p.Aggregates {
+		if p.Aggregates() {
 			cfg.Messages = nil
 		}
 		runs["faulty "+p.Name] = cfg

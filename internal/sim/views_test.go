@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/gossip"
+	"gossip/internal/membership/view"
 )
 
 // requireConnected runs dedup over HyParView for some time, with each of some seeds.
@@ -57,7 +58,7 @@ func TestHyParViewUsesTheOnlyLinksThatWork(t *testing.T) {
 // urgentRequests counts the requests since a time that may displace a peer.
 func urgentRequests(t *testing.T, cfg Config, since time.Duration) (count int) {
 	cfg.Observer = ObserverFunc(func(r Record) {
-		if r.Kind == Sent && r.At >= since && r.Packet.Kind == gossip.Neighbor &&
+		if r.Kind == Sent && r.At >= since && r.Packet.Kind == view.Neighbor &&
 			r.Packet.Control.Members.Number > 0 {
 			count++
 		}
@@ -157,7 +158,7 @@ func TestForgedDeparturesRemoveNobodyForGood(t *testing.T) {
 		x.wait(10 * time.Second)
 		peers := gossip.PeerIDs(x.nodes[0].Peers())
 		for id := range gossip.NodeID(12) {
-			x.forge(3, gossip.News, left(id+1, 0))
+			x.forge(3, view.News, left(id+1, 0))
 			if id+1 == 3 { // news of the sender itself is as good as its Goodbye
 				peers = slices.DeleteFunc(peers, func(peer int) bool { return peer == 3 })
 			}

@@ -7,15 +7,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/fault"
-	"gossip/internal/gossip"
 	"gossip/topology"
 )
 
 func TestZonesOnALine(t *testing.T) {
 	graph, err := topology.Generate(topology.Spec{Kind: topology.Line, N: 4})
 	require.NoError(t, err)
-	dedup, err := gossip.NewProtocol("dedup", nil)
+	dedup, err := catalog.NewProtocol("dedup", nil)
 	require.NoError(t, err)
 	cfg := Config{Graph: graph, Protocol: dedup, Zones: []int{0, 0, 1, 1},
 		Network:  Network{Latency: fault.Constant(time.Second), Between: fault.Constant(time.Minute)},

@@ -5,7 +5,7 @@ import (
 	"io"
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/catalog"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
@@ -67,7 +67,7 @@ func readTrace(in io.Reader) (*Recording, error) {
 	}
 	r.setGraph(graph, spec)
 	if h.Membership != "" {
-		protocol, err := gossip.NewProtocolOver(h.Membership, h.Protocol, h.Params)
+		protocol, err := catalog.NewProtocolOver(h.Membership, h.Protocol, h.Params)
 		if err != nil {
 			return nil, problem.AsUsage(err)
 		}
@@ -176,7 +176,7 @@ func (r *traceRecorder) addWithMembers(record *sim.TraceRecord) error {
 		r.add(record)
 	case sim.LinkWentDown: // it never comes up again, but leaves the view
 	default:
-		if !record.Packet.OfMembership() {
+		if record.Packet == nil || !record.Packet.OfMembership() {
 			r.add(record)
 		}
 	}

@@ -9,11 +9,11 @@ import (
 	"sync/atomic"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/fault"
-	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
@@ -184,7 +184,7 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) Recording {
 			}
 		}
 	}
-	protocol, err := gossip.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
+	protocol, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
 	if err == nil && protocol.HasMembership() {
 		r.setMembership(protocol)
 		r.Members.addRunning(nodes)

@@ -32,6 +32,7 @@ func NewHandler(o Options) http.Handler {
 	}
 	mux := http.NewServeMux()
 	mux.Handle("GET /", http.FileServerFS(page))
+	mux.HandleFunc("GET /catalog.js", serveCatalog)
 	mux.Handle("POST /run", answer(o.run))
 	mux.Handle("POST /replay", answer(o.replay))
 	mux.Handle("POST /map", answer(placeNodes))

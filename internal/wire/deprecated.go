@@ -11,7 +11,7 @@ type deprecatedTraffic struct {
 }
 
 // CountRelay counts a packet with a message as sent.
-func (t *Traffic) CountRelay(kind gossip.PacketKind) {
+func (t *Traffic) CountRelay(kind *gossip.PacketKind) {
 	t.RelaysSent++
 	if kind == gossip.Repair {
 		t.RepairsSent++

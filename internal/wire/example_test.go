@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/wire"
 )
@@ -27,7 +28,9 @@ type driver struct {
 
 func newDriver(id gossip.NodeID, peers ...gossip.NodeID) *driver {
 	d := &driver{peers: peers, sent: make(map[gossip.NodeID]int), got: make(map[gossip.NodeID]int)}
-	d.Node, _ = gossip.New(gossip.Config{ID: id, Peers: &d.peers, Rand: rand.New(rand.NewPCG(1, uint64(id)))})
+	protocol, _ := catalog.NewProtocol("flood", nil)
+	random := rand.New(rand.NewPCG(1, uint64(id)))
+	d.Node, _ = gossip.New(gossip.Config{ID: id, Peers: &d.peers, Protocol: protocol, Rand: random})
 	return d
 }
 

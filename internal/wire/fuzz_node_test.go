@@ -11,6 +11,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 )
 
@@ -31,7 +32,8 @@ func newTestedNode(t *testing.T, protocol *gossip.Protocol) *testedNode {
 	peers := &gossip.PeerList{1, 2, 3}
 	v.node, err = gossip.New(gossip.Config{ID: 9, Peers: peers, Protocol: protocol, Rand: random()})
 	require.NoError(t, err)
-	v.peer, err = gossip.New(gossip.Config{ID: 3, Peers: &gossip.PeerList{9}, Rand: random()})
+	v.peer, err = gossip.New(gossip.Config{ID: 3, Peers: &gossip.PeerList{9}, Rand: random(),
+		Protocol: defaultProtocol()})
 	require.NoError(t, err)
 	v.step(gossip.Event{Kind: gossip.Start}, 0)
 	for range 40 { // enough for fingerprints
@@ -77,7 +79,7 @@ func (v *testedNode) step(ev gossip.Event, length int) {
 
 // parseLine parses a line with its newline.
 func parseLine(line []byte) (gossip.Packet, error) {
-	var parser Parser
+	parser := Parser{Kinds: defaultProtocol().Kinds()}
 	return parser.Line(bytes.TrimSuffix(line, []byte("\n")))
 }
 
@@ -99,13 +101,13 @@ func (v *testedNode) advance(d time.Duration) {
 // FuzzNode lets two peers send any lines to a node of any protocol.
 func FuzzNode(f *testing.F) {
 	lines := packetLines()
-	for i := range gossip.Protocols() {
+	for i := range catalog.Protocols() {
 		f.Add(uint8(i), []byte(strings.Join(lines, "\n")))
 		for _, line := range lines {
 			f.Add(uint8(i), []byte(line+"\n"+line))
 		}
 	}
-	plumtree := uint8(slices.IndexFunc(gossip.Protocols(), func(info gossip.ProtocolInfo) bool {
+	plumtree := uint8(slices.IndexFunc(catalog.Protocols(), func(info gossip.ProtocolInfo) bool {
 		return info.Name == "plumtree"
 	}))
 	f.Add(plumtree, []byte("/IHAVE:[[1,7,2],[1,9,2],[2,7,0]]\n/IHAVE:[[1,7,0]]\n/PRUNE:\n/PRUNE:\n"+
@@ -115,13 +117,13 @@ func FuzzNode(f *testing.F) {
 	f.Add(uint8(0), []byte(`/SYNC:{"session":1,"give":true,"take":true,"ranges":[`+
 		strings.Repeat(emptyRange, 50)+`{"keys":[]}]}`))
 	f.Fuzz(func(t *testing.T, number uint8, input []byte) {
-		protocols := gossip.Protocols()
+		protocols := catalog.Protocols()
 		name := protocols[int(number)%len(protocols)].Name
 		params := map[string]string{}
 		if name == "rumor" || name == "hybrid" {
 			params["mode"] = "pushpull"
 		}
-		protocol, err := gossip.NewProtocol(name, params)
+		protocol, err := catalog.NewProtocol(name, params)
 		require.NoError(t, err)
 		v := newTestedNode(t, protocol)
 		for i, line := range bytes.Split(input, []byte("\n")) {
@@ -147,7 +149,7 @@ func TestFingerprintsAreThoseOfTheProtocol(t *testing.T) {
 		x *= 0x94d049bb133111eb
 		return x ^ x>>31
 	}
-	v := newTestedNode(t, nil)
+	v := newTestedNode(t, defaultProtocol())
 	n := v.node.Store().Len()
 	sync := gossip.SyncPacket{Push: true, Pull: true, Ranges: []gossip.Range{{To: gossip.LastBound()}}}
 	packet := gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: sync}}

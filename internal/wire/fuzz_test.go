@@ -102,7 +102,7 @@ func packetLines() []string {
 
 // checkPacket parses and writes a line of a link twice. The second time nothing may change.
 func checkPacket(t *testing.T, line []byte) {
-	var parser Parser
+	parser := Parser{Kinds: defaultProtocol().Kinds()}
 	p, err := parser.Line(line)
 	if err != nil {
 		return

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"math"
@@ -9,9 +10,11 @@ import (
 	"strings"
 
 	"gossip/internal/gossip"
+	"gossip/internal/sample"
 )
 
-// appendMembers appends [number,[id,state,number,accuser],...].
+// appendMembers appends [number,[id,state,number,accuser],...]. If the kind has a body, a space and the body
+// follow.
 func appendMembers(b []byte, p gossip.Packet) []byte {
 	b = strconv.AppendUint(append(b, '['), uint64(p.Control.Members.Number), 10)
 	for _, d := range p.Control.Members.List {
@@ -21,7 +24,10 @@ func appendMembers(b []byte, p gossip.Packet) []byte {
 		b = strconv.AppendUint(append(b, ','), uint64(d.Accuser), 10)
 		b = append(b, ']')
 	}
-	return append(b, ']')
+	if b = append(b, ']'); p.Kind.Parse != nil {
+		b = appendBody(append(b, ' '), p)
+	}
+	return b
 }
 
 func membersSize(p gossip.Packet) int {
@@ -29,10 +35,13 @@ func membersSize(p gossip.Packet) int {
 	for _, d := range p.Control.Members.List {
 		n += len(",[,0,,]") + digits(int64(d.ID)) + digits(int64(d.Number)) + digits(int64(d.Accuser))
 	}
+	if p.Kind.Parse != nil {
+		n += len(" ") + bodySize(p)
+	}
 	return n
 }
 
-func parseMembers(_ *Parser, kind gossip.PacketKind, payload []byte) (gossip.Packet, error) {
+func parseMembers(parser *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Packet, error) {
 	s, ok := scanner{rest: payload}, true
 	numberAfter := func(before byte, maxValue int64) (v int64) {
 		if ok = ok && s.take(before); ok {
@@ -51,9 +60,17 @@ func parseMembers(_ *Parser, kind gossip.PacketKind, payload []byte) (gossip.Pac
 		})
 		ok = ok && s.take(']')
 	}
-	if !ok || !s.take(']') || s.end() != nil {
+	ok = ok && s.take(']')
+	if body, hasBody := bytes.CutPrefix(s.rest, []byte(" ")); ok && hasBody && kind.Parse != nil {
+		packet, err := parseBody(parser, kind, body)
+		if err == nil {
+			packet.Control.Members = p
+		}
+		return packet, err
+	}
+	if !ok || s.end() != nil {
 		return gossip.Packet{}, fmt.Errorf("invalid payload %s; "+
-			"%s takes [<number>, [<node>, <state>, <number>, <node>], ...]", excerpt(payload), kind.Verb())
+			"%s takes [<number>, [<node>, <state>, <number>, <node>], ...]", excerpt(payload), kind.Verb)
 	}
 	return gossip.Packet{Control: &gossip.Control{Members: p}}, nil
 }
@@ -89,13 +106,13 @@ type MemberSummary struct {
 // SampleRequest is the payload of /SAMPLE.
 type SampleRequest struct {
 	Count int    `json:"count"`
-	By    string `json:"by"` // one of gossip.SampleOrders
+	By    string `json:"by"` // one of sample.Orders
 }
 
 // ParseSample parses the payload of /SAMPLE. It asks for one uniform peer unless it says otherwise.
-func ParseSample(payload []byte) (count int, order gossip.SampleOrder, err error) {
-	orders := gossip.SampleOrders()
-	r := SampleRequest{Count: 1, By: orders[gossip.Uniform]}
+func ParseSample(payload []byte) (count int, order sample.Order, err error) {
+	orders := sample.Orders()
+	r := SampleRequest{Count: 1, By: orders[sample.Uniform]}
 	if len(payload) > 0 {
 		err = ParseJSON(payload, &r)
 	}
@@ -103,7 +120,7 @@ func ParseSample(payload []byte) (count int, order gossip.SampleOrder, err error
 	if err == nil && (r.Count < 1 || i < 0) {
 		err = errors.New(`"count" must be at least 1, and "by" must be one of ` + strings.Join(orders, ", "))
 	}
-	return r.Count, gossip.SampleOrder(i), err
+	return r.Count, sample.Order(i), err
 }
 
 // SampleReply is the reply to /SAMPLE.

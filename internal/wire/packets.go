@@ -14,7 +14,7 @@ import (
 // simulation counts the bytes of millions of packets without writing them.
 type codec struct {
 	append func(b []byte, p gossip.Packet) []byte
-	parse  func(parser *Parser, kind gossip.PacketKind, payload []byte) (gossip.Packet, error)
+	parse  func(parser *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Packet, error)
 	size   func(p gossip.Packet) int
 }
 
@@ -24,6 +24,7 @@ var codecs = [...]codec{
 	gossip.MessageContent:   {appendRelay, (*Parser).parseRelay, relaySize},
 	gossip.SyncContent:      {appendSync, parseSync, syncSize},
 	gossip.NoticesContent:   {appendNotices, parseNotices, noticesSize},
+	gossip.BodyContent:      {appendBody, parseBody, bodySize},
 	gossip.SumWeightContent: {appendSumWeight, parseSumWeight, sumWeightSize},
 	gossip.ValueContent:     {appendValue, parseValue, valueSize},
 	gossip.MembersContent:   {appendMembers, parseMembers, membersSize},
@@ -32,13 +33,13 @@ var codecs = [...]codec{
 
 // AppendPacket appends a packet as one line, with its newline.
 func AppendPacket(b []byte, p gossip.Packet) []byte {
-	b = append(append(b, p.Kind.Verb()...), ':')
-	return append(codecs[p.Kind.Carries()].append(b, p), '\n')
+	b = append(append(b, p.Kind.Verb...), ':')
+	return append(codecs[p.Kind.Content].append(b, p), '\n')
 }
 
 // Size returns the length of the line that AppendPacket writes.
 func Size(p gossip.Packet) int {
-	return len(p.Kind.Verb()) + len(":") + codecs[p.Kind.Carries()].size(p) + len("\n")
+	return len(p.Kind.Verb) + len(":") + codecs[p.Kind.Content].size(p) + len("\n")
 }
 
 // Line parses one line of a link, without its newline. The packet shares no memory with the line.
@@ -47,13 +48,22 @@ func (parser *Parser) Line(line []byte) (gossip.Packet, error) {
 	if err != nil {
 		return gossip.Packet{}, err
 	}
-	kind := gossip.PacketKindOf(verb)
-	if kind == 0 {
+	kind := parser.kindOf(verb)
+	if kind == nil {
 		return gossip.Packet{}, fmt.Errorf("unknown verb %.40q on a link", verb)
 	}
-	p, err := codecs[kind.Carries()].parse(parser, kind, payload)
+	p, err := codecs[kind.Content].parse(parser, kind, payload)
 	p.Kind = kind
 	return p, err
+}
+
+func (parser *Parser) kindOf(verb []byte) *gossip.PacketKind {
+	for _, kind := range parser.Kinds {
+		if kind.Verb == string(verb) {
+			return kind
+		}
+	}
+	return nil
 }
 
 // droppedPayload is the payload of a Poke that follows dropped packets.
@@ -68,15 +78,15 @@ func appendSignal(b []byte, p gossip.Packet) []byte {
 
 func signalSize(p gossip.Packet) int { return len(appendSignal(nil, p)) }
 
-func parseSignal(_ *Parser, kind gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
+func parseSignal(_ *Parser, kind *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
 	switch {
 	case kind == gossip.Poke && string(payload) == droppedPayload:
 		p.Number = gossip.Dropped
 	case kind == gossip.Poke && len(payload) > 0:
 		err = fmt.Errorf("%s takes %q or no payload, but got %s",
-			kind.Verb(), droppedPayload, excerpt(payload))
+			kind.Verb, droppedPayload, excerpt(payload))
 	case len(payload) > 0:
-		err = fmt.Errorf("%s takes no payload, but got %s", kind.Verb(), excerpt(payload))
+		err = fmt.Errorf("%s takes no payload, but got %s", kind.Verb, excerpt(payload))
 	}
 	return p, err
 }
@@ -96,12 +106,12 @@ func appendNotices(b []byte, p gossip.Packet) []byte {
 	return append(b, ']')
 }
 
-func parseNotices(_ *Parser, kind gossip.PacketKind, payload []byte) (gossip.Packet, error) {
+func parseNotices(_ *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Packet, error) {
 	s := scanner{rest: payload}
 	notices, err := s.notices()
 	if err != nil {
 		err = fmt.Errorf("%w in %s; %s takes [[<origin>, <unix ns>, <number>], ...]",
-			err, excerpt(payload), kind.Verb())
+			err, excerpt(payload), kind.Verb)
 	}
 	return gossip.Packet{Control: &gossip.Control{Notices: notices}}, err
 }

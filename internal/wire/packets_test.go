@@ -14,7 +14,7 @@ import (
 func emptyNode(t require.TestingT) *gossip.Node {
 	n, err := gossip.New(gossip.Config{
 		ID: gossip.MaxNodeID, MaxNodes: gossip.MaxNodeID, Peers: new(gossip.PeerList),
-		Rand: rand.New(rand.NewPCG(1, 2)),
+		Rand: rand.New(rand.NewPCG(1, 2)), Protocol: defaultProtocol(),
 	})
 	require.NoError(t, err)
 	return n
@@ -23,8 +23,8 @@ func emptyNode(t require.TestingT) *gossip.Node {
 // Each valid packet can be written and decoded, with or without its newline. The packet does not change when
 // the memory of the line is reused.
 func TestWhatIsEncodedCanBeDecoded(t *testing.T) {
-	seen := make(map[gossip.PacketKind]bool)
-	check := func(t *rapid.T, kind gossip.PacketKind) {
+	seen := make(map[*gossip.PacketKind]bool)
+	check := func(t *rapid.T, kind *gossip.PacketKind) {
 		n, p := emptyNode(t), packetsOf(kind).Draw(t, "packet")
 		from := gossip.NodeID(1)
 		switch {
@@ -47,7 +47,7 @@ func TestWhatIsEncodedCanBeDecoded(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, AppendPacket(nil, *got), AppendPacket(nil, *again))
 	}
-	for _, kind := range gossip.PacketKinds() {
+	for _, kind := range encodedKinds() {
 		rapid.Check(t, func(t *rapid.T) { check(t, kind) })
 		require.True(t, seen[kind], "a %s was drawn", kind)
 	}

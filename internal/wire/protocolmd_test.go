@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 )
 
@@ -15,7 +16,7 @@ import (
 func TestThePacketsInTheProtocol(t *testing.T) {
 	text, err := os.ReadFile("../../doc/wire-protocol.md")
 	require.NoError(t, err)
-	shown := map[gossip.PacketKind]bool{}
+	shown := map[*gossip.PacketKind]bool{}
 	unwrapped := strings.ReplaceAll(string(text), "\n        ", "") // a long example continues with a deeper indent
 	for line := range strings.Lines(unwrapped) {
 		packet, ok := strings.CutPrefix(line, "    /")
@@ -23,13 +24,13 @@ func TestThePacketsInTheProtocol(t *testing.T) {
 			continue
 		}
 		packet = "/" + packet
-		var parser Parser
+		parser := Parser{Kinds: catalog.PacketKinds()}
 		p, err := parser.Line([]byte(strings.TrimSuffix(packet, "\n")))
 		require.NoError(t, err, packet)
 		assert.Equal(t, packet, string(AppendPacket(nil, p)))
 		shown[p.Kind] = true
 	}
-	for _, kind := range gossip.PacketKinds() {
+	for _, kind := range catalog.PacketKinds() {
 		assert.True(t, shown[kind], "%s is shown", kind)
 	}
 }

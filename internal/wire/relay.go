@@ -44,8 +44,10 @@ func appendPath(b []byte, ids []gossip.NodeID) []byte {
 }
 
 // Parser parses the packets that one node receives. It allocates no Message that the node already has. It is
-// for one goroutine. The zero Parser is ready to use.
+// for one goroutine. All fields are optional, except that Line needs Kinds.
 type Parser struct {
+	// Kinds are the packets that Line accepts; see gossip.Protocol.Kinds.
+	Kinds []*gossip.PacketKind
 	// Known returns the message of the node with this key and this text, or nil.
 	Known func(key gossip.Key, text []byte) *gossip.Message
 	// Paths allocates the paths of the packets; see gossip.Node.Paths.
@@ -58,7 +60,9 @@ type Parser struct {
 
 // NewParser returns a Parser for the packets that a node receives.
 func NewParser(node *gossip.Node) *Parser {
-	return &Parser{Known: node.Store().Known, Paths: node.Paths(), MaxPath: node.MaxPath}
+	return &Parser{
+		Kinds: node.Protocol().Kinds(), Known: node.Store().Known, Paths: node.Paths(), MaxPath: node.MaxPath,
+	}
 }
 
 // Relay parses the payload of /RELAY: <relay limit>|["<id>", [<path>]]. The first node of the path is
@@ -69,7 +73,7 @@ func (parser *Parser) Relay(payload []byte) (gossip.Packet, error) {
 	return p, err
 }
 
-func (parser *Parser) parseRelay(_ gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
+func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
 	s := scanner{rest: payload}
 	digits := s.until('|')
 	if digits == nil {

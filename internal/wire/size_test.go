@@ -2,22 +2,41 @@ package wire
 
 import (
 	"math"
+	"slices"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"gossip/internal/catalog"
 	"gossip/internal/crdt"
 	"gossip/internal/gossip"
+	"gossip/internal/protocol/aggregate"
 )
 
-// packets draws packets of all kinds.
-func packets() *rapid.Generator[gossip.Packet] { return packetsOf(gossip.PacketKinds()...) }
+// packets draws packets of all encodedKinds.
+func packets() *rapid.Generator[gossip.Packet] { return packetsOf(encodedKinds()...) }
 
-func packetsOf(kinds ...gossip.PacketKind) *rapid.Generator[gossip.Packet] {
+// encodedKinds returns the kinds whose whole content this package encodes, one for each verb. The conformance
+// suite tests those with a body.
+func encodedKinds() []*gossip.PacketKind {
+	hasBody := func(kind *gossip.PacketKind) bool { return kind.Parse != nil }
+	return slices.DeleteFunc(slices.Clone(defaultProtocol().Kinds()), hasBody)
+}
+
+var defaultProtocol = sync.OnceValue(func() *gossip.Protocol {
+	protocol, err := catalog.NewProtocol("", nil)
+	if err != nil {
+		panic(err)
+	}
+	return protocol
+})
+
+func packetsOf(kinds ...*gossip.PacketKind) *rapid.Generator[gossip.Packet] {
 	return rapid.Custom(func(t *rapid.T) gossip.Packet {
 		p := gossip.Packet{Kind: rapid.SampledFrom(kinds).Draw(t, "kind")}
-		switch p.Kind.Carries() {
+		switch p.Kind.Content {
 		case gossip.MessageContent:
 			path := rapid.SliceOfN(ids(), 1, 20).Draw(t, "path")
 			key := gossip.Key{Origin: path[0], Time: times().Draw(t, "time")}
@@ -149,7 +168,7 @@ func TestSizeAllocatesNothing(t *testing.T) {
 			Key: gossip.Key{Origin: 1, Time: 1700000000000000001}, Text: "Hällo World\n",
 		},
 	}
-	push := gossip.Packet{Kind: gossip.Push, SumWeight: gossip.SumWeight{Sum: 1.0 / 3, Weight: 1e-300 / 3}}
+	push := gossip.Packet{Kind: aggregate.Push, SumWeight: gossip.SumWeight{Sum: 1.0 / 3, Weight: 1e-300 / 3}}
 	require.Zero(t, testing.AllocsPerRun(100, func() { Size(relay); Size(push) }))
 }
 
@@ -176,7 +195,7 @@ func TestBadSharesAreRefused(t *testing.T) {
 		"/CORRECT:[-,1]", "/CORRECT:[1e,1]", "/CORRECT:[1,1,1]",
 	} {
 		t.Run(line, func(t *testing.T) {
-			var parser Parser
+			parser := Parser{Kinds: defaultProtocol().Kinds()}
 			_, err := parser.Line([]byte(line))
 			require.Error(t, err)
 		})

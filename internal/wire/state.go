@@ -17,7 +17,7 @@ func appendState(b []byte, p gossip.Packet) []byte {
 
 func stateSize(p gossip.Packet) int { return len(appendState(nil, p)) }
 
-func parseState(_ *Parser, _ gossip.PacketKind, payload []byte) (gossip.Packet, error) {
+func parseState(_ *Parser, _ *gossip.PacketKind, payload []byte) (gossip.Packet, error) {
 	state := new(gossip.StatePacket)
 	return gossip.Packet{Control: &gossip.Control{State: state}}, ParseLists(payload, state)
 }

@@ -13,7 +13,7 @@ func appendSumWeight(b []byte, p gossip.Packet) []byte {
 	return append(appendFloat(append(b, ','), p.SumWeight.Weight), ']')
 }
 
-func parseSumWeight(_ *Parser, _ gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
+func parseSumWeight(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
 	p.SumWeight.Sum, p.SumWeight.Weight, err = parsePair(payload)
 	return p, err
 }
@@ -24,7 +24,7 @@ func appendValue(b []byte, p gossip.Packet) []byte {
 	return append(strconv.AppendUint(append(b, ','), uint64(p.Number), 10), ']')
 }
 
-func parseValue(_ *Parser, _ gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
+func parseValue(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
 	value, number, err := parsePair(payload)
 	p.SumWeight.Sum, p.Number = value, uint16(number)
 	if err == nil && float64(p.Number) != number {

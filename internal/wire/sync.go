@@ -77,7 +77,7 @@ func newSyncJSON(p *gossip.SyncPacket) syncJSON {
 	return s
 }
 
-func parseSync(_ *Parser, _ gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
+func parseSync(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
 	// A list that grows while it is decoded takes five times its size.
 	in := syncJSON{Ranges: make([]rangeJSON, 0, min(bytes.Count(payload, []byte("{")), maxLists))}
 	if err := ParseLists(payload, &in); err != nil {

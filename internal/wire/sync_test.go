@@ -16,7 +16,7 @@ import (
 // FuzzSync parses a payload, writes it and parses it again: both results must be the same.
 func FuzzSync(f *testing.F) {
 	for _, line := range packetLines() {
-		if payload, ok := strings.CutPrefix(line, gossip.Sync.Verb()+":"); ok {
+		if payload, ok := strings.CutPrefix(line, gossip.Sync.Verb+":"); ok {
 			f.Add([]byte(payload))
 		}
 	}
@@ -92,7 +92,7 @@ func syncOf(kind string, entries int) string {
 
 func TestSyncLimit(t *testing.T) {
 	for _, kind := range []string{"want", "ranges", "keys"} {
-		var p Parser
+		p := Parser{Kinds: defaultProtocol().Kinds()}
 		_, err := p.Line([]byte(syncOf(kind, maxLists-2)))
 		require.NoError(t, err, kind)
 		_, err = p.Line([]byte(syncOf(kind, maxLists)))
@@ -117,7 +117,7 @@ func TestOneSyncTakesLittleMemory(t *testing.T) {
 		"one field again and again":      `/SYNC:{` + fill(`"want":[],`) + `"want":[]}`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			var p Parser
+			p := Parser{Kinds: defaultProtocol().Kinds()}
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)
 			_, _ = p.Line([]byte(line))
@@ -129,7 +129,7 @@ func TestOneSyncTakesLittleMemory(t *testing.T) {
 
 // A node sends its largest packets to a peer whose ranges always differ.
 func TestNodesSayFewerEntriesThanTheyMay(t *testing.T) {
-	v := newTestedNode(t, nil)
+	v := newTestedNode(t, defaultProtocol())
 	for range 150_000 { // enough to split and split again until a packet is full
 		_, err := v.node.Step(v.now, gossip.Event{Kind: gossip.Publish, Text: "a", Relays: 1}, nil)
 		require.NoError(t, err)

@@ -80,6 +80,8 @@ type Status struct {
 	Refused     Refused      `json:"refused,omitzero"`
 	Estimate    *float64     `json:"estimate,omitempty"` // nil: none yet, or the protocol has none
 
+	Metrics map[string]float64 `json:"metrics,omitempty"` // see gossip.Node.Measurements
+
 	Membership string         `json:"membership,omitempty"` // "" for static
 	Members    *MemberSummary `json:"members,omitempty"`    // nil for static
 }

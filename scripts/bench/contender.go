@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"gossip/internal/catalog"
 	"gossip/internal/cluster"
-	"gossip/internal/gossip"
 	"gossip/internal/load"
 	"gossip/topology"
 )
@@ -55,8 +55,8 @@ func contenders(ctx context.Context, self, dir string, protocols []string) []con
 			rate: func(nodes int) float64 { return memberlistFastWork / float64(nodes) }},
 	}
 	if len(protocols) == 0 {
-		for _, row := range gossip.Protocols() {
-			if !row.Aggregates {
+		for _, row := range catalog.Protocols() {
+			if !row.Aggregates() {
 				protocols = append(protocols, row.Name)
 			}
 		}

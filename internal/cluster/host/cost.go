@@ -7,8 +7,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/catalog"
 	"gossip/internal/cluster/record"
-	"gossip/internal/gossip"
 	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
@@ -53,7 +53,7 @@ func CheckCapacity(rec *record.Network, ids []int) error {
 	if err := CostOf(rec, ids).Check(); err != nil {
 		return err
 	}
-	protocol, err := gossip.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
+	protocol, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
 	if err != nil {
 		return nil // the nodes say what is wrong
 	}

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/gossip"
+	"gossip/internal/catalog"
 	"gossip/internal/wire"
 	"gossip/topology"
 )
@@ -133,7 +133,7 @@ func (r *Network) PeersToSend(id int, comesBack bool) (peers []wire.Peer) {
 	if !r.HasMembership() {
 		return r.Peers(id)
 	}
-	membership, _ := gossip.LookupMembership(r.Membership)
+	membership, _ := catalog.LookupMembership(r.Membership)
 	knowsAll, contacts := comesBack || r.Resumed || membership.FullView && id <= r.StartNodes, r.PeerIDs(id)
 	for _, other := range r.Nodes {
 		_, isContact := slices.BinarySearch(contacts, other.ID)

@@ -5,20 +5,21 @@ import (
 	"maps"
 	"slices"
 
+	"gossip/internal/catalog"
 	"gossip/internal/gossip"
 	"gossip/internal/problem"
 )
 
 // ProtocolInfo returns the protocol of the network; the zero value if this version does not know it.
 func (r Network) ProtocolInfo() gossip.ProtocolInfo {
-	row, _ := gossip.LookupProtocol(r.Protocol)
+	row, _ := catalog.LookupProtocol(r.Protocol)
 	return row
 }
 
 // SpreadsMessages returns an error if the nodes compute something instead, and so refuse messages.
 func (r Network) SpreadsMessages() error {
 	row := r.ProtocolInfo()
-	if !row.Aggregates {
+	if !row.Aggregates() {
 		return nil
 	}
 	return &problem.Error{
@@ -31,7 +32,7 @@ func (r Network) SpreadsMessages() error {
 // Settings returns the name of the protocol and all its parameters. What this version does not know stays
 // as recorded.
 func (r Network) Settings() (protocol string, params map[string]string) {
-	p, err := gossip.NewProtocolOver(r.Membership, r.Protocol, r.Params)
+	p, err := catalog.NewProtocolOver(r.Membership, r.Protocol, r.Params)
 	if err != nil {
 		return r.Protocol, maps.Collect(maps.All(r.Params)) // a copy that is never nil: JSON shows an object
 	}
@@ -44,7 +45,7 @@ func (r Network) Settings() (protocol string, params map[string]string) {
 
 // HasMembership reports whether the nodes find their peers themselves. The recorded peers of a node are then
 // only its first contacts.
-func (r Network) HasMembership() bool { return r.Membership != "" && r.Membership != gossip.Static }
+func (r Network) HasMembership() bool { return r.Membership != "" && r.Membership != catalog.Static }
 
 // HasDatagrams reports whether the nodes use UDP. With TLS they do not: datagrams are not encrypted.
 func (r *Network) HasDatagrams() bool { return r.HasMembership() && r.KeyFile == "" }

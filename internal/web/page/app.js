@@ -6,7 +6,7 @@ import { showLesson } from './lessons.js';
 import { showNetwork } from './network.js';
 import { Figures, describeNode } from './panel.js';
 import { Player } from './player.js';
-import { fillForm, runsOf, withDefaults } from './settings.js';
+import { fillForm, fillMenus, runsOf, withDefaults } from './settings.js';
 import { Side, setText } from './side.js';
 import { drawArrivals } from './track.js';
 
@@ -218,6 +218,7 @@ addEventListener('popstate', () => {
   const isSame = network(location.search) === network(page.settings); // then only a fault is taken back
   load(location.search, isSame ? page.player.t : 0);
 });
+fillMenus(find('settings'));
 listen(page);
 restyle();
 modes[mode]();

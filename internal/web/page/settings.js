@@ -1,5 +1,7 @@
 // Settings are flags of gossip simulate by name, in the address of the page and in what the server gets.
 // Those that begin with "right." are only for the second side; without any there is none.
+// The server generates catalog.js from its protocols and memberships.
+import { catalog } from './catalog.js';
 
 // What belongs to the page and is no flag.
 const ownNames = ['show', 'lesson', 'step', 'theme', 'projector', 'at'];
@@ -47,6 +49,17 @@ export function runsOf(settings) {
   }));
 }
 
+/**
+ * fillMenus lists the protocols and memberships of the catalog in the header.
+ * @param {HTMLFormElement} form
+ */
+export function fillMenus(form) {
+  for (const [menu, rows] of [['protocol', catalog.protocols], ['membership', catalog.memberships]]) {
+    const options = rows.map(({ name, summary }) => Object.assign(new Option(name), { title: summary }));
+    form.elements[menu].replaceChildren(...options);
+  }
+}
+
 // fillForm shows the settings in the header. A value that no menu has becomes an option of it.
 export function fillForm(form, settings) {
   form.querySelectorAll('.other').forEach((option) => option.remove());
@@ -77,9 +90,11 @@ export function changeSetting(settings, { name, value }) {
 
 // fitTo drops the parameters of the former membership, and replaces protocols that the new one would refuse.
 function fitTo(membership, former, settings) {
-  const refused = membership === 'sampling' ? ['flood', 'dedup', 'plumtree'] : [];
+  const lacksLinks = catalog.memberships.some(({ name, hasLinks }) => name === membership && !hasLinks);
+  const refused = catalog.protocols.filter(({ needsLinks }) => lacksLinks && needsLinks).map(({ name }) => name);
+  const isRefused = (name, value) => name.endsWith('protocol') && refused.includes(value);
   return settings.filter(([name, value]) => !(name.endsWith('param') && value.startsWith(`${former}_`)))
-    .map(([name, value]) => [name, name.endsWith('protocol') && refused.includes(value) ? 'hybrid' : value]);
+    .map(([name, value]) => [name, isRefused(name, value) ? catalog.periodicProtocol : value]);
 }
 
 // fillTable makes a row of every flag, with a field for each side.

@@ -1,0 +1,79 @@
+package gossip
+
+import (
+	"errors"
+	"fmt"
+)
+
+var (
+	errNoKind    = errors.New("packet has no kind")
+	errNoContent = errors.New("control packet has no content")
+	errNoMessage = errors.New("relay has no message")
+)
+
+// Check reports what is wrong with a packet that came from the given peer. A driver calls it for each
+// packet from outside.
+func (n *Node) Check(from NodeID, p Packet) error {
+	if p.Kind == nil {
+		return errNoKind
+	}
+	switch p.Kind.Content {
+	case MessageContent:
+		return n.checkMessage(from, p)
+	case SignalContent:
+		return nil
+	case SumWeightContent, ValueContent:
+		return p.SumWeight.Check()
+	}
+	switch c := p.Control; {
+	case c == nil, p.Kind.Content == StateContent && c.State == nil, p.Kind.Parse != nil && c.Body == nil:
+		return errNoContent
+	case p.Kind.Content == StateContent:
+		return c.State.Check()
+	case p.Kind.OfMembership():
+		return n.checkMembers(from, c.Members)
+	default:
+		return c.Sync.check()
+	}
+}
+
+func (n *Node) checkMessage(from NodeID, p Packet) error {
+	if p.Message == nil {
+		return errNoMessage
+	}
+	if err := checkRelayed(p.Message.Text, p.Relays); err != nil {
+		return err
+	}
+	if last := p.Path.Last(); last != from || last == 0 {
+		return fmt.Errorf("the path ends at node %d, but the relay comes from node %d", last, from)
+	}
+	if origin := p.Path.Origin(); origin != p.Message.Origin {
+		return fmt.Errorf("the path begins at node %d, but the message is from node %d",
+			origin, p.Message.Origin)
+	}
+	if node := p.Path.repeats(); node != 0 {
+		return fmt.Errorf("the path goes from node %d to itself", node)
+	}
+	if limit := n.arena.admission.Text; limit > 0 && len(p.Message.Text) > limit {
+		return fmt.Errorf("the text has %d bytes, the limit is %d", len(p.Message.Text), limit)
+	}
+	return nil
+}
+
+// checkMembers refuses ids that no node of the network can have. That bounds every list of members.
+func (n *Node) checkMembers(from NodeID, p *MemberPacket) error {
+	largest := NodeID(n.arena.cfg.MaxNodes)
+	switch {
+	case p == nil:
+		return errNoContent
+	case from < 1 || from > largest || from == n.id:
+		return fmt.Errorf("sender %d is not another node of this network", from)
+	}
+	for _, d := range p.List {
+		if d.ID < 1 || max(d.ID, d.Accuser) > largest || d.State > Left {
+			return fmt.Errorf("invalid entry for member %d: IDs must be 1 to %d, and states 0 to %d",
+				d.ID, largest, Left)
+		}
+	}
+	return nil
+}

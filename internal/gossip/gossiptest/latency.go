@@ -1,0 +1,58 @@
+package gossiptest
+
+import "time"
+
+// FixedLatency runs a Network in which all packets take the same time. While it is in use, no link may go
+// down, and only its own Elapse may let time pass.
+type FixedLatency struct {
+	network   *Network
+	latency   time.Duration
+	arrivals  []plannedArrival // ascending by time
+	scheduled map[*link]int    // the packets of each link that are among the arrivals
+}
+
+type plannedArrival struct {
+	at   time.Duration
+	link *link
+}
+
+// WithLatency returns a way to run the network with a fixed latency.
+func (n *Network) WithLatency(latency time.Duration) *FixedLatency {
+	return &FixedLatency{network: n, latency: latency, scheduled: map[*link]int{}}
+}
+
+// Elapse lets time pass. Timers fire, and packets arrive after the latency.
+func (f *FixedLatency) Elapse(span time.Duration) {
+	n := f.network
+	for end := n.Now + span; ; {
+		f.scheduleNewPackets()
+		nextTimer, nextArrival := end, end
+		if len(n.timers) > 0 {
+			nextTimer = n.timers[0].at
+		}
+		if len(f.arrivals) > 0 {
+			nextArrival = f.arrivals[0].at
+		}
+		next := min(nextTimer, nextArrival, end)
+		n.Now = max(n.Now, next)
+		switch next {
+		case end:
+			return
+		case nextArrival:
+			l := f.arrivals[0].link
+			f.arrivals = f.arrivals[1:]
+			f.scheduled[l]--
+			n.arrive(l, 0)
+		default:
+			n.fireDueTimers()
+		}
+	}
+}
+
+func (f *FixedLatency) scheduleNewPackets() {
+	for _, l := range f.network.busy {
+		for ; f.scheduled[l] < len(l.packets); f.scheduled[l]++ {
+			f.arrivals = append(f.arrivals, plannedArrival{f.network.Now + f.latency, l})
+		}
+	}
+}

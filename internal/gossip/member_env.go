@@ -1,0 +1,44 @@
+package gossip
+
+// MemberEnv is a Node as its membership sees it. A membership may send to any node, not only to peers.
+type MemberEnv struct{ *Env }
+
+// SendMembers sends a packet of the membership. Its list must not change afterwards.
+func (e MemberEnv) SendMembers(to NodeID, kind *PacketKind, p MemberPacket) {
+	e.Send(to, Packet{Kind: kind, Control: &Control{Members: &p}})
+}
+
+// SendBody is SendMembers for a kind that has a Parse function, and so a body after its list.
+func (e MemberEnv) SendBody(to NodeID, kind *PacketKind, p MemberPacket, body Body) {
+	e.Send(to, Packet{Kind: kind, Control: &Control{Members: &p, Body: body}})
+}
+
+// noMembers is the content of all packets that say no more than their kind. A Control never changes.
+var noMembers = &Control{Members: new(MemberPacket)}
+
+// Signal sends an empty packet of the membership over a link.
+func (e MemberEnv) Signal(to NodeID, kind *PacketKind) {
+	e.Send(to, Packet{Kind: kind, Control: noMembers})
+}
+
+// Notify tells the driver that the state of a member has changed.
+func (e MemberEnv) Notify(m Member) {
+	a := e.node().addAction(Notify, m.ID)
+	a.State, a.Cause = m.State, m.Cause
+}
+
+// PeersChanged tells the driver that the list of peers has changed.
+func (e MemberEnv) PeersChanged() { e.node().addAction(NewPeers, 0) }
+
+// LinkUp tells the protocol, reconciliation and the shared state that the standing link to a peer is up.
+func (e MemberEnv) LinkUp(peer NodeID) { e.node().linkUp(peer) }
+
+// ResetLink ends all that the protocol, reconciliation and the shared state have in progress with a node. If
+// they send to it again, the driver opens a new link.
+func (e MemberEnv) ResetLink(id NodeID) { e.node().linkDown(id, WasReset) }
+
+// IsFounder reports whether a node is one of those that started the network, and so is known to exist.
+func (e MemberEnv) IsFounder(id NodeID) bool {
+	founders := e.arena.cfg.Founders
+	return founders == 0 || int(id) <= founders
+}

@@ -1,0 +1,174 @@
+package gossip
+
+import (
+	"iter"
+	"slices"
+	"time"
+
+	"gossip/internal/param"
+)
+
+// Membership is a membership protocol at one node: it finds peers, and detects which nodes are gone. It is the
+// Peers of that node, so protocols do not depend on it. Node.Step calls its methods.
+type Membership interface {
+	Peers
+	IsPeer(id NodeID) bool
+
+	// Members yields all other nodes that this one knows of, and Member returns one of them.
+	Members(yield func(Member) bool)
+	Member(id NodeID) (_ Member, known bool)
+
+	// Join enters the network through the contacts. If the node is late, some of them may be dead.
+	Join(e MemberEnv, isLate bool)
+	// Joined reports whether the node has the peers that it can get.
+	Joined() bool
+	// Quit announces that the node leaves. No other method gets an event afterwards.
+	Quit(e MemberEnv)
+
+	// Receive handles a well-formed packet with MembersContent. Its kind may be that of another membership.
+	Receive(e MemberEnv, from NodeID, p *Packet)
+	// LinkFailed is called when the link to any node broke, or could not be opened.
+	LinkFailed(e MemberEnv, id NodeID)
+	// TimerFired is called for the timers from FirstMembershipTimer on.
+	TimerFired(e MemberEnv, timer Timer)
+}
+
+// TrafficObserver is a Membership that also sees the packets of the protocol and of the shared state.
+type TrafficObserver interface {
+	// AfterEvent is called after each event, with its actions. The event is a copy, because a pointer would
+	// make it escape to the heap in every Step.
+	AfterEvent(e MemberEnv, ev Event, actions []Action)
+}
+
+// AgeKeeper is a Membership that has its own definition of the age of a member, see Node.Age.
+type AgeKeeper interface {
+	Age(id NodeID) uint32
+}
+
+// ReserveKeeper is a Membership that may contact nodes that are not among its Members, see Node.InReserve.
+type ReserveKeeper interface {
+	InReserve(id NodeID) bool
+}
+
+// MembershipInfo describes a membership. It is the membership's row in package catalog. The fields mean the
+// same as in ProtocolInfo.
+type MembershipInfo struct {
+	Name    string
+	Summary string
+	Doc     string
+	Source  string
+
+	// FullView says that each node knows all others. The nodes that start a network do so at once, whatever
+	// the topology is.
+	FullView bool
+
+	Params  []param.Param // by their short names
+	Packets []*PacketKind // all have MembersContent
+	Metrics []Metric
+
+	// Prepare is nil if the peers are fixed.
+	Prepare func(param.Values) (MembershipSetup, error)
+}
+
+// MembershipSetup is what a membership makes of its parameters.
+type MembershipSetup struct {
+	// New creates the membership of one node. The contacts are ascending, and never change.
+	New func(contacts Peers) Membership
+	// Period is the time between two cycles. It must be positive.
+	Period time.Duration
+	// StandingLinks says that peers are few and have each other as peers. The driver then keeps a link to each
+	// peer, and reports when it breaks.
+	StandingLinks bool
+}
+
+// FullName returns the name that a parameter has on the command line, such as swim_interval.
+func (m MembershipInfo) FullName(short string) string { return m.Name + "_" + short }
+
+// FullParams returns the parameters with their full names.
+func (m MembershipInfo) FullParams() []param.Param {
+	params := slices.Clone(m.Params)
+	for i := range params {
+		params[i].Name = m.FullName(params[i].Name)
+	}
+	return params
+}
+
+// Setup parses parameters, given by their full names, and prepares the membership.
+func (m MembershipInfo) Setup(given map[string]string) (MembershipSetup, error) {
+	values, err := m.parse(given)
+	if err != nil {
+		return MembershipSetup{}, err
+	}
+	return m.prepare(values)
+}
+
+func (m MembershipInfo) parse(given map[string]string) (param.Values, error) {
+	return param.Parse(param.Owner{Kind: "membership", Name: m.Name}, m.FullParams(), given)
+}
+
+func (m MembershipInfo) prepare(values param.Values) (MembershipSetup, error) {
+	if m.Prepare == nil {
+		return MembershipSetup{StandingLinks: true}, nil
+	}
+	return m.Prepare(values.Under(m.FullName("")))
+}
+
+// Members yields the other nodes that this one knows of, in any order. Like Member, IsPeer and Joined it is
+// only for a node with a membership.
+func (n *Node) Members() iter.Seq[Member] { return n.membership().Members }
+
+// Member returns what the node knows of another one.
+func (n *Node) Member(id NodeID) (_ Member, known bool) { return n.membership().Member(id) }
+
+// IsPeer reports whether a node is among the Peers.
+func (n *Node) IsPeer(id NodeID) bool { return n.membership().IsPeer(id) }
+
+// Joined reports whether the node has found its peers since the Join.
+func (n *Node) Joined() bool { return n.membership().Joined() }
+
+// InReserve reports whether the node may contact a node that is not among its Members. The driver has to keep
+// the address of that node.
+func (n *Node) InReserve(id NodeID) bool {
+	m, hasReserve := n.peers.(ReserveKeeper)
+	return hasReserve && m.InReserve(id)
+}
+
+// Age returns the age of a member: the periods since Member.Since, unless the membership is an AgeKeeper.
+// Without a membership it is 0.
+func (n *Node) Age(m Member, now time.Duration) uint32 {
+	if !n.hasMembership {
+		return 0
+	}
+	if ages, ok := n.peers.(AgeKeeper); ok {
+		return ages.Age(m.ID)
+	}
+	return uint32((now - m.Since) / n.Protocol().Period())
+}
+
+func (n *Node) membership() Membership { return n.peers.(Membership) }
+
+// handleAsMember handles the events that are for the membership, and reports whether this was one.
+func (n *Node) handleAsMember(ev *Event) bool {
+	switch m, e := n.membership(), (MemberEnv{n.env()}); {
+	case n.hasQuit:
+	case ev.Kind == Join:
+		m.Join(e, ev.IsLate)
+	case ev.Kind == Quit:
+		m.Quit(e)
+		n.hasQuit = true
+	case ev.Kind == TimerFired && ev.Timer.ofMembership():
+		m.TimerFired(e, ev.Timer)
+	case ev.Kind == LinkDown && ev.Peer != 0:
+		m.LinkFailed(e, ev.Peer)
+		e.ResetLink(ev.Peer)
+	case ev.Kind == LinkClosed:
+		n.deliverSpares(ev.Peer) // without a link, the node would not notice the death of their origin
+	case ev.Kind != Receive || ev.Packet == nil || ev.Packet.Kind.Content == StateContent:
+		return false
+	case ev.Packet.Kind.OfMembership():
+		m.Receive(e, ev.Peer, ev.Packet)
+	default: // protocols that keep state for each link must not see what a former peer has sent
+		return n.Protocol().info.Style != Periodic && !m.IsPeer(ev.Peer)
+	}
+	return true
+}

@@ -1,0 +1,91 @@
+package gossip
+
+// PacketKind describes one kind of packet. A package declares each of its kinds as a variable, and lists it in
+// its row (ProtocolInfo.Packets). Kinds are compared by address, and never change.
+type PacketKind struct {
+	Name    string  // in traces, such as "announce"
+	Verb    string  // on the wire, such as "/IHAVE"
+	Content Content // what the packet carries
+
+	// Parse reads a Body from what its Append wrote. BodyContent needs it. With MembersContent it is optional:
+	// the body then follows the list of members.
+	//
+	// The text comes from the network, so Parse must refuse everything that Receive cannot handle. It must
+	// not keep the slice.
+	Parse func(text []byte) (Body, error)
+
+	// Phase says when the packet arrives in a synchronous round. Most kinds leave it at zero.
+	Phase Phase
+	// CarriesMass says that Packet.SumWeight has left the sender, and is part of the total of an aggregation.
+	CarriesMass bool
+}
+
+// Content says which fields of a Packet a kind uses. Package wire has an encoding for each.
+type Content uint8
+
+// The contents. The first five are for protocols.
+const (
+	SignalContent    Content = iota // nothing; only a Poke has a Number
+	NoticesContent                  // Control.Notices: message keys, each with a number
+	BodyContent                     // Control.Body: a type of the protocol
+	SumWeightContent                // SumWeight, for aggregation
+	ValueContent                    // SumWeight.Sum and Number, for aggregation
+	MembersContent                  // Control.Members; the kinds of memberships have it, and no others
+	MessageContent                  // Message, Path and Relays
+	SyncContent                     // Control.Sync
+	StateContent                    // Control.State
+)
+
+// Body is packet content of a type that only one protocol or membership knows. It must not change after it
+// was sent, because simulated nodes share it.
+type Body interface {
+	// Append appends the body as UTF-8 text without a line break.
+	Append(b []byte) []byte
+}
+
+// Phase is the step of a synchronous round in which a packet arrives. See sim.Rounds.
+type Phase uint8
+
+// The phases.
+const (
+	ControlPhase  Phase = iota // after all timers, before any message
+	ExchangePhase              // at once, before the timer of the next node fires
+	MessagePhase               // together with the messages
+	FeedbackPhase              // after the messages, if it is the reply to one
+)
+
+// The kinds that every node has, whatever its protocol is. Protocols send and receive Relay. The others are
+// for reconciliation and for the shared state, and the node handles them itself.
+var (
+	// Relay carries a message that spreads.
+	Relay = &PacketKind{Name: "relay", Verb: "/RELAY", Content: MessageContent, Phase: MessagePhase}
+	// Repair carries a message that a reconciliation found missing at the receiver.
+	Repair = &PacketKind{Name: "repair", Verb: "/REPAIR", Content: MessageContent, Phase: MessagePhase}
+	// Sync is one step of a reconciliation.
+	Sync = &PacketKind{Name: "sync", Verb: "/SYNC", Content: SyncContent}
+	// Poke asks the receiver to reconcile with the sender, which may have new messages.
+	Poke = &PacketKind{Name: "poke", Verb: "/POKE", Content: SignalContent}
+	// Offer carries the hash of the sender's shared state.
+	Offer = &PacketKind{Name: "offer", Verb: "/OFFER", Content: StateContent}
+	// Pull carries the digest of the sender's shared state. The reply is a Delta.
+	Pull = &PacketKind{Name: "pull", Verb: "/PULL", Content: StateContent}
+	// Delta carries entries of the shared state that the receiver lacks.
+	Delta = &PacketKind{Name: "delta", Verb: "/DELTA", Content: StateContent, Phase: MessagePhase}
+)
+
+// CoreKinds returns the kinds that every node has.
+func CoreKinds() []*PacketKind { return []*PacketKind{Relay, Repair, Sync, Poke, Offer, Pull, Delta} }
+
+// String returns the name of the kind.
+func (k *PacketKind) String() string { return k.Name }
+
+// Payload reports whether packets of this kind carry a message. All others are control packets.
+func (k *PacketKind) Payload() bool { return k.Content == MessageContent }
+
+// OfMembership reports whether packets of this kind belong to a membership.
+func (k *PacketKind) OfMembership() bool { return k.Content == MembersContent }
+
+// Aggregates reports whether packets of this kind belong to an aggregation.
+func (k *PacketKind) Aggregates() bool {
+	return k.Content == SumWeightContent || k.Content == ValueContent
+}

@@ -1,0 +1,104 @@
+package gossip
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/param"
+)
+
+// ProtocolInfo describes a protocol. It is the protocol's row in package catalog.
+type ProtocolInfo struct {
+	Name    string // for --protocol
+	Summary string // one line, in lower case
+	Doc     string // what the protocol does and what it guarantees, in sentences
+	Source  string // where it was published
+
+	Goal    Goal
+	Style   Style
+	Params  []param.Param
+	Packets []*PacketKind // the kinds that it sends, besides Relay
+	Metrics []Metric
+
+	// Prepare reads the parameters. An error, preferably a *param.Error, refuses their combination.
+	//
+	// It is called to validate them, and once for each Arena. So the nodes that one ProtocolSetup creates
+	// run on one goroutine, and may share memory.
+	Prepare func(param.Values) (ProtocolSetup, error)
+}
+
+// ProtocolSetup is what a protocol makes of its parameters. Only New is required.
+type ProtocolSetup struct {
+	// New creates the protocol of one node.
+	New func() Behavior
+	// Interval is the time between two cycles of a Periodic protocol, and the length of a synchronous round.
+	Interval time.Duration
+	// MaxInterval is the longest time between two cycles, if Interval can grow.
+	MaxInterval time.Duration
+	// Endless says that nodes keep sending when all of them have every message. A simulation then ends at full
+	// coverage, instead of waiting until the network is quiet.
+	Endless bool
+	// Pairing asks the driver to pair the nodes. The Behavior must then be an Exchanger.
+	Pairing Pairing
+}
+
+// Goal says what a protocol achieves.
+type Goal uint8
+
+// The goals.
+const (
+	// BestEffort means that a message may miss some nodes.
+	BestEffort Goal = iota + 1
+	// Reliable means that every live node gets every accepted message, once the live nodes are connected. The
+	// protocol has to achieve this only on links that stay up: the node reconciles with a peer whenever their
+	// link comes up or has dropped packets.
+	Reliable
+	// Aggregation means that the nodes compute a result from one value of each node, and spread no messages.
+	// The Behavior must be an Aggregator.
+	Aggregation
+)
+
+// Style says when the nodes of a protocol send.
+type Style uint8
+
+// The styles. All but Periodic need standing links, because they only react to events.
+const (
+	// Flooding sends a new message to all peers at once.
+	Flooding Style = iota + 1
+	// RepeatedFlooding also forwards duplicates, as often as the relay limit of the message allows.
+	RepeatedFlooding
+	// Reactive sends in response to messages and packets, but may delay a message or skip peers.
+	Reactive
+	// Periodic contacts chosen peers in cycles, see ProtocolSetup.Interval.
+	Periodic
+)
+
+// Pairing says how the driver pairs the nodes. One node of each pair gets an ExchangeWith event. Only a
+// simulation in rounds can do this.
+type Pairing string
+
+// The pairings.
+const (
+	NoPairing   Pairing = ""         // nodes choose their peers themselves
+	RandomPairs Pairing = "random"   // as many random pairs as there are nodes
+	Matchings   Pairing = "matching" // two perfect matchings
+)
+
+// Aggregates reports whether the goal is Aggregation.
+func (info ProtocolInfo) Aggregates() bool { return info.Goal == Aggregation }
+
+// Floods reports whether a new message goes to all peers at once, unless it lingers.
+func (info ProtocolInfo) Floods() bool {
+	return info.Style == Flooding || info.Style == RepeatedFlooding
+}
+
+// RepairsLoss reports whether the protocol recovers messages that are lost on a link that stays up.
+func (info ProtocolInfo) RepairsLoss() bool { return info.Goal == Reliable && info.Style == Periodic }
+
+// AllParams returns the parameters of the protocol, and those that the node adds to it.
+func (info ProtocolInfo) AllParams() []param.Param {
+	if info.Aggregates() {
+		return slices.Clone(info.Params)
+	}
+	return append(slices.Clone(info.Params), lingerParam())
+}

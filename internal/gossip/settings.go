@@ -1,0 +1,116 @@
+package gossip
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/param"
+)
+
+// Selection is a protocol and the membership below it, with the parameters that a user gave.
+type Selection struct {
+	Protocol   ProtocolInfo
+	Membership MembershipInfo    // the zero value means fixed peers
+	Params     map[string]string // those of the membership by their full names; other names are ignored
+
+	// OtherKinds are the packet kinds of other protocols and memberships. A node ignores them instead of
+	// refusing them, so nodes with different protocols can be peers.
+	OtherKinds []*PacketKind
+}
+
+// Protocol is a Selection whose parameters are parsed and valid. Any number of nodes and goroutines can share
+// it. Package catalog builds one from names.
+type Protocol struct {
+	info   ProtocolInfo
+	values param.Values
+	setup  ProtocolSetup
+	linger time.Duration
+
+	membership       MembershipInfo
+	membershipValues param.Values
+	membershipSetup  MembershipSetup
+
+	kinds []*PacketKind
+}
+
+// NewProtocol parses the parameters of a selection. Those that are not given have their defaults.
+func NewProtocol(s Selection) (_ *Protocol, err error) {
+	p := &Protocol{info: s.Protocol, membership: s.Membership}
+	if p.membershipValues, err = s.Membership.parse(s.Params); err != nil {
+		return nil, err
+	}
+	if p.membershipSetup, err = s.Membership.prepare(p.membershipValues); err != nil {
+		return nil, err
+	}
+	owner := param.Owner{Kind: "protocol", Name: p.info.Name}
+	if p.values, err = param.Parse(owner, p.info.AllParams(), s.Params); err != nil {
+		return nil, err
+	}
+	if p.setup, err = p.info.Prepare(p.values); err != nil {
+		return nil, err
+	}
+	if !p.info.Aggregates() {
+		p.linger = p.values.Duration(lingerParam().Name)
+	}
+	for _, kind := range slices.Concat(CoreKinds(), p.info.Packets, p.membership.Packets, s.OtherKinds) {
+		if !slices.ContainsFunc(p.kinds, func(k *PacketKind) bool { return k.Verb == kind.Verb }) {
+			p.kinds = append(p.kinds, kind)
+		}
+	}
+	return p, nil
+}
+
+// Info returns the row of the protocol.
+func (p *Protocol) Info() ProtocolInfo { return p.info }
+
+// Membership returns the row of the membership.
+func (p *Protocol) Membership() MembershipInfo { return p.membership }
+
+// Params returns the parameters of the protocol, and then those of the membership with their full names.
+func (p *Protocol) Params() []param.Param {
+	return append(p.info.AllParams(), p.membership.FullParams()...)
+}
+
+// Settings returns the values of all Params, in the same order.
+func (p *Protocol) Settings() []param.Setting {
+	return append(p.values.Settings(), p.membershipValues.Settings()...)
+}
+
+// Metrics returns the metrics of the protocol and of the membership.
+func (p *Protocol) Metrics() []Metric { return slices.Concat(p.info.Metrics, p.membership.Metrics) }
+
+// Kinds returns the packet kinds that a node accepts, one for each verb. Those of its own protocol and membership
+// take precedence over Selection.OtherKinds. The caller must not change the list.
+func (p *Protocol) Kinds() []*PacketKind { return p.kinds }
+
+// Interval returns the time between two cycles of a node, and whether the protocol has cycles.
+func (p *Protocol) Interval() (time.Duration, bool) { return p.setup.Interval, p.setup.Interval > 0 }
+
+// MaxInterval returns the longest time between two cycles of a node.
+func (p *Protocol) MaxInterval() time.Duration { return max(p.setup.Interval, p.setup.MaxInterval) }
+
+// Endless reports whether nodes keep sending when all of them have every message.
+func (p *Protocol) Endless() bool { return p.setup.Endless }
+
+// Pairing returns how the driver has to pair the nodes.
+func (p *Protocol) Pairing() Pairing { return p.setup.Pairing }
+
+// ContactsPeers reports whether nodes choose peers and contact them, see ArenaConfig.AcceptsContact.
+func (p *Protocol) ContactsPeers() bool { return p.info.Style == Periodic && p.Pairing() == NoPairing }
+
+// Linger returns how long packets may wait to be sent in one batch; 0 if each is sent at once.
+func (p *Protocol) Linger() time.Duration { return p.linger }
+
+// HasMembership reports whether nodes find their peers themselves.
+func (p *Protocol) HasMembership() bool { return p.membershipSetup.New != nil }
+
+// StandingLinks reports whether the driver keeps a link to each peer, see MembershipSetup.StandingLinks.
+func (p *Protocol) StandingLinks() bool { return p.membershipSetup.StandingLinks }
+
+// HasOverlay reports whether a membership chooses only some of the nodes as peers.
+func (p *Protocol) HasOverlay() bool {
+	return p.HasMembership() && (p.StandingLinks() || !p.membership.FullView)
+}
+
+// Period returns the time between two cycles of the membership; 0 if there is no membership.
+func (p *Protocol) Period() time.Duration { return p.membershipSetup.Period }

@@ -1,0 +1,223 @@
+package gossip
+
+import (
+	"errors"
+	"fmt"
+	"time"
+)
+
+var (
+	errNoPeer   = errors.New("link event has no peer")
+	errNoPacket = errors.New("receive event has no packet")
+)
+
+// Step handles one event, at the given time since the Unix epoch, and appends to actions what the
+// driver has to do. It refuses a text or a relay limit that no message can have, a write that the state
+// cannot take, a text or a write for which there is no room (ErrFull), and an event without what its kind
+// needs. Packets must have passed Check.
+func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, error) {
+	arena := n.arena
+	arena.now, arena.actions = now, actions
+	err := n.handle(&ev)
+	if n.lingers && err == nil {
+		n.extras.linger.afterEvent(n, &ev, len(actions))
+	}
+	if n.hasMembership && err == nil {
+		if m, ok := n.peers.(TrafficObserver); ok {
+			m.AfterEvent(MemberEnv{n.env()}, ev, arena.actions[len(actions):])
+		}
+	}
+	return arena.actions, err
+}
+
+// now returns the time of the current event.
+func (n *Node) now() time.Duration { return n.arena.now }
+
+// addAction adds an action for the driver, and returns it so that the caller can fill it in.
+func (n *Node) addAction(kind ActionKind, peer NodeID) *Action {
+	arena := n.arena
+	arena.actions = append(arena.actions, Action{})
+	a := &arena.actions[len(arena.actions)-1]
+	a.Kind, a.Peer = kind, peer
+	return a
+}
+
+func (n *Node) send(peer NodeID, p Packet) { n.addAction(Send, peer).Packet.Set(&p) }
+
+func (n *Node) handle(ev *Event) error {
+	if n.hasMembership && n.handleAsMember(ev) {
+		return nil
+	}
+	switch ev.Kind {
+	case Start:
+		n.behavior.Start(n.env())
+		n.forgetOld()
+		if s := n.sharedState(); s != nil { // from RestoreState
+			s.offerNews(n, 0)
+		}
+	case Publish:
+		if err := checkPublished(ev.Text, ev.Relays); err != nil {
+			return err
+		}
+		n.Paths().discard()
+		if !n.store.tryRoom(ev.Text) {
+			return ErrFull
+		}
+		n.publish(ev)
+	case Receive:
+		if ev.Packet == nil {
+			return errNoPacket
+		}
+		n.receive(ev.Peer, ev.Packet)
+	case LinkUp, LinkDown, LinkDrained:
+		return n.linkChanged(ev.Kind, ev.Peer)
+	case TimerFired:
+		n.timerFired(ev.Timer)
+	case Leave:
+		n.deliverSpares(0)
+		n.ensureSessions().leave(n)
+		if n.HasState() {
+			n.sharedState().leave(n)
+		}
+	case CatchUp:
+		n.ensureSessions().pullFrom(n, ev.Peer)
+	case ExchangeWith:
+		if p, ok := n.behavior.(Exchanger); ok {
+			p.ExchangeWith(n.env(), ev.Peer)
+		}
+	case Write:
+		return n.ensureSharedState().write(n, ev.Write)
+	case FetchState:
+		n.ensureSharedState().fetch(n, ev.Peer)
+	case AddInput:
+		return n.addInput(ev.Amount)
+	default:
+		return fmt.Errorf("unknown event kind %d", ev.Kind)
+	}
+	return nil
+}
+
+func (n *Node) timerFired(timer Timer) {
+	switch {
+	case timer.ofProtocol():
+		n.behavior.TimerFired(n.env(), timer)
+	case timer == timerSession:
+		n.ensureSessions().timerFired(n)
+	case timer == timerForget:
+		n.forgetOld()
+	case timer == timerStateCycle || timer == timerStatePull:
+		n.ensureSharedState().timerFired(n, timer)
+	} // lingering checks its timer after every event
+}
+
+func (n *Node) linkChanged(kind EventKind, peer NodeID) error {
+	switch {
+	case peer == 0:
+		return errNoPeer
+	case kind == LinkUp:
+		n.linkUp(peer)
+	case kind == LinkDown:
+		n.linkDown(peer, WentDown)
+	default:
+		n.linkDrained(peer)
+	}
+	return nil
+}
+
+func (n *Node) linkUp(peer NodeID) {
+	if s := n.sharedState(); s != nil {
+		s.linkChanged(n, LinkUp, peer)
+	}
+	n.behavior.LinkChanged(n.env(), peer, WentUp)
+	if n.isReliable {
+		n.ensureSessions().pullFrom(n, peer)
+	}
+	if n.leaveRequested() {
+		n.extras.sessions.handOn(n, peer)
+	}
+}
+
+func (n *Node) linkDown(peer NodeID, change LinkChange) {
+	if s := n.sharedState(); s != nil {
+		s.linkChanged(n, LinkDown, peer)
+	}
+	if n.extras != nil {
+		n.extras.sessions.linkDown(n, peer)
+	}
+	n.behavior.LinkChanged(n.env(), peer, change)
+	n.deliverSpares(peer)
+}
+
+func (n *Node) linkDrained(peer NodeID) {
+	if s := n.sharedState(); s != nil {
+		s.linkChanged(n, LinkDrained, peer)
+	}
+	if n.isReliable {
+		n.send(peer, Packet{Kind: Poke, Number: Dropped})
+		n.ensureSessions().restart(n, peer)
+	}
+}
+
+func (n *Node) publish(ev *Event) {
+	key := n.newKey()
+	m := &Message{Key: key, Text: ev.Text}
+	p := Packet{Kind: Relay, Message: m, Path: n.arena.paths.Append(nil, n.id), Relays: ev.Relays}
+	i := n.store.add(m, ev.Relays)
+	n.store.addArrivalHere(n, i, p.Path, max(n.now(), time.Duration(key.Time))) // not before it originated
+	n.deliver(0, p)
+	n.behavior.Published(n.env(), i)
+}
+
+// newKey returns a key that no stored message has. After a restart with a clock that was set back, old
+// messages can have the next times.
+func (n *Node) newKey() Key {
+	for {
+		key := Key{Origin: n.id, Time: n.ensureExtras().clock.next(int64(n.now()), n.id, n.arena.modulus)}
+		if _, taken := n.store.Find(key); !taken {
+			return key
+		}
+	}
+}
+
+func (n *Node) receive(from NodeID, p *Packet) {
+	if p.Kind == Repair {
+		n.ensureSessions().extendTimeout(n, from)
+	}
+	if !p.Kind.Payload() || n.screen(from, p) {
+		n.dispatch(from, p)
+	}
+}
+
+func (n *Node) dispatch(from NodeID, p *Packet) {
+	switch {
+	case p.Kind == Sync:
+		n.ensureSessions().receive(n, from, &p.Control.Sync)
+	case p.Kind == Repair:
+		if i, known := n.store.Find(p.Message.Key); known {
+			n.store.countArrival(i) // it came in another way first, and a repair brings no paths
+			return
+		}
+		i, _ := n.env().Accept(from, p)
+		if !n.behavior.Repaired(n.env(), i) {
+			n.ensureSessions().schedulePoke(n, from)
+		}
+	case p.Kind.Content == StateContent:
+		n.ensureSharedState().receive(n, from, p.Kind, p.Control.State)
+	case p.Kind != Poke:
+		n.behavior.Receive(n.env(), from, p)
+	case n.isReliable && p.Number == Dropped:
+		n.ensureSessions().restart(n, from)
+	case n.isReliable:
+		n.ensureSessions().pullFrom(n, from)
+	}
+}
+
+func (n *Node) deliver(from NodeID, p Packet) { n.addAction(Deliver, from).Packet.Set(&p) }
+
+// packetFor returns a packet with the message at position i, and with the path of its first arrival.
+func (n *Node) packetFor(kind *PacketKind, i int) Packet {
+	r := n.store.record(i)
+	return Packet{Kind: kind, Message: r.Message, Path: r.Arrivals[0].Path, Relays: r.Relays}
+}
+
+func (n *Node) sendToPeers(p Packet, except NodeID) { n.env().SendToPeers(p, except) }

@@ -1,0 +1,267 @@
+package swim
+
+import (
+	"math"
+	"slices"
+	"sort"
+	"strconv"
+	"time"
+
+	"gossip/internal/gossip"
+	"gossip/internal/membership/view"
+)
+
+// suspicion is the time that a member has to show that it lives.
+type suspicion struct {
+	outcome         gossip.Descriptor // what the node believes at the deadline
+	by              gossip.NodeID     // who has told it; 0 if it is the node's own
+	accusers        []gossip.NodeID   // whose probes the member has missed
+	start, deadline time.Duration
+	asked           bool // the member was asked itself, and the deadline stays
+}
+
+// alarm says when to look at a suspicion, if it is still there.
+type alarm struct {
+	at time.Duration
+	id gossip.NodeID
+}
+
+// isForged reports whether no member can have such an incarnation. The bound is the Unix time in seconds, and
+// more for a refutation: so there is no largest incarnation, at which an accusation could not be refuted.
+func isForged(d gossip.Descriptor, now time.Duration) bool {
+	if d.State == gossip.Alive {
+		now += gossip.MaxClockLead
+	}
+	return int64(d.Number) > int64(now/time.Second)
+}
+
+// learn handles what a node says about a member.
+func (s *swim) learn(e gossip.MemberEnv, from gossip.NodeID, d gossip.Descriptor) {
+	isTrusted := from == d.ID || !s.cfg.verify
+	switch old, known := s.list.get(d.ID); {
+	case isForged(d, e.Now()):
+	case d.ID == e.ID():
+		s.refute(e, d)
+	case !known && d.State != gossip.Alive, d.Number < old.Incarnation:
+	case !known && !isTrusted:
+		s.askItself(e, d)
+	case d.State == gossip.Alive:
+		if !known || d.Number > old.Incarnation {
+			s.believe(e, from, d)
+		}
+	case d.State == gossip.Suspect:
+		s.suspect(e, from, old, d)
+	case d.State <= old.State:
+	case isTrusted || old.State.Gone():
+		s.believe(e, from, d)
+	default:
+		s.doubt(e, from, d)
+	}
+}
+
+// refute answers an accusation, or an incarnation of an earlier process of this node, with a higher one.
+func (s *swim) refute(e gossip.MemberEnv, d gossip.Descriptor) {
+	if d.Number > s.self.Number || d.Number == s.self.Number && d.State != gossip.Alive {
+		s.self.Number = d.Number + 1
+		s.changeHealth(+1)
+		s.announce(e, e.ID())
+	}
+}
+
+// believe changes the list, and tells the driver and other members. by is 0 if the node has found it out.
+func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor) {
+	m := gossip.Member{ID: d.ID, Incarnation: d.Number, State: d.State, Since: e.Now(), By: by, Cause: gossip.Told}
+	if by == 0 {
+		m.Cause = gossip.NoAnswer
+	}
+	if old, known := s.list.get(d.ID); known && old.State == m.State {
+		m.Since = old.Since
+	} else {
+		e.Notify(m)
+	}
+	if d.State != gossip.Suspect {
+		delete(s.suspicions, d.ID)
+		s.confirm(d.ID)
+	}
+	s.list.set(m)
+	s.announce(e, d.ID)
+	s.updatePeers(e, d.ID)
+	if d.State == gossip.Alive && s.reach.isSilent(d.ID) {
+		s.reach.planRound(e)
+	}
+}
+
+// suspect begins a suspicion, or counts a confirmation of it.
+func (s *swim) suspect(e gossip.MemberEnv, by gossip.NodeID, old gossip.Member, d gossip.Descriptor) {
+	x := s.suspicions[d.ID]
+	switch {
+	case old.State.Gone():
+		return
+	case x == nil || d.Number > x.outcome.Number:
+		x = &suspicion{outcome: gossip.Descriptor{ID: d.ID, Number: d.Number, State: gossip.Dead}, start: e.Now()}
+		s.suspicions[d.ID] = x
+		s.believe(e, by, d)
+	case x.asked, d.Accuser == 0, len(x.accusers) > s.confirmations(), slices.Contains(x.accusers, d.Accuser):
+		return
+	}
+	x.accusers = append(x.accusers, d.Accuser)
+	x.deadline = x.start + s.suspicionTime(len(x.accusers)-1)
+	s.announce(e, d.ID)
+	s.setAlarm(e, x)
+}
+
+// confirmations returns how many of them a suspicion waits for.
+func (s *swim) confirmations() int {
+	if !s.cfg.confirm || s.list.Len()-1 < s.cfg.confirmations {
+		return 0
+	}
+	return s.cfg.confirmations
+}
+
+// suspicionTime is Lifeguard's formula. It is rounded, because logarithms differ between machines in their
+// last bit.
+func (s *swim) suspicionTime(confirmed int) time.Duration {
+	periods := float64(s.cfg.suspicion) * max(1, math.Log10(float64(s.list.Len()+1)))
+	if wanted := s.confirmations(); confirmed < wanted {
+		most := float64(s.cfg.suspicionMax)
+		periods *= most - (most-1)*math.Log(float64(confirmed+1))/math.Log(float64(wanted+1))
+	}
+	return time.Duration(periods * float64(s.cfg.interval)).Round(time.Millisecond)
+}
+
+// doubt gives a member one timeout to refute that it is gone.
+func (s *swim) doubt(e gossip.MemberEnv, by gossip.NodeID, outcome gossip.Descriptor) {
+	if x := s.suspicions[outcome.ID]; x == nil || !x.asked {
+		x = &suspicion{outcome: outcome, by: by, deadline: e.Now() + s.cfg.timeout, asked: true}
+		s.suspicions[outcome.ID] = x
+		s.askItself(e, outcome)
+		s.setAlarm(e, x)
+	}
+}
+
+// askItself tells a member what is said of it. Its Ack has its own entry. No news is spent on this Ping, since
+// often nobody is there.
+func (s *swim) askItself(e gossip.MemberEnv, d gossip.Descriptor) {
+	e.SendMembers(d.ID, view.Ping,
+		gossip.MemberPacket{List: []gossip.Descriptor{s.self, d}, Datagram: s.udpPasses()})
+}
+
+// setAlarm replaces the alarm of a suspicion.
+func (s *swim) setAlarm(e gossip.MemberEnv, x *suspicion) {
+	a := alarm{x.deadline, x.outcome.ID}
+	if s.cfg.verify && !x.asked {
+		a.at -= s.cfg.timeout
+	}
+	s.alarms = slices.DeleteFunc(s.alarms, func(old alarm) bool { return old.id == a.id })
+	at := sort.Search(len(s.alarms), func(i int) bool { return s.alarms[i].at > a.at })
+	s.alarms = slices.Insert(s.alarms, at, a)
+	s.suspicionTimer.Advance(e.Env, timerSuspicion, max(a.at, e.Now()))
+}
+
+func (s *swim) endSuspicions(e gossip.MemberEnv) {
+	for len(s.alarms) > 0 && s.alarms[0].at <= e.Now() {
+		x := s.suspicions[s.alarms[0].id]
+		s.alarms = s.alarms[1:]
+		switch {
+		case x == nil:
+		case s.cfg.verify && !x.asked:
+			s.doubt(e, 0, x.outcome)
+		default:
+			s.believe(e, x.by, x.outcome)
+		}
+	}
+	if len(s.alarms) > 0 {
+		s.suspicionTimer.Advance(e.Env, timerSuspicion, s.alarms[0].at)
+	}
+}
+
+// send adds to a packet the node's own entry, any accusation against the receiver, and news. So a member that
+// was declared dead learns of it with the first reply that it gets.
+func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p gossip.MemberPacket) {
+	self := s.self
+	self.Accuser = s.rings.witnessFor(e, to)
+	p.List = append(p.List, self)
+	if d := s.describe(to); d.State.Gone() || d.State == gossip.Suspect && s.cfg.buddy {
+		p.List = append(p.List, d)
+	}
+	for _, id := range s.news.take(s.retransmitLimit()) {
+		if id != e.ID() {
+			p.List = append(p.List, s.describe(id))
+		}
+	}
+	e.SendMembers(to, kind, p)
+}
+
+func (s *swim) describe(id gossip.NodeID) gossip.Descriptor {
+	m, _ := s.list.get(id)
+	d := gossip.Descriptor{ID: id, Number: m.Incarnation, State: m.State}
+	if x := s.suspicions[id]; x != nil && len(x.accusers) > 0 {
+		d.Accuser = x.accusers[len(x.accusers)-1]
+	}
+	return d
+}
+
+func (s *swim) describeAll() []gossip.Descriptor {
+	list := make([]gossip.Descriptor, 0, s.list.size())
+	for position := range s.list.size() {
+		if id := s.list.idAt(position); !s.unconfirmed[id] {
+			list = append(list, s.describe(id))
+		}
+	}
+	return list
+}
+
+// retransmitLimit is retransmit x ceil(log10(members + 1)), which is the number of digits.
+func (s *swim) retransmitLimit() int { return s.cfg.retransmit * len(strconv.Itoa(s.list.Len()+1)) }
+
+func (s *swim) announce(e gossip.MemberEnv, id gossip.NodeID) {
+	s.news.add(id)
+	if s.cfg.fanout > 0 && !s.gossipTimer.IsSet() {
+		s.gossipTimer.Set(e.Env, timerGossip, e.Within(s.slowed(s.cfg.gossipInterval)))
+	}
+}
+
+func (s *swim) sendNews(e gossip.MemberEnv) {
+	for _, id := range e.DrawSome(&s.list, s.cfg.fanout, 0) {
+		if len(s.news) > 0 {
+			s.send(e, view.News, id, gossip.MemberPacket{Datagram: s.udpPasses()})
+			s.gossipTimer.Set(e.Env, timerGossip, e.Now()+s.slowed(s.cfg.gossipInterval))
+		}
+	}
+}
+
+// newsQueue has at position k the members whose news was sent k times. It is nil if there is none.
+type newsQueue [][]gossip.NodeID
+
+// maxNews is how much news fits into a datagram, with the addresses.
+const maxNews = 24
+
+func (q *newsQueue) add(id gossip.NodeID) {
+	if *q == nil {
+		*q = newsQueue{nil}
+	}
+	for k, ids := range *q {
+		(*q)[k] = without(ids, id)
+	}
+	(*q)[0] = append((*q)[0], id)
+}
+
+// take returns the news that was sent least often, and forgets what is now sent limit times.
+func (q *newsQueue) take(limit int) (taken []gossip.NodeID) {
+	var moved []gossip.NodeID // from the position before
+	waiting := 0
+	for k := 0; k < limit && (k < len(*q) || len(moved) > 0); k++ {
+		if k == len(*q) {
+			*q = append(*q, nil)
+		}
+		ids := (*q)[k]
+		count := min(len(ids), maxNews-len(taken))
+		taken = append(taken, ids[len(ids)-count:]...)
+		(*q)[k], moved = append(ids[:len(ids)-count], moved...), taken[len(taken)-count:]
+		waiting += len((*q)[k])
+	}
+	if waiting == 0 {
+		*q = nil
+	}
+	return taken
+}

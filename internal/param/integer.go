@@ -1,0 +1,23 @@
+package param
+
+import (
+	"math/big"
+	"strings"
+)
+
+// NormalizeInteger reads an integer as people type it, such as 1000, 1e6 or 1.5e3. It returns the number in
+// plain digits, so that strconv can check whether it fits. It returns false if the text is not an integer.
+func NormalizeInteger(text string) (string, bool) {
+	const (
+		maxLength = 40  // characters
+		maxBits   = 999 // far beyond any integer, but quick to write out
+	)
+	if len(text) > maxLength || strings.Trim(text, "0123456789.eE+-") != "" {
+		return "", false
+	}
+	number, ok := new(big.Rat).SetString(text)
+	if !ok || !number.IsInt() || number.Num().BitLen() > maxBits {
+		return "", false
+	}
+	return number.Num().String(), true
+}

@@ -1,0 +1,154 @@
+package param
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Type is the type of a parameter's values.
+type Type string
+
+// The types of parameters, as they are shown.
+const (
+	Integer  Type = "integer"
+	Duration Type = "duration" // like 50ms
+	Boolean  Type = "boolean"
+	Choice   Type = "choice" // one of Param.Choices
+)
+
+// Param declares one parameter of a protocol or a membership.
+type Param struct {
+	Name     string
+	Type     Type
+	Unit     string   // what an Integer counts; with "percent", a value may end in %
+	Min, Max int64    // of an Integer, or of a Duration in ns; both are inclusive
+	Choices  []string // of a Choice
+	Default  string   // as a user would type it
+	Optional bool     // 0 is allowed even below Min, and turns the feature off
+	InRounds RoundRule
+	Doc      string // what the parameter does, as a phrase in lower case
+	Source   string // where the default comes from
+}
+
+// RoundRule says what becomes of a parameter in a simulation in synchronous rounds.
+type RoundRule uint8
+
+// The rules. The last two are for parameters that would keep nodes from acting in every round.
+const (
+	Unchanged RoundRule = iota
+	ZeroByDefault
+	AlwaysZero
+)
+
+// NewInteger declares an integer from least to most. The preset is its default, as a user would type it.
+func NewInteger(name, preset string, least, most int64, doc, source string) Param {
+	return Param{Name: name, Type: Integer, Min: least, Max: most, Default: preset, Doc: doc, Source: source}
+}
+
+// NewDuration declares a duration from 10 ms to an hour.
+func NewDuration(name, preset, doc, source string) Param {
+	return Param{Name: name, Type: Duration, Min: int64(10 * time.Millisecond), Max: int64(time.Hour),
+		Default: preset, Doc: doc, Source: source}
+}
+
+// NewBoolean declares a boolean that is true by default.
+func NewBoolean(name, doc, source string) Param {
+	return Param{Name: name, Type: Boolean, Default: "true", Doc: doc, Source: source}
+}
+
+// NewChoice declares a choice among words. The first word is the default.
+func NewChoice(name string, choices []string, doc, source string) Param {
+	return Param{Name: name, Type: Choice, Choices: choices, Default: choices[0], Doc: doc, Source: source}
+}
+
+// OrOff returns the parameter with the additional value 0, which turns its feature off.
+func (p Param) OrOff() Param {
+	p.Optional, p.Doc = true, p.Doc+"; 0 disables this"
+	return p
+}
+
+// Index returns the position of the parameter with a name, or -1.
+func Index(params []Param, name string) int {
+	return slices.IndexFunc(params, func(p Param) bool { return p.Name == name })
+}
+
+// Has reports whether one of the parameters has a name.
+func Has(params []Param, name string) bool { return Index(params, name) >= 0 }
+
+// Bounds says in words which values the parameter can have.
+func (p Param) Bounds() string {
+	off := ""
+	if p.Optional {
+		off = "0 or "
+	}
+	switch p.Type {
+	case Boolean:
+		return "true or false"
+	case Choice:
+		return strings.Join(p.Choices, ", ")
+	case Duration:
+		shortest, longest := time.Duration(p.Min), time.Duration(p.Max)
+		return fmt.Sprintf("%s%s to %s", off, FormatDuration(shortest), FormatDuration(longest))
+	}
+	return fmt.Sprintf("%s%d to %d", off, p.Min, p.Max)
+}
+
+// FormatDuration writes a duration without the zero units at its end: 1m, not 1m0s.
+func FormatDuration(d time.Duration) string {
+	s := d.String()
+	if strings.HasSuffix(s, "m0s") {
+		s = strings.TrimSuffix(s, "0s")
+	}
+	if strings.HasSuffix(s, "h0m") {
+		s = strings.TrimSuffix(s, "0m")
+	}
+	return s
+}
+
+// Parse returns a value as a number: ns for a Duration, 0 or 1 for a Boolean, the position in Choices
+// for a Choice. It reports whether the value is allowed.
+func (p Param) Parse(text string) (int64, bool) {
+	switch p.Type {
+	case Boolean:
+		v, err := strconv.ParseBool(text)
+		if v {
+			return 1, err == nil
+		}
+		return 0, err == nil
+	case Choice:
+		i := slices.Index(p.Choices, text)
+		return int64(i), i >= 0
+	case Duration:
+		d, err := time.ParseDuration(text)
+		return int64(d), err == nil && p.inRange(int64(d))
+	}
+	if p.Unit == "percent" {
+		text = strings.TrimSuffix(text, "%")
+	}
+	digits, ok := NormalizeInteger(text)
+	v, err := strconv.ParseInt(digits, 10, 64)
+	return v, ok && err == nil && p.inRange(v)
+}
+
+// Format is the inverse of Parse. It writes equal values in the same way.
+func (p Param) Format(v int64) string {
+	switch p.Type {
+	case Boolean:
+		return strconv.FormatBool(v != 0)
+	case Choice:
+		return p.Choices[v]
+	case Duration:
+		if v == 0 {
+			return "0"
+		}
+		return FormatDuration(time.Duration(v))
+	}
+	return strconv.FormatInt(v, 10)
+}
+
+func (p Param) inRange(v int64) bool {
+	return v >= p.Min && v <= p.Max || p.Optional && v == 0
+}

@@ -1,0 +1,99 @@
+package param
+
+import (
+	"fmt"
+	"time"
+)
+
+// Setting is the name of a parameter with its value as text.
+type Setting struct {
+	Name  string
+	Value string
+}
+
+// Error says that a name does not exist, or that a value is not allowed.
+type Error struct {
+	Text   string
+	Advice string // what would work
+}
+
+func (e *Error) Error() string { return e.Text }
+
+// Hint returns the advice, which commands print below the error.
+func (e *Error) Hint() string { return e.Advice }
+
+// Owner names what has the parameters, for error messages.
+type Owner struct {
+	Kind string // "protocol" or "membership"
+	Name string
+}
+
+// Values holds a value for each declared parameter. Its methods panic on a name that was not declared with
+// the type that they return.
+type Values struct {
+	params  []Param
+	numbers []int64 // as Param.Parse returns them
+	prefix  string  // see Under
+}
+
+// Parse reads the declared parameters from the given texts, and uses the default where a text is missing. It
+// ignores other names. The error is an *Error.
+func Parse(owner Owner, declared []Param, given map[string]string) (Values, error) {
+	v := Values{params: declared, numbers: make([]int64, len(declared))}
+	for i, p := range declared {
+		text, isGiven := given[p.Name]
+		if !isGiven {
+			text = p.Default
+		}
+		var ok bool
+		if v.numbers[i], ok = p.Parse(text); !ok {
+			return Values{}, &Error{
+				Text: fmt.Sprintf("%s=%s: %s of %s %s must be %s",
+					p.Name, text, p.Name, owner.Kind, owner.Name, p.Bounds()),
+				Advice: fmt.Sprintf("the default is %s=%s; see gossip describe-%s %s",
+					p.Name, p.Default, owner.Kind, owner.Name),
+			}
+		}
+	}
+	return v, nil
+}
+
+// Under returns the same values, whose methods put a prefix before each name.
+func (v Values) Under(prefix string) Values {
+	v.prefix += prefix
+	return v
+}
+
+// Int returns the value of an Integer.
+func (v Values) Int(name string) int { return int(v.numbers[v.index(name, Integer)]) }
+
+// Duration returns the value of a Duration.
+func (v Values) Duration(name string) time.Duration {
+	return time.Duration(v.numbers[v.index(name, Duration)])
+}
+
+// Bool returns the value of a Boolean.
+func (v Values) Bool(name string) bool { return v.numbers[v.index(name, Boolean)] != 0 }
+
+// Choice returns the chosen word of a Choice.
+func (v Values) Choice(name string) string {
+	i := v.index(name, Choice)
+	return v.params[i].Choices[v.numbers[i]]
+}
+
+// Settings returns all parameters in the order of their declaration. Equal values have equal texts.
+func (v Values) Settings() []Setting {
+	settings := make([]Setting, len(v.params))
+	for i, p := range v.params {
+		settings[i] = Setting{p.Name, p.Format(v.numbers[i])}
+	}
+	return settings
+}
+
+func (v Values) index(name string, want Type) int {
+	i := Index(v.params, v.prefix+name)
+	if i < 0 || v.params[i].Type != want {
+		panic(fmt.Sprintf("param: no %s parameter %q is declared", want, v.prefix+name))
+	}
+	return i
+}

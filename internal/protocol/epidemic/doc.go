@@ -1,0 +1,6 @@
+// Package epidemic has the protocols of Demers et al. (PODC 1987), in which nodes contact random peers in cycles.
+//
+//   - Rumor spreads a message until nodes lose interest. It is fast, and may miss nodes.
+//   - AntiEntropy reconciles all messages with one peer in each cycle.
+//   - Hybrid runs both.
+package epidemic

@@ -1,0 +1,5 @@
+// Package plumtree is the protocol Plumtree: nodes push messages along a spanning tree that repairs itself, and
+// announce them on the other links.
+//
+// plumtree.go builds the tree. graft.go requests the messages that were announced but have not arrived.
+package plumtree

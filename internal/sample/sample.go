@@ -1,0 +1,72 @@
+package sample
+
+import (
+	"cmp"
+	"math/rand/v2"
+	"slices"
+
+	"gossip/internal/gossip"
+)
+
+// Order says which members come first in a sample.
+type Order uint8
+
+// The orders. Members of the same age are in random order.
+const (
+	Uniform Order = iota
+	Head          // the youngest
+	Tail          // the oldest
+)
+
+// Orders returns the names of the orders.
+func Orders() []string { return []string{Uniform: "uniform", Head: "head", Tail: "tail"} }
+
+// SortByAge puts members into an order.
+func SortByAge[M any](members []M, order Order, age func(M) uint32, random *rand.Rand) {
+	random.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
+	if order != Uniform {
+		slices.SortStableFunc(members, func(a, b M) int { return cmp.Compare(age(a), age(b)) })
+	}
+	if order == Tail {
+		slices.Reverse(members)
+	}
+}
+
+// Candidate is a member that a Sampler may return.
+type Candidate struct {
+	ID  gossip.NodeID
+	Age uint32 // see gossip.Node.Age
+}
+
+// Sampler chooses members for other programs to talk to. The zero value is ready.
+type Sampler struct {
+	dealt map[gossip.NodeID]bool
+}
+
+// Sample returns up to count different members. With Uniform it repeats none until it has returned all. It
+// reorders the argument.
+func (s *Sampler) Sample(members []Candidate, count int, order Order, random *rand.Rand) []Candidate {
+	SortByAge(members, order, func(c Candidate) uint32 { return c.Age }, random)
+	count = min(count, len(members))
+	if order != Uniform {
+		return members[:count]
+	}
+	var fresh, dealt []Candidate
+	for _, m := range members {
+		if s.dealt[m.ID] {
+			dealt = append(dealt, m)
+		} else {
+			fresh = append(fresh, m)
+		}
+	}
+	sample := slices.Concat(fresh, dealt)[:count]
+	dealt = append(dealt, sample...)
+	if count >= len(fresh) {
+		dealt = sample[len(fresh):] // a new round has begun
+	}
+	s.dealt = make(map[gossip.NodeID]bool)
+	for _, m := range dealt {
+		s.dealt[m.ID] = true
+	}
+	return sample
+}

@@ -1,0 +1,77 @@
+package sim
+
+import (
+	"iter"
+
+	"gossip/internal/catalog"
+	"gossip/internal/gossip"
+)
+
+// rowMetrics returns the metrics that the protocols and memberships of the catalog define for themselves.
+func rowMetrics() (all []Metric) {
+	add := func(owner, source string, declared []gossip.Metric) {
+		for _, m := range declared {
+			all = append(all, Metric{
+				Name: m.Name, Unit: m.Unit, Axis: m.Name, Source: source, scope: ofRow,
+				Doc: owner + ": " + m.Doc + "; the mean over the live nodes at the end of the run",
+			})
+		}
+	}
+	for _, info := range catalog.Protocols() {
+		add(info.Name, info.Source, info.Metrics)
+	}
+	for _, info := range catalog.Memberships() {
+		add(info.Name, info.Source, info.Metrics)
+	}
+	return all
+}
+
+// Owner returns the protocol or the membership that defines the metric, such as "protocol plumtree". It returns
+// "" for the metrics that the simulator defines.
+func (m Metric) Owner() string {
+	for _, info := range catalog.Protocols() {
+		if m.IsAmong(info.Metrics) {
+			return "protocol " + info.Name
+		}
+	}
+	for _, info := range catalog.Memberships() {
+		if m.IsAmong(info.Metrics) {
+			return "membership " + info.Name
+		}
+	}
+	return ""
+}
+
+// IsAmong reports whether the metric is one of those that a row declares.
+func (m Metric) IsAmong(declared []gossip.Metric) bool {
+	for _, d := range declared {
+		if d.Name == m.Name {
+			return true
+		}
+	}
+	return false
+}
+
+// SetMeasurements sets each metric of a protocol or a membership to its mean over the nodes that have a value.
+// It gets the result of gossip.Node.Measurements for each live node.
+func (r *Result) SetMeasurements(nodes iter.Seq[map[string]float64]) {
+	sums, counts := make(map[string]float64), make(map[string]int)
+	for values := range nodes {
+		for name, value := range values {
+			sums[name] += value
+			counts[name]++
+		}
+	}
+	for name, sum := range sums {
+		r.Set(name, sum/float64(counts[name]))
+	}
+}
+
+// measurements yields what the live nodes measure.
+func (s *simulation) measurements(yield func(map[string]float64) bool) {
+	for i := range s.nodes {
+		if !s.faults.down(uint32(i)) && !yield(s.nodes[i].Measurements()) {
+			return
+		}
+	}
+}

@@ -1,0 +1,52 @@
+package web
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+
+	"gossip/internal/catalog"
+	"gossip/internal/gossip"
+)
+
+// menus is what the page needs to offer the protocols and memberships of the catalog.
+type menus struct {
+	Protocols   []protocolChoice   `json:"protocols"` // those that spread messages
+	Memberships []membershipChoice `json:"memberships"`
+	// PeriodicProtocol replaces a protocol that needs standing links if the membership has none.
+	PeriodicProtocol string `json:"periodicProtocol"`
+}
+
+type protocolChoice struct {
+	Name       string `json:"name"`
+	Summary    string `json:"summary"`
+	NeedsLinks bool   `json:"needsLinks"`
+}
+
+type membershipChoice struct {
+	Name     string `json:"name"`
+	Summary  string `json:"summary"`
+	HasLinks bool   `json:"hasLinks"` // with its default parameters
+}
+
+func newMenus() menus {
+	m := menus{PeriodicProtocol: catalog.DefaultPeriodicProtocol}
+	for _, info := range catalog.Protocols() {
+		if !info.Aggregates() {
+			needsLinks := info.Style != gossip.Periodic
+			m.Protocols = append(m.Protocols, protocolChoice{info.Name, info.Summary, needsLinks})
+		}
+	}
+	for _, info := range catalog.Memberships() {
+		setup, _ := info.Setup(nil) // the defaults are valid
+		m.Memberships = append(m.Memberships, membershipChoice{info.Name, info.Summary, setup.StandingLinks})
+	}
+	return m
+}
+
+// serveCatalog serves the menus as a JavaScript module, so that a saved page contains them like any other one.
+func serveCatalog(w http.ResponseWriter, _ *http.Request) {
+	data, _ := json.Marshal(newMenus()) // strings and booleans cannot fail
+	w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
+	fmt.Fprintf(w, "export const catalog = %s;\n", data)
+}
