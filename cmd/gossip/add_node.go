@@ -8,8 +8,9 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // startedNodeResult is a node that start-network or add-node has started.
@@ -26,20 +27,20 @@ func newStartedNode(of *record.Network, node record.Node, peers []int) startedNo
 }
 
 // WriteText writes the line that the original Python program prints.
-func (r startedNodeResult) WriteText(p human.Page) error {
+func (r startedNodeResult) WriteText(p text.Page) error {
 	printPeers(p, "Starting "+p.Name(r.ID)+" with", r.Peers)
 	return nil
 }
 
 // printPeers writes a line that ends with the peers of a node. Without peers it has no blank at its end.
-func printPeers(p human.Page, intro string, peers []int) {
+func printPeers(p text.Page, intro string, peers []int) {
 	p.Printf("%s\n", strings.TrimRight(intro+" peers:   "+p.Numbers(peers, ", "), " "))
 }
 
 func newAddNodeCommand(c *cli) *cobra.Command {
 	var opts cluster.AddOptions
 	var peers nodeList
-	var seed human.Seed
+	var seed flags.Seed
 	var port int
 	cmd := &cobra.Command{
 		Use:   "add-node [--peers 3,7 | --degree 3]",
@@ -78,11 +79,11 @@ joined.
 	}
 	fs := cmd.Flags()
 	fs.Func("peers", "comma-separated `IDs` of the new node's peers, such as 3,7", peers.Set)
-	fs.Var(human.IntFlag(&opts.Degree, 0, 1, gossip.MaxNodeID), "degree",
+	fs.Var(flags.Int(&opts.Degree, 0, 1, gossip.MaxNodeID), "degree",
 		"number of peers to choose at random (default: the network's mean degree)")
 	fs.Lookup("degree").DefValue = "0" // the usage text says the default
 	fs.Var(&seed, "seed", "seed for the random choice of peers (default: random)")
-	fs.Var(human.IntFlag(&port, 0, 0, 65535), "port",
+	fs.Var(flags.Int(&port, 0, 0, 65535), "port",
 		"`port` that the new node listens on; 0 picks a free port (default: the next port in sequence)")
 	markExclusive(cmd, "peers", "degree")
 	registerCompletions(cmd, map[string]completer{"peers": c.completeNodeList})
@@ -95,7 +96,7 @@ type nodeList []int
 func (l *nodeList) Set(arg string) error {
 	*l = nil
 	for word := range strings.SplitSeq(arg, ",") {
-		id, err := human.ParseNode(strings.TrimSpace(word))
+		id, err := text.ParseNode(strings.TrimSpace(word))
 		if err != nil {
 			return err
 		}

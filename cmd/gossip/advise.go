@@ -7,15 +7,16 @@ import (
 
 	"gossip/internal/advise"
 	"gossip/internal/experiment"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
 func newAdviseCommand(c *cli) *cobra.Command {
 	var q advise.Question
 	var o advise.Options
-	seed := human.Seed{Value: experiment.PresetSeed, Given: true}
+	seed := flags.Seed{Value: experiment.PresetSeed, Given: true}
 	cmd := &cobra.Command{
 		Use:   "advise",
 		Short: "Recommend a protocol and settings for a reliability goal",
@@ -51,11 +52,11 @@ it.
 		},
 	}
 	chance := func(value *float64, name string, preset, low, high float64, usage string) {
-		cmd.Flags().Var(human.NumberFlag(value, preset, low, high, "fraction",
+		cmd.Flags().Var(flags.Number(value, preset, low, high, "fraction",
 			"a fraction (like 0.02 or 2%)"), name, usage)
 	}
 	fs := cmd.Flags()
-	fs.VarP(human.IntFlag(&q.Nodes, 1000, advise.MinNodes, advise.MaxNodes), "num-nodes", "n",
+	fs.VarP(flags.Int(&q.Nodes, 1000, advise.MinNodes, advise.MaxNodes), "num-nodes", "n",
 		"number of nodes, including crashed ones")
 	addNodesAlias(cmd, &q.Nodes)
 	chance(&q.Loss, "loss", 0, 0, advise.MaxChance, "`probability` that a packet is lost, like 5% or 0.05")
@@ -63,11 +64,11 @@ it.
 		"fraction of the nodes that have crashed, like 10% or 0.1")
 	chance(&q.Reliability, "reliability", 0.9999, advise.MinReliability, advise.MaxReliability,
 		"required `probability` that a message reaches all live nodes")
-	fs.Var(human.ChoiceFlag(&q.Topology, topology.Random, topology.Full), "topology",
+	fs.Var(flags.Choice(&q.Topology, topology.Random, topology.Full), "topology",
 		"`kind` of topology: random (a random regular graph) or full (a complete graph)")
-	fs.Var(human.IntFlag(&q.Degree, 0, 0, advise.MaxDegree), "degree",
+	fs.Var(flags.Int(&q.Degree, 0, 0, advise.MaxDegree), "degree",
 		"number of peers per node in the random topology (default: as many as each protocol needs)")
-	fs.Var(human.ChoiceFlag(&q.Prefer, advise.PreferMessages, advise.PreferTime), "prefer",
+	fs.Var(flags.Choice(&q.Prefer, advise.PreferMessages, advise.PreferTime), "prefer",
 		"`cost` to minimize: messages (fewest packets) or time (fastest delivery)")
 	fs.Var(&seed, "seed", "random seed for the simulations; the same seed gives the same results")
 	fs.BoolVar(&o.Theory, "theory", false,
@@ -83,7 +84,7 @@ func runAdvise(ctx context.Context, c *cli, q advise.Question, o advise.Options)
 	c.setGCPercent(experiment.GCSmallRuns)
 	show := c.progress()
 	o.Progress = func(what string, done, total int) {
-		show("simulating %s: %s of %s", what, human.Thousands(done), human.Count(total, "run"))
+		show("simulating %s: %s of %s", what, text.Thousands(done), text.Count(total, "run"))
 	}
 	answer, err := advise.Run(ctx, q, o)
 	c.eraseProgress()

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/advise"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/reproduce"
 	"gossip/internal/testenv"
 	"gossip/topology"
@@ -38,7 +38,7 @@ func TestAdviceCanBeFollowed(t *testing.T) {
 			cmd := &cobra.Command{}
 			opts.topology.addTo(cmd)
 			opts.protocol.AddFlags(cmd.Flags())
-			cmd.Flags().VarP(human.IntFlag(&opts.nodes, 16, 1, advise.MaxNodes), "num-nodes", "n", "")
+			cmd.Flags().VarP(flags.Int(&opts.nodes, 16, 1, advise.MaxNodes), "num-nodes", "n", "")
 			require.NoError(t, cmd.ParseFlags(words[2:]))
 			_, err = opts.topology.spec(cmd.Flags().Args(), opts.nodes)
 			require.NoError(t, err, words)

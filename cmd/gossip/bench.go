@@ -9,10 +9,11 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/load"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 func newBenchCommand(c *cli) *cobra.Command {
@@ -63,17 +64,17 @@ func addPlanFlags(fs *pflag.FlagSet, plan *load.Plan) {
 		maxMessages      = 10_000_000
 	)
 	preset := load.DefaultPlan()
-	fs.Var(human.NumberFlag(&plan.Rate, 0, minRate, maxRate, "rate", "a number"), "rate",
+	fs.Var(flags.Number(&plan.Rate, 0, minRate, maxRate, "rate", "a number"), "rate",
 		"send at a fixed total rate of `R` messages per second")
 	fs.Lookup("rate").DefValue = "" // by default, the window sets the speed
-	fs.Var(human.IntFlag(&plan.Window, preset.Window, 1, maxWindow), "window",
+	fs.Var(flags.Int(&plan.Window, preset.Window, 1, maxWindow), "window",
 		"keep up to `W` unacknowledged messages in flight per client")
-	fs.Var(human.BoundedSizeFlag(&plan.Size, preset.Size, gossip.DefaultTextLimit), "size",
+	fs.Var(flags.BoundedSize(&plan.Size, preset.Size, gossip.DefaultTextLimit), "size",
 		"`size` of each message's text, in bytes or with a unit, such as 1KiB")
-	fs.Var(human.IntFlag(&plan.Messages, 0, 1, maxMessages), "messages",
+	fs.Var(flags.Int(&plan.Messages, 0, 1, maxMessages), "messages",
 		"send `N` messages in total (default: up to 10,000)")
 	fs.Lookup("messages").DefValue = "" // the usage text says the default
-	fs.Var(human.NewFlag(&plan.From, 0, "node", readOrigin, originName), "from",
+	fs.Var(flags.New(&plan.From, 0, "node", readOrigin, originName), "from",
 		"`node` to send the messages to, or \"all\" for every node in turn")
 	fs.DurationVar(&plan.Timeout, "timeout", preset.Timeout,
 		"maximum time to wait for deliveries after the last message is sent")
@@ -122,7 +123,7 @@ func readOrigin(arg string) (int, error) {
 	if arg == "all" {
 		return 0, nil
 	}
-	id, err := human.ParseNode(arg)
+	id, err := text.ParseNode(arg)
 	if err != nil {
 		err = errors.New(`it must be "all" or a node ID`)
 	}

@@ -20,9 +20,10 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // streams is what a command uses of its process.
@@ -98,7 +99,7 @@ func (c *cli) addFlags(fs *pflag.FlagSet) {
 		"`name` of the network; can also be set with GOSSIP_NETWORK")
 	fs.StringVar(&c.stateDir, "state-dir", "",
 		"`directory` that holds the state and logs of all networks; can also be set with GOSSIP_STATE_DIR")
-	fs.VarP(human.ChoiceFlag(&c.output, outputText, outputJSON), "output", "o", "output format: text or json")
+	fs.VarP(flags.Choice(&c.output, outputText, outputJSON), "output", "o", "output format: text or json")
 	fs.BoolVar(&c.noColor, "no-color", false, "disable colored output; can also be set with NO_COLOR")
 }
 
@@ -134,7 +135,7 @@ func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
 // warnOnce prints a warning unless it was printed before. Any goroutine may call it.
 func (c *cli) warnOnce(warning string) {
 	if _, isOld := c.warnings.LoadOrStore(warning, true); !isOld {
-		fmt.Fprintf(c.err, "warning: %s\n", human.Printable(warning))
+		fmt.Fprintf(c.err, "warning: %s\n", text.Printable(warning))
 	}
 }
 
@@ -158,7 +159,7 @@ func (c *cli) open(ids ...int) (*cluster.Network, error) {
 
 // openNode returns the node that an argument names, and its network.
 func (c *cli) openNode(arg string) (id int, network *cluster.Network, err error) {
-	if id, err = human.ParseNode(arg); err == nil {
+	if id, err = text.ParseNode(arg); err == nil {
 		network, err = c.open(id)
 	}
 	return id, network, err

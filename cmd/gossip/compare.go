@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 	"gossip/internal/realrun"
@@ -59,10 +59,10 @@ killed at the end to compare failure detection times.
 		ValidArgsFunction: completeTopology,
 	}
 	fs := cmd.Flags()
-	fs.VarP(human.IntFlag(&opts.nodes, 16, 1, 256), "num-nodes", "n", "number of nodes")
+	fs.VarP(flags.Int(&opts.nodes, 16, 1, 256), "num-nodes", "n", "number of nodes")
 	opts.topology.addTo(cmd)
 	opts.protocol.AddFlags(fs)
-	fs.Var(human.IntFlag(&opts.Messages, 5, 1, 1000), "messages",
+	fs.Var(flags.Int(&opts.Messages, 5, 1, 1000), "messages",
 		"number of messages to publish: the first from node 1, the second from node 2, and so on")
 	addLinkFlags(fs, &opts.Network.Latency, &opts.Network.Between, &opts.Network.Loss)
 	fs.DurationVar(&opts.Timeout, "timeout", 30*time.Second,

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 type completionResult struct {
@@ -19,7 +19,7 @@ type completionResult struct {
 	Script string `json:"script"`
 }
 
-func (r completionResult) WriteText(p human.Page) error {
+func (r completionResult) WriteText(p text.Page) error {
 	_, err := io.WriteString(p, r.Script)
 	return err
 }
@@ -139,7 +139,7 @@ func (c *cli) nodesExcept(words []string, prefix string) (ids []cobra.Completion
 	}
 	named := make(map[int]bool)
 	for _, word := range words {
-		if id, err := human.ParseNode(strings.TrimSpace(word)); err == nil {
+		if id, err := text.ParseNode(strings.TrimSpace(word)); err == nil {
 			named[id] = true
 		}
 	}

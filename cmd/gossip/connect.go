@@ -3,8 +3,8 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 func newConnectCommand(c *cli) *cobra.Command {
@@ -29,17 +29,17 @@ func edgeCommand(c *cli, connect bool, name, short, long string) *cobra.Command 
 		Example: "  gossip " + name + " 3 9",
 		Args:    wants("a node ID", "a second node ID"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			a, err := human.ParseNode(args[0])
+			a, err := text.ParseNode(args[0])
 			if err != nil {
 				return err
 			}
-			b, err := human.ParseNode(args[1])
+			b, err := text.ParseNode(args[1])
 			if err != nil {
 				return err
 			}
 			if a == b {
 				return problem.Usagef("node %d cannot be its own peer: specify two different nodes", a).
-					WithHint(human.NodesHint)
+					WithHint(text.NodesHint)
 			}
 			network, err := c.open(a, b)
 			if err != nil {

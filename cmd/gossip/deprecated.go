@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/advise"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/problem"
 )
 
@@ -17,7 +17,7 @@ import (
 func addNodesAlias(cmd *cobra.Command, nodes *int) {
 	var alias int
 	fs := cmd.Flags()
-	fs.Var(human.IntFlag(&alias, 0, advise.MinNodes, advise.MaxNodes), "nodes", "")
+	fs.Var(flags.Int(&alias, 0, advise.MinNodes, advise.MaxNodes), "nodes", "")
 	fs.Lookup("nodes").Hidden = true
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		if !fs.Changed("nodes") {

@@ -5,8 +5,8 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 type membershipResult struct {
@@ -61,8 +61,8 @@ func newMembershipResult(info gossip.MembershipInfo) membershipResult {
 	}
 }
 
-func (l membershipList) WriteText(p human.Page) error {
-	var t human.Table
+func (l membershipList) WriteText(p text.Page) error {
+	var t text.Table
 	t.Row("MEMBERSHIP", "SUMMARY")
 	for _, m := range l {
 		t.Row(m.Name, m.Summary)
@@ -70,9 +70,9 @@ func (l membershipList) WriteText(p human.Page) error {
 	return t.Write(p)
 }
 
-func (r membershipResult) WriteText(p human.Page) error {
+func (r membershipResult) WriteText(p text.Page) error {
 	writeParagraphs(p, r.Name+": "+r.Summary, r.Doc)
-	var head human.Table
+	var head text.Table
 	head.Row("source", r.Source)
 	head.Write(p)
 	return writeParams(p, r.Params)

@@ -7,8 +7,8 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/param"
+	"gossip/internal/text"
 )
 
 type protocolResult struct {
@@ -79,8 +79,8 @@ is probabilistic. pushsum and averaging spread no messages: they compute the mea
 	}
 }
 
-func (l protocolList) WriteText(p human.Page) error {
-	var t human.Table
+func (l protocolList) WriteText(p text.Page) error {
+	var t text.Table
 	t.Row("PROTOCOL", "REACHES", "SUMMARY")
 	for _, protocol := range l {
 		reaches := "every node"
@@ -95,30 +95,30 @@ func (l protocolList) WriteText(p human.Page) error {
 	return t.Write(p)
 }
 
-func (r protocolResult) WriteText(p human.Page) error {
+func (r protocolResult) WriteText(p text.Page) error {
 	writeParagraphs(p, r.Name+": "+r.Summary, r.Doc)
-	var head human.Table
+	var head text.Table
 	head.Row("source", r.Source)
 	head.Row("guarantee", r.guarantee())
 	head.Write(p)
 	return writeParams(p, r.Params)
 }
 
-func writeParagraphs(p human.Page, texts ...string) {
+func writeParagraphs(p text.Page, texts ...string) {
 	for _, paragraph := range texts {
-		p.Printf("%s\n\n", strings.Join(human.Wrap(paragraph, human.Width), "\n"))
+		p.Printf("%s\n\n", strings.Join(text.Wrap(paragraph, text.Width), "\n"))
 	}
 }
 
 // writeParams writes a table of parameters. Their meaning and the sources of their defaults stand below it,
 // because they are too long for a column.
-func writeParams(p human.Page, params []paramResult) error {
+func writeParams(p text.Page, params []paramResult) error {
 	if len(params) == 0 {
 		p.Printf("\nIt has no parameters.\n")
 		return nil
 	}
 	p.Printf("\n")
-	var t human.Table
+	var t text.Table
 	t.Row("PARAMETER", "TYPE", "DEFAULT", "VALUES")
 	for _, param := range params {
 		kind := string(param.Type)

@@ -9,8 +9,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -44,7 +45,7 @@ and marked with "about", unless you pass --exact.
 		Example: `  gossip describe-topology random 3 -n 16
   gossip describe-topology powerlaw -n 100000 --seed 1
   gossip describe-topology file edges.txt -o json`,
-		Args: wants("a topology: "+human.Or(kindNames()), "[the parameter of the topology]"),
+		Args: wants("a topology: "+text.Or(kindNames()), "[the parameter of the topology]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			spec, err := layout.spec(args, nodes)
 			if err != nil {
@@ -63,7 +64,7 @@ and marked with "about", unless you pass --exact.
 		ValidArgsFunction: completeTopology,
 	}
 	fs := cmd.Flags()
-	fs.VarP(human.IntFlag(&nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
+	fs.VarP(flags.Int(&nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
 	layout.addTo(cmd)
 	fs.BoolVar(&exact, "exact", false, "compute every metric exactly, however long it takes")
 	return cmd
@@ -84,14 +85,14 @@ func measure(spec topology.Spec, exact bool) (*describeTopologyResult, error) {
 		topology.Describe(graph, exact), file.IDs, file.Names, file}, nil
 }
 
-func (r *describeTopologyResult) WriteText(p human.Page) error {
-	var t human.Table
+func (r *describeTopologyResult) WriteText(p text.Page) error {
+	var t text.Table
 	t.Row("topology", topologyText(r.Topology))
 	t.Row("nodes", strconv.Itoa(r.Nodes))
 	t.Row("edges", strconv.Itoa(r.Edges))
 	t.Row("degree", degreeText(r.Degree))
 	if r.Components != 1 {
-		largest := human.Amount(r.LargestComponent, "node")
+		largest := text.Amount(r.LargestComponent, "node")
 		t.Row("components", fmt.Sprintf("%d, the largest with %s", r.Components, largest))
 	}
 	t.Row("diameter", figureText(r.Diameter))
@@ -110,9 +111,9 @@ func topologyText(t record.Topology) string {
 	for _, param := range kind.Params {
 		switch value := t.Params[param.Name].(type) {
 		case float64:
-			parts = append(parts, human.Words(param.Name)+" "+strconv.FormatFloat(value, 'g', 6, 64))
+			parts = append(parts, text.Words(param.Name)+" "+strconv.FormatFloat(value, 'g', 6, 64))
 		case string:
-			parts = append(parts, human.Printable(value))
+			parts = append(parts, text.Printable(value))
 		}
 	}
 	if kind.Random {
@@ -127,7 +128,7 @@ func degreeText(d topology.DegreeSummary) string {
 	if len(d.Counts) == 1 {
 		return fmt.Sprintf("%d at every node", d.Min)
 	}
-	summary := fmt.Sprintf("%d to %d, mean %s", d.Min, d.Max, human.Number(d.Mean))
+	summary := fmt.Sprintf("%d to %d, mean %s", d.Min, d.Max, text.Number(d.Mean))
 	if len(d.Counts) > shown {
 		return summary + fmt.Sprintf(" (%d different degrees)", len(d.Counts))
 	}
@@ -140,7 +141,7 @@ func degreeText(d topology.DegreeSummary) string {
 
 // figureText writes a figure, whether it is exact, and how it was found.
 func figureText(f topology.Figure) string {
-	formatted := human.Number(f.Value)
+	formatted := text.Number(f.Value)
 	if !f.Exact {
 		formatted = "about " + formatted
 	}

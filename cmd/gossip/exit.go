@@ -13,8 +13,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/catalog"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -97,12 +98,12 @@ func diagnose(err error) errorReport {
 		Incomplete: errors.As(err, new(incompleteError))}
 }
 
-func (r errorReport) printText(w io.Writer) { human.WriteError(w, r.Error, r.Hint) }
+func (r errorReport) printText(w io.Writer) { text.WriteError(w, r.Error, r.Hint) }
 
 // printJSON prints the error as one JSON line.
 func (r errorReport) printJSON(w io.Writer) {
-	line, _ := human.JSONLine(r) // cannot fail: it has only texts and a number
-	_, _ = w.Write(line)         // a failure could not be reported either
+	line, _ := text.JSONLine(r) // cannot fail: it has only texts and a number
+	_, _ = w.Write(line)        // a failure could not be reported either
 }
 
 // wants checks the number of arguments. Names in brackets are optional arguments.
@@ -133,7 +134,7 @@ func (c *cli) flagError(cmd *cobra.Command, err error) error {
 	hint := fmt.Sprintf("%s --help", cmd.CommandPath())
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		return problem.Usagef("invalid value %q for --%s: %v", invalid.GetValue(), invalid.GetFlag().Name,
-			human.ExplainFlagError(invalid.GetFlag(), errors.Unwrap(invalid))).
+			flags.ExplainError(invalid.GetFlag(), errors.Unwrap(invalid))).
 			WithHint(hint)
 	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
@@ -182,7 +183,7 @@ func (c *cli) meantFlag(cmd *cobra.Command, name, otherwise string) string {
 		return "the topology is an argument, not a flag: write " + value + " without --topology"
 	}
 	shown := slices.DeleteFunc(flagNames(cmd.Flags()), func(name string) bool { return cmd.Flag(name).Hidden })
-	if near := human.Nearest(name, shown); len(near) > 0 {
+	if near := text.Nearest(name, shown); len(near) > 0 {
 		return "did you mean --" + strings.Join(near, " or --") + "?"
 	}
 	return otherwise
@@ -194,12 +195,12 @@ func unknownCommand(root *cobra.Command, word string) error {
 	hint := "gossip --help lists the commands"
 	near := root.SuggestionsFor(word)
 	for _, cmd := range root.Commands() { // cobra does not suggest topics
-		if cmd.IsAdditionalHelpTopicCommand() && len(human.Nearest(word, []string{cmd.Name()})) > 0 {
+		if cmd.IsAdditionalHelpTopicCommand() && len(text.Nearest(word, []string{cmd.Name()})) > 0 {
 			near = append(near, "help "+cmd.Name())
 		}
 	}
 	if word != "" && len(near) > 0 {
-		hint = "did you mean " + human.Or(near) + "?"
+		hint = "did you mean " + text.Or(near) + "?"
 	}
 	return problem.Usagef("unknown command %q", word).WithHint(hint)
 }

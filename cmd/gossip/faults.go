@@ -14,9 +14,10 @@ import (
 
 	"gossip/internal/cluster/record"
 	"gossip/internal/fault"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 type faultsResult struct {
@@ -24,7 +25,7 @@ type faultsResult struct {
 }
 
 // WriteText writes a line for each fault that was injected or cleared.
-func (r faultsResult) WriteText(p human.Page) error {
+func (r faultsResult) WriteText(p text.Page) error {
 	for _, f := range r.Faults {
 		if f.Over {
 			p.Printf("Cleared %q\n", f.Text)
@@ -38,11 +39,11 @@ func (r faultsResult) WriteText(p human.Page) error {
 // activeFaultsResult lists the active faults. As text it is a table.
 type activeFaultsResult faultsResult
 
-func (r activeFaultsResult) WriteText(p human.Page) error {
+func (r activeFaultsResult) WriteText(p text.Page) error {
 	if len(r.Faults) == 0 {
 		return nil
 	}
-	var t human.Table
+	var t text.Table
 	t.Row("NAME", "SINCE", "FAULT")
 	for _, f := range r.Faults {
 		t.Row(f.Name, injectionTime(f), f.Text)
@@ -54,13 +55,13 @@ func injectionTime(f record.Fault) string { return time.Unix(0, f.SinceNS).Forma
 
 // addLinkFlags declares the flags for what happens on all links.
 func addLinkFlags(fs *pflag.FlagSet, latency, between *fault.Latency, loss *float64) {
-	fs.Var(human.NewFlag(latency, fault.Latency{}, "", fault.ParseLatency, fault.Latency.String), "latency",
+	fs.Var(flags.New(latency, fault.Latency{}, "", fault.ParseLatency, fault.Latency.String), "latency",
 		"one-way `delay` on every link: constant (50ms), uniform (50ms..200ms), exponential (exp:50ms) "+
 			"or normal (normal:50ms,10ms)")
-	fs.Var(human.NewFlag(between, fault.Latency{}, "", fault.ParseLatency, fault.Latency.String),
+	fs.Var(flags.New(between, fault.Latency{}, "", fault.ParseLatency, fault.Latency.String),
 		"latency-between",
 		"one-way `delay` on links between zones, such as 80ms; overrides --latency on those links")
-	fs.Var(human.NumberFlag(loss, 0, 0, 1, "fraction", "a fraction (such as 0.02 or 2%)"), "loss",
+	fs.Var(flags.Number(loss, 0, 0, 1, "fraction", "a fraction (such as 0.02 or 2%)"), "loss",
 		"`fraction` of packets to drop on every link, such as 0.02 or 2%")
 }
 
@@ -78,7 +79,7 @@ func newFaultCommand(c *cli) *cobra.Command {
 	var latency, between fault.Latency
 	var loss float64
 	var length time.Duration
-	seed := human.Seed{Value: rand.Uint64N(randomSeedLimit)}
+	seed := flags.Seed{Value: rand.Uint64N(randomSeedLimit)}
 	cmd := &cobra.Command{
 		Use:   "fault ['FAULT' [--for TIME]] [--latency DELAY] [--loss FRACTION]",
 		Short: "Inject a fault into the running network",
@@ -175,7 +176,7 @@ func nothingHealed(active []record.Fault) string {
 	names := faultNames(active)
 	return fmt.Sprintf("nothing was cleared; still active: %s\n"+
 		"hint: link settings are cleared only by name: gossip heal %s",
-		human.And(names), strings.Join(names, " "))
+		text.And(names), strings.Join(names, " "))
 }
 
 // runFault sets the latency and the loss of all links, if they are given, and then makes the faults.
@@ -189,7 +190,7 @@ func runFault(ctx context.Context, c *cli, links []record.Fault, plan fault.Plan
 	defer holdSignals()() // until it has undone what it began
 	if links != nil {
 		changed, err := network.SetLinks(ctx, links...)
-		if err := errors.Join(err, c.print(faultsResult{human.OrEmpty(changed)})); err != nil {
+		if err := errors.Join(err, c.print(faultsResult{text.OrEmpty(changed)})); err != nil {
 			return err
 		}
 		c.noteLoss(network.Record())
@@ -212,7 +213,7 @@ func newFaultsCommand(c *cli) *cobra.Command {
 		Short: "List the active faults (its help has the fault syntax)",
 		Long: "List the active faults of the network, each with the name that gossip heal accepts.\n\n" +
 			"gossip fault and gossip simulate --fault accept these kinds of fault:\n\n" +
-			human.Indent(fault.Help()) + "\n" + exitStatus(exitNotRunning),
+			text.Indent(fault.Help()) + "\n" + exitStatus(exitNotRunning),
 		Example: "  gossip faults",
 		Args:    wants(),
 		RunE: func(*cobra.Command, []string) error {
@@ -223,7 +224,7 @@ func newFaultsCommand(c *cli) *cobra.Command {
 			if len(network.Record().Faults) == 0 {
 				c.noteUnlessJSON("no active faults")
 			}
-			return c.print(activeFaultsResult{human.OrEmpty(network.Record().Faults)})
+			return c.print(activeFaultsResult{text.OrEmpty(network.Record().Faults)})
 		},
 	}
 }
@@ -253,7 +254,7 @@ those, name them explicitly.
 			if healed == nil && err == nil {
 				c.noteUnlessJSON("%s", nothingHealed(network.Record().Faults))
 			}
-			return errors.Join(err, c.print(faultsResult{human.OrEmpty(healed)}))
+			return errors.Join(err, c.print(faultsResult{text.OrEmpty(healed)}))
 		},
 	}
 }

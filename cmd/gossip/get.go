@@ -8,9 +8,9 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/crdt"
-	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -116,7 +116,7 @@ func errNoKey(reply *client.Reply, key string) error {
 // printValue gives scripts the exact bytes, and protects a terminal from them.
 func (c *cli) printValue(value string) {
 	if c.outTerminal {
-		value = human.Printable(value)
+		value = text.Printable(value)
 	}
 	c.printf("%s\n", value)
 }
@@ -152,9 +152,9 @@ func withoutElements(v client.Value) crdt.Value {
 }
 
 // writeKeys writes the table of all keys. It reads the reply twice, first for the widths of the columns.
-func writeKeys(ctx context.Context, p human.Page, reply *client.Reply) error {
-	var widths human.Columns
-	err := reply.EachValue(ctx, func(v client.Value) { widths.Fit(human.Printable(v.Key), v.Kind) })
+func writeKeys(ctx context.Context, p text.Page, reply *client.Reply) error {
+	var widths text.Columns
+	err := reply.EachValue(ctx, func(v client.Value) { widths.Fit(text.Printable(v.Key), v.Kind) })
 	if err != nil {
 		return err
 	}
@@ -165,7 +165,7 @@ func writeKeys(ctx context.Context, p human.Page, reply *client.Reply) error {
 	widths.Fit("KEY", "KIND", "VALUE")
 	p.Printf("%s", widths.Line("KEY", "KIND", "VALUE"))
 	return reply.EachValue(ctx, func(v client.Value) {
-		p.Printf("%s", widths.Line(human.Printable(v.Key), v.Kind, human.Printable(excerptOf(v))))
+		p.Printf("%s", widths.Line(text.Printable(v.Key), v.Kind, text.Printable(excerptOf(v))))
 	})
 }
 
@@ -173,13 +173,13 @@ func writeKeys(ctx context.Context, p human.Page, reply *client.Reply) error {
 func excerptOf(v client.Value) string {
 	const limit = 50
 	if v.Scalar != nil {
-		return human.Excerpt(fmt.Sprint(v.Scalar), limit)
+		return text.Excerpt(fmt.Sprint(v.Scalar), limit)
 	}
 	var first []string
 	for element := range v.Elements.All() {
-		if first = append(first, human.Excerpt(element, limit)); len(first) == limit {
+		if first = append(first, text.Excerpt(element, limit)); len(first) == limit {
 			break
 		}
 	}
-	return human.Excerpt(fmt.Sprint(first), limit)
+	return text.Excerpt(fmt.Sprint(first), limit)
 }

@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/client"
-	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -55,7 +55,7 @@ The timestamp is the time at which the origin accepted the message, in the local
   gossip get-messages 4 -o json | jq -r '.messages[].text'`,
 		Args: wants("a node ID", "[unread, read or all]"),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			if opts.node, err = human.ParseNode(args[0]); err != nil {
+			if opts.node, err = text.ParseNode(args[0]); err != nil {
 				return err
 			}
 			if len(args) > 1 {
@@ -137,12 +137,12 @@ func (o getMessagesOptions) printJSON(ctx context.Context, c *cli, reply *client
 }
 
 // writeText writes the messages like the original Python program, and returns their number.
-func (o getMessagesOptions) writeText(ctx context.Context, p human.Page, reply *client.Reply) (int, error) {
+func (o getMessagesOptions) writeText(ctx context.Context, p text.Page, reply *client.Reply) (int, error) {
 	p.Printf("Fetched %s messages from %s; showing %s path(s):\n", o.which, p.Name(o.node), o.selection())
 	count := 0
 	err := reply.EachMessage(ctx, func(m client.Message) {
 		count++
-		p.Printf("\n• %s\n", stamped(human.Printable(m.Text), time.Unix(0, m.TimeNS), o.time))
+		p.Printf("\n• %s\n", stamped(text.Printable(m.Text), time.Unix(0, m.TimeNS), o.time))
 		for path := range m.SelectPaths(o.selection()) {
 			p.Printf("  ↳ %s\n", p.Numbers(path, " ➜ "))
 		}

@@ -9,9 +9,10 @@ import (
 	"strings"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/problem"
 	"gossip/internal/render"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -68,7 +69,7 @@ const plotDefault = "<network>.svg"
 // plotFlag is the file of --plot[=FILE]; "" means no drawing.
 type plotFlag string
 
-func (f *plotFlag) Set(s string) error { return human.TextFlag((*string)(f), "", fileNoun).Set(s) }
+func (f *plotFlag) Set(s string) error { return flags.Text((*string)(f), "", fileNoun).Set(s) }
 func (f *plotFlag) String() string     { return string(*f) }
 func (f *plotFlag) Type() string       { return "FILE" }
 
@@ -112,7 +113,7 @@ func exportOptions(rec record.Network) topology.WriteOptions {
 	grouped := hasGroups(rec)
 	return topology.WriteOptions{Name: rec.Network, Facts: facts, Node: func(id int) topology.NodeInfo {
 		color := render.Color(colorGroup(id, rec)).String()
-		info := topology.NodeInfo{Label: fmt.Sprint(human.NodePrefix, id), Color: color}
+		info := topology.NodeInfo{Label: fmt.Sprint(text.NodePrefix, id), Color: color}
 		if grouped {
 			info.Group = rec.Group(id)
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 type helpResult struct {
@@ -90,7 +90,7 @@ func writeFlags(out io.Writer, title string, set *pflag.FlagSet, names []string)
 		}
 	}
 	if shown.HasAvailableFlags() {
-		fmt.Fprintf(out, "\n%s\n%s", title, shown.FlagUsagesWrapped(human.Width))
+		fmt.Fprintf(out, "\n%s\n%s", title, shown.FlagUsagesWrapped(text.Width))
 	}
 }
 
@@ -167,7 +167,7 @@ func newHelpResult(cmd *cobra.Command) helpResult {
 func reflow(help string) string {
 	paragraph := regexp.MustCompile(`(?m)^\S.*(\n\S.*)*`)
 	return paragraph.ReplaceAllStringFunc(strings.TrimSpace(help), func(lines string) string {
-		return strings.Join(human.Wrap(lines, human.Width), "\n")
+		return strings.Join(text.Wrap(lines, text.Width), "\n")
 	})
 }
 

@@ -30,7 +30,7 @@ func arrows() [][2]string {
 		{"version", ""},
 		{"testenv", ""},
 		{"e2e", ""},
-		{"caller", "sys"},
+		{"peercred", "sys"},
 		{"journal", ""},
 		{"spool", ""},
 		{"ctxtime", ""},
@@ -39,7 +39,7 @@ func arrows() [][2]string {
 		{"proc", "problem poll sys"},
 		{"spread", ""},
 		{"advise/spreadtime", ""},
-		{"secure", "sys"},
+		{"keytls", "sys"},
 		{"slab", ""},
 		{"param", ""},
 		{"crdt", "btree xxhash"},
@@ -47,41 +47,42 @@ func arrows() [][2]string {
 		{"sample", "gossip"},
 		{"plug-ins", "slab param gossip sample"},
 		{"topology", "gonum"},
-		{"human", "problem param gossip pflag"},
-		{"catalog", "problem param gossip plug-ins human"},
-		{"fault", "problem param gossip human"},
+		{"text", "problem param gossip"},
+		{"flags", "param text pflag"},
+		{"catalog", "problem param gossip plug-ins text"},
+		{"fault", "problem param gossip text"},
 		{"wire", "crdt gossip sample"},
 		{"gossip/gossiptest", "testenv slab param gossip wire testify"},
-		{"render", "topology human drawing"},
-		{"client", "spool secure crdt wire"},
-		{"node", "caller journal secure param crdt gossip sample catalog fault wire sys rate"},
+		{"render", "topology text drawing"},
+		{"client", "spool keytls crdt wire"},
+		{"node", "peercred journal keytls param crdt gossip sample catalog fault wire sys rate"},
 		{"maelstrom", "crdt gossip wire"},
 		{"sim", "spread crdt gossip topology catalog fault wire"},
-		{"cluster/record", "problem gossip topology human catalog fault wire"},
-		{"cluster/statedir", "problem journal poll parallel proc secure human wire client cluster/record " +
+		{"cluster/record", "problem gossip topology text flags catalog fault wire"},
+		{"cluster/statedir", "problem journal poll parallel proc keytls text wire client cluster/record " +
 			"sys"},
 		{"cluster/handover", "problem poll proc wire cluster/record cluster/statedir"},
-		{"cluster/host", "problem version caller journal poll parallel proc secure human catalog fault " +
+		{"cluster/host", "problem version peercred journal poll parallel proc keytls text catalog fault " +
 			"wire client cluster/record cluster/statedir cluster/handover sys"},
-		{"cluster/slice", "problem poll parallel proc secure human cluster/record cluster/statedir " +
+		{"cluster/slice", "problem poll parallel proc keytls text cluster/record cluster/statedir " +
 			"cluster/host sys rate"},
-		{"nomad", "problem human wire cluster/record cluster/statedir hashicorp"},
-		{"cluster", "problem poll parallel proc secure gossip topology human fault wire client " +
+		{"nomad", "problem text wire cluster/record cluster/statedir hashicorp"},
+		{"cluster", "problem poll parallel proc keytls gossip topology text fault wire client " +
 			"cluster/record cluster/statedir cluster/host cluster/slice nomad sync sys"},
-		{"nodecmd", "problem version secure gossip topology human catalog wire node cluster/record " +
+		{"nodecmd", "problem version keytls gossip topology text flags catalog wire node cluster/record " +
 			"cluster/handover pflag"},
 		{"exporter", "problem wire cluster prometheus"},
-		{"experiment", "problem param crdt gossip topology human catalog fault render sim gonum sync sys " +
-			"pflag toml"},
-		{"observe", "problem ctxtime parallel spread gossip human wire client cluster/record " +
+		{"experiment", "problem param crdt gossip topology text flags catalog fault render sim gonum sync " +
+			"sys pflag toml"},
+		{"observe", "problem ctxtime parallel spread gossip text flags wire client cluster/record " +
 			"cluster/statedir cluster"},
-		{"load", "problem ctxtime proc spread gossip human wire client cluster/record cluster observe"},
-		{"advise", "problem advise/spreadtime topology human catalog fault sim cluster/host experiment"},
-		{"reproduce", "problem spread gossip plug-ins topology human catalog render sim experiment"},
-		{"realrun", "problem ctxtime spread gossip topology human catalog fault wire client sim " +
+		{"load", "problem ctxtime proc spread gossip text wire client cluster/record cluster observe"},
+		{"advise", "problem advise/spreadtime topology text catalog fault sim cluster/host experiment"},
+		{"reproduce", "problem spread gossip plug-ins topology text flags catalog render sim experiment"},
+		{"realrun", "problem ctxtime spread gossip topology text flags catalog fault wire client sim " +
 			"cluster/record cluster experiment observe"},
-		{"web", "problem ctxtime proc gossip topology human catalog fault wire render sim cluster/record " +
-			"cluster experiment observe realrun pflag toml"},
+		{"web", "problem ctxtime proc gossip topology text flags catalog fault wire render sim " +
+			"cluster/record cluster experiment observe realrun pflag toml"},
 		{"scripts/bench/rawflood", ""},
 		{"scripts/dist", "version"},
 		{"scripts/soak", "everything"},
@@ -192,8 +193,8 @@ func TestNodesNeedNoCommandLineLibrary(t *testing.T) {
 		dependencies[shortName(p.ImportPath)] = p.Deps
 	}
 	for name, forbidden := range map[string][]string{
-		"human":           {"cobra"},
-		"node":            {"cobra"},
+		"text":            {"cobra", "pflag"},
+		"node":            {"cobra", "pflag"},
 		"cmd/gossip-node": {"cobra"},
 	} {
 		require.NotEmpty(t, dependencies[name], name)

@@ -3,7 +3,7 @@ package main
 import (
 	"bytes"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // jsonStream prints a large JSON result in pieces, with the same bytes as printJSON. Write errors are found
@@ -32,7 +32,7 @@ func (j *jsonStream) close() {
 func (j *jsonStream) end() { j.s.out.WriteString("]}\n") }
 
 func (j *jsonStream) print(v any, without string) {
-	line, _ := human.JSONLine(v) // cannot fail: the values were decoded from JSON
+	line, _ := text.JSONLine(v) // cannot fail: the values were decoded from JSON
 	if j.needsSep {
 		j.s.out.WriteByte(',')
 	}

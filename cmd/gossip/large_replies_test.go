@@ -15,8 +15,8 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/crdt"
-	"gossip/internal/human"
 	"gossip/internal/testenv"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -110,10 +110,10 @@ func TestKeysInPiecesAreTheOutputOfTheWhole(t *testing.T) {
 	assert.Equal(t, wholeJSON(t, whole),
 		printed(t, outputJSON, func(c *cli) error { return c.printKeysAsJSON(t.Context(), reply) }))
 
-	var table human.Table
+	var table text.Table
 	table.Row("KEY", "KIND", "VALUE")
 	for _, v := range whole.Values {
-		table.Row(human.Printable(v.Key), v.Kind, human.Printable(human.Excerpt(fmt.Sprint(v.Value), 50)))
+		table.Row(text.Printable(v.Key), v.Kind, text.Printable(text.Excerpt(fmt.Sprint(v.Value), 50)))
 		one := playedValues(t, wire.AppendJSON(nil, wire.ReadReply{Node: 4, Values: []crdt.Value{v}}))
 		printKey := func(c *cli) error { return c.printKey(t.Context(), one, v.Key) }
 		assert.Equal(t, wholeJSON(t, getResult{Node: 4, Value: v}), printed(t, outputJSON, printKey))

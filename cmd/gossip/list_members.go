@@ -11,9 +11,9 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
-	"gossip/internal/human"
 	"gossip/internal/nodecmd"
 	"gossip/internal/observe"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -71,7 +71,7 @@ tags. With --tag, the command warns if the node may lack tags, as gossip get doe
 func runListTagged(ctx context.Context, c *cli, args, tags []string) error {
 	node := ""
 	if len(args) > 0 {
-		if _, err := human.ParseNode(args[0]); err != nil {
+		if _, err := text.ParseNode(args[0]); err != nil {
 			return err
 		}
 		node = args[0]
@@ -121,9 +121,9 @@ func (c *cli) openNodeOrAll(args []string) (ids []int, network *cluster.Network,
 	return ids, network, nil
 }
 
-func (r listMembersResult) WriteText(p human.Page) error {
+func (r listMembersResult) WriteText(p text.Page) error {
 	p.Printf("%s knows these members:\n", p.Name(r.Node))
-	var t human.Table
+	var t text.Table
 	head := []string{"MEMBER", "ADDRESS", "STATE", "SINCE", "PEER", "REASON"}
 	if slices.ContainsFunc(r.Members, func(m wire.Member) bool { return len(m.Tags) > 0 }) {
 		head = append(head, "TAGS")
@@ -134,9 +134,9 @@ func (r listMembersResult) WriteText(p human.Page) error {
 		if m.Peer {
 			peer = "yes"
 		}
-		row := []string{p.Number(m.ID), human.Printable(m.Addr), human.Printable(m.State),
+		row := []string{p.Number(m.ID), text.Printable(m.Addr), text.Printable(m.State),
 			time.Unix(0, m.SinceNS).Format(time.TimeOnly), peer, observe.Why(m.Cause, m.By),
-			cmp.Or(human.Printable(strings.Join(m.Tags, " ")), "-")}
+			cmp.Or(text.Printable(strings.Join(m.Tags, " ")), "-")}
 		t.Row(row[:len(head)]...)
 	}
 	return t.Write(p)

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster"
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 type listNetworksResult struct {
@@ -49,7 +49,7 @@ job could not be removed. The list then says so (holds_hosts in JSON), and gossi
 			}
 			for _, n := range networks {
 				if n.Problem != "" {
-					c.noteUnlessJSON("network %q: %s", n.Network, human.Printable(n.Problem))
+					c.noteUnlessJSON("network %q: %s", n.Network, text.Printable(n.Problem))
 				}
 				if n.HoldsHosts {
 					c.noteUnlessJSON("network %q may still have a Nomad job, a key or processes on other "+
@@ -64,11 +64,11 @@ job could not be removed. The list then says so (holds_hosts in JSON), and gossi
 	}
 }
 
-func (r listNetworksResult) WriteText(p human.Page) error {
+func (r listNetworksResult) WriteText(p text.Page) error {
 	if len(r.Networks) == 0 {
 		return nil
 	}
-	var t human.Table
+	var t text.Table
 	t.Row("NETWORK", "STATE", "NODES", "TOPOLOGY", "PORTS", "STARTED")
 	for _, n := range r.Networks {
 		nodes := strconv.Itoa(n.Nodes)
@@ -85,7 +85,7 @@ func (r listNetworksResult) WriteText(p human.Page) error {
 		}
 		ports := fmt.Sprintf("%s:%d+", n.Host, n.PortsOrigin)
 		if len(n.Hosts) > 0 {
-			ports = "on " + human.Count(len(n.Hosts), "host")
+			ports = "on " + text.Count(len(n.Hosts), "host")
 		}
 		t.Row(n.Network, state, nodes, n.Topology.Kind, ports,
 			time.Unix(0, n.CreatedNS).Format(time.DateTime))

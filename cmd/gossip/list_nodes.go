@@ -13,8 +13,8 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/cluster"
-	"gossip/internal/human"
 	"gossip/internal/observe"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -74,7 +74,7 @@ and any requests that nodes refused because they could not identify the caller a
 			}
 			rec := network.Record()
 			r := listNodesResult{Network: rec.Network, aggregates: rec.ProtocolInfo().Aggregates(),
-				faultsResult: faultsResult{human.OrEmpty(rec.Faults)}}
+				faultsResult: faultsResult{text.OrEmpty(rec.Faults)}}
 			r.Protocol, r.Params = rec.Settings()
 			r.Membership = cmp.Or(rec.Membership, catalog.Static)
 			r.Opinions = observe.OpinionsOf(nodes)
@@ -90,15 +90,15 @@ and any requests that nodes refused because they could not identify the caller a
 	}
 }
 
-func (r listNodesResult) WriteText(p human.Page) error {
-	var t human.Table
+func (r listNodesResult) WriteText(p text.Page) error {
+	var t text.Table
 	holds := "MESSAGES"
 	if r.aggregates {
 		holds = "ESTIMATE"
 	}
 	row := func(node, host string, cells ...string) {
 		if host != "" {
-			cells = slices.Insert(cells, 0, human.Printable(host))
+			cells = slices.Insert(cells, 0, text.Printable(host))
 		}
 		t.Row(slices.Insert(cells, 0, node)...)
 	}
@@ -110,14 +110,14 @@ func (r listNodesResult) WriteText(p human.Page) error {
 	for _, n := range r.Nodes {
 		memory, uptime, peers, holds := "-", "-", "-", "-"
 		if n.PSSBytes > 0 {
-			memory = human.RoundSize(n.PSSBytes)
+			memory = text.RoundSize(n.PSSBytes)
 		}
 		if n.State == cluster.NodeRunning {
 			uptime, peers = shortDuration(n.Uptime), n.peerText()
 			holds = strconv.Itoa(n.Messages)
 		}
 		if n.Full {
-			holds += human.NoBreak + "(full)"
+			holds += text.NoBreak + "(full)"
 		}
 		if r.aggregates {
 			holds = "-"
@@ -126,7 +126,7 @@ func (r listNodesResult) WriteText(p human.Page) error {
 			holds = strconv.FormatFloat(*x, 'g', 10, 64)
 		}
 		if n.StateFull {
-			holds += human.NoBreak + "(state" + human.NoBreak + "full)"
+			holds += text.NoBreak + "(state" + text.NoBreak + "full)"
 		}
 		row(p.Number(n.ID), n.Host, n.Addr, strconv.Itoa(n.PID), string(n.State),
 			holds, memory, uptime, peers)
@@ -142,7 +142,7 @@ func (r listNodesResult) WriteText(p human.Page) error {
 
 // writeRefusals reports what nodes have refused for lack of identity. A client that does not read replies
 // learns of it in no other way.
-func (r listNodesResult) writeRefusals(p human.Page) {
+func (r listNodesResult) writeRefusals(p text.Page) {
 	var total wire.Refused
 	var byOtherUsers, byUnidentified []int
 	for _, n := range r.Nodes {
@@ -161,9 +161,9 @@ func (r listNodesResult) writeRefusals(p human.Page) {
 	p.Printf("\n")
 	write := func(count int64, thing, whose string, nodes []int) {
 		if count > 0 {
-			sentence := fmt.Sprintf("Refused by %s: %s %s", human.Nodes(nodes),
-				human.Count(int(count), thing), whose)
-			p.Printf("%s\n", strings.Join(human.Wrap(sentence, human.Width), "\n"))
+			sentence := fmt.Sprintf("Refused by %s: %s %s", text.Nodes(nodes),
+				text.Count(int(count), thing), whose)
+			p.Printf("%s\n", strings.Join(text.Wrap(sentence, text.Width), "\n"))
 		}
 	}
 	write(total.OtherUsers, "connection", "from other users", byOtherUsers)
@@ -176,7 +176,7 @@ func (r listNodesResult) writeRefusals(p human.Page) {
 func (n nodeResult) peerText() string {
 	const shown = 6
 	if len(n.Peers) > shown {
-		return fmt.Sprintf("%d"+human.NoBreak+"(%d"+human.NoBreak+"down)", len(n.Peers), len(n.Down))
+		return fmt.Sprintf("%d"+text.NoBreak+"(%d"+text.NoBreak+"down)", len(n.Peers), len(n.Down))
 	}
 	var words []string
 	for _, id := range n.Peers {

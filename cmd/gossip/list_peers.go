@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/observe"
 )
 
@@ -36,6 +36,6 @@ is expanded only once; where it appears again, it is marked with an ellipsis (â€
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
-	cmd.Flags().Var(human.IntFlag(&depth, 1, 1, maxDepth), "depth", "number of levels of peers to list")
+	cmd.Flags().Var(flags.Int(&depth, 1, 1, maxDepth), "depth", "number of levels of peers to list")
 	return cmd
 }

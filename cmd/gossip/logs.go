@@ -6,8 +6,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/ctxtime"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/observe"
+	"gossip/internal/text"
 )
 
 func newLogsCommand(c *cli) *cobra.Command {
@@ -35,7 +36,7 @@ trace, has its content in the field "text":
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			node := 0 // all of them
 			if len(args) > 0 {
-				if node, err = human.ParseNode(args[0]); err != nil {
+				if node, err = text.ParseNode(args[0]); err != nil {
 					return err
 				}
 			}
@@ -44,7 +45,7 @@ trace, has its content in the field "text":
 				return err
 			}
 			for _, err := range stateDir.CopyLogs(cmd.Context(), c.network) {
-				c.note("warning: some logs could not be fetched: %s", human.Printable(err.Error()))
+				c.note("warning: some logs could not be fetched: %s", text.Printable(err.Error()))
 			}
 			logs, err := observe.OpenLogs(stateDir, c.network, node)
 			if err != nil {
@@ -69,7 +70,7 @@ trace, has its content in the field "text":
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
 	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "keep printing new log lines as they are written")
-	cmd.Flags().VarP(human.IntFlag(&maxLines, 0, 0, 1<<30), "lines", "n",
+	cmd.Flags().VarP(flags.Int(&maxLines, 0, 0, 1<<30), "lines", "n",
 		"show only the last `N` lines; 0 shows all lines")
 	return cmd
 }
@@ -84,9 +85,9 @@ func printLog(c *cli, named bool, lines []observe.LogLine) error {
 				return err
 			}
 		case named:
-			c.printf("%s | %s\n", p.Name(line.Node), human.Printable(line.Text))
+			c.printf("%s | %s\n", p.Name(line.Node), text.Printable(line.Text))
 		default:
-			c.printf("%s\n", human.Printable(line.Text))
+			c.printf("%s\n", text.Printable(line.Text))
 		}
 	}
 	return c.out.Flush()

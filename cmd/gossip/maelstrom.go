@@ -8,11 +8,11 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/maelstrom"
 	"gossip/internal/nodecmd"
 	"gossip/internal/param"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -119,7 +119,7 @@ func neighborsIn(c *cli, spec topology.Spec, id, n int) ([]int, error) {
 	}
 	if graph.Len() != n {
 		return nil, problem.Usagef("the topology file has %s, but the test has %d",
-			human.Amount(graph.Len(), "node"), n).WithHint("change Maelstrom's --node-count")
+			text.Amount(graph.Len(), "node"), n).WithHint("change Maelstrom's --node-count")
 	}
 	noteGraphFile(c, graph.FileInfo())
 	return graph.NeighborIDs(id), nil

@@ -12,9 +12,9 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"gossip/internal/human"
 	"gossip/internal/sim"
 	"gossip/internal/testenv"
+	"gossip/internal/text"
 
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
@@ -159,7 +159,7 @@ func TestHelpFitsATerminal(t *testing.T) {
 		_, help, _ := execute(t, strings.Fields(cmd.CommandPath() + " --help")[1:]...)
 		for line := range strings.Lines(help) {
 			line = strings.TrimSuffix(line, "\n")
-			assert.LessOrEqual(t, utf8.RuneCountInString(line), human.Width, line)
+			assert.LessOrEqual(t, utf8.RuneCountInString(line), text.Width, line)
 		}
 	}
 }

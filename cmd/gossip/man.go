@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 	"gossip/internal/version"
 )
 
@@ -17,7 +17,7 @@ type genManResult struct {
 	Files []string `json:"files"`
 }
 
-func (r genManResult) WriteText(p human.Page) error {
+func (r genManResult) WriteText(p text.Page) error {
 	p.Printf("%s\n", strings.Join(r.Files, "\n"))
 	return nil
 }

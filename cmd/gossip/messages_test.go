@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -28,8 +28,8 @@ func TestStamped(t *testing.T) {
 
 func textOfMessages(t *testing.T, opts getMessagesOptions, messages ...wire.StoredMessage) string {
 	var output strings.Builder
-	line := wire.AppendJSON(nil, wire.MessagesReply{Node: opts.node, Messages: human.OrEmpty(messages)})
-	count, err := opts.writeText(t.Context(), human.Page{Writer: &output}, playedMessages(t, line))
+	line := wire.AppendJSON(nil, wire.MessagesReply{Node: opts.node, Messages: text.OrEmpty(messages)})
+	count, err := opts.writeText(t.Context(), text.Page{Writer: &output}, playedMessages(t, line))
 	require.NoError(t, err)
 	assert.Len(t, messages, count)
 	return output.String()

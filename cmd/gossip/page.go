@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
 	"gossip/internal/render"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -29,7 +29,7 @@ func (s *streams) flush() error {
 
 // printJSON prints a result as one line of JSON.
 func (s *streams) printJSON(v any) error {
-	line, err := human.JSONLine(v)
+	line, err := text.JSONLine(v)
 	if err != nil {
 		return fmt.Errorf("write the result as JSON: %w", err)
 	}
@@ -39,7 +39,7 @@ func (s *streams) printJSON(v any) error {
 
 // print prints a result as JSON or text. Text about a network has the colors of its drawings, if its state is
 // given.
-func (c *cli) print(result interface{ WriteText(human.Page) error }, of ...record.Network) error {
+func (c *cli) print(result interface{ WriteText(text.Page) error }, of ...record.Network) error {
 	if c.wantsJSON() {
 		return c.printJSON(result)
 	}
@@ -47,11 +47,11 @@ func (c *cli) print(result interface{ WriteText(human.Page) error }, of ...recor
 }
 
 // page returns where a result is written as text, in color if the terminal shows colors.
-func (c *cli) page(of ...record.Network) human.Page {
+func (c *cli) page(of ...record.Network) text.Page {
 	if c.noColor || !c.outTerminal || c.getenv("NO_COLOR") != "" || c.getenv("TERM") == "dumb" {
-		return human.Page{Writer: c.out}
+		return text.Page{Writer: c.out}
 	}
-	return human.Page{Writer: c.out, Painter: func(node int, label string) string {
+	return text.Page{Writer: c.out, Painter: func(node int, label string) string {
 		return render.ANSI(colorGroup(node, of...), label)
 	}}
 }
@@ -75,7 +75,7 @@ func (c *cli) noteUnlessJSON(format string, args ...any) {
 // noteDead warns that dead nodes did not take part in a change.
 func (c *cli) noteDead(dead []int) {
 	if len(dead) > 0 {
-		c.noteUnlessJSON("warning: %s dead and could not be notified of the change", human.NodesAre(dead))
+		c.noteUnlessJSON("warning: %s dead and could not be notified of the change", text.NodesAre(dead))
 	}
 }
 
@@ -86,7 +86,7 @@ func (c *cli) noteSplit(parts [][]int, split bool) {
 	}
 	c.note("warning: the network is now split into %d components:", len(parts))
 	for _, part := range parts {
-		c.note("  %s", human.Ranges(part))
+		c.note("  %s", text.Ranges(part))
 	}
 }
 
@@ -95,7 +95,7 @@ func (c *cli) noteMessagesLost(node int, lost bool) {
 	if lost {
 		c.note("warning: %s%d could not hand over its messages or shared state to a peer; "+
 			"anything that was stored only there is lost",
-			human.NodePrefix, node)
+			text.NodePrefix, node)
 	}
 }
 
@@ -104,7 +104,7 @@ func (c *cli) noteDamage(node int, damage string) {
 	if damage != "" {
 		c.note("warning: the journal of %s%d was damaged: %s; "+
 			"the node fetches the missing data if a peer has it",
-			human.NodePrefix, node, damage)
+			text.NodePrefix, node, damage)
 	}
 }
 
@@ -139,7 +139,7 @@ func (c *cli) runProgress() func(done, total int) {
 	show, started := c.progress(), time.Now()
 	return func(done, total int) {
 		left := time.Duration(float64(time.Since(started)) / float64(done) * float64(total-done))
-		show("%s of %s, %v left", human.Thousands(done), human.Count(total, "run"), left.Round(time.Second))
+		show("%s of %s, %v left", text.Thousands(done), text.Count(total, "run"), left.Round(time.Second))
 	}
 }
 

@@ -13,8 +13,8 @@ import (
 	"golang.org/x/text/transform"
 
 	"gossip/internal/crdt"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // maxPairLine is the longest line of set - that is read, in bytes. It has room to spare, so that a value that
@@ -66,7 +66,7 @@ func parsePair(number int, line string) (crdt.Write, error) {
 	gap := strings.IndexAny(line, " \t")
 	if gap < 0 { // as in color=green, which would be a key without a value
 		err := problem.Usagef("line %d has no space after its key", number).WithHint(pairHint)
-		if strings.Contains(line, human.NoBreak) {
+		if strings.Contains(line, text.NoBreak) {
 			err.Text += ", only a no-break space (U+00A0)"
 		}
 		return crdt.Write{}, err

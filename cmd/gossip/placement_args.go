@@ -15,7 +15,7 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/node"
 	"gossip/internal/nomad"
 	"gossip/internal/problem"
@@ -45,12 +45,12 @@ func (p *placementArgs) addFlags(cmd *cobra.Command) {
 		}
 		return nil
 	})
-	fs.Var(human.IntFlag(&p.job.Hosts, 0, 1, 10_000), "hosts", "`number` of machines to use with --on nomad")
+	fs.Var(flags.Int(&p.job.Hosts, 0, 1, 10_000), "hosts", "`number` of machines to use with --on nomad")
 	fs.StringVar(&p.job.NodePool, "node-pool", "",
 		"Nomad node `pool` to take the machines from, for --on nomad (default: the pool named default)")
 	fs.StringVar(&p.job.Program, "program", "",
 		"`path` of the gossip executable on the machines, for --on nomad (default: the same path as here)")
-	fs.Var(human.SizeFlag(&p.job.MemoryBytes, 0), "host-memory",
+	fs.Var(flags.Size(&p.job.MemoryBytes, 0), "host-memory",
 		"memory to reserve on each machine, for --on nomad, such as 2GiB; at least 10MiB "+
 			"(default: an estimate)")
 	fs.Lookup("host-memory").DefValue = "0" // the usage text says the default

@@ -5,10 +5,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/render"
+	"gossip/internal/text"
 )
 
 type plotResult struct {
@@ -81,13 +82,13 @@ the format:
 			if c.wantsJSON() {
 				return c.printJSON(plotResult{c.network, file.path, graph.Len(), graph.EdgeCount()})
 			}
-			c.printf("Gossip network plotted to %s (%s, %s)\n", human.Printable(file.path),
-				human.Amount(graph.Len(), "node"), human.Amount(graph.EdgeCount(), "edge"))
+			c.printf("Gossip network plotted to %s (%s, %s)\n", text.Printable(file.path),
+				text.Amount(graph.Len(), "node"), text.Amount(graph.EdgeCount(), "edge"))
 			return nil
 		},
 		ValidArgsFunction: completeFirst(completeFiles(graphFileEndings()...)),
 	}
-	cmd.Flags().Var(human.TextFlag(&message, "", "a message ID or text"), "message",
+	cmd.Flags().Var(flags.Text(&message, "", "a message ID or text"), "message",
 		"plot how this `message` spread, given by its ID or its text")
 	return cmd
 }
@@ -98,8 +99,8 @@ func spreadOptions(t observe.Traced) render.Options {
 	for _, d := range t.Deliveries {
 		o.Deliveries[d.Node], last = render.Delivery{From: d.From, Hop: d.Hop}, d.Moment
 	}
-	o.Title = fmt.Sprintf(`"%s" from node %d`, human.Printable(human.Excerpt(t.Text, 24)), t.Origin)
-	o.Subtitle = fmt.Sprintf("Reached %d of %s in %s, %s", t.Reached, human.Amount(t.Nodes, "node"),
-		human.Amount(t.LDH, "hop"), human.ShortTime(last.At()))
+	o.Title = fmt.Sprintf(`"%s" from node %d`, text.Printable(text.Excerpt(t.Text, 24)), t.Origin)
+	o.Subtitle = fmt.Sprintf("Reached %d of %s in %s, %s", t.Reached, text.Amount(t.Nodes, "node"),
+		text.Amount(t.LDH, "hop"), text.ShortTime(last.At()))
 	return o
 }

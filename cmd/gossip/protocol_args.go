@@ -6,8 +6,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/catalog"
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/param"
 )
 
@@ -45,7 +45,7 @@ func completeParams(cmd *cobra.Command, _ []string, word string) (
 		membership, _ = catalog.LookupMembership(flag.Value.String())
 	}
 	name, _, chosen := strings.Cut(word, "=")
-	given, _ := cmd.Flag("param").Value.(*human.Params)
+	given, _ := cmd.Flag("param").Value.(*flags.Params)
 	var words []cobra.Completion
 	for _, p := range append(info.AllParams(), membership.FullParams()...) {
 		if !chosen {

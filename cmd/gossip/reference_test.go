@@ -14,7 +14,7 @@ import (
 	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -95,7 +95,7 @@ func topologyTable() string {
 	for _, kind := range topology.Kinds() {
 		var defaults []string
 		for _, param := range kind.Params {
-			name := human.Words(param.Name)
+			name := text.Words(param.Name)
 			if !param.Positional() {
 				name = backquoted("--" + param.Flag)
 			}

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster"
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 type removeNodeResult struct {
@@ -25,7 +25,7 @@ type rewireResult struct {
 	Raised     []int    `json:"raised"`
 }
 
-func (r removeNodeResult) WriteText(p human.Page) error {
+func (r removeNodeResult) WriteText(p text.Page) error {
 	p.Printf("%s removed\n", p.Name(r.Node))
 	if r.Rewire != nil {
 		for _, edge := range r.Rewire.Add {
@@ -66,25 +66,25 @@ connected.
 			if err != nil {
 				return err
 			}
-			r := removeNodeResult{id, human.OrEmpty(report.Neighbors), human.OrEmpty(report.NotInformed), nil,
-				human.OrEmpty(report.Components), report.Stopped, report.MessagesLost}
+			r := removeNodeResult{id, text.OrEmpty(report.Neighbors), text.OrEmpty(report.NotInformed), nil,
+				text.OrEmpty(report.Components), report.Stopped, report.MessagesLost}
 			plan := report.Plan
 			if opts.Rewire {
-				r.Rewire = &rewireResult{human.OrEmpty(plan.Add), [][2]int{}, human.OrEmpty(plan.Unrestored),
-					human.OrEmpty(plan.Raised)}
+				r.Rewire = &rewireResult{text.OrEmpty(plan.Add), [][2]int{}, text.OrEmpty(plan.Unrestored),
+					text.OrEmpty(plan.Raised)}
 			}
 			err = c.print(r, before)
 			if len(report.NotInformed) > 0 {
 				c.noteUnlessJSON("warning: %s dead or not responding, and may still list %s%d as a peer",
-					human.NodesAre(report.NotInformed), human.NodePrefix, id)
+					text.NodesAre(report.NotInformed), text.NodePrefix, id)
 			}
 			if len(plan.Unrestored) > 0 {
 				c.noteUnlessJSON("note: %s lost a peer that --rewire could not replace",
-					human.Nodes(plan.Unrestored))
+					text.Nodes(plan.Unrestored))
 			}
 			if len(plan.Raised) > 0 {
 				c.noteUnlessJSON("note: %s gained an extra peer to keep the network connected",
-					human.Nodes(plan.Raised))
+					text.Nodes(plan.Raised))
 			}
 			c.noteMessagesLost(id, report.MessagesLost)
 			c.noteSplit(report.Components, report.Split)

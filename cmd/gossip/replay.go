@@ -16,11 +16,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/experiment"
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 type replayOptions struct {
@@ -54,7 +55,7 @@ A trace that was modified or truncated is reported as an error.
   gossip replay run.jsonl -o json`,
 		Args: wants("FILE"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := human.TextFlag(&opts.file, "", fileNoun).Set(args[0]); err != nil {
+			if err := flags.Text(&opts.file, "", fileNoun).Set(args[0]); err != nil {
 				return problem.Usagef("FILE is empty: %v", err).
 					WithHint("create a trace with gossip simulate --trace FILE")
 			}
@@ -64,13 +65,13 @@ A trace that was modified or truncated is reported as an error.
 	}
 	fs := cmd.Flags()
 	fs.BoolVar(&opts.plain, "plain", false, "print the events as text instead of opening the web UI")
-	fs.Var(human.TextFlag(&opts.from, "", "a time or a round number"), "from",
+	fs.Var(flags.Text(&opts.from, "", "a time or a round number"), "from",
 		"skip events before this `time`, like 12ms, or before this round in a synchronous run")
-	fs.Var(human.TextFlag(&opts.until, "", "a time or a round number"), "until",
+	fs.Var(flags.Text(&opts.until, "", "a time or a round number"), "until",
 		"stop at this `time`, like 50ms, or after this round in a synchronous run")
 	fs.StringSliceVar(&opts.nodes, "node", nil,
 		"print only events at these `nodes` or on their links, like 3,7")
-	fs.Var(human.IntFlag(&opts.message, 1, 1, experiment.MaxMessages), "message",
+	fs.Var(flags.Int(&opts.message, 1, 1, experiment.MaxMessages), "message",
 		"`number` of the message whose coverage the summary reports")
 	opts.page.addTo(fs)
 	return cmd
@@ -156,7 +157,7 @@ func checkTrace(ctx context.Context, file io.ReadSeeker) (sim.TraceHeader, error
 // nodeIDs reads the values of --node.
 func (o *replayOptions) nodeIDs() (ids []gossip.NodeID, err error) {
 	for _, arg := range o.nodes {
-		id, err := human.ParseNode(strings.TrimSpace(arg))
+		id, err := text.ParseNode(strings.TrimSpace(arg))
 		if err != nil {
 			return nil, err
 		}
@@ -195,7 +196,7 @@ func (o *replayOptions) window(h *sim.TraceHeader, nodes []gossip.NodeID) (w rep
 	}
 	if o.message > max(h.Messages, 1) {
 		return w, problem.Usagef("--message %d: the run had %s", o.message,
-			human.Amount(h.Messages, "message"))
+			text.Amount(h.Messages, "message"))
 	}
 	return w, nil
 }
@@ -273,7 +274,7 @@ func replayPlain(ctx context.Context, c *cli, in io.Reader, opts *replayOptions,
 type replayLines struct {
 	*cli
 	header *sim.TraceHeader
-	paint  human.Painter
+	paint  text.Painter
 	tally  *replayTally
 }
 

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 // replayTally sums up the records of a run that were read so far. It follows one message.
@@ -48,31 +48,31 @@ func (t *replayTally) add(r *sim.TraceRecord) {
 }
 
 // table sums up a run. end is nil if the trace was not read to its end.
-func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *human.Table {
-	count := func(kind sim.RecordKind) string { return human.Thousands(t.counts[kind]) }
-	var table human.Table
+func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *text.Table {
+	count := func(kind sim.RecordKind) string { return text.Thousands(t.counts[kind]) }
+	var table text.Table
 	table.Row("run", fmt.Sprintf("%s, %s, %s, seed %d",
-		human.Printable(h.Protocol), human.Printable(h.Topology), human.Amount(h.NumNodes, "node"), h.Seed))
-	table.Row("records", human.Thousands(t.records))
+		text.Printable(h.Protocol), text.Printable(h.Topology), text.Amount(h.NumNodes, "node"), h.Seed))
+	table.Row("records", text.Thousands(t.records))
 	ended := "stopped by --until"
 	if end != nil {
 		ended = string(end.Reason)
 	}
 	table.Row("ended", fmt.Sprintf("%s, %s", ended, traceTime(h, t.at, t.round)))
 	if len(t.crashed) > 0 {
-		table.Row("crashed", human.Thousands(len(t.crashed))+" at the end")
+		table.Row("crashed", text.Thousands(len(t.crashed))+" at the end")
 	}
 	table.Row("packets", fmt.Sprintf("%s sent, %s received, %s lost",
 		count(sim.Sent), count(sim.Received), count(sim.Lost)))
 	if t.accepted > 0 {
 		table.Row("messages", fmt.Sprintf("%s accepted, delivered %s",
-			human.Thousands(t.accepted), human.Count(t.counts[sim.Delivered], "time")))
+			text.Thousands(t.accepted), text.Count(t.counts[sim.Delivered], "time")))
 		living := h.NumNodes - len(t.crashed)
 		table.Row(fmt.Sprintf("message %d", t.message), fmt.Sprintf("at %s of %s live nodes (%s)",
-			human.Thousands(len(t.holders)), human.Thousands(living), human.Percent(len(t.holders), living)))
+			text.Thousands(len(t.holders)), text.Thousands(living), text.Percent(len(t.holders), living)))
 	}
 	if end != nil {
-		table.Row("sha256", human.Printable(end.Hash))
+		table.Row("sha256", text.Printable(end.Hash))
 	}
 	return &table
 }
@@ -85,7 +85,7 @@ func traceTime(h *sim.TraceHeader, at time.Duration, round int64) string {
 }
 
 // recordText describes a record.
-func recordText(r *sim.TraceRecord, p human.Painter) string {
+func recordText(r *sim.TraceRecord, p text.Painter) string {
 	node, peer := p.Number(int(r.Node)), p.Number(int(r.Peer))
 	switch r.Kind {
 	case sim.Published:
@@ -93,7 +93,7 @@ func recordText(r *sim.TraceRecord, p human.Painter) string {
 	case sim.Delivered:
 		if r.Peer == 0 {
 			return fmt.Sprintf("node %s accepts message %d, \"%s\"",
-				node, r.Message, human.Printable(r.Text))
+				node, r.Message, text.Printable(r.Text))
 		}
 		return fmt.Sprintf("node %s delivers message %d from %s, hop %d%s",
 			node, r.Message, peer, r.Hop, pathNote(r.Path, p))
@@ -112,12 +112,12 @@ func recordText(r *sim.TraceRecord, p human.Painter) string {
 	case sim.LinkWentDown:
 		return fmt.Sprintf("node %s loses its link to %s", node, peer)
 	case sim.ViewChanged:
-		peers := human.Ranges(gossip.PeerIDs(new(gossip.PeerList(r.Peers))))
+		peers := text.Ranges(gossip.PeerIDs(new(gossip.PeerList(r.Peers))))
 		return fmt.Sprintf("node %s now has peers: %s", node, cmp.Or(peers, "none"))
 	case sim.MemberChanged:
-		return fmt.Sprintf("node %s considers %s %s", node, peer, human.Printable(r.State+" ("+r.Cause+")"))
+		return fmt.Sprintf("node %s considers %s %s", node, peer, text.Printable(r.State+" ("+r.Cause+")"))
 	case sim.KeyChanged:
-		return human.Printable(human.KeyValue(r.Key, r.ValueKind, r.Text)) + " at node " + node
+		return text.Printable(text.KeyValue(r.Key, r.ValueKind, r.Text)) + " at node " + node
 	case sim.Crashed:
 		return fmt.Sprintf("node %s crashes", node)
 	case sim.Restarted:
@@ -127,7 +127,7 @@ func recordText(r *sim.TraceRecord, p human.Painter) string {
 }
 
 // pathNote writes a path. It shortens a long one in the middle.
-func pathNote(path []gossip.NodeID, p human.Painter) string {
+func pathNote(path []gossip.NodeID, p text.Painter) string {
 	const shown = 12
 	if len(path) == 0 {
 		return ""
@@ -157,10 +157,10 @@ func packetText(r *sim.TraceRecord) string {
 	case gossip.ValueContent:
 		return fmt.Sprintf("%s %g", r.Packet, r.Sum)
 	case gossip.BodyContent:
-		return strings.TrimSpace(r.Packet.Name + " " + human.Printable(r.Body))
+		return strings.TrimSpace(r.Packet.Name + " " + text.Printable(r.Body))
 	case gossip.SyncContent:
 		return fmt.Sprintf("sync: %s, %s, %s requested",
-			human.Amount(r.Ranges, "range"), human.Amount(r.Keys, "key"), human.Amount(r.Want, "message"))
+			text.Amount(r.Ranges, "range"), text.Amount(r.Keys, "key"), text.Amount(r.Want, "message"))
 	}
 	about := ""
 	switch n := len(r.Messages); {

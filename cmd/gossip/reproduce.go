@@ -9,16 +9,17 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/experiment"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/problem"
 	"gossip/internal/reproduce"
+	"gossip/internal/text"
 )
 
 func newReproduceCommand(c *cli) *cobra.Command {
 	var opts reproduce.Options
 	var list bool
 	var figure figureOptions
-	seed := human.Seed{Value: experiment.PresetSeed, Given: true}
+	seed := flags.Seed{Value: experiment.PresetSeed, Given: true}
 	cmd := &cobra.Command{
 		Use:   "reproduce [TABLE]...",
 		Short: "Rerun experiments from papers and check the results",
@@ -49,15 +50,15 @@ func newReproduceCommand(c *cli) *cobra.Command {
 		ValidArgsFunction: completeTables,
 	}
 	fs := cmd.Flags()
-	fs.Var(human.IntFlag(&opts.Runs, 0, 1, maxReproduceRuns), "runs",
+	fs.Var(flags.Int(&opts.Runs, 0, 1, maxReproduceRuns), "runs",
 		"number of runs per series (default: depends on the experiment)")
 	fs.Lookup("runs").DefValue = "" // the usage text says the default
 	fs.Var(&seed, "seed", "random seed; the same seed gives the same results")
 	fs.BoolVar(&opts.Quick, "quick", false, "use smaller networks and fewer runs, to finish in seconds")
 	fs.BoolVar(&list, "list", false, "list the experiments and their sources without running them")
-	fs.Var(human.TextFlag(&figure.plot, "", fileNoun), "plot",
+	fs.Var(flags.Text(&figure.plot, "", fileNoun), "plot",
 		"write a plot of one experiment's results against its targets to `file` (.svg, .png or .pdf)")
-	fs.Var(human.TextFlag(&figure.title, "", "a title"), "title", "use this `text` as the title of the plot")
+	fs.Var(flags.Text(&figure.title, "", "a title"), "title", "use this `text` as the title of the plot")
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(drawingEndings()...)})
 	return cmd
 }
@@ -171,8 +172,8 @@ func runReproduce(ctx context.Context, c *cli, tables []reproduce.Table, figure 
 
 type tableList []reproduce.Table
 
-func (l tableList) WriteText(p human.Page) error {
-	var t human.Table
+func (l tableList) WriteText(p text.Page) error {
+	var t text.Table
 	t.Row("TABLE", "EXPERIMENT AND SOURCE OF ITS TARGETS")
 	for _, row := range l {
 		t.Row(row.Name, row.Title)

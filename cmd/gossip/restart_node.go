@@ -4,12 +4,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster"
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 type restartNodeResult struct{ cluster.RestartReport }
 
-func (r restartNodeResult) WriteText(p human.Page) error {
+func (r restartNodeResult) WriteText(p text.Page) error {
 	printPeers(p, p.Name(r.Node)+" restarted with", r.Peers)
 	return nil
 }
@@ -44,10 +44,10 @@ the new process fails to start, nothing is changed.
 			switch {
 			case len(r.Unreachable) > 0:
 				c.noteUnlessJSON("note: %s dead or not responding; a link comes up when its peer is back",
-					human.NodesAre(r.Unreachable))
+					text.NodesAre(r.Unreachable))
 			case len(r.Peers) == 0 && len(network.Record().Nodes) > 1:
 				c.noteUnlessJSON("note: no responding node has %s%d as a peer; "+
-					"link it with gossip connect %[2]d NODE", human.NodePrefix, id)
+					"link it with gossip connect %[2]d NODE", text.NodePrefix, id)
 			}
 			c.noteDamage(id, r.Damage)
 			c.noteMessagesLost(id, r.MessagesLost)

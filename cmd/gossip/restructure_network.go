@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 func newRestructureNetworkCommand(c *cli) *cobra.Command {
@@ -20,7 +20,7 @@ old ones. Dead nodes are left out, with a warning.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip restructure-network circular\n  gossip restructure-network random 4 --seed 7",
-		Args:    wants("a topology: "+human.Or(kindNames()), "[a topology parameter]"),
+		Args:    wants("a topology: "+text.Or(kindNames()), "[a topology parameter]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			spec, err := layout.specWithoutSize(args)
 			if err != nil {

@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
+	"gossip/internal/flags"
 )
 
 func newRunCommand(c *cli) *cobra.Command {
@@ -62,7 +62,7 @@ Aggregation protocols cannot be combined with --fault.
 		cmd.Flags().Lookup(name).Usage = usage
 	}
 	groupFlags(cmd, scenarioFlagGroups()...)
-	cmd.Flags().VarP(human.ChoiceFlag(&c.output, outputText, outputJSON, outputCSV), "output", "o",
+	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV), "output", "o",
 		"output format: text, json or csv")
 	return cmd
 }

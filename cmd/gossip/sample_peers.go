@@ -6,11 +6,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/client"
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/sample"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -18,7 +19,7 @@ type samplePeersResult wire.SampleReply
 
 func newSamplePeersCommand(c *cli) *cobra.Command {
 	var query wire.SampleRequest
-	count := human.IntFlag(&query.Count, 1, 1, gossip.MaxNodeID)
+	count := flags.Int(&query.Count, 1, 1, gossip.MaxNodeID)
 	request := func(node *client.Client, ctx context.Context) (wire.SampleReply, error) {
 		return node.Sample(ctx, query)
 	}
@@ -62,18 +63,18 @@ the number of periods since the node learned of the member.
 		},
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
-	cmd.Flags().Var(human.ChoiceFlag(&query.By, sample.Orders()...), "by",
+	cmd.Flags().Var(flags.Choice(&query.By, sample.Orders()...), "by",
 		"`order` in which members are chosen: uniform, head or tail")
 	registerCompletions(cmd, map[string]completer{"by": completeWords(sample.Orders()...)})
 	return cmd
 }
 
-func (r samplePeersResult) WriteText(p human.Page) error {
+func (r samplePeersResult) WriteText(p text.Page) error {
 	if len(r.Peers) == 0 {
 		p.Printf("%s knows no live members\n", p.Name(r.Node))
 	}
 	for _, peer := range r.Peers {
-		p.Printf("* %s (%s), age %d\n", p.Name(peer.ID), human.Printable(peer.Addr), peer.Age)
+		p.Printf("* %s (%s), age %d\n", p.Name(peer.ID), text.Printable(peer.Addr), peer.Age)
 	}
 	return nil
 }

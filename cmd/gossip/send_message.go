@@ -11,11 +11,12 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/load"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 func newSendMessageCommand(c *cli) *cobra.Command {
@@ -23,7 +24,7 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 	var waits bool
 	show := c.progress()
 	wait := observe.WaitOptions{Coverage: 1, Progress: func(reached, living int) {
-		show("reached %d of %s", reached, human.Amount(living, "node"))
+		show("reached %d of %s", reached, text.Amount(living, "node"))
 	}}
 	cmd := &cobra.Command{
 		Use:        "send-message NODE TEXT | send-message NODE -",
@@ -62,7 +63,7 @@ node disconnects.
 			return problem.WithHint(err, "quote the text: gossip send-message "+quoted+problem.HintOf(err))
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			node, err := human.ParseNode(args[0])
+			node, err := text.ParseNode(args[0])
 			if err != nil {
 				return err
 			}
@@ -81,7 +82,7 @@ node disconnects.
 		ValidArgsFunction: completeFirst(c.completeNodes),
 	}
 	fs := cmd.Flags()
-	fs.VarP(human.IntFlag(&opts.Relays, 1, 1, gossip.MaxRelays), "relays", "r",
+	fs.VarP(flags.Int(&opts.Relays, 1, 1, gossip.MaxRelays), "relays", "r",
 		"maximum number of times a node forwards the message to each peer, from 1 to 64")
 	fs.BoolVar(&waits, "wait", false, "wait until the message has reached the live nodes")
 	fs.Var(&wait.Coverage, "coverage",
@@ -141,7 +142,7 @@ func (c *cli) noteHolders(of record.Network, node, holders int, what string) {
 	}
 	if holders == 1 {
 		c.note("warning: no peer has confirmed %s, which may be lost if %s%d %s",
-			what, human.NodePrefix, node, risk)
+			what, text.NodePrefix, node, risk)
 	}
 }
 
@@ -165,8 +166,8 @@ func runSendLines(ctx context.Context, c *cli, to, relays int, wanted *observe.W
 		Relays: relays, Wait: wanted, Note: c.note,
 		Refused: l.reportRefusal, Sent: l.printSummary,
 		Shown: func(accepted, perSecond int) {
-			sent := human.Count(accepted, "message")
-			show("%s sent to %s (%s/s)", sent, l.name, human.Thousands(perSecond))
+			sent := text.Count(accepted, "message")
+			show("%s sent to %s (%s/s)", sent, l.name, text.Thousands(perSecond))
 		},
 	})
 	c.eraseProgress()
@@ -193,7 +194,7 @@ func (l *sendLines) reportRefusal(line int, why error) {
 	l.reasons = append(l.reasons, reason)
 	if !l.c.wantsJSON() {
 		l.c.eraseProgress()
-		fmt.Fprintf(l.c.err, "refused: %s\n", human.Printable(reason))
+		fmt.Fprintf(l.c.err, "refused: %s\n", text.Printable(reason))
 	}
 }
 
@@ -203,7 +204,7 @@ func (l *sendLines) finalError(refused int, broken error) error {
 	if refused == 0 || broken != nil && !l.c.wantsJSON() {
 		return broken
 	}
-	message := human.CountWere(refused, "line") + " refused"
+	message := text.CountWere(refused, "line") + " refused"
 	if l.c.wantsJSON() {
 		message += ": " + strings.Join(l.reasons, "; ")
 	}
@@ -223,10 +224,10 @@ func (l *sendLines) printSummary(sent load.Sent) error {
 }
 
 func (l *sendLines) summary(sent load.Sent) string {
-	accepted := human.Count(sent.Accepted, "message")
+	accepted := text.Count(sent.Accepted, "message")
 	sentence := fmt.Sprintf("%s sent to %s in %.2f s", accepted, l.name, sent.Seconds)
 	if sent.Refused > 0 {
-		sentence += fmt.Sprintf(", %s refused", human.Thousands(sent.Refused))
+		sentence += fmt.Sprintf(", %s refused", text.Thousands(sent.Refused))
 	}
 	return sentence
 }

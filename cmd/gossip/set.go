@@ -10,10 +10,10 @@ import (
 	"gossip/internal/client"
 	"gossip/internal/cluster"
 	"gossip/internal/crdt"
-	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/spool"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -144,7 +144,7 @@ func runSetLines(ctx context.Context, c *cli, node string) error {
 			return sendWrites(ctx, network, id, writes)
 		},
 		progress: func(applied int) {
-			show("%s of %s accepted", human.Thousands(applied), human.Count(total, "write"))
+			show("%s of %s accepted", text.Thousands(applied), text.Count(total, "write"))
 		},
 	}
 	err = w.writeAll(input.Reader())
@@ -170,7 +170,7 @@ func (c *cli) printWritten(network *cluster.Network, reply wire.WriteReply) erro
 	return c.print(writeResult(reply), network.Record())
 }
 
-func (r writeResult) WriteText(p human.Page) error {
-	p.Printf("%s accepted by %s\n", human.Count(r.Writes, "write"), p.Name(r.Node))
+func (r writeResult) WriteText(p text.Page) error {
+	p.Printf("%s accepted by %s\n", text.Count(r.Writes, "write"), p.Name(r.Node))
 	return nil
 }

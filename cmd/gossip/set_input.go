@@ -7,10 +7,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/client"
-	"gossip/internal/human"
 	"gossip/internal/nodecmd"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -59,7 +59,7 @@ of all nodes then converge to the new mean, which you can follow with gossip wat
 	return cmd
 }
 
-func (r setInputResult) WriteText(p human.Page) error {
+func (r setInputResult) WriteText(p text.Page) error {
 	p.Printf("Input of %s set to %g\n", p.Name(r.Node), r.Input)
 	return nil
 }

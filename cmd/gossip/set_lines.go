@@ -9,8 +9,8 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/crdt"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -83,7 +83,7 @@ func nextBatchSize(size int, took time.Duration) int {
 // explain says what was applied before the batch failed, and where to continue.
 func (w *batchWriter) explain(err error) error {
 	applied, line := w.result.Writes, w.lines[0]
-	unknown := fmt.Sprintf(", and up to %s more may have been", human.Thousands(len(w.lines)))
+	unknown := fmt.Sprintf(", and up to %s more may have been", text.Thousands(len(w.lines)))
 	failure := &problem.Error{Kind: problem.KindOf(err), Text: err.Error()}
 	if errors.Is(err, context.Canceled) {
 		failure.Text = "interrupted"
@@ -94,7 +94,7 @@ func (w *batchWriter) explain(err error) error {
 			failure.Text = fmt.Sprintf("line %d: %v", line, remote.Write.Reason)
 		}
 	}
-	failure.Text += fmt.Sprintf("; %s applied%s", human.CountWere(applied, "write"), unknown)
+	failure.Text += fmt.Sprintf("; %s applied%s", text.CountWere(applied, "write"), unknown)
 	if failure.Hint = problem.HintOf(err); failure.Hint != "" {
 		failure.Hint += "\n"
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/experiment"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
@@ -67,7 +67,7 @@ TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that tak
 	}
 	groupFlags(cmd, scenarioFlagGroups()...)
 	// This flag replaces the one that all commands share.
-	cmd.Flags().VarP(human.ChoiceFlag(&c.output, outputText, outputJSON, outputCSV), "output", "o",
+	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV), "output", "o",
 		"output format: text, json or csv")
 	for _, other := range []string{"trace", "plot", "output"} {
 		markExclusive(cmd, "ui", other)
@@ -93,15 +93,15 @@ func scenarioFlagGroups() []flagGroup {
 func (o *simulateOptions) addFlags(cmd *cobra.Command) {
 	fs := cmd.Flags()
 	o.Scenario = experiment.NewScenario(fs)
-	fs.Var(human.TextFlag(&o.file, "", fileNoun), "scenario",
+	fs.Var(flags.Text(&o.file, "", fileNoun), "scenario",
 		"read the settings from a TOML `file`; flags override it; see gossip help scenarios")
-	fs.Var(human.TextFlag(&o.trace, "", fileNoun), "trace",
+	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
 		"write every event of the first run to a trace `file` for gossip replay")
-	fs.Var(human.TextFlag(&o.plot, "", fileNoun), "plot",
+	fs.Var(flags.Text(&o.plot, "", fileNoun), "plot",
 		"write a plot to `file` (.svg, .png or .pdf): a metric against the first numeric setting of a "+
 			"sweep, or else coverage over time")
-	fs.Var(human.TextFlag(&o.title, "", "a title"), "title", "use this `text` as the title of the plot")
-	fs.Var(human.TextFlag(&o.Metric, "", "the name of a metric"), "metric",
+	fs.Var(flags.Text(&o.title, "", "a title"), "title", "use this `text` as the title of the plot")
+	fs.Var(flags.Text(&o.Metric, "", "the name of a metric"), "metric",
 		"`name` of the one metric on the y axis of --plot in a numeric sweep (default: the first of "+
 			"--metrics). Without either flag, the plot shows t_last for messages, end_time for "+
 			"aggregation, and t_agree for writes alone")

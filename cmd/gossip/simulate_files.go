@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"gossip/internal/experiment"
-	"gossip/internal/human"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 type simulateOptions struct {
@@ -63,7 +63,7 @@ func (o *simulateOptions) checkTrace(d *experiment.Design) error {
 			WithHint("the results go to standard output; give a file name for the trace")
 	case len(d.Points) > 1:
 		return problem.Usagef("--trace records a single run, but the sweep has %s points",
-			human.Thousands(len(d.Points))).
+			text.Thousands(len(d.Points))).
 			WithHint("give each flag one value, or use --trace-hash, which also works for sweeps")
 	}
 	return checkWritable("the trace", o.trace)

@@ -10,9 +10,9 @@ import (
 
 	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
+	"gossip/internal/keytls"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
-	"gossip/internal/secure"
 )
 
 func newSliceCommand(c *cli) *cobra.Command {
@@ -55,7 +55,7 @@ In both cases the nodes listen on free ports, unless you pass --ports-origin to 
 			if o.KeyFile, err = filepath.Abs(cmp.Or(keyFile, dir.DefaultKeyFile(c.network))); err != nil {
 				return err
 			}
-			if created, err := secure.CreateKey(o.KeyFile); err != nil {
+			if created, err := keytls.CreateKey(o.KeyFile); err != nil {
 				return problem.Wrap(err, "create the key file").WithHint("choose another file with --key-file")
 			} else if created {
 				o.Log.Info("made a new key: all hosts and commands need this one", "key_file", o.KeyFile)

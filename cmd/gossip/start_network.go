@@ -16,12 +16,13 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/experiment"
 	"gossip/internal/fault"
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/node"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 	"gossip/internal/render"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -93,21 +94,21 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 		ValidArgsFunction: completeTopology,
 	}
 	fs := cmd.Flags()
-	fs.VarP(human.IntFlag(&opts.nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
+	fs.VarP(flags.Int(&opts.nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
 	plot := fs.VarPF(&opts.plot, "plot", "P",
 		"plot the topology to FILE, which must follow an equals sign; --plot alone writes "+plotDefault)
 	plot.NoOptDefVal = plotDefault
 	opts.topology.addTo(cmd)
 	opts.protocol.AddFlags(fs)
 	addLinkFlags(fs, &opts.latency, &opts.between, &opts.loss)
-	fs.Var(human.IntFlag(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
+	fs.Var(flags.Int(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
 		"base `port`: node N listens on this port plus N; 0 picks free ports")
 	fs.StringVar(&opts.Host, "host", "127.0.0.1", "IP `address` that the nodes listen on")
 	c.addListFlags(cmd)
 	fs.BoolVar(&opts.foreground, "foreground", false, "stay in the foreground, and stop the network on Ctrl-C")
 	fs.DurationVar(&opts.ReadyTimeout, "timeout", 0,
 		"maximum time to wait for the nodes to start (default: 10s, plus 20ms per node and 1ms per link)")
-	fs.Var(human.SizeFlag(&opts.storeLimit, 512<<20), "store-limit",
+	fs.Var(flags.Size(&opts.storeLimit, 512<<20), "store-limit",
 		"maximum total size of the messages that each node stores")
 	nodecmd.AddRetainFlag(fs, &opts.retain)
 	nodecmd.AddGraceFlag(fs, &opts.grace)
@@ -165,7 +166,7 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 	}
 	o.Protocol, o.Params = protocol.Info().Name, o.protocol.Params.Values()
 	o.Membership = protocol.Membership().Name
-	o.NodeArgs = []string{"--store-limit", human.FormatSize(o.storeLimit)}
+	o.NodeArgs = []string{"--store-limit", text.FormatSize(o.storeLimit)}
 	if o.retain > 0 {
 		o.NodeArgs = append(o.NodeArgs, "--retain", o.retain.String())
 	}
@@ -195,7 +196,7 @@ func (o *startNetworkOptions) passValues(protocol gossip.ProtocolInfo) error {
 	inputs, n := values.ForNodes(o.Graph.Len(), o.Spec.Seed), o.Graph.Len()
 	if inputs != nil && len(inputs) != n {
 		return problem.Usagef("%s has %s for %s", o.values,
-			human.Amount(len(inputs), "value"), human.Amount(n, "node")).
+			text.Amount(len(inputs), "value"), text.Amount(n, "node")).
 			WithHint("the file needs one number per line and node, starting with node 1")
 	}
 	for i, x := range inputs {
@@ -252,7 +253,7 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 	}
 	if opts.foreground {
 		if plotErr != nil {
-			c.note("warning: %s", human.Printable(plotErr.Error()))
+			c.note("warning: %s", text.Printable(plotErr.Error()))
 		}
 		return stayInForeground(ctx, c, network)
 	}
@@ -269,7 +270,7 @@ func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started ti
 	})
 	if len(extra) > 0 {
 		return problem.Usagef("--resume restarts a network with its saved settings, and cannot change them").
-			WithHint("omit " + human.Printable(strings.Join(extra, " ")))
+			WithHint("omit " + text.Printable(strings.Join(extra, " ")))
 	}
 	stateDir, err := c.findStateDir()
 	if err != nil {
@@ -305,7 +306,7 @@ func (c *cli) readyProgress() func(ready, total int) {
 	return func(ready, total int) {
 		const minNodes = 100 // fewer start too fast to see it
 		if total >= minNodes && !c.wantsJSON() && !c.quiet {
-			show("%d of %s are ready", ready, human.Amount(total, "node"))
+			show("%d of %s are ready", ready, text.Amount(total, "node"))
 		}
 	}
 }

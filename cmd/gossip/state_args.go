@@ -10,8 +10,8 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
-	"gossip/internal/human"
 	"gossip/internal/observe"
+	"gossip/internal/text"
 )
 
 // addNodeFlag declares --node, for openNodeOrFirst.
@@ -69,7 +69,7 @@ func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.N
 func (c *cli) noteIncomplete(node int, incomplete bool) {
 	if incomplete {
 		c.note("warning: the shared state of %s%d may be incomplete: it has reached no peer that has the "+
-			"state since its start, or has no room for that state", human.NodePrefix, node)
+			"state since its start, or has no room for that state", text.NodePrefix, node)
 	}
 }
 

@@ -6,9 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
 	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 type stopNetworkResult struct {
@@ -16,7 +16,7 @@ type stopNetworkResult struct {
 	all     bool     // --all was given, so the text names the networks
 }
 
-func (r stopNetworkResult) WriteText(p human.Page) error {
+func (r stopNetworkResult) WriteText(p text.Page) error {
 	for _, network := range r.Stopped {
 		if r.all {
 			p.Printf("Gossip network %s stopped\n", network)
@@ -81,7 +81,7 @@ func (c *cli) stopOne(ctx context.Context, forget bool) error {
 	machine, err := stateDir.Forget(ctx, c.network)
 	if err == nil && machine != "" {
 		c.noteUnlessJSON("note: the network is only recorded as stopped; no process on %s was ended",
-			human.Printable(machine))
+			text.Printable(machine))
 	}
 	return err
 }

@@ -9,8 +9,8 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -31,7 +31,7 @@ func newTopic(c *cli, name, summary, text string, data any) *cobra.Command {
 // entry returns the lines of a list in a help text: a name, and beside it what it means.
 func entry(name, meaning string) string {
 	const column = 22 // where the meaning begins
-	lines := human.Wrap(meaning, human.Width-column)
+	lines := text.Wrap(meaning, text.Width-column)
 	return fmt.Sprintf("  %-*s%s\n", column-2, name, strings.Join(lines, "\n"+strings.Repeat(" ", column)))
 }
 
@@ -45,7 +45,7 @@ func newTopologiesTopic(c *cli) *cobra.Command {
 		}
 		help += entry(kind.Synopsis(), summary)
 		for _, param := range kind.Params {
-			name := human.Words(param.Name)
+			name := text.Words(param.Name)
 			if !param.Positional() {
 				name = "--" + param.Flag
 			}

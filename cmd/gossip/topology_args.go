@@ -9,8 +9,9 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/experiment"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -20,7 +21,7 @@ const randomSeedLimit = 1_000_000
 // topologyArgs are the arguments and flags that describe a graph: TOPOLOGY [PARAM], --seed, and the flags of
 // some kinds. The table in package topology says which kinds there are, and what they take.
 type topologyArgs struct {
-	seed         human.Seed
+	seed         flags.Seed
 	values       map[string]float64 // of the flags that are given, by the name of the parameter
 	seedIsRandom bool               // the seed was not given, and the graph depends on it
 }
@@ -38,12 +39,12 @@ func (t *topologyArgs) addTo(cmd *cobra.Command) {
 			}
 			usage := fmt.Sprintf("for the %s topology: %s (default %s)", kind.Name, param.Doc, param.Default)
 			read := func(arg string) (_ string, err error) {
-				if t.values[param.Name], err = human.ParseShare(arg); err != nil {
+				if t.values[param.Name], err = text.ParseShare(arg); err != nil {
 					t.values[param.Name], err = param.Parse(arg) // its error says more
 				}
 				return arg, err
 			}
-			fs.Var(human.NewFlag(new(string), "", "number", read, strings.Clone), param.Flag, usage)
+			fs.Var(flags.New(new(string), "", "number", read, strings.Clone), param.Flag, usage)
 		}
 	}
 }
@@ -97,7 +98,7 @@ func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int) (
 	}
 	graph, err := cluster.GenerateGraph(spec, hosts)
 	if err == nil && given && graph.Len() != n {
-		err = problem.Usagef("the file has %s, not %d", human.Amount(graph.Len(), "node"), n).
+		err = problem.Usagef("the file has %s, not %d", text.Amount(graph.Len(), "node"), n).
 			WithHint("omit -n: the file determines the number of nodes")
 	}
 	return spec, graph, err
@@ -135,7 +136,7 @@ func completeTopology(_ *cobra.Command, args []string, _ string) (
 			return nil, cobra.ShellCompDirectiveDefault
 		}
 		if param.Positional() {
-			doc := human.Words(param.Name) + ": " + param.Doc
+			doc := text.Words(param.Name) + ": " + param.Doc
 			offers = append(offers, cobra.CompletionWithDesc(param.Default, doc))
 		}
 	}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/render"
@@ -86,7 +86,7 @@ at the origin.
 	}
 	cmd.Flags().BoolVar(&duplicates, "duplicates", false, "also list the duplicates that each node received")
 	// This flag replaces the one that all commands share.
-	format := human.ChoiceFlag(&c.output, outputTree, outputText, outputJSON, outputDOT)
+	format := flags.Choice(&c.output, outputTree, outputText, outputJSON, outputDOT)
 	cmd.Flags().VarP(format, "output", "o", "output format: tree, json or dot")
 	registerCompletions(cmd, map[string]completer{"output": completeWords("tree", "json", "dot")})
 	return cmd

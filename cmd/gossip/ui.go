@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
+	"gossip/internal/flags"
 )
 
 func newUICommand(c *cli) *cobra.Command {
@@ -53,7 +53,7 @@ of the machine are refused. /metrics needs no token. To use it from another mach
 		},
 	}
 	fs := cmd.Flags()
-	fs.Var(human.IntFlag(&lesson, 0, 1, 99), "lesson", "open lesson `N`, or the first lesson if N is omitted")
+	fs.Var(flags.Int(&lesson, 0, 1, 99), "lesson", "open lesson `N`, or the first lesson if N is omitted")
 	fs.Lookup("lesson").NoOptDefVal, fs.Lookup("lesson").DefValue = "1", ""
 	page.addTo(fs)
 	page.openNodes.AddTo(fs)

@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 	"gossip/internal/version"
 )
 
@@ -21,7 +21,7 @@ func newVersionCommand(c *cli) *cobra.Command {
 	}
 }
 
-func (r versionResult) WriteText(p human.Page) error {
+func (r versionResult) WriteText(p text.Page) error {
 	p.Printf("gossip %s\n", r.Build)
 	return nil
 }

@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/human"
 	"gossip/internal/nodecmd"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -112,13 +112,13 @@ func (o watchOptions) noteStart(c *cli, nodes int, unreachable []int) {
 	if o.duration > 0 {
 		until = "for " + o.duration.String()
 	}
-	c.note("watching %s of network %q %s", human.Count(nodes, "node"), c.network, until)
+	c.note("watching %s of network %q %s", text.Count(nodes, "node"), c.network, until)
 	if len(unreachable) > 0 {
-		c.note("note: no response from %s", human.Nodes(unreachable))
+		c.note("note: no response from %s", text.Nodes(unreachable))
 	}
 }
 
-func printEvents(c *cli, page human.Page, events []observe.Event) (err error) {
+func printEvents(c *cli, page text.Page, events []observe.Event) (err error) {
 	for _, event := range events {
 		if c.wantsJSON() {
 			err = c.printJSON(event)

@@ -14,11 +14,11 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"gossip/internal/caller"
 	"gossip/internal/cluster"
 	"gossip/internal/exporter"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/nodecmd"
+	"gossip/internal/peercred"
 	"gossip/internal/web"
 )
 
@@ -33,7 +33,7 @@ const anyPort = "127.0.0.1:0"
 
 func (p *pageFlags) addTo(fs *pflag.FlagSet) {
 	fs.BoolVar(&p.noBrowser, "no-browser", false, "print the URL of the web UI without opening a browser")
-	fs.Var(human.NewFlag(&p.listen, anyPort, "address", readLoopback, strings.Clone), "listen",
+	fs.Var(flags.New(&p.listen, anyPort, "address", readLoopback, strings.Clone), "listen",
 		"loopback `address` to serve the web UI on, as HOST:PORT; port 0 picks a free port")
 }
 
@@ -72,8 +72,8 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 	}
 	// Other users of the machine could take the token: they can read the command line of a browser, and
 	// browsers send cookies to all ports of a host. Where they cannot be told apart, the token has to do.
-	if caller.Check(listener) == nil {
-		listener = caller.OwnerListener{Listener: listener}
+	if peercred.Check(listener) == nil {
+		listener = peercred.OwnerListener{Listener: listener}
 	}
 	address := fmt.Sprintf("http://%s/?token=%s&%s", listener.Addr(), options.Token, settings.Encode())
 	address = strings.TrimSuffix(address, "&")

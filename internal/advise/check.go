@@ -11,8 +11,8 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/experiment"
-	"gossip/internal/human"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -38,13 +38,13 @@ func (c *Candidate) simulate(ctx context.Context, o Options) error {
 	small := c.forSimulation()
 	c.Start = slices.Concat([]string{"gossip", "start-network"}, c.graphArgs(), c.protocolArgs())
 	c.Repeat = small.checkCommand(o.Seed)
-	c.RoundMS = human.Milliseconds(packetTime)
+	c.RoundMS = text.Milliseconds(packetTime)
 	if !c.asynchronous {
 		protocol, err := catalog.NewProtocol(c.Protocol, c.Params)
 		if err != nil {
 			return err
 		}
-		c.RoundMS = human.Milliseconds(sim.RoundLength(protocol))
+		c.RoundMS = text.Milliseconds(sim.RoundLength(protocol))
 		for _, param := range protocol.Params() {
 			if strings.HasSuffix(param.Name, "max_interval") { // rounds never slow down, so nodes must not
 				c.Start = append(c.Start, "--param", param.Name+"=0")

@@ -7,15 +7,15 @@ import (
 	"time"
 
 	"gossip/internal/cluster/host"
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // WriteText writes the question, the candidates, the recommendation and the notes.
-func (a Advice) WriteText(page human.Page) error {
-	living := human.Thousands(a.Living)
+func (a Advice) WriteText(page text.Page) error {
+	living := text.Thousands(a.Living)
 	page.Paragraph(fmt.Sprintf("%s nodes, of which %s have crashed; %s%% packet loss. "+
 		"Target: a message reaches all %s live nodes with probability %v.",
-		human.Thousands(a.Nodes), human.Thousands(a.Nodes-a.Living), human.Number(100*a.Loss),
+		text.Thousands(a.Nodes), text.Thousands(a.Nodes-a.Living), text.Number(100*a.Loss),
 		living, a.Reliability))
 	page.Printf("\n")
 	a.table().Write(page)
@@ -52,8 +52,8 @@ func (a Advice) WriteText(page human.Page) error {
 const unfitMark = "*"
 
 // table returns a table with a line for each prediction, and one for each check.
-func (a Advice) table() *human.Table {
-	var t human.Table
+func (a Advice) table() *text.Table {
+	var t text.Table
 	t.Row("PROTOCOL", "SETTING", "PEERS", "RELIABILITY", "TIME", "PAYLOAD", "CONTROL")
 	for _, c := range a.Candidates {
 		name, peers, mark := c.name(), strconv.Itoa(c.Degree), ""
@@ -66,7 +66,7 @@ func (a Advice) table() *human.Table {
 		predicted := func(chosen int, p Prediction) {
 			setting, payload, control := "-", "-", "-"
 			if c.Level != "" {
-				setting = c.Level + " " + human.Thousands(chosen)
+				setting = c.Level + " " + text.Thousands(chosen)
 			}
 			if p.Packets != nil {
 				payload, control = whole(p.Payload), whole(p.Control)
@@ -84,13 +84,13 @@ func (a Advice) table() *human.Table {
 			if i > 0 && check.Nodes == c.Checks[0].Nodes {
 				name = "  weaker setting"
 			} else if check.Nodes != a.Nodes {
-				name = "  " + human.Thousands(check.Nodes) + " nodes"
+				name = "  " + text.Thousands(check.Nodes) + " nodes"
 			}
 			if check.Chosen != c.Chosen {
 				peers = "" // the setting may be the degree, which differs then
 			}
 			predicted(check.Chosen, check.Predicted)
-			t.Row("  "+human.Amount(check.Runs, "run"), "", "",
+			t.Row("  "+text.Amount(check.Runs, "run"), "", "",
 				fmt.Sprintf("%d of %d", check.Reached, check.Runs), check.time(),
 				whole(check.Payload.Mean), whole(check.Control.Mean))
 		}
@@ -99,7 +99,7 @@ func (a Advice) table() *human.Table {
 }
 
 // writeResolution says whether there were enough runs to confirm the reliability.
-func (a Advice) writeResolution(page human.Page) {
+func (a Advice) writeResolution(page text.Page) {
 	needed := int(3/(1-a.Reliability) + 0.5) // the rule of three, for 95 %
 	tooFew, lowerLevels := false, ""
 	for _, c := range a.Candidates {
@@ -112,21 +112,21 @@ func (a Advice) writeResolution(page human.Page) {
 	if tooFew {
 		page.Paragraph(fmt.Sprintf("There are too few runs to confirm a reliability of %v: "+
 			"that would take %s runs without a failure.%s",
-			a.Reliability, human.Thousands(needed), lowerLevels))
+			a.Reliability, text.Thousands(needed), lowerLevels))
 	}
 }
 
-func (a Advice) writeRecommended(page human.Page) {
+func (a Advice) writeRecommended(page text.Page) {
 	best := a.Candidates[a.Recommended.Candidate]
-	text := "Recommended: " + best.name()
+	heading := "Recommended: " + best.name()
 	if p := best.Predicted.Packets; p != nil {
-		text += fmt.Sprintf(". Predicted cost: %s packets per message, %s of them with payload",
+		heading += fmt.Sprintf(". Predicted cost: %s packets per message, %s of them with payload",
 			whole(p.all()), whole(p.Payload))
 	}
 	if len(best.Checks) > 0 {
-		text += ". Simulated time to the last delivery: " + best.Checks[0].time()
+		heading += ". Simulated time to the last delivery: " + best.Checks[0].time()
 	}
-	text += "."
+	heading += "."
 	var equal []string
 	for _, i := range a.Recommended.Equal {
 		equal = append(equal, a.Candidates[i].name())
@@ -136,19 +136,19 @@ func (a Advice) writeRecommended(page human.Page) {
 		if a.Prefer == PreferTime {
 			alike = "are about as fast"
 		}
-		text += fmt.Sprintf(" Alternatives that %s: %s.", alike, strings.Join(equal, "; "))
+		heading += fmt.Sprintf(" Alternatives that %s: %s.", alike, strings.Join(equal, "; "))
 	}
-	page.Paragraph(text)
+	page.Paragraph(heading)
 	if (host.Cost{Nodes: a.Nodes, Links: a.Nodes * best.Degree / 2}).Check() != nil {
 		page.Paragraph("This machine cannot run that many processes; use gossip simulate instead.")
 	}
-	page.Printf("\n%s\n\n", human.FoldCommand(a.Recommended.Command))
+	page.Printf("\n%s\n\n", text.FoldCommand(a.Recommended.Command))
 	size := ""
 	if simulated := best.forSimulation().question.Nodes; simulated != a.Nodes {
-		size = " with " + human.Count(simulated, "node")
+		size = " with " + text.Count(simulated, "node")
 	}
 	page.Paragraph("To check the recommendation in the simulator" + size + ":")
-	page.Printf("\n%s\n", human.FoldCommand(a.Recommended.CheckCommand))
+	page.Printf("\n%s\n", text.FoldCommand(a.Recommended.CheckCommand))
 }
 
 func (c Candidate) name() string {
@@ -159,10 +159,10 @@ func (c Candidate) name() string {
 }
 
 func (c Check) time() string {
-	return human.ShortTime(time.Duration(c.TimeMS * float64(time.Millisecond)))
+	return text.ShortTime(time.Duration(c.TimeMS * float64(time.Millisecond)))
 }
 
-func whole(x float64) string { return human.Thousands(int(x + 0.5)) }
+func whole(x float64) string { return text.Thousands(int(x + 0.5)) }
 
 // chanceText writes a chance. It writes 1 only if the chance is 1 to nine digits.
 func chanceText(x float64) string {

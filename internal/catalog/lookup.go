@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/param"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // LookupProtocol returns the row of a protocol. An empty name means DefaultProtocol.
@@ -36,8 +36,8 @@ func ParseProtocol(name string) (gossip.ProtocolInfo, error) {
 	if err == nil {
 		return info, nil
 	}
-	if near := human.Nearest(name, protocolNames()); len(near) > 0 {
-		return info, problem.Usagef("%v", err).WithHint("did you mean " + human.Or(near) + "?")
+	if near := text.Nearest(name, protocolNames()); len(near) > 0 {
+		return info, problem.Usagef("%v", err).WithHint("did you mean " + text.Or(near) + "?")
 	}
 	return info, problem.AsUsage(err)
 }

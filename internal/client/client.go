@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"gossip/internal/crdt"
-	"gossip/internal/secure"
+	"gossip/internal/keytls"
 	"gossip/internal/wire"
 )
 
@@ -58,7 +58,7 @@ func (e *ClosedError) Hint() string {
 func Dial(ctx context.Context, addr string) (*Client, error) { return DialWithKey(ctx, addr, nil) }
 
 // DialWithKey is Dial over TLS, unless the key is nil.
-func DialWithKey(ctx context.Context, addr string, key *secure.Key) (*Client, error) {
+func DialWithKey(ctx context.Context, addr string, key *keytls.Key) (*Client, error) {
 	conn, err := key.Dial(ctx, addr)
 	if ctx.Err() != nil && err != nil {
 		return nil, fmt.Errorf("dial %s: %w", addr, context.Cause(ctx))

@@ -11,10 +11,10 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
 	"gossip/internal/fault"
-	"gossip/internal/human"
 	"gossip/internal/parallel"
 	"gossip/internal/poll"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // update reads the record again and calls do, which changes it. It holds the lock of the network meanwhile.
@@ -105,7 +105,7 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 	}
 	untold := slices.DeleteFunc(n.notInformed(), func(id int) bool { return !n.Alive(id) })
 	return &problem.Error{Kind: problem.KindOf(because), Err: because,
-		Text: fmt.Sprintf("the change failed and could not be rolled back at %s", human.Nodes(untold)),
+		Text: fmt.Sprintf("the change failed and could not be rolled back at %s", text.Nodes(untold)),
 		Hint: fmt.Sprintf("gossip list-nodes -N %s shows which nodes answer", n.record.Network)}
 }
 
@@ -234,7 +234,7 @@ func (n *Network) awaitLinks(ctx context.Context, id int, ids []int) error {
 		return problem.Wrap(err, "node %d does not answer", id)
 	}
 	if err != nil {
-		return problem.Wrap(err, "node %d has no link to %s", id, human.Nodes(down))
+		return problem.Wrap(err, "node %d has no link to %s", id, text.Nodes(down))
 	}
 	return nil
 }

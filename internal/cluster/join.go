@@ -11,8 +11,8 @@ import (
 
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -88,7 +88,7 @@ func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) 
 	}
 	if degree < 0 || degree > g.Len() {
 		return nil, problem.Usagef("a new node cannot have %s: the number of responding nodes is %d",
-			human.Count(degree, "peer"), g.Len()).
+			text.Count(degree, "peer"), g.Len()).
 			WithHint(fmt.Sprintf("use a degree of 1 to %d", g.Len()))
 	}
 	peers, err := topology.PickPeers(g, degree, rand.New(rand.NewPCG(o.Seed, uint64(n.record.NextID))))

@@ -11,8 +11,8 @@ import (
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
+	"gossip/internal/keytls"
 	"gossip/internal/problem"
-	"gossip/internal/secure"
 )
 
 // A Network is a running network, with its record as it was when the network was opened or last changed.
@@ -22,7 +22,7 @@ type Network struct {
 	dir      statedir.NetworkDir
 
 	record       record.Network
-	key          *secure.Key // nil without TLS
+	key          *keytls.Key // nil without TLS
 	isFromBackup bool        // the state file is damaged or missing
 
 	lock     *statedir.Lock // while this process changes the network

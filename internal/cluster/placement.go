@@ -9,10 +9,10 @@ import (
 
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
-	"gossip/internal/human"
 	"gossip/internal/nomad"
 	"gossip/internal/parallel"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // Placement says on which other machines a network runs. The zero value is this one.
@@ -89,8 +89,8 @@ func (n *Network) placeNew(ctx context.Context, next *record.Network, id int) {
 func (o StartOptions) checkPlacement() error {
 	switch hosts := o.Hosts(); {
 	case hosts > o.Graph.Len():
-		return problem.Usagef("there are more hosts than nodes: %s for %s", human.Count(hosts, "host"),
-			human.Count(o.Graph.Len(), "node")).WithHint("use fewer hosts, or more nodes")
+		return problem.Usagef("there are more hosts than nodes: %s for %s", text.Count(hosts, "host"),
+			text.Count(o.Graph.Len(), "node")).WithHint("use fewer hosts, or more nodes")
 	case hosts > 0 && o.EndWithParent:
 		return problem.Usagef("nodes on other hosts cannot be tied to the lifetime of this process")
 	case o.Job != nil && o.Durable:

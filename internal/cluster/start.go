@@ -14,10 +14,10 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/nomad"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -212,7 +212,7 @@ func (n *Network) ensureEnded(ctx context.Context) error {
 	network := n.record.Network
 	if living := n.countAlive(); living > 0 {
 		err := &problem.Error{Kind: problem.Busy,
-			Text: fmt.Sprintf("network %q is already running, with %s", network, human.Count(living, "node")),
+			Text: fmt.Sprintf("network %q is already running, with %s", network, text.Count(living, "node")),
 			Hint: fmt.Sprintf(
 				"stop it with gossip stop-network -N %s, or start a second network with "+
 					"-N NAME --ports-origin 0", network)}

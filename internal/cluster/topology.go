@@ -5,8 +5,8 @@ import (
 
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -89,7 +89,7 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 	if g.Len() != len(living) {
 		return record.Network{}, topology.FileInfo{}, problem.Usagef(
 			"the graph has %s, but the network has %s running",
-			human.Amount(g.Len(), "node"), human.Amount(len(living), "node")).
+			text.Amount(g.Len(), "node"), text.Amount(len(living), "node")).
 			WithHint("add or remove nodes, or use a graph of the same size")
 	}
 	next := n.record.Clone()

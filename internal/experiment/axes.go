@@ -9,9 +9,9 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/param"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -169,8 +169,8 @@ func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
 	param := kind.Params[i]
 	axis, err := NewAxis(topologyParamName(param.Name), args[1], topologyParamDomain(param))
 	if err != nil {
-		return axis, problem.Usagef("%s: %s: %v", kind.Name, human.Words(param.Name), err).
-			WithHint(fmt.Sprintf("%s: %s, %s", human.Words(param.Name), param.Doc, param.Bounds))
+		return axis, problem.Usagef("%s: %s: %v", kind.Name, text.Words(param.Name), err).
+			WithHint(fmt.Sprintf("%s: %s, %s", text.Words(param.Name), param.Doc, param.Bounds))
 	}
 	return axis, nil
 }

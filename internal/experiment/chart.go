@@ -10,10 +10,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/render"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 const maxCurves = 24
@@ -157,11 +157,11 @@ func (r *Report) axisRunsNote(m sim.Metric) string {
 	if low == r.design.Runs {
 		return ""
 	}
-	counts := human.Thousands(low)
+	counts := text.Thousands(low)
 	if high > low {
-		counts += " to " + human.Thousands(high)
+		counts += " to " + text.Thousands(high)
 	}
-	return fmt.Sprintf(", in %s of %s", counts, human.Count(r.design.Runs, "run"))
+	return fmt.Sprintf(", in %s of %s", counts, text.Count(r.design.Runs, "run"))
 }
 
 // newAxis returns an axis. It shows fractions in percent.
@@ -263,7 +263,7 @@ func (r *Report) caption() string {
 	if r.Interrupted {
 		return strings.Join(append(parts, r.interruptedText()), ", ")
 	}
-	return strings.Join(append(parts, human.Amount(r.design.Runs, "run")), ", ")
+	return strings.Join(append(parts, text.Amount(r.design.Runs, "run")), ", ")
 }
 
 // faultsText lists faults, or counts them if the list is too long for a subtitle.
@@ -272,7 +272,7 @@ func faultsText(faults []string) string {
 	if joined := strings.Join(faults, ", "); utf8.RuneCountInString(joined) <= maxLength {
 		return joined
 	}
-	return human.Amount(len(faults), "fault")
+	return text.Amount(len(faults), "fault")
 }
 
 // wideRange reports whether the numbers need a logarithmic axis, which has a place for 0.

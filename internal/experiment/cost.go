@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // Memory of a run in bytes, rounded up. It was measured with up to a million nodes and 20 million packets in
@@ -83,7 +83,7 @@ func (d *Design) Fit(available int64) error {
 	available = min(available, math.MaxInt) // the address space of a 32-bit program
 	if d.memory > available {
 		return problem.Usagef("one run needs about %s of memory, but only %s is available",
-			human.RoundSize(d.memory), human.RoundSize(available)).WithHint(d.memoryHint())
+			text.RoundSize(d.memory), text.RoundSize(available)).WithHint(d.memoryHint())
 	}
 	d.Workers = min(runtime.GOMAXPROCS(0), d.Runs*len(d.Points))
 	if d.memory > 0 {
@@ -102,7 +102,7 @@ func (d *Design) memoryHint() string {
 			ways = append(ways, "a smaller --"+flag)
 		}
 	}
-	return strings.TrimSpace("use " + human.Or(ways) + "\n" + d.TopologyNote)
+	return strings.TrimSpace("use " + text.Or(ways) + "\n" + d.TopologyNote)
 }
 
 // Time of a run on one core, rounded up. It was measured with up to a million packets in flight.

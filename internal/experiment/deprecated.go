@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"gossip/internal/fault"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -55,7 +55,7 @@ func (s *Scenario) fallBackToFull() (note string) {
 	}
 	s.Topology = []string{topology.Full}
 	note = "using the topology full, because the default, random 3, is impossible with " +
-		human.Count(sizes[i].Int(), "node")
+		text.Count(sizes[i].Int(), "node")
 	if sizes[i].Int() > 4 {
 		note += "; for a sparse graph, use random 4"
 	}

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -120,8 +120,8 @@ func (d *Design) setRuns() error {
 	}
 	if total := float64(d.Runs) * float64(len(d.Points)); total > MaxRuns {
 		return problem.Usagef("the sweep has %s runs (%s per point, %s points); the maximum is %s",
-			human.Fixed(total, 0), human.Thousands(d.Runs), human.Thousands(len(d.Points)),
-			human.Thousands(MaxRuns)).
+			text.Fixed(total, 0), text.Thousands(d.Runs), text.Thousands(len(d.Points)),
+			text.Thousands(MaxRuns)).
 			WithHint("use a smaller --runs, or sweep over fewer values")
 	}
 	return nil

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 func TestMemoryIsRefusedWithFigures(t *testing.T) {
@@ -32,7 +32,7 @@ func TestFromWordsToACurve(t *testing.T) {
 	require.Len(t, chart.Series, 1)
 	assert.Equal(t, []float64{10, 20}, chart.Series[0].X)
 	var output strings.Builder
-	require.NoError(t, report.WriteText(human.Page{Writer: &output}))
+	require.NoError(t, report.WriteText(text.Page{Writer: &output}))
 	assert.Contains(t, output.String(), "num_nodes 10, 20\n")
 }
 

@@ -12,8 +12,9 @@ import (
 	"github.com/BurntSushi/toml"
 	"github.com/spf13/pflag"
 
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 const (
@@ -103,8 +104,8 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 			}
 		})
 		hint := "valid keys are " + strings.Join(names, ", ")
-		if near := human.Nearest(strings.ReplaceAll(key, "_", "-"), names); len(near) > 0 {
-			hint = "did you mean " + human.Or(near) + "?"
+		if near := text.Nearest(strings.ReplaceAll(key, "_", "-"), names); len(near) > 0 {
+			hint = "did you mean " + text.Or(near) + "?"
 		}
 		return s.keyError(key, hint, "unknown scenario key %q", key)
 	}
@@ -159,7 +160,7 @@ func (s *scenarioFile) setParam(name string, value any) error {
 func (s *scenarioFile) set(key, flag, text string) error {
 	err := s.flags.Set(flag, text)
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
-		err = human.ExplainFlagError(s.flags.Lookup(flag), errors.Unwrap(invalid))
+		err = flags.ExplainError(s.flags.Lookup(flag), errors.Unwrap(invalid))
 	}
 	if err != nil {
 		return s.keyError(key, "see gossip simulate --help", "%s: %v", key, err)

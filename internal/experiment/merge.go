@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 const remakeHint = "run the shard again: gossip simulate ... --shard I/N > FILE"
@@ -81,7 +81,7 @@ func readParts(paths []string) ([]*Part, error) {
 		}
 	}
 	if len(missing) > 0 {
-		return nil, problem.Usagef("missing shards: %s (of %d)", human.Ranges(missing), len(parts)).
+		return nil, problem.Usagef("missing shards: %s (of %d)", text.Ranges(missing), len(parts)).
 			WithHint(fmt.Sprintf("pass their files too, or run them: --shard %d/%d", missing[0], len(parts)))
 	}
 	return parts, nil

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/human"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 // Result is what simulate prints with -o json. Times are in Unit.
@@ -84,7 +84,7 @@ func (r *Report) Result() Result {
 }
 
 func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
-	result := pointResult{Runs: len(p.Runs), End: p.Ends, Hops: human.OrEmpty(p.Hops)}
+	result := pointResult{Runs: len(p.Runs), End: p.Ends, Hops: text.OrEmpty(p.Hops)}
 	for _, setting := range p.settings {
 		result.Params = append(result.Params, entry{setting.Name, setting.Value})
 	}
@@ -98,7 +98,7 @@ func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
 	}
 	for _, run := range p.Runs {
 		one := runResult{Run: run.Number + 1, Seed: run.Seed, End: run.End, Living: run.Living,
-			Hops: human.OrEmpty(run.Hops), Hash: run.Hash}
+			Hops: text.OrEmpty(run.Hops), Hash: run.Hash}
 		for m, value := range run.Values {
 			if slices.Contains(metrics, m) {
 				one.Metrics = append(one.Metrics, entry{m.Name, value})

@@ -11,10 +11,10 @@ import (
 	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -77,7 +77,7 @@ func (s *Scenario) setTopology(setup *Setup, p Point) error {
 	}
 	n := s.graph.Nodes
 	if s.given("num-nodes") && n != spec.N {
-		return problem.Usagef("the topology file has %s, but -n is %d", human.Amount(n, "node"), spec.N).
+		return problem.Usagef("the topology file has %s, but -n is %d", text.Amount(n, "node"), spec.N).
 			WithHint("omit -n")
 	}
 	setup.Topology.N = n
@@ -165,12 +165,12 @@ func (s *Scenario) setQuantities(setup *Setup, p Point) error {
 			hint = fmt.Sprintf("add -n %d, or %s", listed, hint)
 		}
 		return problem.Usagef("%s has %s for %s",
-			s.Values, human.Amount(listed, "value"), human.Amount(nodes, "node")).WithHint(hint)
+			s.Values, text.Amount(listed, "value"), text.Amount(nodes, "node")).WithHint(hint)
 	case aggregates:
 		return nil
 	case load.Warmup >= load.Count:
 		return problem.Usagef("--warmup %d leaves none of %s to measure",
-			load.Warmup, human.Count(load.Count, "message")).
+			load.Warmup, text.Count(load.Count, "message")).
 			WithHint(fmt.Sprintf("add --messages %d", load.Warmup+1))
 	case load.Node > nodes:
 		return problem.Usagef("--from %d: node IDs range from 1 to %d", load.Node, nodes).
@@ -195,7 +195,7 @@ func (s *Scenario) setRate(setup *Setup, rate Value) error {
 	interval := float64(unit) / rate.Number
 	if last := interval * float64(setup.Load.Count-1); last >= float64(until) {
 		return problem.Usagef("%s messages at a rate of %s take longer than the run",
-			human.Thousands(setup.Load.Count), rate.Text).
+			text.Thousands(setup.Load.Count), rate.Text).
 			WithHint("raise --rate or --until, or lower --messages")
 	}
 	setup.Load.Interval = interval

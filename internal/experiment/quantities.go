@@ -10,9 +10,10 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/fault"
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -132,7 +133,7 @@ func quantities() []*quantity {
 			usage: "`origin` of the messages: a node ID, all (every node in turn) or random (default 1)",
 			apply: func(s *Setup, v Value) {
 				s.Load.From = v.Text
-				s.Load.Node, _ = human.ParseNode(v.Text)
+				s.Load.Node, _ = text.ParseNode(v.Text)
 			}},
 		{flag: "rate", class: spreading, domain: Between(Decimal, "0.001", "1000000000"),
 			usage: "`number` of messages published per second, or per round with --synchronous " +
@@ -159,19 +160,19 @@ func (s *Scenario) words(name string) string {
 			return q.words
 		}
 	}
-	return human.Words(name)
+	return text.Words(name)
 }
 
 // settingText names a quantity and its value in figures.
 func (s *Scenario) settingText(name string, v Value) string {
 	switch name {
 	case "num_nodes":
-		return human.Count(v.Int(), "node")
+		return text.Count(v.Int(), "node")
 	case "topology", "protocol", "membership":
 		return v.Text
 	}
 	if v.Kind == Share { // the axes are in percent, too
-		v.Text = new(human.Fraction(v.Number)).String()
+		v.Text = new(flags.Fraction(v.Number)).String()
 	}
 	return s.words(name) + " " + v.Text
 }
@@ -212,7 +213,7 @@ func canonicalOrigin(arg string) (string, error) {
 	if arg == "all" || arg == "random" {
 		return arg, nil
 	}
-	node, err := human.ParseNode(arg)
+	node, err := text.ParseNode(arg)
 	if err != nil {
 		return "", errors.New("it must be all, random, or a node ID")
 	}

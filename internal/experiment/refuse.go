@@ -8,9 +8,9 @@ import (
 	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -108,7 +108,7 @@ func noContactsError(flag string, protocol *gossip.Protocol) error {
 			WithHint("omit it, or let the nodes choose their peers: gossip describe-protocol " + name)
 	}
 	return problem.Usagef("protocol %s does not contact peers periodically, so %s does not apply",
-		name, flag).WithHint("omit it, or choose --protocol " + human.Or(contactingProtocols()))
+		name, flag).WithHint("omit it, or choose --protocol " + text.Or(contactingProtocols()))
 }
 
 // canHave reports whether runs of the point can have a value of a metric.
@@ -163,7 +163,7 @@ func (d *Design) checkMetric(flag string, m sim.Metric) error {
 			protocols = append(protocols, name)
 		}
 	}
-	note := fmt.Sprintf("the metric %s does not apply to %s", m.Name, human.And(protocols))
+	note := fmt.Sprintf("the metric %s does not apply to %s", m.Name, text.And(protocols))
 	switch {
 	case len(lacking) == 0:
 		return nil
@@ -204,10 +204,10 @@ func (p *designPoint) metricError(what string, m sim.Metric) error {
 		return noMembershipError(what)
 	case p.tooManyNodesFor(m):
 		return problem.Usagef("aggregation bytes are not counted in a network of %s, so %s is not available",
-			human.Count(p.Setup.Topology.N, "node"), what).
+			text.Count(p.Setup.Topology.N, "node"), what).
 			WithHint("omit it, or simulate fewer nodes")
 	case p.aggregates():
-		return err.WithHint("omit it, or choose from " + human.And(AggregateMetrics()))
+		return err.WithHint("omit it, or choose from " + text.And(AggregateMetrics()))
 	}
 	return err
 }
@@ -223,7 +223,7 @@ func (d *Design) RelayLimitNote() string {
 		return ""
 	}
 	return "note: --relays has no effect: the relay limit applies only to protocol " +
-		human.And(relayLimitProtocols())
+		text.And(relayLimitProtocols())
 }
 
 // parseMetrics reads names of metrics, separated by commas.
@@ -255,8 +255,8 @@ func lookupMetric(name string) (sim.Metric, error) {
 	if i := slices.Index(names, name); i >= 0 {
 		return sim.Metrics()[i], nil
 	}
-	if near := human.Nearest(name, names); name != "" && len(near) > 0 {
-		return sim.Metric{}, fmt.Errorf("unknown metric %q; did you mean %s?", name, human.Or(near))
+	if near := text.Nearest(name, names); name != "" && len(near) > 0 {
+		return sim.Metric{}, fmt.Errorf("unknown metric %q; did you mean %s?", name, text.Or(near))
 	}
 	return sim.Metric{}, fmt.Errorf("unknown metric %q; the metrics are %s", name, strings.Join(names, ", "))
 }

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/human"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 // Report is the result of an experiment, ready to be shown.
@@ -65,7 +65,7 @@ func (r *Report) Notes() (notes []string) {
 
 func (r *Report) interruptedText() string {
 	planned := r.design.Runs * len(r.design.Points)
-	return fmt.Sprintf("interrupted: %s of %s", human.Thousands(r.Made), human.Count(planned, "run"))
+	return fmt.Sprintf("interrupted: %s of %s", text.Thousands(r.Made), text.Count(planned, "run"))
 }
 
 func (r *Report) hasMetric(metric string) bool {
@@ -104,7 +104,7 @@ func (r *Report) columns() []sim.Metric {
 }
 
 // WriteText writes what all points have in common, and then a table.
-func (r *Report) WriteText(p human.Page) error {
+func (r *Report) WriteText(p text.Page) error {
 	r.head().Write(p)
 	p.Printf("\n")
 	if len(r.design.swept) > 0 {
@@ -127,8 +127,8 @@ func (r *Report) WriteText(p human.Page) error {
 }
 
 // head lists what varies, and what all points have in common.
-func (r *Report) head() *human.Table {
-	var t human.Table
+func (r *Report) head() *text.Table {
+	var t text.Table
 	varies := make(map[string]bool)
 	for _, axis := range r.design.swept {
 		varies[axis.Name] = true
@@ -137,7 +137,7 @@ func (r *Report) head() *human.Table {
 	var settings []string
 	for _, s := range r.Points[0].settings {
 		if !varies[s.Name] && !varies[s.Owner] {
-			settings = append(settings, s.Name+human.NoBreak+human.Printable(s.Value.Text))
+			settings = append(settings, s.Name+text.NoBreak+text.Printable(s.Value.Text))
 		}
 	}
 	t.Row("fixed", strings.Join(settings, ", "))
@@ -149,7 +149,7 @@ func (r *Report) head() *human.Table {
 	for _, f := range r.design.faults() {
 		t.Row("fault", f)
 	}
-	runs := human.Amount(r.design.Runs, "run")
+	runs := text.Amount(r.design.Runs, "run")
 	if len(r.design.Points) > 1 {
 		runs += " per point"
 	}
@@ -162,8 +162,8 @@ func (r *Report) head() *human.Table {
 }
 
 // metricTable has a row for each metric of the one point.
-func (r *Report) metricTable() *human.Table {
-	var t human.Table
+func (r *Report) metricTable() *text.Table {
+	var t text.Table
 	t.Row("METRIC", "MEAN", "±95% CI", "SD", "MIN", "MAX", "UNIT")
 	for _, m := range r.metrics() {
 		st := r.Points[0].Metrics[m.Name]
@@ -174,17 +174,17 @@ func (r *Report) metricTable() *human.Table {
 		mean, ci := meanText(*st)
 		sd := "-"
 		if st.SD != nil {
-			sd = human.FourDigits(*st.SD)
+			sd = text.FourDigits(*st.SD)
 		}
-		t.Row(m.Name, mean, ci, sd, human.FourDigits(st.Min), human.FourDigits(st.Max),
+		t.Row(m.Name, mean, ci, sd, text.FourDigits(st.Min), text.FourDigits(st.Max),
 			r.unitOf(m.Unit)+statRunsNote(st))
 	}
 	return &t
 }
 
-func (r *Report) pointTable() *human.Table {
+func (r *Report) pointTable() *text.Table {
 	heads := r.sweptHeads()
-	t := human.Table{Keys: len(heads)}
+	t := text.Table{Keys: len(heads)}
 	if r.Interrupted {
 		heads = append(heads, "RUNS")
 	}
@@ -203,7 +203,7 @@ func (r *Report) pointTable() *human.Table {
 		}
 		row := r.sweptTexts(p)
 		if r.Interrupted {
-			row = append(row, human.Thousands(len(p.Runs)))
+			row = append(row, text.Thousands(len(p.Runs)))
 		}
 		for _, m := range columns {
 			row = append(row, statText(p.Metrics[m.Name]))
@@ -213,9 +213,9 @@ func (r *Report) pointTable() *human.Table {
 	return &t
 }
 
-func (r *Report) runTable() *human.Table {
+func (r *Report) runTable() *text.Table {
 	heads := append(r.sweptHeads(), "RUN")
-	t := human.Table{Keys: len(heads)}
+	t := text.Table{Keys: len(heads)}
 	columns := r.columns()
 	for _, m := range columns {
 		heads = append(heads, strings.ToUpper(m.Name))
@@ -227,7 +227,7 @@ func (r *Report) runTable() *human.Table {
 			for _, m := range columns {
 				cell := "-"
 				if value, ok := run.Value(m.Name); ok {
-					cell = human.FourDigits(value)
+					cell = text.FourDigits(value)
 				}
 				row = append(row, cell)
 			}
@@ -254,7 +254,7 @@ func (r *Report) sweptTexts(p Summary) (cells []string) {
 				cell += " " + s.Value.Text // random 3
 			}
 		}
-		cells = append(cells, human.Printable(cell))
+		cells = append(cells, text.Printable(cell))
 	}
 	return cells
 }

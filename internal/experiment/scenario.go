@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/catalog"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/sim"
 )
 
@@ -15,7 +15,7 @@ import (
 type Scenario struct {
 	Topology []string // TOPOLOGY [PARAM]; TOPOLOGY can be several
 	Runs     int      // of each point; 0: see presetRuns
-	Seed     human.Seed
+	Seed     flags.Seed
 	Values   string // what aggregation computes the mean of, see ReadValues
 	Metric   string // shown in the figure of a sweep; "": the usual one
 
@@ -23,7 +23,7 @@ type Scenario struct {
 	quantities     []*quantity
 	topologyParams []*quantity  // those that have a flag
 	protocol       string       // or several, separated by commas
-	params         human.Params // of the protocol
+	params         flags.Params // of the protocol
 	synchronous    bool
 	datagrams      bool
 	until          string
@@ -57,11 +57,11 @@ func NewScenario(fs *pflag.FlagSet) *Scenario {
 		}
 		return text, nil
 	}
-	fs.Var(human.NewFlag(&s.protocol, catalog.DefaultProtocol, "names", addProtocol, strings.Clone),
+	fs.Var(flags.New(&s.protocol, catalog.DefaultProtocol, "names", addProtocol, strings.Clone),
 		"protocol", "`name` of the gossip protocol; see gossip help protocols")
 	fs.Var(&s.params, "param",
 		"set a protocol or membership parameter as `NAME=VALUE`, like k=3 or k=1..5; can be repeated")
-	fs.Var(human.IntFlag(&s.Runs, 0, 1, MaxRuns), "runs",
+	fs.Var(flags.Int(&s.Runs, 0, 1, MaxRuns), "runs",
 		"`number` of runs per point (default: 20, or as few as 3 for large simulations)")
 	fs.Var(&s.Seed, "seed", "random seed; the same seed repeats the same runs (default: random)")
 	fs.Lookup("runs").DefValue = "" // its help already says it
@@ -70,7 +70,7 @@ func NewScenario(fs *pflag.FlagSet) *Scenario {
 	addFlags(fs, s.quantities[1:])
 	fs.BoolVar(&s.datagrams, "datagrams", false,
 		"allow packets on a link to arrive out of order, as with UDP")
-	fs.Var(human.TextFlag(&s.Values, "ids", "ids, uniform, or the name of a file"), "values",
+	fs.Var(flags.Text(&s.Values, "ids", "ids, uniform, or the name of a file"), "values",
 		"`source` of the values that aggregation protocols average: ids (the node IDs), uniform (0 to 1), "+
 			"uniform:LOW..HIGH, or a file with one number per line")
 	fs.StringArrayVar(&s.faults, "fault", nil,
@@ -78,11 +78,11 @@ func NewScenario(fs *pflag.FlagSet) *Scenario {
 	fs.StringArrayVar(&s.writes, "write", nil,
 		"apply a `write` to the shared state, like 'set color green on 3 at 20ms' (node 3, after 20ms); "+
 			"can be repeated")
-	fs.Var(human.TextFlag(&s.until, "", "a time like 30s, or a number of rounds"), "until",
+	fs.Var(flags.Text(&s.until, "", "a time like 30s, or a number of rounds"), "until",
 		"maximum simulated `time` of a run, like 30s, or a number of rounds with --synchronous (default: 1h, "+
 			"or 100000 rounds); if set, a run with a membership other than static continues until then")
 	addFlags(fs, s.topologyParams)
-	fs.Var(human.NewFlag(&s.metrics, nil, "names", parseMetrics, func(m []sim.Metric) string {
+	fs.Var(flags.New(&s.metrics, nil, "names", parseMetrics, func(m []sim.Metric) string {
 		return strings.Join(metricNames(m), ",")
 	}), "metrics",
 		"comma-separated `names` of the metrics to print in the results; see gossip help simulate-metrics")

@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/sim"
 	"gossip/topology"
 )
@@ -131,7 +131,7 @@ func (s *Scenario) givenFlags() (given givenFlags) {
 		switch value := f.Value.(type) {
 		case *quantity:
 			add(f.Name, value.text) // String would round shares
-		case *human.Params:
+		case *flags.Params:
 			for _, param := range *value {
 				add(f.Name, param.Name+"="+param.Value)
 			}

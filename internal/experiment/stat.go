@@ -8,8 +8,8 @@ import (
 
 	"gonum.org/v1/gonum/stat/distuv"
 
-	"gossip/internal/human"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 // Stat sums up the values of one metric over the runs that have it.
@@ -110,7 +110,7 @@ func axisText(a Axis) string {
 	const shown = 8
 	words := make([]string, len(a.Values))
 	for i, v := range a.Values {
-		words[i] = human.Printable(v.Text)
+		words[i] = text.Printable(v.Text)
 	}
 	if len(words) > shown {
 		words = append(append(words[:shown-2:shown-2], "..."), words[len(words)-1])
@@ -144,7 +144,7 @@ func (r *Report) endsText() string {
 			return reason
 		}
 		if n > 0 {
-			parts = append(parts, strings.ReplaceAll(human.Count(n, "run")+" "+reason, " ", human.NoBreak))
+			parts = append(parts, strings.ReplaceAll(text.Count(n, "run")+" "+reason, " ", text.NoBreak))
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -167,7 +167,7 @@ func statRunsNote(s *Stat) string {
 	if s.Runs == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" (in %s)", human.Amount(s.Runs, "run"))
+	return fmt.Sprintf(" (in %s)", text.Amount(s.Runs, "run"))
 }
 
 // meanText writes a mean with its significant digits, and half the width of its interval with two digits.
@@ -176,7 +176,7 @@ func meanText(s Stat) (mean, ci string) {
 		if ci = "-"; s.CI95 != nil {
 			ci = "0"
 		}
-		return human.FourDigits(s.Mean), ci
+		return text.FourDigits(s.Mean), ci
 	}
 	const (
 		maxPlaces = 6
@@ -187,9 +187,9 @@ func meanText(s Stat) (mean, ci string) {
 		return strconv.FormatFloat(s.Mean, 'g', 3, 64), strconv.FormatFloat(*s.CI95, 'g', 2, 64)
 	}
 	if places == 0 {
-		return human.Rounded(s.Mean), human.Rounded(*s.CI95)
+		return text.Rounded(s.Mean), text.Rounded(*s.CI95)
 	}
-	return human.Fixed(s.Mean, places), human.Fixed(*s.CI95, places)
+	return text.Fixed(s.Mean, places), text.Fixed(*s.CI95, places)
 }
 
 // hopsText lists the mean number of deliveries at each hop.
@@ -197,11 +197,11 @@ func hopsText(hops []float64) string {
 	const shown = 24
 	var parts []string
 	for hop, deliveries := range hops[:min(len(hops), shown)] {
-		phrase := fmt.Sprintf("%s at hop %d", human.FourDigits(deliveries), hop)
-		parts = append(parts, strings.ReplaceAll(phrase, " ", human.NoBreak))
+		phrase := fmt.Sprintf("%s at hop %d", text.FourDigits(deliveries), hop)
+		parts = append(parts, strings.ReplaceAll(phrase, " ", text.NoBreak))
 	}
 	if more := len(hops) - shown; more > 0 {
-		parts = append(parts, fmt.Sprintf("and %s more", human.Amount(more, "hop")))
+		parts = append(parts, fmt.Sprintf("and %s more", text.Amount(more, "hop")))
 	}
 	return strings.Join(parts, ", ")
 }

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gossip/internal/human"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 func TestMeanText(t *testing.T) {
@@ -32,7 +32,7 @@ func TestMeanText(t *testing.T) {
 }
 
 func TestHopsText(t *testing.T) {
-	assert.Equal(t, "1 at hop 0, 2.5 at hop 1", strings.ReplaceAll(hopsText([]float64{1, 2.5}), human.NoBreak, " "))
+	assert.Equal(t, "1 at hop 0, 2.5 at hop 1", strings.ReplaceAll(hopsText([]float64{1, 2.5}), text.NoBreak, " "))
 	assert.Contains(t, hopsText(make([]float64, 25)), ", and 1 hop more")
 }
 
@@ -42,7 +42,7 @@ func TestEndsText(t *testing.T) {
 	}
 	r := Report{Made: 90, Points: []Summary{{Ends: map[sim.End]int{sim.Quiet: 89, sim.Covered: 1}}}}
 	assert.Equal(t, "89 runs quiet (nothing left to spread), 1 run covered (all live nodes reached)",
-		strings.ReplaceAll(r.endsText(), human.NoBreak, " "))
+		strings.ReplaceAll(r.endsText(), text.NoBreak, " "))
 }
 
 func TestThousandsAreSeparatedAlike(t *testing.T) {

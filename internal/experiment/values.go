@@ -11,8 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/param"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -65,13 +66,13 @@ func (k Kind) parse(arg string) (x float64, ok bool) {
 		n, err := strconv.ParseInt(digits, 10, 64)
 		return float64(n), ok && err == nil
 	case Size:
-		n, err := human.ParseSize(arg)
+		n, err := text.ParseSize(arg)
 		return float64(n), err == nil
 	case DurationValue:
 		d, err := time.ParseDuration(arg)
 		return d.Seconds(), err == nil
 	}
-	x, err := human.ParseShare(arg)
+	x, err := text.ParseShare(arg)
 	if k != Share && strings.HasSuffix(arg, "%") {
 		return 0, false
 	}
@@ -82,7 +83,7 @@ func (k Kind) parse(arg string) (x float64, ok bool) {
 func (k Kind) format(x float64) string {
 	switch k {
 	case Size:
-		return human.FormatSize(int64(x))
+		return text.FormatSize(int64(x))
 	case DurationValue:
 		return param.FormatDuration(time.Duration(math.Round(x * float64(time.Second))))
 	}
@@ -237,7 +238,7 @@ func (d Domain) parseValue(text string) (Value, error) {
 	}
 	x, ok := d.kind.parse(text)
 	if !ok || x < d.low || x > d.high {
-		return Value{}, &invalidValue{text, d.noun + human.SuggestPercent(text, d.low, d.high)}
+		return Value{}, &invalidValue{text, d.noun + flags.SuggestPercent(text, d.low, d.high)}
 	}
 	rewrite := d.kind == Whole || !json.Valid([]byte(text))
 	if d.kind == DurationValue {
@@ -278,7 +279,7 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	case step == 0 && length > 0:
 		tenth := d.kind.format(length / 10)
 		if strings.HasSuffix(high, "%") {
-			tenth = new(human.Fraction(length / 10)).String()
+			tenth = new(flags.Fraction(length / 10)).String()
 		}
 		return nil, fmt.Errorf("%s needs a step, like %s..%s:%s", text, low, high, tenth)
 	case step == 0:

@@ -7,9 +7,9 @@ import (
 
 	"gossip/internal/crdt"
 	"gossip/internal/fault"
-	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 // setWrites reads --write. A run with writes has messages only if --messages says so.
@@ -20,7 +20,7 @@ func (s *Scenario) setWrites(setup *Setup, _ Point) error {
 			err = w.Check(setup.Topology.N)
 		}
 		if err != nil {
-			return problem.Usagef("--write %q: %v", human.Excerpt(arg, 60), err).
+			return problem.Usagef("--write %q: %v", text.Excerpt(arg, 60), err).
 				WithHint("write it like 'set color green on 3 at 20ms'; the defaults are node 1 and 0s")
 		}
 		setup.Writes = append(setup.Writes, w)
@@ -42,7 +42,7 @@ func parseWrite(words []string, clock fault.Clock) (w sim.Write, err error) {
 	for rest := words[length:]; len(rest) > 0 && err == nil; rest = rest[2:] {
 		switch {
 		case len(rest) > 1 && rest[0] == "on":
-			w.Node, err = human.ParseNode(rest[1])
+			w.Node, err = text.ParseNode(rest[1])
 		case len(rest) > 1 && rest[0] == "at":
 			w.At, err = clock.Parse(rest[1])
 		default:

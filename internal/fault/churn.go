@@ -4,8 +4,8 @@ import (
 	"math"
 	"time"
 
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 const (
@@ -48,10 +48,10 @@ func checkChurn(f Fault, n int) error {
 			"%q is not a percentage", share)
 	case share.Count(n) == n:
 		return refuse("write a smaller percentage",
-			"it would crash every node in a network of %s", human.Amount(n, "node"))
+			"it would crash every node in a network of %s", text.Amount(n, "node"))
 	case beats > int64(most):
 		return refuse(`write a longer interval after "every", or an earlier end time after "to"`,
-			"it has %d churn intervals, but the maximum is %d for %s", beats, most, human.Amount(n, "node"))
+			"it has %d churn intervals, but the maximum is %d for %s", beats, most, text.Amount(n, "node"))
 	}
 	return nil
 }

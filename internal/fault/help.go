@@ -3,7 +3,7 @@ package fault
 import (
 	"strings"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // Help describes all kinds of fault, for the help of a command.
@@ -28,5 +28,5 @@ func Help() string {
 // paragraph wraps and indents a text.
 func paragraph(prose string) string {
 	const indent, width = "    ", 78
-	return indent + strings.Join(human.Wrap(prose, width-len(indent)), "\n"+indent) + "\n"
+	return indent + strings.Join(text.Wrap(prose, width-len(indent)), "\n"+indent) + "\n"
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // Fault is one thing that goes wrong. Only Parse makes one.
@@ -98,7 +98,7 @@ func Kinds() []Kind {
 			Doc: "At each interval, the nodes that crashed in the previous interval restart empty, and " +
 				"then PERCENT of the live nodes crash, as with crash. When the churn ends, all of them are " +
 				"back. Without \"to\", it lasts until " +
-				"--until, or else for " + human.Amount(defaultBeats, "interval") + ".",
+				"--until, or else for " + text.Amount(defaultBeats, "interval") + ".",
 			Examples: []string{"churn 5% every 10s from 1s", "churn 10% every 2s from 1s to 9s"},
 			aliases:  []string{"turnover"},
 			repeats:  true,
@@ -204,7 +204,7 @@ func checkPartition(f Fault, n int) error {
 	switch {
 	case total > n:
 		return refuse("make the groups smaller",
-			"the groups need %s, but the network has only %d", human.Amount(total, "node"), n)
+			"the groups need %s, but the network has only %d", text.Amount(total, "node"), n)
 	case total == n && len(f.targets) == 1:
 		return refuse("list only some of the nodes; the others form one more group",
 			"a single group of all %d nodes does not partition the network", n)

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // Selection says how nodes are chosen.
@@ -176,13 +176,13 @@ func (nodes Nodes) checkSize(n int) error {
 	for _, r := range nodes.Ranges {
 		if r.Last > n {
 			return refuse(fmt.Sprintf("node IDs are 1 to %d", n),
-				"there is no node %d in a network of %s", r.Last, human.Amount(n, "node"))
+				"there is no node %d in a network of %s", r.Last, text.Amount(n, "node"))
 		}
 	}
 	if nodes.Which == Percentage && nodes.Percent > 0 && nodes.Count(n) == 0 {
 		least := formatFloat(math.Ceil(5000/float64(n)) / 100)
 		return refuse("write at least "+least+"%, or node IDs",
-			"%s of %s is less than half a node", nodes, human.Amount(n, "node"))
+			"%s of %s is less than half a node", nodes, text.Amount(n, "node"))
 	}
 	return nil
 }

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 const (
@@ -39,7 +39,7 @@ func LookupKind(name string) (Kind, error) {
 		names[i] = k.Name
 	}
 	meant := slices.IndexFunc(kinds, func(k Kind) bool { return slices.Contains(k.aliases, name) })
-	if near := human.Nearest(name, names); meant < 0 && len(near) > 0 {
+	if near := text.Nearest(name, names); meant < 0 && len(near) > 0 {
 		meant = slices.Index(names, near[0])
 	}
 	hint := "the kinds of fault are " + strings.Join(names, ", ")

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // Plan is a list of faults. Their order matters only for what the seed draws, and for faults that begin at
@@ -59,7 +59,7 @@ func (p Plan) Validate(n int) error {
 	const hint = "leave some nodes alive, or restart some with \"for TIME\" or a fault such as " +
 		"'restart all at TIME'"
 	return refuse(hint, "fault %q: it would leave no live node in a network of %s",
-		p[lastCrash.Number], human.Amount(n, "node"))
+		p[lastCrash.Number], text.Amount(n, "node"))
 }
 
 // Timeline lists the changes of a network of n nodes. A seed draws the same nodes on every machine. Timeline
@@ -129,7 +129,7 @@ func (c Change) String() string {
 	var sides []string
 	for _, ids := range slices.Concat(c.Groups, [][]int{c.Nodes, c.Others}) {
 		if len(ids) > 0 {
-			sides = append(sides, strings.ReplaceAll(human.Ranges(ids), " ", ""))
+			sides = append(sides, strings.ReplaceAll(text.Ranges(ids), " ", ""))
 		}
 	}
 	phrase := kind.Name + " " + strings.Join(sides, " "+kind.separator+" ")

@@ -14,9 +14,9 @@ import (
 	"gossip/internal/client"
 	"gossip/internal/cluster"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -104,9 +104,9 @@ type lineStream struct {
 // endError says why the stream ended early; nil if it did not.
 func (s *lineStream) endError(ctx context.Context, err error) error {
 	node, unknown := s.sent.Node, ""
-	accepted := human.CountWere(s.sent.Accepted, "message") + " accepted"
+	accepted := text.CountWere(s.sent.Accepted, "message") + " accepted"
 	if open := s.stream.Unanswered(); open > 0 {
-		unknown = fmt.Sprintf(", and up to %s more may have been", human.Thousands(open))
+		unknown = fmt.Sprintf(", and up to %s more may have been", text.Thousands(open))
 	}
 	if errors.Is(err, errNoReply) {
 		err = fmt.Errorf("%w within %v: %w", err, s.stream.ReplyTimeout, context.DeadlineExceeded)

@@ -11,8 +11,8 @@ import (
 	"gossip/internal/client"
 	"gossip/internal/ctxtime"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // The defaults of a run, which takes less than ten seconds: at most publishLimit to publish, replyGrace for
@@ -58,7 +58,7 @@ func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 		return p, problem.WithHint(full, "restart the network with a larger --store-limit")
 	case p.Messages > room:
 		return p, problem.Usagef("%d messages of %s are too many: each node would have to store all of them",
-			p.Messages, human.RoundSize(int64(p.Size))).
+			p.Messages, text.RoundSize(int64(p.Size))).
 			WithHint(fmt.Sprintf("at most %d fit within the store limit and this machine's memory", room))
 	case p.Messages == 0:
 		p.Messages, p.limit = min(presetMessages(nodes, p.Rate, row.Style == gossip.Periodic), room), publishLimit
@@ -113,9 +113,9 @@ func (p Plan) text(number int) string {
 }
 
 func (p Plan) words(clients int) string {
-	phrase := fmt.Sprintf("%s of %s, ", human.Amount(p.Messages, "message"), human.RoundSize(int64(p.Size)))
+	phrase := fmt.Sprintf("%s of %s, ", text.Amount(p.Messages, "message"), text.RoundSize(int64(p.Size)))
 	if p.Rate > 0 {
-		return phrase + human.Number(p.Rate) + " per second"
+		return phrase + text.Number(p.Rate) + " per second"
 	}
 	phrase += fmt.Sprintf("up to %d in flight", p.Window)
 	if clients > 1 {

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/spread"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -88,7 +88,7 @@ func (r *run) result(interrupted bool) Result {
 	}
 	for _, n := range r.origins {
 		result.Refused += n.refused
-		result.BehindMS = max(result.BehindMS, human.Milliseconds(n.behind))
+		result.BehindMS = max(result.BehindMS, text.Milliseconds(n.behind))
 	}
 	if r.plan.Rate > 0 {
 		fromPlan := newLatency(t.planned)
@@ -105,8 +105,8 @@ func ratio(a, b float64) float64 {
 	return a / b
 }
 
-func (r Result) WriteText(p human.Page) error {
-	rounded := human.Rounded
+func (r Result) WriteText(p text.Page) error {
+	rounded := text.Rounded
 	accepted := strconv.Itoa(r.Messages)
 	if r.Refused > 0 {
 		accepted += fmt.Sprintf(" (%d refused)", r.Refused)
@@ -114,11 +114,11 @@ func (r Result) WriteText(p human.Page) error {
 	delivered := shareText(r.DeliveredFraction)
 	if r.Complete < r.Messages {
 		delivered += fmt.Sprintf("; %d of %s reached all %s", r.Complete,
-			human.Amount(r.Messages, "message"), human.Amount(r.Nodes, "node"))
+			text.Amount(r.Messages, "message"), text.Amount(r.Nodes, "node"))
 	} else {
-		delivered += fmt.Sprintf(" on %s", human.Amount(r.Nodes, "node"))
+		delivered += fmt.Sprintf(" on %s", text.Amount(r.Nodes, "node"))
 	}
-	var t human.Table
+	var t text.Table
 	t.Row("protocol", r.Protocol)
 	t.Row("load", r.load)
 	t.Row("accepted", accepted)
@@ -142,7 +142,7 @@ func (r Result) WriteText(p human.Page) error {
 	t.Row("bench CPU", own)
 	memory := "-"
 	if r.PSSBytes > 0 {
-		memory = human.RoundSize(r.PSSBytes) + " per node (PSS)"
+		memory = text.RoundSize(r.PSSBytes) + " per node (PSS)"
 	}
 	t.Row("memory", memory)
 	return t.Write(p)
@@ -150,7 +150,7 @@ func (r Result) WriteText(p human.Page) error {
 
 // text writes the percentiles, followed by what they measure.
 func (l Latency) text(measured string) string {
-	rounded := human.Rounded
+	rounded := text.Rounded
 	if l.P50 == nil {
 		return "unknown: no message reached all nodes"
 	}
@@ -160,7 +160,7 @@ func (l Latency) text(measured string) string {
 
 // shareText writes a part in percent. It is never rounded up to 100%.
 func shareText(share float64) string {
-	return human.Number(math.Floor(share*1e5)/1e3) + "%"
+	return text.Number(math.Floor(share*1e5)/1e3) + "%"
 }
 
 // messageTable has the accepted messages of a run.
@@ -223,9 +223,9 @@ func (table messageTable) totals(living map[int]bool) (t totals) {
 		if m.reached < others {
 			continue
 		}
-		t.accepted = append(t.accepted, human.Milliseconds(time.Duration(max(m.last-m.Time, 0))))
+		t.accepted = append(t.accepted, text.Milliseconds(time.Duration(max(m.last-m.Time, 0))))
 		if m.planned != 0 {
-			t.planned = append(t.planned, human.Milliseconds(time.Duration(max(m.last-m.planned, 0))))
+			t.planned = append(t.planned, text.Milliseconds(time.Duration(max(m.last-m.planned, 0))))
 		}
 	}
 	t.span = time.Duration(last - first)

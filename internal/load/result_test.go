@@ -10,7 +10,7 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -18,7 +18,7 @@ import (
 func TestResultsOfOneNode(t *testing.T) {
 	var out strings.Builder
 	result := Result{Nodes: 1, Messages: 1, Protocol: "flood", LatencyMS: newLatency([]float64{1})}
-	require.NoError(t, result.WriteText(human.Page{Writer: &out}))
+	require.NoError(t, result.WriteText(text.Page{Writer: &out}))
 	assert.Contains(t, out.String(), "; 0 of 1 message reached all 1 node\n")
 }
 
@@ -41,7 +41,7 @@ func TestUnknownProcessorTime(t *testing.T) {
 	result := r.result(false)
 	assert.Nil(t, result.CPUSecondsPer1000)
 	assert.Nil(t, result.OwnCPUFractionOfAll)
-	require.NoError(t, result.WriteText(human.Page{Writer: &out}))
+	require.NoError(t, result.WriteText(text.Page{Writer: &out}))
 	assert.Regexp(t, `(?m)^node CPU +-$`, out.String())
 	assert.Regexp(t, `(?m)^bench CPU +0 s$`, out.String())
 }
@@ -51,7 +51,7 @@ func TestRounded(t *testing.T) {
 		"0": 0, "0.00123": 0.00123, "1.23": 1.2345, "12.3": 12.34, "123": 123.4,
 		"1,235": 1234.6, "1,234,567": 1234567,
 	} {
-		assert.Equal(t, want, human.Rounded(x))
+		assert.Equal(t, want, text.Rounded(x))
 	}
 }
 

@@ -14,9 +14,9 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
+	"gossip/internal/text"
 )
 
 // replyTimeout is the longest time without any reply from a node that gets messages.
@@ -104,7 +104,7 @@ func (r *run) hint() string { return "gossip list-nodes -N " + r.network.Record(
 func storeLimitOf(rec record.Network) int64 {
 	i := slices.Index(rec.NodeArgs, "--store-limit") + 1
 	if i > 0 && i < len(rec.NodeArgs) {
-		if limit, err := human.ParseSize(rec.NodeArgs[i]); err == nil {
+		if limit, err := text.ParseSize(rec.NodeArgs[i]); err == nil {
 			return limit
 		}
 	}
@@ -127,7 +127,7 @@ func (r *run) measure(ctx context.Context) error {
 	}
 	for _, n := range r.nodes {
 		if n.err != nil && r.usage.living[n.id] {
-			r.note("warning: %s", human.Printable(n.err.Error()))
+			r.note("warning: %s", text.Printable(n.err.Error()))
 		}
 	}
 	if len(r.messages) == 0 && ctx.Err() == nil {
@@ -198,10 +198,10 @@ func warnByReason(note func(string, ...any), what string, all []*target, wrong f
 		nodes[reason] = append(nodes[reason], n.id)
 	}
 	for _, reason := range reasons {
-		note("warning: %s %s: %s", human.NodesAre(nodes[reason]), what, human.Printable(reason))
+		note("warning: %s %s: %s", text.NodesAre(nodes[reason]), what, text.Printable(reason))
 	}
 	if others := nodes[""]; others != nil {
-		note("warning: %s %s, for other reasons", human.NodesAre(others), what)
+		note("warning: %s %s, for other reasons", text.NodesAre(others), what)
 	}
 }
 
@@ -217,9 +217,9 @@ func (r *run) noneAccepted() error {
 	case unanswered > 0:
 		err.Kind = problem.TimedOut
 		err.Text = fmt.Sprintf("no node acknowledged a message: up to %s may have been accepted",
-			human.Count(unanswered, "message"))
+			text.Count(unanswered, "message"))
 	case refused > 0:
-		err.Text = fmt.Sprintf("no node accepted a message: %s refused", human.CountWere(refused, "message"))
+		err.Text = fmt.Sprintf("no node accepted a message: %s refused", text.CountWere(refused, "message"))
 	}
 	return err
 }

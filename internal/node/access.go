@@ -7,8 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"gossip/internal/caller"
-	"gossip/internal/secure"
+	"gossip/internal/keytls"
+	"gossip/internal/peercred"
 	"gossip/internal/wire"
 )
 
@@ -27,17 +27,17 @@ func (c Config) checkAccess() error {
 		return fmt.Errorf("a node cannot identify callers at %s: listen on a loopback address, "+
 			"use --key-file, or allow all callers with --open", c.Addr)
 	}
-	if err := caller.Check(c.Listener); err != nil {
+	if err := peercred.Check(c.Listener); err != nil {
 		return fmt.Errorf("%w; use --open or GOSSIP_OPEN=1 to allow all callers", err)
 	}
 	return nil
 }
 
-func (n *Node) callerOf(conn net.Conn) caller.Kind {
+func (n *Node) callerOf(conn net.Conn) peercred.Kind {
 	if !n.cfg.asksKernel() {
-		return caller.Owner
+		return peercred.Owner
 	}
-	return caller.Of(conn)
+	return peercred.Of(conn)
 }
 
 // refusals counts what the node has refused because it did not know the caller to be its owner.
@@ -51,13 +51,13 @@ func (r *refusals) status() wire.Refused {
 // connection and returns nil. It never waits.
 func (n *Node) identify(conn net.Conn) *connection {
 	who := n.callerOf(conn)
-	if who == caller.Stranger {
+	if who == peercred.Stranger {
 		n.refused.otherUsers.Add(1)
 		n.refuse(conn, errNotOwner)
 		return nil
 	}
 	c := newConnection(newRawConn(conn))
-	c.unidentified, c.foreign = who != caller.Owner, who == caller.Foreign
+	c.unidentified, c.foreign = who != peercred.Owner, who == peercred.Foreign
 	return c
 }
 
@@ -66,7 +66,7 @@ func (n *Node) admitWithKey(plain net.Conn) {
 	conn, err := n.cfg.TLS.Accept(n.ctx, newRawConn(plain))
 	if err == nil {
 		n.admit(newConnection(conn))
-	} else if n.ctx.Err() == nil && !secure.IsHangUp(err) {
+	} else if n.ctx.Err() == nil && !keytls.IsHangUp(err) {
 		n.cfg.Log.Warn("connection refused", "remote_addr", plain.RemoteAddr(), "err", err)
 	}
 }

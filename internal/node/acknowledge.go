@@ -73,42 +73,42 @@ func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders int, disk
 // findHolders asks the peer that has confirmed last. If that one refuses or is slow, it asks all others.
 func (n *Node) findHolders(request []byte) (holders int) {
 	c := &confirmation{holders: 1}
-	n.do(func(s *driver) {
-		if !s.askToKeep(s.peer(s.keeper), c, request) {
-			s.askAllToKeep(c, request)
+	n.do(func(d *driver) {
+		if !d.askToKeep(d.peer(d.keeper), c, request) {
+			d.askAllToKeep(c, request)
 		}
 	})
 	for round, settled := 1, false; !settled; round++ {
 		ctx, cancel := context.WithTimeout(n.ctx, n.cfg.StallTime)
 		n.await(ctx, c.isSettled)
 		cancel()
-		n.do(func(s *driver) {
+		n.do(func(d *driver) {
 			if c.holders == 1 {
-				s.giveUpSilent(c, round >= maxConfirmRounds)
-				s.askAllToKeep(c, request)
+				d.giveUpSilent(c, round >= maxConfirmRounds)
+				d.askAllToKeep(c, request)
 			}
-			holders, settled = c.holders, c.isSettled(s) || round >= maxConfirmRounds
+			holders, settled = c.holders, c.isSettled(d) || round >= maxConfirmRounds
 		})
 	}
 	return holders
 }
 
-func (s *driver) askAllToKeep(c *confirmation, request []byte) {
-	for _, p := range s.keepers() {
-		s.askToKeep(p, c, request)
+func (d *driver) askAllToKeep(c *confirmation, request []byte) {
+	for _, p := range d.keepers() {
+		d.askToKeep(p, c, request)
 	}
 }
 
 // askToKeep sends the request to a peer, and reports false if no answer can be expected. p may be nil.
-func (s *driver) askToKeep(p *peer, c *confirmation, request []byte) bool {
+func (d *driver) askToKeep(p *peer, c *confirmation, request []byte) bool {
 	if !p.isReachable() {
 		return false
 	}
 	l := p.link
-	if l.givenUp || l.isOld || len(l.keepRequests) >= s.cfg.MaxConnections || slices.Contains(c.asked, l) {
+	if l.givenUp || l.isOld || len(l.keepRequests) >= d.cfg.MaxConnections || slices.Contains(c.asked, l) {
 		return false
 	}
-	if !l.out.overtake(request, s.cfg.OutboxLimit) {
+	if !l.out.overtake(request, d.cfg.OutboxLimit) {
 		return false
 	}
 	l.keepRequests = append(l.keepRequests, c)
@@ -117,15 +117,15 @@ func (s *driver) askToKeep(p *peer, c *confirmation, request []byte) bool {
 }
 
 // giveUpSilent ends the wait for the peers from which nothing has come for StallTime, or for all.
-func (s *driver) giveUpSilent(c *confirmation, all bool) {
+func (d *driver) giveUpSilent(c *confirmation, all bool) {
 	c.waiting = slices.DeleteFunc(c.waiting, func(l *link) bool {
-		l.givenUp = all || s.clock.now-l.heardAt >= s.cfg.StallTime
+		l.givenUp = all || d.clock.now-l.heardAt >= d.cfg.StallTime
 		return l.givenUp
 	})
 }
 
 // receiveKept handles a peer's answer to its oldest request.
-func (s *driver) receiveKept(l *link, kept bool) {
+func (d *driver) receiveKept(l *link, kept bool) {
 	if len(l.keepRequests) == 0 {
 		return
 	}
@@ -134,43 +134,43 @@ func (s *driver) receiveKept(l *link, kept bool) {
 	c.waiting = slices.DeleteFunc(c.waiting, func(other *link) bool { return other == l })
 	if kept {
 		c.holders++
-		s.keeper = l.peer
+		d.keeper = l.peer
 	}
 }
 
 // refuseKeeps answers the open requests of a link that has ended.
-func (s *driver) refuseKeeps(l *link) {
+func (d *driver) refuseKeeps(l *link) {
 	for len(l.keepRequests) > 0 {
-		s.receiveKept(l, false)
+		d.receiveKept(l, false)
 	}
 }
 
 // keep handles the payload of a /KEEP line.
-func (s *driver) keep(l *link, payload []byte) error {
-	p, err := s.parser.Relay(payload)
+func (d *driver) keep(l *link, payload []byte) error {
+	p, err := d.parser.Relay(payload)
 	if err == nil {
-		err = s.core.Check(l.peer, p)
+		err = d.core.Check(l.peer, p)
 	}
 	kept, isNew := false, false
-	if err == nil && !s.draining {
-		kept, isNew = s.core.KeepSpare(p)
+	if err == nil && !d.draining {
+		kept, isNew = d.core.KeepSpare(p)
 	}
 	if isNew {
-		p.Path = p.Path.Append(s.core.ID())
-		s.persist(p)
+		p.Path = p.Path.Append(d.core.ID())
+		d.persist(p)
 	}
 	l.refusedKeep = l.refusedKeep || !kept
 	return err
 }
 
 // replyKept tells a peer whether this node has kept all that it was asked to since the last request.
-func (s *driver) replyKept(l *link) {
+func (d *driver) replyKept(l *link) {
 	answer := keptAll
-	if l.refusedKeep || s.journal != nil && s.journal.Flush() != nil {
+	if l.refusedKeep || d.journal != nil && d.journal.Flush() != nil {
 		answer = keptNotAll
 	}
 	l.refusedKeep = false
-	if !l.out.overtake([]byte(answer+"\n"), 2*s.cfg.OutboxLimit+2*s.cfg.lineLimit()) && !l.out.closed {
+	if !l.out.overtake([]byte(answer+"\n"), 2*d.cfg.OutboxLimit+2*d.cfg.lineLimit()) && !l.out.closed {
 		l.abort() // the peer asks and does not read; after a dropped answer it would mistake all others
 	}
 }

@@ -29,7 +29,7 @@ func TestOnlyAPeerThatKeepsTheMessageIsAHolder(t *testing.T) {
 			c.StoreLimit = 1
 		}
 	})
-	nw.nodes[1].node.do(func(s *driver) { s.keeper = 2 })
+	nw.nodes[1].node.do(func(d *driver) { d.keeper = 2 })
 	assert.Equal(t, 2, nw.holders(1), "node 2 is full, and node 3 is asked next")
 	nw.setConditions(1, 3, wire.Conditions{Latency: "1h"})
 	assert.Equal(t, 2, nw.holders(1), "a latency is for packets")
@@ -51,7 +51,7 @@ func TestAPeerThatDoesNotConfirmIsGivenUp(t *testing.T) {
 		}()
 		assert.Equal(t, 1, nw.holders(9))
 		assert.Equal(t, 1, nw.holders(9))
-		nw.nodes[9].node.do(func(s *driver) { assert.Len(t, s.peers[0].link.keepRequests, 1) })
+		nw.nodes[9].node.do(func(d *driver) { assert.Len(t, d.peers[0].link.keepRequests, 1) })
 		require.NoError(t, peer.Close())
 	}
 }

@@ -134,9 +134,9 @@ func checkAwait(wanted wire.AwaitRequest) error {
 // awaitMessages waits until the node has the wanted messages, or ctx ends.
 func (n *Node) awaitMessages(ctx context.Context, w *storeWaiter) wire.AwaitReply {
 	w.Node = n.cfg.ID
-	satisfied := func(s *driver) bool { return w.satisfied(s.core.Store()) }
+	satisfied := func(d *driver) bool { return w.satisfied(d.core.Store()) }
 	if !n.await(ctx, satisfied) {
-		n.do(func(s *driver) { satisfied(s) }) // for the reply
+		n.do(func(d *driver) { satisfied(d) }) // for the reply
 	}
 	return w.AwaitReply
 }

@@ -14,8 +14,8 @@ func TestAwaitByID(t *testing.T) {
 	t.Parallel()
 	const ns, id = 1700000000000000017, "a_b_1700000000000000017" // a float64 cannot hold this time
 	for _, origin := range []bool{false, true} {
-		s, _ := threePeers(t, "dedup")
-		peer, other := s.peers[0].id, s.peers[1].id
+		d, _ := threePeers(t, "dedup")
+		peer, other := d.peers[0].id, d.peers[1].id
 		wanted := wire.AwaitRequest{ID: id}
 		if origin {
 			wanted.Origin = int(peer)
@@ -23,8 +23,8 @@ func TestAwaitByID(t *testing.T) {
 		w, err := newStoreWaiter(wanted)
 		require.NoError(t, err)
 		holds := func(from gossip.NodeID, text string, ns int64) bool {
-			require.NoError(t, s.receivePacket(from, relayFrom(from, text, ns)))
-			return w.satisfied(s.core.Store())
+			require.NoError(t, d.receivePacket(from, relayFrom(from, text, ns)))
+			return w.satisfied(d.core.Store())
 		}
 		assert.False(t, holds(peer, "a_b", ns+1), "another time")
 		assert.False(t, holds(other, "b", ns), "another text")

@@ -20,7 +20,7 @@ func (r *running) awaiting(t *testing.T, want int) {
 	t.Helper()
 	eventually(t, func() error {
 		var have int
-		r.node.do(func(s *driver) { have = len(s.waits) })
+		r.node.do(func(d *driver) { have = len(d.waits) })
 		if have != want {
 			return fmt.Errorf("%d wait, not %d", have, want)
 		}

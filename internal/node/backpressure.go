@@ -8,15 +8,15 @@ import "context"
 const highWater = 128 << 10
 
 // congested returns the links for which clients must wait, with the bytes that were ever written to each.
-func (s *driver) congested() map[*link]int64 {
+func (d *driver) congested() map[*link]int64 {
 	var full map[*link]int64 // nil nearly always
 	links := 0
-	for _, p := range s.peers {
+	for _, p := range d.peers {
 		if p.link == nil || p.link.dropping || p.link.stalled {
 			continue
 		}
 		links++
-		if p.link.out.backlog() > min(highWater, s.cfg.OutboxLimit/2) {
+		if p.link.out.backlog() > min(highWater, d.cfg.OutboxLimit/2) {
 			if full == nil {
 				full = map[*link]int64{}
 			}
@@ -33,12 +33,12 @@ func (s *driver) congested() map[*link]int64 {
 func (n *Node) waitForRoom(ctx context.Context) {
 	for ctx.Err() == nil {
 		var full map[*link]int64
-		n.do(func(s *driver) { full = s.congested() })
+		n.do(func(d *driver) { full = d.congested() })
 		if len(full) == 0 {
 			return
 		}
 		stall, cancel := context.WithTimeout(ctx, n.cfg.StallTime)
-		hasRoom := n.await(stall, func(s *driver) bool { return len(s.congested()) == 0 })
+		hasRoom := n.await(stall, func(d *driver) bool { return len(d.congested()) == 0 })
 		cancel()
 		if hasRoom {
 			continue // too early to say that a link has stalled

@@ -45,7 +45,7 @@ func (r *running) clientsWait(t *testing.T, want bool) {
 	t.Helper()
 	eventually(t, func() error {
 		var waits bool
-		r.node.do(func(s *driver) { waits = len(s.waits) > 0 })
+		r.node.do(func(d *driver) { waits = len(d.waits) > 0 })
 		if waits != want {
 			return fmt.Errorf("do clients wait? %v", waits)
 		}
@@ -87,8 +87,8 @@ func TestClientsDoNotWaitForPeersThatStall(t *testing.T) {
 		pokes = append(pokes, p.count(gossip.Poke.Verb))
 	}
 	eventually(t, func() (err error) {
-		nw.nodes[9].node.do(func(s *driver) {
-			for _, p := range s.peers {
+		nw.nodes[9].node.do(func(d *driver) {
+			for _, p := range d.peers {
 				if p.link.dropping || p.link.stalled {
 					err = fmt.Errorf("peer %d has taken everything, and counts as stalled", p.id)
 				}
@@ -118,10 +118,10 @@ func TestOneSlowLinkAmongOthersHoldsNobodyUp(t *testing.T) {
 func TestAPeerIsStalledOnlyAfterStallTime(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		s, links := threePeers(t, "flood")
-		n := &Node{cfg: s.cfg, driver: s, ctx: t.Context()}
+		d, links := threePeers(t, "flood")
+		n := &Node{cfg: d.cfg, driver: d, ctx: t.Context()}
 		for _, l := range links {
-			l.out.append(make([]byte, 2*highWater), s.cfg.OutboxLimit)
+			l.out.append(make([]byte, 2*highWater), d.cfg.OutboxLimit)
 		}
 		done := make(chan struct{})
 		go func() {

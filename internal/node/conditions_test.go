@@ -48,7 +48,7 @@ func (p *peer) setConditions(c wire.Conditions) {
 
 // linkOf returns the link of a node to its only peer, nil if it is down.
 func (r *running) linkOf() (l *link) {
-	r.node.do(func(s *driver) { l = s.peers[0].link })
+	r.node.do(func(d *driver) { l = d.peers[0].link })
 	return l
 }
 
@@ -87,14 +87,14 @@ func TestPacketsTakeTheirLatencyAndKeepTheirOrder(t *testing.T) {
 
 // carried returns a function that gives a packet to peer 1 of a node at the given time, and one that returns
 // what the writer of the link can take at a time.
-func carried(t *testing.T) (s *driver, put func(at time.Duration, line string), taken func(time.Duration) string) {
-	s, links := threePeers(t, "dedup")
-	s.alarm = time.NewTimer(time.Hour)
+func carried(t *testing.T) (d *driver, put func(at time.Duration, line string), taken func(time.Duration) string) {
+	d, links := threePeers(t, "dedup")
+	d.alarm = time.NewTimer(time.Hour)
 	put = func(at time.Duration, line string) {
-		s.clock.now, s.line = at, []byte(line)
-		require.True(t, s.carry(s.peers[0], s.cfg.OutboxLimit))
+		d.clock.now, d.line = at, []byte(line)
+		require.True(t, d.carry(d.peers[0], d.cfg.OutboxLimit))
 	}
-	return s, put, func(at time.Duration) string {
+	return d, put, func(at time.Duration) string {
 		out := links[0].out
 		out.release(at)
 		chunk := string(out.next(0))
@@ -105,8 +105,8 @@ func carried(t *testing.T) (s *driver, put func(at time.Duration, line string), 
 
 func TestAChangeOfTheLatencyKeepsTheOrder(t *testing.T) {
 	t.Parallel()
-	s, put, taken := carried(t)
-	one := s.peers[0]
+	d, put, taken := carried(t)
+	one := d.peers[0]
 	one.setConditions(wire.Conditions{Latency: "100ms"})
 	put(0, "a")
 	put(10*ms, "b")
@@ -124,7 +124,7 @@ func TestAChangeOfTheLatencyKeepsTheOrder(t *testing.T) {
 	one.setConditions(wire.Conditions{Latency: "1s"})
 	put(time.Second, "f")
 	cut := wire.Peer{ID: int(one.id), Addr: one.Addr, Conditions: wire.Conditions{Loss: 1}}
-	require.True(t, new(Node).addPeer(s, cut))
+	require.True(t, new(Node).addPeer(d, cut))
 	put(time.Second, "g")
 	assert.Empty(t, taken(math.MaxInt64), "a cut also loses what is on its way")
 }
@@ -143,35 +143,35 @@ func TestAWriterWakesWhenAPacketIsDue(t *testing.T) {
 func TestPacketsGetLost(t *testing.T) {
 	t.Parallel()
 	for _, loss := range []float64{0, 0.3, 1} {
-		s, _, taken := carried(t)
-		s.peers[0].setConditions(wire.Conditions{Loss: loss})
+		d, _, taken := carried(t)
+		d.peers[0].setConditions(wire.Conditions{Loss: loss})
 		const packets = 10_000
 		for range packets {
-			s.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: epidemic.Request}})
+			d.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: epidemic.Request}})
 		}
 		left := strings.Count(taken(0), epidemic.Request.Verb)
 		deviation := math.Sqrt(packets * loss * (1 - loss))
 		assert.InDelta(t, packets*(1-loss), left, 6*deviation, "loss %g", loss)
-		assert.EqualValues(t, packets, s.traffic.ControlSent, "the sender notices nothing")
+		assert.EqualValues(t, packets, d.traffic.ControlSent, "the sender notices nothing")
 	}
 }
 
 // What is held fills the outbox, but clients do not wait for it.
 func TestHeldPacketsCountTowardsTheLimitOnly(t *testing.T) {
 	t.Parallel()
-	s, put, taken := carried(t)
-	s.peers, s.cfg.OutboxLimit = s.peers[:1], 10*highWater
-	one := s.peers[0]
+	d, put, taken := carried(t)
+	d.peers, d.cfg.OutboxLimit = d.peers[:1], 10*highWater
+	one := d.peers[0]
 	one.setConditions(wire.Conditions{Latency: "10ms"})
-	put(0, strings.Repeat("x", s.cfg.OutboxLimit))
-	assert.Empty(t, s.congested())
-	s.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: epidemic.Request}})
+	put(0, strings.Repeat("x", d.cfg.OutboxLimit))
+	assert.Empty(t, d.congested())
+	d.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: epidemic.Request}})
 	assert.True(t, one.link.dropping)
-	s.drained(one.link) // the writer has nothing to do, but the peer has not got everything
+	d.drained(one.link) // the writer has nothing to do, but the peer has not got everything
 	assert.True(t, one.link.dropping)
-	assert.EqualValues(t, 1, s.traffic.Overflows)
+	assert.EqualValues(t, 1, d.traffic.Overflows)
 	assert.NotEmpty(t, taken(10*ms))
-	s.drained(one.link)
+	d.drained(one.link)
 	assert.False(t, one.link.dropping)
 }
 
@@ -239,9 +239,9 @@ func TestACutLosesOneDirectionAndThenBothReconcile(t *testing.T) {
 			var before, after int64
 			nw.nodes[from].node.do(func(*driver) { before = up.out.written + int64(up.out.backlog()) })
 			nw.publish(from, "lost")
-			nw.nodes[from].node.do(func(s *driver) {
+			nw.nodes[from].node.do(func(d *driver) {
 				after = up.out.written + int64(up.out.backlog())
-				assert.Positive(t, s.traffic.RelaysSent)
+				assert.Positive(t, d.traffic.RelaysSent)
 			})
 			assert.Equal(t, before, after, "nothing leaves")
 			nw.publish(to, "arrives")
@@ -269,7 +269,7 @@ func TestSeparatedPeersHaveNoLinkUntilItIsOver(t *testing.T) {
 			assert.Nil(t, nw.nodes[first].linkOf(), "it ends at once")
 			nw.setConditions(second, first, wire.Conditions{Separated: true})
 			assert.Nil(t, nw.nodes[second].linkOf())
-			nw.nodes[1].node.do(func(s *driver) { assert.Nil(t, s.peers[0].stop, "it does not dial") })
+			nw.nodes[1].node.do(func(d *driver) { assert.Nil(t, d.peers[0].stop, "it does not dial") })
 			nw.linked() // nobody waits for this link
 			open := `{"peer":1,"network":"test","run":"run-1"}`
 			answer, err := io.ReadAll(strangerAs(t, nw.nodes[2].addr, open))

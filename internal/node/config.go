@@ -12,7 +12,7 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
-	"gossip/internal/secure"
+	"gossip/internal/keytls"
 	"gossip/internal/wire"
 )
 
@@ -38,7 +38,7 @@ type Config struct {
 	// Key signs datagrams. It is the same at all nodes, and a secret.
 	Key []byte
 	// TLS, unless nil, is the key that both ends of every connection prove. The kernel is not asked then.
-	TLS *secure.Key
+	TLS *keytls.Key
 	// Open makes the node serve everybody, not only its own user and root.
 	Open bool
 	// DurableDir is the directory for the journal of the node's messages. Without it none is written.

@@ -18,7 +18,7 @@ import (
 type connection struct {
 	net.Conn
 	unidentified  bool            // it has hung up before the node could ask who it was, or is foreign
-	foreign       bool            // see caller.Foreign
+	foreign       bool            // see peercred.Foreign
 	markRead      func()          // tells admit that the first request is read and counted; may be called again
 	accepted      []gossip.Packet // messages that are published and whose reply is pending
 	silentSince   atomic.Int64    // Unix ns; 0 while the node works for the client
@@ -153,7 +153,7 @@ func socketLimit() int {
 // connectionLimit leaves a file for each link, and for each connection that waits to be admitted.
 func (n *Node) connectionLimit() int {
 	var peers int
-	n.do(func(s *driver) { peers = len(s.peers) })
+	n.do(func(d *driver) { peers = len(d.peers) })
 	return min(n.cfg.MaxConnections, max(socketLimit()-peers-n.queueLength, minConnections))
 }
 

@@ -19,20 +19,20 @@ func relayFrom(peer gossip.NodeID, text string, ns int64) gossip.Packet {
 // A spare is delivered without a relay, so the duplicates are not the relays minus the deliveries.
 func TestOnlyCopiesOfStoredMessagesAreDuplicates(t *testing.T) {
 	t.Parallel()
-	s, _ := threePeers(t, "dedup")
-	s.repairLog, s.alarm = time.NewTimer(time.Hour), time.NewTimer(time.Hour)
-	peer := s.peers[0].id
+	d, _ := threePeers(t, "dedup")
+	d.repairLog, d.alarm = time.NewTimer(time.Hour), time.NewTimer(time.Hour)
+	peer := d.peers[0].id
 	for range 3 {
-		require.NoError(t, s.receivePacket(peer, relayFrom(peer, "thrice", 1)))
+		require.NoError(t, d.receivePacket(peer, relayFrom(peer, "thrice", 1)))
 	}
-	kept, _ := s.core.KeepSpare(relayFrom(peer, "spare", 2))
+	kept, _ := d.core.KeepSpare(relayFrom(peer, "spare", 2))
 	require.True(t, kept)
-	_, err := s.step(gossip.Event{Kind: gossip.LinkDown, Peer: peer})
+	_, err := d.step(gossip.Event{Kind: gossip.LinkDown, Peer: peer})
 	require.NoError(t, err)
-	_, err = s.publish("own", 1)
+	_, err = d.publish("own", 1)
 	require.NoError(t, err)
 
-	status := s.status()
+	status := d.status()
 	assert.Equal(t, 3, status.Messages)
 	assert.EqualValues(t, 3, status.Traffic.RelaysReceived)
 	assert.EqualValues(t, 2, status.Counts.Duplicates)
@@ -41,11 +41,11 @@ func TestOnlyCopiesOfStoredMessagesAreDuplicates(t *testing.T) {
 
 func TestTheSumOfDelaysDoesNotOverflow(t *testing.T) {
 	t.Parallel()
-	s, _ := threePeers(t, "dedup")
+	d, _ := threePeers(t, "dedup")
 	const century = 100 * 365 * 24 * time.Hour
 	for range 4 {
-		s.countDelay(century)
+		d.countDelay(century)
 	}
-	assert.Equal(t, time.Duration(math.MaxInt64), s.traffic.DelaySum)
-	assert.Equal(t, 4*century.Seconds(), s.counts.DelaySeconds)
+	assert.Equal(t, time.Duration(math.MaxInt64), d.traffic.DelaySum)
+	assert.Equal(t, 4*century.Seconds(), d.counts.DelaySeconds)
 }

@@ -32,31 +32,31 @@ func (c Config) header(from, to gossip.NodeID, at time.Duration, body []byte) []
 
 // sendOfMembership sends a packet of the membership. On a link it gets room beyond the limit: a peer that is
 // slow must not take this node for dead.
-func (s *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
-	s.traffic.MemberSent++
-	s.traffic.MemberBytesSent += int64(wire.Size(p))
-	s.line = wire.AppendPacket(s.appendAddresses(s.line[:0], p.Control.Members.List), p)
-	s.encoded = gossip.Packet{}
-	if !p.Datagram() || !s.sendDatagram(to, s.line) {
-		s.carry(s.reach(to), 2*s.cfg.OutboxLimit)
+func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
+	d.traffic.MemberSent++
+	d.traffic.MemberBytesSent += int64(wire.Size(p))
+	d.line = wire.AppendPacket(d.appendAddresses(d.line[:0], p.Control.Members.List), p)
+	d.encoded = gossip.Packet{}
+	if !p.Datagram() || !d.sendDatagram(to, d.line) {
+		d.carry(d.reach(to), 2*d.cfg.OutboxLimit)
 	}
 }
 
 // sendDatagram reports false if the lines have to take a link instead.
-func (s *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
-	socket, known := s.cfg.Datagrams, s.overlay.directory.addr(to)
+func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
+	socket, known := d.cfg.Datagrams, d.overlay.directory.addr(to)
 	if known == "" {
-		return s.peer(to) == nil // else it is lost
+		return d.peer(to) == nil // else it is lost
 	}
 	addr, err := netip.ParseAddrPort(known) // to look up a name could block
-	datagram := append(s.cfg.header(s.core.ID(), to, s.clock.now, body), body...)
+	datagram := append(d.cfg.header(d.core.ID(), to, d.clock.now, body), body...)
 	if socket == nil || err != nil || len(datagram) > maxDatagram {
 		return false
 	}
 	write := func() { _, _ = socket.WriteTo(datagram, net.UDPAddrFromAddrPort(addr)) } // it may get lost
 	var way peer
-	way.set(wire.Peer{Conditions: s.overlay.conditions[to]})
-	switch delay, isLost := s.drawFate(&way); {
+	way.set(wire.Peer{Conditions: d.overlay.conditions[to]})
+	switch delay, isLost := d.drawFate(&way); {
 	case isLost || way.Separated:
 	case delay > 0:
 		time.AfterFunc(delay, write)
@@ -92,14 +92,14 @@ func (n *Node) receiveDatagram(datagram []byte) error {
 	if err != nil || !hmac.Equal(header, n.cfg.header(from, gossip.NodeID(n.cfg.ID), at, body)) {
 		return errors.New("the datagram is not signed with the network's key")
 	}
-	n.do(func(s *driver) {
-		if at < s.overlay.createdAt {
+	n.do(func(d *driver) {
+		if at < d.overlay.createdAt {
 			return
 		}
-		if addr := senderAddr(from, body); s.hasMoved(from, addr) {
-			n.holdDatagram(s, from, addr, bytes.Clone(body))
+		if addr := senderAddr(from, body); d.hasMoved(from, addr) {
+			n.holdDatagram(d, from, addr, bytes.Clone(body))
 		} else {
-			err = s.receiveSigned(from, body)
+			err = d.receiveSigned(from, body)
 		}
 	})
 	return err
@@ -114,12 +114,12 @@ func senderAddr(from gossip.NodeID, body []byte) string {
 	return ""
 }
 
-func (s *driver) receiveSigned(from gossip.NodeID, body []byte) error {
+func (d *driver) receiveSigned(from gossip.NodeID, body []byte) error {
 	addresses, line, _ := bytes.Cut(bytes.TrimPrefix(body, []byte(wire.VerbAt+":")), []byte("\n"))
-	if err := s.learnAddresses(from, addresses); err != nil {
+	if err := d.learnAddresses(from, addresses); err != nil {
 		return err
 	}
-	packet, err := s.parser.Line(bytes.TrimSuffix(line, []byte("\n")))
+	packet, err := d.parser.Line(bytes.TrimSuffix(line, []byte("\n")))
 	if err != nil {
 		return err
 	}
@@ -127,5 +127,5 @@ func (s *driver) receiveSigned(from gossip.NodeID, body []byte) error {
 		return fmt.Errorf("%s must be sent over a link, not in a datagram", packet.Kind.Verb)
 	}
 	packet.Control.Members.Datagram = true
-	return s.receivePacket(from, packet)
+	return d.receivePacket(from, packet)
 }

@@ -11,14 +11,14 @@ import (
 // verbs that were added later, and has the same version number. So only its errors identify it.
 
 // noteOldPeer adapts a link if an error line from its peer is one of that release.
-func (s *driver) noteOldPeer(l *link, complaint []byte) {
+func (d *driver) noteOldPeer(l *link, complaint []byte) {
 	says := func(text string) bool { return bytes.Contains(complaint, []byte(text)) }
 	if l.isOld || !says("is unknown, comes twice, or has no value") && !says("is no verb of a link") {
 		return
 	}
 	l.isOld = true
-	s.refuseKeeps(l)
-	s.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer}) // both ends repeat the refused reconciliation
+	d.refuseKeeps(l)
+	d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer}) // both ends repeat the refused reconciliation
 }
 
 // forOldPeer returns a packet without the optional fields that such a peer refuses.

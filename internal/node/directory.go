@@ -62,10 +62,10 @@ func (d *directory) sweep(isNeeded func(gossip.NodeID) bool) {
 }
 
 // appendAddresses appends the /AT line that goes before a packet: where this node and the members listen.
-func (s *driver) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
-	b = fmt.Appendf(b, "%s:%d=%s", wire.VerbAt, s.cfg.ID, s.cfg.Addr)
+func (d *driver) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
+	b = fmt.Appendf(b, "%s:%d=%s", wire.VerbAt, d.cfg.ID, d.cfg.Addr)
 	for _, m := range members {
-		if addr := s.overlay.directory.addr(m.ID); addr != "" && !m.State.Gone() {
+		if addr := d.overlay.directory.addr(m.ID); addr != "" && !m.State.Gone() {
 			b = fmt.Appendf(b, " %d=%s", m.ID, addr)
 		}
 	}
@@ -73,21 +73,21 @@ func (s *driver) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
 }
 
 // learnAddresses handles the payload of an /AT line. Only a member itself can change its address.
-func (s *driver) learnAddresses(from gossip.NodeID, payload []byte) error {
+func (d *driver) learnAddresses(from gossip.NodeID, payload []byte) error {
 	for word := range strings.FieldsSeq(string(payload)) {
 		digits, addr, _ := strings.Cut(word, "=")
 		id, err := wire.ParseNodeID([]byte(digits))
-		if err != nil || int(id) > s.cfg.largestID() || CheckAddr(addr) != nil {
+		if err != nil || int(id) > d.cfg.largestID() || CheckAddr(addr) != nil {
 			return fmt.Errorf("invalid address %.40q; expected ID=HOST:PORT with an ID of this network", word)
 		}
 		host, _, _ := net.SplitHostPort(addr)
-		if s.cfg.asksKernel() && !IsLoopback(host) {
+		if d.cfg.asksKernel() && !IsLoopback(host) {
 			return fmt.Errorf("%.40q is not a loopback address, and this node runs without --open", word)
 		}
-		_, known := s.overlay.directory.find(id)
+		_, known := d.overlay.directory.find(id)
 		mayChange := id == from && !net.ParseIP(host).IsUnspecified() // 0.0.0.0 would lead to this machine
-		if int(id) != s.cfg.ID && (!known || mayChange) {
-			s.overlay.directory.set(id, addr)
+		if int(id) != d.cfg.ID && (!known || mayChange) {
+			d.overlay.directory.set(id, addr)
 		}
 	}
 	return nil

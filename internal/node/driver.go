@@ -70,304 +70,304 @@ func newDriver(cfg Config) (_ *driver, err error) {
 			return nil, err
 		}
 	}
-	s := &driver{cfg: cfg, protocol: cfg.Protocol.Info(), params: []wire.Param{}}
+	d := &driver{cfg: cfg, protocol: cfg.Protocol.Info(), params: []wire.Param{}}
 	for _, setting := range cfg.Protocol.Settings() {
-		s.params = append(s.params, wire.Param(setting))
+		d.params = append(d.params, wire.Param(setting))
 	}
-	var peers gossip.Peers = &s.peers
+	var peers gossip.Peers = &d.peers
 	if cfg.hasMembership() {
-		s.overlay = new(overlay)
-		peers = &s.overlay.contacts
+		d.overlay = new(overlay)
+		peers = &d.overlay.contacts
 	}
-	if s.core, err = cfg.newCore(peers); err != nil {
+	if d.core, err = cfg.newCore(peers); err != nil {
 		return nil, err
 	}
-	s.parser = wire.NewParser(s.core)
-	s.clock.now = cfg.NotBefore
-	s.clock.tick()
-	if s.overlay != nil {
-		s.overlay.createdAt = s.clock.now
+	d.parser = wire.NewParser(d.core)
+	d.clock.now = cfg.NotBefore
+	d.clock.tick()
+	if d.overlay != nil {
+		d.overlay.createdAt = d.clock.now
 	}
 	if cfg.DurableDir != "" {
-		err = s.openJournal()
+		err = d.openJournal()
 	}
-	s.fetch.isComplete = cfg.Founder && s.damage == ""
-	return s, err
+	d.fetch.isComplete = cfg.Founder && d.damage == ""
+	return d, err
 }
 
 // fireTimers passes the timers that are due to the core, and sets the alarm for the next one.
-func (s *driver) fireTimers() {
-	if s.overlay != nil {
-		s.sweep()
+func (d *driver) fireTimers() {
+	if d.overlay != nil {
+		d.sweep()
 	}
 	for {
-		timer, due := s.timers.Due(s.clock.now)
+		timer, due := d.timers.Due(d.clock.now)
 		if !due {
-			s.setAlarm()
+			d.setAlarm()
 			return
 		}
-		s.step(gossip.Event{Kind: gossip.TimerFired, Timer: timer})
+		d.step(gossip.Event{Kind: gossip.TimerFired, Timer: timer})
 	}
 }
 
-func (s *driver) setAlarm() {
-	if at, waits := s.timers.Next(); waits {
-		s.alarm.Reset(at - s.clock.now)
+func (d *driver) setAlarm() {
+	if at, waits := d.timers.Next(); waits {
+		d.alarm.Reset(at - d.clock.now)
 	}
 }
 
 // receive handles a line from a link. The peer gets an error for a bad one. Its own errors are only logged.
-func (s *driver) receive(l *link, line []byte) {
+func (d *driver) receive(l *link, line []byte) {
 	if l.isForgotten {
 		return // the link was replaced, or its peer removed: the next link makes up for it
 	}
-	l.heardAt = s.clock.now
-	if err := s.handleLine(l, line); err != nil {
-		s.cfg.Log.Warn("bad line from a peer", "peer", l.peer, "err", err)
-		s.write(l, wire.AppendJSON(nil, wire.ErrorReply{Error: err.Error()}))
+	l.heardAt = d.clock.now
+	if err := d.handleLine(l, line); err != nil {
+		d.cfg.Log.Warn("bad line from a peer", "peer", l.peer, "err", err)
+		d.write(l, wire.AppendJSON(nil, wire.ErrorReply{Error: err.Error()}))
 	}
 }
 
-func (s *driver) handleLine(l *link, line []byte) error {
+func (d *driver) handleLine(l *link, line []byte) error {
 	switch payload, isKeep := bytes.CutPrefix(line, []byte(wire.VerbKeep+":")); {
 	case isKeep && utf8.Valid(payload):
-		return s.keep(l, payload)
-	case s.overlay != nil && bytes.HasPrefix(line, []byte(wire.VerbAt+":")):
-		return s.learnAddresses(l.peer, line[len(wire.VerbAt+":"):])
+		return d.keep(l, payload)
+	case d.overlay != nil && bytes.HasPrefix(line, []byte(wire.VerbAt+":")):
+		return d.learnAddresses(l.peer, line[len(wire.VerbAt+":"):])
 	case string(line) == keptRequest:
-		s.replyKept(l)
+		d.replyKept(l)
 	case string(line) == keptAll, string(line) == keptNotAll:
-		s.receiveKept(l, string(line) == keptAll)
+		d.receiveKept(l, string(line) == keptAll)
 	case string(line) == leaving:
 		l.ended = io.EOF
 	case len(line) > 0 && line[0] == '{':
-		s.cfg.Log.Warn("a peer complains", "peer", l.peer, "line", string(line[:min(len(line), 200)]))
-		s.noteOldPeer(l, line)
+		d.cfg.Log.Warn("a peer complains", "peer", l.peer, "line", string(line[:min(len(line), 200)]))
+		d.noteOldPeer(l, line)
 	default:
-		packet, err := s.parser.Line(line)
+		packet, err := d.parser.Line(line)
 		if err != nil {
 			return err
 		}
-		return s.receivePacket(l.peer, packet)
+		return d.receivePacket(l.peer, packet)
 	}
 	return nil
 }
 
 // receivePacket checks a packet and passes it to the core. The copy in the driver saves an allocation.
-func (s *driver) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
-	if err := s.core.Check(from, packet); err != nil {
+func (d *driver) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
+	if err := d.core.Check(from, packet); err != nil {
 		return err
 	}
-	s.countReceived(&packet)
-	s.packet = packet
-	ev := gossip.Event{Kind: gossip.Receive, Peer: from, Packet: &s.packet}
+	d.countReceived(&packet)
+	d.packet = packet
+	ev := gossip.Event{Kind: gossip.Receive, Peer: from, Packet: &d.packet}
 	if packet.Kind == gossip.Offer || packet.Kind == gossip.Delta {
-		s.receiveState(ev)
-		s.noteStatePacket(from, packet.Control.State)
+		d.receiveState(ev)
+		d.noteStatePacket(from, packet.Control.State)
 	} else {
-		s.step(ev)
+		d.step(ev)
 	}
-	s.packet = gossip.Packet{}
+	d.packet = gossip.Packet{}
 	return nil
 }
 
 // step passes an event to the core and carries out its actions. It returns the first message that was
 // delivered, nil if there was none. Only a client's request can cause an error.
-func (s *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
-	if s.actions, err = s.core.Step(s.clock.now, ev, s.actions[:0]); err != nil {
+func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
+	if d.actions, err = d.core.Step(d.clock.now, ev, d.actions[:0]); err != nil {
 		return nil, err
 	}
 	hasNewPeers, hasNewState := false, false
-	for i := range s.actions {
-		a := &s.actions[i]
+	for i := range d.actions {
+		a := &d.actions[i]
 		switch a.Kind {
 		case gossip.Deliver:
-			s.deliver(a)
+			d.deliver(a)
 			delivered = cmp.Or(delivered, a.Packet.Message)
 		case gossip.SetTimer:
-			if s.timers.Set(a.At, a.Timer) {
-				s.setAlarm()
+			if d.timers.Set(a.At, a.Timer) {
+				d.setAlarm()
 			}
 		case gossip.DropTimer:
-			s.timers.Drop(a.Timer)
-			s.setAlarm()
+			d.timers.Drop(a.Timer)
+			d.setAlarm()
 		case gossip.Send:
-			s.send(a)
+			d.send(a)
 		case gossip.Conflict, gossip.Replace:
-			s.noteConflict(a)
+			d.noteConflict(a)
 		case gossip.Notify:
-			s.noteMember(a)
+			d.noteMember(a)
 		case gossip.NewPeers:
 			hasNewPeers = true
 		case gossip.StateChanged:
-			s.noteState(a)
+			d.noteState(a)
 			hasNewState = a.Peer != 0
 		case gossip.StateExpired:
-			s.noteState(a)
+			d.noteState(a)
 		}
 	}
-	clear(s.actions) // so that they keep no path in memory
-	s.encoded = gossip.Packet{}
+	clear(d.actions) // so that they keep no path in memory
+	d.encoded = gossip.Packet{}
 	if hasNewPeers {
-		s.followPeers()
+		d.followPeers()
 	}
 	if hasNewState {
-		s.announceTags()
+		d.announceTags()
 	}
-	if s.protocol.Aggregates() {
-		s.reportEstimate()
+	if d.protocol.Aggregates() {
+		d.reportEstimate()
 	}
 	return delivered, nil
 }
 
-func (s *driver) noteConflict(a *gossip.Action) {
+func (d *driver) noteConflict(a *gossip.Action) {
 	m := a.Packet.Message
-	s.cfg.Log.Warn("conflict: two texts have the same origin and time", "origin", m.Origin, "time_ns", m.Time,
+	d.cfg.Log.Warn("conflict: two texts have the same origin and time", "origin", m.Origin, "time_ns", m.Time,
 		"peer", a.Peer, "kept", fmt.Sprintf("%.40s", m.Text), "replaced", a.Kind == gossip.Replace)
 	if a.Kind == gossip.Replace {
-		s.persist(a.Packet)
+		d.persist(a.Packet)
 	}
 }
 
-func (s *driver) deliver(a *gossip.Action) {
-	s.persist(a.Packet)
-	for _, w := range s.watchers {
-		w.delivered(s.cfg.ID, s.clock.now, a)
+func (d *driver) deliver(a *gossip.Action) {
+	d.persist(a.Packet)
+	for _, w := range d.watchers {
+		w.delivered(d.cfg.ID, d.clock.now, a)
 	}
 	if a.Peer == 0 {
-		s.counts.Accepted++ // a client published it here
+		d.counts.Accepted++ // a client published it here
 		return
 	}
-	delay := max(0, s.clock.now-time.Duration(a.Packet.Message.Time)) // the clocks of two machines differ
-	s.countDelay(delay)
+	delay := max(0, d.clock.now-time.Duration(a.Packet.Message.Time)) // the clocks of two machines differ
+	d.countDelay(delay)
 	if a.Packet.Kind == gossip.Repair {
-		s.traffic.Repaired++
-		isRoutine := s.protocol.RepairsLoss() && delay <= 10*time.Second
+		d.traffic.Repaired++
+		isRoutine := d.protocol.RepairsLoss() && delay <= 10*time.Second
 		if !isRoutine {
-			if s.repaired++; s.repaired == 1 {
-				s.repairLog.Reset(time.Second) // one line for all that come until then
+			if d.repaired++; d.repaired == 1 {
+				d.repairLog.Reset(time.Second) // one line for all that come until then
 			}
 		}
 	}
 }
 
-func (s *driver) logRepaired() {
-	s.cfg.Log.Info("reconciliation brought missing messages", "messages", s.repaired)
-	s.repaired = 0
+func (d *driver) logRepaired() {
+	d.cfg.Log.Info("reconciliation brought missing messages", "messages", d.repaired)
+	d.repaired = 0
 }
 
 // send puts a packet into the outbox of a peer, or drops it if there is no link or no room. The core makes up
 // for it when the link is up and has room again.
-func (s *driver) send(a *gossip.Action) {
+func (d *driver) send(a *gossip.Action) {
 	if a.Packet.Kind.OfMembership() {
-		s.sendOfMembership(a.Peer, a.Packet)
+		d.sendOfMembership(a.Peer, a.Packet)
 		return
 	}
-	p := s.peer(a.Peer)
-	if p == nil && s.overlay != nil {
-		p = s.reach(a.Peer)
+	p := d.peer(a.Peer)
+	if p == nil && d.overlay != nil {
+		p = d.reach(a.Peer)
 	}
 	if p == nil || p.link == nil || p.link.dropping {
 		return
 	}
-	s.markIncomplete(a.Packet)
-	s.markVolatile(a.Packet)
+	d.markIncomplete(a.Packet)
+	d.markVolatile(a.Packet)
 	if p.link.isOld {
 		a.Packet = forOldPeer(a.Packet)
 	}
-	limit := s.cfg.OutboxLimit
-	resent := s.resentNextCycle(a.Packet.Kind)
+	limit := d.cfg.OutboxLimit
+	resent := d.resentNextCycle(a.Packet.Kind)
 	if resent {
 		limit /= 2 // the other half is for packets that are sent only once
 		if p.link.out.lacksRoom(len(a.Packet.Message.Text), limit) {
 			return // before encoding it
 		}
 	}
-	if s.encoded != a.Packet { // most relays go to several peers
-		s.line = wire.AppendPacket(s.line[:0], a.Packet)
-		s.encoded = a.Packet
+	if d.encoded != a.Packet { // most relays go to several peers
+		d.line = wire.AppendPacket(d.line[:0], a.Packet)
+		d.encoded = a.Packet
 	}
 	switch {
-	case len(s.line) > s.cfg.lineLimit():
-		s.dropped++
-		s.cfg.Log.Error("relay dropped: no peer takes so long a line", "peer", p.id, "bytes", len(s.line))
-	case s.carry(p, limit):
-		s.countSent(a.Packet.Kind)
+	case len(d.line) > d.cfg.lineLimit():
+		d.dropped++
+		d.cfg.Log.Error("relay dropped: no peer takes so long a line", "peer", p.id, "bytes", len(d.line))
+	case d.carry(p, limit):
+		d.countSent(a.Packet.Kind)
 	case !resent:
-		s.overflow(p.link)
+		d.overflow(p.link)
 	}
 }
 
-// carry puts the packet in s.line into the outbox of a peer, or loses it, as the conditions say. It reports
+// carry puts the packet in d.line into the outbox of a peer, or loses it, as the conditions say. It reports
 // false if there is no room. What gets lost counts as sent: the sender does not notice.
-func (s *driver) carry(p *peer, limit int) bool {
-	delay, isLost := s.drawFate(p)
-	p.link.sentAt = s.clock.now + delay
-	return isLost || p.link.out.hold(s.line, limit, s.clock.now, delay)
+func (d *driver) carry(p *peer, limit int) bool {
+	delay, isLost := d.drawFate(p)
+	p.link.sentAt = d.clock.now + delay
+	return isLost || p.link.out.hold(d.line, limit, d.clock.now, delay)
 }
 
 // drawFate draws what the conditions of a peer do to one packet.
-func (s *driver) drawFate(p *peer) (delay time.Duration, isLost bool) {
-	if p.Latency != "" && !s.draining {
+func (d *driver) drawFate(p *peer) (delay time.Duration, isLost bool) {
+	if p.Latency != "" && !d.draining {
 		delay = time.Duration(p.latency.Draw(rand.Uint64()))
 	}
 	return delay, p.Loss > 0 && rand.Float64() < p.Loss
 }
 
-// countSent counts the packet in s.line as sent.
-func (s *driver) countSent(kind *gossip.PacketKind) {
-	size := int64(len(s.line))
-	s.traffic.BytesSent += size
+// countSent counts the packet in d.line as sent.
+func (d *driver) countSent(kind *gossip.PacketKind) {
+	size := int64(len(d.line))
+	d.traffic.BytesSent += size
 	if !kind.Payload() {
-		s.traffic.ControlSent++
-		s.traffic.ControlBytesSent += size
+		d.traffic.ControlSent++
+		d.traffic.ControlBytesSent += size
 		return
 	}
-	s.traffic.CountRelay(kind)
+	d.traffic.CountRelay(kind)
 }
 
 // resentNextCycle reports whether such packets are sent again in the next cycle, so that one may be dropped.
-func (s *driver) resentNextCycle(kind *gossip.PacketKind) bool {
-	return s.protocol.Style == gossip.Periodic && kind == gossip.Relay
+func (d *driver) resentNextCycle(kind *gossip.PacketKind) bool {
+	return d.protocol.Style == gossip.Periodic && kind == gossip.Relay
 }
 
-func (s *driver) write(l *link, b []byte) {
-	if !l.dropping && !l.out.append(b, s.cfg.OutboxLimit) {
-		s.overflow(l)
+func (d *driver) write(l *link, b []byte) {
+	if !l.dropping && !l.out.append(b, d.cfg.OutboxLimit) {
+		d.overflow(l)
 	}
 }
 
 // overflow is called when an outbox refused bytes. If it is closed, the link is about to end. If it is full,
 // the link drops everything until it is empty.
-func (s *driver) overflow(l *link) {
+func (d *driver) overflow(l *link) {
 	if l.out.closed {
 		return
 	}
 	l.dropping = true
-	s.traffic.Overflows++
-	s.cfg.Log.Warn("outbox full: the peer is too slow, and will have to reconcile",
-		"peer", l.peer, "limit_bytes", s.cfg.OutboxLimit)
+	d.traffic.Overflows++
+	d.cfg.Log.Warn("outbox full: the peer is too slow, and will have to reconcile",
+		"peer", l.peer, "limit_bytes", d.cfg.OutboxLimit)
 }
 
 // drained is called when the writer of a link has nothing to do. If packets were dropped, the core must know
 // when the peer has all others.
-func (s *driver) drained(l *link) {
+func (d *driver) drained(l *link) {
 	l.stalled = false
 	if !l.dropping || len(l.out.held) > 0 {
 		return
 	}
 	l.dropping = false
-	if p := s.peer(l.peer); p != nil && p.link == l {
-		s.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
+	if p := d.peer(l.peer); p != nil && p.link == l {
+		d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
 	}
 }
 
 // parseOneShotRelay parses a relay that did not come over a link. Its sender is the last node of its path,
 // which must be a peer.
-func (s *driver) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
-	packet, err := s.parser.Relay(payload)
-	if from := packet.Path.Last(); err == nil && !s.isPeer(from) {
-		err = fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, s.cfg.ID)
+func (d *driver) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
+	packet, err := d.parser.Relay(payload)
+	if from := packet.Path.Last(); err == nil && !d.isPeer(from) {
+		err = fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, d.cfg.ID)
 	}
 	return packet, err
 }

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/caller"
 	"gossip/internal/gossip"
+	"gossip/internal/peercred"
 	"gossip/internal/wire"
 )
 
@@ -53,14 +53,14 @@ type idClaims struct {
 }
 
 // claimsOf must get only IDs that the network can have.
-func (s *driver) claimsOf(id gossip.NodeID) *idClaims {
-	if s.claims == nil {
-		s.claims = make(map[gossip.NodeID]*idClaims)
+func (d *driver) claimsOf(id gossip.NodeID) *idClaims {
+	if d.claims == nil {
+		d.claims = make(map[gossip.NodeID]*idClaims)
 	}
-	if s.claims[id] == nil {
-		s.claims[id] = new(idClaims)
+	if d.claims[id] == nil {
+		d.claims[id] = new(idClaims)
 	}
-	return s.claims[id]
+	return d.claims[id]
 }
 
 // mayDial reports whether an address that a peer gives as its own leads to that peer.
@@ -71,24 +71,24 @@ func (c Config) mayDial(addr string) bool {
 }
 
 // otherAddrOf returns the address of another process that may have the ID of a claimant, or "".
-func (s *driver) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
+func (d *driver) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
 	var holder process
-	if c := s.claims[id]; c != nil {
+	if c := d.claims[id]; c != nil {
 		holder = c.holder
 	}
 	switch {
-	case s.overlay != nil:
-		addr = s.overlay.directory.addr(id)
-		if addr == "" && int(id) <= s.cfg.largestID() && int(id) != s.cfg.ID && s.cfg.mayDial(claimant.addr) {
-			s.overlay.directory.set(id, claimant.addr) // before a second claimant comes
+	case d.overlay != nil:
+		addr = d.overlay.directory.addr(id)
+		if addr == "" && int(id) <= d.cfg.largestID() && int(id) != d.cfg.ID && d.cfg.mayDial(claimant.addr) {
+			d.overlay.directory.set(id, claimant.addr) // before a second claimant comes
 		}
-	case s.peer(id) == nil:
-	case s.cfg.mayDial(holder.addr):
+	case d.peer(id) == nil:
+	case d.cfg.mayDial(holder.addr):
 		addr = holder.addr
 	default:
-		addr = s.peer(id).Addr
+		addr = d.peer(id).Addr
 	}
-	if addr == claimant.addr || holder == claimant && !s.cfg.mayDial(claimant.addr) {
+	if addr == claimant.addr || holder == claimant && !d.cfg.mayDial(claimant.addr) {
 		return ""
 	}
 	return addr
@@ -97,23 +97,23 @@ func (s *driver) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
 // admitProcess decides whether a process may use an ID. It can take as long as inquiryTimeout.
 func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) {
 	var other process
-	n.do(func(s *driver) { other.addr = s.otherAddrOf(id, claimant) })
+	n.do(func(d *driver) { other.addr = d.otherAddrOf(id, claimant) })
 	if other.addr == "" {
 		return nil
 	}
 	status, lives := n.inquire(int(id), other.addr)
 	other.startedNS = status.StartedNS
-	n.do(func(s *driver) {
+	n.do(func(d *driver) {
 		if lives && other.startedNS < claimant.startedNS {
-			refusal = s.noteDuplicate(id, other, claimant)
+			refusal = d.noteDuplicate(id, other, claimant)
 			return
 		}
 		if lives && other.startedNS > claimant.startedNS { // equal times mean one process
-			s.endLinksTo(id, s.noteDuplicate(id, claimant, other))
+			d.endLinksTo(id, d.noteDuplicate(id, claimant, other))
 		}
-		s.claimsOf(id).holder = claimant
-		if s.overlay != nil && s.cfg.mayDial(claimant.addr) {
-			s.overlay.directory.set(id, claimant.addr)
+		d.claimsOf(id).holder = claimant
+		if d.overlay != nil && d.cfg.mayDial(claimant.addr) {
+			d.overlay.directory.set(id, claimant.addr)
 		}
 	})
 	return refusal
@@ -121,44 +121,44 @@ func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) 
 
 // endLinksTo makes the later of two processes open a new link, which is refused. Without a membership, the
 // link of the first one replaces its link anyway.
-func (s *driver) endLinksTo(id gossip.NodeID, why error) {
-	if s.overlay != nil && len(s.overlay.linksTo(id)) > 0 {
-		s.endLink(s.overlay.linksTo(id)[0], why)
+func (d *driver) endLinksTo(id gossip.NodeID, why error) {
+	if d.overlay != nil && len(d.overlay.linksTo(id)) > 0 {
+		d.endLink(d.overlay.linksTo(id)[0], why)
 	}
 }
 
-func (s *driver) noteDuplicate(id gossip.NodeID, first, later process) *DuplicateError {
-	if c := s.claimsOf(id); s.clock.now >= c.nextWarning {
-		c.nextWarning = s.clock.now + warningPause
-		s.cfg.Log.Warn("duplicate node ID: two live nodes have it; give the later one another --id",
+func (d *driver) noteDuplicate(id gossip.NodeID, first, later process) *DuplicateError {
+	if c := d.claimsOf(id); d.clock.now >= c.nextWarning {
+		c.nextWarning = d.clock.now + warningPause
+		d.cfg.Log.Warn("duplicate node ID: two live nodes have it; give the later one another --id",
 			"id", id, "first_addr", first.addr, "later_addr", later.addr)
 	}
 	return &DuplicateError{ID: int(id), First: first.addr, Later: later.addr}
 }
 
 // hasMoved reports whether a member gives another address than it had.
-func (s *driver) hasMoved(id gossip.NodeID, addr string) bool {
-	known := s.overlay.directory.addr(id)
-	return known != "" && known != addr && s.cfg.mayDial(addr)
+func (d *driver) hasMoved(id gossip.NodeID, addr string) bool {
+	known := d.overlay.directory.addr(id)
+	return known != "" && known != addr && d.cfg.mayDial(addr)
 }
 
 // holdDatagram handles a datagram once the new address of its sender is admitted. Others that come from there
 // meanwhile are lost.
-func (n *Node) holdDatagram(s *driver, from gossip.NodeID, addr string, body []byte) {
-	c := s.claimsOf(from)
-	if s.clock.now < c.nextInquiry || n.ctx.Err() != nil {
+func (n *Node) holdDatagram(d *driver, from gossip.NodeID, addr string, body []byte) {
+	c := d.claimsOf(from)
+	if d.clock.now < c.nextInquiry || n.ctx.Err() != nil {
 		return
 	}
-	c.nextInquiry = s.clock.now + inquiryPause
+	c.nextInquiry = d.clock.now + inquiryPause
 	n.tasks.Go(func() {
 		status, lives := n.inquire(int(from), addr)
 		if !lives {
 			status.StartedNS = math.MaxInt64 // it may move, but not displace a live node
 		}
 		if n.admitProcess(from, process{addr, status.StartedNS}) == nil {
-			n.do(func(s *driver) {
+			n.do(func(d *driver) {
 				c.nextInquiry = 0
-				_ = s.receiveSigned(from, body) // an invalid one counts as lost
+				_ = d.receiveSigned(from, body) // an invalid one counts as lost
 			})
 		}
 	})
@@ -178,7 +178,7 @@ func (n *Node) inquire(id int, addr string) (status wire.Status, lives bool) {
 	in := wire.NewReader(conn, n.cfg.lineLimit(), nil)
 	defer in.Release()
 	_, _ = io.WriteString(conn, wire.VerbOpen+":{}\n"+wire.VerbStatus+":\n") // or else reading fails
-	if _, err := in.Line(); err != nil || n.callerOf(conn) != caller.Owner {
+	if _, err := in.Line(); err != nil || n.callerOf(conn) != peercred.Owner {
 		return status, false
 	}
 	line, err := in.Line()
@@ -211,9 +211,9 @@ func (n *Node) awaitDialers(dialers []wire.Peer) {
 
 // checkDialer reports whether there is nothing left to ask of a peer.
 func (n *Node) checkDialer(dialer wire.Peer) (isDone bool) {
-	n.do(func(s *driver) {
-		p := s.peer(gossip.NodeID(dialer.ID))
-		isDone = p == nil || p.link != nil || dialer.ID > s.cfg.ID
+	n.do(func(d *driver) {
+		p := d.peer(gossip.NodeID(dialer.ID))
+		isDone = p == nil || p.link != nil || dialer.ID > d.cfg.ID
 	})
 	if isDone {
 		return true
@@ -228,7 +228,7 @@ func (n *Node) checkDialer(dialer wire.Peer) (isDone bool) {
 	case lives && status.StartedNS < self.startedNS:
 		n.giveUpID(other.addr)
 	case lives && status.StartedNS > self.startedNS:
-		n.do(func(s *driver) { _ = s.noteDuplicate(s.core.ID(), self, other) })
+		n.do(func(d *driver) { _ = d.noteDuplicate(d.core.ID(), self, other) })
 	}
 	return false
 }

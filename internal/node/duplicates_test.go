@@ -99,9 +99,9 @@ func TestFirstNodeKeepsItsIDWhereItIsKnownLater(t *testing.T) {
 	go func() { ended <- later.Run(running) }()
 	nw.believes(1, 2, "alive")
 
-	first.node.do(func(s *driver) {
-		require.NoError(t, s.learnAddresses(3, fmt.Appendf(nil, "1=%s", nw.nodes[1].addr)))
-		s.reach(1)
+	first.node.do(func(d *driver) {
+		require.NoError(t, d.learnAddresses(3, fmt.Appendf(nil, "1=%s", nw.nodes[1].addr)))
+		d.reach(1)
 	})
 	var got *DuplicateError
 	require.ErrorAs(t, <-ended, &got)

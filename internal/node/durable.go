@@ -30,32 +30,32 @@ func (c Config) checkJournal() error {
 }
 
 // openJournal opens the journal of a durable node, and gives the core its messages and its state.
-func (s *driver) openJournal() (err error) {
-	path := journal.Path(s.cfg.DurableDir, s.cfg.ID)
+func (d *driver) openJournal() (err error) {
+	path := journal.Path(d.cfg.DurableDir, d.cfg.ID)
 	var format1 format1Reader
-	restore := func(record []byte) error { return s.restore(record, &format1) }
-	if s.journal, s.damage, err = journal.Open(path, restore); err != nil {
+	restore := func(record []byte) error { return d.restore(record, &format1) }
+	if d.journal, d.damage, err = journal.Open(path, restore); err != nil {
 		return fmt.Errorf("open the journal: %w", err)
 	}
-	switch replica := s.core.State(); {
+	switch replica := d.core.State(); {
 	case replica == nil:
-	case s.damage == "":
+	case d.damage == "":
 		replica.MarkOwnWritesComplete()
-	case len(s.cfg.Peers) > 0:
+	case len(d.cfg.Peers) > 0:
 		replica.TrimDigest()
 	}
-	if s.damage != "" {
-		kept, err := s.journal.KeepCopy()
+	if d.damage != "" {
+		kept, err := d.journal.KeepCopy()
 		if err != nil {
 			return errors.Join(fmt.Errorf("the journal %s is damaged (%s), and keeping a copy failed: %w; "+
-				"make room in its directory, or move the file away", path, s.damage, err), s.journal.Close())
+				"make room in its directory, or move the file away", path, d.damage, err), d.journal.Close())
 		}
-		s.cfg.Log.Warn("the journal is damaged", "file", path, "damage", s.damage,
-			"messages", s.core.Store().Len(), "copy", kept)
-		s.damage += "; the damaged file is kept as " + kept
+		d.cfg.Log.Warn("the journal is damaged", "file", path, "damage", d.damage,
+			"messages", d.core.Store().Len(), "copy", kept)
+		d.damage += "; the damaged file is kept as " + kept
 	}
-	if s.damage != "" || s.journal.IsOutdated() {
-		s.rewriteJournal()
+	if d.damage != "" || d.journal.IsOutdated() {
+		d.rewriteJournal()
 	}
 	return nil
 }
@@ -68,7 +68,7 @@ func journalRecord(m *gossip.Message, relays uint8, first gossip.Arrival) []byte
 }
 
 // restore gives the core the content of a record.
-func (s *driver) restore(record []byte, format1 *format1Reader) error {
+func (d *driver) restore(record []byte, format1 *format1Reader) error {
 	if bytes.HasPrefix(record, []byte("{")) {
 		parse := parseStateRecord
 		if bytes.HasPrefix(record, []byte(format1Prefix)) {
@@ -76,8 +76,8 @@ func (s *driver) restore(record []byte, format1 *format1Reader) error {
 		}
 		delta, err := parse(record)
 		if err == nil {
-			s.core.RestoreState(s.clock.now, delta)
-			s.noteStateSize()
+			d.core.RestoreState(d.clock.now, delta)
+			d.noteStateSize()
 		}
 		return err
 	}
@@ -86,67 +86,67 @@ func (s *driver) restore(record []byte, format1 *format1Reader) error {
 	if err != nil {
 		return err
 	}
-	p, err := (&wire.Parser{Paths: s.core.Paths()}).Relay(payload)
+	p, err := (&wire.Parser{Paths: d.core.Paths()}).Relay(payload)
 	if err == nil {
-		s.core.Restore(p.Message, p.Relays, gossip.Arrival{Path: p.Path, At: time.Duration(at)})
+		d.core.Restore(p.Message, p.Relays, gossip.Arrival{Path: p.Path, At: time.Duration(at)})
 	}
 	return err
 }
 
 // persist appends a message to the journal, if the node has one. The path of the packet ends at this node.
-func (s *driver) persist(p gossip.Packet) {
-	if s.journal != nil {
-		s.journal.Append(journalRecord(p.Message, p.Relays, gossip.Arrival{Path: p.Path, At: s.clock.now}))
+func (d *driver) persist(p gossip.Packet) {
+	if d.journal != nil {
+		d.journal.Append(journalRecord(p.Message, p.Relays, gossip.Arrival{Path: p.Path, At: d.clock.now}))
 	}
 }
 
 // flushJournal writes what was appended, and keeps the file from growing with what is forgotten or replaced.
-func (s *driver) flushJournal() {
+func (d *driver) flushJournal() {
 	const slack = 1 << 20
-	size, content := s.journal.Size(), s.core.Store().Bytes()+s.stateUsage().Total
+	size, content := d.journal.Size(), d.core.Store().Bytes()+d.stateUsage().Total
 	// Escapes can make a text larger in the file than in the store, so the file must have grown, too.
-	if size > 2*max(content, s.rewrittenSize)+slack && s.clock.now >= s.nextRewrite {
-		s.rewriteJournal()
+	if size > 2*max(content, d.rewrittenSize)+slack && d.clock.now >= d.nextRewrite {
+		d.rewriteJournal()
 	}
-	before := s.diskErr
-	if s.diskErr = s.journal.Flush(); s.diskErr != nil && before == nil {
-		s.cfg.Log.Error("cannot write the journal: the node refuses new messages", "err", s.diskErr)
+	before := d.diskErr
+	if d.diskErr = d.journal.Flush(); d.diskErr != nil && before == nil {
+		d.cfg.Log.Error("cannot write the journal: the node refuses new messages", "err", d.diskErr)
 	}
 }
 
-func (s *driver) rewriteJournal() {
-	err := s.journal.Rewrite(func(yield func([]byte) bool) {
-		if replica := s.core.State(); replica != nil {
+func (d *driver) rewriteJournal() {
+	err := d.journal.Rewrite(func(yield func([]byte) bool) {
+		if replica := d.core.State(); replica != nil {
 			for record := range stateRecords(replica.Delta(nil, math.MaxInt)) {
 				if !yield(record) {
 					return
 				}
 			}
 		}
-		for _, r := range s.core.Store().From(0) {
+		for _, r := range d.core.Store().From(0) {
 			if !yield(journalRecord(r.Message, r.Relays, r.Arrivals[0])) {
 				return
 			}
 		}
-		for p := range s.core.Spares() {
-			here := gossip.Arrival{Path: p.Path.Append(s.core.ID()), At: s.clock.now}
+		for p := range d.core.Spares() {
+			here := gossip.Arrival{Path: p.Path.Append(d.core.ID()), At: d.clock.now}
 			if !yield(journalRecord(p.Message, p.Relays, here)) {
 				return
 			}
 		}
 	})
 	if err != nil {
-		s.cfg.Log.Error("cannot rewrite the journal", "err", err)
-		s.nextRewrite = s.clock.now + 10*time.Second
+		d.cfg.Log.Error("cannot rewrite the journal", "err", err)
+		d.nextRewrite = d.clock.now + 10*time.Second
 		return
 	}
-	s.rewrittenSize = s.journal.Size()
+	d.rewrittenSize = d.journal.Size()
 }
 
 // markVolatile keeps a packet from confirming what the node holds while its journal lacks some of it.
-func (s *driver) markVolatile(p gossip.Packet) {
+func (d *driver) markVolatile(p gossip.Packet) {
 	isState := p.Kind == gossip.Offer || p.Kind == gossip.Delta
-	if s.journal == nil || !isState && p.Kind != gossip.Sync || s.journal.Flush() == nil {
+	if d.journal == nil || !isState && p.Kind != gossip.Sync || d.journal.Flush() == nil {
 		return
 	}
 	if isState {

@@ -89,10 +89,10 @@ func TestAnExpiredTombstoneStaysExpired(t *testing.T) {
 		func(c *Config) { c.Grace = time.Millisecond })
 	nw.write(2, "set k late")
 	nw.write(1, "delete k")
-	hasExpired := func(s *driver) bool { return s.stateUsage().Tombstones == 0 }
+	hasExpired := func(d *driver) bool { return d.stateUsage().Tombstones == 0 }
 	require.True(t, nw.nodes[1].node.await(ctx(t), hasExpired))
 	nw.heal(1, 2)
-	require.True(t, nw.nodes[1].node.await(ctx(t), func(s *driver) bool { return s.read("k").Kind != "" }))
+	require.True(t, nw.nodes[1].node.await(ctx(t), func(d *driver) bool { return d.read("k").Kind != "" }))
 	nw.nodes[2].end(t)
 	delete(nw.nodes, 2)
 	nw.restart(1, func(c *Config) { c.Peers = nil })
@@ -148,6 +148,6 @@ func TestMessagesAreNotHandedToAPeerWithoutJournal(t *testing.T) {
 // breakDisk makes all further writes to the journal of a node fail, until the test ends.
 func (nw *network) breakDisk(id int) {
 	n := nw.nodes[id].node
-	n.do(func(s *driver) { require.NoError(nw.t, s.journal.Close()) })
+	n.do(func(d *driver) { require.NoError(nw.t, d.journal.Close()) })
 	nw.t.Cleanup(func() { n.do((*driver).rewriteJournal) })
 }

@@ -19,9 +19,9 @@ import (
 // accept makes a node accept messages at once. Each text is a number and the padding.
 func (r *running) accept(t *testing.T, messages int, padding string) {
 	t.Helper()
-	r.node.do(func(s *driver) {
+	r.node.do(func(d *driver) {
 		for i := range messages {
-			_, _ = s.publish(fmt.Sprint(i, padding), 1) // some protocols refuse it
+			_, _ = d.publish(fmt.Sprint(i, padding), 1) // some protocols refuse it
 		}
 	})
 }
@@ -83,7 +83,7 @@ func (r *running) leaves(t *testing.T) {
 	t.Helper()
 	eventually(t, func() error {
 		busy := false
-		r.node.do(func(s *driver) { busy = s.core.Leaving() })
+		r.node.do(func(d *driver) { busy = d.core.Leaving() })
 		if !busy {
 			return fmt.Errorf("it does not leave")
 		}
@@ -153,7 +153,7 @@ func TestALinkThatEndsDoesNotOverflow(t *testing.T) {
 	two := nw.play(2, 9)
 	nw.linked()
 	var closing *outbox
-	nw.nodes[9].node.do(func(s *driver) { closing = s.peers[0].link.out })
+	nw.nodes[9].node.do(func(d *driver) { closing = d.peers[0].link.out })
 	nw.nodes[9].stop()
 	eventually(t, func() error {
 		ended := false

@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
-	"gossip/internal/caller"
 	"gossip/internal/gossip"
+	"gossip/internal/peercred"
 	"gossip/internal/wire"
 )
 
@@ -120,8 +120,8 @@ func (n *Node) introduce(conn net.Conn, in *wire.Reader, id gossip.NodeID) error
 	if err != nil {
 		return err
 	}
-	if who := n.callerOf(conn); who != caller.Owner { // anybody can take the port of a dead peer
-		if who == caller.Stranger {
+	if who := n.callerOf(conn); who != peercred.Owner { // anybody can take the port of a dead peer
+		if who == peercred.Stranger {
 			n.cfg.Log.Warn("another user has the port of a peer", "peer", id)
 		}
 		return errNotOwner
@@ -166,8 +166,8 @@ func (n *Node) accept(conn net.Conn, in *wire.Reader, open wire.OpenRequest, joi
 // node refuses it, runLink returns a refusedError, and closes the connection if there is no greeting.
 func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined func()) error {
 	var refused error
-	n.do(func(s *driver) {
-		if refused = s.attach(l, greeting); refused == nil {
+	n.do(func(d *driver) {
+		if refused = d.attach(l, greeting); refused == nil {
 			joined()
 			_ = l.conn.SetDeadline(time.Time{}) // here, because ending a link sets one
 		}
@@ -189,9 +189,9 @@ func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined fun
 	})
 	err := n.readLink(l)
 	stop()
-	n.do(func(s *driver) {
+	n.do(func(d *driver) {
 		l.ended = cmp.Or(l.ended, err, errors.New("closed without notice: the peer may have crashed"))
-		s.detach(l)
+		d.detach(l)
 		l.out.close()
 	})
 	_ = l.conn.SetWriteDeadline(time.Now().Add(n.cfg.StopTimeout))
@@ -231,11 +231,11 @@ func (n *Node) writeLink(l *link) {
 
 // nextChunk records how much of the last chunk was written. It returns the next one, and whether to end then.
 func (n *Node) nextChunk(l *link, written int) (chunk []byte, closed bool) {
-	n.do(func(s *driver) {
-		l.out.release(s.clock.now)
+	n.do(func(d *driver) {
+		l.out.release(d.clock.now)
 		chunk, closed = l.out.next(written), l.out.closed
 		if len(chunk) == 0 {
-			s.drained(l)
+			d.drained(l)
 		}
 	})
 	return chunk, closed
@@ -251,11 +251,11 @@ func (n *Node) readLink(l *link) error {
 		if err != nil {
 			return err
 		}
-		n.do(func(s *driver) {
-			s.receive(l, line)
+		n.do(func(d *driver) {
+			d.receive(l, line)
 			for l.in.Ready() && err == nil {
 				if line, err = l.in.Line(); err == nil {
-					s.receive(l, line)
+					d.receive(l, line)
 				}
 			}
 		})

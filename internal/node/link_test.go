@@ -51,7 +51,7 @@ func TestALinkEndsThoughItsPeerIsRemovedAtOnce(t *testing.T) {
 			ended <- n.runLink(n.ctx, l, []byte("greeting\n"), func() {})
 		}()
 		synctest.Wait()
-		n.do(func(s *driver) { n.dropPeer(s, 1) })
+		n.do(func(d *driver) { n.dropPeer(d, 1) })
 		select {
 		case err := <-ended:
 			require.NoError(t, err)

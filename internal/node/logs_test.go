@@ -76,10 +76,10 @@ func TestTheLogTellsOfALostLinkAndItsRepair(t *testing.T) {
 	var log logText
 	nw := launch(t, map[int][]int{1: {2}, 2: {1}}, log.config)
 	nw.linked()
-	nw.nodes[1].node.do(func(s *driver) {
-		s.peers[0].link.abort()
+	nw.nodes[1].node.do(func(d *driver) {
+		d.peers[0].link.abort()
 		for i := range 5 {
-			_, err := s.publish(fmt.Sprint(i), 1)
+			_, err := d.publish(fmt.Sprint(i), 1)
 			assert.NoError(t, err)
 		}
 		// Under the lock, node 1 cannot dial again: a new link would replace the old one before node 2 notices.
@@ -112,8 +112,8 @@ func TestTheLogTellsOfFaults(t *testing.T) {
 // The goodbye comes last, also if packets were held by a latency.
 func TestAGoodbyeIsTheLastLine(t *testing.T) {
 	t.Parallel()
-	s, put, taken := carried(t)
-	one := s.peers[0]
+	d, put, taken := carried(t)
+	one := d.peers[0]
 	one.set(wire.Peer{Conditions: wire.Conditions{Latency: "1h"}})
 	put(0, "a\n")
 	one.link.closeWhenSent(time.Second)
@@ -122,13 +122,13 @@ func TestAGoodbyeIsTheLastLine(t *testing.T) {
 
 func TestDelays(t *testing.T) {
 	t.Parallel()
-	s, _ := threePeers(t, "flood")
+	d, _ := threePeers(t, "flood")
 	for _, delay := range []time.Duration{-time.Hour, 0, ms, ms + 1, time.Hour} {
-		s.clock.now = 2 * time.Hour
-		message := &gossip.Message{Key: gossip.Key{Origin: 1, Time: int64(s.clock.now - delay)}}
-		s.deliver(&gossip.Action{Peer: 1, Packet: gossip.Packet{Message: message}})
+		d.clock.now = 2 * time.Hour
+		message := &gossip.Message{Key: gossip.Key{Origin: 1, Time: int64(d.clock.now - delay)}}
+		d.deliver(&gossip.Action{Peer: 1, Packet: gossip.Packet{Message: message}})
 	}
-	last := len(s.traffic.Delays) - 1
-	assert.Equal(t, []int64{3, 1, 1}, []int64{s.traffic.Delays[0], s.traffic.Delays[1], s.traffic.Delays[last]})
-	assert.Equal(t, time.Hour+2*ms+1, s.traffic.DelaySum, "a negative delay counts as 0")
+	last := len(d.traffic.Delays) - 1
+	assert.Equal(t, []int64{3, 1, 1}, []int64{d.traffic.Delays[0], d.traffic.Delays[1], d.traffic.Delays[last]})
+	assert.Equal(t, time.Hour+2*ms+1, d.traffic.DelaySum, "a negative delay counts as 0")
 }

@@ -12,12 +12,12 @@ import (
 )
 
 // members returns the other nodes that this one knows, ascending. Static peers without a link are suspect.
-func (s *driver) members() (members []gossip.Member) {
-	if s.overlay != nil {
+func (d *driver) members() (members []gossip.Member) {
+	if d.overlay != nil {
 		byID := func(a, b gossip.Member) int { return cmp.Compare(a.ID, b.ID) }
-		return slices.SortedFunc(s.core.Members(), byID)
+		return slices.SortedFunc(d.core.Members(), byID)
 	}
-	for _, p := range s.peers {
+	for _, p := range d.peers {
 		m := gossip.Member{ID: p.id, Since: p.since}
 		if p.link == nil {
 			m.State, m.Cause = gossip.Suspect, gossip.LinkLost
@@ -27,33 +27,33 @@ func (s *driver) members() (members []gossip.Member) {
 	return members
 }
 
-func (s *driver) addrOf(member gossip.NodeID) string {
-	if s.overlay != nil {
-		return s.overlay.directory.addr(member)
+func (d *driver) addrOf(member gossip.NodeID) string {
+	if d.overlay != nil {
+		return d.overlay.directory.addr(member)
 	}
-	return s.peer(member).Addr
+	return d.peer(member).Addr
 }
 
 // isPeer reports whether the protocol sends to a node.
-func (s *driver) isPeer(id gossip.NodeID) bool {
-	if s.overlay != nil {
-		return s.core.IsPeer(id)
+func (d *driver) isPeer(id gossip.NodeID) bool {
+	if d.overlay != nil {
+		return d.core.IsPeer(id)
 	}
-	return s.peer(id) != nil
+	return d.peer(id) != nil
 }
 
 func handleMembers(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
 	all := []wire.Member{{ID: n.cfg.ID, Addr: n.cfg.Addr, State: gossip.Alive.String(), Cause: "itself",
 		SinceNS: n.started.UnixNano(), Tags: n.cfg.Tags}}
-	n.do(func(s *driver) {
-		for _, m := range s.members() {
+	n.do(func(d *driver) {
+		for _, m := range d.members() {
 			member := wire.Member{
-				ID: int(m.ID), Addr: s.addrOf(m.ID), State: m.State.String(), SinceNS: int64(m.Since),
-				By: int(m.By), Cause: m.Cause.String(), Peer: s.isPeer(m.ID), Age: s.core.Age(m, s.clock.now),
+				ID: int(m.ID), Addr: d.addrOf(m.ID), State: m.State.String(), SinceNS: int64(m.Since),
+				By: int(m.By), Cause: m.Cause.String(), Peer: d.isPeer(m.ID), Age: d.core.Age(m, d.clock.now),
 				Incarnation: m.Incarnation,
 			}
 			if !m.State.Gone() {
-				member.Tags = s.tagsOf(member.ID)
+				member.Tags = d.tagsOf(member.ID)
 			}
 			all = append(all, member)
 		}
@@ -68,15 +68,15 @@ func handleSample(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 		return err
 	}
 	peers := []wire.SampledPeer{}
-	n.do(func(s *driver) {
+	n.do(func(d *driver) {
 		var living []sample.Candidate
-		for _, m := range s.members() {
+		for _, m := range d.members() {
 			if m.State == gossip.Alive {
-				living = append(living, sample.Candidate{ID: m.ID, Age: s.core.Age(m, s.clock.now)})
+				living = append(living, sample.Candidate{ID: m.ID, Age: d.core.Age(m, d.clock.now)})
 			}
 		}
-		for _, m := range s.sampler.Sample(living, count, order, s.core.Rand()) {
-			peers = append(peers, wire.SampledPeer{ID: int(m.ID), Addr: s.addrOf(m.ID), Age: m.Age})
+		for _, m := range d.sampler.Sample(living, count, order, d.core.Rand()) {
+			peers = append(peers, wire.SampledPeer{ID: int(m.ID), Addr: d.addrOf(m.ID), Age: m.Age})
 		}
 	})
 	return reply(out, wire.SampleReply{Node: n.cfg.ID, Peers: peers})
@@ -84,28 +84,28 @@ func handleSample(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 
 // describeMembers fills in the peers and the members of a node with a membership. A peer counts as linked,
 // since the first packet would open a link.
-func (s *driver) describeMembers(status *wire.Status) {
+func (d *driver) describeMembers(status *wire.Status) {
 	ids := [...][]int{gossip.Alive: {}, gossip.Suspect: {}, gossip.Dead: {}, gossip.Left: {}}
 	status.Peers = []wire.PeerStatus{}
-	for _, m := range s.members() {
+	for _, m := range d.members() {
 		ids[m.State] = append(ids[m.State], int(m.ID))
-		if s.isPeer(m.ID) {
-			p := wire.Peer{ID: int(m.ID), Addr: s.addrOf(m.ID), Conditions: s.overlay.conditions[m.ID]}
+		if d.isPeer(m.ID) {
+			p := wire.Peer{ID: int(m.ID), Addr: d.addrOf(m.ID), Conditions: d.overlay.conditions[m.ID]}
 			status.Peers = append(status.Peers, wire.PeerStatus{Peer: p, Link: wire.LinkUp})
 		}
 	}
-	status.Membership = s.cfg.Protocol.Membership().Name
+	status.Membership = d.cfg.Protocol.Membership().Name
 	status.Members = &wire.MemberSummary{Alive: len(ids[gossip.Alive]), Suspect: ids[gossip.Suspect],
 		Dead: ids[gossip.Dead], Left: ids[gossip.Left]}
 }
 
 // noteMember tells the log and the watchers that the core has changed its mind about a member.
-func (s *driver) noteMember(a *gossip.Action) {
+func (d *driver) noteMember(a *gossip.Action) {
 	e := wire.Event{Event: wire.MemberEvent, Peer: int(a.Peer), Member: a.State.String(),
 		Cause: a.Cause.String()}
-	if m, _ := s.core.Member(a.Peer); a.Cause == gossip.Told {
+	if m, _ := d.core.Member(a.Peer); a.Cause == gossip.Told {
 		e.From = int(cmp.Or(m.By, a.Peer))
 	}
-	s.cfg.Log.Info("member is "+e.Member, "member", e.Peer, "cause", e.Cause, "by", e.From)
-	s.report(e, func(q wire.WatchRequest) bool { return q.Members })
+	d.cfg.Log.Info("member is "+e.Member, "member", e.Peer, "cause", e.Cause, "by", e.From)
+	d.report(e, func(q wire.WatchRequest) bool { return q.Members })
 }

@@ -133,24 +133,24 @@ func driverAmong(t testing.TB, contacts int) *driver {
 	cfg := DefaultConfig()
 	cfg.ID, cfg.MaxNodes, cfg.Log = 1, 20_000, slog.New(slog.DiscardHandler)
 	asMember(t, "swim", "1h")(&cfg)
-	s, err := newDriver(cfg)
+	d, err := newDriver(cfg)
 	require.NoError(t, err)
-	s.alarm, s.overlay.dial = time.NewTimer(time.Hour), func(*link, string) {}
+	d.alarm, d.overlay.dial = time.NewTimer(time.Hour), func(*link, string) {}
 	var peers []wire.Peer
 	for id := 2; id < 2+contacts; id++ {
 		peers = append(peers, wire.Peer{ID: id, Addr: fmt.Sprint("127.0.0.1:", id)})
 	}
-	s.join(peers)
-	return s
+	d.join(peers)
+	return d
 }
 
 func TestHearsayOnlyFillsGapsInTheDirectory(t *testing.T) {
 	t.Parallel()
-	s := driverAmong(t, 2)
-	require.NoError(t, s.learnAddresses(2, []byte("2=127.0.0.1:20 3=127.0.0.1:30 4=127.0.0.1:40")))
-	addresses := func() []string { return []string{s.addrOf(2), s.addrOf(3), s.addrOf(4)} }
+	d := driverAmong(t, 2)
+	require.NoError(t, d.learnAddresses(2, []byte("2=127.0.0.1:20 3=127.0.0.1:30 4=127.0.0.1:40")))
+	addresses := func() []string { return []string{d.addrOf(2), d.addrOf(3), d.addrOf(4)} }
 	assert.Equal(t, []string{"127.0.0.1:20", "127.0.0.1:3", "127.0.0.1:40"}, addresses())
-	s.sweep()
+	d.sweep()
 	assert.Equal(t, []string{"127.0.0.1:20", "127.0.0.1:3", ""}, addresses(), "node 4 is no member")
 }
 
@@ -163,15 +163,15 @@ func BenchmarkMemberMemory(b *testing.B) {
 				empty := heap()
 				alone := driverAmong(b, 0)
 				before := 2*heap() - empty // with what the next node needs without members
-				s := driverAmong(b, members)
+				d := driverAmong(b, members)
 				b.ReportMetric(float64(heap()-before)/float64(members), "B/idle-member")
 				for id := range gossip.NodeID(members) {
 					news := &gossip.MemberPacket{List: []gossip.Descriptor{{ID: id + 2, Number: 1}}}
 					p := gossip.Packet{Kind: view.News, Control: &gossip.Control{Members: news}}
-					require.NoError(b, s.receivePacket(2, p))
+					require.NoError(b, d.receivePacket(2, p))
 				}
 				b.ReportMetric(float64(heap()-before)/float64(members), "B/changed-member")
-				runtime.KeepAlive([]*driver{alone, s})
+				runtime.KeepAlive([]*driver{alone, d})
 			}
 		})
 	}

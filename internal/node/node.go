@@ -53,13 +53,13 @@ func New(cfg Config) (*Node, error) {
 	}
 	repeats := newRepeatCounter(cfg.Log.Handler())
 	cfg.Log, cfg.Datagrams = slog.New(repeats), newRawDatagrams(cfg.Datagrams)
-	s, err := newDriver(cfg)
+	d, err := newDriver(cfg)
 	if err != nil {
 		return nil, err
 	}
 	n := &Node{
 		cfg:     cfg,
-		driver:  s,
+		driver:  d,
 		budget:  wire.NewBudget(cfg.InputBudget),
 		started: time.Now(),
 		stopped: make(chan struct{}),
@@ -72,16 +72,16 @@ func New(cfg Config) (*Node, error) {
 		unidentifiedBurst: cfg.unidentifiedBurst(),
 	}
 	n.requests.changed.L = &n.requests.mu
-	if s.overlay != nil {
-		s.overlay.dial = n.dialOnce
+	if d.overlay != nil {
+		d.overlay.dial = n.dialOnce
 		n.cfg.Peers = nil // the driver keeps the contacts until it starts
 	} else {
 		for _, p := range cfg.Peers {
-			n.addPeer(s, p)
+			n.addPeer(d, p)
 		}
 	}
-	s.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).fireTimers) })
-	s.repairLog = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).logRepaired) })
+	d.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).fireTimers) })
+	d.repairLog = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).logRepaired) })
 	n.ctx, n.cancel = context.WithCancel(context.Background())
 	n.identity = wire.Identity{
 		Node: cfg.ID, Name: nameOf(cfg.ID), Network: cfg.Network, StartID: cfg.StartID,
@@ -125,9 +125,9 @@ func (n *Node) Run(ctx context.Context) error {
 		_ = n.cfg.Datagrams.Close()
 	}
 	n.tasks.Wait()
-	n.do(func(s *driver) {
-		s.alarm.Stop()
-		s.timers = gossip.Timers{} // if the alarm is waiting for the lock, it must not set the next one
+	n.do(func(d *driver) {
+		d.alarm.Stop()
+		d.timers = gossip.Timers{} // if the alarm is waiting for the lock, it must not set the next one
 	})
 	if n.driver.journal != nil {
 		err = errors.Join(err, n.driver.journal.Close())
@@ -138,22 +138,22 @@ func (n *Node) Run(ctx context.Context) error {
 }
 
 // start starts the core. The core expects links to be up, so start tells it that they are down.
-func (n *Node) start(s *driver) {
-	static := s.peers
-	if s.overlay != nil {
-		s.join(s.cfg.Peers)
-		s.cfg.Peers = nil // they may be thousands
+func (n *Node) start(d *driver) {
+	static := d.peers
+	if d.overlay != nil {
+		d.join(d.cfg.Peers)
+		d.cfg.Peers = nil // they may be thousands
 	}
-	s.started = true
-	s.step(gossip.Event{Kind: gossip.Start})
+	d.started = true
+	d.step(gossip.Event{Kind: gossip.Start})
 	for _, p := range static {
-		n.expectLink(s, p)
+		n.expectLink(d, p)
 	}
-	s.announceTags()
+	d.announceTags()
 }
 
 // do calls f with the driver, under the lock, and then ends the waits that f satisfied. f must not block.
-func (n *Node) do(f func(s *driver)) {
+func (n *Node) do(f func(d *driver)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.driver.clock.tick()
@@ -169,7 +169,7 @@ func (n *Node) do(f func(s *driver)) {
 func (n *Node) Ready(ctx context.Context) []int {
 	down := []int{}
 	if !n.await(ctx, (*driver).isReady) {
-		n.do(func(s *driver) { down = s.linksDown() })
+		n.do(func(d *driver) { down = d.linksDown() })
 	}
 	return down
 }
@@ -183,22 +183,22 @@ type wait struct {
 // await waits until a condition holds. It reports false if ctx or the node ended first.
 func (n *Node) await(ctx context.Context, until func(*driver) bool) bool {
 	w := &wait{until, make(chan struct{})}
-	n.do(func(s *driver) { s.waits = append(s.waits, w) })
+	n.do(func(d *driver) { d.waits = append(d.waits, w) })
 	select {
 	case <-w.over:
 		return true
 	case <-ctx.Done():
 	case <-n.ctx.Done():
 	}
-	n.do(func(s *driver) {
-		s.waits = slices.DeleteFunc(s.waits, func(other *wait) bool { return other == w })
+	n.do(func(d *driver) {
+		d.waits = slices.DeleteFunc(d.waits, func(other *wait) bool { return other == w })
 	})
 	return false
 }
 
-func (s *driver) endWaits() {
-	s.waits = slices.DeleteFunc(s.waits, func(w *wait) bool {
-		held := w.until(s)
+func (d *driver) endWaits() {
+	d.waits = slices.DeleteFunc(d.waits, func(w *wait) bool {
+		held := w.until(d)
 		if held {
 			close(w.over)
 		}
@@ -212,13 +212,13 @@ func (s *driver) endWaits() {
 func (n *Node) drain(whole bool) (unsent int, handedOn bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), n.cfg.StopTimeout)
 	defer cancel()
-	n.do(func(s *driver) { s.leave(whole) })
-	n.await(ctx, func(s *driver) bool { return !s.core.Leaving() })
+	n.do(func(d *driver) { d.leave(whole) })
+	n.await(ctx, func(d *driver) bool { return !d.core.Leaving() })
 	if n.cfg.hasMembership() && !whole {
-		n.do(func(s *driver) { s.step(gossip.Event{Kind: gossip.Quit}) })
+		n.do(func(d *driver) { d.step(gossip.Event{Kind: gossip.Quit}) })
 	}
-	n.await(ctx, func(s *driver) bool { return s.backlog() == 0 })
-	n.do(func(s *driver) { unsent, handedOn = s.backlog(), whole || s.core.HandedOn() })
+	n.await(ctx, func(d *driver) bool { return d.backlog() == 0 })
+	n.do(func(d *driver) { unsent, handedOn = d.backlog(), whole || d.core.HandedOn() })
 	if unsent > 0 || !handedOn {
 		n.cfg.Log.Warn("stopping with messages that peers did not take",
 			"bytes", unsent, "handed_on", handedOn)
@@ -227,9 +227,9 @@ func (n *Node) drain(whole bool) (unsent int, handedOn bool) {
 }
 
 // backlog returns the number of bytes in the outboxes of all links.
-func (s *driver) backlog() int {
+func (d *driver) backlog() int {
 	waiting := 0
-	for _, p := range s.peers {
+	for _, p := range d.peers {
 		if p.link != nil {
 			waiting += p.link.out.backlog()
 		}
@@ -239,21 +239,21 @@ func (s *driver) backlog() int {
 
 // leave starts to hand on messages that only this node may have: outboxes may have been full, or links down,
 // when the protocol sent them.
-func (s *driver) leave(whole bool) {
-	again := s.draining
-	s.draining = true
-	for _, p := range s.peers {
+func (d *driver) leave(whole bool) {
+	again := d.draining
+	d.draining = true
+	for _, p := range d.peers {
 		if p.link != nil {
 			p.link.out.releaseAll()
 		}
 	}
-	if again || whole || s.core.Store().Bytes() == 0 && !s.core.HasState() {
+	if again || whole || d.core.Store().Bytes() == 0 && !d.core.HasState() {
 		return
 	}
-	s.step(gossip.Event{Kind: gossip.Leave})
-	for _, p := range s.peers {
+	d.step(gossip.Event{Kind: gossip.Leave})
+	for _, p := range d.peers {
 		if p.link == nil { // the core need not wait for this peer
-			s.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
+			d.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
 		}
 	}
 }

@@ -60,9 +60,9 @@ func (nw *network) reconciled() {
 	nw.t.Helper()
 	for id, r := range nw.nodes {
 		testenv.Until(nw.t, func() (err error) {
-			r.node.do(func(s *driver) {
+			r.node.do(func(d *driver) {
 				// Each peer sends one request, and one reply.
-				if got := s.traffic.ControlReceived; got < int64(2*len(nw.peers[id])) {
+				if got := d.traffic.ControlReceived; got < int64(2*len(nw.peers[id])) {
 					err = fmt.Errorf("node %d has received only %d control packets", id, got)
 				}
 			})

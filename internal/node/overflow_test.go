@@ -27,8 +27,8 @@ func launchWithPeers(t *testing.T, stall time.Duration, peers ...int) (*network,
 		all = append(all, nw.play(id, 9))
 	}
 	nw.linked()
-	nw.nodes[9].node.do(func(s *driver) {
-		for _, p := range s.peers {
+	nw.nodes[9].node.do(func(d *driver) {
+		for _, p := range d.peers {
 			p.link.givenUp = true // they confirm nothing, and clients shall wait only for outboxes
 		}
 	})
@@ -71,7 +71,7 @@ func TestLongWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
 			require.NoError(t, err)
 			nw.linked()
 			var up *link
-			nw.nodes[1].node.do(func(s *driver) { up = s.peers[0].link })
+			nw.nodes[1].node.do(func(d *driver) { up = d.peers[0].link })
 
 			g.hold(true)
 			const messages = 150
@@ -90,7 +90,7 @@ func TestLongWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
 			}
 			g.hold(false)
 			nw.holds(messages)
-			nw.nodes[1].node.do(func(s *driver) { assert.Same(t, up, s.peers[0].link, "the link stayed up") })
+			nw.nodes[1].node.do(func(d *driver) { assert.Same(t, up, d.peers[0].link, "the link stayed up") })
 		})
 	}
 }
@@ -105,9 +105,9 @@ func TestMemoryIsBoundedAgainstAPeerThatAsksAndNeverReads(t *testing.T) {
 
 	flood := nw.play(1, 9)
 	var want []string
-	nw.nodes[9].node.do(func(s *driver) {
-		for i := range s.core.Store().Len() {
-			want = append(want, fmt.Sprintf("[9,%d]", s.core.Store().At(i).Message.Time))
+	nw.nodes[9].node.do(func(d *driver) {
+		for i := range d.core.Store().Len() {
+			want = append(want, fmt.Sprintf("[9,%d]", d.core.Store().At(i).Message.Time))
 		}
 	})
 	requests := []string{
@@ -119,9 +119,9 @@ func TestMemoryIsBoundedAgainstAPeerThatAsksAndNeverReads(t *testing.T) {
 	}
 	eventually(t, func() error {
 		var received int64
-		nw.nodes[9].node.do(func(s *driver) {
-			received = s.traffic.ControlReceived
-			assert.LessOrEqual(t, s.peers[0].link.out.backlog(), s.cfg.OutboxLimit)
+		nw.nodes[9].node.do(func(d *driver) {
+			received = d.traffic.ControlReceived
+			assert.LessOrEqual(t, d.peers[0].link.out.backlog(), d.cfg.OutboxLimit)
 		})
 		if received < 2000 {
 			return errors.New("the node still works on the requests")
@@ -138,8 +138,8 @@ func TestALinkToARemovedPeerEndsThoughItDoesNotRead(t *testing.T) {
 	nw.play(1, 9)
 	nw.linked()
 	var gone *link
-	nw.nodes[9].node.do(func(s *driver) {
-		gone = s.peers[0].link
+	nw.nodes[9].node.do(func(d *driver) {
+		gone = d.peers[0].link
 	})
 	nw.nodes[9].accept(t, 12, strings.Repeat("x", 1<<20-2)) // more than sockets hold, and less than an outbox
 	_, err := nw.client(9).SetPeers(ctx(t), nil)

@@ -38,8 +38,8 @@ const (
 var errOwnPeers = errors.New("cannot change peers: this node's membership protocol chooses them")
 
 // join gives the core its contacts, and lets it enter the network.
-func (s *driver) join(peers []wire.Peer) {
-	o := s.overlay
+func (d *driver) join(peers []wire.Peer) {
+	o := d.overlay
 	for _, p := range peers {
 		if !p.OnlyConditions {
 			o.contacts = append(o.contacts, gossip.NodeID(p.ID))
@@ -47,18 +47,18 @@ func (s *driver) join(peers []wire.Peer) {
 		}
 	}
 	slices.Sort(o.contacts)
-	s.setConditions(peers)
-	s.step(gossip.Event{Kind: gossip.Join, IsLate: s.cfg.JoinsLate})
-	if s.journal != nil && !s.cfg.Protocol.StandingLinks() { // else followPeers does it
-		for _, p := range s.keepers() {
-			s.catchUp(p.id)
+	d.setConditions(peers)
+	d.step(gossip.Event{Kind: gossip.Join, IsLate: d.cfg.JoinsLate})
+	if d.journal != nil && !d.cfg.Protocol.StandingLinks() { // else followPeers does it
+		for _, p := range d.keepers() {
+			d.catchUp(p.id)
 		}
 	}
 }
 
 // setConditions sets the conditions on the way to all nodes. A link is made anew after a cut, as in addPeer.
-func (s *driver) setConditions(peers []wire.Peer) (changed bool) {
-	o := s.overlay
+func (d *driver) setConditions(peers []wire.Peer) (changed bool) {
+	o := d.overlay
 	before := o.conditions
 	o.conditions = make(map[gossip.NodeID]wire.Conditions)
 	for _, p := range peers {
@@ -66,29 +66,29 @@ func (s *driver) setConditions(peers []wire.Peer) (changed bool) {
 			o.conditions[gossip.NodeID(p.ID)] = p.Conditions
 		}
 	}
-	for _, p := range s.peers {
+	for _, p := range d.peers {
 		p.set(wire.Peer{ID: p.ID, Conditions: o.conditions[p.id]})
 	}
 	for _, l := range slices.Clone(o.links) {
 		if now := o.conditions[l.peer]; now.Separated || before[l.peer].Loss == 1 && now.Loss < 1 {
-			s.endLink(l, errors.New("closed by an injected fault"))
+			d.endLink(l, errors.New("closed by an injected fault"))
 		}
 	}
 	return !maps.Equal(before, o.conditions)
 }
 
 // reach returns a node with a link to it. If the link cannot be opened, the core learns that later.
-func (s *driver) reach(id gossip.NodeID) *peer {
-	if p := s.peer(id); p != nil {
+func (d *driver) reach(id gossip.NodeID) *peer {
+	if p := d.peer(id); p != nil {
 		return p
 	}
-	l, addr := newLink(id, nil, nil), s.overlay.directory.addr(id)
-	if s.checkNewLink(id) != nil {
+	l, addr := newLink(id, nil, nil), d.overlay.directory.addr(id)
+	if d.checkNewLink(id) != nil {
 		addr = ""
 	}
-	s.addLink(l)
-	s.overlay.dial(l, addr)
-	return s.peer(id)
+	d.addLink(l)
+	d.overlay.dial(l, addr)
+	return d.peer(id)
 }
 
 // dialOnce is overlay.dial. Without an address it fails.
@@ -99,7 +99,7 @@ func (n *Node) dialOnce(l *link, addr string) {
 	n.tasks.Go(func() {
 		conn, in, err := n.handshake(n.ctx, l.peer, addr)
 		if err != nil {
-			n.do(func(s *driver) { s.endLink(l, err) })
+			n.do(func(d *driver) { d.endLink(l, err) })
 			return
 		}
 		n.do(func(*driver) { l.conn, l.in = conn, in })
@@ -107,14 +107,14 @@ func (n *Node) dialOnce(l *link, addr string) {
 	})
 }
 
-func (s *driver) checkNewLink(id gossip.NodeID) error {
+func (d *driver) checkNewLink(id gossip.NodeID) error {
 	switch {
-	case int(id) == s.cfg.ID || int(id) > s.cfg.largestID():
+	case int(id) == d.cfg.ID || int(id) > d.cfg.largestID():
 		return fmt.Errorf("node %d is not a valid peer ID in this network", id)
-	case s.overlay.conditions[id].Separated:
-		return errSeparated(s.cfg.ID, id)
-	case len(s.overlay.linksTo(id)) >= maxLinksToOne || len(s.overlay.links) >= socketLimit()-minConnections:
-		return fmt.Errorf("node %d has too many links", s.cfg.ID)
+	case d.overlay.conditions[id].Separated:
+		return errSeparated(d.cfg.ID, id)
+	case len(d.overlay.linksTo(id)) >= maxLinksToOne || len(d.overlay.links) >= socketLimit()-minConnections:
+		return fmt.Errorf("node %d has too many links", d.cfg.ID)
 	}
 	return nil
 }
@@ -124,122 +124,122 @@ func (o *overlay) linksTo(id gossip.NodeID) []*link {
 }
 
 // attachToOverlay is attach for a node with a membership. It takes a link from any node of the network.
-func (s *driver) attachToOverlay(l *link, greeting []byte) error {
+func (d *driver) attachToOverlay(l *link, greeting []byte) error {
 	if greeting == nil { // this node has dialed, and may have given up since
 		return l.ended
 	}
-	if err := s.checkNewLink(l.peer); err != nil {
+	if err := d.checkNewLink(l.peer); err != nil {
 		return err
 	}
-	s.write(l, greeting)
-	s.addLink(l)
+	d.write(l, greeting)
+	d.addLink(l)
 	return nil
 }
 
-func (s *driver) addLink(l *link) {
-	l.heardAt = s.clock.now
-	s.overlay.links = append(s.overlay.links, l)
-	if i, known := s.find(l.peer); !known {
+func (d *driver) addLink(l *link) {
+	l.heardAt = d.clock.now
+	d.overlay.links = append(d.overlay.links, l)
+	if i, known := d.find(l.peer); !known {
 		p := &peer{id: l.peer, link: l}
-		p.set(wire.Peer{ID: int(l.peer), Conditions: s.overlay.conditions[l.peer]})
-		s.peers = slices.Insert(s.peers, i, p)
+		p.set(wire.Peer{ID: int(l.peer), Conditions: d.overlay.conditions[l.peer]})
+		d.peers = slices.Insert(d.peers, i, p)
 	}
 }
 
 // stopSending makes the next packet open a new link.
-func (s *driver) stopSending(l *link) {
-	s.peers = slices.DeleteFunc(s.peers, func(p *peer) bool { return p.link == l })
+func (d *driver) stopSending(l *link) {
+	d.peers = slices.DeleteFunc(d.peers, func(p *peer) bool { return p.link == l })
 }
 
 // endLink is called when a link has ended: with io.EOF on purpose. Else it takes all links to that node with
 // it, so that both ends learn of the failure, and nothing older arrives after it.
-func (s *driver) endLink(l *link, why error) {
+func (d *driver) endLink(l *link, why error) {
 	if l.isForgotten {
 		return
 	}
 	if why == io.EOF {
-		s.removeLink(l)
-		s.step(gossip.Event{Kind: gossip.LinkClosed, Peer: l.peer})
-		if slices.Contains(s.overlay.standing, int(l.peer)) && !s.draining {
+		d.removeLink(l)
+		d.step(gossip.Event{Kind: gossip.LinkClosed, Peer: l.peer})
+		if slices.Contains(d.overlay.standing, int(l.peer)) && !d.draining {
 			// The other end did not know yet that it is a peer, and may have missed packets.
-			s.reach(l.peer)
-			s.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
+			d.reach(l.peer)
+			d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
 		}
 		return
 	}
-	for _, l := range s.overlay.linksTo(l.peer) {
-		s.removeLink(l)
+	for _, l := range d.overlay.linksTo(l.peer) {
+		d.removeLink(l)
 		l.ended = cmp.Or(l.ended, why)
 		if l.conn != nil {
 			l.abort()
 		}
 	}
-	if slices.Contains(s.overlay.standing, int(l.peer)) && l.conn != nil && !s.draining {
-		s.cfg.Log.Warn("link lost", "peer", l.peer, "err", why)
+	if slices.Contains(d.overlay.standing, int(l.peer)) && l.conn != nil && !d.draining {
+		d.cfg.Log.Warn("link lost", "peer", l.peer, "err", why)
 	}
-	s.step(gossip.Event{Kind: gossip.LinkDown, Peer: l.peer})
+	d.step(gossip.Event{Kind: gossip.LinkDown, Peer: l.peer})
 }
 
-func (s *driver) removeLink(l *link) {
+func (d *driver) removeLink(l *link) {
 	l.isForgotten = true
-	s.overlay.links = slices.DeleteFunc(s.overlay.links, func(other *link) bool { return other == l })
-	s.stopSending(l)
-	s.refuseKeeps(l)
+	d.overlay.links = slices.DeleteFunc(d.overlay.links, func(other *link) bool { return other == l })
+	d.stopSending(l)
+	d.refuseKeeps(l)
 }
 
 // followPeers is called after a step in which the core has changed its peers.
-func (s *driver) followPeers() {
-	before, now := s.overlay.standing, gossip.PeerIDs(s.core.Peers())
-	s.report(wire.Event{Event: wire.ViewEvent, Peers: now}, func(q wire.WatchRequest) bool { return q.Views })
-	if !s.cfg.Protocol.StandingLinks() {
+func (d *driver) followPeers() {
+	before, now := d.overlay.standing, gossip.PeerIDs(d.core.Peers())
+	d.report(wire.Event{Event: wire.ViewEvent, Peers: now}, func(q wire.WatchRequest) bool { return q.Views })
+	if !d.cfg.Protocol.StandingLinks() {
 		return
 	}
-	s.overlay.standing = now
+	d.overlay.standing = now
 	for _, id := range before {
 		if !slices.Contains(now, id) {
-			s.reportLink(gossip.NodeID(id), wire.LinkDown)
+			d.reportLink(gossip.NodeID(id), wire.LinkDown)
 		}
 	}
 	for _, id := range now {
 		if !slices.Contains(before, id) {
-			s.reportLink(gossip.NodeID(id), wire.LinkUp)
-			s.catchUp(s.reach(gossip.NodeID(id)).id)
+			d.reportLink(gossip.NodeID(id), wire.LinkUp)
+			d.catchUp(d.reach(gossip.NodeID(id)).id)
 		}
 	}
 }
 
 // sweep closes the links that are not needed, and forgets such addresses.
-func (s *driver) sweep() {
-	o := s.overlay
-	if s.clock.now < o.nextSweep {
+func (d *driver) sweep() {
+	o := d.overlay
+	if d.clock.now < o.nextSweep {
 		return
 	}
-	o.nextSweep = s.clock.now + idleTime/2
+	o.nextSweep = d.clock.now + idleTime/2
 	for _, l := range o.links {
-		isBusy := s.clock.now-max(l.heardAt, l.sentAt) < idleTime || l.out.backlog()+len(l.out.held) > 0
+		isBusy := d.clock.now-max(l.heardAt, l.sentAt) < idleTime || l.out.backlog()+len(l.out.held) > 0
 		if !isBusy && l.conn != nil && l.ended == nil && !slices.Contains(o.standing, int(l.peer)) {
-			s.stopSending(l)
-			l.closeWhenSent(s.cfg.StopTimeout)
+			d.stopSending(l)
+			l.closeWhenSent(d.cfg.StopTimeout)
 		}
 	}
 	o.directory.sweep(func(id gossip.NodeID) bool {
-		_, isMember := s.core.Member(id)
+		_, isMember := d.core.Member(id)
 		_, isContact := slices.BinarySearch(o.contacts, id)
-		return isMember || isContact || s.core.InReserve(id) || s.peer(id) != nil
+		return isMember || isContact || d.core.InReserve(id) || d.peer(id) != nil
 	})
 }
 
 // keepers returns the peers that may be asked to hold a message. Without standing links they are a few random
 // ones, since each takes a new link.
-func (s *driver) keepers() (keepers []*peer) {
+func (d *driver) keepers() (keepers []*peer) {
 	const few = 3
-	if s.overlay == nil {
-		return s.peers
+	if d.overlay == nil {
+		return d.peers
 	}
-	peers := s.core.Peers()
+	peers := d.core.Peers()
 	for _, i := range rand.Perm(peers.Len()) {
-		if len(keepers) < few || s.cfg.Protocol.StandingLinks() {
-			keepers = append(keepers, s.reach(peers.At(i)))
+		if len(keepers) < few || d.cfg.Protocol.StandingLinks() {
+			keepers = append(keepers, d.reach(peers.At(i)))
 		}
 	}
 	return keepers

@@ -43,8 +43,8 @@ func (l *peerList) Weight(i int) uint64 {
 }
 
 // find returns the position of a peer, or where to insert it, and whether there is one.
-func (s *driver) find(id gossip.NodeID) (int, bool) {
-	return slices.BinarySearchFunc(s.peers, id, func(p *peer, id gossip.NodeID) int {
+func (d *driver) find(id gossip.NodeID) (int, bool) {
+	return slices.BinarySearchFunc(d.peers, id, func(p *peer, id gossip.NodeID) int {
 		return cmp.Compare(p.id, id)
 	})
 }
@@ -53,25 +53,25 @@ func (s *driver) find(id gossip.NodeID) (int, bool) {
 const fewPeers = 8
 
 // peer returns the peer of the given id, nil if there is none.
-func (s *driver) peer(id gossip.NodeID) *peer {
-	if len(s.peers) <= fewPeers {
-		for _, p := range s.peers {
+func (d *driver) peer(id gossip.NodeID) *peer {
+	if len(d.peers) <= fewPeers {
+		for _, p := range d.peers {
 			if p.id == id {
 				return p
 			}
 		}
 		return nil
 	}
-	if i, known := s.find(id); known {
-		return s.peers[i]
+	if i, known := d.find(id); known {
+		return d.peers[i]
 	}
 	return nil
 }
 
 // linksDown returns the ids of the peers without a link, ascending. Those that are separated need none.
-func (s *driver) linksDown() []int {
+func (d *driver) linksDown() []int {
 	down := []int{}
-	for _, p := range s.peers {
+	for _, p := range d.peers {
 		if p.link == nil && !p.Separated {
 			down = append(down, int(p.id))
 		}
@@ -80,38 +80,38 @@ func (s *driver) linksDown() []int {
 }
 
 // isReady reports whether the node has all its links; with a membership, whether it has joined.
-func (s *driver) isReady() bool {
-	if s.overlay != nil {
-		return s.core.Joined()
+func (d *driver) isReady() bool {
+	if d.overlay != nil {
+		return d.core.Joined()
 	}
-	return len(s.linksDown()) == 0
+	return len(d.linksDown()) == 0
 }
 
 // attach makes l the link to its peer, and sends the greeting. It replaces an older link: the peer would not
 // open a second one if the first still worked.
-func (s *driver) attach(l *link, greeting []byte) error {
-	if s.overlay != nil {
-		return s.attachToOverlay(l, greeting)
+func (d *driver) attach(l *link, greeting []byte) error {
+	if d.overlay != nil {
+		return d.attachToOverlay(l, greeting)
 	}
-	p := s.peer(l.peer)
+	p := d.peer(l.peer)
 	if p == nil {
-		return errNoPeer(l.peer, s.cfg.ID)
+		return errNoPeer(l.peer, d.cfg.ID)
 	}
 	if p.Separated {
-		return errSeparated(s.cfg.ID, l.peer)
+		return errSeparated(d.cfg.ID, l.peer)
 	}
 	if old := p.link; old != nil {
-		old.closeWhenSent(s.cfg.StopTimeout)
-		s.detach(old)
+		old.closeWhenSent(d.cfg.StopTimeout)
+		d.detach(old)
 	}
-	p.link, p.since = l, s.clock.now
+	p.link, p.since = l, d.clock.now
 	if len(greeting) > 0 {
-		s.write(l, greeting)
+		d.write(l, greeting)
 	}
-	s.step(gossip.Event{Kind: gossip.LinkUp, Peer: p.id})
-	s.catchUp(p.id)
-	s.cfg.Log.Debug("link up", "peer", p.id)
-	s.reportLink(p.id, wire.LinkUp)
+	d.step(gossip.Event{Kind: gossip.LinkUp, Peer: p.id})
+	d.catchUp(p.id)
+	d.cfg.Log.Debug("link up", "peer", p.id)
+	d.reportLink(p.id, wire.LinkUp)
 	return nil
 }
 
@@ -124,42 +124,42 @@ func errSeparated(node int, peer gossip.NodeID) error {
 }
 
 // catchUp fetches what the journal may lack. Protocols that guarantee delivery ask anyway.
-func (s *driver) catchUp(from gossip.NodeID) {
-	if s.journal != nil && s.protocol.Goal != gossip.Reliable {
-		s.step(gossip.Event{Kind: gossip.CatchUp, Peer: from})
+func (d *driver) catchUp(from gossip.NodeID) {
+	if d.journal != nil && d.protocol.Goal != gossip.Reliable {
+		d.step(gossip.Event{Kind: gossip.CatchUp, Peer: from})
 	}
 }
 
 // detach takes a link from its peer, unless another one has replaced it.
-func (s *driver) detach(l *link) {
-	if s.overlay != nil {
-		s.endLink(l, l.ended)
+func (d *driver) detach(l *link) {
+	if d.overlay != nil {
+		d.endLink(l, l.ended)
 		return
 	}
-	p := s.peer(l.peer)
+	p := d.peer(l.peer)
 	if p == nil || p.link != l {
 		return
 	}
-	p.link, p.since, l.isForgotten = nil, s.clock.now, true
-	s.refuseKeeps(l)
-	s.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
+	p.link, p.since, l.isForgotten = nil, d.clock.now, true
+	d.refuseKeeps(l)
+	d.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
 	if l.ended != io.EOF {
-		s.cfg.Log.Warn("link lost", "peer", p.id, "err", l.ended)
+		d.cfg.Log.Warn("link lost", "peer", p.id, "err", l.ended)
 	}
-	s.reportLink(p.id, wire.LinkDown)
+	d.reportLink(p.id, wire.LinkDown)
 }
 
 // addPeer adds or changes a peer. Like dropPeer and setPeers, it reports whether that changed anything. A
 // link that is cut stays up, with a loss of 1. It is made anew after the cut, so that both ends reconcile.
-func (n *Node) addPeer(s *driver, added wire.Peer) bool {
+func (n *Node) addPeer(d *driver, added wire.Peer) bool {
 	id := gossip.NodeID(added.ID)
-	i, known := s.find(id)
+	i, known := d.find(id)
 	if known {
-		have := s.peers[i]
+		have := d.peers[i]
 		beginsCut, endsCut := have.Loss < 1 && added.Loss == 1, have.Loss == 1 && added.Loss < 1
 		needsNewLink := added.Addr != have.Addr || added.Separated != have.Separated || endsCut
 		if beginsCut || endsCut || added.Separated != have.Separated {
-			s.cfg.Log.Warn("a fault changes the link", "peer", id,
+			d.cfg.Log.Warn("a fault changes the link", "peer", id,
 				"cut", added.Loss == 1, "separated", added.Separated)
 			if have.link != nil {
 				have.link.out.loseHeld()
@@ -170,13 +170,13 @@ func (n *Node) addPeer(s *driver, added wire.Peer) bool {
 			have.set(added)
 			return changed
 		}
-		n.dropPeer(s, id)
+		n.dropPeer(d, id)
 	}
-	p := &peer{id: id, since: s.clock.now}
+	p := &peer{id: id, since: d.clock.now}
 	p.set(added)
-	s.peers = slices.Insert(s.peers, i, p)
-	if s.started {
-		n.expectLink(s, p)
+	d.peers = slices.Insert(d.peers, i, p)
+	if d.started {
+		n.expectLink(d, p)
 	}
 	return true
 }
@@ -191,9 +191,9 @@ func (p *peer) set(to wire.Peer) {
 
 // expectLink tells the core that the link to a peer is down, and dials the peer if its id is higher and it is
 // not separated.
-func (n *Node) expectLink(s *driver, p *peer) {
-	s.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
-	if int(p.id) > s.cfg.ID && !p.Separated {
+func (n *Node) expectLink(d *driver, p *peer) {
+	d.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
+	if int(p.id) > d.cfg.ID && !p.Separated {
 		ctx, cancel := context.WithCancel(n.ctx)
 		p.stop = cancel
 		addr := p.Addr // the goroutine has no lock to read it
@@ -201,32 +201,32 @@ func (n *Node) expectLink(s *driver, p *peer) {
 	}
 }
 
-func (n *Node) dropPeer(s *driver, id gossip.NodeID) bool {
-	i, known := s.find(id)
+func (n *Node) dropPeer(d *driver, id gossip.NodeID) bool {
+	i, known := d.find(id)
 	if !known {
 		return false
 	}
-	p := s.peers[i]
+	p := d.peers[i]
 	if p.stop != nil {
 		p.stop()
 	}
 	if l := p.link; l != nil {
-		l.closeWhenSent(s.cfg.StopTimeout) // what waits is still sent
-		s.detach(l)
+		l.closeWhenSent(d.cfg.StopTimeout) // what waits is still sent
+		d.detach(l)
 	}
-	s.peers = slices.Delete(s.peers, i, i+1)
+	d.peers = slices.Delete(d.peers, i, i+1)
 	return true
 }
 
-func (n *Node) setPeers(s *driver, peers map[gossip.NodeID]wire.Peer) bool {
+func (n *Node) setPeers(d *driver, peers map[gossip.NodeID]wire.Peer) bool {
 	changed := false
-	for _, p := range slices.Clone(s.peers) {
+	for _, p := range slices.Clone(d.peers) {
 		if _, stays := peers[p.id]; !stays {
-			changed = n.dropPeer(s, p.id) || changed
+			changed = n.dropPeer(d, p.id) || changed
 		}
 	}
 	for _, p := range peers {
-		changed = n.addPeer(s, p) || changed
+		changed = n.addPeer(d, p) || changed
 	}
 	return changed
 }

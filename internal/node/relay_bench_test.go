@@ -27,7 +27,7 @@ func threePeers(tb testing.TB, protocol string) (*driver, []*link) {
 	cfg := DefaultConfig()
 	cfg.ID, cfg.Addr = 4, "127.0.0.1:7004"
 	cfg.Protocol, cfg.Log = protocolOf(protocol, nil), slog.New(slog.DiscardHandler)
-	s, err := newDriver(cfg)
+	d, err := newDriver(cfg)
 	require.NoError(tb, err)
 	var links []*link
 	for id := gossip.NodeID(1); id <= 3; id++ {
@@ -35,9 +35,9 @@ func threePeers(tb testing.TB, protocol string) (*driver, []*link) {
 		tb.Cleanup(func() { _, _ = near.Close(), far.Close() })
 		l := newLink(id, near, nil)
 		links = append(links, l)
-		s.peers = append(s.peers, &peer{id: id, link: l})
+		d.peers = append(d.peers, &peer{id: id, link: l})
 	}
-	return s, links
+	return d, links
 }
 
 // takeAll empties the outbox of a link, like its writer.
@@ -56,7 +56,7 @@ func heap() uint64 {
 }
 
 func benchmarkRelay(b *testing.B, protocol string) {
-	s, links := threePeers(b, protocol)
+	d, links := threePeers(b, protocol)
 	const linesPerPeer = 64
 	b.ReportAllocs()
 	before := heap()
@@ -72,7 +72,7 @@ func benchmarkRelay(b *testing.B, protocol string) {
 		b.StartTimer()
 		for j, l := range links {
 			for _, line := range lines[j] {
-				s.receive(l, line)
+				d.receive(l, line)
 			}
 		}
 		for _, l := range links {
@@ -80,7 +80,7 @@ func benchmarkRelay(b *testing.B, protocol string) {
 		}
 	}
 	b.StopTimer()
-	b.ReportMetric(float64(heap()-before)/float64(s.core.Store().Len()), "B/message")
-	require.Zero(b, s.dropped)
-	require.NotZero(b, s.traffic.RelaysSent)
+	b.ReportMetric(float64(heap()-before)/float64(d.core.Store().Len()), "B/message")
+	require.Zero(b, d.dropped)
+	require.NotZero(b, d.traffic.RelaysSent)
 }

@@ -27,16 +27,16 @@ func tagsKey(id int) string { return tagsPrefix + strconv.Itoa(id) }
 func (n *Node) awaitPeer(ctx context.Context, until func(*driver) bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, maxConfirmRounds*n.cfg.StallTime)
 	defer cancel()
-	return n.await(ctx, func(s *driver) bool {
-		return until(s) || !slices.ContainsFunc(s.peers, (*peer).isReachable)
+	return n.await(ctx, func(d *driver) bool {
+		return until(d) || !slices.ContainsFunc(d.peers, (*peer).isReachable)
 	})
 }
 
-func (s *driver) read(key string) crdt.Value {
-	if s.core.State() == nil {
+func (d *driver) read(key string) crdt.Value {
+	if d.core.State() == nil {
 		return crdt.Value{Key: key}
 	}
-	return s.core.State().Read(key)
+	return d.core.State().Read(key)
 }
 
 // writeState makes writes until one is refused. It replies when they are safe, like acknowledge.
@@ -48,25 +48,25 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 	incomplete := n.fetchState(ctx)
 	var version uint64
 	applied := 0
-	n.do(func(s *driver) {
+	n.do(func(d *driver) {
 		for ; applied < len(query.Writes); applied++ {
-			if err = s.writeForClient(&query.Writes[applied]); err != nil {
+			if err = d.writeForClient(&query.Writes[applied]); err != nil {
 				err = &wire.RefusedWrite{Reason: err, Applied: applied}
 				return
 			}
-			version = s.core.State().Self().Version
+			version = d.core.State().Self().Version
 		}
 	})
 	if applied == 0 {
 		return nil, err
 	}
 	result := wire.WriteReply{Node: n.cfg.ID, Writes: len(query.Writes), Holders: 1, Incomplete: incomplete}
-	n.awaitPeer(ctx, func(s *driver) bool {
-		if s.core.Confirmed(version) {
+	n.awaitPeer(ctx, func(d *driver) bool {
+		if d.core.Confirmed(version) {
 			result.Holders = 2
 		}
 		canConfirm := func(p *peer) bool { return p.isReachable() && !p.isVolatile }
-		return result.Holders == 2 || !slices.ContainsFunc(s.peers, canConfirm)
+		return result.Holders == 2 || !slices.ContainsFunc(d.peers, canConfirm)
 	})
 	if disk := n.driver.journal; disk != nil { // it never changes, and has locks of its own
 		if err := disk.Sync(); err != nil {
@@ -76,28 +76,28 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 	return result, err // the writes before a refused one are as safe as any
 }
 
-func (s *driver) writeForClient(w *crdt.Write) error {
+func (d *driver) writeForClient(w *crdt.Write) error {
 	switch {
 	case strings.HasPrefix(w.Key, tagsPrefix):
 		return fmt.Errorf("keys that begin with %s are reserved for node tags; set tags with --tag", tagsPrefix)
-	case s.draining:
-		return errStopping(s.cfg.ID)
-	case s.diskErr != nil:
-		return errDisk(s.cfg.ID, s.diskErr)
+	case d.draining:
+		return errStopping(d.cfg.ID)
+	case d.diskErr != nil:
+		return errDisk(d.cfg.ID, d.diskErr)
 	}
-	_, err := s.step(gossip.Event{Kind: gossip.Write, Write: w})
+	_, err := d.step(gossip.Event{Kind: gossip.Write, Write: w})
 	if err == gossip.ErrFull {
-		return s.errStateFull()
+		return d.errStateFull()
 	}
 	return err
 }
 
 // errStateFull says what would make room. A deleted key keeps a tombstone, so deleting helps at once only if
 // the values are large.
-func (s *driver) errStateFull() error {
-	usage, grace := s.stateUsage(), param.FormatDuration(cmp.Or(s.cfg.Grace, gossip.DefaultGrace))
+func (d *driver) errStateFull() error {
+	usage, grace := d.stateUsage(), param.FormatDuration(cmp.Or(d.cfg.Grace, gossip.DefaultGrace))
 	text := fmt.Sprintf("node %d is full: its keys have reached the limit of %d bytes",
-		s.cfg.ID, s.cfg.StoreLimit)
+		d.cfg.ID, d.cfg.StoreLimit)
 	if usage.Tombstones > 0 {
 		text += fmt.Sprintf(", and %d bytes are tombstones of deleted keys and elements", usage.Tombstones)
 	}
@@ -105,72 +105,72 @@ func (s *driver) errStateFull() error {
 		"after --grace (%s); for more room, start a network with a larger --store-limit", text, grace)
 }
 
-func (s *driver) stateUsage() crdt.Usage {
-	if s.core.State() == nil {
+func (d *driver) stateUsage() crdt.Usage {
+	if d.core.State() == nil {
 		return crdt.Usage{}
 	}
-	return s.core.State().Usage()
+	return d.core.State().Usage()
 }
 
 // noteStateSize calls Config.OnLargeState when the shared state, or the messages, have grown to take most of
 // the memory.
-func (s *driver) noteStateSize() {
+func (d *driver) noteStateSize() {
 	const large = 4 << 20
-	state, messages := s.stateUsage().Total+s.core.PulledBytes(), s.core.Store().Bytes()
-	if isLarge := state > messages; max(state, messages) > large && isLarge != s.stateIsLarge {
-		if s.stateIsLarge = isLarge; s.cfg.OnLargeState != nil {
-			s.cfg.OnLargeState(isLarge)
+	state, messages := d.stateUsage().Total+d.core.PulledBytes(), d.core.Store().Bytes()
+	if isLarge := state > messages; max(state, messages) > large && isLarge != d.stateIsLarge {
+		if d.stateIsLarge = isLarge; d.cfg.OnLargeState != nil {
+			d.cfg.OnLargeState(isLarge)
 		}
 	}
 }
 
 // noteStatePacket is called after the core has had an Offer or a Delta.
-func (s *driver) noteStatePacket(from gossip.NodeID, packet *gossip.StatePacket) {
-	if p := s.peer(from); p != nil {
+func (d *driver) noteStatePacket(from gossip.NodeID, packet *gossip.StatePacket) {
+	if p := d.peer(from); p != nil {
 		p.isVolatile = packet.Volatile
 	}
-	s.noteStateSize()
-	before := s.stateOverflows
-	if s.stateOverflows = s.core.StateOverflows(); s.stateOverflows && !before {
-		s.cfg.Log.Warn("no room for the shared state of a peer: delete keys, or raise --store-limit",
-			"peer", from, "state_bytes", s.stateUsage().Total, "limit_bytes", s.cfg.StoreLimit)
+	d.noteStateSize()
+	before := d.stateOverflows
+	if d.stateOverflows = d.core.StateOverflows(); d.stateOverflows && !before {
+		d.cfg.Log.Warn("no room for the shared state of a peer: delete keys, or raise --store-limit",
+			"peer", from, "state_bytes", d.stateUsage().Total, "limit_bytes", d.cfg.StoreLimit)
 	}
 }
 
 // noteState tells the journal and the watchers of a change.
-func (s *driver) noteState(a *gossip.Action) {
+func (d *driver) noteState(a *gossip.Action) {
 	news := a.Packet.Control.State
-	if s.journal != nil {
+	if d.journal != nil {
 		for record := range stateRecords(news.Delta) {
-			s.journal.Append(record)
+			d.journal.Append(record)
 		}
 	}
-	s.limitReaders()
-	s.noteStateSize()
+	d.limitReaders()
+	d.noteStateSize()
 	wants := func(q wire.WatchRequest) bool { return q.State }
-	if !slices.ContainsFunc(s.watchers, func(w *watcher) bool { return wants(w.query) }) {
+	if !slices.ContainsFunc(d.watchers, func(w *watcher) bool { return wants(w.query) }) {
 		return
 	}
 	for _, key := range news.Changed {
 		e := wire.Event{Event: wire.StateEvent, From: int(a.Peer), Key: key}
-		e.Kind, e.Value = s.core.State().Excerpt(key)
-		s.report(e, wants)
+		e.Kind, e.Value = d.core.State().Excerpt(key)
+		d.report(e, wants)
 	}
 }
 
 // announceTags replaces the tags of an earlier life of this node.
-func (s *driver) announceTags() {
-	w := crdt.Write{Op: crdt.Set, Key: tagsKey(s.cfg.ID), Value: strings.Join(s.cfg.Tags, " ")}
+func (d *driver) announceTags() {
+	w := crdt.Write{Op: crdt.Set, Key: tagsKey(d.cfg.ID), Value: strings.Join(d.cfg.Tags, " ")}
 	if w.Value == "" {
 		w.Op = crdt.Delete
 	}
-	if !s.draining && !slices.Equal(s.tagsOf(s.cfg.ID), s.cfg.Tags) {
-		s.step(gossip.Event{Kind: gossip.Write, Write: &w})
+	if !d.draining && !slices.Equal(d.tagsOf(d.cfg.ID), d.cfg.Tags) {
+		d.step(gossip.Event{Kind: gossip.Write, Write: &w})
 	}
 }
 
-func (s *driver) tagsOf(id int) []string {
-	text, _ := s.read(tagsKey(id)).Value.(string)
+func (d *driver) tagsOf(id int) []string {
+	text, _ := d.read(tagsKey(id)).Value.(string)
 	return strings.Fields(text)
 }
 
@@ -179,11 +179,11 @@ func setInput(_ context.Context, n *Node, query wire.InputRequest) (any, error) 
 	if query.Input == nil || math.Abs(*query.Input) > gossip.MaxValue {
 		return nil, errors.New("input must be a number from -1e290 to 1e290")
 	}
-	return n.change(func(s *driver) (bool, error) {
-		amount := *query.Input - s.cfg.value()
-		_, err := s.step(gossip.Event{Kind: gossip.AddInput, Amount: amount})
+	return n.change(func(d *driver) (bool, error) {
+		amount := *query.Input - d.cfg.value()
+		_, err := d.step(gossip.Event{Kind: gossip.AddInput, Amount: amount})
 		if err == nil {
-			s.cfg.Value = query.Input
+			d.cfg.Value = query.Input
 		}
 		return amount != 0, err
 	})

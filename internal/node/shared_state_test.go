@@ -74,10 +74,10 @@ func TestALeavingNodeHandsItsKeysOn(t *testing.T) {
 	nw.write(1, "set color green")
 	nw.setConditions(2, 1, wire.Conditions{Loss: 1})
 	nw.restart(1, func(*Config) {})
-	nw.nodes[2].node.do(func(s *driver) { s.peer(1).setConditions(wire.Conditions{}) }) // no new link
+	nw.nodes[2].node.do(func(d *driver) { d.peer(1).setConditions(wire.Conditions{}) }) // no new link
 	_, handedOn := nw.nodes[2].node.drain(false)
 	require.True(t, handedOn)
-	nw.nodes[1].node.do(func(s *driver) { assert.Equal(t, "green", s.read("color").Value) })
+	nw.nodes[1].node.do(func(d *driver) { assert.Equal(t, "green", d.read("color").Value) })
 
 	nw.setConditions(1, 2, wire.Conditions{Separated: true})
 	_, handedOn = nw.nodes[1].node.drain(false)
@@ -94,8 +94,8 @@ func TestADeletionOutlastsItsGrace(t *testing.T) {
 	nw.write(1, "set kept yes")
 	nw.restart(1, func(*Config) { // its journal still has the color
 		nw.write(2, "delete color")
-		require.True(t, nw.nodes[2].node.await(ctx(t), func(s *driver) bool {
-			return len(s.core.State().Delta(nil, 1<<20).Entries) == 1
+		require.True(t, nw.nodes[2].node.await(ctx(t), func(d *driver) bool {
+			return len(d.core.State().Delta(nil, 1<<20).Entries) == 1
 		}), "node 2 forgets the deletion")
 	})
 	assert.Equal(t, "kept=yes", nw.keys(1))
@@ -134,7 +134,7 @@ func TestANodeSaysThatAPeersStateDoesNotFit(t *testing.T) {
 	nw.setConditions(1, 2, wire.Conditions{Separated: true})
 	nw.fill(1, "k", 20)
 	nw.setConditions(1, 2, wire.Conditions{})
-	require.True(t, nw.nodes[2].node.await(ctx(t), func(s *driver) bool { return s.core.StateOverflows() }))
+	require.True(t, nw.nodes[2].node.await(ctx(t), func(d *driver) bool { return d.core.StateOverflows() }))
 	reply := must(nw.client(2).Read(ctx(t), "k1"))(t)
 	assert.Equal(t, wire.ReadReply{Node: 2, Incomplete: true, Values: []crdt.Value{}}, reply)
 	assert.True(t, must(nw.client(2).Status(ctx(t)))(t).StateFull)
@@ -150,7 +150,7 @@ func TestAReadIsOneSnapshotInManyPages(t *testing.T) {
 	}
 	must(nw.client(1).Write(ctx(t), writes))(t)
 	n, want := nw.nodes[1].node, wire.ReadReply{Node: 1}
-	n.do(func(s *driver) { want.Values = s.core.State().ReadAll()[1:] }) // without the tags
+	n.do(func(d *driver) { want.Values = d.core.State().ReadAll()[1:] }) // without the tags
 
 	var got bytes.Buffer
 	out := bufio.NewWriterSize(writerFunc(func(b []byte) (int, error) {
@@ -159,7 +159,7 @@ func TestAReadIsOneSnapshotInManyPages(t *testing.T) {
 	}), 4096)
 	require.NoError(t, cmp.Or(handleRead(ctx(t), n, []byte("{}"), out), out.Flush()))
 	assert.JSONEq(t, string(wire.AppendJSON(nil, want)), got.String())
-	n.do(func(s *driver) { assert.Empty(t, s.readers) })
+	n.do(func(d *driver) { assert.Empty(t, d.readers) })
 }
 
 type writerFunc func([]byte) (int, error)
@@ -171,13 +171,13 @@ func TestASlowReaderDoesNotKeepReplacedEntries(t *testing.T) {
 	nw := start(t, map[int][]int{1: {}}, func(c *Config) { c.StoreLimit = 200_000 })
 	n, reader := nw.nodes[1].node, new(stateReader)
 	writeKeys(t, n, 300, crdt.Write{Op: crdt.Set})
-	n.do(func(s *driver) { s.nextPage(reader) })
+	n.do(func(d *driver) { d.nextPage(reader) })
 	for range 5 {
 		nw.fill(1, "key9", 1)
 	}
-	n.do(func(s *driver) {
+	n.do(func(d *driver) {
 		assert.Nil(t, reader.snapshot)
-		rest, isLast := s.nextPage(reader)
+		rest, isLast := d.nextPage(reader)
 		assert.True(t, isLast)
 		assert.Len(t, rest, 300-256)
 	})

@@ -20,19 +20,19 @@ import (
 func loneNode(tb testing.TB, dir string) *Node {
 	cfg := DefaultConfig()
 	cfg.ID, cfg.Addr, cfg.DurableDir, cfg.Log = 1, "127.0.0.1:7001", dir, slog.New(slog.DiscardHandler)
-	s, err := newDriver(cfg)
+	d, err := newDriver(cfg)
 	require.NoError(tb, err)
-	s.alarm = time.NewTimer(time.Hour)
-	return &Node{cfg: cfg, driver: s, ctx: tb.Context()}
+	d.alarm = time.NewTimer(time.Hour)
+	return &Node{cfg: cfg, driver: d, ctx: tb.Context()}
 }
 
 // writeKeys writes keys in batches of 1,000.
 func writeKeys(tb testing.TB, n *Node, keys int, w crdt.Write) {
 	for first := 0; first < keys; first += 1000 {
-		n.do(func(s *driver) {
+		n.do(func(d *driver) {
 			for i := first; i < min(first+1000, keys); i++ {
 				w.Key = fmt.Sprint("key", i)
-				if err := s.writeForClient(&w); err != nil {
+				if err := d.writeForClient(&w); err != nil {
 					tb.Fatal(err)
 				}
 			}

@@ -23,89 +23,89 @@ type stateFetch struct {
 // node that is cut off answers with what it has. It reports whether the node is still incomplete.
 func (n *Node) fetchState(ctx context.Context) (incomplete bool) {
 	const few = 3 // the peer that has offered first may lack the last writes
-	n.do(func(s *driver) {
-		if !s.fetch.gaveUp && !s.hasFetched() {
-			peers := slices.DeleteFunc(slices.Clone(s.keepers()), isUnreachable)
-			s.askForState(peers[:min(len(peers), few)])
+	n.do(func(d *driver) {
+		if !d.fetch.gaveUp && !d.hasFetched() {
+			peers := slices.DeleteFunc(slices.Clone(d.keepers()), isUnreachable)
+			d.askForState(peers[:min(len(peers), few)])
 		}
 	})
 	n.awaitFetch(ctx)
-	n.do(func(s *driver) {
-		if incomplete = !s.isComplete(); incomplete {
-			s.askForState(s.keepers())
+	n.do(func(d *driver) {
+		if incomplete = !d.isComplete(); incomplete {
+			d.askForState(d.keepers())
 		}
 	})
 	if incomplete {
 		n.awaitFetch(ctx)
-		n.do(func(s *driver) { incomplete = !s.isComplete() })
+		n.do(func(d *driver) { incomplete = !d.isComplete() })
 	}
-	n.do(func(s *driver) { incomplete = incomplete || s.core.StateOverflows() })
+	n.do(func(d *driver) { incomplete = incomplete || d.core.StateOverflows() })
 	return incomplete
 }
 
 func isUnreachable(p *peer) bool { return !p.isReachable() }
 
-func (s *driver) hasFetched() bool { return s.fetch.stateRequested && s.core.HasFetchedState() }
+func (d *driver) hasFetched() bool { return d.fetch.stateRequested && d.core.HasFetchedState() }
 
-func (s *driver) isFetching() bool {
-	for id := range s.fetch.confirms {
-		if s.core.IsPulling(id) {
+func (d *driver) isFetching() bool {
+	for id := range d.fetch.confirms {
+		if d.core.IsPulling(id) {
 			return true
 		}
 	}
 	return false
 }
 
-func (s *driver) askForState(peers []*peer) {
-	before := s.fetch.confirms
-	s.fetch.confirms = make(map[gossip.NodeID]bool, len(peers))
+func (d *driver) askForState(peers []*peer) {
+	before := d.fetch.confirms
+	d.fetch.confirms = make(map[gossip.NodeID]bool, len(peers))
 	for _, p := range slices.Clone(peers) { // a step can change the list
-		if s.fetch.confirms[p.id] = before[p.id]; p.isReachable() {
-			s.fetch.stateRequested = true
-			s.step(gossip.Event{Kind: gossip.FetchState, Peer: p.id})
+		if d.fetch.confirms[p.id] = before[p.id]; p.isReachable() {
+			d.fetch.stateRequested = true
+			d.step(gossip.Event{Kind: gossip.FetchState, Peer: p.id})
 		}
 	}
 }
 
 func (n *Node) awaitFetch(ctx context.Context) {
-	isOver := func(s *driver) bool { return s.fetch.gaveUp || s.hasFetched() || !s.isFetching() }
+	isOver := func(d *driver) bool { return d.fetch.gaveUp || d.hasFetched() || !d.isFetching() }
 	if !n.awaitPeer(ctx, isOver) && ctx.Err() == nil {
-		n.do(func(s *driver) { s.fetch.gaveUp = true })
+		n.do(func(d *driver) { d.fetch.gaveUp = true })
 	}
 }
 
 // isComplete decides whether the node is complete. Without a complete peer it is so if there is nobody else
 // to ask, as in a network of one node, or after all nodes were restarted.
-func (s *driver) isComplete() bool {
-	f := &s.fetch
+func (d *driver) isComplete() bool {
+	f := &d.fetch
 	if f.isComplete {
 		return true
 	}
-	f.hadPeers = f.hadPeers || len(s.cfg.Peers)+len(s.peers)+len(s.members()) > 0 ||
-		s.overlay != nil && len(s.overlay.contacts) > 0
-	allConfirm := len(f.confirms) > 0 && !s.isCutOff()
+	f.hadPeers = f.hadPeers || len(d.cfg.Peers)+len(d.peers)+len(d.members()) > 0 ||
+		d.overlay != nil && len(d.overlay.contacts) > 0
+	allConfirm := len(f.confirms) > 0 && !d.isCutOff()
 	for _, confirms := range f.confirms {
 		allConfirm = allConfirm && confirms
 	}
-	if s.overlay == nil {
-		allConfirm = allConfirm && !s.cfg.HiddenNodes &&
-			!slices.ContainsFunc(s.peers, func(p *peer) bool { return !f.confirms[p.id] })
+	if d.overlay == nil {
+		allConfirm = allConfirm && !d.cfg.HiddenNodes &&
+			!slices.ContainsFunc(d.peers, func(p *peer) bool { return !f.confirms[p.id] })
 	}
 	f.isComplete = allConfirm || !f.hadPeers
 	return f.isComplete
 }
 
 // isCutOff reports whether the node knows of a node that it should reach and cannot.
-func (s *driver) isCutOff() bool {
-	if s.overlay == nil {
-		return slices.ContainsFunc(s.peers, isUnreachable)
+func (d *driver) isCutOff() bool {
+	if d.overlay == nil {
+		return slices.ContainsFunc(d.peers, isUnreachable)
 	}
-	for _, c := range s.overlay.conditions {
+	for _, c := range d.overlay.conditions {
 		if c.Separated || c.Loss == 1 {
 			return true
 		}
 	}
-	for m := range s.core.Members() {
+	for m := range d.core.Members() {
 		if m.State == gossip.Suspect || m.State == gossip.Dead {
 			return true
 		}
@@ -114,23 +114,23 @@ func (s *driver) isCutOff() bool {
 }
 
 // markIncomplete makes an Offer or a Delta that an incomplete node sends say so.
-func (s *driver) markIncomplete(p gossip.Packet) {
-	if (!s.fetch.isComplete || s.stateOverflows) && (p.Kind == gossip.Offer || p.Kind == gossip.Delta) {
+func (d *driver) markIncomplete(p gossip.Packet) {
+	if (!d.fetch.isComplete || d.stateOverflows) && (p.Kind == gossip.Offer || p.Kind == gossip.Delta) {
 		p.Control.State.Incomplete = true
-		p.Control.State.CutOff = p.Kind == gossip.Delta && (s.stateOverflows || s.isCutOff())
+		p.Control.State.CutOff = p.Kind == gossip.Delta && (d.stateOverflows || d.isCutOff())
 	}
 }
 
 // receiveState passes an Offer or a Delta to the core, and notes if the node then has all that the peer has.
-func (s *driver) receiveState(ev gossip.Event) {
-	kind, p, wasPulling := ev.Packet.Kind, ev.Packet.Control.State, s.core.IsPulling(ev.Peer)
-	s.step(ev)
-	isFetched := kind == gossip.Delta && !p.More && wasPulling && !s.core.IsPulling(ev.Peer) &&
-		!s.core.StateOverflows()
-	isEqual := kind == gossip.Offer && s.core.HasState() && p.Hash == s.core.State().Hash()
+func (d *driver) receiveState(ev gossip.Event) {
+	kind, p, wasPulling := ev.Packet.Kind, ev.Packet.Control.State, d.core.IsPulling(ev.Peer)
+	d.step(ev)
+	isFetched := kind == gossip.Delta && !p.More && wasPulling && !d.core.IsPulling(ev.Peer) &&
+		!d.core.StateOverflows()
+	isEqual := kind == gossip.Offer && d.core.HasState() && p.Hash == d.core.State().Hash()
 	if (isFetched || isEqual) && !p.Incomplete {
-		s.fetch.isComplete = true
-	} else if _, wasAsked := s.fetch.confirms[ev.Peer]; wasAsked && isFetched {
-		s.fetch.confirms[ev.Peer] = !p.CutOff
+		d.fetch.isComplete = true
+	} else if _, wasAsked := d.fetch.confirms[ev.Peer]; wasAsked && isFetched {
+		d.fetch.confirms[ev.Peer] = !p.CutOff
 	}
 }

@@ -21,24 +21,24 @@ type stateReader struct {
 }
 
 // nextPage returns the next values. They share their strings with the state.
-func (s *driver) nextPage(r *stateReader) (page []crdt.Value, isLast bool) {
+func (d *driver) nextPage(r *stateReader) (page []crdt.Value, isLast bool) {
 	const pageSize = 256
-	source := cmp.Or(r.snapshot, s.core.State())
+	source := cmp.Or(r.snapshot, d.core.State())
 	if source == nil {
 		return nil, true
 	}
 	page = r.cursor.Next(source, pageSize)
 	if r.snapshot == nil && !r.cursor.Done() {
 		r.snapshot = source.Clone()
-		s.readers = append(s.readers, r)
+		d.readers = append(d.readers, r)
 	}
 	return page, r.cursor.Done()
 }
 
 // limitReaders drops the stale snapshots. Their readers continue with the current state.
-func (s *driver) limitReaders() {
-	s.readers = slices.DeleteFunc(s.readers, func(r *stateReader) bool {
-		if s.core.IsStale(r.snapshot) {
+func (d *driver) limitReaders() {
+	d.readers = slices.DeleteFunc(d.readers, func(r *stateReader) bool {
+		if d.core.IsStale(r.snapshot) {
 			r.snapshot = nil
 		}
 		return r.snapshot == nil
@@ -60,15 +60,15 @@ func handleRead(ctx context.Context, n *Node, payload []byte, out *bufio.Writer)
 	r, w := &stateReader{cursor: crdt.Cursor{Only: query.Key}}, valueWriter{out: out}
 	for isLast := false; !isLast && w.err == nil; { // Flush returns the error
 		var page []crdt.Value
-		n.do(func(s *driver) { page, isLast = s.nextPage(r) })
+		n.do(func(d *driver) { page, isLast = d.nextPage(r) })
 		for _, v := range page {
 			if query.Key != "" || !strings.HasPrefix(v.Key, tagsPrefix) {
 				w.write(v)
 			}
 		}
 	}
-	n.do(func(s *driver) {
-		s.readers = slices.DeleteFunc(s.readers, func(other *stateReader) bool { return other == r })
+	n.do(func(d *driver) {
+		d.readers = slices.DeleteFunc(d.readers, func(other *stateReader) bool { return other == r })
 	})
 	fmt.Fprintln(out, w.end+"]}")
 	return nil

@@ -13,7 +13,7 @@ func TestARefusedWriteSaysHowManyWereApplied(t *testing.T) {
 	write := func(list string) string { return talk(t, nw.nodes[1].addr, `/WRITE:{"writes":[`+list+"]}\n") }
 	assert.Contains(t, write(bad+","+good), `"applied":0}`)
 	assert.Contains(t, write(good+","+good+","+bad+","+good), `"applied":2}`)
-	nw.nodes[2].node.do(func(s *driver) {
-		assert.EqualValues(t, 2, s.read("a").Value, "a peer holds them before the reply")
+	nw.nodes[2].node.do(func(d *driver) {
+		assert.EqualValues(t, 2, d.read("a").Value, "a peer holds them before the reply")
 	})
 }

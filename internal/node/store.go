@@ -16,15 +16,15 @@ type span struct{ from, to int }
 
 // fetch returns where all, read or unread messages are, and where the unread ones began. They are read now.
 func (n *Node) fetch(which string) (wanted span, firstUnread int) {
-	n.do(func(s *driver) {
-		wanted.to, firstUnread = s.core.Store().End(), s.firstUnread
+	n.do(func(d *driver) {
+		wanted.to, firstUnread = d.core.Store().End(), d.firstUnread
 		switch which {
 		case wire.Read:
 			wanted.to = firstUnread
 		case wire.Unread:
 			wanted.from = firstUnread
 		}
-		s.firstUnread = wanted.to
+		d.firstUnread = wanted.to
 	})
 	return wanted, firstUnread
 }
@@ -35,8 +35,8 @@ func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, comma string, wri
 	const pageSize = 32
 	for separator := ""; wanted.from < wanted.to; wanted.from += pageSize {
 		var page [pageSize]gossip.Record
-		n.do(func(s *driver) {
-			store := s.core.Store()
+		n.do(func(d *driver) {
+			store := d.core.Store()
 			wanted.from = max(wanted.from, store.Start())
 			for k := range min(pageSize, wanted.to-wanted.from) {
 				page[k] = store.At(wanted.from + k)
@@ -102,8 +102,8 @@ func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) 
 // records returns the latest messages; with a text or a time (Unix ns), only those that have it.
 func (n *Node) records(text string, ns int64) []gossip.Record {
 	var found []gossip.Record
-	n.do(func(s *driver) {
-		store := s.core.Store()
+	n.do(func(d *driver) {
+		store := d.core.Store()
 		for i := store.End() - 1; i >= store.Start() && len(found) < wire.MaxTraced; i-- {
 			r := store.At(i)
 			if store.Has(i) && (text == "" || r.Message.Text == text) && (ns == 0 || r.Message.Time == ns) {
@@ -124,7 +124,7 @@ func handleDeliveries(_ context.Context, n *Node, payload []byte, out *bufio.Wri
 		return errors.New(`"from" must not be negative`)
 	}
 	var start, end int
-	n.do(func(s *driver) { start, end = s.core.Store().Start(), s.core.Store().End() })
+	n.do(func(d *driver) { start, end = d.core.Store().Start(), d.core.Store().End() })
 	from := min(max(query.From, start), end)
 	wanted := span{from, min(from+wire.MaxDeliveries, end)}
 	w := &wire.RecordWriter{Writer: out}

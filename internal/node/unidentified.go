@@ -82,11 +82,11 @@ func (n *Node) handleUnidentified(c *connection, line []byte, rest *wire.Reader)
 	}
 	switch verb {
 	case wire.VerbNew:
-		n.do(func(s *driver) { err = n.publishUnidentified(s, payload) })
+		n.do(func(d *driver) { err = n.publishUnidentified(d, payload) })
 	case wire.VerbRelay:
-		n.do(func(s *driver) { err = n.relayUnidentified(s, payload) })
+		n.do(func(d *driver) { err = n.relayUnidentified(d, payload) })
 	case wire.VerbRemove:
-		n.do(func(s *driver) { err = n.removeUnidentified(s, payload) })
+		n.do(func(d *driver) { err = n.removeUnidentified(d, payload) })
 	default:
 		if verb == wire.VerbOpen && !c.foreign && hasGivenUp(payload, rest) {
 			return nil
@@ -103,43 +103,43 @@ func hasGivenUp(payload []byte, rest *wire.Reader) bool {
 	return wire.ParseJSON(payload, &open) == nil && open.Peer != 0 || rest.Wait() != nil
 }
 
-func (n *Node) publishUnidentified(s *driver, payload []byte) error {
+func (n *Node) publishUnidentified(d *driver, payload []byte) error {
 	relays, text, err := wire.ParseNew(payload)
 	if err == nil {
-		err = n.reserveUnidentified(s, len(text))
+		err = n.reserveUnidentified(d, len(text))
 	}
 	if err == nil {
-		_, err = s.publish(text, relays)
+		_, err = d.publish(text, relays)
 	}
 	return err
 }
 
-func (n *Node) relayUnidentified(s *driver, payload []byte) error {
-	packet, err := s.parseOneShotRelay(payload)
+func (n *Node) relayUnidentified(d *driver, payload []byte) error {
+	packet, err := d.parseOneShotRelay(payload)
 	from := packet.Path.Last()
 	if err == nil {
-		err = s.core.Check(from, packet)
+		err = d.core.Check(from, packet)
 	}
 	if err != nil {
 		return err
 	}
-	if packet, err = s.core.Unverified(packet, n.started.Add(-maxRepairAge).UnixNano()); err != nil {
+	if packet, err = d.core.Unverified(packet, n.started.Add(-maxRepairAge).UnixNano()); err != nil {
 		return needsOwnerError{err}
 	}
 	const pathElementBytes = 24
 	size := len(packet.Message.Text) + packet.Path.Len()*pathElementBytes
-	if err := n.reserveUnidentified(s, size); err != nil {
+	if err := n.reserveUnidentified(d, size); err != nil {
 		return err
 	}
-	return s.receivePacket(from, packet)
+	return d.receivePacket(from, packet)
 }
 
 // reserveUnidentified fails unless unidentified callers may add a message of this size.
-func (n *Node) reserveUnidentified(s *driver, size int) error {
+func (n *Node) reserveUnidentified(d *driver, size int) error {
 	size += messageOverhead
 	// With a high relay limit the paths of a few hundred messages can take the whole share. They count only
 	// towards a second, larger bound, so that the owner loses no messages to them.
-	store, share := s.core.Store(), s.cfg.StoreLimit/8
+	store, share := d.core.Store(), d.cfg.StoreLimit/8
 	if store.BytesWithoutRepeats()+int64(size) > share || store.Bytes()+int64(size) > 3*share {
 		return needsOwnerError{errors.New("store quota exceeded for callers that do not wait for the reply")}
 	}
@@ -152,7 +152,7 @@ func (n *Node) reserveUnidentified(s *driver, size int) error {
 // removeUnidentified removes a peer as soon as it is found dead. The Python program signals a node and asks
 // its peers at once, so the death may be a moment away. Until then the request counts as refused. The wait
 // takes no connection, and one goroutine for each peer.
-func (n *Node) removeUnidentified(s *driver, payload []byte) error {
+func (n *Node) removeUnidentified(d *driver, payload []byte) error {
 	id, err := wire.ParseNodeID(payload)
 	if err != nil {
 		return err
@@ -160,7 +160,7 @@ func (n *Node) removeUnidentified(s *driver, payload []byte) error {
 	if n.cfg.hasMembership() {
 		return errOwnPeers
 	}
-	p := s.peer(id)
+	p := d.peer(id)
 	if p == nil {
 		return errNoPeer(id, n.cfg.ID)
 	}
@@ -176,11 +176,11 @@ func (n *Node) removeUnidentified(s *driver, payload []byte) error {
 func (n *Node) removeWhenDead(p *peer, addr string) {
 	for waiting := int64(1); waiting > 0; {
 		isDead := n.awaitDeath(p, addr)
-		n.do(func(s *driver) {
-			if isDead && p.link == nil && s.peer(p.id) == p {
-				n.dropPeer(s, p.id)
+		n.do(func(d *driver) {
+			if isDead && p.link == nil && d.peer(p.id) == p {
+				n.dropPeer(d, p.id)
 			}
-			if s.peer(p.id) != p { // removed here, or by the owner
+			if d.peer(p.id) != p { // removed here, or by the owner
 				n.refused.unidentified.Add(-p.removalRequests)
 				waiting = 0
 				return

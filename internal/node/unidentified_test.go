@@ -170,8 +170,8 @@ func TestUnidentifiedCallersRemoveOnlyTheDead(t *testing.T) {
 		}
 	}
 	eventually(t, func() (err error) {
-		nw.nodes[1].node.do(func(s *driver) {
-			for _, p := range s.peers {
+		nw.nodes[1].node.do(func(d *driver) {
+			for _, p := range d.peers {
 				if p.removalRequests > 0 {
 					err = fmt.Errorf("requests for node %d wait", p.id)
 				}

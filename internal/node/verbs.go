@@ -93,10 +93,10 @@ func replyError(out *bufio.Writer, err error) {
 }
 
 func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) (err error) {
-	n.do(func(s *driver) {
+	n.do(func(d *driver) {
 		var packet gossip.Packet
-		if packet, err = s.parseOneShotRelay(payload); err == nil {
-			err = s.receivePacket(packet.Path.Last(), packet)
+		if packet, err = d.parseOneShotRelay(payload); err == nil {
+			err = d.receivePacket(packet.Path.Last(), packet)
 		}
 	})
 	return err
@@ -104,7 +104,7 @@ func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) (e
 
 func handlePeers(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
 	var peers []wire.PeerStatus
-	n.do(func(s *driver) { peers = s.status().Peers })
+	n.do(func(d *driver) { peers = d.status().Peers })
 	_, _ = out.Write(wire.AppendPeers(nil, peers, nameOf))
 	return nil
 }
@@ -118,7 +118,7 @@ func handleRemove(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 		return errOwnPeers
 	}
 	changed := false
-	n.do(func(s *driver) { changed = n.dropPeer(s, id) })
+	n.do(func(d *driver) { changed = n.dropPeer(d, id) })
 	if !changed {
 		return errNoPeer(id, n.cfg.ID)
 	}
@@ -132,13 +132,13 @@ func connectPeer(_ context.Context, n *Node, p wire.Peer) (any, error) {
 	if _, err := n.cfg.checkPeers([]wire.Peer{p}); err != nil {
 		return nil, err
 	}
-	return n.change(func(s *driver) (bool, error) {
-		if known := s.peer(gossip.NodeID(p.ID)); known != nil {
+	return n.change(func(d *driver) (bool, error) {
+		if known := d.peer(gossip.NodeID(p.ID)); known != nil {
 			p.Weight = cmp.Or(p.Weight, known.Weight)
-		} else if err := s.cfg.checkDegree(len(s.peers) + 1); err != nil {
+		} else if err := d.cfg.checkDegree(len(d.peers) + 1); err != nil {
 			return false, err
 		}
-		return n.addPeer(s, p), nil
+		return n.addPeer(d, p), nil
 	})
 }
 
@@ -152,27 +152,27 @@ func replacePeers(_ context.Context, n *Node, payload json.RawMessage) (any, err
 		return nil, err
 	}
 	if n.cfg.hasMembership() {
-		return n.change(func(s *driver) (bool, error) { return s.setConditions(list), nil })
+		return n.change(func(d *driver) (bool, error) { return d.setConditions(list), nil })
 	}
-	return n.change(func(s *driver) (bool, error) { return n.setPeers(s, peers), nil })
+	return n.change(func(d *driver) (bool, error) { return n.setPeers(d, peers), nil })
 }
 
 func (n *Node) change(apply func(*driver) (changed bool, err error)) (_ any, err error) {
 	result := wire.ChangeReply{Node: n.cfg.ID}
-	n.do(func(s *driver) {
-		if s.draining {
+	n.do(func(d *driver) {
+		if d.draining {
 			err = errStopping(n.cfg.ID)
 			return
 		}
-		result.Changed, err = apply(s)
-		s.cfg.HiddenNodes = s.cfg.HiddenNodes && !result.Changed
+		result.Changed, err = apply(d)
+		d.cfg.HiddenNodes = d.cfg.HiddenNodes && !result.Changed
 	})
 	return result, err
 }
 
 func handleStatus(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
 	var status wire.Status
-	n.do(func(s *driver) { status = s.status() })
+	n.do(func(d *driver) { status = d.status() })
 	status.Identity, status.StartedNS, status.Refused = n.identity, n.started.UnixNano(), n.refused.status()
 	return reply(out, status)
 }
@@ -185,7 +185,7 @@ func ready(ctx context.Context, n *Node, wait wire.ReadyRequest) (any, error) {
 	defer cancel()
 	var r wire.ReadyReply
 	n.Ready(ctx)
-	n.do(func(s *driver) { r.Ready, r.Down = s.isReady(), s.linksDown() })
+	n.do(func(d *driver) { r.Ready, r.Down = d.isReady(), d.linksDown() })
 	return r, nil
 }
 
@@ -217,37 +217,37 @@ func await(ctx context.Context, n *Node, wanted wire.AwaitRequest) (any, error) 
 	return n.awaitMessages(ctx, w), nil
 }
 
-func (s *driver) status() wire.Status {
-	store := s.core.Store()
+func (d *driver) status() wire.Status {
+	store := d.core.Store()
 	status := wire.Status{
-		Addr:        s.cfg.Addr,
+		Addr:        d.cfg.Addr,
 		Messages:    store.Len(),
-		Unread:      store.LenFrom(s.firstUnread),
+		Unread:      store.LenFrom(d.firstUnread),
 		StoredBytes: store.Bytes(),
 		Forgotten:   store.End() - store.Len(),
 		Full:        store.Full(),
-		StateBytes:  s.stateUsage().Total,
-		StateFull:   s.core.StateFull() || s.core.StateOverflows(),
-		Damage:      s.damage,
-		Peers:       make([]wire.PeerStatus, len(s.peers)),
-		Draining:    s.draining,
-		Dropped:     s.dropped,
-		Protocol:    s.protocol.Name,
-		Params:      s.params,
-		Traffic:     s.traffic,
-		Counts:      new(s.counts),
-		Metrics:     s.core.Measurements(),
+		StateBytes:  d.stateUsage().Total,
+		StateFull:   d.core.StateFull() || d.core.StateOverflows(),
+		Damage:      d.damage,
+		Peers:       make([]wire.PeerStatus, len(d.peers)),
+		Draining:    d.draining,
+		Dropped:     d.dropped,
+		Protocol:    d.protocol.Name,
+		Params:      d.params,
+		Traffic:     d.traffic,
+		Counts:      new(d.counts),
+		Metrics:     d.core.Measurements(),
 	}
-	for i, p := range s.peers {
+	for i, p := range d.peers {
 		status.Peers[i] = wire.PeerStatus{Peer: p.Peer, Link: wire.LinkDown}
 		if p.link != nil {
 			status.Peers[i].Link = wire.LinkUp
 		}
 	}
-	if s.overlay != nil {
-		s.describeMembers(&status)
+	if d.overlay != nil {
+		d.describeMembers(&status)
 	}
-	if estimate, ok := s.core.Estimate(); ok {
+	if estimate, ok := d.core.Estimate(); ok {
 		status.Estimate = &estimate
 	}
 	return status

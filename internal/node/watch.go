@@ -70,29 +70,29 @@ func (w *watcher) delivered(node int, now time.Duration, a *gossip.Action) {
 	})
 }
 
-func (s *driver) reportLink(peer gossip.NodeID, state string) {
+func (d *driver) reportLink(peer gossip.NodeID, state string) {
 	e := wire.Event{Event: wire.LinkEvent, Peer: int(peer), Link: state}
-	s.report(e, func(q wire.WatchRequest) bool { return q.Links })
+	d.report(e, func(q wire.WatchRequest) bool { return q.Links })
 }
 
 // reportEstimate tells watchers of an estimate that has changed in its first six digits.
-func (s *driver) reportEstimate() {
-	now, exists := s.core.Estimate()
-	for _, w := range s.watchers {
+func (d *driver) reportEstimate() {
+	now, exists := d.core.Estimate()
+	for _, w := range d.watchers {
 		isNew := w.estimate == nil || math.Abs(now-*w.estimate) > 1e-6*math.Abs(now)+1e-12
 		if exists && isNew && w.query.Estimates {
 			w.estimate = new(now)
-			w.add(wire.Event{Event: wire.EstimateEvent, Node: s.cfg.ID, TimeNS: int64(s.clock.now),
+			w.add(wire.Event{Event: wire.EstimateEvent, Node: d.cfg.ID, TimeNS: int64(d.clock.now),
 				Estimate: w.estimate})
 		}
 	}
 }
 
 // report passes an event of this moment to the watchers that want it.
-func (s *driver) report(e wire.Event, wants func(wire.WatchRequest) bool) {
-	for _, w := range s.watchers {
+func (d *driver) report(e wire.Event, wants func(wire.WatchRequest) bool) {
+	for _, w := range d.watchers {
 		if wants(w.query) {
-			e.Node, e.TimeNS = s.cfg.ID, int64(s.clock.tick())
+			e.Node, e.TimeNS = d.cfg.ID, int64(d.clock.tick())
 			w.add(e)
 		}
 	}
@@ -111,7 +111,7 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 		return errDisconnected
 	}
 	var refused error
-	n.do(func(s *driver) { refused = s.subscribe(w) })
+	n.do(func(d *driver) { refused = d.subscribe(w) })
 	if refused != nil {
 		return refused
 	}
@@ -123,7 +123,7 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 	reading.Go(func() {
 		in.Release()
 		_, _ = io.Copy(io.Discard, c.Conn) // until the client hangs up, or the node stops
-		n.do(func(s *driver) { s.removeWatcher(w) })
+		n.do(func(d *driver) { d.removeWatcher(w) })
 		c.finish(n.cfg.StopTimeout) // the client may still take the last events
 	})
 	for range w.wake {
@@ -136,18 +136,18 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 	return errDisconnected
 }
 
-func (s *driver) subscribe(w *watcher) error {
-	if len(s.watchers) >= maxWatchers {
+func (d *driver) subscribe(w *watcher) error {
+	if len(d.watchers) >= maxWatchers {
 		return fmt.Errorf("node %d has reached the limit of %d watchers; stop one and try again",
-			s.cfg.ID, maxWatchers)
+			d.cfg.ID, maxWatchers)
 	}
-	s.watchers = append(s.watchers, w)
-	s.reportEstimate()
+	d.watchers = append(d.watchers, w)
+	d.reportEstimate()
 	return nil
 }
 
 // removeWatcher ends a subscription. The watcher can still take the events that wait.
-func (s *driver) removeWatcher(w *watcher) {
-	s.watchers = slices.DeleteFunc(s.watchers, func(other *watcher) bool { return other == w })
+func (d *driver) removeWatcher(w *watcher) {
+	d.watchers = slices.DeleteFunc(d.watchers, func(other *watcher) bool { return other == w })
 	close(w.wake)
 }

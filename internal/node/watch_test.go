@@ -60,7 +60,7 @@ func (r *running) watching(t *testing.T, want int) {
 	t.Helper()
 	eventually(t, func() error {
 		var have int
-		r.node.do(func(s *driver) { have = len(s.watchers) })
+		r.node.do(func(d *driver) { have = len(d.watchers) })
 		if have != want {
 			return fmt.Errorf("%d watchers, not %d", have, want)
 		}

@@ -12,8 +12,8 @@ import (
 
 	"gossip/internal/cluster/handover"
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/version"
 )
 
@@ -40,7 +40,7 @@ func Main(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	if kind == problem.Invalid {
 		hint = cmp.Or(hint, handover.NodeProgram+" --help")
 	}
-	human.WriteError(stderr, err.Error(), hint)
+	text.WriteError(stderr, err.Error(), hint)
 	return kind.ExitCode()
 }
 
@@ -53,7 +53,7 @@ func parseAndRun(ctx context.Context, args []string, stdout, stderr io.Writer) e
 	showVersion := flags.Bool("version", false, "print the version")
 	switch err := flags.Parse(args); {
 	case errors.Is(err, pflag.ErrHelp):
-		_, err = fmt.Fprint(stdout, usage, flags.FlagUsagesWrapped(human.Width))
+		_, err = fmt.Fprint(stdout, usage, flags.FlagUsagesWrapped(text.Width))
 		return err
 	case err != nil:
 		return problem.AsUsage(err)

@@ -9,9 +9,10 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/node"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 	"gossip/topology"
 )
@@ -35,7 +36,7 @@ func RequiredFlags() []string { return []string{"id", "listen"} }
 
 // AddFlags declares the flags of a node.
 func (o *Options) AddFlags(fs *pflag.FlagSet) {
-	fs.Var(human.IntFlag(&o.ID, 0, 1, gossip.MaxNodeID), "id",
+	fs.Var(flags.Int(&o.ID, 0, 1, gossip.MaxNodeID), "id",
 		"`ID` of this node, a positive integer (required)")
 	fs.StringVar(&o.Addr, "listen", "", "`address` to listen on, as HOST:PORT (required)")
 	fs.Func("peer", "`peer` to link to, as ID=HOST:PORT[@WEIGHT]; can be repeated", o.addPeer)
@@ -49,9 +50,9 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	AddTagFlag(fs, &o.Tags, "tag of this node, as `NAME=VALUE`; can be repeated")
 	fs.StringVar(&o.StartID, "run", "",
 		"`token` shared by all nodes of a network, which keeps different networks apart; not a secret")
-	fs.Var(human.IntFlag(&o.MaxNodes, gossip.DefaultMaxNodes, 1, gossip.MaxNodeID), "max-nodes",
+	fs.Var(flags.Int(&o.MaxNodes, gossip.DefaultMaxNodes, 1, gossip.MaxNodeID), "max-nodes",
 		"highest node `ID` allowed in the network; must be the same on every node")
-	fs.Var(human.IntFlag(&o.Nodes, o.Nodes, 1, gossip.MaxNodeID), "num-nodes",
+	fs.Var(flags.Int(&o.Nodes, o.Nodes, 1, gossip.MaxNodeID), "num-nodes",
 		"`number` of nodes in the network, used to limit path lengths; must be the same on every node")
 	fs.StringVar(&o.keyFile, "key-file", "",
 		"`file` with the network's secret key, for TLS or for signing UDP packets")
@@ -60,12 +61,12 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.DurableDir, "durable", "", "store messages and shared state on disk in this `directory`")
 	AddRetainFlag(fs, &o.Retain)
 	AddGraceFlag(fs, &o.Grace)
-	fs.Var(human.SizeFlag(&o.TextLimit, o.TextLimit), "text-limit", "maximum `size` of a message's text")
-	fs.Var(human.SizeFlag(&o.StoreLimit, o.StoreLimit), "store-limit",
+	fs.Var(flags.Size(&o.TextLimit, o.TextLimit), "text-limit", "maximum `size` of a message's text")
+	fs.Var(flags.Size(&o.StoreLimit, o.StoreLimit), "store-limit",
 		"maximum total `size` of the messages that the node stores")
-	fs.Var(human.SizeFlag(&o.OutboxLimit, o.OutboxLimit), "outbox-limit",
+	fs.Var(flags.Size(&o.OutboxLimit, o.OutboxLimit), "outbox-limit",
 		"maximum `size` of the send queue for each peer; messages that do not fit are sent later")
-	fs.Var(human.IntFlag(&o.MaxConnections, o.MaxConnections, 1, 1<<20), "max-connections",
+	fs.Var(flags.Int(&o.MaxConnections, o.MaxConnections, 1, 1<<20), "max-connections",
 		"maximum `number` of client connections; a new connection beyond that replaces the longest idle one")
 	fs.TextVar(&o.logLevel, "log-level", slog.LevelInfo,
 		"minimum `level` to log: debug, info, warn or error")
@@ -76,7 +77,7 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 // addPeer reads a peer, ID=HOST:PORT[@WEIGHT].
 func (o *Options) addPeer(arg string) error {
 	digits, rest, ok := strings.Cut(arg, "=")
-	id, err := human.ParseNode(digits)
+	id, err := text.ParseNode(digits)
 	if !ok || err != nil {
 		return errors.New("it must be ID=HOST:PORT, such as 2=127.0.0.1:9002")
 	}

@@ -4,8 +4,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/catalog"
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
 )
 
@@ -14,7 +14,7 @@ type ProtocolFlags struct {
 	flags      *pflag.FlagSet
 	membership string
 	Name       string // of the protocol
-	Params     human.Params
+	Params     flags.Params
 }
 
 // AddFlags declares all three flags.

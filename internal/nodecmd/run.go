@@ -13,9 +13,9 @@ import (
 	"syscall"
 
 	"gossip/internal/cluster/handover"
+	"gossip/internal/keytls"
 	"gossip/internal/node"
 	"gossip/internal/problem"
-	"gossip/internal/secure"
 	"gossip/internal/version"
 )
 
@@ -112,7 +112,7 @@ func (o *Options) readKey() (err error) {
 	case o.keyFile == "":
 		return nil
 	case o.tls || !o.Open && !node.IsLoopback(host):
-		o.TLS, err = secure.ReadKey(o.keyFile)
+		o.TLS, err = keytls.ReadKey(o.keyFile)
 	default:
 		o.Key, err = ReadInput(o.keyFile, 4<<10)
 	}

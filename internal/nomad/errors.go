@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 const settingsHint = "check NOMAD_ADDR and the other NOMAD_* variables: nomad job status must work with them"
@@ -88,11 +88,11 @@ func splitErrors(message string) (lines []string) {
 		switch last := len(lines) - 1; {
 		case line == "":
 		case last >= 0 && strings.HasSuffix(lines[last], ":"):
-			lines[last] += " " + human.Printable(line)
+			lines[last] += " " + text.Printable(line)
 		case len(lines) == maxLines:
 			return append(lines, "...")
 		default:
-			lines = append(lines, human.Printable(line))
+			lines = append(lines, text.Printable(line))
 		}
 	}
 	return lines

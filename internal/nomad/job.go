@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/nomad/api"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 const (
@@ -28,7 +28,7 @@ func variablePath(j record.Job) string { return "nomad/jobs/" + jobID(j) }
 func CheckOptions(j record.Job) error {
 	if least := int64(*api.MinResources().MemoryMB) << 20; j.MemoryBytes != 0 && j.MemoryBytes < least {
 		return problem.Usagef("--host-memory %s is below Nomad's minimum, %s",
-			human.FormatSize(j.MemoryBytes), human.FormatSize(least)).
+			text.FormatSize(j.MemoryBytes), text.FormatSize(least)).
 			WithHint("omit --host-memory to reserve 256 MiB plus about 5 MiB per node")
 	}
 	if !regexp.MustCompile(`^[A-Za-z0-9_-]{0,128}$`).MatchString(j.NodePool) {

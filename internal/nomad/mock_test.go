@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/secure"
+	"gossip/internal/keytls"
 )
 
 // jobIndex is the Raft index at which the mock creates a job.
@@ -48,7 +48,7 @@ type mock struct {
 func withMock(t *testing.T, name string, test func(*mock)) {
 	t.Run(name, func(t *testing.T) {
 		keyFile := filepath.Join(t.TempDir(), "key")
-		_, err := secure.CreateKey(keyFile)
+		_, err := keytls.CreateKey(keyFile)
 		require.NoError(t, err)
 		synctest.Test(t, func(t *testing.T) {
 			m := &mock{T: t, mux: http.NewServeMux(), index: jobIndex, changed: make(chan struct{}),

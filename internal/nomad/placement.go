@@ -14,8 +14,8 @@ import (
 	"github.com/hashicorp/nomad/api"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // A placement is what Nomad has last reported about a job that is starting.
@@ -132,14 +132,14 @@ func (p placement) placementError(m *api.AllocationMetric) error {
 			"the pool of each host, and --node-pool selects one", pool)
 	}
 	return &problem.Error{Hint: hint, Text: fmt.Sprintf("Nomad failed to place %d of %s: %s",
-		m.CoalescedFailures+1, human.Count(p.job.Hosts, "slice"), reasons(m))}
+		m.CoalescedFailures+1, text.Count(p.job.Hosts, "slice"), reasons(m))}
 }
 
 // timeoutError says what the slices that do not run are waiting for.
 func (p placement) timeoutError() *problem.Error {
 	const maxShown = 5
 	lines := []string{fmt.Sprintf("timed out while waiting for Nomad, which runs %d of %s",
-		len(p.withStatus(api.AllocClientStatusRunning)), human.Count(p.job.Hosts, "slice"))}
+		len(p.withStatus(api.AllocClientStatusRunning)), text.Count(p.job.Hosts, "slice"))}
 	pending := p.withStatus(api.AllocClientStatusPending)
 	for _, a := range pending[:min(len(pending), maxShown)] {
 		lines = append(lines, describeSlice(a))

@@ -8,8 +8,8 @@ import (
 	"gossip/internal/client"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
 	"gossip/internal/parallel"
+	"gossip/internal/text"
 )
 
 // Timeout limits the reply of one node to one request: long enough for a store full of messages.
@@ -130,7 +130,7 @@ func Peers(ctx context.Context, network *cluster.Network, node, depth int) (Peer
 	return tree, nil
 }
 
-func (t PeerTree) WriteText(p human.Page) error {
+func (t PeerTree) WriteText(p text.Page) error {
 	if len(t.Peers) == 0 {
 		p.Printf("%s has no peers\n", p.Name(t.Node))
 		return nil
@@ -141,7 +141,7 @@ func (t PeerTree) WriteText(p human.Page) error {
 }
 
 // writePeers writes peers, and below each of them its own peers.
-func writePeers(p human.Page, peers []*Peer, indent string) {
+func writePeers(p text.Page, peers []*Peer, indent string) {
 	for _, peer := range peers {
 		shown := ""
 		if peer.Shown {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gossip/internal/cluster"
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // Opinion says which nodes consider a member anything but alive.
@@ -47,7 +47,7 @@ func OpinionsOf(nodes []cluster.NodeInfo) Opinions {
 }
 
 // WriteText says how many nodes hold each opinion, in one sentence for all members with the same counts.
-func (opinions Opinions) WriteText(p human.Page) error {
+func (opinions Opinions) WriteText(p text.Page) error {
 	if len(opinions) == 0 {
 		return nil
 	}
@@ -64,11 +64,11 @@ func (opinions Opinions) WriteText(p human.Page) error {
 		var words []string
 		for i, state := range []string{"suspect", "dead", "left"} {
 			if row[i] > 0 {
-				words = append(words, strings.ReplaceAll(state+" by "+human.Amount(row[i], "node"), " ", human.NoBreak))
+				words = append(words, strings.ReplaceAll(state+" by "+text.Amount(row[i], "node"), " ", text.NoBreak))
 			}
 		}
-		sentence := "N" + strings.TrimPrefix(human.NodesAre(members[row]), "n") + " seen as " + human.And(words)
-		p.Printf("%s\n", strings.Join(human.Wrap(sentence, human.Width), "\n"))
+		sentence := "N" + strings.TrimPrefix(text.NodesAre(members[row]), "n") + " seen as " + text.And(words)
+		p.Printf("%s\n", strings.Join(text.Wrap(sentence, text.Width), "\n"))
 	}
 	return nil
 }

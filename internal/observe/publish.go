@@ -15,10 +15,11 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/spread"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -94,8 +95,8 @@ func CheckText(message string) error {
 		return problem.Usagef("the message text is not valid UTF-8")
 	case len(message) > limit:
 		return problem.Usagef("the message text is too large (%s)",
-			human.RoundSize(int64(len(message)))).
-			WithHint("split it into messages of at most " + human.RoundSize(limit))
+			text.RoundSize(int64(len(message)))).
+			WithHint("split it into messages of at most " + text.RoundSize(limit))
 	}
 	return nil
 }
@@ -109,19 +110,19 @@ type Spread struct {
 }
 
 // WriteText writes how many nodes were reached, unless these were too few.
-func (s *Spread) WriteText(p human.Page) error {
+func (s *Spread) WriteText(p text.Page) error {
 	if s == nil || s.TookMS == nil {
 		return nil
 	}
 	took := time.Duration(*s.TookMS * float64(time.Millisecond))
-	p.Printf("Reached %d of %s (%s) in %s\n", s.Reached, human.Amount(s.Nodes, "node"),
-		human.Percent(s.Reached, s.Nodes), human.ShortTime(took))
+	p.Printf("Reached %d of %s (%s) in %s\n", s.Reached, text.Amount(s.Nodes, "node"),
+		text.Percent(s.Reached, s.Nodes), text.ShortTime(took))
 	return nil
 }
 
 // WaitOptions say when a wait ends.
 type WaitOptions struct {
-	Coverage human.Fraction // of the living nodes, that is enough
+	Coverage flags.Fraction // of the living nodes, that is enough
 	Timeout  time.Duration
 	Progress func(reached, living int) // called several times a second; required
 }
@@ -142,7 +143,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, o WaitOptions,
 		return nil, err
 	}
 	if len(dead) > 0 {
-		note("note: %s dead and not counted", human.NodesAre(dead))
+		note("note: %s dead and not counted", text.NodesAre(dead))
 	}
 	return &Waiter{o, network, clients, network.Clocks(ctx)}, nil
 }
@@ -203,7 +204,7 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 	switch {
 	case living > 0 && reached >= enough:
 		slices.Sort(times)
-		took := human.Milliseconds(times[enough-1])
+		took := text.Milliseconds(times[enough-1])
 		result.TookMS = &took
 		return result, nil
 	case ctx.Err() != nil:
@@ -215,8 +216,8 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 		slices.Sort(unreachable)
 		return result, &problem.Error{Kind: problem.Missed,
 			Text: fmt.Sprintf("reached only %d of %s (%s), but the goal was %v: %s unreachable", reached,
-				human.Amount(living, "node"), human.Percent(reached, living), &w.Coverage,
-				human.NodesAre(unreachable)),
+				text.Amount(living, "node"), text.Percent(reached, living), &w.Coverage,
+				text.NodesAre(unreachable)),
 			Hint: "gossip list-nodes shows the hosts and, once they are reachable, each node's message count"}
 	}
 	return result, w.missedError(result, lacking, wanted.Messages > 0)
@@ -238,8 +239,8 @@ func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
 	}
 	return &problem.Error{Kind: problem.Missed,
 		Text: fmt.Sprintf("reached only %d of %s (%s) within %v, but the goal was %v: %s %s %s",
-			s.Reached, human.Amount(s.Nodes, "node"), human.Percent(s.Reached, s.Nodes),
-			w.Timeout, &w.Coverage, human.Nodes(lacking), lack, what),
+			s.Reached, text.Amount(s.Nodes, "node"), text.Percent(s.Reached, s.Nodes),
+			w.Timeout, &w.Coverage, text.Nodes(lacking), lack, what),
 		Hint: cmp.Or(blockedHint(rec.Faults), missedHint(rec.ProtocolInfo(), several))}
 }
 

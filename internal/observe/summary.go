@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/spread"
+	"gossip/internal/text"
 )
 
 // Node is a live node, with its arrivals of the message.
@@ -90,7 +90,7 @@ func Summarize(origin int, living []Node) Summary {
 	}
 	tally := Tally(s)
 	s.RMR, _ = tally.Redundancy()
-	s.LDH, s.Hops = tally.LastHop(), human.OrEmpty(tally.Hops())
+	s.LDH, s.Hops = tally.LastHop(), text.OrEmpty(tally.Hops())
 	for _, m := range tally.Milestones(0) {
 		s.Milestones = append(s.Milestones, Milestone{m.Percent, m.Nodes, momentOf(m.Delay)})
 	}
@@ -113,7 +113,7 @@ func Tally(messages ...Summary) *spread.Tally {
 	return tally
 }
 
-func momentOf(at time.Duration) Moment { return Moment{human.Milliseconds(at), int64(at)} }
+func momentOf(at time.Duration) Moment { return Moment{text.Milliseconds(at), int64(at)} }
 
 func newCopy(node int, a Arrival) Copy {
 	return Copy{node, int(a.Path.Before()), max(a.Path.Len()-1, 0), momentOf(max(a.At, 0))}

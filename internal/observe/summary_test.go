@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 )
 
 // copyBy is an arrival after some ms by a path.
@@ -139,7 +139,7 @@ func TestMilestonesRoundLikeTheWait(t *testing.T) {
 	for id := 1; id <= 300; id++ {
 		living = append(living, Node{ID: id, Arrivals: []Arrival{copyBy(0, 1)}})
 		for _, m := range Summarize(1, living).Milestones {
-			require.Equal(t, new(human.Fraction(m.Percent)/100).Of(id), m.Nodes, "%d%% of %d", m.Percent, id)
+			require.Equal(t, new(flags.Fraction(m.Percent)/100).Of(id), m.Nodes, "%d%% of %d", m.Percent, id)
 		}
 	}
 }

@@ -13,8 +13,8 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -66,10 +66,10 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 func (t *Traced) Notes() (notes []string) {
 	if len(t.Unanswered) > 0 {
 		notes = append(notes, fmt.Sprintf("note: %s alive but not responding, and counted as not reached",
-			human.NodesAre(t.Unanswered)))
+			text.NodesAre(t.Unanswered)))
 	}
 	if len(t.Dead) > 0 {
-		notes = append(notes, fmt.Sprintf("note: %s dead and not counted", human.NodesAre(t.Dead)))
+		notes = append(notes, fmt.Sprintf("note: %s dead and not counted", text.NodesAre(t.Dead)))
 	}
 	if t.FromFirstArrival {
 		notes = append(notes,
@@ -103,7 +103,7 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 		return Traced{}, err
 	}
 	t := Traced{ID: meant.ID, Text: meant.Text, AcceptedNS: clocks.Convert(meant.Origin, meant.TimeNS),
-		Unanswered: []int{}, Dead: human.OrEmpty(dead)}
+		Unanswered: []int{}, Dead: text.OrEmpty(dead)}
 	if t.FromFirstArrival = !clocks.Knows(meant.Origin); t.FromFirstArrival {
 		t.AcceptedNS = firstArrival(meant.ID, replies, clocks)
 	}
@@ -217,7 +217,7 @@ func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.Tr
 		nobody = "the only responding node does not have the"
 	}
 	return none, &problem.Error{Kind: problem.NoSuchNode,
-		Text: fmt.Sprintf("%s message %q", nobody, human.Excerpt(message, 80)),
+		Text: fmt.Sprintf("%s message %q", nobody, text.Excerpt(message, 80)),
 		Hint: "gossip get-messages NODE lists a node's messages"}
 }
 
@@ -232,19 +232,19 @@ func ambiguousError(messageText string, found []wire.TracedMessage) error {
 	if len(found) >= wire.MaxTraced {
 		number += " or more"
 	}
-	err := fmt.Errorf("%s messages have the text %q", number, human.Excerpt(messageText, 80))
+	err := fmt.Errorf("%s messages have the text %q", number, text.Excerpt(messageText, 80))
 	return problem.WithHint(err, hint)
 }
 
 func clock(unixNS int64) string { return time.Unix(0, unixNS).Format("15:04:05.000000") }
 
 // WriteText writes the tree and the summary.
-func (t Traced) WriteText(p human.Page) error {
+func (t Traced) WriteText(p text.Page) error {
 	p.Printf("\"%s\" from %s, accepted %s\n\n",
-		human.Printable(human.Excerpt(t.Text, 24)), p.Name(t.Origin), clock(t.AcceptedNS))
+		text.Printable(text.Excerpt(t.Text, 24)), p.Name(t.Origin), clock(t.AcceptedNS))
 	writeTree(p, treeOf(t.Living), func(b *branch) string {
 		if b.delivery != nil {
-			return fmt.Sprintf("%s  +%s", p.Number(b.node), human.ShortTime(b.delivery.At()))
+			return fmt.Sprintf("%s  +%s", p.Number(b.node), text.ShortTime(b.delivery.At()))
 		}
 		return fmt.Sprintf("(%s)  %s", p.Number(b.node), t.carrierStatus(b.node))
 	})
@@ -269,15 +269,15 @@ func (t *Traced) carrierStatus(node int) string {
 const shownCopies = 4
 
 // WriteDuplicates writes by whom the nodes were sent the message again.
-func (t Traced) WriteDuplicates(p human.Page) error {
+func (t Traced) WriteDuplicates(p text.Page) error {
 	p.Printf("\nDuplicates per node\n")
-	var table human.Table
+	var table text.Table
 	for copies := t.Redundant; len(copies) > 0; {
 		node, n := copies[0].Node, 0
 		var words []string
 		for ; n < len(copies) && copies[n].Node == node; n++ {
 			if n < shownCopies {
-				after := human.ShortTime(copies[n].At())
+				after := text.ShortTime(copies[n].At())
 				words = append(words, fmt.Sprintf("from %d +%s", copies[n].From, after))
 			}
 		}
@@ -294,22 +294,22 @@ func (t Traced) WriteDuplicates(p human.Page) error {
 	return table.Write(p)
 }
 
-func (t *Traced) summary() *human.Table {
-	table := new(human.Table)
+func (t *Traced) summary() *text.Table {
+	table := new(text.Table)
 	coverage := fmt.Sprintf("%d of %s (%s)",
-		t.Reached, human.Amount(t.Nodes, "node"), human.Percent(t.Reached, t.Nodes))
+		t.Reached, text.Amount(t.Nodes, "node"), text.Percent(t.Reached, t.Nodes))
 	if len(t.Missing) > 0 {
-		coverage += "; not reached: " + human.Ranges(t.Missing)
+		coverage += "; not reached: " + text.Ranges(t.Missing)
 	}
 	table.Row("Coverage", coverage)
 	for _, m := range t.Milestones {
 		table.Row(fmt.Sprintf("Time to %d%%", m.Percent),
-			fmt.Sprintf("+%s (%s)", human.ShortTime(m.At()), human.Amount(m.Nodes, "node")))
+			fmt.Sprintf("+%s (%s)", text.ShortTime(m.At()), text.Amount(m.Nodes, "node")))
 	}
 	table.Row("Last delivery hop", strconv.Itoa(t.LDH))
 	hops := make([]string, len(t.Hops))
 	for hop, nodes := range t.Hops {
-		hops[hop] = strings.ReplaceAll(fmt.Sprintf("%d at hop %d", nodes, hop), " ", human.NoBreak)
+		hops[hop] = strings.ReplaceAll(fmt.Sprintf("%d at hop %d", nodes, hop), " ", text.NoBreak)
 	}
 	table.Row("Nodes by hop", strings.Join(hops, ", "))
 	table.Row("Relays received", strconv.Itoa(t.Relays))
@@ -321,7 +321,7 @@ func (t *Traced) summary() *human.Table {
 	table.Row("Redundancy (RMR)", rmr)
 	if c := t.Clocks; c != nil {
 		table.Row("Clock uncertainty", fmt.Sprintf("±%s between hosts, after correcting offsets up to %s",
-			human.ShortTime(c.Uncertainty), human.ShortTime(c.Spread)))
+			text.ShortTime(c.Uncertainty), text.ShortTime(c.Spread)))
 	}
 	return table
 }

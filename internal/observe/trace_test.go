@@ -11,8 +11,8 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -80,7 +80,7 @@ func TestTraceOfStrangePaths(t *testing.T) {
 	result, err := newTraced("a", answers, nil, new(cluster.Clocks))
 	require.NoError(t, err)
 	assert.Equal(t, []int{4, 9}, result.Missing)
-	require.NoError(t, result.WriteText(human.Page{Writer: io.Discard}))
+	require.NoError(t, result.WriteText(text.Page{Writer: io.Discard}))
 	require.NoError(t, result.WriteDOT(io.Discard, nil))
 }
 
@@ -99,8 +99,8 @@ func TestTraceReport(t *testing.T) {
 	result, err := newTraced("a", answers, nil, new(cluster.Clocks))
 	require.NoError(t, err)
 	var out strings.Builder
-	require.NoError(t, result.WriteText(human.Page{Writer: &out}))
-	require.NoError(t, result.WriteDuplicates(human.Page{Writer: &out}))
+	require.NoError(t, result.WriteText(text.Page{Writer: &out}))
+	require.NoError(t, result.WriteDuplicates(text.Page{Writer: &out}))
 	assert.Contains(t, out.String(), `
 1  +0ms
 ├─ 2  +0.001ms

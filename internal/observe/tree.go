@@ -12,7 +12,7 @@ import (
 	"unicode/utf8"
 
 	"gossip/internal/gossip"
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // branch is a node in the tree of deliveries, with those that got the message from it.
@@ -73,7 +73,7 @@ func (b *branch) sort() {
 //	└─ 3
 //
 // Where it is too deep for a line, there is an ellipsis, and the branch follows as a tree of its own.
-func writeTree(p human.Page, roots []*branch, label func(*branch) string) {
+func writeTree(p text.Page, roots []*branch, label func(*branch) string) {
 	for i := 0; i < len(roots); i++ {
 		p.Printf("%s\n", label(roots[i]))
 		roots = append(roots, roots[i].writeBelow(p, "", label)...)
@@ -82,7 +82,7 @@ func writeTree(p human.Page, roots []*branch, label func(*branch) string) {
 
 // writeBelow draws the branches below b. Each line begins with the bars of the branches above it. It returns
 // those that are too deep.
-func (b *branch) writeBelow(p human.Page, bars string, label func(*branch) string) (deep []*branch) {
+func (b *branch) writeBelow(p text.Page, bars string, label func(*branch) string) (deep []*branch) {
 	const maxBars = 45 // leaves room for a label
 	if len(b.children) > 0 && utf8.RuneCountInString(bars) > maxBars {
 		p.Printf("%s…\n", bars)
@@ -116,7 +116,7 @@ func (t Traced) WriteDOT(w io.Writer, color func(node int) string) error {
 		}
 		fmt.Fprintf(out, "  %d [label=\"%d\"%s];\n", id, id, style)
 	}
-	fmt.Fprintf(out, "digraph %s {\n  node [shape=ellipse];\n", quote(human.Printable(human.Excerpt(t.Text, 80))))
+	fmt.Fprintf(out, "digraph %s {\n  node [shape=ellipse];\n", quote(text.Printable(text.Excerpt(t.Text, 80))))
 	for _, d := range t.Deliveries {
 		writeNode(d.Node, "")
 	}
@@ -130,7 +130,7 @@ func (t Traced) WriteDOT(w io.Writer, color func(node int) string) error {
 			below(child)
 			style := "style=dotted"
 			if child.delivery != nil {
-				style = fmt.Sprintf("label=\"+%s\"", human.ShortTime(child.delivery.At()))
+				style = fmt.Sprintf("label=\"+%s\"", text.ShortTime(child.delivery.At()))
 			}
 			fmt.Fprintf(out, "  %d -> %d [%s];\n", b.node, child.node, style)
 		}

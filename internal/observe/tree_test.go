@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"gossip/internal/gossip"
-	"gossip/internal/human"
+	"gossip/internal/text"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -15,7 +15,7 @@ import (
 // draw draws a tree, with the time of each delivery.
 func draw(living []Node) string {
 	var b strings.Builder
-	writeTree(human.Page{Writer: &b}, treeOf(living), func(b *branch) string {
+	writeTree(text.Page{Writer: &b}, treeOf(living), func(b *branch) string {
 		if b.delivery == nil {
 			return fmt.Sprintf("(%d)", b.node)
 		}

@@ -14,7 +14,7 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/ctxtime"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -43,19 +43,19 @@ func nodeChanged(id int, state string) Event {
 }
 
 // WriteText writes the event as a line.
-func (e Event) WriteText(p human.Page) error {
+func (e Event) WriteText(p text.Page) error {
 	_, err := fmt.Fprintf(p, "%s  %s  %s\n", clock(e.TimeNS), p.Name(e.Node), e.text(p.Painter))
 	return err
 }
 
-func (e Event) text(p human.Painter) string {
+func (e Event) text(p text.Painter) string {
 	switch e.Event.Event {
 	case wire.DeliveryEvent:
 		excerpt, _, err := gossip.ParseID(e.ID)
 		if err != nil {
 			excerpt = e.ID
 		}
-		excerpt = `"` + human.Printable(human.Excerpt(excerpt, 24)) + `"`
+		excerpt = `"` + text.Printable(text.Excerpt(excerpt, 24)) + `"`
 		if e.From == 0 {
 			return "accepted " + excerpt
 		}
@@ -65,28 +65,28 @@ func (e Event) text(p human.Painter) string {
 		}
 		return fmt.Sprintf("received %s from %s, hop %d%s", excerpt, p.Number(e.From), e.Hops, by)
 	case wire.LinkEvent:
-		return fmt.Sprintf("link to %s %s", p.Number(e.Peer), human.Printable(e.Link))
+		return fmt.Sprintf("link to %s %s", p.Number(e.Peer), text.Printable(e.Link))
 	case wire.MemberEvent:
-		return fmt.Sprintf("member %s %s (%s)", p.Number(e.Peer), human.Printable(e.Member),
+		return fmt.Sprintf("member %s %s (%s)", p.Number(e.Peer), text.Printable(e.Member),
 			Why(e.Cause, e.From))
 	case wire.ViewEvent:
 		if len(e.Peers) == 0 {
 			return "has no peers"
 		}
-		return "has peers " + human.Ranges(e.Peers)
+		return "has peers " + text.Ranges(e.Peers)
 	case wire.StateEvent:
 		if e.From == 0 {
-			return human.Printable(human.KeyValue(e.Key, e.Kind, e.Value)) + ", written here"
+			return text.Printable(text.KeyValue(e.Key, e.Kind, e.Value)) + ", written here"
 		}
-		return human.Printable(human.KeyValue(e.Key, e.Kind, e.Value)) + ", from " + p.Number(e.From)
+		return text.Printable(text.KeyValue(e.Key, e.Kind, e.Value)) + ", from " + p.Number(e.From)
 	case wire.EstimateEvent:
 		return fmt.Sprintf("estimates %.6g", *cmp.Or(e.Estimate, new(math.NaN())))
 	case wire.MissedEvent:
-		return fmt.Sprintf("missed %s: the watcher could not keep up", human.Count(e.Missed, "event"))
+		return fmt.Sprintf("missed %s: the watcher could not keep up", text.Count(e.Missed, "event"))
 	case nodeEvent:
 		return cmp.Or(map[string]string{nodeBack: "is back", nodeEnded: "exited"}[e.State], e.State)
 	}
-	return human.Printable(e.Event.Event)
+	return text.Printable(e.Event.Event)
 }
 
 // Why says in words why a node thinks something of a member.
@@ -95,7 +95,7 @@ func Why(cause string, by int) string {
 		return fmt.Sprintf("reported by %d", by)
 	}
 	words := map[string]string{"contact": "initial contact", "itself": "this node"}
-	return cmp.Or(words[cause], human.Printable(cause))
+	return cmp.Or(words[cause], text.Printable(cause))
 }
 
 // WatchOptions say what is watched, and who gets the events. Only one function is called at a time.

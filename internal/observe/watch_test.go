@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -51,7 +51,7 @@ func TestEventsAreLines(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var line strings.Builder
 			test.event.Node, test.event.TimeNS = 4, at
-			require.NoError(t, test.event.WriteText(human.Page{Writer: &line}))
+			require.NoError(t, test.event.WriteText(text.Page{Writer: &line}))
 			assert.Equal(t, "12:03:04.123456  Gossip-Node-4  "+test.want+"\n", line.String())
 		})
 	}

@@ -9,10 +9,11 @@ import (
 	"gossip/internal/catalog"
 	"gossip/internal/cluster/record"
 	"gossip/internal/experiment"
+	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 // Compared is what compare prints with -o json.
@@ -61,7 +62,7 @@ const (
 func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string][]float64) Compared {
 	r := Compared{
 		Topology: record.TopologyOf(c.Spec), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
-		Protocol: c.Protocol.Info().Name, Params: human.Params(c.Protocol.Settings()).Values(),
+		Protocol: c.Protocol.Info().Name, Params: flags.Params(c.Protocol.Settings()).Values(),
 		Membership: c.Protocol.Membership().Name,
 		Seed:       c.Spec.Seed, Latency: c.Network.Latency.String(), From: c.latencyFrom,
 		Loss: c.Network.Loss,
@@ -106,12 +107,12 @@ func (r Compared) Disagreement() error {
 		Hint: "see the rows marked DIFFERENT; the same --seed generates the same topology again"}
 }
 
-func (r Compared) WriteText(p human.Page) error {
+func (r Compared) WriteText(p text.Page) error {
 	if r.unconverged != nil {
 		return nil // there are no metrics, and Disagreement says why
 	}
-	var head human.Table
-	head.Row("network", human.Printable(r.Topology.Kind)+", "+human.Amount(r.NumNodes, "node")+", seed "+
+	var head text.Table
+	head.Row("network", text.Printable(r.Topology.Kind)+", "+text.Amount(r.NumNodes, "node")+", seed "+
 		strconv.FormatUint(r.Seed, 10))
 	head.Row("protocol", r.Protocol)
 	if r.Membership != catalog.Static {
@@ -122,22 +123,22 @@ func (r Compared) WriteText(p human.Page) error {
 		head.Row("between zones", r.Between)
 	}
 	if r.Loss > 0 {
-		head.Row("loss", new(human.Fraction(r.Loss)).String())
+		head.Row("loss", new(flags.Fraction(r.Loss)).String())
 	}
 	head.Write(p)
 	p.Printf("\n")
-	var t human.Table
+	var t text.Table
 	t.Row("METRIC", "REAL", "SIMULATED", "95% OF RUNS", "", "UNIT")
 	for _, m := range r.Metrics {
-		text, unit := human.FourDigits, m.Unit
+		format, unit := text.FourDigits, m.Unit
 		if unit == "s" { // it may be microseconds
-			text, unit = func(s float64) string { return human.ShortTime(time.Duration(s * 1e9)) }, "time"
+			format, unit = func(s float64) string { return text.ShortTime(time.Duration(s * 1e9)) }, "time"
 		}
 		simulated, between := "-", "-"
 		if m.Simulated != nil {
-			simulated, between = text(*m.Simulated), text(*m.Low)+" to "+text(*m.High)
+			simulated, between = format(*m.Simulated), format(*m.Low)+" to "+format(*m.High)
 		}
-		t.Row(m.Name, text(m.Real), simulated, between, string(m.Verdict), unit)
+		t.Row(m.Name, format(m.Real), simulated, between, string(m.Verdict), unit)
 	}
 	return t.Write(p)
 }

@@ -12,10 +12,10 @@ import (
 	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -114,7 +114,7 @@ func TestVerdicts(t *testing.T) {
 	r = newCompared(c, measured(map[string]float64{"coverage": 0.4}), simulated, simulated)
 	assert.ErrorIs(t, r.Disagreement(), problem.Missed)
 	var out strings.Builder
-	require.NoError(t, r.WriteText(human.Page{Writer: &out}))
+	require.NoError(t, r.WriteText(text.Page{Writer: &out}))
 	assert.Contains(t, out.String(), "DIFFERENT")
 	assert.Contains(t, out.String(), "2%")
 	assert.NotContains(t, out.String(), " \n")

@@ -10,9 +10,9 @@ import (
 	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 // This file has the JSON fields of compare that exist only for scripts written for release 7dd5df4. No text
@@ -89,7 +89,7 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 		return err
 	}
 	if constant, err := time.ParseDuration(cfg.Network.Latency.String()); err == nil {
-		r.LatencyMS = new(human.Milliseconds(constant))
+		r.LatencyMS = new(text.Milliseconds(constant))
 	}
 	r.Messages = []messagePair{}
 	for i, m := range real.messages[:min(len(real.messages), len(simulated.messages))] {
@@ -196,7 +196,7 @@ func checkDeliveries(nodes int, real, simulated outcome) countCheck {
 		for i, m := range o.messages {
 			reached += m.Reached
 			if len(m.Missing) > 0 {
-				c.addDifference("%s: message %d did not reach %s", side, i+1, human.Nodes(m.Missing))
+				c.addDifference("%s: message %d did not reach %s", side, i+1, text.Nodes(m.Missing))
 			}
 		}
 		return reached
@@ -214,7 +214,7 @@ func checkArrivals(messages []messagePair) countCheck {
 			c.Real, c.Simulated = c.Real+real, c.Simulated+simulated
 			if real != simulated {
 				c.addDifference("message %d arrived %s at node %d, but %s in the simulator",
-					i+1, human.Amount(real, "time"), node+1, human.Amount(simulated, "time"))
+					i+1, text.Amount(real, "time"), node+1, text.Amount(simulated, "time"))
 			}
 		}
 	}

@@ -8,9 +8,9 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
-	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -34,7 +34,7 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 			return nil, err
 		}
 		if lost := append(message.Dead, message.Unanswered...); len(lost) > 0 && len(p.Faults) == 0 {
-			return nil, fmt.Errorf("%s exited or stopped responding", human.Nodes(lost))
+			return nil, fmt.Errorf("%s exited or stopped responding", text.Nodes(lost))
 		}
 		if resumed {
 			dropArrivalsAfter(&message, end)

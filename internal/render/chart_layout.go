@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // The sizes of text, in units.
@@ -226,6 +226,6 @@ func (l *chartLayout) describe() {
 		return description + fmt.Sprintf(" from %.6g to %.6g", unit*s.low, unit*s.high)
 	}
 	l.figure.name = cmp.Or(l.chart.Title, "Chart")
-	l.figure.summary = fmt.Sprintf("A chart of %s: %s. %s; %s.", human.Amount(len(names), "curve"),
+	l.figure.summary = fmt.Sprintf("A chart of %s: %s. %s; %s.", text.Amount(len(names), "curve"),
 		strings.Join(names, ", "), axis("x", l.plot.x), axis("y", l.plot.y))
 }

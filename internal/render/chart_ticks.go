@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // A tick is a mark on an axis. A minor tick has no label. A ^ in the label begins an exponent.
@@ -72,7 +72,7 @@ func linearLabel(v, largest float64, power int) string {
 func withCommas(v float64, decimals int) string {
 	whole, fraction, _ := strings.Cut(strconv.FormatFloat(math.Abs(v), 'f', decimals, 64), ".")
 	n, _ := strconv.Atoi(whole) // cannot fail: large numbers are written as powers of ten
-	grouped := human.Thousands(n)
+	grouped := text.Thousands(n)
 	if fraction != "" {
 		grouped += "." + fraction
 	}

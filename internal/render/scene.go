@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -111,7 +111,7 @@ func sample(g *topology.Graph, seed uint64) []edge {
 // describe writes the subtitle and the summary. They say if edges were left out.
 func (s *scene) describe(in input, l layout) {
 	g := in.graph
-	s.subtitle = human.Amount(g.Len(), "node") + ", " + human.Amount(g.EdgeCount(), "edge")
+	s.subtitle = text.Amount(g.Len(), "node") + ", " + text.Amount(g.EdgeCount(), "edge")
 	if drawn := len(s.edges); drawn < g.EdgeCount() {
 		s.subtitle += fmt.Sprintf(" (%d of them drawn, a random sample)", drawn)
 	}
@@ -131,7 +131,7 @@ func peerList(in input, i int) string {
 	for k := range listed {
 		listed[k] = strconv.Itoa(in.graph.ID(ns.At(k)))
 	}
-	tooltip := human.Amount(ns.Len(), "peer") + ": " + strings.Join(listed, ", ")
+	tooltip := text.Amount(ns.Len(), "peer") + ": " + strings.Join(listed, ", ")
 	if more := ns.Len() - maxListed; more > 0 {
 		tooltip += fmt.Sprintf(" and %d more", more)
 	}

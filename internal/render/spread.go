@@ -3,7 +3,7 @@ package render
 import (
 	"math"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // Delivery says how a node got a message.
@@ -43,7 +43,7 @@ func (s *scene) legend() (lines []line) {
 	for k := 0; k <= steps && steps > 0; k++ {
 		hop, label := k*s.lastHop/steps, "origin"
 		if hop > 0 {
-			label = human.Amount(hop, "hop")
+			label = text.Amount(hop, "hop")
 		}
 		lines = append(lines,
 			line{text: "■", at: at, anchor: end, size: 1.4 * size, color: s.hopColor(hop)},

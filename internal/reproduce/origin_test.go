@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/human"
+	"gossip/internal/text"
 )
 
 // unmeasured returns the rows of a table without running it.
@@ -65,25 +65,25 @@ func TestOriginsOfTargets(t *testing.T) {
 			assert.Subset(t, has, want[table.Name])
 
 			var out strings.Builder
-			require.NoError(t, r.WriteText(human.Page{Writer: &out}))
-			text, chart, legend := strings.Join(strings.Fields(out.String()), " "), r.Chart(), ""
+			require.NoError(t, r.WriteText(text.Page{Writer: &out}))
+			output, chart, legend := strings.Join(strings.Fields(out.String()), " "), r.Chart(), ""
 			for _, s := range chart.Series {
 				legend += s.Name + "\n"
 			}
 			ofPaper := has[Published] || has[PaperFormula]
-			assert.Equal(t, ofPaper && !has[Derived], strings.Contains(text, "QUANTITY PAPER"), text)
-			assert.Equal(t, has[Derived], strings.Contains(text, "] our own derivation: "), text)
+			assert.Equal(t, ofPaper && !has[Derived], strings.Contains(output, "QUANTITY PAPER"), output)
+			assert.Equal(t, has[Derived], strings.Contains(output, "] our own derivation: "), output)
 			assert.Equal(t, has[Derived], strings.Contains(table.Source, "our own"), table.Source)
 			assert.Equal(t, has[Derived], strings.Contains(legend, "our own derivation"), legend)
 			assert.Equal(t, has[Published], strings.Contains(legend, "published"), legend)
-			assert.Equal(t, has[independent], strings.Contains(text, "INDEPENDENT: "+notPublished), text)
+			assert.Equal(t, has[independent], strings.Contains(output, "INDEPENDENT: "+notPublished), output)
 			assert.Equal(t, has[independent], strings.Contains(table.Source, ours), table.Source)
 			if !ofPaper && !has[Derived] {
 				assert.Contains(t, table.Source, notPublished)
 				assert.Contains(t, legend, ours)
 				assert.Contains(t, chart.X.Label, "not from a published table")
 			}
-			assert.NotContains(t, text, "other simulator")
+			assert.NotContains(t, output, "other simulator")
 		})
 	}
 }

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"gossip/internal/experiment"
-	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 )
 
 // Options are the options of Tables.
@@ -90,8 +90,8 @@ func Lookup(name string, o Options) (Table, error) {
 		names = append(names, t.Name)
 	}
 	hint := "the experiments are " + strings.Join(names, ", ")
-	if near := human.Nearest(name, names); len(near) > 0 {
-		hint = "did you mean " + human.Or(near) + "?"
+	if near := text.Nearest(name, names); len(near) > 0 {
+		hint = "did you mean " + text.Or(near) + "?"
 	}
 	return Table{}, problem.Usagef("unknown experiment %q", name).WithHint(hint)
 }
@@ -169,18 +169,18 @@ func (s *series) run(ctx context.Context, workers int, progress func(int, int)) 
 }
 
 // WriteText writes what was run, and a table of the figures with notes.
-func (r Result) WriteText(p human.Page) error {
+func (r Result) WriteText(p text.Page) error {
 	p.Printf("%s: %s\n", r.Name, r.Title)
 	p.Paragraph("Source: " + r.Source)
 	p.Paragraph("Setup: " + r.Setting)
 	ran := fmt.Sprintf("Up to %s per series, seed %d, %s s",
-		human.Count(r.Runs, "run"), r.Seed, human.Rounded(r.Seconds))
+		text.Count(r.Runs, "run"), r.Seed, text.Rounded(r.Seconds))
 	if r.options.Quick {
 		ran += "; --quick: fewer series, and networks may be smaller than described above"
 	}
 	p.Paragraph(ran)
 	for command := range strings.SplitSeq(r.Command, "; ") {
-		p.Printf("  %s\n", human.FoldCommand(command))
+		p.Printf("  %s\n", text.FoldCommand(command))
 	}
 	p.Printf("\n")
 	if len(r.Rows) > 0 {
@@ -188,7 +188,7 @@ func (r Result) WriteText(p human.Page) error {
 	}
 	if r.Interrupted {
 		p.Printf("interrupted: %s of %s series finished; the others have no verdict\n",
-			human.Thousands(r.Finished), human.Thousands(r.Series))
+			text.Thousands(r.Finished), text.Thousands(r.Series))
 	}
 	return nil
 }
@@ -226,15 +226,15 @@ func (r *Results) Add(report Result) {
 
 // Disagreement returns an error if figures differ without a known reason.
 func (r *Results) Disagreement() error {
-	text := fmt.Sprintf("%d results differ significantly from their targets", r.failed)
+	message := fmt.Sprintf("%d results differ significantly from their targets", r.failed)
 	switch r.failed {
 	case 0:
 		return nil
 	case 1:
-		text = "1 result differs significantly from its target"
+		message = "1 result differs significantly from its target"
 	}
 	return &problem.Error{Kind: problem.Missed,
-		Text: text + " in " + human.And(r.failedTables),
+		Text: message + " in " + text.And(r.failedTables),
 		Hint: "try another --seed or more --runs to tell random variation from a real difference"}
 }
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"gossip/internal/experiment"
-	"gossip/internal/human"
 	"gossip/internal/render"
+	"gossip/internal/text"
 )
 
 // Reference is a value that we compare our figure with.
@@ -224,8 +224,8 @@ func (r *Row) compare() {
 	}
 }
 
-func writeRows(p human.Page, rows []Row) {
-	var t human.Table
+func writeRows(p text.Page, rows []Row) {
+	var t text.Table
 	var notes []string
 	hasFirst := slices.ContainsFunc(rows, func(r Row) bool { return r.Paper != nil })
 	hasIndependent := slices.ContainsFunc(rows, func(r Row) bool { return r.Independent != nil })
@@ -334,7 +334,7 @@ func (r Result) Chart() render.Chart {
 	}
 	return render.Chart{
 		Title:    strings.ToUpper(r.Title[:1]) + r.Title[1:],
-		Subtitle: human.Amount(r.Runs, "run") + ", " + r.Source,
+		Subtitle: text.Amount(r.Runs, "run") + ", " + r.Source,
 		Series:   append([]render.Series{ours}, r.targetLines()...),
 		X:        render.Axis{Label: label}, Y: render.Axis{Names: names},
 	}

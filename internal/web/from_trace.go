@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"gossip/internal/catalog"
-	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
@@ -146,7 +146,7 @@ func (r *traceRecorder) add(record *sim.TraceRecord) {
 		}
 		r.Deliveries.add(node, peer, at, record.Hop, message)
 	case sim.KeyChanged:
-		label := human.KeyValue(record.Key, record.ValueKind, record.Text)
+		label := text.KeyValue(record.Key, record.ValueKind, record.Text)
 		message = r.addValue(r.held, node, peer, at, record.Key, label)
 		if message >= 0 && peer >= 0 && r.arrived < len(r.Packets.Kind) {
 			r.Packets.Kind[r.arrived], r.Packets.Message[r.arrived] = firstCopy, message

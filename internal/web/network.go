@@ -14,9 +14,9 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/fault"
-	"gossip/internal/human"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -143,7 +143,7 @@ func (f *follower) look(ctx context.Context) {
 	f.resting, f.latency, f.running = restingNetwork(rec, nodes), 0, 0
 	f.looked = time.Now()
 	done := load{At: f.looked.UnixMilli(), SlowestMS: f.burst.takeSlowest()}
-	s := networkState{Recording: f.resting, Faults: human.OrEmpty(rec.Faults)}
+	s := networkState{Recording: f.resting, Faults: text.OrEmpty(rec.Faults)}
 	for _, node := range nodes {
 		s.States = append(s.States, node.State)
 		done.add(node.Traffic)

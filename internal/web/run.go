@@ -13,7 +13,7 @@ import (
 
 	"gossip/internal/experiment"
 	"gossip/internal/fault"
-	"gossip/internal/human"
+	"gossip/internal/flags"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
 	"gossip/internal/realrun"
@@ -26,7 +26,7 @@ func (o Options) run(r *http.Request) (*Recording, error) {
 	design, err := experiment.ParseDesign(wordsOf(r.PostForm)...)
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		flag := invalid.GetFlag()
-		err = fmt.Errorf("%s: %w", flag.Name, human.ExplainFlagError(flag, errors.Unwrap(invalid)))
+		err = fmt.Errorf("%s: %w", flag.Name, flags.ExplainError(flag, errors.Unwrap(invalid)))
 	}
 	if err != nil {
 		return nil, problem.AsUsage(err)

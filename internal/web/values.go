@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"gossip/internal/human"
 	"gossip/internal/observe"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -101,7 +101,7 @@ func (l *liveValues) record(r *Recording, latency time.Duration) bool {
 			continue
 		}
 		at := max(e.TimeNS-l.start, 0) / 1000
-		message := r.addValue(held, node, from, at, e.Key, human.KeyValue(e.Key, e.Kind, e.Value))
+		message := r.addValue(held, node, from, at, e.Key, text.KeyValue(e.Key, e.Kind, e.Value))
 		if r.End = at; message >= 0 && from >= 0 && at > 0 {
 			r.Packets.add(from, node, max(at-flight, 0), at, firstCopy, message)
 		}

@@ -1,9 +1,9 @@
 package host
 
 import (
-	"gossip/internal/caller"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
+	"gossip/internal/peercred"
 	"gossip/internal/problem"
 )
 
@@ -15,7 +15,7 @@ func CheckCallers(rec *record.Network) error {
 	if rec.IsOpen() || rec.KeyFile != "" {
 		return nil
 	}
-	if err := caller.CheckSystem(); err != nil {
+	if err := peercred.CheckSystem(); err != nil {
 		return problem.WithHint(err, openHint)
 	}
 	return nil

@@ -9,9 +9,9 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
+	"gossip/internal/text"
 )
 
 // What a network costs, rounded up. Measured in idle networks of 16 to 1,000 nodes, on Linux 6.18 with two
@@ -98,16 +98,16 @@ func (c Cost) check(m limits) error {
 	switch {
 	case files > m.files:
 		return problem.Usagef("starting %s needs %s open files, but the limit per process is %s",
-			human.Count(c.Nodes, "node"), human.Thousands(files), human.Thousands(m.files)).
+			text.Count(c.Nodes, "node"), text.Thousands(files), text.Thousands(m.files)).
 			WithHint("start fewer nodes, or raise the limit (ulimit -n)")
 	case tasks > m.tasks:
 		return problem.Usagef("starting %s needs about %s processes and threads, but the limit is %s",
-			human.Count(c.Nodes, "node"), human.Thousands(tasks), human.Thousands(m.tasks)).
+			text.Count(c.Nodes, "node"), text.Thousands(tasks), text.Thousands(m.tasks)).
 			WithHint(moreTasksHint)
 	case memory > m.memoryBytes:
 		return problem.Usagef("starting %s with %s needs about %s of memory, but only %s is available",
-			human.Count(c.Nodes, "node"), human.Count(c.Links, "link"),
-			human.RoundSize(memory), human.RoundSize(m.memoryBytes)).
+			text.Count(c.Nodes, "node"), text.Count(c.Links, "link"),
+			text.RoundSize(memory), text.RoundSize(m.memoryBytes)).
 			WithHint(fewerNodesHint)
 	}
 	return nil
@@ -119,11 +119,11 @@ func (c Cost) checkLinks(m limits) error {
 	case c.Links > maxLinks:
 		return problem.Usagef(
 			"%s nodes would need %s links of two sockets each; the limit is %s links per network",
-			human.Thousands(c.Nodes), human.Thousands(c.Links), human.Thousands(maxLinks)).
+			text.Thousands(c.Nodes), text.Thousands(c.Links), text.Thousands(maxLinks)).
 			WithHint(fewerNodesHint)
 	case files > m.files:
 		return problem.Usagef("a node with %s needs %s open files, but the limit per process is %s",
-			human.Count(c.MaxDegree, "link"), human.Thousands(files), human.Thousands(m.files)).
+			text.Count(c.MaxDegree, "link"), text.Thousands(files), text.Thousands(m.files)).
 			WithHint(fewerNodesHint + ", or raise the limit (ulimit -n)")
 	}
 	return nil
@@ -145,7 +145,7 @@ func checkCores(nodes int, period time.Duration, cores, timesTheWork int) error 
 		return nil
 	}
 	return problem.Usagef("with a membership interval of %v, %s can run at most %s, not %s", period,
-		human.Count(cores, "CPU core"), human.Count(most, "node"), human.Thousands(nodes)).
+		text.Count(cores, "CPU core"), text.Count(most, "node"), text.Thousands(nodes)).
 		WithHint("use fewer nodes, a longer interval (see gossip describe-membership), or gossip simulate")
 }
 

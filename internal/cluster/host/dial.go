@@ -12,13 +12,13 @@ import (
 	"gossip/internal/client"
 	"gossip/internal/cluster/record"
 	"gossip/internal/fault"
+	"gossip/internal/keytls"
 	"gossip/internal/problem"
-	"gossip/internal/secure"
 )
 
 // Dial connects to a node on a host, with the timeouts of RequestContext, and checks that it is the recorded
 // one. key is nil without TLS.
-func Dial(ctx context.Context, h Host, rec *record.Network, key *secure.Key, node record.Node) (
+func Dial(ctx context.Context, h Host, rec *record.Network, key *keytls.Key, node record.Node) (
 	*client.Client, error) {
 	status := h.Inspect(node)
 	if status.Unreachable != nil {

@@ -13,9 +13,9 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/journal"
+	"gossip/internal/keytls"
 	"gossip/internal/parallel"
 	"gossip/internal/proc"
-	"gossip/internal/secure"
 	"gossip/internal/wire"
 )
 
@@ -23,7 +23,7 @@ import (
 type Local struct {
 	Dir    statedir.NetworkDir
 	Record *record.Network // as it is in force; Local does not change it
-	Key    *secure.Key     // nil without TLS
+	Key    *keytls.Key     // nil without TLS
 
 	// Only Bind needs these.
 	Executable string         // see Program

@@ -15,8 +15,8 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/client"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // LastPort is the highest port number.
@@ -122,7 +122,7 @@ func bindPorts(ctx context.Context, host string, origin int, ids []int, withUDP 
 		}
 		if low, high = freeRange(last, taken); low > high {
 			return nil, 0, problem.Usagef(
-				"the port range has no room for a block of %s", human.Count(last, "port")).
+				"the port range has no room for a block of %s", text.Count(last, "port")).
 				WithHint("start fewer nodes")
 		}
 	}
@@ -219,5 +219,5 @@ func portUser(ctx context.Context, addr string) string {
 	defer c.Close()
 	who := c.Identity()
 	return fmt.Sprintf(" by %s of network %q (process %d)",
-		human.Printable(who.Name), human.Printable(who.Network), who.PID)
+		text.Printable(who.Name), text.Printable(who.Network), who.PID)
 }

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"gossip/internal/cluster/handover"
-	"gossip/internal/human"
 	"gossip/internal/poll"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
+	"gossip/internal/text"
 )
 
 // waitReady waits until every node reports that it is ready. It fails when one ends or reports a failure.
@@ -36,7 +36,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 			ids := slices.Sorted(maps.Keys(waiting))
 			return &problem.Error{Kind: problem.TimedOut,
 				Text: fmt.Sprintf("%d of %s were not ready after %v: %s%s", len(ids),
-					human.Count(len(l.children), "node"), timeout, human.Ranges(ids), l.logTail(ids[0])),
+					text.Count(len(l.children), "node"), timeout, text.Ranges(ids), l.logTail(ids[0])),
 				Hint: "none of the new nodes was left running; on a busy machine, start fewer nodes"}
 		}
 		_ = l.ready.SetReadDeadline(time.Now().Add(poll.Interval))
@@ -48,7 +48,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 			line = ""
 			switch report.Verb { // a node that reports anything else times out
 			case handover.ReportFailed:
-				return l.startError(report.Node, human.Printable(report.Reason))
+				return l.startError(report.Node, text.Printable(report.Reason))
 			case handover.ReportReady:
 				delete(waiting, report.Node)
 				progress(len(l.children) - len(waiting))
@@ -100,9 +100,9 @@ func (l *localLaunch) logTail(id int) string {
 	if lines[0] == "" {
 		return ""
 	}
-	text := fmt.Sprintf("; the log of node %d ends with:", id)
+	report := fmt.Sprintf("; the log of node %d ends with:", id)
 	for _, line := range lines[max(0, len(lines)-maxLines):] {
-		text += "\n  " + human.Printable(line)
+		report += "\n  " + text.Printable(line)
 	}
-	return text
+	return report
 }

@@ -8,7 +8,8 @@ import (
 	"time"
 
 	"gossip/internal/fault"
-	"gossip/internal/human"
+	"gossip/internal/flags"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 	"gossip/topology"
 )
@@ -25,7 +26,7 @@ type Fault struct {
 }
 
 // Quoted returns the text of the fault for a hint: in quotes, and shortened if it lists many nodes.
-func (f Fault) Quoted() string { return strconv.Quote(human.Excerpt(f.Text, 48)) }
+func (f Fault) Quoted() string { return strconv.Quote(text.Excerpt(f.Text, 48)) }
 
 // Blocks reports whether the fault keeps packets from live nodes.
 func (f Fault) Blocks() bool {
@@ -57,7 +58,7 @@ func CheckZones(kind string, links []Fault) error {
 
 // Loss is the fault that packets get lost on all links, with a chance from 0 to 1. 0 ends it.
 func Loss(chance float64) Fault {
-	return Fault{Name: "loss", Text: "loss " + new(human.Fraction(chance)).String(),
+	return Fault{Name: "loss", Text: "loss " + new(flags.Fraction(chance)).String(),
 		Conditions: wire.Conditions{Loss: chance}}
 }
 

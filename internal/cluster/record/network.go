@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // The values of Network.Format that this version writes. They are raised when older versions must not change
@@ -80,7 +80,7 @@ func (r *Network) Node(id int) (Node, error) {
 	if !found {
 		return Node{}, &problem.Error{Kind: problem.NoSuchNode,
 			Text: fmt.Sprintf("network %q has no node %d", r.Network, id),
-			Hint: "its nodes are " + human.Ranges(r.IDs())}
+			Hint: "its nodes are " + text.Ranges(r.IDs())}
 	}
 	return r.Nodes[i], nil
 }

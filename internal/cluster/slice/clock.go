@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/keytls"
 	"gossip/internal/parallel"
 	"gossip/internal/proc"
-	"gossip/internal/secure"
 )
 
 // ClockOffset is how far a clock is ahead of another, give or take the uncertainty.
@@ -16,7 +16,7 @@ type ClockOffset struct{ Ahead, Uncertainty time.Duration }
 
 // MeasureOffsets compares the clocks of some slices of a network with now, which returns Unix ns. The result
 // is by address, and leaves out the slices that do not reply.
-func MeasureOffsets(ctx context.Context, rec *record.Network, key *secure.Key, addrs []string,
+func MeasureOffsets(ctx context.Context, rec *record.Network, key *keytls.Key, addrs []string,
 	now func() int64) map[string]ClockOffset {
 	offsets := make(map[string]ClockOffset)
 	for i, offset := range parallel.Each(addrs, func(addr string) *ClockOffset {

@@ -11,15 +11,15 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/keytls"
 	"gossip/internal/problem"
-	"gossip/internal/secure"
 )
 
 // An endpoint says how a slice is reached, and for which start of which network.
 type endpoint struct {
 	name, addr       string // of the host and of its slice
 	network, startID string
-	key              *secure.Key
+	key              *keytls.Key
 }
 
 // call makes one request on a connection of its own.
@@ -45,7 +45,7 @@ func (e endpoint) dial(ctx context.Context) (*clientConn, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	conn, err := e.key.Dial(ctx, e.addr)
-	if secure.IsHangUp(err) { // the slice may just be ending: then the host refuses the next try
+	if keytls.IsHangUp(err) { // the slice may just be ending: then the host refuses the next try
 		conn, err = e.key.Dial(ctx, e.addr)
 	}
 	if err != nil {
@@ -89,9 +89,9 @@ func (e endpoint) explain(err error) error {
 	case HasEnded(err):
 		failure.Hint = fmt.Sprintf(
 			"the slice is not running; start it on that host with gossip slice -N %s", e.network)
-	case errors.Is(err, secure.ErrOtherKey):
+	case errors.Is(err, keytls.ErrOtherKey):
 		failure.Hint = "copy the same key file to all hosts; see gossip slice --help for its location"
-	case secure.IsHangUp(err):
+	case keytls.IsHangUp(err):
 		failure.Hint = "the slice may have been killed, so check its log; on Nomad, --host-memory " +
 			"gives it more memory"
 	case failure.Kind == problem.TimedOut:

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/secure"
+	"gossip/internal/keytls"
 )
 
 const (
@@ -51,7 +51,7 @@ type pooledClient struct {
 }
 
 // Client returns the client for a host of a network. It does not connect.
-func (p *Pool) Client(rec *record.Network, h record.Host, key *secure.Key) *Client {
+func (p *Pool) Client(rec *record.Network, h record.Host, key *keytls.Key) *Client {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	id, now := clientKey{startID: rec.StartID, addr: h.Addr}, time.Now()

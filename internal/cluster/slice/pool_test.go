@@ -18,7 +18,7 @@ import (
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/secure"
+	"gossip/internal/keytls"
 	"gossip/internal/testenv"
 )
 
@@ -36,7 +36,7 @@ func newTestSlice(t *testing.T) *testSlice {
 	t.Helper()
 	s := &testSlice{dir: statedir.NetworkDir{Root: t.TempDir(), Network: "net"}, addr: "127.0.0.1:0",
 		keyFile: filepath.Join(t.TempDir(), "key")}
-	_, err := secure.CreateKey(s.keyFile)
+	_, err := keytls.CreateKey(s.keyFile)
 	require.NoError(t, err)
 	s.start(t)
 	return s
@@ -67,7 +67,7 @@ func (s *testSlice) start(t *testing.T) {
 
 func (s *testSlice) client(t *testing.T, pool *Pool) *Client {
 	t.Helper()
-	key, err := secure.ReadKey(s.keyFile)
+	key, err := keytls.ReadKey(s.keyFile)
 	require.NoError(t, err)
 	return pool.Client(&record.Network{Network: "net", StartID: "start"}, record.Host{Addr: s.addr}, key)
 }

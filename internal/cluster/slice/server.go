@@ -18,10 +18,10 @@ import (
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
+	"gossip/internal/keytls"
 	"gossip/internal/poll"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
-	"gossip/internal/secure"
 )
 
 // Options describe the slice of a host.
@@ -39,7 +39,7 @@ type Options struct {
 type server struct {
 	dir       statedir.NetworkDir
 	keyFile   string
-	key       *secure.Key
+	key       *keytls.Key
 	log       *slog.Logger
 	lock      *statedir.Lock
 	lifeline  *host.Lifeline
@@ -100,7 +100,7 @@ func (s *server) serve(ctx context.Context, listener *net.TCPListener) {
 			conn, err := s.key.Accept(ctx, plain)
 			if err == nil {
 				(&serverConn{server: s, conn: conn}).serve(ctx)
-			} else if ctx.Err() == nil && !secure.IsHangUp(err) {
+			} else if ctx.Err() == nil && !keytls.IsHangUp(err) {
 				refusals.Do(func() {
 					s.log.Warn("connection refused", "remote_addr", plain.RemoteAddr(), "err", err)
 				})

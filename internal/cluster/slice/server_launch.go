@@ -13,8 +13,8 @@ import (
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/human"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // bind begins a launch. The nodes listen on the address at which the command has reached this host.
@@ -49,7 +49,7 @@ func (s *server) switchTo(next *record.Network, ids []int) error {
 	}
 	if live := liveProcesses(slices.Collect(maps.Values(s.nodes))); len(live) > 0 {
 		return &problem.Error{Kind: problem.Busy,
-			Text: "its slice still runs " + human.Count(len(live), "node") + " from another " +
+			Text: "its slice still runs " + text.Count(len(live), "node") + " from another " +
 				"start of the network",
 			Hint: "run gossip stop-network where that network was started, or stop the slice, which " +
 				"also stops its nodes"}
@@ -108,7 +108,7 @@ func (c *serverConn) commit(ctx context.Context, next *record.Network) (messages
 	}
 	c.mu.Unlock()
 	c.log.Info("nodes started", "nodes", // scripts may read this line, so it keeps its form: 1-4
-		strings.ReplaceAll(human.Ranges(record.IDsOf(c.pending)), "..", "-"))
+		strings.ReplaceAll(text.Ranges(record.IDsOf(c.pending)), "..", "-"))
 	return messagesLost, err
 }
 

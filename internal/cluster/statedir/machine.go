@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/human"
 	"gossip/internal/proc"
+	"gossip/internal/text"
 )
 
 // CurrentMachine describes this machine. It leaves empty what this system does not have.
@@ -90,7 +90,7 @@ func (d NetworkDir) locate(rec *record.Network) error {
 	if from == sameProcesses {
 		return nil
 	}
-	name := human.Printable(cmp.Or(rec.Machine.Name, "another machine"))
+	name := text.Printable(cmp.Or(rec.Machine.Name, "another machine"))
 	// The nodes of a record that names no machine hold no presence file.
 	switch isAlive := d.hasPresence() || mayBeHere && anyNodeAnswers(rec); {
 	case isAlive && from == sameKernel:
@@ -114,7 +114,7 @@ func onMachine(m record.Machine) string {
 	if m.Name == "" {
 		return ""
 	}
-	return ", on " + human.Printable(m.Name)
+	return ", on " + text.Printable(m.Name)
 }
 
 // CanBeRunning reports whether a network can still have processes: it has not ended, and the machine was not

@@ -9,8 +9,8 @@ import (
 
 	"gossip/internal/cluster/record"
 	"gossip/internal/journal"
+	"gossip/internal/keytls"
 	"gossip/internal/problem"
-	"gossip/internal/secure"
 )
 
 // RecordFile is the name of the state file.
@@ -19,7 +19,7 @@ const RecordFile = "network.json"
 // Loaded is a record with what was found out while it was read.
 type Loaded struct {
 	Record     record.Network
-	Key        *secure.Key // nil if the network has no KeyFile, or has ended
+	Key        *keytls.Key // nil if the network has no KeyFile, or has ended
 	FromBackup bool        // the state file is damaged or missing
 	Checksum   uint32      // of the file, so that a reader notices a change
 }

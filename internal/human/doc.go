@@ -1,5 +1,0 @@
-// Package human writes results for people, and reads what they type: numbers, sizes, lists, nodes and flags.
-//
-// Results are written to a Page, which may be a terminal. Text from users or other programs must pass through
-// Printable first.
-package human

@@ -1,0 +1,95 @@
+package keytls
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"io"
+	"net"
+	"slices"
+	"syscall"
+	"time"
+)
+
+const (
+	// maxSilence is how long another machine may acknowledge nothing. TCP alone tries for a quarter of an
+	// hour, with ever longer pauses, and so it is also late to notice that the machine is back.
+	maxSilence = 4 * time.Second
+
+	// What callers may take before they have proven the key.
+	handshakeTimeout = 10 * time.Second
+	maxUnproven      = 256
+)
+
+// Dial connects to somebody who has the key. A nil Key makes a plain connection.
+func (k *Key) Dial(ctx context.Context, addr string) (net.Conn, error) {
+	if k == nil {
+		return new(net.Dialer).DialContext(ctx, "tcp", addr)
+	}
+	plain, err := (&net.Dialer{Timeout: maxSilence}).DialContext(ctx, "tcp", addr)
+	if err != nil {
+		return nil, err
+	}
+	return handshake(ctx, tls.Client(plain, k.config()))
+}
+
+// IsHangUp reports whether a connection has failed only because the other end has closed it.
+func IsHangUp(err error) bool {
+	return errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE)
+}
+
+// Accept lets a caller prove the key, and closes the connection if it does not. If too many are at it, the
+// oldest has to go: callers that say nothing must not keep others out.
+func (k *Key) Accept(ctx context.Context, plain net.Conn) (net.Conn, error) {
+	k.mu.Lock()
+	if k.unproven = append(k.unproven, plain); len(k.unproven) > maxUnproven {
+		_ = k.unproven[0].Close()
+		k.unproven = k.unproven[1:]
+	}
+	k.mu.Unlock()
+	defer func() {
+		k.mu.Lock()
+		defer k.mu.Unlock()
+		k.unproven = slices.DeleteFunc(k.unproven, func(c net.Conn) bool { return c == plain })
+	}()
+	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
+	defer cancel()
+	return handshake(ctx, tls.Server(plain, k.config()))
+}
+
+func handshake(ctx context.Context, c *tls.Conn) (net.Conn, error) {
+	limitSilence(c.NetConn())
+	err := c.HandshakeContext(ctx)
+	if err == nil {
+		return conn{c}, nil
+	}
+	if noTLS, ok := errors.AsType[tls.RecordHeaderError](err); ok && noTLS.Conn != nil {
+		_, _ = io.WriteString(noTLS.Conn, `{"error":"this port needs TLS and the key of its network"}`+"\n")
+	}
+	_ = c.NetConn().Close()
+	return nil, err
+}
+
+// limitSilence sets maxSilence, but not within one machine: that would also break the link to a suspended
+// node, once its buffers are full.
+func limitSilence(plain net.Conn) {
+	tcp, ok := plain.(interface {
+		syscall.Conn
+		SetKeepAliveConfig(net.KeepAliveConfig) error
+	})
+	if !ok {
+		return
+	}
+	here, there := plain.LocalAddr().(*net.TCPAddr).IP, plain.RemoteAddr().(*net.TCPAddr).IP
+	if socket, err := tcp.SyscallConn(); err == nil && !there.IsLoopback() && !there.Equal(here) {
+		const probes = 2
+		_ = tcp.SetKeepAliveConfig(net.KeepAliveConfig{
+			Enable: true, Idle: maxSilence - probes*time.Second, Interval: time.Second, Count: probes})
+		_ = socket.Control(limitRetransmission)
+	}
+}
+
+// conn is a TLS connection whose Close never waits for the other end.
+type conn struct{ *tls.Conn }
+
+func (c conn) Close() error { return c.NetConn().Close() }

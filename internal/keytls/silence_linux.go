@@ -1,0 +1,10 @@
+//go:build !portable
+
+package keytls
+
+import "golang.org/x/sys/unix"
+
+func limitRetransmission(socket uintptr) {
+	ms := int(maxSilence.Milliseconds())
+	_ = unix.SetsockoptInt(int(socket), unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, ms)
+}

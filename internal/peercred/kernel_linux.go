@@ -1,0 +1,162 @@
+//go:build !portable
+
+package peercred
+
+import (
+	"encoding/binary"
+	"fmt"
+	"math"
+	"net"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+
+	"golang.org/x/sys/unix"
+)
+
+// socketID, request and response are inet_diag_sockid, inet_diag_req_v2 and inet_diag_msg of sock_diag(7).
+type (
+	socketID struct {
+		LocalPort, RemotePort [2]byte
+		Local, Remote         [16]byte
+		Interface             uint32
+		Cookie                uint64
+	}
+	request struct {
+		unix.NlMsghdr
+		Family, Protocol, _, _ uint8
+		States                 uint32
+		ID                     socketID
+	}
+	response struct {
+		unix.NlMsghdr
+		Family, State, _, _ uint8 // or a negative errno, if the type is NLMSG_ERROR
+		ID                  socketID
+		_                   [3]uint32
+		User, Inode         uint32
+	}
+)
+
+// The socket to the kernel stays open, so that a process that is short of files can still ask.
+var (
+	kernelSocket = sync.OnceValues(func() (int, error) {
+		return unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, unix.NETLINK_SOCK_DIAG)
+	})
+	asking sync.Mutex // one request at a time
+)
+
+// userOf returns the user of the socket with exactly these addresses. It does not ask for a dump, as
+// libraries do: that compares only ports, and anybody can have the same port at 127.0.0.2.
+func userOf(local, remote netip.AddrPort) (int, error) {
+	const loopback = 1 // its index in every network namespace
+	return userOn(loopback, local, remote)
+}
+
+// userOnAnyInterface is userOf for a socket that may be bound to any network interface.
+func userOnAnyInterface(local, remote netip.AddrPort) (int, error) {
+	interfaces, err := net.Interfaces()
+	if err != nil {
+		return 0, err
+	}
+	for _, i := range interfaces {
+		if user, err := userOn(i.Index, local, remote); err != errNoSocket {
+			return user, err
+		}
+	}
+	return 0, errNoSocket
+}
+
+// userOn finds a socket that is bound to the network interface with this index, or to none.
+func userOn(index int, local, remote netip.AddrPort) (int, error) {
+	q := request{Family: unix.AF_INET6, Protocol: unix.IPPROTO_TCP, States: math.MaxUint32}
+	q.Len, q.Type, q.Flags = uint32(binary.Size(q)), unix.SOCK_DIAG_BY_FAMILY, unix.NLM_F_REQUEST
+	if local.Addr().Is4() {
+		q.Family = unix.AF_INET
+	}
+	q.ID.Cookie, q.ID.Interface = math.MaxUint64, uint32(index) // any cookie
+	binary.BigEndian.PutUint16(q.ID.LocalPort[:], local.Port())
+	binary.BigEndian.PutUint16(q.ID.RemotePort[:], remote.Port())
+	copy(q.ID.Local[:], local.Addr().AsSlice())
+	copy(q.ID.Remote[:], remote.Addr().AsSlice())
+	r, err := ask(q)
+	switch {
+	case err == unix.ENOENT:
+		return 0, errNoSocket
+	case err != nil:
+		return 0, err
+	case r.ID.RemotePort != q.ID.RemotePort: // the kernel has found a listener at its port instead
+		return 0, errNoSocket
+	case !r.hasUser(keepsUserAfterClose()):
+		return 0, errNoUser
+	}
+	return int(r.User), nil
+}
+
+// mayBeForeign reports whether a connection can come from another kernel: it is open at both ends, and an
+// interface admits packets with loopback addresses, which Linux drops by default.
+func mayBeForeign(conn net.Conn) bool {
+	if !isEstablished(conn) {
+		return false
+	}
+	settings, _ := filepath.Glob("/proc/sys/net/ipv4/conf/*/route_localnet") // the pattern is right
+	return slices.ContainsFunc(settings, func(path string) bool {
+		value, _ := os.ReadFile(path)
+		return string(value) == "1\n"
+	})
+}
+
+// isEstablished reports whether the other end has neither closed nor reset the connection.
+func isEstablished(conn net.Conn) bool {
+	const established = 1
+	return holds(conn, func(socket int) bool {
+		info, err := unix.GetsockoptTCPInfo(socket, unix.IPPROTO_TCP, unix.TCP_INFO)
+		return err == nil && info.State == established
+	})
+}
+
+// finWait1 is the state of a socket whose FIN is not acknowledged yet. On loopback it lasts about 40 ms, the
+// time of a delayed acknowledgement.
+const finWait1 = 4
+
+// hasUser reports whether the field User is valid. Where it is not, it reads like root. A socket without an
+// inode is closed, or not accepted yet.
+func (r response) hasUser(keptAfterClose bool) bool {
+	return r.Inode != 0 || keptAfterClose && r.State == finWait1
+}
+
+var keepsUserAfterClose = sync.OnceValue(func() bool {
+	var system unix.Utsname
+	return unix.Uname(&system) == nil && releaseKeepsUser(unix.ByteSliceToString(system.Release[:]))
+})
+
+// releaseKeepsUser reports whether a kernel still tells the user of a closed socket. Linux does so from 6.17
+// on.
+func releaseKeepsUser(release string) bool {
+	var major, minor int
+	_, err := fmt.Sscanf(release, "%d.%d", &major, &minor)
+	return err == nil && (major > 6 || major == 6 && minor >= 17)
+}
+
+func ask(q request) (r response, err error) {
+	socket, err := kernelSocket()
+	if err != nil {
+		return r, err
+	}
+	asking.Lock()
+	defer asking.Unlock()
+	b := make([]byte, binary.Size(r)) // the kernel cuts off what follows
+	size, _ := binary.Encode(b, binary.NativeEndian, q)
+	if _, err = unix.Write(socket, b[:size]); err != nil {
+		return r, err
+	}
+	// The kernel has replied during the write.
+	if _, _, err = unix.Recvfrom(socket, b, unix.MSG_DONTWAIT); err != nil {
+		return r, err
+	}
+	if _, err = binary.Decode(b, binary.NativeEndian, &r); err == nil && r.Type == unix.NLMSG_ERROR {
+		err = unix.Errno(-int32(binary.NativeEndian.Uint32(b[unix.NLMSG_HDRLEN:])))
+	}
+	return r, err
+}

@@ -1,0 +1,33 @@
+package peercred
+
+import (
+	"net"
+	"time"
+)
+
+// OwnerListener accepts connections of this user and of root, and closes those of other users. It also accepts
+// Foreign callers, since nothing is known about them, so the server still needs a secret of its own.
+type OwnerListener struct{ net.Listener }
+
+// resetDelay is far longer than a reset takes on loopback. Until it arrives, a local socket that was closed
+// with one looks Foreign.
+const resetDelay = 20 * time.Millisecond
+
+// Accept implements net.Listener.
+func (l OwnerListener) Accept() (net.Conn, error) {
+	for {
+		conn, err := l.Listener.Accept()
+		if err != nil {
+			return nil, err
+		}
+		who := Of(conn)
+		if who == Foreign {
+			time.Sleep(resetDelay)
+			who = Of(conn)
+		}
+		if who == Owner || who == Foreign {
+			return conn, nil
+		}
+		_ = conn.Close()
+	}
+}

@@ -1,0 +1,45 @@
+package text
+
+import "strings"
+
+// maxTypos is the largest edit distance at which a word is still taken for a mistyped name.
+const maxTypos = 2
+
+// Nearest returns the names that a mistyped word may stand for, in the order in which they are given. A name
+// matches if it differs from the word by a few typos, if it begins with the word, or if the word is the part
+// after its first hyphen, as nodes is in num-nodes. Case is ignored.
+func Nearest(word string, names []string) []string {
+	var near []string
+	word = strings.ToLower(word)
+	for _, name := range names {
+		lower := strings.ToLower(name)
+		_, ending, _ := strings.Cut(lower, "-")
+		if word == ending || strings.HasPrefix(lower, word) || editDistance(word, lower) <= maxTypos {
+			near = append(near, name)
+		}
+	}
+	return near
+}
+
+// editDistance returns the Levenshtein distance: how many bytes must be inserted, deleted or replaced to turn
+// a into b.
+func editDistance(a, b string) int {
+	// row[j] is the distance between b[:j] and the part of a that has been read.
+	row := make([]int, len(b)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := range len(a) {
+		diagonal := row[0]
+		row[0]++
+		for j := range len(b) {
+			replaced := diagonal
+			if a[i] != b[j] {
+				replaced++
+			}
+			diagonal = row[j+1]
+			row[j+1] = min(replaced, row[j]+1, row[j+1]+1)
+		}
+	}
+	return row[len(b)]
+}

@@ -1,0 +1,173 @@
+package text
+
+import (
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"gossip/internal/param"
+)
+
+// Rounded writes a number with three digits, or as an integer from 100 on.
+func Rounded(x float64) string {
+	if math.Abs(x) >= 100 {
+		return withCommas(strconv.FormatFloat(x, 'f', 0, 64))
+	}
+	text := strconv.FormatFloat(x, 'g', 3, 64)
+	if strings.Contains(text, "e") {
+		return Number(x)
+	}
+	return text
+}
+
+// Number writes a number with up to four decimals, and a very small one with three digits.
+func Number(x float64) string {
+	if x != 0 && x < 0.001 && x > -0.001 {
+		return strconv.FormatFloat(x, 'g', 3, 64)
+	}
+	text := strconv.FormatFloat(x, 'f', 4, 64)
+	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
+}
+
+// Percent writes part/whole as a percentage. It rounds down, so that 100% always means all.
+func Percent(part, whole int) string {
+	if whole == 0 {
+		return "0%"
+	}
+	return strconv.FormatFloat(float64(part*1000/whole)/10, 'f', -1, 64) + "%"
+}
+
+// Thousands writes a number with commas: 12,345.
+func Thousands(n int) string { return withCommas(strconv.Itoa(n)) }
+
+// Fixed writes a number with commas and the given number of decimals: 1,051.8.
+func Fixed(x float64, decimals int) string {
+	whole, fraction, ok := strings.Cut(strconv.FormatFloat(x, 'f', decimals, 64), ".")
+	if !ok {
+		return withCommas(whole)
+	}
+	return withCommas(whole) + "." + fraction
+}
+
+func withCommas(digits string) string {
+	for i := len(digits) - 3; i > 0 && digits[i-1] != '-'; i -= 3 {
+		digits = digits[:i] + "," + digits[i:]
+	}
+	return digits
+}
+
+// plural returns the word for n things: node or nodes.
+func plural(n int, thing string) string {
+	if n == 1 {
+		return thing
+	}
+	return thing + "s"
+}
+
+// Amount writes a number of things: 1 node, 2000 nodes.
+func Amount(n int, thing string) string { return strconv.Itoa(n) + " " + plural(n, thing) }
+
+// Count writes a number of things with commas: 1 node, 2,000 nodes.
+func Count(n int, thing string) string { return Thousands(n) + " " + plural(n, thing) }
+
+// CountWere is Count with a verb: 1 line was, 2 lines were.
+func CountWere(n int, thing string) string {
+	if n == 1 {
+		return Count(n, thing) + " was"
+	}
+	return Count(n, thing) + " were"
+}
+
+// ShortTime writes a duration in ms or s, rounded for people.
+func ShortTime(d time.Duration) string {
+	ms := float64(d) / float64(time.Millisecond)
+	switch {
+	case d == 0:
+		return "0ms"
+	case ms < 0.01:
+		return fmt.Sprintf("%.3fms", ms)
+	case ms < 1:
+		return fmt.Sprintf("%.2fms", ms)
+	case ms < 100:
+		return fmt.Sprintf("%.1fms", ms)
+	case ms < 1000:
+		return fmt.Sprintf("%.0fms", ms)
+	}
+	return fmt.Sprintf("%.2fs", d.Seconds())
+}
+
+// Milliseconds returns a duration in ms, for JSON.
+func Milliseconds(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
+
+// FourDigits writes a number with four significant digits, or as an integer from 1,000 on.
+func FourDigits(x float64) string {
+	if math.Abs(x) >= 999.95 && math.Abs(x) < 1e15 {
+		return Thousands(int(math.Round(x)))
+	}
+	return strconv.FormatFloat(x, 'g', 4, 64)
+}
+
+// ParseShare reads a number that may be a share, written like 2% or 0.02. The caller checks its bounds.
+func ParseShare(text string) (float64, error) {
+	text = strings.TrimSpace(text)
+	if percent, ok := strings.CutSuffix(text, "%"); ok {
+		text = strings.TrimSpace(percent) + "e-2" // a division by 100 would round once more
+	}
+	return strconv.ParseFloat(text, 64)
+}
+
+type sizeUnit struct {
+	suffix string
+	bytes  int64
+}
+
+// sizeUnits lists the units that ParseSize reads. Output uses only the first three.
+func sizeUnits() []sizeUnit {
+	return []sizeUnit{
+		{"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10},
+		{"GB", 1e9}, {"MB", 1e6}, {"kB", 1e3}, {"B", 1},
+	}
+}
+
+// ParseSize reads a number of bytes, at least 1, with an optional unit.
+func ParseSize(s string) (int64, error) {
+	number, factor := s, int64(1)
+	for _, u := range sizeUnits() {
+		if rest, ok := strings.CutSuffix(s, u.suffix); ok {
+			number, factor = strings.TrimSpace(rest), u.bytes
+			break
+		}
+	}
+	digits, ok := param.NormalizeInteger(number)
+	n, err := strconv.ParseInt(digits, 10, 64)
+	if !ok || err != nil || n < 1 || n > math.MaxInt64/factor {
+		return 0, fmt.Errorf("it must be a size of at least one byte, such as 512MiB, 2GB or 100000")
+	}
+	return n * factor, nil
+}
+
+// FormatSize writes a number of bytes exactly, as ParseSize reads it.
+func FormatSize(n int64) string {
+	for _, u := range sizeUnits()[:3] {
+		if n >= u.bytes && n%u.bytes == 0 {
+			return fmt.Sprintf("%d%s", n/u.bytes, u.suffix)
+		}
+	}
+	return strconv.FormatInt(n, 10)
+}
+
+// RoundSize writes a number of bytes, rounded for people.
+func RoundSize(n int64) string {
+	for _, u := range sizeUnits()[:3] {
+		if n >= u.bytes {
+			value := float64(n) / float64(u.bytes)
+			if value < 10 {
+				return fmt.Sprintf("%.1f %s", value, u.suffix)
+			}
+			return fmt.Sprintf("%.0f %s", value, u.suffix)
+		}
+	}
+	return fmt.Sprintf("%d B", n)
+}
