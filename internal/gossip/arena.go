@@ -15,7 +15,6 @@ type Arena struct {
 	cfg           ArenaConfig
 	newBehavior   func() Behavior
 	newMembership func(contacts Peers) Membership // nil if the peers are fixed
-	hasOverlay    bool                            // see Protocol.HasOverlay
 	modulus       int64                           // of message times, see messageClock
 	paths         PathAllocator
 	arrivals      slab.Allocator[Arrival]
@@ -84,7 +83,7 @@ func NewArena(cfg ArenaConfig) (*Arena, error) {
 		return nil, err
 	}
 	a := &Arena{
-		cfg: cfg, modulus: 1, newBehavior: setup.New, newMembership: membership.New, hasOverlay: p.HasOverlay(),
+		cfg: cfg, modulus: 1, newBehavior: setup.New, newMembership: membership.New,
 	}
 	for a.modulus < int64(cfg.MaxNodes) {
 		a.modulus *= 2

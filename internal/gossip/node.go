@@ -120,22 +120,11 @@ func (n *Node) Pushes() bool {
 	return n.holdsMessages() || isPusher && p.Pushes()
 }
 
-// Prefetch reads what the next event at the node will most likely need, and changes nothing. A driver of a
-// million nodes waits for memory most of the time, and the processor loads it in parallel if the driver first
-// prefetches several nodes. The result means nothing; without it, the compiler would remove the reads.
-func (n *Node) Prefetch() int {
-	if n.arena.hasOverlay { // the membership has most of the events
-		if peers := n.peers.Len(); peers > 0 {
-			return int(n.peers.At(0) + n.peers.At(peers-1))
-		}
-		return 0
-	}
-	sum := n.behavior.Prefetch()
-	if arrivals := n.store.first.Arrivals; len(arrivals) > 0 {
-		sum += int(arrivals[len(arrivals)-1].At)
-	}
-	return sum
-}
+// Prefetch reads the state of the protocol that the next event will most likely need, and changes nothing. A
+// driver of a million nodes waits for memory most of the time, and the processor loads it in parallel if the
+// driver first prefetches several nodes. The fewer instructions that takes, the more loads overlap. The result
+// means nothing; without it, the compiler would remove the reads.
+func (n *Node) Prefetch() int { return n.behavior.Prefetch() }
 
 func (n *Node) ensureExtras() *extras {
 	if n.extras == nil {

@@ -124,6 +124,14 @@ func (s *Store) moreRecords() *records {
 	return s.more
 }
 
+// Prefetch reads the last arrival of the first message, see Node.Prefetch.
+func (s *Store) Prefetch() int {
+	if arrivals := s.first.Arrivals; len(arrivals) > 0 {
+		return int(arrivals[len(arrivals)-1].At)
+	}
+	return 0
+}
+
 // Bytes estimates the memory of the stored messages and their paths.
 func (s *Store) Bytes() int64 {
 	if s.more == nil {

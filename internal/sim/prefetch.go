@@ -15,6 +15,7 @@ const prefetchFrom = 4_000
 func (s *simulation) prefetch(events []event) {
 	var sum int
 	floods := s.cfg.Protocol.Info().Style == gossip.RepeatedFlooding // relays later arrivals, too
+	hasOverlay := s.cfg.Protocol.HasOverlay()
 	for i := range events {
 		e := &events[i]
 		if !e.byNode() {
@@ -33,7 +34,11 @@ func (s *simulation) prefetch(events []event) {
 		}
 		sum += s.packets.packet(e.index).Path.Len() + int(s.tally.load[e.to])
 		n := &s.nodes[e.to]
-		sum += n.Prefetch()
+		if hasOverlay { // the membership has most of the events
+			sum += prefetchView(n.Peers())
+			continue
+		}
+		sum += n.Prefetch() + n.Store().Prefetch()
 		if s.members.on {
 			continue // the rest is about the graph
 		}
@@ -51,6 +56,13 @@ func (s *simulation) prefetch(events []event) {
 	s.prefetchSum += sum
 }
 
+func prefetchView(peers gossip.Peers) int {
+	if count := peers.Len(); count > 0 {
+		return int(peers.At(0) + peers.At(count-1))
+	}
+	return 0
+}
+
 // prefetchPackets is prefetch for packets of a round.
 func (s *simulation) prefetchPackets(packets []packetInFlight) {
 	if len(packets) < 2 {
@@ -65,7 +77,8 @@ func (s *simulation) prefetchPackets(packets []packetInFlight) {
 		sum += s.nodes[f.to].Store().Len() + f.packet.Path.Len() + int(s.tally.load[f.to])
 	}
 	for i := range packets {
-		sum += s.nodes[packets[i].to].Prefetch()
+		n := &s.nodes[packets[i].to]
+		sum += n.Prefetch() + n.Store().Prefetch()
 	}
 	s.prefetchSum += sum
 }
@@ -91,6 +104,11 @@ func (s *simulation) prefetchPairs(due []nodeTimer) {
 	}
 	for i := range due {
 		sum += s.nodes[due[i].node].Prefetch() + s.nodes[peers[i]].Prefetch()
+	}
+	if !s.estimates.aggregates {
+		for i := range due {
+			sum += s.nodes[due[i].node].Store().Prefetch() + s.nodes[peers[i]].Store().Prefetch()
+		}
 	}
 	s.prefetchSum += sum
 }
