@@ -78,9 +78,9 @@ func arrows() [][2]string {
 			"cluster/statedir cluster"},
 		{"load", "problem ctxtime proc spread gossip text wire client cluster/record cluster observe"},
 		{"advise", "problem advise/spreadtime topology text catalog fault sim cluster/host experiment"},
-		{"reproduce", "problem spread gossip plug-ins topology text flags catalog render sim experiment"},
-		{"realrun", "problem ctxtime spread gossip topology text flags catalog fault wire client sim " +
-			"cluster/record cluster experiment observe"},
+		{"reproduce", "problem spread param gossip plug-ins topology text catalog render sim experiment"},
+		{"realrun", "problem ctxtime spread param gossip topology text flags catalog fault wire client " +
+			"sim cluster/record cluster experiment observe"},
 		{"web", "problem ctxtime proc gossip topology text flags catalog fault wire render sim " +
 			"cluster/record cluster experiment observe realrun pflag toml"},
 		{"scripts/bench/rawflood", ""},
@@ -203,6 +203,17 @@ func TestNodesNeedNoCommandLineLibrary(t *testing.T) {
 			for _, dependency := range dependencies[name] {
 				assert.False(t, isFrom(dependency, library), "%s must not depend on %s", name, dependency)
 			}
+		}
+	}
+}
+
+func TestTheArchitectureNamesEachPackage(t *testing.T) {
+	t.Parallel()
+	page := readProjectFile(t, "doc/architecture.md")
+	for _, row := range arrows() {
+		name := row[0]
+		if name != plugIns && row[1] != "everything" && !strings.HasPrefix(name, "scripts/") {
+			assert.Contains(t, page, strings.TrimSuffix(name, "/spreadtime"))
 		}
 	}
 }

@@ -54,7 +54,7 @@ func followPage(t *testing.T, path string) {
 		program = buildWithChanges(t, string(content), steps)
 	}
 	steps = slices.DeleteFunc(steps, step.changesSource)
-	if len(steps) == 0 || !inNetworkNamespaceWith(t, program) {
+	if len(steps) == 0 || !inNetworkNamespace(t, program) {
 		return
 	}
 	r, shift := newReader(t), 0
@@ -74,16 +74,14 @@ func followPage(t *testing.T, path string) {
 	}
 }
 
-// inNetworkNamespace reports whether this process has a network namespace of its own, in which the default
-// ports are free. If not, it runs the current test in a process that has one, and passes on the result.
-func inNetworkNamespace(t *testing.T) bool { return inNetworkNamespaceWith(t, testenv.Program(t)) }
-
 const namespaceVariable = "GOSSIP_TEST_NAMESPACE"
 
 func isInNetworkNamespace() bool { return os.Getenv(namespaceVariable) != "" }
 
-// inNetworkNamespaceWith is inNetworkNamespace with another gossip program.
-func inNetworkNamespaceWith(t *testing.T, program string) bool {
+// inNetworkNamespace reports whether this process has a network namespace of its own, in which the default
+// ports are free. If not, it runs the current test with the given gossip program in a process that has one, and
+// passes on the result.
+func inNetworkNamespace(t *testing.T, program string) bool {
 	if isInNetworkNamespace() {
 		enableLoopback(t)
 		return true

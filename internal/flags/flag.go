@@ -188,13 +188,7 @@ func (p Params) Repeated() string {
 }
 
 // Values returns the parameters by name.
-func (p Params) Values() map[string]string {
-	values := make(map[string]string, len(p))
-	for _, s := range p {
-		values[s.Name] = s.Value
-	}
-	return values
-}
+func (p Params) Values() map[string]string { return param.ByName(p) }
 
 // ExplainError replaces an error of the flag library that says too little.
 func ExplainError(flag *pflag.Flag, err error) error {

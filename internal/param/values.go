@@ -11,6 +11,15 @@ type Setting struct {
 	Value string
 }
 
+// ByName returns the values of settings by their names.
+func ByName(settings []Setting) map[string]string {
+	values := make(map[string]string, len(settings))
+	for _, s := range settings {
+		values[s.Name] = s.Value
+	}
+	return values
+}
+
 // Error says that a name does not exist, or that a value is not allowed.
 type Error struct {
 	Text   string

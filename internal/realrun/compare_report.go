@@ -11,6 +11,7 @@ import (
 	"gossip/internal/experiment"
 	"gossip/internal/flags"
 	"gossip/internal/gossip"
+	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/internal/text"
@@ -62,7 +63,7 @@ const (
 func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string][]float64) Compared {
 	r := Compared{
 		Topology: record.TopologyOf(c.Spec), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
-		Protocol: c.Protocol.Info().Name, Params: flags.Params(c.Protocol.Settings()).Values(),
+		Protocol: c.Protocol.Info().Name, Params: param.ByName(c.Protocol.Settings()),
 		Membership: c.Protocol.Membership().Name,
 		Seed:       c.Spec.Seed, Latency: c.Network.Latency.String(), From: c.latencyFrom,
 		Loss: c.Network.Loss,

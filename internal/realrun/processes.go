@@ -17,9 +17,9 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/fault"
-	"gossip/internal/flags"
 	"gossip/internal/gossip"
 	"gossip/internal/observe"
+	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/internal/wire"
@@ -65,7 +65,7 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	stateDir := cluster.StateDir{Path: dir, Executable: p.options.Program}
 	p.running, err = stateDir.Start(ctx, cluster.StartOptions{
 		Network: "run", Graph: p.Graph, Spec: p.spec, EndWithParent: true, Open: p.options.Open,
-		Protocol: p.Protocol.Info().Name, Params: flags.Params(p.Protocol.Settings()).Values(),
+		Protocol: p.Protocol.Info().Name, Params: param.ByName(p.Protocol.Settings()),
 		Links: []record.Fault{record.Latency(p.Network.Latency), record.LatencyBetween(p.Network.Between),
 			record.Loss(p.Network.Loss)},
 		Membership: p.Protocol.Membership().Name,

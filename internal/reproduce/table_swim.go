@@ -9,9 +9,9 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/experiment"
-	"gossip/internal/flags"
 	"gossip/internal/gossip"
 	"gossip/internal/membership/view"
+	"gossip/internal/param"
 	"gossip/internal/sim"
 )
 
@@ -161,7 +161,7 @@ func suspicionRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experimen
 func lifeguardRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
 	var buried [2]float64
 	for i, on := range []string{"false", "true"} {
-		params := flags.Params(cfg.Protocol.Settings()).Values()
+		params := param.ByName(cfg.Protocol.Settings())
 		params["swim_health"], params["swim_confirm"], params["swim_buddy"] = on, on, on
 		if cfg.Protocol, err = catalog.NewProtocolOver("swim", "", params); err != nil {
 			return run, err
