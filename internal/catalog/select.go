@@ -58,7 +58,7 @@ func NewProtocolOver(membership, name string, given map[string]string) (_ *gossi
 // parameter, and otherwise to the membership.
 func FullParamName(membership gossip.MembershipInfo, protocol, paramName string) string {
 	info, _ := LookupProtocol(protocol) // an unknown protocol has no parameters of its own
-	if param.Has(membership.Params, paramName) && !param.Has(info.Params, paramName) {
+	if param.Has(membership.Params, paramName) && !param.Has(info.AllParams(), paramName) {
 		return membership.FullName(paramName)
 	}
 	return paramName

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/gossip"
 	"gossip/internal/gossip/gossiptest"
 	"gossip/internal/param"
 )
@@ -86,4 +87,13 @@ func TestIntegerParametersInAnyNotation(t *testing.T) {
 	protocol, err := NewProtocol("rumor", map[string]string{"fanout": "1e1"})
 	require.NoError(t, err)
 	assert.Contains(t, protocol.Settings(), param.Setting{Name: "fanout", Value: "10"})
+}
+
+// The node adds linger to the parameters of a protocol, so a membership must not take that short name.
+func TestAShortNameBelongsToTheProtocolFirst(t *testing.T) {
+	membership := gossip.MembershipInfo{Name: "m", Params: []param.Param{{Name: "linger"}, {Name: "fanout"}}}
+	assert.Equal(t, "fanout", FullParamName(membership, "rumor", "fanout"))
+	assert.Equal(t, "m_fanout", FullParamName(membership, "dedup", "fanout"))
+	assert.Equal(t, "linger", FullParamName(membership, "dedup", "linger"))
+	assert.Equal(t, "m_linger", FullParamName(membership, "pushsum", "linger"))
 }
