@@ -7,7 +7,7 @@
 //
 // For example:
 //
-//	design, err := experiment.ParseDesign("ring", "-n", "8", "--protocol", "dedup")
+//	design, err := experiment.ParseDesign("circular", "-n", "8", "--protocol", "dedup")
 //	err = realrun.Prepare(design, false, realrun.NodeOptions{})
 //	report, err := design.Run(ctx, nil)
 //

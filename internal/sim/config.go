@@ -26,7 +26,7 @@ type Config struct {
 	Faults   fault.Timeline // ascending by At; with node ids 1 to n
 
 	Writes []Write       // to the shared state, in any order
-	Grace  time.Duration // see gossip.SharedConfig
+	Grace  time.Duration // see gossip.ArenaConfig
 	Budget int           // likewise
 
 	// Warmup is how many of the first messages are left out of all metrics except end_time and events.
