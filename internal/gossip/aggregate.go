@@ -55,8 +55,7 @@ func (p *Packet) Mass() SumWeight {
 	return SumWeight{}
 }
 
-// Estimate returns what the node takes for the result, and whether it has an estimate. Only nodes that
-// aggregate have one.
+// Estimate returns the node's estimate of the result, and whether it has one. Only nodes that aggregate do.
 func (n *Node) Estimate() (float64, bool) {
 	if a, ok := n.behavior.(Aggregator); ok {
 		return a.Estimate()

@@ -27,7 +27,7 @@ type Arena struct {
 
 // ArenaConfig describes what the nodes have in common.
 type ArenaConfig struct {
-	MaxNodes int       // no node of the network has a larger id; 0 means DefaultMaxNodes
+	MaxNodes int       // no node of the network has a larger ID; 0 means DefaultMaxNodes
 	Protocol *Protocol // see package catalog
 	Founders int       // nodes 1 to this started the network, so they are known to exist; 0: all
 
@@ -40,8 +40,8 @@ type ArenaConfig struct {
 	// Rand is the only source of randomness.
 	Rand *rand.Rand
 
-	// PathsKept is the number of paths that a node keeps for each message. Env.AcceptCopy keeps
-	// all. 0 means 64 or, with more peers, one for each peer.
+	// PathsKept is the number of paths that a node keeps for each message. 0 means 64 or, with more peers,
+	// one for each peer. It does not apply to Env.AcceptCopy, which keeps all paths.
 	PathsKept int
 
 	// AcceptsContact reports whether a peer accepts that a node contacts it; nil means that every peer

@@ -60,7 +60,7 @@ func (n *Node) checkMessage(from NodeID, p Packet) error {
 	return nil
 }
 
-// checkMembers refuses ids that no node of the network can have. That bounds every list of members.
+// checkMembers refuses IDs that no node of the network can have. That bounds every list of members.
 func (n *Node) checkMembers(from NodeID, p *MemberPacket) error {
 	largest := NodeID(n.arena.cfg.MaxNodes)
 	switch {

@@ -2,7 +2,7 @@ package gossip
 
 import "time"
 
-// MemberState is what one node thinks of another.
+// MemberState is the state of a member in the list of one node.
 type MemberState uint8
 
 // The states of a member.
@@ -18,7 +18,7 @@ func (s MemberState) String() string { return [...]string{"alive", "suspect", "d
 // Gone reports whether the member is dead or has left.
 func (s MemberState) Gone() bool { return s >= Dead }
 
-// Cause says why a node thinks so.
+// Cause says why a node has given a member its state.
 type Cause uint8
 
 // The causes.

@@ -14,7 +14,7 @@ func (h *hyParView) receiveNeighbor(e gossip.MemberEnv, from gossip.NodeID, prio
 		e.Signal(from, view.Disconnect)
 		return
 	}
-	e.Signal(from, view.Accept) // before all that the protocol sends
+	e.Signal(from, view.Accept) // it must precede the packets that the protocol sends on the link
 	h.promote(e, from, priority)
 	for _, peer := range h.active {
 		if priority == joining && peer.ID != from {
@@ -42,8 +42,8 @@ func (h *hyParView) receiveDisconnect(e gossip.MemberEnv, from gossip.NodeID) {
 	}
 }
 
-// makeRoom reports whether a member can be a peer. If that is urgent, a random other one has to go, but not
-// the other end of a bridge.
+// makeRoom reports whether a member can enter the active view. If the view is full and the priority is above
+// IfRoom, it drops a random peer, but never the other end of a bridge.
 func (h *hyParView) makeRoom(e gossip.MemberEnv, id gossip.NodeID, priority uint32) bool {
 	if len(h.active) < h.cfg.active || h.active.Has(id) {
 		return true
@@ -87,7 +87,8 @@ func (h *hyParView) unlink(e gossip.MemberEnv, id gossip.NodeID) bool {
 	return h.active.Unlink(e, id)
 }
 
-// LinkFailed ignores a node that was only probed or answered: it is in no view.
+// LinkFailed declares a member dead and looks for a replacement. It ignores a node that is in no view, which
+// this node has only probed or answered.
 func (h *hyParView) LinkFailed(e gossip.MemberEnv, id gossip.NodeID) {
 	if _, known := h.Member(id); known || h.asked.Has(id) {
 		h.drop(e, id, gossip.Dead, gossip.LinkLost)

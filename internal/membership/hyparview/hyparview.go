@@ -13,9 +13,9 @@ import (
 //
 // Four rules go beyond the paper:
 //
-//   - No member enters the active view before it has answered, so invented members take nobody's place.
-//   - A node repeats its Accept to all peers in each cycle. That shows peers that stand still, and links of
-//     which only one end knows because a packet got lost.
+//   - No member enters the active view before it has answered, so forged entries displace no peer.
+//   - A node repeats its Accept to all peers in each cycle. That reveals unresponsive peers, and links of
+//     which only one end knows because a packet was lost.
 //   - A request is urgent not only for a node without peers, but also to a peer that was lost, and if two
 //     places stay empty. That mixes the parts of a network after a partition, though their views are full.
 //   - Nodes find out whether the overlay is split, and then join its parts with a bridge: a link that no
@@ -25,8 +25,8 @@ type hyParView struct {
 	cfg        *config
 	active     view.List[peerState]
 	passive    view.List[view.NoData] // in the order in which they are asked
-	asked      view.List[request]     // to be a peer, and since when
-	offered    []gossip.Descriptor    // in the last shuffle
+	asked      view.List[request]     // members with an unanswered Neighbor request, oldest first
+	offered    []gossip.Descriptor    // the members that the last shuffle offered
 	tries      int                    // how many more members may refuse before the node waits for the next cycle
 	forced     int                    // urgent requests to fill the view, in this cycle
 	evictions  int                    // how often peers have dropped this node since its view was last nearly full
@@ -48,7 +48,7 @@ var ForwardJoin = view.NewKind("forward-join", "/FORWARDJOIN")
 
 // peerState is what a node keeps about each member of its active view.
 type peerState struct {
-	silentCycles uint32 // since its last packet
+	silentCycles uint32 // cycles since the last packet from the peer
 }
 
 // request is a Neighbor packet that has not been answered.
@@ -56,7 +56,8 @@ type request struct {
 	priority uint32
 }
 
-// maxRefusals bounds the search for a peer: in a network whose views are full, each try is a link in vain.
+// maxRefusals bounds the Neighbor requests of one search for peers. If all views of the network are full,
+// each request opens a link that is then refused.
 const maxRefusals = 12
 
 // Nodes that lack peers and can reach only one member push each other out of its view. maxForced bounds their
@@ -93,8 +94,8 @@ func (h *hyParView) Member(id gossip.NodeID) (gossip.Member, bool) {
 func (h *hyParView) Join(e gossip.MemberEnv, _ bool) {
 	h.root.claim(e, h.cfg)
 	h.addContacts(e)
-	h.StartCycles(e, h.cfg.interval, h.cfg.quickStart+1) // the last one asks for the first peer
-	for _, m := range h.passive {                        // all at once, since most may be dead
+	h.StartCycles(e, h.cfg.interval, h.cfg.quickStart+1) // the extra cycle requests the first peer
+	for _, m := range h.passive {                        // all contacts at once, because most may be dead
 		h.shuffle(e, m.ID, gossip.MemberPacket{Datagram: true})
 	}
 }
@@ -169,7 +170,7 @@ func (h *hyParView) askReturned(e gossip.MemberEnv) {
 	}
 }
 
-// callLost returns the member that it has called, or 0.
+// callLost sends a Shuffle to the next lost member, and returns that member, or 0 if there is none.
 func (h *hyParView) callLost(e gossip.MemberEnv) gossip.NodeID {
 	id := h.NextLost()
 	if id != 0 {
@@ -304,8 +305,8 @@ func (h *hyParView) walk(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pa
 	}
 }
 
-// addPassive adds unknown members. A full view first drops those that the other side has got, then random
-// ones.
+// addPassive adds unknown members to the passive view. If the view is full, it first drops the members that
+// were sent to the other node, and then random ones.
 func (h *hyParView) addPassive(e gossip.MemberEnv, by gossip.NodeID, list, sent []gossip.Descriptor) {
 	for _, d := range list {
 		if _, known := h.Member(d.ID); known || d.ID == e.ID() || !h.Verify(e, by, d.ID) {

@@ -62,7 +62,7 @@ func (r *rootElection) adopt(root gossip.Descriptor) (changed bool) {
 	return changed
 }
 
-// cycle gives up a root whose beats have stopped.
+// cycle renews the beat if the node is the root, and otherwise gives up a root whose beats have stopped.
 func (r *rootElection) cycle(e gossip.MemberEnv, cfg *config) {
 	r.cycles, r.silentCycles, r.announcements = min(r.cycles+1, settledCycles), r.silentCycles+1, 0
 	r.expired = slices.DeleteFunc(r.expired, func(m view.Entry[expiredRoot]) bool {
@@ -79,13 +79,15 @@ func (r *rootElection) cycle(e gossip.MemberEnv, cfg *config) {
 	}
 }
 
-// hear takes the root of a peer if it is lower or has a new beat, and reports whether the root has changed.
+// hear adopts the root that a peer reports if it has a lower ID, or is the same root with a later beat. It
+// reports whether the root has changed.
 func (r *rootElection) hear(e gossip.MemberEnv, root gossip.Descriptor) bool {
 	isBetter := root.ID < r.current.ID || root.ID == r.current.ID && isLaterBeat(root.Number, r.current.Number)
 	return isBetter && root.ID != e.ID() && !r.hasExpired(root) && r.adopt(root)
 }
 
-// hasExpired reports whether the node has given up a root, and this beat is no reason to take it back.
+// hasExpired reports whether the node has given up this root, and the beat is no later than the last one that
+// it knew.
 func (r *rootElection) hasExpired(root gossip.Descriptor) bool {
 	m, found := r.expired.Find(root.ID)
 	return found && !isLaterBeat(root.Number, m.Data.lastBeat)
@@ -116,8 +118,8 @@ func (h *hyParView) receiveHeartbeat(e gossip.MemberEnv, from gossip.NodeID, lis
 	}
 }
 
-// probe asks members whether they have another root. A node that lacks peers is more likely to be cut off.
-// It returns the first of these members, or 0.
+// probe asks a member whether it has another root. A node that lacks peers asks several, because it is more
+// likely to be cut off. probe returns the first of these members, or 0.
 func (h *hyParView) probe(e gossip.MemberEnv) gossip.NodeID {
 	if !h.root.isSettled() {
 		return 0

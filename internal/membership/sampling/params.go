@@ -12,7 +12,7 @@ import (
 // config holds the parameters; all nodes share it.
 type config struct {
 	size, heal, swap, fanout, quickStart int
-	order                                sample.Order // of partners
+	order                                sample.Order // in which members are chosen as exchange partners
 	push, pull                           bool
 	interval, timeout, reconnect         time.Duration
 }

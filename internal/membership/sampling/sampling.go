@@ -62,7 +62,7 @@ func (s *sampling) Join(e gossip.MemberEnv, _ bool) {
 	s.StartCycles(e, s.cfg.interval, s.cfg.quickStart)
 }
 
-// Quit tells the view, which passes the news on.
+// Quit sends a Goodbye to the members of the view, which forward the departure to others.
 func (s *sampling) Quit(e gossip.MemberEnv) {
 	for _, m := range s.view {
 		e.SendMembers(m.ID, view.Goodbye, gossip.MemberPacket{Datagram: true})
@@ -137,7 +137,7 @@ func (s *sampling) offer(e gossip.MemberEnv) []gossip.Descriptor {
 	return list
 }
 
-// moveOldestToEnd keeps the order of the others.
+// moveOldestToEnd moves the oldest members to the end of the view, and keeps the order of the others.
 func (s *sampling) moveOldestToEnd(count int) {
 	for rest := s.view; count > 0; count, rest = count-1, rest[:len(rest)-1] {
 		at, age := 0, uint32(0)
@@ -232,7 +232,7 @@ func (s *sampling) raiseAges() {
 }
 
 func (s *sampling) LinkFailed(e gossip.MemberEnv, id gossip.NodeID) {
-	// Without replies, nothing would ever show that the member is back.
+	// A node that expects no replies keeps the member, because nothing would show that the member is back.
 	if s.cfg.noticesSilence() && (s.view.Has(id) || s.asked.Has(id)) {
 		s.drop(e, id, gossip.Dead, gossip.LinkLost)
 	}

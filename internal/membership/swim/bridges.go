@@ -16,13 +16,14 @@ import (
 // other. So two nodes that reach each other are either peers, or one has a peer that is nearer to the other
 // and reaches it. By induction over the distance, the overlay connects them.
 
-// bridge is a member whose witness the node may not reach. It ends when the witness answers.
+// bridge is a possible link to a member whose witness the node may be unable to reach. It is removed when the
+// witness answers.
 type bridge struct {
 	id       gossip.NodeID
-	asked    bool // in this period
+	asked    bool // a Neighbor request was sent in this period
 	witness  gossip.NodeID
 	isNeeded bool          // this witness, or an earlier one, is silent
-	nextAsk  time.Duration // after a refusal
+	nextAsk  time.Duration // the earliest time of the next request after a refusal
 }
 
 // refusalPeriods is how long a node does not repeat a refused request for a bridge, in protocol periods.
@@ -32,7 +33,7 @@ func (r *rings) findBridge(id gossip.NodeID) int {
 	return slices.IndexFunc(r.bridges, func(b bridge) bool { return b.id == id })
 }
 
-// witnessFor returns 0 if no peer lies between the node and a member.
+// witnessFor returns the node's witness for a member, or 0 if no peer lies between the two.
 func (r *rings) witnessFor(e gossip.MemberEnv, id gossip.NodeID) (witness gossip.NodeID) {
 	if len(r.peers) == 0 {
 		return 0
@@ -50,11 +51,11 @@ func (r *rings) witnessFor(e gossip.MemberEnv, id gossip.NodeID) (witness gossip
 	return witness
 }
 
-// noteWitness handles the witness that a member names. One that lives counts as reachable, unless the member
-// asks for a bridge.
+// noteWitness starts a check of the witness that a member names. It assumes that a live witness that is not
+// silent is reachable, unless the member requests a bridge.
 func (r *rings) noteWitness(e gossip.MemberEnv, from, witness gossip.NodeID, isRequest bool) {
 	i, isSilent := r.findBridge(from), r.reach.isSilent(witness)
-	if witness == e.ID() || i < 0 && !isSilent && !isRequest && r.living.lives(witness) {
+	if witness == e.ID() || i < 0 && !isSilent && !isRequest && r.members.lives(witness) {
 		return
 	}
 	if i < 0 {
@@ -81,21 +82,22 @@ func (r *rings) askForBridges(e gossip.MemberEnv) {
 	}
 }
 
-// noteRefusal is called for a Disconnect. The member itself asks if it finds that it needs the bridge.
+// noteRefusal delays the next request for a bridge after a Disconnect. If the member finds that it needs the
+// bridge, it sends a request itself.
 func (r *rings) noteRefusal(e gossip.MemberEnv, from gossip.NodeID) {
 	if i := r.findBridge(from); i >= 0 {
 		r.bridges[i].nextAsk = e.Now() + refusalPeriods*r.reach.interval
 	}
 }
 
-// needBridges is called when a member has become silent.
+// needBridges marks the bridges as needed whose witness has become silent.
 func (r *rings) needBridges(witness gossip.NodeID) {
 	for i := range r.bridges {
 		r.bridges[i].isNeeded = r.bridges[i].isNeeded || r.bridges[i].witness == witness
 	}
 }
 
-// dropBridges is called when a member has answered, and reports whether it was the witness of a bridge.
+// dropBridges removes the bridges whose witness has answered, and reports whether there were any.
 func (r *rings) dropBridges(witness gossip.NodeID) bool {
 	before := len(r.bridges)
 	r.bridges = slices.DeleteFunc(r.bridges, func(b bridge) bool { return b.witness == witness })

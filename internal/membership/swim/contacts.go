@@ -23,8 +23,8 @@ func (s *swim) confirm(id gossip.NodeID) {
 	}
 }
 
-// confirmContacts handles a packet that the node has learned from. Only a MemberList confirms other members: the
-// list of a PingFor has a member that may be dead.
+// confirmContacts confirms the sender of a packet, and the live members in a MemberList. Other kinds confirm
+// only their sender, because the list of a PingFor names a member that may be dead.
 func (s *swim) confirmContacts(from gossip.NodeID, kind *gossip.PacketKind, p *gossip.MemberPacket) {
 	s.confirm(from)
 	for _, d := range p.List {
@@ -34,8 +34,8 @@ func (s *swim) confirmContacts(from gossip.NodeID, kind *gossip.PacketKind, p *g
 	}
 }
 
-// askContacts asks some of the contacts that a MemberList has left open, and reports whether it has asked
-// all. The sender of the list may have joined late, too.
+// askContacts pings some of the contacts that are still unconfirmed after a MemberList, and reports whether
+// it has pinged all of them. The list can be incomplete, because its sender may have joined late, too.
 func (s *swim) askContacts(e gossip.MemberEnv) bool {
 	if s.unconfirmed == nil {
 		return true

@@ -13,15 +13,16 @@ type directPeers struct {
 	skipped []int32 // positions in the list, ascending
 }
 
-// Len implements Peers.
+// Len implements gossip.Peers.
 func (p *directPeers) Len() int { return p.list.size() - len(p.skipped) }
 
-// At implements Peers.
+// At implements gossip.Peers.
 func (p *directPeers) At(i int) gossip.NodeID { return p.list.idAt(positionWithout(p.skipped, i)) }
 
 func (s *swim) isDirectPeer(id gossip.NodeID) bool { return s.list.lives(id) && !s.reach.isSilent(id) }
 
-// updatePeers is called when the state of a member has changed, or whether it is silent.
+// updatePeers adjusts the peers after a member has changed its state, has become silent, or has answered
+// again.
 func (s *swim) updatePeers(e gossip.MemberEnv, id gossip.NodeID) {
 	if s.cfg.rings > 0 {
 		s.rings.update(e, id)

@@ -14,23 +14,23 @@ import (
 // is the members that are not gone.
 type memberList struct {
 	contacts gossip.Peers    // ascending
-	others   []gossip.NodeID // in the order in which they came
-	changed  []gossip.Member // ascending by id; a map would take three times the memory
-	gone     []int32         // positions, ascending
+	others   []gossip.NodeID // in the order in which the node learned of them
+	changed  []gossip.Member // ascending by ID; a map would take three times the memory
+	gone     []int32         // positions of the members that are dead or have left, ascending
 	joinedAt time.Duration   // see Member.Since
-	digest   uint32          // of all members together
+	digest   uint32          // the XOR of digestOf of all members
 
 	// A pass of probes visits all positions in steps of stride. That needs no shuffled list.
 	passSize, passLeft, position, stride int
 }
 
-// Len implements Peers.
+// Len implements gossip.Peers.
 func (l *memberList) Len() int { return l.size() - len(l.gone) }
 
-// At implements Peers.
+// At implements gossip.Peers.
 func (l *memberList) At(i int) gossip.NodeID { return l.idAt(positionWithout(l.gone, i)) }
 
-// positionWithout returns position number i of those that are not skipped.
+// positionWithout returns the i-th position that is not in skipped, which must be ascending.
 func positionWithout(skipped []int32, i int) int {
 	return i + sort.Search(len(skipped), func(k int) bool { return int(skipped[k])-k > i })
 }
@@ -52,7 +52,8 @@ func (l *memberList) idAt(position int) gossip.NodeID {
 	return l.contacts.At(position)
 }
 
-// findContact returns the position of a contact. The fewer ids are missing, the fewer positions it can have.
+// findContact returns the position of a contact. It searches only the positions that the ID can have, which
+// are few if the contacts are nearly all IDs.
 func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
 	count := l.contacts.Len()
 	if count == 0 {
@@ -121,7 +122,8 @@ func (l *memberList) set(m gossip.Member) {
 	}
 }
 
-// digestOf leaves out the gone: a node that joins later never learns of them.
+// digestOf returns the hash of a member. It is 0 for a member that is gone, because a node that joins later
+// never learns of that member.
 func digestOf(m gossip.Member) uint32 {
 	if m.State.Gone() {
 		return 0
@@ -129,8 +131,8 @@ func digestOf(m gossip.Member) uint32 {
 	return uint32(gossip.Scramble(uint64(m.ID)<<32 | uint64(m.Incarnation)))
 }
 
-// nextTarget returns the member to probe, 0 if none lives. Each comes once in a pass, and each pass has
-// another order (Das et al. 2002, section 4.3).
+// nextTarget returns the member to probe, or 0 if there is no live member. Each member is probed once in a
+// pass, and each pass has another order (Das et al. 2002, section 4.3).
 func (l *memberList) nextTarget(random *rand.Rand) gossip.NodeID {
 	for l.Len() > 0 {
 		if l.passLeft == 0 {

@@ -11,23 +11,24 @@ import (
 	"gossip/internal/membership/view"
 )
 
-// suspicion is the time that a member has to show that it lives.
+// suspicion is the state of a suspected member, which has until the deadline to show that it is alive.
 type suspicion struct {
 	outcome         gossip.Descriptor // what the node believes at the deadline
-	by              gossip.NodeID     // who has told it; 0 if it is the node's own
-	accusers        []gossip.NodeID   // whose probes the member has missed
+	by              gossip.NodeID     // the node that reported the outcome; 0 for this node
+	accusers        []gossip.NodeID   // the nodes whose probes the member has missed
 	start, deadline time.Duration
-	asked           bool // the member was asked itself, and the deadline stays
+	asked           bool // the member was pinged directly, so the deadline is final
 }
 
-// alarm says when to look at a suspicion, if it is still there.
+// alarm says when to review the suspicion of a member. The suspicion may have ended by then.
 type alarm struct {
 	at time.Duration
 	id gossip.NodeID
 }
 
-// isForged reports whether no member can have such an incarnation. The bound is the Unix time in seconds, and
-// more for a refutation: so there is no largest incarnation, at which an accusation could not be refuted.
+// isForged reports whether an incarnation is higher than any that a member can have. The bound is the Unix
+// time in seconds, and a little more for a refutation. A fixed bound would allow an accusation with the
+// largest incarnation, which could not be refuted.
 func isForged(d gossip.Descriptor, now time.Duration) bool {
 	if d.State == gossip.Alive {
 		now += gossip.MaxClockLead
@@ -68,7 +69,8 @@ func (s *swim) refute(e gossip.MemberEnv, d gossip.Descriptor) {
 	}
 }
 
-// believe changes the list, and tells the driver and other members. by is 0 if the node has found it out.
+// believe stores the state of a member, and tells the driver and the other members. by is the node that
+// reported the state, or 0 if this node has detected it.
 func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor) {
 	m := gossip.Member{ID: d.ID, Incarnation: d.Number, State: d.State, Since: e.Now(), By: by, Cause: gossip.Told}
 	if by == 0 {
@@ -110,7 +112,7 @@ func (s *swim) suspect(e gossip.MemberEnv, by gossip.NodeID, old gossip.Member, 
 	s.setAlarm(e, x)
 }
 
-// confirmations returns how many of them a suspicion waits for.
+// confirmations returns the number of confirmations that reduce a suspicion to its shortest timeout.
 func (s *swim) confirmations() int {
 	if !s.cfg.confirm || s.list.Len()-1 < s.cfg.confirmations {
 		return 0
@@ -118,8 +120,8 @@ func (s *swim) confirmations() int {
 	return s.cfg.confirmations
 }
 
-// suspicionTime is Lifeguard's formula. It is rounded, because logarithms differ between machines in their
-// last bit.
+// suspicionTime returns the timeout of a suspicion by Lifeguard's formula. It is rounded, because logarithms
+// differ between machines in their last bit.
 func (s *swim) suspicionTime(confirmed int) time.Duration {
 	periods := float64(s.cfg.suspicion) * max(1, math.Log10(float64(s.list.Len()+1)))
 	if wanted := s.confirmations(); confirmed < wanted {
@@ -129,7 +131,7 @@ func (s *swim) suspicionTime(confirmed int) time.Duration {
 	return time.Duration(periods * float64(s.cfg.interval)).Round(time.Millisecond)
 }
 
-// doubt gives a member one timeout to refute that it is gone.
+// doubt gives a member one timeout to refute a report that it is dead or has left.
 func (s *swim) doubt(e gossip.MemberEnv, by gossip.NodeID, outcome gossip.Descriptor) {
 	if x := s.suspicions[outcome.ID]; x == nil || !x.asked {
 		x = &suspicion{outcome: outcome, by: by, deadline: e.Now() + s.cfg.timeout, asked: true}
@@ -139,8 +141,8 @@ func (s *swim) doubt(e gossip.MemberEnv, by gossip.NodeID, outcome gossip.Descri
 	}
 }
 
-// askItself tells a member what is said of it. Its Ack has its own entry. No news is spent on this Ping, since
-// often nobody is there.
+// askItself pings a member with a report about that member. The Ack carries the member's own entry. The Ping
+// carries no updates, because the member is often dead, and their retransmissions would be wasted.
 func (s *swim) askItself(e gossip.MemberEnv, d gossip.Descriptor) {
 	e.SendMembers(d.ID, view.Ping,
 		gossip.MemberPacket{List: []gossip.Descriptor{s.self, d}, Datagram: s.udpPasses()})
@@ -175,8 +177,8 @@ func (s *swim) endSuspicions(e gossip.MemberEnv) {
 	}
 }
 
-// send adds to a packet the node's own entry, any accusation against the receiver, and news. So a member that
-// was declared dead learns of it with the first reply that it gets.
+// send sends a packet after adding the node's own entry, any accusation against the receiver, and updates. So
+// a member that was declared dead learns of it with the first reply that it gets.
 func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p gossip.MemberPacket) {
 	self := s.self
 	self.Accuser = s.rings.witnessFor(e, to)
@@ -230,10 +232,10 @@ func (s *swim) sendNews(e gossip.MemberEnv) {
 	}
 }
 
-// newsQueue has at position k the members whose news was sent k times. It is nil if there is none.
+// newsQueue has at position k the members whose update was sent k times. It is nil if no update is waiting.
 type newsQueue [][]gossip.NodeID
 
-// maxNews is how much news fits into a datagram, with the addresses.
+// maxNews is the number of updates that fit into a datagram, together with the addresses of their members.
 const maxNews = 24
 
 func (q *newsQueue) add(id gossip.NodeID) {
@@ -246,9 +248,10 @@ func (q *newsQueue) add(id gossip.NodeID) {
 	(*q)[0] = append((*q)[0], id)
 }
 
-// take returns the news that was sent least often, and forgets what is now sent limit times.
+// take returns the members whose updates were sent least often, and counts one more transmission for each. It
+// removes the updates that reach limit transmissions.
 func (q *newsQueue) take(limit int) (taken []gossip.NodeID) {
-	var moved []gossip.NodeID // from the position before
+	var moved []gossip.NodeID // the members that were taken from position k-1
 	waiting := 0
 	for k := 0; k < limit && (k < len(*q) || len(moved) > 0); k++ {
 		if k == len(*q) {

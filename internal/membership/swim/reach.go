@@ -9,17 +9,18 @@ import (
 	"gossip/internal/membership/view"
 )
 
-// reach is what a node of swim knows about the members that it cannot reach directly. SWIM itself does not
-// care, since an indirect probe shows that such a member lives. Protocols do: nothing reaches it as a peer.
+// reach is what a node knows about the members that it cannot reach directly. The failure detector does not
+// need this, because an indirect probe shows that such a member is alive. But the member is useless as a
+// peer, because the packets of the protocol are not forwarded.
 //
 // A check is a few Pings, one in each round. A member that answers none is silent until it answers again.
 // Checks never make a member a suspect.
 type reach struct {
 	interval  time.Duration
 	checks    []check
-	silent    []silentMember // ascending by ID; they stay when they are declared dead
+	silent    []silentMember // ascending by ID; includes members that were declared dead
 	timer     gossip.Alarm
-	roundTrip time.Duration // how long the answers to checks took lately
+	roundTrip time.Duration // the recent round-trip time of checks
 
 	nextSurveyed, nextRetried int // positions in the member list, and in silent
 }
@@ -31,7 +32,7 @@ type check struct {
 
 type silentMember struct {
 	id     gossip.NodeID
-	helper gossip.NodeID // whose indirect probe it has answered last; 0 if there is none
+	helper gossip.NodeID // the node through which it last answered an indirect probe; 0 if there is none
 }
 
 const (
@@ -68,12 +69,14 @@ func (r *reach) check(e gossip.MemberEnv, id gossip.NodeID) {
 	}
 }
 
-// planRound does not follow the local health, which is poor at the very nodes that cuts affect.
+// planRound schedules the next round of checks. It ignores the local health multiplier, because that is high
+// at exactly those nodes whose links are cut.
 func (r *reach) planRound(e gossip.MemberEnv) {
 	r.timer.Advance(e.Env, timerCheck, e.Now()+min(max(r.interval, r.roundTrip), (1+maxHealth)*r.interval))
 }
 
-// runChecks is one round.
+// runChecks runs one round: it pings each member that is being checked, and marks those as silent that have
+// missed checkPings of them.
 func (s *swim) runChecks(e gossip.MemberEnv) {
 	r := &s.reach
 	s.rings.checkQuietPeers(e)
@@ -84,7 +87,7 @@ func (s *swim) runChecks(e gossip.MemberEnv) {
 			failed = append(failed, c.id)
 			continue
 		}
-		// A datagram overtakes what waits on a congested link.
+		// Every second Ping to a peer is a datagram, because that overtakes the packets on a congested link.
 		s.sendCheck(e, c.id, s.udpPasses() && (!s.rings.peers.Has(c.id) || c.pings%2 == 1))
 	}
 	for _, id := range failed {
@@ -105,8 +108,8 @@ func (s *swim) sendCheck(e gossip.MemberEnv, id gossip.NodeID, asDatagram bool) 
 	s.send(e, view.Ping, id, gossip.MemberPacket{Number: number, Datagram: asDatagram})
 }
 
-// noteSilent records a failed check. A peer may not know yet that its link is useless, so it is told by an
-// indirect probe. The other links may be cut, too.
+// noteSilent records a failed check. If the member is a peer, it may not know yet that the link is useless,
+// so an indirect probe tells it. The node then checks its other peers, whose links may be cut, too.
 func (s *swim) noteSilent(e gossip.MemberEnv, id gossip.NodeID) {
 	i, _ := s.reach.findSilent(id)
 	s.reach.silent = slices.Insert(s.reach.silent, i, silentMember{id: id})
@@ -120,7 +123,7 @@ func (s *swim) noteSilent(e gossip.MemberEnv, id gossip.NodeID) {
 			s.reach.check(e, peer.ID)
 		}
 	}
-	if s.cfg.rings == 0 { // rings follow at the end of the round
+	if s.cfg.rings == 0 { // runChecks rebuilds the rings at the end of the round
 		s.updatePeers(e, id)
 	}
 }
@@ -180,8 +183,9 @@ func (s *swim) noteAnswer(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.P
 	}
 }
 
-// drawHelpers returns members for an indirect probe, and skips silent ones. Few may reach a silent
-// target, so it begins with the one that did so last, or else returns more.
+// drawHelpers returns count members for an indirect probe, and skips silent ones. Few members may be able to
+// reach a silent target. So the result begins with the helper that reached it last, or has manyHelpers
+// members if there is no such helper.
 func (s *swim) drawHelpers(e gossip.MemberEnv, target gossip.NodeID, count int) []gossip.NodeID {
 	r := &s.reach
 	var known gossip.NodeID

@@ -7,26 +7,27 @@ import (
 	"gossip/internal/membership/view"
 )
 
-// rings chooses a few peers from all members. Each ring orders the members by another hash of their ids, and
+// rings chooses a few peers from all members. Each ring orders the members by another hash of their IDs, and
 // a node links with the next one on either side. So nodes with equal lists choose each other, and one ring
 // alone connects all of them.
 //
-// A node skips a member to which it gets no link, or that is silent. So the rings close long before the
-// dead are declared. The next member may have a nearer neighbor; it accepts an urgent request all the same.
+// A node skips a member that is silent, or to which it cannot open a link. So the rings close long before a
+// crashed member is declared dead. The next member on the ring may have a nearer neighbor, but it still
+// accepts an urgent request.
 type rings struct {
-	living      *memberList
+	members     *memberList
 	reach       *reach
 	nearest     []ringNeighbor // two for each ring
 	bridges     []bridge
 	peers       view.List[view.NoData]
 	watches     []watch         // one for each peer
-	unreachable []gossip.NodeID // the link to them has failed
+	unreachable []gossip.NodeID // members to which a link has failed
 }
 
 type ringNeighbor struct {
 	id       gossip.NodeID // 0 if the node is alone
-	asked    bool          // in this period
-	isUrgent bool          // it was asked in vain in an earlier period
+	asked    bool          // a Neighbor request was sent in this period
+	isUrgent bool          // the request of the previous period did not lead to a link
 	distance uint64
 }
 
@@ -47,7 +48,7 @@ func (r *rings) lacks(near ringNeighbor) bool { return near.id != 0 && !r.peers.
 
 func (r *rings) complete() bool { return !slices.ContainsFunc(r.nearest, r.lacks) }
 
-// consider takes a member wherever it is nearer than the one so far.
+// consider makes a member the neighbor on each side of each ring where it is nearer than the current one.
 func (r *rings) consider(e gossip.MemberEnv, id gossip.NodeID) {
 	for ring := range len(r.nearest) / 2 {
 		ahead := ringPosition(ring, id) - ringPosition(ring, e.ID())
@@ -61,10 +62,10 @@ func (r *rings) consider(e gossip.MemberEnv, id gossip.NodeID) {
 }
 
 func (r *rings) isUsable(id gossip.NodeID) bool {
-	return r.living.lives(id) && !slices.Contains(r.unreachable, id) && !r.reach.isSilent(id)
+	return r.members.lives(id) && !slices.Contains(r.unreachable, id) && !r.reach.isSilent(id)
 }
 
-// rebuild finds the nearest members anew, where they cannot be used.
+// rebuild replaces the ring neighbors that are not usable, and updates the links.
 func (r *rings) rebuild(e gossip.MemberEnv) {
 	for i, near := range r.nearest {
 		if !r.isUsable(near.id) {
@@ -72,23 +73,24 @@ func (r *rings) rebuild(e gossip.MemberEnv) {
 		}
 	}
 	if hasGap := r.isNearest(0); hasGap {
-		for position := range r.living.size() {
-			r.consider(e, r.living.idAt(position))
+		for position := range r.members.size() {
+			r.consider(e, r.members.idAt(position))
 		}
 	}
 	r.relink(e)
 }
 
-// update is called when a member has changed.
+// update adjusts the rings after the state of a member has changed.
 func (r *rings) update(e gossip.MemberEnv, id gossip.NodeID) {
-	if !r.living.lives(id) {
+	if !r.members.lives(id) {
 		r.unreachable = without(r.unreachable, id)
 	}
 	r.consider(e, id)
 	r.rebuild(e)
 }
 
-// relink makes the peers follow the rings. A peer that still wants a link that the node drops asks again.
+// relink drops the links that neither end needs, and requests the missing ones. A peer that still needs a
+// dropped link requests it again.
 func (r *rings) relink(e gossip.MemberEnv) {
 	for i, w := range slices.Backward(r.watches) {
 		switch {
@@ -117,7 +119,7 @@ func (r *rings) ask(e gossip.MemberEnv, near ringNeighbor) {
 	}
 }
 
-// retry asks again those that have refused or were not reached.
+// retry repeats the link requests that were refused or did not arrive. It is called once in each period.
 func (r *rings) retry(e gossip.MemberEnv) {
 	for i, near := range r.nearest {
 		r.nearest[i].isUrgent, r.nearest[i].asked = near.asked && r.lacks(near), false
@@ -163,7 +165,7 @@ func (r *rings) receive(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pac
 		r.noteRefusal(e, from)
 		r.unlink(e, from)
 	case kind == view.Neighbor && (r.wants(from) || p.Number == view.Urgent && r.isUsable(from)):
-		e.Signal(from, view.Accept) // before all that the protocol sends
+		e.Signal(from, view.Accept) // it must precede the packets that the protocol sends on the link
 		r.link(e, from)
 	case kind == view.Accept && r.peers.Has(from):
 	case kind == view.Accept && r.wants(from):

@@ -12,7 +12,7 @@ import (
 
 // swim is the membership at one node.
 type swim struct {
-	gossip.Peers // direct, or the peers of the rings
+	gossip.Peers // the field direct, or rings.peers if there are rings
 	cfg          *config
 	self         gossip.Descriptor
 	list         memberList
@@ -20,11 +20,11 @@ type swim struct {
 	direct       directPeers
 	reach        reach
 
-	unconfirmed map[gossip.NodeID]bool // contacts, see contacts.go
+	unconfirmed map[gossip.NodeID]bool // contacts that are not known to be alive, see contacts.go
 
 	probe      probe
-	forOthers  []indirectProbe // oldest first
-	lastNumber uint32          // of a Ping
+	forOthers  []indirectProbe // probes sent on behalf of other nodes, oldest first
+	lastNumber uint32          // the Number of the latest Ping of a probe
 	health     int             // Lifeguard's local health multiplier: 0 is healthy
 	tcpAcks    int             // probes that were answered on a link since the last datagram came
 
@@ -34,7 +34,7 @@ type swim struct {
 
 	period, probeTimer, nackTimer, suspicionTimer, gossipTimer gossip.Alarm
 	nextSync, nextCall                                         time.Duration
-	lastCalled                                                 int  // position among the gone members
+	lastCalled                                                 int  // index in list.gone of the last reconnect
 	synced                                                     bool // a member has answered a Digest
 }
 
@@ -60,10 +60,10 @@ const (
 
 // probe is the probe of the current period.
 type probe struct {
-	target  gossip.NodeID // 0 if it was answered
+	target  gossip.NodeID // 0 once the probe is answered
 	number  uint32
-	helpers []gossip.NodeID // that have not sent a Nack
-	helped  bool            // there were helpers
+	helpers []gossip.NodeID // members that were sent a PingFor and have not sent a Nack
+	helped  bool            // the node has sent at least one PingFor
 }
 
 // indirectProbe is a Ping that the node has sent for another one.
@@ -76,8 +76,8 @@ type indirectProbe struct {
 const (
 	maxHealth    = 8  // S in the Lifeguard paper
 	maxForOthers = 64 // indirect probes that a node remembers
-	// After minTCPAcks UDP counts as blocked. One is not enough: on a busy machine links would add to the
-	// load.
+	// UDP counts as blocked after minTCPAcks probes in a row were answered only on a link. One such probe is
+	// not enough: it also happens on a busy machine, where more links would add to the load.
 	minTCPAcks = 3
 )
 
@@ -86,7 +86,7 @@ func (s *swim) udpPasses() bool { return s.tcpAcks < minTCPAcks }
 func newSwim(cfg *config, contacts gossip.Peers) *swim {
 	s := &swim{cfg: cfg, list: memberList{contacts: contacts}, suspicions: make(map[gossip.NodeID]*suspicion)}
 	s.reach.interval = cfg.interval
-	s.rings = rings{living: &s.list, reach: &s.reach, nearest: make([]ringNeighbor, 2*cfg.rings)}
+	s.rings = rings{members: &s.list, reach: &s.reach, nearest: make([]ringNeighbor, 2*cfg.rings)}
 	s.direct.list = &s.list
 	s.Peers = &s.direct
 	if cfg.rings > 0 {
@@ -118,7 +118,8 @@ func (s *swim) Join(e gossip.MemberEnv, isLate bool) {
 	s.period.Set(e.Env, view.PeriodTimer, e.Within(s.cfg.interval))
 }
 
-// Quit tells the peers on their links, so that they know why these end.
+// Quit announces the departure to some random members, and to each peer on its link, so that the peer knows
+// why the link ends.
 func (s *swim) Quit(e gossip.MemberEnv) {
 	s.self.State = gossip.Left
 	for _, peer := range s.rings.peers {
@@ -188,7 +189,8 @@ func (s *swim) askForHelp(e gossip.MemberEnv) {
 	}
 }
 
-// askForMoreHelp prevents a suspicion if cuts are in the way of the first helpers, too.
+// askForMoreHelp sends the indirect probe to more members. This prevents a false suspicion if the first
+// helpers cannot reach the target either.
 func (s *swim) askForMoreHelp(e gossip.MemberEnv) {
 	p := &s.probe
 	for _, id := range s.drawHelpers(e, p.target, manyHelpers) {
@@ -197,7 +199,8 @@ func (s *swim) askForMoreHelp(e gossip.MemberEnv) {
 	}
 }
 
-// endProbe suspects a target that has not answered. If the helpers are silent too, the fault may be ours.
+// endProbe suspects a target that has not answered. If a helper has not replied either, the fault may be
+// local, so the health multiplier rises.
 func (s *swim) endProbe(e gossip.MemberEnv) {
 	if s.probe.target == 0 {
 		return
@@ -210,8 +213,8 @@ func (s *swim) endProbe(e gossip.MemberEnv) {
 	s.suspect(e, 0, m, gossip.Descriptor{ID: m.ID, Number: m.Incarnation, State: gossip.Suspect, Accuser: e.ID()})
 }
 
-// slowed stretches a time while the node is not healthy. Unlike Lifeguard we slow down news, too: on a
-// machine that is too busy it would cause more suspicions, and these more news.
+// slowed multiplies a duration by the local health multiplier. Unlike in Lifeguard, it also applies to the
+// interval of updates: on an overloaded machine, updates would cause more suspicions, and these more updates.
 func (s *swim) slowed(d time.Duration) time.Duration { return d * time.Duration(1+s.health) }
 
 func (s *swim) changeHealth(by int) {
@@ -265,7 +268,7 @@ func (s *swim) receiveForPeers(e gossip.MemberEnv, from gossip.NodeID, kind *gos
 		case d.State != gossip.Alive || d.Accuser == 0:
 		case d.ID == from:
 			r.noteWitness(e, from, d.Accuser, kind == view.Neighbor)
-		case d.ID == e.ID() && r.peers.Has(d.Accuser): // the node has missed its probe
+		case d.ID == e.ID() && r.peers.Has(d.Accuser): // this node has missed a probe of that peer
 			s.reach.check(e, d.Accuser)
 		}
 	}
@@ -276,7 +279,7 @@ func (s *swim) receiveForPeers(e gossip.MemberEnv, from gossip.NodeID, kind *gos
 	case kind == view.Ping && p.Number&peerFlag != 0 && !r.peers.Has(from) && !r.wants(from):
 		e.Signal(from, view.Disconnect)
 	case kind == view.Neighbor && (s.reach.isSilent(from) || p.Number == view.Urgent && !s.list.lives(from)):
-		s.sendCheck(e, from, false) // its answer would make it usable
+		s.sendCheck(e, from, false) // an answer would make the sender usable as a peer
 	}
 }
 
@@ -325,15 +328,16 @@ func (s *swim) sendNacks(e gossip.MemberEnv) {
 	}
 }
 
-// mend makes up for what news has missed: it compares lists, calls the dead, and asks for missing links.
+// mend repairs what updates have missed: it compares member lists, contacts members that are gone, and
+// requests missing links.
 func (s *swim) mend(e gossip.MemberEnv) {
 	if view.TakeTurn(e, &s.nextSync, s.syncInterval()) || !s.synced {
 		s.sync(e)
 	}
 	if gone := s.list.gone; len(gone) > 0 && view.TakeTurn(e, &s.nextCall, s.cfg.reconnect) {
-		// All nodes together call each lost member about once, not each of them.
+		// The probability is such that all nodes together contact each gone member about once.
 		if i := e.Rand().IntN(max(len(gone), s.list.Len())); i < len(gone) {
-			s.lastCalled = cmp.Or(s.lastCalled, i) + 1 // in turn, since only one may be within reach
+			s.lastCalled = cmp.Or(s.lastCalled, i) + 1 // in turn, because only one may be reachable
 			id := s.list.idAt(int(gone[s.lastCalled%len(gone)]))
 			s.send(e, Digest, id, gossip.MemberPacket{Number: s.digest()})
 		}
@@ -345,7 +349,8 @@ func (s *swim) syncInterval() time.Duration {
 	return s.cfg.sync * time.Duration(1+bits.Len(uint(s.list.Len()/32)))
 }
 
-// digest is the same at two nodes that agree on who lives, and have no unconfirmed contacts.
+// digest returns a hash of the live members. Two nodes have the same hash if they agree on these members and
+// have no unconfirmed contacts.
 func (s *swim) digest() uint32 {
 	if s.unconfirmed != nil {
 		return digestOf(gossip.Member{ID: s.self.ID, Incarnation: s.list.digest})

@@ -15,8 +15,8 @@ import (
 type watch struct {
 	id        gossip.NodeID
 	isInbound bool          // only the peer wants the link
-	heardAt   time.Duration // the last answer, or packet that is not of the membership
-	sentAt    time.Duration // the first packet since then that is not of the membership; 0 if there is none
+	heardAt   time.Duration // when the peer last sent an answer, or a packet of the protocol or the core
+	sentAt    time.Duration // when the node first sent it such a packet after heardAt; 0 if it has not
 }
 
 // quietPeriods is the least time between two checks of a link that works, in protocol periods.
@@ -50,7 +50,9 @@ func (r *rings) noteHeard(e gossip.MemberEnv, id gossip.NodeID) {
 	}
 }
 
-// checkQuietPeers also checks idle links that are not of the rings, since these should end with their cause.
+// checkQuietPeers checks the peers from which nothing has arrived for quietPeriods, if the node has sent them
+// something meanwhile. It also checks idle peers that are not ring neighbors, because such a link should end
+// when it is no longer needed.
 func (r *rings) checkQuietPeers(e gossip.MemberEnv) {
 	for _, w := range r.watches {
 		isQuiet := e.Now()-w.heardAt >= quietPeriods*r.reach.interval

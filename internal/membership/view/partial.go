@@ -13,10 +13,10 @@ import (
 // what a node remembers of members outside its views.
 type Partial struct {
 	Contacts    gossip.Peers
-	Lost        List[Loss]    // in the order in which they are called
-	Period      gossip.Alarm  // of PeriodTimer
-	QuickCycles int           // that are still to come
-	NextCall    time.Duration // when to call a lost member next
+	Lost        List[Loss]    // members that are gone, in the order of the next attempts to reconnect
+	Period      gossip.Alarm  // the alarm of PeriodTimer
+	QuickCycles int           // the number of quick cycles that remain
+	NextCall    time.Duration // the time of the next attempt to reconnect
 
 	met      map[gossip.NodeID]bool          // members that have sent to this node, except founders
 	departed map[gossip.NodeID]time.Duration // members that are said to have left, and when that was last news
@@ -54,7 +54,7 @@ func (v *Partial) StartCycles(e gossip.MemberEnv, interval time.Duration, quickC
 	v.Period.Set(e.Env, PeriodTimer, e.Within(interval))
 }
 
-// SetNextCycle is called in each cycle.
+// SetNextCycle schedules the next cycle, and counts down the quick ones. It is called in each cycle.
 func (v *Partial) SetNextCycle(e gossip.MemberEnv, interval time.Duration) {
 	at := e.Now() + interval
 	switch {
@@ -74,7 +74,8 @@ func (v *Partial) Hurry(e gossip.MemberEnv) {
 	}
 }
 
-// NoteLost remembers a member that is gone. A random one makes room, so that some of any age stay.
+// NoteLost remembers a member that is gone. If the list is full, it drops a random entry, so that both old
+// and recent losses remain.
 func (v *Partial) NoteLost(e gossip.MemberEnv, id gossip.NodeID, state gossip.MemberState, cause gossip.Cause) {
 	if v.Lost.Has(id) {
 		return
@@ -93,7 +94,7 @@ func (v *Partial) NoteLost(e gossip.MemberEnv, id gossip.NodeID, state gossip.Me
 	e.Notify(m.Member())
 }
 
-// NoteHeard is called for the sender of each packet, and reports whether that was lost.
+// NoteHeard records that a packet has arrived from a member, and reports whether that member was lost.
 func (v *Partial) NoteHeard(e gossip.MemberEnv, id gossip.NodeID) bool {
 	if !e.IsFounder(id) {
 		if v.met == nil {
@@ -109,8 +110,9 @@ func (v *Partial) NoteHeard(e gossip.MemberEnv, id gossip.NodeID) bool {
 	return wasLost
 }
 
-// Verify reports whether a member of which a node tells is known to exist. If not, it asks that member, which
-// gets in by its Ack. So invented members, and members that have left, take nobody's place.
+// Verify reports whether a member that the node by has named is known to exist. If not, it pings the member,
+// which enters the view with its Ack. So forged entries, and members that have left, displace no other
+// member.
 func (v *Partial) Verify(e gossip.MemberEnv, by, id gossip.NodeID) bool {
 	_, hasLeft := v.departed[id]
 	exists := !hasLeft && (by == 0 || e.IsFounder(id) || v.met[id])
@@ -122,7 +124,7 @@ func (v *Partial) Verify(e gossip.MemberEnv, by, id gossip.NodeID) bool {
 	return exists
 }
 
-// NextLost returns the lost member whose turn it is to be called; 0 if there is none.
+// NextLost returns the lost member to contact next, in rotation, or 0 if there is none.
 func (v *Partial) NextLost() gossip.NodeID {
 	if len(v.Lost) == 0 {
 		return 0
@@ -171,8 +173,9 @@ func (v *Partial) NextToProbe(e gossip.MemberEnv, isPeer func(gossip.NodeID) boo
 	return 0
 }
 
-// ReferMembers names two members that the node has just tried to contact to a random peer, if it has lost
-// any. After a cut, that peer may be the only node that can reach them, and may never have heard of them.
+// ReferMembers tells a random peer of two members that the node has just tried to contact. It does so only if
+// the node has lost a member. After links were cut, that peer may be the only node that can reach the two,
+// and may never have heard of them.
 func (v *Partial) ReferMembers(e gossip.MemberEnv, lost, probed gossip.NodeID) {
 	if lost != 0 && e.Peers().Len() > 0 {
 		list := Descriptors(lost, cmp.Or(probed, lost))

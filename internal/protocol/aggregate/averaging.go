@@ -152,7 +152,7 @@ func (a *averaging) replyReceived(number uint16) {
 func (a *averaging) AddMass(e *gossip.Env, s gossip.SumWeight) {
 	value := a.value + s.Sum
 	if !(math.Abs(value) <= gossip.MaxMass) {
-		return // no real values add up to this
+		return // valid values cannot add up to this mass
 	}
 	a.value, a.stability.heard = value, true
 	if a.cfg.pairedByDriver {

@@ -104,7 +104,7 @@ func (p *pushSum) Receive(e *gossip.Env, _ gossip.NodeID, packet *gossip.Packet)
 func (p *pushSum) AddMass(e *gossip.Env, s gossip.SumWeight) {
 	held := gossip.SumWeight{Sum: p.held.Sum + s.Sum, Weight: p.held.Weight + s.Weight}
 	if held.Check() != nil {
-		return // no real values add up to this
+		return // valid values cannot add up to this mass
 	}
 	p.held, p.stability.heard = held, true
 	p.speedUp(e, p.ratio())

@@ -44,8 +44,8 @@ type hotMessage struct {
 	position  int    // in the store
 	count     uint32 // useless cycles in a row; with stop=heard: copies received
 	waiting   uint16 // cycles since it was sent, while no feedback came
-	contacted bool   // in this cycle feedback came; without feedback: it was sent
-	useful    bool   // in this cycle a receiver needed it
+	contacted bool   // feedback arrived in this cycle; with feedback=false, the message was sent
+	useful    bool   // a receiver needed the message in this cycle
 }
 
 // lateCycles is how many cycles feedback may be missing because packets were lost. After that the

@@ -29,7 +29,7 @@ type graftDue struct {
 	at  time.Duration
 }
 
-// Limits for missing messages. A link that is up loses nothing, so each living announcer replies to the first
+// Limits for missing messages. A link that is up loses nothing, so each live announcer replies to the first
 // request; the others are for simulated loss. The time between them doubles: a peer that is only slow would
 // reply to all of them.
 const (

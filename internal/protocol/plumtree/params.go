@@ -15,11 +15,11 @@ type config struct {
 	threshold                int
 }
 
-// machine is the beginning of the source of each default time.
-const machine = "our choice: longer than scheduling delays on a busy machine; ports of the paper's " +
+// defaultsSource is the common beginning of Param.Source for the durations.
+const defaultsSource = "our choice: longer than scheduling delays on a busy machine; ports of the paper's " +
 	"code for fast networks use "
 
-// The bounds of the times.
+// The bounds of the parameters that are durations.
 const shortest, longest = int64(time.Millisecond), int64(time.Minute)
 
 // Protocol is the row of the protocol plumtree.
@@ -40,7 +40,7 @@ tree. Once the tree has formed, each node receives each message once.`[1:],
 		Default: "200ms",
 		Doc: "minimum time that a node waits for an announced message before requesting it; the wait " +
 			"grows while messages arrive slowly",
-		Source: machine + "80ms",
+		Source: defaultsSource + "80ms",
 	}, {
 		Name: "graft_jitter", Type: param.Integer, Unit: "percent", Max: 1000, Default: "100",
 		Doc: "maximum random extension of graft_timeout, in percent; the paper uses 0",
@@ -50,12 +50,12 @@ tree. Once the tree has formed, each node receives each message once.`[1:],
 		Name: "graft_retry", Type: param.Duration, Min: shortest, Max: longest,
 		Default: "100ms",
 		Doc: "time that a node waits for a requested message before asking the next " +
-			"peer that announced it", Source: machine + "40ms",
+			"peer that announced it", Source: defaultsSource + "40ms",
 	}, {
 		Name: "announce_delay", Type: param.Duration, Min: shortest, Max: longest,
 		Default: "5ms", Optional: true,
 		Doc:    "time for which announcements are held to be sent in one batch; 0 sends each immediately",
-		Source: machine + "5ms",
+		Source: defaultsSource + "5ms",
 	}, {
 		Name: "threshold", Type: param.Integer, Unit: "hops", Min: 1, Max: 1_000_000,
 		Default: "0", Optional: true,

@@ -27,7 +27,7 @@ type plumtree struct {
 	gossip.Base
 	cfg           *config
 	lazy          []gossip.NodeID
-	announcements []announcement // wait for announceTimer
+	announcements []announcement // sent when announceTimer fires
 	announceTimer gossip.Alarm
 	missing       map[gossip.Key]*missingMessage // announced, but not arrived; nil while there is none
 	graftQueue    graftQueue                     // when to ask for them
