@@ -31,14 +31,15 @@ func (d NetworkDir) create() error {
 	return WrapError(os.Chmod(dir, 0o700), "protect the state directory of network %q", d.Network)
 }
 
-// Empty removes everything from the directory of a network except the given names and the lock, which the
-// caller holds.
+// Empty removes the files of a network from its directory, except the given names and the lock, which the
+// caller holds. Files of the user stay.
 func (d NetworkDir) Empty(except ...string) error {
 	dir := d.Path()
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
-		if err == nil && e.Name() != lockFile && !slices.Contains(except, e.Name()) {
-			err = os.RemoveAll(filepath.Join(dir, e.Name()))
+		if name := e.Name(); err == nil && ownName().MatchString(name) && name != lockFile &&
+			!slices.Contains(except, name) {
+			err = os.RemoveAll(filepath.Join(dir, name))
 		}
 	}
 	return WrapError(err, "clean the state directory of network %q", d.Network)
@@ -46,7 +47,7 @@ func (d NetworkDir) Empty(except ...string) error {
 
 // remove removes the directory of a network; the caller holds its lock. The lock file goes last: a
 // command that waits for it then begins anew, see TryLock. If another one has created a new lock by then,
-// the directory stays.
+// or the user has files there, the directory stays.
 func (d NetworkDir) remove() error {
 	if err := d.Empty(); err != nil {
 		return err
@@ -90,7 +91,7 @@ func Networks(root string) ([]string, error) {
 	}
 	var names []string
 	for _, e := range entries {
-		if e.IsDir() && record.ValidName(e.Name()) == nil {
+		if e.IsDir() && record.ValidName(e.Name()) == nil && (NetworkDir{Root: root, Network: e.Name()}).isInUse() {
 			names = append(names, e.Name())
 		}
 	}

@@ -24,7 +24,7 @@ func (d NetworkDir) JournalPath(rec *record.Network, id int) string {
 // JournalDirs returns the names of the directories with journals, also of earlier networks of that name.
 func (d NetworkDir) JournalDirs() []string {
 	names, _ := fs.Glob(os.DirFS(d.Path()), "journals-*") // the pattern is right
-	return names
+	return slices.DeleteFunc(names, func(name string) bool { return !ownName().MatchString(name) })
 }
 
 // RemoveOtherJournals removes what an earlier durable network of the same name has left.

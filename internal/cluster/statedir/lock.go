@@ -56,6 +56,9 @@ func (d NetworkDir) Lock(ctx context.Context, wait time.Duration) (held *Lock, e
 // TryLock returns the lock, or nil if another command holds it.
 func (d NetworkDir) TryLock() (*Lock, error) {
 	path := filepath.Join(d.Path(), lockFile)
+	if err := d.checkForeignKey(); err != nil {
+		return nil, err
+	}
 	var file *os.File
 	err := d.create()
 	if err == nil {

@@ -1,0 +1,46 @@
+package statedir
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"regexp"
+	"slices"
+	"sync"
+
+	"gossip/internal/problem"
+)
+
+// The state directory may be any directory of the user, such as the home directory. So commands only remove
+// files that they have created themselves, and only visit directories that belong to a network.
+
+// ownName matches the names that any release has created in the directory of a network.
+var ownName = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`^((network\.json(\.backup)?|hosts\.json|key)(\.new)?|lock|presence|` +
+		`(copy-\d+-)?node-\d+\.log(\.1)?|journals-\d+|contacts\d+)$`)
+})
+
+// isInUse reports whether a command has used the directory for a network. A file named key does not show this.
+// An empty directory with the mode of ours is left by a start that was killed at once.
+func (d NetworkDir) isInUse() bool {
+	entries, err := os.ReadDir(d.Path())
+	if err != nil {
+		return !errors.Is(err, fs.ErrNotExist) // the caller reports why it cannot be read
+	}
+	if len(entries) == 0 {
+		info, err := os.Stat(d.Path())
+		return err == nil && info.Mode().Perm() == 0o700
+	}
+	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		return e.Name() != KeyFile && ownName().MatchString(e.Name())
+	})
+}
+
+// checkForeignKey refuses a directory of the user with a file that a network would take for its key.
+func (d NetworkDir) checkForeignKey() error {
+	if !d.isInUse() && exists(d.KeyPath()) && !d.isInUse() { // a start may have begun between the checks
+		return problem.Usagef("%s does not belong to a network, and a network would replace it", d.KeyPath()).
+			WithHint("choose another name with --network, or another directory with --state-dir")
+	}
+	return nil
+}
