@@ -77,7 +77,8 @@ func arrows() [][2]string {
 		{"observe", "problem ctxtime parallel spread gossip text flags wire client cluster/record " +
 			"cluster/statedir cluster"},
 		{"load", "problem ctxtime proc spread gossip text wire client cluster/record cluster observe"},
-		{"advise", "problem advise/spreadtime topology text catalog fault sim cluster/host experiment"},
+		{"advise", "problem advise/spreadtime param topology text catalog fault sim cluster/host " +
+			"experiment"},
 		{"reproduce", "problem spread param gossip plug-ins topology text catalog render sim experiment"},
 		{"realrun", "problem ctxtime spread param gossip topology text flags catalog fault wire client " +
 			"sim cluster/record cluster experiment observe"},

@@ -156,14 +156,14 @@ func packetText(r *sim.TraceRecord) string {
 		return fmt.Sprintf("sum %g with weight %g", r.Sum, r.Weight)
 	case gossip.ValueContent:
 		return fmt.Sprintf("%s %g", r.Packet, r.Sum)
-	case gossip.BodyContent:
-		return strings.TrimSpace(r.Packet.Name + " " + text.Printable(r.Body))
 	case gossip.SyncContent:
 		return fmt.Sprintf("sync: %s, %s, %s requested",
 			text.Amount(r.Ranges, "range"), text.Amount(r.Keys, "key"), text.Amount(r.Want, "message"))
 	}
 	about := ""
 	switch n := len(r.Messages); {
+	case r.Body != "":
+		about = " " + text.Printable(r.Body)
 	case n == 1:
 		about = fmt.Sprintf(" for message %d", r.Messages[0])
 	case n > 1:

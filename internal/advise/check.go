@@ -6,11 +6,11 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"gossip/internal/catalog"
 	"gossip/internal/experiment"
+	"gossip/internal/param"
 	"gossip/internal/sim"
 	"gossip/internal/text"
 	"gossip/topology"
@@ -45,9 +45,9 @@ func (c *Candidate) simulate(ctx context.Context, o Options) error {
 			return err
 		}
 		c.RoundMS = text.Milliseconds(sim.RoundLength(protocol))
-		for _, param := range protocol.Params() {
-			if strings.HasSuffix(param.Name, "max_interval") { // rounds never slow down, so nodes must not
-				c.Start = append(c.Start, "--param", param.Name+"=0")
+		for _, p := range protocol.Params() {
+			if p.InRounds == param.ZeroByDefault { // rounds never slow down, so nodes must not
+				c.Start = append(c.Start, "--param", p.Name+"=0")
 			}
 		}
 	}

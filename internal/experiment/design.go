@@ -2,11 +2,8 @@ package experiment
 
 import (
 	"context"
-	"slices"
 	"time"
 
-	"gossip/internal/gossip"
-	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/internal/text"
@@ -88,11 +85,8 @@ func (d *Design) addPoint(p designPoint) error {
 	} else if edges, err = topology.EstimateEdges(s.Topology); err != nil {
 		return err
 	}
-	feedback := param.Setting{Name: "feedback", Value: "true"}
-	if info := s.Protocol.Info(); s.Network.Loss > 0 && info.Goal != gossip.Reliable &&
-		slices.Contains(s.Protocol.Settings(), feedback) {
-		d.addNote("with protocol " + info.Name + ", lost feedback makes nodes spread a message longer, so " +
-			"packet loss increases coverage")
+	if note := s.Protocol.LossNote(); note != "" && s.Network.Loss > 0 {
+		d.addNote("with protocol " + s.Protocol.Info().Name + ", " + note)
 	}
 	d.Points = append(d.Points, p)
 	memory, runTime := s.estimateMembership()

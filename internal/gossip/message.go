@@ -23,6 +23,9 @@ type Key struct {
 	Time   int64 // Unix time, ns
 }
 
+// Valid reports whether a message can have the key. A Body must not accept other keys from the network.
+func (k Key) Valid() bool { return k.Origin >= 1 && k.Origin <= MaxNodeID && k.Time >= 1 }
+
 // Message is a text that a client published. It never changes.
 type Message struct {
 	Key

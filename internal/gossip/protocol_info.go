@@ -38,6 +38,8 @@ type ProtocolSetup struct {
 	// Endless says that nodes keep sending when all of them have every message. A simulation then ends at full
 	// coverage, instead of waiting until the network is quiet.
 	Endless bool
+	// LossNote, unless empty, explains a surprising effect of packet loss. Simulations with loss print it.
+	LossNote string
 	// Pairing asks the driver to pair the nodes. The Behavior must then be an Exchanger.
 	Pairing Pairing
 }

@@ -39,22 +39,19 @@ func (p *SyncPacket) check() error {
 			if !inRange || j > 0 && compareKeys(r.Keys[j-1], k) >= 0 {
 				return fmt.Errorf("key %d of range %d of a reconciliation is out of order", j+1, i+1)
 			}
-			if !k.valid() {
+			if !k.Valid() {
 				return fmt.Errorf(
 					"key %d of range %d of a reconciliation is not a valid message key", j+1, i+1)
 			}
 		}
 	}
 	for i, k := range p.Want {
-		if !k.valid() {
+		if !k.Valid() {
 			return fmt.Errorf("requested key %d of a reconciliation is not a valid message key", i+1)
 		}
 	}
 	return nil
 }
-
-// valid reports whether a message can have the key. Then there is a bound after it, too.
-func (k Key) valid() bool { return k.Origin >= 1 && k.Origin <= MaxNodeID && k.Time >= 1 }
 
 // reconciliation is the reply to one packet: ranges and keys for the next packet, and the messages to send.
 type reconciliation struct {

@@ -92,6 +92,9 @@ func (p *Protocol) MaxInterval() time.Duration { return max(p.setup.Interval, p.
 // Endless reports whether nodes keep sending when all of them have every message.
 func (p *Protocol) Endless() bool { return p.setup.Endless }
 
+// LossNote returns what a simulation with packet loss should tell the user, or "".
+func (p *Protocol) LossNote() string { return p.setup.LossNote }
+
 // Pairing returns how the driver has to pair the nodes.
 func (p *Protocol) Pairing() Pairing { return p.setup.Pairing }
 

@@ -246,6 +246,9 @@ func (r *Result) Set(name string, value float64) {
 		r.values[i], r.measured[i] = value, true
 		return
 	}
+	if !slices.ContainsFunc(rowMetrics(), func(m Metric) bool { return m.Name == name }) {
+		panic("sim: there is no metric " + name)
+	}
 	if r.ofRows == nil {
 		r.ofRows = make(map[string]float64)
 	}

@@ -16,6 +16,7 @@ import (
 func reliableChecks() []check {
 	return []check{
 		{"reported losses", checkReportedLosses, seedCounts{quick: 10, total: 10}, onlyDefaults},
+		{"burst", checkBurst, once, onlyDefaults},
 		{"full node", checkFullNode, once, onlyDefaults},
 		{"full peer", checkFullPeer, once, onlyDefaults},
 		{"conflicting texts", checkConflictingTexts, once, onlyDefaults},
@@ -39,6 +40,20 @@ func checkReportedLosses(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		require.Less(t, seconds, 60, "messages are missing after a minute, although all losses were reported")
 		n.Elapse(time.Second)
 		n.ReportLosses()
+	}
+}
+
+// checkBurst publishes many messages at once. A protocol that bounds its memory must not drop the excess.
+func checkBurst(t testing.TB, protocol *gossip.Protocol, _ uint64) {
+	const messages = 5000
+	n := newLine(t, protocol)
+	for range messages {
+		n.Publish(1, "x", 1)
+	}
+	for seconds := 0; n.Node(3).Store().Len() < messages; seconds++ {
+		require.Less(t, seconds, 60, "a node lacks messages a minute after a burst of %d: call Env.PullFrom for "+
+			"what the protocol has no room to remember", messages)
+		n.Elapse(time.Second)
 	}
 }
 

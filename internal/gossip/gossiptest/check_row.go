@@ -89,9 +89,12 @@ func checkKinds(t testing.TB, kinds, others []*gossip.PacketKind) {
 			"%s has BodyContent, so set its Parse", kind)
 		for _, other := range slices.Concat(others, kinds[:i]) {
 			require.NotSame(t, other, kind, "remove %s from Packets: the node has this kind already", kind)
-			assert.NotEqual(t, other.Verb, kind.Verb, "%s and %s have the same Verb: change one", other, kind)
-			assert.NotEqual(t, other.Name, kind.Name, "%s and %s have the same Name: change one",
-				other.Verb, kind.Verb)
+			owner := "another kind of this row or its protocol"
+			if slices.Contains(gossip.CoreKinds(), other) {
+				owner = "a kind of the core"
+			}
+			assert.NotEqual(t, other.Verb, kind.Verb, "%s and %s have the same Verb: change it", kind, owner)
+			assert.NotEqual(t, other.Name, kind.Name, "%s and %s have the same Name: change it", kind, owner)
 		}
 	}
 }

@@ -37,7 +37,10 @@ func (c *codec) roundTrip(t testing.TB, from gossip.NodeID, to *gossip.Node, p g
 	}
 	c.again = append(c.again[:0], c.line...)
 	decoded, err := wire.Decode(c.again, from, to)
-	if err != nil {
+	if err != nil && p.Kind.Parse == nil {
+		t.Fatalf("the receiver refuses the packet %q: %v; if the node took this content from a body, the "+
+			"PacketKind.Parse of that body must refuse it", text, err)
+	} else if err != nil {
 		t.Fatalf("the receiver refuses the packet %q: %v; PacketKind.Parse must accept all that Body.Append "+
 			"writes", text, err)
 	}

@@ -128,7 +128,11 @@ func digestOf(m gossip.Member) uint32 {
 	if m.State.Gone() {
 		return 0
 	}
-	return uint32(gossip.Scramble(uint64(m.ID)<<32 | uint64(m.Incarnation)))
+	return hashPair(m.ID, m.Incarnation)
+}
+
+func hashPair(id gossip.NodeID, number uint32) uint32 {
+	return uint32(gossip.Scramble(uint64(id)<<32 | uint64(number)))
 }
 
 // nextTarget returns the member to probe, or 0 if there is no live member. Each member is probed once in a

@@ -353,7 +353,7 @@ func (s *swim) syncInterval() time.Duration {
 // have no unconfirmed contacts.
 func (s *swim) digest() uint32 {
 	if s.unconfirmed != nil {
-		return digestOf(gossip.Member{ID: s.self.ID, Incarnation: s.list.digest})
+		return hashPair(s.self.ID, s.list.digest)
 	}
 	return s.list.digest ^ digestOf(gossip.Member{ID: s.self.ID, Incarnation: s.self.Number})
 }

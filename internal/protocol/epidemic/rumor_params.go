@@ -53,15 +53,21 @@ node, and nothing repairs that. The protocol hybrid adds that repair.`[1:],
 	Style:   gossip.Periodic,
 	Params:  rumorParams(),
 	Packets: []*gossip.PacketKind{Request, Feedback},
-	Prepare: func(v param.Values) (gossip.ProtocolSetup, error) {
-		cfg, err := newRumorConfig(v)
-		return gossip.ProtocolSetup{
-			New:      func() gossip.Behavior { return newRumor(cfg) },
-			Interval: cfg.timing.Interval, MaxInterval: cfg.timing.MaxInterval,
-			// With stop=heard, the last nodes never receive the message often enough.
-			Endless: cfg.stop == stopNever || cfg.stop == stopHeard,
-		}, err
-	},
+	Prepare: prepareRumor,
+}
+
+func prepareRumor(v param.Values) (gossip.ProtocolSetup, error) {
+	cfg, err := newRumorConfig(v)
+	setup := gossip.ProtocolSetup{
+		New:      func() gossip.Behavior { return newRumor(cfg) },
+		Interval: cfg.timing.Interval, MaxInterval: cfg.timing.MaxInterval,
+		// With stop=heard, the last nodes never receive the message often enough.
+		Endless: cfg.stop == stopNever || cfg.stop == stopHeard,
+	}
+	if cfg.feedback {
+		setup.LossNote = "lost feedback makes nodes spread a message longer, so packet loss increases coverage"
+	}
+	return setup, err
 }
 
 var rumorCycles = gossip.CycleParams{
