@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gossip/internal/levenshtein"
 )
 
 // A Kind is one row of the table of topologies: all that a program needs to offer it.
@@ -132,33 +134,12 @@ func nearestKind(kinds []Kind, name string) string {
 	best, nearest := len(name)/3+1, ""
 	for _, k := range kinds {
 		for _, known := range append([]string{k.Name}, k.aliases...) {
-			if d := editDistance(name, known); d < best {
+			if d := levenshtein.Distance(name, known); d < best {
 				best, nearest = d, k.Name
 			}
 		}
 	}
 	return nearest
-}
-
-// editDistance is Levenshtein's: how many letters must be inserted, deleted or replaced.
-func editDistance(a, b string) int {
-	row := make([]int, len(b)+1) // distances from the current prefix of a to each prefix of b
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range len(b) {
-			replace := diagonal
-			if a[i] != b[j] {
-				replace++
-			}
-			diagonal = row[j+1]
-			row[j+1] = min(replace, row[j]+1, row[j+1]+1)
-		}
-	}
-	return row[len(b)]
 }
 
 func withSpaces(name string) string { return strings.ReplaceAll(name, "_", " ") }

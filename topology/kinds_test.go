@@ -82,16 +82,6 @@ func TestLookup(t *testing.T) {
 	}
 }
 
-func TestEditDistance(t *testing.T) {
-	for _, test := range []struct {
-		a, b string
-		want int
-	}{{"", "", 0}, {"", "abc", 3}, {"abc", "", 3}, {"kitten", "sitting", 3}, {"flaw", "lawn", 2},
-		{"grid", "grid", 0}} {
-		assert.Equal(t, test.want, editDistance(test.a, test.b), "%s %s", test.a, test.b)
-	}
-}
-
 func TestParamParse(t *testing.T) {
 	degree := Param{Name: "degree", Type: Int}
 	v, err := degree.Parse("3")

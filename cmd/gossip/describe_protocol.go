@@ -53,8 +53,8 @@ List the protocols, or describe one: how it works, where it was published, what 
 parameters with their defaults and allowed values. To use a protocol, pass --protocol NAME to start-network or
 simulate, and set its parameters with --param NAME=VALUE.
 
-Every protocol that spreads messages delivers each message to every reachable live node, except rumor, which
-is probabilistic. pushsum and averaging spread no messages: they compute the mean of the nodes' values.
+The column REACHES says whether a protocol delivers each message to every reachable live node, or is
+probabilistic. A protocol with a dash there spreads no messages: it computes the mean of the nodes' values.
 
 ` + exitStatus(),
 		Example: `  gossip describe-protocol

@@ -24,7 +24,7 @@ func newSetInputCommand(c *cli) *cobra.Command {
 		Use:   "set-input NUMBER",
 		Short: "Change the value that a node contributes to the mean",
 		Long: `
-Change a node's input value in a network that computes a mean (protocol pushsum or averaging). The estimates
+Change a node's input value in a network that computes a mean (with a protocol such as pushsum). The estimates
 of all nodes then converge to the new mean, which you can follow with gossip watch or gossip ui.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),

@@ -77,7 +77,7 @@ With -o json, each event is an object. Its fields include:
 		"show changes to each node's membership view (not shown by default)")
 	cmd.Flags().BoolVar(&opts.State, "state", false, "show changes to the shared state")
 	cmd.Flags().BoolVar(&opts.Estimates, "estimates", false,
-		"show each new estimate of the mean (protocols pushsum and averaging)")
+		"show each new estimate of the mean (with a protocol such as pushsum)")
 	cmd.Flags().DurationVar(&opts.duration, "for", 0, "stop watching after this time, such as 10s")
 	return cmd
 }

@@ -92,7 +92,8 @@ func meaninglessError(what string, protocol *gossip.Protocol) *problem.Error {
 			info.Name, what).WithHint("omit it; --values sets the values to average")
 	}
 	return problem.Usagef("protocol %s spreads messages and computes no mean, so %s does not apply",
-		info.Name, what).WithHint("omit it, or choose --protocol pushsum or averaging")
+		info.Name, what).
+		WithHint("omit it, or choose --protocol " + text.Or(protocolsWhere(gossip.ProtocolInfo.Aggregates)))
 }
 
 func noMembershipError(what string) error {

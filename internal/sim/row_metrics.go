@@ -2,6 +2,7 @@ package sim
 
 import (
 	"iter"
+	"slices"
 
 	"gossip/internal/catalog"
 	"gossip/internal/gossip"
@@ -44,12 +45,7 @@ func (m Metric) Owner() string {
 
 // IsAmong reports whether the metric is one of those that a row declares.
 func (m Metric) IsAmong(declared []gossip.Metric) bool {
-	for _, d := range declared {
-		if d.Name == m.Name {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(declared, func(d gossip.Metric) bool { return d.Name == m.Name })
 }
 
 // SetMeasurements sets each metric of a protocol or a membership to its mean over the nodes that have a value.

@@ -1,6 +1,10 @@
 package text
 
-import "strings"
+import (
+	"strings"
+
+	"gossip/internal/levenshtein"
+)
 
 // maxTypos is the largest edit distance at which a word is still taken for a mistyped name.
 const maxTypos = 2
@@ -14,32 +18,9 @@ func Nearest(word string, names []string) []string {
 	for _, name := range names {
 		lower := strings.ToLower(name)
 		_, ending, _ := strings.Cut(lower, "-")
-		if word == ending || strings.HasPrefix(lower, word) || editDistance(word, lower) <= maxTypos {
+		if word == ending || strings.HasPrefix(lower, word) || levenshtein.Distance(word, lower) <= maxTypos {
 			near = append(near, name)
 		}
 	}
 	return near
-}
-
-// editDistance returns the Levenshtein distance: how many bytes must be inserted, deleted or replaced to turn
-// a into b.
-func editDistance(a, b string) int {
-	// row[j] is the distance between b[:j] and the part of a that has been read.
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		diagonal := row[0]
-		row[0]++
-		for j := range len(b) {
-			replaced := diagonal
-			if a[i] != b[j] {
-				replaced++
-			}
-			diagonal = row[j+1]
-			row[j+1] = min(replaced, row[j]+1, row[j+1]+1)
-		}
-	}
-	return row[len(b)]
 }

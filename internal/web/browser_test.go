@@ -7,12 +7,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	"gossip/internal/catalog"
 	"gossip/internal/testenv"
 
 	"github.com/chromedp/cdproto/browser"
@@ -117,6 +119,11 @@ func playAndRewind(p tab) {
 	assert.Equal(p, "1 of 16 nodes", p.text(".count"))
 	p.press(kb.ArrowRight)
 	assert.Equal(p, "2 of 16 nodes", p.text(".count"))
+	for _, info := range catalog.Protocols() {
+		offered := value[[]string](p, "[...document.querySelector('[name=protocol]').options].map((o) => o.text)")
+		assert.Equal(p, !info.Aggregates(), slices.Contains(offered, info.Name), "the menu has %s", info.Name)
+	}
+	assert.Equal(p, len(catalog.Memberships()), value[int](p, "document.querySelector('[name=membership]').length"))
 	p.do(chromedp.SendKeys(chromedp.CSS("[name=protocol]"), "plumtree"))
 	p.wait("gossip.sides[0].data.protocol === 'plumtree'")
 }

@@ -20,8 +20,8 @@ var ownName = sync.OnceValue(func() *regexp.Regexp {
 		`(copy-\d+-)?node-\d+\.log(\.1)?|journals-\d+|contacts\d+)$`)
 })
 
-// isInUse reports whether a command has used the directory for a network. A file named key does not show this.
-// An empty directory with the mode of ours is left by a start that was killed at once.
+// isInUse reports whether a command has used the directory for a network. A file named key is no proof, because
+// users have such files too. An empty directory with mode 0700 counts, because a killed start can leave one.
 func (d NetworkDir) isInUse() bool {
 	entries, err := os.ReadDir(d.Path())
 	if err != nil {
@@ -31,14 +31,16 @@ func (d NetworkDir) isInUse() bool {
 		info, err := os.Stat(d.Path())
 		return err == nil && info.Mode().Perm() == 0o700
 	}
-	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
-		return e.Name() != KeyFile && ownName().MatchString(e.Name())
-	})
+	return slices.ContainsFunc(entries, showsNetwork)
 }
+
+func showsNetwork(e fs.DirEntry) bool { return e.Name() != KeyFile && ownName().MatchString(e.Name()) }
 
 // checkForeignKey refuses a directory of the user with a file that a network would take for its key.
 func (d NetworkDir) checkForeignKey() error {
-	if !d.isInUse() && exists(d.KeyPath()) && !d.isInUse() { // a start may have begun between the checks
+	entries, _ := os.ReadDir(d.Path()) // a directory that does not exist has no key
+	isKey := func(e fs.DirEntry) bool { return e.Name() == KeyFile }
+	if slices.ContainsFunc(entries, isKey) && !slices.ContainsFunc(entries, showsNetwork) {
 		return problem.Usagef("%s does not belong to a network, and a network would replace it", d.KeyPath()).
 			WithHint("choose another name with --network, or another directory with --state-dir")
 	}

@@ -2,22 +2,13 @@ package gossiptest
 
 import (
 	"slices"
-	"testing"
 
 	"gossip/internal/gossip"
 )
 
-// NewNetworkOver is NewNetwork with a membership. The contacts of a node are its neighbors in the graph, whose
+// startMembers starts nodes with a membership. The contacts of a node are its neighbors in the graph, whose
 // nodes must be numbered from 1. If the membership has a FullView, they are all other nodes. The nodes have
 // sent their first packets, but none has arrived.
-func NewNetworkOver(t testing.TB, membership gossip.MembershipInfo, row gossip.ProtocolInfo, params string,
-	seed uint64, edges []Edge) *Network {
-	t.Helper()
-	n := emptyNetwork(t, NewProtocolOver(t, membership, row, params), seed)
-	n.startMembers(edges)
-	return n
-}
-
 func (n *Network) startMembers(edges []Edge) {
 	for _, e := range edges {
 		for _, id := range e {

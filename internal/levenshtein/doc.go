@@ -1,0 +1,2 @@
+// Package levenshtein measures how much two words differ, for suggestions after a typo.
+package levenshtein
