@@ -1,0 +1,2 @@
+// Package explain follows values through the opaque packets of a judged program.
+package explain

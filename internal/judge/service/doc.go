@@ -1,0 +1,2 @@
+// Package service has the services that judged nodes can call.
+package service
