@@ -2,8 +2,9 @@ package topology
 
 import "fmt"
 
-// Grid is the square grid: s rows of s nodes, n = s². Neighbors are one step apart, horizontally or
-// vertically. The nodes are numbered row by row. It is networkx' grid_2d_graph(s, s).
+// Grid is the square grid: rows of s = ⌈√n⌉ nodes, of which the last may be short. Neighbors are one step
+// apart, horizontally or vertically. The nodes are numbered row by row. It is Maelstrom's default topology,
+// and for n = s² it is networkx' grid_2d_graph(s, s).
 const Grid = "grid"
 
 // Torus is the grid whose last row is joined to the first, and whose last column is joined to the first, so
@@ -32,10 +33,9 @@ const Imp3D = "imp3d"
 func gridKind() Kind {
 	return Kind{
 		Name:     Grid,
-		Summary:  "a square grid",
-		Nodes:    squares,
+		Summary:  "a square grid, filled row by row: the last row may be short",
+		Nodes:    "any number",
 		aliases:  []string{"2d", "grid2d", "lattice", "square"},
-		check:    checkPower(2, 1),
 		edges:    func(s Spec) float64 { return gridEdges(s.N, 2) },
 		generate: generateGrid(2, false),
 	}
@@ -114,10 +114,15 @@ func checkPower(dims, least int) func(Spec) *ParamError {
 	}
 }
 
-// gridEdges returns the number of edges: along each axis there are n/side lines of side-1 edges.
+// gridEdges returns the number of edges: along each axis, a line of nodes has one edge less than nodes.
 func gridEdges(n, dims int) float64 {
-	side := root(n, dims)
-	return float64(dims) * float64(n/side) * float64(side-1)
+	side, edges := gridSide(n, dims), 0.0
+	for axis, stride := 0, 1; axis < dims; axis, stride = axis+1, stride*side {
+		block := stride * side // consecutive nodes that form stride lines
+		lines := n/block*stride + min(n%block, stride)
+		edges += float64(n - lines)
+	}
+	return edges
 }
 
 func generateGrid(dims int, wrap bool) func(Spec, *randomSource) (*Graph, error) {
@@ -126,13 +131,14 @@ func generateGrid(dims int, wrap bool) func(Spec, *randomSource) (*Graph, error)
 	}
 }
 
-// lattice returns the edges of a grid, as indexes; wrap joins the ends of each line.
+// lattice returns the edges of a grid, as indexes; wrap joins the ends of each line, and needs n to be a
+// power.
 func lattice(n, dims int, wrap bool) [][2]int32 {
-	side := root(n, dims)
+	side := gridSide(n, dims)
 	edges := make([][2]int32, 0, dims*n)
 	for i := range n {
 		for axis, stride := 0, 1; axis < dims; axis, stride = axis+1, stride*side {
-			if i/stride%side < side-1 {
+			if i/stride%side < side-1 && i+stride < n {
 				edges = append(edges, [2]int32{int32(i), int32(i + stride)})
 			} else if wrap {
 				edges = append(edges, [2]int32{int32(i), int32(i - (side-1)*stride)})
@@ -168,6 +174,15 @@ func generateImp(dims int) func(Spec, *randomSource) (*Graph, error) {
 		}
 		return fromList(s.N, edges), nil
 	}
+}
+
+// gridSide returns the smallest side with side^dims >= n.
+func gridSide(n, dims int) int {
+	side := root(n, dims)
+	if power(side, dims) < n {
+		side++
+	}
+	return side
 }
 
 // root returns the largest side with side^dims <= n.

@@ -25,6 +25,28 @@ func TestGridNumbers(t *testing.T) {
 	assert.Equal(t, []int{2, 4, 10}, g.NeighborIDs(1))
 }
 
+func TestGridWithShortLastRow(t *testing.T) {
+	for n, want := range map[int][][]int{
+		2: {{2}, {1}},
+		3: {{2, 3}, {1}, {1}},
+		5: {{2, 4}, {1, 3, 5}, {2}, {1, 5}, {2, 4}},
+		7: {{2, 4}, {1, 3, 5}, {2, 6}, {1, 5, 7}, {2, 4, 6}, {3, 5}, {4}},
+	} {
+		g, err := Generate(Spec{Kind: Grid, N: n})
+		require.NoError(t, err)
+		for i, neighbors := range want {
+			assert.Equal(t, neighbors, g.NeighborIDs(i+1), "node %d of %d", i+1, n)
+		}
+	}
+}
+
+func TestGridEdgeCount(t *testing.T) {
+	for n := 1; n <= 130; n++ {
+		assert.EqualValues(t, len(lattice(n, 2, false)), gridEdges(n, 2), "%d nodes", n)
+	}
+	assert.EqualValues(t, 54, gridEdges(27, 3))
+}
+
 func TestRoot(t *testing.T) {
 	for n := 1; n < 3000; n++ {
 		for dims := 2; dims <= 3; dims++ {

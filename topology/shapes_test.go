@@ -132,7 +132,7 @@ func regular(t require.TestingT, g *Graph, degree int) {
 // stepApart says whether two nodes of a grid are one step apart along one axis; with wrap, the ends
 // of an axis are one step apart too.
 func stepApart(n, dims int, wrap bool) func(a, b int) bool {
-	side := root(n, dims)
+	side := gridSide(n, dims)
 	return func(a, b int) bool {
 		a, b = a-1, b-1
 		steps := 0

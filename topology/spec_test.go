@@ -109,8 +109,6 @@ func TestBounds(t *testing.T) {
 			"turan: partitions 1: must be at least 2", "use partitions 2, or a network of 1 node"},
 		"b = 0": {Spec{Kind: Tree, N: 16, Values: values("branching", 0)},
 			"tree: branching 0: must be at least 1", "use branching 1"},
-		"square": {Spec{Kind: Grid, N: 15}, "grid: 15 nodes: the number of nodes must be a perfect square",
-			"use 9 or 16 nodes"},
 		"torus 4": {Spec{Kind: Torus, N: 4},
 			"torus: 4 nodes: the number of nodes must be a perfect square of at least 9", "use 9 nodes"},
 		"torus 15": {Spec{Kind: Torus, N: 15},

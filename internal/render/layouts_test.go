@@ -263,6 +263,16 @@ func TestGridFindsItsWidth(t *testing.T) {
 	}
 }
 
+func TestGridWithShortLastRow(t *testing.T) {
+	for n, width := range map[int]int{2: 2, 3: 2, 5: 3, 7: 3, 10: 4, 17: 5, 99: 10} {
+		g, err := topology.Generate(topology.Spec{Kind: topology.Grid, N: n})
+		require.NoError(t, err)
+		for i, p := range placeGrid(input{graph: g}) {
+			assert.Equal(t, point{float64(i % width), float64(i / width)}, p, "node %d of %d", i+1, n)
+		}
+	}
+}
+
 // TestGridOverGaps draws a grid whose ids had gaps before it was made: its nodes are numbered by index.
 func TestGridOverGaps(t *testing.T) {
 	grid := gridOf(t, 4, false)
