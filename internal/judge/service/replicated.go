@@ -1,0 +1,76 @@
+package service
+
+import "math/rand/v2"
+
+// replicated is lww-kv: two replicas, of which a random one answers each request. Before every second request
+// on average, one replica sends its writes to the other, which keeps those with a later Lamport timestamp.
+// The replicas therefore converge as requests arrive, and of two concurrent writes one is lost.
+type replicated struct {
+	replicas [2]replica
+	space    *quota
+	rng      *rand.Rand
+}
+
+type replica struct {
+	clock   int
+	entries map[string]stampedValue
+	unsent  []string // the keys that were written here since the last merge into the other replica
+}
+
+type stampedValue struct {
+	value value
+	stamp int // the clock of the write, and then the number of its replica, so that no two are equal
+}
+
+func newReplicated(space *quota, rng *rand.Rand) *replicated {
+	s := &replicated{space: space, rng: rng}
+	for i := range s.replicas {
+		s.replicas[i].entries = map[string]stampedValue{}
+	}
+	return s
+}
+
+func (s *replicated) handle(_ string, r request) (answer, error) {
+	if from, to := s.rng.IntN(2), s.rng.IntN(2); from != to {
+		s.merge(&s.replicas[from], &s.replicas[to])
+	}
+	number := s.rng.IntN(2)
+	chosen := &s.replicas[number]
+	r.createsKey = false // Maelstrom's lww-kv ignores the field
+	a, next := r.apply(chosen.entries[r.key].value)
+	if next == absent {
+		return a, nil
+	}
+	other := s.replicas[1-number].entries[r.key].value
+	if err := s.space.grow(replicatedSize(r.key, next, other) - s.sizeOf(r.key)); err != nil {
+		return answer{}, err
+	}
+	chosen.clock++
+	chosen.entries[r.key] = stampedValue{next, 2*chosen.clock + number}
+	chosen.unsent = append(chosen.unsent, r.key)
+	return a, nil
+}
+
+func (s *replicated) merge(from, to *replica) {
+	for _, key := range from.unsent {
+		if entry := from.entries[key]; entry.stamp > to.entries[key].stamp {
+			before := s.sizeOf(key)
+			to.entries[key] = entry
+			s.space.used -= before - s.sizeOf(key)
+		}
+	}
+	from.unsent = nil
+	to.clock = max(to.clock, from.clock)
+}
+
+func (s *replicated) sizeOf(key string) int {
+	return replicatedSize(key, s.replicas[0].entries[key].value, s.replicas[1].entries[key].value)
+}
+
+// replicatedSize counts a value that both replicas have only once, so that a merge never needs more space.
+func replicatedSize(key string, a, b value) int {
+	if a == b {
+		return entrySize(key, a)
+	}
+	return entrySize(key, a) + entrySize(key, b)
+}

@@ -1,0 +1,121 @@
+package service
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+
+	"gossip/internal/problem"
+	"gossip/internal/text"
+)
+
+const (
+	linKV  = "lin-kv"
+	seqKV  = "seq-kv"
+	lwwKV  = "lww-kv"
+	linTSO = "lin-tso"
+)
+
+// Names returns the addresses of the services.
+func Names() []string { return []string{linKV, seqKV, lwwKV, linTSO} }
+
+// Services holds the state of all services. It is not safe for concurrent use.
+type Services struct {
+	stores    map[string]store
+	timestamp int64 // the next one of lin-tso
+}
+
+// New returns empty services. The seed decides which version or replica answers a request.
+func New(seed uint64) *Services {
+	space := new(quota)
+	return &Services{stores: map[string]store{
+		linKV: newTable(space),
+		seqKV: newSequential(space, rand.New(rand.NewPCG(seed, 1))),
+		lwwKV: newReplicated(space, rand.New(rand.NewPCG(seed, 2))),
+	}}
+}
+
+// Handle answers the request of a caller, such as n0. Both body and reply are the JSON of a message's body.
+// Unknown fields are ignored, and a missing field is null, msg_id too.
+//
+// A missing key and a failed comparison are replies of the type error. Handle itself fails if the service
+// does not know the request, or if the stores would exceed 64 MiB together.
+func (s *Services) Handle(service, caller string, body []byte) (reply []byte, err error) {
+	if !slices.Contains(Names(), service) {
+		return nil, &problem.Error{Text: fmt.Sprintf("there is no service %q", service),
+			Hint: "the services are " + text.And(Names())}
+	}
+	r, err := parseRequest(service, body)
+	if err != nil {
+		return nil, err
+	}
+	var a answer
+	if service == linTSO {
+		a = answer{Type: "ts_ok", Timestamp: new(s.timestamp)}
+		s.timestamp++
+	} else if a, err = s.stores[service].handle(caller, r); err != nil {
+		return nil, problem.Wrap(err, "%s cannot store the key %s", service, excerpt(r.key))
+	}
+	a.InReplyTo = json.RawMessage(r.id)
+	return encode(a)
+}
+
+// A request is the body of a message to a service.
+type request struct {
+	kind       string // its type
+	id         value
+	key        string // in canonical form
+	from, to   value  // to is also the value of a write
+	createsKey bool   // a cas that makes a missing key
+}
+
+// An answer is the body of a reply.
+type answer struct {
+	Type      string          `json:"type"`
+	Value     json.RawMessage `json:"value,omitempty"`
+	Timestamp *int64          `json:"ts,omitempty"`
+	Code      int             `json:"code,omitempty"`
+	Text      string          `json:"text,omitempty"`
+	InReplyTo json.RawMessage `json:"in_reply_to"`
+}
+
+func parseRequest(service string, body []byte) (request, error) {
+	kinds, hint := requestsOf(service)
+	refuse := func(format string, args ...any) (request, error) {
+		return request{}, &problem.Error{Text: fmt.Sprintf(format, args...), Hint: hint}
+	}
+	var fields map[string]json.RawMessage // a struct would also match names in another case
+	if json.Unmarshal(body, &fields) != nil || fields == nil {
+		return refuse("the body of a request to %s is not a JSON object", service)
+	}
+	field := func(name string) value { return cmp.Or(value(fields[name]), null) }
+	r := request{id: field("msg_id"), key: field("key").canonical(), from: field("from"), to: field("to")}
+	if field("type") == null {
+		return refuse(`a request to %s has no "type"`, service)
+	}
+	if json.Unmarshal(fields["type"], &r.kind) != nil || !slices.Contains(kinds, r.kind) {
+		return refuse("%s has no request of the type %s", service, excerpt(field("type").canonical()))
+	}
+	if r.kind == "write" {
+		r.to = field("value")
+	}
+	creates := field("create_if_not_exists")
+	r.createsKey = creates != null && creates != "false"
+	return r, nil
+}
+
+// requestsOf returns the types of the requests that a service answers, and a hint that describes them.
+func requestsOf(service string) (kinds []string, hint string) {
+	if service == linTSO {
+		return []string{"ts"}, service + ` answers only {"type": "ts"}`
+	}
+	return []string{"read", "write", "cas"}, service + ` answers these requests:
+{"type": "read", "key": KEY}
+{"type": "write", "key": KEY, "value": VALUE}
+{"type": "cas", "key": KEY, "from": VALUE, "to": VALUE}`
+}
+
+// excerpt shortens a key or a value for a message.
+func excerpt(canonical string) string { return text.Excerpt(text.Printable(canonical), 100) }

@@ -1,0 +1,85 @@
+package service
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"gossip/internal/problem"
+)
+
+// A store is a key-value service. Its only error is that of a full quota.
+type store interface {
+	handle(caller string, r request) (answer, error)
+}
+
+// Maelstrom's error codes.
+const (
+	keyDoesNotExist    = 20
+	preconditionFailed = 22
+)
+
+// apply returns the answer to a request whose key has the value current, and the value to store. That is
+// absent if the request stores nothing.
+func (r request) apply(current value) (_ answer, next value) {
+	switch {
+	case r.kind == "write":
+		return answer{Type: "write_ok"}, r.to
+	case current == absent && (r.kind == "read" || !r.createsKey):
+		return answer{Type: "error", Code: keyDoesNotExist, Text: "key does not exist"}, absent
+	case r.kind == "read":
+		return answer{Type: "read_ok", Value: json.RawMessage(current)}, absent
+	case current != absent && !current.equals(r.from):
+		return answer{Type: "error", Code: preconditionFailed, Text: fmt.Sprintf(
+			"current value %s is not %s", current.canonical(), r.from.canonical())}, absent
+	}
+	return answer{Type: "cas_ok"}, r.to
+}
+
+// A table has one value for each key. By itself it is lin-kv.
+type table struct {
+	values map[string]value
+	space  *quota
+}
+
+func newTable(space *quota) *table { return &table{values: map[string]value{}, space: space} }
+
+func (t *table) handle(_ string, r request) (answer, error) {
+	current := t.values[r.key]
+	a, next := r.apply(current)
+	if next == absent {
+		return a, nil
+	}
+	if err := t.space.grow(entrySize(r.key, next) - entrySize(r.key, current)); err != nil {
+		return answer{}, err
+	}
+	t.values[r.key] = next
+	return a, nil
+}
+
+const (
+	maxStoredBytes = 64 << 20
+	// entryOverhead is about what a map needs for an entry. It bounds the number of tiny entries.
+	entryOverhead = 64
+)
+
+// A quota counts the bytes in all stores.
+type quota struct{ used int }
+
+// grow counts more bytes, or fewer if the number is negative. If they do not fit, it counts nothing.
+func (q *quota) grow(bytes int) error {
+	if q.used+bytes > maxStoredBytes {
+		return &problem.Error{
+			Text: fmt.Sprintf("the services would hold more than %d MiB", maxStoredBytes>>20),
+			Hint: fmt.Sprintf("store fewer or smaller values; old values count while one of the %d versions "+
+				"of %s or a replica of %s has them", keptVersions, seqKV, lwwKV)}
+	}
+	q.used += bytes
+	return nil
+}
+
+func entrySize(key string, v value) int {
+	if v == absent {
+		return 0
+	}
+	return len(key) + len(v) + entryOverhead
+}

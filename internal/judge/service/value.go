@@ -1,0 +1,114 @@
+package service
+
+import (
+	"bytes"
+	"encoding/json"
+	"strconv"
+	"strings"
+
+	"gossip/internal/lazyre"
+)
+
+// A value is the text of a JSON value, as a node wrote it.
+type value string
+
+const (
+	absent value = "" // what a missing key has
+	null   value = "null"
+)
+
+func (v value) canonical() string { return Canonical([]byte(v)) }
+
+func (v value) equals(other value) bool { return v == other || v.canonical() == other.canonical() }
+
+// Canonical returns JSON that is the same for two values exactly if Maelstrom takes them as equal. White space,
+// the order of an object's keys and the escapes in a string do not matter. Integers keep all their digits.
+// Numbers with a fraction or an exponent are compared as float64, and never equal an integer: 1.0 is 1e0, but
+// not 1. Empty input is null, as a missing field is. Invalid JSON is returned as it is.
+func Canonical(raw []byte) string {
+	if len(raw) == 0 {
+		return string(null)
+	}
+	if !json.Valid(raw) {
+		return string(raw)
+	}
+	decoder := json.NewDecoder(bytes.NewReader(protectSurrogates(raw)))
+	decoder.UseNumber()
+	var decoded any
+	if decoder.Decode(&decoded) != nil {
+		return string(raw)
+	}
+	encoded, err := encode(withCanonicalNumbers(decoded)) // sorts the keys
+	if err != nil {
+		return string(raw)
+	}
+	return strings.ReplaceAll(string(encoded), surrogateMark, `\u`)
+}
+
+// withCanonicalNumbers rewrites the numbers of a decoded value in place.
+func withCanonicalNumbers(decoded any) any {
+	switch v := decoded.(type) {
+	case json.Number:
+		return canonicalNumber(v)
+	case []any:
+		for i := range v {
+			v[i] = withCanonicalNumbers(v[i])
+		}
+	case map[string]any:
+		for key := range v {
+			v[key] = withCanonicalNumbers(v[key])
+		}
+	}
+	return decoded
+}
+
+func canonicalNumber(n json.Number) json.Number {
+	if n == "-0" {
+		return "0"
+	}
+	if !strings.ContainsAny(string(n), ".eE") {
+		return n
+	}
+	x, err := n.Float64()
+	switch {
+	case err != nil: // beyond the range of float64
+		return n
+	case x == 0:
+		return "0.0"
+	}
+	shortest := strconv.FormatFloat(x, 'g', -1, 64)
+	if !strings.ContainsAny(shortest, ".e") {
+		shortest += ".0"
+	}
+	return json.Number(shortest)
+}
+
+// surrogateMark stands for the \u of an unpaired surrogate. It consists of Unicode noncharacters, which are
+// reserved for such internal use.
+const surrogateMark = "\ufdd0\ufdef\ufdd1"
+
+// escapes matches a surrogate pair, an unpaired surrogate, or the start of any other escape.
+var escapes = lazyre.New(`\\(?:u(?i:d[89ab]..)\\u(?i:d[c-f]..)|u(?i:d[89a-f]..)|.)`)
+
+// protectSurrogates keeps strings distinct that differ in an unpaired surrogate, as strings in Java and
+// JavaScript can. The decoder would replace each with U+FFFD.
+func protectSurrogates(raw []byte) []byte {
+	if !bytes.Contains(raw, []byte(`\u`)) {
+		return raw
+	}
+	return escapes().ReplaceAllFunc(raw, func(escape []byte) []byte {
+		if len(escape) != len(`\ud800`) {
+			return escape
+		}
+		return append([]byte(surrogateMark), bytes.ToLower(escape[2:])...)
+	})
+}
+
+// encode returns compact JSON, in which <, > and & are not escaped.
+func encode(v any) ([]byte, error) {
+	var out bytes.Buffer
+	encoder := json.NewEncoder(&out)
+	encoder.SetEscapeHTML(false)
+	err := encoder.Encode(v)
+	return bytes.TrimSuffix(out.Bytes(), []byte("\n")), err
+}
