@@ -1,0 +1,127 @@
+package program
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"sync"
+	"syscall"
+
+	"golang.org/x/sys/unix"
+
+	"gossip/internal/poll"
+	"gossip/internal/proc"
+)
+
+// A child is a copy of the program. It implements Process.
+type child struct {
+	pid    int // also the ID of its process group
+	mark   mark
+	input  *os.File
+	output *output
+	log    *log
+
+	mu        sync.Mutex
+	hasExited bool // and so gets no more signals
+
+	released chan struct{} // closed when ending is set
+	ending   string
+}
+
+// startChild starts a copy. file may be nil.
+func startChild(path string, args []string, m mark, file *logFile) (*child, error) {
+	p, err := openPipes()
+	if err != nil {
+		return nil, err
+	}
+	defer closeFiles(p.theirs[:]...)
+	attributes := syscall.ProcAttr{Env: os.Environ(), Sys: &syscall.SysProcAttr{Setpgid: true}}
+	for _, end := range p.theirs {
+		attributes.Files = append(attributes.Files, end.Fd()) // Fd also makes that end blocking
+	}
+	// A file that was just written cannot be run until all who have it open for writing have closed it.
+	ctx, cancel := context.WithTimeout(context.Background(), 100*poll.Interval)
+	defer cancel()
+	var pid int
+	_ = poll.Until(ctx, func() bool {
+		pid, err = startMarked(path, args, attributes, m)
+		return err != unix.ETXTBSY
+	})
+	if err != nil {
+		p.closeOurs()
+		return nil, err
+	}
+	return &child{pid: pid, mark: m, input: p.input, output: &output{pipe: p.output},
+		log: &log{pipe: p.log, file: file}, released: make(chan struct{})}, nil
+}
+
+func (c *child) Read(b []byte) (int, error)  { return c.output.Read(b) }
+func (c *child) Write(b []byte) (int, error) { return c.input.Write(b) }
+func (c *child) CloseInput()                 { _ = c.input.Close() }
+func (c *child) UnreadInput() int            { return unreadBytes(c.input) }
+func (c *child) LogTail() []string           { return c.log.tail() }
+func (c *child) Pause()                      { c.signal(unix.SIGSTOP) }
+func (c *child) Resume()                     { c.signal(unix.SIGCONT) }
+
+func (c *child) Kill() {
+	c.signal(unix.SIGKILL)
+	c.CloseInput()
+	c.output.interrupt()
+}
+
+func (c *child) Wait() string {
+	<-c.released
+	return c.ending
+}
+
+// signal sends a signal to the copy and its descendants, unless it has exited.
+func (c *child) signal(sig unix.Signal) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.hasExited {
+		return
+	}
+	_ = unix.Kill(-c.pid, sig)
+	_ = unix.Kill(c.pid, sig) // it may have joined another group
+	c.mark.signal(sig, c.pid)
+}
+
+// endDescendants kills all that a copy has left behind, and waits for those that it can find. The copy must
+// have exited, with its status not yet collected.
+func (c *child) endDescendants() {
+	c.mu.Lock()
+	c.hasExited = true
+	c.mu.Unlock()
+	_ = unix.Kill(-c.pid, unix.SIGKILL)
+	ctx, cancel := context.WithTimeout(context.Background(), proc.KillWait)
+	defer cancel()
+	_ = poll.Until(ctx, func() bool { return c.mark.signal(unix.SIGKILL, c.pid) == 0 })
+}
+
+// release collects the exit status, and closes the pipes.
+func (c *child) release() {
+	status, err := waitFor(c.pid)
+	switch {
+	case err != nil:
+		c.ending = "exited"
+	case status.Signaled():
+		name := cmp.Or(unix.SignalName(status.Signal()), fmt.Sprintf("signal %d", status.Signal()))
+		c.ending = "was killed by " + name
+	default:
+		c.ending = fmt.Sprintf("exited with code %d", status.ExitStatus())
+	}
+	c.CloseInput()
+	c.output.close()
+	c.log.close()
+	close(c.released)
+}
+
+// waitFor waits until a child has exited, or has stopped while it is traced.
+func waitFor(pid int) (status unix.WaitStatus, err error) {
+	for {
+		if _, err = unix.Wait4(pid, &status, 0, nil); err != unix.EINTR {
+			return status, err
+		}
+	}
+}

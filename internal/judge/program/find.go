@@ -1,0 +1,180 @@
+package program
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	"golang.org/x/sys/unix"
+
+	"gossip/internal/problem"
+	"gossip/internal/text"
+)
+
+const exampleHint = "name the program after --, as in: -- python3 node.py"
+
+// findProgram returns the path of the program of a command line, or says why it cannot be run.
+func findProgram(args []string) (string, error) {
+	if len(args) == 0 {
+		return "", problem.Usagef("no program is named").WithHint(exampleHint)
+	}
+	name := args[0]
+	if strings.TrimSpace(name) == "" {
+		return "", problem.Usagef("the name of the program is empty").
+			WithHint("a shell variable may not be set; " + exampleHint)
+	}
+	path, err := lookPath(name)
+	if err != nil {
+		return "", explainLookup(name, err)
+	}
+	return path, checkScript(path)
+}
+
+// lookPath finds a program as a shell does, which also searches the relative directories in PATH.
+func lookPath(name string) (string, error) {
+	path, err := exec.LookPath(name)
+	if errors.Is(err, exec.ErrDot) {
+		return path, nil
+	}
+	return path, err
+}
+
+// explainLookup says why no executable file has a name.
+func explainLookup(name string, lookupErr error) error {
+	info, err := os.Stat(name)
+	isPath := strings.Contains(name, "/")
+	switch {
+	case err != nil && isCommandLine(name):
+		return problem.Usagef("there is no program %q: a whole command line is given as one argument", name).
+			WithHint("leave out the quotes: -- " + text.Printable(strings.TrimSpace(name)))
+	case err != nil && !isPath:
+		return problem.Usagef("the program %q is not found in PATH", name).WithHint(notInPathHint(name))
+	case errors.Is(err, fs.ErrNotExist):
+		return problem.Usagef("the program %q does not exist", name).
+			WithHint("check the path, and build the program first if it needs that")
+	case err != nil:
+		return problem.Usagef("cannot run %q: %v", name, withoutPath(err)).
+			WithHint("check the path, and the permissions of its directories")
+	case info.IsDir():
+		return problem.Usagef("%q is a directory, not a program", name).WithHint(directoryHint(name))
+	case !info.Mode().IsRegular():
+		return problem.Usagef("%q is not a regular file", name).WithHint(exampleHint)
+	case buildCommand(name) != "":
+		return sourceError(name)
+	case !isPath:
+		return problem.Usagef("the program %q is not found in PATH, but is a file in this directory", name).
+			WithHint(runHint(name, info))
+	case info.Mode()&0o111 == 0:
+		return problem.Usagef("the program %q is not executable", name).WithHint(runHint(name, info))
+	}
+	return problem.Usagef("cannot run %q: %v", name, withoutPath(errors.Unwrap(lookupErr))).
+		WithHint("check its permissions, and that its file system is not mounted with noexec")
+}
+
+// isCommandLine reports whether a name that no file has is a program with arguments, and not a path with a
+// space in it.
+func isCommandLine(name string) bool {
+	words := strings.Fields(name)
+	if len(words) < 2 {
+		return false
+	}
+	info, err := os.Stat(words[0])
+	return !strings.Contains(words[0], "/") || err == nil && !info.IsDir()
+}
+
+func notInPathHint(name string) string {
+	if _, err := lookPath(name + "3"); err == nil && name == "python" {
+		return "use python3"
+	}
+	switch {
+	case strings.HasPrefix(name, "-"):
+		return "put the flags of gossip before --, and the program after it"
+	case strings.Contains(name, "="):
+		return "set a variable with env, as in: -- env " + shellWord(name) + " PROGRAM"
+	case interpreterOf(name) != "" || buildCommand(name) != "":
+		return "this directory has no such file either; check the name and the directory"
+	}
+	return "check the name, install the program, or give its path"
+}
+
+func directoryHint(dir string) string {
+	if sources, _ := fs.Glob(os.DirFS(dir), "*.go"); len(sources) > 0 {
+		return "build the Go package in it with go build, and name the file that this makes"
+	}
+	return "name the executable file in it, or an interpreter and its script, as in: -- python3 node.py"
+}
+
+// runHint says how to run a file that is not executable, or that was named without a directory.
+func runHint(name string, info fs.FileInfo) string {
+	path := name
+	if !strings.Contains(name, "/") {
+		path = "./" + name
+	}
+	hint := "write " + shellWord(path)
+	if info.Mode()&0o111 == 0 {
+		if hint = "run chmod +x " + shellWord(path); path != name {
+			hint += " and write " + shellWord(path)
+		}
+	}
+	if interpreter := interpreterOf(name); interpreter != "" {
+		hint += ", or name its interpreter: -- " + interpreter + " " + shellWord(name)
+	}
+	return hint
+}
+
+// sourceError refuses a file for which buildCommand has a command.
+func sourceError(path string) error {
+	return problem.Usagef("%q is source code, not a program", path).
+		WithHint("build it with " + buildCommand(path) + ", and write ./node")
+}
+
+// buildCommand returns the command that compiles a source file, or "" for any other file.
+func buildCommand(path string) string {
+	compiler := map[string]string{".go": "go build", ".rs": "rustc", ".c": "cc", ".cc": "c++",
+		".cpp": "c++"}[filepath.Ext(path)]
+	if compiler == "" {
+		return ""
+	}
+	return compiler + " -o node " + shellWord(path)
+}
+
+// interpreterOf returns the usual command that runs a file with this extension, or "".
+func interpreterOf(path string) string {
+	return map[string]string{".py": "python3", ".js": "node", ".mjs": "node", ".cjs": "node", ".rb": "ruby",
+		".sh": "sh", ".pl": "perl", ".php": "php", ".lua": "lua", ".exs": "elixir", ".java": "java",
+		".jar": "java -jar"}[filepath.Ext(path)]
+}
+
+// shellWord returns a word as it can be typed into a shell.
+func shellWord(word string) string {
+	if strings.ContainsAny(word, " \t\n'\"\\$`&|;<>()[]{}*?!#~") {
+		word = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+	}
+	return text.Printable(word)
+}
+
+// explainStart says why the copy with a name could not be started.
+func explainStart(err error, name, path string) error {
+	e := problem.Wrap(err, "start %s", name)
+	switch {
+	case errors.Is(err, unix.EMFILE), errors.Is(err, unix.ENFILE):
+		e.Hint = "each node needs up to 5 open files; use fewer nodes, or raise the limit with ulimit -n"
+	case errors.Is(err, unix.EAGAIN):
+		e.Text += ": the limit on processes is reached"
+		e.Hint = "use fewer nodes, or raise the limit with ulimit -u or in the settings of the container"
+	case errors.Is(err, unix.ENOMEM):
+		e.Hint = "use fewer nodes, or free some memory"
+	case err == unix.ENOEXEC:
+		return explainFormat(path)
+	case err == unix.ENOENT:
+		return explainMissingFile(path)
+	case err == unix.ETXTBSY:
+		e.Hint = "another process is writing " + shellWord(path) + "; wait until it has finished"
+	case err == unix.EACCES:
+		e.Hint = "check the permissions of " + shellWord(path) + " and of its interpreter"
+	}
+	return e
+}

@@ -1,0 +1,164 @@
+package program
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"gossip/internal/problem"
+	"gossip/internal/proc"
+)
+
+// A Command says what to run.
+type Command struct {
+	Args   []string // the program, which is looked up in PATH, and its arguments
+	LogDir string   // where the standard error of each node is kept, as NAME.log; "" for nowhere
+}
+
+// A Group is the copies of one program. Any goroutine may call its methods.
+type Group struct {
+	path  string // of the program
+	args  []string
+	logs  *logDir
+	marks marks
+
+	mu       sync.Mutex
+	running  map[*child]struct{}
+	watchdog *watchdog // nil until the first start
+	isClosed bool
+
+	closing    chan struct{}
+	goroutines sync.WaitGroup
+	closeOnce  func() error
+}
+
+// Open checks that the program can be run, and creates the directory for the logs. It starts no copy. The
+// caller closes the Group.
+func Open(c Command) (*Group, error) {
+	path, err := findProgram(c.Args)
+	if err != nil {
+		return nil, err
+	}
+	logs, err := openLogDir(c.LogDir)
+	if err != nil {
+		return nil, err
+	}
+	g := &Group{path: path, args: slices.Clone(c.Args), logs: logs, marks: newMarks(),
+		running: map[*child]struct{}{}, closing: make(chan struct{})}
+	g.closeOnce = sync.OnceValue(g.close)
+	return g, nil
+}
+
+// Start starts a copy as the node with a name. It is a Starter.
+func (g *Group) Start(name string) (Process, error) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.isClosed {
+		return nil, fmt.Errorf("start %s: the run has ended", name)
+	}
+	c, err := g.start(name)
+	if err != nil {
+		return nil, explainStart(err, name, g.path)
+	}
+	g.running[c] = struct{}{}
+	g.watchdog.add(c.pid)
+	g.goroutines.Go(func() { g.supervise(c) })
+	return c, nil
+}
+
+func (g *Group) start(name string) (*child, error) {
+	file, err := g.logs.file(name)
+	if err != nil {
+		return nil, err
+	}
+	if g.watchdog == nil {
+		if g.watchdog, err = startWatchdog(g.marks.pattern()); err != nil {
+			return nil, err
+		}
+		g.goroutines.Go(g.collectLogs)
+	}
+	c, err := startChild(g.path, g.args, g.marks.next(), file)
+	if err == nil && len(g.running) < maxLargeLogPipes {
+		growPipe(c.log.pipe, logBatchBytes)
+	}
+	return c, err
+}
+
+// supervise cleans up after a copy when it exits.
+func (g *Group) supervise(c *child) {
+	awaitExit(c.pid)
+	c.endDescendants()
+	g.mu.Lock()
+	g.watchdog.remove(c.pid)
+	delete(g.running, c)
+	g.mu.Unlock()
+	c.release()
+}
+
+// collectLogs reads the logs of all copies in rounds, until the Group is closed.
+func (g *Group) collectLogs() {
+	buffer := make([]byte, logBatchBytes)
+	timer := time.NewTimer(logInterval)
+	defer timer.Stop()
+	for {
+		select {
+		case <-g.closing:
+			return
+		case <-timer.C:
+		}
+		total := 0
+		for _, c := range g.children() {
+			total += c.log.collect(buffer)
+		}
+		timer.Reset(pauseAfterLogs(total))
+	}
+}
+
+func (g *Group) children() []*child {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return slices.Collect(maps.Keys(g.running))
+}
+
+// Close kills the copies that still run, and waits for them. It fails if a log could not be written, or if a
+// copy cannot be killed. It may be called again.
+func (g *Group) Close() error { return g.closeOnce() }
+
+func (g *Group) close() error {
+	g.mu.Lock()
+	g.isClosed = true
+	g.mu.Unlock()
+	close(g.closing)
+	children := g.children()
+	for _, c := range children {
+		c.Kill()
+	}
+	err := awaitKilled(children)
+	if err == nil {
+		g.goroutines.Wait()
+	}
+	if g.watchdog != nil {
+		g.watchdog.stop()
+	}
+	return cmp.Or(err, g.logs.close())
+}
+
+// awaitKilled waits for copies that were killed. One that belongs to another user, as under sudo, or that
+// hangs in the kernel may never end.
+func awaitKilled(children []*child) error {
+	ctx, cancel := context.WithTimeout(context.Background(), 2*proc.KillWait)
+	defer cancel()
+	for _, c := range children {
+		select {
+		case <-c.released:
+		case <-ctx.Done():
+			return &problem.Error{Text: fmt.Sprintf("process %d of the program did not end", c.pid),
+				Hint: "inspect it with ps; it may belong to another user, or be blocked in the kernel"}
+		}
+	}
+	return nil
+}

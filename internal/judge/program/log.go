@@ -1,0 +1,107 @@
+package program
+
+import (
+	"bytes"
+	"strings"
+	"sync"
+	"time"
+	"unicode/utf8"
+
+	"golang.org/x/sys/unix"
+)
+
+// Logs are read in rounds, so that their cost does not depend on the number of lines. A program that writes
+// more than a batch in a round, about 13 MB a second, has to wait.
+const (
+	logInterval   = 20 * time.Millisecond
+	logBatchBytes = 256 << 10
+	// maxLogRate limits the bytes a second of all copies together.
+	maxLogRate = 128 << 20
+	// maxLargeLogPipes is how many copies get a pipe that holds a whole batch. Linux gives tiny pipes to a
+	// user whose pipes hold more than 64 MiB together.
+	maxLargeLogPipes = 64
+)
+
+const (
+	tailLines = 15
+	tailBytes = 4 << 10
+)
+
+// pauseAfterLogs returns the time until the next round, after one that has read a number of bytes.
+func pauseAfterLogs(bytes int) time.Duration {
+	return max(logInterval, time.Duration(bytes)*time.Second/maxLogRate)
+}
+
+// A log is the standard error of a copy.
+type log struct {
+	file *logFile // nil without a directory for logs
+
+	mu       sync.Mutex
+	pipe     int
+	isClosed bool
+	end      []byte // the last bytes; one more than tailBytes, to show whether the first of those starts a line
+}
+
+// collect reads from the pipe once, and returns the number of bytes.
+func (l *log) collect(buffer []byte) int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.isClosed {
+		return 0
+	}
+	n := readAvailable(l.pipe, buffer)
+	l.add(buffer[:n])
+	return n
+}
+
+func (l *log) add(b []byte) {
+	if len(b) == 0 {
+		return
+	}
+	if l.file != nil {
+		l.file.write(b)
+	}
+	l.end = lastBytes(append(l.end, lastBytes(b, tailBytes+1)...), tailBytes+1)
+}
+
+// tail returns the last lines, without their line ends. It includes what is still in the pipe.
+func (l *log) tail() []string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !l.isClosed {
+		l.add(readRest(l.pipe))
+	}
+	return lastLines(l.end)
+}
+
+// close reads the rest of the log, and closes the pipe.
+func (l *log) close() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.add(readRest(l.pipe))
+	_ = unix.Close(l.pipe)
+	l.isClosed = true
+}
+
+// lastLines returns at most tailLines lines from the last tailBytes of a log. A line that begins before these
+// bytes starts with "...".
+func lastLines(log []byte) []string {
+	if len(log) == 0 {
+		return nil
+	}
+	kept, ellipsis := lastBytes(log, tailBytes), ""
+	if len(kept) < len(log) && log[len(log)-len(kept)-1] != '\n' {
+		ellipsis = "..."
+		for i := 1; i < utf8.UTFMax && !utf8.RuneStart(kept[0]); i++ {
+			kept = kept[1:]
+		}
+	}
+	lines := strings.Split(ellipsis+string(bytes.TrimSuffix(kept, []byte("\n"))), "\n")
+	lines = lines[max(0, len(lines)-tailLines):]
+	for i := range lines {
+		lines[i] = strings.TrimSuffix(lines[i], "\r")
+	}
+	return lines
+}
+
+func lastBytes(b []byte, n int) []byte { return b[max(0, len(b)-n):] }

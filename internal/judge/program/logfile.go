@@ -1,0 +1,134 @@
+package program
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"golang.org/x/sys/unix"
+
+	"gossip/internal/problem"
+	"gossip/internal/text"
+)
+
+const (
+	maxLogFileBytes = 64 << 20
+	maxLogDirBytes  = 1 << 30
+	// noticeBytes is reserved in each file for the line that says that the log is cut off.
+	noticeBytes = 128
+)
+
+// A logDir holds the log files of a Group.
+type logDir struct {
+	path                  string // "" if logs are not kept
+	fileLimit, totalLimit int64
+
+	mu      sync.Mutex // also guards the files
+	files   map[string]*logFile
+	written int64
+	err     error // of the first write that failed
+}
+
+// A logFile has the standard error of all copies that ran under one name.
+type logFile struct {
+	dir       *logDir
+	file      *os.File
+	written   int64
+	isStopped bool // at a limit, by an error, or because the file is closed
+}
+
+func openLogDir(path string) (*logDir, error) {
+	if path != "" {
+		err := os.MkdirAll(path, 0o777)
+		if err == nil {
+			err = unix.Access(path, unix.W_OK|unix.X_OK)
+		}
+		if err != nil {
+			return nil, problem.Usagef("cannot keep logs in %q: %v", path, withoutPath(err)).
+				WithHint("name a directory in which you can create files")
+		}
+	}
+	return &logDir{path: path, fileLimit: maxLogFileBytes, totalLimit: maxLogDirBytes,
+		files: map[string]*logFile{}}, nil
+}
+
+// file returns the log file of a node, or nil if logs are not kept. The first call for a name empties it.
+func (d *logDir) file(name string) (*logFile, error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.path == "" || d.files[name] != nil {
+		return d.files[name], nil
+	}
+	if filepath.Base(name) != name {
+		return nil, fmt.Errorf("%q cannot be the name of a log file", name)
+	}
+	path := filepath.Join(d.path, name+".log")
+	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() {
+		return nil, problem.Usagef("the log %q exists and is not a regular file", path).
+			WithHint("remove it, or keep the logs in another directory")
+	}
+	// The last two flags cover a link or a named pipe that appears after the check.
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC|os.O_APPEND|unix.O_NOFOLLOW|unix.O_NONBLOCK,
+		0o666)
+	if err != nil {
+		return nil, &problem.Error{Text: fmt.Sprintf("create the log %q", path), Err: withoutPath(err),
+			Hint: "keep the logs in another directory"}
+	}
+	d.files[name] = &logFile{dir: d, file: file}
+	return d.files[name], nil
+}
+
+// write appends to the file what the limits allow. The directory keeps an error for close.
+func (f *logFile) write(b []byte) {
+	d := f.dir
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if f.isStopped {
+		return
+	}
+	room, limit := d.fileLimit-noticeBytes-f.written, "a log is limited to "+text.FormatSize(d.fileLimit)
+	if left := d.totalLimit - d.written; left < room {
+		room, limit = left, "all logs together are limited to "+text.FormatSize(d.totalLimit)
+	}
+	fitting := min(int64(len(b)), room)
+	f.written += fitting
+	d.written += fitting
+	if fitting < int64(len(b)) {
+		b = fmt.Appendf(b[:fitting:fitting], "\n[gossip: the rest is not kept, because %s]\n", limit)
+		f.isStopped = true
+	}
+	if _, err := f.file.Write(b); err != nil {
+		f.fail(err)
+	}
+}
+
+func (f *logFile) fail(err error) {
+	f.isStopped = true
+	f.dir.err = cmp.Or[error](f.dir.err, &problem.Error{Text: fmt.Sprintf("write the log %q", f.file.Name()),
+		Err: withoutPath(err), Hint: "the log is incomplete; free some space, or keep the logs elsewhere"})
+}
+
+// close closes the files, and returns the first error of writing any of them.
+func (d *logDir) close() error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, f := range d.files {
+		f.isStopped = true
+		if err := f.file.Close(); err != nil {
+			f.fail(err)
+		}
+	}
+	return d.err
+}
+
+// withoutPath returns the cause of an error about a file, for a message that names the file itself.
+func withoutPath(err error) error {
+	if e, ok := errors.AsType[*fs.PathError](err); ok {
+		return e.Err
+	}
+	return err
+}

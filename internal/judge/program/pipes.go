@@ -1,0 +1,135 @@
+package program
+
+import (
+	"bytes"
+	"errors"
+	"os"
+	"sync"
+	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// maxPipeBytes is the most that a pipe holds, unless a privileged program has enlarged it.
+const maxPipeBytes = 1 << 20
+
+// pipes are the standard streams of a copy.
+type pipes struct {
+	input, output *os.File
+	// log is a plain descriptor that never blocks. As an os.File, it would wake the poller of the runtime for
+	// each line that the program writes, even while nobody waits for it.
+	log    int
+	theirs [3]*os.File // the ends of the copy, by descriptor
+}
+
+func openPipes() (p pipes, err error) {
+	p.log = -1
+	if p.theirs[0], p.input, err = os.Pipe(); err == nil {
+		p.output, p.theirs[1], err = os.Pipe()
+	}
+	if err == nil {
+		p.log, p.theirs[2], err = openLogPipe()
+	}
+	if err != nil {
+		p.closeOurs()
+		closeFiles(p.theirs[:]...)
+	}
+	return p, err
+}
+
+func openLogPipe() (ours int, theirs *os.File, err error) {
+	reader, theirs, err := os.Pipe()
+	if err != nil {
+		return -1, nil, err
+	}
+	defer reader.Close()
+	if ours, err = unix.FcntlInt(reader.Fd(), unix.F_DUPFD_CLOEXEC, 0); err != nil {
+		return -1, theirs, err
+	}
+	return ours, theirs, syscall.SetNonblock(ours, true)
+}
+
+func (p pipes) closeOurs() {
+	closeFiles(p.input, p.output)
+	if p.log >= 0 {
+		_ = unix.Close(p.log)
+	}
+}
+
+// closeFiles closes files, which may be nil.
+func closeFiles(files ...*os.File) {
+	for _, file := range files {
+		_ = file.Close()
+	}
+}
+
+// output is the standard output of a copy. It can be ended while another process keeps the pipe open.
+type output struct {
+	pipe *os.File
+
+	mu   sync.Mutex    // held during a Read
+	rest *bytes.Reader // what was in the pipe when it was closed; nil while it is open
+}
+
+func (o *output) Read(b []byte) (int, error) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.rest == nil {
+		if n, err := o.pipe.Read(b); !errors.Is(err, os.ErrDeadlineExceeded) {
+			return n, err
+		}
+		o.keepRest()
+	}
+	return o.rest.Read(b)
+}
+
+// interrupt makes Read return what is in the pipe and then io.EOF, without waiting for more.
+func (o *output) interrupt() { _ = o.pipe.SetReadDeadline(time.Unix(1, 0)) }
+
+// close closes the pipe. What was in it can still be read.
+func (o *output) close() {
+	o.interrupt()
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.rest == nil {
+		o.keepRest()
+	}
+}
+
+func (o *output) keepRest() {
+	var rest []byte
+	withDescriptor(o.pipe, func(fd int) { rest = readRest(fd) })
+	_ = o.pipe.Close()
+	o.rest = bytes.NewReader(rest)
+}
+
+// withDescriptor calls use unless the file is closed. Unlike File.Fd, it leaves the file non-blocking.
+func withDescriptor(file *os.File, use func(fd int)) {
+	if raw, err := file.SyscallConn(); err == nil {
+		_ = raw.Control(func(fd uintptr) { use(int(fd)) })
+	}
+}
+
+// readRest returns what is in a non-blocking pipe. It also ends if a writer keeps filling the pipe.
+func readRest(fd int) []byte {
+	var rest []byte
+	buffer := make([]byte, 16<<10)
+	for len(rest) < maxPipeBytes {
+		n := readAvailable(fd, buffer)
+		if n == 0 {
+			break
+		}
+		rest = append(rest, buffer[:n]...)
+	}
+	return rest
+}
+
+// readAvailable reads from a non-blocking pipe once. It returns 0 if the pipe is empty.
+func readAvailable(fd int, buffer []byte) int {
+	for {
+		if n, err := unix.Read(fd, buffer); err != unix.EINTR {
+			return max(n, 0)
+		}
+	}
+}
