@@ -84,7 +84,9 @@ func (c *child) signal(sig unix.Signal) {
 	}
 	_ = unix.Kill(-c.pid, sig)
 	_ = unix.Kill(c.pid, sig) // it may have joined another group
-	c.mark.signal(sig, c.pid)
+	if sig != unix.SIGKILL {  // after which endDescendants looks for the others
+		c.mark.signal(sig, c.pid)
+	}
 }
 
 // endDescendants kills all that a copy has left behind, and waits for those that it can find. The copy must

@@ -81,6 +81,9 @@ func isCommandLine(name string) bool {
 	if len(words) < 2 {
 		return false
 	}
+	if dir := filepath.Dir(name); strings.Contains(dir, " ") && unix.Access(dir, unix.F_OK) == nil {
+		return false
+	}
 	info, err := os.Stat(words[0])
 	return !strings.Contains(words[0], "/") || err == nil && !info.IsDir()
 }

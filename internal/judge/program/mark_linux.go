@@ -90,26 +90,42 @@ func (m mark) isOn(pid int) bool {
 }
 
 // signal sends a signal to the live processes with the mark, except the copy itself, and returns their number.
+// A listed process may start another and exit before its turn, as a daemon does. So the processes are listed
+// again until there is no new one, or maxListings times on a machine that starts processes without pause.
 func (m mark) signal(sig unix.Signal, copyPID int) (count int) {
-	for _, pid := range processIDs() {
-		if pid == copyPID || !m.isOn(pid) {
-			continue
+	const maxListings = 10
+	seen := map[int]bool{copyPID: true}
+	for range maxListings {
+		before := len(seen)
+		for _, pid := range processIDs() {
+			if !seen[pid] && m.signalOne(sig, pid) {
+				count++
+			}
+			seen[pid] = true
 		}
-		start, err := proc.StartTime(pid)
-		if err != nil {
-			continue
+		if len(seen) == before {
+			break
 		}
-		handle, err := proc.Process{PID: pid, StartTime: start}.Find(false)
-		if err != nil {
-			continue
-		}
-		// Only a check after Find shows that the handle refers to the marked process.
-		if m.isOn(pid) && handle.Signal(sig) == nil {
-			count++
-		}
-		handle.Close()
 	}
 	return count
+}
+
+// signalOne sends a signal to a process if it is alive and has the mark, and reports whether it did.
+func (m mark) signalOne(sig unix.Signal, pid int) bool {
+	if !m.isOn(pid) {
+		return false
+	}
+	start, err := proc.StartTime(pid)
+	if err != nil {
+		return false
+	}
+	handle, err := proc.Process{PID: pid, StartTime: start}.Find(false)
+	if err != nil {
+		return false
+	}
+	defer handle.Close()
+	// Only a check after Find shows that the handle refers to the marked process.
+	return m.isOn(pid) && handle.Signal(sig) == nil
 }
 
 func processIDs() []int {
