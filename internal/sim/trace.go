@@ -94,25 +94,17 @@ type TraceHeader struct {
 	Messages int `json:"messages"` // number of texts to publish
 	Faults   int `json:"faults"`   // number of changes by faults
 
+	Judged *Judged `json:"judged,omitempty"` // nil in the trace of a simulation
+
 	nodename.Table // empty if it would take more than maxHeaderNames
 }
 
 // NewTraceHeader describes a run. The spec is that of its graph.
 func NewTraceHeader(cfg Config, spec topology.Spec) TraceHeader {
-	h := TraceHeader{
-		Format: traceFormat, Seed: cfg.Seed, NumNodes: cfg.Graph.Len(),
-		Topology: spec.Kind, Values: spec.Values, Path: spec.Path, File: spec.File, ZoneSizes: spec.ZoneSizes,
-		Protocol: cfg.Protocol.Info().Name, Params: make(map[string]string),
-		Synchronous:     cfg.Rounds.Synchronous,
-		ConnectionLimit: cfg.Rounds.ConnectionLimit, Hunt: cfg.Rounds.Hunt,
-		PerLink: cfg.Network.PerLink, Loss: cfg.Network.Loss, Duplicate: cfg.Network.Duplicate,
-		Bandwidth: cfg.Network.Bandwidth, Datagrams: cfg.Network.Datagrams, NetworkTexts: cfg.Network.Texts(),
-		Messages: len(cfg.Messages), Faults: len(cfg.Faults),
-	}
-	names := nodename.FromFile(cfg.Graph.FileInfo())
-	if encoded, _ := json.Marshal(names); len(encoded) <= maxHeaderNames { // texts and integers cannot fail
-		h.Table = names
-	}
+	h := describeNetwork(cfg.Graph, spec, cfg.Network)
+	h.Seed, h.Protocol = cfg.Seed, cfg.Protocol.Info().Name
+	h.Synchronous, h.ConnectionLimit = cfg.Rounds.Synchronous, cfg.Rounds.ConnectionLimit
+	h.Hunt, h.Messages, h.Faults = cfg.Rounds.Hunt, len(cfg.Messages), len(cfg.Faults)
 	for _, s := range cfg.Protocol.Settings() {
 		h.Params[s.Name] = s.Value
 	}
@@ -123,6 +115,21 @@ func NewTraceHeader(cfg Config, spec topology.Spec) TraceHeader {
 		h.RoundNS = int64(RoundLength(cfg.Protocol))
 	} else {
 		h.Latency = cfg.Network.Latency.String()
+	}
+	return h
+}
+
+// describeNetwork returns a header with the fields that do not depend on what the nodes run.
+func describeNetwork(graph *topology.Graph, spec topology.Spec, network Network) TraceHeader {
+	h := TraceHeader{
+		Format: traceFormat, NumNodes: graph.Len(), Params: make(map[string]string),
+		Topology: spec.Kind, Values: spec.Values, Path: spec.Path, File: spec.File, ZoneSizes: spec.ZoneSizes,
+		PerLink: network.PerLink, Loss: network.Loss, Duplicate: network.Duplicate,
+		Bandwidth: network.Bandwidth, Datagrams: network.Datagrams, NetworkTexts: network.Texts(),
+	}
+	names := nodename.FromFile(graph.FileInfo())
+	if encoded, _ := json.Marshal(names); len(encoded) <= maxHeaderNames { // texts and integers cannot fail
+		h.Table = names
 	}
 	return h
 }
@@ -139,6 +146,8 @@ func (h TraceHeader) check() error {
 		return errors.New("round_ns must be positive in a synchronous run, and absent otherwise")
 	case h.Messages < 0 || h.Faults < 0:
 		return errors.New("messages and faults cannot be negative")
+	case h.Judged != nil:
+		return h.checkJudged()
 	}
 	return nil
 }

@@ -164,7 +164,10 @@ func appendIDs[ID int | gossip.NodeID](b []byte, name string, ids []ID) []byte {
 const excerptLimit = 80
 
 // appendExcerpt appends the beginning of a text as a JSON string in ASCII.
-func appendExcerpt(b []byte, text string) []byte {
+func appendExcerpt(b []byte, text string) []byte { return appendASCII(b, text, excerptLimit) }
+
+// appendASCII appends at most limit characters of a text as a JSON string in ASCII.
+func appendASCII(b []byte, text string, limit int) []byte {
 	const hex = "0123456789abcdef"
 	unit := func(b []byte, u rune) []byte {
 		return append(b, '\\', 'u', hex[u>>12&15], hex[u>>8&15], hex[u>>4&15], hex[u&15])
@@ -172,7 +175,7 @@ func appendExcerpt(b []byte, text string) []byte {
 	b = append(b, '"')
 	count := 0
 	for _, r := range text {
-		if count++; count > excerptLimit {
+		if count++; count > limit {
 			break
 		}
 		switch {

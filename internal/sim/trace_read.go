@@ -49,6 +49,13 @@ type TraceRecord struct {
 
 	Key       string `json:"key"`  // of the shared state; Text is the beginning of its value
 	ValueKind string `json:"kind"` // see crdt.Value
+
+	// Only the trace of a judged run has these. There, Cause is the fault that dropped a packet.
+	PacketID      int           `json:"packet_id"`      // from 1; of a delivery: the first copy
+	SenderUnknown bool          `json:"sender_unknown"` // a delivery without a Peer that is not at the origin
+	After         time.Duration `json:"after"`          // such a delivery happened between After and At
+	Service       string        `json:"service"`        // whose reply named the value for such a delivery
+	OneWay        bool          `json:"one_way"`        // a link changed only from Node to Peer
 }
 
 type TraceError struct {
@@ -202,6 +209,11 @@ func (r *TraceReader) parse(line []byte) error {
 	}
 	r.at = r.record.At
 	r.record.Kind = RecordKind(kind)
+	if r.header.Judged != nil {
+		if err := r.record.checkJudged(); err != nil {
+			return err
+		}
+	}
 	if packet >= 0 {
 		r.record.Packet = r.packetKinds[packet]
 	}

@@ -49,8 +49,13 @@ func newHasher(round time.Duration, out io.Writer) *Hasher {
 // Observe implements Observer.
 func (h *Hasher) Observe(r Record) {
 	h.pending = h.encoder.append(h.pending, &r)
+	h.count(r.At)
+}
+
+// count completes the record that was appended to pending.
+func (h *Hasher) count(at time.Duration) {
 	h.records++
-	h.lastAt = r.At
+	h.lastAt = at
 	if len(h.pending) >= traceBuffer {
 		h.flush()
 	}

@@ -1,0 +1,103 @@
+package tracefile
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/fault"
+	"gossip/internal/judge/explain"
+	"gossip/internal/sim"
+)
+
+// maxPackets is a fifth of what the web UI can show, so that a trace opens quickly.
+const maxPackets = 100_000
+
+// lastInformative returns the time of the last event that explains which nodes have the value: an arrival, a
+// crash, a restart, the event in a reason, or the first packet to a node that lacks the value.
+func lastInformative(spread explain.Spread, faults fault.Timeline) time.Duration {
+	last := spread.At
+	for _, a := range spread.Arrivals {
+		last = max(last, a.At)
+	}
+	for _, c := range faults {
+		if c.Kind == fault.Down || c.Kind == fault.Up {
+			last = max(last, c.At)
+		}
+	}
+	awaitsPacket := make(map[int]bool)
+	for _, reason := range spread.Missing {
+		last, awaitsPacket[reason.Node] = max(last, reason.At), true
+	}
+	for _, p := range spread.Packets {
+		if awaitsPacket[p.To] {
+			last, awaitsPacket[p.To] = max(last, p.SentAt), false
+		}
+	}
+	return last
+}
+
+// importance says which packets stay in a trace that would have too many.
+type importance int
+
+const (
+	essential importance = iota // a first copy, or the packet that a reason mentions
+	other                       // it was lost, or its receiver lacked the value
+	duplicate
+)
+
+// choosePackets returns the ascending indexes of the packets that were sent until last. If these exceed the
+// limit, it leaves out the latest duplicates, and then the latest of the others that are not essential.
+func choosePackets(spread explain.Spread, last time.Duration, limit int) ([]int, sim.OmittedPackets) {
+	var byImportance [duplicate + 1][]int
+	var omitted sim.OmittedPackets
+	for i, rank := range rankPackets(spread) {
+		if spread.Packets[i].SentAt > last {
+			omitted.Later++
+		} else {
+			byImportance[rank] = append(byImportance[rank], i)
+		}
+	}
+	chosen := byImportance[essential]
+	fill := func(packets []int) (leftOut int) {
+		count := min(len(packets), max(0, limit-len(chosen)))
+		chosen = append(chosen, packets[:count]...)
+		return len(packets) - count
+	}
+	omitted.Others = fill(byImportance[other])
+	omitted.Duplicates = fill(byImportance[duplicate])
+	slices.Sort(chosen)
+	return chosen, omitted
+}
+
+// rankPackets returns the importance of each packet.
+func rankPackets(spread explain.Spread) []importance {
+	heldSince := map[int]time.Duration{spread.Origin: spread.At}
+	for _, a := range spread.Arrivals {
+		if _, isHeld := heldSince[a.Node]; !isHeld {
+			heldSince[a.Node] = a.At
+		}
+	}
+	reasons := make(map[int]explain.Reason)
+	for _, reason := range spread.Missing {
+		reasons[reason.Node] = reason
+	}
+	ranks := make([]importance, len(spread.Packets))
+	for i, p := range spread.Packets {
+		since, isHeld := heldSince[p.To]
+		reason, isMissing := reasons[p.To]
+		switch {
+		case reason.From == p.From && (reason.At == p.SentAt || reason.At == p.EndedAt):
+			ranks[i] = essential
+		case p.DroppedBy == "" && isHeld && !isMissing && (since <= p.EndedAt || p.EndedAt == 0):
+			ranks[i] = duplicate
+		default:
+			ranks[i] = other
+		}
+	}
+	for _, a := range spread.Arrivals {
+		if a.From != 0 {
+			ranks[a.Packet] = essential
+		}
+	}
+	return ranks
+}

@@ -1,0 +1,155 @@
+package sim
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"gossip/internal/gossip"
+	"gossip/topology"
+)
+
+// judgedProtocol is the protocol in the header of a judged run. The name of the program is not used, because
+// it may be that of a protocol in the catalog.
+const judgedProtocol = "external"
+
+// Judged is the part of a header that describes a run of a user's program. Such a trace follows one value, as
+// message 1. All texts are for display only, and may contain any character.
+type Judged struct {
+	Program string        `json:"program"` // its command line
+	Value   int64         `json:"value"`
+	Verdict string        `json:"verdict"`
+	End     time.Duration `json:"end_ns"` // when the final reads were complete
+
+	Missing []MissingValue `json:"missing,omitempty"` // ascending by node
+	Faults  []FaultSpan    `json:"faults,omitempty"`  // those during the trace, except crashes
+	Omitted OmittedPackets `json:"omitted,omitzero"`
+}
+
+// MissingValue says why the final read of a node lacks the value.
+type MissingValue struct {
+	Node int    `json:"node"`
+	Kind string `json:"kind"`
+	Text string `json:"text"`
+}
+
+// FaultSpan is a fault with the time during which it was in force.
+type FaultSpan struct {
+	Text   string        `json:"text"` // with the nodes that were drawn, and without times
+	From   time.Duration `json:"from_ns"`
+	Until  time.Duration `json:"until_ns"`
+	Paused []int         `json:"paused,omitempty"` // the nodes of a pause
+}
+
+// OmittedPackets counts the packets that named the value and are not in the trace.
+type OmittedPackets struct {
+	Later      int `json:"later,omitempty"`      // sent after the last event that explains the outcome
+	Duplicates int `json:"duplicates,omitempty"` // over the limit of packets
+	Others     int `json:"others,omitempty"`     // over that limit even without any duplicate
+}
+
+// NewJudgedHeader describes a run of a user's program. The spec is that of the graph, with the seed of the run.
+func NewJudgedHeader(judged Judged, graph *topology.Graph, spec topology.Spec, network Network) TraceHeader {
+	h := describeNetwork(graph, spec, network)
+	h.Seed, h.Protocol, h.Latency = spec.Seed, judgedProtocol, network.Latency.String()
+	h.Messages, h.Judged = 1, &judged
+	return h
+}
+
+// ProgramName returns what a judged program calls a node.
+func ProgramName(id int) string { return "n" + strconv.Itoa(id-1) }
+
+// Label returns the printable names of a node, or "": that in a judged program, and that in the graph file.
+func (h TraceHeader) Label(id int) string {
+	inFile := h.Table.Label(id)
+	switch {
+	case h.Judged == nil:
+		return inFile
+	case inFile == "" || inFile == ProgramName(id):
+		return ProgramName(id)
+	}
+	return ProgramName(id) + ", " + inFile
+}
+
+func (h TraceHeader) checkJudged() error {
+	if h.Synchronous || h.Membership != "" || h.Messages != 1 {
+		return errors.New("a judged run must have one message, no rounds and no membership")
+	}
+	var nodes []int
+	for i, missing := range h.Judged.Missing {
+		if i > 0 && missing.Node <= nodes[i-1] {
+			return errors.New("the nodes that lack the value must be in ascending order")
+		}
+		nodes = append(nodes, missing.Node)
+	}
+	for _, span := range h.Judged.Faults {
+		nodes = append(nodes, span.Paused...)
+	}
+	if i := slices.IndexFunc(nodes, func(id int) bool { return id < 1 || id > h.NumNodes }); i >= 0 {
+		return fmt.Errorf("unknown node %d: node IDs range from 1 to %d", nodes[i], h.NumNodes)
+	}
+	return nil
+}
+
+func (r *TraceRecord) checkJudged() error {
+	switch {
+	case r.Kind.hasPeer() && r.Peer == 0:
+		return errors.New("the peer is missing or 0")
+	case r.SenderUnknown && r.Peer != 0:
+		return errors.New("a delivery with an unknown sender cannot have a peer")
+	case (r.Kind.hasPacket() || r.Kind == Delivered && r.Peer != 0) && r.PacketID < 1:
+		return errors.New("packet_id is missing or not positive")
+	}
+	return nil
+}
+
+// maxCause is how many characters of the fault that dropped a packet a record has.
+const maxCause = 250
+
+// WriteJudged writes a record of a judged run. Fields that are zero are left out.
+func (h *Hasher) WriteJudged(r *TraceRecord) {
+	b := strconv.AppendInt(append(h.pending, `{"t":`...), int64(r.At), 10)
+	b = append(append(append(b, `,"event":"`...), r.Kind.String()...), '"')
+	b = appendField(b, "node", int64(r.Node))
+	if r.Peer != 0 {
+		b = appendField(b, "peer", int64(r.Peer))
+	}
+	switch {
+	case r.Kind.hasPacket():
+		b = append(append(append(b, `,"packet":"`...), gossip.Relay.String()...), `","message":1`...)
+	case r.Kind == Delivered:
+		b = appendJudgedDelivery(b, r)
+	case r.OneWay:
+		b = append(b, `,"one_way":true`...)
+	}
+	if r.PacketID != 0 {
+		b = appendField(b, "packet_id", int64(r.PacketID))
+	}
+	if r.Cause != "" {
+		b = appendASCII(append(b, `,"cause":`...), r.Cause, maxCause)
+	}
+	h.pending = append(b, "}\n"...)
+	h.count(r.At)
+}
+
+func appendJudgedDelivery(b []byte, r *TraceRecord) []byte {
+	b = append(b, `,"message":1`...)
+	if r.Text != "" {
+		b = appendExcerpt(append(b, `,"text":`...), r.Text)
+	}
+	if r.Hop > 0 || r.Peer == 0 && !r.SenderUnknown {
+		b = appendField(b, "hop", int64(r.Hop))
+	}
+	if len(r.Path) > 0 {
+		b = appendIDs(b, "path", r.Path)
+	}
+	if r.SenderUnknown {
+		b = appendField(append(b, `,"sender_unknown":true`...), "after", int64(r.After))
+	}
+	if r.Service != "" {
+		b = appendExcerpt(append(b, `,"service":`...), r.Service)
+	}
+	return b
+}
