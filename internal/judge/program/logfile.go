@@ -72,8 +72,8 @@ func (d *logDir) file(name string) (*logFile, error) {
 			WithHint("remove it, or keep the logs in another directory")
 	}
 	// The last two flags cover a link or a named pipe that appears after the check.
-	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC|os.O_APPEND|unix.O_NOFOLLOW|unix.O_NONBLOCK,
-		0o666)
+	const flags = os.O_WRONLY | os.O_CREATE | os.O_TRUNC | os.O_APPEND | unix.O_NOFOLLOW | unix.O_NONBLOCK
+	file, err := os.OpenFile(path, flags, 0o666)
 	if err != nil {
 		return nil, &problem.Error{Text: fmt.Sprintf("create the log %q", path), Err: withoutPath(err),
 			Hint: "keep the logs in another directory"}

@@ -23,7 +23,8 @@ func awaitExit(pid int) {
 func hasExited(pid, options int) bool {
 	for {
 		var info unix.Siginfo
-		if err := unix.Waitid(unix.P_PID, pid, &info, unix.WEXITED|unix.WNOWAIT|options, nil); err != unix.EINTR {
+		err := unix.Waitid(unix.P_PID, pid, &info, unix.WEXITED|unix.WNOWAIT|options, nil)
+		if err != unix.EINTR {
 			return err != nil || info.Signo != 0
 		}
 	}

@@ -3,6 +3,7 @@ package program
 import (
 	"io"
 	"os"
+	"path/filepath"
 	"strconv"
 	"testing"
 	"time"
@@ -25,6 +26,22 @@ func TestUnreadInput(t *testing.T) {
 
 func TestCopyIsNotTraced(t *testing.T) {
 	assert.Contains(t, readAll(t, startScript(t, "exec cat /proc/self/status")), "\nTracerPid:\t0\n")
+}
+
+// A set-user-ID file is started without tracing, as all files are where tracing is forbidden.
+func TestUntracedCopyIsMarked(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "node")
+	require.NoError(t, os.WriteFile(path, []byte("#!/bin/sh\nread -r line\n"+familyScript()), 0o700))
+	require.NoError(t, os.Chmod(path, 0o700|os.ModeSetuid))
+	g, err := Open(Command{Args: []string{path}})
+	require.NoError(t, err)
+	defer g.Close()
+	p := start(t, g, "n0")
+	_, err = io.WriteString(p, "begin\n")
+	require.NoError(t, err)
+	family := identify(t, readLine(t, p))
+	require.NoError(t, g.Close())
+	awaitState(t, family, ended)
 }
 
 func TestRestartsLeaveNoDescriptors(t *testing.T) {
