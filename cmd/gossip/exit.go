@@ -85,6 +85,12 @@ type incompleteError struct{ error }
 
 func (e incompleteError) Unwrap() error { return e.error }
 
+// settledError is the result of a command that has finished its work. It keeps its exit code after Ctrl-C, which
+// is also how the user closes the web UI.
+type settledError struct{ error }
+
+func (e settledError) Unwrap() error { return e.error }
+
 // diagnose turns an error into a report. Its kind decides the exit code.
 func diagnose(err error) errorReport {
 	if errors.Is(err, context.Canceled) {

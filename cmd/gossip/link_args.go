@@ -59,13 +59,14 @@ func latencyValue(to *fault.Latency) pflag.Value {
 }
 
 // network returns the model of the links for a graph that layout has made, and prints what it has read.
+// protocol is nil for a user's program, whose nodes may send to any node.
 func (a *linkArgs) network(c *cli, layout *topologyArgs, spec topology.Spec, graph *topology.Graph,
 	protocol *gossip.Protocol) (n sim.Network, err error) {
 	n = sim.Network{Latency: a.latency.Distribution, Between: a.between, Jitter: a.jitter,
 		Processing: a.processing, Loss: a.loss}
 	request := netmodel.Request{Placement: layout.placement, Source: a.latency.Source,
 		HasLatency: a.flags.Changed("latency"), HasBetween: n.Between.Longest() > 0,
-		HasJitter: n.Jitter.Longest() > 0, HasMembership: protocol.HasMembership()}
+		HasJitter: n.Jitter.Longest() > 0, HasMembership: protocol == nil || protocol.HasMembership()}
 	if spec.Kind == topology.File {
 		request.Graph = graph
 	}
@@ -79,7 +80,7 @@ func (a *linkArgs) network(c *cli, layout *topologyArgs, spec topology.Spec, gra
 	if note != "" && !c.quiet {
 		c.noteNetwork(note)
 	}
-	usesNumbers := a.latency.Source == netmodel.FromEdges || protocol.UsesWeights()
+	usesNumbers := a.latency.Source == netmodel.FromEdges || protocol != nil && protocol.UsesWeights()
 	if netmodel.HasEdgeNumbers(graph) && !usesNumbers && !c.quiet {
 		c.noteUnlessJSON("note: %s", netmodel.UnusedNumbersNote)
 	}

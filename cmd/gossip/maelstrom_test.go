@@ -1,103 +1,132 @@
 package main
 
 import (
+	"bufio"
+	"context"
+	"io"
+	"os"
 	"strings"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"gossip/internal/testenv"
-
+	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/judge"
+	"gossip/internal/judge/judgetest"
+	"gossip/internal/judge/verdict"
+	"gossip/internal/testenv"
 )
 
-// challenge is the test by which people compare their programs, see doc/maelstrom.md.
-func challenge(args string) trial {
-	return trial{
-		args: strings.Fields(args), workload: "broadcast", nodes: 25, latency: 100 * time.Millisecond,
-		rate: 100, duration: 20 * time.Second, recovery: func(w *workbench) { w.pause(10 * time.Second) },
-	}
-}
+// challenge has the flags of gossip judge for the test by which people compare their programs, see
+// doc/maelstrom.md. Later flags replace these.
+const challenge = "--seed 1 -n 25 --latency 100ms --rate 100 --queue-clients"
 
-// virtually makes a trial on a virtual clock, where its times do not depend on the machine.
-func virtually(t *testing.T, tr trial) (v figures) {
-	synctest.Test(t, func(t *testing.T) {
-		tr.spawn = spawnGoroutine
-		v = tr.run(t)
-	})
-	t.Log(v)
-	return v
-}
-
-func assertValid(t testing.TB, v figures) {
+// judgeMaelstrom returns the options that judge gossip maelstrom with some arguments.
+func judgeMaelstrom(t testing.TB, flags string, faults []string, args string) *judgeOptions {
 	t.Helper()
-	assert.True(t, v.acknowledged > 0 && v.lost == 0 && v.wrong == 0, "%v", v)
+	o, cmd := &judgeOptions{Config: judge.DefaultConfig()}, &cobra.Command{}
+	o.addFlags(cmd)
+	require.NoError(t, cmd.ParseFlags(strings.Fields(challenge+" "+flags)))
+	self, err := os.Executable()
+	require.NoError(t, err)
+	o.faults, o.Program = faults, append([]string{self, "maelstrom"}, strings.Fields(args)...)
+	require.NoError(t, o.complete(newCLI(newTestStreams(nil).streams), cmd.Flags(), nil))
+	return o
 }
 
-// partition cuts the nodes for which inside holds off the others, for nearly all of a trial.
-func partition(inside func(node int) bool) func(*workbench) {
-	return func(w *workbench) {
-		w.pause(w.duration / 10)
-		w.cut(func(from, to int) bool { return inside(from) != inside(to) })
-		w.pause(w.duration * 9 / 10)
-	}
+// virtually runs the nodes as goroutines on a virtual clock, where their times do not depend on the machine.
+func virtually(t *testing.T, o *judgeOptions) (result *judge.Result) {
+	args := o.Program[1:]
+	o.Start = judgetest.Starter(func(ctx context.Context, in io.Reader, out io.Writer) error {
+		s := newTestStreams(nil)
+		s.in, s.out = in, bufio.NewWriter(out)
+		root := newRootCommand(newCLI(s.streams), commandGroups(args))
+		root.SetArgs(args)
+		defer func() { assert.Empty(t, s.stderr.String()) }()
+		return root.ExecuteContext(ctx)
+	})
+	synctest.Test(t, func(t *testing.T) {
+		var err error
+		result, err = judge.Run(t.Context(), o.Config)
+		require.NoError(t, err)
+	})
+	return result
 }
+
+func assertValid(t testing.TB, r *judge.Result) {
+	t.Helper()
+	assert.Empty(t, r.Problems)
+	assert.Empty(t, r.Warnings)
+}
+
+func problemKinds(r *judge.Result) (kinds []verdict.Kind) {
+	for _, p := range r.Problems {
+		kinds = append(kinds, p.Kind)
+	}
+	return kinds
+}
+
+// The partitions of the tests last for nearly all of the workload.
+const (
+	cutOffHubs = "partition 1,2 from 300ms"
+	splitHubs  = "partition 2,4,6,8,10,12,14,16,18,20,22,24 from 300ms"
+)
 
 func TestLongMaelstromAims(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	v := virtually(t, challenge(""))
-	assertValid(t, v)
-	assert.Less(t, v.perOperation, 10.0)
-	assert.Less(t, v.median, 200*time.Millisecond)
-	assert.Less(t, v.slowest, 300*time.Millisecond)
+	r := virtually(t, judgeMaelstrom(t, "", nil, ""))
+	assertValid(t, r)
+	assert.Less(t, r.Messages.PerOperation, 10.0)
+	assert.Less(t, r.Latency.Median, int64(200))
+	assert.Less(t, r.Latency.Max, int64(300))
+	assert.Equal(t, r.Arrivals.Total, r.Arrivals.Explained)
 }
 
-// TestLongWorkbenchAgreesWithMaelstrom has the results that Maelstrom itself gave for a prototype with the
-// same protocol and topology.
-func TestLongWorkbenchAgreesWithMaelstrom(t *testing.T) {
+// TestLongJudgeAgreesWithMaelstrom has the results that Maelstrom itself gave for a prototype with the same
+// protocol and topology.
+func TestLongJudgeAgreesWithMaelstrom(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	v := virtually(t, challenge("tree 4 --param linger=0"))
-	assert.InEpsilon(t, 12.1, v.perOperation, 0.05)
-	assert.InEpsilon(t, 356*time.Millisecond, v.median, 0.15)
+	r := virtually(t, judgeMaelstrom(t, "", nil, "tree 4 --param linger=0"))
+	assert.InEpsilon(t, 12.1, r.Messages.PerOperation, 0.05)
+	assert.InEpsilon(t, 356, r.Latency.Median, 0.15)
 }
 
-// TestWorkbenchNoticesLoss: the death of its only hub cuts a star.
-func TestWorkbenchNoticesLoss(t *testing.T) {
+func TestMaelstromStarLosesValuesWithoutItsHub(t *testing.T) {
 	t.Parallel()
-	tr := challenge("star")
-	tr.duration, tr.nemesis = 3*time.Second, func(w *workbench) { w.kill(0) }
-	assert.Positive(t, virtually(t, tr).lost)
+	r := virtually(t, judgeMaelstrom(t, "--duration 1s", []string{"crash 1"}, "star"))
+	assert.Equal(t, []verdict.Kind{verdict.Missing}, problemKinds(r))
+}
+
+// maelstromCase is a run of gossip maelstrom that must be valid.
+type maelstromCase struct {
+	flags  string
+	faults []string
+	args   string
 }
 
 func TestLongMaelstromUnderFaults(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	hubs, odd := partition(func(i int) bool { return i < 2 }), partition(func(i int) bool { return i%2 == 1 })
-	for name, change := range map[string]func(*trial){
-		"both hubs are cut off": func(tr *trial) { tr.nemesis, tr.duration = hubs, 20*time.Second },
-		"each half has a hub":   func(tr *trial) { tr.nemesis = odd },
-		"the given grid":        func(tr *trial) { tr.nemesis, tr.args = hubs, []string{"given"} },
-		"g-set":                 func(tr *trial) { tr.nemesis, tr.workload = odd, "g-set" },
-		"batches overtake":      func(tr *trial) { tr.nemesis, tr.jittery = hubs, true },
-		"hub 1 dies":            func(tr *trial) { tr.nemesis = func(w *workbench) { w.kill(0) } },
-		"hub 2 dies":            func(tr *trial) { tr.nemesis = func(w *workbench) { w.kill(1) } },
-		"a node hears, and is not heard": func(tr *trial) {
-			tr.nodes, tr.nemesis = 5, func(w *workbench) {
-				w.cut(func(from, to int) bool { return from == 4 || to == 4 })
-				w.pause(3 * time.Second)
-				w.cut(func(from, _ int) bool { return from == 4 })
-				w.pause(17 * time.Second) // its retries have become rare
-			}
-		},
-		"a single node": func(tr *trial) { tr.nodes = 1 },
+	for name, tt := range map[string]maelstromCase{
+		"both hubs are cut off": {"--duration 20s", []string{cutOffHubs}, ""},
+		"each half has a hub":   {"", []string{splitHubs}, ""},
+		"the given grid":        {"", []string{cutOffHubs}, "given"},
+		"g-set":                 {"-w g-set", []string{splitHubs}, ""},
+		"batches overtake":      {"--latency exp:100ms", []string{cutOffHubs}, ""},
+		"hub 1 dies":            {"", []string{"crash 1"}, ""},
+		"hub 2 dies":            {"", []string{"crash 2"}, ""},
+		"a node hears, and is not heard": { // until its retries have become rare
+			"-n 5", []string{"partition 5 to 3s", "cut 5 -> rest from 3s to 20s"}, ""},
+		"a single node": {"-n 1", nil, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			tr := challenge("")
-			tr.duration = 3 * time.Second
-			change(&tr)
-			assertValid(t, virtually(t, tr))
+			assertValid(t, virtually(t, judgeMaelstrom(t, "--duration 3s "+tt.flags, tt.faults, tt.args)))
 		})
 	}
 }
@@ -105,34 +134,28 @@ func TestLongMaelstromUnderFaults(t *testing.T) {
 func TestLongMaelstromCounters(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	hubs, odd := partition(func(i int) bool { return i < 2 }), partition(func(i int) bool { return i%2 == 1 })
-	for name, change := range map[string]func(*trial){
-		"g-counter":        func(tr *trial) { tr.workload = "g-counter" },
-		"a long partition": func(tr *trial) { tr.nodes, tr.nemesis, tr.duration = 5, odd, 30*time.Second },
-		"batches overtake": func(tr *trial) { tr.nemesis, tr.jittery = hubs, true },
-		"a single node":    func(tr *trial) { tr.nodes = 1 },
+	for name, tt := range map[string]maelstromCase{
+		"g-counter":        {flags: "-w g-counter"},
+		"a long partition": {flags: "-n 5 --duration 30s", faults: []string{"partition 2,4 from 3s"}},
+		"batches overtake": {flags: "--latency exp:100ms", faults: []string{cutOffHubs}},
+		"a single node":    {flags: "-n 1"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			tr := challenge("--counter")
-			tr.workload, tr.duration = "pn-counter", 2*time.Second
-			change(&tr)
-			assertValid(t, virtually(t, tr))
+			o := judgeMaelstrom(t, "-w pn-counter --duration 2s "+tt.flags, tt.faults, "--counter")
+			assertValid(t, virtually(t, o))
 		})
 	}
-	tr := challenge("--counter star")
-	tr.workload, tr.duration, tr.nemesis = "g-counter", time.Second, func(w *workbench) { w.kill(0) }
-	assert.Positive(t, virtually(t, tr).wrong, "the workbench notices that a star without its hub is cut")
+	r := virtually(t, judgeMaelstrom(t, "-w g-counter --duration 1s", []string{"crash 1"}, "--counter star"))
+	assert.Equal(t, []verdict.Kind{verdict.WrongSum}, problemKinds(r), "a star without its hub is disconnected")
 }
 
 // TestLongOvertakingIsCheap: without linger dedup sends 70 relays for a broadcast, which is 35 for an operation.
 func TestLongOvertakingIsCheap(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	tr := challenge("--param linger=0")
-	tr.duration, tr.jittery = 5*time.Second, true
-	v := virtually(t, tr)
-	assertValid(t, v)
-	assert.Less(t, v.perOperation, 50.0)
+	r := virtually(t, judgeMaelstrom(t, "--duration 5s --latency exp:100ms", nil, "--param linger=0"))
+	assertValid(t, r)
+	assert.Less(t, r.Messages.PerOperation, 50.0)
 }
 
 func TestLongMaelstromWithOtherProtocols(t *testing.T) {
@@ -140,55 +163,59 @@ func TestLongMaelstromWithOtherProtocols(t *testing.T) {
 	t.Parallel()
 	for _, protocol := range []string{"flood", "antientropy", "hybrid", "plumtree"} {
 		t.Run(protocol, func(t *testing.T) {
-			tr := challenge("random 4 --protocol " + protocol)
-			tr.nodes, tr.duration, tr.nemesis = 9, 2*time.Second, partition(func(i int) bool { return i < 4 })
-			assertValid(t, virtually(t, tr))
+			assertValid(t, virtually(t, judgeMaelstrom(t, "-n 9 --duration 2s",
+				[]string{"partition 1..4 from 200ms"}, "random 4 --protocol "+protocol)))
 		})
 	}
 }
 
-// TestMaelstromProcesses has real processes, of which one is killed after a partition. It waits as long as
-// they need, so that a slow machine does not fail it.
+// TestMaelstromProcesses has real processes. A hub crashes during a partition, and restarts empty.
 func TestMaelstromProcesses(t *testing.T) {
 	t.Parallel()
-	tr := challenge("")
-	tr.spawn, tr.nodes, tr.latency, tr.duration = spawnProcess, 5, 10*time.Millisecond, time.Second
-	tr.nemesis = partition(func(i int) bool { return i%2 == 0 })
-	tr.recovery = func(w *workbench) {
-		w.awaitAll()
-		w.kill(0)
-		w.add(3, -1)
-		w.awaitAll()
-	}
-	assertValid(t, tr.run(t))
+	o := judgeMaelstrom(t, "-n 5 --latency 10ms --duration 1s --recovery 6s --timeout 1m --init-timeout 1m",
+		[]string{"partition 2,4 from 100ms", "crash 1 at 0s for 500ms"}, "")
+	r, err := o.judge(t.Context(), newCLI(newTestStreams(nil).streams))
+	require.NoError(t, err)
+	assert.Empty(t, r.Problems)
+	assert.Len(t, r.FinalReads, 5)
+	assert.Positive(t, r.Messages.Dropped)
 }
 
-// BenchmarkMaelstrom measures the defaults and their alternatives under the stand-in, with real processes.
-// Each setting takes 30 s.
+// BenchmarkMaelstrom measures the defaults of gossip maelstrom and their alternatives, with real processes. Each
+// setting takes 30 s. It also measures the judge: the rate that it reaches, and the CPU cores that it uses while
+// the workload runs, if all its CPU time is counted against that period.
 func BenchmarkMaelstrom(b *testing.B) {
-	cut, prompt := challenge(""), challenge("")
-	cut.nemesis, prompt.promptClients = partition(func(i int) bool { return i < 12 }), true
-	names, trials := []string{"default", "partition", "prompt clients"}, []trial{challenge(""), cut, prompt}
+	names := []string{"default", "partition", "prompt clients"}
+	cases := []maelstromCase{{}, {faults: []string{"partition 1..12 from 2s"}}, {flags: "--queue-clients=false"}}
 	for _, args := range []string{
 		"hubs --param linger=0", "hubs --param linger=60ms", "hubs --param linger=100ms", "hubs 3", "star",
 		"given", "given --param linger=0", "tree 4 --param linger=0",
 		"given --protocol flood --param linger=0", "given --protocol plumtree --param linger=0",
 		"given --protocol hybrid --param linger=0",
 	} {
-		names, trials = append(names, args), append(trials, challenge(args))
+		names, cases = append(names, args), append(cases, maelstromCase{args: args})
 	}
-	for i, tr := range trials {
+	for i, tt := range cases {
 		b.Run(names[i], func(b *testing.B) {
-			var v figures
-			for tr.spawn = spawnProcess; b.Loop(); {
-				tr.seed = uint64(time.Now().UnixNano())
-				v = tr.run(b)
-				assertValid(b, v)
+			for b.Loop() {
+				o, before := judgeMaelstrom(b, tt.flags, tt.faults, tt.args), ownCPUTime(b)
+				r, err := o.judge(b.Context(), newCLI(newTestStreams(nil).streams))
+				require.NoError(b, err)
+				require.Empty(b, r.Problems)
+				b.ReportMetric(0, "ns/op")
+				b.ReportMetric(r.Messages.PerOperation, "messages/op")
+				b.ReportMetric(float64(r.Latency.Median), "median-ms")
+				b.ReportMetric(float64(r.Latency.Max), "slowest-ms")
+				b.ReportMetric(100*r.Rate.Reached/r.Rate.Target, "%rate")
+				b.ReportMetric(float64(ownCPUTime(b)-before)/float64(o.Duration), "judge-cores")
 			}
-			b.ReportMetric(0, "ns/op")
-			b.ReportMetric(v.perOperation, "messages/op")
-			b.ReportMetric(float64(v.median.Milliseconds()), "median-ms")
-			b.ReportMetric(float64(v.slowest.Milliseconds()), "slowest-ms")
 		})
 	}
+}
+
+// ownCPUTime returns the CPU time of this process, without its children.
+func ownCPUTime(t testing.TB) time.Duration {
+	var usage syscall.Rusage
+	require.NoError(t, syscall.Getrusage(syscall.RUSAGE_SELF, &usage))
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }

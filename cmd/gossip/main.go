@@ -60,7 +60,7 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 		return exitFailed
 	}
 	report := diagnose(err)
-	if ctx.Err() != nil {
+	if ctx.Err() != nil && !errors.As(err, new(settledError)) {
 		report.Code = exitInterrupted
 	}
 	if report.Code == exitUsage && report.Hint == "" {

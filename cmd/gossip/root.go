@@ -65,6 +65,7 @@ func allCommands() []commandGroup {
 			{"advise", newAdviseCommand},
 			{"simulate", newSimulateCommand},
 			{"run", newRunCommand},
+			{"judge", newJudgeCommand},
 			{"replay", newReplayCommand},
 			{"reproduce", newReproduceCommand},
 			{"compare", newCompareCommand},

@@ -123,7 +123,7 @@ func (t *topologyArgs) specWithoutSize(args []string) (topology.Spec, error) {
 }
 
 // layOut generates the graph for a network of n processes. A file has its own number of nodes, which must be
-// n if n was given. hosts is 0 for a network on this machine.
+// n if n was given. hosts is 0 for a network on this machine. protocol is nil for a user's program.
 func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int,
 	protocol *gossip.Protocol) (topology.Spec, *topology.Graph, error) {
 	n, err := t.readRegions(args, n, given)
@@ -139,7 +139,7 @@ func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int,
 		err = problem.Usagef("the file has %s, not %d", text.Amount(graph.Len(), "node"), n).
 			WithHint("omit -n: the file determines the number of nodes")
 	}
-	if err == nil {
+	if err == nil && protocol != nil {
 		err = experiment.CheckWeights(protocol, graph)
 	}
 	if err == nil && spec.Kind == topology.File {

@@ -34,6 +34,22 @@ type Change struct {
 	Factor float64       `json:"factor,omitempty"`
 }
 
+// Affects reports whether the change begins a fault of the link from one node to another: a Split, Cut, Slow
+// or Reset. For other kinds it returns false.
+func (c Change) Affects(from, to int) bool {
+	switch c.Kind {
+	case Split:
+		return slices.ContainsFunc(c.Groups, func(ids []int) bool {
+			return slices.Contains(ids, from) != slices.Contains(ids, to)
+		})
+	case Cut:
+		return slices.Contains(c.Nodes, from) && slices.Contains(c.Others, to)
+	case Slow, Reset:
+		return slices.Contains(c.Nodes, from) || slices.Contains(c.Nodes, to)
+	}
+	return false
+}
+
 // Validate checks the plan for a network of n nodes. If it returns nil, Timeline succeeds with every seed. It
 // also refuses a plan that leaves no node alive, even if Timeline would spare one.
 func (p Plan) Validate(n int) error {

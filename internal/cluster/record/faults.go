@@ -55,10 +55,6 @@ func (r *Network) HidesNodes(starting []int) bool {
 	})
 }
 
-func groupOf(id int, groups [][]int) int {
-	return slices.IndexFunc(groups, func(ids []int) bool { return slices.Contains(ids, id) })
-}
-
 // ReplaceFaults ends some faults and begins others, each with a name of its own, and returns both. A link
 // setting of 0 only ends.
 func (r *Network) ReplaceFaults(isOver func(Fault) bool, begin []Fault, now time.Time) (changed []Fault) {

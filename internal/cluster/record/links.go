@@ -93,14 +93,15 @@ func (r *Network) Conditions(from, to int) (c wire.Conditions) {
 	factor := 1.0
 	for _, f := range r.Faults {
 		c.Loss, c.Processing = max(c.Loss, f.Loss), cmp.Or(c.Processing, f.Processing)
-		isFrom, isTo := slices.Contains(f.Nodes, from), slices.Contains(f.Nodes, to)
-		switch {
-		case f.Kind == fault.Split && groupOf(from, f.Groups) != groupOf(to, f.Groups),
-			f.Kind == fault.Reset && (isFrom || isTo):
+		if !f.Affects(from, to) {
+			continue
+		}
+		switch f.Kind {
+		case fault.Split, fault.Reset:
 			c.Separated = true
-		case f.Kind == fault.Cut && isFrom && slices.Contains(f.Others, to):
+		case fault.Cut:
 			c.Loss = 1
-		case f.Kind == fault.Slow && (isFrom || isTo):
+		case fault.Slow:
 			factor = max(factor, f.Factor)
 		}
 	}

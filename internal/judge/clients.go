@@ -1,0 +1,215 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"gossip/internal/judge/history"
+)
+
+// clients is the state of the workload.
+type clients struct {
+	all  []*client // those of the workload by node, and then those of the probes
+	plan []plannedOperation
+	next int // in plan
+
+	isBacklogged   bool // the next operation is due, and no client was free
+	hasReadFinally bool
+
+	ignored    oddLines // messages to clients that answer no request
+	incomplete oddLines // replies to reads without their result
+}
+
+// oddLines counts lines that are wrong, but that Maelstrom tolerates.
+type oddLines struct {
+	count int
+	first string
+}
+
+func (o *oddLines) add(in *instance, m *message) {
+	if o.count++; o.count == 1 {
+		o.first = fmt.Sprintf("line %d of %s: %s", in.lines, history.Label(in.node.id), excerpt(m.line, excerptLength))
+	}
+}
+
+// client makes one request at a time to one node. It suffers no latency, loss or partition.
+type client struct {
+	name    string
+	node    *node
+	lastID  int
+	waiting *request     // nil if the client is free
+	expired map[int]bool // the IDs of requests that timed out, and have had no reply since
+}
+
+type request struct {
+	id          int
+	from        string // the name of the client
+	call        *call
+	op          *history.Operation // nil for init and topology
+	isDisturbed bool               // see history.Operation
+	// nearMiss describes a line that looks like the reply, but that the client cannot match to the request.
+	nearMiss error
+}
+
+func (h *host) prepareClients() {
+	h.clients.plan = h.cfg.plan(h.workload)
+	for i := range 2 * len(h.nodes) {
+		n := h.nodes[i%len(h.nodes)]
+		c := &client{name: clientName(i), node: n, expired: make(map[int]bool)}
+		if h.clients.all = append(h.clients.all, c); n.client == nil {
+			n.client = c
+		} else {
+			n.prober = c
+		}
+	}
+}
+
+func (c *client) isFree() bool {
+	return c.waiting == nil && c.node.instance != nil && c.node.instance.isReady
+}
+
+// dispatch begins the operations that are due. If no client is free, they wait until one is, but not beyond the
+// end of the workload.
+func (h *host) dispatch() {
+	cs := &h.clients
+	if cs.isBacklogged && h.elapsed() >= h.cfg.Duration {
+		return
+	}
+	for cs.isBacklogged = false; cs.next < len(cs.plan); cs.next++ {
+		planned := cs.plan[cs.next]
+		if planned.at > h.elapsed() {
+			h.events.add(h.zero+planned.at, h.dispatch)
+			return
+		}
+		c := h.freeClient(planned.node)
+		if cs.isBacklogged = c == nil; cs.isBacklogged {
+			return
+		}
+		h.begin(c, planned.call, planned.argument, history.Workload)
+	}
+}
+
+// freeClient returns the client of a node, or else the next one that is free, or nil.
+func (h *host) freeClient(node int) *client {
+	for i := range h.nodes {
+		if c := h.nodes[(node-1+i)%len(h.nodes)].client; c.isFree() {
+			return c
+		}
+	}
+	return nil
+}
+
+func (h *host) probe() {
+	if h.clients.hasReadFinally {
+		return
+	}
+	for _, n := range h.nodes {
+		if n.prober.isFree() && !n.isPaused() {
+			h.begin(n.prober, h.workload.read, 0, history.Probe)
+		}
+	}
+	h.events.add(h.now+h.cfg.Probe, h.probe)
+}
+
+func (h *host) readFinally() {
+	h.clients.hasReadFinally = true
+	for _, n := range h.nodes {
+		if n.instance != nil {
+			h.begin(n.client, h.workload.read, 0, history.FinalRead)
+		}
+	}
+}
+
+// begin starts an operation.
+func (h *host) begin(c *client, call *call, argument int, purpose history.Purpose) {
+	h.tick()
+	op := &history.Operation{Node: c.node.id, Type: call.name, Purpose: purpose, BeganAt: h.elapsed(),
+		Argument: argument}
+	h.history.Operations = append(h.history.Operations, op)
+	if call == h.workload.write && h.workload.hasValues() {
+		if h.history.Adds = append(h.history.Adds, op); h.history.CanFollow() {
+			h.handedOut.Add(1)
+		}
+	}
+	var fields []string
+	if call.argument != nil {
+		fields = append(fields, call.argument(&h.history, argument))
+	}
+	h.send(c, &request{call: call, op: op, isDisturbed: c.node.isPaused()}, fields...)
+}
+
+// send writes a request to the node of a client. The fields are the parts of its body after type and msg_id.
+func (h *host) send(c *client, r *request, fields ...string) {
+	c.lastID++
+	r.id, r.from, c.waiting = c.lastID, c.name, r
+	head := `{"type":"` + r.call.name + `","msg_id":` + strconv.Itoa(r.id)
+	if len(fields) > 0 {
+		head += ","
+	}
+	in := c.node.instance
+	line := slices.Concat([]string{h.envelope(c.name, c.node.name), head}, fields, []string{"}}\n"})
+	if h.cfg.QueuesClients && len(c.node.arrivals) > 0 {
+		h.events.add(slices.Min(c.node.arrivals), func() { in.write(0, line...) })
+	} else {
+		in.write(0, line...)
+	}
+	h.expireAt(h.now+h.timeoutOf(r), c, r)
+}
+
+func (h *host) timeoutOf(r *request) time.Duration {
+	if r.op == nil {
+		return h.cfg.InitTimeout
+	}
+	return h.cfg.Timeout
+}
+
+func (h *host) expireAt(at time.Duration, c *client, r *request) {
+	h.events.add(at, func() {
+		if c.waiting == r {
+			h.expire(c, r)
+		}
+	})
+}
+
+// expire handles a request whose time is over. Many processes that start at once on few cores take long, so the
+// setup goes on while any node answers.
+func (h *host) expire(c *client, r *request) {
+	in, timeout := c.node.instance, h.timeoutOf(r)
+	switch {
+	case r.op == nil && c.node.isPaused():
+		h.expireAt(h.now+timeout, c, r)
+		return
+	case r.op == nil && h.now < h.setup.repliedAt+timeout:
+		h.expireAt(h.setup.repliedAt+timeout, c, r)
+		return
+	case r.nearMiss != nil:
+		h.fail(r.nearMiss)
+	case !r.isDisturbed && !c.node.isPaused():
+		h.fail(in.explainUnfinished(timeout))
+	}
+	if c == c.node.client && (r.op == nil || !r.isDisturbed) {
+		in.unanswered = r
+	}
+	if r.op == nil && h.err == nil {
+		h.setup.silent = in
+		h.fail(h.noSetupReplyError(in, r))
+	}
+	c.expired[r.id] = true
+	h.complete(c, history.TimedOut, fmt.Sprintf("no reply within %v", timeout))
+}
+
+// complete ends the request of a client.
+func (h *host) complete(c *client, outcome history.Outcome, failure string) {
+	r := c.waiting
+	c.waiting = nil
+	if op := r.op; op != nil {
+		op.EndedAt, op.Outcome, op.Failure, op.IsDisturbed = h.elapsed(), outcome, failure, r.isDisturbed
+	} else if outcome == history.OK {
+		h.continueSetup(c.node.instance)
+	}
+	if h.clients.isBacklogged {
+		h.dispatch()
+	}
+}

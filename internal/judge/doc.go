@@ -1,0 +1,17 @@
+// Package judge runs copies of a user's program as the nodes of a network, and decides whether they work. The
+// program speaks Maelstrom's protocol: one JSON object per line on standard input and standard output.
+//
+//	result, err := judge.Run(ctx, cfg) // err says how the program broke the protocol
+//	result.IsValid
+//
+// A run has four phases: the nodes answer init and topology; clients make requests while faults occur; the
+// network heals and recovers; each client reads once more.
+//
+// The host (host.go) keeps all state of a run behind one mutex, with one queue of timed events. It never waits
+// for a program while it holds the mutex: each process has a goroutine that reads its output and one that
+// writes its input (pipes.go). What a program can make the host store is bounded (limits.go).
+//
+// The subpackages do not depend on this one: program runs processes, service has the key-value services,
+// history is the record of a run, verdict judges it, explain follows its values, and tracefile writes one of
+// them as a trace.
+package judge

@@ -1,0 +1,130 @@
+package judge
+
+import (
+	"errors"
+	"io"
+
+	"gossip/internal/judge/explain"
+	"gossip/internal/judge/history"
+	"gossip/internal/judge/tracefile"
+	"gossip/internal/text"
+)
+
+// Explanation says how the values of a run spread, and why some were lost.
+type Explanation struct {
+	Arrivals ArrivalCounts `json:"arrivals"`
+	// LostValues has the first lost values, and after them those that never left a node before its crash.
+	LostValues []LostValue `json:"lost_values"`
+	Shown      ShownValue  `json:"shown_value"`
+
+	spread     explain.Spread // of the shown value
+	choice     string         // why it is shown
+	isFollowed bool           // see history.History.CanFollow
+}
+
+// ArrivalCounts counts how often a node got a value from elsewhere than its client.
+type ArrivalCounts struct {
+	Total     int `json:"total"`
+	Explained int `json:"explained"` // its sender is known
+}
+
+// LostValue is a value that a final read lacks.
+type LostValue struct {
+	Value     int64   `json:"value"`
+	Origin    int     `json:"origin"`
+	AtMS      float64 `json:"at_ms"`
+	IsExcused bool    `json:"excused"` // it never left its origin before that crashed
+	Missing   []Lack  `json:"missing"`
+}
+
+// Lack is an explain.Reason.
+type Lack struct {
+	Node   int                `json:"node"`
+	Name   string             `json:"name"`
+	Reason explain.ReasonKind `json:"reason"`
+	Text   string             `json:"text"`
+	From   int                `json:"from,omitempty"`
+	AtMS   float64            `json:"at_ms,omitempty"`
+	Fault  string             `json:"fault,omitempty"`
+}
+
+// ShownValue is the value that the report and the trace follow.
+type ShownValue struct {
+	LostValue
+	Arrivals []Arrival `json:"arrivals"`
+}
+
+// Arrival is an explain.Arrival.
+type Arrival struct {
+	Node    int     `json:"node"`
+	AtMS    float64 `json:"at_ms"`
+	AfterMS float64 `json:"after_ms,omitempty"`
+	From    int     `json:"from,omitempty"`
+	Hop     int     `json:"hop,omitempty"`
+	Service string  `json:"service,omitempty"`
+}
+
+func (r *Result) explain(h *history.History) {
+	explainer := explain.New(h)
+	r.Explanation = &Explanation{LostValues: []LostValue{}, isFollowed: h.CanFollow(),
+		Arrivals: ArrivalCounts{explainer.Share.Arrivals, explainer.Share.Explained}}
+	var indexes []int32
+	for _, values := range []history.Set{r.Lost, r.Excused} {
+		for index := range values.All() {
+			if len(indexes) < min(maxExplainedValues, maxReasons/h.Nodes) {
+				indexes = append(indexes, int32(index))
+			}
+		}
+	}
+	reasons := explainer.Reasons(history.NewSet(append([]int32(nil), indexes...)...))
+	for _, index := range indexes {
+		r.LostValues = append(r.LostValues, r.describe(h, int(index), reasons[int(index)]))
+	}
+	index := r.chooseValue(h, indexes)
+	r.spread = explainer.Spread(index)
+	r.Shown = ShownValue{LostValue: r.describe(h, index, r.spread.Missing), Arrivals: []Arrival{}}
+	for _, a := range r.spread.Arrivals {
+		r.Shown.Arrivals = append(r.Shown.Arrivals, Arrival{Node: a.Node, AtMS: text.Milliseconds(a.At),
+			AfterMS: text.Milliseconds(a.After), From: a.From, Hop: a.Hop, Service: a.Service})
+	}
+}
+
+// chooseValue returns the index of the value to show.
+func (r *Result) chooseValue(h *history.History, lost []int32) int {
+	if value := r.cfg.Value; value != nil {
+		if index := int(*value - h.FirstValue); index < len(h.Adds) {
+			r.choice = "The chosen value"
+			return index
+		}
+		r.Warn("value %d was never handed out, because the rate fell short", *value)
+	}
+	if len(lost) > 0 {
+		r.choice = "The first lost value"
+		return int(lost[0])
+	}
+	if r.choice = "The slowest value"; r.Latency == nil {
+		r.choice = "The first value"
+	}
+	return r.Slowest
+}
+
+func (r *Result) describe(h *history.History, index int, reasons []explain.Reason) LostValue {
+	add := h.Adds[index]
+	v := LostValue{Value: h.Value(index), Origin: add.Node, AtMS: text.Milliseconds(add.BeganAt),
+		IsExcused: r.Excused.Has(index), Missing: []Lack{}}
+	for _, reason := range reasons {
+		v.Missing = append(v.Missing, Lack{Node: reason.Node, Name: history.NodeName(reason.Node),
+			Reason: reason.Kind, Text: reason.Text, From: reason.From, AtMS: text.Milliseconds(reason.At),
+			Fault: reason.Fault})
+	}
+	return v
+}
+
+// WriteTrace writes the spread of the shown value as a trace.
+func (r *Result) WriteTrace(out io.Writer) error {
+	if r.Explanation == nil {
+		return errors.New("no value was handed out")
+	}
+	return tracefile.Write(out, tracefile.Run{Program: commandLine(r.cfg.Program), Spec: r.cfg.Spec,
+		Graph: r.cfg.Graph, Network: r.cfg.Network, Faults: r.timeline, End: r.end, Verdict: r.Summary()}, r.spread)
+}

@@ -1,0 +1,129 @@
+package history
+
+import (
+	"slices"
+	"time"
+)
+
+// History is the record of one run.
+type History struct {
+	Nodes      int
+	FirstValue int64        // the value with index 0
+	Operations []*Operation // ascending by BeganAt
+	Adds       []*Operation // those that handed out a value, by its index
+	Crashes    []Crash      // ascending by time
+
+	Packets   []Packet // ascending by SentAt
+	Services  []string // their names, see Packet.From
+	DropCause []string // see Packet.Cause
+	// TruncatedAt is when Packets reached its size limit, or 0. Packets that were sent later are missing.
+	TruncatedAt time.Duration
+}
+
+// Operation is a request of a client, and its result.
+type Operation struct {
+	Node             int
+	Type             string // of the request, such as broadcast or read
+	Purpose          Purpose
+	BeganAt, EndedAt time.Duration
+	Outcome          Outcome
+	Failure          string // unless the outcome is OK: what the node did instead, such as "no reply within 5s"
+	IsDisturbed      bool   // a fault crashed or paused the node while the request was open
+
+	Argument int // the index of an added value, or the delta of a counter
+
+	Values               Set     // the result of a read of a set, without the invented values
+	Invented, Duplicated Samples // of such a read
+	Count                int64   // the result of a read of a counter
+	Reply                string  // the beginning of a generated ID, or of an echo that differs from the request
+	Digest               string  // identifies a generated ID
+}
+
+// Purpose says why a client made a request.
+type Purpose uint8
+
+const (
+	Workload  Purpose = iota
+	FinalRead         // after the recovery
+	Probe             // only for explanations; it counts in no figure and no verdict
+)
+
+// Outcome says whether an operation took effect.
+type Outcome uint8
+
+const (
+	Open     Outcome = iota // the request has no result yet
+	OK                      // the node acknowledged it
+	Refused                 // the node replied with an error that rules out an effect
+	Failed                  // the node replied with another error; it may have taken effect
+	TimedOut                // there was no reply, perhaps because of a crash; it may have taken effect
+)
+
+// IsRead reports whether the operation is a read that the node answered.
+func (o *Operation) IsRead() bool { return o.Type == "read" && o.Outcome == OK }
+
+// Samples counts wrong values, and keeps the first few as the program wrote them.
+type Samples struct {
+	Count int
+	First []string
+}
+
+// maxSamples is how many values Samples keeps.
+const maxSamples = 3
+
+// Add counts a value. It calls write only if it keeps the value.
+func (s *Samples) Add(write func() string) {
+	if s.Count++; len(s.First) < maxSamples {
+		if value := write(); !slices.Contains(s.First, value) {
+			s.First = append(s.First, value)
+		}
+	}
+}
+
+// Crash is the end of a node's process by a fault.
+type Crash struct {
+	Node  int
+	At    time.Duration
+	Fault string
+}
+
+// NextCrash returns the first crash of a node after a time.
+func (h *History) NextCrash(node int, after time.Duration) (Crash, bool) {
+	i := slices.IndexFunc(h.Crashes, func(c Crash) bool { return c.Node == node && c.At > after })
+	if i < 0 {
+		return Crash{}, false
+	}
+	return h.Crashes[i], true
+}
+
+// Value returns the value with an index.
+func (h *History) Value(index int) int64 { return h.FirstValue + int64(index) }
+
+// Packet is a message without a client at either end. It is small, because a run can have millions.
+type Packet struct {
+	From, To int16  // a node, or -1 minus an index in History.Services
+	Type     uint16 // the same for bodies with the same type field
+	Cause    uint16 // 1 plus an index in History.DropCause if the packet was dropped, otherwise 0
+	SentAt   time.Duration
+	EndedAt  time.Duration // when it arrived or was dropped; 0 if it is in flight
+	Names    Set           // the values that its body has, see Named
+}
+
+// HasArrived reports whether the packet was passed to its receiver.
+func (p *Packet) HasArrived() bool { return p.EndedAt > 0 && p.Cause == 0 }
+
+// DroppedBy returns the fault that dropped a packet, or "".
+func (h *History) DroppedBy(p *Packet) string {
+	if p.Cause == 0 {
+		return ""
+	}
+	return h.DropCause[p.Cause-1]
+}
+
+// Service returns the name of the service that sent a packet, or "" if a node sent it.
+func (h *History) Service(p *Packet) string {
+	if p.From > 0 {
+		return ""
+	}
+	return h.Services[-1-p.From]
+}

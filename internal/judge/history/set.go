@@ -1,0 +1,91 @@
+package history
+
+import (
+	"iter"
+	"slices"
+)
+
+// Set is a set of indexes of values. Its ranges ascend and do not touch. A read or a packet that has thousands
+// of values usually needs only a few ranges. No method changes a set.
+type Set []Range
+
+// Range is the indexes from From up to, but not including, To.
+type Range struct{ From, To int32 }
+
+// NewSet returns the set of some indexes, which it sorts.
+func NewSet(indexes ...int32) (s Set) {
+	slices.Sort(indexes)
+	for _, i := range indexes {
+		s = s.extend(Range{i, i + 1})
+	}
+	return s
+}
+
+// extend adds a range that starts no earlier than the last one.
+func (s Set) extend(r Range) Set {
+	if last := len(s) - 1; last >= 0 && r.From <= s[last].To {
+		s[last].To = max(s[last].To, r.To)
+		return s
+	}
+	return append(s, r)
+}
+
+// Has reports whether the set has an index.
+func (s Set) Has(index int) bool {
+	i, _ := slices.BinarySearchFunc(s, index, func(r Range, index int) int { return int(r.To) - 1 - index })
+	return i < len(s) && int(s[i].From) <= index
+}
+
+// Len returns the number of indexes.
+func (s Set) Len() (n int) {
+	for _, r := range s {
+		n += int(r.To - r.From)
+	}
+	return n
+}
+
+// All yields the indexes in ascending order.
+func (s Set) All() iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for _, r := range s {
+			for i := r.From; i < r.To; i++ {
+				if !yield(int(i)) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// Union returns the indexes that are in either set.
+func (s Set) Union(other Set) (union Set) {
+	for len(s) > 0 || len(other) > 0 {
+		if len(s) == 0 || len(other) > 0 && other[0].From < s[0].From {
+			s, other = other, s
+		}
+		union, s = union.extend(s[0]), s[1:]
+	}
+	return union
+}
+
+// Without returns the indexes that the other set lacks.
+func (s Set) Without(other Set) (rest Set) {
+	for _, r := range s {
+		for len(other) > 0 && other[0].From < r.To {
+			if other[0].From > r.From {
+				rest = append(rest, Range{r.From, other[0].From})
+			}
+			if r.From = max(r.From, other[0].To); r.From >= r.To {
+				break // it may reach into the next range
+			}
+			other = other[1:]
+		}
+		if r.From < r.To {
+			rest = append(rest, r)
+		}
+	}
+	return rest
+}
+
+// Within returns the indexes that the other set has too.
+func (s Set) Within(other Set) Set { return s.Without(s.Without(other)) }

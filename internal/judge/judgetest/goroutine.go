@@ -1,0 +1,101 @@
+package judgetest
+
+import (
+	"context"
+	"io"
+	"sync"
+
+	"gossip/internal/judge/program"
+)
+
+// Main is the main function of a node. It must return when ctx ends, or when in or out fails. Its error is its
+// log.
+type Main func(ctx context.Context, in io.Reader, out io.Writer) error
+
+// Starter returns a starter that calls main for each process.
+func Starter(main Main) program.Starter {
+	return func(string) (program.Process, error) {
+		ctx, cancel := context.WithCancel(context.Background())
+		g := &goroutine{cancel: cancel, exited: make(chan struct{})}
+		g.stdin, g.PipeWriter = io.Pipe()
+		g.PipeReader, g.stdout = io.Pipe()
+		go func() {
+			g.err = main(ctx, g.stdin, g.stdout)
+			g.stdin.Close()
+			g.stdout.Close()
+			close(g.exited)
+		}()
+		return g, nil
+	}
+}
+
+// goroutine implements program.Process. A pause holds back its output.
+type goroutine struct {
+	*io.PipeReader
+	*io.PipeWriter
+	stdin  *io.PipeReader
+	stdout *io.PipeWriter
+	cancel context.CancelFunc
+	exited chan struct{}
+	err    error
+
+	mu      sync.Mutex
+	resumed chan struct{} // nil unless it is paused
+}
+
+func (g *goroutine) Read(b []byte) (int, error) {
+	n, err := g.PipeReader.Read(b)
+	g.mu.Lock()
+	resumed := g.resumed
+	g.mu.Unlock()
+	if resumed != nil {
+		<-resumed
+	}
+	return n, err
+}
+
+func (g *goroutine) CloseInput() { g.PipeWriter.Close() }
+
+func (g *goroutine) UnreadInput() int { return 0 }
+
+func (g *goroutine) Pause() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.resumed == nil {
+		g.resumed = make(chan struct{})
+	}
+}
+
+func (g *goroutine) Resume() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.resumed != nil {
+		close(g.resumed)
+		g.resumed = nil
+	}
+}
+
+func (g *goroutine) Kill() {
+	g.cancel()
+	g.stdin.Close()
+	g.stdout.Close()
+	g.Resume()
+}
+
+func (g *goroutine) Wait() string {
+	if <-g.exited; g.err != nil {
+		return "exited with code 1"
+	}
+	return "exited with code 0"
+}
+
+func (g *goroutine) LogTail() []string {
+	select {
+	case <-g.exited:
+		if g.err != nil {
+			return []string{g.err.Error()}
+		}
+	default:
+	}
+	return nil
+}

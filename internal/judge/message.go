@@ -1,0 +1,196 @@
+package judge
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/tidwall/gjson"
+
+	"gossip/internal/judge/history"
+	"gossip/internal/judge/service"
+	"gossip/internal/text"
+)
+
+// address is what the src or dest of a message names.
+type address struct {
+	name  string
+	kind  addressKind
+	index int // the ID of a node, or an index in clients.all or service.Names
+}
+
+type addressKind uint8
+
+const (
+	nodeAddress addressKind = iota
+	clientAddress
+	serviceAddress
+)
+
+// newAddresses returns all addresses of a network of n nodes, by name.
+func newAddresses(n int) map[string]address {
+	addresses := make(map[string]address)
+	add := func(a address) { addresses[a.name] = a }
+	for i := range n {
+		add(address{history.NodeName(i + 1), nodeAddress, i + 1})
+	}
+	for i := range 2 * n {
+		add(address{clientName(i), clientAddress, i})
+	}
+	for i, name := range service.Names() {
+		add(address{name, serviceAddress, i})
+	}
+	return addresses
+}
+
+func clientName(index int) string { return "c" + strconv.Itoa(index) }
+
+// message is one line that a node wrote.
+type message struct {
+	line      string // "" if it is blank
+	src, dest address
+	body      gjson.Result
+	bodyType  string
+	names     history.Set // the values in a body that is not for a client
+	mistake   *mistake    // unless nil, the line is no message
+}
+
+const (
+	messageForm = `a message has the form {"src": "n0", "dest": "c0", "body": {"type": ...}}`
+	logHint     = "standard output is only for messages, one JSON object per line; write logs to standard error"
+)
+
+// parse reads a line. It needs no mutex.
+func (h *host) parse(line string) message {
+	m := message{line: strings.ToValidUTF8(strings.TrimSpace(line), "\uFFFD")}
+	if m.line == "" {
+		return m
+	}
+	if !json.Valid([]byte(m.line)) { // gjson's check has no limit on the nesting
+		m.mistake = explainSyntax(m.line)
+		return m
+	}
+	if m.mistake = h.parseEnvelope(&m); m.mistake == nil {
+		h.parseBody(&m)
+	}
+	return m
+}
+
+// newMessage returns a message that the host has made.
+func (h *host) newMessage(src, dest address, body string) message {
+	m := message{line: body, src: src, dest: dest, body: gjson.Parse(body)}
+	h.parseBody(&m)
+	return m
+}
+
+func (h *host) parseBody(m *message) {
+	m.bodyType = m.body.Get("type").Str
+	if count := h.handedOut.Load(); count > 0 && m.dest.kind != clientAddress {
+		m.names = history.Named(m.body.Raw, h.cfg.FirstValue, int(count))
+	}
+}
+
+func (h *host) parseEnvelope(m *message) (wrong *mistake) {
+	envelope := gjson.Parse(m.line)
+	if !envelope.IsObject() {
+		return &mistake{"is not a JSON object", logHint + "\n" + messageForm}
+	}
+	var src, dest gjson.Result
+	var others []string
+	envelope.ForEach(func(key, value gjson.Result) bool {
+		switch key.Str {
+		case "src":
+			src = value
+		case "dest":
+			dest = value
+		case "body":
+			m.body = value
+		case "id":
+		default:
+			others = append(others, key.Str)
+		}
+		return len(others) < maxNamedFields
+	})
+	for i, field := range []gjson.Result{src, dest, m.body} {
+		if name := [...]string{"src", "dest", "body"}[i]; !field.Exists() {
+			return missingField("the message", name, others, messageForm)
+		}
+	}
+	if len(others) > 0 {
+		return &mistake{fmt.Sprintf("has the field %s outside of the body", quote(others[0])),
+			"move the field into the body, or remove it; " + messageForm}
+	}
+	if !m.body.IsObject() {
+		return &mistake{"has a body that is not a JSON object", "encode the whole message once; " + messageForm}
+	}
+	if m.src, wrong = h.lookUp("src", src); wrong == nil {
+		m.dest, wrong = h.lookUp("dest", dest)
+	}
+	return wrong
+}
+
+// lookUp returns the address in the src or dest of a message.
+func (h *host) lookUp(field string, value gjson.Result) (address, *mistake) {
+	if a, ok := h.addresses[value.Str]; ok {
+		return a, nil
+	}
+	hint := "src must be the node_id that the node got with init; store it before you reply"
+	if field == "dest" {
+		hint = fmt.Sprintf("dest must be one of the node_ids (n0 to %s), the src of a request, or a service (%s)",
+			history.NodeName(len(h.nodes)), text.Or(service.Names()))
+	}
+	return address{}, &mistake{fmt.Sprintf("has the unknown %s %s", field, excerpt(value.Raw, 40)), hint}
+}
+
+// explainSyntax says why a line is not valid JSON.
+func explainSyntax(line string) *mistake {
+	decoder := json.NewDecoder(strings.NewReader(line))
+	err := decoder.Decode(new(json.RawMessage))
+	rest := strings.TrimSpace(line[decoder.InputOffset():])
+	syntax, isSyntax := errors.AsType[*json.SyntaxError](err)
+	switch {
+	case strings.HasPrefix(line, "\uFEFF"):
+		return &mistake{"begins with a byte order mark", "write UTF-8 without a byte order mark"}
+	case strings.HasPrefix(line, "{'") || strings.HasPrefix(line, "{ src") || strings.HasPrefix(line, "b'"):
+		return &mistake{"is not JSON, but an object in the notation of a programming language",
+			"encode the message first, with json.dumps in Python or JSON.stringify in JavaScript"}
+	case line[0] != '{':
+		return &mistake{"is not JSON", logHint}
+	case err == nil && rest[0] == '{':
+		return &mistake{"has several messages without a newline between them",
+			"write each message and its newline with one call, and hold a lock if several threads write"}
+	case err == nil:
+		return &mistake{"has other text after the message", logHint}
+	case isSyntax:
+		return &mistake{fmt.Sprintf("is not valid JSON (%s at byte %d)", text.Printable(err.Error()), syntax.Offset),
+			"encode messages with a JSON library, and hold a lock if several threads write"}
+	}
+	return &mistake{"ends before its JSON is complete", "write each message on one line, without indentation"}
+}
+
+func tooLong(start []byte, limit int) message {
+	return message{line: string(start[:4*excerptLength]), mistake: &mistake{
+		"is longer than " + text.FormatSize(int64(limit)), "end each message with a newline, and split large ones"}}
+}
+
+// receive handles a line of a process.
+func (h *host) receive(in *instance, m *message) {
+	in.lines++
+	switch {
+	case m.line == "":
+	case m.mistake != nil:
+		h.fail(in.lineError(m, m.mistake))
+	case m.dest.kind == clientAddress:
+		h.receiveReply(in, m)
+	case m.src.kind == clientAddress && h.isMisaddressedReply(in, m):
+		h.fail(in.lineError(m, &mistake{"is a reply, but has the src and dest of the request",
+			"swap them: the src of a reply is the node, and its dest is the src of the request"}))
+	case m.dest.kind == serviceAddress:
+		h.callService(in, m)
+	default:
+		h.open(in) // a node that calls its peers during its setup needs their replies
+		h.transmit(in.node, m)
+	}
+}

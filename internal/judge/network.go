@@ -1,0 +1,231 @@
+package judge
+
+import (
+	"cmp"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"sync/atomic"
+	"time"
+
+	"gossip/internal/fault"
+	"gossip/internal/flags"
+	"gossip/internal/judge/service"
+	"gossip/internal/netmodel/uplink"
+	"gossip/internal/problem"
+	"gossip/internal/text"
+	"gossip/topology"
+)
+
+// network is the state of the links between all nodes.
+type network struct {
+	random                   *rand.Rand
+	latency, between, jitter fault.Sampler
+	zones                    []int // by node - 1; nil if there are none
+	services                 *service.Services
+	faultTexts               []string // by the number of the fault
+	lossText                 string
+
+	active  []fault.Change // the partitions, cuts and slow nodes
+	applied int            // the number of changes so far
+
+	backlog atomic.Int64 // see maxBacklog; the goroutines that write to the processes lower it
+	lastID  int          // of the messages to nodes
+	recorder
+}
+
+// links is the state of the links of one node.
+type links struct {
+	uplink   *uplink.Queue[*packet] // nil if its upload is unlimited
+	pumpAt   time.Duration          // when its next packet leaves the uplink
+	arrivals []time.Duration        // of the packets in flight to it; only for Config.QueuesClients
+	resetAt  time.Duration          // packets that were sent before this time are lost
+	resetBy  string
+	early    []*packet // they arrived before its first process started
+	sent     int       // packets
+}
+
+// packet is a message without a client at either end.
+type packet struct {
+	from, to *node  // nil for a service
+	src      string // as the sender wrote it
+	body     string
+	cost     int64 // its part of the backlog
+	sentAt   time.Duration
+	dueAt    time.Duration
+	record   int // the index in history.Packets, or -1
+}
+
+// crossesLink reports whether losses and the faults of links apply to the packet.
+func (p *packet) crossesLink() bool { return p.from != nil && p.to != nil && p.from != p.to }
+
+func (h *host) prepareNetwork() {
+	model, net := h.cfg.Network, &h.network
+	net.random = rand.New(rand.NewPCG(h.cfg.Spec.Seed, networkStream))
+	net.latency, net.jitter = model.Latency.Sampler(), model.Jitter.Sampler()
+	net.between = cmp.Or(model.Between, model.Latency).Sampler()
+	net.zones = topology.ZonesOf(h.cfg.Spec, h.cfg.Graph)
+	net.services, h.history.Services = service.New(h.cfg.Spec.Seed), service.Names()
+	net.lossText = "loss " + new(flags.Fraction(model.Loss)).String()
+	net.types = make(map[string]uint16)
+	for _, f := range h.cfg.Faults {
+		net.faultTexts = append(net.faultTexts, text.Printable(f.String()))
+	}
+	for i, n := range h.nodes {
+		if rate := model.Uploads.Of(i); rate > 0 {
+			n.uplink = new(uplink.Queue[*packet])
+			n.uplink.SetRates(0, rate, 0)
+		}
+	}
+}
+
+// envelope returns the start of a line for a node, up to its body.
+func (h *host) envelope(src, dest string) string {
+	h.network.lastID++
+	return `{"id":` + strconv.Itoa(h.network.lastID) + `,"src":"` + src + `","dest":"` + dest + `","body":`
+}
+
+// newPacket counts and records a message. A node may write any src, so from says who really sends it.
+func (h *host) newPacket(from *node, m *message) *packet {
+	p := &packet{from: from, src: m.src.name, body: m.body.Raw, cost: int64(len(m.line) + packetOverhead),
+		sentAt: h.now}
+	if m.dest.kind == nodeAddress {
+		p.to = h.nodes[m.dest.index-1]
+	}
+	if from != nil {
+		from.sent++
+	}
+	h.recordPacket(p, m)
+	if h.network.backlog.Add(p.cost) > maxBacklog {
+		h.fail(h.backlogError())
+	}
+	return p
+}
+
+// transmit sends a message from one node to another.
+func (h *host) transmit(from *node, m *message) {
+	p := h.newPacket(from, m)
+	if from.uplink == nil || !p.crossesLink() {
+		h.launch(p, h.arrive)
+		return
+	}
+	h.pump(from)
+	from.uplink.Add(h.now, uint64(p.to.id), len(m.line)+1, p)
+	h.pump(from)
+}
+
+// pump launches the packets that have left the uplink of a node, and waits for the next one.
+func (h *host) pump(n *node) {
+	for p, _, ok := n.uplink.Pop(h.now); ok; p, _, ok = n.uplink.Pop(h.now) {
+		h.launch(p, h.arrive)
+	}
+	if at, waits := n.uplink.Next(); waits && (n.pumpAt <= h.now || at < n.pumpAt) {
+		n.pumpAt = at
+		h.events.add(at, func() { h.pump(n) })
+	}
+}
+
+// takeUploads removes the packets that have not left the node.
+func (h *host) takeUploads(n *node) []*packet {
+	if n.uplink == nil {
+		return nil
+	}
+	h.pump(n)
+	return n.uplink.DropFlows(h.now, func(uint64) bool { return true })
+}
+
+// launch calls arrive when the latency of a packet is over.
+func (h *host) launch(p *packet, arrive func(*packet)) {
+	p.dueAt = h.now + h.drawLatency(p)
+	if h.cfg.QueuesClients && p.to != nil {
+		p.to.arrivals = append(p.to.arrivals, p.dueAt)
+	}
+	h.events.add(p.dueAt, func() { arrive(p) })
+}
+
+func (h *host) drawLatency(p *packet) time.Duration {
+	net := &h.network
+	if !p.crossesLink() {
+		return time.Duration(net.latency.Draw(net.random.Uint64()))
+	}
+	from, to := p.from.id, p.to.id
+	sampler := &net.latency
+	if net.zones != nil && net.zones[from-1] != net.zones[to-1] {
+		sampler = &net.between
+	}
+	measured, isMeasured := h.cfg.Network.Table.Between(from-1, to-1)
+	if isMeasured {
+		sampler = &net.jitter
+	}
+	factor := 1.0
+	for _, c := range net.active {
+		if c.Kind == fault.Slow && c.Affects(from, to) {
+			factor = max(factor, c.Factor)
+		}
+	}
+	return time.Duration(factor * float64(measured+time.Duration(sampler.Draw(net.random.Uint64()))))
+}
+
+// arrive passes a packet to its receiver, unless a fault drops it.
+func (h *host) arrive(p *packet) {
+	if i := slices.Index(p.to.arrivals, p.dueAt); i >= 0 {
+		p.to.arrivals = slices.Delete(p.to.arrivals, i, i+1)
+	}
+	h.network.noteDelay(h.now - p.dueAt)
+	if cause := h.dropCause(p); cause != "" {
+		h.drop(p, cause)
+	} else if in := p.to.instance; in == nil { // it has not started yet
+		p.to.early = append(p.to.early, p)
+	} else {
+		h.deliver(in, p)
+	}
+}
+
+// deliver writes a packet to a process, or holds it until the process can take it.
+func (h *host) deliver(in *instance, p *packet) {
+	if in.node.isPaused() || !in.isOpen && p.from != nil {
+		in.held = append(in.held, p)
+		return
+	}
+	h.recordEnd(p, "")
+	in.write(p.cost, h.envelope(p.src, in.node.name), p.body, "}\n")
+}
+
+func (h *host) drop(p *packet, cause string) {
+	h.recordEnd(p, cause)
+	h.network.backlog.Add(-p.cost)
+}
+
+// open lets packets from nodes reach a process.
+func (h *host) open(in *instance) {
+	if !in.isOpen {
+		in.isOpen = true
+		h.release(in)
+	}
+}
+
+// release delivers the held packets that a process can take now.
+func (h *host) release(in *instance) {
+	held := in.held
+	in.held = nil
+	for _, p := range held {
+		h.deliver(in, p)
+	}
+}
+
+// callService sends a request to a service, and its reply back. Both have latency, but no fault drops them.
+func (h *host) callService(in *instance, m *message) {
+	name, line, number := m.dest, m.line, in.lines
+	h.launch(h.newPacket(in.node, m), func(p *packet) {
+		h.recordEnd(p, "")
+		h.network.backlog.Add(-p.cost)
+		body, err := h.network.services.Handle(name.name, in.node.name, []byte(p.body))
+		if err != nil {
+			h.fail(in.errorf(problem.HintOf(err), ": %s refuses line %d of its output (%s):\n%s",
+				name.name, number, text.Printable(err.Error()), excerpt(line, excerptLength)))
+			return
+		}
+		reply := h.newMessage(name, h.addresses[in.node.name], string(body))
+		h.launch(h.newPacket(nil, &reply), h.arrive)
+	})
+}

@@ -1,0 +1,161 @@
+package judge
+
+import (
+	"bufio"
+	"bytes"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"gossip/internal/judge/program"
+)
+
+// pipes is the standard input and output of a process. Any goroutine may use it.
+type pipes struct {
+	process program.Process
+	killed  chan struct{}
+	kill    func()
+	ended   chan struct{} // closed when all output has been read
+	wake    chan struct{} // has a value if there may be new input
+
+	backlog atomic.Int64 // the cost of the input that the process has not taken
+
+	mu         sync.Mutex
+	input      []string // parts of lines
+	inputCost  int64
+	unfinished unfinishedLine
+	listener   func(message) // unless nil, it gets the messages instead of the host
+}
+
+// unfinishedLine is output that no newline has ended yet.
+type unfinishedLine struct {
+	start string // its first bytes; "" if there is no such output
+	since time.Time
+}
+
+const (
+	bufferSize = 16 << 10
+	// exitGrace is how long a process may take to exit after it has closed its output.
+	exitGrace = time.Second
+)
+
+func newPipes(process program.Process) *pipes {
+	p := &pipes{process: process, killed: make(chan struct{}), ended: make(chan struct{}),
+		wake: make(chan struct{}, 1)}
+	p.kill = sync.OnceFunc(func() {
+		close(p.killed)
+		process.Kill()
+	})
+	return p
+}
+
+// write queues the parts of a line for the process. It never blocks.
+func (p *pipes) write(cost int64, parts ...string) {
+	p.backlog.Add(cost)
+	p.mu.Lock()
+	p.input, p.inputCost = append(p.input, parts...), p.inputCost+cost
+	p.mu.Unlock()
+	select {
+	case p.wake <- struct{}{}:
+	default:
+	}
+}
+
+// writeInput passes the queued lines to the process, until it is killed. If the process has closed its input,
+// they are discarded.
+func (h *host) writeInput(in *instance) {
+	out := bufio.NewWriterSize(in.process, bufferSize)
+	var parts []string
+	for isKilled := false; !isKilled; {
+		select {
+		case <-in.wake:
+		case <-in.killed:
+			isKilled = true
+		}
+		in.mu.Lock()
+		parts, in.input = in.input, parts[:0]
+		cost := in.inputCost
+		in.inputCost = 0
+		in.mu.Unlock()
+		for _, part := range parts {
+			_, _ = out.WriteString(part) // the reader reports an exit, and the clients report silence
+		}
+		_ = out.Flush()
+		clear(parts)
+		in.backlog.Add(-cost)
+		h.network.backlog.Add(-cost)
+	}
+}
+
+// readOutput passes the lines of a process to the host, and then reports its end.
+func (h *host) readOutput(in *instance) {
+	limit := min(maxLineSize, maxLinesSize/len(h.nodes))
+	buffer := make([]byte, 0, bufferSize)
+	var messages []message
+	for err := error(nil); err == nil; {
+		buffer = slices.Grow(buffer, bufferSize/2)
+		old, n := len(buffer), 0
+		n, err = in.process.Read(buffer[old:cap(buffer)])
+		buffer = buffer[:old+n]
+		if end := bytes.LastIndexByte(buffer[old:], '\n'); end >= 0 {
+			for line := range bytes.Lines(buffer[:old+end+1]) {
+				messages = append(messages, h.parse(string(line)))
+			}
+			buffer = buffer[:copy(buffer, buffer[old+end+1:])]
+		}
+		in.noteUnfinished(buffer, len(messages) > 0)
+		if len(buffer) > limit {
+			messages, err = append(messages, tooLong(buffer, limit)), bufio.ErrTooLong
+		}
+		h.pass(in, messages)
+		clear(messages)
+		messages = messages[:0]
+	}
+	close(in.ended)
+	h.reportEnd(in)
+}
+
+func (p *pipes) noteUnfinished(rest []byte, isNew bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if isNew || p.unfinished.start == "" {
+		p.unfinished.since = time.Now()
+	}
+	p.unfinished.start = strings.TrimSpace(string(rest[:min(len(rest), bufferSize)]))
+}
+
+func (h *host) pass(in *instance, messages []message) {
+	in.mu.Lock()
+	listener := in.listener
+	in.mu.Unlock()
+	if listener != nil {
+		for _, m := range messages {
+			listener(m)
+		}
+		return
+	}
+	h.do(func() {
+		for i := 0; i < len(messages) && in.node.instance == in && h.err == nil; i++ {
+			h.tick()
+			h.receive(in, &messages[i])
+		}
+	})
+}
+
+// reportEnd fails the run because the output of a process has ended, unless the host has killed it.
+func (h *host) reportEnd(in *instance) {
+	exited := make(chan string, 1)
+	h.tasks.Go(func() { exited <- in.process.Wait() })
+	how := "closed its standard output"
+	select {
+	case how = <-exited:
+	case <-time.After(exitGrace):
+	}
+	h.do(func() {
+		if in.node.instance == in {
+			h.fail(h.endedError(in, how))
+		}
+	})
+}

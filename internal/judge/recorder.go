@@ -1,0 +1,82 @@
+package judge
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"gossip/internal/judge/history"
+)
+
+// recorder counts the packets, and keeps them in the history while that has space.
+type recorder struct {
+	packets, dropped int
+	bytes            int64
+
+	size  int               // of the recorded packets, see maxRecordSize
+	types map[string]uint16 // from 1; types beyond maxPacketTypes share 0
+
+	arrived int
+	delay   time.Duration // by which the host was late, summed over the packets that arrived
+}
+
+// The bytes that a history.Packet and each of its ranges take.
+const (
+	recordedPacketSize = 48
+	recordedRangeSize  = 8
+)
+
+// recordPacket counts a new packet, and records it if the workload has values to follow.
+func (h *host) recordPacket(p *packet, m *message) {
+	r := &h.network.recorder
+	r.packets++
+	r.bytes += int64(len(m.line))
+	p.record = -1
+	if h.zero == 0 || !h.workload.hasValues() || h.history.TruncatedAt > 0 {
+		return
+	}
+	if r.size += recordedPacketSize + recordedRangeSize*cap(m.names); r.size > maxRecordSize {
+		h.history.TruncatedAt = h.elapsed()
+		return
+	}
+	end := func(n *node, service address) int16 {
+		if n == nil {
+			return int16(-1 - service.index)
+		}
+		return int16(n.id)
+	}
+	p.record = len(h.history.Packets)
+	h.history.Packets = append(h.history.Packets, history.Packet{From: end(p.from, m.src), To: end(p.to, m.dest),
+		Type: r.typeNumber(m.bodyType), SentAt: h.elapsed(), Names: m.names})
+}
+
+func (r *recorder) typeNumber(name string) uint16 {
+	name = name[:min(len(name), excerptLength)]
+	if r.types[name] == 0 && len(r.types) < maxPacketTypes {
+		r.types[strings.Clone(name)] = uint16(len(r.types) + 1)
+	}
+	return r.types[name]
+}
+
+// recordEnd notes that a packet has arrived, or else which fault has dropped it.
+func (h *host) recordEnd(p *packet, cause string) {
+	if cause != "" {
+		h.network.dropped++
+	}
+	if p.record < 0 {
+		return
+	}
+	h.tick()
+	record := &h.history.Packets[p.record]
+	if record.EndedAt = h.elapsed(); cause != "" {
+		if !slices.Contains(h.history.DropCause, cause) {
+			h.history.DropCause = append(h.history.DropCause, cause)
+		}
+		record.Cause = uint16(1 + slices.Index(h.history.DropCause, cause))
+	}
+}
+
+func (r *recorder) noteDelay(late time.Duration) { r.arrived, r.delay = r.arrived+1, r.delay+late }
+
+// meanDelay returns how much longer than their latency the packets took, because the host was busy.
+func (r *recorder) meanDelay() time.Duration { return r.delay / time.Duration(max(r.arrived, 1)) }

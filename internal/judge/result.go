@@ -1,0 +1,142 @@
+package judge
+
+import (
+	"strings"
+	"time"
+
+	"gossip/internal/fault"
+	"gossip/internal/judge/history"
+	"gossip/internal/judge/verdict"
+	"gossip/internal/sim"
+	"gossip/internal/text"
+)
+
+// Result is the verdict on a run, with its figures. Its fields are the JSON output; doc/judge.md describes them.
+type Result struct {
+	IsValid bool `json:"valid"` // there are no problems, and so all limits are met
+	verdict.Verdict
+	Limits []Check `json:"limits"`
+
+	Availability float64  `json:"availability"` // the fraction of the operations that succeeded
+	Rate         Rate     `json:"rate"`
+	Messages     Messages `json:"messages"`
+	Down         []int    `json:"down"` // the nodes that are down at the end, and so have no final read
+
+	*Explanation          // nil for a workload without values
+	Run          Settings `json:"run"`
+
+	cfg      Config
+	timeline fault.Timeline
+	end      time.Duration
+}
+
+// Rate is in operations per second, without the final reads.
+type Rate struct {
+	Target  float64 `json:"target"`
+	Reached float64 `json:"reached"`
+}
+
+// Messages counts the messages without a client at either end, those of services and dropped ones included.
+type Messages struct {
+	Total        int     `json:"total"`
+	Dropped      int     `json:"dropped"`
+	Bytes        int64   `json:"bytes"`
+	PerOperation float64 `json:"per_op"`
+}
+
+// Settings repeats what was run.
+type Settings struct {
+	Program  []string `json:"program"`
+	Workload string   `json:"workload"`
+	Topology string   `json:"topology"`
+	Nodes    int      `json:"num_nodes"`
+	Seed     uint64   `json:"seed"`
+	Latency  string   `json:"latency"`
+	sim.NetworkTexts
+	Loss       float64  `json:"loss"`
+	Faults     []string `json:"faults"`
+	DurationMS float64  `json:"duration_ms"`
+	RecoveryMS float64  `json:"recovery_ms"`
+}
+
+// The deviations from which a result warns that its figures are distorted.
+const (
+	lowRate   = 0.95
+	highDelay = 10 * time.Millisecond
+)
+
+// result judges a finished run.
+func (h *host) result() *Result {
+	cfg, net := h.cfg, &h.network
+	r := &Result{Verdict: h.workload.judge(&h.history), Down: []int{}, Run: cfg.settings(),
+		cfg: cfg, timeline: h.timeline, end: h.elapsed()}
+	operations := float64(max(r.Operations.Total, 1))
+	r.Availability = float64(r.Operations.OK) / operations
+	r.Rate = Rate{Target: cfg.Rate, Reached: cfg.Rate * float64(h.clients.next) / float64(len(h.clients.plan))}
+	r.Messages = Messages{Total: net.packets, Dropped: net.dropped, Bytes: net.bytes,
+		PerOperation: float64(net.packets) / operations}
+	for _, n := range h.nodes {
+		if n.instance == nil {
+			r.Down = append(r.Down, n.id)
+		}
+	}
+	r.checkLimits(cfg.Limits)
+	r.IsValid = len(r.Problems) == 0
+	h.addWarnings(r)
+	if h.workload.hasValues() && len(h.history.Adds) > 0 {
+		r.explain(&h.history)
+	}
+	return r
+}
+
+func (c *Config) settings() Settings {
+	s := Settings{Program: c.Program, Workload: c.Workload, Topology: c.Spec.Kind, Nodes: c.Graph.Len(),
+		Seed: c.Spec.Seed, Latency: c.Network.Latency.String(), NetworkTexts: c.Network.Texts(),
+		Loss: c.Network.Loss, Faults: []string{},
+		DurationMS: text.Milliseconds(c.Duration), RecoveryMS: text.Milliseconds(c.Recovery)}
+	for _, f := range c.Faults {
+		s.Faults = append(s.Faults, f.String())
+	}
+	return s
+}
+
+func (h *host) addWarnings(r *Result) {
+	if r.Rate.Reached < lowRate*r.Rate.Target {
+		r.Warn("the rate fell short, because all clients were waiting for replies or their nodes were down; " +
+			"a program that batches then needs more messages per operation")
+	}
+	if delay := h.network.meanDelay(); delay > highDelay {
+		r.Warn("the machine was overloaded: on average, messages took %s longer than their latency",
+			text.ShortTime(delay))
+	}
+	if i := h.clients.incomplete; i.count > 0 {
+		r.Warn("%s had no result, and counted as failed; the first was %s", text.Count(i.count, "read"), i.first)
+	}
+	if i := h.clients.ignored; i.count > 0 {
+		r.Warn("clients ignored %s that answered no open request; the first was %s",
+			text.Count(i.count, "message"), i.first)
+	}
+	if at := h.history.TruncatedAt; at > 0 {
+		r.Warn("packets after %s were too many to record, so later arrivals and losses are not explained; "+
+			"the verdict and the figures are complete", history.Time(at))
+	}
+}
+
+// Summary returns the verdict in one line.
+func (r *Result) Summary() string {
+	if r.IsValid {
+		return "valid"
+	}
+	return "invalid: " + r.Problems[0].Text
+}
+
+// commandLine returns the program and its arguments as a shell would take them.
+func commandLine(args []string) string {
+	words := make([]string, len(args))
+	for i, arg := range args {
+		if words[i] = arg; arg == "" || strings.ContainsAny(arg, " \t\n'\"$;&|<>()*?\\") {
+			words[i] = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
+		}
+	}
+	return strings.Join(words, " ")
+}

@@ -1,0 +1,83 @@
+package judge
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+)
+
+// This file finds out why a node does not answer.
+
+const (
+	flushHint = "flush standard output after each message: print(..., flush=True) in Python, " +
+		"fflush(stdout) in C, or Flush on a buffered writer"
+	// examinationTime is how long a process gets to exit after its input was closed.
+	examinationTime = time.Second
+)
+
+// explainUnfinished returns an error if a process has long had output without a newline, and otherwise nil.
+func (in *instance) explainUnfinished(timeout time.Duration) error {
+	in.mu.Lock()
+	unfinished := in.unfinished
+	in.mu.Unlock()
+	if unfinished.start == "" || time.Since(unfinished.since) < timeout/2 {
+		return nil
+	}
+	hint := `end each message with a newline ("\n"), and then flush standard output`
+	switch {
+	case unfinished.start[0] != '{':
+		hint = logHint
+	case json.NewDecoder(strings.NewReader(unfinished.start)).Decode(new(json.RawMessage)) != nil:
+		hint = "the output stops inside a message; " + flushHint
+	}
+	return in.errorf(hint, ": line %d of its output does not end with a newline:\n%s", in.lines+1,
+		excerpt(unfinished.start, excerptLength))
+}
+
+// noSetupReplyError describes a node that has answered neither init nor topology in time.
+func (h *host) noSetupReplyError(in *instance, r *request) error {
+	hint := "reply with " + r.form(in.node) + "\n" + flushHint
+	isReply := func(line string) bool { return strings.Contains(line, `"`+r.call.name+`_ok"`) }
+	switch {
+	case in.process.UnreadInput() > 0:
+		return in.errorf("read messages from standard input, line by line; if the program needs longer to "+
+			"start, build it beforehand or raise --init-timeout",
+			" did not read its %s request within %v", r.call.name, h.cfg.InitTimeout)
+	case in.lines == 0 && slices.ContainsFunc(in.process.LogTail(), isReply):
+		hint = "the reply is in the log; write messages to standard output\n" + flushHint
+	}
+	return in.errorf(hint, " did not reply to %s with %[1]s_ok within %v", r.call.name, h.cfg.InitTimeout)
+}
+
+// examine closes the input of a process that has not answered a request. Most programs then exit, which flushes
+// their output. If the reply appears, examine returns an error that says so. The run must be finished.
+func (h *host) examine(ctx context.Context, in *instance) error {
+	if in.process.UnreadInput() > 0 {
+		return nil // it is busy or blocked
+	}
+	var replies atomic.Int32
+	var hasReplied atomic.Bool
+	r := in.unanswered
+	in.mu.Lock()
+	in.listener = func(m message) {
+		if m.mistake == nil && m.dest.kind == clientAddress {
+			replies.Add(1)
+			hasReplied.CompareAndSwap(false, m.body.Get("in_reply_to").Int() == int64(r.id))
+		}
+	}
+	in.mu.Unlock()
+	in.process.CloseInput()
+	select {
+	case <-in.ended:
+	case <-ctx.Done():
+	case <-time.After(examinationTime):
+	}
+	if isMerelySlow := in.lateReplies > 0 && replies.Load() == 1; !hasReplied.Load() || isMerelySlow {
+		return nil
+	}
+	return in.errorf(flushHint+"\nalso handle each line when it arrives, instead of reading all input first",
+		" does not flush its output: its reply to %s appeared only after its input was closed", r.call.name)
+}

@@ -1,0 +1,213 @@
+package verdict
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"gossip/internal/judge/history"
+	"gossip/internal/text"
+)
+
+// Values counts the values of a set. A value is known once it is acknowledged or a read has returned it.
+type Values struct {
+	Attempted    int `json:"attempted"`
+	Acknowledged int `json:"acknowledged"`
+	Known        int `json:"known"`
+	Stable       int `json:"stable"`        // known, and in every final read that was answered
+	Lost         int `json:"lost"`          // known, and missing from a final read
+	Excused      int `json:"lost_in_crash"` // the same, but it never left its node before that crashed
+}
+
+// SetRead counts the values of a final read.
+type SetRead struct {
+	Values     int `json:"values"`
+	Missing    int `json:"missing"`
+	Invented   int `json:"invented"`
+	Duplicated int `json:"duplicated"`
+}
+
+// Latency has quantiles of the stable latency in whole ms, as Maelstrom defines it: the time from when a value
+// is known to the start of the last read, at any node, that lacks it.
+type Latency struct {
+	Min    int64 `json:"min"`
+	Median int64 `json:"median"`
+	P95    int64 `json:"p95"`
+	P99    int64 `json:"p99"`
+	Max    int64 `json:"max"`
+}
+
+// Set judges a run of the broadcast or g-set workload.
+func Set(h *history.History) Verdict {
+	v := newVerdict(h)
+	finals := v.checkFinalReads(h)
+	reads := slices.DeleteFunc(slices.Clone(h.Operations), func(op *history.Operation) bool {
+		return !op.IsRead() || op.Purpose == history.Probe
+	})
+	acknowledged, known, knownAt := findKnown(h, reads)
+	var lacking, stable history.Set
+	for _, read := range finals {
+		if read.IsRead() {
+			lacking, stable = lacking.Union(known.Without(read.Values)), known
+		}
+	}
+	stable = stable.Without(lacking)
+	v.Excused = findExcused(h, reads, lacking)
+	v.Lost = lacking.Without(v.Excused)
+	v.Values = &Values{Attempted: len(h.Adds), Acknowledged: acknowledged.Len(), Known: known.Len(),
+		Stable: stable.Len(), Lost: v.Lost.Len(), Excused: v.Excused.Len()}
+	v.checkMissing(finals)
+	v.checkContents(reads)
+	v.checkRefusals(h, known)
+	if len(v.Problems) == 0 && len(stable) == 0 {
+		v.Reject(NoSuccess, nil, "no value is in the final reads, so the run shows nothing about the program")
+	}
+	v.measureLatency(reads, stable, knownAt)
+	return v
+}
+
+// findKnown returns the acknowledged values, the known ones, and by index when each became known.
+func findKnown(h *history.History, reads []*history.Operation) (acknowledged, known history.Set,
+	knownAt []time.Duration) {
+	knownAt = make([]time.Duration, len(h.Adds))
+	byEnd := slices.SortedFunc(slices.Values(reads), func(a, b *history.Operation) int {
+		return int(a.EndedAt - b.EndedAt)
+	})
+	for _, read := range byEnd {
+		for i := range read.Values.Without(known).All() {
+			knownAt[i] = read.EndedAt
+		}
+		known = known.Union(read.Values)
+	}
+	var indexes []int32
+	for i, add := range h.Adds {
+		if add.Outcome != history.OK {
+			continue
+		}
+		if indexes = append(indexes, int32(i)); !known.Has(i) || add.EndedAt < knownAt[i] {
+			knownAt[i] = add.EndedAt
+		}
+	}
+	acknowledged = history.NewSet(indexes...)
+	return acknowledged, known.Union(acknowledged), knownAt
+}
+
+// findExcused returns those of the lacking values that never left their node before it crashed: no packet that
+// names them arrived elsewhere, and no read returned them at another node or after the crash.
+func findExcused(h *history.History, reads []*history.Operation, lacking history.Set) history.Set {
+	crashedAt := make(map[int]time.Duration) // by index
+	var indexes []int32
+	for i := range lacking.All() {
+		if crash, ok := h.NextCrash(h.Adds[i].Node, h.Adds[i].BeganAt); ok {
+			crashedAt[i], indexes = crash.At, append(indexes, int32(i))
+		}
+	}
+	excused := history.NewSet(indexes...)
+	seen := func(values history.Set, node int, at time.Duration) {
+		for i := range values.Within(excused).All() {
+			if node != h.Adds[i].Node || at > crashedAt[i] {
+				excused = excused.Without(history.NewSet(int32(i)))
+			}
+		}
+	}
+	for _, read := range reads {
+		seen(read.Values, read.Node, read.BeganAt)
+	}
+	for i := 0; i < len(h.Packets) && len(excused) > 0; i++ {
+		if p := &h.Packets[i]; p.HasArrived() && p.From != p.To {
+			seen(p.Names, int(p.To), p.EndedAt)
+		}
+	}
+	return excused
+}
+
+func (v *Verdict) checkMissing(finals []*history.Operation) {
+	var nodes []int
+	for i, read := range finals {
+		if !read.IsRead() {
+			continue
+		}
+		missing := v.Lost.Without(read.Values).Len()
+		v.FinalReads[i].SetRead = &SetRead{Values: read.Values.Len(), Missing: missing,
+			Invented: read.Invented.Count, Duplicated: read.Duplicated.Count}
+		if missing > 0 {
+			nodes = append(nodes, read.Node)
+		}
+	}
+	if len(nodes) > 0 {
+		v.Reject(Missing, nodes, "%s of %s missing from the final read of %s",
+			text.Thousands(v.Values.Lost), text.CountWere(v.Values.Known, "value"), history.Label(nodes...))
+	}
+}
+
+// checkContents rejects invented values in any read, and duplicates in a final one.
+func (v *Verdict) checkContents(reads []*history.Operation) {
+	var invented, duplicated, duplicatedEarlier offenders
+	for _, read := range reads {
+		if read.Invented.Count > 0 {
+			invented.add(read)
+		}
+		switch {
+		case read.Duplicated.Count == 0:
+		case read.Purpose == history.FinalRead:
+			duplicated.add(read)
+		default:
+			duplicatedEarlier.add(read)
+		}
+	}
+	if read := invented.first; read != nil {
+		hint := ""
+		if strings.ContainsAny(read.Invented.First[0], `".[{`) {
+			hint = "; a read must return each value as the integer that the client sent"
+		}
+		v.Reject(Invented, invented.nodes, "%s returned values that no client had sent, such as %s%s",
+			invented.amount("read"), text.And(read.Invented.First), hint)
+	}
+	if read := duplicated.first; read != nil {
+		v.Reject(Duplicated, duplicated.nodes, "the final read of %s has values more than once, such as %s; "+
+			"Maelstrom accepts duplicates, but a node should store each value once",
+			history.Label(duplicated.nodes...), text.And(read.Duplicated.First))
+	} else if read := duplicatedEarlier.first; read != nil {
+		v.Warn("%s had values more than once, such as %s, but no final read has",
+			duplicatedEarlier.amount("read"), text.And(read.Duplicated.First))
+	}
+}
+
+// checkRefusals warns of values that a node refused and then stored.
+func (v *Verdict) checkRefusals(h *history.History, known history.Set) {
+	var stored offenders
+	for i, add := range h.Adds {
+		if add.Outcome == history.Refused && known.Has(i) {
+			stored.add(add)
+		}
+	}
+	if add := stored.first; add != nil {
+		v.Warn("%s took effect despite an error code that rules this out; for example, value %d got %s",
+			stored.amount("request"), h.Value(add.Argument), add.Failure)
+	}
+}
+
+func (v *Verdict) measureLatency(reads []*history.Operation, stable history.Set, knownAt []time.Duration) {
+	if len(stable) == 0 {
+		return
+	}
+	byIndex := make([]int64, len(knownAt))
+	unmeasured := stable
+	for _, read := range slices.Backward(reads) {
+		lacked := unmeasured.Without(read.Values)
+		for i := range lacked.All() {
+			byIndex[i] = max(0, read.BeganAt-knownAt[i]).Milliseconds()
+		}
+		unmeasured = unmeasured.Without(lacked)
+	}
+	var latencies []int64
+	v.Slowest = int(stable[0].From)
+	for i := range stable.All() {
+		if latencies = append(latencies, byIndex[i]); byIndex[i] > byIndex[v.Slowest] {
+			v.Slowest = i
+		}
+	}
+	slices.Sort(latencies)
+	at := func(percent int) int64 { return latencies[min(len(latencies)*percent/100, len(latencies)-1)] }
+	v.Latency = &Latency{Min: at(0), Median: at(50), P95: at(95), P99: at(99), Max: at(100)}
+}

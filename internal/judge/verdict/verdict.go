@@ -1,0 +1,163 @@
+package verdict
+
+import (
+	"fmt"
+	"slices"
+
+	"gossip/internal/judge/history"
+	"gossip/internal/text"
+)
+
+// Verdict says what is wrong with a run. The run is valid if there are no problems.
+type Verdict struct {
+	Problems   []Problem  `json:"problems"`
+	Warnings   []string   `json:"warnings"`
+	Operations Operations `json:"operations"`
+
+	Values     *Values     `json:"values,omitempty"`     // of a set
+	Latency    *Latency    `json:"latency_ms,omitempty"` // of a set; nil if no value is stable
+	Sum        *Sum        `json:"sum,omitempty"`        // of a counter
+	FinalReads []FinalRead `json:"final_reads,omitempty"`
+
+	Lost    history.Set `json:"-"` // the values that fail the run
+	Excused history.Set `json:"-"` // those that never left a node before it crashed
+	Slowest int         `json:"-"` // the index of the value with the largest latency
+}
+
+// Problem is one reason why a run is invalid.
+type Problem struct {
+	Kind  Kind   `json:"kind"`
+	Text  string `json:"text"`
+	Nodes []int  `json:"nodes,omitempty"` // ascending
+}
+
+// Kind is a class of problems. Its values are part of the JSON output.
+type Kind string
+
+const (
+	Missing     Kind = "missing"      // a final read lacks a value
+	Invented    Kind = "invented"     // a read has a value that no client had handed out
+	Duplicated  Kind = "duplicated"   // a final read has a value twice, or an ID was generated twice
+	Silent      Kind = "silent"       // a live node did not answer
+	WrongSum    Kind = "wrong-sum"    // a final read of a counter is impossible
+	WrongEcho   Kind = "wrong-echo"   // an echo differs from its request
+	NoSuccess   Kind = "no-success"   // no request of some type succeeded
+	LimitMissed Kind = "limit-missed" // a figure is worse than the user allows
+)
+
+// Operations counts the requests of the clients by outcome, final reads included.
+type Operations struct {
+	Total    int `json:"total"`
+	OK       int `json:"ok"`
+	Errors   int `json:"errors"`
+	TimedOut int `json:"timed_out"`
+}
+
+// FinalRead describes the last read of a node. A node that is down at the end has none.
+type FinalRead struct {
+	Node       int    `json:"node"`
+	Name       string `json:"name"`
+	IsAnswered bool   `json:"answered"`
+	Failure    string `json:"failure,omitempty"`
+
+	*SetRead        // nil unless a read of a set was answered
+	Value    *int64 `json:"value,omitempty"` // of a counter
+}
+
+// Reject adds a problem.
+func (v *Verdict) Reject(kind Kind, nodes []int, format string, args ...any) {
+	v.Problems = append(v.Problems, Problem{kind, fmt.Sprintf(format, args...), nodes})
+}
+
+// Warn adds a remark that does not make the run invalid.
+func (v *Verdict) Warn(format string, args ...any) {
+	v.Warnings = append(v.Warnings, fmt.Sprintf(format, args...))
+}
+
+// newVerdict counts the operations, and applies the rule of all workloads: each type of request must succeed
+// at least once.
+func newVerdict(h *history.History) Verdict {
+	v := Verdict{Problems: []Problem{}, Warnings: []string{}}
+	var firsts []*history.Operation // of each type
+	succeeded := make(map[string]bool)
+	for _, op := range h.Operations {
+		if op.Purpose == history.Probe {
+			continue
+		}
+		v.Operations.add(op.Outcome)
+		if _, isKnown := succeeded[op.Type]; !isKnown {
+			firsts = append(firsts, op)
+		}
+		succeeded[op.Type] = succeeded[op.Type] || op.Outcome == history.OK
+	}
+	for _, op := range firsts {
+		if !succeeded[op.Type] {
+			v.Reject(NoSuccess, nil, "no %s request succeeded; the first, to %s, got %s",
+				op.Type, history.Label(op.Node), op.Failure)
+		}
+	}
+	if v.Operations.Total == 0 {
+		v.Reject(NoSuccess, nil, "no request was made, because no node was up while the workload ran")
+	}
+	return v
+}
+
+func (o *Operations) add(outcome history.Outcome) {
+	o.Total++
+	switch outcome {
+	case history.OK:
+		o.OK++
+	case history.TimedOut:
+		o.TimedOut++
+	default:
+		o.Errors++
+	}
+}
+
+// checkFinalReads lists the final reads by node, and rejects the run if one was not answered. It returns them
+// in the same order.
+func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operation) {
+	for _, op := range h.Operations {
+		if op.Purpose == history.FinalRead {
+			reads = append(reads, op)
+		}
+	}
+	slices.SortFunc(reads, func(a, b *history.Operation) int { return a.Node - b.Node })
+	var silent offenders
+	for _, op := range reads {
+		v.FinalReads = append(v.FinalReads, FinalRead{Node: op.Node, Name: history.NodeName(op.Node),
+			IsAnswered: op.IsRead(), Failure: op.Failure})
+		if !op.IsRead() {
+			silent.add(op)
+		}
+	}
+	switch {
+	case silent.first != nil:
+		v.Reject(Silent, silent.nodes, "%s did not answer the final read (%s: %s)",
+			history.Label(silent.nodes...), history.NodeName(silent.first.Node), silent.first.Failure)
+	case len(reads) == 0:
+		v.Reject(Silent, nil, "no node was up for a final read")
+	}
+	return reads
+}
+
+// offenders collects the operations that break one rule.
+type offenders struct {
+	count int
+	first *history.Operation
+	nodes []int // ascending
+}
+
+func (o *offenders) add(op *history.Operation) {
+	if o.count++; o.first == nil {
+		o.first = op
+	}
+	if i, has := slices.BinarySearch(o.nodes, op.Node); !has {
+		o.nodes = slices.Insert(o.nodes, i, op.Node)
+	}
+}
+
+// amount writes the number of operations and their nodes, as in "3 reads of nodes 1, 2 (n0, n1)".
+func (o *offenders) amount(thing string) string {
+	return text.Count(o.count, thing) + " of " + history.Label(o.nodes...)
+}
