@@ -3,7 +3,9 @@ package judgetest
 import (
 	"context"
 	"io"
+	"math/rand/v2"
 	"sync"
+	"time"
 
 	"gossip/internal/judge/program"
 )
@@ -52,6 +54,14 @@ func (g *goroutine) Read(b []byte) (int, error) {
 		<-resumed
 	}
 	return n, err
+}
+
+// handlingTime is the most that a write takes. Without it, a virtual clock would give many events the same time.
+const handlingTime = time.Millisecond
+
+func (g *goroutine) Write(b []byte) (int, error) {
+	time.Sleep(rand.N(handlingTime))
+	return g.PipeWriter.Write(b)
 }
 
 func (g *goroutine) CloseInput() { g.PipeWriter.Close() }
