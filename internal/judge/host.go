@@ -49,15 +49,19 @@ func Run(ctx context.Context, cfg Config) (*Result, error) {
 		return nil, err
 	}
 	h := newHost(cfg)
+	if err := h.run(ctx); err != nil {
+		return nil, err
+	}
+	return h.result(), nil
+}
+
+func (h *host) run(ctx context.Context) error {
 	err := h.runPhases(ctx)
 	if suspect := h.finish(); suspect != nil && ctx.Err() == nil {
 		err = cmp.Or(h.examine(ctx, suspect), err)
 	}
 	h.stop()
-	if err := cmp.Or(ctx.Err(), h.addLogTail(err)); err != nil {
-		return nil, err
-	}
-	return h.result(), nil
+	return cmp.Or(ctx.Err(), addLogTail(err))
 }
 
 // newHost takes a valid config.

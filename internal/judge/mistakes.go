@@ -74,7 +74,7 @@ func (h *host) endedError(in *instance, how string) error {
 }
 
 // addLogTail adds the end of a process's log to an error about it. The process must have ended.
-func (h *host) addLogTail(err error) error {
+func addLogTail(err error) error {
 	e, ok := errors.AsType[nodeError](err)
 	if !ok {
 		return err

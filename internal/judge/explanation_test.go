@@ -1,0 +1,158 @@
+package judge
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/fault"
+	"gossip/internal/judge/explain"
+	"gossip/internal/judge/history"
+)
+
+// TestNoEdgeIsGuessed compares every explained arrival with what the node knows about its sender.
+func TestNoEdgeIsGuessed(t *testing.T) {
+	t.Parallel()
+	acknowledges := func(n *testNode, m *testMessage) bool {
+		if m.Body.Type == "gossip" {
+			n.send(m.Src, body{"type": "gossip_ok", "values": m.Body.Values})
+		}
+		return false
+	}
+	ownTypes, oneType := func(step string) string { return step }, func(string) string { return "gossip" }
+	for name, tt := range map[string]struct {
+		behaviors []behavior
+		fault     string
+		probe     time.Duration
+		low, high float64 // the fraction of the arrivals that is explained
+	}{
+		"floods":                  {with(floods), "", 0, 1, 1},
+		"acknowledges values":     {with(acknowledges, floods), "", 0, 1, 1},
+		"syncs":                   {with(syncs()), "partition 50% from 1s to 2s", 0, 1, 1},
+		"floods and syncs":        {with(floods, syncs()), "crash 5 at 2s for 500ms", 0, 1, 1},
+		"compresses":              {with(compresses()), "", 0, 0, 0},
+		"floods and compresses":   {with(floods, compresses()), "", 0, 0.01, 0.9},
+		"sends ranges":            {with(sendsRanges()), "", 0, 0.01, 0.9},
+		"offers":                  {with(offers(ownTypes)), "", 0, 1, 1},
+		"offers with one type":    {with(offers(oneType)), "", 0, 0.1, 0.9},
+		"the same, and is probed": {with(offers(oneType)), "", 20 * time.Millisecond, 0.9, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			tr := trial{behaviors: tt.behaviors, change: func(c *Config) {
+				c.Network.Latency, c.Probe = fault.Uniform(20*time.Millisecond, 200*time.Millisecond), tt.probe
+				c.Duration, c.Rate = 3*time.Second, 30
+			}}
+			if tt.fault != "" {
+				tr.faults = []string{tt.fault}
+			}
+			h, err := tr.run(t)
+			require.NoError(t, err)
+			explainer, edges := explain.New(&h.history), 0
+			for index := range h.history.Adds {
+				spread := explainer.Spread(index)
+				for _, a := range spread.Arrivals {
+					if a.From == 0 {
+						assert.True(t, a.After < a.At && a.Hop == 0 && a.Packet == -1, "%+v", a)
+						continue
+					}
+					edges++
+					senders := tr.senders[fmt.Sprint(history.NodeName(a.Node), " ", spread.Value)]
+					assert.Contains(t, senders, history.NodeName(a.From), "value %d, %+v", spread.Value, a)
+				}
+			}
+			assert.Equal(t, edges, explainer.Share.Explained)
+			share := float64(edges) / float64(explainer.Share.Arrivals)
+			assert.True(t, tt.low <= share && share <= tt.high, "%+v", explainer.Share)
+		})
+	}
+}
+
+// TestReasons has one value, which node 2 of a line of 4 gets from its client at 0s.
+func TestReasons(t *testing.T) {
+	t.Parallel()
+	const neverSent = "never sent: no packet to it named the value"
+	const unnamed = "unknown: no packet to it named the value, but this program also sends values in other forms"
+	for name, tt := range map[string]struct {
+		behaviors []behavior
+		fault     string
+		change    func(*Config)
+		reasons   map[int]string // patterns, by node
+		isExcused bool
+	}{
+		"a partition": {behaviors: with(floods), fault: "partition 1,2 to 1s", reasons: map[int]string{
+			3: `^dropped by partition 1,2 from 0s to 1s: one copy, from node 2 \(n1\) at 0.10.s$`, 4: neverSent}},
+		"loss": {behaviors: with(syncs()), change: func(c *Config) { c.Network.Loss = 1 }, reasons: map[int]string{
+			1: `^dropped by loss 100%: 23 copies, the last from node 2`, 3: "^dropped", 4: neverSent}},
+		"a deaf node": {behaviors: with(at("n2", on("gossip", ignore)), floods), reasons: map[int]string{
+			3: `^received and not kept: from node 2 \(n1\) at 0.10.s$`, 4: neverSent}},
+		"an origin that forgets": {behaviors: with(on("broadcast", func(n *testNode, m *testMessage) {
+			n.reply(m, nil)
+		})), reasons: map[int]string{1: neverSent, 2: "^received and not kept: its client", 3: neverSent, 4: neverSent}},
+		"a crash": {behaviors: with(floods), fault: "crash 3 at 1s for 1s", reasons: map[int]string{
+			3: `^lost in a crash at 1.000s \(crash 3 at 1s for 1s\)$`}},
+		"a crash of the origin": {behaviors: with(floods), fault: "crash 2 at 1s for 1s", reasons: map[int]string{
+			2: "^lost in a crash"}},
+		"a node that is down": {behaviors: with(floods), fault: "crash 4 at 50ms for 1s", reasons: map[int]string{
+			4: "^dropped by crash 4 at 50ms for 1s: one copy, from node 3"}},
+		"a crash before it left": {behaviors: with(syncs()), fault: "crash 2 at 10ms for 1s", isExcused: true,
+			reasons: map[int]string{1: neverSent, 2: "^lost in a crash", 3: neverSent, 4: neverSent}},
+		"too little time": {behaviors: with(floods),
+			change:  func(c *Config) { c.Network.Latency = fault.Constant(5 * time.Second) },
+			reasons: map[int]string{4: `^still in flight: node 3 \(n2\) sent it at 5.00.s$`}},
+		"hidden values": {behaviors: with(compresses()), fault: "partition 4 to 1h",
+			change:  func(c *Config) { c.Faults, c.Network.Latency = nil, fault.Constant(5*time.Second) },
+			reasons: map[int]string{4: unnamed}},
+		"small values": {behaviors: with(floods), fault: "partition 4 to 1s", change: func(c *Config) { c.FirstValue = 0 },
+			reasons: map[int]string{4: "^unknown: values below 100,000"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			tr := trial{behaviors: tt.behaviors, nodes: 4, kind: "line", change: func(c *Config) {
+				c.Rate, c.Spec.Seed = 0.25, seedWithOrigin(t, c, 2)
+				if tt.change != nil {
+					tt.change(c)
+				}
+			}}
+			if tt.fault != "" {
+				tr.faults = []string{tt.fault}
+			}
+			r := tr.result(t)
+			require.Len(t, r.LostValues, 1)
+			assert.Equal(t, r.LostValues[0], r.Shown.LostValue)
+			assert.Equal(t, tt.isExcused, r.Shown.IsExcused)
+			assert.Equal(t, tt.isExcused, r.Values.Lost == 0)
+			assert.Len(t, r.Shown.Missing, len(tt.reasons))
+			for _, lack := range r.Shown.Missing {
+				require.Contains(t, tt.reasons, lack.Node, lack.Text)
+				assert.Regexp(t, tt.reasons[lack.Node], lack.Text)
+			}
+		})
+	}
+}
+
+// seedWithOrigin returns a seed whose first operation goes to a node.
+func seedWithOrigin(t *testing.T, cfg *Config, node int) uint64 {
+	w, err := lookupWorkload(cfg.Workload)
+	require.NoError(t, err)
+	for c := *cfg; ; c.Spec.Seed++ {
+		if c.plan(w)[0].node == node {
+			return c.Spec.Seed
+		}
+	}
+}
+
+func TestChosenValue(t *testing.T) {
+	t.Parallel()
+	r := (&trial{behaviors: with(floods), nodes: 4, kind: "line", change: func(c *Config) {
+		c.Value, c.Spec.Seed = new(int64(1_000_000)), seedWithOrigin(t, c, 1)
+	}}).result(t)
+	require.Len(t, r.Shown.Arrivals, 3)
+	for i, a := range r.Shown.Arrivals {
+		assert.Equal(t, Arrival{Node: i + 2, From: i + 1, Hop: i + 1, AtMS: a.AtMS}, a)
+		assert.InDelta(t, 100*(i+1), a.AtMS, 5)
+	}
+}
