@@ -56,10 +56,11 @@ func (c *cli) nodesExcept(words []string, prefix string) (offers []cobra.Complet
 	return append(offers, offerNames(names, prefix, ids)...)
 }
 
+const maxOffers = 10_000 // shells take too long for more
+
 // offerNames lists the names of some nodes, or of all if ids is nil, each after a prefix. It omits names
 // that are ambiguous.
 func offerNames(names nodename.Table, prefix string, ids []int) (offers []cobra.Completion) {
-	const maxOffers = 10_000 // shells take too long for more
 	isAmbiguous := names.Ambiguous()
 	for id := 1; id <= names.Len() && len(offers) < maxOffers; id++ {
 		_, isWanted := slices.BinarySearch(ids, id)
@@ -119,5 +120,11 @@ func completeTracedNodes(_ *cobra.Command, args []string, word string) (
 	if err != nil {
 		return nil, nodesDirective
 	}
-	return offerNames(trace.Header().Table, listBefore(word), nil), nodesDirective
+	header := trace.Header()
+	var inProgram nodename.Table
+	for id := 1; header.Judged != nil && id <= min(header.NumNodes, maxOffers); id++ {
+		inProgram.Names = append(inProgram.Names, sim.ProgramName(id))
+	}
+	prefix := listBefore(word)
+	return append(offerNames(inProgram, prefix, nil), offerNames(header.Table, prefix, nil)...), nodesDirective
 }

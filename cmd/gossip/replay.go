@@ -10,6 +10,7 @@ import (
 	"os"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -22,6 +23,8 @@ import (
 	"gossip/internal/sim"
 	"gossip/internal/text"
 )
+
+const createTraceHint = "create a trace with gossip simulate --trace FILE or gossip judge --trace FILE"
 
 type replayOptions struct {
 	file        string
@@ -36,11 +39,14 @@ func newReplayCommand(c *cli) *cobra.Command {
 	var opts replayOptions
 	cmd := &cobra.Command{
 		Use:   "replay FILE",
-		Short: "Replay the trace of a simulation",
+		Short: "Replay the trace of a simulation or of a judged program",
 		Long: `
-Replay a trace file written by gossip simulate --trace. On a terminal, the trace opens in the web UI. With
---plain, or if standard output is not a terminal, the command prints one line per event and a summary. With
--o json, it prints the lines of the trace file unchanged.
+Replay a trace file written by gossip simulate --trace or gossip judge --trace. On a terminal, the trace opens
+in the web UI. With --plain, or if standard output is not a terminal, the command prints one line per event
+and a summary. With -o json, it prints the lines of the trace file unchanged.
+
+The trace of a judged program follows one value, and its summary says why nodes lack that value. --node also
+accepts the program's names for its nodes: n0 is node 1. A replay never starts the program.
 
 --from, --until and --node select the events to print. The summary covers all events up to --until. These
 flags imply --plain, and so do a --message other than 1 and a trace without messages.
@@ -56,7 +62,7 @@ A trace that was modified or truncated is reported as an error.
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := flags.Text(&opts.file, "", fileNoun).Set(args[0]); err != nil {
 				return problem.Usagef("FILE is empty: %v", err).
-					WithHint("create a trace with gossip simulate --trace FILE")
+					WithHint(createTraceHint)
 			}
 			return runReplay(cmd.Context(), c, &opts)
 		},
@@ -93,7 +99,7 @@ func runReplay(ctx context.Context, c *cli, opts *replayOptions) error {
 	}
 	if bad, ok := errors.AsType[*sim.TraceError](err); ok {
 		return problem.WithHint(fmt.Errorf("%s, %w", opts.file, bad),
-			"create a valid trace with gossip simulate --trace FILE")
+			"create a valid trace with gossip simulate --trace FILE or gossip judge --trace FILE")
 	}
 	return err
 }
@@ -105,7 +111,7 @@ func openTrace(ctx context.Context, path string) (*os.File, error) {
 	}
 	if err != nil {
 		return nil, problem.Usagef("read the trace %s: %v", path, errors.Unwrap(err)).
-			WithHint("create a trace with gossip simulate --trace FILE")
+			WithHint(createTraceHint)
 	}
 	return file, nil
 }
@@ -118,7 +124,7 @@ func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions) 
 	}
 	if info.IsDir() {
 		return problem.Usagef("%s is a directory", opts.file).
-			WithHint("give a trace file written by gossip simulate --trace")
+			WithHint("give a trace file written by gossip simulate --trace or gossip judge --trace")
 	}
 	onPage := opts.page.given() || c.outTerminal && !c.wantsJSON()
 	if opts.plain || opts.from+opts.until != "" || len(opts.nodes) > 0 || opts.message != 1 {
@@ -152,8 +158,13 @@ func checkTrace(ctx context.Context, file io.ReadSeeker) (sim.TraceHeader, error
 }
 
 // nodeIDs reads the values of --node.
-func (o *replayOptions) nodeIDs(h *sim.TraceHeader) (nodes []gossip.NodeID, _ error) {
+func (o *replayOptions) nodeIDs(h *sim.TraceHeader) (nodes []gossip.NodeID, err error) {
 	for _, list := range o.nodes {
+		if h.Judged != nil {
+			if list, err = replaceProgramNames(list, h); err != nil {
+				return nil, err
+			}
+		}
 		ids, err := h.FindAll(list)
 		if problem.HintOf(err) == text.NodesHint { // there is no network to list
 			err = problem.WithHint(err, fmt.Sprintf("the node IDs of this trace are 1 to %d", h.NumNodes))
@@ -242,8 +253,11 @@ func replayPlain(ctx context.Context, c *cli, in io.Reader, opts *replayOptions)
 	}
 	lines := replayLines{cli: c, header: &header, page: c.page(), tally: newReplayTally(opts.message)}
 	lines.page.Label = header.Label
+	if header.Judged != nil {
+		lines.judged = newJudgedText(&header, lines.page)
+	}
 	if c.wantsJSON() {
-		if err := c.printJSON(header); err != nil {
+		if err := lines.printHeader(reader.HeaderLine()); err != nil {
 			return err
 		}
 	}
@@ -278,6 +292,17 @@ type replayLines struct {
 	header *sim.TraceHeader
 	page   text.Page
 	tally  *replayTally
+	judged *judgedText // nil for a simulation
+}
+
+// printHeader prints the first line unchanged, so that its hash still matches, unless that could control a
+// terminal.
+func (l *replayLines) printHeader(line []byte) error {
+	if content := strings.TrimSuffix(string(line), "\n"); text.Printable(content) != content {
+		return l.printJSON(l.header)
+	}
+	_, err := l.out.Write(line)
+	return err
 }
 
 func (l *replayLines) print(r *sim.TraceRecord) error {
@@ -285,7 +310,13 @@ func (l *replayLines) print(r *sim.TraceRecord) error {
 		_, err := l.out.Write(r.Raw)
 		return err
 	}
-	l.printf("%14s  %s\n", traceTime(l.header, r.At, r.Round), recordText(r, l.page))
+	var description string
+	if l.judged != nil {
+		description = l.judged.record(r)
+	} else {
+		description = recordText(r, l.page)
+	}
+	l.printf("%14s  %s\n", traceTime(l.header, r.At, r.Round), description)
 	return nil
 }
 
@@ -293,6 +324,9 @@ func (l *replayLines) print(r *sim.TraceRecord) error {
 func (l *replayLines) finish(end *sim.TraceEnd) error {
 	if !l.wantsJSON() {
 		l.printf("\n")
+		if l.judged != nil {
+			return l.judged.summary(l.tally, end).Write(l.out)
+		}
 		return l.tally.table(l.header, end).Write(l.out)
 	}
 	if end != nil {

@@ -19,6 +19,8 @@ type replayTally struct {
 	round    int64
 	accepted int // messages
 
+	unknownSenders int // deliveries in a judged run
+
 	message int                    // the number of the message that is followed
 	holders map[gossip.NodeID]bool // the living nodes that have it
 	crashed map[gossip.NodeID]bool
@@ -36,8 +38,11 @@ func (t *replayTally) add(r *sim.TraceRecord) {
 	switch r.Kind {
 	case sim.Delivered:
 		t.accepted = max(t.accepted, r.Message)
-		if r.Message == t.message {
+		if r.Message == t.message && !t.crashed[r.Node] {
 			t.holders[r.Node] = true
+		}
+		if r.SenderUnknown {
+			t.unknownSenders++
 		}
 	case sim.Crashed:
 		t.crashed[r.Node] = true
@@ -49,7 +54,6 @@ func (t *replayTally) add(r *sim.TraceRecord) {
 
 // table sums up a run. end is nil if the trace was not read to its end.
 func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *text.Table {
-	count := func(kind sim.RecordKind) string { return text.Thousands(t.counts[kind]) }
 	var table text.Table
 	table.Row("run", fmt.Sprintf("%s, %s, %s, seed %d",
 		text.Printable(h.Protocol), text.Printable(h.Topology), text.Amount(h.NumNodes, "node"), h.Seed))
@@ -62,14 +66,11 @@ func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *text.Table {
 	if len(t.crashed) > 0 {
 		table.Row("crashed", text.Thousands(len(t.crashed))+" at the end")
 	}
-	table.Row("packets", fmt.Sprintf("%s sent, %s received, %s lost",
-		count(sim.Sent), count(sim.Received), count(sim.Lost)))
+	table.Row("packets", t.packets())
 	if t.accepted > 0 {
 		table.Row("messages", fmt.Sprintf("%s accepted, delivered %s",
 			text.Thousands(t.accepted), text.Count(t.counts[sim.Delivered], "time")))
-		living := h.NumNodes - len(t.crashed)
-		table.Row(fmt.Sprintf("message %d", t.message), fmt.Sprintf("at %s of %s live nodes (%s)",
-			text.Thousands(len(t.holders)), text.Thousands(living), text.Percent(len(t.holders), living)))
+		table.Row(fmt.Sprintf("message %d", t.message), t.coverage(h))
 	}
 	if end != nil {
 		table.Row("sha256", text.Printable(end.Hash))
@@ -77,9 +78,23 @@ func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *text.Table {
 	return &table
 }
 
+func (t *replayTally) packets() string {
+	count := func(kind sim.RecordKind) string { return text.Thousands(t.counts[kind]) }
+	return fmt.Sprintf("%s sent, %s received, %s lost", count(sim.Sent), count(sim.Received), count(sim.Lost))
+}
+
+func (t *replayTally) coverage(h *sim.TraceHeader) string {
+	living := h.NumNodes - len(t.crashed)
+	return fmt.Sprintf("at %s of %s live nodes (%s)",
+		text.Thousands(len(t.holders)), text.Thousands(living), text.Percent(len(t.holders), living))
+}
+
 func traceTime(h *sim.TraceHeader, at time.Duration, round int64) string {
 	if h.Synchronous {
 		return fmt.Sprintf("round %d", round)
+	}
+	if h.Judged != nil {
+		return fmt.Sprintf("%.6f s", at.Seconds())
 	}
 	return fmt.Sprintf("%d.%06d ms", at/time.Millisecond, at%time.Millisecond)
 }

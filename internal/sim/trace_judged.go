@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
+	"unicode/utf16"
 
 	"gossip/internal/gossip"
 	"gossip/topology"
@@ -48,6 +50,22 @@ type OmittedPackets struct {
 	Later      int `json:"later,omitempty"`      // sent after the last event that explains the outcome
 	Duplicates int `json:"duplicates,omitempty"` // over the limit of packets
 	Others     int `json:"others,omitempty"`     // over that limit even without any duplicate
+}
+
+// String says which packets are left out, or returns "".
+func (o OmittedPackets) String() string {
+	var parts []string
+	add := func(count int, one, several, why string) {
+		if count == 1 {
+			parts = append(parts, "1 "+one+" "+why)
+		} else if count > 1 {
+			parts = append(parts, fmt.Sprintf("%d %s %s", count, several, why))
+		}
+	}
+	add(o.Later, "later packet", "later packets", "that changed nothing")
+	add(o.Duplicates, "duplicate", "duplicates", "over the limit of packets")
+	add(o.Others, "lost or ineffective packet", "lost or ineffective packets", "over the limit")
+	return strings.Join(parts, "; ")
 }
 
 // NewJudgedHeader describes a run of a user's program. The spec is that of the graph, with the seed of the run.
@@ -152,4 +170,18 @@ func appendJudgedDelivery(b []byte, r *TraceRecord) []byte {
 		b = appendExcerpt(append(b, `,"service":`...), r.Service)
 	}
 	return b
+}
+
+// escapeNonASCII returns the same JSON in ASCII, which is safe to print on a terminal.
+func escapeNonASCII(line []byte) (escaped []byte) {
+	for _, r := range string(line) {
+		if r <= '~' {
+			escaped = append(escaped, byte(r))
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			escaped = fmt.Appendf(escaped, `\u%04x`, unit)
+		}
+	}
+	return escaped
 }

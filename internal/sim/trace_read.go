@@ -73,7 +73,7 @@ type TraceReader struct {
 	line        int           // number of the last line that was read
 	at          time.Duration // time of the last record
 	header      TraceHeader
-	headerHash  string
+	headerLine  []byte
 	packetKinds []*gossip.PacketKind
 	recordsHash hash.Hash
 	record      TraceRecord
@@ -102,7 +102,7 @@ func NewTraceReader(in io.Reader) (*TraceReader, error) {
 	if err != nil {
 		return nil, &TraceError{1, fmt.Errorf("invalid trace header: %w", err)}
 	}
-	r.headerHash, r.packetKinds = hashOf(line), packetKindsOf(r.header)
+	r.headerLine, r.packetKinds = slices.Clone(line), packetKindsOf(r.header)
 	return r, nil
 }
 
@@ -127,6 +127,9 @@ func withLineEnds(data []byte, atEnd bool) (int, []byte, error) {
 }
 
 func (r *TraceReader) Header() TraceHeader { return r.header }
+
+// HeaderLine returns the first line with its line end. It may contain any character.
+func (r *TraceReader) HeaderLine() []byte { return r.headerLine }
 
 // End returns the last line. Call it after Next has returned io.EOF.
 func (r *TraceReader) End() TraceEnd { return r.end }
@@ -234,7 +237,7 @@ func (r *TraceReader) checkEnd(line []byte) error {
 		err = fmt.Errorf("unknown end reason %.40q", r.end.Reason)
 	case r.end.Records != records:
 		err = fmt.Errorf("the end record counts %d records, but the trace has %d", r.end.Records, records)
-	case r.end.Header != r.headerHash:
+	case r.end.Header != hashOf(r.headerLine):
 		err = errors.New("the header was modified: hash mismatch")
 	case r.end.Hash != hex.EncodeToString(r.recordsHash.Sum(nil)):
 		err = errors.New("the records were modified: hash mismatch")

@@ -97,6 +97,9 @@ func NewTraceWriter(out io.Writer, header TraceHeader) (*Hasher, error) {
 	if err != nil {
 		return nil, fmt.Errorf("write the trace header: %w", err)
 	}
+	if header.Judged != nil {
+		line = escapeNonASCII(line)
+	}
 	line = append(line, '\n')
 	if _, err := out.Write(line); err != nil {
 		return nil, err
