@@ -48,6 +48,9 @@ func TestLongThePage(t *testing.T) {
 			test(newTab(t, ctx, Options{Token: "secret"}))
 		})
 	}
+	t.Run("a judged program", func(t *testing.T) {
+		replayAJudgedRun(newTab(t, ctx, Options{Token: "secret", Trace: writeJudgedTrace(t)}))
+	})
 	t.Run("a real network", func(t *testing.T) { sendToRealNodes(newTab(t, ctx, realProgram(t))) })
 	t.Run("real keys and estimates", func(t *testing.T) { followRealValues(newTab(t, ctx, realProgram(t))) })
 }

@@ -1,11 +1,12 @@
 // Package web has the page on which one sees gossip spread.
 //
 // The page shows recordings. A Recording has everything that happened in a run, so the page can draw any of
-// its moments, and going back costs no more than going on. It is made from a trace of the simulator, or from
-// what real nodes report; the page does not know which.
+// its moments, and going back costs no more than going on. It is made from a trace, or from what real nodes
+// report.
 //
-//	from_trace.go  a simulation, made here or read from a file
-//	from_nodes.go  real processes, started here or found running
+//	from_trace.go   a simulation, made here or read from a file
+//	from_judged.go  one value in a user's program, read from a file; the program itself is never started
+//	from_nodes.go   real processes, started here or found running
 //
 // The files in page are what the browser gets: modules without a build step, and a library for charts.
 //

@@ -45,18 +45,7 @@ func readTrace(in io.Reader) (*Recording, error) {
 		return nil, err
 	}
 	h := trace.Header()
-	if h.NumNodes > maxNodes {
-		return nil, problem.Usagef("the web UI shows at most %d nodes, but this run has %d",
-			maxNodes, h.NumNodes).
-			WithHint("use fewer nodes, or run gossip simulate without --ui")
-	}
-	spec := topology.Spec{Kind: h.Topology, N: h.NumNodes, Values: h.Values, Path: h.Path, Seed: h.Seed,
-		File: h.File, ZoneSizes: h.ZoneSizes}
-	graph, err := topology.Generate(spec)
-	if err == nil && graph.Len() != h.NumNodes {
-		err = problem.Usagef("%s has changed since the run: it has %d nodes, but the run had %d",
-			h.Path, graph.Len(), h.NumNodes)
-	}
+	graph, spec, err := graphOf(h)
 	if err != nil {
 		return nil, err
 	}
@@ -67,34 +56,65 @@ func readTrace(in io.Reader) (*Recording, error) {
 		r.Round, r.flight = roundLength, 0
 	}
 	r.setGraph(graph, spec)
+	if h.Judged != nil {
+		return readJudged(trace, &r.Recording)
+	}
+	add := func(record *sim.TraceRecord) error {
+		r.add(record)
+		return nil
+	}
 	if h.Membership != "" {
 		protocol, err := catalog.NewProtocolOver(h.Membership, h.Protocol, h.Params)
 		if err != nil {
 			return nil, problem.AsUsage(err)
 		}
-		r.setMembership(protocol)
+		if r.setMembership(protocol); r.Members != nil {
+			add = r.addWithMembers
+		}
 	}
-	for {
-		record, err := trace.Next()
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		if err != nil {
-			return nil, err
-		}
-		if r.Members == nil {
-			r.add(record)
-		} else if err := r.addWithMembers(record); err != nil {
-			return nil, err
-		}
-		if len(r.Packets.Kind) > maxPackets {
-			return nil, problem.Usagef("the run has more than %d packets, too many to show", maxPackets).
-				WithHint("use fewer nodes, or a protocol that sends fewer packets")
-		}
+	if err := r.readRecords(trace, add); err != nil {
+		return nil, err
 	}
 	r.End = r.time(trace.End().At)
 	r.keepInFlight()
 	return &r.Recording, nil
+}
+
+// graphOf generates the graph of a trace again.
+func graphOf(h sim.TraceHeader) (*topology.Graph, topology.Spec, error) {
+	spec := topology.Spec{Kind: h.Topology, N: h.NumNodes, Values: h.Values, Path: h.Path, Seed: h.Seed,
+		File: h.File, ZoneSizes: h.ZoneSizes}
+	if h.NumNodes > maxNodes {
+		return nil, spec, problem.Usagef("the web UI shows at most %d nodes, but this run has %d",
+			maxNodes, h.NumNodes).
+			WithHint("use fewer nodes, or run gossip simulate without --ui")
+	}
+	graph, err := topology.Generate(spec)
+	if err == nil && graph.Len() != h.NumNodes {
+		err = problem.Usagef("%s has changed since the run: it has %d nodes, but the run had %d",
+			h.Path, graph.Len(), h.NumNodes)
+	}
+	return graph, spec, err
+}
+
+// readRecords passes each record to add, which adds it to the recording.
+func (r *Recording) readRecords(trace *sim.TraceReader, add func(*sim.TraceRecord) error) error {
+	for {
+		record, err := trace.Next()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err == nil {
+			err = add(record)
+		}
+		if err != nil {
+			return err
+		}
+		if len(r.Packets.Kind) > maxPackets {
+			return problem.Usagef("the run has more than %d packets, too many to show", maxPackets).
+				WithHint("use fewer nodes, or a protocol that sends fewer packets")
+		}
+	}
 }
 
 // keepInFlight makes the packets that have not arrived by the end of the run land after it. The page would

@@ -157,7 +157,8 @@ func TestARunInRealProcesses(t *testing.T) {
 	assert.Equal(t, "real processes", r.Title)
 	assert.Len(t, r.Edges, 16)
 	assert.Len(t, r.Deliveries.Node, 8, "node 3 had it, too: it has passed it on")
-	assert.Equal(t, changes{[]int{2}, []int{-1}, []int64{100_000}, []bool{false}}, r.Changes)
+	assert.Equal(t, changes{Node: []int{2}, Peer: []int{-1}, At: []int64{100_000}, Up: []bool{false}},
+		r.Changes)
 }
 
 // Node 2 has ended, but is on the path of node 3.

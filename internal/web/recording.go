@@ -26,6 +26,8 @@ type Recording struct {
 	Changes    changes    `json:"changes"`
 	Members    *members   `json:"members,omitempty"` // nil for static; else Edges only place the nodes
 	End        int64      `json:"end"`
+
+	Judged *judgedRun `json:"judged,omitempty"` // nil unless the nodes ran a user's program
 }
 
 // recordedMessage is a text that a client gave to a node.
@@ -67,9 +69,9 @@ func (p *packets) add(from, to int, start, end int64, kind packetKind, message i
 // deliveries are the first arrivals of messages.
 type deliveries struct {
 	Node    []int   `json:"node"`
-	From    []int   `json:"from"` // -1 at the origin
+	From    []int   `json:"from"` // -1 at the origin, and if the sender is unknown
 	At      []int64 `json:"at"`
-	Hop     []int   `json:"hop"`
+	Hop     []int   `json:"hop"` // or unknownHop
 	Message []int   `json:"message"`
 }
 
@@ -85,6 +87,8 @@ type changes struct {
 	Peer []int   `json:"peer"` // -1: the node itself, else its link to this one
 	At   []int64 `json:"at"`
 	Up   []bool  `json:"up"`
+
+	OneWay []bool `json:"one_way,omitempty"` // only the direction from Node to Peer; only in a judged run
 }
 
 func (c *changes) add(node, peer int, at int64, up bool) {

@@ -6,9 +6,11 @@ import { showLesson } from './lessons.js';
 import { showNetwork } from './network.js';
 import { Figures, describeNode } from './panel.js';
 import { Player } from './player.js';
+import { kinds } from './recording.js';
 import { fillForm, fillMenus, runsOf, withDefaults } from './settings.js';
 import { Side, setText } from './side.js';
 import { drawArrivals } from './track.js';
+import { describeJudgedNode, drawFaults, showVerdict } from './verdict.js';
 
 const root = document.documentElement;
 const find = (id) => document.getElementById(id);
@@ -115,7 +117,12 @@ async function show(recordings, at = 0) {
   document.title = `gossip: ${sides.map((side) => `${side.data.title}, ${side.about}`).join(' | ')}`;
   page.player.end = Math.max(...sides.map((side) => side.recording.end));
   page.player.spreadEnd = Math.max(...sides.map((side) => side.recording.spreadEnd));
-  page.player.t = at;
+  const { start, pace, judged } = sides[0].recording;
+  Object.assign(page.player, { start, pace, t: at });
+  root.classList.toggle('is-judged', Boolean(judged));
+  if (judged) {
+    showVerdict(sides[0]);
+  }
   root.classList.toggle('has-members', sides.some((side) => side.recording.members));
   root.classList.toggle('two', sides.length > 1);
   restyle();
@@ -138,12 +145,12 @@ function restyle() {
     side.color = cssColor(i === 0 ? '--left' : '--right');
     side.view.theme = theme;
   });
-  figures.show(sides, player.end);
-  drawArrivals(find('arrivals'), sides, player.end);
+  figures.show(sides, player);
+  drawArrivals(find('arrivals'), sides, player);
   player.go(player.t);
 }
 
-function showLegend(theme, { messages: all, hasKeys }) {
+function showLegend(theme, { messages: all, hasKeys, packets, judged }) {
   const messages = all.length;
   const legend = find('legend');
   const hues = Array.from({ length: Math.min(messages, maxHues) }, (_, i) => messageColor(i));
@@ -153,6 +160,16 @@ function showLegend(theme, { messages: all, hasKeys }) {
     : 'Delivery time, early to late';
   legend.querySelector('.ramp').style.background = `linear-gradient(90deg, ${bands})`;
   legend.querySelectorAll('.first, .duplicate').forEach((sign) => sign.parentElement.hidden = messages > 1);
+  const optional = {
+    lost: packets.kind.includes(kinds.lost),
+    control: judged && packets.kind.includes(kinds.control),
+    unknown: judged?.sources.some((source) => source.unknown),
+    paused: judged?.faults.some((fault) => fault.paused.length > 0),
+    missing: judged?.missing.length > 0,
+  };
+  for (const [name, isUsed] of Object.entries(optional)) {
+    legend.querySelector(`.${name}`).parentElement.hidden = !isUsed;
+  }
   legend.querySelectorAll('i').forEach((sign) => sign.style.color = theme[sign.className]);
 }
 
@@ -164,10 +181,15 @@ function draw(t) {
   }
   sides.forEach((side) => side.draw(t));
   figures.draw(sides);
+  const { judged } = sides[0].recording;
+  if (judged) {
+    drawFaults(sides[0]);
+  }
   if (chosen >= 0) {
+    const describe = judged ? describeJudgedNode : describeNode;
     const isDown = page.simulated && sides[0].recording.down(t).includes(chosen);
     find('node').querySelectorAll('.danger').forEach((button) => button.disabled = isDown);
-    sides.forEach((side, i) => setText(find('node').querySelectorAll('p')[i], describeNode(side, chosen)));
+    sides.forEach((side, i) => setText(find('node').querySelectorAll('p')[i], describe(side, chosen)));
     sides.forEach(({ recording: { members } }, i) =>
       setText(find('opinions').children[i], members?.describe(chosen, t) ?? ''));
   }
@@ -176,11 +198,11 @@ function draw(t) {
   setText(find('clock').children[0], now);
   setText(find('clock').children[1],
     slowdown > 1 ? `${Math.round(slowdown)} × slower` : `${Math.round(1 / slowdown)} × faster`);
-  find('time').value = t / player.end;
+  find('time').value = player.played;
   find('time').ariaValueText = `${now}, ${sides.map((side) => side.caption.textContent).join(', ')}`;
-  root.style.setProperty('--played', `${100 * t / player.end}%`);
+  root.style.setProperty('--played', `${100 * player.played}%`);
   root.classList.toggle('playing', player.playing);
-  find('hint').hidden ||= t > 0;
+  find('hint').hidden ||= t > player.start;
   page.onframe(t);
 }
 

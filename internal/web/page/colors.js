@@ -11,6 +11,10 @@ const colors = { // dark and light
   duplicate: ['#ff8f5a', '#d9480f'],
   control: ['#8fa3bd', '#64748b'],
   fault: ['#ff7a59', '#c2410c'],
+  lost: ['#ff4d6d', '#d6002f'],
+  missing: ['#ff4d6d', '#d6002f'],
+  unknown: ['#e6edf3', '#111827'],
+  paused: ['#e6edf3', '#111827'],
   suspect: ['#ff8ad8', '#c0268f'],
   dead: ['#b8553f', '#c2410c'],
   ramp: [

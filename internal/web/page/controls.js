@@ -106,7 +106,7 @@ function step(page, direction, hops = false) {
  */
 function seek(player, fraction) {
   player.playing = false;
-  player.go(fraction * player.end);
+  player.go(player.start + fraction * (player.end - player.start));
 }
 
 function changeSpeed({ player }, steps) {

@@ -11,12 +11,12 @@ function download(name, type, text) {
 // savePicture writes all sides beside each other, as they are now.
 export function savePicture({ sides, player }) {
   let width = 0;
-  const parts = sides.map(({ box, caption, view }) => {
+  const parts = sides.map(({ box, caption, view, data }) => {
     const x = width;
     width += box.clientWidth;
     return view.toSVG(player.t).replace('<svg ', `<svg x="${x}" `) +
       `<g transform="translate(${x + 18} 8)" fill="${getComputedStyle(box).color}" font-family="sans-serif">
-      ${captionToSVG(caption, box.clientWidth - 36)}</g>`;
+      ${captionToSVG(caption, data.judged, box.clientWidth - 36)}</g>`;
   });
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${sides[0].box.clientHeight}">`;
   download('gossip.svg', 'image/svg+xml', [svg, ...parts, '</svg>\n'].join('\n'));
@@ -25,17 +25,23 @@ export function savePicture({ sides, player }) {
 /**
  * captionToSVG writes the title, the coverage, the count and the settings of a side, one below the other.
  * @param {HTMLElement} caption
+ * @param {{program: string, verdict: string} | undefined} judged adds the outcome, the program and the verdict
  * @param {number} maxWidth the width at which a line is wrapped, in pixels
  * @returns {string} SVG text elements
  */
-function captionToSVG(caption, maxWidth) {
+function captionToSVG(caption, judged, maxWidth) {
   const looks = [[17, 600, 22], [46, 650, 44], [15, 400, 24], [13, 400, 20]]; // size, weight, line height
   const context = document.createElement('canvas').getContext('2d');
+  const texts = looks.map((_, i) => caption.children[i].textContent);
+  if (judged) {
+    texts.push(caption.querySelector('.outcome').textContent, judged.program, judged.verdict);
+  }
   let y = 0;
-  return looks.flatMap(([size, weight, height], i) => {
+  return texts.flatMap((content, i) => {
+    const [size, weight, height] = looks[i] ?? looks.at(-1);
     context.font = `${weight} ${size}px sans-serif`;
     const fits = (text) => context.measureText(text).width <= maxWidth;
-    return wrap(caption.children[i].textContent, fits).map((line) => {
+    return wrap(content, fits).map((line) => {
       const escaped = new XMLSerializer().serializeToString(new Text(line));
       return `<text y="${y += height}" font-size="${size}" font-weight="${weight}">${escaped}</text>`;
     });

@@ -7,7 +7,7 @@ import { kinds, range } from './recording.js';
 const looks = {
   [kinds.first]: { color: 'first', size: 1, alpha: 1, trail: 0.75 },
   [kinds.duplicate]: { color: 'duplicate', size: 0.75, alpha: 0.85, trail: 0.35 },
-  [kinds.lost]: { color: 'fault', size: 1, alpha: 1, lost: true },
+  [kinds.lost]: { color: 'lost', size: 1, alpha: 1, lost: true },
   [kinds.control]: { color: 'control', size: 0.5, alpha: 0.6 },
 };
 
@@ -15,7 +15,7 @@ const looks = {
 const goesAround = ({ x, y, longestLink }, a, b) => Math.hypot(x[b] - x[a], y[b] - y[a]) > longestLink;
 
 // placeOnLink returns where a packet is after a part of its way from one node to the other.
-function placeOnLink(view, a, b, progress) {
+export function placeOnLink(view, a, b, progress) {
   const { x, y, radius } = view;
   const length = Math.hypot(x[b] - x[a], y[b] - y[a]) || 1;
   const rim = Math.min(0.8 * radius, 0.4 * length);
@@ -66,9 +66,11 @@ export function paintBrokenLinks(c, view) {
   const { background, fault } = themes[view.theme];
   const links = amongLiving(view, view.recording.brokenLinks(view.time));
   const width = Math.max(1, view.radius / 9);
-  strokeLinks(c, view, links, background, 2 * width);
+  // Of a link that is cut in one direction, the half at the receiver is broken.
+  const trace = () => links.forEach(([a, b, oneWay]) => traceLink(c, view, a, b, oneWay ? 0.5 : 0));
+  stroke(c, background, 2 * width, trace);
   c.setLineDash([3 * width, 4 * width]);
-  strokeLinks(c, view, links, fault, width);
+  stroke(c, fault, width, trace);
   c.setLineDash([]);
 }
 

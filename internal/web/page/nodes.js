@@ -92,10 +92,11 @@ export function paintSuspicions(c, { x, y, radius, theme, recording: { n, member
 
 // paintHalos marks the nodes that just got a message.
 export function paintHalos(c, view) {
-  const { x, y, radius, time, recording: { spreadEnd, deliveries: { node, at, message } } } = view;
+  const { x, y, radius, time, recording: { spreadEnd, pace, deliveries: { node, at, message } } } = view;
   const lasts = spreadEnd * 0.04;
-  for (const i of view.deliveriesAfter(countUntil(at, time - lasts))) {
-    const age = (time - at[i]) / lasts;
+  const pacedSeconds = 0.4;
+  for (const i of view.deliveriesAfter(countUntil(at, pace?.after(time, -pacedSeconds) ?? time - lasts))) {
+    const age = pace ? (pace.secondsAt(time) - pace.secondsAt(at[i])) / pacedSeconds : (time - at[i]) / lasts;
     const color = view.signalColor(message[i], themes[view.theme].first);
     c.globalAlpha = Math.min(0.9, radius / 8) * (1 - age);
     stroke(c, color, Math.max(1, radius * 0.22 * (1 - age)), () =>

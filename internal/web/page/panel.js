@@ -1,7 +1,7 @@
 // The figures beside the picture: a table, curves, and the chosen node.
 import { Chart } from './charts.js';
 import { maxHues, messageColor } from './colors.js';
-import { number, setText } from './side.js';
+import { amount, number, setText } from './side.js';
 
 const points = 160; // of each curve
 
@@ -9,9 +9,9 @@ const rows = {
   'packets sent': ({ now }) => number(now.sent),
   'packets per node': ({ now, recording }) => (now.sent / recording.n).toFixed(2),
   'duplicates': ({ now }) => number(now.duplicates),
-  'longest path': ({ now }) => hops(now.hops),
-  'time to 50%': (side) => side.half <= side.t ? side.time(side.half) : '–',
-  'time to 100%': (side) => side.all <= side.t ? side.time(side.all) : '–',
+  'longest path': longestPath,
+  'time to 50%': (side) => side.half <= side.t ? side.duration(side.half) : '–',
+  'time to 100%': (side) => side.all <= side.t ? side.duration(side.all) : '–',
 };
 
 export class Figures {
@@ -28,10 +28,10 @@ export class Figures {
   }
 
   // show draws curves of a whole run.
-  show(sides, end) {
-    const times = Array.from({ length: points + 1 }, (_, i) => end * i / points);
-    const { round } = sides[0].recording;
-    const unit = round ? { length: round, name: 'rounds' } : undefined;
+  show(sides, { start, end }) {
+    const times = Array.from({ length: points + 1 }, (_, i) => start + (end - start) * i / points);
+    const { round, judged } = sides[0].recording;
+    const unit = round ? { length: round, name: 'rounds' } : judged && { length: 1e6, name: 's' };
     const chart = (title, lines, options) => {
       const made = new Chart(this.box, title, { lines, unit, ...options });
       made.set(times, ...lines.map((line) => times.map(line.value)));
@@ -52,8 +52,15 @@ export class Figures {
   }
 }
 
-function hops(count) {
-  return count === 1 ? '1 hop' : `${count} hops`;
+/**
+ * @param {import('./side.js').Side} side
+ * @returns {string} the highest hop count, which is unknown if a sender is
+ */
+function longestPath({ now, t, recording: { firstUnknown = Infinity } }) {
+  if (t < firstUnknown) {
+    return amount(now.hops, 'hop');
+  }
+  return now.hops > 0 ? `at least ${amount(now.hops, 'hop')}` : 'unknown';
 }
 
 function lineOf(side, value) {
@@ -84,6 +91,6 @@ export function describeNode(side, node) {
   const message = deliveries.message[last];
   const name = messages.length > 1 ? messages[message].text : 'the message';
   const path = recording.path(node, t, message).map((index) => recording.names?.[index] || recording.ids[index]);
-  const way = `after ${hops(path.length - 1)}: ${path.join(' → ')}`;
+  const way = `after ${amount(path.length - 1, 'hop')}: ${path.join(' → ')}`;
   return path.length > 1 ? `received ${name} at ${side.time(deliveries.at[last])} ${way}` : `origin of ${name}`;
 }

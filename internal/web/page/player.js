@@ -4,7 +4,10 @@ const secondsToPlay = 12; // whatever the run really took
 
 export class Player {
   t = 0;
+  start = 0;
   end = 1;
+  /** @type {import('./pace.js').Pace | undefined} replaces the even pace, for a judged run */
+  pace;
   spreadEnd = 1; // messages take milliseconds and mending takes seconds, so each has its own pace
   speed = 1;
   playing = false;
@@ -15,11 +18,17 @@ export class Player {
 
   // slowdown says how many times slower than the run the page plays it.
   get slowdown() {
-    return secondsToPlay * 1e6 / (this.t < this.spreadEnd ? this.spreadEnd : this.end) / this.speed;
+    const even = secondsToPlay * 1e6 / (this.t < this.spreadEnd ? this.spreadEnd : this.end);
+    return (this.pace?.slowdown(this.t) ?? even) / this.speed;
+  }
+
+  /** @returns {number} the fraction of the time bar that has been played */
+  get played() {
+    return (this.t - this.start) / (this.end - this.start);
   }
 
   go(t) {
-    this.t = Math.min(this.end, Math.max(0, t));
+    this.t = Math.min(this.end, Math.max(this.start, t));
     this.onframe(this.t);
   }
 
@@ -34,7 +43,7 @@ export class Player {
         last = now;
         this.frame = requestAnimationFrame(tick);
         this.playing = this.t < this.end;
-        this.go(this.t + passed * 1000 / this.slowdown);
+        this.go(this.pace?.after(this.t, passed / 1000 * this.speed) ?? this.t + passed * 1000 / this.slowdown);
       }
     };
     this.frame = requestAnimationFrame(tick);
@@ -49,7 +58,7 @@ export class Player {
   step(direction, times) {
     this.playing = false;
     const distance = (at) => (at - this.t) * direction;
-    const edge = direction > 0 ? this.end : 0;
+    const edge = direction > 0 ? this.end : this.start;
     this.go(times.reduce((best, at) => distance(at) > 0 && distance(at) < distance(best) ? at : best, edge));
   }
 }

@@ -8,6 +8,8 @@ const maxFlying = 2000; // packets in the picture
 export const kinds = { first: 0, duplicate: 1, lost: 2, control: 3 };
 
 export class Recording {
+  start = 0; // of the playback
+
   constructor(data) {
     Object.assign(this, withoutNulls(data));
     this.n = data.ids.length;
@@ -130,8 +132,10 @@ export class Recording {
     return this.#outagesAt(t).filter(isCrash).map(({ node }) => node);
   }
 
+  // brokenLinks lists both ends of each, and whether it is broken only from the first to the second.
   brokenLinks(t) {
-    return this.#outagesAt(t).filter((outage) => !isCrash(outage)).map(({ node, peer }) => [node, peer]);
+    return this.#outagesAt(t).filter((outage) => !isCrash(outage))
+      .map(({ node, peer, oneWay }) => [node, peer, oneWay]);
   }
 
   #outagesAt(t) {
@@ -167,17 +171,18 @@ function withoutNulls(lists) {
 }
 
 // listOutages says from when to when nodes (their peer is -1) and links were down. Both ends report a link.
-function listOutages({ node, peer, at, up }) {
+function listOutages({ node, peer, at, up, one_way }) {
   const outages = [];
   const lasts = new Map();
   for (let i = 0; i < at.length; i++) {
-    const [low, high] = [node[i], peer[i]].sort(ascending);
-    const key = `${low} ${high}`;
+    const oneWay = one_way?.[i] ?? false;
+    const [second, first] = oneWay ? [peer[i], node[i]] : [node[i], peer[i]].sort(ascending);
+    const key = `${first} ${second} ${oneWay}`;
     const isDown = lasts.get(key)?.to === Infinity;
     if (up[i] && isDown) {
       lasts.get(key).to = at[i];
     } else if (!up[i] && !isDown) {
-      lasts.set(key, { node: high, peer: low, from: at[i], to: Infinity });
+      lasts.set(key, { node: first, peer: second, oneWay, from: at[i], to: Infinity });
       outages.push(lasts.get(key));
     }
   }

@@ -32,10 +32,15 @@ function branchAngles(senders, n) {
   }
   const free = new Float64Array(n); // where the next branch begins
   const angles = new Float64Array(n);
+  let freeForRoots = 0; // the origin and the nodes whose sender is unknown share the circle
   for (const [node, sender] of senders) {
     const width = 2 * Math.PI * size[node] / senders.size;
-    free[node] = free[sender] ?? 0;
-    free[sender] += width;
+    free[node] = free[sender] ?? freeForRoots;
+    if (sender < 0) {
+      freeForRoots += width;
+    } else {
+      free[sender] += width;
+    }
     angles[node] = free[node] + width / 2;
   }
   return angles;

@@ -1,5 +1,6 @@
 // One side of the picture: a network, and in large figures how many of its nodes have the message.
 import { maxHues, messageColor } from './colors.js';
+import { JudgedRecording } from './judged.js';
 import { Recording } from './recording.js';
 import { rings } from './rings.js';
 import { Spread } from './spread.js';
@@ -11,7 +12,7 @@ const regular = ['grid', 'torus', 'tree', 'line', 'circular', 'star', 'smallworl
 export class Side {
   constructor(data) {
     this.data = data;
-    this.recording = new Recording(data);
+    this.recording = data.judged ? new JudgedRecording(data) : new Recording(data);
     this.box = document.getElementById('side').content.cloneNode(true).firstElementChild;
     this.caption = this.box.querySelector('figcaption');
     this.caption.children[0].textContent = data.title;
@@ -23,6 +24,10 @@ export class Side {
       Object.assign(document.createElement('div'), { textContent: text, style: `--hue:${messageColor(i)}` }));
     this.caption.children[4].append(...this.values);
     this.caption.children[5].textContent = data.note ? `Note: ${data.note}` : '';
+    if (data.judged) {
+      this.caption.querySelector('.outcome').textContent = outcome(this.recording);
+      this.caption.classList.toggle('failed', data.judged.missing.length > 0);
+    }
     this.spread = new Spread(this.recording);
     this.half = this.spread.timeTo(50);
     this.all = this.spread.timeTo(100);
@@ -44,7 +49,8 @@ export class Side {
     if (round) {
       return Array.from({ length: end / round + 1 }, (_, i) => i * round);
     }
-    return Object.values(Object.fromEntries(hop.map((count, i) => [count, at[i]]))); // the last one of each
+    const known = hop.map((count, i) => [count, at[i]]).filter(([count]) => count >= 0);
+    return Object.values(Object.fromEntries(known)); // the last one of each
   }
 
   // usualLayout is a map where one can read it: for few nodes and for regular networks.
@@ -76,11 +82,20 @@ export class Side {
 
   // time writes a moment: rounds where the run has them.
   time(t) {
-    const { round } = this.recording;
+    const { round, judged, decimals } = this.recording;
     if (round) {
       return `round ${Math.floor(t / round)}`;
     }
-    return t < 1e6 ? `${(t / 1e3).toFixed(1)} ms` : `${(t / 1e6).toFixed(2)} s`;
+    return judged ? `${(t / 1e6).toFixed(decimals)} s` : timeText(t);
+  }
+
+  /**
+   * @param {number} t a moment
+   * @returns {string} how long it took until then; in a judged run, since a client submitted the value
+   */
+  duration(t) {
+    const { judged, messages } = this.recording;
+    return judged ? timeText(t - messages[0].at) : this.time(t);
   }
 
   draw(t) {
@@ -101,6 +116,17 @@ export class Side {
   }
 }
 
+const timeText = (t) => t < 1e6 ? `${(t / 1e3).toFixed(1)} ms` : `${(t / 1e6).toFixed(2)} s`;
+
+/**
+ * @param {JudgedRecording} recording
+ * @returns {string} the result of the final reads
+ */
+function outcome({ judged: { missing }, n }) {
+  return missing.length > 0 ? `missing at ${number(missing.length)} of ${amount(n, 'node')} in the end`
+    : 'no final read lacks it';
+}
+
 // setText leaves the page alone if nothing changed, since this happens at each frame.
 export function setText(element, text) {
   if (element.textContent !== text) {
@@ -109,3 +135,12 @@ export function setText(element, text) {
 }
 
 export const number = new Intl.NumberFormat('en').format;
+
+/**
+ * @param {number} count
+ * @param {string} thing a noun in the singular
+ * @returns {string} such as "1 hop" or "1,200 packets"
+ */
+export function amount(count, thing) {
+  return `${number(count)} ${thing}${count === 1 ? '' : 's'}`;
+}

@@ -3,6 +3,7 @@
 import { Camera } from './camera.js';
 import { maxHues, messageColor, themes } from './colors.js';
 import { paintBrokenLinks, paintLinks, paintPackets, paintPath, paintTree, paintView } from './links.js';
+import { paintDrops, paintMarks } from './marks.js';
 import { nodeText, paintNames, placeNames } from './names.js';
 import { paintArrivals, paintHalos, paintSuspicions, paintWaitingNodes } from './nodes.js';
 import { countUntil, kinds, range } from './recording.js';
@@ -130,7 +131,7 @@ export class View {
     const sent = this.recording.messages.filter((message) => message.at <= this.time).length;
     this.oldest = this.several ? Math.max(0, sent - maxHues) : 0;
     this.count = countUntil(this.recording.deliveries.at, this.time);
-    const { members } = this.recording;
+    const { members, judged } = this.recording;
     members?.go(this.time);
     paintLayer(this.links);
     if (members) {
@@ -140,6 +141,10 @@ export class View {
     // These bring nothing new, and must not hide nodes.
     paintPackets(c, this, [kinds.control, kinds.duplicate, kinds.lost]);
     paintLayer(this.nodes);
+    if (judged) {
+      paintDrops(c, this);
+      paintMarks(c, this);
+    }
     paintPackets(c, this, [kinds.first]);
     paintHalos(c, this);
     paintPath(c, this);

@@ -1,0 +1,103 @@
+// The texts about a judged run: its program and verdict, why nodes lack the value, and what happened to a node.
+import { nodeText } from './names.js';
+import { amount, setText } from './side.js';
+
+const find = (id) => document.getElementById(id);
+const seconds = (t) => `${Number((t / 1e6).toFixed(3))}\u00a0s`;
+const maxListed = 12; // nodes with their names in one row; more are listed by ID
+
+/**
+ * showVerdict fills the parts of the page that do not depend on the time.
+ * @param {import('./side.js').Side} side
+ * @returns {void}
+ */
+export function showVerdict(side) {
+  const { recording } = side;
+  const { program, verdict, omitted, missing, faults } = recording.judged;
+  find('program').textContent = find('program').title = program;
+  find('verdict').textContent = find('verdict').title = verdict;
+  find('verdict').classList.toggle('failed', !verdict.startsWith('valid'));
+  find('omitted').textContent = omitted && `Not in the trace: ${omitted}.`;
+  find('missing').querySelector('h2').textContent = `Why ${amount(missing.length, 'node')} ` +
+    `${missing.length === 1 ? 'lacks' : 'lack'} the value`;
+  find('missing').hidden = missing.length === 0;
+  const groups = [...Map.groupBy(missing, ({ reason }) => reason)];
+  find('missing').querySelector('ul').replaceChildren(...groups.map(([reason, group]) => {
+    const nodes = group.map(({ node }) => group.length > maxListed ? recording.ids[node] : nodeText(recording, node));
+    return item(nodes.join(', '), `: ${reason}`);
+  }));
+  find('spans').replaceChildren(...faults.map(({ text, from, until }) =>
+    item(text, from < until ? ` from ${seconds(from)} to ${seconds(until)}` : ` at ${seconds(from)}`)));
+}
+
+/**
+ * @param {string} subject
+ * @param {string} rest
+ * @returns {HTMLLIElement} an item whose subject is emphasized
+ */
+function item(subject, rest) {
+  const element = document.createElement('li');
+  element.append(Object.assign(document.createElement('b'), { textContent: subject }), rest);
+  return element;
+}
+
+/**
+ * drawFaults marks the faults that are in force, and counts the packets that each has dropped so far.
+ * @param {import('./side.js').Side} side
+ * @returns {void}
+ */
+export function drawFaults({ recording, t }) {
+  const { faults, causes } = recording.judged;
+  faults.forEach(({ from, until }, i) => find('spans').children[i].classList.toggle('now', from <= t && t < until));
+  const counts = causes.map(() => 0);
+  recording.dropsUntil(t).forEach(({ cause }) => counts[cause]++);
+  setText(find('drops'), causes.flatMap((cause, i) =>
+    counts[i] > 0 ? [`${amount(counts[i], 'packet')} lost: ${cause}`] : []).join('\n'));
+}
+
+/**
+ * describeJudgedNode says how a node got the value, which packets to it were lost, and why it lacks the value.
+ * @param {import('./side.js').Side} side
+ * @param {number} node
+ * @returns {string} one line for each of these
+ */
+export function describeJudgedNode(side, node) {
+  const { t, recording, recording: { packets, judged, reasons } } = side;
+  const drops = recording.dropsUntil(t).filter(({ packet }) => packets.to[packet] === node);
+  const last = drops.at(-1);
+  return [
+    recording.down(t).includes(node) && 'crashed',
+    recording.paused(t).includes(node) && 'paused',
+    describeArrival(side, node),
+    last && `${amount(drops.length, 'packet')} to it lost, ${drops.length > 1 ? 'the last ' : ''}from ` +
+      `${nodeText(recording, packets.from[last.packet])} at ${side.time(last.at)}: ${judged.causes[last.cause]}`,
+    reasons.has(node) && `its final read lacks the value: ${reasons.get(node)}`,
+  ].filter((line) => line).join('\n');
+}
+
+/**
+ * @param {import('./side.js').Side} side
+ * @param {number} node
+ * @returns {string} how the node last got the value
+ */
+function describeArrival(side, node) {
+  const { t, recording } = side;
+  const i = recording.deliveryOf(node, 0, t);
+  if (i < 0) {
+    return t < recording.end ? 'not reached yet' : 'not reached';
+  }
+  const { at, from, hop } = recording.deliveries;
+  const { unknown, after, service } = recording.judged.sources[i];
+  const crash = recording.nextCrash(node, at[i]);
+  const loss = crash <= t ? `\nlost it in a crash at ${side.time(crash)}` : '';
+  if (unknown) {
+    const named = service ? `; a reply of ${service} named it` : '';
+    return `got the value between ${side.time(after)} and ${side.time(at[i])}, sender unknown${named}${loss}`;
+  }
+  if (from[i] < 0) {
+    return `origin: a client gave it the value at ${side.time(at[i])}${loss}`;
+  }
+  const path = recording.path(node, t).map((index) => recording.names[index]).join(' → ');
+  const way = hop[i] < 0 ? `, hop count unknown: ? → ${path}` : ` after ${amount(hop[i], 'hop')}: ${path}`;
+  return `got the value at ${side.time(at[i])} from ${nodeText(recording, from[i])}${way}${loss}`;
+}
