@@ -40,7 +40,15 @@ const (
 func TestBadTraces(t *testing.T) {
 	header := func(old, with string) string { return strings.Replace(goodHeader, old, with, 1) }
 	line := func(text string) string { return goodHeader + goodStart + text + "\n" }
+	judged := func(fields string) string { return header(`"messages":1`, `"messages":1,"judged":{`+fields+`}`) }
 	for name, c := range map[string]struct{ text, want string }{
+		"unknown node lacks the value": {judged(`"missing":[{"node":4}]`), "unknown node 4"},
+		"node lacks the value twice":   {judged(`"missing":[{"node":2},{"node":2}]`), "in ascending order"},
+		"unknown node is paused":       {judged(`"faults":[{"paused":[0]}]`), "unknown node 0"},
+		"judged packet without an ID": {judged("") +
+			`{"t":1,"event":"sent","node":1,"peer":2,"packet":"relay"}` + "\n", "line 2: packet_id is missing"},
+		"unknown sender with a peer": {judged("") +
+			`{"t":1,"event":"delivered","node":1,"peer":2,"sender_unknown":true}` + "\n", "cannot have a peer"},
 		"nothing": {"", "line 1: the file is empty"},
 		"another file": {"# README\n",
 			"line 1: invalid trace header: unsupported format \"\""},

@@ -74,7 +74,7 @@ func replayAJudgedRun(p tab) {
 	assert.Equal(p, "invalid: 1 of 2 values is lost", p.text("#verdict"))
 	assert.Equal(p, "missing at 2 of 6 nodes in the end", p.text(".outcome"))
 	assert.Equal(p, "5 (n4), 6 (n5): <i>why</i>", p.text("#missing ul"))
-	assert.Equal(p, "6.950 s", p.text("#clock b"), "just before the value")
+	assert.Equal(p, "6.950s", p.text("#clock b"), "just before the value")
 	const seconds = "gossip.player.pace.secondsAt(%d) - gossip.player.pace.secondsAt(%d)"
 	assert.Greater(p, value[float64](p, fmt.Sprintf(seconds, 7_100_000, 7_020_000)), 1.0, "a flight")
 	assert.Less(p, value[float64](p, fmt.Sprintf(seconds, 15_000_000, 7_200_000)), 2.0, "the wait")
@@ -87,12 +87,12 @@ func replayAJudgedRun(p tab) {
 	assert.Contains(p, value[string](p, "legend.innerText"), "lost packet")
 	assert.Equal(p, [][]any{{4.0, 5.0, true}}, value[[][]any](p, "gossip.sides[0].recording.brokenLinks(8e6)"))
 	for _, want := range []string{
-		"origin: a client gave it the value at 7.000 s",
-		"got the value at 7.100 s from 1 (n0) after 1 hop: n0 → n1\n" +
-			"1 packet to it lost, from 1 (n0) at 7.010 s: loss 2%",
-		"got the value between 14.000 s and 15.000 s, sender unknown",
-		"got the value at 15.100 s from 3 (n2), hop count unknown: ? → n2 → n3",
-		"not reached\nits final read lacks the value: <i>why</i>",
+		"origin: a client gave it the value at 7.000s",
+		"• got the value at 7.100s from 1 (n0) after 1 hop: n0 → n1\n" +
+			"• 1 packet to it lost, from 1 (n0) at 7.010s: loss 2%",
+		"got the value between 14.000s and 15.000s, sender unknown",
+		"got the value at 15.100s from 3 (n2), hop count unknown: ? → n2 → n3",
+		"• not reached\n• its final read lacks the value: <i>why</i>",
 	} {
 		p.press("n")
 		assert.Equal(p, want, p.text("#node p"))

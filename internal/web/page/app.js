@@ -170,7 +170,7 @@ function showLegend(theme, { messages: all, hasKeys, packets, judged }) {
   for (const [name, isUsed] of Object.entries(optional)) {
     legend.querySelector(`.${name}`).parentElement.hidden = !isUsed;
   }
-  legend.querySelectorAll('i').forEach((sign) => sign.style.color = theme[sign.className]);
+  legend.querySelectorAll('i').forEach((sign) => sign.style.color = theme[sign.classList[0]]);
 }
 
 // draw shows a moment. It runs at each frame.

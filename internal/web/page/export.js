@@ -34,13 +34,15 @@ function captionToSVG(caption, judged, maxWidth) {
   const context = document.createElement('canvas').getContext('2d');
   const texts = looks.map((_, i) => caption.children[i].textContent);
   if (judged) {
-    texts.push(caption.querySelector('.outcome').textContent, judged.program, judged.verdict);
+    texts.push(caption.querySelector('.outcome').textContent, judged.verdict,
+      judged.program.replace(/^(.{80}).+/u, '$1…'));
   }
   let y = 0;
   return texts.flatMap((content, i) => {
     const [size, weight, height] = looks[i] ?? looks.at(-1);
     context.font = `${weight} ${size}px sans-serif`;
-    const fits = (text) => context.measureText(text).width <= maxWidth;
+    const width = i < looks.length ? maxWidth : caption.offsetWidth; // the network is beside the caption
+    const fits = (text) => context.measureText(text).width <= width;
     return wrap(content, fits).map((line) => {
       const escaped = new XMLSerializer().serializeToString(new Text(line));
       return `<text y="${y += height}" font-size="${size}" font-weight="${weight}">${escaped}</text>`;

@@ -3,7 +3,7 @@
 import { Pace } from './pace.js';
 import { Recording, ascending, countUntil, kinds } from './recording.js';
 
-const shortestFlight = 50; // µs; a packet that takes no time would never be seen
+const shortestFlight = 50; // µs; the pace needs a typical flight also in a run without latency
 
 export class JudgedRecording extends Recording {
   /** @param {object} data as the server sends it */
@@ -41,8 +41,9 @@ export class JudgedRecording extends Recording {
     const watched = [...Map.groupBy(failed, (i) => to[i]).values()].flatMap((list) => [list[0], list.at(-1)]);
     const crashes = this.outages.filter(({ peer }) => peer < 0).flatMap((outage) => [outage.from, outage.to]);
     const moments = [...at.filter((_, i) => sources[i].packet < 0), ...crashes.filter(Number.isFinite)];
+    const firstCopies = sources.map(({ packet }) => packet).filter((i) => i >= 0);
     return [
-      ...[...sources.map(({ packet }) => packet).filter((i) => i >= 0), ...watched].map((i) => [start[i], end[i]]),
+      ...[...firstCopies, ...watched].map((i) => [start[i], end[i]]),
       ...moments.map((t) => [t, t + Math.ceil(typical / 4)]),
     ];
   }
@@ -95,8 +96,7 @@ export class JudgedRecording extends Recording {
 }
 
 /**
- * withVisibleFlights lengthens the flights that are too short to be seen. A packet that was dropped when it was
- * sent is shown for as long as others take.
+ * withVisibleFlights shows a packet that was dropped at once for as long as others take to arrive.
  * @param {object} data as the server sends it
  * @returns {{packets: object, typical: number}} typical is the median time to arrive, in µs
  */

@@ -80,13 +80,13 @@ export class Side {
     return this.data.map ??= await maps.get(key);
   }
 
-  // time writes a moment: rounds where the run has them.
+  // time writes a moment: rounds where the run has them, and in a judged run as its reasons and faults do.
   time(t) {
     const { round, judged, decimals } = this.recording;
     if (round) {
       return `round ${Math.floor(t / round)}`;
     }
-    return judged ? `${(t / 1e6).toFixed(decimals)} s` : timeText(t);
+    return judged ? `${(t / 1e6).toFixed(decimals)}s` : timeText(t);
   }
 
   /**

@@ -3,7 +3,7 @@ import { nodeText } from './names.js';
 import { amount, setText } from './side.js';
 
 const find = (id) => document.getElementById(id);
-const seconds = (t) => `${Number((t / 1e6).toFixed(3))}\u00a0s`;
+const seconds = (t) => `${Number((t / 1e6).toFixed(3))}s`;
 const maxListed = 12; // nodes with their names in one row; more are listed by ID
 
 /**
@@ -17,14 +17,15 @@ export function showVerdict(side) {
   find('program').textContent = find('program').title = program;
   find('verdict').textContent = find('verdict').title = verdict;
   find('verdict').classList.toggle('failed', !verdict.startsWith('valid'));
-  find('omitted').textContent = omitted && `Not in the trace: ${omitted}.`;
+  find('omitted').textContent = 'Only packets that name the value are shown and counted.' +
+    (omitted && ` Not in the trace: ${omitted}.`);
   find('missing').querySelector('h2').textContent = `Why ${amount(missing.length, 'node')} ` +
     `${missing.length === 1 ? 'lacks' : 'lack'} the value`;
   find('missing').hidden = missing.length === 0;
-  const groups = [...Map.groupBy(missing, ({ reason }) => reason)];
+  const groups = [...Map.groupBy(missing, ({ reason }) => reason)].sort(([, a], [, b]) => b.length - a.length);
   find('missing').querySelector('ul').replaceChildren(...groups.map(([reason, group]) => {
-    const nodes = group.map(({ node }) => group.length > maxListed ? recording.ids[node] : nodeText(recording, node));
-    return item(nodes.join(', '), `: ${reason}`);
+    const name = ({ node }) => group.length > maxListed ? recording.ids[node] : nodeText(recording, node);
+    return item(group.map(name).join(', '), `: ${reason}`);
   }));
   find('spans').replaceChildren(...faults.map(({ text, from, until }) =>
     item(text, from < until ? ` from ${seconds(from)} to ${seconds(until)}` : ` at ${seconds(from)}`)));
@@ -48,7 +49,8 @@ function item(subject, rest) {
  */
 export function drawFaults({ recording, t }) {
   const { faults, causes } = recording.judged;
-  faults.forEach(({ from, until }, i) => find('spans').children[i].classList.toggle('now', from <= t && t < until));
+  const items = find('spans').children;
+  faults.forEach(({ from, until }, i) => items[i].classList.toggle('now', from <= t && t < until));
   const counts = causes.map(() => 0);
   recording.dropsUntil(t).forEach(({ cause }) => counts[cause]++);
   setText(find('drops'), causes.flatMap((cause, i) =>
@@ -65,14 +67,15 @@ export function describeJudgedNode(side, node) {
   const { t, recording, recording: { packets, judged, reasons } } = side;
   const drops = recording.dropsUntil(t).filter(({ packet }) => packets.to[packet] === node);
   const last = drops.at(-1);
-  return [
+  const facts = [
     recording.down(t).includes(node) && 'crashed',
     recording.paused(t).includes(node) && 'paused',
     describeArrival(side, node),
     last && `${amount(drops.length, 'packet')} to it lost, ${drops.length > 1 ? 'the last ' : ''}from ` +
       `${nodeText(recording, packets.from[last.packet])} at ${side.time(last.at)}: ${judged.causes[last.cause]}`,
     reasons.has(node) && `its final read lacks the value: ${reasons.get(node)}`,
-  ].filter((line) => line).join('\n');
+  ].filter((fact) => fact);
+  return facts.map((fact) => facts.length > 1 ? `• ${fact}` : fact).join('\n');
 }
 
 /**
@@ -89,7 +92,7 @@ function describeArrival(side, node) {
   const { at, from, hop } = recording.deliveries;
   const { unknown, after, service } = recording.judged.sources[i];
   const crash = recording.nextCrash(node, at[i]);
-  const loss = crash <= t ? `\nlost it in a crash at ${side.time(crash)}` : '';
+  const loss = crash <= t ? `; lost it in a crash at ${side.time(crash)}` : '';
   if (unknown) {
     const named = service ? `; a reply of ${service} named it` : '';
     return `got the value between ${side.time(after)} and ${side.time(at[i])}, sender unknown${named}${loss}`;
