@@ -77,10 +77,10 @@ func (j *judgedText) summary(t *replayTally, end *sim.TraceEnd) *text.Table {
 		text.Amount(h.NumNodes, "node"), h.Seed))
 	table.Row("verdict", text.Printable(judged.Verdict))
 	for _, span := range judged.Faults {
-		table.Row("fault", fmt.Sprintf("%s, %s", text.Printable(span.Text), spanText(span)))
+		table.Row("fault", text.Printable(span.Text)+" "+spanText(span))
 	}
 	table.Row("packets", t.packets())
-	if omitted := judged.Omitted.String(); omitted != "" {
+	if omitted := judged.Omitted.Describe(text.Thousands); omitted != "" {
 		table.Row("omitted", omitted)
 	}
 	if t.unknownSenders > 0 {

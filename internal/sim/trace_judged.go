@@ -52,14 +52,14 @@ type OmittedPackets struct {
 	Others     int `json:"others,omitempty"`     // over that limit even without any duplicate
 }
 
-// String says which packets are left out, or returns "".
-func (o OmittedPackets) String() string {
+// Describe says which packets are left out, or returns "". It writes the counts with format.
+func (o OmittedPackets) Describe(format func(int) string) string {
 	var parts []string
 	add := func(count int, one, several, why string) {
 		if count == 1 {
 			parts = append(parts, "1 "+one+" "+why)
 		} else if count > 1 {
-			parts = append(parts, fmt.Sprintf("%d %s %s", count, several, why))
+			parts = append(parts, format(count)+" "+several+" "+why)
 		}
 	}
 	add(o.Later, "later packet", "later packets", "that changed nothing")

@@ -86,8 +86,8 @@ func newJudgedRecorder(r *Recording, h sim.TraceHeader) *judgedRecorder {
 	j := h.Judged
 	r.Title = "value " + strconv.FormatInt(j.Value, 10)
 	r.Judged = &judgedRun{Program: text.Printable(j.Program), Verdict: text.Printable(j.Verdict),
-		Omitted: j.Omitted.String(), Missing: []missingNode{}, Faults: []faultSpan{}, Drops: []drop{},
-		Causes: []string{}, InFlight: []int{}}
+		Omitted: j.Omitted.Describe(text.Thousands), Missing: []missingNode{}, Faults: []faultSpan{},
+		Drops: []drop{}, Causes: []string{}, InFlight: []int{}}
 	for _, m := range j.Missing {
 		r.Judged.Missing = append(r.Judged.Missing, missingNode{m.Node - 1, text.Printable(m.Text)})
 	}

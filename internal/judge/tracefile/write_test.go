@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -159,6 +160,6 @@ func TestDuplicatesAreOmittedFirst(t *testing.T) {
 	} {
 		chosen, omitted := choosePackets(spread, lastInformative(spread, nil), tt.limit)
 		assert.Equal(t, tt.chosen, chosen)
-		assert.Equal(t, "1 later packet that changed nothing"+tt.omitted, omitted.String())
+		assert.Equal(t, "1 later packet that changed nothing"+tt.omitted, omitted.Describe(strconv.Itoa))
 	}
 }

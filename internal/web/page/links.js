@@ -120,7 +120,8 @@ function paintAlike(c, view, packets, color, look) {
   const { from, to, start, end } = view.recording.packets;
   const size = look.size * Math.max(1, Math.min(view.radius * 0.42, 3 + view.radius * 0.13));
   const progress = (i) => (view.time - start[i]) / (end[i] - start[i]);
-  const left = (i) => look.lost ? Math.max(0, 1 - 2 * progress(i)) : 1; // a lost one is gone half-way
+  const shrinking = view.recording.judged ? 0.5 : 2; // a lost one is gone half-way, or lasts until its cross
+  const left = (i) => look.lost ? Math.max(0, 1 - shrinking * progress(i)) : 1;
   const crowded = Math.min(1, Math.sqrt(1000 / packets.length));
   if (look.trail && crowded === 1) {
     c.globalAlpha = look.trail;

@@ -1,29 +1,27 @@
 // What the picture of a judged run has besides: where packets were lost, and the marks of nodes.
 import { themes } from './colors.js';
 import { placeOnLink } from './links.js';
-import { disc, fill, stroke } from './nodes.js';
+import { cross, disc, fill, stroke } from './nodes.js';
 
 const maxDropMarks = 500; // more would hide the network
 
 /**
- * paintDrops leaves a small cross on the way of each lost packet, while its receiver lacks the value.
+ * paintDrops leaves a small cross before the receiver of each lost packet, while that lacks the value. Half-way
+ * between nodes that are not neighbors, it could be taken for a mark of a third node.
  * @param {CanvasRenderingContext2D | import('./svg.js').SVGContext} c
  * @param {import('./view.js').View} view
  * @returns {void}
  */
 export function paintDrops(c, view) {
-  const { time, radius, recording, recording: { n, packets: { from, to, start, end } } } = view;
+  const { x, y, time, radius, recording, recording: { n, packets: { from, to, end } } } = view;
   const holders = new Set(view.deliveriesAfter(0).map((i) => recording.deliveries.node[i]));
-  const packets = recording.dropsUntil(Infinity).map(({ packet }) => packet)
-    .filter((i) => (start[i] + end[i]) / 2 <= time && !holders.has(to[i]));
+  const packets = recording.dropsUntil(time).map(({ packet }) => packet)
+    .filter((i) => end[i] <= time && !holders.has(to[i]));
   const ways = [...new Map(packets.map((i) => [from[i] * n + to[i], i])).values()].slice(-maxDropMarks);
   const arm = Math.max(2, Math.min(6, radius * 0.22));
   stroke(c, themes[view.theme].lost, arm * 0.55, () => ways.forEach((i) => {
-    const [x, y] = placeOnLink(view, from[i], to[i], 0.5);
-    for (const side of [-arm, arm]) {
-      c.moveTo(x - side, y - arm);
-      c.lineTo(x + side, y + arm);
-    }
+    const length = Math.hypot(x[to[i]] - x[from[i]], y[to[i]] - y[from[i]]);
+    cross(c, ...placeOnLink(view, from[i], to[i], Math.max(0.5, 1 - 1.7 * radius / length)), arm);
   }));
 }
 

@@ -26,6 +26,21 @@ export function disc(c, x, y, radius) {
   arc(c, x, y, radius, 0, 2 * Math.PI);
 }
 
+/**
+ * cross adds an × to the path.
+ * @param {CanvasRenderingContext2D | import('./svg.js').SVGContext} c
+ * @param {number} x
+ * @param {number} y
+ * @param {number} arm half of its width
+ * @returns {void}
+ */
+export function cross(c, x, y, arm) {
+  for (const side of [-arm, arm]) {
+    c.moveTo(x - side, y - arm);
+    c.lineTo(x + side, y + arm);
+  }
+}
+
 function arc(c, x, y, radius, begin, end) {
   c.moveTo(x + radius * Math.cos(begin), y + radius * Math.sin(begin));
   c.arc(x, y, radius, begin, end);
@@ -39,12 +54,7 @@ export function paintWaitingNodes(c, view) {
   fill(c, waiting, () => nodes.forEach((i) => disc(c, x[i], y[i], radius * 0.82)));
   paintLabels(c, view, nodes, waitingText);
   const arm = Math.max(3, radius * 0.55);
-  stroke(c, fault, Math.max(1.6, radius * 0.2), () => down.forEach((i) => {
-    for (const side of [-arm, arm]) {
-      c.moveTo(x[i] - side, y[i] - arm);
-      c.lineTo(x[i] + side, y[i] + arm);
-    }
-  }));
+  stroke(c, fault, Math.max(1.6, radius * 0.2), () => down.forEach((i) => cross(c, x[i], y[i], arm)));
 }
 
 // paintArrivals paints the nodes that got the message. Of several messages, each has its part of a ring

@@ -139,9 +139,10 @@ export class View {
       paintSuspicions(c, this);
     }
     // These bring nothing new, and must not hide nodes.
-    paintPackets(c, this, [kinds.control, kinds.duplicate, kinds.lost]);
+    paintPackets(c, this, [kinds.control, kinds.duplicate, ...judged ? [] : [kinds.lost]]);
     paintLayer(this.nodes);
     if (judged) {
+      paintPackets(c, this, [kinds.lost]); // broken links would hide them
       paintDrops(c, this);
       paintMarks(c, this);
     }
