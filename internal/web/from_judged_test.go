@@ -84,6 +84,7 @@ func replayAJudgedRun(p tab) {
 	assert.Equal(p, "4 of 6 nodes", p.text(".count"))
 	assert.Equal(p, "1 packet lost: loss 2%", p.text("#drops"))
 	assert.Contains(p, p.text("#numbers"), "longest pathat least 1 hop")
+	assert.Contains(p, p.text("#numbers"), "time to 50%at most 8.00 s")
 	assert.Contains(p, value[string](p, "legend.innerText"), "lost packet")
 	assert.Equal(p, [][]any{{4.0, 5.0, true}}, value[[][]any](p, "gossip.sides[0].recording.brokenLinks(8e6)"))
 	for _, want := range []string{

@@ -68,7 +68,9 @@ export function paintBrokenLinks(c, view) {
   const width = Math.max(1, view.radius / 9);
   // Of a link that is cut in one direction, the half at the receiver is broken.
   const trace = () => links.forEach(([a, b, oneWay]) => traceLink(c, view, a, b, oneWay ? 0.5 : 0));
-  stroke(c, background, 2 * width, trace);
+  if (!view.recording.judged) { // there, it must stay visible that the value crossed a link before it broke
+    stroke(c, background, 2 * width, trace);
+  }
   c.setLineDash([3 * width, 4 * width]);
   stroke(c, fault, width, trace);
   c.setLineDash([]);

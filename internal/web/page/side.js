@@ -94,8 +94,12 @@ export class Side {
    * @returns {string} how long it took until then; in a judged run, since a client submitted the value
    */
   duration(t) {
-    const { judged, messages } = this.recording;
-    return judged ? timeText(t - messages[0].at) : this.time(t);
+    const { judged, messages, firstUnknown } = this.recording;
+    if (!judged) {
+      return this.time(t);
+    }
+    const bound = firstUnknown <= t ? 'at most ' : ''; // an arrival from an unknown sender may have been earlier
+    return bound + timeText(t - messages[0].at);
   }
 
   draw(t) {
