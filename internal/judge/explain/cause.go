@@ -6,10 +6,13 @@ import (
 	"time"
 )
 
-// tolerance is how many packets of a type must have been kept for each that a read overruled, so that the type
-// still counts as a delivery. A program that handles messages concurrently can answer a read just before it
-// stores a packet that arrived a moment earlier.
-const tolerance = 10
+// A program that handles messages concurrently can answer a read just before it stores a packet that arrived a
+// moment earlier. So a type of packet still counts as a delivery if reads overruled it only within raceTime, and
+// at most once for each tolerance packets that were kept.
+const (
+	raceTime  = 50 * time.Millisecond
+	tolerance = 10
+)
 
 // learn draws conclusions about the program from one arrival.
 func (e *Explainer) learn(ev *evidence) {
@@ -21,6 +24,9 @@ func (e *Explainer) learn(ev *evidence) {
 	}
 	for _, packet := range ev.packets[:ev.overruled] {
 		e.typeOf(packet).notKept++
+	}
+	for _, packet := range ev.refuted {
+		e.typeOf(packet).isRefuted = true
 	}
 	// If several types named the value before the read, it does not show which of them delivered it.
 	if rest := ev.packets[ev.overruled:]; len(rest) > 0 && (ev.isRelayed || e.hasOnlyType(ev, rest[0])) {
@@ -39,7 +45,7 @@ func (e *Explainer) typeOf(packet int) *typeRecord {
 // delivers reports whether nodes were seen to keep the values that packets of this type name.
 func (e *Explainer) delivers(packet int) bool {
 	t := e.typeOf(packet)
-	return t.kept > 0 && t.notKept*tolerance <= t.kept
+	return t.kept > 0 && !t.isRefuted && t.notKept*tolerance <= t.kept
 }
 
 // onlyOffers reports whether packets of this type name values, but were never seen to deliver one.

@@ -16,7 +16,8 @@ type evidence struct {
 	// packets named the value before hadAt. Of those with the same sender and type, only the first is listed,
 	// and the first after lackedAt.
 	packets   []int
-	overruled int // how many of them arrived before a read that lacked the value
+	overruled int   // how many of them arrived before a read that lacked the value
+	refuted   []int // those that such a read followed by more than raceTime
 	// isRelayed says that the node sent the value on in the only type of packet that had named it to the node.
 	isRelayed bool
 }
@@ -57,7 +58,7 @@ func (e *Explainer) scan(node int, values history.Set, found func(*evidence)) {
 			reads = append(reads, event.op)
 			for index, ev := range open {
 				if !event.op.Values.Has(index) {
-					e.overrule(ev)
+					e.overrule(ev, event.at)
 				}
 			}
 		case readEnds:
@@ -94,10 +95,13 @@ func (e *Explainer) addPacket(ev *evidence, packet int) {
 	}
 }
 
-// overrule notes that the node lacks the value despite all packets so far.
-func (e *Explainer) overrule(ev *evidence) {
+// overrule notes that the node lacks the value at a time, despite all packets so far.
+func (e *Explainer) overrule(ev *evidence, at time.Duration) {
 	kept := ev.packets[:ev.overruled]
 	for _, packet := range ev.packets[ev.overruled:] {
+		if at-e.h.Packets[packet].EndedAt > raceTime && !e.hasLike(ev.refuted, packet) {
+			ev.refuted = append(ev.refuted, packet)
+		}
 		if !e.hasLike(kept, packet) {
 			kept = append(kept, packet)
 		}

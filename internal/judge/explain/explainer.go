@@ -54,7 +54,10 @@ const (
 )
 
 // typeRecord counts what reads showed after a packet of one type had named a value that was new to a node.
-type typeRecord struct{ kept, notKept int }
+type typeRecord struct {
+	kept, notKept int
+	isRefuted     bool // see evidence.refuted
+}
 
 // New examines a run of the broadcast or g-set workload.
 func New(h *history.History) *Explainer {
