@@ -106,7 +106,7 @@ bench-go: ## run every Go benchmark once, except that of make maelstrom
 	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./internal/... ./topology/...
 
 .PHONY: maelstrom
-maelstrom: ## measure gossip maelstrom under our own imitation of Maelstrom: 14 settings, 30 s each
+maelstrom: ## measure gossip maelstrom under gossip judge, and the judge itself: 14 settings, 30 s each
 	$(GO) test -run '^$$' -bench Maelstrom -timeout 20m ./cmd/gossip
 
 .PHONY: sim

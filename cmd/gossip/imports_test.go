@@ -68,6 +68,15 @@ func arrows() [][2]string {
 		{"maelstrom", "textfile crdt gossip wire"},
 		{"sim", "textfile spread crdt gossip topology nodename catalog fault netmodel netmodel/uplink " +
 			"wire"},
+		{"judge/program", "problem poll proc text sys"},
+		{"judge/judgetest", "judge/program"},
+		{"judge/service", "problem lazyre text"},
+		{"judge/history", "text"},
+		{"judge/verdict", "text judge/history"},
+		{"judge/explain", "text judge/history"},
+		{"judge/tracefile", "gossip topology text fault sim judge/explain"},
+		{"judge", "problem topology text flags fault netmodel/uplink sim judge/program judge/service " +
+			"judge/history judge/verdict judge/explain judge/tracefile gjson"},
 		{"cluster/record", "problem gossip topology text nodename flags catalog fault netmodel wire"},
 		{"cluster/statedir", "problem journal poll parallel proc keytls text nodename wire client " +
 			"cluster/record sys"},
@@ -115,6 +124,7 @@ func libraries() map[string][]string {
 		"toml":       {"github.com/BurntSushi/toml"},
 		"prometheus": {"github.com/prometheus/"},
 		"hashicorp":  {"github.com/hashicorp/nomad/api"},
+		"gjson":      {"github.com/tidwall/gjson"},
 		"btree":      {"github.com/google/btree"},
 		"xxhash":     {"github.com/cespare/xxhash/"},
 		"testify":    {"github.com/stretchr/testify/"},

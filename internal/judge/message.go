@@ -177,9 +177,11 @@ func tooLong(start []byte, limit int) message {
 
 // receive handles a line of a process.
 func (h *host) receive(in *instance, m *message) {
-	in.lines++
+	if in.lines++; m.line == "" {
+		return
+	}
+	in.lastLine = m.line
 	switch {
-	case m.line == "":
 	case m.mistake != nil:
 		h.fail(in.lineError(m, m.mistake))
 	case m.dest.kind == clientAddress:

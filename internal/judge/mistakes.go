@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"gossip/internal/judge/history"
 	"gossip/internal/problem"
@@ -60,15 +61,20 @@ func (in *instance) lineError(m *message, wrong *mistake) error {
 		excerpt(m.line, excerptLength))
 }
 
-func (h *host) endedError(in *instance, how string) error {
-	when, hint := "during its setup", "a node must keep reading its standard input until the judge ends it"
-	if !in.isInitialized {
-		when = "before it answered init"
-	} else if h.zero > 0 {
-		when = "at " + history.Time(h.elapsed())
-	}
+// endedError describes a process whose output ended at a time.
+func (h *host) endedError(in *instance, how string, at time.Duration) error {
+	when := "during its setup"
+	hint := "a node must keep reading its standard input and writing its standard output until the judge ends it"
 	if !strings.HasSuffix(how, "code 0") && len(in.process.LogTail()) > 0 {
 		hint = "fix the error in its log; --logs DIR keeps the whole log of every node"
+	}
+	switch r := in.node.client.waiting; {
+	case r != nil && r.call == h.setup.topology:
+		when, hint = "before it answered topology", hint+"\n"+otherWorkloadHint
+	case !in.isInitialized:
+		when = "before it answered init"
+	case h.zero > 0:
+		when = "at " + history.Time(max(at-h.zero, 0))
 	}
 	return in.errorf(hint, " %s %s", how, when)
 }

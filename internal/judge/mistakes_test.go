@@ -56,6 +56,7 @@ func TestMistakesInTheReplyToInit(t *testing.T) {
 		{start + `{"type":"init","in_reply_to":1}}` + "\n", `answers init with the type "init"`, `"init_ok"`},
 		{start + `{"in_reply_to":1}}` + "\n", `no field "type"`, `"init_ok"`},
 		{start + `{"type":"error","code":10,"in_reply_to":1}}` + "\n", "answers init with an error", `"init_ok"`},
+		{`{"src":"n1","dest":"n0","body":{}}` + "\n", "the last line of its output is:\n{", `"init_ok"`},
 		{"", "node 2 (n1) did not reply to init with init_ok within 10s", "flush"},
 	} {
 		t.Run(tt.text, func(t *testing.T) {

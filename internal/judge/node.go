@@ -34,6 +34,7 @@ type instance struct {
 	held          []*packet // they arrived while it was paused or not open
 
 	lines       int             // how many it has written
+	lastLine    string          // that was not blank
 	succeeded   map[string]bool // the types of requests that it has answered
 	unanswered  *request        // its client's last request, if that timed out without a fault
 	lateReplies int

@@ -146,7 +146,7 @@ func (h *host) pass(in *instance, messages []message) {
 
 // reportEnd fails the run because the output of a process has ended, unless the host has killed it.
 func (h *host) reportEnd(in *instance) {
-	exited := make(chan string, 1)
+	at, exited := time.Since(h.began), make(chan string, 1)
 	h.tasks.Go(func() { exited <- in.process.Wait() })
 	how := "closed its standard output"
 	select {
@@ -155,7 +155,7 @@ func (h *host) reportEnd(in *instance) {
 	}
 	h.do(func() {
 		if in.node.instance == in {
-			h.fail(h.endedError(in, how))
+			h.fail(h.endedError(in, how, at))
 		}
 	})
 }

@@ -37,9 +37,9 @@ func (in *instance) explainUnfinished(timeout time.Duration) error {
 		excerpt(unfinished.start, excerptLength))
 }
 
-// noSetupReplyError describes a node that has answered neither init nor topology in time.
+// noSetupReplyError describes a node that has not answered init or topology in time.
 func (h *host) noSetupReplyError(in *instance, r *request) error {
-	hint := "reply with " + r.form(in.node) + "\n" + flushHint
+	hint, written := h.setupHint(r, in.node)+"\n"+flushHint, ""
 	isReply := func(line string) bool { return strings.Contains(line, `"`+r.call.name+`_ok"`) }
 	switch {
 	case in.process.UnreadInput() > 0:
@@ -48,8 +48,10 @@ func (h *host) noSetupReplyError(in *instance, r *request) error {
 			" did not read its %s request within %v", r.call.name, h.cfg.InitTimeout)
 	case in.lines == 0 && slices.ContainsFunc(in.process.LogTail(), isReply):
 		hint = "the reply is in the log; write messages to standard output\n" + flushHint
+	case in.lastLine != "" && r.call == h.setup.init:
+		written = "; the last line of its output is:\n" + excerpt(in.lastLine, excerptLength)
 	}
-	return in.errorf(hint, " did not reply to %s with %[1]s_ok within %v", r.call.name, h.cfg.InitTimeout)
+	return in.errorf(hint, " did not reply to %s with %[1]s_ok within %v%s", r.call.name, h.cfg.InitTimeout, written)
 }
 
 // examine closes the input of a process that has not answered a request. Most programs then exit, which flushes

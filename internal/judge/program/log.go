@@ -11,9 +11,9 @@ import (
 )
 
 // Logs are read in rounds, so that their cost does not depend on the number of lines. A program that writes
-// more than a batch in a round, about 13 MB a second, has to wait.
+// more than a batch in a round, about 5 MB a second, has to wait.
 const (
-	logInterval   = 20 * time.Millisecond
+	logInterval   = 50 * time.Millisecond
 	logBatchBytes = 256 << 10
 	// maxLogRate limits the bytes a second of all copies together.
 	maxLogRate = 128 << 20

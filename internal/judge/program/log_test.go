@@ -110,6 +110,6 @@ func TestCloseReportsAFailedWrite(t *testing.T) {
 }
 
 func TestPauseAfterLogs(t *testing.T) {
-	assert.Equal(t, 20*time.Millisecond, pauseAfterLogs(1<<20))
+	assert.Equal(t, 50*time.Millisecond, pauseAfterLogs(1<<20))
 	assert.Equal(t, 125*time.Millisecond, pauseAfterLogs(16<<20))
 }

@@ -14,9 +14,9 @@ type Values struct {
 	Attempted    int `json:"attempted"`
 	Acknowledged int `json:"acknowledged"`
 	Known        int `json:"known"`
-	Stable       int `json:"stable"`        // known, and in every final read that was answered
-	Lost         int `json:"lost"`          // known, and missing from a final read
-	Excused      int `json:"lost_in_crash"` // the same, but it never left its node before that crashed
+	Stable       int `json:"stable"`  // known, and in every final read that was answered
+	Lost         int `json:"lost"`    // known, and missing from a final read
+	Excused      int `json:"excused"` // the same, but it never left its node before that crashed
 }
 
 // SetRead counts the values of a final read.
