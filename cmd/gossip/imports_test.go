@@ -105,6 +105,9 @@ func arrows() [][2]string {
 		{"web", "problem ctxtime proc gossip topology text nodename flags catalog fault wire render sim " +
 			"cluster/record cluster experiment observe realrun pflag toml"},
 		{"scripts/bench/rawflood", ""},
+		{"scripts/examples/flood", ""},
+		{"scripts/examples/retry", ""},
+		{"scripts/examples/batch", ""},
 		{"scripts/dist", "version"},
 		{"scripts/soak", "everything"},
 		{"scripts/bench", "everything"},

@@ -1,0 +1,141 @@
+// Batch is a broadcast node that sends each neighbor its unacknowledged values in batches. It survives
+// partitions, and needs few messages. doc/own-node.md explains it.
+//
+//	go build -o node batch/main.go
+//	gossip judge -- ./node
+package main
+
+import (
+	"encoding/json"
+	"io"
+	"log"
+	"os"
+	"sync"
+	"time"
+)
+
+// interval is the time between batches.
+const interval = 150 * time.Millisecond
+
+// body has the fields of all messages that the node receives.
+type body struct {
+	Type     string              `json:"type"`
+	MsgID    int                 `json:"msg_id"`
+	NodeID   string              `json:"node_id"`  // init
+	Topology map[string][]string `json:"topology"` // topology
+	Message  int                 `json:"message"`  // broadcast
+	Values   []int               `json:"values"`   // gossip, ack
+}
+
+// object is a JSON object that the node sends.
+type object map[string]any
+
+type node struct {
+	mu        sync.Mutex // held while a goroutine uses the node or prints
+	id        string
+	neighbors []string
+	values    map[int]bool
+	unacked   map[string]map[int]bool // what each neighbor has yet to acknowledge
+}
+
+func main() {
+	n := &node{values: map[int]bool{}, unacked: map[string]map[int]bool{}}
+	go n.runTimer()
+	input := json.NewDecoder(os.Stdin)
+	for {
+		var message struct {
+			Src  string `json:"src"`
+			Body body   `json:"body"`
+		}
+		if err := input.Decode(&message); err == io.EOF {
+			return
+		} else if err != nil {
+			log.Fatalf("read a message: %v", err)
+		}
+		n.mu.Lock()
+		n.handle(message.Src, message.Body)
+		n.mu.Unlock()
+	}
+}
+
+// send writes one message as one line.
+func (n *node) send(dest string, fields object) {
+	if err := json.NewEncoder(os.Stdout).Encode(object{"src": n.id, "dest": dest, "body": fields}); err != nil {
+		log.Fatalf("send a message: %v", err)
+	}
+}
+
+// handle reacts to one message from a client or another node.
+func (n *node) handle(src string, b body) {
+	reply := func(fields object) {
+		fields["type"], fields["in_reply_to"] = b.Type+"_ok", b.MsgID
+		n.send(src, fields)
+	}
+	switch b.Type {
+	case "init":
+		n.id = b.NodeID
+		reply(object{})
+	case "topology":
+		n.neighbors = b.Topology[n.id]
+		for _, neighbor := range n.neighbors {
+			n.unacked[neighbor] = map[int]bool{}
+		}
+		reply(object{})
+	case "broadcast":
+		n.learn(b.Message, src)
+		reply(object{})
+	case "read":
+		reply(object{"messages": list(n.values)})
+	case "gossip":
+		for _, value := range b.Values {
+			n.learn(value, src)
+		}
+		n.send(src, object{"type": "ack", "values": b.Values})
+	case "ack":
+		for _, value := range b.Values {
+			delete(n.unacked[src], value)
+		}
+	default:
+		log.Fatalf("unknown message type %q from %s", b.Type, src)
+	}
+}
+
+// learn keeps a new value, and queues it for every neighbor except its sender.
+func (n *node) learn(value int, src string) {
+	if n.values[value] {
+		return
+	}
+	n.values[value] = true
+	for _, neighbor := range n.neighbors {
+		if neighbor != src {
+			n.unacked[neighbor][value] = true
+		}
+	}
+}
+
+// sendUnacked sends each neighbor all its unacknowledged values in one message.
+func (n *node) sendUnacked() {
+	for neighbor, values := range n.unacked {
+		if len(values) > 0 {
+			n.send(neighbor, object{"type": "gossip", "values": list(values)})
+		}
+	}
+}
+
+// runTimer calls sendUnacked at every interval.
+func (n *node) runTimer() {
+	for range time.Tick(interval) {
+		n.mu.Lock()
+		n.sendUnacked()
+		n.mu.Unlock()
+	}
+}
+
+// list returns the values of a set. The result is never nil, which JSON would encode as null.
+func list(set map[int]bool) []int {
+	values := make([]int, 0, len(set))
+	for value := range set {
+		values = append(values, value)
+	}
+	return values
+}

@@ -1,0 +1,103 @@
+// Flood is a broadcast node that sends each new value once to its neighbors. It loses values if the network
+// drops a message. doc/own-node.md explains it.
+//
+//	go build -o node flood/main.go
+//	gossip judge -- ./node
+package main
+
+import (
+	"encoding/json"
+	"io"
+	"log"
+	"os"
+)
+
+// body has the fields of all messages that the node receives.
+type body struct {
+	Type     string              `json:"type"`
+	MsgID    int                 `json:"msg_id"`
+	NodeID   string              `json:"node_id"`  // init
+	Topology map[string][]string `json:"topology"` // topology
+	Message  int                 `json:"message"`  // broadcast
+	Value    int                 `json:"value"`    // gossip
+}
+
+// object is a JSON object that the node sends.
+type object map[string]any
+
+type node struct {
+	id        string
+	neighbors []string
+	values    map[int]bool
+}
+
+func main() {
+	n := &node{values: map[int]bool{}}
+	input := json.NewDecoder(os.Stdin)
+	for {
+		var message struct {
+			Src  string `json:"src"`
+			Body body   `json:"body"`
+		}
+		if err := input.Decode(&message); err == io.EOF {
+			return
+		} else if err != nil {
+			log.Fatalf("read a message: %v", err)
+		}
+		n.handle(message.Src, message.Body)
+	}
+}
+
+// send writes one message as one line.
+func (n *node) send(dest string, fields object) {
+	if err := json.NewEncoder(os.Stdout).Encode(object{"src": n.id, "dest": dest, "body": fields}); err != nil {
+		log.Fatalf("send a message: %v", err)
+	}
+}
+
+// handle reacts to one message from a client or another node.
+func (n *node) handle(src string, b body) {
+	reply := func(fields object) {
+		fields["type"], fields["in_reply_to"] = b.Type+"_ok", b.MsgID
+		n.send(src, fields)
+	}
+	switch b.Type {
+	case "init":
+		n.id = b.NodeID
+		reply(object{})
+	case "topology":
+		n.neighbors = b.Topology[n.id]
+		reply(object{})
+	case "broadcast":
+		n.learn(b.Message, src)
+		reply(object{})
+	case "read":
+		reply(object{"messages": list(n.values)})
+	case "gossip":
+		n.learn(b.Value, src)
+	default:
+		log.Fatalf("unknown message type %q from %s", b.Type, src)
+	}
+}
+
+// learn keeps a new value, and forwards it to every neighbor except its sender.
+func (n *node) learn(value int, src string) {
+	if n.values[value] {
+		return
+	}
+	n.values[value] = true
+	for _, neighbor := range n.neighbors {
+		if neighbor != src {
+			n.send(neighbor, object{"type": "gossip", "value": value})
+		}
+	}
+}
+
+// list returns the values of a set. The result is never nil, which JSON would encode as null.
+func list(set map[int]bool) []int {
+	values := make([]int, 0, len(set))
+	for value := range set {
+		values = append(values, value)
+	}
+	return values
+}
