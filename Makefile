@@ -2,6 +2,8 @@
 # the modules in go.mod; nothing else has to be installed. Targets that check change nothing.
 
 GO      ?= go
+RUFF    ?= ruff
+MYPY    ?= mypy
 BIN     ?= bin
 PREFIX  ?= /usr/local
 FUZZ    ?= 30s
@@ -30,6 +32,8 @@ TEST = GOGC=400 GOSSIP_TEST_PROGRAM='$(abspath $(BIN))/gossip' $(GO) test -count
 WAITING_PACKAGES = ./cmd/gossip ./internal/e2e ./internal/web
 
 WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./scripts ./topology)))
+
+PYTHON_SOURCES = $(shell find cmd internal topology scripts -name '*.py')
 
 # What make race runs: the packages that start goroutines, and the tests of the commands that do.
 RACE_PACKAGES = $(addprefix ./internal/,client cluster/... experiment load node nodecmd observe parallel web)
@@ -80,7 +84,7 @@ fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases
 # The macOS packages are compiled only for their types, so without optimization. go run, unlike go tool, shares
 # the build cache of -trimpath.
 .PHONY: lint
-lint: ## gofmt, vet for this system and for macOS, staticcheck
+lint: ## gofmt, vet for this system and for macOS, staticcheck; ruff and mypy if they are installed
 	@test -z "$$(gofmt -l cmd internal topology scripts)" || { gofmt -l cmd internal topology scripts; echo 'run: make fmt'; exit 1; }
 	$(GO) vet ./...
 	GOOS=darwin $(GO) vet -gcflags='all=-N -l' ./cmd/... ./internal/... ./topology/...
@@ -88,10 +92,17 @@ lint: ## gofmt, vet for this system and for macOS, staticcheck
 	@cd scripts/memberlist && if GOPROXY=off $(GO) list -deps . >/dev/null 2>&1; \
 	then $(GO) vet . && "$$(cd ../.. && $(GO) tool -n staticcheck)" .; \
 	else echo 'scripts/memberlist: its modules are not on this machine, so it is not checked'; fi
+	@if command -v $(RUFF) >/dev/null; \
+	then $(RUFF) check --no-cache $(PYTHON_SOURCES) && $(RUFF) format --no-cache --diff $(PYTHON_SOURCES); \
+	else echo 'ruff is not installed, so the Python sources are not linted'; fi
+	@if command -v $(MYPY) >/dev/null; \
+	then $(MYPY) --strict --cache-dir /dev/null scripts/examples/*.py; \
+	else echo 'mypy is not installed, so the types of the Python examples are not checked'; fi
 
 .PHONY: fmt
 fmt: ## format the sources
 	gofmt -w cmd internal topology scripts
+	@if command -v $(RUFF) >/dev/null; then $(RUFF) format --no-cache $(PYTHON_SOURCES); fi
 
 .PHONY: cover
 cover: ## report the test coverage of each package
