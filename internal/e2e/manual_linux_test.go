@@ -32,6 +32,9 @@ func TestLongManual(t *testing.T) {
 	require.NoError(t, err)
 	require.NotEmpty(t, pages)
 	for _, path := range pages {
+		if path == ownNodePage {
+			continue // its runs take minutes as they stand; TestLongOwnNode shortens them
+		}
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".md"), func(t *testing.T) {
 			t.Parallel()
 			followPage(t, path)
