@@ -102,6 +102,8 @@ func assertInstalled(t *testing.T, prefix string) {
 		"doc/gossip/doc/wire-protocol.md":       {"/NEW"},
 		"doc/gossip/NOTICES.txt": {"The Go Authors", "github.com/spf13/cobra v", "Mozilla Public License",
 			"SIL OPEN FONT LICENSE", "The FreeType Project LICENSE", "Cephes", "uPlot"},
+		"doc/gossip/scripts/examples/flood.py":      {"def main"},
+		"doc/gossip/scripts/examples/batch/main.go": {"package main"},
 	} {
 		content, err := os.ReadFile(filepath.Join(prefix, "share", path))
 		require.NoError(t, err)

@@ -62,7 +62,8 @@ func programFiles(ctx context.Context, dir string, p platform) ([]file, error) {
 	return files, nil
 }
 
-// documentation returns the files that all platforms share: completions, man pages and the manual.
+// documentation returns the files that all platforms share: completions, man pages, and the manual
+// with its example nodes.
 func documentation(ctx context.Context, program string) (files []file, _ error) {
 	defaults := []string{"GOSSIP_NETWORK="} // the help shows it
 	for shell, path := range map[string]string{
@@ -98,6 +99,22 @@ func documentation(ctx context.Context, program string) (files []file, _ error) 
 				return nil, err
 			}
 			files = append(files, file{path: to + filepath.Base(path), content: content})
+		}
+	}
+	examples, err := exampleNodes()
+	return append(files, examples...), err
+}
+
+// exampleNodes returns the sources of the nodes that doc/own-node.md links to.
+func exampleNodes() (files []file, _ error) {
+	for _, pattern := range []string{"scripts/examples/*.py", "scripts/examples/*/*.go"} {
+		paths, _ := filepath.Glob(pattern) // the pattern is valid
+		for _, path := range paths {
+			content, err := os.ReadFile(path)
+			if err != nil {
+				return nil, err
+			}
+			files = append(files, file{path: docDir + path, content: content})
 		}
 	}
 	return files, nil
