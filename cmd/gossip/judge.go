@@ -7,11 +7,13 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/judge"
 	"gossip/internal/judge/program"
+	"gossip/internal/judge/verdict"
 	"gossip/internal/problem"
 	"gossip/internal/text"
 )
@@ -48,7 +50,7 @@ The program runs with your rights and without a sandbox.
     --fault 'partition 50% from 5s to 15s' --ui -- python3 node.py
   gossip judge -w g-counter -n 3 --fault 'crash n2 at 5s for 2s' -- ./counter
   gossip judge -n 25 --rate 100 --latency 100ms -o json \
-    --max-messages-per-op 30 --max-latency 600ms -- ./node`,
+    --max-messages-per-op 30 --max-latency 600ms -- ./mynode`,
 		Args: checkJudgeArguments,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			dash := cmd.ArgsLenAtDash()
@@ -118,7 +120,19 @@ func (o *judgeOptions) judge(ctx context.Context, c *cli) (*judge.Result, error)
 	if closeErr := group.Close(); closeErr != nil {
 		c.note("warning: %s", text.Printable(closeErr.Error()))
 	}
-	return result, err
+	return result, explainShadowed(err, o.Program[0])
+}
+
+// explainShadowed adds a hint to the error of a program from PATH, if the working directory has one of the same
+// name. "node" is both Node.js and a likely name for a user's program.
+func explainShadowed(err error, name string) error {
+	info, statErr := os.Stat(name)
+	if err == nil || statErr != nil || strings.Contains(name, "/") || !info.Mode().IsRegular() {
+		return err
+	}
+	name = text.Printable(name)
+	return problem.WithHint(err, strings.TrimSpace(fmt.Sprintf(
+		"%s was looked up in PATH; to run the file in this directory, write ./%[1]s\n%s", name, problem.HintOf(err))))
 }
 
 // showValue writes the trace, and shows it in the web UI until ctx ends, if these were asked for.
@@ -147,12 +161,14 @@ func (o *judgeOptions) showValue(ctx context.Context, c *cli, result *judge.Resu
 func (o *judgeOptions) nextStep(result *judge.Result) string {
 	next := "add --logs DIR to keep the log of every node"
 	switch {
+	case result.Problems[0].Kind == verdict.LimitMissed:
+		next = "the nodes are correct, but miss a limit"
 	case len(result.Lost) > 0 && o.trace != "":
 		next = "gossip replay " + text.Printable(o.trace) + " shows how the value spread"
 	case len(result.Lost) > 0 && !o.ui:
-		next = "add --ui to see how a lost value spread"
+		next = "add --ui to see how a lost value spread, or --logs DIR to keep the logs"
 	case o.logs != "":
 		next = "the logs of the nodes are in " + text.Printable(o.logs)
 	}
-	return fmt.Sprintf("%s; --seed %d repeats the requests and faults", next, o.Spec.Seed)
+	return fmt.Sprintf("%s\n--seed %d repeats the requests and faults", next, o.Spec.Seed)
 }

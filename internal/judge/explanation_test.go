@@ -74,8 +74,8 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 // TestReasons has one value, which node 2 of a line of 4 gets from its client at 0s.
 func TestReasons(t *testing.T) {
 	t.Parallel()
-	const neverSent = "never sent: no packet to it named the value"
-	const unnamed = "unknown: no packet to it named the value, but this program also sends values in other forms"
+	const neverSent = "never sent: no incoming message named the value"
+	const unnamed = "unknown: no incoming message named the value, but this program also sends values in other forms"
 	for name, tt := range map[string]struct {
 		behaviors []behavior
 		fault     string
@@ -84,9 +84,9 @@ func TestReasons(t *testing.T) {
 		isExcused bool
 	}{
 		"a partition": {behaviors: with(floods), fault: "partition 1,2 to 1s", reasons: map[int]string{
-			3: `^dropped by partition 1,2 from 0s to 1s: one copy, from node 2 \(n1\) at 0.10.s$`, 4: neverSent}},
+			3: `^dropped by partition 1,2 from 0s to 1s: the only copy, from node 2 \(n1\) at 0.10.s$`, 4: neverSent}},
 		"loss": {behaviors: with(syncs()), change: func(c *Config) { c.Network.Loss = 1 }, reasons: map[int]string{
-			1: `^dropped by loss 100%: 23 copies, the last from node 2`, 3: "^dropped", 4: neverSent}},
+			1: `^dropped by loss 100%: all 23 copies, the last from node 2`, 3: "^dropped", 4: neverSent}},
 		"a deaf node": {behaviors: with(at("n2", on("gossip", ignore)), floods), reasons: map[int]string{
 			3: `^received and not kept: from node 2 \(n1\) at 0.10.s$`, 4: neverSent}},
 		"an origin that forgets": {behaviors: with(on("broadcast", func(n *testNode, m *testMessage) {
@@ -97,7 +97,7 @@ func TestReasons(t *testing.T) {
 		"a crash of the origin": {behaviors: with(floods), fault: "crash 2 at 1s for 1s", reasons: map[int]string{
 			2: "^lost in a crash"}},
 		"a node that is down": {behaviors: with(floods), fault: "crash 4 at 50ms for 1s", reasons: map[int]string{
-			4: "^dropped by crash 4 at 50ms for 1s: one copy, from node 3"}},
+			4: "^dropped by crash 4 at 50ms for 1s: the only copy, from node 3"}},
 		"a crash before it left": {behaviors: with(syncs()), fault: "crash 2 at 10ms for 1s", isExcused: true,
 			reasons: map[int]string{1: neverSent, 2: "^lost in a crash", 3: neverSent, 4: neverSent}},
 		"too little time": {behaviors: with(floods),

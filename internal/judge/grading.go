@@ -1,6 +1,8 @@
 package judge
 
 import (
+	"math"
+	"strings"
 	"time"
 
 	"gossip/internal/judge/verdict"
@@ -28,34 +30,50 @@ type Check struct {
 	text string
 }
 
+// figure is a quantity that can have a limit.
+type figure struct {
+	flag, name string
+	limit      *float64
+	value      float64
+	write      func(float64) string
+}
+
 // checkLimits makes the result invalid if a figure misses its limit. A run without a latency has no stable
 // value, and is invalid anyway.
 func (r *Result) checkLimits(l Limits) {
-	r.Limits = []Check{}
-	check := func(flag string, limit *float64, value float64, unit string) {
-		if limit == nil {
-			return
-		}
-		c, relation := Check{Flag: flag, Limit: *limit, Value: value, IsMet: value <= *limit}, "above"
-		if flag[:3] == "min" {
-			c.IsMet, relation = value >= *limit, "below"
-		}
-		c.text = "--" + flag + " " + text.Number(*limit) + unit
-		if r.Limits = append(r.Limits, c); !c.IsMet {
-			r.Reject(verdict.LimitMissed, nil, "%s%s is %s %s", text.Number(value), unit, relation, c.text)
-		}
+	figures := []figure{
+		{"max-messages-per-op", "the number of messages per operation", l.MaxMessagesPerOp,
+			r.Messages.PerOperation, text.Number},
+		{"min-rate", "the rate", l.MinRate, r.Rate.Reached, text.Number},
+		{"min-availability", "the fraction of successful operations", l.MinAvailability, r.Availability, text.Number},
 	}
-	inMilliseconds := func(limit *time.Duration) *float64 {
-		if limit == nil {
-			return nil
-		}
-		return new(text.Milliseconds(*limit))
-	}
-	check("max-messages-per-op", l.MaxMessagesPerOp, r.Messages.PerOperation, "")
 	if r.Latency != nil {
-		check("max-median-latency", inMilliseconds(l.MaxMedianLatency), float64(r.Latency.Median), "ms")
-		check("max-latency", inMilliseconds(l.MaxLatency), float64(r.Latency.Max), "ms")
+		figures = append(figures,
+			latencyFigure("max-median-latency", "the median latency", l.MaxMedianLatency, r.Latency.Median),
+			latencyFigure("max-latency", "the maximum latency", l.MaxLatency, r.Latency.Max))
 	}
-	check("min-rate", l.MinRate, r.Rate.Reached, "")
-	check("min-availability", l.MinAvailability, r.Availability, "")
+	r.Limits = []Check{}
+	for _, f := range figures {
+		if f.limit == nil {
+			continue
+		}
+		c, relation := Check{Flag: f.flag, Limit: *f.limit, Value: f.value, IsMet: f.value <= *f.limit}, "above"
+		if strings.HasPrefix(f.flag, "min") {
+			c.IsMet, relation = c.Value >= c.Limit, "below"
+		}
+		c.text = "--" + f.flag + " " + f.write(c.Limit)
+		if r.Limits = append(r.Limits, c); !c.IsMet {
+			r.Reject(verdict.LimitMissed, nil, "%s is %s, %s %s", f.name, f.write(c.Value), relation, c.text)
+		}
+	}
+}
+
+func latencyFigure(flag, name string, limit *time.Duration, ms int64) figure {
+	f := figure{flag: flag, name: name, value: float64(ms), write: func(ms float64) string {
+		return time.Duration(math.Round(ms * float64(time.Millisecond))).String()
+	}}
+	if limit != nil {
+		f.limit = new(text.Milliseconds(*limit))
+	}
+	return f
 }

@@ -76,7 +76,7 @@ func TestMistakesInOtherReplies(t *testing.T) {
 		text, hint string
 	}{
 		{"topology", body{"type": "error", "code": 10}, "answers topology with an error", "--workload"},
-		{"broadcast", body{"message": 1}, `has the field "message", which broadcast_ok must not have`, "new body"},
+		{"broadcast", body{"message": 1}, `has the field "message", which broadcast_ok must not have`, "remove the field"},
 		{"broadcast", body{"in_reply_to": 1}, "has in_reply_to 1, but the msg_id", "reply with"},
 		{"broadcast", body{"type": "error"}, "an error without an integer code", `"code": 11`},
 		{"read", body{"message": []int{}}, `no field "messages"`, `rename "message" to "messages"`},
@@ -132,7 +132,8 @@ func TestOutputThatIsNotFlushed(t *testing.T) {
 			})
 		}
 		_, err := tr.run(t)
-		assertMistake(t, err, "node 1 (n0) does not flush its output: its reply to "+request, "flush=True")
+		assertMistake(t, err, "node 1 (n0) does not flush its output", "flush=True")
+		assert.ErrorContains(t, err, "its reply to "+request)
 	}
 }
 

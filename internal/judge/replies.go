@@ -140,7 +140,7 @@ func (r *request) check(m *message, n *node) (gjson.Result, *mistake) {
 		return result, missingField("its body", r.call.result, others, form()+emptyResultHint(r.call, others))
 	case len(others) > 0 && r.call.name != "init":
 		return result, &mistake{fmt.Sprintf("has the field %s, which %s must not have", quote(others[0]), m.bodyType),
-			"build a new body instead of changing that of the request; " + form()}
+			"remove the field, which Maelstrom refuses too; " + form()}
 	case r.call.shape == list && !result.IsArray() && result.Type != gjson.Null:
 		return result, &mistake{fmt.Sprintf("has a field %q that is not a list", r.call.result), form()}
 	case r.call.shape == integer && notInteger != nil:

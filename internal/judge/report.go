@@ -63,7 +63,7 @@ func (r *Result) addSettings(table *text.Table) {
 	table.Row("network", text.Printable(strings.Join(links, ", ")))
 	for number, words := range s.Faults {
 		if drawn := r.drawnNodes(number); drawn != "" && !strings.HasPrefix(words, drawn+" ") {
-			words += " (" + drawn + ")"
+			words += " (drawn: " + strings.TrimPrefix(drawn, r.cfg.Faults[number].Kind+" ") + ")"
 		}
 		table.Row("fault", text.Printable(words))
 	}
@@ -94,8 +94,12 @@ func (r *Result) addFigures(table *text.Table) {
 	table.Row("messages", fmt.Sprintf("%s per operation (%s in total%s)", text.Fixed(r.Messages.PerOperation, 2),
 		text.Thousands(r.Messages.Total), optional(r.Messages.Dropped, "dropped")))
 	if l := r.Latency; l != nil {
-		table.Row("latency", fmt.Sprintf("median %s ms, p95 %s ms, maximum %s ms", text.Thousands(int(l.Median)),
-			text.Thousands(int(l.P95)), text.Thousands(int(l.Max))))
+		words := fmt.Sprintf("median %s ms, p95 %s ms, maximum %s ms", text.Thousands(int(l.Median)),
+			text.Thousands(int(l.P95)), text.Thousands(int(l.Max)))
+		if l.Median == 0 && r.cfg.Network.LongestLatency() > 0 {
+			words += " (0 means that no read came too early; a higher --rate measures more exactly)"
+		}
+		table.Row("latency", words)
 	}
 	if v := r.Values; v != nil {
 		table.Row("values", fmt.Sprintf("%s acknowledged, %s stable, %s lost%s", text.Thousands(v.Acknowledged),

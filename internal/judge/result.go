@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"gossip/internal/fault"
-	"gossip/internal/judge/history"
 	"gossip/internal/judge/verdict"
 	"gossip/internal/sim"
 	"gossip/internal/text"
@@ -59,12 +58,6 @@ type Settings struct {
 	RecoveryMS float64  `json:"recovery_ms"`
 }
 
-// The deviations from which a result warns that its figures are distorted.
-const (
-	lowRate   = 0.95
-	highDelay = 10 * time.Millisecond
-)
-
 // result judges a finished run.
 func (h *host) result() *Result {
 	cfg, net := h.cfg, &h.network
@@ -98,28 +91,6 @@ func (c *Config) settings() Settings {
 		s.Faults = append(s.Faults, f.String())
 	}
 	return s
-}
-
-func (h *host) addWarnings(r *Result) {
-	if r.Rate.Reached < lowRate*r.Rate.Target {
-		r.Warn("the rate fell short, because all clients were waiting for replies or their nodes were down; " +
-			"a program that batches then needs more messages per operation")
-	}
-	if delay := h.network.meanDelay(); delay > highDelay {
-		r.Warn("the machine was overloaded: on average, messages took %s longer than their latency",
-			text.ShortTime(delay))
-	}
-	if i := h.clients.incomplete; i.count > 0 {
-		r.Warn("%s had no result, and counted as failed; the first was %s", text.Count(i.count, "read"), i.first)
-	}
-	if i := h.clients.ignored; i.count > 0 {
-		r.Warn("clients ignored %s that answered no open request; the first was %s",
-			text.Count(i.count, "message"), i.first)
-	}
-	if at := h.history.TruncatedAt; at > 0 {
-		r.Warn("packets after %s were too many to record, so later arrivals and losses are not explained; "+
-			"the verdict and the figures are complete", history.Time(at))
-	}
 }
 
 // Summary returns the verdict in one line.

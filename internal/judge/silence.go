@@ -39,7 +39,10 @@ func (in *instance) explainUnfinished(timeout time.Duration) error {
 
 // noSetupReplyError describes a node that has not answered init or topology in time.
 func (h *host) noSetupReplyError(in *instance, r *request) error {
-	hint, written := h.setupHint(r, in.node)+"\n"+flushHint, ""
+	hint, written := h.setupHint(r, in.node), ""
+	if in.lines == 0 {
+		hint += "\n" + flushHint
+	}
 	isReply := func(line string) bool { return strings.Contains(line, `"`+r.call.name+`_ok"`) }
 	switch {
 	case in.process.UnreadInput() > 0:
@@ -80,6 +83,7 @@ func (h *host) examine(ctx context.Context, in *instance) error {
 	if isMerelySlow := in.lateReplies > 0 && replies.Load() == 1; !hasReplied.Load() || isMerelySlow {
 		return nil
 	}
-	return in.errorf(flushHint+"\nalso handle each line when it arrives, instead of reading all input first",
-		" does not flush its output: its reply to %s appeared only after its input was closed", r.call.name)
+	return in.errorf(flushHint+"\nhandle each line when it arrives, as with \"for line in sys.stdin\"",
+		" does not flush its output, or reads all its input first: its reply to %s appeared only after its "+
+			"input was closed", r.call.name)
 }

@@ -1,7 +1,10 @@
 package judge
 
 import (
+	"context"
 	"encoding/json"
+	"errors"
+	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -12,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/fault"
+	"gossip/internal/judge/judgetest"
 	"gossip/internal/judge/verdict"
 	"gossip/internal/netmodel"
 	"gossip/internal/text"
@@ -41,7 +45,7 @@ func TestEveryFinalReadCounts(t *testing.T) {
 		kinds []verdict.Kind
 		text  string
 	}{
-		"deaf":   {on("gossip", ignore), []verdict.Kind{verdict.Missing}, "from the final read of node 1 (n0)"},
+		"deaf":   {on("gossip", ignore), []verdict.Kind{verdict.Missing}, "node 1 (n0) lacks "},
 		"silent": {on("read", ignore), []verdict.Kind{verdict.Silent}, "(n0: no reply within 5s)"},
 		"unavailable": {on("read", func(n *testNode, m *testMessage) {
 			n.reply(m, body{"type": "error", "code": 11, "text": "not\nnow"})
@@ -137,8 +141,28 @@ func TestSlowNodesLowerTheRate(t *testing.T) {
 		c.Workload, c.Limits.MinRate = "echo", new(19.0)
 	}}).result(t)
 	assert.Equal(t, 2.0, r.Rate.Reached)
-	assert.Equal(t, []verdict.Problem{{Kind: verdict.LimitMissed, Text: "2 is below --min-rate 19"}}, r.Problems)
+	assert.Equal(t, []verdict.Problem{{Kind: verdict.LimitMissed, Text: "the rate is 2, below --min-rate 19"}},
+		r.Problems)
 	assert.Contains(t, r.Warnings[0], "the rate fell short")
+}
+
+func TestFaultAfterTheWorkload(t *testing.T) {
+	t.Parallel()
+	r := (&trial{behaviors: with(floods), faults: []string{"partition 1 from 5s to 15s"}}).result(t)
+	assert.Equal(t, []string{`fault "partition 1 from 5s to 15s" began after the workload, which ended at 4s; ` +
+		"raise --duration to test it"}, r.Warnings)
+}
+
+func TestStackTraceInTheLog(t *testing.T) {
+	t.Parallel()
+	tr := &trial{nodes: 2}
+	tr.change = func(c *Config) {
+		c.Start = judgetest.Starter(func(ctx context.Context, in io.Reader, out io.Writer) error {
+			return errors.Join(tr.main(ctx, in, out), errors.New("Exception in thread 1: KeyError"))
+		})
+	}
+	assert.Equal(t, []string{"the log of node 1 (n0) has a stack trace, and ends with: Exception in thread 1: KeyError"},
+		tr.result(t).Warnings)
 }
 
 func TestLimits(t *testing.T) {
@@ -289,8 +313,8 @@ func TestReport(t *testing.T) {
 	require.NoError(t, r.WriteText(text.Page{Writer: &out}))
 	for _, part := range []string{
 		`program     ./node 'a b\x1b'`, "fault       cut 1 -> 2 from 0s\n", "limit       --max-messages-per-op 5: met",
-		"was given to node 1 (n0) at ", "node 2 (n1): dropped by cut 1 -> 2 from 0s: one copy, from node 1 (n0)",
-		"  node 3 (n2): never sent: no packet to it named the value\n", "verdict: invalid\n  missing: ",
+		"was given to node 1 (n0) at ", "node 2 (n1): dropped by cut 1 -> 2 from 0s: the only copy, from node 1",
+		"  node 3 (n2): never sent: no incoming message named the value\n", "verdict: invalid\n  missing: ",
 	} {
 		assert.Contains(t, out.String(), part)
 	}

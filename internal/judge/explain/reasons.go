@@ -117,22 +117,22 @@ func (e *Explainer) reason(node int, f *facts) Reason {
 		return e.aboutPacket(NotKept, f.received, f.received.EndedAt, "received and not kept: from %s at %s")
 	case !e.isRecorded(e.nodes[node-1].final.BeganAt):
 		return Reason{Kind: Unknown,
-			Text: "unknown: the record of packets was full at " + history.Time(e.h.TruncatedAt)}
+			Text: "unknown: the record of messages was full at " + history.Time(e.h.TruncatedAt)}
 	case f.late != nil:
 		return e.aboutPacket(Late, f.late, f.late.SentAt, "still in flight: %s sent it at %s")
 	case f.dropped != nil:
 		return e.aboutDrops(f)
 	case f.received != nil:
 		return e.aboutPacket(NotKept, f.received, f.received.EndedAt,
-			"only offered: %s named it at %s, in a type of packet that never delivers a value")
+			"only offered: %s named it at %s, in a type of message that never delivers a value")
 	case !e.h.CanFollow():
 		return Reason{Kind: Unknown, Text: fmt.Sprintf("unknown: values below %s cannot be told from other "+
-			"numbers in packets", text.Thousands(history.MinFollowedValue))}
+			"numbers in messages", text.Thousands(history.MinFollowedValue))}
 	case e.hidesValues:
 		return Reason{Kind: Unknown,
-			Text: "unknown: no packet to it named the value, but this program also sends values in other forms"}
+			Text: "unknown: no incoming message named the value, but this program also sends values in other forms"}
 	}
-	return Reason{Kind: NeverSent, Text: "never sent: no packet to it named the value"}
+	return Reason{Kind: NeverSent, Text: "never sent: no incoming message named the value"}
 }
 
 // aboutPacket returns a reason whose format has the sender of a packet and a time.
@@ -145,9 +145,9 @@ func (e *Explainer) aboutPacket(kind ReasonKind, p *history.Packet, at time.Dura
 }
 
 func (e *Explainer) aboutDrops(f *facts) Reason {
-	copies := "one copy,"
+	copies := "the only copy,"
 	if f.drops > 1 {
-		copies = text.Thousands(f.drops) + " copies, the last"
+		copies = "all " + text.Thousands(f.drops) + " copies, the last"
 	}
 	r := e.aboutPacket(Dropped, f.dropped, f.dropped.EndedAt, copies+" from %s at %s")
 	r.Fault = e.h.DroppedBy(f.dropped)

@@ -131,7 +131,7 @@ func runHint(name string, info fs.FileInfo) string {
 // sourceError refuses a file for which buildCommand has a command.
 func sourceError(path string) error {
 	return problem.Usagef("%q is source code, not a program", path).
-		WithHint("build it with " + buildCommand(path) + ", and write ./node")
+		WithHint("build it with " + buildCommand(path) + ", and write ./mynode")
 }
 
 // buildCommand returns the command that compiles a source file, or "" for any other file.
@@ -141,7 +141,7 @@ func buildCommand(path string) string {
 	if compiler == "" {
 		return ""
 	}
-	return compiler + " -o node " + shellWord(path)
+	return compiler + " -o mynode " + shellWord(path)
 }
 
 // interpreterOf returns the usual command that runs a file with this extension, or "".

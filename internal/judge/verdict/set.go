@@ -123,6 +123,7 @@ func findExcused(h *history.History, reads []*history.Operation, lacking history
 
 func (v *Verdict) checkMissing(finals []*history.Operation) {
 	var nodes []int
+	worst, most := 0, 0
 	for i, read := range finals {
 		if !read.IsRead() {
 			continue
@@ -133,11 +134,19 @@ func (v *Verdict) checkMissing(finals []*history.Operation) {
 		if missing > 0 {
 			nodes = append(nodes, read.Node)
 		}
+		if missing > most {
+			worst, most = read.Node, missing
+		}
 	}
-	if len(nodes) > 0 {
-		v.Reject(Missing, nodes, "%s of %s missing from the final read of %s",
-			text.Thousands(v.Values.Lost), text.CountWere(v.Values.Known, "value"), history.Label(nodes...))
+	if len(nodes) == 0 {
+		return
 	}
+	where := history.Label(worst) + " lacks " + text.Thousands(most)
+	if len(nodes) > 1 {
+		where = text.Count(len(nodes), "node") + " lack some, and " + where
+	}
+	v.Reject(Missing, nodes, "lost %s of %s; in the final reads, %s", text.Thousands(v.Values.Lost),
+		text.Count(v.Values.Known, "value"), where)
 }
 
 // checkContents rejects invented values in any read, and duplicates in a final one.

@@ -1,8 +1,8 @@
 // Batch is a broadcast node that sends each neighbor its unacknowledged values in batches. It survives
 // partitions, and needs few messages. doc/own-node.md explains it.
 //
-//	go build -o node batch/main.go
-//	gossip judge -- ./node
+//	go build -o mynode batch/main.go
+//	gossip judge -- ./mynode
 package main
 
 import (

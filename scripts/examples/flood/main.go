@@ -1,8 +1,8 @@
 // Flood is a broadcast node that sends each new value once to its neighbors. It loses values if the network
 // drops a message. doc/own-node.md explains it.
 //
-//	go build -o node flood/main.go
-//	gossip judge -- ./node
+//	go build -o mynode flood/main.go
+//	gossip judge -- ./mynode
 package main
 
 import (

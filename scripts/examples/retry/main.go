@@ -1,8 +1,8 @@
 // Retry is a broadcast node that repeats each value until the neighbor acknowledges it. It survives
 // partitions, but needs many messages. doc/own-node.md explains it.
 //
-//	go build -o node retry/main.go
-//	gossip judge -- ./node
+//	go build -o mynode retry/main.go
+//	gossip judge -- ./mynode
 package main
 
 import (
