@@ -97,7 +97,7 @@ func (r *Result) addFigures(table *text.Table) {
 		words := fmt.Sprintf("median %s ms, p95 %s ms, maximum %s ms", text.Thousands(int(l.Median)),
 			text.Thousands(int(l.P95)), text.Thousands(int(l.Max)))
 		if l.Median == 0 && r.cfg.Network.LongestLatency() > 0 {
-			words += " (0 means that no read came too early; a higher --rate measures more exactly)"
+			words += " (too few reads to measure the median; raise --rate)"
 		}
 		table.Row("latency", words)
 	}

@@ -5,6 +5,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"gossip/internal/judge/program"
@@ -22,7 +23,9 @@ func Starter(main Main) program.Starter {
 		g.stdin, g.PipeWriter = io.Pipe()
 		g.PipeReader, g.stdout = io.Pipe()
 		go func() {
-			g.err = main(ctx, g.stdin, g.stdout)
+			if err := main(ctx, g.stdin, g.stdout); err != nil {
+				g.log.Store(new(err.Error()))
+			}
 			g.stdin.Close()
 			g.stdout.Close()
 			close(g.exited)
@@ -39,7 +42,7 @@ type goroutine struct {
 	stdout *io.PipeWriter
 	cancel context.CancelFunc
 	exited chan struct{}
-	err    error
+	log    atomic.Pointer[string] // nil unless it has failed
 
 	mu      sync.Mutex
 	resumed chan struct{} // nil unless it is paused
@@ -93,19 +96,15 @@ func (g *goroutine) Kill() {
 }
 
 func (g *goroutine) Wait() string {
-	if <-g.exited; g.err != nil {
+	if <-g.exited; g.log.Load() != nil {
 		return "exited with code 1"
 	}
 	return "exited with code 0"
 }
 
 func (g *goroutine) LogTail() []string {
-	select {
-	case <-g.exited:
-		if g.err != nil {
-			return []string{g.err.Error()}
-		}
-	default:
+	if line := g.log.Load(); line != nil {
+		return []string{*line}
 	}
 	return nil
 }

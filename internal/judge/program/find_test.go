@@ -52,7 +52,7 @@ func TestMistakesAreExplained(t *testing.T) {
 		{"./empty dir/gone", "does not exist", "check the path"},
 		{"node.py/x", "not a directory", "check the path"},
 		{"node.py", "is a file in this directory",
-			"write ./mynode.py, or name its interpreter: -- python3 node.py"},
+			"write ./node.py, or name its interpreter: -- python3 node.py"},
 		{"plain.py", "is a file in this directory", "run chmod +x ./plain.py and write ./plain.py, or"},
 		{"./plain.py", "is not executable", "run chmod +x ./plain.py, or name its interpreter"},
 		{"./my node", "is not executable", "run chmod +x './my node'"},
@@ -60,7 +60,7 @@ func TestMistakesAreExplained(t *testing.T) {
 		{"empty dir", "is a directory", "name the executable file in it"},
 		{"./pipe", "is not a regular file", "name the program after --"},
 		{"python3 node.py", "a whole command line", "leave out the quotes: -- python3 node.py"},
-		{"./mynode.py -v", "a whole command line", "leave out the quotes: -- ./node.py -v"},
+		{"./node.py -v", "a whole command line", "leave out the quotes: -- ./node.py -v"},
 		{"--rate", "is not found in PATH", "flags of gossip before --"},
 		{"DEBUG=1", "is not found in PATH", "-- env DEBUG=1 PROGRAM"},
 		{"main.go", "is source code", "go build -o mynode main.go, and write ./mynode"},
@@ -81,7 +81,7 @@ func TestMistakesAreExplained(t *testing.T) {
 		assert.Contains(t, problem.HintOf(err), c.hint, c.program)
 	}
 	assert.ErrorIs(t, runProgram(Command{}), problem.Invalid)
-	err := runProgram(Command{Args: []string{"./mynode.py"}, LogDir: "node.py/logs"})
+	err := runProgram(Command{Args: []string{"./node.py"}, LogDir: "node.py/logs"})
 	assert.ErrorIs(t, err, problem.Invalid)
 	assert.EqualError(t, err, `cannot keep logs in "node.py/logs": not a directory`)
 }
@@ -89,19 +89,19 @@ func TestMistakesAreExplained(t *testing.T) {
 func TestProgramsThatRun(t *testing.T) {
 	enterPrograms(t)
 	t.Setenv("PATH", os.Getenv("PATH")+string(filepath.ListSeparator)+".")
-	for _, program := range []string{"./mynode.py", "node.py", "./env.sh", "./good node"} {
+	for _, program := range []string{"./node.py", "node.py", "./env.sh", "./good node"} {
 		assert.NoError(t, runProgram(Command{Args: []string{program}}), program)
 	}
 }
 
 func TestProgramRemovedDuringTheRun(t *testing.T) {
 	enterPrograms(t)
-	g, err := Open(Command{Args: []string{"./mynode.py"}})
+	g, err := Open(Command{Args: []string{"./node.py"}})
 	require.NoError(t, err)
 	defer g.Close()
 	require.NoError(t, os.Remove("node.py"))
 	_, err = g.Start("n0")
-	assert.EqualError(t, err, "the program ./mynode.py was removed during the run")
+	assert.EqualError(t, err, "the program ./node.py was removed during the run")
 }
 
 func TestLimitsAreExplained(t *testing.T) {
