@@ -17,8 +17,8 @@ import (
 )
 
 // With these defaults a message takes two hops, and either hub may fail. The linger is 80 ms and not 100 ms,
-// so that the slowest message stays below 300 ms under gossip judge, even without --queue-clients.
-// BenchmarkMaelstrom measures the alternatives.
+// so that the slowest message stays below 300 ms as Maelstrom measures it. BenchmarkMaelstrom measures the
+// alternatives.
 const (
 	maelstromTopology = topology.Hubs
 	maelstromProtocol = "dedup"
