@@ -265,17 +265,20 @@ func replayPlain(ctx context.Context, c *cli, in io.Reader, opts *replayOptions)
 		record, err := reader.Next()
 		switch {
 		case errors.Is(err, io.EOF):
+			lines.printNotes(w.until, &w)
 			end := reader.End()
 			return lines.finish(&end)
 		case err != nil:
 			c.out.Flush() //nolint:errcheck // the last flush returns the error again
 			return err
 		case record.At > w.until:
+			lines.printNotes(w.until, &w)
 			return lines.finish(nil)
 		}
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
+		lines.printNotes(record.At, &w)
 		lines.tally.add(record)
 		if !w.includes(record) {
 			continue
@@ -316,8 +319,25 @@ func (l *replayLines) print(r *sim.TraceRecord) error {
 	} else {
 		description = recordText(r, l.page)
 	}
-	l.printf("%14s  %s\n", traceTime(l.header, r.At, r.Round), description)
+	l.printEvent(r.At, r.Round, description)
 	return nil
+}
+
+// printNotes prints the notes up to a time that are in the window and have not been printed.
+func (l *replayLines) printNotes(until time.Duration, w *replayWindow) {
+	if l.judged == nil || l.wantsJSON() {
+		return
+	}
+	isSelected := func(node int) bool { return slices.Contains(w.nodes, gossip.NodeID(node)) }
+	for j := l.judged; len(j.notes) > 0 && j.notes[0].at <= until; j.notes = j.notes[1:] {
+		if note := j.notes[0]; note.at >= w.from && (w.nodes == nil || slices.ContainsFunc(note.nodes, isSelected)) {
+			l.printEvent(note.at, 0, note.text)
+		}
+	}
+}
+
+func (l *replayLines) printEvent(at time.Duration, round int64, description string) {
+	l.printf("%14s  %s\n", traceTime(l.header, at, round), description)
 }
 
 // finish prints the summary; as JSON, it prints the last line of the trace. end is nil if that was not read.

@@ -1,10 +1,12 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"gossip/internal/problem"
 	"gossip/internal/sim"
@@ -15,11 +17,14 @@ import (
 type judgedText struct {
 	header *sim.TraceHeader
 	page   text.Page
-	value  string // such as "value 1000003"
+	value  string       // such as "value 1000003"
+	notes  []judgedNote // those that have not been printed
 }
 
 func newJudgedText(h *sim.TraceHeader, page text.Page) *judgedText {
-	return &judgedText{header: h, page: page, value: fmt.Sprintf("value %d", h.Judged.Value)}
+	j := &judgedText{header: h, page: page, value: fmt.Sprintf("value %d", h.Judged.Value)}
+	j.notes = j.listNotes()
+	return j
 }
 
 func (j *judgedText) record(r *sim.TraceRecord) string {
@@ -68,7 +73,39 @@ func (j *judgedText) delivery(r *sim.TraceRecord) string {
 	return fmt.Sprintf("%s, hop %d%s", gets, r.Hop, pathNote(r.Path, j.page.Painter))
 }
 
-// summary sums up the records that were read. end is nil if the trace was not read to its end.
+// judgedNote is an event that the trace of a judged run has in its header instead of a record: the beginning
+// or the end of a fault, or the result of the final reads.
+type judgedNote struct {
+	at    time.Duration
+	nodes []int // --node selects the note by these
+	text  string
+}
+
+// listNotes returns all notes, ascending by time.
+func (j *judgedText) listNotes() (notes []judgedNote) {
+	judged := j.header.Judged
+	for _, span := range judged.Faults {
+		name := text.Printable(span.Text)
+		if span.From == span.Until {
+			notes = append(notes, judgedNote{span.From, nil, "a fault occurs: " + name})
+			continue
+		}
+		notes = append(notes, judgedNote{span.From, span.Paused, "a fault begins: " + name},
+			judgedNote{span.Until, span.Paused, "a fault ends: " + name})
+	}
+	var lacking []int
+	for _, missing := range judged.Missing {
+		lacking = append(lacking, missing.Node)
+	}
+	if len(lacking) > 0 {
+		notes = append(notes, judgedNote{judged.End, lacking,
+			"the final reads end, and " + j.value + " is missing at " + j.nodeList(lacking)})
+	}
+	slices.SortStableFunc(notes, func(a, b judgedNote) int { return cmp.Compare(a.at, b.at) })
+	return notes
+}
+
+// summary describes the run and the records so far. end is nil if the trace was not read to its end.
 func (j *judgedText) summary(t *replayTally, end *sim.TraceEnd) *text.Table {
 	h, judged := j.header, j.header.Judged
 	var table text.Table
@@ -79,7 +116,11 @@ func (j *judgedText) summary(t *replayTally, end *sim.TraceEnd) *text.Table {
 	for _, span := range judged.Faults {
 		table.Row("fault", text.Printable(span.Text)+" "+spanText(span))
 	}
-	table.Row("packets", t.packets())
+	if t.counts[sim.Sent] > 0 {
+		table.Row("packets", t.packets()+" (only those that name the value)")
+	} else {
+		table.Row("packets", "none is known to name the value")
+	}
 	if omitted := judged.Omitted.Describe(text.Thousands); omitted != "" {
 		table.Row("omitted", omitted)
 	}
@@ -98,10 +139,11 @@ func (j *judgedText) summary(t *replayTally, end *sim.TraceEnd) *text.Table {
 }
 
 func spanText(span sim.FaultSpan) string {
+	from, until := span.From.Round(time.Millisecond), span.Until.Round(time.Millisecond)
 	if span.From == span.Until {
-		return "at " + text.ShortTime(span.From)
+		return "at " + from.String()
 	}
-	return fmt.Sprintf("from %s to %s", text.ShortTime(span.From), text.ShortTime(span.Until))
+	return fmt.Sprintf("from %v to %v", from, until)
 }
 
 // addMissing adds the result of the final reads, and a row for each different reason.
@@ -122,13 +164,16 @@ func (j *judgedText) addMissing(table *text.Table) {
 		nodesWith[m.Text] = append(nodesWith[m.Text], m.Node)
 	}
 	for _, reason := range reasons {
-		noun := "nodes"
-		if len(nodesWith[reason]) == 1 {
-			noun = "node"
-		}
-		table.Row("missing", fmt.Sprintf("%s %s: %s", noun, j.page.NodeList(nodesWith[reason]),
-			text.Printable(reason)))
+		table.Row("missing", j.nodeList(nodesWith[reason])+": "+text.Printable(reason))
 	}
+}
+
+// nodeList names nodes, as in "node 3 (n2)" or "nodes 3 (n2), 4 (n3)".
+func (j *judgedText) nodeList(nodes []int) string {
+	if len(nodes) == 1 {
+		return "node " + j.page.NodeList(nodes)
+	}
+	return "nodes " + j.page.NodeList(nodes)
 }
 
 // replaceProgramNames replaces n0, n1 and so on in a list of nodes by their IDs. They take precedence over
