@@ -123,7 +123,7 @@ func (r *TraceRecord) checkJudged() error {
 	return nil
 }
 
-// maxCause is how many characters of the fault that dropped a packet a record has.
+// maxCause limits the characters of the cause in the record of a lost packet.
 const maxCause = 250
 
 // WriteJudged writes a record of a judged run. Fields that are zero are left out.

@@ -51,6 +51,12 @@ func TestLongThePage(t *testing.T) {
 	t.Run("a judged program", func(t *testing.T) {
 		replayAJudgedRun(newTab(t, ctx, Options{Token: "secret", Trace: writeJudgedTrace(t)}))
 	})
+	t.Run("a judged program that discards a value", func(t *testing.T) {
+		replayAnUnkeptValue(newTab(t, ctx, Options{Token: "secret", Trace: writeUnkeptTrace(t)}))
+	})
+	t.Run("a judged program that crashes", func(t *testing.T) {
+		replayAJudgedCrash(newTab(t, ctx, Options{Token: "secret", Trace: writeCrashTrace(t)}))
+	})
 	t.Run("a real network", func(t *testing.T) { sendToRealNodes(newTab(t, ctx, realProgram(t))) })
 	t.Run("real keys and estimates", func(t *testing.T) { followRealValues(newTab(t, ctx, realProgram(t))) })
 }

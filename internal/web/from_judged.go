@@ -9,7 +9,7 @@ import (
 	"gossip/internal/text"
 )
 
-// judgedRun is what the recording of a user's program has besides. Its only message is the value.
+// judgedRun has the additional data in the recording of a user's program. The only message is the value.
 type judgedRun struct {
 	Program string        `json:"program"`
 	Verdict string        `json:"verdict"`
@@ -27,6 +27,7 @@ type judgedRun struct {
 // missingNode is a node whose final read lacks the value.
 type missingNode struct {
 	Node   int    `json:"node"`
+	Kind   string `json:"kind"`
 	Reason string `json:"reason"`
 }
 
@@ -79,6 +80,10 @@ func readJudged(trace *sim.TraceReader, recording *Recording) (*Recording, error
 		return nil, err
 	}
 	r.End = trace.End().At.Microseconds()
+	// Nothing shows when a node discarded the value, so the node keeps it until its final read.
+	if slices.ContainsFunc(r.Judged.Missing, r.holdsValue) {
+		r.End = max(r.End, trace.Header().Judged.End.Microseconds())
+	}
 	return recording, r.finish()
 }
 
@@ -89,7 +94,7 @@ func newJudgedRecorder(r *Recording, h sim.TraceHeader) *judgedRecorder {
 		Omitted: j.Omitted.Describe(text.Thousands), Missing: []missingNode{}, Faults: []faultSpan{},
 		Drops: []drop{}, Causes: []string{}, InFlight: []int{}}
 	for _, m := range j.Missing {
-		r.Judged.Missing = append(r.Judged.Missing, missingNode{m.Node - 1, text.Printable(m.Text)})
+		r.Judged.Missing = append(r.Judged.Missing, missingNode{m.Node - 1, m.Kind, text.Printable(m.Text)})
 	}
 	for _, f := range j.Faults {
 		span := faultSpan{text.Printable(f.Text), f.From.Microseconds(), f.Until.Microseconds(), []int{}}
@@ -104,6 +109,11 @@ func newJudgedRecorder(r *Recording, h sim.TraceHeader) *judgedRecorder {
 	}
 	return &judgedRecorder{Recording: r, inFlight: make(map[int]sentPacket), arrived: make(map[int]sentPacket),
 		holding: make(map[int]int), causes: make(map[string]int)}
+}
+
+func (r *judgedRecorder) holdsValue(m missingNode) bool {
+	_, isHeld := r.holding[m.Node]
+	return isHeld
 }
 
 func (r *judgedRecorder) add(record *sim.TraceRecord) error {

@@ -26,14 +26,7 @@ import (
 func writeJudgedTrace(t testing.TB) string {
 	t.Helper()
 	const ms = time.Millisecond
-	run := tracefile.Run{Program: "<b>flood</b>\x1b", Spec: topology.Spec{Kind: "line", N: 6}, End: 30_000 * ms,
-		Verdict: "invalid: 1 of 2 values is lost",
-		Faults:  fault.Timeline{{At: 5000 * ms, Kind: fault.Cut, Nodes: []int{5}, Others: []int{6}}}}
-	var err error
-	run.Graph, err = topology.Generate(run.Spec)
-	require.NoError(t, err)
-	var trace bytes.Buffer
-	require.NoError(t, tracefile.Write(&trace, run, explain.Spread{Value: 1000001, Origin: 1, At: 7000 * ms,
+	return writeSpread(t, explain.Spread{Value: 1000001, Origin: 1, At: 7000 * ms,
 		Packets: []explain.Packet{
 			{From: 1, To: 2, SentAt: 7000 * ms, EndedAt: 7200 * ms},
 			{From: 1, To: 2, SentAt: 7010 * ms, EndedAt: 7010 * ms, DroppedBy: "loss 2%"},
@@ -48,7 +41,21 @@ func writeJudgedTrace(t testing.TB) string {
 			{Node: 4, At: 15_100 * ms, From: 3, Packet: 3},
 		},
 		Missing: []explain.Reason{{Node: 5, Text: "<i>why</i>"}, {Node: 6, Text: "<i>why</i>"}},
-	}))
+	})
+}
+
+// writeSpread returns the path of a trace on a line of 6 nodes, whose final reads end at 30 s.
+func writeSpread(t testing.TB, spread explain.Spread, faults ...fault.Change) string {
+	t.Helper()
+	run := tracefile.Run{Program: "<b>flood</b>\x1b", Spec: topology.Spec{Kind: "line", N: 6}, End: 30 * time.Second,
+		Verdict: "invalid: 1 of 2 values is lost",
+		Faults:  fault.Timeline{{At: 5 * time.Second, Kind: fault.Cut, Nodes: []int{5}, Others: []int{6}}}}
+	run.Faults = append(run.Faults, faults...)
+	var err error
+	run.Graph, err = topology.Generate(run.Spec)
+	require.NoError(t, err)
+	var trace bytes.Buffer
+	require.NoError(t, tracefile.Write(&trace, run, spread))
 	path := filepath.Join(t.TempDir(), "judged.jsonl")
 	require.NoError(t, os.WriteFile(path, trace.Bytes(), 0o600))
 	return path
@@ -68,11 +75,58 @@ func TestAJudgedRunBecomesARecording(t *testing.T) {
 	assert.Equal(t, "n0", r.Names[0])
 }
 
+// writeUnkeptTrace returns the path of a trace in which the only packet is lost, and the origin discards the
+// value.
+func writeUnkeptTrace(t testing.TB) string {
+	t.Helper()
+	const ms = time.Millisecond
+	return writeSpread(t, explain.Spread{Value: 1000001, Origin: 1, At: 7000 * ms,
+		Packets: []explain.Packet{{From: 1, To: 2, SentAt: 7000 * ms, EndedAt: 7100 * ms, DroppedBy: "loss 2%"}},
+		Missing: []explain.Reason{
+			{Node: 1, Kind: explain.NotKept, Text: "not kept", At: 9000 * ms},
+			{Node: 2, Kind: explain.Dropped, Text: "dropped", From: 1, At: 7100 * ms},
+		},
+	})
+}
+
+func replayAnUnkeptValue(p tab) {
+	p.open("show=replay")
+	assert.Equal(p, "6.950s", p.text("#clock b"), "the lost packet sets the pace")
+	assert.Equal(p, 1, value[int](p, "gossip.sides[0].recording.holders(29_900_000, 0)"), "before the final read")
+	p.press(kb.End + "nn")
+	assert.Equal(p, "0 of 6 nodes", p.text(".count"))
+	assert.Equal(p, "• not reached\n• its final read lacks the value: dropped", p.text("#node p"))
+}
+
+// writeCrashTrace returns the path of a trace in which node 2 gets the value twice, and loses it in a crash.
+func writeCrashTrace(t testing.TB) string {
+	t.Helper()
+	const ms = time.Millisecond
+	return writeSpread(t, explain.Spread{Value: 1000001, Origin: 1, At: 7000 * ms,
+		Packets: []explain.Packet{
+			{From: 1, To: 2, SentAt: 7000 * ms, EndedAt: 7100 * ms},
+			{From: 1, To: 2, SentAt: 7050 * ms, EndedAt: 7150 * ms},
+		},
+		Arrivals: []explain.Arrival{{Node: 2, At: 7100 * ms, From: 1, Hop: 1}},
+		Missing:  []explain.Reason{{Node: 2, Kind: explain.Crashed, Text: "lost in a crash", At: 8000 * ms}},
+	}, fault.Change{At: 8000 * ms, Kind: fault.Down, Nodes: []int{2}},
+		fault.Change{At: 9000 * ms, Kind: fault.Up, Nodes: []int{2}})
+}
+
+func replayAJudgedCrash(p tab) {
+	p.open("show=replay")
+	p.press(kb.End + "nn")
+	assert.Equal(p, "1 of 6 nodes", p.text(".count"))
+	assert.Contains(p, p.text("#numbers"), "duplicates1longest path1 hop")
+	assert.Equal(p, "• got the value at 7.100s from 1 (n0) after 1 hop: 1 → 2\n"+
+		"• its final read lacks the value: lost in a crash", p.text("#node p"))
+}
+
 func replayAJudgedRun(p tab) {
 	p.open("show=replay")
 	assert.Equal(p, `<b>flood</b>\x1b`, p.text("#program"))
 	assert.Equal(p, "invalid: 1 of 2 values is lost", p.text("#verdict"))
-	assert.Equal(p, "missing at 2 of 6 nodes in the end", p.text(".outcome"))
+	assert.Equal(p, "missing at 2 of 6 nodes at the end", p.text(".outcome"))
 	assert.Equal(p, "5 (n4), 6 (n5): <i>why</i>", p.text("#missing ul"))
 	assert.Equal(p, "6.950s", p.text("#clock b"), "just before the value")
 	const seconds = "gossip.player.pace.secondsAt(%d) - gossip.player.pace.secondsAt(%d)"
@@ -86,13 +140,14 @@ func replayAJudgedRun(p tab) {
 	assert.Contains(p, p.text("#numbers"), "longest pathat least 1 hop")
 	assert.Contains(p, p.text("#numbers"), "time to 50%at most 8.00 s")
 	assert.Contains(p, value[string](p, "legend.innerText"), "lost packet")
+	assert.Contains(p, value[string](p, "legend.innerText"), "cut link")
 	assert.Equal(p, [][]any{{4.0, 5.0, true}}, value[[][]any](p, "gossip.sides[0].recording.brokenLinks(8e6)"))
 	for _, want := range []string{
 		"origin: a client gave it the value at 7.000s",
-		"• got the value at 7.100s from 1 (n0) after 1 hop: n0 → n1\n" +
+		"• got the value at 7.100s from 1 (n0) after 1 hop: 1 → 2\n" +
 			"• 1 packet to it lost, from 1 (n0) at 7.010s: loss 2%",
 		"got the value between 14.000s and 15.000s, sender unknown",
-		"got the value at 15.100s from 3 (n2), hop count unknown: ? → n2 → n3",
+		"got the value at 15.100s from 3 (n2), hop count unknown: ? → 3 → 4",
 		"• not reached\n• its final read lacks the value: <i>why</i>",
 	} {
 		p.press("n")

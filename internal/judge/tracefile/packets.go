@@ -13,13 +13,14 @@ import (
 const maxPackets = 100_000
 
 // lastInformative returns the time of the last event that explains which nodes have the value: an arrival, a
-// crash, a restart, the event in a reason, or the first packet to a node that lacks the value.
-func lastInformative(spread explain.Spread, faults fault.Timeline) time.Duration {
-	last := spread.At
+// crash, a restart, the event in a reason, or the first packet to a node that lacks the value. If a node had the
+// value and did not keep it, that event is the final read.
+func lastInformative(spread explain.Spread, run Run) time.Duration {
+	last, wasReached := spread.At, map[int]bool{spread.Origin: true}
 	for _, a := range spread.Arrivals {
-		last = max(last, a.At)
+		last, wasReached[a.Node] = max(last, a.At), true
 	}
-	for _, c := range faults {
+	for _, c := range run.Faults {
 		if c.Kind == fault.Down || c.Kind == fault.Up {
 			last = max(last, c.At)
 		}
@@ -27,6 +28,9 @@ func lastInformative(spread explain.Spread, faults fault.Timeline) time.Duration
 	awaitsPacket := make(map[int]bool)
 	for _, reason := range spread.Missing {
 		last, awaitsPacket[reason.Node] = max(last, reason.At), true
+		if reason.Kind == explain.NotKept && wasReached[reason.Node] {
+			last = max(last, run.End)
+		}
 	}
 	for _, p := range spread.Packets {
 		if awaitsPacket[p.To] {

@@ -31,7 +31,7 @@ const maxText = 500
 
 // Write writes the trace of a value. It fails only if out does.
 func Write(out io.Writer, run Run, spread explain.Spread) error {
-	last := lastInformative(spread, run.Faults)
+	last := lastInformative(spread, run)
 	chosen, omitted := choosePackets(spread, last, maxPackets)
 	for _, i := range chosen {
 		last = max(last, spread.Packets[i].EndedAt)
@@ -64,8 +64,8 @@ func Write(out io.Writer, run Run, spread explain.Spread) error {
 	return trace.End(sim.Covered)
 }
 
-// event is a record in less memory. At equal times, events are in the order of their packets, so that a packet
-// arrives before those that it causes are sent.
+// event is a compact form of sim.TraceRecord. At equal times, events are in the order of their packets, so that
+// a packet arrives before those that it causes are sent.
 type event struct {
 	at         time.Duration
 	kind       sim.RecordKind

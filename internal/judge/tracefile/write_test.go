@@ -134,6 +134,16 @@ func TestFaultsDuringTheSpread(t *testing.T) {
 		Paused: []int{4}}, header.Judged.Faults[3])
 }
 
+func TestAValueThatWasNotKeptIsTracedUntilTheFinalReads(t *testing.T) {
+	run := lineOfFour(t, "cut 1 -> 2 at 20s for 1s")
+	for node, want := range map[int]int{1: 1, 2: 1, 3: 0} { // the value never arrived at node 3
+		header, _ := writeAndRead(t, run, explain.Spread{Value: 7, Origin: 1,
+			Arrivals: []explain.Arrival{{Node: 2, At: 5 * ms, Packet: -1}},
+			Missing:  []explain.Reason{{Node: node, Kind: explain.NotKept, At: 9 * ms}}})
+		assert.Len(t, header.Judged.Faults, want, "node %d", node)
+	}
+}
+
 func TestDuplicatesAreOmittedFirst(t *testing.T) {
 	spread := explain.Spread{Origin: 1,
 		Packets: []explain.Packet{
@@ -158,7 +168,7 @@ func TestDuplicatesAreOmittedFirst(t *testing.T) {
 		{3, []int{0, 4, 5},
 			"; 2 duplicates over the limit of packets; 1 lost or ineffective packet over the limit"},
 	} {
-		chosen, omitted := choosePackets(spread, lastInformative(spread, nil), tt.limit)
+		chosen, omitted := choosePackets(spread, lastInformative(spread, Run{}), tt.limit)
 		assert.Equal(t, tt.chosen, chosen)
 		assert.Equal(t, "1 later packet that changed nothing"+tt.omitted, omitted.Describe(strconv.Itoa))
 	}

@@ -150,7 +150,7 @@ function restyle() {
   player.go(player.t);
 }
 
-function showLegend(theme, { messages: all, hasKeys, packets, judged }) {
+function showLegend(theme, { messages: all, hasKeys, packets, outages, judged }) {
   const messages = all.length;
   const legend = find('legend');
   const hues = Array.from({ length: Math.min(messages, maxHues) }, (_, i) => messageColor(i));
@@ -165,6 +165,7 @@ function showLegend(theme, { messages: all, hasKeys, packets, judged }) {
     control: judged && packets.kind.includes(kinds.control),
     unknown: judged?.sources.some((source) => source.unknown),
     paused: judged?.faults.some((fault) => fault.paused.length > 0),
+    broken: judged && outages.some((outage) => outage.peer >= 0),
     missing: judged?.missing.length > 0,
   };
   for (const [name, isUsed] of Object.entries(optional)) {
@@ -196,8 +197,8 @@ function draw(t) {
   const now = sides[0].time(t);
   const { slowdown } = player;
   setText(find('clock').children[0], now);
-  setText(find('clock').children[1],
-    slowdown > 1 ? `${Math.round(slowdown)} × slower` : `${Math.round(1 / slowdown)} × faster`);
+  const factor = Math.round(Math.max(slowdown, 1 / slowdown));
+  setText(find('clock').children[1], factor === 1 ? 'real time' : `${factor} × ${slowdown > 1 ? 'slower' : 'faster'}`);
   find('time').value = player.played;
   find('time').ariaValueText = `${now}, ${sides.map((side) => side.caption.textContent).join(', ')}`;
   root.style.setProperty('--played', `${100 * player.played}%`);

@@ -14,7 +14,8 @@ const colors = { // dark and light
   lost: ['#ff4d6d', '#d6002f'],
   missing: ['#ff4d6d', '#d6002f'],
   unknown: ['#e6edf3', '#111827'],
-  paused: ['#e6edf3', '#111827'],
+  paused: ['#ff7a59', '#c2410c'],
+  broken: ['#ff7a59', '#c2410c'],
   suspect: ['#ff8ad8', '#c0268f'],
   dead: ['#b8553f', '#c2410c'],
   ramp: [

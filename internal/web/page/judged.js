@@ -11,7 +11,7 @@ export class JudgedRecording extends Recording {
     const { packets, typical } = withVisibleFlights(data);
     super({ ...data, packets, end: data.end + typical });
     const { judged, deliveries: { node, at } } = this;
-    this.reasons = new Map(judged.missing.map((missing) => [missing.node, missing.reason]));
+    this.reasons = new Map(judged.missing.map((missing) => [missing.node, missing]));
     this.dropTimes = judged.drops.map((drop) => drop.at);
     this.firstUnknown = at[judged.sources.findIndex((source) => source.unknown)] ?? Infinity;
     const flights = this.#flightsToWatch(typical);
@@ -24,8 +24,8 @@ export class JudgedRecording extends Recording {
     // A node may have had the value, and lack it in its final read.
     this.lostAt = this.lostAt.map((t, i) => this.reasons.has(node[i]) ? Math.min(t, this.end) : t);
     [0, -1].forEach((message) => this.losses.set(message, this.lostAt.toSorted(ascending)));
-    const pauses = judged.faults.flatMap(({ from, until }) => [from, until]);
-    this.turns = [...this.turns, ...pauses, this.end].sort(ascending);
+    const faultTimes = judged.faults.flatMap(({ from, until }) => [from, until]);
+    this.turns = [...this.turns, ...faultTimes, this.end].sort(ascending);
   }
 
   /**
@@ -49,7 +49,7 @@ export class JudgedRecording extends Recording {
   }
 
   /**
-   * keepInFlight lets the packets that never arrived be half-way at the end.
+   * keepInFlight places the packets that never arrived halfway along their links at the end.
    * @returns {void}
    */
   #keepInFlight() {
@@ -98,13 +98,14 @@ export class JudgedRecording extends Recording {
 /**
  * withVisibleFlights shows a packet that was dropped at once for as long as others take to arrive.
  * @param {object} data as the server sends it
- * @returns {{packets: object, typical: number}} typical is the median time to arrive, in µs
+ * @returns {{packets: object, typical: number}} typical is the median time to arrive, or else to be lost, in µs
  */
 function withVisibleFlights({ packets, messages, judged, end: last }) {
   const { start, end, kind } = packets;
   const unfinished = new Set(judged.in_flight);
-  const flights = (start ?? []).map((at, i) => end[i] - at)
-    .filter((_, i) => kind[i] !== kinds.lost && !unfinished.has(i)).sort(ascending);
+  const lengths = (start ?? []).map((at, i) => end[i] - at);
+  const arrived = lengths.filter((_, i) => kind[i] !== kinds.lost && !unfinished.has(i));
+  const flights = (arrived.length > 0 ? arrived : lengths.filter((length) => length > 0)).sort(ascending);
   const withoutPackets = Math.max(1000, Math.round((last - messages[0].at) / 20));
   const typical = Math.max(shortestFlight, flights[flights.length >> 1] ?? withoutPackets);
   const ends = end?.map((at, i) => kind[i] === kinds.lost ? Math.max(at, start[i] + typical) : at);

@@ -1,4 +1,4 @@
-// What the picture of a judged run has besides: where packets were lost, and the marks of nodes.
+// The additional marks in the picture of a judged run: for lost packets, and for the states of nodes.
 import { themes } from './colors.js';
 import { placeOnLink } from './links.js';
 import { cross, disc, fill, stroke } from './nodes.js';

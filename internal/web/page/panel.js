@@ -39,10 +39,10 @@ export class Figures {
     };
     const flying = (side) => lineOf(side, (t) => side.recording.flying(t));
     this.charts.forEach((old) => old.remove());
-    this.charts = [
-      chart('Coverage', coverage(sides), { range: [0, 100], format: (value) => `${value}%` }),
-      chart('Packets in flight', sides.map(flying), { format: number }),
-    ];
+    this.charts = [chart('Coverage', coverage(sides), { range: [0, 100], format: (value) => `${value}%` })];
+    if (!judged || sides[0].recording.packets.kind.length > 0) {
+      this.charts.push(chart('Packets in flight', sides.map(flying), { format: number }));
+    }
   }
 
   draw(sides) {

@@ -16,14 +16,14 @@ export class Side {
     this.box = document.getElementById('side').content.cloneNode(true).firstElementChild;
     this.caption = this.box.querySelector('figcaption');
     this.caption.children[0].textContent = data.title;
-    this.about = `${data.topology ?? data.kind}, ${number(data.ids.length)} nodes, seed ${data.seed}`;
+    this.about = `${data.topology ?? data.kind}, ${amount(data.ids.length, 'node')}, seed ${data.seed}`;
     this.caption.children[3].textContent = this.about;
     this.view = new View(this.box.querySelector('canvas'), this.recording);
     const { messages, hasKeys } = this.recording;
     this.values = messages.slice(0, hasKeys && messages.length > 1 ? maxHues : 0).map(({ text }, i) =>
       Object.assign(document.createElement('div'), { textContent: text, style: `--hue:${messageColor(i)}` }));
     this.caption.children[4].append(...this.values);
-    this.caption.children[5].textContent = data.note ? `Note: ${data.note}` : '';
+    this.caption.querySelector('.note').textContent = data.note ? `Note: ${data.note}` : '';
     if (data.judged) {
       this.caption.querySelector('.outcome').textContent = outcome(this.recording);
       this.caption.classList.toggle('failed', data.judged.missing.length > 0);
@@ -108,10 +108,10 @@ export class Side {
     this.view.draw(t);
     this.values.forEach((value, i) => value.classList.toggle('later', this.recording.messages[i].at > t));
     const { has, wanted, coverage } = this.now;
-    const things = this.recording.finals.length > 1 ? 'deliveries' : 'nodes';
+    const total = this.recording.finals.length > 1 ? `${number(wanted)} deliveries` : amount(wanted, 'node');
     const isEmpty = this.recording.messages.length === 0;
     setText(this.caption.children[1], isEmpty ? '' : `${Math.floor(coverage * 100)}%`);
-    setText(this.caption.children[2], isEmpty ? 'no messages' : `${number(has)} of ${number(wanted)} ${things}`);
+    setText(this.caption.children[2], isEmpty ? 'no messages' : `${number(has)} of ${total}`);
   }
 
   remove() {
@@ -127,7 +127,7 @@ const timeText = (t) => t < 1e6 ? `${(t / 1e3).toFixed(1)} ms` : `${(t / 1e6).to
  * @returns {string} the result of the final reads
  */
 function outcome({ judged: { missing }, n }) {
-  return missing.length > 0 ? `missing at ${number(missing.length)} of ${amount(n, 'node')} in the end`
+  return missing.length > 0 ? `missing at ${number(missing.length)} of ${amount(n, 'node')} at the end`
     : 'no final read lacks it';
 }
 

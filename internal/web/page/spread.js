@@ -1,19 +1,20 @@
 // The spread metrics of a recording, for any of its moments. They follow the definitions of the Go package
 // spread, and a browser test compares them with the simulator's: only live nodes count, and a restarted node
-// counts with what it has received since its restart.
+// counts with what it has received since its restart. In a judged run, the hops and the duplicates of nodes
+// that lose the value still count, as in the judge's report and in the text of gossip replay.
 import { ascending, countUntil, kinds, range } from './recording.js';
 
 const afterAll = Number.MAX_VALUE; // unlike Infinity, it is before the end of an outage that never ends
 
 export class Spread {
   constructor(recording) {
-    const { deliveries, packets, lostAt } = recording;
+    const { deliveries, packets, lostAt, judged } = recording;
     this.recording = recording;
     const crashes = recording.outages.filter((outage) => outage.peer < 0);
     this.crashed = new Intervals(crashes.map(({ from }) => from), crashes.map(({ to }) => to));
     const duplicates = range(0, packets.kind.length).filter((i) => packets.kind[i] === kinds.duplicate);
     this.duplicates = new Intervals(duplicates.map((i) => packets.end[i]),
-      duplicates.map((i) => recording.nextCrash(packets.to[i], packets.end[i])));
+      duplicates.map((i) => judged ? Infinity : recording.nextCrash(packets.to[i], packets.end[i])));
     const all = range(0, deliveries.at.length);
     this.holdersByHop = new Map([...Map.groupBy(all, (i) => deliveries.hop[i])].map(([hop, list]) =>
       [hop, new Intervals(list.map((i) => deliveries.at[i]), list.map((i) => lostAt[i]))]));
@@ -55,7 +56,7 @@ export class Spread {
 
   #lastHop(t) {
     let hop = this.highestHopSoFar[countUntil(this.recording.deliveries.at, t) - 1] ?? 0;
-    while (hop > 0 && !this.holdersByHop.get(hop)?.count(t)) {
+    while (hop > 0 && !this.recording.judged && !this.holdersByHop.get(hop)?.count(t)) {
       hop--;
     }
     return hop;

@@ -11,7 +11,8 @@ export function drawArrivals(picture, sides, { start, end }) {
     const x = (side + 0.5) / sides.length;
     return bars.map((arrived, i) => `M${i + x} 1v${-0.8 * Math.sqrt(arrived / highest)}`);
   });
-  const faults = new Set(sides.flatMap(({ recording }) => recording.outages.map((outage) => outage.from)));
+  const faults = new Set(sides.flatMap(({ recording: { outages, judged } }) =>
+    [...outages, ...judged?.faults ?? []].map((fault) => fault.from)));
   const marks = [...faults].filter((at) => at >= start).map((at) => `M${fraction(at) * count} 0v1`);
   picture.setAttribute('viewBox', `0 0 ${count} 1`);
   picture.setAttribute('stroke-width', 0.9 / sides.length);

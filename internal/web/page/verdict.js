@@ -17,8 +17,10 @@ export function showVerdict(side) {
   find('program').textContent = find('program').title = program;
   find('verdict').textContent = find('verdict').title = verdict;
   find('verdict').classList.toggle('failed', !verdict.startsWith('valid'));
-  find('omitted').textContent = 'Only packets that name the value are shown and counted.' +
-    (omitted && ` Not in the trace: ${omitted}.`);
+  const hasPackets = recording.packets.kind.length > 0;
+  const scope = hasPackets ? 'Only packets that name the value are shown and counted.'
+    : 'No packet is known to name the value, so none is shown or counted.';
+  find('omitted').textContent = scope + (omitted && ` Not in the trace: ${omitted}.`);
   find('missing').querySelector('h2').textContent = `Why ${amount(missing.length, 'node')} ` +
     `${missing.length === 1 ? 'lacks' : 'lack'} the value`;
   find('missing').hidden = missing.length === 0;
@@ -66,14 +68,15 @@ export function drawFaults({ recording, t }) {
 export function describeJudgedNode(side, node) {
   const { t, recording, recording: { packets, judged, reasons } } = side;
   const drops = recording.dropsUntil(t).filter(({ packet }) => packets.to[packet] === node);
-  const last = drops.at(-1);
+  const missing = reasons.get(node);
+  const last = missing?.kind !== 'dropped' && drops.at(-1); // that reason already names the last lost packet
   const facts = [
     recording.down(t).includes(node) && 'crashed',
     recording.paused(t).includes(node) && 'paused',
     describeArrival(side, node),
     last && `${amount(drops.length, 'packet')} to it lost, ${drops.length > 1 ? 'the last ' : ''}from ` +
       `${nodeText(recording, packets.from[last.packet])} at ${side.time(last.at)}: ${judged.causes[last.cause]}`,
-    reasons.has(node) && `its final read lacks the value: ${reasons.get(node)}`,
+    missing && `its final read lacks the value: ${missing.reason}`,
   ].filter((fact) => fact);
   return facts.map((fact) => facts.length > 1 ? `• ${fact}` : fact).join('\n');
 }
@@ -92,7 +95,8 @@ function describeArrival(side, node) {
   const { at, from, hop } = recording.deliveries;
   const { unknown, after, service } = recording.judged.sources[i];
   const crash = recording.nextCrash(node, at[i]);
-  const loss = crash <= t ? `; lost it in a crash at ${side.time(crash)}` : '';
+  const isInReason = recording.reasons.get(node)?.kind === 'crashed';
+  const loss = crash <= t && !isInReason ? `; lost it in a crash at ${side.time(crash)}` : '';
   if (unknown) {
     const named = service ? `; a reply of ${service} named it` : '';
     return `got the value between ${side.time(after)} and ${side.time(at[i])}, sender unknown${named}${loss}`;
@@ -100,7 +104,7 @@ function describeArrival(side, node) {
   if (from[i] < 0) {
     return `origin: a client gave it the value at ${side.time(at[i])}${loss}`;
   }
-  const path = recording.path(node, t).map((index) => recording.names[index]).join(' → ');
+  const path = recording.path(node, t).map((index) => recording.ids[index]).join(' → ');
   const way = hop[i] < 0 ? `, hop count unknown: ? → ${path}` : ` after ${amount(hop[i], 'hop')}: ${path}`;
   return `got the value at ${side.time(at[i])} from ${nodeText(recording, from[i])}${way}${loss}`;
 }

@@ -144,11 +144,13 @@ export class View {
     if (judged) {
       paintPackets(c, this, [kinds.lost]); // broken links would hide them
       paintDrops(c, this);
-      paintMarks(c, this);
     }
     paintPackets(c, this, [kinds.first]);
     paintHalos(c, this);
     paintPath(c, this);
+    if (judged) {
+      paintMarks(c, this); // the path and the ring of the selected node would hide them
+    }
     paintNames(c, this);
   }
 }
