@@ -26,6 +26,7 @@ type evidence struct {
 // the node, and those that the node ignored.
 func (e *Explainer) scan(node int, values history.Set, found func(*evidence)) {
 	open := make(map[int]*evidence) // by index: named, but not returned by a read yet
+	untested := make(map[int]bool)  // the indexes in open with packets that no read has overruled
 	unseen := values
 	var startedAt time.Duration
 	var reads []*history.Operation // that have begun since then
@@ -38,6 +39,7 @@ func (e *Explainer) scan(node int, values history.Set, found func(*evidence)) {
 	report := func(ev *evidence) {
 		ev.lackedAt = max(startedAt, e.h.Adds[ev.index].BeganAt, lastLacking(reads, ev.index))
 		delete(open, ev.index)
+		delete(untested, ev.index)
 		found(ev)
 	}
 	for _, event := range e.nodes[node-1].events {
@@ -47,6 +49,7 @@ func (e *Explainer) scan(node int, values history.Set, found func(*evidence)) {
 		case packetArrives:
 			for index := range e.h.Packets[event.packet].Names.Within(unseen).All() {
 				e.addPacket(evidenceOf(index), event.packet)
+				untested[index] = true
 			}
 		case packetLeaves:
 			for index := range e.h.Packets[event.packet].Names.Within(unseen).All() {
@@ -56,9 +59,10 @@ func (e *Explainer) scan(node int, values history.Set, found func(*evidence)) {
 			}
 		case readBegins:
 			reads = append(reads, event.op)
-			for index, ev := range open {
+			for index := range untested {
 				if !event.op.Values.Has(index) {
-					e.overrule(ev, event.at)
+					e.overrule(open[index], event.at)
+					delete(untested, index)
 				}
 			}
 		case readEnds:
@@ -74,6 +78,7 @@ func (e *Explainer) scan(node int, values history.Set, found func(*evidence)) {
 				}
 			}
 			clear(open)
+			clear(untested)
 			unseen, startedAt, reads = values, event.at, nil
 		}
 	}

@@ -32,8 +32,17 @@ func (s Set) extend(r Range) Set {
 
 // Has reports whether the set has an index.
 func (s Set) Has(index int) bool {
+	rest := s.skipTo(index)
+	return len(rest) > 0 && int(rest[0].From) <= index
+}
+
+// skipTo returns the ranges that have the index or later ones.
+func (s Set) skipTo(index int) Set {
+	if len(s) == 0 || int(s[0].To) > index {
+		return s
+	}
 	i, _ := slices.BinarySearchFunc(s, index, func(r Range, index int) int { return int(r.To) - 1 - index })
-	return i < len(s) && int(s[i].From) <= index
+	return s[i:]
 }
 
 // Len returns the number of indexes.
@@ -87,5 +96,16 @@ func (s Set) Without(other Set) (rest Set) {
 	return rest
 }
 
-// Within returns the indexes that the other set has too.
-func (s Set) Within(other Set) Set { return s.Without(s.Without(other)) }
+// Within returns the indexes that the other set has too. It is fast if either set has few ranges.
+func (s Set) Within(other Set) (common Set) {
+	for len(s) > 0 && len(other) > 0 {
+		if s[0].To > other[0].To {
+			s, other = other, s
+		}
+		if from := max(s[0].From, other[0].From); from < s[0].To {
+			common = append(common, Range{from, s[0].To})
+		}
+		s = s[1:].skipTo(int(other[0].From))
+	}
+	return common
+}
