@@ -14,6 +14,7 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/judge/judgetest"
+	"gossip/internal/judge/verdict"
 	"gossip/internal/problem"
 )
 
@@ -134,6 +135,21 @@ func TestOutputThatIsNotFlushed(t *testing.T) {
 		_, err := tr.run(t)
 		assertMistake(t, err, "node 1 (n0) does not flush its output", "flush=True")
 		assert.ErrorContains(t, err, "its reply to "+request)
+	}
+}
+
+// TestSlowReplyIsNotBlamedOnFlushing has a final read that waits for a timeout of the node's own.
+func TestSlowReplyIsNotBlamedOnFlushing(t *testing.T) {
+	t.Parallel()
+	for _, wait := range []time.Duration{5001 * time.Millisecond, 6 * time.Second} {
+		slow := func(_ *testNode, m *testMessage) bool {
+			if m.Body.Type == "read" {
+				time.Sleep(wait)
+			}
+			return false
+		}
+		r := (&trial{behaviors: with(slow), nodes: 1, change: func(c *Config) { c.Rate = 0.25 }}).result(t)
+		assert.Contains(t, kindsOf(r), verdict.Silent)
 	}
 }
 

@@ -16,6 +16,9 @@ const (
 		"fflush(stdout) in C, or Flush on a buffered writer"
 	// examinationTime is how long a process gets to exit after its input was closed.
 	examinationTime = time.Second
+	// maxPatience is how long its input stays open before that. A node that waits for a peer often gives up
+	// shortly after its client did.
+	maxPatience = 1500 * time.Millisecond
 )
 
 // explainUnfinished returns an error if a process has long had output without a newline, and otherwise nil.
@@ -74,16 +77,24 @@ func (h *host) examine(ctx context.Context, in *instance) error {
 		}
 	}
 	in.mu.Unlock()
-	in.process.CloseInput()
-	select {
-	case <-in.ended:
-	case <-ctx.Done():
-	case <-time.After(examinationTime):
+	if in.awaitEnd(ctx, min(h.timeoutOf(r)/3, maxPatience)); hasReplied.Load() {
+		return nil
 	}
+	in.process.CloseInput()
+	in.awaitEnd(ctx, examinationTime)
 	if isMerelySlow := in.lateReplies > 0 && replies.Load() == 1; !hasReplied.Load() || isMerelySlow {
 		return nil
 	}
 	return in.errorf(flushHint+"\nhandle each line when it arrives, as with \"for line in sys.stdin\"",
 		" does not flush its output, or reads all its input first: its reply to %s appeared only after its "+
 			"input was closed", r.call.name)
+}
+
+// awaitEnd waits until the output of the process ends, but no longer than a time.
+func (in *instance) awaitEnd(ctx context.Context, limit time.Duration) {
+	select {
+	case <-in.ended:
+	case <-ctx.Done():
+	case <-time.After(limit):
+	}
 }
