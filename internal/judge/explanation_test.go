@@ -103,6 +103,10 @@ func TestReasons(t *testing.T) {
 		"too little time": {behaviors: with(floods),
 			change:  func(c *Config) { c.Network.Latency = fault.Constant(5 * time.Second) },
 			reasons: map[int]string{4: `^still in flight: node 3 \(n2\) sent it at 5.00.s$`}},
+		"a read that asks the peers": {behaviors: with(pullsWhenRead), fault: "crash 4",
+			change: func(c *Config) { c.Network.Latency = fault.Constant(600 * time.Millisecond) },
+			reasons: map[int]string{1: `^still in flight: node 2 \(n1\) sent it at 7.60.s$`,
+				3: "^still in flight: node 2"}},
 		"hidden values": {behaviors: with(compresses()),
 			change:  func(c *Config) { c.Network.Latency = fault.Constant(5 * time.Second) },
 			reasons: map[int]string{4: unnamed}},
@@ -132,6 +136,23 @@ func TestReasons(t *testing.T) {
 			}
 		})
 	}
+}
+
+// pullsWhenRead asks the peers for their values, and waits a second before it answers a read.
+func pullsWhenRead(n *testNode, m *testMessage) bool {
+	switch m.Body.Type {
+	case "read":
+		n.toPeers("", body{"type": "pull"})
+		n.after(time.Second, func() bool {
+			n.handle(m)
+			return false
+		})
+	case "pull":
+		n.send(m.Src, body{"type": "state", "values": n.list()})
+	case "state":
+		n.store(m.Src, m.Body.Values...)
+	}
+	return m.Body.Type == "read"
 }
 
 // seedWithOrigin returns a seed whose first operation goes to a node.

@@ -57,7 +57,8 @@ func (e *Explainer) gather(node int, missing history.Set) map[int]*facts {
 	}
 	for _, i := range n.inbound {
 		p := &e.h.Packets[i]
-		if p.SentAt > n.final.BeganAt || p.HasArrived() && p.EndedAt < n.final.BeganAt {
+		// A node may ask its peers for their values before it answers a read.
+		if p.SentAt > n.final.EndedAt || p.HasArrived() && p.EndedAt < n.final.BeganAt {
 			continue
 		}
 		for index := range p.Names.Within(missing).All() {
