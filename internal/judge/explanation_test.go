@@ -138,6 +138,27 @@ func TestReasons(t *testing.T) {
 	}
 }
 
+// TestOfferAfterACrashDoesNotHideIt has nodes that keep naming their values in messages that nobody stores.
+func TestOfferAfterACrashDoesNotHideIt(t *testing.T) {
+	t.Parallel()
+	announces := repeats(func(values []int64) body { return body{"type": "have", "values": values} }, nil)
+	early := func(n *testNode, m *testMessage) bool { // so that reads can tell the two types apart
+		if m.Body.Type == "broadcast" {
+			n.toPeers("", body{"type": "have", "values": []int64{m.Body.Message}})
+			n.after(500*time.Millisecond, func() bool {
+				n.toPeers("", body{"type": "gossip", "values": []int64{m.Body.Message}})
+				return false
+			})
+		}
+		return false
+	}
+	stores := on("gossip", func(n *testNode, m *testMessage) { n.store(m.Src, m.Body.Values...) })
+	r := (&trial{behaviors: with(announces, early, stores), nodes: 2,
+		faults: []string{"crash 2 at 2s for 100ms"}}).result(t)
+	require.Len(t, r.Shown.Missing, 1)
+	assert.Equal(t, "lost in a crash at 2.000s (crash 2 at 2s for 100ms)", r.Shown.Missing[0].Text)
+}
+
 // pullsWhenRead asks the peers for their values, and waits a second before it answers a read.
 func pullsWhenRead(n *testNode, m *testMessage) bool {
 	switch m.Body.Type {

@@ -105,7 +105,7 @@ func (e *Explainer) apply(node int, event event, missing history.Set, all map[in
 // reason returns the first reason that fits.
 func (e *Explainer) reason(node int, f *facts) Reason {
 	switch {
-	case f.crash.Node > 0 && f.received == nil && f.readAt == 0:
+	case f.crash.Node > 0 && (f.received == nil || f.isOffer) && f.readAt == 0:
 		return Reason{Kind: Crashed, At: f.crash.At, Fault: f.crash.Fault,
 			Text: fmt.Sprintf("lost in a crash at %s (%s)", history.Time(f.crash.At), f.crash.Fault)}
 	case f.readAt > 0:
