@@ -25,6 +25,8 @@ const (
 
 	// maxRecordSize limits the bytes of history.History.Packets. Later packets are counted, but not recorded.
 	maxRecordSize = 64 << 20
+	// maxReadsSize limits the bytes of the values of all reads. Only gaps between the values take space.
+	maxReadsSize = 512 << 20
 	// maxPacketTypes is how many values of the type field are told apart.
 	maxPacketTypes = 1000
 

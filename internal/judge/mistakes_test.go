@@ -7,6 +7,7 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -199,6 +200,25 @@ func TestBacklogIsBounded(t *testing.T) {
 	tr.change = func(c *Config) { c.Network.Latency = fault.Constant(time.Second) }
 	_, err = tr.run(t)
 	assertMistake(t, err, "the nodes flood the network: 128MiB of messages are undelivered; node 1 (n0)", "retries")
+}
+
+// TestRecordOfReadsIsBounded begins with a record that has space for 400 ranges. Nodes that share their values
+// need one for a read, and nodes that do not need more and more.
+func TestRecordOfReadsIsBounded(t *testing.T) {
+	t.Parallel()
+	run := func(behaviors ...behavior) (err error) {
+		tr := &trial{behaviors: behaviors, nodes: 2, senders: make(map[string][]string)}
+		cfg := tr.config(t)
+		cfg.Rate, cfg.Network.Latency = 50, fault.Constant(0)
+		synctest.Test(t, func(t *testing.T) {
+			h := newHost(cfg)
+			h.network.readsSize = maxReadsSize - 400*recordedRangeSize
+			err = h.run(t.Context())
+		})
+		return err
+	}
+	require.NoError(t, run(floods))
+	assertMistake(t, run(), "the reads lack so many values that their record reached 512MiB", "lower --rate")
 }
 
 func FuzzParse(f *testing.F) {

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"gossip/internal/judge/history"
+	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 // recorder counts the packets, and keeps them in the history while that has space.
@@ -15,6 +17,8 @@ type recorder struct {
 
 	size  int               // of the recorded packets, see maxRecordSize
 	types map[string]uint16 // from 1; types beyond maxPacketTypes share 0
+
+	readsSize int // see maxReadsSize
 
 	arrived int
 	delay   time.Duration // by which the host was late, summed over the packets that arrived
@@ -73,6 +77,16 @@ func (h *host) recordEnd(p *packet, cause string) {
 			h.history.DropCause = append(h.history.DropCause, cause)
 		}
 		record.Cause = uint16(1 + slices.Index(h.history.DropCause, cause))
+	}
+}
+
+// countRead ends the run if the values of the reads take too much memory. The verdict needs all of them.
+func (h *host) countRead(values history.Set) {
+	r := &h.network.recorder
+	if r.readsSize += recordedRangeSize * cap(values); r.readsSize > maxReadsSize {
+		h.fail(&problem.Error{Hint: "lower --rate or --duration; a shorter run shows why the nodes lack values",
+			Text: "the reads lack so many values that their record reached " + text.FormatSize(maxReadsSize) +
+				" at " + history.Time(h.elapsed())})
 	}
 }
 
