@@ -1,6 +1,11 @@
 package judge
 
-import "gossip/internal/fault"
+import (
+	"slices"
+
+	"gossip/internal/fault"
+	"gossip/internal/judge/history"
+)
 
 // warnOfIdleFaults names the faults that need latency, if there is none. They would pass a program without
 // testing it.
@@ -13,5 +18,27 @@ func (h *host) warnOfIdleFaults(r *Result) {
 			r.Warn("fault %q had no effect, because messages take no time; add --latency",
 				h.network.faultTexts[c.Number])
 		}
+	}
+}
+
+// warnOfSplitTopology says if values are lost and the nodes that stay down disconnect the others. No retry to a
+// neighbor helps then.
+func (h *host) warnOfSplitTopology(r *Result) {
+	first := slices.IndexFunc(h.nodes, func(n *node) bool { return n.instance != nil })
+	if !h.workload.sendsTopology || len(r.Lost) == 0 || len(r.Down) == 0 || first < 0 {
+		return
+	}
+	reached, isReached := []int{first + 1}, map[int]bool{first + 1: true}
+	for i := 0; i < len(reached); i++ {
+		for _, id := range h.cfg.Graph.NeighborIDs(reached[i]) {
+			if !isReached[id] && h.nodes[id-1].instance != nil {
+				reached, isReached[id] = append(reached, id), true
+			}
+		}
+	}
+	apart := slices.IndexFunc(h.nodes, func(n *node) bool { return n.instance != nil && !isReached[n.id] })
+	if apart >= 0 {
+		r.Warn("without the nodes that are down, the topology has no path from %s to %s; a program that sends "+
+			"only to its neighbors cannot pass", history.Label(first+1), history.Label(apart+1))
 	}
 }

@@ -77,6 +77,7 @@ func (h *host) result() *Result {
 	r.IsValid = len(r.Problems) == 0
 	h.addWarnings(r)
 	h.warnOfIdleFaults(r)
+	h.warnOfSplitTopology(r)
 	if h.workload.hasValues() && len(h.history.Adds) > 0 {
 		r.explain(&h.history)
 	}
