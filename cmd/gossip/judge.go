@@ -137,6 +137,10 @@ func explainShadowed(err error, name string) error {
 
 // showValue writes the trace, and shows it in the web UI until ctx ends, if these were asked for.
 func (o *judgeOptions) showValue(ctx context.Context, c *cli, result *judge.Result) error {
+	if result.Explanation == nil && (o.trace != "" || o.ui) {
+		c.note("warning: no value was handed out, so there is no trace to write or show")
+		return nil
+	}
 	if o.trace != "" {
 		if err := saveFile(o.trace, result.WriteTrace); err != nil {
 			return fmt.Errorf("write the trace: %w", err)
