@@ -54,9 +54,12 @@ func (e *Explainer) onlyOffers(packet int) bool {
 	return t.notKept > 0 && t.kept == 0
 }
 
-// isDelivered reports whether a node had a value that no read has confirmed.
-func (e *Explainer) isDelivered(ev *evidence) bool {
-	return slices.ContainsFunc(ev.packets[ev.overruled:], e.delivers)
+// isDelivered reports whether a node had a value at its crash, although no read has confirmed that. It may not
+// have handled a packet that arrived at the last moment.
+func (e *Explainer) isDelivered(ev *evidence, crashAt time.Duration) bool {
+	return slices.ContainsFunc(ev.packets[ev.overruled:], func(packet int) bool {
+		return e.delivers(packet) && e.h.Packets[packet].EndedAt < max(ev.sentAt, crashAt-raceTime)
+	})
 }
 
 // isRecorded reports whether the history has all packets up to a time.

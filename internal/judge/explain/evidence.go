@@ -20,6 +20,7 @@ type evidence struct {
 	refuted   []int // those that such a read followed by more than raceTime
 	// isRelayed says that the node sent the value on in the only type of packet that had named it to the node.
 	isRelayed bool
+	sentAt    time.Duration // when the node last named the value in a packet of its own
 }
 
 // scan calls found for each arrival at a node of one of the values. It leaves out those that a client gave to
@@ -53,8 +54,8 @@ func (e *Explainer) scan(node int, values history.Set, found func(*evidence)) {
 			}
 		case packetLeaves:
 			for index := range e.h.Packets[event.packet].Names.Within(unseen).All() {
-				if ev := open[index]; ev != nil && e.hasOnlyType(ev, event.packet) {
-					ev.isRelayed = true
+				if ev := open[index]; ev != nil {
+					ev.isRelayed, ev.sentAt = ev.isRelayed || e.hasOnlyType(ev, event.packet), event.at
 				}
 			}
 		case readBegins:
@@ -73,7 +74,7 @@ func (e *Explainer) scan(node int, values history.Set, found func(*evidence)) {
 			unseen = unseen.Without(event.op.Values)
 		case nodeCrashes:
 			for _, index := range slices.Sorted(maps.Keys(open)) {
-				if e.isDelivered(open[index]) {
+				if e.isDelivered(open[index], event.at) {
 					report(open[index])
 				}
 			}
