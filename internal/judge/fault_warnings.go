@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"gossip/internal/fault"
+	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
+	"gossip/internal/text"
 )
 
 // warnOfIdleFaults names the faults that need latency, if there is none. They would pass a program without
@@ -40,5 +42,25 @@ func (h *host) warnOfSplitTopology(r *Result) {
 	if apart >= 0 {
 		r.Warn("without the nodes that are down, the topology has no path from %s to %s; a program that sends "+
 			"only to its neighbors cannot pass", history.Label(first+1), history.Label(apart+1))
+	}
+}
+
+// warnOfCrashedCopies says if values are lost because all nodes that had them crashed. They had left their
+// origin, so they are not excused, but no retry would have saved them.
+func (h *host) warnOfCrashedCopies(r *Result) {
+	mayHaveSurvived := func(l Lack) bool {
+		return l.Reason == explain.NotKept || l.Reason == explain.Late || l.Reason == explain.Unknown
+	}
+	count := 0
+	for _, v := range r.LostValues {
+		add := h.history.Adds[v.Value-h.cfg.FirstValue]
+		if _, hasCrashed := h.history.NextCrash(add.Node, add.BeganAt); hasCrashed && !v.IsExcused &&
+			len(v.Missing) == len(r.FinalReads) && !slices.ContainsFunc(v.Missing, mayHaveSurvived) {
+			count++
+		}
+	}
+	if count > 0 {
+		r.Warn("crashes destroyed every copy of %s; to survive that, a node must store a value in a service, or "+
+			"at more nodes, before it acknowledges it", text.Count(count, "lost value"))
 	}
 }

@@ -30,3 +30,17 @@ func TestCrashThatSplitsTheTopology(t *testing.T) {
 	assert.False(t, r.IsValid)
 	assert.Empty(t, r.Warnings)
 }
+
+func TestCrashesThatDestroyEveryCopy(t *testing.T) {
+	t.Parallel()
+	for words, warnings := range map[string][]string{
+		"crash 1,2 at 200ms for 1s": {"crashes destroyed every copy of 1 lost value; to survive that, a node must " +
+			"store a value in a service, or at more nodes, before it acknowledges it"},
+		"crash 1 at 200ms for 1s": {},
+	} {
+		r := (&trial{behaviors: with(floods), nodes: 3, kind: "line", faults: []string{words, "cut 2 -> 3"},
+			change: func(c *Config) { c.Rate, c.Spec.Seed = 0.25, seedWithOrigin(t, c, 1) }}).result(t)
+		assert.Equal(t, 1, r.Values.Lost)
+		assert.Equal(t, warnings, r.Warnings)
+	}
+}

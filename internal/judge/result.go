@@ -80,6 +80,7 @@ func (h *host) result() *Result {
 	h.warnOfSplitTopology(r)
 	if h.workload.hasValues() && len(h.history.Adds) > 0 {
 		r.explain(&h.history)
+		h.warnOfCrashedCopies(r)
 	}
 	return r
 }
