@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/fault"
 	"gossip/internal/flags"
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
@@ -63,7 +64,11 @@ func (r *Result) addSettings(table *text.Table) {
 	table.Row("network", text.Printable(strings.Join(links, ", ")))
 	for number, words := range s.Faults {
 		if drawn := r.drawnNodes(number); drawn != "" && !strings.HasPrefix(words, drawn+" ") {
-			words += " (drawn: " + strings.TrimPrefix(drawn, r.cfg.Faults[number].Kind+" ") + ")"
+			f, heading := r.cfg.Faults[number], "nodes"
+			if (fault.Plan{f}).LargestDraw(s.Nodes) > 0 {
+				heading = "drawn"
+			}
+			words += " (" + heading + ": " + strings.TrimPrefix(drawn, f.Kind+" ") + ")"
 		}
 		table.Row("fault", text.Printable(words))
 	}

@@ -325,3 +325,12 @@ func TestReport(t *testing.T) {
 	assert.ElementsMatch(t, strings.Fields("valid problems warnings operations values latency_ms final_reads limits "+
 		"availability rate messages down arrivals lost_values shown_value run"), slices.Collect(maps.Keys(fields)))
 }
+
+func TestReportSaysWhichNodesAFaultHit(t *testing.T) {
+	t.Parallel()
+	r := (&trial{nodes: 2, faults: []string{"reset all at 1s", "reset 100% at 2s"}}).result(t)
+	var out strings.Builder
+	require.NoError(t, r.WriteText(text.Page{Writer: &out}))
+	assert.Contains(t, out.String(), "reset all at 1s (nodes: 1,2)\n")
+	assert.Contains(t, out.String(), "reset 100% at 2s (drawn: 1,2)\n")
+}
