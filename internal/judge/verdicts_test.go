@@ -151,6 +151,10 @@ func TestFaultAfterTheWorkload(t *testing.T) {
 	r := (&trial{behaviors: with(floods), faults: []string{"partition 1 from 5s to 15s"}}).result(t)
 	assert.Equal(t, []string{`fault "partition 1 from 5s to 15s" began after the workload, which ended at 4s; ` +
 		"raise --duration to test it"}, r.Warnings)
+
+	r = (&trial{behaviors: with(syncs()), nodes: 2,
+		faults: []string{"partition 1 to 5s", "cut 1 -> 2 from 5s to 6s"}}).result(t)
+	assert.Empty(t, r.Warnings, "the cut holds back the values that the partition held back")
 }
 
 func TestStackTraceInTheLog(t *testing.T) {
