@@ -29,12 +29,13 @@ whether they work. The program speaks Maelstrom's protocol: one JSON message per
 standard output. It can call the services seq-kv, lin-kv, lww-kv and lin-tso. doc/own-node.md shows how to write
 one, and doc/judge.md is the reference.
 
-After --duration and the last fault, the network heals and gets --recovery to catch up. Then every live node is
-read once more. The run is invalid if such a read lacks a value, has one twice or is not answered, if any read
-has a value that no client sent, or if a figure misses its limit. For a lost value, the report says why each
-node lacks it.
+After --duration and the last fault, the network heals, and the judge waits for the time of --recovery. Then it
+reads every live node once more. The run is invalid if such a read lacks a value, has one twice or is not
+answered, if any read has a value that no client sent, or if a figure misses its limit. For a lost value, the
+report says why each node lacks it.
 
-The default TOPOLOGY is grid; see gossip help topologies. It is advice, and a node may send to any other.
+The default TOPOLOGY is grid; see gossip help topologies. Broadcast nodes are told their neighbors in it, but
+may send to any node.
 Faults and the report number the nodes from 1, and the program calls them n0, n1 and so on: node 1 is n0. Faults
 accept both; see gossip help faults.
 
@@ -43,7 +44,9 @@ The program runs with your rights and without a sandbox.
 ` + exitStatusWith(map[int]string{
 			exitDone:   "the run is valid",
 			exitFailed: "the program broke the protocol or exited",
+			exitUsage:  "the command line is invalid, or the program cannot be run",
 			exitGoal:   "the run is invalid, or a figure misses its limit",
+			exitBusy:   "the port of --listen is in use",
 		}, exitGoal, exitBusy),
 		Example: `  gossip judge -- python3 node.py
   gossip judge grid -n 25 --rate 100 --latency 100ms \
@@ -106,7 +109,7 @@ func runJudge(ctx context.Context, c *cli, o *judgeOptions) error {
 	return settledError{&problem.Error{Kind: problem.Missed, Text: "the run is invalid", Hint: o.nextStep(result)}}
 }
 
-// judge makes the run. No process of the program is left when it returns.
+// judge runs the program. No process of the program is left when it returns.
 func (o *judgeOptions) judge(ctx context.Context, c *cli) (*judge.Result, error) {
 	group, err := program.Open(program.Command{Args: o.Program, LogDir: o.logs})
 	if err != nil {
@@ -132,13 +135,14 @@ func explainShadowed(err error, name string) error {
 	}
 	name = text.Printable(name)
 	return problem.WithHint(err, strings.TrimSpace(fmt.Sprintf(
-		"%s was looked up in PATH; to run the file in this directory, write ./%[1]s\n%s", name, problem.HintOf(err))))
+		"%s was looked up in PATH; to run the file in this directory, write ./%[1]s\n%s", name,
+		problem.HintOf(err))))
 }
 
 // showValue writes the trace, and shows it in the web UI until ctx ends, if these were asked for.
 func (o *judgeOptions) showValue(ctx context.Context, c *cli, result *judge.Result) error {
 	if result.Explanation == nil && (o.trace != "" || o.ui) {
-		c.note("warning: no value was handed out, so there is no trace to write or show")
+		c.note("warning: no value was submitted, so there is no trace to write or show")
 		return nil
 	}
 	if o.trace != "" {

@@ -47,20 +47,22 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command) {
 	fs.Var(optional(&o.Value, "number", readInteger), "value",
 		"`value` to explain and show (default: the first lost one, or else the slowest)")
 	fs.Var(duration(&o.Probe, 0), "probe", "also read every node at this `interval`, to narrow down when values "+
-		"arrive; these reads count in no figure")
-	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace", "write the spread of that value to a `file` for gossip replay")
+		"arrive; these reads affect no figure")
+	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
+		"write the spread of that value to a `file` for gossip replay")
 	fs.BoolVar(&o.ui, "ui", false, "after the run, replay the spread of that value in the web UI")
 	o.page.addTo(fs)
 	fs.Var(flags.Text(&o.logs, "", "a directory"), "logs",
 		"keep the standard error of each node in this `directory`, as n0.log and so on")
 	groupFlags(cmd,
-		flagGroup{"Workload Flags:", "workload rate duration recovery timeout init-timeout first-value queue-clients"},
+		flagGroup{"Workload Flags:",
+			"workload rate duration recovery timeout init-timeout first-value queue-clients"},
 		flagGroup{"Topology Flags:", ""},
 		graphFileFlagGroup(),
 		flagGroup{"Network Flags:", "fault latency loss latency-between latency-matrix rtt-matrix latency-unit " +
 			"latency-jitter upload"},
 		flagGroup{"Grading Flags:", "max-messages-per-op max-latency max-median-latency min-rate min-availability"},
-		flagGroup{"Explanation Flags:", "ui no-browser listen value trace probe logs"})
+		flagGroup{"Explanation Flags:", "value ui no-browser listen trace probe logs"})
 	registerCompletions(cmd, map[string]completer{"workload": completeWords(judge.Workloads()...),
 		"trace": completeFiles(), "logs": completeFiles()})
 }
@@ -75,7 +77,7 @@ func (o *judgeOptions) addWorkloadFlags(fs *pflag.FlagSet) {
 	fs.Var(duration(&o.InitTimeout, time.Millisecond), "init-timeout",
 		"`time` that a node may take to start and answer init")
 	fs.Var(flags.Int(&o.firstValue, int(o.FirstValue), 0, judge.MaxFirstValue), "first-value",
-		"first `value` that clients hand out; Maelstrom starts at 0, but small values cannot be followed")
+		"first `value` that clients submit; Maelstrom starts at 0, but small values cannot be followed")
 	fs.BoolVar(&o.QueuesClients, "queue-clients", false,
 		"let requests wait behind messages in flight, as Maelstrom does; latencies then look shorter")
 }
@@ -96,9 +98,9 @@ func (o *judgeOptions) addLimitFlags(fs *pflag.FlagSet) {
 	fs.Var(latency(&l.MaxLatency), "max-latency", "fail if a value takes longer than this `time` to become stable")
 	fs.Var(latency(&l.MaxMedianLatency), "max-median-latency", "fail if the median latency is above this `time`")
 	fs.Var(number(&l.MinRate, judge.MaxOperations, "a number of operations per second"), "min-rate",
-		"fail if the clients reach less than this `number` of operations per second")
+		"fail if the clients reach fewer than this `number` of operations per second")
 	fs.Var(number(&l.MinAvailability, 1, "a fraction (such as 0.99 or 100%)"), "min-availability",
-		"fail if less than this `fraction` of the operations succeeds, such as 100%")
+		"fail if a smaller `fraction` of the operations succeeds than this, such as 100%")
 }
 
 // optional is a flag whose variable is nil unless the flag is given.
@@ -160,7 +162,7 @@ func (o *judgeOptions) complete(c *cli, fs *pflag.FlagSet, args []string) (err e
 		return fault.NoZonesError(o.Spec.Kind, "--latency-between")
 	}
 	for _, words := range o.faults {
-		f, err := fault.ParseWithNames(words, fault.Clock{End: o.Duration}, o.nodeNames())
+		f, err := o.parseFault(words)
 		if err != nil {
 			return err
 		}
@@ -173,15 +175,22 @@ func (o *judgeOptions) complete(c *cli, fs *pflag.FlagSet, args []string) (err e
 	return o.checkOutputs()
 }
 
-// nodeNames returns the names that faults accept: those of the graph file, or else those of the program.
-func (o *judgeOptions) nodeNames() nodename.Table {
-	names := nodename.FromFile(o.Graph.FileInfo())
-	if len(names.Names) == 0 {
-		for id := range o.Graph.IDs() {
-			names.Names = append(names.Names, history.NodeName(id))
-		}
+// parseFault reads a fault whose nodes have the names of the graph file, or else those of the program.
+func (o *judgeOptions) parseFault(words string) (fault.Fault, error) {
+	clock, inFile := fault.Clock{End: o.Duration}, nodename.FromFile(o.Graph.FileInfo())
+	f, fileErr := fault.ParseWithNames(words, clock, inFile)
+	if fileErr == nil {
+		return f, nil
 	}
-	return names
+	var inProgram nodename.Table
+	for id := range o.Graph.IDs() {
+		inProgram.Names = append(inProgram.Names, history.NodeName(id))
+	}
+	f, err := fault.ParseWithNames(words, clock, inProgram)
+	if err != nil && inFile.Len() > 0 {
+		return f, fileErr
+	}
+	return f, err
 }
 
 // checkOutputs refuses a trace or a web UI that cannot be made.
@@ -199,7 +208,8 @@ func (o *judgeOptions) checkOutputs() error {
 	}
 	for _, input := range append(o.inputFiles(), o.Program...) {
 		if _, err := os.Stat(input); err == nil && sameFile(o.trace, input) {
-			return problem.Usagef("--trace would overwrite %s", input).WithHint("choose a different file for --trace")
+			return problem.Usagef("--trace would overwrite %s",
+				input).WithHint("choose a different file for --trace")
 		}
 	}
 	return checkWritable("the trace", o.trace)

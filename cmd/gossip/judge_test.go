@@ -13,7 +13,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/fault"
+	"gossip/internal/judge"
 	"gossip/internal/testenv"
+	"gossip/topology"
 )
 
 func TestJudgeRefusesBadInput(t *testing.T) {
@@ -37,7 +40,7 @@ func TestJudgeRefusesBadInput(t *testing.T) {
 		{"--max-latency 600 -- sh", "", "needs a unit"},
 		{"--min-availability 99 -- sh", "", "99%"},
 		{"--probe 1us -- sh", "", "more than 1,000,000 reads"},
-		{"--value 5 -- sh", "", "clients hand out the values 1000000 to"},
+		{"--value 5 -- sh", "", "clients submit the values 1000000 to"},
 		{"-w echo --ui -- sh", "", "the echo workload has no values to follow"},
 		{"-w g-counter --max-latency 1s -- sh", "", "--max-latency"},
 		{"--no-browser -- sh", "", "need --ui"},
@@ -62,14 +65,30 @@ func TestJudgeRefusesBadInput(t *testing.T) {
 	}
 }
 
+func TestJudgeTakesBothKindsOfNames(t *testing.T) {
+	t.Parallel()
+	path := filepath.Join(t.TempDir(), "cities.txt")
+	require.NoError(t, os.WriteFile(path, []byte("Berlin Paris\nParis Rome\n"), 0o600))
+	graph, err := topology.Generate(topology.Spec{Kind: topology.File, Path: path})
+	require.NoError(t, err)
+	o := judgeOptions{Config: judge.Config{Graph: graph}}
+	for _, words := range []string{"crash Paris", "crash n1", "crash 2"} {
+		f, err := o.parseFault(words)
+		require.NoError(t, err)
+		line, err := fault.Plan{f}.Timeline(3, 0)
+		require.NoError(t, err)
+		assert.Equal(t, []int{2}, line[0].Nodes, words)
+	}
+}
+
 // TestJudgeLeavesNoProcess has nodes that ignore signals and have children of their own.
 func TestJudgeLeavesNoProcess(t *testing.T) {
 	t.Parallel()
 	for signal, code := range map[syscall.Signal]int{syscall.SIGINT: exitInterrupted, syscall.SIGKILL: -1} {
 		list := filepath.Join(t.TempDir(), "pids")
-		judge := exec.Command(testenv.Program(t), "judge", "-n", "3", "--init-timeout", "10m", "--",
+		cmd := exec.Command(testenv.Program(t), "judge", "-n", "3", "--init-timeout", "10m", "--",
 			"sh", "-c", `trap "" INT TERM HUP; sleep 600 & echo $$ $! >>"$0"; wait`, list)
-		require.NoError(t, judge.Start())
+		require.NoError(t, cmd.Start())
 		var pids []string
 		testenv.Until(t, func() error {
 			written, _ := os.ReadFile(list)
@@ -78,9 +97,9 @@ func TestJudgeLeavesNoProcess(t *testing.T) {
 			}
 			return nil
 		})
-		require.NoError(t, judge.Process.Signal(signal))
-		require.Error(t, judge.Wait())
-		assert.Equal(t, code, judge.ProcessState.ExitCode())
+		require.NoError(t, cmd.Process.Signal(signal))
+		require.Error(t, cmd.Wait())
+		assert.Equal(t, code, cmd.ProcessState.ExitCode())
 		testenv.Until(t, func() error {
 			for _, word := range pids {
 				if pid, _ := strconv.Atoi(word); testenv.IsRunning(pid) {

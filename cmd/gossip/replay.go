@@ -330,7 +330,8 @@ func (l *replayLines) printNotes(until time.Duration, w *replayWindow) {
 	}
 	isSelected := func(node int) bool { return slices.Contains(w.nodes, gossip.NodeID(node)) }
 	for j := l.judged; len(j.notes) > 0 && j.notes[0].at <= until; j.notes = j.notes[1:] {
-		if note := j.notes[0]; note.at >= w.from && (w.nodes == nil || slices.ContainsFunc(note.nodes, isSelected)) {
+		if note := j.notes[0]; note.at >= w.from &&
+			(w.nodes == nil || slices.ContainsFunc(note.nodes, isSelected)) {
 			l.printEvent(note.at, 0, note.text)
 		}
 	}

@@ -28,7 +28,8 @@ func writeJudgedTrace(t *testing.T) (path, content string) {
 	run := tracefile.Run{Program: "flood <&> \x1b[31m\u009b", Verdict: "invalid: 1 of 2 values is lost",
 		Spec: topology.Spec{Kind: topology.File, Path: graphFile}, End: 30_000 * ms,
 		Faults: fault.Timeline{
-			{At: 7005 * ms, Kind: fault.Pause, Nodes: []int{2}}, {At: 7100 * ms, Kind: fault.Resume, Nodes: []int{2}},
+			{At: 7005 * ms, Kind: fault.Pause, Nodes: []int{2}},
+			{At: 7100 * ms, Kind: fault.Resume, Nodes: []int{2}},
 		}}
 	var err error
 	run.Graph, err = topology.Generate(run.Spec)

@@ -18,23 +18,24 @@ type clients struct {
 	isBacklogged   bool // the next operation is due, and no client was free
 	hasReadFinally bool
 
-	ignored    oddLines // messages to clients that answer no request
-	incomplete oddLines // replies to reads without their result
+	ignored    toleratedLines // messages to clients that answer no request
+	incomplete toleratedLines // replies to reads without their result
 }
 
-// oddLines counts lines that are wrong, but that Maelstrom tolerates.
-type oddLines struct {
+// toleratedLines counts lines that are wrong, but that Maelstrom tolerates.
+type toleratedLines struct {
 	count int
 	first string
 }
 
-func (o *oddLines) add(in *instance, m *message) {
+func (o *toleratedLines) add(in *instance, m *message) {
 	if o.count++; o.count == 1 {
-		o.first = fmt.Sprintf("line %d of %s: %s", in.lines, history.Label(in.node.id), excerpt(m.line, excerptLength))
+		o.first = fmt.Sprintf("line %d of %s: %s", in.lines, history.Label(in.node.id),
+			excerpt(m.line, excerptLength))
 	}
 }
 
-// client makes one request at a time to one node. It suffers no latency, loss or partition.
+// client makes one request at a time to one node. Latency, loss and partitions do not apply to it.
 type client struct {
 	name    string
 	node    *node
@@ -130,7 +131,7 @@ func (h *host) begin(c *client, call *call, argument int, purpose history.Purpos
 	h.history.Operations = append(h.history.Operations, op)
 	if call == h.workload.write && h.workload.hasValues() {
 		if h.history.Adds = append(h.history.Adds, op); h.history.CanFollow() {
-			h.handedOut.Add(1)
+			h.submitted.Add(1)
 		}
 	}
 	var fields []string

@@ -27,7 +27,7 @@ type Config struct {
 	Rate       float64       // operations per second, of all clients together
 	Duration   time.Duration // of the workload
 	Recovery   time.Duration // from the end of the last request and fault to the final reads
-	FirstValue int64         // of the values that clients hand out; the others follow it without gaps
+	FirstValue int64         // of the values that clients submit; the others follow it without gaps
 	Probe      time.Duration // the interval of additional reads of each node; 0 for none
 
 	Timeout     time.Duration // of a client's request
@@ -90,7 +90,7 @@ func NoValuesError(workload, flags string) error {
 		WithHint("use the broadcast or g-set workload, or omit the flag")
 }
 
-// HasValues reports whether the clients of the workload hand out values that can be followed.
+// HasValues reports whether the clients of the workload submit values that can be followed.
 func (c *Config) HasValues() bool {
 	w, err := lookupWorkload(c.Workload)
 	return err == nil && w.hasValues()
@@ -107,7 +107,7 @@ func (c *Config) validateValue(w *workload) error {
 		}
 	}
 	if *c.Value < c.FirstValue || *c.Value > last {
-		return problem.Usagef("--value %d: with seed %d, clients hand out the values %d to %d",
+		return problem.Usagef("--value %d: with seed %d, clients submit the values %d to %d",
 			*c.Value, c.Spec.Seed, c.FirstValue, last).WithHint("choose one of them, or omit --value")
 	}
 	return nil

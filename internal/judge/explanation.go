@@ -96,7 +96,7 @@ func (r *Result) chooseValue(h *history.History, lost []int32) int {
 			r.choice = "The chosen value"
 			return index
 		}
-		r.Warn("value %d was never handed out, because the rate fell short", *value)
+		r.Warn("value %d was never submitted, because the rate fell short", *value)
 	}
 	if len(lost) > 0 {
 		r.choice = "The first lost value"
@@ -123,7 +123,7 @@ func (r *Result) describe(h *history.History, index int, reasons []explain.Reaso
 // WriteTrace writes the spread of the shown value as a trace.
 func (r *Result) WriteTrace(out io.Writer) error {
 	if r.Explanation == nil {
-		return errors.New("no value was handed out")
+		return errors.New("no value was submitted")
 	}
 	return tracefile.Write(out, tracefile.Run{Program: commandLine(r.cfg.Program), Spec: r.cfg.Spec,
 		Graph: r.cfg.Graph, Network: r.cfg.Network, Faults: r.timeline, End: r.end, Verdict: r.Summary()}, r.spread)

@@ -22,6 +22,13 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 		}
 		return false
 	}
+	answersOnlyFinalReads := func(n *testNode, m *testMessage) bool {
+		isEarly := m.Body.Type == "read" && time.Now().Second() < 5 // the virtual clock starts at midnight
+		if isEarly {
+			n.reply(m, body{"type": "error", "code": 11})
+		}
+		return isEarly
+	}
 	ownTypes, oneType := func(step string) string { return step }, func(string) string { return "gossip" }
 	for name, tt := range map[string]struct {
 		behaviors []behavior
@@ -35,6 +42,7 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 		"floods and syncs":        {with(floods, syncs()), "crash 5 at 2s for 500ms", 0, 1, 1},
 		"compresses":              {with(compresses()), "", 0, 0, 0},
 		"floods and compresses":   {with(floods, compresses()), "", 0, 0.01, 0.9},
+		"the same, without reads": {with(answersOnlyFinalReads, floods, compresses()), "", 0, 0.01, 0.9},
 		"sends ranges":            {with(sendsRanges()), "", 0, 0.01, 0.9},
 		"offers":                  {with(offers(ownTypes)), "", 0, 1, 1},
 		"offers with one type":    {with(offers(oneType)), "", 0, 0.1, 0.9},
@@ -75,7 +83,7 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 func TestReasons(t *testing.T) {
 	t.Parallel()
 	const neverSent = "never sent: no incoming message named the value"
-	const unnamed = "unknown: no incoming message named the value, but this program also sends values in other forms"
+	const unnamed = "^unknown: no incoming message named the value, but this program also sends values in"
 	for name, tt := range map[string]struct {
 		behaviors []behavior
 		fault     string
@@ -84,14 +92,16 @@ func TestReasons(t *testing.T) {
 		isExcused bool
 	}{
 		"a partition": {behaviors: with(floods), fault: "partition 1,2 to 1s", reasons: map[int]string{
-			3: `^dropped by partition 1,2 from 0s to 1s: the only copy, from node 2 \(n1\) at 0.10.s$`, 4: neverSent}},
+			3: `^dropped by partition 1,2 from 0s to 1s: the only copy, from node 2 \(n1\) at 0.10.s$`,
+			4: neverSent}},
 		"loss": {behaviors: with(syncs()), change: func(c *Config) { c.Network.Loss = 1 }, reasons: map[int]string{
 			1: `^dropped by loss 100%: all 23 copies, the last from node 2`, 3: "^dropped", 4: neverSent}},
 		"a deaf node": {behaviors: with(at("n2", on("gossip", ignore)), floods), reasons: map[int]string{
 			3: `^received and not kept: from node 2 \(n1\) at 0.10.s$`, 4: neverSent}},
 		"an origin that forgets": {behaviors: with(on("broadcast", func(n *testNode, m *testMessage) {
 			n.reply(m, nil)
-		})), reasons: map[int]string{1: neverSent, 2: "^received and not kept: its client", 3: neverSent, 4: neverSent}},
+		})), reasons: map[int]string{1: neverSent, 2: "^received and not kept: its client", 3: neverSent,
+			4: neverSent}},
 		"a crash": {behaviors: with(floods), fault: "crash 3 at 1s for 1s", reasons: map[int]string{
 			3: `^lost in a crash at 1.000s \(crash 3 at 1s for 1s\)$`}},
 		"a crash of the origin": {behaviors: with(floods), fault: "crash 2 at 1s for 1s", reasons: map[int]string{
@@ -110,7 +120,8 @@ func TestReasons(t *testing.T) {
 		"hidden values": {behaviors: with(compresses()),
 			change:  func(c *Config) { c.Network.Latency = fault.Constant(5 * time.Second) },
 			reasons: map[int]string{4: unnamed}},
-		"small values": {behaviors: with(floods), fault: "partition 4 to 1s", change: func(c *Config) { c.FirstValue = 0 },
+		"small values": {behaviors: with(floods), fault: "partition 4 to 1s",
+			change:  func(c *Config) { c.FirstValue = 0 },
 			reasons: map[int]string{4: "^unknown: values below 100,000"}},
 	} {
 		t.Run(name, func(t *testing.T) {

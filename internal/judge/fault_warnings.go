@@ -9,9 +9,9 @@ import (
 	"gossip/internal/text"
 )
 
-// warnOfIdleFaults names the faults that need latency, if there is none. They would pass a program without
+// warnOfIneffectiveFaults names the faults that need latency, if there is none. They would pass a program without
 // testing it.
-func (h *host) warnOfIdleFaults(r *Result) {
+func (h *host) warnOfIneffectiveFaults(r *Result) {
 	if h.cfg.Network.LongestLatency() > 0 {
 		return
 	}

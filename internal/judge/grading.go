@@ -45,7 +45,8 @@ func (r *Result) checkLimits(l Limits) {
 		{"max-messages-per-op", "the number of messages per operation", l.MaxMessagesPerOp,
 			r.Messages.PerOperation, text.Number},
 		{"min-rate", "the rate", l.MinRate, r.Rate.Reached, text.Number},
-		{"min-availability", "the fraction of successful operations", l.MinAvailability, r.Availability, text.Number},
+		{"min-availability", "the fraction of successful operations", l.MinAvailability, r.Availability,
+			text.Number},
 	}
 	if r.Latency != nil {
 		figures = append(figures,

@@ -22,7 +22,7 @@ type host struct {
 	addresses map[string]address
 	began     time.Time
 	tasks     sync.WaitGroup
-	handedOut atomic.Int64 // the number of values so far
+	submitted atomic.Int64 // the number of values so far
 
 	mu      sync.Mutex
 	now     time.Duration // since began; it rises with every event, so that times also give the order
@@ -70,7 +70,7 @@ func newHost(cfg Config) *host {
 	h := &host{cfg: cfg, addresses: newAddresses(n), began: time.Now(), reached: make(chan struct{}, 1)}
 	h.workload, _ = lookupWorkload(cfg.Workload)
 	h.timeline, h.healAt, _ = cfg.timeline()
-	h.history = history.History{Nodes: n, FirstValue: cfg.FirstValue}
+	h.history = history.History{Nodes: n, FirstValue: cfg.FirstValue, Types: make(map[uint16]*history.PacketType)}
 	for id := 1; id <= n; id++ {
 		h.nodes = append(h.nodes, &node{id: id, name: history.NodeName(id)})
 	}

@@ -27,7 +27,7 @@ const (
 	maxRecordSize = 64 << 20
 	// maxReadsSize limits the bytes of the values of all reads. Only gaps between the values take space.
 	maxReadsSize = 512 << 20
-	// maxPacketTypes is how many values of the type field are told apart.
+	// maxPacketTypes is how many values of the type field are distinguished.
 	maxPacketTypes = 1000
 
 	// maxExplainedValues limits the lost values for which a result has reasons, and maxReasons their product

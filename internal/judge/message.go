@@ -87,7 +87,7 @@ func (h *host) newMessage(src, dest address, body string) message {
 
 func (h *host) parseBody(m *message) {
 	m.bodyType = m.body.Get("type").Str
-	if count := h.handedOut.Load(); count > 0 && m.dest.kind != clientAddress {
+	if count := h.submitted.Load(); count > 0 && m.dest.kind != clientAddress {
 		m.names = history.Named(m.body.Raw, h.cfg.FirstValue, int(count))
 	}
 }
@@ -164,7 +164,8 @@ func explainSyntax(line string) *mistake {
 	case err == nil:
 		return &mistake{"has other text after the message", logHint}
 	case isSyntax:
-		return &mistake{fmt.Sprintf("is not valid JSON (%s at byte %d)", text.Printable(err.Error()), syntax.Offset),
+		return &mistake{fmt.Sprintf("is not valid JSON (%s at byte %d)", text.Printable(err.Error()),
+			syntax.Offset),
 			"encode messages with a JSON library, and hold a lock if several threads write"}
 	}
 	return &mistake{"ends before its JSON is complete", "write each message on one line, without indentation"}

@@ -33,7 +33,8 @@ func TestMistakesInTheReplyToInit(t *testing.T) {
 	t.Parallel()
 	const start, good = `{"src":"n1","dest":"c1","body":`, `{"type":"init_ok","in_reply_to":1}}`
 	for _, tt := range []struct{ output, text, hint string }{
-		{"starting \x1b[1m\n", "node 2 (n1): line 1 of its output is not JSON:\nstarting \\x1b[1m", "standard error"},
+		{"starting \x1b[1m\n", "node 2 (n1): line 1 of its output is not JSON:\nstarting \\x1b[1m",
+			"standard error"},
 		{"\n\n42\n", "line 3 of its output is not a JSON object", "standard error"},
 		{"{'src': 'n1'}\n", "the notation of a programming language", "json.dumps"},
 		{"{\n  \"src\": \"n1\"\n}\n", "ends before its JSON is complete", "without indentation"},
@@ -45,7 +46,8 @@ func TestMistakesInTheReplyToInit(t *testing.T) {
 		{start + good, "line 1 of its output does not end with a newline", `("\n")`},
 		{start, "does not end with a newline", "flush"},
 		{strings.Repeat("x", maxLineSize+1), "is longer than 8MiB", "newline"},
-		{`{"src":"n1","dst":"c1","body":` + good + "\n", `no field "dest" in the message`, `rename "dst" to "dest"`},
+		{`{"src":"n1","dst":"c1","body":` + good + "\n", `no field "dest" in the message`,
+			`rename "dst" to "dest"`},
 		{`{"Src":"n1","Dest":"c1","Body":` + good + "\n", `no field "src"`, `rename "Src" to "src"`},
 		{`{"src":"n1","dest":"c1","in_reply_to":1,"body":` + good + "\n", "outside of the body", "move the field"},
 		{start + `"{}"}` + "\n", "a body that is not a JSON object", "encode the whole message once"},
@@ -78,7 +80,8 @@ func TestMistakesInOtherReplies(t *testing.T) {
 		text, hint string
 	}{
 		{"topology", body{"type": "error", "code": 10}, "answers topology with an error", "--workload"},
-		{"broadcast", body{"message": 1}, `has the field "message", which broadcast_ok must not have`, "remove the field"},
+		{"broadcast", body{"message": 1}, `has the field "message", which broadcast_ok must not have`,
+			"remove the field"},
 		{"broadcast", body{"in_reply_to": 1}, "has in_reply_to 1, but the msg_id", "reply with"},
 		{"broadcast", body{"type": "error"}, "an error without an integer code", `"code": 11`},
 		{"read", body{"message": []int{}}, `no field "messages"`, `rename "message" to "messages"`},
@@ -225,7 +228,7 @@ func FuzzParse(f *testing.F) {
 	f.Add(`{"id":3,"src":"n0","dest":"lin-kv","body":{"type":"read","key":[1000001]}}`)
 	f.Add(`{"src":"n0","dest":"c0","body":{"type":"read_ok","messages":[1,"2"]}} {`)
 	h := &host{addresses: newAddresses(2), nodes: make([]*node, 2), cfg: DefaultConfig()}
-	h.handedOut.Store(5)
+	h.submitted.Store(5)
 	f.Fuzz(func(t *testing.T, line string) {
 		if m := h.parse(line); m.mistake != nil {
 			assert.NotEmpty(t, m.mistake.hint)

@@ -37,7 +37,7 @@ type network struct {
 // links is the state of the links of one node.
 type links struct {
 	uplink   *uplink.Queue[*packet] // nil if its upload is unlimited
-	pumpAt   time.Duration          // when its next packet leaves the uplink
+	drainAt  time.Duration          // when its next packet leaves the uplink
 	arrivals []time.Duration        // of the packets in flight to it; only for Config.QueuesClients
 	resetAt  time.Duration          // packets that were sent before this time are lost
 	resetBy  string
@@ -109,19 +109,19 @@ func (h *host) transmit(from *node, m *message) {
 		h.launch(p, h.arrive)
 		return
 	}
-	h.pump(from)
+	h.drainUplink(from)
 	from.uplink.Add(h.now, uint64(p.to.id), len(m.line)+1, p)
-	h.pump(from)
+	h.drainUplink(from)
 }
 
-// pump launches the packets that have left the uplink of a node, and waits for the next one.
-func (h *host) pump(n *node) {
+// drainUplink launches the packets that have left the uplink of a node, and waits for the next one.
+func (h *host) drainUplink(n *node) {
 	for p, _, ok := n.uplink.Pop(h.now); ok; p, _, ok = n.uplink.Pop(h.now) {
 		h.launch(p, h.arrive)
 	}
-	if at, waits := n.uplink.Next(); waits && (n.pumpAt <= h.now || at < n.pumpAt) {
-		n.pumpAt = at
-		h.events.add(at, func() { h.pump(n) })
+	if at, waits := n.uplink.Next(); waits && (n.drainAt <= h.now || at < n.drainAt) {
+		n.drainAt = at
+		h.events.add(at, func() { h.drainUplink(n) })
 	}
 }
 
@@ -130,7 +130,7 @@ func (h *host) takeUploads(n *node) []*packet {
 	if n.uplink == nil {
 		return nil
 	}
-	h.pump(n)
+	h.drainUplink(n)
 	return n.uplink.DropFlows(h.now, func(uint64) bool { return true })
 }
 

@@ -10,7 +10,7 @@ import (
 	"gossip/internal/problem"
 )
 
-// node is one member of the network. It outlives the crashes of its processes.
+// node is one member of the network. It gets a new process at each restart.
 type node struct {
 	id       int
 	name     string
@@ -33,11 +33,10 @@ type instance struct {
 	isOpen        bool      // packets from nodes reach it
 	held          []*packet // they arrived while it was paused or not open
 
-	lines       int             // how many it has written
-	lastLine    string          // that was not blank
-	succeeded   map[string]bool // the types of requests that it has answered
-	unanswered  *request        // its client's last request, if that timed out without a fault
-	lateReplies int
+	lines      int             // how many it has written
+	lastLine   string          // that was not blank
+	succeeded  map[string]bool // the types of requests that it has answered
+	unanswered *request        // its client's last request, if that timed out without a fault
 }
 
 func (n *node) isPaused() bool { return len(n.pausedBy) > 0 }

@@ -51,7 +51,19 @@ func (h *host) recordPacket(p *packet, m *message) {
 	}
 	p.record = len(h.history.Packets)
 	h.history.Packets = append(h.history.Packets, history.Packet{From: end(p.from, m.src), To: end(p.to, m.dest),
-		Type: r.typeNumber(m.bodyType), SentAt: h.elapsed(), Names: m.names})
+		Type: h.recordType(m), SentAt: h.elapsed(), Names: m.names})
+}
+
+// recordType adds a message to the description of its type, and returns the number of that type.
+func (h *host) recordType(m *message) uint16 {
+	number, size := h.network.typeNumber(m.bodyType), len(m.body.Raw)
+	if h.history.Types[number] == nil {
+		h.history.Types[number] = &history.PacketType{MinSize: size}
+	}
+	t := h.history.Types[number]
+	t.MinSize, t.MaxSize = min(t.MinSize, size), max(t.MaxSize, size)
+	t.NamesValues = t.NamesValues || len(m.names) > 0
+	return number
 }
 
 func (r *recorder) typeNumber(name string) uint16 {

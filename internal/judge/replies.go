@@ -22,7 +22,6 @@ func (h *host) receiveReply(in *instance, m *message) {
 	switch {
 	case err == nil && c.expired[id]:
 		delete(c.expired, id)
-		in.lateReplies++
 		if in.unanswered != nil && in.unanswered.id == id && c == in.node.client {
 			in.unanswered = nil
 		}
@@ -84,10 +83,10 @@ func (h *host) setupHint(r *request, n *node) string {
 	return hint
 }
 
-const otherWorkloadHint = "if the program is for another workload than broadcast, name that with --workload"
+const otherWorkloadHint = "if the program is for another workload than broadcast, select it with --workload"
 
-// ignoreReply handles a message to a client that answers no request. If it looks like the reply that the node
-// owes, and the node has never got that reply right, it is a mistake: at once during the setup, and otherwise
+// ignoreReply handles a message to a client that answers no request. If it looks like the reply that the client
+// waits for, and the node has never got that reply right, it is a mistake: at once during the setup, and otherwise
 // when the request times out.
 func (h *host) ignoreReply(in *instance, m *message) {
 	h.clients.ignored.add(in, m)
@@ -114,7 +113,7 @@ func (h *host) ignoreReply(in *instance, m *message) {
 	}
 }
 
-// isMisaddressedReply reports whether a message from a client to a node is the reply that its writer owes.
+// isMisaddressedReply reports whether a message from a client to a node is the reply that the client waits for.
 // Other such messages are requests that a node forwards.
 func (h *host) isMisaddressedReply(in *instance, m *message) bool {
 	r := h.clients.all[m.src.index].waiting
@@ -140,7 +139,8 @@ func (r *request) check(m *message, n *node) (gjson.Result, *mistake) {
 	case r.call.result != "" && !result.Exists():
 		return result, missingField("its body", r.call.result, others, form()+emptyResultHint(r.call, others))
 	case len(others) > 0 && r.call.name != "init":
-		return result, &mistake{fmt.Sprintf("has the field %s, which %s must not have", quote(others[0]), m.bodyType),
+		return result, &mistake{fmt.Sprintf("has the field %s, which %s must not have", quote(others[0]),
+			m.bodyType),
 			"remove the field, which Maelstrom refuses too; " + form()}
 	case r.call.shape == list && !result.IsArray() && result.Type != gjson.Null:
 		return result, &mistake{fmt.Sprintf("has a field %q that is not a list", r.call.result), form()}
@@ -175,7 +175,7 @@ func fieldsExcept(object gjson.Result, expected ...string) (others []string) {
 	return others
 }
 
-// form returns the reply that a node owes for the request.
+// form returns the reply that the request needs.
 func (r *request) form(n *node) string {
 	result := ""
 	if r.call.result != "" {

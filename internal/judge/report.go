@@ -53,7 +53,8 @@ func (r *Result) addSettings(table *text.Table) {
 	table.Row("run", fmt.Sprintf("%s for %v, %s, %s, seed %d", s.Workload, r.cfg.Duration, s.Topology,
 		text.Amount(s.Nodes, "node"), s.Seed))
 	links := []string{cmp.Or(s.Table, "latency "+s.Latency)}
-	for _, setting := range [][2]string{{"latency-between", s.Between}, {"jitter", s.Jitter}, {"upload", s.Upload}} {
+	for _, setting := range [][2]string{{"latency-between", s.Between}, {"jitter", s.Jitter},
+		{"upload", s.Upload}} {
 		if setting[1] != "" {
 			links = append(links, setting[0]+" "+setting[1])
 		}
@@ -159,7 +160,7 @@ func (r *Result) addExplanation(table *text.Table) {
 			parts = append(parts, text.Thousands(counts[kind])+" "+string(kind))
 		}
 	}
-	if scope := "per lost value and node"; len(parts) > 0 {
+	if scope := "each node that lacks a value counts"; len(parts) > 0 {
 		if len(r.LostValues) < r.Values.Lost+r.Values.Excused {
 			scope += ", for the first " + text.Thousands(len(r.LostValues))
 		}
@@ -208,6 +209,9 @@ func reach(s explain.Spread) string {
 	last := s.Arrivals[len(s.Arrivals)-1]
 	words := fmt.Sprintf(" It reached %s; the last was %s, ", text.Count(len(others), "other node"),
 		history.Label(last.Node))
+	if len(s.Arrivals) == 1 {
+		words = " It reached " + history.Label(last.Node) + " "
+	}
 	switch {
 	case last.From == 0:
 		words += fmt.Sprintf("between %s and %s.", history.Time(last.After), history.Time(last.At))

@@ -76,7 +76,7 @@ func (h *host) result() *Result {
 	r.checkLimits(cfg.Limits)
 	r.IsValid = len(r.Problems) == 0
 	h.addWarnings(r)
-	h.warnOfIdleFaults(r)
+	h.warnOfIneffectiveFaults(r)
 	h.warnOfSplitTopology(r)
 	if h.workload.hasValues() && len(h.history.Adds) > 0 {
 		r.explain(&h.history)

@@ -16,9 +16,9 @@ const (
 		"fflush(stdout) in C, or Flush on a buffered writer"
 	// examinationTime is how long a process gets to exit after its input was closed.
 	examinationTime = time.Second
-	// maxPatience is how long its input stays open before that. A node that waits for a peer often gives up
+	// maxReplyWait is how long its input stays open before that. A node that waits for a peer often gives up
 	// shortly after its client did.
-	maxPatience = 1500 * time.Millisecond
+	maxReplyWait = 1500 * time.Millisecond
 )
 
 // explainUnfinished returns an error if a process has long had output without a newline, and otherwise nil.
@@ -57,7 +57,8 @@ func (h *host) noSetupReplyError(in *instance, r *request) error {
 	case in.lastLine != "" && r.call == h.setup.init:
 		written = "; the last line of its output is:\n" + excerpt(in.lastLine, excerptLength)
 	}
-	return in.errorf(hint, " did not reply to %s with %[1]s_ok within %v%s", r.call.name, h.cfg.InitTimeout, written)
+	return in.errorf(hint, " did not reply to %s with %[1]s_ok within %v%s", r.call.name, h.cfg.InitTimeout,
+		written)
 }
 
 // examine closes the input of a process that has not answered a request. Most programs then exit, which flushes
@@ -77,12 +78,13 @@ func (h *host) examine(ctx context.Context, in *instance) error {
 		}
 	}
 	in.mu.Unlock()
-	if in.awaitEnd(ctx, min(h.timeoutOf(r)/3, maxPatience)); hasReplied.Load() {
+	if in.awaitEnd(ctx, min(h.timeoutOf(r)/3, maxReplyWait)); hasReplied.Load() {
 		return nil
 	}
 	in.process.CloseInput()
 	in.awaitEnd(ctx, examinationTime)
-	if isMerelySlow := in.lateReplies > 0 && replies.Load() == 1; !hasReplied.Load() || isMerelySlow {
+	// A buffer holds the replies to all earlier requests too, whereas a slow node has only one left.
+	if mayBeSlow := r.op != nil && replies.Load() == 1; !hasReplied.Load() || mayBeSlow {
 		return nil
 	}
 	return in.errorf(flushHint+"\nhandle each line when it arrives, as with \"for line in sys.stdin\"",

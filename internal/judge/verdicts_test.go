@@ -242,10 +242,12 @@ func TestOtherWorkloads(t *testing.T) {
 		"echo with a pause":  {"echo", nil, "pause 1 at 1s for 8s", nil},
 		"one echo is silent": {"echo", with(at("n1", on("echo", ignore))), "", []verdict.Kind{verdict.Silent}},
 		"all are silent":     {"echo", with(on("echo", ignore)), "", []verdict.Kind{verdict.NoSuccess}},
-		"a wrong echo": {"echo", with(replies("echo", func(*testNode, *testMessage) body { return body{"echo": 1} })),
+		"a wrong echo": {"echo", with(replies("echo",
+			func(*testNode, *testMessage) body { return body{"echo": 1} })),
 			"", []verdict.Kind{verdict.WrongEcho}},
 		"unique IDs": {"unique-ids", with(goodIDs), "", nil},
-		"IDs without the node": {"unique-ids", with(ids(func(_ *testNode, m *testMessage) any { return m.Body.ID })),
+		"IDs without the node": {"unique-ids",
+			with(ids(func(_ *testNode, m *testMessage) any { return m.Body.ID })),
 			"", []verdict.Kind{verdict.Duplicated}},
 		"a node without IDs": {"unique-ids", with(at("n1", on("generate", ignore)), goodIDs), "",
 			[]verdict.Kind{verdict.Silent}},
@@ -285,7 +287,8 @@ func TestSourceDoesNotBypassFaults(t *testing.T) {
 	t.Parallel()
 	poses := on("broadcast", func(n *testNode, m *testMessage) {
 		n.handle(m)
-		n.print(`{"src":%q,"dest":%q,"body":{"type":"gossip","values":[%d]}}`+"\n", m.Src, n.peers[0], m.Body.Message)
+		n.print(`{"src":%q,"dest":%q,"body":{"type":"gossip","values":[%d]}}`+"\n", m.Src, n.peers[0],
+			m.Body.Message)
 	})
 	r := (&trial{behaviors: with(poses, floods), nodes: 2, faults: []string{"partition 1 to 5s"}}).result(t)
 	assert.Equal(t, r.Values.Attempted, r.Values.Lost)
@@ -316,7 +319,8 @@ func TestReport(t *testing.T) {
 	var out strings.Builder
 	require.NoError(t, r.WriteText(text.Page{Writer: &out}))
 	for _, part := range []string{
-		`program     ./node 'a b\x1b'`, "fault       cut 1 -> 2 from 0s\n", "limit       --max-messages-per-op 5: met",
+		`program     ./node 'a b\x1b'`, "fault       cut 1 -> 2 from 0s\n",
+		"limit       --max-messages-per-op 5: met",
 		"was given to node 1 (n0) at ", "node 2 (n1): dropped by cut 1 -> 2 from 0s: the only copy, from node 1",
 		"  node 3 (n2): never sent: no incoming message named the value\n", "verdict: invalid\n  missing: ",
 	} {

@@ -28,11 +28,13 @@ type workload struct {
 
 // call is a type of request, and the shape of its reply.
 type call struct {
-	name     string                                                   // the type of the request; that of the reply ends in _ok
-	argument func(*history.History, int) string                       // returns the field with the argument; may be nil
-	result   string                                                   // the field of the reply with the result; "" if it has none
-	shape    shape                                                    // of the result
-	record   func(*history.History, *history.Operation, gjson.Result) // stores the result; may be nil
+	name string // the type of the request; that of the reply ends in _ok
+	// argument returns the field with the argument. It may be nil.
+	argument func(*history.History, int) string
+	result   string // the field of the reply with the result; "" if it has none
+	shape    shape  // of the result
+	// record stores the result in the operation. It may be nil.
+	record func(*history.History, *history.Operation, gjson.Result)
 }
 
 // shape is what JSON a result must be.
@@ -40,7 +42,7 @@ type shape uint8
 
 const (
 	anything shape = iota
-	list           // or null, as which Go writes an empty slice
+	list           // or null, which is how Go encodes a nil slice
 	integer
 )
 
@@ -106,7 +108,7 @@ func echoField(_ *history.History, argument int) string {
 	return `"echo":` + strconv.Quote(verdict.EchoText(argument))
 }
 
-// recordValues sorts the entries of a read into values that clients have handed out, and invented ones.
+// recordValues sorts the entries of a read into values that clients have submitted, and invented ones.
 func recordValues(h *history.History, op *history.Operation, result gjson.Result) {
 	if !result.IsArray() {
 		return

@@ -47,7 +47,8 @@ func writeJudgedTrace(t testing.TB) string {
 // writeSpread returns the path of a trace on a line of 6 nodes, whose final reads end at 30 s.
 func writeSpread(t testing.TB, spread explain.Spread, faults ...fault.Change) string {
 	t.Helper()
-	run := tracefile.Run{Program: "<b>flood</b>\x1b", Spec: topology.Spec{Kind: "line", N: 6}, End: 30 * time.Second,
+	run := tracefile.Run{Program: "<b>flood</b>\x1b", Spec: topology.Spec{Kind: "line", N: 6},
+		End:     30 * time.Second,
 		Verdict: "invalid: 1 of 2 values is lost",
 		Faults:  fault.Timeline{{At: 5 * time.Second, Kind: fault.Cut, Nodes: []int{5}, Others: []int{6}}}}
 	run.Faults = append(run.Faults, faults...)

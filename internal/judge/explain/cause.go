@@ -7,7 +7,7 @@ import (
 )
 
 // A program that handles messages concurrently can answer a read just before it stores a packet that arrived a
-// moment earlier. So a type of packet still counts as a delivery if reads overruled it only within raceTime, and
+// moment earlier. So a type of packet still counts as a delivery if reads contradicted it only within raceTime, and
 // at most once for each tolerance packets that were kept.
 const (
 	raceTime  = 50 * time.Millisecond
@@ -22,14 +22,14 @@ func (e *Explainer) learn(ev *evidence) {
 	if len(ev.packets) == 0 && e.isRecorded(ev.hadAt) {
 		e.hidesValues = true
 	}
-	for _, packet := range ev.packets[:ev.overruled] {
+	for _, packet := range ev.packets[:ev.contradicted] {
 		e.typeOf(packet).notKept++
 	}
 	for _, packet := range ev.refuted {
 		e.typeOf(packet).isRefuted = true
 	}
 	// If several types named the value before the read, it does not show which of them delivered it.
-	if rest := ev.packets[ev.overruled:]; len(rest) > 0 && (ev.isRelayed || e.hasOnlyType(ev, rest[0])) {
+	if rest := ev.packets[ev.contradicted:]; len(rest) > 0 && (ev.isRelayed || e.hasOnlyType(ev, rest[0])) {
 		e.typeOf(rest[0]).kept++
 	}
 }
@@ -57,9 +57,21 @@ func (e *Explainer) onlyOffers(packet int) bool {
 // isDelivered reports whether a node had a value at its crash, although no read has confirmed that. It may not
 // have handled a packet that arrived at the last moment.
 func (e *Explainer) isDelivered(ev *evidence, crashAt time.Duration) bool {
-	return slices.ContainsFunc(ev.packets[ev.overruled:], func(packet int) bool {
+	return slices.ContainsFunc(ev.packets[ev.contradicted:], func(packet int) bool {
 		return e.delivers(packet) && e.h.Packets[packet].EndedAt < max(ev.sentAt, crashAt-raceTime)
 	})
+}
+
+// maxSizeSpread is by how many bytes the bodies of acknowledgements and heartbeats differ at most, because of
+// their sequence numbers.
+const maxSizeSpread = 32
+
+// isOpaque reports whether packets of this type never name a value, but have content of varying size. They may
+// carry values in another form, even if no read has happened to show that.
+func (e *Explainer) isOpaque(packet int) bool {
+	p := &e.h.Packets[packet]
+	t := e.h.Types[p.Type]
+	return p.From > 0 && t != nil && !t.NamesValues && t.MaxSize-t.MinSize > maxSizeSpread
 }
 
 // isRecorded reports whether the history has all packets up to a time.
@@ -69,22 +81,28 @@ func (e *Explainer) isRecorded(at time.Duration) bool {
 
 // cause returns the packet with which a node got a value, or -1 if that is not certain or a service sent it.
 func (e *Explainer) cause(ev *evidence) int {
-	candidates := slices.DeleteFunc(slices.Clone(ev.packets[ev.overruled:]), e.onlyOffers)
+	candidates := slices.DeleteFunc(slices.Clone(ev.packets[ev.contradicted:]), e.onlyOffers)
 	if len(candidates) == 0 {
 		return -1
 	}
 	first := &e.h.Packets[candidates[0]]
-	// The rivals could also have brought the value. A delivery that a read overruled may have been stored late.
-	rivals := slices.DeleteFunc(slices.Clone(ev.packets[:ev.overruled]), func(i int) bool { return !e.delivers(i) })
+	// The alternatives could also have brought the value.
+	// A delivery that a read contradicted may have been stored late.
+	alternatives := slices.DeleteFunc(slices.Clone(ev.packets[:ev.contradicted]),
+		func(i int) bool { return !e.delivers(i) })
 	until := first.EndedAt
 	if !e.delivers(candidates[0]) {
-		rivals, until = append(rivals, candidates...), ev.hadAt
+		alternatives, until = append(alternatives, candidates...), ev.hadAt
 	}
-	if e.hidesValues {
-		rivals = append(rivals, e.arrivedBetween(ev.node, ev.lackedAt, until)...)
+	if e.hidesValues || e.hasOpaqueType {
+		for _, packet := range e.arrivedBetween(ev.node, ev.lackedAt, until) {
+			if e.hidesValues || e.isOpaque(packet) {
+				alternatives = append(alternatives, packet)
+			}
+		}
 	}
 	isFromOther := func(i int) bool { return e.h.Packets[i].From != first.From }
-	if first.From < 0 || until == 0 || !e.isRecorded(until) || slices.ContainsFunc(rivals, isFromOther) {
+	if first.From < 0 || until == 0 || !e.isRecorded(until) || slices.ContainsFunc(alternatives, isFromOther) {
 		return -1
 	}
 	return candidates[0]

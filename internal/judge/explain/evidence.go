@@ -15,9 +15,9 @@ type evidence struct {
 	hadAt       time.Duration // when a read first returned it; 0 if the node crashed before it was read again
 	// packets named the value before hadAt. Of those with the same sender and type, only the first is listed,
 	// and the first after lackedAt.
-	packets   []int
-	overruled int   // how many of them arrived before a read that lacked the value
-	refuted   []int // those that such a read followed by more than raceTime
+	packets      []int
+	contradicted int   // how many of them arrived before a read that lacked the value
+	refuted      []int // those that such a read followed by more than raceTime
 	// isRelayed says that the node sent the value on in the only type of packet that had named it to the node.
 	isRelayed bool
 	sentAt    time.Duration // when the node last named the value in a packet of its own
@@ -27,7 +27,7 @@ type evidence struct {
 // the node, and those that the node ignored.
 func (e *Explainer) scan(node int, values history.Set, found func(*evidence)) {
 	open := make(map[int]*evidence) // by index: named, but not returned by a read yet
-	untested := make(map[int]bool)  // the indexes in open with packets that no read has overruled
+	untested := make(map[int]bool)  // the indexes in open with packets that no read has contradicted
 	unseen := values
 	var startedAt time.Duration
 	var reads []*history.Operation // that have begun since then
@@ -62,7 +62,7 @@ func (e *Explainer) scan(node int, values history.Set, found func(*evidence)) {
 			reads = append(reads, event.op)
 			for index := range untested {
 				if !event.op.Values.Has(index) {
-					e.overrule(open[index], event.at)
+					e.contradict(open[index], event.at)
 					delete(untested, index)
 				}
 			}
@@ -96,15 +96,15 @@ func lastLacking(reads []*history.Operation, index int) time.Duration {
 }
 
 func (e *Explainer) addPacket(ev *evidence, packet int) {
-	if !e.hasLike(ev.packets[ev.overruled:], packet) {
+	if !e.hasLike(ev.packets[ev.contradicted:], packet) {
 		ev.packets = append(ev.packets, packet)
 	}
 }
 
-// overrule notes that the node lacks the value at a time, despite all packets so far.
-func (e *Explainer) overrule(ev *evidence, at time.Duration) {
-	kept := ev.packets[:ev.overruled]
-	for _, packet := range ev.packets[ev.overruled:] {
+// contradict notes that the node lacks the value at a time, despite all packets so far.
+func (e *Explainer) contradict(ev *evidence, at time.Duration) {
+	kept := ev.packets[:ev.contradicted]
+	for _, packet := range ev.packets[ev.contradicted:] {
 		if at-e.h.Packets[packet].EndedAt > raceTime && !e.hasLike(ev.refuted, packet) {
 			ev.refuted = append(ev.refuted, packet)
 		}
@@ -112,7 +112,7 @@ func (e *Explainer) overrule(ev *evidence, at time.Duration) {
 			kept = append(kept, packet)
 		}
 	}
-	ev.packets, ev.overruled, ev.isRelayed = kept, len(kept), false
+	ev.packets, ev.contradicted, ev.isRelayed = kept, len(kept), false
 }
 
 // hasLike reports whether one of the packets has the sender and the type of another.
@@ -123,9 +123,9 @@ func (e *Explainer) hasLike(packets []int, other int) bool {
 	})
 }
 
-// hasOnlyType reports whether some packets are not overruled, and all of these have the type of another one.
+// hasOnlyType reports whether some packets are not contradicted, and all of these have the type of another one.
 func (e *Explainer) hasOnlyType(ev *evidence, other int) bool {
-	rest := ev.packets[ev.overruled:]
+	rest := ev.packets[ev.contradicted:]
 	return len(rest) > 0 && !slices.ContainsFunc(rest, func(i int) bool {
 		return e.h.Packets[i].Type != e.h.Packets[other].Type
 	})

@@ -16,8 +16,9 @@ type Explainer struct {
 
 	// hidesValues says that some node got a value without a packet that named it. Any packet may then have
 	// brought any value.
-	hidesValues bool
-	Share       Share
+	hidesValues   bool
+	hasOpaqueType bool // see isOpaque
+	Share         Share
 }
 
 // Share says how many arrivals of values at nodes have a known sender.
@@ -103,6 +104,7 @@ func (e *Explainer) sortEvents() {
 		if p.From > 0 && len(p.Names) > 0 {
 			add(int(p.From), event{at: p.SentAt, kind: packetLeaves, packet: i})
 		}
+		e.hasOpaqueType = e.hasOpaqueType || e.isOpaque(i)
 		n := &e.nodes[p.To-1]
 		if n.inbound = append(n.inbound, i); p.HasArrived() {
 			n.arrived = append(n.arrived, i)

@@ -38,7 +38,8 @@ func BenchmarkDeafNode(b *testing.B) {
 		at, value := time.Duration(i)*time.Second, history.NewSet(i)
 		h.Adds = append(h.Adds, &history.Operation{Node: 1, BeganAt: at, Argument: int(i)})
 		for range 10 {
-			h.Packets = append(h.Packets, history.Packet{From: 1, To: 2, SentAt: at + 1, EndedAt: at + 2, Names: value})
+			h.Packets = append(h.Packets, history.Packet{From: 1, To: 2, SentAt: at + 1, EndedAt: at + 2,
+				Names: value})
 		}
 		if i%2 == 0 {
 			kept = append(kept, value...)

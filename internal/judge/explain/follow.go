@@ -40,7 +40,7 @@ func (e *Explainer) Spread(index int) Spread {
 // unexplained returns an arrival whose sender is unknown.
 func (e *Explainer) unexplained(ev *evidence) Arrival {
 	a := Arrival{Node: ev.node, After: ev.lackedAt, At: ev.hadAt, Packet: -1}
-	rest := ev.packets[ev.overruled:]
+	rest := ev.packets[ev.contradicted:]
 	if a.At == 0 { // it crashed before the next read
 		a.At = e.h.Packets[rest[slices.IndexFunc(rest, e.delivers)]].EndedAt
 	}
@@ -73,7 +73,8 @@ func (e *Explainer) countHops(s *Spread) {
 		a := &s.Arrivals[i]
 		for _, parent := range holders[a.From] {
 			sentAt := s.Packets[a.Packet].SentAt
-			if crash, ok := e.h.NextCrash(a.From, parent.since); parent.since <= sentAt && (!ok || crash.At > sentAt) {
+			if crash, ok := e.h.NextCrash(a.From, parent.since); parent.since <= sentAt &&
+				(!ok || crash.At > sentAt) {
 				a.Hop = parent.hop + 1
 			}
 		}

@@ -110,7 +110,7 @@ func (e *Explainer) reason(node int, f *facts) Reason {
 			Text: fmt.Sprintf("lost in a crash at %s (%s)", history.Time(f.crash.At), f.crash.Fault)}
 	case f.readAt > 0:
 		return Reason{Kind: NotKept, At: f.readAt,
-			Text: "not kept: a read at " + history.Time(f.readAt) + " still returned it"}
+			Text: "had it at " + history.Time(f.readAt) + ", and did not keep it"}
 	case f.addedAt > 0:
 		return Reason{Kind: NotKept, At: f.addedAt,
 			Text: "received and not kept: its client sent it at " + history.Time(f.addedAt)}
@@ -127,8 +127,8 @@ func (e *Explainer) reason(node int, f *facts) Reason {
 		return e.aboutPacket(NotKept, f.received, f.received.EndedAt,
 			"only offered: %s named it at %s, in a type of message that never delivers a value")
 	case !e.h.CanFollow():
-		return Reason{Kind: Unknown, Text: fmt.Sprintf("unknown: values below %s cannot be told from other "+
-			"numbers in messages", text.Thousands(history.MinFollowedValue))}
+		return Reason{Kind: Unknown, Text: fmt.Sprintf("unknown: values below %s cannot be distinguished "+
+			"from other numbers in messages", text.Thousands(history.MinFollowedValue))}
 	case e.hidesValues:
 		return Reason{Kind: Unknown,
 			Text: "unknown: no incoming message named the value, but this program also sends values in other forms"}
@@ -142,12 +142,15 @@ func (e *Explainer) aboutPacket(kind ReasonKind, p *history.Packet, at time.Dura
 	if sender == "" {
 		sender = history.Label(int(p.From))
 	}
-	return Reason{Kind: kind, From: max(0, int(p.From)), At: at, Text: fmt.Sprintf(format, sender, history.Time(at))}
+	return Reason{Kind: kind, From: max(0, int(p.From)), At: at,
+		Text: fmt.Sprintf(format, sender, history.Time(at))}
 }
 
 func (e *Explainer) aboutDrops(f *facts) Reason {
 	copies := "the only copy,"
-	if f.drops > 1 {
+	if f.drops == 2 {
+		copies = "both copies, the last"
+	} else if f.drops > 2 {
 		copies = "all " + text.Thousands(f.drops) + " copies, the last"
 	}
 	r := e.aboutPacket(Dropped, f.dropped, f.dropped.EndedAt, copies+" from %s at %s")

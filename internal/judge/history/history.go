@@ -10,12 +10,13 @@ type History struct {
 	Nodes      int
 	FirstValue int64        // the value with index 0
 	Operations []*Operation // ascending by BeganAt
-	Adds       []*Operation // those that handed out a value, by its index
+	Adds       []*Operation // those that submitted a value, by its index
 	Crashes    []Crash      // ascending by time
 
-	Packets   []Packet // ascending by SentAt
-	Services  []string // their names, see Packet.From
-	DropCause []string // see Packet.Cause
+	Packets   []Packet               // ascending by SentAt
+	Services  []string               // their names, see Packet.From
+	DropCause []string               // see Packet.Cause
+	Types     map[uint16]*PacketType // see Packet.Type
 	// TruncatedAt is when Packets reached its size limit, or 0. Packets that were sent later are missing.
 	TruncatedAt time.Duration
 }
@@ -45,7 +46,7 @@ type Purpose uint8
 const (
 	Workload  Purpose = iota
 	FinalRead         // after the recovery
-	Probe             // only for explanations; it counts in no figure and no verdict
+	Probe             // only for explanations; figures and the verdict ignore it
 )
 
 // Outcome says whether an operation took effect.
@@ -107,6 +108,12 @@ type Packet struct {
 	SentAt   time.Duration
 	EndedAt  time.Duration // when it arrived or was dropped; 0 if it is in flight
 	Names    Set           // the values that its body has, see Named
+}
+
+// PacketType describes the recorded packets of one type.
+type PacketType struct {
+	MinSize, MaxSize int  // of their bodies, in bytes
+	NamesValues      bool // at least one of them does
 }
 
 // HasArrived reports whether the packet was passed to its receiver.

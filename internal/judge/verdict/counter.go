@@ -42,7 +42,7 @@ func Counter(h *history.History) Verdict {
 		}
 	}
 	v.Sum = newSum(certain, uncertain)
-	var answered, wrong, differing offenders
+	var answered, wrong, differing violations
 	for i, read := range finals {
 		if !read.IsRead() {
 			continue

@@ -10,7 +10,7 @@ import (
 // paused its node.
 func Echo(h *history.History) Verdict {
 	v := newVerdict(h)
-	var wrong, unanswered offenders
+	var wrong, unanswered violations
 	for _, op := range h.Operations {
 		switch {
 		case op.Outcome == history.OK && op.Reply != "":
@@ -36,7 +36,7 @@ func UniqueIDs(h *history.History) Verdict {
 	v := newVerdict(h)
 	firsts := make(map[string]*history.Operation)
 	hasAnswered := make(map[int]bool)
-	var repeated, silent offenders
+	var repeated, silent violations
 	for _, op := range h.Operations {
 		if op.Outcome != history.OK {
 			continue

@@ -143,7 +143,8 @@ func (v *Verdict) checkMissing(finals []*history.Operation) {
 	}
 	where := history.Label(worst) + " lacks " + text.Thousands(most)
 	if len(nodes) > 1 {
-		where = text.Count(len(nodes), "node") + " lack some, and " + where
+		where = text.Count(len(nodes), "node") + " lack some; " + history.Label(worst) + " lacks the most, " +
+			text.Thousands(most)
 	}
 	v.Reject(Missing, nodes, "lost %s of %s; in the final reads, %s", text.Thousands(v.Values.Lost),
 		text.Count(v.Values.Known, "value"), where)
@@ -151,7 +152,7 @@ func (v *Verdict) checkMissing(finals []*history.Operation) {
 
 // checkContents rejects invented values in any read, and duplicates in a final one.
 func (v *Verdict) checkContents(reads []*history.Operation) {
-	var invented, duplicated, duplicatedEarlier offenders
+	var invented, duplicated, duplicatedEarlier violations
 	for _, read := range reads {
 		if read.Invented.Count > 0 {
 			invented.add(read)
@@ -184,7 +185,7 @@ func (v *Verdict) checkContents(reads []*history.Operation) {
 
 // checkRefusals warns of values that a node refused and then stored.
 func (v *Verdict) checkRefusals(h *history.History, known history.Set) {
-	var stored offenders
+	var stored violations
 	for i, add := range h.Adds {
 		if add.Outcome == history.Refused && known.Has(i) {
 			stored.add(add)

@@ -36,7 +36,7 @@ type Kind string
 
 const (
 	Missing     Kind = "missing"      // a final read lacks a value
-	Invented    Kind = "invented"     // a read has a value that no client had handed out
+	Invented    Kind = "invented"     // a read has a value that no client had submitted
 	Duplicated  Kind = "duplicated"   // a final read has a value twice, or an ID was generated twice
 	Silent      Kind = "silent"       // a live node did not answer
 	WrongSum    Kind = "wrong-sum"    // a final read of a counter is impossible
@@ -123,7 +123,7 @@ func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operatio
 		}
 	}
 	slices.SortFunc(reads, func(a, b *history.Operation) int { return a.Node - b.Node })
-	var silent offenders
+	var silent violations
 	for _, op := range reads {
 		v.FinalReads = append(v.FinalReads, FinalRead{Node: op.Node, Name: history.NodeName(op.Node),
 			IsAnswered: op.IsRead(), Failure: op.Failure})
@@ -141,14 +141,14 @@ func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operatio
 	return reads
 }
 
-// offenders collects the operations that break one rule.
-type offenders struct {
+// violations collects the operations that break one rule.
+type violations struct {
 	count int
 	first *history.Operation
 	nodes []int // ascending
 }
 
-func (o *offenders) add(op *history.Operation) {
+func (o *violations) add(op *history.Operation) {
 	if o.count++; o.first == nil {
 		o.first = op
 	}
@@ -158,6 +158,6 @@ func (o *offenders) add(op *history.Operation) {
 }
 
 // amount writes the number of operations and their nodes, as in "3 reads of nodes 1, 2 (n0, n1)".
-func (o *offenders) amount(thing string) string {
+func (o *violations) amount(thing string) string {
 	return text.Count(o.count, thing) + " of " + history.Label(o.nodes...)
 }
