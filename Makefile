@@ -36,7 +36,8 @@ WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func Tes
 PYTHON_SOURCES = $(shell find cmd internal topology scripts -name '*.py')
 
 # What make race runs: the packages that start goroutines, and the tests of the commands that do.
-RACE_PACKAGES = $(addprefix ./internal/,client cluster/... experiment load node nodecmd observe parallel web)
+RACE_PACKAGES = $(addprefix ./internal/,client cluster/... experiment judge judge/program load node nodecmd \
+	observe parallel web)
 RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch
 RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
 

@@ -118,7 +118,7 @@ func optional[T any](to **T, kind string, read func(string) (T, error)) pflag.Va
 
 func readInteger(arg string) (int64, error) {
 	var n int
-	err := flags.Int(&n, 0, 0, 2*judge.MaxFirstValue).Set(arg)
+	err := flags.Int(&n, 0, 0, judge.MaxFirstValue+judge.MaxOperations).Set(arg)
 	return int64(n), err
 }
 

@@ -8,8 +8,8 @@ const (
 	MaxNodes = 1000
 	// MaxOperations limits the requests of the workload, and separately those of the probes.
 	MaxOperations = 1_000_000
-	// MaxFirstValue keeps all values below 2^53, where JavaScript's numbers are exact.
-	MaxFirstValue = 1_000_000_000_000_000
+	// MaxFirstValue keeps all values within a signed integer of 32 bits.
+	MaxFirstValue = 1_000_000_000
 	// MaxTime limits each duration of a Config.
 	MaxTime = 24 * time.Hour
 

@@ -17,6 +17,7 @@ import (
 	"gossip/internal/judge/judgetest"
 	"gossip/internal/judge/verdict"
 	"gossip/internal/problem"
+	"gossip/internal/testenv"
 )
 
 func assertMistake(t *testing.T, err error, text, hint string) {
@@ -181,7 +182,8 @@ func TestExit(t *testing.T) {
 		"its log (standard error) ends with:\n  KeyError:    \\x1b'x'", "--logs")
 }
 
-func TestBacklogIsBounded(t *testing.T) {
+func TestLongBacklogIsBounded(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	line := `{"src":"n0","dest":"n1","body":{}` + strings.Repeat(" ", 1<<20) + "}\n"
 	sends := at("n0", on("topology", func(n *testNode, m *testMessage) {

@@ -1,6 +1,7 @@
 package verdict
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -71,7 +72,7 @@ func findKnown(h *history.History, reads []*history.Operation) (acknowledged, kn
 	knownAt []time.Duration) {
 	knownAt = make([]time.Duration, len(h.Adds))
 	byEnd := slices.SortedFunc(slices.Values(reads), func(a, b *history.Operation) int {
-		return int(a.EndedAt - b.EndedAt)
+		return cmp.Compare(a.EndedAt, b.EndedAt)
 	})
 	for _, read := range byEnd {
 		for i := range read.Values.Without(known).All() {
