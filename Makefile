@@ -4,6 +4,8 @@
 GO      ?= go
 RUFF    ?= ruff
 MYPY    ?= mypy
+ESLINT  ?= eslint
+TSC     ?= tsc
 BIN     ?= bin
 PREFIX  ?= /usr/local
 FUZZ    ?= 30s
@@ -85,7 +87,7 @@ fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases
 # The macOS packages are compiled only for their types, so without optimization. go run, unlike go tool, shares
 # the build cache of -trimpath.
 .PHONY: lint
-lint: ## gofmt, vet for this system and for macOS, staticcheck; ruff and mypy if they are installed
+lint: ## gofmt, vet for this system and for macOS, staticcheck; ruff, mypy, ESLint and tsc if they are installed
 	@test -z "$$(gofmt -l cmd internal topology scripts)" || { gofmt -l cmd internal topology scripts; echo 'run: make fmt'; exit 1; }
 	$(GO) vet ./...
 	GOOS=darwin $(GO) vet -gcflags='all=-N -l' ./cmd/... ./internal/... ./topology/...
@@ -99,6 +101,11 @@ lint: ## gofmt, vet for this system and for macOS, staticcheck; ruff and mypy if
 	@if command -v $(MYPY) >/dev/null; \
 	then $(MYPY) --strict --cache-dir /dev/null scripts/examples/*.py; \
 	else echo 'mypy is not installed, so the types of the Python examples are not checked'; fi
+	@if command -v $(ESLINT) >/dev/null; \
+	then $(ESLINT) --config internal/web/eslint.config.cjs internal/web/page; \
+	else echo 'ESLint is not installed, so the scripts of the web UI are not linted'; fi
+	@if command -v $(TSC) >/dev/null; then $(TSC) --project internal/web; \
+	else echo 'tsc is not installed, so the types of the web UI are not checked'; fi
 
 .PHONY: fmt
 fmt: ## format the sources

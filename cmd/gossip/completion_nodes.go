@@ -123,7 +123,7 @@ func completeTracedNodes(_ *cobra.Command, args []string, word string) (
 	header := trace.Header()
 	var inProgram nodename.Table
 	for id := 1; header.Judged != nil && id <= min(header.NumNodes, maxOffers); id++ {
-		inProgram.Names = append(inProgram.Names, sim.ProgramName(id))
+		inProgram.Names = append(inProgram.Names, nodename.InProgram(id))
 	}
 	prefix := listBefore(word)
 	return append(offerNames(inProgram, prefix, nil), offerNames(header.Table, prefix, nil)...), nodesDirective

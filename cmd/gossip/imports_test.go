@@ -72,10 +72,10 @@ func arrows() [][2]string {
 		{"judge/judgetest", "judge/program"},
 		{"judge/service", "problem lazyre text"},
 		{"judge/history", "text"},
-		{"judge/verdict", "text judge/history"},
+		{"judge/verdict", "text nodename judge/history"},
 		{"judge/explain", "text judge/history"},
 		{"judge/tracefile", "gossip topology text fault sim judge/explain"},
-		{"judge", "problem topology text flags fault netmodel/uplink sim judge/program judge/service " +
+		{"judge", "problem topology text nodename flags fault netmodel/uplink sim judge/program judge/service " +
 			"judge/history judge/verdict judge/explain judge/tracefile gjson"},
 		{"cluster/record", "problem gossip topology text nodename flags catalog fault netmodel wire"},
 		{"cluster/statedir", "problem journal poll parallel proc keytls text nodename wire client " +

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -13,7 +14,6 @@ import (
 	"gossip/internal/fault"
 	"gossip/internal/flags"
 	"gossip/internal/judge"
-	"gossip/internal/judge/history"
 	"gossip/internal/nodename"
 	"gossip/internal/problem"
 	"gossip/internal/text"
@@ -175,20 +175,17 @@ func (o *judgeOptions) complete(c *cli, fs *pflag.FlagSet, args []string) (err e
 	return o.checkOutputs()
 }
 
-// parseFault reads a fault whose nodes have the names of the graph file, or else those of the program.
+// parseFault reads a fault whose nodes have the names of the program, or else those of the graph file. As in the
+// report and in gossip replay, n0 is node 1 even if the file has that name too; name:n0 is the node in the file.
 func (o *judgeOptions) parseFault(words string) (fault.Fault, error) {
 	clock, inFile := fault.Clock{End: o.Duration}, nodename.FromFile(o.Graph.FileInfo())
-	f, fileErr := fault.ParseWithNames(words, clock, inFile)
-	if fileErr == nil {
-		return f, nil
-	}
 	var inProgram nodename.Table
 	for id := range o.Graph.IDs() {
-		inProgram.Names = append(inProgram.Names, history.NodeName(id))
+		inProgram.Names = append(inProgram.Names, nodename.InProgram(id))
 	}
 	f, err := fault.ParseWithNames(words, clock, inProgram)
-	if err != nil && inFile.Len() > 0 {
-		return f, fileErr
+	if inFile.Len() > 0 && (err != nil || strings.Contains(words, nodename.Prefix)) {
+		return fault.ParseWithNames(words, clock, inFile)
 	}
 	return f, err
 }

@@ -68,16 +68,16 @@ func TestJudgeRefusesBadInput(t *testing.T) {
 func TestJudgeTakesBothKindsOfNames(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "cities.txt")
-	require.NoError(t, os.WriteFile(path, []byte("Berlin Paris\nParis Rome\n"), 0o600))
+	require.NoError(t, os.WriteFile(path, []byte("n1 n2\nn2 rome\n"), 0o600)) // numbered by name
 	graph, err := topology.Generate(topology.Spec{Kind: topology.File, Path: path})
 	require.NoError(t, err)
 	o := judgeOptions{Config: judge.Config{Graph: graph}}
-	for _, words := range []string{"crash Paris", "crash n1", "crash 2"} {
+	for words, node := range map[string]int{"crash rome": 3, "crash n1": 2, "crash name:n1": 1, "crash 2": 2} {
 		f, err := o.parseFault(words)
 		require.NoError(t, err)
 		line, err := fault.Plan{f}.Timeline(3, 0)
 		require.NoError(t, err)
-		assert.Equal(t, []int{2}, line[0].Nodes, words)
+		assert.Equal(t, []int{node}, line[0].Nodes, words)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/nodename"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/internal/text"
@@ -186,12 +187,12 @@ func replaceProgramNames(list string, h *sim.TraceHeader) (string, error) {
 			word = strings.TrimSpace(word)
 			index, err := strconv.Atoi(strings.TrimPrefix(word, "n"))
 			switch {
-			case err != nil || index < 0 || word != sim.ProgramName(index+1):
+			case err != nil || index < 0 || word != nodename.InProgram(index+1):
 			case index < h.NumNodes:
 				ends[k] = strconv.Itoa(index + 1)
 			case !slices.Contains(h.Names, word):
 				return "", problem.Usagef("--node %s: the program's nodes are n0 to %s", word,
-					sim.ProgramName(h.NumNodes))
+					nodename.InProgram(h.NumNodes))
 			}
 		}
 		items[i] = strings.Join(ends, "..")

@@ -17,5 +17,5 @@
 //
 // Add a row to Kinds, and in the same file the function that returns its changes. The parser, String and the
 // help use the row. If no ChangeKind fits, add one there, name its fault in ChangeKind.Fault, and make the
-// change in internal/sim/faults.go and internal/cluster/faults.go.
+// change in faults.go of the packages sim, cluster and judge.
 package fault

@@ -7,6 +7,7 @@ import (
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
 	"gossip/internal/judge/tracefile"
+	"gossip/internal/nodename"
 	"gossip/internal/text"
 )
 
@@ -113,7 +114,7 @@ func (r *Result) describe(h *history.History, index int, reasons []explain.Reaso
 	v := LostValue{Value: h.Value(index), Origin: add.Node, AtMS: text.Milliseconds(add.BeganAt),
 		IsExcused: r.Excused.Has(index), Missing: []Lack{}}
 	for _, reason := range reasons {
-		v.Missing = append(v.Missing, Lack{Node: reason.Node, Name: history.NodeName(reason.Node),
+		v.Missing = append(v.Missing, Lack{Node: reason.Node, Name: nodename.InProgram(reason.Node),
 			Reason: reason.Kind, Text: reason.Text, From: reason.From, AtMS: text.Milliseconds(reason.At),
 			Fault: reason.Fault})
 	}

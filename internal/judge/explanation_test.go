@@ -10,7 +10,7 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/judge/explain"
-	"gossip/internal/judge/history"
+	"gossip/internal/nodename"
 )
 
 // TestNoEdgeIsGuessed compares every explained arrival with what the node knows about its sender.
@@ -68,8 +68,8 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 						continue
 					}
 					edges++
-					senders := tr.senders[fmt.Sprint(history.NodeName(a.Node), " ", spread.Value)]
-					assert.Contains(t, senders, history.NodeName(a.From), "value %d, %+v", spread.Value, a)
+					senders := tr.senders[fmt.Sprint(nodename.InProgram(a.Node), " ", spread.Value)]
+					assert.Contains(t, senders, nodename.InProgram(a.From), "value %d, %+v", spread.Value, a)
 				}
 			}
 			assert.Equal(t, edges, explainer.Share.Explained)

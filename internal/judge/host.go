@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/judge/history"
+	"gossip/internal/nodename"
 )
 
 // host is the state of a run. Only do may be used to reach the fields below mu.
@@ -72,7 +73,7 @@ func newHost(cfg Config) *host {
 	h.timeline, h.healAt, _ = cfg.timeline()
 	h.history = history.History{Nodes: n, FirstValue: cfg.FirstValue, Types: make(map[uint16]*history.PacketType)}
 	for id := 1; id <= n; id++ {
-		h.nodes = append(h.nodes, &node{id: id, name: history.NodeName(id)})
+		h.nodes = append(h.nodes, &node{id: id, name: nodename.InProgram(id)})
 	}
 	h.prepareSetup()
 	h.prepareClients()

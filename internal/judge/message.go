@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/judge/history"
 	"gossip/internal/judge/service"
+	"gossip/internal/nodename"
 	"gossip/internal/text"
 )
 
@@ -34,7 +35,7 @@ func newAddresses(n int) map[string]address {
 	addresses := make(map[string]address)
 	add := func(a address) { addresses[a.name] = a }
 	for i := range n {
-		add(address{history.NodeName(i + 1), nodeAddress, i + 1})
+		add(address{nodename.InProgram(i + 1), nodeAddress, i + 1})
 	}
 	for i := range 2 * n {
 		add(address{clientName(i), clientAddress, i})
@@ -139,7 +140,7 @@ func (h *host) lookUp(field string, value gjson.Result) (address, *mistake) {
 	hint := "src must be the node_id that the node got with init; store it before you reply"
 	if field == "dest" {
 		hint = fmt.Sprintf("dest must be one of the node_ids (n0 to %s), the src of a request, or a service (%s)",
-			history.NodeName(len(h.nodes)), text.Or(service.Names()))
+			nodename.InProgram(len(h.nodes)), text.Or(service.Names()))
 	}
 	return address{}, &mistake{fmt.Sprintf("has the unknown %s %s", field, excerpt(value.Raw, 40)), hint}
 }

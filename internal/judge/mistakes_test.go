@@ -146,7 +146,7 @@ func TestOutputThatIsNotFlushed(t *testing.T) {
 // TestSlowReplyIsNotBlamedOnFlushing has a final read that waits for a timeout of the node's own.
 func TestSlowReplyIsNotBlamedOnFlushing(t *testing.T) {
 	t.Parallel()
-	for _, wait := range []time.Duration{5001 * time.Millisecond, 6 * time.Second} {
+	for _, wait := range []time.Duration{5001 * time.Millisecond, 6 * time.Second, 7 * time.Second} {
 		slow := func(_ *testNode, m *testMessage) bool {
 			if m.Body.Type == "read" {
 				time.Sleep(wait)

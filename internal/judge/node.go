@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/judge/history"
+	"gossip/internal/nodename"
 	"gossip/internal/problem"
 )
 
@@ -57,7 +58,7 @@ func (h *host) prepareSetup() {
 	for _, n := range h.nodes {
 		names, neighbors[n.name] = append(names, n.name), []string{}
 		for _, id := range h.cfg.Graph.NeighborIDs(n.id) {
-			neighbors[n.name] = append(neighbors[n.name], history.NodeName(id))
+			neighbors[n.name] = append(neighbors[n.name], nodename.InProgram(id))
 		}
 	}
 	nodeIDs, _ := json.Marshal(names) // texts cannot fail

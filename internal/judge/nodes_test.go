@@ -28,7 +28,7 @@ type testNode struct {
 	all   []string
 	peers []string
 
-	turn     chan struct{}    // a lock; a virtual clock would stand still behind a mutex
+	turn     chan struct{}    // a lock; a virtual clock does not advance while a mutex blocks
 	values   map[int64]string // with the true sender; "" for a client
 	timers   sync.WaitGroup
 	requests []*testMessage // of clients, that wait for a service
@@ -126,7 +126,8 @@ func (n *testNode) handle(m *testMessage) {
 	}
 }
 
-// trial is a run on a virtual clock: by default a broadcast on a grid of 9 nodes.
+// trial is a run on a virtual clock: by default a broadcast on a grid of 9 nodes. A behavior may call time.Sleep
+// to model a slow node, which takes no real time.
 type trial struct {
 	behaviors []behavior
 	faults    []string

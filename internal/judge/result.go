@@ -108,9 +108,7 @@ func (r *Result) Summary() string {
 func commandLine(args []string) string {
 	words := make([]string, len(args))
 	for i, arg := range args {
-		if words[i] = arg; arg == "" || strings.ContainsAny(arg, " \t\n'\"$;&|<>()*?\\") {
-			words[i] = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
-		}
+		words[i] = text.ShellWord(arg)
 	}
 	return strings.Join(words, " ")
 }

@@ -10,6 +10,7 @@ import (
 	"unicode/utf16"
 
 	"gossip/internal/gossip"
+	"gossip/internal/nodename"
 	"gossip/topology"
 )
 
@@ -76,19 +77,16 @@ func NewJudgedHeader(judged Judged, graph *topology.Graph, spec topology.Spec, n
 	return h
 }
 
-// ProgramName returns what a judged program calls a node.
-func ProgramName(id int) string { return "n" + strconv.Itoa(id-1) }
-
 // Label returns the printable names of a node, or "": that in a judged program, and that in the graph file.
 func (h TraceHeader) Label(id int) string {
 	inFile := h.Table.Label(id)
 	switch {
 	case h.Judged == nil:
 		return inFile
-	case inFile == "" || inFile == ProgramName(id):
-		return ProgramName(id)
+	case inFile == "" || inFile == nodename.InProgram(id):
+		return nodename.InProgram(id)
 	}
-	return ProgramName(id) + ", " + inFile
+	return nodename.InProgram(id) + ", " + inFile
 }
 
 func (h TraceHeader) checkJudged() error {

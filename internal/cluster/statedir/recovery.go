@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/cluster/record"
 	"gossip/internal/problem"
+	"gossip/internal/text"
 )
 
 const (
@@ -108,22 +109,14 @@ func (d NetworkDir) AbandonHint(when string) string {
 	}
 	name := d.Network[:min(len(d.Network), record.MaxNameLength-len("-restored"))] + "-restored"
 	restored := NetworkDir{Root: d.Root, Network: name}
-	flags := "-N " + name + " --state-dir " + shellWord(d.Root)
+	flags := "-N " + name + " --state-dir " + text.ShellWord(d.Root)
 	return strings.Join([]string{
 		when + " copy the journals, which hold the messages and the shared state, into a new network:",
 		fmt.Sprintf("  gossip start-network line -n %d --durable --ports-origin 0 %s &&",
 			lastJournal(journals), flags),
 		"  gossip stop-network " + flags + " &&",
-		fmt.Sprintf("  cp %s/*.journal %s/journals-*/ &&", shellWord(journals), shellWord(restored.Path())),
+		fmt.Sprintf("  cp %s/*.journal %s/journals-*/ &&", text.ShellWord(journals), text.ShellWord(restored.Path())),
 		"  gossip start-network --resume " + flags,
 		"keep " + d.Path() + " until you have checked the new network: it has the only journals",
 	}, "\n")
-}
-
-// shellWord quotes a path for a shell, if it needs that.
-func shellWord(path string) string {
-	if !strings.ContainsAny(path, " \t\"'\\$`&|;<>()*?[]{}#~!") {
-		return path
-	}
-	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
 }

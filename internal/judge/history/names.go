@@ -2,15 +2,11 @@ package history
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
 
 	"gossip/internal/text"
 )
-
-// NodeName returns what the program calls a node: node 1 is n0.
-func NodeName(node int) string { return "n" + strconv.Itoa(node-1) }
 
 // Label names ascending nodes in both ways: "node 1 (n0)", or "nodes 1..3, 7 (n0..n2, n6)".
 func Label(nodes ...int) string {

@@ -105,7 +105,7 @@ func TestSignalsReachOnlyOneFamily(t *testing.T) {
 	awaitState(t, others, running)
 }
 
-func TestNoDescendantOutlivesAKilledHost(t *testing.T) {
+func TestDescendantsEndWithAKilledHost(t *testing.T) {
 	self, err := os.Executable()
 	require.NoError(t, err)
 	host := exec.Command(self)

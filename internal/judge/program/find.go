@@ -151,13 +151,8 @@ func interpreterOf(path string) string {
 		".jar": "java -jar"}[filepath.Ext(path)]
 }
 
-// shellWord returns a word as it can be typed into a shell.
-func shellWord(word string) string {
-	if strings.ContainsAny(word, " \t\n'\"\\$`&|;<>()[]{}*?!#~") {
-		word = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-	}
-	return text.Printable(word)
-}
+// shellWord returns a word for a hint, as it can be typed into a shell.
+func shellWord(word string) string { return text.Printable(text.ShellWord(word)) }
 
 // explainStart says why the copy with a name could not be started.
 func explainStart(err error, name, path string) error {

@@ -107,7 +107,7 @@ func TestEndings(t *testing.T) {
 	}
 }
 
-func TestOutputOutlastsTheProgram(t *testing.T) {
+func TestOutputIsReadAfterTheExit(t *testing.T) {
 	p := startScript(t, "printf '%8000s' last")
 	p.Wait()
 	p.Kill()

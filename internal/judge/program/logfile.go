@@ -90,11 +90,11 @@ func (f *logFile) write(b []byte) {
 	if f.isStopped {
 		return
 	}
-	room, limit := d.fileLimit-noticeBytes-f.written, "a log is limited to "+text.FormatSize(d.fileLimit)
-	if left := d.totalLimit - d.written; left < room {
-		room, limit = left, "all logs together are limited to "+text.FormatSize(d.totalLimit)
+	available, limit := d.fileLimit-noticeBytes-f.written, "a log is limited to "+text.FormatSize(d.fileLimit)
+	if left := d.totalLimit - d.written; left < available {
+		available, limit = left, "all logs together are limited to "+text.FormatSize(d.totalLimit)
 	}
-	fitting := min(int64(len(b)), room)
+	fitting := min(int64(len(b)), available)
 	f.written += fitting
 	d.written += fitting
 	if fitting < int64(len(b)) {

@@ -5,6 +5,7 @@ import (
 	"math/big"
 
 	"gossip/internal/judge/history"
+	"gossip/internal/nodename"
 	"gossip/internal/text"
 )
 
@@ -56,7 +57,7 @@ func Counter(h *history.History) Verdict {
 	}
 	if read := wrong.first; read != nil {
 		v.Reject(WrongSum, wrong.nodes, "the final read of %s is wrong: %s returned %d, but the sum is %s",
-			history.Label(wrong.nodes...), history.NodeName(read.Node), read.Count, v.Sum)
+			history.Label(wrong.nodes...), nodename.InProgram(read.Node), read.Count, v.Sum)
 	} else if read := differing.first; read != nil && atCrashedNodes > 0 {
 		v.Reject(WrongSum, differing.nodes, "the final reads differ: %s returned %d, and %s returned %d",
 			history.Label(answered.first.Node), answered.first.Count, history.Label(read.Node), read.Count)

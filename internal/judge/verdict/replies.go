@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"gossip/internal/judge/history"
+	"gossip/internal/nodename"
 )
 
 // Echo judges a run of the echo workload. Every request must get its text back, unless a fault crashed or
@@ -21,11 +22,11 @@ func Echo(h *history.History) Verdict {
 	}
 	if op := wrong.first; op != nil {
 		v.Reject(WrongEcho, wrong.nodes, "%s got another text back; for example, %s returned %s for %q",
-			wrong.amount("request"), history.NodeName(op.Node), op.Reply, EchoText(op.Argument))
+			wrong.amount("request"), nodename.InProgram(op.Node), op.Reply, EchoText(op.Argument))
 	}
 	if op := unanswered.first; op != nil && v.Operations.OK > 0 {
 		v.Reject(Silent, unanswered.nodes, "%s got no echo (%s: %s)",
-			unanswered.amount("request"), history.NodeName(op.Node), op.Failure)
+			unanswered.amount("request"), nodename.InProgram(op.Node), op.Failure)
 	}
 	return v
 }
@@ -50,8 +51,8 @@ func UniqueIDs(h *history.History) Verdict {
 	if op := repeated.first; op != nil {
 		first := firsts[op.Digest]
 		v.Reject(Duplicated, repeated.nodes, "%s got an ID that was not new; for example, %s returned %s at %s, "+
-			"as %s did at %s", repeated.amount("request"), history.NodeName(op.Node), op.Reply,
-			history.Time(op.EndedAt), history.NodeName(first.Node), history.Time(first.EndedAt))
+			"as %s did at %s", repeated.amount("request"), nodename.InProgram(op.Node), op.Reply,
+			history.Time(op.EndedAt), nodename.InProgram(first.Node), history.Time(first.EndedAt))
 	}
 	for _, op := range h.Operations {
 		if !hasAnswered[op.Node] && !op.IsDisturbed {
@@ -60,7 +61,7 @@ func UniqueIDs(h *history.History) Verdict {
 	}
 	if op := silent.first; op != nil && v.Operations.OK > 0 {
 		v.Reject(Silent, silent.nodes, "%s never returned an ID (%s: %s)",
-			history.Label(silent.nodes...), history.NodeName(op.Node), op.Failure)
+			history.Label(silent.nodes...), nodename.InProgram(op.Node), op.Failure)
 	}
 	return v
 }

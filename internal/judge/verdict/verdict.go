@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gossip/internal/judge/history"
+	"gossip/internal/nodename"
 	"gossip/internal/text"
 )
 
@@ -125,7 +126,7 @@ func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operatio
 	slices.SortFunc(reads, func(a, b *history.Operation) int { return a.Node - b.Node })
 	var silent violations
 	for _, op := range reads {
-		v.FinalReads = append(v.FinalReads, FinalRead{Node: op.Node, Name: history.NodeName(op.Node),
+		v.FinalReads = append(v.FinalReads, FinalRead{Node: op.Node, Name: nodename.InProgram(op.Node),
 			IsAnswered: op.IsRead(), Failure: op.Failure})
 		if !op.IsRead() {
 			silent.add(op)
@@ -134,7 +135,7 @@ func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operatio
 	switch {
 	case silent.first != nil:
 		v.Reject(Silent, silent.nodes, "%s did not answer the final read (%s: %s)",
-			history.Label(silent.nodes...), history.NodeName(silent.first.Node), silent.first.Failure)
+			history.Label(silent.nodes...), nodename.InProgram(silent.first.Node), silent.first.Failure)
 	case len(reads) == 0:
 		v.Reject(Silent, nil, "no node was up for a final read")
 	}

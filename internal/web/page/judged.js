@@ -1,3 +1,4 @@
+// @ts-check
 // The recording of a user's program, from gossip judge: one value, at the times of a much longer run. Senders
 // may be unknown, and the final reads decide which nodes lack the value.
 import { Pace } from './pace.js';
@@ -10,6 +11,9 @@ export class JudgedRecording extends Recording {
   constructor(data) {
     const { packets, typical } = withVisibleFlights(data);
     super({ ...data, packets, end: data.end + typical });
+    this.judged = data.judged;
+    /** @type {number[]} */
+    this.ids = data.ids;
     const { judged, deliveries: { node, at } } = this;
     this.reasons = new Map(judged.missing.map((missing) => [missing.node, missing]));
     this.dropTimes = judged.drops.map((drop) => drop.at);
@@ -30,7 +34,7 @@ export class JudgedRecording extends Recording {
 
   /**
    * @param {number} typical the length of a typical flight
-   * @returns {[number, number][]} the first copies, the first and last other packet to each node that does not
+   * @returns {number[][]} the first copies, the first and last other packet to each node that does not
    *   get the value by it, and the moments of crashes and of arrivals from unknown senders
    */
   #flightsToWatch(typical) {

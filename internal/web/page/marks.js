@@ -1,7 +1,10 @@
+// @ts-check
 // The additional marks in the picture of a judged run: for lost packets, and for the states of nodes.
 import { themes } from './colors.js';
 import { placeOnLink } from './links.js';
 import { cross, disc, fill, stroke } from './nodes.js';
+
+/** @typedef {import('./view.js').View & {recording: import('./judged.js').JudgedRecording}} JudgedView */
 
 const maxDropMarks = 500; // more would hide the network
 
@@ -9,7 +12,7 @@ const maxDropMarks = 500; // more would hide the network
  * paintDrops leaves a small cross before the receiver of each lost packet, while that lacks the value. Half-way
  * between nodes that are not neighbors, it could be taken for a mark of a third node.
  * @param {CanvasRenderingContext2D | import('./svg.js').SVGContext} c
- * @param {import('./view.js').View} view
+ * @param {JudgedView} view
  * @returns {void}
  */
 export function paintDrops(c, view) {
@@ -21,14 +24,15 @@ export function paintDrops(c, view) {
   const arm = Math.max(2, Math.min(6, radius * 0.22));
   stroke(c, themes[view.theme].lost, arm * 0.55, () => ways.forEach((i) => {
     const length = Math.hypot(x[to[i]] - x[from[i]], y[to[i]] - y[from[i]]);
-    cross(c, ...placeOnLink(view, from[i], to[i], Math.max(0.5, 1 - 1.7 * radius / length)), arm);
+    const [markX, markY] = placeOnLink(view, from[i], to[i], Math.max(0.5, 1 - 1.7 * radius / length));
+    cross(c, markX, markY, arm);
   }));
 }
 
 /**
  * paintMarks marks paused nodes, those with an unknown sender, and at the end those that lack the value.
  * @param {CanvasRenderingContext2D | import('./svg.js').SVGContext} c
- * @param {import('./view.js').View} view
+ * @param {JudgedView} view
  * @returns {void}
  */
 export function paintMarks(c, view) {

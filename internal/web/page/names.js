@@ -1,5 +1,9 @@
+// @ts-check
 // The names that nodes have in a graph file: in texts, and beside the nodes in the picture.
 import { themes } from './colors.js';
+
+/** @typedef {import('./view.js').View & {recording: {names?: string[], [field: string]: any}}} NamedView */
+/** @typedef {CanvasFillStrokeStyles & CanvasTextDrawingStyles} TextStyles */
 
 const size = 12; // of the font, in pixels
 const font = `${size}px system-ui, sans-serif`;
@@ -21,7 +25,7 @@ export function nodeText({ ids, names }, node) {
 /**
  * placeNames puts each name on the free side of its node where it is easiest to read. A name that does not fit
  * is left out.
- * @param {import('./view.js').View} view
+ * @param {NamedView} view
  * @returns {PlacedName[]}
  */
 export function placeNames(view) {
@@ -60,7 +64,7 @@ export function placeNames(view) {
 
 /**
  * linkDirections returns the angles at which links leave each of the nodes.
- * @param {import('./view.js').View} view
+ * @param {NamedView} view
  * @param {number[]} nodes
  * @returns {Map<number, number[]>}
  */
@@ -75,8 +79,8 @@ function linkDirections({ x, y, recording: { edges } }, nodes) {
 
 /**
  * paintNames writes the names on backgrounds that keep them readable over links.
- * @param {CanvasRenderingContext2D | import('./svg.js').SVGContext} c
- * @param {import('./view.js').View} view
+ * @param {CanvasRenderingContext2D | import('./svg.js').SVGContext & TextStyles} c
+ * @param {NamedView} view
  * @returns {void}
  */
 export function paintNames(c, { names, theme }) {

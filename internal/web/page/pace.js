@@ -1,3 +1,4 @@
+// @ts-check
 // How fast a judged run plays. A value may spread in 50 ms, wait 8 s for a partition to end, and spread again.
 // So the times when its packets are in flight play slowly, and the waits between them quickly.
 import { ascending, countUntil } from './recording.js';
@@ -9,7 +10,7 @@ const allWaitsSeconds = 6;
 
 export class Pace {
   /**
-   * @param {[number, number][]} flights from when to when there is something to watch, in µs
+   * @param {number[][]} flights from when to when there is something to watch, in µs
    * @param {number} typical the length of a typical flight
    * @param {number} start of the playback
    * @param {number} end of the playback
@@ -59,8 +60,8 @@ export class Pace {
 }
 
 /**
- * @param {[number, number][]} intervals
- * @returns {[number, number][]} their union, ascending
+ * @param {number[][]} intervals each with its start and its end
+ * @returns {number[][]} their union, ascending
  */
 function merge(intervals) {
   const merged = [];

@@ -1,3 +1,4 @@
+// @ts-check
 // The spread metrics of a recording, for any of its moments. They follow the definitions of the Go package
 // spread, and a browser test compares them with the simulator's: only live nodes count, and a restarted node
 // counts with what it has received since its restart. In a judged run, the hops and the duplicates of nodes

@@ -1,6 +1,9 @@
+// @ts-check
 // The texts about a judged run: its program and verdict, why nodes lack the value, and what happened to a node.
 import { nodeText } from './names.js';
 import { amount, setText } from './side.js';
+
+/** @typedef {import('./side.js').Side & {recording: import('./judged.js').JudgedRecording}} JudgedSide */
 
 const find = (id) => document.getElementById(id);
 const seconds = (t) => `${Number((t / 1e6).toFixed(3))}s`;
@@ -8,7 +11,7 @@ const maxListed = 12; // nodes with their names in one row; more are listed by I
 
 /**
  * showVerdict fills the parts of the page that do not depend on the time.
- * @param {import('./side.js').Side} side
+ * @param {JudgedSide} side
  * @returns {void}
  */
 export function showVerdict(side) {
@@ -46,7 +49,7 @@ function item(subject, rest) {
 
 /**
  * drawFaults marks the faults that are in force, and counts the packets that each has dropped so far.
- * @param {import('./side.js').Side} side
+ * @param {JudgedSide} side
  * @returns {void}
  */
 export function drawFaults({ recording, t }) {
@@ -61,7 +64,7 @@ export function drawFaults({ recording, t }) {
 
 /**
  * describeJudgedNode says how a node got the value, which packets to it were lost, and why it lacks the value.
- * @param {import('./side.js').Side} side
+ * @param {JudgedSide} side
  * @param {number} node
  * @returns {string} one line for each of these
  */
@@ -82,7 +85,7 @@ export function describeJudgedNode(side, node) {
 }
 
 /**
- * @param {import('./side.js').Side} side
+ * @param {JudgedSide} side
  * @param {number} node
  * @returns {string} how the node last got the value
  */
