@@ -49,6 +49,10 @@ type ArenaConfig struct {
 	// connection limit and hunting).
 	AcceptsContact func(peer NodeID) bool
 	HuntLimit      int
+
+	// IsByzantine reports whether a node misbehaves because of a fault; nil means that none does. It is only
+	// for metrics, see Env.IsByzantine.
+	IsByzantine func(NodeID) bool
 }
 
 // NodeConfig describes one node.
@@ -56,6 +60,8 @@ type NodeConfig struct {
 	ID    NodeID  // 1 to ArenaConfig.MaxNodes
 	Peers Peers   // may implement Weights; with a membership they are the contacts, ascending
 	Value float64 // the node's value for aggregation; other protocols ignore it
+
+	Topics []string // to which the node subscribes from its start
 }
 
 // NewArena returns an Arena that no node uses yet.
@@ -115,6 +121,9 @@ func (a *Arena) Init(n *Node, cfg NodeConfig) error {
 	}
 	if p.linger > 0 {
 		n.ensureExtras().linger, n.lingers = &lingering{linger: p.linger}, true
+	}
+	if err := n.setFirstTopics(cfg.Topics); err != nil {
+		return fmt.Errorf("node %d: %w", cfg.ID, err)
 	}
 	if aggregator, ok := n.behavior.(Aggregator); ok {
 		aggregator.SetValue(cfg.ID, cfg.Value)

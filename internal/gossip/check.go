@@ -44,6 +44,9 @@ func (n *Node) checkMessage(from NodeID, p Packet) error {
 	if err := checkRelayed(p.Message.Text, p.Relays); err != nil {
 		return err
 	}
+	if err := checkOptionalTopic(p.Message.Topic); err != nil {
+		return err
+	}
 	if last := p.Path.Last(); last != from || last == 0 {
 		return fmt.Errorf("the path ends at node %d, but the relay comes from node %d", last, from)
 	}

@@ -23,6 +23,8 @@ const (
 	Write                             // a client made Event.Write to the shared state
 	FetchState                        // get the shared state from Event.Peer, see Node.HasFetchedState
 	AddInput                          // a client changed the node's value for aggregation by Event.Amount
+	Subscribe                         // a client subscribed the node to Event.Topic
+	Unsubscribe                       // a client ended the subscription to Event.Topic
 
 	// Only with a membership:
 	Join       // enter the network through the contacts; it comes before all other events
@@ -39,6 +41,7 @@ type Event struct {
 	Peer   NodeID
 	Packet *Packet // Receive: the node may change it, and does not keep it after the Step
 	Text   string  // Publish: UTF-8, not empty
+	Topic  string  // Publish: may be empty; Subscribe and Unsubscribe
 	Write  *crdt.Write
 	Amount float64
 }

@@ -45,8 +45,8 @@ func (n *Node) MaxPath(relays uint8) int {
 }
 
 // screen handles the messages that protocols do not see: those with another text for a stored key, those of
-// the wrong age, and those for which there is no room. It returns true for all others; it drops their spares,
-// and may shorten their paths.
+// the wrong age or of another topic, and those for which there is no room. It returns true for all others; it
+// drops their spares, and may shorten their paths.
 func (n *Node) screen(from NodeID, p *Packet) bool {
 	m := p.Message
 	if p.Path.Len() >= n.MaxPath(p.Relays) { // our peers would refuse it, and so never get the message
@@ -59,7 +59,7 @@ func (n *Node) screen(from NodeID, p *Packet) bool {
 		}
 		return same
 	}
-	if !n.store.retains(m.Key) {
+	if !n.store.retains(m.Key) || !n.Subscribes(m.Topic) {
 		return false
 	}
 	if spare, kept := n.store.releaseSpare(m); kept {

@@ -29,8 +29,13 @@ func (k Key) Valid() bool { return k.Origin >= 1 && k.Origin <= MaxNodeID && k.T
 // Message is a text that a client published. It never changes.
 type Message struct {
 	Key
-	Text string // UTF-8, not empty
+	Text      string // UTF-8, not empty
+	Topic     string // "" is no topic: the message is for all nodes; see CheckTopic
+	Signature string // by the origin, SignatureSize bytes; "" if the message is not signed
 }
+
+// SignatureSize is the length of an Ed25519 signature in bytes.
+const SignatureSize = 64
 
 func checkPublished(text string, relays uint8) error {
 	if !utf8.ValidString(text) {

@@ -16,6 +16,12 @@ type Measurer interface {
 	Measure(e *Env, metric string) float64
 }
 
+// IsByzantine reports whether a fault makes a node misbehave. Only Measure may call it: a protocol cannot know
+// this.
+func (e *Env) IsByzantine(id NodeID) bool {
+	return e.arena.cfg.IsByzantine != nil && e.arena.cfg.IsByzantine(id)
+}
+
 // Measurements returns the metrics of the node's protocol and membership, by name. It leaves out values that
 // are not finite, and returns nil if there is none.
 func (n *Node) Measurements() (values map[string]float64) {

@@ -19,7 +19,11 @@ type Config struct {
 	MaxNodes int       // no node of the network has a larger id; 0 means DefaultMaxNodes
 	Protocol *Protocol // see package catalog
 	Value    float64   // see NodeConfig.Value
+	Topics   []string  // see NodeConfig.Topics
 	Limits   Limits
+
+	// IsByzantine is optional, see ArenaConfig.IsByzantine.
+	IsByzantine func(NodeID) bool
 
 	// Rand is the only source of randomness. Nodes on one goroutine may share it.
 	Rand *rand.Rand
@@ -57,19 +61,20 @@ type extras struct {
 	sessions sessions
 	state    *sharedState // nil without shared state
 	linger   *lingering   // nil if packets are sent at once
+	topics   []string     // to which the node subscribes, ascending
 }
 
 // New returns a node without messages. The node assumes that the links to all its peers are up.
 func New(cfg Config) (*Node, error) {
 	arena, err := NewArena(ArenaConfig{MaxNodes: cfg.MaxNodes, Protocol: cfg.Protocol, Rand: cfg.Rand,
-		Founders: cfg.Limits.Nodes, Grace: cfg.Limits.Grace})
+		Founders: cfg.Limits.Nodes, Grace: cfg.Limits.Grace, IsByzantine: cfg.IsByzantine})
 	if err != nil {
 		return nil, fmt.Errorf("node %d: %w", cfg.ID, err)
 	}
 	arena.paths.reuse()
 	arena.admission.Limits = cfg.Limits
 	n := new(Node)
-	return n, arena.Init(n, NodeConfig{ID: cfg.ID, Peers: cfg.Peers, Value: cfg.Value})
+	return n, arena.Init(n, NodeConfig{ID: cfg.ID, Peers: cfg.Peers, Value: cfg.Value, Topics: cfg.Topics})
 }
 
 // ID returns the id of the node.

@@ -18,6 +18,9 @@ type PacketKind struct {
 	Phase Phase
 	// CarriesMass says that Packet.SumWeight has left the sender, and is part of the total of an aggregation.
 	CarriesMass bool
+	// Announces says that the packet offers messages that its receiver can request. A simulation does not end
+	// while one is in flight.
+	Announces bool
 }
 
 // Content says which fields of a Packet a kind uses. Package wire has an encoding for each.

@@ -59,6 +59,9 @@ func (n *Node) handle(ev *Event) error {
 		if err := checkPublished(ev.Text, ev.Relays); err != nil {
 			return err
 		}
+		if err := checkOptionalTopic(ev.Topic); err != nil {
+			return err
+		}
 		n.Paths().discard()
 		if !n.store.tryRoom(ev.Text) {
 			return ErrFull
@@ -91,6 +94,8 @@ func (n *Node) handle(ev *Event) error {
 		n.ensureSharedState().fetch(n, ev.Peer)
 	case AddInput:
 		return n.addInput(ev.Amount)
+	case Subscribe, Unsubscribe:
+		return n.setSubscription(ev.Topic, ev.Kind == Subscribe)
 	default:
 		return fmt.Errorf("unknown event kind %d", ev.Kind)
 	}
@@ -160,7 +165,7 @@ func (n *Node) linkDrained(peer NodeID) {
 
 func (n *Node) publish(ev *Event) {
 	key := n.newKey()
-	m := &Message{Key: key, Text: ev.Text}
+	m := &Message{Key: key, Text: ev.Text, Topic: ev.Topic}
 	p := Packet{Kind: Relay, Message: m, Path: n.arena.paths.Append(nil, n.id), Relays: ev.Relays}
 	i := n.store.add(m, ev.Relays)
 	n.store.addArrivalHere(n, i, p.Path, max(n.now(), time.Duration(key.Time))) // not before it originated

@@ -155,7 +155,7 @@ func (s *simulation) membersAreDone() bool {
 	}
 	hasSpread := s.tally.covered()
 	if s.active.counted {
-		hasSpread = s.active.count == 0 && s.tally.copiesInFlight == 0
+		hasSpread = s.active.count == 0 && s.tally.nothingInFlight()
 	}
 	if !hasSpread && s.uplinks.waitingCopies > 0 {
 		return false // a slow upload may take longer than the timeout

@@ -124,7 +124,7 @@ func (s *simulation) isOver() bool {
 	case s.active.endless:
 		return s.tally.covered() || s.now >= s.active.nextCheck && s.stuck()
 	case s.active.counted:
-		return s.tally.copiesInFlight == 0 &&
+		return s.tally.nothingInFlight() &&
 			(s.active.count == 0 || s.now >= s.active.nextCheck && s.noneReachable())
 	}
 	unnoticedFault := len(s.faults.active) > 0 || s.faults.breakCount > 0 && !s.faults.standingLinks

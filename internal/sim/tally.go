@@ -24,6 +24,7 @@ type tally struct {
 	arrivedAtDead  int64       // those at nodes that ended since
 	copiesByNode   []uint32    // by node: copies that arrived since its start; nil if no node ever ends
 	copiesInFlight int
+	offersInFlight int      // packets that announce messages
 	load           []uint32 // by node: packets sent and received
 
 	messages   []messageState
@@ -138,6 +139,8 @@ func (t *tally) size(p *gossip.Packet) int {
 func (t *tally) addInFlight(p *gossip.Packet, copies int) {
 	if p.Kind.Payload() {
 		t.copiesInFlight += copies
+	} else if p.Kind.Announces {
+		t.offersInFlight += copies
 	} else if p.Kind.Aggregates() {
 		t.massInFlight += float64(copies) * p.Mass().Sum
 	}
@@ -237,6 +240,9 @@ func (t *tally) recount() {
 func (t *tally) covered() bool {
 	return t.incomplete == 0 || t.copiesInFlight == 0 && t.incomplete == t.heldByNone
 }
+
+// nothingInFlight reports whether no packet is under way that brings or announces a message.
+func (t *tally) nothingInFlight() bool { return t.copiesInFlight == 0 && t.offersInFlight == 0 }
 
 // stillHeld reports whether the node of the k-th delivery is alive and has not restarted since.
 func (t *tally) stillHeld(k int, d delivery) bool {

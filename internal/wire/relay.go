@@ -14,6 +14,8 @@ import (
 // appendRelay appends the payload of /RELAY and /REPAIR:
 //
 //	1|["Hello World_1700000000000000001", [1, 8]]
+//
+// A message with a topic or a signature has a third element, see appendAttributes.
 func appendRelay(b []byte, p gossip.Packet) []byte {
 	b = strconv.AppendUint(b, uint64(p.Relays), 10)
 	b = append(b, `|[`...)
@@ -23,7 +25,7 @@ func appendRelay(b []byte, p gossip.Packet) []byte {
 	b = append(b, `", `...)
 	var ids [16]gossip.NodeID // long enough for most paths
 	b = appendPath(b, p.Path.AppendIDs(ids[:0]))
-	return append(b, ']')
+	return append(appendAttributes(b, p.Message), ']')
 }
 
 // AppendKeep appends a /KEEP line. Its payload is that of /RELAY.
@@ -82,7 +84,7 @@ func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip
 	if p.Relays, err = parseRelays(digits); err != nil {
 		return p, err
 	}
-	id, err := s.idAndPath(&parser.ids)
+	id, attributes, err := s.message(&parser.ids)
 	if err != nil {
 		return p, fmt.Errorf(`%w in %s; /RELAY takes <relay limit>|["<id>", [<path>]]`, err, excerpt(payload))
 	}
@@ -102,8 +104,10 @@ func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip
 	if parser.Known != nil {
 		p.Message = parser.Known(key, text)
 	}
-	if p.Message == nil {
-		p.Message = &gossip.Message{Key: key, Text: string(text)}
+	if p.Message == nil || attributesOf(p.Message) != attributes {
+		p.Message = &gossip.Message{
+			Key: key, Text: string(text), Topic: attributes.topic, Signature: attributes.signature,
+		}
 	}
 	return p, nil
 }
@@ -124,24 +128,29 @@ func (s *scanner) until(c byte) []byte {
 	return before
 }
 
-// idAndPath reads ["<id>", [<path>]]. The id may alias the input.
-func (s *scanner) idAndPath(ids *[]gossip.NodeID) (id []byte, err error) {
+// message reads ["<id>", [<path>]], with optional attributes after the path. The id may alias the input.
+func (s *scanner) message(ids *[]gossip.NodeID) (id []byte, a attributes, err error) {
 	if !s.take('[') {
-		return nil, errors.New("expected a list")
+		return nil, a, errors.New("expected a list")
 	}
 	if id, err = s.str(); err != nil {
-		return nil, err
+		return nil, a, err
 	}
 	if !s.take(',') {
-		return nil, errors.New("missing comma after the ID")
+		return nil, a, errors.New("missing comma after the ID")
 	}
 	if *ids, err = s.path((*ids)[:0]); err != nil {
-		return nil, err
+		return nil, a, err
+	}
+	if s.take(',') {
+		if a, err = s.attributes(); err != nil {
+			return nil, a, err
+		}
 	}
 	if !s.take(']') || s.peek() != 0 {
-		return nil, errors.New("expected the end of the list after the path")
+		return nil, a, errors.New("expected the end of the list after the path")
 	}
-	return id, nil
+	return id, a, nil
 }
 
 // peek skips white space and returns the next byte, or 0 at the end.

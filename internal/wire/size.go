@@ -9,7 +9,7 @@ import (
 func relaySize(p gossip.Packet) int {
 	const punctuation = len(`|["_", []]`)
 	return punctuation + digits(int64(p.Relays)) + stringSize(p.Message.Text) + digits(p.Message.Time) +
-		p.Path.Digits() + len(", ")*max(p.Path.Len()-1, 0)
+		p.Path.Digits() + len(", ")*max(p.Path.Len()-1, 0) + attributesSize(p.Message)
 }
 
 // stringSize returns the length of what AppendString writes, without the quotes.

@@ -39,7 +39,7 @@ type plumtree struct {
 // The packets of Plumtree. The value of a notice is the number of hops from the origin to the announcer.
 var (
 	// IHave announces messages that the sender has.
-	IHave = &gossip.PacketKind{Name: "announce", Verb: "/IHAVE", Content: gossip.NoticesContent}
+	IHave = &gossip.PacketKind{Name: "announce", Verb: "/IHAVE", Content: gossip.NoticesContent, Announces: true}
 	// Graft asks the receiver to send these messages now, and later ones as they arrive.
 	Graft = &gossip.PacketKind{Name: "graft", Verb: "/GRAFT", Content: gossip.NoticesContent}
 	// Prune asks the receiver to only announce messages from now on.
