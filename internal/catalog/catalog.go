@@ -8,6 +8,7 @@ import (
 	"gossip/internal/protocol/aggregate"
 	"gossip/internal/protocol/epidemic"
 	"gossip/internal/protocol/flood"
+	"gossip/internal/protocol/gossipsub"
 	"gossip/internal/protocol/plumtree"
 )
 
@@ -20,6 +21,7 @@ func Protocols() []gossip.ProtocolInfo {
 		epidemic.AntiEntropy,
 		epidemic.Hybrid,
 		plumtree.Protocol,
+		gossipsub.Protocol,
 		aggregate.PushSum,
 		aggregate.Averaging,
 	}

@@ -13,7 +13,8 @@ import (
 // variants has further parameters with which the conformance suite runs a protocol or a membership. A row needs
 // no entry.
 var variants = map[string][]string{
-	"dedup": {"linger=1s"},
+	"dedup":     {"linger=1s"},
+	"gossipsub": {"scoring=true d=2 d_high=3 flood_publish=true idontwant_message_threshold=1"},
 	"rumor": {
 		"mode=pull", "mode=pushpull peers=roundrobin", "stop=coin k=2", "stop=heard",
 		"stop=never max_interval=0",

@@ -158,7 +158,7 @@ func paramDomain(p param.Param) Domain {
 	case param.Integer:
 		return DomainOf(Whole)
 	}
-	return DomainOf(Decimal)
+	return DomainOf(Share)
 }
 
 // topologyParamDomain returns the domain of a parameter of a topology. The topology checks the bounds.

@@ -151,13 +151,14 @@ func (s *Seed) Type() string { return "number" }
 // Params is a pflag.Value for the parameters of a protocol. Each use of the flag adds one.
 type Params []param.Setting
 
-// Set accepts a parameter that was given before: cobra parses a command line twice to complete it.
+// Set accepts a parameter that was given before: cobra parses a command line twice to complete it. The name may
+// have capital letters, as in papers and specifications.
 func (p *Params) Set(arg string) error {
 	name, value, ok := strings.Cut(arg, "=")
 	if !ok || name == "" || value == "" {
 		return errors.New("it must be NAME=VALUE, such as fanout=2")
 	}
-	*p = append(*p, param.Setting{Name: name, Value: value})
+	*p = append(*p, param.Setting{Name: strings.ToLower(name), Value: value})
 	return nil
 }
 

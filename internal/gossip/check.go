@@ -44,7 +44,7 @@ func (n *Node) checkMessage(from NodeID, p Packet) error {
 	if err := checkRelayed(p.Message.Text, p.Relays); err != nil {
 		return err
 	}
-	if err := checkOptionalTopic(p.Message.Topic); err != nil {
+	if err := CheckOptionalTopic(p.Message.Topic); err != nil {
 		return err
 	}
 	if last := p.Path.Last(); last != from || last == 0 {

@@ -25,6 +25,7 @@ const (
 	AddInput                          // a client changed the node's value for aggregation by Event.Amount
 	Subscribe                         // a client subscribed the node to Event.Topic
 	Unsubscribe                       // a client ended the subscription to Event.Topic
+	Preview                           // Event.Packet has arrived, but Receive is delayed; see Node.Previews
 
 	// Only with a membership:
 	Join       // enter the network through the contacts; it comes before all other events
@@ -39,7 +40,7 @@ type Event struct {
 	Timer  Timer
 	IsLate bool // Join: the network has run without this node, so contacts may be dead
 	Peer   NodeID
-	Packet *Packet // Receive: the node may change it, and does not keep it after the Step
+	Packet *Packet // Receive and Preview: the node may change it, and does not keep it after the Step
 	Text   string  // Publish: UTF-8, not empty
 	Topic  string  // Publish: may be empty; Subscribe and Unsubscribe
 	Write  *crdt.Write

@@ -88,7 +88,11 @@ func (m MembershipInfo) FullName(short string) string { return m.Name + "_" + sh
 func (m MembershipInfo) FullParams() []param.Param {
 	params := slices.Clone(m.Params)
 	for i := range params {
-		params[i].Name = m.FullName(params[i].Name)
+		for _, name := range []*string{&params[i].Name, &params[i].NotAbove, &params[i].NotBelow} {
+			if *name != "" {
+				*name = m.FullName(*name)
+			}
+		}
 	}
 	return params
 }

@@ -21,6 +21,8 @@ type PacketKind struct {
 	// Announces says that the packet offers messages that its receiver can request. A simulation does not end
 	// while one is in flight.
 	Announces bool
+	// Urgent says that the packet does not linger, and overtakes those that wait for the upload of its sender.
+	Urgent bool
 }
 
 // Content says which fields of a Packet a kind uses. Package wire has an encoding for each.

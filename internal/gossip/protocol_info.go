@@ -24,6 +24,10 @@ type ProtocolInfo struct {
 	// they have no later ones.
 	WarmupNote string
 
+	// UsualDegree, unless 0, is the number of peers that the protocol is designed for. Simulations give nodes
+	// that many if no topology is named.
+	UsualDegree int
+
 	// Prepare reads the parameters. An error, preferably a *param.Error, refuses their combination.
 	//
 	// It is called to validate them, and once for each Arena. So the nodes that one ProtocolSetup creates
@@ -35,8 +39,11 @@ type ProtocolInfo struct {
 type ProtocolSetup struct {
 	// New creates the protocol of one node.
 	New func() Behavior
-	// Interval is the time between two cycles of a Periodic protocol, and the length of a synchronous round.
+	// Interval is the time between two cycles or heartbeats, and the length of a synchronous round. A Periodic
+	// protocol needs it.
 	Interval time.Duration
+	// Settle is the time from Start until the nodes are ready for the first message. Runs begin after it.
+	Settle time.Duration
 	// MaxInterval is the longest time between two cycles, if Interval can grow.
 	MaxInterval time.Duration
 	// Endless says that nodes keep sending when all of them have every message. A simulation then ends at full

@@ -89,6 +89,9 @@ func (p *Protocol) Interval() (time.Duration, bool) { return p.setup.Interval, p
 // MaxInterval returns the longest time between two cycles of a node.
 func (p *Protocol) MaxInterval() time.Duration { return max(p.setup.Interval, p.setup.MaxInterval) }
 
+// Settle returns the time that the protocol needs before the first message; 0 if it needs none.
+func (p *Protocol) Settle() time.Duration { return p.setup.Settle }
+
 // Endless reports whether nodes keep sending when all of them have every message.
 func (p *Protocol) Endless() bool { return p.setup.Endless }
 

@@ -59,7 +59,7 @@ func (n *Node) handle(ev *Event) error {
 		if err := checkPublished(ev.Text, ev.Relays); err != nil {
 			return err
 		}
-		if err := checkOptionalTopic(ev.Topic); err != nil {
+		if err := CheckOptionalTopic(ev.Topic); err != nil {
 			return err
 		}
 		n.Paths().discard()
@@ -72,6 +72,11 @@ func (n *Node) handle(ev *Event) error {
 			return errNoPacket
 		}
 		n.receive(ev.Peer, ev.Packet)
+	case Preview:
+		if ev.Packet == nil {
+			return errNoPacket
+		}
+		n.preview(ev.Peer, ev.Packet)
 	case LinkUp, LinkDown, LinkDrained:
 		return n.linkChanged(ev.Kind, ev.Peer)
 	case TimerFired:

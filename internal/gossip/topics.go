@@ -35,7 +35,8 @@ func CheckTopic(topic string) error {
 	return nil
 }
 
-func checkOptionalTopic(topic string) error {
+// CheckOptionalTopic is CheckTopic that also accepts "", which means no topic.
+func CheckOptionalTopic(topic string) error {
 	if topic == "" {
 		return nil
 	}

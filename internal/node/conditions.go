@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"math/rand/v2"
 	"time"
 
@@ -19,7 +20,12 @@ func (d *driver) carry(p *peer, kind *gossip.PacketKind, limit int) bool {
 	}
 	p.link.sentAt = max(p.link.sentAt, d.clock.now)
 	packet := upload{to: p.id, link: p.link, part: noPart, isRelay: kind.Payload()}
-	if !isLost {
+	switch {
+	case kind.Urgent:
+		if packet.isUrgent = true; !isLost {
+			packet.line = bytes.Clone(d.line)
+		}
+	case !isLost:
 		var fits bool
 		if packet.part, fits = p.link.out.holdForUpload(d.line, limit); !fits {
 			return false

@@ -155,7 +155,7 @@ func (d *driver) handleLine(l *link, line []byte) error {
 		if err != nil {
 			return err
 		}
-		if d.startProcessing(l, line, packet.Kind) {
+		if d.startProcessing(l, line, packet) {
 			return nil
 		}
 		return d.receivePacket(l.peer, packet)

@@ -20,6 +20,13 @@ type outbox struct {
 	due       []due  // when each part of held may leave, if those before it have left
 	firstPart int64  // the number of due[0] among all parts that were ever held
 	uploading int    // bytes of held that wait for the uplink
+
+	urgent []urgentLine // held by a latency, but not behind the parts of held
+}
+
+type urgentLine struct {
+	at   time.Duration
+	line []byte
 }
 
 type due struct {
@@ -32,6 +39,8 @@ const (
 	maxWrite = 256 << 10
 	// minSpare is the size up to which it is not worth while to let a buffer go.
 	minSpare = 256 << 10
+	// maxUrgentBacklog is the backlog from which urgent lines are dropped: they would come too late to be of use.
+	maxUrgentBacklog = 4 << 20
 )
 
 func newOutbox() *outbox { return &outbox{wake: make(chan struct{}, 1)} }
@@ -77,6 +86,14 @@ func (o *outbox) uploaded(part int64, now, at time.Duration) {
 	time.AfterFunc(at-now, o.signal)
 }
 
+// holdUrgent holds a line that has left the uplink until a time. If the peer reads too slowly, it is dropped.
+func (o *outbox) holdUrgent(line []byte, now, at time.Duration) {
+	if !o.closed && len(o.urgent) < maxUnheld && o.backlog() < maxUrgentBacklog {
+		o.urgent = append(o.urgent, urgentLine{at, line})
+		time.AfterFunc(at-now, o.signal)
+	}
+}
+
 // overtake adds bytes ahead of those that are held. It reports false if the outbox is closed, or if more than
 // limit bytes wait already.
 func (o *outbox) overtake(b []byte, limit int) bool {
@@ -98,6 +115,13 @@ func (o *outbox) lacksRoom(size, limit int) bool {
 
 // release lets the writer have what was held until now.
 func (o *outbox) release(now time.Duration) {
+	o.releaseParts(now)
+	for len(o.urgent) > 0 && o.urgent[0].at <= now {
+		o.filling, o.urgent = append(o.filling, o.urgent[0].line...), o.urgent[1:]
+	}
+}
+
+func (o *outbox) releaseParts(now time.Duration) {
 	size := 0
 	for len(o.due) > 0 && o.due[0].at <= now {
 		size += o.due[0].size
@@ -108,14 +132,14 @@ func (o *outbox) release(now time.Duration) {
 	}
 	o.filling = append(o.filling, o.held[:size]...)
 	if o.held = o.held[size:]; len(o.held) == 0 {
-		o.loseHeld() // to free the memory
+		o.held, o.due, o.uploading = nil, nil, 0 // to free the memory
 	}
 }
 
 // loseHeld drops what a latency holds: it is on its way when a link breaks.
 func (o *outbox) loseHeld() {
 	o.firstPart += int64(len(o.due))
-	o.held, o.due, o.uploading = nil, nil, 0
+	o.held, o.due, o.uploading, o.urgent = nil, nil, 0, nil
 }
 
 // releaseAll ends all delays.

@@ -29,13 +29,19 @@ type arrivedLine struct {
 
 // startProcessing holds a packet back for its delay, and behind the earlier packets of its link. It reports
 // false if the core can have it now.
-func (d *driver) startProcessing(l *link, line []byte, kind *gossip.PacketKind) bool {
+func (d *driver) startProcessing(l *link, line []byte, packet gossip.Packet) bool {
+	kind := packet.Kind
 	dueAt := max(d.clock.now, l.processedAt)
 	remote := d.peerOrPlaceholder(l.peer)
 	if remote.Processing != "" && !d.draining && uplink.IsProcessed(kind) {
 		dueAt = max(dueAt, d.clock.now+time.Duration(remote.processing.Draw(rand.Uint64())))
 	} else if l.unprocessed == 0 {
 		return false
+	}
+	if d.core.Previews(kind) && d.core.Check(l.peer, packet) == nil {
+		d.packet = packet
+		d.step(gossip.Event{Kind: gossip.Preview, Peer: l.peer, Packet: &d.packet})
+		d.packet = gossip.Packet{}
 	}
 	p := &d.processing
 	at, _ := slices.BinarySearchFunc(p.waiting, dueAt, func(a arrivedLine, dueAt time.Duration) int {

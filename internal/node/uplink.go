@@ -26,9 +26,12 @@ type uploader struct {
 type upload struct {
 	to      gossip.NodeID
 	link    *link  // nil for a datagram
-	part    int64  // its number in the outbox; noPart if it gets lost or is a datagram
+	part    int64  // its number in the outbox; noPart if it gets lost, is urgent or is a datagram
 	write   func() // sends a datagram; nil if it gets lost
 	isRelay bool
+
+	isUrgent bool
+	line     []byte // of an urgent packet; nil if it gets lost
 }
 
 const (
@@ -64,7 +67,11 @@ func (d *driver) addUpload(flow uint64, rate int64, size int, packet upload) {
 	}
 	d.popUploads()
 	u.SetRates(d.clock.now, rate, 0)
-	u.Add(d.clock.now, flow, size, packet)
+	if packet.isUrgent {
+		u.AddUrgent(d.clock.now, flow, size, packet)
+	} else {
+		u.Add(d.clock.now, flow, size, packet)
+	}
 	u.count(packet, 1)
 	d.finishUploads()
 }
@@ -123,6 +130,8 @@ func (d *driver) popUploadsUntil(end time.Duration) {
 		switch arrives := leftAt + d.drawLatency(d.peerOrPlaceholder(packet.to)); {
 		case packet.write != nil:
 			time.AfterFunc(arrives-now, packet.write)
+		case packet.line != nil:
+			packet.link.out.holdUrgent(packet.line, now, arrives)
 		case packet.part != noPart:
 			packet.link.sentAt = arrives
 			packet.link.out.uploaded(packet.part, now, arrives)

@@ -2,6 +2,7 @@ package param
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +16,7 @@ type Type string
 const (
 	Integer  Type = "integer"
 	Duration Type = "duration" // like 50ms
+	Fraction Type = "fraction" // 0 to 1, like 0.25 or 25%
 	Boolean  Type = "boolean"
 	Choice   Type = "choice" // one of Param.Choices
 )
@@ -24,13 +26,17 @@ type Param struct {
 	Name     string
 	Type     Type
 	Unit     string   // what an Integer counts; with "percent", a value may end in %
-	Min, Max int64    // of an Integer, or of a Duration in ns; both are inclusive
+	Min, Max int64    // of an Integer, of a Duration in ns, or of a Fraction in billionths; both are inclusive
 	Choices  []string // of a Choice
 	Default  string   // as a user would type it
 	Optional bool     // 0 is allowed even below Min, and turns the feature off
 	InRounds RoundRule
 	Doc      string // what the parameter does, as a phrase in lower case
 	Source   string // where the default comes from
+
+	// NotAbove and NotBelow name an earlier parameter that bounds this one. The default moves to that bound if
+	// it has to, so that the other parameter can be swept alone.
+	NotAbove, NotBelow string
 }
 
 // RoundRule says what becomes of a parameter in a simulation in synchronous rounds.
@@ -54,6 +60,14 @@ func NewDuration(name, preset, doc, source string) Param {
 		Default: preset, Doc: doc, Source: source}
 }
 
+// one is the number that a Fraction has for 1.
+const one = 1_000_000_000
+
+// NewFraction declares a number from 0 to 1.
+func NewFraction(name, preset, doc, source string) Param {
+	return Param{Name: name, Type: Fraction, Max: one, Default: preset, Doc: doc, Source: source}
+}
+
 // NewBoolean declares a boolean that is true by default.
 func NewBoolean(name, doc, source string) Param {
 	return Param{Name: name, Type: Boolean, Default: "true", Doc: doc, Source: source}
@@ -67,6 +81,18 @@ func NewChoice(name string, choices []string, doc, source string) Param {
 // OrOff returns the parameter with the additional value 0, which turns its feature off.
 func (p Param) OrOff() Param {
 	p.Optional, p.Doc = true, p.Doc+"; 0 disables this"
+	return p
+}
+
+// AtMost returns the parameter with an earlier one as its upper bound, see NotAbove.
+func (p Param) AtMost(other string) Param {
+	p.NotAbove, p.Doc = other, p.Doc+"; at most "+other
+	return p
+}
+
+// AtLeast returns the parameter with an earlier one as its lower bound, see NotBelow.
+func (p Param) AtLeast(other string) Param {
+	p.NotBelow, p.Doc = other, p.Doc+"; at least "+other
 	return p
 }
 
@@ -93,7 +119,7 @@ func (p Param) Bounds() string {
 		shortest, longest := time.Duration(p.Min), time.Duration(p.Max)
 		return fmt.Sprintf("%s%s to %s", off, FormatDuration(shortest), FormatDuration(longest))
 	}
-	return fmt.Sprintf("%s%d to %d", off, p.Min, p.Max)
+	return fmt.Sprintf("%s%s to %s", off, p.Format(p.Min), p.Format(p.Max))
 }
 
 // FormatDuration writes a duration without the zero units at its end: 1m, not 1m0s.
@@ -108,8 +134,8 @@ func FormatDuration(d time.Duration) string {
 	return s
 }
 
-// Parse returns a value as a number: ns for a Duration, 0 or 1 for a Boolean, the position in Choices
-// for a Choice. It reports whether the value is allowed.
+// Parse returns a value as a number: ns for a Duration, billionths for a Fraction, 0 or 1 for a Boolean, the
+// position in Choices for a Choice. It reports whether the value is allowed.
 func (p Param) Parse(text string) (int64, bool) {
 	switch p.Type {
 	case Boolean:
@@ -124,6 +150,9 @@ func (p Param) Parse(text string) (int64, bool) {
 	case Duration:
 		d, err := time.ParseDuration(text)
 		return int64(d), err == nil && p.inRange(int64(d))
+	case Fraction:
+		v, ok := parseFraction(text)
+		return v, ok && p.inRange(v)
 	}
 	if p.Unit == "percent" {
 		text = strings.TrimSuffix(text, "%")
@@ -140,6 +169,8 @@ func (p Param) Format(v int64) string {
 		return strconv.FormatBool(v != 0)
 	case Choice:
 		return p.Choices[v]
+	case Fraction:
+		return strconv.FormatFloat(float64(v)/one, 'f', -1, 64)
 	case Duration:
 		if v == 0 {
 			return "0"
@@ -147,6 +178,18 @@ func (p Param) Format(v int64) string {
 		return FormatDuration(time.Duration(v))
 	}
 	return strconv.FormatInt(v, 10)
+}
+
+func parseFraction(text string) (billionths int64, ok bool) {
+	digits, isPercentage := strings.CutSuffix(text, "%")
+	x, err := strconv.ParseFloat(digits, 64)
+	if isPercentage {
+		x /= 100
+	}
+	if err != nil || !(x >= 0 && x <= 1) {
+		return 0, false
+	}
+	return int64(math.Round(x * one)), true
 }
 
 func (p Param) inRange(v int64) bool {

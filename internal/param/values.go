@@ -1,6 +1,7 @@
 package param
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 )
@@ -63,8 +64,36 @@ func Parse(owner Owner, declared []Param, given map[string]string) (Values, erro
 					p.Name, p.Default, owner.Kind, owner.Name),
 			}
 		}
+		if err := v.keepWithinOthers(owner, i, isGiven); err != nil {
+			return Values{}, err
+		}
 	}
 	return v, nil
+}
+
+// keepWithinOthers applies NotAbove and NotBelow to the i-th parameter: it moves a default, and refuses a value
+// that was given.
+func (v Values) keepWithinOthers(owner Owner, i int, isGiven bool) error {
+	p := v.params[i]
+	for _, bound := range []struct {
+		name, words string
+		wrongSign   int
+	}{{p.NotAbove, "at most", 1}, {p.NotBelow, "at least", -1}} {
+		k := Index(v.params[:i], bound.name)
+		if k < 0 || cmp.Compare(v.numbers[i], v.numbers[k]) != bound.wrongSign {
+			continue
+		}
+		if isGiven {
+			return &Error{
+				Text: fmt.Sprintf("%s=%s: %[1]s of %[3]s %s must be %s %s, which is %s", p.Name,
+					p.Format(v.numbers[i]), owner.Kind, owner.Name, bound.words, bound.name,
+					v.params[k].Format(v.numbers[k])),
+				Advice: fmt.Sprintf("change %s too, or omit %s", bound.name, p.Name),
+			}
+		}
+		v.numbers[i] = v.numbers[k]
+	}
+	return nil
 }
 
 // Under returns the same values, whose methods put a prefix before each name.
@@ -79,6 +108,11 @@ func (v Values) Int(name string) int { return int(v.numbers[v.index(name, Intege
 // Duration returns the value of a Duration.
 func (v Values) Duration(name string) time.Duration {
 	return time.Duration(v.numbers[v.index(name, Duration)])
+}
+
+// Fraction returns the value of a Fraction.
+func (v Values) Fraction(name string) float64 {
+	return float64(v.numbers[v.index(name, Fraction)]) / one
 }
 
 // Bool returns the value of a Boolean.

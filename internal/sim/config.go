@@ -44,7 +44,8 @@ type Config struct {
 	// synchronous model it is a number of rounds times RoundLength.
 	// With a membership the run does not end earlier.
 	Until time.Duration
-	// Settle is how long a membership runs before the start; nil means DefaultSettle periods.
+	// Settle is how long a membership runs before the start, and a protocol that needs a warm-up. nil means
+	// DefaultSettle periods of the membership plus Protocol.Settle.
 	Settle *time.Duration
 
 	Curve       bool     // fill in Result.Curve

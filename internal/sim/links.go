@@ -25,6 +25,7 @@ type links struct {
 	size      int  // bytes of the packet that is being sent
 	isSent    bool // an uplink has sent these bytes, within the bandwidth
 	datagram  bool // that packet keeps no order
+	isUrgent  bool // see gossip.PacketKind.Urgent
 
 	// The times of a link are stored at its index in the adjacency list. Complete graphs have no such list:
 	// we use a matrix, or maps if it would be too large.
@@ -67,6 +68,15 @@ func (t *linkTimes) set(direction, ns int64) {
 		t.byLink[direction] = ns
 	} else {
 		t.list[direction] = ns
+	}
+}
+
+func (t *linkTimes) setBack(by int64) {
+	for direction := range t.byLink {
+		t.byLink[direction] -= by
+	}
+	for direction := range t.list {
+		t.list[direction] -= by
 	}
 }
 
@@ -143,7 +153,7 @@ func (l *links) drawDuplicate() bool {
 
 // setPacket notes what the delay of the next packet depends on.
 func (l *links) setPacket(p *gossip.Packet, size int, hasMembership bool) {
-	l.size, l.isSent, l.datagram = size, false, hasMembership && p.Datagram()
+	l.size, l.isSent, l.datagram, l.isUrgent = size, false, hasMembership && p.Datagram(), p.Kind.Urgent
 }
 
 // arrivalTime returns when a packet arrives that is sent now. Its latency is multiplied by slowed/1000.

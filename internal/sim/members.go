@@ -1,9 +1,6 @@
 package sim
 
 import (
-	"cmp"
-	"context"
-	"math"
 	"slices"
 	"time"
 
@@ -23,72 +20,9 @@ type members struct {
 	idleLength int64       // of that half, ns
 }
 
-const (
-	// DefaultSettle is Config.Settle in periods of the membership.
-	DefaultSettle = 10
-	// After maxIdlePeriods, or as many seconds, without a fault or a delivery we give up a network that has
-	// not mended.
-	maxIdlePeriods = 100
-)
-
-// settle lets the membership run alone, and then sets the clock back to 0. Nothing of that time is counted or
-// observed but the peers at its end.
-func (s *simulation) settle(ctx context.Context) error {
-	length := int64(*cmp.Or(s.cfg.Settle, new(DefaultSettle*s.cfg.Protocol.Period())))
-	cfg, carrier := s.cfg, s.carrier
-	s.cfg.Observer, s.cfg.Rounds, s.carrier = nil, Rounds{}, (*asyncCarrier)(s)
-	s.epoch -= time.Duration(length)
-	for i := 0; i < s.n && ctx.Err() == nil; i++ {
-		s.step(uint32(i), gossip.Event{Kind: gossip.Join})
-	}
-	s.runNodesUntil(ctx, length/2)
-	s.tally.membership = packetCount{}
-	s.runNodesUntil(ctx, length)
-	s.members.idle, s.members.idleLength = s.tally.membership, length-length/2
-	s.cfg, s.carrier = cfg, carrier
-	s.setClockBack(length)
-	s.tally.prepare(s)
-	s.members.detection = Detection{}
-	for i := range uint32(s.n) {
-		s.observeView(i)
-	}
-	return ctx.Err()
-}
-
-// runNodesUntil handles a queue that has only packets and timers.
-func (s *simulation) runNodesUntil(ctx context.Context, end int64) {
-	for s.queue.due(end) && ctx.Err() == nil {
-		e := s.queue.pop()
-		switch s.now = e.at; {
-		case e.from == fromUplink:
-			s.uplinks.wake(e.to)
-		case e.from == fromProcessing:
-			s.finishProcessing(e.index)
-		case e.index < 0:
-			s.fireTimer(nodeTimer{e.to, e.index, e.breakCount})
-		default:
-			s.arrive(&e)
-		}
-	}
-}
-
-func (s *simulation) setClockBack(by int64) {
-	var later []event
-	for s.queue.due(math.MaxInt64) {
-		later = append(later, s.queue.pop())
-	}
-	s.queue.reset()
-	for _, e := range later {
-		e.at -= by
-		s.queue.push(e)
-	}
-	for _, times := range []map[int64]int64{s.links.lastArrival.byLink, s.links.busyUntil.byLink} {
-		for link := range times {
-			times[link] -= by
-		}
-	}
-	s.epoch, s.now = s.epoch+time.Duration(by), 0
-}
+// After maxIdlePeriods, or as many seconds, without a fault or a delivery we give up a network that has not
+// mended.
+const maxIdlePeriods = 100
 
 // contactsOf returns whom a node is given when it starts. As with real processes, one that comes back gets
 // all: its neighbors in the graph may be dead.

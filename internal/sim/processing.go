@@ -18,7 +18,7 @@ type processing struct {
 // busyLink is a link of which packets wait.
 type busyLink struct {
 	packets  int
-	lastDone int64 // ns since 1970, because the clock is set back after a membership has settled
+	lastDone int64 // ns since 1970, because the clock is set back after the warm-up
 }
 
 func (p *processing) prepare(delay fault.Latency) {
@@ -56,6 +56,9 @@ func (s *simulation) startProcessing(e *event, packet *gossip.Packet) bool {
 	}
 	p.arrivals[index] = *e
 	s.queue.push(event{at: done - int64(s.epoch), from: fromProcessing, to: e.to, index: index})
+	if s.nodes[e.to].Previews(packet.Kind) {
+		s.step(e.to, gossip.Event{Kind: gossip.Preview, Peer: gossip.NodeID(e.from + 1), Packet: packet})
+	}
 	return true
 }
 

@@ -141,7 +141,8 @@ func (s *simulation) create(i int) error {
 }
 
 func (s *simulation) start(ctx context.Context) error {
-	if s.members.on {
+	startsEarly := s.cfg.Protocol.Settle() > 0
+	if s.members.on || startsEarly {
 		if err := s.settle(ctx); err != nil {
 			return err
 		}
@@ -156,13 +157,10 @@ func (s *simulation) start(ctx context.Context) error {
 		index := int32(len(s.cfg.Messages) + i)
 		s.queue.push(event{at: int64(w.At), from: fromClient, to: uint32(w.Node - 1), index: index})
 	}
-	for i := range s.nodes {
-		if i%contextCheckEvery == 0 && ctx.Err() != nil {
-			return ctx.Err()
-		}
-		s.step(uint32(i), gossip.Event{Kind: gossip.Start})
+	if !startsEarly {
+		s.stepAll(ctx, gossip.Start)
 	}
-	return nil
+	return ctx.Err()
 }
 
 // step passes an event to a node, and carries out its actions.

@@ -11,7 +11,7 @@ import (
 // uplinks is the carrier for nodes with an upload limit. A packet waits in the uplink of its sender, and
 // enters the queue of arrivals when its last byte has left.
 //
-// Uplinks count time from 1970, because the clock of the run is set back after a membership has settled.
+// Uplinks count time from 1970, because the clock of the run is set back after the warm-up.
 type uplinks struct {
 	sim           *simulation
 	busy          []*nodeUplink // by node; nil while it has nothing to send
@@ -72,7 +72,11 @@ func (u *uplinks) enqueue(from, to uint32, index int32) {
 	if s.links.datagram {
 		flow |= datagramFlow
 	}
-	up.Add(u.now(), flow, s.links.size, departure{to, index, s.faults.breakCount})
+	if packet := (departure{to, index, s.faults.breakCount}); s.links.isUrgent {
+		up.AddUrgent(u.now(), flow, s.links.size, packet)
+	} else {
+		up.Add(u.now(), flow, s.links.size, packet)
+	}
 	u.schedule(from)
 }
 

@@ -20,8 +20,12 @@ func checkParams(t testing.TB, s gossip.Selection, params []param.Param) {
 	for i, p := range params {
 		assert.Regexp(t, namePattern, p.Name, "set the Name of each parameter to one word in lower case")
 		require.Equal(t, i, param.Index(params, p.Name), "the parameter %s is declared twice", p.Name)
-		require.Contains(t, []param.Type{param.Integer, param.Duration, param.Boolean, param.Choice}, p.Type,
+		require.Contains(t,
+			[]param.Type{param.Integer, param.Duration, param.Fraction, param.Boolean, param.Choice}, p.Type,
 			"set the Type of %s", p.Name)
+		for _, bound := range []string{p.NotAbove, p.NotBelow} {
+			require.True(t, bound == "" || param.Has(params[:i], bound), "declare %s before %s", bound, p.Name)
+		}
 		_, isAllowed := p.Parse(p.Default)
 		require.True(t, isAllowed, "the Default %q of %s must be %s", p.Default, p.Name, p.Bounds())
 		assert.NotEmpty(t, p.Bounds(), "set the Choices of %s", p.Name)
@@ -40,6 +44,9 @@ func checkParams(t testing.TB, s gossip.Selection, params []param.Param) {
 }
 
 func checkPercentSign(t testing.TB, p param.Param) {
+	if p.Type == param.Fraction {
+		return // 25% is 0.25
+	}
 	withSign, isAllowed := p.Parse(strings.TrimSuffix(p.Default, "%") + "%")
 	assert.Equal(t, p.Unit == "percent", isAllowed, "%s must take %% if, and only if, it is an Integer with "+
 		"the Unit percent", p.Name)
@@ -69,6 +76,8 @@ func wrongValues(p param.Param) []string {
 	case param.Choice:
 		values := []string{"", "nonsense", "0", strings.ToUpper(p.Choices[0])}
 		return slices.DeleteFunc(values, func(v string) bool { return slices.Contains(p.Choices, v) })
+	case param.Fraction:
+		return []string{"", "half", "-0.1", "1.5", "101%", "NaN"}
 	case param.Duration:
 		return []string{"", "5", "fast", "-1ms", time.Duration(p.Min - 1).String(),
 			time.Duration(p.Max + 1).String()}

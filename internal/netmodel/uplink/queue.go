@@ -3,11 +3,12 @@ package uplink
 import (
 	"container/heap"
 	"math"
+	"slices"
 	"time"
 )
 
 // A Queue is the upload of one node. Its rate is shared evenly among the flows that have packets waiting,
-// and each flow sends its packets in order. A flow is usually a link.
+// and each flow sends its packets in order, urgent ones first. A flow is usually a link.
 //
 // This is generalized processor sharing (Parekh and Gallager 1993). All busy flows progress at the same rate,
 // so one counter says how many bytes each has been served, and a packet has left when the counter reaches
@@ -20,15 +21,42 @@ type Queue[T any] struct {
 	flowRate float64       // the limit for each flow; 0 means none
 	served   float64       // bytes for each flow since the uplink was last idle
 	servedAt time.Duration // the time to which served refers
-	flows    map[uint64]flow
-	waiting  packetHeap[T]
-	added    uint64 // counts the packets, to keep their order when marks are equal
+	flows    map[uint64]*flow[T]
+	spare    []*flow[T]    // for reuse
+	waiting  packetHeap[T] // the packet that each flow is sending
+	added    uint64        // counts the packets, to keep their order when marks are equal
 }
 
-// flow is the state of a flow that has packets waiting.
-type flow struct {
-	lastMark float64
-	packets  int
+// flow has the packets that wait behind the one that is being sent.
+type flow[T any] struct{ urgent, normal backlog[T] }
+
+type backlog[T any] struct {
+	packets []queuedPacket[T]
+	taken   int
+}
+
+type queuedPacket[T any] struct {
+	size   int
+	number uint64
+	item   T
+}
+
+func (b *backlog[T]) take() (p queuedPacket[T], ok bool) {
+	if b.taken == len(b.packets) {
+		return p, false
+	}
+	p = b.packets[b.taken]
+	if b.taken++; 2*b.taken >= len(b.packets) {
+		b.packets, b.taken = slices.Delete(b.packets, 0, b.taken), 0
+	}
+	return p, true
+}
+
+func (f *flow[T]) take() (queuedPacket[T], bool) {
+	if p, ok := f.urgent.take(); ok {
+		return p, true
+	}
+	return f.normal.take()
 }
 
 type waitingPacket[T any] struct {
@@ -47,16 +75,42 @@ func (q *Queue[T]) SetRates(now time.Duration, rate, flowRate int64) {
 
 // Add queues a packet of size bytes.
 func (q *Queue[T]) Add(now time.Duration, flowID uint64, size int, item T) {
-	q.advance(now)
-	if q.flows == nil {
-		q.flows = make(map[uint64]flow)
+	if f := q.startIfIdle(now, flowID, size, item); f != nil {
+		f.normal.packets = append(f.normal.packets, queuedPacket[T]{size, q.added, item})
 	}
-	f := q.flows[flowID]
-	f.lastMark, f.packets = max(f.lastMark, q.served)+float64(size), f.packets+1
-	q.flows[flowID] = f
+}
+
+// AddUrgent queues a packet ahead of the others of its flow, but behind the one that is being sent.
+func (q *Queue[T]) AddUrgent(now time.Duration, flowID uint64, size int, item T) {
+	if f := q.startIfIdle(now, flowID, size, item); f != nil {
+		f.urgent.packets = append(f.urgent.packets, queuedPacket[T]{size, q.added, item})
+	}
+}
+
+// startIfIdle begins to send a packet if its flow is idle. Otherwise it returns the busy flow.
+func (q *Queue[T]) startIfIdle(now time.Duration, flowID uint64, size int, item T) (busy *flow[T]) {
+	q.advance(now)
 	q.added++
-	q.waiting = append(q.waiting, waitingPacket[T]{f.lastMark, q.added, flowID, item})
+	if busy = q.flows[flowID]; busy != nil {
+		return busy
+	}
+	if q.flows == nil {
+		q.flows = make(map[uint64]*flow[T])
+	}
+	if last := len(q.spare) - 1; last >= 0 {
+		q.flows[flowID], q.spare = q.spare[last], q.spare[:last]
+	} else {
+		q.flows[flowID] = new(flow[T])
+	}
+	q.waiting = append(q.waiting, waitingPacket[T]{q.served + float64(size), q.added, flowID, item})
 	heap.Fix(&q.waiting, len(q.waiting)-1) // heap.Push would allocate
+	return nil
+}
+
+// endFlow removes a flow without packets.
+func (q *Queue[T]) endFlow(flowID uint64) {
+	q.spare = append(q.spare, q.flows[flowID])
+	delete(q.flows, flowID)
 }
 
 // never is later than any run ends, and does not overflow when a delay is added.
@@ -78,12 +132,13 @@ func (q *Queue[T]) Pop(now time.Duration) (item T, leftAt time.Duration, ok bool
 		return item, 0, false
 	}
 	p := q.waiting[0]
-	q.waiting.removeFirst()
 	q.served, q.servedAt = p.mark, leftAt
-	if f := q.flows[p.flow]; f.packets > 1 {
-		q.flows[p.flow] = flow{f.lastMark, f.packets - 1}
+	if next, ok := q.flows[p.flow].take(); ok {
+		q.waiting[0] = waitingPacket[T]{p.mark + float64(next.size), next.number, p.flow, next.item}
+		heap.Fix(&q.waiting, 0)
 	} else {
-		delete(q.flows, p.flow)
+		q.waiting.removeFirst()
+		q.endFlow(p.flow)
 	}
 	return p.item, leftAt, true
 }
@@ -95,7 +150,11 @@ func (q *Queue[T]) DropFlows(now time.Duration, hasEnded func(flowID uint64) boo
 	for _, p := range q.waiting {
 		if hasEnded(p.flow) {
 			dropped = append(dropped, p.item)
-			delete(q.flows, p.flow)
+			f := q.flows[p.flow]
+			for next, ok := f.take(); ok; next, ok = f.take() {
+				dropped = append(dropped, next.item)
+			}
+			q.endFlow(p.flow)
 		} else {
 			kept = append(kept, p)
 		}
