@@ -35,6 +35,8 @@ type Graph struct {
 	value     []float64  // like weight, see EdgeValue; nil if no edge has one
 	positions []Position // by index; nil if no node has one
 
+	direction []direction // like weight, see Dialer; nil if the graph does not know
+
 	unusableWeights []float64 // like weight, see WeightError; nil if the file has none
 	hasFileIDs      bool      // the nodes have the IDs that they have in the file
 }

@@ -92,6 +92,7 @@ func Kinds() []Kind {
 		smallWorldKind(),
 		erdosKind(),
 		zonesKind(),
+		dialKind(),
 		fileKind(),
 	}
 }

@@ -2,6 +2,7 @@ package topology
 
 import (
 	"hash/fnv"
+	"slices"
 	"testing"
 
 	"gossip/internal/testenv"
@@ -72,6 +73,17 @@ func shapes() map[string]func(t require.TestingT, s Spec, g *Graph) {
 			for pair, n := range links {
 				require.Equal(t, min(s.int("zone_links"), s.N/count), n, "zones %v", pair)
 			}
+		},
+		Dial: func(t require.TestingT, s Spec, g *Graph) {
+			dialed := make([]int, s.N)
+			for a, b := range g.Pairs() {
+				dialer := g.Dialer(a, b)
+				if dialer != g.Dialer(b, a) || a+b-dialer > reachableCount(s) {
+					require.Fail(t, "the ends disagree, or the dialed node is not reachable", "edge %d-%d", a, b)
+				}
+				dialed[dialer-1]++
+			}
+			require.Equal(t, slices.Repeat([]int{s.int("outbound")}, s.N), dialed)
 		},
 		Line: func(t require.TestingT, _ Spec, g *Graph) {
 			sameEdges(t, g, func(a, b int) bool { return b == a+1 })

@@ -11,6 +11,7 @@ import (
 type peerSet struct {
 	stored   []storedPeers
 	complete []completePeers
+	dialed   []dialedPeers
 	weighted []weightedPeers
 }
 
@@ -32,12 +33,20 @@ func (p *completePeers) At(k int) gossip.NodeID {
 	return gossip.NodeID(k + 2)
 }
 
-// weightedPeers also implements gossip.Weights, in millionths.
-type weightedPeers struct {
+// dialedPeers also implements gossip.Dialer.
+type dialedPeers struct {
 	storedPeers
 	graph *topology.Graph
 	index int
 }
+
+func (p *dialedPeers) Dialed(peer gossip.NodeID) (dialed, known bool) {
+	dialer := p.graph.Dialer(p.graph.ID(p.index), p.graph.ID(int(peer)-1))
+	return dialer == p.graph.ID(p.index), dialer != 0
+}
+
+// weightedPeers also implements gossip.Weights, in millionths.
+type weightedPeers struct{ dialedPeers }
 
 func (p *weightedPeers) Weight(k int) uint64 {
 	return uint64(p.graph.Weight(p.index, k)/topology.MinWeight + 0.5)
@@ -46,7 +55,7 @@ func (p *weightedPeers) Weight(k int) uint64 {
 func (s *peerSet) prepare(g *topology.Graph) {
 	n := g.Len()
 	first, adj := g.Adjacency()
-	*s = peerSet{stored: s.stored[:0], complete: s.complete[:0], weighted: s.weighted[:0]}
+	*s = peerSet{stored: s.stored[:0], complete: s.complete[:0], dialed: s.dialed[:0], weighted: s.weighted[:0]}
 	switch {
 	case first == nil:
 		s.complete = resized(s.complete, n)
@@ -56,7 +65,12 @@ func (s *peerSet) prepare(g *topology.Graph) {
 	case g.Weighted():
 		s.weighted = resized(s.weighted, n)
 		for i := range n {
-			s.weighted[i] = weightedPeers{storedPeers{adj[first[i]:first[i+1]]}, g, i}
+			s.weighted[i] = weightedPeers{dialedPeers{storedPeers{adj[first[i]:first[i+1]]}, g, i}}
+		}
+	case g.HasDialers():
+		s.dialed = resized(s.dialed, n)
+		for i := range n {
+			s.dialed[i] = dialedPeers{storedPeers{adj[first[i]:first[i+1]]}, g, i}
 		}
 	default:
 		s.stored = resized(s.stored, n)
@@ -73,6 +87,8 @@ func (s *peerSet) of(i int) gossip.Peers {
 		return &s.complete[i]
 	case len(s.weighted) > 0:
 		return &s.weighted[i]
+	case len(s.dialed) > 0:
+		return &s.dialed[i]
 	}
 	return &s.stored[i]
 }
@@ -84,6 +100,8 @@ func (s *peerSet) prefetch(i uint32) int {
 		return int(s.complete[i].self)
 	case len(s.weighted) > 0:
 		return len(s.weighted[i].row)
+	case len(s.dialed) > 0:
+		return len(s.dialed[i].row)
 	}
 	return len(s.stored[i].row)
 }
