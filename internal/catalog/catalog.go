@@ -9,6 +9,7 @@ import (
 	"gossip/internal/protocol/epidemic"
 	"gossip/internal/protocol/flood"
 	"gossip/internal/protocol/gossipsub"
+	"gossip/internal/protocol/inv"
 	"gossip/internal/protocol/plumtree"
 )
 
@@ -22,6 +23,7 @@ func Protocols() []gossip.ProtocolInfo {
 		epidemic.Hybrid,
 		plumtree.Protocol,
 		gossipsub.Protocol,
+		inv.Protocol,
 		aggregate.PushSum,
 		aggregate.Averaging,
 	}

@@ -33,6 +33,10 @@ var variants = map[string][]string{
 		"threshold=1", "threshold=0 announce_delay=0", "graft_timeout=1ms graft_retry=1ms",
 		"announce_delay=200ms threshold=2",
 	},
+	"inv": {
+		"relay=blocks", "max_ids=1 shared_timer=false skip_known=false request_timeout=1ms",
+		"outbound_interval=0 inbound_delay=0",
+	},
 	"pushsum": {
 		"weight=one", "max_interval=2s peers=roundrobin", "interval=10ms digits=15 rounds=10", "jitter=0",
 	},

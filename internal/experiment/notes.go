@@ -18,6 +18,9 @@ func (d *Design) noteWorkload(p designPoint) {
 		d.addNote("with protocol " + info.Name + ", " + info.WarmupNote +
 			"; to measure later messages, use --messages 20 --rate 1 --warmup 10")
 	}
+	if note := s.Protocol.SizeNote(s.Load.Size); note != "" && p.publishes() {
+		d.addNote("with protocol " + info.Name + ", " + note)
+	}
 	isIdle := !p.publishes() && !p.writes() && !p.aggregates() && !d.sweeps("messages")
 	switch {
 	case isIdle && !p.hasMembership():

@@ -8,6 +8,10 @@ type Metric struct {
 	Name string // starts with the name of the protocol or membership, such as "plumtree_eager_peers"
 	Unit string // such as "peers"
 	Doc  string // what it measures, as a phrase in lower case
+
+	// Ratio, unless empty, names two other metrics of the row. The result of a run is then the first one divided
+	// by the second, in place of the mean of what the nodes measure.
+	Ratio [2]string
 }
 
 // Measurer is a Behavior or a Membership whose row has Metrics.

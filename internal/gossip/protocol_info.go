@@ -51,6 +51,12 @@ type ProtocolSetup struct {
 	Endless bool
 	// LossNote, unless empty, explains a surprising effect of packet loss. Simulations with loss print it.
 	LossNote string
+	// SizeNote, unless nil, says how a text of so many bytes is treated unlike those of other sizes. Simulations
+	// print it.
+	SizeNote func(bytes int) string
+	// HopDelay is the mean time for which timers hold a message back on one link, if there are no cycles.
+	// Commands that wait for a message allow for it.
+	HopDelay time.Duration
 	// Pairing asks the driver to pair the nodes. The Behavior must then be an Exchanger.
 	Pairing Pairing
 }

@@ -98,6 +98,17 @@ func (p *Protocol) Endless() bool { return p.setup.Endless }
 // LossNote returns what a simulation with packet loss should tell the user, or "".
 func (p *Protocol) LossNote() string { return p.setup.LossNote }
 
+// SizeNote returns what a simulation with texts of so many bytes should tell the user, or "".
+func (p *Protocol) SizeNote(bytes int) string {
+	if p.setup.SizeNote == nil {
+		return ""
+	}
+	return p.setup.SizeNote(bytes)
+}
+
+// HopDelay returns the mean time for which timers hold a message back on one link, see ProtocolSetup.HopDelay.
+func (p *Protocol) HopDelay() time.Duration { return p.setup.HopDelay }
+
 // Pairing returns how the driver has to pair the nodes.
 func (p *Protocol) Pairing() Pairing { return p.setup.Pairing }
 

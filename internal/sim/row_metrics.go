@@ -3,6 +3,7 @@ package sim
 import (
 	"iter"
 	"slices"
+	"sync"
 
 	"gossip/internal/catalog"
 	"gossip/internal/gossip"
@@ -12,9 +13,13 @@ import (
 func rowMetrics() (all []Metric) {
 	add := func(owner, source string, declared []gossip.Metric) {
 		for _, m := range declared {
+			summary := "the mean over the live nodes at the end of the run"
+			if m.Ratio[0] != "" {
+				summary = m.Ratio[0] + " divided by " + m.Ratio[1]
+			}
 			all = append(all, Metric{
 				Name: m.Name, Unit: m.Unit, Axis: m.Name, Source: source, scope: ofRow,
-				Doc: owner + ": " + m.Doc + "; the mean over the live nodes at the end of the run",
+				Doc: owner + ": " + m.Doc + "; " + summary,
 			})
 		}
 	}
@@ -48,8 +53,8 @@ func (m Metric) IsAmong(declared []gossip.Metric) bool {
 	return slices.ContainsFunc(declared, func(d gossip.Metric) bool { return d.Name == m.Name })
 }
 
-// SetMeasurements sets each metric of a protocol or a membership to its mean over the nodes that have a value.
-// It gets the result of gossip.Node.Measurements for each live node.
+// SetMeasurements sets each metric of a protocol or a membership to its mean over the nodes that have a value,
+// or to its Ratio. It gets the result of gossip.Node.Measurements for each live node.
 func (r *Result) SetMeasurements(nodes iter.Seq[map[string]float64]) {
 	sums, counts := make(map[string]float64), make(map[string]int)
 	for values := range nodes {
@@ -61,7 +66,23 @@ func (r *Result) SetMeasurements(nodes iter.Seq[map[string]float64]) {
 	for name, sum := range sums {
 		r.Set(name, sum/float64(counts[name]))
 	}
+	for _, m := range ratioMetrics() {
+		if divisor := sums[m.Ratio[1]]; divisor != 0 {
+			r.Set(m.Name, sums[m.Ratio[0]]/divisor)
+		}
+	}
 }
+
+// ratioMetrics returns the metrics of protocols and memberships that have a Ratio.
+var ratioMetrics = sync.OnceValue(func() (all []gossip.Metric) {
+	for _, info := range catalog.Protocols() {
+		all = append(all, info.Metrics...)
+	}
+	for _, info := range catalog.Memberships() {
+		all = append(all, info.Metrics...)
+	}
+	return slices.DeleteFunc(all, func(m gossip.Metric) bool { return m.Ratio[0] == "" })
+})
 
 // measurements yields what the live nodes measure.
 func (s *simulation) measurements(yield func(map[string]float64) bool) {
