@@ -69,7 +69,9 @@ const maxReproduceRuns = 100_000
 func reproduceHelp() string {
 	columns := entry("PAPER", "values published in the paper, or computed from its formulas") +
 		entry("EXPECTED", "replaces PAPER if any target is our own derivation; a note marks each of these") +
-		entry("INDEPENDENT", "values from "+reproduce.IndependentSource+", not from a published table")
+		entry("INDEPENDENT", "values from "+reproduce.IndependentSource+", not from a published table") +
+		entry("TARGET", "replaces these if each target has its own tolerance; KIND then says whether it is "+
+			"published, measured on the real library, a formula, or from that reimplementation")
 	var b strings.Builder
 	fmt.Fprintf(&b, `
 Run experiments from the gossip literature in the simulator, and compare our results with target values.
@@ -82,9 +84,9 @@ The targets are in these columns:
 All targets of sampling and hyparview are from that implementation.
 
 The number in parentheses after a target is how far our result is above or below it, in combined standard
-errors. A result agrees if it is within %v standard errors (3 in swim), or within the bounds that a note
-gives. "exact" means that every single run matched the target. In a --plot, each dot is our result divided by
-its target.
+errors. A result agrees if it is within %v standard errors (3 in swim), or within the tolerance or
+the bounds that the row gives. "exact" means that every single run matched the target. In a --plot, each
+dot is our result divided by its target.
 
 If a result differs for a known reason, a note explains why. Any other difference is marked with an
 exclamation mark, and the exit code is %d.

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/experiment"
 	"gossip/internal/text"
 )
 
@@ -55,7 +56,7 @@ func TestOriginsOfTargets(t *testing.T) {
 				require.Equal(t, row.Paper != nil, row.Origin != "", "%s %s", row.Case, row.Quantity)
 				if row.Paper != nil {
 					has[row.Origin] = true
-					assert.Equal(t, row.Origin == Published, row.Formula == "", "a note shows each formula")
+					assert.Equal(t, row.Origin == Published || row.Origin == Measured, row.Formula == "", "a note shows each formula")
 				}
 				if row.Independent != nil {
 					has[independent] = true
@@ -70,6 +71,11 @@ func TestOriginsOfTargets(t *testing.T) {
 			for _, s := range chart.Series {
 				legend += s.Name + "\n"
 			}
+			if hasOwnTolerances(r.Rows) {
+				checkKindsOfTargets(t, r, output)
+				return
+			}
+			assert.False(t, has[Measured], "only the function target makes such rows")
 			ofPaper := has[Published] || has[PaperFormula]
 			assert.Equal(t, ofPaper && !has[Derived], strings.Contains(output, "QUANTITY PAPER"), output)
 			assert.Equal(t, has[Derived], strings.Contains(output, "] our own derivation: "), output)
@@ -85,5 +91,35 @@ func TestOriginsOfTargets(t *testing.T) {
 			}
 			assert.NotContains(t, output, "other simulator")
 		})
+	}
+}
+
+// checkKindsOfTargets checks that each row names the kind of its target, and that the output explains it.
+func checkKindsOfTargets(t *testing.T, r Result, output string) {
+	for _, row := range r.Rows {
+		kind := row.targetKind()
+		cells := []string{row.name(), row.firstTarget().Text, row.Tolerance, string(kind)}
+		assert.Contains(t, output, strings.Join(strings.Fields(strings.Join(cells, " ")), " "))
+		assert.Contains(t, output, string(kind)+": "+kind.meaning())
+	}
+}
+
+func TestTargetsWithTolerances(t *testing.T) {
+	for name, c := range map[string]struct {
+		figure  figure
+		mean    float64
+		kind    TargetKind
+		verdict Verdict
+	}{
+		"at the margin":     {target("x", PublishedTarget, "7.4").within(0.5), 7.9, "published", Agrees},
+		"beyond the margin": {target("x", MeasuredTarget, "7.4").within(0.5), 6.89, "measured", Differs},
+		"within percent":    {target("x", FormulaTarget, "200").withinPercent(10), 181, "formula", Agrees},
+		"beyond percent":    {target("x", ReimplementedTarget, "2").withinPercent(10), 2.3, "reimplementation", Differs},
+		"in a range":        {target("x", MeasuredTarget, "0.60 to 0.73"), 0.73, "measured", Agrees},
+		"below a range":     {target("x", MeasuredTarget, "0.60 to 0.73"), 0.59, "measured", Differs},
+	} {
+		row, err := c.figure.row([]experiment.Run{{Measured: map[string]float64{"x": c.mean}}})
+		require.NoError(t, err, name)
+		assert.Equal(t, []any{c.kind, c.verdict, c.verdict == Differs}, []any{row.Kind, row.Verdict, row.Failed}, name)
 	}
 }

@@ -183,7 +183,11 @@ func (r Result) WriteText(p text.Page) error {
 		p.Printf("  %s\n", text.FoldCommand(command))
 	}
 	p.Printf("\n")
-	if len(r.Rows) > 0 {
+	switch {
+	case len(r.Rows) == 0:
+	case hasOwnTolerances(r.Rows):
+		writeTargetRows(p, r.Rows)
+	default:
 		writeRows(p, r.Rows)
 	}
 	if r.Interrupted {

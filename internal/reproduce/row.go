@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"gossip/internal/experiment"
-	"gossip/internal/render"
 	"gossip/internal/text"
 )
 
@@ -28,6 +27,7 @@ const (
 	Published    Origin = "published"     // a value that the paper prints
 	PaperFormula Origin = "paper_formula" // the value of a formula of the paper
 	Derived      Origin = "derived"       // our own derivation
+	Measured     Origin = "measured"      // our measurement of the real library
 )
 
 // IndependentSource is where the targets called independent come from.
@@ -46,6 +46,7 @@ const fromMemory = "quoted from memory, not checked against the paper"
 func (o Origin) words() string {
 	return map[Origin]string{
 		Published: "published value", PaperFormula: "formula of the paper", Derived: "our own derivation",
+		Measured: "measured on the real library",
 	}[o]
 }
 
@@ -53,17 +54,20 @@ func (o Origin) words() string {
 // 16.79±.06 is half the margin, and that of 11 to 13 is half the range.
 func printed(text string) *Reference {
 	value, margin, _ := strings.Cut(text, "±")
-	low, high, isRange := strings.Cut(value, " to ")
-	if !isRange {
-		high = low
-	}
-	_, decimals, _ := strings.Cut(low, ".")
-	r := &Reference{Text: value, Value: (parseNumber(low) + parseNumber(high)) / 2}
-	r.StdErr = max(0.5*math.Pow10(-len(decimals)), (parseNumber(high)-parseNumber(low))/2)
+	low, high := printedRange(value)
+	_, decimals, _ := strings.Cut(strings.Fields(value)[0], ".")
+	r := &Reference{Text: value, Value: (low + high) / 2}
+	r.StdErr = max(0.5*math.Pow10(-len(decimals)), (high-low)/2)
 	if margin != "" {
 		r.StdErr = max(r.StdErr, parseNumber(margin)/2)
 	}
 	return r
+}
+
+// printedRange reads a range like 11 to 13, or one number for both ends.
+func printedRange(text string) (low, high float64) {
+	first, last, _ := strings.Cut(text, " to ")
+	return parseNumber(first), parseNumber(cmp.Or(last, first))
 }
 
 // computed returns the value of a formula as a reference. It has no error.
@@ -101,6 +105,10 @@ type figure struct {
 	Independent *Reference `json:"independent"`       // from IndependentSource; nil: none
 	// Bounds, unless nil, decide instead of the standard errors: the mean must lie between them.
 	Bounds *[2]float64 `json:"bounds,omitempty"`
+	// Tolerance is what Bounds add to the target, such as "±8%", if the target comes with one.
+	Tolerance string `json:"tolerance,omitempty"`
+
+	hasOwnTolerance bool // the function target has made the figure
 
 	label        string  // names the quantity in text and plots; "": Quantity does
 	maxDeviation float64 // from the paper; 0 means MaxDeviation
@@ -112,6 +120,9 @@ type figure struct {
 }
 
 func (f figure) name() string { return cmp.Or(f.label, f.Quantity) }
+
+// firstTarget returns the target that targetKind describes.
+func (f figure) firstTarget() *Reference { return cmp.Or(f.Paper, f.Independent) }
 
 func (f figure) labeled(label string) figure {
 	f.label = label
@@ -147,16 +158,17 @@ const (
 type Row struct {
 	Case string `json:"case"`
 	figure
-	Mean      float64  `json:"mean"`
-	StdErr    *float64 `json:"stderr"` // of the mean; nil: not known
-	Runs      int      `json:"runs"`   // number of runs that have the figure
-	Deviation *float64 `json:"deviation"`
-	FromOther *float64 `json:"deviation_from_independent"`
-	Exact     bool     `json:"exact"` // it must be equal in every run
-	MustAgree bool     `json:"gated"` // a difference is a failure
-	Verdict   Verdict  `json:"verdict"`
-	Failed    bool     `json:"failed"` // it differs without a known reason
-	Note      string   `json:"note,omitempty"`
+	Kind      TargetKind `json:"target_kind"`
+	Mean      float64    `json:"mean"`
+	StdErr    *float64   `json:"stderr"` // of the mean; nil: not known
+	Runs      int        `json:"runs"`   // number of runs that have the figure
+	Deviation *float64   `json:"deviation"`
+	FromOther *float64   `json:"deviation_from_independent"`
+	Exact     bool       `json:"exact"` // it must be equal in every run
+	MustAgree bool       `json:"gated"` // a difference is a failure
+	Verdict   Verdict    `json:"verdict"`
+	Failed    bool       `json:"failed"` // it differs without a known reason
+	Note      string     `json:"note,omitempty"`
 }
 
 // row compares the runs with the references of a figure.
@@ -180,7 +192,7 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 		return Row{}, fmt.Errorf("no run has a value for %s", f.Quantity)
 	}
 	mean := experiment.StatOf(ours)
-	r := Row{figure: f, Mean: mean.Mean, Runs: len(ours), Exact: f.equals != "",
+	r := Row{figure: f, Kind: f.targetKind(), Mean: mean.Mean, Runs: len(ours), Exact: f.equals != "",
 		MustAgree: f.explanation == "" || f.Independent != nil, Verdict: Agrees, Note: f.note}
 	if mean.SD != nil && *mean.SD > 0 { // 0 would mean no error, but another run may have another value
 		r.StdErr = new(*mean.SD / math.Sqrt(float64(len(ours))))
@@ -197,7 +209,8 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 		r.Note = fmt.Sprintf("every run must match exactly, but %d of %d differ", differing, r.Runs)
 	case f.Bounds != nil:
 		if nearest := min(max(r.Mean, f.Bounds[0]), f.Bounds[1]); !experiment.NearlyEqual(r.Mean, nearest) {
-			r.Verdict, r.Failed = Differs, true
+			r.Verdict, r.Failed = Differs, r.MustAgree
+			r.Note = cmp.Or(f.explanation, f.note)
 		}
 	case r.StdErr == nil || r.Runs < FewestRuns:
 		r.Verdict = Unjudged
@@ -226,7 +239,7 @@ func (r *Row) compare() {
 
 func writeRows(p text.Page, rows []Row) {
 	var t text.Table
-	var notes []string
+	var notes footnotes
 	hasFirst := slices.ContainsFunc(rows, func(r Row) bool { return r.Paper != nil })
 	hasIndependent := slices.ContainsFunc(rows, func(r Row) bool { return r.Independent != nil })
 	addRow := func(quantity, first, independent, ours, verdict string) {
@@ -239,23 +252,7 @@ func writeRows(p text.Page, rows []Row) {
 		if i == 0 || row.Case != rows[i-1].Case {
 			t.Row(row.Case)
 		}
-		verdict := string(row.Verdict)
-		if row.Failed {
-			verdict += "!"
-		}
-		formula := row.Formula
-		if formula != "" {
-			formula = row.Origin.words() + ": " + formula
-		}
-		for _, note := range []string{formula, row.boundsText(), row.Note} {
-			if note == "" {
-				continue
-			}
-			if !slices.Contains(notes, note) {
-				notes = append(notes, note)
-			}
-			verdict += fmt.Sprintf(" [%d]", slices.Index(notes, note)+1)
-		}
+		verdict := row.verdictText() + notes.add(row.formulaText(), row.boundsText(), row.Note)
 		addRow("  "+row.name(), referenceText(row.Paper, row.Deviation, row.Exact),
 			referenceText(row.Independent, row.FromOther, false), measuredText(row), verdict)
 	}
@@ -267,9 +264,36 @@ func writeRows(p text.Page, rows []Row) {
 		p.Paragraph("±: one standard error; (+0.7): our result is 0.7 combined standard errors above " +
 			"the target")
 	}
-	for i, note := range notes {
+	notes.write(p)
+}
+
+// footnotes are the numbered notes below a table.
+type footnotes []string
+
+// add adds the notes that are new and not empty, and returns their marks: " [1] [3]".
+func (f *footnotes) add(notes ...string) (marks string) {
+	for _, note := range notes {
+		if note == "" {
+			continue
+		}
+		if !slices.Contains(*f, note) {
+			*f = append(*f, note)
+		}
+		marks += fmt.Sprintf(" [%d]", slices.Index(*f, note)+1)
+	}
+	return marks
+}
+
+func (f *footnotes) write(p text.Page) {
+	for i, note := range *f {
 		p.Paragraph(fmt.Sprintf("[%d] %s", i+1, note))
 	}
+}
+
+func (r Row) verdictText() string { return string(r.Verdict) + pick(r.Failed, "!", "") }
+
+func (f figure) formulaText() string {
+	return pick(f.Formula == "", "", f.Origin.words()+": "+f.Formula)
 }
 
 func (f figure) boundsText() string {
@@ -308,51 +332,4 @@ func measuredText(r Row) string {
 	const digits = 2 // of the error
 	decimals := max(0, digits-1-int(math.Floor(math.Log10(*r.StdErr))))
 	return fmt.Sprintf("%.*f ±%.*f", decimals, r.Mean, decimals, *r.StdErr)
-}
-
-// Chart divides our figures by their targets. Where a bar reaches the line at 1, the two agree.
-func (r Result) Chart() render.Chart {
-	ours := render.Series{Name: fmt.Sprintf("ours, ±%d combined standard errors", MaxDeviation), Apart: true}
-	var names []string
-	for _, row := range slices.Backward(r.Rows) { // the first row is at the top
-		theirs := cmp.Or(row.Paper, row.Independent)
-		ratio, margin := row.Mean/theirs.Value, 0.0
-		if row.Mean == theirs.Value || theirs.Value == 0 && !row.Failed {
-			ratio = 1 // also if both are 0
-		}
-		if row.Verdict != Unjudged && !row.Exact && row.StdErr != nil && theirs.Value != 0 {
-			margin = (MaxDeviation*math.Hypot(*row.StdErr, theirs.StdErr) + row.tolerance) / theirs.Value
-		}
-		names = append(names,
-			fmt.Sprintf("%s, %s: %s, ours %s", row.Case, row.name(), theirs.Text, measuredText(row)))
-		ours.X, ours.Y = append(ours.X, ratio), append(ours.Y, float64(len(names)))
-		ours.Low, ours.High = append(ours.Low, max(0, ratio-margin)), append(ours.High, ratio+margin)
-	}
-	label := "our result divided by the target"
-	if !slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Paper != nil }) {
-		label += " (not from a published table)"
-	}
-	return render.Chart{
-		Title:    strings.ToUpper(r.Title[:1]) + r.Title[1:],
-		Subtitle: text.Amount(r.Runs, "run") + ", " + r.Source,
-		Caption: fmt.Sprintf("Dots show our means divided by their targets. Bars show ±%d combined standard "+
-			"errors, plus the tolerance of an asymptotic formula; exact results have none.", MaxDeviation),
-		Series: append([]render.Series{ours}, r.targetLines()...),
-		X:      render.Axis{Label: label}, Y: render.Axis{Names: names},
-	}
-}
-
-// targetLines returns the line at 1 of Chart, as one series for each origin of targets.
-func (r Result) targetLines() (lines []render.Series) {
-	for i, row := range r.Rows {
-		name := "target: " + cmp.Or(row.Origin.words(), "from "+IndependentSource)
-		k := slices.IndexFunc(lines, func(s render.Series) bool { return s.Name == name })
-		if k < 0 {
-			k, lines = len(lines), append(lines, render.Series{Name: name})
-		}
-		y := float64(len(r.Rows) - i)
-		lines[k].X = append(lines[k].X, 1, 1, math.NaN()) // NaN leaves a gap
-		lines[k].Y = append(lines[k].Y, y+0.5, y-0.5, math.NaN())
-	}
-	return lines
 }
