@@ -144,7 +144,14 @@ func (s *Scenario) setFaults(setup *Setup, p Point) error {
 		}
 		setup.Faults = append(setup.Faults, f)
 	}
-	return problem.AsUsage(setup.Faults.Validate(setup.Topology.N))
+	if err := setup.Faults.Validate(setup.Topology.N); err != nil {
+		return problem.AsUsage(err)
+	}
+	if !setup.Faults.LeavesHonest(setup.Topology.N) {
+		return problem.Usagef("the faults make every node Byzantine, but metrics count only honest nodes").
+			WithHint("name fewer nodes, or write 100%, which spares the origin")
+	}
+	return nil
 }
 
 // faults lists the faults of all points, as --fault takes them: with their lists and ranges.

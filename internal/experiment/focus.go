@@ -80,7 +80,8 @@ func (r *Report) columns() []sim.Metric {
 	}
 	names := r.design.leadingMetrics()
 	if r.hasMetric("coverage") {
-		names = append(names, "coverage", "traffic", "t_avg", "t_last", "variance_factor", "relative_error")
+		names = append(names, "coverage", "changed_delivered", "changed_held", "traffic", "t_avg", "t_last",
+			"variance_factor", "relative_error")
 	} else {
 		names = append(names, "end_time", "variance_factor", "relative_error")
 		if r.design.anyPoint(func(p designPoint) bool { return !p.onlyRunsMembership() }) {
@@ -136,7 +137,9 @@ func (r *Report) mainMetricOfWork() string {
 		return "agreement"
 	case d.anyPoint(designPoint.writes):
 		return "t_agree"
-	case byFault && r.anyStat("coverage", isIncomplete):
+	case r.anyStat("changed_delivered", func(s *Stat) bool { return s.Max > 0 }):
+		return "changed_delivered"
+	case (byFault || d.figure.x == "subscribers") && r.anyStat("coverage", isIncomplete):
 		return "coverage" // t_last would fall as fewer nodes are reached
 	case d.anyPoint(designPoint.publishes):
 		return "t_last"

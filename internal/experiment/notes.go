@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/fault"
 	"gossip/internal/text"
 )
 
@@ -28,9 +29,13 @@ func (d *Design) noteWorkload(p designPoint) {
 	case isIdle && s.Until == 0 && len(s.Faults) == 0:
 		d.addNote("without messages or faults, a run ends almost at once; set its length with --until")
 	}
+	if p.writes() && s.Faults.Has(fault.Corrupt) {
+		d.addNote("corrupt changes the texts of messages; its nodes pass on the shared state unchanged")
+	}
 	n := s.Topology.N
 	if drawn := s.Faults.LargestDraw(n); drawn > 0 && s.Load.Count+len(s.Writes) > 1 {
-		count := len(origins(s.Load.Messages(n, d.scenario.Seed.Value), s.Writes))
+		messages, _, _ := s.workload(n, d.scenario.Seed.Value) // the faults are valid
+		count := len(origins(messages, s.Writes))
 		if count > 1 && count+drawn > n {
 			d.addNote("the faults cannot spare every origin, because too few other nodes are left; " +
 				"the results include messages and writes of faulty nodes")

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -162,6 +163,15 @@ func quantities() []*quantity {
 			usage: "relay `limit` of protocol flood: how many times a node may forward a message to each " +
 				"peer (default 1)",
 			apply: func(s *Setup, v Value) { s.Load.Relays = v.Int() }},
+		{flag: "subscribers", class: spreading, domain: Between(Share, "0.000001", "1"),
+			usage: "`fraction` of the nodes that subscribe to the topic of the messages, like 10%; the origins " +
+				"are among them, and metrics count only them (default: all)",
+			apply: func(s *Setup, v Value) {
+				s.Load.Subscribers, s.Load.Topic = v.Number, cmp.Or(s.Load.Topic, DefaultTopic)
+			}},
+		{flag: "topic", class: spreading, domain: Domain{noun: "a topic", canonical: canonicalTopic},
+			usage: "`name` of the topic of the messages (default: none, or " + DefaultTopic + " with --subscribers)",
+			apply: func(s *Setup, v Value) { s.Load.Topic = v.Text }},
 		{flag: "error", class: aggregating, domain: chance,
 			usage: "relative `tolerance` for aggregation: a run has converged when every estimate is this " +
 				"close to the true mean (default 1e-6)",
@@ -204,6 +214,8 @@ func canonicalLatency(text string) (string, error) {
 	latency, err := fault.ParseLatency(text)
 	return latency.String(), err
 }
+
+func canonicalTopic(name string) (string, error) { return name, gossip.CheckTopic(name) }
 
 func canonicalMembership(text string) (string, error) {
 	info, err := catalog.LookupMembership(text)

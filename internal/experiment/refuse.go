@@ -120,7 +120,7 @@ func noContactsError(flag string, protocol *gossip.Protocol) error {
 
 // canHave reports whether runs of the point can have a value of a metric.
 func (p *designPoint) canHave(m sim.Metric) bool {
-	if p.lacksMessagesFor(m) {
+	if p.lacksMessagesFor(m) || p.lacksCorruptionFor(m) {
 		return false
 	}
 	if m.NeedsWrites() {
@@ -141,13 +141,18 @@ func (p *designPoint) lacksMessagesFor(m sim.Metric) bool {
 	return given && count.Int() == 0 && m.NeedsMessages()
 }
 
+func (p *designPoint) lacksCorruptionFor(m sim.Metric) bool {
+	return m.NeedsCorruption() && !p.Setup.Faults.Has(fault.Corrupt)
+}
+
 func (p *designPoint) lacksZonesFor(m sim.Metric) bool {
 	return m.NeedsZones() && !p.Setup.Topology.HasZones()
 }
 
 // tooManyNodesFor reports whether the point could have a metric if it had fewer nodes.
 func (p *designPoint) tooManyNodesFor(m sim.Metric) bool {
-	return !p.canHave(m) && !p.lacksZonesFor(m) && m.Possible(p.Setup.Protocol.Info(), 1)
+	return !p.canHave(m) && !p.lacksZonesFor(m) && !p.lacksCorruptionFor(m) &&
+		m.Possible(p.Setup.Protocol.Info(), 1)
 }
 
 // CheckMetrics refuses metrics that no run can have, and notes those that some points cannot have.
@@ -210,6 +215,9 @@ func (d *Design) addNote(note string) {
 func (p *designPoint) metricError(what string, m sim.Metric) error {
 	err := meaninglessError(what, p.Setup.Protocol)
 	switch {
+	case p.lacksCorruptionFor(m) && !p.aggregates():
+		return problem.Usagef("%s needs nodes that change texts", what).
+			WithHint("omit it, or add --fault 'corrupt 10%'")
 	case m.Owner() != "":
 		return problem.Usagef("%s is measured only by %s", what, m.Owner()).
 			WithHint("omit it, or add --" + m.Owner())

@@ -60,12 +60,16 @@ type Load struct {
 	Round    time.Duration // messages are published at multiples of it; 0: at any time
 	Size     int           // bytes of each text; 0: as short as it can be
 	Relays   int           // relay limit; 0 means 1
+
+	Topic       string  // "" is none
+	Subscribers float64 // fraction of the nodes that subscribe to Topic; 0 means all
 }
 
 // Origins and values have random generators of their own, so that a change of one does not change the other.
 const (
 	originDraws = iota + 1
 	valueDraws
+	subscriberDraws
 )
 
 // Config returns the run with this seed. Several goroutines may call it at once.
@@ -77,9 +81,12 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 	n := graph.Len()
 	cfg := sim.Config{
 		Graph: graph, Protocol: s.Protocol, Seed: seed, Network: s.Network, Rounds: s.Rounds,
-		Messages: s.Load.Messages(n, seed), Warmup: s.Load.Warmup, Values: s.Values.ForNodes(n, seed),
+		Topic: s.Load.Topic, Warmup: s.Load.Warmup, Values: s.Values.ForNodes(n, seed),
 		Error: s.Error, Until: s.Until, Curve: s.Curve, Zones: topology.ZonesOf(s.Topology, graph),
-		Settle: s.Settle, Writes: s.Writes,
+		Settle: s.Settle, Writes: s.Writes, CountChanged: s.Faults.Has(fault.Corrupt),
+	}
+	if cfg.Messages, cfg.Subscribers, err = s.workload(n, seed); err != nil {
+		return cfg, err
 	}
 	if cfg.Network.Uploads, err = s.Upload.Assign(n, seed); err != nil {
 		return cfg, err

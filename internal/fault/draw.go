@@ -87,6 +87,7 @@ const (
 	anyone candidates = iota // all nodes by name, but draws take only living ones
 	living
 	crashed
+	liveOrCrashed
 )
 
 // seedSalt keeps these random numbers apart from others that are derived from the same seed.
@@ -123,11 +124,16 @@ func (net *network) pick(s Nodes, from candidates) []int {
 		ids = Nodes{Ranges: []Range{{1, net.size}}}.ids()
 	}
 	ids = slices.DeleteFunc(ids, func(id int) bool {
-		isCandidate := from == anyone || net.isDown(id) == (from == crashed)
+		isCandidate := from == anyone || net.isAmong(id, from)
 		return !isCandidate || s.Which == Rest && net.taken[id-1]
 	})
 	net.take(ids)
 	return ids
+}
+
+// isAmong reports whether a draw can take a node.
+func (net *network) isAmong(id int, from candidates) bool {
+	return from == liveOrCrashed || net.isDown(id) == (from == crashed)
 }
 
 func (net *network) isDown(id int) bool { return net.down[id-1] > 0 }
@@ -143,12 +149,15 @@ func (net *network) take(ids []int) {
 // in which it draws does not depend on how many it needs, so a larger draw contains a smaller one.
 func (net *network) draw(s Nodes, from candidates) []int {
 	total := net.alive
-	if from == crashed {
+	switch from {
+	case crashed:
 		total = net.size - net.alive
+	case liveOrCrashed:
+		total = net.size
 	}
 	ids := make([]int, 0, total)
 	for id := 1; id <= net.size; id++ {
-		if net.isDown(id) == (from == crashed) && !net.taken[id-1] {
+		if net.isAmong(id, from) && !net.taken[id-1] {
 			ids = append(ids, id)
 		}
 	}

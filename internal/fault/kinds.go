@@ -28,12 +28,13 @@ type Kind struct {
 	Examples []string // in durations
 	Timed    bool     // it only changes how long things take, so it has no effect in the synchronous model
 
-	aliases   []string // not accepted, but the error then suggests this kind
-	separator string   // between its choices of nodes: arrow or bar; "" if it has only one
-	hasFactor bool
-	crashes   bool   // it ends nodes
-	repeats   bool   // it has a time behind "every", and changes is called for each beat
-	end       string // the word before its end: keyFor after "at", keyTo after "from", or "" if it has none
+	aliases     []string // not accepted, but the error then suggests this kind
+	separator   string   // between its choices of nodes: arrow or bar; "" if it has only one
+	hasFactor   bool
+	crashes     bool   // it ends nodes
+	isByzantine bool   // it makes nodes misbehave
+	repeats     bool   // it has a time behind "every", and changes is called for each beat
+	end         string // the word before its end: keyFor after "at", keyTo after "from", or "" if it has none
 
 	// check refuses a fault that is impossible in a network of n nodes. It may be nil.
 	check func(f Fault, n int) error
@@ -53,23 +54,26 @@ type ChangeKind uint8
 
 // The changes that a driver has to make. Nodes, Others, Groups, Factor and Number are fields of Change.
 const (
-	Down     ChangeKind = iota + 1 // Nodes end without a word
-	Up                             // Nodes that ended begin anew, empty
-	Split                          // links between Groups break; the nodes in no group are one more group
-	SplitEnd                       // the Split with the same Number is over
-	Cut                            // nothing gets from Nodes to Others any more, and no node notices
-	CutEnd                         // the Cut with the same Number is over; its links are made anew
-	Slow                           // packets from and to Nodes take Factor times as long
-	SlowEnd                        // the Slow with the same Number is over
-	Reset                          // all links of Nodes break, lose what is on its way, and come up at once
-	Pause                          // Nodes stand still, and packets to them wait; a crash ends it
-	Resume                         // the Pause with the same Number is over; others may still hold Nodes
+	Down       ChangeKind = iota + 1 // Nodes end without a word
+	Up                               // Nodes that ended begin anew, empty
+	Split                            // links between Groups break; the nodes in no group are one more group
+	SplitEnd                         // the Split with the same Number is over
+	Cut                              // nothing gets from Nodes to Others any more, and no node notices
+	CutEnd                           // the Cut with the same Number is over; its links are made anew
+	Slow                             // packets from and to Nodes take Factor times as long
+	SlowEnd                          // the Slow with the same Number is over
+	Reset                            // all links of Nodes break, lose what is on its way, and come up at once
+	Pause                            // Nodes stand still, and packets to them wait; a crash ends it
+	Resume                           // the Pause with the same Number is over; others may still hold Nodes
+	Drop                             // Nodes have the conduct gossip.Drops, also after a restart
+	Corrupt                          // Nodes have the conduct gossip.Corrupts, also after a restart
+	ConductEnd                       // the Drop or Corrupt with the same Number is over
 )
 
 // Fault returns the name of the kind of fault that begins with such a change.
 func (k ChangeKind) Fault() string {
 	return [...]string{Down: "crash", Up: "restart", Split: "partition", Cut: "cut", Slow: "slow",
-		Reset: "reset", Pause: "pause"}[k]
+		Reset: "reset", Pause: "pause", Drop: "drop", Corrupt: "corrupt"}[k]
 }
 
 // Kinds returns the table of faults, in the order of the help. The caller owns it.
@@ -138,7 +142,7 @@ func Kinds() []Kind {
 				"direction still works. After the arrow, \"rest\" means all nodes that are " +
 				"not in the first set.",
 			Examples:  []string{"cut 1,2 -> 3,4 from 1s to 2s", "cut 10% -> all from 1s to 4s"},
-			aliases:   []string{"block", "drop", "sever", "mute", "blackhole"},
+			aliases:   []string{"block", "sever", "mute", "blackhole"},
 			separator: arrow,
 			end:       keyTo,
 			check:     checkCut,
@@ -162,6 +166,28 @@ func Kinds() []Kind {
 			Examples: []string{"reset 5% at 1s"},
 			aliases:  []string{"break", "disconnect", "reconnect", "flap"},
 			changes:  reset,
+		},
+		{
+			Name:     "drop",
+			Synopsis: "drop NODES [from TIME] [to TIME]",
+			Doc: "The nodes are Byzantine: they answer probes and store what they receive, but neither " +
+				"forward nor announce the messages of other nodes. Metrics count only the honest nodes.",
+			Examples:    []string{"drop 30% from 1s to 5s"},
+			aliases:     []string{"byzantine", "censor", "withhold", "selfish", "droppers"},
+			isByzantine: true,
+			end:         keyTo,
+			changes:     drop,
+		},
+		{
+			Name:     "corrupt",
+			Synopsis: "corrupt NODES [from TIME] [to TIME]",
+			Doc: "The nodes are Byzantine: they forward the messages of other nodes with a changed, " +
+				"shorter text. Metrics count only the honest nodes.",
+			Examples:    []string{"corrupt 10% from 1s to 5s"},
+			aliases:     []string{"lie", "liar", "forge", "tamper", "modify", "change"},
+			isByzantine: true,
+			end:         keyTo,
+			changes:     corrupt,
 		},
 	}
 }

@@ -12,6 +12,9 @@ import (
 // current Step, and the memory blocks of their paths and arrivals. A block stays in memory as long as any part
 // of it is in use. A real node has an Arena of its own.
 type Arena struct {
+	hasByzantine bool // some node had a SetConduct event
+	forger       forger
+
 	cfg           ArenaConfig
 	newBehavior   func() Behavior
 	newMembership func(contacts Peers) Membership // nil if the peers are fixed

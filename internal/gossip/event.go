@@ -26,6 +26,7 @@ const (
 	Subscribe                         // a client subscribed the node to Event.Topic
 	Unsubscribe                       // a client ended the subscription to Event.Topic
 	Preview                           // Event.Packet has arrived, but Receive is delayed; see Node.Previews
+	SetConduct                        // a fault gives the node Event.Conduct; it may come before Join and Start
 
 	// Only with a membership:
 	Join       // enter the network through the contacts; it comes before all other events
@@ -35,16 +36,17 @@ const (
 
 // Event is one thing that happened to a node. Only the fields that its kind needs are set.
 type Event struct {
-	Kind   EventKind
-	Relays uint8 // Publish: the relay limit, 1 to MaxRelays
-	Timer  Timer
-	IsLate bool // Join: the network has run without this node, so contacts may be dead
-	Peer   NodeID
-	Packet *Packet // Receive and Preview: the node may change it, and does not keep it after the Step
-	Text   string  // Publish: UTF-8, not empty
-	Topic  string  // Publish: may be empty; Subscribe and Unsubscribe
-	Write  *crdt.Write
-	Amount float64
+	Kind    EventKind
+	Relays  uint8 // Publish: the relay limit, 1 to MaxRelays
+	Timer   Timer
+	Conduct Conduct
+	IsLate  bool // Join: the network has run without this node, so contacts may be dead
+	Peer    NodeID
+	Packet  *Packet // Receive and Preview: the node may change it, and does not keep it after the Step
+	Text    string  // Publish: UTF-8, not empty
+	Topic   string  // Publish: may be empty; Subscribe and Unsubscribe
+	Write   *crdt.Write
+	Amount  float64
 }
 
 // ActionKind says what a driver has to do.

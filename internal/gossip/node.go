@@ -61,7 +61,8 @@ type extras struct {
 	sessions sessions
 	state    *sharedState // nil without shared state
 	linger   *lingering   // nil if packets are sent at once
-	topics   []string     // to which the node subscribes, ascending
+	conduct  Conduct
+	topics   []string // to which the node subscribes, ascending
 }
 
 // New returns a node without messages. The node assumes that the links to all its peers are up.
@@ -116,7 +117,7 @@ func (n *Node) HandedOn() bool {
 
 // Active reports whether the node will still send something that may be new to another node, even if nothing
 // arrives. The network is quiet when no node is active, no packet is in flight and no timer is set.
-func (n *Node) Active() bool { return n.holdsMessages() || n.behavior.Active() }
+func (n *Node) Active() bool { return n.holdsMessages() || n.behavior.Active() && n.mayStillSpread() }
 
 // Pushes reports whether the node sends messages without being asked. These arrive even if the way back is
 // cut.

@@ -184,7 +184,8 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 	r.answer(p)
 	n.sendRepairs(from, r)
 	a.idleReplies++
-	if len(r.send) > 0 {
+	hasSent := len(r.send) > 0 && n.Conduct() == Honest // what a Byzantine node sends may never arrive
+	if hasSent {
 		a.peerLacked, a.idleReplies = true, 0
 	}
 	if a.idleReplies > maxIdleReplies(n.store.Len()) {
@@ -197,7 +198,7 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 		n.sendSync(*a, false, r)
 		return
 	}
-	if a.leave && len(r.send) > 0 { // check again: a full outbox may have dropped them
+	if a.leave && hasSent { // check again: a full outbox may have dropped them
 		s.start(n, *a)
 		return
 	}

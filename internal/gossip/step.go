@@ -22,6 +22,9 @@ func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, er
 	if n.lingers && err == nil {
 		n.extras.linger.afterEvent(n, &ev, len(actions))
 	}
+	if n.Conduct() != Honest {
+		n.misbehave(len(actions))
+	}
 	if n.hasMembership && err == nil {
 		if m, ok := n.peers.(TrafficObserver); ok {
 			m.AfterEvent(MemberEnv{n.env()}, ev, arena.actions[len(actions):])
@@ -101,6 +104,8 @@ func (n *Node) handle(ev *Event) error {
 		return n.addInput(ev.Amount)
 	case Subscribe, Unsubscribe:
 		return n.setSubscription(ev.Topic, ev.Kind == Subscribe)
+	case SetConduct:
+		return n.setConduct(ev.Conduct)
 	default:
 		return fmt.Errorf("unknown event kind %d", ev.Kind)
 	}

@@ -123,6 +123,11 @@ func faultEnds() map[fault.ChangeKind]fault.ChangeKind {
 // timeline returns the changes of the faults, and the time at which the network heals: the end of the workload,
 // or the last change if that is later. Faults without an end get one then.
 func (c *Config) timeline() (line fault.Timeline, healAt time.Duration, err error) {
+	if i := slices.IndexFunc(c.Faults, fault.Fault.IsByzantine); i >= 0 {
+		return nil, 0, problem.Usagef("fault %q: judge cannot make your program Byzantine, because it does not "+
+			"know which packets forward a value", c.Faults[i]).
+			WithHint("to silence nodes, use 'cut NODES -> all'; gossip simulate and gossip fault support drop and corrupt")
+	}
 	if err := c.Faults.Validate(c.Graph.Len()); err != nil {
 		return nil, 0, problem.AsUsage(err)
 	}

@@ -67,7 +67,7 @@ func (s *simulation) stuck() bool {
 		for k := range peers.Len() {
 			j := uint32(peers.At(k) - 1)
 			connected := s.reaches(uint32(i), j) && (node.Pushes() || s.reaches(j, uint32(i)))
-			if connected && lacksAny(s.nodes[j].Store(), node.Store()) {
+			if connected && node.HasNewsFor(&s.nodes[j]) {
 				return false
 			}
 		}
@@ -120,7 +120,7 @@ func stuckInParts[T comparable](s *simulation, holdings func(node int) T) bool {
 	parts := make(map[string]T)
 	var groups []byte
 	for i := range s.nodes {
-		if s.faults.silent(uint32(i)) {
+		if s.faults.silent(uint32(i)) || !s.audience.counts(uint32(i)) {
 			continue
 		}
 		groups = groups[:0]
@@ -139,14 +139,4 @@ func stuckInParts[T comparable](s *simulation, holdings func(node int) T) bool {
 		}
 	}
 	return true
-}
-
-// lacksAny reports whether store lacks a message of other.
-func lacksAny(store, other *gossip.Store) bool {
-	for k := range other.Len() {
-		if _, found := store.Find(other.At(k).Message.Key); !found {
-			return true
-		}
-	}
-	return false
 }

@@ -130,7 +130,7 @@ func TestStormsThenCoverage(t *testing.T) {
 				}
 				require.NotEqual(t, Expired, r.End, again)
 				for i, x := range w.sim.tally.messages {
-					if x.accepted && x.holders > 0 {
+					if x.original != nil && x.holders > 0 {
 						require.Equal(t, n, x.holders, "message %d of %s", i+1, again)
 					}
 				}

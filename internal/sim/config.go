@@ -3,6 +3,7 @@ package sim
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"gossip/internal/fault"
@@ -24,6 +25,11 @@ type Config struct {
 
 	Messages []Message      // ascending by At; none for aggregation
 	Faults   fault.Timeline // ascending by At; with node ids 1 to n
+
+	Topic       string // of all messages; "" is none
+	Subscribers []int  // the IDs of the nodes that subscribe to Topic, ascending; nil means all
+	// CountChanged measures changed texts even if no fault changes one, as at the first point of a sweep.
+	CountChanged bool
 
 	Writes []Write       // to the shared state, in any order
 	Grace  time.Duration // see gossip.ArenaConfig
@@ -167,6 +173,9 @@ func (c Config) Validate() error {
 			return fmt.Errorf("write %d: %w", i+1, err)
 		}
 	}
+	if err := c.validateTopic(); err != nil {
+		return err
+	}
 	if c.Warmup != 0 && (c.Warmup < 0 || c.Warmup >= len(c.Messages)) {
 		return fmt.Errorf("cannot use %d of %d messages for the warm-up", c.Warmup, len(c.Messages))
 	}
@@ -180,6 +189,23 @@ func (c Config) Validate() error {
 		return errors.New("the error bound, time limit and settle time cannot be negative")
 	}
 	return c.Network.validate(c.Rounds)
+}
+
+func (c Config) validateTopic() error {
+	for _, id := range c.Subscribers {
+		if id < 1 || id > c.Graph.Len() {
+			return fmt.Errorf("node %d subscribes, but node IDs range from 1 to %d", id, c.Graph.Len())
+		}
+	}
+	for i, m := range c.Messages {
+		if _, subscribes := slices.BinarySearch(c.Subscribers, m.Origin); !subscribes && c.Subscribers != nil {
+			return fmt.Errorf("message %d originates at node %d, which does not subscribe", i+1, m.Origin)
+		}
+	}
+	if c.Topic == "" && c.Subscribers == nil {
+		return nil
+	}
+	return gossip.CheckTopic(c.Topic)
 }
 
 func (n Network) validate(r Rounds) error {

@@ -86,7 +86,7 @@ func (e *estimates) noteVariance(s *simulation) {
 // allSettled reports whether no estimate changes any more. Isolated nodes count as settled.
 func (e *estimates) allSettled(s *simulation) bool {
 	for i := range s.nodes {
-		if !s.faults.down(uint32(i)) && !s.nodes[i].Settled() && !s.isolated(i) {
+		if s.isLiveHonest(i) && !s.nodes[i].Settled() && !s.isolated(i) {
 			return false
 		}
 	}
@@ -95,14 +95,25 @@ func (e *estimates) allSettled(s *simulation) bool {
 
 // isolated reports whether faults or loss keep a node from reaching any peer.
 func (s *simulation) isolated(i int) bool {
-	return (s.faults.dead != nil || s.links.loss >= certain) && !s.reachesAny(i)
+	return (s.faults.dead != nil || s.links.loss >= certain) && !s.reachesAny(i) || s.isAmongDroppers(i)
+}
+
+// isAmongDroppers reports whether all peers that a node reaches drop, so that it hears of no value.
+func (s *simulation) isAmongDroppers(i int) bool {
+	peers := s.nodes[i].Peers()
+	for k := range peers.Len() {
+		if j := uint32(peers.At(k) - 1); !s.audience.isDropping(j) && s.reaches(uint32(i), j) {
+			return false
+		}
+	}
+	return s.audience.byzantine != nil
 }
 
 // withinError reports whether all estimates are as exact as Config.Error demands.
 func (e *estimates) withinError(s *simulation) bool {
 	bound := s.cfg.Error * e.scale
 	for i := range s.nodes {
-		if s.faults.down(uint32(i)) {
+		if !s.isLiveHonest(i) {
 			continue
 		}
 		estimate, ok := s.nodes[i].Estimate()
@@ -119,7 +130,7 @@ func (e *estimates) variance(s *simulation) float64 {
 	var sum, squares, count float64
 	for i := range s.nodes {
 		estimate, ok := s.nodes[i].Estimate()
-		if !ok || s.faults.down(uint32(i)) {
+		if !ok || !s.isLiveHonest(i) {
 			continue
 		}
 		distance := estimate - e.trueMean
@@ -149,6 +160,9 @@ func (e *estimates) setMetrics(s *simulation, r *Result) {
 			continue
 		}
 		held += s.nodes[i].SumWeight().Sum
+		if !s.isLiveHonest(i) {
+			continue
+		}
 		if estimate, ok := s.nodes[i].Estimate(); ok {
 			worst = max(worst, math.Abs(estimate-e.trueMean)/e.scale)
 		} else {

@@ -174,6 +174,8 @@ func (f *faults) apply(c *fault.Change) {
 		f.updateDelays()
 	case fault.Resume:
 		f.end(c)
+	case fault.Drop, fault.Corrupt, fault.ConductEnd:
+		f.sim.updateConducts(c)
 	}
 	f.sim.uplinks.followPauses()
 	waited := f.waiting
@@ -206,6 +208,7 @@ func (f *faults) crash(c *fault.Change) {
 		f.sim.tally.nodeEnded(i)
 		f.sim.active.note(i, false)
 		f.living--
+		f.sim.audience.addLiving(i, -1)
 		if f.sim.members.on {
 			f.sim.members.detection.Crashed(time.Duration(f.sim.now), id)
 		}
@@ -223,6 +226,7 @@ func (f *faults) restart(c *fault.Change) {
 	for _, id := range c.Nodes {
 		f.dead[id-1], f.startedAt[id-1] = false, f.breakCount
 		f.living++
+		f.sim.audience.addLiving(uint32(id-1), 1)
 	}
 	for _, id := range c.Nodes {
 		i := uint32(id - 1)
@@ -231,6 +235,7 @@ func (f *faults) restart(c *fault.Change) {
 			panic(err) // the same settings worked before
 		}
 		f.sim.tally.lostMass -= f.sim.nodes[i].SumWeight().Sum // a new node adds its value
+		f.sim.tellConduct(i)
 		if f.sim.members.on {
 			f.sim.members.detection.Restarted(id)
 			f.sim.step(i, gossip.Event{Kind: gossip.Join, IsLate: true})

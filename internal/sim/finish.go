@@ -30,8 +30,10 @@ func (s *simulation) setMetrics(r *Result) {
 	}
 	r.Set("lost", float64(t.lost))
 	busiest := uint32(0)
-	for _, load := range t.load {
-		busiest = max(busiest, load)
+	for i, load := range t.load {
+		if s.audience.isHonest(uint32(i)) {
+			busiest = max(busiest, load)
+		}
 	}
 	r.Set("max_load", float64(busiest))
 	s.estimates.setMetrics(s, r)
@@ -65,18 +67,22 @@ func (s *simulation) inUnits(ns float64) float64 { return ns / float64(s.timeUni
 func (s *simulation) setSpreadMetrics(r *Result) {
 	numbers, accepted := s.numberMeasuredMessages()
 	r.Set("accepted", float64(accepted))
-	if accepted == 0 || r.Living == 0 {
+	living := s.audience.living
+	if accepted == 0 || living == 0 {
 		return
 	}
-	measured := spread.NewTally(accepted, r.Living)
+	measured := spread.NewTally(accepted, living)
 	delays := s.addArrivals(measured, numbers)
 	for name, value := range measured.Metrics(s.timeUnit()) {
 		r.Set(name, value)
 	}
-	r.Set("traffic", spread.Traffic(s.tally.payload.packets, accepted, s.n))
+	r.Set("traffic", spread.Traffic(s.tally.payload.packets-s.tally.sentByOthers, accepted, s.audience.size))
+	if s.tally.countsChanged {
+		s.setChangedMetrics(r, numbers)
+	}
 	r.Hops = measured.Hops()
 	if s.cfg.Curve {
-		r.Curve = s.curve(delays, accepted*r.Living)
+		r.Curve = s.curve(delays, accepted*living)
 	}
 }
 
@@ -89,7 +95,7 @@ func (s *simulation) numberMeasuredMessages() (numbers []int, count int) {
 	numbers = make([]int, len(s.tally.messages))
 	for i, m := range s.tally.messages {
 		numbers[i] = notMeasured
-		if m.accepted && i >= s.cfg.Warmup {
+		if m.original != nil && i >= s.cfg.Warmup {
 			numbers[i] = count
 			count++
 		}
@@ -103,12 +109,9 @@ func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays 
 	t := &s.tally
 	crashedDeliveries := 0
 	for k, d := range t.log {
-		index := 0
-		if len(t.logMessages) > 0 {
-			index = int(t.logMessages[k])
-		}
+		index := t.messageOf(k)
 		switch {
-		case numbers[index] == notMeasured:
+		case numbers[index] == notMeasured, !s.audience.counts(d.node):
 		case t.stillHeld(k, d):
 			delay := d.at - t.messages[index].at
 			measured.AddDelivery(numbers[index], int(d.hop), time.Duration(delay))
@@ -122,6 +125,46 @@ func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays 
 	measured.AddCopies(int(t.arrived - t.arrivedAtDead))
 	measured.AddCrashed(int(t.arrivedAtDead), crashedDeliveries)
 	return delays
+}
+
+// messageOf returns the index of the message of the k-th delivery.
+func (t *tally) messageOf(k int) int {
+	if len(t.logMessages) == 0 {
+		return 0
+	}
+	return int(t.logMessages[k])
+}
+
+// setChangedMetrics sets the metrics of changed texts.
+func (s *simulation) setChangedMetrics(r *Result, numbers []int) {
+	t := &s.tally
+	var counts ChangedTexts
+	for k, d := range t.log {
+		if t.logChanged[k] && numbers[t.messageOf(k)] != notMeasured && s.audience.counts(d.node) &&
+			t.stillHeld(k, d) {
+			counts.Delivered++
+		}
+	}
+	for i, x := range t.messages {
+		if numbers[i] != notMeasured {
+			counts.Deliveries += x.holders
+			counts.Held += x.changed
+		}
+	}
+	counts.SetMetrics(r)
+}
+
+// ChangedTexts counts the deliveries at the live nodes that count, and those with a changed text.
+type ChangedTexts struct {
+	Deliveries int
+	Delivered  int // the text was changed when it was delivered
+	Held       int // it is at the end of the run
+}
+
+// SetMetrics sets changed_delivered and changed_held, unless there is no delivery.
+func (c ChangedTexts) SetMetrics(r *Result) {
+	r.Set("changed_delivered", float64(c.Delivered)/float64(c.Deliveries))
+	r.Set("changed_held", float64(c.Held)/float64(c.Deliveries))
 }
 
 func textOf(m *Message, index int) string {

@@ -40,6 +40,9 @@ func (m Metric) NeedsMessages() bool { return m.scope == spreading }
 // NeedsCrash reports whether only runs in which a node crashes have the metric.
 func (m Metric) NeedsCrash() bool { return strings.HasPrefix(m.Name, "detect_") }
 
+// NeedsCorruption reports whether only runs with a corrupt fault have the metric.
+func (m Metric) NeedsCorruption() bool { return strings.HasPrefix(m.Name, "changed_") }
+
 // NeedsWrites reports whether only runs with writes can have the metric.
 func (m Metric) NeedsWrites() bool { return m.scope == sharedState }
 
@@ -131,6 +134,12 @@ var metrics = [...]Metric{
 		"last delivery hop: the maximum hop count of any delivery at a live node"},
 	{"mean_hop", "hops", "mean hop count", common, spreading,
 		"mean hop count of the deliveries at live nodes, including the origin with 0 hops"},
+	{"changed_delivered", "fraction", "deliveries with a changed text", common, spreading,
+		"with a corrupt fault: fraction of the deliveries at live honest nodes in which the text was not that " +
+			"of the origin"},
+	{"changed_held", "fraction", "stored messages with a changed text", common, spreading,
+		"with a corrupt fault: fraction of the messages at live honest nodes that have a changed text at the " +
+			"end of the run; a shorter text replaces the original after its delivery"},
 	{"max_load", "packets", "packets at the busiest node", common, always,
 		"maximum number of packets that one node sent and received, including membership packets"},
 	{"lost", "packets", "packets lost", common, always,

@@ -84,10 +84,10 @@ var ratioMetrics = sync.OnceValue(func() (all []gossip.Metric) {
 	return slices.DeleteFunc(all, func(m gossip.Metric) bool { return m.Ratio[0] == "" })
 })
 
-// measurements yields what the live nodes measure.
+// measurements yields what the live nodes that count measure.
 func (s *simulation) measurements(yield func(map[string]float64) bool) {
 	for i := range s.nodes {
-		if !s.faults.down(uint32(i)) && !yield(s.nodes[i].Measurements()) {
+		if s.isLiveHonest(i) && s.audience.isSubscriber(uint32(i)) && !yield(s.nodes[i].Measurements()) {
 			return
 		}
 	}

@@ -129,7 +129,13 @@ func (s *simulation) isOver() bool {
 	}
 	unnoticedFault := len(s.faults.active) > 0 || s.faults.breakCount > 0 && !s.faults.standingLinks
 	neverRests := unnoticedFault || len(s.cfg.Writes) > 0
-	return neverRests && s.tally.copiesInFlight == 0 && s.tally.covered() && !s.copiesLinger()
+	return neverRests && s.tally.copiesInFlight == 0 && (s.tally.covered() || s.isCutOff()) && !s.copiesLinger()
+}
+
+// isCutOff reports whether the nodes that lack a message have waited long for it, behind nodes that do not pass
+// it on.
+func (s *simulation) isCutOff() bool {
+	return s.audience.isPartial && s.now >= s.active.nextCheck && s.stuck()
 }
 
 // copiesLinger reports whether a living node holds copies back. It is for protocols that only react.

@@ -27,6 +27,7 @@ type simulation struct {
 	uplinks       uplinks
 	processing    processing
 	faults        faults
+	audience      audience
 	tally         tally
 	carrier       carrier
 	actions       []gossip.Action
@@ -73,6 +74,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	s.uplinks.prepare(s)
 	s.processing.prepare(cfg.Network.Processing)
 	s.faults.prepare(s)
+	s.audience.prepare(cfg)
 	s.tally.prepare(s)
 	s.carrier = (*asyncCarrier)(s)
 	var acceptsContact func(gossip.NodeID) bool
@@ -88,7 +90,8 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	s.arena, err = gossip.NewArena(gossip.ArenaConfig{
 		MaxNodes: s.n, Protocol: cfg.Protocol, Rand: rand.New(s.nodeRandom), PathsKept: pathsKept(cfg, s.n),
 		AcceptsContact: acceptsContact, HuntLimit: cfg.Rounds.Hunt, Grace: cfg.Grace, Budget: cfg.Budget,
-		Dense: len(cfg.Writes) > 0 && isDense(cfg.Graph),
+		Dense:       len(cfg.Writes) > 0 && isDense(cfg.Graph),
+		IsByzantine: func(id gossip.NodeID) bool { return !s.audience.isHonest(uint32(id - 1)) },
 	})
 	if err != nil {
 		return err
@@ -137,6 +140,7 @@ func (s *simulation) create(i int) error {
 		value = s.cfg.Values[i]
 	}
 	node := gossip.NodeConfig{ID: gossip.NodeID(i + 1), Peers: s.contactsOf(i), Value: value}
+	node.Topics = s.audience.topicsOf(uint32(i))
 	return s.arena.Init(&s.nodes[i], node)
 }
 
@@ -179,6 +183,9 @@ func (s *simulation) step(i uint32, ev gossip.Event) {
 			s.send(i, uint32(a.Peer-1), &a.Packet)
 		case gossip.Deliver:
 			s.deliver(i, a)
+		case gossip.Replace:
+			s.tally.textReplaced(i, a.Packet.Message)
+			s.observe(Replaced, i, uint32(a.Peer-1), &a.Packet)
 		case gossip.SetTimer:
 			s.schedule(event{
 				at: int64(a.At - s.epoch), to: i, index: -1 - int32(a.Timer), breakCount: s.faults.breakCount,
@@ -286,7 +293,9 @@ func (s *simulation) publish(i uint32, index int) {
 	}
 	s.tally.beginPublish(index, s.now)
 	s.observe(Published, i, 0, nil)
-	s.step(i, gossip.Event{Kind: gossip.Publish, Text: textOf(m, index), Relays: max(m.Relays, 1)})
+	s.step(i, gossip.Event{
+		Kind: gossip.Publish, Text: textOf(m, index), Topic: s.cfg.Topic, Relays: max(m.Relays, 1),
+	})
 }
 
 type nodeTimer struct {
@@ -318,6 +327,10 @@ func (s *simulation) observe(kind RecordKind, node, peer uint32, p *gossip.Packe
 	}
 	if p != nil {
 		r.Packet = *p
+		r.IsChanged = s.tally.countsChanged && p.Kind.Payload() && s.tally.isChanged(p.Message)
+	}
+	if kind == ConductChanged {
+		r.Conduct = s.audience.conducts[node]
 	}
 	s.cfg.Observer.Observe(r)
 }

@@ -82,7 +82,7 @@ func (s *simulation) stateSpreads() bool {
 		return true
 	}
 	s.sharing.nextCheck = s.now + int64(100*time.Millisecond)
-	if _, agreeing := s.commonState(); agreeing == s.faults.living {
+	if _, agreeing := s.commonState(); agreeing == s.audience.liveHonest {
 		return false
 	}
 	last := max(s.sharing.lastChange, s.sharing.couldSpread)
@@ -112,7 +112,9 @@ func (s *simulation) peersDisagree() bool {
 			continue // the other end of the link finds it
 		}
 		for k := range peers.Len() {
-			if j := uint32(peers.At(k) - 1); hash != s.stateHash(int(j)) && s.reaches(i, j) && s.reaches(j, i) {
+			j := uint32(peers.At(k) - 1)
+			dropsState := s.audience.isDropping(i) || s.audience.isDropping(j)
+			if hash != s.stateHash(int(j)) && s.reaches(i, j) && s.reaches(j, i) && !dropsState {
 				return true
 			}
 		}
@@ -127,11 +129,11 @@ func (s *simulation) stateHash(i int) (hash crdt.Hash) {
 	return hash
 }
 
-// commonState returns the state that the most live nodes have, and their number.
+// commonState returns the state that the most live honest nodes have, and their number.
 func (s *simulation) commonState() (common crdt.Hash, most int) {
 	nodes := make(map[crdt.Hash]int)
 	for i := range s.nodes {
-		if hash := s.stateHash(i); !s.faults.down(uint32(i)) {
+		if hash := s.stateHash(i); s.isLiveHonest(i) {
 			if nodes[hash]++; nodes[hash] > most {
 				common, most = hash, nodes[hash]
 			}
@@ -142,13 +144,14 @@ func (s *simulation) commonState() (common crdt.Hash, most int) {
 
 func (s *simulation) setStateMetrics(r *Result) {
 	_, agreeing := s.commonState()
-	r.Set("agreement", float64(agreeing)/float64(r.Living))
-	if agreeing == r.Living {
+	living := s.audience.liveHonest
+	r.Set("agreement", float64(agreeing)/float64(living))
+	if agreeing == living {
 		r.Set("t_agree", s.inUnits(float64(s.sharing.lastChange-s.sharing.lastWrite)))
 	}
 	switch {
 	case r.End == Expired:
-	case agreeing < r.Living:
+	case agreeing < living:
 		r.End = Stuck
 	case r.End == Quiet && len(s.cfg.Messages) == 0:
 		r.End = Covered

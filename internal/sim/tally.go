@@ -20,24 +20,26 @@ type tally struct {
 	betweenMembers int64       // the packets of the membership among these
 	warmupMembers  int64       // packets of the membership during the warmup messages
 	joinedBatch    int64       // payload and control packets that left together with an earlier one
-	arrived        int64       // copies of messages that arrived
+	sentByOthers   int64       // the payload packets of nodes that do not count
+	arrived        int64       // copies of messages that arrived at nodes that count
 	arrivedAtDead  int64       // those at nodes that ended since
 	copiesByNode   []uint32    // by node: copies that arrived since its start; nil if no node ever ends
 	copiesInFlight int
 	offersInFlight int      // packets that announce messages
 	load           []uint32 // by node: packets sent and received
 
-	messages   []messageState
-	indexes    map[gossip.Key]int32
-	warmingUp  bool  // no message after the warmup was published yet
-	published  int   // messages from clients, also those that dead nodes did not accept
-	accepting  int32 // index of the message that its origin is accepting, or -1
-	accepted   int
-	incomplete int // accepted messages that some live node lacks
-	heldByNone int // accepted messages that no live node has
+	messages  []messageState
+	indexes   map[gossip.Key]int32
+	warmingUp bool  // no message after the warmup was published yet
+	published int   // messages from clients, also those that dead nodes did not accept
+	accepting int32 // index of the message that its origin is accepting, or -1
+	accepted  int
+	progress
+	countsChanged bool // see Config.MeasuresChangedTexts
 
 	log         []delivery       // ascending by time
 	logMessages []int32          // index of the message of each delivery; empty if there is only one message
+	logChanged  []bool           // whether each delivery had a changed text; empty unless countsChanged
 	logStart    map[uint32]int32 // length of the log when a node ended, by node
 
 	lastMessage      *gossip.Message // of the last payload packet
@@ -48,14 +50,6 @@ type tally struct {
 }
 
 type packetCount struct{ packets, bytes int64 }
-
-// messageState is what we know of one message of the run.
-type messageState struct {
-	key      gossip.Key
-	at       int64 // when it was accepted, ns
-	holders  int   // live nodes that have it
-	accepted bool
-}
 
 // delivery is the first arrival of a message at a node.
 type delivery struct {
@@ -74,6 +68,7 @@ func (t *tally) prepare(s *simulation) {
 		messages: resized(t.messages, len(s.cfg.Messages)), indexes: map[gossip.Key]int32{}, accepting: -1,
 		log: t.log[:0], logMessages: t.logMessages[:0], logStart: map[uint32]int32{},
 		skipBytes: s.n >= skipBytesFrom, warmingUp: s.cfg.Warmup > 0,
+		countsChanged: s.cfg.MeasuresChangedTexts(),
 	}
 	clear(t.load)
 	clear(t.messages)
@@ -100,6 +95,9 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	c := &t.control
 	if p.Kind.Payload() {
 		c = &t.payload
+		if !t.sim.audience.counts(from) {
+			t.sentByOthers++
+		}
 	} else if p.Kind.OfMembership() {
 		c = &t.membership
 	}
@@ -161,7 +159,7 @@ func (t *tally) countLost(p *gossip.Packet) {
 func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 	t.load[to]++
 	t.addInFlight(p, -1)
-	if p.Kind.Payload() {
+	if p.Kind.Payload() && t.sim.audience.counts(to) {
 		t.arrived++
 		if t.copiesByNode != nil {
 			t.copiesByNode[to]++
@@ -172,83 +170,12 @@ func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 // resetCounts forgets the packets of the warmup.
 func (t *tally) resetCounts() {
 	t.payload, t.control, t.lost, t.arrived, t.arrivedAtDead = packetCount{}, packetCount{}, 0, 0, 0
-	t.between, t.joinedBatch = packetCount{}, 0
+	t.between, t.joinedBatch, t.sentByOthers = packetCount{}, 0, 0
 	t.betweenMembers, t.warmupMembers = 0, t.membership.packets
 	clear(t.load)
 	clear(t.copiesByNode)
 	t.warmingUp = false
 }
 
-// beginPublish notes that a node gets a message from a client now. If the node accepts it, addDelivery is
-// called next.
-func (t *tally) beginPublish(index int, now int64) {
-	t.messages[index].at = now
-	t.accepting = int32(index)
-}
-
-func (t *tally) addDelivery(i uint32, now int64, m *gossip.Message, path *gossip.Path) {
-	index := int32(0)
-	if t.accepting >= 0 { // the origin accepts it
-		index, t.accepting = t.accepting, -1
-		t.messages[index].key, t.messages[index].accepted = m.Key, true
-		t.indexes[m.Key] = index
-		t.accepted++
-		t.incomplete++
-		t.heldByNone++
-	} else if len(t.messages) > 1 {
-		index = t.indexes[m.Key]
-	}
-	t.log = append(t.log, delivery{now, i, int32(path.Len() - 1)})
-	if len(t.messages) > 1 {
-		t.logMessages = append(t.logMessages, index)
-	}
-	x := &t.messages[index]
-	if x.holders == 0 {
-		t.heldByNone--
-	}
-	if x.holders++; x.holders == t.sim.faults.living {
-		t.incomplete--
-	}
-}
-
-// nodeEnded notes that a node lost its messages and its mass.
-func (t *tally) nodeEnded(i uint32) {
-	store := t.sim.nodes[i].Store()
-	for k := range store.Len() {
-		t.messages[t.indexes[store.At(k).Message.Key]].holders--
-	}
-	t.logStart[i] = int32(len(t.log))
-	t.arrivedAtDead += int64(t.copiesByNode[i])
-	t.copiesByNode[i] = 0
-	t.lostMass += t.sim.nodes[i].SumWeight().Sum
-}
-
-// recount updates what depends on the number of live nodes.
-func (t *tally) recount() {
-	t.incomplete, t.heldByNone = 0, 0
-	for _, x := range t.messages {
-		if x.accepted && x.holders < t.sim.faults.living {
-			t.incomplete++
-		}
-		if x.accepted && x.holders == 0 {
-			t.heldByNone++
-		}
-	}
-}
-
-// covered reports whether every live node has all messages that any live node has or will receive.
-func (t *tally) covered() bool {
-	return t.incomplete == 0 || t.copiesInFlight == 0 && t.incomplete == t.heldByNone
-}
-
 // nothingInFlight reports whether no packet is under way that brings or announces a message.
 func (t *tally) nothingInFlight() bool { return t.copiesInFlight == 0 && t.offersInFlight == 0 }
-
-// stillHeld reports whether the node of the k-th delivery is alive and has not restarted since.
-func (t *tally) stillHeld(k int, d delivery) bool {
-	if len(t.logStart) == 0 {
-		return true
-	}
-	start, restarted := t.logStart[d.node]
-	return !t.sim.faults.down(d.node) && (!restarted || int32(k) >= start)
-}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"gossip/internal/gossip"
@@ -25,20 +26,22 @@ func (f ObserverFunc) Observe(r Record) { f(r) }
 type RecordKind uint8
 
 const (
-	Published     RecordKind = iota + 1 // a client passed a message to Node
-	Sent                                // Node put Packet on the link to Peer
-	Lost                                // Packet from Node to Peer got lost
-	Received                            // Packet from Peer arrived at Node
-	Delivered                           // Packet was the first copy at Node, from Peer (0: a client)
-	TimerFired                          // a timer of Node fired
-	LinkWentUp                          // Node learned that the link to Peer is up
-	LinkWentDown                        // Node learned that the link to Peer is down
-	Crashed                             // Node ended without leaving
-	Restarted                           // Node started again, empty
-	Doubled                             // Packet from Node to Peer will arrive twice
-	ViewChanged                         // the membership of Node has chosen Peers
-	MemberChanged                       // Node now thinks that Peer has State, because of Cause
-	KeyChanged                          // a key has Value at Node now, by Peer (0: a client)
+	Published      RecordKind = iota + 1 // a client passed a message to Node
+	Sent                                 // Node put Packet on the link to Peer
+	Lost                                 // Packet from Node to Peer got lost
+	Received                             // Packet from Peer arrived at Node
+	Delivered                            // Packet was the first copy at Node, from Peer (0: a client)
+	TimerFired                           // a timer of Node fired
+	LinkWentUp                           // Node learned that the link to Peer is up
+	LinkWentDown                         // Node learned that the link to Peer is down
+	Crashed                              // Node ended without leaving
+	Restarted                            // Node started again, empty
+	Doubled                              // Packet from Node to Peer will arrive twice
+	ViewChanged                          // the membership of Node has chosen Peers
+	MemberChanged                        // Node now thinks that Peer has State, because of Cause
+	KeyChanged                           // a key has Value at Node now, by Peer (0: a client)
+	ConductChanged                       // a fault, or its end, has given Node a Conduct
+	Replaced                             // Node has replaced its text of a message by that of Packet, from Peer
 )
 
 // Record is one thing that happened. Only the fields that its kind mentions are set.
@@ -52,6 +55,9 @@ type Record struct {
 	State  gossip.MemberState
 	Cause  gossip.Cause
 	Value  *KeyValue
+
+	Conduct   gossip.Conduct
+	IsChanged bool // the message of Packet has another text than its origin gave it
 }
 
 // A trace describes one run as JSON lines: a header, a line for each Record, and an end. It is the same on
@@ -94,6 +100,10 @@ type TraceHeader struct {
 	Messages int `json:"messages"` // number of texts to publish
 	Faults   int `json:"faults"`   // number of changes by faults
 
+	Byzantine   []int  `json:"byzantine,omitempty"` // see Config.Byzantine
+	Topic       string `json:"topic,omitempty"`
+	Subscribers []int  `json:"subscribers,omitempty"` // absent if all nodes subscribe
+
 	Judged *Judged `json:"judged,omitempty"` // nil in the trace of a simulation
 
 	nodename.Table // empty if it would take more than maxHeaderNames
@@ -105,6 +115,7 @@ func NewTraceHeader(cfg Config, spec topology.Spec) TraceHeader {
 	h.Seed, h.Protocol = cfg.Seed, cfg.Protocol.Info().Name
 	h.Synchronous, h.ConnectionLimit = cfg.Rounds.Synchronous, cfg.Rounds.ConnectionLimit
 	h.Hunt, h.Messages, h.Faults = cfg.Rounds.Hunt, len(cfg.Messages), len(cfg.Faults)
+	h.Byzantine, h.Topic, h.Subscribers = cfg.Byzantine(), cfg.Topic, cfg.Subscribers
 	for _, s := range cfg.Protocol.Settings() {
 		h.Params[s.Name] = s.Value
 	}
@@ -135,6 +146,7 @@ func describeNetwork(graph *topology.Graph, spec topology.Spec, network Network)
 }
 
 func (h TraceHeader) check() error {
+	isUnknown := func(id int) bool { return id < 1 || id > h.NumNodes }
 	switch {
 	case h.Format != traceFormat:
 		return fmt.Errorf("unsupported format %.40q; this program reads %s", h.Format, traceFormat)
@@ -146,6 +158,10 @@ func (h TraceHeader) check() error {
 		return errors.New("round_ns must be positive in a synchronous run, and absent otherwise")
 	case h.Messages < 0 || h.Faults < 0:
 		return errors.New("messages and faults cannot be negative")
+	case slices.ContainsFunc(slices.Concat(h.Byzantine, h.Subscribers), isUnknown):
+		return fmt.Errorf("byzantine and subscribers must list node IDs from 1 to %d", h.NumNodes)
+	case h.Topic != "" && gossip.CheckTopic(h.Topic) != nil:
+		return gossip.CheckTopic(h.Topic)
 	case h.Judged != nil:
 		return h.checkJudged()
 	}
@@ -166,7 +182,7 @@ var eventNames = [...]string{
 	Published: "published", Sent: "sent", Lost: "lost", Received: "received", Doubled: "doubled",
 	Delivered: "delivered", TimerFired: "timer", LinkWentUp: "link-up", LinkWentDown: "link-down",
 	Crashed: "crashed", Restarted: "restarted", ViewChanged: "view", MemberChanged: "member",
-	KeyChanged: "key",
+	KeyChanged: "key", ConductChanged: "conduct", Replaced: "replaced",
 }
 
 // String returns the name in a trace.

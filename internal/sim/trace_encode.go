@@ -38,11 +38,19 @@ func (e *traceEncoder) append(b []byte, r *Record) []byte {
 		b = fmt.Appendf(b, `,"peer":%d,"key":`, r.Peer)
 		b = fmt.Appendf(wire.AppendString(b, r.Value.Key), `,"kind":"%s","text":`, r.Value.Kind)
 		b = appendExcerpt(b, r.Value.Text)
+	case r.Kind == ConductChanged:
+		b = fmt.Appendf(b, `,"conduct":"%s"`, r.Conduct)
+	case r.Kind == Replaced:
+		b = appendField(b, "peer", int64(r.Peer))
+		b = appendField(b, "message", int64(e.numberOf(r.Packet.Message.Key)))
 	case r.Kind.hasPeer():
 		b = appendField(b, "peer", int64(r.Peer))
 	}
 	if r.Kind.hasPacket() {
 		b = e.appendPacket(b, r)
+	}
+	if r.IsChanged {
+		b = append(b, `,"changed":true`...)
 	}
 	return append(b, "}\n"...)
 }

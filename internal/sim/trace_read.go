@@ -50,6 +50,9 @@ type TraceRecord struct {
 	Key       string `json:"key"`  // of the shared state; Text is the beginning of its value
 	ValueKind string `json:"kind"` // see crdt.Value
 
+	Conduct   gossip.Conduct `json:"conduct"`
+	IsChanged bool           `json:"changed"` // the message has another text than its origin gave it
+
 	// Only the trace of a judged run has these. There, Cause is the fault that dropped a packet.
 	PacketID      int           `json:"packet_id"`      // from 1; of a delivery: the first copy
 	SenderUnknown bool          `json:"sender_unknown"` // a delivery without a Peer that is not at the origin

@@ -1,0 +1,201 @@
+package gossip
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Conduct says how a node treats the messages of other origins. A node that is not Honest is Byzantine. It runs
+// its protocol and its membership like any other node, and stores what it receives: only the packets that
+// leave it differ. So every protocol has these faults, and none knows of them.
+type Conduct uint8
+
+// The conducts. If several faults apply to a node, the highest counts.
+const (
+	Honest Conduct = iota
+	// Corrupts replaces the text of each message of another origin that it sends, see Message.IsForged. In an
+	// aggregation it sends 0 in place of each value.
+	Corrupts
+	// Drops sends and announces no message of another origin. It passes on neither the values of an aggregation
+	// nor the shared state.
+	Drops
+)
+
+var conductNames = [...]string{Honest: "honest", Corrupts: "corrupt", Drops: "drop"}
+
+// String returns "honest", or the name of the fault.
+func (c Conduct) String() string { return conductNames[c] }
+
+// MarshalText implements encoding.TextMarshaler.
+func (c Conduct) MarshalText() ([]byte, error) { return []byte(c.String()), nil }
+
+// UnmarshalText implements encoding.TextUnmarshaler.
+func (c *Conduct) UnmarshalText(text []byte) error {
+	i := slices.Index(conductNames[:], string(text))
+	if i < 0 {
+		return fmt.Errorf("unknown conduct %.40q; expected honest, corrupt or drop", text)
+	}
+	*c = Conduct(i)
+	return nil
+}
+
+// PassesOn reports whether peers can get a message, with any text, from a node with this conduct. They refuse
+// a signed message whose text was changed.
+func (c Conduct) PassesOn(node NodeID, m *Message) bool {
+	return c == Honest || m.Origin == node || c == Corrupts && m.Signature == ""
+}
+
+// Conduct returns what the last SetConduct event has set.
+func (n *Node) Conduct() Conduct {
+	if !n.arena.hasByzantine || n.extras == nil {
+		return Honest
+	}
+	return n.extras.conduct
+}
+
+// setConduct changes the conduct. With a Reliable protocol, the peers then fetch what the node has withheld.
+func (n *Node) setConduct(c Conduct) error {
+	before := n.Conduct()
+	switch {
+	case c > Drops:
+		return fmt.Errorf("unknown conduct %d", c)
+	case c == before:
+		return nil
+	}
+	n.arena.hasByzantine, n.ensureExtras().conduct = true, c
+	if c < before && n.isReliable && n.store.Len() > 0 {
+		n.poke(0)
+	}
+	if before == Drops && n.HasState() {
+		n.sharedState().offerNews(n, 0)
+	}
+	return nil
+}
+
+// misbehave removes or changes the packets among the actions from position first on.
+func (n *Node) misbehave(first int) {
+	arena := n.arena
+	kept := arena.actions[:first]
+	for _, a := range arena.actions[first:] {
+		switch {
+		case a.Kind != Send:
+		case n.extras.conduct == Corrupts:
+			n.corrupt(&a.Packet)
+		case !n.keepOwn(&a.Packet):
+			continue
+		}
+		kept = append(kept, a)
+	}
+	clear(arena.actions[len(kept):])
+	arena.actions = kept
+}
+
+// keepOwn reduces a packet of a node that drops to its own messages, and reports whether it is still sent.
+func (n *Node) keepOwn(p *Packet) bool {
+	switch kind := p.Kind; {
+	case kind.Payload():
+		return p.Message.Origin == n.id
+	case kind.Announces && kind.Content == NoticesContent:
+		var own []Notice
+		for _, notice := range p.Control.Notices {
+			if notice.Origin == n.id {
+				own = append(own, notice)
+			}
+		}
+		if own != nil {
+			p.Control = &Control{Notices: own}
+		}
+		return own != nil
+	default:
+		return !kind.Announces && !kind.Aggregates() && kind != Offer && kind != Delta
+	}
+}
+
+func (n *Node) corrupt(p *Packet) {
+	switch {
+	case p.Kind.Payload() && p.Message.Origin != n.id:
+		p.Message = n.arena.forger.forge(p.Message)
+	case p.Kind.Aggregates():
+		p.SumWeight.Sum = 0
+	}
+}
+
+// forgedWord is repeated in a changed text. It begins with the first visible character in the order of bytes,
+// so that even a text of one byte beats the original.
+const forgedWord = "!forged"
+
+// IsForged reports whether the text is one that a node with the conduct Corrupts sends: "!forged!forged" and so
+// on, one byte shorter than the original unless that has only one. So it beats the original in a conflict. A
+// forged text is not changed again, or a node and its peers would shorten it in turns.
+func (m *Message) IsForged() bool {
+	head := min(len(m.Text), len(forgedWord))
+	return m.Text[:head] == forgedWord[:head] && m.Text[head:] == m.Text[:len(m.Text)-head]
+}
+
+// forger makes the forged messages of an Arena. Their texts are prefixes of one string, so they take no memory,
+// and Go compares two of them without reading their bytes.
+type forger struct {
+	text             string
+	original, forged *Message // of the last call
+}
+
+func (f *forger) forge(m *Message) *Message {
+	if m == f.original {
+		return f.forged
+	}
+	if len(m.Text) > len(f.text) {
+		f.text = strings.Repeat(forgedWord, len(m.Text)/len(forgedWord)+1)
+	}
+	if strings.HasPrefix(f.text, m.Text) {
+		return m
+	}
+	forged := *m
+	forged.Text = f.text[:max(len(m.Text)-1, 1)]
+	f.original, f.forged = m, &forged
+	return f.forged
+}
+
+// patientCycles is for how many cycles a Byzantine node counts as active after a delivery, see mayStillSpread.
+const patientCycles = 64
+
+// mayStillSpread limits Node.Active for a Byzantine node. It gets no feedback for the messages that it does not
+// pass on, so a BestEffort protocol would never lose interest in them.
+func (n *Node) mayStillSpread() bool {
+	conduct := n.Conduct()
+	if conduct == Honest || n.Protocol().info.Goal != BestEffort {
+		return true
+	}
+	interval, hasCycles := n.Protocol().Interval()
+	if !hasCycles {
+		interval = time.Second
+	}
+	for i := n.store.end - 1; i >= n.store.Start(); i-- {
+		switch r := n.store.record(i); {
+		case r.Message == nil:
+		case n.now()-r.Arrivals[0].At > patientCycles*interval:
+			return false
+		case conduct.PassesOn(n.id, r.Message):
+			return true
+		}
+	}
+	return false
+}
+
+// HasNewsFor reports whether the node could bring another one a message, or a text that beats the stored one.
+// It is for simulators, which see both nodes.
+func (n *Node) HasNewsFor(peer *Node) bool {
+	conduct := n.Conduct()
+	for _, r := range n.store.From(0) {
+		m := r.Message
+		if !conduct.PassesOn(n.id, m) || !peer.Subscribes(m.Topic) {
+			continue
+		}
+		i, found := peer.store.Find(m.Key)
+		if !found || m.Text != peer.store.record(i).Message.Text && m.beats(peer.store.record(i).Message) {
+			return true
+		}
+	}
+	return false
+}
