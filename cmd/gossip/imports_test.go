@@ -48,6 +48,7 @@ func arrows() [][2]string {
 		{"crdt", "btree xxhash"},
 		{"gossip", "slab param crdt xxhash"},
 		{"sample", "gossip"},
+		{"signing", "gossip"},
 		{"plug-ins", "slab param gossip sample"},
 		{"graphfile", "textfile encodings drawing"},
 		{"topology", "levenshtein textfile graphfile gonum"},

@@ -40,6 +40,10 @@ type ArenaConfig struct {
 	// reach all nodes.
 	Dense bool
 
+	// Signer makes the nodes sign their messages, and reject all copies that are not authentic. With nil they
+	// neither make nor check signatures.
+	Signer Signer
+
 	// Rand is the only source of randomness.
 	Rand *rand.Rand
 

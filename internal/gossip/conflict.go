@@ -45,8 +45,13 @@ var ErrConflict = errors.New("a stored message has the same origin and time")
 // A message that this node lacks may be stored elsewhere. So if its origin could have given out its time, it
 // gets another origin: the peer at the end of its path, or else this node. Its id stays the same. Of arbitrary
 // times, this affects one in ArenaConfig.MaxNodes or fewer.
+//
+// With a Signer the signature proves the origin, so the packet stays as it is.
 func (n *Node) Unverified(p Packet, since int64) (Packet, error) {
 	m, arena := p.Message, n.arena
+	if arena.cfg.Signer != nil {
+		return p, nil
+	}
 	if n.lookUp(m.Key) == nil && m.Time >= since && arena.couldIssue(m.Key) {
 		path := []NodeID{p.Path.Last()}
 		if path[0] == m.Origin {

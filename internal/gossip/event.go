@@ -63,6 +63,7 @@ const (
 	Notify                             // the node now thinks that Action.Peer has Action.State
 	StateChanged                       // Action.Packet.Control.State was merged; Action.Peer is as in Deliver
 	StateExpired                       // Action.Packet.Control.State removes tombstones; only a journal needs it
+	Reject                             // Action.Peer sent Action.Packet, whose message is not authentic
 )
 
 // Action is one thing that the driver has to do. The order in which Step returns actions counts.

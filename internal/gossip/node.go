@@ -21,6 +21,7 @@ type Config struct {
 	Value    float64   // see NodeConfig.Value
 	Topics   []string  // see NodeConfig.Topics
 	Limits   Limits
+	Signer   Signer // optional, see ArenaConfig.Signer
 
 	// IsByzantine is optional, see ArenaConfig.IsByzantine.
 	IsByzantine func(NodeID) bool
@@ -68,7 +69,7 @@ type extras struct {
 // New returns a node without messages. The node assumes that the links to all its peers are up.
 func New(cfg Config) (*Node, error) {
 	arena, err := NewArena(ArenaConfig{MaxNodes: cfg.MaxNodes, Protocol: cfg.Protocol, Rand: cfg.Rand,
-		Founders: cfg.Limits.Nodes, Grace: cfg.Limits.Grace, IsByzantine: cfg.IsByzantine})
+		Founders: cfg.Limits.Nodes, Grace: cfg.Limits.Grace, IsByzantine: cfg.IsByzantine, Signer: cfg.Signer})
 	if err != nil {
 		return nil, fmt.Errorf("node %d: %w", cfg.ID, err)
 	}

@@ -21,6 +21,7 @@ type sessions struct {
 	timer          Alarm
 	peerProgress   peerProgress // found out by sessions that only push
 	pendingPoke    pendingPoke
+	forgers        forgers
 	replyTime      time.Duration // how long replies took lately; 0 before the first
 	leaveRequested bool          // a Leave event came
 	handedOn       bool          // since then, a peer was found to have all messages of the node
@@ -166,11 +167,9 @@ func (n *Node) sendSync(s session, reply bool, r *reconciliation) {
 }
 
 func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
+	hasForged := s.forgers.remove(from)
 	if !p.Reply {
-		r := newReconciliation(&n.store, p.Pull, p.Push)
-		r.answer(p)
-		n.sendRepairs(from, r)
-		n.sendSync(session{peer: from, number: p.Session, push: p.Push, pull: p.Pull}, true, r)
+		n.answerSync(from, p, hasForged)
 		return
 	}
 	i := slices.IndexFunc(s.active, func(a session) bool { return a.peer == from && a.number == p.Session })
@@ -180,6 +179,11 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 	}
 	a := &s.active[i]
 	s.replyTime = max(n.now()-a.requestedAt, s.replyTime-s.replyTime/8)
+	if hasForged && !a.push {
+		s.end(n, i)
+		return
+	}
+	a.pull = a.pull && !hasForged
 	r := newReconciliation(&n.store, a.push, a.pull)
 	r.answer(p)
 	n.sendRepairs(from, r)
@@ -210,6 +214,20 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 		s.shortenQueue(n)
 	}
 	s.end(n, i)
+}
+
+// answerSync replies to a packet of a session that a peer has started. A peer that has just forged a repair is
+// asked for nothing. If it only pushes, the reply ends its session, and does not confirm its messages.
+func (n *Node) answerSync(from NodeID, p *SyncPacket, hasForged bool) {
+	if hasForged && !p.Pull {
+		refusal := SyncPacket{Session: p.Session, Reply: true, Push: p.Push, Full: true}
+		n.send(from, Packet{Kind: Sync, Control: &Control{Sync: refusal}})
+		return
+	}
+	r := newReconciliation(&n.store, p.Pull, p.Push && !hasForged)
+	r.answer(p)
+	n.sendRepairs(from, r)
+	n.sendSync(session{peer: from, number: p.Session, push: p.Push, pull: p.Pull}, true, r)
 }
 
 func (n *Node) sendRepairs(peer NodeID, r *reconciliation) {

@@ -7,7 +7,8 @@ import (
 )
 
 // KeepSpare makes sure that a message survives its origin, which is a peer, and reports whether it could, and
-// whether that took a new spare. The packet must have passed Check.
+// whether that took a new spare. The packet must have passed Check. A message that is not authentic is
+// not kept.
 //
 // If the node does not have the message yet, it keeps a spare: a copy that neither clients nor protocols see.
 // So the message spreads exactly as it would without. The spare goes when the protocol brings the message. If
@@ -15,6 +16,9 @@ import (
 func (n *Node) KeepSpare(p Packet) (kept, isNew bool) {
 	s, m := &n.store, p.Message
 	l := &s.arena.admission
+	if !n.IsAuthentic(m) {
+		return false, false
+	}
 	if i, known := s.Find(m.Key); known {
 		return s.record(i).Message.Text == m.Text, false
 	}

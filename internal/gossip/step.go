@@ -176,6 +176,9 @@ func (n *Node) linkDrained(peer NodeID) {
 func (n *Node) publish(ev *Event) {
 	key := n.newKey()
 	m := &Message{Key: key, Text: ev.Text, Topic: ev.Topic}
+	if signer := n.arena.cfg.Signer; signer != nil {
+		m.Signature = signer.Sign(m)
+	}
 	p := Packet{Kind: Relay, Message: m, Path: n.arena.paths.Append(nil, n.id), Relays: ev.Relays}
 	i := n.store.add(m, ev.Relays)
 	n.store.addArrivalHere(n, i, p.Path, max(n.now(), time.Duration(key.Time))) // not before it originated
@@ -195,6 +198,10 @@ func (n *Node) newKey() Key {
 }
 
 func (n *Node) receive(from NodeID, p *Packet) {
+	if p.Kind.Payload() && !n.IsAuthentic(p.Message) {
+		n.reject(from, p)
+		return
+	}
 	if p.Kind == Repair {
 		n.ensureSessions().extendTimeout(n, from)
 	}
