@@ -27,6 +27,8 @@ type Journal struct {
 	size    int64    // up to the end of the last line
 	pending []byte   // lines that are not written yet
 	broken  error    // why records are lost; only Rewrite ends that
+
+	isExtended bool // see Extend
 }
 
 const (
@@ -71,6 +73,26 @@ func (j *Journal) Append(record []byte) {
 	}
 }
 
+// Extend gives the file ExtendedFormat before the next record is written. The caller says so that it has
+// records which a reader of Format would take for damage. Such a reader then refuses the whole file.
+func (j *Journal) Extend() {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	if !j.isExtended {
+		j.isExtended = true
+		_ = j.writeHeader() // the next write does it again, and reports the error
+	}
+}
+
+func (j *Journal) writeHeader() error {
+	format := Format
+	if j.isExtended {
+		format = ExtendedFormat
+	}
+	_, err := j.file.WriteAt(header(format, j.size), 0)
+	return err
+}
+
 // Flush writes the appended records, but does not wait for the disk. If that fails, the next call tries
 // again.
 func (j *Journal) Flush() error {
@@ -98,7 +120,7 @@ func (j *Journal) write() error {
 	n, err := j.file.Write(j.pending)
 	j.size, j.pending = j.size+int64(n), j.pending[n:]
 	if err == nil {
-		_, err = j.file.WriteAt(header(Format, j.size), 0)
+		err = j.writeHeader()
 	}
 	// Leave out the name of the file, which may be that from before a rename.
 	return cmp.Or(errors.Unwrap(err), err)
@@ -144,7 +166,7 @@ func (j *Journal) Rewrite(records iter.Seq[[]byte]) error {
 	if err != nil {
 		return err
 	}
-	next := &Journal{file: file, size: headerSize}
+	next := &Journal{file: file, size: headerSize, isExtended: j.isExtended}
 	if err = next.fill(records); err == nil {
 		err = os.Rename(aside, j.path)
 	}

@@ -108,7 +108,32 @@ func TestOtherFormats(t *testing.T) {
 	assert.True(t, j.IsOutdated())
 	require.NoError(t, j.Close())
 
-	require.NoError(t, os.WriteFile(path, header(Format+1, headerSize), 0o600))
+	require.NoError(t, os.WriteFile(path, header(ExtendedFormat+1, headerSize), 0o600))
 	_, _, err := Open(path, nil)
-	assert.ErrorContains(t, err, "has format 3, which only a later version")
+	assert.ErrorContains(t, err, "has format 4, which only a later version")
+}
+
+func TestOnlyAnExtendedJournalHasFormat3(t *testing.T) {
+	path := Path(t.TempDir(), 1)
+	firstWords := func() string {
+		content, err := os.ReadFile(path)
+		require.NoError(t, err)
+		return string(content[:len("gossip journal 2")])
+	}
+	j, _, _ := open(t, path)
+	j.Append([]byte("plain\n"))
+	require.NoError(t, j.Flush())
+	assert.Equal(t, "gossip journal 2", firstWords())
+	j.Extend()
+	assert.Equal(t, "gossip journal 3", firstWords(), "before the record is written")
+	j.Append([]byte("extended\n"))
+	require.NoError(t, j.Close())
+
+	j, records, damage := open(t, path)
+	defer j.Close()
+	assert.Len(t, records, 2)
+	assert.Empty(t, damage)
+	assert.False(t, j.IsOutdated())
+	require.NoError(t, j.Rewrite(slices.Values(records)))
+	assert.Equal(t, "gossip journal 3", firstWords())
 }

@@ -37,6 +37,11 @@ func (d *driver) openJournal() (err error) {
 	if d.journal, d.damage, err = journal.Open(path, restore); err != nil {
 		return fmt.Errorf("open the journal: %w", err)
 	}
+	if d.damage != "" { // the header may be lost, and with it the format
+		for _, r := range d.core.Store().From(0) {
+			d.extendJournalFor(r.Message)
+		}
+	}
 	switch replica := d.core.State(); {
 	case replica == nil:
 	case d.damage == "":
@@ -96,7 +101,15 @@ func (d *driver) restore(record []byte, format1 *format1Reader) error {
 // persist appends a message to the journal, if the node has one. The path of the packet ends at this node.
 func (d *driver) persist(p gossip.Packet) {
 	if d.journal != nil {
+		d.extendJournalFor(p.Message)
 		d.journal.Append(journalRecord(p.Message, p.Relays, gossip.Arrival{Path: p.Path, At: d.clock.now}))
+	}
+}
+
+// extendJournalFor makes versions that know neither topics nor signatures refuse a journal that has them.
+func (d *driver) extendJournalFor(m *gossip.Message) {
+	if m.Topic != "" || m.Signature != "" {
+		d.journal.Extend()
 	}
 }
 
