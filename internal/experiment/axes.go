@@ -65,7 +65,7 @@ func (s *Scenario) axes() ([]Axis, error) {
 	if err != nil {
 		return nil, err
 	}
-	params, err := s.paramAxes(protocols.Values[0].Text)
+	params, err := s.paramAxes()
 	if err != nil {
 		return nil, err
 	}
@@ -228,20 +228,31 @@ func (s *Scenario) protocolAxis() (Axis, error) {
 	return axis, nil
 }
 
-// paramAxes returns the parameters of the first protocol. setProtocol checks whether the other protocols of a
-// sweep have them.
-func (s *Scenario) paramAxes(protocol string) ([]Axis, error) {
+// protocols returns the rows of the protocols that are named. It skips what protocolAxis refuses.
+func (s *Scenario) protocols() (rows []gossip.ProtocolInfo) {
+	for _, name := range splitList(s.protocol) {
+		if info, err := catalog.LookupProtocol(strings.TrimSpace(name)); err == nil {
+			rows = append(rows, info)
+		}
+	}
+	return rows
+}
+
+// paramAxes returns the parameters that are given. Each must belong to a protocol or a membership of the sweep.
+func (s *Scenario) paramAxes() ([]Axis, error) {
 	if twice := s.params.Repeated(); twice != "" {
 		return nil, problem.Usagef("--param: %s is given twice", twice).
 			WithHint(fmt.Sprintf("give several values at once: --param %s=A,B", twice))
 	}
-	info, _ := catalog.LookupProtocol(protocol) // protocolAxis has checked it
-	declared, memberships := info.AllParams(), s.memberships()
-	for _, m := range memberships {
-		declared = append(declared, m.FullParams()...)
-	}
+	protocols, memberships := s.protocols(), s.memberships()
 	var axes []Axis
 	for _, given := range s.params {
+		hasIt := func(info gossip.ProtocolInfo) bool { return param.Has(info.AllParams(), given.Name) }
+		info := protocols[max(slices.IndexFunc(protocols, hasIt), 0)]
+		declared := info.AllParams()
+		for _, m := range memberships {
+			declared = append(declared, m.FullParams()...)
+		}
 		i := param.Index(declared, given.Name)
 		if i < 0 {
 			_, err := catalog.NewProtocolOver(memberships[0].Name, info.Name,

@@ -17,6 +17,7 @@ import (
 const (
 	memoryPerNode        = 600
 	memoryPerTimers      = 1000 // added for each node of a protocol that works in cycles
+	memoryPerHeartbeats  = 1500 // the same for a protocol that reacts to messages, and has heartbeats
 	memoryPerUplink      = 600  // added for each node with --upload
 	memoryPerEdge        = 32
 	memoryPerDelivery    = 100
@@ -25,6 +26,9 @@ const (
 	memoryPerTextByte    = 1.25 // for the texts, and the lines that real nodes would write
 	memoryPerRoundPacket = 100  // added in rounds: memory holds the packets of two rounds at once
 )
+
+// meshCopies is how many copies of a message a node gets with a protocol that has heartbeats.
+const meshCopies = 8
 
 // estimateMemory returns the bytes that one run needs on a graph of this size.
 func (s *Setup) estimateMemory(nodes int, edges float64) int64 {
@@ -40,6 +44,9 @@ func (s *Setup) estimateMemory(nodes int, edges float64) int64 {
 	need += messages * float64(s.Load.Size) * memoryPerTextByte // nodes share the texts
 	switch _, cycles := s.Protocol.Interval(); {
 	case s.Protocol.Info().Aggregates():
+	case cycles && s.Protocol.Info().Style != gossip.Periodic:
+		need += n*memoryPerHeartbeats + messages*(n*memoryPerDelivery+min(2*edges, n*meshCopies)*memoryPerPacket) +
+			edges*memoryPerPacket // at a heartbeat, packets may go to a part of all peers
 	case cycles:
 		need += n*memoryPerTimers + n*messages*memoryPerRumor
 	default:
@@ -124,6 +131,8 @@ func estimateTime(protocol *gossip.Protocol, nodes int, edges float64, messages,
 	switch _, cycles := protocol.Interval(); {
 	case protocol.Info().Aggregates():
 		estimate = n * float64(timePerAggregate)
+	case cycles && protocol.Info().Style != gossip.Periodic:
+		estimate = (n*float64(messages+1))*float64(timePerDelivery) + 2*edges*float64(timePerPacket)
 	case cycles:
 		estimate = n * float64(messages) * float64(timePerDelivery)
 	default:

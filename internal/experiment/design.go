@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -45,7 +46,7 @@ func (s *Scenario) Design() (*Design, error) {
 	if err := s.readNetwork(); err != nil {
 		return nil, err
 	}
-	topologyNote := s.fallBackToFull()
+	topologyNote := cmp.Or(s.useUsualDegree(), s.fallBackToFull())
 	given := s.givenFlags() // before axes completes the names of parameters
 	axes, err := s.axes()
 	if err != nil {
@@ -100,6 +101,7 @@ func (d *Design) addPoint(p designPoint) error {
 		d.addNote("with protocol " + s.Protocol.Info().Name + ", " + note)
 	}
 	d.noteWorkload(p)
+	d.noteFewPeers(s, edges)
 	d.Points = append(d.Points, p)
 	memory, runTime := s.estimateMembership()
 	if s.Protocol.HasMembership() {

@@ -33,6 +33,8 @@ type Setting struct {
 	Name  string
 	Value Value
 	Owner string // "topology", "protocol" or "membership" for their parameters, else ""
+
+	isMinor bool // the text of a report leaves it out
 }
 
 // newPoint makes one point. Its error is a usage error.
@@ -102,8 +104,15 @@ func (s *Scenario) setProtocol(setup *Setup, p Point) error {
 	for _, param := range s.params {
 		params[param.Name] = p[param.Name].Text
 	}
+	for _, other := range s.protocols() { // in a sweep each takes only its own parameters
+		for _, declared := range other.Params {
+			if !param.Has(info.Params, declared.Name) {
+				delete(params, declared.Name)
+			}
+		}
+	}
 	membership := p["membership"].Text
-	for _, other := range s.memberships() { // in a sweep each takes only its own parameters
+	for _, other := range s.memberships() { // likewise
 		for _, param := range other.FullParams() {
 			if other.Name != membership {
 				delete(params, param.Name)
@@ -239,7 +248,7 @@ func (s *Scenario) settings(p Point, setup *Setup) []Setting {
 		if !given {
 			v = number(spec.Values[name])
 		}
-		all = append(all, Setting{topologyParamName(name), v, "topology"})
+		all = append(all, Setting{Name: topologyParamName(name), Value: v, Owner: "topology"})
 	}
 	if spec.Path != "" {
 		add("path", Value{Text: spec.Path})
@@ -261,7 +270,8 @@ func (s *Scenario) settings(p Point, setup *Setup) []Setting {
 		if i >= len(info.AllParams()) {
 			owner = "membership"
 		}
-		all = append(all, Setting{param.Name, values[0], owner})
+		isMinor := declared[i].Minor && !s.params.Has(param.Name) && declared[i].IsDefault(param.Value)
+		all = append(all, Setting{Name: param.Name, Value: values[0], Owner: owner, isMinor: isMinor})
 	}
 	for _, q := range s.quantities[1:] {
 		if v, ok := p[q.axis().Name]; ok && (q.flag != "latency" || s.showsLatency(setup)) {

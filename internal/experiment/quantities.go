@@ -95,8 +95,8 @@ func quantities() []*quantity {
 		{flag: "membership", domain: Domain{noun: "a membership", canonical: canonicalMembership},
 			usage: "`name` of the membership protocol; see gossip describe-membership (default static)"},
 		{flag: "settle", domain: Between(DurationValue, "0s", "24h"),
-			usage: "warm-up `time` for the membership before the run starts, like 30s " +
-				"(default: 10 membership periods)",
+			usage: "warm-up `time` before the run starts, for a membership or a protocol that builds a mesh, " +
+				"like 30s (default: 10 membership periods, plus what the protocol needs)",
 			apply: func(s *Setup, v Value) { s.Settle = new(time.Duration(v.Number * 1e9)) }},
 		{flag: "latency", preset: "5ms..20ms", model: asynchronous, usage: netmodel.LatencyUsage,
 			domain: Domain{noun: latency.noun, canonical: canonicalLatencyOrSource},

@@ -80,13 +80,21 @@ func (s *Scenario) checkProtocol(protocol *gossip.Protocol) error {
 			return noContactsError("--"+q.flag, protocol)
 		}
 	}
-	if s.given("settle") && !s.given("membership") {
+	if s.given("settle") && !s.given("membership") && !s.anyProtocolSettles() {
 		return noMembershipError("--settle")
 	}
 	if s.given("values") && !protocol.Info().Aggregates() {
 		return meaninglessError("--values", protocol)
 	}
 	return nil
+}
+
+// anyProtocolSettles reports whether a protocol of the sweep has a warm-up.
+func (s *Scenario) anyProtocolSettles() bool {
+	return slices.ContainsFunc(s.protocols(), func(info gossip.ProtocolInfo) bool {
+		protocol, err := catalog.NewProtocol(info.Name, nil)
+		return err == nil && protocol.Settle() > 0
+	})
 }
 
 // meaninglessError says that a flag or metric is only for the other kind of protocol: some spread messages,

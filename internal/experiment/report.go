@@ -117,7 +117,7 @@ func (r *Report) head() *text.Table {
 	}
 	var settings []string
 	for _, s := range r.Points[0].settings {
-		if !varies[s.Name] && !varies[s.Owner] {
+		if !varies[s.Name] && !varies[s.Owner] && !s.isMinor {
 			settings = append(settings, s.Name+text.NoBreak+text.Printable(s.Value.Text))
 		}
 	}

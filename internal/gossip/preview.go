@@ -20,7 +20,8 @@ func (n *Node) preview(from NodeID, p *Packet) {
 		return
 	}
 	m := p.Message
-	if _, known := n.store.Find(m.Key); !known && n.Subscribes(m.Topic) && !n.store.declines(m.Key) {
+	isWanted := n.Subscribes(m.Topic) && !n.store.declines(m.Key)
+	if _, known := n.store.Find(m.Key); !known && isWanted && n.IsAuthentic(m) {
 		n.behavior.(Previewer).Preview(n.env(), from, m)
 	}
 }

@@ -31,6 +31,7 @@ type Param struct {
 	Default  string   // as a user would type it
 	Optional bool     // 0 is allowed even below Min, and turns the feature off
 	InRounds RoundRule
+	Minor    bool   // summaries of a run leave it out while it has its default
 	Doc      string // what the parameter does, as a phrase in lower case
 	Source   string // where the default comes from
 
@@ -160,6 +161,13 @@ func (p Param) Parse(text string) (int64, bool) {
 	digits, ok := NormalizeInteger(text)
 	v, err := strconv.ParseInt(digits, 10, 64)
 	return v, ok && err == nil && p.inRange(v)
+}
+
+// IsDefault reports whether a text has the value of the default.
+func (p Param) IsDefault(text string) bool {
+	preset, _ := p.Parse(p.Default)
+	v, ok := p.Parse(text)
+	return ok && v == preset
 }
 
 // Format is the inverse of Parse. It writes equal values in the same way.

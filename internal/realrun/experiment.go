@@ -31,7 +31,7 @@ func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) error {
 		case len(s.Writes) > 0:
 			what = "--write; use gossip set on a running network instead"
 		case s.Settle != nil:
-			what = "--settle; the run starts as soon as the nodes have joined"
+			what = "--settle; the run starts as soon as the nodes are ready"
 		case s.Load.Warmup > 0:
 			what = "--warmup"
 		default:

@@ -179,6 +179,9 @@ func (p *processes) poll(ctx context.Context, check func() (done bool, err error
 
 // disseminate publishes the messages, makes the faults, and waits until the network is quiet.
 func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
+	if !ctxtime.Sleep(ctx, p.Protocol.Settle()) {
+		return real, ctx.Err()
+	}
 	if err := p.waitQuiet(ctx, 0); err != nil { // at the start, the nodes reconcile over new links
 		return real, err
 	}

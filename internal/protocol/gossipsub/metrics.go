@@ -7,10 +7,11 @@ import (
 )
 
 const (
-	meshMetric      = "gossipsub_mesh"
-	byzantineMetric = "gossipsub_mesh_byzantine"
-	announcedMetric = "gossipsub_announced"
-	requestedMetric = "gossipsub_requested"
+	meshMetric           = "gossipsub_mesh"
+	byzantinePeersMetric = "gossipsub_byzantine_peers"
+	byzantineMetric      = "gossipsub_byzantine_fraction"
+	announcedMetric      = "gossipsub_announced"
+	requestedMetric      = "gossipsub_requested"
 )
 
 // Measure implements gossip.Measurer. A node with topics reports the mean of their meshes, and any other the
@@ -31,6 +32,8 @@ func (r *router) Measure(e *gossip.Env, metric string) float64 {
 	switch metric { // 0/0 is NaN, which means that there is no value
 	case meshMetric:
 		return float64(places) / float64(meshes)
+	case byzantinePeersMetric:
+		return float64(byzantine) / float64(meshes)
 	case byzantineMetric:
 		return float64(byzantine) / float64(places)
 	case announcedMetric:

@@ -23,10 +23,12 @@ of the specification, in any case: D_low is d_low.`[1:],
 	Goal:    gossip.BestEffort,
 	Style:   gossip.Reactive,
 	Packets: []*gossip.PacketKind{Topics, Graft, Prune, IHave, IWant, IDontWant},
-	Params:  slices.Concat(meshParams(), messageParams(), scoreParams()),
+	Params:  params(),
 	Metrics: []gossip.Metric{
 		{Name: meshMetric, Unit: "peers", Doc: "size of a node's mesh"},
-		{Name: byzantineMetric, Unit: "fraction", Doc: "fraction of a node's mesh that Byzantine nodes hold"},
+		{Name: byzantinePeersMetric, Unit: "peers", Doc: "Byzantine peers in a node's mesh"},
+		{Name: byzantineMetric, Unit: "fraction", Ratio: [2]string{byzantinePeersMetric, meshMetric},
+			Doc: "fraction of the places in the meshes that Byzantine nodes hold"},
 		{Name: announcedMetric, Unit: "IDs", Doc: "IDs that a node announced, for each message that it had"},
 		{Name: requestedMetric, Unit: "IDs", Doc: "IDs that a node requested, for each message that it had"},
 	},
@@ -39,6 +41,15 @@ const (
 	library = "go-libp2p-pubsub"
 	ours    = "our choice, tried with go-libp2p-pubsub; the specification leaves it to the application"
 )
+
+func params() []param.Param {
+	major := []string{"d", "d_low", "d_high", "heartbeat_interval", "flood_publish", "idontwant", "scoring"}
+	all := slices.Concat(meshParams(), messageParams(), scoreParams())
+	for i := range all {
+		all[i].Minor = !slices.Contains(major, all[i].Name)
+	}
+	return all
+}
 
 func meshParams() []param.Param {
 	peers := func(name, preset, doc string) param.Param {
