@@ -130,3 +130,15 @@ func TestALinkWithAnUploadDoesNotLookIdle(t *testing.T) {
 	assert.Equal(t, []int{4 * len(uploadingLine+"\n"), 0, 0}, u.takenAt(idleTime))
 	assert.NoError(t, u.handleLine(u.peers[1].link, []byte(uploadingLine)))
 }
+
+func TestAnUrgentPacketOvertakesThoseThatWaitForTheUpload(t *testing.T) {
+	t.Parallel()
+	u := newUploadingNode(t, wire.Conditions{Latency: "15ms"})
+	u.put(0, gossip.Relay, 100)
+	u.put(0, gossip.Relay, 200)
+	u.put(0, &gossip.PacketKind{Urgent: true}, 10)
+	assert.Equal(t, []int{100, 0, 0}, u.takenAt(125*ms-1))
+	assert.Equal(t, []int{10, 0, 0}, u.takenAt(125*ms))
+	assert.Equal(t, []int{0, 0, 0}, u.takenAt(325*ms-1))
+	assert.Equal(t, []int{200, 0, 0}, u.takenAt(325*ms))
+}

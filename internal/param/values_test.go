@@ -67,3 +67,30 @@ func TestReadingAnUndeclaredValuePanics(t *testing.T) {
 	assert.PanicsWithValue(t, `param: no boolean parameter "slow_eager" is declared`,
 		func() { v.Under("slow_").Bool("eager") })
 }
+
+func TestAFractionIsADecimalNumberOrAPercentage(t *testing.T) {
+	p := NewFraction("share", "0.5", "", "")
+	for text, want := range map[string]float64{"0.25": 0.25, "99.9%": 0.999, "1": 1, "0": 0, "1e-2": 0.01} {
+		v, err := Parse(testOwner, []Param{p}, map[string]string{"share": text})
+		require.NoError(t, err)
+		assert.Equal(t, want, v.Fraction("share"))
+	}
+	_, err := Parse(testOwner, []Param{p}, map[string]string{"share": "25"})
+	assert.EqualError(t, err, "share=25: share of protocol example must be 0 to 1")
+}
+
+func TestADefaultMovesToTheParameterThatBoundsIt(t *testing.T) {
+	params := []Param{
+		NewInteger("d", "6", 0, 99, "", ""),
+		NewInteger("low", "5", 0, 99, "", "").AtMost("d"), NewInteger("high", "12", 0, 99, "", "").AtLeast("d"),
+	}
+	for d, want := range map[string][2]int{"3": {3, 12}, "8": {5, 12}, "20": {5, 20}} {
+		v, err := Parse(testOwner, params, map[string]string{"d": d})
+		require.NoError(t, err)
+		assert.Equal(t, want, [2]int{v.Int("low"), v.Int("high")})
+	}
+	_, err := Parse(testOwner, params, map[string]string{"low": "7"})
+	assert.EqualError(t, err, "low=7: low of protocol example must be at most d, which is 6")
+	_, err = Parse(testOwner, params, map[string]string{"d": "9", "high": "8"})
+	assert.EqualError(t, err, "high=8: high of protocol example must be at least d, which is 9")
+}

@@ -62,6 +62,27 @@ func BenchmarkMessage(b *testing.B) {
 	}
 }
 
+// BenchmarkGossipSub spreads one message among 10,000 nodes with 20 peers each. It includes the generation of the
+// graph, and the warm-up in which the mesh forms.
+func BenchmarkGossipSub(b *testing.B) {
+	protocol := newProtocol(b, "gossipsub")
+	for seed := uint64(1); b.Loop(); seed++ {
+		g, err := topology.Generate(topology.Spec{
+			Kind: topology.Random, N: 10_000, Values: map[string]float64{"degree": 20}, Seed: seed,
+		})
+		require.NoError(b, err)
+		result, err := Run(b.Context(), Config{
+			Graph: g, Protocol: protocol, Seed: seed, Messages: []Message{{Origin: 1}},
+			Network: Network{Latency: fault.Uniform(20*time.Millisecond, 100*time.Millisecond)},
+		})
+		require.NoError(b, err)
+		require.Equal(b, Covered, result.End)
+	}
+	var m runtime.MemStats
+	runtime.ReadMemStats(&m)
+	b.ReportMetric(float64(m.Sys)/(1<<20), "MiB-sys")
+}
+
 // BenchmarkAveraging runs 20 rounds of push-pull averaging on a complete graph.
 func BenchmarkAveraging(b *testing.B) {
 	for _, n := range []int{1e4, 1e6} {

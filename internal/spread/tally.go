@@ -111,7 +111,7 @@ func (t *Tally) Milestones(message int) (reached []Milestone) {
 
 // Metrics iterates over the metrics that are defined, by their names in doc/metrics.md. Times are multiples
 // of unit. Coverage, residue and times are means over the messages, and are defined only if every message has
-// them. The other metrics take the deliveries of all messages together.
+// them; t_avg needs only one. The other metrics take the deliveries of all messages together.
 func (t *Tally) Metrics(unit time.Duration) iter.Seq2[string, float64] {
 	return func(yield func(string, float64) bool) {
 		if len(t.messages) == 0 || t.live == 0 {
@@ -140,9 +140,7 @@ func (t *Tally) meanMetrics(unit float64) []metric {
 		t.mean("t_last", func(m *progress) (float64, bool) {
 			return float64(m.lastDelay) / unit, m.reached > 0
 		}),
-		t.mean("t_avg", func(m *progress) (float64, bool) {
-			return float64(m.delaySum) / float64(m.fromPeers) / unit, m.fromPeers > 0
-		}),
+		t.meanDelay(unit),
 	}
 	for i, percent := range milestonePercents {
 		metrics = append(metrics, t.mean("t_"+strconv.Itoa(percent), func(m *progress) (float64, bool) {
@@ -163,6 +161,18 @@ func (t *Tally) mean(name string, valueOf func(*progress) (value float64, define
 		sum += value
 	}
 	return metric{name, sum / float64(len(t.messages)), true}
+}
+
+// meanDelay is t_avg. It leaves out the messages that stayed at their origins, as each message leaves out the
+// nodes that it missed.
+func (t *Tally) meanDelay(unit float64) metric {
+	sum, spread := 0.0, 0
+	for i := range t.messages {
+		if m := &t.messages[i]; m.fromPeers > 0 {
+			sum, spread = sum+float64(m.delaySum)/float64(m.fromPeers)/unit, spread+1
+		}
+	}
+	return metric{"t_avg", sum / float64(spread), spread > 0}
 }
 
 func (t *Tally) pooledMetrics() []metric {

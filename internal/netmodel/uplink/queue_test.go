@@ -99,3 +99,15 @@ func TestQueueAgreesWithAFluidModel(t *testing.T) {
 		}
 	})
 }
+
+func TestUrgentPacketsWaitOnlyForTheOneThatHasBegun(t *testing.T) {
+	var q Queue[string]
+	q.SetRates(0, 1000, 0)
+	q.Add(0, 1, 100, "begun")
+	q.Add(0, 1, 100, "queued")
+	q.AddUrgent(50*ms, 1, 10, "first")
+	q.AddUrgent(60*ms, 1, 10, "second")
+	assert.Equal(t,
+		map[string]time.Duration{"begun": 100 * ms, "first": 110 * ms, "second": 120 * ms, "queued": 220 * ms},
+		leaving(&q, time.Hour, map[string]time.Duration{}))
+}
