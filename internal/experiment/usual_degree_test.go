@@ -10,11 +10,11 @@ import (
 
 func TestAProtocolForManyPeersChoosesTheDefaultTopology(t *testing.T) {
 	for flags, want := range map[string]string{
-		"--protocol dedup,gossipsub":     "random 20",
-		"--protocol gossipsub -n 21,101": "random 20",
-		"--protocol gossipsub -n 20,30":  "full",
-		"--protocol gossipsub line":      "line",
-		"--protocol dedup":               "",
+		"--protocol dedup,gossipsub -n 99": "random 20",
+		"--protocol gossipsub -n 21,101":   "random 20",
+		"--protocol gossipsub -n 20,30":    "full",
+		"--protocol gossipsub line":        "line",
+		"--protocol dedup":                 "",
 	} {
 		assert.Equal(t, want, strings.Join(designOf(t, flags).scenario.Topology, " "), flags)
 	}
