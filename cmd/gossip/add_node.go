@@ -52,6 +52,8 @@ Add a node to the running network and link it to the nodes listed in --peers, or
 The command returns when the links are up. The new node also receives the messages that were sent before it
 joined.
 
+The new node has dialed its peers. In the topology dial, it chooses among the reachable nodes.
+
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip add-node\n  gossip add-node --peers 3,7\n  gossip add-node --degree 4 --seed 7",
 		Args:    wants(),
@@ -92,7 +94,7 @@ joined.
 	fs := cmd.Flags()
 	fs.StringVar(&peerList, "peers", "", "comma-separated `IDs` or names of the new node's peers, such as 3,7")
 	fs.Var(flags.Int(&opts.Degree, 0, 1, gossip.MaxNodeID), "degree",
-		"number of peers to choose at random (default: the network's mean degree)")
+		"number of peers to choose at random (default: the network's mean degree, or the outbound of dial)")
 	fs.Lookup("degree").DefValue = "0" // the usage text says the default
 	fs.Var(&seed, "seed", "seed for the random choice of peers (default: random)")
 	fs.Var(flags.Int(&port, 0, 0, 65535), "port",

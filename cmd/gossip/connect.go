@@ -10,7 +10,8 @@ import (
 func newConnectCommand(c *cli) *cobra.Command {
 	return edgeCommand(c, true, "connect", "Add a link between two nodes", `
 Add a link between two nodes of the running network, making each a peer of the other. The command returns
-when the link is up. The change is applied to both nodes or to neither.`)
+when the link is up. The change is applied to both nodes or to neither. For protocols that distinguish
+outbound from inbound peers, A has dialed B.`)
 }
 
 func newDisconnectCommand(c *cli) *cobra.Command {

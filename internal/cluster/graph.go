@@ -99,8 +99,8 @@ type EdgeReport struct {
 	Split      bool    `json:"-"`                    // Disconnect has put the ends into different components
 }
 
-// Connect makes two nodes peers of each other and waits for the link. If one of them does not reply,
-// nothing is changed.
+// Connect makes two nodes peers of each other, as if a had dialed b, and waits for the link. If one of them does
+// not reply, nothing is changed.
 func (n *Network) Connect(ctx context.Context, a, b int) (EdgeReport, error) {
 	return n.changeEdge(ctx, a, b, true)
 }
@@ -125,7 +125,7 @@ func (n *Network) changeEdge(ctx context.Context, a, b int, connected bool) (rep
 		}
 		next := n.record.Clone()
 		if connected {
-			next.Connect(a, b)
+			next.Dial(a, b)
 		} else {
 			next.Disconnect(a, b)
 		}

@@ -77,6 +77,10 @@ func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) 
 			Text: fmt.Sprintf("no node of network %q answers; nothing was changed", n.record.Network),
 			Hint: fmt.Sprintf("gossip list-nodes -N %s shows the state of each node", n.record.Network)}
 	}
+	random := rand.New(rand.NewPCG(o.Seed, uint64(n.record.NextID)))
+	if n.record.Topology.Outbound() > 0 && !n.record.HasMembership() {
+		return n.drawReachable(replying, o.Degree, random)
+	}
 	g, err := graphOf(replying)
 	if err != nil {
 		return nil, err
@@ -91,11 +95,30 @@ func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) 
 			text.Count(degree, "peer"), g.Len()).
 			WithHint(fmt.Sprintf("use a degree of 1 to %d", g.Len()))
 	}
-	peers, err := topology.PickPeers(g, degree, rand.New(rand.NewPCG(o.Seed, uint64(n.record.NextID))))
+	peers, err := topology.PickPeers(g, degree, random)
 	if err != nil {
 		return nil, problem.Wrap(err, "pick peers for node %d", n.record.NextID)
 	}
 	return peers, nil
+}
+
+// drawReachable draws the peers that a new node of the topology dial dials; ascending. A degree of 0 means as many
+// as the other nodes dial.
+func (n *Network) drawReachable(nodes []NodeInfo, degree int, random *rand.Rand) ([]int, error) {
+	var ids []int
+	for _, i := range random.Perm(len(nodes)) {
+		if n.record.AcceptsLinks(nodes[i].ID) {
+			ids = append(ids, nodes[i].ID)
+		}
+	}
+	if degree == 0 {
+		degree = max(1, min(n.record.Topology.Outbound(), len(ids)))
+	}
+	if degree < 0 || degree > len(ids) {
+		return nil, problem.Usagef("a new node cannot dial %s: the number of responding nodes that accept links is %d",
+			text.Count(degree, "peer"), len(ids)).WithHint("use a lower degree, or name the peers with --peers")
+	}
+	return slices.Sorted(slices.Values(ids[:degree])), nil
 }
 
 // add starts the next node and connects it to its peers. The node is recorded only when it runs.
@@ -107,7 +130,7 @@ func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (record
 		return record.Node{}, err
 	}
 	for _, peer := range peers {
-		next.Connect(id, peer)
+		next.Dial(id, peer)
 	}
 	concerned := append([]int{id}, peers...)
 	if next.HasMembership() && len(next.Faults) > 0 { // any node may meet the new one

@@ -20,6 +20,10 @@ type ProtocolInfo struct {
 	Packets []*PacketKind // the kinds that it sends, besides Relay
 	Metrics []Metric
 
+	// Waits says that messages can wait for timers of many seconds, during which no packet moves. Behavior.Active
+	// must be true meanwhile. The default timeouts of commands do not count that time.
+	Waits bool
+
 	// WarmupNote, unless empty, says how the first message spreads unlike later ones. Simulations print it if
 	// they have no later ones.
 	WarmupNote string
@@ -54,9 +58,6 @@ type ProtocolSetup struct {
 	// SizeNote, unless nil, says how a text of so many bytes is treated unlike those of other sizes. Simulations
 	// print it.
 	SizeNote func(bytes int) string
-	// HopDelay is the mean time for which timers hold a message back on one link, if there are no cycles.
-	// Commands that wait for a message allow for it.
-	HopDelay time.Duration
 	// Pairing asks the driver to pair the nodes. The Behavior must then be an Exchanger.
 	Pairing Pairing
 }

@@ -106,9 +106,6 @@ func (p *Protocol) SizeNote(bytes int) string {
 	return p.setup.SizeNote(bytes)
 }
 
-// HopDelay returns the mean time for which timers hold a message back on one link, see ProtocolSetup.HopDelay.
-func (p *Protocol) HopDelay() time.Duration { return p.setup.HopDelay }
-
 // Pairing returns how the driver has to pair the nodes.
 func (p *Protocol) Pairing() Pairing { return p.setup.Pairing }
 

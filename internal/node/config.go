@@ -195,6 +195,9 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 			return nil, fmt.Errorf("peer %d: the weight %g is not between %g and %g",
 				p.ID, w, minWeight, maxWeight)
 		}
+		if !p.Direction.Valid() {
+			return nil, fmt.Errorf("peer %d: the direction %.40q is neither outbound nor inbound", p.ID, p.Direction)
+		}
 		if !(p.Loss >= 0 && p.Loss <= 1) {
 			return nil, fmt.Errorf("peer %d: the loss %g is not between 0 and 1", p.ID, p.Loss)
 		}

@@ -139,7 +139,7 @@ func (d *driver) attachToOverlay(l *link, greeting []byte) error {
 func (d *driver) addLink(l *link) {
 	l.heardAt = d.clock.now
 	d.overlay.links = append(d.overlay.links, l)
-	if i, known := d.find(l.peer); !known {
+	if i, known := d.peers.find(l.peer); !known {
 		p := &peer{id: l.peer, link: l}
 		p.set(wire.Peer{ID: int(l.peer), Conditions: d.overlay.conditions[l.peer]})
 		d.peers = slices.Insert(d.peers, i, p)

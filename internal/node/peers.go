@@ -31,7 +31,7 @@ type peer struct {
 // isReachable reports whether packets to the peer can arrive. p may be nil.
 func (p *peer) isReachable() bool { return p != nil && p.link != nil && p.Loss < 1 }
 
-// peerList implements gossip.Peers and gossip.Weights.
+// peerList implements gossip.Peers, gossip.Weights and gossip.Dialer.
 type peerList []*peer
 
 func (l *peerList) Len() int { return len(*l) }
@@ -43,9 +43,18 @@ func (l *peerList) Weight(i int) uint64 {
 	return uint64(math.Round(cmp.Or((*l)[i].Weight, 1) / minWeight))
 }
 
+func (l *peerList) Dialed(id gossip.NodeID) (dialed, known bool) {
+	i, found := l.find(id)
+	if !found {
+		return false, false
+	}
+	direction := (*l)[i].Direction
+	return direction == wire.Outbound, direction != ""
+}
+
 // find returns the position of a peer, or where to insert it, and whether there is one.
-func (d *driver) find(id gossip.NodeID) (int, bool) {
-	return slices.BinarySearchFunc(d.peers, id, func(p *peer, id gossip.NodeID) int {
+func (l *peerList) find(id gossip.NodeID) (int, bool) {
+	return slices.BinarySearchFunc(*l, id, func(p *peer, id gossip.NodeID) int {
 		return cmp.Compare(p.id, id)
 	})
 }
@@ -63,7 +72,7 @@ func (d *driver) peer(id gossip.NodeID) *peer {
 		}
 		return nil
 	}
-	if i, known := d.find(id); known {
+	if i, known := d.peers.find(id); known {
 		return d.peers[i]
 	}
 	return nil
@@ -155,7 +164,7 @@ func (d *driver) detach(l *link) {
 // link that is cut stays up, with a loss of 1. It is made anew after the cut, so that both ends reconcile.
 func (n *Node) addPeer(d *driver, added wire.Peer) bool {
 	id := gossip.NodeID(added.ID)
-	i, known := d.find(id)
+	i, known := d.peers.find(id)
 	if known {
 		have := d.peers[i]
 		beginsCut, endsCut := have.Loss < 1 && added.Loss == 1, have.Loss == 1 && added.Loss < 1
@@ -209,7 +218,7 @@ func (n *Node) expectLink(d *driver, p *peer) {
 }
 
 func (n *Node) dropPeer(d *driver, id gossip.NodeID) bool {
-	i, known := d.find(id)
+	i, known := d.peers.find(id)
 	if !known {
 		return false
 	}

@@ -134,7 +134,7 @@ func connectPeer(_ context.Context, n *Node, p wire.Peer) (any, error) {
 	}
 	return n.change(func(d *driver) (bool, error) {
 		if known := d.peer(gossip.NodeID(p.ID)); known != nil {
-			p.Weight = cmp.Or(p.Weight, known.Weight)
+			p.Weight, p.Direction = cmp.Or(p.Weight, known.Weight), cmp.Or(p.Direction, known.Direction)
 		} else if err := d.cfg.checkDegree(len(d.peers) + 1); err != nil {
 			return false, err
 		}
@@ -236,6 +236,7 @@ func (d *driver) status() wire.Status {
 		Draining:    d.draining,
 		Dropped:     d.dropped,
 		Uploading:   d.uplink.relays,
+		Pending:     d.protocol.Waits && d.core.Active(),
 		Protocol:    d.protocol.Name,
 		Params:      d.params,
 		Traffic:     d.traffic,

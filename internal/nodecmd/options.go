@@ -39,7 +39,8 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	fs.Var(flags.Int(&o.ID, 0, 1, gossip.MaxNodeID), "id",
 		"`ID` of this node, a positive integer (required)")
 	fs.StringVar(&o.Addr, "listen", "", "`address` to listen on, as HOST:PORT (required)")
-	fs.Func("peer", "`peer` to link to, as ID=HOST:PORT[@WEIGHT]; can be repeated", o.addPeer)
+	fs.Func("peer", "`peer` to link to, as ID=HOST:PORT[@WEIGHT][,outbound|,inbound]; can be repeated",
+		o.addPeer)
 	o.protocol.AddFlags(fs)
 	const valueUsage = "`number` that this node contributes if the protocol computes a mean (default: its ID)"
 	fs.Func("value", valueUsage, func(text string) error {
@@ -76,18 +77,22 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	_ = fs.MarkHidden("inherit") // the flag is there
 }
 
-// addPeer reads a peer, ID=HOST:PORT[@WEIGHT].
+// addPeer reads a peer, ID=HOST:PORT[@WEIGHT][,DIRECTION].
 func (o *Options) addPeer(arg string) error {
 	digits, rest, ok := strings.Cut(arg, "=")
 	id, err := text.ParseNode(digits)
 	if !ok || err != nil {
 		return errors.New("it must be ID=HOST:PORT, such as 2=127.0.0.1:9002")
 	}
+	rest, direction, isDirected := strings.Cut(rest, ",")
 	addr, digits, weighted := strings.Cut(rest, "@")
 	if err := node.CheckAddr(addr); err != nil {
 		return fmt.Errorf("the address %q %w", addr, err)
 	}
-	peer := wire.Peer{ID: id, Addr: addr}
+	peer := wire.Peer{ID: id, Addr: addr, Direction: wire.Direction(direction)}
+	if isDirected && (direction == "" || !peer.Direction.Valid()) {
+		return fmt.Errorf("the direction %q must be outbound or inbound; repeat --peer for several peers", direction)
+	}
 	if weighted {
 		const low, high = topology.MinWeight, topology.MaxWeight
 		peer.Weight, err = strconv.ParseFloat(digits, 64)

@@ -11,6 +11,7 @@ import (
 	"gossip/internal/nodename"
 	"gossip/internal/parallel"
 	"gossip/internal/text"
+	"gossip/internal/wire"
 )
 
 // Timeout limits the reply of one node to one request: long enough for a store full of messages.
@@ -106,6 +107,8 @@ type Peer struct {
 	ID   int    `json:"id"`
 	Name string `json:"node_name,omitempty"`
 	Addr string `json:"addr"`
+	// Direction is that of the link, as the node sees it by which this peer was reached; "" if not known.
+	Direction wire.Direction `json:"direction,omitempty"`
 	// Peers leaves out the node by which this peer was reached. It is empty at the greatest depth.
 	Peers []*Peer `json:"peers,omitempty"`
 	Shown bool    `json:"shown,omitempty"` // its peers are listed at another place of the tree
@@ -121,7 +124,7 @@ func Peers(ctx context.Context, network *cluster.Network, node, depth int) (Peer
 	}
 	tree := PeerTree{Node: node, Peers: make([]*Peer, len(peers))}
 	for i, peer := range peers {
-		tree.Peers[i] = &Peer{ID: peer.ID, Addr: peer.Addr, from: node}
+		tree.Peers[i] = &Peer{ID: peer.ID, Addr: peer.Addr, Direction: peer.Direction, from: node}
 	}
 	if depth > 1 {
 		nodes, err := network.Nodes(ctx)
@@ -160,6 +163,9 @@ func writePeers(p text.Page, peers []*Peer, indent string) {
 		if label := p.NodeLabel(peer.ID); label != "" {
 			suffix = " " + label
 		}
+		if peer.Direction != "" {
+			suffix += " " + text.Printable(string(peer.Direction))
+		}
 		if peer.Shown {
 			suffix += " …"
 		}
@@ -183,9 +189,10 @@ func (t *PeerTree) addLevels(nodes []cluster.NodeInfo, depth int) {
 				continue
 			}
 			shown[peer.ID] = true
-			for _, id := range known[peer.ID].Peers {
-				if id != peer.from {
-					peer.Peers = append(peer.Peers, &Peer{ID: id, Addr: known[id].Addr, from: peer.ID})
+			for _, p := range known[peer.ID].Status.Peers {
+				if p.ID != peer.from {
+					peer.Peers = append(peer.Peers,
+						&Peer{ID: p.ID, Addr: known[p.ID].Addr, Direction: p.Direction, from: peer.ID})
 				}
 			}
 			next = append(next, peer.Peers...)

@@ -32,10 +32,25 @@ type Peer struct {
 	ID     int     `json:"id"`
 	Addr   string  `json:"addr"`             // host:port
 	Weight float64 `json:"weight,omitempty"` // for peers=weighted; 0 means 1
+	// Direction says which of the two has dialed in the modeled network; "" if that is not known. It does not
+	// decide which process opens the connection.
+	Direction Direction `json:"direction,omitempty"`
 	// OnlyConditions is for a node with a membership: this is no contact, but the node may meet it.
 	OnlyConditions bool `json:"only_conditions,omitempty"`
 	Conditions
 }
+
+// Direction is the direction of a link, as one of its ends sees it.
+type Direction string
+
+// The directions of a link.
+const (
+	Outbound Direction = "outbound" // the node has dialed the peer
+	Inbound  Direction = "inbound"  // the peer has dialed the node
+)
+
+// Valid reports whether the direction is one of these, or not known.
+func (d Direction) Valid() bool { return d == "" || d == Outbound || d == Inbound }
 
 // Conditions are what a node does to the packets that it sends to a peer, as a bad network would. The zero
 // value does nothing.
@@ -86,6 +101,9 @@ type Status struct {
 	Counts      *Counts      `json:"counts,omitempty"` // nil from a node of an older release
 	Refused     Refused      `json:"refused,omitzero"`
 	Estimate    *float64     `json:"estimate,omitempty"` // nil: none yet, or the protocol has none
+
+	// Pending says that the node waits for a timer to send or request a message, see gossip.ProtocolInfo.Waits.
+	Pending bool `json:"pending,omitempty"`
 
 	Metrics map[string]float64 `json:"metrics,omitempty"` // see gossip.Node.Measurements
 

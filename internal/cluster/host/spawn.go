@@ -120,6 +120,9 @@ func nodeFlags(rec *record.Network, node record.Node, peers []wire.Peer) []strin
 		if p.Weight != 0 {
 			word += "@" + strconv.FormatFloat(p.Weight, 'f', -1, 64)
 		}
+		if p.Direction != "" {
+			word += "," + string(p.Direction)
+		}
 		line = append(line, "--peer", word)
 	}
 	return line

@@ -73,6 +73,11 @@ type Node struct {
 	Group       int    `json:"group"`            // e.g. the Turán partition, from 0; NoGroup if none
 	Peers       string `json:"peers"`            // see Network.Peers
 	NotInformed bool   `json:"untold,omitempty"` // the node may not know these peers
+
+	// Outbound has the IDs of the peers that the node has dialed, with blanks between them, and Inbound those that
+	// have dialed it. Of the other peers that is not known.
+	Outbound string `json:"outbound,omitempty"`
+	Inbound  string `json:"inbound,omitempty"`
 }
 
 // NoGroup is the group of a node whose topology has no groups, or that joined later.

@@ -31,8 +31,12 @@ func (r *Network) Peers(id int) []wire.Peer {
 				Conditions: r.Conditions(id, number)})
 		}
 	}
+	setDirections(peers, node.Outbound, wire.Outbound)
+	setDirections(peers, node.Inbound, wire.Inbound)
 	return peers
 }
+
+func comparePeers(a, b wire.Peer) int { return cmp.Compare(a.ID, b.ID) }
 
 // CheckPeers refuses peers that this program has not written: a node that is restarted with them might not
 // start.
@@ -63,7 +67,7 @@ func (r *Network) CheckPeers() error {
 
 // SetPeers records the peers of one node. If they differ from the old ones, the node counts as not informed.
 func (r *Network) SetPeers(id int, peers []wire.Peer) {
-	slices.SortFunc(peers, func(a, b wire.Peer) int { return cmp.Compare(a.ID, b.ID) })
+	slices.SortFunc(peers, comparePeers)
 	peers = slices.CompactFunc(peers, func(a, b wire.Peer) bool { return a.ID == b.ID })
 	var words []string
 	for i := 0; i < len(peers); i++ {
@@ -81,9 +85,11 @@ func (r *Network) SetPeers(id int, peers []wire.Peer) {
 		words = append(words, word)
 	}
 	at, _ := r.Position(id)
-	if node := &r.Nodes[at]; node.Peers != strings.Join(words, " ") {
-		node.Peers, node.NotInformed = strings.Join(words, " "), true
-	}
+	node := &r.Nodes[at]
+	before := *node
+	node.Peers = strings.Join(words, " ")
+	node.Outbound, node.Inbound = listDirection(peers, wire.Outbound), listDirection(peers, wire.Inbound)
+	node.NotInformed = node.NotInformed || *node != before
 }
 
 // PeerIDs returns the IDs of the recorded peers of a node, ascending.
@@ -96,10 +102,12 @@ func (r *Network) PeerIDs(id int) []int {
 }
 
 // Connect makes two nodes peers of each other. An edge that exists keeps its weight.
-func (r *Network) Connect(a, b int) {
-	if !slices.Contains(r.PeerIDs(a), b) {
-		r.SetPeers(a, append(r.Peers(a), wire.Peer{ID: b}))
-		r.SetPeers(b, append(r.Peers(b), wire.Peer{ID: a}))
+func (r *Network) Connect(a, b int) { r.connect(wire.Peer{ID: a}, wire.Peer{ID: b}) }
+
+func (r *Network) connect(a, b wire.Peer) {
+	if !slices.Contains(r.PeerIDs(a.ID), b.ID) {
+		r.SetPeers(a.ID, append(r.Peers(a.ID), b))
+		r.SetPeers(b.ID, append(r.Peers(b.ID), a))
 	}
 }
 
@@ -122,7 +130,8 @@ func (r *Network) SetGraph(spec topology.Spec, g *topology.Graph, ids []int) {
 		ns := g.Neighbors(i)
 		peers := make([]wire.Peer, ns.Len())
 		for k := range peers {
-			peers[k] = wire.Peer{ID: ids[ns.At(k)], Weight: g.Weight(i, k)}
+			peers[k] = wire.Peer{ID: ids[ns.At(k)], Weight: g.Weight(i, k),
+				Direction: directionIn(g, g.ID(i), g.ID(ns.At(k)))}
 		}
 		r.SetPeers(id, peers)
 	}

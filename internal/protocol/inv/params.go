@@ -39,6 +39,7 @@ that were announced while its links were down.`[1:],
 	Source:  "Bitcoin Core, src/net_processing.cpp",
 	Goal:    gossip.BestEffort,
 	Style:   gossip.Reactive,
+	Waits:   true,
 	Packets: []*gossip.PacketKind{Inv, GetData},
 	Params: []param.Param{
 		param.NewChoice("relay", []string{bySize, allTransactions, allBlocks},
@@ -100,9 +101,6 @@ func prepare(v param.Values) (gossip.ProtocolSetup, error) {
 		cfg.blockSize = 0
 	default:
 		setup.SizeNote = cfg.sizeNote
-	}
-	if cfg.blockSize > 0 {
-		setup.HopDelay = max(cfg.inboundInterval, cfg.outboundInterval+cfg.inboundDelay)
 	}
 	return setup, nil
 }
