@@ -33,7 +33,8 @@ With --rate the load is open-loop: the clients together send R messages per seco
 report then also shows the latency from each message's scheduled send time, which includes any delay in
 sending it.
 
-Without --messages the benchmark takes at most ten seconds. Ctrl-C stops it early and prints the results so
+Without --messages the benchmark takes at most ten seconds, unless messages wait for long timers of the
+protocol: the default --timeout does not count that time. Ctrl-C stops it early and prints the results so
 far. A message that does not reach every node in time is not an error; it lowers the delivered percentage
 (delivered_fraction in JSON).
 
@@ -52,6 +53,7 @@ time that this command itself used. The messages remain stored in the network af
 			if plan.From, err = c.parseOrigin(from); err != nil {
 				return err
 			}
+			plan.Patient = !cmd.Flags().Changed("timeout")
 			return runBench(cmd.Context(), c, plan)
 		},
 	}

@@ -74,7 +74,8 @@ killed at the end to compare failure detection times.
 		"`size` of the text of each message, like 100KB (default: a few bytes)")
 	opts.links.addWithTables(fs, &opts.topology)
 	fs.DurationVar(&opts.Timeout, "timeout", 30*time.Second,
-		"maximum time to wait for each message to reach every node and for the network to become idle")
+		"maximum time to wait for each message to reach every node and for the network to become idle; the "+
+			"default does not count long timers of the protocol")
 	opts.open.AddTo(fs)
 	registerProtocolCompletions(cmd)
 	return cmd
@@ -98,6 +99,7 @@ func (o *compareOptions) parse(args []string, given func(flag string) bool) (err
 		return problem.Usagef("the matrix or the zones have %d nodes, but compare starts at most %d",
 			o.Graph.Len(), maxComparedNodes).WithHint("give --zone-sizes with percentages, and a smaller -n")
 	}
+	o.Patient = !given("timeout")
 	if o.Timeout <= 0 {
 		return problem.Usagef("--timeout must be positive").WithHint("the default is 30s")
 	}

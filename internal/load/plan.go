@@ -38,6 +38,7 @@ type Plan struct {
 	Rate     float64       // messages/s of all clients together; 0: as fast as the window allows
 	From     int           // the only node that gets messages; 0: all in turn
 	Timeout  time.Duration // for the messages to arrive, after the last reply
+	Patient  bool          // Timeout begins only when no node has messages pending, see wire.Status.Pending
 
 	tag   string        // marks the texts of this run
 	limit time.Duration // for publishing; 0: none

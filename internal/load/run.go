@@ -14,6 +14,7 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
 	"gossip/internal/gossip"
+	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
 	"gossip/internal/text"
@@ -122,6 +123,9 @@ func (r *run) measure(ctx context.Context) error {
 		warnByReason(r.note, "no longer being sent messages", r.origins, broken)
 	}
 	warnByReason(r.note, "refusing messages", r.origins, func(n *target) error { return n.refusal })
+	if r.plan.Patient && r.network.Record().ProtocolInfo().Waits {
+		last = r.awaitTimers(ctx)
+	}
 	if err := r.collect(ctx, last.Add(r.plan.Timeout)); err != nil {
 		return err
 	}
@@ -134,6 +138,16 @@ func (r *run) measure(ctx context.Context) error {
 		return r.noneAccepted()
 	}
 	return nil
+}
+
+// awaitTimers waits until no node has messages pending, and returns when that was.
+func (r *run) awaitTimers(ctx context.Context) time.Time {
+	const calm = time.Second // an announcement may be on its way while no node has anything pending
+	r.note("note: waiting for the timers of the protocol, which can take minutes; --timeout sets a limit")
+	ctx, cancel := context.WithTimeout(ctx, observe.MaxPendingWait)
+	defer cancel()
+	observe.AwaitNonePending(ctx, r.network, calm)
+	return time.Now()
 }
 
 // publishAll publishes the messages at their nodes. It returns the time of the last reply, but not later

@@ -124,6 +124,8 @@ func (s *Spread) WriteText(p text.Page) error {
 type WaitOptions struct {
 	Coverage flags.Fraction // of the living nodes, that is enough
 	Timeout  time.Duration
+	// Patient makes Timeout count from the last time that a node had messages pending, see wire.Status.Pending.
+	Patient  bool
 	Progress func(reached, living int) // called several times a second; required
 }
 
@@ -145,6 +147,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, o WaitOptions,
 	if len(dead) > 0 {
 		note("note: %s dead and not counted", text.NodesAre(dead))
 	}
+	o.Patient = o.Patient && network.Record().ProtocolInfo().Waits
 	return &Waiter{o, network, clients, network.Clocks(ctx)}, nil
 }
 
@@ -164,9 +167,9 @@ var errUnreachable = errors.New("the node is unreachable")
 // Wait returns when enough nodes have the wanted messages: one, or all of a span of time. TookMS counts
 // from the acceptance of the last. If ctx ends, the Spread is nil, because nothing is known.
 func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, error) {
-	within, cancel := context.WithTimeout(ctx, w.Timeout)
 	replies := make(chan reply[time.Duration], len(w.clients)) // never full: sending does not block
 	var waiters sync.WaitGroup
+	within, cancel := w.withTimeout(ctx, &waiters)
 	defer waiters.Wait()
 	defer cancel()
 	for _, c := range w.clients {
@@ -223,6 +226,21 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 	return result, w.missedError(result, lacking, wanted.Messages > 0)
 }
 
+// withTimeout returns a context that ends with the wait. It may start a task that ends with the context.
+func (w *Waiter) withTimeout(ctx context.Context, tasks *sync.WaitGroup) (context.Context, context.CancelFunc) {
+	if !w.Patient {
+		return context.WithTimeout(ctx, w.Timeout)
+	}
+	ctx, cancel := context.WithTimeout(ctx, MaxPendingWait)
+	tasks.Go(func() {
+		defer cancel()
+		if network, err := w.network.Reload(); err == nil { // a copy, because a survey reloads the record
+			AwaitNonePending(ctx, network, w.Timeout)
+		}
+	})
+	return ctx, cancel
+}
+
 // missedError is the error when too few nodes were reached in time.
 func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
 	slices.Sort(lacking)
@@ -233,14 +251,18 @@ func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
 	if several {
 		what = "some of the messages"
 	}
+	within := w.Timeout.String()
+	if w.Patient {
+		within += " after the protocol's timers"
+	}
 	rec := w.network.Record()
 	if now, err := w.network.Reload(); err == nil { // faults may have changed during the wait
 		rec = now.Record()
 	}
 	return &problem.Error{Kind: problem.Missed,
-		Text: fmt.Sprintf("reached only %d of %s (%s) within %v, but the goal was %v: %s %s %s",
+		Text: fmt.Sprintf("reached only %d of %s (%s) within %s, but the goal was %v: %s %s %s",
 			s.Reached, text.Amount(s.Nodes, "node"), text.Percent(s.Reached, s.Nodes),
-			w.Timeout, &w.Coverage, text.Nodes(lacking), lack, what),
+			within, &w.Coverage, text.Nodes(lacking), lack, what),
 		Hint: cmp.Or(blockedHint(rec.Faults), missedHint(rec.ProtocolInfo(), several))}
 }
 

@@ -22,6 +22,7 @@ type Comparison struct {
 	Messages int
 	Size     int           // of the text of each message in bytes; 0 means a few
 	Timeout  time.Duration // to reach all nodes, and until the network is quiet
+	Patient  bool          // Timeout does not count the time in which nodes have messages pending
 	Nodes    NodeOptions
 
 	Network     sim.Network // of both sides; without a latency Run sets what it measures
@@ -32,7 +33,7 @@ type Comparison struct {
 func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	p := processes{
 		Config: sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Network, Error: meanTolerance},
-		spec:   c.Spec, inTurn: true, timeout: c.Timeout, options: c.Nodes,
+		spec:   c.Spec, inTurn: true, timeout: c.Timeout, isPatient: c.Patient, options: c.Nodes,
 	}
 	p.Zones = topology.ZonesOf(c.Spec, c.Graph)
 	if !c.Protocol.Info().Aggregates() {

@@ -53,7 +53,8 @@ func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) error {
 }
 
 func newProcesses(cfg sim.Config, o NodeOptions) *processes {
-	p := &processes{Config: cfg, options: o, timeout: cmp.Or(cfg.Until, 30*time.Second)}
+	p := &processes{Config: cfg, options: o, timeout: cmp.Or(cfg.Until, 30*time.Second),
+		isPatient: cfg.Until == 0}
 	if cfg.Zones != nil { // a network finds the zones of its nodes from their sizes
 		p.spec = topology.Spec{Kind: topology.Zones, N: len(cfg.Zones)}
 		p.spec.ZoneSizes = make([]int, slices.Max(cfg.Zones)+1)

@@ -49,13 +49,15 @@ type processes struct {
 	inTurn  bool          // publish each message only when the network is quiet, whatever its time
 	timeout time.Duration // limits the wait for a quiet network after the last message and fault
 
-	detects bool // measure how the membership detects the crashes among the faults
+	isPatient bool // the timeout counts from the last time that a node had messages pending
+	detects   bool // measure how the membership detects the crashes among the faults
 
-	members *memberLog // nil unless detects is set and the nodes have a membership
-	running *cluster.Network
-	nodes   []record.Node    // a copy from the start, because running is in use while it applies faults
-	clients []*client.Client // connections to the nodes that respond
-	expired bool             // the timeout was over before the network was quiet
+	members   *memberLog // nil unless detects is set and the nodes have a membership
+	running   *cluster.Network
+	nodes     []record.Node    // a copy from the start, because running is in use while it applies faults
+	clients   []*client.Client // connections to the nodes that respond
+	pendingAt time.Time        // when a node last had messages pending, see wire.Status.Pending
+	expired   bool             // the timeout was over before the network was quiet
 }
 
 // run starts a network, measures it, and always stops it. Its state is in a temporary directory. If this
@@ -167,9 +169,11 @@ func request[T any](ctx context.Context, node int, ask func(context.Context) (T,
 
 // poll calls check again and again until it is done or fails. After the timeout it returns without an error.
 func (p *processes) poll(ctx context.Context, check func() (done bool, err error)) error {
-	deadline := time.Now().Add(p.timeout)
+	start := time.Now()
 	for p.expired = false; ctxtime.Sleep(ctx, 10*time.Millisecond); {
-		p.expired = time.Now().After(deadline)
+		isExtended := p.isPatient && time.Since(p.pendingAt) <= p.timeout &&
+			time.Since(start) < observe.MaxPendingWait
+		p.expired = time.Since(start) > p.timeout && !isExtended
 		if done, err := check(); done || err != nil || p.expired {
 			return err
 		}
@@ -279,11 +283,15 @@ func (p *processes) publish(ctx context.Context, index int) (wire.PostReply, err
 }
 
 // traffic returns the traffic of all nodes together. all is false if a node has fewer messages than given, if
-// a link is still to come up, or if relays wait for an upload.
+// a link is still to come up, or if messages wait for an upload or a timer.
 func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic, all bool, err error) {
 	for _, c := range p.clients {
 		s, err := request(ctx, c.Identity().Node, c.Status)
-		if err != nil || s.Messages < messages || s.Uploading > 0 || slices.ContainsFunc(s.Peers, p.isConnecting) {
+		if s.Pending {
+			p.pendingAt = time.Now()
+		}
+		isBusy := s.Pending || s.Uploading > 0 || slices.ContainsFunc(s.Peers, p.isConnecting)
+		if err != nil || s.Messages < messages || isBusy {
 			return sum, false, err
 		}
 		sum.RelaysSent += s.Traffic.RelaysSent
