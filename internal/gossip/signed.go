@@ -40,6 +40,15 @@ func (n *Node) reject(from NodeID, p *Packet) {
 	if p.Kind == Repair {
 		n.ensureSessions().forgers.add(from)
 	}
+	if observer, ok := n.behavior.(RejectionObserver); ok {
+		observer.Rejected(n.env(), from, p.Message.Key)
+	}
+}
+
+// RejectionObserver is a Behavior that waits for requested messages, and so has to learn of a copy with a wrong
+// signature. Behavior.Receive never gets one.
+type RejectionObserver interface {
+	Rejected(e *Env, from NodeID, key Key)
 }
 
 // forgers are the peers whose repairs were rejected since their last Sync packet. The node still lacks those

@@ -12,19 +12,22 @@ import (
 
 // queue holds the transactions that the node has still to announce to one peer.
 type queue struct {
-	peer      gossip.NodeID
-	hasTimer  bool  // it is among the queues of a trickle
-	positions []int // in the store, ascending
+	peer       gossip.NodeID
+	isOutbound bool
+	positions  []int // in the store, ascending; queues may share a list of one
 }
 
-// trickle is a timer with exponential gaps, after which some queues send an announcement each.
+// trickle is the next firing of a timer with exponential gaps, at which queues send an announcement each.
 //
 // Bitcoin Core's timers always run. These run only while a queue waits for them. That is the same to the peers,
 // because the time until the next firing does not depend on the time since the last one.
 type trickle struct {
-	deadline
-	queues []*queue
+	at   time.Duration
+	peer gossip.NodeID // or allInbound
 }
+
+// allInbound stands for the peers that share one timer.
+const allInbound gossip.NodeID = 0
 
 // announce tells the peers of the message at position i, except for those that are known to hold it. It sorts
 // the holders.
@@ -32,13 +35,14 @@ func (r *relay) announce(e *gossip.Env, i int, holders []gossip.NodeID) {
 	slices.Sort(holders)
 	m := e.Record(i).Message
 	notice := gossip.Notice{Key: m.Key, Value: r.cfg.typeOf(len(m.Text))}
+	position := []int{i}
 	var immediate *gossip.Control // all peers that are told at once share it
 	for k := range e.Peers().Len() {
 		peer := e.Peers().At(k)
 		if _, holds := slices.BinarySearch(holders, peer); holds {
 			continue
 		}
-		if notice.Value == transaction && r.enqueue(e, peer, i) {
+		if notice.Value == transaction && r.enqueue(e, peer, position) {
 			continue
 		}
 		if immediate == nil {
@@ -47,25 +51,29 @@ func (r *relay) announce(e *gossip.Env, i int, holders []gossip.NodeID) {
 		r.counts.idsSent++
 		e.Send(peer, gossip.Packet{Kind: Inv, Control: immediate})
 	}
-	r.trickles.setAlarm(e, &r.announceAlarm, timerAnnounce)
+	r.setAnnounceAlarm(e)
 }
 
-// enqueue makes the transaction at position i wait for the timer of a peer. It returns false if that timer is
-// turned off.
-func (r *relay) enqueue(e *gossip.Env, peer gossip.NodeID, i int) bool {
+// enqueue makes a transaction wait for the timer of a peer. It returns false if that timer is turned off. The
+// position is a list of one, which an empty queue takes as it is.
+func (r *relay) enqueue(e *gossip.Env, peer gossip.NodeID, position []int) bool {
 	isOutbound := e.Dialed(peer)
 	if r.cfg.interval(isOutbound) == 0 {
 		return false
 	}
+	if r.queues == nil {
+		r.queues = make([]queue, 0, e.Peers().Len())
+	}
 	at, found := r.findQueue(peer)
 	if !found {
-		r.queues = slices.Insert(r.queues, at, &queue{peer: peer})
+		r.queues = slices.Insert(r.queues, at, queue{peer: peer})
 	}
-	q := r.queues[at]
-	q.positions = append(q.positions, i)
 	r.queued++
-	if !q.hasTimer {
-		r.startTimer(e, q, isOutbound)
+	if q := &r.queues[at]; len(q.positions) > 0 {
+		q.positions = append(q.positions, position...)
+	} else {
+		q.positions, q.isOutbound = position, isOutbound
+		r.startTimer(e, q)
 	}
 	return true
 }
@@ -78,62 +86,74 @@ func (c *config) interval(isOutbound bool) time.Duration {
 }
 
 func (r *relay) findQueue(peer gossip.NodeID) (at int, found bool) {
-	return slices.BinarySearchFunc(r.queues, peer, func(q *queue, peer gossip.NodeID) int {
+	return slices.BinarySearchFunc(r.queues, peer, func(q queue, peer gossip.NodeID) int {
 		return cmp.Compare(q.peer, peer)
 	})
 }
 
-// startTimer lets a queue wait for the shared timer, or for a new one of its own.
-func (r *relay) startTimer(e *gossip.Env, q *queue, isOutbound bool) {
-	q.hasTimer = true
-	isShared := !isOutbound && r.cfg.sharesTimer
-	if isShared && r.inbound != nil {
-		r.inbound.queues = append(r.inbound.queues, q)
-		return
+// timerOf returns the peer of the trickle for which a queue waits.
+func (r *relay) timerOf(q *queue) gossip.NodeID {
+	if !q.isOutbound && r.cfg.sharesTimer {
+		return allInbound
 	}
-	t := &trickle{queues: []*queue{q}}
-	if isShared {
-		r.inbound = t
+	return q.peer
+}
+
+// startTimer starts the timer of a queue, unless that is the shared one and runs already.
+func (r *relay) startTimer(e *gossip.Env, q *queue) {
+	t := trickle{peer: r.timerOf(q)}
+	if t.peer == allInbound {
+		if r.sharedTimerRuns {
+			return
+		}
+		r.sharedTimerRuns = true
 	}
-	r.trickles.schedule(t, e.Now()+1+exponential(e.Rand(), r.cfg.interval(isOutbound)))
+	t.at = e.Now() + 1 + exponential(e.Rand(), r.cfg.interval(q.isOutbound))
+	at, _ := slices.BinarySearchFunc(r.trickles, t, func(a, b trickle) int { return cmp.Compare(b.at, a.at) })
+	r.trickles = slices.Insert(r.trickles, at, t)
+}
+
+func (r *relay) setAnnounceAlarm(e *gossip.Env) {
+	if len(r.trickles) > 0 {
+		r.announceAlarm.Advance(e, timerAnnounce, r.trickles[len(r.trickles)-1].at)
+	}
 }
 
 // announceDue sends the announcements of the timers that are due.
 func (r *relay) announceDue(e *gossip.Env) {
-	for r.trickles.isDue(e.Now()) {
-		t := r.trickles[0]
-		r.trickles.remove(t)
-		if t == r.inbound {
-			r.inbound = nil
+	for len(r.trickles) > 0 && r.trickles[len(r.trickles)-1].at <= e.Now() {
+		peer := r.trickles[len(r.trickles)-1].peer
+		r.trickles = r.trickles[:len(r.trickles)-1]
+		if at, isOwn := r.findQueue(peer); isOwn {
+			r.sendQueued(e, &r.queues[at])
+			continue
 		}
-		for _, q := range t.queues {
-			q.hasTimer = false
-			r.sendQueued(e, q)
-			if len(q.positions) > 0 {
-				r.startTimer(e, q, e.Dialed(q.peer))
+		r.sharedTimerRuns = false
+		for at := range r.queues {
+			if q := &r.queues[at]; len(q.positions) > 0 && r.timerOf(q) == allInbound {
+				r.sendQueued(e, q)
 			}
 		}
 	}
 	if len(r.trickles) == 0 {
-		r.queues = nil
+		r.queues, r.trickles = nil, nil
 	}
-	r.trickles.setAlarm(e, &r.announceAlarm, timerAnnounce)
+	r.setAnnounceAlarm(e)
 }
 
 // sendQueued announces the oldest transactions of a queue. As in Bitcoin Core, a long queue sends more of them.
 func (r *relay) sendQueued(e *gossip.Env, q *queue) {
 	count := min(len(q.positions), r.cfg.maxIDs+len(q.positions)/1000*5, maxIDsPerPacket)
-	if count == 0 {
-		return
-	}
 	notices := make([]gossip.Notice, count)
 	for k, i := range q.positions[:count] {
 		notices[k] = gossip.Notice{Key: e.Record(i).Message.Key, Value: transaction}
 	}
-	q.positions = q.positions[count:]
 	r.queued -= count
 	r.counts.idsSent += int64(count)
 	e.SendNotices(q.peer, Inv, notices)
+	if q.positions = q.positions[count:]; len(q.positions) > 0 {
+		r.startTimer(e, q)
+	}
 }
 
 // skip takes the message at position i from the queue of a peer that turns out to hold it.
@@ -142,25 +162,34 @@ func (r *relay) skip(peer gossip.NodeID, i int) {
 	if !found || !r.cfg.skipsKnown {
 		return
 	}
-	q := r.queues[at]
-	if k, isQueued := slices.BinarySearch(q.positions, i); isQueued {
+	q := &r.queues[at]
+	switch k, isQueued := slices.BinarySearch(q.positions, i); {
+	case !isQueued:
+	case len(q.positions) == 1:
+		r.clearQueue(q)
+	default:
 		q.positions = slices.Delete(q.positions, k, k+1)
 		r.queued--
 	}
 }
 
-// dropQueue empties the queue of a peer. Its timer runs on, so that a peer cannot cause more than one.
-func (r *relay) dropQueue(peer gossip.NodeID) {
-	if at, found := r.findQueue(peer); found {
-		r.queued -= len(r.queues[at].positions)
-		r.queues[at].positions = nil
-	}
+// clearQueue empties a queue, and stops its own timer.
+func (r *relay) clearQueue(q *queue) {
+	r.queued -= len(q.positions)
+	q.positions = nil
+	r.trickles = slices.DeleteFunc(r.trickles, func(t trickle) bool { return t.peer == q.peer })
 }
 
 func (r *relay) Forgot(e *gossip.Env) {
-	r.queued = 0
-	for _, q := range r.queues {
-		q.positions = slices.DeleteFunc(q.positions, func(i int) bool { return !e.Store().Has(i) })
+	isForgotten := func(i int) bool { return !e.Store().Has(i) }
+	for at := range r.queues {
+		q := &r.queues[at]
+		if !slices.ContainsFunc(q.positions, e.Store().Has) {
+			r.clearQueue(q)
+			continue
+		}
+		r.queued -= len(q.positions)
+		q.positions = slices.DeleteFunc(q.positions, isForgotten)
 		r.queued += len(q.positions)
 	}
 }

@@ -20,8 +20,8 @@ const (
 const maxIDsPerPacket = 1000
 
 const (
-	timerAnnounce gossip.Timer = iota // the first of relay.trickles is due
-	timerRequest                      // the first of relay.requests is due
+	timerAnnounce gossip.Timer = iota // the earliest of relay.trickles is due
+	timerRequest                      // the earliest of relay.requests is due
 )
 
 // relay is the protocol at one node.
@@ -29,15 +29,15 @@ type relay struct {
 	gossip.Base
 	cfg *config
 
-	queues        []*queue         // ascending by peer
-	queued        int              // announcements in all queues
-	trickles      agenda[*trickle] // the timers that run
-	inbound       *trickle         // the timer that the inbound peers share; nil until one needs it
-	announceAlarm gossip.Alarm
+	queues          []queue   // ascending by peer
+	queued          int       // announcements in all queues
+	trickles        []trickle // the timers that run; the earliest comes last
+	sharedTimerRuns bool
+	announceAlarm   gossip.Alarm
 
 	wanted       map[gossip.Key]*wantedMessage // announced, but not arrived; nil while there is none
 	announcers   int                           // of all wanted messages
-	requests     agenda[*wantedMessage]
+	requests     agenda
 	requestAlarm gossip.Alarm
 
 	counts counts
@@ -87,12 +87,28 @@ func (r *relay) arrived(e *gossip.Env, i int, from gossip.NodeID) {
 			holders = append(holders, a.peer)
 		}
 		r.forget(m)
-		r.requests.setAlarm(e, &r.requestAlarm, timerRequest)
+		r.setRequestAlarm(e)
 	}
 	if !r.cfg.skipsKnown {
 		holders = nil
 	}
 	r.announce(e, i, holders)
+}
+
+// Declined ends the requests for a message of a topic to which the node does not subscribe.
+func (r *relay) Declined(e *gossip.Env, _ gossip.NodeID, key gossip.Key) {
+	if m := r.wanted[key]; m != nil {
+		r.forget(m)
+		r.setRequestAlarm(e)
+	}
+}
+
+// Rejected asks the next announcer at once if the awaited one has sent a forged copy.
+func (r *relay) Rejected(e *gossip.Env, from gossip.NodeID, key gossip.Key) {
+	if m := r.wanted[key]; m != nil && m.awaited == from {
+		r.requests.schedule(m, e.Now())
+		r.requestDue(e)
+	}
 }
 
 func (r *relay) TimerFired(e *gossip.Env, timer gossip.Timer) {
@@ -108,12 +124,17 @@ func (r *relay) TimerFired(e *gossip.Env, timer gossip.Timer) {
 // in any case, so the node does not wait for its timeout.
 func (r *relay) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
 	hasEnded := change != gossip.WentUp
-	if hasEnded {
-		r.dropQueue(peer)
+	if at, found := r.findQueue(peer); found && hasEnded {
+		r.clearQueue(&r.queues[at])
 	}
 	r.cancelRequests(e, peer, hasEnded)
 }
 
 func (r *relay) Active() bool { return r.queued > 0 || len(r.wanted) > 0 }
 
-func (r *relay) Prefetch() int { return r.queued + len(r.requests) }
+func (r *relay) Prefetch() int {
+	if len(r.queues) == 0 || len(r.trickles) == 0 {
+		return len(r.requests)
+	}
+	return int(r.queues[len(r.queues)/2].peer + r.trickles[len(r.trickles)-1].peer)
+}

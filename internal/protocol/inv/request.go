@@ -7,10 +7,10 @@ import (
 	"gossip/internal/gossip"
 )
 
-// wantedMessage is a message that peers have announced, but that has not arrived. Its deadline is the timeout of
-// its request, or without one the time at which an announcer may be asked.
+// wantedMessage is a message that peers have announced, but that has not arrived.
 type wantedMessage struct {
-	deadline
+	deadline   time.Duration // the timeout of its request, or without one when an announcer may be asked
+	place      int           // its index in the agenda plus 1; 0 if it is not there
 	notice     gossip.Notice
 	announcers []announcer
 	awaited    gossip.NodeID // the announcer whose reply the node waits for; 0: none
@@ -49,7 +49,7 @@ func (r *relay) addAnnouncer(e *gossip.Env, peer gossip.NodeID, notice gossip.No
 	}
 	m.announcers = append(m.announcers, a)
 	r.announcers++
-	if len(m.announcers) == 1 || m.awaited == 0 && a.readyAt < m.at {
+	if len(m.announcers) == 1 || m.awaited == 0 && a.readyAt < m.deadline {
 		r.requests.schedule(m, a.readyAt)
 	}
 }
@@ -62,7 +62,7 @@ func (m *wantedMessage) indexOf(peer gossip.NodeID) int {
 func (r *relay) requestDue(e *gossip.Env) {
 	var asked []gossip.NodeID
 	var notices [][]gossip.Notice // by peer, as in asked
-	for r.requests.isDue(e.Now()) {
+	for len(r.requests) > 0 && r.requests[0].deadline <= e.Now() {
 		m := r.requests[0]
 		m.awaited = 0
 		switch a := m.nextAnnouncer(e); {
@@ -85,7 +85,15 @@ func (r *relay) requestDue(e *gossip.Env) {
 			e.SendNotices(peer, GetData, part)
 		}
 	}
-	r.requests.setAlarm(e, &r.requestAlarm, timerRequest)
+	r.setRequestAlarm(e)
+}
+
+func (r *relay) setRequestAlarm(e *gossip.Env) {
+	if len(r.requests) > 0 {
+		r.requestAlarm.Advance(e, timerRequest, r.requests[0].deadline)
+	} else if r.requestAlarm.IsSet() {
+		r.requestAlarm.Clear(e, timerRequest)
+	}
 }
 
 // nextAnnouncer chooses among the announcers that were not asked yet, as Bitcoin Core does: at random among those
