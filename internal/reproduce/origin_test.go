@@ -48,6 +48,7 @@ func TestOriginsOfTargets(t *testing.T) {
 		"hyparview": {independent},
 		"swim":      {PaperFormula, Derived},
 		"lifeguard": {Published, PaperFormula, Derived},
+		"bitcoin":   {Published, Derived, independent},
 	}
 	for _, table := range Tables(Options{}) {
 		t.Run(table.Name, func(t *testing.T) {
