@@ -21,11 +21,11 @@ func dialKind() Kind {
 	return Kind{
 		Name:    Dial,
 		Summary: "each node dials some of the reachable nodes at random, as in Bitcoin",
-		Nodes:   "more than 2 × outbound reachable",
+		Nodes:   "more than twice outbound",
 		Params: []Param{{
-			Name: "outbound", Type: Int, Default: "8",
+			Name: "outbound", Type: Int, Default: "8, or fewer below 17 nodes",
 			Doc:    "number of nodes that each node dials",
-			Bounds: "1 or more (the default is reduced below 17 nodes)",
+			Bounds: "1 to (reachable nodes - 1) / 2",
 			min:    1, max: MaxNodes, fallback: func(n int) float64 { return float64(max(1, min(8, (n-1)/2))) },
 		}, {
 			Name: "reachable", Flag: "reachable", Type: Float, Default: "1",

@@ -52,6 +52,8 @@ func TestGolden(t *testing.T) {
 			0xffa66783215593c5},
 		{Spec{Kind: Zones, N: 16, Seed: 7}, 36, 0xf6b6db639d01d675},
 		{Spec{Kind: Zones, N: 1000, Values: values("zones", 7), Seed: 1}, 3042, 0x75da059167618d41},
+		{Spec{Kind: Dial, N: 17, Seed: 7}, 136, 0x15e43060500632a5},
+		{Spec{Kind: Dial, N: 11_000, Values: values("reachable", 1000), Seed: 1}, 88000, 0xbbf00383a64698eb},
 	} {
 		t.Run(fmt.Sprint(test.spec.Kind, " ", test.spec.N, " ", test.spec.Values), func(t *testing.T) {
 			g, err := Generate(test.spec)

@@ -16,7 +16,7 @@ func TestKinds(t *testing.T) {
 		names = append(names, k.Name)
 	}
 	assert.Equal(t, []string{Circular, Random, PowerLaw, Turan, Line, Full, Star, Hubs, Tree, Grid, Torus,
-		Grid3D, Imp2D, Imp3D, SmallWorld, Erdos, Zones, File}, names)
+		Grid3D, Imp2D, Imp3D, SmallWorld, Erdos, Zones, Dial, File}, names)
 }
 
 // Every row has all that help and completions need.

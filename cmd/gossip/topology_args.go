@@ -182,7 +182,8 @@ func completeTopology(_ *cobra.Command, args []string, _ string) (
 		}
 		if param.Positional() {
 			doc := text.Words(param.Name) + ": " + param.Doc
-			offers = append(offers, cobra.CompletionWithDesc(param.Default, doc))
+			value, _, _ := strings.Cut(param.Default, ",") // an exception may follow
+			offers = append(offers, cobra.CompletionWithDesc(value, doc))
 		}
 	}
 	return offers, cobra.ShellCompDirectiveNoFileComp
