@@ -18,15 +18,15 @@ func bitcoin(quick bool) Table {
 			target("t_90", ReimplementedTarget, "7.8").withinPercent(6),
 			target("t_100", ReimplementedTarget, "9.6").withinPercent(6),
 			target("inv per link", ReimplementedTarget, "1.01").withinPercent(6).from("inv_per_link"),
-			target("inv share of bytes", FormulaTarget, "0.558").within(0.01).from("inv_announce_share").
-				byFormula("8×36 / (8×36 + 36 + 192), for one announcement per link"),
+			target("inv share", FormulaTarget, "0.558").within(0.01).from("inv_announce_share").
+				byFormula("the share of announcements in the bytes, 8×36 / (8×36 + 36 + 192)"),
 		}}},
 	}
 	large := series{
 		args: "dial 8 -n 110000 --reachable 10000 --latency 10ms" + transactions, runs: 6, measure: firstInvRun,
 		points: []point{{name: "110,000 nodes", figures: []figure{
-			target("t_90 after first inv", PublishedTarget, "8.60").withinPercent(8),
-			target("t_100 after first inv", PublishedTarget, "14.9").withinPercent(8),
+			target("t_90 from inv", PublishedTarget, "8.60").withinPercent(8),
+			target("t_100 from inv", PublishedTarget, "14.9").withinPercent(8),
 			target("inv per link", PublishedTarget, "1.00").withinPercent(8).from("inv_per_link"),
 		}}},
 	}
@@ -54,7 +54,7 @@ func firstInvRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment
 	measured := make(map[string]float64)
 	for _, name := range []string{"t_90", "t_100"} {
 		if value, ok := r.Value(name); ok {
-			measured[name+" after first inv"] = value - wait
+			measured[name+" from inv"] = value - wait
 		}
 	}
 	return experiment.Run{Result: r, Measured: measured}, err
