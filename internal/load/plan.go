@@ -21,6 +21,7 @@ const (
 	maxPresetMessages   = 10_000
 	maxPresetDeliveries = 400_000 // of all nodes: more would take long to fetch
 	cyclicDivisor       = 5       // fewer messages where each is relayed in many cycles
+	maxWaitingMessages  = 200     // where messages wait for long timers, which let few of them pass at a time
 	presetSeconds       = 2       // of messages, if there is a rate
 	publishLimit        = 3 * time.Second
 	presetTimeout       = 4 * time.Second
@@ -63,6 +64,9 @@ func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 			WithHint(fmt.Sprintf("at most %d fit within the store limit and this machine's memory", room))
 	case p.Messages == 0:
 		p.Messages, p.limit = min(presetMessages(nodes, p.Rate, row.Style == gossip.Periodic), room), publishLimit
+		if row.Waits {
+			p.Messages = min(p.Messages, maxWaitingMessages)
+		}
 	}
 	return p, nil
 }

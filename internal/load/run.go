@@ -142,8 +142,8 @@ func (r *run) measure(ctx context.Context) error {
 
 // awaitTimers waits until no node has messages pending, and returns when that was.
 func (r *run) awaitTimers(ctx context.Context) time.Time {
-	const calm = time.Second // an announcement may be on its way while no node has anything pending
-	r.note("note: waiting for the timers of the protocol, which can take minutes; --timeout sets a limit")
+	const calm = 2 * time.Second // an announcement may be on its way while no node has anything pending
+	r.note("note: waiting for the timers of the protocol; --timeout sets a limit")
 	ctx, cancel := context.WithTimeout(ctx, observe.MaxPendingWait)
 	defer cancel()
 	observe.AwaitNonePending(ctx, r.network, calm)

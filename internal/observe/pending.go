@@ -21,7 +21,7 @@ type Surveyor interface {
 // AwaitNonePending returns when no node has had messages pending for some time (see wire.Status.Pending), when the
 // network cannot be asked, or when ctx ends.
 func AwaitNonePending(ctx context.Context, network Surveyor, calm time.Duration) {
-	const interval = 250 * time.Millisecond
+	const interval = time.Second // asking all nodes takes processor time, which bench reports
 	isPending := func(node cluster.NodeInfo) bool { return node.Status.Pending }
 	for since := time.Now(); time.Since(since) < calm && ctxtime.Sleep(ctx, interval); {
 		nodes, err := network.Nodes(ctx)
