@@ -189,10 +189,14 @@ func (t *PeerTree) addLevels(nodes []cluster.NodeInfo, depth int) {
 				continue
 			}
 			shown[peer.ID] = true
+			directions := make(map[int]wire.Direction)
 			for _, p := range known[peer.ID].Status.Peers {
-				if p.ID != peer.from {
+				directions[p.ID] = p.Direction
+			}
+			for _, id := range known[peer.ID].Peers {
+				if id != peer.from {
 					peer.Peers = append(peer.Peers,
-						&Peer{ID: p.ID, Addr: known[p.ID].Addr, Direction: p.Direction, from: peer.ID})
+						&Peer{ID: id, Addr: known[id].Addr, Direction: directions[id], from: peer.ID})
 				}
 			}
 			next = append(next, peer.Peers...)

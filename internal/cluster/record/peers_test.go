@@ -43,3 +43,28 @@ func TestPeersOnRecord(t *testing.T) {
 	s.Disconnect(2, 3)
 	assert.Equal(t, []string{"2 4-5 6@1e-06", "1", "6@2.5", "1", "1", "1@1e-06 3@2.5"}, text())
 }
+
+func TestDirectionsOnRecord(t *testing.T) {
+	t.Parallel()
+	s := &Network{Format: PlainFormat, Nodes: []Node{{ID: 1}, {ID: 2}, {ID: 4}, {ID: 6}, {ID: 7}}, NextID: 8}
+	spec, err := topology.Spec{Kind: topology.Dial, N: 4, Values: map[string]float64{"reachable": 3}}.Resolved()
+	require.NoError(t, err)
+	g, err := topology.Generate(spec)
+	require.NoError(t, err)
+	s.SetGraph(spec, g, []int{1, 2, 4, 6})
+	assert.Equal(t, 1, s.Topology.Outbound())
+	assert.Equal(t, []bool{true, false}, []bool{s.AcceptsLinks(4), s.AcceptsLinks(6)})
+	assert.Equal(t, wire.Outbound, s.Peers(6)[0].Direction)
+
+	s.Dial(7, 1)
+	s.Dial(1, 7)
+	s.Dial(2, 7)
+	s.Connect(4, 7)
+	assert.Equal(t, []wire.Peer{{ID: 1, Direction: wire.Outbound}, {ID: 2, Direction: wire.Inbound}, {ID: 4}},
+		s.Peers(7), "an edge keeps its direction")
+	require.NoError(t, s.CheckPeers())
+	s.Disconnect(1, 7)
+	assert.Equal(t, Node{ID: 7, Peers: "2 4", Inbound: "2", NotInformed: true}, s.Nodes[4])
+	s.Nodes[4].Outbound = "2"
+	assert.ErrorContains(t, s.CheckPeers(), "malformed")
+}
