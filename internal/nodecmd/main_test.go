@@ -45,17 +45,20 @@ func TestCommandLinesOfTheNodeProgram(t *testing.T) {
 
 func TestPeerFlag(t *testing.T) {
 	var o Options
-	for _, text := range []string{"2=127.0.0.1:9002", "3=[::1]:9003@2.5", "4=localhost:9004@0.000001"} {
+	for _, text := range []string{
+		"2=127.0.0.1:9002", "3=[::1]:9003@2.5", "4=localhost:9004@0.000001", "5=h:1,outbound", "6=h:1@2,inbound",
+	} {
 		require.NoError(t, o.addPeer(text), text)
 	}
 	want := []wire.Peer{
 		{ID: 2, Addr: "127.0.0.1:9002"}, {ID: 3, Addr: "[::1]:9003", Weight: 2.5},
-		{ID: 4, Addr: "localhost:9004", Weight: 1e-6},
+		{ID: 4, Addr: "localhost:9004", Weight: 1e-6}, {ID: 5, Addr: "h:1", Direction: wire.Outbound},
+		{ID: 6, Addr: "h:1", Weight: 2, Direction: wire.Inbound},
 	}
 	assert.Equal(t, want, o.Peers)
 	for _, text := range []string{
 		"", "2", "2=", "2=localhost", "0=h:1", "x=h:1", "2=h:1@", "2=h:1@0", "2=h:1@-1", "2=h:1@x",
-		"2=h:1@NaN", "2=h:1@Inf",
+		"2=h:1@NaN", "2=h:1@Inf", "2=h:1,", "2=h:1,3=h:2",
 		"2=h:1@1e7", "2=h:1@1e-7", "2=h:1@1@1",
 	} {
 		assert.Error(t, o.addPeer(text), text)
