@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"hash/fnv"
+	"math"
 	"testing"
 	"time"
 
@@ -20,15 +21,39 @@ import (
 type contents struct{ sum uint64 }
 
 func (c *contents) Observe(r Record) {
+	p := &r.Packet
+	c.add(uint64(r.At), uint64(r.Kind), uint64(r.Node), uint64(r.Peer), uint64(p.Relays),
+		math.Float64bits(p.SumWeight.Sum), math.Float64bits(p.SumWeight.Weight))
+	if p.Kind != nil {
+		c.addText(p.Kind.Name)
+	}
+	if m := p.Message; m != nil {
+		c.add(uint64(m.Origin), uint64(m.Time))
+		c.addText(m.Text)
+		for _, id := range p.Path.AppendIDs(nil) {
+			c.add(uint64(id))
+		}
+	}
+	if p.Control != nil {
+		for _, n := range p.Control.Notices {
+			c.add(uint64(n.Origin), uint64(n.Time), uint64(n.Value))
+		}
+	}
+	if p.Kind == gossip.Sync {
+		c.addText(fmt.Sprint(p.Control.Sync))
+	}
+}
+
+func (c *contents) add(numbers ...uint64) {
+	for _, n := range numbers {
+		c.sum = gossip.Scramble(c.sum + n)
+	}
+}
+
+func (c *contents) addText(text string) {
 	h := fnv.New64a()
-	fmt.Fprint(h, c.sum, r.At, r.Kind, r.Node, r.Peer, r.Packet.Kind, r.Packet.Relays, r.Packet.SumWeight)
-	if m := r.Packet.Message; m != nil {
-		fmt.Fprint(h, m.Key, m.Text, r.Packet.Path.AppendIDs(nil))
-	}
-	if k := r.Packet.Control; k != nil {
-		fmt.Fprint(h, k.Notices, k.Sync)
-	}
-	c.sum = h.Sum64()
+	_, _ = h.Write([]byte(text))
+	c.add(h.Sum64())
 }
 
 // traced makes a run and returns the hash of its contents.

@@ -67,7 +67,9 @@ func (a *stateAudit) Observe(r Record) {
 			now[id.Owner] = id.Version
 		}
 		for owner, version := range a.digest[r.Node] {
-			require.GreaterOrEqual(a.t, now[owner], version, "a version falls; %s", a.again)
+			if now[owner] < version { // a call of require for each version would take much of the time
+				require.Failf(a.t, "a version falls", "from %d to %d; %s", version, now[owner], a.again)
+			}
 		}
 		a.digest[r.Node] = now
 	}
