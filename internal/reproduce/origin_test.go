@@ -57,7 +57,8 @@ func TestOriginsOfTargets(t *testing.T) {
 				require.Equal(t, row.Paper != nil, row.Origin != "", "%s %s", row.Case, row.Quantity)
 				if row.Paper != nil {
 					has[row.Origin] = true
-					assert.Equal(t, row.Origin == Published || row.Origin == Measured, row.Formula == "", "a note shows each formula")
+					isValue := row.Origin == Published || row.Origin == Measured
+					assert.Equal(t, isValue, row.Formula == "", "a note shows each formula")
 				}
 				if row.Independent != nil {
 					has[independent] = true
