@@ -88,7 +88,14 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 		if err != nil {
 			return err
 		}
-		cfg.Peers = func(id, n int) ([]int, error) { return neighborsIn(c, spec, id, n) }
+		var graph *topology.Graph
+		cfg.Peers = func(id, n int) (_ []int, err error) {
+			if graph, err = maelstromGraph(c, spec, n); err != nil {
+				return nil, err
+			}
+			return graph.NeighborIDs(id), nil
+		}
+		cfg.Dialer = func(a, b int) int { return graph.Dialer(a, b) }
 	} else if len(args) > 1 || len(o.layout.values) > 0 || len(o.layout.file.Settings()) > 0 {
 		return problem.Usagef("topology %s takes no parameters", givenTopology).
 			WithHint("choose the topology with Maelstrom's own --topology flag")
@@ -110,8 +117,8 @@ func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
 	return o.protocol.Parse()
 }
 
-// neighborsIn returns the neighbors of a node in a graph of n nodes.
-func neighborsIn(c *cli, spec topology.Spec, id, n int) ([]int, error) {
+// maelstromGraph returns the graph for a test with n nodes.
+func maelstromGraph(c *cli, spec topology.Spec, n int) (*topology.Graph, error) {
 	spec.N = n
 	graph, err := topology.Generate(spec)
 	if err != nil {
@@ -122,5 +129,5 @@ func neighborsIn(c *cli, spec topology.Spec, id, n int) ([]int, error) {
 			text.Amount(graph.Len(), "node"), n).WithHint("change Maelstrom's --node-count")
 	}
 	noteGraphFile(c, graph.FileInfo())
-	return graph.NeighborIDs(id), nil
+	return graph, nil
 }

@@ -30,6 +30,8 @@ type Config struct {
 	// Peers returns the peers of a node among the nodes 1 to n. With nil the node waits for Maelstrom's
 	// topology.
 	Peers func(id, n int) ([]int, error)
+	// Dialer, unless nil, returns which of two peers has dialed the other, or 0. It is called only after Peers.
+	Dialer func(a, b int) int
 }
 
 // node is one program of a test.

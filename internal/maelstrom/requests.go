@@ -133,9 +133,25 @@ func (n *node) takeTopology(topology map[string][]string) error {
 	return n.start(peers)
 }
 
+// dialedPeers implements gossip.Dialer.
+type dialedPeers struct {
+	gossip.PeerList
+	self   int
+	dialer func(a, b int) int // see Config.Dialer
+}
+
+func (p *dialedPeers) Dialed(peer gossip.NodeID) (dialed, known bool) {
+	if p.dialer == nil {
+		return false, false
+	}
+	dialer := p.dialer(p.self, int(peer))
+	return dialer == p.self, dialer != 0
+}
+
 func (n *node) start(peers gossip.PeerList) (err error) {
 	n.driver, err = newDriver(gossip.Config{
-		ID: n.id(n.name), Peers: &peers, MaxNodes: len(n.names), Protocol: n.cfg.Protocol,
+		ID: n.id(n.name), Peers: &dialedPeers{peers, int(n.id(n.name)), n.cfg.Dialer},
+		MaxNodes: len(n.names), Protocol: n.cfg.Protocol,
 	})
 	return err
 }
