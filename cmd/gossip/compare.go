@@ -6,9 +6,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/experiment"
+	"gossip/internal/fault"
 	"gossip/internal/flags"
 	"gossip/internal/gossip"
 	"gossip/internal/nodecmd"
+	"gossip/internal/nodename"
 	"gossip/internal/problem"
 	"gossip/internal/realrun"
 	"gossip/topology"
@@ -23,6 +26,7 @@ type compareOptions struct {
 	protocol nodecmd.ProtocolFlags
 	links    linkArgs
 	nodes    int
+	faults   []string
 	open     nodecmd.OpenFlag
 }
 
@@ -43,6 +47,9 @@ the range that covers 95% of the simulated runs.
 Latencies, --loss, --upload and --processing-delay apply to both sides. Without any latency, the simulator uses
 the latency measured on the real network. Real messages then take longer than simulated ones, because many nodes
 share a few CPU cores.
+
+With --fault or --subscribers, both sides have the same Byzantine nodes and subscribers. The messages come from
+the honest subscribers in turn, and the metrics count only these.
 
 With --membership, the node degrees are compared as well. With --membership swim, an eighth of the nodes are
 killed at the end to compare failure detection times.
@@ -72,6 +79,10 @@ killed at the end to compare failure detection times.
 			"0 compares a membership alone")
 	fs.Var(flags.BoundedSize(&opts.Size, 0, gossip.DefaultTextLimit), "size",
 		"`size` of the text of each message, like 100KB (default: a few bytes)")
+	fs.StringArrayVar(&opts.faults, "fault", nil,
+		"a drop or corrupt `fault` for the whole run, such as 'drop 30%'; can be repeated")
+	fs.Var((*flags.Fraction)(&opts.Subscribers), "subscribers",
+		"`fraction` of the nodes that subscribe to the topic of the messages, like 50% (default: all)")
 	opts.links.addWithTables(fs, &opts.topology)
 	fs.DurationVar(&opts.Timeout, "timeout", 30*time.Second,
 		"maximum time to wait for each message to reach every node and for the network to become idle; the "+
@@ -103,7 +114,27 @@ func (o *compareOptions) parse(args []string, given func(flag string) bool) (err
 	if o.Timeout <= 0 {
 		return problem.Usagef("--timeout must be positive").WithHint("the default is 30s")
 	}
-	return nil
+	if o.Protocol.Info().Aggregates() && (given("fault") || given("subscribers")) {
+		return problem.Usagef("real processes do not support --fault or --subscribers with an aggregation protocol").
+			WithHint("omit it, or use gossip simulate")
+	}
+	return o.parseFaults()
+}
+
+// parseFaults accepts the faults that do not depend on time: the two sides publish at different times.
+func (o *compareOptions) parseFaults() error {
+	for _, text := range o.faults {
+		f, err := fault.ParseWithNames(text, fault.Clock{}, nodename.FromFile(o.Graph.FileInfo()))
+		if err != nil {
+			return problem.AsUsage(err)
+		}
+		if !f.IsByzantine() || !f.IsPermanent() {
+			return problem.Usagef("fault %q: compare supports only drop and corrupt, without times", text).
+				WithHint("gossip run and gossip simulate take the same flags, and every fault")
+		}
+		o.Faults = append(o.Faults, f)
+	}
+	return experiment.CheckFaults(o.Faults, o.Graph.Len())
 }
 
 func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {

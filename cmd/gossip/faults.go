@@ -78,8 +78,8 @@ func newFaultCommand(c *cli) *cobra.Command {
 		Use:   "fault ['FAULT' [--for TIME]] [--latency DELAY] [--loss FRACTION]",
 		Short: "Inject a fault into the running network",
 		Long: `
-Inject a fault into the running network: crash, restart or pause nodes, or disrupt links. FAULT has the same
-syntax as in gossip simulate, with times measured from now; gossip help faults lists all kinds. The command
+Inject a fault into the running network: crash, restart or pause nodes, make them drop or corrupt messages, or
+disrupt links. FAULT has the same syntax as in gossip simulate, with times measured from now; gossip help faults lists all kinds. The command
 prints each fault as it is injected or cleared, with the nodes it affects and the name that gossip heal
 accepts.
 
@@ -96,6 +96,7 @@ of 0 also clears it. --for does not apply to them. A slow fault multiplies the l
 		Example: `  gossip fault 'partition 1..8 | 9..16' --for 10s
   gossip fault 'crash 30% at 2s for 5s'
   gossip fault 'cut 3 -> 9'
+  gossip fault 'drop 30%'
   gossip fault 'slow 7 by 10' --latency 50ms
   gossip fault --latency 50ms..200ms --loss 2%
   gossip heal cut slow latency loss`,

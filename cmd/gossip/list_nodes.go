@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/cluster"
+	"gossip/internal/gossip"
 	"gossip/internal/observe"
 	"gossip/internal/text"
 	"gossip/internal/wire"
@@ -31,8 +32,9 @@ type listNodesResult struct {
 
 type nodeResult struct {
 	cluster.NodeInfo
-	UptimeMS int64 `json:"uptime_ms"`
-	Estimate any   `json:"estimate,omitempty"` // only if the protocol aggregates; null if the node has none
+	Conduct  gossip.Conduct `json:"conduct,omitempty"` // by the active faults; absent if the node is honest
+	UptimeMS int64          `json:"uptime_ms"`
+	Estimate any            `json:"estimate,omitempty"` // only if the protocol aggregates; null if the node has none
 }
 
 func newListNodesCommand(c *cli) *cobra.Command {
@@ -56,7 +58,7 @@ A node is in one of these states:
 
 A "!" after a peer means that the link to that peer is down. "(full)" after the message count means that the
 node had no room to store a message; see start-network --store-limit. "(state full)" means the same for the
-shared state.
+shared state. "(drop)" or "(corrupt)" after the state marks a Byzantine node; see gossip help faults.
 
 Below the table, the command lists any members that nodes consider suspect, dead or left, the active faults,
 and any requests that nodes refused because they could not identify the caller as their owner.
@@ -80,7 +82,7 @@ and any requests that nodes refused because they could not identify the caller a
 			r.Membership = cmp.Or(rec.Membership, catalog.Static)
 			r.Opinions = observe.OpinionsOf(nodes)
 			for _, n := range nodes {
-				node := nodeResult{NodeInfo: n, UptimeMS: n.Uptime.Milliseconds()}
+				node := nodeResult{NodeInfo: n, Conduct: rec.Conduct(n.ID), UptimeMS: n.Uptime.Milliseconds()}
 				if r.aggregates {
 					node.Estimate = n.Status.Estimate // a nil pointer becomes null in JSON
 				}
@@ -133,7 +135,11 @@ func (r listNodesResult) WriteText(p text.Page) error {
 		if n.StateFull {
 			holds += text.NoBreak + "(state" + text.NoBreak + "full)"
 		}
-		row(p.Number(n.ID), p.NodeLabel(n.ID), n.Host, n.Addr, strconv.Itoa(n.PID), string(n.State),
+		state := string(n.State)
+		if n.Conduct != gossip.Honest {
+			state += text.NoBreak + "(" + n.Conduct.String() + ")"
+		}
+		row(p.Number(n.ID), p.NodeLabel(n.ID), n.Host, n.Addr, strconv.Itoa(n.PID), state,
 			holds, memory, uptime, peers)
 	}
 	err := errors.Join(t.Write(p), r.Opinions.WriteText(p))

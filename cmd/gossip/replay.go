@@ -251,7 +251,7 @@ func replayPlain(ctx context.Context, c *cli, in io.Reader, opts *replayOptions)
 	if err != nil {
 		return err
 	}
-	lines := replayLines{cli: c, header: &header, page: c.page(), tally: newReplayTally(opts.message)}
+	lines := replayLines{cli: c, header: &header, page: c.page(), tally: newReplayTally(opts.message, &header)}
 	lines.page.Label = header.Label
 	if header.Judged != nil {
 		lines.judged = newJudgedText(&header, lines.page)

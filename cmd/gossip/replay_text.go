@@ -24,10 +24,18 @@ type replayTally struct {
 	message int                    // the number of the message that is followed
 	holders map[gossip.NodeID]bool // the living nodes that have it
 	crashed map[gossip.NodeID]bool
+	changed map[gossip.NodeID]bool // the holders with a changed text
+
+	uncounted map[gossip.NodeID]bool // Byzantine nodes, and those that do not subscribe
 }
 
-func newReplayTally(message int) *replayTally {
-	return &replayTally{message: message, counts: make(map[sim.RecordKind]int),
+func newReplayTally(message int, h *sim.TraceHeader) *replayTally {
+	uncounted := make(map[gossip.NodeID]bool)
+	for _, id := range h.Uncounted() {
+		uncounted[gossip.NodeID(id)] = true
+	}
+	return &replayTally{changed: make(map[gossip.NodeID]bool), uncounted: uncounted,
+		message: message, counts: make(map[sim.RecordKind]int),
 		holders: make(map[gossip.NodeID]bool), crashed: make(map[gossip.NodeID]bool)}
 }
 
@@ -38,11 +46,15 @@ func (t *replayTally) add(r *sim.TraceRecord) {
 	switch r.Kind {
 	case sim.Delivered:
 		t.accepted = max(t.accepted, r.Message)
-		if r.Message == t.message && !t.crashed[r.Node] {
-			t.holders[r.Node] = true
+		if r.Message == t.message && !t.crashed[r.Node] && !t.uncounted[r.Node] {
+			t.holders[r.Node], t.changed[r.Node] = true, r.IsChanged
 		}
 		if r.SenderUnknown {
 			t.unknownSenders++
+		}
+	case sim.Replaced:
+		if r.Message == t.message {
+			t.changed[r.Node] = r.IsChanged
 		}
 	case sim.Crashed:
 		t.crashed[r.Node] = true
@@ -66,6 +78,9 @@ func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *text.Table {
 	if len(t.crashed) > 0 {
 		table.Row("crashed", text.Thousands(len(t.crashed))+" at the end")
 	}
+	if len(h.Byzantine) > 0 {
+		table.Row("Byzantine", text.Count(len(h.Byzantine), "node")+", not counted")
+	}
 	table.Row("packets", t.packets())
 	if t.accepted > 0 {
 		table.Row("messages", fmt.Sprintf("%s accepted, delivered %s",
@@ -84,9 +99,30 @@ func (t *replayTally) packets() string {
 }
 
 func (t *replayTally) coverage(h *sim.TraceHeader) string {
-	living := h.NumNodes - len(t.crashed)
-	return fmt.Sprintf("at %s of %s live nodes (%s)",
-		text.Thousands(len(t.holders)), text.Thousands(living), text.Percent(len(t.holders), living))
+	living, changed := h.NumNodes-len(t.uncounted), 0
+	for id := range t.crashed {
+		if !t.uncounted[id] {
+			living--
+		}
+	}
+	for id := range t.holders {
+		if t.changed[id] {
+			changed++
+		}
+	}
+	counted := "nodes"
+	if h.Subscribers != nil {
+		counted = "subscribers"
+	}
+	if len(h.Byzantine) > 0 {
+		counted = "honest " + counted
+	}
+	coverage := fmt.Sprintf("at %s of %s live %s (%s)",
+		text.Thousands(len(t.holders)), text.Thousands(living), counted, text.Percent(len(t.holders), living))
+	if changed > 0 {
+		coverage += fmt.Sprintf(", at %s with a changed text", text.Thousands(changed))
+	}
+	return coverage
 }
 
 func traceTime(h *sim.TraceHeader, at time.Duration, round int64) string {
@@ -110,8 +146,8 @@ func recordText(r *sim.TraceRecord, p text.Page) string {
 			return fmt.Sprintf("node %s accepts message %d, \"%s\"",
 				node, r.Message, text.Printable(r.Text))
 		}
-		return fmt.Sprintf("node %s delivers message %d from %s, hop %d%s",
-			node, r.Message, peer, r.Hop, pathNote(r.Path, p.Painter))
+		return fmt.Sprintf("node %s delivers %s from %s, hop %d%s",
+			node, messageText(r), peer, r.Hop, pathNote(r.Path, p.Painter))
 	case sim.Sent:
 		return fmt.Sprintf("node %s sends %s to %s", node, packetText(r), peer)
 	case sim.Doubled:
@@ -133,6 +169,13 @@ func recordText(r *sim.TraceRecord, p text.Page) string {
 		return fmt.Sprintf("node %s considers %s %s", node, peer, text.Printable(r.State+" ("+r.Cause+")"))
 	case sim.KeyChanged:
 		return text.Printable(text.KeyValue(r.Key, r.ValueKind, r.Text)) + " at node " + node
+	case sim.Replaced:
+		return fmt.Sprintf("node %s replaces its text by that of %s from %s", node, messageText(r), peer)
+	case sim.ConductChanged:
+		if r.Conduct == gossip.Honest {
+			return fmt.Sprintf("node %s behaves honestly again", node)
+		}
+		return fmt.Sprintf("node %s begins to %s messages", node, r.Conduct)
 	case sim.Crashed:
 		return fmt.Sprintf("node %s crashes", node)
 	case sim.Restarted:
@@ -159,14 +202,21 @@ func pathNote(path []gossip.NodeID, p text.Painter) string {
 	return ": " + strings.Join(words, " ➜ ")
 }
 
+func messageText(r *sim.TraceRecord) string {
+	if r.IsChanged {
+		return fmt.Sprintf("changed message %d", r.Message)
+	}
+	return fmt.Sprintf("message %d", r.Message)
+}
+
 // packetText names a packet and what it carries.
 func packetText(r *sim.TraceRecord) string {
 	switch r.Packet.Content {
 	case gossip.MessageContent:
 		if r.Packet == gossip.Repair {
-			return fmt.Sprintf("message %d (repair)", r.Message)
+			return messageText(r) + " (repair)"
 		}
-		return fmt.Sprintf("message %d", r.Message)
+		return messageText(r)
 	case gossip.SumWeightContent:
 		return fmt.Sprintf("sum %g with weight %g", r.Sum, r.Weight)
 	case gossip.ValueContent:

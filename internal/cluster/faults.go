@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/cluster/record"
 	"gossip/internal/fault"
+	"gossip/internal/gossip"
 	"gossip/internal/problem"
 )
 
@@ -20,15 +21,21 @@ import (
 func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error) {
 	last := n.record.Nodes[len(n.record.Nodes)-1].ID
 	crashed := fault.Change{Kind: fault.Down} // before; removed nodes, too
+	misbehaving := fault.Change{Kind: fault.Drop}
 	for id := 1; id <= last; id++ {
 		if !n.Alive(id) {
 			crashed.Nodes = append(crashed.Nodes, id)
+		} else if n.record.Conduct(id) != gossip.Honest && slices.ContainsFunc(plan, fault.Fault.IsByzantine) {
+			misbehaving.Nodes = append(misbehaving.Nodes, id)
 		}
 	}
-	if first, err := fault.Parse(crashed.String(), fault.Clock{}); err == nil { // some are dead
-		plan = append(fault.Plan{first}, plan...)
+	var before fault.Plan
+	for _, c := range []fault.Change{crashed, misbehaving} {
+		if f, err := fault.Parse(c.String(), fault.Clock{}); err == nil { // it has nodes
+			before = append(before, f)
+		}
 	}
-	line, err := plan.Timeline(last, seed)
+	line, err := slices.Concat(before, plan).DrawingLive().Timeline(last, seed)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +44,7 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 		return nil, problem.Usagef("a slow fault multiplies the latency, but the links have none").
 			WithHint("add latency first, for example with gossip fault --latency 50ms")
 	}
-	return line[min(len(crashed.Nodes), 1):], nil
+	return line[len(before):], nil
 }
 
 // RunFaults makes the changes of a timeline, each at its time, and returns after the last. Faults without an

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"gossip/internal/fault"
 	"gossip/internal/sim"
 )
 
@@ -15,6 +16,16 @@ const DefaultTopic = "news"
 
 // drawsOrigins reports whether the messages come from many nodes, and not from Load.Node.
 func (l Load) drawsOrigins() bool { return l.From == "all" || l.From == "random" }
+
+// SetWorkload sets the messages, the subscribers and the faults of a run, from its graph and its seed.
+func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
+	n := cfg.Graph.Len()
+	cfg.Topic, cfg.CountChanged = s.Load.Topic, s.Faults.Has(fault.Corrupt)
+	if cfg.Messages, cfg.Subscribers, err = s.workload(n, cfg.Seed); err == nil && len(s.Faults) > 0 {
+		cfg.Faults, err = s.Faults.Timeline(n, cfg.Seed, origins(cfg.Messages, s.Writes)...)
+	}
+	return err
+}
 
 // workload returns the messages of a run among n nodes, and its subscribers; nil means all nodes.
 func (s *Setup) workload(n int, seed uint64) (messages []sim.Message, subscribers []int, err error) {

@@ -144,10 +144,15 @@ func (s *Scenario) setFaults(setup *Setup, p Point) error {
 		}
 		setup.Faults = append(setup.Faults, f)
 	}
-	if err := setup.Faults.Validate(setup.Topology.N); err != nil {
+	return CheckFaults(setup.Faults, setup.Topology.N)
+}
+
+// CheckFaults refuses faults that leave nothing to measure among n nodes.
+func CheckFaults(plan fault.Plan, n int) error {
+	if err := plan.Validate(n); err != nil {
 		return problem.AsUsage(err)
 	}
-	if !setup.Faults.LeavesHonest(setup.Topology.N) {
+	if !plan.LeavesHonest(n) {
 		return problem.Usagef("the faults make every node Byzantine, but metrics count only honest nodes").
 			WithHint("name fewer nodes, or write 100%, which spares the origin")
 	}

@@ -81,22 +81,15 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 	n := graph.Len()
 	cfg := sim.Config{
 		Graph: graph, Protocol: s.Protocol, Seed: seed, Network: s.Network, Rounds: s.Rounds,
-		Topic: s.Load.Topic, Warmup: s.Load.Warmup, Values: s.Values.ForNodes(n, seed),
+		Warmup: s.Load.Warmup, Values: s.Values.ForNodes(n, seed),
 		Error: s.Error, Until: s.Until, Curve: s.Curve, Zones: topology.ZonesOf(s.Topology, graph),
-		Settle: s.Settle, Writes: s.Writes, CountChanged: s.Faults.Has(fault.Corrupt),
-	}
-	if cfg.Messages, cfg.Subscribers, err = s.workload(n, seed); err != nil {
-		return cfg, err
+		Settle: s.Settle, Writes: s.Writes,
 	}
 	if cfg.Network.Uploads, err = s.Upload.Assign(n, seed); err != nil {
 		return cfg, err
 	}
-	if len(s.Faults) > 0 {
-		if cfg.Faults, err = s.Faults.Timeline(n, seed, origins(cfg.Messages, s.Writes)...); err != nil {
-			return cfg, err
-		}
-	}
-	return cfg, nil
+	err = s.SetWorkload(&cfg)
+	return cfg, err
 }
 
 func (s *Setup) graph(seed uint64) (*topology.Graph, error) {

@@ -23,21 +23,37 @@ func (c Change) IsByzantine() bool { return c.Kind.Conduct() != gossip.Honest }
 // IsByzantine reports whether the fault makes nodes misbehave.
 func (f Fault) IsByzantine() bool { return f.kind().isByzantine }
 
+// IsPermanent reports whether the fault begins at the start and has no end.
+func (f Fault) IsPermanent() bool { return f.from == 0 && f.to == 0 }
+
 func drop(f Fault, net *network) ([]Change, error) {
-	return f.beginAndEnd(Change{Kind: Drop, Nodes: net.pickHonest(f.targets[0])}, ConductEnd), nil
+	return f.beginAndEnd(Change{Kind: Drop, Nodes: net.pickHonest(f)}, ConductEnd), nil
 }
 
 func corrupt(f Fault, net *network) ([]Change, error) {
-	return f.beginAndEnd(Change{Kind: Corrupt, Nodes: net.pickHonest(f.targets[0])}, ConductEnd), nil
+	return f.beginAndEnd(Change{Kind: Corrupt, Nodes: net.pickHonest(f)}, ConductEnd), nil
 }
 
 // pickHonest chooses the nodes of a Byzantine fault. A draw takes none that misbehaves already. It ignores
 // crashes, so that Plan.Byzantine does not depend on the nodes that these spare.
-func (net *network) pickHonest(s Nodes) []int {
+func (net *network) pickHonest(f Fault) []int {
 	for _, c := range net.line.Misbehaving() {
 		net.take(c.Nodes)
 	}
-	return net.pick(s, liveOrCrashed)
+	if f.drawsLive {
+		return net.pick(f.targets[0], anyone)
+	}
+	return net.pick(f.targets[0], liveOrCrashed)
+}
+
+// DrawingLive returns the plan with Byzantine faults that draw only live nodes, as all other faults do. It is
+// for a running network, whose dead nodes may be gone for good.
+func (p Plan) DrawingLive() Plan {
+	p = slices.Clone(p)
+	for i := range p {
+		p[i].drawsLive = true
+	}
+	return p
 }
 
 // Misbehaving returns the Drop and Corrupt changes that the timeline does not end.

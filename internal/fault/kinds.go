@@ -17,6 +17,7 @@ type Fault struct {
 	every    time.Duration // from one beat to the next; 0 if the fault happens once
 	clock    Clock
 
+	drawsLive           bool // see Plan.DrawingLive
 	mayBeEmpty, isEmpty bool // see Template.ParsePoint
 }
 

@@ -15,7 +15,7 @@ type Conduct uint8
 // The conducts. If several faults apply to a node, the highest counts.
 const (
 	Honest Conduct = iota
-	// Corrupts replaces the text of each message of another origin that it sends, see Message.IsForged. In an
+	// Corrupts replaces the text of each message of another origin that it sends, see IsForged. In an
 	// aggregation it sends 0 in place of each value.
 	Corrupts
 	// Drops sends and announces no message of another origin. It passes on neither the values of an aggregation
@@ -126,12 +126,12 @@ func (n *Node) corrupt(p *Packet) {
 // so that even a text of one byte beats the original.
 const forgedWord = "!forged"
 
-// IsForged reports whether the text is one that a node with the conduct Corrupts sends: "!forged!forged" and so
+// IsForged reports whether a text is one that a node with the conduct Corrupts sends: "!forged!forged" and so
 // on, one byte shorter than the original unless that has only one. So it beats the original in a conflict. A
 // forged text is not changed again, or a node and its peers would shorten it in turns.
-func (m *Message) IsForged() bool {
-	head := min(len(m.Text), len(forgedWord))
-	return m.Text[:head] == forgedWord[:head] && m.Text[head:] == m.Text[:len(m.Text)-head]
+func IsForged(text string) bool {
+	head := min(len(text), len(forgedWord))
+	return head > 0 && text[:head] == forgedWord[:head] && text[head:] == text[:len(text)-head]
 }
 
 // forger makes the forged messages of an Arena. Their texts are prefixes of one string, so they take no memory,

@@ -28,7 +28,7 @@ func (n *Node) resolveConflict(from NodeID, i int, other *Message) {
 func (s *Store) replace(i int, m *Message) {
 	r := s.record(i)
 	s.charge(i, int64(len(m.Text)-len(r.Message.Text)))
-	r.Message = m
+	r.Message, r.IsReplaced = m, true
 	keys := s.sortedKeys()
 	at := keys.rank(m.Key)
 	keys[at].textHash = m.textHash()

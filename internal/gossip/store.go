@@ -20,6 +20,7 @@ type Record struct {
 	Arrivals    []Arrival
 	WithoutPath uint32 // number of further arrivals, whose paths are not kept
 	Relays      uint8  // relay limit
+	IsReplaced  bool   // the text has replaced the one that was delivered, see Replace
 	bytes       int64  // see Store.Bytes
 }
 

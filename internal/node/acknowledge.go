@@ -159,7 +159,7 @@ func (d *driver) keep(l *link, payload []byte) error {
 		err = d.core.Check(l.peer, p)
 	}
 	kept, isNew := false, false
-	if err == nil && !d.draining {
+	if err == nil && !d.draining && d.core.Conduct() == gossip.Honest { // else it would not pass the message on
 		kept, isNew = d.core.KeepSpare(p)
 	}
 	if isNew {

@@ -136,7 +136,7 @@ func (c Config) Validate() error {
 	return cmp.Or(err, c.checkAccess(), c.checkJournal())
 }
 
-func (c Config) newCore(peers gossip.Peers) (*gossip.Node, error) {
+func (c Config) newCore(peers gossip.Peers, isByzantine func(gossip.NodeID) bool) (*gossip.Node, error) {
 	if pairing := c.Protocol.Pairing(); pairing != "" {
 		return nil, fmt.Errorf("pairing=%s works only in the simulator, which chooses the pairs", pairing)
 	}
@@ -146,7 +146,7 @@ func (c Config) newCore(peers gossip.Peers) (*gossip.Node, error) {
 		Peers: peers, MaxNodes: c.MaxNodes, Protocol: c.Protocol, Value: c.value(),
 		Limits: gossip.Limits{Text: c.TextLimit, Store: c.StoreLimit, Retain: c.Retain, Nodes: c.Nodes,
 			Grace: c.Grace},
-		Rand: rand.New(rand.NewPCG(seed, uint64(c.ID))),
+		Rand: rand.New(rand.NewPCG(seed, uint64(c.ID))), IsByzantine: isByzantine,
 	})
 }
 

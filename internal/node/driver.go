@@ -80,7 +80,7 @@ func newDriver(cfg Config) (_ *driver, err error) {
 		d.overlay = new(overlay)
 		peers = &d.overlay.contacts
 	}
-	if d.core, err = cfg.newCore(peers); err != nil {
+	if d.core, err = cfg.newCore(peers, d.isByzantine); err != nil {
 		return nil, err
 	}
 	d.parser = wire.NewParser(d.core)

@@ -147,6 +147,7 @@ func (n *Node) Run(ctx context.Context) error {
 // start starts the core. The core expects links to be up, so start tells it that they are down.
 func (n *Node) start(d *driver) {
 	static := d.peers
+	d.followConduct(d.cfg.Peers)
 	if d.overlay != nil {
 		d.join(d.cfg.Peers)
 		d.cfg.Peers = nil // they may be thousands

@@ -240,7 +240,7 @@ func (d *driver) keepers() (keepers []*peer) {
 	}
 	peers := d.core.Peers()
 	for _, i := range rand.Perm(peers.Len()) {
-		if len(keepers) < few || d.cfg.Protocol.StandingLinks() {
+		if len(keepers) < few && !d.isByzantine(peers.At(i)) || d.cfg.Protocol.StandingLinks() {
 			keepers = append(keepers, d.reach(peers.At(i)))
 		}
 	}

@@ -153,6 +153,7 @@ func replacePeers(_ context.Context, n *Node, payload json.RawMessage) (any, err
 	}
 	return n.change(func(d *driver) (bool, error) {
 		d.followUploadRate(list)
+		d.followConduct(list)
 		if n.cfg.hasMembership() {
 			return d.setConditions(list), nil
 		}
@@ -232,6 +233,7 @@ func (d *driver) status() wire.Status {
 		StateBytes:  d.stateUsage().Total,
 		StateFull:   d.core.StateFull() || d.core.StateOverflows(),
 		Damage:      d.damage,
+		Conduct:     d.core.Conduct(),
 		Peers:       make([]wire.PeerStatus, len(d.peers)),
 		Draining:    d.draining,
 		Dropped:     d.dropped,

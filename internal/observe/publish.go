@@ -107,6 +107,8 @@ type Spread struct {
 	Nodes    int      `json:"nodes"` // living
 	Coverage float64  `json:"coverage"`
 	TookMS   *float64 `json:"took_ms"` // null if too few nodes were reached
+
+	Byzantine []int `json:"byzantine,omitempty"` // live nodes that misbehave; not counted
 }
 
 // WriteText writes how many nodes were reached, unless these were too few.
@@ -115,7 +117,7 @@ func (s *Spread) WriteText(p text.Page) error {
 		return nil
 	}
 	took := time.Duration(*s.TookMS * float64(time.Millisecond))
-	p.Printf("Reached %d of %s (%s) in %s\n", s.Reached, text.Amount(s.Nodes, "node"),
+	p.Printf("Reached %d of %s (%s) in %s\n", s.Reached, text.Amount(s.Nodes, countedNoun(len(s.Byzantine))),
 		text.Percent(s.Reached, s.Nodes), text.ShortTime(took))
 	return nil
 }
@@ -136,6 +138,8 @@ type Waiter struct {
 	network *cluster.Network
 	clients []nodeClient
 	clocks  *cluster.Clocks
+
+	byzantine []int // live nodes that are not among the clients
 }
 
 func newWaiter(ctx context.Context, network *cluster.Network, o WaitOptions,
@@ -148,7 +152,24 @@ func newWaiter(ctx context.Context, network *cluster.Network, o WaitOptions,
 		note("note: %s dead and not counted", text.NodesAre(dead))
 	}
 	o.Patient = o.Patient && network.Record().ProtocolInfo().Waits
-	return &Waiter{o, network, clients, network.Clocks(ctx)}, nil
+	w := &Waiter{WaitOptions: o, network: network, clocks: network.Clocks(ctx)}
+	rec := network.Record()
+	for _, c := range clients {
+		if rec.Conduct(c.node) == gossip.Honest {
+			w.clients = append(w.clients, c)
+		} else {
+			w.byzantine = append(w.byzantine, c.node)
+			closeClients([]nodeClient{c})
+		}
+	}
+	if len(w.clients) == 0 && len(w.byzantine) > 0 {
+		return nil, problem.Usagef("all live nodes are Byzantine, so there is no honest node to wait for").
+			WithHint("gossip heal clears the faults")
+	}
+	if len(w.byzantine) > 0 {
+		note("note: %s Byzantine and not counted", text.NodesAre(w.byzantine))
+	}
+	return w, nil
 }
 
 // Close closes the connections. A nil Waiter has none.
@@ -203,7 +224,8 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 		}
 	}
 	reached := len(times)
-	result := &Spread{Reached: reached, Nodes: living, Coverage: spread.Coverage(reached, living)}
+	result := &Spread{Reached: reached, Nodes: living, Coverage: spread.Coverage(reached, living),
+		Byzantine: w.byzantine}
 	switch {
 	case living > 0 && reached >= enough:
 		slices.Sort(times)
@@ -261,7 +283,7 @@ func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
 	}
 	return &problem.Error{Kind: problem.Missed,
 		Text: fmt.Sprintf("reached only %d of %s (%s) within %s, but the goal was %v: %s %s %s",
-			s.Reached, text.Amount(s.Nodes, "node"), text.Percent(s.Reached, s.Nodes),
+			s.Reached, text.Amount(s.Nodes, countedNoun(len(s.Byzantine))), text.Percent(s.Reached, s.Nodes),
 			within, &w.Coverage, text.Nodes(lacking), lack, what),
 		Hint: cmp.Or(blockedHint(rec.Faults), missedHint(rec.ProtocolInfo(), several))}
 }

@@ -15,6 +15,10 @@ type Node struct {
 	ID          int
 	Arrivals    []Arrival // in order; the first is the delivery
 	WithoutPath int       // further arrivals, which were only counted
+
+	IsByzantine  bool // the summary leaves it out
+	HoldsChanged bool // its text is a forged one
+	GotChanged   bool // and was so at its delivery
 }
 
 // Arrival is the arrival of one copy at a node.
@@ -26,7 +30,7 @@ type Arrival struct {
 // Summary has the figures of one message. Its lists are never nil, so that JSON has no null.
 type Summary struct {
 	Origin      int         `json:"origin"`
-	Nodes       int         `json:"nodes"`          // the number of live nodes
+	Nodes       int         `json:"nodes"`          // the number of live honest nodes
 	Reached     int         `json:"reached"`        // live nodes that have the message
 	Coverage    float64     `json:"coverage"`       // Reached / Nodes, 0 to 1
 	Relays      int         `json:"payload_relays"` // copies that a peer sent and that arrived
@@ -66,9 +70,13 @@ func (m Moment) At() time.Duration { return time.Duration(m.TimeNS) }
 
 // Summarize computes the figures of a message. living must have all live nodes, ascending.
 func Summarize(origin int, living []Node) Summary {
-	s := Summary{Origin: origin, Nodes: len(living), Milestones: []Milestone{},
+	s := Summary{Origin: origin, Milestones: []Milestone{},
 		Deliveries: []Copy{}, Redundant: []Copy{}, Missing: []int{}}
 	for _, node := range living {
+		if node.IsByzantine {
+			continue
+		}
+		s.Nodes++
 		if len(node.Arrivals) == 0 {
 			s.Missing = append(s.Missing, node.ID)
 			continue

@@ -11,9 +11,13 @@ import (
 	"sync"
 	"time"
 
+	"gossip/internal/client"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
+	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/nodename"
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
 	"gossip/internal/text"
 	"gossip/internal/wire"
@@ -27,6 +31,9 @@ type Traced struct {
 	Summary
 	Unanswered []int `json:"unanswered"` // living nodes that do not reply; they count as not reached
 	Dead       []int `json:"dead"`       // not counted
+
+	Byzantine []int `json:"byzantine,omitempty"` // live nodes that misbehave; not counted
+	Changed   []int `json:"changed,omitempty"`   // honest nodes that hold a changed text
 
 	// FromFirstArrival is true if the clock of the origin is unknown. AcceptedNS is then the first arrival.
 	FromFirstArrival bool            `json:"from_first_arrival,omitempty"`
@@ -51,13 +58,29 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 	replies, dead := askAll(network, func(node int) ([]wire.TracedMessage, error) {
 		return askForMessage(asking, network, node, message, share)
 	})
+	if meant, err := findMessage(message, replies); err == nil && meant.Text == message {
+		replies = parallel.Each(replies, func(r reply[[]wire.TracedMessage]) reply[[]wire.TracedMessage] {
+			if lacks(r, meant) { // it may have another text, which only the ID finds
+				r.value, r.err = askByID(asking, network, r.node, meant.ID, share)
+			}
+			return r
+		})
+	}
 	if ctx.Err() != nil {
 		return Traced{}, ctx.Err()
 	}
 	t, err := newTraced(message, replies, dead, network.Clocks(ctx))
-	t.names = network.Record().Names()
+	rec := network.Record()
+	if problem.KindOf(err) == problem.NoSuchNode && len(rec.HitUnlike(record.Network{}, fault.Corrupt)) > 0 {
+		err = problem.WithHint(err, "a corrupt fault may have changed its text everywhere; "+
+			"give its ID, or no argument for the latest message")
+	}
+	if err == nil {
+		t.CountHonest(rec.Byzantine())
+	}
+	t.names = rec.Names()
 	t.NodeNames = t.names.ByID()
-	if err != nil || !network.Record().HasMembership() {
+	if err != nil || !rec.HasMembership() {
 		return t, err
 	}
 	if network, err = network.Reload(); err != nil { // Nodes changes its network, and callers share theirs
@@ -87,18 +110,25 @@ func (t *Traced) Notes() (notes []string) {
 // askForMessage asks one node for a message by its id. If the node has none, it asks by the text.
 func askForMessage(ctx context.Context, network *cluster.Network, node int,
 	message string, share func(string) string) ([]wire.TracedMessage, error) {
-	client, err := network.Dial(ctx, node)
+	c, err := network.Dial(ctx, node)
 	if err != nil {
 		return nil, err
 	}
-	defer client.Close()
+	defer c.Close()
 	if _, _, err := gossip.ParseID(message); err == nil {
-		traced, err := client.TraceSharing(ctx, wire.TraceRequest{ID: message}, share)
+		traced, err := c.TraceSharing(ctx, wire.TraceRequest{ID: message}, share)
 		if err != nil || len(traced) > 0 {
 			return traced, err
 		}
 	}
-	return client.TraceSharing(ctx, wire.TraceRequest{Text: message}, share)
+	return c.TraceSharing(ctx, wire.TraceRequest{Text: message}, share)
+}
+
+func askByID(ctx context.Context, network *cluster.Network, node int,
+	id string, share func(string) string) ([]wire.TracedMessage, error) {
+	return Ask(ctx, network, node, func(c *client.Client, ctx context.Context) ([]wire.TracedMessage, error) {
+		return c.TraceSharing(ctx, wire.TraceRequest{ID: id}, share)
+	})
 }
 
 // newTraced finds the message in the replies, and summarizes how it spread.
@@ -111,7 +141,7 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 	t := Traced{ID: meant.ID, Text: meant.Text, AcceptedNS: clocks.Convert(meant.Origin, meant.TimeNS),
 		Unanswered: []int{}, Dead: text.OrEmpty(dead)}
 	if t.FromFirstArrival = !clocks.Knows(meant.Origin); t.FromFirstArrival {
-		t.AcceptedNS = firstArrival(meant.ID, replies, clocks)
+		t.AcceptedNS = firstArrival(meant, replies, clocks)
 	}
 	for _, r := range replies {
 		if r.err != nil {
@@ -119,7 +149,8 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 		}
 		node := Node{ID: r.node}
 		for _, m := range r.value {
-			if m.ID == meant.ID {
+			if isSameMessage(m, meant) {
+				node.HoldsChanged, node.GotChanged = isForged(m), isForged(m) && !m.Replaced
 				node.WithoutPath, node.Arrivals = m.WithoutPath, arrivals(m, func(ns int64) int64 {
 					return clocks.Convert(r.node, ns) - t.AcceptedNS
 				})
@@ -136,10 +167,10 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 }
 
 // firstArrival returns when the first of the nodes that have replied got a message, in Unix ns.
-func firstArrival(id string, replies []reply[[]wire.TracedMessage], clocks *cluster.Clocks) (first int64) {
+func firstArrival(meant wire.TracedMessage, replies []reply[[]wire.TracedMessage], clocks *cluster.Clocks) (first int64) {
 	for _, r := range replies {
 		for _, m := range r.value {
-			if m.ID == id && len(m.Arrivals) > 0 {
+			if isSameMessage(m, meant) && len(m.Arrivals) > 0 {
 				at := clocks.Convert(r.node, m.Arrivals[0].AtNS)
 				first = min(cmp.Or(first, at), at)
 			}
@@ -202,13 +233,19 @@ func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.Tr
 			if m.ID == message {
 				return m, nil
 			}
-			if !slices.ContainsFunc(found, func(f wire.TracedMessage) bool { return f.ID == m.ID }) {
+			i := slices.IndexFunc(found, func(f wire.TracedMessage) bool { return isSameMessage(f, m) })
+			if i < 0 {
 				found = append(found, m)
+			} else if isForged(found[i]) {
+				found[i] = m // the original names it better
 			}
 		}
 	}
 	switch {
 	case len(found) == 1:
+		if original, ns, err := gossip.ParseID(message); err == nil && ns == found[0].TimeNS && isForged(found[0]) {
+			found[0].ID, found[0].Text = message, original // no node has this text any more
+		}
 		return found[0], nil
 	case len(found) > 1 && message == "":
 		byTime := func(a, b wire.TracedMessage) int { return cmp.Compare(a.TimeNS, b.TimeNS) }
@@ -250,7 +287,7 @@ func (t Traced) WriteText(p text.Page) error {
 		text.Printable(text.Excerpt(t.Text, 24)), p.FullName(t.Origin), clock(t.AcceptedNS))
 	writeTree(p, treeOf(t.Living), func(b *branch) string {
 		if b.delivery != nil {
-			return fmt.Sprintf("%s  +%s", p.Node(b.node), text.ShortTime(b.delivery.At()))
+			return fmt.Sprintf("%s  +%s%s", p.Node(b.node), text.ShortTime(b.delivery.At()), t.remarks(b.node))
 		}
 		return fmt.Sprintf("(%s)  %s", p.Node(b.node), t.carrierStatus(b.node))
 	})
@@ -304,11 +341,12 @@ func (t Traced) WriteDuplicates(p text.Page) error {
 func (t *Traced) summary(p text.Page) *text.Table {
 	table := new(text.Table)
 	coverage := fmt.Sprintf("%d of %s (%s)",
-		t.Reached, text.Amount(t.Nodes, "node"), text.Percent(t.Reached, t.Nodes))
+		t.Reached, text.Amount(t.Nodes, countedNoun(len(t.Byzantine))), text.Percent(t.Reached, t.Nodes))
 	if len(t.Missing) > 0 {
 		coverage += "; not reached: " + p.NodeList(t.Missing)
 	}
 	table.Row("Coverage", coverage)
+	t.addByzantineRows(table, p)
 	for _, m := range t.Milestones {
 		table.Row(fmt.Sprintf("Time to %d%%", m.Percent),
 			fmt.Sprintf("+%s (%s)", text.ShortTime(m.At()), text.Amount(m.Nodes, "node")))

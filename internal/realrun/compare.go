@@ -25,8 +25,13 @@ type Comparison struct {
 	Patient  bool          // Timeout does not count the time in which nodes have messages pending
 	Nodes    NodeOptions
 
+	Faults      fault.Plan // Byzantine and permanent
+	Subscribers float64    // see experiment.Load
+
 	Network     sim.Network // of both sides; without a latency Run sets what it measures
 	latencyFrom string      // says where the latency of the simulator is from
+
+	byzantine, subscribers []int // as drawn
 }
 
 // Run starts real processes, then makes many simulated runs, and compares their metrics.
@@ -37,7 +42,9 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	}
 	p.Zones = topology.ZonesOf(c.Spec, c.Graph)
 	if !c.Protocol.Info().Aggregates() {
-		p.Messages = experiment.Load{Count: c.Messages, From: "all", Size: c.Size}.Messages(c.Graph.Len(), 0)
+		if err := c.setWorkload(&p.Config); err != nil {
+			return Compared{}, err
+		}
 	}
 	real, err := p.run(ctx)
 	if err != nil {
@@ -67,6 +74,22 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 		err = report.addSingleRun(ctx, cfg, real, measured)
 	}
 	return report, err
+}
+
+// setWorkload sets the messages and the faults. All runs have the same Byzantine nodes and subscribers.
+func (c *Comparison) setWorkload(cfg *sim.Config) error {
+	setup := experiment.Setup{Faults: c.Faults, Load: experiment.Load{
+		Count: c.Messages, From: "all", Size: c.Size, Subscribers: c.Subscribers,
+	}}
+	if c.Subscribers > 0 {
+		setup.Load.Topic = experiment.DefaultTopic
+	}
+	cfg.Seed = c.Spec.Seed
+	if err := setup.SetWorkload(cfg); err != nil {
+		return err
+	}
+	c.byzantine, c.subscribers = cfg.Byzantine(), cfg.Subscribers
+	return nil
 }
 
 // compare compares the real metrics with those of the simulator. If the real nodes did not converge, the

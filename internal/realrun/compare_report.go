@@ -32,6 +32,9 @@ type Compared struct {
 	Agree   bool             `json:"agree"` // no metric is different
 	Metrics []comparedMetric `json:"metrics"`
 	FileIDs []int            `json:"file_ids,omitempty"` // see topology.Graph.FileIDs
+
+	Byzantine   []int `json:"byzantine,omitempty"`
+	Subscribers []int `json:"subscribers,omitempty"` // absent if all nodes subscribe
 	singleRunComparison
 
 	unconverged error // set if the real nodes did not compute the mean in time
@@ -67,6 +70,7 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 		Membership: c.Protocol.Membership().Name,
 		Seed:       c.Spec.Seed, Latency: c.Network.Latency.String(), From: c.latencyFrom,
 		Loss: c.Network.Loss, NetworkTexts: c.Network.Texts(),
+		Byzantine: c.byzantine, Subscribers: c.subscribers,
 	}
 	for metric, value := range real.Values {
 		m := comparedMetric{Name: metric.Name, Unit: strings.Replace(metric.Unit, "time", "s", 1), Real: value,

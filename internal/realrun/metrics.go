@@ -25,6 +25,53 @@ func (o *outcome) setSpread() {
 	o.Hops = tally.Hops()
 }
 
+// setChangedTexts sets the metrics of changed texts.
+func (o *outcome) setChangedTexts() {
+	var counts sim.ChangedTexts
+	for _, m := range o.messages {
+		counts.Deliveries += m.Reached
+		counts.Held += len(m.Changed)
+		for _, node := range m.Living {
+			if node.GotChanged && !node.IsByzantine {
+				counts.Delivered++
+			}
+		}
+	}
+	counts.SetMetrics(&o.Result)
+}
+
+// setAudienceTraffic limits the metric traffic to the nodes that count. No relay precedes the messages.
+func (p *processes) setAudienceTraffic(ctx context.Context, o *outcome) error {
+	statuses, err := p.audienceStatuses(ctx)
+	relays := int64(0)
+	for _, s := range statuses {
+		relays += s.Traffic.RelaysSent
+	}
+	o.Set("traffic", spread.Traffic(relays, len(o.accepted), len(statuses)))
+	return err
+}
+
+// audienceStatuses asks the responding nodes that the metrics count.
+func (p *processes) audienceStatuses(ctx context.Context) (statuses []wire.Status, _ error) {
+	for _, c := range p.clients {
+		if !p.counts(c.Identity().Node) {
+			continue
+		}
+		status, err := request(ctx, c.Identity().Node, c.Status)
+		if err != nil {
+			return nil, err
+		}
+		statuses = append(statuses, status)
+	}
+	return statuses, nil
+}
+
+// counts reports whether the metrics count a node.
+func (p *processes) counts(id int) bool {
+	_, found := slices.BinarySearch(p.audience, id)
+	return found
+}
+
 // setTraffic sets the metrics of what n nodes sent between two moments.
 func (o *outcome) setTraffic(before, after wire.Traffic, n int) {
 	relays, control := after.RelaysSent-before.RelaysSent, after.ControlSent-before.ControlSent
@@ -39,12 +86,12 @@ func (o *outcome) setTraffic(before, after wire.Traffic, n int) {
 
 // collectMeasurements sets the metrics that the protocol and the membership define for themselves.
 func (p *processes) collectMeasurements(ctx context.Context, r *sim.Result) error {
+	statuses, err := p.audienceStatuses(ctx)
+	if err != nil {
+		return err
+	}
 	var nodes []map[string]float64
-	for _, c := range p.clients {
-		status, err := request(ctx, c.Identity().Node, c.Status)
-		if err != nil {
-			return err
-		}
+	for _, status := range statuses {
 		nodes = append(nodes, status.Metrics)
 	}
 	r.SetMeasurements(slices.Values(nodes))

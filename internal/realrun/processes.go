@@ -57,6 +57,7 @@ type processes struct {
 	nodes     []record.Node    // a copy from the start, because running is in use while it applies faults
 	clients   []*client.Client // connections to the nodes that respond
 	pendingAt time.Time        // when a node last had messages pending, see wire.Status.Pending
+	audience  []int            // see sim.Config.Audience
 	expired   bool             // the timeout was over before the network was quiet
 }
 
@@ -77,7 +78,7 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	if err != nil {
 		return outcome{}, errors.Join(err, os.RemoveAll(dir))
 	}
-	p.nodes = p.running.Record().Nodes
+	p.nodes, p.audience = p.running.Record().Nodes, p.Audience()
 	real, err := p.measure(ctx)
 	p.disconnect()
 	if ctx.Err() != nil {
@@ -125,6 +126,9 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 	if err == nil && len(p.Messages) > 0 { // after the overlay, because it resumes paused nodes
 		real.messages, err = p.traceAll(ctx, real.accepted)
 		real.setSpread()
+		if p.MeasuresChangedTexts() {
+			real.setChangedTexts()
+		}
 	}
 	if crash := crashToDetect(p.Config); err == nil && p.inTurn && crash != nil {
 		err = p.measureDetection(ctx, crash, &real.Result)
@@ -217,8 +221,11 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	isCrash := func(c fault.Change) bool { return c.Kind == fault.Down }
 	if !slices.ContainsFunc(p.Faults, isCrash) && len(p.clients) == len(p.nodes) {
 		real.setTraffic(before, after, p.Graph.Len())
+		if len(p.audience) < len(p.nodes) {
+			err = p.setAudienceTraffic(ctx, &real)
+		}
 	}
-	if p.members != nil {
+	if err == nil && p.members != nil {
 		err = p.awaitDetection(ctx, &real.Result)
 	}
 	return real, err
@@ -291,7 +298,8 @@ func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic
 			p.pendingAt = time.Now()
 		}
 		isBusy := s.Pending || s.Uploading > 0 || slices.ContainsFunc(s.Peers, p.isConnecting)
-		if err != nil || s.Messages < messages || isBusy {
+		lacksMessages := s.Messages < messages && p.counts(c.Identity().Node)
+		if err != nil || lacksMessages || isBusy {
 			return sum, false, err
 		}
 		sum.RelaysSent += s.Traffic.RelaysSent

@@ -39,6 +39,7 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 		if resumed {
 			dropArrivalsAfter(&message, end)
 		}
+		message.CountHonest(p.Byzantine()) // also those whose fault is over
 		messages = append(messages, message)
 	}
 	return messages, nil
@@ -85,6 +86,7 @@ func dropArrivalsAfter(message *observe.Traced, end time.Time) {
 		node := &message.Living[i]
 		node.Arrivals = slices.DeleteFunc(node.Arrivals, isLate)
 		if len(node.Arrivals) == 0 {
+			node.HoldsChanged, node.GotChanged = false, false
 			node.WithoutPath = 0 // these arrivals have no times, but none precedes the delivery
 		}
 	}

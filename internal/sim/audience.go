@@ -55,10 +55,24 @@ func (c Config) Byzantine() []int { return c.faultsInTime().Byzantine() }
 
 // Audience returns the nodes that the metrics of messages count, ascending: the honest subscribers.
 func (c Config) Audience() (ids []int) {
-	n := c.Graph.Len()
-	byzantine, subscribes := membersOf(c.Byzantine(), n), membersOf(c.Subscribers, n)
+	for i, isLeftOut := range membersOf(c.Uncounted(), c.Graph.Len()) {
+		if !isLeftOut {
+			ids = append(ids, i+1)
+		}
+	}
+	return ids
+}
+
+// Uncounted returns the nodes that are not in the Audience, ascending.
+func (c Config) Uncounted() []int { return uncounted(c.Graph.Len(), c.Byzantine(), c.Subscribers) }
+
+func uncounted(n int, byzantine, subscribers []int) (ids []int) {
+	if subscribers == nil {
+		return slices.Compact(slices.Sorted(slices.Values(byzantine)))
+	}
+	isByzantine, subscribes := membersOf(byzantine, n), membersOf(subscribers, n)
 	for i := range n {
-		if !byzantine[i] && (subscribes[i] || c.Subscribers == nil) {
+		if isByzantine[i] || !subscribes[i] {
 			ids = append(ids, i+1)
 		}
 	}

@@ -145,6 +145,10 @@ func describeNetwork(graph *topology.Graph, spec topology.Spec, network Network)
 	return h
 }
 
+// Uncounted returns the nodes that the metrics of messages leave out, ascending: the Byzantine ones, and those
+// that do not subscribe.
+func (h TraceHeader) Uncounted() []int { return uncounted(h.NumNodes, h.Byzantine, h.Subscribers) }
+
 func (h TraceHeader) check() error {
 	isUnknown := func(id int) bool { return id < 1 || id > h.NumNodes }
 	switch {

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"gossip/internal/gossip"
 	"gossip/internal/observe"
 )
 
@@ -42,7 +43,7 @@ func (b *burst) add(events []observe.Event) error {
 			b.latest, b.start = nil, e.TimeNS-int64(time.Millisecond) // one sees it come
 		}
 		b.last, b.slowest = time.Now(), max(b.slowest, e.SinceAccepted)
-		i := slices.IndexFunc(b.latest, func(m burstMessage) bool { return m.id == e.ID })
+		i := slices.IndexFunc(b.latest, func(m burstMessage) bool { return isSameMessage(m.id, e.ID) })
 		if i < 0 {
 			b.latest = append(b.latest[max(len(b.latest)+1-maxTraced, 0):], burstMessage{id: e.ID})
 			i = len(b.latest) - 1
@@ -50,6 +51,13 @@ func (b *burst) add(events []observe.Event) error {
 		b.latest[i].nodes++
 	}
 	return nil
+}
+
+// isSameMessage reports whether two IDs are equal, or differ only in that one has a forged text.
+func isSameMessage(a, b string) bool {
+	textA, timeA, errA := gossip.ParseID(a)
+	textB, timeB, errB := gossip.ParseID(b)
+	return a == b || errA == nil && errB == nil && timeA == timeB && (gossip.IsForged(textA) || gossip.IsForged(textB))
 }
 
 // settled returns the latest messages if the burst is over. The next delivery begins another one.

@@ -18,6 +18,7 @@ func (r *Recording) addTraced(messages []observe.Traced, since int64, latency ti
 	for i, m := range messages {
 		accepted := (m.AcceptedNS - since) / 1000
 		r.Messages = append(r.Messages, recordedMessage{m.Text, slices.Index(r.IDs, m.Origin), accepted, ""})
+		r.addChangedTexts(m, i, accepted)
 		for _, c := range copiesOf(m, latency) {
 			c.message, c.start, c.end = i, max(c.start+accepted, 0), max(c.end+accepted, 0)
 			copies = append(copies, c)

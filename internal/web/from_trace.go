@@ -56,6 +56,7 @@ func readTrace(in io.Reader) (*Recording, error) {
 		r.Round, r.flight = roundLength, 0
 	}
 	r.setGraph(graph, spec)
+	r.setAudience(h.Byzantine, h.Subscribers)
 	if h.Judged != nil {
 		return readJudged(trace, &r.Recording)
 	}
@@ -145,6 +146,7 @@ func (r *traceRecorder) add(record *sim.TraceRecord) {
 	if record.Message > 0 && record.Message <= len(r.texts) {
 		message = r.texts[record.Message-1]
 	}
+	r.addRecord(record, at, message)
 	switch record.Kind {
 	case sim.Sent, sim.Doubled:
 		kind := control

@@ -13,6 +13,7 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
 	"gossip/internal/ctxtime"
+	"gossip/internal/gossip"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
 	"gossip/internal/text"
@@ -171,6 +172,9 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) Recording {
 	for i, node := range nodes {
 		if node.State == cluster.NodeDead {
 			r.Changes.add(i, -1, 0, false)
+		}
+		if conduct := rec.Conduct(node.ID); conduct != gossip.Honest {
+			r.Byzantine, r.Conducts = append(r.Byzantine, i), append(r.Conducts, conductChange{i, 0, conduct})
 		}
 		for _, peer := range rec.Peers(node.ID) {
 			at := slices.Index(r.IDs, peer.ID)

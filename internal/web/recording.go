@@ -27,6 +27,8 @@ type Recording struct {
 	Members    *members   `json:"members,omitempty"` // nil for static; else Edges only place the nodes
 	End        int64      `json:"end"`
 
+	audience
+
 	Judged *judgedRun `json:"judged,omitempty"` // nil unless the nodes ran a user's program
 }
 

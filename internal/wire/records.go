@@ -43,6 +43,9 @@ func (w *RecordWriter) Traced(r gossip.Record) {
 		w.path(r.Arrivals[i].Path, ",")
 		fmt.Fprintf(w, `,"at_ns":%d}`, r.Arrivals[i].At)
 	})
+	if r.IsReplaced {
+		w.WriteString(`,"replaced":true`)
+	}
 	fmt.Fprintf(w, `,"unkept":%d}`, r.WithoutPath)
 }
 

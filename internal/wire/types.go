@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"errors"
 	"time"
+
+	"gossip/internal/gossip"
 )
 
 // Identity is the reply to /OPEN.
@@ -64,6 +66,12 @@ type Conditions struct {
 	// Upload is the rate in bytes per second that the node shares among all peers with this field; 0 means
 	// unlimited. It must be the same for all of them.
 	Upload int64 `json:"upload,omitempty"`
+
+	// Conduct is that of the node itself, toward all peers. It must be the same for all of them.
+	Conduct gossip.Conduct `json:"conduct,omitempty"`
+	// Byzantine says that the peer misbehaves. It is for metrics and for the choice of a second holder: the
+	// protocol does not know it.
+	Byzantine bool `json:"byzantine,omitempty"`
 }
 
 // PeerStatus is a peer with the state of its link.
@@ -106,6 +114,7 @@ type Status struct {
 	Pending bool `json:"pending,omitempty"`
 
 	Metrics map[string]float64 `json:"metrics,omitempty"` // see gossip.Node.Measurements
+	Conduct gossip.Conduct     `json:"conduct,omitempty"` // absent if the node is honest
 
 	Membership string         `json:"membership,omitempty"` // "" for static
 	Members    *MemberSummary `json:"members,omitempty"`    // nil for static
@@ -267,8 +276,9 @@ type TracedMessage struct {
 	Text        string    `json:"text"`
 	Origin      int       `json:"origin"`
 	TimeNS      int64     `json:"time_ns"`
-	Arrivals    []Arrival `json:"arrivals"` // the first is the delivery
-	WithoutPath int       `json:"unkept"`   // further arrivals, whose paths were not kept
+	Arrivals    []Arrival `json:"arrivals"`           // the first is the delivery
+	WithoutPath int       `json:"unkept"`             // further arrivals, whose paths were not kept
+	Replaced    bool      `json:"replaced,omitempty"` // the text has replaced the one that was delivered
 }
 
 // Arrival is the arrival of one copy of a message.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/fault"
+	"gossip/internal/gossip"
 	"gossip/internal/netmodel"
 	"gossip/internal/nodename"
 	"gossip/internal/text"
@@ -41,7 +42,7 @@ func (f Fault) TextWithNames(names nodename.Table) string {
 
 // Blocks reports whether the fault keeps packets from live nodes.
 func (f Fault) Blocks() bool {
-	return f.Kind == fault.Split || f.Kind == fault.Cut || f.Kind == fault.Pause
+	return f.Kind == fault.Split || f.Kind == fault.Cut || f.Kind == fault.Pause || f.IsByzantine()
 }
 
 // HidesNodes reports whether an active fault may keep nodes out of the reach of some that are starting.
@@ -93,6 +94,21 @@ func (r *Network) InFault(kind fault.ChangeKind, id int) bool {
 	return slices.ContainsFunc(r.Faults, func(f Fault) bool {
 		return f.Kind == kind && slices.Contains(f.Nodes, id)
 	})
+}
+
+// Conduct returns how the active faults make a node behave.
+func (r *Network) Conduct(id int) (conduct gossip.Conduct) {
+	for _, f := range r.Faults {
+		if f.IsByzantine() && slices.Contains(f.Nodes, id) {
+			conduct = max(conduct, f.Kind.Conduct())
+		}
+	}
+	return conduct
+}
+
+// Byzantine lists the nodes that active faults make misbehave, ascending.
+func (r *Network) Byzantine() []int {
+	return slices.DeleteFunc(r.IDs(), func(id int) bool { return r.Conduct(id) == gossip.Honest })
 }
 
 // EndOutage removes nodes from crashes and pauses: their processes are new, or the nodes are removed.

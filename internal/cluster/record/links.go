@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/fault"
 	"gossip/internal/flags"
+	"gossip/internal/gossip"
 	"gossip/internal/netmodel"
 	"gossip/internal/wire"
 )
@@ -105,6 +106,7 @@ func (r *Network) Conditions(from, to int) (c wire.Conditions) {
 			factor = max(factor, f.Factor)
 		}
 	}
+	c.Conduct, c.Byzantine = r.Conduct(from), r.Conduct(to) != gossip.Honest
 	c.Latency, c.Upload = r.latency(from, to), r.Uploads.Of(from-1)
 	if latency, err := fault.ParseLatency(c.Latency); err == nil && factor > 1 {
 		c.Latency = latency.Times(factor).String()

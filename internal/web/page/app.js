@@ -140,7 +140,7 @@ function restyle() {
     return;
   }
   find('layout').textContent = page.layout;
-  showLegend(themes[theme], sides[0].recording);
+  showLegend(themes[theme], sides[0].recording, sides.map((side) => side.recording.audience));
   sides.forEach((side, i) => {
     side.color = cssColor(i === 0 ? '--left' : '--right');
     side.view.theme = theme;
@@ -150,7 +150,7 @@ function restyle() {
   player.go(player.t);
 }
 
-function showLegend(theme, { messages: all, hasKeys, packets, outages, judged }) {
+function showLegend(theme, { messages: all, hasKeys, packets, outages, judged }, audiences) {
   const messages = all.length;
   const legend = find('legend');
   const hues = Array.from({ length: Math.min(messages, maxHues) }, (_, i) => messageColor(i));
@@ -167,6 +167,10 @@ function showLegend(theme, { messages: all, hasKeys, packets, outages, judged })
     paused: judged?.faults.some((fault) => fault.paused.length > 0),
     broken: judged && outages.some((outage) => outage.peer >= 0),
     missing: judged?.missing.length > 0,
+    drop: audiences.some((audience) => audience.has('drop')),
+    corrupt: audiences.some((audience) => audience.has('corrupt')),
+    changed: audiences.some((audience) => audience.texts.length > 0),
+    outsider: audiences.some((audience) => audience.outsiders.length > 0),
   };
   for (const [name, isUsed] of Object.entries(optional)) {
     legend.querySelector(`.${name}`).parentElement.hidden = !isUsed;

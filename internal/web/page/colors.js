@@ -16,6 +16,10 @@ const colors = { // dark and light
   unknown: ['#e6edf3', '#111827'],
   paused: ['#ff7a59', '#c2410c'],
   broken: ['#ff7a59', '#c2410c'],
+  drop: ['#ff4d6d', '#d6002f'],
+  corrupt: ['#ff5cf0', '#b000a8'],
+  changed: ['#ff5cf0', '#b000a8'],
+  outsider: ['#151c26', '#f0f3f6'],
   suspect: ['#ff8ad8', '#c0268f'],
   dead: ['#b8553f', '#c2410c'],
   ramp: [

@@ -104,6 +104,8 @@ class Network {
         : { label: 'pause', key: 'u', run: () => this.run('fault', `pause ${id}`) },
       { label: 'restart', key: 'r', run: restart },
       { label: 'cut', key: 'c', run: () => this.run('fault', `cut ${id} -> all`) },
+      { label: 'drop', key: 'd', run: () => this.run('fault', `drop ${id}`) },
+      { label: 'corrupt', key: 'o', run: () => this.run('fault', `corrupt ${id}`) },
       { label: 'partition', key: 'h', run: () => this.partition(node) },
       { label: 'remove', key: 'x', run: remove, danger: true },
     ];

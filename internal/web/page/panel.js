@@ -78,8 +78,17 @@ function coverage(sides) {
   ));
 }
 
-// describeNode says how a node got the message, or the last one of several.
+/**
+ * @param {import('./side.js').Side} side
+ * @param {number} node
+ * @returns {string} how the node got the message, and whether it is Byzantine or holds a changed text
+ */
 export function describeNode(side, node) {
+  return [describeDelivery(side, node), ...side.recording.audience.describe(node, side.t)].join('; ');
+}
+
+// describeDelivery says how a node got the message, or the last one of several.
+function describeDelivery(side, node) {
   const { t, recording, recording: { deliveries, messages } } = side;
   const last = recording.deliveryOf(node, -1, t);
   if (recording.down(t).includes(node)) {

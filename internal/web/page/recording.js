@@ -1,5 +1,6 @@
 // A recorded run, with quick answers about any of its moments. Times are in µs since its start. Nodes,
 // messages, packets and deliveries are indexes. Message -1 means all messages together.
+import { Audience } from './byzantine.js';
 import { Members } from './members.js';
 
 const maxFlying = 2000; // packets in the picture
@@ -9,6 +10,11 @@ export const kinds = { first: 0, duplicate: 1, lost: 2, control: 3 };
 
 export class Recording {
   start = 0; // of the playback
+  // These are absent from the data of most runs; see byzantine.go.
+  conducts;
+  texts;
+  byzantine;
+  subscribers;
 
   constructor(data) {
     Object.assign(this, withoutNulls(data));
@@ -25,8 +31,10 @@ export class Recording {
     this.packets.start = start.map((at, i) => at === end[i] ? at - 0.75 * this.round : at);
     this.longestFlight = this.packets.start.reduce((longest, at, i) => Math.max(longest, end[i] - at), 0);
     this.landings = Float64Array.from(end).sort();
+    this.audience = new Audience(this);
     this.#sortDeliveries();
-    const last = Math.max(this.deliveries.at.at(-1) ?? 0, this.outages.at(-1)?.from ?? 0);
+    const last = Math.max(this.deliveries.at.at(-1) ?? 0, this.outages.at(-1)?.from ?? 0,
+      data.conducts?.at(-1).at ?? 0, (data.texts ?? []).reduce((latest, { at }) => Math.max(latest, at), 0));
     this.end = Math.min(data.end, last + this.longestFlight) || 1; // lets packets land that are on their way
     this.spreadEnd = this.end; // after it, only the membership has something to show
     this.members = data.members && new Members(data.members, data.ids, data.names);
@@ -43,7 +51,8 @@ export class Recording {
     const lostAt = (i) => Math.min(this.nextCrash(node[i], at[i]), replacedAt[i] ?? Infinity);
     this.lostAt = all.map(lostAt);
     this.byNode = Map.groupBy(all, (i) => node[i]);
-    const lists = [...Map.groupBy(all, (i) => message[i]), [-1, all]];
+    this.counted = all.filter((i) => this.audience.counts(node[i]));
+    const lists = [...Map.groupBy(this.counted, (i) => message[i]), [-1, this.counted]];
     this.gains = new Map(lists.map(([m, list]) => [m, list.map((i) => at[i])]));
     this.losses = new Map(lists.map(([m, list]) => [m, list.map((i) => this.lostAt[i]).sort(ascending)]));
   }
@@ -82,7 +91,8 @@ export class Recording {
     return Math.max(t, this.crashes.get(node)?.find(({ to }) => to > t)?.from ?? Infinity);
   }
 
-  // holders counts the nodes that have the message; who crashed has lost it. For all messages, it is the sum.
+  // holders counts the nodes of the audience that have the message; who crashed has lost it. For all messages,
+  // it is the sum.
   holders(t, message) {
     return countUntil(this.gains.get(message) ?? [], t) - countUntil(this.losses.get(message) ?? [], t);
   }

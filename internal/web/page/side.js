@@ -108,10 +108,13 @@ export class Side {
     this.view.draw(t);
     this.values.forEach((value, i) => value.classList.toggle('later', this.recording.messages[i].at > t));
     const { has, wanted, coverage } = this.now;
-    const total = this.recording.finals.length > 1 ? `${number(wanted)} deliveries` : amount(wanted, 'node');
+    const { finals, audience } = this.recording;
+    const total = finals.length > 1 ? `${number(wanted)} deliveries` : amount(wanted, audience.noun);
+    const changed = audience.changedAt(t).filter((node) => audience.counts(node)).length;
+    const forged = changed > 0 ? `, ${amount(changed, 'node')} with a changed text` : '';
     const isEmpty = this.recording.messages.length === 0;
     setText(this.caption.children[1], isEmpty ? '' : `${Math.floor(coverage * 100)}%`);
-    setText(this.caption.children[2], isEmpty ? 'no messages' : `${number(has)} of ${total}`);
+    setText(this.caption.children[2], isEmpty ? 'no messages' : `${number(has)} of ${total}${forged}`);
   }
 
   remove() {

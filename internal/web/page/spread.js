@@ -1,29 +1,29 @@
 // @ts-check
 // The spread metrics of a recording, for any of its moments. They follow the definitions of the Go package
-// spread, and a browser test compares them with the simulator's: only live nodes count, and a restarted node
-// counts with what it has received since its restart. In a judged run, the hops and the duplicates of nodes
-// that lose the value still count, as in the judge's report and in the text of gossip replay.
+// spread, and a browser test compares them with the simulator's: only live nodes of the audience count, a
+// restarted one with what it has received since its restart. In a judged run, the hops and the duplicates of
+// nodes that lose the value still count, as in the judge's report and in the text of gossip replay.
 import { ascending, countUntil, kinds, range } from './recording.js';
 
 const afterAll = Number.MAX_VALUE; // unlike Infinity, it is before the end of an outage that never ends
 
 export class Spread {
   constructor(recording) {
-    const { deliveries, packets, lostAt, judged } = recording;
+    const { deliveries, packets, lostAt, judged, audience, counted } = recording;
     this.recording = recording;
-    const crashes = recording.outages.filter((outage) => outage.peer < 0);
+    const crashes = recording.outages.filter((outage) => outage.peer < 0 && audience.counts(outage.node));
     this.crashed = new Intervals(crashes.map(({ from }) => from), crashes.map(({ to }) => to));
-    const duplicates = range(0, packets.kind.length).filter((i) => packets.kind[i] === kinds.duplicate);
+    const duplicates = range(0, packets.kind.length)
+      .filter((i) => packets.kind[i] === kinds.duplicate && audience.counts(packets.to[i]));
     this.duplicates = new Intervals(duplicates.map((i) => packets.end[i]),
       duplicates.map((i) => judged ? Infinity : recording.nextCrash(packets.to[i], packets.end[i])));
-    const all = range(0, deliveries.at.length);
-    this.holdersByHop = new Map([...Map.groupBy(all, (i) => deliveries.hop[i])].map(([hop, list]) =>
+    this.holdersByHop = new Map([...Map.groupBy(counted, (i) => deliveries.hop[i])].map(([hop, list]) =>
       [hop, new Intervals(list.map((i) => deliveries.at[i]), list.map((i) => lostAt[i]))]));
     let highest = 0;
     this.highestHopSoFar = deliveries.hop.map((hop) => highest = Math.max(highest, hop));
     const finals = new Set(recording.finals);
     const isKept = (i) => lostAt[i] === Infinity && finals.has(deliveries.message[i]);
-    this.keptAt = all.filter(isKept).map((i) => deliveries.at[i]); // the deliveries that count at the end
+    this.keptAt = counted.filter(isKept).map((i) => deliveries.at[i]); // the deliveries that count at the end
   }
 
   // at returns the figures of a moment.
@@ -47,7 +47,7 @@ export class Spread {
   }
 
   #live(t) {
-    return this.recording.n - this.crashed.count(t);
+    return this.recording.audience.size - this.crashed.count(t);
   }
 
   // wanted returns the number of deliveries that full coverage needs.

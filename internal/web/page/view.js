@@ -1,5 +1,6 @@
 // The picture of a recording at any time: draw(t) paints it on a canvas, toSVG(t) writes the same as a file.
 // CSS gives the canvas its size. All lengths are in CSS pixels.
+import { paintAudience } from './byzantine.js';
 import { Camera } from './camera.js';
 import { maxHues, messageColor, themes } from './colors.js';
 import { paintBrokenLinks, paintLinks, paintPackets, paintPath, paintTree, paintView } from './links.js';
@@ -145,6 +146,7 @@ export class View {
       paintPackets(c, this, [kinds.lost]); // broken links would hide them
       paintDrops(c, this);
     }
+    paintAudience(c, this);
     paintPackets(c, this, [kinds.first]);
     paintHalos(c, this);
     paintPath(c, this);
