@@ -6,9 +6,10 @@ import (
 )
 
 // beats says which of two texts with the same key all nodes keep: the shorter one, else the first in the
-// order of bytes. So the winner always fits where the loser was.
+// order of bytes. So the winning text always fits where the loser was. Of equal texts, the first topic wins.
 func (m *Message) beats(other *Message) bool {
-	return cmp.Or(cmp.Compare(len(m.Text), len(other.Text)), cmp.Compare(m.Text, other.Text)) < 0
+	return cmp.Or(cmp.Compare(len(m.Text), len(other.Text)), cmp.Compare(m.Text, other.Text),
+		cmp.Compare(m.Topic, other.Topic)) < 0
 }
 
 // resolveConflict handles another text for the message at position i. Whoever may have the loser gets the
@@ -27,9 +28,12 @@ func (n *Node) resolveConflict(from NodeID, i int, other *Message) {
 // replace gives the message at position i another text. Its arrivals stay.
 func (s *Store) replace(i int, m *Message) {
 	r := s.record(i)
-	s.charge(i, int64(len(m.Text)-len(r.Message.Text)))
-	r.Message, r.IsReplaced = m, true
 	keys := s.sortedKeys()
+	s.charge(i, m.size()-r.Message.size())
+	s.more.countTopic(r.Message.Topic, -1)
+	s.more.countTopic(m.Topic, 1)
+	s.more.dropViews()
+	r.Message, r.IsReplaced = m, true
 	at := keys.rank(m.Key)
 	keys[at].textHash = m.textHash()
 	keys.sumFrom(at)
@@ -57,10 +61,10 @@ func (n *Node) Unverified(p Packet, since int64) (Packet, error) {
 		if path[0] == m.Origin {
 			path = []NodeID{n.id, m.Origin}
 		}
-		m = &Message{Key: Key{Origin: path[0], Time: m.Time}, Text: m.Text}
+		m = &Message{Key: Key{Origin: path[0], Time: m.Time}, Text: m.Text, Topic: m.Topic}
 		p.Message, p.Path = m, n.Paths().New(path)
 	}
-	if stored := n.lookUp(m.Key); stored != nil && stored.Text != m.Text {
+	if stored := n.lookUp(m.Key); stored != nil && !stored.sameAs(m) {
 		return Packet{}, ErrConflict
 	}
 	return p, nil

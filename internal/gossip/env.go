@@ -30,8 +30,9 @@ func (e *Env) Store() *Store { return &e.store }
 // Record returns the message at position i with its arrivals. The caller must not change or keep the result.
 func (e *Env) Record(i int) *Record { return e.store.record(i) }
 
-// Declines reports whether it is useless to request a message, because it is too old or the store is full.
-func (e *Env) Declines(key Key) bool { return e.store.declines(key) }
+// Declines reports whether it is useless to request a message, because it is too old, the store is full, or a
+// copy has shown that the node does not subscribe to its topic.
+func (e *Env) Declines(key Key) bool { return e.store.declines(key) || e.node().hasDeclined(key) }
 
 // Accept records the arrival of a Relay. If the message is new, it stores and delivers it. It returns the
 // position of the message, and whether it is new.

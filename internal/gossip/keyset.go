@@ -32,8 +32,14 @@ func (f Fingerprint) minus(g Fingerprint) Fingerprint {
 	return Fingerprint{f[0] - g[0], f[1] - g[1]}
 }
 
-// textHash tells two texts with the same key apart.
-func (m *Message) textHash() uint32 { return uint32(xxhash.Sum64String(m.Text)) }
+// textHash tells two texts or topics with the same key apart.
+func (m *Message) textHash() uint32 {
+	hash := xxhash.Sum64String(m.Text)
+	if m.Topic != "" {
+		hash ^= mix64(xxhash.Sum64String(m.Topic))
+	}
+	return uint32(hash)
+}
 
 // fingerprint returns the hash of one message.
 func (e *entry) fingerprint() Fingerprint {

@@ -52,24 +52,27 @@ func (n *Node) screen(from NodeID, p *Packet) bool {
 	if p.Path.Len() >= n.MaxPath(p.Relays) { // our peers would refuse it, and so never get the message
 		p.Path = n.Paths().New(slices.Compact([]NodeID{m.Origin, from}))
 	}
-	if i, known := n.store.Find(m.Key); known {
-		same := n.store.record(i).Message.Text == m.Text
-		if !same {
-			n.resolveConflict(from, i, m)
-		}
-		return same
-	}
-	if !n.store.retains(m.Key) || !n.Subscribes(m.Topic) {
+	i, known := n.store.Find(m.Key)
+	switch {
+	case known && !n.store.record(i).Message.sameAs(m):
+		n.resolveConflict(from, i, m)
+		return false
+	case m.Topic != "" && !n.takes(p, known):
+		n.decline(from, p)
+		return false
+	case known:
+		return true
+	case !n.store.retains(m.Key):
 		return false
 	}
 	if spare, kept := n.store.releaseSpare(m); kept {
-		if !n.store.tryRoom(m.Text) { // the spare has reserved room only for its own path
+		if !n.store.tryRoom(m.size()) { // the spare has reserved room only for its own path
 			p.Path = spare.Path
 			n.Paths().discard()
 		}
 		return true
 	}
-	if n.store.tryRoom(m.Text) {
+	if n.store.tryRoom(m.size()) {
 		return true
 	}
 	n.passOn(from, p)
@@ -94,9 +97,9 @@ func (n *Node) passOn(from NodeID, p *Packet) {
 func (s *Store) Full() bool { return s.arena.admission.full }
 
 // tryRoom reports whether there is room for a new message, and notes the result for Full.
-func (s *Store) tryRoom(text string) bool {
+func (s *Store) tryRoom(size int64) bool {
 	l := &s.arena.admission
-	fits := l.Store == 0 || s.Bytes()+recordBytes+int64(len(text))+s.arrivalSize() <= l.Store
+	fits := l.Store == 0 || s.Bytes()+recordBytes+size+s.arrivalSize() <= l.Store
 	l.full = !fits && s.Bytes() > l.Store/2
 	return fits
 }
@@ -157,6 +160,8 @@ func (s *Store) forgetBefore(horizon int64) {
 		if e.position > 0 {
 			more.repeatBytes -= s.record(e.position).repeatBytes()
 		}
+		more.countTopic(s.record(e.position).Message.Topic, -1)
+		more.dropViews()
 		s.charge(e.position, -s.record(e.position).bytes)
 		*s.record(e.position) = Record{}
 		more.index.dropOldest(e.Origin)

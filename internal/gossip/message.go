@@ -37,6 +37,12 @@ type Message struct {
 // SignatureSize is the length of an Ed25519 signature in bytes.
 const SignatureSize = 64
 
+// size returns the bytes of the content of the message.
+func (m *Message) size() int64 { return int64(len(m.Text) + len(m.Topic) + len(m.Signature)) }
+
+// sameAs reports whether two messages with the same key agree. Otherwise they conflict.
+func (m *Message) sameAs(other *Message) bool { return m.Text == other.Text && m.Topic == other.Topic }
+
 func checkPublished(text string, relays uint8) error {
 	if !utf8.ValidString(text) {
 		return errors.New("the text is not valid UTF-8")

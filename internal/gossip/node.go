@@ -63,7 +63,7 @@ type extras struct {
 	state    *sharedState // nil without shared state
 	linger   *lingering   // nil if packets are sent at once
 	conduct  Conduct
-	topics   []string // to which the node subscribes, ascending
+	topics   *topicState // nil until the node has to do with a topic
 }
 
 // New returns a node without messages. The node assumes that the links to all its peers are up.
@@ -101,8 +101,8 @@ func (n *Node) Peers() Peers { return n.peers }
 func (n *Node) Behavior() Behavior { return n.behavior }
 
 // Leaving reports whether the node still hands its messages to its peers because of a Leave. It ends
-// when at least one peer, and every peer with a link, has all of them. A driver that cannot wait so
-// long may stop the node; messages that only this node has are then lost.
+// when at least one peer, and every peer with a link, has all of them, except those of other topics. A driver
+// that cannot wait so long may stop the node; messages that only this node has are then lost.
 // The same goes for the shared state, of which one peer is enough.
 func (n *Node) Leaving() bool {
 	return n.leaveRequested() && (n.extras.sessions.leaving(n) || n.peers.Len() > 0 && !n.stateHandedOn())
@@ -110,8 +110,8 @@ func (n *Node) Leaving() bool {
 
 func (n *Node) leaveRequested() bool { return n.extras != nil && n.extras.sessions.leaveRequested }
 
-// HandedOn reports whether at least one peer has all messages of the node, and one its shared state, as found
-// out since the Leave.
+// HandedOn reports whether each message of the node is at a peer, and its shared state too, as found out since
+// the Leave.
 func (n *Node) HandedOn() bool {
 	return (n.store.Len() == 0 || n.extras != nil && n.extras.sessions.handedOn) && n.stateHandedOn()
 }

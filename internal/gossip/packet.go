@@ -57,6 +57,8 @@ type SyncPacket struct {
 	Full    bool   // the sender has no room: it gets only the messages that it asks for
 	Ranges  []Range
 	Want    []Key // messages that the sender asks for
+
+	Interest *Interest // of the sender; nil if it has no topics
 }
 
 // Bound is a position in the order of keys: just before the key that it names. The zero Bound lies

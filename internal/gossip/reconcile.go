@@ -50,16 +50,17 @@ func (p *SyncPacket) check() error {
 			return fmt.Errorf("requested key %d of a reconciliation is not a valid message key", i+1)
 		}
 	}
-	return nil
+	return p.Interest.check()
 }
 
 // reconciliation is the reply to one packet: ranges and keys for the next packet, and the messages to send.
 type reconciliation struct {
 	store    *Store
-	keys     keySet
-	push     bool // this node sends what the other lacks
-	pull     bool // this node asks for what it lacks
-	peerFull bool // see SyncPacket.Full
+	scope    scope
+	keys     keySet // in the scope
+	push     bool   // this node sends what the other lacks
+	pull     bool   // this node asks for what it lacks
+	peerFull bool   // see SyncPacket.Full
 	ranges   []Range
 	want     []Key
 	send     []int // positions in the store
@@ -68,8 +69,8 @@ type reconciliation struct {
 	bytes   int // of the texts in send
 }
 
-func newReconciliation(store *Store, push, pull bool) *reconciliation {
-	return &reconciliation{store: store, keys: store.sortedKeys(), push: push, pull: pull}
+func newReconciliation(store *Store, sc scope, push, pull bool) *reconciliation {
+	return &reconciliation{store: store, scope: sc, keys: store.keysIn(sc), push: push, pull: pull}
 }
 
 func (r *reconciliation) startWithAll() { r.split(Bound{}, LastBound()) }
@@ -111,7 +112,7 @@ func (r *reconciliation) answer(p *SyncPacket) {
 func (r *reconciliation) sendWanted(want []Key) int {
 	for i, key := range want {
 		position, ok := r.store.Find(key)
-		if !ok {
+		if !ok || !r.scope.has(r.store.record(position).Message) {
 			continue
 		}
 		if r.atLimit() {

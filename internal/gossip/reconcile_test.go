@@ -32,19 +32,19 @@ func (e exchange) bytes() int { return 26*e.fingerprints + 32*e.ids }
 // packets.
 func reconcile(t require.TestingT, a, b *Store, give, take bool) exchange {
 	var e exchange
-	r := newReconciliation(a, give, take)
+	r := newReconciliation(a, scope{}, give, take)
 	r.startWithAll()
 	for step := 0; ; step++ {
 		require.Less(t, step, 10_000, "the reconciliation does not end")
 		question := SyncPacket{Push: give, Pull: take, Ranges: r.ranges, Want: r.want}
 		e.packet(t, &question)
-		answering := newReconciliation(b, take, give)
+		answering := newReconciliation(b, scope{}, take, give)
 		answering.answer(&question)
 		e.transfer(t, b, a, answering)
 		answer := SyncPacket{Reply: true, Push: give, Pull: take, Ranges: answering.ranges,
 			Want: answering.want}
 		e.packet(t, &answer)
-		r = newReconciliation(a, give, take)
+		r = newReconciliation(a, scope{}, give, take)
 		r.answer(&answer)
 		e.transfer(t, a, b, r)
 		if r.done() {
@@ -419,7 +419,7 @@ func TestAnyCheckedPacketIsAnswered(t *testing.T) {
 			p.Ranges = append(p.Ranges, r)
 		}
 		require.NoError(rt, p.check())
-		r := newReconciliation(store, rapid.Bool().Draw(rt, "give"), rapid.Bool().Draw(rt, "take"))
+		r := newReconciliation(store, scope{}, rapid.Bool().Draw(rt, "give"), rapid.Bool().Draw(rt, "take"))
 		r.answer(&p)
 		answer := SyncPacket{Ranges: r.ranges, Want: r.want}
 		require.NoError(rt, answer.check())

@@ -24,7 +24,8 @@ type sessions struct {
 	forgers        forgers
 	replyTime      time.Duration // how long replies took lately; 0 before the first
 	leaveRequested bool          // a Leave event came
-	handedOn       bool          // since then, a peer was found to have all messages of the node
+	handedOn       bool          // since then, each message of the node was found to be at a peer
+	takers         *[]party      // the peers that were found to have all that they take; nil before the first
 }
 
 // pendingPoke is a planned Poke: a peer sent new messages unasked, and our other peers must learn of them.
@@ -153,16 +154,25 @@ func (s *sessions) start(n *Node, begun session) {
 	begun.number, begun.idleReplies = s.lastNumber, 0
 	begun.requestedAt, begun.timeoutAt = n.now(), n.now()+s.timeout(begun.retries)
 	s.active = append(s.active, begun)
-	r := newReconciliation(&n.store, begun.push, begun.pull)
+	r := newReconciliation(&n.store, n.scopeOf(begun, anyTopic), begun.push, begun.pull)
 	r.startWithAll()
 	n.sendSync(begun, false, r)
 	s.setTimer(n)
 }
 
+// scopeOf returns what the node compares in a session with a peer that has the given Interest.
+func (n *Node) scopeOf(s session, theirs *Interest) scope {
+	own := n.interest()
+	if s.leave && n.store.hasTopics() { // it also hands on what it kept when it unsubscribed
+		own = anyTopic
+	}
+	return scope{self: party{n.id, own}, peer: party{s.peer, theirs}}
+}
+
 func (n *Node) sendSync(s session, reply bool, r *reconciliation) {
 	n.send(s.peer, Packet{Kind: Sync, Control: &Control{Sync: SyncPacket{
 		Session: s.number, Reply: reply, Push: s.push, Pull: s.pull, Ranges: r.ranges, Want: r.want,
-		Full: n.store.Full(),
+		Full: n.store.Full(), Interest: r.scope.self.interest,
 	}}})
 }
 
@@ -184,7 +194,7 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 		return
 	}
 	a.pull = a.pull && !hasForged
-	r := newReconciliation(&n.store, a.push, a.pull)
+	r := newReconciliation(&n.store, n.scopeOf(*a, p.Interest), a.push, a.pull)
 	r.answer(p)
 	n.sendRepairs(from, r)
 	a.idleReplies++
@@ -206,7 +216,9 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 		s.start(n, *a)
 		return
 	}
-	s.handedOn = s.handedOn || a.leave && !p.Full
+	if a.leave && !p.Full {
+		s.addTaker(n, r.scope.peer)
+	}
 	if a.offered > 0 && !a.peerLacked {
 		s.peerProgress.set(from, a.offered)
 	}
@@ -224,10 +236,11 @@ func (n *Node) answerSync(from NodeID, p *SyncPacket, hasForged bool) {
 		n.send(from, Packet{Kind: Sync, Control: &Control{Sync: refusal}})
 		return
 	}
-	r := newReconciliation(&n.store, p.Pull, p.Push && !hasForged)
+	theirs := session{peer: from, number: p.Session, push: p.Push, pull: p.Pull}
+	r := newReconciliation(&n.store, n.scopeOf(theirs, p.Interest), p.Pull, p.Push && !hasForged)
 	r.answer(p)
 	n.sendRepairs(from, r)
-	n.sendSync(session{peer: from, number: p.Session, push: p.Push, pull: p.Pull}, true, r)
+	n.sendSync(theirs, true, r)
 }
 
 func (n *Node) sendRepairs(peer NodeID, r *reconciliation) {
@@ -338,25 +351,6 @@ func (s *sessions) setTimer(n *Node) {
 	if first != 0 {
 		s.timer.Advance(n.env(), timerSession, first)
 	}
-}
-
-func (s *sessions) leave(n *Node) {
-	s.leaveRequested = true
-	for k := range n.peers.Len() {
-		s.handOn(n, n.peers.At(k))
-	}
-}
-
-func (s *sessions) handOn(n *Node, peer NodeID) {
-	s.start(n, session{peer: peer, push: true, leave: true})
-}
-
-// leaving reports whether a Leave is not done yet: a session still pushes, or no peer has all messages.
-func (s *sessions) leaving(n *Node) bool {
-	if s.leaveRequested && !s.handedOn && n.peers.Len() > 0 && n.store.Len() > 0 {
-		return true
-	}
-	return slices.ContainsFunc(s.active, func(a session) bool { return a.leave })
 }
 
 // peerProgress says how many messages each peer is known to have, counted from the first one in this

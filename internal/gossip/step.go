@@ -66,7 +66,7 @@ func (n *Node) handle(ev *Event) error {
 			return err
 		}
 		n.Paths().discard()
-		if !n.store.tryRoom(ev.Text) {
+		if !n.store.tryRoom(n.publishedSize(ev)) {
 			return ErrFull
 		}
 		n.publish(ev)
@@ -171,6 +171,15 @@ func (n *Node) linkDrained(peer NodeID) {
 		n.send(peer, Packet{Kind: Poke, Number: Dropped})
 		n.ensureSessions().restart(n, peer)
 	}
+}
+
+// publishedSize returns the Message.size of what a Publish event would store.
+func (n *Node) publishedSize(ev *Event) int64 {
+	size := len(ev.Text) + len(ev.Topic)
+	if n.arena.cfg.Signer != nil {
+		size += SignatureSize
+	}
+	return int64(size)
 }
 
 func (n *Node) publish(ev *Event) {

@@ -42,6 +42,7 @@ type records struct {
 	sorted      keySet              // the keys at the last reconciliation
 	start       int                 // all positions before it are gaps
 	forgotten   int                 // the number of gaps
+	topics      *topicIndex         // nil while no sorted key has had a topic
 }
 
 // lastLookup remembers the last Find in the stores of an Arena. A packet is looked up twice: in Check
@@ -155,7 +156,7 @@ func (r *Record) repeatBytes() int64 {
 	if r.Relays <= 1 {
 		return 0
 	}
-	paths := r.bytes - recordBytes - int64(len(r.Message.Text))
+	paths := r.bytes - recordBytes - r.Message.size()
 	return paths - paths/int64(r.Relays)
 }
 
@@ -201,7 +202,7 @@ func (s *Store) Known(key Key, text []byte) *Message {
 func (s *Store) add(m *Message, relays uint8) int {
 	i := s.end
 	s.end++
-	r := Record{Message: m, Relays: relays, bytes: recordBytes + int64(len(m.Text))}
+	r := Record{Message: m, Relays: relays, bytes: recordBytes + m.size()}
 	s.arena.lastLookup = lastLookup{s, m.Key, i, true}
 	if i == 0 {
 		s.first = r
@@ -267,6 +268,7 @@ func (s *Store) sortedKeys() keySet {
 	for i := range added {
 		m := s.record(known + i).Message
 		added[i] = entry{Key: m.Key, textHash: m.textHash(), position: known + i}
+		more.countTopic(m.Topic, 1)
 	}
 	more.sorted.add(added)
 	return more.sorted

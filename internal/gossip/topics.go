@@ -49,28 +49,78 @@ type TopicObserver interface {
 	SubscriptionChanged(e *Env, topic string, subscribes bool)
 }
 
-// Topics returns the topics to which the node subscribes, ascending. The list never changes.
-func (n *Node) Topics() []string {
-	if n.extras == nil {
+// Decliner is a Behavior that must answer a Relay even if the node does not subscribe to its topic, because
+// the sender would repeat it otherwise. It must not accept or forward the message.
+type Decliner interface {
+	Declined(e *Env, from NodeID, key Key)
+}
+
+// topicState is what a node keeps about topics.
+type topicState struct {
+	interest *Interest    // the subscriptions; nil if there are none
+	declined map[Key]bool // messages of other topics that arrived lately, see Env.Declines
+}
+
+// maxDeclined bounds topicState.declined. A key that is forgotten too early costs one more copy.
+const maxDeclined = 1 << 14
+
+func (n *Node) ensureTopics() *topicState {
+	x := n.ensureExtras()
+	if x.topics == nil {
+		x.topics = new(topicState)
+	}
+	return x.topics
+}
+
+func (n *Node) interest() *Interest {
+	if n.extras == nil || n.extras.topics == nil {
 		return nil
 	}
-	return n.extras.topics
+	return n.extras.topics.interest
+}
+
+// Topics returns the topics to which the node subscribes, ascending. The list never changes.
+func (n *Node) Topics() []string {
+	if in := n.interest(); in != nil {
+		return in.Topics
+	}
+	return nil
 }
 
 // Subscribes reports whether the node takes the messages of a topic. Every node takes those without one.
-func (n *Node) Subscribes(topic string) bool {
-	if topic == "" {
-		return true
-	}
-	_, found := slices.BinarySearch(n.Topics(), topic)
-	return found
-}
+func (n *Node) Subscribes(topic string) bool { return topic == "" || n.interest().includes(topic) }
 
 // Topics is Node.Topics.
 func (e *Env) Topics() []string { return e.node().Topics() }
 
-// Subscribes is Node.Subscribes. A protocol never receives a new message of another topic.
+// Subscribes is Node.Subscribes. Behavior.Receive never gets a new message of another topic. Published and
+// Repaired get one only if this node is its origin.
 func (e *Env) Subscribes(topic string) bool { return e.node().Subscribes(topic) }
+
+// takes reports whether the node handles a copy of a message. An origin keeps its own messages whatever their
+// topic is, and a reconciliation brings them back after a restart.
+func (n *Node) takes(p *Packet, isStored bool) bool {
+	return n.Subscribes(p.Message.Topic) || p.Message.Origin == n.id && (isStored || p.Kind == Repair)
+}
+
+// decline drops a copy of a message of another topic.
+func (n *Node) decline(from NodeID, p *Packet) {
+	announces := func(kind *PacketKind) bool { return kind.Announces }
+	if slices.ContainsFunc(n.Protocol().info.Packets, announces) { // other protocols request nothing by its key
+		t := n.ensureTopics()
+		if t.declined == nil || len(t.declined) == maxDeclined {
+			t.declined = make(map[Key]bool)
+		}
+		t.declined[p.Message.Key] = true
+	}
+	if d, ok := n.behavior.(Decliner); ok && p.Kind == Relay {
+		d.Declined(n.env(), from, p.Message.Key)
+	}
+}
+
+func (n *Node) hasDeclined(key Key) bool {
+	return n.extras != nil && n.extras.topics != nil && n.extras.topics.declined[key]
+}
 
 func (n *Node) setFirstTopics(topics []string) error {
 	for _, topic := range topics {
@@ -82,11 +132,35 @@ func (n *Node) setFirstTopics(topics []string) error {
 }
 
 func (n *Node) setSubscription(topic string, subscribes bool) error {
-	changed, err := n.changeTopics(topic, subscribes)
-	if observer, ok := n.behavior.(TopicObserver); ok && changed {
+	if !subscribes && topic != "" { // the origins count on these copies
+		n.deliverSparesIf(func(m *Message) bool { return m.Topic == topic })
+	}
+	if changed, err := n.changeTopics(topic, subscribes); !changed {
+		return err
+	}
+	if observer, ok := n.behavior.(TopicObserver); ok {
 		observer.SubscriptionChanged(n.env(), topic, subscribes)
 	}
-	return err
+	if subscribes {
+		n.extras.topics.declined = nil
+		n.catchUpOn(topic)
+	}
+	return nil
+}
+
+// catchUpOn reconciles with all peers after a new subscription, as when their links come up. They may lack
+// messages that the node has kept from an earlier subscription.
+func (n *Node) catchUpOn(topic string) {
+	if !n.isReliable {
+		return
+	}
+	s := n.ensureSessions()
+	for k := range n.peers.Len() {
+		s.pullFrom(n, n.peers.At(k))
+	}
+	if n.store.hasTopics() && n.store.more.topics.counts[topic] > 0 {
+		s.schedulePoke(n, 0)
+	}
 }
 
 // changeTopics replaces the list of topics, so that packets can share the old one.
@@ -106,6 +180,9 @@ func (n *Node) changeTopics(topic string, subscribes bool) (changed bool, err er
 	default:
 		topics = slices.Concat(topics[:at], []string{topic}, topics[at:])
 	}
-	n.ensureExtras().topics = topics
+	t := n.ensureTopics()
+	if t.interest = nil; len(topics) > 0 {
+		t.interest = &Interest{Topics: topics}
+	}
 	return true, nil
 }

@@ -27,7 +27,7 @@ func forOldPeer(p gossip.Packet) gossip.Packet {
 		return p
 	}
 	sync := p.Control.Sync
-	sync.Full, sync.Ranges = false, slices.Clone(sync.Ranges)
+	sync.Full, sync.Interest, sync.Ranges = false, nil, slices.Clone(sync.Ranges)
 	for i := range sync.Ranges {
 		sync.Ranges[i].TextHashes = nil
 	}

@@ -34,11 +34,17 @@ func appendAttributes(b []byte, m *gossip.Message) []byte {
 	return append(b, '}')
 }
 
-func attributesSize(m *gossip.Message) int {
-	if attributesOf(m) == (attributes{}) {
-		return 0
+func attributesSize(m *gossip.Message) (n int) {
+	if m.Topic != "" {
+		n += len(`, "topic": ""`) + stringSize(m.Topic)
 	}
-	return len(appendAttributes(nil, m))
+	if m.Signature != "" {
+		n += len(`, "signature": ""`) + base64.StdEncoding.EncodedLen(len(m.Signature))
+	}
+	if n > 0 {
+		n += len("{}")
+	}
+	return n
 }
 
 // attributes reads the object that appendAttributes writes.

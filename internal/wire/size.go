@@ -90,6 +90,22 @@ func syncSize(packet gossip.Packet) int {
 	if len(p.Want) > 0 {
 		n += len(`,"want":`) + keysSize(p.Want)
 	}
+	return n + interestSize(p.Interest)
+}
+
+func interestSize(in *gossip.Interest) (n int) {
+	if in == nil {
+		return 0
+	}
+	if len(in.Topics) > 0 {
+		n += len(`,"topics":[]`) - len(",")
+	}
+	for _, topic := range in.Topics {
+		n += len(`"",`) + len(topic) // a topic needs no escapes
+	}
+	if in.All {
+		n += len(`,"all_topics":true`)
+	}
 	return n
 }
 

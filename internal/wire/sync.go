@@ -19,6 +19,9 @@ type syncJSON struct {
 	Full    bool        `json:"full,omitempty"`
 	Ranges  []rangeJSON `json:"ranges,omitempty"`
 	Want    []keyJSON   `json:"want,omitempty"`
+
+	Topics    []string `json:"topics,omitempty"`
+	AllTopics bool     `json:"all_topics,omitempty"`
 }
 
 // rangeJSON is one range of keys. Without From it begins where the range before it ends, or with the first
@@ -46,6 +49,9 @@ func appendSync(b []byte, p gossip.Packet) []byte {
 
 func newSyncJSON(p *gossip.SyncPacket) syncJSON {
 	s := syncJSON{Session: p.Session, Reply: p.Reply, Give: p.Push, Take: p.Pull, Full: p.Full}
+	if p.Interest != nil {
+		s.Topics, s.AllTopics = p.Interest.Topics, p.Interest.All
+	}
 	var last gossip.Bound
 	for _, r := range p.Ranges {
 		var out rangeJSON
@@ -86,6 +92,9 @@ func parseSync(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet
 	sync := gossip.SyncPacket{
 		Session: in.Session, Reply: in.Reply, Push: in.Give, Pull: in.Take, Full: in.Full,
 		Want: keysOf(in.Want),
+	}
+	if len(in.Topics) > 0 || in.AllTopics {
+		sync.Interest = &gossip.Interest{Topics: in.Topics, All: in.AllTopics}
 	}
 	sync.Ranges = slices.Grow(sync.Ranges, len(in.Ranges))
 	var last gossip.Bound

@@ -21,6 +21,7 @@ func reliableChecks() []check {
 		{"full peer", checkFullPeer, once, onlyDefaults},
 		{"conflicting texts", checkConflictingTexts, once, onlyDefaults},
 		{"spare", checkSpare, once, onlyDefaults},
+		{"late subscriber", checkLateSubscriber, once, onlyDefaults},
 	}
 }
 

@@ -21,6 +21,7 @@ func spreadingChecks() []check {
 		{"leaving", checkLeaving, manySeeds(), allVariants},
 		{"endless", checkEndless, once, allVariants},
 		{"forgetting", checkForgetting, once, onlyDefaults},
+		{"topics", checkTopics, once, allVariants},
 	}
 }
 

@@ -127,9 +127,32 @@ func (n *Network) Texts(id gossip.NodeID) (texts []string) {
 
 // Publish publishes a message with a relay limit at a node.
 func (n *Network) Publish(id gossip.NodeID, text string, relays uint8) gossip.Key {
-	n.Step(id, gossip.Event{Kind: gossip.Publish, Text: text, Relays: relays})
+	return n.publish(id, gossip.Event{Kind: gossip.Publish, Text: text, Relays: relays})
+}
+
+// PublishTo publishes a message with a topic at a node.
+func (n *Network) PublishTo(topic string, id gossip.NodeID, text string) gossip.Key {
+	return n.publish(id, gossip.Event{Kind: gossip.Publish, Text: text, Topic: topic, Relays: 1})
+}
+
+func (n *Network) publish(id gossip.NodeID, ev gossip.Event) gossip.Key {
+	n.Step(id, ev)
 	store := n.Node(id).Store()
 	return store.At(store.End() - 1).Message.Key
+}
+
+// Subscribe subscribes nodes to a topic. They still subscribe after a Restart.
+func (n *Network) Subscribe(topic string, ids ...gossip.NodeID) {
+	for _, id := range ids {
+		n.Step(id, gossip.Event{Kind: gossip.Subscribe, Topic: topic})
+	}
+}
+
+// Unsubscribe ends the subscriptions of nodes to a topic.
+func (n *Network) Unsubscribe(topic string, ids ...gossip.NodeID) {
+	for _, id := range ids {
+		n.Step(id, gossip.Event{Kind: gossip.Unsubscribe, Topic: topic})
+	}
 }
 
 // Connect makes two nodes peers, and brings their link up. It starts a node that does not exist yet. The
@@ -207,12 +230,16 @@ func (n *Network) start(id gossip.NodeID) {
 
 // create gives a process a new node, which has had no event yet.
 func (n *Network) create(id gossip.NodeID, peers gossip.Peers) {
+	p := n.nodes[id]
+	var topics []string
+	if p.node != nil {
+		topics = p.node.Topics()
+	}
 	node, err := gossip.New(gossip.Config{
-		ID: id, Peers: peers, Protocol: n.protocol, Value: float64(id), Limits: n.limits,
+		ID: id, Peers: peers, Protocol: n.protocol, Value: float64(id), Topics: topics, Limits: n.limits,
 		Rand: rand.New(rand.NewPCG(uint64(id), n.random.Uint64())),
 	})
 	require.NoError(n.t, err)
-	p := n.nodes[id]
 	p.node, p.delivered, p.isCrashed = node, map[gossip.Key]bool{}, false
 	n.mass.add(node.SumWeight())
 }

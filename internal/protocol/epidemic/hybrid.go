@@ -70,6 +70,10 @@ func (h *hybrid) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
 	}
 }
 
+func (h *hybrid) Declined(e *gossip.Env, from gossip.NodeID, key gossip.Key) {
+	h.rumor.Declined(e, from, key)
+}
+
 func (h *hybrid) TimerFired(e *gossip.Env, timer gossip.Timer) {
 	h.rumor.TimerFired(e, timer)
 	h.backstop.TimerFired(e, timer)

@@ -135,6 +135,13 @@ func (r *rumor) receiveRelay(e *gossip.Env, from gossip.NodeID, p *gossip.Packet
 	e.Send(from, gossip.Packet{Kind: Feedback, Control: feedback})
 }
 
+// Declined tells the sender that the copy was not needed. Without feedback the message would stay hot there.
+func (r *rumor) Declined(e *gossip.Env, from gossip.NodeID, key gossip.Key) {
+	if r.cfg.usesFeedback() {
+		e.Send(from, gossip.Packet{Kind: Feedback, Control: r.cfg.feedbackFor(key, false)})
+	}
+}
+
 // feedbackFor returns the content of a Feedback packet. Successive packets that say the same share it, which
 // saves memory.
 func (c *rumorConfig) feedbackFor(key gossip.Key, needed bool) *gossip.Control {

@@ -1,0 +1,171 @@
+package gossip
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+)
+
+// Interest says which messages with a topic the sender of a SyncPacket compares, besides those that it
+// published itself. A nil Interest has no topics.
+type Interest struct {
+	Topics []string // ascending
+	All    bool     // the sender leaves, and offers all that it stores
+}
+
+// anyTopic is the Interest of a node that leaves. It is also assumed of a peer that has not replied yet.
+var anyTopic = &Interest{All: true}
+
+func (in *Interest) includes(topic string) bool {
+	if in == nil {
+		return false
+	}
+	_, found := slices.BinarySearch(in.Topics, topic)
+	return found || in.All
+}
+
+func (in *Interest) equal(other *Interest) bool {
+	return in == other || in != nil && other != nil && in.All == other.All && slices.Equal(in.Topics, other.Topics)
+}
+
+func (in *Interest) check() error {
+	if in == nil {
+		return nil
+	}
+	if len(in.Topics) > MaxTopics {
+		return fmt.Errorf("a reconciliation has %d topics, but the limit is %d", len(in.Topics), MaxTopics)
+	}
+	for i, topic := range in.Topics {
+		if err := CheckTopic(topic); err != nil {
+			return fmt.Errorf("topic %d of a reconciliation: %w", i+1, err)
+		}
+		if i > 0 && in.Topics[i-1] >= topic {
+			return errors.New("the topics of a reconciliation are not in ascending order")
+		}
+	}
+	return nil
+}
+
+// party is one of the two nodes of a reconciliation.
+type party struct {
+	id       NodeID
+	interest *Interest
+}
+
+func (p party) takes(m *Message) bool {
+	return m.Topic == "" || m.Origin == p.id || p.interest.includes(m.Topic)
+}
+
+// scope is the set of messages that two nodes compare: those that both take. Both compute the same set, so
+// their fingerprints agree once they have reconciled, whatever else they store.
+//
+// The first packet of a session is written before the peer's topics are known, and describes all that its
+// sender takes. That superset may cost one more round trip. It moves no message outside the scope.
+type scope struct{ self, peer party }
+
+func (s scope) has(m *Message) bool { return s.self.takes(m) && s.peer.takes(m) }
+
+func (s scope) equal(other scope) bool {
+	samePeer := s.peer.id == other.peer.id || s.peer.interest == anyTopic // then its ID does not matter
+	return samePeer && s.peer.interest.equal(other.peer.interest) && s.self.interest.equal(other.self.interest)
+}
+
+// topicIndex is what a store needs to reconcile messages with topics.
+type topicIndex struct {
+	counts map[string]int // of the messages in records.sorted, by topic; without zeros
+	views  []*view        // the most recently used first
+}
+
+// view has the keys of the messages in one scope.
+type view struct {
+	scope scope
+	keys  keySet
+	end   int // the positions before this one were looked at
+}
+
+// maxViews bounds the memory of the views. A session needs two; with more scopes in turn, the store is
+// scanned once in each session.
+const maxViews = 4
+
+// countTopic notes that a message with a topic entered (1) or left (-1) the sorted keys.
+func (r *records) countTopic(topic string, change int) {
+	if topic == "" {
+		return
+	}
+	if r.topics == nil {
+		r.topics = &topicIndex{counts: make(map[string]int)}
+	}
+	if r.topics.counts[topic] += change; r.topics.counts[topic] == 0 {
+		delete(r.topics.counts, topic)
+	}
+}
+
+// dropViews is called when stored messages change or go.
+func (r *records) dropViews() {
+	if r.topics != nil {
+		r.topics.views = nil
+	}
+}
+
+// hasTopics reports whether a stored message has a topic.
+func (s *Store) hasTopics() bool {
+	s.sortedKeys()
+	return s.more.topics != nil && len(s.more.topics.counts) > 0
+}
+
+// keysIn returns the keys of the messages in a scope, ascending.
+func (s *Store) keysIn(sc scope) keySet {
+	all := s.sortedKeys()
+	x := s.more.topics
+	if x == nil || x.isWithin(sc) {
+		return all
+	}
+	at := slices.IndexFunc(x.views, func(v *view) bool { return v.scope.equal(sc) })
+	if at < 0 {
+		at = min(len(x.views), maxViews-1)
+		x.views = append(x.views[:at], s.newView(sc))
+	}
+	v := x.views[at]
+	copy(x.views[1:], x.views[:at])
+	x.views[0] = v
+
+	var added []entry
+	for ; v.end < s.end; v.end++ {
+		if m := s.record(v.end).Message; sc.has(m) {
+			added = append(added, entry{Key: m.Key, textHash: m.textHash(), position: v.end})
+		}
+	}
+	v.keys.add(added)
+	return v.keys
+}
+
+// isWithin reports whether both nodes of a scope subscribe to all topics of the store.
+func (x *topicIndex) isWithin(sc scope) bool {
+	for topic := range x.counts {
+		if !sc.self.interest.includes(topic) || !sc.peer.interest.includes(topic) {
+			return false
+		}
+	}
+	return true
+}
+
+func (s *Store) newView(sc scope) *view {
+	v := &view{scope: sc, end: s.end}
+	for _, e := range s.sortedKeys() {
+		if sc.has(s.record(e.position).Message) {
+			v.keys = append(v.keys, e)
+		}
+	}
+	v.keys.sumFrom(0)
+	return v
+}
+
+// isTakenBy reports whether each stored message is taken by at least one of some nodes.
+func (s *Store) isTakenBy(takers []party) bool {
+	for _, r := range s.From(0) {
+		if !slices.ContainsFunc(takers, func(p party) bool { return p.takes(r.Message) }) {
+			return false
+		}
+	}
+	return true
+}
