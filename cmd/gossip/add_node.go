@@ -10,6 +10,7 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/flags"
 	"gossip/internal/gossip"
+	"gossip/internal/nodecmd"
 	"gossip/internal/problem"
 	"gossip/internal/text"
 )
@@ -22,10 +23,13 @@ type startedNodeResult struct {
 	Peers []int  `json:"peers"`
 	Host  string `json:"host,omitempty"`
 	Name  string `json:"node_name,omitempty"`
+
+	Topics []string `json:"topics,omitempty"`
 }
 
 func newStartedNode(of *record.Network, node record.Node, peers []int) startedNodeResult {
-	return startedNodeResult{node.ID, node.Addr, node.PID, peers, of.HostName(node.ID), of.File.Name(node.ID)}
+	return startedNodeResult{node.ID, node.Addr, node.PID, peers, of.HostName(node.ID), of.File.Name(node.ID),
+		node.TopicList()}
 }
 
 // WriteText writes the line that the original Python program prints.
@@ -50,7 +54,7 @@ func newAddNodeCommand(c *cli) *cobra.Command {
 		Long: `
 Add a node to the running network and link it to the nodes listed in --peers, or to randomly chosen nodes.
 The command returns when the links are up. The new node also receives the messages that were sent before it
-joined.
+joined: those without a topic, and those of its topics that its peers subscribe to.
 
 The new node has dialed its peers. In the topology dial, it chooses among the reachable nodes.
 
@@ -99,7 +103,8 @@ The new node has dialed its peers. In the topology dial, it chooses among the re
 	fs.Var(&seed, "seed", "seed for the random choice of peers (default: random)")
 	fs.Var(flags.Int(&port, 0, 0, 65535), "port",
 		"`port` that the new node listens on; 0 picks a free port (default: the next port in sequence)")
+	nodecmd.AddSubscribeFlag(fs, &opts.Topics)
 	markExclusive(cmd, "peers", "degree")
-	registerCompletions(cmd, map[string]completer{"peers": c.completeNodeList})
+	registerCompletions(cmd, map[string]completer{"peers": c.completeNodeList, "subscribe": c.completeTopics})
 	return cmd
 }

@@ -20,6 +20,7 @@ import (
 type getMessagesOptions struct {
 	node     int
 	which    string // wire.All, wire.Unread or wire.Read
+	topic    string // "" shows all messages
 	path     int    // how often -p was given
 	allPaths bool
 	time     int // how often -t was given
@@ -40,7 +41,7 @@ func newGetMessagesCommand(c *cli) *cobra.Command {
 		Long: `
 Show the messages stored at a node, in order of arrival, each with the paths by which it arrived. The second
 argument selects unread, read or all messages (the default). A message counts as unread until it has been
-shown once.
+shown once. With --topic, only the messages of that topic are shown and marked as read.
 
 Repeat -p to choose the paths, and -t to choose the timestamp format:
 
@@ -55,6 +56,7 @@ The timestamp is the time at which the origin accepted the message, in the local
 		Example: `  gossip get-messages 10
   gossip get-messages 6 -ppp
   gossip get-messages 4 unread -t
+  gossip get-messages 4 unread --topic blocks
   gossip get-messages 4 -o json | jq -r '.messages[].text'`,
 		Args: wants("a node ID", "[unread, read or all]"),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
@@ -77,6 +79,7 @@ The timestamp is the time at which the origin accepted the message, in the local
 	fs.BoolVarP(&opts.allPaths, "all-paths", "A", false, "show all paths (the default)")
 	fs.CountVarP(&opts.time, "time", "t",
 		"show each message's time (-t), time and date (-tt), or full timestamp (-ttt)")
+	c.addTopicFlag(cmd, &opts.topic, "show only the messages of this `topic`")
 	markExclusive(cmd, "path", "all-paths")
 	return cmd
 }
@@ -107,7 +110,7 @@ func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error 
 	if err != nil {
 		return err
 	}
-	reply, err := observe.Messages(ctx, network, opts.node, opts.which)
+	reply, err := observe.Messages(ctx, network, opts.node, opts.which, opts.topic)
 	if err != nil {
 		return err
 	}
@@ -145,7 +148,8 @@ func (o getMessagesOptions) writeText(ctx context.Context, p text.Page, reply *c
 	count := 0
 	err := reply.EachMessage(ctx, func(m client.Message) {
 		count++
-		p.Printf("\n• %s\n", stamped(text.Printable(m.Text), time.Unix(0, m.TimeNS), o.time))
+		line := stamped(text.Printable(m.Text), time.Unix(0, m.TimeNS), o.time)
+		p.Printf("\n• %s%s\n", line, observe.TopicSuffix(m.Topic))
 		for path := range m.SelectPaths(o.selection()) {
 			p.Printf("  ↳ %s\n", p.Numbers(path, " ➜ "))
 			if p.HasLabels(path) {

@@ -132,8 +132,8 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 
 	sent := load.Sent{Node: 1, Accepted: 3, FirstID: lines[0], LastID: lines[2]}
 	wait := func(timeout time.Duration) (*observe.Spread, error) {
-		origin, v, err := observe.OpenOrigin(testenv.Patience(t), network, 1,
-			&observe.WaitOptions{Coverage: 1, Timeout: timeout, Progress: func(int, int) {}}, c.note)
+		origin, v, err := observe.OpenOrigin(testenv.Patience(t), network, 1, observe.OriginOptions{
+			Wait: &observe.WaitOptions{Coverage: 1, Timeout: timeout, Progress: func(int, int) {}}, Note: c.note})
 		require.NoError(t, err)
 		defer origin.Close()
 		defer v.Close()

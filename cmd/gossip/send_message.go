@@ -46,6 +46,10 @@ cannot be sent is reported with its line number; the other lines are still sent,
 With --wait, a node counts as reached once it has all the messages. If no line arrives for 5 minutes, the
 node disconnects.
 
+With --topic, only the nodes that subscribe to the topic store and forward the message, and --wait counts
+only them; see gossip help subscribe. NODE keeps the message even if it does not subscribe. If no live node
+subscribes, the command warns; with --wait it sends nothing, and the exit code is 3.
+
 ` + exitStatusWith(map[int]string{
 			exitGoal:     "goal not met: with --wait, the message reached too few nodes in time",
 			exitTimedOut: "timeout: NODE itself did not respond, for example because it is paused",
@@ -54,6 +58,7 @@ node disconnects.
   gossip send-message 8 banana --relays 3 --wait
   gossip send-message 1 -- "-5 degrees"
   gossip send-message 1 banana --wait --coverage 99% --timeout 2s
+  gossip send-message 1 "block 7" --topic blocks --wait
   seq 100000 | gossip send-message 1 - --wait`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			err := wants("a node ID", "a message text")(cmd, args)
@@ -76,7 +81,7 @@ node disconnects.
 			}
 			dash := cmd.ArgsLenAtDash() // how many arguments stand before --
 			if args[1] == "-" && (dash < 0 || dash == len(args)) {
-				return runSendLines(cmd.Context(), c, node, opts.Relays, opts.Wait)
+				return runSendLines(cmd.Context(), c, node, opts)
 			}
 			return runSendMessage(cmd.Context(), c, node, args[1], opts)
 		},
@@ -85,6 +90,7 @@ node disconnects.
 	fs := cmd.Flags()
 	fs.VarP(flags.Int(&opts.Relays, 1, 1, gossip.MaxRelays), "relays", "r",
 		"maximum number of times a node forwards the message to each peer, from 1 to 64")
+	c.addTopicFlag(cmd, &opts.Topic, "send to the subscribers of this `topic` only")
 	fs.BoolVar(&waits, "wait", false, "wait until the message has reached the live nodes")
 	fs.Var(&wait.Coverage, "coverage",
 		"with --wait, the `fraction` of live nodes that the message must reach, such as 99% or 0.99")
@@ -154,9 +160,9 @@ type sendLines struct {
 	reasons []string // of the first refusals, each with its line number
 }
 
-// runSendLines sends each line of standard input to a node. If wanted is not nil, it then waits until enough
-// nodes have them.
-func runSendLines(ctx context.Context, c *cli, to, relays int, wanted *observe.WaitOptions) error {
+// runSendLines sends each line of standard input to a node. With opts.Wait, it then waits until enough nodes
+// have them.
+func runSendLines(ctx context.Context, c *cli, to int, opts observe.PublishOptions) error {
 	network, err := c.open(to)
 	if err != nil {
 		return err
@@ -164,7 +170,7 @@ func runSendLines(ctx context.Context, c *cli, to, relays int, wanted *observe.W
 	l := &sendLines{c: c, name: c.page(network.Record()).Name(to)}
 	show := c.progress()
 	sent, broken := load.Lines(ctx, c.in, network, to, load.LineOptions{
-		Relays: relays, Wait: wanted, Note: c.note,
+		Relays: opts.Relays, Topic: opts.Topic, Wait: opts.Wait, Note: c.note,
 		Refused: l.reportRefusal, Sent: l.printSummary,
 		Shown: func(accepted, perSecond int) {
 			sent := text.Count(accepted, "message")

@@ -38,6 +38,7 @@ type startNetworkOptions struct {
 	retain     time.Duration
 	grace      time.Duration
 	tags       []string // NODES:NAME=VALUE
+	subscribe  []string // TOPIC[=NODES]
 	values     string
 	open       nodecmd.OpenFlag
 	resume     bool
@@ -113,6 +114,9 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	nodecmd.AddGraceFlag(fs, &opts.grace)
 	fs.StringArrayVar(&opts.tags, "tag", nil,
 		"`tag` for a set of nodes, as NODES:NAME=VALUE, such as 1..4:role=cache; can be repeated")
+	fs.StringArrayVar(&opts.subscribe, "subscribe", nil,
+		"subscribe nodes to a `topic`, as TOPIC for all nodes or TOPIC=NODES, such as blocks=1..4 or "+
+			"blocks=30%; can be repeated")
 	fs.StringVar(&opts.values, "values", "ids",
 		"`inputs` of the nodes, for a protocol that computes a mean: ids (each node's ID), uniform, "+
 			"uniform:LOW..HIGH, or a file with one number per line")
@@ -124,7 +128,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	groupFlags(cmd,
 		flagGroup{"Topology Flags:", ""},
 		graphFileFlagGroup(),
-		flagGroup{"Protocol Flags:", "protocol param membership tag values"},
+		flagGroup{"Protocol Flags:", "protocol param membership subscribe tag values"},
 		flagGroup{"Network Flags:", "latency latency-between latency-matrix rtt-matrix latency-unit latency-jitter " +
 			"processing-delay upload loss ports-origin host open"},
 		flagGroup{"Storage Flags:", "durable resume store-limit retain grace"},
@@ -187,7 +191,7 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 	if given("values") {
 		err = o.passValues(protocol.Info())
 	}
-	return file, cmp.Or(err, o.passTags())
+	return file, cmp.Or(err, o.passTags(), o.chooseSubscribers())
 }
 
 // passValues gives each node its input.

@@ -32,7 +32,9 @@ The summary includes these metrics:
                      from a peer, minus 1; 0 for a perfect tree, and if no peer
                      delivered the message
 
-The metrics are defined as in gossip simulate, and computed from what the live nodes report.
+The metrics are defined as in gossip simulate, and computed from what the live nodes report. For a message
+with a topic, coverage and times count only the nodes that subscribe to it now. The copies that other nodes
+dropped are not counted.
 
 A node shown in parentheses forwarded the message, but has since exited, lost the message or stopped
 responding.

@@ -67,7 +67,7 @@ func DialWithKey(ctx context.Context, addr string, key *keytls.Key) (*Client, er
 		return nil, err
 	}
 	c := NewForeign(conn, Codec{})
-	c.codec.Append = func(to []byte, r PublishRequest) []byte { return wire.AppendPost(to, r.Text, r.Relays) }
+	c.codec.Append = appendPublishRequest
 	c.codec.Read = func(*bufio.Reader) (wire.PostReply, error) { return c.readPostReply() }
 	if err := c.call(ctx, wire.VerbOpen, wire.OpenRequest{}, &c.identity); err != nil {
 		_ = conn.Close()
@@ -111,11 +111,16 @@ func (c *Client) Publish(ctx context.Context, text string, relays int) (wire.Pos
 // read.
 func (c *Client) Messages(ctx context.Context, which string) ([]wire.StoredMessage, error) {
 	var reply wire.MessagesReply
-	err := c.send(ctx, messagesRequest(which), &reply)
+	err := c.send(ctx, messagesRequest(which, ""), &reply)
 	return reply.Messages, err
 }
 
-func messagesRequest(which string) []byte { return []byte(wire.VerbMessages + ":" + which + "\n") }
+func messagesRequest(which, topic string) []byte {
+	if topic != "" {
+		which += "|" + topic
+	}
+	return []byte(wire.VerbMessages + ":" + which + "\n")
+}
 
 // Peers returns the peers of the node, ascending by id.
 func (c *Client) Peers(ctx context.Context) ([]wire.Peer, error) {

@@ -25,7 +25,17 @@ type Reply struct {
 
 // FetchMessages is Messages with a Reply.
 func (c *Client) FetchMessages(ctx context.Context, which string) (*Reply, error) {
-	return c.fetch(ctx, messagesRequest(which), "messages")
+	return c.FetchTopic(ctx, which, "")
+}
+
+// FetchTopic is FetchMessages for the messages of one topic, or with "" for all.
+func (c *Client) FetchTopic(ctx context.Context, which, topic string) (*Reply, error) {
+	if topic != "" {
+		if err := c.CheckTopics(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return c.fetch(ctx, messagesRequest(which, topic), "messages")
 }
 
 // FetchValues is Read with a Reply.
@@ -94,7 +104,7 @@ type Message struct {
 func (r *Reply) EachMessage(ctx context.Context, use func(Message)) error {
 	var m Message
 	fields := map[string]any{"id": &m.ID, "text": &m.Text, "origin": &m.Origin, "time_ns": &m.TimeNS,
-		"received_ns": &m.ReceivedNS, "unread": &m.Unread, "relays": &m.Relays}
+		"received_ns": &m.ReceivedNS, "unread": &m.Unread, "relays": &m.Relays, "topic": &m.Topic}
 	measure := func(path []int) {
 		m.shortest, m.longest = min(m.shortest, len(path)), max(m.longest, len(path))
 	}

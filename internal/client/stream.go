@@ -12,6 +12,7 @@ import (
 // PublishRequest is a text that a node is asked to publish.
 type PublishRequest struct {
 	Text   string
+	Topic  string    // may be empty
 	Relays int       // 1 to 64
 	Number int       // chosen by the caller, and passed back with the reply
 	Sent   time.Time // set by PublishStream when it writes the request

@@ -90,6 +90,7 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 		return nothingChanged(ctx, because)
 	}
 	before.NextID = n.record.NextID // a node may know the new ID already
+	before.Format = n.record.Format // and its new topics, which inform must take back
 	for i, node := range before.Nodes {
 		now, _ := n.record.Node(node.ID)
 		before.Nodes[i].NotInformed = node.NotInformed || now != node
@@ -178,8 +179,8 @@ func (n *Network) notInformed() (ids []int) {
 	return ids
 }
 
-// inform sends each node all its recorded peers, and notes which nodes got them. All nodes learn it at the
-// same time: until both ends of a link know, one may dial in vain. A dead, paused or unreachable node is
+// inform sends each node all its recorded peers and topics, and notes which nodes got them. All nodes learn it
+// at the same time: until both ends of a link know, one may dial in vain. A dead, paused or unreachable node is
 // no error.
 func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err error) {
 	ids = slices.Compact(slices.Sorted(slices.Values(ids)))
@@ -194,7 +195,7 @@ func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err erro
 		node := &n.record.Nodes[at]
 		node.NotInformed = failures[i] != nil
 		if failures[i] != nil && n.Alive(id) && !n.record.InFault(fault.Pause, id) && !n.Unreachable(id) {
-			err = problem.Wrap(failures[i], "change the peers of node %d", id)
+			err = failures[i]
 		}
 	}
 	return slices.Contains(changes, true), err
@@ -203,12 +204,19 @@ func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err erro
 func (n *Network) informNode(ctx context.Context, node record.Node) (changed bool, err error) {
 	c, err := n.dial(ctx, node)
 	if err != nil {
-		return false, err
+		return false, problem.Wrap(err, "change the peers of node %d", node.ID)
 	}
 	defer c.Close()
 	request, cancel := n.requestContext(ctx, node)
 	defer cancel()
-	return c.SetPeers(request, n.record.PeersToSend(node.ID, false))
+	hasOtherTopics, err := n.informOfTopics(request, c, node)
+	if err != nil {
+		return false, problem.Wrap(err, "change the topics of node %d", node.ID)
+	}
+	if changed, err = c.SetPeers(request, n.record.PeersToSend(node.ID, false)); err != nil {
+		return changed, problem.Wrap(err, "change the peers of node %d", node.ID)
+	}
+	return changed || hasOtherTopics, nil
 }
 
 // awaitLinks waits for the links from a node to its peers among ids, except to those that were not

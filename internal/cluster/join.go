@@ -22,6 +22,8 @@ type AddOptions struct {
 	Degree int    // 0 means the mean degree of the network, rounded
 	Seed   uint64 // of the random pick
 	Port   *int   // nil means StartOptions.PortsOrigin + id; 0 any free port
+
+	Topics []string // to which the new node subscribes
 }
 
 // AddReport says what AddNode did.
@@ -43,7 +45,7 @@ func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) 
 			return err
 		}
 		report.Peers = peers
-		if report.Node, err = n.add(ctx, peers, o.Port); err == nil {
+		if report.Node, err = n.add(ctx, peers, o); err == nil {
 			n.awaitSharedState(ctx, report.Node)
 		}
 		return err
@@ -122,10 +124,10 @@ func (n *Network) drawReachable(nodes []NodeInfo, degree int, random *rand.Rand)
 }
 
 // add starts the next node and connects it to its peers. The node is recorded only when it runs.
-func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (record.Node, error) {
+func (n *Network) add(ctx context.Context, peers []int, o AddOptions) (record.Node, error) {
 	next := n.record.Clone()
 	id := next.NextID
-	l, err := n.bindNew(ctx, &next, portNumber)
+	l, err := n.bindNew(ctx, &next, o)
 	if err != nil {
 		return record.Node{}, err
 	}
@@ -152,11 +154,11 @@ func (n *Network) add(ctx context.Context, peers []int, portNumber *int) (record
 }
 
 // bindNew adds a node to next, and binds its port.
-func (n *Network) bindNew(ctx context.Context, next *record.Network, portNumber *int) (*launch, error) {
+func (n *Network) bindNew(ctx context.Context, next *record.Network, o AddOptions) (*launch, error) {
 	id := next.NextID
 	wanted := next.PortsOrigin + id
-	if portNumber != nil {
-		wanted = *portNumber
+	if o.Port != nil {
+		wanted = *o.Port
 	} else if next.PortsOrigin == 0 { // each host has found a block of its own
 		wanted = 0
 	}
@@ -169,6 +171,9 @@ func (n *Network) bindNew(ctx context.Context, next *record.Network, portNumber 
 	next.NextID++
 	next.Nodes = append(next.Nodes,
 		record.Node{ID: id, Addr: ":" + strconv.Itoa(wanted), Group: record.NoGroup})
+	if err := next.SetTopics(id, o.Topics); err != nil {
+		return nil, err
+	}
 	n.placeNew(ctx, next, id)
 	l, err := n.bind(ctx, next, []int{id})
 	if errors.Is(err, problem.Busy) {

@@ -43,6 +43,8 @@ type NodeInfo struct {
 
 	StateFull bool `json:"state_full,omitempty"` // see wire.Status
 
+	Topics []string `json:"topics,omitempty"` // see wire.Status
+
 	Members *wire.MemberSummary `json:"members,omitempty"` // nil without a membership
 	Counts  *wire.Counts        `json:"counts,omitempty"`  // see wire.Status
 
@@ -116,6 +118,7 @@ func (n *Network) snapshot(ctx context.Context, node record.Node) NodeInfo {
 	info.Messages, info.Unread, info.Traffic = info.Status.Messages, info.Status.Unread, info.Status.Traffic
 	info.Full, info.Members, info.Refused = info.Status.Full, info.Status.Members, info.Status.Refused
 	info.StateFull, info.Counts = info.Status.StateFull, info.Status.Counts
+	info.Topics = info.Status.Topics
 	info.Uptime = max(0, time.Since(time.Unix(0, info.Status.StartedNS))) // the clocks of hosts differ
 	return info
 }

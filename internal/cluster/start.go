@@ -38,6 +38,7 @@ type StartOptions struct {
 	Params     map[string]string // of both
 	NodeArgs   []string          // further arguments of every node; absolute paths only
 	OwnArgs    map[int][]string  // those of single nodes, by id
+	Topics     map[int][]string  // to which single nodes subscribe, by id
 
 	Durable bool // the nodes keep journals, and Resume can bring the network back
 
@@ -95,6 +96,11 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 	n := d.newNetwork(newRecord(o))
 	if o.TLS {
 		n.record.Format, n.record.KeyFile = record.TLSFormat, cmp.Or(o.KeyFile, n.dir.KeyPath())
+	}
+	for _, id := range n.record.IDs() {
+		if err := n.record.SetTopics(id, o.Topics[id]); err != nil {
+			return nil, err
+		}
 	}
 	if o.Hosts() == 0 {
 		if err := host.CheckCapacity(&n.record, n.record.IDs()); err != nil {

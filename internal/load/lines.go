@@ -25,6 +25,7 @@ const lineWindow = 1024
 // Sent says what became of the lines of an input.
 type Sent struct {
 	Node            int     `json:"node"`
+	Topic           string  `json:"topic,omitempty"`
 	Accepted        int     `json:"accepted"`
 	Refused         int     `json:"refused"`
 	Holders         int     `json:"holders"` // the fewest of any accepted message
@@ -37,8 +38,9 @@ type Sent struct {
 // LineOptions say how lines are published. Their functions report the progress, one call at a time.
 type LineOptions struct {
 	Relays  int                              // the relay limit of the messages
+	Topic   string                           // of the messages; may be empty
 	Wait    *observe.WaitOptions             // nil: do not wait for other nodes
-	Note    func(format string, args ...any) // for nodes that do not count in the wait
+	Note    func(format string, args ...any) // see observe.OriginOptions
 	Refused func(line int, why error)        // the line was refused; the others are still published
 	Shown   func(accepted, perSecond int)    // several times a second while messages are accepted
 	Sent    func(Sent) error                 // the node has replied to all lines; now the wait begins
@@ -48,7 +50,8 @@ type LineOptions struct {
 // Wait, when enough nodes have them. If the node cannot be reached, Sent.Node is 0.
 func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int,
 	o LineOptions) (Sent, error) {
-	to, waiter, err := observe.OpenOrigin(ctx, network, node, o.Wait, o.Note)
+	to, waiter, err := observe.OpenOrigin(ctx, network, node,
+		observe.OriginOptions{Topic: o.Topic, Wait: o.Wait, Note: o.Note})
 	if err != nil {
 		return Sent{}, err
 	}
@@ -56,7 +59,7 @@ func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int
 	defer waiter.Close()
 	reading, stop := context.WithCancel(ctx)
 	defer stop()
-	s := &lineStream{LineOptions: o, begun: time.Now(), sent: Sent{Node: node}}
+	s := &lineStream{LineOptions: o, begun: time.Now(), sent: Sent{Node: node, Topic: o.Topic}}
 	s.stream = Stream{Window: lineWindow, ReplyTimeout: observe.Timeout, Answered: s.noteReply}
 	broken := s.endError(ctx, s.stream.Run(ctx, to, s.read(reading, in)))
 	sent := s.sent
@@ -71,7 +74,7 @@ func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int
 }
 
 // Wait waits until enough nodes have all that the node accepted from the first line to the last. That
-// includes messages of others, because nodes only count messages.
+// includes messages of others with the same topic, because nodes only count messages.
 func (s Sent) Wait(ctx context.Context, w *observe.Waiter, node *client.Client) (*observe.Spread, error) {
 	_, first, err := gossip.ParseID(s.FirstID)
 	_, last, err2 := gossip.ParseID(s.LastID)
@@ -80,12 +83,13 @@ func (s Sent) Wait(ctx context.Context, w *observe.Waiter, node *client.Client) 
 	}
 	asking, cancel := context.WithTimeout(ctx, observe.Timeout)
 	defer cancel()
-	there, err := node.Await(asking, wire.AwaitRequest{Origin: s.Node, FromNS: first, ToNS: last})
+	wanted := wire.AwaitRequest{Origin: s.Node, FromNS: first, ToNS: last, Topic: s.Topic}
+	there, err := node.Await(asking, wanted)
 	if err != nil {
 		return nil, fmt.Errorf("query the messages that node %d accepted: %w", s.Node, err)
 	}
-	return w.Wait(ctx, wire.AwaitRequest{Origin: s.Node, FromNS: first, ToNS: last,
-		Messages: max(there.Messages, s.Accepted)})
+	wanted.Messages = max(there.Messages, s.Accepted)
+	return w.Wait(ctx, wanted)
 }
 
 // lineStream publishes the lines of an input.
@@ -146,7 +150,7 @@ func (s *lineStream) read(ctx context.Context, in io.Reader) Source {
 				s.readErr = err
 				return
 			}
-			message := client.PublishRequest{Text: text, Relays: s.Relays, Number: input.Number()}
+			message := client.PublishRequest{Text: text, Topic: s.Topic, Relays: s.Relays, Number: input.Number()}
 			select {
 			case lines <- line{message, cmp.Or(err, observe.CheckText(text))}:
 			case <-ctx.Done():

@@ -39,14 +39,21 @@ func (n *Node) acknowledge(c *connection, out *bufio.Writer) {
 }
 
 // replicate waits until a peer holds the messages, if one can, and until they are on the disk of a durable
-// node.
-func (n *Node) replicate(accepted []gossip.Packet) (holders int, diskErr error) {
+// node. It returns the number of holders by topic: each topic has a request of its own, because only its
+// subscribers can confirm it.
+func (n *Node) replicate(accepted []gossip.Packet) (holders map[string]int, diskErr error) {
 	if len(accepted) == 0 {
-		return 0, nil
+		return nil, nil
 	}
-	holders = 1
-	if !n.cfg.NoSpares {
-		holders = n.findHolders(n.keepRequest(accepted))
+	holders = make(map[string]int, 1)
+	for i, p := range accepted {
+		topic := p.Message.Topic
+		if holders[topic] > 0 {
+			continue
+		}
+		if holders[topic] = 1; !n.cfg.NoSpares {
+			holders[topic] = n.findHolders(n.keepRequest(accepted[i:], topic))
+		}
 	}
 	if disk := n.driver.journal; disk != nil { // it never changes, and has locks of its own
 		diskErr = disk.Sync()
@@ -54,24 +61,26 @@ func (n *Node) replicate(accepted []gossip.Packet) (holders int, diskErr error) 
 	return holders, diskErr
 }
 
-// keepRequest returns the lines that ask a peer to hold the messages.
-func (n *Node) keepRequest(accepted []gossip.Packet) (request []byte) {
+// keepRequest returns the lines that ask a peer to hold the messages with one topic.
+func (n *Node) keepRequest(accepted []gossip.Packet, topic string) (request []byte) {
 	here := gossip.NewPath([]gossip.NodeID{gossip.NodeID(n.cfg.ID)})
 	for _, p := range accepted {
-		p.Path = here
-		request = wire.AppendKeep(request, p)
+		if p.Message.Topic == topic {
+			p.Path = here
+			request = wire.AppendKeep(request, p)
+		}
 	}
 	return append(request, keptRequest+"\n"...)
 }
 
 // replyAccepted writes the replies to the messages of a connection, with the results of replicate.
-func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders int, diskErr error) {
+func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders map[string]int, diskErr error) {
 	for _, p := range c.accepted {
 		if diskErr != nil {
 			replyError(out, fmt.Errorf("%w; the message may still spread", errDisk(n.cfg.ID, diskErr)))
 			continue
 		}
-		r := wire.PostReply{ID: p.Message.ID(), Node: n.cfg.ID, Holders: holders}
+		r := wire.PostReply{ID: p.Message.ID(), Node: n.cfg.ID, Holders: holders[p.Message.Topic]}
 		_, _ = out.Write(wire.AppendPostReply(out.AvailableBuffer(), r)) // Flush returns the error
 	}
 	c.accepted = nil

@@ -51,6 +51,9 @@ func newStoreWaiter(wanted wire.AwaitRequest) (*storeWaiter, error) {
 			w.text = text
 		}
 	}
+	if wanted.Topic != "" && !hasSpan(wanted) {
+		return nil, errors.New("/AWAIT takes a topic only with a time range")
+	}
 	w.wanted = wanted
 	return w, checkAwait(wanted)
 }
@@ -74,7 +77,7 @@ func (w *storeWaiter) satisfied(store *gossip.Store) bool {
 	}
 	for _, r := range store.From(w.seen) {
 		inSpan := r.Message.Time >= w.wanted.FromNS && r.Message.Time <= w.wanted.ToNS
-		if r.Message.Origin != origin || !inSpan {
+		if r.Message.Origin != origin || !inSpan || r.Message.Topic != w.wanted.Topic {
 			continue
 		}
 		if w.Messages++; w.Messages == w.wanted.Messages {

@@ -15,6 +15,8 @@ func (d *driver) countReceived(p *gossip.Packet) {
 		d.traffic.RelaysReceived++
 		if _, isStored := d.core.Store().Find(p.Message.Key); isStored {
 			d.counts.Duplicates++
+		} else if !d.core.Subscribes(p.Message.Topic) && p.Message.Origin != d.core.ID() {
+			d.traffic.OtherTopics++
 		}
 	case !p.Kind.OfMembership():
 		d.traffic.ControlReceived++

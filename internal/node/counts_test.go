@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/gossip"
+	"gossip/internal/wire"
 )
 
 func relayFrom(peer gossip.NodeID, text string, ns int64) gossip.Packet {
@@ -29,7 +30,7 @@ func TestOnlyCopiesOfStoredMessagesAreDuplicates(t *testing.T) {
 	require.True(t, kept)
 	_, err := d.step(gossip.Event{Kind: gossip.LinkDown, Peer: peer})
 	require.NoError(t, err)
-	_, err = d.publish("own", 1)
+	_, err = d.publish(wire.PostRequest{Text: "own", Relays: 1})
 	require.NoError(t, err)
 
 	status := d.status()

@@ -18,27 +18,27 @@ import (
 // driver passes events to the protocol core and carries out its actions. It holds everything that changes
 // while a node runs. Node.mu guards it: see Node.do.
 type driver struct {
-	cfg         Config
-	core        *gossip.Node
-	protocol    gossip.ProtocolInfo
-	params      []wire.Param
-	peers       peerList // ascending by id; the core has a pointer to it, unless there is an overlay
-	overlay     *overlay // nil without a membership
-	sampler     sample.Sampler
-	clock       clock
-	timers      gossip.Timers
-	alarm       *time.Timer // calls fireTimers when the first timer is due
-	repairLog   *time.Timer // calls logRepaired
-	repaired    int         // counts the messages that reconciliation has brought since the last logRepaired
-	uplink      uploader
-	processing  processing
-	parser      *wire.Parser
-	firstUnread int // clients have read all messages before this position in the store
-	dropped     int // counts the relays that were too long for a line
-	traffic     wire.Traffic
-	counts      wire.Counts
-	waits       []*wait
-	watchers    []*watcher
+	cfg        Config
+	core       *gossip.Node
+	protocol   gossip.ProtocolInfo
+	params     []wire.Param
+	peers      peerList // ascending by id; the core has a pointer to it, unless there is an overlay
+	overlay    *overlay // nil without a membership
+	sampler    sample.Sampler
+	clock      clock
+	timers     gossip.Timers
+	alarm      *time.Timer // calls fireTimers when the first timer is due
+	repairLog  *time.Timer // calls logRepaired
+	repaired   int         // counts the messages that reconciliation has brought since the last logRepaired
+	uplink     uploader
+	processing processing
+	parser     *wire.Parser
+	marks      readMarks
+	dropped    int // counts the relays that were too long for a line
+	traffic    wire.Traffic
+	counts     wire.Counts
+	waits      []*wait
+	watchers   []*watcher
 
 	claims map[gossip.NodeID]*idClaims // see duplicates.go
 

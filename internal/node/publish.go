@@ -4,30 +4,39 @@ import (
 	"fmt"
 
 	"gossip/internal/gossip"
+	"gossip/internal/wire"
 )
 
 // parseText parses the payload of a verb by which clients publish.
-type parseText func(payload []byte) (relays uint8, text string, err error)
+type parseText func(payload []byte) (wire.PostRequest, error)
+
+// withoutTopic returns the parseText of a verb that has no topic.
+func withoutTopic(parse func([]byte) (relays uint8, text string, err error)) parseText {
+	return func(payload []byte) (wire.PostRequest, error) {
+		relays, text, err := parse(payload)
+		return wire.PostRequest{Text: text, Relays: int(relays)}, err
+	}
+}
 
 // publish accepts a text from a client, who waits while links are congested. Node.acknowledge answers later.
 func (n *Node) publish(c *connection, parse parseText, payload []byte) error {
-	relays, text, err := parse(payload)
+	post, err := parse(payload)
 	if err != nil {
 		return err
 	}
 	n.waitForRoom(n.ctx)
 	var m *gossip.Message
-	n.do(func(d *driver) { m, err = d.publish(text, relays) })
+	n.do(func(d *driver) { m, err = d.publish(post) })
 	if err == nil {
-		c.accepted = append(c.accepted, gossip.Packet{Message: m, Relays: relays})
+		c.accepted = append(c.accepted, gossip.Packet{Message: m, Relays: uint8(post.Relays)})
 	}
 	return err
 }
 
-func (d *driver) publish(text string, relays uint8) (*gossip.Message, error) {
+func (d *driver) publish(post wire.PostRequest) (*gossip.Message, error) {
 	switch {
-	case len(text) > d.cfg.TextLimit:
-		return nil, fmt.Errorf("the text has %d bytes, but the limit is %d", len(text), d.cfg.TextLimit)
+	case len(post.Text) > d.cfg.TextLimit:
+		return nil, fmt.Errorf("the text has %d bytes, but the limit is %d", len(post.Text), d.cfg.TextLimit)
 	case d.draining:
 		return nil, errStopping(d.cfg.ID)
 	case d.protocol.Aggregates():
@@ -36,7 +45,9 @@ func (d *driver) publish(text string, relays uint8) (*gossip.Message, error) {
 	case d.diskErr != nil:
 		return nil, errDisk(d.cfg.ID, d.diskErr)
 	}
-	m, err := d.step(gossip.Event{Kind: gossip.Publish, Text: text, Relays: relays})
+	m, err := d.step(gossip.Event{
+		Kind: gossip.Publish, Text: post.Text, Topic: post.Topic, Relays: uint8(post.Relays),
+	})
 	if err != gossip.ErrFull {
 		return m, err
 	}

@@ -12,21 +12,28 @@ import (
 )
 
 // span is a range of positions in the store, without its end.
-type span struct{ from, to int }
+type span struct {
+	from, to int
+	skips    func(position int, m *gossip.Message) bool // nil skips none
+}
 
-// fetch returns where all, read or unread messages are, and where the unread ones began. They are read now.
-func (n *Node) fetch(which string) (wanted span, firstUnread int) {
+// fetch selects all, read or unread messages, of one topic or with "" of any. It also returns which messages
+// had been read. The selected ones are read now.
+func (n *Node) fetch(which, topic string) (wanted span, before readMarks) {
 	n.do(func(d *driver) {
-		wanted.to, firstUnread = d.core.Store().End(), d.firstUnread
-		switch which {
-		case wire.Read:
-			wanted.to = firstUnread
-		case wire.Unread:
-			wanted.from = firstUnread
+		wanted.to, before = d.core.Store().End(), d.marks
+		if which != wire.Read {
+			d.marks.mark(d.core.Store(), topic)
 		}
-		d.firstUnread = wanted.to
 	})
-	return wanted, firstUnread
+	if which == wire.Unread {
+		wanted.from = max(before.all, before.byTopic[topic])
+	}
+	wanted.skips = func(position int, m *gossip.Message) bool {
+		return topic != "" && m.Topic != topic ||
+			which != wire.All && before.isUnread(position, m) != (which == wire.Unread)
+	}
+	return wanted, before
 }
 
 // writeRecords calls write for the messages of a span. It takes them from the store a few at a time, so that
@@ -43,7 +50,7 @@ func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, comma string, wri
 			}
 		})
 		for k, r := range page {
-			if r.Message == nil {
+			if r.Message == nil || wanted.skips != nil && wanted.skips(wanted.from+k, r.Message) {
 				continue
 			}
 			if _, err := w.WriteString(separator); err != nil {
@@ -60,7 +67,7 @@ func handleGet(_ context.Context, n *Node, payload []byte, out *bufio.Writer) er
 	if err != nil {
 		return err
 	}
-	wanted, _ := n.fetch(which)
+	wanted, _ := n.fetch(which, "")
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprint(w, "{")
 	n.writeRecords(w, wanted, ", ", func(_ int, r gossip.Record) { w.Paths(r, paths) })
@@ -69,14 +76,14 @@ func handleGet(_ context.Context, n *Node, payload []byte, out *bufio.Writer) er
 }
 
 func handleMessages(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
-	which, err := wire.ParseWhich(payload)
+	which, topic, err := wire.ParseMessages(payload)
 	if err != nil {
 		return err
 	}
-	wanted, firstUnread := n.fetch(which)
+	wanted, read := n.fetch(which, topic)
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprintf(w, `{"node":%d,"messages":[`, n.cfg.ID)
-	n.writeRecords(w, wanted, ",", func(i int, r gossip.Record) { w.Stored(r, i >= firstUnread) })
+	n.writeRecords(w, wanted, ",", func(i int, r gossip.Record) { w.Stored(r, read.isUnread(i, r.Message)) })
 	fmt.Fprintln(w, "]}")
 	return nil
 }
@@ -134,7 +141,7 @@ func handleDeliveries(_ context.Context, n *Node, payload []byte, out *bufio.Wri
 	var start, end int
 	n.do(func(d *driver) { start, end = d.core.Store().Start(), d.core.Store().End() })
 	from := min(max(query.From, start), end)
-	wanted := span{from, min(from+wire.MaxDeliveries, end)}
+	wanted := span{from: from, to: min(from+wire.MaxDeliveries, end)}
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprintf(w, `{"node":%d,"from":%d,"total":%d,"deliveries":[`, n.cfg.ID, query.From, end)
 	n.writeRecords(w, wanted, ",", func(_ int, r gossip.Record) { w.Delivery(r) })

@@ -109,7 +109,7 @@ func (n *Node) publishUnidentified(d *driver, payload []byte) error {
 		err = n.reserveUnidentified(d, len(text))
 	}
 	if err == nil {
-		_, err = d.publish(text, relays)
+		_, err = d.publish(wire.PostRequest{Text: text, Relays: int(relays)})
 	}
 	return err
 }
@@ -127,7 +127,7 @@ func (n *Node) relayUnidentified(d *driver, payload []byte) error {
 		return needsOwnerError{err}
 	}
 	const pathElementBytes = 24
-	size := len(packet.Message.Text) + packet.Path.Len()*pathElementBytes
+	size := len(packet.Message.Text) + len(packet.Message.Topic) + packet.Path.Len()*pathElementBytes
 	if err := n.reserveUnidentified(d, size); err != nil {
 		return err
 	}

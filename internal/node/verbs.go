@@ -24,8 +24,9 @@ type handler struct {
 type run func(ctx context.Context, n *Node, payload []byte, out *bufio.Writer) error
 
 var verbs = []handler{
-	{verb: wire.VerbNew, parseText: wire.ParseNew},
-	{verb: wire.VerbPost, parseText: wire.ParsePost},
+	{verb: wire.VerbNew, parseText: withoutTopic(wire.ParseNew)},
+	{verb: wire.VerbPost, parseText: withoutTopic(wire.ParsePost)},
+	{verb: wire.VerbPublish, parseText: wire.ParsePublish},
 	{verb: wire.VerbOpen, run: misplaced(wire.VerbOpen + " must be the first line of a connection, " +
 		"and this connection is already open")},
 	{verb: wire.VerbWatch, run: misplaced(wire.VerbWatch + " requires a persistent connection: " +
@@ -47,6 +48,8 @@ var verbs = []handler{
 	{verb: wire.VerbWrite, run: inJSON(writeState), waits: true},
 	{verb: wire.VerbRead, run: handleRead, waits: true},
 	{verb: wire.VerbInput, run: inJSON(setInput)},
+	{verb: wire.VerbSubscribe, run: inJSON(subscribeTopics)},
+	{verb: wire.VerbUnsubscribe, run: inJSON(unsubscribeTopics)},
 	{verb: wire.VerbStop, run: handleStop},
 }
 
@@ -226,7 +229,8 @@ func (d *driver) status() wire.Status {
 	status := wire.Status{
 		Addr:        d.cfg.Addr,
 		Messages:    store.Len(),
-		Unread:      store.LenFrom(d.firstUnread),
+		Unread:      d.marks.countUnread(store),
+		Topics:      d.core.Topics(),
 		StoredBytes: store.Bytes(),
 		Forgotten:   store.End() - store.Len(),
 		Full:        store.Full(),

@@ -65,8 +65,9 @@ func (w *watcher) delivered(node int, now time.Duration, a *gossip.Action) {
 	}
 	m := a.Packet.Message
 	w.add(wire.Event{
-		Event: wire.DeliveryEvent, Node: node, TimeNS: int64(now), ID: m.ID(), Origin: int(m.Origin),
-		From: int(a.Peer), Hops: a.Packet.Path.Len() - 1, Repair: a.Packet.Kind == gossip.Repair,
+		Event: wire.DeliveryEvent, Node: node, TimeNS: int64(now), ID: m.ID(), Topic: m.Topic,
+		Origin: int(m.Origin), From: int(a.Peer), Hops: a.Packet.Path.Len() - 1,
+		Repair: a.Packet.Kind == gossip.Repair,
 	})
 }
 

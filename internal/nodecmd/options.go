@@ -49,6 +49,7 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 		return err
 	})
 	AddTagFlag(fs, &o.Tags, "tag of this node, as `NAME=VALUE`; can be repeated")
+	AddSubscribeFlag(fs, &o.Topics)
 	fs.StringVar(&o.StartID, "run", "",
 		"`token` shared by all nodes of a network, which keeps different networks apart; not a secret")
 	fs.Var(flags.Int(&o.MaxNodes, gossip.DefaultMaxNodes, 1, gossip.MaxNodeID), "max-nodes",
@@ -75,6 +76,14 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 		"minimum `level` to log: debug, info, warn or error")
 	fs.BoolVar(&o.inherit, "inherit", false, "use the resources inherited from start-network")
 	_ = fs.MarkHidden("inherit") // the flag is there
+}
+
+// AddSubscribeFlag declares --subscribe for one node.
+func AddSubscribeFlag(fs *pflag.FlagSet, topics *[]string) {
+	fs.Func("subscribe", "`topic` that the node subscribes to; can be repeated", func(topic string) error {
+		*topics = append(*topics, topic)
+		return gossip.CheckTopic(topic)
+	})
 }
 
 // addPeer reads a peer, ID=HOST:PORT[@WEIGHT][,DIRECTION].

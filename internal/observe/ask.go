@@ -3,6 +3,7 @@ package observe
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gossip/internal/client"
@@ -30,7 +31,13 @@ type reply[T any] struct {
 // askAll asks all nodes at the same time. It returns the replies of the living ones, and the dead nodes;
 // both by id.
 func askAll[T any](network *cluster.Network, ask func(node int) (T, error)) (living []reply[T], dead []int) {
-	replies := parallel.Each(network.Record().Nodes, func(node record.Node) reply[T] {
+	return askEach(network, network.Record().Nodes, ask)
+}
+
+// askEach is askAll for some nodes.
+func askEach[T any](network *cluster.Network, nodes []record.Node,
+	ask func(node int) (T, error)) (living []reply[T], dead []int) {
+	replies := parallel.Each(nodes, func(node record.Node) reply[T] {
 		value, err := ask(node.ID)
 		return reply[T]{node.ID, value, err}
 	})
@@ -47,8 +54,12 @@ func askAll[T any](network *cluster.Network, ask func(node int) (T, error)) (liv
 // nodeClient is a living node with a client connected to it; its value is nil if the node does not reply.
 type nodeClient = reply[*client.Client]
 
-func openClients(ctx context.Context, network *cluster.Network) (clients []nodeClient, dead []int, _ error) {
-	clients, dead = askAll(network, func(node int) (*client.Client, error) { return network.Dial(ctx, node) })
+// openClients connects to the subscribers of a topic, or with "" to all nodes.
+func openClients(ctx context.Context, network *cluster.Network, topic string) (
+	clients []nodeClient, dead []int, _ error) {
+	nodes := slices.DeleteFunc(slices.Clone(network.Record().Nodes),
+		func(node record.Node) bool { return !node.Subscribes(topic) })
+	clients, dead = askEach(network, nodes, func(id int) (*client.Client, error) { return network.Dial(ctx, id) })
 	if ctx.Err() != nil {
 		closeClients(clients)
 	}
@@ -79,8 +90,8 @@ func Ask[T any](ctx context.Context, network *cluster.Network, node int,
 	return reply, nil
 }
 
-// Messages fetches all, unread or read messages of a node.
-func Messages(ctx context.Context, network *cluster.Network, node int, which string) (*client.Reply, error) {
+// Messages fetches all, unread or read messages of a node: those of one topic, or with "" any.
+func Messages(ctx context.Context, network *cluster.Network, node int, which, topic string) (*client.Reply, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	client, err := network.Dial(ctx, node)
@@ -88,7 +99,7 @@ func Messages(ctx context.Context, network *cluster.Network, node int, which str
 		return nil, err
 	}
 	defer client.Close()
-	messages, err := client.FetchMessages(ctx, which)
+	messages, err := client.FetchTopic(ctx, which, topic)
 	if err != nil {
 		return nil, fmt.Errorf("get the messages of node %d: %w", node, err)
 	}

@@ -19,7 +19,7 @@ func (t *Traced) CountHonest(byzantine []int) {
 		switch node.IsByzantine = slices.Contains(byzantine, node.ID); {
 		case node.IsByzantine:
 			t.Byzantine = append(t.Byzantine, node.ID)
-		case node.HoldsChanged:
+		case node.HoldsChanged && !node.IsOutsider:
 			t.Changed = append(t.Changed, node.ID)
 		}
 	}
@@ -46,6 +46,8 @@ func (t *Traced) remarks(node int) string {
 		return "  Byzantine"
 	case slices.Contains(t.Changed, node):
 		return "  changed text"
+	case slices.Contains(t.outsiders, node):
+		return "  does not subscribe"
 	}
 	return ""
 }
@@ -57,14 +59,14 @@ func (t *Traced) addByzantineRows(table *text.Table, p text.Page) {
 	}
 	if len(t.Changed) > 0 {
 		table.Row("Changed text", fmt.Sprintf("at %d of %s: %s", len(t.Changed),
-			text.Amount(t.Nodes, countedNoun(len(t.Byzantine))), p.NodeList(t.Changed)))
+			text.Amount(t.Nodes, countedNoun(len(t.Byzantine), t.Topic)), p.NodeList(t.Changed)))
 	}
 }
 
-// countedNoun names the nodes that count if so many are Byzantine.
-func countedNoun(byzantine int) string {
+// countedNoun names the nodes that count for a message with this topic if so many are Byzantine.
+func countedNoun(byzantine int, topic string) string {
 	if byzantine > 0 {
-		return "honest node"
+		return "honest " + nodeNoun(topic)
 	}
-	return "node"
+	return nodeNoun(topic)
 }

@@ -26,15 +26,25 @@ import (
 // PublishOptions say how a message is published.
 type PublishOptions struct {
 	Relays   int                              // the relay limit of the message
+	Topic    string                           // may be empty
 	Wait     *WaitOptions                     // nil: do not wait for other nodes
 	Accepted func(holders int) error          // called when the node has accepted it; required
-	Note     func(format string, args ...any) // for nodes that do not count; required to wait
+	Note     func(format string, args ...any) // see OriginOptions
+}
+
+// OriginOptions say what is going to be published at a node.
+type OriginOptions struct {
+	Topic string       // may be empty
+	Wait  *WaitOptions // nil: do not wait for other nodes
+	// Note reports nodes that do not count or cannot be reached. It is required with Topic or Wait.
+	Note func(format string, args ...any)
 }
 
 // Published is a message that a node has accepted.
 type Published struct {
 	wire.PostReply
-	*Spread // nil if unknown
+	Topic   string `json:"topic,omitempty"`
+	*Spread        // nil if unknown
 }
 
 // Publish gives a text to a node. If too few nodes are reached, it returns the message as well as the
@@ -42,7 +52,7 @@ type Published struct {
 func Publish(ctx context.Context, network *cluster.Network, node int, text string,
 	o PublishOptions) (Published, error) {
 	none := Published{}
-	origin, waiter, err := OpenOrigin(ctx, network, node, o.Wait, o.Note)
+	origin, waiter, err := OpenOrigin(ctx, network, node, OriginOptions{o.Topic, o.Wait, o.Note})
 	if err != nil {
 		return none, err
 	}
@@ -50,11 +60,11 @@ func Publish(ctx context.Context, network *cluster.Network, node int, text strin
 	defer waiter.Close()
 	publishing, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
-	accepted, err := origin.Publish(publishing, text, o.Relays)
+	accepted, err := origin.PublishTo(publishing, o.Topic, text, o.Relays)
 	if err != nil {
 		return none, fmt.Errorf("send a message to node %d: %w", node, err)
 	}
-	published := Published{PostReply: accepted}
+	published := Published{PostReply: accepted, Topic: o.Topic}
 	if err := o.Accepted(accepted.Holders); err != nil || waiter == nil {
 		return published, err
 	}
@@ -66,16 +76,19 @@ func Publish(ctx context.Context, network *cluster.Network, node int, text strin
 	return published, err
 }
 
-// OpenOrigin connects to the node that gets messages. If wait is not nil, it also connects to all others.
-func OpenOrigin(ctx context.Context, network *cluster.Network, node int, wait *WaitOptions,
-	note func(string, ...any)) (*client.Client, *Waiter, error) {
+// OpenOrigin connects to the node that gets messages. For a wait, it also connects to all that should get them.
+func OpenOrigin(ctx context.Context, network *cluster.Network, node int,
+	o OriginOptions) (*client.Client, *Waiter, error) {
 	origin, err := network.Dial(ctx, node)
 	if err != nil {
 		return nil, nil, err
 	}
 	var waiter *Waiter
-	if err = network.Record().SpreadsMessages(); err == nil && wait != nil {
-		waiter, err = newWaiter(ctx, network, *wait, note)
+	if err = network.Record().SpreadsMessages(); err == nil && o.Topic != "" {
+		err = checkSubscribers(ctx, network, origin, o)
+	}
+	if err == nil && o.Wait != nil {
+		waiter, err = newWaiter(ctx, network, o)
 	}
 	if err != nil {
 		_ = origin.Close()
@@ -104,11 +117,13 @@ func CheckText(message string) error {
 // Spread says how many nodes have a message, or all of several.
 type Spread struct {
 	Reached  int      `json:"reached"`
-	Nodes    int      `json:"nodes"` // living
+	Nodes    int      `json:"nodes"` // living; of a topic only its subscribers
 	Coverage float64  `json:"coverage"`
 	TookMS   *float64 `json:"took_ms"` // null if too few nodes were reached
 
 	Byzantine []int `json:"byzantine,omitempty"` // live nodes that misbehave; not counted
+
+	topic string
 }
 
 // WriteText writes how many nodes were reached, unless these were too few.
@@ -117,10 +132,12 @@ func (s *Spread) WriteText(p text.Page) error {
 		return nil
 	}
 	took := time.Duration(*s.TookMS * float64(time.Millisecond))
-	p.Printf("Reached %d of %s (%s) in %s\n", s.Reached, text.Amount(s.Nodes, countedNoun(len(s.Byzantine))),
+	p.Printf("Reached %d of %s (%s) in %s\n", s.Reached, text.Amount(s.Nodes, s.noun()),
 		text.Percent(s.Reached, s.Nodes), text.ShortTime(took))
 	return nil
 }
+
+func (s *Spread) noun() string { return countedNoun(len(s.Byzantine), s.topic) }
 
 // WaitOptions say when a wait ends.
 type WaitOptions struct {
@@ -135,6 +152,7 @@ type WaitOptions struct {
 // published.
 type Waiter struct {
 	WaitOptions
+	topic   string // only its subscribers count
 	network *cluster.Network
 	clients []nodeClient
 	clocks  *cluster.Clocks
@@ -142,17 +160,16 @@ type Waiter struct {
 	byzantine []int // live nodes that are not among the clients
 }
 
-func newWaiter(ctx context.Context, network *cluster.Network, o WaitOptions,
-	note func(string, ...any)) (*Waiter, error) {
-	clients, dead, err := openClients(ctx, network)
+func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (*Waiter, error) {
+	clients, dead, err := openClients(ctx, network, o.Topic)
 	if err != nil {
 		return nil, err
 	}
 	if len(dead) > 0 {
-		note("note: %s dead and not counted", text.NodesAre(dead))
+		o.Note("note: %s dead and not counted", text.NodesAre(dead))
 	}
-	o.Patient = o.Patient && network.Record().ProtocolInfo().Waits
-	w := &Waiter{WaitOptions: o, network: network, clocks: network.Clocks(ctx)}
+	w := &Waiter{WaitOptions: *o.Wait, topic: o.Topic, network: network, clocks: network.Clocks(ctx)}
+	w.Patient = w.Patient && network.Record().ProtocolInfo().Waits
 	rec := network.Record()
 	for _, c := range clients {
 		if rec.Conduct(c.node) == gossip.Honest {
@@ -163,11 +180,12 @@ func newWaiter(ctx context.Context, network *cluster.Network, o WaitOptions,
 		}
 	}
 	if len(w.clients) == 0 && len(w.byzantine) > 0 {
-		return nil, problem.Usagef("all live nodes are Byzantine, so there is no honest node to wait for").
+		return nil, problem.Usagef("all live %[1]ss are Byzantine, so there is no honest %[1]s to wait for",
+			nodeNoun(o.Topic)).
 			WithHint("gossip heal clears the faults")
 	}
 	if len(w.byzantine) > 0 {
-		note("note: %s Byzantine and not counted", text.NodesAre(w.byzantine))
+		o.Note("note: %s Byzantine and not counted", text.NodesAre(w.byzantine))
 	}
 	return w, nil
 }
@@ -225,7 +243,7 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 	}
 	reached := len(times)
 	result := &Spread{Reached: reached, Nodes: living, Coverage: spread.Coverage(reached, living),
-		Byzantine: w.byzantine}
+		Byzantine: w.byzantine, topic: w.topic}
 	switch {
 	case living > 0 && reached >= enough:
 		slices.Sort(times)
@@ -236,16 +254,16 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 		return nil, ctx.Err()
 	case living == 0:
 		return result, &problem.Error{Kind: problem.NotRunning,
-			Text: "all nodes exited while the command was waiting"}
+			Text: "all " + nodeNoun(w.topic) + "s exited while the command was waiting"}
 	case len(unreachable) > 0:
 		slices.Sort(unreachable)
 		return result, &problem.Error{Kind: problem.Missed,
 			Text: fmt.Sprintf("reached only %d of %s (%s), but the goal was %v: %s unreachable", reached,
-				text.Amount(living, "node"), text.Percent(reached, living), &w.Coverage,
+				text.Amount(living, nodeNoun(w.topic)), text.Percent(reached, living), &w.Coverage,
 				text.NodesAre(unreachable)),
 			Hint: "gossip list-nodes shows the hosts and, once they are reachable, each node's message count"}
 	}
-	return result, w.missedError(result, lacking, wanted.Messages > 0)
+	return result, w.missedError(result, wanted.Origin, lacking, wanted.Messages > 0)
 }
 
 // withTimeout returns a context that ends with the wait. It may start a task that ends with the context.
@@ -264,7 +282,7 @@ func (w *Waiter) withTimeout(ctx context.Context, tasks *sync.WaitGroup) (contex
 }
 
 // missedError is the error when too few nodes were reached in time.
-func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
+func (w *Waiter) missedError(s *Spread, origin int, lacking []int, several bool) error {
 	slices.Sort(lacking)
 	lack, what := "lack", "the message"
 	if len(lacking) == 1 {
@@ -283,9 +301,9 @@ func (w *Waiter) missedError(s *Spread, lacking []int, several bool) error {
 	}
 	return &problem.Error{Kind: problem.Missed,
 		Text: fmt.Sprintf("reached only %d of %s (%s) within %s, but the goal was %v: %s %s %s",
-			s.Reached, text.Amount(s.Nodes, countedNoun(len(s.Byzantine))), text.Percent(s.Reached, s.Nodes),
+			s.Reached, text.Amount(s.Nodes, s.noun()), text.Percent(s.Reached, s.Nodes),
 			within, &w.Coverage, text.Nodes(lacking), lack, what),
-		Hint: cmp.Or(blockedHint(rec.Faults), missedHint(rec.ProtocolInfo(), several))}
+		Hint: cmp.Or(blockedHint(rec.Faults), w.topicHint(rec, origin), missedHint(rec.ProtocolInfo(), several))}
 }
 
 // blockedHint names the faults that keep messages from nodes, one per line; "" if there are none.

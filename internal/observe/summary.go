@@ -17,6 +17,7 @@ type Node struct {
 	WithoutPath int       // further arrivals, which were only counted
 
 	IsByzantine  bool // the summary leaves it out
+	IsOutsider   bool // likewise: it does not subscribe to the topic
 	HoldsChanged bool // its text is a forged one
 	GotChanged   bool // and was so at its delivery
 }
@@ -30,7 +31,7 @@ type Arrival struct {
 // Summary has the figures of one message. Its lists are never nil, so that JSON has no null.
 type Summary struct {
 	Origin      int         `json:"origin"`
-	Nodes       int         `json:"nodes"`          // the number of live honest nodes
+	Nodes       int         `json:"nodes"`          // the number of live honest subscribers
 	Reached     int         `json:"reached"`        // live nodes that have the message
 	Coverage    float64     `json:"coverage"`       // Reached / Nodes, 0 to 1
 	Relays      int         `json:"payload_relays"` // copies that a peer sent and that arrived
@@ -73,7 +74,7 @@ func Summarize(origin int, living []Node) Summary {
 	s := Summary{Origin: origin, Milestones: []Milestone{},
 		Deliveries: []Copy{}, Redundant: []Copy{}, Missing: []int{}}
 	for _, node := range living {
-		if node.IsByzantine {
+		if node.IsByzantine || node.IsOutsider {
 			continue
 		}
 		s.Nodes++

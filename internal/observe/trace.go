@@ -27,7 +27,8 @@ import (
 type Traced struct {
 	ID         string `json:"id"`
 	Text       string `json:"text"`
-	AcceptedNS int64  `json:"accepted_ns"` // Unix ns
+	Topic      string `json:"topic,omitempty"` // with one, only its subscribers count as nodes
+	AcceptedNS int64  `json:"accepted_ns"`     // Unix ns
 	Summary
 	Unanswered []int `json:"unanswered"` // living nodes that do not reply; they count as not reached
 	Dead       []int `json:"dead"`       // not counted
@@ -42,8 +43,10 @@ type Traced struct {
 
 	NodeNames map[int]string `json:"node_names,omitempty"` // by ID, see nodename.Table.Name
 
-	Living []Node `json:"-"` // what each living node knows
-	names  nodename.Table
+	Living    []Node `json:"-"` // what each living node knows
+	names     nodename.Table
+	outsiders []int // living nodes that have the message, but do not subscribe to its topic
+	silent    []int // living nodes that do not reply and are not counted
 }
 
 // Trace asks every living node for the one message that has this id or this text. "" is the latest message.
@@ -76,6 +79,7 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 			"give its ID, or no argument for the latest message")
 	}
 	if err == nil {
+		t.markSubscribers(rec)
 		t.CountHonest(rec.Byzantine())
 	}
 	t.names = rec.Names()
@@ -138,8 +142,8 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 	if err != nil {
 		return Traced{}, err
 	}
-	t := Traced{ID: meant.ID, Text: meant.Text, AcceptedNS: clocks.Convert(meant.Origin, meant.TimeNS),
-		Unanswered: []int{}, Dead: text.OrEmpty(dead)}
+	t := Traced{ID: meant.ID, Text: meant.Text, Topic: meant.Topic,
+		AcceptedNS: clocks.Convert(meant.Origin, meant.TimeNS), Unanswered: []int{}, Dead: text.OrEmpty(dead)}
 	if t.FromFirstArrival = !clocks.Knows(meant.Origin); t.FromFirstArrival {
 		t.AcceptedNS = firstArrival(meant, replies, clocks)
 	}
@@ -283,8 +287,8 @@ func clock(unixNS int64) string { return time.Unix(0, unixNS).Format("15:04:05.0
 
 // WriteText writes the tree and the summary.
 func (t Traced) WriteText(p text.Page) error {
-	p.Printf("\"%s\" from %s, accepted %s\n\n",
-		text.Printable(text.Excerpt(t.Text, 24)), p.FullName(t.Origin), clock(t.AcceptedNS))
+	p.Printf("\"%s\"%s from %s, accepted %s\n\n",
+		text.Printable(text.Excerpt(t.Text, 24)), TopicSuffix(t.Topic), p.FullName(t.Origin), clock(t.AcceptedNS))
 	writeTree(p, treeOf(t.Living), func(b *branch) string {
 		if b.delivery != nil {
 			return fmt.Sprintf("%s  +%s%s", p.Node(b.node), text.ShortTime(b.delivery.At()), t.remarks(b.node))
@@ -300,9 +304,9 @@ func (t *Traced) carrierStatus(node int) string {
 	switch {
 	case slices.ContainsFunc(t.Deliveries, func(d Copy) bool { return d.Node == node }):
 		return "lost the message and received it again"
-	case slices.Contains(t.Unanswered, node):
+	case slices.Contains(t.Unanswered, node), slices.Contains(t.silent, node):
 		return "not responding"
-	case slices.Contains(t.Missing, node):
+	case slices.ContainsFunc(t.Living, func(n Node) bool { return n.ID == node }):
 		return "no longer has the message"
 	}
 	return "dead or removed"
@@ -341,7 +345,7 @@ func (t Traced) WriteDuplicates(p text.Page) error {
 func (t *Traced) summary(p text.Page) *text.Table {
 	table := new(text.Table)
 	coverage := fmt.Sprintf("%d of %s (%s)",
-		t.Reached, text.Amount(t.Nodes, countedNoun(len(t.Byzantine))), text.Percent(t.Reached, t.Nodes))
+		t.Reached, text.Amount(t.Nodes, countedNoun(len(t.Byzantine), t.Topic)), text.Percent(t.Reached, t.Nodes))
 	if len(t.Missing) > 0 {
 		coverage += "; not reached: " + p.NodeList(t.Missing)
 	}
@@ -349,7 +353,7 @@ func (t *Traced) summary(p text.Page) *text.Table {
 	t.addByzantineRows(table, p)
 	for _, m := range t.Milestones {
 		table.Row(fmt.Sprintf("Time to %d%%", m.Percent),
-			fmt.Sprintf("+%s (%s)", text.ShortTime(m.At()), text.Amount(m.Nodes, "node")))
+			fmt.Sprintf("+%s (%s)", text.ShortTime(m.At()), text.Amount(m.Nodes, nodeNoun(t.Topic))))
 	}
 	table.Row("Last delivery hop", strconv.Itoa(t.LDH))
 	hops := make([]string, len(t.Hops))

@@ -57,7 +57,7 @@ func (e Event) text(p text.Page) string {
 		if err != nil {
 			excerpt = e.ID
 		}
-		excerpt = `"` + text.Printable(text.Excerpt(excerpt, 24)) + `"`
+		excerpt = `"` + text.Printable(text.Excerpt(excerpt, 24)) + `"` + TopicSuffix(e.Topic)
 		if e.From == 0 {
 			return "accepted " + excerpt
 		}
@@ -114,7 +114,7 @@ func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error 
 	w := &watcher{WatchOptions: o, events: make(chan Event, 1024)}
 	defer w.nodes.Wait()
 	defer cancel()
-	clients, dead, err := openClients(ctx, network)
+	clients, dead, err := openClients(ctx, network, "")
 	if err != nil {
 		return nil // the context has ended
 	}

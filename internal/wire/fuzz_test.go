@@ -22,7 +22,7 @@ func FuzzRequest(f *testing.F) {
 		`/STOP:{"run":"r"}`, "/MESSAGES:all", `/AWAIT:{"origin":1,"time_ns":7,"timeout_ms":5}`,
 		`/AWAIT:{"messages":7}`,
 		`/TRACE:{"id":"a_b_7"}`, `/TRACE:{"text":"a"}`, `/DELIVERIES:{"from":50000}`,
-		`/WATCH:{"deliveries":true,"links":true}`,
+		`/WATCH:{"deliveries":true,"links":true}`, "/MESSAGES:unread|a", `/PUBLISH:{"text":"a","topic":"b"}`,
 	} {
 		f.Add([]byte(seed))
 	}
@@ -40,7 +40,9 @@ func FuzzRequest(f *testing.F) {
 		case VerbGet:
 			_, _, _ = ParseGet(payload)
 		case VerbMessages:
-			_, _ = ParseWhich(payload)
+			_, _, _ = ParseMessages(payload)
+		case VerbPublish:
+			_, _ = ParsePublish(payload)
 		case VerbRemove:
 			_, _ = ParseNodeID(payload)
 		case VerbOpen:
@@ -77,6 +79,9 @@ func packetLines() []string {
 	return []string{
 		`/RELAY:1|["a_7", [1]]`, `/REPAIR:64|["\ud83d\ude42_7", [3, 1]]`, "/POKE:", "/REQUEST:", "/PRUNE:",
 		"/POKE:x",
+		`/RELAY:1|["a_7", [1], {"topic": "b"}]`, `/RELAY:1|["a_7", [1], {"topic": "b", "topic": "c"}]`,
+		`/REPAIR:1|["a_7", [1], {"signature": "` + zeroSignature + `", "topic": "/b"}]`,
+		`/SYNC:{"session":1,"topics":["a","b"]}`, `/SYNC:{"topics":["b","a"],"all_topics":true}`,
 		"/FEEDBACK:[[1,7,0],[9,8,1]]", "/IHAVE:[[1,7,2]]",
 		"/IHAVE:[[2,9,4294967295],[16777216,9223372036854775807,0]]",
 		"/GRAFT:[]", "/GRAFT:[[1,7,2],[1,7,2]]", "/GRAFT:[[0,7,2]]", "/IHAVE:[[1,7,4294967296]]",

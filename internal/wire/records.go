@@ -74,6 +74,10 @@ func (w *RecordWriter) head(m *gossip.Message) {
 	w.id(m)
 	w.WriteString(`,"text":"`)
 	w.escaped(m.Text)
+	if m.Topic != "" {
+		w.WriteString(`","topic":"`)
+		w.escaped(m.Topic)
+	}
 	fmt.Fprintf(w, `","origin":%d,"time_ns":%d`, m.Origin, m.Time)
 }
 

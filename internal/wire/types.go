@@ -108,6 +108,7 @@ type Status struct {
 	Traffic     Traffic      `json:"traffic"`
 	Counts      *Counts      `json:"counts,omitempty"` // nil from a node of an older release
 	Refused     Refused      `json:"refused,omitzero"`
+	Topics      []string     `json:"topics,omitempty"`   // to which the node subscribes, ascending
 	Estimate    *float64     `json:"estimate,omitempty"` // nil: none yet, or the protocol has none
 
 	// Pending says that the node waits for a timer to send or request a message, see gossip.ProtocolInfo.Waits.
@@ -153,6 +154,8 @@ type Traffic struct {
 	ControlReceived  int64 `json:"control_received"`
 	Overflows        int64 `json:"overflows"` // how often the outbox of a link became full
 
+	OtherTopics int64 `json:"other_topics,omitempty"` // relays dropped for their topic; part of RelaysReceived
+
 	MemberSent      int64 `json:"member_sent,omitempty"` // packets of the membership; in none of the above
 	MemberBytesSent int64 `json:"member_bytes_sent,omitempty"`
 
@@ -172,6 +175,7 @@ const ms = time.Millisecond
 type StoredMessage struct {
 	ID         string  `json:"id"`
 	Text       string  `json:"text"`
+	Topic      string  `json:"topic,omitempty"`
 	Origin     int     `json:"origin"`
 	TimeNS     int64   `json:"time_ns"`     // origination, Unix ns
 	ReceivedNS int64   `json:"received_ns"` // first arrival here, Unix ns
@@ -186,13 +190,14 @@ type MessagesReply struct {
 	Messages []StoredMessage `json:"messages"` // in order of delivery
 }
 
-// PostRequest is the payload of /POST.
+// PostRequest is the payload of /POST and /PUBLISH.
 type PostRequest struct {
 	Text   string `json:"text"`
-	Relays int    `json:"relays"` // the relay limit, 1 to gossip.MaxRelays; 1 by default
+	Relays int    `json:"relays"`          // the relay limit, 1 to gossip.MaxRelays; 1 by default
+	Topic  string `json:"topic,omitempty"` // only for /PUBLISH
 }
 
-// PostReply is the reply to /NEW and /POST.
+// PostReply is the reply to /NEW, /POST and /PUBLISH.
 type PostReply struct {
 	ID      string `json:"id"`
 	Node    int    `json:"node"`
@@ -229,7 +234,7 @@ func (id *OptionalID) UnmarshalJSON(data []byte) error {
 
 // AwaitRequest is the payload of /AWAIT. It asks for one message, by ID or by Origin and TimeNS, or for a
 // number of Messages. With Origin, FromNS and ToNS only those count that this origin accepted in this time,
-// inclusive.
+// inclusive, and that have this Topic.
 type AwaitRequest struct {
 	// Message IDs stand for TimeNS, FromNS and ToNS, which clients without 64-bit integers would round.
 	ID     OptionalID `json:"id,omitempty"`
@@ -242,6 +247,8 @@ type AwaitRequest struct {
 	ToNS      int64 `json:"to_ns,omitempty"`
 	Messages  int   `json:"messages,omitempty"`
 	TimeoutMS int64 `json:"timeout_ms"`
+
+	Topic string `json:"topic,omitempty"`
 }
 
 // AwaitReply is the reply to /AWAIT.
@@ -274,6 +281,7 @@ const MaxTraced = 16
 type TracedMessage struct {
 	ID          string    `json:"id"`
 	Text        string    `json:"text"`
+	Topic       string    `json:"topic,omitempty"`
 	Origin      int       `json:"origin"`
 	TimeNS      int64     `json:"time_ns"`
 	Arrivals    []Arrival `json:"arrivals"`           // the first is the delivery
@@ -334,6 +342,7 @@ type Event struct {
 	Node   int    `json:"node"`
 	TimeNS int64  `json:"time_ns"`          // Unix ns
 	ID     string `json:"id,omitempty"`     // delivery
+	Topic  string `json:"topic,omitempty"`  // delivery
 	Origin int    `json:"origin,omitempty"` // delivery
 	From   int    `json:"from,omitempty"`   // delivery, state: the peer that sent it; 0 at the origin
 	Hops   int    `json:"hops,omitempty"`   // delivery

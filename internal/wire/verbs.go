@@ -39,6 +39,10 @@ const (
 	VerbRead       = "/READ"
 	VerbInput      = "/INPUT"
 
+	VerbPublish     = "/PUBLISH"
+	VerbSubscribe   = "/SUBSCRIBE"
+	VerbUnsubscribe = "/UNSUBSCRIBE"
+
 	VerbKeep = "/KEEP" // only on links
 	VerbAt   = "/AT"   // only on links and in datagrams
 	VerbFrom = "/FROM" // only in datagrams
@@ -95,17 +99,25 @@ func ParsePost(payload []byte) (relays uint8, text string, err error) {
 	if relays, text, ok := parsePlainPost(payload); ok {
 		return relays, text, nil
 	}
+	post, err := parsePostRequest(payload)
+	if err == nil && post.Topic != "" {
+		return 0, "", fmt.Errorf("%s takes no topic; use %s", VerbPost, VerbPublish)
+	}
+	return uint8(post.Relays), post.Text, err
+}
+
+func parsePostRequest(payload []byte) (PostRequest, error) {
 	post := PostRequest{Relays: 1}
 	if err := ParseJSON(payload, &post); err != nil {
-		return 0, "", err
+		return PostRequest{}, err
 	}
 	if lostSurrogate(post.Text, payload) {
-		return 0, "", fmt.Errorf("the text is %w", errLoneSurrogate)
+		return PostRequest{}, fmt.Errorf("the text is %w", errLoneSurrogate)
 	}
 	if post.Relays < 0 || post.Relays > 255 {
 		post.Relays = 0 // also invalid
 	}
-	return uint8(post.Relays), post.Text, nil
+	return post, nil
 }
 
 // parsePlainPost parses only the form that AppendPost writes, but faster than ParseJSON.
@@ -178,7 +190,7 @@ func ParseGet(payload []byte) (which, paths string, err error) {
 		excerpt([]byte(paths)))
 }
 
-// ParseWhich parses the payload of /MESSAGES: all, unread or read.
+// ParseWhich parses a selection of messages: all, unread or read.
 func ParseWhich(payload []byte) (string, error) {
 	switch which := string(payload); which {
 	case All, Unread, Read:

@@ -176,9 +176,9 @@ func TestRecordsAreWrittenLikeTheirTypes(t *testing.T) {
 	r := record([]gossip.NodeID{1, 2, 3})
 	r.Message.Text, r.Relays, r.WithoutPath, r.Arrivals[0].At = strings.Repeat("€😀\"\n", 9000), 2, 4, 9
 	m, path := r.Message, []int{1, 2, 3}
-	stored := StoredMessage{m.ID(), m.Text, int(m.Origin), 7, 9, true, 2, [][]int{path}}
+	stored := StoredMessage{m.ID(), m.Text, m.Topic, int(m.Origin), 7, 9, true, 2, [][]int{path}}
 	assert.JSONEq(t, string(AppendJSON(nil, stored)), written(func(w *RecordWriter) { w.Stored(r, true) }))
-	traced := TracedMessage{m.ID(), m.Text, int(m.Origin), 7, []Arrival{{path, 9}}, 4}
+	traced := TracedMessage{m.ID(), m.Text, m.Topic, int(m.Origin), 7, []Arrival{{path, 9}}, 4}
 	assert.JSONEq(t, string(AppendJSON(nil, traced)), written(func(w *RecordWriter) { w.Traced(r) }))
 }
 

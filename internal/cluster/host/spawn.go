@@ -112,6 +112,9 @@ func nodeFlags(rec *record.Network, node record.Node, peers []wire.Peer) []strin
 		line = append(line, "--tls", "--key-file", rec.KeyFile)
 	}
 	line = slices.Concat(line, rec.NodeArgs, rec.OwnArgs[node.ID])
+	for _, topic := range node.TopicList() {
+		line = append(line, "--subscribe="+topic)
+	}
 	if rec.HasMembership() {
 		return append(line, "--membership", rec.Membership)
 	}

@@ -16,6 +16,10 @@ import (
 const (
 	PlainFormat = 4
 	TLSFormat   = 5 // of networks with a KeyFile, which older versions cannot reach
+	// TopicsFormat is that of networks in which a node has or had a subscription, which older versions would drop.
+	TopicsFormat = 6
+
+	LatestFormat = TopicsFormat
 )
 
 // Network is what is recorded about a network: enough to find and identify its processes, and to give each
@@ -72,7 +76,8 @@ type Node struct {
 	StartTime   uint64 `json:"start_time"`       // of the process, see proc.StartTime; 0 where unknown
 	Group       int    `json:"group"`            // e.g. the Turán partition, from 0; NoGroup if none
 	Peers       string `json:"peers"`            // see Network.Peers
-	NotInformed bool   `json:"untold,omitempty"` // the node may not know these peers
+	NotInformed bool   `json:"untold,omitempty"` // the node may not know these peers and topics
+	Topics      string `json:"topics,omitempty"` // its subscriptions, ascending and separated by commas
 
 	// Outbound has the IDs of the peers that the node has dialed, with blanks between them, and Inbound those that
 	// have dialed it. Of the other peers that is not known.
@@ -123,8 +128,8 @@ func (r *Network) Clone() Network {
 
 // Validate refuses a record that could make a command signal a wrong process or dial a wrong node.
 func (r *Network) Validate(network string) error {
-	if r.Format < 1 || r.Format > TLSFormat {
-		return fmt.Errorf("it has format version %d, but this gossip reads only 1 to %d", r.Format, TLSFormat)
+	if r.Format < 1 || r.Format > LatestFormat {
+		return fmt.Errorf("it has format version %d, but this gossip reads only 1 to %d", r.Format, LatestFormat)
 	}
 	if r.Network != network {
 		return fmt.Errorf("it belongs to network %q", r.Network)
@@ -137,6 +142,9 @@ func (r *Network) Validate(network string) error {
 		last = n.ID
 		if n.PID <= 1 {
 			return fmt.Errorf("node %d cannot have the process ID %d", n.ID, n.PID)
+		}
+		if err := n.checkTopics(); err != nil {
+			return err
 		}
 	}
 	return r.LatencyTable.Validate()

@@ -57,7 +57,7 @@ func (e endpoint) dial(ctx context.Context) (*clientConn, error) {
 // call makes a request. It passes the replies before the last one to partial, unless that is nil.
 func (c *clientConn) call(ctx context.Context, q request, partial func(reply)) (reply, error) {
 	defer context.AfterFunc(ctx, c.close)()
-	q.Protocol, q.Network, q.StartID = protocolVersion, c.network, c.startID
+	q.Protocol, q.Network, q.StartID = q.version(), c.network, c.startID
 	_ = c.conn.SetDeadline(time.Now().Add(Timeout))
 	err := json.NewEncoder(c.conn).Encode(q)
 	for err == nil {

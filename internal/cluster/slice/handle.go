@@ -17,7 +17,7 @@ import (
 
 // handle carries out one request.
 func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error) {
-	if q.Protocol != protocolVersion {
+	if q.Protocol != q.version() {
 		return r, &problem.Error{Text: "its slice runs a different version of gossip",
 			Hint: "install the same version on all hosts"}
 	}

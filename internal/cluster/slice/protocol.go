@@ -19,6 +19,17 @@ const (
 // protocolVersion is raised when requests or replies change.
 const protocolVersion = 1
 
+// topicsVersion is that of a request whose record has subscriptions. A slice that knows only protocolVersion
+// would start the nodes without them, so it must refuse.
+const topicsVersion = 2
+
+func (q request) version() int {
+	if q.Record != nil && q.Record.Format >= record.TopicsFormat {
+		return topicsVersion
+	}
+	return protocolVersion
+}
+
 // A request is what a command asks of a slice, as JSON. The slice replies until one reply is Done.
 type request struct {
 	Protocol         int

@@ -50,7 +50,7 @@ func (d NetworkDir) readSoundCopy() (recordCopy, error) {
 	if own.err == nil && !own.record.Durable && exists(d.JournalDir(&own.record)) {
 		own.err = errors.New("the network has journals, but is not recorded as durable")
 	}
-	if backup := d.readCopy(BackupFile); backup.err == nil && own.record.Format <= record.TLSFormat {
+	if backup := d.readCopy(BackupFile); backup.err == nil && own.record.Format <= record.LatestFormat {
 		if own.err == nil && own.record.StartID == backup.record.StartID && d.hasJournalDir(&backup.record) {
 			own.err = errors.New("it does not name the journals of the network")
 		}

@@ -1,0 +1,72 @@
+package main
+
+import (
+	"errors"
+	"hash/crc32"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/fault"
+	"gossip/internal/gossip"
+	"gossip/internal/nodename"
+	"gossip/internal/problem"
+	"gossip/internal/text"
+)
+
+// addTopicFlag declares --topic.
+func (c *cli) addTopicFlag(cmd *cobra.Command, topic *string, usage string) {
+	cmd.Flags().Func("topic", usage, func(name string) error {
+		if *topic != "" && *topic != name {
+			return errors.New("only one topic can be given")
+		}
+		*topic = name
+		return gossip.CheckTopic(name)
+	})
+	registerCompletions(cmd, map[string]completer{"topic": c.completeTopics})
+}
+
+// completeTopics offers the topics that have subscribers, and are not among the arguments yet.
+func (c *cli) completeTopics(_ *cobra.Command, args []string, _ string) (
+	[]cobra.Completion, cobra.ShellCompDirective) {
+	network, err := c.open()
+	if err != nil {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	subscribers := network.Record().Subscribers()
+	for _, given := range args[min(len(args), 1):] { // the first argument names nodes
+		delete(subscribers, given)
+	}
+	return slices.Sorted(maps.Keys(subscribers)), cobra.ShellCompDirectiveNoFileComp
+}
+
+// chooseSubscribers reads --subscribe. Each topic has a draw of its own, which the other flags do not change.
+func (o *startNetworkOptions) chooseSubscribers() error {
+	o.Topics = make(map[int][]string)
+	names, all := nodename.FromFile(o.Graph.FileInfo()), slices.Collect(o.Graph.IDs())
+	for _, arg := range o.subscribe {
+		topic, which, hasNodes := strings.Cut(arg, "=")
+		if !hasNodes {
+			which = "all"
+		}
+		if err := gossip.CheckTopic(topic); err != nil {
+			return problem.Usagef("--subscribe %q: %v", arg, err).
+				WithHint("use TOPIC or TOPIC=NODES, such as blocks=1..4, and repeat the flag for several topics")
+		}
+		seed := o.Spec.Seed ^ uint64(crc32.ChecksumIEEE([]byte(topic)))
+		ids, _, err := fault.ChooseNodes(which, names, all, seed)
+		if err != nil {
+			return problem.Wrap(problem.AsUsage(err), "--subscribe %q", arg)
+		}
+		for _, id := range ids {
+			if _, exists := o.Graph.Index(id); !exists {
+				return problem.Usagef("--subscribe %q: there is no node %d", arg, id).
+					WithHint("the nodes are " + text.Ranges(all))
+			}
+			o.Topics[id] = append(o.Topics[id], topic)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"gossip/internal/client"
+	"gossip/internal/cluster/record"
+)
+
+// TopicsReport says what Subscribe or Unsubscribe did.
+type TopicsReport struct {
+	Topics  []string `json:"topics"`
+	Nodes   []int    `json:"nodes"`   // ascending
+	Changed []int    `json:"changed"` // those of the nodes whose subscriptions were different before
+	Dead    []int    `json:"dead"`    // those that get the change when they restart
+}
+
+// Subscribe subscribes all of some nodes to topics, or none of them. Dead and paused nodes get the change later.
+func (n *Network) Subscribe(ctx context.Context, ids []int, topics []string) (TopicsReport, error) {
+	return n.changeTopics(ctx, ids, topics, func(old []string) []string { return slices.Concat(old, topics) })
+}
+
+// Unsubscribe is the opposite of Subscribe. The nodes keep the messages that they have.
+func (n *Network) Unsubscribe(ctx context.Context, ids []int, topics []string) (TopicsReport, error) {
+	return n.changeTopics(ctx, ids, topics, func(old []string) []string {
+		return slices.DeleteFunc(old, func(topic string) bool { return slices.Contains(topics, topic) })
+	})
+}
+
+func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
+	change func(old []string) []string) (TopicsReport, error) {
+	report := TopicsReport{Topics: topics, Nodes: ids, Changed: []int{}}
+	err := n.update(ctx, func() (err error) {
+		if _, report.Dead, err = n.checkReplies(ctx, ids, true); err != nil {
+			return err
+		}
+		next := n.record.Clone()
+		for _, id := range ids {
+			at, _ := next.Position(id)
+			if err := next.SetTopics(id, change(next.Nodes[at].TopicList())); err != nil {
+				return nothingChanged(ctx, err)
+			}
+			if next.Nodes[at].Topics != n.record.Nodes[at].Topics {
+				next.Nodes[at].NotInformed, report.Changed = true, append(report.Changed, id)
+			}
+		}
+		return n.changeOrRevert(ctx, func() error {
+			if err := n.saveRecord(next); err != nil {
+				return err
+			}
+			_, err := n.inform(ctx, ids)
+			return err
+		})
+	})
+	return report, err
+}
+
+// informOfTopics sends a node its recorded topics, if the network has ever had any.
+func (n *Network) informOfTopics(ctx context.Context, c *client.Client, node record.Node) (bool, error) {
+	if n.record.Format < record.TopicsFormat {
+		return false, nil
+	}
+	changed, err := c.SetTopics(ctx, node.TopicList())
+	if _, isOld := errors.AsType[*client.NoTopicsError](err); isOld && node.Topics == "" {
+		return false, nil
+	}
+	return changed, err
+}
