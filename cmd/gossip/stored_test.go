@@ -166,6 +166,15 @@ func TestStoredJournal2(t *testing.T) {
 	}
 }
 
+func TestStoredState6AndJournal3(t *testing.T) {
+	run, _ := storedNetwork(t, "state-6")
+	run("start-network --resume --ports-origin 0")
+	assert.Equal(t, "block 7", field(t, run("get-messages 2 --topic blocks -o json"), "messages.*.text"))
+	nodes := run("list-nodes -o json")
+	assert.Equal(t, "2,2,1", field(t, nodes, "nodes.*.messages"))
+	assert.Equal(t, "blocks", field(t, nodes, "nodes.1.topics.0"))
+}
+
 func TestStoredState5(t *testing.T) {
 	run, dir := storedNetwork(t, "state-5", "192.0.2.1", "127.0.0.1")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "key"), []byte(rand.Text()+rand.Text()), 0o600))

@@ -90,7 +90,8 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 		return nothingChanged(ctx, because)
 	}
 	before.NextID = n.record.NextID // a node may know the new ID already
-	before.Format = n.record.Format // and its new topics, which inform must take back
+	format := before.Format
+	before.Format = n.record.Format // inform may have to take back topics
 	for i, node := range before.Nodes {
 		now, _ := n.record.Node(node.ID)
 		before.Nodes[i].NotInformed = node.NotInformed || now != node
@@ -102,6 +103,9 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 	undoing, cancel := context.WithTimeout(context.WithoutCancel(ctx), readyTimeout(len(before.Nodes), 0))
 	defer cancel()
 	if _, err := n.inform(undoing, n.notInformed()); err == nil {
+		if len(n.notInformed()) == 0 {
+			n.record.Format = format // update saves it
+		}
 		return nothingChanged(ctx, because)
 	}
 	untold := slices.DeleteFunc(n.notInformed(), func(id int) bool { return !n.Alive(id) })

@@ -21,11 +21,14 @@ type burst struct {
 	last    time.Time      // when the last delivery was reported
 	latest  []burstMessage // at most maxTraced
 	slowest time.Duration  // from the acceptance of a message to a delivery, since the last look
+
+	subscribers map[string][]int // by topic
 }
 
 type burstMessage struct {
 	id    string // "": the latest one that the network has
-	nodes int    // that got it
+	topic string
+	nodes int // that got it; with a topic only its subscribers
 }
 
 // newBurst has the latest message, which may have come just before the page. Others take its place.
@@ -45,10 +48,12 @@ func (b *burst) add(events []observe.Event) error {
 		b.last, b.slowest = time.Now(), max(b.slowest, e.SinceAccepted)
 		i := slices.IndexFunc(b.latest, func(m burstMessage) bool { return isSameMessage(m.id, e.ID) })
 		if i < 0 {
-			b.latest = append(b.latest[max(len(b.latest)+1-maxTraced, 0):], burstMessage{id: e.ID})
+			b.latest = append(b.latest[max(len(b.latest)+1-maxTraced, 0):], burstMessage{id: e.ID, topic: e.Topic})
 			i = len(b.latest) - 1
 		}
-		b.latest[i].nodes++
+		if e.Topic == "" || slices.Contains(b.subscribers[e.Topic], e.Node) {
+			b.latest[i].nodes++
+		}
 	}
 	return nil
 }
@@ -60,12 +65,21 @@ func isSameMessage(a, b string) bool {
 	return a == b || errA == nil && errB == nil && timeA == timeB && (gossip.IsForged(textA) || gossip.IsForged(textB))
 }
 
+func (b *burst) setSubscribers(byTopic map[string][]int) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.subscribers = byTopic
+}
+
 // settled returns the latest messages if the burst is over. The next delivery begins another one.
 func (b *burst) settled(running int, latency time.Duration) (messages []burstMessage, start int64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	quiet := 200*time.Millisecond + 2*latency // further copies may be on their way
-	if slices.ContainsFunc(b.latest, func(m burstMessage) bool { return m.nodes < running }) {
+	isIncomplete := func(m burstMessage) bool {
+		return m.nodes < running && (m.topic == "" || m.nodes < len(b.subscribers[m.topic]))
+	}
+	if slices.ContainsFunc(b.latest, isIncomplete) {
 		quiet += 2 * time.Second // nodes may wait for their next cycle
 	}
 	if time.Since(b.last) >= quiet {

@@ -14,8 +14,9 @@ import (
 type audience struct {
 	Conducts    []conductChange `json:"conducts,omitempty"`
 	Texts       []textChange    `json:"texts,omitempty"`
-	Byzantine   []int           `json:"byzantine,omitempty"`   // at any time
-	Subscribers []int           `json:"subscribers,omitempty"` // nil if all nodes subscribe
+	Byzantine   []int           `json:"byzantine,omitempty"`  // at any time
+	Subscribers []int           `json:"subscribers,omitzero"` // nil if all nodes subscribe
+	Topic       string          `json:"topic,omitempty"`      // of the messages; only for a running network
 }
 
 // conductChange says that a node begins or ceases to misbehave.

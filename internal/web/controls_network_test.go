@@ -10,11 +10,13 @@ import (
 
 func operateNetwork(p tab) {
 	o := p.options
-	gossipCommand(p, o, "start-network", "circular", "-n", "6", "--ports-origin", "0")
+	gossipCommand(p, o, "start-network", "circular", "-n", "6", "--ports-origin", "0",
+		"--subscribe", "blocks=5,6")
 	p.Cleanup(func() { gossipCommand(p, o, "stop-network") })
 	p.open(smallRun)
 	switchMode(p, "real network", "network")
 	switchLayoutAtRest(p)
+	sendToTopic(p)
 	sendTexts(p)
 	useCommonControls(p)
 	saveRun(p)
@@ -65,6 +67,18 @@ func sendTexts(p tab) {
 	expectPlaying(p, "tea time", 4)
 	p.click("#sent :nth-child(2)")
 	expectPlaying(p, "Hello", 2)
+}
+
+// sendToTopic sends from node 4 to a topic to which only the nodes 5 and 6 subscribe.
+func sendToTopic(p tab) {
+	clickNode(p, 0, 3)
+	p.fill("#send [name=topic]", "blocks")
+	p.click("#send button")
+	expectPlaying(p, "Hello", 4)
+	p.expect("document.querySelector('#sent button').textContent.startsWith('Hello (topic blocks), from')")
+	p.expect("(gossip.player.go(gossip.sides[0].recording.end), " +
+		"gossip.sides[0].caption.children[2].textContent === '2 of 2 subscribers (topic blocks)')")
+	p.expect("(document.querySelector('#send [name=topic]').value = '', true)")
 }
 
 func setKey(p tab) {

@@ -123,7 +123,7 @@ type load struct {
 }
 
 func (l *load) add(node wire.Traffic) {
-	l.Duplicates += node.RelaysReceived
+	l.Duplicates += node.RelaysReceived - node.OtherTopics
 	for _, messages := range node.Delays {
 		l.Deliveries += messages
 		l.Duplicates -= messages
@@ -142,6 +142,7 @@ func (f *follower) look(ctx context.Context) {
 	rec := f.network.Record()
 	f.resting, f.latency, f.running = restingNetwork(rec, nodes), rec.LongestLatency(), 0
 	f.looked = time.Now()
+	f.burst.setSubscribers(rec.Subscribers())
 	done := load{At: f.looked.UnixMilli(), SlowestMS: f.burst.takeSlowest()}
 	s := networkState{Recording: f.resting, Faults: text.OrEmpty(rec.Faults)}
 	for i, active := range s.Faults {
@@ -208,9 +209,10 @@ func (f *follower) trace(ctx context.Context) {
 			all = append(all, traced)
 		}
 	}
-	if len(all) > 0 {
+	for _, messages := range splitByTopic(all) {
 		recording := f.resting
-		recording.addTraced(all, start, f.latency)
+		recording.setTopic(messages[0].Topic, f.network.Record())
+		recording.addTraced(messages, start, f.latency)
 		f.send("recording", recording)
 	}
 }

@@ -123,7 +123,8 @@ class Network {
   send() {
     const { chosen, sides: [{ recording }] } = this.page;
     const node = recording.ids[chosen] ?? this.state.ids[this.state.states.indexOf('running')];
-    this.run('send-message', '--', node, find('send').elements[0].value || 'Hello');
+    const [text, topic] = [...find('send').elements].map(({ value }) => value);
+    this.run('send-message', ...topic.trim() ? [`--topic=${topic.trim()}`] : [], '--', node, text || 'Hello');
   }
 
   // bench sends as many messages a second as the form says, once at a time.
@@ -201,8 +202,9 @@ class Network {
     const [{ text, origin, at }, ...rest] = recording.messages;
     const more = rest.length > 0 ? ` and ${rest.length} more` : '';
     const how = at < 0 ? 'delivered late' : `from node ${nodeText(recording, origin)}`;
+    const topic = recording.topic ? ` (topic ${recording.topic})` : '';
     const button = document.createElement('button');
-    button.textContent = `${text.length > 30 ? `${text.slice(0, 29)}…` : text}${more}, ${how}`;
+    button.textContent = `${text.length > 30 ? `${text.slice(0, 29)}…` : text}${more}${topic}, ${how}`;
     button.addEventListener('click', () => this.show(recording));
     const others = [...find('sent').children].filter((other) => other.textContent !== button.textContent);
     find('sent').replaceChildren(button, ...others.slice(0, maxSent - 1));

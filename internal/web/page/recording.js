@@ -15,6 +15,7 @@ export class Recording {
   texts;
   byzantine;
   subscribers;
+  topic;
 
   constructor(data) {
     Object.assign(this, withoutNulls(data));

@@ -108,8 +108,9 @@ export class Side {
     this.view.draw(t);
     this.values.forEach((value, i) => value.classList.toggle('later', this.recording.messages[i].at > t));
     const { has, wanted, coverage } = this.now;
-    const { finals, audience } = this.recording;
-    const total = finals.length > 1 ? `${number(wanted)} deliveries` : amount(wanted, audience.noun);
+    const { finals, audience, topic } = this.recording;
+    const counted = finals.length > 1 ? `${number(wanted)} deliveries` : amount(wanted, audience.noun);
+    const total = topic ? `${counted} (topic ${topic})` : counted;
     const changed = audience.changedAt(t).filter((node) => audience.counts(node)).length;
     const forged = changed > 0 ? `, ${amount(changed, 'node')} with a changed text` : '';
     const isEmpty = this.recording.messages.length === 0;
