@@ -21,7 +21,7 @@ func (r *running) accept(t *testing.T, messages int, padding string) {
 	t.Helper()
 	r.node.do(func(d *driver) {
 		for i := range messages {
-			_, _ = d.publish(fmt.Sprint(i, padding), 1) // some protocols refuse it
+			_, _ = d.publish(wire.PostRequest{Text: fmt.Sprint(i, padding), Relays: 1}) // some protocols refuse it
 		}
 	})
 }

@@ -79,7 +79,7 @@ func TestTheLogTellsOfALostLinkAndItsRepair(t *testing.T) {
 	nw.nodes[1].node.do(func(d *driver) {
 		d.peers[0].link.abort()
 		for i := range 5 {
-			_, err := d.publish(fmt.Sprint(i), 1)
+			_, err := d.publish(wire.PostRequest{Text: fmt.Sprint(i), Relays: 1})
 			assert.NoError(t, err)
 		}
 		// Under the lock, node 1 cannot dial again: a new link would replace the old one before node 2 notices.

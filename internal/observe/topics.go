@@ -72,7 +72,8 @@ func checkSubscribers(ctx context.Context, network *cluster.Network, origin *cli
 	id, live := origin.Identity().Node, liveSubscribers(network, o.Topic)
 	if len(live) == 0 && o.Wait != nil {
 		return &problem.Error{Kind: problem.Missed,
-			Text: fmt.Sprintf("nothing was sent: no live node subscribes to topic %q, so --wait cannot succeed", o.Topic),
+			Text: fmt.Sprintf("nothing was sent: no live node subscribes to topic %q, so --wait cannot succeed",
+				o.Topic),
 			Hint: "gossip list-topics shows the subscriptions; gossip subscribe all " + o.Topic + " adds one"}
 	}
 	peers, err := origin.Peers(ctx)

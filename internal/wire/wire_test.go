@@ -178,7 +178,7 @@ func TestRecordsAreWrittenLikeTheirTypes(t *testing.T) {
 	m, path := r.Message, []int{1, 2, 3}
 	stored := StoredMessage{m.ID(), m.Text, m.Topic, int(m.Origin), 7, 9, true, 2, [][]int{path}}
 	assert.JSONEq(t, string(AppendJSON(nil, stored)), written(func(w *RecordWriter) { w.Stored(r, true) }))
-	traced := TracedMessage{m.ID(), m.Text, m.Topic, int(m.Origin), 7, []Arrival{{path, 9}}, 4}
+	traced := TracedMessage{m.ID(), m.Text, m.Topic, int(m.Origin), 7, []Arrival{{path, 9}}, 4, false}
 	assert.JSONEq(t, string(AppendJSON(nil, traced)), written(func(w *RecordWriter) { w.Traced(r) }))
 }
 
