@@ -187,11 +187,14 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 		return file, err
 	}
 	o.Links = realrun.LinkSettings(links)
+	if o.Topics, err = chooseSubscribers(o.subscribe, o.Graph, o.Spec.Seed); err != nil {
+		return file, err
+	}
 	o.OwnArgs = make(map[int][]string)
 	if given("values") {
 		err = o.passValues(protocol.Info())
 	}
-	return file, cmp.Or(err, o.passTags(), o.chooseSubscribers())
+	return file, cmp.Or(err, o.passTags())
 }
 
 // passValues gives each node its input.

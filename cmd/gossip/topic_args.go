@@ -14,6 +14,7 @@ import (
 	"gossip/internal/nodename"
 	"gossip/internal/problem"
 	"gossip/internal/text"
+	"gossip/topology"
 )
 
 // addTopicFlag declares --topic.
@@ -42,31 +43,31 @@ func (c *cli) completeTopics(_ *cobra.Command, args []string, _ string) (
 	return slices.Sorted(maps.Keys(subscribers)), cobra.ShellCompDirectiveNoFileComp
 }
 
-// chooseSubscribers reads --subscribe. Each topic has a draw of its own, which the other flags do not change.
-func (o *startNetworkOptions) chooseSubscribers() error {
-	o.Topics = make(map[int][]string)
-	names, all := nodename.FromFile(o.Graph.FileInfo()), slices.Collect(o.Graph.IDs())
-	for _, arg := range o.subscribe {
+// chooseSubscribers reads the values of start-network --subscribe, and returns the topics of each node. Each
+// topic has a draw of its own, which the other values do not change.
+func chooseSubscribers(values []string, graph *topology.Graph, seed uint64) (map[int][]string, error) {
+	topics := make(map[int][]string)
+	names, all := nodename.FromFile(graph.FileInfo()), slices.Collect(graph.IDs())
+	for _, arg := range values {
 		topic, which, hasNodes := strings.Cut(arg, "=")
 		if !hasNodes {
 			which = "all"
 		}
 		if err := gossip.CheckTopic(topic); err != nil {
-			return problem.Usagef("--subscribe %q: %v", arg, err).
+			return nil, problem.Usagef("--subscribe %q: %v", arg, err).
 				WithHint("use TOPIC or TOPIC=NODES, such as blocks=1..4, and repeat the flag for several topics")
 		}
-		seed := o.Spec.Seed ^ uint64(crc32.ChecksumIEEE([]byte(topic)))
-		ids, _, err := fault.ChooseNodes(which, names, all, seed)
+		ids, _, err := fault.ChooseNodes(which, names, all, seed^uint64(crc32.ChecksumIEEE([]byte(topic))))
 		if err != nil {
-			return problem.Wrap(problem.AsUsage(err), "--subscribe %q", arg)
+			return nil, problem.Wrap(problem.AsUsage(err), "--subscribe %q", arg)
 		}
 		for _, id := range ids {
-			if _, exists := o.Graph.Index(id); !exists {
-				return problem.Usagef("--subscribe %q: there is no node %d", arg, id).
+			if _, exists := graph.Index(id); !exists {
+				return nil, problem.Usagef("--subscribe %q: there is no node %d", arg, id).
 					WithHint("the nodes are " + text.Ranges(all))
 			}
-			o.Topics[id] = append(o.Topics[id], topic)
+			topics[id] = append(topics[id], topic)
 		}
 	}
-	return nil
+	return topics, nil
 }
