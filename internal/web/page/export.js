@@ -90,10 +90,15 @@ async function read(path) {
   return reply.text();
 }
 
-// readModules returns a module and those that it imports, as addresses that have the text in them.
-async function readModules(name) {
+// readModules returns a module and those that it imports, as addresses that have the text in them. It skips
+// those in seen, because modules may import each other.
+async function readModules(name, seen = new Set()) {
+  if (seen.has(name)) {
+    return {};
+  }
+  seen.add(name);
   const text = (await read(name)).replaceAll(" from './", " from '");
-  const imported = [...text.matchAll(/^import .* from '(.*)';$/gm)].map((match) => readModules(match[1]));
+  const imported = [...text.matchAll(/^import .* from '(.*)';$/gm)].map((match) => readModules(match[1], seen));
   const address = `data:text/javascript,${encodeURIComponent(text)}`;
   return Object.assign({ [name]: address }, ...await Promise.all(imported));
 }
