@@ -134,6 +134,8 @@ func IsForged(text string) bool {
 	return head > 0 && text[:head] == forgedWord[:head] && text[head:] == text[:len(text)-head]
 }
 
+func forgedLength(original string) int { return max(len(original)-1, 1) }
+
 // forger makes the forged messages of an Arena. Their texts are prefixes of one string, so they take no memory,
 // and Go compares two of them without reading their bytes.
 type forger struct {
@@ -152,7 +154,7 @@ func (f *forger) forge(m *Message) *Message {
 		return m
 	}
 	forged := *m
-	forged.Text = f.text[:max(len(m.Text)-1, 1)]
+	forged.Text = f.text[:forgedLength(m.Text)]
 	f.original, f.forged = m, &forged
 	return f.forged
 }

@@ -15,6 +15,7 @@ func (m *Message) beats(other *Message) bool {
 // resolveConflict handles another text for the message at position i. Whoever may have the loser gets the
 // winner.
 func (n *Node) resolveConflict(from NodeID, i int, other *Message) {
+	n.store.countArrival(i)
 	if other.beats(n.store.record(i).Message) {
 		n.store.replace(i, other)
 		n.addAction(Replace, from).Packet = n.packetFor(Repair, i)
@@ -28,6 +29,9 @@ func (n *Node) resolveConflict(from NodeID, i int, other *Message) {
 // replace gives the message at position i another text. Its arrivals stay.
 func (s *Store) replace(i int, m *Message) {
 	r := s.record(i)
+	if !r.IsReplaced {
+		r.firstHash = uint16(r.Message.textHash())
+	}
 	keys := s.sortedKeys()
 	s.charge(i, m.size()-r.Message.size())
 	s.more.countTopic(r.Message.Topic, -1)
@@ -37,6 +41,13 @@ func (s *Store) replace(i int, m *Message) {
 	at := keys.rank(m.Key)
 	keys[at].textHash = m.textHash()
 	keys.sumFrom(at)
+}
+
+// WasForgedFrom reports whether a forged text has replaced this one. Of the other texts with the same length, it
+// mistakes one in 65,536.
+func (r *Record) WasForgedFrom(text string) bool {
+	return r.IsReplaced && len(r.Message.Text) == forgedLength(text) && IsForged(r.Message.Text) &&
+		r.firstHash == uint16((&Message{Text: text}).textHash())
 }
 
 // ErrConflict is the error of Node.Unverified for a message whose key the node has with another text.

@@ -21,6 +21,7 @@ type Record struct {
 	WithoutPath uint32 // number of further arrivals, whose paths are not kept
 	Relays      uint8  // relay limit
 	IsReplaced  bool   // the text has replaced the one that was delivered, see Replace
+	firstHash   uint16 // of the text that was delivered, if IsReplaced
 	bytes       int64  // see Store.Bytes
 }
 

@@ -106,22 +106,23 @@ func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) 
 	return nil
 }
 
-// records returns the latest messages; with a text or a time (Unix ns), only those that have it. With
-// both, a forged text stands for any other.
+// records returns the latest messages; with a text or a time (Unix ns), only those that have it. A
+// forged text stands for the one that it has replaced, and with a time for any other.
 func (n *Node) records(text string, ns int64) []gossip.Record {
 	var found []gossip.Record
 	wantsForged := gossip.IsForged(text)
-	matches := func(m *gossip.Message) bool {
+	matches := func(r *gossip.Record) bool {
+		m := r.Message
 		if ns != 0 {
 			return m.Time == ns && (m.Text == text || wantsForged || gossip.IsForged(m.Text))
 		}
-		return text == "" || m.Text == text
+		return text == "" || m.Text == text || r.WasForgedFrom(text)
 	}
 	n.do(func(d *driver) {
 		store := d.core.Store()
 		for i := store.End() - 1; i >= store.Start() && len(found) < wire.MaxTraced; i-- {
 			r := store.At(i)
-			if store.Has(i) && matches(r.Message) {
+			if store.Has(i) && matches(&r) {
 				found = append(found, r)
 			}
 		}

@@ -33,6 +33,19 @@ func isSameMessage(a, b wire.TracedMessage) bool {
 	return a.ID == b.ID || a.Origin == b.Origin && a.TimeNS == b.TimeNS && (isForged(a) || isForged(b))
 }
 
+// withOriginalText gives a forged message the ID or the text by which it was found. No node may have that any more.
+func withOriginalText(m wire.TracedMessage, asked string) wire.TracedMessage {
+	if asked == "" || !isForged(m) {
+		return m
+	}
+	original := gossip.Message{Key: gossip.Key{Time: m.TimeNS}, Text: asked}
+	if text, ns, err := gossip.ParseID(asked); err == nil && ns == m.TimeNS {
+		original.Text = text
+	}
+	m.ID, m.Text = original.ID(), original.Text
+	return m
+}
+
 // lacks reports whether a node has replied without a message.
 func lacks(r reply[[]wire.TracedMessage], meant wire.TracedMessage) bool {
 	return r.err == nil &&

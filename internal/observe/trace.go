@@ -13,8 +13,6 @@ import (
 
 	"gossip/internal/client"
 	"gossip/internal/cluster"
-	"gossip/internal/cluster/record"
-	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/nodename"
 	"gossip/internal/parallel"
@@ -74,10 +72,6 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 	}
 	t, err := newTraced(message, replies, dead, network.Clocks(ctx))
 	rec := network.Record()
-	if problem.KindOf(err) == problem.NoSuchNode && len(rec.HitUnlike(record.Network{}, fault.Corrupt)) > 0 {
-		err = problem.WithHint(err, "a corrupt fault may have changed its text everywhere; "+
-			"give its ID, or no argument for the latest message")
-	}
 	if err == nil {
 		t.markSubscribers(rec)
 		t.CountHonest(rec.Byzantine())
@@ -247,10 +241,7 @@ func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.Tr
 	}
 	switch {
 	case len(found) == 1:
-		if original, ns, err := gossip.ParseID(message); err == nil && ns == found[0].TimeNS && isForged(found[0]) {
-			found[0].ID, found[0].Text = message, original // no node has this text any more
-		}
-		return found[0], nil
+		return withOriginalText(found[0], message), nil
 	case len(found) > 1 && message == "":
 		byTime := func(a, b wire.TracedMessage) int { return cmp.Compare(a.TimeNS, b.TimeNS) }
 		return slices.MaxFunc(found, byTime), nil

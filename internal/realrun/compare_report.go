@@ -132,6 +132,12 @@ func (r Compared) WriteText(p text.Page) error {
 	if r.Loss > 0 {
 		head.Row("loss", new(flags.Fraction(r.Loss)).String())
 	}
+	if r.Byzantine != nil {
+		head.Row("Byzantine", text.Nodes(r.Byzantine)+", not counted")
+	}
+	if r.Subscribers != nil {
+		head.Row("subscribers", text.Nodes(r.Subscribers))
+	}
 	head.Write(p)
 	p.Printf("\n")
 	var t text.Table

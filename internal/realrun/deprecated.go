@@ -131,7 +131,8 @@ func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error)
 		for k := range m.Living {
 			m.Living[k].ID = k + 1
 		}
-		o.messages[i].Summary = observe.Summarize(cfg.Messages[i].Origin, m.Living)
+		o.messages[i].Origin = cfg.Messages[i].Origin
+		o.messages[i].CountHonest(cfg.Uncounted())
 	}
 	return o, err
 }
@@ -156,7 +157,8 @@ func (r *Compared) checkCounts(real, simulated outcome) []countCheck {
 	}
 	checks := []countCheck{checkCount("messages accepted", len(real.messages), len(simulated.messages))}
 	info, _ := catalog.LookupProtocol(r.Protocol) // the comparison has run it
-	if info.Goal == gossip.Reliable && r.Loss == 0 && isDeterministic("coverage") {
+	allForward := r.Byzantine == nil && r.Subscribers == nil
+	if info.Goal == gossip.Reliable && r.Loss == 0 && allForward && isDeterministic("coverage") {
 		checks = append(checks, checkDeliveries(r.NumNodes, real, simulated))
 	}
 	if !isDeterministic("payload_messages") {

@@ -42,9 +42,10 @@ type tally struct {
 	logChanged  []bool           // whether each delivery had a changed text; empty unless countsChanged
 	logStart    map[uint32]int32 // length of the log when a node ended, by node
 
-	lastMessage      *gossip.Message // of the last payload packet
-	lastMessageBytes int             // size of a relay of lastMessage, without the path
-	skipBytes        bool            // do not compute the size of aggregation packets
+	lastMessage      *gossip.Message  // of the last payload packet
+	lastMessageBytes int              // size of a relay of lastMessage, without the path
+	longSizes        map[longText]int // the same for all long texts
+	skipBytes        bool             // do not compute the size of aggregation packets
 	massInFlight     float64
 	lostMass         float64 // lost mass, minus what duplicates and restarted nodes added
 }
@@ -68,7 +69,7 @@ func (t *tally) prepare(s *simulation) {
 		messages: resized(t.messages, len(s.cfg.Messages)), indexes: map[gossip.Key]int32{}, accepting: -1,
 		log: t.log[:0], logMessages: t.logMessages[:0], logStart: map[uint32]int32{},
 		skipBytes: s.n >= skipBytesFrom, warmingUp: s.cfg.Warmup > 0,
-		countsChanged: s.cfg.MeasuresChangedTexts(),
+		countsChanged: s.cfg.MeasuresChangedTexts(), longSizes: map[longText]int{},
 	}
 	clear(t.load)
 	clear(t.messages)
@@ -124,13 +125,33 @@ func (t *tally) size(p *gossip.Packet) int {
 	}
 	path := p.Path.Digits() + 2*(p.Path.Len()-1)
 	if p.Message != t.lastMessage {
-		relay := gossip.Packet{Kind: gossip.Relay, Relays: p.Relays, Message: p.Message, Path: p.Path}
-		t.lastMessage, t.lastMessageBytes = p.Message, wire.Size(relay)-path
+		t.lastMessage, t.lastMessageBytes = p.Message, t.relaySize(p, path)
 	}
 	if p.Kind == gossip.Repair {
 		path += len(gossip.Repair.Verb) - len(gossip.Relay.Verb)
 	}
 	return t.lastMessageBytes + path
+}
+
+// longText identifies a text that takes long to measure. A changed one has another length.
+type longText struct {
+	key    gossip.Key
+	length int
+}
+
+const minLongText = 1 << 10
+
+// relaySize returns the size of a relay with the message of p, without the bytes of its path.
+func (t *tally) relaySize(p *gossip.Packet, path int) int {
+	relay := gossip.Packet{Kind: gossip.Relay, Relays: p.Relays, Message: p.Message, Path: p.Path}
+	text := longText{p.Message.Key, len(p.Message.Text)}
+	if text.length < minLongText {
+		return wire.Size(relay) - path
+	}
+	if t.longSizes[text] == 0 {
+		t.longSizes[text] = wire.Size(relay) - path
+	}
+	return t.longSizes[text]
 }
 
 // addInFlight counts copies of p that leave (1) or arrive (-1).
