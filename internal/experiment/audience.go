@@ -76,3 +76,17 @@ func (l Load) drawSubscribers(n int, seed uint64) []int {
 	}
 	return slices.Sorted(slices.Values(ids[:count]))
 }
+
+// countedNodes names the nodes that the metrics count, or returns "" if they count all.
+func (d *Design) countedNodes() string {
+	hasTopic := d.anyPoint(func(p designPoint) bool { return p.Setup.Load.Subscribers > 0 })
+	switch hasByzantine := slices.ContainsFunc(d.Points[0].Setup.Faults, fault.Fault.IsByzantine); {
+	case hasByzantine && hasTopic:
+		return "honest subscribers"
+	case hasByzantine:
+		return "honest nodes"
+	case hasTopic:
+		return "subscribers"
+	}
+	return ""
+}

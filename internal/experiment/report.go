@@ -130,6 +130,9 @@ func (r *Report) head() *text.Table {
 	for _, f := range r.design.faults() {
 		t.Row("fault", f)
 	}
+	if counted := r.design.countedNodes(); counted != "" {
+		t.Row("counted", "only the "+counted)
+	}
 	runs := text.Amount(r.design.Runs, "run")
 	if len(r.design.Points) > 1 {
 		runs += " per point"

@@ -13,6 +13,8 @@
 // Kinds lists the grammar of each kind of fault, and Help explains it. A Template is a fault with lists or
 // ranges in place of numbers; package experiment reads their values, and makes one Fault for each point.
 //
+// The faults drop and corrupt make nodes Byzantine, see gossip.Conduct. Timeline.Byzantine lists these nodes.
+//
 // # A new kind
 //
 // Add a row to Kinds, and in the same file the function that returns its changes. The parser, String and the

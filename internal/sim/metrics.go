@@ -79,7 +79,8 @@ const (
 
 var metrics = [...]Metric{
 	{"coverage", "fraction", "coverage", common, spreading,
-		"fraction of the live nodes that have the message at the end of the run"},
+		"fraction of the live nodes that have the message at the end of the run; like the times, hops and " +
+			"duplicates, it leaves out Byzantine nodes and those that do not subscribe"},
 	{"residue", "fraction", "residue", demers, spreading,
 		"fraction of the live nodes that do not have the message at the end of the run: 1 - coverage " +
 			"(s in Demers et al.)"},

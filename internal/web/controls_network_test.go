@@ -109,6 +109,10 @@ func breakAndHeal(p tab) {
 	p.expect("%s.textContent.startsWith('resume')", element(nodeButton("u")))
 	p.click(nodeButton("u"))
 	p.expect("!%s.includes('pause 2') && nodes.textContent === 'nodes: 6 running'", inForce)
+	p.click(nodeButton("o"))
+	p.expect("gossip.sides[0].recording.audience.conductOf(1, 0) === 'corrupt'")
+	p.click(nodeButton("d"))
+	p.expect("gossip.sides[0].recording.audience.conductOf(1, 0) === 'drop'")
 	p.click("#heal")
 	p.expect("%s === ''", inForce)
 }

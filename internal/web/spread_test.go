@@ -44,6 +44,8 @@ func showTheSimulatorsMetrics(p tab) {
 		"topology=random 3&num-nodes=20&protocol=flood&fault=crash 2..9 at 30ms for 1s",
 		"topology=random 3&num-nodes=20&protocol=rumor&fault=partition 1..10 at 0s",
 		"topology=full&num-nodes=20&protocol=flood&until=25ms",
+		"topology=random 3&num-nodes=20&protocol=dedup&fault=drop 30%25&fault=crash 2..5 at 1s",
+		"topology=random 4&num-nodes=20&protocol=dedup&fault=corrupt 2 nodes&subscribers=0.8",
 	} {
 		query += "&seed=3"
 		report, err := designOf(p, query).Run(p.Context(), nil)
