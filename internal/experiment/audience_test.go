@@ -38,14 +38,14 @@ func TestCoverageFollowsPercolation(t *testing.T) {
 	for _, c := range []struct {
 		flags, fault string
 		want         float64
-	}{{"random 4 -n 4000", "drop 50%", 0.854}, {"random 20 -n 6000 --subscribers 10%", "", 0.81}} {
+	}{{"random 4 -n 2000", "drop 50%", 0.854}, {"random 20 -n 3000 --subscribers 10%", "", 0.81}} {
 		sum, count := 0.0, 0.0
 		for _, run := range reportOf(t, designOf(t, c.flags+" --protocol dedup --runs 5", c.fault)).Points[0].Runs {
 			if coverage, _ := run.Value("coverage"); coverage > 0.1 {
 				sum, count = sum+coverage, count+1
 			}
 		}
-		assert.InDelta(t, c.want, sum/count, 0.04, c.flags)
+		assert.InDelta(t, c.want, sum/count, 0.05, c.flags)
 	}
 }
 

@@ -166,7 +166,8 @@ const patientCycles = 64
 // pass on, so a BestEffort protocol would never lose interest in them.
 func (n *Node) mayStillSpread() bool {
 	conduct := n.Conduct()
-	if conduct == Honest || n.Protocol().info.Goal != BestEffort {
+	passesAllOn := conduct == Honest || conduct == Corrupts && n.arena.cfg.Signer == nil
+	if passesAllOn || n.Protocol().info.Goal != BestEffort {
 		return true
 	}
 	interval, hasCycles := n.Protocol().Interval()

@@ -129,10 +129,10 @@ func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error)
 	o.Result, err = sim.NewWorker().Run(ctx, cfg)
 	for i, m := range o.messages {
 		for k := range m.Living {
-			m.Living[k].ID = k + 1
+			m.Living[k].ID, m.Living[k].IsOutsider = k+1, !cfg.Subscribes(k+1)
 		}
 		o.messages[i].Origin = cfg.Messages[i].Origin
-		o.messages[i].CountHonest(cfg.Uncounted())
+		o.messages[i].CountHonest(cfg.Byzantine())
 	}
 	return o, err
 }

@@ -65,6 +65,17 @@ func newProcesses(cfg sim.Config, o NodeOptions) *processes {
 	return p
 }
 
+// subscriptions returns the topics of each node that has any.
+func (p *processes) subscriptions() map[int][]string {
+	topics := make(map[int][]string)
+	for id := range p.Graph.IDs() {
+		if p.Topic != "" && p.Subscribes(id) {
+			topics[id] = []string{p.Topic}
+		}
+	}
+	return topics
+}
+
 // LinkSettings returns the network model of a simulation as the settings of real links.
 func LinkSettings(n sim.Network) []record.Fault {
 	return []record.Fault{record.Latency(n.Latency), record.LatencyBetween(n.Between),

@@ -73,6 +73,7 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 		Network: "run", Graph: p.Graph, Spec: p.spec, EndWithParent: true, Open: p.options.Open,
 		Protocol: p.Protocol.Info().Name, Params: param.ByName(p.Protocol.Settings()),
 		Links: LinkSettings(p.Network), Membership: p.Protocol.Membership().Name,
+		Topics:   p.subscriptions(),
 		NodeArgs: []string{"--no-spares"}, // after a fault, a spare would spread what the protocol has not sent
 	})
 	if err != nil {
@@ -281,7 +282,7 @@ func (p *processes) publish(ctx context.Context, index int) (wire.PostReply, err
 			return wire.PostReply{}, err
 		}
 		defer c.Close()
-		return c.Publish(ctx, cmp.Or(m.Text, "m"+strconv.Itoa(index+1)), max(int(m.Relays), 1))
+		return c.PublishTo(ctx, p.Topic, cmp.Or(m.Text, "m"+strconv.Itoa(index+1)), max(int(m.Relays), 1))
 	})
 	if err != nil {
 		return wire.PostReply{}, fmt.Errorf("submit message %d: %w", index+1, err)

@@ -71,7 +71,7 @@ func (p *processes) traceOfLost(accepted wire.PostReply) (observe.Traced, error)
 	var live []observe.Node
 	for _, node := range p.nodes {
 		if p.running.Alive(node.ID) {
-			live = append(live, observe.Node{ID: node.ID})
+			live = append(live, observe.Node{ID: node.ID, IsOutsider: !p.Subscribes(node.ID)})
 		}
 	}
 	return observe.Traced{ID: accepted.ID, Text: text, AcceptedNS: acceptedNS, Living: live,

@@ -55,7 +55,8 @@ func (c Config) Byzantine() []int { return c.faultsInTime().Byzantine() }
 
 // Audience returns the nodes that the metrics of messages count, ascending: the honest subscribers.
 func (c Config) Audience() (ids []int) {
-	for i, isLeftOut := range membersOf(c.Uncounted(), c.Graph.Len()) {
+	n := c.Graph.Len()
+	for i, isLeftOut := range membersOf(uncounted(n, c.Byzantine(), c.Subscribers), n) {
 		if !isLeftOut {
 			ids = append(ids, i+1)
 		}
@@ -63,9 +64,13 @@ func (c Config) Audience() (ids []int) {
 	return ids
 }
 
-// Uncounted returns the nodes that are not in the Audience, ascending.
-func (c Config) Uncounted() []int { return uncounted(c.Graph.Len(), c.Byzantine(), c.Subscribers) }
+// Subscribes reports whether a node takes the messages of the run.
+func (c Config) Subscribes(id int) bool {
+	_, isListed := slices.BinarySearch(c.Subscribers, id)
+	return isListed || c.Subscribers == nil
+}
 
+// uncounted returns those of n nodes that are not in the Audience, ascending.
 func uncounted(n int, byzantine, subscribers []int) (ids []int) {
 	if subscribers == nil {
 		return slices.Compact(slices.Sorted(slices.Values(byzantine)))

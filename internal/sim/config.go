@@ -3,7 +3,6 @@ package sim
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"gossip/internal/fault"
@@ -198,7 +197,7 @@ func (c Config) validateTopic() error {
 		}
 	}
 	for i, m := range c.Messages {
-		if _, subscribes := slices.BinarySearch(c.Subscribers, m.Origin); !subscribes && c.Subscribers != nil {
+		if !c.Subscribes(m.Origin) {
 			return fmt.Errorf("message %d originates at node %d, which does not subscribe", i+1, m.Origin)
 		}
 	}

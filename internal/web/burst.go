@@ -62,7 +62,8 @@ func (b *burst) add(events []observe.Event) error {
 func isSameMessage(a, b string) bool {
 	textA, timeA, errA := gossip.ParseID(a)
 	textB, timeB, errB := gossip.ParseID(b)
-	return a == b || errA == nil && errB == nil && timeA == timeB && (gossip.IsForged(textA) || gossip.IsForged(textB))
+	isForged := gossip.IsForged(textA) || gossip.IsForged(textB)
+	return a == b || errA == nil && errB == nil && timeA == timeB && isForged
 }
 
 func (b *burst) setSubscribers(byTopic map[string][]int) {

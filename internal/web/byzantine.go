@@ -60,9 +60,9 @@ func (a *audience) addConducts(line fault.Timeline, n int, start time.Duration) 
 		if !c.IsByzantine() && c.Kind != fault.ConductEnd {
 			continue
 		}
-		conducts := line[:i+1].Conducts(n)
+		conducts, at := line[:i+1].Conducts(n), max(c.At-start, 0).Microseconds()
 		for _, id := range c.Nodes {
-			a.Conducts = append(a.Conducts, conductChange{id - 1, max(c.At-start, 0).Microseconds(), conducts[id-1]})
+			a.Conducts = append(a.Conducts, conductChange{id - 1, at, conducts[id-1]})
 		}
 	}
 }

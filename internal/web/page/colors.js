@@ -19,7 +19,7 @@ const colors = { // dark and light
   drop: ['#ff4d6d', '#d6002f'],
   corrupt: ['#ff5cf0', '#b000a8'],
   changed: ['#ff5cf0', '#b000a8'],
-  outsider: ['#151c26', '#f0f3f6'],
+  outsider: ['#4a586b', '#b4bdc9'],
   suspect: ['#ff8ad8', '#c0268f'],
   dead: ['#b8553f', '#c2410c'],
   ramp: [
