@@ -79,9 +79,9 @@ func newFaultCommand(c *cli) *cobra.Command {
 		Short: "Inject a fault into the running network",
 		Long: `
 Inject a fault into the running network: crash, restart or pause nodes, make them drop or corrupt messages, or
-disrupt links. FAULT has the same syntax as in gossip simulate, with times measured from now; gossip help faults lists all kinds. The command
-prints each fault as it is injected or cleared, with the nodes it affects and the name that gossip heal
-accepts.
+disrupt links. FAULT has the same syntax as in gossip simulate, with times measured from now; gossip help
+faults lists all kinds. The command prints each fault as it is injected or cleared, with the nodes it affects
+and the name that gossip heal accepts.
 
 If the fault starts now and has no end time, the command returns at once and the fault stays active until
 you run gossip heal. For any other fault, and for churn (nodes that crash and restart repeatedly), the command

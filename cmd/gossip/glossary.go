@@ -17,7 +17,8 @@ func glossary() []definition {
 	return []definition{
 		{"ancestor", "the Python program gossip-network-example, whose commands, output and line protocol gossip keeps"},
 		{"anti-entropy", "periodic reconciliation with a random peer"},
-		{"Byzantine", "a node that drops or corrupts the messages of others because of a fault; all others are honest"},
+		{"Byzantine", "a node that drops or corrupts the messages of others because of a fault; " +
+			"all others are honest"},
 		{"churn", "nodes crash and restart continually"},
 		{"contacts", "the seed nodes: the members that a node knows when it starts"},
 		{"control packet", "a packet that carries no message"},

@@ -165,7 +165,8 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 }
 
 // firstArrival returns when the first of the nodes that have replied got a message, in Unix ns.
-func firstArrival(meant wire.TracedMessage, replies []reply[[]wire.TracedMessage], clocks *cluster.Clocks) (first int64) {
+func firstArrival(meant wire.TracedMessage, replies []reply[[]wire.TracedMessage],
+	clocks *cluster.Clocks) (first int64) {
 	for _, r := range replies {
 		for _, m := range r.value {
 			if isSameMessage(m, meant) && len(m.Arrivals) > 0 {

@@ -64,7 +64,8 @@ func TestEveryProtocolHasByzantineFaults(t *testing.T) {
 				cfg := onALine(t, info.Name, strings.Split(faults, ";")...)
 				cfg.ThroughWire, cfg.Messages = false, nil
 				for i := range 5 {
-					cfg.Messages = append(cfg.Messages, Message{Origin: 1, Text: strings.Repeat(fmt.Sprint(i), 100<<10)})
+					text := strings.Repeat(fmt.Sprint(i), 100<<10)
+					cfg.Messages = append(cfg.Messages, Message{Origin: 1, Text: text})
 				}
 				r := run(t, cfg)
 				assert.NotEqual(t, Expired, r.End, faults)
