@@ -95,7 +95,7 @@ function listChangedTexts(changes, recording) {
  * paintAudience puts a square around the nodes that drop, a diamond around those that corrupt, and a dot at
  * those that hold a changed text. Nodes that do not subscribe are dimmed.
  * @param {Context} c
- * @param {import('./view.js').View} view
+ * @param {import('./view.js').View & {recording: import('./recording.js').Recording}} view
  * @returns {void}
  */
 export function paintAudience(c, view) {
