@@ -74,6 +74,7 @@ killed at the end to compare failure detection times.
 	fs.VarP(flags.Int(&opts.nodes, 16, 1, maxComparedNodes), "num-nodes", "n", "number of nodes")
 	opts.topology.addTo(cmd)
 	opts.protocol.AddFlags(fs)
+	fs.BoolVar(&opts.Signed, "signed", false, nodecmd.SignedUsage)
 	fs.Var(flags.Int(&opts.Messages, 5, 0, 1000), "messages",
 		"number of messages to publish: the first from node 1, the second from node 2, and so on; "+
 			"0 compares a membership alone")
@@ -95,6 +96,9 @@ killed at the end to compare failure detection times.
 // parse reads the arguments and checks the flags. given reports whether a flag was set.
 func (o *compareOptions) parse(args []string, given func(flag string) bool) (err error) {
 	if o.Protocol, err = o.protocol.Parse(); err != nil {
+		return err
+	}
+	if err := nodecmd.CheckSigned(o.Protocol, o.Signed); err != nil {
 		return err
 	}
 	if info := o.Protocol.Info(); info.Aggregates() && given("messages") {

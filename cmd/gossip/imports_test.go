@@ -67,7 +67,7 @@ func arrows() [][2]string {
 		{"node", "peercred journal keytls param crdt gossip sample catalog fault netmodel/uplink wire sys " +
 			"rate"},
 		{"maelstrom", "textfile crdt gossip wire"},
-		{"sim", "textfile spread crdt gossip topology nodename catalog fault netmodel netmodel/uplink " +
+		{"sim", "textfile spread crdt gossip signing topology nodename catalog fault netmodel netmodel/uplink " +
 			"wire"},
 		{"judge/program", "problem poll proc text sys"},
 		{"judge/judgetest", "judge/program"},
@@ -81,16 +81,16 @@ func arrows() [][2]string {
 		{"cluster/record", "problem gossip topology text nodename flags catalog fault netmodel wire"},
 		{"cluster/statedir", "problem journal poll parallel proc keytls text nodename wire client " +
 			"cluster/record sys"},
-		{"cluster/handover", "problem poll proc wire cluster/record cluster/statedir"},
+		{"cluster/handover", "problem poll proc gossip signing wire cluster/record cluster/statedir"},
 		{"cluster/host", "problem version peercred journal poll parallel proc keytls text catalog fault " +
 			"wire client cluster/record cluster/statedir cluster/handover sys"},
 		{"cluster/slice", "problem poll parallel proc keytls text cluster/record cluster/statedir " +
 			"cluster/host sys rate"},
 		{"nomad", "problem text wire cluster/record cluster/statedir hashicorp"},
-		{"cluster", "problem poll parallel proc keytls gossip topology text fault wire client " +
+		{"cluster", "problem poll parallel proc keytls gossip signing topology text fault wire client " +
 			"cluster/record cluster/statedir cluster/host cluster/slice nomad sync sys"},
-		{"nodecmd", "problem version keytls gossip topology text flags catalog wire node cluster/record " +
-			"cluster/handover pflag"},
+		{"nodecmd", "problem version keytls gossip signing topology text flags catalog wire node " +
+			"cluster/record cluster/handover pflag"},
 		{"exporter", "problem wire cluster prometheus"},
 		{"experiment", "problem textfile param crdt gossip topology text nodename flags catalog fault " +
 			"netmodel render sim gonum sync sys pflag toml"},

@@ -24,6 +24,7 @@ type listNodesResult struct {
 	Protocol   string            `json:"protocol"`
 	Membership string            `json:"membership"`
 	Params     map[string]string `json:"params"` // all parameters of the protocol
+	Signed     bool              `json:"signed,omitempty"`
 	Nodes      []nodeResult      `json:"nodes"`
 	Opinions   observe.Opinions  `json:"opinions,omitempty"`
 	faultsResult
@@ -61,7 +62,7 @@ node had no room to store a message; see start-network --store-limit. "(state fu
 shared state. "(drop)" or "(corrupt)" after the state marks a Byzantine node; see gossip help faults.
 
 Below the table, the command lists any members that nodes consider suspect, dead or left, the active faults,
-and any requests that nodes refused because they could not identify the caller as their owner.
+the messages that nodes rejected for lack of a valid signature, and any requests that nodes refused because they could not identify the caller as their owner.
 
 ` + exitStatus(exitNotRunning),
 		Example: "  gossip list-nodes\n  gossip ps -N demo -o json",
@@ -80,6 +81,7 @@ and any requests that nodes refused because they could not identify the caller a
 				faultsResult: newFaultsResult(rec, rec.Faults...)}
 			r.Protocol, r.Params = rec.Settings()
 			r.Membership = cmp.Or(rec.Membership, catalog.Static)
+			r.Signed = rec.IsSigned()
 			r.Opinions = observe.OpinionsOf(nodes)
 			for _, n := range nodes {
 				node := nodeResult{NodeInfo: n, Conduct: rec.Conduct(n.ID), UptimeMS: n.Uptime.Milliseconds()}
@@ -147,8 +149,25 @@ func (r listNodesResult) WriteText(p text.Page) error {
 		p.Printf("\nActive faults:\n")
 		err = errors.Join(err, activeFaultsResult(r.faultsResult).WriteText(p))
 	}
+	r.writeRejected(p)
 	r.writeRefusals(p)
 	return err
+}
+
+// writeRejected reports the copies that the nodes of a signed network have rejected.
+func (r listNodesResult) writeRejected(p text.Page) {
+	var total int64
+	var nodes []int
+	for _, n := range r.Nodes {
+		if n.Rejected > 0 {
+			total, nodes = total+n.Rejected, append(nodes, n.ID)
+		}
+	}
+	if total > 0 {
+		p.Printf("\n")
+		p.Paragraph(fmt.Sprintf("Rejected by %s: %s without a valid signature", text.Nodes(nodes),
+			text.Count(int(total), "message")))
+	}
 }
 
 // writeRefusals reports what nodes have refused for lack of identity. A client that does not read replies

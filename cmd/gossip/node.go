@@ -31,6 +31,9 @@ as soon as one node reuses an address of the other group.
 Each node needs its own ID. If two live nodes have the same one, the one that started later exits with an
 error that names both addresses. A node that has ended may restart on another address.
 
+With --signed, the node signs its messages and rejects all copies without a valid signature. All nodes of the
+network need the flag; gossip create-keys makes their keys.
+
 By default the node accepts connections only from the user who runs it and from root. On a non-loopback
 address, it accepts callers that authenticate with the key in --key-file, over TLS, and does not use UDP.
 With --open, it accepts any caller. GOSSIP_OPEN=1 has the same effect, but only on a loopback address.

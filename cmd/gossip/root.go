@@ -76,6 +76,7 @@ func allCommands() []commandGroup {
 		}},
 		{"program", "Other Commands:", []command{
 			{"node", newNodeCommand},
+			{"create-keys", newCreateKeysCommand},
 			{"slice", newSliceCommand},
 			{"maelstrom", newMaelstromCommand},
 			{"version", newVersionCommand},

@@ -89,7 +89,7 @@ func scenarioFlagGroups() []flagGroup {
 	return []flagGroup{
 		{"Topology Flags:", ""},
 		graphFileFlagGroup(),
-		{"Protocol Flags:", "protocol param membership settle"},
+		{"Protocol Flags:", "protocol param membership signed settle"},
 		{"Workload Flags:", "messages warmup from rate size relays write values error"},
 		{"Network Flags:", "latency latency-between latency-matrix rtt-matrix latency-unit latency-jitter " +
 			"latency-per processing-delay upload bandwidth loss duplicate datagrams fault synchronous " +

@@ -100,6 +100,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	plot.NoOptDefVal = plotDefault
 	opts.topology.addTo(cmd)
 	opts.protocol.AddFlags(fs)
+	fs.BoolVar(&opts.Signed, "signed", false, nodecmd.SignedUsage+"; the shared state is not signed")
 	opts.links.addWithTables(fs, &opts.topology)
 	fs.Var(flags.Int(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
 		"base `port`: node N listens on this port plus N; 0 picks free ports")
@@ -128,7 +129,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	groupFlags(cmd,
 		flagGroup{"Topology Flags:", ""},
 		graphFileFlagGroup(),
-		flagGroup{"Protocol Flags:", "protocol param membership subscribe tag values"},
+		flagGroup{"Protocol Flags:", "protocol param membership signed subscribe tag values"},
 		flagGroup{"Network Flags:", "latency latency-between latency-matrix rtt-matrix latency-unit latency-jitter " +
 			"processing-delay upload loss ports-origin host open"},
 		flagGroup{"Storage Flags:", "durable resume store-limit retain grace"},
@@ -147,7 +148,7 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 	if err != nil {
 		return file, err
 	}
-	if err := o.plot.checkArgs(args); err != nil {
+	if err := cmp.Or(nodecmd.CheckSigned(protocol, o.Signed), o.plot.checkArgs(args)); err != nil {
 		return file, err
 	}
 	if net.ParseIP(o.Host) == nil && o.Host != "localhost" {

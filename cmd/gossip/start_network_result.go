@@ -24,6 +24,7 @@ type startNetworkResult struct {
 		Params map[string]string `json:"params"` // all parameters
 	} `json:"protocol"`
 	Membership string              `json:"membership"`
+	Signed     bool                `json:"signed,omitempty"`
 	Nodes      []startedNodeResult `json:"nodes"`
 	ReadyMS    int64               `json:"ready_ms"`
 	FileIDs    []int               `json:"file_ids,omitempty"` // see topology.Graph.FileIDs
@@ -58,6 +59,7 @@ func printStarted(c *cli, rec record.Network, r startNetworkResult) error {
 			rec.Membership)
 	}
 	r.Protocol.Name, r.Protocol.Params = rec.Settings()
+	r.Signed = rec.IsSigned()
 	var nodes []cluster.NewPeers
 	for _, node := range rec.Nodes {
 		peers := rec.PeerIDs(node.ID)

@@ -20,8 +20,9 @@ import (
 type launch struct {
 	next     *record.Network // the next record of the network; it gets the addresses and the processes
 	hosts    []host.Launch
-	total    int           // nodes
-	journals map[int]int64 // the sizes of the journals in bytes, by node
+	keys     []*host.SigningKeys // for each of the hosts
+	total    int                 // nodes
+	journals map[int]int64       // the sizes of the journals in bytes, by node
 }
 
 // bind begins a launch of some nodes of next. It binds all their ports or none.
@@ -30,17 +31,22 @@ func (n *Network) bind(ctx context.Context, next *record.Network, ids []int) (*l
 	type result struct {
 		launch host.Launch
 		host.Bound
-		err error
+		keys *host.SigningKeys
+		err  error
 	}
-	var err error
+	keys, err := n.readKeySource(next)
+	if err != nil {
+		return nil, err
+	}
 	for _, r := range parallel.Each(n.shares(next, ids), func(sh share) (r result) {
 		r.launch, r.Bound, r.err = sh.host.Bind(ctx, next, record.IDsOf(sh.nodes))
+		r.keys = keys.keysFor(sh.nodes)
 		return r
 	}) {
 		if err = cmp.Or(err, r.err); r.err != nil {
 			continue
 		}
-		l.hosts = append(l.hosts, r.launch)
+		l.hosts, l.keys = append(l.hosts, r.launch), append(l.keys, r.keys)
 		maps.Copy(l.journals, r.Journals)
 		for id, addr := range r.Addrs {
 			if at, found := next.Position(id); found {
@@ -60,9 +66,10 @@ func (l *launch) spawn(ctx context.Context, o host.SpawnOptions, progress func(r
 	var mu sync.Mutex                            // guards the following
 	var spawned []record.Node
 	ready := 0
-	for _, h := range l.hosts {
+	for i, h := range l.hosts {
 		hosts.Go(func() error {
-			counted := 0
+			o, counted := o, 0
+			o.Keys = l.keys[i]
 			nodes, err := h.Spawn(spawning, l.next, o, func(here int) {
 				mu.Lock()
 				defer mu.Unlock()
@@ -119,6 +126,9 @@ func (l *launch) readingTime() time.Duration {
 	var size int64
 	for _, bytes := range l.journals {
 		size += bytes
+	}
+	if l.next.IsSigned() {
+		size *= 5 // a node verifies each message that it reads
 	}
 	return time.Duration(size>>20) * 400 * time.Millisecond
 }

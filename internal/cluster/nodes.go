@@ -40,6 +40,7 @@ type NodeInfo struct {
 	PSSBytes int64        `json:"pss_bytes"` // proportional share of the memory; 0 where unknown
 	Traffic  wire.Traffic `json:"traffic"`
 	Refused  wire.Refused `json:"refused"`
+	Rejected int64        `json:"rejected,omitempty"` // see wire.Counts
 
 	StateFull bool `json:"state_full,omitempty"` // see wire.Status
 
@@ -117,6 +118,9 @@ func (n *Network) snapshot(ctx context.Context, node record.Node) NodeInfo {
 	}
 	info.Messages, info.Unread, info.Traffic = info.Status.Messages, info.Status.Unread, info.Status.Traffic
 	info.Full, info.Members, info.Refused = info.Status.Full, info.Status.Members, info.Status.Refused
+	if counts := info.Status.Counts; counts != nil {
+		info.Rejected = counts.Rejected
+	}
 	info.StateFull, info.Counts = info.Status.StateFull, info.Status.Counts
 	info.Topics = info.Status.Topics
 	info.Uptime = max(0, time.Since(time.Unix(0, info.Status.StartedNS))) // the clocks of hosts differ

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"slices"
 	"time"
 
 	"gossip/internal/cluster/host"
@@ -40,6 +41,7 @@ type StartOptions struct {
 	OwnArgs    map[int][]string  // those of single nodes, by id
 	Topics     map[int][]string  // to which single nodes subscribe, by id
 
+	Signed  bool // each node signs its messages with a key of its own, and rejects copies that are not authentic
 	Durable bool // the nodes keep journals, and Resume can bring the network back
 
 	Links []record.Fault // the link settings, such as record.Latency and record.Upload
@@ -68,6 +70,9 @@ func (o StartOptions) complete() (StartOptions, error) {
 	last := o.Graph.ID(o.Graph.Len() - 1)
 	if last > gossip.MaxNodeID {
 		return o, problem.Usagef("node ID %d exceeds the maximum, %d", last, gossip.MaxNodeID)
+	}
+	if err := checkSignedIDs(last); o.Signed && err != nil {
+		return o, err
 	}
 	if err := record.CheckZones(record.TopologyOf(o.Spec), o.Links); err != nil {
 		return o, err
@@ -172,6 +177,9 @@ func (n *Network) replaceEarlier(l *launch, launchAll func() error) error {
 	if err == nil && earlier.record.Durable {
 		kept = append(kept, earlier.record.JournalsName(), statedir.RecordFile, statedir.BackupFile)
 	}
+	if n.record.IsSigned() || err == nil && earlier.record.Durable {
+		kept = append(kept, statedir.SigningSecretFile)
+	}
 	if err := n.dir.Empty(kept...); err != nil {
 		return l.close(err)
 	}
@@ -238,10 +246,16 @@ func nameTaken(err error) error {
 	return err
 }
 
-// makeKey makes a new key if the network needs one, and does not have that of its slices.
+// makeKey makes a new key if the network needs one, and does not have that of its slices. A signed network
+// also gets its secret.
 func (n *Network) makeKey() error {
 	if n.record.HasDatagrams() || n.record.KeyFile == n.dir.KeyPath() {
 		if err := n.dir.WriteNewKey(); err != nil {
+			return err
+		}
+	}
+	if n.record.IsSigned() && !n.record.Resumed {
+		if err := n.dir.EnsureSigningSecret(); err != nil {
 			return err
 		}
 	}
@@ -292,6 +306,9 @@ func newRecord(o StartOptions) record.Network {
 	}
 	for id := range o.Graph.IDs() {
 		rec.Nodes = append(rec.Nodes, record.Node{ID: id, Group: record.NoGroup})
+	}
+	if o.Signed {
+		rec.NodeArgs = append(slices.Clip(rec.NodeArgs), record.SignedFlag)
 	}
 	if o.Open {
 		rec.SetOpen(true)

@@ -22,6 +22,9 @@ func (d *Design) noteWorkload(p designPoint) {
 	if note := s.Protocol.SizeNote(s.Load.Size); note != "" && p.publishes() {
 		d.addNote("with protocol " + info.Name + ", " + note)
 	}
+	if s.Signed && p.writes() {
+		d.addNote("--signed covers only messages; writes to the shared state are not signed")
+	}
 	isIdle := !p.publishes() && !p.writes() && !p.aggregates() && !d.sweeps("messages")
 	switch {
 	case isIdle && !p.hasMembership():

@@ -66,7 +66,12 @@ func (q *quantity) String() string {
 	return strings.Join(words, ",")
 }
 
-func (q *quantity) Type() string { return "number" }
+func (q *quantity) Type() string {
+	if q.domain.kind == BoolValue {
+		return "bool"
+	}
+	return "number"
+}
 
 // axis returns the values under the name that the quantity has in results.
 func (q *quantity) axis() Axis {
@@ -94,6 +99,10 @@ func quantities() []*quantity {
 			usage: "number of nodes", words: "number of nodes"},
 		{flag: "membership", domain: Domain{noun: "a membership", canonical: canonicalMembership},
 			usage: "`name` of the membership protocol; see gossip describe-membership (default static)"},
+		{flag: "signed", class: spreading, domain: DomainOf(BoolValue),
+			usage: "sign each message at its origin (Ed25519), and reject copies without a valid signature; " +
+				"--signed=false,true compares both",
+			apply: func(s *Setup, v Value) { s.Signed = v.Text == "true" }},
 		{flag: "settle", domain: Between(DurationValue, "0s", "24h"),
 			usage: "warm-up `time` before the run starts, for a membership or a protocol that builds a mesh, " +
 				"like 30s (default: 10 membership periods, plus what the protocol needs)",

@@ -70,7 +70,7 @@ func (s *Scenario) checkModel() error {
 
 func (s *Scenario) checkProtocol(protocol *gossip.Protocol) error {
 	for _, q := range s.quantities {
-		if !s.given(q.flag) {
+		if !s.given(q.flag) || q.String() == "false" {
 			continue
 		}
 		switch aggregates := protocol.Info().Aggregates(); {
@@ -128,7 +128,7 @@ func noContactsError(flag string, protocol *gossip.Protocol) error {
 
 // canHave reports whether runs of the point can have a value of a metric.
 func (p *designPoint) canHave(m sim.Metric) bool {
-	if p.lacksMessagesFor(m) || p.lacksCorruptionFor(m) {
+	if p.lacksMessagesFor(m) || p.lacksCorruptionFor(m) || p.lacksSignaturesFor(m) {
 		return false
 	}
 	if m.NeedsWrites() {
@@ -151,6 +151,10 @@ func (p *designPoint) lacksMessagesFor(m sim.Metric) bool {
 
 func (p *designPoint) lacksCorruptionFor(m sim.Metric) bool {
 	return m.NeedsCorruption() && !p.Setup.Faults.Has(fault.Corrupt)
+}
+
+func (p *designPoint) lacksSignaturesFor(m sim.Metric) bool {
+	return m.NeedsSignatures() && !p.Setup.Signed && !p.aggregates()
 }
 
 func (p *designPoint) lacksZonesFor(m sim.Metric) bool {
@@ -200,6 +204,8 @@ func (d *Design) checkMetric(flag string, m sim.Metric) error {
 		return lacking[0].metricError(flag+" "+m.Name, m)
 	case lacking[0].lacksMessagesFor(m):
 		note = "points with --messages 0 have no " + m.Name
+	case lacking[0].lacksSignaturesFor(m):
+		note = "the metric " + m.Name + " applies only to signed runs"
 	case m.Owner() != "":
 		note = "the metric " + m.Name + " applies only to " + m.Owner()
 	case lacking[0].lacksZonesFor(m):
@@ -232,6 +238,9 @@ func (p *designPoint) metricError(what string, m sim.Metric) error {
 	case p.lacksMessagesFor(m):
 		return problem.Usagef("%s needs messages, but --messages is 0", what).
 			WithHint("omit it, or publish a message: --messages 1")
+	case p.lacksSignaturesFor(m):
+		return problem.Usagef("%s needs signatures, but the messages are not signed", what).
+			WithHint("omit it, or add --signed")
 	case m.NeedsWrites():
 		return problem.Usagef("%s needs writes to the shared state, but the run has none", what).
 			WithHint("add --write 'set color green'")

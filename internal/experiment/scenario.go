@@ -114,7 +114,9 @@ func addFlags(flags *pflag.FlagSet, quantities []*quantity) {
 		if q.preset != "" {
 			q.values, _ = q.domain.Parse(q.preset)
 		}
-		flags.VarP(q, q.flag, q.shorthand, q.usage)
+		if f := flags.VarPF(q, q.flag, q.shorthand, q.usage); q.domain.kind == BoolValue {
+			f.NoOptDefVal = "true"
+		}
 	}
 }
 

@@ -31,6 +31,7 @@ type Setup struct {
 	Upload   netmodel.UploadClasses // each run draws its own nodes
 	Rounds   sim.Rounds
 	Load     Load
+	Signed   bool // see sim.Config
 	Writes   []sim.Write
 	Values   Values
 	Faults   fault.Plan
@@ -83,7 +84,7 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 		Graph: graph, Protocol: s.Protocol, Seed: seed, Network: s.Network, Rounds: s.Rounds,
 		Warmup: s.Load.Warmup, Values: s.Values.ForNodes(n, seed),
 		Error: s.Error, Until: s.Until, Curve: s.Curve, Zones: topology.ZonesOf(s.Topology, graph),
-		Settle: s.Settle, Writes: s.Writes,
+		Settle: s.Settle, Writes: s.Writes, Signed: s.Signed,
 	}
 	if cfg.Network.Uploads, err = s.Upload.Assign(n, seed); err != nil {
 		return cfg, err

@@ -87,6 +87,9 @@ func (s series) addTraffic(status wire.Status) {
 		s.counter("duplicates_total", status.Counts.Duplicates,
 			"Copies received of messages that the node already stored.")
 	}
+	if status.Signed && status.Counts != nil {
+		s.counter("rejected_total", status.Counts.Rejected, "Copies rejected because they had no valid signature.")
+	}
 }
 
 func (s series) addGauges(node cluster.NodeInfo) {

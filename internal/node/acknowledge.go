@@ -171,6 +171,9 @@ func (d *driver) keep(l *link, payload []byte) error {
 	if err == nil && !d.draining && d.core.Conduct() == gossip.Honest { // else it would not pass the message on
 		kept, isNew = d.core.KeepSpare(p)
 	}
+	if err == nil && !kept && !d.core.IsAuthentic(p.Message) {
+		d.noteRejected(l.peer, p.Message)
+	}
 	if isNew {
 		p.Path = p.Path.Append(d.core.ID())
 		d.persist(p)

@@ -40,6 +40,8 @@ type Config struct {
 	Key []byte
 	// TLS, unless nil, is the key that both ends of every connection prove. The kernel is not asked then.
 	TLS *keytls.Key
+	// Signer, unless nil, signs the messages of this node, and verifies those of all others.
+	Signer gossip.Signer
 	// Open makes the node serve everybody, not only its own user and root.
 	Open bool
 	// DurableDir is the directory for the journal of the node's messages. Without it none is written.
@@ -136,7 +138,7 @@ func (c Config) Validate() error {
 		return errors.New("every timeout of a node must be positive")
 	}
 	_, err := c.checkPeers(c.Peers)
-	return cmp.Or(err, c.checkAccess(), c.checkJournal())
+	return cmp.Or(err, c.checkAccess(), c.checkJournal(), c.checkSigner())
 }
 
 func (c Config) newCore(peers gossip.Peers, isByzantine func(gossip.NodeID) bool) (*gossip.Node, error) {
@@ -149,7 +151,7 @@ func (c Config) newCore(peers gossip.Peers, isByzantine func(gossip.NodeID) bool
 		Peers: peers, MaxNodes: c.MaxNodes, Protocol: c.Protocol, Value: c.value(), Topics: c.Topics,
 		Limits: gossip.Limits{Text: c.TextLimit, Store: c.StoreLimit, Retain: c.Retain, Nodes: c.Nodes,
 			Grace: c.Grace},
-		Rand: rand.New(rand.NewPCG(seed, uint64(c.ID))), IsByzantine: isByzantine,
+		Rand: rand.New(rand.NewPCG(seed, uint64(c.ID))), IsByzantine: isByzantine, Signer: c.Signer,
 	})
 }
 

@@ -13,13 +13,19 @@ func (d *driver) countReceived(p *gossip.Packet) {
 	switch {
 	case p.Kind.Payload():
 		d.traffic.RelaysReceived++
-		if _, isStored := d.core.Store().Find(p.Message.Key); isStored {
-			d.counts.Duplicates++
-		} else if !d.core.Subscribes(p.Message.Topic) && p.Message.Origin != d.core.ID() {
-			d.traffic.OtherTopics++
-		}
+		d.countNeedless(p.Message, 1)
 	case !p.Kind.OfMembership():
 		d.traffic.ControlReceived++
+	}
+}
+
+// countNeedless counts a copy of a stored message or of another topic. With -1 it takes that back, for a
+// rejected copy.
+func (d *driver) countNeedless(m *gossip.Message, copies int64) {
+	if _, isStored := d.core.Store().Find(m.Key); isStored {
+		d.counts.Duplicates += copies
+	} else if !d.core.Subscribes(m.Topic) && m.Origin != d.core.ID() {
+		d.traffic.OtherTopics += copies
 	}
 }
 

@@ -205,6 +205,9 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 			d.send(a)
 		case gossip.Conflict, gossip.Replace:
 			d.noteConflict(a)
+		case gossip.Reject:
+			d.noteRejected(a.Peer, a.Packet.Message)
+			d.countNeedless(a.Packet.Message, -1)
 		case gossip.Notify:
 			d.noteMember(a)
 		case gossip.NewPeers:
@@ -357,11 +360,14 @@ func (d *driver) drained(l *link) {
 }
 
 // parseOneShotRelay parses a relay that did not come over a link. Its sender is the last node of its path,
-// which must be a peer.
+// which must be a peer. In a signed network it must be authentic.
 func (d *driver) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
 	packet, err := d.parser.Relay(payload)
 	if from := packet.Path.Last(); err == nil && !d.isPeer(from) {
 		err = fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, d.cfg.ID)
+	}
+	if err == nil {
+		err = d.checkAuthentic(packet)
 	}
 	return packet, err
 }

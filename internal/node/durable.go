@@ -42,6 +42,10 @@ func (d *driver) openJournal() (err error) {
 			d.extendJournalFor(r.Message)
 		}
 	}
+	if d.counts.Rejected > 0 {
+		d.damage += fmt.Sprintf(" (messages without a valid signature: %d)", d.counts.Rejected)
+		d.counts.Rejected = 0
+	}
 	switch replica := d.core.State(); {
 	case replica == nil:
 	case d.damage == "":
@@ -92,6 +96,10 @@ func (d *driver) restore(record []byte, format1 *format1Reader) error {
 		return err
 	}
 	p, err := (&wire.Parser{Paths: d.core.Paths()}).Relay(payload)
+	if err == nil && !d.core.IsAuthentic(p.Message) {
+		d.counts.Rejected++
+		err = gossip.ErrNotAuthentic // so the journal counts as damaged, and a copy of it is kept
+	}
 	if err == nil {
 		d.core.Restore(p.Message, p.Relays, gossip.Arrival{Path: p.Path, At: time.Duration(at)})
 	}

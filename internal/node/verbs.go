@@ -245,6 +245,7 @@ func (d *driver) status() wire.Status {
 		Pending:     d.protocol.Waits && d.core.Active(),
 		Protocol:    d.protocol.Name,
 		Params:      d.params,
+		Signed:      d.cfg.Signer != nil,
 		Traffic:     d.traffic,
 		Counts:      new(d.counts),
 		Metrics:     d.core.Measurements(),

@@ -22,6 +22,7 @@ type Options struct {
 	node.Config
 	protocol ProtocolFlags
 	open     OpenFlag
+	signing  signingFlags
 	logLevel slog.Level
 	inherit  bool
 	keyFile  string
@@ -60,6 +61,7 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 		"`file` with the network's secret key, for TLS or for signing UDP packets")
 	fs.BoolVar(&o.tls, "tls", false, "use TLS even on a loopback address; requires --key-file")
 	o.open.AddTo(fs)
+	o.signing.addTo(fs)
 	fs.StringVar(&o.DurableDir, "durable", "", "store messages and shared state on disk in this `directory`")
 	AddRetainFlag(fs, &o.Retain)
 	AddGraceFlag(fs, &o.Grace)

@@ -19,6 +19,7 @@ type Comparison struct {
 	Spec     topology.Spec
 	Graph    *topology.Graph
 	Protocol *gossip.Protocol
+	Signed   bool
 	Messages int
 	Size     int           // of the text of each message in bytes; 0 means a few
 	Timeout  time.Duration // to reach all nodes, and until the network is quiet
@@ -40,7 +41,7 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 		Config: sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Network, Error: meanTolerance},
 		spec:   c.Spec, inTurn: true, timeout: c.Timeout, isPatient: c.Patient, options: c.Nodes,
 	}
-	p.Zones = topology.ZonesOf(c.Spec, c.Graph)
+	p.Zones, p.Signed = topology.ZonesOf(c.Spec, c.Graph), c.Signed
 	if !c.Protocol.Info().Aggregates() {
 		if err := c.setWorkload(&p.Config); err != nil {
 			return Compared{}, err

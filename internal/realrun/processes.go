@@ -72,7 +72,7 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	p.running, err = stateDir.Start(ctx, cluster.StartOptions{
 		Network: "run", Graph: p.Graph, Spec: p.spec, EndWithParent: true, Open: p.options.Open,
 		Protocol: p.Protocol.Info().Name, Params: param.ByName(p.Protocol.Settings()),
-		Links: LinkSettings(p.Network), Membership: p.Protocol.Membership().Name,
+		Links: LinkSettings(p.Network), Membership: p.Protocol.Membership().Name, Signed: p.Signed,
 		Topics:   p.subscriptions(),
 		NodeArgs: []string{"--no-spares"}, // after a fault, a spare would spread what the protocol has not sent
 	})

@@ -23,6 +23,7 @@ type Config struct {
 	Rounds  Rounds // zero means the asynchronous model
 
 	Messages []Message      // ascending by At; none for aggregation
+	Signed   bool           // origins sign their messages with keys that follow from Seed, and nodes verify them
 	Faults   fault.Timeline // ascending by At; with node ids 1 to n
 
 	Topic       string // of all messages; "" is none

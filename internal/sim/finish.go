@@ -50,6 +50,9 @@ func (s *simulation) setMetrics(r *Result) {
 		r.Set("batches", float64(t.payload.packets+t.control.packets-t.joinedBatch))
 		s.setSpreadMetrics(r)
 	}
+	if len(t.messages) > 0 && s.cfg.Signed {
+		r.Set("rejected", float64(t.rejected))
+	}
 }
 
 // timeUnit returns the unit of the times in a result: a round or a second.

@@ -62,6 +62,9 @@ func (m Metric) Possible(info gossip.ProtocolInfo, nodes int) bool {
 	return true
 }
 
+// NeedsSignatures reports whether only signed runs have the metric.
+func (m Metric) NeedsSignatures() bool { return m.Name == "rejected" }
+
 // NeedsZones reports whether only runs with zones have the metric.
 func (m Metric) NeedsZones() bool { return strings.HasPrefix(m.Name, "between_") }
 
@@ -147,6 +150,9 @@ var metrics = [...]Metric{
 		"total packets dropped by packet loss or by a fault"},
 	{"accepted", "texts", "messages accepted", common, spreading,
 		"number of messages that their origin accepted from a client; a crashed origin accepts none"},
+	{"rejected", "copies", "copies rejected", common, spreading,
+		"with --signed: total copies that honest nodes rejected because they had no valid signature; they " +
+			"count as neither deliveries nor duplicates"},
 	{"variance_factor", "ratio", "variance factor per round", jelasity, aggregation,
 		"aggregation: factor by which the variance of the estimates is multiplied in each round, as a " +
 			"geometric mean over the rounds; lower is faster"},

@@ -92,6 +92,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 		AcceptsContact: acceptsContact, HuntLimit: cfg.Rounds.Hunt, Grace: cfg.Grace, Budget: cfg.Budget,
 		Dense:       len(cfg.Writes) > 0 && isDense(cfg.Graph),
 		IsByzantine: func(id gossip.NodeID) bool { return !s.audience.isHonest(uint32(id - 1)) },
+		Signer:      signerOf(cfg),
 	})
 	if err != nil {
 		return err
@@ -190,6 +191,8 @@ func (s *simulation) step(i uint32, ev gossip.Event) {
 			s.schedule(event{
 				at: int64(a.At - s.epoch), to: i, index: -1 - int32(a.Timer), breakCount: s.faults.breakCount,
 			})
+		case gossip.Reject:
+			s.tally.countRejected(i)
 		case gossip.NewPeers:
 			s.observeView(i)
 		case gossip.Notify:

@@ -24,6 +24,7 @@ type tally struct {
 	arrived        int64       // copies of messages that arrived at nodes that count
 	arrivedAtDead  int64       // those at nodes that ended since
 	copiesByNode   []uint32    // by node: copies that arrived since its start; nil if no node ever ends
+	rejected       int64       // copies that were not authentic; they do not count as arrived
 	copiesInFlight int
 	offersInFlight int      // packets that announce messages
 	load           []uint32 // by node: packets sent and received
@@ -191,7 +192,7 @@ func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 // resetCounts forgets the packets of the warmup.
 func (t *tally) resetCounts() {
 	t.payload, t.control, t.lost, t.arrived, t.arrivedAtDead = packetCount{}, packetCount{}, 0, 0, 0
-	t.between, t.joinedBatch, t.sentByOthers = packetCount{}, 0, 0
+	t.between, t.joinedBatch, t.sentByOthers, t.rejected = packetCount{}, 0, 0, 0
 	t.betweenMembers, t.warmupMembers = 0, t.membership.packets
 	clear(t.load)
 	clear(t.copiesByNode)

@@ -83,6 +83,7 @@ type TraceHeader struct {
 	File topology.FileOptions `json:"topology_file,omitzero"`
 
 	Membership string `json:"membership,omitempty"` // "" for static
+	Signed     bool   `json:"signed,omitempty"`
 
 	Synchronous     bool   `json:"synchronous"`
 	RoundNS         int64  `json:"round_ns,omitempty"`         // length of a round; only in synchronous runs

@@ -104,7 +104,8 @@ type Status struct {
 	Dropped     int          `json:"dropped"`               // relays whose path was too long for a line
 	Uploading   int          `json:"uploading,omitempty"`   // relays that wait because of Conditions.Upload
 	Protocol    string       `json:"protocol"`
-	Params      []Param      `json:"params"` // all, in the order of the protocol's declaration
+	Params      []Param      `json:"params"`           // all, in the order of the protocol's declaration
+	Signed      bool         `json:"signed,omitempty"` // the node signs and verifies messages
 	Traffic     Traffic      `json:"traffic"`
 	Counts      *Counts      `json:"counts,omitempty"` // nil from a node of an older release
 	Refused     Refused      `json:"refused,omitzero"`
@@ -127,6 +128,8 @@ type Counts struct {
 	Accepted     int64   `json:"accepted"`      // messages from clients
 	Duplicates   int64   `json:"duplicates"`    // relays of messages that were in the store
 	DelaySeconds float64 `json:"delay_seconds"` // Traffic.DelaySum, which stops at 292 years, without a limit
+
+	Rejected int64 `json:"rejected,omitempty"` // copies of messages without a valid signature
 }
 
 // Refused counts what a node has refused since it started because the caller was not known to be its owner.

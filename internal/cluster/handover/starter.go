@@ -22,6 +22,8 @@ const (
 	contactsFD
 	gateFD
 	presenceFD
+	privateKeyFD
+	publicKeysFD
 )
 
 // Files are the open files that a starter gives to a node.
@@ -37,13 +39,16 @@ type Files struct {
 	Contacts  *os.File // nil unless Info.HasContacts is true
 	Datagrams *os.File // the bound UDP port; nil without a membership, or with TLS
 	Gate      *os.File // a pipe that ends when all nodes are ready; nil without a membership
+
+	PrivateKey *os.File // a pipe with the signing key of the node; nil unless Info.HasKeys is true
+	PublicKeys *os.File // a file that all nodes share; likewise
 }
 
 // ByNumber returns the files as os.ProcAttr takes them.
 func (f Files) ByNumber() []*os.File {
 	return []*os.File{f.Input, f.Log, f.Log, listenerFD: f.Listener, reportFD: f.Report,
 		lifelineFD: f.Lifeline, lockFD: f.Lock, datagramsFD: f.Datagrams, contactsFD: f.Contacts,
-		gateFD: f.Gate, presenceFD: f.Presence}
+		gateFD: f.Gate, presenceFD: f.Presence, privateKeyFD: f.PrivateKey, publicKeysFD: f.PublicKeys}
 }
 
 // infoVariable is the environment variable that has the Info, as JSON.
@@ -60,6 +65,7 @@ type Info struct {
 	Founder       bool // see Handover.IsFounder
 	HiddenNodes   bool // see Handover.HasHiddenNodes
 	HasContacts   bool // see Handover.Contacts
+	HasKeys       bool // see Handover.Keyring
 }
 
 // EnvironmentEntry returns the entry that passes the Info in the environment of the node.

@@ -63,6 +63,7 @@ type Bound struct {
 type SpawnOptions struct {
 	Timeout   time.Duration // until all nodes are ready
 	WithPeers bool          // all nodes of the network start; else the nodes are informed later
+	Keys      *SigningKeys  `json:",omitempty"` // nil unless the network is signed
 }
 
 // Usage is what a process uses; 0 where unknown.

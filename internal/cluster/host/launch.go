@@ -32,6 +32,9 @@ type localLaunch struct {
 	ready       *os.File  // the nodes report here that they are ready
 	readyWrite  *os.File  // its other end, for the nodes
 	children    []*proc.Handle
+
+	keys       *SigningKeys // nil unless the network is signed
+	publicKeys *os.File     // likewise
 }
 
 // replacedNode is a live process that shares its port with a new one, so that nobody else can take it.
@@ -94,6 +97,9 @@ func (l *localLaunch) Spawn(ctx context.Context, next *record.Network, o SpawnOp
 	spawned []record.Node, _ error) {
 	l.next, next.BootNS = next, max(next.BootNS, proc.BootTimeNS())
 	if err := l.prepare(ctx); err != nil {
+		return nil, err
+	}
+	if err := l.prepareKeys(o.Keys); err != nil {
 		return nil, err
 	}
 	for i, node := range l.before {
@@ -175,7 +181,7 @@ func (l *localLaunch) Close(hasFailed bool) (err error) {
 	}
 	l.ownLifeline.Close()
 	l.ports.close()
-	for _, f := range []*os.File{l.null, l.presence, l.gate, l.gateRead, l.ready, l.readyWrite} {
+	for _, f := range []*os.File{l.null, l.presence, l.gate, l.gateRead, l.ready, l.readyWrite, l.publicKeys} {
 		f.Close() // does nothing if f is nil
 	}
 	for _, c := range l.children {

@@ -48,6 +48,13 @@ func (l *localLaunch) spawnNode(node *record.Node, p port, peers []wire.Peer, is
 	if l.next.HasMembership() {
 		files.Datagrams, files.Gate = p.udp, l.gateRead
 	}
+	if info.HasKeys = l.keys != nil; info.HasKeys {
+		if files.PrivateKey, err = l.privateKeyPipe(node.ID); err != nil {
+			return problem.Wrap(err, "pass node %d its signing key", node.ID)
+		}
+		defer files.PrivateKey.Close()
+		files.PublicKeys = l.publicKeys
+	}
 	child, err := startProcess(l.commandLine(*node, peers), info, files)
 	if err != nil {
 		return err
@@ -134,11 +141,15 @@ func nodeFlags(rec *record.Network, node record.Node, peers []wire.Peer) []strin
 // contactsFile returns a file without a name that has what a new node is told. That can be too much for a
 // command line.
 func (l *localLaunch) contactsFile(id int) (*os.File, error) {
+	return l.unnamedFile(wire.AppendJSON(nil, l.next.PeersToSend(id, false)))
+}
+
+func (l *localLaunch) unnamedFile(content []byte) (*os.File, error) {
 	file, err := os.CreateTemp(l.host.Dir.Path(), "contacts")
 	if err != nil {
 		return nil, err
 	}
-	_, err = file.WriteAt(wire.AppendJSON(nil, l.next.PeersToSend(id, false)), 0)
+	_, err = file.WriteAt(content, 0)
 	if err = errors.Join(err, os.Remove(file.Name())); err != nil {
 		file.Close()
 	}

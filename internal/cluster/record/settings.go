@@ -62,3 +62,10 @@ func (r *Network) SetOpen(isOpen bool) {
 		r.NodeArgs = append(r.NodeArgs, openFlag)
 	}
 }
+
+// SignedFlag is among the NodeArgs of a network whose nodes sign their messages. Older versions refuse it, and so
+// cannot add a node that would accept changed texts.
+const SignedFlag = "--signed"
+
+// IsSigned reports whether the nodes sign their messages, and reject all others.
+func (r *Network) IsSigned() bool { return slices.Contains(r.NodeArgs, SignedFlag) }

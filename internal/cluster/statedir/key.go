@@ -36,3 +36,26 @@ func (d NetworkDir) KeyPath() string { return filepath.Join(d.Path(), KeyFile) }
 func (d NetworkDir) WriteNewKey() error {
 	return WrapError(replaceFile(d.KeyPath(), keytls.NewSecret()), "write the key of the network")
 }
+
+// SigningSecretFile has the secret from which commands derive the keys of the nodes of a signed network.
+const SigningSecretFile = "signing-secret"
+
+func (d NetworkDir) signingSecretPath() string { return filepath.Join(d.Path(), SigningSecretFile) }
+
+// EnsureSigningSecret makes the secret unless there is one, which an earlier durable network may still need.
+func (d NetworkDir) EnsureSigningSecret() error {
+	if _, err := d.ReadSigningSecret(); err == nil {
+		return nil
+	}
+	return WrapError(replaceFile(d.signingSecretPath(), keytls.NewSecret()), "write the signing secret")
+}
+
+// ReadSigningSecret returns the secret of a signed network.
+func (d NetworkDir) ReadSigningSecret() ([]byte, error) {
+	key, err := keytls.ReadKey(d.signingSecretPath())
+	if err != nil {
+		return nil, problem.Wrap(err, "read the signing secret of network %q", d.Network).
+			WithHint("restore the file with mode 0600; without it, no node of this network can start")
+	}
+	return key.Secret, nil
+}

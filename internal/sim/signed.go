@@ -1,0 +1,23 @@
+package sim
+
+import (
+	"gossip/internal/gossip"
+	"gossip/internal/signing"
+)
+
+// signerOf returns nil for a run that is not signed.
+func signerOf(cfg Config) gossip.Signer {
+	if !cfg.Signed {
+		return nil
+	}
+	return signing.NewSimulated(cfg.Seed)
+}
+
+// countRejected takes back the arrival that countReceived has counted for a copy that is not authentic.
+func (t *tally) countRejected(node uint32) {
+	t.rejected++
+	t.arrived--
+	if t.copiesByNode != nil {
+		t.copiesByNode[node]--
+	}
+}
