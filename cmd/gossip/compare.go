@@ -24,6 +24,7 @@ type compareOptions struct {
 	realrun.Comparison
 	topology topologyArgs
 	protocol nodecmd.ProtocolFlags
+	preset   presetArgs
 	links    linkArgs
 	nodes    int
 	faults   []string
@@ -73,6 +74,7 @@ killed at the end to compare failure detection times.
 	fs := cmd.Flags()
 	fs.VarP(flags.Int(&opts.nodes, 16, 1, maxComparedNodes), "num-nodes", "n", "number of nodes")
 	opts.topology.addTo(cmd)
+	opts.preset.addTo(cmd)
 	opts.protocol.AddFlags(fs)
 	fs.BoolVar(&opts.Signed, "signed", false, nodecmd.SignedUsage)
 	fs.Var(flags.Int(&opts.Messages, 5, 0, 1000), "messages",
@@ -95,6 +97,9 @@ killed at the end to compare failure detection times.
 
 // parse reads the arguments and checks the flags. given reports whether a flag was set.
 func (o *compareOptions) parse(args []string, given func(flag string) bool) (err error) {
+	if args, err = o.preset.apply(args, o.nodes, &o.topology, &o.protocol); err != nil {
+		return err
+	}
 	if o.Protocol, err = o.protocol.Parse(); err != nil {
 		return err
 	}
@@ -149,6 +154,7 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
 	if err != nil {
 		return err
 	}
+	opts.preset.printNotes(c)
 	opts.topology.noteSeedAndIDs(c, opts.Spec, opts.Graph)
 	defer holdSignals()() // until the network is stopped
 	report, err := opts.Run(ctx)

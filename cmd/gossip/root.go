@@ -65,6 +65,7 @@ func allCommands() []commandGroup {
 			{"describe-topology", newDescribeTopologyCommand},
 			{"describe-protocol", newDescribeProtocolCommand},
 			{"describe-membership", newDescribeMembershipCommand},
+			{"presets", newPresetsCommand},
 			{"advise", newAdviseCommand},
 			{"simulate", newSimulateCommand},
 			{"run", newRunCommand},

@@ -6,6 +6,9 @@ import (
 	"gossip/internal/flags"
 )
 
+// presetProcesses is the default number of nodes of a run with a preset, as in start-network.
+const presetProcesses = 16
+
 func newRunCommand(c *cli) *cobra.Command {
 	opts := &simulateOptions{real: true}
 	cmd := &cobra.Command{
@@ -14,7 +17,7 @@ func newRunCommand(c *cli) *cobra.Command {
 		Long: `
 Run a scenario file (see gossip help scenarios) with real processes instead of the simulator. Each run
 starts a temporary network and stops it afterwards. Flags override the settings in the file, and accept lists
-and ranges as in gossip simulate.
+and ranges as in gossip simulate. With --preset, FILE is optional, and the default number of nodes is 16.
 
 Nodes keep no spare copies of new messages, as in the simulator.
 
@@ -32,16 +35,26 @@ Aggregation protocols cannot be combined with --fault.
 ` + exitStatus(exitTimedOut, exitBusy),
 		Example: `  gossip run experiment.toml
   gossip run experiment.toml -n 64 --latency 50ms..200ms --runs 5 -o json`,
-		Args: wants("the name of a scenario file"),
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 0 && cmd.Flags().Changed("preset") {
+				return nil
+			}
+			return wants("the name of a scenario file")(cmd, args)
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			for _, name := range []string{"scenario", "trace-hash"} {
 				if cmd.Flags().Changed(name) {
 					c.note("note: --%s works only with gossip simulate, and is ignored", name)
 				}
 			}
-			opts.file = args[0]
+			if opts.file = ""; len(args) > 0 {
+				opts.file = args[0]
+			}
 			if err := opts.read(cmd.Context()); err != nil {
 				return err
+			}
+			if opts.Preset.Name != "" {
+				opts.SetDefaultNodes(presetProcesses)
 			}
 			defer holdSignals()() // until the network is stopped
 			return runSimulate(cmd.Context(), c, opts)

@@ -30,6 +30,8 @@ means with 95% confidence intervals; gossip help simulate-metrics defines the me
 TOPOLOGY and PARAM choose the graph (see gossip help topologies). The default is random 3. It is full with
 --synchronous, and if a number of nodes is odd or less than 4, which random 3 does not allow.
 
+--preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
+
 To sweep over a setting, give it a list (1e3,1e4) or a range (1..5, or 0..50%:10% with a step). Each
 combination of values is a point, and gets one row in the table or one point in the --plot. This works for
 TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that take a value. The exceptions are
@@ -89,7 +91,7 @@ func scenarioFlagGroups() []flagGroup {
 	return []flagGroup{
 		{"Topology Flags:", ""},
 		graphFileFlagGroup(),
-		{"Protocol Flags:", "protocol param membership signed settle"},
+		{"Protocol Flags:", "preset protocol param membership signed settle"},
 		{"Workload Flags:", "messages warmup from rate size relays write values error"},
 		{"Network Flags:", "latency latency-between latency-matrix rtt-matrix latency-unit latency-jitter " +
 			"latency-per processing-delay upload bandwidth loss duplicate datagrams fault synchronous " +
@@ -122,6 +124,7 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command) {
 		"scenario": completeFiles(), "values": completeFiles(), "trace": completeFiles(),
 		"latency-per": completeWords("message", "link"), "from": completeSimulatedOrigins,
 		"plot": completeFiles(drawingEndings()...), "metric": completeMetrics, "metrics": completeMetrics,
+		"preset": completePresets,
 	})
 }
 
@@ -258,11 +261,13 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	}
 }
 
-// noteTopology says if the topology is not the default, also with JSON: it changes every result.
+// noteTopology says if the topology is not the default, and how a preset was adapted. It does so with JSON too,
+// because that changes every result.
 func noteTopology(c *cli, d *experiment.Design) {
 	if d.TopologyNote != "" {
 		c.note("note: %s", d.TopologyNote)
 	}
+	c.noteNetwork(d.PresetNotes...)
 }
 
 // read fills the scenario from its file and the flags. Without --seed it chooses a seed.

@@ -31,6 +31,7 @@ type startNetworkOptions struct {
 	cluster.StartOptions
 	topology   topologyArgs
 	protocol   nodecmd.ProtocolFlags
+	preset     presetArgs
 	placement  placementArgs
 	nodes      int
 	plot       plotFlag
@@ -57,7 +58,8 @@ Start a network in which each node is a separate process. The command returns wh
 is linked to its peers. If the start fails, no process is left running.
 
 TOPOLOGY and PARAM choose the graph; gossip help topologies lists them. The default is "random 3",
-in which every node has 3 random peers.
+in which every node has 3 random peers. --preset NAME chooses the topology, protocol and parameters of a real
+system; see gossip presets.
 
 Without --latency, CPU scheduling decides which copy of a message arrives first, so many deliveries do not
 take the shortest path.
@@ -85,6 +87,10 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 			if opts.resume {
 				return runResume(cmd, c, &opts, started)
 			}
+			args, err := opts.preset.apply(args, opts.nodes, &opts.topology, &opts.protocol)
+			if err != nil {
+				return err
+			}
 			file, err := opts.parse(c, args, cmd.Flags().Changed)
 			if err != nil {
 				return err
@@ -99,6 +105,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 		"plot the topology to FILE, which must follow an equals sign; --plot alone writes "+plotDefault)
 	plot.NoOptDefVal = plotDefault
 	opts.topology.addTo(cmd)
+	opts.preset.addTo(cmd)
 	opts.protocol.AddFlags(fs)
 	fs.BoolVar(&opts.Signed, "signed", false, nodecmd.SignedUsage+"; the shared state is not signed")
 	opts.links.addWithTables(fs, &opts.topology)
@@ -129,7 +136,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	groupFlags(cmd,
 		flagGroup{"Topology Flags:", ""},
 		graphFileFlagGroup(),
-		flagGroup{"Protocol Flags:", "protocol param membership signed subscribe tag values"},
+		flagGroup{"Protocol Flags:", "preset protocol param membership signed subscribe tag values"},
 		flagGroup{"Network Flags:", "latency latency-between latency-matrix rtt-matrix latency-unit latency-jitter " +
 			"processing-delay upload loss ports-origin host open"},
 		flagGroup{"Storage Flags:", "durable resume store-limit retain grace"},
@@ -257,8 +264,10 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 	if err != nil {
 		return err
 	}
+	opts.preset.printNotes(c)
 	opts.topology.noteSeedAndIDs(c, opts.Spec, opts.Graph)
-	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), FileIDs: opts.Graph.FileIDs()}
+	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), FileIDs: opts.Graph.FileIDs(),
+		Preset: opts.preset.Name}
 	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}

@@ -18,6 +18,7 @@ import (
 
 type startNetworkResult struct {
 	Network  string          `json:"network"`
+	Preset   string          `json:"preset,omitempty"`
 	Topology record.Topology `json:"topology"`
 	Protocol struct {
 		Name   string            `json:"name"`

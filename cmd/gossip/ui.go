@@ -6,12 +6,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/experiment"
 	"gossip/internal/flags"
 )
 
 func newUICommand(c *cli) *cobra.Command {
 	var page pageFlags
 	var lesson int
+	var preset experiment.Preset
 	cmd := &cobra.Command{
 		Use:        "ui [--lesson[=N]]",
 		Short:      "Open the web UI to watch gossip spread",
@@ -29,6 +31,7 @@ of the machine are refused. /metrics needs no token. To use it from another mach
 ` + exitStatus(exitBusy),
 		Example: `  gossip ui
   gossip ui --lesson
+  gossip ui --preset ethereum
   gossip simulate random 3 -n 100 --protocol rumor --ui
   gossip replay run.jsonl`,
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -44,6 +47,8 @@ of the machine are refused. /metrics needs no token. To use it from another mach
 			settings := url.Values{}
 			if lesson > 0 {
 				settings = url.Values{"show": {"lesson"}, "lesson": {strconv.Itoa(lesson)}}
+			} else if preset.Name != "" {
+				settings.Set("preset", preset.Name)
 			} else if _, err := c.open(); err == nil {
 				settings.Set("show", "network")
 			} else if cmd.Flags().Changed("network") {
@@ -55,6 +60,10 @@ of the machine are refused. /metrics needs no token. To use it from another mach
 	fs := cmd.Flags()
 	fs.Var(flags.Int(&lesson, 0, 1, 99), "lesson", "open lesson `N`, or the first lesson if N is omitted")
 	fs.Lookup("lesson").NoOptDefVal, fs.Lookup("lesson").DefValue = "1", ""
+	experiment.AddPresetFlag(fs, &preset)
+	fs.Lookup("preset").Usage = "simulate the real system with this `name`; see gossip presets"
+	registerCompletions(cmd, map[string]completer{"preset": completePresets})
+	markExclusive(cmd, "lesson", "preset")
 	page.addTo(fs)
 	page.openNodes.AddTo(fs)
 	return cmd

@@ -36,14 +36,21 @@ type Design struct {
 	TopologyNote string // why the topology is not the default, although none was given; "" if it is
 
 	NetworkNotes []string // what was read for the latencies, and how gaps were filled
+	PresetNotes  []string // see PresetUse.Notes
 }
 
 // Design checks the scenario and makes its points.
 func (s *Scenario) Design() (*Design, error) {
+	if err := s.Preset.SetFlags(s.flags); err != nil {
+		return nil, err
+	}
 	if err := s.checkModel(); err != nil {
 		return nil, err
 	}
 	if err := s.readNetwork(); err != nil {
+		return nil, err
+	}
+	if err := s.presetTopology(); err != nil {
 		return nil, err
 	}
 	topologyNote := cmp.Or(s.useUsualDegree(), s.fallBackToFull())
@@ -81,7 +88,7 @@ func (s *Scenario) Design() (*Design, error) {
 			return nil, problem.AsUsage(err)
 		}
 	}
-	d.NetworkNotes = s.network.notes
+	d.NetworkNotes, d.PresetNotes = s.network.notes, s.Preset.Notes
 	d.noteUnusedNumbers()
 	return d, d.setRuns()
 }

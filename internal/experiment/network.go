@@ -31,10 +31,17 @@ func (s *Scenario) readNetwork() error {
 	if len(s.Topology) > 0 {
 		kind = s.Topology[0]
 	}
-	if n := s.network.Nodes(kind); n > 0 && !s.given("num-nodes") {
-		s.quantities[0].values = []Value{{Text: strconv.Itoa(n), Kind: Whole, Number: float64(n)}}
+	if n := s.network.Nodes(kind); n > 0 {
+		s.SetDefaultNodes(n)
 	}
 	return nil
+}
+
+// SetDefaultNodes sets the number of nodes for a scenario without -n.
+func (s *Scenario) SetDefaultNodes(n int) {
+	if !s.given("num-nodes") {
+		s.quantities[0].values = []Value{{Text: strconv.Itoa(n), Kind: Whole, Number: float64(n)}}
+	}
 }
 
 // setNetwork gives a point its table of latencies, and checks its classes of upload.

@@ -124,7 +124,7 @@ func (s *Scenario) setProtocol(setup *Setup, p Point) error {
 			return err
 		}
 	}
-	protocol, err := catalog.NewProtocolOver(membership, info.Name, params)
+	protocol, err := catalog.NewProtocolOver(membership, info.Name, s.Preset.AddParams(membership, info.Name, params))
 	if err != nil {
 		return problem.AsUsage(err)
 	}
@@ -241,6 +241,9 @@ func (s *Scenario) settings(p Point, setup *Setup) []Setting {
 	}
 	number := func(x float64) Value { return Value{Text: Decimal.format(x), Kind: Decimal, Number: x} }
 	spec, info := setup.Topology, setup.Protocol.Info()
+	if s.Preset.Name != "" {
+		add("preset", Value{Text: s.Preset.Name})
+	}
 	add("num_nodes", number(float64(spec.N)))
 	add("topology", Value{Text: spec.Kind})
 	for _, name := range slices.Sorted(maps.Keys(spec.Values)) {

@@ -20,6 +20,8 @@ type Scenario struct {
 	Values   string // what aggregation computes the mean of, see ReadValues
 	Metric   string // shown in the figure of a sweep; "": the usual one
 
+	Preset PresetUse // its name is "" without --preset
+
 	FileNotes    []string          // what users should know about how ReadFile found the input files
 	writtenPaths map[string]string // see asWritten
 
@@ -64,6 +66,7 @@ func NewScenario(fs *pflag.FlagSet) *Scenario {
 	s.writtenPaths = make(map[string]string)
 	fs.SortFlags = false
 	addFlags(fs, s.quantities[:1]) // the number of nodes stands before the protocol in the help
+	AddPresetFlag(fs, &s.Preset.Preset)
 	addProtocol := func(text string) (string, error) {
 		if s.given("protocol") {
 			text = s.protocol + "," + text // the flag is repeated

@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"cmp"
+	"maps"
 	"net/url"
 	"slices"
 	"strconv"
@@ -26,6 +27,9 @@ func (d *Design) Settings() url.Values {
 		if s.given(f.Name) {
 			settings.Set(f.Name, s.flags.Lookup(f.Name).Value.String())
 		}
+	})
+	maps.DeleteFunc(settings, func(name string, _ []string) bool { // the page applies the preset again
+		return s.Preset.hasSet(name) || s.Preset.Name != "" && name == "protocol" && !s.given(name)
 	})
 	settings["fault"], settings["write"], settings["param"] = s.faults, s.writes, nil
 	for _, param := range s.params {

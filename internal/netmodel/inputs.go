@@ -132,7 +132,7 @@ func (in *Inputs) matrixError(hint, format string, args ...any) error {
 	return problem.Usagef("--%s %s: "+format, append([]any{flag, path}, args...)...).WithHint(hint)
 }
 
-// Read reads the matrix, if a flag names one.
+// Read reads the matrix, if a flag names one. It does so only once, because the file may be a pipe.
 func (in *Inputs) Read() error {
 	flag, path := in.matrixFlag()
 	switch {
@@ -142,7 +142,7 @@ func (in *Inputs) Read() error {
 	case path == "" && in.zoneSizes.names != nil:
 		return problem.Usagef("the names in --zone-sizes %s choose rows of a matrix, but there is none",
 			in.zoneSizes).WithHint("add --rtt-matrix FILE, or give only the sizes")
-	case path == "":
+	case path == "" || in.Matrix != nil:
 		return nil
 	}
 	const hint = "gossip help network-model shows the format"

@@ -52,6 +52,16 @@ func (p *ProtocolFlags) Parse() (*gossip.Protocol, error) {
 	return protocol, checkPairing(protocol)
 }
 
+// ChosenName returns the name of the protocol that Parse chooses.
+func (p *ProtocolFlags) ChosenName() string {
+	if !p.flags.Changed("protocol") {
+		if protocol, err := catalog.NewProtocolOver(p.membership, "", nil); err == nil {
+			return protocol.Info().Name
+		}
+	}
+	return p.Name
+}
+
 // checkPairing refuses a protocol in which somebody must choose the pairs of nodes that exchange.
 func checkPairing(protocol *gossip.Protocol) error {
 	pairing := protocol.Pairing()

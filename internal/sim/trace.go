@@ -113,7 +113,7 @@ type TraceHeader struct {
 // NewTraceHeader describes a run. The spec is that of its graph.
 func NewTraceHeader(cfg Config, spec topology.Spec) TraceHeader {
 	h := describeNetwork(cfg.Graph, spec, cfg.Network)
-	h.Seed, h.Protocol = cfg.Seed, cfg.Protocol.Info().Name
+	h.Seed, h.Protocol, h.Signed = cfg.Seed, cfg.Protocol.Info().Name, cfg.Signed
 	h.Synchronous, h.ConnectionLimit = cfg.Rounds.Synchronous, cfg.Rounds.ConnectionLimit
 	h.Hunt, h.Messages, h.Faults = cfg.Rounds.Hunt, len(cfg.Messages), len(cfg.Faults)
 	h.Byzantine, h.Topic, h.Subscribers = cfg.Byzantine(), cfg.Topic, cfg.Subscribers

@@ -6,13 +6,16 @@ import (
 	"net/http"
 
 	"gossip/internal/catalog"
+	"gossip/internal/experiment"
 	"gossip/internal/gossip"
+	"gossip/internal/param"
 )
 
-// menus is what the page needs to offer the protocols and memberships of the catalog.
+// menus is what the page needs to offer the protocols, memberships and presets.
 type menus struct {
 	Protocols   []protocolChoice   `json:"protocols"` // those that spread messages
 	Memberships []membershipChoice `json:"memberships"`
+	Presets     []presetChoice     `json:"presets"`
 	// PeriodicProtocol replaces a protocol that needs standing links if the membership has none.
 	PeriodicProtocol string `json:"periodicProtocol"`
 }
@@ -29,6 +32,12 @@ type membershipChoice struct {
 	HasLinks bool   `json:"hasLinks"` // with its default parameters
 }
 
+type presetChoice struct {
+	Name     string            `json:"name"`
+	Summary  string            `json:"summary"`
+	Settings map[string]string `json:"settings"` // its topology and its flags
+}
+
 func newMenus() menus {
 	m := menus{PeriodicProtocol: catalog.DefaultPeriodicProtocol}
 	for _, info := range catalog.Protocols() {
@@ -40,6 +49,10 @@ func newMenus() menus {
 	for _, info := range catalog.Memberships() {
 		setup, _ := info.Setup(nil) // the defaults are valid
 		m.Memberships = append(m.Memberships, membershipChoice{info.Name, info.Summary, setup.StandingLinks})
+	}
+	for _, p := range experiment.Presets() {
+		settings := param.ByName(append(p.Flags, param.Setting{Name: "topology", Value: p.Topology}))
+		m.Presets = append(m.Presets, presetChoice{p.Name, p.Summary, settings})
 	}
 	return m
 }

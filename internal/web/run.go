@@ -99,7 +99,7 @@ func simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	recording, err := readTrace(out)
 	_ = out.CloseWithError(err) // ends the run if it was not read to its end
 	if err == nil {
-		notes := slices.DeleteFunc(append([]string{recording.Note}, design.NetworkNotes...),
+		notes := slices.DeleteFunc(slices.Concat([]string{recording.Note}, design.NetworkNotes, design.PresetNotes),
 			func(note string) bool { return note == "" })
 		recording.Note = strings.Join(notes, ". ")
 	}
@@ -120,7 +120,8 @@ func runProcesses(ctx context.Context, design *experiment.Design, o realrun.Node
 	if len(messages) == 0 {
 		return nil, problem.Usagef("no node accepted the message").WithHint("start the faults later")
 	}
-	r := &Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name}
+	r := &Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name,
+		Note: strings.Join(design.PresetNotes, ". ")}
 	spec := design.Points[0].Setup.Topology
 	spec.Seed = cfg.Seed
 	r.setGraph(cfg.Graph, spec)

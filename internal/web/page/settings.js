@@ -1,14 +1,16 @@
 // Settings are flags of gossip simulate by name, in the address of the page and in what the server gets.
 // Those that begin with "right." are only for the second side; without any there is none.
-// The server generates catalog.js from its protocols and memberships.
+// The server generates catalog.js from its protocols, memberships and presets.
 import { catalog } from './catalog.js';
 
 // What belongs to the page and is no flag.
 const ownNames = ['show', 'lesson', 'step', 'theme', 'projector', 'at'];
 const defaults = { topology: 'random 3', 'num-nodes': '16', protocol: 'dedup', seed: '3' };
+const presetNodes = '100'; // the default is too small for the topologies of real systems
 
 // What a choice in the header replaces: all settings whose names begin so.
 const replaced = {
+  preset: ['preset', 'topology', 'protocol', 'membership', 'param', 'fault'],
   topology: ['topology', 'fault'], // its nodes would be others
   'num-nodes': ['num-nodes', 'fault'],
   messages: ['messages', 'from', 'rate'],
@@ -24,10 +26,20 @@ export function looksOf(settings) {
   return [...settings].filter(([name]) => name === 'theme' || name === 'projector');
 }
 
+/**
+ * presetOf returns the topology and the flags that the chosen preset has. The server applies them.
+ * @param {URLSearchParams} settings
+ * @returns {Record<string, string>}
+ */
+function presetOf(settings) {
+  return catalog.presets.find(({ name }) => name === settings.get('preset'))?.settings ?? {};
+}
+
 export function withDefaults(query) {
   const settings = new URLSearchParams(query);
-  const missing = fitTo(settings.get('membership'), '', Object.entries(defaults))
-    .filter(([name]) => !settings.get(name));
+  const wanted = settings.get('preset') ? { ...defaults, 'num-nodes': presetNodes } : defaults;
+  const missing = fitTo(settings.get('membership'), '', Object.entries(wanted))
+    .filter(([name]) => !settings.get(name) && !presetOf(settings)[name]);
   missing.forEach(([name, value]) => settings.set(name, value));
   return settings;
 }
@@ -50,14 +62,16 @@ export function runsOf(settings) {
 }
 
 /**
- * fillMenus lists the protocols and memberships of the catalog in the header.
+ * fillMenus lists the protocols, memberships and presets in the header.
  * @param {HTMLFormElement} form
  */
 export function fillMenus(form) {
-  for (const [menu, rows] of [['protocol', catalog.protocols], ['membership', catalog.memberships]]) {
+  const menus = { protocol: catalog.protocols, membership: catalog.memberships, preset: catalog.presets };
+  for (const [menu, rows] of Object.entries(menus)) {
     const options = rows.map(({ name, summary }) => Object.assign(new Option(name), { title: summary }));
     form.elements[menu].replaceChildren(...options);
   }
+  form.elements['preset'].prepend(new Option('none', '', true, true));
 }
 
 // fillForm shows the settings in the header. A value that no menu has becomes an option of it.
@@ -66,7 +80,7 @@ export function fillForm(form, settings) {
   for (const field of form.elements) {
     const several = setsSeveral.includes(field.name);
     const part = [...settings].filter(([name]) => isReplaced(name, field.name)).sort(); // as in the menus
-    const first = field.options?.[0].value ?? '';
+    const first = presetOf(settings)[field.name] || (field.options?.[0].value ?? '');
     const value = several ? String(new URLSearchParams(part)) : settings.get(field.name) ?? first;
     field.value = value;
     if (field.selectedIndex === -1) {
@@ -83,9 +97,27 @@ function isReplaced(name, field) {
 // changeSetting returns the settings after a choice in the header.
 export function changeSetting(settings, { name, value }) {
   const kept = [...settings].filter(([other]) => !isReplaced(other, name));
+  if (name === 'preset') {
+    return choosePreset(kept, value);
+  }
   const chosen = setsSeveral.includes(name) ? new URLSearchParams(value) : [[name, value]];
   const changed = [...kept, ...chosen];
   return new URLSearchParams(name === 'membership' ? fitTo(value, settings.get(name), changed) : changed);
+}
+
+/**
+ * choosePreset adds a preset to some settings, and drops those that would override it.
+ * @param {string[][]} kept
+ * @param {string} preset its name, or '' for none
+ * @returns {URLSearchParams}
+ */
+function choosePreset(kept, preset) {
+  const settings = new URLSearchParams(preset ? [...kept, ['preset', preset]] : kept);
+  Object.keys(presetOf(settings)).forEach((name) => settings.delete(name));
+  if (preset && settings.get('num-nodes') === defaults['num-nodes']) {
+    settings.set('num-nodes', presetNodes);
+  }
+  return settings;
 }
 
 // fitTo drops the parameters of the former membership, and replaces protocols that the new one would refuse.
