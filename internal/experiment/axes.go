@@ -150,13 +150,16 @@ func TopologyError(err error, args []string) error {
 }
 
 // ExplainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if the first one is a
-// number of nodes or a scenario file instead.
+// number of nodes, the value of a switch or a scenario file instead.
 func ExplainMisplaced(err error, args []string) error {
 	if len(args) == 0 {
 		return err
 	}
 	if _, notNumbers := DomainOf(Whole).Parse(args[0]); notNumbers == nil {
 		return problem.WithHint(err, "to set the number of nodes, write -n "+args[0])
+	}
+	if _, notBooleans := DomainOf(BoolValue).Parse(args[0]); notBooleans == nil {
+		return problem.WithHint(err, "the value of a switch follows an equals sign, as in --signed="+args[0])
 	}
 	if strings.HasSuffix(args[0], ".toml") {
 		return problem.WithHint(err, "to simulate a scenario file, run gossip simulate --scenario "+args[0])

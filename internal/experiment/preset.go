@@ -91,6 +91,8 @@ func presetNames() (names []string) {
 // Flag returns the value that the preset gives to a flag, or "".
 func (p Preset) Flag(name string) string { return param.ByName(p.Flags)[name] }
 
+func (p Preset) hasParam(name string) bool { return flags.Params(p.Params).Has(name) }
+
 // AddPresetFlag declares --preset. Without the flag, the preset stays zero, and sets nothing.
 func AddPresetFlag(fs *pflag.FlagSet, to *Preset) {
 	lookUp := func(name string) (Preset, error) {

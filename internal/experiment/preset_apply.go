@@ -150,7 +150,7 @@ func (u *PresetUse) AddParams(membership, protocol string, given map[string]stri
 		for _, p := range rest {
 			names = append(names, p.Name+"="+p.Value)
 		}
-		u.note("using the default instead of %s, which the given parameters do not allow", text.And(names))
+		u.note("ignoring %s, which the given parameters do not allow", text.And(names))
 	}
 	return params
 }

@@ -117,11 +117,14 @@ func (r *Report) head() *text.Table {
 	}
 	var settings []string
 	for _, s := range r.Points[0].settings {
-		if !varies[s.Name] && !varies[s.Owner] && !s.isMinor {
+		if !varies[s.Name] && !varies[s.Owner] && !s.isMinor && !r.followsSweep(s) {
 			settings = append(settings, s.Name+text.NoBreak+text.Printable(s.Value.Text))
 		}
 	}
 	t.Row("fixed", strings.Join(settings, ", "))
+	if params := r.presetParams(varies); len(params) > 0 {
+		t.Row("preset", strings.Join(params, ", "))
+	}
 	model := "asynchronous, times in seconds"
 	if r.design.scenario.synchronous {
 		model = "synchronous, times in rounds"
@@ -143,6 +146,31 @@ func (r *Report) head() *text.Table {
 	t.Row("runs", runs+", seed "+strconv.FormatUint(r.design.scenario.Seed.Value, 10))
 	t.Row("ended", r.endsText())
 	return &t
+}
+
+// followsSweep reports whether a parameter differs between the points because it depends on a swept one.
+func (r *Report) followsSweep(s Setting) bool {
+	return s.Owner != "" && r.design.anyPoint(func(p designPoint) bool {
+		return slices.ContainsFunc(p.settings, func(other Setting) bool {
+			return other.Name == s.Name && other.Value.Text != s.Value.Text
+		})
+	})
+}
+
+// presetParams lists the parameters that only some points have from the preset, because their owner varies.
+func (r *Report) presetParams(varies map[string]bool) (params []string) {
+	preset := r.design.scenario.Preset
+	for _, p := range r.design.Points {
+		for _, s := range p.settings {
+			owner := p.values[s.Owner].Text
+			entry := owner + text.NoBreak + s.Name + text.NoBreak + s.Value.Text
+			if varies[s.Owner] && !varies[s.Name] && owner == preset.Flag(s.Owner) && preset.hasParam(s.Name) &&
+				!slices.Contains(params, entry) {
+				params = append(params, entry)
+			}
+		}
+	}
+	return params
 }
 
 // metricTable has a row for each metric of the one point.

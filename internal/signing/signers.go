@@ -36,19 +36,22 @@ func (k *Keyring) Verify(m *gossip.Message) bool { return verify(k.public.of(m.O
 // Simulated is the gossip.Signer of all nodes of a simulation. It derives the key of an origin at its first use,
 // and verifies each distinct message once, however many nodes receive it.
 type Simulated struct {
-	secret    []byte
-	keys      map[gossip.NodeID]ed25519.PrivateKey
-	authentic map[gossip.Key]*gossip.Message // by key, so that a lookup need not hash a long text
-	forged    map[gossip.Message]bool
+	secret   []byte
+	keys     map[gossip.NodeID]ed25519.PrivateKey
+	verdicts map[gossip.Key][]verdict // by key, so that a lookup need not hash a long text
+}
+
+type verdict struct {
+	message     *gossip.Message
+	isAuthentic bool
 }
 
 // NewSimulated returns a Signer whose keys depend only on the seed. It uses no random numbers.
 func NewSimulated(seed uint64) *Simulated {
 	return &Simulated{
-		secret:    binary.BigEndian.AppendUint64(nil, seed),
-		keys:      make(map[gossip.NodeID]ed25519.PrivateKey),
-		authentic: make(map[gossip.Key]*gossip.Message),
-		forged:    make(map[gossip.Message]bool),
+		secret:   binary.BigEndian.AppendUint64(nil, seed),
+		keys:     make(map[gossip.NodeID]ed25519.PrivateKey),
+		verdicts: make(map[gossip.Key][]verdict),
 	}
 }
 
@@ -57,18 +60,14 @@ func (s *Simulated) Sign(m *gossip.Message) string { return sign(s.keyOf(m.Origi
 
 // Verify implements gossip.Signer.
 func (s *Simulated) Verify(m *gossip.Message) bool {
-	if known := s.authentic[m.Key]; known != nil && *known == *m {
-		return true
+	for _, v := range s.verdicts[m.Key] {
+		if *v.message == *m {
+			return v.isAuthentic
+		}
 	}
-	if s.forged[*m] {
-		return false
-	}
-	if !verify(s.keyOf(m.Origin).Public().(ed25519.PublicKey), m) {
-		s.forged[*m] = true
-		return false
-	}
-	s.authentic[m.Key] = m
-	return true
+	isAuthentic := verify(s.keyOf(m.Origin).Public().(ed25519.PublicKey), m)
+	s.verdicts[m.Key] = append(s.verdicts[m.Key], verdict{m, isAuthentic})
+	return isAuthentic
 }
 
 func (s *Simulated) keyOf(node gossip.NodeID) ed25519.PrivateKey {

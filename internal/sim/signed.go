@@ -15,6 +15,9 @@ func signerOf(cfg Config) gossip.Signer {
 
 // countRejected takes back the arrival that countReceived has counted for a copy that is not authentic.
 func (t *tally) countRejected(node uint32) {
+	if !t.sim.audience.counts(node) {
+		return
+	}
 	t.rejected++
 	t.arrived--
 	if t.copiesByNode != nil {
