@@ -136,7 +136,7 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 			s.Topology[1], name).WithHint("omit the parameter, or simulate one topology at a time")
 	}
 	argument, err := argumentAxis(kind, s.Topology)
-	return []Axis{kinds, argument}, err
+	return []Axis{kinds, argument}, ExplainMisplaced(err, s.Topology)
 }
 
 // TopologyError makes a usage error of what is wrong with a topology. If no arguments named it, the hint says
@@ -150,16 +150,16 @@ func TopologyError(err error, args []string) error {
 }
 
 // ExplainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if the first one is a
-// number of nodes, the value of a switch or a scenario file instead.
+// number of nodes or a scenario file instead, or the last one is the value of a switch.
 func ExplainMisplaced(err error, args []string) error {
-	if len(args) == 0 {
+	if err == nil || len(args) == 0 {
 		return err
 	}
 	if _, notNumbers := DomainOf(Whole).Parse(args[0]); notNumbers == nil {
 		return problem.WithHint(err, "to set the number of nodes, write -n "+args[0])
 	}
-	if _, notBooleans := DomainOf(BoolValue).Parse(args[0]); notBooleans == nil {
-		return problem.WithHint(err, "the value of a switch follows an equals sign, as in --signed="+args[0])
+	if _, notBooleans := DomainOf(BoolValue).Parse(args[len(args)-1]); notBooleans == nil {
+		return problem.WithHint(err, "the value of a switch follows an equals sign, as in --signed="+args[len(args)-1])
 	}
 	if strings.HasSuffix(args[0], ".toml") {
 		return problem.WithHint(err, "to simulate a scenario file, run gossip simulate --scenario "+args[0])

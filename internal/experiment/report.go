@@ -159,15 +159,20 @@ func (r *Report) followsSweep(s Setting) bool {
 
 // presetParams lists the parameters that only some points have from the preset, because their owner varies.
 func (r *Report) presetParams(varies map[string]bool) (params []string) {
-	preset := r.design.scenario.Preset
+	preset, lastOwner := r.design.scenario.Preset, ""
+	listed := make(map[string]bool)
 	for _, p := range r.design.Points {
 		for _, s := range p.settings {
 			owner := p.values[s.Owner].Text
-			entry := owner + text.NoBreak + s.Name + text.NoBreak + s.Value.Text
-			if varies[s.Owner] && !varies[s.Name] && owner == preset.Flag(s.Owner) && preset.hasParam(s.Name) &&
-				!slices.Contains(params, entry) {
-				params = append(params, entry)
+			if !varies[s.Owner] || varies[s.Name] || listed[s.Name] || owner != preset.Flag(s.Owner) ||
+				!preset.hasParam(s.Name) {
+				continue
 			}
+			entry := s.Name + text.NoBreak + s.Value.Text
+			if owner != lastOwner {
+				entry = "for " + owner + ": " + entry
+			}
+			params, lastOwner, listed[s.Name] = append(params, entry), owner, true
 		}
 	}
 	return params

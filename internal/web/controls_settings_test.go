@@ -8,6 +8,9 @@ import (
 // useSettings operates the form in the header. It leaves two sides.
 func useSettings(p tab) {
 	for _, menu := range []struct{ name, option, effect string }{
+		{"preset", "bitcoin", "gossip.sides[0].data.protocol === 'inv' && gossip.sides[0].data.kind === 'dial' && " +
+			"settings.elements.topology.value === 'dial 8' && gossip.sides[0].data.ids.length === 100"},
+		{"preset", "none", "gossip.sides[0].data.protocol === 'dedup' && gossip.sides[0].data.kind === 'random'"},
 		{"topology", "grid", "gossip.sides[0].data.kind === 'grid'"},
 		{"num-nodes", "64", "gossip.sides[0].data.ids.length === 64"},
 		{"num-nodes", "16", "gossip.sides[0].data.ids.length === 16"},
