@@ -154,7 +154,9 @@ override them. The table "params" holds the protocol parameters and must come la
 
 The path of an input file, as in topology = "file my net.txt" or in "values", is relative to the scenario file. If
 no file is there, it is relative to the working directory. The output files of "plot" and "trace" are always
-relative to the working directory.`, nil)
+relative to the working directory.
+
+gossip presets prints the built-in scenario files of real systems.`, nil)
 }
 
 // metricGroup holds the metrics that the same kinds of run report.

@@ -9,6 +9,7 @@
 //	lock                 locked by flock while a command changes the network; holds its process ID
 //	presence             locked by flock while a node on this machine runs
 //	key                  signs datagrams, or is for TLS, unless slices have their own
+//	signing-secret       what commands derive the keys of the nodes from, if the network is signed
 //	hosts.json           what has to be released on other hosts
 //	node-<id>.log        the node's standard output and error; older lines are in node-<id>.log.1
 //	journals-<time>/     a node-<id>.journal with the messages of each node, if the network is durable
