@@ -82,8 +82,8 @@ func (u *PresetUse) conflict(f param.Setting) string {
 	case "membership":
 		return firstConflict("to protocol", u.given("protocol"), func(p string) bool { return cannotRun(f.Value, p) })
 	case "settle":
-		if !u.flags.Changed("membership") {
-			return "without a membership"
+		if !u.flags.Changed("membership") && !slices.Contains(u.given("protocol"), u.Flag("protocol")) {
+			return "without its membership or protocol"
 		}
 	}
 	all := quantities()

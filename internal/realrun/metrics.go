@@ -51,6 +51,19 @@ func (p *processes) setAudienceTraffic(ctx context.Context, o *outcome) error {
 	return err
 }
 
+// countRejected sets the metric rejected. A crashed process takes its count with it.
+func (p *processes) countRejected(ctx context.Context, r *sim.Result) error {
+	statuses, err := p.audienceStatuses(ctx)
+	rejected := int64(0)
+	for _, s := range statuses {
+		if s.Counts != nil {
+			rejected += s.Counts.Rejected
+		}
+	}
+	r.Set("rejected", float64(rejected))
+	return err
+}
+
 // audienceStatuses asks the responding nodes that the metrics count.
 func (p *processes) audienceStatuses(ctx context.Context) (statuses []wire.Status, _ error) {
 	for _, c := range p.clients {

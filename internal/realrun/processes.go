@@ -121,6 +121,9 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 	if err == nil && len(p.Protocol.Metrics()) > 0 {
 		err = p.collectMeasurements(ctx, &real.Result)
 	}
+	if err == nil && p.Signed && len(p.Messages) > 0 {
+		err = p.countRejected(ctx, &real.Result)
+	}
 	if err == nil && p.Protocol.HasOverlay() {
 		err = p.measureOverlay(ctx, &real.Result)
 	}
