@@ -8,7 +8,6 @@ import (
 	"gossip/internal/catalog"
 	"gossip/internal/experiment"
 	"gossip/internal/gossip"
-	"gossip/internal/param"
 )
 
 // menus is what the page needs to offer the protocols, memberships and presets.
@@ -51,7 +50,10 @@ func newMenus() menus {
 		m.Memberships = append(m.Memberships, membershipChoice{info.Name, info.Summary, setup.StandingLinks})
 	}
 	for _, p := range experiment.Presets() {
-		settings := param.ByName(append(p.Flags, param.Setting{Name: "topology", Value: p.Topology}))
+		settings := map[string]string{"topology": p.Topology}
+		for _, f := range p.Flags {
+			settings[f.Name] = f.Value
+		}
 		m.Presets = append(m.Presets, presetChoice{p.Name, p.Summary, settings})
 	}
 	return m
