@@ -164,9 +164,9 @@ func (r listNodesResult) writeRejected(p text.Page) {
 		}
 	}
 	if total > 0 {
-		p.Printf("\n")
-		p.Paragraph(fmt.Sprintf("Rejected by %s: %s without a valid signature", text.Nodes(nodes),
-			text.Count(int(total), "message")))
+		sentence := fmt.Sprintf("Rejected by %s: %s without a valid signature", text.Nodes(nodes),
+			text.Count(int(total), "message"))
+		p.Printf("\n%s\n", strings.Join(text.Wrap(sentence, text.Width), "\n"))
 	}
 }
 

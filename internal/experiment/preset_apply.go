@@ -78,9 +78,11 @@ func (u *PresetUse) given(flag string) []string {
 func (u *PresetUse) conflict(f param.Setting) string {
 	switch f.Name {
 	case "protocol":
-		return firstConflict("to membership", u.given("membership"), func(m string) bool { return cannotRun(m, f.Value) })
+		refuses := func(membership string) bool { return cannotRun(membership, f.Value) }
+		return firstConflict("to membership", u.given("membership"), refuses)
 	case "membership":
-		return firstConflict("to protocol", u.given("protocol"), func(p string) bool { return cannotRun(f.Value, p) })
+		refuses := func(protocol string) bool { return cannotRun(f.Value, protocol) }
+		return firstConflict("to protocol", u.given("protocol"), refuses)
 	case "settle":
 		if !u.flags.Changed("membership") && !slices.Contains(u.given("protocol"), u.Flag("protocol")) {
 			return "without its membership or protocol"

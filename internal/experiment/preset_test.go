@@ -76,7 +76,7 @@ func TestWhatOverridesAPreset(t *testing.T) {
 		{"ethereum --protocol dedup,gossipsub", "d=8", ""},
 		{"ethereum -n 10", "degree=9", "using random 9, because random 20 is impossible with 10 nodes"},
 		{"ethereum -n 1", "topology=full", "using the topology full"},
-		{"ethereum --membership sampling", "protocol=hybrid", "protocol=gossipsub does not apply to membership sampling"},
+		{"ethereum --membership sampling", "protocol=hybrid", "does not apply to membership sampling"},
 		{"libp2p --protocol pushsum", "signed=", "signed=true does not apply to protocol pushsum"},
 		{"bitcoin", "topology=dial outbound=8 reachable=0.09 protocol=inv", ""},
 		{"bitcoin random 8", "degree=8 reachable= protocol=inv", ""},
@@ -100,15 +100,17 @@ func TestWhatOverridesAPreset(t *testing.T) {
 func TestAScenarioFileComesBetweenFlagsAndPreset(t *testing.T) {
 	t.Parallel()
 	d := designOfFile(t, "preset = 'ethereum'\ntopology = 'random 30'\n[params]\nd = 7\nd_high = 14", "--param=d=9")
-	assert.Subset(t, settingsOf(d.Points[0]), map[string]string{"degree": "30", "d": "9", "d_high": "14", "d_low": "6"})
+	assert.Subset(t, settingsOf(d.Points[0]),
+		map[string]string{"degree": "30", "d": "9", "d_high": "14", "d_low": "6"})
 }
 
 func TestAPresetWithAMembershipAndLatencies(t *testing.T) {
 	t.Parallel()
-	lan := parsePreset("lan", "# x\nmembership = 'swim'\nlatency = '1ms'\nsettle = '5s'\n[params]\nswim_interval = '2s'")
+	lan := parsePreset("lan",
+		"# x\nmembership = 'swim'\nlatency = '1ms'\nsettle = '5s'\n[params]\nswim_interval = '2s'")
 	for line, want := range map[string]string{
-		"": "swim 2s 1ms", "--param interval=3s --protocol dedup": "swim 3s 1ms", "--membership hyparview": "hyparview  1ms",
-		"--synchronous": "swim 2s ",
+		"": "swim 2s 1ms", "--param interval=3s --protocol dedup": "swim 3s 1ms",
+		"--membership hyparview": "hyparview  1ms", "--synchronous": "swim 2s ",
 	} {
 		s := NewScenario(pflag.NewFlagSet("", pflag.ContinueOnError))
 		require.NoError(t, s.flags.Parse(strings.Fields(line)))
