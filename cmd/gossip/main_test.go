@@ -147,7 +147,7 @@ func TestHelpDefinesEveryMetricOnce(t *testing.T) {
 	t.Parallel()
 	_, help, _ := execute(t, "help", "simulate-metrics")
 	for _, m := range sim.Metrics() {
-		assert.Equal(t, 1, strings.Count(help, "\n  "+m.Name+" "), m.Name)
+		assert.Equal(t, 1, strings.Count(help, "\n  "+m.Name+" ")+strings.Count(help, "\n  "+m.Name+"\n"), m.Name)
 	}
 }
 

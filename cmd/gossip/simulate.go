@@ -28,7 +28,8 @@ the same protocol code as real nodes, in virtual time. It repeats each simulatio
 means with 95% confidence intervals; gossip help simulate-metrics defines the metrics.
 
 TOPOLOGY and PARAM choose the graph (see gossip help topologies). The default is random 3. It is full with
---synchronous, and if a number of nodes is odd or less than 4, which random 3 does not allow.
+--synchronous, and if a number of nodes is odd or less than 4, which random 3 does not allow. A protocol that
+is designed for more peers gets these.
 
 --preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
 
@@ -92,7 +93,7 @@ func scenarioFlagGroups() []flagGroup {
 		{"Topology Flags:", ""},
 		graphFileFlagGroup(),
 		{"Protocol Flags:", "preset protocol param membership signed settle"},
-		{"Workload Flags:", "messages warmup from rate size relays write values error"},
+		{"Workload Flags:", "messages warmup from subscribers rate size relays write values error"},
 		{"Network Flags:", "latency latency-between latency-matrix rtt-matrix latency-unit latency-jitter " +
 			"latency-per processing-delay upload bandwidth loss duplicate datagrams fault synchronous " +
 			"connection-limit hunt"},

@@ -108,7 +108,7 @@ func ofSimulations() []badLine {
 		line("unknown param", `flood has no parameter "k"`, "its parameters are linger", "--param", "k=1..3"),
 		line("linger in rounds", "linger cannot be used with --synchronous", "already sent together",
 			"--synchronous", "--param", "linger=5ms"),
-		line("param of one protocol", `flood has no parameter "k"`, "", "--protocol", "rumor,flood",
+		line("param of no protocol", `dedup has no parameter "k"`, "", "--protocol", "dedup,flood",
 			"--param", "k=1..3"),
 		line("param out of bounds", "k of protocol rumor must be 1 to 1000000", "the default is k=5",
 			"--protocol", "rumor", "--param", "k=0..3"),

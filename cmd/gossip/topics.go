@@ -28,11 +28,15 @@ func newTopic(c *cli, name, summary, text string, data any) *cobra.Command {
 	return cmd
 }
 
-// entry returns the lines of a list in a help text: a name, and beside it what it means.
+// entry returns the lines of a list in a help text: a name, and beside or below it what it means.
 func entry(name, meaning string) string {
 	const column = 22 // where the meaning begins
 	lines := text.Wrap(meaning, text.Width-column)
-	return fmt.Sprintf("  %-*s%s\n", column-2, name, strings.Join(lines, "\n"+strings.Repeat(" ", column)))
+	nextLine := "\n" + strings.Repeat(" ", column)
+	if len(name) >= column-2 {
+		name += nextLine
+	}
+	return fmt.Sprintf("  %-*s%s\n", column-2, name, strings.Join(lines, nextLine))
 }
 
 func newNodeNamesTopic(c *cli) *cobra.Command {

@@ -27,7 +27,8 @@ type topologyArgs struct {
 	seed         flags.Seed
 	values       map[string]float64 // of the flags that are given, by the name of the parameter
 	file         topology.FileOptions
-	seedIsRandom bool // the seed was not given, and the graph depends on it
+	seedIsRandom bool   // the seed was not given, and the graph depends on it
+	defaultNote  string // why the topology is not the usual default; "" if it is, or if it was named
 
 	regions   netmodel.Inputs    // the zones and the matrix, if the command declares their flags
 	placement netmodel.Placement // of the nodes in the matrix
@@ -130,6 +131,9 @@ func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int,
 	if err != nil {
 		return topology.Spec{}, nil, err
 	}
+	if len(args) == 0 && protocol != nil && !protocol.HasMembership() {
+		args, t.defaultNote = experiment.UsualTopology(protocol.Info(), n)
+	}
 	spec, err := t.spec(args, n)
 	if err != nil {
 		return spec, nil, err
@@ -151,6 +155,9 @@ func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int,
 
 // noteSeedAndIDs prints a seed that we chose, and which ids differ from those in a file.
 func (t *topologyArgs) noteSeedAndIDs(c *cli, spec topology.Spec, graph *topology.Graph) {
+	if t.defaultNote != "" && !c.quiet {
+		c.noteNetwork(t.defaultNote)
+	}
 	t.noteSeed(c, spec)
 	noteGraphFile(c, graph.FileInfo())
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/cluster"
 	"gossip/internal/testenv"
 	"gossip/internal/wire"
 	"gossip/topology"
@@ -24,7 +25,7 @@ import (
 // TestPrometheusReadsTheMetrics checks the metrics of a real network by the rules of the official library.
 func TestPrometheusReadsTheMetrics(t *testing.T) {
 	t.Parallel()
-	network := startReal(t, topology.Spec{Kind: topology.Line, N: 3})
+	network := startRealWith(t, topology.Spec{Kind: topology.Line, N: 3}, cluster.StartOptions{Signed: true})
 	_, err := dialNode(t, network, 1).Publish(testenv.Patience(t), "hello", 1)
 	require.NoError(t, err)
 	waiting := wire.AwaitRequest{Messages: 1, TimeoutMS: 60_000}

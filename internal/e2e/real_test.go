@@ -25,15 +25,18 @@ import (
 // startReal starts a network of real processes and stops it when the test ends. nodeArgs are for each node.
 func startReal(t *testing.T, spec topology.Spec, nodeArgs ...string) *cluster.Network {
 	t.Helper()
+	return startRealWith(t, spec, cluster.StartOptions{NodeArgs: nodeArgs})
+}
+
+func startRealWith(t *testing.T, spec topology.Spec, o cluster.StartOptions) *cluster.Network {
+	t.Helper()
 	spec, err := spec.Resolved()
 	require.NoError(t, err)
 	g, err := topology.Generate(spec)
 	require.NoError(t, err)
 	home := cluster.StateDir{Path: filepath.Join(t.TempDir(), "state"), Executable: testenv.Program(t)}
-	network, err := home.Start(testenv.Patience(t), cluster.StartOptions{
-		Network: "test", Graph: g, Spec: spec,
-		NodeArgs: nodeArgs, ReadyTimeout: 2 * time.Minute,
-	})
+	o.Network, o.Graph, o.Spec, o.ReadyTimeout = "test", g, spec, 2*time.Minute
+	network, err := home.Start(testenv.Patience(t), o)
 	require.NoError(t, err)
 	t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)

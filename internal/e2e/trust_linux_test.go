@@ -66,6 +66,7 @@ func (l *lab) everyVerb() []string {
 		`/CONNECT:{"id":1,"addr":"127.0.0.1:1"}`, "/REPLACE:[]", "/READY:{}", "/MEMBERS:", "/SAMPLE:",
 		"/AWAIT:{}", "/TRACE:{}", "/DELIVERIES:{}", "/WATCH:{}", l.openAs(1),
 		`/WRITE:{"writes":[{"op":"set","key":"x"}]}`, "/READ:{}", `/INPUT:{"input":1}`,
+		`/PUBLISH:{"text":"x","topic":"t"}`, `/SUBSCRIBE:{"topics":["t"]}`, `/UNSUBSCRIBE:{"topics":["t"]}`,
 		fmt.Sprintf(`/STOP:{"run":%q}`, l.network().Record().StartID)}
 }
 

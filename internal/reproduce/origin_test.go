@@ -48,6 +48,8 @@ func TestOriginsOfTargets(t *testing.T) {
 		"hyparview": {independent},
 		"swim":      {PaperFormula, Derived},
 		"lifeguard": {Published, PaperFormula, Derived},
+		"gossipsub": {Measured},
+		"droppers":  {Derived, Measured},
 		"bitcoin":   {Published, Derived, independent},
 	}
 	for _, table := range Tables(Options{}) {

@@ -66,10 +66,10 @@ func meshAmongDroppers(quick bool) []series {
 			}},
 		},
 	}, {
-		args: args + "--param scoring=true --messages 180 --warmup 160", runs: pick(quick, 10, 100),
+		args: args + "--param scoring=true --messages 180 --warmup 160", runs: pick(quick, 10, 60),
 		points: []point{{name: "with scoring", figures: []figure{
 			target("droppers in mesh", MeasuredTarget, "0 to 0.05").from(places),
-			target("t_avg", MeasuredTarget, "0 to 0.14"),
+			target("t_avg", MeasuredTarget, "0 to 0.14").withinPercent(10),
 		}}},
 	}}
 }

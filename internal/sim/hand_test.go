@@ -353,7 +353,8 @@ func TestEveryMetricIsPossibleWhereItIs(t *testing.T) {
 		r := run(t, cfg)
 		for _, m := range Metrics() {
 			_, measured := r.Value(m.Name)
-			needsMore := m.NeedsZones() || m.NeedsMembership() || m.NeedsWrites() || m.NeedsCorruption()
+			needsMore := m.NeedsZones() || m.NeedsMembership() || m.NeedsWrites() || m.NeedsCorruption() ||
+				m.NeedsSignatures()
 			assert.Equal(t, measured, m.Possible(info, n) && !needsMore, "%s of %s", m.Name, info.Name)
 		}
 	}
