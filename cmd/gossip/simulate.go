@@ -93,7 +93,7 @@ func scenarioFlagGroups() []flagGroup {
 		{"Topology Flags:", ""},
 		graphFileFlagGroup(),
 		{"Protocol Flags:", "preset protocol param membership signed settle"},
-		{"Workload Flags:", "messages warmup from subscribers rate size relays write values error"},
+		{"Workload Flags:", "messages warmup from topic subscribers rate size relays write values error"},
 		{"Network Flags:", "latency latency-between latency-matrix rtt-matrix latency-unit latency-jitter " +
 			"latency-per processing-delay upload bandwidth loss duplicate datagrams fault synchronous " +
 			"connection-limit hunt"},

@@ -156,7 +156,7 @@ func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int,
 // noteSeedAndIDs prints a seed that we chose, and which ids differ from those in a file.
 func (t *topologyArgs) noteSeedAndIDs(c *cli, spec topology.Spec, graph *topology.Graph) {
 	if t.defaultNote != "" && !c.quiet {
-		c.noteNetwork(t.defaultNote)
+		c.note("note: %s", t.defaultNote)
 	}
 	t.noteSeed(c, spec)
 	noteGraphFile(c, graph.FileInfo())

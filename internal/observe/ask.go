@@ -13,6 +13,7 @@ import (
 	"gossip/internal/parallel"
 	"gossip/internal/text"
 	"gossip/internal/wire"
+	"gossip/topology"
 )
 
 // Timeout limits the reply of one node to one request: long enough for a store full of messages.
@@ -111,6 +112,9 @@ type PeerTree struct {
 	Node  int     `json:"node"`
 	Name  string  `json:"node_name,omitempty"` // see nodename.Table.Name
 	Peers []*Peer `json:"peers"`
+
+	// showsDirections is only true in the topology dial: scripts rely on the ancestor's lines in the others.
+	showsDirections bool
 }
 
 // Peer is a node in the tree.
@@ -134,6 +138,7 @@ func Peers(ctx context.Context, network *cluster.Network, node, depth int) (Peer
 		return PeerTree{}, err
 	}
 	tree := PeerTree{Node: node, Peers: make([]*Peer, len(peers))}
+	tree.showsDirections = network.Record().Topology.Kind == topology.Dial
 	for i, peer := range peers {
 		tree.Peers[i] = &Peer{ID: peer.ID, Addr: peer.Addr, Direction: peer.Direction, from: node}
 	}
@@ -163,25 +168,25 @@ func (t PeerTree) WriteText(p text.Page) error {
 		return nil
 	}
 	p.Printf("%s has peers:\n", p.Name(t.Node))
-	writePeers(p, t.Peers, "")
+	t.writePeers(p, t.Peers, "")
 	return nil
 }
 
 // writePeers writes peers, and below each of them its own peers.
-func writePeers(p text.Page, peers []*Peer, indent string) {
+func (t PeerTree) writePeers(p text.Page, peers []*Peer, indent string) {
 	for _, peer := range peers {
 		suffix := ""
 		if label := p.NodeLabel(peer.ID); label != "" {
 			suffix = " " + label
 		}
-		if peer.Direction != "" {
+		if t.showsDirections && peer.Direction != "" {
 			suffix += " " + text.Printable(string(peer.Direction))
 		}
 		if peer.Shown {
 			suffix += " …"
 		}
 		p.Printf("%s* %s (%s)%s\n", indent, p.Name(peer.ID), peer.Addr, suffix)
-		writePeers(p, peer.Peers, indent+"  ")
+		t.writePeers(p, peer.Peers, indent+"  ")
 	}
 }
 
