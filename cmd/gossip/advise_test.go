@@ -124,7 +124,7 @@ func TestLongReproducedRuns(t *testing.T) {
 			shown := make(map[string]bool)
 			for _, line := range strings.Split(report.Command, "; ") {
 				assert.Contains(t, line, " --runs 2 --seed 9")
-				_, r := simulated(t, strings.Fields(line)[2:]...)
+				_, r := simulated(t, shellWords(line)[2:]...)
 				for _, p := range r.Points {
 					for _, m := range p.Metrics {
 						shown[fmt.Sprintf("%.9g", m.Mean)] = true
@@ -132,6 +132,9 @@ func TestLongReproducedRuns(t *testing.T) {
 				}
 			}
 			for _, row := range report.Rows {
+				if row.Quantity == "copies" {
+					row.Mean-- // simulate shows rmr
+				}
 				if !slices.Contains(computed, row.Quantity) &&
 					!(table.Name == "pushsum" && row.Quantity == "factor") {
 					assert.Contains(t, shown, fmt.Sprintf("%.9g", row.Mean), "%s of %s", row.Quantity,
