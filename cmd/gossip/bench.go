@@ -39,7 +39,8 @@ far. A message that does not reach every node in time is not an error; it lowers
 (delivered_fraction in JSON).
 
 Other traffic during the benchmark is included in the relays, bytes and CPU time. "bench CPU" is the CPU
-time that this command itself used. The messages remain stored in the network afterwards.
+time that this command itself used. The messages remain stored in the network afterwards. Byzantine nodes are
+left out of all figures, unless --from names one.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip bench

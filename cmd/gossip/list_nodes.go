@@ -28,7 +28,8 @@ type listNodesResult struct {
 	Nodes      []nodeResult      `json:"nodes"`
 	Opinions   observe.Opinions  `json:"opinions,omitempty"`
 	faultsResult
-	aggregates bool // the protocol computes a mean
+	*metricsResult      // only with --metrics
+	aggregates     bool // the protocol computes a mean
 }
 
 type nodeResult struct {
@@ -36,10 +37,13 @@ type nodeResult struct {
 	Conduct  gossip.Conduct `json:"conduct,omitempty"` // by the active faults; absent if the node is honest
 	UptimeMS int64          `json:"uptime_ms"`
 	Estimate any            `json:"estimate,omitempty"` // only if the protocol aggregates; null if the node has none
+
+	Metrics map[string]float64 `json:"metrics,omitempty"` // only with --metrics
 }
 
 func newListNodesCommand(c *cli) *cobra.Command {
-	return &cobra.Command{
+	var withMetrics bool
+	cmd := &cobra.Command{
 		Use:        "list-nodes",
 		Aliases:    []string{"ps"},
 		Short:      "List the nodes of the network and their status",
@@ -62,10 +66,15 @@ node had no room to store a message; see start-network --store-limit. "(state fu
 shared state. "(drop)" or "(corrupt)" after the state marks a Byzantine node; see gossip help faults.
 
 Below the table, the command lists any members that nodes consider suspect, dead or left, the active faults,
-the messages that nodes rejected for lack of a valid signature, and any requests that nodes refused because they could not identify the caller as their owner.
+the messages that nodes rejected for lack of a valid signature, and any requests that nodes refused because
+they could not identify the caller as their owner.
+
+--metrics adds the metrics that the protocol and the membership define, such as the size of a mesh and the
+fraction of it that Byzantine nodes hold. They are means over the honest nodes that respond, and the JSON also
+has the values of each node. gossip help simulate-metrics defines them.
 
 ` + exitStatus(exitNotRunning),
-		Example: "  gossip list-nodes\n  gossip ps -N demo -o json",
+		Example: "  gossip list-nodes\n  gossip list-nodes --metrics\n  gossip ps -N demo -o json",
 		Args:    wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			network, err := c.open()
@@ -90,9 +99,15 @@ the messages that nodes rejected for lack of a valid signature, and any requests
 				}
 				r.Nodes = append(r.Nodes, node)
 			}
+			if withMetrics {
+				r.addMetrics()
+			}
 			return c.print(r, rec)
 		},
 	}
+	cmd.Flags().BoolVar(&withMetrics, "metrics", false,
+		"also show the current metrics of the protocol and the membership")
+	return cmd
 }
 
 func (r listNodesResult) WriteText(p text.Page) error {
@@ -151,7 +166,7 @@ func (r listNodesResult) WriteText(p text.Page) error {
 	}
 	r.writeRejected(p)
 	r.writeRefusals(p)
-	return err
+	return errors.Join(err, r.writeMetrics(p))
 }
 
 // writeRejected reports the copies that the nodes of a signed network have rejected.

@@ -78,7 +78,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	limit := storeLimitOf(r.network.Record())
 	each := 700 + int64(r.plan.Size)*6/5 // approximate bytes of a stored message
 	minRoom := int64(math.MaxInt32)
-	for _, info := range infos {
+	for _, info := range r.withoutByzantine(infos) {
 		if info.State != cluster.NodeRunning {
 			if info.ID == r.plan.From {
 				return 0, info.Problem
@@ -98,6 +98,18 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 		return 0, &problem.Error{Kind: problem.TimedOut, Text: "no node responds", Hint: r.hint()}
 	}
 	return int(min(minRoom, proc.MemoryAvailable()/(each*int64(len(r.nodes))))), nil
+}
+
+// withoutByzantine leaves out the nodes that a fault makes misbehave, except one that the plan names as the
+// origin. If no node is honest, all stay.
+func (r *run) withoutByzantine(infos []cluster.NodeInfo) []cluster.NodeInfo {
+	rec := r.network.Record()
+	byzantine := slices.DeleteFunc(rec.Byzantine(), func(id int) bool { return id == r.plan.From })
+	if len(byzantine) == 0 || len(byzantine) == len(infos) {
+		return infos
+	}
+	r.note("note: %s Byzantine and not counted", text.NodesAre(byzantine))
+	return slices.DeleteFunc(infos, func(n cluster.NodeInfo) bool { return slices.Contains(byzantine, n.ID) })
 }
 
 func (r *run) hint() string { return "gossip list-nodes -N " + r.network.Record().Network }

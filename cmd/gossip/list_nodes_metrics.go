@@ -1,0 +1,50 @@
+package main
+
+import (
+	"slices"
+
+	"gossip/internal/gossip"
+	"gossip/internal/sim"
+	"gossip/internal/text"
+)
+
+// metricsResult has the metrics that the protocol and the membership of a running network define.
+type metricsResult struct {
+	Metrics map[string]float64 `json:"metrics"`
+
+	means sim.Result
+	nodes int // how many have reported a value
+}
+
+// addMetrics adds what each node measures, and the means over the honest nodes as a simulation computes them.
+func (r *listNodesResult) addMetrics() {
+	var honest []map[string]float64
+	for i, n := range r.Nodes {
+		r.Nodes[i].Metrics = n.Status.Metrics
+		if n.Conduct == gossip.Honest && len(n.Status.Metrics) > 0 {
+			honest = append(honest, n.Status.Metrics)
+		}
+	}
+	r.metricsResult = &metricsResult{Metrics: map[string]float64{}, nodes: len(honest)}
+	r.means.SetMeasurements(slices.Values(honest))
+	for m, value := range r.means.Values {
+		r.Metrics[m.Name] = value
+	}
+}
+
+func (r *metricsResult) writeMetrics(p text.Page) error {
+	if r == nil {
+		return nil
+	}
+	if len(r.Metrics) == 0 {
+		p.Printf("\nNo honest node reports metrics of its protocol or membership.\n")
+		return nil
+	}
+	p.Printf("\nMeans over %s:\n", text.Amount(r.nodes, "honest node"))
+	var t text.Table
+	t.Row("METRIC", "VALUE", "UNIT")
+	for m, value := range r.means.Values {
+		t.Row(m.Name, text.Rounded(value), m.Unit)
+	}
+	return t.Write(p)
+}
