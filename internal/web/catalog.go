@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"strings"
 
 	"gossip/internal/catalog"
 	"gossip/internal/experiment"
@@ -23,6 +24,8 @@ type protocolChoice struct {
 	Name       string `json:"name"`
 	Summary    string `json:"summary"`
 	NeedsLinks bool   `json:"needsLinks"`
+	// UsualTopology has as many peers as the protocol is designed for; "" if any number will do.
+	UsualTopology string `json:"usualTopology"`
 }
 
 type membershipChoice struct {
@@ -42,7 +45,9 @@ func newMenus() menus {
 	for _, info := range catalog.Protocols() {
 		if !info.Aggregates() {
 			needsLinks := info.Style != gossip.Periodic
-			m.Protocols = append(m.Protocols, protocolChoice{info.Name, info.Summary, needsLinks})
+			usual, _ := experiment.UsualTopology(info, maxNodes)
+			m.Protocols = append(m.Protocols,
+				protocolChoice{info.Name, info.Summary, needsLinks, strings.Join(usual, " ")})
 		}
 	}
 	for _, info := range catalog.Memberships() {

@@ -7,15 +7,25 @@ import (
 
 // useSettings operates the form in the header. It leaves two sides.
 func useSettings(p tab) {
+	const copiesRow = "[...numbers.rows].find((row) => row.textContent.startsWith('message copies'))"
+	const controlLegend = "legend.querySelector('.control').parentElement"
 	for _, menu := range []struct{ name, option, effect string }{
 		{"preset", "bitcoin", "gossip.sides[0].data.protocol === 'inv' && gossip.sides[0].data.kind === 'dial' && " +
 			"settings.elements.topology.value === 'dial 8' && gossip.sides[0].data.ids.length === 100"},
 		{"preset", "none", "gossip.sides[0].data.protocol === 'dedup' && gossip.sides[0].data.kind === 'random'"},
+		{"num-nodes", "16", "gossip.sides[0].data.ids.length === 16 && " + copiesRow + ".hidden && " +
+			controlLegend + ".hidden"},
+		{"protocol", "gossipsub", "gossip.sides[0].data.protocol === 'gossipsub' && " +
+			"gossip.sides[0].data.edges.length === 100 * 20"},
+		{"protocol", "inv", "gossip.sides[0].data.protocol === 'inv' && !" + copiesRow + ".hidden && " +
+			"!" + controlLegend + ".hidden && gossip.sides[0].spread.at(Infinity).copies === 99"},
+		{"num-nodes", "16", "gossip.sides[0].data.kind === 'full'"},
 		{"topology", "grid", "gossip.sides[0].data.kind === 'grid'"},
 		{"num-nodes", "64", "gossip.sides[0].data.ids.length === 64"},
 		{"num-nodes", "16", "gossip.sides[0].data.ids.length === 16"},
 		{"messages", "4", "gossip.sides[0].data.messages.length === 4"},
 		{"messages", "1", "gossip.sides[0].data.messages.length === 1"},
+		{"protocol", "gossipsub", "gossip.sides[0].data.protocol === 'gossipsub' && gossip.sides[0].data.kind === 'grid'"},
 		{"protocol", "plumtree", "gossip.sides[0].data.protocol === 'plumtree'"},
 		{"membership", "hyparview", "gossip.sides[0].data.title === 'plumtree over hyparview'"},
 		{"membership", "static", "gossip.sides[0].data.title === 'plumtree'"},

@@ -140,7 +140,7 @@ function restyle() {
     return;
   }
   find('layout').textContent = page.layout;
-  showLegend(themes[theme], sides[0].recording, sides.map((side) => side.recording.audience));
+  showLegend(themes[theme], sides.map((side) => side.recording));
   sides.forEach((side, i) => {
     side.color = cssColor(i === 0 ? '--left' : '--right');
     side.view.theme = theme;
@@ -150,7 +150,10 @@ function restyle() {
   player.go(player.t);
 }
 
-function showLegend(theme, { messages: all, hasKeys, packets, outages, judged }, audiences) {
+function showLegend(theme, recordings) {
+  const [{ messages: all, hasKeys, outages, judged }] = recordings;
+  const audiences = recordings.map(({ audience }) => audience);
+  const hasPackets = (kind) => recordings.some(({ packets }) => packets.kind.includes(kind));
   const messages = all.length;
   const legend = find('legend');
   const hues = Array.from({ length: Math.min(messages, maxHues) }, (_, i) => messageColor(i));
@@ -160,9 +163,10 @@ function showLegend(theme, { messages: all, hasKeys, packets, outages, judged },
     : 'Delivery time, early to late';
   legend.querySelector('.ramp').style.background = `linear-gradient(90deg, ${bands})`;
   legend.querySelectorAll('.first, .duplicate').forEach((sign) => sign.parentElement.hidden = messages > 1);
+  legend.querySelector('.control + span').textContent = judged ? 'no delivery' : 'control packet';
   const optional = {
-    lost: packets.kind.includes(kinds.lost),
-    control: judged && packets.kind.includes(kinds.control),
+    lost: hasPackets(kinds.lost),
+    control: hasPackets(kinds.control),
     unknown: judged?.sources.some((source) => source.unknown),
     paused: judged?.faults.some((fault) => fault.paused.length > 0),
     broken: judged && outages.some((outage) => outage.peer >= 0),

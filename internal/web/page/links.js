@@ -8,7 +8,7 @@ const looks = {
   [kinds.first]: { color: 'first', size: 1, alpha: 1, trail: 0.75 },
   [kinds.duplicate]: { color: 'duplicate', size: 0.75, alpha: 0.85, trail: 0.35 },
   [kinds.lost]: { color: 'lost', size: 1, alpha: 1, lost: true },
-  [kinds.control]: { color: 'control', size: 0.5, alpha: 0.6 },
+  [kinds.control]: { color: 'control', size: 0.6, alpha: 0.9 },
 };
 
 // goesAround says that a link joins opposite ends of a torus. It is shown as a stub at both ends.

@@ -1,13 +1,16 @@
 // The figures beside the picture: a table, curves, and the chosen node.
 import { Chart } from './charts.js';
 import { maxHues, messageColor } from './colors.js';
+import { kinds } from './recording.js';
 import { amount, number, setText } from './side.js';
 
 const points = 160; // of each curve
+const copiesRow = 'message copies'; // shown only if some packets are none
 
 const rows = {
   'packets sent': ({ now }) => number(now.sent),
   'packets per node': ({ now, recording }) => (now.sent / recording.n).toFixed(2),
+  [copiesRow]: ({ now }) => number(now.copies),
   'duplicates': ({ now }) => number(now.duplicates),
   'longest path': longestPath,
   'time to 50%': (side) => side.half <= side.t ? side.duration(side.half) : '–',
@@ -25,12 +28,15 @@ export class Figures {
       row.insertCell().textContent = name;
       return [row.insertCell(), row.insertCell()];
     });
+    this.copies = this.cells[Object.keys(rows).indexOf(copiesRow)][0].parentElement;
   }
 
   // show draws curves of a whole run.
   show(sides, { start, end }) {
     const times = Array.from({ length: points + 1 }, (_, i) => start + (end - start) * i / points);
     const { round, judged } = sides[0].recording;
+    this.copies.hidden = Boolean(judged) || sides.every(({ recording: { hasKeys, packets } }) =>
+      hasKeys || !packets.kind.includes(kinds.control));
     const unit = round ? { length: round, name: 'rounds' } : judged && { length: 1e6, name: 's' };
     const chart = (title, lines, options) => {
       const made = new Chart(this.box, title, { lines, unit, ...options });

@@ -102,7 +102,37 @@ export function changeSetting(settings, { name, value }) {
   }
   const chosen = setsSeveral.includes(name) ? new URLSearchParams(value) : [[name, value]];
   const changed = [...kept, ...chosen];
-  return new URLSearchParams(name === 'membership' ? fitTo(value, settings.get(name), changed) : changed);
+  const result = new URLSearchParams(name === 'membership' ? fitTo(value, settings.get(name), changed) : changed);
+  if (name === 'protocol' || name === 'against') {
+    useUsualTopology(result, name === 'protocol' ? value : result.get('right.protocol'));
+  }
+  if (hasTooFewNodes(result)) { // the choice that was just made stays
+    result.set(...name === 'num-nodes' ? ['topology', 'full'] : ['num-nodes', presetNodes]);
+  }
+  return result;
+}
+
+/**
+ * useUsualTopology replaces the default graph if a protocol is designed for more peers. Another graph stays.
+ * @param {URLSearchParams} settings
+ * @param {string | null} protocol
+ * @returns {void}
+ */
+function useUsualTopology(settings, protocol) {
+  const usual = catalog.protocols.find(({ name }) => name === protocol)?.usualTopology;
+  const isStatic = (settings.get('membership') ?? 'static') === 'static';
+  if (usual && isStatic && settings.get('topology') === defaults.topology) {
+    settings.set('topology', usual);
+  }
+}
+
+/**
+ * @param {URLSearchParams} settings
+ * @returns {boolean} whether the nodes are too few for the degree of a random graph
+ */
+function hasTooFewNodes(settings) {
+  const degree = settings.get('topology')?.match(/^random (\d+)$/)?.[1];
+  return Number(degree) >= Number(settings.get('num-nodes'));
 }
 
 /**

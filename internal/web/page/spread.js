@@ -17,6 +17,9 @@ export class Spread {
       .filter((i) => packets.kind[i] === kinds.duplicate && audience.counts(packets.to[i]));
     this.duplicates = new Intervals(duplicates.map((i) => packets.end[i]),
       duplicates.map((i) => judged ? Infinity : recording.nextCrash(packets.to[i], packets.end[i])));
+    // A lost packet keeps no other sign of its kind than its message.
+    const isCopy = (i) => packets.kind[i] !== kinds.control && packets.message[i] >= 0;
+    this.copiesSentAt = packets.start.filter((_, i) => isCopy(i));
     this.holdersByHop = new Map([...Map.groupBy(counted, (i) => deliveries.hop[i])].map(([hop, list]) =>
       [hop, new Intervals(list.map((i) => deliveries.at[i]), list.map((i) => lostAt[i]))]));
     let highest = 0;
@@ -33,6 +36,7 @@ export class Spread {
     return {
       has, wanted, coverage: wanted > 0 ? has / wanted : 0, hops: this.#lastHop(t),
       sent: countUntil(this.recording.packets.start, t), duplicates: this.duplicates.count(t),
+      copies: countUntil(this.copiesSentAt, t),
     };
   }
 
