@@ -16,6 +16,7 @@ type definition struct{ name, meaning string }
 func glossary() []definition {
 	return []definition{
 		{"ancestor", "the Python program gossip-network-example, whose commands, output and line protocol gossip keeps"},
+		{"announcement", "a control packet with the IDs of messages that its receiver can request"},
 		{"anti-entropy", "periodic reconciliation with a random peer"},
 		{"Byzantine", "a node that drops or corrupts the messages of others because of a fault; " +
 			"all others are honest"},
@@ -30,7 +31,9 @@ func glossary() []definition {
 		{"degree", "the number of peers of a node"},
 		{"delivery", "the first arrival of a message at a node; later arrivals are duplicates"},
 		{"diameter", "the number of hops between the two nodes that are farthest apart"},
-		{"fanout", "the number of peers that a node contacts per cycle"},
+		{"dropper", "a Byzantine node that forwards and announces no message of another origin"},
+		{"fanout", "the number of peers that a node contacts per cycle; in gossipsub, the peers to which " +
+			"an origin sends a topic without subscribing to it"},
 		{"flooding", "every node forwards a message to all its other peers"},
 		{"gossip", "spreading information by repeated exchanges between each node and a few peers"},
 		{"holder", "a node that is known to store a message or a write"},
@@ -39,17 +42,20 @@ func glossary() []definition {
 		{"key", "a name in the shared state; its value is a register, a counter or a set"},
 		{"link", "the connection between two peers"},
 		{"membership", "the protocol by which nodes discover peers and detect failures"},
+		{"mesh", "the peers to which a node of gossipsub sends the messages of a topic without a request"},
 		{"message", "a text, identified by its origin and the time at which it was accepted"},
 		{"network", "the nodes that one start-network command started, under one name"},
 		{"network key", "the secret with which the nodes, slices and clients of a network authenticate " +
 			"each other across machines"},
 		{"node", "a participant in a network: a process, or a simulated one"},
 		{"origin", "the node that accepted a message from a client"},
+		{"outbound peer", "a peer that the node has dialed; an inbound peer has dialed the node"},
 		{"overlay", "the graph of peers that a membership builds and repairs at run time"},
 		{"packet", "one line of the wire protocol, sent from one node to another"},
 		{"path", "the nodes that a copy of a message visited, starting at the origin"},
 		{"peer", "a node that another node knows and sends to; a neighbor in the graph"},
 		{"point", "one combination of the values of a sweep"},
+		{"preset", "the built-in topology, protocol and parameters of a real system"},
 		{"probe", "a ping with which a membership checks that a member is alive"},
 		{"push, pull", "to send messages without being asked; to request them from a peer"},
 		{"reconciliation", "two nodes compare their messages and send each other the missing ones"},
