@@ -53,8 +53,9 @@ func newAddNodeCommand(c *cli) *cobra.Command {
 		Short: "Add a node to the running network",
 		Long: `
 Add a node to the running network and link it to the nodes listed in --peers, or to randomly chosen nodes.
-The command returns when the links are up. The new node also receives the messages that were sent before it
-joined: those without a topic, and those of its topics that its peers subscribe to.
+The command returns when the links are up. If the protocol guarantees delivery, the new node also receives the
+messages that were sent before it joined: those without a topic, and those of its topics that its peers
+subscribe to.
 
 The new node has dialed its peers. In the topology dial, it chooses among the reachable nodes.
 

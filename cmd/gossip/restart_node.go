@@ -21,8 +21,8 @@ func newRestartNodeCommand(c *cli) *cobra.Command {
 		SuggestFor: []string{"kill"},
 		Long: `
 Restart a node: start a new process with the same ID, address and peers, and then stop the old one. The new
-process fetches the messages from its peers, and from disk if the network is durable. The command returns
-when the node's links are up; it does not wait for peers that do not respond.
+process fetches the messages from its peers if the protocol guarantees delivery, and from disk if the network
+is durable. The command returns when the node's links are up; it does not wait for peers that do not respond.
 
 A running node first hands its messages and shared state over to its peers, and the command warns if no peer takes
 them within two seconds. A node that does not respond is killed, and a dead node is simply started again. If
