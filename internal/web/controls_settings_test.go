@@ -1,12 +1,15 @@
 package web
 
 import (
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 )
 
 // useSettings operates the form in the header. It leaves two sides.
 func useSettings(p tab) {
+	showPresetInAllSettings(p)
+	narrowHeader(p)
 	const copiesRow = "[...numbers.rows].find((row) => row.textContent.startsWith('message copies'))"
 	const controlLegend = "legend.querySelector('.control').parentElement"
 	for _, menu := range []struct{ name, option, effect string }{
@@ -18,7 +21,8 @@ func useSettings(p tab) {
 		{"protocol", "gossipsub", "gossip.sides[0].data.protocol === 'gossipsub' && " +
 			"gossip.sides[0].data.edges.length === 100 * 20"},
 		{"protocol", "inv", "gossip.sides[0].data.protocol === 'inv' && !" + copiesRow + ".hidden && " +
-			"!" + controlLegend + ".hidden && gossip.sides[0].spread.at(Infinity).copies === 99"},
+			"!" + controlLegend + ".hidden && gossip.sides[0].spread.at(Infinity).copies === 99 && " +
+			"gossip.sides[0].data.note.includes('as transactions')"},
 		{"num-nodes", "16", "gossip.sides[0].data.kind === 'full'"},
 		{"topology", "grid", "gossip.sides[0].data.kind === 'grid'"},
 		{"num-nodes", "64", "gossip.sides[0].data.ids.length === 64"},
@@ -39,6 +43,24 @@ func useSettings(p tab) {
 	p.fill("#settings [name=seed]", "5")
 	p.click("h1") // leaving the field applies it
 	p.expect("gossip.sides.every((side) => side.data.seed == 5)")
+}
+
+// showPresetInAllSettings checks that empty fields show the values of the preset, not the defaults.
+func showPresetInAllSettings(p tab) {
+	p.pick("#settings [name=preset]", "libp2p")
+	p.expect("gossip.sides[0].data.protocol === 'gossipsub'")
+	p.click("[popovertarget=all-settings]")
+	p.expect("%s?.placeholder === 'gossipsub' && %s?.placeholder === 'true'",
+		element("#all-settings [name=protocol]"), element("#all-settings [name=signed]"))
+	p.click("h1")
+}
+
+// narrowHeader checks that the buttons stay in the first row if the settings do not fit beside them.
+func narrowHeader(p tab) {
+	size := value[[]int64](p, "[innerWidth, innerHeight]")
+	p.do(chromedp.EmulateViewport(1024, size[1]))
+	p.expect("theme.getBoundingClientRect().bottom <= settings.getBoundingClientRect().top")
+	p.do(chromedp.EmulateViewport(size[0], size[1]))
 }
 
 // useAllSettings operates the popover behind "more". It needs two sides.

@@ -99,8 +99,11 @@ func simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	recording, err := readTrace(out)
 	_ = out.CloseWithError(err) // ends the run if it was not read to its end
 	if err == nil {
-		notes := slices.DeleteFunc(slices.Concat([]string{recording.Note}, design.NetworkNotes, design.PresetNotes),
-			func(note string) bool { return note == "" })
+		notes := slices.Concat([]string{recording.Note}, design.NetworkNotes, design.PresetNotes)
+		if setup := design.Points[0].Setup; setup.Load.Count > 0 {
+			notes = append(notes, setup.Protocol.SizeNote(setup.Load.Size))
+		}
+		notes = slices.DeleteFunc(notes, func(note string) bool { return note == "" })
 		recording.Note = strings.Join(notes, ". ")
 	}
 	return recording, err

@@ -169,7 +169,7 @@ export function fillTable(body, flags, settings) {
     row.querySelector('b').textContent = name;
     row.querySelector('small').textContent = usage;
     const [left, right] = row.querySelectorAll('input');
-    left.placeholder = value.replace('[]', '');
+    left.placeholder = presetOf(settings)[name] ?? value.replace('[]', '');
     left.name = name;
     right.name = `right.${name}`;
     for (const input of [left, right]) {
