@@ -110,6 +110,18 @@ has the values of each node. gossip help simulate-metrics defines them.
 	return cmd
 }
 
+// addMetrics adds what each node measures, and the means over the honest nodes.
+func (r *listNodesResult) addMetrics() {
+	var honest []map[string]float64
+	for i, n := range r.Nodes {
+		r.Nodes[i].Metrics = n.Status.Metrics
+		if n.Conduct == gossip.Honest && len(n.Status.Metrics) > 0 {
+			honest = append(honest, n.Status.Metrics)
+		}
+	}
+	r.metricsResult = newMetricsResult(honest)
+}
+
 func (r listNodesResult) WriteText(p text.Page) error {
 	var t text.Table
 	holds := "MESSAGES"

@@ -3,7 +3,6 @@ package main
 import (
 	"slices"
 
-	"gossip/internal/gossip"
 	"gossip/internal/sim"
 	"gossip/internal/text"
 )
@@ -16,20 +15,14 @@ type metricsResult struct {
 	nodes int // how many have reported a value
 }
 
-// addMetrics adds what each node measures, and the means over the honest nodes as a simulation computes them.
-func (r *listNodesResult) addMetrics() {
-	var honest []map[string]float64
-	for i, n := range r.Nodes {
-		r.Nodes[i].Metrics = n.Status.Metrics
-		if n.Conduct == gossip.Honest && len(n.Status.Metrics) > 0 {
-			honest = append(honest, n.Status.Metrics)
-		}
-	}
-	r.metricsResult = &metricsResult{Metrics: map[string]float64{}, nodes: len(honest)}
+// newMetricsResult computes the means of what the honest nodes measure, as a simulation does.
+func newMetricsResult(honest []map[string]float64) *metricsResult {
+	r := &metricsResult{Metrics: map[string]float64{}, nodes: len(honest)}
 	r.means.SetMeasurements(slices.Values(honest))
 	for m, value := range r.means.Values {
 		r.Metrics[m.Name] = value
 	}
+	return r
 }
 
 func (r *metricsResult) writeMetrics(p text.Page) error {
