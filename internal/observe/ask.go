@@ -13,7 +13,6 @@ import (
 	"gossip/internal/parallel"
 	"gossip/internal/text"
 	"gossip/internal/wire"
-	"gossip/topology"
 )
 
 // Timeout limits the reply of one node to one request: long enough for a store full of messages.
@@ -138,7 +137,7 @@ func Peers(ctx context.Context, network *cluster.Network, node, depth int) (Peer
 		return PeerTree{}, err
 	}
 	tree := PeerTree{Node: node, Peers: make([]*Peer, len(peers))}
-	tree.showsDirections = network.Record().Topology.Kind == topology.Dial
+	tree.showsDirections = network.Record().HasDialTopology()
 	for i, peer := range peers {
 		tree.Peers[i] = &Peer{ID: peer.ID, Addr: peer.Addr, Direction: peer.Direction, from: node}
 	}

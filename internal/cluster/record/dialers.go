@@ -59,3 +59,6 @@ func listDirection(peers []wire.Peer, direction wire.Direction) string {
 	}
 	return strings.Join(words, " ")
 }
+
+// HasDialTopology reports whether the graph itself says who dialed whom.
+func (r Network) HasDialTopology() bool { return r.Topology.Kind == topology.Dial }
