@@ -37,9 +37,9 @@ WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func Tes
 
 PYTHON_SOURCES = $(shell find cmd internal topology scripts -name '*.py')
 
-# What make race runs: the packages that start goroutines, and the tests of the commands that do.
-RACE_PACKAGES = $(addprefix ./internal/,client cluster/... experiment judge judge/program load node nodecmd \
-	observe parallel web)
+# What make race runs: the packages that start goroutines, slowest first, and the tests of the commands that do.
+RACE_PACKAGES = $(addprefix ./internal/,node judge cluster/... web experiment client judge/program load nodecmd \
+	observe parallel)
 RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch
 RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
 
@@ -57,7 +57,7 @@ test: build ## run the tests of every command and package, in under 2 minutes
 
 .PHONY: test-long
 test-long: build ## run the long tests: browser, Nomad, papers, chaos, installation, the manual
-	$(TEST) -run '^TestLong' $(WITH_LONG_TESTS)
+	$(TEST) -run '^TestLong' $(WAITING_PACKAGES) ./internal/sim $(WITH_LONG_TESTS)
 
 .PHONY: race
 race: build ## run the packages that have goroutines under the race detector, which needs a C compiler
