@@ -114,7 +114,7 @@ func (l *lab) commandsAreInterrupted() {
 	for _, c := range changes() {
 		sub(l.T, c.line, func(l *lab) {
 			before, after, took := l.try(c)
-			for _, i := range testenv.Cases(l, 3, 100) {
+			for i := range 100 {
 				random := rand.New(rand.NewPCG(1, uint64(i)))
 				cmd, output := l.command(l.expand(c.line)), new(strings.Builder)
 				cmd.Stderr = output

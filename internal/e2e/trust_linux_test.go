@@ -41,7 +41,6 @@ func TestTrust(t *testing.T) {
 		"the clock is set back":         (*lab).clockIsSetBack,
 		"the accepting node is killed":  (*lab).acceptingNodeIsKilled,
 		"all are killed":                (*lab).allAreKilled,
-		"commands are interrupted":      (*lab).commandsAreInterrupted,
 	} {
 		sub(t, name, test)
 	}
