@@ -26,7 +26,6 @@ import (
 func TestCallersThatHangUp(t *testing.T) {
 	t.Parallel()
 	for kernel, start := range kernels() {
-		sub(t, "no message is lost on "+kernel, func(l *lab) { l.noMessageIsLost(start, 20) })
 		sub(t, "the dead are removed on "+kernel, func(l *lab) { l.theDeadAreRemoved(start) })
 		sub(t, "another user cuts nothing on "+kernel, func(l *lab) { l.strangerHangsUp(start) })
 	}
@@ -59,9 +58,9 @@ func (l *lab) startOnOldKernel(args string) {
 
 func (l *lab) ancestor(id int) ancestorClient { return ancestorClient{l.T, l.node(id).Addr} }
 
-// noMessageIsLost sends costlyPairs pairs of messages with the highest relay limit, among many cheap ones. Each
-// of them travels around the ring 64 times.
-func (l *lab) noMessageIsLost(start func(*lab, string), costlyPairs int) {
+// noMessageIsLost sends 400 pairs of messages with the highest relay limit, among many cheap ones. Each of them
+// travels around the ring 64 times.
+func (l *lab) noMessageIsLost(start func(*lab, string)) {
 	start(l, "circular -n 4")
 	client, sent := l.ancestor(1), 0
 	sendPairs := func(pairs, relays int) {
@@ -72,7 +71,7 @@ func (l *lab) noMessageIsLost(start func(*lab, string), costlyPairs int) {
 		}
 	}
 	sendPairs(400, 1)
-	sendPairs(costlyPairs, 64)
+	sendPairs(400, 64)
 	for range 5000 {
 		client.sendMessage(fmt.Sprint("burst ", sent), 1)
 		sent++

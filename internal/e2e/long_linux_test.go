@@ -18,6 +18,6 @@ func TestLongFailures(t *testing.T) {
 	sub(t, "the disk is full", (*lab).diskIsFull)
 	sub(t, "slow readers", (*lab).slowReaders)
 	for kernel, start := range kernels() {
-		sub(t, "no message is lost on "+kernel, func(l *lab) { l.noMessageIsLost(start, 400) })
+		sub(t, "no message is lost on "+kernel, func(l *lab) { l.noMessageIsLost(start) })
 	}
 }
