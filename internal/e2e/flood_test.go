@@ -65,7 +65,9 @@ func pathsAtRest(g *topology.Graph, origin, r int) []int {
 // graph: r times the degree, and one more at the origin.
 func TestPathsInRealProcesses(t *testing.T) {
 	t.Parallel()
-	for _, spec := range shapes(t) {
+	specs := shapes(t)
+	for _, number := range testenv.Cases(t, 4, len(specs)) {
+		spec := specs[number]
 		t.Run(spec.Kind, func(t *testing.T) {
 			g, err := topology.Generate(spec)
 			require.NoError(t, err)

@@ -87,7 +87,8 @@ func connectionsAtOnce(t *testing.T) int {
 	return min(most, int(min(limit.Cur, 2*most))-others)
 }
 
-func TestARealNodeUnderAttack(t *testing.T) {
+func TestLongARealNodeUnderHeavyAttack(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	attack(t, "a gigabyte without a newline", func(t *testing.T, addr string) {
 		conn := hostile(t, addr)
@@ -129,7 +130,10 @@ func TestARealNodeUnderAttack(t *testing.T) {
 		}
 		t.Error("nobody was told that there are too many connections")
 	}, "--max-connections", strconv.Itoa(most/10))
+}
 
+func TestARealNodeUnderAttack(t *testing.T) {
+	t.Parallel()
 	attack(t, "binary garbage", func(t *testing.T, addr string) {
 		rng := rand.New(rand.NewPCG(1, 2))
 		for range 300 {

@@ -12,6 +12,8 @@ func TestLongFailures(t *testing.T) {
 	t.Parallel()
 	t.Run("nothing is lost", TestNothingIsLost)
 	sub(t, "the accepting node is killed", (*lab).acceptingNodeIsKilled)
+	sub(t, "all are killed", (*lab).allAreKilled)
+	t.Run("paths", TestPathsInRealProcesses)
 	sub(t, "commands are interrupted", (*lab).commandsAreInterrupted)
 	sub(t, "commands on hosts are interrupted", (*lab).commandsOnHostsAreInterrupted)
 	t.Run("memberships", TestMemberships)

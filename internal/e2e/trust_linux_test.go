@@ -261,7 +261,9 @@ func (l *lab) acceptingNodeIsKilled() {
 }
 
 func (l *lab) allAreKilled() {
-	for _, protocol := range []string{"flood", "antientropy"} {
+	protocols := []string{"flood", "antientropy"}
+	for _, i := range testenv.Cases(l, 1, len(protocols)) {
+		protocol := protocols[i]
 		sub(l.T, protocol, func(l *lab) {
 			l.start("circular -n 4 --durable --protocol " + protocol)
 			l.do("connect 1 3")
