@@ -237,7 +237,7 @@ func TestNoNamesNoLegend(t *testing.T) {
 	}
 }
 
-func TestLongNamesEndInAnEllipsis(t *testing.T) {
+func TestAnEllipsisEndsLongNames(t *testing.T) {
 	m, err := newTextMeasurer()
 	require.NoError(t, err)
 	short := m.cut(line{text: "a\tname\nof two lines", size: 10}, 500)

@@ -76,7 +76,7 @@ func requireLegible(t *testing.T, f *figure, texts ...string) {
 	}
 }
 
-func TestLongTextsOfChartsAreWrapped(t *testing.T) {
+func TestChartsWrapLongTexts(t *testing.T) {
 	long := func(word string) string { return strings.Repeat(word, 60) }
 	c := smallChart()
 	c.Title, c.Subtitle, c.Caption = long("title "), long("字幕"), long("caption ")
@@ -91,7 +91,7 @@ func TestLongTextsOfChartsAreWrapped(t *testing.T) {
 	requireLegible(t, f)
 }
 
-func TestLongTitlesOfDrawingsAreWrapped(t *testing.T) {
+func TestDrawingsWrapLongTitles(t *testing.T) {
 	opts := Options{Title: strings.Repeat("7", 200), Subtitle: strings.Repeat("below ", 50),
 		Deliveries: along(3), LastHop: 2}
 	s := drawing{graph: path(t, 3), opts: opts}.scene()

@@ -159,8 +159,8 @@ func TestChangedTraces(t *testing.T) {
 	}
 }
 
-// TestLongLines checks that the reader stops at its limit.
-func TestLongLines(t *testing.T) {
+// TestTraceLinesHaveALimit checks that the reader stops at its limit.
+func TestTraceLinesHaveALimit(t *testing.T) {
 	long := strings.NewReader(strings.Repeat("1", maxTraceLine+1<<20))
 	_, err := readTrace(io.MultiReader(strings.NewReader(goodHeader), long))
 	require.ErrorContains(t, err, "line 2: the line is longer than 16777216 bytes")
