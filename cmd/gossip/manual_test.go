@@ -94,9 +94,10 @@ func TestManualNamesWhatExists(t *testing.T) {
 		text = strings.ReplaceAll(text, "\\\n", " ")
 		text = regexp.MustCompile("(?s)```console.*?```").ReplaceAllString(text, "")
 		for _, line := range commandLine.FindAllStringSubmatch(text, -1) {
-			root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
+			words := shellWords(line[1] + line[2])
+			root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(words))
 			root.InitDefaultHelpCmd()
-			cmd, args, err := root.Find(shellWords(line[1] + line[2]))
+			cmd, args, err := root.Find(words)
 			require.NoError(t, err, "%s: %s", name, line[0])
 			assert.True(t, cmd.HasParent(), "%s: %s: no such command", name, line[0])
 			assert.NoError(t, cmd.ParseFlags(args), "%s: %s", name, line[0])
