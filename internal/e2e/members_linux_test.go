@@ -21,12 +21,16 @@ import (
 func TestMemberships(t *testing.T) {
 	t.Parallel()
 	memberships := catalog.Memberships()[1:]
-	slices.Reverse(memberships) // swim first: it is the quickest
-	for _, i := range testenv.Cases(t, 1, len(memberships)) {
-		m := memberships[i]
+	// Each has two tests. swim comes first: it is the quickest.
+	slices.Reverse(memberships)
+	for _, i := range testenv.Cases(t, 1, 2*len(memberships)) {
+		m := memberships[i/2]
 		args := "line --param interval=200ms --param reconnect=200ms --membership " + m.Name
-		sub(t, m.Name+": half are killed", func(l *lab) { l.halfAreKilled(args) })
-		sub(t, m.Name+": a partition heals", func(l *lab) { l.partitionHeals(args) })
+		if i%2 == 0 {
+			sub(t, m.Name+": a partition heals", func(l *lab) { l.partitionHeals(args) })
+		} else {
+			sub(t, m.Name+": half are killed", func(l *lab) { l.halfAreKilled(args) })
+		}
 	}
 }
 

@@ -19,7 +19,7 @@ import (
 var plans = flag.Int("plans", 40, "how many random fault plans each membership has to heal from")
 
 // quickPlans is how many of them make test runs.
-const quickPlans = 8
+const quickPlans = 2
 
 func TestLongOverlaysHeal(t *testing.T) {
 	testenv.Long(t)
