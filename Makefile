@@ -65,7 +65,19 @@ race: build ## run the packages that have goroutines under the race detector, wh
 	CGO_ENABLED=1 $(TEST) -short -race -run '$(RACE_COMMANDS)' ./cmd/gossip
 
 .PHONY: ci
-ci: lint test test-long race ## what continuous integration runs, in under 10 minutes
+ci: test ## what continuous integration runs, in under 10 minutes: test, test-long, race and lint
+	@$(MAKE) --no-print-directory -j2 ci-waiting ci-computing
+
+# The long and the race tests often wait. Meanwhile the race tests are compiled and the linters run, at the
+# lowest priority, so that they do not delay a test.
+.PHONY: ci-waiting ci-computing
+ci-waiting:
+	@$(MAKE) --no-print-directory test-long
+	@$(MAKE) --no-print-directory race
+
+ci-computing:
+	CGO_ENABLED=1 nice -n 19 $(GO) list -race -test -export $(RACE_PACKAGES) ./cmd/gossip >/dev/null
+	@nice -n 19 $(MAKE) --no-print-directory lint
 
 .PHONY: install
 install: build ## install the programs, man pages, completions and manual below PREFIX (/usr/local)
