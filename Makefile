@@ -97,8 +97,10 @@ fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases
 	scripts/fuzz.sh $(FUZZ) $(CHECKS)
 
 # The macOS packages are compiled only for their types, so without optimization. go run, unlike go tool, shares
-# the build cache of -trimpath.
+# the build cache of -trimpath. A larger heap saves staticcheck a quarter of its time.
 .PHONY: lint
+lint: export GOGC = 400
+lint: export GOMEMLIMIT = 2GiB
 lint: ## gofmt, vet for this system and for macOS, staticcheck; ruff, mypy, ESLint and tsc if they are installed
 	@test -z "$$(gofmt -l cmd internal topology scripts)" || { gofmt -l cmd internal topology scripts; echo 'run: make fmt'; exit 1; }
 	$(GO) vet ./...
