@@ -43,6 +43,9 @@ RACE_PACKAGES = $(addprefix ./internal/,node judge cluster/... web experiment cl
 RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch
 RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
 
+# The reports of the race detector need no debug information, and compiling is an eighth faster without it.
+RACE = -race -gcflags=all=-dwarf=false
+
 .PHONY: build
 build: ## build bin/gossip, and bin/gossip-node, with which nodes use less memory
 	$(GO) build -o $(BIN)/ ./cmd/...
@@ -61,8 +64,8 @@ test-long: build ## run the long tests: browser, Nomad, papers, chaos, installat
 
 .PHONY: race
 race: build ## run the packages that have goroutines under the race detector, which needs a C compiler
-	CGO_ENABLED=1 $(TEST) -p 4 -short -race -skip '^TestLessonsTellTheTruth$$' $(RACE_PACKAGES)
-	CGO_ENABLED=1 $(TEST) -short -race -run '$(RACE_COMMANDS)' ./cmd/gossip
+	CGO_ENABLED=1 $(TEST) -p 4 -short $(RACE) -skip '^TestLessonsTellTheTruth$$' $(RACE_PACKAGES)
+	CGO_ENABLED=1 $(TEST) -short $(RACE) -run '$(RACE_COMMANDS)' ./cmd/gossip
 
 .PHONY: ci
 ci: test ## what continuous integration runs, in under 10 minutes: test, test-long, race and lint
@@ -76,7 +79,7 @@ ci-waiting:
 	@$(MAKE) --no-print-directory race
 
 ci-computing:
-	CGO_ENABLED=1 nice -n 19 $(GO) list -race -test -export $(RACE_PACKAGES) ./cmd/gossip >/dev/null
+	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -test -export $(RACE_PACKAGES) ./cmd/gossip >/dev/null
 	@nice -n 19 $(MAKE) --no-print-directory lint
 
 .PHONY: install
@@ -104,7 +107,7 @@ lint: export GOMEMLIMIT = 2GiB
 lint: ## gofmt, vet for this system and for macOS, staticcheck; ruff, mypy, ESLint and tsc if they are installed
 	@test -z "$$(gofmt -l cmd internal topology scripts)" || { gofmt -l cmd internal topology scripts; echo 'run: make fmt'; exit 1; }
 	$(GO) vet ./...
-	GOOS=darwin $(GO) vet -gcflags='all=-N -l' ./cmd/... ./internal/... ./topology/...
+	GOOS=darwin $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/... ./internal/... ./topology/...
 	$(GO) run honnef.co/go/tools/cmd/staticcheck ./...
 	@cd scripts/memberlist && if GOPROXY=off $(GO) list -deps . >/dev/null 2>&1; \
 	then $(GO) vet . && "$$(cd ../.. && $(GO) tool -n staticcheck)" .; \
