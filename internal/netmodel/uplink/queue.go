@@ -17,14 +17,14 @@ import (
 // T is what the caller keeps with a packet. Call SetRates before the first Add. Before a call that takes the
 // current time, Pop the packets that have left earlier.
 type Queue[T any] struct {
-	rate     float64       // bytes per second for all flows together
-	flowRate float64       // the limit for each flow; 0 means none
-	served   float64       // bytes for each flow since the uplink was last idle
-	servedAt time.Duration // the time to which served refers
-	flows    map[uint64]*flow[T]
-	spare    []*flow[T]    // for reuse
-	waiting  packetHeap[T] // the packet that each flow is sending
-	added    uint64        // counts the packets, to keep their order when marks are equal
+	rate     float64             // bytes per second for all flows together
+	flowRate float64             // the limit for each flow; 0 means none
+	served   float64             // bytes for each flow since the uplink was last idle
+	servedAt time.Duration       // the time to which served refers
+	flows    map[uint64]*flow[T] // the busy ones; nil until a packet waits behind another
+	spare    []*flow[T]          // for reuse
+	waiting  packetHeap[T]       // the packet that each flow is sending
+	added    uint64              // counts the packets, to keep their order when marks are equal
 }
 
 // flow has the packets that wait behind the one that is being sent.
@@ -53,6 +53,9 @@ func (b *backlog[T]) take() (p queuedPacket[T], ok bool) {
 }
 
 func (f *flow[T]) take() (queuedPacket[T], bool) {
+	if f == nil {
+		return queuedPacket[T]{}, false
+	}
 	if p, ok := f.urgent.take(); ok {
 		return p, true
 	}
@@ -91,25 +94,36 @@ func (q *Queue[T]) AddUrgent(now time.Duration, flowID uint64, size int, item T)
 func (q *Queue[T]) startIfIdle(now time.Duration, flowID uint64, size int, item T) (busy *flow[T]) {
 	q.advance(now)
 	q.added++
-	if busy = q.flows[flowID]; busy != nil {
-		return busy
+	if f, isBusy := q.flows[flowID]; isBusy {
+		if f == nil {
+			f = q.newFlow()
+			q.flows[flowID] = f
+		}
+		return f
 	}
 	if q.flows == nil {
 		q.flows = make(map[uint64]*flow[T])
 	}
-	if last := len(q.spare) - 1; last >= 0 {
-		q.flows[flowID], q.spare = q.spare[last], q.spare[:last]
-	} else {
-		q.flows[flowID] = new(flow[T])
-	}
+	q.flows[flowID] = nil
 	q.waiting = append(q.waiting, waitingPacket[T]{q.served + float64(size), q.added, flowID, item})
 	heap.Fix(&q.waiting, len(q.waiting)-1) // heap.Push would allocate
 	return nil
 }
 
+func (q *Queue[T]) newFlow() (f *flow[T]) {
+	last := len(q.spare) - 1
+	if last < 0 {
+		return new(flow[T])
+	}
+	f, q.spare = q.spare[last], q.spare[:last]
+	return f
+}
+
 // endFlow removes a flow without packets.
 func (q *Queue[T]) endFlow(flowID uint64) {
-	q.spare = append(q.spare, q.flows[flowID])
+	if f := q.flows[flowID]; f != nil {
+		q.spare = append(q.spare, f)
+	}
 	delete(q.flows, flowID)
 }
 

@@ -111,3 +111,14 @@ func TestUrgentPacketsWaitOnlyForTheOneThatHasBegun(t *testing.T) {
 		map[string]time.Duration{"begun": 100 * ms, "first": 110 * ms, "second": 120 * ms, "queued": 220 * ms},
 		leaving(&q, time.Hour, map[string]time.Duration{}))
 }
+
+// A simulation has a queue for each busy node, and most of their flows have one packet.
+func TestAFlowOfOnePacketHasNoBacklog(t *testing.T) {
+	var q Queue[int]
+	q.SetRates(0, 1000, 0)
+	q.Add(0, 1, 100, 0)
+	q.Add(0, 2, 100, 0)
+	q.Add(0, 2, 100, 0)
+	assert.Nil(t, q.flows[1])
+	assert.NotNil(t, q.flows[2])
+}
