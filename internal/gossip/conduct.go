@@ -163,7 +163,8 @@ func (f *forger) forge(m *Message) *Message {
 const patientCycles = 64
 
 // mayStillSpread limits Node.Active for a Byzantine node. It gets no feedback for the messages that it does not
-// pass on, so a BestEffort protocol would never lose interest in them.
+// pass on, so a BestEffort protocol would never lose interest in them. One that Waits gets as long as
+// its timers take for the messages that it does pass on.
 func (n *Node) mayStillSpread() bool {
 	conduct := n.Conduct()
 	passesAllOn := conduct == Honest || conduct == Corrupts && n.arena.cfg.Signer == nil
@@ -177,7 +178,7 @@ func (n *Node) mayStillSpread() bool {
 	for i := n.store.end - 1; i >= n.store.Start(); i-- {
 		switch r := n.store.record(i); {
 		case r.Message == nil:
-		case n.now()-r.Arrivals[0].At > patientCycles*interval:
+		case n.now()-r.Arrivals[0].At > patientCycles*interval && !n.Protocol().info.Waits:
 			return false
 		case conduct.PassesOn(n.id, r.Message):
 			return true

@@ -95,7 +95,12 @@ func (s *simulation) membersAreDone() bool {
 		return false // a slow upload may take longer than the timeout
 	}
 	timeout := maxIdlePeriods * max(period, int64(max(RoundLength(s.cfg.Protocol), time.Second)))
-	return hasSpread && s.isMended() || s.now-last >= timeout
+	return hasSpread && s.isMended() || s.now-last >= timeout && !s.timersWillSpread()
+}
+
+// timersWillSpread reports whether a node waits for a timer to pass a message on, however long that takes.
+func (s *simulation) timersWillSpread() bool {
+	return s.cfg.Protocol.Info().Waits && s.active.count > 0 && !s.noneReachable()
 }
 
 // isMended reports whether nodes are right about who is there, and have found each other again.

@@ -15,6 +15,7 @@ import (
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/testenv"
+	"gossip/topology"
 )
 
 // over returns a protocol over a membership, with parameters like "a=1 b=2".
@@ -187,5 +188,16 @@ func BenchmarkMembers(b *testing.B) {
 				run(b, cfg)
 			}
 		})
+	}
+}
+
+// The timers take far longer than the time after which a run gives up nodes that make no progress.
+func TestARunWaitsForTheLongTimersOfAProtocol(t *testing.T) {
+	const timers = "outbound_interval=5m inbound_interval=5m"
+	for membership, faults := range map[string][]string{"swim": nil, "static": {"drop 1"}} {
+		for seed := range uint64(4) {
+			r := run(t, withFaults(t, over(t, membership, "inv", timers), topology.Star, 4, seed, faults...))
+			requireFigures(t, figures{"coverage": 1}, r)
+		}
 	}
 }
