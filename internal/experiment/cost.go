@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"math"
 	"runtime"
 	"slices"
@@ -23,6 +24,7 @@ const (
 	memoryPerDelivery    = 100
 	memoryPerRumor       = 900  // for a delivery, if the node keeps spreading the message in cycles
 	memoryPerPacket      = 200  // for a packet in flight or a stored path
+	memoryPerTopicList   = 550  // for a list of topics in flight, its confirmation, and what both ends keep
 	memoryPerTextByte    = 1.25 // for the texts, and the lines that real nodes would write
 	memoryPerRoundPacket = 100  // added in rounds: memory holds the packets of two rounds at once
 )
@@ -47,6 +49,7 @@ func (s *Setup) estimateMemory(nodes int, edges float64) int64 {
 	case cycles && s.Protocol.Info().Style != gossip.Periodic:
 		need += n*memoryPerHeartbeats + messages*(n*memoryPerDelivery+min(2*edges, n*meshCopies)*memoryPerPacket) +
 			edges*memoryPerPacket // at a heartbeat, packets may go to a part of all peers
+		need += s.topicLists(edges) * memoryPerTopicList
 	case cycles:
 		need += n*memoryPerTimers + n*messages*memoryPerRumor
 	default:
@@ -63,6 +66,15 @@ func (s *Setup) estimateMemory(nodes int, edges float64) int64 {
 		need += n*messages*memoryPerDelivery + copies*packet*degree/(degree+4)
 	}
 	return int64(math.Min(need, math.MaxInt64/2))
+}
+
+// topicLists returns how many lists of topics are sent at the start: with a protocol that has heartbeats, each
+// subscriber sends one to each peer.
+func (s *Setup) topicLists(edges float64) float64 {
+	if _, cycles := s.Protocol.Interval(); s.Load.Topic == "" || !cycles || s.Protocol.Info().Style == gossip.Periodic {
+		return 0
+	}
+	return 2 * edges * cmp.Or(s.Load.Subscribers, 1)
 }
 
 // Percentages for the garbage collector, see debug.SetGCPercent.
@@ -120,6 +132,7 @@ func (d *Design) memoryHint() string {
 const (
 	timePerPacket    = 1 * time.Microsecond  // for protocols that send over every link
 	timePerDelivery  = 10 * time.Microsecond // for those that work in cycles: some 15 packets, and timers
+	timePerTopicList = 7 * time.Microsecond  // see Setup.topicLists
 	timePerAggregate = 25 * time.Microsecond // for each node that computes a mean to a millionth
 )
 

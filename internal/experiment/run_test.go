@@ -295,6 +295,7 @@ func TestMemory(t *testing.T) {
 		{"rumor", 10_000, 30_000, Load{Count: 100}, sim.Rounds{}, 926_336},
 		{"hybrid", 10_000, 30_000, Load{Count: 100}, sim.Rounds{}, 1_001_564},
 		{"plumtree", 100_000, 300_000, Load{Count: 1}, sim.Rounds{}, 120_964},
+		{"gossipsub", 700, 244_650, Load{Count: 1, Topic: "a"}, sim.Rounds{}, 322_356},
 		{"antientropy", 100_000, 300_000, Load{Count: 1}, sim.Rounds{}, 155_548},
 		{"flood", 500, 124_750, Load{Count: 1, Relays: 64}, sim.Rounds{}, 1_862_948},
 		{"flood", 300, 44_850, Load{Count: 4, Relays: 16}, sim.Rounds{}, 543_944},
