@@ -36,6 +36,18 @@ func TestFromWordsToACurve(t *testing.T) {
 	assert.Contains(t, output.String(), "num_nodes 10, 20\n")
 }
 
+func TestTheReportNamesParametersOfOnlySomeProtocols(t *testing.T) {
+	d, err := ParseDesign("-n", "4", "--protocol", "gossipsub,inv,dedup", "--param", "d=3", "--param",
+		"relay=blocks", "--runs", "1")
+	require.NoError(t, err)
+	require.NoError(t, d.Fit(1<<30))
+	report, err := d.Run(t.Context(), nil)
+	require.NoError(t, err)
+	var output strings.Builder
+	require.NoError(t, report.WriteText(text.Page{Writer: &output}))
+	assert.Regexp(t, `\nparams +for gossipsub: d 3, for inv: relay blocks\n`, output.String())
+}
+
 // A flag that is repeated means a list, as --param and --fault suggest.
 func TestRepeatedFlagsMakeAList(t *testing.T) {
 	d, err := ParseDesign("-n", "10", "-n", "20..22:2", "--protocol", "dedup", "--protocol", "flood")

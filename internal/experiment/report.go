@@ -122,8 +122,11 @@ func (r *Report) head() *text.Table {
 		}
 	}
 	t.Row("fixed", strings.Join(settings, ", "))
-	if params := r.presetParams(varies); len(params) > 0 {
+	if params := r.ownParams(varies, r.isFromPreset); len(params) > 0 {
 		t.Row("preset", strings.Join(params, ", "))
+	}
+	if params := r.ownParams(varies, r.isGivenForSome); len(params) > 0 {
+		t.Row("params", strings.Join(params, ", "))
 	}
 	model := "asynchronous, times in seconds"
 	if r.design.scenario.synchronous {
@@ -157,15 +160,25 @@ func (r *Report) followsSweep(s Setting) bool {
 	})
 }
 
-// presetParams lists the parameters that only some points have from the preset, because their owner varies.
-func (r *Report) presetParams(varies map[string]bool) (params []string) {
-	preset, lastOwner := r.design.scenario.Preset, ""
-	listed := make(map[string]bool)
+func (r *Report) isFromPreset(owner string, s Setting) bool {
+	preset := r.design.scenario.Preset
+	return owner == preset.Flag(s.Owner) && preset.hasParam(s.Name) && !r.isGivenForSome(owner, s)
+}
+
+// isGivenForSome reports whether --param sets a parameter that not all protocols of the sweep have.
+func (r *Report) isGivenForSome(_ string, s Setting) bool {
+	return s.Owner == "protocol" && r.design.scenario.params.Has(s.Name) && r.design.anyPoint(func(p designPoint) bool {
+		return !slices.ContainsFunc(p.settings, func(other Setting) bool { return other.Name == s.Name })
+	})
+}
+
+// ownParams lists chosen parameters that only some points have, because their owner varies.
+func (r *Report) ownParams(varies map[string]bool, isChosen func(owner string, s Setting) bool) (params []string) {
+	listed, lastOwner := make(map[string]bool), ""
 	for _, p := range r.design.Points {
 		for _, s := range p.settings {
 			owner := p.values[s.Owner].Text
-			if !varies[s.Owner] || varies[s.Name] || listed[s.Name] || owner != preset.Flag(s.Owner) ||
-				!preset.hasParam(s.Name) {
+			if !varies[s.Owner] || varies[s.Name] || listed[s.Name] || !isChosen(owner, s) {
 				continue
 			}
 			entry := s.Name + text.NoBreak + s.Value.Text
