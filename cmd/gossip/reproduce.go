@@ -85,14 +85,15 @@ All targets of sampling and hyparview are from that implementation.
 
 The number in parentheses after a target is how far our result is above or below it, in combined standard
 errors. A result agrees if it is within %v standard errors (3 in swim), or within the tolerance or
-the bounds that the row gives. "exact" means that every single run matched the target. In a --plot, each
-dot is our result divided by its target.
+the bounds that the row gives. A result that misses the tolerance of a TARGET by at most %v of its standard
+errors has the verdict "too few runs". "exact" means that every single run matched the target. In a --plot,
+each dot is our result divided by its target.
 
 If a result differs for a known reason, a note explains why. Any other difference is marked with an
 exclamation mark, and the exit code is %d.
 
 TABLES
-`, columns, reproduce.MaxDeviation, exitGoal)
+`, columns, reproduce.MaxDeviation, reproduce.MaxMiss, exitGoal)
 	for _, t := range reproduce.Tables(reproduce.Options{}) {
 		b.WriteString(entry(t.Name, t.Title))
 	}

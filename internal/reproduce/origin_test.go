@@ -127,3 +127,37 @@ func TestTargetsWithTolerances(t *testing.T) {
 		assert.Equal(t, []any{c.kind, c.verdict, c.verdict == Differs}, []any{row.Kind, row.Verdict, row.Failed}, name)
 	}
 }
+
+// runsWith returns a run for each value of the quantity x.
+func runsWith(values ...float64) (runs []experiment.Run) {
+	for _, x := range values {
+		runs = append(runs, experiment.Run{Measured: map[string]float64{"x": x}})
+	}
+	return runs
+}
+
+// The runs have a mean of 1 and a standard error of 0.1.
+func TestAMissWithinChanceIsNeitherAgreementNorFailure(t *testing.T) {
+	for value, want := range map[string]Verdict{
+		"0.9 to 1": Agrees, "0 to 0.99": Unjudged, "0 to 0.71": Unjudged, "1.29 to 2": Unjudged,
+		"0 to 0.69": Differs, "1.31 to 2": Differs, "0.99": Differs,
+	} {
+		row, err := target("x", MeasuredTarget, value).row(runsWith(0.9, 1.1))
+		require.NoError(t, err, value)
+		assert.Equal(t, []any{want, want == Differs}, []any{row.Verdict, row.Failed}, value)
+	}
+}
+
+func TestAKnownDifferenceIsNotTakenForChance(t *testing.T) {
+	f := target("x", MeasuredTarget, "0 to 0.99")
+	f.explanation = "known"
+	row, err := f.row(runsWith(0.9, 1.1))
+	require.NoError(t, err)
+	assert.Equal(t, []any{Differs, false}, []any{row.Verdict, row.Failed})
+}
+
+func TestTheMedianRun(t *testing.T) {
+	row, err := target("x", MeasuredTarget, "0 to 6").ofMedianRun().row(runsWith(900, 1, 2, 3, 4, 5, 8, 9, 100))
+	require.NoError(t, err)
+	assert.Equal(t, []any{"median x", 5.0, 2.0, Agrees}, []any{row.Quantity, row.Mean, *row.StdErr, row.Verdict})
+}

@@ -109,6 +109,7 @@ type figure struct {
 	Tolerance string `json:"tolerance,omitempty"`
 
 	hasOwnTolerance bool // the function target has made the figure
+	isMedian        bool // see ofMedianRun
 
 	label        string  // names the quantity in text and plots; "": Quantity does
 	maxDeviation float64 // from the paper; 0 means MaxDeviation
@@ -143,13 +144,15 @@ const (
 	Agrees  Verdict = "agrees"
 	Differs Verdict = "differs"
 	// Unjudged means that the error of the mean is not known: there are too few runs, or all have the same
-	// value.
+	// value. For a target with its own tolerance, it means that the mean misses it by less than MaxMiss.
 	Unjudged Verdict = "too few runs"
 )
 
 const (
 	// MaxDeviation is the largest deviation of a figure that agrees, in standard errors.
 	MaxDeviation = 5
+	// MaxMiss is how far chance may take a mean beyond the tolerance of its target, in standard errors.
+	MaxMiss = 3
 	// FewestRuns is the number of runs that a verdict needs. With fewer, the standard error is too uncertain.
 	FewestRuns = 10
 )
@@ -197,6 +200,9 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 	if mean.SD != nil && *mean.SD > 0 { // 0 would mean no error, but another run may have another value
 		r.StdErr = new(*mean.SD / math.Sqrt(float64(len(ours))))
 	}
+	if f.isMedian {
+		r.useMedian(ours)
+	}
 	switch {
 	case r.Exact:
 		equal := experiment.StatOf(theirs).Mean
@@ -208,16 +214,31 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 		r.Verdict, r.Failed = Differs, true
 		r.Note = fmt.Sprintf("every run must match exactly, but %d of %d differ", differing, r.Runs)
 	case f.Bounds != nil:
-		if nearest := min(max(r.Mean, f.Bounds[0]), f.Bounds[1]); !experiment.NearlyEqual(r.Mean, nearest) {
-			r.Verdict, r.Failed = Differs, r.MustAgree
-			r.Note = cmp.Or(f.explanation, f.note)
-		}
+		r.compareWithBounds()
 	case r.StdErr == nil || r.Runs < FewestRuns:
 		r.Verdict = Unjudged
 	default:
 		r.compare()
 	}
 	return r, nil
+}
+
+// compareWithBounds sets the verdict of a figure with Bounds.
+func (r *Row) compareWithBounds() {
+	nearest := min(max(r.Mean, r.Bounds[0]), r.Bounds[1])
+	if experiment.NearlyEqual(r.Mean, nearest) {
+		return
+	}
+	r.Note = cmp.Or(r.explanation, r.note)
+	isExact := r.Bounds[0] == r.Bounds[1]
+	mayBeChance := !isExact && r.StdErr != nil && math.Abs(r.Mean-nearest) <= *r.StdErr*MaxMiss
+	if r.hasOwnTolerance && r.explanation == "" && mayBeChance { // a known difference stays one
+		r.Verdict = Unjudged
+		r.Note = cmp.Or(r.Note, fmt.Sprintf("outside the tolerance, but by at most %d standard errors; more "+
+			"--runs can decide", MaxMiss))
+		return
+	}
+	r.Verdict, r.Failed = Differs, r.MustAgree
 }
 
 // compare sets the deviations and the verdict.

@@ -55,6 +55,10 @@ func meshAmongDroppers(quick bool) []series {
 	withoutGossip := target("coverage", MeasuredTarget, "0.60 to 0.73")
 	withoutGossip.explanation = "the target is the range of 3 graphs, and the coverage of one graph has a " +
 		"standard deviation of about 0.16, so the mean of 3 has an error of about 0.09"
+	withScoring := target("t_avg", MeasuredTarget, "0 to 0.14")
+	medianRun := withScoring.ofMedianRun()
+	withScoring.explanation = "the target is from 1 graph; about a third of our graphs take up to three times " +
+		"as long, and raise the mean"
 	return []series{{
 		args: args + "--param mcache_gossip=* --messages 20", runs: pick(quick, 30, 200),
 		points: []point{
@@ -69,7 +73,7 @@ func meshAmongDroppers(quick bool) []series {
 		args: args + "--param scoring=true --messages 180 --warmup 160", runs: pick(quick, 10, 60),
 		points: []point{{name: "with scoring", figures: []figure{
 			target("droppers in mesh", MeasuredTarget, "0 to 0.05").from(places),
-			target("t_avg", MeasuredTarget, "0 to 0.14").withinPercent(10),
+			withScoring, medianRun,
 		}}},
 	}}
 }
