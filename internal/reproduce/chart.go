@@ -26,10 +26,15 @@ func (r Result) Chart() render.Chart {
 		} else if row.Verdict != Unjudged && !row.Exact && row.StdErr != nil && theirs.Value != 0 {
 			margin = (MaxDeviation*math.Hypot(*row.StdErr, theirs.StdErr) + row.tolerance) / theirs.Value
 		}
+		low, high := max(0, ratio-margin), ratio+margin
+		if row.isUpperLimit() {
+			ratio = row.Mean / row.Bounds[1]
+			low, high = ratio, max(ratio, 1)
+		}
 		names = append(names,
 			fmt.Sprintf("%s, %s: %s, ours %s", row.Case, row.name(), theirs.Text, measuredText(row)))
 		ours.X, ours.Y = append(ours.X, ratio), append(ours.Y, float64(len(names)))
-		ours.Low, ours.High = append(ours.Low, max(0, ratio-margin)), append(ours.High, ratio+margin)
+		ours.Low, ours.High = append(ours.Low, low), append(ours.High, high)
 	}
 	label := "our result divided by the target"
 	if !slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Paper != nil && row.Origin != Measured }) {
@@ -39,14 +44,24 @@ func (r Result) Chart() render.Chart {
 	if hasOwnTolerances(r.Rows) {
 		ours.Name, bars = "ours, ± the tolerance", "the tolerances of the targets"
 	}
+	if slices.ContainsFunc(r.Rows, Row.isUpperLimit) {
+		bars += ", or the distance to an upper limit"
+	}
+	runs := text.Amount(r.Runs, "run")
+	if slices.ContainsFunc(r.series, func(s series) bool { return s.runs < r.Runs }) {
+		runs = "up to " + runs
+	}
 	return render.Chart{
 		Title:    strings.ToUpper(r.Title[:1]) + r.Title[1:],
-		Subtitle: text.Amount(r.Runs, "run") + ", " + r.Source,
+		Subtitle: runs + ", " + r.Source,
 		Caption:  "Dots show our means divided by their targets. Bars show " + bars + "; exact results have none.",
 		Series:   append([]render.Series{ours}, r.targetLines()...),
 		X:        render.Axis{Label: label}, Y: render.Axis{Names: names},
 	}
 }
+
+// isUpperLimit reports whether the target is a range from 0.
+func (r Row) isUpperLimit() bool { return r.hasOwnTolerance && r.Bounds[0] == 0 && r.Bounds[1] > 0 }
 
 // targetLines returns the line at 1 of Chart, as one series for each origin of targets.
 func (r Result) targetLines() (lines []render.Series) {

@@ -52,6 +52,9 @@ func checkChart(t *testing.T, r Result) {
 	for i, row := range r.Rows {
 		k := len(r.Rows) - 1 - i // the first row is at the top
 		assert.Contains(t, chart.Y.Names[k], row.Case+", "+row.name())
+		if row.isUpperLimit() {
+			assert.Equal(t, row.Mean <= row.Bounds[1], ours.X[k] <= 1, chart.Y.Names[k])
+		}
 		if row.Paper != nil && row.Verdict != Unjudged && row.Bounds == nil {
 			reaches := ours.Low[k] <= 1 && 1 <= ours.High[k]
 			assert.Equal(t, row.Exact || math.Abs(*row.Deviation) <= MaxDeviation, reaches, chart.Y.Names[k])
