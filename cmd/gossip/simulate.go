@@ -28,8 +28,8 @@ the same protocol code as real nodes, in virtual time. It repeats each simulatio
 means with 95% confidence intervals; gossip help simulate-metrics defines the metrics.
 
 TOPOLOGY and PARAM choose the graph (see gossip help topologies). The default is random 3. It is full with
---synchronous, and if a number of nodes is odd or less than 4, which random 3 does not allow. A protocol that
-is designed for more peers gets these.
+--synchronous, and if a number of nodes is odd or less than 4, which random 3 does not allow. If a protocol
+is designed for more peers, the default has that many.
 
 --preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
 

@@ -58,8 +58,8 @@ Start a network in which each node is a separate process. The command returns wh
 is linked to its peers. If the start fails, no process is left running.
 
 TOPOLOGY and PARAM choose the graph; gossip help topologies lists them. The default is "random 3",
-in which every node has 3 random peers; a protocol that is designed for more peers gets these. --preset NAME chooses the topology, protocol and parameters of a real
-system; see gossip presets.
+in which every node has 3 random peers. If a protocol is designed for more peers, the default has that many.
+--preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
 
 Without --latency, CPU scheduling decides which copy of a message arrives first, so many deliveries do not
 take the shortest path.

@@ -28,7 +28,7 @@ type ProtocolInfo struct {
 	// they have no later ones.
 	WarmupNote string
 
-	// UsualDegree, unless 0, is the number of peers that the protocol is designed for. Simulations give nodes
+	// UsualDegree, unless 0, is the number of peers that the protocol is designed for. Commands give nodes
 	// that many if no topology is named.
 	UsualDegree int
 

@@ -1,7 +1,6 @@
 package gossip
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 )
@@ -32,16 +31,8 @@ func (in *Interest) check() error {
 	if in == nil {
 		return nil
 	}
-	if len(in.Topics) > MaxTopics {
-		return fmt.Errorf("a reconciliation has %d topics, but the limit is %d", len(in.Topics), MaxTopics)
-	}
-	for i, topic := range in.Topics {
-		if err := CheckTopic(topic); err != nil {
-			return fmt.Errorf("topic %d of a reconciliation: %w", i+1, err)
-		}
-		if i > 0 && in.Topics[i-1] >= topic {
-			return errors.New("the topics of a reconciliation are not in ascending order")
-		}
+	if err := CheckTopics(in.Topics); err != nil {
+		return fmt.Errorf("topics of a reconciliation: %w", err)
 	}
 	return nil
 }

@@ -22,9 +22,6 @@ var ErrNotAuthentic = errors.New("the network is signed, and the message has no 
 // call it between two Steps. The node calls it for every copy that it receives.
 func (n *Node) IsAuthentic(m *Message) bool { return n.arena.cfg.Signer == nil || n.verify(m) }
 
-// IsAuthentic is Node.IsAuthentic. Behavior.Receive gets only authentic messages.
-func (e *Env) IsAuthentic(m *Message) bool { return e.node().IsAuthentic(m) }
-
 func (n *Node) verify(m *Message) bool {
 	if held := n.lookUp(m.Key); held != nil && *held == *m {
 		return true

@@ -43,6 +43,22 @@ func CheckOptionalTopic(topic string) error {
 	return CheckTopic(topic)
 }
 
+// CheckTopics reports why a list from a peer cannot be its subscriptions, which ascend.
+func CheckTopics(topics []string) error {
+	if len(topics) > MaxTopics {
+		return fmt.Errorf("there are %d topics, but the limit is %d", len(topics), MaxTopics)
+	}
+	for i, topic := range topics {
+		if err := CheckTopic(topic); err != nil {
+			return err
+		}
+		if i > 0 && topics[i-1] >= topic {
+			return errors.New("the topics are not in ascending order")
+		}
+	}
+	return nil
+}
+
 // TopicObserver is a Behavior that reacts to the subscriptions of its node. It reads those that the node has
 // from its start in Start, with Env.Topics.
 type TopicObserver interface {
@@ -90,12 +106,9 @@ func (n *Node) Topics() []string {
 // Subscribes reports whether the node takes the messages of a topic. Every node takes those without one.
 func (n *Node) Subscribes(topic string) bool { return topic == "" || n.interest().includes(topic) }
 
-// Topics is Node.Topics.
+// Topics is Node.Topics. Behavior.Receive never gets a new message of another topic. Published and Repaired
+// get one only if this node is its origin.
 func (e *Env) Topics() []string { return e.node().Topics() }
-
-// Subscribes is Node.Subscribes. Behavior.Receive never gets a new message of another topic. Published and
-// Repaired get one only if this node is its origin.
-func (e *Env) Subscribes(topic string) bool { return e.node().Subscribes(topic) }
 
 // takes reports whether the node handles a copy of a message. An origin keeps its own messages whatever their
 // topic is, and a reconciliation brings them back after a restart.

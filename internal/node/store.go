@@ -107,7 +107,7 @@ func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) 
 }
 
 // records returns the latest messages; with a text or a time (Unix ns), only those that have it. A
-// forged text stands for the one that it has replaced, and with a time for any other.
+// forged text matches the one that it has replaced; if a time is given, it matches any text.
 func (n *Node) records(text string, ns int64) []gossip.Record {
 	var found []gossip.Record
 	wantsForged := gossip.IsForged(text)

@@ -79,17 +79,25 @@ func (s *simulation) runQueue(ctx context.Context) (End, error) {
 			if end := s.estimates.endRound(s); end != "" {
 				return end, nil
 			}
-		case e.from == fromUplink:
-			s.uplinks.wake(e.to)
-		case e.from == fromProcessing:
-			s.finishProcessing(e.index)
-		case e.index < 0:
-			s.fireTimer(nodeTimer{e.to, e.index, e.breakCount})
 		default:
-			s.arrive(&e)
+			s.handleNodeEvent(&e)
 		}
 	}
 	return s.endReason(), nil
+}
+
+// handleNodeEvent handles a timer, or the next stage of a packet.
+func (s *simulation) handleNodeEvent(e *event) {
+	switch {
+	case e.from == fromUplink:
+		s.uplinks.wake(e.to)
+	case e.from == fromProcessing:
+		s.finishProcessing(e.index)
+	case e.index < 0:
+		s.fireTimer(nodeTimer{e.to, e.index, e.breakCount})
+	default:
+		s.arrive(e)
+	}
 }
 
 // arrive passes a packet to its receiver, unless the link broke meanwhile. It waits for a paused one.

@@ -54,16 +54,8 @@ func (s *simulation) stepAll(ctx context.Context, kind gossip.EventKind) {
 func (s *simulation) runNodesUntil(ctx context.Context, end int64) {
 	for s.queue.due(end) && ctx.Err() == nil {
 		e := s.queue.pop()
-		switch s.now = e.at; {
-		case e.from == fromUplink:
-			s.uplinks.wake(e.to)
-		case e.from == fromProcessing:
-			s.finishProcessing(e.index)
-		case e.index < 0:
-			s.fireTimer(nodeTimer{e.to, e.index, e.breakCount})
-		default:
-			s.arrive(&e)
-		}
+		s.now = e.at
+		s.handleNodeEvent(&e)
 	}
 }
 

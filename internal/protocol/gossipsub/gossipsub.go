@@ -29,7 +29,7 @@ type peerState struct {
 	version   int64    // of topics
 	confirmed int64    // the latest version of our topics that the peer has
 	requested int      // IDs in our IWANTs since the last heartbeat
-	declined  int      // IDs in its IDONTWANTs since the last heartbeat
+	unwanted  int      // IDs in its IDONTWANTs since the last heartbeat
 }
 
 func newRouter(cfg *config) *router {

@@ -38,7 +38,7 @@ func (r *router) TimerFired(e *gossip.Env, _ gossip.Timer) {
 	r.cache.dropUntil(r.beats - r.cfg.cacheLen)
 	r.unwanted.dropUntil(r.beats - unwantedHeartbeats)
 	for _, p := range r.peers {
-		p.requested, p.declined = 0, 0
+		p.requested, p.unwanted = 0, 0
 	}
 	if r.beats%cleanUpEvery == 0 {
 		r.cleanUp(e)

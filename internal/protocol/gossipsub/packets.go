@@ -85,7 +85,7 @@ func (l *topicList) Append(b []byte) []byte {
 	return b
 }
 
-var errTopicList = errors.New("expected a version, the confirmed version, and ascending topics")
+var errTopicList = errors.New("expected a version, the confirmed version, and then the topics")
 
 func parseTopics(text []byte) (gossip.Body, error) {
 	const numbers = 2
@@ -99,13 +99,5 @@ func parseTopics(text []byte) (gossip.Body, error) {
 		return nil, errTopicList
 	}
 	topics := words[numbers:]
-	for i, topic := range topics {
-		if err := gossip.CheckTopic(topic); err != nil {
-			return nil, err
-		}
-		if i > 0 && topics[i-1] >= topic {
-			return nil, errTopicList
-		}
-	}
-	return &topicList{version, confirmed, topics}, nil
+	return &topicList{version, confirmed, topics}, gossip.CheckTopics(topics)
 }

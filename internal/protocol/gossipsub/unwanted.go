@@ -9,7 +9,7 @@ import (
 // Limits for IDONTWANT, those of go-libp2p-pubsub.
 const (
 	unwantedHeartbeats = 3    // for which it holds
-	maxDeclined        = 1000 // IDs from one peer between two heartbeats
+	maxUnwanted        = 1000 // IDs from one peer between two heartbeats
 )
 
 // maxValidating bounds the messages that a node remembers while it validates them.
@@ -83,7 +83,7 @@ func (r *router) receiveIDontWant(e *gossip.Env, from gossip.NodeID, notices []g
 			continue
 		}
 		p := r.peer(from)
-		if p.declined++; p.declined > maxDeclined {
+		if p.unwanted++; p.unwanted > maxUnwanted {
 			return
 		}
 		if u.byPeers == nil {

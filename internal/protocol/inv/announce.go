@@ -26,7 +26,7 @@ type trickle struct {
 	peer gossip.NodeID // or allInbound
 }
 
-// allInbound stands for the peers that share one timer.
+// allInbound is the peer of the one timer that all inbound peers share.
 const allInbound gossip.NodeID = 0
 
 // announce tells the peers of the message at position i, except for those that are known to hold it. It sorts
