@@ -120,8 +120,12 @@ func RunSeed(seed uint64, run int) uint64 {
 	return gossip.Scramble(gossip.Scramble(seed) + uint64(run))
 }
 
+// Inspector gets each record of a traced run. During the call it may read the nodes of the worker, for state
+// that no record has.
+type Inspector func(sim.Record, *sim.Worker)
+
 // Trace sets up the first run. The returned function makes the run and writes its trace.
-func (d *Design) Trace() (write func(context.Context, io.Writer) error, err error) {
+func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.Writer) error, err error) {
 	setup := d.Points[0].Setup
 	cfg, err := setup.Config(d.scenario.Seed.Value)
 	if err != nil {
@@ -132,8 +136,14 @@ func (d *Design) Trace() (write func(context.Context, io.Writer) error, err erro
 		if err != nil {
 			return err
 		}
-		cfg.Observer = trace
-		result, err := sim.Run(ctx, cfg)
+		worker := sim.NewWorker()
+		cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
+			trace.Observe(r)
+			for _, inspect := range inspectors {
+				inspect(r, worker)
+			}
+		})
+		result, err := worker.Run(ctx, cfg)
 		if err != nil {
 			return err
 		}

@@ -14,7 +14,7 @@ func operateNetwork(p tab) {
 		"--subscribe", "blocks=5,6")
 	p.Cleanup(func() { gossipCommand(p, o, "stop-network") })
 	p.open(smallRun)
-	switchMode(p, "real network", "network")
+	switchMode(p, "network")
 	switchLayoutAtRest(p)
 	sendToTopic(p)
 	sendTexts(p)
@@ -32,7 +32,7 @@ func operateNetwork(p tab) {
 	setInput(p)
 	recolorEstimates(p)
 	makeLiar(p)
-	switchMode(p, "simulation", "simulation")
+	switchMode(p, "simulation")
 }
 
 // nodeButton returns the selector for the button of the chosen node that has this key.

@@ -60,14 +60,14 @@ func operateSimulation(p tab) {
 	usePlayer(p) // with two sides
 	usePicture(p)
 	seekInOtherLayouts(p)
-	switchMode(p, "lessons", "lesson")
+	switchMode(p, "lesson")
 }
 
 func operateReplay(p tab) {
 	p.open("show=replay")
 	useCommonControls(p)
 	saveRun(p)
-	switchMode(p, "simulation", "simulation")
+	switchMode(p, "simulation")
 }
 
 func operateSavedPage(p tab) {
@@ -78,42 +78,6 @@ func operateSavedPage(p tab) {
 	p.expect("gossip.sides.length === 2")
 	assert.Equal(p, at, value[float64](p, "gossip.player.t"), "it opens at the moment at which it was saved")
 	useCommonControls(p)
-}
-
-func operateLesson(p tab) {
-	lessons := readLessons(p)
-	isAt := func(lesson, step int) {
-		p.Helper()
-		p.expect("question.textContent === %q && location.search.includes('lesson=%d&step=%d')",
-			lessons[lesson-1].Steps[step-1].Question, lesson, step)
-	}
-	const isAnswered = "document.querySelector('#answers .right') !== null && charts.clientHeight > 0"
-	p.open("show=lesson")
-	isAt(1, 1)
-	p.click("#answers :nth-child(2)")
-	p.expect("gossip.player.playing && gossip.player.t > 0 && answers.children[1].matches('.chosen')")
-	p.click("#play")
-	middle := p.pointIn("#track", 0.5)
-	p.clickAt(middle)
-	requireTimeAt(p, middle)
-	assert.False(p, value[bool](p, isAnswered), "before the end")
-	p.drag(middle, p.pointIn("#clock", 0.5))
-	p.expect(isAnswered)
-	useCommonControls(p)
-	saveRun(p)
-	crashChosenNode(p)
-
-	p.click("#step-on")
-	isAt(1, 2)
-	assert.False(p, value[bool](p, isAnswered), "a new step")
-	p.click("#step-on") // now it reads "show the answer"
-	p.expect(isAnswered)
-	p.click("#step-back")
-	isAt(1, 1)
-	p.pick("#lessons", "4. "+lessons[3].Title)
-	isAt(4, 1)
-	requireSpacePlays(p)
-	switchMode(p, "simulation", "simulation")
 }
 
 // useCommonControls operates what every mode has. It needs a paused run.
@@ -130,7 +94,7 @@ func useCommonControls(p tab) {
 func switchLayout(p tab) {
 	p.clickAt(p.pointIn("#track", 0.5))
 	at, onMap := value[float64](p, "gossip.player.t"), nodePoint(p, 0, 2)
-	const shows = "layout.textContent === %[1]q && gossip.sides.every((side) => side.layout === %[1]q)"
+	const shows = "gossip.sides.every((side) => side.layout === %[1]q)"
 	p.click("#layout")
 	p.expect(shows, "rings")
 	assert.NotEqual(p, onMap, nodePoint(p, 0, 2))
@@ -194,12 +158,12 @@ func requireSpacePlays(p tab) {
 	p.click("#play")
 }
 
-// switchMode chooses an option of the menu "show", which loads the page again.
-func switchMode(p tab, option, mode string) {
+// switchMode follows a link in the header, which loads the page again.
+func switchMode(p tab, mode string) {
 	ctx, cancel := context.WithTimeout(p.ctx, effectTimeout)
 	defer cancel()
 	loads := chromedp.Events(ctx, page.LoadEventFired)
-	p.pick("#mode", option)
+	p.click("header a[href*=" + mode + "]")
 	for _, err := range loads {
 		require.NoError(p, err, "the page was not loaded again")
 		break

@@ -58,7 +58,11 @@ func readTrace(in io.Reader) (*Recording, error) {
 	r.setGraph(graph, spec)
 	r.setAudience(h.Byzantine, h.Subscribers)
 	if h.Judged != nil {
-		return readJudged(trace, &r.Recording)
+		judged, err := readJudged(trace, &r.Recording)
+		if _, ok := errors.AsType[fullError](err); ok { // the verdict needs the whole run
+			err = problem.Usagef("%v", err).WithHint("use fewer nodes, or run gossip replay with --plain")
+		}
+		return judged, err
 	}
 	add := func(record *sim.TraceRecord) error {
 		r.add(record)
@@ -73,10 +77,19 @@ func readTrace(in io.Reader) (*Recording, error) {
 			add = r.addWithMembers
 		}
 	}
-	if err := r.readRecords(trace, add); err != nil {
+	var last time.Duration
+	err = r.readRecords(trace, func(record *sim.TraceRecord) error {
+		last = record.At
+		return add(record)
+	})
+	if full, ok := errors.AsType[fullError](err); ok {
+		r.End, r.IsCut = r.time(last), true
+		r.addNotes(full.note(last, r.round))
+	} else if err == nil {
+		r.End = r.time(trace.End().At)
+	} else {
 		return nil, err
 	}
-	r.End = r.time(trace.End().At)
 	r.keepInFlight()
 	return &r.Recording, nil
 }
@@ -112,8 +125,7 @@ func (r *Recording) readRecords(trace *sim.TraceReader, add func(*sim.TraceRecor
 			return err
 		}
 		if len(r.Packets.Kind) > maxPackets {
-			return problem.Usagef("the run has more than %d packets, too many to show", maxPackets).
-				WithHint("use fewer nodes, or a protocol that sends fewer packets")
+			return fullError{"packets"}
 		}
 	}
 }
@@ -180,34 +192,6 @@ func (r *traceRecorder) add(record *sim.TraceRecord) {
 	case sim.LinkWentDown, sim.LinkWentUp:
 		r.Changes.add(node, peer, at, record.Kind == sim.LinkWentUp)
 	}
-}
-
-// addWithMembers is add for a run with a membership. Its packets are left out: they would hide the messages.
-func (r *traceRecorder) addWithMembers(record *sim.TraceRecord) error {
-	at, node := r.time(record.At), int(record.Node)-1
-	switch record.Kind {
-	case sim.ViewChanged:
-		peers := make([]int, len(record.Peers))
-		for i, id := range record.Peers {
-			peers[i] = int(id)
-		}
-		r.Members.add(node, at, newPeers, peers...)
-	case sim.MemberChanged:
-		r.Members.add(node, at, record.State, int(record.Peer))
-	case sim.Crashed:
-		r.Members.add(node, at, forgetsAll)
-		r.add(record)
-	case sim.LinkWentDown: // it never comes up again, but leaves the view
-	default:
-		if record.Packet == nil || !record.Packet.OfMembership() {
-			r.add(record)
-		}
-	}
-	if r.Members.size > maxMembersSize {
-		return problem.Usagef("the run has too many membership changes to show").
-			WithHint("use fewer nodes, or shorten the run with --until")
-	}
-	return nil
 }
 
 // land returns the first of the packets on this way, or -1, and takes it off the way.

@@ -3,6 +3,7 @@ package web
 import (
 	"gossip/internal/cluster"
 	"gossip/internal/gossip"
+	"gossip/internal/sim"
 )
 
 // members says what nodes with a membership know of each other, as a list of changes.
@@ -50,4 +51,31 @@ func (r *Recording) setMembership(p *gossip.Protocol) {
 		r.Title += " over " + p.Membership().Name
 		r.Members = &members{StandingLinks: p.StandingLinks(), AllArePeers: !p.HasOverlay()}
 	}
+}
+
+// addWithMembers is add for a run with a membership. Its packets are left out: they would hide the messages.
+func (r *traceRecorder) addWithMembers(record *sim.TraceRecord) error {
+	at, node := r.time(record.At), int(record.Node)-1
+	switch record.Kind {
+	case sim.ViewChanged:
+		peers := make([]int, len(record.Peers))
+		for i, id := range record.Peers {
+			peers[i] = int(id)
+		}
+		r.Members.add(node, at, newPeers, peers...)
+	case sim.MemberChanged:
+		r.Members.add(node, at, record.State, int(record.Peer))
+	case sim.Crashed:
+		r.Members.add(node, at, forgetsAll)
+		r.add(record)
+	case sim.LinkWentDown: // it never comes up again, but leaves the view
+	default:
+		if record.Packet == nil || !record.Packet.OfMembership() {
+			r.add(record)
+		}
+	}
+	if r.Members.size > maxMembersSize {
+		return fullError{"membership changes"}
+	}
+	return nil
 }

@@ -25,7 +25,9 @@ type Recording struct {
 	Deliveries deliveries `json:"deliveries"`
 	Changes    changes    `json:"changes"`
 	Members    *members   `json:"members,omitempty"` // nil for static; else Edges only place the nodes
+	Overlay    *overlay   `json:"overlay,omitempty"` // nil unless the protocol prefers some of its links
 	End        int64      `json:"end"`
+	IsCut      bool       `json:"is_cut,omitempty"` // the run goes on after End, but is too large to show
 
 	audience
 
@@ -38,34 +40,6 @@ type recordedMessage struct {
 	Origin int    `json:"origin"`
 	At     int64  `json:"at"`
 	Key    string `json:"key,omitempty"` // it is a value of this key, see addValue
-}
-
-// packetKind says what a packet meant to its receiver.
-type packetKind int
-
-const (
-	firstCopy packetKind = iota
-	duplicate
-	lost
-	control // it carried no message
-)
-
-// packets are what nodes sent to each other.
-type packets struct {
-	From    []int        `json:"from"`
-	To      []int        `json:"to"`
-	Start   []int64      `json:"start"`
-	End     []int64      `json:"end"`
-	Kind    []packetKind `json:"kind"`
-	Message []int        `json:"message"` // -1: none
-}
-
-// add returns the index of the new packet.
-func (p *packets) add(from, to int, start, end int64, kind packetKind, message int) int {
-	p.From, p.To = append(p.From, from), append(p.To, to)
-	p.Start, p.End = append(p.Start, start), append(p.End, end)
-	p.Kind, p.Message = append(p.Kind, kind), append(p.Message, message)
-	return len(p.Kind) - 1
 }
 
 // deliveries are the first arrivals of messages.

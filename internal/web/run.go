@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"slices"
@@ -92,30 +91,6 @@ func wordsOf(settings url.Values) []string {
 		}
 	}
 	return words
-}
-
-// simulate makes a run and records its trace at the same time.
-func simulate(ctx context.Context, design *experiment.Design) (*Recording, error) {
-	write, err := design.Trace()
-	if err != nil {
-		return nil, err
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	out, in := io.Pipe()
-	go func() { in.CloseWithError(write(ctx, in)) }()
-	recording, err := readTrace(out)
-	_ = out.CloseWithError(err) // ends the run if it was not read to its end
-	if err == nil {
-		notes := slices.Concat([]string{recording.Note}, design.NetworkNotes, design.PresetNotes, design.ParamNotes)
-		notes = append(notes, design.CompressionNotes()...)
-		if setup := design.Points[0].Setup; setup.Load.Count > 0 {
-			notes = append(notes, setup.Protocol.SizeNote(setup.Load.Size))
-		}
-		notes = slices.DeleteFunc(notes, func(note string) bool { return note == "" })
-		recording.Note = strings.Join(notes, ". ")
-	}
-	return recording, err
 }
 
 // runProcesses makes the same run in real processes, and records what they report.

@@ -1,12 +1,11 @@
 // The page: makes runs, and shows one or two of them on one clock. What the user does is in controls.js.
 import { cssColor } from './charts.js';
-import { maxHues, messageColor, themes } from './colors.js';
 import { choose, crashAction, listen } from './controls.js';
+import { showLegend } from './legend.js';
 import { showLesson } from './lessons.js';
 import { showNetwork } from './network.js';
 import { Figures, describeNode } from './panel.js';
 import { Player } from './player.js';
-import { kinds } from './recording.js';
 import { fillForm, fillMenus, runsOf, withDefaults } from './settings.js';
 import { Side, setText } from './side.js';
 import { drawArrivals } from './track.js';
@@ -14,15 +13,17 @@ import { describeJudgedNode, drawFaults, showVerdict } from './verdict.js';
 
 const root = document.documentElement;
 const find = (id) => document.getElementById(id);
+const prefersLight = matchMedia('(prefers-color-scheme: light)');
 const saved = window.savedRun; // of a page that was saved: it plays without a server
 
 // What other modules use. A module for a mode exports one function, which gets this object.
 const page = {
   settings: withDefaults(saved?.settings ?? location.search),
   sides: [], // one or two, each with its recording and view
+  theme: 'dark', // or 'light'
   chosen: -1, // the index of a node
   layout: '', // 'map' or 'rings'; '': what suits the network
-  panel: find('panel'), // an empty section at the top of the right side
+  panel: find('panel'), // the column left of the picture, which the mode fills
   player: new Player(draw),
   simulated: false, // only then can faults change the future
   nodeActions: (node) => page.simulated ? [crashAction(page, node)] : [], // [{label, key, run, danger}]
@@ -32,6 +33,7 @@ const page = {
   choose: (node) => choose(page, node),
   load, show, ask, fail, restyle, takeOver,
 };
+/** @typedef {typeof page} Page */
 window.gossip = page; // for tests, and for the curious
 
 // What the page can show, by the word behind show= in its address.
@@ -132,15 +134,16 @@ async function show(recordings, at = 0) {
 // restyle draws what depends on the recordings and the theme, but not on the time.
 function restyle() {
   const { sides, settings, player } = page;
-  const theme = settings.get('theme') === 'light' ? 'light' : 'dark';
+  const asked = settings.get('theme');
+  const theme = page.theme = asked === 'light' || (asked !== 'dark' && prefersLight.matches) ? 'light' : 'dark';
   root.classList.toggle('light', theme === 'light');
   root.classList.toggle('projector', settings.has('projector'));
   page.onrestyle();
   if (sides.length === 0) {
     return;
   }
-  find('layout').textContent = page.layout;
-  showLegend(themes[theme], sides.map((side) => side.recording));
+  find('layout').textContent = page.layout === 'map' ? 'Arrange by arrival' : 'Arrange as a graph';
+  showLegend(page);
   sides.forEach((side, i) => {
     side.color = cssColor(i === 0 ? '--left' : '--right');
     side.view.theme = theme;
@@ -148,39 +151,6 @@ function restyle() {
   figures.show(sides, player);
   drawArrivals(find('arrivals'), sides, player);
   player.go(player.t);
-}
-
-function showLegend(theme, recordings) {
-  const [{ messages: all, hasKeys, outages, judged }] = recordings;
-  const audiences = recordings.map(({ audience }) => audience);
-  const hasPackets = (kind) => recordings.some(({ packets }) => packets.kind.includes(kind));
-  const messages = all.length;
-  const legend = find('legend');
-  const hues = Array.from({ length: Math.min(messages, maxHues) }, (_, i) => messageColor(i));
-  const colors = messages > 1 ? hues : theme.ramp;
-  const bands = colors.map((color, i) => `${color} 0 ${100 * (i + 1) / colors.length}%`);
-  legend.querySelector('h2').textContent = messages > 1 ? `${hasKeys ? 'Values' : 'Messages'} held by each node`
-    : 'Delivery time, early to late';
-  legend.querySelector('.ramp').style.background = `linear-gradient(90deg, ${bands})`;
-  legend.querySelectorAll('.first, .duplicate').forEach((sign) => sign.parentElement.hidden = messages > 1);
-  legend.querySelector('.control + span').textContent = judged ? 'no delivery' : 'control packet';
-  const optional = {
-    lost: hasPackets(kinds.lost),
-    control: hasPackets(kinds.control),
-    unknown: judged?.sources.some((source) => source.unknown),
-    paused: judged?.faults.some((fault) => fault.paused.length > 0),
-    broken: judged && outages.some((outage) => outage.peer >= 0),
-    missing: judged?.missing.length > 0,
-    drop: audiences.some((audience) => audience.has('drop')),
-    corrupt: audiences.some((audience) => audience.has('corrupt')),
-    lie: audiences.some((audience) => audience.has('lie')),
-    changed: audiences.some((audience) => audience.texts.length > 0),
-    outsider: audiences.some((audience) => audience.outsiders.length > 0),
-  };
-  for (const [name, isUsed] of Object.entries(optional)) {
-    legend.querySelector(`.${name}`).parentElement.hidden = !isUsed;
-  }
-  legend.querySelectorAll('i').forEach((sign) => sign.style.color = theme[sign.classList[0]]);
 }
 
 // draw shows a moment. It runs at each frame.
@@ -212,7 +182,7 @@ function draw(t) {
   find('time').ariaValueText = `${now}, ${sides.map((side) => side.caption.textContent).join(', ')}`;
   root.style.setProperty('--played', `${100 * player.played}%`);
   root.classList.toggle('playing', player.playing);
-  find('hint').hidden ||= t > player.start;
+  find('play').ariaLabel = player.playing ? 'Pause' : 'Play';
   page.onframe(t);
 }
 
@@ -243,7 +213,9 @@ function fail(error) {
 
 const shown = saved ? 'saved' : page.settings.get('show');
 const mode = modes[shown] ? shown : 'simulation';
-root.dataset.mode = find('mode').value = mode;
+root.dataset.mode = mode;
+document.querySelector(`nav [href$=${mode}]`)?.setAttribute('aria-current', 'page');
+prefersLight.addEventListener('change', restyle);
 addEventListener('unhandledrejection', (event) => {
   event.preventDefault();
   fail(event.reason);

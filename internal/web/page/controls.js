@@ -1,7 +1,7 @@
 // What the user can do: buttons, keys, the settings, faults, and the chosen node.
 import { savePage, savePicture } from './export.js';
 import { nodeText } from './names.js';
-import { changeSetting, fillTable, looksOf, readTable } from './settings.js';
+import { changeSetting, fillTable, readTable } from './settings.js';
 
 const find = (id) => document.getElementById(id);
 
@@ -20,12 +20,13 @@ export function listen(page) {
       page.layout = page.layout === 'map' ? 'rings' : 'map';
       return page.show(page.sides.map((side) => side.data), page.player.t);
     },
-    'theme click': () => toggle(page, 'theme', 'light'),
+    'theme click': () => {
+      page.settings.set('theme', page.theme === 'light' ? 'dark' : 'light');
+      page.takeOver(page.settings);
+      page.restyle();
+    },
     'save-picture click': () => savePicture(page),
     'save-page click': () => savePage(page),
-    'mode change': ({ target }) => {
-      location.search = new URLSearchParams([['show', target.value], ...looksOf(page.settings)]);
-    },
     'settings change': ({ target }) => page.load(changeSetting(page.settings, target)),
     'faults submit': ({ target: { elements: { fault } } }) => {
       fault.blur(); // gives the keys back
@@ -137,7 +138,7 @@ export function choose(page, node) {
       className: danger ? 'danger' : '',
     }));
     // The elements stay: a click is lost if a report from the network replaces its button before the release.
-    const box = find('node').querySelector('div');
+    const box = find('node').querySelector('.buttons');
     if (box.children.length !== buttons.length) {
       box.replaceChildren(...buttons.map(() => document.createElement('button')));
     }

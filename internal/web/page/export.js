@@ -70,6 +70,7 @@ export async function savePage({ sides, settings, player, ask }) {
   await Promise.all(sides.map((side) => side.map(ask))); // there is nobody to ask later
   const saved = { settings: settings.toString(), at: player.t, recordings: sides.map((side) => side.data) };
   const html = new DOMParser().parseFromString(await read('./'), 'text/html');
+  const sheets = [...html.querySelectorAll('[rel=stylesheet]')].map((link) => read(link.getAttribute('href')));
   html.querySelectorAll('script, link').forEach((element) => element.remove());
   const add = (kind, text, type = '') => {
     const element = html.createElement(kind);
@@ -77,7 +78,7 @@ export async function savePage({ sides, settings, player, ask }) {
     element.textContent = text;
     html.body.append(element);
   };
-  add('style', await read('vendor/uPlot.min.css') + await read('style.css'));
+  add('style', (await Promise.all(sheets)).join('\n'));
   add('script', await read('vendor/uPlot.iife.min.js'));
   add('script', `window.savedRun = ${JSON.stringify(saved).replaceAll('<', '\\u003c')};`);
   add('script', JSON.stringify({ imports: await readModules('app.js') }), 'importmap');

@@ -1,11 +1,19 @@
 // Lessons: in each step students predict what a run will do, watch it, and compare. The server has the texts.
+import { fromHTML } from './dom.js';
 import { looksOf } from './settings.js';
 
 const find = (id) => document.getElementById(id);
 
+const markup = `
+  <select id="lessons" aria-label="lesson"></select>
+  <div id="lesson-text"></div>
+  <h2 id="question"></h2>
+  <div id="answers"></div>
+  <div id="look" role="status"></div>
+  <button id="step-back">back</button> <button id="step-on"></button> <small id="step"></small>`;
+
 export async function showLesson(page) {
-  page.panel.append(find('lesson').content);
-  page.panel.hidden = false;
+  page.panel.append(fromHTML(markup));
   const lessons = new Lessons(page, await page.ask('/lessons'));
   await lessons.open(page.settings.get('lesson'), page.settings.get('step'));
 }

@@ -1,6 +1,7 @@
 // The running network. Each message is shown slowly when it has arrived. What one does here is done to the
 // real nodes, by the commands of the gossip program.
 import { Chart, cssColor } from './charts.js';
+import { fromHTML } from './dom.js';
 import { Members } from './members.js';
 import { nodeText } from './names.js';
 import { number } from './side.js';
@@ -17,9 +18,25 @@ const charts = {
   'Kilobytes per second': ['kilobytes'],
 };
 
+const markup = `
+  <h2 id="nodes"></h2>
+  <p id="in-force" class="hint"></p>
+  <form id="send">
+    <input aria-label="message text" placeholder="message text">
+    <input name="topic" aria-label="topic" placeholder="topic" size="6" title="Only subscribers get the message">
+    <button title="Send from the selected node (M)">send</button>
+  </form>
+  <div id="sent"></div>
+  <form id="load">
+    <label>load <input value="100" size="4" inputmode="numeric"> msg/s for 10 s</label><button>start</button>
+  </form>
+  <p><button id="add-node">add a node</button> <button id="heal">heal all faults</button></p>
+  <pre id="said" class="hint" role="status"></pre>
+  <div id="estimates"></div>
+  <div id="live"></div>`;
+
 export async function showNetwork(page) {
-  page.panel.append(find('network').content);
-  page.panel.hidden = false;
+  page.panel.append(fromHTML(markup));
   const network = new Network(page);
   let connection = new AbortController();
   document.addEventListener('visibilitychange', () => {

@@ -1,6 +1,7 @@
 // The figures beside the picture: a table, curves, and the chosen node.
 import { Chart } from './charts.js';
 import { maxHues, messageColor } from './colors.js';
+import { describeLinks } from './overlay.js';
 import { kinds } from './recording.js';
 import { amount, number, setText } from './side.js';
 
@@ -90,7 +91,8 @@ function coverage(sides) {
  * @returns {string} how the node got the message, and whether it is Byzantine or holds a changed text
  */
 export function describeNode(side, node) {
-  return [describeDelivery(side, node), ...side.recording.audience.describe(node, side.t)].join('; ');
+  const facts = [describeDelivery(side, node), ...side.recording.audience.describe(node, side.t)].join('; ');
+  return [facts, describeLinks(side, node)].filter((line) => line).join('\n');
 }
 
 // describeDelivery says how a node got the message, or the last one of several.

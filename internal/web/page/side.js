@@ -1,5 +1,6 @@
 // One side of the picture: a network, and in large figures how many of its nodes have the message.
 import { maxHues, messageColor } from './colors.js';
+import { fromHTML } from './dom.js';
 import { JudgedRecording } from './judged.js';
 import { Recording } from './recording.js';
 import { rings } from './rings.js';
@@ -9,11 +10,21 @@ import { View } from './view.js';
 const maps = new Map(); // by network: two sides often have the same one, and so has the next run
 const regular = ['grid', 'torus', 'tree', 'line', 'circular', 'star', 'smallworld'];
 
+const markup = `
+  <figure>
+    <canvas role="img"></canvas>
+    <figcaption>
+      <span class="title"></span><strong class="coverage"></strong><small class="count"></small>
+      <small class="about"></small><small class="values"></small><small class="outcome"></small>
+      <small class="note"></small>
+    </figcaption>
+  </figure>`;
+
 export class Side {
   constructor(data) {
     this.data = data;
     this.recording = data.judged ? new JudgedRecording(data) : new Recording(data);
-    this.box = document.getElementById('side').content.cloneNode(true).firstElementChild;
+    this.box = fromHTML(markup).firstElementChild;
     this.caption = this.box.querySelector('figcaption');
     this.caption.children[0].textContent = data.title;
     this.about = `${data.topology ?? data.kind}, ${amount(data.ids.length, 'node')}, seed ${data.seed}`;

@@ -7,6 +7,8 @@ import { paintBrokenLinks, paintLinks, paintPackets, paintPath, paintTree, paint
 import { paintDrops, paintMarks } from './marks.js';
 import { nodeText, paintNames, placeNames } from './names.js';
 import { paintArrivals, paintHalos, paintSuspicions, paintWaitingNodes } from './nodes.js';
+import { overlayVersion, paintOverlay } from './overlay.js';
+import { paintOpinions, paintProbes } from './probes.js';
 import { countUntil, kinds, range } from './recording.js';
 import { makeRoom } from './spacing.js';
 import { SVGContext } from './svg.js';
@@ -24,7 +26,8 @@ export class View {
   constructor(canvas, recording) {
     Object.assign(this, { canvas, recording, several: recording.finals.length > 1 });
     this.context = canvas.getContext('2d', { alpha: false });
-    this.links = new Layer(paintLinks, paintTree, () => recording.members?.linkChanges);
+    this.links = new Layer(paintLinks, paintTree,
+      () => [recording.members?.linkChanges, overlayVersion(recording, this.time)].join());
     this.nodes = new Layer((c) => {
       paintBrokenLinks(c, this);
       paintWaitingNodes(c, this);
@@ -138,6 +141,7 @@ export class View {
     if (members) {
       paintView(c, this);
       paintSuspicions(c, this);
+      paintProbes(c, this);
     }
     // These bring nothing new, and must not hide nodes.
     paintPackets(c, this, [kinds.control, kinds.duplicate, ...judged ? [] : [kinds.lost]]);
@@ -147,6 +151,10 @@ export class View {
       paintDrops(c, this);
     }
     paintAudience(c, this);
+    paintOverlay(c, this);
+    if (members) {
+      paintOpinions(c, this);
+    }
     paintPackets(c, this, [kinds.first]);
     paintHalos(c, this);
     paintPath(c, this);
