@@ -31,7 +31,7 @@ const page = {
   /** @type {() => void} called when the theme may have changed */
   onrestyle() {},
   choose: (node) => choose(page, node),
-  load, show, ask, fail, restyle, takeOver,
+  load, show, ask, fail, restyle, takeOver, autoplay,
 };
 /** @typedef {typeof page} Page */
 window.gossip = page; // for tests, and for the curious
@@ -50,17 +50,24 @@ let request = new AbortController();
 let latest; // sides that show was called for
 let late = 0; // where the colors for times end
 
-// load makes the runs of these settings, and shows them at a time. It returns whether that worked.
-async function load(settings, at = 0) {
+/**
+ * load makes the runs of some settings, and shows them.
+ * @param {URLSearchParams | string} settings
+ * @param {number} [at] the moment to show, in µs
+ * @param {{titles?: string[], play?: boolean}} [options] titles replace those of the sides; see autoplay for play
+ * @returns {Promise<boolean>} whether that worked
+ */
+async function load(settings, at = 0, { titles = [], play = false } = {}) {
   request.abort();
   const { signal } = request = new AbortController();
   page.settings = withDefaults(settings);
   page.settings.delete('at');
   const isStep = page.simulated && mode === 'simulation' && location.search !== `?${page.settings}`;
   try {
-    const recordings = await Promise.all(runsOf(page.settings).map(async ({ flags, differences }) => {
+    const recordings = await Promise.all(runsOf(page.settings).map(async ({ flags, differences }, i) => {
       const data = await ask('/run', flags, signal);
-      return { ...data, title: [data.title, ...differences].join(', '), topology: flags.get('topology') };
+      const title = titles[i] ?? [data.title, ...differences].join(', ');
+      return { ...data, title, topology: flags.get('topology') };
     }));
     if (new Set(recordings.map((data) => data.round > 0)).size > 1) {
       throw new Error('Cannot compare a run in rounds with a run in milliseconds. Set "synchronous" on both ' +
@@ -73,6 +80,9 @@ async function load(settings, at = 0) {
     page.simulated = true;
     page.layout = at > 0 ? page.layout : '';
     await show(recordings, at);
+    if (play && !signal.aborted) {
+      autoplay();
+    }
     return true;
   } catch (error) {
     if (!signal.aborted) {
@@ -80,6 +90,16 @@ async function load(settings, at = 0) {
       fail(error);
     }
     return false;
+  }
+}
+
+/**
+ * autoplay starts the playback, unless the user prefers reduced motion.
+ * @returns {void}
+ */
+function autoplay() {
+  if (!matchMedia('(prefers-reduced-motion: reduce)').matches) {
+    page.player.play();
   }
 }
 
