@@ -98,7 +98,7 @@ func arrows() [][2]string {
 		{"nodecmd", "problem version keytls tag gossip signing topology text flags catalog wire node " +
 			"cluster/record cluster/handover dataset datafile pflag"},
 		{"exporter", "problem wire cluster prometheus"},
-		{"experiment", "problem textfile param crdt gossip topology text nodename flags catalog fault " +
+		{"experiment", "problem lazyre textfile param crdt gossip topology text nodename flags catalog fault " +
 			"filler netmodel render sim dataset datafile gonum sync sys pflag toml"},
 		{"observe", "problem ctxtime parallel spread gossip ring text nodename flags wire client " +
 			"cluster/record cluster/statedir cluster"},
@@ -111,8 +111,9 @@ func arrows() [][2]string {
 			"wire dataset datafile"},
 		{"realrun", "problem ctxtime spread param gossip topology text flags catalog fault wire client " +
 			"filler sim cluster/record cluster experiment observe parallel dataset"},
+		{"web/form", "problem param gossip topology text flags catalog fault experiment realrun pflag"},
 		{"web", "problem ctxtime proc gossip topology text nodename flags catalog fault wire render sim " +
-			"cluster/record cluster experiment observe realrun pflag toml"},
+			"cluster/record cluster experiment observe realrun web/form pflag toml"},
 		{"scripts/bench/rawflood", ""},
 		{"scripts/examples/flood", ""},
 		{"scripts/examples/retry", ""},

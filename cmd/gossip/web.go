@@ -63,6 +63,8 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 		return err
 	}
 	options := web.Options{StateDir: dir, Network: c.network, Trace: trace, Token: rand.Text()}
+	options.Uploads = new(web.Uploads)
+	defer options.Uploads.Remove()
 	if options.OpenNodes, err = p.openNodes.OnLoopback(c.getenv); err != nil {
 		return err
 	}

@@ -206,6 +206,9 @@ func (s *Setup) estimateMembership() (int64, time.Duration) {
 	return int64(min(memory, 1<<61)), time.Duration(min(runTime, 1<<61))
 }
 
+// RunTime returns the estimated time of the longest run.
+func (d *Design) RunTime() time.Duration { return d.runTime }
+
 // PairTime returns the estimated time of the longest run if it grows with the square of the nodes, and else 0.
 func (d *Design) PairTime() time.Duration {
 	for _, point := range d.Points {

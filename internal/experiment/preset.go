@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/BurntSushi/toml"
 	"github.com/spf13/pflag"
@@ -32,15 +33,17 @@ type Preset struct {
 	Params   []param.Setting // of its protocol, and by their full names of its membership
 }
 
-// Presets returns all presets, ordered by name.
-func Presets() (all []Preset) {
+// Presets returns all presets, ordered by name. The caller must not change their lists.
+func Presets() []Preset { return slices.Clone(parsedPresets()) }
+
+var parsedPresets = sync.OnceValue(func() (all []Preset) {
 	files, _ := presetFiles.ReadDir("presets") // they are in the program
 	for _, file := range files {
 		content, _ := presetFiles.ReadFile("presets/" + file.Name())
 		all = append(all, parsePreset(strings.TrimSuffix(file.Name(), ".toml"), string(content)))
 	}
 	return all
-}
+})
 
 func parsePreset(name, content string) Preset {
 	first, _, _ := strings.Cut(content, "\n")

@@ -5,13 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"gossip/internal/flags"
+	"gossip/internal/lazyre"
 	"gossip/internal/param"
 	"gossip/internal/text"
 	"gossip/topology"
@@ -208,9 +208,9 @@ func (d Domain) Parse(text string) ([]Value, error) {
 }
 
 // splitList splits a list at its commas, except that within a normal distribution: normal:10ms,2ms.
-func splitList(text string) []string {
-	return regexp.MustCompile(`[^,]*normal:[^,]*,[^,]*|[^,]*`).FindAllString(text, -1)
-}
+func splitList(text string) []string { return listItem().FindAllString(text, -1) }
+
+var listItem = lazyre.New(`[^,]*normal:[^,]*,[^,]*|[^,]*`)
 
 // checkDistinct refuses a value that is given twice, also in two spellings.
 func (d Domain) checkDistinct(values []Value) error {

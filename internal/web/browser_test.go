@@ -2,11 +2,9 @@ package web
 
 import (
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
-	"gossip/internal/catalog"
 	"gossip/internal/testenv"
 
 	"github.com/chromedp/cdproto/browser"
@@ -25,7 +23,10 @@ func TestLongThePage(t *testing.T) {
 		"a crash changes only the future":       crashANode,
 		"settings are steps of the history":     changeSettings,
 		"two protocols on one clock":            compareProtocols,
-		"several messages":                      sendSeveral,
+		"the first screen":                      seeTheFirstScreen,
+		"only the keyboard":                     useOnlyTheKeyboard,
+		"refused settings":                      openRefusedSettings,
+		"both themes at both widths":            checkThemesAndWidths,
 		"the metrics are those of simulate":     showTheSimulatorsMetrics,
 		"a saved page plays without the server": playASavedPage,
 	} {
@@ -53,13 +54,6 @@ func playAndRewind(p tab) {
 	assert.Equal(p, "1 of 16 nodes", p.text(".count"))
 	p.press(kb.ArrowRight)
 	assert.Equal(p, "2 of 16 nodes", p.text(".count"))
-	for _, info := range catalog.Protocols() {
-		offered := value[[]string](p, "[...document.querySelector('[name=protocol]').options].map((o) => o.text)")
-		assert.Equal(p, info.SpreadsMessages(), slices.Contains(offered, info.Name), "the menu has %s", info.Name)
-	}
-	assert.Equal(p, len(catalog.Memberships()), value[int](p, "document.querySelector('[name=membership]').length"))
-	p.do(chromedp.SendKeys(chromedp.CSS("[name=protocol]"), "plumtree"))
-	p.wait("gossip.sides[0].data.protocol === 'plumtree'")
 }
 
 func crashANode(p tab) {
@@ -85,13 +79,13 @@ func crashANode(p tab) {
 
 func changeSettings(p tab) {
 	p.open("topology=line&num-nodes=16&protocol=dedup&seed=3")
-	p.do(chromedp.SendKeys(chromedp.CSS("[name=protocol]"), "plumtree"))
+	p.pick("#field-protocol", "plumtree")
 	p.wait("gossip.sides[0].data.protocol === 'plumtree'")
 	const change, shown = "gossip.load('right.synchronous=true')", "gossip.settings.get('protocol')"
 	assert.False(p, value[bool](p, change), "rounds cannot be compared with milliseconds")
 	assert.Equal(p, "plumtree", value[string](p, shown), "what is shown stays")
 	value[bool](p, "history.back() ?? true")
-	p.wait("gossip.sides[0].data.protocol === 'dedup'")
+	p.wait("gossip.sides[0].data.protocol === 'dedup' && command.textContent.includes('dedup')")
 	assert.False(p, value[bool](p, "fetch = () => Promise.reject(), "+change))
 	assert.Contains(p, p.text("#error"), "Cannot reach the server")
 }
@@ -106,18 +100,6 @@ func compareProtocols(p tab) {
 	p.press(kb.End)
 	assert.Equal(p, "dedup, rumor", value[string](p, "[...document.querySelectorAll('.title')]"+
 		".map((title) => title.textContent).join(', ')"))
-}
-
-// sendSeveral chooses 4 messages at the top, and then another protocol for the right side among all settings.
-func sendSeveral(p tab) {
-	p.open("topology=random 3&num-nodes=64&protocol=dedup&seed=3")
-	p.do(chromedp.SendKeys(chromedp.CSS("[name=messages]"), "4"))
-	p.wait("gossip.sides[0].recording.messages.length === 4")
-	assert.Greater(p, value[int](p, "new Set(gossip.sides[0].recording.messages.map((m) => m.origin)).size"), 1)
-	p.do(chromedp.Click(chromedp.CSS("[popovertarget=all-settings]")))
-	p.do(chromedp.SendKeys(chromedp.CSS("#all-settings [name='right.protocol']"), "rumor"+kb.Enter))
-	p.wait("gossip.sides.length === 2 && !document.querySelector(':popover-open')")
-	assert.Equal(p, "rumor", value[string](p, "document.querySelector('[name=against]').selectedOptions[0].text"))
 }
 
 func playASavedPage(p tab) {

@@ -32,12 +32,14 @@ type membershipChoice struct {
 	Name     string `json:"name"`
 	Summary  string `json:"summary"`
 	HasLinks bool   `json:"hasLinks"` // with its default parameters
+	FullView bool   `json:"fullView"` // every node knows all others, and detects their failures
 }
 
 type presetChoice struct {
 	Name     string            `json:"name"`
 	Summary  string            `json:"summary"`
 	Settings map[string]string `json:"settings"` // its topology and its flags
+	About    []string          `json:"about"`    // paragraphs on its sources, and on what it leaves out
 }
 
 func newMenus() menus {
@@ -52,16 +54,25 @@ func newMenus() menus {
 	}
 	for _, info := range catalog.Memberships() {
 		setup, _ := info.Setup(nil) // the defaults are valid
-		m.Memberships = append(m.Memberships, membershipChoice{info.Name, info.Summary, setup.StandingLinks})
+		m.Memberships = append(m.Memberships,
+			membershipChoice{info.Name, info.Summary, setup.StandingLinks, info.FullView})
 	}
 	for _, p := range experiment.Presets() {
 		settings := map[string]string{"topology": p.Topology}
 		for _, f := range p.Flags {
 			settings[f.Name] = f.Value
 		}
-		m.Presets = append(m.Presets, presetChoice{p.Name, p.Summary, settings})
+		m.Presets = append(m.Presets, presetChoice{p.Name, p.Summary, settings, aboutPreset(p)})
 	}
 	return m
+}
+
+// aboutPreset returns the paragraphs of the comment with which its file begins, except the summary. Indented lines
+// stay lines.
+func aboutPreset(p experiment.Preset) []string {
+	comment, _, _ := strings.Cut(p.Text, "\n\n")
+	unwrap := strings.NewReplacer("\n#\n# ", "\n\n", "\n#     ", " ", "\n#   ", "\n", "\n# ", " ")
+	return strings.Split(unwrap.Replace(comment), "\n\n")[1:]
 }
 
 // serveCatalog serves the menus as a JavaScript module, so that a saved page contains them like any other one.

@@ -16,9 +16,10 @@ import (
 // auditScript runs in each document before the page's own scripts. It reports the controls that are visible,
 // and those on which the mouse button goes down.
 const auditScript = `{
-  const controls = 'button, select, input, textarea, summary, a[href], [tabindex], [role=button], ' +
+  const controls = 'button, select, input, textarea, summary, a[href], [tabindex]:not(section), [role=button], ' +
     'figure canvas';
-  const lists = '#answers, #sent, #all-settings tbody'; // one handler serves all items, so one item is enough
+  // One handler serves all items of these, so one item is enough.
+  const lists = '#answers, #sent, #all-settings .rows, #fault-list, #systems fieldset label, header :is(h1, nav)';
   const reported = new Set();
 
   /**
@@ -26,12 +27,15 @@ const auditScript = `{
    * @returns {string} a name that stays the same when the page creates the control again
    */
   function nameOf(control) {
+    if (control.closest('.parameter')) { // they come from the catalog, and all work alike
+      return 'parameter ' + control.type;
+    }
     if (control.id) {
       return '#' + control.id;
     }
-    const label = control.closest(lists) ? control.ariaLabel
+    const label = control.closest(lists) ? ''
       : control.name || control.ariaLabel || control.title || control.textContent.trim();
-    const parent = control.closest('[id], header, footer, aside, body');
+    const parent = control.closest('[id]:not(fieldset), header, body');
     return [parent.id ? '#' + parent.id : parent.localName, control.localName, label].join(' ').trim();
   }
 

@@ -1,88 +1,181 @@
 package web
 
 import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
-// useSettings operates the form in the header. It leaves two sides.
+// expectRun waits until the command line has some words, and a condition holds for the first run, which is run.
+func (p tab) expectRun(words, condition string) {
+	p.Helper()
+	p.expect("command.textContent.includes(%q) && ((run) => %s)(gossip.sides[0].data)", words, condition)
+}
+
+func field(name string) string { return "[id='field-" + name + "']" }
+
+// useSettings operates the controls of a simulation. It leaves two sides.
 func useSettings(p tab) {
-	showPresetInAllSettings(p)
-	narrowHeader(p)
-	const copiesRow = "[...numbers.rows].find((row) => row.textContent.startsWith('message copies'))"
-	const controlLegend = "legend.querySelector('.control').parentElement"
-	for _, menu := range []struct{ name, option, effect string }{
-		{"preset", "cassandra", "gossip.sides[0].data.title === 'hybrid over phi'"},
-		{"protocol", "flood", "gossip.sides[0].data.title === 'flood' && settings.elements.membership.value === 'static'"},
-		{"preset", "bitcoin", "gossip.sides[0].data.protocol === 'inv' && gossip.sides[0].data.kind === 'dial' && " +
-			"settings.elements.topology.value === 'dial 8' && gossip.sides[0].data.ids.length === 100"},
-		{"preset", "none", "gossip.sides[0].data.protocol === 'dedup' && gossip.sides[0].data.kind === 'random'"},
-		{"num-nodes", "16", "gossip.sides[0].data.ids.length === 16 && " + copiesRow + ".hidden && " +
-			controlLegend + ".hidden"},
-		{"protocol", "gossipsub", "gossip.sides[0].data.protocol === 'gossipsub' && " +
-			"gossip.sides[0].data.edges.length === 100 * 20"},
-		{"protocol", "inv", "gossip.sides[0].data.protocol === 'inv' && !" + copiesRow + ".hidden && " +
-			"!" + controlLegend + ".hidden && gossip.sides[0].spread.at(Infinity).copies === 99 && " +
-			"gossip.sides[0].data.note.includes('as transactions')"},
-		{"num-nodes", "16", "gossip.sides[0].data.kind === 'full'"},
-		{"topology", "grid", "gossip.sides[0].data.kind === 'grid'"},
-		{"num-nodes", "64", "gossip.sides[0].data.ids.length === 64"},
-		{"num-nodes", "16", "gossip.sides[0].data.ids.length === 16"},
-		{"messages", "4", "gossip.sides[0].data.messages.length === 4"},
-		{"messages", "1", "gossip.sides[0].data.messages.length === 1"},
-		{"protocol", "gossipsub", "gossip.sides[0].data.protocol === 'gossipsub' && gossip.sides[0].data.kind === 'grid'"},
-		{"protocol", "plumtree", "gossip.sides[0].data.protocol === 'plumtree'"},
-		{"membership", "hyparview", "gossip.sides[0].data.title === 'plumtree over hyparview'"},
-		{"membership", "static", "gossip.sides[0].data.title === 'plumtree'"},
-		{"against", "rumor", "gossip.sides[1]?.data.protocol === 'rumor'"},
-	} {
-		p.pick("#settings [name="+menu.name+"]", menu.option)
-		p.expect("%s", menu.effect)
-	}
+	p.pick(field("topology"), "random")
+	p.expectRun("random 3", "run.kind === 'random'")
+	p.slide(field("num-nodes"), 2.0/16)
+	p.expectRun("-n 16", "run.ids.length === 16")
+	p.slide(field("topology.param"), 2.0/9)
+	p.expectRun("random 4", "run.edges.length === 16 * 4")
+	p.slide(field("latency"), 0)
+	p.expectRun("--latency 1ms..4ms", "run.deliveries.at[1] <= 4000")
+	p.slide(field("loss"), 1)
+	p.expectRun("--loss 50%", "run.packets.kind.includes(2)")
+	p.slide(field("loss"), 0)
+	p.expect("!command.textContent.includes('loss')")
+	p.click("#more-network")
+	p.slide(field("upload"), 0)
+	p.expectRun("--upload 1Mbit", "true")
+	p.click("#fold-network")
+	useProtocolSettings(p)
+	useMessageSettings(p)
+
+	p.click("#fold-membership")
+	p.pick(field("membership"), "sampling")
+	p.expectRun("--membership sampling", "run.title === 'hybrid over sampling'")
+	assert.Contains(p, p.text("#adapted"), "The protocol is now hybrid")
+	p.click("#more-membership")
+	p.pick(field("membership"), "static")
+	p.expectRun("--protocol hybrid --", "run.title === 'hybrid' && adapted.textContent === ''")
+	p.click("#fold-membership")
+
+	p.click("#fold-comparison")
+	p.pick(field("against"), "Protocol rumor")
+	p.expectRun("--protocol rumor", "gossip.sides[1]?.data.protocol === 'rumor'")
 	requireSpacePlays(p)
-
-	p.fill("#settings [name=seed]", "5")
-	p.click("h1") // leaving the field applies it
-	p.expect("gossip.sides.every((side) => side.data.seed == 5)")
+	p.fill(field("seed"), "5"+kb.Enter)
+	p.expectRun("--seed 5", "gossip.sides.every((side) => side.data.seed == 5)")
 }
 
-// showPresetInAllSettings checks that empty fields show the values of the preset, not the defaults.
-func showPresetInAllSettings(p tab) {
-	p.pick("#settings [name=preset]", "libp2p")
-	p.expect("gossip.sides[0].data.protocol === 'gossipsub'")
-	p.click("[popovertarget=all-settings]")
-	p.expect("%s?.placeholder === 'gossipsub' && %s?.placeholder === 'true'",
-		element("#all-settings [name=protocol]"), element("#all-settings [name=signed]"))
-	p.click("h1")
+func useProtocolSettings(p tab) {
+	p.pick(field("protocol"), "rumor")
+	p.slide(field("param.fanout"), 0.25)
+	p.expectRun("--param fanout=3", "run.protocol === 'rumor'")
+	assert.Equal(p, "3 peers", value[string](p, element(field("param.fanout"))+".ariaValueText"))
+	p.pick(field("param.mode"), "pull")
+	p.expectRun("--param mode=pull", "true")
+	assert.Contains(p, p.text("[id=\"field-param.mode-doc\"]"), "every node asks for rumors")
+	p.click("#more-protocol")
+	p.click(field("param.feedback"))
+	p.expectRun("--param feedback=false", "true")
+
+	p.pick(field("preset"), "cdn-purge")
+	p.expectRun("--preset cdn-purge", "run.protocol === 'bimodal' && run.kind === 'full'")
+	value[bool](p, "history.back() ?? true")
+	p.expectRun("feedback=false", "run.protocol === 'rumor'")
+
+	p.pick(field("protocol"), "flood")
+	p.slide(field("relays"), 1.0/3)
+	p.expectRun("--relays 2", "run.protocol === 'flood' && !command.textContent.includes('--param')")
+	p.click("#fold-protocol")
 }
 
-// narrowHeader checks that the buttons stay in the first row if the settings do not fit beside them.
-func narrowHeader(p tab) {
-	size := value[[]int64](p, "[innerWidth, innerHeight]")
-	p.do(chromedp.EmulateViewport(1024, size[1]))
-	p.expect("theme.getBoundingClientRect().bottom <= settings.getBoundingClientRect().top")
-	p.do(chromedp.EmulateViewport(size[0], size[1]))
+func useMessageSettings(p tab) {
+	p.click("#fold-messages")
+	p.slide(field("messages"), 0.6)
+	p.expectRun("--messages 4", "run.messages.length === 4 && run.messages[1].at === 100000")
+	p.slide(field("rate"), 1)
+	p.expect("!command.textContent.includes('rate') && gossip.sides[0].data.messages[3].at === 0")
+	p.pick(field("from"), "Random nodes")
+	p.expectRun("--from random", "new Set(run.messages.map(({ origin }) => origin)).size > 1")
+	p.click("#more-messages")
+	p.slide(field("size"), 1.0/3)
+	p.expectRun("--size 1KiB", "true")
+	p.click(field("signed"))
+	p.expectRun("--signed", "true")
+	p.slide(field("messages"), 0)
+	p.expect("!command.textContent.includes('messages') && gossip.sides[0].data.messages.length === 1")
+	p.click("#fold-messages")
 }
 
-// useAllSettings operates the popover behind "more". It needs two sides.
+// useAllSettings operates the table of flags. It needs two sides.
 func useAllSettings(p tab) {
-	p.click("[popovertarget=all-settings]")
-	p.fill("#all-settings [name='right.synchronous']", "true")
-	p.click("#all-settings button")
-	p.expect("error.matches(':popover-open') && error.textContent.includes('Cannot compare a run in rounds')")
+	const isOpen = "document.querySelector('#all-settings:popover-open')"
+	p.click("#open-all")
+	p.click("#all-settings [type=button]")
+	p.expect("!" + isOpen)
+	p.click("#open-all")
+	p.fill("#all-settings [name='right.synchronous']", "maybe")
+	p.checkAccessibility()
+	p.click("#all-settings .primary")
+	p.expect("error.matches(':popover-open') && error.textContent.includes('it must be true or false')")
 	p.click("#error")
 	p.expect("!error.matches(':popover-open')")
-	assert.True(p, value[bool](p, element("#all-settings")+".matches(':popover-open')"),
-		"the form stays open, so that the mistake can be corrected")
+	p.expect(isOpen) // so that the mistake can be corrected
 
 	p.fill("#all-settings [name='right.synchronous']", "false")
 	p.fill("#all-settings [name=topology]", "circular")
 	p.fill("#all-settings [name='right.protocol']", "flood")
-	p.click("#all-settings button")
-	p.expect("gossip.sides[0].data.kind === 'circular' && gossip.sides[1].data.protocol === 'flood'")
+	p.click("#all-settings .primary")
+	p.expectRun("simulate circular", "run.kind === 'circular' && gossip.sides[1].data.protocol === 'flood'")
 	p.expect("!document.querySelector(':popover-open')")
-	assert.Equal(p, "circular", value[string](p, element("#settings [name=topology]")+".value"))
+	assert.Equal(p, "circular", value[string](p, element(field("topology"))+".value"))
+}
+
+func copyCommand(p tab) {
+	value[bool](p, "navigator.clipboard.writeText = async (text) => { window.copied = text; }, true")
+	p.click("#copy-command")
+	p.expect("window.copied === command.textContent && copied.startsWith('gossip simulate ')")
+}
+
+// useGraphFiles opens one file with the button, and drops others on the page.
+func useGraphFiles(p tab) {
+	write := func(name, content string) string {
+		path := filepath.Join(p.TempDir(), name)
+		require.NoError(p, os.WriteFile(path, []byte(content), 0o600))
+		return path
+	}
+	_, err := chromedp.Call(p.ctx, page.SetInterceptFileChooserDialog,
+		page.SetInterceptFileChooserDialogParams{Enabled: true})
+	require.NoError(p, err)
+	value[bool](p, element("#graph-file")+".onclick = () => { window.isChoosing = true; }, true")
+	p.click("#open-graph")
+	p.expect("window.isChoosing")
+	p.do(chromedp.SetUploadFiles(chromedp.CSS("#graph-file"), []string{write("three.txt", "1 2\n2 3\n")}))
+	p.expectRun("simulate file three.txt --protocol", "run.ids.length === 3")
+
+	p.drop(write("empty.txt", ""))
+	p.expect("error.matches(':popover-open') && error.textContent.includes('empty.txt')")
+	assert.NotContains(p, p.text("#error"), "gossip-ui-", "the temporary directory")
+	p.click("#error")
+
+	p.drop(write("my <b>.csv", "from,to,latency\na,b,7\nb,c,9\nc,d,3\nx,y,1\n"))
+	p.expectRun("file 'my <b>.csv'", "run.ids.length === 4 && run.names[3] === 'd'")
+	p.click("#more-network")
+	p.pick(field("latency.source"), "From the edges")
+	p.expectRun("--latency edges", "String(run.deliveries.at) === '0,7000,16000,19000'")
+	p.click("#more-network")
+}
+
+// drop drops a file on the picture.
+func (p tab) drop(path string) {
+	p.Helper()
+	at := p.pointIn("#stage", 0.5)
+	for _, kind := range []input.DispatchDragEventType{"dragEnter", "dragOver", "drop"} {
+		_, err := chromedp.Call(p.ctx, input.DispatchDragEvent, input.DispatchDragEventParams{
+			Type: kind, X: at.X, Y: at.Y,
+			Data: &input.DragData{Items: []*input.DragDataItem{}, Files: []string{path}, DragOperationsMask: 1},
+		})
+		require.NoError(p, err)
+	}
+}
+
+func newUploads(t testing.TB) *Uploads {
+	uploads := new(Uploads)
+	t.Cleanup(uploads.Remove)
+	return uploads
 }
 
 // addAndTakeBackFaults needs a run of 16 nodes without faults, and leaves it so.
@@ -90,24 +183,43 @@ func addAndTakeBackFaults(p tab) {
 	const down = "String(gossip.sides[0].recording.down(gossip.player.t)) === %q"
 	crashChosenNode(p)
 	at := value[float64](p, "gossip.player.t")
-	p.fill("#faults input", "crash 7")
-	p.click("#faults button")
+	p.click("#fold-faults")
+	p.fill("#fault-words input", "crash 7")
+	p.click("#fault-words button")
 	p.expect(down, "2,6") // indexes
 	assert.InDelta(p, at, value[float64](p, "gossip.player.t"), 1, "the fault begins now")
-
-	// The page has no button for this: it is the key Z, or the back button of the browser.
 	p.press("z")
 	p.expect(down, "2")
 	value[bool](p, "history.back() ?? true")
 	p.expect(down, "2,6")
 	value[bool](p, "history.go(-2) ?? true")
 	p.expect(down, "")
+
+	p.pick("#fault-form [name=kind]", "pause")
+	p.pick("#fault-form [name=nodes]", "50%")
+	p.pick("#fault-form [name=start]", "At the start")
+	p.pick("#fault-form [name=duration]", "100 ms")
+	p.click("#fault-form button")
+	p.expectRun("--fault 'pause 50% at 0s for 100ms'", "run.deliveries.at.at(-1) >= 100000")
+	p.click("#fault-list button")
+	p.expect("!command.textContent.includes('fault')")
+	p.click("#fold-faults")
 	p.press(kb.Escape)
 }
 
+// crashChosenNode uses each button of a selected node, and leaves the node crashed.
 func crashChosenNode(p tab) {
-	p.clickAt(p.pointIn("#track", 0.2))
 	clickNode(p, 0, 2)
+	for button, effect := range map[string]string{
+		"2": "gossip.sides[0].recording.down(0).includes(2)",
+		"3": "gossip.sides[0].recording.audience.conductOf(2, 0) === 'drop'",
+	} {
+		p.click("#node button:nth-child(" + button + ")")
+		p.expect("%s", effect)
+		p.press("z")
+		p.expect("!(%s)", effect)
+	}
+	p.clickAt(p.pointIn("#track", 0.2))
 	p.click("#node button")
-	p.expect("%s.textContent === 'crashed' && %s.disabled", element("#node p"), element("#node button"))
+	p.expect("%s.textContent.startsWith('crashed') && %s.disabled", element("#node p"), element("#node button"))
 }

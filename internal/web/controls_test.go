@@ -10,6 +10,7 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -38,25 +39,30 @@ func TestLongEveryControl(t *testing.T) {
 		t.Parallel()
 		ctx := startBrowser(t)
 		for mode, operate := range map[string]func(tab){
+			"welcome":    operateWelcome,
 			"simulation": operateSimulation,
+			"systems":    operateSystems,
 			"replay":     operateReplay,
 			"lesson":     operateLesson,
 			"saved":      operateSavedPage,
 		} {
 			t.Run(mode, func(t *testing.T) {
-				run(newTab(t, ctx, Options{Token: "secret", Trace: writeSmallTrace(t)}), mode, operate)
+				run(newTab(t, ctx, Options{Token: "secret", Trace: writeSmallTrace(t), Uploads: newUploads(t)}), mode, operate)
 			})
 		}
 	})
 }
 
 func operateSimulation(p tab) {
+	p.allowRefusals()
 	p.open(smallRun)
 	useCommonControls(p)
 	saveRun(p)
 	addAndTakeBackFaults(p)
+	useGraphFiles(p)
 	useSettings(p)
 	useAllSettings(p)
+	copyCommand(p)
 	usePlayer(p) // with two sides
 	usePicture(p)
 	seekInOtherLayouts(p)
@@ -119,8 +125,12 @@ func switchTheme(p tab) {
 func showKeys(p tab) {
 	p.click("[popovertarget=keys]")
 	p.expect("keys.matches(':popover-open')")
-	p.click("h1")
-	p.expect("!keys.matches(':popover-open')")
+	p.click("#letter-keys")
+	p.expect("gossip.settings.get('keys') === 'off'")
+	p.click("#letter-keys")
+	p.press(kb.Escape)
+	p.expect("!keys.matches(':popover-open') && !gossip.settings.has('keys')")
+	value[bool](p, "document.activeElement.blur() ?? true")
 }
 
 func savePicture(p tab) {
@@ -158,17 +168,20 @@ func requireSpacePlays(p tab) {
 	p.click("#play")
 }
 
-// switchMode follows a link in the header, which loads the page again.
-func switchMode(p tab, mode string) {
+// switchMode follows a link in the header.
+func switchMode(p tab, mode string) { follow(p, "header a[href*="+mode+"]", mode) }
+
+// follow clicks a link, which loads the page again in a mode.
+func follow(p tab, link, mode string) {
 	ctx, cancel := context.WithTimeout(p.ctx, effectTimeout)
 	defer cancel()
 	loads := chromedp.Events(ctx, page.LoadEventFired)
-	p.click("header a[href*=" + mode + "]")
+	p.click(link)
 	for _, err := range loads {
 		require.NoError(p, err, "the page was not loaded again")
 		break
 	}
-	p.expect("document.documentElement.dataset.mode === %q && gossip.sides.length > 0", mode)
+	p.expect("document.documentElement.dataset.mode === %q && (gossip.sides.length > 0 || %v)", mode, mode == "network")
 }
 
 // writeSmallTrace returns the path of a file such as gossip simulate --trace writes.

@@ -2,6 +2,7 @@ package web
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -20,6 +21,25 @@ func (e fullError) note(at, round time.Duration) string {
 	}
 	return fmt.Sprintf("the run is shown only until %s, because it has too many %s; gossip simulate measures all of it",
 		end, e.things)
+}
+
+// maxTraceBytes bounds the time of a simulation whose events are mostly not recorded, such as timers. It is about
+// five million events.
+const maxTraceBytes = 500 << 20
+
+// boundedTrace fails with a fullError after a number of bytes.
+type boundedTrace struct {
+	io.Reader
+	left int
+}
+
+func (b *boundedTrace) Read(p []byte) (int, error) {
+	if b.left <= 0 {
+		return 0, fullError{"events"}
+	}
+	n, err := b.Reader.Read(p)
+	b.left -= n
+	return n, err
 }
 
 // addNotes appends sentences to the note, except empty ones.

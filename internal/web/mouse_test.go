@@ -138,8 +138,14 @@ func (p tab) fill(selector, text string) {
 	p.press(text)
 }
 
-// pick opens a menu by a click, and chooses the option with this text. The list of a native select is a window
-// of its own that Input.dispatchMouseEvent does not reach, so the option is chosen by keys in the open list.
+// slide clicks a slider at a fraction of its length.
+func (p tab) slide(selector string, fraction float64) {
+	p.Helper()
+	p.clickAt(p.pointIn(selector, min(max(fraction, 0.01), 0.99)))
+}
+
+// pick opens a menu by a click, and chooses the option with this text. The list of an unstyled select is a window
+// of its own that Input.dispatchMouseEvent does not reach, so there the option is chosen by keys.
 func (p tab) pick(selector, option string) {
 	p.Helper()
 	options := "[..." + element(selector) + ".options].filter((o) => !o.hidden).map((o) => o.text)"
@@ -147,6 +153,10 @@ func (p tab) pick(selector, option string) {
 	require.GreaterOrEqual(p, index, 0, "%s has no option %q", selector, option)
 	p.click(selector)
 	p.expect("%s.matches(':open')", element(selector))
+	if value[bool](p, "getComputedStyle("+element(selector)+").appearance === 'base-select'") {
+		p.click(fmt.Sprintf("%s > option:nth-of-type(%d)", selector, index+1))
+		return
+	}
 	p.press(kb.Home + strings.Repeat(kb.ArrowDown, index))
 	// Without the character event of kb.Enter, which would go to the page and open the list again.
 	_, err := chromedp.Call(p.ctx, input.DispatchKeyEvent, input.DispatchKeyEventParams{

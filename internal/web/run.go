@@ -2,8 +2,6 @@ package web
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -14,11 +12,10 @@ import (
 
 	"gossip/internal/experiment"
 	"gossip/internal/fault"
-	"gossip/internal/flags"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
 	"gossip/internal/realrun"
-	"gossip/topology"
+	"gossip/internal/web/form"
 )
 
 // maxWait is the longest that a membership may keep the page waiting for a simulation.
@@ -26,23 +23,13 @@ const maxWait = 2 * time.Minute
 
 // run makes the run that the settings of the page describe. They are flags of gossip simulate, by name.
 func (o Options) run(r *http.Request) (*Recording, error) {
-	useProcesses := r.PostFormValue("processes") == "true" // parses the form
-	r.PostForm.Del("processes")
-	if strings.HasPrefix(r.PostForm.Get("topology"), topology.File+" ") {
-		r.PostForm.Del("num-nodes") // the page always sends it, but the file decides
+	if err := r.ParseForm(); err != nil {
+		return nil, problem.Usagef("invalid settings in the request: %v", err)
 	}
-	design, err := experiment.ParseDesign(wordsOf(r.PostForm)...)
-	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
-		flag := invalid.GetFlag()
-		err = fmt.Errorf("%s: %w", flag.Name, flags.ExplainError(flag, errors.Unwrap(invalid)))
-	}
+	useProcesses := form.UsesProcesses(r.PostForm)
+	design, err := form.Design(r.PostForm)
 	if err != nil {
-		return nil, problem.AsUsage(err)
-	}
-	if len(design.Points) > 1 {
-		return nil, problem.Usagef("the web UI shows one run, but the settings define %d points",
-			len(design.Points)).
-			WithHint("give each setting one value; use the right side to compare a second value")
+		return nil, err
 	}
 	if wait := design.PairTime(); wait > maxWait && !useProcesses {
 		return nil, problem.Usagef("simulating this membership with so many nodes would take about %.0f minutes",
@@ -81,17 +68,7 @@ func checkShowable(r *Recording, setup *experiment.Setup) error {
 }
 
 // wordsOf writes settings as arguments of gossip simulate.
-func wordsOf(settings url.Values) []string {
-	words := experiment.SplitTopology(settings.Get("topology"))
-	for name, values := range settings {
-		for _, value := range values {
-			if name != "topology" {
-				words = append(words, "--"+name+"="+value)
-			}
-		}
-	}
-	return words
-}
+func wordsOf(settings url.Values) []string { return form.Words(settings) }
 
 // runProcesses makes the same run in real processes, and records what they report.
 func runProcesses(ctx context.Context, design *experiment.Design, o realrun.NodeOptions) (*Recording, error) {

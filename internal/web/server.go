@@ -18,8 +18,9 @@ var assets embed.FS
 type Options struct {
 	StateDir cluster.StateDir // its Executable is the gossip program that nodes run
 	Network  string
-	Trace    string // the file that POST /replay reads; "" if there is none
-	Token    string // whoever has it may use the page
+	Trace    string   // the file that POST /replay reads; "" if there is none
+	Token    string   // whoever has it may use the page
+	Uploads  *Uploads // for graph files that the user drops on the page; nil refuses them
 	// OpenNodes makes the nodes of runs in real processes serve all callers.
 	OpenNodes bool
 }
@@ -37,6 +38,9 @@ func NewHandler(o Options) http.Handler {
 	mux.Handle("POST /replay", answer(o.replay))
 	mux.Handle("POST /map", answer(placeNodes))
 	mux.Handle("POST /flags", answer(listFlags))
+	mux.Handle("POST /form", answer(o.describeSettings))
+	mux.Handle("POST /change", answer(o.changeSettings))
+	mux.Handle("POST /graph", answer(o.storeGraph))
 	mux.HandleFunc("POST /network", o.follow)
 	mux.Handle("POST /do", answer(o.do))
 	mux.Handle("POST /lessons", answer(listLessons))

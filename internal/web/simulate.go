@@ -40,7 +40,7 @@ func simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	out, in := io.Pipe()
 	var running sync.WaitGroup
 	running.Go(func() { in.CloseWithError(write(ctx, in)) })
-	recording, err := readTrace(out)
+	recording, err := readTrace(&boundedTrace{out, maxTraceBytes})
 	cancel() // ends the run if it was not read to its end
 	_ = out.Close()
 	running.Wait()

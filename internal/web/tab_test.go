@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -21,9 +22,10 @@ import (
 // tab is one in a browser. The object gossip in its page is that of app.js.
 type tab struct {
 	testing.TB
-	ctx     context.Context
-	options Options
-	server  string
+	ctx      context.Context
+	options  Options
+	server   string
+	refusals *atomic.Bool // see allowRefusals
 }
 
 // startBrowser skips the test where there is none.
@@ -60,6 +62,7 @@ func newTab(t testing.TB, ctx context.Context, o Options) tab {
 	t.Cleanup(closeTab)
 	var mu sync.Mutex
 	var console []string
+	refusals := new(atomic.Bool)
 	require.NoError(t, chromedp.Listen(ctx, func(event any) {
 		mu.Lock()
 		defer mu.Unlock()
@@ -69,7 +72,9 @@ func newTab(t testing.TB, ctx context.Context, o Options) tab {
 		case *runtime.EventConsoleAPICalled:
 			console = append(console, string(e.Type))
 		case *log.EventEntryAdded:
-			console = append(console, e.Entry.Text+" "+e.Entry.URL)
+			if !refusals.Load() || !strings.Contains(e.Entry.Text, "status of 400") {
+				console = append(console, e.Entry.Text+" "+e.Entry.URL)
+			}
 		}
 	}))
 	t.Cleanup(func() {
@@ -77,10 +82,13 @@ func newTab(t testing.TB, ctx context.Context, o Options) tab {
 		defer mu.Unlock()
 		assert.Empty(t, console, "the browser's console")
 	})
-	p := tab{t, ctx, o, server.URL}
+	p := tab{t, ctx, o, server.URL, refusals}
 	p.prefer("dark", "reduce")
 	return p
 }
+
+// allowRefusals lets the browser's console report requests that the server refuses as invalid.
+func (p tab) allowRefusals() { p.refusals.Store(true) }
 
 // prefer sets the system's preferences for the color scheme and for motion. With "reduce", no run plays by itself.
 func (p tab) prefer(scheme, motion string) {

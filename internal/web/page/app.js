@@ -1,15 +1,19 @@
 // The page: makes runs, and shows one or two of them on one clock. What the user does is in controls.js.
 import { cssColor } from './charts.js';
-import { choose, crashAction, listen } from './controls.js';
+import { choose, listen } from './controls.js';
+import { showExperiment } from './experiment.js';
+import { addFault, nodeFaults, undoFault } from './faults.js';
 import { showLegend } from './legend.js';
 import { showLesson } from './lessons.js';
 import { showNetwork } from './network.js';
 import { Figures, describeNode } from './panel.js';
 import { Player } from './player.js';
-import { fillForm, fillMenus, runsOf, withDefaults } from './settings.js';
+import { flagsOf, looksOf, runsOf, withDefaults } from './settings.js';
 import { Side, setText } from './side.js';
+import { showSystems } from './systems.js';
 import { drawArrivals } from './track.js';
 import { describeJudgedNode, drawFaults, showVerdict } from './verdict.js';
+import { showWelcome } from './welcome.js';
 
 const root = document.documentElement;
 const find = (id) => document.getElementById(id);
@@ -26,7 +30,15 @@ const page = {
   panel: find('panel'), // the column left of the picture, which the mode fills
   player: new Player(draw),
   simulated: false, // only then can faults change the future
-  nodeActions: (node) => page.simulated ? [crashAction(page, node)] : [], // [{label, key, run, danger}]
+  /** @type {string[]} those that the last load gave to the sides */
+  titles: [],
+  nodeActions: (node) => page.simulated ? nodeFaults(page, node) : [], // [{label, key, run, danger}]
+  /** @type {(words: string) => Promise<unknown>} injects a fault now */
+  addFault: (words) => addFault(page, words),
+  /** @type {() => Promise<unknown>} */
+  undoFault: () => undoFault(page),
+  /** @type {() => void} called when load has accepted new settings */
+  onload() {},
   onframe() {}, // called with the time after each drawn moment
   /** @type {() => void} called when the theme may have changed */
   onrestyle() {},
@@ -38,7 +50,9 @@ window.gossip = page; // for tests, and for the curious
 
 // What the page can show, by the word behind show= in its address.
 const modes = {
-  simulation: () => load(page.settings, Number(page.settings.get('at'))),
+  welcome: () => showWelcome(page),
+  simulation: () => showExperiment(page),
+  systems: () => showSystems(page),
   network: () => showNetwork(page),
   replay: async () => show([await ask('/replay')]), // a trace file
   lesson: () => showLesson(page),
@@ -62,12 +76,12 @@ async function load(settings, at = 0, { titles = [], play = false } = {}) {
   const { signal } = request = new AbortController();
   page.settings = withDefaults(settings);
   page.settings.delete('at');
-  const isStep = page.simulated && mode === 'simulation' && location.search !== `?${page.settings}`;
+  const isStep = page.simulated && mode !== 'lesson' && location.search !== `?${page.settings}`;
   try {
     const recordings = await Promise.all(runsOf(page.settings).map(async ({ flags, differences }, i) => {
       const data = await ask('/run', flags, signal);
       const title = titles[i] ?? [data.title, ...differences].join(', ');
-      return { ...data, title, topology: flags.get('topology') };
+      return { ...data, title, topology: flags.get('topology')?.replace(/^file .*\//, '') };
     }));
     if (new Set(recordings.map((data) => data.round > 0)).size > 1) {
       throw new Error('Cannot compare a run in rounds with a run in milliseconds. Set "synchronous" on both ' +
@@ -77,7 +91,8 @@ async function load(settings, at = 0, { titles = [], play = false } = {}) {
       page.settings.set('num-nodes', recordings[0].ids.length);
     }
     takeOver(page.settings, isStep ? 'pushState' : 'replaceState');
-    page.simulated = true;
+    Object.assign(page, { simulated: true, titles });
+    page.onload();
     page.layout = at > 0 ? page.layout : '';
     await show(recordings, at);
     if (play && !signal.aborted) {
@@ -103,11 +118,9 @@ function autoplay() {
   }
 }
 
-// takeOver shows settings in the header and in the address. With pushState, the browser's back button undoes
-// that.
+// takeOver shows settings in the address. With pushState, the browser's back button undoes that.
 function takeOver(settings, how = 'replaceState') {
   page.settings = settings;
-  fillForm(find('settings'), settings);
   if (!saved) {
     history[how](null, '', `?${settings}`);
   }
@@ -158,6 +171,7 @@ function restyle() {
   const theme = page.theme = asked === 'light' || (asked !== 'dark' && prefersLight.matches) ? 'light' : 'dark';
   root.classList.toggle('light', theme === 'light');
   root.classList.toggle('projector', settings.has('projector'));
+  passOnLooks();
   page.onrestyle();
   if (sides.length === 0) {
     return;
@@ -171,6 +185,18 @@ function restyle() {
   figures.show(sides, player);
   drawArrivals(find('arrivals'), sides, player);
   player.go(player.t);
+}
+
+/**
+ * passOnLooks makes the links to other modes keep the theme and the other looks.
+ * @returns {void}
+ */
+function passOnLooks() {
+  for (const link of document.querySelectorAll('a[href^="?"]')) {
+    const target = new URLSearchParams(link.getAttribute('href'));
+    looksOf(target).forEach(([name]) => target.delete(name));
+    link.setAttribute('href', `?${new URLSearchParams([...target, ...looksOf(page.settings)])}`);
+  }
 }
 
 // draw shows a moment. It runs at each frame.
@@ -206,11 +232,11 @@ function draw(t) {
   page.onframe(t);
 }
 
-// ask sends a POST. The body is a form or an object, and the reply an object.
+// ask sends a POST. The body is a form, a file or an object, and the reply an object.
 async function ask(path, body = {}, signal) {
   root.classList.add('asking');
   try {
-    const sent = body instanceof URLSearchParams ? body : JSON.stringify(body);
+    const sent = body instanceof URLSearchParams || body instanceof Blob ? body : JSON.stringify(body);
     const reply = await fetch(path, { method: 'POST', body: sent, signal }).catch(() => {
       throw new Error('Cannot reach the server. Restart it with: gossip ui');
     });
@@ -232,20 +258,23 @@ function fail(error) {
 }
 
 const shown = saved ? 'saved' : page.settings.get('show');
-const mode = modes[shown] ? shown : 'simulation';
+const hasFlags = flagsOf(new URLSearchParams(location.search)).size > 0;
+const mode = Object.hasOwn(modes, shown) ? shown : hasFlags ? 'simulation' : 'welcome';
 root.dataset.mode = mode;
-document.querySelector(`nav [href$=${mode}]`)?.setAttribute('aria-current', 'page');
+document.querySelector(`nav [href*=${mode}]`)?.setAttribute('aria-current', 'page');
 prefersLight.addEventListener('change', restyle);
 addEventListener('unhandledrejection', (event) => {
   event.preventDefault();
   fail(event.reason);
 });
 addEventListener('popstate', () => {
+  if (!page.simulated) {
+    return;
+  }
   const network = (settings) => [...withDefaults(settings)].filter(([name]) => name !== 'fault').join('&');
   const isSame = network(location.search) === network(page.settings); // then only a fault is taken back
-  load(location.search, isSame ? page.player.t : 0);
+  load(location.search, isSame ? page.player.t : 0, { titles: isSame ? page.titles : [] });
 });
-fillMenus(find('settings'));
 listen(page);
 restyle();
 modes[mode]();

@@ -1,15 +1,11 @@
-// What the user can do: buttons, keys, the settings, faults, and the chosen node.
+// What the user can do in every mode: the buttons of the header and of the playback, keys, and the chosen node.
 import { savePage, savePicture } from './export.js';
 import { nodeText } from './names.js';
-import { changeSetting, fillTable, readTable } from './settings.js';
 
 const find = (id) => document.getElementById(id);
 
 export function listen(page) {
-  const { protocol, against } = find('settings').elements;
-  against.append(...[...protocol.options].map(({ text }) => new Option(text, `right.protocol=${text}`)));
-  page.addFault = (words) => addFault(page, words);
-  page.undoFault = () => changeFaults(page, page.settings.getAll('fault').slice(0, -1));
+  find('letter-keys').checked = !page.settings.has('keys');
   const actions = {
     'back click': () => step(page, -1),
     'play click': () => page.player.playing ? page.player.pause() : page.player.play(),
@@ -27,17 +23,7 @@ export function listen(page) {
     },
     'save-picture click': () => savePicture(page),
     'save-page click': () => savePage(page),
-    'settings change': ({ target }) => page.load(changeSetting(page.settings, target)),
-    'faults submit': ({ target: { elements: { fault } } }) => {
-      fault.blur(); // gives the keys back
-      return page.addFault(fault.value);
-    },
-    'all-settings beforetoggle': ({ newState }) => newState === 'open' && fillAllSettings(page),
-    'all-settings submit': async ({ target }) => {
-      if (await page.load(readTable(target, page.settings))) {
-        target.hidePopover();
-      }
-    },
+    'letter-keys change': () => toggle(page, 'keys', 'off'),
   };
   for (const [name, act] of Object.entries(actions)) {
     const [id, type] = name.split(' ');
@@ -45,10 +31,10 @@ export function listen(page) {
   }
   document.addEventListener('keydown', (event) => press(page, event));
   // What was clicked or chosen gives the keys back: space is for playing. Who chooses by keys goes on typing.
-  document.addEventListener('click', ({ target, detail }) => detail > 0 && target.closest('button')?.blur());
+  document.addEventListener('click', ({ target, detail }) => detail > 0 && target.closest('button, summary')?.blur());
   let clickedMenu = null; // :focus-visible cannot tell: in Chromium a clicked select matches it, too
   document.addEventListener('change', ({ target }) => {
-    return (target === clickedMenu || target.matches('header input')) && target.blur();
+    return target === clickedMenu && target.blur();
   });
   for (const type of ['keydown', 'pointerdown']) {
     document.addEventListener(type, noteMenu, true);
@@ -67,9 +53,8 @@ export function listen(page) {
 
 function press(page, event) {
   const { key, target, shiftKey } = event;
-  const typing = target.matches('input:not([type=range]), select') || key === ' ' && target.matches('button');
-  if (typing || page.sides.length === 0 || event.ctrlKey || event.metaKey || event.altKey ||
-    document.querySelector(':popover-open')) {
+  if (needsKey(target, key) || page.sides.length === 0 || event.ctrlKey || event.metaKey || event.altKey ||
+    /^\S$/.test(key) && page.settings.has('keys') || document.querySelector(':popover-open, dialog[open]')) {
     return;
   }
   const { player, chosen, sides: [{ recording: { n } }] } = page;
@@ -93,6 +78,21 @@ function press(page, event) {
     event.preventDefault();
     act();
   }
+}
+
+/**
+ * @param {Element} target the element with the focus
+ * @param {string} key
+ * @returns {boolean} whether the key operates that element, and so is no shortcut
+ */
+function needsKey(target, key) {
+  if (key === ' ' && target.matches('button, summary, [type=checkbox], [type=radio]')) {
+    return true;
+  }
+  if (target.matches('[type=range]:not(#time), [type=radio]')) {
+    return /^(Arrow|Home|End)/.test(key);
+  }
+  return target.matches('input:not([type=range], [type=checkbox]), select, textarea');
 }
 
 function step(page, direction, hops = false) {
@@ -134,7 +134,7 @@ export function choose(page, node) {
   if (node >= 0) {
     find('node').querySelector('h2').textContent = `Node ${nodeText(page.sides[0].recording, node)}`;
     const buttons = page.nodeActions(node).map(({ label, key, run, danger }) => ({
-      textContent: `${label} (${key.toUpperCase()})`, ariaKeyShortcuts: key, onclick: run,
+      textContent: key ? `${label} (${key.toUpperCase()})` : label, ariaKeyShortcuts: key ?? null, onclick: run,
       className: danger ? 'danger' : '',
     }));
     // The elements stay: a click is lost if a report from the network replaces its button before the release.
@@ -145,36 +145,4 @@ export function choose(page, node) {
     buttons.forEach((button, i) => Object.assign(box.children[i], button));
   }
   page.player.go(page.player.t);
-}
-
-export function crashAction(page, node) {
-  const id = page.sides[0].recording.ids[node];
-  return { label: 'crash now', key: 'k', run: () => addFault(page, `crash ${id}`), danger: true };
-}
-
-// A fault right after this moment leaves the past as it was, since the seed is the same: only the future
-// changes.
-function addFault(page, words) {
-  const unit = page.sides[0].recording.round || 1; // µs
-  const t = (Math.floor(page.player.t / unit) + 1) * unit;
-  const masked = words.replace(/".*?(?<!\\)"|(?<=[ ,|>:])'.*?'/g, (name) => '_'.repeat(name.length));
-  const isTimed = / (at|from) /.test(masked);
-  const now = unit > 1 ? t / unit : `${t / 1000}ms`;
-  const start = words.startsWith('churn') ? 'from' : 'at';
-  const end = masked.search(/( (for|to) .*)?$/);
-  const fault = isTimed ? words : `${words.slice(0, end)} ${start} ${now}${words.slice(end)}`;
-  return changeFaults(page, [...page.settings.getAll('fault'), fault], isTimed ? undefined : t);
-}
-
-function changeFaults(page, faults, t = page.player.t) {
-  const settings = new URLSearchParams(page.settings);
-  settings.delete('fault');
-  faults.forEach((fault) => settings.append('fault', fault));
-  return page.simulated && page.load(settings, t);
-}
-
-// fillAllSettings makes a row for each flag of gossip simulate, so any two settings can be compared.
-async function fillAllSettings(page) {
-  page.flags ??= await page.ask('/flags');
-  fillTable(find('all-settings').querySelector('tbody'), page.flags, page.settings);
 }

@@ -4,26 +4,32 @@
 import { catalog } from './catalog.js';
 
 // What belongs to the page and is no flag.
-const ownNames = ['show', 'lesson', 'step', 'theme', 'projector', 'at'];
+const looks = ['theme', 'projector', 'keys'];
+const ownNames = ['show', 'lesson', 'step', 'at', ...looks];
 const defaults = { topology: 'random 3', 'num-nodes': '16', protocol: 'dedup', seed: '3' };
 const presetNodes = '100'; // the default is too small for the topologies of real systems
 
-// What a choice in the header replaces: all settings whose names begin so.
-const replaced = {
-  preset: ['preset', 'topology', 'protocol', 'membership', 'param', 'fault'],
-  topology: ['topology', 'fault'], // its nodes would be others
-  'num-nodes': ['num-nodes', 'fault'],
-  messages: ['messages', 'from', 'rate'],
-  against: ['right.'],
-};
-const setsSeveral = ['messages', 'against']; // whose values are queries
-
-// Flags that change nothing in the picture of one run.
-const hidden = ['runs', 'error', 'values', 'metrics', 'warmup', 'every-run', 'trace-hash', 'data', 'label'];
-
 // looksOf returns the settings that only say how the page looks.
 export function looksOf(settings) {
-  return [...settings].filter(([name]) => name === 'theme' || name === 'projector');
+  return [...settings].filter(([name]) => looks.includes(name));
+}
+
+/**
+ * @param {URLSearchParams} settings
+ * @returns {URLSearchParams} those that describe the runs
+ */
+export function flagsOf(settings) {
+  return new URLSearchParams([...settings].filter(([name]) => !ownNames.includes(name)));
+}
+
+/**
+ * @param {URLSearchParams} settings
+ * @param {URLSearchParams | string[][] | string} flags
+ * @returns {URLSearchParams} the settings of the page itself, with other flags
+ */
+export function withFlags(settings, flags) {
+  return new URLSearchParams([...[...settings].filter(([name]) => ownNames.includes(name)),
+    ...new URLSearchParams(flags)]);
 }
 
 /**
@@ -31,7 +37,7 @@ export function looksOf(settings) {
  * @param {URLSearchParams} settings
  * @returns {Record<string, string>}
  */
-function presetOf(settings) {
+export function presetOf(settings) {
   return catalog.presets.find(({ name }) => name === settings.get('preset'))?.settings ?? {};
 }
 
@@ -46,7 +52,7 @@ function membershipOf(settings) {
 export function withDefaults(query) {
   const settings = new URLSearchParams(query);
   const wanted = settings.get('preset') ? { ...defaults, 'num-nodes': presetNodes } : defaults;
-  const missing = fitTo(membershipOf(settings), '', Object.entries(wanted))
+  const missing = fitTo(membershipOf(settings), Object.entries(wanted))
     .filter(([name]) => !settings.get(name) && !presetOf(settings)[name]);
   missing.forEach(([name, value]) => settings.set(name, value));
   return settings;
@@ -54,7 +60,7 @@ export function withDefaults(query) {
 
 // runsOf returns the flags for each side, and those that the other side has not, for the title.
 export function runsOf(settings) {
-  const flags = [...settings].filter(([name]) => !ownNames.includes(name));
+  const flags = [...flagsOf(settings)];
   const left = flags.filter(([name]) => !name.startsWith('right.'));
   const changes = flags.filter((flag) => !left.includes(flag)).map(([name, value]) => [name.slice(6), value]);
   const changed = new Set(changes.map(([name]) => name));
@@ -62,105 +68,14 @@ export function runsOf(settings) {
   changed.delete('protocol'); // the title has it already
   changed.delete('membership');
   changed.delete('processes');
+  if (flags.some(([name]) => name === 'right.protocol') && settings.get('right.param') === '') {
+    changed.delete('param'); // the protocols differ anyway
+  }
   const write = (flag) => flag.join(' ').replace(/^(topology|param|fault) /, '');
   return (changes.length > 0 ? [left, right] : [left]).map((side) => ({
     flags: new URLSearchParams(side),
     differences: side.filter(([name]) => changed.has(name)).map(write),
   }));
-}
-
-/**
- * fillMenus lists the protocols, memberships and presets in the header.
- * @param {HTMLFormElement} form
- */
-export function fillMenus(form) {
-  const menus = { protocol: catalog.protocols, membership: catalog.memberships, preset: catalog.presets };
-  for (const [menu, rows] of Object.entries(menus)) {
-    const options = rows.map(({ name, summary }) => Object.assign(new Option(name), { title: summary }));
-    form.elements[menu].replaceChildren(...options);
-  }
-  form.elements['preset'].prepend(new Option('none', '', true, true));
-}
-
-// fillForm shows the settings in the header. A value that no menu has becomes an option of it.
-export function fillForm(form, settings) {
-  form.querySelectorAll('.other').forEach((option) => option.remove());
-  for (const field of form.elements) {
-    const several = setsSeveral.includes(field.name);
-    const part = [...settings].filter(([name]) => isReplaced(name, field.name)).sort(); // as in the menus
-    const first = presetOf(settings)[field.name] || (field.options?.[0].value ?? '');
-    const value = several ? String(new URLSearchParams(part)) : settings.get(field.name) ?? first;
-    field.value = value;
-    if (field.selectedIndex === -1) {
-      const option = new Option(several ? 'other settings' : value, value, true, true);
-      field.add(Object.assign(option, { className: 'other' }));
-    }
-  }
-}
-
-function isReplaced(name, field) {
-  return (replaced[field] ?? [field]).some((start) => name.startsWith(start));
-}
-
-// changeSetting returns the settings after a choice in the header.
-export function changeSetting(settings, { name, value }) {
-  const kept = [...settings].filter(([other]) => !isReplaced(other, name));
-  if (name === 'preset') {
-    return choosePreset(kept, value);
-  }
-  const chosen = setsSeveral.includes(name) ? new URLSearchParams(value) : [[name, value]];
-  const changed = [...kept, ...chosen];
-  const result = new URLSearchParams(name === 'membership' ? fitTo(value, settings.get(name), changed) : changed);
-  if (name === 'protocol' || name === 'against') {
-    const side = name === 'protocol' ? '' : 'right.';
-    const protocol = result.get(`${side}protocol`);
-    if (refusedBy(membershipOf(result)).includes(protocol)) { // the choice that was just made stays
-      result.set(`${side}membership`, 'static');
-    }
-    useUsualTopology(result, protocol);
-  }
-  if (hasTooFewNodes(result)) { // the choice that was just made stays
-    result.set(...name === 'num-nodes' ? ['topology', 'full'] : ['num-nodes', presetNodes]);
-  }
-  return result;
-}
-
-/**
- * useUsualTopology replaces the default graph if a protocol is designed for more peers. Another graph stays.
- * @param {URLSearchParams} settings
- * @param {string | null} protocol
- * @returns {void}
- */
-function useUsualTopology(settings, protocol) {
-  const usual = catalog.protocols.find(({ name }) => name === protocol)?.usualTopology;
-  const isStatic = membershipOf(settings) === 'static';
-  if (usual && isStatic && settings.get('topology') === defaults.topology) {
-    settings.set('topology', usual);
-  }
-}
-
-/**
- * @param {URLSearchParams} settings
- * @returns {boolean} whether the nodes are too few for the degree of a random graph
- */
-function hasTooFewNodes(settings) {
-  const degree = settings.get('topology')?.match(/^random (\d+)$/)?.[1];
-  return Number(degree) >= Number(settings.get('num-nodes'));
-}
-
-/**
- * choosePreset adds a preset to some settings, and drops those that would override it.
- * @param {string[][]} kept
- * @param {string} preset its name, or '' for none
- * @returns {URLSearchParams}
- */
-function choosePreset(kept, preset) {
-  const settings = new URLSearchParams(preset ? [...kept, ['preset', preset]] : kept);
-  Object.keys(presetOf(settings)).forEach((name) => settings.delete(name));
-  if (preset && settings.get('num-nodes') === defaults['num-nodes']) {
-    settings.set('num-nodes', presetNodes);
-  }
-  return settings;
 }
 
 /**
@@ -172,37 +87,12 @@ function refusedBy(membership) {
   return catalog.protocols.filter(({ needsLinks }) => lacksLinks && needsLinks).map(({ name }) => name);
 }
 
-// fitTo drops the parameters of the former membership, and replaces protocols that the new one would refuse.
-function fitTo(membership, former, settings) {
-  const isRefused = (name, value) => name.endsWith('protocol') && refusedBy(membership).includes(value);
-  return settings.filter(([name, value]) => !(name.endsWith('param') && value.startsWith(`${former}_`)))
-    .map(([name, value]) => [name, isRefused(name, value) ? catalog.periodicProtocol : value]);
-}
-
-// fillTable makes a row of every flag, with a field for each side.
-export function fillTable(body, flags, settings) {
-  const topology = { name: 'topology', usage: 'kind and parameter; see gossip help topologies', value: '' };
-  const processes = { name: 'processes', usage: 'run real processes, not the simulator', value: 'false' };
-  const shown = [topology, ...flags, processes].filter((flag) => !hidden.includes(flag.name));
-  body.replaceChildren(...shown.map(({ name, usage, value }) => {
-    const row = document.getElementById('setting').content.cloneNode(true);
-    row.querySelector('b').textContent = name;
-    row.querySelector('small').textContent = usage;
-    const [left, right] = row.querySelectorAll('input');
-    left.placeholder = presetOf(settings)[name] ?? value.replace('[]', '');
-    left.name = name;
-    right.name = `right.${name}`;
-    for (const input of [left, right]) {
-      input.value = settings.getAll(input.name).map((text) => text || 'none').join('; ');
-    }
-    return row;
-  }));
-}
-
-// readTable returns the settings that the table has now.
-export function readTable(form, settings) {
-  const values = [...new FormData(form)].filter(([, text]) => text.trim() !== '').flatMap(([name, text]) =>
-    (text.match(/("(\\.|[^"])*"|[^;])+/g) ?? []) // a quoted name may have a semicolon
-      .map((value) => [name, value.trim().replace(/^none$/, '')]));
-  return new URLSearchParams([...[...settings].filter(([name]) => ownNames.includes(name)), ...values]);
+/**
+ * @param {string} membership
+ * @param {string[][]} settings
+ * @returns {string[][]} the settings, with another protocol if the membership would refuse theirs
+ */
+function fitTo(membership, settings) {
+  const isRefused = (name, value) => name === 'protocol' && refusedBy(membership).includes(value);
+  return settings.map(([name, value]) => [name, isRefused(name, value) ? catalog.periodicProtocol : value]);
 }

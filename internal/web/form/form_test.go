@@ -1,0 +1,180 @@
+package form
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/catalog"
+	"gossip/internal/testenv"
+)
+
+const usual = "topology=random 3&num-nodes=16&protocol=dedup&seed=3"
+
+// parse reads a query in which later settings replace those of the usual run.
+func parse(t testing.TB, query string) url.Values {
+	t.Helper()
+	settings, _ := url.ParseQuery(usual)
+	if strings.Contains(query, "preset=") {
+		settings = without(settings, "topology", "protocol")
+	}
+	own, err := url.ParseQuery(strings.ReplaceAll(query, "%", "%25"))
+	require.NoError(t, err)
+	for name, values := range own {
+		settings[name] = values
+	}
+	return settings
+}
+
+func controlsOf(t testing.TB, settings url.Values) (controls []Control) {
+	t.Helper()
+	form, err := Describe(settings)
+	require.NoError(t, err)
+	for _, group := range form.Groups {
+		controls = slices.Concat(controls, group.Controls, group.More)
+	}
+	return controls
+}
+
+func controlOf(t testing.TB, settings url.Values, name string) Control {
+	t.Helper()
+	controls := controlsOf(t, settings)
+	i := slices.IndexFunc(controls, func(c Control) bool { return c.Name == name })
+	require.GreaterOrEqual(t, i, 0, "no control %s for %v", name, settings)
+	return controls[i]
+}
+
+func valuesOf(c Control) (values []string) {
+	for _, option := range c.Options {
+		values = append(values, option.Value)
+	}
+	return values
+}
+
+func TestAChangeAdaptsOtherSettings(t *testing.T) {
+	for _, test := range []struct {
+		before string
+		change Change
+		after  string
+		note   string
+	}{
+		{"num-nodes=2000", Change{"topology", "torus"}, "topology=torus&num-nodes=2025", "now has 2,025 nodes"},
+		{"num-nodes=10000", Change{"topology", "full"}, "topology=full&num-nodes=400", "now has 400 nodes"},
+		{"topology=random 20&num-nodes=100", Change{"num-nodes", "8"}, "topology=random 7&num-nodes=8", "random 7"},
+		{"num-nodes=100", Change{"protocol", "gossipsub"}, "num-nodes=100&protocol=gossipsub&topology=random 20",
+			"random 20"},
+		{"topology=grid", Change{"protocol", "gossipsub"}, "topology=grid&protocol=gossipsub", ""},
+		{"protocol=rumor&param=k=2", Change{"protocol", "dedup"}, "", ""},
+		{"", Change{"membership", "sampling"}, "membership=sampling&protocol=hybrid", "protocol is now hybrid"},
+		{"membership=sampling&protocol=hybrid&fault=lie 10%", Change{"protocol", "dedup"}, "",
+			`now static, because dedup needs permanent links. Removed the fault "lie 10%"`},
+		{"", Change{"membership", "swim"}, "membership=swim&fault=crash 1 node at 1s", "a failure to detect"},
+		{"fault=crash 15&fault=drop 10%", Change{"num-nodes", "8"}, "num-nodes=8&fault=drop 10%", `"crash 15"`},
+		{"membership=swim&messages=0", Change{"membership", "static"}, "", "Removed the setting messages"},
+		{"protocol=antientropy&param=digest=bloom&param=bloom_hashes=2", Change{"param.digest", "ranges"},
+			"protocol=antientropy", ""},
+		{"protocol=rumor&param=fanout=2", Change{"against", "right.protocol=dedup"},
+			"protocol=rumor&param=fanout=2&right.protocol=dedup&right.param=", ""},
+		{"protocol=rumor&right.protocol=dedup", Change{"param.fanout", "3"},
+			"protocol=rumor&param=fanout=3&right.protocol=dedup&right.param=", ""},
+		{"", Change{"messages", "4"}, "messages=4&rate=10", ""},
+		{"loss=5%", Change{"loss", "0%"}, "", ""},
+		{"loss=5%", Change{"preset", "bitcoin"}, "preset=bitcoin&num-nodes=100&loss=5%", ""},
+		{"preset=ethereum&num-nodes=100", Change{"preset", ""},
+			"topology=random 20&protocol=gossipsub&num-nodes=100", ""},
+		{"param=k=3&loss=5%", Change{}, "loss=5%", ""},
+	} {
+		after, notes, err := Apply(parse(t, test.before), test.change)
+		require.NoError(t, err, test)
+		assert.Equal(t, parse(t, test.after), after, test)
+		if test.note == "" {
+			assert.Empty(t, notes, test)
+		}
+		assert.Contains(t, strings.Join(notes, " "), test.note, test)
+	}
+}
+
+func TestAnImpossibleValueIsRefused(t *testing.T) {
+	for change, want := range map[Change]string{
+		{"seed", "abc"}:            "seed",
+		{"protocol", "rumour"}:     `no protocol "rumour"`,
+		{"topology", "moebius"}:    "moebius",
+		{"num-nodes", "many"}:      "num-nodes",
+		{"param.fanout", "3"}:      "fanout",
+		{"topology", "file /none"}: "/none",
+		{"protocol", "pushsum"}:    "no messages",
+	} {
+		_, _, err := Apply(parse(t, ""), change)
+		assert.ErrorContains(t, err, want, change)
+	}
+}
+
+func TestControlsComeFromTheCatalog(t *testing.T) {
+	for _, info := range catalog.Protocols() {
+		offered := valuesOf(controlOf(t, parse(t, ""), "protocol"))
+		assert.Equal(t, info.SpreadsMessages(), slices.Contains(offered, info.Name), info.Name)
+	}
+	rumor := parse(t, "protocol=rumor&param=mode=pull&param=interval=70ms")
+	fanout := controlOf(t, rumor, "param.fanout")
+	assert.Equal(t, []string{"1", "2", "3", "4", "5", "6", "7", "8", "10"}, valuesOf(fanout))
+	assert.Equal(t, Option{Value: "2", Label: "2 peers"}, fanout.Options[1])
+	assert.Equal(t, "Direction of an exchange: every node asks for rumors.", controlOf(t, rumor, "param.mode").Doc)
+	assert.Equal(t, []string{"5ms", "10ms", "20ms", "50ms", "70ms", "100ms", "200ms", "500ms"},
+		valuesOf(controlOf(t, rumor, "param.interval")))
+	assert.Equal(t, "8", controlOf(t, parse(t, "preset=ethereum"), "param.d").Value)
+	assert.Equal(t, []string{"8", "27", "64", "125", "216", "343", "512", "1000", "2197", "4913", "10648"},
+		valuesOf(controlOf(t, parse(t, "topology=grid3d&num-nodes=27"), "num-nodes")))
+}
+
+func TestCommands(t *testing.T) {
+	assert.Equal(t, []string{
+		"gossip simulate random 3 -n 16 --protocol rumor --param k=2 --fault 'crash 30% at 0s' --signed --seed 3 --runs 1",
+		`echo 'topology = "random 3"' | gossip run /dev/stdin -n 16 --protocol rumor --param k=2 --signed=false ` +
+			"--seed 3 --runs 1",
+	}, Commands(parse(t, "protocol=rumor&param=k=2&fault=crash 30% at 0s&signed=true&"+
+		"right.processes=true&right.fault=&right.signed=false")))
+}
+
+func TestFaultsFollowTheirGrammar(t *testing.T) {
+	form, err := Describe(parse(t, ""))
+	require.NoError(t, err)
+	var texts []string
+	for _, kind := range form.Faults {
+		texts = append(texts, kind.Text+kind.Ending)
+	}
+	assert.Equal(t, []string{
+		"crash {nodes} at {start} for {length}",
+		"churn {nodes} every {length} from {start}", "pause {nodes} at {start} for {length}",
+		"partition {nodes} from {start} to {end}", "cut {nodes} -> all from {start} to {end}",
+		"slow {nodes} by 10 from {start} to {end}", "reset {nodes} at {start}", "drop {nodes} from {start} to {end}",
+		"corrupt {nodes} from {start} to {end}",
+	}, texts, "restart and lie have no effect here")
+}
+
+// TestLongEveryOptionIsValid applies each option of each menu, and both ends of each slider. Package web runs
+// random combinations of them.
+func TestLongEveryOptionIsValid(t *testing.T) {
+	testenv.Long(t)
+	for _, query := range []string{
+		"protocol=rumor&membership=sampling&fault=lie 10%&messages=0", "preset=bitcoin&num-nodes=100&fault=crash 99",
+		"topology=torus&membership=hyparview&right.processes=true",
+	} {
+		settings := parse(t, query)
+		for _, control := range controlsOf(t, settings) {
+			if control.Kind == Slider {
+				control.Options = slices.Delete(control.Options, 1, len(control.Options)-1)
+			}
+			for _, option := range control.Options {
+				change := Change{control.Name, option.Value}
+				after, _, err := Apply(settings, change)
+				require.NoError(t, err, "%s: %v", query, change)
+				require.NoError(t, check(after), "%s: %v", query, change)
+				require.True(t, isAffordable(after), "%s: %v", query, change)
+			}
+		}
+	}
+}

@@ -1,0 +1,58 @@
+package form
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"gossip/internal/text"
+)
+
+// usualRate is in messages per second. It applies when a control first asks for several messages.
+const usualRate = "10"
+
+func (d describer) messagesGroup() Group {
+	load := d.setup.Load
+	counts := []int{load.Count}
+	for _, count := range []int{0, 1, 2, 3, 4, 6, 8} {
+		if changed := with(d.settings, "messages", strconv.Itoa(count)); check(changed) == nil && isAffordable(changed) {
+			counts = append(counts, count)
+		}
+	}
+	group := Group{Name: "messages", Title: "Messages", Summary: text.Count(load.Count, "message")}
+	group.Controls = []Control{newSlider("messages", "Count", "", strconv.Itoa(load.Count),
+		integers(counts...), same)}
+	if load.Count == 0 {
+		return group
+	}
+	origins := newMenu("from", "Origin", d.flag("from", "1"), []Option{
+		{"1", "Node 1", "A client gives each message to node 1."},
+		{"random", "Random nodes", "A client gives each message to a random node."},
+	})
+	controls := []Control{origins}
+	if load.Count > 1 {
+		controls = append(controls, newSlider("rate", "Rate", "", d.flag("rate", ""),
+			[]string{"1", "2", "5", usualRate, "20", "50", "100", ""}, d.rateLabel))
+	}
+	group.Controls = append(group.Controls, d.flagControls(controls...)...)
+	group.More = d.flagControls(
+		newSlider("size", "Size", "It matters if the upload rate is limited, and for some protocols.",
+			d.flag("size", ""), []string{"", "1KiB", "16KiB", "128KiB"}, sizeLabel),
+		newSwitch("signed", "Signed", "Nodes reject a message whose text was changed on its way.",
+			strconv.FormatBool(d.setup.Signed)))
+	return group
+}
+
+func (d describer) rateLabel(rate string) string {
+	switch {
+	case rate == "":
+		return "all at once"
+	case d.setup.Rounds.Synchronous:
+		return rate + " per round"
+	}
+	return rate + "/s"
+}
+
+func sizeLabel(size string) string {
+	return cmp.Or(strings.Replace(size, "KiB", " KiB", 1), "a few bytes")
+}

@@ -1,0 +1,221 @@
+package form
+
+import (
+	"errors"
+	"fmt"
+	"net/url"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/experiment"
+	"gossip/internal/text"
+	"gossip/topology"
+)
+
+// argumentControl is the name of the control for PARAM in TOPOLOGY [PARAM].
+const argumentControl = "topology.param"
+
+func (d describer) networkGroup() Group {
+	spec := d.setup.Topology
+	menu := d.topologyMenu()
+	group := Group{Name: "network", Title: "Network", Controls: []Control{menu},
+		Summary: text.Count(spec.N, "node") + ", " + menu.current().Label}
+	if spec.Kind != topology.File {
+		group.Controls = append(append(group.Controls, d.sizeSlider()), d.argumentSliders()...)
+	}
+	group.Controls = append(group.Controls, d.flagControls(d.latencySlider(), d.lossSlider())...)
+	group.More = d.flagControls(d.latencySourceMenu(), newSlider("upload", "Upload rate",
+		"What each node can send per second. It matters for large messages.", d.flag("upload", ""),
+		[]string{"1Mbit", "10Mbit", "50Mbit", "100Mbit", "1Gbit", ""}, uploadLabel))
+	return group
+}
+
+func (d describer) topologyMenu() Control {
+	spec := d.setup.Topology
+	var options []Option
+	for _, kind := range topology.Kinds() {
+		if kind.Name != topology.File {
+			options = append(options, Option{kind.Name, kind.Name, sentence(kind.Summary)})
+		}
+	}
+	value := spec.Kind
+	if spec.Kind == topology.File {
+		value = d.settings.Get("topology")
+		options = append(options, Option{value, filepath.Base(spec.Path), "The graph in your file."})
+	}
+	menu := newMenu("topology", "Topology", value, options)
+	if d.setup.Protocol.Membership().FullView {
+		menu.Doc = "It has no effect here: with this membership, every node knows all others."
+	}
+	return menu
+}
+
+func (d describer) sizeSlider() Control {
+	spec := d.setup.Topology
+	sizes := []int{spec.N}
+	for _, wanted := range usualSizes() {
+		changed := withSize(d.settings, wanted)
+		if n := sizeOf(changed); n <= maxSize && isAffordable(changed) {
+			sizes = append(sizes, n)
+		}
+	}
+	return newSlider("num-nodes", "Nodes", "", strconv.Itoa(spec.N), integers(sizes...), func(n string) string {
+		count, _ := strconv.Atoi(n)
+		return text.Thousands(count)
+	})
+}
+
+// maxSize is the most nodes on offer. It allows for the cube next to 10,000.
+const maxSize = 11_000
+
+func usualSizes() []int {
+	return []int{8, 12, 16, 24, 32, 48, 64, 100, 150, 200, 300, 400, 600, 1000, 2000, 5000, 10_000}
+}
+
+func sizeOf(settings url.Values) int {
+	n, _ := strconv.Atoi(settings.Get("num-nodes"))
+	return n
+}
+
+// withSize sets the number of nodes, or the nearest number that the topology allows. If the topology needs many
+// more nodes, it lowers its parameter instead.
+func withSize(settings url.Values, n int) url.Values {
+	changed := with(settings, "num-nodes", strconv.Itoa(n))
+	for _, spec := range alternatives(changed) {
+		if spec.N != n && 4*max(spec.N-n, n-spec.N) <= n {
+			return with(changed, "num-nodes", strconv.Itoa(spec.N))
+		}
+	}
+	for _, spec := range alternatives(changed) {
+		if spec.N == n {
+			return with(changed, "topology", topologyText(spec))
+		}
+	}
+	return withPossibleSize(changed)
+}
+
+// withPossibleSize changes the number of nodes to the nearest one that the topology allows.
+func withPossibleSize(settings url.Values) url.Values {
+	for _, spec := range alternatives(settings) {
+		if spec.N != sizeOf(settings) {
+			return with(settings, "num-nodes", strconv.Itoa(spec.N))
+		}
+	}
+	return settings
+}
+
+// alternatives returns the possible graphs nearest to an impossible one, the nearest in size first.
+func alternatives(settings url.Values) []topology.Spec {
+	words := experiment.SplitTopology(settings.Get("topology"))
+	if len(words) == 0 {
+		return nil // a preset adapts its own topology
+	}
+	kind, err := topology.Lookup(words[0])
+	spec := topology.Spec{Kind: kind.Name, N: sizeOf(settings), Values: make(map[string]float64)}
+	if err != nil || kind.Name == topology.File || spec.SetArgument(kind, words) != nil {
+		return nil
+	}
+	_, err = topology.EstimateEdges(spec)
+	impossible, ok := errors.AsType[*topology.ParamError](err)
+	if !ok {
+		return nil
+	}
+	distance := func(other topology.Spec) int { return max(other.N-spec.N, spec.N-other.N) }
+	slices.SortStableFunc(impossible.Works, func(a, b topology.Spec) int { return distance(a) - distance(b) })
+	return impossible.Works
+}
+
+// topologyText writes a spec as TOPOLOGY [PARAM].
+func topologyText(spec topology.Spec) string {
+	if p, has := argumentOf(spec.Kind); has && spec.Values[p.Name] > 0 {
+		return fmt.Sprintf("%s %v", spec.Kind, spec.Values[p.Name])
+	}
+	return spec.Kind
+}
+
+// argumentOf returns the positional parameter of a kind of topology, and whether it has one.
+func argumentOf(name string) (topology.Param, bool) {
+	kind, _ := topology.Lookup(name)
+	i := slices.IndexFunc(kind.Params, topology.Param.Positional)
+	if i < 0 || name == topology.File {
+		return topology.Param{}, false
+	}
+	return kind.Params[i], true
+}
+
+// argumentSliders returns the slider for the parameter of the topology, if it has one.
+func (d describer) argumentSliders() []Control {
+	spec, err := d.setup.Topology.Resolved()
+	p, has := argumentOf(spec.Kind)
+	if err != nil || !has || d.setup.Protocol.Membership().FullView {
+		return nil
+	}
+	current := int(spec.Values[p.Name])
+	values := []int{current}
+	for _, value := range []int{1, 2, 3, 4, 5, 6, 8, 10, 12, 16, 20, 30, 40, 50} {
+		if isAffordable(with(d.settings, "topology", fmt.Sprint(spec.Kind, " ", value))) {
+			values = append(values, value)
+		}
+	}
+	if len(ascending(slices.Clone(values))) < 2 {
+		return nil
+	}
+	return []Control{newSlider(argumentControl, capitalize(p.Name), sentence(p.Doc), strconv.Itoa(current),
+		integers(values...), same)}
+}
+
+const usualLatency = "5ms..20ms"
+
+// latenciesFromFile are the values of --latency that read the graph file.
+func latenciesFromFile() []Option {
+	return []Option{
+		{"geo", "From the coordinates", "A packet takes as long as light in a fiber between the two places."},
+		{"edges", "From the edges", "The number on each edge of the file is its latency in milliseconds."},
+	}
+}
+
+func (d describer) latencySlider() Control {
+	value := d.flag("latency", usualLatency)
+	if slices.ContainsFunc(latenciesFromFile(), func(o Option) bool { return o.Value == value }) {
+		return Control{}
+	}
+	return newSlider("latency", "Latency", "", value,
+		[]string{"1ms..4ms", "2ms..10ms", usualLatency, "5ms..100ms", "50ms..200ms", "100ms..400ms"},
+		strings.NewReplacer("ms..", "–", "ms", " ms").Replace)
+}
+
+// latencySourceMenu offers the latencies that the graph file has.
+func (d describer) latencySourceMenu() Control {
+	if d.setup.Topology.Kind != topology.File {
+		return Control{}
+	}
+	value := d.flag("latency", usualLatency)
+	options := []Option{{usualLatency, "Random", "Each packet takes a random time."}}
+	for _, option := range latenciesFromFile() {
+		if check(withFlag(d.settings, "latency", option.Value)) == nil {
+			options = append(options, option)
+		}
+	}
+	if value != "geo" && value != "edges" {
+		options[0].Value = value
+	}
+	return newMenu(latencySource, "Source of latencies", value, options)
+}
+
+// latencySource is a second control for --latency.
+const latencySource = "latency.source"
+
+func (d describer) lossSlider() Control {
+	loss := d.setup.Network.Loss
+	return newSlider("loss", "Packet loss", "", percentage(loss),
+		percentages(0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, loss), same)
+}
+
+func uploadLabel(rate string) string {
+	if rate == "" {
+		return "unlimited"
+	}
+	return strings.NewReplacer("Mbit", " Mbit/s", "Gbit", " Gbit/s").Replace(rate)
+}

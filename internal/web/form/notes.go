@@ -1,0 +1,50 @@
+package form
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+
+	"gossip/internal/text"
+)
+
+// describeChanges says what else has changed besides one flag.
+func describeChanges(before, after url.Values, flag string) (notes []string) {
+	note := func(name, format string, args ...any) {
+		if name != flag {
+			notes = append(notes, fmt.Sprintf(format, args...))
+		}
+	}
+	if name := protocolOf(after); name != protocolOf(before) {
+		note("protocol", "The protocol is now %s, because %s needs permanent links.", name, protocolOf(before))
+	}
+	if name := membershipOf(after); name != membershipOf(before) {
+		note("membership", "The membership is now %s, because %s needs permanent links.", name, protocolOf(after))
+	}
+	if graph := after.Get("topology"); graph != before.Get("topology") {
+		note("topology", "The topology is now %s, to suit this choice.", graph)
+	}
+	if n := sizeOf(after); n != sizeOf(before) {
+		note("num-nodes", "The network now has %s, to suit this choice.", text.Count(n, "node"))
+	}
+	for _, added := range after["fault"] {
+		if !slices.Contains(before["fault"], added) {
+			note("fault", "Added the fault %q, so that there is a failure to detect.", added)
+		}
+	}
+	for _, removed := range before["fault"] {
+		if !slices.Contains(after["fault"], removed) {
+			note("fault", "Removed the fault %q, which no longer applies.", removed)
+		}
+	}
+	if len(Sides(after)) < len(Sides(before)) {
+		note(rightPrefix, "Removed the second run, which is impossible with this choice.")
+	}
+	expected := append(graphFlags(), "fault", "param", "relays", "rate", "membership", "topology")
+	for _, name := range flagNames(leftOnly(before)) {
+		if !after.Has(name) && !slices.Contains(expected, name) {
+			note(name, "Removed the setting %s, which no longer applies.", name)
+		}
+	}
+	return notes
+}

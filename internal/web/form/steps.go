@@ -1,0 +1,122 @@
+package form
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"gossip/internal/param"
+	"gossip/internal/text"
+)
+
+// billion is the number that a fraction or a decimal parameter has for 1.
+const billion = 1_000_000_000
+
+// paramValues returns the values to offer for a parameter, ascending: round ones near its default, the default,
+// and the current value. Its bounds are far too wide for a slider.
+func paramValues(p param.Param, current int64) []int64 {
+	usual, _ := p.Parse(p.Default)
+	var values []int64
+	switch {
+	case p.Type == param.Boolean:
+		return []int64{0, 1}
+	case p.Type == param.Choice:
+		for i := range p.Choices {
+			values = append(values, int64(i))
+		}
+		return values
+	case p.Type == param.Fraction:
+		values = scale([]int64{0, 1, 5, 10, 25, 50, 75, 90, 99, 100}, billion/100)
+	case p.Unit == "percent":
+		values = []int64{0, 10, 20, 30, 50, 75, 100}
+	case p.Type == param.Number:
+		values = scale(countsNear(usual/billion), billion)
+	case p.Type == param.Duration && usual == 0:
+		values = append(roundNumbers(int64(time.Millisecond), int64(time.Second)), 0)
+	case p.Type == param.Duration:
+		values = append(roundNumbers(usual/10, usual*10), 0)
+	default:
+		values = countsNear(usual)
+	}
+	values = slices.DeleteFunc(values, func(v int64) bool {
+		_, isAllowed := p.Parse(p.Format(v))
+		return !isAllowed
+	})
+	return ascending(append(values, usual, current))
+}
+
+// countsNear returns round integers from 0 to a few times a usual one.
+func countsNear(usual int64) []int64 {
+	const smallUntil = 16
+	if usual > smallUntil {
+		return append(roundNumbers(usual/10, usual*10), 0)
+	}
+	small := []int64{0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 16, 20, 24, 32, 48, 64}
+	return slices.DeleteFunc(small, func(v int64) bool { return v > max(10, 4*usual) })
+}
+
+// roundNumbers returns those of 1, 2, 5, 10, 20 ... that are from low to high.
+func roundNumbers(low, high int64) (values []int64) {
+	for power := int64(1); power <= high; power *= 10 {
+		for _, v := range []int64{power, 2 * power, 5 * power} {
+			if low <= v && v <= high {
+				values = append(values, v)
+			}
+		}
+	}
+	return values
+}
+
+func scale(values []int64, factor int64) []int64 {
+	for i := range values {
+		values[i] *= factor
+	}
+	return values
+}
+
+// ascending sorts values, and removes duplicates.
+func ascending[T int | int64 | float64](values []T) []T {
+	slices.Sort(values)
+	return slices.Compact(values)
+}
+
+// paramLabel writes a value of a parameter with its unit.
+func paramLabel(p param.Param, v int64) string {
+	switch {
+	case p.Optional && v == 0:
+		return "off"
+	case p.Type == param.Duration:
+		return durationLabel(time.Duration(v))
+	case p.Unit == "percent":
+		return p.Format(v) + "%"
+	case p.Unit != "":
+		return text.Amount(int(v), strings.TrimSuffix(strings.Replace(p.Unit, "copies", "times", 1), "s"))
+	}
+	return p.Format(v)
+}
+
+func durationLabel(d time.Duration) string {
+	if d < time.Second {
+		return strconv.FormatFloat(float64(d)/float64(time.Millisecond), 'f', -1, 64) + " ms"
+	}
+	return strconv.FormatFloat(d.Seconds(), 'f', -1, 64) + " s"
+}
+
+// percentages returns fractions as percentages, ascending and without duplicates.
+func percentages(fractions ...float64) (texts []string) {
+	for _, fraction := range ascending(fractions) {
+		texts = append(texts, percentage(fraction))
+	}
+	return texts
+}
+
+func percentage(fraction float64) string { return strconv.FormatFloat(100*fraction, 'g', 10, 64) + "%" }
+
+// integers returns numbers as texts, ascending and without duplicates.
+func integers(numbers ...int) (texts []string) {
+	for _, number := range ascending(numbers) {
+		texts = append(texts, strconv.Itoa(number))
+	}
+	return texts
+}

@@ -1,0 +1,7 @@
+// The types of catalog.js, which the server generates; see catalog.go.
+export const catalog: {
+  protocols: { name: string, summary: string, needsLinks: boolean, usualTopology: string }[],
+  memberships: { name: string, summary: string, hasLinks: boolean, fullView: boolean }[],
+  presets: { name: string, summary: string, settings: Record<string, string>, about: string[] }[],
+  periodicProtocol: string,
+};

@@ -1,0 +1,59 @@
+// @ts-check
+// The first screen: what gossip is, a message that spreads again and again, and the ways into the other modes.
+import { find, fromHTML } from './dom.js';
+
+const markup = `
+  <div id="pitch">
+    <h2>Watch gossip spread</h2>
+    <p>In a gossip network, each computer passes a message on to a few others, and soon all of them have it, without a
+      central server.</p>
+  </div>
+  <nav id="ways" aria-label="Ways to begin">
+    <a class="card first" href="?show=lesson">
+      <b>Take the lessons</b><span>New to gossip? Predict what happens, then watch. Five minutes each.</span>
+    </a>
+    <a class="card" id="way-experiment">
+      <b>Experiment</b><span>Choose a protocol, move the sliders, crash nodes, or bring your own graph.</span>
+    </a>
+    <a class="card" href="?show=systems">
+      <b>Look at a real system</b><span>Simulate the settings of Bitcoin, Ethereum, Consul or Cassandra.</span>
+    </a>
+    <div class="card" id="way-network">
+      <a href="?show=network"><b>Control a real network</b></a>
+      <span id="network-state">Send messages between processes on this machine, over TCP.</span>
+    </div>
+  </nav>`;
+
+const flags = 'topology=random 3&num-nodes=100&protocol=dedup&seed=3';
+const restSeconds = 2; // between two plays
+
+/**
+ * @param {import('./app.js').Page} page
+ * @returns {Promise<void>}
+ */
+export async function showWelcome(page) {
+  page.panel.append(fromHTML(markup));
+  find('way-experiment').setAttribute('href', document.querySelector('header [href*=simulation]').getAttribute('href'));
+  page.settings = new URLSearchParams(location.search); // the run is not a part of the URL
+  page.restyle();
+  const { player } = page;
+  let rest = 0;
+  page.onframe = (t) => {
+    clearTimeout(rest);
+    if (t >= player.end) {
+      rest = setTimeout(page.autoplay, 1000 * restSeconds);
+    }
+  };
+  /** @type {(origin: number) => Promise<void>} */
+  const spreadFrom = async (origin) => {
+    const data = await page.ask('/run', new URLSearchParams(`${flags}&from=${origin}`));
+    page.layout = 'map';
+    await page.show([{ ...data, title: 'Click a node to send a message from it' }]);
+  };
+  page.choose = (node) => node >= 0 && spreadFrom(page.sides[0].recording.ids[node]).then(() => player.play());
+  await spreadFrom(1);
+  player.speed = 2;
+  /** @type {HTMLInputElement} */ (find('speed')).value = '1';
+  player.go(0.3 * player.end); // the wave has begun
+  page.autoplay();
+}

@@ -1,0 +1,48 @@
+package web
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/url"
+
+	"gossip/internal/problem"
+	"gossip/internal/web/form"
+)
+
+// describeSettings returns the controls for the settings in the request.
+func (o Options) describeSettings(r *http.Request) (form.Form, error) {
+	if err := r.ParseForm(); err != nil {
+		return form.Form{}, problem.Usagef("invalid settings in the request: %v", err)
+	}
+	described, err := form.Describe(r.PostForm)
+	if err == nil {
+		described.Commands = form.Commands(o.Uploads.withOwnName(r.PostForm))
+	}
+	return described, err
+}
+
+// changedSettings are the settings after a control has changed, see form.Apply.
+type changedSettings struct {
+	Settings string   `json:"settings"` // a query
+	Notes    []string `json:"notes,omitempty"`
+}
+
+func (o Options) changeSettings(r *http.Request) (changedSettings, error) {
+	var request struct {
+		Settings string `json:"settings"`
+		form.Change
+	}
+	if err := json.NewDecoder(r.Body).Decode(&request); err != nil {
+		return changedSettings{}, problem.Usagef("invalid change in the request: %v", err)
+	}
+	settings, err := url.ParseQuery(request.Settings)
+	if err != nil {
+		return changedSettings{}, problem.Usagef("invalid settings in the request: %v", err)
+	}
+	settings, notes, err := form.Apply(settings, request.Change)
+	if err != nil {
+		return changedSettings{}, problem.Usagef("%s", o.Uploads.hideDirectory(err.Error())).
+			WithHint(o.Uploads.hideDirectory(problem.HintOf(err)))
+	}
+	return changedSettings{settings.Encode(), notes}, nil
+}

@@ -1,0 +1,103 @@
+package web
+
+import (
+	"errors"
+	"io"
+	"maps"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"sync"
+
+	"gossip/internal/problem"
+	"gossip/internal/text"
+	"gossip/topology"
+)
+
+// maxUpload is in bytes. A graph with as many nodes and edges as the page shows is far smaller.
+const maxUpload = 64 << 20
+
+// Uploads keeps the graph files that the user drops on the page in a temporary directory, because a browser does
+// not tell their paths. The zero value is ready for use.
+type Uploads struct {
+	mu    sync.Mutex
+	dir   string // "" until the first file
+	count int
+}
+
+// Remove deletes the files.
+func (u *Uploads) Remove() {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if u.dir != "" {
+		_ = os.RemoveAll(u.dir) // the system cleans up what remains
+	}
+}
+
+// newPath returns where to store a file. Each has a directory of its own, so that it can keep its name.
+func (u *Uploads) newPath(name string) (path string, err error) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if u.dir == "" {
+		if u.dir, err = os.MkdirTemp("", "gossip-ui-"); err != nil {
+			return "", err
+		}
+	}
+	u.count++
+	dir := filepath.Join(u.dir, strconv.Itoa(u.count))
+	return filepath.Join(dir, name), os.Mkdir(dir, 0o700)
+}
+
+// hideDirectory shortens the paths of uploaded files in a text to the names that the user knows.
+func (u *Uploads) hideDirectory(s string) string {
+	if u == nil {
+		return s
+	}
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if u.dir == "" {
+		return s
+	}
+	return regexp.MustCompile(regexp.QuoteMeta(u.dir)+`/\d+/`).ReplaceAllString(s, "")
+}
+
+// withOwnName returns the settings with the name of an uploaded file in place of its path.
+func (u *Uploads) withOwnName(settings url.Values) url.Values {
+	named := maps.Clone(settings)
+	for _, name := range []string{"topology", "right.topology"} {
+		if named.Has(name) {
+			named.Set(name, u.hideDirectory(named.Get(name)))
+		}
+	}
+	return named
+}
+
+// storeGraph stores the body of the request as a file, and returns the value of the setting topology for it.
+func (o Options) storeGraph(r *http.Request) (string, error) {
+	name := strings.TrimSpace(r.URL.Query().Get("name"))
+	if o.Uploads == nil {
+		return "", problem.Usagef("this server accepts no files")
+	}
+	if !filepath.IsLocal(name) || name != filepath.Base(name) || name == "." || text.Printable(name) != name {
+		return "", problem.Usagef("cannot use the file name %q", name).WithHint("rename the file")
+	}
+	content, err := io.ReadAll(http.MaxBytesReader(nil, r.Body, maxUpload))
+	if _, isLarge := errors.AsType[*http.MaxBytesError](err); isLarge {
+		return "", problem.Usagef("%s is larger than %s", name, text.RoundSize(maxUpload)).
+			WithHint("compress it with gzip, or run gossip simulate file PATH")
+	} else if err != nil {
+		return "", err
+	}
+	path, err := o.Uploads.newPath(name)
+	if err == nil {
+		err = os.WriteFile(path, content, 0o600)
+	}
+	if err != nil {
+		return "", problem.Wrap(err, "store %s", name)
+	}
+	return topology.File + " " + path, nil
+}
