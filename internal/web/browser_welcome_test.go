@@ -61,7 +61,6 @@ func checkThemesAndWidths(p tab) {
 	for _, view := range []string{"", "show=systems&preset=consul-lan",
 		"protocol=rumor&fault=crash 2 at 5ms&right.protocol=dedup"} {
 		p.open(view)
-		p.expect("!window.command || command.textContent")
 		value[bool](p, "document.querySelectorAll('#panel > * > details').forEach((group) => group.open = true) ?? true")
 		p.prefer("light", "reduce")
 		p.expect("gossip.theme === 'light'")

@@ -25,9 +25,9 @@ func field(name string) string { return "[id='field-" + name + "']" }
 func useSettings(p tab) {
 	p.pick(field("topology"), "random")
 	p.expectRun("random 3", "run.kind === 'random'")
-	p.slide(field("num-nodes"), 2.0/16)
+	p.slide(field("num-nodes"), 3.0/17)
 	p.expectRun("-n 16", "run.ids.length === 16")
-	p.slide(field("topology.param"), 2.0/9)
+	p.slide(field("topology.param"), 2.0/7)
 	p.expectRun("random 4", "run.edges.length === 16 * 4")
 	p.slide(field("latency"), 0)
 	p.expectRun("--latency 1ms..4ms", "run.deliveries.at[1] <= 4000")

@@ -181,7 +181,8 @@ func follow(p tab, link, mode string) {
 		require.NoError(p, err, "the page was not loaded again")
 		break
 	}
-	p.expect("document.documentElement.dataset.mode === %q && (gossip.sides.length > 0 || %v)", mode, mode == "network")
+	p.expect("document.documentElement.dataset.mode === %q && (gossip.sides.length > 0 || %v) && "+
+		"!document.querySelector('#command:empty')", mode, mode == "network")
 }
 
 // writeSmallTrace returns the path of a file such as gossip simulate --trace writes.

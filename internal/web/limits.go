@@ -37,7 +37,7 @@ func (b *boundedTrace) Read(p []byte) (int, error) {
 	if b.left <= 0 {
 		return 0, fullError{"events"}
 	}
-	n, err := b.Reader.Read(p)
+	n, err := b.Reader.Read(p[:min(len(p), b.left)])
 	b.left -= n
 	return n, err
 }

@@ -105,7 +105,7 @@ func (p tab) prefer(scheme, motion string) {
 func (p tab) open(settings string) {
 	p.Helper()
 	p.do(chromedp.Navigate(p.server + "/?token=secret&" + strings.ReplaceAll(settings, " ", "+")))
-	p.wait("gossip.sides.length > 0")
+	p.wait("gossip.sides.length > 0 && !document.querySelector('#command:empty')")
 }
 
 func (p tab) press(keys string) {
