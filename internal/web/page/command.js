@@ -17,7 +17,7 @@ export class CommandBox {
    */
   show(commands) {
     // A line breaks only between a value and the next flag.
-    const parts = commands.join('\n').split(/( (?=-)|\n)/);
+    const parts = commands.join('\n\n').split(/( (?=-)|\n\n)/);
     this.text.replaceChildren(...parts.map((part, i) => i % 2 === 0 ? element('span', {}, part) : part));
     this.copy.textContent = 'Copy';
   }
