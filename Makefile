@@ -170,6 +170,10 @@ doc: build ## update the generated tables of the manual, and the output that it 
 	$(TEST) -run '^TestReferenceTables$$' ./cmd/gossip -update
 	$(TEST) -run '^Test(Readme|LongManual)$$' ./internal/e2e -update
 
+.PHONY: animation
+animation: ## record the picture of the README from the web UI; needs Chromium
+	$(GO) test -count=1 -run '^TestRecordTheAnimation$$' ./internal/web -animation '$(abspath doc/web-ui.gif)'
+
 .PHONY: man
 man: build ## write the man pages to man/
 	rm -rf man

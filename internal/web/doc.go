@@ -8,7 +8,8 @@
 //	from_judged.go  one value in a user's program, read from a file; the program itself is never started
 //	from_nodes.go   real processes, started here or found running
 //
-// The files in page are what the browser gets: modules without a build step, and a library for charts.
+// The files in page are what the browser gets: modules without a build step, and a library for charts. Package
+// form describes the controls of a simulation.
 //
 // # The running network
 //
