@@ -176,8 +176,9 @@ func TestTracedPathsBecomeCopies(t *testing.T) {
 	assert.Equal(t, []recordedMessage{{"m", 0, 0, ""}, {"late", 3, 4000, ""}}, r.Messages)
 	assert.Equal(t, deliveries{[]int{0, 1, 3, 2}, []int{-1, 0, -1, 1}, []int64{0, 4000, 4000, 8000},
 		[]int{0, 1, 0, 2}, []int{0, 0, 1, 0}}, r.Deliveries)
-	assert.Equal(t, packets{[]int{0, 1, 2}, []int{1, 2, 0}, []int64{0, 4000, 8000}, []int64{4000, 8000, 9000},
-		[]packetKind{firstCopy, firstCopy, duplicate}, []int{0, 0, 0}}, r.Packets)
+	assert.Equal(t, packets{From: []int{0, 1, 2}, To: []int{1, 2, 0}, Start: []int64{0, 4000, 8000},
+		End: []int64{4000, 8000, 9000}, Kind: []packetKind{firstCopy, firstCopy, duplicate},
+		Message: []int{0, 0, 0}}, r.Packets)
 	assert.EqualValues(t, 9000, r.End)
 }
 
