@@ -1,11 +1,19 @@
 package gossip
 
+import (
+	"cmp"
+	"strings"
+)
+
 // PacketKind describes one kind of packet. A package declares each of its kinds as a variable, and lists it in
 // its row (ProtocolInfo.Packets). Kinds are compared by address, and never change.
 type PacketKind struct {
 	Name    string  // in traces, such as "announce"
 	Verb    string  // on the wire, such as "/IHAVE"
 	Content Content // what the packet carries
+
+	// Term is the name in the protocol's specification, if it is not the verb. The web UI shows it.
+	Term string
 
 	// Parse reads a Body from what its Append wrote. BodyContent needs it. With MembersContent it is optional:
 	// the body then follows the list of members.
@@ -23,6 +31,11 @@ type PacketKind struct {
 	// Announces says that the packet offers messages that its receiver can request. A simulation does not end
 	// while one is in flight.
 	Announces bool
+	// Requests says that the packet asks its receiver for messages. It only affects how the web UI draws it.
+	Requests bool
+	// IsDigest says that the packet summarizes what its sender has, so that the receiver can find the differences.
+	// It only affects how the web UI draws it.
+	IsDigest bool
 	// Urgent says that the packet does not linger, and overtakes those that wait for the upload of its sender,
 	// even urgent messages; see Immediate.
 	Urgent bool
@@ -76,13 +89,13 @@ var (
 	// Repair carries a message that a reconciliation found missing at the receiver.
 	Repair = &PacketKind{Name: "repair", Verb: "/REPAIR", Content: MessageContent, Phase: MessagePhase}
 	// Sync is one step of a reconciliation.
-	Sync = &PacketKind{Name: "sync", Verb: "/SYNC", Content: SyncContent}
+	Sync = &PacketKind{Name: "sync", Verb: "/SYNC", Content: SyncContent, IsDigest: true}
 	// Poke asks the receiver to reconcile with the sender, which may have new messages.
 	Poke = &PacketKind{Name: "poke", Verb: "/POKE", Content: SignalContent}
 	// Offer carries the hash of the sender's shared state.
-	Offer = &PacketKind{Name: "offer", Verb: "/OFFER", Content: StateContent}
+	Offer = &PacketKind{Name: "offer", Verb: "/OFFER", Content: StateContent, IsDigest: true}
 	// Pull carries the digest of the sender's shared state. The reply is a Delta.
-	Pull = &PacketKind{Name: "pull", Verb: "/PULL", Content: StateContent}
+	Pull = &PacketKind{Name: "pull", Verb: "/PULL", Content: StateContent, IsDigest: true}
 	// Delta carries entries of the shared state that the receiver lacks.
 	Delta = &PacketKind{Name: "delta", Verb: "/DELTA", Content: StateContent, Phase: MessagePhase}
 )
@@ -92,6 +105,9 @@ func CoreKinds() []*PacketKind { return []*PacketKind{Relay, Repair, Sync, Poke,
 
 // String returns the name of the kind.
 func (k *PacketKind) String() string { return k.Name }
+
+// Label returns the name by which users know the kind, such as "IHAVE".
+func (k *PacketKind) Label() string { return cmp.Or(k.Term, strings.TrimPrefix(k.Verb, "/")) }
 
 // Payload reports whether packets of this kind carry a message. All others are control packets.
 func (k *PacketKind) Payload() bool { return k.Content == MessageContent }

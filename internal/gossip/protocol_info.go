@@ -35,6 +35,10 @@ type ProtocolInfo struct {
 	// that many if no topology is named.
 	UsualDegree int
 
+	// Overlay, unless empty, is the noun for what the eager links form, such as "tree". The Behavior must then be
+	// a PeerSplitter. The web UI draws these links.
+	Overlay string
+
 	// Multicasts says that the origin sends each message to all its peers, that nobody forwards it, and that the
 	// cycles repair the losses. Commands make all nodes peers if no topology is named.
 	Multicasts bool

@@ -15,7 +15,7 @@ var (
 	// Recent is a digest: the IDs of messages that the sender offers, in the order of their delivery.
 	Recent = &gossip.PacketKind{Name: "recent", Verb: "/RECENT", Content: gossip.NoticesContent, Announces: true}
 	// Solicit requests messages of a digest, in the order of the digest.
-	Solicit = &gossip.PacketKind{Name: "solicit", Verb: "/SOLICIT", Content: gossip.NoticesContent}
+	Solicit = &gossip.PacketKind{Name: "solicit", Verb: "/SOLICIT", Content: gossip.NoticesContent, Requests: true}
 	// Expired counts the messages that the sender does not offer any more.
 	Expired = &gossip.PacketKind{
 		Name: "expired", Verb: "/EXPIRED", Content: gossip.BodyContent, Parse: parseTallies,

@@ -13,7 +13,9 @@ import (
 )
 
 // Bloom is one step of an exchange of Bloom filters. It follows the repairs that its sender has for the last step.
-var Bloom = &gossip.PacketKind{Name: "bloom", Verb: "/BLOOM", Content: gossip.BodyContent, Parse: parseBloom}
+var Bloom = &gossip.PacketKind{
+	Name: "bloom", Verb: "/BLOOM", Content: gossip.BodyContent, Parse: parseBloom, IsDigest: true,
+}
 
 // bloomPacket is the body of a Bloom packet. Like its fields, it never changes after it was sent.
 type bloomPacket struct {

@@ -32,7 +32,7 @@ type rumor struct {
 // The packets of rumor mongering.
 var (
 	// Request asks the receiver to send its hot messages.
-	Request = &gossip.PacketKind{Name: "request", Verb: "/REQUEST", Content: gossip.SignalContent}
+	Request = &gossip.PacketKind{Name: "request", Verb: "/REQUEST", Content: gossip.SignalContent, Requests: true}
 	// Feedback tells the sender of a relay whether it was needed: the value of the notice is 1 if so, else 0.
 	Feedback = &gossip.PacketKind{
 		Name: "feedback", Verb: "/FEEDBACK", Content: gossip.NoticesContent, Phase: gossip.FeedbackPhase,

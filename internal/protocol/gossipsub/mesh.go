@@ -41,6 +41,14 @@ func (r *router) joinedMesh(topic string) *mesh {
 	return nil
 }
 
+// SplitPeers implements gossip.PeerSplitter.
+func (r *router) SplitPeers(topic string) (listed []gossip.NodeID, areEager bool) {
+	if at, found := r.findMesh(topic); found {
+		return r.meshes[at].peers, true
+	}
+	return nil, true
+}
+
 func (m *mesh) has(peer gossip.NodeID) bool { return slices.Contains(m.peers, peer) }
 
 func (m *mesh) backOff(peer gossip.NodeID, until time.Duration) {

@@ -14,23 +14,27 @@ import (
 var (
 	// Topics lists the subscriptions of the sender, and confirms those of the receiver.
 	Topics = &gossip.PacketKind{
-		Name: "topics", Verb: "/GSTOPICS", Content: gossip.BodyContent, Parse: parseTopics,
+		Name: "topics", Verb: "/GSTOPICS", Term: "SUBSCRIBE", Content: gossip.BodyContent, Parse: parseTopics,
 	}
 	// Graft says that the sender has added the receiver to a mesh.
 	Graft = &gossip.PacketKind{
-		Name: "mesh_graft", Verb: "/GSGRAFT", Content: gossip.BodyContent, Parse: parseGraft,
+		Name: "mesh_graft", Verb: "/GSGRAFT", Term: "GRAFT", Content: gossip.BodyContent, Parse: parseGraft,
 	}
 	// Prune says that the sender has removed the receiver from a mesh, or refuses its Graft.
 	Prune = &gossip.PacketKind{
-		Name: "mesh_prune", Verb: "/GSPRUNE", Content: gossip.BodyContent, Parse: parsePrune,
+		Name: "mesh_prune", Verb: "/GSPRUNE", Term: "PRUNE", Content: gossip.BodyContent, Parse: parsePrune,
 	}
 	// IHave announces recent messages.
-	IHave = &gossip.PacketKind{Name: "ihave", Verb: "/GSIHAVE", Content: gossip.NoticesContent, Announces: true}
+	IHave = &gossip.PacketKind{
+		Name: "ihave", Verb: "/GSIHAVE", Term: "IHAVE", Content: gossip.NoticesContent, Announces: true,
+	}
 	// IWant requests announced messages.
-	IWant = &gossip.PacketKind{Name: "iwant", Verb: "/GSIWANT", Content: gossip.NoticesContent}
+	IWant = &gossip.PacketKind{
+		Name: "iwant", Verb: "/GSIWANT", Term: "IWANT", Content: gossip.NoticesContent, Requests: true,
+	}
 	// IDontWant asks the receiver not to send messages that the sender has.
 	IDontWant = &gossip.PacketKind{
-		Name: "idontwant", Verb: "/GSIDONTWANT", Content: gossip.NoticesContent, Urgent: true,
+		Name: "idontwant", Verb: "/GSIDONTWANT", Term: "IDONTWANT", Content: gossip.NoticesContent, Urgent: true,
 	}
 )
 

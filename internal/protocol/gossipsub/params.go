@@ -33,6 +33,7 @@ of the specification, in any case: D_low is d_low.`[1:],
 		{Name: requestedMetric, Unit: "IDs", Doc: "IDs that a node requested, for each message that it had"},
 	},
 	UsualDegree: 20,
+	Overlay:     "mesh",
 	Prepare:     prepare,
 }
 

@@ -7,7 +7,7 @@ var (
 	// Inv announces messages that the sender has.
 	Inv = &gossip.PacketKind{Name: "inv", Verb: "/INV", Content: gossip.NoticesContent, Announces: true}
 	// GetData requests messages that the receiver has announced.
-	GetData = &gossip.PacketKind{Name: "getdata", Verb: "/GETDATA", Content: gossip.NoticesContent}
+	GetData = &gossip.PacketKind{Name: "getdata", Verb: "/GETDATA", Content: gossip.NoticesContent, Requests: true}
 )
 
 // The types of messages, with the numbers that they have in Bitcoin's inventory vectors.

@@ -65,6 +65,7 @@ tree. Once the tree has formed, each node receives each message once.`[1:],
 			"another; Leitão et al. 2007, section 4.2, use 7 with a single origin",
 	}},
 	WarmupNote: "messages are flooded as with dedup until the first one has built the tree",
+	Overlay:    "tree",
 	Prepare:    prepare,
 }
 

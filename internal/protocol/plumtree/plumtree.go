@@ -41,7 +41,7 @@ var (
 	// IHave announces messages that the sender has.
 	IHave = &gossip.PacketKind{Name: "announce", Verb: "/IHAVE", Content: gossip.NoticesContent, Announces: true}
 	// Graft asks the receiver to send these messages now, and later ones as they arrive.
-	Graft = &gossip.PacketKind{Name: "graft", Verb: "/GRAFT", Content: gossip.NoticesContent}
+	Graft = &gossip.PacketKind{Name: "graft", Verb: "/GRAFT", Content: gossip.NoticesContent, Requests: true}
 	// Prune asks the receiver to only announce messages from now on.
 	Prune = &gossip.PacketKind{Name: "prune", Verb: "/PRUNE", Content: gossip.SignalContent}
 )
@@ -260,5 +260,8 @@ func (t *plumtree) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.
 	}
 	t.setEager(e, peer)
 }
+
+// SplitPeers implements gossip.PeerSplitter. All topics share one tree.
+func (t *plumtree) SplitPeers(string) (listed []gossip.NodeID, areEager bool) { return t.lazy, false }
 
 func (t *plumtree) Prefetch() int { return len(t.lazy) }
