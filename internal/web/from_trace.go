@@ -27,16 +27,11 @@ const roundLength = 100_000
 // traceRecorder makes a recording of the records of a trace.
 type traceRecorder struct {
 	Recording
-	round    time.Duration     // as long as the trace says; 0 if there are none
-	onTheWay map[journey][]int // the indexes of packets, in the order in which they were sent
-	arrived  int               // the last packet that arrived
-	flight   int64             // how long it took; others that never arrive are shown for as long
-	held     heldValues
-	texts    []int // texts[i] is the index in Messages of message i+1 of the trace
+	traffic
+	round time.Duration // as long as the trace says; 0 if there are none
+	held  heldValues
+	texts []int // texts[i] is the index in Messages of message i+1 of the trace
 }
-
-// journey tells packets apart that are under way at the same time.
-type journey struct{ from, to, message int }
 
 // readTrace records what a trace tells.
 func readTrace(in io.Reader) (*Recording, error) {
@@ -49,7 +44,7 @@ func readTrace(in io.Reader) (*Recording, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := traceRecorder{round: time.Duration(h.RoundNS), onTheWay: make(map[journey][]int), flight: 10_000}
+	r := traceRecorder{round: time.Duration(h.RoundNS), traffic: newTraffic(h)}
 	r.held = make(heldValues)
 	r.Title, r.Protocol = h.Protocol, h.Protocol
 	if r.round > 0 {
@@ -130,20 +125,13 @@ func (r *Recording) readRecords(trace *sim.TraceReader, add func(*sim.TraceRecor
 	}
 }
 
-// keepInFlight makes the packets that have not arrived by the end of the run land after it. The page would
-// otherwise count them as duplicates.
-func (r *traceRecorder) keepInFlight() {
-	for _, packets := range r.onTheWay {
-		for _, i := range packets {
-			r.Packets.End[i] = max(r.Packets.End[i], r.End+1)
-		}
-	}
-}
-
 // time returns µs.
-func (r *traceRecorder) time(at time.Duration) int64 {
-	if r.round > 0 {
-		return int64(at/r.round) * roundLength
+func (r *traceRecorder) time(at time.Duration) int64 { return recordingTime(at, r.round) }
+
+// recordingTime converts a time of a run to µs of its recording. round is 0 if the run has no rounds.
+func recordingTime(at, round time.Duration) int64 {
+	if round > 0 {
+		return int64(at/round) * roundLength
 	}
 	return at.Microseconds()
 }
@@ -151,55 +139,43 @@ func (r *traceRecorder) time(at time.Duration) int64 {
 func (r *traceRecorder) add(record *sim.TraceRecord) {
 	at, node, peer := r.time(record.At), int(record.Node)-1, int(record.Peer)-1
 	if record.Kind == sim.Delivered && peer < 0 {
+		if record.IsUrgent {
+			r.Packets.UrgentMessages = append(r.Packets.UrgentMessages, len(r.Messages))
+		}
 		r.texts = append(r.texts, len(r.Messages))
 		r.Messages = append(r.Messages, recordedMessage{record.Text, node, at, ""})
 	}
-	message := -1
-	if record.Message > 0 && record.Message <= len(r.texts) {
-		message = r.texts[record.Message-1]
-	}
+	message := r.messageOf(record.Message)
 	r.addRecord(record, at, message)
 	switch record.Kind {
 	case sim.Sent, sim.Doubled:
-		kind := control
-		if record.Packet.Payload() {
-			kind = duplicate // until it turns out to be the first
-		}
-		way := journey{node, peer, message}
-		r.onTheWay[way] = append(r.onTheWay[way], r.Packets.add(node, peer, at, at+r.flight, kind, message))
+		r.send(journey{node, peer, message, record.Packet}, at)
 	case sim.Received:
-		if i := r.land(journey{peer, node, message}); i >= 0 {
-			r.arrived, r.flight, r.Packets.End[i] = i, at-r.Packets.Start[i], at
-		}
+		r.receive(journey{peer, node, message, record.Packet}, at, record)
 	case sim.Lost:
-		if i := r.land(journey{node, peer, message}); i >= 0 {
-			r.Packets.Kind[i] = lost
-		}
+		r.lose(journey{node, peer, message, record.Packet}, at)
 	case sim.Delivered:
-		if peer >= 0 {
-			r.Packets.Kind[r.arrived] = firstCopy
-		}
+		r.deliver(node, peer, message)
 		r.Deliveries.add(node, peer, at, record.Hop, message)
 	case sim.KeyChanged:
 		label := text.KeyValue(record.Key, record.ValueKind, record.Text)
 		message = r.addValue(r.held, node, peer, at, record.Key, label)
-		if message >= 0 && peer >= 0 && r.arrived < len(r.Packets.Kind) {
+		if message >= 0 && peer >= 0 && r.arrived >= 0 {
 			r.Packets.Kind[r.arrived], r.Packets.Message[r.arrived] = firstCopy, message
 		}
 	case sim.Crashed, sim.Restarted:
 		delete(r.held, node)
+		delete(r.delivered, node)
 		r.Changes.add(node, -1, at, record.Kind == sim.Restarted)
 	case sim.LinkWentDown, sim.LinkWentUp:
 		r.Changes.add(node, peer, at, record.Kind == sim.LinkWentUp)
 	}
 }
 
-// land returns the first of the packets on this way, or -1, and takes it off the way.
-func (r *traceRecorder) land(way journey) int {
-	waiting := r.onTheWay[way]
-	if len(waiting) == 0 {
+// messageOf returns the index in Messages of a message of the trace, or -1.
+func (r *traceRecorder) messageOf(number int) int {
+	if number < 1 || number > len(r.texts) {
 		return -1
 	}
-	r.onTheWay[way] = waiting[1:]
-	return waiting[0]
+	return r.texts[number-1]
 }

@@ -1,13 +1,21 @@
 package web
 
+import (
+	"slices"
+
+	"gossip/internal/gossip"
+)
+
 // packetKind says what a packet meant to its receiver.
 type packetKind int
 
 const (
 	firstCopy packetKind = iota
-	duplicate
+	duplicate            // also a copy that is still in flight at the end
 	lost
-	control // it carried no message
+	control  // it carried no message
+	rejected // its signature was invalid
+	ignored  // the receiver lacked the message and did not take it, as from a former peer
 )
 
 // packets are what nodes sent to each other.
@@ -18,6 +26,20 @@ type packets struct {
 	End     []int64      `json:"end"`
 	Kind    []packetKind `json:"kind"`
 	Message []int        `json:"message"` // -1: none
+
+	// Only the recording of a simulation has the following lists. Type is an index in Types, or -1 for a copy of a
+	// message; it ends with the last control packet. The last three lists hold indexes.
+	Type           []int        `json:"type,omitempty"`
+	Types          []packetType `json:"types,omitempty"`
+	News           []int        `json:"news,omitempty"`      // announcements of a message that the receiver lacked
+	Requested      []int        `json:"requested,omitempty"` // copies that a request had named
+	UrgentMessages []int        `json:"urgent_messages,omitempty"`
+}
+
+// packetType describes control packets.
+type packetType struct {
+	Verb string `json:"verb"`
+	Role string `json:"role"` // announcement, digest, request or other
 }
 
 // add returns the index of the new packet.
@@ -26,4 +48,28 @@ func (p *packets) add(from, to int, start, end int64, kind packetKind, message i
 	p.Start, p.End = append(p.Start, start), append(p.End, end)
 	p.Kind, p.Message = append(p.Kind, kind), append(p.Message, message)
 	return len(p.Kind) - 1
+}
+
+// setType sets the type of control packet i, which is the last packet.
+func (p *packets) setType(i int, kind *gossip.PacketKind) {
+	described := packetType{kind.Label(), roleOf(kind)}
+	if !slices.Contains(p.Types, described) {
+		p.Types = append(p.Types, described)
+	}
+	for len(p.Type) < i {
+		p.Type = append(p.Type, -1)
+	}
+	p.Type = append(p.Type, slices.Index(p.Types, described))
+}
+
+func roleOf(kind *gossip.PacketKind) string {
+	switch {
+	case kind.Announces:
+		return "announcement"
+	case kind.IsDigest:
+		return "digest"
+	case kind.Requests:
+		return "request"
+	}
+	return "other"
 }

@@ -1,9 +1,15 @@
 // @ts-check
 // Byzantine nodes, changed texts and subscribers: which nodes the figures count, and their marks in the picture.
 import { themes } from './colors.js';
+import { inks } from './inks.js';
 import { disc, fill, stroke } from './nodes.js';
+import { countUntil } from './recording.js';
 
 /** @typedef {CanvasRenderingContext2D | import('./svg.js').SVGContext} Context */
+/** @typedef {import('./links.js').View} View */
+/** @typedef {import('./legend.js').Entry} Entry */
+
+const minShapeRadius = 3; // in pixels; smaller Byzantine nodes differ only in color
 
 export class Audience {
   /** @param {import('./recording.js').Recording} recording */
@@ -14,6 +20,7 @@ export class Audience {
     this.outsiders = subscribers ? [...Array(n).keys()].filter((node) => !this.subscribers.has(node)) : [];
     this.size = n - new Set([...byzantine, ...this.outsiders]).size;
     this.conducts = Map.groupBy(conducts, ({ node }) => node);
+    this.conductTimes = conducts.map(({ at }) => at);
     this.texts = listChangedTexts(texts, recording);
   }
 
@@ -22,7 +29,15 @@ export class Audience {
    * @returns {boolean} whether the figures count it: it is honest, and subscribes
    */
   counts(node) {
-    return !this.byzantine.has(node) && (this.subscribers?.has(node) ?? true);
+    return !this.byzantine.has(node) && this.subscribes(node);
+  }
+
+  /**
+   * @param {number} node
+   * @returns {boolean} whether it takes the messages of the run
+   */
+  subscribes(node) {
+    return this.subscribers?.has(node) ?? true;
   }
 
   /** @returns {string} the noun for a node that counts */
@@ -37,6 +52,23 @@ export class Audience {
    */
   conductOf(node, t) {
     return this.conducts.get(node)?.findLast(({ at }) => at <= t)?.conduct ?? 'honest';
+  }
+
+  /**
+   * @param {number} node
+   * @param {number} t
+   * @returns {boolean} whether it drops messages then
+   */
+  drops(node, t) {
+    return this.conductOf(node, t).includes('drop');
+  }
+
+  /**
+   * @param {number} t
+   * @returns {number} how often a conduct has changed until then
+   */
+  version(t) {
+    return countUntil(this.conductTimes, t);
   }
 
   /**
@@ -93,61 +125,123 @@ function listChangedTexts(changes, recording) {
 }
 
 /**
- * paintAudience puts a square around the nodes that drop, a diamond around those that corrupt, a triangle
- * around those that lie, and a dot at those that hold a changed text. Nodes that do not subscribe are dimmed.
+ * The marks of the conducts: their corners around a node of radius 1, and their entries in the legend. Nodes are
+ * at least 2.4 radii apart, and 1.8 from the edge of the picture.
+ * @type {Record<'lie' | 'corrupt' | 'drop', {corners: number[][], shape: Entry['shape'], label: string}>}
+ */
+const marks = {
+  lie: { corners: [[0, -1.5], [1.3, 0.75], [-1.3, 0.75]], shape: 'triangle', label: 'lies' },
+  corrupt: { corners: [[0, -1.15], [1.15, 0], [0, 1.15], [-1.15, 0]], shape: 'diamond', label: 'corrupts messages' },
+  drop: {
+    corners: [[-0.76, -0.76], [0.76, -0.76], [0.76, 0.76], [-0.76, 0.76]], shape: 'square', label: 'drops messages',
+  },
+};
+const conductNames = /** @type {(keyof typeof marks)[]} */ (Object.keys(marks));
+
+/**
+ * @param {Audience[]} audiences
+ * @param {string} theme
+ * @returns {Entry[]} the marks that paintAudience makes for them
+ */
+export function byzantineLegend(audiences, theme) {
+  const ink = inks[theme];
+  const entries = conductNames.toReversed().filter((name) => audiences.some((audience) => audience.has(name)))
+    .map((name) => ({ shape: marks[name].shape, color: ink[name], label: marks[name].label }));
+  if (audiences.some(({ texts }) => texts.length > 0)) {
+    entries.push({ shape: 'small-dot', color: ink.corrupt, label: 'changed text' });
+  }
+  return entries;
+}
+
+/**
+ * paintAudience paints the nodes that drop as squares, those that corrupt as diamonds, and those that lie as
+ * triangles, so that only honest nodes have the colors of deliveries. It puts a dot at the nodes that hold a
+ * changed text, and dims those that do not subscribe.
  * @param {Context} c
- * @param {import('./view.js').View & {recording: import('./recording.js').Recording}} view
+ * @param {View} view
  * @returns {void}
  */
 export function paintAudience(c, view) {
   const { x, y, radius, time, recording: { audience } } = view;
-  const theme = themes[view.theme];
+  const { background } = themes[view.theme];
   if (audience.outsiders.length > 0) {
     c.globalAlpha = 0.65;
-    fill(c, theme.background, () => audience.outsiders.forEach((i) => disc(c, x[i], y[i], radius * 0.84)));
+    fill(c, background, () => audience.outsiders.forEach((i) => disc(c, x[i], y[i], radius * 0.84)));
     c.globalAlpha = 1;
   }
-  const outlines = {
-    drop: (i) => c.rect(x[i] - radius * 1.08, y[i] - radius * 1.08, radius * 2.16, radius * 2.16),
-    corrupt: (i) => diamond(c, x[i], y[i], radius * 1.5),
-    lie: (i) => triangle(c, x[i], y[i], radius * 2),
-  };
-  for (const [conducts, nodes] of Map.groupBy(audience.byzantine, (i) => audience.conductOf(i, time))) {
-    for (const conduct of conducts.split('+').filter((name) => name in outlines)) {
-      stroke(c, theme[conduct], Math.max(1, radius * 0.13), () => nodes.forEach(outlines[conduct]));
-    }
+  if (audience.byzantine.size > 0) {
+    paintByzantineNodes(c, view);
   }
   const changed = audience.changedAt(time);
   if (changed.length > 0) {
     const dots = (size) => changed.forEach((i) => disc(c, x[i] + radius * 0.7, y[i] - radius * 0.7, size));
-    fill(c, theme.background, () => dots(radius * 0.5));
-    fill(c, theme.changed, () => dots(Math.max(1, radius * 0.4)));
+    fill(c, background, () => dots(radius * 0.5));
+    fill(c, inks[view.theme].corrupt, () => dots(Math.max(1, radius * 0.4)));
   }
 }
 
 /**
- * diamond adds a square on its corner to the path.
+ * paintByzantineNodes replaces the discs of the live nodes that misbehave. Those that hold a message are filled.
  * @param {Context} c
- * @param {number} x
- * @param {number} y
- * @param {number} reach from its middle to a corner
+ * @param {View} view
  * @returns {void}
  */
-function diamond(c, x, y, reach) {
-  c.moveTo(x, y - reach);
-  [[1, 0], [0, 1], [-1, 0], [0, -1], [1, 0]].forEach(([right, down]) => c.lineTo(x + right * reach, y + down * reach));
+function paintByzantineNodes(c, view) {
+  const { x, y, radius, time, recording, recording: { audience } } = view;
+  const ink = inks[view.theme];
+  const down = new Set(recording.down(time));
+  const byConduct = Map.groupBy(audience.byzantine, (i) => down.has(i) ? 'honest' : audience.conductOf(i, time));
+  byConduct.delete('honest');
+  for (const [conduct, nodes] of byConduct) {
+    const names = conductNames.filter((name) => conduct.includes(name));
+    const byHolding = Map.groupBy(nodes, (i) => time < recording.lostAt[recording.deliveryOf(i, -1, time)]);
+    if (radius < minShapeRadius) {
+      byHolding.forEach((group, holds) => fill(c, ink[`${names.at(-1)}${holds ? 'Fill' : 'Tint'}`], () =>
+        group.forEach((i) => c.rect(x[i] - radius, y[i] - radius, 2 * radius, 2 * radius))));
+      continue;
+    }
+    fill(c, themes[view.theme].background, () => nodes.forEach((i) => disc(c, x[i], y[i], radius + 0.6)));
+    for (const [holds, group] of byHolding) {
+      for (const name of names) {
+        const trace = () => group.forEach((i) => polygon(c, x[i], y[i], radius, marks[name].corners));
+        fill(c, ink[`${name}${holds ? 'Fill' : 'Tint'}`], trace);
+        stroke(c, ink[name], Math.max(1, radius * 0.09), trace);
+      }
+      paintIDs(c, view, group, holds ? '#ffffff' : ink[names.at(-1)]);
+    }
+  }
 }
 
 /**
- * triangle adds an equilateral triangle to the path.
+ * @param {Context} c
+ * @param {View} view
+ * @param {number[]} nodes Byzantine ones, whose shapes have less room than a disc
+ * @param {string} color
+ * @returns {void}
+ */
+function paintIDs(c, { x, y, radius, recording: { ids, n } }, nodes, color) {
+  /** @type {(id: number) => number} */
+  const sizeOf = (id) => radius * Math.min(0.85, 2 / String(id).length);
+  if (sizeOf(ids[n >> 1]) < 6.5) {
+    return; // nobody could read most of them
+  }
+  Object.assign(c, { fillStyle: color, textAlign: 'center' });
+  for (const i of nodes) {
+    Object.assign(c, { font: `600 ${sizeOf(ids[i]).toFixed(1)}px system-ui, sans-serif` });
+    c.fillText(String(ids[i]), x[i], y[i] + sizeOf(ids[i]) * 0.36);
+  }
+}
+
+/**
+ * polygon adds a closed shape to the path. It repeats the first side, which gives the first corner its tip.
  * @param {Context} c
  * @param {number} x
  * @param {number} y
- * @param {number} radius from its center to its corners
+ * @param {number} scale
+ * @param {number[][]} corners
  * @returns {void}
  */
-function triangle(c, x, y, radius) {
-  c.moveTo(x, y - radius);
-  [[0.866, 0.5], [-0.866, 0.5], [0, -1], [0.866, 0.5]]
-    .forEach(([right, down]) => c.lineTo(x + right * radius, y + down * radius));
+function polygon(c, x, y, scale, corners) {
+  [...corners, corners[0], corners[1]].forEach(([right, down], k) =>
+    c[k === 0 ? 'moveTo' : 'lineTo'](x + right * scale, y + down * scale));
 }

@@ -1,15 +1,16 @@
 // Links, and what goes over them: first copies as a tree, packets, and the path to the chosen node.
 import { themes } from './colors.js';
+import { eagerPeersOf } from './eager.js';
+import { inks } from './inks.js';
+import { lookOf, looks, refusals, traceShape } from './looks.js';
 import { disc, fill, stroke } from './nodes.js';
 import { kinds, range } from './recording.js';
 
-// How packets look.
-const looks = {
-  [kinds.first]: { color: 'first', size: 1, alpha: 1, trail: 0.75 },
-  [kinds.duplicate]: { color: 'duplicate', size: 0.75, alpha: 0.85, trail: 0.35 },
-  [kinds.lost]: { color: 'lost', size: 1, alpha: 1, lost: true },
-  [kinds.control]: { color: 'control', size: 0.6, alpha: 0.9 },
-};
+/** @typedef {import('./looks.js').Context} Context */
+/** @typedef {import('./recording.js').Recording} Recording */
+/** @typedef {import('./view.js').View & {recording: Recording}} View */
+
+const maxTreeNodes = 3000;
 
 // goesAround says that a link joins opposite ends of a torus. It is shown as a stub at both ends.
 const goesAround = ({ x, y, longestLink }, a, b) => Math.hypot(x[b] - x[a], y[b] - y[a]) > longestLink;
@@ -36,7 +37,7 @@ function traceLink(c, view, a, b, begin = 0, end = 1) {
   c.lineTo(...placeOnLink(view, a, b, end));
 }
 
-function strokeLinks(c, view, links, color, width) {
+export function strokeLinks(c, view, links, color, width) {
   stroke(c, color, width, () => links.forEach(([a, b]) => traceLink(c, view, a, b)));
 }
 
@@ -46,13 +47,70 @@ function amongLiving(view, links) {
   return links.filter(([a, b]) => !down.has(a) && !down.has(b));
 }
 
+/**
+ * @param {Recording} recording
+ * @param {number[][]} links pairs of nodes
+ * @param {number} t
+ * @returns {number[][]} those that are not broken and join two live nodes
+ */
+export function workingLinks(recording, links, t) {
+  const { n } = recording;
+  const down = new Set(recording.down(t));
+  const broken = new Set(recording.brokenLinks(t).flatMap(([a, b]) => [a * n + b, b * n + a]));
+  return links.filter(([a, b]) => !down.has(a) && !down.has(b) && !broken.has(a * n + b));
+}
+
+/**
+ * @param {number} width of a line
+ * @returns {number[]} the dash pattern that makes it dotted
+ */
+export const dotted = (width) => [width, 2.5 * width];
+
 export function paintLinks(c, view) {
   const { edges, members } = view.recording;
   const { background, link } = themes[view.theme];
   const links = members?.links() ?? range(0, edges.length / 2).map((i) => [edges[2 * i], edges[2 * i + 1]]);
   fill(c, background, () => c.rect(0, 0, view.width, view.height));
+  if (eagerPeersOf(view.recording)?.isDrawn) {
+    paintEagerAndLazy(c, view, workingLinks(view.recording, links, view.time));
+    return;
+  }
   c.globalAlpha = Math.min(0.32, 4 / Math.sqrt(links.length)); // many links would hide the nodes
   strokeLinks(c, view, amongLiving(view, links), link, Math.max(0.6, view.radius / 9));
+  c.globalAlpha = 1;
+}
+
+/**
+ * paintEagerAndLazy paints eager links solid and lazy ones dotted. The two ends can disagree while a PRUNE or a
+ * GRAFT is in flight: then only the half at the node that pushes is solid. The eager links of a dropper are faint,
+ * because no message gets any further over them.
+ * @param {Context} c
+ * @param {View} view
+ * @param {number[][]} links
+ * @returns {void}
+ */
+function paintEagerAndLazy(c, view, links) {
+  const { time, radius, recording, recording: { audience, n } } = view;
+  const ink = inks[view.theme];
+  const eager = eagerPeersOf(recording).at(time);
+  const lazy = links.filter(([a, b]) => !(eager[a].has(b) && eager[b].has(a)) &&
+    audience.subscribes(a) && audience.subscribes(b));
+  const pushed = links.filter(([a, b]) => eager[a].has(b) || eager[b].has(a));
+  const deadEnds = Map.groupBy(pushed, ([a, b]) => audience.drops(a, time) || audience.drops(b, time));
+  const useful = deadEnds.get(false) ?? [];
+  const trace = (some) => some.forEach(([a, b]) =>
+    traceLink(c, view, a, b, eager[a].has(b) ? 0 : 0.5, eager[b].has(a) ? 1 : 0.5));
+
+  const lazyWidth = Math.max(0.8, radius / 13);
+  c.globalAlpha = Math.min(1, Math.max(0.22, 150 / lazy.length));
+  c.setLineDash(dotted(lazyWidth));
+  strokeLinks(c, view, lazy, ink.lazy, lazyWidth);
+  c.setLineDash([]);
+  c.globalAlpha = Math.min(0.4, 50 / pushed.length + 0.05);
+  stroke(c, ink.eager, lazyWidth, () => trace(deadEnds.get(true) ?? []));
+  const isDense = links.length > 4 * n || useful.length > 1000;
+  c.globalAlpha = isDense && useful.length > 150 ? 0.62 : 1;
+  stroke(c, ink.eager, Math.max(0.8, radius / (isDense ? 12 : 5.5)), () => trace(useful));
   c.globalAlpha = 1;
 }
 
@@ -76,16 +134,57 @@ export function paintBrokenLinks(c, view) {
   c.setLineDash([]);
 }
 
-// paintTree paints the links over which first copies came, unless a membership has given them up.
+/** @type {WeakMap<Recording, Set<number>>} */
+const requestedOf = new WeakMap();
+
+/**
+ * requestedDeliveries returns the deliveries that the tree marks as repairs: the node had asked for the message.
+ * There are none if the protocol requests every message anyway, or if no tree is drawn.
+ * @param {Recording} recording
+ * @returns {Set<number>}
+ */
+export function requestedDeliveries(recording) {
+  if (!requestedOf.has(recording)) {
+    const { n, finals, overlay, deliveries, packets: { requested = [], kind, to, end, message } } = recording;
+    const found = requested.filter((i) => kind[i] === kinds.first)
+      .map((i) => recording.deliveryOf(to[i], message[i], end[i]));
+    const isUsual = !overlay && found.length === deliveries.from.filter((from) => from >= 0).length;
+    requestedOf.set(recording, new Set(isUsual || finals.length > 1 || n > maxTreeNodes ? [] : found));
+  }
+  return requestedOf.get(recording);
+}
+
+/**
+ * paintTree paints the links over which first copies came, unless a membership has given them up.
+ * @param {Context} c
+ * @param {View} view
+ * @param {number[]} deliveries
+ * @returns {void}
+ */
 export function paintTree(c, view, deliveries) {
-  const { several, radius, recording: { n, members, deliveries: { node, from } } } = view;
+  const { several, radius, recording, recording: { n, members, audience, deliveries: { node, from, at } } } = view;
+  const ink = inks[view.theme];
   const stands = (i) => !members?.standing_links || members.mayBePeer(node[i], from[i]);
-  const shown = several || n > 3000 ? [] : deliveries.filter((i) => from[i] >= 0 && stands(i));
+  const shown = several || n > maxTreeNodes ? [] : deliveries.filter((i) => from[i] >= 0 && stands(i));
+  const requested = requestedDeliveries(recording);
+  const linksOf = (some) => some.map((i) => [from[i], node[i]]);
+  const { dropped = [], repaired = [], pushed = [] } = Object.groupBy(shown, (i) => {
+    if (audience.drops(node[i], at[i])) {
+      return 'dropped';
+    }
+    return requested.has(i) ? 'repaired' : 'pushed';
+  });
+  const width = Math.max(0.8, radius / 5);
+  c.globalAlpha = 0.55;
+  strokeLinks(c, view, linksOf(dropped), ink.drop, Math.max(0.6, width * 0.45));
   c.globalAlpha = n > 1000 ? 0.5 : 0.85;
-  for (const [color, group] of Map.groupBy(shown, (i) => view.colorOf(i))) {
-    strokeLinks(c, view, group.map((i) => [from[i], node[i]]), color, Math.max(0.8, radius / 5));
+  for (const [color, group] of Map.groupBy(pushed, (i) => view.colorOf(i))) {
+    strokeLinks(c, view, linksOf(group), color, width);
   }
   c.globalAlpha = 1;
+  c.setLineDash([3 * width, 1.5 * width]);
+  strokeLinks(c, view, linksOf(repaired), ink.request, width * 1.2);
+  c.setLineDash([]);
 }
 
 // paintPath shows how the chosen node got the message, or each of all messages.
@@ -104,33 +203,62 @@ export function paintPath(c, view) {
   stroke(c, first, width, () => disc(c, x[chosen], y[chosen], Math.max(9, radius * 1.5)));
 }
 
+/**
+ * paintPackets paints packets in flight.
+ * @param {Context} c
+ * @param {View} view
+ * @param {number[]} wanted their kinds; copies that the receiver refuses are painted with the duplicates
+ * @returns {void}
+ */
 export function paintPackets(c, view, wanted) {
-  const { kind, message } = view.recording.packets;
-  const isShown = (i) => message[i] < 0 || message[i] >= view.oldest;
-  const flying = view.recording.inFlight(view.time).filter(isShown);
-  for (const one of wanted) {
-    const look = looks[one];
-    const color = themes[view.theme][look.color];
-    const colorOf = (i) => look.trail ? view.signalColor(message[i], color) : color;
-    Map.groupBy(flying.filter((i) => kind[i] === one), colorOf)
+  const { recording, time, recording: { packets: { kind, message } } } = view;
+  const all = wanted.includes(kinds.duplicate) ? [...wanted, ...Object.values(refusals)] : wanted;
+  const isShown = (i) => all.includes(kind[i]) && (message[i] < 0 || message[i] >= view.oldest);
+  const byLook = Map.groupBy(recording.inFlight(time).filter(isShown), (i) => lookOf(recording, i, time));
+  for (const look of Object.values(looks)) {
+    const color = inks[view.theme][look.ink];
+    Map.groupBy(byLook.get(look) ?? [], (i) => look.isCopy ? view.signalColor(message[i], color) : color)
       .forEach((packets, each) => paintAlike(c, view, packets, each, look));
   }
   c.globalAlpha = 1;
 }
 
+/**
+ * @param {Context} c
+ * @param {View} view
+ * @param {number[]} packets
+ * @param {string} color
+ * @param {import('./looks.js').Look} look
+ * @returns {void}
+ */
 function paintAlike(c, view, packets, color, look) {
-  const { from, to, start, end } = view.recording.packets;
-  const size = look.size * Math.max(1, Math.min(view.radius * 0.42, 3 + view.radius * 0.13));
+  const { x, y, recording: { judged, packets: { from, to, start, end, message, urgent_messages: urgent } } } = view;
+  const unit = Math.max(1, Math.min(view.radius * 0.42, 3 + view.radius * 0.13));
+  const size = look.size * unit;
   const progress = (i) => (view.time - start[i]) / (end[i] - start[i]);
-  const shrinking = view.recording.judged ? 0.5 : 2; // a lost one is gone half-way, or lasts until its cross
-  const left = (i) => look.lost ? Math.max(0, 1 - shrinking * progress(i)) : 1;
+  const shrinking = judged ? 0.5 : 2; // a lost one is gone half-way, or lasts until its cross
+  const left = (i) => look === looks.lost ? Math.max(0, 1 - shrinking * progress(i)) : 1;
   const crowded = Math.min(1, Math.sqrt(1000 / packets.length));
+  const trace = (some, scale = 1) => some.forEach((i) =>
+    traceShape(c, look.shape, placeOnLink(view, from[i], to[i], progress(i)), size * scale * left(i),
+      () => Math.atan2(y[to[i]] - y[from[i]], x[to[i]] - x[from[i]])));
   if (look.trail && crowded === 1) {
     c.globalAlpha = look.trail;
-    stroke(c, color, size * 0.8, () => packets.forEach((i) =>
+    stroke(c, color, size * (look.isCopy ? 0.8 : 0.35), () => packets.forEach((i) =>
       traceLink(c, view, from[i], to[i], Math.max(0, progress(i) - 0.22), progress(i))));
   }
-  c.globalAlpha = look.alpha * crowded;
-  fill(c, color, () => packets.forEach((i) =>
-    disc(c, ...placeOnLink(view, from[i], to[i], progress(i)), size * left(i))));
+  c.globalAlpha = crowded;
+  const isHollow = ['hollow-dot', 'dashed-ring'].includes(look.shape) && unit >= 2; // else too small to see
+  if (isHollow || look.shape === 'cross') {
+    fill(c, themes[view.theme].background, () => trace(packets));
+    c.setLineDash(look.shape === 'dashed-ring' ? [size * 0.65, size * 0.4] : []);
+    stroke(c, color, Math.max(1, size * 0.42), () => trace(packets));
+    c.setLineDash([]);
+  } else {
+    fill(c, color, () => trace(packets));
+  }
+  if (look.isCopy && urgent) {
+    stroke(c, inks[view.theme].first, Math.max(1, unit * 0.3), () =>
+      trace(packets.filter((i) => urgent.includes(message[i])), 1.7));
+  }
 }

@@ -3,6 +3,7 @@
 // spread, and a browser test compares them with the simulator's: only live nodes of the audience count, a
 // restarted one with what it has received since its restart. In a judged run, the hops and the duplicates of
 // nodes that lose the value still count, as in the judge's report and in the text of gossip replay.
+import { refusals } from './looks.js';
 import { ascending, countUntil, kinds, range } from './recording.js';
 
 const afterAll = Number.MAX_VALUE; // unlike Infinity, it is before the end of an outage that never ends
@@ -13,8 +14,9 @@ export class Spread {
     this.recording = recording;
     const crashes = recording.outages.filter((outage) => outage.peer < 0 && audience.counts(outage.node));
     this.crashed = new Intervals(crashes.map(({ from }) => from), crashes.map(({ to }) => to));
+    const redundant = [kinds.duplicate, refusals.ignored]; // the simulator counts both
     const duplicates = range(0, packets.kind.length)
-      .filter((i) => packets.kind[i] === kinds.duplicate && audience.counts(packets.to[i]));
+      .filter((i) => redundant.includes(packets.kind[i]) && audience.counts(packets.to[i]));
     this.duplicates = new Intervals(duplicates.map((i) => packets.end[i]),
       duplicates.map((i) => judged ? Infinity : recording.nextCrash(packets.to[i], packets.end[i])));
     // A lost packet keeps no other sign of its kind than its message.

@@ -1,0 +1,102 @@
+// @ts-check
+// How packets look. Copies of a message are solid dots, announcements hollow ones, requests arrowheads, and
+// other control packets squares.
+import { cross, disc } from './nodes.js';
+import { kinds } from './recording.js';
+
+/** @typedef {CanvasRenderingContext2D | import('./svg.js').SVGContext} Context */
+
+/**
+ * Packets are those of a recording, see packets.go.
+ * @typedef {object} Packets
+ * @property {number[]} kind
+ * @property {number[]} to
+ * @property {number[]} message
+ * @property {number[]} [type]
+ * @property {{verb: string, role: string}[]} [types]
+ * @property {number[]} [news]
+ * @property {number[]} [requested]
+ * @property {number[]} [urgent_messages]
+ */
+
+/**
+ * @typedef {object} Look
+ * @property {import('./legend.js').Entry['shape']} shape
+ * @property {import('./inks.js').Ink} ink
+ * @property {number} size relative to a first copy
+ * @property {number} [trail] the opacity of the line behind the packet
+ * @property {boolean} [isCopy] of a message; of several messages, it has the color of its own
+ */
+
+// Copies that were neither the first nor a duplicate, in addition to the kinds of recording.js.
+export const refusals = { rejected: 4, ignored: 5 };
+
+/** @type {Record<string, Look>} later ones are drawn on top */
+export const looks = {
+  other: { shape: 'small-square', ink: 'control', size: 0.6 },
+  announcement: { shape: 'hollow-dot', ink: 'announcement', size: 0.7 },
+  digest: { shape: 'hollow-dot', ink: 'announcement', size: 0.8 },
+  duplicate: { shape: 'small-dot', ink: 'duplicate', size: 0.65, trail: 0.35, isCopy: true },
+  refused: { shape: 'dashed-ring', ink: 'corrupt', size: 1 },
+  lost: { shape: 'cross', ink: 'lost', size: 1 },
+  news: { shape: 'hollow-dot', ink: 'announcement', size: 1.15, trail: 0.8 },
+  request: { shape: 'arrow', ink: 'request', size: 1.15, trail: 0.8 },
+  first: { shape: 'dot', ink: 'first', size: 1, trail: 0.75, isCopy: true },
+};
+
+/** @type {WeakMap<Packets, Set<number>>} */
+const newsOf = new WeakMap();
+
+/**
+ * lookOf chooses the look of a packet in flight. A copy becomes a duplicate only when its receiver gets the
+ * message from another node.
+ * @param {import('./recording.js').Recording} recording
+ * @param {number} i the packet
+ * @param {number} t
+ * @returns {Look}
+ */
+export function lookOf(recording, i, t) {
+  /** @type {Packets} */
+  const packets = recording.packets;
+  switch (packets.kind[i]) {
+    case kinds.first:
+      return looks.first;
+    case kinds.duplicate: {
+      const delivery = recording.deliveryOf(packets.to[i], packets.message[i], t);
+      return delivery >= 0 && t < recording.lostAt[delivery] ? looks.duplicate : looks.first;
+    }
+    case kinds.lost:
+      return looks.lost;
+    case kinds.control:
+      if (!newsOf.has(packets)) {
+        newsOf.set(packets, new Set(packets.news));
+      }
+      return newsOf.get(packets).has(i) ? looks.news : looks[packets.types?.[packets.type[i]]?.role ?? 'other'];
+    default:
+      return looks.refused;
+  }
+}
+
+/**
+ * traceShape adds the shape of a packet to the path.
+ * @param {Context} c
+ * @param {Look['shape']} shape
+ * @param {number[]} place x and y
+ * @param {number} size the radius of a dot
+ * @param {() => number} heading returns the direction of the flight, in radians
+ * @returns {void}
+ */
+export function traceShape(c, shape, [x, y], size, heading) {
+  if (shape === 'small-square') {
+    c.rect(x - size, y - size, 2 * size, 2 * size);
+  } else if (shape === 'cross') {
+    cross(c, x, y, size);
+  } else if (shape === 'arrow') {
+    const [right, down] = [size * Math.cos(heading()), size * Math.sin(heading())];
+    const corners = [[1.7, 0], [-1.2, 1.25], [-0.5, 0], [-1.2, -1.25]];
+    corners.forEach(([ahead, aside], k) =>
+      c[k === 0 ? 'moveTo' : 'lineTo'](x + ahead * right - aside * down, y + ahead * down + aside * right));
+  } else {
+    disc(c, x, y, size);
+  }
+}
