@@ -150,6 +150,9 @@ export function byzantineLegend(audiences, theme) {
   if (audiences.some(({ texts }) => texts.length > 0)) {
     entries.push({ shape: 'small-dot', color: ink.corrupt, label: 'changed text' });
   }
+  if (audiences.some(({ outsiders }) => outsiders.length > 0)) {
+    entries.push({ shape: 'dot', color: themes[theme].outsider, label: 'does not subscribe' });
+  }
   return entries;
 }
 
@@ -196,7 +199,7 @@ function paintByzantineNodes(c, view) {
     const names = conductNames.filter((name) => conduct.includes(name));
     const byHolding = Map.groupBy(nodes, (i) => time < recording.lostAt[recording.deliveryOf(i, -1, time)]);
     if (radius < minShapeRadius) {
-      byHolding.forEach((group, holds) => fill(c, ink[`${names.at(-1)}${holds ? 'Fill' : 'Tint'}`], () =>
+      byHolding.forEach((group, holds) => fill(c, ink[holds ? names.at(-1) : `${names.at(-1)}Fill`], () =>
         group.forEach((i) => c.rect(x[i] - radius, y[i] - radius, 2 * radius, 2 * radius))));
       continue;
     }
@@ -207,7 +210,7 @@ function paintByzantineNodes(c, view) {
         fill(c, ink[`${name}${holds ? 'Fill' : 'Tint'}`], trace);
         stroke(c, ink[name], Math.max(1, radius * 0.09), trace);
       }
-      paintIDs(c, view, group, holds ? '#ffffff' : ink[names.at(-1)]);
+      paintIDs(c, view, group, holds ? ink.first : ink[names.at(-1)]);
     }
   }
 }

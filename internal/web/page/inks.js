@@ -1,9 +1,9 @@
 // @ts-check
 // The colors of links, packets and Byzantine nodes. Lines and marks have a contrast of at least 3:1 to the
-// background. A "tint" fills a Byzantine node that has no message.
+// background. A Byzantine node has its "fill" while it holds a message, and else its "tint".
 
 const dark = {
-  eager: '#7f9fc8',
+  eager: '#7088ab',
   lazy: '#5d6f88',
   selected: '#e6edf3',
   first: '#ffffff',
@@ -12,9 +12,10 @@ const dark = {
   announcement: '#4fd8ff',
   request: '#c9a2ff',
   control: '#b4c2d4',
-  drop: '#f2566f',
+  drop: '#e0566c',
   dropTint: '#24121a',
-  dropFill: '#8c2438',
+  dropFill: '#6e1f2f',
+  dropLine: '#a84254',
   corrupt: '#ff5cf0',
   corruptTint: '#231026',
   corruptFill: '#86217d',
@@ -25,7 +26,7 @@ const dark = {
 
 /** @type {typeof dark} */
 const light = {
-  eager: '#44608a',
+  eager: '#546d92',
   lazy: '#8491a3',
   selected: '#111827',
   first: '#111827',
@@ -36,13 +37,14 @@ const light = {
   control: '#55637a',
   drop: '#c4163a',
   dropTint: '#fff5f6',
-  dropFill: '#c4163a',
+  dropFill: '#f7b9c3',
+  dropLine: '#dc6a7e',
   corrupt: '#b000a8',
   corruptTint: '#fff4fe',
-  corruptFill: '#b000a8',
+  corruptFill: '#f2b5ee',
   lie: '#a84c06',
   lieTint: '#fff8ed',
-  lieFill: '#a84c06',
+  lieFill: '#fad199',
 };
 
 /** @typedef {keyof typeof dark} Ink */

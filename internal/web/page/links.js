@@ -5,6 +5,7 @@ import { inks } from './inks.js';
 import { lookOf, looks, refusals, traceShape } from './looks.js';
 import { disc, fill, stroke } from './nodes.js';
 import { kinds, range } from './recording.js';
+import { repairedDeliveries } from './repairs.js';
 
 /** @typedef {import('./looks.js').Context} Context */
 /** @typedef {import('./recording.js').Recording} Recording */
@@ -102,15 +103,15 @@ function paintEagerAndLazy(c, view, links) {
     traceLink(c, view, a, b, eager[a].has(b) ? 0 : 0.5, eager[b].has(a) ? 1 : 0.5));
 
   const lazyWidth = Math.max(0.8, radius / 13);
-  c.globalAlpha = Math.min(1, Math.max(0.22, 150 / lazy.length));
+  c.globalAlpha = Math.min(1, Math.max(0.3, 150 / lazy.length));
   c.setLineDash(dotted(lazyWidth));
   strokeLinks(c, view, lazy, ink.lazy, lazyWidth);
   c.setLineDash([]);
   c.globalAlpha = Math.min(0.4, 50 / pushed.length + 0.05);
   stroke(c, ink.eager, lazyWidth, () => trace(deadEnds.get(true) ?? []));
   const isDense = links.length > 4 * n || useful.length > 1000;
-  c.globalAlpha = isDense && useful.length > 150 ? 0.62 : 1;
-  stroke(c, ink.eager, Math.max(0.8, radius / (isDense ? 12 : 5.5)), () => trace(useful));
+  c.globalAlpha = isDense && useful.length > 150 ? 0.8 : 1;
+  stroke(c, ink.eager, Math.max(0.8, radius / (isDense ? 12 : 6.5)), () => trace(useful));
   c.globalAlpha = 1;
 }
 
@@ -134,25 +135,11 @@ export function paintBrokenLinks(c, view) {
   c.setLineDash([]);
 }
 
-/** @type {WeakMap<Recording, Set<number>>} */
-const requestedOf = new WeakMap();
-
 /**
- * requestedDeliveries returns the deliveries that the tree marks as repairs: the node had asked for the message.
- * There are none if the protocol requests every message anyway, or if no tree is drawn.
  * @param {Recording} recording
- * @returns {Set<number>}
+ * @returns {boolean} whether the picture has the tree of its first copies
  */
-export function requestedDeliveries(recording) {
-  if (!requestedOf.has(recording)) {
-    const { n, finals, overlay, deliveries, packets: { requested = [], kind, to, end, message } } = recording;
-    const found = requested.filter((i) => kind[i] === kinds.first)
-      .map((i) => recording.deliveryOf(to[i], message[i], end[i]));
-    const isUsual = !overlay && found.length === deliveries.from.filter((from) => from >= 0).length;
-    requestedOf.set(recording, new Set(isUsual || finals.length > 1 || n > maxTreeNodes ? [] : found));
-  }
-  return requestedOf.get(recording);
-}
+export const hasTree = ({ n, finals }) => finals.length === 1 && n <= maxTreeNodes;
 
 /**
  * paintTree paints the links over which first copies came, unless a membership has given them up.
@@ -162,11 +149,11 @@ export function requestedDeliveries(recording) {
  * @returns {void}
  */
 export function paintTree(c, view, deliveries) {
-  const { several, radius, recording, recording: { n, members, audience, deliveries: { node, from, at } } } = view;
+  const { radius, recording, recording: { n, members, audience, deliveries: { node, from, at } } } = view;
   const ink = inks[view.theme];
   const stands = (i) => !members?.standing_links || members.mayBePeer(node[i], from[i]);
-  const shown = several || n > maxTreeNodes ? [] : deliveries.filter((i) => from[i] >= 0 && stands(i));
-  const requested = requestedDeliveries(recording);
+  const shown = hasTree(recording) ? deliveries.filter((i) => from[i] >= 0 && stands(i)) : [];
+  const requested = repairedDeliveries(recording);
   const linksOf = (some) => some.map((i) => [from[i], node[i]]);
   const { dropped = [], repaired = [], pushed = [] } = Object.groupBy(shown, (i) => {
     if (audience.drops(node[i], at[i])) {
@@ -175,8 +162,7 @@ export function paintTree(c, view, deliveries) {
     return requested.has(i) ? 'repaired' : 'pushed';
   });
   const width = Math.max(0.8, radius / 5);
-  c.globalAlpha = 0.55;
-  strokeLinks(c, view, linksOf(dropped), ink.drop, Math.max(0.6, width * 0.45));
+  strokeLinks(c, view, linksOf(dropped), ink.dropLine, Math.max(0.6, width * 0.35));
   c.globalAlpha = n > 1000 ? 0.5 : 0.85;
   for (const [color, group] of Map.groupBy(pushed, (i) => view.colorOf(i))) {
     strokeLinks(c, view, linksOf(group), color, width);
@@ -255,6 +241,9 @@ function paintAlike(c, view, packets, color, look) {
     stroke(c, color, Math.max(1, size * 0.42), () => trace(packets));
     c.setLineDash([]);
   } else {
+    if (unit >= 4 && crowded === 1) { // sets them off from the link
+      fill(c, themes[view.theme].background, () => trace(packets, 1.3));
+    }
     fill(c, color, () => trace(packets));
   }
   if (look.isCopy && urgent) {

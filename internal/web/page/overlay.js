@@ -1,12 +1,14 @@
 // @ts-check
 // What explains links and packets: the eager and lazy links of the selected node, and the entries of the legend.
 import { byzantineLegend } from './byzantine.js';
+import { themes } from './colors.js';
 import { eagerPeersOf } from './eager.js';
 import { inks } from './inks.js';
-import { dotted, requestedDeliveries, strokeLinks, workingLinks } from './links.js';
+import { dotted, hasTree, strokeLinks, workingLinks } from './links.js';
 import { looks, refusals } from './looks.js';
 import { nodeText } from './names.js';
 import { kinds } from './recording.js';
+import { repairedDeliveries } from './repairs.js';
 
 /** @typedef {import('./recording.js').Recording & {edges?: number[], ids?: number[], judged?: object}} Recording */
 /** @typedef {import('./legend.js').Entry} Entry */
@@ -158,8 +160,24 @@ function linkEntries(recordings, theme) {
       { shape: 'line', color: isDrawn ? ink.eager : ink.selected, label: `eager link${scope} (${names})` },
       { shape: 'dotted-line', color: isDrawn ? ink.lazy : ink.selected, label: `lazy link${scope}` });
   }
-  if (recordings.some((recording) => requestedDeliveries(recording).size > 0)) {
+  if (recordings.some(hasCutLinks)) {
+    entries.push({ shape: 'dashed-line', color: themes[theme].fault, label: 'cut link' });
+  }
+  const trees = recordings.filter(hasTree);
+  if (trees.some((recording) => repairedDeliveries(recording).size > 0)) {
     entries.push({ shape: 'dashed-line', color: ink.request, label: 'delivered on request' });
   }
+  if (trees.some(({ audience }) => audience.has('drop'))) {
+    entries.push({ shape: 'thin-line', color: ink.dropLine, label: 'delivered to a dropper, not passed on' });
+  }
   return entries;
+}
+
+/**
+ * @param {Recording} recording
+ * @returns {boolean} whether a link between two live nodes ever breaks
+ */
+function hasCutLinks(recording) {
+  return recording.outages.some(({ node, peer, from }) =>
+    peer >= 0 && [node, peer].every((end) => recording.nextCrash(end, from) > from));
 }
