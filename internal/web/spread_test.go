@@ -31,12 +31,16 @@ func TestAPacketInFlightAtTheEndNeverLands(t *testing.T) {
 
 // showTheSimulatorsMetrics compares the figures of the page at the end of a run with those of simulate.
 func showTheSimulatorsMetrics(p tab) {
-	const figures = `(({ spread, data }) => {
+	const figures = `(async (query) => {
+		const [{ Recording }, { Spread }] = [await import('./recording.js'), await import('./spread.js')];
+		const data = await (await fetch('/run', { method: 'POST', body: new URLSearchParams(query) })).json();
+		const spread = new Spread(new Recording(data));
 		const { coverage, wanted, hops, duplicates } = spread.at(data.end);
 		const all = { coverage, ldh: hops, duplicates: duplicates / wanted,
 			t_50: spread.timeTo(50) / 1e6, t_100: spread.timeTo(100) / 1e6 };
 		return Object.fromEntries(Object.entries(all).filter(([, value]) => !Number.isNaN(value)));
-	})(gossip.sides[0])`
+	})`
+	p.open("num-nodes=4")
 	for _, query := range []string{
 		"topology=line&num-nodes=5&protocol=dedup&fault=crash 3 at 0s",
 		"topology=line&num-nodes=5&protocol=dedup&fault=crash 4..5 at 1s",
@@ -45,13 +49,13 @@ func showTheSimulatorsMetrics(p tab) {
 		"topology=random 3&num-nodes=20&protocol=rumor&fault=partition 1..10 at 0s",
 		"topology=full&num-nodes=20&protocol=flood&until=25ms",
 		"topology=random 3&num-nodes=20&protocol=dedup&fault=drop 30%25&fault=crash 2..5 at 1s",
+		"topology=random 4&num-nodes=20&protocol=dedup&fault=corrupt 2 nodes&signed=true",
 		"topology=random 4&num-nodes=20&protocol=dedup&fault=corrupt 2 nodes&subscribers=0.8",
 	} {
 		query += "&seed=3"
 		report, err := designOf(p, query).Run(p.Context(), nil)
 		require.NoError(p, err)
-		p.open(query)
-		shown := value[map[string]float64](p, figures)
+		shown := value[map[string]float64](p, figures+"('"+query+"')")
 		for _, name := range []string{"coverage", "ldh", "duplicates", "t_50", "t_100"} {
 			want, defined := report.Points[0].Runs[0].Value(name)
 			got, isShown := shown[name]

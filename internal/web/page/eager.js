@@ -55,7 +55,7 @@ export class EagerPeers {
 const made = new WeakMap();
 
 /**
- * @param {{overlay?: Changes, n: number, edges?: number[], members?: import('./members.js').Members}} recording
+ * @param {{overlay?: Changes, n: number, edges?: number[], members?: object}} recording
  * @returns {EagerPeers | undefined} undefined if the protocol treats all peers alike, or the state is unknown
  */
 export function eagerPeersOf(recording) {
@@ -67,7 +67,7 @@ export function eagerPeersOf(recording) {
 }
 
 /**
- * @param {{at: number[], what: string[], others?: number[][]}} members
+ * @param {{at?: number[], what?: string[], others?: number[][]}} members
  * @returns {number} the number of links in the first views
  */
 function linksAtStart({ at, what, others }) {

@@ -5,10 +5,14 @@ import { inks } from './inks.js';
 import { lookOf, looks, refusals, traceShape } from './looks.js';
 import { disc, fill, stroke } from './nodes.js';
 import { kinds, range } from './recording.js';
-import { repairedDeliveries } from './repairs.js';
+import { repairsOf } from './repairs.js';
 
 /** @typedef {import('./looks.js').Context} Context */
-/** @typedef {import('./recording.js').Recording} Recording */
+/**
+ * @typedef {import('./recording.js').Recording & {ids?: number[], edges?: number[], round?: number,
+ *   overlay?: import('./eager.js').Changes, judged?: object, pace?: object,
+ *   packets: import('./looks.js').Packets}} Recording
+ */
 /** @typedef {import('./view.js').View & {recording: Recording}} View */
 
 const maxTreeNodes = 3000;
@@ -115,9 +119,13 @@ function paintEagerAndLazy(c, view, links) {
   c.globalAlpha = 1;
 }
 
-// paintView shows the peers of the chosen node, also those that have crashed.
+// paintView shows the peers of the chosen node, also those that have crashed. With eager and lazy links, paintOverlay
+// shows the live ones.
 export function paintView(c, view) {
-  const links = view.recording.members.linksOf(view.chosen);
+  const { recording, chosen, time } = view;
+  const all = recording.members.linksOf(chosen);
+  const working = new Set(recording.overlay ? workingLinks(recording, all, time) : []);
+  const links = all.filter((link) => !working.has(link));
   strokeLinks(c, view, links, themes[view.theme].link, Math.max(1, view.radius / 9));
 }
 
@@ -153,7 +161,7 @@ export function paintTree(c, view, deliveries) {
   const ink = inks[view.theme];
   const stands = (i) => !members?.standing_links || members.mayBePeer(node[i], from[i]);
   const shown = hasTree(recording) ? deliveries.filter((i) => from[i] >= 0 && stands(i)) : [];
-  const requested = repairedDeliveries(recording);
+  const requested = repairsOf(recording).deliveries;
   const linksOf = (some) => some.map((i) => [from[i], node[i]]);
   const { dropped = [], repaired = [], pushed = [] } = Object.groupBy(shown, (i) => {
     if (audience.drops(node[i], at[i])) {
@@ -217,7 +225,7 @@ export function paintPackets(c, view, wanted) {
  * @param {import('./looks.js').Look} look
  * @returns {void}
  */
-function paintAlike(c, view, packets, color, look) {
+export function paintAlike(c, view, packets, color, look) {
   const { x, y, recording: { judged, packets: { from, to, start, end, message, urgent_messages: urgent } } } = view;
   const unit = Math.max(1, Math.min(view.radius * 0.42, 3 + view.radius * 0.13));
   const size = look.size * unit;
@@ -230,7 +238,8 @@ function paintAlike(c, view, packets, color, look) {
       () => Math.atan2(y[to[i]] - y[from[i]], x[to[i]] - x[from[i]])));
   if (look.trail && crowded === 1) {
     c.globalAlpha = look.trail;
-    stroke(c, color, size * (look.isCopy ? 0.8 : 0.35), () => packets.forEach((i) =>
+    const isThin = !look.isCopy || view.recording.overlay && packets.length > 40; // or they would hide the mesh
+    stroke(c, color, size * (isThin ? 0.35 : 0.8), () => packets.forEach((i) =>
       traceLink(c, view, from[i], to[i], Math.max(0, progress(i) - 0.22), progress(i))));
   }
   c.globalAlpha = crowded;

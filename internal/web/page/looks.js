@@ -9,9 +9,11 @@ import { kinds } from './recording.js';
 /**
  * Packets are those of a recording, see packets.go.
  * @typedef {object} Packets
- * @property {number[]} kind
- * @property {number[]} to
- * @property {number[]} message
+ * @property {number[]} [kind]
+ * @property {number[]} [from]
+ * @property {number[]} [to]
+ * @property {number[]} [end]
+ * @property {number[]} [message]
  * @property {number[]} [type]
  * @property {{verb: string, role: string}[]} [types]
  * @property {number[]} [news]
@@ -37,7 +39,8 @@ export const looks = {
   announcement: { shape: 'hollow-dot', ink: 'announcement', size: 0.7 },
   digest: { shape: 'hollow-dot', ink: 'announcement', size: 0.8 },
   duplicate: { shape: 'small-dot', ink: 'duplicate', size: 0.65, trail: 0.35, isCopy: true },
-  refused: { shape: 'dashed-ring', ink: 'corrupt', size: 1 },
+  ignored: { shape: 'dashed-ring', ink: 'control', size: 0.9 },
+  rejected: { shape: 'dashed-ring', ink: 'corrupt', size: 1 },
   lost: { shape: 'cross', ink: 'lost', size: 1 },
   news: { shape: 'hollow-dot', ink: 'announcement', size: 1.15, trail: 0.8 },
   request: { shape: 'arrow', ink: 'request', size: 1.15, trail: 0.8 },
@@ -50,14 +53,13 @@ const newsOf = new WeakMap();
 /**
  * lookOf chooses the look of a packet in flight. A copy becomes a duplicate only when its receiver gets the
  * message from another node.
- * @param {import('./recording.js').Recording} recording
+ * @param {import('./links.js').Recording} recording
  * @param {number} i the packet
  * @param {number} t
  * @returns {Look}
  */
 export function lookOf(recording, i, t) {
-  /** @type {Packets} */
-  const packets = recording.packets;
+  const { packets } = recording;
   switch (packets.kind[i]) {
     case kinds.first:
       return looks.first;
@@ -72,8 +74,10 @@ export function lookOf(recording, i, t) {
         newsOf.set(packets, new Set(packets.news));
       }
       return newsOf.get(packets).has(i) ? looks.news : looks[packets.types?.[packets.type[i]]?.role ?? 'other'];
+    case refusals.rejected:
+      return looks.rejected;
     default:
-      return looks.refused;
+      return looks.ignored;
   }
 }
 

@@ -1,38 +1,101 @@
 // @ts-check
-// What explains links and packets: the eager and lazy links of the selected node, and the entries of the legend.
-import { byzantineLegend } from './byzantine.js';
+// What explains a protocol's use of its links: the eager and lazy peers of the selected node, and the steps of
+// repairs.
 import { themes } from './colors.js';
 import { eagerPeersOf } from './eager.js';
+import { packetLegend } from './entries.js';
 import { inks } from './inks.js';
-import { dotted, hasTree, strokeLinks, workingLinks } from './links.js';
-import { looks, refusals } from './looks.js';
+import { dotted, paintAlike, placeOnLink, strokeLinks, workingLinks } from './links.js';
+import { lookOf } from './looks.js';
 import { nodeText } from './names.js';
-import { kinds } from './recording.js';
-import { repairedDeliveries } from './repairs.js';
+import { fill } from './nodes.js';
+import { repairsOf } from './repairs.js';
 
-/** @typedef {import('./recording.js').Recording & {edges?: number[], ids?: number[], judged?: object}} Recording */
-/** @typedef {import('./legend.js').Entry} Entry */
+export { packetLegend };
+
+/** @typedef {import('./looks.js').Context} Context */
+/** @typedef {import('./links.js').Recording} Recording */
+/** @typedef {import('./links.js').View} View */
 
 const maxListedPeers = 24;
+const maxLabels = 6; // of packets in flight
 
 /**
- * paintOverlay highlights the eager and the lazy links of the selected node.
- * @param {CanvasRenderingContext2D | import('./svg.js').SVGContext} c
- * @param {import('./links.js').View} view
+ * paintOverlay paints what belongs on top of the nodes.
+ * @param {Context} c
+ * @param {View} view
  * @returns {void}
  */
 export function paintOverlay(c, view) {
-  const { recording, chosen, time, radius } = view;
-  if (chosen < 0 || !eagerPeersOf(recording)) {
-    return;
+  if (view.chosen >= 0 && eagerPeersOf(view.recording)) {
+    paintSelectedLinks(c, view);
   }
+  paintRepairs(c, view);
+}
+
+/**
+ * @param {Context} c
+ * @param {View} view
+ * @returns {void}
+ */
+function paintSelectedLinks(c, view) {
+  const { recording, chosen, time, radius } = view;
   const { eager, lazy } = splitPeers(recording, chosen, time);
   const color = inks[view.theme].selected;
-  const width = Math.max(1.2, radius / 9);
-  strokeLinks(c, view, eager.map((peer) => [chosen, peer]), color, width * 1.2);
+  const width = Math.max(1.4, radius / 9);
+  /** @type {(peers: number[]) => number[][]} */
+  const linksTo = (peers) => peers.map((peer) => [chosen, peer]);
+  strokeLinks(c, view, linksTo(eager), color, width * 1.4);
   c.setLineDash(dotted(width));
-  strokeLinks(c, view, lazy.map((peer) => [chosen, peer]), color, width);
+  strokeLinks(c, view, linksTo(lazy), color, width);
   c.setLineDash([]);
+}
+
+/**
+ * paintRepairs highlights the packets of repairs and their links, and names the packets if there are few.
+ * @param {Context} c
+ * @param {View} view
+ * @returns {void}
+ */
+function paintRepairs(c, view) {
+  const { recording, time, radius, recording: { packets: { from, to, start, end, type, types, message } } } = view;
+  const flying = repairsOf(recording).packets.filter((i) => start[i] <= time && time < end[i]);
+  if (flying.length > maxLabels) {
+    return;
+  }
+  const width = Math.max(1.5, radius / 9);
+  for (const i of flying) {
+    const look = lookOf(recording, i, time);
+    const ink = inks[view.theme][look.ink];
+    const color = look.isCopy ? view.signalColor(message[i], ink) : ink;
+    strokeLinks(c, view, [[from[i], to[i]]], themes[view.theme].background, width + 4);
+    strokeLinks(c, view, [[from[i], to[i]]], color, width);
+    paintAlike(c, view, [i], color, look);
+  }
+  const labeled = new Map(flying.map((i) => [`${from[i]} ${to[i]}`, i])); // one label for each link
+  for (const i of labeled.values()) {
+    const place = placeOnLink(view, from[i], to[i], (time - start[i]) / (end[i] - start[i]));
+    paintLabel(c, view, types[type[i]]?.verb ?? 'message', place, inks[view.theme][lookOf(recording, i, time).ink]);
+  }
+}
+
+/**
+ * paintLabel writes a text on a colored box above a place.
+ * @param {Context} c
+ * @param {View} view
+ * @param {string} text
+ * @param {number[]} place x and y
+ * @param {string} color
+ * @returns {void}
+ */
+function paintLabel(c, view, text, [x, y], color) {
+  const size = Math.max(11, Math.min(18, view.radius * 0.5 + 6));
+  const font = view.context.font = `700 ${size.toFixed(1)}px system-ui, sans-serif`;
+  const width = view.context.measureText(text).width + 0.7 * size;
+  const middle = y - 1.6 * size;
+  fill(c, color, () => c.rect(x - width / 2, middle - 0.7 * size, width, 1.4 * size));
+  Object.assign(c, { font, fillStyle: themes[view.theme].background, textAlign: 'center' });
+  c.fillText(text, x, middle + 0.36 * size);
 }
 
 /**
@@ -50,14 +113,16 @@ export function overlayVersion(recording, t) {
  * @param {number} node
  * @returns {string} a line with its eager peers and one with its lazy peers, or nothing
  */
-export function describeLinks({ recording, t }, node) {
+export function describeLinks(side, node) {
+  const { recording, t } = side;
+  const { ids, names } = side.data;
   if (!eagerPeersOf(recording) || recording.down(t).includes(node)) {
     return '';
   }
   const { eager, lazy } = splitPeers(recording, node, t);
   /** @type {(peers: number[]) => string} */
   const list = (peers) => {
-    const named = peers.slice(0, maxListedPeers).map((peer) => nodeText(recording, peer)).join(', ') || 'none';
+    const named = peers.slice(0, maxListedPeers).map((peer) => nodeText({ ids, names }, peer)).join(', ') || 'none';
     return peers.length > maxListedPeers ? `${named} and ${peers.length - maxListedPeers} more` : named;
   };
   return `eager peers (${eagerPeersOf(recording).name}): ${list(eager)}\nlazy peers: ${list(lazy)}`;
@@ -82,102 +147,4 @@ function splitPeers(recording, node, t) {
     eager: peers.filter((peer) => eager.has(peer)),
     lazy: peers.filter((peer) => !eager.has(peer) && audience.subscribes(node) && audience.subscribes(peer)),
   };
-}
-
-/**
- * packetLegend names the packets, the links and the Byzantine nodes that the runs have.
- * @param {Recording[]} recordings
- * @param {string} theme
- * @returns {Entry[]}
- */
-export function packetLegend(recordings, theme) {
-  const audiences = recordings.map(({ audience }) => audience);
-  return [
-    ...copyEntries(recordings, theme), ...controlEntries(recordings, theme), ...linkEntries(recordings, theme),
-    ...byzantineLegend(audiences, theme),
-  ];
-}
-
-/**
- * @param {Recording[]} recordings
- * @param {string} theme
- * @returns {Entry[]} for the packets that carry a message, and for lost ones
- */
-function copyEntries(recordings, theme) {
-  const ink = inks[theme];
-  const hasHues = recordings.some(({ messages }) => messages.length > 1);
-  /** @type {[number, import('./looks.js').Look, string][]} */
-  const all = [
-    [kinds.first, looks.first, 'first copy'],
-    [kinds.duplicate, looks.duplicate, 'duplicate'],
-    [refusals.rejected, looks.refused, 'copy with an invalid signature'],
-    [refusals.ignored, looks.refused, 'ignored copy'],
-    [kinds.lost, looks.lost, 'lost packet'],
-  ];
-  const entries = all.filter(([kind]) => recordings.some(({ packets }) => packets.kind.includes(kind)))
-    .map(([, look, label]) => ({ shape: look.shape, color: ink[hasHues && look.isCopy ? 'first' : look.ink], label }));
-  if (recordings.some(({ packets }) => packets.urgent_messages)) {
-    entries.push({ shape: 'ring', color: ink.first, label: 'urgent message' });
-  }
-  return entries;
-}
-
-/**
- * @param {Recording[]} recordings
- * @param {string} theme
- * @returns {Entry[]} one for each role of control packets, with their verbs
- */
-function controlEntries(recordings, theme) {
-  const types = recordings.flatMap(({ packets }) => packets.types ?? []);
-  const nouns = { announcement: 'announcement', digest: 'digest', request: 'request', other: 'control' };
-  /** @type {(role: string, label: string) => Entry} */
-  const entry = (role, label) => ({ shape: looks[role].shape, color: inks[theme][looks[role].ink], label });
-  const entries = Object.entries(nouns).flatMap(([role, noun]) => {
-    const verbs = new Set(types.filter((type) => type.role === role).map(({ verb }) => verb));
-    return verbs.size > 0 ? [entry(role, `${noun} (${[...verbs].sort().join(', ')})`)] : [];
-  });
-  if (recordings.some(({ judged, packets }) => judged && packets.kind.includes(kinds.control))) {
-    entries.push(entry('other', 'no delivery'));
-  }
-  return entries;
-}
-
-/**
- * @param {Recording[]} recordings
- * @param {string} theme
- * @returns {Entry[]}
- */
-function linkEntries(recordings, theme) {
-  const ink = inks[theme];
-  const overlays = recordings.map(eagerPeersOf).filter(Boolean);
-  /** @type {Entry[]} */
-  const entries = [];
-  if (overlays.length > 0) {
-    const names = [...new Set(overlays.map(({ name }) => name))].join(', ');
-    const isDrawn = overlays.some((overlay) => overlay.isDrawn);
-    const scope = isDrawn ? '' : ' of the selected node';
-    entries.push(
-      { shape: 'line', color: isDrawn ? ink.eager : ink.selected, label: `eager link${scope} (${names})` },
-      { shape: 'dotted-line', color: isDrawn ? ink.lazy : ink.selected, label: `lazy link${scope}` });
-  }
-  if (recordings.some(hasCutLinks)) {
-    entries.push({ shape: 'dashed-line', color: themes[theme].fault, label: 'cut link' });
-  }
-  const trees = recordings.filter(hasTree);
-  if (trees.some((recording) => repairedDeliveries(recording).size > 0)) {
-    entries.push({ shape: 'dashed-line', color: ink.request, label: 'delivered on request' });
-  }
-  if (trees.some(({ audience }) => audience.has('drop'))) {
-    entries.push({ shape: 'thin-line', color: ink.dropLine, label: 'delivered to a dropper, not passed on' });
-  }
-  return entries;
-}
-
-/**
- * @param {Recording} recording
- * @returns {boolean} whether a link between two live nodes ever breaks
- */
-function hasCutLinks(recording) {
-  return recording.outages.some(({ node, peer, from }) =>
-    peer >= 0 && [node, peer].every((end) => recording.nextCrash(end, from) > from));
 }

@@ -3,28 +3,55 @@
 import { Pace } from './pace.js';
 import { ascending, kinds } from './recording.js';
 
-/** @typedef {import('./recording.js').Recording & {overlay?: object, round?: number, pace?: object}} Recording */
-
-const maxPacedPackets = 20_000; // among more, nobody can follow one repair
-
-/** @type {WeakMap<Recording, Set<number>>} */
-const repairsOf = new WeakMap();
+/** @typedef {import('./links.js').Recording} Recording */
 
 /**
- * repairedDeliveries returns the deliveries at honest nodes that had requested the message. There are none if the
- * protocol requests every message anyway.
- * @param {Recording} recording
- * @returns {Set<number>}
+ * Repairs are those of honest nodes.
+ * @typedef {object} Repairs
+ * @property {Set<number>} deliveries none if the protocol requests every message anyway
+ * @property {number[]} packets the announcement, the request and the copy of each; none if there are too many
  */
-export function repairedDeliveries(recording) {
-  if (!repairsOf.has(recording)) {
-    const { overlay, audience, deliveries, packets: { requested = [], kind, to, end, message } } = recording;
-    const copies = requested.filter((i) => kind[i] === kinds.first);
-    const isUsual = !overlay && copies.length === deliveries.from.filter((from) => from >= 0).length;
-    const repairs = isUsual ? [] : copies.filter((i) => audience.counts(to[i]));
-    repairsOf.set(recording, new Set(repairs.map((i) => recording.deliveryOf(to[i], message[i], end[i]))));
+
+// Among more, nobody can follow a single repair.
+const maxRepairs = 30;
+const maxPackets = 50_000;
+
+/** @type {WeakMap<Recording, Repairs>} */
+const found = new WeakMap();
+
+/**
+ * @param {Recording} recording
+ * @returns {Repairs}
+ */
+export function repairsOf(recording) {
+  if (!found.has(recording)) {
+    const { overlay, audience, deliveries, packets, packets: { requested = [], kind, to, end, message } } = recording;
+    const firsts = kind.length > maxPackets ? [] : requested.filter((i) => kind[i] === kinds.first);
+    const isUsual = !overlay && firsts.length === deliveries.from.filter((from) => from >= 0).length;
+    const copies = firsts.filter((i) => audience.counts(to[i]));
+    found.set(recording, {
+      deliveries: new Set(isUsual ? [] : copies.map((i) => recording.deliveryOf(to[i], message[i], end[i]))),
+      packets: copies.length > 0 && copies.length <= maxRepairs ? withCauses(copies, packets) : [],
+    });
   }
-  return repairsOf.get(recording);
+  return found.get(recording);
+}
+
+/**
+ * @param {number[]} copies requested ones
+ * @param {import('./looks.js').Packets} packets
+ * @returns {number[]} them, the last request that arrived before each, and the last announcement before that
+ */
+function withCauses(copies, { from, to, end, kind, type, types, news = [] }) {
+  /** @type {(list: number[]) => (reply: number) => number[]} */
+  const finder = (list) => {
+    const byWay = Map.groupBy(list, (i) => `${from[i]} ${to[i]}`);
+    return (reply) => (byWay.get(`${to[reply]} ${from[reply]}`) ?? [])
+      .filter((i) => i < reply && end[i] <= end[reply]).slice(-1);
+  };
+  const arrived = [...kind.keys()].filter((i) => kind[i] === kinds.control);
+  const requests = copies.flatMap(finder(arrived.filter((i) => types[type[i]].role === 'request')));
+  return [...new Set([...requests.flatMap(finder(news)), ...requests, ...copies])];
 }
 
 /**
@@ -34,8 +61,9 @@ export function repairedDeliveries(recording) {
  * @returns {void}
  */
 export function paceRepairs(recordings) {
-  const fits = ({ pace, round, packets }) => !pace && !round && packets.kind.length <= maxPacedPackets;
-  if (!recordings.every(fits) || recordings.every((recording) => repairedDeliveries(recording).size === 0)) {
+  /** @type {(recording: Recording) => boolean} */
+  const fits = ({ pace, round, packets }) => !pace && !round && packets.kind.length <= maxPackets;
+  if (!recordings.every(fits) || recordings.every((recording) => repairsOf(recording).packets.length === 0)) {
     return;
   }
   const flights = recordings.flatMap(flightsToWatch);
@@ -48,11 +76,10 @@ export function paceRepairs(recordings) {
 
 /**
  * @param {Recording} recording
- * @returns {number[][]} when the packets start and end that bring the messages to honest nodes, or prepare that
+ * @returns {number[][]} from when to when the packets of repairs fly, and the first copies to honest nodes
  */
-function flightsToWatch({ audience, packets: { from, to, start, end, kind, type, types, news = [] } }) {
-  const brings = (i) => kind[i] === kinds.first && audience.counts(to[i]);
-  const asks = (i) => types?.[type[i]]?.role === 'request' && audience.counts(from[i]);
-  const watched = [...kind.keys()].filter((i) => brings(i) || asks(i));
-  return [...watched, ...news.filter((i) => audience.counts(to[i]))].map((i) => [start[i], end[i]]);
+function flightsToWatch(recording) {
+  const { audience, packets: { to, start, end, kind } } = recording;
+  const firsts = [...kind.keys()].filter((i) => kind[i] === kinds.first && audience.counts(to[i]));
+  return [...firsts, ...repairsOf(recording).packets].map((i) => [start[i], end[i]]);
 }
