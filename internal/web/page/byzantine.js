@@ -9,7 +9,7 @@ import { countUntil } from './recording.js';
 /** @typedef {import('./links.js').View} View */
 /** @typedef {import('./legend.js').Entry} Entry */
 
-const minShapeRadius = 3; // in pixels; smaller Byzantine nodes differ only in color
+const minShapeRadius = 3.5; // in pixels; smaller Byzantine nodes differ only in color
 
 export class Audience {
   /** @param {import('./recording.js').Recording} recording */
@@ -183,27 +183,44 @@ export function paintAudience(c, view) {
   }
 }
 
+/** @type {WeakMap<View, {key: string, groups: Map<string, number[]>}>} */
+const lastGroups = new WeakMap();
+
 /**
- * paintByzantineNodes replaces the discs of the live nodes that misbehave. Those that hold a message are filled.
+ * @param {View} view
+ * @returns {Map<string, number[]>} the live nodes that misbehave at its time, by conduct
+ */
+function groupByConduct(view) {
+  const { time, recording, recording: { audience } } = view;
+  const key = `${audience.version(time)} ${countUntil(recording.turns, time)}`;
+  if (lastGroups.get(view)?.key !== key) {
+    const down = new Set(recording.down(time));
+    const groups = Map.groupBy(audience.byzantine, (i) => down.has(i) ? 'honest' : audience.conductOf(i, time));
+    groups.delete('honest');
+    lastGroups.set(view, { key, groups });
+  }
+  return lastGroups.get(view).groups;
+}
+
+/**
+ * paintByzantineNodes replaces the discs of the nodes that misbehave. Those that hold a message are filled.
  * @param {Context} c
  * @param {View} view
  * @returns {void}
  */
 function paintByzantineNodes(c, view) {
-  const { x, y, radius, time, recording, recording: { audience } } = view;
+  const { x, y, radius, time, recording } = view;
   const ink = inks[view.theme];
-  const down = new Set(recording.down(time));
-  const byConduct = Map.groupBy(audience.byzantine, (i) => down.has(i) ? 'honest' : audience.conductOf(i, time));
-  byConduct.delete('honest');
-  for (const [conduct, nodes] of byConduct) {
+  for (const [conduct, nodes] of groupByConduct(view)) {
     const names = conductNames.filter((name) => conduct.includes(name));
-    const byHolding = Map.groupBy(nodes, (i) => time < recording.lostAt[recording.deliveryOf(i, -1, time)]);
-    if (radius < minShapeRadius) {
-      byHolding.forEach((group, holds) => fill(c, ink[holds ? names.at(-1) : `${names.at(-1)}Fill`], () =>
-        group.forEach((i) => c.rect(x[i] - radius, y[i] - radius, 2 * radius, 2 * radius))));
+    if (radius < minShapeRadius && 'fillRect' in c) { // much faster than a path, for thousands of them
+      c.fillStyle = ink[names.at(-1)];
+      const side = Math.ceil(2 * radius);
+      nodes.forEach((i) => c.fillRect(Math.round(x[i] - side / 2), Math.round(y[i] - side / 2), side, side));
       continue;
     }
     fill(c, themes[view.theme].background, () => nodes.forEach((i) => disc(c, x[i], y[i], radius + 0.6)));
+    const byHolding = Map.groupBy(nodes, (i) => time < recording.lostAt[recording.deliveryOf(i, -1, time)]);
     for (const [holds, group] of byHolding) {
       for (const name of names) {
         const trace = () => group.forEach((i) => polygon(c, x[i], y[i], radius, marks[name].corners));
@@ -229,9 +246,9 @@ function paintIDs(c, { x, y, radius, recording: { ids, n } }, nodes, color) {
     return; // nobody could read most of them
   }
   Object.assign(c, { fillStyle: color, textAlign: 'center' });
-  for (const i of nodes) {
-    Object.assign(c, { font: `600 ${sizeOf(ids[i]).toFixed(1)}px system-ui, sans-serif` });
-    c.fillText(String(ids[i]), x[i], y[i] + sizeOf(ids[i]) * 0.36);
+  for (const [size, group] of Map.groupBy(nodes, (i) => sizeOf(ids[i]))) {
+    Object.assign(c, { font: `600 ${size.toFixed(1)}px system-ui, sans-serif` });
+    group.forEach((i) => c.fillText(String(ids[i]), x[i], y[i] + size * 0.36));
   }
 }
 

@@ -7,7 +7,8 @@ import { countUntil } from './recording.js';
  * @typedef {{name: string, node?: number[], peer?: number[], at?: number[], eager?: boolean[]}} Changes
  */
 
-const maxDrawnLinks = 2000; // more cannot be told apart, nor be drawn again at each change
+const maxDrawnLinks = 1500; // more cannot be told apart, nor be drawn again at each change
+const maxSparseLinks = 300; // more are drawn as hairlines, which take much less time than wide or dotted lines
 
 export class EagerPeers {
   #applied = 0; // changes
@@ -23,6 +24,7 @@ export class EagerPeers {
   constructor({ name, node = [], peer = [], at = [], eager = [] }, n, links) {
     this.name = name;
     this.isDrawn = links <= maxDrawnLinks; // else only the links of the selected node are
+    this.isSparse = links <= maxSparseLinks;
     this.#changes = { node, peer, at, eager };
     this.#peers = Array.from({ length: n }, () => new Set());
   }

@@ -86,37 +86,36 @@ export function paintLinks(c, view) {
 }
 
 /**
- * paintEagerAndLazy paints eager links solid and lazy ones dotted. The two ends can disagree while a PRUNE or a
- * GRAFT is in flight: then only the half at the node that pushes is solid. The eager links of a dropper are faint,
- * because no message gets any further over them.
+ * paintEagerAndLazy paints eager links strong, and lazy ones dotted or, if there are many, faint. The two ends can
+ * disagree while a PRUNE or a GRAFT is in flight: then only the half at the node that pushes is strong. The eager
+ * links of a dropper are faint, because no message gets any further over them.
  * @param {Context} c
  * @param {View} view
  * @param {number[][]} links
  * @returns {void}
  */
 function paintEagerAndLazy(c, view, links) {
-  const { time, radius, recording, recording: { audience, n } } = view;
+  const { time, radius, recording, recording: { audience } } = view;
   const ink = inks[view.theme];
+  const { isSparse } = eagerPeersOf(recording);
   const eager = eagerPeersOf(recording).at(time);
   const lazy = links.filter(([a, b]) => !(eager[a].has(b) && eager[b].has(a)) &&
     audience.subscribes(a) && audience.subscribes(b));
   const pushed = links.filter(([a, b]) => eager[a].has(b) || eager[b].has(a));
   const deadEnds = Map.groupBy(pushed, ([a, b]) => audience.drops(a, time) || audience.drops(b, time));
-  const useful = deadEnds.get(false) ?? [];
   const trace = (some) => some.forEach(([a, b]) =>
     traceLink(c, view, a, b, eager[a].has(b) ? 0 : 0.5, eager[b].has(a) ? 1 : 0.5));
 
-  const lazyWidth = Math.max(0.8, radius / 13);
-  c.globalAlpha = Math.min(1, Math.max(0.3, 150 / lazy.length));
-  c.setLineDash(dotted(lazyWidth));
-  strokeLinks(c, view, lazy, ink.lazy, lazyWidth);
+  const hairline = 1 / devicePixelRatio;
+  const thin = isSparse ? Math.max(0.8, radius / 13) : hairline;
+  c.globalAlpha = isSparse ? 1 : Math.min(0.5, 0.1 + 80 / lazy.length);
+  c.setLineDash(isSparse ? dotted(thin) : []);
+  strokeLinks(c, view, lazy, ink.lazy, thin);
   c.setLineDash([]);
-  c.globalAlpha = Math.min(0.4, 50 / pushed.length + 0.05);
-  stroke(c, ink.eager, lazyWidth, () => trace(deadEnds.get(true) ?? []));
-  const isDense = links.length > 4 * n || useful.length > 1000;
-  c.globalAlpha = isDense && useful.length > 150 ? 0.8 : 1;
-  stroke(c, ink.eager, Math.max(0.8, radius / (isDense ? 12 : 6.5)), () => trace(useful));
+  c.globalAlpha = Math.min(0.4, 0.05 + 50 / pushed.length);
+  stroke(c, ink.eager, thin, () => trace(deadEnds.get(true) ?? []));
   c.globalAlpha = 1;
+  stroke(c, ink.eager, isSparse ? Math.max(1.2, radius / 6.5) : hairline, () => trace(deadEnds.get(false) ?? []));
 }
 
 // paintView shows the peers of the chosen node, also those that have crashed. With eager and lazy links, paintOverlay

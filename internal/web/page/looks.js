@@ -5,6 +5,7 @@ import { cross, disc } from './nodes.js';
 import { kinds } from './recording.js';
 
 /** @typedef {CanvasRenderingContext2D | import('./svg.js').SVGContext} Context */
+/** @typedef {import('./links.js').Recording} Recording */
 
 /**
  * Packets are those of a recording, see packets.go.
@@ -47,38 +48,45 @@ export const looks = {
   first: { shape: 'dot', ink: 'first', size: 1, trail: 0.75, isCopy: true },
 };
 
-/** @type {WeakMap<Packets, Set<number>>} */
-const newsOf = new WeakMap();
-
 /**
  * lookOf chooses the look of a packet in flight. A copy becomes a duplicate only when its receiver gets the
  * message from another node.
- * @param {import('./links.js').Recording} recording
+ * @param {Recording} recording
  * @param {number} i the packet
  * @param {number} t
  * @returns {Look}
  */
 export function lookOf(recording, i, t) {
-  const { packets } = recording;
-  switch (packets.kind[i]) {
-    case kinds.first:
-      return looks.first;
-    case kinds.duplicate: {
-      const delivery = recording.deliveryOf(packets.to[i], packets.message[i], t);
-      return delivery >= 0 && t < recording.lostAt[delivery] ? looks.duplicate : looks.first;
-    }
-    case kinds.lost:
-      return looks.lost;
-    case kinds.control:
-      if (!newsOf.has(packets)) {
-        newsOf.set(packets, new Set(packets.news));
-      }
-      return newsOf.get(packets).has(i) ? looks.news : looks[packets.types?.[packets.type[i]]?.role ?? 'other'];
-    case refusals.rejected:
-      return looks.rejected;
-    default:
-      return looks.ignored;
+  if (!prepared.has(recording)) {
+    prepared.set(recording, prepare(recording));
   }
+  const { last, since } = prepared.get(recording);
+  return t < since[i] ? looks.first : last[i];
+}
+
+/** @type {WeakMap<Recording, ReturnType<prepare>>} */
+const prepared = new WeakMap();
+
+/**
+ * @param {Recording} recording
+ * @returns {{last: Look[], since: number[]}} the look of each packet when it arrives, and since when it has it
+ */
+function prepare(recording) {
+  const { deliveries, lostAt, judged, packets: { kind, to, end, message, type, types, news } } = recording;
+  const byKind = {
+    [kinds.first]: looks.first, [kinds.duplicate]: looks.duplicate, [kinds.lost]: looks.lost,
+    [refusals.rejected]: looks.rejected, [refusals.ignored]: looks.ignored,
+  };
+  const last = kind.map((each, i) => byKind[each] ?? looks[types?.[type[i]]?.role ?? 'other']);
+  news?.forEach((i) => last[i] = looks.news);
+  const since = kind.map((each, i) => {
+    if (each !== kinds.duplicate || judged) { // there, the time of a delivery may be unknown
+      return -Infinity;
+    }
+    const delivery = recording.deliveryOf(to[i], message[i], end[i]);
+    return end[i] <= lostAt[delivery] ? deliveries.at[delivery] : Infinity;
+  });
+  return { last, since };
 }
 
 /**
