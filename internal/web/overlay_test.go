@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func recordingOf(t *testing.T, query string) *Recording {
+func recordSeed1(t *testing.T, query string) *Recording {
 	t.Helper()
 	r, err := simulate(t.Context(), designOf(t, query+"&seed=1"))
 	require.NoError(t, err)
@@ -53,7 +53,7 @@ func assertSpanningTree(t *testing.T, r *Recording, at int64, crashed ...int) {
 
 // Nodes 2 and 3 get the message after 10 ms, and each other's duplicate after 20 ms.
 func TestADuplicateMakesALinkLazy(t *testing.T) {
-	r := recordingOf(t, "topology=full&num-nodes=3&protocol=plumtree&latency=10ms")
+	r := recordSeed1(t, "topology=full&num-nodes=3&protocol=plumtree&latency=10ms")
 	assert.Equal(t, "tree", r.Overlay.Name)
 	assert.Len(t, eagerAt(t, r, 19_999), 6)
 	assert.Equal(t, map[[2]int]bool{{0, 1}: true, {1, 0}: true, {0, 2}: true, {2, 0}: true}, eagerAt(t, r, 20_000))
@@ -70,7 +70,7 @@ func TestTheFirstMessageLeavesASpanningTree(t *testing.T) {
 		"file":      "topology=file " + file,
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := recordingOf(t, query+"&protocol=plumtree")
+			r := recordSeed1(t, query+"&protocol=plumtree")
 			assertSpanningTree(t, r, r.End)
 		})
 	}
@@ -78,7 +78,7 @@ func TestTheFirstMessageLeavesASpanningTree(t *testing.T) {
 
 // On a ring of 5, the link between 3 and 4 becomes lazy. After the crash of 2, node 3 grafts it.
 func TestAGraftRepairsTheTree(t *testing.T) {
-	r := recordingOf(t,
+	r := recordSeed1(t,
 		"topology=circular&num-nodes=5&protocol=plumtree&latency=10ms&messages=2&rate=5&fault=crash 2 at 100ms")
 	assert.False(t, eagerAt(t, r, 200_000)[[2]int{2, 3}])
 	assertSpanningTree(t, r, r.End, 1)
@@ -93,13 +93,13 @@ func TestAGraftRepairsTheTree(t *testing.T) {
 }
 
 func TestARestartedNodeHasOnlyEagerPeers(t *testing.T) {
-	r := recordingOf(t, "topology=full&num-nodes=3&protocol=plumtree&latency=10ms&fault=crash 3 at 100ms for 100ms")
+	r := recordSeed1(t, "topology=full&num-nodes=3&protocol=plumtree&latency=10ms&fault=crash 3 at 100ms for 100ms")
 	assert.False(t, eagerAt(t, r, 100_000)[[2]int{2, 0}])
 	assert.Len(t, eagerAt(t, r, 200_000), 6)
 }
 
 func TestMessagesFollowTheMeshAndAnnouncementsAvoidIt(t *testing.T) {
-	r := recordingOf(t, "topology=random 16&num-nodes=24&protocol=gossipsub&topic=news&until=1100ms")
+	r := recordSeed1(t, "topology=random 16&num-nodes=24&protocol=gossipsub&topic=news&until=1100ms")
 	assert.Equal(t, "mesh", r.Overlay.Name)
 	degrees := make([]int, len(r.IDs))
 	for link := range eagerAt(t, r, 0) {
@@ -116,7 +116,7 @@ func TestMessagesFollowTheMeshAndAnnouncementsAvoidIt(t *testing.T) {
 }
 
 func TestOnlyASimulationOfASplittingProtocolHasAnOverlay(t *testing.T) {
-	assert.Nil(t, recordingOf(t, "num-nodes=8&protocol=dedup").Overlay)
+	assert.Nil(t, recordSeed1(t, "num-nodes=8&protocol=dedup").Overlay)
 
 	const query = "num-nodes=8&protocol=plumtree&messages=2&rate=10"
 	write, err := designOf(t, query+"&seed=1").Trace()
@@ -126,5 +126,5 @@ func TestOnlyASimulationOfASplittingProtocolHasAnOverlay(t *testing.T) {
 	replayed, err := readTrace(&trace)
 	require.NoError(t, err)
 	assert.Nil(t, replayed.Overlay, "a trace does not have the state of the nodes")
-	assert.Equal(t, replayed.Packets, recordingOf(t, query).Packets, "reading the nodes changes no run")
+	assert.Equal(t, replayed.Packets, recordSeed1(t, query).Packets, "reading the nodes changes no run")
 }

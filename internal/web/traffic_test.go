@@ -18,7 +18,7 @@ func TestOnlyAHolderReceivesADuplicate(t *testing.T) {
 		"protocol=dedup&subscribers=0.7":          {},
 	} {
 		t.Run(query, func(t *testing.T) {
-			r := recordingOf(t, query+"&num-nodes=8&messages=2")
+			r := recordSeed1(t, query+"&num-nodes=8&messages=2")
 			if want.Verb != "" {
 				assert.Contains(t, r.Packets.Types, want)
 			}
@@ -51,15 +51,15 @@ func assertKindsMatchDeliveries(t *testing.T, r *Recording) {
 func TestRefusedCopiesAreNoDuplicates(t *testing.T) {
 	const line = "topology=line&num-nodes=3&protocol=dedup"
 	assert.Equal(t, []packetKind{firstCopy, rejected},
-		recordingOf(t, line+"&signed=true&fault=corrupt 2").Packets.Kind)
+		recordSeed1(t, line+"&signed=true&fault=corrupt 2").Packets.Kind)
 
-	r := recordingOf(t, "topology=full&num-nodes=2&protocol=dedup&subscribers=0.5")
+	r := recordSeed1(t, "topology=full&num-nodes=2&protocol=dedup&subscribers=0.5")
 	assert.Equal(t, []packetKind{ignored}, r.Packets.Kind)
 }
 
 // Each link has several announcements in flight, and loses some when they are sent.
 func TestALossHitsThePacketThatWasJustSent(t *testing.T) {
-	r := recordingOf(t,
+	r := recordSeed1(t,
 		"topology=full&num-nodes=4&protocol=plumtree&latency=50ms&loss=0.2&messages=20&rate=100&until=400ms")
 	p := r.Packets
 	require.Contains(t, p.Kind, lost)
@@ -71,6 +71,6 @@ func TestALossHitsThePacketThatWasJustSent(t *testing.T) {
 }
 
 func TestUrgentMessagesAreListed(t *testing.T) {
-	r := recordingOf(t, "topology=line&num-nodes=2&protocol=dedup&messages=2&urgent=1")
+	r := recordSeed1(t, "topology=line&num-nodes=2&protocol=dedup&messages=2&urgent=1")
 	assert.Equal(t, []int{0, 1}, r.Packets.UrgentMessages)
 }

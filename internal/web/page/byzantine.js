@@ -151,7 +151,7 @@ export function byzantineLegend(audiences, theme) {
     entries.push({ shape: 'small-dot', color: ink.corrupt, label: 'changed text' });
   }
   if (audiences.some(({ outsiders }) => outsiders.length > 0)) {
-    entries.push({ shape: 'dot', color: themes[theme].outsider, label: 'does not subscribe' });
+    entries.push({ shape: 'hollow-dot', color: themes[theme].outsider, label: 'does not subscribe' });
   }
   return entries;
 }
@@ -214,7 +214,7 @@ function paintByzantineNodes(c, view) {
   for (const [conduct, nodes] of groupByConduct(view)) {
     const names = conductNames.filter((name) => conduct.includes(name));
     if (radius < minShapeRadius && 'fillRect' in c) { // much faster than a path, for thousands of them
-      c.fillStyle = ink[names.at(-1)];
+      c.fillStyle = ink[names.includes('drop') ? 'dropLine' : names.at(-1)];
       const side = Math.ceil(2 * radius);
       nodes.forEach((i) => c.fillRect(Math.round(x[i] - side / 2), Math.round(y[i] - side / 2), side, side));
       continue;

@@ -80,8 +80,9 @@ export function paintLinks(c, view) {
     paintEagerAndLazy(c, view, workingLinks(view.recording, links, view.time));
     return;
   }
-  c.globalAlpha = Math.min(0.32, 4 / Math.sqrt(links.length)); // many links would hide the nodes
-  strokeLinks(c, view, amongLiving(view, links), link, Math.max(0.6, view.radius / 9));
+  // Up to 100 links have a contrast of 3:1. More would hide the nodes.
+  c.globalAlpha = Math.min(0.6, Math.max(60 / links.length, 4 / Math.sqrt(links.length)));
+  strokeLinks(c, view, amongLiving(view, links), link, Math.max(0.6, view.radius / (links.length < 200 ? 13 : 9)));
   c.globalAlpha = 1;
 }
 
@@ -115,7 +116,7 @@ function paintEagerAndLazy(c, view, links) {
   c.globalAlpha = Math.min(0.4, 0.05 + 50 / pushed.length);
   stroke(c, ink.eager, thin, () => trace(deadEnds.get(true) ?? []));
   c.globalAlpha = 1;
-  stroke(c, ink.eager, isSparse ? Math.max(1.2, radius / 6.5) : hairline, () => trace(deadEnds.get(false) ?? []));
+  stroke(c, ink.eager, isSparse ? Math.max(1.2, radius / 6.5) : 1, () => trace(deadEnds.get(false) ?? []));
 }
 
 // paintView shows the peers of the chosen node, also those that have crashed. With eager and lazy links, paintOverlay
