@@ -86,10 +86,10 @@ function linkEntries(recordings, theme) {
     const names = [...new Set(overlays.map(({ name }) => name))].join(', ');
     const isDrawn = overlays.some((overlay) => overlay.isDrawn);
     const scope = isDrawn ? '' : ' of the selected node';
-    const isFaint = isDrawn && !overlays.some((overlay) => overlay.isSparse);
+    const lazyShape = isDrawn && !overlays.some((overlay) => overlay.isSparse) ? 'thin-line' : 'dotted-line';
     entries.push(
       { shape: 'line', color: isDrawn ? ink.eager : ink.selected, label: `eager link${scope} (${names})` },
-      { shape: isFaint ? 'thin-line' : 'dotted-line', color: isDrawn ? ink.lazy : ink.selected, label: `lazy link${scope}` });
+      { shape: lazyShape, color: isDrawn ? ink.lazy : ink.selected, label: `lazy link${scope}` });
   }
   if (recordings.some(hasCutLinks)) {
     entries.push({ shape: 'dashed-line', color: themes[theme].fault, label: 'cut link' });

@@ -71,6 +71,12 @@ export function workingLinks(recording, links, t) {
  */
 export const dotted = (width) => [width, 2.5 * width];
 
+/**
+ * paintLinks paints the background and all links.
+ * @param {Context} c
+ * @param {View} view
+ * @returns {void}
+ */
 export function paintLinks(c, view) {
   const { edges, members } = view.recording;
   const { background, link } = themes[view.theme];
@@ -119,8 +125,13 @@ function paintEagerAndLazy(c, view, links) {
   stroke(c, ink.eager, isSparse ? Math.max(1.2, radius / 6.5) : 1, () => trace(deadEnds.get(false) ?? []));
 }
 
-// paintView shows the peers of the chosen node, also those that have crashed. With eager and lazy links, paintOverlay
-// shows the live ones.
+/**
+ * paintView shows the peers of the chosen node, also those that have crashed. With eager and lazy links,
+ * paintOverlay shows the live ones.
+ * @param {Context} c
+ * @param {View} view
+ * @returns {void}
+ */
 export function paintView(c, view) {
   const { recording, chosen, time } = view;
   const all = recording.members.linksOf(chosen);

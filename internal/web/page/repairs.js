@@ -49,8 +49,8 @@ function withCauses(copies, { from, to, end, kind, type, types, news = [] }) {
     return (reply) => (byWay.get(`${to[reply]} ${from[reply]}`) ?? [])
       .filter((i) => i < reply && end[i] <= end[reply]).slice(-1);
   };
-  const arrived = [...kind.keys()].filter((i) => kind[i] === kinds.control);
-  const requests = copies.flatMap(finder(arrived.filter((i) => types[type[i]].role === 'request')));
+  const controls = [...kind.keys()].filter((i) => kind[i] === kinds.control);
+  const requests = copies.flatMap(finder(controls.filter((i) => types[type[i]].role === 'request')));
   return [...new Set([...requests.flatMap(finder(news)), ...requests, ...copies])];
 }
 
