@@ -19,14 +19,20 @@ var commands = []string{"send-message", "fault", "heal", "restart-node", "add-no
 	"set", "set-input"}
 
 // do lets the gossip program carry out a command line, and returns what that says for people. So a click does
-// what the command does. A fault may go on for long: then the reply only says how it began.
+// what the command does.
 func (o Options) do(r *http.Request) (string, error) {
 	var words []string
 	if err := json.NewDecoder(r.Body).Decode(&words); err != nil || len(words) == 0 ||
 		!slices.Contains(commands, words[0]) {
 		return "", problem.Usagef("the web UI cannot run the command %q", words)
 	}
-	isFault, ctx := words[0] == "fault", r.Context()
+	return o.runCommand(r.Context(), words)
+}
+
+// runCommand runs the gossip program on the network of the page, and returns its output. A fault may go on for
+// long: then the output only says how it began.
+func (o Options) runCommand(ctx context.Context, words []string) (string, error) {
+	isFault := words[0] == "fault"
 	if isFault {
 		ctx = context.WithoutCancel(ctx) // the command has to end the fault
 	}

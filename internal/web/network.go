@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"slices"
 	"sync"
@@ -20,9 +21,25 @@ import (
 	"gossip/internal/wire"
 )
 
+// addNetworkRoutes adds the routes by which the page follows and controls the running network.
+func (o Options) addNetworkRoutes(mux *http.ServeMux) {
+	var commands atomic.Int64 // that have ended
+	counted := func(next http.Handler) http.HandlerFunc {
+		return func(w http.ResponseWriter, r *http.Request) {
+			defer commands.Add(1)
+			next.ServeHTTP(w, r)
+		}
+	}
+	mux.HandleFunc("POST /network", func(w http.ResponseWriter, r *http.Request) { o.follow(w, r, &commands) })
+	mux.Handle("POST /network/status", answer(o.status))
+	mux.Handle("POST /network/start", counted(answer(o.start)))
+	mux.Handle("POST /network/stop", counted(answer(o.stop)))
+	mux.Handle("POST /do", counted(answer(o.do)))
+}
+
 // follow tells the page about the network, in lines of JSON, as long as the page listens. When the network
-// has ended, it waits for the next one of that name.
-func (o Options) follow(w http.ResponseWriter, r *http.Request) {
+// has ended, it waits for the next one of that name. It reports at once when the count of commands grows.
+func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic.Int64) {
 	w.Header().Set("Content-Type", "application/x-ndjson")
 	last := make(map[string]string)
 	send := func(kind string, value any) {
@@ -34,16 +51,26 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request) {
 		_, _ = w.Write(append(line, '\n')) // if the page has gone, the context ends
 		_ = http.NewResponseController(w).Flush()
 	}
-	for wait := time.Duration(0); ctxtime.Sleep(r.Context(), wait); wait = time.Second {
+	var next time.Time
+	var seen int64
+	for wait := time.Duration(0); ctxtime.Sleep(r.Context(), wait); wait = pollInterval {
+		if time.Now().Before(next) && commands.Load() == seen {
+			continue
+		}
+		next, seen = time.Now().Add(time.Second), commands.Load()
 		network, err := o.StateDir.Open(o.Network)
 		if err != nil {
 			send("ended", map[string]string{"message": err.Error(), "hint": problem.HintOf(err)})
 			continue
 		}
 		clear(last)
-		(&follower{send: send, network: network, burst: newBurst(), values: newLiveValues()}).run(r.Context())
+		f := follower{send: send, network: network, commands: commands, burst: newBurst(), values: newLiveValues()}
+		f.run(r.Context())
 	}
 }
+
+// pollInterval is how often a follower checks whether it has something to report.
+const pollInterval = 50 * time.Millisecond
 
 // follower follows one running network.
 type follower struct {
@@ -56,7 +83,8 @@ type follower struct {
 	running int       // nodes
 	latency time.Duration
 
-	membersChanged atomic.Bool // since the last look began
+	commands *atomic.Int64 // how many the page has run
+	changed  atomic.Bool   // a member, a link or a process, since the last look began
 }
 
 // run returns when the network or ctx has ended.
@@ -70,30 +98,41 @@ func (f *follower) run(ctx context.Context) {
 	defer looking.Wait()
 	defer cancel()
 	_ = observe.Watch(ctx, watched, observe.WatchOptions{ // an error means that the network has ended
-		Query: wire.WatchRequest{Deliveries: true, Members: true, State: true, Estimates: true},
-		Begun: func(int, []int) { looking.Go(func() { f.lookAround(ctx) }) },
-		Tell:  f.note,
-		Over:  func() {},
+		Query: wire.WatchRequest{Deliveries: true, Links: true, Members: true, State: true, Estimates: true},
+		Begun: func(int, []int) {
+			looking.Go(func() {
+				defer cancel()
+				f.lookAround(ctx)
+			})
+		},
+		Tell: f.note,
+		Over: func() {},
 	})
 }
 
 func (f *follower) note(events []observe.Event) error {
-	if slices.ContainsFunc(events, func(e observe.Event) bool { return e.Event.Event == wire.MemberEvent }) {
-		f.membersChanged.Store(true)
+	if slices.ContainsFunc(events, func(e observe.Event) bool {
+		return e.Event.Event == wire.MemberEvent || e.Event.Event == wire.LinkEvent || e.State != ""
+	}) {
+		f.changed.Store(true)
 	}
 	f.values.add(events)
 	return f.burst.add(events)
 }
 
 // lookAround asks the nodes how they are, again and again, but rests for most of the time. When messages have
-// arrived, it asks how.
+// arrived, it asks how. It returns when the network or ctx has ended.
 func (f *follower) lookAround(ctx context.Context) {
-	for next := time.Now(); ctxtime.Sleep(ctx, 50*time.Millisecond); {
+	var seen int64 // commands
+	for next := time.Now(); ctxtime.Sleep(ctx, pollInterval); {
 		// A paused node makes the rest longer than a suspicion lasts.
-		isUrgent := f.membersChanged.Load() && time.Since(f.looked) > time.Second/2
+		isUrgent := f.changed.Load() && time.Since(f.looked) > time.Second/2 || f.commands.Load() != seen
 		if start := time.Now(); start.After(next) || isUrgent {
-			f.membersChanged.Store(false)
-			f.look(ctx)
+			f.changed.Store(false)
+			seen = f.commands.Load()
+			if errors.Is(f.look(ctx), problem.NotRunning) {
+				return
+			}
 			next = time.Now().Add(max(time.Second, 3*time.Since(start)))
 		}
 		f.trace(ctx)
@@ -144,12 +183,12 @@ func (l *load) add(node wire.Traffic) {
 }
 
 // look tells how the network is, and what it has done.
-func (f *follower) look(ctx context.Context) {
+func (f *follower) look(ctx context.Context) error {
 	asking, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
-	nodes, _ := f.network.Nodes(asking) // who has not answered by then is stalled
+	nodes, err := f.network.Nodes(asking) // who has not answered by then is stalled
 	if len(nodes) == 0 || ctx.Err() != nil {
-		return // the network has ended, and the watch will notice
+		return err
 	}
 	rec := f.network.Record()
 	f.resting, f.latency, f.running = restingNetwork(rec, nodes), rec.LongestLatency(), 0
@@ -170,6 +209,7 @@ func (f *follower) look(ctx context.Context) {
 	}
 	f.send("state", s)
 	f.send("load", done)
+	return nil
 }
 
 // restingNetwork is a recording of the network without messages. What is down is so from its start.

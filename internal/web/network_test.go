@@ -47,6 +47,15 @@ func gossipCommand(t testing.TB, o Options, args ...string) {
 	require.NoError(t, err, "%s", out)
 }
 
+// stopAtEnd stops the network when the test ends, if it runs then.
+func stopAtEnd(t testing.TB, o Options) {
+	t.Cleanup(func() {
+		out, err := exec.Command(o.StateDir.Executable, "stop-network", "--all", "--state-dir", o.StateDir.Path).
+			CombinedOutput()
+		assert.NoError(t, err, "%s", out)
+	})
+}
+
 // listen returns a function that waits for the next line of POST /network with a part that is as wanted.
 func listen(t *testing.T, o Options) (await func(part string, wanted func(networkState) bool) networkState) {
 	t.Helper()
@@ -141,7 +150,7 @@ func TestAMessageNewerThanThePageWaitsForItsBurst(t *testing.T) {
 	var sent []string
 	f := follower{network: network, burst: newBurst()}
 	f.send = func(kind string, _ any) { sent = append(sent, kind) }
-	f.look(t.Context())
+	require.NoError(t, f.look(t.Context()))
 	gossipCommand(t, o, "send-message", "1", "new")
 	f.trace(t.Context())
 	assert.Equal(t, []string{"state", "load"}, sent)

@@ -41,8 +41,7 @@ func NewHandler(o Options) http.Handler {
 	mux.Handle("POST /form", answer(o.describeSettings))
 	mux.Handle("POST /change", answer(o.changeSettings))
 	mux.Handle("POST /graph", answer(o.storeGraph))
-	mux.HandleFunc("POST /network", o.follow)
-	mux.Handle("POST /do", answer(o.do))
+	o.addNetworkRoutes(mux)
 	mux.Handle("POST /lessons", answer(listLessons))
 	return guard(o.Token, mux)
 }
