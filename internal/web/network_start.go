@@ -15,7 +15,8 @@ import (
 	"gossip/internal/problem"
 )
 
-// The sizes of a network that the page starts. Each node is a process.
+// The sizes of a network that the page starts. Each node is a process. The default topology has three links at
+// each node, and so needs an even number of nodes.
 const (
 	minStartNodes     = 4
 	defaultStartNodes = 16
@@ -61,8 +62,8 @@ type startChoices struct {
 // request.
 func (c startChoices) words(open bool) ([]string, error) {
 	nodes := *cmp.Or(c.Nodes, new(defaultStartNodes))
-	if nodes < minStartNodes || nodes > maxStartNodes {
-		return nil, problem.Usagef("the web UI starts networks of %d to %d nodes, not %d",
+	if nodes < minStartNodes || nodes > maxStartNodes || nodes%2 == 1 {
+		return nil, problem.Usagef("the web UI starts an even number of nodes from %d to %d, not %d",
 			minStartNodes, maxStartNodes, nodes).WithHint("use gossip start-network -n N for other sizes")
 	}
 	protocol, err := catalog.NewProtocolOver(cmp.Or(c.Membership, catalog.Static), c.Protocol, nil)

@@ -51,9 +51,10 @@ func TestChoicesBecomeACommandLine(t *testing.T) {
 
 func TestBadChoicesStartNothing(t *testing.T) {
 	for body, want := range map[string]string{
-		`{"nodes": 3}`:               "4 to 64 nodes, not 3",
-		`{"nodes": 65}`:              "4 to 64 nodes, not 65",
-		`{"nodes": 0}`:               "4 to 64 nodes, not 0",
+		`{"nodes": 2}`:               "from 4 to 64, not 2",
+		`{"nodes": 66}`:              "from 4 to 64, not 66",
+		`{"nodes": 0}`:               "from 4 to 64, not 0",
+		`{"nodes": 5}`:               "an even number of nodes",
 		`{"nodes": "8 --durable"}`:   "cannot read the choices",
 		`{"program": "sh"}`:          `unknown field \"program\"`,
 		`["--durable"]`:              "cannot read the choices",
