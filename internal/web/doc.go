@@ -14,7 +14,8 @@
 // # The running network
 //
 // Real waves last milliseconds, so messages are shown when they have arrived: POST /network sends a recording
-// of them, and how the network is. POST /do runs commands of the gossip program.
+// of them, how the network is, and which values its nodes hold. POST /do runs commands of the gossip program.
+// POST /network/start takes named choices instead of a command line, and POST /network/stop ends the network.
 //
 // # Who may use it
 //

@@ -17,7 +17,6 @@ import (
 	"gossip/internal/gossip"
 	"gossip/internal/observe"
 	"gossip/internal/problem"
-	"gossip/internal/text"
 	"gossip/internal/wire"
 )
 
@@ -64,7 +63,7 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic
 			continue
 		}
 		clear(last)
-		f := follower{send: send, network: network, commands: commands, burst: newBurst(), values: newLiveValues()}
+		f := follower{send: send, network: network, commands: commands, burst: newBurst()}
 		f.run(r.Context())
 	}
 }
@@ -74,14 +73,15 @@ const pollInterval = 50 * time.Millisecond
 
 // follower follows one running network.
 type follower struct {
-	send    func(kind string, value any)
-	network *cluster.Network
-	burst   burst
-	values  *liveValues
-	looked  time.Time // when the last look was over
-	resting Recording // the network at the last look, without messages
-	running int       // nodes
-	latency time.Duration
+	send      func(kind string, value any)
+	network   *cluster.Network
+	burst     burst
+	keys      liveKeys
+	estimates liveEstimates
+	looked    time.Time // when the last look was over
+	resting   Recording // the network at the last look, without messages
+	running   int       // nodes
+	latency   time.Duration
 
 	commands *atomic.Int64 // how many the page has run
 	changed  atomic.Bool   // a member, a link or a process, since the last look began
@@ -116,7 +116,8 @@ func (f *follower) note(events []observe.Event) error {
 	}) {
 		f.changed.Store(true)
 	}
-	f.values.add(events)
+	f.keys.add(events)
+	f.estimates.add(events)
 	return f.burst.add(events)
 }
 
@@ -136,80 +137,16 @@ func (f *follower) lookAround(ctx context.Context) {
 			next = time.Now().Add(max(time.Second, 3*time.Since(start)))
 		}
 		f.trace(ctx)
-		if recording := f.resting; f.values.record(&recording, f.latency) {
+		if recording := f.resting; f.keys.record(&recording, f.latency) {
 			f.send("recording", recording)
 		}
-		if span := f.values.span(f.resting); span != nil {
+		if keys, ok := f.keys.current(); ok {
+			f.send("keys", keys)
+		}
+		if span := f.estimates.span(f.resting); span != nil {
 			f.send("estimates", span)
 		}
 	}
-}
-
-// networkState is a running network at rest, and how its nodes are.
-type networkState struct {
-	Recording
-	States []cluster.NodeStatus `json:"states"` // by index
-	Faults []record.Fault       `json:"faults"`
-
-	Computes string `json:"computes"` // mean, median or model; "" if the protocol spreads messages
-}
-
-func computedBy(info gossip.ProtocolInfo) string {
-	switch {
-	case info.Learns():
-		return "model"
-	case info.Aggregates():
-		return info.Statistic.String()
-	}
-	return ""
-}
-
-// load is what all nodes have counted until a moment. What a node has counted is lost when it ends.
-type load struct {
-	At         int64 `json:"at"` // Unix ms
-	Deliveries int64 `json:"deliveries"`
-	Duplicates int64 `json:"duplicates"`
-	Bytes      int64 `json:"bytes"`
-	SlowestMS  int64 `json:"slowest_ms"` // the latest delivery of a message since the last look; 0: there was none
-}
-
-func (l *load) add(node wire.Traffic) {
-	l.Duplicates += node.RelaysReceived - node.OtherTopics
-	for _, messages := range node.Delays {
-		l.Deliveries += messages
-		l.Duplicates -= messages
-	}
-	l.Bytes += node.BytesSent
-}
-
-// look tells how the network is, and what it has done.
-func (f *follower) look(ctx context.Context) error {
-	asking, cancel := context.WithTimeout(ctx, 5*time.Second)
-	defer cancel()
-	nodes, err := f.network.Nodes(asking) // who has not answered by then is stalled
-	if len(nodes) == 0 || ctx.Err() != nil {
-		return err
-	}
-	rec := f.network.Record()
-	f.resting, f.latency, f.running = restingNetwork(rec, nodes), rec.LongestLatency(), 0
-	f.looked = time.Now()
-	f.burst.setSubscribers(rec.Subscribers())
-	done := load{At: f.looked.UnixMilli(), SlowestMS: f.burst.takeSlowest()}
-	s := networkState{Recording: f.resting, Faults: text.OrEmpty(rec.Faults),
-		Computes: computedBy(rec.ProtocolInfo())}
-	for i, active := range s.Faults {
-		s.Faults[i].Text = active.TextWithNames(rec.Names())
-	}
-	for _, node := range nodes {
-		s.States = append(s.States, node.State)
-		done.add(node.Traffic)
-		if node.State == cluster.NodeRunning {
-			f.running++
-		}
-	}
-	f.send("state", s)
-	f.send("load", done)
-	return nil
 }
 
 // restingNetwork is a recording of the network without messages. What is down is so from its start.
