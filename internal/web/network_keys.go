@@ -100,7 +100,9 @@ func (l *liveKeys) moveToEnd(name string) *liveKey {
 		return nil
 	default:
 		l.keys = slices.Delete(l.keys, 0, 1)
-		clear(l.known) // the nodes may hold an earlier value of the new key
+	}
+	if len(k.now) == 0 {
+		clear(l.known) // other nodes may hold an earlier value that was not read
 	}
 	l.keys = append(l.keys, k)
 	return k

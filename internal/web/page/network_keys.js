@@ -20,6 +20,8 @@ export class SharedState {
   #colors = new Map();
   /** @type {number[]} */
   #live = [];
+  /** @type {number[]} the live nodes that answer; only of those it is known that they have no value */
+  #running = [];
 
   /** @param {() => void} onchoose is called when the user chooses the key for the picture */
   constructor(onchoose) {
@@ -45,6 +47,7 @@ export class SharedState {
    */
   update({ ids, states }) {
     this.#live = ids.filter((_, i) => states[i] !== 'dead');
+    this.#running = ids.filter((_, i) => states[i] === 'running');
     this.#listHolders();
   }
 
@@ -123,7 +126,7 @@ export class SharedState {
       items.splice(maxHues, Infinity, element('li', {}, `and ${amount(items.length - maxHues, 'more value')}`));
     }
     const holders = new Set(values.flatMap(({ ids }) => ids));
-    const others = this.#live.filter((id) => !holders.has(id));
+    const others = this.#running.filter((id) => !holders.has(id));
     if (others.length > 0) {
       items.push(Object.assign(this.#item('No value', others), { className: 'none' }));
     }
