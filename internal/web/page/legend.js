@@ -1,72 +1,188 @@
 // @ts-check
-// The legend below the picture: the color scale, and the marks that the runs have.
-import { maxHues, messageColor, themes } from './colors.js';
-import { find, fromHTML } from './dom.js';
-import { kinds } from './recording.js';
+// The legend below the picture: what the colors of nodes mean, and the marks that the runs have.
+import { maxHues, messageColor, outlineOf, themes } from './colors.js';
+import { element, find } from './dom.js';
+import { packetLegend } from './overlay.js';
+import { memberLegend } from './probes.js';
+
+/** @typedef {import('./side.js').Side} Side */
 
 /**
  * Entry is one item of the legend.
  * @typedef {object} Entry
- * @property {'dot' | 'small-dot' | 'hollow-dot' | 'small-square' | 'ring' | 'dashed-ring' | 'arc' | 'line' |
- *   'thin-line' | 'dashed-line' | 'dotted-line' | 'arrow' | 'cross' | 'square' | 'diamond' | 'triangle'} shape
+ * @property {keyof typeof shapes} shape
  * @property {string} color
  * @property {string} label
  */
 
-const markup = `
-    <h2></h2>
-    <div class="ramp"></div>
-    <ul>
-      <li><i class="first">●</i> first copy <li><i class="duplicate">●</i> duplicate
-      <li><i class="waiting">●</i> not reached <li><i class="fault">×</i> crashed
-      <li hidden><i class="lost">●</i><i class="lost judged">×</i> lost packet
-      <li hidden><i class="control">●</i> <span>control packet</span>
-      <li hidden><i class="missing">○</i> lacks the value <li hidden><i class="unknown">◌</i> sender unknown
-      <li hidden><i class="paused">‖</i> paused <li hidden><i class="broken">╌</i> cut link
-      <li hidden><i class="drop">□</i> drops <li hidden><i class="corrupt">◇</i> corrupts
-      <li hidden><i class="lie">△</i> lies
-      <li hidden><i class="changed">•</i> changed text <li hidden><i class="outsider">○</i> does not subscribe
-    </ul>
-    <ul class="members">
-      <li><i class="suspect">◌</i> suspected <li><i class="dead">○</i> declared dead
-    </ul>`;
+const maxLabel = 32; // characters of a message
+
+// The SVG of each shape, from -8 to 8 in both directions. By default it is an outline.
+const shapes = {
+  dot: '<circle r="4" fill="currentColor"/>',
+  'small-dot': '<circle r="2" fill="currentColor"/>',
+  'hollow-dot': '<circle r="4"/>',
+  'small-square': '<path d="M-2 -2h4v4h-4z" fill="currentColor"/>',
+  ring: '<circle r="6.5"/>',
+  'dashed-ring': '<circle r="6.5" stroke-dasharray="2.8 2.3"/>',
+  arc: '<path d="M0 -6.5A6.5 6.5 0 1 1 -6.5 0" stroke-width="2"/>',
+  line: '<path d="M-8 0H8" stroke-width="3"/>',
+  'thin-line': '<path d="M-8 0H8" stroke-width="1"/>',
+  'dashed-line': '<path d="M-8 0H8" stroke-dasharray="4 2"/>',
+  'dotted-line': '<path d="M-8 0H8" stroke-dasharray="1.5 2"/>',
+  arrow: '<path d="M-7 0H6M2 -4L6 0L2 4"/>',
+  cross: '<path d="M-4 -4L4 4M4 -4L-4 4" stroke-width="2"/>',
+  square: '<path d="M-5.5 -5.5h11v11h-11z"/>',
+  diamond: '<path d="M0 -6.5L6.5 0L0 6.5L-6.5 0z"/>',
+  triangle: '<path d="M0 -6L6.5 5.5H-6.5z"/>',
+  bars: '<path d="M-2.5 -5V5M2.5 -5V5" stroke-width="2.5"/>',
+};
 
 /**
  * @param {import('./app.js').Page} page
  * @returns {void}
  */
-export function showLegend(page) {
-  const theme = themes[page.theme];
-  const recordings = page.sides.map((side) => side.recording);
-  find('legend').replaceChildren(fromHTML(markup));
-  const [{ messages: all, hasKeys, outages, judged }] = recordings;
-  const audiences = recordings.map(({ audience }) => audience);
-  const hasPackets = (kind) => recordings.some(({ packets }) => packets.kind.includes(kind));
-  const messages = all.length;
-  const legend = find('legend');
-  const hues = Array.from({ length: Math.min(messages, maxHues) }, (_, i) => messageColor(i));
-  const colors = messages > 1 ? hues : theme.ramp;
-  const bands = colors.map((color, i) => `${color} 0 ${100 * (i + 1) / colors.length}%`);
-  legend.querySelector('h2').textContent = messages > 1 ? `${hasKeys ? 'Values' : 'Messages'} held by each node`
-    : 'Delivery time, early to late';
-  legend.querySelector('.ramp').style.background = `linear-gradient(90deg, ${bands})`;
-  legend.querySelectorAll('.first, .duplicate').forEach((sign) => sign.parentElement.hidden = messages > 1);
-  legend.querySelector('.control + span').textContent = judged ? 'no delivery' : 'control packet';
-  const optional = {
-    lost: hasPackets(kinds.lost),
-    control: hasPackets(kinds.control),
-    unknown: judged?.sources.some((source) => source.unknown),
-    paused: judged?.faults.some((fault) => fault.paused.length > 0),
-    broken: judged && outages.some((outage) => outage.peer >= 0),
-    missing: judged?.missing.length > 0,
-    drop: audiences.some((audience) => audience.has('drop')),
-    corrupt: audiences.some((audience) => audience.has('corrupt')),
-    lie: audiences.some((audience) => audience.has('lie')),
-    changed: audiences.some((audience) => audience.texts.length > 0),
-    outsider: audiences.some((audience) => audience.outsiders.length > 0),
-  };
-  for (const [name, isUsed] of Object.entries(optional)) {
-    legend.querySelector(`.${name}`).parentElement.hidden = !isUsed;
+export function showLegend({ sides, theme }) {
+  const recordings = sides.map((side) => side.recording);
+  const entries = [...nodeEntries(sides, theme), ...packetLegend(recordings, theme),
+    ...memberLegend(recordings, theme), ...sides.flatMap((side) => judgedEntries(side, theme))];
+  const distinct = [...new Map(entries.map((entry) => [entry.label, entry])).values()];
+  const keys = [timeScale(sides, theme), messageList(sides, theme), distinct.length > 0 && list(distinct)];
+  find('legend').replaceChildren(...keys.filter(Boolean));
+}
+
+/**
+ * @param {Side[]} sides
+ * @param {string} theme
+ * @returns {HTMLElement | undefined} the color scale, if a side colors its nodes by time
+ */
+function timeScale(sides, theme) {
+  const timed = sides.filter(({ data }) => data.messages?.length === 1);
+  if (timed.length === 0) {
+    return undefined;
   }
-  legend.querySelectorAll('i').forEach((sign) => sign.style.color = theme[sign.classList[0]]);
+  const [{ view: { late }, data: { round } }] = timed;
+  const { ramp } = themes[theme];
+  const bands = ramp.map((color, i) => `<path d="M${16 * i} 1h16v10h-16z" fill="${color}"
+    stroke="${outlineOf(color, theme)}"/>`);
+  const isExceeded = timed.some(({ recording: { deliveries, messages } }) =>
+    deliveries.at.at(-1) - messages[0].at > late);
+  const [unit, length] = unitFor(late, round);
+  const end = Number((late / length).toPrecision(late < 10 * length ? 2 : 3));
+  const last = `${isExceeded ? '≥ ' : ''}${end} ${unit === 'rounds' && end === 1 ? 'round' : unit}`;
+  const scale = svg(`-1 0 ${16 * ramp.length + 2} 12`, bands.join(''));
+  // late is 1 µs if only the origin gets the message, and then no time has a color of its own.
+  const parts = late > 1 ? [element('span', {}, `0 ${unit}`), scale, element('span', {}, last)]
+    : [icon({ shape: 'dot', color: ramp[0], label: '' }), element('span', {}, `0 ${unit}`)];
+  return element('p', { className: 'scale' }, element('b', {}, 'Delivery time'), ...parts);
+}
+
+/**
+ * @param {number} duration in µs
+ * @param {number} round the length of a round in µs, or 0
+ * @returns {[string, number]} the unit that suits the duration, and its length in µs
+ */
+function unitFor(duration, round) {
+  if (round) {
+    return ['rounds', round];
+  }
+  return duration < 1e6 ? ['ms', 1e3] : ['s', 1e6];
+}
+
+/**
+ * @param {Side[]} sides
+ * @param {string} theme
+ * @returns {HTMLElement | undefined} the color of each message, if a side has several
+ */
+function messageList(sides, theme) {
+  const several = sides.map((side) => side.recording).filter(({ messages }) => messages.length > 1);
+  if (several.length === 0) {
+    return undefined;
+  }
+  const count = Math.max(...several.map(({ messages }) => messages.length));
+  const entries = Array.from({ length: Math.min(count, maxHues) }, (_, i) => {
+    const texts = new Set(several.flatMap(({ messages }) => messages[i] ? [shorten(messages[i].text)] : []));
+    const label = [...texts].join(' / ') + (i + maxHues < count ? ', …' : '');
+    return /** @type {Entry} */ ({ shape: 'dot', color: messageColor(i, theme), label });
+  });
+  const title = several[0].hasKeys ? 'Values' : 'Messages';
+  const heading = count > maxHues ? `${title} (the colors repeat)` : title;
+  return element('div', {}, element('b', {}, heading), list(entries, 'values'));
+}
+
+/**
+ * @param {string} text
+ * @returns {string}
+ */
+function shorten(text) {
+  const characters = [...text];
+  return characters.length > maxLabel ? `${characters.slice(0, maxLabel - 1).join('')}…` : text;
+}
+
+/**
+ * @param {Side[]} sides
+ * @param {string} theme
+ * @returns {Entry[]}
+ */
+function nodeEntries(sides, theme) {
+  const { waitingOutline, fault } = themes[theme];
+  /** @type {Entry[]} */
+  const entries = [];
+  if (sides.some(({ recording }) => recording.messages.length > 0)) {
+    entries.push({ shape: 'hollow-dot', color: waitingOutline, label: 'not reached' });
+  }
+  if (sides.some(({ recording }) => recording.crashes.size > 0)) {
+    entries.push({ shape: 'cross', color: fault, label: 'crashed' });
+  }
+  return entries;
+}
+
+/**
+ * @param {Side} side
+ * @param {string} theme
+ * @returns {Entry[]} the marks of marks.js that the run has
+ */
+function judgedEntries({ data: { judged } }, theme) {
+  const { lost, missing, unknown, paused } = themes[theme];
+  /** @type {[boolean, Entry][]} */
+  const marks = !judged ? [] : [
+    [judged.drops.length > 0, { shape: 'cross', color: lost, label: 'lost packet' }],
+    [judged.missing.length > 0, { shape: 'ring', color: missing, label: 'lacks the value at the end' }],
+    [judged.sources.some((source) => source.unknown),
+      { shape: 'dashed-ring', color: unknown, label: 'sender unknown' }],
+    [judged.faults.some((fault) => fault.paused.length > 0), { shape: 'bars', color: paused, label: 'paused' }],
+  ];
+  return marks.filter(([isUsed]) => isUsed).map(([, entry]) => entry);
+}
+
+/**
+ * @param {Entry[]} entries
+ * @param {string} [className]
+ * @returns {HTMLElement}
+ */
+function list(entries, className = 'marks') {
+  return element('ul', { className }, ...entries.map((entry) => element('li', {}, icon(entry), entry.label)));
+}
+
+/**
+ * @param {Entry} entry
+ * @returns {SVGSVGElement}
+ */
+function icon({ shape, color }) {
+  const made = svg('-8 -8 16 16', `<g fill="none" stroke="currentColor" stroke-width="1.5">${shapes[shape]}</g>`);
+  made.setAttribute('color', color);
+  return made;
+}
+
+/**
+ * @param {string} viewBox
+ * @param {string} markup without any text from users or from the server
+ * @returns {SVGSVGElement} a decorative image
+ */
+function svg(viewBox, markup) {
+  const made = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  made.setAttribute('viewBox', viewBox);
+  made.ariaHidden = 'true';
+  made.innerHTML = markup;
+  return made;
 }

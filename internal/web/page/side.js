@@ -1,5 +1,4 @@
 // One side of the picture: a network, and in large figures how many of its nodes have the message.
-import { maxHues, messageColor } from './colors.js';
 import { fromHTML } from './dom.js';
 import { JudgedRecording } from './judged.js';
 import { Recording } from './recording.js';
@@ -15,7 +14,7 @@ const markup = `
     <canvas role="img"></canvas>
     <figcaption>
       <span class="title"></span><strong class="coverage"></strong><small class="count"></small>
-      <small class="about"></small><small class="values"></small><small class="outcome"></small>
+      <small class="about"></small><small class="outcome"></small>
       <small class="note"></small>
     </figcaption>
   </figure>`;
@@ -30,10 +29,6 @@ export class Side {
     this.about = `${data.topology ?? data.kind}, ${amount(data.ids.length, 'node')}, seed ${data.seed}`;
     this.caption.children[3].textContent = this.about;
     this.view = new View(this.box.querySelector('canvas'), this.recording);
-    const { messages, hasKeys } = this.recording;
-    this.values = messages.slice(0, hasKeys && messages.length > 1 ? maxHues : 0).map(({ text }, i) =>
-      Object.assign(document.createElement('div'), { textContent: text, style: `--hue:${messageColor(i)}` }));
-    this.caption.children[4].append(...this.values);
     this.caption.querySelector('.note').textContent = data.note ? `Note: ${data.note}` : '';
     if (data.judged) {
       this.caption.querySelector('.outcome').textContent = outcome(this.recording);
@@ -117,7 +112,6 @@ export class Side {
     this.t = t;
     this.now = this.spread.at(t);
     this.view.draw(t);
-    this.values.forEach((value, i) => value.classList.toggle('later', this.recording.messages[i].at > t));
     const { has, wanted, coverage } = this.now;
     const { finals, audience, topic } = this.recording;
     const counted = finals.length > 1 ? `${number(wanted)} deliveries` : amount(wanted, audience.noun);

@@ -99,7 +99,7 @@ export class View {
 
   // signalColor is the message's color if there are several, else the other one.
   signalColor(message, color) {
-    return this.recording.messages.length > 1 ? messageColor(message) : color;
+    return this.recording.messages.length > 1 ? messageColor(message, this.theme) : color;
   }
 
   // colorOf says when a node got the message, or which one.
