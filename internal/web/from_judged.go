@@ -103,6 +103,7 @@ func newJudgedRecorder(r *Recording, h sim.TraceHeader) *judgedRecorder {
 		}
 		r.Judged.Faults = append(r.Judged.Faults, span)
 	}
+	r.addJudgedPartitions(j.Faults)
 	r.Names = make([]string, len(r.IDs))
 	for i, id := range r.IDs {
 		r.Names[i] = h.Label(id)

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"math"
+
 	"gossip/internal/nodename"
 	"gossip/topology"
 )
@@ -20,6 +22,11 @@ type Recording struct {
 
 	Names []string `json:"names,omitempty"` // by index, see nodename.Table.Labels
 	Note  string   `json:"note,omitempty"`  // how the files of the topology and of the latencies were read
+
+	// Coordinates has the latitude and the longitude of each node in degrees, or nil for a node without them. It is
+	// empty if no node has any.
+	Coordinates []*[2]float64 `json:"coordinates,omitempty"`
+	Partitions  []partition   `json:"partitions,omitempty"` // they do not overlap
 
 	Packets    packets    `json:"packets"`
 	Deliveries deliveries `json:"deliveries"`
@@ -79,6 +86,13 @@ func (r *Recording) setGraph(g *topology.Graph, spec topology.Spec) {
 		r.IDs = append(r.IDs, id)
 	}
 	r.Names, r.Note = nodename.FromFile(g.FileInfo()).Labels(r.IDs), g.FileInfo().Note()
+	coordinates := make(map[int][2]float64)
+	for i, id := range r.IDs {
+		if at, ok := g.Position(i); ok {
+			coordinates[id] = [2]float64{at.Latitude, at.Longitude}
+		}
+	}
+	r.setCoordinates(coordinates)
 	if g.EdgeCount() > maxEdges {
 		return
 	}
@@ -86,5 +100,23 @@ func (r *Recording) setGraph(g *topology.Graph, spec topology.Spec) {
 		from, _ := g.Index(a)
 		to, _ := g.Index(b)
 		r.Edges = append(r.Edges, from, to)
+	}
+}
+
+// setCoordinates takes latitudes and longitudes by node ID. If one is no place on the Earth, the file means
+// something else by them, and none is used.
+func (r *Recording) setCoordinates(byID map[int][2]float64) {
+	coordinates, count := make([]*[2]float64, len(r.IDs)), 0
+	for i, id := range r.IDs {
+		if at, ok := byID[id]; ok {
+			if !(math.Abs(at[0]) <= 90 && math.Abs(at[1]) <= 360) {
+				return
+			}
+			coordinates[i] = &at
+			count++
+		}
+	}
+	if count > 0 {
+		r.Coordinates = coordinates
 	}
 }
