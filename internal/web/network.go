@@ -160,6 +160,8 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) Recording {
 		}
 	}
 	r.Names, r.Note = rec.File.Labels(r.IDs), rec.File.Note
+	r.setCoordinates(rec.File.Positions)
+	r.addActivePartitions(rec.Faults)
 	for i, node := range nodes {
 		if node.State == cluster.NodeDead {
 			r.Changes.add(i, -1, 0, false)

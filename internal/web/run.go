@@ -92,6 +92,7 @@ func runProcesses(ctx context.Context, design *experiment.Design, o realrun.Node
 	r.setMembership(cfg.Protocol)
 	r.setAudience(cfg.Byzantine(), cfg.Subscribers)
 	r.addConducts(cfg.Faults, cfg.Graph.Len(), cfg.Messages[0].At)
+	r.addRealPartitions(cfg.Faults, cfg.Messages[0].At)
 	r.addTraced(messages, 0, cfg.Network.LongestLatency())
 	for _, c := range cfg.Faults {
 		if c.Kind == fault.Down || c.Kind == fault.Up {

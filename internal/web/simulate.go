@@ -55,5 +55,5 @@ func simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	if setup.Load.Count > 0 {
 		recording.addNotes(setup.Protocol.SizeNote(setup.Load.Size))
 	}
-	return recording, nil
+	return recording, recording.addSimulatedPartitions(setup)
 }
