@@ -84,7 +84,10 @@ func listComponents(ctx context.Context, p platform) (map[string]component, erro
 	if err != nil {
 		return nil, err
 	}
-	components := map[string]component{"uPlot": {"internal/web/page/vendor", map[string]bool{".": true}}}
+	components := map[string]component{
+		"uPlot":       {"internal/web/page/vendor", map[string]bool{".": true}},
+		"world-atlas": {"internal/web/page/land", map[string]bool{".": true}},
+	}
 	for packages := json.NewDecoder(bytes.NewReader(out)); packages.More(); {
 		var listed struct {
 			Dir    string
