@@ -96,6 +96,7 @@ func replayAnUnkeptValue(p tab) {
 	assert.Equal(p, 1, value[int](p, "gossip.sides[0].recording.holders(29_900_000, 0)"), "before the final read")
 	p.press(kb.End + "nn")
 	assert.Equal(p, "0 of 6 nodes", p.text(".count"))
+	assert.Contains(p, networkSVG(p), ">lost: random loss<")
 	assert.Equal(p, "• not reached\n• its final read lacks the value: dropped", p.text("#node p"))
 }
 
@@ -138,6 +139,8 @@ func replayAJudgedRun(p tab) {
 	p.press(" " + kb.End)
 	assert.Equal(p, "4 of 6 nodes", p.text(".count"))
 	assert.Equal(p, "1 packet lost: loss 2%", p.text("#drops"))
+	assert.NotContains(p, networkSVG(p), ">lost: ", "its receiver got another copy")
+	p.checkAccessibility()
 	assert.Contains(p, p.text("#numbers"), "longest pathat least 1 hop")
 	assert.Contains(p, p.text("#numbers"), "time to 50%at most 8.00 s")
 	assert.Contains(p, value[string](p, "legend.innerText"), "lost packet")

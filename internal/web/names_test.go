@@ -34,7 +34,7 @@ func TestARecordingHasTheNamesOfItsFile(t *testing.T) {
 }
 
 func showNames(p tab) {
-	p.open("topology=file " + url.QueryEscape(citiesFile(p)))
+	showRun(p, "topology=file "+url.QueryEscape(citiesFile(p)))
 	p.wait("gossip.sides[0].view.names.length === 3")
 	assert.Contains(p, p.text(".note"), "header")
 	assert.Contains(p, value[string](p, "gossip.sides[0].view.toSVG(0)"), ">&lt;b&gt;Bonn&lt;/b&gt;</text>")

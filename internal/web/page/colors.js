@@ -4,8 +4,8 @@
 const colors = { // dark and light
   background: ['#0a0e14', '#ffffff'],
   link: ['#8fb0d8', '#3b4a60'],
-  area: ['#141b26', '#f2f5f9'], // the land on a map, and a side of a partition
-  areaOutline: ['#2b384b', '#d3dae4'],
+  tint: ['#87b0f5', '#5c82b4'], // of the land on a map, and of a side of a partition; see tintOpacity
+  area: ['#141b26', '#f2f5f9'], // the background with that tint
   waiting: ['#151d29', '#f6f8fb'],
   waitingOutline: ['#5f6e85', '#7f8c9e'],
   waitingText: ['#97a6ba', '#566274'],
@@ -42,6 +42,8 @@ const pick = (i) => Object.fromEntries(Object.entries(colors).map(([name, both])
 export const themes = { dark: pick(0), light: pick(1) };
 
 export const maxHues = colors.hues[0].length;
+
+export const tintOpacity = { fill: 0.08, outline: 0.3 };
 
 const minContrast = 3; // of graphics, by WCAG 2.2, 1.4.11
 

@@ -16,6 +16,7 @@ import { memberLegend } from './probes.js';
  */
 
 const maxLabel = 32; // characters of a message
+const maxNamed = 5; // nodes in a note
 
 // The SVG of each shape, from -8 to 8 in both directions. By default it is an outline.
 const shapes = {
@@ -47,7 +48,8 @@ export function showLegend({ sides, theme }) {
   const entries = [...nodeEntries(sides, theme), ...packetLegend(recordings, theme),
     ...memberLegend(recordings, theme), ...sides.flatMap((side) => judgedEntries(side, theme))];
   const distinct = [...new Map(entries.map((entry) => [entry.label, entry])).values()];
-  const keys = [timeScale(sides, theme), messageList(sides, theme), distinct.length > 0 && list(distinct)];
+  const keys = [timeScale(sides, theme), messageList(sides, theme), distinct.length > 0 && list(distinct),
+    ...notes(sides).map((text) => element('p', { className: 'note' }, text))];
   find('legend').replaceChildren(...keys.filter(Boolean));
 }
 
@@ -68,7 +70,7 @@ function timeScale(sides, theme) {
   const isExceeded = timed.some(({ recording: { deliveries, messages } }) =>
     deliveries.at.at(-1) - messages[0].at > late);
   const [unit, length] = unitFor(late, round);
-  const end = Number((late / length).toPrecision(late < 10 * length ? 2 : 3));
+  const end = Number((late / length).toPrecision(3));
   const last = `${isExceeded ? '≥ ' : ''}${end} ${unit === 'rounds' && end === 1 ? 'round' : unit}`;
   const scale = svg(`-1 0 ${16 * ramp.length + 2} 12`, bands.join(''));
   // late is 1 µs if only the origin gets the message, and then no time has a color of its own.
@@ -153,6 +155,32 @@ function judgedEntries({ data: { judged } }, theme) {
     [judged.faults.some((fault) => fault.paused.length > 0), { shape: 'bars', color: paused, label: 'paused' }],
   ];
   return marks.filter(([isUsed]) => isUsed).map(([, entry]) => entry);
+}
+
+/**
+ * @param {Side[]} sides
+ * @returns {string[]} what to know about the runs; a note on only one of two sides begins with its title
+ */
+function notes(sides) {
+  const texts = sides.map(({ data }) => data.note ?? '');
+  const ofRuns = new Set(texts).size === 1 ? texts.slice(0, 1).map((text) => text && `Note: ${text}`)
+    : texts.map((text, i) => text && `Note on ${sides[i].data.title}: ${text}`);
+  return [...ofRuns, ...new Set(sides.map(mapNote))].filter(Boolean);
+}
+
+/**
+ * @param {Side} side
+ * @returns {string} where a map of the Earth differs from the coordinates
+ */
+function mapNote({ places, data: { coordinates, names, ids } }) {
+  if (!places.projection) {
+    return '';
+  }
+  const unplaced = [...coordinates.keys()].filter((node) => !coordinates[node]);
+  const which = unplaced.length > maxNamed ? `${unplaced.length} nodes`
+    : new Intl.ListFormat('en').format(unplaced.map((node) => names?.[node] || `node ${ids[node]}`));
+  const beside = unplaced.length > 0 ? `No coordinates for ${which}: drawn beside neighbors. ` : '';
+  return `${beside}Overlapping nodes are moved apart. Coastlines: Natural Earth.`;
 }
 
 /**

@@ -1,6 +1,8 @@
 // Nodes: waiting, reached, crashed, or just reached.
-import { maxHues, textOn, themes } from './colors.js';
+import { maxHues, outlineOf, textOn, themes } from './colors.js';
 import { countUntil, range } from './recording.js';
+
+const minOutlined = 5; // the radius of the smallest node that has room for an outline
 
 // fill fills what trace() adds to the path.
 export function fill(c, color, trace) {
@@ -46,15 +48,46 @@ function arc(c, x, y, radius, begin, end) {
   c.arc(x, y, radius, begin, end);
 }
 
+/**
+ * paintWaitingNodes paints each live node as if it had no message: as an outline, or if there is no room for that,
+ * as a small dot.
+ * @param {import('./view.js').Context} c
+ * @param {import('./view.js').View} view
+ * @returns {void}
+ */
 export function paintWaitingNodes(c, view) {
   const { x, y, radius, recording } = view;
-  const { waiting, waitingText, fault } = themes[view.theme];
+  const { waiting, waitingOutline, waitingText } = themes[view.theme];
   const down = new Set(recording.down(view.time));
   const nodes = range(0, recording.n).filter((i) => !down.has(i));
-  fill(c, waiting, () => nodes.forEach((i) => disc(c, x[i], y[i], radius * 0.82)));
+  const discs = (color, size) => fill(c, color, () => nodes.forEach((i) => disc(c, x[i], y[i], size)));
+  if (radius < minOutlined) {
+    discs(waitingOutline, Math.min(radius, Math.max(0.8, radius * 0.36)));
+  } else {
+    discs(waitingOutline, radius * 0.86);
+    discs(waiting, radius * 0.86 - Math.max(1, radius * 0.06));
+  }
   paintLabels(c, view, nodes, waitingText);
-  const arm = Math.max(3, radius * 0.55);
-  stroke(c, fault, Math.max(1.6, radius * 0.2), () => down.forEach((i) => cross(c, x[i], y[i], arm)));
+  paintCrashedNodes(c, view, [...down]);
+}
+
+/**
+ * paintCrashedNodes paints crosses, which leave their middles free for the numbers if those are shown.
+ * @param {import('./view.js').Context} c
+ * @param {import('./view.js').View} view
+ * @param {number[]} nodes
+ * @returns {void}
+ */
+function paintCrashedNodes(c, view, nodes) {
+  const { x, y, radius } = view;
+  const { fault, name, area, background } = themes[view.theme];
+  const arm = Math.max(3, radius * (hasLabels(view) ? 0.8 : 0.55));
+  stroke(c, fault, Math.max(1.6, radius * 0.2), () => nodes.forEach((i) => cross(c, x[i], y[i], arm)));
+  if (hasLabels(view)) {
+    fill(c, view.apart > 0.5 ? area : background, () =>
+      nodes.forEach((i) => c.rect(x[i] - arm, y[i] - radius * 0.4, 2 * arm, radius * 0.8)));
+    paintLabels(c, view, nodes, name);
+  }
 }
 
 // paintArrivals paints the nodes that got the message. Of several messages, each has its part of a ring
@@ -69,21 +102,43 @@ export function paintArrivals(c, view, deliveries) {
       stroke(c, color, width, () => group.forEach((i) =>
         arc(c, x[node[i]], y[node[i]], radius - width / 2, begin, begin + part)));
     } else {
-      fill(c, color, () => group.forEach((i) => disc(c, x[node[i]], y[node[i]], radius)));
+      const discs = (shade, size) => fill(c, shade, () => group.forEach((i) => disc(c, x[node[i]], y[node[i]], size)));
+      const outline = outlineOf(color, view.theme);
+      discs(outline, radius);
+      if (outline !== color) {
+        discs(color, radius - Math.min(1.2, radius * 0.25));
+      }
       paintLabels(c, view, group.map((i) => node[i]), textOn(color));
     }
   }
 }
 
-function paintLabels(c, { x, y, radius, recording, several }, nodes, color) {
-  const sizeOf = (id) => radius * Math.min(0.95, 2.3 / String(id).length) * (several ? 0.85 : 1);
-  if (sizeOf(recording.ids[recording.n >> 1]) < 6.5) {
-    return; // nobody could read most of them
+/**
+ * @param {import('./view.js').View} view
+ * @param {number} id
+ * @returns {number} the font size of that number in its node
+ */
+function labelSize({ radius, several }, id) {
+  return radius * Math.min(0.95, 2.3 / String(id).length) * (several ? 0.85 : 1);
+}
+
+/**
+ * @param {import('./view.js').View} view
+ * @returns {boolean} whether most numbers of nodes are large enough to read
+ */
+function hasLabels(view) {
+  return labelSize(view, view.recording.ids[view.recording.n >> 1]) >= 6.5;
+}
+
+function paintLabels(c, view, nodes, color) {
+  const { x, y, recording } = view;
+  if (!hasLabels(view)) {
+    return;
   }
   c.fillStyle = color;
   c.textAlign = 'center';
   for (const i of nodes) {
-    const size = sizeOf(recording.ids[i]);
+    const size = labelSize(view, recording.ids[i]);
     c.font = `600 ${size.toFixed(1)}px system-ui, sans-serif`;
     c.fillText(recording.ids[i], x[i], y[i] + size * 0.36);
   }

@@ -2,16 +2,23 @@
 // got the message. So the wave is a disc that grows, and its area is the coverage. The angle of a node is
 // that of the branch over which the message came.
 
-export function rings(recording) {
+/**
+ * @param {import('./view.js').View['recording']} recording
+ * @param {number[]} [chosen] the nodes to place, by default all
+ * @returns {import('./view.js').Places}
+ */
+export function rings(recording, chosen = [...recording.ids.keys()]) {
   const { n, deliveries: { node, from, message } } = recording;
   const first = [...node.keys()].filter((i) => message[i] === 0);
   const senders = new Map(first.map((i) => [node[i], from[i]])); // in the order of time
   const angles = branchAngles(senders, n);
-  const order = [...new Set([...senders.keys(), ...recording.ids.keys()])]; // at last those that never got it
+  const wanted = new Set(chosen);
+  // At last come those that never got it.
+  const order = [...new Set([...senders.keys(), ...chosen])].filter((i) => wanted.has(i));
   const x = new Float64Array(n);
   const y = new Float64Array(n);
-  const count = Math.max(1, Math.round(Math.sqrt(n / 3))); // each ring has about 6 nodes more
-  const last = (ring) => 1 + Math.round(((n - 1) * ring * (ring + 1)) / (count * (count + 1)));
+  const count = Math.max(1, Math.round(Math.sqrt(order.length / 3))); // each ring has about 6 nodes more
+  const last = (ring) => 1 + Math.round(((order.length - 1) * ring * (ring + 1)) / (count * (count + 1)));
   for (let ring = 1; ring <= count; ring++) {
     const nodes = order.slice(last(ring - 1), last(ring)).sort((a, b) => angles[a] - angles[b]);
     const step = (2 * Math.PI) / nodes.length;
@@ -21,7 +28,23 @@ export function rings(recording) {
       y[i] = ((5000 * ring) / count) * Math.sin(turn + rank * step);
     });
   }
-  return { x, y };
+  return { x, y, shape: 'rings' };
+}
+
+/**
+ * circle puts nodes on a circle, clockwise from the top.
+ * @param {number} n the number of all nodes
+ * @param {number[]} [chosen] the nodes to place, by default all
+ * @returns {import('./view.js').Places}
+ */
+export function circle(n, chosen = [...Array(n).keys()]) {
+  const x = new Float64Array(n);
+  const y = new Float64Array(n);
+  chosen.forEach((node, rank) => {
+    x[node] = 5000 * Math.sin(2 * Math.PI * rank / chosen.length);
+    y[node] = -5000 * Math.cos(2 * Math.PI * rank / chosen.length);
+  });
+  return { x, y, shape: 'circle' };
 }
 
 // branchAngles gives each node a part of its sender's angle, as large as its branch has nodes.

@@ -1,44 +1,33 @@
 // One side of the picture: a network, and in large figures how many of its nodes have the message.
-import { fromHTML } from './dom.js';
+import { Caption } from './caption.js';
+import { element } from './dom.js';
+import { placeOnEarth } from './geo.js';
 import { JudgedRecording } from './judged.js';
 import { Recording } from './recording.js';
-import { rings } from './rings.js';
+import { circle, rings } from './rings.js';
 import { Spread } from './spread.js';
 import { View } from './view.js';
 
 const maps = new Map(); // by network: two sides often have the same one, and so has the next run
 const regular = ['grid', 'torus', 'tree', 'line', 'circular', 'star', 'smallworld'];
-
-const markup = `
-  <figure>
-    <canvas role="img"></canvas>
-    <figcaption>
-      <span class="title"></span><strong class="coverage"></strong><small class="count"></small>
-      <small class="about"></small><small class="outcome"></small>
-      <small class="note"></small>
-    </figcaption>
-  </figure>`;
+const maxOnCircle = 100; // nodes
 
 export class Side {
   constructor(data) {
     this.data = data;
     this.recording = data.judged ? new JudgedRecording(data) : new Recording(data);
-    this.box = fromHTML(markup).firstElementChild;
-    this.caption = this.box.querySelector('figcaption');
-    this.caption.children[0].textContent = data.title;
     this.about = `${data.topology ?? data.kind}, ${amount(data.ids.length, 'node')}, seed ${data.seed}`;
-    this.caption.children[3].textContent = this.about;
-    this.view = new View(this.box.querySelector('canvas'), this.recording);
-    this.caption.querySelector('.note').textContent = data.note ? `Note: ${data.note}` : '';
-    if (data.judged) {
-      this.caption.querySelector('.outcome').textContent = outcome(this.recording);
-      this.caption.classList.toggle('failed', data.judged.missing.length > 0);
-    }
+    const canvas = element('canvas', { role: 'img', tabIndex: 0 });
+    this.texts = new Caption(this, canvas);
+    this.caption = this.texts.box;
+    this.box = element('figure', {}, canvas, this.texts.alternative, this.caption);
+    this.view = new View(canvas, this.recording);
     this.spread = new Spread(this.recording);
     this.half = this.spread.timeTo(50);
     this.all = this.spread.timeTo(100);
     this.resized = new ResizeObserver(() => {
-      this.view.reserved = { width: this.caption.offsetWidth + 30, height: this.caption.offsetHeight + 12 };
+      const { offsetLeft, offsetTop, offsetWidth, offsetHeight } = this.caption;
+      this.view.reserved = { width: offsetLeft + offsetWidth, height: offsetTop + offsetHeight };
       this.view.resize();
     });
     this.resized.observe(this.box);
@@ -59,9 +48,9 @@ export class Side {
     return Object.values(Object.fromEntries(known)); // the last one of each
   }
 
-  // usualLayout is a map where one can read it: for few nodes and for regular networks.
+  // usualLayout is a map where one can read it: for few nodes, for regular networks, and on the Earth.
   get usualLayout() {
-    return this.recording.n <= 100 || regular.includes(this.data.kind) ? 'map' : 'rings';
+    return this.recording.n <= 100 || regular.includes(this.data.kind) || this.data.coordinates ? 'map' : 'rings';
   }
 
   // place puts the nodes where they were before, or else where the layout wants them.
@@ -71,9 +60,20 @@ export class Side {
     this.view.place(this.places, layout);
   }
 
-  // map asks where gossip plot puts the nodes. That becomes a part of the data: a saved page needs it.
+  /**
+   * map puts the nodes at their coordinates, on a circle if each knows all others, or else where gossip plot
+   * does. That it asks the server, and makes a part of the data: a saved page needs it.
+   * @param {(path: string, body: object) => Promise<import('./view.js').Places>} ask
+   * @returns {Promise<import('./view.js').Places>}
+   */
   async map(ask) {
-    const { kind, seed, groups, ids, edges } = this.data;
+    const { kind, seed, groups, ids, edges, coordinates, members } = this.data;
+    if (coordinates) {
+      return placeOnEarth(coordinates, edges ?? []);
+    }
+    if (members?.full_view && ids.length <= maxOnCircle) {
+      return circle(ids.length);
+    }
     const network = { kind, seed, groups, ids, edges };
     if (this.data.members && kind === 'line') {
       network.kind = 'circular'; // on a line all links would lie on each other
@@ -112,15 +112,7 @@ export class Side {
     this.t = t;
     this.now = this.spread.at(t);
     this.view.draw(t);
-    const { has, wanted, coverage } = this.now;
-    const { finals, audience, topic } = this.recording;
-    const counted = finals.length > 1 ? `${number(wanted)} deliveries` : amount(wanted, audience.noun);
-    const total = topic ? `${counted} (topic ${topic})` : counted;
-    const changed = audience.changedAt(t).filter((node) => audience.counts(node)).length;
-    const forged = changed > 0 ? `, ${amount(changed, 'node')} with a changed text` : '';
-    const isEmpty = this.recording.messages.length === 0;
-    setText(this.caption.children[1], isEmpty ? '' : `${Math.floor(coverage * 100)}%`);
-    setText(this.caption.children[2], isEmpty ? 'no messages' : `${number(has)} of ${total}${forged}`);
+    this.texts.draw(t);
   }
 
   remove() {
@@ -130,15 +122,6 @@ export class Side {
 }
 
 const timeText = (t) => t < 1e6 ? `${(t / 1e3).toFixed(1)} ms` : `${(t / 1e6).toFixed(2)} s`;
-
-/**
- * @param {JudgedRecording} recording
- * @returns {string} the result of the final reads
- */
-function outcome({ judged: { missing }, n }) {
-  return missing.length > 0 ? `missing at ${number(missing.length)} of ${amount(n, 'node')} at the end`
-    : 'no final read lacks it';
-}
 
 // setText leaves the page alone if nothing changed, since this happens at each frame.
 export function setText(element, text) {

@@ -4,28 +4,55 @@
 // follow a pattern, like those of a grid or a tree, stay.
 export function makeRoom(x, y) {
   const reach = 20000 / Math.sqrt(x.length);
-  const gaps = new Float64Array(x.length).fill(reach); // to the nearest other node
-  forNearPairs(x, y, reach, (i, j, distance) => {
-    gaps[i] = Math.min(gaps[i], distance);
-    gaps[j] = Math.min(gaps[j], distance);
-  });
-  gaps.sort();
+  const gaps = nearestGaps(x, y, reach);
   const [small, usual] = [gaps[Math.floor(x.length * 0.1)], gaps[Math.floor(x.length * 0.45)]];
   if (small > 0.8 * usual) {
     return small;
   }
   const gap = 0.4 * reach;
+  pushApart(x, y, gap);
+  return gap;
+}
+
+/**
+ * nearestGaps returns the distance from each node to the nearest other one, ascending.
+ * @param {Float64Array} x
+ * @param {Float64Array} y
+ * @param {number} reach stands for any longer distance
+ * @returns {Float64Array}
+ */
+export function nearestGaps(x, y, reach) {
+  const gaps = new Float64Array(x.length).fill(reach);
+  forNearPairs(x, y, reach, (i, j, distance) => {
+    gaps[i] = Math.min(gaps[i], distance);
+    gaps[j] = Math.min(gaps[j], distance);
+  });
+  return gaps.sort();
+}
+
+/**
+ * pushApart moves nodes that are nearer to each other than gap.
+ * @param {Float64Array} x
+ * @param {Float64Array} y
+ * @param {number} gap
+ * @param {import('./partitions.js').Box} [box] which they do not leave
+ * @returns {void}
+ */
+export function pushApart(x, y, gap, box) {
   for (let round = 0; round < 30; round++) {
     forNearPairs(x, y, gap, (i, j, distance) => {
-      const angle = distance > 1 ? Math.atan2(y[j] - y[i], x[j] - x[i]) : i;
+      const angle = distance > gap / 100 ? Math.atan2(y[j] - y[i], x[j] - x[i]) : i;
       const push = 0.4 * (gap - distance);
       x[i] -= push * Math.cos(angle);
       y[i] -= push * Math.sin(angle);
       x[j] += push * Math.cos(angle);
       y[j] += push * Math.sin(angle);
     });
+    for (let i = 0; box && i < x.length; i++) {
+      x[i] = Math.min(box.left + box.width, Math.max(box.left, x[i]));
+      y[i] = Math.min(box.top + box.height, Math.max(box.top, y[i]));
+    }
   }
-  return gap;
 }
 
 // forNearPairs calls visit(i, j, distance) for each pair that is nearer than reach.

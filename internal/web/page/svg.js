@@ -4,6 +4,9 @@ const round = (number) => Math.round(number * 10) / 10;
 
 export class SVGContext {
   globalAlpha = 1;
+  font = '';
+  textAlign = 'center'; // the only alignment that it has
+  fillStyle = '';
   dashes = [];
   elements = [];
 
@@ -23,6 +26,24 @@ export class SVGContext {
 
   rect(x, y, width, height) {
     this.path += `M${round(x)} ${round(y)}h${round(width)}v${round(height)}h${round(-width)}Z`;
+  }
+
+  /**
+   * @param {number} x
+   * @param {number} y
+   * @param {number} width
+   * @param {number} height
+   * @param {number} radius of the corners
+   * @returns {void}
+   */
+  roundRect(x, y, width, height, radius) {
+    const [left, top, right, bottom] = [x + radius, y + radius, x + width - radius, y + height - radius];
+    this.moveTo(left, y);
+    [[right, top], [right, bottom], [left, bottom], [left, top]].forEach(([centerX, centerY], corner) => {
+      const start = (corner - 1) * Math.PI / 2;
+      this.lineTo(centerX + radius * Math.cos(start), centerY + radius * Math.sin(start));
+      this.arc(centerX, centerY, radius, start, start + Math.PI / 2);
+    });
   }
 
   // SVG cannot draw a whole circle at once, so each arc has two halves.

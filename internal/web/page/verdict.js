@@ -1,5 +1,6 @@
 // @ts-check
 // The texts about a judged run: its program and verdict, why nodes lack the value, and what happened to a node.
+import { element } from './dom.js';
 import { nodeText } from './names.js';
 import { amount, setText } from './side.js';
 
@@ -10,15 +11,15 @@ const seconds = (t) => `${Number((t / 1e6).toFixed(3))}s`;
 const maxListed = 12; // nodes with their names in one row; more are listed by ID
 
 /**
- * showVerdict fills the parts of the page that do not depend on the time.
+ * showVerdict fills the parts of the page that do not depend on the time, and puts them into the panel.
  * @param {JudgedSide} side
  * @returns {void}
  */
 export function showVerdict(side) {
   const { recording } = side;
   const { program, verdict, omitted, missing, faults } = recording.judged;
-  find('program').textContent = find('program').title = program;
-  find('verdict').textContent = find('verdict').title = verdict;
+  find('program').textContent = program;
+  find('verdict').textContent = verdict;
   find('verdict').classList.toggle('failed', !verdict.startsWith('valid'));
   const hasPackets = recording.packets.kind.length > 0;
   const scope = hasPackets ? 'Only packets that name the value are shown and counted.'
@@ -34,6 +35,14 @@ export function showVerdict(side) {
   }));
   find('spans').replaceChildren(...faults.map(({ text, from, until }) =>
     item(text, from < until ? ` from ${seconds(from)} to ${seconds(until)}` : ` at ${seconds(from)}`)));
+  const section = (title, ...content) =>
+    element('section', { className: 'judged' }, element('h2', {}, title), ...content);
+  const causes = section('Faults', find('spans'), find('drops'));
+  causes.hidden = faults.length === 0 && recording.judged.drops.length === 0;
+  find('panel').replaceChildren(section('Verdict on your program', find('judged')), find('missing'), causes);
+  if (find('panel').scrollHeight > find('panel').clientHeight) {
+    find('panel').tabIndex = 0; // it has no control by which keys could scroll it
+  }
 }
 
 /**
@@ -42,9 +51,7 @@ export function showVerdict(side) {
  * @returns {HTMLLIElement} an item whose subject is emphasized
  */
 function item(subject, rest) {
-  const element = document.createElement('li');
-  element.append(Object.assign(document.createElement('b'), { textContent: subject }), rest);
-  return element;
+  return element('li', {}, element('b', {}, subject), rest);
 }
 
 /**

@@ -3,15 +3,28 @@
 import { paintAudience } from './byzantine.js';
 import { Camera } from './camera.js';
 import { maxHues, messageColor, themes } from './colors.js';
+import { paintEarth } from './geo.js';
 import { paintBrokenLinks, paintLinks, paintPackets, paintPath, paintTree, paintView } from './links.js';
-import { paintDrops, paintMarks } from './marks.js';
+import { paintDrops, paintLossLabels, paintMarks } from './marks.js';
 import { nodeText, paintNames, placeNames } from './names.js';
 import { paintArrivals, paintHalos, paintSuspicions, paintWaitingNodes } from './nodes.js';
 import { overlayVersion, paintOverlay } from './overlay.js';
+import { paintAreaLabels, paintAreas } from './partitions.js';
 import { paintOpinions, paintProbes } from './probes.js';
 import { countUntil, kinds, range } from './recording.js';
-import { makeRoom } from './spacing.js';
+import { Scene } from './scene.js';
 import { SVGContext } from './svg.js';
+
+/** @typedef {CanvasRenderingContext2D | SVGContext} Context */
+
+/**
+ * Places are the positions of a layout, about 10,000 apart on the longer side, with y downward.
+ * @typedef {object} Places
+ * @property {ArrayLike<number>} x
+ * @property {ArrayLike<number>} y
+ * @property {'rings' | 'circle'} [shape] each side of a partition gets that shape too
+ * @property {import('./geo.js').Projection} [projection] if they are on a map of the Earth
+ */
 
 export class View {
   theme = 'dark';
@@ -22,28 +35,48 @@ export class View {
   time = 0; // of the last picture
   /** @type {import('./names.js').PlacedName[]} */
   names = [];
+  /** @type {import('./partitions.js').Arrangement['areas']} of the sides of a partition */
+  areas = [];
+  apart = 0; // how far these have separated, from 0 to 1
+  /** @type {import('./geo.js').Projection | undefined} */
+  projection;
+  #moment; // that the nodes are arranged for
 
   constructor(canvas, recording) {
-    Object.assign(this, { canvas, recording, several: recording.finals.length > 1 });
+    Object.assign(this, { canvas, several: recording.finals.length > 1 });
+    this.recording = recording;
     this.context = canvas.getContext('2d', { alpha: false });
-    this.links = new Layer(paintLinks, paintTree,
-      () => [recording.members?.linkChanges, overlayVersion(recording, this.time)].join());
+    this.links = new Layer((c) => {
+      paintLinks(c, this);
+      paintEarth(c, this);
+      paintAreas(c, this);
+    }, paintTree, () => [recording.members?.linkChanges, overlayVersion(recording, this.time)].join());
     this.nodes = new Layer((c) => {
+      // The many links across a partition would hide its sides.
+      c.globalAlpha = this.apart > 0 ? Math.min(0.8, 12 / recording.brokenLinks(this.time).length ** 0.75) : 1;
       paintBrokenLinks(c, this);
+      c.globalAlpha = 1;
       paintWaitingNodes(c, this);
     }, paintArrivals);
-    this.camera = new Camera(canvas, () => this.#fit(), (x, y) => this.onchoose(this.#nodeAt(x, y)));
+    this.camera = new Camera(canvas, {
+      moved: () => this.#redraw(),
+      clicked: (x, y) => this.onchoose(this.#nodeAt(x, y)),
+      focus: () => this.chosen < 0 ? this.camera.middle : { x: this.x[this.chosen], y: this.y[this.chosen] },
+    });
     canvas.addEventListener('pointermove', ({ offsetX, offsetY }) => {
       const node = recording.names && this.x ? this.#nodeAt(offsetX, offsetY) : -1;
       canvas.title = node < 0 ? '' : `Node ${nodeText(recording, node)}`;
     });
   }
 
-  // place takes positions as POST /map and rings return them. The layout is 'rings' or 'map'.
-  place({ x, y }, layout) {
-    this.places = { x: Float64Array.from(x), y: Float64Array.from(y) };
+  /**
+   * @param {Places} places
+   * @param {string} layout 'rings' or 'map'
+   * @returns {void}
+   */
+  place(places, layout) {
+    this.scene = new Scene(this.recording, places);
     this.wraps = layout === 'map' && this.recording.kind === 'torus' && !this.recording.members;
-    this.gap = makeRoom(this.places.x, this.places.y);
     this.#fit();
   }
 
@@ -59,30 +92,50 @@ export class View {
     this.#fit();
   }
 
-  // The network fills the room beside the reserved corner or below it, whichever is larger for it.
+  /** @returns {void} */
   #fit() {
-    const { places, camera, reserved } = this;
-    if (!places || !this.width || !this.height) {
+    if (this.scene && this.width && this.height) {
+      this.scene.fit(this, this.reserved);
+      this.camera.middle = this.scene.middle;
+      this.#redraw();
+    }
+  }
+
+  /** @returns {void} */
+  #redraw() {
+    this.#moment = undefined;
+    this.canvas.classList.toggle('zoomed', this.camera.zoom > 1);
+    this.draw(this.time);
+  }
+
+  /**
+   * arrange puts the nodes where they are at the current time, as the camera sees them.
+   * @returns {void}
+   */
+  #arrange() {
+    const { scene, camera, camera: { zoom } } = this;
+    const moment = scene.momentAt(this.time);
+    if (this.#moment && ['before', 'now', 'progress'].every((name) => moment[name] === this.#moment[name])) {
       return;
     }
-    const [left, right] = [Math.min(...places.x), Math.max(...places.x)];
-    const [top, bottom] = [Math.min(...places.y), Math.max(...places.y)];
-    const margin = Math.min(this.width, this.height) * Math.min(1 / 12, 0.01 + this.gap / 12000);
-    const scaleIn = (width, height) => Math.max(0.001,
-      Math.min(1, (width - 2 * margin) / (right - left), (height - 2 * margin) / (bottom - top)));
-    const beside = scaleIn(this.width - reserved.width, this.height);
-    const below = scaleIn(this.width, this.height - reserved.height);
-    const corner = beside >= below ? { x: reserved.width, y: 0 } : { x: 0, y: reserved.height };
-    const scale = Math.max(beside, below) * camera.zoom;
-    camera.middle = { x: (this.width + corner.x) / 2, y: (this.height + corner.y) / 2 };
-    this.x = places.x.map((x) => camera.middle.x + camera.x + (x - (left + right) / 2) * scale);
-    this.y = places.y.map((y) => camera.middle.y + camera.y + (y - (top + bottom) / 2) * scale);
-    this.longestLink = this.wraps ? 0.6 * Math.min(right - left, bottom - top) * scale : Infinity;
-    this.radius = Math.min(0.53 * margin, 0.41 * this.gap * scale / camera.zoom) * camera.zoom ** 0.7;
-    this.radius *= this.recording.names ? 0.72 : 1; // leaves space for the names
-    this.names = placeNames(this);
+    this.#moment = moment;
+    const { x, y, radius, areas, apart } = scene.arrange(moment, zoom);
+    const seenX = (value) => camera.middle.x + camera.x + value * zoom;
+    const seenY = (value) => camera.middle.y + camera.y + value * zoom;
+    this.x = x.map(seenX);
+    this.y = y.map(seenY);
+    this.radius = scene.radiusAt(radius, zoom);
+    this.apart = apart;
+    this.areas = areas.map(({ left, top, width, height, count }) =>
+      ({ left: seenX(left), top: seenY(top), width: width * zoom, height: height * zoom, count }));
+    const { projection, box } = scene;
+    this.projection = projection && {
+      x: seenX(projection.x), y: seenY(projection.y), east: projection.east * zoom, north: projection.north * zoom,
+    };
+    const shorter = Math.min(box.width, box.height) * scene.scale * zoom;
+    this.longestLink = this.wraps && apart === 0 ? 0.6 * shorter : Infinity;
+    this.names = moment.progress === 1 ? placeNames(this) : [];
     this.links.key = this.nodes.key = null;
-    this.draw(this.time);
   }
 
   #nodeAt(x, y) {
@@ -112,7 +165,7 @@ export class View {
 
   draw(t) {
     this.time = t;
-    if (this.x && this.width && this.height) {
+    if (this.scene?.whole && this.width && this.height) {
       this.#paint(this.context, (layer) => {
         layer.update(this);
         this.context.drawImage(layer.canvas, 0, 0, this.width, this.height);
@@ -132,6 +185,7 @@ export class View {
 
   // What comes later lies on top. Of many messages only the last ones are shown, since there are few colors.
   #paint(c, paintLayer) {
+    this.#arrange();
     const sent = this.recording.messages.filter((message) => message.at <= this.time).length;
     this.oldest = this.several ? Math.max(0, sent - maxHues) : 0;
     this.count = countUntil(this.recording.deliveries.at, this.time);
@@ -162,6 +216,10 @@ export class View {
       paintMarks(c, this); // the path and the ring of the selected node would hide them
     }
     paintNames(c, this);
+    paintAreaLabels(c, this);
+    if (judged) {
+      paintLossLabels(c, this);
+    }
   }
 }
 
