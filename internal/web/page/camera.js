@@ -31,7 +31,12 @@ export class Camera {
     };
     canvas.onpointermove = (event) => this.#follow(event);
     canvas.onpointerup = canvas.onpointercancel = ({ pointerId }) => this.#pointers.delete(pointerId);
-    canvas.onclick = ({ offsetX, offsetY }) => this.#drags || clicked(offsetX, offsetY);
+    canvas.onclick = ({ offsetX, offsetY }) => {
+      canvas.blur(); // or the next key would show a focus ring around the picture
+      if (!this.#drags) {
+        clicked(offsetX, offsetY);
+      }
+    };
     canvas.ondblclick = () => this.#reset();
     canvas.onwheel = (event) => {
       event.preventDefault();

@@ -70,7 +70,7 @@ export class Caption {
     const sides = partitionAt(recording, t).now?.sides;
     const sizes = sides && [...Map.groupBy(sides, Number).values()].map(({ length }) => number(length));
     setText(this.alternative, [
-      `Network of ${this.title.textContent}: ${side.about}.`,
+      `${this.title.textContent}. Network: ${side.about}.`,
       `At ${side.time(t)}: ${this.count.textContent}${this.predicate.textContent}.`,
       crashed > 0 && `${amount(crashed, 'node')} crashed.`,
       sizes && `A partition divides it into sides of ${new Intl.ListFormat('en').format(sizes)} nodes.`,

@@ -1,6 +1,7 @@
 // @ts-check
 // The names that nodes have in a graph file: in texts, and beside the nodes in the picture.
 import { themes } from './colors.js';
+import { labelHeight } from './partitions.js';
 
 /** @typedef {import('./view.js').View & {recording: {names?: string[], [field: string]: any}}} NamedView */
 /** @typedef {CanvasFillStrokeStyles & CanvasTextDrawingStyles} TextStyles */
@@ -29,7 +30,7 @@ export function nodeText({ ids, names }, node) {
  * @returns {PlacedName[]}
  */
 export function placeNames(view) {
-  const { x, y, radius, width, height, context, reserved, recording: { names } } = view;
+  const { x, y, radius, width, height, context, reserved, areas, recording: { names } } = view;
   const visible = [...names?.keys() ?? []].filter((i) => x[i] > 0 && x[i] < width && y[i] > 0 && y[i] < height);
   if (visible.length > maxVisible) {
     return [];
@@ -42,8 +43,10 @@ export function placeNames(view) {
     const [left, top] = [name.x - name.width / 2, name.y - size / 2];
     const covers = (other) => Math.abs(other.x - name.x) < (other.width + name.width) / 2 + 4 &&
       Math.abs(other.y - name.y) < size + 1;
+    const isAtLabel = (area) => top + size > area.top && top < area.top + labelHeight &&
+      left + name.width > area.left && left < area.left + area.width;
     return left >= 0 && top >= 0 && left + name.width <= width && top + size <= height &&
-      (left > reserved.width || top > reserved.height) &&
+      (left > reserved.width || top > reserved.height) && !areas.some(isAtLabel) &&
       visible.every((i) => gap(name, i) >= 0) && !placed.some(covers);
   };
   const directions = linkDirections(view, visible);

@@ -19,7 +19,7 @@ import { nearestGaps, pushApart } from './spacing.js';
 
 const slideSeconds = 0.7; // of playback
 const slideFraction = 0.05; // of a run that plays at an even pace
-const labelHeight = 24;
+export const labelHeight = 26; // at the top of an area
 const maxSqueeze = 2.4; // how much more a side is compressed in one direction than in the other
 
 /**
@@ -47,8 +47,8 @@ export function partitionAt({ partitions = [], start, end, spreadEnd, pace }, t)
  * arrangeApart gives each side an area of its own, in which its nodes keep their order.
  * @param {Arrangement} whole the network without a partition
  * @param {number[]} sides by node
- * @param {{width: number, height: number, spacing: number}} room spacing is the usual distance between two nodes
- *   in radii
+ * @param {{width: number, height: number, spacing: number, hasNames: boolean}} room spacing is the usual distance
+ *   between two nodes in radii
  * @param {(nodes: number[]) => import('./view.js').Places} [layOut] places a side anew, in a round shape
  * @returns {Arrangement}
  */
@@ -59,8 +59,8 @@ export function arrangeApart(whole, sides, room, layOut) {
     return { x: Float64Array.from(nodes, (node) => x[node]), y: Float64Array.from(nodes, (node) => y[node]) };
   });
   const cells = divideRoom(room, shapes, Boolean(layOut));
-  const padding = Math.min(0.66 * room.spacing * whole.radius + 6, ...cells.map(({ width }) => width / 4),
-    ...cells.map(({ height }) => height / 4));
+  const padding = Math.min(0.66 * room.spacing * whole.radius + (room.hasNames ? 16 : 6),
+    ...cells.map(({ width, height }) => Math.min(width, height) / 5));
   const gaps = shapes.map((shape, side) => {
     const { left, top, width, height } = cells[side];
     const inner = { left: left + padding, top: top + padding + labelHeight,

@@ -13,6 +13,8 @@ const regular = ['grid', 'torus', 'tree', 'line', 'circular', 'star', 'smallworl
 const maxOnCircle = 100; // nodes
 
 export class Side {
+  color = ''; // that tells it from the other side
+
   constructor(data) {
     this.data = data;
     this.recording = data.judged ? new JudgedRecording(data) : new Recording(data);

@@ -19,11 +19,12 @@ export function pictureToSVG(sides, t) {
   const stage = find('stage').getBoundingClientRect();
   const legend = find('legend');
   const key = legend.getBoundingClientRect();
-  const { color, fontFamily } = getComputedStyle(legend);
-  const parts = sides.flatMap(({ view, box, caption }) => {
+  const { color: dim, fontFamily } = getComputedStyle(legend);
+  const parts = sides.flatMap(({ view, box, caption, color }) => {
     const { x, y } = box.getBoundingClientRect();
     const network = view.toSVG(t).replace('<svg ', `<svg x="${round(x - stage.x)}" y="${round(y - stage.y)}" `);
-    return [network, ...textsToSVG(caption, stage)];
+    const mark = sides.length > 1 ? [markToSVG(caption, color, stage)] : [];
+    return [network, ...mark, ...textsToSVG(caption, stage)];
   });
   const below = { x: key.x - margin, y: key.y - stage.height - 6 };
   parts.push(...textsToSVG(legend, below), ...iconsToSVG(legend, below));
@@ -33,7 +34,7 @@ export function pictureToSVG(sides, t) {
   const fits = (line) => context.measureText(line).width <= stage.width - 2 * margin;
   let y = Math.ceil(key.bottom - below.y);
   for (const line of sourceOf(sides).flatMap((text) => wrap(text, fits))) {
-    parts.push(`<text x="${margin}" y="${y += lineHeight}" font-size="13" fill="${color}">${escape(line)}</text>`);
+    parts.push(`<text x="${margin}" y="${y += lineHeight}" font-size="13" fill="${dim}">${escape(line)}</text>`);
   }
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${round(stage.width)} ${y + margin / 2}"` +
@@ -41,6 +42,19 @@ export function pictureToSVG(sides, t) {
     `<rect width="100%" height="100%" fill="${themes[sides[0].view.theme].background}"/>`,
     ...parts, '</svg>\n',
   ].join('\n');
+}
+
+/**
+ * @param {HTMLElement} caption
+ * @param {string} color
+ * @param {Origin} origin
+ * @returns {string} the square before the title of one of two sides
+ */
+function markToSVG(caption, color, origin) {
+  const { x, y } = caption.getBoundingClientRect();
+  const size = 0.75 * parseFloat(getComputedStyle(caption.querySelector('.title')).fontSize);
+  return `<rect x="${round(x - origin.x)}" y="${round(y + size / 3 - origin.y)}" width="${round(size)}" ` +
+    `height="${round(size)}" rx="3" fill="${color}"/>`;
 }
 
 /**

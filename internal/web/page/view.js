@@ -12,7 +12,7 @@ import { overlayVersion, paintOverlay } from './overlay.js';
 import { paintAreaLabels, paintAreas } from './partitions.js';
 import { paintOpinions, paintProbes } from './probes.js';
 import { countUntil, kinds, range } from './recording.js';
-import { Scene } from './scene.js';
+import { Placement } from './placement.js';
 import { SVGContext } from './svg.js';
 
 /** @typedef {CanvasRenderingContext2D | SVGContext} Context */
@@ -75,7 +75,7 @@ export class View {
    * @returns {void}
    */
   place(places, layout) {
-    this.scene = new Scene(this.recording, places);
+    this.placement = new Placement(this.recording, places);
     this.wraps = layout === 'map' && this.recording.kind === 'torus' && !this.recording.members;
     this.#fit();
   }
@@ -94,9 +94,9 @@ export class View {
 
   /** @returns {void} */
   #fit() {
-    if (this.scene && this.width && this.height) {
-      this.scene.fit(this, this.reserved);
-      this.camera.middle = this.scene.middle;
+    if (this.placement && this.width && this.height) {
+      this.placement.fit(this, this.reserved);
+      this.camera.middle = this.placement.middle;
       this.#redraw();
     }
   }
@@ -113,26 +113,26 @@ export class View {
    * @returns {void}
    */
   #arrange() {
-    const { scene, camera, camera: { zoom } } = this;
-    const moment = scene.momentAt(this.time);
+    const { placement, camera, camera: { zoom } } = this;
+    const moment = placement.momentAt(this.time);
     if (this.#moment && ['before', 'now', 'progress'].every((name) => moment[name] === this.#moment[name])) {
       return;
     }
     this.#moment = moment;
-    const { x, y, radius, areas, apart } = scene.arrange(moment, zoom);
+    const { x, y, radius, areas, apart } = placement.arrange(moment, zoom);
     const seenX = (value) => camera.middle.x + camera.x + value * zoom;
     const seenY = (value) => camera.middle.y + camera.y + value * zoom;
     this.x = x.map(seenX);
     this.y = y.map(seenY);
-    this.radius = scene.radiusAt(radius, zoom);
+    this.radius = placement.radiusAt(radius, zoom);
     this.apart = apart;
     this.areas = areas.map(({ left, top, width, height, count }) =>
       ({ left: seenX(left), top: seenY(top), width: width * zoom, height: height * zoom, count }));
-    const { projection, box } = scene;
+    const { projection, box } = placement;
     this.projection = projection && {
       x: seenX(projection.x), y: seenY(projection.y), east: projection.east * zoom, north: projection.north * zoom,
     };
-    const shorter = Math.min(box.width, box.height) * scene.scale * zoom;
+    const shorter = Math.min(box.width, box.height) * placement.scale * zoom;
     this.longestLink = this.wraps && apart === 0 ? 0.6 * shorter : Infinity;
     this.names = moment.progress === 1 ? placeNames(this) : [];
     this.links.key = this.nodes.key = null;
@@ -165,7 +165,7 @@ export class View {
 
   draw(t) {
     this.time = t;
-    if (this.scene?.whole && this.width && this.height) {
+    if (this.placement?.whole && this.width && this.height) {
       this.#paint(this.context, (layer) => {
         layer.update(this);
         this.context.drawImage(layer.canvas, 0, 0, this.width, this.height);

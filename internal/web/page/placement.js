@@ -15,7 +15,7 @@ const maxSliding = 5000; // nodes and links; more take too long to paint anew in
 const maxSeparated = 1000; // nodes on a map of the Earth that are kept from overlapping
 const prefersStill = matchMedia('(prefers-reduced-motion: reduce)');
 
-export class Scene {
+export class Placement {
   /** @type {Map<Partition, Arrangement>} */
   #divided = new Map();
 
@@ -57,7 +57,10 @@ export class Scene {
     const [middleX, middleY] = [box.left + box.width / 2, box.top + box.height / 2];
     this.scale = scale;
     this.middle = { x: picture.width - room.width / 2, y: picture.height - room.height / 2 };
-    this.room = { width: Math.max(1, room.width - 32), height: Math.max(1, room.height - 16), spacing };
+    this.room = {
+      width: Math.max(1, room.width - 32), height: Math.max(1, room.height - 16), spacing,
+      hasNames: Boolean(this.recording.names),
+    };
     /** @type {Arrangement} */
     this.whole = {
       x: places.x.map((x) => (x - middleX) * scale), y: places.y.map((y) => (y - middleY) * scale),
