@@ -3,6 +3,7 @@ import { maxHues, outlineOf, textOn, themes } from './colors.js';
 import { countUntil, range } from './recording.js';
 
 const minOutlined = 5; // the radius of the smallest node that has room for an outline
+const minWithHalo = 3; // the halos of smaller nodes are too faint to see, and so many that they take long
 
 // fill fills what trace() adds to the path.
 export function fill(c, color, trace) {
@@ -158,6 +159,9 @@ export function paintSuspicions(c, { x, y, radius, theme, recording: { n, member
 // paintHalos marks the nodes that just got a message.
 export function paintHalos(c, view) {
   const { x, y, radius, time, recording: { spreadEnd, pace, deliveries: { node, at, message } } } = view;
+  if (radius < minWithHalo) {
+    return;
+  }
   const lasts = spreadEnd * 0.04;
   const pacedSeconds = 0.4;
   for (const i of view.deliveriesAfter(countUntil(at, pace?.after(time, -pacedSeconds) ?? time - lasts))) {
