@@ -119,7 +119,7 @@ func replayAJudgedCrash(p tab) {
 	p.open("show=replay")
 	p.press(kb.End + "nn")
 	assert.Equal(p, "1 of 6 nodes", p.text(".count"))
-	assert.Contains(p, p.text("#numbers"), "duplicates1longest path1 hop")
+	assert.Contains(p, p.text("#numbers"), "Duplicates1Longest path1 hop")
 	assert.Equal(p, "• got the value at 7.100s from 1 (n0) after 1 hop: 1 → 2\n"+
 		"• its final read lacks the value: lost in a crash", p.text("#node p"))
 }
@@ -141,8 +141,8 @@ func replayAJudgedRun(p tab) {
 	assert.Equal(p, "1 packet lost: loss 2%", p.text("#drops"))
 	assert.NotContains(p, networkSVG(p), ">lost: ", "its receiver got another copy")
 	p.checkAccessibility()
-	assert.Contains(p, p.text("#numbers"), "longest pathat least 1 hop")
-	assert.Contains(p, p.text("#numbers"), "time to 50%at most 8.00 s")
+	assert.Contains(p, p.text("#numbers"), "Longest pathat least 1 hop")
+	assert.Contains(p, p.text("#numbers"), "Time to 50%at most 8.00 s")
 	assert.Contains(p, value[string](p, "legend.innerText"), "lost packet")
 	assert.Contains(p, value[string](p, "legend.innerText"), "cut link")
 	assert.Equal(p, [][]any{{4.0, 5.0, true}}, value[[][]any](p, "gossip.sides[0].recording.brokenLinks(8e6)"))
