@@ -176,7 +176,8 @@ function restyle() {
   if (sides.length === 0) {
     return;
   }
-  find('layout').textContent = page.layout === 'map' ? 'Arrange by arrival' : 'Arrange as a graph';
+  find('layout').textContent = page.layout === 'map' ? 'Arrange by arrival'
+    : sides[0].data.coordinates ? 'Arrange on a map' : 'Arrange as a graph';
   showLegend(page);
   sides.forEach((side, i) => {
     side.color = cssColor(i === 0 ? '--left' : '--right');

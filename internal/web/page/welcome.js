@@ -1,6 +1,7 @@
 // @ts-check
 // The first screen: what gossip is, a message that spreads again and again, and the ways into the other modes.
-import { find, fromHTML } from './dom.js';
+import { element, find, fromHTML } from './dom.js';
+import { networkStatus, startNetwork } from './network_start.js';
 
 const markup = `
   <div id="pitch">
@@ -56,4 +57,30 @@ export async function showWelcome(page) {
   /** @type {HTMLInputElement} */ (find('speed')).value = '1';
   player.go(0.3 * player.end); // the wave has begun
   page.autoplay();
+  await offerNetwork(page);
+}
+
+/**
+ * offerNetwork says that a network is running, or else adds a button that starts one.
+ * @param {import('./app.js').Page} page
+ * @returns {Promise<void>}
+ */
+async function offerNetwork(page) {
+  const { running, name, default_nodes: nodes } = await networkStatus(page);
+  if (running) {
+    find('network-state').textContent = `The network "${name}" is running on this machine.`;
+    return;
+  }
+  const label = `Start ${nodes} nodes`;
+  const button = element('button', { id: 'way-start' }, label);
+  button.addEventListener('click', async () => {
+    Object.assign(button, { disabled: true, textContent: 'Starting …' });
+    try {
+      await startNetwork(page);
+      find('way-network').querySelector('a').click();
+    } finally {
+      Object.assign(button, { disabled: false, textContent: label });
+    }
+  });
+  find('way-network').append(button);
 }
