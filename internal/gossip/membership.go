@@ -134,6 +134,8 @@ type MembershipSetup struct {
 	// SystemSize returns the bytes that the system which the membership models sends for a packet in a network
 	// of some nodes, including IP, UDP and TCP headers. It is nil if there is no such system.
 	SystemSize func(p *Packet, nodes int) int
+	// Detector is optional.
+	Detector Detector
 }
 
 // FullName returns the name that a parameter has on the command line, such as swim_interval.

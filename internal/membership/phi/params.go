@@ -62,6 +62,7 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		PairBytes:        pairBytes, PairBytesSent: bytesPerPartner * cfg.fanout,
 		PairTime:      timePerPartner * time.Duration(cfg.fanout),
 		ListExchanges: cfg.fanout,
+		Detector:      gossip.Detector{Threshold: cfg.threshold},
 	}
 	if v.Choice("system") == chitchat {
 		setup.SystemSize = chitchatSize

@@ -58,6 +58,9 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 	return gossip.MembershipSetup{
 		New: create, Period: cfg.interval, StandingLinks: cfg.rings > 0, SystemSize: memberlistSize,
 		LongestDetection: cfg.longestDetection,
+		Detector: gossip.Detector{
+			Probe: view.Ping, Answer: view.Ack, Request: view.PingFor, Timeout: cfg.timeout,
+		},
 	}, nil
 }
 
