@@ -10,13 +10,23 @@ import (
 type members struct {
 	StandingLinks bool `json:"standing_links"` // else there are too many peers to draw those of all nodes
 	AllArePeers   bool `json:"all_are_peers"`  // then no views are listed
+	FullView      bool `json:"full_view"`      // each node has an opinion of every other
 
 	Node   []int    `json:"node,omitempty"`
 	At     []int64  `json:"at,omitempty"`
 	What   []string `json:"what,omitempty"`   // newPeers, forgetsAll, or the gossip.MemberState of Others
 	Others [][]int  `json:"others,omitempty"` // ids: a node that has left has no index
 
-	size int // values in all lists
+	// Only a recording of a trace has the rest. By is the node that caused each change: Node itself if it has
+	// concluded that, the sender of the packet that told it, or -1.
+	By     []int      `json:"by,omitempty"`
+	Probes *probeLog  `json:"probes,omitempty"` // nil unless the membership declares probes
+	Phi    *phiLevels `json:"phi,omitempty"`    // nil unless an accrual detector was simulated
+	Pauses []pause    `json:"pauses,omitempty"` // only of a simulation
+
+	size     int // values in all lists but By
+	detector gossip.Detector
+	sender   int // of the packet that the current step of a trace handles, or -1
 }
 
 const (
@@ -49,13 +59,17 @@ func (m *members) addRunning(nodes []cluster.NodeInfo) {
 func (r *Recording) setMembership(p *gossip.Protocol) {
 	if p.HasMembership() {
 		r.Title += " over " + p.Membership().Name
-		r.Members = &members{StandingLinks: p.StandingLinks(), AllArePeers: !p.HasOverlay()}
+		r.Members = &members{StandingLinks: p.StandingLinks(), AllArePeers: !p.HasOverlay(),
+			FullView: p.Membership().FullView, detector: p.Detector(), sender: -1}
 	}
 }
 
-// addWithMembers is add for a run with a membership. Its packets are left out: they would hide the messages.
+// addWithMembers is add for a run with a membership. Its packets are not among Packets: they would hide the
+// messages.
 func (r *traceRecorder) addWithMembers(record *sim.TraceRecord) error {
 	at, node := r.time(record.At), int(record.Node)-1
+	r.addToProbes(record, at)
+	r.Members.noteCause(record)
 	switch record.Kind {
 	case sim.ViewChanged:
 		peers := make([]int, len(record.Peers))
@@ -78,4 +92,34 @@ func (r *traceRecorder) addWithMembers(record *sim.TraceRecord) error {
 		return fullError{"membership changes"}
 	}
 	return nil
+}
+
+// addToProbes does nothing unless the membership declares probes.
+func (r *traceRecorder) addToProbes(record *sim.TraceRecord, at int64) {
+	m := r.Members
+	if m.detector.Probe == nil {
+		return
+	}
+	if m.Probes == nil {
+		m.Probes = newProbeLog(m.detector, r.time(m.detector.Timeout))
+	}
+	m.Probes.add(record, at)
+}
+
+// noteCause extends By if a record is a change.
+func (m *members) noteCause(record *sim.TraceRecord) {
+	switch record.Kind {
+	case sim.Received:
+		m.sender = int(record.Peer) - 1
+	case sim.TimerFired, sim.Published, sim.Restarted, sim.LinkWentDown:
+		m.sender = -1
+	case sim.ViewChanged, sim.Crashed:
+		m.By = append(m.By, -1)
+	case sim.MemberChanged:
+		if record.Cause == gossip.Told.String() {
+			m.By = append(m.By, m.sender)
+		} else {
+			m.By = append(m.By, int(record.Node)-1)
+		}
+	}
 }

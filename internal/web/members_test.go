@@ -13,7 +13,7 @@ import (
 	"gossip/internal/wire"
 )
 
-func TestProbesAndLostLinksAreNotRecorded(t *testing.T) {
+func TestProbesAreNoPacketsAndLostLinksNoChanges(t *testing.T) {
 	reply := post(t, Options{}, "/run", "num-nodes=8&seed=1&membership=swim&fault=crash+3+at+1s&until=60s")
 	require.Equal(t, http.StatusOK, reply.Code, reply.Body)
 	var r Recording
