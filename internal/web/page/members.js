@@ -3,9 +3,38 @@ import { nodeText } from './names.js';
 
 const states = ['suspect', 'dead', 'left'];
 
+/**
+ * Opinion is a new state that a node has given a member.
+ * @typedef {object} Opinion
+ * @property {number} at
+ * @property {number} node
+ * @property {number} member
+ * @property {string} state
+ * @property {string} before
+ * @property {number} by the node itself if it has concluded that, the node that told it, or -1
+ * @property {boolean} isForgotten the node has crashed, so it has no opinion any more
+ * @property {number} suspect how many nodes suspect the member now
+ * @property {number} gone how many consider it dead or left
+ */
+
 export class Members {
+  // Only a recording of a trace has these; see members.go.
+  /** @type {number[] | undefined} */
+  by;
+  /** @type {{list: import('./detection.js').Probe[], total: number, timeout: number} | undefined} */
+  probes;
+  /** @type {{threshold: number, interval: number, series: import('./detection.js').PhiSeries[]} | undefined} */
+  phi;
+  /** @type {{nodes: number[], from: number, to?: number}[]} */
+  pauses = [];
+  showsLinks = true; // unless they would only be mistaken for probes
+  /** @type {string[]} of each change */
+  what = [];
+  /** @type {Opinion[] | undefined} while history collects them */
+  #history;
+
   constructor(changes, ids, names) {
-    Object.assign(this, { at: [], what: [] }, changes, { ids, names });
+    Object.assign(this, { at: [] }, changes, { ids, names });
     this.indexes = new Map(ids.map((id, i) => [id, i]));
     // When the picture changes. Views without standing links change for ever, and do not count.
     this.turns = this.at.filter((_, i) => this.standing_links || this.what[i] !== 'peers');
@@ -18,6 +47,7 @@ export class Members {
     this.views = []; // by node: the ids of its peers
     this.opinions = this.ids.map(() => new Map()); // by node: the state of each id
     this.counts = this.ids.map(() => ({ suspect: 0, dead: 0, left: 0 })); // by node: how many think so of it
+    this.held = this.ids.map(() => ({ suspect: 0, gone: 0 })); // by node: of how many others it thinks so
   }
 
   // go sets the moment that the other methods tell of.
@@ -40,12 +70,49 @@ export class Members {
   }
 
   #setOpinion(node, id, state) {
-    const counts = this.counts[this.indexes.get(id)];
-    const before = this.opinions[node].get(id);
+    const member = this.indexes.get(id);
+    const counts = this.counts[member];
+    const before = this.opinions[node].get(id) ?? 'alive';
     this.opinions[node].set(id, state);
-    if (counts) {
-      states.forEach((each) => counts[each] += (each === state) - (each === before));
+    if (!counts) {
+      return;
     }
+    states.forEach((each) => {
+      const change = (each === state) - (each === before);
+      counts[each] += change;
+      this.held[node][each === 'suspect' ? each : 'gone'] += change;
+    });
+    const i = this.applied;
+    this.#history?.push({ at: this.at[i], node, member, state, before, by: this.by?.[i] ?? -1,
+      isForgotten: this.what[i] === 'forgets', suspect: counts.suspect, gone: counts.dead + counts.left });
+  }
+
+  /** @returns {Opinion[]} all of the run, ascending by time */
+  history() {
+    this.#rewind();
+    const all = this.#history = [];
+    this.go(Infinity);
+    this.#history = undefined;
+    this.#rewind();
+    return all;
+  }
+
+  /** @returns {number[]} the nodes that suspect a node of the picture, or consider it gone */
+  accusers() {
+    const nodes = [];
+    this.held.forEach(({ suspect, gone }, node) => suspect + gone > 0 && nodes.push(node));
+    return nodes;
+  }
+
+  /**
+   * @param {number} node
+   * @param {string} state 'suspect', or 'dead', which includes those that have left
+   * @returns {number[]} the ids of the nodes of the picture that have this state for the node, ascending
+   */
+  doubted(node, state) {
+    const wanted = state === 'dead' ? ['dead', 'left'] : [state];
+    return [...this.opinions[node]].filter(([id, held]) => wanted.includes(held) && this.indexes.has(id))
+      .map(([id]) => id).sort((a, b) => a - b);
   }
 
   // linksOf returns pairs of indexes.
@@ -55,7 +122,7 @@ export class Members {
 
   // links lists each standing link once.
   links() {
-    const all = this.standing_links ? this.views.flatMap((_, node) => this.linksOf(node)) : [];
+    const all = this.standing_links && this.showsLinks ? this.views.flatMap((_, node) => this.linksOf(node)) : [];
     return all.filter(([a, b]) => a < b || !this.views[b]?.includes(this.ids[a]));
   }
 

@@ -1,6 +1,7 @@
 // @ts-check
-// How fast a judged run plays. A value may spread in 50 ms, wait 8 s for a partition to end, and spread again.
-// So the times when its packets are in flight play slowly, and the waits between them quickly.
+// How fast a run plays if an even pace does not suit it. In a judged run, a value may spread in 50 ms, wait 8 s for a
+// partition to end, and spread again. So the times when its packets are in flight play slowly, and the waits
+// between them quickly.
 import { ascending, countUntil } from './recording.js';
 
 const busySeconds = 9; // that all flights take to play
@@ -8,27 +9,15 @@ const flightSeconds = 1.5; // the most that a typical flight takes
 const waitSeconds = 1.5; // the most that a wait takes
 const allWaitsSeconds = 6;
 
-export class Pace {
+// PiecewisePace maps the time of a run to that of its playback.
+export class PiecewisePace {
   /**
-   * @param {number[][]} flights from when to when there is something to watch, in µs
-   * @param {number} typical the length of a typical flight
-   * @param {number} start of the playback
-   * @param {number} end of the playback
+   * @param {number[]} times of the run, ascending; the speed is constant between two of them
+   * @param {number[]} seconds of playback, at each of the times
    */
-  constructor(flights, typical, start, end) {
-    // Of a long flight, such as one to a paused node, only the ends are of interest.
-    const ends = flights.flatMap(([from, to]) =>
-      [[from, Math.min(to, from + 2 * typical)], [Math.max(from, to - 2 * typical), to]]);
-    const busy = merge(ends.map((flight) => flight.map((t) => Math.min(end, Math.max(start, t)))));
-    const busyTime = busy.reduce((sum, [from, to]) => sum + to - from, 0);
-    const slow = Math.max(busyTime / busySeconds, typical / flightSeconds);
-    const wait = Math.min(waitSeconds, allWaitsSeconds / (busy.length + 1));
-    this.times = [start, ...busy.flat(), end]; // waits and busy times alternate
-    this.seconds = [0]; // of playback, at each of the times
-    this.times.slice(1).forEach((to, i) => {
-      const seconds = (to - this.times[i]) / slow;
-      this.seconds.push(this.seconds[i] + (i % 2 === 0 ? Math.min(seconds, wait) : seconds));
-    });
+  constructor(times, seconds) {
+    this.times = times;
+    this.seconds = seconds;
   }
 
   /**
@@ -56,6 +45,32 @@ export class Pace {
     const { times, seconds } = this;
     const i = Math.max(1, countUntil(times, Math.min(t, times.at(-1) - 0.5)));
     return 1e6 * (seconds[i] - seconds[i - 1]) / (times[i] - times[i - 1]);
+  }
+}
+
+// Pace is that of a judged run.
+export class Pace extends PiecewisePace {
+  /**
+   * @param {number[][]} flights from when to when there is something to watch, in µs
+   * @param {number} typical the length of a typical flight
+   * @param {number} start of the playback
+   * @param {number} end of the playback
+   */
+  constructor(flights, typical, start, end) {
+    // Of a long flight, such as one to a paused node, only the ends are of interest.
+    const ends = flights.flatMap(([from, to]) =>
+      [[from, Math.min(to, from + 2 * typical)], [Math.max(from, to - 2 * typical), to]]);
+    const busy = merge(ends.map((flight) => flight.map((t) => Math.min(end, Math.max(start, t)))));
+    const busyTime = busy.reduce((sum, [from, to]) => sum + to - from, 0);
+    const slow = Math.max(busyTime / busySeconds, typical / flightSeconds);
+    const wait = Math.min(waitSeconds, allWaitsSeconds / (busy.length + 1));
+    const times = [start, ...busy.flat(), end]; // waits and busy times alternate
+    const played = [0];
+    times.slice(1).forEach((to, i) => {
+      const seconds = (to - times[i]) / slow;
+      played.push(played[i] + (i % 2 === 0 ? Math.min(seconds, wait) : seconds));
+    });
+    super(times, played);
   }
 }
 

@@ -1,73 +1,188 @@
 // The figures beside the picture: a table, curves, and the chosen node.
+import { unitFor } from './axis.js';
 import { Chart } from './charts.js';
-import { maxHues, messageColor } from './colors.js';
+import { maxHues, messageColor, themes } from './colors.js';
+import { MetricsTable } from './metrics.js';
+import { phiColors } from './opinions.js';
 import { describeLinks } from './overlay.js';
-import { kinds } from './recording.js';
-import { amount, number, setText } from './side.js';
+import { amount, number } from './side.js';
+import { markFuture } from './track.js';
 
-const points = 160; // of each curve
-const copiesRow = 'message copies'; // shown only if some packets are none
+/** @typedef {import('./side.js').Side} Side */
+/** @typedef {import('./charts.js').Line & {value: (t: number, index: number) => number | null}} Curve */
 
-const rows = {
-  'packets sent': ({ now }) => number(now.sent),
-  'packets per node': ({ now, recording }) => (now.sent / recording.n).toFixed(2),
-  [copiesRow]: ({ now }) => number(now.copies),
-  'duplicates': ({ now }) => number(now.duplicates),
-  'longest path': longestPath,
-  'time to 50%': (side) => side.half <= side.t ? side.duration(side.half) : '–',
-  'time to 100%': (side) => side.all <= side.t ? side.duration(side.all) : '–',
-};
+const points = 240; // of each curve
 
 export class Figures {
+  /** @type {Chart[]} */
   charts = [];
+  /** @type {Chart | undefined} it follows the chosen node */
+  #phiChart;
+  #phiNode = -1;
+  #range = { start: 0, end: 1 };
 
-  // The table has a head for two sides, and no rows yet.
+  /**
+   * @param {HTMLElement} table with a head and a body
+   * @param {HTMLElement} box for the charts
+   */
   constructor(table, box) {
+    this.table = new MetricsTable(table);
     this.box = box;
-    this.cells = Object.keys(rows).map((name) => {
-      const row = table.tBodies[0].insertRow();
-      row.insertCell().textContent = name;
-      return [row.insertCell(), row.insertCell()];
-    });
-    this.copies = this.cells[Object.keys(rows).indexOf(copiesRow)][0].parentElement;
   }
 
-  // show draws curves of a whole run.
+  /**
+   * show draws the curves of a whole run.
+   * @param {Side[]} sides
+   * @param {{start: number, end: number}} range of the playback
+   * @returns {void}
+   */
   show(sides, { start, end }) {
-    const times = Array.from({ length: points + 1 }, (_, i) => start + (end - start) * i / points);
-    const { round, judged } = sides[0].recording;
-    this.copies.hidden = Boolean(judged) || sides.every(({ recording: { hasKeys, packets } }) =>
-      hasKeys || !packets.kind.includes(kinds.control));
-    const unit = round ? { length: round, name: 'rounds' } : judged && { length: 1e6, name: 's' };
-    const chart = (title, lines, options) => {
-      const made = new Chart(this.box, title, { lines, unit, ...options });
-      made.set(times, ...lines.map((line) => times.map(line.value)));
-      return made;
-    };
-    const flying = (side) => lineOf(side, (t) => side.recording.flying(t));
-    this.charts.forEach((old) => old.remove());
-    this.charts = [chart('Coverage', coverage(sides), { range: [0, 100], format: (value) => `${value}%` })];
-    if (!judged || sides[0].recording.packets.kind.length > 0) {
-      this.charts.push(chart('Packets in flight', sides.map(flying), { format: number }));
+    this.#range = { start, end };
+    this.table.show(sides);
+    [...this.charts, this.#phiChart].forEach((old) => old?.remove());
+    [this.#phiChart, this.#phiNode] = [undefined, -1];
+    this.charts = [...this.#messageCharts(sides), ...this.#detectionCharts(sides)];
+  }
+
+  /**
+   * draw shows the moment that the sides show.
+   * @param {Side[]} sides
+   * @returns {void}
+   */
+  draw(sides) {
+    this.table.draw();
+    markFuture(sides[0].t);
+    const node = phiSubject(sides);
+    if (node !== this.#phiNode) {
+      this.#phiChart?.remove();
+      [this.#phiChart, this.#phiNode] = [node < 0 ? undefined : this.#drawPhi(sides, node), node];
     }
   }
 
-  draw(sides) {
-    Object.values(rows).forEach((value, row) => {
-      sides.forEach((side, i) => setText(this.cells[row][i], value(side)));
+  /**
+   * @param {Side[]} sides
+   * @returns {Chart[]}
+   */
+  #messageCharts(sides) {
+    const spreading = sides.filter(({ recording }) => recording.messages.length > 0);
+    if (spreading.length === 0) {
+      return [];
+    }
+    // Detection takes so much longer that the curves of the messages would be vertical lines.
+    const last = Math.max(...spreading.map(({ recording }) => 1.2 * recording.spreadEnd));
+    const end = sides.some(({ recording }) => recording.detection?.lead) && last < this.#range.end / 4 ? last
+      : this.#range.end;
+    const percent = (value) => `${value}%`;
+    const charts = [this.#chart(sides, 'Coverage', coverage(spreading), { range: [0, 100], format: percent }, end)];
+    const { judged, packets } = sides[0].recording;
+    if (!judged || packets.kind.length > 0) {
+      const flying = spreading.map((side) => lineOf(side, (t) => inFlight(side.recording, t)));
+      charts.push(this.#chart(sides, 'Packets in flight', flying, { format: number, isCount: true }, end));
+    }
+    return charts;
+  }
+
+  /**
+   * @param {Side[]} sides
+   * @returns {Chart[]} how many nodes suspect the failed ones and consider them dead, if any does
+   */
+  #detectionCharts(sides) {
+    const detecting = sides.filter(({ recording }) => recording.showsDetection && recording.detection.lead);
+    const ids = new Set(detecting.flatMap(({ recording: { detection, ids: all } }) =>
+      detection.subjects.map((node) => all[node])));
+    const lines = detecting.flatMap((side) => {
+      const { detection } = side.recording;
+      const totals = detection.totals(this.#times(this.#range.end));
+      const { suspect, dead } = themes[side.view.theme];
+      const line = (name, color, field) => ({ ...styleOf(sides, side, name, color), isDashed: field === 'suspect',
+        value: (_, i) => totals[i][field] });
+      return [
+        ...detection.main.some(({ suspected }) => suspected >= 0) ? [line('suspect', suspect, 'suspect')] : [],
+        ...detection.main.some(({ declared }) => declared >= 0) ? [line('consider dead', dead, 'gone')] : [],
+      ];
     });
+    const title = ids.size === 1 ? `Opinions about node ${[...ids][0]} (nodes)`
+      : `Opinions about ${amount(ids.size, 'node')} (pairs)`;
+    return lines.length > 0 ? [this.#chart(sides, title, lines, { format: number, isCount: true, hasKey: true })] : [];
+  }
+
+  /**
+   * @param {Side[]} sides
+   * @param {number} node
+   * @returns {Chart} the phi that the other nodes have for the node
+   */
+  #drawPhi(sides, node) {
+    const accruing = sides.filter(({ recording }) => recording.detection?.phi.has(node));
+    const lines = accruing.flatMap((side) => ['highest', 'lowest'].map((which) => ({
+      ...styleOf(sides, side, which, phiColors[side.view.theme]), isDashed: which === 'lowest',
+      value: (t) => t <= side.recording.runEnd ? side.recording.detection.phiAt(node, which, t) : null,
+    })));
+    const thresholds = [...new Set(accruing.map(({ recording }) => recording.members.phi.threshold))];
+    const limits = thresholds.map((value) => ({ value, label: `Threshold ${value}` }));
+    const title = `Phi of node ${accruing[0].recording.ids[node]} at the other nodes`;
+    const range = [0, 1.4 * Math.max(...thresholds)];
+    const chart = this.#chart(sides, title, lines, { format: number, range, limits, isTall: true });
+    this.box.prepend(chart.box);
+    return chart;
+  }
+
+  /**
+   * @param {number} end
+   * @returns {number[]} the times at which a curve has its points
+   */
+  #times(end) {
+    const { start } = this.#range;
+    return Array.from({ length: points + 1 }, (_, i) => start + (end - start) * i / points);
+  }
+
+  /**
+   * @param {Side[]} sides
+   * @param {string} title
+   * @param {Curve[]} lines
+   * @param {Partial<import('./charts.js').ChartOptions>} options
+   * @param {number} [end] of its time axis
+   * @returns {Chart}
+   */
+  #chart(sides, title, lines, options, end = this.#range.end) {
+    const times = this.#times(end);
+    const chart = new Chart(this.box, title, { lines, unit: unitFor(sides[0].recording, end), ...options });
+    chart.set(times, ...lines.map((line) => times.map(line.value)));
+    chart.box.style.setProperty('--zoom', (this.#range.end - times[0]) / (end - times[0]));
+    return chart;
   }
 }
 
 /**
- * @param {import('./side.js').Side} side
- * @returns {string} the highest hop count, which is unknown if a sender is
+ * @param {Side[]} sides
+ * @returns {number} the node whose phi to show: the chosen one, or else the first that fails, or else any; or -1
  */
-function longestPath({ now, t, recording: { firstUnknown = Infinity } }) {
-  if (t < firstUnknown) {
-    return amount(now.hops, 'hop');
-  }
-  return now.hops > 0 ? `at least ${amount(now.hops, 'hop')}` : 'unknown';
+function phiSubject(sides) {
+  const detections = sides.map(({ recording }) => recording.detection).filter((each) => each?.phi.size > 0);
+  const failing = detections.map(({ lead, subjects, recording }) =>
+    lead?.node ?? subjects[0] ?? recording.members.pauses[0]?.nodes[0]);
+  const candidates = [sides[0].view.chosen, ...failing, ...detections.map(({ phi }) => phi.keys().next().value)];
+  return candidates.find((node) => detections.some(({ phi }) => phi.has(node))) ?? -1;
+}
+
+/**
+ * @param {Side[]} sides
+ * @param {Side} side
+ * @param {string} name of one of the side's lines in a chart
+ * @param {string} color for that line if there is no other side
+ * @returns {{name: string, color: string}}
+ */
+function styleOf(sides, side, name, color) {
+  return sides.length > 1 ? { name: `${name} (${side.data.title})`, color: side.color } : { name, color };
+}
+
+/**
+ * @param {import('./recording.js').Recording} recording
+ * @param {number} t
+ * @returns {number} the packets in flight; in a run with rounds, those that arrive at the end of the round
+ */
+function inFlight(recording, t) {
+  const { round } = recording;
+  return recording.flying(round ? (Math.floor(t / round) + 0.5) * round : t);
 }
 
 function lineOf(side, value) {

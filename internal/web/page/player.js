@@ -1,16 +1,18 @@
 // The clock: one time, in µs of the run, for all that the page shows.
 
 const secondsToPlay = 12; // whatever the run really took
+const restSeconds = 1.5; // at the end, before a loop begins again
 
 export class Player {
   t = 0;
   start = 0;
   end = 1;
-  /** @type {import('./pace.js').Pace | undefined} replaces the even pace, for a judged run */
+  /** @type {import('./pace.js').PiecewisePace | undefined} replaces the even pace */
   pace;
   spreadEnd = 1; // messages take milliseconds and mending takes seconds, so each has its own pace
   speed = 1;
   playing = false;
+  loop = false; // playing begins again after the end
 
   constructor(onframe) {
     this.onframe = onframe;
@@ -19,7 +21,13 @@ export class Player {
   // slowdown says how many times slower than the run the page plays it.
   get slowdown() {
     const even = secondsToPlay * 1e6 / (this.t < this.spreadEnd ? this.spreadEnd : this.end);
-    return (this.pace?.slowdown(this.t) ?? even) / this.speed;
+    return (this.#currentPace?.slowdown(this.t) ?? even) / this.speed;
+  }
+
+  /** @returns {import('./pace.js').PiecewisePace | undefined} none after its end, if the other side goes on */
+  get #currentPace() {
+    const last = this.pace?.times.at(-1);
+    return this.t < last || this.end <= last ? this.pace : undefined;
   }
 
   /** @returns {number} the fraction of the time bar that has been played */
@@ -37,13 +45,17 @@ export class Player {
     this.playing = true;
     this.go(this.t < this.end ? this.t : 0);
     let last = performance.now();
+    let rested = 0; // seconds at the end
     const tick = (now) => {
       if (this.playing) {
-        const passed = Math.min(100, now - last); // a hidden tab gets no frames: go on from where it was
+        // A hidden tab gets no frames: go on from where it was.
+        const passed = Math.max(0, Math.min(100, now - last)) / 1000;
         last = now;
         this.frame = requestAnimationFrame(tick);
-        this.playing = this.t < this.end;
-        this.go(this.pace?.after(this.t, passed / 1000 * this.speed) ?? this.t + passed * 1000 / this.slowdown);
+        this.playing = this.t < this.end || this.loop;
+        rested = this.t < this.end ? 0 : rested + passed;
+        const next = this.#currentPace?.after(this.t, passed * this.speed) ?? this.t + passed * 1e6 / this.slowdown;
+        this.go(rested > restSeconds ? this.start : next);
       }
     };
     this.frame = requestAnimationFrame(tick);

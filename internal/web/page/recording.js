@@ -1,7 +1,9 @@
 // A recorded run, with quick answers about any of its moments. Times are in µs since its start. Nodes,
 // messages, packets and deliveries are indexes. Message -1 means all messages together.
 import { Audience } from './byzantine.js';
+import { Detection } from './detection.js';
 import { Members } from './members.js';
+import { sharePace } from './scenes.js';
 
 const maxFlying = 2000; // packets in the picture
 
@@ -16,6 +18,14 @@ export class Recording {
   byzantine;
   subscribers;
   topic;
+  /** @type {number[]} by node */
+  ids;
+  round = 0; // its length; 0 if the run has no rounds
+  /** @type {Detection | undefined} only if the run has a membership and comes from a trace */
+  detection;
+  showsDetection = false; // it is the subject of the run, alone or beside the messages
+  /** @type {import('./pace.js').PiecewisePace | undefined} replaces the even pace of the player */
+  pace;
 
   constructor(data) {
     Object.assign(this, withoutNulls(data));
@@ -43,6 +53,26 @@ export class Recording {
       this.spreadEnd = this.deliveries.at.at(-1) || this.end;
       this.end = Math.max(this.end, this.members.turns.at(-1) ?? 0);
     }
+    this.runEnd = data.end;
+    if (data.members?.by ?? data.members?.probes ?? data.members?.phi) {
+      this.#addDetection(data.members.full_view);
+    }
+  }
+
+  /**
+   * @param {boolean} hasFullView whether each node has an opinion of every other
+   * @returns {void}
+   */
+  #addDetection(hasFullView) {
+    this.detection = new Detection(this);
+    this.showsDetection = hasFullView || this.messages.length === 0;
+    if (this.messages.length === 0) {
+      this.end = this.spreadEnd = Math.max(this.end, this.runEnd);
+      this.members.showsLinks = !this.members.probes;
+    } else if (this.showsDetection && this.detection.lead) {
+      this.end = Math.max(this.end, Math.min(this.runEnd, Math.round(1.03 * this.end))); // lets the last marks fade
+    }
+    sharePace([this]);
   }
 
   #sortDeliveries() {

@@ -1,0 +1,41 @@
+// @ts-check
+// Times as the axes of the charts and of the time bar write them.
+
+/** @typedef {{length: number, name: string}} Unit its length is in µs */
+
+/**
+ * @param {{round: number}} recording
+ * @param {number} end the latest time on an axis, in µs
+ * @returns {Unit}
+ */
+export function unitFor({ round }, end) {
+  if (round) {
+    return { length: round, name: 'rounds' };
+  }
+  return end >= 1e6 ? { length: 1e6, name: 's' } : { length: 1000, name: 'ms' };
+}
+
+/**
+ * @param {number} value in the unit
+ * @param {Unit} unit
+ * @returns {string} such as "2.5 s" or "round 4"
+ */
+export function tickText(value, { name }) {
+  const rounded = Number(value.toPrecision(10));
+  return name === 'rounds' ? `round ${rounded}` : `${rounded} ${name}`;
+}
+
+/**
+ * @param {number} start in the unit
+ * @param {number} end
+ * @param {number} most how many ticks have room
+ * @param {Unit} unit
+ * @returns {number[]} the multiples of 1, 2 or 5 times a power of ten from start to end; of rounds only whole ones
+ */
+export function ticks(start, end, most, unit) {
+  const least = Math.max((end - start) / Math.max(1, most), unit.name === 'rounds' ? 1 : 1e-9);
+  const power = 10 ** Math.floor(Math.log10(least));
+  const step = [1, 2, 5, 10].map((factor) => factor * power).find((each) => each >= least);
+  const first = Math.ceil(start / step);
+  return Array.from({ length: Math.floor(end / step + 1e-9) - first + 1 }, (_, i) => (first + i) * step);
+}
