@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/catalog"
 	"gossip/internal/experiment"
 	"gossip/internal/flags"
 	"gossip/internal/gossip"
@@ -49,7 +50,7 @@ The trace of a judged program follows one value, and its summary says why nodes 
 accepts the program's names for its nodes: n0 is node 1. A replay never starts the program.
 
 --from, --until and --node select the events to print. The summary covers all events up to --until. These
-flags imply --plain, and so do a --message other than 1 and a trace without messages.
+flags imply --plain, and so do a --message other than 1 and a trace with neither messages nor a membership.
 
 A trace that was modified or truncated is reported as an error.
 
@@ -135,11 +136,18 @@ func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions) 
 		if err != nil {
 			return err
 		}
-		if onPage && header.Messages > 0 {
+		if onPage && suitsWebUI(header) {
 			return opts.page.open(ctx, c, opts.file, url.Values{"show": {"replay"}})
 		}
 	}
 	return replayPlain(ctx, c, file, opts)
+}
+
+// suitsWebUI reports whether a trace has messages, or a membership whose failure detection the web UI can show.
+// That shows nothing of an aggregation.
+func suitsWebUI(h sim.TraceHeader) bool {
+	protocol, err := catalog.LookupProtocol(h.Protocol)
+	return h.Messages > 0 || h.Membership != "" && err == nil && protocol.SpreadsMessages()
 }
 
 // checkTrace fails if a trace was changed or cut off. Otherwise it goes back to its beginning.
