@@ -56,5 +56,5 @@ func TestHelpShowsOptionalValuesAndNoZeroDefaults(t *testing.T) {
 	assert.NotContains(t, help, "0s)")
 	assert.Contains(t, help, "10  with --resume: ")
 	_, help, _ = execute(t, "ui", "--help")
-	assert.Contains(t, help, "--lesson[=N] ")
+	assert.Contains(t, help, "--lesson[=N|FILE] ")
 }

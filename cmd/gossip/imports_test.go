@@ -113,7 +113,7 @@ func arrows() [][2]string {
 			"filler sim cluster/record cluster experiment observe parallel dataset"},
 		{"web/form", "problem param gossip topology text flags catalog fault experiment realrun pflag"},
 		{"web", "problem ctxtime proc gossip topology text nodename catalog fault wire render sim " +
-			"cluster/record cluster/statedir cluster experiment observe realrun web/form pflag toml"},
+			"cluster/record cluster/statedir cluster experiment observe realrun web/form textfile pflag toml"},
 		{"scripts/bench/rawflood", ""},
 		{"scripts/examples/flood", ""},
 		{"scripts/examples/retry", ""},

@@ -27,6 +27,7 @@ type pageFlags struct {
 	noBrowser bool
 	listen    string
 	openNodes nodecmd.OpenFlag // only ui declares the flag
+	lesson    *web.LessonFile  // only ui sets it
 }
 
 const anyPort = "127.0.0.1:0"
@@ -62,7 +63,7 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 	if err != nil {
 		return err
 	}
-	options := web.Options{StateDir: dir, Network: c.network, Trace: trace, Token: rand.Text()}
+	options := web.Options{StateDir: dir, Network: c.network, Trace: trace, Token: rand.Text(), Lesson: p.lesson}
 	options.Uploads = new(web.Uploads)
 	defer options.Uploads.Remove()
 	if options.OpenNodes, err = p.openNodes.OnLoopback(c.getenv); err != nil {

@@ -23,6 +23,7 @@ type Options struct {
 	Uploads  *Uploads // for graph files that the user drops on the page; nil refuses them
 	// OpenNodes makes the nodes of runs in real processes serve all callers.
 	OpenNodes bool
+	Lesson    *LessonFile // offered beside the built-in lessons; may be nil
 }
 
 // NewHandler returns the page with all that it asks for.
@@ -42,7 +43,7 @@ func NewHandler(o Options) http.Handler {
 	mux.Handle("POST /change", answer(o.changeSettings))
 	mux.Handle("POST /graph", answer(o.storeGraph))
 	o.addNetworkRoutes(mux)
-	mux.Handle("POST /lessons", answer(listLessons))
+	mux.Handle("POST /lessons", answer(o.listLessons))
 	return guard(o.Token, mux)
 }
 
