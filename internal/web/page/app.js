@@ -8,6 +8,8 @@ import { showLesson } from './lessons.js';
 import { showNetwork } from './network.js';
 import { Figures, describeNode } from './panel.js';
 import { Player } from './player.js';
+import { paceRepairs } from './repairs.js';
+import { sharePace } from './scenes.js';
 import { flagsOf, looksOf, runsOf, withDefaults } from './settings.js';
 import { Side, setText } from './side.js';
 import { showSystems } from './systems.js';
@@ -152,8 +154,9 @@ async function show(recordings, at = 0) {
   document.title = `gossip: ${sides.map((side) => `${side.data.title}, ${side.about}`).join(' | ')}`;
   page.player.end = Math.max(...sides.map((side) => side.recording.end));
   page.player.spreadEnd = Math.max(...sides.map((side) => side.recording.spreadEnd));
-  const { start, pace, judged } = sides[0].recording;
-  Object.assign(page.player, { start, pace, t: at });
+  paceRepairs(sides.map((side) => side.recording));
+  const { start, judged } = sides[0].recording;
+  Object.assign(page.player, { start, pace: sharePace(sides.map((side) => side.recording)), t: at });
   root.classList.toggle('is-judged', Boolean(judged));
   if (judged) {
     showVerdict(sides[0]);

@@ -59,7 +59,7 @@ export function showLegend({ sides, theme }) {
  * @returns {HTMLElement | undefined} the color scale, if a side colors its nodes by time
  */
 function timeScale(sides, theme) {
-  const timed = sides.filter(({ data }) => data.messages?.length === 1);
+  const timed = sides.filter(({ recording: { messages } }) => messages.length === 1 && !messages[0].color);
   if (timed.length === 0) {
     return undefined;
   }
@@ -97,7 +97,8 @@ function unitFor(duration, round) {
  * @returns {HTMLElement | undefined} the color of each message, if a side has several
  */
 function messageList(sides, theme) {
-  const several = sides.map((side) => side.recording).filter(({ messages }) => messages.length > 1);
+  const several = sides.map((side) => side.recording)
+    .filter(({ messages }) => messages.length > 1 || messages[0]?.color);
   if (several.length === 0) {
     return undefined;
   }
@@ -105,7 +106,8 @@ function messageList(sides, theme) {
   const entries = Array.from({ length: Math.min(count, maxHues) }, (_, i) => {
     const texts = new Set(several.flatMap(({ messages }) => messages[i] ? [shorten(messages[i].text)] : []));
     const label = [...texts].join(' / ') + (i + maxHues < count ? ', …' : '');
-    return /** @type {Entry} */ ({ shape: 'dot', color: messageColor(i, theme), label });
+    const color = several[0].messages[i]?.color?.[theme] ?? messageColor(i, theme);
+    return /** @type {Entry} */ ({ shape: 'dot', color, label });
   });
   const title = several[0].hasKeys ? 'Values' : 'Messages';
   const heading = count > maxHues ? `${title} (the colors repeat)` : title;

@@ -165,6 +165,9 @@ export function paintHalos(c, view) {
   const lasts = spreadEnd * 0.04;
   const pacedSeconds = 0.4;
   for (const i of view.deliveriesAfter(countUntil(at, pace?.after(time, -pacedSeconds) ?? time - lasts))) {
+    if (view.recording.audience.drops(node[i], at[i])) {
+      continue; // nothing spreads from it
+    }
     const age = pace ? (pace.secondsAt(time) - pace.secondsAt(at[i])) / pacedSeconds : (time - at[i]) / lasts;
     const color = view.signalColor(message[i], themes[view.theme].first);
     c.globalAlpha = Math.min(0.9, radius / 8) * (1 - age);

@@ -191,12 +191,12 @@ function lineOf(side, value) {
 
 // coverage has a line for each side, or for each message of a single side.
 function coverage(sides) {
-  const [{ recording, spread }] = sides;
+  const [{ recording, spread, view }] = sides;
   if (sides.length > 1 || recording.messages.length === 1) {
     return sides.map((side) => lineOf(side, (t) => 100 * side.spread.at(t).coverage));
   }
-  return recording.messages.slice(0, maxHues).map(({ text }, i) => (
-    { name: text, color: messageColor(i), value: (t) => 100 * spread.coverageOf(i, t) }
+  return recording.messages.slice(0, maxHues).map(({ text, color }, i) => (
+    { name: text, color: color?.[view.theme] ?? messageColor(i), value: (t) => 100 * spread.coverageOf(i, t) }
   ));
 }
 
@@ -222,6 +222,9 @@ function describeDelivery(side, node) {
   }
   const message = deliveries.message[last];
   const name = messages.length > 1 ? messages[message].text : 'the message';
+  if (messages[message].key && deliveries.from[last] < 0 && messages[message].origin !== node) {
+    return `holds ${messages[message].text}`;
+  }
   const path = recording.path(node, t, message).map((index) => recording.names?.[index] || recording.ids[index]);
   const way = `after ${amount(path.length - 1, 'hop')}: ${path.join(' → ')}`;
   return path.length > 1 ? `received ${name} at ${side.time(deliveries.at[last])} ${way}` : `origin of ${name}`;

@@ -3,6 +3,7 @@
 import { Audience } from './byzantine.js';
 import { Detection } from './detection.js';
 import { Members } from './members.js';
+import { withNamedColors } from './value_colors.js';
 import { sharePace } from './scenes.js';
 
 const maxFlying = 2000; // packets in the picture
@@ -31,7 +32,7 @@ export class Recording {
     Object.assign(this, withoutNulls(data));
     this.n = data.ids.length;
     // Old messages that come late are there from the start.
-    this.messages = this.messages.map((sent) => ({ ...sent, at: Math.max(0, sent.at) }));
+    this.messages = withNamedColors(this.messages).map((sent) => ({ ...sent, at: Math.max(0, sent.at) }));
     this.packets = withoutNulls(data.packets);
     this.deliveries = withoutNulls(data.deliveries);
     this.outages = listOutages(withoutNulls(data.changes));
@@ -48,6 +49,7 @@ export class Recording {
       data.conducts?.at(-1).at ?? 0, (data.texts ?? []).reduce((latest, { at }) => Math.max(latest, at), 0));
     this.end = Math.min(data.end, last + this.longestFlight) || 1; // lets packets land that are on their way
     this.spreadEnd = this.end; // after it, only the membership has something to show
+    this.end = Math.max(this.end, data.overlay?.at?.at(-1) ?? 0);
     this.members = data.members && new Members(data.members, data.ids, data.names);
     if (this.members) {
       this.spreadEnd = this.deliveries.at.at(-1) || this.end;

@@ -152,7 +152,8 @@ export class View {
 
   // signalColor is the message's color if there are several, else the other one.
   signalColor(message, color) {
-    return this.recording.messages.length > 1 ? messageColor(message, this.theme) : color;
+    const { messages } = this.recording;
+    return messages[message]?.color?.[this.theme] ?? (messages.length > 1 ? messageColor(message, this.theme) : color);
   }
 
   // colorOf says when a node got the message, or which one.

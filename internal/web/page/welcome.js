@@ -26,7 +26,6 @@ const markup = `
   </nav>`;
 
 const flags = 'topology=random 3&num-nodes=100&protocol=dedup&seed=3';
-const restSeconds = 2; // between two plays
 
 /**
  * @param {import('./app.js').Page} page
@@ -38,13 +37,7 @@ export async function showWelcome(page) {
   page.settings = new URLSearchParams(location.search); // the run is not a part of the URL
   page.restyle();
   const { player } = page;
-  let rest = 0;
-  page.onframe = (t) => {
-    clearTimeout(rest);
-    if (t >= player.end) {
-      rest = setTimeout(page.autoplay, 1000 * restSeconds);
-    }
-  };
+  player.loop = true;
   /** @type {(origin: number) => Promise<void>} */
   const spreadFrom = async (origin) => {
     const data = await page.ask('/run', new URLSearchParams(`${flags}&from=${origin}`));
