@@ -67,7 +67,7 @@ func LookupMembership(name string) (gossip.MembershipInfo, error) {
 // ProtocolsWith returns the names of the protocols that have a parameter.
 func ProtocolsWith(paramName string) (names []string) {
 	for _, info := range Protocols() {
-		if param.Has(info.AllParams(), paramName) {
+		if info.HasParam(paramName) {
 			names = append(names, info.Name)
 		}
 	}

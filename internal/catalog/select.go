@@ -60,7 +60,7 @@ func NewProtocolOver(membership, name string, given map[string]string) (_ *gossi
 func FullParamName(membership gossip.MembershipInfo, protocol, paramName string) string {
 	info, _ := LookupProtocol(protocol) // an unknown protocol has no parameters of its own
 	switch short, isOtherName := membership.OtherNames.Find(paramName); {
-	case param.Has(info.AllParams(), paramName):
+	case info.HasParam(paramName):
 	case param.Has(membership.Params, paramName):
 		return membership.FullName(paramName)
 	case isOtherName:

@@ -251,7 +251,7 @@ func (s *Scenario) paramAxes() ([]Axis, error) {
 	protocols, memberships := s.protocols(), s.memberships()
 	var axes []Axis
 	for _, given := range s.params {
-		hasIt := func(info gossip.ProtocolInfo) bool { return param.Has(info.AllParams(), given.Name) }
+		hasIt := func(info gossip.ProtocolInfo) bool { return info.HasParam(given.Name) }
 		info := protocols[max(slices.IndexFunc(protocols, hasIt), 0)]
 		declared, owner := info.AllParams(), "protocol "+info.Name
 		for _, m := range memberships {

@@ -88,16 +88,19 @@ func (g *graphSearch) read(u *PresetUse, args, own []string) map[string]float64 
 func (g *graphSearch) nearest(wanted map[string]float64) (_ map[string]float64, isPossible bool) {
 	const steps = 100
 	for lower := 0.0; ; lower++ {
-		hasDegree := false
-		for step := 0.0; step <= steps; step++ {
+		hasDegree, hasFlag := false, false
+		for step := 0.0; step == 0 || hasFlag && step <= steps; step++ {
 			values := maps.Clone(wanted)
 			for _, p := range g.kind.Params {
 				value, isOwn := wanted[p.Name]
 				fallback, err := strconv.ParseFloat(p.Default, 64)
 				if isOwn && p.Positional() {
 					values[p.Name], hasDegree = value-lower, value-lower > 1
-				} else if isOwn && err == nil && step > 0 {
-					values[p.Name] = math.Round((value+(fallback-value)*step/steps)*steps) / steps
+				} else if isOwn && err == nil {
+					hasFlag = true
+					if step > 0 {
+						values[p.Name] = math.Round((value+(fallback-value)*step/steps)*steps) / steps
+					}
 				}
 			}
 			if g.allows(values) {

@@ -163,5 +163,10 @@ func (info ProtocolInfo) AllParams() []param.Param {
 	if !info.SpreadsMessages() {
 		return slices.Clone(info.Params)
 	}
-	return append(slices.Clone(info.Params), lingerParam())
+	return slices.Concat(info.Params, []param.Param{lingerParam()})
+}
+
+// HasParam reports whether one of AllParams has a name.
+func (info ProtocolInfo) HasParam(name string) bool {
+	return param.Has(info.Params, name) || info.SpreadsMessages() && name == lingerParam().Name
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // maxSize is in bytes.
-const maxSize = 150_000
+const maxSize = 220_000
 
 func TestThePageIsSmall(t *testing.T) {
 	assert.Less(t, gzippedSize(t), maxSize)

@@ -87,13 +87,20 @@ func operateWelcome(p tab) {
 	showKeys(p)
 	for link, mode := range map[string]string{
 		"#ways .first": "lesson", "#way-experiment": "simulation", "#ways [href*=systems]": "systems",
-		"#way-network a": "network",
 	} {
 		follow(p, link, mode)
 		switchMode(p, "welcome")
 	}
 	assert.Equal(p, "dark", value[string](p, "gossip.settings.get('theme')"), "links keep the chosen theme")
-	switchMode(p, "lesson")
+
+	stopAtEnd(p, p.options)
+	follow(p, "#way-start", "network")
+	expectText(p, "#nodes", "16 nodes running")
+	switchMode(p, "welcome")
+	expectText(p, "#network-state", `The network "test" is running on this machine.`)
+	follow(p, "#way-network a", "network")
+	switchMode(p, "welcome")
+	switchMode(p, "welcome")
 }
 
 func operateSystems(p tab) {

@@ -72,7 +72,9 @@ const auditScript = `{
     }
   }
 
-  new MutationObserver(reportVisible).observe(document, { subtree: true, childList: true, attributes: true });
+  new MutationObserver(reportVisible).observe(document, {
+    subtree: true, childList: true, attributeFilter: ['class', 'hidden', 'open', 'disabled', 'data-mode'],
+  });
   addEventListener('toggle', reportVisible, true);
   addEventListener('pointerdown', reportOperated, true);
 }`

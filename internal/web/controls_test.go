@@ -33,13 +33,14 @@ func TestLongEveryControl(t *testing.T) {
 	// browser of its own, because only one tab of a browser has the focus.
 	t.Run("network", func(t *testing.T) {
 		t.Parallel()
-		run(newTab(t, startBrowser(t), realProgram(t)), "network", operateNetwork)
+		ctx := startBrowser(t)
+		t.Run("welcome", func(t *testing.T) { run(newTab(t, ctx, realProgram(t)), "welcome", operateWelcome) })
+		run(newTab(t, ctx, realProgram(t)), "network", operateNetwork)
 	})
 	t.Run("recorded", func(t *testing.T) {
 		t.Parallel()
 		ctx := startBrowser(t)
 		for mode, operate := range map[string]func(tab){
-			"welcome":    operateWelcome,
 			"simulation": operateSimulation,
 			"systems":    operateSystems,
 			"replay":     operateReplay,

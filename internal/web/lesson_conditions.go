@@ -16,7 +16,7 @@ import (
 )
 
 // measurements are metrics by name, and for each written value, such as "drink=tea", the fraction of the nodes
-// that end with it. The names of the second side begin with secondSide.
+// that end with it. The names of the second side begin with form.RightPrefix.
 type measurements map[string]float64
 
 // measure returns the measurements of the run that the page shows, and their means over a number of runs.
@@ -24,7 +24,7 @@ type measurements map[string]float64
 func measure(ctx context.Context, sides []url.Values, runs int) (shown, mean measurements, _ error) {
 	shown, mean = make(measurements), make(measurements)
 	for i, side := range sides {
-		prefix := [...]string{"", secondSide}[i]
+		prefix := [...]string{"", form.RightPrefix}[i]
 		side = maps.Clone(side)
 		side.Set("runs", strconv.Itoa(runs))
 		design, err := form.Design(side)
@@ -167,7 +167,7 @@ func (m measurements) valueOf(quantity string) (value float64, hasValue bool, _ 
 }
 
 func checkMeasurementName(name string) error {
-	name = strings.TrimPrefix(name, secondSide)
+	name = strings.TrimPrefix(name, form.RightPrefix)
 	var metrics []string
 	for _, metric := range sim.Metrics() {
 		metrics = append(metrics, metric.Name)

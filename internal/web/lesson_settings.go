@@ -16,11 +16,9 @@ import (
 	"gossip/internal/flags"
 	"gossip/internal/problem"
 	"gossip/internal/text"
+	"gossip/internal/web/form"
 	"gossip/topology"
 )
-
-// secondSide begins the names of the settings and the metrics of the second side.
-const secondSide = "right."
 
 // pageOnlyNames are the parts of a URL of the page that do not describe a run.
 var pageOnlyNames = []string{"token", "show", "lesson", "step", "theme", "projector", "keys", "at"}
@@ -34,7 +32,7 @@ func readLessonSettings(written, dir string) (url.Values, error) {
 	known := pflag.NewFlagSet("", pflag.ContinueOnError)
 	experiment.NewScenario(known)
 	for name, values := range settings {
-		own := strings.TrimPrefix(name, secondSide)
+		own := strings.TrimPrefix(name, form.RightPrefix)
 		if own == "processes" {
 			if slices.ContainsFunc(values, func(value string) bool { return value != "" && value != "false" }) {
 				return nil, problem.Usagef("a lesson cannot start real processes").

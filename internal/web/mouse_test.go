@@ -138,10 +138,13 @@ func (p tab) fill(selector, text string) {
 	p.press(text)
 }
 
-// slide clicks a slider at a fraction of its length.
+// slide clicks a slider where its thumb is at a fraction of its range.
 func (p tab) slide(selector string, fraction float64) {
 	p.Helper()
-	p.clickAt(p.pointIn(selector, min(max(fraction, 0.01), 0.99)))
+	const thumb = 16 // pixels
+	at := p.pointIn(selector, fraction)
+	at.X += thumb * (0.5 - fraction)
+	p.clickAt(at)
 }
 
 // pick opens a menu by a click, and chooses the option with this text. The list of an unstyled select is a window
@@ -155,6 +158,7 @@ func (p tab) pick(selector, option string) {
 	p.expect("%s.matches(':open')", element(selector))
 	if value[bool](p, "getComputedStyle("+element(selector)+").appearance === 'base-select'") {
 		p.click(fmt.Sprintf("%s > option:nth-of-type(%d)", selector, index+1))
+		p.expect("!document.activeElement.closest('select')")
 		return
 	}
 	p.press(kb.Home + strings.Repeat(kb.ArrowDown, index))

@@ -3,7 +3,6 @@ package web
 import (
 	"context"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -66,9 +65,6 @@ func checkShowable(r *Recording, setup *experiment.Setup) error {
 	}
 	return err.WithHint("no node accepted one; start the faults later")
 }
-
-// wordsOf writes settings as arguments of gossip simulate.
-func wordsOf(settings url.Values) []string { return form.Words(settings) }
 
 // runProcesses makes the same run in real processes, and records what they report.
 func runProcesses(ctx context.Context, design *experiment.Design, o realrun.NodeOptions) (*Recording, error) {

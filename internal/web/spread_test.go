@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/experiment"
+	"gossip/internal/web/form"
 )
 
 // designOf returns the single run that the page makes for a query string.
@@ -16,7 +17,7 @@ func designOf(t testing.TB, query string) *experiment.Design {
 	t.Helper()
 	settings, err := url.ParseQuery(query)
 	require.NoError(t, err)
-	design, err := experiment.ParseDesign(append(wordsOf(settings), "--runs=1")...)
+	design, err := experiment.ParseDesign(append(form.Words(settings), "--runs=1")...)
 	require.NoError(t, err)
 	return design
 }

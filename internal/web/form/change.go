@@ -66,10 +66,10 @@ func change(settings url.Values, c Change) (changed url.Values, flag string) {
 		}
 	case comparison:
 		changed = withComparison(settings, c.Value)
-		if usual := withUsualTopology(changed, changed.Get(rightPrefix+"protocol")); isAffordable(usual) {
+		if usual := withUsualTopology(changed, changed.Get(RightPrefix+"protocol")); isAffordable(usual) {
 			changed = usual
 		}
-		return changed, rightPrefix
+		return changed, RightPrefix
 	}
 	return withFlag(settings, c.Name, c.Value), strings.TrimSuffix(c.Name, ".source")
 }

@@ -19,46 +19,48 @@ const (
 
 // check returns why the page cannot show the runs of some settings, or nil.
 func check(settings url.Values) error {
-	var synchronous []bool
+	_, err := designsOf(settings)
+	return err
+}
+
+// designsOf returns the design of each run, if the page can show them together.
+func designsOf(settings url.Values) (designs []*experiment.Design, _ error) {
 	for _, side := range Sides(settings) {
 		design, err := Design(side)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		setup := design.Points[0].Setup
-		if !setup.Protocol.Info().SpreadsMessages() ||
-			setup.Load.Count == 0 && len(setup.Writes) == 0 && (!setup.Protocol.HasMembership() || UsesProcesses(side)) {
-			return problem.Usagef("the web UI shows how messages spread, but this run has no messages")
+		showsMembers := setup.Protocol.HasMembership() && !UsesProcesses(side)
+		if !setup.Protocol.Info().SpreadsMessages() || setup.Load.Count+len(setup.Writes) == 0 && !showsMembers {
+			return nil, problem.Usagef("the web UI shows how messages spread, but this run has no messages")
 		}
 		if UsesProcesses(side) {
 			if err := realrun.Prepare(design, false, realrun.NodeOptions{}); err != nil {
-				return err
+				return nil, err
 			}
 		}
-		synchronous = append(synchronous, setup.Rounds.Synchronous)
+		if len(designs) > 0 && designs[0].Points[0].Setup.Rounds.Synchronous != setup.Rounds.Synchronous {
+			return nil, problem.Usagef("a run in rounds cannot be compared with a run in milliseconds")
+		}
+		designs = append(designs, design)
 	}
-	if synchronous[0] != synchronous[len(synchronous)-1] {
-		return problem.Usagef("a run in rounds cannot be compared with a run in milliseconds")
-	}
-	return nil
+	return designs, nil
 }
 
 // isAffordable reports whether the runs of some settings are possible, and small enough to be offered.
 func isAffordable(settings url.Values) bool {
-	for _, side := range Sides(settings) {
-		design, err := Design(side)
-		if err != nil {
-			return false
-		}
+	designs, err := designsOf(settings)
+	for i, design := range designs {
 		setup := design.Points[0].Setup
-		if UsesProcesses(side) && setup.Topology.N > maxProcesses {
+		if UsesProcesses(Sides(settings)[i]) && setup.Topology.N > maxProcesses {
 			return false
 		}
 		if setup.Topology.Kind != topology.File && (hasTooManyEdges(setup) || design.RunTime() > maxRunTime) {
 			return false
 		}
 	}
-	return true
+	return err == nil
 }
 
 func hasTooManyEdges(setup *experiment.Setup) bool {

@@ -13,23 +13,23 @@ const comparison = "against"
 func (d describer) comparisonGroup() Group {
 	options := []Option{{"", "Nothing", "A second run can play beside the first, on the same clock."}}
 	current := maps.Clone(d.settings)
-	maps.DeleteFunc(current, func(name string, _ []string) bool { return !strings.HasPrefix(name, rightPrefix) })
+	maps.DeleteFunc(current, func(name string, _ []string) bool { return !strings.HasPrefix(name, RightPrefix) })
 	offer := func(name, value, label, doc string) {
-		query := url.Values{rightPrefix + name: {value}}.Encode()
+		query := url.Values{RightPrefix + name: {value}}.Encode()
 		second := withComparison(d.settings, query)
-		if current.Has(rightPrefix+name) && current.Get(rightPrefix+name) == value &&
+		if current.Has(RightPrefix+name) && current.Get(RightPrefix+name) == value &&
 			maps.EqualFunc(second, d.settings, slices.Equal) {
 			options = append(options, Option{current.Encode(), label, doc})
-		} else if check(second) == nil && isAffordable(second) {
+		} else if isAffordable(second) {
 			options = append(options, Option{query, label, doc})
 		}
 	}
-	if d.settings.Has("fault") || current.Has(rightPrefix+"fault") {
+	if d.settings.Has("fault") || current.Has(RightPrefix+"fault") {
 		offer("fault", "", "The same without faults", "The second run has no faults.")
 	}
 	offer("processes", "true", "Real processes", "The second run starts a process for each node, with TCP between them.")
 	for _, protocol := range protocolOptions() {
-		if protocol.Value != d.setup.Protocol.Info().Name || current.Get(rightPrefix+"protocol") == protocol.Value {
+		if protocol.Value != d.setup.Protocol.Info().Name || current.Get(RightPrefix+"protocol") == protocol.Value {
 			offer("protocol", protocol.Value, "Protocol "+protocol.Label, protocol.Doc)
 		}
 	}
@@ -49,16 +49,16 @@ func withComparison(settings url.Values, query string) url.Values {
 	changed := leftOnly(settings)
 	second, _ := url.ParseQuery(query) // an invalid one asks for no second run
 	maps.Copy(changed, second)
-	name := changed.Get(rightPrefix + "protocol")
+	name := changed.Get(RightPrefix + "protocol")
 	if name == "" {
 		return changed
 	}
 	right := withProtocol(leftOnly(settings), name)
 	for _, flag := range []string{"membership", "param", "relays"} {
 		if !slices.Equal(right[flag], settings[flag]) {
-			changed[rightPrefix+flag] = right[flag]
+			changed[RightPrefix+flag] = right[flag]
 			if len(right[flag]) == 0 {
-				changed[rightPrefix+flag] = []string{""}
+				changed[RightPrefix+flag] = []string{""}
 			}
 		}
 	}
@@ -67,11 +67,11 @@ func withComparison(settings url.Values, query string) url.Values {
 
 // comparedProtocol returns the protocol of the second run, if the menu has chosen it, and else "".
 func comparedProtocol(settings url.Values) string {
-	name := settings.Get(rightPrefix + "protocol")
+	name := settings.Get(RightPrefix + "protocol")
 	if name == "" || !maps.EqualFunc(withComparison(settings, protocolQuery(name)), settings, slices.Equal) {
 		return ""
 	}
 	return name
 }
 
-func protocolQuery(name string) string { return url.Values{rightPrefix + "protocol": {name}}.Encode() }
+func protocolQuery(name string) string { return url.Values{RightPrefix + "protocol": {name}}.Encode() }

@@ -114,8 +114,8 @@ func TestAnImpossibleValueIsRefused(t *testing.T) {
 }
 
 func TestControlsComeFromTheCatalog(t *testing.T) {
+	offered := valuesOf(controlOf(t, parse(t, ""), "protocol"))
 	for _, info := range catalog.Protocols() {
-		offered := valuesOf(controlOf(t, parse(t, ""), "protocol"))
 		assert.Equal(t, info.SpreadsMessages(), slices.Contains(offered, info.Name), info.Name)
 	}
 	rumor := parse(t, "protocol=rumor&param=mode=pull&param=interval=70ms")

@@ -15,7 +15,7 @@ func (d describer) messagesGroup() Group {
 	load := d.setup.Load
 	counts := []int{load.Count}
 	for _, count := range []int{0, 1, 2, 3, 4, 6, 8} {
-		if changed := with(d.settings, "messages", strconv.Itoa(count)); check(changed) == nil && isAffordable(changed) {
+		if isAffordable(with(d.settings, "messages", strconv.Itoa(count))) {
 			counts = append(counts, count)
 		}
 	}

@@ -38,7 +38,7 @@ func describeChanges(before, after url.Values, flag string) (notes []string) {
 		}
 	}
 	if len(Sides(after)) < len(Sides(before)) {
-		note(rightPrefix, "Removed the second run, which is impossible with this choice.")
+		note(RightPrefix, "Removed the second run, which is impossible with this choice.")
 	}
 	expected := append(graphFlags(), "fault", "param", "relays", "rate", "membership", "topology")
 	for _, name := range flagNames(leftOnly(before)) {

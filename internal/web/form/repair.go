@@ -28,7 +28,7 @@ func repair(settings url.Values, changed string) (url.Values, error) {
 			continue
 		}
 		smaller := withSize(settings, n)
-		if smaller = addWhatFits(splitCore(smaller, changed)); check(smaller) == nil && isAffordable(smaller) {
+		if smaller = addWhatFits(splitCore(smaller, changed)); isAffordable(smaller) {
 			return smaller, nil
 		}
 	}
@@ -45,7 +45,7 @@ func splitCore(settings url.Values, changed string) (core, rest url.Values) {
 	core, rest = make(url.Values), make(url.Values)
 	for name, values := range settings {
 		if slices.Contains(names, name) || slices.Contains(graphFlags(), name) && changed != "num-nodes" ||
-			changed == rightPrefix && strings.HasPrefix(name, rightPrefix) {
+			changed == RightPrefix && strings.HasPrefix(name, RightPrefix) {
 			core[name] = values
 		} else {
 			rest[name] = values

@@ -16,15 +16,15 @@ import (
 	"gossip/topology"
 )
 
-// rightPrefix begins the names of the settings of the second run.
-const rightPrefix = "right."
+// RightPrefix begins the names of the settings of the second run.
+const RightPrefix = "right."
 
 // Sides returns the flags of the first run, and of the second one if there is any. The second has the flags of
 // the first, except those that it replaces or, with an empty value, removes.
 func Sides(settings url.Values) []url.Values {
 	left, changes := make(url.Values), make(url.Values)
 	for name, values := range settings {
-		if own, isRight := strings.CutPrefix(name, rightPrefix); isRight {
+		if own, isRight := strings.CutPrefix(name, RightPrefix); isRight {
 			changes[own] = slices.DeleteFunc(slices.Clone(values), func(value string) bool { return value == "" })
 		} else {
 			left[name] = values

@@ -181,6 +181,7 @@ function restyle() {
   }
   find('layout').textContent = page.layout === 'map' ? 'Arrange by arrival'
     : sides[0].data.coordinates ? 'Arrange on a map' : 'Arrange as a graph';
+  find('layout').hidden = sides.every(({ recording }) => recording.messages.length === 0);
   showLegend(page);
   sides.forEach((side, i) => {
     side.color = cssColor(i === 0 ? '--left' : '--right');
@@ -230,7 +231,9 @@ function draw(t) {
   setText(find('clock').children[1], factor === 1 ? 'real time' : `${factor} × ${slowdown > 1 ? 'slower' : 'faster'}`);
   find('time').value = player.played;
   find('time').ariaValueText = `${now}, ${sides.map((side) => side.caption.textContent).join(', ')}`;
-  root.style.setProperty('--played', `${100 * player.played}%`);
+  for (const id of ['track', 'charts']) { // on the root, it would restyle the whole page
+    find(id).style.setProperty('--played', `${100 * player.played}%`);
+  }
   root.classList.toggle('playing', player.playing);
   find('play').ariaLabel = player.playing ? 'Pause' : 'Play';
   page.onframe(t);
@@ -265,6 +268,9 @@ const shown = saved ? 'saved' : page.settings.get('show');
 const hasFlags = flagsOf(new URLSearchParams(location.search)).size > 0;
 const mode = Object.hasOwn(modes, shown) ? shown : hasFlags ? 'simulation' : 'welcome';
 root.dataset.mode = mode;
+if (saved) {
+  document.querySelector('h1').textContent = 'gossip'; // without the link to the first screen
+}
 document.querySelector(`nav [href*=${mode}]`)?.setAttribute('aria-current', 'page');
 prefersLight.addEventListener('change', restyle);
 addEventListener('unhandledrejection', (event) => {

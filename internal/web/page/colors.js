@@ -25,7 +25,7 @@ const colors = { // dark and light
   changed: ['#ff5cf0', '#b000a8'],
   outsider: ['#4a586b', '#b4bdc9'],
   suspect: ['#ff8ad8', '#c0268f'],
-  dead: ['#b8553f', '#c2410c'],
+  dead: ['#e8684a', '#c2410c'],
   ramp: [
     ['#fff3a8', '#ffdf5d', '#c9dd55', '#7fd06f', '#3fbf8f', '#2aa7ab', '#3b8bc0', '#5b70c8', '#7a4fb5'],
     ['#ffcc1f', '#d4b816', '#97b02a', '#4fa04e', '#1c8f6e', '#127a80', '#1a628f', '#2f4a93', '#4a2a78'],

@@ -34,7 +34,9 @@ export function listen(page) {
   document.addEventListener('click', ({ target, detail }) => detail > 0 && target.closest('button, summary')?.blur());
   let clickedMenu = null; // :focus-visible cannot tell: in Chromium a clicked select matches it, too
   document.addEventListener('change', ({ target }) => {
-    return target === clickedMenu && target.blur();
+    if (target === clickedMenu) { // a styled menu takes the focus back from its option after this event
+      setTimeout(() => target.contains(document.activeElement) && document.activeElement.blur());
+    }
   });
   for (const type of ['keydown', 'pointerdown']) {
     document.addEventListener(type, noteMenu, true);
@@ -92,7 +94,7 @@ function needsKey(target, key) {
   if (target.matches('[type=range]:not(#time), [type=radio]')) {
     return /^(Arrow|Home|End)/.test(key);
   }
-  return target.matches('input:not([type=range], [type=checkbox]), select, textarea');
+  return target.closest('input:not([type=range], [type=checkbox]), select, textarea') !== null;
 }
 
 function step(page, direction, hops = false) {

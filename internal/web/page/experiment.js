@@ -142,7 +142,7 @@ class Experiment {
   #addGroup({ name, title }) {
     const isNetwork = name === 'network';
     const group = new Group(name, title, ...isNetwork ? [this.graphButton] : []);
-    group.box.open = openAtFirst.includes(name);
+    group.box.open = openAtFirst.includes(name) || this.page.settings.has(name);
     this.groups.set(name, group);
     this.list.append(group.box, ...isNetwork ? [this.faults.group.box] : []);
     return group;

@@ -17,6 +17,7 @@ import { memberLegend } from './probes.js';
 
 const maxLabel = 32; // characters of a message
 const maxNamed = 5; // nodes in a note
+const maxNote = 135; // characters; a longer note is among the results, where it takes no space from the picture
 
 // The SVG of each shape, from -8 to 8 in both directions. By default it is an outline.
 const shapes = {
@@ -48,9 +49,12 @@ export function showLegend({ sides, theme }) {
   const entries = [...nodeEntries(sides, theme), ...packetLegend(recordings, theme),
     ...memberLegend(recordings, theme), ...sides.flatMap((side) => judgedEntries(side, theme))];
   const distinct = [...new Map(entries.map((entry) => [entry.label, entry])).values()];
-  const keys = [timeScale(sides, theme), messageList(sides, theme), distinct.length > 0 && list(distinct),
-    ...notes(sides).map((text) => element('p', { className: 'note' }, text))];
+  const keys = [timeScale(sides, theme), messageList(sides, theme), distinct.length > 0 && list(distinct)];
   find('legend').replaceChildren(...keys.filter(Boolean));
+  find('notes').replaceChildren();
+  for (const text of notes(sides)) {
+    find(text.length > maxNote ? 'notes' : 'legend').append(element('p', { className: 'note' }, text));
+  }
 }
 
 /**
