@@ -23,8 +23,9 @@ func newUICommand(c *cli) *cobra.Command {
 		Short:      "Open the web UI to watch gossip spread",
 		SuggestFor: []string{"web", "browser", "gui", "page", "lesson"},
 		Long: `
-Open the web UI in a browser. It shows the running network, or a simulation if no network is running. You
-can play, pause and rewind, crash a node, and compare two protocols side by side. The command serves the UI
+Open the web UI in a browser. It shows the running network, or else a first screen that leads to lessons,
+experiments with sliders, and simulations of real systems. You can play, pause and rewind, crash a node, drop
+in a graph file, and compare two protocols side by side. The command serves the UI
 until you press Ctrl-C, and then exits with code 0.
 
 --lesson opens the lessons. With a FILE, it checks and opens your own lesson, and reads the file again whenever you
@@ -81,7 +82,7 @@ of the machine are refused. /metrics needs no token. To use it from another mach
 			} else if _, err := c.open(); err == nil {
 				settings.Set("show", "network")
 			} else if cmd.Flags().Changed("network") {
-				c.note("note: %v; the web UI will show a simulation instead", err)
+				c.note("note: %v; the web UI will show its first screen instead", err)
 			}
 			return page.open(cmd.Context(), c, "", settings)
 		},

@@ -20,6 +20,10 @@ import (
 
 var animationPath = flag.String("animation", "", "file to which TestRecordTheAnimation writes a GIF")
 
+// seek goes to a fraction of the playback, whose pace may be uneven.
+const seek = `((player, fraction) => player.go(player.pace?.after(0, fraction * player.pace.secondsAt(player.end)) ??
+	fraction * player.end) ?? true)(gossip.player, %v)`
+
 // TestRecordTheAnimation makes the picture of the README; see make animation.
 func TestRecordTheAnimation(t *testing.T) {
 	if *animationPath == "" {
@@ -34,11 +38,11 @@ func TestRecordTheAnimation(t *testing.T) {
 		frames int
 	}{
 		{"", 60},
-		{"protocol=rumor&topology=random 4&num-nodes=400&param=fanout=2", 45},
+		{"membership=swim&messages=0&fault=crash 8 at 1s&seed=1&param=swim_verify=false", 100},
 	} {
 		p.open(scene.query)
 		for i := range scene.frames + 1 {
-			value[bool](p, fmt.Sprintf("gossip.player.go(%v * gossip.player.end) ?? true", float64(i)/float64(scene.frames)))
+			value[bool](p, fmt.Sprintf(seek, float64(i)/float64(scene.frames)))
 			shot, err := chromedp.Run(p.ctx, chromedp.CaptureScreenshot())
 			require.NoError(t, err)
 			frame, err := png.Decode(bytes.NewReader(shot))
