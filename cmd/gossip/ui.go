@@ -14,15 +14,7 @@ import (
 	"gossip/internal/web"
 )
 
-func newUICommand(c *cli) *cobra.Command {
-	var page pageFlags
-	var lesson lessonChoice
-	var preset experiment.Preset
-	cmd := &cobra.Command{
-		Use:        "ui [--lesson[=N|FILE]]",
-		Short:      "Open the web UI to watch gossip spread",
-		SuggestFor: []string{"web", "browser", "gui", "page", "lesson"},
-		Long: `
+const uiHelp = `
 Open the web UI in a browser. It shows the running network, or else a first screen that leads to lessons,
 experiments with sliders, and simulations of real systems. You can play, pause and rewind, crash a node, drop
 in a graph file, and compare two protocols side by side. The command serves the UI
@@ -49,7 +41,17 @@ of the machine are refused. /metrics needs no token. To use it from another mach
 
   ssh -t -L 8080:127.0.0.1:8080 HOST gossip ui --listen 127.0.0.1:8080
 
-` + exitStatus(exitBusy),
+`
+
+func newUICommand(c *cli) *cobra.Command {
+	var page pageFlags
+	var lesson lessonChoice
+	var preset experiment.Preset
+	cmd := &cobra.Command{
+		Use:        "ui [--lesson[=N|FILE]]",
+		Short:      "Open the web UI to watch gossip spread",
+		SuggestFor: []string{"web", "browser", "gui", "page", "lesson"},
+		Long:       uiHelp + exitStatus(exitBusy),
 		Example: `  gossip ui
   gossip ui --lesson
   gossip ui --lesson 8
@@ -68,22 +70,13 @@ of the machine are refused. /metrics needs no token. To use it from another mach
 		},
 		ValidArgsFunction: completeLessonArgument,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			settings := url.Values{}
 			if lesson.path != "" {
 				var err error
 				if page.lesson, err = web.OpenLessonFile(cmd.Context(), lesson.path); err != nil {
 					return err
 				}
-				settings = url.Values{"show": {"lesson"}, "lesson": {web.FileLessonID}}
-			} else if lesson.number > 0 {
-				settings = url.Values{"show": {"lesson"}, "lesson": {lesson.String()}}
-			} else if preset.Name != "" {
-				settings.Set("preset", preset.Name)
-			} else if _, err := c.open(); err == nil {
-				settings.Set("show", "network")
-			} else if cmd.Flags().Changed("network") {
-				c.note("note: %v; the web UI will show its first screen instead", err)
 			}
+			settings := firstView(c, lesson, preset.Name, cmd.Flags().Changed("network"))
 			return page.open(cmd.Context(), c, "", settings)
 		},
 	}
@@ -99,6 +92,26 @@ of the machine are refused. /metrics needs no token. To use it from another mach
 	page.addTo(fs)
 	page.openNodes.AddTo(fs)
 	return cmd
+}
+
+// firstView returns the settings with which the page opens.
+func firstView(c *cli, lesson lessonChoice, preset string, namesNetwork bool) url.Values {
+	switch {
+	case lesson.path != "":
+		return url.Values{"show": {"lesson"}, "lesson": {web.FileLessonID}}
+	case lesson.number > 0:
+		return url.Values{"show": {"lesson"}, "lesson": {lesson.String()}}
+	case preset != "":
+		return url.Values{"preset": {preset}}
+	}
+	_, err := c.open()
+	if err == nil {
+		return url.Values{"show": {"network"}}
+	}
+	if namesNetwork {
+		c.note("note: %v; the web UI will show its first screen instead", err)
+	}
+	return nil
 }
 
 // lessonChoice is the value of --lesson: the number of a built-in lesson, or the path of a file.

@@ -60,7 +60,7 @@ func (s *Scenario) Design() (*Design, error) {
 	if err != nil {
 		return nil, err
 	}
-	graphs := new(Graphs)
+	graphs := cmp.Or(s.graphs, new(Graphs))
 	if err := s.resolveOrigins(axes, graphs); err != nil {
 		return nil, err
 	}

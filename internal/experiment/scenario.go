@@ -44,6 +44,7 @@ type Scenario struct {
 	everyRun       bool
 	traceHash      bool
 	graph          fileGraph
+	graphs         *Graphs // nil unless other designs share them
 	dataFlags      datafile.Flags
 	data           dataInfo // zero unless a protocol learns
 	network        networkInputs
@@ -130,17 +131,22 @@ func addFlags(flags *pflag.FlagSet, quantities []*quantity) {
 }
 
 // ParseDesign makes the design of the arguments of gossip simulate.
-func ParseDesign(words ...string) (*Design, error) { return parseDesign(nil, words) }
+func ParseDesign(words ...string) (*Design, error) { return parseDesign(nil, nil, words) }
+
+// ParseDesignWith is ParseDesign with a cache of graphs that several designs share.
+func ParseDesignWith(graphs *Graphs, words ...string) (*Design, error) {
+	return parseDesign(graphs, nil, words)
+}
 
 // ParseVariant is ParseDesign for arguments that name the same matrix as those of d. It does not read the file
 // again, because that may be a pipe.
 func (d *Design) ParseVariant(words ...string) (*Design, error) {
-	return parseDesign(d.scenario.network.Matrix, words)
+	return parseDesign(nil, d.scenario.network.Matrix, words)
 }
 
-func parseDesign(matrix *netmodel.Matrix, words []string) (*Design, error) {
+func parseDesign(graphs *Graphs, matrix *netmodel.Matrix, words []string) (*Design, error) {
 	s := NewScenario(pflag.NewFlagSet("simulate", pflag.ContinueOnError))
-	s.network.Matrix = matrix
+	s.graphs, s.network.Matrix = graphs, matrix
 	if err := s.flags.Parse(words); err != nil {
 		return nil, err
 	}

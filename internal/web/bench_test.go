@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// maxSize is in bytes.
+// maxSize is in bytes. It is a little above the present size, so that a library or large data is not added unnoticed.
 const maxSize = 220_000
 
 func TestThePageIsSmall(t *testing.T) {

@@ -36,7 +36,8 @@ func showATree(p tab) {
 		"eager link (tree)", "lazy link"}, p.packetLegend())
 	assert.Equal(p, []int{5, 0}, []int{p.countLines(0, "eager"), p.countLines(0, "lazy")})
 	assert.Equal(p, []int{4, 1}, []int{p.countLines(50_000, "eager"), p.countLines(50_000, "lazy")})
-	assert.Equal(p, []int{2, 1}, []int{p.countLines(150_000, "eager"), p.countLines(150_000, "lazy")}, "after the crash")
+	assert.Equal(p, []int{2, 1}, []int{p.countLines(150_000, "eager"), p.countLines(150_000, "lazy")},
+		"after the crash")
 
 	p.press(kb.Home + "nnn")
 	assert.Contains(p, p.text("#node"), "eager peers (tree): 2, 4\nlazy peers: none")

@@ -53,6 +53,11 @@ func openRefusedSettings(p tab) {
 	p.open("topology=moebius")
 	assert.Contains(p, p.text("#error:popover-open"), "moebius")
 	p.expectRun("simulate random 3 -n 16", "true")
+
+	// The second load takes over from the first, which is no refusal. A single node allows no fault.
+	assert.Equal(p, "undefined true", value[string](p, "Promise.all([gossip.load('num-nodes=8'), "+
+		"gossip.load('topology=line&num-nodes=1')]).then((results) => results.map(String).join(' '))"))
+	p.expectRun("simulate line -n 1 ", element("#fault-form")+".hidden")
 }
 
 // checkThemesAndWidths checks each view in the dark theme on a phone, and in the light theme on a wide screen.
@@ -61,7 +66,8 @@ func checkThemesAndWidths(p tab) {
 	for _, view := range []string{"", "show=systems&preset=consul-lan",
 		"protocol=rumor&fault=crash 2 at 5ms&right.protocol=dedup"} {
 		p.open(view)
-		value[bool](p, "document.querySelectorAll('#panel > * > details').forEach((group) => group.open = true) ?? true")
+		value[bool](p, "document.querySelectorAll('#panel details.group')"+
+			".forEach((group) => group.open = true) ?? true")
 		p.prefer("light", "reduce")
 		p.expect("gossip.theme === 'light'")
 		p.checkAccessibility()
@@ -79,6 +85,8 @@ func operateWelcome(p tab) {
 	p.open("")
 	p.clickAt(nodePoint(p, 0, 6))
 	p.expect("gossip.sides[0].data.messages[0].origin === 6 && gossip.player.playing")
+	p.press("n")
+	p.expect("gossip.sides[0].data.messages[0].origin === 7 && gossip.player.playing")
 	p.click("#play")
 	middle := p.pointIn("#track", 0.5)
 	p.clickAt(middle)

@@ -48,7 +48,8 @@ func TestLongEveryControl(t *testing.T) {
 			"saved":      operateSavedPage,
 		} {
 			t.Run(mode, func(t *testing.T) {
-				run(newTab(t, ctx, Options{Token: "secret", Trace: writeSmallTrace(t), Uploads: newUploads(t)}), mode, operate)
+				o := Options{Token: "secret", Trace: writeSmallTrace(t), Uploads: newUploads(t)}
+				run(newTab(t, ctx, o), mode, operate)
 			})
 		}
 	})

@@ -9,13 +9,14 @@ import (
 	"gossip/internal/problem"
 	"gossip/internal/sim"
 	"gossip/internal/text"
+	"gossip/internal/web/form"
 	"gossip/topology"
 )
 
 const (
 	maxNodes   = 20_000
 	maxPackets = 500_000
-	maxEdges   = 100_000 // more would only be a gray disc
+	maxEdges   = form.MaxEdges
 
 	maxMembersSize = 2_000_000 // about 10 MB of JSON
 )

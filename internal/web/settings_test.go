@@ -74,7 +74,8 @@ func randomFault(random *rand.Rand, described form.Form) string {
 		kind.Text += kind.Ending
 	}
 	nodes := []string{"10%", "30%", "50%", "70%"}[random.IntN(4)]
-	return strings.NewReplacer("{nodes}", nodes, "{start}", "0s", "{length}", length, "{end}", length).Replace(kind.Text)
+	return strings.NewReplacer("{nodes}", nodes, "{start}", "0s", "{length}", length, "{end}", length).
+		Replace(kind.Text)
 }
 
 func TestAnUploadedGraphKeepsItsName(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 
 	"gossip/internal/problem"
 	"gossip/internal/text"
+	"gossip/internal/web/form"
 	"gossip/topology"
 )
 
@@ -68,7 +69,7 @@ func (u *Uploads) hideDirectory(s string) string {
 // withOwnName returns the settings with the name of an uploaded file in place of its path.
 func (u *Uploads) withOwnName(settings url.Values) url.Values {
 	named := maps.Clone(settings)
-	for _, name := range []string{"topology", "right.topology"} {
+	for _, name := range []string{"topology", form.RightPrefix + "topology"} {
 		if named.Has(name) {
 			named.Set(name, u.hideDirectory(named.Get(name)))
 		}

@@ -10,9 +10,11 @@ import (
 	"gossip/topology"
 )
 
+// MaxEdges is the most edges that the page draws. More would only be a gray disc.
+const MaxEdges = 100_000
+
 // The limits of what the controls offer. Settings in a URL may exceed them.
 const (
-	maxEdges     = 100_000 // the page draws no more
 	maxRunTime   = 5 * time.Second
 	maxProcesses = 100
 )
@@ -68,7 +70,7 @@ func hasTooManyEdges(setup *experiment.Setup) bool {
 		return false // its nodes do not use the graph
 	}
 	edges, err := topology.EstimateEdges(setup.Topology)
-	return err != nil || edges > maxEdges
+	return err != nil || edges > MaxEdges
 }
 
 // setupOf returns the first run of some settings, or nil if it is invalid.

@@ -27,7 +27,8 @@ func (d describer) comparisonGroup() Group {
 	if d.settings.Has("fault") || current.Has(RightPrefix+"fault") {
 		offer("fault", "", "The same without faults", "The second run has no faults.")
 	}
-	offer("processes", "true", "Real processes", "The second run starts a process for each node, with TCP between them.")
+	offer("processes", "true", "Real processes",
+		"The second run starts a process for each node, with TCP between them.")
 	for _, protocol := range protocolOptions() {
 		if protocol.Value != d.setup.Protocol.Info().Name || current.Get(RightPrefix+"protocol") == protocol.Value {
 			offer("protocol", protocol.Value, "Protocol "+protocol.Label, protocol.Doc)

@@ -18,7 +18,8 @@ type FaultKind struct {
 }
 
 // faultKinds returns the kinds that have an effect with these settings.
-func (d describer) faultKinds() (kinds []FaultKind) {
+func (d describer) faultKinds() []FaultKind {
+	kinds := []FaultKind{}
 	start, length := "0s", "1s"
 	if d.setup.Rounds.Synchronous {
 		start, length = "0", "1"
@@ -55,7 +56,8 @@ func newFaultKind(kind fault.Kind) FaultKind {
 // faultLengths returns durations in µs, or numbers of rounds.
 func (d describer) faultLengths() []Option {
 	if d.setup.Rounds.Synchronous {
-		return []Option{{Value: "1", Label: "1 round"}, {Value: "3", Label: "3 rounds"}, {Value: "10", Label: "10 rounds"}}
+		return []Option{{Value: "1", Label: "1 round"}, {Value: "3", Label: "3 rounds"},
+			{Value: "10", Label: "10 rounds"}}
 	}
 	return []Option{{Value: "20000", Label: "20 ms"}, {Value: "100000", Label: "100 ms"},
 		{Value: "500000", Label: "500 ms"}, {Value: "2000000", Label: "2 s"}, {Value: "10000000", Label: "10 s"}}

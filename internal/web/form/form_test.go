@@ -2,6 +2,8 @@ package form
 
 import (
 	"net/url"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -130,9 +132,20 @@ func TestControlsComeFromTheCatalog(t *testing.T) {
 		valuesOf(controlOf(t, parse(t, "topology=grid3d&num-nodes=27"), "num-nodes")))
 }
 
+func TestAChangedGraphFileIsReadAgain(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "net.txt")
+	settings := url.Values{"topology": {"file " + path}}
+	require.NoError(t, os.WriteFile(path, []byte("1 2\n"), 0o600))
+	assert.Equal(t, 2, setupOf(settings).Topology.N)
+	assert.Same(t, setupOf(settings).Graphs, setupOf(settings).Graphs, "an unchanged file is read once")
+	require.NoError(t, os.WriteFile(path, []byte("1 2\n2 3\n"), 0o600))
+	assert.Equal(t, 3, setupOf(settings).Topology.N)
+}
+
 func TestCommands(t *testing.T) {
 	assert.Equal(t, []string{
-		"gossip simulate random 3 -n 16 --protocol rumor --param k=2 --fault 'crash 30% at 0s' --signed --seed 3 --runs 1",
+		"gossip simulate random 3 -n 16 --protocol rumor --param k=2 --fault 'crash 30% at 0s' " +
+			"--signed --seed 3 --runs 1",
 		`echo 'topology = "random 3"' | gossip run /dev/stdin -n 16 --protocol rumor --param k=2 --signed=false ` +
 			"--seed 3 --runs 1",
 	}, Commands(parse(t, "protocol=rumor&param=k=2&fault=crash 30% at 0s&signed=true&"+

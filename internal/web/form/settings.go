@@ -63,7 +63,7 @@ func flagNames(side url.Values) []string {
 
 // Design checks the flags of one run.
 func Design(side url.Values) (*experiment.Design, error) {
-	design, err := experiment.ParseDesign(Words(side)...)
+	design, err := experiment.ParseDesignWith(graphsFor(side), Words(side)...)
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		flag := invalid.GetFlag()
 		err = fmt.Errorf("%s: %w", flag.Name, flags.ExplainError(flag, errors.Unwrap(invalid)))
@@ -74,7 +74,7 @@ func Design(side url.Values) (*experiment.Design, error) {
 	if len(design.Points) > 1 {
 		return nil, problem.Usagef("the web UI shows one run, but the settings define %d points",
 			len(design.Points)).
-			WithHint("give each setting one value; use the right side to compare a second value")
+			WithHint("give each setting one value; to compare a second value, enter it for the second run")
 	}
 	return design, nil
 }

@@ -1,6 +1,7 @@
 // The page: makes runs, and shows one or two of them on one clock. What the user does is in controls.js.
 import { cssColor } from './charts.js';
 import { choose, listen } from './controls.js';
+import { find } from './dom.js';
 import { showExperiment } from './experiment.js';
 import { addFault, nodeFaults, undoFault } from './faults.js';
 import { showLegend } from './legend.js';
@@ -18,7 +19,6 @@ import { describeJudgedNode, drawFaults, showVerdict } from './verdict.js';
 import { showWelcome } from './welcome.js';
 
 const root = document.documentElement;
-const find = (id) => document.getElementById(id);
 const prefersLight = matchMedia('(prefers-color-scheme: light)');
 const saved = window.savedRun; // of a page that was saved: it plays without a server
 
@@ -63,6 +63,7 @@ const modes = {
 
 const figures = new Figures(find('numbers'), find('charts'));
 let request = new AbortController();
+let openRequests = 0;
 let latest; // sides that show was called for
 let late = 0; // where the colors for times end
 
@@ -71,7 +72,7 @@ let late = 0; // where the colors for times end
  * @param {URLSearchParams | string} settings
  * @param {number} [at] the moment to show, in µs
  * @param {{titles?: string[], play?: boolean}} [options] titles replace those of the sides; see autoplay for play
- * @returns {Promise<boolean>} whether that worked
+ * @returns {Promise<boolean | undefined>} whether that worked; undefined if a newer call has taken over
  */
 async function load(settings, at = 0, { titles = [], play = false } = {}) {
   request.abort();
@@ -102,10 +103,11 @@ async function load(settings, at = 0, { titles = [], play = false } = {}) {
     }
     return true;
   } catch (error) {
-    if (!signal.aborted) {
-      takeOver(withDefaults(location.search)); // that is still what one sees
-      fail(error);
+    if (signal.aborted) {
+      return undefined;
     }
+    takeOver(withDefaults(location.search)); // that is still what one sees
+    fail(error);
     return false;
   }
 }
@@ -241,7 +243,7 @@ function draw(t) {
 
 // ask sends a POST. The body is a form, a file or an object, and the reply an object.
 async function ask(path, body = {}, signal) {
-  root.classList.add('asking');
+  root.classList.toggle('asking', ++openRequests > 0);
   try {
     const sent = body instanceof URLSearchParams || body instanceof Blob ? body : JSON.stringify(body);
     const reply = await fetch(path, { method: 'POST', body: sent, signal }).catch(() => {
@@ -254,7 +256,7 @@ async function ask(path, body = {}, signal) {
     const { error, hint } = text.startsWith('{') ? JSON.parse(text) : { error: text };
     throw Object.assign(new Error(error), { hint });
   } finally {
-    root.classList.remove('asking');
+    root.classList.toggle('asking', --openRequests > 0);
   }
 }
 

@@ -48,6 +48,11 @@ export class Caption {
   draw(t) {
     const headline = memberHeadline(this.side, t);
     const [figure, count, predicate] = headline ? [headline.figure, headline.text, ''] : coverage(this.side, t);
+    if (this.side.data.is_cut) {
+      const isAtCut = t >= this.side.recording.end;
+      setText(this.outcome, isAtCut ? 'The run goes on, but is too large to show.' : '\u00a0');
+      this.box.classList.add('failed');
+    }
     setText(this.figure, figure);
     setText(this.count, count);
     setText(this.predicate, predicate && ` ${predicate}`);

@@ -1,8 +1,7 @@
 // What the user can do in every mode: the buttons of the header and of the playback, keys, and the chosen node.
+import { find } from './dom.js';
 import { savePage, savePicture } from './export.js';
 import { nodeText } from './names.js';
-
-const find = (id) => document.getElementById(id);
 
 export function listen(page) {
   find('letter-keys').checked = !page.settings.has('keys');

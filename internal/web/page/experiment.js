@@ -21,7 +21,7 @@ export async function showExperiment(page) {
   const experiment = new Experiment(page);
   const { settings } = page;
   const at = Number(settings.get('at')) || 0;
-  if (!await page.load(settings, at, { play: !settings.has('at') })) {
+  if (await page.load(settings, at, { play: !settings.has('at') }) === false) {
     await experiment.recover(settings);
   }
 }
@@ -62,7 +62,8 @@ class Experiment {
       return;
     }
     this.isChanging = true;
-    let settings = page.settings;
+    const before = page.settings;
+    let settings = before;
     const notes = [];
     try {
       for (const [control, newValue] of waiting) {
@@ -76,8 +77,9 @@ class Experiment {
       page.fail(error);
     }
     this.isChanging = false;
-    this.notes = notes;
-    if (settings === page.settings || !await page.load(settings, 0, { play: true })) {
+    this.notes.push(...notes);
+    if (settings === before || await page.load(settings, 0, { play: true }) === false) {
+      this.notes = [];
       await this.#describe(); // the control shows the value of the run again
     }
   }

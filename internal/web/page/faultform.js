@@ -69,7 +69,10 @@ export class FaultForm {
   update(kinds, lengths) {
     Object.assign(this, { kinds, lengths });
     fillMenu(this.kind, kinds.map(({ name, doc }) => ({ value: name, label: name, doc })), this.kind.value);
-    this.#showKind();
+    this.kind.form.hidden = kinds.length === 0;
+    if (kinds.length > 0) {
+      this.#showKind();
+    }
     const faults = this.page.settings.getAll('fault');
     this.group.summary.textContent = faults.length === 1 ? faults[0] : String(faults.length || 'none');
     this.group.box.querySelector('ul').replaceChildren(...faults.map((fault, i) => {

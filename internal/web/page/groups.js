@@ -73,5 +73,9 @@ export class Group {
  */
 function setChildren(parent, children) {
   [...parent.children].filter((old) => !children.some((child) => child === old)).forEach((old) => old.remove());
-  children.forEach((child, i) => parent.children[i] === child || parent.insertBefore(child, parent.children[i] ?? null));
+  children.forEach((child, i) => {
+    if (parent.children[i] !== child) {
+      parent.insertBefore(child, parent.children[i] ?? null);
+    }
+  });
 }

@@ -1,5 +1,6 @@
 // @ts-check
 // The legend below the picture: what the colors of nodes mean, and the marks that the runs have.
+import { unitFor } from './axis.js';
 import { maxHues, messageColor, outlineOf, themes } from './colors.js';
 import { element, find } from './dom.js';
 import { packetLegend } from './overlay.js';
@@ -73,7 +74,7 @@ function timeScale(sides, theme) {
     stroke="${outlineOf(color, theme)}"/>`);
   const isExceeded = timed.some(({ recording: { deliveries, messages } }) =>
     deliveries.at.at(-1) - messages[0].at > late);
-  const [unit, length] = unitFor(late, round);
+  const { name: unit, length } = unitFor({ round }, late);
   const end = Number((late / length).toPrecision(3));
   const last = `${isExceeded ? '≥ ' : ''}${end} ${unit === 'rounds' && end === 1 ? 'round' : unit}`;
   const scale = svg(`-1 0 ${16 * ramp.length + 2} 12`, bands.join(''));
@@ -81,18 +82,6 @@ function timeScale(sides, theme) {
   const parts = late > 1 ? [element('span', {}, `0 ${unit}`), scale, element('span', {}, last)]
     : [icon({ shape: 'dot', color: ramp[0], label: '' }), element('span', {}, `0 ${unit}`)];
   return element('p', { className: 'scale' }, element('b', {}, 'Delivery time'), ...parts);
-}
-
-/**
- * @param {number} duration in µs
- * @param {number} round the length of a round in µs, or 0
- * @returns {[string, number]} the unit that suits the duration, and its length in µs
- */
-function unitFor(duration, round) {
-  if (round) {
-    return ['rounds', round];
-  }
-  return duration < 1e6 ? ['ms', 1e3] : ['s', 1e6];
 }
 
 /**

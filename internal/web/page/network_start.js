@@ -36,14 +36,6 @@ export async function startNetwork(page, choices = {}) {
 
 /**
  * @param {Page} page
- * @returns {Promise<boolean>}
- */
-export async function isNetworkRunning(page) {
-  return (await networkStatus(page)).running;
-}
-
-/**
- * @param {Page} page
  * @returns {Promise<Status>}
  */
 export function networkStatus(page) {

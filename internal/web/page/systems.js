@@ -21,7 +21,8 @@ const markup = `
 export async function showSystems(page) {
   page.panel.append(fromHTML(markup));
   /** @type {(preset: Preset) => Promise<boolean>} */
-  const run = (preset) => page.load(withFlags(page.settings, flagsFor(preset)), 0, { play: true, titles: [preset.name] });
+  const run = (preset) =>
+    page.load(withFlags(page.settings, flagsFor(preset)), 0, { play: true, titles: [preset.name] });
   for (const preset of catalog.presets) {
     const radio = element('input', { type: 'radio', name: 'system', value: preset.name, onchange: () => run(preset) });
     const text = element('span', {}, element('b', {}, preset.name), element('small', {}, preset.summary));
@@ -40,7 +41,11 @@ export async function showSystems(page) {
     radio.parentElement.after(details);
     about.replaceChildren(...preset.about.map((paragraph) => element('p', {}, paragraph)));
     edit.href = `?${new URLSearchParams([...flagsOf(page.settings), ...looksOf(page.settings)])}`;
-    command.show((await page.ask('/form', flagsOf(page.settings))).commands);
+    const { settings } = page;
+    const { commands } = await page.ask('/form', flagsOf(settings));
+    if (settings === page.settings) { // else the user has chosen another system meanwhile
+      command.show(commands);
+    }
   };
   const asked = new URLSearchParams(location.search);
   const preset = presetNamed(asked.get('preset'));

@@ -1,12 +1,12 @@
 // @ts-check
 // The texts about a judged run: its program and verdict, why nodes lack the value, and what happened to a node.
 import { element } from './dom.js';
+import { find } from './dom.js';
 import { nodeText } from './names.js';
 import { amount, setText } from './side.js';
 
 /** @typedef {import('./side.js').Side & {recording: import('./judged.js').JudgedRecording}} JudgedSide */
 
-const find = (id) => document.getElementById(id);
 const seconds = (t) => `${Number((t / 1e6).toFixed(3))}s`;
 const maxListed = 12; // nodes with their names in one row; more are listed by ID
 

@@ -36,16 +36,23 @@ export async function showWelcome(page) {
   find('way-experiment').setAttribute('href', document.querySelector('header [href*=simulation]').getAttribute('href'));
   page.settings = new URLSearchParams(location.search); // the run is not a part of the URL
   page.restyle();
+  document.querySelector('header [popovertarget=saving]').remove();
   const { player } = page;
   player.loop = true;
-  /** @type {(origin: number) => Promise<void>} */
-  const spreadFrom = async (origin) => {
-    const data = await page.ask('/run', new URLSearchParams(`${flags}&from=${origin}`));
-    page.layout = 'map';
-    await page.show([{ ...data, title: 'Click a node to send a message from it' }]);
+  let origin = 0;
+  /** @type {(node: number) => Promise<void>} */
+  const spreadFrom = async (node) => {
+    origin = node;
+    const data = await page.ask('/run', new URLSearchParams(`${flags}&from=${node + 1}`));
+    if (node === origin) { // else the user has chosen another one meanwhile
+      page.layout = 'map';
+      page.chosen = -1; // show would select it again
+      await page.show([{ ...data, title: 'Click a node to send a message from it' }]);
+      page.chosen = origin; // the key N goes on from here
+    }
   };
-  page.choose = (node) => node >= 0 && spreadFrom(page.sides[0].recording.ids[node]).then(() => player.play());
-  await spreadFrom(1);
+  page.choose = (node) => node >= 0 && spreadFrom(node).then(() => player.play());
+  await spreadFrom(0);
   player.speed = 2;
   /** @type {HTMLInputElement} */ (find('speed')).value = '1';
   player.go(0.3 * player.end); // the wave has begun

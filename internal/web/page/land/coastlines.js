@@ -1,3 +1,4 @@
+// @ts-check
 // The coastlines of Natural Earth 4.1.0 at 1:110 million (public domain), from land-110m.json of the npm package
 // world-atlas 2.0.2 (see LICENSE), without Antarctica.
 //
