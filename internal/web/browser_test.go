@@ -25,6 +25,7 @@ func TestLongThePage(t *testing.T) {
 		"two protocols on one clock":            compareProtocols,
 		"the first screen":                      seeTheFirstScreen,
 		"only the keyboard":                     useOnlyTheKeyboard,
+		"packets after the last delivery":       compareWithTheCommand,
 		"refused settings":                      openRefusedSettings,
 		"both themes at both widths":            checkThemesAndWidths,
 		"the metrics are those of simulate":     showTheSimulatorsMetrics,

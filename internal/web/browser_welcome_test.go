@@ -1,9 +1,15 @@
 package web
 
 import (
+	"fmt"
+	"net/url"
+
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/web/form"
 )
 
 func seeTheFirstScreen(p tab) {
@@ -43,6 +49,21 @@ func useOnlyTheKeyboard(p tab) {
 	p.press("n" + kb.ArrowRight)
 	assert.Equal(p, -1, value[int](p, "gossip.chosen"), "letters are no shortcuts")
 	assert.NotZero(p, value[float64](p, "gossip.player.t"), "other keys still are")
+}
+
+// compareWithTheCommand checks what the table says where it cannot agree with the command line.
+func compareWithTheCommand(p tab) {
+	const query = "topology=random 4&num-nodes=12&protocol=rumor&seed=3"
+	p.open(query)
+	p.press(kb.End)
+	settings, _ := url.ParseQuery(query + "&runs=1")
+	design, err := form.Design(settings)
+	require.NoError(p, err)
+	report, err := design.Run(p.Context(), nil)
+	require.NoError(p, err)
+	metrics := report.Points[0].Metrics
+	assert.Contains(p, p.text("#remark"),
+		fmt.Sprintf("has %v packets", metrics["payload_messages"].Mean+metrics["control_messages"].Mean))
 }
 
 func openRefusedSettings(p tab) {

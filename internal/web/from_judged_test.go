@@ -119,7 +119,7 @@ func replayAJudgedCrash(p tab) {
 	p.open("show=replay")
 	p.press(kb.End + "nn")
 	assert.Equal(p, "1 of 6 nodes", p.text(".count"))
-	assert.Contains(p, p.text("#numbers"), "Duplicates1Longest path1 hop")
+	assert.Regexp(p, "Longest path1 hop.*Duplicates1($|[A-Z])", p.text("#numbers"))
 	assert.Equal(p, "• got the value at 7.100s from 1 (n0) after 1 hop: 1 → 2\n"+
 		"• its final read lacks the value: lost in a crash", p.text("#node p"))
 }

@@ -34,7 +34,8 @@ type Recording struct {
 	Members    *members   `json:"members,omitempty"` // nil for static; else Edges only place the nodes
 	Overlay    *overlay   `json:"overlay,omitempty"` // nil unless the protocol prefers some of its links
 	End        int64      `json:"end"`
-	IsCut      bool       `json:"is_cut,omitempty"` // the run goes on after End, but is too large to show
+	IsReal     bool       `json:"is_real,omitempty"` // the same run in real processes, which record no control packets
+	IsCut      bool       `json:"is_cut,omitempty"`  // the run goes on after End, but is too large to show
 
 	audience
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -80,8 +79,11 @@ func runProcesses(ctx context.Context, design *experiment.Design, o realrun.Node
 	if len(messages) == 0 {
 		return nil, problem.Usagef("no node accepted the message").WithHint("start the faults later")
 	}
-	r := &Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name,
-		Note: strings.Join(slices.Concat(design.PresetNotes, design.ParamNotes, design.CompressionNotes()), ". ")}
+	r := &Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name, IsReal: true}
+	r.addNotes(slices.Concat(design.PresetNotes, design.ParamNotes, design.CompressionNotes())...)
+	if cfg.Protocol.HasMembership() {
+		r.addNotes("they record how messages spread, but no probes or suspicions")
+	}
 	spec := design.Points[0].Setup.Topology
 	spec.Seed = cfg.Seed
 	r.setGraph(cfg.Graph, spec)

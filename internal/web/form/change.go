@@ -3,6 +3,7 @@ package form
 import (
 	"cmp"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -22,6 +23,9 @@ type Change struct {
 func Apply(settings url.Values, c Change) (_ url.Values, notes []string, err error) {
 	compared := comparedProtocol(settings)
 	changed, flag := change(settings, c)
+	if c.Name == "protocol" && c.Value == compared { // the two runs change places
+		compared = protocolOf(settings)
+	}
 	if compared != "" && c.Name != comparison {
 		changed = withComparison(changed, protocolQuery(compared))
 	}
@@ -45,7 +49,7 @@ func change(settings url.Values, c Change) (changed url.Values, flag string) {
 	case "preset":
 		return withPreset(settings, c.Value), c.Name
 	case "protocol":
-		return withUsualTopology(withProtocol(settings, c.Value), c.Value), c.Name
+		return withUsualTopology(withProtocol(withoutUsualTopology(settings), c.Value), c.Value), c.Name
 	case "membership":
 		return withMembership(settings, c.Value), c.Name
 	case "topology":
@@ -140,6 +144,9 @@ func withMembership(settings url.Values, name string) url.Values {
 	if membership, _ := catalog.LookupMembership(name); membership.FullView {
 		return withCrash(changed)
 	}
+	if slices.Equal(changed["fault"], []string{detectedCrash}) {
+		delete(changed, "fault")
+	}
 	return changed
 }
 
@@ -150,9 +157,11 @@ func withMembershipFlag(settings url.Values, name string) url.Values {
 	return with(settings, "membership", name)
 }
 
+const detectedCrash = "crash 1 node at 1s"
+
 // withCrash gives a failure detector something to detect, unless the run has faults.
 func withCrash(settings url.Values) url.Values {
-	crashed := with(settings, "fault", "crash 1 node at 1s")
+	crashed := with(settings, "fault", detectedCrash)
 	if settings.Has("fault") || check(crashed) != nil {
 		return settings
 	}
@@ -168,6 +177,17 @@ func withUsualTopology(settings url.Values, protocol string) url.Values {
 	}
 	args, _ := experiment.UsualTopology(info, sizeOf(settings))
 	return with(settings, "topology", strings.Join(args, " "))
+}
+
+// withoutUsualTopology undoes withUsualTopology for the protocol of the first run, unless there is a second run.
+// Most protocols would be hard to follow on so dense a graph.
+func withoutUsualTopology(settings url.Values) url.Values {
+	sparse := with(settings, "topology", topology.Random+" 4")
+	usual := withUsualTopology(sparse, protocolOf(settings))
+	if len(Sides(settings)) > 1 || usual.Get("topology") != settings.Get("topology") || check(sparse) != nil {
+		return settings
+	}
+	return sparse
 }
 
 // withTopology removes the flags of the former topology, and adapts the number of nodes.

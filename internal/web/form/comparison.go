@@ -40,8 +40,11 @@ func (d describer) comparisonGroup() Group {
 	menu := newMenu(comparison, "Compare with", current.Encode(), options)
 	seed := Control{Name: "seed", Kind: Field, Label: "Seed", Value: d.settings.Get("seed"),
 		Doc: "The same seed repeats the same random choices."}
-	return Group{Name: "comparison", Title: "Comparison and seed", Controls: []Control{menu, seed},
-		Summary: strings.ToLower(strings.TrimPrefix(menu.current().Label, "Protocol "))}
+	summary := "seed " + seed.Value
+	if menu.Value != "" {
+		summary = strings.ToLower(strings.TrimPrefix(menu.current().Label, "Protocol ")) + ", " + summary
+	}
+	return Group{Name: "comparison", Title: "Comparison and seed", Controls: []Control{menu, seed}, Summary: summary}
 }
 
 // withComparison replaces the second run by one with the settings in a query. The second run does not inherit

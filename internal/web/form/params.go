@@ -32,7 +32,8 @@ func (d describer) paramControls(params []param.Param, prefix string) (main, mor
 		if len(c.Options) < 2 {
 			continue
 		}
-		if p.Minor || len(main) == mainParams || c.Kind == Switch {
+		isDetail := p.Minor || c.Kind == Switch || p.Unit == "percent" || p.Unit == "bytes" // jitters and limits
+		if isDetail || len(main) == mainParams {
 			more = append(more, c)
 		} else {
 			main = append(main, c)

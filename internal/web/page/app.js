@@ -243,7 +243,8 @@ function draw(t) {
 
 // ask sends a POST. The body is a form, a file or an object, and the reply an object.
 async function ask(path, body = {}, signal) {
-  root.classList.toggle('asking', ++openRequests > 0);
+  const weight = path === '/form' ? 0 : 1; // the picture does not wait for the controls
+  root.classList.toggle('asking', (openRequests += weight) > 0);
   try {
     const sent = body instanceof URLSearchParams || body instanceof Blob ? body : JSON.stringify(body);
     const reply = await fetch(path, { method: 'POST', body: sent, signal }).catch(() => {
@@ -256,7 +257,7 @@ async function ask(path, body = {}, signal) {
     const { error, hint } = text.startsWith('{') ? JSON.parse(text) : { error: text };
     throw Object.assign(new Error(error), { hint });
   } finally {
-    root.classList.toggle('asking', --openRequests > 0);
+    root.classList.toggle('asking', (openRequests -= weight) > 0);
   }
 }
 

@@ -8,6 +8,7 @@ import { amount, number, setText } from './side.js';
 /** @typedef {import('./side.js').Side} Side */
 
 const restMs = 200; // the text alternative follows when the time has stood still for so long
+const playingMs = 2000; // and so often during the playback
 const help = 'Press N to select the next node, and shift N for the previous one. Plus and minus zoom, and 0 resets ' +
   'the zoom.';
 
@@ -22,6 +23,7 @@ export class Caption {
   box = element('figcaption', {}, this.title, this.figure, this.count, this.predicate, this.outcome);
   alternative = element('span', { className: 'alternative', id: `picture-${++made}`, hidden: true });
   #timer = 0;
+  #describedAt = -Infinity;
 
   /**
    * @param {Side} side
@@ -57,7 +59,7 @@ export class Caption {
     setText(this.count, count);
     setText(this.predicate, predicate && ` ${predicate}`);
     clearTimeout(this.#timer);
-    if (this.alternative.textContent === '') {
+    if (performance.now() - this.#describedAt > playingMs) {
       this.#describe(t);
     } else {
       const isPlaying = () => document.documentElement.matches('.playing'); // frames may be slow
@@ -71,6 +73,7 @@ export class Caption {
    */
   #describe(t) {
     const { side, side: { recording } } = this;
+    this.#describedAt = performance.now();
     const crashed = recording.down(t).length;
     const sides = partitionAt(recording, t).now?.sides;
     const sizes = sides && [...Map.groupBy(sides, Number).values()].map(({ length }) => number(length));
@@ -101,7 +104,7 @@ function coverage({ recording, now, data: { judged } }, t) {
     : `${verb} the ${hasKeys || judged ? value : 'message'}`;
   const changed = audience.changedAt(t).filter((node) => audience.counts(node)).length;
   return [
-    `${Math.floor(now.coverage * 100)}%`,
+    now.has > 0 && now.coverage < 0.01 ? '<1%' : `${Math.floor(now.coverage * 100)}%`,
     `${number(now.has)} of ${total}${topic ? ` (topic ${topic})` : ''}`,
     changed > 0 ? `${predicate}, ${amount(changed, 'node')} with a changed text` : predicate,
   ];

@@ -32,11 +32,15 @@ export function listen(page) {
   // What was clicked or chosen gives the keys back: space is for playing. Who chooses by keys goes on typing.
   document.addEventListener('click', ({ target, detail }) => detail > 0 && target.closest('button, summary')?.blur());
   let clickedMenu = null; // :focus-visible cannot tell: in Chromium a clicked select matches it, too
-  document.addEventListener('change', ({ target }) => {
-    if (target === clickedMenu) { // a styled menu takes the focus back from its option after this event
-      setTimeout(() => target.contains(document.activeElement) && document.activeElement.blur());
-    }
-  });
+  for (const type of ['change', 'pointerup']) {
+    document.addEventListener(type, ({ target }) => {
+      const menu = clickedMenu;
+      if (type === 'change' ? target === menu : menu && target.matches('option')) {
+        // A styled menu takes the focus back from its option after the event.
+        setTimeout(() => menu.contains(document.activeElement) && document.activeElement.blur());
+      }
+    });
+  }
   for (const type of ['keydown', 'pointerdown']) {
     document.addEventListener(type, noteMenu, true);
     document.addEventListener(type, () => find('error').hidePopover(), true); // it has been seen

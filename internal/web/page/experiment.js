@@ -46,6 +46,7 @@ class Experiment {
       element('button', { id: 'open-all', onclick: () => this.table.open(page.settings) }, 'All settings'));
     this.command.box.prepend(this.note);
     page.panel.append(this.list, this.command.box, this.table.form);
+    this.list.addEventListener('pointerdown', () => this.note.textContent = ''); // it may cover a control
     page.onload = () => this.#describe();
   }
 
@@ -95,7 +96,7 @@ class Experiment {
     try {
       return await this.page.ask('/change', { settings: String(flagsOf(settings)), name, value });
     } catch (error) {
-      if (name === 'topology' && / --\w/.test(error.hint)) {
+      if (name === 'topology' && / --(graph-|node-columns|edge-column)/.test(error.hint)) {
         const wanted = new URLSearchParams(settings);
         wanted.set(name, value);
         await this.table.open(wanted);

@@ -50,7 +50,10 @@ export class FaultForm {
     this.start = menus[2];
     this.length = menus[3];
     box.querySelector('datalist').append(...examples.map((example) => new Option(example)));
-    this.kind.addEventListener('change', () => this.#showKind());
+    this.kind.addEventListener('change', () => {
+      this.length.selectedIndex = -1; // the duration was meant for the other kind
+      this.#showKind();
+    });
     form.addEventListener('submit', () => this.#add());
     typed.addEventListener('submit', async () => {
       const input = typed.querySelector('input');

@@ -71,6 +71,22 @@ export function workingLinks(recording, links, t) {
  */
 export const dotted = (width) => [width, 2.5 * width];
 
+// A browser needs seconds to draw thousands of crossing lines that are wider than a pixel. So many links are
+// hairlines, and of a small dense graph only a sample is drawn, which looks the same.
+const maxWideLinks = 1500;
+const denseNodes = 3000;
+const maxDenseLinks = 8000;
+const maxDashedLinks = 1000;
+
+/**
+ * @param {number[][]} links
+ * @param {number} every
+ * @returns {number[][]} about one in so many. A link's choice does not depend on the others, or on the time.
+ */
+function sample(links, every) {
+  return links.filter(([a, b]) => (7919 * a + b) % every === 0);
+}
+
 /**
  * paintLinks paints the background and all links.
  * @param {Context} c
@@ -87,8 +103,11 @@ export function paintLinks(c, view) {
     return;
   }
   // Up to 100 links have a contrast of 3:1. More would hide the nodes.
-  c.globalAlpha = Math.min(0.6, Math.max(60 / links.length, 4 / Math.sqrt(links.length)));
-  strokeLinks(c, view, amongLiving(view, links), link, Math.max(0.6, view.radius / (links.length < 200 ? 13 : 9)));
+  const every = view.recording.n <= denseNodes ? Math.ceil(links.length / maxDenseLinks) : 1;
+  const drawn = sample(amongLiving(view, links), every);
+  c.globalAlpha = Math.min(0.6, Math.max(60 / links.length, 4 / Math.sqrt(links.length / every)));
+  const width = links.length > maxWideLinks ? 0 : view.radius / (links.length < 200 ? 13 : 9);
+  strokeLinks(c, view, drawn, link, Math.max(0.6 / (width ? 1 : devicePixelRatio), width));
   c.globalAlpha = 1;
 }
 
@@ -142,11 +161,13 @@ export function paintView(c, view) {
 
 export function paintBrokenLinks(c, view) {
   const { background, fault } = themes[view.theme];
-  const links = amongLiving(view, view.recording.brokenLinks(view.time));
-  const width = Math.max(1, view.radius / 9);
+  const all = amongLiving(view, view.recording.brokenLinks(view.time));
+  const links = sample(all, Math.ceil(all.length / maxDashedLinks));
+  const width = links.length < all.length ? 1 / devicePixelRatio : Math.max(1, view.radius / 9);
   // Of a link that is cut in one direction, the half at the receiver is broken.
   const trace = () => links.forEach(([a, b, oneWay]) => traceLink(c, view, a, b, oneWay ? 0.5 : 0));
-  if (!view.recording.judged) { // there, it must stay visible that the value crossed a link before it broke
+  // In a judged run, it must stay visible that the value crossed a link before it broke.
+  if (!view.recording.judged && links.length === all.length) {
     stroke(c, background, 2 * width, trace);
   }
   c.setLineDash([3 * width, 4 * width]);

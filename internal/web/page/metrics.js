@@ -13,6 +13,7 @@ import { amount, number, setText } from './side.js';
  * @property {string} explanation
  * @property {(recording: Recording) => unknown} applies whether a run has the metric
  * @property {(side: Side) => string} value at the moment that the side shows
+ * @property {boolean} [countsAll] it includes control packets, which real processes do not record
  */
 
 const none = '–';
@@ -31,10 +32,20 @@ const has = {
 
 /** @type {Row[]} */
 const rows = [{
-  label: 'Packets sent', applies: has.messages, value: ({ now }) => number(now.sent),
+  label: 'Time to 50%', applies: has.messages, value: (side) => side.half <= side.t ? side.duration(side.half) : none,
+  explanation: 'When half of the live nodes had the message',
+}, {
+  label: 'Time to 100%', applies: has.messages, value: (side) => side.all <= side.t ? side.duration(side.all) : none,
+  explanation: 'When all live nodes had the message',
+}, {
+  label: 'Longest path', applies: has.messages, value: longestPath,
+  explanation: 'The most hops that a message took from its origin to a node',
+}, {
+  label: 'Packets sent', applies: has.messages, value: ({ now }) => number(now.sent), countsAll: true,
   explanation: 'All packets that the protocol has sent so far, without those of the membership',
 }, {
-  label: 'Packets per node', applies: has.messages, value: ({ now, recording }) => (now.sent / recording.n).toFixed(2),
+  label: 'Packets per node', applies: has.messages, countsAll: true,
+  value: ({ now, recording }) => (now.sent / recording.n).toFixed(2),
   explanation: 'The packets sent, divided by the number of nodes',
 }, {
   label: 'Message copies', applies: has.controlPackets, value: ({ now }) => number(now.copies),
@@ -42,15 +53,6 @@ const rows = [{
 }, {
   label: 'Duplicates', applies: has.messages, value: ({ now }) => number(now.duplicates),
   explanation: 'Copies that arrived at a node that already had the message',
-}, {
-  label: 'Longest path', applies: has.messages, value: longestPath,
-  explanation: 'The most hops that a message took from its origin to a node',
-}, {
-  label: 'Time to 50%', applies: has.messages, value: (side) => side.half <= side.t ? side.duration(side.half) : none,
-  explanation: 'When half of the live nodes had the message',
-}, {
-  label: 'Time to 100%', applies: has.messages, value: (side) => side.all <= side.t ? side.duration(side.all) : none,
-  explanation: 'When all live nodes had the message',
 }, {
   label: 'Time to suspect', applies: (recording) => has.crash(recording) && has.suspects(recording),
   value: (side) => delay(side, 'noticed'),
@@ -76,10 +78,16 @@ const rows = [{
 export class MetricsTable {
   /** @type {{row: Row, side: Side, cell: HTMLElement}[]} those that have a value */
   #cells = [];
+  /** @type {HTMLElement} */
+  #remark;
+  /** @type {Side[]} */
+  #sides = [];
 
   /** @param {HTMLTableElement} table with a head and a body */
   constructor(table) {
     this.table = table;
+    this.#remark = element('p', { id: 'remark', className: 'hint' });
+    table.after(this.#remark);
   }
 
   /**
@@ -92,11 +100,15 @@ export class MetricsTable {
       element('th', { className: 'side', scope: 'col', title }, element('span', {}, title)));
     this.table.tHead.replaceChildren(element('tr', {}, element('td'), ...heads));
     this.#cells = [];
+    this.#sides = sides;
+    const hasControls = sides.some(({ recording }) => has.controlPackets(/** @type {Recording} */ (recording)));
     this.table.tBodies[0].replaceChildren(...rows.map((row) => {
       const cells = sides.map((side) => ({ row, side, cell: element('td', {}, none) }));
       const applies = (/** @type {{side: Side}} */ { side }) => row.applies(/** @type {Recording} */ (side.recording));
       const isShown = cells.some(applies);
-      this.#cells.push(...cells.filter((cell) => applies(cell) || isShown && hasValueAnyway(cell)));
+      const isUnknown = (/** @type {{side: Side}} */ { side }) => row.countsAll && hasControls && side.data.is_real;
+      const known = cells.filter((cell) => !isUnknown(cell));
+      this.#cells.push(...known.filter((cell) => applies(cell) || isShown && hasValueAnyway(cell)));
       const head = element('th', { scope: 'row', title: row.explanation }, row.label);
       return element('tr', { hidden: !isShown }, head, ...cells.map(({ cell }) => cell));
     }));
@@ -105,7 +117,24 @@ export class MetricsTable {
   /** @returns {void} */
   draw() {
     this.#cells.forEach(({ row, side, cell }) => setText(cell, row.value(side)));
+    setText(this.#remark, remarkOn(this.#sides));
   }
+}
+
+/**
+ * @param {Side[]} sides
+ * @returns {string} what the table leaves unsaid at the moment that the sides show
+ */
+function remarkOn(sides) {
+  const recordings = sides.map(({ recording }) => /** @type {Recording} */ (recording));
+  const end = Math.max(...recordings.map((recording) => recording.end));
+  const totals = recordings.map(({ packets }) => packets.kind.length);
+  const goesOn = sides.some(({ t, now, data }, i) => t >= end && now.sent < totals[i] && !data.is_cut && !data.judged);
+  return [
+    recordings.some(has.crash) && 'Detection times count from the crash.',
+    goesOn && recordings.every(has.messages) && 'Nothing new arrives after this, but nodes go on sending. ' +
+      `The whole run has ${totals.map(number).join(' and ')} packets.`,
+  ].filter(Boolean).join(' ');
 }
 
 /**

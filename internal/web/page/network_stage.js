@@ -154,7 +154,7 @@ export class Stage {
     for (const button of find('sent').querySelectorAll('button')) {
       button.ariaCurrent = String(Boolean(replayed) && button.value === about);
     }
-    await page.show([data]);
+    await page.show([Object.assign(data, replayed && { title: `Replay: ${entryOf(replayed)[0]}` })]);
   }
 
   /**

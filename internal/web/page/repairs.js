@@ -55,23 +55,42 @@ function withCauses(copies, { from, to, end, kind, type, types, news = [] }) {
 }
 
 /**
- * paceRepairs gives recordings with repairs one pace. A repair takes milliseconds after a wait of up to seconds, so
- * its packets play slowly and the wait quickly. It does nothing if a recording has a pace or rounds.
+ * paceRepairs gives recordings with repairs or another long wait one pace. A repair takes milliseconds after a wait
+ * of up to seconds, so its packets play slowly and the wait quickly. It does nothing if a recording has a pace or
+ * rounds.
  * @param {Recording[]} recordings that play on one clock
  * @returns {void}
  */
 export function paceRepairs(recordings) {
   /** @type {(recording: Recording) => boolean} */
   const fits = ({ pace, round, packets }) => !pace && !round && packets.kind.length <= maxPackets;
-  if (!recordings.every(fits) || recordings.every((recording) => repairsOf(recording).packets.length === 0)) {
+  if (!recordings.every(fits)) {
     return;
   }
   const flights = recordings.flatMap(flightsToWatch);
+  if (recordings.every((recording) => repairsOf(recording).packets.length === 0) && !hasLongWait(recordings, flights)) {
+    return;
+  }
   const typical = flights.map(([from, to]) => to - from).sort(ascending)[flights.length >> 1];
   if (typical > 0) {
     const pace = new Pace(flights, typical, 0, Math.max(...recordings.map(({ end }) => end)));
     recordings.forEach((recording) => recording.pace = pace);
   }
+}
+
+/**
+ * @param {Recording[]} recordings
+ * @param {number[][]} flights
+ * @returns {boolean} whether no message moves for a quarter of the run, before one moves again
+ */
+function hasLongWait(recordings, flights) {
+  const longest = Math.max(...recordings.map(({ end }) => end)) / 4;
+  let landed = 0;
+  return recordings.every(({ members }) => !members) && flights.toSorted(([a], [b]) => a - b).some(([from, to]) => {
+    const wait = from - landed;
+    landed = Math.max(landed, to);
+    return wait > longest;
+  });
 }
 
 /**

@@ -28,6 +28,7 @@ export async function showSystems(page) {
     const text = element('span', {}, element('b', {}, preset.name), element('small', {}, preset.summary));
     find(detectsFailures(preset) ? 'detecting' : 'spreading').append(element('label', {}, radio, text));
   }
+  const watch = element('p', { id: 'mechanism' });
   const about = element('div');
   const details = element('details', { id: 'about-system', className: 'more' },
     element('summary', {}, 'Sources, and what is left out'), about);
@@ -38,7 +39,8 @@ export async function showSystems(page) {
     const preset = presetNamed(page.settings.get('preset'));
     const radio = [...find('systems').querySelectorAll('input')].find(({ value }) => value === preset.name);
     radio.checked = true;
-    radio.parentElement.after(details);
+    radio.parentElement.after(watch, details);
+    watch.textContent = mechanismOf(preset);
     about.replaceChildren(...preset.about.map((paragraph) => element('p', {}, paragraph)));
     edit.href = `?${new URLSearchParams([...flagsOf(page.settings), ...looksOf(page.settings)])}`;
     const { settings } = page;
@@ -74,9 +76,23 @@ function detectsFailures({ settings }) {
 
 /**
  * @param {Preset} preset
+ * @returns {string} what to watch for in its run
+ */
+function mechanismOf(preset) {
+  const { protocol, membership } = preset.settings;
+  /** @type {(rows: {name: string, summary: string}[], wanted: string) => string} */
+  const summaryOf = (rows, wanted) => rows.find(({ name }) => name === wanted)?.summary ?? '';
+  return detectsFailures(preset) ? `Node 8 crashes. Watch how ${summaryOf(catalog.memberships, membership)}.`
+    : `Watch the nodes ${summaryOf(catalog.protocols, protocol)}.`;
+}
+
+/**
+ * @param {Preset} preset
  * @returns {string[][]} the flags of a run that shows what the system is for
  */
 function flagsFor(preset) {
   const crash = [['num-nodes', '16'], ['messages', '0'], ['fault', 'crash 8 at 2s']];
-  return [['preset', preset.name], ...detectsFailures(preset) ? crash : [['num-nodes', '100']]];
+  // Links stay visible with few nodes, but if only a part of the nodes accepts links, the graph needs many.
+  const nodes = preset.settings.reachable ? '200' : '40';
+  return [['preset', preset.name], ...detectsFailures(preset) ? crash : [['num-nodes', nodes]]];
 }

@@ -1,7 +1,6 @@
 // @ts-check
 // The texts about a judged run: its program and verdict, why nodes lack the value, and what happened to a node.
-import { element } from './dom.js';
-import { find } from './dom.js';
+import { element, find } from './dom.js';
 import { nodeText } from './names.js';
 import { amount, setText } from './side.js';
 

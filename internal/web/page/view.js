@@ -200,6 +200,10 @@ export class View {
     }
     // These bring nothing new, and must not hide nodes.
     paintPackets(c, this, [kinds.control, kinds.duplicate, ...judged ? [] : [kinds.lost]]);
+    const hasNumbers = this.radius >= 8; // that a packet must not cover
+    if (hasNumbers) {
+      paintPackets(c, this, [kinds.first]);
+    }
     paintLayer(this.nodes);
     if (judged) {
       paintPackets(c, this, [kinds.lost]); // broken links would hide them
@@ -210,7 +214,9 @@ export class View {
     if (members) {
       paintOpinions(c, this);
     }
-    paintPackets(c, this, [kinds.first]);
+    if (!hasNumbers) {
+      paintPackets(c, this, [kinds.first]);
+    }
     paintHalos(c, this);
     paintPath(c, this);
     if (judged) {
