@@ -11,8 +11,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/log"
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
@@ -31,8 +33,11 @@ type tab struct {
 // startBrowser skips the test where there is none.
 func startBrowser(t testing.TB) context.Context {
 	t.Helper()
-	var path string // not first Debian's script around the browser: its options make the page slow
-	for _, name := range []string{"/usr/lib/chromium/chromium", "chromium", "google-chrome"} {
+	// The headless shell has no windows to draw, and needs half of the time. Debian's script around the browser comes
+	// after the browser itself, because its options make the page slow.
+	var path string
+	for _, name := range []string{"/usr/lib/chromium/chromium-headless-shell", "/usr/lib/chromium/chromium",
+		"chromium", "google-chrome"} {
 		if found, err := exec.LookPath(name); err == nil && path == "" {
 			path = found
 		}
@@ -83,6 +88,8 @@ func newTab(t testing.TB, ctx context.Context, o Options) tab {
 		assert.Empty(t, console, "the browser's console")
 	})
 	p := tab{t, ctx, o, server.URL, refusals}
+	_, err := chromedp.Call(ctx, network.Disable, cdp.Empty{}) // its events cost time for each file of the page
+	require.NoError(t, err)
 	p.prefer("dark", "reduce")
 	return p
 }
