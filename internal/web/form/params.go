@@ -57,7 +57,7 @@ func (d describer) paramControl(p param.Param, value string) Control {
 			c.Options = append(c.Options, Option{Value: p.Format(v), Label: paramLabel(p, v), Doc: choiceDoc(p, v)})
 		}
 	}
-	if doc := c.current().Doc; doc != "" {
+	if doc := c.current().Doc; strings.Contains(doc, " ") { // one word, such as "both", needs the other choices
 		subject, _, _ := strings.Cut(lead, ": ")
 		lead = subject + ": " + doc
 	}
