@@ -112,7 +112,7 @@ func arrows() [][2]string {
 		{"realrun", "problem ctxtime spread param gossip topology text flags catalog fault wire client " +
 			"filler sim cluster/record cluster experiment observe parallel dataset"},
 		{"web/form", "problem param gossip topology text flags catalog fault experiment realrun pflag"},
-		{"web", "problem ctxtime proc gossip topology text nodename catalog fault wire render sim " +
+		{"web", "problem ctxtime proc gossip topology text nodename flags catalog fault wire render sim " +
 			"cluster/record cluster/statedir cluster experiment observe realrun web/form textfile pflag toml"},
 		{"scripts/bench/rawflood", ""},
 		{"scripts/examples/flood", ""},

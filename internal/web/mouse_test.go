@@ -6,15 +6,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/input"
-	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -167,30 +164,6 @@ func (p tab) pick(selector, option string) {
 		Type: input.DispatchKeyEventTypeRawKeyDown, Key: "Enter", Code: "Enter", WindowsVirtualKeyCode: 13,
 	})
 	require.NoError(p, err)
-}
-
-// clickAndAnswer clicks an element that opens a confirm or prompt dialog. It returns the dialog's question.
-func (p tab) clickAndAnswer(selector string, answer page.HandleJavaScriptDialogParams) (question string) {
-	p.Helper()
-	at := p.pointIn(selector, 0.5)
-	ctx, cancel := context.WithTimeout(p.ctx, effectTimeout)
-	dialogs := chromedp.Events(ctx, page.JavascriptDialogOpening)
-	var answering sync.WaitGroup
-	defer answering.Wait()
-	defer cancel()
-	answering.Go(func() { // the click returns only when the dialog is closed
-		for dialog, err := range dialogs {
-			if assert.NoError(p, err, "%s opens no dialog", selector) {
-				question = dialog.Message
-				_, err = chromedp.Call(ctx, page.HandleJavaScriptDialog, answer)
-				assert.NoError(p, err)
-			}
-			return
-		}
-	})
-	p.clickAt(at)
-	answering.Wait()
-	return question
 }
 
 // download clicks an element, and returns the path of the file that the browser saves then.
