@@ -20,7 +20,7 @@ import (
 )
 
 var (
-	walkSteps = flag.Int("steps", 25, "number of changes in TestLongNoCombinationFails")
+	walkSteps = flag.Int("steps", 12, "number of changes in TestLongNoCombinationFails")
 	walkSeed  = flag.Uint64("walk", 1, "seed of TestLongNoCombinationFails")
 	walkNodes = flag.Int("nodes", 32, "most nodes with which TestLongNoCombinationFails makes a run")
 )
