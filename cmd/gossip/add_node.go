@@ -103,7 +103,8 @@ The new node has dialed its peers. In the topology dial, it chooses among the re
 	fs.Lookup("degree").DefValue = "0" // the usage text says the default
 	fs.Var(&seed, "seed", "seed for the random choice of peers (default: random)")
 	fs.Var(flags.Int(&port, 0, 0, 65535), "port",
-		"`port` that the new node listens on; 0 picks a free port (default: the next port in sequence)")
+		"`port` that the new node listens on; 0 picks a free port (default: the next port in sequence; "+
+			"if that is busy after --ports-origin 0, a free one)")
 	nodecmd.AddSubscribeFlag(fs, &opts.Topics)
 	nodecmd.AddTagFlag(fs, &opts.Tags, "tag of the new node, as `NAME=VALUE`; can be repeated")
 	markExclusive(cmd, "peers", "degree")

@@ -4,6 +4,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"strconv"
 	"testing"
 
 	"gossip/internal/problem"
@@ -136,4 +137,16 @@ func TestAddNodeThatFails(t *testing.T) {
 	assert.ErrorIs(t, err, os.ErrNotExist)
 
 	assert.Equal(t, 4, network.Record().NextID, "nobody has heard of node 4")
+}
+
+func TestANewNodeAvoidsABusyPortBehindAFreeBlock(t *testing.T) {
+	t.Parallel()
+	network := newLab(t).start(t, 3)
+	next := net.JoinHostPort("127.0.0.1", strconv.Itoa(network.Record().PortsOrigin+4))
+	if taken, err := net.Listen("tcp", next); err == nil { // else another program has it
+		defer taken.Close()
+	}
+	report, err := network.AddNode(within(t, patience), AddOptions{})
+	require.NoError(t, err)
+	assert.NotEqual(t, next, report.Node.Addr)
 }

@@ -181,6 +181,10 @@ func (n *Network) bindNew(ctx context.Context, next *record.Network, o AddOption
 	}
 	n.placeNew(ctx, next, id)
 	l, err := n.bind(ctx, next, []int{id})
+	if errors.Is(err, problem.Busy) && o.Port == nil && next.AnyPorts { // only the block was free
+		next.Nodes[len(next.Nodes)-1].Addr = ":0"
+		l, err = n.bind(ctx, next, []int{id})
+	}
 	if errors.Is(err, problem.Busy) {
 		err = problem.WithHint(err, hint)
 	}

@@ -120,7 +120,7 @@ func (n *Network) prepareResume(o ResumeOptions) error {
 	if !o.MovePorts {
 		return nil
 	}
-	rec.PortsOrigin = o.PortsOrigin
+	rec.PortsOrigin, rec.AnyPorts = o.PortsOrigin, o.PortsOrigin == 0
 	return host.CheckPorts(o.PortsOrigin, rec.NextID-1)
 }
 

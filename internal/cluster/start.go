@@ -314,7 +314,7 @@ func newRecord(o StartOptions) record.Network {
 	last := o.Graph.ID(o.Graph.Len() - 1)
 	rec := record.Network{
 		Format: record.PlainFormat, Network: o.Network, Durable: o.Durable,
-		CreatedNS: time.Now().UnixNano(), Host: o.Host, PortsOrigin: o.PortsOrigin,
+		CreatedNS: time.Now().UnixNano(), Host: o.Host, PortsOrigin: o.PortsOrigin, AnyPorts: o.PortsOrigin == 0,
 		Protocol: o.Protocol, Membership: o.Membership, Params: maps.Clone(o.Params), NodeArgs: o.NodeArgs,
 		NextID: last + 1, MaxNodes: maxNodes(last), StartNodes: o.Graph.Len(), OwnArgs: o.OwnArgs,
 	}

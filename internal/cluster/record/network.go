@@ -36,7 +36,8 @@ type Network struct {
 	Died        bool              `json:"died,omitempty"`      // its processes ended without a stop
 	Forgotten   bool              `json:"forgotten,omitempty"` // a user on another machine declared it stopped
 	Host        string            `json:"host"`
-	PortsOrigin int               `json:"ports_origin"` // node i listens on this + i, unless told otherwise
+	PortsOrigin int               `json:"ports_origin"`        // node i listens on this + i, unless told otherwise
+	AnyPorts    bool              `json:"any_ports,omitempty"` // the user has left the choice of PortsOrigin to us
 	Topology    Topology          `json:"topology"`
 	File        GraphFile         `json:"graph_file,omitzero"`
 	Protocol    string            `json:"protocol,omitempty"`
