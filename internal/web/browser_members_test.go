@@ -83,9 +83,9 @@ func followADetection(p tab) {
 		"seconds in which the probes play")
 
 	value[bool](p, "document.documentElement.classList.toggle('predicting')")
-	assert.Equal(p, []string{"Crash", "Suspected"}, shownTexts(p, ".lane b"), "a lesson hides what is to come")
+	assert.Equal(p, []string{"Crash", "Suspected"}, shownTexts(p, ".side-row b"), "a lesson hides what is to come")
 	value[bool](p, "document.documentElement.classList.toggle('predicting')")
-	assert.Equal(p, []string{"Crash", "Suspected", "Declared dead", "Known to all"}, shownTexts(p, ".lane b"))
+	assert.Equal(p, []string{"Crash", "Suspected", "Declared dead", "Known to all"}, shownTexts(p, ".side-row b"))
 
 	p.press(kb.End)
 	assert.Contains(p, p.text("#opinions"), "considers dead: 8")
@@ -104,11 +104,11 @@ func compareDetectors(p tab) {
 		"right.membership=phi")
 	assert.Empty(p, headlineAt(p, "0"), "the message comes first")
 	assert.Equal(p, "100%: 7 of 7 other nodes have declared node 8 dead, which is paused", headlineAt(p, "30e6"))
-	assert.True(p, value[bool](p, `[...document.querySelectorAll('.lane ol, #track .axis')].every((row) =>
+	assert.True(p, value[bool](p, `[...document.querySelectorAll('.side-row ol, #track .axis')].every((row) =>
 		[...row.querySelectorAll(':scope > :not(.visually-hidden)')].map((label) => label.getBoundingClientRect())
 			.every((box, i, all) => box.left >= (all[i - 1]?.right ?? 0) && box.right <= innerWidth))`),
 		"no label overlaps another one")
-	assert.Subset(p, shownTexts(p, ".lane + .lane b"), []string{"Pause", "Declared dead", "Pause ends"})
+	assert.Subset(p, shownTexts(p, ".side-row + .side-row b"), []string{"Pause", "Declared dead", "Pause ends"})
 	assert.Equal(p, []string{"hybrid over swim", "hybrid over phi"}, shownTexts(p, "#numbers thead th"))
 	assert.Equal(p, "Phi of node 8 at the other nodes", p.text("#charts h2"))
 	p.press("n")

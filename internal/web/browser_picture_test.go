@@ -117,7 +117,7 @@ func checkCaptionAndLegend(p tab) {
 	p.expect("/line, 10 nodes.*: 9 of 9 nodes have the message. 1 node crashed.$/.test(" +
 		"document.querySelector('figure canvas').ariaLabelledByElements[0].textContent)")
 	assert.Equal(p, start, placesAt(p, math.MaxInt32), "a longer caption does not move the network")
-	assert.Greater(p, start[0].X, 2*value[float64](p, "gossip.sides[0].view.radius"), "room for marks")
+	assert.Greater(p, start[0].X, 2*value[float64](p, "gossip.sides[0].view.radius"), "space for marks")
 	assert.Contains(p, networkSVG(p), ">10</text>", "a crashed node keeps its number")
 
 	still := value[string](p, "import('./still.js').then(({ pictureToSVG }) => pictureToSVG(gossip.sides, 0))")

@@ -14,7 +14,8 @@ import (
 	"gossip/internal/wire"
 )
 
-// report lets a node report a value of the key color, and a millisecond pass. from is 0 for a write.
+// report lets a node report a value of the key color, and advances the virtual clock of synctest by a millisecond.
+// from is 0 for a write.
 func report(l *liveKeys, node, from int, value string) {
 	l.add([]observe.Event{{Event: wire.Event{Event: wire.StateEvent, Node: node, From: from, Key: "color",
 		Kind: "register", Value: value, TimeNS: time.Now().UnixNano()}}})

@@ -73,7 +73,7 @@ func (l *liveKeys) forgetOthers(nodes []cluster.NodeInfo) {
 	}
 }
 
-// setValues replaces what is known of a node. Further keys are followed as long as there is room.
+// setValues replaces what is known of a node. Further keys are followed as long as there is space.
 func (l *liveKeys) setValues(node cluster.NodeInfo, values map[string]string) {
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if len(l.keys) < maxTraced && l.index(name) < 0 {

@@ -28,7 +28,7 @@ export function tickText(value, { name }) {
 /**
  * @param {number} start in the unit
  * @param {number} end
- * @param {number} most how many ticks have room
+ * @param {number} most how many ticks have space
  * @param {Unit} unit
  * @returns {number[]} the multiples of 1, 2 or 5 times a power of ten from start to end; of rounds only whole ones
  */

@@ -235,7 +235,7 @@ function paintByzantineNodes(c, view) {
 /**
  * @param {Context} c
  * @param {View} view
- * @param {number[]} nodes Byzantine ones, whose shapes have less room than a disc
+ * @param {number[]} nodes Byzantine ones, whose shapes have less space than a disc
  * @param {string} color
  * @returns {void}
  */

@@ -10,7 +10,7 @@ import { countUntil } from './recording.js';
 const maxDrawnLinks = 1500; // more cannot be told apart, nor be drawn again at each change
 const maxSparseLinks = 300; // more are drawn as hairlines, which take much less time than wide or dotted lines
 
-export class EagerPeers {
+class EagerPeers {
   #applied = 0; // changes
   /** @type {Set<number>[]} by node */
   #peers;

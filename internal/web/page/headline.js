@@ -32,10 +32,10 @@ export function memberHeadline({ recording }, t) {
   if (isProbing) {
     return { figure: 'Probe', text: describeProbing(recording, t) };
   }
-  const wronged = detection.episodes.filter(({ node, crashed, declared, cleared }) =>
+  const falselyDead = detection.episodes.filter(({ node, crashed, declared, cleared }) =>
     crashed === undefined && declared <= t && !(cleared <= t) && !detection.isDown(node, t));
-  if (wronged.length === 1) { // a false positive matters more than a correct detection
-    return describeOne(recording, wronged[0].node, t);
+  if (falselyDead.length === 1) { // a false positive matters more than a correct detection
+    return describeOne(recording, falselyDead[0].node, t);
   }
   if (nodes.length === 0 && paused.length === 1) {
     return describeOne(recording, paused[0], t);

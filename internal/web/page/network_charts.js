@@ -57,7 +57,7 @@ export class LoadCharts {
   }
 
   /**
-   * hideIfOld makes room for the charts of a message, unless that may be among the last ones of the load.
+   * hideIfOld makes space for the charts of a message, unless that may be among the last ones of the load.
    * @returns {void}
    */
   hideIfOld() {

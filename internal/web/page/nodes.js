@@ -2,7 +2,7 @@
 import { maxHues, outlineOf, textOn, themes } from './colors.js';
 import { countUntil, range } from './recording.js';
 
-const minOutlined = 5; // the radius of the smallest node that has room for an outline
+const minOutlined = 5; // the radius of the smallest node that has space for an outline
 const minWithHalo = 3; // the halos of smaller nodes are too faint to see, and so many that they take long
 
 // fill fills what trace() adds to the path.
@@ -50,7 +50,7 @@ function arc(c, x, y, radius, begin, end) {
 }
 
 /**
- * paintWaitingNodes paints each live node as if it had no message: as an outline, or if there is no room for that,
+ * paintWaitingNodes paints each live node as if it had no message: as an outline, or if there is no space for that,
  * as a small dot.
  * @param {import('./view.js').Context} c
  * @param {import('./view.js').View} view
@@ -92,7 +92,7 @@ function paintCrashedNodes(c, view, nodes) {
 }
 
 // paintArrivals paints the nodes that got the message. Of several messages, each has its part of a ring
-// around the label, or of a disc if there is no room for a label.
+// around the label, or of a disc if there is no space for a label.
 export function paintArrivals(c, view, deliveries) {
   const { x, y, radius, several, recording: { slots, finals, deliveries: { node, message } } } = view;
   const width = radius < 8 ? radius : radius * 0.34;

@@ -47,25 +47,25 @@ export function partitionAt({ partitions = [], start, end, spreadEnd, pace }, t)
  * arrangeApart gives each side an area of its own, in which its nodes keep their order.
  * @param {Arrangement} whole the network without a partition
  * @param {number[]} sides by node
- * @param {{width: number, height: number, spacing: number, hasNames: boolean}} room spacing is the usual distance
+ * @param {{width: number, height: number, spacing: number, hasNames: boolean}} space spacing is the usual distance
  *   between two nodes in radii
  * @param {(nodes: number[]) => import('./view.js').Places} [layOut] places a side anew, in a round shape
  * @returns {Arrangement}
  */
-export function arrangeApart(whole, sides, room, layOut) {
+export function arrangeApart(whole, sides, space, layOut) {
   const groups = [...Map.groupBy(sides.keys(), (node) => sides[node]).values()];
   const shapes = groups.map((nodes) => {
     const { x, y } = layOut?.(nodes) ?? whole;
     return { x: Float64Array.from(nodes, (node) => x[node]), y: Float64Array.from(nodes, (node) => y[node]) };
   });
-  const cells = divideRoom(room, shapes, Boolean(layOut));
-  const padding = Math.min(0.66 * room.spacing * whole.radius + (room.hasNames ? 16 : 6),
+  const cells = divideSpace(space, shapes, Boolean(layOut));
+  const padding = Math.min(0.66 * space.spacing * whole.radius + (space.hasNames ? 16 : 6),
     ...cells.map(({ width, height }) => Math.min(width, height) / 5));
   const gaps = shapes.map((shape, side) => {
     const { left, top, width, height } = cells[side];
     const inner = { left: left + padding, top: top + padding + labelHeight,
       width: width - 2 * padding, height: Math.max(1, height - 2 * padding - labelHeight) };
-    return fitShape(shape, inner, room.spacing * whole.radius, Boolean(layOut));
+    return fitShape(shape, inner, space.spacing * whole.radius, Boolean(layOut));
   });
   const [x, y] = [whole.x.slice(), whole.y.slice()];
   groups.forEach((nodes, side) => nodes.forEach((node, i) => {
@@ -78,7 +78,7 @@ export function arrangeApart(whole, sides, room, layOut) {
     const bottom = Math.max(...row.map((box) => box.top + box.height)) + padding;
     return { ...cells[side], top, height: bottom - top, count: shape.x.length };
   });
-  return { x, y, radius: Math.min(whole.radius, Math.min(...gaps) / room.spacing), areas };
+  return { x, y, radius: Math.min(whole.radius, Math.min(...gaps) / space.spacing), areas };
 }
 
 /**
@@ -91,14 +91,14 @@ export function boxOf({ x, y }) {
 }
 
 /**
- * divideRoom puts the sides in a row or a column, or many of them in a grid. Sides that lie beside or above each
+ * divideSpace puts the sides in a row or a column, or many of them in a grid. Sides that lie beside or above each
  * other in the whole network stay so.
- * @param {{width: number, height: number}} room
+ * @param {{width: number, height: number}} space
  * @param {{x: Float64Array, y: Float64Array}[]} shapes
  * @param {boolean} areRound
  * @returns {Box[]} by side
  */
-function divideRoom({ width, height }, shapes, areRound) {
+function divideSpace({ width, height }, shapes, areRound) {
   const boxes = shapes.map(boxOf);
   const inOrder = (start, size) => {
     const order = [...boxes.keys()].sort((a, b) => boxes[a][start] - boxes[b][start]);

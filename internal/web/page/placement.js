@@ -1,6 +1,6 @@
 // @ts-check
-// Where the nodes are in the room that a picture has for them: at the places of a layout, or on the sides of a
-// partition. Lengths are in pixels from the middle of that room, before the picture is zoomed.
+// The positions of the nodes in the drawing area: those of a layout, or those on the sides of a partition. Lengths
+// are in pixels from the center of that area, before the picture is zoomed.
 import { arrangeApart, boxOf, partitionAt } from './partitions.js';
 import { circle, rings } from './rings.js';
 import { makeRoom, pushApart } from './spacing.js';
@@ -52,13 +52,13 @@ export class Placement {
     };
     const beside = { width: picture.width - reserved.width, height: picture.height };
     const below = { width: picture.width, height: picture.height - reserved.height };
-    const room = scaleIn(beside) > scaleIn(below) ? beside : below;
-    const scale = scaleIn(room);
+    const space = scaleIn(beside) > scaleIn(below) ? beside : below;
+    const scale = scaleIn(space);
     const [middleX, middleY] = [box.left + box.width / 2, box.top + box.height / 2];
     this.scale = scale;
-    this.middle = { x: picture.width - room.width / 2, y: picture.height - room.height / 2 };
-    this.room = {
-      width: Math.max(1, room.width - 32), height: Math.max(1, room.height - 16), spacing,
+    this.middle = { x: picture.width - space.width / 2, y: picture.height - space.height / 2 };
+    this.space = {
+      width: Math.max(1, space.width - 32), height: Math.max(1, space.height - 16), spacing,
       hasNames: Boolean(this.recording.names),
     };
     /** @type {Arrangement} */
@@ -113,7 +113,7 @@ export class Placement {
     }
     if (!this.#divided.has(partition)) {
       const layOut = { rings: (nodes) => rings(recording, nodes), circle: (nodes) => circle(recording.n, nodes) };
-      this.#divided.set(partition, arrangeApart(whole, partition.sides, this.room, layOut[shape]));
+      this.#divided.set(partition, arrangeApart(whole, partition.sides, this.space, layOut[shape]));
     }
     return this.#divided.get(partition);
   }

@@ -18,7 +18,7 @@ export function makeRoom(x, y) {
  * nearestGaps returns the distance from each node to the nearest other one, ascending.
  * @param {Float64Array} x
  * @param {Float64Array} y
- * @param {number} reach stands for any longer distance
+ * @param {number} reach the upper limit of a distance
  * @returns {Float64Array}
  */
 export function nearestGaps(x, y, reach) {

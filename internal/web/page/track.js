@@ -1,6 +1,6 @@
 // @ts-check
-// The time bar. Each side has a lane: labeled milestones above a histogram of its deliveries and of its nodes'
-// changes of opinion. Below the lanes is the time axis.
+// The time bar. Each side has a row: labeled milestones above a histogram of its deliveries and of its nodes'
+// changes of opinion. Below the rows is the time axis.
 import { tickText, ticks, unitFor } from './axis.js';
 import { themes } from './colors.js';
 import { element } from './dom.js';
@@ -52,31 +52,31 @@ class Track {
   /** @param {Element} picture */
   constructor(picture) {
     this.picture = picture;
-    this.lanes = element('div', { className: 'lanes' });
-    picture.before(this.lanes);
+    this.rows = element('div', { className: 'rows' });
+    picture.before(this.rows);
     // Drawing may change the height, which an observer must not do at once.
-    const redraw = () => this.lanes.clientWidth !== this.#width && this.draw();
-    new ResizeObserver(() => requestAnimationFrame(redraw)).observe(this.lanes);
+    const redraw = () => this.rows.clientWidth !== this.#width && this.draw();
+    new ResizeObserver(() => requestAnimationFrame(redraw)).observe(this.rows);
   }
 
   /** @returns {void} */
   draw() {
-    this.#width = this.lanes.clientWidth;
+    this.#width = this.rows.clientWidth;
     this.#timed = [];
     this.picture.replaceChildren();
-    const lanes = this.sides.map((side) => this.#makeLane(side));
+    const rows = this.sides.map((side) => this.#makeRow(side));
     const axis = element('div', { className: 'axis', ariaHidden: 'true' });
-    this.lanes.replaceChildren(...lanes.map(({ box }) => box), axis);
+    this.rows.replaceChildren(...rows.map(({ box }) => box), axis);
     if (this.#width === 0 || this.#isInstant) {
       return;
     }
-    const placed = lanes.map(({ list, marks }) => this.#placeLabels(list, marks));
-    lanes.forEach(({ bar, marks }, i) => {
+    const placed = rows.map(({ list, marks }) => this.#placeLabels(list, marks));
+    rows.forEach(({ bar, marks }, i) => {
       this.#drawBar(this.sides[i], bar, i === 0 ? 'var(--left)' : 'var(--right)');
       marks.forEach((mark) => this.#drawMark(mark, bar, placed[i].get(mark), this.sides[i].view.theme));
     });
     this.#drawAxis(axis);
-    this.picture.parentElement.style.setProperty('--bar-top', `${lanes[0].bar.offsetTop}px`);
+    this.picture.parentElement.style.setProperty('--bar-top', `${rows[0].bar.offsetTop}px`);
     this.markFuture(this.#t);
   }
 
@@ -106,7 +106,7 @@ class Track {
    * @param {Side} side
    * @returns {{box: HTMLElement, list: HTMLElement, bar: HTMLElement, marks: Mark[]}}
    */
-  #makeLane(side) {
+  #makeRow(side) {
     const all = this.#isInstant ? [] : milestones(side);
     const marks = all.filter(({ at }) => this.start <= at && at <= this.end).map((milestone) => ({
       ...milestone, item: element('li', {}, element('b', {}, milestone.label), ' ',
@@ -115,7 +115,7 @@ class Track {
     const list = element('ol', { ariaLabel: `Events of ${side.data.title}` }, ...marks.map(({ item }) => item));
     const bar = element('div', { className: 'bar' });
     this.#timed.push(...marks);
-    return { box: element('div', { className: 'lane' }, list, bar), list, bar, marks };
+    return { box: element('div', { className: 'side-row' }, list, bar), list, bar, marks };
   }
 
   /**
@@ -212,8 +212,8 @@ class Track {
    */
   #drawAxis(axis) {
     const unit = unitFor(this.sides[0].recording, this.end);
-    const room = this.#width / (5.5 * parseFloat(getComputedStyle(axis).fontSize));
-    for (const value of ticks(this.start / unit.length, this.end / unit.length, room, unit)) {
+    const space = this.#width / (5.5 * parseFloat(getComputedStyle(axis).fontSize));
+    for (const value of ticks(this.start / unit.length, this.end / unit.length, space, unit)) {
       const [at, item] = [value * unit.length, element('span', {}, tickText(value, unit))];
       axis.append(item);
       const left = Math.max(0, this.#x(at) - item.offsetWidth / 2);
@@ -241,14 +241,14 @@ class Track {
  * spaceOut moves labels apart. Those that collide form a row, centered on where they want to be.
  * @param {number[]} wanted the left edge of each, in the order in which they must stay
  * @param {number[]} widths
- * @param {number} room which is enough for all
+ * @param {number} space which is enough for all
  * @returns {number[]} their left edges
  */
-function spaceOut(wanted, widths, room) {
+function spaceOut(wanted, widths, space) {
   /** @type {{first: number, count: number, width: number, sum: number}[]} sum is of the wanted left edges of a row */
   const rows = [];
   const leftOf = (/** @type {typeof rows[0]} */ { sum, count, width }) =>
-    Math.max(0, Math.min(room + labelGap - width, sum / count));
+    Math.max(0, Math.min(space + labelGap - width, sum / count));
   wanted.forEach((left, i) => {
     let row = { first: i, count: 1, width: widths[i] + labelGap, sum: left };
     while (rows.length > 0 && leftOf(rows.at(-1)) + rows.at(-1).width > leftOf(row)) {
