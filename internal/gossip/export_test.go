@@ -28,6 +28,6 @@ func (n *Node) LeaveSessionNumber() uint32 {
 	return active[slices.IndexFunc(active, func(s session) bool { return s.leave })].number
 }
 
-func (s *Store) IndexLen() int            { return len(s.more.index) }
+func (s *Store) IndexLen() int            { return len(s.more.index.byOrigin) }
 func (s *Store) ChunkCount() int          { return s.more.rest.Held() }
 func (s *Store) Fingerprint() Fingerprint { return s.sortedKeys().fingerprint() }

@@ -3,33 +3,70 @@ package gossip
 import "slices"
 
 // index finds the position of a message by its key. For each origin it lists the positions of the
-// messages, in the order of their times. Nearly all lookups are near the end of a list.
-type index map[NodeID][]int
+// messages, in the order of their times. Under load the messages of one origin arrive in a row, so a lookup
+// first tries the place after the previous one. Nearly all other lookups are near the end of a list.
+type index struct {
+	byOrigin map[NodeID][]int
+
+	origin    NodeID // of the previous lookup
+	positions []int  // its list; if isChanged, byOrigin has an outdated one
+	isChanged bool
+	next      int // the probable rank of the next key
+}
+
+func newIndex() *index { return &index{byOrigin: map[NodeID][]int{}} }
 
 // find returns the position of a message in the store, and whether it is there.
-func (x index) find(s *Store, key Key) (int, bool) {
-	positions := x[key.Origin]
-	i := s.rank(positions, key.Time)
-	if i == len(positions) || s.timeAt(positions[i]) != key.Time {
-		return 0, false
+func (x *index) find(s *Store, key Key) (int, bool) {
+	x.turnTo(key.Origin)
+	i := x.next
+	if i >= len(x.positions) || s.timeAt(x.positions[i]) != key.Time {
+		if i = s.rank(x.positions, key.Time); i == len(x.positions) || s.timeAt(x.positions[i]) != key.Time {
+			x.next = i
+			return 0, false
+		}
 	}
-	return positions[i], true
+	x.next = i + 1
+	return x.positions[i], true
 }
 
 // add adds a message that is not in the index yet.
-func (x index) add(s *Store, position int) {
+func (x *index) add(s *Store, position int) {
 	key := s.record(position).Message.Key
-	positions := x[key.Origin]
-	x[key.Origin] = slices.Insert(positions, s.rank(positions, key.Time), position)
+	x.turnTo(key.Origin)
+	i := s.rank(x.positions, key.Time)
+	if size := len(x.positions); size == cap(x.positions) { // append would grow a long list in small steps
+		x.positions = slices.Grow(x.positions, size)
+	}
+	if i == len(x.positions) {
+		x.positions = append(x.positions, position)
+	} else {
+		x.positions = slices.Insert(x.positions, i, position)
+	}
+	x.isChanged, x.next = true, i+1
 }
 
 // dropOldest removes the oldest message of an origin.
-func (x index) dropOldest(origin NodeID) {
-	if len(x[origin]) > 1 {
-		x[origin] = x[origin][1:]
+func (x *index) dropOldest(origin NodeID) {
+	x.turnTo(origin)
+	if x.isChanged = len(x.positions) > 1; x.isChanged {
+		x.positions = x.positions[1:]
 	} else {
-		delete(x, origin)
+		x.positions = nil
+		delete(x.byOrigin, origin)
 	}
+}
+
+// turnTo makes positions the list of an origin.
+func (x *index) turnTo(origin NodeID) {
+	if origin == x.origin {
+		return
+	}
+	if x.isChanged {
+		x.byOrigin[x.origin] = x.positions
+	}
+	x.origin, x.positions, x.isChanged = origin, x.byOrigin[origin], false
+	x.next = len(x.positions)
 }
 
 // rank returns how many of the positions hold messages from before a time. It searches from the end, in

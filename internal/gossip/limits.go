@@ -164,7 +164,9 @@ func (s *Store) forgetBefore(horizon int64) {
 		more.dropViews()
 		s.charge(e.position, -s.record(e.position).bytes)
 		*s.record(e.position) = Record{}
-		more.index.dropOldest(e.Origin)
+		if more.index != nil {
+			more.index.dropOldest(e.Origin)
+		}
 	}
 	more.sorted, more.forgotten = keys[old:], more.forgotten+old
 	for more.start < s.end && !s.Has(more.start) {

@@ -39,7 +39,7 @@ type records struct {
 	rest        slab.Chunks[Record] // all but the first; a gap is a zero Record
 	bytes       int64               // of these, and of the spares
 	repeatBytes int64               // the part of bytes that is due to relay limits above 1, see Record.repeatBytes
-	index       index               // nil while a scan is faster
+	index       *index              // nil while a scan is faster
 	sorted      keySet              // the keys at the last reconciliation
 	start       int                 // all positions before it are gaps
 	forgotten   int                 // the number of gaps
@@ -173,10 +173,16 @@ func (s *Store) charge(i int, bytes int64) {
 func (s *Store) Find(key Key) (int, bool) {
 	m := &s.arena.lastLookup
 	if m.key != key || m.store != s {
-		at, found := s.find(key)
-		*m = lastLookup{s, key, at, found}
+		s.lookUp(key)
 	}
 	return m.position, m.found
+}
+
+// lookUp finds a key, and makes that the last lookup.
+func (s *Store) lookUp(key Key) {
+	m := &s.arena.lastLookup
+	m.store, m.key = s, key
+	m.position, m.found = s.find(key)
 }
 
 func (s *Store) find(key Key) (int, bool) {
@@ -194,8 +200,10 @@ func (s *Store) find(key Key) (int, bool) {
 // Known returns the stored message with this key if it has this text, else nil. So a driver that reads
 // packets from a wire does not need a new Message for each copy.
 func (s *Store) Known(key Key, text []byte) *Message {
-	if i, ok := s.Find(key); ok && s.record(i).Message.Text == string(text) {
-		return s.record(i).Message
+	if i, ok := s.Find(key); ok {
+		if m := s.record(i).Message; m.Text == string(text) {
+			return m
+		}
 	}
 	return nil
 }
@@ -214,7 +222,7 @@ func (s *Store) add(m *Message, relays uint8) int {
 	more.rest.Add(r)
 	more.bytes += r.bytes
 	if i == scanLimit {
-		more.index = index{}
+		more.index = newIndex()
 		for j := range s.From(0) {
 			more.index.add(s, j)
 		}
