@@ -132,8 +132,12 @@ func (c *Client) Deliveries(ctx context.Context, from int) ([]wire.Delivery, err
 	var all []wire.Delivery
 	for {
 		var page wire.DeliveriesReply
-		request := wire.DeliveriesRequest{From: from}
-		if err := c.call(ctx, wire.VerbDeliveries, request, &page); err != nil {
+		read := func() (err error) {
+			page, err = parseReply(c, wire.ParseDeliveriesReply)
+			return err
+		}
+		request := wire.AppendRequest(nil, wire.VerbDeliveries, wire.DeliveriesRequest{From: from})
+		if err := c.exchange(ctx, request, read); err != nil {
 			return nil, err
 		}
 		all = append(all, page.Deliveries...)
@@ -162,13 +166,15 @@ func (c *Client) Watch(ctx context.Context, query wire.WatchRequest, event func(
 }
 
 // readPostReply reads the reply to one PublishRequest.
-func (c *Client) readPostReply() (wire.PostReply, error) {
+func (c *Client) readPostReply() (wire.PostReply, error) { return parseReply(c, wire.ParsePostReply) }
+
+// parseReply is readReply for a reply that has a parser of its own.
+func parseReply[R any](c *Client, parse func(line []byte) (R, error)) (reply R, err error) {
 	line, err := c.readLine()
 	if err != nil {
-		return wire.PostReply{}, err
+		return reply, err
 	}
-	reply, err := wire.ParsePostReply(line)
-	if err != nil {
+	if reply, err = parse(line); err != nil {
 		return reply, c.unexpectedReply(err)
 	}
 	return reply, nil

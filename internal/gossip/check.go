@@ -13,7 +13,10 @@ var (
 
 // Check reports what is wrong with a packet that came from the given peer. A driver calls it for each
 // packet from outside.
-func (n *Node) Check(from NodeID, p Packet) error {
+func (n *Node) Check(from NodeID, p Packet) error { return n.CheckAt(from, &p) }
+
+// CheckAt is Check without a copy of the packet.
+func (n *Node) CheckAt(from NodeID, p *Packet) error {
 	if p.Kind == nil {
 		return errNoKind
 	}
@@ -37,7 +40,7 @@ func (n *Node) Check(from NodeID, p Packet) error {
 	}
 }
 
-func (n *Node) checkMessage(from NodeID, p Packet) error {
+func (n *Node) checkMessage(from NodeID, p *Packet) error {
 	if p.Message == nil {
 		return errNoMessage
 	}
@@ -50,12 +53,13 @@ func (n *Node) checkMessage(from NodeID, p Packet) error {
 	if last := p.Path.Last(); last != from || last == 0 {
 		return fmt.Errorf("the path ends at node %d, but the relay comes from node %d", last, from)
 	}
-	if origin := p.Path.Origin(); origin != p.Message.Origin {
+	origin, repeated := p.Path.inspect()
+	if origin != p.Message.Origin {
 		return fmt.Errorf("the path begins at node %d, but the message is from node %d",
 			origin, p.Message.Origin)
 	}
-	if node := p.Path.repeats(); node != 0 {
-		return fmt.Errorf("the path goes from node %d to itself", node)
+	if repeated != 0 {
+		return fmt.Errorf("the path goes from node %d to itself", repeated)
 	}
 	if limit := n.arena.admission.Text; limit > 0 && len(p.Message.Text) > limit {
 		return fmt.Errorf("the text has %d bytes, the limit is %d", len(p.Message.Text), limit)

@@ -9,7 +9,7 @@ import (
 
 func TestAPathThatWasNotKeptIsNotFreeTheNextTime(t *testing.T) {
 	var paths PathAllocator
-	paths.reuse()
+	paths.enableCache()
 	paths.New([]NodeID{1, 2})
 	paths.takeBytes()
 	paths.New([]NodeID{1, 2, 3, 4, 5})

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strconv"
 	"unicode/utf8"
+
+	"gossip/internal/decimal"
 )
 
 // NodeID identifies a node: 1 and up. 0 means no node.
@@ -42,7 +44,9 @@ const SignatureSize = 64
 func (m *Message) size() int64 { return int64(len(m.Text) + len(m.Topic) + len(m.Signature)) }
 
 // sameAs reports whether two messages with the same key agree. Otherwise they conflict.
-func (m *Message) sameAs(other *Message) bool { return m.Text == other.Text && m.Topic == other.Topic }
+func (m *Message) sameAs(other *Message) bool {
+	return m == other || m.Text == other.Text && m.Topic == other.Topic
+}
 
 func checkPublished(text string, relays uint8) error {
 	if !utf8.ValidString(text) {
@@ -73,6 +77,12 @@ func ParseID(id string) (text string, ns int64, err error) {
 
 // ParseIDBytes is ParseID for bytes. The text is a part of id, not a copy.
 func ParseIDBytes(id []byte) (text []byte, ns int64, err error) {
+	const usualDigits = 19 // of all times since 2001
+	if cut := len(id) - usualDigits - 1; cut > 0 && id[cut] == '_' {
+		if ns, size := decimal.Prefix(id[cut+1:]); size == usualDigits {
+			return id[:cut], ns, nil
+		}
+	}
 	cut := bytes.LastIndexByte(id, '_')
 	if cut < 0 {
 		return nil, 0, errors.New("message ID has no underscore; expected <text>_<unix ns>")
@@ -81,8 +91,8 @@ func ParseIDBytes(id []byte) (text []byte, ns int64, err error) {
 		return nil, 0, errors.New("message ID has an empty text; expected <text>_<unix ns>")
 	}
 	digits := id[cut+1:]
-	ns, err = strconv.ParseInt(string(digits), 10, 64)
-	if err != nil || digits[0] < '1' || digits[0] > '9' { // neither a sign nor a leading zero
+	ns, size := decimal.Prefix(digits)
+	if ns == 0 || size < len(digits) {
 		return nil, 0, fmt.Errorf("message ID has the invalid time %.40q; expected <text>_<unix ns>", digits)
 	}
 	return id[:cut], ns, nil

@@ -81,7 +81,7 @@ func New(cfg Config) (*Node, error) {
 	if err != nil {
 		return nil, fmt.Errorf("node %d: %w", cfg.ID, err)
 	}
-	arena.paths.reuse()
+	arena.paths.enableCache()
 	arena.admission.Limits = cfg.Limits
 	n := new(Node)
 	return n, arena.Init(n, NodeConfig{ID: cfg.ID, Peers: cfg.Peers, Value: cfg.Value, Topics: cfg.Topics,

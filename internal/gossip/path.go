@@ -35,8 +35,8 @@ const pathBytes = 24 // of one element
 // recentPaths is the length of PathAllocator.recent.
 const recentPaths = 4096
 
-// reuse turns the cache on.
-func (a *PathAllocator) reuse() { a.recent = make([]*Path, recentPaths) }
+// enableCache turns the cache on.
+func (a *PathAllocator) enableCache() { a.recent = make([]*Path, recentPaths) }
 
 // New returns the path through the given nodes, nil for none.
 func (a *PathAllocator) New(ids []NodeID) (p *Path) {
@@ -45,6 +45,13 @@ func (a *PathAllocator) New(ids []NodeID) (p *Path) {
 		p = a.Append(p, id)
 	}
 	return p
+}
+
+// Reuse reports whether New would return p for the nodes of p, and allocate nothing. If so, it has the same
+// effect as that call.
+func (a *PathAllocator) Reuse(p *Path) bool {
+	a.discard()
+	return a.recent != nil && a.recent[p.hash%recentPaths] == p
 }
 
 // Append returns a new path: p, then the given node.
@@ -149,12 +156,13 @@ func (p *Path) AppendIDs(ids []NodeID) []NodeID {
 	return ids
 }
 
-// repeats returns a node that comes twice in a row, 0 if there is none.
-func (p *Path) repeats() NodeID {
+// inspect returns the origin, and the last node that comes twice in a row, or 0 if none does.
+func (p *Path) inspect() (origin, repeated NodeID) {
 	for ; p != nil; p = p.before {
-		if p.last == p.before.Last() {
-			return p.last
+		if p.last == origin && repeated == 0 {
+			repeated = origin
 		}
+		origin = p.last
 	}
-	return 0
+	return origin, repeated
 }

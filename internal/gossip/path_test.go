@@ -15,7 +15,7 @@ func TestPathsAreTheirNodes(t *testing.T) {
 		}), 0, 12)).Draw(t, "lists")
 		var paths PathAllocator
 		if rapid.Bool().Draw(t, "reuse") {
-			paths.reuse()
+			paths.enableCache()
 		}
 		var all []*Path
 		for _, ids := range lists {
@@ -43,14 +43,16 @@ func requireNodes(t require.TestingT, want []NodeID, p *Path) {
 		before, last = last, id
 	}
 	require.Equal(t, [3]NodeID{origin, before, last}, [3]NodeID{p.Origin(), p.Before(), p.Last()})
-	require.Equal(t, twice != 0, p.repeats() != 0)
+	origin, repeated := p.inspect()
+	require.Equal(t, p.Origin(), origin)
+	require.Equal(t, twice != 0, repeated != 0)
 }
 
 // TestAPathThatComesAgainTakesNoMemory: so it is with the cache, which single nodes have. The simulator has
 // none, because few paths repeat there.
 func TestAPathThatComesAgainTakesNoMemory(t *testing.T) {
 	var paths PathAllocator
-	paths.reuse()
+	paths.enableCache()
 	first := paths.New([]NodeID{3, 1, 2})
 	require.EqualValues(t, 3*pathBytes, paths.takeBytes())
 	require.Same(t, first, paths.New([]NodeID{3, 1, 2}))

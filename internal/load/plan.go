@@ -90,7 +90,11 @@ func presetMessages(nodes int, rate float64, cyclic bool) int {
 func (p Plan) Source(begin time.Time, first, clients int) Source {
 	number := first
 	return func(ctx context.Context) (client.PublishRequest, bool) {
-		if number >= p.Messages || !ctxtime.Sleep(ctx, time.Until(begin.Add(p.due(number)))) {
+		var wait time.Duration
+		if p.Rate > 0 {
+			wait = time.Until(begin.Add(p.due(number)))
+		}
+		if number >= p.Messages || !ctxtime.Sleep(ctx, wait) {
 			return client.PublishRequest{}, false
 		}
 		message := client.PublishRequest{Number: number, Text: p.text(number), Relays: 1}

@@ -16,6 +16,11 @@ type attributes struct {
 
 func attributesOf(m *gossip.Message) attributes { return attributes{m.Topic, m.Signature, m.IsUrgent} }
 
+// belongTo reports whether a message has these attributes.
+func (a *attributes) belongTo(m *gossip.Message) bool {
+	return a.topic == m.Topic && a.signature == m.Signature && a.isUrgent == m.IsUrgent
+}
+
 // appendAttributes appends the third element of a relay, or nothing if the message has no attributes:
 //
 //	, {"topic": "blocks", "signature": "<base64>", "urgent": true}

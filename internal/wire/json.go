@@ -12,7 +12,11 @@ const hexDigits = "0123456789abcdef"
 // AppendString appends s as a JSON string of pure ASCII. So a client that decodes a stream in pieces never
 // splits a character.
 func AppendString(b []byte, s string) []byte {
-	b = append(b, '"')
+	return append(appendEscaped(append(b, '"'), s), '"')
+}
+
+// appendEscaped is AppendString without the quotes.
+func appendEscaped(b []byte, s string) []byte {
 	start := 0
 	for i := plainStringPrefix(s); i < len(s); {
 		c := s[i]
@@ -33,20 +37,20 @@ func AppendString(b []byte, s string) []byte {
 		i += size
 		start = i
 	}
-	return append(append(b, s[start:]...), '"')
+	return append(b, s[start:]...)
 }
 
 // plainStringPrefix is plainPrefix for a string, but it only counts whole groups of eight bytes.
 func plainStringPrefix(s string) int {
-	n := 0
-	for ; n+8 <= len(s); n += 8 {
-		w := uint64(s[n]) | uint64(s[n+1])<<8 | uint64(s[n+2])<<16 | uint64(s[n+3])<<24 |
-			uint64(s[n+4])<<32 | uint64(s[n+5])<<40 | uint64(s[n+6])<<48 | uint64(s[n+7])<<56
-		if hasSpecial(w) {
+	size := len(s)
+	for ; len(s) >= 8; s = s[8:] {
+		w := uint64(s[0]) | uint64(s[1])<<8 | uint64(s[2])<<16 | uint64(s[3])<<24 |
+			uint64(s[4])<<32 | uint64(s[5])<<40 | uint64(s[6])<<48 | uint64(s[7])<<56
+		if specialBytes(w) != 0 {
 			break
 		}
 	}
-	return n
+	return size - len(s)
 }
 
 func appendEscape(b []byte, c byte) []byte {

@@ -7,6 +7,7 @@ import (
 	"math"
 	"strconv"
 
+	"gossip/internal/decimal"
 	"gossip/internal/gossip"
 )
 
@@ -43,18 +44,29 @@ func Size(p gossip.Packet) int {
 }
 
 // Line parses one line of a link, without its newline. The packet shares no memory with the line.
-func (parser *Parser) Line(line []byte) (gossip.Packet, error) {
+func (parser *Parser) Line(line []byte) (p gossip.Packet, err error) {
+	err = parser.Read(line, &p)
+	return p, err
+}
+
+// Read is Line for a packet that the caller provides.
+func (parser *Parser) Read(line []byte, p *gossip.Packet) error {
+	if parser.parseInEnvelope(&parser.lastLine, line, p) {
+		return nil
+	}
 	verb, payload, err := split(line)
 	if err != nil {
-		return gossip.Packet{}, err
+		return err
 	}
 	kind := parser.kindOf(verb)
 	if kind == nil {
-		return gossip.Packet{}, fmt.Errorf("unknown verb %.40q on a link", verb)
+		return fmt.Errorf("unknown verb %.40q on a link", verb)
 	}
-	p, err := codecs[kind.Content].parse(parser, kind, payload)
-	p.Kind = kind
-	return p, err
+	*p, err = codecs[kind.Content].parse(parser, kind, payload)
+	if p.Kind = kind; err == nil && kind.Content == gossip.MessageContent {
+		parser.lastLine.remember(line, parser.tailSize, p)
+	}
+	return err
 }
 
 func (parser *Parser) kindOf(verb []byte) *gossip.PacketKind {
@@ -105,7 +117,7 @@ func appendNotices(b []byte, p gossip.Packet) []byte {
 			b = append(b, ',')
 		}
 		b = strconv.AppendUint(append(b, '['), uint64(n.Origin), 10)
-		b = strconv.AppendInt(append(b, ','), n.Time, 10)
+		b = decimal.Append(append(b, ','), n.Time)
 		b = strconv.AppendUint(append(b, ','), uint64(n.Value), 10)
 		b = append(b, ']')
 	}
@@ -134,6 +146,8 @@ func (s *scanner) notices() ([]gossip.Notice, error) {
 	if s.take(']') {
 		return notices, s.end()
 	}
+	const shortest = len("[1,1,0],")
+	notices = make([]gossip.Notice, 0, min(bytes.Count(s.rest, []byte("[")), len(s.rest)/shortest))
 	for {
 		n, err := s.notice()
 		if err != nil {
@@ -147,13 +161,6 @@ func (s *scanner) notices() ([]gossip.Notice, error) {
 			return nil, errors.New("unterminated list")
 		}
 	}
-}
-
-func (s *scanner) end() error {
-	if s.peek() != 0 {
-		return errors.New("unexpected data after the list")
-	}
-	return nil
 }
 
 // notice reads [origin, time, value].
@@ -176,44 +183,6 @@ func (s *scanner) notice() (gossip.Notice, error) {
 		return n, errors.New("expected three numbers with a positive origin and time")
 	}
 	return gossip.Notice{Key: gossip.Key{Origin: gossip.NodeID(v[0]), Time: v[1]}, Value: uint32(v[2])}, nil
-}
-
-// nodeID reads a node id. It is faster than number for what our own nodes write.
-func (s *scanner) nodeID() (int64, bool) {
-	if len(s.rest) > 1 && s.rest[0] == ' ' {
-		s.rest = s.rest[1:] // the blank that they write after a comma
-	}
-	v, n := int64(0), 0
-	for n < len(s.rest) && n < 8 && s.rest[n] >= '0' && s.rest[n] <= '9' {
-		v = 10*v + int64(s.rest[n]-'0')
-		n++
-	}
-	if n == 0 || n == 8 || s.rest[0] == '0' || v > gossip.MaxNodeID {
-		v, ok := s.number(gossip.MaxNodeID)
-		return v, ok && v > 0
-	}
-	s.rest = s.rest[n:]
-	return v, true
-}
-
-// number reads a whole number from 0 to maxValue, without leading zeros.
-func (s *scanner) number(maxValue int64) (int64, bool) {
-	s.peek()
-	var v int64
-	n := 0
-	for n < len(s.rest) && s.rest[n] >= '0' && s.rest[n] <= '9' {
-		d := int64(s.rest[n] - '0')
-		if v > (maxValue-d)/10 {
-			return 0, false
-		}
-		v = 10*v + d
-		n++
-	}
-	if n == 0 || n > 1 && s.rest[0] == '0' {
-		return 0, false
-	}
-	s.rest = s.rest[n:]
-	return v, true
 }
 
 // Decode parses and checks a packet from a peer, so that the node can handle it in Step. The newline may be

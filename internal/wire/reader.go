@@ -14,9 +14,10 @@ var (
 	ErrUnterminated = errors.New("the stream ended in the middle of a line")
 )
 
+// A node acknowledges the messages of one read together, so maxIdleBuffer takes a client's usual window.
 const (
 	minBuffer      = 512       // the buffer of a silent connection
-	maxIdleBuffer  = 4 << 10   // a client's larger buffer is freed when it is empty and no input waits
+	maxIdleBuffer  = 16 << 10  // a client's larger buffer is freed when it is empty and no input waits
 	maxKeptBuffer  = 64 << 10  // a larger buffer is freed whenever it is empty
 	unbudgetedSize = minBuffer // this much of each buffer does not count against the budget
 )
@@ -98,7 +99,12 @@ func (r *Reader) Line() ([]byte, error) {
 
 // Ready reports whether Line can return at once.
 func (r *Reader) Ready() bool {
-	return r.err != nil || bytes.IndexByte(r.buf[r.start:r.end], '\n') >= 0
+	if i := bytes.IndexByte(r.buf[r.searched:r.end], '\n'); i >= 0 {
+		r.searched += i // so that Line does not search again
+		return true
+	}
+	r.searched = r.end
+	return r.err != nil
 }
 
 // Wait waits for input. It returns an error if no more can come.

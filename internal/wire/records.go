@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"unicode/utf8"
 
+	"gossip/internal/decimal"
 	"gossip/internal/gossip"
 )
 
@@ -53,7 +54,12 @@ func (w *RecordWriter) Traced(r gossip.Record) {
 func (w *RecordWriter) Delivery(r gossip.Record) {
 	arrivals := int64(len(r.Arrivals)) + int64(r.WithoutPath)
 	d := Delivery{int64(r.Message.Origin), r.Message.Time, int64(r.Arrivals[0].At), arrivals}
-	w.List(len(d), ",", func(i int) { w.number(d[i]) })
+	b, separator := w.piece[:0], byte('[')
+	for _, n := range d {
+		b, separator = decimal.Append(append(b, separator), n), ','
+	}
+	w.piece = append(b, ']')
+	w.Write(w.piece)
 }
 
 // List writes a JSON list of n elements.

@@ -1,9 +1,6 @@
 package wire
 
 import (
-	"bytes"
-	"encoding/binary"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"strconv"
@@ -17,15 +14,7 @@ import (
 //
 // A message with a topic or a signature, or an urgent one, has a third element, see appendAttributes.
 func appendRelay(b []byte, p gossip.Packet) []byte {
-	b = strconv.AppendUint(b, uint64(p.Relays), 10)
-	b = append(b, `|[`...)
-	b = AppendString(b, p.Message.Text)
-	b = append(b[:len(b)-1], '_') // instead of the closing quote
-	b = strconv.AppendInt(b, p.Message.Time, 10)
-	b = append(b, `", `...)
-	var ids [16]gossip.NodeID // long enough for most paths
-	b = appendPath(b, p.Path.AppendIDs(ids[:0]))
-	return append(appendAttributes(b, p.Message), ']')
+	return appendRelayTail(appendID(appendRelayHead(b, p.Relays), p.Message), &p)
 }
 
 // AppendKeep appends a /KEEP line. Its payload is that of /RELAY.
@@ -57,7 +46,9 @@ type Parser struct {
 	// MaxPath returns the length of the longest path for a relay limit; see gossip.Node.MaxPath.
 	MaxPath func(relays uint8) int
 
-	ids []gossip.NodeID // of the last path
+	ids                   []gossip.NodeID // of the last path
+	tailSize              int             // of the last relay, see envelope.remember
+	lastLine, lastPayload envelope        // for Read and for Relay
 }
 
 // NewParser returns a Parser for the packets that a node receives.
@@ -70,8 +61,14 @@ func NewParser(node *gossip.Node) *Parser {
 // Relay parses the payload of /RELAY: <relay limit>|["<id>", [<path>]]. The first node of the path is
 // the origin. The packet shares no memory with the payload.
 func (parser *Parser) Relay(payload []byte) (gossip.Packet, error) {
+	var p gossip.Packet
+	if parser.parseInEnvelope(&parser.lastPayload, payload, &p) {
+		return p, nil
+	}
 	p, err := parser.parseRelay(gossip.Relay, payload)
-	p.Kind = gossip.Relay
+	if p.Kind = gossip.Relay; err == nil {
+		parser.lastPayload.remember(payload, parser.tailSize, &p)
+	}
 	return p, err
 }
 
@@ -84,7 +81,7 @@ func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip
 	if p.Relays, err = parseRelays(digits); err != nil {
 		return p, err
 	}
-	id, attributes, err := s.message(&parser.ids)
+	id, attributes, err := parser.scanMessage(&s)
 	if err != nil {
 		return p, fmt.Errorf(`%w in %s; /RELAY takes <relay limit>|["<id>", [<path>]]`, err, excerpt(payload))
 	}
@@ -100,47 +97,35 @@ func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip
 		parser.Paths = new(gossip.PathAllocator)
 	}
 	p.Path = parser.Paths.New(parser.ids)
-	key := gossip.Key{Origin: parser.ids[0], Time: ns}
-	if parser.Known != nil {
-		p.Message = parser.Known(key, text)
-	}
-	if p.Message == nil || attributesOf(p.Message) != attributes {
-		p.Message = &gossip.Message{
-			Key: key, Text: string(text), Topic: attributes.topic, Signature: attributes.signature,
-			IsUrgent: attributes.isUrgent,
-		}
-	}
+	p.Message = parser.message(gossip.Key{Origin: parser.ids[0], Time: ns}, text, &attributes)
 	return p, nil
 }
 
-// scanner reads simple JSON faster than encoding/json.
-type scanner struct {
-	rest []byte
-}
-
-// until returns the input before the next c and skips both. It returns nil if there is no c.
-func (s *scanner) until(c byte) []byte {
-	i := bytes.IndexByte(s.rest, c)
-	if i < 0 {
-		return nil
+// message returns the message of the node that has this content, or else a new one.
+func (parser *Parser) message(key gossip.Key, text []byte, a *attributes) *gossip.Message {
+	if parser.Known != nil {
+		if m := parser.Known(key, text); m != nil && a.belongTo(m) {
+			return m
+		}
 	}
-	before := s.rest[:i:i]
-	s.rest = s.rest[i+1:]
-	return before
+	return &gossip.Message{
+		Key: key, Text: string(text), Topic: a.topic, Signature: a.signature, IsUrgent: a.isUrgent,
+	}
 }
 
-// message reads ["<id>", [<path>]], with optional attributes after the path. The id may alias the input.
-func (s *scanner) message(ids *[]gossip.NodeID) (id []byte, a attributes, err error) {
+// scanMessage reads ["<id>", [<path>]], with optional attributes after the path. The id may alias the input.
+func (parser *Parser) scanMessage(s *scanner) (id []byte, a attributes, err error) {
 	if !s.take('[') {
 		return nil, a, errors.New("expected a list")
 	}
 	if id, err = s.str(); err != nil {
 		return nil, a, err
 	}
+	parser.tailSize = len(`"`) + len(s.rest)
 	if !s.take(',') {
 		return nil, a, errors.New("missing comma after the ID")
 	}
-	if *ids, err = s.path((*ids)[:0]); err != nil {
+	if parser.ids, err = s.path(parser.ids[:0]); err != nil {
 		return nil, a, err
 	}
 	if s.take(',') {
@@ -152,90 +137,6 @@ func (s *scanner) message(ids *[]gossip.NodeID) (id []byte, a attributes, err er
 		return nil, a, errors.New("expected the end of the list after the path")
 	}
 	return id, a, nil
-}
-
-// peek skips white space and returns the next byte, or 0 at the end.
-func (s *scanner) peek() byte {
-	for len(s.rest) > 0 {
-		switch c := s.rest[0]; c {
-		case ' ', '\t', '\r', '\n':
-			s.rest = s.rest[1:]
-		case 0:
-			return 1 // a NUL in the input is not the end
-		default:
-			return c
-		}
-	}
-	return 0
-}
-
-func (s *scanner) take(c byte) bool {
-	if s.peek() != c {
-		return false
-	}
-	s.rest = s.rest[1:]
-	return true
-}
-
-// takeWord is take for several bytes.
-func (s *scanner) takeWord(word string) (found bool) {
-	s.peek()
-	s.rest, found = bytes.CutPrefix(s.rest, []byte(word))
-	return found
-}
-
-// str reads a JSON string. The result may alias the input.
-func (s *scanner) str() ([]byte, error) {
-	if s.peek() != '"' {
-		return nil, errors.New("expected a string")
-	}
-	i := 1 + plainPrefix(s.rest[1:])
-	if i < len(s.rest) && s.rest[i] == '"' {
-		token := s.rest[1:i]
-		s.rest = s.rest[i+1:]
-		return token, nil
-	}
-	for ; i < len(s.rest); i++ {
-		switch c := s.rest[i]; {
-		case c == '\\':
-			i++
-		case c < 0x20:
-			return nil, errors.New("unescaped control character")
-		case c == '"':
-			token := s.rest[:i+1]
-			s.rest = s.rest[i+1:]
-			var text string
-			if err := json.Unmarshal(token, &text); err != nil {
-				return nil, errors.New("invalid escape sequence")
-			}
-			if lostSurrogate(text, token) {
-				return nil, errLoneSurrogate
-			}
-			return []byte(text), nil
-		}
-	}
-	return nil, errors.New("unterminated string")
-}
-
-// plainPrefix returns how many bytes at the beginning of b need no escape: printable ASCII but quotes and
-// backslashes. It checks eight at a time.
-func plainPrefix(b []byte) int {
-	n := 0
-	for n+8 <= len(b) && !hasSpecial(binary.LittleEndian.Uint64(b[n:])) {
-		n += 8
-	}
-	for n < len(b) && b[n] >= 0x20 && b[n] < 0x7f && b[n] != '"' && b[n] != '\\' {
-		n++
-	}
-	return n
-}
-
-// hasSpecial reports whether any of the eight bytes in w needs an escape. Only such a byte borrows from the
-// next one in a subtraction, so the result is exact.
-func hasSpecial(w uint64) bool {
-	const ones, high = 0x0101010101010101, 0x8080808080808080
-	quote, backslash, del := w^(ones*'"'), w^(ones*'\\'), w^(ones*0x7f)
-	return (w|(w-ones*0x20)|(quote-ones)|(backslash-ones)|(del-ones))&high != 0
 }
 
 // path reads a JSON list of node ids and appends them to ids.

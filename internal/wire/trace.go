@@ -1,5 +1,11 @@
 package wire
 
+import (
+	"bytes"
+	"encoding/json"
+	"math"
+)
+
 // TraceRequest is the payload of /TRACE: an id, or a text that several messages can have. Without both it is
 // for the latest messages.
 type TraceRequest struct {
@@ -54,3 +60,35 @@ const MaxDeliveries = 50_000
 
 // Delivery is [origin, origination time, time of the first arrival, number of arrivals]. Times are Unix ns.
 type Delivery [4]int64
+
+// ParseDeliveriesReply parses a reply to /DELIVERIES that is no ErrorReply. A benchmark fetches millions of
+// deliveries, so the form that nodes write is read without encoding/json.
+func ParseDeliveriesReply(line []byte) (DeliveriesReply, error) {
+	s := scanner{rest: line}
+	if reply, ok := s.deliveriesReply(); ok {
+		return reply, nil
+	}
+	var reply DeliveriesReply
+	err := json.Unmarshal(line, &reply)
+	return reply, err
+}
+
+func (s *scanner) deliveriesReply() (r DeliveriesReply, ok bool) {
+	ok = true
+	numberAfter := func(prefix string) int64 {
+		hasPrefix := s.takeWord(prefix)
+		n, isNumber := s.number(math.MaxInt64)
+		ok = ok && hasPrefix && isNumber
+		return n
+	}
+	r.Node, r.From = int(numberAfter(`{"node":`)), int(numberAfter(`,"from":`))
+	r.Total, r.Deliveries = int(numberAfter(`,"total":`)), make([]Delivery, 0, bytes.Count(s.rest, []byte("[")))
+	ok = ok && s.takeWord(`,"deliveries":[`)
+	for ok && !s.take(']') {
+		ok = len(r.Deliveries) == 0 || s.take(',')
+		d := Delivery{numberAfter("["), numberAfter(","), numberAfter(","), numberAfter(",")}
+		r.Deliveries, ok = append(r.Deliveries, d), ok && s.take(']')
+	}
+	r.Next = int(numberAfter(`,"next":`))
+	return r, ok && s.take('}') && s.end() == nil
+}
