@@ -15,6 +15,10 @@ func (d *driver) carry(p *peer, kind *gossip.PacketKind, priority gossip.Priorit
 	if d.joinsBatch(p.link, kind) {
 		return d.addToBatch(p, kind, priority, limit)
 	}
+	if out := p.link.out; !p.hasConditions() && !out.holdsAny(d.clock.now) {
+		p.link.sentAt = d.clock.now
+		return out.ofClass(priority == gossip.Urgent).append(d.line, limit)
+	}
 	sent := transmission{size: len(d.line), priority: priority}
 	if !p.drawLoss() {
 		sent.lines = d.line
@@ -57,6 +61,9 @@ func (d *driver) transmit(p *peer, sent transmission, limit int) bool {
 	d.addUpload(p.link.flow(&d.uplink), p.Upload, sent.size, packet)
 	return true
 }
+
+// hasConditions reports whether packets to the peer can be lost or delayed.
+func (p *peer) hasConditions() bool { return p.Loss > 0 || p.Latency != "" || p.Upload > 0 }
 
 func (p *peer) drawLoss() bool { return p.Loss > 0 && rand.Float64() < p.Loss }
 

@@ -1,12 +1,9 @@
 package node
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
-	"io"
 	"time"
-	"unicode/utf8"
 
 	"gossip/internal/catalog"
 	"gossip/internal/gossip"
@@ -22,6 +19,7 @@ type driver struct {
 	core       *gossip.Node
 	protocol   gossip.ProtocolInfo
 	params     []wire.Param
+	maxLine    int      // Config.lineLimit
 	peers      peerList // ascending by id; the core has a pointer to it, unless there is an overlay
 	overlay    *overlay // nil without a membership
 	samplers   sample.Samplers
@@ -33,6 +31,7 @@ type driver struct {
 	uplink     uploader
 	processing processing
 	parser     *wire.Parser
+	encoder    wire.Encoder
 	marks      readMarks
 	dropped    int // counts the relays that were too long for a line
 	traffic    wire.Traffic
@@ -73,7 +72,7 @@ func newDriver(cfg Config) (_ *driver, err error) {
 			return nil, err
 		}
 	}
-	d := &driver{cfg: cfg, protocol: cfg.Protocol.Info(), params: []wire.Param{}}
+	d := &driver{cfg: cfg, protocol: cfg.Protocol.Info(), params: []wire.Param{}, maxLine: cfg.lineLimit()}
 	for _, setting := range cfg.Protocol.Settings() {
 		d.params = append(d.params, wire.Param(setting))
 	}
@@ -117,72 +116,6 @@ func (d *driver) setAlarm() {
 	if at, waits := d.timers.Next(); waits {
 		d.alarm.Reset(at - d.clock.now)
 	}
-}
-
-// receive handles a line from a link. The peer gets an error for a bad one. Its own errors are only logged.
-func (d *driver) receive(l *link, line []byte) {
-	if l.isForgotten {
-		return // the link was replaced, or its peer removed: the next link makes up for it
-	}
-	l.heardAt = d.clock.now
-	if err := d.handleLine(l, line); err != nil {
-		d.refuseLine(l, err)
-	}
-}
-
-func (d *driver) refuseLine(l *link, err error) {
-	d.cfg.Log.Warn("bad line from a peer", "peer", l.peer, "err", err)
-	d.write(l, wire.AppendJSON(nil, wire.ErrorReply{Error: err.Error()}))
-}
-
-func (d *driver) handleLine(l *link, line []byte) error {
-	switch payload, isKeep := bytes.CutPrefix(line, []byte(wire.VerbKeep+":")); {
-	case isKeep && utf8.Valid(payload):
-		return d.keep(l, payload)
-	case d.overlay != nil && bytes.HasPrefix(line, []byte(wire.VerbAt+":")):
-		return d.learnAddresses(l.peer, line[len(wire.VerbAt+":"):])
-	case string(line) == keptRequest, string(line) == urgentKeptRequest:
-		d.replyKept(l, string(line) == urgentKeptRequest)
-	case string(line) == keptAll, string(line) == keptNotAll:
-		d.receiveKept(l, false, string(line) == keptAll)
-	case string(line) == urgentKeptAll, string(line) == urgentKeptNotAll:
-		d.receiveKept(l, true, string(line) == urgentKeptAll)
-	case string(line) == leaving:
-		d.processRestOf(l)
-		l.ended = io.EOF
-	case string(line) == uploadingLine:
-	case len(line) > 0 && line[0] == '{':
-		d.cfg.Log.Warn("a peer complains", "peer", l.peer, "line", string(line[:min(len(line), 200)]))
-		d.noteOldPeer(l, line)
-	default:
-		packet, err := d.parser.Line(line)
-		if err != nil {
-			return err
-		}
-		if d.startProcessing(l, line, packet) {
-			return nil
-		}
-		return d.receivePacket(l.peer, packet)
-	}
-	return nil
-}
-
-// receivePacket checks a packet and passes it to the core. The copy in the driver saves an allocation.
-func (d *driver) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
-	if err := d.core.Check(from, packet); err != nil {
-		return err
-	}
-	d.countReceived(&packet)
-	d.packet = packet
-	ev := gossip.Event{Kind: gossip.Receive, Peer: from, Packet: &d.packet}
-	if packet.Kind == gossip.Offer || packet.Kind == gossip.Delta {
-		d.receiveState(ev)
-		d.noteStatePacket(from, packet.Control.State)
-	} else {
-		d.step(ev)
-	}
-	d.packet = gossip.Packet{}
-	return nil
 }
 
 // step passes an event to the core and carries out its actions. It returns the first message that was
@@ -231,9 +164,10 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 	if hasNewState {
 		d.announceTags()
 	}
-	if d.protocol.Aggregates() {
+	switch d.protocol.Goal {
+	case gossip.Aggregation:
 		d.reportEstimate()
-	} else if d.protocol.Learns() {
+	case gossip.Learning:
 		d.reportTestError()
 	}
 	return delivered, nil
@@ -249,7 +183,9 @@ func (d *driver) noteConflict(a *gossip.Action) {
 }
 
 func (d *driver) deliver(a *gossip.Action) {
-	d.persist(a.Packet)
+	if d.journal != nil {
+		d.persist(a.Packet)
+	}
 	for _, w := range d.watchers {
 		w.delivered(d.cfg.ID, d.clock.now, a)
 	}
@@ -273,116 +209,6 @@ func (d *driver) deliver(a *gossip.Action) {
 func (d *driver) logRepaired() {
 	d.cfg.Log.Info("reconciliation brought missing messages", "messages", d.repaired)
 	d.repaired = 0
-}
-
-// send puts a packet into the outbox of a peer, or drops it if there is no link or no room. The core makes up
-// for it when the link is up and has room again.
-func (d *driver) send(a *gossip.Action) {
-	if a.Packet.Kind.OfMembership() {
-		d.sendOfMembership(a.Peer, a.Packet)
-		return
-	}
-	p := d.peer(a.Peer)
-	if p == nil && d.overlay != nil {
-		p = d.reach(a.Peer)
-	}
-	priority := a.Packet.Priority()
-	isUrgent := priority == gossip.Urgent
-	if p == nil || p.link == nil || *p.link.droppingOf(isUrgent) {
-		return
-	}
-	d.markIncomplete(a.Packet)
-	d.markVolatile(a.Packet)
-	if p.link.isOld || p.link.lacksPriority {
-		a.Packet = p.link.forOldPeer(a.Packet)
-	}
-	limit := d.cfg.OutboxLimit
-	resent := d.resentNextCycle(a.Packet.Kind)
-	if resent {
-		limit /= 2 // the other half is for packets that are sent only once
-		if p.link.out.ofClass(isUrgent).lacksRoom(len(a.Packet.Message.Text), limit) {
-			return // before encoding it
-		}
-	}
-	if d.encoded != a.Packet { // most relays go to several peers
-		d.line = wire.AppendPacket(d.line[:0], a.Packet)
-		d.encoded = a.Packet
-	}
-	switch {
-	case len(d.line) > d.cfg.lineLimit():
-		d.dropped++
-		d.cfg.Log.Error("relay dropped: no peer takes so long a line", "peer", p.id, "bytes", len(d.line))
-	case d.carry(p, a.Packet.Kind, priority, limit):
-		d.countSent(p.link, a.Packet.Kind)
-	case !resent:
-		d.overflow(p.link, isUrgent)
-	}
-}
-
-// countSent counts the packet in d.line as sent. The bytes of a batch count when it is compressed.
-func (d *driver) countSent(l *link, kind *gossip.PacketKind) {
-	size := int64(len(d.line))
-	if l.out.hasBatches() {
-		size = 0
-	}
-	d.traffic.BytesSent += size
-	if !kind.Payload() {
-		d.traffic.ControlSent++
-		d.traffic.ControlBytesSent += size
-		return
-	}
-	d.traffic.CountRelay(kind)
-}
-
-// resentNextCycle reports whether such packets are sent again in the next cycle, so that one may be dropped.
-func (d *driver) resentNextCycle(kind *gossip.PacketKind) bool {
-	return d.protocol.Style == gossip.Periodic && kind == gossip.Relay
-}
-
-func (d *driver) write(l *link, b []byte) {
-	if !l.dropping && !l.out.append(b, d.cfg.OutboxLimit) {
-		d.overflow(l, false)
-	}
-}
-
-// overflow is called when an outbox refused bytes. If it is closed, the link is about to end. If it is full,
-// the link drops everything of that class until it is empty.
-func (d *driver) overflow(l *link, isUrgent bool) {
-	if l.out.closed {
-		return
-	}
-	*l.droppingOf(isUrgent) = true
-	d.traffic.Overflows++
-	d.cfg.Log.Warn("outbox full: the peer is too slow, and will have to reconcile",
-		"peer", l.peer, "limit_bytes", d.cfg.OutboxLimit)
-}
-
-// drained is called when the writer of a link has made progress. If packets were dropped, the core must know
-// when the peer has all others of their class.
-func (d *driver) drained(l *link) {
-	for _, isUrgent := range [...]bool{false, true} {
-		dropping := l.droppingOf(isUrgent)
-		if !*dropping || !l.out.ofClass(isUrgent).isEmpty() {
-			continue
-		}
-		*dropping = false
-		if p := d.peer(l.peer); p != nil && p.link == l {
-			d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
-		}
-	}
-}
-
-// parseOneShotRelay parses a relay that did not come over a link. Its sender is the last node of its path,
-// which must be a peer. In a signed network it must be authentic.
-func (d *driver) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
-	packet, err := d.parser.Relay(payload)
-	if from := packet.Path.Last(); err == nil && !d.isPeer(from) {
-		err = fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, d.cfg.ID)
-	}
-	if err == nil {
-		err = d.checkAuthentic(packet)
-	}
-	return packet, err
 }
 
 func errStopping(id int) error { return fmt.Errorf("node %d is stopping", id) }

@@ -115,8 +115,10 @@ func (o *outbox) overtake(b []byte, limit int) bool {
 	if len(b) > cap(o.filling)-len(o.filling) { // append alone would grow a large buffer in small steps
 		o.filling = slices.Grow(o.filling, len(o.filling)+len(b))
 	}
+	if len(o.filling) == 0 { // otherwise the writer has had a signal, and does not rest before it has sent all
+		o.signal()
+	}
 	o.filling = append(o.filling, b...)
-	o.signal()
 	return true
 }
 

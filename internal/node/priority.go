@@ -43,6 +43,11 @@ func (o *outbox) totalWritten() int64 { return o.written + o.priority.written }
 // isEmpty reports whether no line of this class waits or is held.
 func (o *outbox) isEmpty() bool { return o.backlog()+len(o.held) == 0 }
 
+// holdsAny reports whether a line of either class is still on its way because of a latency.
+func (o *outbox) holdsAny(now time.Duration) bool {
+	return max(o.lastArrival, o.priority.lastArrival) > now
+}
+
 // arrival returns when a line may be written whose latency ends at the given time. It does not pass a line of
 // the other class that is on its way: only packets that wait can be overtaken.
 func (o *outbox) arrival(isUrgent bool, at time.Duration) time.Duration {

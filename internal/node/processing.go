@@ -27,6 +27,12 @@ type arrivedLine struct {
 	isRelay bool
 }
 
+// delaysProcessing reports whether packets from a link may have to wait.
+func (d *driver) delaysProcessing(l *link) bool {
+	p := d.peer(l.peer)
+	return p == nil || p.Processing != "" || l.unprocessed > 0
+}
+
 // startProcessing holds a packet back for its delay, and behind the earlier packets of its link. It reports
 // false if the core can have it now.
 func (d *driver) startProcessing(l *link, line []byte, packet gossip.Packet) bool {

@@ -65,7 +65,7 @@ func benchmarkRelay(b *testing.B, protocol string) {
 		var lines [3][linesPerPeer][]byte
 		for j := range lines {
 			for k := range lines[j] {
-				at := (i+k+1)*1024 + 9
+				at := 1_700_000_000_000_000_000 + (i+k+1)*1024 + 9
 				lines[j][k] = fmt.Appendf(nil, `/RELAY:1|["%064d_%d", [9, 8, 7, %d]]`, i+k, at, j+1)
 			}
 		}

@@ -16,10 +16,17 @@ import (
 
 var errDisconnected = errors.New("the connection was closed")
 
+// The sizes of the buffer for replies. On a persistent connection it takes the replies to about a hundred
+// short messages, so that one write acknowledges them all.
+const (
+	replyBuffer           = 4 << 10
+	persistentReplyBuffer = 16 << 10
+)
+
 // serve handles a connection: one request and its reply, or any number of them after /OPEN.
 func (n *Node) serve(c *connection) {
 	defer c.Close()
-	out := bufio.NewWriterSize(newReplyWriter(c, n.cfg.RequestTimeout), 4<<10)
+	out := bufio.NewWriterSize(newReplyWriter(c, n.cfg.RequestTimeout), replyBuffer)
 	stop := context.AfterFunc(n.ctx, func() { c.finish(n.cfg.StopTimeout) })
 	defer stop()
 	defer n.conns.remove(c)
@@ -64,10 +71,12 @@ func (n *Node) publishOneShot(c *connection, verb string, payload []byte, out *b
 
 // next returns the next line, which must be complete within the timeout.
 func (n *Node) next(c *connection, in *wire.Reader, timeout time.Duration) ([]byte, error) {
-	c.silentSince.Store(time.Now().UnixNano())
-	_ = c.SetReadDeadline(time.Now().Add(timeout))
-	if n.ctx.Err() != nil || c.evicted.Load() { // they set a deadline, which may just have been overwritten
-		_ = c.SetReadDeadline(time.Unix(1, 0))
+	if !in.Ready() {
+		c.silentSince.Store(time.Now().UnixNano())
+		_ = c.SetReadDeadline(time.Now().Add(timeout))
+		if n.ctx.Err() != nil || c.evicted.Load() { // they set a deadline, which may just have been overwritten
+			_ = c.SetReadDeadline(time.Unix(1, 0))
+		}
 	}
 	line, err := in.Line()
 	c.silentSince.Store(0)
@@ -128,6 +137,12 @@ func (n *Node) keepOpen(c *connection, in *wire.Reader, out *bufio.Writer, paylo
 		}
 		return
 	}
+	n.serveClient(c, in)
+}
+
+// serveClient serves the persistent connection of a client.
+func (n *Node) serveClient(c *connection, in *wire.Reader) {
+	out := bufio.NewWriterSize(newReplyWriter(c, n.cfg.RequestTimeout), persistentReplyBuffer)
 	_, _ = out.Write(wire.AppendJSON(nil, n.identity))
 	for {
 		_, failed := out.Write(nil)
