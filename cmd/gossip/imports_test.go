@@ -116,6 +116,7 @@ func arrows() [][2]string {
 		{"web", "problem ctxtime proc gossip topology text nodename flags catalog fault wire render sim " +
 			"cluster/record cluster/statedir cluster experiment observe realrun web/form textfile pflag toml"},
 		{"scripts/bench/rawflood", ""},
+		{"scripts/bench/listener", ""},
 		{"scripts/examples/flood", ""},
 		{"scripts/examples/retry", ""},
 		{"scripts/examples/batch", ""},

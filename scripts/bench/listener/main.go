@@ -1,0 +1,32 @@
+// Command listener is the baseline for the time to start a network: a Go program that only listens. It opens a
+// loopback port, writes one byte to its standard output, and ends when its standard input does.
+package main
+
+import (
+	"net"
+	"os"
+)
+
+func main() {
+	if err := run(); err != nil {
+		_, _ = os.Stderr.WriteString("error: " + err.Error() + "\n")
+		os.Exit(1)
+	}
+}
+
+func run() error {
+	port, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return err
+	}
+	defer port.Close()
+	if _, err := os.Stdout.Write([]byte{'\n'}); err != nil {
+		return err
+	}
+	// The listeners share one pipe, which ends when each of them has either reported or failed.
+	if err := os.Stdout.Close(); err != nil {
+		return err
+	}
+	_, _ = os.Stdin.Read(make([]byte, 1))
+	return nil
+}

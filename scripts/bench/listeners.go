@@ -1,0 +1,62 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"time"
+)
+
+// buildListener builds the program scripts/bench/listener in dir, and returns its path.
+func buildListener(ctx context.Context, dir string) (string, error) {
+	program := filepath.Join(dir, "listener")
+	build := exec.CommandContext(ctx, "go", "build", "-o", program, "gossip/scripts/bench/listener")
+	if out, err := build.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("build scripts/bench/listener (run this in the repository): %w\n%s", err, out)
+	}
+	return program, nil
+}
+
+// timeListeners returns how long n processes of the listener take until all of them listen. Like the launcher of
+// gossip, it starts one after the other without waiting for any, and gives each one processor. All have ended
+// when it returns.
+func timeListeners(ctx context.Context, program string, n int) (_ time.Duration, err error) {
+	begin := time.Now()
+	input, lifeline, err := os.Pipe()
+	if err != nil {
+		return 0, err
+	}
+	defer input.Close()
+	var started []*os.Process
+	defer func() {
+		lifeline.Close()
+		for _, p := range started {
+			_, failed := p.Wait()
+			err = errors.Join(err, failed)
+		}
+	}()
+	reports, output, err := os.Pipe()
+	if err != nil {
+		return 0, err
+	}
+	defer reports.Close()
+	defer output.Close()
+	attributes := &os.ProcAttr{Env: append([]string{"GOMAXPROCS=1"}, os.Environ()...),
+		Files: []*os.File{input, output, os.Stderr}}
+	for len(started) < n && ctx.Err() == nil {
+		p, err := os.StartProcess(program, []string{program}, attributes)
+		if err != nil {
+			return 0, fmt.Errorf("start listener %d: %w", len(started)+1, err)
+		}
+		started = append(started, p)
+	}
+	output.Close()
+	if ready, err := io.ReadFull(reports, make([]byte, n)); err != nil {
+		return 0, errors.Join(ctx.Err(), fmt.Errorf("only %d of %d listeners became ready", ready, n))
+	}
+	return time.Since(begin), nil
+}
