@@ -117,6 +117,7 @@ func arrows() [][2]string {
 			"cluster/record cluster/statedir cluster experiment observe realrun web/form textfile pflag toml"},
 		{"scripts/bench/rawflood", ""},
 		{"scripts/bench/listener", ""},
+		{"scripts/bench/bareloop", ""},
 		{"scripts/examples/flood", ""},
 		{"scripts/examples/retry", ""},
 		{"scripts/examples/batch", ""},

@@ -1,0 +1,77 @@
+package main
+
+import (
+	"math/rand/v2"
+	"time"
+)
+
+const degree = 3
+
+// graph lists the neighbors of each node.
+type graph [][degree]int32
+
+// randomGraph pairs three stubs of each node at random (the pairing model). About two pairs are loops or double
+// edges, whatever the size. They stay: they do not change the work of flooding, and removing them would add to it.
+func randomGraph(nodes int, random *rand.Rand) graph {
+	stubs := make([]int32, nodes*degree)
+	for i := range stubs {
+		stubs[i] = int32(i)
+	}
+	shuffle(stubs, random)
+	g := make(graph, nodes)
+	for i := 0; i < len(stubs); i += 2 {
+		a, b := stubs[i], stubs[i+1]
+		g[a/degree][a%degree], g[b/degree][b%degree] = b/degree, a/degree
+	}
+	return g
+}
+
+// Times are in microseconds. The wheel has a slot for each, and one turn is longer than any latency.
+const (
+	minLatency = 5_000
+	maxLatency = 20_000
+	wheelSlots = 1 << 15
+)
+
+type relay struct{ from, to int32 }
+
+// spread is the result of flooding one message.
+type spread struct {
+	reached      int
+	relays       int
+	lastDelivery time.Duration
+}
+
+// flood spreads a message from node 0. Each node relays its first copy over all links but the one that brought it.
+func flood(g graph, random *rand.Rand) spread {
+	const client = -1
+	var s spread
+	hasMessage := make([]bool, len(g))
+	wheel := make([][]relay, wheelSlots)
+	wheel[0] = []relay{{from: client, to: 0}}
+	for now, inFlight := 0, 1; inFlight > 0; now++ {
+		due := wheel[now%wheelSlots]
+		wheel[now%wheelSlots] = due[:0]
+		inFlight -= len(due)
+		for _, r := range due {
+			if hasMessage[r.to] {
+				continue
+			}
+			hasMessage[r.to] = true
+			s.reached++
+			s.lastDelivery = time.Duration(now) * time.Microsecond
+			sender := r.from
+			for _, peer := range g[r.to] {
+				if peer == sender {
+					sender = client // skip only one link of a double edge
+					continue
+				}
+				slot := (now + minLatency + random.IntN(maxLatency-minLatency+1)) % wheelSlots
+				wheel[slot] = append(wheel[slot], relay{from: r.to, to: peer})
+				inFlight++
+				s.relays++
+			}
+		}
+	}
+	return s
+}
