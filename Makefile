@@ -37,6 +37,10 @@ WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func Tes
 
 PYTHON_SOURCES = $(shell find cmd internal topology scripts -name '*.py')
 
+# The modules of their own that make lint checks if they are downloaded. make ci leaves out scripts/libp2p, which takes
+# minutes to compile.
+LINTED_MODULES = scripts/memberlist scripts/libp2p
+
 # What make race runs: the packages that start goroutines, slowest first, and the tests of the commands that do.
 RACE_PACKAGES = $(addprefix ./internal/,node judge cluster/... web experiment client judge/program load nodecmd \
 	observe parallel)
@@ -80,7 +84,7 @@ ci-waiting:
 
 ci-computing:
 	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -test -export $(RACE_PACKAGES) ./cmd/gossip >/dev/null
-	@nice -n 19 $(MAKE) --no-print-directory lint
+	@nice -n 19 $(MAKE) --no-print-directory lint LINTED_MODULES=scripts/memberlist
 
 .PHONY: install
 install: build ## install the programs, man pages, completions and manual below PREFIX (/usr/local)
@@ -109,9 +113,11 @@ lint: ## gofmt, vet for this system and for macOS, staticcheck; ruff, mypy, ESLi
 	$(GO) vet ./...
 	GOOS=darwin $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/... ./internal/... ./topology/...
 	$(GO) run honnef.co/go/tools/cmd/staticcheck ./...
-	@cd scripts/memberlist && if GOPROXY=off $(GO) list -deps . >/dev/null 2>&1; \
-	then $(GO) vet . && "$$(cd ../.. && $(GO) tool -n staticcheck)" .; \
-	else echo 'scripts/memberlist: its modules are not on this machine, so it is not checked'; fi
+	@for module in $(LINTED_MODULES); do \
+		if GOPROXY=off $(GO) list -C $$module -deps . >/dev/null 2>&1; \
+		then (cd $$module && $(GO) vet . && "$$(cd ../.. && $(GO) tool -n staticcheck)" .) || exit 1; \
+		else echo "$$module: its modules are not on this machine, so it is not checked"; fi; \
+	done
 	@if command -v $(RUFF) >/dev/null; \
 	then $(RUFF) check --no-cache $(PYTHON_SOURCES) && $(RUFF) format --no-cache --diff $(PYTHON_SOURCES); \
 	else echo 'ruff is not installed, so the Python sources are not linted'; fi

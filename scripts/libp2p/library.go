@@ -1,0 +1,76 @@
+package main
+
+import (
+	"context"
+	"encoding/binary"
+	"sync/atomic"
+	"time"
+
+	"github.com/libp2p/go-libp2p"
+	pubsub "github.com/libp2p/go-libp2p-pubsub"
+	pb "github.com/libp2p/go-libp2p-pubsub/pb"
+	"github.com/libp2p/go-libp2p/core/host"
+	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/protocol"
+	"github.com/libp2p/go-libp2p/p2p/transport/tcp"
+	"google.golang.org/protobuf/proto"
+)
+
+// queueSize is the capacity of the queues for each peer and for the subscription. The library drops what
+// does not fit, so they can hold all messages of a measurement.
+const queueSize = 1 << 18
+
+// newHost returns a host with TCP on loopback, and without encryption, resource limits and metrics.
+func newHost() (host.Host, error) {
+	return libp2p.New(
+		libp2p.ListenAddrStrings("/ip4/127.0.0.1/tcp/0"),
+		libp2p.Transport(tcp.NewTCPTransport, tcp.DisableReuseport()),
+		libp2p.NoSecurity,
+		libp2p.ResourceManager(&network.NullResourceManager{}),
+		libp2p.DisableRelay(),
+		libp2p.DisableMetrics(),
+	)
+}
+
+// newPubSub returns GossipSub for messages without signatures, authors and sequence numbers. The ID of a
+// message is its key, which saves hashing it.
+func newPubSub(h host.Host, sent *traffic) (*pubsub.PubSub, error) {
+	return pubsub.NewGossipSub(context.Background(), h,
+		pubsub.WithMessageSignaturePolicy(pubsub.StrictNoSign),
+		pubsub.WithNoAuthor(),
+		pubsub.WithMessageIdFn(func(m *pb.Message) string { return string(m.Data[:keySize]) }),
+		pubsub.WithPeerOutboundQueueSize(queueSize),
+		pubsub.WithRawTracer(sent),
+	)
+}
+
+// traffic is a pubsub.RawTracer that counts what a node sends.
+type traffic struct {
+	relays atomic.Int64
+	bytes  atomic.Int64 // of all RPCs with their length prefixes, without the multiplexer's headers
+}
+
+func (t *traffic) SendRPC(rpc *pubsub.RPC, _ peer.ID) {
+	var prefix [binary.MaxVarintLen64]byte
+	size := proto.Size(&rpc.RPC)
+	t.relays.Add(int64(len(rpc.Publish)))
+	t.bytes.Add(int64(binary.PutUvarint(prefix[:], uint64(size)) + size))
+}
+
+// A tracer must have these methods too.
+func (*traffic) OnNewOutboundStream(peer.ID, protocol.ID)             {}
+func (*traffic) OnClosedOutboundStream(peer.ID)                       {}
+func (*traffic) Join(string)                                          {}
+func (*traffic) Leave(string)                                         {}
+func (*traffic) Graft(peer.ID, string)                                {}
+func (*traffic) Prune(peer.ID, string)                                {}
+func (*traffic) ValidateMessage(*pubsub.Message)                      {}
+func (*traffic) DeliverMessage(*pubsub.Message)                       {}
+func (*traffic) RejectMessage(*pubsub.Message, string)                {}
+func (*traffic) DuplicateMessage(*pubsub.Message)                     {}
+func (*traffic) ThrottlePeer(peer.ID)                                 {}
+func (*traffic) RecvRPC(*pubsub.RPC)                                  {}
+func (*traffic) SendRPCCompleted(*pubsub.RPC, peer.ID, time.Duration) {}
+func (*traffic) DropRPC(*pubsub.RPC, peer.ID)                         {}
+func (*traffic) UndeliverableMessage(*pubsub.Message)                 {}
