@@ -140,8 +140,8 @@ cover: ## report the test coverage of each package
 	$(GO) test -short -cover ./...
 
 .PHONY: bench
-bench: build ## measure the figures of doc/measurements.md in one run; takes about 20 minutes
-	GO=$(GO) scripts/measure.sh $(BIN)/gossip $(RUNS)
+bench: build ## write the figures of doc/measurements.md and the README from one run; takes about 10 minutes
+	$(GO) run ./scripts/bench -program $(BIN)/gossip -runs $(RUNS) -write .
 
 .PHONY: bench-go
 bench-go: ## run every Go benchmark once, except that of make maelstrom

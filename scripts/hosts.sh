@@ -1,16 +1,23 @@
 #!/usr/bin/env bash
-# Runs a network on three hosts, times its start, and cuts one host off: scripts/hosts.sh bin/gossip [RUNS]
-# The hosts are network namespaces, so it needs root, ip and bridge (iproute2), and nsenter. The cut drops
-# packets without a word, which the tests on loopback cannot do.
+# Runs a network on three hosts, times its start with NODES (600) nodes, and cuts one host off for CUT (60)
+# seconds, unless that is 0:
+#
+#   scripts/hosts.sh bin/gossip [RUNS [NODES [CUT]]]
+#
+# The hosts are network namespaces, so it needs root, ip and bridge (iproute2), and nsenter; without them, it
+# exits with 77. The cut drops packets without a word, which the tests on loopback cannot do. scripts/bench
+# reads the times to start.
 set -euo pipefail
 
-program=$(realpath "${1:?usage: scripts/hosts.sh path/to/gossip [runs]}")
+program=$(realpath "${1:?usage: scripts/hosts.sh path/to/gossip [runs [nodes [cut]]]}")
 runs=${2:-3}
+size=${3:-600}
+cut=${4:-60}
 name=gossip-$$
 GOSSIP_STATE_DIR=$(mktemp -d)
 export GOSSIP_STATE_DIR
 unset GOSSIP_NETWORK
-TIMEFORMAT='%1R s'
+TIMEFORMAT='%3R s'
 slices=()
 
 on() { nsenter --net="/run/netns/$name-$1" "${@:2}"; }
@@ -36,7 +43,10 @@ await() {
 nodes() { [[ $(gossip list-nodes | grep -cE "$2") = "$1" ]]; }
 
 # The commands run in namespace 0, which has the switch.
-ip netns add "$name-0"
+if ! { type nsenter bridge >/dev/null && ip netns add "$name-0"; }; then
+	echo 'cannot create a network namespace: run this as root, with iproute2 and nsenter installed' >&2
+	exit 77
+fi
 on 0 ip link set lo up
 on 0 ip link add switch up type bridge
 on 0 ip address add 10.0.0.254/24 dev switch
@@ -55,18 +65,19 @@ hosts=10.0.0.1,10.0.0.2,10.0.0.3
 
 for _ in $(seq "$runs"); do
 	for where in --ports-origin=0 --slices=$hosts; do
-		printf '600 nodes, %-40s' "$where"
-		time gossip start-network random 3 -n 600 --seed 1 -q "$where"
+		printf '%d nodes, %-40s' "$size" "$where"
+		{ time gossip start-network random 3 -n "$size" --seed 1 -q "$where" 2>&3; } 3>&2 2>&1
 		gossip stop-network >/dev/null
 	done
 done
+((cut > 0)) || exit 0
 
 gossip start-network random 4 -n 30 --seed 1 -q --slices $hosts
 on 0 bridge link set dev port3 state 0
 printf 'host 3 is cut off; its nodes are unreachable after '
 time await nodes 10 unreachable
 gossip send-message 1 meanwhile
-sleep 60
+sleep "$cut"
 on 0 bridge link set dev port3 state 3
-printf 'it is back a minute later; all nodes have the message, once, after '
+printf 'it is back %d s later; all nodes have the message, once, after ' "$cut"
 time await nodes 30 'running +1 '

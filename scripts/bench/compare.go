@@ -5,34 +5,36 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"time"
 
 	"gossip/internal/cluster"
+	"gossip/internal/ctxtime"
 	"gossip/internal/load"
+	"gossip/internal/text"
 	"gossip/topology"
 )
 
-// The load of the comparison.
+// The load of a comparison.
 const (
 	textSize       = 64
-	window         = 64              // messages of each client without a reply
-	warmMessages   = 2000            // before anything is measured
-	loadTime       = 2 * time.Second // approximate length of a measurement of throughput
-	idleRate       = 100             // messages/s for latency: so few that they do not meet
-	idleMessages   = 100
-	arrivalTimeout = 4 * time.Second  // for messages to arrive; lost ones are waited for as long
-	lostAfter      = time.Second      // the same for a contender that usually loses some
-	runTimeout     = 30 * time.Second // for one contender in one run
+	window         = 64      // messages of each client without a reply
+	warmMessages   = 2000    // before anything is measured
+	maxMessages    = 300_000 // of one measurement; two of them fit into the default store limit
+	idleRate       = 100     // messages/s for latency: so few that they do not meet
+	idleMessages   = 50
+	arrivalTimeout = 10 * time.Second // for messages to arrive; lost ones are waited for as long
+	lostAfter      = time.Second      // the same at a fixed rate, at which no messages queue up
+	runTimeout     = time.Minute      // for one network of a contender
 )
 
-// A comparison measures the contenders and the reference.
+// A comparison measures contenders in turn, so that a change of the machine's speed affects all of them.
 type comparison struct {
-	home       cluster.StateDir // for networks of gossip
-	contenders []contender
-	runs       int
-	budget     time.Duration
-	deliveries int
-	rate       float64 // messages/s of the load; 0: as many as the network takes
+	home     cluster.StateDir // for networks of gossip
+	graph    *topology.Graph
+	runs     int
+	loadTime time.Duration
+	withIdle bool // it also measures the latency of the idle network
 }
 
 // A result has the figures of one contender in one run.
@@ -40,86 +42,117 @@ type result struct {
 	loaded, idle load.Result
 }
 
-// An entry has the results of a contender on networks of one size.
-type entry struct {
-	contender
-	results []result // one for each run; those of the reference have the same positions
-	failure error    // after a failure the contender is not measured any more
+// compare returns the result of each run, by the name of the contender.
+func (c comparison) compare(ctx context.Context, all []contender) (map[string][]result, error) {
+	messages := make(map[string]int)
+	for _, who := range all {
+		n, err := c.calibrate(ctx, who)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", who.name, err)
+		}
+		note("%s gets %s", who.name, text.Count(n, "message"))
+		messages[who.name] = n
+	}
+	results := make(map[string][]result)
+	for run := range c.runs {
+		for _, who := range all {
+			r, err := c.run(ctx, who, messages[who.name])
+			if err != nil {
+				return nil, fmt.Errorf("%s: %w", who.name, err)
+			}
+			note("run %d of %d, %s: %s messages/s for %s s, %s relays per delivery", run+1, c.runs, who.name,
+				number(r.throughput(), 3), number(r.loaded.Seconds, 2), number(r.relays(), 3))
+			results[who.name] = append(results[who.name], r)
+		}
+	}
+	return results, nil
 }
 
-// table measures and prints the comparison for networks of each size. They share the budget of time.
-func (c comparison) table(ctx context.Context, sizes []int) error {
-	begin := time.Now()
-	for i, n := range sizes {
-		g, err := random(n, graphSeed)
-		if err != nil {
-			return fmt.Errorf("a graph of %d nodes: %w", n, err)
-		}
-		until := begin.Add(c.budget * time.Duration(i+1) / time.Duration(len(sizes)))
-		entries, runs, err := c.compare(ctx, g, until)
-		if err != nil {
-			return err
-		}
-		report(entries, n, runs)
+// calibrate returns how many messages keep a contender busy for about loadTime. A short load underestimates the
+// throughput, so it tries longer ones until one has taken half of that time.
+func (c comparison) calibrate(ctx context.Context, who contender) (messages int, err error) {
+	if who.rate > 0 {
+		return int(who.rate * c.loadTime.Seconds()), nil
 	}
-	legend()
-	return nil
-}
-
-// compare measures the contenders in turn on the graph.
-func (c comparison) compare(ctx context.Context, g *topology.Graph, until time.Time) ([]entry, int, error) {
-	entries := make([]entry, len(c.contenders))
-	for i := range entries {
-		entries[i].contender = c.contenders[i]
-	}
-	runs := 0
-	for ; runs == 0 || runs < c.runs && time.Now().Before(until); runs++ {
-		for i := range entries {
-			e := &entries[i]
-			if e.failure != nil {
-				continue
+	messages = warmMessages
+	err = c.withNetwork(ctx, who, func(ctx context.Context, net network) error {
+		for ctx.Err() == nil {
+			r, err := load.Run(ctx, net, who.plan(messages), note)
+			if err != nil {
+				return err
 			}
-			r, err := c.run(ctx, e.contender, g)
-			switch {
-			case ctx.Err() != nil:
-				return nil, 0, ctx.Err()
-			case err != nil:
-				e.failure = err
-			default:
-				e.results = append(e.results, r)
+			messages = int(min(max(r.MessagesPerS*c.loadTime.Seconds(), 1), maxMessages))
+			if r.Seconds >= c.loadTime.Seconds()/2 || messages == maxMessages {
+				break
 			}
 		}
-	}
-	return entries, runs, nil
+		return nil
+	})
+	return messages, err
 }
 
 // run measures one contender once, in a new network.
-func (c comparison) run(ctx context.Context, who contender, g *topology.Graph) (r result, err error) {
+func (c comparison) run(ctx context.Context, who contender, messages int) (r result, err error) {
+	err = c.withNetwork(ctx, who, func(ctx context.Context, net network) (err error) {
+		// First the network warms up: heaps grow, trees form.
+		if _, err := load.Run(ctx, net, who.plan(min(warmMessages, messages/4+1)), note); err != nil {
+			return err
+		}
+		if r.loaded, err = load.Run(ctx, net, who.plan(messages), note); err != nil || !c.withIdle {
+			return err
+		}
+		idle := who.plan(idleMessages)
+		idle.Rate = idleRate
+		r.idle, err = load.Run(ctx, net, idle, note)
+		return err
+	})
+	return r, err
+}
+
+// withNetwork starts a network of the contender, lets it settle, calls use, and stops it.
+func (c comparison) withNetwork(ctx context.Context, who contender,
+	use func(context.Context, network) error) error {
 	ctx, cancel := context.WithTimeout(ctx, runTimeout)
 	defer cancel()
-	net, err := who.start(ctx, c.home, g)
+	net, err := who.start(ctx, c.home, c.graph)
 	if err != nil {
-		return result{}, err
+		return err
 	}
-	defer func() { err = errors.Join(err, net.Stop(context.WithoutCancel(ctx))) }()
-	// First the network warms up: heaps grow, trees form. The throughput decides how many messages the loaded
-	// measurement gets, so that it takes about loadTime even with a slow contender.
-	plan := load.Plan{Messages: warmMessages, Size: textSize, Window: window, Timeout: arrivalTimeout}
-	plan.Rate = c.rate
-	if who.rate != nil {
-		plan.Rate = who.rate(g.Len())
-		plan.Messages, plan.Timeout = min(warmMessages, int(plan.Rate)), lostAfter
+	if ctxtime.Sleep(ctx, who.settle) {
+		err = use(ctx, net)
 	}
-	warm, err := load.Run(ctx, net, plan, note)
-	if err != nil {
-		return result{}, err
+	err = cmp.Or(ctx.Err(), err) // what was measured when the time was up is no result
+	return errors.Join(err, net.Stop(context.WithoutCancel(ctx)))
+}
+
+// plan returns a load for the contender.
+func (c contender) plan(messages int) load.Plan {
+	p := load.Plan{Messages: messages, Size: textSize, Window: window, Timeout: arrivalTimeout}
+	if c.rate > 0 {
+		p.Rate, p.Timeout = c.rate, lostAfter
 	}
-	fitting := int(throughput(result{loaded: warm}) * loadTime.Seconds())
-	plan.Messages = min(c.deliveries/g.Len(), max(plan.Messages, fitting))
-	if r.loaded, err = load.Run(ctx, net, plan, note); err != nil {
-		return result{}, err
+	return p
+}
+
+// throughput counts the messages per second that reached every node.
+func (r result) throughput() float64 { return float64(r.loaded.Complete) / r.loaded.Seconds }
+
+func (r result) delivered() float64       { return r.loaded.DeliveredFraction }
+func (r result) relays() float64          { return r.loaded.RelaysPerDelivery }
+func (r result) bytes() float64           { return r.loaded.BytesPerDelivery }
+func (r result) loadedLatencyMS() float64 { return known(r.loaded.LatencyMS.P50) }
+func (r result) idleLatencyMS() float64   { return known(r.idle.LatencyMS.P50) }
+
+// cpuMicroseconds returns the CPU time of all nodes for one delivery.
+func (r result) cpuMicroseconds() float64 {
+	seconds := known(r.loaded.CPUSecondsPer1000) / 1000 * float64(r.loaded.Messages)
+	return seconds * 1e6 / (r.loaded.DeliveriesPerS * r.loaded.Seconds)
+}
+
+// known returns NaN for a missing figure.
+func known(figure *float64) float64 {
+	if figure == nil {
+		return math.NaN()
 	}
-	plan.Messages, plan.Rate = idleMessages, idleRate
-	r.idle, err = load.Run(ctx, net, plan, note)
-	return r, cmp.Or(err, ctx.Err()) // what was measured when the time was up is no result
+	return *figure
 }

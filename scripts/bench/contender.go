@@ -2,40 +2,50 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
+	"time"
 
 	"gossip/internal/catalog"
 	"gossip/internal/cluster"
+	"gossip/internal/gossip"
 	"gossip/internal/load"
 	"gossip/topology"
 )
 
-// reference is the contender that the others are compared with.
-const reference = "raw"
-
-// The rates in messages/s that memberlist can carry. In its own configuration a node sends about 17 texts
-// of 64 bytes in a datagram, to 3 nodes, every 100 ms, and each text 4 times. The rate of the fast one was
-// found by trying.
+// The contenders that others are compared with.
 const (
-	memberlistRate     = 100
-	memberlistFastWork = 64_000 // divided by the number of nodes
+	reference = "raw"
+	library   = "libp2p"
 )
 
-// A contender is a program or a protocol that spreads messages: a row of the comparison.
+const (
+	// memberlistRate is the messages/s that 16 nodes of memberlist can carry. It was found by trying.
+	memberlistRate = 4000
+	// meshTime is enough for every node of GossipSub to have a heartbeat after its links are up.
+	meshTime = 1500 * time.Millisecond
+)
+
+// errUnavailable means that the modules of a library can be neither found nor downloaded.
+var errUnavailable = errors.New("its modules could not be downloaded")
+
+// A contender is a program or a protocol that spreads messages: a row of a comparison.
 type contender struct {
-	name string
-	// command starts a node; the node's id is added to it. If it is nil, the contender is a protocol of
-	// gossip.
-	command []string
-	unbuilt error // why the program could not be built
-	full    bool  // all its nodes know each other
-	// rate returns the messages/s that it can carry, if it loses messages above that: its throughput is
-	// measured at this rate. If rate is nil, it has back-pressure.
-	rate func(nodes int) float64
+	name  string // on the command line
+	title string // on the page
+
+	options cluster.StartOptions // of a network of gossip
+	module  string               // the directory of a library's node program
+	command []string             // starts a node of another program, given its ID; see prepare
+
+	isFull bool          // all its nodes know each other
+	settle time.Duration // between the start of its network and the first message
+	// rate is the messages/s of its load. If it is 0, the clients send as fast as the nodes acknowledge.
+	rate float64
 }
 
 // A network is the running network of a contender.
@@ -44,62 +54,94 @@ type network interface {
 	Stop(ctx context.Context) error
 }
 
-// contenders returns the rows of the comparison. self is this program; other programs are built in dir.
-func contenders(ctx context.Context, self, dir string, protocols []string) []contender {
-	list, unbuilt := buildMemberlist(ctx, dir)
-	rows := []contender{
-		{name: reference, command: []string{self, rawNode}},
-		{name: "memberlist", command: []string{list, "local"}, unbuilt: unbuilt, full: true,
-			rate: func(int) float64 { return memberlistRate }},
-		{name: "memberlist-fast", command: []string{list, "fast"}, unbuilt: unbuilt, full: true,
-			rate: func(nodes int) float64 { return memberlistFastWork / float64(nodes) }},
+// contenders returns the rows of the section throughput. They run in this order.
+func contenders() []contender {
+	gossipsub, durable, encrypted := protocol("gossipsub"), protocol("flood"), protocol("flood")
+	gossipsub.settle = meshTime
+	durable.name, durable.title, durable.options.Durable = "flood/durable", "`flood`, `--durable`", true
+	encrypted.name, encrypted.title, encrypted.options.TLS = "flood/tls", "`flood` with TLS", true
+	return []contender{
+		protocol("dedup"),
+		{name: reference, title: "`raw`"},
+		protocol("flood"),
+		protocol("plumtree"),
+		protocol("rumor"),
+		protocol("hybrid"),
+		protocol("antientropy"),
+		lingering(5 * time.Millisecond),
+		durable,
+		encrypted,
+		gossipsub,
+		{name: library, title: "go-libp2p-pubsub", module: "scripts/libp2p", settle: meshTime},
+		{name: "memberlist", title: "memberlist", module: "scripts/memberlist", isFull: true, rate: memberlistRate},
 	}
-	if len(protocols) == 0 {
-		for _, row := range catalog.Protocols() {
-			if row.SpreadsMessages() {
-				protocols = append(protocols, row.Name)
-			}
+}
+
+// protocol returns a protocol of gossip with its defaults.
+func protocol(name string) contender {
+	return contender{name: name, title: "`" + name + "`", options: cluster.StartOptions{Protocol: name}}
+}
+
+// lingering returns dedup with a linger.
+func lingering(linger time.Duration) contender {
+	return contender{name: "dedup/" + linger.String(), title: "`dedup`, `linger=" + linger.String() + "`",
+		options: cluster.StartOptions{Protocol: "dedup", Params: map[string]string{"linger": linger.String()}}}
+}
+
+// chooseContenders returns the reference and the named contenders or protocols, or all contenders if no name is
+// given.
+func chooseContenders(names []string) ([]contender, error) {
+	all := contenders()
+	if len(names) == 0 {
+		return all, nil
+	}
+	var known []string
+	for _, c := range all {
+		known = append(known, c.name)
+	}
+	for _, name := range names {
+		spreads := func(p gossip.ProtocolInfo) bool { return p.Name == name && p.SpreadsMessages() }
+		switch {
+		case slices.Contains(known, name):
+		case slices.ContainsFunc(catalog.Protocols(), spreads):
+			all, known = append(all, protocol(name)), append(known, name)
+		default:
+			return nil, fmt.Errorf("-contenders: unknown contender %q; use a protocol that spreads messages, or %s",
+				name, strings.Join(known, ", "))
 		}
 	}
-	for _, protocol := range protocols {
-		rows = append(rows, contender{name: protocol})
+	isLeftOut := func(c contender) bool { return c.name != reference && !slices.Contains(names, c.name) }
+	return slices.DeleteFunc(all, isLeftOut), nil
+}
+
+// prepare sets the command of a contender that is another program. It builds that of a library in dir.
+func (c *contender) prepare(ctx context.Context, dir string) error {
+	if c.name == reference {
+		self, err := os.Executable()
+		c.command = []string{self, rawNode}
+		return err
 	}
-	return rows
+	if c.module == "" {
+		return nil
+	}
+	if _, err := output(command(ctx, "go", "list", "-C", c.module, "-deps", ".")); err != nil {
+		return fmt.Errorf("%w: %w", errUnavailable, err)
+	}
+	c.command = []string{filepath.Join(dir, c.name)}
+	_, err := output(command(ctx, "go", "build", "-C", c.module, "-o", c.command[0], "."))
+	return err
 }
 
 // start starts a network with the graph g, or one of the same size in which all nodes know each other.
 func (c contender) start(ctx context.Context, home cluster.StateDir, g *topology.Graph) (network, error) {
 	if c.command == nil {
-		return startOurs(ctx, home, g, c.name)
+		return startOurs(ctx, home, g, c.options)
 	}
-	err := c.unbuilt
-	if err == nil && c.full {
-		g, err = topology.Generate(topology.Spec{Kind: topology.Full, N: g.Len()})
-	}
-	if err != nil {
-		return nil, err
+	if c.isFull {
+		var err error
+		if g, err = topology.Generate(topology.Spec{Kind: topology.Full, N: g.Len()}); err != nil {
+			return nil, err
+		}
 	}
 	return startForeign(ctx, g, c.command...)
-}
-
-// buildMemberlist builds the program of the module scripts/memberlist.
-func buildMemberlist(ctx context.Context, dir string) (string, error) {
-	program := filepath.Join(dir, "memberlist")
-	build := exec.CommandContext(ctx, "go", "build", "-o", program, ".")
-	build.Dir = filepath.Join("scripts", "memberlist")
-	if out, err := build.CombinedOutput(); err != nil {
-		fmt.Fprintf(os.Stderr, "scripts/memberlist cannot be built, and is left out:\n%s", out)
-		return "", fmt.Errorf("go build in scripts/memberlist: %w", err)
-	}
-	return program, nil
-}
-
-// chosen returns the named contenders and the reference; all if no name is given.
-func chosen(all []contender, names []string) []contender {
-	if len(names) == 0 {
-		return all
-	}
-	return slices.DeleteFunc(all, func(c contender) bool {
-		return c.name != reference && !slices.Contains(names, c.name)
-	})
 }

@@ -75,6 +75,9 @@ func spawn(ctx context.Context, id int, command ...string) (*foreignNode, error)
 	// One processor for each node, as in a network of gossip. With more the reference spreads a sixth fewer
 	// messages a second, and needs a fifth more time to the last node and more CPU time.
 	cmd.Env, cmd.Stderr = append(os.Environ(), "GOMAXPROCS=1"), os.Stderr
+	// A session for each node, also as in a network of gossip: Linux shares the processors among sessions.
+	// The node ends with this process, because its input ends then.
+	cmd.SysProcAttr = proc.NodeAttributes(true)
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		return nil, err

@@ -4,15 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"runtime"
 	"time"
 
 	"gossip/internal/cluster"
 	"gossip/internal/load"
+	"gossip/internal/text"
 )
 
-// A lifecycle has the figures of one run of the first table.
+// A lifecycle has the figures of one run of the section size.
 type lifecycle struct {
 	startSeconds     float64 // until all links are up
 	listenersSeconds float64 // until as many processes of scripts/bench/listener listen
@@ -24,70 +23,63 @@ type lifecycle struct {
 // startRatio returns the time to start the network as a multiple of the baseline's in the same run.
 func (l lifecycle) startRatio() float64 { return l.startSeconds / l.listenersSeconds }
 
-// A lifecycleRow has all runs with networks of one size.
-type lifecycleRow struct {
-	nodes int
-	runs  []lifecycle
-}
-
-// values returns one figure of each run.
-func (r lifecycleRow) values(of func(lifecycle) float64) []float64 {
-	var all []float64
-	for _, run := range r.runs {
-		all = append(all, of(run))
-	}
-	return all
-}
-
-// lifecycles measures and prints the first table.
-func lifecycles(ctx context.Context, home cluster.StateDir, sizes []int, runs, messages int) error {
-	rows, err := measureLifecycles(ctx, home, sizes, runs, messages)
-	if err == nil {
-		printLifecycles(rows, runs)
-	}
-	return err
-}
-
-// measureLifecycles returns a row for each size. In each run, the baseline and the network take turns.
-func measureLifecycles(ctx context.Context, home cluster.StateDir,
-	sizes []int, runs, messages int) (rows []lifecycleRow, err error) {
-	dir, err := os.MkdirTemp("", "gossip-listener-")
+// size measures networks of each size. In each run, the baseline and the network take turns.
+func (b *bench) size(ctx context.Context) (string, error) {
+	listener, err := buildListener(ctx, b.dir)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	listener, err := buildListener(ctx, dir)
-	if err != nil {
-		return nil, err
-	}
-	for _, n := range sizes {
-		row := lifecycleRow{nodes: n}
-		for run := range runs {
-			baseline, err := timeListeners(ctx, listener, n)
-			if err != nil {
-				return nil, err
-			}
-			figures, err := measureLifecycle(ctx, home, n, run, messages)
-			if err != nil {
-				return nil, fmt.Errorf("%d nodes: %w", n, err)
-			}
-			figures.listenersSeconds = baseline.Seconds()
-			row.runs = append(row.runs, figures)
+	t := newTable("Nodes", "Start", "Start of bare listeners", "Ratio", "Stop", "Memory per idle node (PSS)",
+		"Idle latency of `flood`")
+	for _, n := range b.sizes.networks {
+		runs, err := b.measureLifecycles(ctx, listener, n)
+		if err != nil {
+			return "", fmt.Errorf("%d nodes: %w", n, err)
 		}
-		rows = append(rows, row)
+		start := medianOf(runs, func(l lifecycle) float64 { return l.startSeconds })
+		ratio := medianOf(runs, lifecycle.startRatio)
+		memory := medianOf(runs, func(l lifecycle) float64 { return l.idleMiB })
+		t.add(text.Thousands(n), amount(start, 2, "s"),
+			amount(medianOf(runs, func(l lifecycle) float64 { return l.listenersSeconds }), 2, "s"),
+			number(ratio, 3),
+			amount(medianOf(runs, func(l lifecycle) float64 { return l.stopSeconds }), 2, "s"),
+			amount(memory, 3, "MiB"),
+			amount(medianOf(runs, func(l lifecycle) float64 { return l.lastNodeMS }), 2, "ms"))
+		if n == b.sizes.largestNetwork() {
+			b.figures[figure{startSeconds, ""}] = start
+			b.figures[figure{startToListeners, ""}] = ratio
+			b.figures[figure{nodeMiB, ""}] = memory
+		}
 	}
-	return rows, nil
+	return t.String(), nil
+}
+
+// measureLifecycles returns all runs with networks of one size.
+func (b *bench) measureLifecycles(ctx context.Context, listener string, nodes int) ([]lifecycle, error) {
+	var runs []lifecycle
+	for run := range b.runs {
+		baseline, err := timeListeners(ctx, listener, nodes)
+		if err != nil {
+			return nil, err
+		}
+		figures, err := measureLifecycle(ctx, b.home, nodes, run)
+		if err != nil {
+			return nil, err
+		}
+		figures.listenersSeconds = baseline.Seconds()
+		runs = append(runs, figures)
+	}
+	return runs, nil
 }
 
 // measureLifecycle starts a network, measures it, and stops it.
-func measureLifecycle(ctx context.Context, home cluster.StateDir,
-	nodes, run, messages int) (figures lifecycle, err error) {
+func measureLifecycle(ctx context.Context, home cluster.StateDir, nodes, run int) (figures lifecycle, err error) {
 	g, err := random(nodes, uint64(run+1))
 	if err != nil {
 		return figures, err
 	}
 	begin := time.Now()
-	network, err := startOurs(ctx, home, g, "flood")
+	network, err := startOurs(ctx, home, g, cluster.StartOptions{Protocol: "flood"})
 	if err != nil {
 		return figures, err
 	}
@@ -106,30 +98,9 @@ func measureLifecycle(ctx context.Context, home cluster.StateDir,
 	}
 	// The network is quiet again before the next message comes.
 	rest := 10*time.Millisecond + time.Duration(nodes)*time.Millisecond/2
-	result, err := load.Run(ctx, network, load.Plan{Messages: min(messages, 20_000/nodes), Size: textSize,
+	messages := max(5, int(time.Second/2/rest))
+	result, err := load.Run(ctx, network, load.Plan{Messages: messages, Size: textSize,
 		Rate: 1 / rest.Seconds(), From: run%nodes + 1, Timeout: arrivalTimeout}, note)
-	if err == nil && result.Complete > 0 {
-		figures.lastNodeMS = *result.LatencyMS.P50
-	}
+	figures.lastNodeMS = known(result.LatencyMS.P50)
 	return figures, err
-}
-
-func printLifecycles(rows []lifecycleRow, runs int) {
-	const line = "%6v  %-26s  %-26s  %-22s  %-26s  %-12s  %s\n"
-	fmt.Printf(`%s, %d cores, random %d-regular, medians of %d runs (least to greatest).
-The times to start and to stop leave out the gossip command itself. The baseline starts as many Go programs
-that only listen.
-
-`, runtime.Version(), runtime.NumCPU(), graphDegree, runs)
-	fmt.Printf(line, "nodes", "start to ready", "baseline", "ratio", "stop", "PSS per node",
-		"last node has the message after")
-	for _, r := range rows {
-		fmt.Printf(line, r.nodes,
-			spread(r.values(func(l lifecycle) float64 { return l.startSeconds }), "s", 3),
-			spread(r.values(func(l lifecycle) float64 { return l.listenersSeconds }), "s", 3),
-			spread(r.values(lifecycle.startRatio), "x", 2),
-			spread(r.values(func(l lifecycle) float64 { return l.stopSeconds }), "s", 3),
-			fmt.Sprintf("%.2f MiB", quantile(r.values(func(l lifecycle) float64 { return l.idleMiB }), 0.5)),
-			spread(r.values(func(l lifecycle) float64 { return l.lastNodeMS }), "ms", 2))
-	}
 }

@@ -1,15 +1,15 @@
-// Command bench measures networks of real processes on this machine; `make bench` runs it. It prints two
-// tables. Every figure is the median of several runs.
+// Command bench measures the figures of doc/measurements.md on this Linux machine, and prints them as they
+// come. `make bench` runs it, and has it write them into that page and the README. Run it in the root of the
+// checkout:
 //
-// The first table is about networks as such: the time to start and to stop, the memory of an idle node,
-// and how fast a single message spreads (ours.go).
+//	go run ./scripts/bench [-sections NAME,...] [-contenders NAME,...] [-runs 5] [-small] [-write DIR]
 //
-// The second table compares contenders under load, on the same graph (compare.go): gossip with each of its
-// protocols, a minimal reference (rawflood), and hashicorp/memberlist (scripts/memberlist). They take
-// turns, so that a change of the machine affects all of them. Each contender is a row of the table in
-// contender.go.
+// Each section (sections.go) produces one block of Markdown, which replaces the text between two markers of a
+// page (page.go). The targets and the README's headline are derived from the sections' figures (goals.go).
 //
-//	go run ./scripts/bench [-program bin/gossip] [-runs 3] [-nodes 16,64,256,1000] [-compare 16,64]
+// The throughput of gossip is compared with a minimal reference (rawflood), go-libp2p-pubsub (scripts/libp2p)
+// and hashicorp/memberlist (scripts/memberlist); see contender.go. The baseline for starting a network is
+// scripts/bench/listener, and that for the simulator is scripts/bench/bareloop.
 package main
 
 import (
@@ -23,7 +23,6 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
-	"time"
 
 	"gossip/internal/cluster"
 	"gossip/internal/nodecmd"
@@ -59,70 +58,70 @@ func runRawNode(_ context.Context, args []string) error {
 	return rawflood.Run(uint32(id), os.Stdin, os.Stdout)
 }
 
-func runBench(ctx context.Context, args []string) (err error) {
+// options are the command line.
+type options struct {
+	program    string   // absolute
+	sections   []string // empty: all
+	contenders []contender
+	runs       int
+	isSmall    bool
+	writeTo    string // empty: the figures are only printed
+}
+
+func parseOptions(args []string) (o options, err error) {
 	flags := flag.NewFlagSet("bench", flag.ExitOnError)
-	program := flags.String("program", "bin/gossip", "the gossip program")
-	runs := flags.Int("runs", 3, "runs of each figure")
-	nodes := flags.String("nodes", "16,64,256,1000",
-		"network sizes of the first table (empty: no such table)")
-	messages := flags.Int("messages", 200, "messages for each latency figure of the first table")
-	compare := flags.String("compare", "16,64", "network sizes of the comparison (empty: no comparison)")
-	only := flags.String("only", "", "the contenders to compare, separated by commas (empty: all)")
-	protocols := flags.String("protocols", "",
-		"protocols of gossip to compare, with a linger like dedup/5ms (empty: all that spread messages)")
-	rate := flags.Float64("rate", 0, "messages/s of the load (0: as many as the network takes)")
-	budget := flags.Duration("budget", 160*time.Second,
-		"begin no further run of the comparison after this time")
-	deliveries := flags.Int("deliveries", 1_000_000, "most deliveries in one measurement of throughput")
+	flags.StringVar(&o.program, "program", "bin/gossip", "the gossip program")
+	sectionList := flags.String("sections", "",
+		"measure only these sections, separated by commas: "+strings.Join(namesOf(sections()), ", "))
+	contenderList := flags.String("contenders", "",
+		"compare only these with "+reference+" in the section throughput: any protocol, libp2p or memberlist")
+	flags.IntVar(&o.runs, "runs", 5, "repetitions of a measurement")
+	flags.BoolVar(&o.isSmall, "small", false, "use tiny sizes, to try the benchmark itself")
+	flags.StringVar(&o.writeTo, "write", "",
+		"write the pages below this `directory`: . updates them, and any other gets copies")
 	_ = flags.Parse(args) // it ends the program if something is wrong
-	path, err := filepath.Abs(*program)
+	if flags.NArg() > 0 {
+		return o, fmt.Errorf("unexpected argument %q; -help lists the flags", flags.Arg(0))
+	}
+	if o.runs < 1 {
+		return o, fmt.Errorf("-runs is %d; use 1 or more", o.runs)
+	}
+	o.sections = words(*sectionList)
+	if err := checkSections(o.sections); err != nil {
+		return o, err
+	}
+	if o.contenders, err = chooseContenders(words(*contenderList)); err != nil {
+		return o, err
+	}
+	o.program, err = filepath.Abs(o.program)
+	return o, err
+}
+
+func runBench(ctx context.Context, args []string) (err error) {
+	o, err := parseOptions(args)
 	if err != nil {
 		return err
 	}
-	first, err := numbers(*nodes)
-	if err != nil {
-		return fmt.Errorf("-nodes: %w", err)
-	}
-	second, err := numbers(*compare)
-	if err != nil {
-		return fmt.Errorf("-compare: %w", err)
+	if err := checkPages("."); err != nil {
+		return err
 	}
 	dir, err := os.MkdirTemp("", "gossip-bench-")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	home := cluster.StateDir{Path: filepath.Join(dir, "state"), Executable: path}
-	if len(first) > 0 {
-		if err := lifecycles(ctx, home, first, *runs, *messages); err != nil {
-			return err
-		}
-		fmt.Println()
+	b := &bench{options: o, sizes: fullSizes(), dir: dir, figures: figures{},
+		home: cluster.StateDir{Path: filepath.Join(dir, "state"), Executable: o.program}}
+	if o.isSmall {
+		b.sizes = smallSizes()
 	}
-	if len(second) == 0 {
-		return nil
-	}
-	self, err := os.Executable()
-	if err != nil {
+	blocks, err := b.measure(ctx, sections(), os.Stdout)
+	if err != nil || o.writeTo == "" {
 		return err
 	}
-	c := comparison{home: home, runs: *runs, budget: *budget, deliveries: *deliveries, rate: *rate}
-	c.contenders = chosen(contenders(ctx, self, dir, words(*protocols)), words(*only))
-	return c.table(ctx, second)
+	return writePages(".", o.writeTo, blocks)
 }
 
 func words(list string) []string {
 	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
-}
-
-func numbers(list string) ([]int, error) {
-	var all []int
-	for _, word := range words(list) {
-		n, err := strconv.Atoi(word)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, n)
-	}
-	return all, nil
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -42,6 +44,12 @@ func TestReference(t *testing.T) {
 		}
 	})
 
+	for _, n := range nodes {
+		group, err := syscall.Getpgid(n.cmd.Process.Pid)
+		require.NoError(t, err)
+		assert.Equal(t, n.cmd.Process.Pid, group, "like a node of gossip, it leads its own group")
+	}
+
 	for name, plan := range map[string]load.Plan{
 		"closed loop": {Messages: 100, Size: 64, Window: 8, Timeout: time.Minute},
 		"at a rate":   {Messages: 50, Size: 64, Rate: 1000, Timeout: time.Minute},
@@ -49,7 +57,7 @@ func TestReference(t *testing.T) {
 		r, err := load.Run(t.Context(), nodes, plan, t.Logf)
 		require.NoError(t, err, name)
 		assert.Equal(t, plan.Messages, r.Complete, name)
-		assert.Positive(t, throughput(result{loaded: r}), name)
+		assert.Positive(t, result{loaded: r}.throughput(), name)
 		assert.Positive(t, *r.LatencyMS.P50, name)
 		// Over 6 edges a message goes twice but for the 3 on which it first arrives.
 		assert.InDelta(t, (2*6-3)/3.0, r.RelaysPerDelivery, 1e-9, name)
@@ -71,21 +79,28 @@ func TestStartFailure(t *testing.T) {
 	_, err = startForeign(t.Context(), g, "/nonexistent/program")
 	assert.ErrorContains(t, err, "spawn node 1")
 	home := cluster.StateDir{Path: filepath.Join(t.TempDir(), "state"), Executable: "/nonexistent/program"}
-	_, err = startOurs(t.Context(), home, g, "flood")
+	_, err = startOurs(t.Context(), home, g, cluster.StartOptions{})
 	assert.ErrorContains(t, err, "spawn node 1")
 }
 
-func TestRatioIsTakenWithinTheRun(t *testing.T) {
-	run := func(seconds float64) result {
-		return result{loaded: load.Result{Complete: 1000, Seconds: seconds}}
+func TestOnlyChosenContendersRun(t *testing.T) {
+	o, err := parseOptions([]string{"-contenders", "bimodal,libp2p,flood"})
+	require.NoError(t, err)
+	var names []string
+	for _, c := range o.contenders {
+		names = append(names, c.name)
 	}
-	entries := []entry{
-		{contender: contender{name: "base"}, results: []result{run(10), run(1), run(100)}},
-		{contender: contender{name: "e"}, results: []result{run(20), run(2), run(110)}},
-		{contender: contender{name: "none"}},
+	assert.Equal(t, []string{"raw", "flood", "libp2p", "bimodal"}, names)
+}
+
+func TestBadOptions(t *testing.T) {
+	for args, want := range map[string]string{
+		"-contenders averaging": `unknown contender "averaging"`,
+		"-sections size,speed":  `unknown section "speed"`,
+		"-runs 0":               "-runs is 0",
+		"throughput":            `unexpected argument "throughput"`,
+	} {
+		_, err := parseOptions(strings.Fields(args))
+		assert.ErrorContains(t, err, want)
 	}
-	assert.Equal(t, 0.5, quantile(figures(entries, "e", throughput, "base"), 0.5))
-	assert.Equal(t, []float64{50, 500}, figures(entries, "e", throughput, "")[:2])
-	assert.Empty(t, figures(entries, "none", throughput, "base"))
-	assert.Empty(t, figures(entries, "e", throughput, "none"))
 }

@@ -1,12 +1,8 @@
 package main
 
 import (
-	"cmp"
 	"context"
-	"fmt"
-	"os"
-	"slices"
-	"strings"
+	"errors"
 
 	"gossip/internal/cluster"
 	"gossip/internal/load"
@@ -19,36 +15,33 @@ const (
 	graphDegree = 3
 )
 
-// startOurs starts a network of gossip. Its nodes end with this process. A protocol like dedup/5ms
-// has that linger.
+// networkName is the name of every network of gossip that the benchmark starts.
+const networkName = "bench"
+
+// startOurs starts a network of gossip with the graph g. Its nodes end with this process.
 func startOurs(ctx context.Context, home cluster.StateDir, g *topology.Graph,
-	protocol string) (network, error) {
-	protocol, linger, _ := strings.Cut(protocol, "/")
-	started, err := home.Start(ctx, cluster.StartOptions{
-		Network: "bench", Graph: g, EndWithParent: true,
-		Protocol: protocol, Params: map[string]string{"linger": cmp.Or(linger, "0")}})
+	o cluster.StartOptions) (load.ClusterNetwork, error) {
+	o.Network, o.Graph, o.EndWithParent = networkName, g, true
+	started, err := home.Start(ctx, o)
+	return load.ClusterNetwork{Network: started}, err
+}
+
+// withNetwork starts a network of gossip, calls use, and stops the network.
+func withNetwork(ctx context.Context, home cluster.StateDir, nodes int, o cluster.StartOptions,
+	use func(load.ClusterNetwork) error) error {
+	g, err := random(nodes, graphSeed)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return load.ClusterNetwork{Network: started}, nil
+	started, err := startOurs(ctx, home, g, o)
+	if err != nil {
+		return err
+	}
+	return errors.Join(use(started), started.Stop(context.WithoutCancel(ctx)))
 }
 
 // random returns the graph for all measurements.
 func random(nodes int, seed uint64) (*topology.Graph, error) {
 	return topology.Generate(topology.Spec{Kind: topology.Random, N: nodes, Seed: seed,
 		Values: map[string]float64{"degree": graphDegree}})
-}
-
-// note reports on stderr what does not fit into a table.
-func note(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
-
-// spread writes the median, the smallest and the largest value.
-func spread(values []float64, unit string, digits int) string {
-	return fmt.Sprintf("%.*f %s (%.*f to %.*f)", digits, quantile(values, 0.5), unit,
-		digits, quantile(values, 0), digits, quantile(values, 1))
-}
-
-func quantile(values []float64, q float64) float64 {
-	sorted := slices.Sorted(slices.Values(values))
-	return sorted[int(q*float64(len(sorted)-1))]
 }

@@ -2,7 +2,7 @@
 // of a client becomes a broadcast, and the node records when each broadcast first arrived. It is a module
 // of its own, so that the program's go.mod does not need what memberlist needs.
 //
-// The configuration is memberlist's own for one machine (DefaultLocalConfig), or a faster one, on
+// The configuration is memberlist's own for one machine (DefaultLocalConfig), tuned for speed, on
 // 127.0.0.1. All nodes know each other. They send a broadcast a few times to random nodes, in datagrams,
 // so it may not reach all.
 //
@@ -36,14 +36,14 @@ func main() {
 
 // run runs a node until in ends.
 func run(args []string, in io.Reader, out io.WriteCloser) error {
-	if len(args) != 2 || args[0] != "local" && args[0] != "fast" {
-		return fmt.Errorf("want local or fast, and the ID of the node; got %q", args)
+	if len(args) != 1 {
+		return fmt.Errorf("want the ID of the node, got %q", args)
 	}
-	id, err := strconv.ParseUint(args[1], 10, 32)
+	id, err := strconv.ParseUint(args[0], 10, 32)
 	if err != nil {
 		return fmt.Errorf("node ID: %w", err)
 	}
-	n, err := newNode(uint32(id), args[0] == "fast")
+	n, err := newNode(uint32(id))
 	if err != nil {
 		return err
 	}
@@ -97,7 +97,7 @@ func (b broadcast) Message() []byte                       { return b }
 func (b broadcast) Finished()                             {}
 func (b broadcast) UniqueBroadcast()                      {}
 
-func newNode(id uint32, fast bool) (*node, error) {
+func newNode(id uint32) (*node, error) {
 	quiet := log.New(io.Discard, "", 0)
 	transport, err := memberlist.NewNetTransport(&memberlist.NetTransportConfig{
 		BindAddrs: []string{"127.0.0.1"}, Logger: quiet,
@@ -106,7 +106,7 @@ func newNode(id uint32, fast bool) (*node, error) {
 		return nil, fmt.Errorf("listen: %w", err)
 	}
 	n := &node{id: id, wire: &counting{NetTransport: transport}, seen: map[[keySize]byte]bool{}}
-	config := configuration(fast)
+	config := configuration()
 	config.Name = strconv.Itoa(int(id))
 	config.BindAddr, config.AdvertiseAddr = "127.0.0.1", "127.0.0.1"
 	config.BindPort = transport.GetAutoBindPort()
@@ -123,15 +123,13 @@ func newNode(id uint32, fast bool) (*node, error) {
 	return n, err
 }
 
-// configuration is memberlist's own for one machine, or a faster one: it sends every 5 ms instead of 100,
-// in datagrams as long as the loopback takes, uncompressed, and each broadcast twice as often, so that few
-// are lost.
-func configuration(fast bool) *memberlist.Config {
+// configuration is memberlist's own for one machine, tuned for speed: it sends every 5 ms instead of 100, in
+// datagrams as long as the loopback takes, uncompressed, and each broadcast twice as often, so that few are
+// lost.
+func configuration() *memberlist.Config {
 	config := memberlist.DefaultLocalConfig()
-	if fast {
-		config.GossipInterval, config.UDPBufferSize = 5*time.Millisecond, 60_000
-		config.EnableCompression, config.RetransmitMult = false, 4
-	}
+	config.GossipInterval, config.UDPBufferSize = 5*time.Millisecond, 60_000
+	config.EnableCompression, config.RetransmitMult = false, 4
 	return config
 }
 

@@ -1,0 +1,67 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"regexp"
+	"runtime"
+	"strings"
+)
+
+// machine describes the machine, the program, and the repetitions.
+func (b *bench) machine(ctx context.Context) (string, error) {
+	version, err := output(b.gossip(ctx, "version"))
+	if err != nil {
+		return "", fmt.Errorf("%w; run make build, or name the program with -program", err)
+	}
+	memory, err := readKiB("/proc/meminfo", "MemTotal")
+	if err != nil {
+		return "", fmt.Errorf("%w; the benchmark needs Linux", err)
+	}
+	release, err := os.ReadFile("/proc/sys/kernel/osrelease")
+	if err != nil {
+		return "", err
+	}
+	t := newTable("Setting", "Value")
+	t.add("Processor", fmt.Sprintf("%s, %d cores", processorName(), runtime.NumCPU()))
+	t.add("Memory", amount(memory/(1<<20), 2, "GiB"))
+	t.add("System", fmt.Sprintf("Linux %s, %s", regexp.MustCompile(`^\d+\.\d+`).Find(release), b.fileSystem(ctx)))
+	t.add("Program", strings.TrimSpace(version))
+	t.add("Repetitions", fmt.Sprintf("%d for throughput and network size, otherwise %d", b.runs, b.fewRuns()))
+	if b.isSmall {
+		t.add("Sizes", "reduced by `-small`; the figures are not comparable with the targets")
+	}
+	return t.String(), nil
+}
+
+// processorName returns the model of the processor, or only its architecture if Linux does not tell more.
+func processorName() string {
+	info, _ := os.ReadFile("/proc/cpuinfo")
+	if match := regexp.MustCompile(`(?m)^model name\s*: (.+)`).FindSubmatch(info); match != nil {
+		return string(match[1])
+	}
+	return runtime.GOARCH
+}
+
+// fileSystem returns the type of the file system that has the state of the networks.
+func (b *bench) fileSystem(ctx context.Context) string {
+	out, err := output(command(ctx, "df", "--output=fstype", b.dir))
+	if words := strings.Fields(out); err == nil && len(words) == 2 {
+		return words[1]
+	}
+	return "unknown file system"
+}
+
+// readKiB returns an entry of a file such as /proc/meminfo.
+func readKiB(path, entry string) (float64, error) {
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return 0, err
+	}
+	found := findNumbers(string(content), `(?m)^`+entry+`:\s+(\d+) kB$`)
+	if len(found) == 0 {
+		return 0, fmt.Errorf("%s has no entry %s", path, entry)
+	}
+	return found[0], nil
+}

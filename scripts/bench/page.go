@@ -1,0 +1,77 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// pagePaths returns the pages that have blocks, relative to the root of the checkout.
+func pagePaths() []string { return []string{"doc/measurements.md", "README.md"} }
+
+// markedBlock matches a block with its markers. The groups are the first marker, the name in it, and the last.
+var markedBlock = regexp.MustCompile(`(?s)(<!-- make bench: (\w+) -->\n).*?(<!-- end -->)`)
+
+// checkPages checks that the pages below root have one block for each section, and no other.
+func checkPages(root string) error {
+	var marked []string
+	for _, path := range pagePaths() {
+		page, err := os.ReadFile(filepath.Join(root, path))
+		if err != nil {
+			return fmt.Errorf("%w; run the benchmark in the root of the checkout", err)
+		}
+		for _, match := range markedBlock.FindAllStringSubmatch(string(page), -1) {
+			marked = append(marked, match[2])
+		}
+	}
+	wanted := namesOf(sections())
+	slices.Sort(marked)
+	slices.Sort(wanted)
+	if !slices.Equal(marked, wanted) {
+		return fmt.Errorf("%s have the blocks %v, but the sections are %v; "+
+			"give each section one pair of the lines <!-- make bench: NAME --> and <!-- end -->",
+			strings.Join(pagePaths(), " and "), marked, wanted)
+	}
+	return nil
+}
+
+// writePages reads the pages below root, replaces their blocks, and writes them below target. It writes all of
+// them aside before it renames any.
+func writePages(root, target string, blocks map[string]string) error {
+	const aside = ".new"
+	if err := checkPages(root); err != nil { // they may have been edited during the run
+		return err
+	}
+	for _, path := range pagePaths() {
+		page, err := os.ReadFile(filepath.Join(root, path))
+		if err != nil {
+			return err
+		}
+		path = filepath.Join(target, path)
+		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+			return err
+		}
+		defer os.Remove(path + aside)
+		if err := os.WriteFile(path+aside, []byte(fill(string(page), blocks)), 0o666); err != nil {
+			return err
+		}
+	}
+	var failures []error
+	for _, path := range pagePaths() {
+		path = filepath.Join(target, path)
+		failures = append(failures, os.Rename(path+aside, path))
+	}
+	return errors.Join(failures...)
+}
+
+// fill replaces the text between each pair of markers by the block of that name.
+func fill(page string, blocks map[string]string) string {
+	return markedBlock.ReplaceAllStringFunc(page, func(marked string) string {
+		match := markedBlock.FindStringSubmatch(marked)
+		return match[1] + blocks[match[2]] + match[3]
+	})
+}

@@ -1,0 +1,121 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"time"
+
+	"gossip/internal/text"
+)
+
+// batchingRate is the messages/s of the section batching.
+const batchingRate = 2000
+
+// throughput compares the contenders under full load.
+func (b *bench) throughput(ctx context.Context) (string, error) {
+	var available []contender
+	var remarks string
+	for _, who := range b.contenders {
+		switch err := who.prepare(ctx, b.dir); {
+		case errors.Is(err, errUnavailable):
+			note("%s is left out: %v", who.title, err)
+			remarks += listItem("%s was not measured in this run: %v.", who.title, errUnavailable)
+		case err != nil:
+			return "", err
+		default:
+			available = append(available, who)
+		}
+	}
+	g, err := random(b.sizes.comparedNodes, graphSeed)
+	if err != nil {
+		return "", err
+	}
+	c := comparison{home: b.home, graph: g, runs: b.runs, loadTime: b.sizes.loadTime, withIdle: true}
+	results, err := c.compare(ctx, available)
+	if err != nil {
+		return "", err
+	}
+	block := b.throughputTable(available, results)
+	if remarks = b.throughputRatios(results) + remarks; remarks != "" {
+		block += "\n" + remarks
+	}
+	return block, nil
+}
+
+// throughputTable has a row for each contender, the fastest first.
+func (b *bench) throughputTable(all []contender, results map[string][]result) string {
+	speed := func(who contender) float64 { return medianOf(results[who.name], result.throughput) }
+	fastestFirst := func(x, y contender) int { return cmp.Compare(speed(y), speed(x)) }
+	t := newTable("Protocol", "Messages/s", "Ratio to `raw`", "Delivered", "Idle latency", "Relays per delivery",
+		"Bytes per delivery", "CPU per delivery")
+	for _, who := range slices.SortedStableFunc(slices.Values(all), fastestFirst) {
+		runs := results[who.name]
+		ratio, relays := pairedRatio(runs, results[reference], result.throughput), medianOf(runs, result.relays)
+		b.figures[figure{messagesPerSecond, who.name}] = speed(who)
+		b.figures[figure{ratioToReference, who.name}] = ratio
+		b.figures[figure{relaysPerDelivery, who.name}] = relays
+		t.add(who.title, number(speed(who), 3), number(ratio, 2), leastDelivered(runs),
+			amount(medianOf(runs, result.idleLatencyMS), 2, "ms"), number(relays, 3),
+			number(medianOf(runs, result.bytes), 3), amount(medianOf(runs, result.cpuMicroseconds), 2, "µs"))
+	}
+	return t.String()
+}
+
+// leastDelivered writes the fraction of the deliveries that the worst run made. It is never rounded up to 100%.
+func leastDelivered(runs []result) string {
+	least := 1.0
+	for _, r := range runs {
+		least = min(least, r.delivered())
+	}
+	return text.Number(math.Floor(least*1000)/10) + "%"
+}
+
+// throughputRatios lists the ratios to other contenders than the reference, as far as they were measured.
+func (b *bench) throughputRatios(results map[string][]result) (items string) {
+	ratio := func(name, baseline string) float64 {
+		return pairedRatio(results[name], results[baseline], result.throughput)
+	}
+	if x := ratio("gossipsub", library); !math.IsNaN(x) {
+		b.figures[figure{ratioToLibrary, "gossipsub"}] = x
+		items += listItem("`gossipsub` has %s times the throughput of go-libp2p-pubsub.", number(x, 2))
+	}
+	if x := ratio("flood/durable", "flood"); !math.IsNaN(x) {
+		items += listItem("With `--durable`, `flood` has %s times its default throughput.", number(x, 2))
+	}
+	if x := ratio("flood/tls", "flood"); !math.IsNaN(x) {
+		items += listItem("With TLS, `flood` has %s times its default throughput.", number(x, 2))
+	}
+	return items
+}
+
+// batching compares lingers at a fixed rate.
+func (b *bench) batching(ctx context.Context) (string, error) {
+	lingers := []time.Duration{0, time.Millisecond, 5 * time.Millisecond, 20 * time.Millisecond}
+	var all []contender
+	for _, linger := range lingers {
+		who := lingering(linger)
+		who.rate = batchingRate
+		all = append(all, who)
+	}
+	g, err := random(b.sizes.comparedNodes, graphSeed)
+	if err != nil {
+		return "", err
+	}
+	c := comparison{home: b.home, graph: g, runs: b.fewRuns(), loadTime: b.sizes.loadTime / 2}
+	results, err := c.compare(ctx, all)
+	if err != nil {
+		return "", err
+	}
+	t := newTable("`linger`", "CPU time, relative to 0", "Relays, relative to 0", "Time to the last node")
+	for i, who := range all {
+		runs, baseline := results[who.name], results[all[0].name]
+		t.add(amount(text.Milliseconds(lingers[i]), 1, "ms"),
+			number(pairedRatio(runs, baseline, result.cpuMicroseconds), 2),
+			number(pairedRatio(runs, baseline, result.relays), 2),
+			amount(medianOf(runs, result.loadedLatencyMS), 2, "ms"))
+	}
+	return t.String(), nil
+}
