@@ -27,6 +27,7 @@ type rumor struct {
 	cycleTimer gossip.CycleTimer
 	cycleStart time.Duration // when the current cycle began
 	hasNews    bool          // a message was new since the last cycle
+	expected   int32         // the index in hot for which feedback probably comes next
 }
 
 // The packets of rumor mongering.
@@ -79,7 +80,9 @@ func (r *rumor) makeHot(e *gossip.Env, i int, heard uint32) {
 	if heard >= r.cfg.k {
 		return
 	}
-	if at, found := r.find(i); !found {
+	if last := len(r.hot) - 1; last < 0 || r.hot[last].position < i { // the usual case: a new message
+		r.hot = append(r.hot, hotMessage{position: i, count: heard})
+	} else if at, found := r.find(i); !found {
 		r.hot = slices.Insert(r.hot, at, hotMessage{position: i, count: heard})
 	}
 	r.cycleTimer.SpeedUp(e, &r.cfg.timing)
@@ -157,22 +160,30 @@ func (c *rumorConfig) feedbackFor(key gossip.Key, needed bool) *gossip.Control {
 }
 
 func (r *rumor) receiveFeedback(e *gossip.Env, notice gossip.Notice) {
-	i, known := e.Store().Find(notice.Key)
-	if !known {
-		return
-	}
-	at, hot := r.find(i)
+	at, hot := r.findKey(e, notice.Key)
 	if !hot {
 		return
 	}
 	h := &r.hot[at]
-	h.contacted = true
+	h.contacted, r.expected = true, int32(at+1)
 	switch {
 	case notice.Value != 0:
 		h.useful = true
 	case r.cfg.stop == stopCoin && e.Rand().Uint32N(r.cfg.k) == 0:
-		r.hot = slices.Delete(r.hot, at, at+1)
+		r.hot, r.expected = slices.Delete(r.hot, at, at+1), int32(at)
 	}
+}
+
+// findKey is find for a key. Feedback comes in the order of the relays, so it rarely has to search.
+func (r *rumor) findKey(e *gossip.Env, key gossip.Key) (at int, hot bool) {
+	if at := int(r.expected); at < len(r.hot) && e.Record(r.hot[at].position).Message.Key == key {
+		return at, true
+	}
+	i, known := e.Store().Find(key)
+	if !known {
+		return 0, false
+	}
+	return r.find(i)
 }
 
 func (r *rumor) send(e *gossip.Env, peer gossip.NodeID) {
