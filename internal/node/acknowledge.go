@@ -28,7 +28,7 @@ const (
 
 // keeps is the state of the requests for one class of messages on a link.
 type keeps struct {
-	keepRequests []*confirmation // the requests that the peer has not answered, oldest first
+	keepRequests []*confirmation // the requests that the peer has not answered, oldest first; nil for a probe
 	refusedKeep  bool            // this node has refused a /KEEP since the peer's last request
 }
 
@@ -181,6 +181,10 @@ func (d *driver) receiveKept(l *link, isUrgent, kept bool) {
 	}
 	c := k.keepRequests[0]
 	k.keepRequests, l.givenUp = slices.Delete(k.keepRequests, 0, 1), false
+	if c == nil {
+		l.probes.answered(d.clock.now)
+		return
+	}
 	c.waiting = slices.DeleteFunc(c.waiting, func(other *link) bool { return other == l })
 	if kept {
 		c.holders++
@@ -229,6 +233,7 @@ func (d *driver) keep(l *link, payload []byte) error {
 // replyKept tells a peer whether this node has kept all that it was asked to since its last request of
 // that class.
 func (d *driver) replyKept(l *link, isUrgent bool) {
+	d.sendFeedback() // the answer to a probe follows the replies to earlier lines
 	k, answer, refusal := l.keepsOf(isUrgent), keptAll, keptNotAll
 	if isUrgent {
 		answer, refusal = urgentKeptAll, urgentKeptNotAll

@@ -125,7 +125,7 @@ func TestAPeerIsStalledOnlyAfterStallTime(t *testing.T) {
 		}
 		done := make(chan struct{})
 		go func() {
-			n.waitForRoom(t.Context(), false)
+			n.waitForOutboxes(t.Context(), false)
 			close(done)
 		}()
 		synctest.Wait()

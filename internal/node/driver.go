@@ -45,6 +45,10 @@ type driver struct {
 
 	keeper gossip.NodeID // the peer that confirmed the latest /KEEP
 
+	postponed        postponement // see cycles.go
+	pace, urgentPace pace
+	feedback         feedback
+
 	journal       *journal.Journal // nil unless the node is durable
 	damage        string           // describes the damage that the journal had when the node started
 	diskErr       error            // why the last write to the journal failed
@@ -73,6 +77,7 @@ func newDriver(cfg Config) (_ *driver, err error) {
 		}
 	}
 	d := &driver{cfg: cfg, protocol: cfg.Protocol.Info(), params: []wire.Param{}, maxLine: cfg.lineLimit()}
+	d.pace, d.urgentPace = newPace(cfg.Nodes), newPace(cfg.Nodes)
 	for _, setting := range cfg.Protocol.Settings() {
 		d.params = append(d.params, wire.Param(setting))
 	}

@@ -48,6 +48,9 @@ type link struct {
 	givenUp     bool          // the peer is not asked again before it answers
 	keeps                     // of ordinary messages
 	urgentKeeps keeps
+
+	probes     probes
+	hasSkipped bool // see repairSkipped
 }
 
 func newLink(peer gossip.NodeID, conn net.Conn, in *wire.Reader) *link {

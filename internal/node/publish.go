@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bufio"
 	"fmt"
 
 	"gossip/internal/gossip"
@@ -18,15 +19,19 @@ func withoutTopic(parse func([]byte) (relays uint8, text string, err error)) par
 	}
 }
 
-// publish accepts a text from a client, who waits while links are congested. Node.acknowledge answers later.
-func (n *Node) publish(c *connection, parse parseText, payload []byte) error {
+// publish accepts a text from a client, who waits while the node is overloaded. Node.acknowledge answers later.
+func (n *Node) publish(c *connection, parse parseText, payload []byte, out *bufio.Writer) error {
 	post, err := parse(payload)
 	if err != nil {
 		return err
 	}
-	n.waitForRoom(n.ctx, post.IsUrgent)
 	var m *gossip.Message
-	n.do(func(d *driver) { m, err = d.publish(post) })
+	accept := func(d *driver) { m, err = d.publish(post) }
+	if !n.doIfRoom(post.IsUrgent, accept) {
+		n.acknowledge(c, out) // replies to earlier requests need not wait
+		_ = out.Flush()
+		n.doWhenRoom(post.IsUrgent, accept)
+	}
 	if err == nil {
 		c.accepted = append(c.accepted, gossip.Packet{Message: m, Relays: uint8(post.Relays)})
 	}
@@ -52,6 +57,9 @@ func (d *driver) publish(post wire.PostRequest) (*gossip.Message, error) {
 		Kind: gossip.Publish, Text: post.Text, Topic: post.Topic, Relays: uint8(post.Relays),
 		IsUrgent: post.IsUrgent,
 	})
+	if err == nil {
+		d.paceOf(post.IsUrgent).charge(len(post.Text))
+	}
 	if err != gossip.ErrFull {
 		return m, err
 	}

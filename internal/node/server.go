@@ -107,7 +107,7 @@ func (n *Node) handle(c *connection, verb string, payload []byte, in *wire.Reade
 	}
 	h := verbs[i]
 	if h.parseText != nil {
-		return n.publish(c, h.parseText, payload)
+		return n.publish(c, h.parseText, payload, out)
 	}
 	n.acknowledge(c, out) // replies keep the order of the requests
 	if !h.waits {
