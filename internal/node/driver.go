@@ -113,7 +113,9 @@ func (d *driver) fireTimers() {
 			d.setAlarm()
 			return
 		}
-		d.step(gossip.Event{Kind: gossip.TimerFired, Timer: timer})
+		if !d.postpone(timer) {
+			d.step(gossip.Event{Kind: gossip.TimerFired, Timer: timer})
+		}
 	}
 }
 

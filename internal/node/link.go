@@ -253,6 +253,7 @@ func (n *Node) nextChunk(l *link, written int) (chunk []byte, closed bool) {
 	}
 	n.do(func(d *driver) {
 		l.out.release(d.clock.now)
+		d.probe(l)
 		chunk, closed = l.out.nextByPriority(written), l.out.closed
 		if len(chunk) == 0 {
 			l.stalled = false
@@ -283,6 +284,8 @@ func (n *Node) readLink(l *link) error {
 
 // receiveReady handles a line and those that have arrived behind it. It stops at a frame, and returns that.
 func (d *driver) receiveReady(l *link, line []byte) (frame []byte) {
+	d.beginFeedback(l.peer)
+	defer d.endFeedback()
 	for !wire.IsFrame(line) {
 		d.receive(l, line)
 		if !l.in.Ready() {

@@ -15,7 +15,7 @@ func (d *driver) send(a *gossip.Action) {
 	}
 	priority := a.Packet.Priority()
 	isUrgent := priority == gossip.Urgent
-	if p == nil || p.link == nil || *p.link.droppingOf(isUrgent) {
+	if p == nil || p.link == nil || *p.link.droppingOf(isUrgent) || d.collectFeedback(p, &a.Packet) {
 		return
 	}
 	if a.Packet.Control != nil {
@@ -30,6 +30,7 @@ func (d *driver) send(a *gossip.Action) {
 	if resent {
 		limit /= 2 // the other half is for packets that are sent only once
 		if p.link.out.ofClass(isUrgent).lacksRoom(len(a.Packet.Message.Text), limit) {
+			p.link.hasSkipped = true
 			return // before encoding it
 		}
 	}
@@ -45,6 +46,8 @@ func (d *driver) send(a *gossip.Action) {
 		d.countSent(p.link, a.Packet.Kind)
 	case !resent:
 		d.overflow(p.link, isUrgent)
+	default:
+		p.link.hasSkipped = true
 	}
 }
 
@@ -89,6 +92,7 @@ func (d *driver) overflow(l *link, isUrgent bool) {
 // drained is called when the writer of a link has made progress. If packets were dropped, the core must know
 // when the peer has all others of their class.
 func (d *driver) drained(l *link) {
+	d.repairSkipped(l)
 	for _, isUrgent := range [...]bool{false, true} {
 		dropping := l.droppingOf(isUrgent)
 		if !*dropping || !l.out.ofClass(isUrgent).isEmpty() {
