@@ -92,6 +92,14 @@ func (n *Node) replicate(accepted []gossip.Packet) (holders map[keepGroup]int, d
 
 // keepRequest returns the lines that ask a peer to hold the messages of one group.
 func (n *Node) keepRequest(accepted []gossip.Packet, group keepGroup) (request []byte) {
+	const usualOverhead = 64 // bytes of a line without its text
+	size := 0
+	for _, p := range accepted {
+		if groupOf(p.Message) == group {
+			size += len(p.Message.Text) + usualOverhead
+		}
+	}
+	request = make([]byte, 0, size)
 	here := gossip.NewPath([]gossip.NodeID{gossip.NodeID(n.cfg.ID)})
 	for _, p := range accepted {
 		if groupOf(p.Message) == group {
@@ -105,6 +113,9 @@ func (n *Node) keepRequest(accepted []gossip.Packet, group keepGroup) (request [
 	return append(request, keptRequest+"\n"...)
 }
 
+// maxKeptAccepted is the capacity up to which a connection reuses its list of accepted messages.
+const maxKeptAccepted = 128
+
 // replyAccepted writes the replies to the messages of a connection, with the results of replicate.
 func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders map[keepGroup]int, diskErr error) {
 	for _, p := range c.accepted {
@@ -115,7 +126,11 @@ func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders map[keepG
 		r := wire.PostReply{ID: p.Message.ID(), Node: n.cfg.ID, Holders: holders[groupOf(p.Message)]}
 		_, _ = out.Write(wire.AppendPostReply(out.AvailableBuffer(), r)) // Flush returns the error
 	}
-	c.accepted = nil
+	clear(c.accepted) // so that an idle connection keeps no message in memory
+	c.accepted = c.accepted[:0]
+	if cap(c.accepted) > maxKeptAccepted {
+		c.accepted = nil
+	}
 }
 
 // findHolders asks the peer that has confirmed last. If that one refuses or is slow, it asks all others.
