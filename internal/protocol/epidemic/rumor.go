@@ -154,7 +154,12 @@ func (c *rumorConfig) feedbackFor(key gossip.Key, needed bool) *gossip.Control {
 	}
 	last := &c.lastFeedback[notice.Value]
 	if *last == nil || (*last).Notices[0] != notice {
-		*last = &gossip.Control{Notices: []gossip.Notice{notice}}
+		both := &struct { // in one allocation
+			control gossip.Control
+			notices [1]gossip.Notice
+		}{notices: [1]gossip.Notice{notice}}
+		both.control.Notices = both.notices[:]
+		*last = &both.control
 	}
 	return *last
 }
