@@ -35,6 +35,9 @@ type comparison struct {
 	runs     int
 	loadTime time.Duration
 	withIdle bool // it also measures the latency of the idle network
+
+	budget     time.Duration // see options
+	deliveries int
 }
 
 // A result has the figures of one contender in one run.
@@ -44,17 +47,25 @@ type result struct {
 
 // compare returns the result of each run, by the name of the contender.
 func (c comparison) compare(ctx context.Context, all []contender) (map[string][]result, error) {
-	messages := make(map[string]int)
+	begin, messages := time.Now(), make(map[string]int)
 	for _, who := range all {
 		n, err := c.calibrate(ctx, who)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", who.name, err)
 		}
+		if c.deliveries > 0 {
+			n = min(n, c.deliveries/c.graph.Len())
+		}
+		n = max(n, 1)
 		note("%s gets %s", who.name, text.Count(n, "message"))
 		messages[who.name] = n
 	}
 	results := make(map[string][]result)
 	for run := range c.runs {
+		if run > 0 && c.budget > 0 && time.Since(begin) > c.budget {
+			note("the budget is used up after %s", text.Count(run, "repetition"))
+			break
+		}
 		for _, who := range all {
 			r, err := c.run(ctx, who, messages[who.name])
 			if err != nil {

@@ -24,8 +24,8 @@ const (
 )
 
 const (
-	// memberlistRate is the messages/s that 16 nodes of memberlist can carry. It was found by trying.
-	memberlistRate = 4000
+	// memberlistCapacity is 4,000 messages/s with 16 nodes. It was found by trying.
+	memberlistCapacity = 64_000
 	// meshTime is enough for every node of GossipSub to have a heartbeat after its links are up.
 	meshTime = 1500 * time.Millisecond
 )
@@ -46,6 +46,8 @@ type contender struct {
 	settle time.Duration // between the start of its network and the first message
 	// rate is the messages/s of its load. If it is 0, the clients send as fast as the nodes acknowledge.
 	rate float64
+	// capacity, divided by the nodes, is the rate for a contender that loses messages when overloaded.
+	capacity float64
 }
 
 // A network is the running network of a contender.
@@ -68,12 +70,13 @@ func contenders() []contender {
 		protocol("rumor"),
 		protocol("hybrid"),
 		protocol("antientropy"),
-		lingering(5 * time.Millisecond),
+		lingering("dedup", 5*time.Millisecond),
 		durable,
 		encrypted,
 		gossipsub,
 		{name: library, title: "go-libp2p-pubsub", module: "scripts/libp2p", settle: meshTime},
-		{name: "memberlist", title: "memberlist", module: "scripts/memberlist", isFull: true, rate: memberlistRate},
+		{name: "memberlist", title: "memberlist", module: "scripts/memberlist", isFull: true,
+			capacity: memberlistCapacity},
 	}
 }
 
@@ -82,10 +85,10 @@ func protocol(name string) contender {
 	return contender{name: name, title: "`" + name + "`", options: cluster.StartOptions{Protocol: name}}
 }
 
-// lingering returns dedup with a linger.
-func lingering(linger time.Duration) contender {
-	return contender{name: "dedup/" + linger.String(), title: "`dedup`, `linger=" + linger.String() + "`",
-		options: cluster.StartOptions{Protocol: "dedup", Params: map[string]string{"linger": linger.String()}}}
+// lingering returns a protocol with a linger.
+func lingering(name string, linger time.Duration) contender {
+	return contender{name: name + "/" + linger.String(), title: "`" + name + "`, `linger=" + linger.String() + "`",
+		options: cluster.StartOptions{Protocol: name, Params: map[string]string{"linger": linger.String()}}}
 }
 
 // chooseContenders returns the reference and the named contenders or protocols, or all contenders if no name is
@@ -95,23 +98,40 @@ func chooseContenders(names []string) ([]contender, error) {
 	if len(names) == 0 {
 		return all, nil
 	}
+	chosen := map[string]bool{reference: true}
+	for _, name := range names {
+		who, err := contenderNamed(name)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(all, func(c contender) bool { return c.name == who.name }) {
+			all = append(all, who)
+		}
+		chosen[who.name] = true
+	}
+	return slices.DeleteFunc(all, func(c contender) bool { return !chosen[c.name] }), nil
+}
+
+// contenderNamed returns a row of contenders, or any protocol that spreads messages, with an optional linger.
+func contenderNamed(name string) (contender, error) {
 	var known []string
-	for _, c := range all {
+	for _, c := range contenders() {
+		if c.name == name || c.name == "memberlist" && name == "memberlist-fast" {
+			return c, nil
+		}
 		known = append(known, c.name)
 	}
-	for _, name := range names {
-		spreads := func(p gossip.ProtocolInfo) bool { return p.Name == name && p.SpreadsMessages() }
-		switch {
-		case slices.Contains(known, name):
-		case slices.ContainsFunc(catalog.Protocols(), spreads):
-			all, known = append(all, protocol(name)), append(known, name)
-		default:
-			return nil, fmt.Errorf("-contenders: unknown contender %q; use a protocol that spreads messages, or %s",
-				name, strings.Join(known, ", "))
-		}
+	protocolName, suffix, hasLinger := strings.Cut(name, "/")
+	linger, err := time.ParseDuration(suffix)
+	spreads := func(p gossip.ProtocolInfo) bool { return p.Name == protocolName && p.SpreadsMessages() }
+	switch {
+	case !slices.ContainsFunc(catalog.Protocols(), spreads), hasLinger && (err != nil || linger < 0):
+		return contender{}, fmt.Errorf("unknown contender %q; use a protocol that spreads messages, or %s",
+			name, strings.Join(known, ", "))
+	case hasLinger:
+		return lingering(protocolName, linger), nil
 	}
-	isLeftOut := func(c contender) bool { return c.name != reference && !slices.Contains(names, c.name) }
-	return slices.DeleteFunc(all, isLeftOut), nil
+	return protocol(name), nil
 }
 
 // prepare sets the command of a contender that is another program. It builds that of a library in dir.

@@ -30,7 +30,7 @@ func TestRatioIsTakenWithinTheRun(t *testing.T) {
 }
 
 func TestTargets(t *testing.T) {
-	b := &bench{sizes: fullSizes(), figures: figures{
+	b := &bench{options: options{sizes: fullSizes()}, figures: figures{
 		{ratioToReference, "dedup"}: 0.6, {ratioToReference, "flood"}: 0.449,
 		{relaysPerDelivery, "rumor"}: 7, {relaysPerDelivery, "hybrid"}: 8.5,
 	}}

@@ -122,7 +122,7 @@ func (b *bench) headline(context.Context) (string, error) {
 	if x := value(ratioToReference, "dedup"); !math.IsNaN(x) {
 		items += listItem("%d real nodes spread %s messages per second with `dedup`, which is flooding with "+
 			"duplicate suppression. That is %s times the rate of a bare TCP forwarder that stores nothing.",
-			b.sizes.comparedNodes, number(value(messagesPerSecond, "dedup"), 3), number(x, 2))
+			b.sizes.compared[0], number(value(messagesPerSecond, "dedup"), 3), number(x, 2))
 	}
 	if x := value(ratioToLibrary, "gossipsub"); !math.IsNaN(x) {
 		items += listItem("`gossipsub` spreads %s times as many messages per second as go-libp2p-pubsub with the "+

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -62,7 +63,7 @@ func (b *bench) measureLifecycles(ctx context.Context, listener string, nodes in
 		if err != nil {
 			return nil, err
 		}
-		figures, err := measureLifecycle(ctx, b.home, nodes, run)
+		figures, err := b.measureLifecycle(ctx, nodes, run)
 		if err != nil {
 			return nil, err
 		}
@@ -73,13 +74,13 @@ func (b *bench) measureLifecycles(ctx context.Context, listener string, nodes in
 }
 
 // measureLifecycle starts a network, measures it, and stops it.
-func measureLifecycle(ctx context.Context, home cluster.StateDir, nodes, run int) (figures lifecycle, err error) {
+func (b *bench) measureLifecycle(ctx context.Context, nodes, run int) (figures lifecycle, err error) {
 	g, err := random(nodes, uint64(run+1))
 	if err != nil {
 		return figures, err
 	}
 	begin := time.Now()
-	network, err := startOurs(ctx, home, g, cluster.StartOptions{Protocol: "flood"})
+	network, err := startOurs(ctx, b.home, g, cluster.StartOptions{Protocol: "flood"})
 	if err != nil {
 		return figures, err
 	}
@@ -98,7 +99,7 @@ func measureLifecycle(ctx context.Context, home cluster.StateDir, nodes, run int
 	}
 	// The network is quiet again before the next message comes.
 	rest := 10*time.Millisecond + time.Duration(nodes)*time.Millisecond/2
-	messages := max(5, int(time.Second/2/rest))
+	messages := cmp.Or(b.messages, max(5, int(time.Second/2/rest)))
 	result, err := load.Run(ctx, network, load.Plan{Messages: messages, Size: textSize,
 		Rate: 1 / rest.Seconds(), From: run%nodes + 1, Timeout: arrivalTimeout}, note)
 	figures.lastNodeMS = known(result.LatencyMS.P50)

@@ -2,7 +2,7 @@
 // come. `make bench` runs it, and has it write them into that page and the README. Run it in the root of the
 // checkout:
 //
-//	go run ./scripts/bench [-sections NAME,...] [-contenders NAME,...] [-runs 5] [-small] [-write DIR]
+//	go run ./scripts/bench [-sections NAME,...] [-compare 16] [-only NAME,...] [-runs 5] [-small] [-write DIR]
 //
 // Each section (sections.go) produces one block of Markdown, which replaces the text between two markers of a
 // page (page.go). The targets and the README's headline are derived from the sections' figures (goals.go).
@@ -15,13 +15,11 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"os/signal"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"syscall"
 
 	"gossip/internal/cluster"
@@ -58,45 +56,6 @@ func runRawNode(_ context.Context, args []string) error {
 	return rawflood.Run(uint32(id), os.Stdin, os.Stdout)
 }
 
-// options are the command line.
-type options struct {
-	program    string   // absolute
-	sections   []string // empty: all
-	contenders []contender
-	runs       int
-	isSmall    bool
-	writeTo    string // empty: the figures are only printed
-}
-
-func parseOptions(args []string) (o options, err error) {
-	flags := flag.NewFlagSet("bench", flag.ExitOnError)
-	flags.StringVar(&o.program, "program", "bin/gossip", "the gossip program")
-	sectionList := flags.String("sections", "",
-		"measure only these sections, separated by commas: "+strings.Join(namesOf(sections()), ", "))
-	contenderList := flags.String("contenders", "",
-		"compare only these with "+reference+" in the section throughput: any protocol, libp2p or memberlist")
-	flags.IntVar(&o.runs, "runs", 5, "repetitions of a measurement")
-	flags.BoolVar(&o.isSmall, "small", false, "use tiny sizes, to try the benchmark itself")
-	flags.StringVar(&o.writeTo, "write", "",
-		"write the pages below this `directory`: . updates them, and any other gets copies")
-	_ = flags.Parse(args) // it ends the program if something is wrong
-	if flags.NArg() > 0 {
-		return o, fmt.Errorf("unexpected argument %q; -help lists the flags", flags.Arg(0))
-	}
-	if o.runs < 1 {
-		return o, fmt.Errorf("-runs is %d; use 1 or more", o.runs)
-	}
-	o.sections = words(*sectionList)
-	if err := checkSections(o.sections); err != nil {
-		return o, err
-	}
-	if o.contenders, err = chooseContenders(words(*contenderList)); err != nil {
-		return o, err
-	}
-	o.program, err = filepath.Abs(o.program)
-	return o, err
-}
-
 func runBench(ctx context.Context, args []string) (err error) {
 	o, err := parseOptions(args)
 	if err != nil {
@@ -110,18 +69,11 @@ func runBench(ctx context.Context, args []string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	b := &bench{options: o, sizes: fullSizes(), dir: dir, figures: figures{},
+	b := &bench{options: o, dir: dir, figures: figures{},
 		home: cluster.StateDir{Path: filepath.Join(dir, "state"), Executable: o.program}}
-	if o.isSmall {
-		b.sizes = smallSizes()
-	}
 	blocks, err := b.measure(ctx, sections(), os.Stdout)
 	if err != nil || o.writeTo == "" {
 		return err
 	}
 	return writePages(".", o.writeTo, blocks)
-}
-
-func words(list string) []string {
-	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
 }

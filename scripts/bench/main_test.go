@@ -84,7 +84,7 @@ func TestStartFailure(t *testing.T) {
 }
 
 func TestOnlyChosenContendersRun(t *testing.T) {
-	o, err := parseOptions([]string{"-contenders", "bimodal,libp2p,flood"})
+	o, err := parseOptions([]string{"-only", "bimodal,libp2p,flood"})
 	require.NoError(t, err)
 	var names []string
 	for _, c := range o.contenders {
@@ -93,12 +93,31 @@ func TestOnlyChosenContendersRun(t *testing.T) {
 	assert.Equal(t, []string{"raw", "flood", "libp2p", "bimodal"}, names)
 }
 
+func TestSizesChooseTheirSections(t *testing.T) {
+	for args, want := range map[string][]string{
+		"":                              nil,
+		"-compare 16":                   {"throughput"},
+		"-nodes=":                       {"throughput"},
+		"-nodes 8":                      {"size"},
+		"-compare=":                     {"size"},
+		"-compare 16,64 -nodes 8":       {"throughput", "size"},
+		"-compare 8 -sections batching": {"batching"},
+	} {
+		o, err := parseOptions(strings.Fields(args))
+		require.NoError(t, err, args)
+		assert.Equal(t, want, o.sections, args)
+	}
+}
+
 func TestBadOptions(t *testing.T) {
 	for args, want := range map[string]string{
-		"-contenders averaging": `unknown contender "averaging"`,
-		"-sections size,speed":  `unknown section "speed"`,
-		"-runs 0":               "-runs is 0",
-		"throughput":            `unexpected argument "throughput"`,
+		"-only averaging":      `unknown contender "averaging"`,
+		"-only dedup/soon":     `unknown contender "dedup/soon"`,
+		"-rate NaN":            "-rate is NaN",
+		"-compare= -nodes=":    "both empty",
+		"-sections size,speed": `unknown section "speed"`,
+		"-runs 0":              "-runs is 0",
+		"throughput":           `unexpected argument "throughput"`,
 	} {
 		_, err := parseOptions(strings.Fields(args))
 		assert.ErrorContains(t, err, want)

@@ -58,21 +58,21 @@ func checkSections(names []string) error {
 
 // sizes are the amounts of work in the sections.
 type sizes struct {
-	comparedNodes int
-	loadTime      time.Duration // approximate length of a measurement of throughput
-	networks      []int         // nodes, ascending
-	idleNodes     int           // for memory and CPU time
-	idleTime      time.Duration
-	keys          int
-	durableKeys   []int // the sizes of BenchmarkDurableKeys
-	hostedNodes   int
-	simulated     int // nodes
-	members       int // simulated nodes with a membership; swim also gets a tenth and ten times as many
+	compared    []int         // nodes, ascending; the first size is also for the targets and for batching
+	loadTime    time.Duration // approximate length of a measurement of throughput
+	networks    []int         // nodes, ascending
+	idleNodes   int           // for memory and CPU time
+	idleTime    time.Duration
+	keys        int
+	durableKeys []int // the sizes of BenchmarkDurableKeys
+	hostedNodes int
+	simulated   int // nodes
+	members     int // simulated nodes with a membership; swim also gets a tenth and ten times as many
 }
 
 func fullSizes() sizes {
 	return sizes{
-		comparedNodes: 16, loadTime: 2 * time.Second, networks: []int{16, 64, 256, 1000},
+		compared: []int{16}, loadTime: 2 * time.Second, networks: []int{16, 64, 256, 1000},
 		idleNodes: 100, idleTime: 5 * time.Second, keys: 50_000, durableKeys: []int{10_000, 100_000},
 		hostedNodes: 600, simulated: 1_000_000, members: 10_000,
 	}
@@ -80,7 +80,7 @@ func fullSizes() sizes {
 
 func smallSizes() sizes {
 	return sizes{
-		comparedNodes: 6, loadTime: 100 * time.Millisecond, networks: []int{4, 8},
+		compared: []int{6}, loadTime: 100 * time.Millisecond, networks: []int{4, 8},
 		idleNodes: 6, idleTime: 200 * time.Millisecond, keys: 500, durableKeys: []int{10_000},
 		hostedNodes: 6, simulated: 10_000, members: 100,
 	}
@@ -91,7 +91,6 @@ func (s sizes) largestNetwork() int { return slices.Max(s.networks) }
 // A bench is one run of the benchmark.
 type bench struct {
 	options
-	sizes   sizes
 	dir     string           // for programs and other temporary files
 	home    cluster.StateDir // for networks of gossip
 	figures figures          // what the sections have measured so far

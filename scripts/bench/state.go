@@ -31,7 +31,7 @@ func (b *bench) state(ctx context.Context) (string, error) {
 			restart = append(restart, time.Since(begin).Seconds())
 			return nil
 		}
-		if err := withNetwork(ctx, b.home, b.sizes.comparedNodes, cluster.StartOptions{}, measure); err != nil {
+		if err := withNetwork(ctx, b.home, b.sizes.compared[0], cluster.StartOptions{}, measure); err != nil {
 			return "", err
 		}
 	}
@@ -40,7 +40,7 @@ func (b *bench) state(ctx context.Context) (string, error) {
 		return "", err
 	}
 	return paragraph("%s keys written to one of %d nodes reach all of them in %s. Restarting a node then takes %s, "+
-		"including fetching the keys.", text.Thousands(b.sizes.keys), b.sizes.comparedNodes,
+		"including fetching the keys.", text.Thousands(b.sizes.keys), b.sizes.compared[0],
 		amount(median(spread), 2, "s"), amount(median(restart), 2, "s")) + "\n" + costs, nil
 }
 
@@ -55,7 +55,7 @@ func (b *bench) spreadKeys(ctx context.Context) error {
 	if _, err := output(set); err != nil {
 		return err
 	}
-	for id := 1; id <= b.sizes.comparedNodes; id++ {
+	for id := 1; id <= b.sizes.compared[0]; id++ {
 		if err := b.awaitLastKey(ctx, id); err != nil {
 			return err
 		}

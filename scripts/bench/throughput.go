@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"gossip/internal/text"
@@ -29,24 +30,44 @@ func (b *bench) throughput(ctx context.Context) (string, error) {
 			available = append(available, who)
 		}
 	}
-	g, err := random(b.sizes.comparedNodes, graphSeed)
-	if err != nil {
-		return "", err
+	var blocks []string
+	for i, nodes := range b.sizes.compared {
+		results, err := b.compareAt(ctx, nodes, available)
+		if err != nil {
+			return "", err
+		}
+		measured := b.figures
+		if i > 0 {
+			measured = figures{} // the targets are for the first size
+		}
+		if len(b.sizes.compared) > 1 {
+			blocks = append(blocks, paragraph("%s:", text.Count(nodes, "node")))
+		}
+		blocks = append(blocks, throughputTable(available, results, measured))
+		if items := throughputRatios(results, measured) + remarks; items != "" {
+			blocks = append(blocks, items)
+		}
 	}
-	c := comparison{home: b.home, graph: g, runs: b.runs, loadTime: b.sizes.loadTime, withIdle: true}
-	results, err := c.compare(ctx, available)
-	if err != nil {
-		return "", err
-	}
-	block := b.throughputTable(available, results)
-	if remarks = b.throughputRatios(results) + remarks; remarks != "" {
-		block += "\n" + remarks
-	}
-	return block, nil
+	return strings.Join(blocks, "\n"), nil
 }
 
-// throughputTable has a row for each contender, the fastest first.
-func (b *bench) throughputTable(all []contender, results map[string][]result) string {
+// compareAt compares the contenders in networks of one size.
+func (b *bench) compareAt(ctx context.Context, nodes int, all []contender) (map[string][]result, error) {
+	g, err := random(nodes, graphSeed)
+	if err != nil {
+		return nil, err
+	}
+	all = slices.Clone(all)
+	for i := range all {
+		all[i].rate = cmp.Or(all[i].capacity/float64(nodes), b.rate)
+	}
+	c := comparison{home: b.home, graph: g, runs: b.runs, loadTime: b.sizes.loadTime, withIdle: true,
+		budget: b.budget / time.Duration(len(b.sizes.compared)), deliveries: b.deliveries}
+	return c.compare(ctx, all)
+}
+
+// throughputTable has a row for each contender, the fastest first. It adds their figures to measured.
+func throughputTable(all []contender, results map[string][]result, measured figures) string {
 	speed := func(who contender) float64 { return medianOf(results[who.name], result.throughput) }
 	fastestFirst := func(x, y contender) int { return cmp.Compare(speed(y), speed(x)) }
 	t := newTable("Protocol", "Messages/s", "Ratio to `raw`", "Delivered", "Idle latency", "Relays per delivery",
@@ -54,9 +75,9 @@ func (b *bench) throughputTable(all []contender, results map[string][]result) st
 	for _, who := range slices.SortedStableFunc(slices.Values(all), fastestFirst) {
 		runs := results[who.name]
 		ratio, relays := pairedRatio(runs, results[reference], result.throughput), medianOf(runs, result.relays)
-		b.figures[figure{messagesPerSecond, who.name}] = speed(who)
-		b.figures[figure{ratioToReference, who.name}] = ratio
-		b.figures[figure{relaysPerDelivery, who.name}] = relays
+		measured[figure{messagesPerSecond, who.name}] = speed(who)
+		measured[figure{ratioToReference, who.name}] = ratio
+		measured[figure{relaysPerDelivery, who.name}] = relays
 		t.add(who.title, number(speed(who), 3), number(ratio, 2), leastDelivered(runs),
 			amount(medianOf(runs, result.idleLatencyMS), 2, "ms"), number(relays, 3),
 			number(medianOf(runs, result.bytes), 3), amount(medianOf(runs, result.cpuMicroseconds), 2, "µs"))
@@ -74,12 +95,12 @@ func leastDelivered(runs []result) string {
 }
 
 // throughputRatios lists the ratios to other contenders than the reference, as far as they were measured.
-func (b *bench) throughputRatios(results map[string][]result) (items string) {
+func throughputRatios(results map[string][]result, measured figures) (items string) {
 	ratio := func(name, baseline string) float64 {
 		return pairedRatio(results[name], results[baseline], result.throughput)
 	}
 	if x := ratio("gossipsub", library); !math.IsNaN(x) {
-		b.figures[figure{ratioToLibrary, "gossipsub"}] = x
+		measured[figure{ratioToLibrary, "gossipsub"}] = x
 		items += listItem("`gossipsub` has %s times the throughput of go-libp2p-pubsub.", number(x, 2))
 	}
 	if x := ratio("flood/durable", "flood"); !math.IsNaN(x) {
@@ -96,11 +117,11 @@ func (b *bench) batching(ctx context.Context) (string, error) {
 	lingers := []time.Duration{0, time.Millisecond, 5 * time.Millisecond, 20 * time.Millisecond}
 	var all []contender
 	for _, linger := range lingers {
-		who := lingering(linger)
+		who := lingering("dedup", linger)
 		who.rate = batchingRate
 		all = append(all, who)
 	}
-	g, err := random(b.sizes.comparedNodes, graphSeed)
+	g, err := random(b.sizes.compared[0], graphSeed)
 	if err != nil {
 		return "", err
 	}
