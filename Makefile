@@ -37,9 +37,8 @@ WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func Tes
 
 PYTHON_SOURCES = $(shell find cmd internal topology scripts -name '*.py')
 
-# The modules of their own that make lint checks if they are downloaded. make ci leaves out scripts/libp2p, which takes
-# minutes to compile.
-LINTED_MODULES = scripts/memberlist scripts/libp2p
+# The libraries that make bench compares with have modules of their own, which take minutes to compile.
+CONTENDER_MODULES = scripts/memberlist scripts/libp2p
 
 # What make race runs: the packages that start goroutines, slowest first, and the tests of the commands that do.
 RACE_PACKAGES = $(addprefix ./internal/,node judge cluster/... web experiment client judge/program load nodecmd \
@@ -84,7 +83,7 @@ ci-waiting:
 
 ci-computing:
 	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -test -export $(RACE_PACKAGES) ./cmd/gossip >/dev/null
-	@nice -n 19 $(MAKE) --no-print-directory lint LINTED_MODULES=scripts/memberlist
+	@nice -n 19 $(MAKE) --no-print-directory lint
 
 .PHONY: install
 install: build ## install the programs, man pages, completions and manual below PREFIX (/usr/local)
@@ -113,11 +112,6 @@ lint: ## gofmt, vet for this system and for macOS, staticcheck; ruff, mypy, ESLi
 	$(GO) vet ./...
 	GOOS=darwin $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/... ./internal/... ./topology/...
 	$(GO) run honnef.co/go/tools/cmd/staticcheck ./...
-	@for module in $(LINTED_MODULES); do \
-		if GOPROXY=off $(GO) list -C $$module -deps . >/dev/null 2>&1; \
-		then (cd $$module && $(GO) vet . && "$$(cd ../.. && $(GO) tool -n staticcheck)" .) || exit 1; \
-		else echo "$$module: its modules are not on this machine, so it is not checked"; fi; \
-	done
 	@if command -v $(RUFF) >/dev/null; \
 	then $(RUFF) check --no-cache $(PYTHON_SOURCES) && $(RUFF) format --no-cache --diff $(PYTHON_SOURCES); \
 	else echo 'ruff is not installed, so the Python sources are not linted'; fi
@@ -129,6 +123,13 @@ lint: ## gofmt, vet for this system and for macOS, staticcheck; ruff, mypy, ESLi
 	else echo 'ESLint is not installed, so the scripts of the web UI are not linted'; fi
 	@if command -v $(TSC) >/dev/null; then $(TSC) --project internal/web; \
 	else echo 'tsc is not installed, so the types of the web UI are not checked'; fi
+
+.PHONY: lint-contenders
+lint-contenders: export GOGC = 400
+lint-contenders: export GOMEMLIMIT = 2GiB
+lint-contenders: ## vet and staticcheck for the modules with go-libp2p-pubsub and memberlist, which it downloads
+	$(GO) build -o $(BIN)/tools/ honnef.co/go/tools/cmd/staticcheck
+	for module in $(CONTENDER_MODULES); do (cd $$module && $(GO) vet . && '$(abspath $(BIN))/tools/staticcheck' .) || exit 1; done
 
 .PHONY: fmt
 fmt: ## format the sources
