@@ -1,52 +1,44 @@
 package plumtree
 
 import (
-	"container/heap"
 	"slices"
 	"time"
 
 	"gossip/internal/gossip"
 )
 
-// missingMessage is a message that peers announced but that has not arrived.
-type missingMessage struct {
-	announcers  []announcer   // in the order in which they are asked; those already asked come last
-	announcedAt time.Duration // the first announcement
-	graftAt     time.Duration // when to ask for it next
-	grafts      int
-}
-
-// announcer is a peer that has a missing message.
-type announcer struct {
-	peer  gossip.NodeID
-	hops  uint32 // from the origin to the peer
-	asked bool
-}
-
-// graftDue says when to ask for a missing message.
-type graftDue struct {
-	key gossip.Key
-	at  time.Duration
+// request is what a node asks one peer for at once.
+type request struct {
+	peer    gossip.NodeID
+	notices []gossip.Notice
+	grafts  bool // the link joins the tree
 }
 
 // Limits for missing messages. A link that is up loses nothing, so each live announcer replies to the first
 // request; the others are for simulated loss. The time between them doubles: a peer that is only slow would
 // reply to all of them.
 const (
-	maxMissing       = 1 << 16 // messages
-	maxGrafts        = 8       // requests to each announcer
-	maxExtraChecks   = 4096    // missing messages that askForMore looks at
-	maxTimeoutFactor = 8       // minGraftTimeout is at most so many times graft_timeout
+	maxMissing        = 1 << 16 // messages
+	maxGrafts         = 8       // requests to each announcer
+	maxExtraChecks    = 4096    // missing messages that askForMore looks at
+	maxTimeoutFactor  = 8       // minGraftTimeout is at most so many times graft_timeout
+	missingPerTimeout = 256     // missing messages for which readyAt adds one graft_timeout
 )
 
-// arrived is called when a message arrives. Its delay is the time since it was announced, or 0.
-func (t *plumtree) arrived(now time.Duration, key gossip.Key) {
-	var late time.Duration
-	if m := t.missing[key]; m != nil {
-		late = now - m.announcedAt
-		delete(t.missing, key)
+// arrived is called when a message arrives, and returns the peers that have announced it. Its delay is the time
+// since it was announced, or 0.
+func (t *plumtree) arrived(now time.Duration, key gossip.Key) []announcer {
+	m := t.missing[key]
+	if m == nil {
+		t.updateDelay(0)
+		return nil
 	}
-	t.updateDelay(late)
+	delete(t.missing, key)
+	t.updateDelay(now - m.announcedAt)
+	if m.grafts == 0 {
+		t.needed = slices.DeleteFunc(t.needed, func(peer gossip.NodeID) bool { return includes(m.announcers, peer) })
+	}
+	return m.announcers
 }
 
 func (t *plumtree) updateDelay(late time.Duration) {
@@ -64,10 +56,25 @@ func (t *plumtree) minGraftTimeout() time.Duration {
 	return min(max(t.cfg.graftTimeout, t.meanDelay+4*t.delayDeviation), maxTimeoutFactor*t.cfg.graftTimeout)
 }
 
+// readyAt returns the earliest time for the first request, which moves if messages become slower. If very many
+// messages of several origins are missing, the likely cause is a node that has fallen behind. Requests would add
+// to its load, so they wait longer.
+func (t *plumtree) readyAt(now time.Duration, m *missingMessage) time.Duration {
+	wait := t.minGraftTimeout()
+	if t.election.isContested(now) && !t.isCut(now) {
+		factor := min(1+len(t.missing)/missingPerTimeout, maxTimeoutFactor)
+		wait = max(wait, time.Duration(factor)*t.cfg.graftTimeout)
+	}
+	return m.announcedAt + wait
+}
+
+// isCut reports whether the node has lost a link of the tree within root_timeout.
+func (t *plumtree) isCut(now time.Duration) bool { return now < t.cutUntil }
+
 // scheduleGraft sets when to ask for a missing message, in place of any earlier time.
 func (t *plumtree) scheduleGraft(key gossip.Key, m *missingMessage, until time.Duration) {
 	m.graftAt = until
-	heap.Push(&t.graftQueue, graftDue{key, until})
+	t.graftQueue.push(graftDue{key, until})
 }
 
 func (t *plumtree) setGraftTimer(e *gossip.Env) {
@@ -76,102 +83,103 @@ func (t *plumtree) setGraftTimer(e *gossip.Env) {
 	}
 }
 
-// graftOverdue asks for the messages that are overdue. If a message has several announcers, it prefers
-// one that it asks anyway, so that the tree gets no needless links.
+// current returns the missing message of an entry, or nil if it has arrived or its time was changed.
+func (t *plumtree) current(due graftDue) *missingMessage {
+	if m := t.missing[due.key]; m != nil && m.graftAt == due.at {
+		return m
+	}
+	return nil
+}
+
+// graftOverdue asks for the messages that are overdue. A GRAFT makes its link eager at the peer, so a PRUNE
+// follows it if the link is to stay lazy.
 func (t *plumtree) graftOverdue(e *gossip.Env) {
-	var asked []gossip.NodeID
-	var wanted [][]gossip.Notice // by peer, as in asked
+	requests := t.takeOverdue(e)
+	if len(requests) > 0 {
+		t.askForMore(requests)
+	}
+	for _, r := range requests {
+		if r.grafts {
+			t.setEager(e, r.peer)
+		}
+		e.SendNotices(r.peer, Graft, r.notices)
+		if t.isLazy(r.peer) {
+			t.prune(e, r.peer)
+			if !slices.Contains(t.needed, r.peer) {
+				t.needed = append(t.needed, r.peer)
+			}
+		}
+	}
+	// With many origins most messages are announced before they arrive. The timer need not fire for each.
+	for t.election.isContested(e.Now()) && len(t.graftQueue) > 0 && t.current(t.graftQueue[0]) == nil {
+		t.graftQueue.pop()
+	}
+	t.setGraftTimer(e)
+}
+
+// takeOverdue chooses whom to ask for the messages that are overdue, and schedules their next requests.
+func (t *plumtree) takeOverdue(e *gossip.Env) (requests []request) {
 	for len(t.graftQueue) > 0 && t.graftQueue[0].at <= e.Now() {
-		next := heap.Pop(&t.graftQueue).(graftDue)
-		key, m := next.key, t.missing[next.key]
-		if m == nil || m.graftAt != next.at {
-			continue // it has arrived, or its time was changed
+		next := t.graftQueue.pop()
+		key, m := next.key, t.current(next)
+		if m == nil {
+			continue
 		}
 		if len(m.announcers) == 0 || m.grafts >= maxGrafts*len(m.announcers) || e.Declines(key) {
 			delete(t.missing, key) // give up: a peer whose link comes back reconciles
 			continue
 		}
-		if ready := m.announcedAt + t.minGraftTimeout(); m.grafts == 0 && ready > e.Now() {
-			t.scheduleGraft(key, m, ready) // messages became slower since it was announced
+		if ready := t.readyAt(e.Now(), m); m.grafts == 0 && ready > e.Now() {
+			t.scheduleGraft(key, m, ready)
 			continue
 		}
 		wait := t.cfg.graftRetry << (m.grafts / len(m.announcers)) // doubles each time that all were asked
 		t.scheduleGraft(key, m, e.Now()+wait)
 		t.updateDelay(e.Now() - m.announcedAt) // the delay is at least this
-		notice, peer := m.ask(key, asked)
-		at := slices.Index(asked, peer)
-		if at < 0 {
-			at = len(asked)
-			asked, wanted = append(asked, peer), append(wanted, nil)
+		choice := 0
+		if m.grafts == 0 {
+			choice = max(0, m.askedAnyway(requests))
 		}
-		wanted[at] = append(wanted[at], notice)
+		peer := m.announcers[choice].peer
+		if requestTo(requests, peer) == nil {
+			requests = append(requests, request{peer: peer})
+		}
+		r := requestTo(requests, peer)
+		r.grafts = r.grafts || t.shouldGraft(e.Now(), key, m, peer)
+		r.notices = append(r.notices, m.ask(key, choice))
 	}
-	if len(asked) > 0 {
-		t.askForMore(asked, wanted)
-	}
-	for i, peer := range asked {
-		t.setEager(e, peer)
-		e.SendNotices(peer, Graft, wanted[i])
-	}
-	t.setGraftTimer(e)
+	return requests
+}
+
+// shouldGraft reports whether asking a peer for a message adds their link to the tree. A message of the root
+// does. Any other is more likely lost or on a long path than cut off, and a needless link causes duplicates
+// until the root's next message. So it takes evidence of a gap: a link went down, or the peer is needed twice in
+// a row.
+func (t *plumtree) shouldGraft(now time.Duration, key gossip.Key, m *missingMessage, peer gossip.NodeID) bool {
+	return t.election.isRoot(now, key.Origin) || t.isCut(now) || m.grafts == 0 && slices.Contains(t.needed, peer)
 }
 
 // askForMore also asks these peers for the other messages that they announced, if nobody was asked for
 // them yet. The peers did not push these messages before, so they will not do it now.
-func (t *plumtree) askForMore(asked []gossip.NodeID, wanted [][]gossip.Notice) {
+func (t *plumtree) askForMore(requests []request) {
 	for _, d := range t.graftQueue[:min(len(t.graftQueue), maxExtraChecks)] {
 		m := t.missing[d.key]
 		if m == nil || m.grafts > 0 {
 			continue
 		}
-		for _, a := range m.announcers {
-			if i := slices.Index(asked, a.peer); i >= 0 {
-				notice, _ := m.ask(d.key, asked[i:i+1])
-				wanted[i] = append(wanted[i], notice)
-				break
-			}
+		if choice := m.askedAnyway(requests); choice >= 0 {
+			r := requestTo(requests, m.announcers[choice].peer)
+			r.notices = append(r.notices, m.ask(d.key, choice))
 		}
 	}
 }
 
-// add adds an announcer before those that were already asked, and reports whether it is new.
-func (m *missingMessage) add(a announcer) bool {
-	if slices.ContainsFunc(m.announcers, func(known announcer) bool { return known.peer == a.peer }) {
-		return false
+// requestTo returns the request to a peer, or nil.
+func requestTo(requests []request, peer gossip.NodeID) *request {
+	for i := range requests {
+		if requests[i].peer == peer {
+			return &requests[i]
+		}
 	}
-	at := slices.IndexFunc(m.announcers, func(known announcer) bool { return known.asked })
-	if at < 0 {
-		at = len(m.announcers)
-	}
-	m.announcers = slices.Insert(m.announcers, at, a)
-	return true
-}
-
-// ask chooses the announcer to ask, and moves it to the end of the list. It takes the first one. If
-// nobody was asked for this message yet, it prefers a peer that is asked anyway.
-func (m *missingMessage) ask(key gossip.Key, anyway []gossip.NodeID) (gossip.Notice, gossip.NodeID) {
-	i := 0
-	if m.grafts == 0 {
-		asksAnyway := func(a announcer) bool { return slices.Contains(anyway, a.peer) }
-		i = max(0, slices.IndexFunc(m.announcers, asksAnyway))
-	}
-	a := m.announcers[i]
-	a.asked = true
-	m.announcers = append(slices.Delete(m.announcers, i, i+1), a)
-	m.grafts++
-	return gossip.Notice{Key: key, Value: a.hops}, a.peer
-}
-
-// graftQueue is a heap. The earliest time comes first.
-type graftQueue []graftDue
-
-func (q graftQueue) Len() int           { return len(q) }
-func (q graftQueue) Less(i, j int) bool { return q[i].at < q[j].at }
-func (q graftQueue) Swap(i, j int)      { q[i], q[j] = q[j], q[i] }
-func (q *graftQueue) Push(x any)        { *q = append(*q, x.(graftDue)) }
-func (q *graftQueue) Pop() any {
-	old := *q
-	last := old[len(old)-1]
-	*q = old[:len(old)-1]
-	return last
+	return nil
 }

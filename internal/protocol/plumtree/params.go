@@ -13,6 +13,7 @@ type config struct {
 	graftJitter              int64 // percent of graftTimeout
 	announceDelay            time.Duration
 	threshold                int
+	rootTimeout              time.Duration
 }
 
 // defaultsSource is the common beginning of Param.Source for the durations.
@@ -30,7 +31,8 @@ var Protocol = gossip.ProtocolInfo{
 Nodes push messages along the links of a spanning tree (eager push) and only announce them on the other
 links (lazy push). A duplicate prunes its link from the tree, unless that is a node's last tree link. If
 an announced message does not arrive in time, the node requests it, which grafts that link onto the
-tree. Once the tree has formed, each node receives each message once.`[1:],
+tree. Once the tree has formed, each node receives each message once. If several nodes publish at the
+same time, only the messages of one of them, the root, prune links.`[1:],
 	Source:  "Leitão, Pereira, Rodrigues, SRDS 2007",
 	Goal:    gossip.Reliable,
 	Style:   gossip.Reactive,
@@ -63,6 +65,13 @@ tree. Once the tree has formed, each node receives each message once.`[1:],
 			"disables this optimization",
 		Source: "our choice: with several origins, shortening the paths from one lengthens those from " +
 			"another; Leitão et al. 2007, section 4.2, use 7 with a single origin",
+	}, {
+		Name: "root_timeout", Type: param.Duration, Min: shortest, Max: longest,
+		Default: "2s", Optional: true,
+		Doc: "time for which the root, the one origin whose messages prune links, keeps this role after its " +
+			"last message; with 0 the messages of all origins prune, as in the paper",
+		Source: "our choice: longer than a message takes to reach all nodes, and short enough to replace " +
+			"a silent root soon",
 	}},
 	WarmupNote: "messages are flooded as with dedup until the first one has built the tree",
 	Overlay:    "tree",
@@ -73,7 +82,7 @@ func prepare(v param.Values) (gossip.ProtocolSetup, error) {
 	cfg := &config{
 		graftTimeout: v.Duration("graft_timeout"), graftRetry: v.Duration("graft_retry"),
 		graftJitter: int64(v.Int("graft_jitter")), announceDelay: v.Duration("announce_delay"),
-		threshold: v.Int("threshold"),
+		threshold: v.Int("threshold"), rootTimeout: v.Duration("root_timeout"),
 	}
 	return gossip.ProtocolSetup{New: func() gossip.Behavior { return &plumtree{cfg: cfg} }}, nil
 }

@@ -15,9 +15,10 @@ import (
 // link becomes eager again: so the tree heals. If an announced path is much shorter than the one by
 // which the message came, the two links change places.
 //
-// Two rules go beyond the paper. Without them the tree falls apart when many messages spread at once,
+// Three rules go beyond the paper. Without them the tree falls apart when many messages spread at once,
 // and takes long to become stable.
 //
+//   - Only the messages of one origin, the root, prune links; see election. The others use its tree.
 //   - If a broken tree leaves several nodes without messages, they ask at different times
 //     (graft_jitter), and for all that they miss. So the first to ask serves the others. If all asked
 //     at once, the new links would form a cycle.
@@ -27,11 +28,15 @@ type plumtree struct {
 	gossip.Base
 	cfg           *config
 	lazy          []gossip.NodeID
+	election      election
 	announcements []announcement // sent when announceTimer fires
 	announceTimer gossip.Alarm
 	missing       map[gossip.Key]*missingMessage // announced, but not arrived; nil while there is none
 	graftQueue    graftQueue                     // when to ask for them
 	graftTimer    gossip.Alarm
+	// needed has the lazy peers that were asked for a message, until the tree brings one that they announced.
+	needed   []gossip.NodeID
+	cutUntil time.Duration // see isCut
 
 	meanDelay, delayDeviation time.Duration // smoothed time from announcement to arrival, and its deviation
 }
@@ -51,10 +56,15 @@ const (
 	timerGraft                        // an announced message is overdue
 )
 
-// announcement is a message that the node will announce to its lazy peers, except to the one that sent it.
+// announcement is a message that the node will announce to its lazy peers, except to those that have it.
 type announcement struct {
 	position int
 	from     gossip.NodeID
+	holders  []announcer
+}
+
+func (a announcement) isFor(peer gossip.NodeID) bool {
+	return peer != a.from && !includes(a.holders, peer)
 }
 
 // maxAnnounceAge is the age up to which a message is announced that a reconciliation brought. After an
@@ -63,21 +73,22 @@ type announcement struct {
 const maxAnnounceAge = 10 * time.Second
 
 func (t *plumtree) Published(e *gossip.Env, i int) {
-	t.spread(e, i, 0)
+	t.election.observe(e.Now(), t.cfg.rootTimeout, e.ID())
+	t.spread(e, announcement{position: i})
 }
 
 // spread pushes a message to the eager peers and announces it to the lazy ones.
-func (t *plumtree) spread(e *gossip.Env, i int, from gossip.NodeID) {
-	p := e.Relay(i)
+func (t *plumtree) spread(e *gossip.Env, a announcement) {
+	p := e.Relay(a.position)
 	for k := range e.Peers().Len() {
-		if peer := e.Peers().At(k); peer != from && !slices.Contains(t.lazy, peer) {
+		if peer := e.Peers().At(k); peer != a.from && !t.isLazy(peer) {
 			e.Send(peer, p)
 		}
 	}
-	if len(t.lazy) == 0 || len(t.lazy) == 1 && t.lazy[0] == from {
+	if !slices.ContainsFunc(t.lazy, a.isFor) {
 		return
 	}
-	t.announcements = append(t.announcements, announcement{i, from})
+	t.announcements = append(t.announcements, a)
 	if t.cfg.announceDelay == 0 {
 		t.sendAnnouncements(e)
 	} else {
@@ -95,7 +106,7 @@ func (t *plumtree) sendAnnouncements(e *gossip.Env) {
 func (t *plumtree) announceTo(e *gossip.Env, peer gossip.NodeID) {
 	notices := make([]gossip.Notice, 0, len(t.announcements))
 	for _, a := range t.announcements {
-		if a.from != peer {
+		if a.isFor(peer) {
 			notices = append(notices, hopsNotice(e, a.position))
 		}
 	}
@@ -113,14 +124,11 @@ func hopsNotice(e *gossip.Env, i int) gossip.Notice {
 func (t *plumtree) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
 	switch p.Kind {
 	case gossip.Relay:
-		i, isNew := e.Accept(from, p)
-		if !isNew {
+		if i, isNew := e.Accept(from, p); isNew {
+			t.receiveNew(e, i, from, p.Message.Key)
+		} else if t.election.isRoot(e.Now(), p.Message.Origin) {
 			t.pruneDuplicate(e, i, from)
-			return
 		}
-		t.arrived(e.Now(), p.Message.Key)
-		t.setEager(e, from)
-		t.spread(e, i, from)
 	case Prune:
 		t.receivePrune(e, from)
 	case Graft:
@@ -137,15 +145,29 @@ func (t *plumtree) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) 
 	}
 }
 
-// The paper considers one sender. With several at once, each of two links can bring the first copy of one
-// message and a duplicate of another. If a node pruned both, it would get all later messages only after it
-// has waited for announced ones. The next two functions prevent most of this; with one sender they change
-// nothing.
+// receiveNew forwards the first copy of message i. If the message is the root's, its link joins the tree.
+func (t *plumtree) receiveNew(e *gossip.Env, i int, from gossip.NodeID, key gossip.Key) {
+	announcers := t.arrived(e.Now(), key)
+	t.election.observe(e.Now(), t.cfg.rootTimeout, key.Origin)
+	if !t.election.isRoot(e.Now(), key.Origin) {
+		t.spread(e, announcement{position: i, from: from, holders: announcers})
+		return
+	}
+	if t.isLazy(from) && t.election.isContested(e.Now()) {
+		e.SendNotices(from, Graft, nil) // the link is lazy at the peer too, which only a timeout would undo
+	}
+	t.setEager(e, from)
+	t.spread(e, announcement{position: i, from: from}) // the announcers need its hops, see optimize
+}
+
+// Until the nodes agree on the root, each of two links can bring the first copy of one message and a duplicate
+// of another. If a node pruned both, it would get all later messages only after it has waited for announced
+// ones. The next two functions prevent most of this; with one sender they change nothing.
 
 // pruneDuplicate prunes the link that brought a duplicate of message i. It keeps the link if that of
 // the first copy was pruned already.
 func (t *plumtree) pruneDuplicate(e *gossip.Env, i int, peer gossip.NodeID) {
-	if !slices.Contains(t.lazy, e.Record(i).Arrivals[0].Path.Before()) {
+	if !t.isLazy(e.Record(i).Arrivals[0].Path.Before()) {
 		t.prune(e, peer)
 	}
 }
@@ -164,8 +186,10 @@ func (t *plumtree) prune(e *gossip.Env, peer gossip.NodeID) {
 	e.Send(peer, gossip.Packet{Kind: Prune})
 }
 
+func (t *plumtree) isLazy(peer gossip.NodeID) bool { return slices.Contains(t.lazy, peer) }
+
 func (t *plumtree) setLazy(peer gossip.NodeID) {
-	if !slices.Contains(t.lazy, peer) {
+	if !t.isLazy(peer) {
 		t.lazy = append(t.lazy, peer)
 	}
 }
@@ -175,6 +199,7 @@ func (t *plumtree) setLazy(peer gossip.NodeID) {
 func (t *plumtree) setEager(e *gossip.Env, peer gossip.NodeID) {
 	if at := slices.Index(t.lazy, peer); at >= 0 {
 		t.lazy = slices.Delete(t.lazy, at, at+1)
+		t.needed = slices.DeleteFunc(t.needed, func(other gossip.NodeID) bool { return other == peer })
 		t.announceTo(e, peer)
 	}
 }
@@ -194,6 +219,7 @@ func (t *plumtree) receiveIHave(e *gossip.Env, from gossip.NodeID, notice gossip
 			t.missing = make(map[gossip.Key]*missingMessage)
 		}
 		m = &missingMessage{announcedAt: e.Now()}
+		m.announcers = m.first[:0]
 		t.missing[notice.Key] = m
 		t.scheduleGraft(notice.Key, m, e.Now()+t.graftTimeout(e))
 	}
@@ -208,13 +234,16 @@ func (t *plumtree) receiveIHave(e *gossip.Env, from gossip.NodeID, notice gossip
 // optimize makes the announcer of a message the parent, instead of the peer that sent it first, if that
 // makes the path shorter by at least the threshold.
 func (t *plumtree) optimize(e *gossip.Env, i int, from gossip.NodeID, notice gossip.Notice) {
+	if t.cfg.threshold == 0 || !t.election.isRoot(e.Now(), notice.Origin) {
+		return
+	}
 	path := e.Record(i).Arrivals[0].Path
-	if t.cfg.threshold == 0 || path.Len() < 2 {
+	if path.Len() < 2 {
 		return
 	}
 	came, offered := path.Len()-1, int(notice.Value)+1
 	parent := path.Before()
-	if came-offered < t.cfg.threshold || parent == from || slices.Contains(t.lazy, parent) {
+	if came-offered < t.cfg.threshold || parent == from || t.isLazy(parent) {
 		return
 	}
 	t.setEager(e, from)
@@ -254,6 +283,9 @@ func (t *plumtree) Forgot(e *gossip.Env) {
 // LinkChanged makes the link eager, as in the paper. A peer without a link is not asked for messages.
 func (t *plumtree) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
 	if change != gossip.WentUp {
+		if !t.isLazy(peer) {
+			t.cutUntil = e.Now() + t.cfg.rootTimeout
+		}
 		for _, m := range t.missing {
 			m.announcers = slices.DeleteFunc(m.announcers, func(a announcer) bool { return a.peer == peer })
 		}

@@ -48,7 +48,12 @@ func TestPlumtreeBuildsATree(t *testing.T) {
 				sent := spreadAll(t, net, gossip.NodeID(1+i*7%c.n), fmt.Sprint("m", i))
 				require.Equal(t, c.n-1, sent[gossip.Relay], "RMR is 0, and the timer asks for nothing")
 				require.Zero(t, sent[Graft]+sent[Prune]+sent[gossip.Repair])
-				require.Equal(t, c.n*c.degree-2*(c.n-1), sent[IHave], "on every lazy link, both ways")
+				lazyLinks := c.n*c.degree/2 - (c.n - 1)
+				if i == 0 { // there is only one origin so far
+					require.Equal(t, 2*lazyLinks, sent[IHave], "on every lazy link, both ways")
+				}
+				require.GreaterOrEqual(t, sent[IHave], lazyLinks, "an announcer need not be told")
+				require.LessOrEqual(t, sent[IHave], 2*lazyLinks)
 			}
 			for _, id := range net.IDs() {
 				require.Empty(t, tree(net, id).missing)

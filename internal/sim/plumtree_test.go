@@ -1,0 +1,43 @@
+package sim
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/fault"
+	"gossip/topology"
+)
+
+// TestPlumtreeWithManySenders: all nodes publish in turn from the start, five messages in the time of one hop.
+// The tree must form all the same.
+func TestPlumtreeWithManySenders(t *testing.T) {
+	for _, kind := range []string{topology.Grid, topology.Random} {
+		t.Run(kind, func(t *testing.T) {
+			cfg := Config{
+				Graph: graph(t, kind, 16, 1), Network: Network{Latency: fault.Constant(100 * ms)}, Seed: 1, Warmup: 200,
+			}
+			for i := range 300 {
+				cfg.Messages = append(cfg.Messages, Message{At: time.Duration(i) * 20 * ms, Origin: 1 + i*7%16})
+			}
+			measure := func(protocol string, params ...string) (median, redundancy float64) {
+				cfg.Protocol = newProtocol(t, protocol, params...)
+				result := run(t, cfg)
+				requireFigures(t, figures{"coverage": 1}, result)
+				median, hasMedian := result.Value("t_50")
+				redundancy, hasRedundancy := result.Value("rmr")
+				require.True(t, hasMedian && hasRedundancy)
+				return median, redundancy
+			}
+			dedupMedian, dedupRedundancy := measure("dedup")
+			median, redundancy := measure("plumtree")
+			assert.LessOrEqual(t, median, 2*dedupMedian)
+			assert.LessOrEqual(t, redundancy, dedupRedundancy/5)
+
+			_, redundancy = measure("plumtree", "root_timeout", "0")
+			assert.Greater(t, redundancy, dedupRedundancy/2, "if all origins prune, the tree does not last")
+		})
+	}
+}
