@@ -32,7 +32,7 @@ var variants = map[string][]string{
 	},
 	"plumtree": {
 		"threshold=1", "threshold=0 announce_delay=0", "graft_timeout=1ms graft_retry=1ms",
-		"announce_delay=200ms threshold=2",
+		"announce_delay=200ms threshold=2 root_timeout=0",
 	},
 	"inv": {
 		"relay=blocks", "max_ids=1 shared_timer=false skip_known=false request_timeout=1ms",

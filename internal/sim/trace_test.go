@@ -75,6 +75,9 @@ func tracedRuns(t testing.TB) map[string]Config {
 		if !p.SpreadsMessages() {
 			cfg.Messages = nil
 		}
+		if p.Name == "plumtree" { // the hash is that of the paper's rules for several origins
+			cfg.Protocol = newProtocol(t, p.Name, "root_timeout", "0")
+		}
 		runs["faulty "+p.Name] = cfg
 	}
 	limited := synchronous(t, 60, "antientropy")
