@@ -283,7 +283,7 @@ func (t *plumtree) Forgot(e *gossip.Env) {
 // LinkChanged makes the link eager, as in the paper. A peer without a link is not asked for messages.
 func (t *plumtree) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
 	if change != gossip.WentUp {
-		if !t.isLazy(peer) {
+		if !t.isLazy(peer) && e.Store().End() > 0 { // before the first message there is no tree
 			t.cutUntil = e.Now() + t.cfg.rootTimeout
 		}
 		for _, m := range t.missing {

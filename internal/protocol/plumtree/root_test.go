@@ -54,9 +54,13 @@ type follower struct {
 	*gossiptest.SingleNode
 }
 
-func newFollower(t *testing.T) follower {
+// newFollower gives the node the events before its first message.
+func newFollower(t *testing.T, events ...gossip.Event) follower {
 	protocol := gossiptest.NewProtocol(t, Protocol, "graft_jitter=0 root_timeout=1m")
 	f := follower{gossiptest.NewSingleNode(t, protocol, 2, 3, 4)}
+	for _, ev := range events {
+		f.Do(ev)
+	}
 	f.Receive(4, gossip.Packet{Kind: Prune})
 	f.relay(2, first, 1)
 	f.relay(2, second, 1)
@@ -126,6 +130,10 @@ func TestWhichRequestsGraft(t *testing.T) {
 		f := newFollower(t)
 		f.Do(gossip.Event{Kind: gossip.LinkDown, Peer: 3})
 		assert.True(t, f.grafts(t, second, 2))
+	})
+	t.Run("not if a link was down before the first message", func(t *testing.T) {
+		f := newFollower(t, gossip.Event{Kind: gossip.LinkDown, Peer: 3})
+		assert.False(t, f.grafts(t, second, 2))
 	})
 }
 
