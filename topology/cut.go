@@ -40,12 +40,6 @@ func componentsWithout(g *Graph, skip int) [][]int {
 	return parts
 }
 
-// connected reports whether a path joins every two nodes.
-func connected(g *Graph) bool {
-	_, count := labelComponents(g)
-	return count <= 1
-}
-
 // labelComponents returns the component of every node index: 0 to count-1, in the order of their lowest
 // indexes.
 func labelComponents(g *Graph) (label []int32, count int) { return labelWithout(g, -1) }

@@ -127,17 +127,26 @@ func drawRegular(n, degree int, rng *randomSource) (*Graph, error) {
 // stubs.
 func (p *pairing) removeBadPairs() [][2]int32 {
 	var bad [][2]int32
-	seen := make([]int32, p.n) // by node: 1 + the last node that was found to have it as neighbor
-	for s, t := range p.mate {
-		if t < 0 {
-			continue
+	isNeighbor := newBitSet(p.n) // of u; small enough for the caches
+	neighbors := make([]int32, 0, p.degree)
+	for u := range int32(p.n) {
+		for s := u * int32(p.degree); s < (u+1)*int32(p.degree); s++ {
+			t := p.mate[s]
+			if t < 0 {
+				continue
+			}
+			if v := p.node(t); u != v && !isNeighbor.has(v) {
+				isNeighbor.add(v)
+				neighbors = append(neighbors, v)
+			} else {
+				bad = append(bad, [2]int32{s, t})
+				p.mate[s], p.mate[t] = -1, -1
+			}
 		}
-		u, v := p.node(int32(s)), p.node(t)
-		if u == v || seen[v] == u+1 {
-			bad = append(bad, [2]int32{int32(s), t})
-			p.mate[s], p.mate[t] = -1, -1
+		for _, v := range neighbors {
+			isNeighbor.remove(v)
 		}
-		seen[v] = u + 1
+		neighbors = neighbors[:0]
 	}
 	return bad
 }

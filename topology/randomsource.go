@@ -58,12 +58,19 @@ func chanceOf(p float64) chance { return chance(p * (1 << 63)) }
 // happens reports true with the given chance.
 func (rng *randomSource) happens(c chance) bool { return rng.pcg.Uint64()>>1 < uint64(c) }
 
-// permutation returns the numbers 0 to n-1 in a uniformly random order (Fisher and Yates).
+// permutation returns the numbers 0 to n-1 in a uniformly random order (Fisher and Yates). It draws a batch of
+// places before it swaps, so that the processor fetches them in parallel.
 func (rng *randomSource) permutation(n int) []int32 {
 	xs := appendRange(make([]int32, 0, n), 0, n)
-	for i := n - 1; i > 0; i-- {
-		j := rng.below(i + 1)
-		xs[i], xs[j] = xs[j], xs[i]
+	var places [128]int
+	for last := n - 1; last > 0; last -= len(places) {
+		batch := places[:min(len(places), last)]
+		for k := range batch {
+			batch[k] = rng.below(last - k + 1)
+		}
+		for k, place := range batch {
+			xs[last-k], xs[place] = xs[place], xs[last-k]
+		}
 	}
 	return xs
 }
