@@ -2,6 +2,7 @@ package aggregate
 
 import (
 	"math"
+	"reflect"
 	"testing"
 	"time"
 
@@ -21,6 +22,10 @@ func newNode(t *testing.T, id gossip.NodeID, value float64, peers gossip.PeerLis
 	})
 	require.NoError(t, err)
 	return n
+}
+
+func TestTheStateOfAveragingFitsACacheLine(t *testing.T) {
+	assert.LessOrEqual(t, reflect.TypeFor[averaging]().Size(), uintptr(64))
 }
 
 // fired runs one cycle of a node that started at time 0, with an interval of a second and no jitter.

@@ -16,7 +16,14 @@ type aggregation struct {
 	cfg        *config
 	chooser    gossip.Chooser
 	cycleTimer gossip.CycleTimer
-	stability  stability
+
+	// The next three fields tell whether the estimate has stopped changing. A cycle counts if something arrived.
+	lastEstimate float64 // at the end of the last cycle that counted; NaN: none
+	stableCycles uint16  // consecutive cycles that counted and changed nothing
+	hasHeard     bool    // something arrived in this cycle
+
+	isLying bool
+	cycle   uint16 // number of the current cycle, modulo 65,536
 }
 
 // config holds the parameters; all nodes share it.
@@ -70,7 +77,7 @@ func newAggregation(cfg *config) aggregation {
 // isSettled reports whether a node with this estimate has settled. Packets that arrived since its last
 // cycle must not have changed the estimate either.
 func (a *aggregation) isSettled(estimate float64) bool {
-	return a.stability.cycles >= a.cfg.rounds && a.stability.unchanged(a.cfg, estimate)
+	return a.stableCycles >= a.cfg.rounds && a.unchanged(estimate)
 }
 
 func (a *aggregation) Start(e *gossip.Env) {
@@ -89,51 +96,45 @@ func (a *aggregation) startsCycle(e *gossip.Env, timer gossip.Timer, estimate fl
 		return false
 	}
 	if e.Peers().Len() == 0 {
-		a.stability.heard = true // without peers the estimate is final
+		a.hasHeard = true // without peers the estimate is final
 	}
-	a.stability.endCycle(a.cfg, estimate)
+	a.endCycle(estimate)
+	a.cycle++
 	return true
 }
 
 // setNextCycle sets the timer for the next cycle, which may come later if the node has settled.
 func (a *aggregation) setNextCycle(e *gossip.Env) {
-	a.cycleTimer.SetNext(e, &a.cfg.timing, a.stability.cycles >= a.cfg.rounds)
+	a.cycleTimer.SetNext(e, &a.cfg.timing, a.stableCycles >= a.cfg.rounds)
 }
 
 // speedUp ends the longer intervals of a settled node when its estimate changes.
 func (a *aggregation) speedUp(e *gossip.Env, estimate float64) {
-	if a.cycleTimer.HasSlowedDown(&a.cfg.timing) && !a.stability.unchanged(a.cfg, estimate) {
+	if a.cycleTimer.HasSlowedDown(&a.cfg.timing) && !a.unchanged(estimate) {
 		a.cycleTimer.SpeedUp(e, &a.cfg.timing)
 	}
 }
 
-// stability tells whether the estimate of a node has stopped changing. A cycle counts if something arrived.
-type stability struct {
-	last   float64 // estimate at the end of the last cycle that counted; NaN: none
-	cycles uint16  // consecutive cycles that counted and changed nothing
-	heard  bool    // something arrived in this cycle
-}
-
 // endCycle ends a cycle. It does not count if nothing arrived, as in every third cycle of push-sum: then it
 // says nothing about the other nodes.
-func (c *stability) endCycle(cfg *config, estimate float64) {
-	if !c.heard {
+func (a *aggregation) endCycle(estimate float64) {
+	if !a.hasHeard {
 		return
 	}
-	c.heard = false
-	if !c.unchanged(cfg, estimate) {
-		c.cycles = 0
-	} else if c.cycles < cfg.rounds {
-		c.cycles++
+	a.hasHeard = false
+	if !a.unchanged(estimate) {
+		a.stableCycles = 0
+	} else if a.stableCycles < a.cfg.rounds {
+		a.stableCycles++
 	}
-	c.last = estimate
+	a.lastEstimate = estimate
 }
 
 // unchanged compares an estimate with the last one. It ignores the last bits, because those of a large number
 // change with every rounding. NaN is always a change.
-func (c *stability) unchanged(cfg *config, estimate float64) bool {
+func (a *aggregation) unchanged(estimate float64) bool {
 	const lastBits = 1.0 / (1 << 50)
-	return math.Abs(estimate-c.last) < max(cfg.tolerance, float64(math.Abs(estimate)*lastBits))
+	return math.Abs(estimate-a.lastEstimate) < max(a.cfg.tolerance, float64(math.Abs(estimate)*lastBits))
 }
 
 func (*aggregation) Active() bool { return true }

@@ -23,10 +23,8 @@ type averaging struct {
 	aggregation
 	value         float64
 	waitingFor    gossip.NodeID // peer that has to reply; 0: none
-	cycle         uint16        // number of the current cycle, modulo 65,536
 	exchangeCycle uint16        // cycle of the latest request; it is the Number of its packets
 	replyCycles   uint16        // cycles that a reply may take
-	isLying       bool
 }
 
 // maxReplyCycles is the upper limit of replyCycles.
@@ -84,7 +82,7 @@ func prepareAveraging(v param.Values) (gossip.ProtocolSetup, error) {
 }
 
 func (a *averaging) SetValue(_ gossip.NodeID, value float64) {
-	a.value, a.stability.last, a.replyCycles = value, value, 1
+	a.value, a.lastEstimate, a.replyCycles = value, value, 1
 }
 
 // SetLying implements gossip.Liar. A liar exchanges like any other node, but keeps its claim as its value.
@@ -105,7 +103,7 @@ func (a *averaging) TimerFired(e *gossip.Env, timer gossip.Timer) {
 	if !a.startsCycle(e, timer, a.value) {
 		return
 	}
-	if a.cycle++; a.waitingFor == 0 || a.cycle-a.exchangeCycle >= a.replyCycles {
+	if a.waitingFor == 0 || a.cycle-a.exchangeCycle >= a.replyCycles {
 		a.waitingFor = 0
 		if peer, ok := a.chooser.Contact(e); ok {
 			a.waitingFor, a.exchangeCycle = peer, a.cycle
@@ -166,9 +164,9 @@ func (a *averaging) AddMass(e *gossip.Env, s gossip.SumWeight) {
 	if !(math.Abs(value) <= gossip.MaxMass) {
 		return // valid values cannot add up to this mass
 	}
-	a.value, a.stability.heard = value, true
+	a.value, a.hasHeard = value, true
 	if a.cfg.pairedByDriver {
-		a.stability.endCycle(a.cfg, value)
+		a.endCycle(value)
 	} else {
 		a.speedUp(e, value)
 	}
@@ -181,5 +179,5 @@ func (a *averaging) LinkChanged(_ *gossip.Env, peer gossip.NodeID, change gossip
 	}
 }
 
-// Prefetch reads both ends of the state, because they may be in two cache lines.
-func (a *averaging) Prefetch() int { return int(a.cfg.rounds) + int(a.replyCycles) }
+// Prefetch reads one field, because the state has 64 bytes, and so is in one cache line.
+func (a *averaging) Prefetch() int { return int(a.cycle) }

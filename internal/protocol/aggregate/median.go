@@ -19,10 +19,8 @@ type median struct {
 	aggregation
 	value       float64
 	samples     [2]sample
-	cycle       uint16 // number of the current cycle, modulo 65,536
 	pollCycle   uint16 // cycle of the latest polls; it is the Number of their packets
 	replyCycles uint16 // cycles that a reply may take
-	isLying     bool
 }
 
 // sample is one of the two values that a node needs for its next step.
@@ -78,7 +76,7 @@ func prepareMedian(v param.Values) (gossip.ProtocolSetup, error) {
 }
 
 func (m *median) SetValue(_ gossip.NodeID, value float64) {
-	m.value, m.stability.last, m.replyCycles = value, value, 1
+	m.value, m.lastEstimate, m.replyCycles = value, value, 1
 }
 
 // SetLying implements gossip.Liar. A liar polls like any other node, but keeps its claim as its value.
@@ -98,7 +96,7 @@ func (m *median) TimerFired(e *gossip.Env, timer gossip.Timer) {
 		return
 	}
 	isWaiting := m.samples[0].waitingFor != 0 || m.samples[1].waitingFor != 0
-	if m.cycle++; !isWaiting || m.cycle-m.pollCycle >= m.replyCycles {
+	if !isWaiting || m.cycle-m.pollCycle >= m.replyCycles {
 		m.poll(e)
 	}
 	m.setNextCycle(e)
@@ -154,13 +152,13 @@ func (m *median) replyReceived(e *gossip.Env, from gossip.NodeID, p *gossip.Pack
 
 // step applies the median rule. A node that has seen another value has not settled, even if it keeps its own.
 func (m *median) step(e *gossip.Env, a, b float64) {
-	if m.stability.heard = true; a == m.value && b == m.value {
+	if m.hasHeard = true; a == m.value && b == m.value {
 		return
 	}
 	if !m.isLying {
 		m.value = min(max(m.value, min(a, b)), max(a, b))
 	}
-	m.stability.last = math.NaN()
+	m.lastEstimate = math.NaN()
 	m.speedUp(e, m.value)
 }
 

@@ -18,8 +18,6 @@ type pushSum struct {
 	aggregation
 	held gossip.SumWeight
 	down []gossip.NodeID // peers whose links are down
-
-	isLying bool
 }
 
 // Push carries half of the sender's sum and weight.
@@ -61,7 +59,7 @@ func (p *pushSum) SetValue(id gossip.NodeID, value float64) {
 	if !p.cfg.oneWeight || id == 1 {
 		p.held.Weight = 1
 	}
-	p.stability.last = p.ratio()
+	p.lastEstimate = p.ratio()
 }
 
 // SetLying implements gossip.Liar. A liar holds its claim with the weight 1, whatever it sends and receives.
@@ -121,7 +119,7 @@ func (p *pushSum) AddMass(e *gossip.Env, s gossip.SumWeight) {
 	if held.Check() != nil {
 		return // valid values cannot add up to this mass
 	}
-	p.held, p.stability.heard = held, true
+	p.held, p.hasHeard = held, true
 	p.speedUp(e, p.ratio())
 }
 
