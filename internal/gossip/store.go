@@ -212,7 +212,8 @@ func (s *Store) add(m *Message, relays uint8) int {
 	i := s.end
 	s.end++
 	r := Record{Message: m, Relays: relays, bytes: recordBytes + m.size()}
-	s.arena.lastLookup = lastLookup{s, m.Key, i, true}
+	last := &s.arena.lastLookup
+	last.store, last.key, last.position, last.found = s, m.Key, i, true
 	s.arena.hasUrgent = s.arena.hasUrgent || m.IsUrgent
 	if i == 0 {
 		s.first = r
@@ -299,6 +300,9 @@ func (n *Node) pathsFull(arrivals int) bool {
 // arrivalsExpected returns for how many arrivals of a message to allocate memory at once: one from each
 // peer, as in flooding on a sparse graph.
 func (n *Node) arrivalsExpected() int {
+	if n.arena.cfg.PathsKept == 1 {
+		return 1
+	}
 	if degree := n.peers.Len(); degree > 0 && degree <= 4 {
 		return degree
 	}
