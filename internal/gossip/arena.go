@@ -36,6 +36,7 @@ type ArenaConfig struct {
 	MaxNodes int       // no node of the network has a larger ID; 0 means DefaultMaxNodes
 	Protocol *Protocol // see package catalog
 	Founders int       // nodes 1 to this started the network, so they are known to exist; 0: all
+	Graph    Graph     // optional, see Arena.PeersOf
 
 	Grace  time.Duration // how long deletions in the shared state are remembered; 0 means DefaultGrace
 	Budget int           // bytes of a Delta; 0 means DefaultBudget
@@ -130,7 +131,6 @@ func (a *Arena) Init(n *Node, cfg NodeConfig) error {
 	p := a.cfg.Protocol
 	*n = Node{
 		id: cfg.ID, peers: cfg.Peers, arena: a, store: Store{arena: a}, behavior: a.newBehavior(),
-		isReliable: p.info.Goal == Reliable,
 	}
 	if a.newMembership != nil {
 		n.peers, n.hasMembership = a.newMembership(cfg.Peers), true

@@ -86,7 +86,7 @@ func (n *Node) setConduct(c Conduct, claim float64) error {
 	}
 	n.arena.hasByzantine, n.ensureExtras().conduct = true, c
 	c, before = c.Forwarding(), before.Forwarding()
-	if c < before && n.isReliable && n.store.Len() > 0 {
+	if c < before && n.isReliable() && n.store.Len() > 0 {
 		n.poke(0)
 	}
 	if before == Drops && c != Drops && n.HasState() {

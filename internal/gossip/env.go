@@ -43,7 +43,8 @@ func (e *Env) Accept(from NodeID, p *Packet) (i int, isNew bool) {
 	}
 	path := e.store.addArrival(e.node(), i, p.Path, false)
 	if !known {
-		e.node().deliver(from, Packet{Kind: p.Kind, Message: p.Message, Path: path, Relays: p.Relays})
+		delivery := &e.node().addAction(Deliver, from).Packet
+		delivery.Kind, delivery.Message, delivery.Path, delivery.Relays = p.Kind, p.Message, path, p.Relays
 	}
 	return i, !known
 }
@@ -81,7 +82,7 @@ func (e *Env) Send(to NodeID, p Packet) { e.node().addAction(Send, to).Packet.Se
 func (e *Env) SendToPeers(p Packet, except NodeID) {
 	for k := range e.peers.Len() {
 		if peer := e.peers.At(k); peer != except {
-			e.Send(peer, p)
+			e.node().addAction(Send, peer).Packet.Set(&p)
 		}
 	}
 }

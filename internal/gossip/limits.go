@@ -65,9 +65,9 @@ func (n *Node) screen(from NodeID, p *Packet) bool {
 	case !n.store.retains(m.Key):
 		return false
 	}
-	if spare, kept := n.store.releaseSpare(m); kept {
+	if sparePath, kept := n.store.releaseSpare(m); kept {
 		if !n.store.tryRoom(m.size()) { // the spare has reserved room only for its own path
-			p.Path = spare.Path
+			p.Path = sparePath
 			n.Paths().discard()
 		}
 		return true
@@ -144,7 +144,7 @@ func (n *Node) forgetOld() {
 		return
 	}
 	n.behavior.Forgot(n.env())
-	if l.missed && n.isReliable {
+	if l.missed && n.isReliable() {
 		for k := range n.peers.Len() {
 			n.ensureSessions().pullFrom(n, n.peers.At(k))
 		}

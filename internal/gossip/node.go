@@ -54,11 +54,15 @@ type Node struct {
 	arena         *Arena
 	extras        *extras // nil until the node needs one of them
 	id            NodeID
-	isReliable    bool // the goal of its protocol is Reliable
 	hasMembership bool // peers is a Membership
 	hasQuit       bool
 	lingers       bool // extras.linger is set
-	store         Store
+
+	// DriverCount is for a driver that counts something at each event: it is in the cache line that every Step
+	// reads. Init sets it to 0, and the core does not use it.
+	DriverCount uint8
+
+	store Store
 }
 
 // extras is the state that most nodes of a large simulation never need.
@@ -141,6 +145,8 @@ func (n *Node) Pushes() bool {
 // driver first prefetches several nodes. The fewer instructions that takes, the more loads overlap. The result
 // means nothing; without it, the compiler would remove the reads.
 func (n *Node) Prefetch() int { return n.behavior.Prefetch() }
+
+func (n *Node) isReliable() bool { return n.Protocol().info.Goal == Reliable }
 
 func (n *Node) ensureExtras() *extras {
 	if n.extras == nil {

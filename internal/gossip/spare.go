@@ -44,15 +44,18 @@ func (n *Node) Spares() iter.Seq[Packet] { return maps.Values(n.arena.admission.
 // spareSize is the room that a spare reserves for its delivery.
 func spareSize(m *Message) int64 { return recordBytes + m.size() + arrivalBytes + pathBytes }
 
-// releaseSpare removes and returns the spare of a message, if there is one.
-func (s *Store) releaseSpare(m *Message) (spare Packet, kept bool) {
-	spare, kept = s.arena.admission.spares[m.Key]
+// releaseSpare removes the spare of a message, if there is one, and returns its path.
+func (s *Store) releaseSpare(m *Message) (path *Path, kept bool) {
+	if len(s.arena.admission.spares) == 0 {
+		return nil, false
+	}
+	spare, kept := s.arena.admission.spares[m.Key]
 	if !kept || !spare.Message.sameAs(m) {
-		return Packet{}, false
+		return nil, false
 	}
 	delete(s.arena.admission.spares, m.Key)
 	s.more.bytes -= spareSize(spare.Message)
-	return spare, true
+	return spare.Path, true
 }
 
 // deliverSpares delivers the spares of an origin, or with 0 all, as if a reconciliation had brought them.

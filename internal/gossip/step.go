@@ -18,7 +18,16 @@ var (
 func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, error) {
 	arena := n.arena
 	arena.now, arena.actions = now, actions
-	err := n.handle(&ev)
+	var err error
+	switch {
+	case n.hasMembership && n.handleAsMember(&ev):
+	case ev.Kind == Receive && ev.Packet != nil:
+		n.receive(ev.Peer, ev.Packet)
+	case ev.Kind == TimerFired:
+		n.timerFired(ev.Timer)
+	default:
+		err = n.handle(&ev)
+	}
 	if arena.hasUrgent {
 		n.prioritize(len(actions))
 	}
@@ -50,10 +59,8 @@ func (n *Node) addAction(kind ActionKind, peer NodeID) *Action {
 
 func (n *Node) send(peer NodeID, p Packet) { n.addAction(Send, peer).Packet.Set(&p) }
 
+// handle handles the events that are rare compared with packets and timers.
 func (n *Node) handle(ev *Event) error {
-	if n.hasMembership && n.handleAsMember(ev) {
-		return nil
-	}
 	switch ev.Kind {
 	case Start:
 		n.behavior.Start(n.env())
@@ -73,11 +80,8 @@ func (n *Node) handle(ev *Event) error {
 			return ErrFull
 		}
 		n.publish(ev)
-	case Receive:
-		if ev.Packet == nil {
-			return errNoPacket
-		}
-		n.receive(ev.Peer, ev.Packet)
+	case Receive: // Step has handled those with a packet
+		return errNoPacket
 	case Preview:
 		if ev.Packet == nil {
 			return errNoPacket
@@ -85,8 +89,6 @@ func (n *Node) handle(ev *Event) error {
 		n.preview(ev.Peer, ev.Packet)
 	case LinkUp, LinkDown, LinkDrained:
 		return n.linkChanged(ev.Kind, ev.Peer)
-	case TimerFired:
-		n.timerFired(ev.Timer)
 	case Leave:
 		n.deliverSpares(0)
 		n.ensureSessions().leave(n)
@@ -147,7 +149,7 @@ func (n *Node) linkUp(peer NodeID) {
 		s.linkChanged(n, LinkUp, peer)
 	}
 	n.behavior.LinkChanged(n.env(), peer, WentUp)
-	if n.isReliable {
+	if n.isReliable() {
 		n.ensureSessions().pullFrom(n, peer)
 	}
 	if n.leaveRequested() {
@@ -170,7 +172,7 @@ func (n *Node) linkDrained(peer NodeID) {
 	if s := n.sharedState(); s != nil {
 		s.linkChanged(n, LinkDrained, peer)
 	}
-	if n.isReliable {
+	if n.isReliable() {
 		n.send(peer, Packet{Kind: Poke, Number: Dropped})
 		n.ensureSessions().restart(n, peer)
 	}
@@ -220,12 +222,9 @@ func (n *Node) receive(from NodeID, p *Packet) {
 	if p.Mark == Urgent && p.Kind.Announces {
 		n.noteUrgent(p.Control.Notices)
 	}
-	if !p.Kind.Payload() || n.screen(from, p) {
-		n.dispatch(from, p)
+	if p.Kind.Payload() && !n.screen(from, p) {
+		return
 	}
-}
-
-func (n *Node) dispatch(from NodeID, p *Packet) {
 	switch {
 	case p.Kind == Sync:
 		n.ensureSessions().receive(n, from, &p.Control.Sync)
@@ -242,9 +241,9 @@ func (n *Node) dispatch(from NodeID, p *Packet) {
 		n.ensureSharedState().receive(n, from, p.Kind, p.Control.State)
 	case p.Kind != Poke:
 		n.behavior.Receive(n.env(), from, p)
-	case n.isReliable && p.Number == Dropped:
+	case n.isReliable() && p.Number == Dropped:
 		n.ensureSessions().restart(n, from)
-	case n.isReliable:
+	case n.isReliable():
 		n.ensureSessions().pullFrom(n, from)
 	}
 }

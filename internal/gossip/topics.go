@@ -164,7 +164,7 @@ func (n *Node) setSubscription(topic string, subscribes bool) error {
 // catchUpOn reconciles with all peers after a new subscription, as when their links come up. They may lack
 // messages that the node has kept from an earlier subscription.
 func (n *Node) catchUpOn(topic string) {
-	if !n.isReliable {
+	if !n.isReliable() {
 		return
 	}
 	s := n.ensureSessions()

@@ -1,0 +1,44 @@
+package gossip
+
+// Graph lists the peers of all nodes of an Arena by their indexes, which are their IDs minus 1. Those of index
+// i are Neighbors[First[i]:First[i+1]]. The zero value is the complete graph of ArenaConfig.MaxNodes nodes.
+type Graph struct {
+	First     []int
+	Neighbors []int32
+}
+
+// PeersOf returns the peers that a node has in ArenaConfig.Graph. They are the same memory as the node with
+// other methods, so they take no space, and no time to fetch. They may be passed to Init for this node, and
+// read once it has begun.
+func (a *Arena) PeersOf(n *Node) Peers {
+	if a.cfg.Graph.First == nil {
+		return (*allOthers)(n)
+	}
+	return (*neighbors)(n)
+}
+
+// allOthers are the peers of a node in a complete graph.
+type allOthers Node
+
+func (n *allOthers) Len() int { return n.arena.cfg.MaxNodes - 1 }
+
+func (n *allOthers) At(k int) NodeID {
+	id := NodeID(k + 1)
+	if id >= n.id {
+		id++
+	}
+	return id
+}
+
+// neighbors are the peers of a node in a graph that lists its edges.
+type neighbors Node
+
+func (n *neighbors) Len() int {
+	first := n.arena.cfg.Graph.First
+	return first[n.id] - first[n.id-1]
+}
+
+func (n *neighbors) At(k int) NodeID {
+	g := &n.arena.cfg.Graph
+	return NodeID(g.Neighbors[g.First[n.id-1]:g.First[n.id]][k] + 1)
+}
