@@ -36,6 +36,22 @@ func TestStoresCountEveryCopy(t *testing.T) {
 	}
 }
 
+func TestALargeRunOnlyCountsDuplicates(t *testing.T) {
+	w := NewWorker()
+	_, err := w.Run(t.Context(), Config{
+		Graph: graph(t, "circular", onePathFrom, 0), Protocol: newProtocol(t, "dedup"),
+		Messages: []Message{{Origin: 1}},
+	})
+	require.NoError(t, err)
+	var paths, copies int
+	for i := range w.sim.nodes {
+		store := w.sim.nodes[i].Store()
+		paths, copies = paths+cap(store.At(0).Arrivals), copies+copiesIn(store)
+	}
+	require.Equal(t, onePathFrom, paths)
+	require.Equal(t, onePathFrom+1, copies) // the sum of the degrees, less the nodes but one
+}
+
 // copiesIn returns the number of arrivals from peers that a store has recorded.
 func copiesIn(store *gossip.Store) (copies int) {
 	for k := range store.Len() {

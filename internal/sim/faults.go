@@ -63,7 +63,9 @@ func (f *faults) silent(i uint32) bool {
 }
 
 // isPaused reports whether a node stands still. A crash ends its pauses.
-func (f *faults) isPaused(i uint32) bool {
+func (f *faults) isPaused(i uint32) bool { return len(f.active) > 0 && f.hasPause(i) }
+
+func (f *faults) hasPause(i uint32) bool {
 	return slices.ContainsFunc(f.active, func(b *linkBreak) bool {
 		return b.kind == fault.Pause && has(b.nodes, i) && !f.gone(i, b.at)
 	})
@@ -231,9 +233,11 @@ func (f *faults) restart(c *fault.Change) {
 	for _, id := range c.Nodes {
 		i := uint32(id - 1)
 		f.sim.observe(Restarted, i, 0, nil)
+		load := f.sim.nodes[i].DriverCount // that of all lives of the node counts
 		if err := f.sim.create(int(i)); err != nil {
 			panic(err) // the same settings worked before
 		}
+		f.sim.nodes[i].DriverCount = load
 		f.sim.tally.lostMass -= f.sim.nodes[i].SumWeight().Sum // a new node adds its value
 		f.sim.tellConduct(i)
 		if f.sim.members.on {

@@ -29,13 +29,7 @@ func (s *simulation) setMetrics(r *Result) {
 		}
 	}
 	r.Set("lost", float64(t.lost))
-	busiest := uint32(0)
-	for i, load := range t.load {
-		if s.audience.isHonest(uint32(i)) {
-			busiest = max(busiest, load)
-		}
-	}
-	r.Set("max_load", float64(busiest))
+	r.Set("max_load", float64(t.maxLoad()))
 	s.estimates.setMetrics(s, r)
 	s.learning.setMetrics(s, r)
 	if s.members.on {

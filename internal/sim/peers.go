@@ -7,19 +7,13 @@ import (
 	"gossip/topology"
 )
 
-// peerSet holds the peers of all nodes, in one of its fields.
+// peerSet has the peers of all nodes. The arena knows them, unless the edges have dialers or weights.
 type peerSet struct {
-	stored   []storedPeers
-	complete []completePeers
+	sim      *simulation
+	isFull   bool // the graph is complete
 	dialed   []dialedPeers
 	weighted []weightedPeers
 }
-
-// storedPeers are the neighbors of a node, as ascending indexes.
-type storedPeers struct{ row []int32 }
-
-func (p *storedPeers) Len() int               { return len(p.row) }
-func (p *storedPeers) At(k int) gossip.NodeID { return gossip.NodeID(p.row[k] + 1) }
 
 // completePeers are all nodes except self.
 type completePeers struct{ self, n int32 }
@@ -33,12 +27,15 @@ func (p *completePeers) At(k int) gossip.NodeID {
 	return gossip.NodeID(k + 2)
 }
 
-// dialedPeers also implements gossip.Dialer.
+// dialedPeers are the neighbors of a node. They also implement gossip.Dialer.
 type dialedPeers struct {
-	storedPeers
+	row   []int32 // ascending indexes
 	graph *topology.Graph
 	index int
 }
+
+func (p *dialedPeers) Len() int               { return len(p.row) }
+func (p *dialedPeers) At(k int) gossip.NodeID { return gossip.NodeID(p.row[k] + 1) }
 
 func (p *dialedPeers) Dialed(peer gossip.NodeID) (dialed, known bool) {
 	dialer := p.graph.Dialer(p.graph.ID(p.index), p.graph.ID(int(peer)-1))
@@ -52,30 +49,21 @@ func (p *weightedPeers) Weight(k int) uint64 {
 	return uint64(p.graph.Weight(p.index, k)/topology.MinWeight + 0.5)
 }
 
-func (s *peerSet) prepare(g *topology.Graph) {
-	n := g.Len()
+func (s *peerSet) prepare(sim *simulation) {
+	g := sim.cfg.Graph
 	first, adj := g.Adjacency()
-	*s = peerSet{stored: s.stored[:0], complete: s.complete[:0], dialed: s.dialed[:0], weighted: s.weighted[:0]}
+	*s = peerSet{sim: sim, isFull: first == nil, dialed: s.dialed[:0], weighted: s.weighted[:0]}
 	switch {
-	case first == nil:
-		s.complete = resized(s.complete, n)
-		for i := range n {
-			s.complete[i] = completePeers{int32(i), int32(n)}
-		}
+	case s.isFull:
 	case g.Weighted():
-		s.weighted = resized(s.weighted, n)
-		for i := range n {
-			s.weighted[i] = weightedPeers{dialedPeers{storedPeers{adj[first[i]:first[i+1]]}, g, i}}
+		s.weighted = resized(s.weighted, sim.n)
+		for i := range s.weighted {
+			s.weighted[i] = weightedPeers{dialedPeers{adj[first[i]:first[i+1]], g, i}}
 		}
 	case g.HasDialers():
-		s.dialed = resized(s.dialed, n)
-		for i := range n {
-			s.dialed[i] = dialedPeers{storedPeers{adj[first[i]:first[i+1]]}, g, i}
-		}
-	default:
-		s.stored = resized(s.stored, n)
-		for i := range n {
-			s.stored[i] = storedPeers{adj[first[i]:first[i+1]]}
+		s.dialed = resized(s.dialed, sim.n)
+		for i := range s.dialed {
+			s.dialed[i] = dialedPeers{adj[first[i]:first[i+1]], g, i}
 		}
 	}
 }
@@ -83,33 +71,25 @@ func (s *peerSet) prepare(g *topology.Graph) {
 // of returns the peers of the node with index i.
 func (s *peerSet) of(i int) gossip.Peers {
 	switch {
-	case len(s.complete) > 0:
-		return &s.complete[i]
 	case len(s.weighted) > 0:
 		return &s.weighted[i]
 	case len(s.dialed) > 0:
 		return &s.dialed[i]
 	}
-	return &s.stored[i]
+	return s.sim.arena.PeersOf(&s.sim.nodes[i])
 }
 
-// prefetch reads what random will read. The result means nothing.
-func (s *peerSet) prefetch(i uint32) int {
-	switch {
-	case len(s.complete) > 0:
-		return int(s.complete[i].self)
-	case len(s.weighted) > 0:
-		return len(s.weighted[i].row)
-	case len(s.dialed) > 0:
-		return len(s.dialed[i].row)
-	}
-	return len(s.stored[i].row)
-}
-
-// random draws a peer of the node with index i. It returns i if there is none.
+// random draws a peer of the node with index i, without reading the node. It returns i if there is none.
 func (s *peerSet) random(i uint32, random *rand.Rand) uint32 {
-	if peers := s.of(int(i)); peers.Len() > 0 {
-		return uint32(peers.At(random.IntN(peers.Len())) - 1)
+	if others := s.sim.n - 1; s.isFull && others > 0 {
+		peer := uint32(random.IntN(others))
+		if peer >= i {
+			peer++
+		}
+		return peer
+	}
+	if first, adj := s.sim.cfg.Graph.Adjacency(); !s.isFull && first[i+1] > first[i] {
+		return uint32(adj[first[i]+random.IntN(first[i+1]-first[i])])
 	}
 	return i
 }

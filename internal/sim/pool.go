@@ -70,7 +70,7 @@ func (b *blocks[T]) add() *T {
 	return b.at(b.len - 1)
 }
 
-func (b *blocks[T]) at(i int) *T { return &b.all[i/blockSize][i%blockSize] }
+func (b *blocks[T]) at(i int) *T { return &b.all[uint(i)/blockSize][uint(i)%blockSize] }
 
 // batch returns up to batchSize elements from i on that are adjacent in memory.
 func (b *blocks[T]) batch(i int) []T {

@@ -9,106 +9,173 @@ import (
 // prefetchFrom is the number of nodes from which they do not fit the cache of a processor core.
 const prefetchFrom = 4_000
 
-// prefetch reads the memory that events will need, so that the processor fetches it in parallel. Otherwise
+// prefetcher reads the memory that events will need, so that the processor fetches it in parallel. Otherwise
 // it would wait for each piece in turn, which takes most of the time at a million nodes. Nothing depends on
 // what it reads.
-func (s *simulation) prefetch(events []event) {
-	var sum int
-	floods := s.cfg.Protocol.Info().Style == gossip.RepeatedFlooding // relays later arrivals, too
-	hasOverlay := s.cfg.Protocol.HasOverlay()
+//
+// Each loop follows only pointers that an earlier loop has fetched, and does little else: the shorter a loop
+// is, the more of its reads are under way at once.
+type prefetcher struct {
+	sim *simulation
+	on  bool
+	sum int // keeps the compiler from removing the reads
+
+	hasOverlay       bool
+	relaysDuplicates bool
+	readsArrivals    bool // a duplicate makes a node read or extend the arrivals of its message
+}
+
+func (p *prefetcher) prepare(s *simulation) {
+	style := s.cfg.Protocol.Info().Style
+	*p = prefetcher{
+		sim: s, on: s.n >= prefetchFrom, hasOverlay: s.cfg.Protocol.HasOverlay(),
+		relaysDuplicates: style == gossip.RepeatedFlooding,
+		readsArrivals:    style != gossip.Flooding || pathsKept(s.cfg, s.n) != 1,
+	}
+	s.queue.prefetch = nil
+	if p.on {
+		s.queue.prefetch = p.events
+	}
+}
+
+// events prefetches for up to prefetchCount events of the queue.
+func (p *prefetcher) events(events []event) {
+	s, sum := p.sim, 0
+	var space [prefetchCount]uint32
+	receivers := space[:0]
 	for i := range events {
-		e := &events[i]
-		if !e.byNode() {
-			continue
+		if e := &events[i]; e.byNode() {
+			sum += int(s.nodes[e.to].ID()) + s.nodes[e.to].Store().End()
 		}
-		n := &s.nodes[e.to]
-		sum += int(n.ID()) + n.Store().Len()
-		if e.index >= 0 {
+	}
+	for i := range events {
+		if e := &events[i]; e.byNode() && e.index >= 0 {
 			sum += int(s.packets.packet(e.index).Relays)
+			receivers = append(receivers, e.to)
 		}
 	}
 	for i := range events {
-		e := &events[i]
-		if !e.byNode() || e.index < 0 {
+		if e := &events[i]; e.byNode() && e.index >= 0 {
+			path := s.packets.packet(e.index).Path
+			sum += path.Len() + path.Digits() // they may be in two cache lines
+		}
+	}
+	p.sum += sum
+	if p.hasOverlay { // the membership has most of the events
+		p.views(receivers)
+		return
+	}
+	p.protocols(receivers)
+	if !s.members.on && !s.peers.isFull {
+		p.links(p.relaying(receivers))
+	}
+}
+
+func (p *prefetcher) views(nodes []uint32) {
+	for _, i := range nodes {
+		peers := p.sim.nodes[i].Peers()
+		if count := peers.Len(); count > 0 {
+			p.sum += int(peers.At(0) + peers.At(count-1))
+		}
+	}
+}
+
+// protocols reads the state of the protocol, and the arrivals of the first message.
+func (p *prefetcher) protocols(nodes []uint32) {
+	all, sum := p.sim.nodes, 0
+	rest := nodes
+	for ; len(rest) >= 4; rest = rest[4:] { // with fewer instructions per call, more reads overlap
+		all[rest[0]].Prefetch()
+		all[rest[1]].Prefetch()
+		all[rest[2]].Prefetch()
+		all[rest[3]].Prefetch()
+	}
+	for _, i := range rest {
+		all[i].Prefetch()
+	}
+	if p.readsArrivals && !p.sim.estimates.aggregates {
+		for _, i := range nodes {
+			sum += all[i].Store().Prefetch()
+		}
+	}
+	p.sum += sum
+}
+
+// relaying returns those receivers that will probably relay a message, in the memory of the argument.
+func (p *prefetcher) relaying(receivers []uint32) []uint32 {
+	if p.relaysDuplicates {
+		return receivers
+	}
+	count := 0
+	for _, i := range receivers {
+		receivers[count] = i
+		if p.sim.nodes[i].Store().End() == 0 {
+			count++
+		}
+	}
+	return receivers[:count]
+}
+
+// links reads what nodes of a stored graph need to send to their peers.
+func (p *prefetcher) links(senders []uint32) {
+	l, sum := &p.sim.links, 0
+	for _, i := range senders {
+		sum += l.first[i] + l.first[i+1]
+	}
+	for _, i := range senders {
+		first, last := l.first[i], l.first[i+1]-1
+		if first > last {
 			continue
 		}
-		sum += s.packets.packet(e.index).Path.Len() + int(s.tally.load[e.to])
-		n := &s.nodes[e.to]
-		if hasOverlay { // the membership has most of the events
-			sum += prefetchView(n.Peers())
-			continue
-		}
-		sum += n.Prefetch() + n.Store().Prefetch()
-		if s.members.on {
-			continue // the rest is about the graph
-		}
-		if (floods || n.Store().Len() == 0) && len(s.peers.stored) > 0 { // it will relay
-			row := s.peers.stored[e.to].row
-			if len(row) == 0 {
-				continue
-			}
-			sum += int(row[0])
-			if s.links.keepOrder {
-				sum += int(s.links.lastArrival.list[s.links.first[e.to]])
-			}
+		sum += int(l.adj[first] + l.adj[last])
+		if l.keepOrder {
+			sum += int(l.lastArrival.list[first] + l.lastArrival.list[last])
 		}
 	}
-	s.prefetchSum += sum
+	p.sum += sum
 }
 
-func prefetchView(peers gossip.Peers) int {
-	if count := peers.Len(); count > 0 {
-		return int(peers.At(0) + peers.At(count-1))
+// packets prefetches for up to batchSize packets of a round.
+func (p *prefetcher) packets(packets []packetInFlight) {
+	var receivers [batchSize]uint32
+	sum := 0
+	for i := range packets {
+		receivers[i] = packets[i].to
+		sum += packets[i].packet.Path.Len()
 	}
-	return 0
+	p.sum += sum
+	p.nodes(receivers[:len(packets)])
 }
 
-// prefetchPackets is prefetch for packets of a round.
-func (s *simulation) prefetchPackets(packets []packetInFlight) {
-	if len(packets) < 2 {
-		return // nothing to fetch in parallel
-	}
-	var sum int
-	for i := range packets {
-		sum += int(s.nodes[packets[i].to].ID())
-	}
-	for i := range packets {
-		f := &packets[i]
-		sum += s.nodes[f.to].Store().Len() + f.packet.Path.Len() + int(s.tally.load[f.to])
-	}
-	for i := range packets {
-		n := &s.nodes[packets[i].to]
-		sum += n.Prefetch() + n.Store().Prefetch()
-	}
-	s.prefetchSum += sum
-}
-
-// prefetchPairs is prefetch for nodes that are about to choose a peer for an exchange. It predicts the
+// pairs prefetches for up to pairsPerBatch nodes that are about to choose a peer for an exchange. It predicts the
 // peers with a copy of the random generator. A wrong prediction costs only time.
-func (s *simulation) prefetchPairs(due []nodeTimer) {
+func (p *prefetcher) pairs(due []nodeTimer) {
+	s := p.sim
 	generator := *s.nodeRandom
 	random := rand.New(&generator)
-	var peers [batchSize]uint32
-	var sum int
-	for i := range due {
-		sum += s.peers.prefetch(due[i].node)
-	}
-	for i := range due {
-		peers[i] = s.peers.random(due[i].node, random)
-	}
-	for i := range due { // one read per node, so that many are under way at once
-		sum += int(s.nodes[due[i].node].ID()) + int(s.nodes[peers[i]].ID())
-	}
-	for i := range due {
-		sum += int(s.tally.load[due[i].node]) + int(s.tally.load[peers[i]])
-	}
-	for i := range due {
-		sum += s.nodes[due[i].node].Prefetch() + s.nodes[peers[i]].Prefetch()
-	}
-	if !s.estimates.aggregates {
+	var pairs [batchSize]uint32
+	if first, _ := s.cfg.Graph.Adjacency(); first != nil {
 		for i := range due {
-			sum += s.nodes[due[i].node].Store().Prefetch() + s.nodes[peers[i]].Store().Prefetch()
+			p.sum += first[due[i].node]
 		}
 	}
-	s.prefetchSum += sum
+	for i := range due {
+		pairs[2*i], pairs[2*i+1] = due[i].node, s.peers.random(due[i].node, random)
+	}
+	p.nodes(pairs[:2*len(due)])
+}
+
+// nodes reads what nodes need to handle a packet.
+func (p *prefetcher) nodes(nodes []uint32) {
+	all, sum := p.sim.nodes, 0
+	for _, i := range nodes {
+		sum += int(all[i].ID())
+	}
+	if !p.sim.estimates.aggregates {
+		for _, i := range nodes {
+			sum += all[i].Store().End()
+		}
+	}
+	p.sum += sum
+	p.protocols(nodes)
 }

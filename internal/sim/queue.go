@@ -24,19 +24,28 @@ func (e *event) byNode() bool { return e.from < gossip.MaxNodeID }
 // level of the highest byte in which its time differs from the clock. It moves down when the clock gets
 // there, at most once for each byte of its delay, however many other events there are. Events of the same
 // time come out in the order in which they went in.
+//
+// A short slot of a low level is sorted instead. While its events come out, the levels below it are empty.
 type queue struct {
 	now    int64
 	len    int
 	levels [8]level
 	free   *chunk
+	sorted sortedSlot
+	popped event // the last one that came out of a wheel
 
 	// prefetch, if set, gets events that come out soon, at most prefetchCount at a time.
 	prefetch        func([]event)
 	prefetchedUntil int64 // all events before this time were prefetched
 }
 
-// prefetchCount is how many events we prefetch at a time: the memory that they need fits the caches.
-const prefetchCount = 1024
+const (
+	// prefetchCount is how many events we prefetch at a time: the memory that they need fits the caches.
+	prefetchCount = chunkSize
+	// maxPrefetchedSlot is the length up to which a slot of a high level is prefetched as a whole. Its events
+	// are too far apart to be prefetched together later.
+	maxPrefetchedSlot = 1024
+)
 
 // level is one wheel.
 type level struct {
@@ -48,30 +57,30 @@ type level struct {
 type slot struct {
 	head, tail *chunk
 	read       int // events of head that came out already
+	chunks     int // that were added to it
 }
+
+const chunkSize = 42
 
 // chunk is a part of a slot. A kilobyte is read and written at the full speed of memory, and wastes little
 // in slots with few events.
 type chunk struct {
 	next   *chunk
 	len    int
-	events [42]event
+	events [chunkSize]event
 }
 
 // reset empties the queue and sets the clock to 0. It keeps the memory.
 func (q *queue) reset() {
 	for l := range q.levels {
 		for s := range q.levels[l].slots {
-			list := &q.levels[l].slots[s]
-			for c := list.head; c != nil; {
-				next := c.next
-				q.release(c)
-				c = next
+			if list := &q.levels[l].slots[s]; list.head != nil {
+				q.releaseAll(list)
 			}
-			*list = slot{}
 		}
 		q.levels[l].used = [4]uint64{}
 	}
+	q.sorted.reset()
 	q.now, q.len, q.prefetchedUntil = 0, 0, 0
 }
 
@@ -79,10 +88,25 @@ func (q *queue) reset() {
 func (q *queue) push(e event) {
 	e.at = max(e.at, q.now)
 	q.len++
-	q.place(e)
+	if e.at < q.sorted.until {
+		q.unsort()
+	}
+	q.place(&e)
 }
 
-func (q *queue) place(e event) {
+// unsort moves the rest of the sorted slot into the wheels, where new events can come between its events.
+func (q *queue) unsort() {
+	q.placeAll(q.sorted.events[q.sorted.read:])
+	q.sorted.reset()
+}
+
+func (q *queue) placeAll(events []event) {
+	for i := range events {
+		q.place(&events[i])
+	}
+}
+
+func (q *queue) place(e *event) {
 	l := 0
 	if differing := uint64(e.at ^ q.now); differing > 0xff {
 		l = (63 - bits.LeadingZeros64(differing)) / 8
@@ -92,10 +116,12 @@ func (q *queue) place(e event) {
 	level.used[digit>>6] |= 1 << (digit & 63)
 	s := &level.slots[digit]
 	c := s.tail
-	if c == nil || c.len == len(c.events) {
+	if c == nil || c.len == chunkSize {
 		c = q.grow(s)
 	}
-	c.events[c.len] = e
+	// Field by field, for the reason that gossip.Packet.Set gives.
+	to := &c.events[c.len]
+	to.at, to.to, to.from, to.index, to.breakCount = e.at, e.to, e.from, e.index, e.breakCount
 	c.len++
 }
 
@@ -112,20 +138,30 @@ func (q *queue) grow(s *slot) *chunk {
 	q.free = c.next
 	c.next, c.len = nil, 0
 	if s.tail == nil {
-		s.head, s.read = c, 0
+		*s = slot{head: c}
 	} else {
 		s.tail.next = c
 	}
 	s.tail = c
+	s.chunks++
 	return c
 }
 
 func (q *queue) release(c *chunk) { c.next, q.free = q.free, c }
 
+// releaseAll empties a slot that has events.
+func (q *queue) releaseAll(s *slot) {
+	s.tail.next, q.free = q.free, s.head
+	*s = slot{}
+}
+
 // due reports whether there is an event at or before limit. The clock does not pass limit, so events that
 // are pushed later keep their times.
 func (q *queue) due(limit int64) bool {
 	for {
+		if s := &q.sorted; !s.isEmpty() {
+			return s.events[s.read].at <= limit
+		}
 		if digit, ok := q.levels[0].firstUsed(int(q.now & 0xff)); ok {
 			return q.now&^0xff|int64(digit) <= limit
 		}
@@ -135,8 +171,24 @@ func (q *queue) due(limit int64) bool {
 	}
 }
 
-// pop removes the first event and sets the clock to its time. Call it only after due returned true.
-func (q *queue) pop() event {
+// pop removes the first event and sets the clock to its time. Call it only after due returned true. The
+// event is valid until the next call of due.
+func (q *queue) pop() *event {
+	s := &q.sorted
+	if s.isEmpty() {
+		return q.popFromWheel()
+	}
+	if s.read%prefetchCount == 0 && q.prefetch != nil && q.now >= q.prefetchedUntil {
+		q.prefetch(s.events[s.read:min(s.read+prefetchCount, len(s.events))])
+	}
+	e := &s.events[s.read]
+	s.read++
+	q.now = e.at
+	q.len--
+	return e
+}
+
+func (q *queue) popFromWheel() *event {
 	level := &q.levels[0]
 	digit, _ := level.firstUsed(int(q.now & 0xff))
 	q.now = q.now&^0xff | int64(digit)
@@ -146,7 +198,7 @@ func (q *queue) pop() event {
 	if s.read == 0 && q.prefetch != nil && q.now >= q.prefetchedUntil {
 		q.prefetch(c.events[:c.len])
 	}
-	e := c.events[s.read]
+	q.popped = c.events[s.read]
 	s.read++
 	if s.read == c.len {
 		s.head, s.read = c.next, 0
@@ -156,7 +208,7 @@ func (q *queue) pop() event {
 			level.used[digit>>6] &^= 1 << (digit & 63)
 		}
 	}
-	return e
+	return &q.popped
 }
 
 // descend moves the clock to the next used slot of a higher level, and the events of this slot down. It
@@ -175,40 +227,33 @@ func (q *queue) descend(limit int64) bool {
 		}
 		q.now = begins
 		level.used[digit>>6] &^= 1 << (digit & 63)
-		s := &level.slots[digit]
-		c := s.head
-		*s = slot{}
-		if begins >= q.prefetchedUntil && q.prefetchList(c) {
-			q.prefetchedUntil = begins + 1<<shift
-		}
-		for c != nil {
-			for i := range c.len {
-				q.place(c.events[i])
-			}
-			next := c.next
-			q.release(c)
-			c = next
-		}
+		q.open(&level.slots[digit], l)
 		return true
 	}
 	return false
 }
 
-// prefetchList prefetches the events of a list, unless they are too many.
-func (q *queue) prefetchList(list *chunk) bool {
-	if q.prefetch == nil {
-		return false
+// open empties the slot of level l that begins now, into the lower levels or into the sorted slot.
+func (q *queue) open(s *slot, l int) {
+	count, until := (s.chunks-1)*chunkSize+s.tail.len, q.now+1<<(8*l)
+	if l <= maxSortedLevel && count <= maxSortedEvents {
+		q.sorted.fill(s.head, until)
+		q.releaseAll(s)
+		return
 	}
-	count := 0
-	for c := list; c != nil; c = c.next {
-		if count += c.len; count > prefetchCount {
-			return false
+	if q.prefetch != nil && q.now >= q.prefetchedUntil && count <= maxPrefetchedSlot {
+		for c := s.head; c != nil; c = c.next {
+			q.prefetch(c.events[:c.len])
 		}
+		q.prefetchedUntil = until
 	}
-	for c := list; c != nil; c = c.next {
-		q.prefetch(c.events[:c.len])
+	for c := s.head; c != nil; {
+		q.placeAll(c.events[:c.len])
+		next := c.next
+		q.release(c)
+		c = next
 	}
-	return true
+	*s = slot{}
 }
 
 // firstUsed returns the first slot with events, from the given one on.

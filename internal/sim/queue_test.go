@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -24,7 +25,7 @@ func TestQueueIsAStableSort(t *testing.T) {
 			if len(want) > 0 && rapid.IntRange(0, 2).Draw(t, "pop") == 0 {
 				require.False(t, q.due(want[0].at-1))
 				require.True(t, q.due(want[0].at))
-				require.Equal(t, want[0], q.pop())
+				require.Equal(t, want[0], *q.pop())
 				want = want[1:]
 				continue
 			}
@@ -47,10 +48,36 @@ func TestQueueIsAStableSort(t *testing.T) {
 		require.Equal(t, len(want), q.len)
 		for _, e := range want {
 			require.True(t, q.due(1<<63-1))
-			require.Equal(t, e, q.pop())
+			require.Equal(t, e, *q.pop())
 		}
 		require.Zero(t, q.len)
 	})
+}
+
+// TestQueueSortsFullSlots fills one slot of level 2 so that it is sorted in each of the possible ways, and pushes
+// into it while its events come out.
+func TestQueueSortsFullSlots(t *testing.T) {
+	const begin, width = 5 << 16, 1 << 16
+	random := rand.New(rand.NewPCG(1, 1))
+	for _, count := range []int{maxInsertionSort, maxInsertionSort + 1, maxSortedEvents, maxSortedEvents + 1} {
+		q := new(queue)
+		var want, got []event
+		push := func(at int64) {
+			want = append(want, event{at: at, index: int32(len(want))})
+			q.push(want[len(want)-1])
+		}
+		for range count {
+			push(begin + random.Int64N(width))
+		}
+		for q.due(begin + width) {
+			if got = append(got, *q.pop()); len(got) == count/2 {
+				push(q.now)
+				push(begin + width - 1)
+			}
+		}
+		slices.SortStableFunc(want, func(a, b event) int { return cmp.Compare(a.at, b.at) })
+		require.True(t, slices.Equal(want, got), "%d events", count)
+	}
 }
 
 func TestQueueTakesThePastForNow(t *testing.T) {
@@ -95,6 +122,6 @@ func TestWarmReadsWhatNodesCaused(t *testing.T) {
 	})
 	require.NoError(t, err)
 	for source := uint32(fromClient); source < fromClient+100; source++ {
-		w.sim.prefetch([]event{{from: source, index: 1 << 30}})
+		w.sim.prefetcher.events([]event{{from: source, index: 1 << 30}})
 	}
 }

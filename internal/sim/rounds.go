@@ -2,6 +2,7 @@ package sim
 
 import (
 	"context"
+	"math/rand/v2"
 	"time"
 
 	"gossip/internal/gossip"
@@ -160,7 +161,10 @@ func (r *rounds) isOver() bool {
 }
 
 // batchSize is how many nodes or packets are prefetched together.
-const batchSize = 32
+const (
+	batchSize     = 32
+	pairsPerBatch = batchSize / 2
+)
 
 func (r *rounds) runRound() {
 	s := r.sim
@@ -176,14 +180,14 @@ func (r *rounds) runRound() {
 		clear(r.contacts)
 	}
 	if r.contactLimit > 0 || s.estimates.aggregates {
-		s.networkRandom.Shuffle(len(due), func(i, j int) { due[i], due[j] = due[j], due[i] })
+		shuffle(due, s.networkRandom)
 	}
 	for i := range due {
 		if r.cancelled() {
 			return
 		}
-		if i%batchSize == 0 && s.n >= prefetchFrom {
-			s.prefetchPairs(due[i:min(i+batchSize, len(due))])
+		if i%pairsPerBatch == 0 && s.prefetcher.on {
+			s.prefetcher.pairs(due[i:min(i+pairsPerBatch, len(due))])
 		}
 		s.fireTimer(due[i])
 		r.receiveAll(&r.exchanges)
@@ -203,6 +207,21 @@ func (r *rounds) runRound() {
 	r.published = r.published[:0]
 }
 
+// shuffle gives the same order as rand.Shuffle. It draws a batch of places before it swaps, so that the
+// processor fetches them in parallel.
+func shuffle(timers []nodeTimer, random *rand.Rand) {
+	var places [128]int
+	for last := len(timers) - 1; last > 0; last -= len(places) {
+		batch := places[:min(len(places), last)]
+		for k := range batch {
+			batch[k] = random.IntN(last - k + 1)
+		}
+		for k, place := range batch {
+			timers[last-k], timers[place] = timers[place], timers[last-k]
+		}
+	}
+}
+
 // applyExternal applies the faults of this round, collects its messages, and returns the timers that fire.
 func (r *rounds) applyExternal() []nodeTimer {
 	s := r.sim
@@ -215,7 +234,7 @@ func (r *rounds) applyExternal() []nodeTimer {
 		e := s.queue.pop()
 		switch e.from {
 		case fromClient:
-			r.published = append(r.published, e)
+			r.published = append(r.published, *e)
 		case fromTimeline:
 			s.faults.apply(&s.cfg.Faults[e.index])
 		default:
@@ -233,8 +252,8 @@ func (r *rounds) applyExternal() []nodeTimer {
 func (r *rounds) receiveAll(l *blocks[packetInFlight]) {
 	s := r.sim
 	for i := 0; i < l.len && !r.cancelled(); i++ {
-		if i%batchSize == 0 && s.n >= prefetchFrom {
-			s.prefetchPackets(l.batch(i))
+		if i%batchSize == 0 && l.len-i > 1 && s.prefetcher.on {
+			s.prefetcher.packets(l.batch(i))
 		}
 		f := l.at(i)
 		if s.faults.dead != nil && (s.faults.silent(f.to) || s.faults.lost(f.from, f.to, f.breakCount)) {

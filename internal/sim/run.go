@@ -86,7 +86,7 @@ func (s *simulation) runQueue(ctx context.Context) (End, error) {
 				return end, nil
 			}
 		default:
-			s.handleNodeEvent(&e)
+			s.handleNodeEvent(e)
 		}
 	}
 	return s.endReason(), nil

@@ -54,14 +54,14 @@ func (s *simulation) runNodesUntil(ctx context.Context, end int64) {
 	for s.queue.due(end) && ctx.Err() == nil {
 		e := s.queue.pop()
 		s.now = e.at
-		s.handleNodeEvent(&e)
+		s.handleNodeEvent(e)
 	}
 }
 
 func (s *simulation) setClockBack(by int64) {
 	var later []event
 	for s.queue.due(math.MaxInt64) {
-		later = append(later, s.queue.pop())
+		later = append(later, *s.queue.pop())
 	}
 	s.queue.reset()
 	for _, e := range later {

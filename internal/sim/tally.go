@@ -27,7 +27,7 @@ type tally struct {
 	rejected       int64       // copies that were not authentic; they do not count as arrived
 	copiesInFlight int
 	offersInFlight int      // packets that announce messages
-	load           []uint32 // by node: packets sent and received
+	highLoad       []uint32 // by node, see load.go
 
 	messages  []messageState
 	indexes   map[gossip.Key]int32
@@ -69,13 +69,13 @@ const skipBytesFrom = 10_001
 
 func (t *tally) prepare(s *simulation) {
 	*t = tally{
-		sim: s, load: resized(t.load, s.n), copiesByNode: t.copiesByNode,
+		sim: s, highLoad: t.highLoad, copiesByNode: t.copiesByNode,
 		messages: resized(t.messages, len(s.cfg.Messages)), indexes: map[gossip.Key]int32{}, accepting: -1,
 		log: t.log[:0], logMessages: t.logMessages[:0], logStart: map[uint32]int32{},
 		skipBytes: s.n >= skipBytesFrom, warmingUp: s.cfg.Warmup > 0,
 		countsChanged: s.cfg.MeasuresChangedTexts(), longSizes: map[longText]int{},
 	}
-	clear(t.load)
+	t.resetLoads()
 	clear(t.messages)
 	t.prepareCopiesByNode()
 	if len(s.cfg.Messages) == 1 && cap(t.log) < s.n {
@@ -95,9 +95,11 @@ func (t *tally) prepareCopiesByNode() {
 
 // countSent returns the size of the packet in bytes.
 func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
-	t.load[from]++
-	size := t.size(p)
-	c := &t.control
+	t.addLoad(from)
+	c, size := &t.control, 0
+	if !t.skipBytes || !p.Kind.Aggregates() {
+		size = t.size(p)
+	}
 	if p.Kind.Payload() {
 		c = &t.payload
 		if !t.sim.audience.counts(from) {
@@ -123,9 +125,6 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 // size returns the bytes of a packet on the wire. Most packets differ from the one before only in the path.
 func (t *tally) size(p *gossip.Packet) int {
 	if !p.Kind.Payload() {
-		if t.skipBytes && p.Kind.Aggregates() {
-			return 0
-		}
 		return wire.Size(*p)
 	}
 	path := p.Path.Digits() + 2*(p.Path.Len()-1)
@@ -183,7 +182,7 @@ func (t *tally) countLost(p *gossip.Packet) {
 }
 
 func (t *tally) countReceived(to uint32, p *gossip.Packet) {
-	t.load[to]++
+	t.addLoad(to)
 	t.addInFlight(p, -1)
 	if p.Kind.Payload() && t.sim.audience.counts(to) {
 		t.arrived++
@@ -198,7 +197,7 @@ func (t *tally) resetCounts() {
 	t.payload, t.control, t.lost, t.arrived, t.arrivedAtDead = packetCount{}, packetCount{}, 0, 0, 0
 	t.between, t.joinedBatch, t.sentByOthers, t.rejected = packetCount{}, 0, 0, 0
 	t.betweenMembers, t.warmupMembers = 0, t.membership.packets
-	clear(t.load)
+	t.resetLoads()
 	clear(t.copiesByNode)
 	t.warmingUp = false
 }

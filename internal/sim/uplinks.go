@@ -59,7 +59,7 @@ func (u *uplinks) rateOf(node uint32) int64 {
 	return cmp.Or(u.sim.links.Uploads.Of(int(node)), u.defaultRate)
 }
 
-func (u *uplinks) now() time.Duration { return u.sim.epoch + time.Duration(u.sim.now) }
+func (u *uplinks) now() time.Duration { return u.sim.clock() }
 
 func (u *uplinks) carry(from, to uint32, p *gossip.Packet) {
 	if p.Kind.Payload() {

@@ -1,0 +1,46 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/fault"
+	"gossip/topology"
+)
+
+// The hub of a star handles one packet for each leaf, which is more than a byte can count.
+func TestLoadOfAHub(t *testing.T) {
+	const leaves = 300
+	crashAndRestart := fault.Timeline{
+		{At: 100 * ms, Kind: fault.Down, Nodes: []int{1}}, {At: 200 * ms, Kind: fault.Up, Nodes: []int{1}},
+	}
+	w := NewWorker()
+	maxLoad := func(change func(*Config)) float64 {
+		cfg := Config{
+			Graph: graph(t, topology.Star, leaves+1, 0), Protocol: newProtocol(t, "dedup"),
+			Messages: []Message{{Origin: 2}},
+		}
+		change(&cfg)
+		r, err := w.Run(t.Context(), cfg)
+		require.NoError(t, err)
+		return valueOf(r, "max_load")
+	}
+	assert.EqualValues(t, leaves, maxLoad(func(*Config) {}))
+	assert.EqualValues(t, leaves, maxLoad(func(c *Config) {
+		c.Messages, c.Warmup = append(c.Messages, Message{Origin: 3, At: 100 * ms}), 1
+	}), "the warmup does not count")
+
+	observed := 0
+	counted := maxLoad(func(c *Config) {
+		c.Faults = crashAndRestart
+		c.Observer = ObserverFunc(func(r Record) {
+			if r.Node == 1 && (r.Kind == Sent || r.Kind == Received) {
+				observed++
+			}
+		})
+	})
+	assert.Greater(t, observed, leaves)
+	assert.EqualValues(t, observed, counted, "a restart keeps the load")
+}

@@ -1,0 +1,215 @@
+package sim
+
+import (
+	"fmt"
+	"time"
+
+	"gossip/internal/gossip"
+	"gossip/internal/wire"
+)
+
+// This file passes events to nodes, and carries out their actions.
+
+// step passes an event to a node, and carries out its actions.
+func (s *simulation) step(i uint32, ev gossip.Event) {
+	actions, err := s.nodes[i].Step(s.clock(), ev, s.actions[:0])
+	if ev.Kind == gossip.Write {
+		err = nil // a node may refuse a write
+	}
+	s.carryOut(i, actions, err)
+}
+
+// clock returns what the clocks of the nodes show.
+func (s *simulation) clock() time.Duration { return s.epoch + time.Duration(s.now) }
+
+// carryOut handles the results of a Step. For packets and timers it is called without step, which would copy
+// the event once more.
+func (s *simulation) carryOut(i uint32, actions []gossip.Action, err error) {
+	if err != nil {
+		panic("sim: " + err.Error()) // Validate has checked the input
+	}
+	s.actions = actions
+	s.tally.events++
+	s.packets.startStep()
+	for k := range actions {
+		switch a := &actions[k]; {
+		case a.Kind == gossip.Send && s.isDirect:
+			to := uint32(a.Peer - 1)
+			s.links.setPacket(&a.Packet, s.tally.countSent(i, to, &a.Packet), s.members.on)
+			s.carrier.carry(i, to, &a.Packet)
+		case a.Kind == gossip.Send:
+			s.send(i, uint32(a.Peer-1), &a.Packet)
+		case a.Kind == gossip.SetTimer:
+			s.schedule(nodeTimer{i, -1 - int32(a.Timer), s.faults.breakCount}, int64(a.At-s.epoch))
+		default:
+			s.note(i, a)
+		}
+	}
+	if s.batches.on && !s.links.lingers {
+		s.batches.flush()
+	}
+	if s.active.counted {
+		s.active.note(i, s.nodes[i].Active())
+	}
+	if len(s.members.failed) > 0 {
+		s.reportFailedLinks()
+	}
+}
+
+// note handles an action that only reports something.
+func (s *simulation) note(i uint32, a *gossip.Action) {
+	switch a.Kind {
+	case gossip.Deliver:
+		s.tally.addDelivery(i, s.now, a.Packet.Message, a.Packet.Path)
+		s.observe(Delivered, i, uint32(a.Peer)-1, &a.Packet)
+	case gossip.Replace:
+		s.tally.textReplaced(i, a.Packet.Message)
+		s.observe(Replaced, i, uint32(a.Peer-1), &a.Packet)
+	case gossip.Reject:
+		s.tally.countRejected(i)
+	case gossip.NewPeers:
+		s.observeView(i)
+	case gossip.Notify:
+		s.noteMember(i, a)
+	case gossip.StateChanged:
+		s.noteState(i, a)
+	}
+}
+
+// schedule sets a timer. Most timers of the synchronous model fire in the next round, and need no queue.
+func (s *simulation) schedule(t nodeTimer, at int64) {
+	if s.cfg.Rounds.Synchronous && at == s.now+s.rounds.length {
+		s.rounds.nextTimers, s.rounds.nextTimersAt = append(s.rounds.nextTimers, t), at
+		return
+	}
+	s.queue.push(event{at: at, to: t.node, index: t.index, breakCount: t.breakCount})
+}
+
+// sendsDirectly reports whether every packet of a run goes straight to the carrier: nothing observes, holds,
+// loses or duplicates it.
+func sendsDirectly(cfg Config) bool {
+	n := &cfg.Network
+	return cfg.Observer == nil && !cfg.ThroughWire && len(cfg.Faults) == 0 &&
+		!cfg.Compress && cfg.Protocol.Linger() == 0 &&
+		n.Loss == 0 && n.Duplicate == 0 && n.Uploads == nil && n.Bandwidth == 0
+}
+
+// send puts a packet on a link. If the link is down, the packet is dropped and not counted.
+func (s *simulation) send(from, to uint32, p *gossip.Packet) {
+	if s.faults.dead != nil && s.faults.linkDown(from, to) && !p.Datagram() {
+		s.tally.lostMass += p.Mass().Sum
+		if s.members.on {
+			s.members.failed = append(s.members.failed, [2]uint32{from, to})
+		}
+		return
+	}
+	size := s.tally.countSent(from, to, p)
+	if s.links.lingers && !p.Kind.OfMembership() && s.links.joinsBatch(from, to, s.now) {
+		s.tally.joinedBatch++
+	}
+	s.observe(Sent, from, to, p)
+	if !s.batches.on || !s.batches.add(from, to, p, size) {
+		s.transmit(from, to, p, size)
+	}
+}
+
+// transmit passes a packet that takes size bytes to the uplink or the link, which may lose or duplicate it.
+func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
+	s.links.setPacket(p, size, s.members.on)
+	carrier := s.carrier
+	hasUplink := s.links.Uploads.Of(int(from)) > 0 || s.uplinks.defaultRate > 0
+	if hasUplink {
+		carrier, s.links.priority = &s.uplinks, p.Priority()
+	}
+	if s.faults.blocks(from, to) || s.links.drawLoss() {
+		if hasUplink {
+			s.uplinks.enqueue(from, to, noPacket) // it gets lost behind the uplink
+		} else {
+			s.links.useBandwidth(from, to, s.now)
+		}
+		s.lose(from, to, p)
+		return
+	}
+	if s.cfg.ThroughWire {
+		p = s.passThroughWire(from, to, p)
+	}
+	carrier.carry(from, to, p)
+	if s.links.drawDuplicate() {
+		s.tally.countDuplicate(p)
+		s.observe(Doubled, from, to, p)
+		carrier.carry(from, to, p)
+	}
+}
+
+func (s *simulation) lose(from, to uint32, p *gossip.Packet) {
+	s.tally.countLost(p)
+	s.observe(Lost, from, to, p)
+}
+
+func (s *simulation) receive(from, to uint32, p *gossip.Packet) {
+	s.tally.countReceived(to, p)
+	s.observe(Received, to, from, p)
+	actions, err := s.nodes[to].Step(s.clock(),
+		gossip.Event{Kind: gossip.Receive, Peer: gossip.NodeID(from + 1), Packet: p}, s.actions[:0])
+	s.carryOut(to, actions, err)
+}
+
+type nodeTimer struct {
+	node       uint32
+	index      int32 // as in event
+	breakCount uint32
+}
+
+// fireTimer fires a timer, unless its node ended since.
+func (s *simulation) fireTimer(t nodeTimer) {
+	if s.faults.breakCount > 0 && s.faults.gone(t.node, t.breakCount) {
+		return
+	}
+	if s.faults.isPaused(t.node) {
+		s.faults.wait(event{to: t.node, index: t.index, breakCount: t.breakCount})
+		return
+	}
+	s.observe(TimerFired, t.node, 0, nil)
+	actions, err := s.nodes[t.node].Step(s.clock(),
+		gossip.Event{Kind: gossip.TimerFired, Timer: gossip.Timer(-1 - t.index)}, s.actions[:0])
+	s.carryOut(t.node, actions, err)
+}
+
+// observe passes a record to the observer, if there is one.
+func (s *simulation) observe(kind RecordKind, node, peer uint32, p *gossip.Packet) {
+	if s.cfg.Observer != nil {
+		s.record(kind, node, peer, p)
+	}
+}
+
+// record turns indexes of nodes into ids.
+func (s *simulation) record(kind RecordKind, node, peer uint32, p *gossip.Packet) {
+	r := Record{
+		At: time.Duration(s.now), Kind: kind, Node: gossip.NodeID(node + 1), Peer: gossip.NodeID(peer + 1),
+	}
+	if p != nil {
+		r.Packet = *p
+		r.IsChanged = s.tally.countsChanged && p.Kind.Payload() && s.tally.isChanged(p.Message)
+	}
+	if kind == ConductChanged {
+		r.Conduct = s.audience.conducts[node]
+	}
+	s.cfg.Observer.Observe(r)
+}
+
+// passThroughWire encodes and decodes a packet as real nodes do. Tests notice if the line protocol loses
+// something, or if packets share memory that they must not share.
+func (s *simulation) passThroughWire(from, to uint32, p *gossip.Packet) *gossip.Packet {
+	line := wire.AppendPacket(nil, *p)
+	if size := wire.Size(*p); size != len(line) {
+		panic(fmt.Sprintf("sim: the line has %d bytes and was said to have %d: %q", len(line), size, line))
+	}
+	read, err := wire.Decode(line, gossip.NodeID(from+1), &s.nodes[to])
+	if err != nil {
+		panic(fmt.Sprintf("sim: node %d refuses a packet of node %d: %v in %q", to+1, from+1, err, line))
+	}
+	if p.Datagram() {
+		read.Control.Members.Datagram = true
+	}
+	return read
+}

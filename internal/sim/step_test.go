@@ -1,0 +1,45 @@
+package sim
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"gossip/internal/catalog"
+	"gossip/internal/fault"
+	"gossip/topology"
+)
+
+func TestSendingDirectlyChangesNoResult(t *testing.T) {
+	for _, info := range catalog.Protocols() {
+		if !info.SpreadsMessages() {
+			continue
+		}
+		direct := Config{
+			Graph: graph(t, topology.Random, 12, 1), Protocol: newProtocol(t, info.Name), Seed: 1,
+			Network: Network{Latency: fault.Uniform(1*ms, 40*ms)}, Messages: []Message{{Origin: 1}},
+		}
+		observed := direct
+		observed.Observer = ObserverFunc(func(Record) {})
+		assert.True(t, sendsDirectly(direct), info.Name)
+		assert.False(t, sendsDirectly(observed), info.Name)
+		assert.Equal(t, metricsOf(t, observed), metricsOf(t, direct), info.Name)
+	}
+}
+
+func TestShuffleIsThatOfTheStandardLibrary(t *testing.T) {
+	for _, n := range []int{0, 1, 2, 128, 129, 130, 1000} {
+		got := make([]nodeTimer, n)
+		for i := range got {
+			got[i].node = uint32(i)
+		}
+		want := slices.Clone(got)
+		ours, theirs := rand.New(rand.NewPCG(1, 2)), rand.New(rand.NewPCG(1, 2))
+		shuffle(got, ours)
+		theirs.Shuffle(n, func(i, j int) { want[i], want[j] = want[j], want[i] })
+		assert.Equal(t, want, got)
+		assert.Equal(t, theirs.Uint64(), ours.Uint64(), "both have drawn as many numbers")
+	}
+}
