@@ -3,6 +3,7 @@ package sim
 import (
 	"context"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"gossip/internal/gossip"
@@ -83,6 +84,9 @@ func (r *rounds) prepare(ctx context.Context, s *simulation) {
 	}
 	if r.contactLimit > 0 {
 		r.contacts = make([]int32, s.n)
+	}
+	if s.cfg.Protocol.Info().Aggregates() { // every node has a timer in every round
+		r.spareTimers, r.nextTimers = slices.Grow(r.spareTimers, s.n), slices.Grow(r.nextTimers, s.n)
 	}
 }
 
