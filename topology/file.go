@@ -111,6 +111,9 @@ func (g *Graph) FileInfo() FileInfo { return g.file }
 // FileIDs returns FileInfo().IDs. The caller must not change the slice.
 func (g *Graph) FileIDs() []int { return g.file.IDs }
 
+// NamesAndIDs returns the fields Names and IDs. The caller must not change the slices.
+func (f FileInfo) NamesAndIDs() (names []string, ids []int) { return f.Names, f.IDs }
+
 // Name returns what the file calls the node with the given ID: its name, or else its ID in the file if the
 // nodes were renumbered. It returns "" if there is neither. Several nodes may have the same name.
 func (f FileInfo) Name(id int) string {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/cluster/layout"
 	"gossip/internal/cluster/record"
 	"gossip/internal/flags"
 	"gossip/internal/problem"
@@ -101,7 +102,7 @@ func measure(spec topology.Spec, exact bool) (*describeTopologyResult, error) {
 			WithHint("use at most 65536 nodes, or a 64-bit build")
 	}
 	file := graph.FileInfo()
-	r := &describeTopologyResult{Topology: record.TopologyOf(spec), Description: topology.Describe(graph, exact),
+	r := &describeTopologyResult{Topology: layout.TopologyOf(spec), Description: topology.Describe(graph, exact),
 		FileIDs: file.IDs, FileNames: file.Names, FileNote: file.Note()}
 	if r.Components > 1 {
 		largest := topology.LargestComponent(graph)

@@ -59,13 +59,14 @@ func arrows() [][2]string {
 		{"graphfile", "textfile encodings drawing"},
 		{"topology", "levenshtein textfile graphfile gonum"},
 		{"text", "problem levenshtein lazyre gossip"},
-		{"nodename", "problem levenshtein lazyre topology text"},
+		{"nodename", "problem levenshtein lazyre text"},
 		{"flags", "param text pflag"},
 		{"datafile", "problem textfile dataset gossip text flags pflag"},
 		{"catalog", "problem param gossip plug-ins text"},
 		{"fault", "problem lazyre param gossip text nodename"},
+		{"netmodel/lookup", ""},
 		{"netmodel", "problem lazyre param graphfile topology text nodename flags fault gonum pflag " +
-			"encodings drawing"},
+			"netmodel/lookup encodings drawing"},
 		{"netmodel/uplink", "gossip"},
 		{"wire", "decimal crdt tag gossip sample ring"},
 		{"gossip/gossiptest", "testenv slab param dataset gossip wire testify"},
@@ -85,7 +86,8 @@ func arrows() [][2]string {
 		{"judge/tracefile", "gossip topology text fault sim judge/explain"},
 		{"judge", "problem topology text nodename flags fault netmodel/uplink sim judge/program judge/service " +
 			"judge/history judge/verdict judge/explain judge/tracefile gjson"},
-		{"cluster/record", "problem tag gossip topology text nodename flags catalog fault netmodel wire"},
+		{"cluster/record", "problem tag gossip text nodename flags catalog fault netmodel/lookup wire"},
+		{"cluster/layout", "problem gossip topology nodename wire cluster/record"},
 		{"cluster/statedir", "problem journal poll parallel proc keytls text nodename wire client " +
 			"cluster/record sys"},
 		{"cluster/handover", "problem poll proc gossip signing wire cluster/record cluster/statedir"},
@@ -95,8 +97,8 @@ func arrows() [][2]string {
 			"cluster/host sys rate"},
 		{"nomad", "problem text wire cluster/record cluster/statedir hashicorp"},
 		{"cluster", "problem poll parallel proc keytls tag gossip signing topology text fault wire client " +
-			"cluster/record cluster/statedir cluster/host cluster/slice nomad dataset sync sys"},
-		{"nodecmd", "problem version keytls tag gossip signing topology text flags catalog wire node " +
+			"cluster/record cluster/layout cluster/statedir cluster/host cluster/slice nomad dataset sync sys"},
+		{"nodecmd", "problem version keytls tag gossip signing text flags catalog wire node " +
 			"cluster/record cluster/handover dataset datafile pflag"},
 		{"exporter", "problem wire cluster prometheus"},
 		{"experiment", "problem lazyre textfile param crdt gossip topology text nodename flags catalog fault " +
@@ -111,7 +113,7 @@ func arrows() [][2]string {
 		{"reproduce", "problem spread param gossip ring plug-ins topology text catalog render sim experiment " +
 			"wire dataset datafile"},
 		{"realrun", "problem ctxtime spread param gossip topology text flags catalog fault wire client " +
-			"filler sim cluster/record cluster experiment observe parallel dataset"},
+			"filler sim cluster/record cluster/layout cluster experiment observe parallel dataset"},
 		{"web/form", "problem param gossip topology text flags catalog fault experiment realrun pflag"},
 		{"web", "problem ctxtime proc gossip topology text nodename flags catalog fault wire render sim " +
 			"cluster/record cluster/statedir cluster experiment observe realrun web/form textfile pflag toml"},
@@ -225,8 +227,8 @@ func TestArrowsPointDown(t *testing.T) {
 	}
 }
 
-// TestNodesNeedNoCommandLineLibrary checks indirect imports too, which the table of arrows does not restrict.
-func TestNodesNeedNoCommandLineLibrary(t *testing.T) {
+// TestNodesNeedNoLargeLibrary checks indirect imports too, which the table of arrows does not restrict.
+func TestNodesNeedNoLargeLibrary(t *testing.T) {
 	t.Parallel()
 	dependencies := make(map[string][]string)
 	for _, p := range packages(t) {
@@ -235,7 +237,7 @@ func TestNodesNeedNoCommandLineLibrary(t *testing.T) {
 	for name, forbidden := range map[string][]string{
 		"text":            {"cobra", "pflag"},
 		"node":            {"cobra", "pflag"},
-		"cmd/gossip-node": {"cobra"},
+		"cmd/gossip-node": {"cobra", "gonum"}, // each node of a network would run their initializers
 	} {
 		require.NotEmpty(t, dependencies[name], name)
 		for _, library := range forbidden {

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/layout"
 	"gossip/topology"
 )
 
@@ -71,7 +71,7 @@ func TestEveryKindCanBeNamed(t *testing.T) {
 			require.NoError(t, err)
 			assert.Equal(t, kind.Random, args.seedIsRandom, "a seed is drawn if it matters")
 			assert.Equal(t, kind.Name == topology.File, spec.Path == "graph.txt")
-			assert.Equal(t, kind.Name, record.TopologyOf(spec).Kind)
+			assert.Equal(t, kind.Name, layout.TopologyOf(spec).Kind)
 		})
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"gossip/internal/cluster/layout"
 	"gossip/internal/problem"
 	"gossip/topology"
 )
@@ -28,7 +29,7 @@ func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, 
 	if g, err = graphOf(infos); err != nil {
 		return nil, nil, err
 	}
-	return n.record.File.AddTo(g), stalled, nil
+	return layout.WithFile(g, n.record.File), stalled, nil
 }
 
 // components returns the components of the living network, see topology.Components, and whether the given

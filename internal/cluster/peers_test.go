@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/cluster/layout"
 	"gossip/internal/poll"
 	"gossip/topology"
 )
@@ -149,7 +150,7 @@ func TestKilledChangeIsCompleted(t *testing.T) {
 	star, err := topology.NewGraph(6, [][2]int32{{1, 2}, {1, 3}, {1, 4}, {1, 5}, {1, 6}})
 	require.NoError(t, err)
 	next := network.Record()
-	next.SetGraph(topology.Spec{Kind: topology.Star}, star, next.IDs())
+	layout.SetGraph(&next, topology.Spec{Kind: topology.Star}, star, next.IDs())
 	require.NoError(t, lab.dir().Write(&next))
 	assert.Equal(t, ring, edges(t, network))
 
@@ -245,7 +246,7 @@ func TestWhoMayExistAloneIsTold(t *testing.T) {
 	alone, err := topology.NewGraph(4, [][2]int32{{1, 2}, {2, 3}})
 	require.NoError(t, err)
 	next := network.Record()
-	next.SetGraph(topology.Spec{Kind: topology.File}, alone, next.IDs())
+	layout.SetGraph(&next, topology.Spec{Kind: topology.File}, alone, next.IDs())
 	require.NoError(t, lab.dir().Write(&next)) // and then the command was killed
 	_, err = network.Connect(within(t, patience), 1, 3)
 	require.NoError(t, err)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster/host"
+	"gossip/internal/cluster/layout"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/dataset"
@@ -79,7 +80,7 @@ func (o StartOptions) complete() (StartOptions, error) {
 	if err := checkSignedIDs(last); o.Signed && err != nil {
 		return o, err
 	}
-	if err := record.CheckZones(record.TopologyOf(o.Spec), o.Links); err != nil {
+	if err := record.CheckZones(layout.TopologyOf(o.Spec), o.Links); err != nil {
 		return o, err
 	}
 	if err := o.checkPlacement(); err != nil {
@@ -333,7 +334,7 @@ func newRecord(o StartOptions) record.Network {
 	if o.Open {
 		rec.SetOpen(true)
 	}
-	rec.SetGraph(o.Spec, o.Graph, rec.IDs())
+	layout.SetGraph(&rec, o.Spec, o.Graph, rec.IDs())
 	rec.ReplaceFaults(nil, o.Links, time.Now())
 	return rec
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/cluster/layout"
 	"gossip/internal/cluster/record"
 	"gossip/internal/gossip"
 	"gossip/internal/problem"
@@ -65,7 +66,7 @@ func TestStartAndStop(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, all, 1)
 	assert.Equal(t, Stopped, all[0].Condition)
-	assert.Equal(t, record.TopologyOf(o.Spec), all[0].Topology)
+	assert.Equal(t, layout.TopologyOf(o.Spec), all[0].Topology)
 	require.NoError(t, network.Stop(ctx), "stopping what was stopped is no error")
 }
 

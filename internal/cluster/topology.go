@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gossip/internal/cluster/host"
+	"gossip/internal/cluster/layout"
 	"gossip/internal/cluster/record"
 	"gossip/internal/problem"
 	"gossip/internal/text"
@@ -46,7 +47,7 @@ type NewPeers struct {
 }
 
 // Restructure gives the living nodes a new topology without restarting them: all of them, or none. Node k
-// of the new graph is the k-th living node by id, unless names match (see record.Network.AssignNodes); spec.N is
+// of the new graph is the k-th living node by id, unless names match (see layout.AssignNodes); spec.N is
 // ignored. Restructure waits for the new links.
 func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (RestructureReport, error) {
 	var report RestructureReport
@@ -83,7 +84,7 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 	}
 	g, err := GenerateGraph(spec, len(n.record.Hosts))
 	if err == nil {
-		err = n.record.CheckWeights(g)
+		err = layout.CheckWeights(&n.record, g)
 	}
 	if err != nil {
 		return record.Network{}, err
@@ -99,7 +100,7 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 		next.Nodes[i].Group = record.NoGroup
 		next.SetPeers(node.ID, nil)
 	}
-	next.SetGraph(spec, g, next.AssignNodes(g, living))
+	layout.SetGraph(&next, spec, g, layout.AssignNodes(&next, g, living))
 	for _, sh := range n.shares(&next, living) { // other hosts are taken to be like this machine
 		if err := host.CostOf(&next, record.IDsOf(sh.nodes)).CheckLinks(); err != nil {
 			return record.Network{}, err

@@ -5,25 +5,14 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"sync"
 	"time"
 
 	"gossip/internal/fault"
+	"gossip/internal/netmodel/lookup"
 	"gossip/internal/problem"
 	"gossip/internal/text"
 	"gossip/topology"
 )
-
-// EdgeTimes has a latency for each edge of a graph. Nodes that are not neighbors, which only a membership or
-// a later change connects, get the time of the shortest route along the edges.
-type EdgeTimes struct {
-	// The neighbors of index i are Neighbors[First[i]:First[i+1]], ascending. Times has the same order.
-	First     []int           `json:"first"`
-	Neighbors []int32         `json:"neighbors"`
-	Times     []time.Duration `json:"times_ns"`
-
-	routes sync.Map // the times from a node to all others, by its index; computed at their first use
-}
 
 // edgeTable takes the number of each edge as its latency, in the given unit.
 func edgeTable(g *topology.Graph, unit time.Duration) (*Table, string, error) {
@@ -32,7 +21,7 @@ func edgeTable(g *topology.Graph, unit time.Duration) (*Table, string, error) {
 			WithHint(`write the milliseconds behind each edge, as in "1 2 35", or use --latency geo if the ` +
 				"nodes have coordinates")
 	}
-	e := new(EdgeTimes)
+	e := new(lookup.EdgeTimes)
 	e.First, e.Neighbors = g.Adjacency()
 	e.Times = make([]time.Duration, len(e.Neighbors))
 	for i := range g.Len() {
@@ -69,38 +58,6 @@ func nodeLabel(file topology.FileInfo, i int) string {
 		return strconv.Quote(text.Excerpt(name, maxQuoted))
 	}
 	return strconv.Itoa(i + 1)
-}
-
-func (e *EdgeTimes) between(a, b int) time.Duration {
-	if k, found := slices.BinarySearch(e.Neighbors[e.First[a]:e.First[a+1]], int32(b)); found {
-		return e.Times[e.First[a]+k]
-	}
-	if row, known := e.routes.Load(a); known {
-		return row.([]time.Duration)[b]
-	}
-	row := slices.Repeat([]time.Duration{gap}, len(e.First)-1)
-	fillGaps(row, a, func(from int, visit func(int, time.Duration)) {
-		for at := e.First[from]; at < e.First[from+1]; at++ {
-			visit(int(e.Neighbors[at]), e.Times[at])
-		}
-	})
-	e.routes.Store(a, row)
-	return row[b]
-}
-
-// longestRoute returns a time that no shortest route exceeds: twice the longest one from the first node.
-func (e *EdgeTimes) longestRoute() (longest time.Duration) {
-	for i := 1; i < len(e.First)-1; i++ {
-		longest = max(longest, e.between(0, i))
-	}
-	return 2 * longest
-}
-
-func (e *EdgeTimes) isValid() bool {
-	nodes := len(e.First) - 1
-	return nodes >= 0 && e.First[0] == 0 && slices.IsSorted(e.First) && e.First[nodes] == len(e.Neighbors) &&
-		allBelow(e.Neighbors, nodes) && len(e.Times) == len(e.Neighbors) &&
-		!slices.ContainsFunc(e.Times, func(t time.Duration) bool { return t < 0 })
 }
 
 // HasEdgeNumbers reports whether the file of a graph has weights or values for its edges.

@@ -8,31 +8,17 @@ import (
 
 	"gonum.org/v1/gonum/spatial/r3"
 
+	"gossip/internal/netmodel/lookup"
 	"gossip/internal/problem"
 	"gossip/internal/text"
 	"gossip/topology"
 )
 
-const (
-	earthRadius = 6371.0 // km
-	fiberSpeed  = 200.0  // km per ms: two thirds of the speed of light
-)
-
-// Points has the position of each node on the unit sphere, by index.
-type Points []r3.Vec
-
-// between returns the time that light in a fiber takes along the great circle. It is rounded to microseconds,
-// which hides the last bits of trigonometric functions; these differ between machines.
-func (p Points) between(a, b int) time.Duration {
-	angle := 2 * math.Asin(min(r3.Norm(r3.Sub(p[a], p[b]))/2, 1))
-	return time.Duration(math.Round(angle*earthRadius/fiberSpeed*1000)) * time.Microsecond
-}
-
 // geoTable takes the latencies from the distances between the nodes.
 func geoTable(g *topology.Graph) (*Table, string, error) {
-	points := make(Points, g.Len())
+	vectors := make([]r3.Vec, g.Len())
 	var missing []int
-	for i := range points {
+	for i := range vectors {
 		at, ok := g.Position(i)
 		if !ok {
 			missing = append(missing, i)
@@ -43,19 +29,23 @@ func geoTable(g *topology.Graph) (*Table, string, error) {
 				"which is no place on the Earth", nodeLabel(g.FileInfo(), i), at.Latitude, at.Longitude).
 				WithHint("give both in degrees, and check that they are not swapped")
 		}
-		points[i] = pointOf(at)
+		vectors[i] = pointOf(at)
 	}
-	if len(missing) == len(points) {
+	if len(missing) == len(vectors) {
 		return nil, "", problem.Usagef("--latency geo needs a graph file whose nodes have coordinates").
 			WithHint("give the nodes the attributes Latitude and Longitude, as the Topology Zoo does")
 	}
-	points.placeAmongNeighbors(g, missing)
+	placeAmongNeighbors(vectors, g, missing)
+	points := make(lookup.Points, len(vectors))
+	for i, v := range vectors {
+		points[i] = lookup.Point(v)
+	}
 	table, shortest := &Table{Source: "latency " + string(FromGeo), Points: points}, time.Duration(math.MaxInt64)
 	for a, b := range g.Pairs() {
-		latency := points.between(a-1, b-1)
+		latency := points.Between(a-1, b-1)
 		shortest, table.Longest = min(shortest, latency), max(table.Longest, latency)
 	}
-	note := fmt.Sprintf("at %g km per ms, the edges take %s one way", fiberSpeed,
+	note := fmt.Sprintf("at %g km per ms, the edges take %s one way", lookup.FiberSpeed,
 		spanText(min(shortest, table.Longest), table.Longest))
 	if len(missing) > 0 {
 		note += fmt.Sprintf("; placed %s without coordinates among the neighbors: %s",
@@ -72,7 +62,7 @@ func pointOf(at topology.Position) r3.Vec {
 
 // placeAmongNeighbors puts each node without coordinates at the center of those of its neighbors that have a
 // position. It goes outward from the nodes with coordinates, one hop at a time.
-func (p Points) placeAmongNeighbors(g *topology.Graph, missing []int) {
+func placeAmongNeighbors(p []r3.Vec, g *topology.Graph, missing []int) {
 	isPlaced := func(i int) bool { return p[i] != r3.Vec{} }
 	for candidates := missing; len(candidates) > 0; {
 		centers := make(map[int]r3.Vec)
@@ -96,12 +86,4 @@ func (p Points) placeAmongNeighbors(g *topology.Graph, missing []int) {
 		slices.Sort(candidates)
 		candidates = slices.DeleteFunc(slices.Compact(candidates), isPlaced)
 	}
-}
-
-// longestDistance returns a time that no pair of nodes exceeds: twice the longest one from the first node.
-func (p Points) longestDistance() (longest time.Duration) {
-	for i := range p {
-		longest = max(longest, p.between(0, i))
-	}
-	return 2 * longest
 }

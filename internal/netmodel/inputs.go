@@ -217,14 +217,14 @@ func (in *Inputs) graphTable(r Request) (table *Table, note string, err error) {
 			WithHint("the graph file gives the latency of every link; omit one of the two")
 	case r.Source == FromGeo:
 		if table, note, err = geoTable(r.Graph); err == nil && r.HasMembership {
-			table.Longest = table.Points.longestDistance()
+			table.Longest = table.Points.LongestDistance()
 		}
 	case r.HasMembership && r.Graph.Len() > MaxRows:
 		return nil, "", problem.Usagef("--latency edges with a membership needs the routes between all nodes, "+
 			"and is limited to %d nodes", MaxRows).WithHint("use a smaller graph, or a matrix of regions")
 	default:
 		if table, note, err = edgeTable(r.Graph, cmp.Or(in.unit, time.Millisecond)); err == nil && r.HasMembership {
-			table.Longest = max(table.Longest, table.Edges.longestRoute())
+			table.Longest = max(table.Longest, table.Edges.LongestRoute())
 			note += "; other pairs of nodes take the shortest route along the edges"
 		}
 	}

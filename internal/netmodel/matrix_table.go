@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/fault"
+	"gossip/internal/netmodel/lookup"
 	"gossip/internal/text"
 )
 
@@ -107,7 +108,7 @@ func (in *Inputs) routeGaps(times [][]time.Duration, used []int32, hasRegions bo
 	for _, self := range used {
 		row := slices.Clone(times[self])
 		gaps := columnsWhere(row, func(latency time.Duration) bool { return latency == gap })
-		fillGaps(row, int(self), func(from int, visit func(int, time.Duration)) {
+		lookup.FillGaps(row, int(self), func(from int, visit func(int, time.Duration)) {
 			candidates := measuredTo[from]
 			if len(gaps) < len(candidates) { // so that a large matrix with few gaps is quick, too
 				candidates = gaps

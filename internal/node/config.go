@@ -202,9 +202,9 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 		if err := CheckAddr(p.Addr); err != nil {
 			return nil, fmt.Errorf("peer %d: the address %.80q %w", p.ID, p.Addr, err)
 		}
-		if w := p.Weight; w != 0 && !(w >= minWeight && w <= maxWeight) {
+		if w := p.Weight; w != 0 && !(w >= wire.MinWeight && w <= wire.MaxWeight) {
 			return nil, fmt.Errorf("peer %d: the weight %g is not between %g and %g",
-				p.ID, w, minWeight, maxWeight)
+				p.ID, w, wire.MinWeight, wire.MaxWeight)
 		}
 		if !p.Direction.Valid() {
 			return nil, fmt.Errorf("peer %d: the direction %.40q is neither outbound nor inbound", p.ID, p.Direction)
@@ -238,12 +238,6 @@ func CheckAddr(addr string) error {
 	}
 	return nil
 }
-
-// Bounds of the weight of a peer.
-const (
-	minWeight = 1e-6
-	maxWeight = 1e6
-)
 
 func nameOf(id int) string { return fmt.Sprintf("Gossip-Node-%d", id) }
 

@@ -40,7 +40,7 @@ func (l *peerList) At(i int) gossip.NodeID { return (*l)[i].id }
 
 // Weight returns the weight of a peer in millionths.
 func (l *peerList) Weight(i int) uint64 {
-	return uint64(math.Round(cmp.Or((*l)[i].Weight, 1) / minWeight))
+	return uint64(math.Round(cmp.Or((*l)[i].Weight, 1) / wire.MinWeight))
 }
 
 func (l *peerList) Dialed(id gossip.NodeID) (dialed, known bool) {

@@ -14,7 +14,6 @@ import (
 	"gossip/internal/node"
 	"gossip/internal/text"
 	"gossip/internal/wire"
-	"gossip/topology"
 )
 
 // Options are the command line of a node.
@@ -112,7 +111,7 @@ func (o *Options) addPeer(arg string) error {
 		return fmt.Errorf("the direction %q must be outbound or inbound; repeat --peer for several peers", direction)
 	}
 	if weighted {
-		const low, high = topology.MinWeight, topology.MaxWeight
+		const low, high = wire.MinWeight, wire.MaxWeight
 		peer.Weight, err = strconv.ParseFloat(digits, 64)
 		if err != nil || !(peer.Weight >= low && peer.Weight <= high) { // also refuses NaN
 			return fmt.Errorf("the weight %q must be a number from %g to %g", digits, low, high)

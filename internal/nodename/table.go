@@ -7,7 +7,6 @@ import (
 
 	"gossip/internal/lazyre"
 	"gossip/internal/text"
-	"gossip/topology"
 )
 
 // Prefix marks the rest of a word as a name, even if that is a number or a keyword.
@@ -28,8 +27,17 @@ type Table struct {
 	present []int // see Among
 }
 
+// File is the part of topology.FileInfo that this package needs. A node process links this package, and must not
+// link topology.
+type File interface {
+	NamesAndIDs() (names []string, ids []int)
+}
+
 // FromFile returns the table of a graph whose nodes have the IDs 1 to n.
-func FromFile(file topology.FileInfo) Table { return Table{Names: file.Names, IDs: file.IDs} }
+func FromFile(file File) Table {
+	names, ids := file.NamesAndIDs()
+	return Table{Names: names, IDs: ids}
+}
 
 // Among returns the table for a network that has only these nodes, in ascending order. A repeated name then
 // means the one node of that name that is left.

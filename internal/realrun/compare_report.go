@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/catalog"
+	"gossip/internal/cluster/layout"
 	"gossip/internal/cluster/record"
 	"gossip/internal/experiment"
 	"gossip/internal/filler"
@@ -69,7 +70,7 @@ const (
 // in all runs, also with irregular latencies, only the graph and the protocol determine.
 func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string][]float64) Compared {
 	r := Compared{
-		Topology: record.TopologyOf(c.Spec), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
+		Topology: layout.TopologyOf(c.Spec), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
 		Protocol: c.Protocol.Info().Name, Params: param.ByName(c.Protocol.Settings()),
 		Membership: c.Protocol.Membership().Name,
 		Seed:       c.Spec.Seed, Latency: c.Network.Latency.String(), From: c.latencyFrom,

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"gossip/internal/wire"
-	"gossip/topology"
 )
 
 // Dial is Connect for a link that node a opens. An edge that exists keeps its direction.
@@ -26,17 +25,6 @@ func (r *Network) AcceptsLinks(id int) bool {
 	node, _ := r.Node(id)
 	reachable, isLimited := r.Topology.Params["reachable"].(float64)
 	return !isLimited || reachable == 1 || node.Inbound != ""
-}
-
-// directionIn returns the direction of the link from a node of a graph to a neighbor.
-func directionIn(g *topology.Graph, id, neighbor int) wire.Direction {
-	switch g.Dialer(id, neighbor) {
-	case id:
-		return wire.Outbound
-	case neighbor:
-		return wire.Inbound
-	}
-	return ""
 }
 
 // setDirections sets the direction of those peers that a list has, see Node.Outbound. The peers are ascending.
@@ -61,4 +49,4 @@ func listDirection(peers []wire.Peer, direction wire.Direction) string {
 }
 
 // HasDialTopology reports whether the graph itself says who dialed whom.
-func (r Network) HasDialTopology() bool { return r.Topology.Kind == topology.Dial }
+func (r Network) HasDialTopology() bool { return r.Topology.Kind == dialKind }

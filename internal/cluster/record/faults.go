@@ -9,7 +9,7 @@ import (
 	"gossip/internal/catalog"
 	"gossip/internal/fault"
 	"gossip/internal/gossip"
-	"gossip/internal/netmodel"
+	"gossip/internal/netmodel/lookup"
 	"gossip/internal/nodename"
 	"gossip/internal/text"
 	"gossip/internal/wire"
@@ -26,8 +26,8 @@ type Fault struct {
 	Over            bool   `json:"over,omitempty"` // never true in a record
 
 	// ReplaceFaults moves these to the network, so that lists of faults do not show them.
-	table   *netmodel.Table
-	uploads *netmodel.Uploads
+	table   *lookup.Table
+	uploads *lookup.Uploads
 }
 
 // Quoted returns the text of the fault for a hint: in quotes, and shortened if it lists many nodes.

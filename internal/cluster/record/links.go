@@ -8,7 +8,7 @@ import (
 	"gossip/internal/fault"
 	"gossip/internal/flags"
 	"gossip/internal/gossip"
-	"gossip/internal/netmodel"
+	"gossip/internal/netmodel/lookup"
 	"gossip/internal/wire"
 )
 
@@ -33,7 +33,7 @@ func LatencyBetween(l fault.Latency) Fault {
 
 // LatencyTable takes the place of Latency and LatencyBetween where the table has a time, and adds the jitter
 // to it. A nil table ends it.
-func LatencyTable(table *netmodel.Table, jitter fault.Latency) Fault {
+func LatencyTable(table *lookup.Table, jitter fault.Latency) Fault {
 	f := Fault{Name: latencyTable, table: table}
 	if table != nil {
 		f.Text = table.Source
@@ -51,7 +51,7 @@ func Processing(l fault.Latency) Fault {
 }
 
 // Upload limits the rate at which each node sends. nil ends it.
-func Upload(uploads *netmodel.Uploads) Fault {
+func Upload(uploads *lookup.Uploads) Fault {
 	f := Fault{Name: upload, uploads: uploads}
 	if uploads != nil {
 		f.Text = upload + " " + uploads.Text

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"gossip/internal/netmodel"
+	"gossip/internal/netmodel/lookup"
 	"gossip/internal/problem"
 	"gossip/internal/text"
 )
@@ -54,8 +54,8 @@ type Network struct {
 	Faults      []Fault           `json:"faults,omitempty"`   // in force, in the order in which they began
 
 	// These belong to the faults latency-table and upload, and are nil unless those are in force.
-	LatencyTable *netmodel.Table   `json:"latency_table,omitempty"`
-	Uploads      *netmodel.Uploads `json:"uploads,omitempty"`
+	LatencyTable *lookup.Table   `json:"latency_table,omitempty"`
+	Uploads      *lookup.Uploads `json:"uploads,omitempty"`
 
 	// These are set only for a network beyond loopback.
 	KeyFile string `json:"key_file,omitempty"` // all connections prove it, by TLS

@@ -10,7 +10,6 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/wire"
-	"gossip/topology"
 )
 
 // Peers returns the recorded peers of a node, ascending by ID, with what faults do to the links. The state
@@ -54,7 +53,7 @@ func (r *Network) CheckPeers() error {
 	}
 	for edge, weight := range weights {
 		back := weights[[2]int{edge[1], edge[0]}]
-		inRange := weight >= topology.MinWeight && weight <= topology.MaxWeight
+		inRange := weight >= wire.MinWeight && weight <= wire.MaxWeight
 		if edge[0] == edge[1] || back != weight || !inRange {
 			return fmt.Errorf("the peer lists of nodes %d and %d are inconsistent", edge[0], edge[1])
 		}
@@ -115,26 +114,6 @@ func (r *Network) connect(a, b wire.Peer) {
 func (r *Network) Disconnect(a, b int) {
 	r.SetPeers(a, slices.DeleteFunc(r.Peers(a), func(p wire.Peer) bool { return p.ID == b }))
 	r.SetPeers(b, slices.DeleteFunc(r.Peers(b), func(p wire.Peer) bool { return p.ID == a }))
-}
-
-// SetGraph records a graph and its spec. Its nodes get the given IDs, in order.
-func (r *Network) SetGraph(spec topology.Spec, g *topology.Graph, ids []int) {
-	r.Topology = TopologyOf(spec)
-	r.setFile(spec, g, ids)
-	groups := topology.Groups(spec, g)
-	for i, id := range ids {
-		if groups != nil {
-			at, _ := r.Position(id)
-			r.Nodes[at].Group = groups[i]
-		}
-		ns := g.Neighbors(i)
-		peers := make([]wire.Peer, ns.Len())
-		for k := range peers {
-			peers[k] = wire.Peer{ID: ids[ns.At(k)], Weight: g.Weight(i, k),
-				Direction: directionIn(g, g.ID(i), g.ID(ns.At(k)))}
-		}
-		r.SetPeers(id, peers)
-	}
 }
 
 // PeersToSend returns what a node is told of others. With a membership that is its contacts, and the faults

@@ -2,13 +2,7 @@ package record
 
 import (
 	"encoding/json"
-	"fmt"
 	"maps"
-	"strings"
-
-	"gossip/internal/gossip"
-	"gossip/internal/problem"
-	"gossip/topology"
 )
 
 // Topology says how the graph of a network was made.
@@ -18,38 +12,17 @@ type Topology struct {
 	Params map[string]any // by the names of topology.Param
 }
 
-// TopologyOf returns the topology in the form of the state file and of JSON.
-func TopologyOf(spec topology.Spec) Topology {
-	t := Topology{Kind: spec.Kind, Seed: spec.Seed, Params: make(map[string]any)}
-	for name, value := range spec.Values {
-		t.Params[name] = value
-	}
-	if spec.Path != "" {
-		t.Params["path"] = spec.Path
-	}
-	if len(spec.ZoneSizes) > 0 {
-		t.Params[zoneSizesParam] = strings.ReplaceAll(strings.Trim(fmt.Sprint(spec.ZoneSizes), "[]"), " ", ",")
-	}
-	for _, option := range spec.File.Settings() {
-		t.Params[option.Name] = option.Value
-	}
-	return t
-}
+// ZoneSizesParam is the name under which Topology.Params has the sizes of the zones.
+const ZoneSizesParam = "zone_sizes"
 
-const zoneSizesParam = "zone_sizes"
+// The kinds topology.Zones and topology.Dial, as the state file has them.
+const (
+	zonesKind = "zones"
+	dialKind  = "dial"
+)
 
 // HasZones reports whether the groups of the nodes are zones.
-func (t Topology) HasZones() bool { return t.Kind == topology.Zones || t.Params[zoneSizesParam] != nil }
-
-// CheckWeights refuses a graph whose file has unusable weights, if the protocol of the network needs them.
-func (r Network) CheckWeights(g *topology.Graph) error {
-	for name, value := range r.Params {
-		if gossip.SelectsWeights(name, value) {
-			return problem.AsUsage(g.WeightError())
-		}
-	}
-	return nil
-}
+func (t Topology) HasZones() bool { return t.Kind == zonesKind || t.Params[ZoneSizesParam] != nil }
 
 // MarshalJSON writes kind, seed and the parameters into one flat object.
 func (t Topology) MarshalJSON() ([]byte, error) {

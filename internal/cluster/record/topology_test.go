@@ -6,8 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"gossip/topology"
 )
 
 func TestTopologyIsFlat(t *testing.T) {
@@ -17,5 +15,5 @@ func TestTopologyIsFlat(t *testing.T) {
 	assert.JSONEq(t, `{"kind":"random","seed":7,"degree":3}`, string(data))
 	var bare Topology
 	require.NoError(t, json.Unmarshal([]byte(`{"kind":"full","seed":1}`), &bare))
-	assert.Equal(t, TopologyOf(topology.Spec{Kind: topology.Full, Seed: 1}), bare)
+	assert.Equal(t, Topology{Kind: "full", Seed: 1, Params: map[string]any{}}, bare)
 }

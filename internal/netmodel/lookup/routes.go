@@ -1,23 +1,23 @@
-package netmodel
+package lookup
 
 import (
 	"container/heap"
 	"time"
 )
 
-// fillGaps replaces the gaps in a row of latencies by the times of the shortest routes, by Dijkstra's
+// FillGaps replaces the gaps in a row of latencies by the times of the shortest routes, by Dijkstra's
 // algorithm. The other entries stay, even if a detour is shorter. row[self] is where routes begin, and is not
 // changed. links calls visit for the measured times from one place; it may leave out those to places whose
 // entries are no gaps.
-func fillGaps(row []time.Duration, self int, links func(from int, visit func(to int, takes time.Duration))) {
+func FillGaps(row []time.Duration, self int, links func(from int, visit func(to int, takes time.Duration))) {
 	isGap := make([]bool, len(row))
 	for i, latency := range row {
-		isGap[i] = latency == gap && i != self
+		isGap[i] = latency == Gap && i != self
 	}
 	var reached routeHeap
 	var r route
 	visit := func(to int, takes time.Duration) {
-		if isGap[to] && (row[to] == gap || r.takes+takes < row[to]) {
+		if isGap[to] && (row[to] == Gap || r.takes+takes < row[to]) {
 			row[to] = r.takes + takes
 			heap.Push(&reached, route{to, row[to]})
 		}

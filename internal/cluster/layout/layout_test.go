@@ -1,4 +1,4 @@
-package record
+package layout
 
 import (
 	"testing"
@@ -6,15 +6,16 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/cluster/record"
 	"gossip/internal/wire"
 	"gossip/topology"
 )
 
 func TestPeersOnRecord(t *testing.T) {
 	t.Parallel()
-	s := &Network{Nodes: make([]Node, 6), NextID: 7}
+	s := &record.Network{Nodes: make([]record.Node, 6), NextID: 7}
 	for i := range s.Nodes {
-		s.Nodes[i] = Node{ID: i + 1, Addr: "a:1"}
+		s.Nodes[i] = record.Node{ID: i + 1, Addr: "a:1"}
 	}
 	text := func() (all []string) {
 		for _, node := range s.Nodes {
@@ -28,7 +29,7 @@ func TestPeersOnRecord(t *testing.T) {
 		return map[int]float64{3: 1, 4: 1e-6, 5: 1e-6, 7: 2.5}[a+b]
 	})
 	require.NoError(t, err)
-	s.SetGraph(topology.Spec{}, g, []int{1, 2, 3, 6})
+	SetGraph(s, topology.Spec{}, g, []int{1, 2, 3, 6})
 	assert.Equal(t, []string{"2 3@1e-06 6@1e-06", "1", "1@1e-06 6@2.5", "", "", "1@1e-06 3@2.5"}, text())
 	assert.Equal(t, []wire.Peer{{ID: 1, Addr: "a:1", Weight: 1e-6}, {ID: 6, Addr: "a:1", Weight: 2.5}},
 		s.Peers(3))
@@ -46,12 +47,13 @@ func TestPeersOnRecord(t *testing.T) {
 
 func TestDirectionsOnRecord(t *testing.T) {
 	t.Parallel()
-	s := &Network{Format: PlainFormat, Nodes: []Node{{ID: 1}, {ID: 2}, {ID: 4}, {ID: 6}, {ID: 7}}, NextID: 8}
+	s := &record.Network{Format: record.PlainFormat, NextID: 8,
+		Nodes: []record.Node{{ID: 1}, {ID: 2}, {ID: 4}, {ID: 6}, {ID: 7}}}
 	spec, err := topology.Spec{Kind: topology.Dial, N: 4, Values: map[string]float64{"reachable": 3}}.Resolved()
 	require.NoError(t, err)
 	g, err := topology.Generate(spec)
 	require.NoError(t, err)
-	s.SetGraph(spec, g, []int{1, 2, 4, 6})
+	SetGraph(s, spec, g, []int{1, 2, 4, 6})
 	assert.Equal(t, 1, s.Topology.Outbound())
 	assert.Equal(t, []bool{true, false}, []bool{s.AcceptsLinks(4), s.AcceptsLinks(6)})
 	assert.Equal(t, wire.Outbound, s.Peers(6)[0].Direction)
@@ -64,7 +66,15 @@ func TestDirectionsOnRecord(t *testing.T) {
 		s.Peers(7), "an edge keeps its direction")
 	require.NoError(t, s.CheckPeers())
 	s.Disconnect(1, 7)
-	assert.Equal(t, Node{ID: 7, Peers: "2 4", Inbound: "2", NotInformed: true}, s.Nodes[4])
+	assert.Equal(t, record.Node{ID: 7, Peers: "2 4", Inbound: "2", NotInformed: true}, s.Nodes[4])
 	s.Nodes[4].Outbound = "2"
 	assert.ErrorContains(t, s.CheckPeers(), "malformed")
+}
+
+// Packages record and wire repeat these constants, because they must not import topology.
+func TestConstantsAreThoseOfTopology(t *testing.T) {
+	t.Parallel()
+	assert.True(t, TopologyOf(topology.Spec{Kind: topology.Zones}).HasZones())
+	assert.True(t, record.Network{Topology: TopologyOf(topology.Spec{Kind: topology.Dial})}.HasDialTopology())
+	assert.Equal(t, []float64{topology.MinWeight, topology.MaxWeight}, []float64{wire.MinWeight, wire.MaxWeight})
 }

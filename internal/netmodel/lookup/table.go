@@ -1,4 +1,4 @@
-package netmodel
+package lookup
 
 import (
 	"errors"
@@ -17,13 +17,13 @@ type Table struct {
 	Points  Points       `json:"points,omitempty"`
 }
 
-// gap stands for a time that is not known.
-const gap time.Duration = -1
+// Gap stands for a time that is not known.
+const Gap time.Duration = -1
 
 // Between returns the latency from the node with index a to that with index b, and whether the table has one.
 // It has none for nodes that were added later. t may be nil.
 func (t *Table) Between(a, b int) (time.Duration, bool) {
-	latency := gap
+	latency := Gap
 	switch {
 	case t == nil || max(a, b) >= t.nodes():
 	case t.Regions != nil:
@@ -31,9 +31,9 @@ func (t *Table) Between(a, b int) (time.Duration, bool) {
 	case t.Edges != nil:
 		latency = t.Edges.between(a, b)
 	default:
-		latency = t.Points.between(a, b)
+		latency = t.Points.Between(a, b)
 	}
-	return latency, latency != gap
+	return latency, latency != Gap
 }
 
 func (t *Table) nodes() int {
@@ -61,7 +61,7 @@ type RegionTimes struct {
 }
 
 func (r *RegionTimes) isValid() bool {
-	isInvalidRow := func(row []time.Duration) bool { return len(row) != len(r.Times) || slices.Min(row) < gap }
+	isInvalidRow := func(row []time.Duration) bool { return len(row) != len(r.Times) || slices.Min(row) < Gap }
 	return allBelow(r.RowOf, len(r.Times)) && !slices.ContainsFunc(r.Times, isInvalidRow)
 }
 

@@ -1,4 +1,4 @@
-package record
+package layout
 
 import (
 	"encoding/json"
@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/cluster/record"
 	"gossip/topology"
 )
 
@@ -34,11 +35,11 @@ func TestNamesAfterRestructuring(t *testing.T) {
 		{"a file without names", "0 1\n1 2\n", map[int]string{1: "A", 2: "B", 3: "C", 4: "D"}, []int{1, 4}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			r := Network{NextID: 5, Nodes: []Node{{ID: 1}, {ID: 3}, {ID: 4}}}
+			r := record.Network{NextID: 5, Nodes: []record.Node{{ID: 1}, {ID: 3}, {ID: 4}}}
 			r.File.Names = []string{"A", "B", "C", "D"}
 			spec, g := fileGraph(t, tt.edges)
 			next := r.Clone()
-			next.SetGraph(spec, g, next.AssignNodes(g, next.IDs()))
+			SetGraph(&next, spec, g, AssignNodes(&next, g, next.IDs()))
 			assert.Equal(t, tt.names, next.File.ByID())
 			assert.Equal(t, tt.peersOf3, next.PeerIDs(3))
 			assert.Contains(t, next.File.Note, "gossip list-nodes", "the nodes are not numbered 1 to 3")
@@ -51,16 +52,16 @@ func TestPositionsAndEdgeValuesSurviveTheStateFile(t *testing.T) {
 	spec, g := fileGraph(t, "A B\nB C\n")
 	g = g.WithEdgeValues(func(a, _ int) float64 { return []float64{0, math.NaN()}[a-1] }).
 		WithPositions([]topology.Position{{Latitude: math.NaN()}, {Latitude: 52.5, Longitude: 13.4}, {}})
-	r := Network{NextID: 4, Nodes: []Node{{ID: 1}, {ID: 2}, {ID: 3}}}
-	r.SetGraph(spec, g, r.IDs())
+	r := record.Network{NextID: 4, Nodes: []record.Node{{ID: 1}, {ID: 2}, {ID: 3}}}
+	SetGraph(&r, spec, g, r.IDs())
 	stored, err := json.Marshal(r)
 	require.NoError(t, err)
-	var read Network
+	var read record.Network
 	require.NoError(t, json.Unmarshal(stored, &read))
 
 	live, err := topology.NewGraphWithIDs([]int{1, 2, 4}, [][2]int32{{1, 2}, {1, 4}})
 	require.NoError(t, err)
-	live = read.File.AddTo(live)
+	live = WithFile(live, read.File)
 	position, _ := live.Position(1)
 	assert.Equal(t, topology.Position{Latitude: 52.5, Longitude: 13.4}, position)
 	_, hasPosition := live.Position(2)

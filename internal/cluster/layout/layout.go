@@ -1,0 +1,71 @@
+package layout
+
+import (
+	"fmt"
+	"strings"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/gossip"
+	"gossip/internal/problem"
+	"gossip/internal/wire"
+	"gossip/topology"
+)
+
+// SetGraph records a graph and its spec. Its nodes get the given IDs, in order.
+func SetGraph(r *record.Network, spec topology.Spec, g *topology.Graph, ids []int) {
+	r.Topology = TopologyOf(spec)
+	setFile(r, spec, g, ids)
+	groups := topology.Groups(spec, g)
+	for i, id := range ids {
+		if groups != nil {
+			at, _ := r.Position(id)
+			r.Nodes[at].Group = groups[i]
+		}
+		ns := g.Neighbors(i)
+		peers := make([]wire.Peer, ns.Len())
+		for k := range peers {
+			peers[k] = wire.Peer{ID: ids[ns.At(k)], Weight: g.Weight(i, k),
+				Direction: directionIn(g, g.ID(i), g.ID(ns.At(k)))}
+		}
+		r.SetPeers(id, peers)
+	}
+}
+
+// directionIn returns the direction of the link from a node of a graph to a neighbor.
+func directionIn(g *topology.Graph, id, neighbor int) wire.Direction {
+	switch g.Dialer(id, neighbor) {
+	case id:
+		return wire.Outbound
+	case neighbor:
+		return wire.Inbound
+	}
+	return ""
+}
+
+// TopologyOf returns the topology in the form of the state file and of JSON.
+func TopologyOf(spec topology.Spec) record.Topology {
+	t := record.Topology{Kind: spec.Kind, Seed: spec.Seed, Params: make(map[string]any)}
+	for name, value := range spec.Values {
+		t.Params[name] = value
+	}
+	if spec.Path != "" {
+		t.Params["path"] = spec.Path
+	}
+	if len(spec.ZoneSizes) > 0 {
+		t.Params[record.ZoneSizesParam] = strings.ReplaceAll(strings.Trim(fmt.Sprint(spec.ZoneSizes), "[]"), " ", ",")
+	}
+	for _, option := range spec.File.Settings() {
+		t.Params[option.Name] = option.Value
+	}
+	return t
+}
+
+// CheckWeights refuses a graph whose file has unusable weights, if the protocol of the network needs them.
+func CheckWeights(r *record.Network, g *topology.Graph) error {
+	for name, value := range r.Params {
+		if gossip.SelectsWeights(name, value) {
+			return problem.AsUsage(g.WeightError())
+		}
+	}
+	return nil
+}
