@@ -34,6 +34,8 @@ type localLaunch struct {
 	readyWrite  *os.File  // its other end, for the nodes
 	children    []*proc.Handle
 
+	hasHiddenNodes bool // see handover.Info
+
 	keys       *SigningKeys // nil unless the network is signed
 	publicKeys *os.File     // likewise
 	data       *os.File     // nil unless the nodes learn
@@ -98,6 +100,7 @@ func (l *localLaunch) bindPorts(ctx context.Context) (err error) {
 func (l *localLaunch) Spawn(ctx context.Context, next *record.Network, o SpawnOptions, progress func(int)) (
 	spawned []record.Node, _ error) {
 	l.next, next.BootNS = next, max(next.BootNS, proc.BootTimeNS())
+	l.hasHiddenNodes = next.HidesNodes(record.IDsOf(l.before))
 	if err := l.prepare(ctx); err != nil {
 		return nil, err
 	}

@@ -1,7 +1,10 @@
 package host
 
 import (
+	"errors"
 	"os"
+
+	"golang.org/x/sys/unix"
 
 	"gossip/internal/problem"
 )
@@ -13,10 +16,30 @@ type Lifeline struct{ read, write *os.File }
 // NewLifeline returns an open Lifeline.
 func NewLifeline() (*Lifeline, error) {
 	read, write, err := os.Pipe()
+	if err == nil {
+		defer read.Close()
+		if read, err = nonblockingCopy(read); err != nil {
+			write.Close()
+		}
+	}
 	if err != nil {
 		return nil, problem.Wrap(err, "prepare to spawn nodes")
 	}
 	return &Lifeline{read, write}, nil
+}
+
+// nonblockingCopy returns a duplicate of a pipe that a child inherits in non-blocking mode, so that the child
+// needs no thread to wait for it. os.StartProcess makes the files of os.Pipe blocking, but not those of
+// os.NewFile.
+func nonblockingCopy(pipe *os.File) (*os.File, error) {
+	fd, err := unix.FcntlInt(pipe.Fd(), unix.F_DUPFD_CLOEXEC, 0)
+	if err != nil {
+		return nil, err
+	}
+	if err := unix.SetNonblock(fd, true); err != nil {
+		return nil, errors.Join(err, unix.Close(fd))
+	}
+	return os.NewFile(uintptr(fd), pipe.Name()), nil
 }
 
 // Close ends the nodes that still wait for their byte. It does nothing if l is nil.

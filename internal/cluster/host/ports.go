@@ -55,6 +55,7 @@ func bindPort(ctx context.Context, addr string, beside, withUDP bool) (port, err
 		version = "4" // else 0.0.0.0 would listen on every IPv6 address, too
 	}
 	var config net.ListenConfig
+	config.SetMultipathTCP(false) // nodes dial plain TCP, and each accept would have to fall back to that
 	if beside {
 		config.Control = func(_, _ string, socket syscall.RawConn) error { return allowSharing(socket) }
 	}

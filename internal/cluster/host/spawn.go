@@ -33,7 +33,7 @@ func (l *localLaunch) spawnNode(node *record.Node, p port, peers []wire.Peer, is
 	}
 	defer log.Close()
 	info := handover.Info{Network: l.next.Network, Before: *node, BootNS: l.next.BootNS, Founder: isFounder,
-		EndWithParent: l.host.Lifeline != nil, HiddenNodes: l.next.HidesNodes(record.IDsOf(l.before)),
+		EndWithParent: l.host.Lifeline != nil, HiddenNodes: l.hasHiddenNodes,
 		// A command line has no faults, and the first packets of a node must not escape them.
 		HasContacts: l.next.HasMembership() || len(peers) > 0 && len(l.next.Faults) > 0}
 	info.Dir.Path = l.host.Dir.Root

@@ -109,7 +109,10 @@ func (r *Network) Conditions(from, to int) (c wire.Conditions) {
 	c.Conduct, c.Byzantine = r.Conduct(from), r.Conduct(to) != gossip.Honest
 	c.Liar, c.Claim = r.InFault(fault.Lie, to), r.claim(from)
 	c.Latency, c.Upload = r.latency(from, to), r.Uploads.Of(from-1)
-	if latency, err := fault.ParseLatency(c.Latency); err == nil && factor > 1 {
+	if factor == 1 {
+		return c
+	}
+	if latency, err := fault.ParseLatency(c.Latency); err == nil {
 		c.Latency = latency.Times(factor).String()
 	}
 	return c
