@@ -148,8 +148,13 @@ func (o *Options) runSpawned(ctx context.Context) error {
 	if o.Peers, err = in.Contacts(o.Peers); err == nil && o.Protocol.HasMembership() && o.TLS == nil {
 		o.Datagrams, err = in.Datagrams()
 	}
-	if err := cmp.Or(err, o.inheritSigner(in), o.inheritExamples(in), o.Validate()); err != nil {
+	if err := cmp.Or(err, o.inheritSigner(in), o.inheritExamples(in)); err != nil {
 		return in.Failed(err)
+	}
+	if in.IsSuccessor() { // it reports that it is ready before node.New checks the configuration
+		if err := o.Validate(); err != nil {
+			return in.Failed(err)
+		}
 	}
 	signals := ctx // ends when a signal asks the node to end
 	ctx, cancel := context.WithCancelCause(signals)

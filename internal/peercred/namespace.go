@@ -8,8 +8,8 @@ import (
 	"sync"
 )
 
-// isAmbiguous reports whether a user ID can mean several users. A user namespace shows all users that it does
-// not map with the overflow ID, see user_namespaces(7).
+// isAmbiguous reports whether the ID of root or of this process's user can mean several users. A user namespace
+// shows all users that it does not map with the overflow ID, see user_namespaces(7).
 func isAmbiguous(user int) bool {
 	overflow, inUse := overflowUser()
 	return inUse && user == overflow
@@ -19,6 +19,9 @@ var overflowUser = sync.OnceValues(func() (user int, inUse bool) {
 	user = 65534
 	text, _ := os.ReadFile("/proc/sys/kernel/overflowuid")
 	_, _ = fmt.Sscan(string(text), &user) // on failure the default stays
+	if user != 0 && user != os.Geteuid() {
+		return user, false // callers with that ID are refused anyway
+	}
 	mapping, err := os.ReadFile("/proc/self/uid_map")
 	return user, err == nil && !mapsAllUsers(string(mapping))
 })
