@@ -43,6 +43,7 @@ type Event struct {
 	Conduct  Conduct
 	IsLate   bool // Join: the network has run without this node, so contacts may be dead
 	IsUrgent bool // Publish: see Message.IsUrgent
+	AreEmpty bool // LinkUp: neither end has a message, so the node need not reconcile
 	Peer     NodeID
 	Packet   *Packet // Receive and Preview: the node may change it, and does not keep it after the Step
 	Text     string  // Publish: UTF-8, not empty

@@ -31,7 +31,7 @@ func (e MemberEnv) Notify(m Member) {
 func (e MemberEnv) PeersChanged() { e.node().addAction(NewPeers, 0) }
 
 // LinkUp tells the protocol, reconciliation and the shared state that the standing link to a peer is up.
-func (e MemberEnv) LinkUp(peer NodeID) { e.node().linkUp(peer) }
+func (e MemberEnv) LinkUp(peer NodeID) { e.node().linkUp(peer, false) }
 
 // ResetLink ends all that the protocol, reconciliation and the shared state have in progress with a node. If
 // they send to it again, the driver opens a new link.

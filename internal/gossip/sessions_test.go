@@ -52,6 +52,12 @@ func ended(session uint32) gossip.Packet {
 	return syncPacket(gossip.SyncPacket{Session: session, Reply: true, Pull: true})
 }
 
+func TestEmptyNodesDoNotReconcile(t *testing.T) {
+	node := newNode(t, flood.Dedup, "", 2)
+	assert.Empty(t, asked(node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2, AreEmpty: true})))
+	assert.Equal(t, []gossip.NodeID{2}, asked(node.Receive(2, gossip.Packet{Kind: gossip.Poke})))
+}
+
 func TestOnePullAtATime(t *testing.T) {
 	node := newNode(t, flood.Dedup, "", 2, 3, 4)
 	assert.Equal(t, []gossip.NodeID{2}, asked(node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2})))

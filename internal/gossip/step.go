@@ -88,7 +88,7 @@ func (n *Node) handle(ev *Event) error {
 		}
 		n.preview(ev.Peer, ev.Packet)
 	case LinkUp, LinkDown, LinkDrained:
-		return n.linkChanged(ev.Kind, ev.Peer)
+		return n.linkChanged(ev)
 	case Leave:
 		n.deliverSpares(0)
 		n.ensureSessions().leave(n)
@@ -130,12 +130,12 @@ func (n *Node) timerFired(timer Timer) {
 	} // lingering checks its timer after every event
 }
 
-func (n *Node) linkChanged(kind EventKind, peer NodeID) error {
-	switch {
+func (n *Node) linkChanged(ev *Event) error {
+	switch kind, peer := ev.Kind, ev.Peer; {
 	case peer == 0:
 		return errNoPeer
 	case kind == LinkUp:
-		n.linkUp(peer)
+		n.linkUp(peer, ev.AreEmpty)
 	case kind == LinkDown:
 		n.linkDown(peer, WentDown)
 	default:
@@ -144,12 +144,12 @@ func (n *Node) linkChanged(kind EventKind, peer NodeID) error {
 	return nil
 }
 
-func (n *Node) linkUp(peer NodeID) {
+func (n *Node) linkUp(peer NodeID, areEmpty bool) {
 	if s := n.sharedState(); s != nil {
 		s.linkChanged(n, LinkUp, peer)
 	}
 	n.behavior.LinkChanged(n.env(), peer, WentUp)
-	if n.isReliable() {
+	if n.isReliable() && !areEmpty {
 		n.ensureSessions().pullFrom(n, peer)
 	}
 	if n.leaveRequested() {

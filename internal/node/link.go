@@ -26,6 +26,7 @@ type link struct {
 	in   *wire.Reader
 
 	compresses bool // both ends have agreed on frames; it is set together with conn
+	beganEmpty bool // both ends have said in the handshake that they have no message
 
 	// Guarded by Node.mu.
 	out      *outbox
@@ -124,7 +125,7 @@ func (n *Node) handshake(ctx context.Context, id gossip.NodeID, addr string) (*l
 func (n *Node) introduce(l *link) error {
 	conn, in, id := l.conn, l.in, l.peer
 	open := wire.OpenRequest{Peer: n.cfg.ID, Network: n.cfg.Network, StartID: n.cfg.StartID,
-		Addr: n.cfg.Addr, StartedNS: n.started.UnixNano(), Compress: n.cfg.compression()}
+		Addr: n.cfg.Addr, StartedNS: n.started.UnixNano(), Compress: n.cfg.compression(), Empty: n.isEmpty()}
 	if _, err := conn.Write(wire.AppendRequest(nil, wire.VerbOpen, open)); err != nil {
 		return err
 	}
@@ -154,7 +155,7 @@ func (n *Node) introduce(l *link) error {
 	if reply.Node != int(id) {
 		return fmt.Errorf("the address belongs to node %d", reply.Node)
 	}
-	l.compresses = n.cfg.agreesOn(reply.Compress)
+	l.compresses, l.beganEmpty = n.cfg.agreesOn(reply.Compress), open.Empty && reply.Empty
 	return nil
 }
 
@@ -172,7 +173,8 @@ func (n *Node) accept(conn net.Conn, in *wire.Reader, open wire.OpenRequest, joi
 		}
 	}
 	l := newLink(gossip.NodeID(open.Peer), conn, in)
-	reply := wire.LinkReply{Identity: n.identity}
+	l.beganEmpty = open.Empty && n.isEmpty()
+	reply := wire.LinkReply{Identity: n.identity, Empty: l.beganEmpty}
 	if l.compresses = n.cfg.agreesOn(open.Compress); l.compresses {
 		reply.Compress = open.Compress
 	}

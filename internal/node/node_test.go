@@ -18,7 +18,6 @@ import (
 	"gossip/internal/catalog"
 	"gossip/internal/client"
 	"gossip/internal/gossip"
-	"gossip/internal/testenv"
 	"gossip/internal/wire"
 )
 
@@ -51,23 +50,6 @@ func (nw *network) linked() {
 	nw.t.Helper()
 	for id, r := range nw.nodes {
 		require.Empty(nw.t, r.node.Ready(ctx(nw.t)), "node %d has no link to these", id)
-	}
-}
-
-// reconciled waits until the empty nodes have reconciled over their new links. A message that is published
-// earlier may also arrive as a repair.
-func (nw *network) reconciled() {
-	nw.t.Helper()
-	for id, r := range nw.nodes {
-		testenv.Until(nw.t, func() (err error) {
-			r.node.do(func(d *driver) {
-				// Each peer sends one request, and one reply.
-				if got := d.traffic.ControlReceived; got < int64(2*len(nw.peers[id])) {
-					err = fmt.Errorf("node %d has received only %d control packets", id, got)
-				}
-			})
-			return err
-		})
 	}
 }
 

@@ -118,12 +118,24 @@ func (d *driver) attach(l *link, greeting []byte) error {
 	if len(greeting) > 0 {
 		d.write(l, greeting)
 	}
-	d.step(gossip.Event{Kind: gossip.LinkUp, Peer: p.id})
+	d.step(gossip.Event{Kind: gossip.LinkUp, Peer: p.id, AreEmpty: l.beganEmpty})
+	if l.beganEmpty && !d.isEmpty() { // a message came during the handshake, and was not sent to this peer
+		d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: p.id})
+	}
 	d.catchUp(p.id)
 	d.cfg.Log.Debug("link up", "peer", p.id)
 	d.reportLink(p.id, wire.LinkUp)
 	return nil
 }
+
+// isEmpty reports whether the node has static peers and has never had a message. Two such nodes say so in their
+// handshake, and need not reconcile.
+func (n *Node) isEmpty() (isEmpty bool) {
+	n.do(func(d *driver) { isEmpty = d.isEmpty() })
+	return isEmpty
+}
+
+func (d *driver) isEmpty() bool { return d.overlay == nil && d.core.Store().End() == 0 }
 
 func errNoPeer(other gossip.NodeID, node int) error {
 	return fmt.Errorf("node %d is not a peer of node %d", other, node)

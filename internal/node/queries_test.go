@@ -14,7 +14,6 @@ import (
 func TestTraceByIDAndByText(t *testing.T) {
 	t.Parallel()
 	nw := start(t, ringOf(5))
-	nw.reconciled()
 	accepted, err := nw.client(1).Publish(ctx(t), "a_b", 2)
 	require.NoError(t, err)
 	id := accepted.ID

@@ -29,12 +29,14 @@ type OpenRequest struct {
 	StartedNS int64  `json:"started_ns,omitempty"` // Unix ns
 
 	Compress string `json:"compress,omitempty"` // Deflate if the peer wants to exchange frames
+	Empty    bool   `json:"empty,omitempty"`    // the peer has never had a message
 }
 
 // LinkReply is the reply to the /OPEN of a peer.
 type LinkReply struct {
 	Identity
 	Compress string `json:"compress,omitempty"` // that of the request, if the node agrees
+	Empty    bool   `json:"empty,omitempty"`    // the request says so, and it is true of the node too
 }
 
 // Peer is a peer of a node, with the address where it listens.
