@@ -174,13 +174,21 @@ func (e *Env) DrawOne(from Peers) NodeID { return from.At(e.Rand().IntN(from.Len
 
 // DrawSome returns up to count different nodes of a list, in random order. It never returns except.
 func (e *Env) DrawSome(from Peers, count int, except NodeID) []NodeID {
-	size := min(count+1, from.Len())
-	drawn := make([]NodeID, 0, size)
+	return e.DrawSomeInto(nil, from, count, except)
+}
+
+// DrawSomeInto is DrawSome in the memory of space, if that has room for count+1 nodes.
+func (e *Env) DrawSomeInto(space []NodeID, from Peers, count int, except NodeID) []NodeID {
+	length, random := from.Len(), e.Rand()
+	size := min(count+1, length)
+	drawn := slices.Grow(space[:0], size)
 	for len(drawn) < size {
-		if id := e.DrawOne(from); !slices.Contains(drawn, id) {
+		if id := from.At(random.IntN(length)); !slices.Contains(drawn, id) {
 			drawn = append(drawn, id)
 		}
 	}
-	drawn = slices.DeleteFunc(drawn, func(id NodeID) bool { return id == except })
+	if i := slices.Index(drawn, except); i >= 0 {
+		drawn = slices.Delete(drawn, i, i+1)
+	}
 	return drawn[:min(count, len(drawn))]
 }
