@@ -5,12 +5,17 @@ type MemberEnv struct{ *Env }
 
 // SendMembers sends a packet of the membership. Its list must not change afterwards.
 func (e MemberEnv) SendMembers(to NodeID, kind *PacketKind, p MemberPacket) {
-	e.Send(to, Packet{Kind: kind, Control: &Control{Members: &p}})
+	e.SendBody(to, kind, p, nil)
 }
 
 // SendBody is SendMembers for a kind that has a Parse function, and so a body after its list.
 func (e MemberEnv) SendBody(to NodeID, kind *PacketKind, p MemberPacket, body Body) {
-	e.Send(to, Packet{Kind: kind, Control: &Control{Members: &p, Body: body}})
+	both := new(struct { // in one allocation
+		control Control
+		members MemberPacket
+	})
+	both.control.Members, both.control.Body, both.members = &both.members, body, p
+	e.Send(to, Packet{Kind: kind, Control: &both.control})
 }
 
 // noMembers is the content of all packets that say no more than their kind. A Control never changes.
