@@ -28,7 +28,7 @@ type links struct {
 	priority  gossip.Priority // of that packet, if it goes into an uplink
 
 	// The times of a link are stored at its index in the adjacency list. Complete graphs have no such list:
-	// we use a matrix, or maps if it would be too large.
+	// we use a matrix, or hash tables if it would be too large.
 	first       []int
 	adj         []int32
 	matrixSize  int       // number of nodes; 0 if there is no matrix
@@ -39,17 +39,15 @@ type links struct {
 	lingers     bool
 }
 
-// linkTimes has a time in ns for each direction of a link.
+// linkTimes has a time in ns for each direction of a link. A time that has passed may read as 0.
 type linkTimes struct {
-	list   []int64
-	byLink map[int64]int64 // replaces list, unless nil
-
-	kept, sets int // times that forgetUntil has last kept, and how many were set since
+	list  []int64
+	table *linkTable // replaces list, unless nil
 }
 
 func (t *linkTimes) prepare(directions int) {
-	if t.byLink = nil; directions < 0 {
-		t.byLink = make(map[int64]int64)
+	if t.table = nil; directions < 0 {
+		t.table = newLinkTable()
 		return
 	}
 	t.list = resized(t.list, directions)
@@ -57,41 +55,29 @@ func (t *linkTimes) prepare(directions int) {
 }
 
 func (t *linkTimes) get(direction int64) int64 {
-	if t.byLink != nil {
-		return t.byLink[direction]
+	if t.table != nil {
+		return t.table.find(direction).at
 	}
 	return t.list[direction]
 }
 
-func (t *linkTimes) set(direction, ns int64) {
-	if t.byLink != nil {
-		t.byLink[direction] = ns
+func (t *linkTimes) set(direction, ns, now int64) {
+	if t.table != nil {
+		t.table.set(direction, ns, now)
 	} else {
 		t.list[direction] = ns
 	}
 }
 
 func (t *linkTimes) setBack(by int64) {
-	for direction := range t.byLink {
-		t.byLink[direction] -= by
+	if t.table != nil {
+		for i := range t.table.slots {
+			t.table.slots[i].at -= by
+		}
 	}
 	for direction := range t.list {
 		t.list[direction] -= by
 	}
-}
-
-// forgetUntil keeps the map small, and so quick: times that have passed hold no packet up.
-func (t *linkTimes) forgetUntil(now int64) {
-	if t.sets++; t.sets < max(t.kept, 4096) {
-		return
-	}
-	later := make(map[int64]int64, 2*max(t.kept, 4096))
-	for direction, at := range t.byLink {
-		if at > now {
-			later[direction] = at
-		}
-	}
-	t.byLink, t.sets, t.kept = later, 0, len(later)
 }
 
 // chance is a probability times 2^63.
@@ -150,10 +136,7 @@ func (n Network) Latencies(zoneOf []int, seed uint64) func(from, to int) time.Du
 func (l *links) joinsBatch(from, to uint32, now int64) bool {
 	direction := l.directionIndex(from, to)
 	joins := l.lastBatch.get(direction) == now+1
-	l.lastBatch.set(direction, now+1)
-	if l.lastBatch.byLink != nil {
-		l.lastBatch.forgetUntil(now)
-	}
+	l.lastBatch.set(direction, now+1, now)
 	return joins
 }
 
@@ -187,10 +170,7 @@ func (l *links) arrivalTime(from, to uint32, now, slowed int64) int64 {
 	arrives := now + delay
 	if l.keepOrder && !l.datagram { // after the packet before it
 		arrives = max(arrives, l.lastArrival.get(direction))
-		l.lastArrival.set(direction, arrives)
-		if l.lastArrival.byLink != nil {
-			l.lastArrival.forgetUntil(sentNow)
-		}
+		l.lastArrival.set(direction, arrives, sentNow)
 	}
 	return arrives
 }
@@ -262,7 +242,7 @@ func (l *links) sentAt(direction, now int64) int64 {
 	high, low := bits.Mul64(uint64(l.size), uint64(time.Second))
 	// This cannot overflow: a packet has less than 2^33 bytes.
 	takes, _ := bits.Div64(high, low, uint64(l.Bandwidth))
-	now = min(max(l.busyUntil.get(direction), now)+int64(takes), 1<<61)
-	l.busyUntil.set(direction, now)
-	return now
+	sent := min(max(l.busyUntil.get(direction), now)+int64(takes), 1<<61)
+	l.busyUntil.set(direction, sent, now)
+	return sent
 }
