@@ -74,7 +74,7 @@ type MembershipInfo struct {
 	Source  string
 
 	// FullView says that each node knows all others. The nodes that start a network do so at once, whatever
-	// the topology is.
+	// the topology is. Such a node must Notify the driver when one of these members is gone.
 	FullView bool
 
 	Params  []param.Param // by their short names
@@ -109,7 +109,8 @@ func (t NameTable) Find(other string) (short string, found bool) {
 
 // MembershipSetup is what a membership makes of its parameters.
 type MembershipSetup struct {
-	// New creates the membership of one node. The contacts are ascending, and never change.
+	// New creates the membership of one node. The contacts are ascending, and never change after the Join. All
+	// nodes from one call of Prepare run on one goroutine, so they may share memory.
 	New func(contacts Peers) Membership
 	// Period is the time between two cycles. It must be positive.
 	Period time.Duration

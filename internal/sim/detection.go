@@ -2,7 +2,6 @@ package sim
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	"gossip/internal/fault"
@@ -25,7 +24,7 @@ type Detection struct {
 
 // alarm is the time in which nodes list a live node as dead.
 type alarm struct {
-	accusers []int32       // the nodes that still do, ascending; after a partition there are n² in all
+	accusers idSet         // the nodes that still do
 	endedAt  time.Duration // when the last one stopped
 }
 
@@ -63,13 +62,10 @@ func (d *Detection) Restarted(at time.Duration, id int) {
 
 // endWarmup forgets what has happened so far, except for the alarms that go on. Nodes that have declared each
 // other dead in the warm-up must not count as a network without false alarms.
-func (d *Detection) endWarmup(countsAlarms bool) {
+func (d *Detection) endWarmup() {
 	open := d.alarms
-	*d = Detection{skipsAlarms: !countsAlarms}
-	maps.DeleteFunc(open, func(_ int, a *alarm) bool { return len(a.accusers) == 0 })
-	if countsAlarms {
-		d.alarms, d.alarmCount = open, len(open)
-	}
+	maps.DeleteFunc(open, func(_ int, a *alarm) bool { return a.accusers.len == 0 })
+	*d = Detection{skipsAlarms: d.skipsAlarms, alarms: open, alarmCount: len(open)}
 }
 
 func (d *Detection) setAlarm(id int, a *alarm) {
@@ -106,27 +102,22 @@ func (d *Detection) noticedLive(o Opinion) {
 	switch a := d.alarms[o.Member]; {
 	case o.State != gossip.Dead:
 		a.withdraw(o.Node, o.At)
-	case a != nil && (len(a.accusers) > 0 || o.At-a.endedAt < alarmGap):
-		a.accuse(o.Node)
+	case a != nil && (a.accusers.len > 0 || o.At-a.endedAt < alarmGap):
+		a.accusers.add(o.Node)
 	case !o.IsTold:
 		d.alarmCount++
-		d.setAlarm(o.Member, &alarm{accusers: []int32{int32(o.Node)}})
-	}
-}
-
-func (a *alarm) accuse(node int) {
-	if i, found := slices.BinarySearch(a.accusers, int32(node)); !found {
-		a.accusers = slices.Insert(a.accusers, i, int32(node))
+		if !d.skipsAlarms {
+			a = new(alarm)
+			a.accusers.add(o.Node)
+			d.setAlarm(o.Member, a)
+		}
 	}
 }
 
 // withdraw notes that a node does not list the member as dead. a may be nil.
 func (a *alarm) withdraw(node int, now time.Duration) {
-	if a == nil {
-		return
-	}
-	if i, found := slices.BinarySearch(a.accusers, int32(node)); found {
-		a.accusers, a.endedAt = slices.Delete(a.accusers, i, i+1), now
+	if a != nil && a.accusers.remove(node) {
+		a.endedAt = now
 	}
 }
 

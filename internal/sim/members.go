@@ -16,6 +16,8 @@ type members struct {
 	detection Detection
 	nextCheck int64 // of whether the run is over, ns
 
+	declaredGone idSet // the members that any node has ever declared dead or left
+
 	idle       packetCount // of the membership in the second half of the settle time
 	idleLength int64       // of that half, ns
 }
@@ -58,6 +60,9 @@ func (f *faults) linksOfMembers(b *linkBreak) (up [][2]uint32) {
 
 func (s *simulation) noteMember(i uint32, a *gossip.Action) {
 	at := time.Duration(s.now)
+	if a.State.Gone() {
+		s.members.declaredGone.add(int(a.Peer))
+	}
 	s.members.detection.Noticed(Opinion{
 		At: at, Node: int(i + 1), Member: int(a.Peer), State: a.State, IsTold: a.Cause == gossip.Told,
 	})
@@ -130,26 +135,6 @@ func (s *simulation) isMended() bool {
 		return isAway && s.nodes[i].IsPeer(m.ID) || fullView && isAway != m.State.Gone()
 	}
 	return !s.anyMember(isWrong) && (fullView || len(s.faults.active) > 0 || s.overlay().components() == 1)
-}
-
-// anyMember reports whether a condition holds for a member of some running node, whose index is i.
-func (s *simulation) anyMember(holds func(i uint32, m gossip.Member) bool) bool {
-	for i := range uint32(s.n) {
-		if s.faults.silent(i) {
-			continue
-		}
-		for m := range s.nodes[i].Members() {
-			if holds(i, m) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// isAway reports whether a member is down, paused, or separated from the node with index i.
-func (s *simulation) isAway(i uint32, member gossip.NodeID) bool {
-	return s.faults.silent(uint32(member-1)) || s.faults.linkDown(i, uint32(member-1))
 }
 
 func (s *simulation) overlay() Overlay {

@@ -18,6 +18,7 @@ func (s *simulation) settle(ctx context.Context) error {
 	cfg, carrier := s.cfg, s.carrier
 	s.cfg.Observer, s.cfg.Rounds, s.carrier = nil, Rounds{}, (*asyncCarrier)(s)
 	s.epoch -= time.Duration(length)
+	s.members.detection.skipsAlarms = !protocol.Membership().FullView
 	if s.members.on {
 		s.stepAll(ctx, gossip.Join)
 	}
@@ -32,7 +33,7 @@ func (s *simulation) settle(ctx context.Context) error {
 	s.cfg, s.carrier = cfg, carrier
 	s.setClockBack(length)
 	s.tally.prepare(s)
-	s.members.detection.endWarmup(protocol.Membership().FullView)
+	s.members.detection.endWarmup()
 	for i := range uint32(s.n) {
 		s.observeView(i)
 	}

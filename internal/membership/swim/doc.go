@@ -3,6 +3,7 @@
 //
 //   - swim.go handles events and compares lists, probe.go has the probes, and news.go the suspicions and updates.
 //   - list.go has the list of members, and contacts.go those that a late node has not confirmed yet.
+//   - roster.go has what the lists of simulated nodes have in common.
 //   - rings.go, bridges.go and direct.go choose the peers.
 //   - reach.go and watch.go find the members that the node cannot reach directly.
 //   - memberlist.go has the rules of hashicorp/memberlist, size.go its packet sizes, and names.go its settings.

@@ -13,7 +13,11 @@ import (
 // differs from "the contacts are alive", since 10,000 simulated nodes know 10,000 members each. As Peers it
 // is the members that are not gone.
 type memberList struct {
-	contacts gossip.Peers    // ascending
+	contacts     gossip.Peers // ascending
+	contactCount int          // 0 until the node joins
+	roster       *roster      // of the contacts and the node itself; nil if there is none
+	self         gossip.NodeID
+
 	others   []gossip.NodeID // in the order in which the node learned of them
 	changed  []gossip.Member // ascending by ID; a map would take three times the memory
 	gone     []int32         // positions of the members that are dead or have left, ascending
@@ -41,24 +45,42 @@ func (l *memberList) positionOf(id gossip.NodeID) (_ int32, known bool) {
 		return int32(position), true
 	}
 	i := slices.Index(l.others, id)
-	return int32(l.contacts.Len() + i), i >= 0
+	return int32(l.contactCount + i), i >= 0
 }
 
-func (l *memberList) size() int { return l.contacts.Len() + len(l.others) }
+func (l *memberList) size() int { return l.contactCount + len(l.others) }
 
 func (l *memberList) idAt(position int) gossip.NodeID {
-	if contacts := l.contacts.Len(); position >= contacts {
-		return l.others[position-contacts]
+	if position >= l.contactCount {
+		return l.others[position-l.contactCount]
 	}
 	return l.contacts.At(position)
+}
+
+// rosterCount returns how many of the first positions the roster covers.
+func (l *memberList) rosterCount() int {
+	if l.roster == nil {
+		return 0
+	}
+	return l.contactCount
+}
+
+// isInRoster reports whether the list has a roster, and a node is one of the contacts in it.
+func (l *memberList) isInRoster(id gossip.NodeID) bool {
+	return l.roster != nil && id != 0 && id != l.self && int(id) <= l.roster.size
 }
 
 // findContact returns the position of a contact. It searches only the positions that the ID can have, which
 // are few if the contacts are nearly all IDs.
 func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
-	count := l.contacts.Len()
-	if count == 0 {
+	count := l.contactCount
+	switch {
+	case count == 0:
 		return 0, false
+	case l.roster != nil && id < l.self:
+		return int(id) - 1, l.isInRoster(id)
+	case l.roster != nil:
+		return int(id) - 2, l.isInRoster(id)
 	}
 	missing := int(l.contacts.At(count-1)) - count
 	first, end := max(int(id)-1-missing, 0), min(int(id), count)
@@ -69,6 +91,11 @@ func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
 func (l *memberList) findChanged(id gossip.NodeID) (int, bool) {
 	i := sort.Search(len(l.changed), func(i int) bool { return l.changed[i].ID >= id })
 	return i, i < len(l.changed) && l.changed[i].ID == id
+}
+
+func (l *memberList) hasChanged(id gossip.NodeID) bool {
+	_, found := l.findChanged(id)
+	return found
 }
 
 func (l *memberList) get(id gossip.NodeID) (_ gossip.Member, known bool) {
@@ -92,9 +119,14 @@ func (l *memberList) all(yield func(gossip.Member) bool) {
 	}
 }
 
-func (l *memberList) addContacts(now time.Duration) {
-	l.joinedAt = now
-	for i := range l.contacts.Len() {
+// addContacts is called when the node joins. The roster may be nil.
+func (l *memberList) addContacts(e gossip.MemberEnv, r *roster) {
+	l.self, l.contactCount, l.roster, l.joinedAt = e.ID(), l.contacts.Len(), r, e.Now()
+	if r != nil {
+		l.digest ^= r.digest ^ digestOf(gossip.Member{ID: l.self})
+		return
+	}
+	for i := range l.contactCount {
 		l.digest ^= digestOf(gossip.Member{ID: l.contacts.At(i)})
 	}
 }

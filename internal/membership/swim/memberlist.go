@@ -98,7 +98,7 @@ func (s *swim) appendBroadcasts(list []gossip.Descriptor, isUDP bool) []gossip.D
 	if !isUDP {
 		return list
 	}
-	for _, id := range s.news.take(s.retransmitLimit()) {
+	for _, id := range s.news.take(s.retransmitLimit(), make([]gossip.NodeID, 0, maxNews)) {
 		if id == s.self.ID {
 			list = append(list, s.self)
 		} else {

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 	"sort"
-	"strconv"
 	"time"
 
 	"gossip/internal/gossip"
@@ -108,7 +107,7 @@ func (s *swim) suspect(e gossip.MemberEnv, by gossip.NodeID, old gossip.Member, 
 		return
 	case x == nil || d.Number > x.outcome.Number && !s.cfg.likeMemberlist: // memberlist keeps its timer
 		x = &suspicion{outcome: gossip.Descriptor{ID: d.ID, Number: d.Number, State: gossip.Dead}, start: e.Now()}
-		s.suspicions[d.ID] = x
+		s.setSuspicion(x)
 		s.believe(e, by, d)
 	case x.asked, d.Accuser == 0, len(x.accusers) > s.confirmations(), slices.Contains(x.accusers, d.Accuser):
 		return
@@ -117,6 +116,13 @@ func (s *swim) suspect(e gossip.MemberEnv, by gossip.NodeID, old gossip.Member, 
 	x.deadline = x.start + s.suspicionTime(len(x.accusers)-1)
 	s.announce(e, d.ID)
 	s.setAlarm(e, x)
+}
+
+func (s *swim) setSuspicion(x *suspicion) {
+	if s.suspicions == nil {
+		s.suspicions = make(map[gossip.NodeID]*suspicion)
+	}
+	s.suspicions[x.outcome.ID] = x
 }
 
 // confirmations returns the number of confirmations that reduce a suspicion to its shortest timeout.
@@ -142,7 +148,7 @@ func (s *swim) suspicionTime(confirmed int) time.Duration {
 func (s *swim) doubt(e gossip.MemberEnv, by gossip.NodeID, outcome gossip.Descriptor) {
 	if x := s.suspicions[outcome.ID]; x == nil || !x.asked {
 		x = &suspicion{outcome: outcome, by: by, deadline: e.Now() + s.cfg.timeout, asked: true}
-		s.suspicions[outcome.ID] = x
+		s.setSuspicion(x)
 		s.askItself(e, outcome)
 		s.setAlarm(e, x)
 	}
@@ -188,7 +194,7 @@ func (s *swim) endSuspicions(e gossip.MemberEnv) {
 func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p gossip.MemberPacket) {
 	self := s.self
 	self.Accuser = s.rings.witnessFor(e, to)
-	p.List = append(p.List, self)
+	p.List = append(slices.Grow(p.List, 1+s.news.count()), self)
 	if s.cfg.likeMemberlist {
 		p.List = s.appendBroadcasts(p.List, kind == view.News || p.Datagram)
 	} else {
@@ -203,7 +209,10 @@ func (s *swim) appendUpdates(list []gossip.Descriptor, to gossip.NodeID) []gossi
 	if d := s.describe(to); d.State.Gone() || d.State == gossip.Suspect && s.cfg.buddy {
 		list = append(list, d)
 	}
-	for _, id := range s.news.take(s.retransmitLimit()) {
+	if len(s.news) == 0 {
+		return list
+	}
+	for _, id := range s.news.take(s.retransmitLimit(), make([]gossip.NodeID, 0, maxNews)) {
 		if id != s.self.ID {
 			list = append(list, s.describe(id))
 		}
@@ -220,23 +229,40 @@ func (s *swim) describe(id gossip.NodeID) gossip.Descriptor {
 	return d
 }
 
+// describeAll returns the entries of a MemberList. It leaves room for what send appends.
 func (s *swim) describeAll() []gossip.Descriptor {
-	list := make([]gossip.Descriptor, 0, s.list.size())
-	for position := range s.list.size() {
-		m, _ := s.list.get(s.list.idAt(position))
-		d := s.describe(m.ID)
-		if s.isForgotten(m) {
-			d.Accuser = s.self.ID // see isForgottenBySender
-		}
-		if !s.unconfirmed[m.ID] {
-			list = append(list, d)
+	list := make([]gossip.Descriptor, s.list.size(), s.list.size()+2+maxNews)
+	for position := range list {
+		list[position].ID = s.list.idAt(position)
+	}
+	describeAt := func(position int) {
+		m, _ := s.list.get(list[position].ID)
+		if list[position] = s.describe(m.ID); s.isForgotten(m) {
+			list[position].Accuser = s.self.ID // see isForgottenBySender
 		}
 	}
-	return list
+	for _, m := range s.list.changed { // the other contacts are alive, with the incarnation 0
+		if position, isContact := s.list.findContact(m.ID); isContact {
+			describeAt(position)
+		}
+	}
+	for position := s.list.contactCount; position < len(list); position++ {
+		describeAt(position)
+	}
+	if s.unconfirmed == nil {
+		return list
+	}
+	return slices.DeleteFunc(list, func(d gossip.Descriptor) bool { return s.unconfirmed[d.ID] })
 }
 
 // retransmitLimit is retransmit x ceil(log10(members + 1)), which is the number of digits.
-func (s *swim) retransmitLimit() int { return s.cfg.retransmit * len(strconv.Itoa(s.clusterSize())) }
+func (s *swim) retransmitLimit() int {
+	digits := 1
+	for rest := s.clusterSize(); rest >= 10; rest /= 10 {
+		digits++
+	}
+	return s.cfg.retransmit * digits
+}
 
 func (s *swim) announce(e gossip.MemberEnv, id gossip.NodeID) {
 	s.news.add(id)
@@ -277,9 +303,18 @@ func (q *newsQueue) add(id gossip.NodeID) {
 	(*q)[0] = append((*q)[0], id)
 }
 
-// take returns the members whose updates were sent least often, and counts one more transmission for each. It
-// removes the updates that reach limit transmissions.
-func (q *newsQueue) take(limit int) (taken []gossip.NodeID) {
+// count returns the most updates that take can return.
+func (q newsQueue) count() (count int) {
+	for _, ids := range q {
+		count += len(ids)
+	}
+	return min(count, maxNews)
+}
+
+// take returns the members whose updates were sent least often, in the memory of space, and counts one more
+// transmission for each. It removes the updates that reach limit transmissions.
+func (q *newsQueue) take(limit int, space []gossip.NodeID) []gossip.NodeID {
+	taken := space[:0]
 	var moved []gossip.NodeID // the members that were taken from position k-1
 	waiting := 0
 	for k := 0; k < limit && (k < len(*q) || len(moved) > 0); k++ {

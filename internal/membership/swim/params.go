@@ -9,13 +9,15 @@ import (
 	"gossip/internal/param"
 )
 
-// config holds the parameters; all nodes share it.
+// config holds the parameters and the rosters; all nodes of an arena share it.
 type config struct {
 	interval, timeout, gossipInterval, sync, reconnect time.Duration
 	indirect, fanout, retransmit, rings                int
 	suspicion, suspicionMax, confirmations             int
 	health, confirm, buddy, tcp, verify                bool
 	likeMemberlist                                     bool // see memberlist.go
+
+	rosters rosters
 }
 
 // checksReach reports whether nodes look for silent members. SWIM as in the papers does not.
@@ -54,7 +56,10 @@ members.`[1:],
 
 func prepare(v param.Values) (gossip.MembershipSetup, error) {
 	cfg := newConfig(v)
-	create := func(contacts gossip.Peers) gossip.Membership { return newSwim(cfg, contacts) }
+	create := func(contacts gossip.Peers) gossip.Membership {
+		cfg.rosters.nodes++
+		return newSwim(cfg, contacts)
+	}
 	return gossip.MembershipSetup{
 		New: create, Period: cfg.interval, StandingLinks: cfg.rings > 0, SystemSize: memberlistSize,
 		LongestDetection: cfg.longestDetection,

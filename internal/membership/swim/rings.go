@@ -20,8 +20,8 @@ type rings struct {
 	nearest     []ringNeighbor // two for each ring
 	bridges     []bridge
 	peers       view.List[view.NoData]
-	watches     []watch         // one for each peer
-	unreachable []gossip.NodeID // members to which a link has failed
+	watches     []watch    // one for each peer
+	unreachable orderedSet // members to which a link has failed
 }
 
 type ringNeighbor struct {
@@ -33,6 +33,12 @@ type ringNeighbor struct {
 
 func ringPosition(ring int, id gossip.NodeID) uint64 {
 	return gossip.Scramble(uint64(2*ring)<<32 | uint64(id))
+}
+
+// ringDistances returns how far a member is from a node: towards the higher positions, and towards the lower ones.
+func ringDistances(ring int, self, id gossip.NodeID) [2]uint64 {
+	ahead := ringPosition(ring, id) - ringPosition(ring, self)
+	return [...]uint64{ahead, -ahead}
 }
 
 func (r *rings) isNearest(id gossip.NodeID) bool {
@@ -51,8 +57,7 @@ func (r *rings) complete() bool { return !slices.ContainsFunc(r.nearest, r.lacks
 // consider makes a member the neighbor on each side of each ring where it is nearer than the current one.
 func (r *rings) consider(e gossip.MemberEnv, id gossip.NodeID) {
 	for ring := range len(r.nearest) / 2 {
-		ahead := ringPosition(ring, id) - ringPosition(ring, e.ID())
-		for side, distance := range [...]uint64{ahead, -ahead} {
+		for side, distance := range ringDistances(ring, e.ID(), id) {
 			near := &r.nearest[2*ring+side]
 			if (near.id == 0 || distance < near.distance) && r.isUsable(id) {
 				*near = ringNeighbor{id: id, distance: distance}
@@ -62,28 +67,60 @@ func (r *rings) consider(e gossip.MemberEnv, id gossip.NodeID) {
 }
 
 func (r *rings) isUsable(id gossip.NodeID) bool {
-	return r.members.lives(id) && !slices.Contains(r.unreachable, id) && !r.reach.isSilent(id)
+	return r.members.lives(id) && !r.unreachable.has(id) && !r.reach.isSilent(id)
+}
+
+// join chooses the first ring neighbors, and requests their links.
+func (r *rings) join(e gossip.MemberEnv) {
+	if r.members.roster != nil {
+		for i := range r.nearest {
+			r.nearest[i] = r.nextInRoster(i, e.ID())
+		}
+	}
+	r.rebuild(e)
 }
 
 // rebuild replaces the ring neighbors that are not usable, and updates the links.
 func (r *rings) rebuild(e gossip.MemberEnv) {
+	hasGap := false
 	for i, near := range r.nearest {
 		if !r.isUsable(near.id) {
-			r.nearest[i] = ringNeighbor{}
+			r.nearest[i], hasGap = r.nextInRoster(i, near.id), true
 		}
 	}
-	if hasGap := r.isNearest(0); hasGap {
-		for position := range r.members.size() {
-			r.consider(e, r.members.idAt(position))
+	if list := r.members; hasGap {
+		for position := list.rosterCount(); position < list.size(); position++ {
+			r.consider(e, list.idAt(position))
 		}
 	}
 	r.relink(e)
 }
 
+// nextInRoster returns the nearest usable contact in the roster for nearest[i], if there is one. consider is called
+// for each member that becomes usable. So none is up to the previous neighbor, and none at all if that is 0.
+func (r *rings) nextInRoster(i int, previous gossip.NodeID) ringNeighbor {
+	list, ring, side := r.members, i/2, i%2
+	if list.roster == nil || previous == 0 {
+		return ringNeighbor{}
+	}
+	if !list.isInRoster(previous) {
+		previous = list.self
+	}
+	for id := range list.roster.walk(ring, side, previous) {
+		if id == list.self {
+			break
+		}
+		if r.isUsable(id) {
+			return ringNeighbor{id: id, distance: ringDistances(ring, list.self, id)[side]}
+		}
+	}
+	return ringNeighbor{}
+}
+
 // update adjusts the rings after the state of a member has changed.
 func (r *rings) update(e gossip.MemberEnv, id gossip.NodeID) {
 	if !r.members.lives(id) {
-		r.unreachable = without(r.unreachable, id)
+		r.unreachable.remove(id)
 	}
 	r.consider(e, id)
 	r.rebuild(e)
@@ -128,7 +165,7 @@ func (r *rings) retry(e gossip.MemberEnv) {
 		r.bridges[i].asked = false
 	}
 	r.relink(e)
-	for _, id := range r.unreachable {
+	for _, id := range r.unreachable.ids {
 		e.Signal(id, view.Neighbor)
 	}
 	r.checkQuietPeers(e)
@@ -150,7 +187,7 @@ func (r *rings) unlink(e gossip.MemberEnv, id gossip.NodeID) {
 func (r *rings) linkFailed(e gossip.MemberEnv, id gossip.NodeID) {
 	r.unlink(e, id)
 	if r.wants(id) {
-		r.unreachable = append(r.unreachable, id)
+		r.unreachable.add(id)
 		r.rebuild(e)
 	}
 }
@@ -158,7 +195,7 @@ func (r *rings) linkFailed(e gossip.MemberEnv, id gossip.NodeID) {
 // receive handles a Neighbor, an Accept or a Disconnect.
 func (r *rings) receive(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
 	p *gossip.MemberPacket) {
-	r.unreachable = without(r.unreachable, from)
+	r.unreachable.remove(from)
 	r.consider(e, from)
 	switch {
 	case kind == view.Disconnect:

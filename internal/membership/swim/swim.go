@@ -28,8 +28,8 @@ type swim struct {
 	health     int             // Lifeguard's local health multiplier: 0 is healthy
 	tcpAcks    int             // probes that were answered on a link since the last datagram came
 
-	suspicions map[gossip.NodeID]*suspicion
-	alarms     []alarm // ascending by time
+	suspicions map[gossip.NodeID]*suspicion // nil before the first one
+	alarms     []alarm                      // ascending by time
 	news       newsQueue
 
 	// Only for memberlist's rules.
@@ -63,9 +63,10 @@ const (
 )
 
 func newSwim(cfg *config, contacts gossip.Peers) *swim {
-	s := &swim{cfg: cfg, list: memberList{contacts: contacts}, suspicions: make(map[gossip.NodeID]*suspicion)}
+	s := &swim{cfg: cfg, list: memberList{contacts: contacts}}
 	s.reach.interval = cfg.interval
 	s.rings = rings{members: &s.list, reach: &s.reach, nearest: make([]ringNeighbor, 2*cfg.rings)}
+	s.rings.peers, s.rings.watches = make(view.List[view.NoData], 0, 2*cfg.rings), make([]watch, 0, 2*cfg.rings)
 	s.direct.list = &s.list
 	s.Peers = &s.direct
 	if cfg.rings > 0 {
@@ -90,9 +91,9 @@ func (s *swim) Join(e gossip.MemberEnv, isLate bool) {
 		s.markUnconfirmed()
 	}
 	s.self.ID = e.ID()
-	s.list.addContacts(e.Now())
+	s.list.addContacts(e, s.cfg.rosters.find(e.ID(), s.list.contacts, s.cfg.rings))
 	s.sync(e)
-	s.rings.rebuild(e)
+	s.rings.join(e)
 	s.nextSync = e.Within(1 + s.syncInterval())
 	s.period.Set(e.Env, view.PeriodTimer, e.Within(s.cfg.interval))
 }
@@ -172,6 +173,9 @@ func (s *swim) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pa
 func (s *swim) learnAll(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind, list []gossip.Descriptor) {
 	skipsSender := s.cfg.likeMemberlist && !s.cfg.verify && kind != MemberList
 	for _, d := range list {
+		if d.ID != from && s.isInitialEntry(d) {
+			continue
+		}
 		if kind == MemberList && s.cfg.likeMemberlist && isForgottenBySender(d) && !s.unconfirmed[d.ID] {
 			continue
 		}
@@ -189,6 +193,15 @@ func (s *swim) learnAll(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pac
 		}
 		s.learn(e, from, d)
 	}
+}
+
+// isInitialEntry reports whether an entry says only what the node has assumed of a contact from its start, and
+// so changes nothing. Nearly all entries of a long MemberList do.
+func (s *swim) isInitialEntry(d gossip.Descriptor) bool {
+	if d.State != gossip.Alive || d.Number != 0 || !s.list.isInRoster(d.ID) {
+		return false
+	}
+	return !s.cfg.likeMemberlist || !s.list.hasChanged(d.ID) // see isForgotten
 }
 
 // receiveForPeers handles what a packet says about links, and about who reaches whom.
