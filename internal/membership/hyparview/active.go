@@ -90,7 +90,7 @@ func (h *hyParView) unlink(e gossip.MemberEnv, id gossip.NodeID) bool {
 // LinkFailed declares a member dead and looks for a replacement. It ignores a node that is in no view, which
 // this node has only probed or answered.
 func (h *hyParView) LinkFailed(e gossip.MemberEnv, id gossip.NodeID) {
-	if _, known := h.Member(id); known || h.asked.Has(id) {
+	if h.knows(id) || h.asked.Has(id) {
 		h.drop(e, id, gossip.Dead, gossip.LinkLost)
 		h.fill(e)
 	}

@@ -21,7 +21,6 @@ import (
 //   - Nodes find out whether the overlay is split, and then join its parts with a bridge: a link that no
 //     request displaces. See split.go.
 type hyParView struct {
-	view.Partial
 	cfg        *config
 	active     view.List[peerState]
 	passive    view.List[view.NoData] // in the order in which they are asked
@@ -35,6 +34,8 @@ type hyParView struct {
 	bridges    []gossip.NodeID        // the peers whose links have joined parts of the overlay
 	nextBridge time.Duration          // when the node may ask for another bridge
 	root       rootElection
+
+	view.Partial
 }
 
 // The priorities of a Neighbor request, besides view.IfRoom and view.Urgent.
@@ -87,6 +88,11 @@ func (h *hyParView) Member(id gossip.NodeID) (gossip.Member, bool) {
 	}
 	m, found := h.Lost.Find(id)
 	return m.Member(), found
+}
+
+// knows reports whether a node is among the Members.
+func (h *hyParView) knows(id gossip.NodeID) bool {
+	return h.active.Has(id) || h.passive.Has(id) || h.Lost.Has(id)
 }
 
 // Join first fills the passive view in the quick cycles. If all nodes of a line joined their neighbors at
@@ -276,10 +282,25 @@ func (h *hyParView) receiveDeparture(e gossip.MemberEnv, from, id gossip.NodeID,
 
 // shuffle offers the node itself and some of both views.
 func (h *hyParView) shuffle(e gossip.MemberEnv, to gossip.NodeID, p gossip.MemberPacket) {
-	p.List = view.Descriptors(slices.Concat([]gossip.NodeID{e.ID()},
-		e.DrawSome(h, h.cfg.shuffleActive, 0), e.DrawSome(&h.passive, h.cfg.shufflePassive, 0))...)
+	p.List = make([]gossip.Descriptor, 1, 1+h.cfg.shuffleActive+h.cfg.shufflePassive)
+	p.List[0].ID = e.ID()
+	p.List = appendDrawn(e, p.List, h, h.cfg.shuffleActive, 0)
+	p.List = appendDrawn(e, p.List, &h.passive, h.cfg.shufflePassive, 0)
 	h.offered = p.List
 	e.SendMembers(to, view.Shuffle, p)
+}
+
+// appendDrawn appends descriptors of the members that Env.DrawSome returns.
+func appendDrawn(e gossip.MemberEnv, list []gossip.Descriptor, from gossip.Peers, count int,
+	except gossip.NodeID) []gossip.Descriptor {
+	var space [16]gossip.NodeID
+	drawn := e.DrawSomeInto(space[:], from, count, except)
+	end := len(list)
+	list = append(list, make([]gossip.Descriptor, len(drawn))...)
+	for i, id := range drawn {
+		list[end+i].ID = id
+	}
+	return list
 }
 
 // walk passes a ForwardJoin or a Shuffle to a random peer, or handles it if its walk ends here.
@@ -288,7 +309,8 @@ func (h *hyParView) walk(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pa
 	if len(p.List) == 0 {
 		return
 	}
-	origin, hops, next := p.List[0].ID, min(p.Number, h.cfg.activeWalk), e.DrawSome(h, 1, from)
+	var space [2]gossip.NodeID
+	origin, hops, next := p.List[0].ID, min(p.Number, h.cfg.activeWalk), e.DrawSomeInto(space[:], h, 1, from)
 	if kind == ForwardJoin && hops == h.cfg.passiveWalk {
 		h.addPassive(e, from, p.List, nil)
 	}
@@ -298,7 +320,7 @@ func (h *hyParView) walk(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pa
 	case kind == ForwardJoin:
 		h.ask(e, origin, view.Urgent)
 	case origin != e.ID():
-		reply := view.Descriptors(e.DrawSome(&h.passive, len(p.List), origin)...)
+		reply := appendDrawn(e, nil, &h.passive, len(p.List), origin)
 		e.SendMembers(origin, view.Shuffled,
 			gossip.MemberPacket{List: reply, Number: uint32(h.QuickCycles), Datagram: true})
 		h.addPassive(e, origin, p.List, reply)
@@ -308,8 +330,12 @@ func (h *hyParView) walk(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pa
 // addPassive adds unknown members to the passive view. If the view is full, it first drops the members that
 // were sent to the other node, and then random ones.
 func (h *hyParView) addPassive(e gossip.MemberEnv, by gossip.NodeID, list, sent []gossip.Descriptor) {
+	var known view.Filter
+	h.active.AddTo(&known)
+	h.passive.AddTo(&known)
+	h.Lost.AddTo(&known)
 	for _, d := range list {
-		if _, known := h.Member(d.ID); known || d.ID == e.ID() || !h.Verify(e, by, d.ID) {
+		if known.MayHave(d.ID) && h.knows(d.ID) || d.ID == e.ID() || !h.Verify(e, by, d.ID) {
 			continue
 		}
 		for ; len(h.passive) == h.cfg.passive && len(sent) > 0; sent = sent[1:] {
@@ -318,6 +344,7 @@ func (h *hyParView) addPassive(e gossip.MemberEnv, by gossip.NodeID, list, sent 
 		if len(h.passive) == h.cfg.passive {
 			h.passive.Remove(e.DrawOne(&h.passive))
 		}
-		h.passive = append(h.passive, view.NewEntry[view.NoData](e, by, d.ID))
+		h.passive.Add(e, by, d.ID)
+		known.Add(d.ID)
 	}
 }

@@ -67,7 +67,10 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		reconnect: v.Duration("reconnect"),
 	}
 	create := func(contacts gossip.Peers) gossip.Membership {
-		return &hyParView{cfg: cfg, Partial: view.Partial{Contacts: contacts}}
+		return &hyParView{
+			cfg: cfg, Partial: view.Partial{Contacts: contacts},
+			active: make(view.List[peerState], 0, cfg.active), passive: make(view.List[view.NoData], 0, cfg.passive),
+		}
 	}
 	return gossip.MembershipSetup{New: create, Period: cfg.interval, StandingLinks: true}, nil
 }

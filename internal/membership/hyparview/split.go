@@ -104,8 +104,14 @@ func (r *rootElection) isSettled() bool { return r.cycles == settledCycles }
 
 // sendHeartbeats repeats the Accept to all peers but one.
 func (h *hyParView) sendHeartbeats(e gossip.MemberEnv, except gossip.NodeID) {
-	heartbeat := &gossip.Control{Members: &gossip.MemberPacket{List: []gossip.Descriptor{h.root.current}}}
-	e.SendToPeers(gossip.Packet{Kind: view.Accept, Control: heartbeat}, except)
+	heartbeat := new(struct { // in one allocation
+		control gossip.Control
+		members gossip.MemberPacket
+		list    [1]gossip.Descriptor
+	})
+	heartbeat.control.Members, heartbeat.members.List = &heartbeat.members, heartbeat.list[:]
+	heartbeat.list[0] = h.root.current
+	e.SendToPeers(gossip.Packet{Kind: view.Accept, Control: &heartbeat.control}, except)
 }
 
 // receiveHeartbeat announces a new root at once. So the nodes of a part agree long before they are settled,

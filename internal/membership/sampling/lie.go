@@ -16,11 +16,8 @@ var liarMetric = gossip.Metric{
 // admits none to its own view, so that its exchanges are with honest nodes.
 func (s *sampling) SetLying(_ *gossip.Env, isLying bool, _ float64) { s.isLying = isLying }
 
-// isAccomplice reports whether both this node and another one lie.
-func (s *sampling) isAccomplice(e *gossip.Env, id gossip.NodeID) bool {
-	if !s.isLying {
-		return false
-	}
+// isAccomplice reports to a liar whether another node lies, too.
+func isAccomplice(e *gossip.Env, id gossip.NodeID) bool {
 	_, lies := slices.BinarySearch(*e.Liars(), id)
 	return lies
 }

@@ -9,12 +9,16 @@ import (
 	"gossip/internal/sample"
 )
 
-// config holds the parameters; all nodes share it.
+// config holds the parameters; all nodes of an arena share it.
 type config struct {
 	size, heal, swap, fanout, quickStart int
 	order                                sample.Order // in which members are chosen as exchange partners
 	push, pull, movesRefreshed           bool
 	interval, timeout, reconnect         time.Duration
+
+	// The nodes of an arena run on one goroutine, and so can share the memory that they need within an event.
+	merged   view.List[aged] // a view with its excess
+	shuffled view.List[aged] // it changes places with the view that is shuffled
 }
 
 const maxViewSize = 256
@@ -81,8 +85,9 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		reconnect: v.Duration("reconnect"), quickStart: v.Int("quick_start"),
 		movesRefreshed: v.Choice("refresh") == "append",
 	}
+	cfg.merged, cfg.shuffled = make(view.List[aged], 0, cfg.size+cfg.size/2), make(view.List[aged], 0, cfg.size)
 	create := func(contacts gossip.Peers) gossip.Membership {
-		return &sampling{cfg: cfg, Partial: view.Partial{Contacts: contacts}}
+		return &sampling{cfg: cfg, Partial: view.Partial{Contacts: contacts}, view: make(view.List[aged], 0, cfg.size)}
 	}
 	return gossip.MembershipSetup{New: create, Period: cfg.interval}, nil
 }

@@ -13,14 +13,15 @@ import (
 //
 // Both sides age their views after the merge; see exchange.
 type sampling struct {
-	view view.List[aged]
-	view.Partial
+	view     view.List[aged]
 	cfg      *config
 	asked    view.List[view.NoData] // partners that have not answered, and since when
 	mustAge  bool                   // the view has not grown older for the last request yet
 	replied  gossip.NodeID          // the last partner that has answered; 0 if none has
 	timedOut bool                   // a request has got no answer since the last reconnect
 	isLying  bool
+
+	view.Partial
 }
 
 // aged is what a node keeps about each member of its view.
@@ -85,11 +86,19 @@ func (s *sampling) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 	if view.TakeTurn(e, &s.NextCall, s.cfg.reconnect) {
 		s.reconnect(e)
 	}
-	sample.SortByAge(s.view, s.cfg.order, ageOf, e.Rand())
-	for _, partner := range slices.Clone(s.view[:min(s.cfg.fanout, len(s.view))]) {
-		s.request(e, partner.ID)
-		if s.cfg.noticesSilence() && !s.asked.Has(partner.ID) {
-			s.asked = append(s.asked, view.Entry[view.NoData]{ID: partner.ID, Since: e.Now()})
+	if s.cfg.order == sample.Uniform {
+		s.shuffleView(e)
+	} else {
+		sample.SortByAge(s.view, s.cfg.order, ageOf, e.Rand())
+	}
+	partners := make([]gossip.NodeID, 0, 8) // a copy, because each request reorders the view
+	for i := range min(s.cfg.fanout, len(s.view)) {
+		partners = append(partners, s.view[i].ID)
+	}
+	for _, partner := range partners {
+		s.request(e, partner)
+		if s.cfg.noticesSilence() && !s.asked.Has(partner) {
+			s.asked = append(s.asked, view.Entry[view.NoData]{ID: partner, Since: e.Now()})
 		}
 	}
 	s.mustAge = s.cfg.pull
@@ -129,16 +138,36 @@ func (s *sampling) request(e gossip.MemberEnv, partner gossip.NodeID) {
 // offer returns the node itself and half of its view, if possible without the oldest. What it returns is at
 // the head of the view afterwards.
 func (s *sampling) offer(e gossip.MemberEnv) []gossip.Descriptor {
-	sample.SortByAge(s.view, sample.Uniform, ageOf, e.Rand())
+	s.shuffleView(e)
 	if s.isLying {
 		return s.offerLiars(e)
 	}
 	s.moveOldestToEnd(min(s.cfg.heal, len(s.view)))
-	list := append(make([]gossip.Descriptor, 0, s.cfg.size/2), gossip.Descriptor{ID: e.ID()})
-	for _, m := range s.view[:min(s.cfg.size/2-1, len(s.view))] {
-		list = append(list, gossip.Descriptor{ID: m.ID, Number: m.Data.age})
+	list := make([]gossip.Descriptor, min(s.cfg.size/2, 1+len(s.view)))
+	list[0].ID = e.ID()
+	for i := range list[1:] {
+		list[1+i].ID, list[1+i].Number = s.view[i].ID, s.view[i].Data.age
 	}
 	return list
+}
+
+// shuffleView has the effect of sample.SortByAge with sample.Uniform. It shuffles the positions, and then moves
+// each entry once.
+func (s *sampling) shuffleView(e gossip.MemberEnv) {
+	var space [maxViewSize]uint8
+	positions, random := space[:len(s.view)], e.Rand()
+	for i := range positions {
+		positions[i] = uint8(i)
+	}
+	for i := len(positions) - 1; i > 0; i-- {
+		j := random.IntN(i + 1)
+		positions[i], positions[j] = positions[j], positions[i]
+	}
+	old, shuffled := s.view, s.cfg.shuffled[:len(positions)]
+	for i, position := range positions {
+		shuffled[i] = old[position]
+	}
+	s.view, s.cfg.shuffled = shuffled, old
 }
 
 // moveOldestToEnd moves the oldest members to the end of the view, and keeps the order of the others.
@@ -206,30 +235,45 @@ func (s *sampling) exchange(e gossip.MemberEnv, from gossip.NodeID, kind *gossip
 
 // merge adds members to the view, and cuts it back to its size.
 func (s *sampling) merge(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
+	own := s.view
+	s.view = append(s.cfg.merged[:0], own...)
+	var known view.Filter
+	s.view.AddTo(&known)
+	s.Lost.AddTo(&known)
 	for _, d := range list {
-		i := s.view.Index(d.ID)
-		if d.ID == e.ID() || s.isAccomplice(e.Env, d.ID) || s.Lost.Has(d.ID) || i >= 0 && s.view[i].Data.age <= d.Number {
-			continue
-		}
-		m := view.NewEntry[aged](e, from, d.ID)
-		m.Data.age = min(d.Number, maxAge)
 		switch {
-		case i >= 0 && s.cfg.movesRefreshed:
-			s.view = append(slices.Delete(s.view, i, i+1), m)
-		case i >= 0:
-			s.view[i] = m
+		case d.ID == e.ID() || s.isLying && isAccomplice(e.Env, d.ID):
+		case known.MayHave(d.ID) && (s.Lost.Has(d.ID) || s.refresh(e, from, d)):
 		case s.Verify(e, from, d.ID):
-			s.view = append(s.view, m)
+			known.Add(d.ID)
+			s.view.Add(e, from, d.ID).Data.age = min(d.Number, maxAge)
 		}
 	}
 	excess := max(len(s.view)-s.cfg.size, 0)
 	healed := min(s.cfg.heal, excess)
 	s.moveOldestToEnd(healed)
-	s.view = slices.Delete(s.view[:len(s.view)-healed], 0, min(s.cfg.swap, excess-healed))
+	s.view = s.view[min(s.cfg.swap, excess-healed) : len(s.view)-healed]
 	for len(s.view) > s.cfg.size {
 		s.view.Remove(e.DrawOne(s))
 	}
+	s.view = append(own[:0], s.view...)
 	e.PeersChanged()
+}
+
+// refresh replaces the entry of a member if the descriptor is younger. It reports whether the view has an entry.
+func (s *sampling) refresh(e gossip.MemberEnv, from gossip.NodeID, d gossip.Descriptor) bool {
+	i := s.view.Index(d.ID)
+	if i < 0 || s.view[i].Data.age <= d.Number {
+		return i >= 0
+	}
+	m := view.NewEntry[aged](e, from, d.ID)
+	m.Data.age = min(d.Number, maxAge)
+	if s.cfg.movesRefreshed {
+		s.view = append(slices.Delete(s.view, i, i+1), m)
+	} else {
+		s.view[i] = m
+	}
+	return true
 }
 
 func (s *sampling) raiseAges() {

@@ -22,10 +22,14 @@ type NoData struct{}
 
 // NewEntry returns a live member that a node has just reported. The reporter 0 stands for the list of contacts.
 func NewEntry[T any](e gossip.MemberEnv, by, id gossip.NodeID) Entry[T] {
+	return Entry[T]{ID: id, Since: e.Now(), By: by, Cause: causeOf(by)}
+}
+
+func causeOf(by gossip.NodeID) gossip.Cause {
 	if by == 0 {
-		return Entry[T]{ID: id, Since: e.Now(), Cause: gossip.Contact}
+		return gossip.Contact
 	}
-	return Entry[T]{ID: id, Since: e.Now(), By: by, Cause: gossip.Told}
+	return gossip.Told
 }
 
 // Member returns the entry without its data.
@@ -73,6 +77,14 @@ func (l List[T]) Members(yield func(gossip.Member) bool) bool {
 	return true
 }
 
+// Add appends the NewEntry of a member, and returns it for its Data. The pointer is valid until the list changes.
+func (l *List[T]) Add(e gossip.MemberEnv, by, id gossip.NodeID) *Entry[T] {
+	*l = append(*l, Entry[T]{})
+	m := &(*l)[len(*l)-1]
+	m.ID, m.Since, m.By, m.Cause = id, e.Now(), by, causeOf(by)
+	return m
+}
+
 // Remove removes a member, and reports whether it was in the list.
 func (l *List[T]) Remove(id gossip.NodeID) bool {
 	i := l.Index(id)
@@ -87,7 +99,7 @@ func (l *List[T]) Link(e gossip.MemberEnv, id gossip.NodeID) {
 	if l.Has(id) {
 		e.ResetLink(id)
 	} else {
-		*l = append(*l, NewEntry[T](e, id, id))
+		l.Add(e, id, id)
 		e.PeersChanged()
 	}
 	e.LinkUp(id)

@@ -80,7 +80,7 @@ func (v *Partial) NoteLost(e gossip.MemberEnv, id gossip.NodeID, state gossip.Me
 	if v.Lost.Has(id) {
 		return
 	}
-	if _, hasLeft := v.departed[id]; hasLeft {
+	if v.hasLeft(id) {
 		state, cause = gossip.Left, gossip.Told
 	}
 	if len(v.Lost) == maxLost {
@@ -102,7 +102,9 @@ func (v *Partial) NoteHeard(e gossip.MemberEnv, id gossip.NodeID) bool {
 		}
 		v.met[id] = true
 	}
-	delete(v.departed, id)
+	if len(v.departed) > 0 {
+		delete(v.departed, id)
+	}
 	wasLost := v.Lost.Remove(id)
 	if wasLost {
 		e.Notify(NewEntry[NoData](e, id, id).Member())
@@ -114,14 +116,21 @@ func (v *Partial) NoteHeard(e gossip.MemberEnv, id gossip.NodeID) bool {
 // which enters the view with its Ack. So forged entries, and members that have left, displace no other
 // member.
 func (v *Partial) Verify(e gossip.MemberEnv, by, id gossip.NodeID) bool {
-	_, hasLeft := v.departed[id]
-	exists := !hasLeft && (by == 0 || e.IsFounder(id) || v.met[id])
+	exists := !v.hasLeft(id) && (by == 0 || e.IsFounder(id) || v.met[id])
 	if exists {
 		v.reserve.add(id)
 	} else {
 		e.SendMembers(id, Ping, gossip.MemberPacket{Datagram: true})
 	}
 	return exists
+}
+
+func (v *Partial) hasLeft(id gossip.NodeID) bool {
+	if len(v.departed) == 0 {
+		return false
+	}
+	_, found := v.departed[id]
+	return found
 }
 
 // NextLost returns the lost member to contact next, in rotation, or 0 if there is none.
