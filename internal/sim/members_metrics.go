@@ -14,38 +14,28 @@ type Overlay map[int][]int
 
 // SetMetrics sets the metrics of who has whom as a peer, after the given changes.
 func (o Overlay) SetMetrics(r *Result, applied fault.Timeline) {
-	inDegree := make(map[int]int, len(o))
-	var links, squares, dead, oneSided int
-	for id, peers := range o {
-		for _, peer := range peers {
-			back, lives := o[peer]
-			if !lives {
-				dead++
-				continue
-			}
-			inDegree[peer]++
-			if !slices.Contains(back, id) {
-				oneSided++
-			}
-		}
+	links := o.links()
+	var count, squares int
+	for _, degree := range links.inDegree {
+		count, squares = count+degree, squares+degree*degree
 	}
-	for _, degree := range inDegree {
-		links, squares = links+degree, squares+degree*degree
-	}
-	nodes, graph := float64(len(o)), o.graph()
-	r.Set("in_degree", float64(links)/nodes)
-	r.Set("in_degree_sd", math.Sqrt(float64(squares*len(o)-links*links))/nodes)
-	r.Set("dead_links", float64(dead))
-	r.Set("one_sided", float64(oneSided))
+	nodes, graph := float64(len(o)), links.graph()
+	r.Set("in_degree", float64(count)/nodes)
+	r.Set("in_degree_sd", math.Sqrt(float64(squares*len(o)-count*count))/nodes)
+	r.Set("dead_links", float64(links.dead))
+	r.Set("one_sided", float64(links.oneSided))
 	r.Set("clustering", topology.Clustering(graph))
-	r.Set("components", float64(o.working(applied).components()))
+	if working, hasFault := o.working(applied); hasFault {
+		graph = working.links().graph()
+	}
+	r.Set("components", float64(len(topology.Components(graph))))
 }
 
-func (o Overlay) components() int { return len(topology.Components(o.graph())) }
+func (o Overlay) components() int { return len(topology.Components(o.links().graph())) }
 
 // working returns the overlay without the links on which a cut or a partition drops packets, in either
-// direction, after the given changes.
-func (o Overlay) working(applied fault.Timeline) Overlay {
+// direction, after the given changes. It reports whether there is such a fault.
+func (o Overlay) working(applied fault.Timeline) (_ Overlay, hasFault bool) {
 	var active fault.Timeline
 	for _, c := range applied {
 		switch c.Kind {
@@ -56,7 +46,7 @@ func (o Overlay) working(applied fault.Timeline) Overlay {
 		}
 	}
 	if len(active) == 0 {
-		return o
+		return o, false
 	}
 	working := make(Overlay, len(o))
 	for id, peers := range o {
@@ -64,7 +54,7 @@ func (o Overlay) working(applied fault.Timeline) Overlay {
 			return slices.ContainsFunc(active, func(c fault.Change) bool { return separates(c, id, peer) })
 		})
 	}
-	return working
+	return working, true
 }
 
 // separates reports whether a cut or a partition drops packets between two nodes, in either direction.
@@ -77,18 +67,46 @@ func separates(c fault.Change, a, b int) bool {
 		slices.ContainsFunc(c.Groups, func(group []int) bool { return in(group, a) != in(group, b) })
 }
 
-// graph has an edge where one living node has another as a peer.
-func (o Overlay) graph() *topology.Graph {
-	ids := slices.Sorted(maps.Keys(o))
-	var edges [][2]int32
-	for _, id := range ids {
-		for _, peer := range o[id] {
-			if back, lives := o[peer]; lives && (id < peer || !slices.Contains(back, id)) {
-				edges = append(edges, [2]int32{int32(id), int32(peer)})
+// overlayLinks describes the links of an Overlay.
+type overlayLinks struct {
+	ids            []int      // of the living nodes, ascending
+	edges          [][2]int32 // where one living node has another as a peer
+	inDegree       []int      // by id
+	dead, oneSided int
+}
+
+func (o Overlay) links() *overlayLinks {
+	l := &overlayLinks{ids: slices.Sorted(maps.Keys(o))}
+	if len(o) == 0 {
+		return l
+	}
+	end, count := l.ids[len(o)-1]+1, 0
+	peersOf, lives := make([][]int, end), make([]bool, end)
+	for id, peers := range o {
+		peersOf[id], lives[id], count = peers, true, count+len(peers)
+	}
+	l.inDegree, l.edges = make([]int, end), make([][2]int32, 0, count)
+	for id, peers := range peersOf {
+		for _, peer := range peers {
+			if peer >= end || !lives[peer] {
+				l.dead++
+				continue
+			}
+			l.inDegree[peer]++
+			isMutual := slices.Contains(peersOf[peer], id)
+			if !isMutual {
+				l.oneSided++
+			}
+			if id < peer || !isMutual {
+				l.edges = append(l.edges, [2]int32{int32(id), int32(peer)})
 			}
 		}
 	}
-	graph, err := topology.NewGraphWithIDs(ids, edges)
+	return l
+}
+
+func (l *overlayLinks) graph() *topology.Graph {
+	graph, err := topology.NewGraphWithIDs(l.ids, l.edges)
 	if err != nil {
 		panic("sim: " + err.Error()) // no node has itself as a peer, or another one twice
 	}
