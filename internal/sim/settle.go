@@ -19,6 +19,7 @@ func (s *simulation) settle(ctx context.Context) error {
 	s.cfg.Observer, s.cfg.Rounds, s.carrier = nil, Rounds{}, (*asyncCarrier)(s)
 	s.epoch -= time.Duration(length)
 	s.members.detection.skipsAlarms = !protocol.Membership().FullView
+	s.tally.skipSent = s.isDirect // the idle load is that of the second half
 	if s.members.on {
 		s.stepAll(ctx, gossip.Join)
 	}
@@ -26,7 +27,7 @@ func (s *simulation) settle(ctx context.Context) error {
 		s.stepAll(ctx, gossip.Start)
 	}
 	s.runNodesUntil(ctx, length/2)
-	s.tally.membership = packetCount{}
+	s.tally.membership, s.tally.skipSent = packetCount{}, false
 	s.runNodesUntil(ctx, length)
 	s.batches.flush()
 	s.members.idle, s.members.idleLength = s.tally.membership, length-length/2

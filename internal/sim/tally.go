@@ -47,6 +47,7 @@ type tally struct {
 	lastMessageBytes int              // size of a relay of lastMessage, without the path
 	longSizes        map[longText]int // the same for all long texts
 	skipBytes        bool             // do not compute the size of aggregation packets
+	skipSent         bool             // neither the counts nor the sizes of packets have an effect, see settle
 	massInFlight     float64
 	lostMass         float64 // lost mass, minus what duplicates and restarted nodes added
 }
@@ -95,6 +96,9 @@ func (t *tally) prepareCopiesByNode() {
 
 // countSent returns the size of the packet in bytes.
 func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
+	if t.skipSent {
+		return 0
+	}
 	t.addLoad(from)
 	c, size := &t.control, 0
 	if !t.skipBytes || !p.Kind.Aggregates() {
