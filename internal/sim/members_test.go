@@ -209,11 +209,16 @@ func TestComponentsCountOnlyWorkingLinks(t *testing.T) {
 	}
 }
 
-// BenchmarkMembers simulates 10,000 members for 100 periods, of which 10 crash.
+// BenchmarkMembers simulates 10,000 members for 100 periods, of which 10 crash. It has 1,000 and one crash if the
+// packets of each period list all members.
 func BenchmarkMembers(b *testing.B) {
 	for _, m := range catalog.Memberships()[1:] {
 		b.Run(m.Name, func(b *testing.B) {
-			cfg := withFaults(b, over(b, m.Name, "", ""), "random", 10_000, 1, "crash 0.1%")
+			protocol, nodes := over(b, m.Name, "", ""), 10_000
+			if protocol.ListExchanges() > 0 {
+				nodes = 1000
+			}
+			cfg := withFaults(b, protocol, "random", nodes, 1, "crash 0.1%")
 			cfg.Until = 100 * cfg.Protocol.Period()
 			for b.Loop() {
 				run(b, cfg)
