@@ -20,7 +20,8 @@ type prefetcher struct {
 	on  bool
 	sum int // keeps the compiler from removing the reads
 
-	hasOverlay       bool
+	memberEvents []memberEvent // of the current batch
+
 	relaysDuplicates bool
 	readsArrivals    bool // a duplicate makes a node read or extend the arrivals of its message
 }
@@ -28,12 +29,16 @@ type prefetcher struct {
 func (p *prefetcher) prepare(s *simulation) {
 	style := s.cfg.Protocol.Info().Style
 	*p = prefetcher{
-		sim: s, on: s.n >= prefetchFrom, hasOverlay: s.cfg.Protocol.HasOverlay(),
+		sim: s, on: s.n >= prefetchFrom,
 		relaysDuplicates: style == gossip.RepeatedFlooding,
 		readsArrivals:    style != gossip.Flooding || pathsKept(s.cfg, s.n) != 1,
 	}
-	s.queue.prefetch = nil
-	if p.on {
+	s.queue.prefetch, s.queue.lookahead = nil, 0
+	switch {
+	case !p.on:
+	case s.cfg.Protocol.HasOverlay(): // the membership has most of the events
+		s.queue.prefetch, s.queue.lookahead = p.memberships, memberLookahead
+	default:
 		s.queue.prefetch = p.events
 	}
 }
@@ -61,22 +66,9 @@ func (p *prefetcher) events(events []event) {
 		}
 	}
 	p.sum += sum
-	if p.hasOverlay { // the membership has most of the events
-		p.views(receivers)
-		return
-	}
 	p.protocols(receivers)
 	if !s.members.on && !s.peers.isFull {
 		p.links(p.relaying(receivers))
-	}
-}
-
-func (p *prefetcher) views(nodes []uint32) {
-	for _, i := range nodes {
-		peers := p.sim.nodes[i].Peers()
-		if count := peers.Len(); count > 0 {
-			p.sum += int(peers.At(0) + peers.At(count-1))
-		}
 	}
 }
 

@@ -37,6 +37,10 @@ type queue struct {
 	// prefetch, if set, gets events that come out soon, at most prefetchCount at a time.
 	prefetch        func([]event)
 	prefetchedUntil int64 // all events before this time were prefetched
+
+	// lookahead, unless 0, is how many events of short slots to prefetch together, instead of a slot of a high level.
+	lookahead int
+	ahead     []event // the memory for these
 }
 
 const (
@@ -236,12 +240,15 @@ func (q *queue) descend(limit int64) bool {
 // open empties the slot of level l that begins now, into the lower levels or into the sorted slot.
 func (q *queue) open(s *slot, l int) {
 	count, until := (s.chunks-1)*chunkSize+s.tail.len, q.now+1<<(8*l)
+	if q.lookahead > 0 && l == maxSortedLevel && q.now >= q.prefetchedUntil {
+		q.prefetchAhead(s, l)
+	}
 	if l <= maxSortedLevel && count <= maxSortedEvents {
 		q.sorted.fill(s.head, until)
 		q.releaseAll(s)
 		return
 	}
-	if q.prefetch != nil && q.now >= q.prefetchedUntil && count <= maxPrefetchedSlot {
+	if q.prefetch != nil && q.lookahead == 0 && q.now >= q.prefetchedUntil && count <= maxPrefetchedSlot {
 		for c := s.head; c != nil; c = c.next {
 			q.prefetch(c.events[:c.len])
 		}

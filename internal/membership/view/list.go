@@ -94,6 +94,14 @@ func (l *List[T]) Remove(id gossip.NodeID) bool {
 	return i >= 0
 }
 
+// Prefetch reads each cache line of the list. The result means nothing, see gossip.Node.Prefetch.
+func (l List[T]) Prefetch() (sum int) {
+	for i := len(l) - 1; i >= 0; i -= 2 {
+		sum += int(l[i].ID)
+	}
+	return sum
+}
+
 // Link adds a peer to a list of standing links. If it is in the list already, its link is a new one.
 func (l *List[T]) Link(e gossip.MemberEnv, id gossip.NodeID) {
 	if l.Has(id) {

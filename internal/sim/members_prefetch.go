@@ -1,0 +1,85 @@
+package sim
+
+import (
+	"time"
+
+	"gossip/internal/gossip"
+)
+
+// prefetchable is a membership that can read ahead what its next event will need. Both methods change nothing,
+// and their results mean nothing; see gossip.Node.Prefetch. A membership does not have to implement them.
+type prefetchable interface {
+	// PrefetchFields reads the membership's own fields.
+	PrefetchFields() int
+	// PrefetchLists reads what these point to, for a packet, or with nil for a timer that fires at some time.
+	PrefetchLists(p *gossip.Packet, at time.Duration) int
+}
+
+// memberEvent is a packet for a node with a membership, or a timer of that membership.
+type memberEvent struct {
+	membership prefetchable
+	packet     *gossip.Packet // nil for a timer
+	at         time.Duration  // since the Unix epoch
+}
+
+// memberLookahead is how many events to prefetch at a time if nodes have views. Each needs about a kilobyte.
+const memberLookahead = 48
+
+// memberships prefetches for events of the queue if the nodes have an overlay.
+func (p *prefetcher) memberships(events []event) {
+	s, sum := p.sim, 0
+	for i := range events {
+		if e := &events[i]; e.byNode() {
+			if sum += int(s.nodes[e.to].ID()); e.index >= 0 {
+				sum += int(s.packets.packet(e.index).Relays)
+			}
+		}
+	}
+	p.selectMemberEvents(events)
+	for i := range p.memberEvents {
+		e := &p.memberEvents[i]
+		sum += e.membership.PrefetchFields()
+		if e.packet != nil && e.packet.Control != nil && e.packet.Control.Members != nil {
+			sum++
+		}
+	}
+	for i := range p.memberEvents {
+		e := &p.memberEvents[i]
+		sum += e.membership.PrefetchLists(e.packet, e.at)
+		if e.packet != nil && e.packet.Kind.OfMembership() {
+			sum += prefetchDescriptors(e.packet.Control.Members.List)
+		}
+	}
+	p.sum += sum
+}
+
+// selectMemberEvents sets p.memberEvents.
+func (p *prefetcher) selectMemberEvents(events []event) {
+	s := p.sim
+	p.memberEvents = resized(p.memberEvents, len(events))
+	count := 0
+	for i := range events {
+		e := &events[i]
+		if !e.byNode() || e.index < 0 && gossip.Timer(-1-e.index) < gossip.FirstMembershipTimer {
+			continue
+		}
+		if m, ok := s.nodes[e.to].Peers().(prefetchable); ok {
+			selected := &p.memberEvents[count]
+			selected.membership, selected.packet, selected.at = m, nil, s.epoch+time.Duration(e.at)
+			if e.index >= 0 {
+				selected.packet = s.packets.packet(e.index)
+			}
+			count++
+		}
+	}
+	p.memberEvents = p.memberEvents[:count]
+}
+
+// prefetchDescriptors reads the first cache lines of a list. The processor itself reads ahead in a long one.
+func prefetchDescriptors(list []gossip.Descriptor) (sum int) {
+	const perLine, lines = 4, 4
+	for i := min(len(list), perLine*lines) - 1; i >= 0; i -= perLine {
+		sum += int(list[i].ID)
+	}
+	return sum
+}
