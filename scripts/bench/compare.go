@@ -87,6 +87,10 @@ func (c comparison) calibrate(ctx context.Context, who contender) (messages int,
 	}
 	messages = warmMessages
 	err = c.withNetwork(ctx, who, func(ctx context.Context, net network) error {
+		// The first load can take long for another reason than its size: the tree of plumtree forms.
+		if _, err := load.Run(ctx, net, who.plan(messages), note); err != nil {
+			return err
+		}
 		for ctx.Err() == nil {
 			r, err := load.Run(ctx, net, who.plan(messages), note)
 			if err != nil {

@@ -52,7 +52,7 @@ func runDedup(nodesArg, seedArg string, out io.Writer) error {
 		return err
 	}
 	if nodes%2 == 1 {
-		return fmt.Errorf("N is %d, but a 3-regular graph has an even number of nodes; use %d", nodes, nodes+1)
+		return fmt.Errorf("a 3-regular graph has an even number of nodes, but N is %d; use %d", nodes, nodes+1)
 	}
 	s := flood(randomGraph(nodes, random), random)
 	_, err := fmt.Fprintf(out, "coverage %g\nrelays %d\nt_last %g\n",

@@ -47,7 +47,7 @@ func TestBadArguments(t *testing.T) {
 	for command, want := range map[string]string{
 		"":                   "expected the arguments",
 		"dedup 10":           "expected the arguments",
-		"dedup 11 1":         "even number of nodes; use 12",
+		"dedup 11 1":         "even number of nodes, but N is 11; use 12",
 		"dedup 2 1":          `N is "2"; use a whole number from 4 to 16777216`,
 		"dedup 10 -1":        `SEED is "-1"`,
 		"averaging NaN 1 1":  `N is "NaN"`,
