@@ -255,6 +255,7 @@ func (n *Node) nextChunk(l *link, written int) (chunk []byte, closed bool) {
 	}
 	n.do(func(d *driver) {
 		l.out.release(d.clock.now)
+		l.out.shrink(d.clock.now)
 		d.probe(l)
 		chunk, closed = l.out.nextByPriority(written), l.out.closed
 		if len(chunk) == 0 {

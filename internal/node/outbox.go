@@ -16,6 +16,8 @@ type outbox struct {
 	written int64 // bytes that were ever written
 	closed  bool  // append refuses everything
 
+	neededAt time.Duration // when a buffer above minSpare was last filled to a quarter
+
 	held      []byte // by a latency or by the uplink; counts towards the limit, but not as backlog
 	due       []due  // when each part of held may leave, if those before it have left
 	firstPart int64  // the number of due[0] among all parts that were ever held
@@ -48,6 +50,8 @@ const (
 	maxWrite = 256 << 10
 	// minSpare is the size up to which it is not worth while to let a buffer go.
 	minSpare = 256 << 10
+	// spareTime is how long a larger one is kept. A periodic protocol fills it again in one of its next cycles.
+	spareTime = 2 * time.Second
 	// maxUrgentBacklog is the backlog from which urgent lines are dropped: they would come too late to be of use.
 	maxUrgentBacklog = 4 << 20
 )
@@ -184,14 +188,23 @@ func (o *outbox) next(written int) []byte {
 	o.sent += written
 	o.written += int64(written)
 	if o.sent == len(o.sending) {
-		spare := o.sending[:0]
-		if cap(spare) > max(4*len(o.sending), minSpare) {
-			spare = nil // it was for a backlog that is over
-		}
-		o.sending, o.filling, o.sent = o.filling, spare, 0
+		o.sending, o.filling, o.sent = o.filling, o.sending[:0], 0
 	}
 	rest := o.sending[o.sent:]
 	return rest[:min(len(rest), maxWrite)]
+}
+
+// shrink lets a large buffer go if the backlog for which it was needed has been over for spareTime.
+func (o *outbox) shrink(now time.Duration) {
+	for _, o := range [...]*outbox{o, o.priority} {
+		switch size := cap(o.filling); {
+		case size <= minSpare:
+		case size <= 4*max(len(o.filling), len(o.sending)):
+			o.neededAt = now
+		case now-o.neededAt > spareTime:
+			o.filling = append([]byte(nil), o.filling...)
+		}
+	}
 }
 
 // close lets the writer end when it has sent what waits.

@@ -2,7 +2,9 @@ package node
 
 import (
 	"bytes"
+	"math"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -42,4 +44,29 @@ func TestAnOutboxHasALimit(t *testing.T) {
 	assert.Len(t, out.next(0), 10, "what was there leaves")
 	out.discard()
 	assert.Zero(t, out.backlog())
+}
+
+func TestAnOutboxKeepsALargeBufferOnlyForAWhile(t *testing.T) {
+	o := newOutbox()
+	send := func(now time.Duration, size int) {
+		require.True(t, o.append(make([]byte, size), math.MaxInt))
+		o.shrink(now)
+		sent := 0
+		for chunk := o.next(0); len(chunk) > 0; chunk = o.next(len(chunk)) {
+			sent += len(chunk)
+			o.shrink(now)
+		}
+		require.Equal(t, size, sent)
+	}
+	capacity := func() int { return cap(o.filling) + cap(o.sending) }
+
+	send(time.Hour, 4*minSpare)
+	for range 3 {
+		send(time.Hour+spareTime, 10)
+	}
+	assert.GreaterOrEqual(t, capacity(), 4*minSpare)
+	for range 3 {
+		send(time.Hour+spareTime+1, 10)
+	}
+	assert.Less(t, capacity(), minSpare)
 }
