@@ -25,7 +25,9 @@ type Arena struct {
 	arrivals      slab.Allocator[Arrival]
 	admission     admission // only a node with an Arena of its own has limits
 	lastLookup    lastLookup
-	hasUrgent     bool // a node has stored an urgent message, or has heard of one
+	lastNotices   [2]*singleNotice // with the value 0, and with another one
+	driverEncodes bool             // see Config.EncodesPackets
+	hasUrgent     bool             // a node has stored an urgent message, or has heard of one
 
 	now     time.Duration // of the current Step
 	actions []Action      // that this Step returns

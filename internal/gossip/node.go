@@ -31,6 +31,10 @@ type Config struct {
 	IsByzantine, IsLiar func(NodeID) bool
 	Liars               *PeerList
 
+	// EncodesPackets says that the driver keeps no Control of a Step's actions until the next Step, so the core may
+	// reuse it.
+	EncodesPackets bool
+
 	// Rand is the only source of randomness. Nodes on one goroutine may share it.
 	Rand *rand.Rand
 }
@@ -86,7 +90,7 @@ func New(cfg Config) (*Node, error) {
 		return nil, fmt.Errorf("node %d: %w", cfg.ID, err)
 	}
 	arena.paths.enableCache()
-	arena.admission.Limits = cfg.Limits
+	arena.admission.Limits, arena.driverEncodes = cfg.Limits, cfg.EncodesPackets
 	n := new(Node)
 	return n, arena.Init(n, NodeConfig{ID: cfg.ID, Peers: cfg.Peers, Value: cfg.Value, Topics: cfg.Topics,
 		Examples: cfg.Examples})

@@ -157,7 +157,7 @@ func (c Config) newCore(peers gossip.Peers, d *driver) (*gossip.Node, error) {
 		Limits: gossip.Limits{Text: c.TextLimit, Store: c.StoreLimit, Retain: c.Retain, Nodes: c.Nodes,
 			Grace: c.Grace},
 		Rand: rand.New(rand.NewPCG(seed, uint64(c.ID))), Signer: c.Signer,
-		IsByzantine: d.isByzantine, IsLiar: d.isLiar, Liars: &d.lies.liars,
+		IsByzantine: d.isByzantine, IsLiar: d.isLiar, Liars: &d.lies.liars, EncodesPackets: true,
 	})
 }
 

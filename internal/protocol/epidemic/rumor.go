@@ -133,35 +133,18 @@ func (r *rumor) receiveRelay(e *gossip.Env, from gossip.NodeID, p *gossip.Packet
 	if !r.cfg.usesFeedback() {
 		return
 	}
-	needed := e.Record(i).Arrivals[0].At >= r.cycleStart
-	feedback := r.cfg.feedbackFor(p.Message.Key, needed)
-	e.Send(from, gossip.Packet{Kind: Feedback, Control: feedback})
+	notice := gossip.Notice{Key: p.Message.Key}
+	if wasNeeded := e.Record(i).Arrivals[0].At >= r.cycleStart; wasNeeded {
+		notice.Value = 1
+	}
+	e.SendNotice(from, Feedback, notice)
 }
 
 // Declined tells the sender that the copy was not needed. Without feedback the message would stay hot there.
 func (r *rumor) Declined(e *gossip.Env, from gossip.NodeID, key gossip.Key) {
 	if r.cfg.usesFeedback() {
-		e.Send(from, gossip.Packet{Kind: Feedback, Control: r.cfg.feedbackFor(key, false)})
+		e.SendNotice(from, Feedback, gossip.Notice{Key: key})
 	}
-}
-
-// feedbackFor returns the content of a Feedback packet. Successive packets that say the same share it, which
-// saves memory.
-func (c *rumorConfig) feedbackFor(key gossip.Key, needed bool) *gossip.Control {
-	notice := gossip.Notice{Key: key}
-	if needed {
-		notice.Value = 1
-	}
-	last := &c.lastFeedback[notice.Value]
-	if *last == nil || (*last).Notices[0] != notice {
-		both := &struct { // in one allocation
-			control gossip.Control
-			notices [1]gossip.Notice
-		}{notices: [1]gossip.Notice{notice}}
-		both.control.Notices = both.notices[:]
-		*last = &both.control
-	}
-	return *last
 }
 
 func (r *rumor) receiveFeedback(e *gossip.Env, notice gossip.Notice) {

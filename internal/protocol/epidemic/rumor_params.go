@@ -14,8 +14,6 @@ type rumorConfig struct {
 	k          uint32
 	timing     gossip.CycleConfig
 	newChooser func() gossip.Chooser
-
-	lastFeedback [2]*gossip.Control // by the value of its notice, see feedbackFor
 }
 
 // usesFeedback reports whether receivers say if they needed a message.
