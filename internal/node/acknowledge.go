@@ -169,7 +169,11 @@ func (d *driver) askToKeep(p *peer, c *confirmation, request []byte) bool {
 	}
 	l, k := p.link, p.link.keepsOf(c.isUrgent)
 	isOld := l.isOld || c.isUrgent && l.lacksPriority
-	if l.givenUp || isOld || len(k.keepRequests) >= d.cfg.MaxConnections || slices.Contains(c.asked, l) {
+	waiting := len(k.keepRequests)
+	if !c.isUrgent {
+		waiting -= len(l.probes.sentAt)
+	}
+	if l.givenUp || isOld || waiting >= d.cfg.MaxConnections || slices.Contains(c.asked, l) {
 		return false
 	}
 	if !l.out.ofClass(c.isUrgent).overtake(request, d.cfg.OutboxLimit) {

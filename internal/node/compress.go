@@ -186,8 +186,10 @@ func (n *Node) receiveFrame(l *link, frame []byte) {
 		if err != nil && !l.isForgotten {
 			d.refuseLine(l, err)
 		}
+		d.beginFeedback(l.peer)
 		for line := range bytes.Lines(lines) {
 			d.receive(l, line[:len(line)-1])
 		}
+		d.endFeedback()
 	})
 }

@@ -11,13 +11,21 @@ import (
 // protocol until the peers have handled what it sent before. Under load the cycles then take longer, but each
 // does the same work as in an idle network.
 
-// minPostponement is the shortest time by which a timer is postponed.
-const minPostponement = 2 * time.Millisecond
+const (
+	// minPostponement is the shortest time by which a timer is postponed.
+	minPostponement = 2 * time.Millisecond
+	// For urgentTime after a new urgent message, a cycle waits at most maxUrgentWait. Without any wait, a load of
+	// urgent messages would not slow down its clients.
+	urgentTime    = 2 * time.Second
+	maxUrgentWait = 125 * time.Millisecond
+)
 
 // postponement records when the timers of the protocol have waited for peers.
 type postponement struct {
 	since time.Duration // when the current wait began; 0 if there is none
 	ended time.Duration // the length of all earlier waits
+
+	urgentUntil time.Duration // see urgentTime
 }
 
 // total returns the length of all waits until now.
@@ -41,16 +49,18 @@ func (d *driver) postpone(timer gossip.Timer) bool {
 	if p.since == 0 {
 		p.since = now
 	}
-	if d.draining || !d.awaitsPeers(p.since) {
+	hurries := now < p.urgentUntil && now-p.since >= maxUrgentWait
+	if d.draining || hurries || !d.awaitsPeers(p.since) {
 		p.since, p.ended = 0, p.total(now)
 		return false
 	}
-	d.timers.Set(now+max(minPostponement, (now-p.since)/8), timer)
+	d.timers.Set(now+min(max(minPostponement, (now-p.since)/8), maxUrgentWait), timer)
 	return true
 }
 
 // awaitsPeers reports whether a cycle that was due at a time still has to wait. It does not wait for a few
-// peers that lag by more than StallTime, since they would set the speed of the whole network.
+// peers that lag by more than StallTime, since they would set the speed of the whole network. Nor does it wait
+// for later probes, which could follow each other forever.
 func (d *driver) awaitsPeers(dueAt time.Duration) bool {
 	for _, p := range d.peers {
 		if p.link == nil {
@@ -60,12 +70,12 @@ func (d *driver) awaitsPeers(dueAt time.Duration) bool {
 			return true
 		}
 	}
-	return d.peersLag(d.cfg.StallTime)
+	return d.peersLag(d.cfg.StallTime, dueAt)
 }
 
 // repairSkipped is called when the writer of a link has made progress. The relays of a periodic protocol are
-// skipped while an outbox is half full, and not every such protocol sends them again. So the two nodes
-// reconcile when the outbox is empty, as after an overflow.
+// skipped while an outbox is half full, and not every such protocol sends them again. So the core is told
+// when the outbox is empty, as after an overflow.
 func (d *driver) repairSkipped(l *link) {
 	if !l.hasSkipped || !l.out.isEmpty() || !l.out.priority.isEmpty() {
 		return

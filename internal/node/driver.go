@@ -193,6 +193,9 @@ func (d *driver) deliver(a *gossip.Action) {
 	if d.journal != nil {
 		d.persist(a.Packet)
 	}
+	if a.Packet.Message.IsUrgent {
+		d.postponed.urgentUntil = d.clock.now + urgentTime
+	}
 	for _, w := range d.watchers {
 		w.delivered(d.cfg.ID, d.clock.now, a)
 	}

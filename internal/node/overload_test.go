@@ -133,6 +133,40 @@ func TestHowLongACycleWaits(t *testing.T) {
 	}
 }
 
+func TestACycleDoesNotWaitForProbesAfterItsTime(t *testing.T) {
+	withBusyNode(t, "rumor", func(t *testing.T, b busyNode) {
+		answer := func() {
+			for _, l := range b.links {
+				b.hear(l, keptAll+"\n")
+			}
+		}
+		b.burden(b.links...)
+		b.pass(10 * time.Millisecond)
+		answer() // the round trips are short
+		b.burden(b.links...)
+		b.accept(1, 64)
+		b.pass(100*time.Millisecond, b.links...)
+		b.burden(b.links...)
+		b.pass(time.Second, b.links...)
+		require.Zero(t, b.relaysSent())
+		answer()
+		b.pass(maxUrgentWait+10*time.Millisecond, b.links...)
+		assert.Equal(t, 1, b.relaysSent())
+	})
+}
+
+func TestACycleWithAnUrgentMessageWaitsOnlyBriefly(t *testing.T) {
+	withBusyNode(t, "rumor", func(t *testing.T, b busyNode) {
+		b.burden(b.links...)
+		b.accept(1, 64)
+		b.pass(3*time.Second, b.links...)
+		require.Zero(t, b.relaysSent())
+		b.do(func(d *driver) { must(d.publish(wire.PostRequest{Text: "alarm", Relays: 1, IsUrgent: true}))(t) })
+		b.pass(maxUrgentWait+10*time.Millisecond, b.links...)
+		assert.Equal(t, 2, b.relaysSent())
+	})
+}
+
 func TestTheRoundTripOfADistantPeerIsNoLag(t *testing.T) {
 	withBusyNode(t, "rumor", func(t *testing.T, b busyNode) {
 		b.burden(b.links[0])
@@ -159,6 +193,7 @@ func TestALinkWithLittleTrafficHasNoProbes(t *testing.T) {
 func TestTheAnswerToAProbeConfirmsNoMessage(t *testing.T) {
 	withBusyNode(t, "dedup", func(t *testing.T, b busyNode) {
 		l, c := b.links[0], &confirmation{holders: 1}
+		b.driver.cfg.MaxConnections = 1 // which limits the requests of clients, and not the probes
 		b.burden(l)
 		b.do(func(d *driver) { require.True(t, d.askToKeep(d.peer(l.peer), c, []byte(keptRequest+"\n"))) })
 		b.hear(l, keptAll+"\n")

@@ -7,7 +7,7 @@ import (
 
 // An empty outbox does not mean that the peer keeps up, because the buffers of two sockets hold megabytes. So
 // a busy link carries probes. A probe is a keptRequest without /KEEP lines: the peer answers it when it has
-// handled all lines before it, and the answer follows its replies to those.
+// read all lines before it. The answer follows its replies to those, unless the network model holds them.
 const (
 	probeInterval = 64 << 10 // bytes between two probes
 	probeBurst    = 8 << 10  // a periodic protocol that sends so many bytes at once gets a probe behind them
@@ -59,8 +59,9 @@ func (d *driver) lag(l *link) (lag time.Duration, isAlive bool) {
 	return max(now-sentAt-2*l.probes.roundTrip, 0), true
 }
 
-// peersLag reports whether at least half of the live links lag by more than a limit.
-func (d *driver) peersLag(limit time.Duration) bool {
+// peersLag reports whether at least half of the live links lag by more than a limit, with a probe that was sent by
+// a given time.
+func (d *driver) peersLag(limit, sentBy time.Duration) bool {
 	alive, lagging := 0, 0
 	for _, p := range d.peers {
 		if p.link == nil {
@@ -68,7 +69,7 @@ func (d *driver) peersLag(limit time.Duration) bool {
 		}
 		if lag, isAlive := d.lag(p.link); isAlive {
 			alive++
-			if lag > limit {
+			if lag > limit && p.link.probes.sentAt[0] <= sentBy {
 				lagging++
 			}
 		}

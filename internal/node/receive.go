@@ -3,10 +3,11 @@ package node
 import (
 	"bytes"
 	"fmt"
-	"gossip/internal/gossip"
-	"gossip/internal/wire"
 	"io"
 	"unicode/utf8"
+
+	"gossip/internal/gossip"
+	"gossip/internal/wire"
 )
 
 // receive handles a line from a link. The peer gets an error for a bad one. Its own errors are only logged.

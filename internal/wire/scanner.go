@@ -5,9 +5,10 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"errors"
+	"math/bits"
+
 	"gossip/internal/decimal"
 	"gossip/internal/gossip"
-	"math/bits"
 )
 
 // scanner reads simple JSON faster than encoding/json.
