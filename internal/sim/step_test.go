@@ -9,23 +9,29 @@ import (
 
 	"gossip/internal/catalog"
 	"gossip/internal/fault"
+	"gossip/internal/gossip"
 	"gossip/topology"
 )
 
 func TestSendingDirectlyChangesNoResult(t *testing.T) {
+	protocols := map[string]*gossip.Protocol{
+		"swim": wrappedSwim(t, nil, func(prepare func() newMembership) newMembership { return prepare() }),
+	}
 	for _, info := range catalog.Protocols() {
-		if !info.SpreadsMessages() {
-			continue
+		if info.SpreadsMessages() {
+			protocols[info.Name] = newProtocol(t, info.Name)
 		}
+	}
+	for name, protocol := range protocols {
 		direct := Config{
-			Graph: graph(t, topology.Random, 12, 1), Protocol: newProtocol(t, info.Name), Seed: 1,
+			Graph: graph(t, topology.Random, 12, 1), Protocol: protocol, Seed: 1,
 			Network: Network{Latency: fault.Uniform(1*ms, 40*ms)}, Messages: []Message{{Origin: 1}},
 		}
 		observed := direct
 		observed.Observer = ObserverFunc(func(Record) {})
-		assert.True(t, sendsDirectly(direct), info.Name)
-		assert.False(t, sendsDirectly(observed), info.Name)
-		assert.Equal(t, metricsOf(t, observed), metricsOf(t, direct), info.Name)
+		assert.True(t, sendsDirectly(direct), name)
+		assert.False(t, sendsDirectly(observed), name)
+		assert.Equal(t, metricsOf(t, observed), metricsOf(t, direct), name)
 	}
 }
 

@@ -16,7 +16,8 @@ import (
 // command returns a command that gets time to clean up when ctx ends.
 func command(ctx context.Context, program string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, args...)
-	cmd.Env = append(os.Environ(), "LC_ALL=C")
+	// The baselines must be static programs like ours: one that loads the C library takes longer to start.
+	cmd.Env = append(os.Environ(), "LC_ALL=C", "CGO_ENABLED=0")
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	cmd.WaitDelay = 30 * time.Second
 	return cmd

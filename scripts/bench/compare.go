@@ -24,7 +24,7 @@ const (
 	idleRate       = 100     // messages/s for latency: so few that they do not meet
 	idleMessages   = 50
 	arrivalTimeout = 10 * time.Second // for messages to arrive; lost ones are waited for as long
-	lostAfter      = time.Second      // the same at a fixed rate, at which no messages queue up
+	lostAfter      = time.Second      // the same for a contender that loses messages instead of queueing them
 	runTimeout     = time.Minute      // for one network of a contender
 )
 
@@ -142,9 +142,9 @@ func (c comparison) withNetwork(ctx context.Context, who contender,
 
 // plan returns a load for the contender.
 func (c contender) plan(messages int) load.Plan {
-	p := load.Plan{Messages: messages, Size: textSize, Window: window, Timeout: arrivalTimeout}
-	if c.rate > 0 {
-		p.Rate, p.Timeout = c.rate, lostAfter
+	p := load.Plan{Messages: messages, Size: textSize, Window: window, Rate: c.rate, Timeout: arrivalTimeout}
+	if c.capacity > 0 {
+		p.Timeout = lostAfter
 	}
 	return p
 }

@@ -116,7 +116,7 @@ func chooseContenders(names []string) ([]contender, error) {
 func contenderNamed(name string) (contender, error) {
 	var known []string
 	for _, c := range contenders() {
-		if c.name == name || c.name == "memberlist" && name == "memberlist-fast" {
+		if c.name == name || c.name == "memberlist" && name == "memberlist-fast" { // its name in release 8fedcfe
 			return c, nil
 		}
 		known = append(known, c.name)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"time"
 )
@@ -14,7 +13,7 @@ import (
 // buildListener builds the program scripts/bench/listener in dir, and returns its path.
 func buildListener(ctx context.Context, dir string) (string, error) {
 	program := filepath.Join(dir, "listener")
-	build := exec.CommandContext(ctx, "go", "build", "-o", program, "gossip/scripts/bench/listener")
+	build := command(ctx, "go", "build", "-o", program, "gossip/scripts/bench/listener")
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("build scripts/bench/listener (run this in the repository): %w\n%s", err, out)
 	}

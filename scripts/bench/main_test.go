@@ -116,6 +116,7 @@ func TestBadOptions(t *testing.T) {
 		"-rate NaN":            "-rate is NaN",
 		"-compare= -nodes=":    "both empty",
 		"-sections size,speed": `unknown section "speed"`,
+		"-nodes 4 -write .":    "-nodes changes what is measured",
 		"-runs 0":              "-runs is 0",
 		"throughput":           `unexpected argument "throughput"`,
 	} {

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"math"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -36,7 +37,7 @@ func parseOptions(args []string) (o options, err error) {
 	flags.IntVar(&o.runs, "runs", 5, "repetitions of a measurement")
 	flags.BoolVar(&o.isSmall, "small", false, "use tiny sizes, to try the benchmark itself")
 	flags.StringVar(&o.writeTo, "write", "",
-		"write the pages below this `directory`: . updates them, and any other gets copies")
+		"write the pages below this `directory`: . updates them after a full run, and any other gets copies")
 	var compare, nodes sizeList
 	flags.Var(&compare, "compare", "measure the section throughput with these `sizes` of networks, such as 16,64")
 	flags.Var(&nodes, "nodes", "measure the section size with these `sizes` of networks")
@@ -58,7 +59,22 @@ func parseOptions(args []string) (o options, err error) {
 	var contendersErr error
 	o.contenders, contendersErr = chooseContenders(names)
 	o.program, err = filepath.Abs(o.program)
-	return o, errors.Join(o.check(), o.setNetworks(compare, nodes), contendersErr, err)
+	return o, errors.Join(o.check(), o.setNetworks(compare, nodes), o.checkComplete(flags), contendersErr, err)
+}
+
+// checkComplete refuses to replace the project's pages with the figures of a partial or different run.
+func (o *options) checkComplete(flags *flag.FlagSet) (err error) {
+	here, _ := os.Stat(".")
+	if there, missing := os.Stat(o.writeTo); missing != nil || !os.SameFile(here, there) {
+		return nil
+	}
+	flags.Visit(func(f *flag.Flag) {
+		if !slices.Contains([]string{"program", "runs", "write"}, f.Name) {
+			err = fmt.Errorf("-write %s replaces all figures of the manual, but -%s changes what is measured; "+
+				"write to another directory", o.writeTo, f.Name)
+		}
+	})
+	return err
 }
 
 func (o *options) addLoadFlags(flags *flag.FlagSet) {

@@ -65,7 +65,7 @@ func (b *bench) spreadKeys(ctx context.Context) error {
 
 // restartWithKeys restarts a node, and waits until it has the last key again.
 func (b *bench) restartWithKeys(ctx context.Context, net load.ClusterNetwork) error {
-	const id = 5
+	id := min(5, b.sizes.compared[0])
 	if _, err := net.RestartNode(ctx, id); err != nil {
 		return err
 	}

@@ -59,7 +59,10 @@ func (b *bench) compareAt(ctx context.Context, nodes int, all []contender) (map[
 	}
 	all = slices.Clone(all)
 	for i := range all {
-		all[i].rate = cmp.Or(all[i].capacity/float64(nodes), b.rate)
+		all[i].rate = b.rate
+		if most := all[i].capacity / float64(nodes); most > 0 {
+			all[i].rate = min(cmp.Or(b.rate, most), most)
+		}
 	}
 	c := comparison{home: b.home, graph: g, runs: b.runs, loadTime: b.sizes.loadTime, withIdle: true,
 		budget: b.budget / time.Duration(len(b.sizes.compared)), deliveries: b.deliveries}
