@@ -90,6 +90,7 @@ func newDriver(cfg Config) (_ *driver, err error) {
 		return nil, err
 	}
 	d.parser = wire.NewParser(d.core)
+	d.encoder.Parser = d.parser
 	d.clock.now = cfg.NotBefore
 	d.clock.tick()
 	if d.overlay != nil {

@@ -63,11 +63,23 @@ func (parser *Parser) parseInEnvelope(e *envelope, input []byte, p *gossip.Packe
 	*p = gossip.Packet{}
 	p.Kind, p.Path, p.Relays = e.kind, e.path, e.relays
 	p.Message = parser.message(gossip.Key{Origin: e.origin, Time: ns}, text, &e.attributes)
+	if len(id) <= maxEnvelope {
+		parser.lastID.message, parser.lastID.encoded = p.Message, append(parser.lastID.encoded[:0], id...)
+	}
 	return true
+}
+
+// An encodedID is what appendID writes for a message.
+type encodedID struct {
+	message *gossip.Message
+	encoded []byte
 }
 
 // Encoder writes the packets that one node sends. It is for one goroutine. The zero value is ready.
 type Encoder struct {
+	// Parser is optional. The Encoder copies the ID of the message that it has just read.
+	Parser *Parser
+
 	last envelope
 }
 
@@ -85,7 +97,11 @@ func (enc *Encoder) Append(b []byte, p *gossip.Packet) []byte {
 		e.remember(b[start:], len(b)-idEnd, p)
 		return b
 	}
-	return append(appendID(append(b, e.head...), m), e.tail...)
+	b = append(b, e.head...)
+	if enc.Parser != nil && enc.Parser.lastID.message == m {
+		return append(append(b, enc.Parser.lastID.encoded...), e.tail...)
+	}
+	return append(appendID(b, m), e.tail...)
 }
 
 // appendRelayHead appends the payload of a relay up to the quote before the ID.

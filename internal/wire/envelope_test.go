@@ -54,6 +54,10 @@ func FuzzLineAfterLine(f *testing.F) {
 		got, gotErr := used.Line([]byte(second))
 		want, wantErr := fresh.Line([]byte(second))
 		requireSamePacket(t, want, got, wantErr, gotErr)
+		if wantErr == nil {
+			encoder, line := Encoder{Parser: used}, string(AppendPacket(nil, want))
+			require.Equal(t, line+line, string(encoder.Append(encoder.Append(nil, &got), &got)))
+		}
 
 		_, payload, _ := strings.Cut(second, ":")
 		got, gotErr = used.Relay([]byte(payload))

@@ -49,6 +49,7 @@ type Parser struct {
 	ids                   []gossip.NodeID // of the last path
 	tailSize              int             // of the last relay, see envelope.remember
 	lastLine, lastPayload envelope        // for Read and for Relay
+	lastID                encodedID       // of the last relay in a known envelope
 }
 
 // NewParser returns a Parser for the packets that a node receives.
