@@ -23,6 +23,7 @@ const (
 	maxExtraChecks    = 4096    // missing messages that askForMore looks at
 	maxTimeoutFactor  = 8       // minGraftTimeout is at most so many times graft_timeout
 	missingPerTimeout = 256     // missing messages for which readyAt adds one graft_timeout
+	maxPause          = 2       // times graft_timeout for which a queue may bring nothing, see isQueued
 )
 
 // arrived is called when a message arrives, and returns the peers that have announced it. Its delay is the time
@@ -37,8 +38,32 @@ func (t *plumtree) arrived(now time.Duration, key gossip.Key) []announcer {
 	t.updateDelay(now - m.announcedAt)
 	if m.grafts == 0 {
 		t.needed = slices.DeleteFunc(t.needed, func(peer gossip.NodeID) bool { return includes(m.announcers, peer) })
+		for _, a := range m.announcers {
+			t.noteCaughtUp(a.peer, now)
+		}
 	}
 	return m.announcers
+}
+
+type peerTime struct {
+	peer gossip.NodeID
+	at   time.Duration
+}
+
+func (t *plumtree) noteCaughtUp(peer gossip.NodeID, now time.Duration) {
+	if i := slices.IndexFunc(t.caughtUp, func(c peerTime) bool { return c.peer == peer }); i >= 0 {
+		t.caughtUp[i].at = now
+	} else {
+		t.caughtUp = append(t.caughtUp, peerTime{peer, now})
+	}
+}
+
+// isQueued reports whether the tree still brings other messages that an announcer of this one has announced.
+// If the tree has a gap instead, it brings none of what the peers beyond the gap announce.
+func (t *plumtree) isQueued(m *missingMessage) bool {
+	return slices.ContainsFunc(t.caughtUp, func(c peerTime) bool {
+		return c.at > m.announcedAt-maxPause*t.cfg.graftTimeout && includes(m.announcers, c.peer)
+	})
 }
 
 func (t *plumtree) updateDelay(late time.Duration) {
@@ -57,11 +82,11 @@ func (t *plumtree) minGraftTimeout() time.Duration {
 }
 
 // readyAt returns the earliest time for the first request, which moves if messages become slower. If very many
-// messages of several origins are missing, the likely cause is a node that has fallen behind. Requests would add
+// messages of several origins are missing while others still arrive, a node has fallen behind. Requests would add
 // to its load, so they wait longer.
 func (t *plumtree) readyAt(now time.Duration, m *missingMessage) time.Duration {
 	wait := t.minGraftTimeout()
-	if t.election.isContested(now) && !t.isCut(now) {
+	if t.election.isContested(now) && !t.isCut(now) && t.isQueued(m) {
 		factor := min(1+len(t.missing)/missingPerTimeout, maxTimeoutFactor)
 		wait = max(wait, time.Duration(factor)*t.cfg.graftTimeout)
 	}

@@ -18,7 +18,8 @@ import (
 // Three rules go beyond the paper. Without them the tree falls apart when many messages spread at once,
 // and takes long to become stable.
 //
-//   - Only the messages of one origin, the root, prune links; see election. The others use its tree.
+//   - Only the messages of one origin, the root, prune links; see election. The others use its tree,
+//     in which each node keeps the link to its parent.
 //   - If a broken tree leaves several nodes without messages, they ask at different times
 //     (graft_jitter), and for all that they miss. So the first to ask serves the others. If all asked
 //     at once, the new links would form a cycle.
@@ -29,6 +30,7 @@ type plumtree struct {
 	cfg           *config
 	lazy          []gossip.NodeID
 	election      election
+	parent        parent
 	announcements []announcement // sent when announceTimer fires
 	announceTimer gossip.Alarm
 	missing       map[gossip.Key]*missingMessage // announced, but not arrived; nil while there is none
@@ -37,6 +39,8 @@ type plumtree struct {
 	// needed has the lazy peers that were asked for a message, until the tree brings one that they announced.
 	needed   []gossip.NodeID
 	cutUntil time.Duration // see isCut
+	// caughtUp has, for each announcer, when the tree last brought a message that it had announced.
+	caughtUp []peerTime
 
 	meanDelay, delayDeviation time.Duration // smoothed time from announcement to arrival, and its deviation
 }
@@ -74,6 +78,9 @@ const maxAnnounceAge = 10 * time.Second
 
 func (t *plumtree) Published(e *gossip.Env, i int) {
 	t.election.observe(e.Now(), t.cfg.rootTimeout, e.ID())
+	if t.election.isRoot(e.Now(), e.ID()) {
+		t.parent = parent{newest: e.Record(i).Message.Key}
+	}
 	t.spread(e, announcement{position: i})
 }
 
@@ -153,10 +160,7 @@ func (t *plumtree) receiveNew(e *gossip.Env, i int, from gossip.NodeID, key goss
 		t.spread(e, announcement{position: i, from: from, holders: announcers})
 		return
 	}
-	if t.isLazy(from) && t.election.isContested(e.Now()) {
-		e.SendNotices(from, Graft, nil) // the link is lazy at the peer too, which only a timeout would undo
-	}
-	t.setEager(e, from)
+	t.chooseParent(e, from, key)
 	t.spread(e, announcement{position: i, from: from}) // the announcers need its hops, see optimize
 }
 
@@ -167,7 +171,7 @@ func (t *plumtree) receiveNew(e *gossip.Env, i int, from gossip.NodeID, key goss
 // pruneDuplicate prunes the link that brought a duplicate of message i. It keeps the link if that of
 // the first copy was pruned already.
 func (t *plumtree) pruneDuplicate(e *gossip.Env, i int, peer gossip.NodeID) {
-	if !t.isLazy(e.Record(i).Arrivals[0].Path.Before()) {
+	if !t.isLazy(e.Record(i).Arrivals[0].Path.Before()) && !t.keepsEager(e, peer) {
 		t.prune(e, peer)
 	}
 }
@@ -175,7 +179,7 @@ func (t *plumtree) pruneDuplicate(e *gossip.Env, i int, peer gossip.NodeID) {
 // receivePrune makes the link to a peer lazy. If no eager link is left, the node grafts this one again.
 func (t *plumtree) receivePrune(e *gossip.Env, peer gossip.NodeID) {
 	t.setLazy(peer)
-	if len(t.lazy) >= e.Peers().Len() {
+	if len(t.lazy) >= e.Peers().Len() || t.keepsEager(e, peer) {
 		t.setEager(e, peer)
 		e.SendNotices(peer, Graft, nil)
 	}
@@ -246,6 +250,7 @@ func (t *plumtree) optimize(e *gossip.Env, i int, from gossip.NodeID, notice gos
 	if came-offered < t.cfg.threshold || parent == from || t.isLazy(parent) {
 		return
 	}
+	t.parent.peer = from
 	t.setEager(e, from)
 	e.SendNotices(from, Graft, nil)
 	t.prune(e, parent)
@@ -286,6 +291,7 @@ func (t *plumtree) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.
 		if !t.isLazy(peer) && e.Store().End() > 0 { // before the first message there is no tree
 			t.cutUntil = e.Now() + t.cfg.rootTimeout
 		}
+		t.caughtUp = slices.DeleteFunc(t.caughtUp, func(c peerTime) bool { return c.peer == peer })
 		for _, m := range t.missing {
 			m.announcers = slices.DeleteFunc(m.announcers, func(a announcer) bool { return a.peer == peer })
 		}

@@ -151,10 +151,33 @@ func TestABacklogDelaysRequests(t *testing.T) {
 		255: 200 * time.Millisecond, 256: 400 * time.Millisecond, 3000: 1600 * time.Millisecond,
 	} {
 		f := newFollower(t)
-		f.announce(second, 2, missing)
+		f.announce(second, 2, missing+1)
+		f.relay(2, second, 2)
 		assert.Empty(t, f.Elapse(wait), "%d missing", missing)
 		assert.NotEmpty(t, gossiptest.Receivers(f.Elapse(1), Graft), "%d missing", missing)
 	}
+}
+
+func TestAGapDoesNotDelayRequests(t *testing.T) {
+	f := newFollower(t)
+	f.announce(second, 2, 1)
+	f.relay(2, second, 2)
+	f.Elapse(400 * time.Millisecond) // the tree brings nothing more
+	f.announce(second, 3, 3000)
+	assert.Empty(t, f.Elapse(200*time.Millisecond))
+	assert.NotEmpty(t, gossiptest.Receivers(f.Elapse(1), Graft))
+}
+
+func TestTheLinkToTheParentStaysEager(t *testing.T) {
+	f := newFollower(t)
+	assert.Equal(t, []gossip.NodeID{3}, gossiptest.Receivers(f.relay(3, first, 5), Graft), "a new parent")
+	assert.Empty(t, gossiptest.Receivers(f.relay(3, first, 6), Graft), "the same parent")
+	assert.Empty(t, f.relay(3, first, 1), "a late duplicate")
+	assert.Equal(t, []gossip.NodeID{3}, gossiptest.Receivers(f.Receive(3, gossip.Packet{Kind: Prune}), Graft))
+	assert.Empty(t, gossiptest.Receivers(f.relay(4, first, 4), Graft), "an older message")
+	assert.Equal(t, []gossip.NodeID{2}, gossiptest.Receivers(f.relay(2, first, 6), Prune), "the former parent")
+	lazy, _ := f.SplitPeers("")
+	assert.ElementsMatch(t, []gossip.NodeID{2, 4}, lazy)
 }
 
 func TestArrivedMessagesShareOneTimer(t *testing.T) {
