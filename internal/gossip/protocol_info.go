@@ -38,6 +38,9 @@ type ProtocolInfo struct {
 	// Overlay, unless empty, is the noun for what the eager links form, such as "tree". The Behavior must then be
 	// a PeerSplitter. The web UI draws these links.
 	Overlay string
+	// FormsTree says that the eager links form one tree for all topics, so that a slow node delays all messages
+	// that cross it. Real nodes then pass backpressure along these links.
+	FormsTree bool
 
 	// Multicasts says that the origin sends each message to all its peers, that nobody forwards it, and that the
 	// cycles repair the losses. Commands make all nodes peers if no topology is named.

@@ -201,7 +201,9 @@ func (d *driver) receiveKept(l *link, isUrgent, kept bool) {
 	c := k.keepRequests[0]
 	k.keepRequests, l.givenUp = slices.Delete(k.keepRequests, 0, 1), false
 	if c == nil {
-		l.probes.answered(d.clock.now)
+		if l.probes.answered(d.clock.now) > backlogLag {
+			d.noteBacklog(l)
+		}
 		return
 	}
 	c.waiting = slices.DeleteFunc(c.waiting, func(other *link) bool { return other == l })
@@ -225,6 +227,7 @@ func (d *driver) refuseKeepsOf(l *link, isUrgent bool) {
 
 // keep handles the payload of a /KEEP line.
 func (d *driver) keep(l *link, payload []byte) error {
+	l.probes.hasKeepLines = true
 	p, err := d.parser.Relay(payload)
 	if err == nil {
 		err = d.core.Check(l.peer, p)
@@ -256,6 +259,8 @@ func (d *driver) replyKept(l *link, isUrgent bool) {
 	k, answer, refusal := l.keepsOf(isUrgent), keptAll, keptNotAll
 	if isUrgent {
 		answer, refusal = urgentKeptAll, urgentKeptNotAll
+	} else {
+		l.probes.requested(d.clock.now)
 	}
 	if k.refusedKeep || d.journal != nil && d.journal.Flush() != nil {
 		answer = refusal

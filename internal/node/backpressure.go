@@ -23,7 +23,7 @@ func (d *driver) keepsUp(isUrgent bool) bool {
 	if defersWork && !d.paceOf(isUrgent).admits(now, d.postponed.total(now)) {
 		return false
 	}
-	return isUrgent || !d.peersLag(d.cfg.StallTime/lagsPerStall, now)
+	return isUrgent || now >= d.backlogUntil && !d.peersLag(d.cfg.StallTime/lagsPerStall, now)
 }
 
 func (d *driver) paceOf(isUrgent bool) *pace {

@@ -45,7 +45,8 @@ type driver struct {
 
 	keeper gossip.NodeID // the peer that confirmed the latest /KEEP
 
-	postponed        postponement // see cycles.go
+	postponed        postponement  // see cycles.go
+	backlogUntil     time.Duration // see backlog.go
 	pace, urgentPace pace
 	feedback         feedback
 

@@ -219,6 +219,53 @@ func TestClientsWaitForPeersThatLagBehindEmptyOutboxes(t *testing.T) {
 	})
 }
 
+// answerLate lets the peer of a link answer one probe at once, and the next one too late.
+func (b busyNode) answerLate(l *link) {
+	for _, delay := range []time.Duration{10 * time.Millisecond, 2 * backlogLag} {
+		b.burden(l)
+		b.pass(delay)
+		b.hear(l, keptAll+"\n")
+	}
+}
+
+func TestABacklogInATreeSlowsDownTheClientsOfItsSubtree(t *testing.T) {
+	for name, cause := range map[string]func(busyNode){
+		"at the peer":     func(b busyNode) { b.answerLate(b.links[0]) },
+		"behind the peer": func(b busyNode) { b.hear(b.links[0], backlogLine+"\n"+backlogLine+"\n") },
+	} {
+		withBusyNode(t, "plumtree", func(t *testing.T, b busyNode) {
+			b.hear(b.links[0], keptRequest+"\n")
+			b.hear(b.links[1], keptRequest+"\n")
+			b.hear(b.links[2], `/KEEP:1|["x_7", [3]]`+"\n"+keptRequest+"\n") // as an earlier release does
+			cause(b)
+			for i, want := range []int{0, 1, 0} {
+				assert.Equal(t, want, strings.Count(b.written(b.links[i]), backlogLine), "%s, link %d", name, i)
+			}
+			assert.False(t, b.hasRoom(false), name)
+			assert.True(t, b.hasRoom(true), name)
+			b.pass(backlogLag + 10*time.Millisecond)
+			assert.True(t, b.hasRoom(false), name)
+
+			b.pass(busyTime)
+			cause(b)
+			assert.Empty(t, b.written(b.links[1]), "%s: the peer has stopped sending", name)
+		})
+	}
+}
+
+func TestABacklogIsPassedOnOnlyInATree(t *testing.T) {
+	withBusyNode(t, "dedup", func(t *testing.T, b busyNode) {
+		b.hear(b.links[0], backlogLine+"\n")
+		b.answerLate(b.links[0])
+		assert.True(t, b.hasRoom(false))
+	})
+	withBusyNode(t, "plumtree", func(t *testing.T, b busyNode) {
+		b.hear(b.links[1], "/PRUNE:\n"+keptRequest+"\n")
+		b.answerLate(b.links[0])
+		assert.NotContains(t, b.written(b.links[1]), backlogLine, "the link is lazy")
+	})
+}
+
 func TestAClientThatWaitsGetsItsEarlierRepliesAndItsTurn(t *testing.T) {
 	withBusyNode(t, "dedup", func(t *testing.T, b busyNode) {
 		b.cfg.NoSpares = true

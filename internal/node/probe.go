@@ -19,6 +19,10 @@ type probes struct {
 	sentAt    []time.Duration // of those without an answer, oldest first
 	offset    int64           // the bytes that the link had written or queued at the last probe
 	roundTrip time.Duration   // the shortest time until an answer; 0 before the first
+
+	hasKeepLines    bool          // the peer has sent /KEEP since its last request, so the next one is no probe
+	peerBusyUntil   time.Duration // see busyTime
+	nextBacklogLine time.Duration // see backlogRepeat
 }
 
 // probe adds a probe to the outbox of a link, if one is due. The writer calls it before it takes a chunk.
@@ -37,12 +41,22 @@ func (d *driver) probe(l *link) {
 	}
 }
 
-// answered notes the answer to the oldest probe.
-func (p *probes) answered(now time.Duration) {
-	if took := now - p.sentAt[0]; p.roundTrip == 0 || took < p.roundTrip {
+// requested notes a keptRequest of the peer.
+func (p *probes) requested(now time.Duration) {
+	if !p.hasKeepLines {
+		p.peerBusyUntil = now + busyTime
+	}
+	p.hasKeepLines = false
+}
+
+// answered notes the answer to the oldest probe, and returns for how long it was overdue.
+func (p *probes) answered(now time.Duration) (lag time.Duration) {
+	took := now - p.sentAt[0]
+	if p.roundTrip == 0 || took < p.roundTrip {
 		p.roundTrip = took
 	}
 	p.sentAt = slices.Delete(p.sentAt, 0, 1)
+	return took - 2*p.roundTrip
 }
 
 // lag returns for how long an answer to a probe has been overdue. Twice the shortest round trip is due to the

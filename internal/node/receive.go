@@ -41,6 +41,8 @@ func (d *driver) handleLine(l *link, line []byte) error {
 	case string(line) == leaving:
 		d.processRestOf(l)
 		l.ended = io.EOF
+	case string(line) == backlogLine:
+		d.noteBacklog(l)
 	case string(line) == uploadingLine:
 	case len(line) > 0 && line[0] == '{':
 		d.cfg.Log.Warn("a peer complains", "peer", l.peer, "line", string(line[:min(len(line), 200)]))

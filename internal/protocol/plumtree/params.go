@@ -75,6 +75,7 @@ same time, only the messages of one of them, the root, prune links.`[1:],
 	}},
 	WarmupNote: "messages are flooded as with dedup until the first one has built the tree",
 	Overlay:    "tree",
+	FormsTree:  true,
 	Prepare:    prepare,
 }
 
