@@ -25,7 +25,7 @@ func protocolOf(protocol string, params map[string]string) *gossip.Protocol {
 }
 
 // each runs a test with every protocol that can guarantee delivery. For this, rumor mongering must never lose
-// interest.
+// interest. serf reconciles more often than by default, so that a test need not wait for it.
 func each(t *testing.T, run func(t *testing.T, row gossip.ProtocolInfo, use func(*Config))) {
 	for _, row := range catalog.Protocols() {
 		if row.Goal != gossip.Reliable && row.Name != "rumor" {
@@ -33,11 +33,8 @@ func each(t *testing.T, run func(t *testing.T, row gossip.ProtocolInfo, use func
 		}
 		t.Run(row.Name, func(t *testing.T) {
 			run(t, row, func(c *Config) {
-				var params map[string]string
-				if row.Name == "rumor" {
-					params = map[string]string{"stop": "never"}
-				}
-				c.Protocol = protocolOf(row.Name, params)
+				params := map[string]map[string]string{"rumor": {"stop": "never"}, "serf": {"event_sync": "1s"}}
+				c.Protocol = protocolOf(row.Name, params[row.Name])
 			})
 		})
 	}

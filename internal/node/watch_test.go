@@ -47,6 +47,28 @@ func watcherConn(t *testing.T, addr string) (*net.TCPConn, *bufio.Reader) {
 	return conn, in
 }
 
+// overflowing is how many messages of 100 kB are more than a slow watcher is sent: the node holds up to
+// watcherLimit in the outbox and as much in the write that waits.
+const overflowing = 30
+
+// slowWatcher subscribes like watcherConn. The node's socket holds little, whatever the system's settings are.
+func (r *running) slowWatcher(t *testing.T) (*net.TCPConn, *bufio.Reader) {
+	t.Helper()
+	conn, in := watcherConn(t, r.addr)
+	cs := &r.node.conns
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	for c := range cs.all {
+		if c.RemoteAddr().String() == conn.LocalAddr().String() {
+			socket := c.Conn.(interface{ SetWriteBuffer(int) error })
+			require.NoError(t, socket.SetWriteBuffer(64<<10))
+			return conn, in
+		}
+	}
+	require.FailNow(t, "the node does not list the watcher's connection")
+	return nil, nil
+}
+
 func event(t *testing.T, in *bufio.Reader) (e wire.Event) {
 	t.Helper()
 	line, err := in.ReadBytes('\n')
@@ -118,16 +140,15 @@ func TestAWatcherIsToldWhatItAskedFor(t *testing.T) {
 func TestAWatcherThatDoesNotReadSlowsNobodyAndIsToldHowMuchItMissed(t *testing.T) {
 	t.Parallel()
 	nw := pair(t, func(c *Config) { c.RequestTimeout = time.Hour }) // even a slow machine is fast enough
-	_, in := watcherConn(t, nw.nodes[1].addr)
+	_, in := nw.nodes[1].slowWatcher(t)
 	c := nw.client(1)
-	const messages = 120
-	for i := range messages { // far more than the outbox of a watcher and socket buffers hold
+	for i := range overflowing {
 		_, err := c.Publish(ctx(t), fmt.Sprint(i, strings.Repeat("x", 100_000)), 1)
 		require.NoError(t, err)
 	}
-	nw.holds(messages)
+	nw.holds(overflowing)
 	told, missed := tally(t, in)
-	assert.Equal(t, messages, told+missed, "without any further event")
+	assert.Equal(t, overflowing, told+missed, "without any further event")
 	assert.Positive(t, told)
 
 	accepted, err := c.Publish(ctx(t), "small", 1)
@@ -172,13 +193,12 @@ func TestAWatcherIsToldWhatItMissedWhenTheNodeEnds(t *testing.T) {
 	t.Parallel()
 	alone := map[int][]int{1: nil} // the end of a link would be another event
 	nw := start(t, alone, func(c *Config) { c.StopTimeout, c.RequestTimeout = testTimeout, testTimeout })
-	conn, in := watcherConn(t, nw.nodes[1].addr)
-	require.NoError(t, conn.SetDeadline(time.Now().Add(time.Minute)))
-	const messages = 120
-	nw.publish(1, slices.Repeat([]string{strings.Repeat("x", 100_000)}, messages)...)
+	conn, in := nw.nodes[1].slowWatcher(t)
+	nw.publish(1, slices.Repeat([]string{strings.Repeat("x", 100_000)}, overflowing)...)
 	nw.nodes[1].stop()
+	require.NoError(t, conn.SetDeadline(time.Now().Add(testTimeout/2))) // the stream ends before StopTimeout
 	told, missed := tally(t, in)
-	assert.Equal(t, messages, told+missed)
+	assert.Equal(t, overflowing, told+missed)
 	rest, err := io.ReadAll(in)
 	require.NoError(t, err)
 	assert.Empty(t, rest)
@@ -227,8 +247,8 @@ func TestANodeHasABoundedNumberOfWatchers(t *testing.T) {
 func TestANodeStopsThoughAWatcherDoesNotRead(t *testing.T) {
 	t.Parallel()
 	nw := pair(t, func(c *Config) { c.StopTimeout, c.RequestTimeout = 100*time.Millisecond, time.Hour })
-	watcherConn(t, nw.nodes[1].addr)
-	for range 100 {
+	nw.nodes[1].slowWatcher(t)
+	for range overflowing {
 		_, err := nw.client(1).Publish(ctx(t), strings.Repeat("x", 100_000), 1)
 		require.NoError(t, err)
 	}
