@@ -41,10 +41,11 @@ func (p tab) expect(format string, args ...any) {
 }
 
 // pointIn waits until an element is visible, and scrolls to it. It returns the point at half of its height and
-// at a fraction of its width.
+// at a fraction of its width. It also waits while the element is in a busy region, where it may still move.
 func (p tab) pointIn(selector string, fraction float64) point {
 	p.Helper()
-	p.expect("%s?.checkVisibility({ visibilityProperty: true })", element(selector))
+	p.expect("%[1]s?.checkVisibility({ visibilityProperty: true }) && !%[1]s.closest('[aria-busy=true]')",
+		element(selector))
 	return value[point](p, fmt.Sprintf(`{
 		const target = %s;
 		target.scrollIntoView({ block: 'nearest' });

@@ -120,12 +120,18 @@ class Experiment {
   }
 
   /**
-   * describe shows the controls for the settings of the run.
+   * describe shows the controls for the settings of the run. Until then the panel is marked as busy.
    * @returns {Promise<void>}
    */
   async #describe() {
+    const { panel } = this.page;
     const request = this.latest = this.page.ask('/form', flagsOf(this.page.settings));
-    const { groups, faults, lengths, commands } = await request;
+    panel.ariaBusy = 'true';
+    const { groups, faults, lengths, commands } = await request.finally(() => {
+      if (request === this.latest) {
+        panel.ariaBusy = 'false';
+      }
+    });
     if (request !== this.latest || this.isChanging) {
       return;
     }
