@@ -141,7 +141,7 @@ cover: ## report the test coverage of each package
 	$(GO) test -short -cover ./...
 
 .PHONY: bench
-bench: build ## write the figures of doc/measurements.md and the README from one run; takes about 10 minutes
+bench: build ## write the figures of doc/measurements.md and the README from one run; takes 10 to 15 minutes
 	$(GO) run ./scripts/bench -program $(BIN)/gossip -runs $(RUNS) -write .
 
 .PHONY: bench-go
