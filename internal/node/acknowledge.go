@@ -227,7 +227,7 @@ func (d *driver) refuseKeepsOf(l *link, isUrgent bool) {
 
 // keep handles the payload of a /KEEP line.
 func (d *driver) keep(l *link, payload []byte) error {
-	l.probes.hasKeepLines = true
+	l.backlog.hasKeepLines = true
 	p, err := d.parser.Relay(payload)
 	if err == nil {
 		err = d.core.Check(l.peer, p)
@@ -260,7 +260,7 @@ func (d *driver) replyKept(l *link, isUrgent bool) {
 	if isUrgent {
 		answer, refusal = urgentKeptAll, urgentKeptNotAll
 	} else {
-		l.probes.requested(d.clock.now)
+		l.backlog.noteRequest(d.clock.now)
 	}
 	if k.refusedKeep || d.journal != nil && d.journal.Flush() != nil {
 		answer = refusal

@@ -11,14 +11,33 @@ import (
 const backlogLine = `{"backlog":true}`
 
 const (
-	// backlogLag is how late the answer to a probe is if there is a backlog, and how long clients then wait.
+	// An answer to a probe that is more than backlogLag late shows a backlog. Clients then wait as long.
 	backlogLag = 125 * time.Millisecond
 	// backlogRepeat is the shortest time between two of these lines on a link.
 	backlogRepeat = backlogLag / 4
-	// Only a peer that has sent a probe within busyTime gets the line. Others send little, or do not know the line.
-	// So it also cannot circle for long while the tree has a cycle.
+	// Only a peer that has sent a probe within busyTime gets the line. Other peers send little, or are of a
+	// release that does not know the line. This also stops the line from circling if the tree has a cycle.
 	busyTime = time.Second
 )
+
+// backlogNotices decides whether a link may carry backlogLine.
+type backlogNotices struct {
+	hasKeepLines  bool          // the peer has sent /KEEP since its last keptRequest
+	peerBusyUntil time.Duration // see busyTime
+	nextAt        time.Duration // see backlogRepeat
+}
+
+// noteRequest notes a keptRequest of the peer, which is a probe unless /KEEP lines came before it.
+func (b *backlogNotices) noteRequest(now time.Duration) {
+	if !b.hasKeepLines {
+		b.peerBusyUntil = now + busyTime
+	}
+	b.hasKeepLines = false
+}
+
+func (b *backlogNotices) isDue(now time.Duration) bool {
+	return now < b.peerBusyUntil && now >= b.nextAt
+}
 
 // noteBacklog is called if messages queue up at the peer of a link, or behind that peer. The link may be lazy by
 // now, since a tree avoids slow links.
@@ -30,10 +49,10 @@ func (d *driver) noteBacklog(at *link) {
 	d.backlogUntil = now + backlogLag
 	for _, p := range d.peers {
 		l := p.link
-		if l == nil || l == at || now >= l.probes.peerBusyUntil || now < l.probes.nextBacklogLine || !d.isEager(l) {
+		if l == nil || l == at || !l.backlog.isDue(now) || !d.isEager(l) {
 			continue
 		}
-		l.probes.nextBacklogLine = now + backlogRepeat
+		l.backlog.nextAt = now + backlogRepeat
 		l.out.overtake([]byte(backlogLine+"\n"), d.cfg.OutboxLimit)
 	}
 }

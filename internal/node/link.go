@@ -51,6 +51,7 @@ type link struct {
 	urgentKeeps keeps
 
 	probes     probes
+	backlog    backlogNotices
 	hasSkipped bool // see repairSkipped
 }
 

@@ -19,10 +19,6 @@ type probes struct {
 	sentAt    []time.Duration // of those without an answer, oldest first
 	offset    int64           // the bytes that the link had written or queued at the last probe
 	roundTrip time.Duration   // the shortest time until an answer; 0 before the first
-
-	hasKeepLines    bool          // the peer has sent /KEEP since its last request, so the next one is no probe
-	peerBusyUntil   time.Duration // see busyTime
-	nextBacklogLine time.Duration // see backlogRepeat
 }
 
 // probe adds a probe to the outbox of a link, if one is due. The writer calls it before it takes a chunk.
@@ -39,14 +35,6 @@ func (d *driver) probe(l *link) {
 		l.keepRequests = append(l.keepRequests, nil)
 		p.sentAt, p.offset = append(p.sentAt, d.clock.now), offset
 	}
-}
-
-// requested notes a keptRequest of the peer.
-func (p *probes) requested(now time.Duration) {
-	if !p.hasKeepLines {
-		p.peerBusyUntil = now + busyTime
-	}
-	p.hasKeepLines = false
 }
 
 // answered notes the answer to the oldest probe, and returns for how long it was overdue.

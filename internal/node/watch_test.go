@@ -47,8 +47,8 @@ func watcherConn(t *testing.T, addr string) (*net.TCPConn, *bufio.Reader) {
 	return conn, in
 }
 
-// overflowing is how many messages of 100 kB are more than a slow watcher is sent: the node holds up to
-// watcherLimit in the outbox and as much in the write that waits.
+// overflowing is a number of 100 kB messages that makes a slow watcher miss some. The node holds at most
+// watcherLimit bytes in the queue, and as many in the blocked write.
 const overflowing = 30
 
 // slowWatcher subscribes like watcherConn. The node's socket holds little, whatever the system's settings are.

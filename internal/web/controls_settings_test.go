@@ -192,8 +192,13 @@ func addAndTakeBackFaults(p tab) {
 	p.expect(down, "2")
 	value[bool](p, "history.back() ?? true")
 	p.expect(down, "2,6")
+	release := holdForms(p)
 	value[bool](p, "history.go(-2) ?? true")
 	p.expect(down, "")
+	const listed = "%s.ariaBusy === %q && %s.children.length === %d"
+	p.expect(listed, element("#panel"), "true", element("#fault-list"), 2) // the picture does not wait
+	release()
+	p.expect(listed, element("#panel"), "false", element("#fault-list"), 0)
 
 	p.pick("#fault-form [name=kind]", "pause")
 	p.pick("#fault-form [name=nodes]", "50%")
@@ -205,6 +210,23 @@ func addAndTakeBackFaults(p tab) {
 	p.expect("!command.textContent.includes('fault')")
 	p.click("#fold-faults")
 	p.press(kb.Escape)
+}
+
+// holdForms delays the page's requests for the controls until release is called. It first waits for those that
+// are open.
+func holdForms(p tab) (release func()) {
+	p.expect("%s.ariaBusy === 'false'", element("#panel"))
+	value[bool](p, `{
+		const { fetch } = window;
+		const { promise, resolve } = Promise.withResolvers();
+		window.fetch = (path, init) => path === '/form' ? promise.then(() => fetch(path, init)) : fetch(path, init);
+		window.releaseForms = () => {
+			window.fetch = fetch;
+			resolve();
+		};
+		true;
+	}`)
+	return func() { value[bool](p, "releaseForms() ?? true") }
 }
 
 // crashChosenNode uses each button of a selected node, and leaves the node crashed.

@@ -23,7 +23,7 @@ const (
 	maxExtraChecks    = 4096    // missing messages that askForMore looks at
 	maxTimeoutFactor  = 8       // minGraftTimeout is at most so many times graft_timeout
 	missingPerTimeout = 256     // missing messages for which readyAt adds one graft_timeout
-	maxPause          = 2       // times graft_timeout for which a queue may bring nothing, see isQueued
+	maxPause          = 2       // a tree that brings nothing for so many graft_timeouts has a gap, see isQueued
 )
 
 // arrived is called when a message arrives, and returns the peers that have announced it. Its delay is the time
