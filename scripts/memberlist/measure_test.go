@@ -6,14 +6,18 @@ import (
 	"log"
 	"maps"
 	"math"
+	"math/bits"
 	"math/rand/v2"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/hashicorp/go-metrics"
 	"github.com/hashicorp/memberlist"
 )
 
@@ -43,10 +47,15 @@ func TestMeasure(t *testing.T) {
 	if *scenario == "" {
 		t.Skip("this is a measurement, not a check; select a -scenario to run it")
 	}
+	sink := new(suspicionSink)
+	if _, err := metrics.NewGlobal(&metrics.Config{FilterDefault: true, TimerGranularity: 1}, sink); err != nil {
+		t.Fatal(err)
+	}
 	values := make(map[string][]float64)
 	for range *runs {
 		synctest.Test(t, func(t *testing.T) {
 			c := startCluster(t)
+			c.suspicions = &sink.count
 			defer c.stop()
 			for i := range *repeats {
 				m := c.members[1+i%(*nodes-1)]
@@ -73,12 +82,14 @@ func TestMeasure(t *testing.T) {
 
 type cluster struct {
 	network
-	members []*member
+	members          []*member
+	pushPullInterval time.Duration
+	suspicions       *atomic.Int64 // see suspicionSink
 
-	mu                           sync.Mutex // guards all below, member.seen and member.failed
-	subject                      string     // the node that has crashed or paused; or ""
-	learned                      []time.Time
-	falseSuspicions, falseDeaths int
+	mu          sync.Mutex // guards all below, member.seen and member.failed
+	subject     string     // the node that has crashed or paused; or ""
+	learned     []time.Time
+	falseDeaths int
 }
 
 // member is a node, and the delegate of its memberlist.
@@ -125,8 +136,20 @@ func startCluster(t *testing.T) *cluster {
 			t.Fatalf("%s knows %d members", m.name, m.list.NumMembers())
 		}
 	}
+	c.spreadExchanges()
 	c.loss = *loss
 	return c
+}
+
+// spreadExchanges gives the push/pull timers random phases, as among servers that started at different times.
+// memberlist staggers them over one PushPullInterval only, but their period is a multiple of that from 33 nodes on.
+// In an idle cluster each dial is a push/pull, and the next period begins when that has ended.
+func (c *cluster) spreadExchanges() {
+	period := c.pushPullInterval * time.Duration(1+bits.Len(uint((*nodes-1)/32)))
+	for _, m := range c.members {
+		m.endpoint.dialDelay.Store(int64(rand.N(period)))
+	}
+	time.Sleep(2 * period)
 }
 
 func (m *member) start(t *testing.T) {
@@ -138,6 +161,7 @@ func (m *member) start(t *testing.T) {
 		t.Fatalf("unknown -config %q", *config)
 	}
 	cfg := newConfig()
+	m.cluster.pushPullInterval = cfg.PushPullInterval
 	cfg.Name, cfg.Transport, cfg.Logger = m.name, m.endpoint, log.New(m, "", 0)
 	cfg.Delegate, cfg.Events, cfg.DisableTcpPings = m, m, !*tcp
 	if *encrypt {
@@ -174,8 +198,9 @@ func (c *cluster) stop() {
 // measure applies the scenario to one member, and returns figures with the names of gossip's metrics.
 func (c *cluster) measure(t *testing.T, m *member) map[string]float64 {
 	c.mu.Lock()
-	c.subject, c.learned, c.falseSuspicions, c.falseDeaths = m.name, nil, 0, 0
+	c.subject, c.learned, c.falseDeaths = m.name, nil, 0
 	c.mu.Unlock()
+	c.suspicions.Store(0)
 	c.udpBytes.Store(0)
 	c.tcpBytes.Store(0)
 	c.largestWrite.Store(0)
@@ -199,10 +224,13 @@ func (c *cluster) measure(t *testing.T, m *member) map[string]float64 {
 	defer c.mu.Unlock()
 	nodeSeconds := float64(*nodes) * length.Seconds()
 	maps.Copy(figures, map[string]float64{
-		"false_suspicions": float64(c.falseSuspicions), "false_positives": float64(c.falseDeaths),
+		"false_positives":  float64(c.falseDeaths),
 		"member_bandwidth": float64(c.udpBytes.Load()+c.tcpBytes.Load()) / nodeSeconds,
 		"udp_bandwidth":    float64(c.udpBytes.Load()) / nodeSeconds, "state_bytes": float64(c.largestWrite.Load()),
 	})
+	if *scenario != "crash" { // the sink cannot tell who is suspected
+		figures["false_suspicions"] = float64(c.suspicions.Load())
+	}
 	positions := map[string]int{"detect_dead": 1, "detect_last": len(c.learned)}
 	if *scenario == "event" {
 		positions = map[string]int{"t_50": (*nodes + 1) / 2, "t_99": (*nodes*99 + 99) / 100}
@@ -215,15 +243,26 @@ func (c *cluster) measure(t *testing.T, m *member) map[string]float64 {
 	return figures
 }
 
-// Write counts the node's own false suspicions and declarations, which only its log shows.
+// suspicionSink counts how often a node's own probe turns a live member into a suspect. The log would also show the
+// failed probes of members that are suspects already, or that have refuted or died meanwhile.
+type suspicionSink struct {
+	metrics.BlackholeSink
+	count atomic.Int64
+}
+
+func (s *suspicionSink) IncrCounterWithLabels(key []string, _ float32, _ []metrics.Label) {
+	if key[len(key)-1] == "suspect" && strings.Contains(string(debug.Stack()), ".probeNode(") {
+		s.count.Add(1)
+	}
+}
+
+// Write counts the node's own false declarations, which only its log shows.
 func (m *member) Write(line []byte) (int, error) {
 	c, text := m.cluster, string(line)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
 	case m.endpoint.crashed.Load() || *scenario == "crash" && strings.Contains(text, c.subject+" "):
-	case strings.Contains(text, "has failed, no acks received"):
-		c.falseSuspicions++
 	case strings.Contains(text, "as failed, suspect timeout reached"):
 		c.falseDeaths++
 	}

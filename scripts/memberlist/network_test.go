@@ -38,6 +38,8 @@ type endpoint struct {
 	streams chan net.Conn
 	crashed atomic.Bool
 
+	dialDelay atomic.Int64 // ns for which the next dial waits, see spreadExchanges
+
 	mu          sync.Mutex
 	pausedUntil time.Time
 }
@@ -101,6 +103,7 @@ func (e *endpoint) WriteTo(b []byte, addr string) (time.Time, error) {
 }
 
 func (e *endpoint) DialTimeout(addr string, timeout time.Duration) (net.Conn, error) {
+	time.Sleep(time.Duration(e.dialDelay.Swap(0)))
 	e.awaitResume()
 	n, to := e.network, e.network.endpoints[addr]
 	handshake := n.latency(e.index, to.index) + n.latency(to.index, e.index)
@@ -116,14 +119,36 @@ func (e *endpoint) DialTimeout(addr string, timeout time.Duration) (net.Conn, er
 	time.Sleep(handshake)
 	n.tcpBytes.Add(2*synHeaders + 4*tcpHeaders) // opening and closing take three segments each
 	near, far := net.Pipe()
-	to.streams <- &conn{far, to, e}
-	return &conn{near, e, to}, nil
+	to.streams <- &conn{Conn: far, from: to, to: e}
+	return &conn{Conn: near, from: e, to: to}, nil
 }
 
-// conn is one end of a TCP connection. A write returns when its data has arrived.
+// conn is one end of a TCP connection. A write returns at once, and its data arrives later, in order.
 type conn struct {
 	net.Conn
 	from, to *endpoint
+	arrived  chan struct{} // closed when the last write has arrived; nil before the first
+}
+
+// SetDeadline applies only to reads, because writes do not block.
+func (c *conn) SetDeadline(t time.Time) error { return c.Conn.SetReadDeadline(t) }
+
+// after runs a step when the delay has passed, and the earlier steps are done.
+func (c *conn) after(delay time.Duration, step func()) {
+	earlier, arrived := c.arrived, make(chan struct{})
+	c.arrived = arrived
+	time.AfterFunc(delay, func() {
+		if earlier != nil {
+			<-earlier
+		}
+		step()
+		close(arrived)
+	})
+}
+
+func (c *conn) Close() error {
+	c.after(0, func() { c.Conn.Close() })
+	return nil
 }
 
 func (c *conn) Read(b []byte) (int, error) {
@@ -140,6 +165,10 @@ func (c *conn) Write(b []byte) (int, error) {
 	for wait := dataTimeout + 2*delay; n.isLost() && delay < time.Minute; wait *= 2 {
 		delay += wait
 	}
-	time.Sleep(delay)
-	return c.Conn.Write(b)
+	data := bytes.Clone(b)
+	c.after(delay, func() {
+		c.Conn.SetWriteDeadline(time.Now().Add(time.Minute)) // the other end may never read
+		c.Conn.Write(data)
+	})
+	return len(b), nil
 }
