@@ -31,6 +31,7 @@ const (
 	// Only with a membership:
 	Join       // enter the network through the contacts; it comes before all other events
 	Quit       // announce the departure, after the Leave is done
+	ShutDown   // Quit for a node that may start again, and so keeps its tokens
 	LinkClosed // the link to Event.Peer was not needed any more, and has ended in good order
 	Evict      // Event.Peer has ended for good, so its tokens are released; only if Node.KeepsTokens
 )

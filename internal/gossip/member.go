@@ -30,10 +30,13 @@ const (
 	OnlyTCP                  // it answers on a link, but not to datagrams
 	NoHeartbeat              // its heartbeat has not risen for too long
 	Unconfirmed              // the node has news of it, but no proof yet that it is alive
+	Restarted                // it has a new process, and the node had not noticed the end of the old one
 )
 
 func (c Cause) String() string {
-	return [...]string{"contact", "told", "no answer", "link lost", "only TCP", "no heartbeat", "unconfirmed"}[c]
+	return [...]string{
+		"contact", "told", "no answer", "link lost", "only TCP", "no heartbeat", "unconfirmed", "restarted",
+	}[c]
 }
 
 // Member is what a node knows of another one.

@@ -63,6 +63,8 @@ type TokenKeeper interface {
 	TokenOwners(yield func(NodeID) bool)
 	// Evict announces that another node has left, which releases its tokens.
 	Evict(e MemberEnv, id NodeID)
+	// ShutDown is Quit for a node that keeps its tokens.
+	ShutDown(e MemberEnv)
 }
 
 // MembershipInfo describes a membership. It is the membership's row in package catalog. The fields mean the
@@ -137,6 +139,8 @@ type MembershipSetup struct {
 	SystemSize func(p *Packet, nodes int) int
 	// Detector is optional.
 	Detector Detector
+	// ParamNote is as in ProtocolSetup.
+	ParamNote string
 }
 
 // FullName returns the name that a parameter has on the command line, such as swim_interval.
@@ -256,7 +260,10 @@ func (n *Node) handleAsMember(ev *Event) bool {
 	case n.hasQuit:
 	case ev.Kind == Join:
 		m.Join(e, ev.IsLate)
-	case ev.Kind == Quit:
+	case ev.Kind == ShutDown && n.KeepsTokens():
+		m.(TokenKeeper).ShutDown(e)
+		n.hasQuit = true
+	case ev.Kind == Quit, ev.Kind == ShutDown:
 		m.Quit(e)
 		n.hasQuit = true
 	case ev.Kind == Evict && ev.Peer != 0 && n.KeepsTokens():

@@ -232,7 +232,11 @@ func (n *Node) drain(why departure) (unsent int, handedOn bool) {
 	n.do(func(d *driver) { d.leave(why.whole) })
 	n.await(ctx, func(d *driver) bool { return !d.core.Leaving() })
 	n.do(func(d *driver) {
-		if n.cfg.hasMembership() && !why.whole && (!why.mayReturn || !d.core.KeepsTokens()) {
+		switch {
+		case !n.cfg.hasMembership() || why.whole:
+		case why.mayReturn:
+			d.step(gossip.Event{Kind: gossip.ShutDown})
+		default:
 			d.step(gossip.Event{Kind: gossip.Quit})
 		}
 	})

@@ -99,6 +99,8 @@ func (e Event) text(p text.Page) string {
 func Why(node int, m wire.Member) string {
 	switch {
 	case m.By == 0:
+	case m.By == m.ID && m.State == gossip.Dead.String():
+		return "it has shut down"
 	case m.By == m.ID:
 		return "heard from it"
 	case m.By == node && m.State == gossip.Left.String():

@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,8 +17,11 @@ import (
 type Version struct {
 	ID         gossip.NodeID
 	Generation uint32 // rises with each start of the member
-	Heartbeat  uint32 // rises in each cycle of the member
+	Heartbeat  uint32 // rises in each cycle of the member, and with chitchat for each packet that it gets
 }
+
+// lastHeartbeat is that of a process that has shut down or left. No heartbeat that is still spreading exceeds it.
+const lastHeartbeat = math.MaxUint32
 
 func (v Version) isNewerThan(other Version) bool {
 	return v.Generation > other.Generation || v.Generation == other.Generation && v.Heartbeat > other.Heartbeat

@@ -79,7 +79,12 @@ func (p *phi) noteRise(e gossip.MemberEnv, from gossip.NodeID, m *member, hasLef
 	switch {
 	case hasLeft && m.state != gossip.Left:
 		p.setState(e, m, gossip.Left, from)
-	case hasLeft, m.state == gossip.Alive:
+	case hasLeft:
+	case m.Heartbeat == lastHeartbeat && m.state != gossip.Dead: // it has shut down
+		p.setState(e, m, gossip.Dead, from)
+	case m.Heartbeat == lastHeartbeat:
+		m.hasRisen = false
+	case m.state == gossip.Alive:
 	case !p.cfg.echo:
 		p.setState(e, m, gossip.Alive, from)
 	default:

@@ -88,7 +88,10 @@ func (p *phi) receiveSyn(e gossip.MemberEnv, from gossip.NodeID, syn *Body) {
 		switch {
 		case m.isNewerThan(theirs):
 			r.addState(p, m, theirs)
-		case theirs.isNewerThan(m.Version):
+		case !theirs.isNewerThan(m.Version):
+		case p.cfg.likeChitchat && theirs.Generation == m.Generation && theirs.Heartbeat != lastHeartbeat:
+			p.raiseHeartbeat(e, from, m, State{Version: theirs}) // chitchat takes heartbeats from the digest
+		default:
 			r.Versions = append(r.Versions, m.Version)
 		}
 	}
@@ -117,13 +120,18 @@ func (p *phi) merge(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packe
 			p.supersede(e, s.Version)
 		case m != nil && !s.isNewerThan(m.Version):
 		case m != nil && s.Generation == m.Generation:
-			m.Heartbeat = s.Heartbeat
-			p.cfg.addArrival(&m.arrivals, e.Now())
-			p.noteRise(e, from, m, s.HasLeft)
+			p.raiseHeartbeat(e, from, m, s)
 		case s.tokens != nil && !isForged(s.Version, e.Now()) && isListed(packet, s.ID):
 			p.replace(e, from, s)
 		}
 	}
+}
+
+// raiseHeartbeat takes a newer state of the same generation.
+func (p *phi) raiseHeartbeat(e gossip.MemberEnv, from gossip.NodeID, m *member, s State) {
+	m.Heartbeat = s.Heartbeat
+	p.cfg.addArrival(&m.arrivals, e.Now())
+	p.noteRise(e, from, m, s.HasLeft)
 }
 
 // isListed reports whether a packet names a member in its list, whose IDs the core has checked.
@@ -145,7 +153,7 @@ func (p *phi) replace(e gossip.MemberEnv, from gossip.NodeID, s State) {
 	if m == nil {
 		m = p.add(s.ID)
 	}
-	wasKnown := m.isKnown()
+	wasKnown, wasRunning := m.isKnown(), m.state == gossip.Alive && m.Generation != founderGeneration
 	m.Version, m.tokens = s.Version, s.tokens
 	if m.heardAt = e.Now(); m.state != gossip.Alive {
 		m.arrivals = p.cfg.firstArrival(e.Now())
@@ -157,6 +165,10 @@ func (p *phi) replace(e gossip.MemberEnv, from gossip.NodeID, s State) {
 		}
 	}
 	p.noteRise(e, from, m, s.HasLeft)
+	if wasRunning && m.state == gossip.Alive {
+		m.since, m.by, m.cause = e.Now(), 0, gossip.Restarted
+		e.Notify(m.exported())
+	}
 }
 
 // supersede raises the generation of the node above a version of it that another node has. That version is from

@@ -17,9 +17,10 @@ type config struct {
 	threshold                              float64
 	gapsPerPhi                             float64 // the silence, in mean gaps, that raises phi by 1
 	echo, datagrams                        bool
+	likeChitchat                           bool
 }
 
-// The systems whose transport and packet sizes the membership can have.
+// The systems whose heartbeats, transport and packet sizes the membership can have.
 const (
 	cassandra = "cassandra"
 	chitchat  = "chitchat"
@@ -64,8 +65,10 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		ListExchanges: cfg.fanout,
 		Detector:      gossip.Detector{Threshold: cfg.threshold},
 	}
-	if v.Choice("system") == chitchat {
+	if cfg.likeChitchat {
 		setup.SystemSize = chitchatSize
+	} else if cfg.threshold < 5 || cfg.threshold > 16 {
+		setup.ParamNote = "Cassandra refuses to start with a phi_convict_threshold outside 5 to 16"
 	}
 	return setup, nil
 }
@@ -96,7 +99,7 @@ func params() []param.Param {
 		param.NewBoolean("echo", "a dead member needs to answer an echo request, besides a higher heartbeat, "+
 			"to be alive again", source),
 		param.NewChoice("system", []string{cassandra, chitchat},
-			"whose transport and packet sizes apply: cassandra (TCP) or chitchat (UDP)", source),
+			"whose heartbeat rules, transport and packet sizes apply: cassandra (TCP) or chitchat (UDP)", source),
 		param.NewInteger("tokens", "16", 1, maxTokens, "number of tokens that a node has on the ring of keys",
 			"num_tokens in the cassandra.yaml of Cassandra 4"),
 		param.NewInteger("token_seed", "0", 0, math.MaxInt32,
@@ -106,14 +109,14 @@ func params() []param.Param {
 }
 
 func newConfig(v param.Values) *config {
-	interval := v.Duration("interval")
+	interval, isChitchat := v.Duration("interval"), v.Choice("system") == chitchat
 	cfg := &config{
 		interval: interval, maxPause: v.Duration("max_pause"),
 		maxGap: interval * time.Duration(v.Int("max_gap")), initialGap: interval * time.Duration(v.Int("initial_gap")),
 		fanout: v.Int("fanout"), seeds: v.Int("seeds"), tokens: v.Int("tokens"), tokenSeed: uint64(v.Int("token_seed")),
 		window: uint32(v.Int("window")), initialGaps: uint32(v.Int("initial_gaps")),
 		threshold: v.Number("threshold"), gapsPerPhi: 1,
-		echo: v.Bool("echo"), datagrams: v.Choice("system") == chitchat,
+		echo: v.Bool("echo"), datagrams: isChitchat, likeChitchat: isChitchat,
 	}
 	if v.Bool("ln10") {
 		cfg.gapsPerPhi = math.Ln10

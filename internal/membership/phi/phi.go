@@ -53,12 +53,23 @@ const departureFanout = 8
 
 // Quit tells some members that the node leaves. Their gossip tells the others.
 func (p *phi) Quit(e gossip.MemberEnv) {
+	p.find(p.self).state = gossip.Left
+	p.sendLastHeartbeat(e, e.DrawSome(&p.live, departureFanout, 0))
+}
+
+// ShutDown implements gossip.TokenKeeper. Cassandra tells all live members, and chitchat none.
+func (p *phi) ShutDown(e gossip.MemberEnv) {
+	if !p.cfg.likeChitchat {
+		p.sendLastHeartbeat(e, p.live)
+	}
+}
+
+func (p *phi) sendLastHeartbeat(e gossip.MemberEnv, to []gossip.NodeID) {
 	own := p.find(p.self)
-	own.Heartbeat++
-	own.state = gossip.Left
+	own.Heartbeat = lastHeartbeat
 	var r reply
 	r.addState(p, own, Version{})
-	for _, id := range e.DrawSome(&p.live, departureFanout, 0) {
+	for _, id := range to {
 		p.sendReply(e, id, Ack2, &r)
 	}
 }
@@ -106,6 +117,9 @@ func (p *phi) deadMembers() (dead gossip.PeerList) {
 }
 
 func (p *phi) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packet) {
+	if p.cfg.likeChitchat {
+		p.find(p.self).Heartbeat++
+	}
 	switch packet.Kind {
 	case Syn:
 		p.receiveSyn(e, from, BodyOf(packet))
@@ -116,6 +130,9 @@ func (p *phi) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pac
 	case Ack2:
 		p.merge(e, from, packet)
 	case Echo:
+		if m := p.findOther(from); m != nil && m.Heartbeat == lastHeartbeat {
+			p.sendSyn(e, from) // it has started again; in a quick rolling restart, gossip would be too late
+		}
 		e.SendMembers(from, Echoed, gossip.MemberPacket{Datagram: p.cfg.datagrams})
 	case Echoed:
 		p.receiveEchoed(e, from)

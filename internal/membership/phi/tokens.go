@@ -1,7 +1,6 @@
 package phi
 
 import (
-	"math"
 	"time"
 
 	"gossip/internal/gossip"
@@ -26,7 +25,7 @@ func (p *phi) Evict(e gossip.MemberEnv, id gossip.NodeID) {
 		m = p.add(id)
 	}
 	if id != p.self && m.state != gossip.Left {
-		m.Generation, m.Heartbeat = max(m.Generation, uint32(e.Now()/time.Second))+1, math.MaxUint32
+		m.Generation, m.Heartbeat = max(m.Generation, uint32(e.Now()/time.Second))+1, lastHeartbeat
 		p.setState(e, m, gossip.Left, p.self)
 	}
 }
