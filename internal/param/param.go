@@ -36,6 +36,9 @@ type Param struct {
 	Doc      string // what the parameter does, as a phrase in lower case
 	Source   string // where the default comes from
 
+	// Advice, unless empty, is added to the hint for a value that is refused.
+	Advice string
+
 	// NotAbove and NotBelow name an earlier parameter that bounds this one. The default moves to that bound if
 	// it has to, so that the other parameter can be swept alone.
 	NotAbove, NotBelow string

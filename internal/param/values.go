@@ -3,6 +3,7 @@ package param
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"time"
 )
 
@@ -74,8 +75,8 @@ func Parse(owner Owner, declared []Param, given map[string]string) (Values, erro
 			return Values{}, &Error{
 				Text: fmt.Sprintf("%s=%s: %s of %s %s must be %s",
 					p.Name, text, p.Name, owner.Kind, owner.Name, p.Bounds()),
-				Advice: fmt.Sprintf("the default is %s=%s; see gossip describe-%s %s",
-					p.Name, p.Default, owner.Kind, owner.Name),
+				Advice: strings.TrimSpace(fmt.Sprintf("the default is %s=%s; see gossip describe-%s %s\n%s",
+					p.Name, p.Default, owner.Kind, owner.Name, p.Advice)),
 			}
 		}
 		if isGiven && !v.applies(p) {

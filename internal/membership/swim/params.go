@@ -103,8 +103,7 @@ func params() []param.Param {
 			"each update swim_retransmit x ceil(log10(n+1)) times", lan),
 		param.NewInteger("fanout", "3", 0, 64, "number of members that a node gossips updates to between probes; "+
 			"0 only piggybacks updates on probes, as in the SWIM paper", lan),
-		param.NewDuration("gossip_interval", "200ms",
-			"time between rounds of gossip while a node has updates to send", lan),
+		gossipIntervalParam(),
 		param.NewDuration("sync", "30s", "time between full comparisons of member lists; "+
 			"twice as long from 32 other members, three times from 64, and so on; rounded up to whole periods",
 			lan).OrOff(),
@@ -119,6 +118,13 @@ func rulesParam() param.Param {
 	p := param.NewChoice("rules", []string{"lifeguard", "memberlist"}, "whose rules apply where the Lifeguard "+
 		"paper and hashicorp/memberlist differ, as in the effect of a node's health on its probes", lifeguard)
 	p.Minor = true
+	return p
+}
+
+func gossipIntervalParam() param.Param {
+	p := param.NewDuration("gossip_interval", "200ms",
+		"time between rounds of gossip while a node has updates to send", lan)
+	p.Advice = "to turn the rounds off, as gossip_interval=0 does in Consul, use gossip_nodes=0"
 	return p
 }
 

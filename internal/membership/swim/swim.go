@@ -257,8 +257,11 @@ func (s *swim) syncInterval() time.Duration {
 
 // digest returns a hash of the live members. Two nodes have the same hash if they agree on these members and
 // have no unconfirmed contacts.
+//
+// memberlist always exchanges the lists, and each suspect in them counts as a confirmation. With its rules, the
+// hashes are therefore equal only if neither node has a suspect, so that the exchange would change nothing.
 func (s *swim) digest() uint32 {
-	if s.unconfirmed != nil {
+	if s.unconfirmed != nil || s.cfg.likeMemberlist && len(s.suspicions) > 0 {
 		return hashPair(s.self.ID, s.list.digest)
 	}
 	return s.list.digest ^ digestOf(gossip.Member{ID: s.self.ID, Incarnation: s.self.Number})
