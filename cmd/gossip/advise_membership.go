@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"gossip/internal/experiment"
 	"gossip/internal/flags"
 	"gossip/internal/netmodel"
+	"gossip/internal/parallel"
 	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/text"
@@ -109,7 +111,8 @@ func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 		}
 		return ""
 	}
-	info, err := catalog.LookupMembership(m.membership)
+	preset := m.question.Preset
+	info, err := catalog.LookupMembership(cmp.Or(m.membership, preset.Flag("membership")))
 	if err != nil {
 		return false, problem.AsUsage(err)
 	}
@@ -122,9 +125,16 @@ func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 		}
 		return true, nil
 	case info.Name != catalog.Static:
+		chosen := "--membership " + info.Name
+		if m.membership == "" {
+			chosen = "--preset " + preset.Name
+		}
 		return false, problem.Usagef("advise has no formulas for membership %s, only for %s", info.Name,
-			tuning.Membership()).WithHint(fmt.Sprintf("gossip describe-membership %[1]s lists its parameters; sweep "+
-			"over them with\ngossip simulate --membership %[1]s --fault 'crash 1 node' --param NAME=A,B,C", info.Name))
+			tuning.Membership()).WithHint(fmt.Sprintf("gossip describe-membership %s lists its parameters; to sweep "+
+			"over one, add --param NAME=A,B,C to\ngossip simulate %s -n 100 --fault 'crash 1 node'", info.Name, chosen))
+	case preset.Name != "" && preset.Flag("membership") == "":
+		return false, problem.Usagef("advise takes a preset only for failure detection, and %s has none", preset.Name).
+			WithHint("omit --preset to choose a protocol, or run gossip simulate --preset " + preset.Name)
 	case flag != "" && m.membership != "":
 		return false, problem.Usagef("--%s is for failure detection, and membership %s detects no failures", flag,
 			info.Name).WithHint("use " + wanted)
@@ -138,7 +148,7 @@ func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 func runMembershipAdvice(ctx context.Context, c *cli, q tuning.Question, o tuning.Options) error {
 	c.setGCPercent(experiment.GCSmallRuns)
 	o.Progress = adviceProgress(c)
-	advice, err := runInterruptible(ctx, func() (tuning.Advice, error) { // it may read from a pipe
+	advice, err := parallel.Interruptible(ctx, func() (tuning.Advice, error) { // it may read from a pipe
 		return tuning.Run(ctx, q, o)
 	})
 	c.eraseProgress()

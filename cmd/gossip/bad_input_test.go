@@ -127,7 +127,7 @@ func ofMessages() []badLine {
 		{"no text", []string{"send-message", "1"}, "send-message needs a message text", "--help"},
 		{"too many", []string{"send-message", "1", "a", "b"}, `unexpected argument "b"`, "--help"},
 		{"no quotes", []string{"send-message", "3", "hello", "world"}, `unexpected argument "world"`,
-			`quote the text: gossip send-message 3 "hello world"`},
+			`quote the text: gossip send-message 3 'hello world'`},
 		{"empty text", []string{"send-message", "1", ""}, "cannot be empty", "each line of standard input"},
 		{"large text", []string{"send-message", "1", strings.Repeat("x", 1<<20+1)},
 			"the message text is too large", "at most 1.0 MiB"},

@@ -190,6 +190,10 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
 	opts.preset.printNotes(c)
 	opts.data.printNotes(c, opts.Graph.Len())
 	c.noteAdaptations(opts.Protocol)
+	c.noteNetwork(opts.Protocol.Notes(gossip.Workload{
+		Nodes: opts.Graph.Len(), Messages: min(opts.Messages, 1), Size: opts.Size, // they are published in turn
+		LosesPackets: opts.Network.Loss > 0, ChangesTexts: opts.Faults.Has(fault.Corrupt) && !opts.Signed,
+	})...)
 	opts.topology.noteSeedAndIDs(c, opts.Spec, opts.Graph)
 	defer holdSignals()() // until the network is stopped
 	report, err := opts.Run(ctx)

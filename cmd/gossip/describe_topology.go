@@ -11,6 +11,7 @@ import (
 	"gossip/internal/cluster/layout"
 	"gossip/internal/cluster/record"
 	"gossip/internal/flags"
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
 	"gossip/internal/text"
 	"gossip/topology"
@@ -68,7 +69,7 @@ and marked with "about", unless you pass --exact.
 				return err
 			}
 			layout.noteSeed(c, spec)
-			r, err := runInterruptible(cmd.Context(), func() (*describeTopologyResult, error) {
+			r, err := parallel.Interruptible(cmd.Context(), func() (*describeTopologyResult, error) {
 				return measure(spec, exact)
 			})
 			if err != nil {

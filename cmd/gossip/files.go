@@ -3,7 +3,6 @@ package main
 import (
 	"bufio"
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -38,27 +37,6 @@ func checkWritable(what, path string) error {
 	}
 	return problem.Usagef("cannot write %s: %v", what, err).
 		WithHint("choose a file in an existing, writable directory")
-}
-
-// runInterruptible returns the result of work, or the error of ctx if that ends first. The abandoned work
-// ends with the process. Use it for calls that cannot be interrupted, such as opening a pipe that nobody
-// writes to.
-func runInterruptible[T any](ctx context.Context, work func() (T, error)) (T, error) {
-	type outcome struct {
-		result T
-		err    error
-	}
-	done := make(chan outcome, 1)
-	go func() {
-		result, err := work()
-		done <- outcome{result, err}
-	}()
-	select {
-	case o := <-done:
-		return o.result, o.err
-	case <-ctx.Done():
-		return *new(T), ctx.Err()
-	}
 }
 
 // saveFile writes a temporary file and renames it, so that path never has half a file. What is not a regular

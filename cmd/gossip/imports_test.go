@@ -96,19 +96,19 @@ func arrows() [][2]string {
 		{"cluster/slice", "problem poll parallel proc keytls text cluster/record cluster/statedir " +
 			"cluster/host sys rate"},
 		{"nomad", "problem text wire cluster/record cluster/statedir hashicorp"},
-		{"cluster", "problem poll parallel proc keytls tag gossip signing topology text fault wire client " +
+		{"cluster", "problem ctxtime poll parallel proc keytls tag gossip signing topology text fault wire client " +
 			"cluster/record cluster/layout cluster/statedir cluster/host cluster/slice nomad dataset sync sys"},
 		{"nodecmd", "problem version keytls tag gossip signing text flags catalog wire node " +
 			"cluster/record cluster/handover dataset datafile pflag"},
 		{"exporter", "problem wire cluster prometheus"},
-		{"experiment", "problem lazyre textfile param crdt gossip topology text nodename flags catalog fault " +
+		{"experiment", "problem parallel lazyre textfile param crdt gossip topology text nodename flags catalog fault " +
 			"filler netmodel render sim dataset datafile gonum sync sys pflag toml"},
 		{"observe", "problem ctxtime parallel spread gossip ring text nodename flags wire client " +
 			"cluster/record cluster/statedir cluster"},
 		{"load", "problem textfile ctxtime proc spread gossip text wire client cluster/record cluster " +
 			"filler observe"},
 		{"advise/tuning", "problem param gossip plug-ins topology text netmodel experiment gonum"},
-		{"advise", "problem advise/spreadtime param topology text catalog fault sim cluster/host " +
+		{"advise", "problem proc advise/spreadtime param topology text catalog fault sim cluster/host " +
 			"experiment"},
 		{"reproduce", "problem spread param gossip ring plug-ins topology text catalog render sim experiment " +
 			"wire dataset datafile"},

@@ -172,7 +172,7 @@ func (o *judgeOptions) nextStep(result *judge.Result) string {
 	case result.Problems[0].Kind == verdict.LimitMissed:
 		next = "the nodes are correct, but miss a limit"
 	case len(result.Lost) > 0 && o.trace != "":
-		next = "gossip replay " + text.Printable(o.trace) + " shows how the value spread"
+		next = "gossip replay " + text.Printable(text.ShellArgument(o.trace)) + " shows how the value spread"
 	case len(result.Lost) > 0 && !o.ui:
 		next = "add --ui to see how a lost value spread, or --logs DIR to keep the logs"
 	case o.logs != "":

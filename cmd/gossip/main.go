@@ -61,6 +61,7 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 		return exitFailed
 	}
 	report := diagnose(err)
+	report.Hint = c.nameNetwork(report.Hint)
 	if ctx.Err() != nil && !errors.As(err, new(settledError)) {
 		report.Code = exitInterrupted
 	}

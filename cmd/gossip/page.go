@@ -14,9 +14,9 @@ import (
 func (s *streams) printf(format string, args ...any) { fmt.Fprintf(s.out, format, args...) }
 
 // note prints a line to stderr: a hint, a warning or progress.
-func (s *streams) note(format string, args ...any) {
-	s.out.Flush() //nolint:errcheck // the last flush returns the error again
-	fmt.Fprintf(s.err, format+"\n", args...)
+func (c *cli) note(format string, args ...any) {
+	c.out.Flush() //nolint:errcheck // the last flush returns the error again
+	fmt.Fprintln(c.err, c.nameNetwork(fmt.Sprintf(format, args...)))
 }
 
 // flush writes the buffered result.

@@ -19,11 +19,13 @@ func registerProtocolCompletions(cmd *cobra.Command) {
 	})
 }
 
-// noteAdaptations says which parameters do not have the given value, or their default.
+// noteAdaptations says which parameters do not have the given value, or their default, and which the real
+// system refuses.
 func (c *cli) noteAdaptations(protocol *gossip.Protocol) {
 	for _, a := range protocol.Adaptations() {
 		c.noteNetwork(a.String())
 	}
+	c.noteNetwork(protocol.ParamNotes()...)
 }
 
 func completeProtocols(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {

@@ -54,13 +54,17 @@ With --rewire, the nodes that lost a peer are linked to each other where possibl
 connected.
 
 If the nodes have tokens on a ring, the node's keys move to other nodes, also if it has crashed; see gossip help
-locate.
+locate. If a node has missed the removal and still lists these tokens, run the command again.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip remove-node 9\n  gossip remove-node 9 --rewire",
 		Args:    wants("a node ID"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			id, network, err := c.openNode(args[0])
+			id, err := c.parseNode(args[0])
+			if err != nil {
+				return err
+			}
+			network, err := c.open()
 			if err != nil {
 				return err
 			}

@@ -19,6 +19,7 @@ import (
 	"gossip/internal/experiment"
 	"gossip/internal/flags"
 	"gossip/internal/gossip"
+	"gossip/internal/parallel"
 	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
@@ -106,7 +107,7 @@ func runReplay(ctx context.Context, c *cli, opts *replayOptions) error {
 }
 
 func openTrace(ctx context.Context, path string) (*os.File, error) {
-	file, err := runInterruptible(ctx, func() (*os.File, error) { return os.Open(path) })
+	file, err := parallel.Interruptible(ctx, func() (*os.File, error) { return os.Open(path) })
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}

@@ -45,7 +45,7 @@ func newReproduceCommand(c *cli) *cobra.Command {
 			}
 			if figure.plot != "" && len(tables) > 1 {
 				return problem.Usagef("--plot can show only one experiment, not %d", len(tables)).
-					WithHint("choose one: gossip reproduce " + tables[0].Name + " --plot " + figure.plot)
+					WithHint("choose one: gossip reproduce " + tables[0].Name + " --plot " + text.ShellWord(figure.plot))
 			}
 			if err := figure.checkPlot(); err != nil {
 				return err

@@ -70,7 +70,7 @@ keep a tenth of each link, however many urgent ones there are.
 			if len(args) <= 2 {
 				return err
 			}
-			quoted := fmt.Sprintf("%s %q\n", args[0], strings.Join(args[1:], " "))
+			quoted := text.Printable(text.ShellWord(args[0])+" "+text.ShellArgument(strings.Join(args[1:], " "))) + "\n"
 			return problem.WithHint(err, "quote the text: gossip send-message "+quoted+problem.HintOf(err))
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {

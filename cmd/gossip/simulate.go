@@ -10,6 +10,7 @@ import (
 	"gossip/internal/experiment"
 	"gossip/internal/flags"
 	"gossip/internal/nodecmd"
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
 	"gossip/internal/proc"
 	"gossip/internal/realrun"
@@ -144,7 +145,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	for _, note := range opts.FileNotes {
 		c.note("note: %s", text.Printable(note))
 	}
-	d, err := runInterruptible(ctx, opts.Design) // it may read from pipes
+	d, err := parallel.Interruptible(ctx, opts.Design) // it may read from pipes
 	if err != nil {
 		return err
 	}
@@ -155,7 +156,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	if err := opts.check(d); err != nil {
 		return err
 	}
-	if err := d.Fit(proc.MemoryAvailable()); err != nil {
+	if err := d.Fit(proc.LimitHeap()); err != nil {
 		return err
 	}
 	if opts.real {
@@ -199,7 +200,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 // runMerge prints the results of a sweep whose runs were made in shards.
 func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string) error {
 	typed := opts.firstGiven() + opts.Metric
-	report, err := runInterruptible(ctx, func() (*experiment.Report, error) { // it may read from pipes
+	report, err := parallel.Interruptible(ctx, func() (*experiment.Report, error) { // it may read from pipes
 		return opts.Merge(paths)
 	})
 	if err != nil {
@@ -278,7 +279,7 @@ func noteTopology(c *cli, d *experiment.Design) {
 func (o *simulateOptions) read(ctx context.Context) error {
 	if o.file != "" {
 		const maxSize = 1 << 20 // bytes
-		content, err := runInterruptible(ctx, func() ([]byte, error) { return nodecmd.ReadInput(o.file, maxSize) })
+		content, err := parallel.Interruptible(ctx, func() ([]byte, error) { return nodecmd.ReadInput(o.file, maxSize) })
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}

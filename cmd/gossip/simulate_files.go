@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/experiment"
 	"gossip/internal/nodecmd"
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
 	"gossip/internal/text"
 )
@@ -74,7 +75,9 @@ func (o *simulateOptions) writeTrace(ctx context.Context, d *experiment.Design) 
 	if o.trace == "" {
 		return nil
 	}
-	trace, err := d.Trace()
+	trace, err := parallel.Interruptible(ctx, func() (func(context.Context, io.Writer) error, error) {
+		return d.Trace()
+	})
 	if err != nil {
 		return err
 	}

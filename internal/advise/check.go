@@ -11,6 +11,8 @@ import (
 	"gossip/internal/catalog"
 	"gossip/internal/experiment"
 	"gossip/internal/param"
+	"gossip/internal/problem"
+	"gossip/internal/proc"
 	"gossip/internal/sim"
 	"gossip/internal/text"
 	"gossip/topology"
@@ -170,6 +172,9 @@ func (c *Candidate) check(ctx context.Context, runs int, o Options) (Check, erro
 		return Check{}, fmt.Errorf("set up protocol %s: %w", c.Protocol, err)
 	}
 	design.Runs = runs
+	if err := design.Fit(proc.LimitHeap()); err != nil {
+		return Check{}, problem.WithHint(err, "use fewer nodes, or --theory to skip the simulations")
+	}
 	report, err := design.Run(ctx, func(done, total int) {
 		if o.Progress != nil {
 			o.Progress(c.Protocol, done, total)

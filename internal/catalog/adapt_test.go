@@ -28,7 +28,9 @@ func TestSettingsShowTheValueThatApplies(t *testing.T) {
 			"sampling_fanout is 8 instead of 9, because it cannot exceed sampling_size"},
 		{"phi", "", "window=3 initial_gaps=5", "phi_initial_gaps=3",
 			"phi_initial_gaps is 3 instead of 5, because it cannot exceed phi_window"},
-		{"static", "gossipsub", "d=4", "d_low=4", "d_low is 4 instead of 5, because it must be at most d"},
+		{"static", "gossipsub", "d=4 d_out=1", "d_low=4", "d_low is 4 instead of 5, because it must be at most d"},
+		{"static", "gossipsub", "d=5", "d_out=1", "d_out is 1 instead of 2, because go-libp2p-pubsub refuses a " +
+			"d_out that is not below both d_low and d/2, rounded down"},
 	} {
 		given := make(map[string]string)
 		for setting := range strings.FieldsSeq(c.given) {

@@ -162,6 +162,9 @@ func (n *Network) changePeers(ctx context.Context, next record.Network, ids []in
 	if err = n.saveRecord(next); err == nil {
 		changed, err = n.informAndWait(ctx, ids)
 	}
+	if err == nil {
+		n.awaitMeshes(ctx)
+	}
 	return changed || differs, err
 }
 

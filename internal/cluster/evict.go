@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/parallel"
 	"gossip/internal/problem"
 )
 
@@ -35,20 +36,52 @@ func (n *Network) evict(ctx context.Context, id int) {
 	}
 	told := 0
 	for _, node := range n.record.Nodes {
-		if told < evictors && node.ID != id && n.tellToEvict(ctx, node, id) == nil {
+		if told == evictors || node.ID == id {
+			continue
+		}
+		if _, err := n.tellToEvict(ctx, node, id); err == nil {
 			told++
 		}
 	}
 }
 
-func (n *Network) tellToEvict(ctx context.Context, node record.Node, evicted int) error {
+// evictAgain tells nodes of earlier removals, and reports whether one of them still had such tokens. A new process
+// needs that, or it would take the tokens back from a node that has missed the removal.
+func (n *Network) evictAgain(ctx context.Context, ids, removed []int) (changed bool) {
+	if len(removed) == 0 || !n.record.HasTokens() {
+		return false
+	}
+	return slices.Contains(parallel.Each(ids, func(id int) bool {
+		node, _ := n.record.Node(id)
+		changed, _ := n.tellToEvict(ctx, node, removed...) // gossip tells a node that does not answer
+		return changed
+	}), true)
+}
+
+// removedIDs lists the nodes that the network has had, and no longer has.
+func (n *Network) removedIDs() (ids []int) {
+	for id := 1; id < n.record.NextID; id++ {
+		if n.CheckNode(id) != nil {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func (n *Network) tellToEvict(ctx context.Context, node record.Node, evicted ...int) (changed bool, _ error) {
 	c, err := n.dial(ctx, node)
 	if err != nil {
-		return err
+		return false, err
 	}
 	defer c.Close()
 	request, cancel := n.requestContext(ctx, node)
 	defer cancel()
-	_, err = c.Evict(request, evicted)
-	return err
+	for _, id := range evicted {
+		reply, err := c.Evict(request, id)
+		if err != nil {
+			return changed, err
+		}
+		changed = changed || reply.Changed
+	}
+	return changed, nil
 }

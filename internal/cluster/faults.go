@@ -100,6 +100,10 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(
 		return err
 	}
 	n.awaitRestarted(ctx, before)
+	openingLinks := []fault.ChangeKind{fault.Up, fault.SplitEnd, fault.CutEnd, fault.Reset}
+	if slices.ContainsFunc(line, func(c fault.Change) bool { return slices.Contains(openingLinks, c.Kind) }) {
+		n.awaitMeshes(ctx)
+	}
 	return nil
 }
 
@@ -129,6 +133,7 @@ func (n *Network) Heal(ctx context.Context, names ...string) ([]record.Fault, er
 	})
 	if err == nil {
 		n.awaitRestarted(ctx, before)
+		n.awaitMeshes(ctx)
 	}
 	return healed, err
 }

@@ -28,10 +28,14 @@ type RemoveReport struct {
 
 // RemoveNode removes a node, which may be dead or stalled. A running one hands on what it accepted. With
 // Rewire the new edges are there before the node leaves, so the network stays connected. If a neighbor
-// does not reply, nothing is changed. Removing the last living node stops the network.
+// does not reply, nothing is changed. Removing the last living node stops the network. A node can be removed again
+// while another one still has its tokens.
 func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (RemoveReport, error) {
 	var report RemoveReport
 	err := n.update(ctx, func() error {
+		if slices.Contains(n.removedIDs(), id) && n.evictAgain(ctx, n.record.IDs(), []int{id}) {
+			return nil
+		}
 		node, err := n.record.Node(id)
 		if err != nil {
 			return err
@@ -94,6 +98,7 @@ func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveRe
 	if report.MessagesLost, err = n.finishRemoval(context.WithoutCancel(ctx)); err != nil {
 		return err
 	}
+	n.awaitMeshes(ctx)
 	report.NotInformed = slices.DeleteFunc(n.notInformed(), func(id int) bool {
 		return !slices.Contains(report.Neighbors, id)
 	})

@@ -49,6 +49,7 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 		_ = n.awaitLinks(ctx, id, report.Peers) // without a link in time a peer counts as stalled
 		node, _ = n.record.Node(id)
 		n.awaitSharedState(ctx, node)
+		n.awaitMeshes(ctx)
 		info := n.snapshot(ctx, node)
 		report.Node, report.Addr, report.PID, report.Unreachable = id, node.Addr, node.PID, info.Down
 		if n.record.HasMembership() {
@@ -152,6 +153,7 @@ func (n *Network) rejoin(ctx context.Context, ids []int, reading time.Duration) 
 		})
 	}
 	if n.record.HasMembership() {
+		n.evictAgain(ctx, ids, n.removedIDs())
 		return nil // they read their contacts in the state file, and find their peers themselves
 	}
 	if _, err := n.inform(ctx, ids); err != nil {

@@ -54,6 +54,9 @@ func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
 			return err
 		})
 	})
+	if err == nil {
+		n.awaitMeshes(ctx)
+	}
 	return report, err
 }
 

@@ -163,7 +163,8 @@ func ExplainMisplaced(err error, args []string) error {
 			"or --compress=%[1]s", args[len(args)-1]))
 	}
 	if strings.HasSuffix(args[0], ".toml") {
-		return problem.WithHint(err, "to simulate a scenario file, run gossip simulate --scenario "+args[0])
+		return problem.WithHint(err,
+			"to simulate a scenario file, run gossip simulate --scenario "+text.ShellWord(args[0]))
 	}
 	return err
 }

@@ -227,6 +227,9 @@ func (r *Report) metricChart(x string, m sim.Metric) render.Chart {
 	}
 	c.X.Log, c.Y.Log = !evenlySpaced(axis) && wideRange(xs), m.Name != "coverage" && wideRange(ys)
 	c.Caption = r.explainCurves(m, c.Series)
+	for _, note := range r.missedNodesNotes(m.Name) {
+		c.Caption += " Note: " + note + "."
+	}
 	return c
 }
 

@@ -37,7 +37,8 @@ type Design struct {
 
 	NetworkNotes []string // what was read for the latencies, and how gaps were filled
 	PresetNotes  []string // see PresetUse.Notes
-	ParamNotes   []string // which parameters were adapted to others
+	ParamNotes   []string // which parameters were adapted to others, or are refused by the real system
+	ModelNotes   []string // those of Notes that come from the protocol
 }
 
 // Design checks the scenario and makes its points.
@@ -97,7 +98,7 @@ func (s *Scenario) Design() (*Design, error) {
 		return nil, err
 	}
 	d.NetworkNotes, d.PresetNotes = s.network.notes, s.Preset.Notes
-	d.ParamNotes = d.adaptationNotes()
+	d.ParamNotes = append(d.adaptationNotes(), d.ParamNotes...)
 	d.noteUnusedNumbers()
 	return d, d.setRuns()
 }
@@ -113,9 +114,7 @@ func (d *Design) addPoint(p designPoint) error {
 	} else if edges, err = topology.EstimateEdges(s.Topology); err != nil {
 		return err
 	}
-	if note := s.Protocol.LossNote(); note != "" && s.Network.Loss > 0 {
-		d.addNote("with protocol " + s.Protocol.Info().Name + ", " + note)
-	}
+	d.noteModel(s, edges)
 	d.noteWorkload(p)
 	d.noteLiars(p)
 	d.noteFewPeers(s, edges)

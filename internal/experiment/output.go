@@ -23,8 +23,9 @@ type Result struct {
 	Interrupted bool          `json:"interrupted"`        // some runs were not finished
 	FileIDs     []int         `json:"file_ids,omitempty"` // see Design
 	TraceHash   string        `json:"trace_hash,omitempty"`
-	Data        dataInfo      `json:"data,omitzero"`   // only if a protocol learns
-	Notes       []string      `json:"notes,omitempty"` // about means that are easy to misread
+	Data        dataInfo      `json:"data,omitzero"`      // only if a protocol learns
+	Notes       []string      `json:"notes,omitempty"`    // about means that are easy to misread
+	Warnings    []string      `json:"warnings,omitempty"` // about limits of the model, and nodes that the times omit
 }
 
 // pointResult is one combination of values.
@@ -79,7 +80,7 @@ func (r *Report) Result() Result {
 	result := Result{
 		Seed: s.Seed.Value, Runs: r.design.Runs, Unit: r.unitOf("time"), Faults: r.design.faults(),
 		Interrupted: r.Interrupted, FileIDs: r.design.File.IDs, TraceHash: r.traceHash(), Notes: r.caveats(),
-		Data: s.data,
+		Warnings: slices.Concat(r.design.ModelNotes, r.missedNodesNotes(r.shownMetrics()...)), Data: s.data,
 	}
 	metrics := r.metrics()
 	for _, p := range r.Points {

@@ -118,11 +118,13 @@ func cannotRun(membership, protocol string) bool {
 }
 
 // AddParams returns the given parameters of a protocol and its membership together with those of the preset. The
-// preset's count only for its own protocol and membership, and as far as they are valid with the given ones.
+// preset's count only for its own protocol and membership, and as far as they are valid with the given ones, here
+// and in the real system.
 func (u *PresetUse) AddParams(membership, protocol string, given map[string]string) map[string]string {
+	alone, _ := catalog.NewProtocolOver(membership, protocol, given) // nil if they need the preset's
 	isValid := func(params map[string]string) bool {
-		_, err := catalog.NewProtocolOver(membership, protocol, params)
-		return err == nil
+		p, err := catalog.NewProtocolOver(membership, protocol, params)
+		return err == nil && (alone == nil || len(p.ParamNotes()) <= len(alone.ParamNotes()))
 	}
 	with := func(params map[string]string, more ...param.Setting) map[string]string {
 		merged := param.ByName(more)

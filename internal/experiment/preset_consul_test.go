@@ -13,7 +13,7 @@ import (
 func TestPresetsTakeTheNamesOfTheirSystems(t *testing.T) {
 	t.Parallel()
 	for line, want := range map[string]string{ // of the last point
-		"consul-wan":                                                         "swim_timeout=3s swim_confirmations=4 event_fanout=4",
+		"consul-wan":                                                         "swim_timeout=3s swim_confirmations=4 event_fanout=3",
 		"memberlist-local":                                                   "swim_confirmations=1 event_interval=100ms event_retransmit=2",
 		"consul-lan --param suspicion_mult=4,6":                              "swim_suspicion=6 swim_confirmations=4",
 		"consul-lan --param ProbeInterval=2s":                                "swim_interval=2s event_piggyback=2s",

@@ -228,12 +228,6 @@ func (d *Design) checkMetric(flag string, m sim.Metric) error {
 	return nil
 }
 
-func (d *Design) addNote(note string) {
-	if !slices.Contains(d.Notes, note) {
-		d.Notes = append(d.Notes, note)
-	}
-}
-
 // metricError says why no point can have a metric.
 func (p *designPoint) metricError(what string, m sim.Metric) error {
 	err := meaninglessError(what, p.Setup.Protocol)

@@ -54,7 +54,7 @@ func (r *Report) traceHash() string {
 
 // Notes returns what does not fit into a table or CSV.
 func (r *Report) Notes() (notes []string) {
-	for _, note := range r.caveats() {
+	for _, note := range append(r.missedNodesNotes(r.shownMetrics()...), r.caveats()...) {
 		notes = append(notes, wrapNote(note))
 	}
 	if hash := r.traceHash(); hash != "" {

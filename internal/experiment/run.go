@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"gossip/internal/gossip"
+	"gossip/internal/parallel"
 	"gossip/internal/sim"
 )
 
@@ -83,7 +84,9 @@ func (d *Design) makeRuns(ctx context.Context, indexes []int, progress func(int,
 
 func (d *Design) run(ctx context.Context, worker *sim.Worker, point, number int) (run Run, err error) {
 	seed := RunSeed(d.scenario.Seed.Value, number)
-	cfg, err := d.Points[point].Setup.Config(seed)
+	cfg, err := parallel.Interruptible(ctx, func() (sim.Config, error) { // large graphs and texts take seconds
+		return d.Points[point].Setup.Config(seed)
+	})
 	if err != nil {
 		return run, fmt.Errorf("set up run %d (seed %d): %w", number+1, seed, err)
 	}

@@ -62,7 +62,8 @@ func (d *Design) noteFewPeers(s *Setup, edges float64) {
 			"nodes wait for the repair; the protocol is designed for networks in which all nodes are peers")
 	}
 	if degree := 2 * edges / n; !s.Protocol.HasMembership() && degree < min(float64(info.UsualDegree), n-1)/2 {
-		d.addNote(fmt.Sprintf("protocol %s is designed for about %d peers; with less than half as many, it has "+
-			"little choice among them and acts much like flooding", info.Name, info.UsualDegree))
+		d.addNote(fmt.Sprintf("protocol %s is designed for about %d peers; with less than half as many on "+
+			"average, most nodes forward to all their peers, while a hub can skip peers that have no other "+
+			"source", info.Name, info.UsualDegree))
 	}
 }

@@ -74,6 +74,9 @@ const (
 	Lie                              // Nodes have the conduct gossip.Lies, also after a restart, and claim Value
 )
 
+// Outages returns the changes that stop nodes or links.
+func Outages() []ChangeKind { return []ChangeKind{Down, Split, Cut, Reset, Pause} }
+
 // Fault returns the name of the kind of fault that begins with such a change.
 func (k ChangeKind) Fault() string {
 	return [...]string{Down: "crash", Up: "restart", Split: "partition", Cut: "cut", Slow: "slow",

@@ -213,14 +213,14 @@ func (n *Node) mayStillSpread() bool {
 // HasNewsFor reports whether the node could bring another one a message, or a text that beats the stored one.
 // It is for simulators, which see both nodes.
 func (n *Node) HasNewsFor(peer *Node) bool {
-	conduct := n.Conduct()
+	conduct, replaces := n.Conduct(), !n.Protocol().info.KeepsFirstText
 	for _, r := range n.store.From(0) {
 		m := r.Message
 		if !conduct.PassesOn(n.id, m) || !peer.Subscribes(m.Topic) {
 			continue
 		}
 		i, found := peer.store.Find(m.Key)
-		if !found || m.Text != peer.store.record(i).Message.Text && m.beats(peer.store.record(i).Message) {
+		if !found || replaces && m.Text != peer.store.record(i).Message.Text && m.beats(peer.store.record(i).Message) {
 			return true
 		}
 	}

@@ -54,7 +54,7 @@ func (n *Node) screen(from NodeID, p *Packet) bool {
 	}
 	i, known := n.store.Find(m.Key)
 	switch {
-	case known && !n.store.record(i).Message.sameAs(m):
+	case known && !n.store.record(i).Message.sameAs(m) && !n.Protocol().info.KeepsFirstText:
 		n.resolveConflict(from, i, m)
 		return false
 	case m.Topic != "" && !n.takes(p, known):

@@ -15,3 +15,22 @@ func (n *Node) SplitPeers(topic string) (listed []NodeID, areEager bool) {
 	}
 	return nil, false
 }
+
+// MeshKeeper is a Behavior that starts to use a new link or subscription only some time later, and does not send
+// the messages of that time afterwards. Commands that change a network wait for it.
+type MeshKeeper interface {
+	// IsGrafting reports whether the node has yet to add peers to a mesh. It changes nothing.
+	IsGrafting(e *Env) bool
+}
+
+// KeepsMesh reports whether the Behavior is a MeshKeeper.
+func (p *Protocol) KeepsMesh() bool {
+	_, keeps := p.setup.New().(MeshKeeper)
+	return keeps
+}
+
+// IsGrafting is MeshKeeper.IsGrafting, and false with another protocol. It may be called between two Steps.
+func (n *Node) IsGrafting() bool {
+	m, keeps := n.behavior.(MeshKeeper)
+	return keeps && m.IsGrafting(n.env())
+}

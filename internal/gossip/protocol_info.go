@@ -46,6 +46,10 @@ type ProtocolInfo struct {
 	// cycles repair the losses. Commands make all nodes peers if no topology is named.
 	Multicasts bool
 
+	// KeepsFirstText says that a copy with another text for a stored key is a duplicate, as in systems that
+	// compare only IDs. Otherwise all nodes agree on one of the texts, which a Reliable protocol needs.
+	KeepsFirstText bool
+
 	// Prepare reads the parameters. An error, preferably a *param.Error, refuses their combination.
 	//
 	// It is called to validate them, and once for each Arena. So the nodes that one ProtocolSetup creates
@@ -73,11 +77,14 @@ type ProtocolSetup struct {
 	// RepairsSlowly says that an Endless protocol can take minutes to repair a loss. Over a membership, a run then
 	// goes on for as long as a node lacks a message of one of its peers.
 	RepairsSlowly bool
-	// LossNote, unless empty, explains a surprising effect of packet loss. Simulations with loss print it.
-	LossNote string
-	// SizeNote, unless nil, says how a text of so many bytes is treated unlike those of other sizes. Simulations
-	// print it.
-	SizeNote func(bytes int) string
+	// AlignedPeriod, unless 0, says that all nodes have timers at the same times, with this period. A simulation
+	// then starts at a random moment of it, as a real run does.
+	AlignedPeriod time.Duration
+	// ParamNote, unless empty, says that the real system refuses these parameters. Commands print it.
+	ParamNote string
+	// Notes, unless nil, returns what is surprising in a run, or unlike the real system. Commands print each note
+	// after "with protocol NAME, ".
+	Notes func(Workload) []string
 	// NoContacts says that with these parameters, a Periodic protocol chooses no peers to contact.
 	NoContacts bool
 	// ClassSkew says how unevenly the driver has to split the classes among nodes that learn, see dataset.Set.Deal.

@@ -170,6 +170,11 @@ func (n *Node) scopeOf(s session, theirs *Interest) scope {
 }
 
 func (n *Node) sendSync(s session, reply bool, r *reconciliation) {
+	if n.Protocol().info.KeepsFirstText { // the peer must not try to repair another text
+		for i := range r.ranges {
+			r.ranges[i].TextHashes = nil
+		}
+	}
 	n.send(s.peer, Packet{Kind: Sync, Control: &Control{Sync: SyncPacket{
 		Session: s.number, Reply: reply, Push: s.push, Pull: s.pull, Ranges: r.ranges, Want: r.want,
 		Full: n.store.Full(), Interest: r.scope.self.interest,

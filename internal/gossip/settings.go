@@ -120,15 +120,24 @@ func (p *Protocol) GivesUpAfter() time.Duration { return p.setup.GivesUpAfter }
 // RepairsSlowly returns ProtocolSetup.RepairsSlowly.
 func (p *Protocol) RepairsSlowly() bool { return p.setup.RepairsSlowly }
 
-// LossNote returns what a simulation with packet loss should tell the user, or "".
-func (p *Protocol) LossNote() string { return p.setup.LossNote }
+// AlignedPeriod returns ProtocolSetup.AlignedPeriod.
+func (p *Protocol) AlignedPeriod() time.Duration { return p.setup.AlignedPeriod }
 
-// SizeNote returns what a simulation with texts of so many bytes should tell the user, or "".
-func (p *Protocol) SizeNote(bytes int) string {
-	if p.setup.SizeNote == nil {
-		return ""
+// ParamNotes says which parameters of the protocol and the membership the real systems refuse.
+func (p *Protocol) ParamNotes() []string {
+	notes := []string{p.setup.ParamNote, p.membershipSetup.ParamNote}
+	return slices.DeleteFunc(notes, func(note string) bool { return note == "" })
+}
+
+// Notes returns what the user should know about a run with messages, see ProtocolSetup.Notes.
+func (p *Protocol) Notes(w Workload) (notes []string) {
+	if p.setup.Notes == nil || w.Messages == 0 {
+		return nil
 	}
-	return p.setup.SizeNote(bytes)
+	for _, note := range p.setup.Notes(w) {
+		notes = append(notes, "with protocol "+p.info.Name+", "+note)
+	}
+	return notes
 }
 
 // ClassSkew returns ProtocolSetup.ClassSkew.

@@ -1,6 +1,7 @@
 package netmodel
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -25,6 +26,8 @@ type UploadClasses struct {
 	text    string
 	classes []uploadClass
 	rest    int64 // the rate of the nodes in no class; 0 means unlimited
+
+	rateTexts map[int64]string // of the classes
 }
 
 // uploadClass is some nodes and their rate.
@@ -47,6 +50,7 @@ func ParseUpload(value string) (u UploadClasses, err error) {
 		u.rest, err = parseUploadRate(value)
 		return u, err
 	}
+	u.rateTexts = make(map[int64]string)
 	nodes, percent, hasRest := "", 0.0, false
 	for part := range strings.SplitSeq(strings.ReplaceAll(value, "%:", "%="), ",") {
 		last, rateText, isComplete := strings.Cut(part, "=")
@@ -58,6 +62,7 @@ func ParseUpload(value string) (u UploadClasses, err error) {
 		if err != nil {
 			return u, err
 		}
+		u.rateTexts[class.rate] = strings.TrimSpace(rateText)
 		nodes, percent = "", percent+class.percent
 		switch isRest := class.nodes == "rest" || class.nodes == "all"; {
 		case isRest && hasRest:
@@ -119,6 +124,20 @@ func parseUploadRate(word string) (int64, error) {
 
 // String returns the value as it was given.
 func (u UploadClasses) String() string { return u.text }
+
+// Slowest returns the lowest rate of a class in bytes per second, or 0 if no node has a limit.
+func (u UploadClasses) Slowest() int64 {
+	slowest := u.rest
+	for _, class := range u.classes {
+		if slowest == 0 || class.rate > 0 && class.rate < slowest {
+			slowest = class.rate
+		}
+	}
+	return slowest
+}
+
+// RateText returns the rate of a class as it was given.
+func (u UploadClasses) RateText(rate int64) string { return cmp.Or(u.rateTexts[rate], "unlimited") }
 
 // ResolveNames returns the classes with the IDs of the nodes that they list by name.
 func (u UploadClasses) ResolveNames(names nodename.Table) (_ UploadClasses, err error) {

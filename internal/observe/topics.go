@@ -74,7 +74,8 @@ func checkSubscribers(ctx context.Context, network *cluster.Network, origin *cli
 		return &problem.Error{Kind: problem.Missed,
 			Text: fmt.Sprintf("nothing was sent: no live node subscribes to topic %q, so --wait cannot succeed",
 				o.Topic),
-			Hint: "gossip list-topics shows the subscriptions; gossip subscribe all " + o.Topic + " adds one"}
+			Hint: "gossip list-topics shows the subscriptions; gossip subscribe all " +
+				text.ShellArgument(o.Topic) + " adds one"}
 	}
 	peers, err := origin.Peers(ctx)
 	if err != nil {

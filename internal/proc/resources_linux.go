@@ -5,6 +5,8 @@ package proc
 import (
 	"fmt"
 	"math"
+	"runtime"
+	"runtime/debug"
 	"syscall"
 	"time"
 
@@ -48,6 +50,26 @@ func MemoryAvailable() int64 {
 		available = min(available, kib<<10)
 	}
 	return available
+}
+
+// LimitHeap returns how many more bytes this process can allocate: MemoryAvailable, or less under ulimit -v or -d.
+// Exceeding these two is fatal, so it also makes the garbage collector stay below them.
+func LimitHeap() int64 {
+	left := int64(math.MaxInt64)
+	for resource, entry := range map[int]string{unix.RLIMIT_AS: "VmSize:", unix.RLIMIT_DATA: "VmData:"} {
+		var limit unix.Rlimit
+		if unix.Getrlimit(resource, &limit) == nil && limit.Cur < math.MaxInt64 {
+			kib, _ := readEntry("/proc/self/status", entry)
+			left = min(left, max(int64(limit.Cur)-kib<<10, 0))
+		}
+	}
+	if left < math.MaxInt64 {
+		var heap runtime.MemStats
+		runtime.ReadMemStats(&heap)
+		left = (left + int64(heap.HeapIdle)) / 4 * 3 // the rest is for fragmentation
+		debug.SetMemoryLimit(left + int64(heap.Sys-heap.HeapIdle))
+	}
+	return min(left, MemoryAvailable())
 }
 
 // TasksAvailable returns how many processes and threads the kernel and the control group allow.

@@ -35,6 +35,9 @@ func ProcessorTime(pid int) time.Duration {
 // MemoryAvailable returns no limit: this system does not tell it without privileges or cgo.
 func MemoryAvailable() int64 { return math.MaxInt64 }
 
+// LimitHeap returns no limit, like MemoryAvailable.
+func LimitHeap() int64 { return math.MaxInt64 }
+
 // TasksAvailable returns no limit: only that of the user counts.
 func TasksAvailable() int { return math.MaxInt }
 

@@ -21,6 +21,7 @@ import (
 	"gossip/internal/param"
 	"gossip/internal/problem"
 	"gossip/internal/sim"
+	"gossip/internal/text"
 	"gossip/internal/wire"
 	"gossip/topology"
 )
@@ -90,7 +91,7 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	defer cancel()
 	if err := p.running.Stop(stopping); err != nil {
 		return outcome{}, problem.WithHint(fmt.Errorf("the network could not be stopped: %w", err),
-			"gossip stop-network --all --state-dir "+dir)
+			"gossip stop-network --all --state-dir "+text.ShellWord(dir))
 	}
 	return real, errors.Join(err, os.RemoveAll(dir))
 }

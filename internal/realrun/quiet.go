@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/client"
+	"gossip/internal/fault"
 	"gossip/internal/gossip"
 	"gossip/internal/wire"
 )
@@ -56,13 +57,17 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	}
 	reliable := p.Network.Loss == 0 && len(p.Faults) == 0
 	_, cycles := p.Protocol.Interval()
-	if guaranteed := p.Protocol.Info().Goal == gossip.Reliable; !guaranteed || !reliable && !cycles {
-		messages = 0
+	guaranteed, awaited := p.Protocol.Info().Goal == gossip.Reliable, messages
+	if !guaranteed || !reliable && !cycles {
+		awaited = 0
 	}
 	var last wire.Traffic
 	quiet := time.Now()
 	return p.poll(ctx, func() (bool, error) {
-		now, all, err := p.traffic(ctx, messages)
+		now, all, err := p.traffic(ctx, awaited)
+		if all && err == nil && awaited < messages {
+			all, err = p.hasStoppedSpreading(ctx, messages)
+		}
 		relaying := now.RelaysSent != last.RelaysSent || reliable && now.RelaysSent != now.RelaysReceived
 		controlling := !cycles && now.ControlSent != last.ControlSent
 		if !all || relaying || controlling {
@@ -70,6 +75,43 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 		}
 		return time.Since(quiet) >= p.quietTime(), err
 	})
+}
+
+// hasStoppedSpreading reports whether all nodes have the messages, or no node can still pass one on. A pause in
+// the relays does not show that: a rumor backs off during a fault, announcements are no relays, and a membership
+// takes seconds to restore the links on which nodes reconcile.
+func (p *processes) hasStoppedSpreading(ctx context.Context, messages int) (bool, error) {
+	var nodes []wire.Status
+	for _, c := range p.clients {
+		s, err := request(ctx, c.Identity().Node, c.Status)
+		if err != nil {
+			return false, err
+		}
+		nodes = append(nodes, s)
+	}
+	if !slices.ContainsFunc(nodes, func(s wire.Status) bool { return s.Messages < messages && p.counts(s.Node) }) {
+		return true, nil
+	}
+	network, hasMembership := p.running.Record(), p.Protocol.HasMembership()
+	reconciles := hasMembership && p.Protocol.Info().Goal == gossip.Reliable && p.hasOutages()
+	for _, from := range nodes {
+		for _, to := range nodes {
+			isAhead := from.Messages > to.Messages && p.counts(from.Node) && p.counts(to.Node)
+			if offers := from.Spreading || reconciles && isAhead; !offers || from.Node == to.Node {
+				continue
+			}
+			isPeer := slices.ContainsFunc(from.Peers, func(link wire.PeerStatus) bool { return link.ID == to.Node })
+			way := network.Conditions(from.Node, to.Node)
+			if (isPeer || hasMembership) && !way.Separated && way.Loss < 1 {
+				return false, nil
+			}
+		}
+	}
+	return true, nil
+}
+
+func (p *processes) hasOutages() bool {
+	return slices.ContainsFunc(p.Faults, func(c fault.Change) bool { return slices.Contains(fault.Outages(), c.Kind) })
 }
 
 // waitRepaired waits until all nodes have the messages, or the protocol has given up on them.

@@ -206,8 +206,8 @@ func TestAnEmptiedNetwork(t *testing.T) {
 		r := run(t, cfg)
 		assert.Equal(t, 4, r.Living)
 		if info.Goal == gossip.Reliable {
-			assert.Equal(t, Covered, r.End, info.Name)
-			requireFigures(t, figures{"accepted": 2}, r)
+			assert.Equal(t, Quiet, r.End, "%s: the first message is lost", info.Name)
+			requireFigures(t, figures{"accepted": 2, "coverage": 0.5}, r)
 		}
 		cfg.Faults = cfg.Faults[:1]
 		assert.Zero(t, run(t, cfg).Living)

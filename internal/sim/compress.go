@@ -3,6 +3,7 @@ package sim
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"encoding/binary"
 	"slices"
 	"strconv"
@@ -17,6 +18,7 @@ import (
 type batches struct {
 	sim        *simulation
 	on         bool
+	ctxErr     func() error    // of the run; one flush can take many seconds
 	at         int64           // when the packets were sent
 	packets    []batchedPacket // in the order of sending
 	isAwaited  bool            // the queue has an event of fromBatches
@@ -43,8 +45,8 @@ func (p *batchedPacket) class() int {
 	return 0
 }
 
-func (b *batches) prepare(s *simulation) {
-	*b = batches{sim: s, on: s.cfg.Compress, compressor: b.compressor}
+func (b *batches) prepare(ctx context.Context, s *simulation) {
+	*b = batches{sim: s, on: s.cfg.Compress, compressor: b.compressor, ctxErr: ctx.Err}
 	if b.on {
 		b.compressor, b.savings = cmp.Or(b.compressor, new(wire.Compressor)), make(map[string]int)
 	}
@@ -77,7 +79,7 @@ func (b *batches) flush() {
 	slices.SortStableFunc(b.byLink, func(p, q *batchedPacket) int {
 		return cmp.Or(cmp.Compare(p.from, q.from), cmp.Compare(p.to, q.to), cmp.Compare(p.class(), q.class()))
 	})
-	for rest := b.byLink; len(rest) > 0; {
+	for rest := b.byLink; len(rest) > 0 && b.ctxErr() == nil; {
 		count, size := firstBatch(rest)
 		b.compress(rest[:count], size)
 		rest = rest[count:]

@@ -159,8 +159,8 @@ type Rounds struct {
 type End string
 
 const (
-	Quiet     End = "quiet"     // no node will send anything more
-	Covered   End = "covered"   // every living node has all messages that any living node has
+	Quiet     End = "quiet"     // nothing is left to spread
+	Covered   End = "covered"   // every living node has all messages
 	Converged End = "converged" // the estimates are as exact as Config.Error or the protocol demands
 	Settled   End = "settled"   // no estimate changes any more, but not all are as exact as Config.Error
 	Stuck     End = "stuck"     // no node that still spreads something can reach a peer that lacks it

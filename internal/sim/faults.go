@@ -245,8 +245,23 @@ func (f *faults) restart(c *fault.Change) {
 			f.sim.step(i, gossip.Event{Kind: gossip.Join, IsLate: true})
 		}
 		f.sim.step(i, gossip.Event{Kind: gossip.Start})
+		f.notify(gossip.LinkDown, f.downLinks(i))
 	}
 	f.notify(gossip.LinkUp, f.linksToRestore(b))
+}
+
+// downLinks lists the links that a new node with static peers cannot open. Its core assumes that all are up.
+func (f *faults) downLinks(i uint32) (down [][2]uint32) {
+	if !f.standingLinks || f.sim.members.on {
+		return nil
+	}
+	peers := f.sim.cfg.Graph.Neighbors(int(i))
+	for k := range peers.Len() {
+		if j := uint32(peers.At(k)); f.linkDown(i, j) {
+			down = append(down, [2]uint32{i, j})
+		}
+	}
+	return down
 }
 
 // end removes the active break that a change ends, and returns it.

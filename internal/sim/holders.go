@@ -124,9 +124,10 @@ func (t *tally) recount() {
 }
 
 // covered reports whether every live node that counts has all messages that it can still get, and whether
-// they agree on the texts. While a copy is in flight, it may bring a changed text.
+// the texts are final. While a copy is in flight, it may bring a changed text.
 func (t *tally) covered() bool {
-	if t.disputed > 0 || t.countsChanged && t.copiesInFlight > 0 && t.sim.audience.byzantine != nil {
+	willReplace := t.disputed > 0 && !t.sim.cfg.Protocol.Info().KeepsFirstText
+	if willReplace || t.countsChanged && t.copiesInFlight > 0 && t.sim.audience.byzantine != nil {
 		return false
 	}
 	return t.incomplete == 0 || t.copiesInFlight == 0 && t.incomplete == t.heldByNone

@@ -171,7 +171,7 @@ var metrics = [...]Metric{
 			"of the origin"},
 	{"changed_held", "fraction", "stored messages with a changed text", common, spreading,
 		"with a corrupt fault: fraction of the messages at live honest nodes that have a changed text at the " +
-			"end of the run; a shorter text replaces the original after its delivery"},
+			"end of the run; with most protocols, a shorter text replaces the original after its delivery"},
 	{"max_load", "packets", "packets at the busiest node", common, always,
 		"maximum number of packets that one node sent and received, including membership packets"},
 	{"lost", "packets", "packets lost", common, always,

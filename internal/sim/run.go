@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 
 	"gossip/internal/gossip"
@@ -30,10 +31,10 @@ func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
 		run = s.rounds.run
 	}
 	end, err := run(ctx)
-	if err != nil {
+	s.batches.flush()
+	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return Result{}, err
 	}
-	s.batches.flush()
 	r := Result{End: end}
 	s.setMetrics(&r)
 	return r, nil
@@ -54,8 +55,9 @@ func (c *asyncCarrier) carry(from, to uint32, p *gossip.Packet) {
 	})
 }
 
-// contextCheckEvery is how many events or nodes we handle between two checks of the context.
-const contextCheckEvery = 1 << 14
+// contextCheckEvery is how many events or nodes we handle between two checks of the context. An event with a long
+// text or a large model can take milliseconds.
+const contextCheckEvery = 64
 
 func (s *simulation) runQueue(ctx context.Context) (End, error) {
 	until := int64(s.cfg.until())
@@ -163,7 +165,7 @@ func (s *simulation) copiesLinger() bool { return s.links.lingers && s.anyActive
 // endReason returns why a run ended in which nothing can change any more.
 func (s *simulation) endReason() End {
 	switch t := &s.tally; {
-	case t.incomplete == t.heldByNone && t.accepted > t.heldByNone:
+	case t.incomplete == 0 && t.accepted > 0 && s.audience.living > 0:
 		return Covered
 	case t.incomplete > t.heldByNone && (s.active.endless && !s.active.givesUp || s.active.count > 0):
 		return Stuck

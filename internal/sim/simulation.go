@@ -65,6 +65,9 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	s.cfg, s.n, s.now, s.sharing = cfg, cfg.Graph.Len(), 0, sharing{}
 	length := RoundLength(cfg.Protocol)
 	s.epoch = (epochStart + length - 1) / length * length // a multiple of the round length
+	if period := cfg.Protocol.AlignedPeriod(); period > 0 && !cfg.Rounds.Synchronous {
+		s.epoch += time.Duration(gossip.Scramble(cfg.Seed) % uint64(period))
+	}
 	s.queue.reset()
 	s.members = members{on: cfg.Protocol.HasMembership(), nextCheck: int64(cfg.Protocol.Period())}
 	s.prefetcher.prepare(s)
@@ -72,7 +75,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	s.networkRandom = rand.New(rand.NewPCG(cfg.Seed, streamNetwork))
 	s.links.prepare(s)
 	s.uplinks.prepare(s)
-	s.batches.prepare(s)
+	s.batches.prepare(ctx, s)
 	s.processing.prepare(cfg.Network.Processing)
 	s.faults.prepare(s)
 	s.audience.prepare(cfg)

@@ -9,3 +9,11 @@ func ShellWord(word string) string {
 	}
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
+
+// ShellArgument is ShellWord for the last argument of a command. It puts -- before one that looks like a flag.
+func ShellArgument(word string) string {
+	if strings.HasPrefix(word, "-") {
+		return "-- " + ShellWord(word)
+	}
+	return ShellWord(word)
+}

@@ -33,7 +33,7 @@ func (o Options) run(r *http.Request) (*Recording, error) {
 		return nil, problem.Usagef("simulating this membership with so many nodes would take about %.0f minutes",
 			wait.Minutes()).WithHint("choose fewer nodes or another membership, or use gossip simulate")
 	}
-	if err := design.Fit(proc.MemoryAvailable()); err != nil {
+	if err := design.Fit(proc.LimitHeap()); err != nil {
 		return nil, err
 	}
 	var recording *Recording
@@ -80,7 +80,7 @@ func runProcesses(ctx context.Context, design *experiment.Design, o realrun.Node
 		return nil, problem.Usagef("no node accepted the message").WithHint("start the faults later")
 	}
 	r := &Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name, IsReal: true}
-	r.addNotes(slices.Concat(design.PresetNotes, design.ParamNotes, design.CompressionNotes())...)
+	r.addNotes(slices.Concat(design.PresetNotes, design.ParamNotes, design.CompressionNotes(), design.ModelNotes)...)
 	if cfg.Protocol.HasMembership() {
 		r.addNotes("they record how messages spread, but no probes or suspicions")
 	}

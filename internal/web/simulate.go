@@ -51,9 +51,6 @@ func simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 		each.addTo(recording)
 	}
 	recording.addNotes(slices.Concat(design.NetworkNotes, design.PresetNotes, design.ParamNotes,
-		design.CompressionNotes())...)
-	if setup.Load.Count > 0 {
-		recording.addNotes(setup.Protocol.SizeNote(setup.Load.Size))
-	}
+		design.CompressionNotes(), design.ModelNotes)...)
 	return recording, recording.addSimulatedPartitions(setup)
 }

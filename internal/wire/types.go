@@ -132,6 +132,9 @@ type Status struct {
 	Pending bool `json:"pending,omitempty"`
 	Timers  int  `json:"timers"` // that the protocol has set, and that have not fired yet
 
+	Spreading bool `json:"spreading,omitempty"` // a protocol without a guarantee of delivery still offers a message
+	Grafting  bool `json:"grafting,omitempty"`  // see gossip.MeshKeeper
+
 	Metrics map[string]float64 `json:"metrics,omitempty"` // see gossip.Node.Measurements
 	Conduct gossip.Conduct     `json:"conduct,omitempty"` // absent if the node is honest
 

@@ -57,6 +57,15 @@ func (r Network) RepairInterval() time.Duration {
 	return p.MaxInterval()
 }
 
+// MeshTime returns the time in which the nodes form their meshes, or 0 if the protocol has none.
+func (r Network) MeshTime() time.Duration {
+	p, err := catalog.NewProtocolOver(r.Membership, r.Protocol, r.Params)
+	if err != nil || !p.KeepsMesh() {
+		return 0
+	}
+	return p.Settle()
+}
+
 // HasMembership reports whether the nodes find their peers themselves. The recorded peers of a node are then
 // only its first contacts.
 func (r Network) HasMembership() bool { return r.Membership != "" && r.Membership != catalog.Static }

@@ -46,11 +46,12 @@ sends a random peer a digest of its recent IDs, and that peer requests what it l
 message only for the time of the parameter window, so a node that is cut off for longer misses it for good.
 The node finds that out from its peers, and counts a flush: a cache that has missed a purge must be
 emptied.`[1:],
-	Source:     "Birman et al. 1999 (Bimodal Multicast)",
-	Goal:       gossip.BestEffort,
-	Style:      gossip.Periodic,
-	Multicasts: true,
-	Packets:    []*gossip.PacketKind{Recent, Solicit, Expired},
+	Source:         "Birman et al. 1999 (Bimodal Multicast)",
+	Goal:           gossip.BestEffort,
+	Style:          gossip.Periodic,
+	Multicasts:     true,
+	KeepsFirstText: true,
+	Packets:        []*gossip.PacketKind{Recent, Solicit, Expired},
 	Params: slices.Concat(cycles.Params(), []param.Param{
 		param.NewInteger("fanout", "1", 1, 1000, "number of peers that get a digest in each cycle",
 			"our choice: the formula for the stale fraction assumes it"),

@@ -39,16 +39,17 @@ In each cycle a node chooses a peer, and the two exchange the messages that one 
 They find these by comparing fingerprints of ranges of message IDs, so the cost depends on the
 difference between the two sets, not on their size. With digest=bloom they send Bloom filters of all
 their IDs instead, and a false positive delays a message until a later cycle.`[1:],
-	Source:  "Demers et al. 1987, section 1.3; Meyer 2022 (range-based set reconciliation)",
-	Goal:    gossip.Reliable,
-	Style:   gossip.Periodic,
-	Params:  slices.Concat(antiEntropyParams(plainCycles), []param.Param{gossip.PeersParam()}, digestParams()),
+	Source: "Demers et al. 1987, section 1.3; Meyer 2022 (range-based set reconciliation)",
+	Goal:   gossip.Reliable,
+	Style:  gossip.Periodic,
+	Params: slices.Concat(fixedIntervalIn(antiEntropyParams(plainCycles), "pull"),
+		[]param.Param{gossip.PeersParam()}, digestParams()),
 	Packets: []*gossip.PacketKind{Bloom},
 	Prepare: func(v param.Values) (gossip.ProtocolSetup, error) {
 		cfg, err := newAntiEntropyConfig(v, plainCycles)
 		return gossip.ProtocolSetup{
 			New:      func() gossip.Behavior { return newAntiEntropy(cfg) },
-			Interval: cfg.timing.Interval, MaxInterval: cfg.timing.MaxInterval, Endless: true,
+			Interval: cfg.timing.Interval, MaxInterval: cfg.timing.MaxInterval, Endless: true, Notes: cfg.notes,
 		}, err
 	},
 }
@@ -83,6 +84,14 @@ func newAntiEntropyConfig(v param.Values, cycles gossip.CycleParams) (*antiEntro
 
 func (c *antiEntropyConfig) exchange() gossip.Exchange {
 	return gossip.Exchange{Push: c.push, Pull: c.pull, TracksPeer: !c.pull && c.timing.MaxInterval > 0}
+}
+
+func (c *antiEntropyConfig) notes(gossip.Workload) []string {
+	if !c.pull || c.timing.MaxInterval <= c.timing.Interval {
+		return nil
+	}
+	return []string{"idle nodes pull less often, so messages spread more slowly than in the papers; " +
+		"--param max_interval=0 keeps the interval fixed"}
 }
 
 func newAntiEntropy(cfg *antiEntropyConfig) *antiEntropy {

@@ -1,6 +1,12 @@
 package epidemic
 
-import "gossip/internal/gossip"
+import (
+	"slices"
+	"strings"
+
+	"gossip/internal/gossip"
+	"gossip/internal/param"
+)
 
 // The timers differ, because hybrid has both.
 const (
@@ -16,3 +22,17 @@ var modes = []string{"push", "pull", "pushpull"}
 type direction struct{ push, pull bool }
 
 func directionOf(mode string) direction { return direction{push: mode != "pull", pull: mode != "push"} }
+
+// fixedIntervalIn makes 0 the default of max_interval in some modes. The nodes that lack a message are the idle
+// ones. If they pull less often, it spreads slowly, and a rumor dies out among the nodes that have it.
+func fixedIntervalIn(params []param.Param, modes ...string) []param.Param {
+	p := &params[param.Index(params, "max_interval")]
+	p.Doc += " and with mode=" + strings.Join(modes, " or ")
+	p.Adapt = func(v param.Values, isGiven bool) (int64, string) {
+		if !isGiven && slices.Contains(modes, v.Choice("mode")) {
+			return 0, ""
+		}
+		return int64(v.Duration("max_interval")), ""
+	}
+	return params
+}

@@ -56,16 +56,19 @@ node, and nothing repairs that. The protocol hybrid adds that repair.`[1:],
 
 func prepareRumor(v param.Values) (gossip.ProtocolSetup, error) {
 	cfg, err := newRumorConfig(v)
-	setup := gossip.ProtocolSetup{
+	return gossip.ProtocolSetup{
 		New:      func() gossip.Behavior { return newRumor(cfg) },
-		Interval: cfg.timing.Interval, MaxInterval: cfg.timing.MaxInterval,
+		Interval: cfg.timing.Interval, MaxInterval: cfg.timing.MaxInterval, Notes: cfg.notes,
 		// With stop=heard, the last nodes never receive the message often enough.
 		Endless: cfg.stop == stopNever || cfg.stop == stopHeard,
+	}, err
+}
+
+func (c *rumorConfig) notes(w gossip.Workload) (notes []string) {
+	if c.feedback && w.LosesPackets {
+		notes = append(notes, "lost feedback makes nodes spread a message longer, so packet loss increases coverage")
 	}
-	if cfg.feedback {
-		setup.LossNote = "lost feedback makes nodes spread a message longer, so packet loss increases coverage"
-	}
-	return setup, err
+	return notes
 }
 
 var rumorCycles = gossip.CycleParams{
@@ -101,7 +104,7 @@ func rumorParams() []param.Param {
 		},
 		gossip.PeersParam(),
 	}
-	return append(params, rumorCycles.Params()...)
+	return append(params, fixedIntervalIn(rumorCycles.Params(), "pull", "pushpull")...)
 }
 
 func newRumorConfig(v param.Values) (*rumorConfig, error) {

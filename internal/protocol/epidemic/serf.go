@@ -1,6 +1,7 @@
 package epidemic
 
 import (
+	"fmt"
 	"math/bits"
 	"slices"
 	"strconv"
@@ -33,14 +34,17 @@ func prepareSerf(v param.Values) (gossip.ProtocolSetup, error) {
 		sync: v.Duration("event_sync"), fanout: v.Int("event_fanout"), retransmit: v.Int("event_retransmit"),
 		isAligned: v.Choice("event_timers") == "aligned", newChooser: gossip.ChooserFor(v),
 	}
-	if !cfg.isAligned { // the probe and the reply leave at different times
-		cfg.piggyback, cfg.piggybacked = cfg.piggyback/2, 1
-	}
-	return gossip.ProtocolSetup{
+	setup := gossip.ProtocolSetup{
 		New:      func() gossip.Behavior { return &serf{cfg: cfg, chooser: cfg.newChooser()} },
 		Interval: cfg.interval, MaxInterval: cfg.sync, Settle: 2 * cfg.interval, Endless: true,
-		RepairsSlowly: cfg.sync > 0,
-	}, nil
+		RepairsSlowly: cfg.sync > 0, Notes: cfg.notes,
+	}
+	if cfg.isAligned {
+		setup.AlignedPeriod = max(cfg.interval, cfg.piggyback)
+	} else { // the probe and the reply leave at different times
+		cfg.piggyback, cfg.piggybacked = cfg.piggyback/2, 1
+	}
+	return setup, nil
 }
 
 func serfParams() []param.Param {
@@ -73,6 +77,31 @@ type serfConfig struct {
 	newChooser         func() gossip.Chooser
 }
 
+// transmissions returns how often a node sends a message. ceil(log10(n+1)) is the number of digits of n.
+func (c *serfConfig) transmissions(nodes int) int { return c.retransmit * len(strconv.Itoa(nodes)) }
+
+// notes says where a run differs from Serf, whose packets have a limited size.
+func (c *serfConfig) notes(w gossip.Workload) (notes []string) {
+	const (
+		maxEventBytes, packetBytes = 512, 1400 // Serf's UserEventSizeLimit and memberlist's UDPBufferSize
+		headerBytes                = 35        // an estimate for the encoding of an event with a short name
+	)
+	perPacket := float64(packetBytes / (w.Size + headerBytes))
+	packetRate := float64(c.fanout)/c.interval.Seconds() + float64(c.piggybacked)/c.piggyback.Seconds()
+	switch capacity := perPacket * packetRate / float64(c.transmissions(w.Nodes)); {
+	case w.Size+headerBytes > maxEventBytes:
+		notes = append(notes, fmt.Sprintf("the model takes messages of any size, but by default Serf refuses an "+
+			"event of more than %d bytes, including its name and encoding", maxEventBytes))
+	case w.Backlog(1/capacity) > perPacket:
+		notes = append(notes, fmt.Sprintf("this load exceeds Serf's capacity of about %.1f such events per second, "+
+			"which the model does not limit; real events would be slower, or get lost", capacity))
+	}
+	if w.ChangesTexts {
+		notes = append(notes, "a changed text replaces the original; Serf would deliver both as separate events")
+	}
+	return notes
+}
+
 // serf is the protocol at one node. It sets the timers for sending only while messages are queued, but to the
 // times at which they would fire if they always ran.
 type serf struct {
@@ -92,9 +121,7 @@ type queuedMessage struct {
 
 // Start plans an early reconciliation, because a node of Serf fetches the recent events when it joins.
 func (s *serf) Start(e *gossip.Env) {
-	if s.cfg.isAligned { // a message at the start of a run then waits for half an interval, which is the mean
-		s.gossipPhase, s.piggybackPhase = -s.cfg.interval/2, -s.cfg.interval/2
-	} else {
+	if !s.cfg.isAligned {
 		s.gossipPhase = e.Within(s.cfg.interval) - s.cfg.interval
 		s.piggybackPhase = e.Within(s.cfg.piggyback) - s.cfg.piggyback
 	}
@@ -147,7 +174,7 @@ func (s *serf) sendQueue(e *gossip.Env, count int) {
 	if len(s.queue) == 0 {
 		return
 	}
-	limit := s.cfg.retransmit * len(strconv.Itoa(e.Peers().Len()+1)) // ceil(log10(n+1)) is the number of digits
+	limit := s.cfg.transmissions(e.Peers().Len() + 1)
 	var space [8]gossip.NodeID
 	for _, peer := range s.chooser.ContactMany(e, count, space[:]) {
 		for i, m := range s.queue {

@@ -55,6 +55,7 @@ func (r *router) Start(e *gossip.Env) {
 	if len(e.Topics()) > 0 {
 		r.topicsChanged(e)
 	}
+	r.scores.decayedAt = e.Now()
 	r.heartbeat.Set(e, timerHeartbeat, e.Within(r.cfg.heartbeat))
 }
 
@@ -74,6 +75,7 @@ func (r *router) Published(e *gossip.Env, i int) {
 }
 
 func (r *router) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
+	r.scores.decay(e.Now())
 	switch p.Kind {
 	case gossip.Relay:
 		r.receiveMessage(e, from, p)
@@ -148,11 +150,12 @@ func (r *router) Repaired(_ *gossip.Env, i int) bool {
 func (r *router) Forgot(e *gossip.Env) { r.cache.dropForgotten(e.Store()) }
 
 // LinkChanged takes the peer out of all meshes in any case: the peer does the same, or has restarted. Its
-// backoffs and its score stay, so that it gains nothing from a new link.
+// backoffs and its counters stay, so that it gains little from a new link.
 func (r *router) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
 	for _, m := range r.meshes {
 		r.remove(e, m, peer)
 	}
+	r.scores.disconnected(peer)
 	p := r.peer(peer)
 	p.isDown, p.confirmed = change == gossip.WentDown, 0
 	if change == gossip.WentDown {

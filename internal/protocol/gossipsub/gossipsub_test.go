@@ -105,6 +105,7 @@ func TestIDontWantLeavesBeforeTheValidation(t *testing.T) {
 
 func TestScoresFollowTheDeliveries(t *testing.T) {
 	node := startedNode(t, "scoring=true d=3 d_low=1 d_out=0 mesh_message_deliveries_activation=1500ms", 4, 2, 3, 4)
+	node.Now = node.router().scores.decayedAt + second // the first decay; the next one activates P3
 	m := node.newMessage(30, "x")
 	node.relayedBy(2, m)
 	node.Now += 500 * time.Millisecond
@@ -117,10 +118,10 @@ func TestScoresFollowTheDeliveries(t *testing.T) {
 	node.Now += 1100 * time.Millisecond
 	assert.ElementsMatch(t, []gossip.NodeID{3, 4}, to(node.Fire(timerHeartbeat), Prune))
 	assert.InDelta(t, 0.9-0.1*0.1, node.score(2), 1e-12)
-	assert.InDelta(t, -0.1*0.1, node.score(3), 1e-12)
-	assert.Equal(t, -1.0, node.score(4))
+	assert.InDelta(t, -2*0.1*0.1, node.score(3), 1e-12, "P3 goes on after a prune, beside P3b")
+	assert.Equal(t, -2.0, node.score(4))
 	node.beat()
-	assert.InDelta(t, -0.99, node.score(4), 1e-12)
+	assert.InDelta(t, -1-0.99, node.score(4), 1e-12)
 }
 
 func TestAPeerWithANegativeScoreStaysOutAfterItsBackoff(t *testing.T) {
@@ -130,6 +131,22 @@ func TestAPeerWithANegativeScoreStaysOutAfterItsBackoff(t *testing.T) {
 	assert.Empty(t, node.Elapse(2*time.Minute))
 	assert.Len(t, to(node.graftedBy("", 2), Prune), 1)
 	assert.Len(t, to(node.Elapse(345*second), Graft), 1, "0.99^459 is below 0.01")
+}
+
+func TestAPeerThatDeliversNothingStaysOutWhileItsLinkLasts(t *testing.T) {
+	node := startedNode(t, "scoring=true", 2, 2)
+	assert.Empty(t, to(node.Elapse(time.Hour), Graft))
+	assert.Equal(t, -1.0, node.score(2))
+}
+
+func TestANewLinkIsGraftedAtTheNextHeartbeat(t *testing.T) {
+	node := startedNode(t, "", 3, 2, 3)
+	node.Do(gossip.Event{Kind: gossip.LinkDown, Peer: 2})
+	assert.False(t, node.IsGrafting())
+	assert.Empty(t, node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2}))
+	assert.True(t, node.IsGrafting())
+	assert.Equal(t, []gossip.NodeID{2}, to(node.beat(), Graft))
+	assert.False(t, node.IsGrafting())
 }
 
 func TestCountersStopAtTheirCaps(t *testing.T) {

@@ -11,14 +11,20 @@ import (
 
 const timerHeartbeat gossip.Timer = 0
 
-// cleanUpEvery is the number of heartbeats after which a node drops the state that it no longer needs.
-const cleanUpEvery = 16
+// As in go-libp2p-pubsub, a node grafts a pruned peer only after a clean-up has dropped its backoff.
+const (
+	cleanUpEvery = 15              // heartbeats
+	backoffSlack = 2 * time.Second // the peer's backoff may have begun later
+)
 
 func (r *router) TimerFired(e *gossip.Env, _ gossip.Timer) {
 	if !r.heartbeat.Due(e) {
 		return
 	}
 	r.heartbeat.Set(e, timerHeartbeat, e.Now()+r.cfg.heartbeat)
+	if (r.beats+1)%cleanUpEvery == 0 {
+		r.cleanUp(e)
+	}
 	r.scores.decay(e.Now())
 	r.repeatTopics(e)
 	recent := r.cache.recent(e, r.beats-r.cfg.cacheGossip)
@@ -39,9 +45,6 @@ func (r *router) TimerFired(e *gossip.Env, _ gossip.Timer) {
 	r.unwanted.dropUntil(r.beats - unwantedHeartbeats)
 	for _, p := range r.peers {
 		p.requested, p.unwanted = 0, 0
-	}
-	if r.beats%cleanUpEvery == 0 {
-		r.cleanUp(e)
 	}
 }
 
@@ -68,6 +71,18 @@ func (r *router) maintain(e *gossip.Env, m *mesh) {
 			r.graft(e, m, peer)
 		}
 	}
+}
+
+// IsGrafting implements gossip.MeshKeeper: a peer may lack the node's topics, or the next heartbeat would graft one.
+func (r *router) IsGrafting(e *gossip.Env) bool {
+	isUntold := func(id gossip.NodeID) bool { return r.peers[id] != nil && r.peers[id].confirmed != r.version }
+	return len(r.candidates(e, "", isUntold)) > 0 || slices.ContainsFunc(r.meshes, func(m *mesh) bool {
+		isSmall, lacksOutbound := len(m.peers) < r.cfg.dLow, countOutbound(e, m.peers) < r.cfg.dOut
+		isWanted := func(id gossip.NodeID) bool {
+			return (isSmall || lacksOutbound && e.Dialed(id)) && r.mayGraft(e, m, id)
+		}
+		return m.isJoined && len(r.candidates(e, m.topic, isWanted)) > 0
+	})
 }
 
 // reduce prunes all but d peers. Those with the d_score best scores stay, and others at random. Outbound peers
@@ -102,7 +117,7 @@ func countOutbound(e *gossip.Env, peers []gossip.NodeID) (count int) {
 func (r *router) cleanUp(e *gossip.Env) {
 	r.meshes = slices.DeleteFunc(r.meshes, func(m *mesh) bool {
 		maps.DeleteFunc(m.backoffs, func(_ gossip.NodeID, until time.Duration) bool {
-			return e.Now() >= until+r.cfg.heartbeat
+			return e.Now() > until+backoffSlack
 		})
 		return !m.isJoined && !r.hasFanout(e, m) && len(m.backoffs) == 0
 	})

@@ -77,10 +77,9 @@ func (r *router) leave(e *gossip.Env, m *mesh) {
 	m.isJoined = false
 }
 
-// mayGraft waits one heartbeat longer than a backoff, because the peer's may have begun later.
 func (r *router) mayGraft(e *gossip.Env, m *mesh, peer gossip.NodeID) bool {
-	until, backsOff := m.backoffs[peer]
-	return !m.has(peer) && (!backsOff || e.Now() >= until+r.cfg.heartbeat) && r.scores.of(peer, e.Now()) >= 0
+	_, backsOff := m.backoffs[peer]
+	return !m.has(peer) && !backsOff && r.scores.of(peer, e.Now()) >= 0
 }
 
 // fill grafts random peers until the mesh has d.

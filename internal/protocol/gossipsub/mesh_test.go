@@ -51,7 +51,7 @@ func TestAHeartbeatAddsOutboundPeers(t *testing.T) {
 func TestBothEndsBackOffAfterAPrune(t *testing.T) {
 	node := startedNode(t, "", 3, 2, 3)
 	node.body(2, Prune, prune{backoff: 20 * second})
-	assert.Empty(t, node.Elapse(20*second+500*time.Millisecond), "the backoff, and one more heartbeat")
+	assert.Empty(t, node.Elapse(28*second), "the backoff lasts until the clean-up of heartbeat 30")
 	assert.Equal(t, []gossip.NodeID{2}, to(node.Elapse(2*second), Graft))
 
 	node.body(3, Prune, prune{backoff: 20 * second})
@@ -119,7 +119,7 @@ func TestUnsubscribingPrunesWithAShortBackoff(t *testing.T) {
 	assert.Equal(t, []gossip.NodeID{2, 3}, to(sent, Topics))
 	assert.Equal(t, prune{"t", 10 * second}, sent[len(sent)-1].Packet.Control.Body)
 	assert.Empty(t, to(node.Do(gossip.Event{Kind: gossip.Subscribe, Topic: "t"}), Graft))
-	assert.Equal(t, []gossip.NodeID{2}, to(node.Elapse(12*second), Graft))
+	assert.Equal(t, []gossip.NodeID{2}, to(node.Elapse(15*second), Graft))
 }
 
 func TestTopicsAreRepeatedUntilThePeerConfirmsThem(t *testing.T) {

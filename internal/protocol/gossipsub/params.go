@@ -32,9 +32,10 @@ of the specification, in any case: D_low is d_low.`[1:],
 		{Name: announcedMetric, Unit: "IDs", Doc: "IDs that a node announced, for each message that it had"},
 		{Name: requestedMetric, Unit: "IDs", Doc: "IDs that a node requested, for each message that it had"},
 	},
-	UsualDegree: 20,
-	Overlay:     "mesh",
-	Prepare:     prepare,
+	UsualDegree:    20,
+	Overlay:        "mesh",
+	KeepsFirstText: true,
+	Prepare:        prepare,
 }
 
 // The sources of the defaults.
@@ -58,13 +59,20 @@ func meshParams() []param.Param {
 		p.Unit = "peers"
 		return p
 	}
+	outbound := peers("d_out", "2", "outbound peers that a mesh should have").AtMost("d_low")
+	outbound.Adapt = func(v param.Values, isGiven bool) (int64, string) {
+		if isGiven {
+			return int64(v.Int("d_out")), ""
+		}
+		return int64(min(v.Int("d_out"), max(mostOutbound(v.Int("d"), v.Int("d_low")), 0))), outboundRule
+	}
 	return []param.Param{
 		peers("d", "6", "size to which a heartbeat fills or reduces a mesh"),
 		peers("d_low", "5", "size below which a heartbeat fills a mesh").AtMost("d"),
 		peers("d_high", "12", "size at which a mesh refuses inbound peers, and a heartbeat reduces it").
 			AtLeast("d"),
 		peers("d_score", "4", "peers that stay for their score when a mesh is reduced").AtMost("d"),
-		peers("d_out", "2", "outbound peers that a mesh should have").AtMost("d_low"),
+		outbound,
 		param.NewDuration("heartbeat_interval", "1s", "time between two heartbeats of a node", library),
 		param.NewDuration("prune_backoff", "1m", "time after a prune in which neither end may graft the other",
 			library),
@@ -174,9 +182,11 @@ func prepare(v param.Values) (gossip.ProtocolSetup, error) {
 		cfg.score = newScoreConfig(v)
 	}
 	return gossip.ProtocolSetup{
-		New:      func() gossip.Behavior { return newRouter(cfg) },
-		Interval: cfg.heartbeat,
-		Settle:   settleHeartbeats * cfg.heartbeat,
+		New:       func() gossip.Behavior { return newRouter(cfg) },
+		Interval:  cfg.heartbeat,
+		Settle:    settleHeartbeats * cfg.heartbeat,
+		ParamNote: cfg.paramNote(),
+		Notes:     cfg.notes,
 	}, nil
 }
 

@@ -35,6 +35,7 @@ type counters struct {
 	timely    float64 // messages that it delivered first or soon after, while in the mesh
 	failure   float64 // P3b: what P3 was when it left the mesh
 	inMesh    bool
+	isActive  bool // P3 applies; as in the library, a decay begins that, and a prune does not end it
 	graftedAt time.Duration
 }
 
@@ -45,9 +46,9 @@ func (s *scores) of(peer gossip.NodeID, now time.Duration) (score float64) {
 	return score
 }
 
-// deficitPenalty is P3: the square of what a mesh peer's count of timely copies lacks.
+// deficitPenalty is P3: the square of what a peer's count of timely copies lacks.
 func (s *scores) deficitPenalty(c *counters, now time.Duration) float64 {
-	if !c.inMesh || now-c.graftedAt <= s.cfg.activation {
+	if !c.isActive {
 		return 0
 	}
 	deficit := max(s.cfg.threshold-c.timely, 0)
@@ -86,30 +87,36 @@ func (s *scores) timelyCopy(peer gossip.NodeID, topic string) {
 
 func (s *scores) grafted(peer gossip.NodeID, topic string, now time.Duration) {
 	if c := s.counters(peer, topic); c != nil {
-		c.inMesh, c.graftedAt = true, now
+		c.inMesh, c.isActive, c.graftedAt = true, false, now
 	}
 }
 
 func (s *scores) pruned(peer gossip.NodeID, topic string, now time.Duration) {
-	if c := s.counters(peer, topic); c != nil {
+	if c := s.counters(peer, topic); c != nil && c.inMesh {
 		c.failure += s.deficitPenalty(c, now)
 		c.inMesh = false
 	}
 }
 
-// decay shrinks the counters once for each decay interval that has passed, and drops those that say nothing.
-func (s *scores) decay(now time.Duration) {
-	if s.cfg == nil {
-		return
+// disconnected ends P3 for a peer, so that its score decays to 0. The library drops the score some time later.
+func (s *scores) disconnected(peer gossip.NodeID) {
+	for i := range s.byPeer[peer] {
+		s.byPeer[peer][i].isActive = false
 	}
-	if s.decayedAt == 0 {
-		s.decayedAt = now
+}
+
+// decay shrinks the counters once for each decay interval that has passed, and drops those that say nothing.
+// The intervals count from the start of the node, and are independent of its heartbeats.
+func (s *scores) decay(now time.Duration) {
+	if s.cfg == nil || now-s.decayedAt < s.cfg.decayInterval {
+		return
 	}
 	intervals := (now - s.decayedAt) / s.cfg.decayInterval
 	s.decayedAt += intervals * s.cfg.decayInterval
 	for peer, all := range s.byPeer {
 		for i := range all {
 			c := &all[i]
+			c.isActive = c.isActive || c.inMesh && s.decayedAt-c.graftedAt > s.cfg.activation
 			c.first = decayed(c.first, s.cfg.firstDecay, int64(intervals))
 			c.timely = decayed(c.timely, s.cfg.timelyDecay, int64(intervals))
 			c.failure = decayed(c.failure, s.cfg.failureDecay, int64(intervals))
@@ -119,7 +126,9 @@ func (s *scores) decay(now time.Duration) {
 	maps.DeleteFunc(s.byPeer, func(_ gossip.NodeID, all []counters) bool { return len(all) == 0 })
 }
 
-func (c counters) isZero() bool { return c.first == 0 && c.timely == 0 && c.failure == 0 }
+func (c counters) isZero() bool {
+	return c.first == 0 && c.timely == 0 && c.failure == 0 && !c.isActive
+}
 
 // decayed returns counter × factor^times. Unlike math.Pow, squaring gives the same result on every machine.
 func decayed(counter, factor float64, times int64) float64 {

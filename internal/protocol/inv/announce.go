@@ -39,7 +39,7 @@ func (r *relay) announce(e *gossip.Env, i int, holders []gossip.NodeID) {
 	var immediate *gossip.Control // all peers that are told at once share it
 	for k := range e.Peers().Len() {
 		peer := e.Peers().At(k)
-		if _, holds := slices.BinarySearch(holders, peer); holds {
+		if _, holds := slices.BinarySearch(holders, peer); holds || r.down[peer] {
 			continue
 		}
 		if notice.Value == transaction && !m.IsUrgent && r.enqueue(e, peer, position) {

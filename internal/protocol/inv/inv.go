@@ -29,6 +29,8 @@ type relay struct {
 	gossip.Base
 	cfg *config
 
+	down map[gossip.NodeID]bool // peers without a link, for which nothing is queued; may be nil
+
 	queues          []queue   // ascending by peer
 	queued          int       // announcements in all queues
 	trickles        []trickle // the timers that run; the earliest comes last
@@ -123,6 +125,12 @@ func (r *relay) TimerFired(e *gossip.Env, timer gossip.Timer) {
 // LinkChanged forgets a peer whose link has ended, as Bitcoin Core does. A request on the old link may be lost
 // in any case, so the node does not wait for its timeout.
 func (r *relay) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
+	if r.down == nil {
+		r.down = make(map[gossip.NodeID]bool)
+	}
+	if delete(r.down, peer); change == gossip.WentDown {
+		r.down[peer] = true
+	}
 	hasEnded := change != gossip.WentUp
 	if at, found := r.findQueue(peer); found && hasEnded {
 		r.clearQueue(&r.queues[at])

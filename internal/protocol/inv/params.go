@@ -1,7 +1,6 @@
 package inv
 
 import (
-	"fmt"
 	"time"
 
 	"gossip/internal/gossip"
@@ -10,7 +9,8 @@ import (
 
 // config holds the parameters; all nodes share it.
 type config struct {
-	blockSize                         int // a text of at least so many bytes is a block
+	blockSize                         int  // a text of at least so many bytes is a block
+	choosesBySize                     bool // relay=auto
 	outboundInterval, inboundInterval time.Duration
 	sharesTimer, skipsKnown           bool
 	inboundDelay, requestTimeout      time.Duration
@@ -81,8 +81,9 @@ that were announced while its links were down.`[1:],
 		param.NewBoolean("skip_known", "do not announce a message to a peer that has announced or sent it",
 			"Bitcoin Core"),
 	},
-	Metrics: metrics(),
-	Prepare: prepare,
+	Metrics:        metrics(),
+	KeepsFirstText: true,
+	Prepare:        prepare,
 }
 
 func prepare(v param.Values) (gossip.ProtocolSetup, error) {
@@ -93,16 +94,15 @@ func prepare(v param.Values) (gossip.ProtocolSetup, error) {
 		inboundDelay: v.Duration("inbound_delay"), requestTimeout: v.Duration("request_timeout"),
 		maxIDs: v.Int("max_ids"),
 	}
-	setup := gossip.ProtocolSetup{New: func() gossip.Behavior { return &relay{cfg: cfg} }}
 	switch v.Choice("relay") {
 	case allTransactions:
 		cfg.blockSize = largestText + 1
 	case allBlocks:
 		cfg.blockSize = 0
 	default:
-		setup.SizeNote = cfg.sizeNote
+		cfg.choosesBySize = true
 	}
-	return setup, nil
+	return gossip.ProtocolSetup{New: func() gossip.Behavior { return &relay{cfg: cfg} }, Notes: cfg.notes}, nil
 }
 
 // typeOf returns how a text of so many bytes is relayed.
@@ -111,13 +111,4 @@ func (c *config) typeOf(size int) uint32 {
 		return block
 	}
 	return transaction
-}
-
-func (c *config) sizeNote(size int) string {
-	if c.typeOf(size) == block {
-		return fmt.Sprintf("messages of at least %d bytes are relayed as blocks, without timers; "+
-			"--param relay=transactions adds the timers", c.blockSize)
-	}
-	return fmt.Sprintf("messages below %d bytes are relayed as transactions, which wait for timers; "+
-		"--param relay=blocks omits the timers", c.blockSize)
 }
