@@ -53,6 +53,7 @@ func TestOriginsOfTargets(t *testing.T) {
 		"liars":      {Derived, independent},
 		"memberlist": {Measured, SystemFormula},
 		"cassandra":  {Derived, independent},
+		"chitchat":   {independent},
 		"bitcoin":    {Published, Derived, independent},
 		"purge":      {Derived, independent},
 		"bloom":      {Derived},
@@ -166,8 +167,13 @@ func TestAKnownDifferenceIsNotTakenForChance(t *testing.T) {
 	assert.Equal(t, []any{Differs, false}, []any{row.Verdict, row.Failed})
 }
 
-func TestTheMedianRun(t *testing.T) {
-	row, err := target("x", MeasuredTarget, "0 to 6").ofMedianRun().row(runsWith(900, 1, 2, 3, 4, 5, 8, 9, 100))
+func TestTooFewRunsAreNoFailure(t *testing.T) {
+	table, err := Lookup("ring", Options{Quick: true, Runs: 2, Seed: 1})
 	require.NoError(t, err)
-	assert.Equal(t, []any{"median x", 5.0, 2.0, Agrees}, []any{row.Quantity, row.Mean, *row.StdErr, row.Verdict})
+	r, err := table.Run(t.Context(), nil)
+	require.NoError(t, err)
+	assert.Equal(t, []any{"keys moved", Unjudged}, []any{r.Rows[0].Quantity, r.Rows[0].Verdict})
+	for _, row := range r.Rows {
+		assert.False(t, row.Failed, row.Quantity)
+	}
 }

@@ -42,6 +42,8 @@ type series struct {
 	runs    int    // of each point
 	points  []point
 	measure measure // nil: only the metrics of the simulator are needed
+
+	isShortened bool // Options.Runs has lowered runs
 }
 
 // point is one value of a sweep.
@@ -61,7 +63,7 @@ func Tables(o Options) []Table {
 		rounds(o.Quick), averaging(o.Quick), pushSum(o.Quick), flood(o.Quick), plumtreeTable(o.Quick),
 		sampling(o.Quick), hyParView(o.Quick), swim(o.Quick), lifeguard(o.Quick),
 		gossipSub(o.Quick), bitcoin(o.Quick), droppers(o.Quick), liars(o.Quick),
-		memberlist(o.Quick), cassandra(o.Quick), ringTable(o.Quick), purge(o.Quick),
+		memberlist(o.Quick), cassandra(o.Quick), chitchat(o.Quick), ringTable(o.Quick), purge(o.Quick),
 		bloomTable(o.Quick), compression(o.Quick, o.Spambase), priority(o.Quick), learning(o.Quick, o.Spambase),
 	}
 	for i := range tables {
@@ -71,7 +73,7 @@ func Tables(o Options) []Table {
 		for k := range t.series {
 			s := &t.series[k]
 			if o.Runs > 0 {
-				s.runs = o.Runs
+				s.runs, s.isShortened = o.Runs, o.Runs < s.runs
 			}
 			var values []string
 			for _, p := range s.points {
@@ -143,7 +145,9 @@ func (t Table) Run(ctx context.Context, progress func(done, total int)) (Result,
 				if err != nil {
 					return r, fmt.Errorf("%s, %s: %w", t.Name, p.name, err)
 				}
-				row.Case = p.name
+				if row.Case = p.name; s.isShortened {
+					row.withholdFailure()
+				}
 				r.Rows = append(r.Rows, row)
 			}
 			r.Finished++

@@ -110,7 +110,6 @@ type figure struct {
 	Tolerance string `json:"tolerance,omitempty"`
 
 	hasOwnTolerance bool // the function target has made the figure
-	isMedian        bool // see ofMedianRun
 	isForComparison bool // see forComparison
 
 	label        string  // names the quantity in text and plots; "": Quantity does
@@ -204,9 +203,6 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 	if mean.SD != nil && *mean.SD > 0 { // 0 would mean no error, but another run may have another value
 		r.StdErr = new(*mean.SD / math.Sqrt(float64(len(ours))))
 	}
-	if f.isMedian {
-		r.useMedian(ours)
-	}
 	switch {
 	case f.isForComparison:
 		r.Verdict, r.MustAgree = ForComparison, false
@@ -245,6 +241,14 @@ func (r *Row) compareWithBounds() {
 		return
 	}
 	r.Verdict, r.Failed = Differs, r.MustAgree
+}
+
+// withholdFailure is for a row with fewer runs than its tolerance is meant for. Below FewestRuns, chance can take
+// the mean many standard errors away. A value that must be exact still fails.
+func (r *Row) withholdFailure() {
+	if r.Failed && r.Runs < FewestRuns && r.Bounds != nil && r.Bounds[0] < r.Bounds[1] {
+		r.Verdict, r.Failed = Unjudged, false
+	}
 }
 
 // compare sets the deviations and the verdict.

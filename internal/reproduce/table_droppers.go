@@ -14,7 +14,8 @@ func droppers(quick bool) Table {
 		Setting: "all figures are those of the honest nodes; times in seconds. With flooding (dedup) on random 4, " +
 			"half of the nodes drop messages, or change signed ones; on random 20, a tenth subscribe to the " +
 			"topic. With GossipSub, 70 of 100 nodes drop messages, on the network of the experiment gossipsub. " +
-			"With scoring, the first 80 s are not measured",
+			"With scoring, the first 80 s are not measured. The targets are means over 300 graphs without " +
+			"IHAVE, 100 with it, and 200 with scoring",
 		series: slices.Concat(floodingAmongDroppers(quick), meshAmongDroppers(quick)),
 	}
 }
@@ -50,30 +51,26 @@ func giantComponent(degree int, silent float64) float64 {
 	return 1 - math.Pow(u, float64(degree))
 }
 
+// meshAmongDroppers has its targets from scripts/libp2p. The tolerances allow for the errors of both means.
 func meshAmongDroppers(quick bool) []series {
 	const args, places = smallMessages + "--fault 'drop 70%' ", "gossipsub_byzantine_fraction"
-	withoutGossip := target("coverage", MeasuredTarget, "0.60 to 0.73")
-	withoutGossip.explanation = "the target is the range of 3 graphs, and the coverage of one graph has a " +
-		"standard deviation of about 0.16, so the mean of 3 has an error of about 0.09"
-	withScoring := target("t_avg", MeasuredTarget, "0 to 0.14")
-	medianRun := withScoring.ofMedianRun()
-	withScoring.explanation = "the target is from 1 graph; about a third of our graphs take up to three times " +
-		"as long, and raise the mean"
 	return []series{{
 		args: args + "--param mcache_gossip=* --messages 20", runs: pick(quick, 30, 200),
 		points: []point{
-			{value: "0", name: "GossipSub, no IHAVE", figures: []figure{withoutGossip}},
+			{value: "0", name: "GossipSub, no IHAVE", figures: []figure{
+				target("coverage", MeasuredTarget, "0.757").within(0.04),
+			}},
 			{value: "3", name: "with IHAVE", figures: []figure{
 				target("coverage", MeasuredTarget, "1").within(0.01),
-				target("t_avg", MeasuredTarget, "0.32 to 0.43"),
-				target("droppers in mesh", MeasuredTarget, "0.72").within(0.05).from(places),
+				target("t_avg", MeasuredTarget, "0.374").withinPercent(15),
+				target("droppers in mesh", MeasuredTarget, "0.706").within(0.02).from(places),
 			}},
 		},
 	}, {
-		args: args + "--param scoring=true --messages 180 --warmup 160", runs: pick(quick, 10, 60),
+		args: args + "--param scoring=true --messages 180 --warmup 160", runs: pick(quick, 10, 100),
 		points: []point{{name: "with scoring", figures: []figure{
-			target("droppers in mesh", MeasuredTarget, "0 to 0.05").from(places),
-			withScoring, medianRun,
+			target("droppers in mesh", MeasuredTarget, "0.036").within(0.015).from(places),
+			target("t_avg", MeasuredTarget, "0.158").withinPercent(15),
 		}}},
 	}}
 }

@@ -8,15 +8,15 @@ import (
 // memberlist compares the presets of Consul with the real library, which scripts/memberlist runs.
 func memberlist(quick bool) Table {
 	all := []series{
-		crashSeries("lan", "20s", pick(quick, 12, 100), "10.2", "10.7"),
-		crashSeries("wan", "110s", pick(quick, 12, 100), "69", "70"),
-		eventSeries("lan", pick(quick, 2, 20), [2]string{"0.56", "0.87"}, [2]string{"0.307", "0.548"}, 0.2, 3),
-		eventSeries("wan", pick(quick, 2, 20), [2]string{"1.26", "1.93"}, [2]string{"0.656", "1.16"}, 0.5, 4),
+		crashSeries("lan", "20s", pick(quick, 12, 100), "10.2", "10.5"),
+		crashSeries("wan", "110s", pick(quick, 12, 100), "70.1", "70.9"),
+		eventSeries("lan", pick(quick, 2, 20), [2]string{"0.570", "0.862"}, [2]string{"0.311", "0.556"}, 0.2, 3),
+		eventSeries("wan", pick(quick, 2, 20), [2]string{"1.24", "1.91"}, [2]string{"0.649", "1.13"}, 0.5, 4),
 		{
 			args: "--preset consul-lan -n * --latency 1ms --messages 0 --until 450s --metrics member_bandwidth",
 			runs: 2, points: []point{
-				{value: "100", name: "lan, idle", figures: measured("member_bandwidth", "183")},
-				{value: "300", name: "lan, idle, 300 nodes", figures: measured("member_bandwidth", "190")},
+				{value: "100", name: "lan, idle", figures: measured("member_bandwidth", "185")},
+				{value: "300", name: "lan, idle, 300 nodes", figures: measured("member_bandwidth", "191")},
 			}[:pick(quick, 1, 2)],
 		},
 	}
@@ -42,10 +42,15 @@ func measured(pairs ...string) (figures []figure) {
 	return figures
 }
 
+// libraryConfig returns the arguments for memberlist's configuration "lan" or "wan". Consul changes the latter.
+func libraryConfig(pool string) string {
+	return "--preset consul-" + pool + pick(pool == "wan", " --param gossip_nodes=4", "")
+}
+
 func crashSeries(pool, until string, runs int, first, last string) series {
 	return series{
-		args: fmt.Sprintf("--preset consul-%s -n 100 --latency 1ms --messages 0 --fault 'crash 7' --until %s "+
-			"--metrics detect_dead,detect_last", pool, until),
+		args: fmt.Sprintf("%s -n 100 --latency 1ms --messages 0 --fault 'crash 7' --until %s "+
+			"--metrics detect_dead,detect_last", libraryConfig(pool), until),
 		runs:   runs,
 		points: []point{{name: pool + ", a crash", figures: measured("detect_dead", first, "detect_last", last)}},
 	}
@@ -62,8 +67,8 @@ func eventSeries(pool string, runs int, aligned, independent [2]string, interval
 		return f
 	}
 	return series{
-		args: fmt.Sprintf("--preset consul-%s -n 100 --latency 1ms --param event_timers=* --messages 19 "+
-			"--rate 0.38 --from random --metrics t_50,t_99", pool),
+		args: fmt.Sprintf("%s -n 100 --latency 1ms --param event_timers=* --messages 19 "+
+			"--rate 0.38 --from random --metrics t_50,t_99", libraryConfig(pool)),
 		runs: runs,
 		points: []point{
 			{value: "aligned", name: pool + ", aligned timers",
@@ -81,17 +86,23 @@ func memberlistUnderFaults() []series {
 		args: "zones 3 " + lan + "-n 300 --latency-between 50ms --loss 2% --fault 'crash 7' --until 22s " +
 			"--metrics detect_dead,detect_last,member_bandwidth",
 		runs: 30, points: []point{{name: "lan, 3×100 nodes, 2% loss",
-			figures: measured("detect_dead", "11.9", "detect_last", "12.6", "member_bandwidth", "385")}},
+			figures: measured("detect_dead", "11.9", "detect_last", "12.5", "member_bandwidth", "382")}},
 	}, {
 		args: lan + "-n 100 --fault 'pause 7 for 11s' --until 20s --metrics false_positives",
-		runs: 100, points: []point{{name: "lan, a pause of 11 s", figures: measured("false_positives", "24.2")}},
+		runs: 100, points: []point{{name: "lan, a pause of 11 s", figures: measured("false_positives", "25.7")}},
 	}, {
 		args: lan + "-n 100 --loss 10% --param tcp=false" + alarms,
 		runs: 20, points: []point{{name: "lan, 10% loss, no TCP",
-			figures: measured("false_suspicions", "47.8", "member_bandwidth", "1420")}},
+			figures: measured("false_suspicions", "48.2", "member_bandwidth", "1450")}},
 	}, {
 		args: lan + "-n 100 --loss 20%" + alarms,
 		runs: 10, points: []point{{name: "lan, 20% loss",
-			figures: measured("false_suspicions", "161", "member_bandwidth", "3430")}},
+			figures: measured("false_suspicions", "159", "member_bandwidth", "3500")}},
+	}, {
+		args: lan + "-n * --fault 'partition 50%' --until 2m --metrics false_positives",
+		runs: 20, points: []point{
+			{value: "30", name: "lan, 15 | 15 nodes", figures: measured("false_positives", "182")},
+			{value: "100", name: "lan, 50 | 50 nodes", figures: measured("false_positives", "1730")},
+		},
 	}}
 }

@@ -1,9 +1,7 @@
 package reproduce
 
 import (
-	"cmp"
 	"fmt"
-	"math"
 	"slices"
 
 	"gossip/internal/text"
@@ -92,25 +90,6 @@ func (f figure) forComparison(reason string) figure {
 func (f figure) from(measured string) figure {
 	f.measured = measured
 	return f
-}
-
-// ofMedianRun makes a figure use the median of the runs in place of their mean. That suits a target from a single
-// run, if a few runs are far from the others.
-func (f figure) ofMedianRun() figure {
-	f.measured, f.Quantity, f.isMedian = cmp.Or(f.measured, f.Quantity), "median "+f.Quantity, true
-	return f
-}
-
-// useMedian sets Mean to the median of some values. Its standard error is half the distance between the values
-// that are √n/2 places from the middle, which is the standard deviation of the number below the true median.
-func (r *Row) useMedian(values []float64) {
-	sorted := slices.Sorted(slices.Values(values))
-	n := len(sorted)
-	r.Mean, r.StdErr = (sorted[(n-1)/2]+sorted[n/2])/2, nil
-	low := max((n-1)/2-int(math.Sqrt(float64(n))/2), 0)
-	if distance := sorted[n-1-low] - sorted[low]; distance > 0 {
-		r.StdErr = new(distance / 2)
-	}
 }
 
 // hasOwnTolerances reports whether all rows were made by target.
