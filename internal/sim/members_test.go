@@ -75,7 +75,13 @@ func TestStormsOverMemberships(t *testing.T) {
 					}
 					r, err := w.Run(t.Context(), cfg)
 					require.NoError(t, err)
-					require.Equal(t, Covered, r.End, "seed %d", seed)
+					lost, want := w.sim.tally.heldByNone, Covered // with all the nodes that had them
+					if lost > 0 {
+						want = Quiet
+					}
+					require.Equal(t, want, r.End, "seed %d", seed)
+					require.Equal(t, lost, w.sim.tally.incomplete, "seed %d: all others reach every node", seed)
+					require.Less(t, lost, w.sim.tally.accepted, "seed %d", seed)
 					require.True(t, w.sim.isMended(), "seed %d", seed)
 				}
 			})
