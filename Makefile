@@ -71,7 +71,7 @@ race: build ## run the packages that have goroutines under the race detector, wh
 	CGO_ENABLED=1 $(TEST) -short $(RACE) -run '$(RACE_COMMANDS)' ./cmd/gossip
 
 .PHONY: ci
-ci: test ## what continuous integration runs, in under 10 minutes: test, test-long, race and lint
+ci: test ## what continuous integration runs, in about 15 minutes: test, test-long, race and lint
 	@$(MAKE) --no-print-directory -j2 ci-waiting ci-computing
 
 # The long and the race tests often wait. Meanwhile the race tests are compiled and the linters run, at the
