@@ -31,7 +31,7 @@ export GOFLAGS := $(filter-out -trimpath -buildvcs=%,$(shell $(GO) env GOFLAGS))
 TEST = GOGC=400 GOSSIP_TEST_PROGRAM='$(abspath $(BIN))/gossip' $(GO) test -count=1 -vet=off -parallel 8
 
 # The packages whose tests wait longest start first, so that the others compute meanwhile.
-WAITING_PACKAGES = ./cmd/gossip ./internal/e2e ./internal/web
+WAITING_PACKAGES = ./cmd/gossip/cli ./internal/test/e2e ./internal/web
 
 WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./scripts ./topology)))
 
@@ -68,7 +68,7 @@ test-long: build ## run the long tests: browser, Nomad, papers, chaos, installat
 .PHONY: race
 race: build ## run the packages that have goroutines under the race detector, which needs a C compiler
 	CGO_ENABLED=1 $(TEST) -p 4 -short $(RACE) -skip '^TestLessonsTellTheTruth$$' $(RACE_PACKAGES)
-	CGO_ENABLED=1 $(TEST) -short $(RACE) -run '$(RACE_COMMANDS)' ./cmd/gossip
+	CGO_ENABLED=1 $(TEST) -short $(RACE) -run '$(RACE_COMMANDS)' ./cmd/gossip/cli
 
 .PHONY: ci
 ci: test ## what continuous integration runs, in about 15 minutes: test, test-long, race and lint
@@ -82,7 +82,7 @@ ci-waiting:
 	@$(MAKE) --no-print-directory race
 
 ci-computing:
-	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -test -export $(RACE_PACKAGES) ./cmd/gossip >/dev/null
+	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -test -export $(RACE_PACKAGES) ./cmd/gossip/cli >/dev/null
 	@nice -n 19 $(MAKE) --no-print-directory lint
 
 .PHONY: install
@@ -96,7 +96,7 @@ dist: build ## write reproducible archives for PLATFORMS, and their checksums, t
 
 .PHONY: e2e
 e2e: build ## run the tests with real processes only, the long ones too
-	$(TEST) ./cmd/gossip ./internal/e2e ./internal/cluster/... ./internal/proc ./internal/node
+	$(TEST) ./cmd/gossip/cli ./internal/test/e2e ./internal/cluster/... ./internal/real/proc ./internal/real/node
 
 .PHONY: fuzz
 fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases for every property
@@ -150,7 +150,7 @@ bench-go: ## run every Go benchmark once, except that of make maelstrom
 
 .PHONY: maelstrom
 maelstrom: ## measure gossip maelstrom under gossip judge, and the judge itself: 14 settings, 30 s each
-	$(GO) test -run '^$$' -bench Maelstrom -timeout 20m ./cmd/gossip
+	$(GO) test -run '^$$' -bench Maelstrom -timeout 20m ./cmd/gossip/cli
 
 .PHONY: sim
 sim: ## test every protocol with SEEDS (500) random fault plans in the simulator
@@ -174,8 +174,8 @@ hosts: build ## as root: a network on three network namespaces, one of which is 
 
 .PHONY: doc
 doc: build ## update the generated tables of the manual, and the output that it shows
-	$(TEST) -run '^TestReferenceTables$$' ./cmd/gossip -update
-	$(TEST) -run '^Test(Readme|LongManual)$$' ./internal/e2e -update
+	$(TEST) -run '^TestReferenceTables$$' ./cmd/gossip/cli -update
+	$(TEST) -run '^Test(Readme|LongManual)$$' ./internal/test/e2e -update
 
 .PHONY: animation
 animation: ## record the picture of the README from the web UI; needs Chromium

@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"gossip/internal/testenv"
+	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/graphfile"
+	"gossip/internal/files/graphfile"
 )
 
 // File is the connected graph that Load reads from Spec.Path, with the options in Spec.File. Spec.N is ignored.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strconv"
 
-	"gossip/internal/graphfile"
+	"gossip/internal/files/graphfile"
 )
 
 // contents is what the writers put into a file besides nodes and edges.

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/graphfile"
-	"gossip/internal/textfile"
+	"gossip/internal/files/graphfile"
+	"gossip/internal/files/textfile"
 )
 
 // writeEdgeList writes the name, the facts and the attributes of the nodes as comments, then the nodes without

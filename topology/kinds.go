@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/levenshtein"
+	"gossip/internal/base/text"
 )
 
 // A Kind is one row of the table of topologies: all that a program needs to offer it.
@@ -135,7 +135,7 @@ func nearestKind(kinds []Kind, name string) string {
 	best, nearest := len(name)/3+1, ""
 	for _, k := range kinds {
 		for _, known := range append([]string{k.Name}, k.aliases...) {
-			if d := levenshtein.Distance(name, known); d < best {
+			if d := text.EditDistance(name, known); d < best {
 				best, nearest = d, k.Name
 			}
 		}

@@ -3,7 +3,7 @@ package topology
 import (
 	"testing"
 
-	"gossip/internal/testenv"
+	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

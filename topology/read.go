@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strconv"
 
-	"gossip/internal/graphfile"
+	"gossip/internal/files/graphfile"
 )
 
 // MaxID is the largest node ID that Read keeps.

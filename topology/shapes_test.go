@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"gossip/internal/testenv"
+	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -6,7 +6,7 @@ package main
 import (
 	"os"
 
-	"gossip/internal/nodecmd"
+	"gossip/internal/cluster/nodecmd"
 )
 
 func main() {

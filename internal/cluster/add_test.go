@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"testing"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -8,13 +8,13 @@ import (
 	"reflect"
 	"slices"
 
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
-	"gossip/internal/fault"
-	"gossip/internal/parallel"
-	"gossip/internal/poll"
-	"gossip/internal/problem"
-	"gossip/internal/text"
+	"gossip/internal/model/fault"
 )
 
 // update reads the record again and calls do, which changes it. It holds the lock of the network meanwhile.
@@ -237,7 +237,7 @@ func (n *Network) awaitLinks(ctx context.Context, id int, ids []int) error {
 	defer cancel()
 	node, _ := n.record.Node(id)
 	var down []int
-	err := poll.Until(ctx, func() bool {
+	err := wait.Until(ctx, func() bool {
 		info := n.snapshot(ctx, node)
 		down = slices.DeleteFunc(info.Down, func(id int) bool {
 			peer, _ := n.record.Node(id)

@@ -3,7 +3,7 @@ package cluster
 import (
 	"testing"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

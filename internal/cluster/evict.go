@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/parallel"
-	"gossip/internal/problem"
 )
 
 // evictors is the number of nodes that are told to release the tokens of a removed node. Their gossip tells the

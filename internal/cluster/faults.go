@@ -11,10 +11,10 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/problem"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // Timeline lists the changes that faults make to this network. It draws from the nodes that live now.

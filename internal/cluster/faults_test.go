@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/fault"
-	"gossip/internal/problem"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/model/fault"
 )
 
 // run runs faults, and returns what was made, as a user reads it.

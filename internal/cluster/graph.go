@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/layout"
-	"gossip/internal/problem"
 	"gossip/topology"
 )
 

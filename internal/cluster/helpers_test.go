@@ -17,12 +17,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/client"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/poll"
-	"gossip/internal/proc"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/real/client"
+	"gossip/internal/real/proc"
 	"gossip/topology"
 )
 
@@ -147,7 +147,7 @@ func eachProcess(visit func(pid int, dir string)) {
 // eventually waits until the condition holds.
 func eventually(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	require.NoError(t, poll.Until(within(t, patience), holds), what)
+	require.NoError(t, wait.Until(within(t, patience), holds), what)
 }
 
 // health maps the nodes of a network to their states.

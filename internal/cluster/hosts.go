@@ -4,12 +4,12 @@ import (
 	"context"
 	"maps"
 
-	"gossip/internal/client"
+	"gossip/internal/base/parallel"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/parallel"
+	"gossip/internal/real/client"
 )
 
 // local returns this machine as a host of the network.

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strconv"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
-	"gossip/internal/problem"
-	"gossip/internal/tag"
-	"gossip/internal/text"
+	"gossip/internal/core/tag"
 	"gossip/topology"
 )
 

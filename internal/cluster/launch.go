@@ -10,10 +10,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"gossip/internal/base/parallel"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/parallel"
 )
 
 // A launch is a set of node processes that are being started, on one host or several. Its steps are bind,

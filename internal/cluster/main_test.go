@@ -14,10 +14,10 @@ import (
 
 	"go.uber.org/goleak"
 
-	"gossip/internal/client"
 	"gossip/internal/cluster/handover"
-	"gossip/internal/node"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/real/client"
+	"gossip/internal/real/node"
 )
 
 // TestMain makes the test binary serve as the gossip program, too. The networks of the tests consist of

@@ -3,8 +3,8 @@ package cluster
 import (
 	"context"
 
-	"gossip/internal/parallel"
-	"gossip/internal/problem"
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
 )
 
 // checkStatic refuses to change the edges of a network with a membership.

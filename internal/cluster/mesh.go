@@ -4,10 +4,9 @@ import (
 	"context"
 	"time"
 
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster/record"
-	"gossip/internal/ctxtime"
-	"gossip/internal/parallel"
-	"gossip/internal/poll"
 )
 
 // awaitMeshes waits after a change until the nodes have grafted the peers that they need, see gossip.MeshKeeper.
@@ -25,9 +24,9 @@ func (n *Network) awaitMeshes(ctx context.Context) {
 		if err := n.awaitLinks(ctx, node.ID, ids); err != nil {
 			return err
 		}
-		return poll.Until(ctx, func() bool {
+		return wait.Until(ctx, func() bool {
 			return !n.inspect(node).CanReply() || !n.snapshot(ctx, node).Status.Grafting
 		})
 	})
-	ctxtime.Sleep(ctx, latency) // the last graft is in flight
+	wait.Sleep(ctx, latency) // the last graft is in flight
 }

@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"io/fs"
 
-	"gossip/internal/client"
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/keytls"
-	"gossip/internal/problem"
+	"gossip/internal/real/client"
+	"gossip/internal/real/keytls"
 )
 
 // A Network is a running network, with its record as it was when the network was opened or last changed.

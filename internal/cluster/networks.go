@@ -6,11 +6,11 @@ import (
 	"io/fs"
 	"slices"
 
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/parallel"
-	"gossip/internal/problem"
 )
 
 // NetworkStatus says whether a network runs.

@@ -4,10 +4,10 @@ import (
 	"context"
 	"time"
 
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/parallel"
-	"gossip/internal/problem"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
 )
 
 // NodeStatus says how a node looks from outside.

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster/layout"
-	"gossip/internal/poll"
 	"gossip/topology"
 )
 
@@ -267,7 +267,7 @@ func TestInterruptedRestartIsCompleted(t *testing.T) {
 	shape, old := edges(t, network), nodeOf(t, network, 3)
 	ctx, interrupt := context.WithCancel(within(t, patience))
 	go func() {
-		_ = poll.Until(ctx, func() bool { return !alive(old) })
+		_ = wait.Until(ctx, func() bool { return !alive(old) })
 		interrupt()
 	}()
 	_, err := network.RestartNode(ctx, 3)

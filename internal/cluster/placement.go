@@ -7,12 +7,12 @@ import (
 	"path/filepath"
 	"slices"
 
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
-	"gossip/internal/nomad"
-	"gossip/internal/parallel"
-	"gossip/internal/problem"
-	"gossip/internal/text"
 )
 
 // Placement says on which other machines a network runs. The zero value is this one.

@@ -6,12 +6,12 @@ import (
 	"encoding/json"
 	"time"
 
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster/host"
+	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
-	"gossip/internal/nomad"
-	"gossip/internal/parallel"
-	"gossip/internal/poll"
 )
 
 // PrintJob returns the job that Start would register, as Nomad's JSON.
@@ -89,6 +89,6 @@ func (n *Network) awaitSlices(ctx context.Context, listening bool) {
 	ctx, cancel := context.WithTimeout(ctx, slice.Timeout)
 	defer cancel()
 	parallel.Each(n.reachableHosts(), func(h record.Host) error {
-		return poll.Until(ctx, func() bool { return n.sliceClient(h).IsListening(ctx) == listening })
+		return wait.Until(ctx, func() bool { return n.sliceClient(h).IsListening(ctx) == listening })
 	})
 }

@@ -7,10 +7,10 @@ import (
 	"io/fs"
 	"strings"
 
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/parallel"
-	"gossip/internal/problem"
 )
 
 // holdsUnusedHosts reports whether a network that does not run waits for stop-network to release its hosts.

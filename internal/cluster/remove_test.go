@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 	"gossip/topology"
 )
 

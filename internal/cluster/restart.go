@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
-	"gossip/internal/parallel"
-	"gossip/internal/poll"
-	"gossip/internal/problem"
 )
 
 // RestartReport says what RestartNode did.
@@ -147,7 +147,7 @@ func (n *Network) rejoin(ctx context.Context, ids []int, reading time.Duration) 
 	defer cancel()
 	for _, id := range ids {
 		node, _ := n.record.Node(id)
-		_ = poll.Until(waiting, func() bool { // the next request reports a node that still does not answer
+		_ = wait.Until(waiting, func() bool { // the next request reports a node that still does not answer
 			return waiting.Err() != nil || !n.inspect(node).CanReply() ||
 				n.snapshot(waiting, node).State == NodeRunning
 		})

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/problem"
 	"gossip/topology"
 )
 

@@ -8,11 +8,11 @@ import (
 	"io/fs"
 	"slices"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
+	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/record"
-	"gossip/internal/nomad"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
+	"gossip/internal/real/proc"
 )
 
 // ResumeOptions say how a network is brought back.

@@ -6,9 +6,9 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/base/parallel"
 	"gossip/internal/cluster/record"
-	"gossip/internal/fault"
-	"gossip/internal/parallel"
+	"gossip/internal/model/fault"
 )
 
 // signal sends a signal to nodes on all hosts, and waits for its effect. It returns the first failure.

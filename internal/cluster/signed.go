@@ -3,11 +3,11 @@ package cluster
 import (
 	"fmt"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
-	"gossip/internal/gossip"
-	"gossip/internal/problem"
-	"gossip/internal/signing"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/signing"
 )
 
 // MaxSignedIDs bounds the IDs of a signed network. Each node holds the public keys of all of them.

@@ -11,16 +11,16 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/layout"
+	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/dataset"
-	"gossip/internal/gossip"
-	"gossip/internal/nomad"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
-	"gossip/internal/text"
+	"gossip/internal/core/dataset"
+	"gossip/internal/core/gossip"
+	"gossip/internal/real/proc"
 	"gossip/topology"
 )
 

@@ -15,10 +15,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/layout"
 	"gossip/internal/cluster/record"
-	"gossip/internal/gossip"
-	"gossip/internal/problem"
+	"gossip/internal/core/gossip"
 )
 
 func TestStartAndStop(t *testing.T) {

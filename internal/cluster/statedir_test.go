@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 // The error says how to choose another state directory.

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"io/fs"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/problem"
 )
 
 // Stop stops the network: every node sends what is under way and exits, or is ended by signals. Without an

@@ -4,9 +4,9 @@ import (
 	"context"
 	"maps"
 
+	"gossip/internal/base/parallel"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
-	"gossip/internal/parallel"
 )
 
 // Survey is Nodes for a caller with a deadline: it returns as soon as ctx ends. A node that has not replied

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
-	"gossip/internal/fault"
-	"gossip/internal/parallel"
-	"gossip/internal/problem"
-	"gossip/internal/tag"
-	"gossip/internal/text"
-	"gossip/internal/wire"
+	"gossip/internal/core/tag"
+	"gossip/internal/core/wire"
+	"gossip/internal/model/fault"
 )
 
 // tagsTimeout allows for a node that fetches the shared state, and then waits for a peer to hold the change.

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"gossip/internal/client"
 	"gossip/internal/cluster/record"
+	"gossip/internal/real/client"
 )
 
 // TopicsReport says what Subscribe or Unsubscribe did.

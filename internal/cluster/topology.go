@@ -3,11 +3,11 @@ package cluster
 import (
 	"context"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/layout"
 	"gossip/internal/cluster/record"
-	"gossip/internal/problem"
-	"gossip/internal/text"
 	"gossip/topology"
 )
 

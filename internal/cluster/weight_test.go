@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
 	"gossip/topology"
 )
 

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/fault"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/judge/program"
-	"gossip/internal/problem"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
-	"gossip/internal/text"
 	"gossip/topology"
 )
 

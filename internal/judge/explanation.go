@@ -4,11 +4,11 @@ import (
 	"errors"
 	"io"
 
+	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
 	"gossip/internal/judge/tracefile"
-	"gossip/internal/nodename"
-	"gossip/internal/text"
 )
 
 // Explanation says how the values of a run spread, and why some were lost.

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/fault"
+	"gossip/internal/files/nodename"
 	"gossip/internal/judge/explain"
-	"gossip/internal/nodename"
+	"gossip/internal/model/fault"
 )
 
 // TestNoEdgeIsGuessed compares every explained arrival with what the node knows about its sender.

@@ -3,10 +3,10 @@ package judge
 import (
 	"slices"
 
-	"gossip/internal/fault"
+	"gossip/internal/base/text"
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
-	"gossip/internal/text"
+	"gossip/internal/model/fault"
 )
 
 // warnOfIneffectiveFaults names the faults that need latency, if there is none. They would pass a program without

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gossip/internal/fault"
+	"gossip/internal/model/fault"
 )
 
 func TestFaultsThatNeedLatency(t *testing.T) {

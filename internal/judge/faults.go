@@ -3,7 +3,7 @@ package judge
 import (
 	"slices"
 
-	"gossip/internal/fault"
+	"gossip/internal/model/fault"
 )
 
 // applyChange makes the next change of the timeline.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/text"
 	"gossip/internal/judge/verdict"
-	"gossip/internal/text"
 )
 
 // Limits are bounds on the figures of a run, for grading. A figure may equal its limit. nil means no limit.

@@ -9,9 +9,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gossip/internal/fault"
+	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
-	"gossip/internal/nodename"
+	"gossip/internal/model/fault"
 )
 
 // host is the state of a run. Only do may be used to reach the fields below mu.

@@ -9,10 +9,10 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
 	"gossip/internal/judge/service"
-	"gossip/internal/nodename"
-	"gossip/internal/text"
 )
 
 // address is what the src or dest of a message names.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/judge/history"
-	"gossip/internal/problem"
-	"gossip/internal/text"
 )
 
 // mistake is what is wrong with a line of a program.

@@ -13,11 +13,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/fault"
+	"gossip/internal/base/problem"
 	"gossip/internal/judge/judgetest"
 	"gossip/internal/judge/verdict"
-	"gossip/internal/problem"
-	"gossip/internal/testenv"
+	"gossip/internal/model/fault"
+	"gossip/internal/test/testenv"
 )
 
 func assertMistake(t *testing.T, err error, text, hint string) {

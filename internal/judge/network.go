@@ -8,12 +8,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gossip/internal/fault"
-	"gossip/internal/flags"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/judge/service"
-	"gossip/internal/netmodel/uplink"
-	"gossip/internal/problem"
-	"gossip/internal/text"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/flags"
+	"gossip/internal/model/uplink"
 	"gossip/topology"
 )
 

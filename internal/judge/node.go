@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
-	"gossip/internal/nodename"
-	"gossip/internal/problem"
 )
 
 // node is one member of the network. It gets a new process at each restart.

@@ -15,8 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/fault"
 	"gossip/internal/judge/judgetest"
+	"gossip/internal/model/fault"
 	"gossip/topology"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/judge/history"
-	"gossip/internal/problem"
-	"gossip/internal/text"
 )
 
 // recorder counts the packets, and keeps them in the history while that has space.

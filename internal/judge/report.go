@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/fault"
-	"gossip/internal/flags"
+	"gossip/internal/base/text"
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
-	"gossip/internal/text"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/flags"
 )
 
 // WriteText writes the settings, the figures, the spread of one value, and the verdict.

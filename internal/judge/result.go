@@ -4,10 +4,10 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/fault"
+	"gossip/internal/base/text"
 	"gossip/internal/judge/verdict"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
-	"gossip/internal/text"
 )
 
 // Result is the verdict on a run, with its figures. Its fields are the JSON output; doc/judge.md describes them.

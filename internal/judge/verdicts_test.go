@@ -14,11 +14,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/fault"
+	"gossip/internal/base/text"
 	"gossip/internal/judge/judgetest"
 	"gossip/internal/judge/verdict"
-	"gossip/internal/netmodel"
-	"gossip/internal/text"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/netmodel"
 )
 
 func kindsOf(r *Result) (kinds []verdict.Kind) {

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/fault"
+	"gossip/internal/base/text"
 	"gossip/internal/judge/history"
-	"gossip/internal/text"
+	"gossip/internal/model/fault"
 )
 
 // The thresholds of the warnings.

@@ -7,11 +7,11 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/judge/history"
 	"gossip/internal/judge/service"
 	"gossip/internal/judge/verdict"
-	"gossip/internal/problem"
-	"gossip/internal/text"
 )
 
 // workload is a row of the table of workloads.

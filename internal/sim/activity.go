@@ -3,8 +3,8 @@ package sim
 import (
 	"encoding/binary"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // activeNodes tracks which nodes still send messages unasked.

@@ -3,8 +3,8 @@ package sim
 import (
 	"slices"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // audience says which nodes the metrics count. A node that is Byzantine at any time of the run is not honest,

@@ -11,11 +11,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/netmodel"
-	"gossip/internal/testenv"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/netmodel"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
 

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strconv"
 
-	"gossip/internal/gossip"
-	"gossip/internal/wire"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
 )
 
 // batches compresses what a node sends to one peer at once: in one step or, if packets linger, at one instant.

@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gossip/internal/fault"
-	"gossip/internal/filler"
-	"gossip/internal/netmodel"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/filler"
+	"gossip/internal/model/netmodel"
 	"gossip/topology"
 )
 

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"time"
 
-	"gossip/internal/dataset"
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/netmodel"
+	"gossip/internal/core/dataset"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/netmodel"
 	"gossip/topology"
 )
 

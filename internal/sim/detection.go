@@ -4,8 +4,8 @@ import (
 	"maps"
 	"time"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // Detection measures how soon nodes notice crashes, and how often they err. Tell it what happens in the order

@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/netmodel"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/netmodel"
+	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
 

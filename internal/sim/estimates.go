@@ -4,7 +4,7 @@ import (
 	"math"
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // estimates measures how far the estimates of aggregation are from the true result.

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/fault"
+	"gossip/internal/model/fault"
 	"gossip/topology"
 )
 

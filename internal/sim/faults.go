@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // faults is the state of the faults of a run.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"gossip/internal/spread"
+	"gossip/internal/model/spread"
 )
 
 // setMetrics fills in the result.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/catalog"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
 

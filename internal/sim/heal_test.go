@@ -9,11 +9,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
-	"gossip/internal/experiment"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
-	"gossip/internal/testenv"
+	"gossip/internal/study/experiment"
+	"gossip/internal/test/testenv"
 )
 
 var plans = flag.Int("plans", 40, "how many random fault plans each membership has to heal from")

@@ -1,6 +1,6 @@
 package sim
 
-import "gossip/internal/gossip"
+import "gossip/internal/core/gossip"
 
 // This file follows which live nodes hold each message, and with which text.
 

@@ -1,6 +1,6 @@
 package sim
 
-import "gossip/internal/dataset"
+import "gossip/internal/core/dataset"
 
 // DefaultLearningCycles is the length of a run of a protocol that learns, if Config.Until is 0.
 const DefaultLearningCycles = 100

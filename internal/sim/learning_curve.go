@@ -1,6 +1,6 @@
 package sim
 
-import "gossip/internal/dataset"
+import "gossip/internal/core/dataset"
 
 // TestErrors sums up the test errors of the nodes that count.
 type TestErrors struct {

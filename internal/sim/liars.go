@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // LiarRounds is how many rounds after the last fault an aggregation ends if Config.Until is 0, and the Byzantine

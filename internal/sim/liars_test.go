@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 	"gossip/topology"
 )
 

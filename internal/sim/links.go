@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // links is the model of the links: how long packets take, and which get lost.

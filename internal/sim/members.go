@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // members is what a run needs if its nodes have a membership. There is no table of links: a node reaches any

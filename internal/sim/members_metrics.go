@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"gossip/internal/fault"
+	"gossip/internal/model/fault"
 	"gossip/topology"
 )
 

@@ -3,7 +3,7 @@ package sim
 import (
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // prefetchable is a membership that can read ahead what its next event will need. Both methods change nothing,

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
+	"gossip/internal/plugin/catalog"
 )
 
 func TestPrefetchingForMembershipsChangesNothing(t *testing.T) {

@@ -3,8 +3,8 @@ package sim
 import (
 	"slices"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // anyMember reports whether a condition holds for a member of some running node, whose index is i. The condition

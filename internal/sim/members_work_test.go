@@ -8,11 +8,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
-	"gossip/internal/gossip"
-	"gossip/internal/membership/swim"
-	"gossip/internal/param"
-	"gossip/internal/testenv"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/plugin/membership/swim"
+	"gossip/internal/test/testenv"
 )
 
 // newMembership is the type of gossip.MembershipSetup.New.

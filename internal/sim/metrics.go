@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // Metric is a number that describes a run.

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/fault"
-	"gossip/internal/netmodel"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/netmodel"
 	"gossip/topology"
 )
 

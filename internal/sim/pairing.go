@@ -1,6 +1,6 @@
 package sim
 
-import "gossip/internal/gossip"
+import "gossip/internal/core/gossip"
 
 // drawPairs draws the pairs of a round if nodes do not choose their peers themselves (Jelasity et al. 2005,
 // section 4.1: GETPAIR_RAND and GETPAIR_PM). There are as many exchanges as nodes.

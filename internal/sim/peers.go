@@ -3,7 +3,7 @@ package sim
 import (
 	"math/rand/v2"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 	"gossip/topology"
 )
 

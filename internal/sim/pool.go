@@ -1,6 +1,6 @@
 package sim
 
-import "gossip/internal/gossip"
+import "gossip/internal/core/gossip"
 
 // pool holds the packets in flight, so that events need no pointers. A packet that a node sends to several
 // peers in one step is stored once.

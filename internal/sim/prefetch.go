@@ -3,7 +3,7 @@ package sim
 import (
 	"math/rand/v2"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // prefetchFrom is the number of nodes from which they do not fit the cache of a processor core.

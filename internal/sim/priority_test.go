@@ -10,11 +10,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
-	"gossip/internal/fault"
-	"gossip/internal/filler"
-	"gossip/internal/gossip"
-	"gossip/internal/netmodel"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/filler"
+	"gossip/internal/model/netmodel"
+	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
 

@@ -1,9 +1,9 @@
 package sim
 
 import (
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/netmodel/uplink"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/uplink"
 )
 
 // processing holds the packets that have arrived, until their receivers have processed them.

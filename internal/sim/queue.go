@@ -3,7 +3,7 @@ package sim
 import (
 	"math/bits"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // event is a packet that arrives, a timer that fires, or something from outside. It has no pointers, so the

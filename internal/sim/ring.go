@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // Eviction is a client that tells a node to release the tokens of a member, see gossip.Evict.

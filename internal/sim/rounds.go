@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // rounds runs the nodes in the synchronous rounds of the papers. A round has these steps:

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"gossip/internal/catalog"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/catalog"
 )
 
 // rowMetrics returns the metrics that the protocols and memberships of the catalog define for themselves.

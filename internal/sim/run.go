@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // Run makes one run. If the context ends first, it returns the context's error.

@@ -6,7 +6,7 @@ import (
 	"math"
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // settle lets the membership run before the start, and the protocol too if it needs that. It then sets the clock

@@ -1,8 +1,8 @@
 package sim
 
 import (
-	"gossip/internal/gossip"
-	"gossip/internal/signing"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/signing"
 )
 
 // signerOf returns nil for a run that is not signed.

@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // simulation is one run.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/crdt"
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/crdt"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 	"gossip/topology"
 )
 

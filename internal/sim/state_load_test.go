@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/crdt"
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/crdt"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // largeWrites returns writes of 60 kB at node 1, one in each period, to some keys in turn. Each value starts

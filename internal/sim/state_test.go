@@ -10,11 +10,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
-	"gossip/internal/crdt"
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/testenv"
+	"gossip/internal/core/crdt"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/test/testenv"
 )
 
 func writeAt(t testing.TB, at time.Duration, node int, text string) Write {

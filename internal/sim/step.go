@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"gossip/internal/gossip"
-	"gossip/internal/wire"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
 )
 
 // This file passes events to nodes, and carries out their actions.

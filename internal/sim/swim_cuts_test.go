@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/gossip"
-	"gossip/internal/testenv"
+	"gossip/internal/core/gossip"
+	"gossip/internal/test/testenv"
 )
 
 func (x *stage) peersOf(id gossip.NodeID) []int { return gossip.PeerIDs(x.nodes[id-1].Peers()) }

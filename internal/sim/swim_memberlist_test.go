@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/gossip"
-	"gossip/internal/membership/swim"
-	"gossip/internal/membership/view"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/membership/swim"
+	"gossip/internal/plugin/membership/view"
 )
 
 const likeMemberlist = "swim_rules=memberlist swim_verify=false swim_rings=0 "

@@ -10,12 +10,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/membership/hyparview"
-	"gossip/internal/membership/swim"
-	"gossip/internal/membership/view"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/plugin/membership/hyparview"
+	"gossip/internal/plugin/membership/swim"
+	"gossip/internal/plugin/membership/view"
 )
 
 // stage is a simulation that a test moves on by hand, and into which it forges packets.

@@ -3,9 +3,9 @@ package sim
 import (
 	"slices"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/wire"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/model/fault"
 )
 
 // tally counts the packets and the deliveries of a run.

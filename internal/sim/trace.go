@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/gossip"
-	"gossip/internal/nodename"
+	"gossip/internal/core/gossip"
+	"gossip/internal/files/nodename"
 	"gossip/topology"
 )
 

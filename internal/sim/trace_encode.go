@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"time"
 
-	"gossip/internal/gossip"
-	"gossip/internal/wire"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
 )
 
 // traceEncoder writes records as lines. It does not allocate for each record: there may be ten million.

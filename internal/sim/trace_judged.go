@@ -9,8 +9,8 @@ import (
 	"time"
 	"unicode/utf16"
 
-	"gossip/internal/gossip"
-	"gossip/internal/nodename"
+	"gossip/internal/core/gossip"
+	"gossip/internal/files/nodename"
 	"gossip/topology"
 )
 

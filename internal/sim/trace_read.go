@@ -13,9 +13,9 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/catalog"
-	"gossip/internal/gossip"
-	"gossip/internal/textfile"
+	"gossip/internal/core/gossip"
+	"gossip/internal/files/textfile"
+	"gossip/internal/plugin/catalog"
 )
 
 // TraceRecord is a line between the header and the end of a trace. Fields that its kind does not have are

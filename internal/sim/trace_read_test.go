@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"gossip/internal/testenv"
+	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -19,9 +19,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
-	"gossip/internal/fault"
-	"gossip/internal/testenv"
+	"gossip/internal/model/fault"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // traceBuffer is how many bytes are hashed and written at a time.

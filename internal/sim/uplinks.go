@@ -5,8 +5,8 @@ import (
 	"math"
 	"time"
 
-	"gossip/internal/gossip"
-	"gossip/internal/netmodel/uplink"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/uplink"
 )
 
 // uplinks is the carrier for nodes with an upload limit. A packet waits in the uplink of its sender, and

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/gossip"
-	"gossip/internal/membership/view"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/membership/view"
 )
 
 // requireConnected runs dedup over HyParView for some time, with each of some seeds.

@@ -3,8 +3,8 @@ package sim
 import (
 	"time"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // NodeClock returns what the clocks of the nodes show at a time of the current run. It is for an Observer.

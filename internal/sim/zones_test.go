@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
-	"gossip/internal/fault"
+	"gossip/internal/model/fault"
+	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"gossip/internal/testenv"
+	"gossip/internal/test/testenv"
 
 	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"

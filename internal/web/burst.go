@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"gossip/internal/gossip"
-	"gossip/internal/observe"
+	"gossip/internal/core/gossip"
+	"gossip/internal/live/observe"
 )
 
 // maxTraced is how many messages of a burst are shown: more cannot be told apart.

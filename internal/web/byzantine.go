@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/observe"
+	"gossip/internal/core/gossip"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 )
 

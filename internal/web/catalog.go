@@ -6,9 +6,9 @@ import (
 	"net/http"
 	"strings"
 
-	"gossip/internal/catalog"
-	"gossip/internal/experiment"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/experiment"
 )
 
 // menus is what the page needs to offer the protocols, memberships and presets.

@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/experiment"
-	"gossip/internal/testenv"
+	"gossip/internal/study/experiment"
+	"gossip/internal/test/testenv"
 )
 
 const smallRun = "topology=random 3&num-nodes=16&protocol=dedup&seed=3"

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 // commands are those of the gossip program that the page may use.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/sim"
-	"gossip/internal/text"
 )
 
 // judgedRun has the additional data in the recording of a user's program. The only message is the value.

@@ -14,9 +14,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/fault"
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/tracefile"
+	"gossip/internal/model/fault"
 	"gossip/topology"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/gossip"
-	"gossip/internal/observe"
+	"gossip/internal/core/gossip"
+	"gossip/internal/live/observe"
 )
 
 // addTraced adds how messages spread among real nodes. Time 0 is when the first of them was accepted, or

@@ -5,10 +5,10 @@ import (
 	"io"
 	"time"
 
-	"gossip/internal/catalog"
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
-	"gossip/internal/text"
 	"gossip/internal/web/form"
 	"gossip/topology"
 )

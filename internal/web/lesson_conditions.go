@@ -8,10 +8,10 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/experiment"
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/sim"
-	"gossip/internal/text"
+	"gossip/internal/study/experiment"
 	"gossip/internal/web/form"
 )
 

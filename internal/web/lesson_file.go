@@ -13,9 +13,9 @@ import (
 	"sync"
 	"unicode/utf8"
 
-	"gossip/internal/problem"
-	"gossip/internal/text"
-	"gossip/internal/textfile"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/files/textfile"
 	"gossip/internal/web/form"
 )
 

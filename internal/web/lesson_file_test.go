@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 const smallLesson = `title = "Café"

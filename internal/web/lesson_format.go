@@ -9,9 +9,9 @@ import (
 
 	"github.com/BurntSushi/toml"
 
-	"gossip/internal/problem"
-	"gossip/internal/text"
-	"gossip/internal/textfile"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/files/textfile"
 )
 
 const lessonFormatHint = "see gossip help ui for an example, and doc/lessons.md for the format"

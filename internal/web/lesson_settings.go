@@ -11,11 +11,11 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"gossip/internal/catalog"
-	"gossip/internal/experiment"
-	"gossip/internal/flags"
-	"gossip/internal/problem"
-	"gossip/internal/text"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/flags"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/experiment"
 	"gossip/internal/web/form"
 	"gossip/topology"
 )

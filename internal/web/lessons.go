@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 // lessonFiles has one file for each built-in lesson. Its name begins with its number and a hyphen.

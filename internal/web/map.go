@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"net/http"
 
-	"gossip/internal/problem"
-	"gossip/internal/render"
+	"gossip/internal/base/problem"
+	"gossip/internal/study/render"
 	"gossip/topology"
 )
 

@@ -2,7 +2,7 @@ package web
 
 import (
 	"gossip/internal/cluster"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 	"gossip/internal/sim"
 )
 

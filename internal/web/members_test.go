@@ -10,7 +10,7 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
 )
 
 func TestProbesAreNoPacketsAndLostLinksNoChanges(t *testing.T) {

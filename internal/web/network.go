@@ -10,14 +10,14 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gossip/internal/catalog"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/ctxtime"
-	"gossip/internal/gossip"
-	"gossip/internal/observe"
-	"gossip/internal/problem"
-	"gossip/internal/wire"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/plugin/catalog"
 )
 
 // addNetworkRoutes adds the routes by which the page follows and controls the running network.
@@ -52,7 +52,7 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic
 	}
 	var next time.Time
 	var seen int64
-	for wait := time.Duration(0); ctxtime.Sleep(r.Context(), wait); wait = pollInterval {
+	for delay := time.Duration(0); wait.Sleep(r.Context(), delay); delay = pollInterval {
 		if time.Now().Before(next) && commands.Load() == seen {
 			continue
 		}
@@ -125,7 +125,7 @@ func (f *follower) note(events []observe.Event) error {
 // arrived, it asks how. It returns when the network or ctx has ended.
 func (f *follower) lookAround(ctx context.Context) {
 	var seen int64 // commands
-	for next := time.Now(); ctxtime.Sleep(ctx, pollInterval); {
+	for next := time.Now(); wait.Sleep(ctx, pollInterval); {
 		// A paused node makes the rest longer than a suspicion lasts.
 		isUrgent := f.changed.Load() && time.Since(f.looked) > time.Second/2 || f.commands.Load() != seen
 		if start := time.Now(); start.After(next) || isUrgent {

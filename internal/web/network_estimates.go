@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"gossip/internal/observe"
+	"gossip/internal/live/observe"
 )
 
 // liveEstimates collects the estimates that real nodes report; with learning, their test errors.

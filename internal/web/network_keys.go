@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"gossip/internal/observe"
-	"gossip/internal/text"
-	"gossip/internal/wire"
+	"gossip/internal/base/text"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
 )
 
 // maxChanges bounds the changes that are kept of one key.

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster"
-	"gossip/internal/observe"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
 )
 
 // report lets a node report a value of the key color, and advances the virtual clock of synctest by a millisecond.

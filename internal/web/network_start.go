@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strconv"
 
-	"gossip/internal/catalog"
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/problem"
+	"gossip/internal/plugin/catalog"
 )
 
 // The sizes of a network that the page starts. Each node is a process. The default topology has three links at

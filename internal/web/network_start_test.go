@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/testenv"
+	"gossip/internal/test/testenv"
 )
 
 func statusOf(t *testing.T, o Options) (s networkStatus) {

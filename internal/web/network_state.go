@@ -7,12 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/catalog"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/gossip"
-	"gossip/internal/text"
-	"gossip/internal/wire"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/plugin/catalog"
 )
 
 // networkState is a running network at rest, and how its nodes are.

@@ -21,10 +21,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster"
-	"gossip/internal/gossip"
-	"gossip/internal/observe"
-	"gossip/internal/testenv"
-	"gossip/internal/wire"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/test/testenv"
 )
 
 // patience is how long a test waits for anything.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/experiment"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
 )
 
 // maxOverlayChanges is about 6 MB of JSON.

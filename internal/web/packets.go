@@ -3,7 +3,7 @@ package web
 import (
 	"slices"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 )
 
 // packetKind says what a packet meant to its receiver.

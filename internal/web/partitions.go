@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/experiment"
-	"gossip/internal/fault"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
 )
 
 // partition is a time during which the network is divided in one way. Where partition faults overlap, two nodes

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/fault"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 )
 

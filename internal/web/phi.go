@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 	"gossip/internal/sim"
 )
 

@@ -3,7 +3,7 @@ package web
 import (
 	"slices"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 	"gossip/internal/sim"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
 	"gossip/internal/sim"
 )
 

@@ -3,7 +3,7 @@ package web
 import (
 	"math"
 
-	"gossip/internal/nodename"
+	"gossip/internal/files/nodename"
 	"gossip/topology"
 )
 

@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"gossip/internal/experiment"
-	"gossip/internal/fault"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
-	"gossip/internal/realrun"
+	"gossip/internal/base/problem"
+	"gossip/internal/live/realrun"
+	"gossip/internal/model/fault"
+	"gossip/internal/real/proc"
+	"gossip/internal/study/experiment"
 	"gossip/internal/web/form"
 )
 

@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"os"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster"
-	"gossip/internal/problem"
 )
 
 //go:embed page

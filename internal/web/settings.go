@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"net/url"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 	"gossip/internal/web/form"
 )
 

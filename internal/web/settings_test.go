@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/testenv"
+	"gossip/internal/test/testenv"
 	"gossip/internal/web/form"
 )
 

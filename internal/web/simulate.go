@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sync"
 
-	"gossip/internal/experiment"
 	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
 )
 
 // inspector reads state that a trace lacks from the nodes of a simulation.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/experiment"
-	"gossip/internal/fault"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
 )
 
 // pause is a time in which nodes stand still. A crash of a node ends it earlier for that node.

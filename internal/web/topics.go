@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/observe"
+	"gossip/internal/live/observe"
 )
 
 // splitByTopic groups messages by their topics, in the order of their first messages. A recording has one

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"sync"
 
-	"gossip/internal/problem"
-	"gossip/internal/text"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/web/form"
 	"gossip/topology"
 )

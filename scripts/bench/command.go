@@ -68,7 +68,7 @@ func costOf(cmd *exec.Cmd) (cost, error) {
 func goBenchmark(ctx context.Context, name string, iterations int, units ...string) ([]float64, error) {
 	pattern := "^Benchmark" + strings.ReplaceAll(name, "/", "$/^") + "$"
 	out, err := output(command(ctx, "go", "test", "-vet=off", "-run", "^$", "-bench", pattern,
-		"-benchtime", fmt.Sprint(iterations, "x"), "./internal/node"))
+		"-benchtime", fmt.Sprint(iterations, "x"), "./internal/real/node"))
 	if err != nil {
 		return nil, err
 	}

@@ -8,10 +8,10 @@ import (
 	"math"
 	"time"
 
+	"gossip/internal/base/text"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
-	"gossip/internal/ctxtime"
-	"gossip/internal/load"
-	"gossip/internal/text"
+	"gossip/internal/live/load"
 	"gossip/topology"
 )
 
@@ -133,7 +133,7 @@ func (c comparison) withNetwork(ctx context.Context, who contender,
 	if err != nil {
 		return err
 	}
-	if ctxtime.Sleep(ctx, who.settle) {
+	if wait.Sleep(ctx, who.settle) {
 		err = use(ctx, net)
 	}
 	err = cmp.Or(ctx.Err(), err) // what was measured when the time was up is no result

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/catalog"
 	"gossip/internal/cluster"
-	"gossip/internal/gossip"
-	"gossip/internal/load"
+	"gossip/internal/core/gossip"
+	"gossip/internal/live/load"
+	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
 

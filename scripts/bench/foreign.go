@@ -16,14 +16,14 @@ import (
 	"strconv"
 	"time"
 
-	"gossip/internal/client"
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/ctxtime"
-	"gossip/internal/load"
-	"gossip/internal/parallel"
-	"gossip/internal/proc"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/load"
+	"gossip/internal/real/client"
+	"gossip/internal/real/proc"
 	"gossip/scripts/bench/rawflood"
 	"gossip/topology"
 )
@@ -193,7 +193,7 @@ func (n *foreignNode) Await(ctx context.Context, wanted wire.AwaitRequest) (wire
 		var count [3]int64
 		err := n.control.Call("Node.Count", 0, &count)
 		held := int(count[0]) >= wanted.Messages
-		if err != nil || held || !ctxtime.Sleep(ctx, 20*time.Millisecond) {
+		if err != nil || held || !wait.Sleep(ctx, 20*time.Millisecond) {
 			return wire.AwaitReply{Node: n.id, Held: held}, err
 		}
 	}

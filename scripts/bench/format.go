@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/text"
+	"gossip/internal/base/text"
 )
 
 // pageWidth is the number of columns of the manual's text.

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/load"
+	"gossip/internal/live/load"
 )
 
 func TestNumber(t *testing.T) {

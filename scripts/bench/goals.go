@@ -4,7 +4,7 @@ import (
 	"context"
 	"math"
 
-	"gossip/internal/text"
+	"gossip/internal/base/text"
 )
 
 // A figure names a result of a section that the targets or the headline need.

@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"time"
 
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
-	"gossip/internal/ctxtime"
-	"gossip/internal/load"
+	"gossip/internal/live/load"
 )
 
 // memory measures idle nodes, stored messages and members.
@@ -78,9 +78,9 @@ func (b *bench) memberships(ctx context.Context) (string, error) {
 	t := newTable("Membership", "CPU per idle node, in percent of a core")
 	for _, name := range []string{"sampling", "hyparview", "swim"} {
 		measure := func(net load.ClusterNetwork) error {
-			ctxtime.Sleep(ctx, b.sizes.idleTime/2) // the views are still changing after the start
+			wait.Sleep(ctx, b.sizes.idleTime/2) // the views are still changing after the start
 			begin, before := time.Now(), cpuSeconds(net)
-			ctxtime.Sleep(ctx, b.sizes.idleTime)
+			wait.Sleep(ctx, b.sizes.idleTime)
 			cores := (cpuSeconds(net) - before) / time.Since(begin).Seconds()
 			t.add("`"+name+"`", number(100*cores/float64(b.sizes.idleNodes), 2))
 			return ctx.Err()

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"time"
 
+	"gossip/internal/base/text"
 	"gossip/internal/cluster"
-	"gossip/internal/load"
-	"gossip/internal/text"
+	"gossip/internal/live/load"
 )
 
 // A lifecycle has the figures of one run of the section size.

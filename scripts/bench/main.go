@@ -23,7 +23,7 @@ import (
 	"syscall"
 
 	"gossip/internal/cluster"
-	"gossip/internal/nodecmd"
+	"gossip/internal/cluster/nodecmd"
 	"gossip/scripts/bench/rawflood"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster"
-	"gossip/internal/load"
+	"gossip/internal/live/load"
 	"gossip/topology"
 )
 

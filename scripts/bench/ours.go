@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"gossip/internal/cluster"
-	"gossip/internal/load"
+	"gossip/internal/live/load"
 	"gossip/topology"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/text"
+	"gossip/internal/base/text"
 )
 
 // A simulation is a row of the section simulator.

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/text"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
-	"gossip/internal/ctxtime"
-	"gossip/internal/load"
-	"gossip/internal/text"
+	"gossip/internal/live/load"
 )
 
 // state measures the shared state in a network, and in one durable node.
@@ -80,7 +80,7 @@ func (b *bench) awaitLastKey(ctx context.Context, id int) error {
 		if err == nil {
 			return nil
 		}
-		if !ctxtime.Sleep(ctx, 10*time.Millisecond) {
+		if !wait.Sleep(ctx, 10*time.Millisecond) {
 			return fmt.Errorf("wait for the last key at node %d: %w", id, errors.Join(ctx.Err(), err))
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/text"
+	"gossip/internal/base/text"
 )
 
 // batchingRate is the messages/s of the section batching.

@@ -18,7 +18,7 @@ import (
 	"strings"
 	"syscall"
 
-	"gossip/internal/version"
+	"gossip/internal/base/version"
 )
 
 func main() {

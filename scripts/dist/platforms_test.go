@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/testenv"
+	"gossip/internal/test/testenv"
 )
 
 // TestLongProgramsHaveValidTypesWith32Bits finds constants that overflow an int, and system calls that a

@@ -11,8 +11,8 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"gossip/internal/ctxtime"
-	"gossip/internal/gossip"
+	"gossip/internal/base/wait"
+	"gossip/internal/core/gossip"
 )
 
 // samples are means of the nodes that are never killed, one for each sample.
@@ -132,7 +132,7 @@ func (s *soak) checkMessages(ctx context.Context) error {
 				time.Since(begin).Seconds(), s.kills)
 			return nil
 		}
-		if !ctxtime.Sleep(waiting, 200*time.Millisecond) {
+		if !wait.Sleep(waiting, 200*time.Millisecond) {
 			return fmt.Errorf("messages were lost: %s", missing)
 		}
 	}

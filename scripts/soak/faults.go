@@ -13,14 +13,14 @@ import (
 	"syscall"
 	"time"
 
-	"gossip/internal/client"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/ctxtime"
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/load"
-	"gossip/internal/wire"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/load"
+	"gossip/internal/model/fault"
+	"gossip/internal/real/client"
 )
 
 const (
@@ -82,7 +82,7 @@ func dial(ctx context.Context, addr string) (*client.Client, error) {
 	defer cancel()
 	for {
 		c, err := client.Dial(ctx, addr)
-		if err == nil || !ctxtime.Sleep(ctx, 50*time.Millisecond) {
+		if err == nil || !wait.Sleep(ctx, 50*time.Millisecond) {
 			return c, err
 		}
 	}
@@ -194,7 +194,7 @@ func (s *soak) killAllAndResume(ctx context.Context) error {
 		_ = syscall.Kill(node.PID, syscall.SIGKILL) // it has just replied, so it is ours
 	}
 	isAlive := func(node cluster.NodeInfo) bool { return s.network.Alive(node.ID) }
-	for slices.ContainsFunc(nodes, isAlive) && ctxtime.Sleep(ctx, 10*time.Millisecond) {
+	for slices.ContainsFunc(nodes, isAlive) && wait.Sleep(ctx, 10*time.Millisecond) {
 	}
 	s.faults, s.kills = s.faults+1, s.kills+s.nodes
 	resumed, _, err := s.home.Resume(ctx, cluster.ResumeOptions{

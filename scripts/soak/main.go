@@ -34,8 +34,8 @@ import (
 	"time"
 
 	"gossip/internal/cluster"
-	"gossip/internal/gossip"
-	"gossip/internal/nodecmd"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/core/gossip"
 	"gossip/topology"
 )
 

@@ -12,12 +12,12 @@ import (
 	"syscall"
 	"time"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/poll"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/real/proc"
 )
 
 // Handover is the node's side of a launch.
@@ -104,7 +104,7 @@ func (in *Handover) AwaitTurn(ctx context.Context) ([]wire.Peer, error) {
 		return nil, err
 	}
 	var rec *record.Network
-	err := poll.Until(ctx, func() bool {
+	err := wait.Until(ctx, func() bool {
 		if statedir.ProcessOf(in.info.Before).HasEnded() {
 			rec = in.recordedIn()
 		}

@@ -6,8 +6,8 @@ import (
 	"math"
 	"os"
 
-	"gossip/internal/gossip"
-	"gossip/internal/signing"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/signing"
 )
 
 // Keyring returns the keys of a node of a signed network.

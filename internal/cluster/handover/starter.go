@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
 )
 
 // NodeProgram is the name of the optional program that only runs a node, with less memory than gossip.

@@ -1,10 +1,10 @@
 package host
 
 import (
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/peercred"
-	"gossip/internal/problem"
+	"gossip/internal/real/peercred"
 )
 
 // openHint says how to start nodes where the kernel cannot identify callers.

@@ -7,11 +7,11 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/catalog"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
-	"gossip/internal/text"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/real/proc"
 )
 
 // What a network costs, rounded up. Measured in idle networks of 16 to 1,000 nodes, on Linux 6.18 with two

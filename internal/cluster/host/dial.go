@@ -9,11 +9,11 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/client"
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/fault"
-	"gossip/internal/keytls"
-	"gossip/internal/problem"
+	"gossip/internal/model/fault"
+	"gossip/internal/real/client"
+	"gossip/internal/real/keytls"
 )
 
 // Dial connects to a node on a host, with the timeouts of RequestContext, and checks that it is the recorded

@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 
 	"github.com/stretchr/testify/assert"
 )

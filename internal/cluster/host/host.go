@@ -7,9 +7,9 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
+	"gossip/internal/real/proc"
 )
 
 // A Host does all that has to be done on the machine of a node: to its port, its process and its files. It is

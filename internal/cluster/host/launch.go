@@ -8,12 +8,12 @@ import (
 	"os"
 	"time"
 
-	"gossip/internal/client"
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/real/client"
+	"gossip/internal/real/proc"
 )
 
 // A localLaunch is a Launch on this machine.

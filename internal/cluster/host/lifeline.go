@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 // A Lifeline is a pipe from which each new node reads one byte. The nodes notice if their starter dies,

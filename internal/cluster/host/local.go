@@ -9,14 +9,14 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/client"
+	"gossip/internal/base/parallel"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/journal"
-	"gossip/internal/keytls"
-	"gossip/internal/parallel"
-	"gossip/internal/proc"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/real/client"
+	"gossip/internal/real/journal"
+	"gossip/internal/real/keytls"
+	"gossip/internal/real/proc"
 )
 
 // Local is the Host for this machine.

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/poll"
-	"gossip/internal/problem"
-	"gossip/internal/testenv"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/wait"
+	"gossip/internal/test/testenv"
 )
 
 func TestFreeBlock(t *testing.T) {
@@ -100,7 +100,7 @@ func TestPortsOnAnyIPv4(t *testing.T) {
 // use the port for a while.
 func becomesFree(t *testing.T, addr string) {
 	t.Helper()
-	require.NoError(t, poll.Until(testenv.Patience(t), func() bool { return free(addr) }), addr+" can be bound")
+	require.NoError(t, wait.Until(testenv.Patience(t), func() bool { return free(addr) }), addr+" can be bound")
 }
 
 // free reports whether the address can be bound.

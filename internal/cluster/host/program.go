@@ -9,9 +9,9 @@ import (
 	"syscall"
 	"time"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/version"
 	"gossip/internal/cluster/handover"
-	"gossip/internal/problem"
-	"gossip/internal/version"
 )
 
 const (

@@ -11,11 +11,11 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster/handover"
-	"gossip/internal/poll"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
-	"gossip/internal/text"
+	"gossip/internal/real/proc"
 )
 
 // waitReady waits until every node reports that it is ready. It fails when one ends or reports a failure.
@@ -39,7 +39,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 					text.Count(len(l.children), "node"), timeout, text.Ranges(ids), l.logTail(ids[0])),
 				Hint: "none of the new nodes was left running; on a busy machine, start fewer nodes"}
 		}
-		_ = l.ready.SetReadDeadline(time.Now().Add(poll.Interval))
+		_ = l.ready.SetReadDeadline(time.Now().Add(wait.Interval))
 		piece, err := reports.ReadString('\n')
 		line += piece
 		switch {
@@ -58,7 +58,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 		default:
 			ended, how = l.firstEnded()
 			if err == io.EOF { // all nodes have closed the pipe
-				time.Sleep(poll.Interval)
+				time.Sleep(wait.Interval)
 			}
 		}
 	}

@@ -12,12 +12,12 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/handover"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/real/proc"
 )
 
 // spawnNode starts the process of one node on its bound port. It closes the port here, so that the port is

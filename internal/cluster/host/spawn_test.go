@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
 )
 
 func TestCommandLineHasWeights(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/nodename"
+	"gossip/internal/files/nodename"
 	"gossip/topology"
 )
 

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/gossip"
-	"gossip/internal/problem"
-	"gossip/internal/wire"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
 	"gossip/topology"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
 	"gossip/topology"
 )
 

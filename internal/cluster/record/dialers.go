@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
 )
 
 // Dial is Connect for a link that node a opens. An edge that exists keeps its direction.

@@ -6,13 +6,13 @@ import (
 	"strconv"
 	"time"
 
-	"gossip/internal/catalog"
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
-	"gossip/internal/netmodel/lookup"
-	"gossip/internal/nodename"
-	"gossip/internal/text"
-	"gossip/internal/wire"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/files/nodename"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
+	"gossip/internal/plugin/catalog"
 )
 
 // Fault is an active fault.
@@ -26,8 +26,8 @@ type Fault struct {
 	Over            bool   `json:"over,omitempty"` // never true in a record
 
 	// ReplaceFaults moves these to the network, so that lists of faults do not show them.
-	table   *lookup.Table
-	uploads *lookup.Uploads
+	table   *link.Table
+	uploads *link.Uploads
 }
 
 // Quoted returns the text of the fault for a hint: in quotes, and shortened if it lists many nodes.

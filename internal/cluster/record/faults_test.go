@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/fault"
-	"gossip/internal/netmodel/lookup"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/topology"
 )
 
@@ -101,11 +101,11 @@ func planOf(t *testing.T, texts ...string) (plan fault.Plan) {
 func TestConditionsOfTheNetworkModel(t *testing.T) {
 	t.Parallel()
 	const ms = time.Millisecond
-	table := &lookup.Table{Longest: 50 * ms, Regions: &lookup.RegionTimes{RowOf: []int32{0, 0, 1},
+	table := &link.Table{Longest: 50 * ms, Regions: &link.RegionTimes{RowOf: []int32{0, 0, 1},
 		Times: [][]time.Duration{{-1, 40 * ms}, {50 * ms, -1}}}}
 	var started Network
 	started.ReplaceFaults(nil, []Fault{Latency(fault.Constant(ms)), LatencyTable(table, fault.Uniform(0, 2*ms)),
-		Processing(fault.Constant(3 * ms)), Upload(&lookup.Uploads{Rates: []int64{7, 0, 8}, Rest: 9}),
+		Processing(fault.Constant(3 * ms)), Upload(&link.Uploads{Rates: []int64{7, 0, 8}, Rest: 9}),
 		{Change: fault.Change{Kind: fault.Slow, Nodes: []int{2}, Factor: 2}}}, time.Now())
 	content, err := json.Marshal(started)
 	require.NoError(t, err)

@@ -1,7 +1,7 @@
 package record
 
 import (
-	"gossip/internal/nodename"
+	"gossip/internal/files/nodename"
 )
 
 // GraphFile is what a network keeps of the file of its topology, besides the edges and their weights. The

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/fault"
-	"gossip/internal/flags"
-	"gossip/internal/gossip"
-	"gossip/internal/netmodel/lookup"
-	"gossip/internal/wire"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/flags"
+	"gossip/internal/model/link"
 )
 
 // The names of the link settings that do not simply apply to all links.
@@ -33,7 +33,7 @@ func LatencyBetween(l fault.Latency) Fault {
 
 // LatencyTable takes the place of Latency and LatencyBetween where the table has a time, and adds the jitter
 // to it. A nil table ends it.
-func LatencyTable(table *lookup.Table, jitter fault.Latency) Fault {
+func LatencyTable(table *link.Table, jitter fault.Latency) Fault {
 	f := Fault{Name: latencyTable, table: table}
 	if table != nil {
 		f.Text = table.Source
@@ -51,7 +51,7 @@ func Processing(l fault.Latency) Fault {
 }
 
 // Upload limits the rate at which each node sends. nil ends it.
-func Upload(uploads *lookup.Uploads) Fault {
+func Upload(uploads *link.Uploads) Fault {
 	f := Fault{Name: upload, uploads: uploads}
 	if uploads != nil {
 		f.Text = upload + " " + uploads.Text

@@ -3,7 +3,7 @@ package record
 import (
 	"strings"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 // MaxNameLength limits the names of networks: they become file names.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 func TestValidName(t *testing.T) {

@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 
-	"gossip/internal/netmodel/lookup"
-	"gossip/internal/problem"
-	"gossip/internal/text"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/link"
 )
 
 // The values of Network.Format that this version writes. They are raised when older versions must not change
@@ -54,8 +54,8 @@ type Network struct {
 	Faults      []Fault           `json:"faults,omitempty"`   // in force, in the order in which they began
 
 	// These belong to the faults latency-table and upload, and are nil unless those are in force.
-	LatencyTable *lookup.Table   `json:"latency_table,omitempty"`
-	Uploads      *lookup.Uploads `json:"uploads,omitempty"`
+	LatencyTable *link.Table   `json:"latency_table,omitempty"`
+	Uploads      *link.Uploads `json:"uploads,omitempty"`
 
 	// These are set only for a network beyond loopback.
 	KeyFile string `json:"key_file,omitempty"` // all connections prove it, by TLS

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/catalog"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
+	"gossip/internal/plugin/catalog"
 )
 
 // Peers returns the recorded peers of a node, ascending by ID, with what faults do to the links. The state

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/catalog"
-	"gossip/internal/gossip"
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/catalog"
 )
 
 // ProtocolInfo returns the protocol of the network; the zero value if this version does not know it.

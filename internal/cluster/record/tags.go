@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/problem"
-	"gossip/internal/tag"
+	"gossip/internal/base/problem"
+	"gossip/internal/core/tag"
 )
 
 const tagFlag = "--tag="

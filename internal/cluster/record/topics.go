@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/gossip"
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
+	"gossip/internal/core/gossip"
 )
 
 // TopicList returns the topics to which the node subscribes, ascending.

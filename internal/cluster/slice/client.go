@@ -9,11 +9,11 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
+	"gossip/internal/real/proc"
 )
 
 // processesTTL is how long a list of processes is used again, so that a thousand nodes cost one request.

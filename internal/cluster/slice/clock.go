@@ -5,10 +5,10 @@ import (
 	"math"
 	"time"
 
+	"gossip/internal/base/parallel"
 	"gossip/internal/cluster/record"
-	"gossip/internal/keytls"
-	"gossip/internal/parallel"
-	"gossip/internal/proc"
+	"gossip/internal/real/keytls"
+	"gossip/internal/real/proc"
 )
 
 // ClockOffset is how far a clock is ahead of another, give or take the uncertainty.

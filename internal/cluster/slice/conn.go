@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/keytls"
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
+	"gossip/internal/real/keytls"
 )
 
 // An endpoint says how a slice is reached, and for which start of which network.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/keytls"
+	"gossip/internal/real/keytls"
 )
 
 const (

@@ -18,8 +18,8 @@ import (
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/keytls"
-	"gossip/internal/testenv"
+	"gossip/internal/real/keytls"
+	"gossip/internal/test/testenv"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

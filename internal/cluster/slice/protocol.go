@@ -3,10 +3,10 @@ package slice
 import (
 	"time"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
+	"gossip/internal/real/proc"
 )
 
 const (

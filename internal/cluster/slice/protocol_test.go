@@ -9,7 +9,7 @@ import (
 
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
-	"gossip/internal/proc"
+	"gossip/internal/real/proc"
 )
 
 // Commands and slices of different releases work together, so the names in their JSON must stay.

@@ -15,13 +15,13 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/keytls"
-	"gossip/internal/poll"
-	"gossip/internal/problem"
-	"gossip/internal/proc"
+	"gossip/internal/real/keytls"
+	"gossip/internal/real/proc"
 )
 
 // Options describe the slice of a host.
@@ -93,7 +93,7 @@ func (s *server) serve(ctx context.Context, listener *net.TCPListener) {
 	for ctx.Err() == nil {
 		plain, err := listener.Accept()
 		if err != nil { // probably too many open files: some will be closed
-			time.Sleep(poll.Interval)
+			time.Sleep(wait.Interval)
 			continue
 		}
 		callers.Go(func() {

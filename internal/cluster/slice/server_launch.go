@@ -10,11 +10,11 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/problem"
-	"gossip/internal/text"
 )
 
 // bind begins a launch. The nodes listen on the address at which the command has reached this host.

@@ -5,8 +5,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/problem"
 )
 
 // WriteData keeps the data from which the nodes of a network learn, so that nodes can be added and restarted when

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/problem"
 )
 
 // A NetworkDir is the directory with the state file, the lock and the logs of one network. It need not exist.

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 func TestDefaultRoot(t *testing.T) {

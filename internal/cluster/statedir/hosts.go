@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/wire"
+	"gossip/internal/core/wire"
 )
 
 // HostsFile exists while a network holds something on other machines: a job, or nodes that outlive this

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/journal"
+	"gossip/internal/real/journal"
 )
 
 // JournalDir returns the directory with the journals of a durable network.

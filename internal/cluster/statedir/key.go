@@ -3,9 +3,9 @@ package statedir
 import (
 	"path/filepath"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/keytls"
-	"gossip/internal/problem"
+	"gossip/internal/real/keytls"
 )
 
 // KeyFile is the file with the key that a start makes for a network: for TLS, or to sign datagrams.

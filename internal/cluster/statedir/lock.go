@@ -13,8 +13,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/poll"
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/wait"
 )
 
 const lockFile = "lock"
@@ -37,10 +37,10 @@ func (l *Lock) Close() error {
 
 // Lock takes the lock of a network until it is closed or the process ends. It creates the
 // network's directory if it is missing. If the lock is not free in time, the error is Busy.
-func (d NetworkDir) Lock(ctx context.Context, wait time.Duration) (held *Lock, err error) {
-	waiting, cancel := context.WithTimeout(ctx, wait)
+func (d NetworkDir) Lock(ctx context.Context, timeout time.Duration) (held *Lock, err error) {
+	waiting, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	_ = poll.Until(waiting, func() bool { // flock itself has no timeout
+	_ = wait.Until(waiting, func() bool { // flock itself has no timeout
 		held, err = d.TryLock()
 		return held != nil || err != nil
 	})
@@ -114,10 +114,10 @@ func (d NetworkDir) lockHolder() int {
 
 // IsBeingChanged reports whether a running command holds the lock. If the command was killed, it
 // waits at most the given time for its nodes to release the lock.
-func (d NetworkDir) IsBeingChanged(wait time.Duration) (locked bool) {
-	ctx, cancel := context.WithTimeout(context.Background(), wait)
+func (d NetworkDir) IsBeingChanged(timeout time.Duration) (locked bool) {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
-	_ = poll.Until(ctx, func() bool {
+	_ = wait.Until(ctx, func() bool {
 		locked = d.IsLocked()
 		return !locked || unix.Kill(d.lockHolder(), 0) != unix.ESRCH
 	})

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

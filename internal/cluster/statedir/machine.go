@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
-	"gossip/internal/proc"
-	"gossip/internal/text"
+	"gossip/internal/real/proc"
 )
 
 // CurrentMachine describes this machine. It leaves empty what this system does not have.

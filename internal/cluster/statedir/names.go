@@ -1,6 +1,6 @@
 package statedir
 
-import "gossip/internal/nodename"
+import "gossip/internal/files/nodename"
 
 // ReadNames returns the names of the nodes. Unlike Read, it works for a network that is out of reach, since its
 // logs can be read. Without a state file the error is fs.ErrNotExist.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sync"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 // The state directory may be any directory of the user, such as the home directory. So commands only remove

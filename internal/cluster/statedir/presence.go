@@ -10,10 +10,10 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/client"
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/wait"
 	"gossip/internal/cluster/record"
-	"gossip/internal/parallel"
-	"gossip/internal/poll"
+	"gossip/internal/real/client"
 )
 
 // presenceFile has a shared lock that every node on this machine holds until it ends. Unlike a process ID,
@@ -48,7 +48,7 @@ func (d NetworkDir) hasPresence() bool {
 	defer file.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), 100*time.Millisecond)
 	defer cancel()
-	return poll.Until(ctx, func() bool {
+	return wait.Until(ctx, func() bool {
 		return !errors.Is(unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB), unix.EWOULDBLOCK)
 	}) != nil
 }

@@ -7,10 +7,10 @@ import (
 	"hash/crc32"
 	"path/filepath"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/journal"
-	"gossip/internal/keytls"
-	"gossip/internal/problem"
+	"gossip/internal/real/journal"
+	"gossip/internal/real/keytls"
 )
 
 // RecordFile is the name of the state file.

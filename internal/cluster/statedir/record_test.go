@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/problem"
 )
 
 func sampleRecord() *record.Network {

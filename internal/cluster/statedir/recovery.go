@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
-	"gossip/internal/problem"
-	"gossip/internal/text"
 )
 
 const (

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
-	"gossip/internal/journal"
-	"gossip/internal/problem"
+	"gossip/internal/real/journal"
 )
 
 // unrecordedJournal returns a stopped durable network that is not recorded yet, and the journal of its node

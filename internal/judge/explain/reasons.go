@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
+	"gossip/internal/base/text"
 	"gossip/internal/judge/history"
-	"gossip/internal/text"
 )
 
 // Reasons says for each of some values, by index, why the nodes that lack it do so.

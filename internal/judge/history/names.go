@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/text"
+	"gossip/internal/base/text"
 )
 
 // Label names ascending nodes in both ways: "node 1 (n0)", or "nodes 1..3, 7 (n0..n2, n6)".

@@ -10,8 +10,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/poll"
-	"gossip/internal/proc"
+	"gossip/internal/base/wait"
+	"gossip/internal/real/proc"
 )
 
 // A child is a copy of the program. It implements Process.
@@ -41,10 +41,10 @@ func startChild(path string, args []string, m mark, file *logFile) (*child, erro
 		attributes.Files = append(attributes.Files, end.Fd()) // Fd also makes that end blocking
 	}
 	// A file that was just written cannot be run until all who have it open for writing have closed it.
-	ctx, cancel := context.WithTimeout(context.Background(), 100*poll.Interval)
+	ctx, cancel := context.WithTimeout(context.Background(), 100*wait.Interval)
 	defer cancel()
 	var pid int
-	_ = poll.Until(ctx, func() bool {
+	_ = wait.Until(ctx, func() bool {
 		pid, err = startMarked(path, args, attributes, m)
 		return err != unix.ETXTBSY
 	})
@@ -98,7 +98,7 @@ func (c *child) endDescendants() {
 	_ = unix.Kill(-c.pid, unix.SIGKILL)
 	ctx, cancel := context.WithTimeout(context.Background(), proc.KillWait)
 	defer cancel()
-	_ = poll.Until(ctx, func() bool { return c.mark.signal(unix.SIGKILL, c.pid) == 0 })
+	_ = wait.Until(ctx, func() bool { return c.mark.signal(unix.SIGKILL, c.pid) == 0 })
 }
 
 // release collects the exit status, and closes the pipes.

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/poll"
-	"gossip/internal/proc"
+	"gossip/internal/base/wait"
+	"gossip/internal/real/proc"
 )
 
 // familyScript returns a script that starts descendants which ignore SIGTERM. It prints their IDs and its own
@@ -52,7 +52,7 @@ func awaitState(t *testing.T, family []proc.Process, want proc.Status) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	for i, p := range family {
-		require.NoError(t, poll.Until(ctx, func() bool {
+		require.NoError(t, wait.Until(ctx, func() bool {
 			got := p.Inspect()
 			return got.Alive == want.Alive && got.Suspended == want.Suspended
 		}), "process %d of the family is not %+v", i, want)

@@ -10,8 +10,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/problem"
-	"gossip/internal/text"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 )
 
 const exampleHint = "name the program after --, as in: -- python3 node.py"

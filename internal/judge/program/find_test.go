@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 // enterPrograms changes to a directory with programs, most of which have a mistake.

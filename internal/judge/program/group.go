@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"gossip/internal/problem"
-	"gossip/internal/proc"
+	"gossip/internal/base/problem"
+	"gossip/internal/real/proc"
 )
 
 // A Command says what to run.

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 func readLog(t *testing.T, dir, name string) string {

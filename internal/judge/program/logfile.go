@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/problem"
-	"gossip/internal/text"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/proc"
+	"gossip/internal/real/proc"
 )
 
 // A mark identifies a copy and all its descendants, also those that have left its process group or lost their

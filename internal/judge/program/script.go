@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 // checkScript finds the mistakes in the #! line of an executable file. A file without that line passes,

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/proc"
+	"gossip/internal/real/proc"
 )
 
 func TestUnreadInput(t *testing.T) {

@@ -9,13 +9,13 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"gossip/internal/poll"
+	"gossip/internal/base/wait"
 )
 
 // awaitExit waits until a child has exited, and leaves its status to be collected.
 func awaitExit(pid int) {
 	// Only a lack of descriptors or memory makes an attempt fail.
-	_ = poll.Until(context.Background(), func() bool {
+	_ = wait.Until(context.Background(), func() bool {
 		queue, err := unix.Kqueue()
 		if err != nil {
 			return false

@@ -7,8 +7,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"gossip/internal/problem"
-	"gossip/internal/text"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 )
 
 const (

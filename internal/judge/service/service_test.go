@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 // A client calls one service.

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
 )
 
 // A store is a key-value service. Its only error is that of a full quota.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/lazyre"
+	"gossip/internal/base/lazyre"
 )
 
 // A value is the text of a JSON value, as a node wrote it.

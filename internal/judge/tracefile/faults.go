@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/fault"
+	"gossip/internal/base/text"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
-	"gossip/internal/text"
 	"gossip/topology"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/fault"
 	"gossip/internal/judge/explain"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 )
 

@@ -7,11 +7,11 @@ import (
 	"strconv"
 	"time"
 
-	"gossip/internal/fault"
-	"gossip/internal/gossip"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
 	"gossip/internal/judge/explain"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
-	"gossip/internal/text"
 	"gossip/topology"
 )
 

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/fault"
 	"gossip/internal/judge/explain"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 	"gossip/topology"
 )

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"math/big"
 
+	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
-	"gossip/internal/nodename"
-	"gossip/internal/text"
 )
 
 // Sum says which values a counter may have at the end: the certain deltas plus any of the uncertain ones.

@@ -3,8 +3,8 @@ package verdict
 import (
 	"strconv"
 
+	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
-	"gossip/internal/nodename"
 )
 
 // Echo judges a run of the echo workload. Every request must get its text back, unless a fault crashed or

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/text"
 	"gossip/internal/judge/history"
-	"gossip/internal/text"
 )
 
 // Values counts the values of a set. A value is known once it is acknowledged or a read has returned it.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
-	"gossip/internal/nodename"
-	"gossip/internal/text"
 )
 
 // Verdict says what is wrong with a run. The run is valid if there are no problems.

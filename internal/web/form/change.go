@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/catalog"
-	"gossip/internal/experiment"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/experiment"
 	"gossip/topology"
 )
 

@@ -4,9 +4,9 @@ import (
 	"net/url"
 	"time"
 
-	"gossip/internal/experiment"
-	"gossip/internal/problem"
-	"gossip/internal/realrun"
+	"gossip/internal/base/problem"
+	"gossip/internal/live/realrun"
+	"gossip/internal/study/experiment"
 	"gossip/topology"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"gossip/internal/experiment"
-	"gossip/internal/text"
+	"gossip/internal/base/text"
+	"gossip/internal/study/experiment"
 )
 
 // Commands returns a shell command for each run of some settings, which makes the same run and prints its metrics.

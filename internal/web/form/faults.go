@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"gossip/internal/fault"
+	"gossip/internal/model/fault"
 )
 
 // FaultKind is a kind of fault, with the text to which the page adds the user's choices.

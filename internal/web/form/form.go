@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"gossip/internal/experiment"
+	"gossip/internal/study/experiment"
 )
 
 // Form is what the page shows beside a simulation.

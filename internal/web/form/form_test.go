@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/catalog"
-	"gossip/internal/testenv"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/test/testenv"
 )
 
 const usual = "topology=random 3&num-nodes=16&protocol=dedup&seed=3"

@@ -5,7 +5,7 @@ import (
 	"os"
 	"sync"
 
-	"gossip/internal/experiment"
+	"gossip/internal/study/experiment"
 	"gossip/topology"
 )
 

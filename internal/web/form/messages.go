@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/text"
+	"gossip/internal/base/text"
 )
 
 // usualRate is in messages per second. It applies when a control first asks for several messages.

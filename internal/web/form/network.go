@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/experiment"
-	"gossip/internal/text"
+	"gossip/internal/base/text"
+	"gossip/internal/study/experiment"
 	"gossip/topology"
 )
 

@@ -5,7 +5,7 @@ import (
 	"net/url"
 	"slices"
 
-	"gossip/internal/text"
+	"gossip/internal/base/text"
 )
 
 // describeChanges says what else has changed besides one flag.

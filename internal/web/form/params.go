@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/catalog"
-	"gossip/internal/experiment"
-	"gossip/internal/gossip"
-	"gossip/internal/param"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/experiment"
 )
 
 // paramPrefix begins the name of the control of a parameter.

@@ -5,9 +5,9 @@ import (
 	"net/url"
 	"slices"
 
-	"gossip/internal/catalog"
-	"gossip/internal/experiment"
-	"gossip/internal/gossip"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/experiment"
 )
 
 func (d describer) protocolGroup() Group {

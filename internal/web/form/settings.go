@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"gossip/internal/experiment"
-	"gossip/internal/flags"
-	"gossip/internal/problem"
+	"gossip/internal/base/problem"
+	"gossip/internal/model/flags"
+	"gossip/internal/study/experiment"
 	"gossip/topology"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/param"
-	"gossip/internal/text"
+	"gossip/internal/base/text"
+	"gossip/internal/core/param"
 )
 
 // billion is the number that a fraction or a decimal parameter has for 1.

@@ -1,0 +1,113 @@
+package cli
+
+import (
+	"math/rand/v2"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/cluster/record"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/flags"
+)
+
+// startedNodeResult is a node that start-network or add-node has started.
+type startedNodeResult struct {
+	ID    int    `json:"id"`
+	Addr  string `json:"addr"`
+	PID   int    `json:"pid"`
+	Peers []int  `json:"peers"`
+	Host  string `json:"host,omitempty"`
+	Name  string `json:"node_name,omitempty"`
+
+	Topics []string `json:"topics,omitempty"`
+}
+
+func newStartedNode(of *record.Network, node record.Node, peers []int) startedNodeResult {
+	return startedNodeResult{node.ID, node.Addr, node.PID, peers, of.HostName(node.ID), of.File.Name(node.ID),
+		node.TopicList()}
+}
+
+// WriteText writes the line that the original Python program prints.
+func (r startedNodeResult) WriteText(p text.Page) error {
+	printPeers(p, "Starting "+p.Name(r.ID)+" with", r.Peers)
+	return nil
+}
+
+// printPeers writes a line that ends with the peers of a node. Without peers it has no blank at its end.
+func printPeers(p text.Page, intro string, peers []int) {
+	p.Printf("%s\n", strings.TrimRight(intro+" peers:   "+p.Numbers(peers, ", "), " "))
+}
+
+func newAddNodeCommand(c *cli) *cobra.Command {
+	var opts cluster.AddOptions
+	var peerList string
+	var seed flags.Seed
+	var port int
+	cmd := &cobra.Command{
+		Use:   "add-node [--peers 3,7 | --degree 3]",
+		Short: "Add a node to the running network",
+		Long: `
+Add a node to the running network and link it to the nodes listed in --peers, or to randomly chosen nodes.
+The command returns when the links are up. If the protocol guarantees delivery, the new node also receives the
+messages that were sent before it joined: those without a topic, and those of its topics that its peers
+subscribe to.
+
+The new node has dialed its peers. In the topology dial, it chooses among the reachable nodes.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
+		Example: "  gossip add-node\n  gossip add-node --peers 3,7\n  gossip add-node --degree 4 --seed 7",
+		Args:    wants(),
+		RunE: func(cmd *cobra.Command, _ []string) (err error) {
+			if cmd.Flags().Changed("port") {
+				opts.Port = &port
+			}
+			var peers []int
+			if cmd.Flags().Changed("peers") {
+				if peers, err = c.parseNodeList(peerList); err != nil {
+					return problem.Wrap(err, "invalid value %q for --peers", peerList)
+				}
+			}
+			network, err := c.open(peers...)
+			if err != nil {
+				return err
+			}
+			seedIsRandom := len(peers) == 0 && !seed.Given
+			if seedIsRandom {
+				seed.Value = rand.Uint64N(randomSeedLimit)
+			}
+			opts.Peers, opts.Seed = peers, seed.Value
+			report, err := network.AddNode(cmd.Context(), opts)
+			if err != nil {
+				return err
+			}
+			if seedIsRandom {
+				c.noteRandomSeed(seed.Value)
+			}
+			rec := network.Record()
+			if rec.LatencyTable != nil {
+				c.noteUnlessJSON("note: the latency table has no times for the new node, so --latency applies " +
+					"to its links")
+			}
+			return c.print(newStartedNode(&rec, report.Node, report.Peers), rec)
+		},
+	}
+	fs := cmd.Flags()
+	fs.StringVar(&peerList, "peers", "", "comma-separated `IDs` or names of the new node's peers, such as 3,7")
+	fs.Var(flags.Int(&opts.Degree, 0, 1, gossip.MaxNodeID), "degree",
+		"number of peers to choose at random (default: the network's mean degree, or the outbound of dial)")
+	fs.Lookup("degree").DefValue = "0" // the usage text says the default
+	fs.Var(&seed, "seed", "seed for the random choice of peers (default: random)")
+	fs.Var(flags.Int(&port, 0, 0, 65535), "port",
+		"`port` that the new node listens on; 0 picks a free port (default: the next port in sequence; "+
+			"if that is busy after --ports-origin 0, a free one)")
+	nodecmd.AddSubscribeFlag(fs, &opts.Topics)
+	nodecmd.AddTagFlag(fs, &opts.Tags, "tag of the new node, as `NAME=VALUE`; can be repeated")
+	markExclusive(cmd, "peers", "degree")
+	registerCompletions(cmd, map[string]completer{"peers": c.completeNodeList, "subscribe": c.completeTopics})
+	return cmd
+}

@@ -1,0 +1,144 @@
+package cli
+
+import (
+	"context"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/model/flags"
+	"gossip/internal/study/advise"
+	"gossip/internal/study/advise/tuning"
+	"gossip/internal/study/experiment"
+	"gossip/topology"
+)
+
+func newAdviseCommand(c *cli) *cobra.Command {
+	var q advise.Question
+	var o advise.Options
+	var members membershipAdvice
+	seed := flags.Seed{Value: experiment.PresetSeed, Given: true}
+	cmd := &cobra.Command{
+		Use:   "advise",
+		Short: "Recommend a protocol, or settings for failure detection",
+		Long: `
+Recommend a protocol and its settings, so that a message reaches every live node with the given probability
+despite packet loss and crashed nodes. Formulas predict the minimum degree, fanout or k that each protocol
+needs, and simulations check the predictions.
+
+The table has one row with the prediction for each protocol. The row below it has the simulation results: how
+many runs reached all live nodes, and the mean time to the last delivery. PAYLOAD and CONTROL count the
+packets that the whole network sends per message. --theory skips the simulations and prints the formulas
+instead.
+
+Among the protocols that meet --reliability, the command recommends the one that sends the fewest packets,
+or the fastest one with --prefer time. The recommendation comes with two commands: one starts the recommended
+network, and the other repeats its simulation.
+
+Times assume a latency of 10ms per packet. For a protocol that works in rounds, a round takes one interval of
+the protocol.
+
+--loss models a datagram network. The links of start-network lose no packets unless you also pass --loss to
+it.
+
+With --membership swim, the command tunes failure detection instead. It starts from the settings of --preset,
+and changes as few as possible to meet the goals --detect, --false-alarms and --pause. It prints the changes
+with their names in memberlist and Consul, the figures and the traffic before and after them, and the commands
+that repeat its simulations. Without a goal, it reports what the preset achieves.
+
+Formulas predict the figures, and simulations with a crash, without faults, and with a pause check them. A goal
+is "met" if the simulations show it, and "not refuted" if they are too small for that, as for rare false alarms.
+A node survives a pause if nobody declares it dead in 95% of the runs. If no settings meet the goals, the
+command shows the closest ones, and exits with 3.
+
+` + exitStatusWith(map[int]string{exitGoal: "goal not met: no protocol or settings achieve it"}, exitGoal),
+		Example: `  gossip advise --num-nodes 1000 --reliability 0.9999
+  gossip advise --num-nodes 1000 --loss 5% --crash 10% --reliability 0.9999
+  gossip advise --num-nodes 200 --crash 30% --topology full --prefer time
+  gossip advise --num-nodes 1e6 --theory -o json
+  gossip advise --membership swim -n 100 --loss 2% --detect 9s
+  gossip advise --membership swim --zone-sizes 50,30,20 --latency 1ms \
+    --latency-between 40ms --pause 15s --false-alarms 1/cluster/week`,
+		Args: wants(),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			o.Seed = seed.Value
+			isForMembership, err := members.isWanted(cmd.Flags())
+			if err != nil {
+				return err
+			}
+			if !isForMembership {
+				return runAdvise(cmd.Context(), c, q, o)
+			}
+			if cmd.Flags().Changed("num-nodes") || q.Nodes != defaultAdviceNodes {
+				members.question.Nodes = q.Nodes
+			}
+			members.question.Loss, members.question.Params = q.Loss, members.params
+			return runMembershipAdvice(cmd.Context(), c, members.question, tuning.Options(o))
+		},
+	}
+	chance := func(value *float64, name string, preset, low, high float64, usage string) {
+		cmd.Flags().Var(flags.Number(value, preset, low, high, "fraction",
+			"a fraction (like 0.02 or 2%)"), name, usage)
+	}
+	fs := cmd.Flags()
+	fs.VarP(flags.New(&q.Nodes, defaultAdviceNodes, "int", parseAdviceNodes, strconv.Itoa), "num-nodes", "n",
+		"number of nodes, including crashed ones")
+	addNodesAlias(cmd, &q.Nodes)
+	chance(&q.Loss, "loss", 0, 0, advise.MaxChance, "`probability` that a packet is lost, like 5% or 0.05")
+	chance(&q.Crash, "crash", 0, 0, advise.MaxChance,
+		"fraction of the nodes that have crashed, like 10% or 0.1")
+	chance(&q.Reliability, "reliability", 0.9999, advise.MinReliability, advise.MaxReliability,
+		"required `probability` that a message reaches all live nodes")
+	fs.Var(flags.Choice(&q.Topology, topology.Random, topology.Full), "topology",
+		"`kind` of topology: random (a random regular graph) or full (a complete graph)")
+	fs.Var(flags.Int(&q.Degree, 0, 0, advise.MaxDegree), "degree",
+		"number of peers per node in the random topology (default: as many as each protocol needs)")
+	fs.Var(flags.Choice(&q.Prefer, advise.PreferMessages, advise.PreferTime), "prefer",
+		"`cost` to minimize: messages (fewest packets) or time (fastest delivery)")
+	fs.Var(&seed, "seed", "random seed for the simulations; the same seed gives the same results")
+	fs.BoolVar(&o.Theory, "theory", false,
+		"print only the predictions and their formulas; run no simulations")
+	registerCompletions(cmd, map[string]completer{
+		"topology": completeWords(topology.Random, topology.Full),
+		"prefer":   completeWords(string(advise.PreferMessages), string(advise.PreferTime)),
+	})
+	members.addFlags(cmd)
+	groupFlags(cmd, flagGroup{"Flags:", ""}, flagGroup{"Protocol Flags:", protocolAdviceFlags},
+		flagGroup{"Failure Detection Flags:", "membership " + detectionGoalFlags + " " + latencyAdviceFlags})
+	return cmd
+}
+
+const defaultAdviceNodes = 1000
+
+// parseAdviceNodes also accepts the small networks that only advice for a membership allows.
+func parseAdviceNodes(arg string) (nodes int, err error) {
+	if flags.Int(&nodes, 0, tuning.MinNodes, advise.MaxNodes).Set(arg) == nil {
+		return nodes, nil
+	}
+	return 0, checkProtocolNodes(arg)
+}
+
+func checkProtocolNodes(arg string) error {
+	return flags.Int(new(int), 0, advise.MinNodes, advise.MaxNodes).Set(arg)
+}
+
+func runAdvise(ctx context.Context, c *cli, q advise.Question, o advise.Options) error {
+	if err := checkProtocolNodes(strconv.Itoa(q.Nodes)); err != nil {
+		return problem.Usagef(`invalid value "%d" for --num-nodes: %v`, q.Nodes, err).
+			WithHint("the formulas of the protocols do not hold for fewer nodes; use gossip simulate")
+	}
+	c.setGCPercent(experiment.GCSmallRuns)
+	o.Progress = adviceProgress(c)
+	answer, err := advise.Run(ctx, q, o)
+	c.eraseProgress()
+	if err != nil {
+		return err
+	}
+	err = c.print(answer)
+	if err == nil && answer.Recommended == nil {
+		err = &problem.Error{Kind: problem.Missed, Text: "no protocol meets the reliability target",
+			Hint: "lower --reliability, or allow a higher --degree"}
+	}
+	return err
+}

@@ -1,0 +1,171 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/param"
+	"gossip/internal/model/flags"
+	"gossip/internal/model/netmodel"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/advise/tuning"
+	"gossip/internal/study/experiment"
+)
+
+// The flags of advise that belong to only one kind of advice.
+const (
+	protocolAdviceFlags = "reliability crash topology degree prefer"
+	detectionGoalFlags  = "preset param detect false-alarms pause"
+	latencyAdviceFlags  = "latency latency-between zone-sizes rtt-matrix latency-matrix latency-unit latency-jitter " +
+		"latency-per"
+)
+
+// membershipAdvice has the flags of advise --membership.
+type membershipAdvice struct {
+	membership string
+	question   tuning.Question
+	params     flags.Params
+}
+
+func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
+	fs, goals := cmd.Flags(), &m.question.Goals
+	fs.Var(flags.Text(&m.membership, "", "the name of a membership"), "membership",
+		"recommend settings for the failure detection of the membership with this `name` ("+tuning.Membership()+
+			") instead of a protocol")
+	experiment.AddPresetFlag(fs, &m.question.Preset)
+	var presets []string
+	for _, p := range tuning.Presets() {
+		presets = append(presets, p.Name)
+	}
+	fs.Lookup("preset").Usage = "`name` of the settings to start from: " + text.Or(presets) + " (default " +
+		tuning.DefaultPreset + ")"
+	fs.Var(&m.params, "param", "a setting in which your cluster differs from the preset, as `NAME=VALUE`; also "+
+		"takes the names of memberlist and Consul, like suspicion_mult=6; can be repeated")
+	fs.Var(duration(&goals.Detect, time.Millisecond), "detect",
+		"goal: the mean `time` from a crash until the last node has declared the node dead, like 10s")
+	fs.Var(flags.New(&goals.FalseAlarms, tuning.Rate{}, "rate", tuning.ParseRate, tuning.Rate.String), "false-alarms",
+		"goal: the highest `rate` at which live nodes are declared dead, per node and hour (0.001), or like "+
+			"1/cluster/day or 1/node/year")
+	fs.Var(duration(&goals.Pause, time.Millisecond), "pause",
+		"goal: the `time` for which a node may stall without being declared dead, like 15s")
+	m.addLatencyFlags(fs)
+	registerCompletions(cmd, map[string]completer{
+		"membership": completeWords(tuning.Membership()), "preset": completeWords(presets...),
+		"param": completeAdviceParams, "latency-per": completeWords("message", "link"),
+	})
+}
+
+// addLatencyFlags declares flags of simulate, whose values the question passes on to its simulations.
+func (m *membershipAdvice) addLatencyFlags(fs *pflag.FlagSet) {
+	simulate := pflag.NewFlagSet("simulate", pflag.ContinueOnError)
+	experiment.NewScenario(simulate)
+	for name := range strings.FieldsSeq(latencyAdviceFlags) {
+		f := simulate.Lookup(name)
+		f.Value = recordedValue{f.Value, name, &m.question.Network}
+		fs.AddFlag(f)
+	}
+	fs.Lookup("latency").Usage = netmodel.DistributionUsage + "; with zones or a matrix, the delay within a region"
+	fs.Lookup("latency-jitter").Usage = "random `delay` that is added to each latency from a matrix, like " +
+		"0ms..5ms or exp:2ms"
+	fs.Lookup("latency-unit").Usage = "`unit` of the plain numbers in a matrix: s, ms, us or ns (default ms)"
+}
+
+// recordedValue is the value of a flag that also lists what it was set to.
+type recordedValue struct {
+	pflag.Value
+	flag  string
+	given *[]param.Setting
+}
+
+func (v recordedValue) Set(arg string) error {
+	*v.given = append(*v.given, param.Setting{Name: v.flag, Value: arg})
+	return v.Value.Set(arg)
+}
+
+func completeAdviceParams(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	var words []cobra.Completion
+	for _, name := range tuning.Params() {
+		if !strings.Contains(word, "=") {
+			words = append(words, name+"=")
+		}
+	}
+	return words, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
+}
+
+// isWanted reports whether the advice is for a membership. It refuses flags that belong to the other kind.
+func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
+	firstGiven := func(names string) string {
+		all := strings.Fields(names)
+		if i := slices.IndexFunc(all, fs.Changed); i >= 0 {
+			return all[i]
+		}
+		return ""
+	}
+	preset := m.question.Preset
+	info, err := catalog.LookupMembership(cmp.Or(m.membership, preset.Flag("membership")))
+	if err != nil {
+		return false, problem.AsUsage(err)
+	}
+	wanted := "--membership " + tuning.Membership()
+	switch flag := firstGiven(detectionGoalFlags + " " + latencyAdviceFlags); {
+	case info.Name == tuning.Membership():
+		if flag := firstGiven(protocolAdviceFlags); flag != "" {
+			return false, problem.Usagef("--%s is for choosing a protocol, and cannot be used with %s", flag, wanted).
+				WithHint("omit it; the goals of failure detection are --detect, --false-alarms and --pause")
+		}
+		return true, nil
+	case info.Name != catalog.Static:
+		chosen := "--membership " + info.Name
+		if m.membership == "" {
+			chosen = "--preset " + preset.Name
+		}
+		return false, problem.Usagef("advise has no formulas for membership %s, only for %s", info.Name,
+			tuning.Membership()).WithHint(fmt.Sprintf("gossip describe-membership %s lists its parameters; to sweep "+
+			"over one, add --param NAME=A,B,C to\ngossip simulate %s -n 100 --fault 'crash 1 node'", info.Name, chosen))
+	case preset.Name != "" && preset.Flag("membership") == "":
+		return false, problem.Usagef("advise takes a preset only for failure detection, and %s has none", preset.Name).
+			WithHint("omit --preset to choose a protocol, or run gossip simulate --preset " + preset.Name)
+	case flag != "" && m.membership != "":
+		return false, problem.Usagef("--%s is for failure detection, and membership %s detects no failures", flag,
+			info.Name).WithHint("use " + wanted)
+	case flag != "":
+		return false, problem.Usagef("--%s applies only to advice on failure detection", flag).
+			WithHint("add " + wanted + ", or omit --" + flag + " to choose a protocol")
+	}
+	return false, nil
+}
+
+func runMembershipAdvice(ctx context.Context, c *cli, q tuning.Question, o tuning.Options) error {
+	c.setGCPercent(experiment.GCSmallRuns)
+	o.Progress = adviceProgress(c)
+	advice, err := parallel.Interruptible(ctx, func() (tuning.Advice, error) { // it may read from a pipe
+		return tuning.Run(ctx, q, o)
+	})
+	c.eraseProgress()
+	if err != nil {
+		return err
+	}
+	c.noteNetwork(advice.Notes...)
+	if err := c.print(advice); err != nil {
+		return err
+	}
+	return advice.Err()
+}
+
+// adviceProgress shows which simulation is running.
+func adviceProgress(c *cli) func(what string, done, total int) {
+	show := c.progress()
+	return func(what string, done, total int) {
+		show("simulating %s: %s of %s", what, text.Thousands(done), text.Count(total, "run"))
+	}
+}

@@ -1,0 +1,73 @@
+package cli
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+)
+
+// These keys of cobra's annotations hold what a command declares about its command line. The code that all
+// commands share reads them.
+const (
+	// topologyAnnotation marks a command whose arguments are TOPOLOGY [PARAM].
+	topologyAnnotation = "gossip_takes_topology"
+	// signedAnnotation holds the index of a command's argument that may be a negative number.
+	signedAnnotation = "gossip_signed_argument"
+	// exclusiveAnnotation holds the groups of mutually exclusive flags that begin with the annotated flag.
+	// Each group is a list of names, separated by spaces.
+	exclusiveAnnotation = "gossip_exclusive_flags"
+)
+
+func annotate(cmd *cobra.Command, key, value string) {
+	if cmd.Annotations == nil {
+		cmd.Annotations = make(map[string]string)
+	}
+	cmd.Annotations[key] = value
+}
+
+// markTakesTopology declares that the arguments of a command are TOPOLOGY [PARAM].
+func markTakesTopology(cmd *cobra.Command) { annotate(cmd, topologyAnnotation, "true") }
+
+func takesTopology(cmd *cobra.Command) bool { return cmd.Annotations[topologyAnnotation] != "" }
+
+// markSignedArgument declares that the argument with the given index may be a negative number.
+func markSignedArgument(cmd *cobra.Command, index int) {
+	annotate(cmd, signedAnnotation, strconv.Itoa(index))
+}
+
+// signedArgument returns the index that markSignedArgument declared, if any.
+func signedArgument(cmd *cobra.Command) (index int, ok bool) {
+	index, err := strconv.Atoi(cmd.Annotations[signedAnnotation])
+	return index, err == nil
+}
+
+// markExclusive declares that at most one of the named flags may be given. Cobra uses its own record of the
+// group for shell completion, but its error does not expose the flags, so checkExclusive needs a second one.
+func markExclusive(cmd *cobra.Command, names ...string) {
+	cmd.MarkFlagsMutuallyExclusive(names...) // it panics if a flag does not exist
+	first := cmd.Flags().Lookup(names[0])
+	first.Annotations[exclusiveAnnotation] = append(first.Annotations[exclusiveAnnotation],
+		strings.Join(names, " "))
+}
+
+// checkExclusive returns an error if two flags of a group of markExclusive were given. If that is so in
+// several groups, it reports the first in alphabetical order.
+func checkExclusive(fs *pflag.FlagSet) error {
+	var groups []string
+	fs.VisitAll(func(f *pflag.Flag) { groups = append(groups, f.Annotations[exclusiveAnnotation]...) })
+	slices.Sort(groups)
+	for _, group := range groups {
+		given := slices.DeleteFunc(strings.Fields(group), func(name string) bool { return !fs.Changed(name) })
+		if len(given) > 1 {
+			slices.Sort(given)
+			return problem.Usagef("--%s cannot be used together", strings.Join(given, " and --")).
+				WithHint("use only one of them")
+		}
+	}
+	return nil
+}

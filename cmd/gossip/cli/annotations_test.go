@@ -1,0 +1,49 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/assert"
+)
+
+// TestExclusiveFlagsAreDeclaredToBoth gives every pair of flags to every command. If a command declared a group
+// to cobra alone, users would get cobra's error text and the wrong exit code.
+func TestExclusiveFlagsAreDeclaredToBoth(t *testing.T) {
+	t.Parallel()
+	for _, cmd := range newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil)).Commands() {
+		var annotated []*pflag.Flag // cobra annotates each flag of a group
+		cmd.Flags().VisitAll(func(f *pflag.Flag) {
+			if len(f.Annotations) > 0 {
+				annotated = append(annotated, f)
+			}
+		})
+		for i, a := range annotated {
+			for _, b := range annotated[:i] {
+				a.Changed, b.Changed = true, true
+				assert.Equal(t, cmd.ValidateFlagGroups() != nil, checkExclusive(cmd.Flags()) != nil,
+					"%s --%s --%s", cmd.Name(), a.Name, b.Name)
+				a.Changed, b.Changed = false, false
+			}
+		}
+	}
+}
+
+func TestCommandsThatTakeATopologySaySo(t *testing.T) {
+	t.Parallel()
+	for _, cmd := range newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil)).Commands() {
+		words := strings.FieldsFunc(cmd.Use, func(r rune) bool { return strings.ContainsRune(" []", r) })
+		assert.Equal(t, slices.Contains(words, "TOPOLOGY"), takesTopology(cmd), cmd.Use)
+	}
+}
+
+// The argument of run is a scenario file, although run has the flags of the topologies.
+func TestRunDoesNotAskForATopologyArgument(t *testing.T) {
+	t.Parallel()
+	code, _, stderr := execute(t, "run", "x.toml", "--topology", "ring")
+	assert.Equal(t, exitUsage, code)
+	assert.Contains(t, stderr, "unknown flag: --topology")
+	assert.NotContains(t, stderr, "the topology is an argument")
+}

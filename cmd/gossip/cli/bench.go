@@ -1,0 +1,155 @@
+package cli
+
+import (
+	"context"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/files/nodename"
+	"gossip/internal/live/load"
+	"gossip/internal/model/filler"
+	"gossip/internal/model/flags"
+)
+
+func newBenchCommand(c *cli) *cobra.Command {
+	var plan load.Plan
+	var from string
+	cmd := &cobra.Command{
+		Use:   "bench [--rate R | --window W] [--messages N]",
+		Short: "Measure throughput and latency under load",
+		Long: `
+Benchmark the running network. The command sends messages, waits until they have reached every node, and
+reports throughput, latency, relays and bytes per delivery, CPU time and memory use.
+
+By default the load is closed-loop: there is one client per node, and each client keeps up to --window
+messages in flight (sent, but not yet acknowledged by its node). This keeps the network busy, so the latency
+is measured under full load.
+
+With --rate the load is open-loop: the clients together send R messages per second, evenly spaced. The
+report then also shows the latency from each message's scheduled send time, which includes any delay in
+sending it.
+
+Without --messages the benchmark takes at most ten seconds, unless messages wait for long timers of the
+protocol: the default --timeout does not count that time. Ctrl-C stops it early and prints the results so
+far. A message that does not reach every node in time is not an error; it lowers the delivered percentage
+(delivered_fraction in JSON).
+
+If the network was started with --compress, the texts are random, and --entropy says how well they compress.
+
+Other traffic during the benchmark is included in the relays, bytes and CPU time. "bench CPU" is the CPU
+time that this command itself used. The messages remain stored in the network afterwards. Byzantine nodes are
+left out of all figures, unless --from names one.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: `  gossip bench
+  gossip bench --rate 1000 --from 1
+  gossip bench --window 256 --size 1KiB --messages 50000 -o json`,
+		Args: wants(),
+		RunE: func(cmd *cobra.Command, _ []string) (err error) {
+			if err := checkPlan(plan, cmd.Flags().Changed("window")); err != nil {
+				return err
+			}
+			if plan.From, err = c.parseOrigin(from); err != nil {
+				return err
+			}
+			plan.Patient = !cmd.Flags().Changed("timeout")
+			return runBench(cmd.Context(), c, plan, cmd.Flags().Changed("entropy"))
+		},
+	}
+	addPlanFlags(cmd.Flags(), &plan)
+	cmd.Flags().Var(flags.Text(&from, "all", `"all" or a node ID`), "from",
+		"`node` to send the messages to, or \"all\" for every node in turn")
+	registerCompletions(cmd, map[string]completer{"from": c.completeOrigins})
+	return cmd
+}
+
+func addPlanFlags(fs *pflag.FlagSet, plan *load.Plan) {
+	const (
+		minRate, maxRate = 0.01, 1e6
+		maxWindow        = 1 << 16
+		maxMessages      = 10_000_000
+	)
+	preset := load.DefaultPlan()
+	fs.Var(flags.Number(&plan.Rate, 0, minRate, maxRate, "rate", "a number"), "rate",
+		"send at a fixed total rate of `R` messages per second")
+	fs.Lookup("rate").DefValue = "" // by default, the window sets the speed
+	fs.Var(flags.Int(&plan.Window, preset.Window, 1, maxWindow), "window",
+		"keep up to `W` unacknowledged messages in flight per client")
+	fs.Var(flags.BoundedSize(&plan.Size, preset.Size, gossip.DefaultTextLimit), "size",
+		"`size` of each message's text, in bytes or with a unit, such as 1KiB")
+	addEntropyFlag(fs, &plan.Entropy)
+	fs.Var(flags.Int(&plan.Messages, 0, 1, maxMessages), "messages",
+		"send `N` messages in total (default: up to 10,000)")
+	fs.Lookup("messages").DefValue = "" // the usage text says the default
+	fs.DurationVar(&plan.Timeout, "timeout", preset.Timeout,
+		"maximum time to wait for deliveries after the last message is sent")
+}
+
+func addEntropyFlag(fs *pflag.FlagSet, entropy *int) {
+	fs.Var(flags.Int(entropy, filler.DefaultEntropy, 0, filler.MaxEntropy), "entropy", filler.EntropyUsage)
+	fs.Lookup("entropy").DefValue = "" // the usage text says the default
+}
+
+// checkPlan checks what single flags cannot check.
+func checkPlan(plan load.Plan, windowGiven bool) error {
+	if plan.Rate > 0 && windowGiven {
+		return problem.Usagef("--rate and --window cannot be used together").
+			WithHint("use --rate for a fixed send rate, or --window to send as fast as the network allows")
+	}
+	if plan.Timeout < time.Millisecond || plan.Timeout > 10*time.Minute {
+		return problem.Usagef("--timeout must be from 1ms to 10m, not %v", plan.Timeout)
+	}
+	return nil
+}
+
+func runBench(ctx context.Context, c *cli, plan load.Plan, entropyGiven bool) error {
+	network, err := c.open()
+	if err == nil && plan.From != 0 {
+		err = network.CheckNode(plan.From)
+	}
+	if err != nil {
+		return err
+	}
+	if entropyGiven && !network.Record().Compresses() {
+		return problem.Usagef("--entropy has no effect, because the network does not compress").
+			WithHint("omit it, or start the network with --compress")
+	}
+	result, err := load.Run(ctx, load.ClusterNetwork{Network: network}, plan, c.note)
+	if err != nil {
+		return err
+	}
+	if err := c.print(result, network.Record()); err != nil {
+		return err
+	}
+	return ctx.Err() // an interrupted command has an exit code of its own
+}
+
+// completeOrigins offers the values of --from.
+func (c *cli) completeOrigins(cmd *cobra.Command, args []string, word string) (
+	[]cobra.Completion, cobra.ShellCompDirective) {
+	ids, directive := c.completeNodes(cmd, args, word)
+	all := cobra.CompletionWithDesc("all", "every node in turn")
+	return append([]cobra.Completion{all}, ids...), directive
+}
+
+// parseOrigin reads which node gets the messages; 0 means all nodes.
+func (c *cli) parseOrigin(arg string) (int, error) {
+	if arg == "all" {
+		return 0, nil
+	}
+	return withNodeNames(c, func(names nodename.Table) (int, error) {
+		id, err := names.Find(arg)
+		if err != nil && names.Len() == 0 {
+			err = problem.Usagef(`it must be "all" or a node ID`).WithHint(text.NodesHint)
+		}
+		if err != nil {
+			return 0, problem.Wrap(err, "invalid value %q for --from", arg)
+		}
+		return id, nil
+	})
+}

@@ -1,0 +1,42 @@
+package cli
+
+import (
+	"testing"
+
+	"gossip/internal/live/load"
+
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestBenchFlags(t *testing.T) {
+	t.Parallel()
+	var plan load.Plan
+	flags := pflag.NewFlagSet("bench", pflag.ContinueOnError)
+	addPlanFlags(flags, &plan)
+	for _, text := range []string{"0.01", "1", "2.5", "1e6"} {
+		assert.NoError(t, flags.Set("rate", text), text)
+	}
+	for _, text := range []string{"", "0", "-1", "x", "NaN", "Inf", "1000001"} {
+		assert.ErrorContains(t, flags.Set("rate", text), "it must be a number from 0.01 to 1000000", text)
+	}
+	require.NoError(t, flags.Set("size", "1MiB"))
+	assert.Equal(t, 1<<20, plan.Size)
+	for _, text := range []string{"", "0", "1048577", "2MiB", "x"} {
+		assert.ErrorContains(t, flags.Set("size", text),
+			"it must be a size from 1 to 1048576 bytes (1.0 MiB)", text)
+	}
+}
+
+func TestBenchOrigin(t *testing.T) {
+	t.Parallel()
+	c := cliWithoutNetworks(t)
+	for arg, want := range map[string]int{"Gossip-Node-7": 7, "all": 0} {
+		id, err := c.parseOrigin(arg)
+		require.NoError(t, err)
+		assert.Equal(t, want, id)
+	}
+	_, err := c.parseOrigin("0")
+	assert.Error(t, err)
+}

@@ -1,0 +1,40 @@
+package cli
+
+import (
+	"errors"
+	"os/exec"
+	"runtime"
+	"syscall"
+)
+
+// openBrowser opens a URL in the browser. It may return only when the browser ends.
+func openBrowser(url string, getenv func(string) string) error {
+	err := errors.New("there is no display")
+	for _, opener := range browserOpeners(runtime.GOOS, getenv) {
+		cmd := exec.Command(opener[0], append(opener[1:], url)...)
+		cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // else Ctrl-C would end the browser, too
+		if err = cmd.Run(); err == nil {
+			break
+		}
+	}
+	return err
+}
+
+// browserOpeners lists the commands that may open a URL on this system, the best first.
+func browserOpeners(system string, getenv func(string) string) (openers [][]string) {
+	if system == "darwin" {
+		return [][]string{{"open"}}
+	}
+	desktop := []string{"xdg-open"}
+	if getenv("BROWSER") != "" {
+		openers = append(openers, desktop)
+	}
+	// WSL sets DISPLAY too, but the browser is a Windows program.
+	if getenv("WSL_DISTRO_NAME")+getenv("WSL_INTEROP") != "" {
+		openers = append(openers, []string{"wslview"}, []string{"rundll32.exe", "url.dll,FileProtocolHandler"})
+	}
+	if getenv("BROWSER") == "" && getenv("DISPLAY")+getenv("WAYLAND_DISPLAY") != "" {
+		openers = append(openers, desktop)
+	}
+	return openers
+}

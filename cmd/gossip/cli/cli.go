@@ -1,0 +1,172 @@
+package cli
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"regexp"
+	"runtime/debug"
+	"strings"
+	"sync"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"golang.org/x/term"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
+	"gossip/internal/cluster/statedir"
+	"gossip/internal/model/flags"
+)
+
+// streams is what a command uses of its process.
+type streams struct {
+	in          io.Reader     // may be nil if the command reads nothing
+	out         *bufio.Writer // results
+	err         io.Writer     // everything else
+	outTerminal bool
+	errTerminal bool
+	getenv      func(string) string
+	process     *nodecmd.Process // nil if the streams are not those of the process
+}
+
+func processStreams(process *nodecmd.Process) streams {
+	return streams{
+		in:          os.Stdin,
+		out:         bufio.NewWriter(process.Stdout),
+		err:         process.Stderr,
+		outTerminal: term.IsTerminal(int(os.Stdout.Fd())),
+		errTerminal: term.IsTerminal(int(os.Stderr.Fd())),
+		getenv:      os.Getenv,
+		process:     process,
+	}
+}
+
+// holdSignals keeps a second signal from ending the process until release is called.
+func holdSignals() (release func()) {
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, nodecmd.EndingSignals()...)
+	return func() { signal.Stop(signals) }
+}
+
+type outputFormat string
+
+// All commands take text and json. Those that take more have an --output flag of their own.
+const (
+	outputText outputFormat = "text"
+	outputJSON outputFormat = "json"
+	outputCSV  outputFormat = "csv"
+	outputTree outputFormat = "tree"
+	outputDOT  outputFormat = "dot"
+)
+
+// cli has the streams, and the values of the flags that all commands share.
+type cli struct {
+	streams
+	network  string
+	stateDir string
+	output   outputFormat
+	noColor  bool
+	quiet    bool // see addListFlags
+	verbose  bool
+
+	args   []string // the command line
+	parsed bool     // the command line is valid, and the command has begun
+
+	warnings  sync.Map    // see warnOnce
+	slicePool *slice.Pool // the connections to other hosts; runCommandLine closes it
+}
+
+// newCLI returns a cli with the defaults. GOSSIP_NETWORK overrides the name of the network.
+func newCLI(s streams) *cli {
+	c := &cli{streams: s, network: "default", output: outputText}
+	if name := s.getenv("GOSSIP_NETWORK"); name != "" {
+		c.network = name
+	}
+	return c
+}
+
+// addFlags declares the flags that all commands share.
+func (c *cli) addFlags(fs *pflag.FlagSet) {
+	fs.StringVarP(&c.network, "network", "N", c.network,
+		"`name` of the network; can also be set with GOSSIP_NETWORK")
+	fs.StringVar(&c.stateDir, "state-dir", "",
+		"`directory` that holds the state and logs of all networks; can also be set with GOSSIP_STATE_DIR")
+	fs.VarP(flags.Choice(&c.output, outputText, outputJSON), "output", "o", "output format: text or json")
+	fs.BoolVar(&c.noColor, "no-color", false, "disable colored output; can also be set with NO_COLOR")
+}
+
+// begin checks the shared flags before a command runs.
+func (c *cli) begin(cmd *cobra.Command, _ []string) error {
+	if err := cmd.ValidateRequiredFlags(); err != nil {
+		return problem.Usagef("%v", err)
+	}
+	if err := checkExclusive(cmd.Flags()); err != nil {
+		return err
+	}
+	if err := record.ValidName(c.network); err != nil {
+		return problem.AsUsage(err)
+	}
+	c.parsed = true
+	return nil
+}
+
+// wantsJSON reports whether the result is printed as JSON.
+func (c *cli) wantsJSON() bool { return c.output == outputJSON }
+
+// findStateDir returns the directory with the state of all networks.
+func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
+	dir.Warn, dir.Slices = c.warnOnce, c.slicePool
+	if c.stateDir != "" {
+		dir.Path, err = filepath.Abs(c.stateDir)
+	} else {
+		dir.Path, err = statedir.DefaultRoot(c.getenv)
+	}
+	return dir, err
+}
+
+// warnOnce prints a warning unless it was printed before. Any goroutine may call it.
+func (c *cli) warnOnce(warning string) {
+	if _, isOld := c.warnings.LoadOrStore(warning, true); !isOld {
+		fmt.Fprintf(c.err, "warning: %s\n", text.Printable(warning))
+	}
+}
+
+// open returns the network of --network. It fails if the network lacks one of the given nodes.
+func (c *cli) open(ids ...int) (*cluster.Network, error) {
+	stateDir, err := c.findStateDir()
+	if err != nil {
+		return nil, err
+	}
+	network, err := stateDir.Open(c.network)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range ids {
+		if err := network.CheckNode(id); err != nil {
+			return nil, err
+		}
+	}
+	return network, nil
+}
+
+// setGCPercent sets by how many percent the heap may grow before garbage is collected. GOGC has precedence.
+func (c *cli) setGCPercent(percent int) {
+	if c.getenv("GOGC") == "" {
+		debug.SetGCPercent(percent)
+	}
+}
+
+// asksForJSON finds -o json in a command line that could not be parsed.
+func asksForJSON(args []string) bool {
+	const gap = "\x00" // no argument contains it
+	flags, _, _ := strings.Cut(gap+strings.Join(args, gap)+gap, gap+"--"+gap)
+	return regexp.MustCompile(`\x00(-o[=\x00]?|--output[=\x00])json(\x00|$)`).MatchString(flags)
+}

@@ -1,0 +1,146 @@
+package cli
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/study/experiment"
+)
+
+type completionResult struct {
+	Shell  string `json:"shell"`
+	Script string `json:"script"`
+}
+
+func (r completionResult) WriteText(p text.Page) error {
+	_, err := io.WriteString(p, r.Script)
+	return err
+}
+
+func newCompletionCommand(c *cli) *cobra.Command {
+	return &cobra.Command{
+		Use:   "completion {bash | zsh | fish | powershell}",
+		Short: "Print the completion script for a shell",
+		Long: `
+Print a shell completion script for gossip. It completes commands, flags, network names, node IDs and
+names, and topologies. To enable it, run the line for your shell:
+
+  bash        source <(gossip completion bash)
+  zsh         gossip completion zsh > "${fpath[1]}/_gossip"
+  fish        gossip completion fish > ~/.config/fish/completions/gossip.fish
+  powershell  gossip completion powershell | Out-String | Invoke-Expression
+
+` + exitStatus(),
+		Example: "  source <(gossip completion bash)",
+		Args:    wants("a shell: bash, zsh, fish or powershell"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			root, shell := cmd.Root(), args[0]
+			generate, ok := map[string]func(io.Writer) error{
+				"bash":       func(w io.Writer) error { return root.GenBashCompletionV2(w, true) },
+				"zsh":        root.GenZshCompletion,
+				"fish":       func(w io.Writer) error { return root.GenFishCompletion(w, true) },
+				"powershell": root.GenPowerShellCompletionWithDesc,
+			}[shell]
+			if !ok {
+				return problem.Usagef("unsupported shell %q", shell).
+					WithHint("the supported shells are bash, zsh, fish and powershell")
+			}
+			var script bytes.Buffer
+			if err := generate(&script); err != nil {
+				return fmt.Errorf("write the completion script: %w", err)
+			}
+			return c.print(completionResult{shell, script.String()})
+		},
+		ValidArgsFunction: completeFirst(completeWords("bash", "zsh", "fish", "powershell")),
+	}
+}
+
+// completer returns the words that fit at a place of the command line. The shell calls it while the user
+// types, so it never fails: it offers nothing instead.
+type completer = func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective)
+
+// completeWords offers fixed words.
+func completeWords(words ...string) completer {
+	return cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)
+}
+
+// completeFirst takes a completer for each argument, in order. It offers nothing after the last one.
+func completeFirst(each ...completer) completer {
+	return func(cmd *cobra.Command, args []string, word string) (
+		[]cobra.Completion, cobra.ShellCompDirective) {
+		if len(args) >= len(each) {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		return each[len(args)](cmd, args, word)
+	}
+}
+
+// completeFiles offers files with one of the endings, or all files if none is given.
+func completeFiles(endings ...string) completer {
+	if len(endings) == 0 {
+		return cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault)
+	}
+	return cobra.FixedCompletions(endings, cobra.ShellCompDirectiveFilterFileExt)
+}
+
+// registerCompletions sets the completers of flags, by the names of the flags.
+func registerCompletions(cmd *cobra.Command, flags map[string]completer) {
+	for name, complete := range flags {
+		if err := cmd.RegisterFlagCompletionFunc(name, complete); err != nil {
+			panic("gossip: " + err.Error()) // the command has no such flag
+		}
+	}
+}
+
+// completeNetworks offers the networks that are running.
+func (c *cli) completeNetworks(cmd *cobra.Command, _ []string, _ string) (
+	[]cobra.Completion, cobra.ShellCompDirective) {
+	var names []cobra.Completion
+	var networks []cluster.Summary
+	if stateDir, err := c.findStateDir(); err == nil {
+		networks, _ = stateDir.Networks(cmd.Context())
+	}
+	for _, network := range networks {
+		if network.Condition == cluster.Running || network.Condition == cluster.PartlyRunning {
+			names = append(names, network.Network)
+		}
+	}
+	return names, cobra.ShellCompDirectiveNoFileComp
+}
+
+// prepareCompletion lets the flags that collect a list accept a value again, if the arguments are a request of a
+// completion script. For those, cobra parses the flags twice, and a list refuses duplicates.
+func prepareCompletion(root *cobra.Command, args []string) {
+	if len(args) == 0 || args[0] != cobra.ShellCompRequestCmd && args[0] != cobra.ShellCompNoDescRequestCmd {
+		return
+	}
+	for _, cmd := range root.Commands() {
+		cmd.Flags().VisitAll(func(f *pflag.Flag) {
+			if experiment.IsListFlag(f) {
+				f.Value = &distinctValue{Value: f.Value}
+			}
+		})
+	}
+}
+
+// distinctValue ignores a text that it was set to before.
+type distinctValue struct {
+	pflag.Value
+	seen []string
+}
+
+func (v *distinctValue) Set(arg string) error {
+	if slices.Contains(v.seen, arg) {
+		return nil
+	}
+	v.seen = append(v.seen, arg)
+	return v.Value.Set(arg)
+}

@@ -1,0 +1,125 @@
+package cli
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/catalog"
+)
+
+type membershipResult struct {
+	description
+	Params []paramResult `json:"params"`
+	// OtherNames has the names of parameters in real systems, by system and then by our full name.
+	OtherNames map[string]map[string]string `json:"other_names,omitempty"`
+
+	systems []string // the keys of OtherNames, in the order of the columns
+}
+
+type membershipList []membershipResult
+
+func newDescribeMembershipCommand(c *cli) *cobra.Command {
+	return &cobra.Command{
+		Use:        "describe-membership [NAME]",
+		Short:      "Describe the memberships and their parameters",
+		SuggestFor: []string{"membership", "memberships"},
+		Long: `
+List the memberships, or describe one with its parameters. A membership protocol lets nodes discover peers,
+detect failures and replace dead peers. The default, static, does none of this and keeps the peers of the
+topology. With any other membership, the topology only determines which nodes know each other at the start.
+
+To use a membership, pass --membership NAME to start-network or simulate, and set its parameters with --param
+NAME=VALUE. Parameter names start with the name of the membership, as in swim_interval. You can omit that
+prefix unless you also pass a --protocol that has a parameter of the same name. If a membership models a real
+system, its description ends with that system's names of the parameters, which --param accepts too.
+
+With a membership, simulate reports additional metrics, such as detection times and false positives. See
+gossip help simulate-metrics.
+
+` + exitStatus(),
+		Example: "  gossip describe-membership\n  gossip describe-membership swim",
+		Args:    wants("[the name of a membership]"),
+		RunE: func(_ *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				var list membershipList
+				for _, info := range catalog.Memberships() {
+					list = append(list, newMembershipResult(info))
+				}
+				return c.print(list)
+			}
+			info, err := catalog.LookupMembership(args[0])
+			if err != nil {
+				return problem.AsUsage(err)
+			}
+			return c.print(newMembershipResult(info))
+		},
+		ValidArgsFunction: completeFirst(completeMemberships),
+	}
+}
+
+func newMembershipResult(info gossip.MembershipInfo) membershipResult {
+	r := membershipResult{
+		description: description{Name: info.Name, Summary: info.Summary, Doc: info.Doc, Source: info.Source},
+		Params:      newParamResults(info.FullParams()),
+		OtherNames:  make(map[string]map[string]string), systems: info.OtherNames.Systems,
+	}
+	for i, system := range r.systems {
+		r.OtherNames[system] = make(map[string]string)
+		for short, names := range info.OtherNames.Names {
+			if names[i] != "" {
+				r.OtherNames[system][info.FullName(short)] = names[i]
+			}
+		}
+	}
+	return r
+}
+
+// otherNameRows has a row for each parameter that a real system has: our name, and one for each system or "-".
+func (r membershipResult) otherNameRows() (rows [][]string) {
+	for _, p := range r.Params {
+		row, hasOtherName := []string{p.Name}, false
+		for _, system := range r.systems {
+			name := r.OtherNames[system][p.Name]
+			row, hasOtherName = append(row, cmp.Or(name, "-")), hasOtherName || name != ""
+		}
+		if hasOtherName {
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+func (l membershipList) WriteText(p text.Page) error {
+	var t text.Table
+	t.Row("MEMBERSHIP", "SUMMARY")
+	for _, m := range l {
+		t.Row(m.Name, m.Summary)
+	}
+	return t.Write(p)
+}
+
+func (r membershipResult) WriteText(p text.Page) error {
+	writeParagraphs(p, r.Name+": "+r.Summary, r.Doc)
+	var head text.Table
+	head.Row("source", r.Source)
+	head.Write(p)
+	if err := writeParams(p, r.Params); err != nil || len(r.systems) == 0 {
+		return err
+	}
+	p.Printf("\n--param also accepts the names of %s:\n\n", text.And(r.systems))
+	var names text.Table
+	heads := []string{"PARAMETER"}
+	for _, system := range r.systems {
+		heads = append(heads, strings.ToUpper(system))
+	}
+	names.Row(heads...)
+	for _, row := range r.otherNameRows() {
+		names.Row(row...)
+	}
+	return names.Write(p)
+}

@@ -1,0 +1,179 @@
+package cli
+
+import (
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/plugin/catalog"
+)
+
+type protocolResult struct {
+	description
+	IsReliable    bool          `json:"promises"`
+	IsAggregation bool          `json:"aggregates"`
+	Learns        bool          `json:"learns,omitempty"`
+	Statistic     string        `json:"statistic,omitempty"` // what an aggregation computes: mean or median
+	Params        []paramResult `json:"params"`
+}
+
+// description is what the results for a protocol and for a membership have in common.
+type description struct {
+	Name    string `json:"name"`
+	Summary string `json:"summary"`
+	Doc     string `json:"doc"`
+	Source  string `json:"source"`
+}
+
+type protocolList []protocolResult
+
+// paramResult is a parameter of a protocol. Values are written as --param takes them.
+type paramResult struct {
+	Name    string     `json:"name"`
+	Type    param.Type `json:"type"`
+	Unit    string     `json:"unit,omitempty"`
+	Min     string     `json:"min,omitempty"`
+	Max     string     `json:"max,omitempty"`
+	ZeroOff bool       `json:"zero_is_off,omitempty"` // 0 is allowed, even below min
+	Bounds  string     `json:"bounds"`
+	Choices []string   `json:"choices,omitempty"`
+	Default string     `json:"default"`
+	Doc     string     `json:"doc"`
+	Source  string     `json:"source"` // of the default
+}
+
+func newDescribeProtocolCommand(c *cli) *cobra.Command {
+	return &cobra.Command{
+		Use:        "describe-protocol [NAME]",
+		Short:      "Describe the protocols and their parameters",
+		SuggestFor: []string{"protocol"},
+		Long: `
+List the protocols, or describe one: how it works, where it was published, what it guarantees, and its
+parameters with their defaults and allowed values. To use a protocol, pass --protocol NAME to start-network or
+simulate, and set its parameters with --param NAME=VALUE.
+
+The column REACHES says whether a protocol delivers each message to every reachable live node, or is
+probabilistic. A protocol with a dash there spreads no messages: it computes the mean or median of the nodes'
+values, or trains a model.
+
+` + exitStatus(),
+		Example: `  gossip describe-protocol
+  gossip describe-protocol rumor
+  gossip describe-protocol plumtree -o json`,
+		Args: wants("[the name of a protocol]"),
+		RunE: func(_ *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				var list protocolList
+				for _, info := range catalog.Protocols() {
+					list = append(list, newProtocolResult(info))
+				}
+				return c.print(list)
+			}
+			info, err := catalog.ParseProtocol(args[0])
+			if err != nil {
+				return err
+			}
+			return c.print(newProtocolResult(info))
+		},
+		ValidArgsFunction: completeFirst(completeProtocols),
+	}
+}
+
+func (l protocolList) WriteText(p text.Page) error {
+	var t text.Table
+	t.Row("PROTOCOL", "REACHES", "SUMMARY")
+	for _, protocol := range l {
+		reaches := "every node"
+		switch {
+		case protocol.IsAggregation, protocol.Learns:
+			reaches = "-"
+		case !protocol.IsReliable:
+			reaches = "most nodes"
+		}
+		t.Row(protocol.Name, reaches, protocol.Summary)
+	}
+	return t.Write(p)
+}
+
+func (r protocolResult) WriteText(p text.Page) error {
+	writeParagraphs(p, r.Name+": "+r.Summary, r.Doc)
+	var head text.Table
+	head.Row("source", r.Source)
+	head.Row("guarantee", r.guarantee())
+	head.Write(p)
+	return writeParams(p, r.Params)
+}
+
+func writeParagraphs(p text.Page, texts ...string) {
+	for _, paragraph := range texts {
+		p.Printf("%s\n\n", strings.Join(text.Wrap(paragraph, text.Width), "\n"))
+	}
+}
+
+// writeParams writes a table of parameters. Their meaning and the sources of their defaults stand below it,
+// because they are too long for a column.
+func writeParams(p text.Page, params []paramResult) error {
+	if len(params) == 0 {
+		p.Printf("\nIt has no parameters.\n")
+		return nil
+	}
+	p.Printf("\n")
+	var t text.Table
+	t.Row("PARAMETER", "TYPE", "DEFAULT", "VALUES")
+	for _, param := range params {
+		kind := string(param.Type)
+		if param.Unit != "" {
+			kind += " (" + param.Unit + ")"
+		}
+		t.Row(param.Name, kind, param.Default, param.Bounds)
+	}
+	t.Write(p)
+	for _, param := range params {
+		p.Printf("\n%s\n", param.Name)
+		p.Paragraph(param.Doc)
+		p.Paragraph("default: " + param.Default + " (" + param.Source + ")")
+	}
+	return nil
+}
+
+// guarantee says which nodes get a message.
+func (r protocolResult) guarantee() string {
+	switch {
+	case r.Statistic == gossip.Median.String():
+		return "spreads no messages; all nodes agree on one of their values, which is near the median in rank"
+	case r.IsAggregation:
+		return "spreads no messages; all estimates converge to one value, which is exact if nothing is lost"
+	case r.Learns:
+		return "spreads no messages; the test error usually falls, but no level is guaranteed"
+	case r.IsReliable:
+		return "every live node receives every accepted message, once the live nodes are connected"
+	}
+	return "none: " + r.Name + " is probabilistic, so a message may miss some nodes"
+}
+
+func newProtocolResult(info gossip.ProtocolInfo) protocolResult {
+	r := protocolResult{
+		description: description{Name: info.Name, Summary: info.Summary, Doc: info.Doc, Source: info.Source},
+		IsReliable:  info.Goal == gossip.Reliable, IsAggregation: info.Aggregates(), Learns: info.Learns(),
+		Params: newParamResults(info.AllParams()),
+	}
+	if r.IsAggregation {
+		r.Statistic = info.Statistic.String()
+	}
+	return r
+}
+
+func newParamResults(params []param.Param) []paramResult {
+	r := make([]paramResult, len(params))
+	for i, p := range params {
+		r[i] = paramResult{Name: p.Name, Type: p.Type, Unit: p.Unit, Bounds: p.Bounds(),
+			Choices: p.Choices, ZeroOff: p.Optional, Default: p.Default, Doc: p.Doc, Source: p.Source}
+		if p.Type != param.Boolean && p.Type != param.Choice {
+			r[i].Min, r[i].Max = p.Format(p.Min), p.Format(p.Max)
+		}
+	}
+	return r
+}

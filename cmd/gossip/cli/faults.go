@@ -1,0 +1,282 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/cluster/record"
+	"gossip/internal/files/nodename"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/flags"
+	"gossip/internal/model/netmodel"
+)
+
+type faultsResult struct {
+	Faults []record.Fault `json:"faults"`
+	names  nodename.Table
+}
+
+func newFaultsResult(of record.Network, faults ...record.Fault) faultsResult {
+	return faultsResult{text.OrEmpty(faults), of.Names()}
+}
+
+// WriteText writes a line for each fault that was injected or cleared.
+func (r faultsResult) WriteText(p text.Page) error {
+	for _, f := range r.Faults {
+		phrase := f.TextWithNames(r.names)
+		if f.Over {
+			p.Printf("Cleared %q\n", phrase)
+		} else {
+			p.Printf("Injected %q at %s (name: %s)\n", phrase, injectionTime(f), f.Name)
+		}
+	}
+	return nil
+}
+
+// activeFaultsResult lists the active faults. As text it is a table.
+type activeFaultsResult faultsResult
+
+func (r activeFaultsResult) WriteText(p text.Page) error {
+	if len(r.Faults) == 0 {
+		return nil
+	}
+	var t text.Table
+	t.Row("NAME", "SINCE", "FAULT")
+	for _, f := range r.Faults {
+		t.Row(f.Name, injectionTime(f), f.TextWithNames(r.names))
+	}
+	return t.Write(p)
+}
+
+func injectionTime(f record.Fault) string { return time.Unix(0, f.SinceNS).Format(time.TimeOnly) }
+
+// noteLoss warns if packets get lost and the protocol does not make up for that.
+func (c *cli) noteLoss(of record.Network) {
+	isLoss := func(f record.Fault) bool { return f.Loss > 0 }
+	info := of.ProtocolInfo()
+	if slices.ContainsFunc(of.Faults, isLoss) && info.SpreadsMessages() && !info.RepairsLoss() {
+		c.note("warning: nodes will miss messages because protocol %s does not recover from packet loss; "+
+			"start the network with --protocol hybrid to avoid this", info.Name)
+	}
+}
+
+func newFaultCommand(c *cli) *cobra.Command {
+	var settings linkArgs
+	var length time.Duration
+	seed := flags.Seed{Value: rand.Uint64N(randomSeedLimit)}
+	cmd := &cobra.Command{
+		Use:   "fault ['FAULT' [--for TIME]] [--latency DELAY] [--loss FRACTION]",
+		Short: "Inject a fault into the running network",
+		Long: `
+Inject a fault into the running network: crash, restart or pause nodes, make them lie, or drop or corrupt
+messages, or disrupt links. FAULT has the same syntax as in gossip simulate, with times measured from now;
+gossip help faults lists all kinds. The command prints each fault as it is injected or cleared, with the nodes
+it affects and the name that gossip heal accepts.
+
+If the fault starts now and has no end time, the command returns at once and the fault stays active until
+you run gossip heal. For any other fault, and for churn (nodes that crash and restart repeatedly), the command
+keeps running until the last scheduled change. Ctrl-C, SIGTERM or closing the terminal stops it early and clears
+the faults that it injected. If its output is a closed pipe, it still follows the schedule.
+
+--latency, --loss, --upload and --processing-delay apply to all links, and --latency-between to the links
+between zones. Each stays active until you set it again or clear it by name, as in gossip heal latency; a value
+of 0 also clears it. --for does not apply to them. A slow fault multiplies the latency, so it needs one.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
+		Example: `  gossip fault 'partition 1..8 | 9..16' --for 10s
+  gossip fault 'crash 30% at 2s for 5s'
+  gossip fault 'cut 3 -> 9'
+  gossip fault 'drop 30%'
+  gossip fault 'lie 3 with 1000'
+  gossip fault 'slow 7 by 10' --latency 50ms
+  gossip fault --latency 50ms..200ms --loss 2%
+  gossip heal cut slow latency loss`,
+		Args: cobra.ArbitraryArgs,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			text, given := strings.Join(args, " "), cmd.Flags().Changed
+			links, err := settings.changes(c, given, seed.Value)
+			if err != nil {
+				return err
+			}
+			if err := checkFaultArgs(args, links, given("for")); err != nil {
+				return err
+			}
+			if given("for") {
+				text += " for " + length.String()
+			}
+			var plan fault.Plan
+			if text != "" || links == nil {
+				f, err := withNodeNames(c, func(names nodename.Table) (fault.Fault, error) {
+					return fault.ParseWithNames(text, fault.Clock{}, names)
+				})
+				if err != nil {
+					return err
+				}
+				plan = fault.Plan{f}
+			}
+			return runFault(cmd.Context(), c, links, plan, seed.Value)
+		},
+	}
+	settings.addTo(cmd.Flags())
+	cmd.Flags().DurationVar(&length, "for", 0, "clear FAULT after this time, such as 10s")
+	cmd.Flags().Var(&seed, "seed", "seed for the random choice of affected nodes (default: random)")
+	return cmd
+}
+
+// changes returns the link settings that the flags of gossip fault set.
+func (a *linkArgs) changes(c *cli, given func(flag string) bool, seed uint64) (links []record.Fault, err error) {
+	if a.latency.Source != "" {
+		return nil, problem.Usagef("--latency %s needs the graph file, which a running network does not keep",
+			a.latency.Source).WithHint("give the flag to gossip start-network")
+	}
+	var rec record.Network // only classes depend on it
+	if netmodel.HasClasses(a.upload.String()) {
+		network, err := c.open()
+		if err != nil {
+			return nil, err
+		}
+		rec = network.Record()
+	}
+	uploads, err := a.uploads(rec.Names(), rec.NextID-1, seed)
+	for _, f := range []record.Fault{record.Latency(a.latency.Distribution), record.LatencyBetween(a.between),
+		record.Processing(a.processing), record.Upload(uploads), record.Loss(a.loss)} {
+		if given(f.Name) {
+			links = append(links, f)
+		}
+	}
+	return links, err
+}
+
+// checkFaultArgs checks that the arguments of gossip fault go with its link settings and with --for.
+func checkFaultArgs(args []string, links []record.Fault, timed bool) error {
+	text := strings.Join(args, " ")
+	switch {
+	case len(args) > 1 && !fault.IsLinkSetting(args[0]): // for those, the parser has the better hint
+		return problem.Usagef("the fault must be a single argument, but there are %d", len(args)).
+			WithHint("quote it, which also protects | and > from the shell: gossip fault '" +
+				strings.ReplaceAll(text, "'", `'\''`) + "'")
+	case timed && text == "" && links != nil:
+		return problem.Usagef("--for does not apply to latency and loss, which stay active until cleared").
+			WithHint("omit --for, and later run gossip heal " + strings.Join(faultNames(links), " "))
+	case timed && text == "":
+		return problem.Usagef("--for needs a fault").WithHint("gossip fault 'pause 3' --for 10s")
+	case len(args) == 0 && links == nil:
+		return problem.Usagef("specify a fault, --latency or --loss").
+			WithHint("write a fault such as 'crash 30% at 2s'; gossip help faults lists all kinds")
+	}
+	return nil
+}
+
+func setsLatency(f record.Fault) bool { return f.Latency != "" && f.Latency != "0s" }
+
+func faultNames(faults []record.Fault) (names []string) {
+	for _, f := range faults {
+		names = append(names, f.Name)
+	}
+	return names
+}
+
+// nothingHealed says why heal without a name cleared nothing. Only link settings can be active then.
+func nothingHealed(active []record.Fault) string {
+	if len(active) == 0 {
+		return "nothing to heal: no faults are active"
+	}
+	names := faultNames(active)
+	return fmt.Sprintf("nothing was cleared; still active: %s\n"+
+		"hint: link settings are cleared only by name: gossip heal %s",
+		text.And(names), strings.Join(names, " "))
+}
+
+// runFault sets the latency and the loss of all links, if they are given, and then makes the faults.
+func runFault(ctx context.Context, c *cli, links []record.Fault, plan fault.Plan,
+	seed uint64) error {
+	c.process.OnClosedPipe(nodecmd.PipeWaits) // an experiment must not depend on who reads the output
+	network, err := c.open()
+	if err != nil {
+		return err
+	}
+	defer holdSignals()() // until it has undone what it began
+	if links != nil {
+		changed, err := network.SetLinks(ctx, links...)
+		if err := errors.Join(err, c.print(newFaultsResult(network.Record(), changed...))); err != nil {
+			return err
+		}
+		c.noteLoss(network.Record())
+		if network.Record().LatencyTable != nil && slices.ContainsFunc(links, setsLatency) {
+			c.note("note: the latency applies only where the latency table has no time; " +
+				"gossip heal latency-table removes the table")
+		}
+	}
+	line, err := network.Timeline(plan, seed)
+	if err != nil {
+		return err
+	}
+	if len(line) == 0 && plan != nil {
+		c.noteUnlessJSON("nothing to do: the fault affects no nodes; gossip list-nodes shows their state")
+	}
+	return network.RunFaults(ctx, line, func(f record.Fault) {
+		_ = errors.Join(c.print(newFaultsResult(network.Record(), f)), c.out.Flush()) // errors come again
+	})
+}
+
+func newFaultsCommand(c *cli) *cobra.Command {
+	return &cobra.Command{
+		Use:   "faults",
+		Short: "List the active faults (its help has the fault syntax)",
+		Long: "List the active faults of the network, each with the name that gossip heal accepts.\n\n" +
+			"gossip fault and gossip simulate --fault accept these kinds of fault:\n\n" +
+			text.Indent(fault.Help()) + "\n" + exitStatus(exitNotRunning),
+		Example: "  gossip faults",
+		Args:    wants(),
+		RunE: func(*cobra.Command, []string) error {
+			network, err := c.open()
+			if err != nil {
+				return err
+			}
+			if len(network.Record().Faults) == 0 {
+				c.noteUnlessJSON("no active faults")
+			}
+			return c.print(activeFaultsResult(newFaultsResult(network.Record(), network.Record().Faults...)))
+		},
+	}
+}
+
+func newHealCommand(c *cli) *cobra.Command {
+	return &cobra.Command{
+		Use:   "heal [NAME]...",
+		Short: "Clear active faults",
+		Long: `
+Clear the named faults: links are restored, paused nodes resume, and crashed nodes are restarted. gossip
+faults lists the names.
+
+Without a NAME, all faults are cleared except the link settings: latency, latency-between, latency-table,
+processing-delay, upload and loss. To clear those, name them explicitly.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
+		Example: "  gossip heal\n  gossip heal partition slow-2\n  gossip heal latency loss",
+		Args:    cobra.ArbitraryArgs,
+		RunE: func(cmd *cobra.Command, names []string) error {
+			c.process.OnClosedPipe(nodecmd.PipeWaits)
+			network, err := c.open()
+			if err != nil {
+				return err
+			}
+			defer holdSignals()() // half of a change would be a riddle
+			healed, err := network.Heal(cmd.Context(), names...)
+			if healed == nil && err == nil {
+				c.noteUnlessJSON("%s", nothingHealed(network.Record().Faults))
+			}
+			return errors.Join(err, c.print(newFaultsResult(network.Record(), healed...)))
+		},
+	}
+}

@@ -1,0 +1,42 @@
+package cli
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// One Ctrl-C ends a command that waits for a pipe.
+func TestInterruptedAtAPipe(t *testing.T) {
+	t.Parallel()
+	path := filepath.Join(t.TempDir(), "pipe")
+	require.NoError(t, syscall.Mkfifo(path, 0o600))
+	wait := func(t *testing.T) {
+		for name, args := range map[string][]string{
+			"scenario":          {"simulate", "--scenario", path},
+			"values":            {"simulate", "--protocol", "averaging", "--values", path},
+			"graph":             {"simulate", "file", path},
+			"graph to describe": {"describe-topology", "file", path},
+			"trace":             {"replay", path},
+		} {
+			t.Run(name, func(t *testing.T) {
+				ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
+				defer cancel()
+				root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(args))
+				root.SetArgs(args)
+				assert.ErrorIs(t, root.ExecuteContext(ctx), context.DeadlineExceeded)
+			})
+		}
+	}
+	t.Run("nobody opens it", wait)
+	writer, err := os.OpenFile(path, os.O_RDWR, 0)
+	require.NoError(t, err)
+	defer writer.Close()
+	t.Run("nobody writes", wait)
+}

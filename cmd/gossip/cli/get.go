@@ -1,0 +1,185 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/crdt"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/real/client"
+)
+
+// getResult is the JSON of a single key.
+type getResult struct {
+	Node       int  `json:"node"`
+	Incomplete bool `json:"incomplete,omitempty"`
+	crdt.Value
+}
+
+func newGetCommand(c *cli) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "get [KEY]",
+		Short: "Read a key of the shared state, or list all keys",
+		Long: `
+Print the value of a key in the shared state. A set is printed with one element per line. Without a KEY, the
+command lists all keys except those that hold node tags.
+
+The value is read from a single node, so it may not yet reflect a recent write at another node. If the key
+has no value, the exit code is 1.
+
+` + incompleteHelp + `
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: "  gossip get color --node 9\n  gossip get -o json",
+		Args:    wants("[a key]"),
+	}
+	node := c.addNodeFlag(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		key := ""
+		if len(args) > 0 {
+			key = args[0]
+			if err := (crdt.Write{Op: crdt.Delete, Key: key}).Check(); err != nil {
+				return problem.AsUsage(err)
+			}
+		}
+		return runGet(cmd.Context(), c, *node, key)
+	}
+	return cmd
+}
+
+func runGet(ctx context.Context, c *cli, node, key string) error {
+	id, network, err := c.openNodeForState(ctx, node)
+	if err != nil {
+		return err
+	}
+	fetch := func(from *client.Client, ctx context.Context) (*client.Reply, error) {
+		return from.FetchValues(ctx, key)
+	}
+	reply, err := observe.Ask(ctx, network, id, fetch)
+	if err != nil {
+		return err
+	}
+	defer reply.Close()
+	switch {
+	case key != "":
+		err = c.printKey(ctx, reply, key)
+	case c.wantsJSON():
+		err = c.printKeysAsJSON(ctx, reply)
+	default:
+		err = writeKeys(ctx, c.page(network.Record()), reply)
+	}
+	if err == nil || !c.wantsJSON() { // an error in JSON has the field, and is alone on stderr
+		c.noteIncomplete(id, reply.Incomplete)
+	}
+	return err
+}
+
+func (c *cli) printKey(ctx context.Context, reply *client.Reply, key string) error {
+	found, out := false, jsonStream{s: &c.streams}
+	err := reply.EachValue(ctx, func(v client.Value) {
+		switch found = true; {
+		case c.wantsJSON():
+			printValueAsJSON(&out, getResult{reply.Node, reply.Incomplete, withoutElements(v)}, v)
+		case v.Scalar != nil:
+			c.printValue(fmt.Sprint(v.Scalar))
+		default:
+			for element := range v.Elements.All() {
+				c.printValue(element)
+			}
+		}
+	})
+	if err == nil && !found {
+		return errNoKey(reply, key)
+	}
+	if err == nil && c.wantsJSON() {
+		c.printf("\n")
+	}
+	return err
+}
+
+func errNoKey(reply *client.Reply, key string) error {
+	err := &problem.Error{Text: fmt.Sprintf("node %d has no key %q", reply.Node, key),
+		Hint: "the key was never written, was deleted, or has not reached this node yet; " +
+			"gossip get lists all keys"}
+	if !reply.Incomplete {
+		return err
+	}
+	return incompleteError{err.WithHint("the key may exist at other nodes, since this one has not fetched " +
+		"the shared state; choose another with --node")}
+}
+
+// printValue gives scripts the exact bytes, and protects a terminal from them.
+func (c *cli) printValue(value string) {
+	if c.outTerminal {
+		value = text.Printable(value)
+	}
+	c.printf("%s\n", value)
+}
+
+func (c *cli) printKeysAsJSON(ctx context.Context, reply *client.Reply) error {
+	out := jsonStream{s: &c.streams}
+	out.open(wire.ReadReply{Node: reply.Node, Incomplete: reply.Incomplete, Values: []crdt.Value{}})
+	err := reply.EachValue(ctx, func(v client.Value) { printValueAsJSON(&out, withoutElements(v), v) })
+	if err == nil {
+		out.end()
+	}
+	return err
+}
+
+// printValueAsJSON prints an object that ends with withoutElements(v), and fills in the elements of a set.
+func printValueAsJSON(out *jsonStream, object any, v client.Value) {
+	if v.Scalar != nil {
+		out.value(object)
+		return
+	}
+	out.open(object)
+	for element := range v.Elements.All() {
+		out.value(element)
+	}
+	out.close()
+}
+
+func withoutElements(v client.Value) crdt.Value {
+	if v.Scalar == nil {
+		return crdt.Value{Key: v.Key, Kind: v.Kind, Value: []string{}}
+	}
+	return crdt.Value{Key: v.Key, Kind: v.Kind, Value: v.Scalar}
+}
+
+// writeKeys writes the table of all keys. It reads the reply twice, first for the widths of the columns.
+func writeKeys(ctx context.Context, p text.Page, reply *client.Reply) error {
+	var widths text.Columns
+	err := reply.EachValue(ctx, func(v client.Value) { widths.Fit(text.Printable(v.Key), v.Kind) })
+	if err != nil {
+		return err
+	}
+	if widths == nil {
+		p.Printf("%s has no keys\n", p.FullName(reply.Node))
+		return nil
+	}
+	widths.Fit("KEY", "KIND", "VALUE")
+	p.Printf("%s", widths.Line("KEY", "KIND", "VALUE"))
+	return reply.EachValue(ctx, func(v client.Value) {
+		p.Printf("%s", widths.Line(text.Printable(v.Key), v.Kind, text.Printable(excerptOf(v))))
+	})
+}
+
+// excerptOf returns the beginning of a value. A set is written as [a b c].
+func excerptOf(v client.Value) string {
+	const limit = 50
+	if v.Scalar != nil {
+		return text.Excerpt(fmt.Sprint(v.Scalar), limit)
+	}
+	var first []string
+	for element := range v.Elements.All() {
+		if first = append(first, text.Excerpt(element, limit)); len(first) == limit {
+			break
+		}
+	}
+	return text.Excerpt(fmt.Sprint(first), limit)
+}

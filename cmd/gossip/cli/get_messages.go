@@ -1,0 +1,183 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/real/client"
+)
+
+type getMessagesOptions struct {
+	node     int
+	which    string // wire.All, wire.Unread or wire.Read
+	topic    string // "" shows all messages
+	path     int    // how often -p was given
+	allPaths bool
+	time     int // how often -t was given
+}
+
+// messageResult is a message in JSON.
+type messageResult struct {
+	wire.StoredMessage
+	Relays *int `json:"relays,omitempty"` // always nil: hides the field of StoredMessage, which is for nodes
+}
+
+func newGetMessagesCommand(c *cli) *cobra.Command {
+	opts := getMessagesOptions{which: wire.All}
+	cmd := &cobra.Command{
+		Use:        "get-messages NODE [unread | read | all] [-p | -A] [-t]",
+		Short:      "Show a node's messages and the paths they took",
+		SuggestFor: []string{"messages", "read"},
+		Long: `
+Show the messages stored at a node, in order of arrival, each with the paths by which it arrived. The second
+argument selects unread, read or all messages (the default). A message counts as unread until it has been
+shown once. With --topic, only the messages of that topic are shown and marked as read.
+
+Repeat -p to choose the paths, and -t to choose the timestamp format:
+
+  -p     shortest paths          -t     [13:05:59] after the text
+  -pp    longest paths           -tt    [13:05:59 - 22/11/2026] after the text
+  -ppp   shortest and longest    -ttt   date, time and zone before the text
+  -A     all paths (default)
+
+The timestamp is the time at which the origin accepted the message, in the local time zone.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: `  gossip get-messages 10
+  gossip get-messages 6 -ppp
+  gossip get-messages 4 unread -t
+  gossip get-messages 4 unread --topic blocks
+  gossip get-messages 4 -o json | jq -r '.messages[].text'`,
+		Args: wants("a node ID", "[unread, read or all]"),
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			if opts.node, err = c.parseNode(args[0]); err != nil {
+				return err
+			}
+			if len(args) > 1 {
+				opts.which = args[1]
+			}
+			if err := opts.validate(); err != nil {
+				return err
+			}
+			return runGetMessages(cmd.Context(), c, opts)
+		},
+		ValidArgsFunction: completeFirst(c.completeNodes, completeWords(wire.Unread, wire.Read, wire.All)),
+	}
+	fs := cmd.Flags()
+	fs.CountVarP(&opts.path, "path", "p",
+		"show only the shortest paths (-p), the longest (-pp), or both (-ppp)")
+	fs.BoolVarP(&opts.allPaths, "all-paths", "A", false, "show all paths (the default)")
+	fs.CountVarP(&opts.time, "time", "t",
+		"show each message's time (-t), time and date (-tt), or full timestamp (-ttt)")
+	c.addTopicFlag(cmd, &opts.topic, "show only the messages of this `topic`")
+	markExclusive(cmd, "path", "all-paths")
+	return cmd
+}
+
+// validate checks the arguments and flags.
+func (o getMessagesOptions) validate() error {
+	switch {
+	case o.which != wire.All && o.which != wire.Unread && o.which != wire.Read:
+		return problem.Usagef("invalid filter %q: it must be unread, read or all", o.which).
+			WithHint(fmt.Sprintf("gossip get-messages %d all shows every message of the node", o.node))
+	case o.path < 0 || o.path > 3:
+		return problem.Usagef("-p cannot be given %d times", o.path).
+			WithHint("-p shows the shortest paths, -pp the longest, -ppp both")
+	case o.time < 0 || o.time > 3:
+		return problem.Usagef("-t cannot be given %d times", o.time).
+			WithHint("-t shows the time, -tt the time and date, -ttt the full timestamp")
+	}
+	return nil
+}
+
+// selection returns which paths to show, as a word of package wire.
+func (o getMessagesOptions) selection() string {
+	return [...]string{wire.All, wire.Shortest, wire.Longest, wire.ShortestAndLongest}[o.path]
+}
+
+func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error {
+	network, err := c.open(opts.node)
+	if err != nil {
+		return err
+	}
+	reply, err := observe.Messages(ctx, network, opts.node, opts.which, opts.topic)
+	if err != nil {
+		return err
+	}
+	defer reply.Close()
+	if c.wantsJSON() {
+		return opts.printJSON(ctx, c, reply)
+	}
+	count, err := opts.writeText(ctx, c.page(network.Record()), reply)
+	if err == nil && count == 0 {
+		c.note("(no messages)")
+	}
+	return err
+}
+
+func (o getMessagesOptions) printJSON(ctx context.Context, c *cli, reply *client.Reply) error {
+	out := jsonStream{s: &c.streams}
+	out.open(wire.MessagesReply{Node: o.node, Messages: []wire.StoredMessage{}})
+	err := reply.EachMessage(ctx, func(m client.Message) {
+		m.Paths = [][]int{}
+		out.open(messageResult{StoredMessage: m.StoredMessage})
+		for path := range m.SelectPaths(o.selection()) {
+			out.value(path)
+		}
+		out.close()
+	})
+	if err == nil {
+		out.end()
+	}
+	return err
+}
+
+// writeText writes the messages like the original Python program, and returns their number.
+func (o getMessagesOptions) writeText(ctx context.Context, p text.Page, reply *client.Reply) (int, error) {
+	p.Printf("Fetched %s messages from %s; showing %s path(s):\n", o.which, p.Name(o.node), o.selection())
+	count := 0
+	err := reply.EachMessage(ctx, func(m client.Message) {
+		count++
+		line := stamped(text.Printable(m.Text), time.Unix(0, m.TimeNS), o.time)
+		p.Printf("\n• %s%s\n", line, observe.MessageSuffix(m.Topic, m.IsUrgent))
+		for path := range m.SelectPaths(o.selection()) {
+			p.Printf("  ↳ %s\n", p.Numbers(path, " ➜ "))
+			if p.HasLabels(path) {
+				p.Printf("    %s\n", labeledPath(p, path))
+			}
+		}
+	})
+	return count, err
+}
+
+// labeledPath writes a path with the names of its nodes.
+func labeledPath(p text.Page, path []int) string {
+	words := make([]string, len(path))
+	for i, id := range path {
+		words[i] = p.Paint(id, cmp.Or(p.NodeLabel(id), strconv.Itoa(id)))
+	}
+	return strings.Join(words, " ➜ ")
+}
+
+// stamped adds the time to a text. The form is how often -t was given.
+func stamped(text string, at time.Time, form int) string {
+	switch form {
+	case 1:
+		return text + at.Format(" [15:04:05]")
+	case 2:
+		return text + at.Format(" [15:04:05 - 02/01/2006]")
+	case 3:
+		return at.Format("Jan 2, 2006 - 15:04:05 (UTC-0700): ") + text
+	}
+	return text
+}

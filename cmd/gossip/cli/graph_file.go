@@ -1,0 +1,142 @@
+package cli
+
+import (
+	"cmp"
+	"compress/gzip"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/record"
+	"gossip/internal/model/flags"
+	"gossip/internal/study/render"
+	"gossip/topology"
+)
+
+// drawingEndings lists the endings of files for drawings.
+func drawingEndings() []string { return []string{"svg", "png", "pdf"} }
+
+// graphFileEndings lists the endings of files that a network can be drawn or exported to.
+func graphFileEndings() []string {
+	return append(drawingEndings(), "csv", "tsv", "txt", "dot", "gexf", "gml", "graphml", "json")
+}
+
+// graphFile is a file to which a network is drawn or exported. The zero value means no file.
+type graphFile struct {
+	path    string
+	render  render.Format   // for a drawing
+	export  topology.Format // for an export
+	gzipped bool            // the export is compressed
+}
+
+// newGraphFile returns the file for a path, whose ending chooses the format. It fails if the file cannot be
+// written.
+func newGraphFile(path string) (f graphFile, err error) {
+	f.path = path
+	if f.render, err = render.FormatFromPath(path); err != nil {
+		var plain string
+		plain, f.gzipped = strings.CutSuffix(strings.ToLower(path), ".gz")
+		f.export, err = topology.FormatFromPath(plain)
+	}
+	if err != nil {
+		return f, problem.Usagef("cannot plot to %q: unsupported file extension", path).
+			WithHint("use .svg, .png or .pdf for a plot, or .csv, .tsv, .txt, .dot, .gexf, .gml, .graphml " +
+				"or .json to export the graph, with .gz added to compress it")
+	}
+	return f, checkWritable("the plot", path)
+}
+
+// save draws or exports a graph. The state completes the options of a drawing.
+func (f graphFile) save(rec record.Network, graph *topology.Graph, o render.Options) error {
+	if f.path == "" {
+		return nil
+	}
+	return saveFile(f.path, func(w io.Writer) error {
+		if f.gzipped {
+			compressed := gzip.NewWriter(w)
+			return cmp.Or(topology.Write(compressed, graph, f.export, exportOptions(rec)), compressed.Close())
+		}
+		if f.export != "" {
+			return topology.Write(w, graph, f.export, exportOptions(rec))
+		}
+		o.Kind, o.Seed = rec.Topology.Kind, rec.Topology.Seed
+		o.Title = cmp.Or(o.Title, fmt.Sprintf("Gossip network %q: %s", rec.Network, o.Kind))
+		o.Names = rec.File.Labels(slices.Collect(graph.IDs()))
+		if hasGroups(rec) {
+			for id := range graph.IDs() {
+				o.Groups = append(o.Groups, rec.Group(id))
+			}
+		}
+		return render.Draw(w, graph, f.render, o)
+	})
+}
+
+// plotDefault is the value of --plot without a file, as the help shows it.
+const plotDefault = "<network>.svg"
+
+// plotFlag is the file of --plot[=FILE]; "" means no drawing.
+type plotFlag string
+
+func (f *plotFlag) Set(s string) error { return flags.Text((*string)(f), "", fileNoun).Set(s) }
+func (f *plotFlag) String() string     { return string(*f) }
+func (f *plotFlag) Type() string       { return "FILE" }
+
+// checkArgs refuses `--plot x.svg`: without an = the file is an argument of the topology.
+func (f plotFlag) checkArgs(args []string) error {
+	readsFile := len(args) == 2 && args[0] == topology.File
+	if f != plotDefault || len(args) == 0 || readsFile {
+		return nil
+	}
+	last := args[len(args)-1]
+	ending := filepath.Ext(strings.TrimSuffix(strings.ToLower(last), ".gz"))
+	if !slices.Contains(graphFileEndings(), strings.TrimPrefix(ending, ".")) {
+		return nil
+	}
+	return problem.Usagef("--plot needs an equals sign before the file name %q", last).
+		WithHint(fmt.Sprintf("to plot to that file, write --plot=%s", last))
+}
+
+// graphFile returns the file that was asked for.
+func (f plotFlag) graphFile(network string) (graphFile, error) {
+	switch f {
+	case "":
+		return graphFile{}, nil
+	case plotDefault:
+		return newGraphFile(network + ".svg")
+	}
+	return newGraphFile(string(f))
+}
+
+// exportOptions returns what an export has besides nodes and edges: how the network was made, and the name,
+// color and partition of each node.
+func exportOptions(rec record.Network) topology.WriteOptions {
+	facts := map[string]any{"kind": rec.Topology.Kind}
+	if kind, err := topology.Lookup(rec.Topology.Kind); err == nil && kind.Random {
+		facts["seed"] = rec.Topology.Seed
+	}
+	for name, value := range rec.Topology.Params {
+		if number, ok := value.(float64); ok {
+			facts[name] = number
+		}
+	}
+	grouped := hasGroups(rec)
+	return topology.WriteOptions{Name: rec.Network, Facts: facts, Node: func(id int) topology.NodeInfo {
+		color := render.Color(colorGroup(id, rec)).String()
+		info := topology.NodeInfo{Label: cmp.Or(rec.File.Name(id), fmt.Sprint(text.NodePrefix, id)), Color: color}
+		if grouped {
+			info.Group = rec.Group(id)
+		}
+		return info
+	}}
+}
+
+// hasGroups reports whether the topology has partitions.
+func hasGroups(rec record.Network) bool {
+	return slices.ContainsFunc(rec.Nodes, func(n record.Node) bool {
+		return n.Group != record.NoGroup
+	})
+}

@@ -1,0 +1,60 @@
+package cli
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/topology"
+)
+
+// A help with groups lists each flag once, and a new flag does not end up among those of the topology.
+func TestFlagGroups(t *testing.T) {
+	t.Parallel()
+	checkFlagGroups(t, newSimulateCommand, "num-nodes", "zone-sizes")
+	checkFlagGroups(t, newStartNetworkCommand, "num-nodes", "seed", "zone-sizes")
+}
+
+func checkFlagGroups(t *testing.T, construct func(*cli) *cobra.Command, ofTopology ...string) {
+	t.Helper()
+	cmd := construct(newCLI(newTestStreams(nil).streams))
+	listed := func(text string) (names []string) {
+		for _, match := range regexp.MustCompile(`(?m)^  (?:-\w,|   ) --([\w-]+)`).FindAllStringSubmatch(text, -1) {
+			names = append(names, match[1])
+		}
+		return names
+	}
+	_, help, _ := execute(t, cmd.Name(), "--help")
+	_, help, _ = strings.Cut(help, "\nTopology Flags:\n")
+	help, _, _ = strings.Cut(help, "\nGlobal Flags:\n")
+
+	var all []string
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		all = append(all, f.Name)
+	})
+	require.NotEmpty(t, all)
+	assert.ElementsMatch(t, all, listed(strings.Replace(help, "--help", "", 1)))
+
+	for _, kind := range topology.Kinds() {
+		for _, param := range kind.Params {
+			ofTopology = append(ofTopology, param.Flag)
+		}
+	}
+	first, _, _ := strings.Cut(help, "\nTopology File Flags:\n")
+	assert.Subset(t, ofTopology, listed(first))
+}
+
+func TestHelpShowsOptionalValuesAndNoZeroDefaults(t *testing.T) {
+	t.Parallel()
+	_, help, _ := execute(t, "start-network", "--help")
+	assert.Contains(t, help, "--plot[=FILE] ")
+	assert.NotContains(t, help, "0s)")
+	assert.Contains(t, help, "10  with --resume: ")
+	_, help, _ = execute(t, "ui", "--help")
+	assert.Contains(t, help, "--lesson[=N|FILE] ")
+}

@@ -1,0 +1,112 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/judge"
+	"gossip/internal/model/fault"
+	"gossip/internal/test/testenv"
+	"gossip/topology"
+)
+
+func TestJudgeRefusesBadInput(t *testing.T) {
+	t.Parallel()
+	program := filepath.Join(t.TempDir(), "node.sh")
+	require.NoError(t, os.WriteFile(program, []byte("exit 1\n"), 0o600))
+	for _, tt := range []struct{ args, fault, want string }{
+		{"python3 node.py", "", "needs a PROGRAM after --"},
+		{"grid --", "", "needs a PROGRAM after --"},
+		{"random 3 sh -- sh", "", `unexpected argument "sh"`},
+		{"-- no-such-program", "", "not found in PATH"},
+		{"gird -- sh", "", "grid"},
+		{"-w kafka -- sh", "", "the workloads are broadcast, g-set"},
+		{"-w gcounter -- sh", "", "did you mean g-counter"},
+		{"-n 1001 -- sh", "", "--num-nodes"},
+		{"--rate 0 -- sh", "", "less than one operation"},
+		{"--rate NaN -- sh", "", "--rate"},
+		{"--rate 1e6 -- sh", "", "more than 1,000,000 operations"},
+		{"--duration 20 -- sh", "", "needs a unit"},
+		{"--recovery -1s -- sh", "", "must be a time from 0s"},
+		{"--max-latency 600 -- sh", "", "needs a unit"},
+		{"--min-availability 99 -- sh", "", "99%"},
+		{"--probe 1us -- sh", "", "more than 1,000,000 reads"},
+		{"--value 5 -- sh", "", "clients submit the values 1000000 to"},
+		{"-w echo --ui -- sh", "", "the echo workload has no values to follow"},
+		{"-w g-counter --max-latency 1s -- sh", "", "--max-latency"},
+		{"--no-browser -- sh", "", "need --ui"},
+		{"--latency-between 1s -- sh", "", "has no zones"},
+		{"--processing-delay 1s -- sh", "", "does not apply"},
+		{"--trace - -- sh", "", "standard output"},
+		{"--trace " + program + " -- sh " + program, "", "would overwrite"},
+		{"-- sh", "crash n5", "n5"},
+		{"-- sh", "crash 6", "6"},
+		{"-- sh", "crash all", "no live node"},
+		{"-- sh", "partition 50% from 20s", "would have no effect"},
+		{"-- sh", "pause 1 for 1000h", "lasts longer than"},
+	} {
+		args := append([]string{"judge"}, strings.Fields(tt.args)...)
+		if tt.fault != "" {
+			args = append([]string{"judge", "--fault", tt.fault}, args[1:]...)
+		}
+		code, stdout, stderr := execute(t, args...)
+		assert.Equal(t, exitUsage, code, args)
+		assert.Contains(t, stderr, tt.want, args)
+		assert.Empty(t, stdout, args)
+	}
+}
+
+func TestJudgeTakesBothKindsOfNames(t *testing.T) {
+	t.Parallel()
+	path := filepath.Join(t.TempDir(), "cities.txt")
+	require.NoError(t, os.WriteFile(path, []byte("n1 n2\nn2 rome\n"), 0o600)) // numbered by name
+	graph, err := topology.Generate(topology.Spec{Kind: topology.File, Path: path})
+	require.NoError(t, err)
+	o := judgeOptions{Config: judge.Config{Graph: graph}}
+	for words, node := range map[string]int{"crash rome": 3, "crash n1": 2, "crash name:n1": 1, "crash 2": 2} {
+		f, err := o.parseFault(words)
+		require.NoError(t, err)
+		line, err := fault.Plan{f}.Timeline(3, 0)
+		require.NoError(t, err)
+		assert.Equal(t, []int{node}, line[0].Nodes, words)
+	}
+}
+
+// TestJudgeLeavesNoProcess has nodes that ignore signals and have children of their own.
+func TestJudgeLeavesNoProcess(t *testing.T) {
+	t.Parallel()
+	for signal, code := range map[syscall.Signal]int{syscall.SIGINT: exitInterrupted, syscall.SIGKILL: -1} {
+		list := filepath.Join(t.TempDir(), "pids")
+		cmd := exec.Command(testenv.Program(t), "judge", "-n", "3", "--init-timeout", "10m", "--",
+			"sh", "-c", `trap "" INT TERM HUP; sleep 600 & echo $$ $! >>"$0"; wait`, list)
+		require.NoError(t, cmd.Start())
+		var pids []string
+		testenv.Until(t, func() error {
+			written, _ := os.ReadFile(list)
+			if pids = strings.Fields(string(written)); len(pids) < 6 {
+				return fmt.Errorf("only the processes %v have started", pids)
+			}
+			return nil
+		})
+		require.NoError(t, cmd.Process.Signal(signal))
+		require.Error(t, cmd.Wait())
+		assert.Equal(t, code, cmd.ProcessState.ExitCode())
+		testenv.Until(t, func() error {
+			for _, word := range pids {
+				if pid, _ := strconv.Atoi(word); testenv.IsRunning(pid) {
+					return fmt.Errorf("process %d runs after %v", pid, signal)
+				}
+			}
+			return nil
+		})
+	}
+}

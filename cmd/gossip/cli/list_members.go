@@ -1,0 +1,157 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/core/tag"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/real/client"
+)
+
+type listMembersResult struct {
+	wire.MembersReply
+	Incomplete bool `json:"incomplete,omitempty"` // only with --tag
+
+	filter tag.Filter
+}
+
+func newListMembersCommand(c *cli) *cobra.Command {
+	var tags tag.Filter
+	cmd := &cobra.Command{
+		Use:        "list-members [NODE] [--tag NAME[=VALUE]]...",
+		Short:      "List the members that a node knows, and their state",
+		SuggestFor: []string{"members", "tags", "list-tags", "services", "list-services"},
+		Long: `
+List the members that a node knows. For each member, the table shows its state as seen by that node (alive,
+suspect, dead or left), since when it has had that state, whether it is a peer, and how the node learned of
+the state. Without a NODE, the command queries the first node that responds.
+
+Which members a node knows depends on the membership protocol:
+
+  static     its peers; a peer whose link is down is suspect
+  sampling   its view
+  hyparview  its peers and its passive view; a dead member of the passive view
+             stays "alive" until the node tries to contact it
+  swim, phi  all other nodes
+
+With phi, the column PHI shows the node's current suspicion level of each member. It grows while the member's
+heartbeat does not rise, and the node declares the member dead when it exceeds phi_threshold ("no heartbeat").
+A member that is new or has come back counts as dead until the node has proof that it lives ("unconfirmed").
+
+Tags are set with set-tag or start-network --tag, and spread as shared state. A tag that expires is followed by
+the time that it has left, in parentheses. A member that is dead or has left has no tags. With --tag, the
+command warns if the node may lack tags, as gossip get does for keys.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: "  gossip list-members\n  gossip list-members 3 --tag role=cache -o json",
+		Args:    wants("[a node ID]"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(tags) > 0 {
+				return runListTagged(cmd.Context(), c, args, tags)
+			}
+			ids, network, err := c.openNodeOrAll(args)
+			for _, id := range ids {
+				var members wire.MembersReply
+				members, err = observe.Ask(cmd.Context(), network, id, (*client.Client).Members)
+				if err == nil {
+					return c.print(listMembersResult{MembersReply: members}, network.Record())
+				}
+			}
+			return err
+		},
+		ValidArgsFunction: completeFirst(c.completeNodes),
+	}
+	c.addTagFilterFlag(cmd, &tags)
+	return cmd
+}
+
+// runListTagged lists the members with tags, which are a part of the shared state.
+func runListTagged(ctx context.Context, c *cli, args []string, tags tag.Filter) error {
+	node := ""
+	if len(args) > 0 {
+		if _, err := c.parseNode(args[0]); err != nil {
+			return err
+		}
+		node = args[0]
+	}
+	id, network, err := c.openNodeForState(ctx, node)
+	if err != nil {
+		return err
+	}
+	ask := func(from *client.Client, ctx context.Context) (r listMembersResult, err error) {
+		if r.Incomplete, err = from.FetchState(ctx); err == nil {
+			r.MembersReply, err = from.Members(ctx)
+		}
+		return r, err
+	}
+	result, err := observe.Ask(ctx, network, id, ask)
+	if err != nil {
+		return err
+	}
+	result.Members = slices.DeleteFunc(result.Members, func(m wire.Member) bool { return !tags.Matches(m.Tags) })
+	result.filter = tags
+	defer c.noteIncomplete(id, result.Incomplete)
+	return c.print(result, network.Record())
+}
+
+// openNodeOrAll opens the network, and returns the node of the first argument, or else all nodes.
+func (c *cli) openNodeOrAll(args []string) (ids []int, network *cluster.Network, err error) {
+	if len(args) > 0 {
+		id, network, err := c.openNode(args[0])
+		if err != nil {
+			return nil, nil, err
+		}
+		return []int{id}, network, nil
+	}
+	if network, err = c.open(); err != nil {
+		return nil, nil, err
+	}
+	for _, node := range network.Record().Nodes {
+		ids = append(ids, node.ID)
+	}
+	return ids, network, nil
+}
+
+func (r listMembersResult) WriteText(p text.Page) error {
+	if len(r.Members) == 0 {
+		p.Printf("%s knows no member that is tagged %s\n", p.FullName(r.Node), text.And(r.filter))
+		return nil
+	}
+	p.Printf("%s knows these members:\n", p.FullName(r.Node))
+	hasPhi := slices.ContainsFunc(r.Members, func(m wire.Member) bool { return m.Phi != nil })
+	hasTags := slices.ContainsFunc(r.Members, func(m wire.Member) bool { return len(m.Tags) > 0 })
+	var t text.Table
+	addRow := func(member, address, state, phi, since, peer, reason, tags string) {
+		row := []string{member, address, state}
+		if hasPhi {
+			row = append(row, phi)
+		}
+		if row = append(row, since, peer, reason); hasTags {
+			row = append(row, tags)
+		}
+		t.Row(row...)
+	}
+	addRow("MEMBER", "ADDRESS", "STATE", "PHI", "SINCE", "PEER", "REASON", "TAGS")
+	for _, m := range r.Members {
+		peer, phi := "-", "-"
+		if m.Peer {
+			peer = "yes"
+		}
+		if m.Phi != nil {
+			phi = strconv.FormatFloat(*m.Phi, 'f', 2, 64)
+		}
+		addRow(p.Node(m.ID), text.Printable(m.Addr), text.Printable(m.State), phi,
+			time.Unix(0, m.SinceNS).Format(time.TimeOnly), peer, observe.Why(r.Node, m),
+			cmp.Or(formatTags(m.NodeTags), "-"))
+	}
+	return t.Write(p)
+}

@@ -1,0 +1,94 @@
+package cli
+
+import (
+	"fmt"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+)
+
+type listNetworksResult struct {
+	Networks []cluster.Summary `json:"networks"`
+}
+
+func newListNetworksCommand(c *cli) *cobra.Command {
+	return &cobra.Command{
+		Use:        "list-networks",
+		Short:      "List all networks, running or not",
+		SuggestFor: []string{"status", "ls", "networks"},
+		Long: `
+List all of your networks, including those that are no longer running but whose logs are still kept. A
+network is in one of these states:
+
+  starting   another command is starting it
+  running    all nodes are running
+  partly     some nodes have died or are unreachable
+  stopped    it was stopped
+  died       all nodes have exited, although the network was not stopped
+  damaged    its state file cannot be read
+  elsewhere  it was started on another machine or in another container
+
+A network that was stopped, has died or failed to start can still hold other hosts, for example if its Nomad
+job could not be removed. The list then says so (holds_hosts in JSON), and gossip stop-network releases them.
+
+` + exitStatus(),
+		Example: "  gossip list-networks\n  gossip list-networks -o json",
+		Args:    wants(),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			stateDir, err := c.findStateDir()
+			if err != nil {
+				return err
+			}
+			networks, err := stateDir.Networks(cmd.Context())
+			if err != nil {
+				return err
+			}
+			for _, n := range networks {
+				if n.Problem != "" {
+					c.noteUnlessJSON("network %q: %s", n.Network, text.Printable(n.Problem))
+				}
+				if n.HoldsHosts {
+					c.noteUnlessJSON("network %q may still have a Nomad job, a key or processes on other "+
+						"hosts\nhint: gossip stop-network -N %[1]s releases them", n.Network)
+				}
+			}
+			if len(networks) == 0 {
+				c.noteUnlessJSON("there are no networks\nhint: gossip start-network")
+			}
+			return c.print(listNetworksResult{networks})
+		},
+	}
+}
+
+func (r listNetworksResult) WriteText(p text.Page) error {
+	if len(r.Networks) == 0 {
+		return nil
+	}
+	var t text.Table
+	t.Row("NETWORK", "STATE", "NODES", "TOPOLOGY", "PORTS", "STARTED")
+	for _, n := range r.Networks {
+		nodes := strconv.Itoa(n.Nodes)
+		state := string(n.Condition)
+		if n.HoldsHosts {
+			state += ", holds hosts"
+		}
+		switch {
+		case n.CreatedNS == 0: // there is no state file to tell the rest
+			t.Row(n.Network, state, "-", "-", "-", "-")
+			continue
+		case n.Condition == cluster.PartlyRunning:
+			nodes = fmt.Sprintf("%d of %d", n.Alive, n.Nodes)
+		}
+		ports := fmt.Sprintf("%s:%d+", n.Host, n.PortsOrigin)
+		if len(n.Hosts) > 0 {
+			ports = "on " + text.Count(len(n.Hosts), "host")
+		}
+		t.Row(n.Network, state, nodes, n.Topology.Kind, ports,
+			time.Unix(0, n.CreatedNS).Format(time.DateTime))
+	}
+	return t.Write(p)
+}

@@ -1,0 +1,43 @@
+package cli
+
+import (
+	"slices"
+
+	"gossip/internal/base/text"
+	"gossip/internal/sim"
+)
+
+// metricsResult has the metrics that the protocol and the membership of a running network define.
+type metricsResult struct {
+	Metrics map[string]float64 `json:"metrics"`
+
+	means sim.Result
+	nodes int // how many have reported a value
+}
+
+// newMetricsResult computes the means of what the honest nodes measure, as a simulation does.
+func newMetricsResult(honest []map[string]float64) *metricsResult {
+	r := &metricsResult{Metrics: map[string]float64{}, nodes: len(honest)}
+	r.means.SetMeasurements(slices.Values(honest))
+	for m, value := range r.means.Values {
+		r.Metrics[m.Name] = value
+	}
+	return r
+}
+
+func (r *metricsResult) writeMetrics(p text.Page) error {
+	if r == nil {
+		return nil
+	}
+	if len(r.Metrics) == 0 {
+		p.Printf("\nNo honest node reports metrics of its protocol or membership.\n")
+		return nil
+	}
+	p.Printf("\nMeans over %s:\n", text.Amount(r.nodes, "honest node"))
+	var t text.Table
+	t.Row("METRIC", "VALUE", "UNIT")
+	for m, value := range r.means.Values {
+		t.Row(m.Name, text.Rounded(value), m.Unit)
+	}
+	return t.Write(p)
+}

@@ -1,0 +1,42 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+
+	"gossip/internal/live/observe"
+	"gossip/internal/model/flags"
+)
+
+func newListPeersCommand(c *cli) *cobra.Command {
+	const maxDepth = 1_000_000 // no network has longer paths
+	var depth int
+	cmd := &cobra.Command{
+		Use:        "list-peers NODE [--depth K]",
+		Short:      "List the peers of a node",
+		SuggestFor: []string{"peers", "neighbors"},
+		Long: `
+List the peers of a node: the nodes that it knows and sends messages to. In the topology dial, a peer is
+marked outbound if the node has dialed it, and inbound if it has dialed the node.
+
+With --depth K, the command also lists the peers of those peers, and so on, as a tree of K levels. Each node
+is expanded only once; where it appears again, it is marked with an ellipsis (…).
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: "  gossip list-peers 4\n  gossip list-peers 4 --depth 3",
+		Args:    wants("a node ID"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			id, network, err := c.openNode(args[0])
+			if err != nil {
+				return err
+			}
+			peers, err := observe.Peers(cmd.Context(), network, id, depth)
+			if err != nil {
+				return err
+			}
+			return c.print(peers, network.Record())
+		},
+		ValidArgsFunction: completeFirst(c.completeNodes),
+	}
+	cmd.Flags().Var(flags.Int(&depth, 1, 1, maxDepth), "depth", "number of levels of peers to list")
+	return cmd
+}

@@ -1,0 +1,178 @@
+package cli
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/ring"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/flags"
+	"gossip/internal/plugin/catalog"
+)
+
+// locateOptions are the arguments and flags of locate.
+type locateOptions struct {
+	query   wire.LocateRequest
+	nodes   string // "" for all
+	ownedBy string
+	waits   bool
+	timeout time.Duration
+}
+
+func newLocateCommand(c *cli) *cobra.Command {
+	var opts locateOptions
+	cmd := &cobra.Command{
+		Use:        "locate [KEY]... [--owned-by NODE] [--wait]",
+		Short:      "Show where each node places a key on the ring",
+		SuggestFor: []string{"ring", "list-ring", "show-ring", "tokens", "getendpoints"},
+		Long: `
+Ask all nodes for the preference list of each KEY, and group the nodes by their answers. Nodes that do not
+answer are named. The command stores and reads no values.
+
+The nodes form a ring of consistent hashing, as in Dynamo: each owns some tokens, and gossips them. A key belongs
+to the node with the next token clockwise from its hash, and its preference list is the next --replicas different
+nodes. A node that is down keeps its tokens and stays in the list; the next live node after the list stands in
+for it. Only add-node and remove-node move keys, and nodes disagree until the change has reached them all.
+
+Without a KEY, the command compares the whole ring. For each node it shows the fraction of all keys that it owns,
+the fraction that it stores as any of the replicas, and a key that it owns. --owned-by finds such a key and
+locates it, for example one that moves to a new node.
+
+With --wait, the command asks four times a second until all nodes that answer agree, and prints each change.
+Nodes also have to agree on which of the listed nodes are down. Without --wait, disagreement is no error.
+
+A KEY is UTF-8 text of 1 to 1,024 bytes. The network needs a membership with tokens: ` +
+			text.Or(catalog.MembershipsWithTokens()) + `.
+
+` + exitStatusWith(map[int]string{
+			exitGoal:     "goal not met: with --wait, the nodes did not agree in time",
+			exitTimedOut: "timeout: none of the nodes responded",
+		}, exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: `  gossip locate cart:17 cart:18
+  gossip locate cart:17 --node 4 --replicas 5 -o json
+  gossip locate
+  gossip add-node && gossip locate --owned-by 17 --wait`,
+		Args: cobra.ArbitraryArgs,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			opts.query.Keys = args
+			if err := checkWait(cmd.Flags(), opts.waits, opts.timeout); err != nil {
+				return err
+			}
+			return runLocate(cmd.Context(), c, opts)
+		},
+	}
+	fs := cmd.Flags()
+	fs.Var(flags.Int(&opts.query.Replicas, ring.DefaultReplicas, 1, gossip.MaxNodeID), "replicas",
+		"`number` of nodes in a preference list")
+	fs.Var(flags.Text(&opts.nodes, "", "a list of nodes"), "node",
+		"ask only these `nodes`, such as 4 or 1..5,9 (default: all)")
+	fs.Var(flags.Text(&opts.ownedBy, "", "a node"), "owned-by", "find a key that this `node` owns, and locate it")
+	fs.BoolVar(&opts.waits, "wait", false, "ask until the nodes agree")
+	fs.DurationVar(&opts.timeout, "timeout", time.Minute, "with --wait, the maximum time to wait")
+	completeOwner := func(cmd *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		return c.completeNodes(cmd, nil, word) // the arguments are keys
+	}
+	registerCompletions(cmd, map[string]completer{"node": c.completeNodeList, "owned-by": completeOwner})
+	return cmd
+}
+
+func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
+	keys := opts.query.Keys
+	if opts.ownedBy != "" {
+		keys = append(slices.Clone(keys), "key") // it counts for the limit
+	}
+	if err := wire.CheckRingKeys(keys); err != nil {
+		return problem.AsUsage(err)
+	}
+	network, nodes, err := openRing(c, opts.nodes)
+	if err != nil {
+		return err
+	}
+	if opts.ownedBy != "" {
+		key, err := findOwnedKey(ctx, c, network, opts.ownedBy)
+		if err != nil {
+			return err
+		}
+		opts.query.Keys = append(opts.query.Keys, key)
+	}
+	ask := observe.CompareRings(nodes, opts.query.Replicas)
+	if len(opts.query.Keys) > 0 {
+		ask = observe.Locate(nodes, opts.query)
+	}
+	if opts.waits {
+		return awaitAgreement(ctx, c, network, ask, opts.timeout)
+	}
+	answers, err := ask(ctx, network)
+	if err != nil {
+		return err
+	}
+	return c.print(answers, network.Record())
+}
+
+// openRing opens a network whose membership has tokens, and returns the nodes of a list; nil for all.
+func openRing(c *cli, list string) (network *cluster.Network, nodes []int, err error) {
+	if list != "" && list != "all" {
+		if nodes, err = c.parseNodeList(list); err != nil {
+			return nil, nil, err
+		}
+	}
+	if network, err = c.open(nodes...); err != nil {
+		return nil, nil, err
+	}
+	if rec := network.Record(); !rec.HasTokens() {
+		return nil, nil, problem.Usagef("network %q has no ring: its membership has no tokens", rec.Network).
+			WithHint("start a network that has them: gossip start-network --membership " +
+				catalog.MembershipsWithTokens()[0])
+	}
+	return network, nodes, nil
+}
+
+func findOwnedKey(ctx context.Context, c *cli, network *cluster.Network, arg string) (string, error) {
+	owner, err := c.parseNode(arg)
+	if err == nil {
+		err = network.CheckNode(owner)
+	}
+	if err != nil {
+		return "", err
+	}
+	return observe.KeyOwnedBy(ctx, network, owner)
+}
+
+// awaitAgreement prints the last answers. As text, the first answers and each change come before them.
+func awaitAgreement(ctx context.Context, c *cli, network *cluster.Network, ask observe.Question,
+	timeout time.Duration) error {
+	page, hasChanged := c.page(network.Record()), false
+	show := func(write func(text.Page) error, after string) {
+		if !c.wantsJSON() {
+			_ = write(page) // the last flush returns the error again
+			c.printf("%s", after)
+			_ = c.flush()
+		}
+	}
+	answers, missed := observe.Await(ctx, network, ask, observe.AwaitOptions{
+		Timeout:  timeout,
+		Disagree: func(first observe.Answers) { show(first.WriteGroups, "\n") },
+		Changed:  func(change observe.Change) { show(change.WriteText, ""); hasChanged = true },
+	})
+	if answers == nil {
+		return missed
+	}
+	if hasChanged && !c.wantsJSON() {
+		c.printf("\n")
+	}
+	if missed != nil && !hasChanged && !c.wantsJSON() { // the first answers still hold
+		return missed
+	}
+	if err := c.print(answers, network.Record()); err != nil {
+		return err
+	}
+	return missed
+}

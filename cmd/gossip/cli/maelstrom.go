@@ -1,0 +1,134 @@
+package cli
+
+import (
+	"context"
+	"log/slog"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/real/maelstrom"
+	"gossip/topology"
+)
+
+// With these defaults a message takes two hops, and either hub may fail. The linger is 80 ms and not 100 ms,
+// so that the slowest message stays below 300 ms as Maelstrom measures it. BenchmarkMaelstrom measures the
+// alternatives.
+const (
+	maelstromTopology = topology.Hubs
+	maelstromProtocol = "dedup"
+	maelstromLinger   = "80ms"
+)
+
+// givenTopology stands for the topology that Maelstrom sends.
+const givenTopology = "given"
+
+type maelstromOptions struct {
+	layout   topologyArgs
+	protocol nodecmd.ProtocolFlags
+	counter  bool
+}
+
+func newMaelstromCommand(c *cli) *cobra.Command {
+	var o maelstromOptions
+	cmd := &cobra.Command{
+		Use:   "maelstrom [TOPOLOGY [PARAM]]",
+		Short: "Run as a node under Jepsen's Maelstrom test harness",
+		Long: `
+Run as a node under Maelstrom, Jepsen's workbench for testing distributed systems. Maelstrom starts the nodes
+itself, and exchanges JSON messages with them on standard input and standard output. The broadcast and g-set
+workloads are served with gossip messages, and g-counter and pn-counter with the shared state.
+
+The default TOPOLOGY is ` + maelstromTopology + `; see gossip help topologies. With the topology "given", the
+nodes use the topology that Maelstrom sends. Only the broadcast workload sends one.
+
+The linger parameter defaults to ` + maelstromLinger + ` for every protocol. See doc/maelstrom.md for
+measured results.
+
+` + exitStatus(),
+		Example: `  maelstrom test -w broadcast --node-count 25 --time-limit 20 --rate 100 \
+    --latency 100 --bin bin/gossip -- maelstrom
+  gossip maelstrom given --protocol plumtree --param linger=0`,
+		Args:              wants("[TOPOLOGY]", "[the parameter of the topology]"),
+		ValidArgsFunction: completeTopology,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return runMaelstrom(cmd.Context(), c, o, args)
+		},
+	}
+	fs := cmd.Flags()
+	o.protocol.AddFlagsWithoutMembership(fs, maelstromProtocol)
+	fs.BoolVar(&o.counter, "counter", false,
+		"for the g-counter and pn-counter workloads: answer reads with 0 instead of [] before the first add")
+	o.layout.addTo(cmd)
+	o.layout.seed.Given = true // each node generates the graph, so none may draw a seed
+	fs.Lookup("seed").Usage = "random seed for generating the topology (default 0)"
+	registerCompletions(cmd, map[string]completer{"protocol": completeProtocols, "param": completeParams})
+	return cmd
+}
+
+func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string) (err error) {
+	cfg := maelstrom.Config{Log: slog.New(slog.NewTextHandler(c.err, nil)), Counter: o.counter}
+	if cfg.Protocol, err = o.parseProtocol(); err != nil {
+		return err
+	}
+	if len(args) == 0 {
+		args = []string{maelstromTopology}
+	}
+	if args[0] != givenTopology {
+		if _, err := topology.Lookup(args[0]); err != nil {
+			hint := problem.HintOf(err) + "\nto use the topology that Maelstrom sends, choose given"
+			return problem.Usagef("%v", err).WithHint(hint)
+		}
+		spec, err := o.layout.specWithoutSize(args)
+		if err != nil {
+			return err
+		}
+		var graph *topology.Graph
+		cfg.Peers = func(id, n int) (_ []int, err error) {
+			if graph, err = maelstromGraph(c, spec, n); err != nil {
+				return nil, err
+			}
+			return graph.NeighborIDs(id), nil
+		}
+		cfg.Dialer = func(a, b int) int { return graph.Dialer(a, b) }
+	} else if len(args) > 1 || len(o.layout.values) > 0 || len(o.layout.file.Settings()) > 0 {
+		return problem.Usagef("topology %s takes no parameters", givenTopology).
+			WithHint("choose the topology with Maelstrom's own --topology flag")
+	}
+	c.noteAdaptations(cfg.Protocol)
+	if c.errTerminal {
+		c.note("waiting for Maelstrom messages on standard input; see gossip maelstrom --help")
+	}
+	return maelstrom.Run(ctx, cfg, c.in, c.out)
+}
+
+func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
+	if info, _ := catalog.LookupProtocol(o.protocol.Name); !info.SpreadsMessages() {
+		return nil, problem.Usagef("protocol %s %s and spreads no messages", info.Name, info.Work()).
+			WithHint("choose another protocol, or omit --protocol")
+	}
+	if !o.protocol.Params.Has("linger") {
+		o.protocol.Params = append(o.protocol.Params, param.Setting{Name: "linger", Value: maelstromLinger})
+	}
+	return o.protocol.Parse()
+}
+
+// maelstromGraph returns the graph for a test with n nodes.
+func maelstromGraph(c *cli, spec topology.Spec, n int) (*topology.Graph, error) {
+	spec.N = n
+	graph, err := topology.Generate(spec)
+	if err != nil {
+		return nil, problem.AsUsage(err)
+	}
+	if graph.Len() != n {
+		return nil, problem.Usagef("the topology file has %s, but the test has %d",
+			text.Amount(graph.Len(), "node"), n).WithHint("change Maelstrom's --node-count")
+	}
+	noteGraphFile(c, graph.FileInfo())
+	return graph, nil
+}

@@ -1,0 +1,64 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/cluster/nomad"
+	"gossip/internal/cluster/slice"
+)
+
+// Main executes the command line of the process, and exits.
+func Main() {
+	if len(os.Args) > 1 && os.Args[1] == nomad.HelperArgument {
+		os.Exit(nomad.RunHelper(os.Args[2:]))
+	}
+	cobra.EnableCommandSorting = false // the table in root.go has the order of the help
+	ctx, process := nodecmd.NewProcess()
+	process.Exit(runCommandLine(ctx, os.Args[1:], processStreams(process)))
+}
+
+// runCommandLine executes the command line and returns the exit code. The end of ctx interrupts the command.
+func runCommandLine(ctx context.Context, args []string, s streams) int {
+	if len(args) > 0 && args[0] == "--version" {
+		args = append([]string{"version"}, args[1:]...)
+	}
+	c := newCLI(s)
+	c.args, c.slicePool = args, slice.NewPool()
+	defer c.slicePool.Close()
+	root := newRootCommand(c, commandGroups(args))
+	prepareCompletion(root, args)
+	root.SetArgs(allowNegative(root, args))
+	cmd, err := root.ExecuteContextC(ctx)
+	if err != nil && !c.parsed && !errors.Is(err, problem.Invalid) {
+		err = problem.Usagef("%v", err) // cobra's own errors about the command line
+	}
+	if flushErr := c.flush(); err == nil {
+		err = flushErr
+	}
+	if err == nil {
+		return exitDone
+	}
+	if s.process.IsDueToClosedPipe(err) {
+		return exitFailed
+	}
+	report := diagnose(err)
+	report.Hint = c.nameNetwork(report.Hint)
+	if ctx.Err() != nil && !errors.As(err, new(settledError)) {
+		report.Code = exitInterrupted
+	}
+	if report.Code == exitUsage && report.Hint == "" {
+		report.Hint = cmd.CommandPath() + " --help"
+	}
+	if c.wantsJSON() || !c.parsed && asksForJSON(args) {
+		report.printJSON(c.err)
+	} else {
+		report.printText(c.err)
+	}
+	return report.Code
+}

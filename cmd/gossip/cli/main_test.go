@@ -1,0 +1,236 @@
+package cli
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"gossip/internal/base/text"
+	"gossip/internal/sim"
+	"gossip/internal/test/testenv"
+
+	"github.com/rogpeppe/go-internal/testscript"
+	"github.com/spf13/cobra"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestMain(m *testing.M) {
+	// With a command, the test binary acts as gossip, so that tests can spawn nodes.
+	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-test.") {
+		Main()
+	}
+	cobra.EnableCommandSorting = false // as main does; parallel tests must not
+	testscript.Main(m, map[string]func(){"gossip": Main})
+}
+
+// TestScripts runs the scripts in testdata/script. Each has its own state directory, and its networks are
+// stopped at the end.
+func TestScripts(t *testing.T) { runScripts(t, filepath.Join("testdata", "script")) }
+
+// TestLongScripts runs the scripts that take seconds of processor time.
+func TestLongScripts(t *testing.T) {
+	testenv.Long(t)
+	runScripts(t, filepath.Join("testdata", "script", "long"))
+}
+
+// scriptsIn lists the scripts of a directory, with the slowest last. Package testing tends to resume parallel
+// subtests in reverse order, so these start first, and wait while the others compute.
+func scriptsIn(t *testing.T, dir string) []string {
+	paths, err := filepath.Glob(filepath.Join(dir, "*.txtar"))
+	require.NoError(t, err)
+	require.NotEmpty(t, paths)
+	slowest := []string{"fault.txtar", "send_message_wait.txtar", "slices.txtar", "state.txtar", "bench.txtar"}
+	rank := func(path string) int { return slices.Index(slowest, filepath.Base(path)) }
+	slices.SortStableFunc(paths, func(a, b string) int { return rank(a) - rank(b) })
+	return paths
+}
+
+func runScripts(t *testing.T, dir string) {
+	t.Parallel()
+	testscript.Run(t, testscript.Params{
+		Files:               scriptsIn(t, dir),
+		RequireExplicitExec: true,
+		RequireUniqueNames:  true,
+		Setup: func(env *testscript.Env) error {
+			// The built program has gossip-node beside it, which starts twice as fast as the test binary.
+			if program := testenv.Prebuilt(); program != "" {
+				env.Setenv("PATH", filepath.Dir(program)+string(filepath.ListSeparator)+env.Getenv("PATH"))
+			}
+			state := filepath.Join(env.WorkDir, ".state")
+			env.Setenv("GOSSIP_STATE_DIR", state)
+			env.Setenv("TZ", "UTC")
+			env.Setenv("GORACE", "atexit_sleep_ms=0") // else each command takes a second under -race
+			env.Setenv("LINES", "two\nlines")         // texts that a script cannot write
+			env.Setenv("RED", "red\x1b[31m")
+			env.Defer(func() {
+				code := runProgram([]string{"stop-network", "--all", "--state-dir", state},
+					newTestStreams(nil).streams)
+				assert.Equal(t, exitDone, code, "stop the networks of a script")
+			})
+			return nil
+		},
+		Cmds: map[string]func(*testscript.TestScript, bool, []string){
+			"exits":   scriptExits,
+			"json":    scriptJSON,
+			"until":   scriptUntil,
+			"await":   scriptAwait,
+			"get":     scriptGet,
+			"listens": scriptListens,
+			"answers": scriptAnswers,
+			"visit":   scriptVisit,
+		},
+	})
+}
+
+// testStreams are streams that a test can read.
+type testStreams struct {
+	streams
+	stdout, stderr *bytes.Buffer
+}
+
+func newTestStreams(env map[string]string) testStreams {
+	var out, err bytes.Buffer
+	return testStreams{
+		streams: streams{out: bufio.NewWriter(&out), err: &err,
+			getenv: func(name string) string { return env[name] }},
+		stdout: &out, stderr: &err,
+	}
+}
+
+// execute runs a command line in this process, with an empty state directory. A test that talks to nodes in
+// this way is not parallel at the top level: beside tests that compute, it could miss the nodes' deadlines.
+func execute(t *testing.T, args ...string) (code int, stdout, stderr string) {
+	t.Helper()
+	s := newTestStreams(map[string]string{"GOSSIP_STATE_DIR": filepath.Join(t.TempDir(), "state")})
+	code = runProgram(args, s.streams)
+	return code, s.stdout.String(), s.stderr.String()
+}
+
+// TestEveryCommandExplainsItself checks the form of the help of all commands.
+func TestEveryCommandExplainsItself(t *testing.T) {
+	t.Parallel()
+	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
+	for _, cmd := range root.Commands() {
+		t.Run(cmd.Name(), func(t *testing.T) {
+			assert.NotEmpty(t, cmd.Short)
+			if !cmd.Runnable() {
+				return
+			}
+			assert.Contains(t, cmd.Long, "EXIT STATUS", "every command says how it exits")
+			assert.Contains(t, cmd.Example, "gossip "+cmd.Name())
+			assert.NotNil(t, cmd.Args, "every command checks the number of its arguments")
+		})
+	}
+}
+
+func TestHelpDescribesEveryCommandAndTopic(t *testing.T) {
+	t.Parallel()
+	_, help, _ := execute(t, "--help")
+	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
+	root.InitDefaultHelpCmd()
+	for _, cmd := range root.Commands() {
+		if !cmd.Hidden {
+			assert.Regexp(t, `(?m)^  `+cmd.Name()+` +`+regexp.QuoteMeta(cmd.Short)+`$`, help)
+		}
+	}
+}
+
+func TestHelpDefinesEveryMetricOnce(t *testing.T) {
+	t.Parallel()
+	_, help, _ := execute(t, "help", "simulate-metrics")
+	for _, m := range sim.Metrics() {
+		assert.Equal(t, 1, strings.Count(help, "\n  "+m.Name+" ")+strings.Count(help, "\n  "+m.Name+"\n"), m.Name)
+	}
+}
+
+// TestHelpFitsATerminal checks that nobody has to scroll sideways.
+func TestHelpFitsATerminal(t *testing.T) {
+	t.Parallel()
+	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
+	for _, cmd := range append(root.Commands(), root) {
+		_, help, _ := execute(t, strings.Fields(cmd.CommandPath() + " --help")[1:]...)
+		for line := range strings.Lines(help) {
+			line = strings.TrimSuffix(line, "\n")
+			assert.LessOrEqual(t, utf8.RuneCountInString(line), text.Width, line)
+		}
+	}
+}
+
+// TestEachCommandIsBuiltAlone checks that the table has the name of each command, and that a command has the
+// same flags and help when only that command is built.
+func TestEachCommandIsBuiltAlone(t *testing.T) {
+	t.Parallel()
+	build := func(args ...string) []*cobra.Command {
+		return newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(args)).Commands()
+	}
+	all := build()
+	for _, cmd := range all {
+		if cmd.Name() == "gen-man" {
+			assert.Len(t, build(cmd.Name()), len(all))
+			continue
+		}
+		alone := build(cmd.Name())
+		require.Len(t, alone, 1, cmd.Name())
+		assert.Equal(t, cmd.LocalFlags().FlagUsages(), alone[0].LocalFlags().FlagUsages())
+		assert.Equal(t, newHelpResult(cmd), newHelpResult(alone[0]))
+	}
+}
+
+func TestHelpIsAResult(t *testing.T) {
+	t.Parallel()
+	for _, args := range [][]string{{}, {"--help"}, {"help"}, {"help", "list-nodes"}, {"list-nodes", "-h"},
+		{"help", "exit-codes"}} {
+		code, stdout, stderr := execute(t, args...)
+		assert.Equal(t, exitDone, code)
+		assert.NotEmpty(t, stdout)
+		assert.Empty(t, stderr)
+	}
+}
+
+// A result that cannot be written is a failure.
+func TestFullDisk(t *testing.T) {
+	full, err := os.OpenFile("/dev/full", os.O_WRONLY, 0)
+	if err != nil {
+		t.Logf("no /dev/full here: %v", err)
+		return
+	}
+	defer full.Close()
+	s := newTestStreams(nil)
+	s.out = bufio.NewWriter(full)
+	assert.Equal(t, exitFailed, runProgram([]string{"version"}, s.streams))
+	assert.Contains(t, s.stderr.String(), "no space left")
+
+	// If the network runs nevertheless, the error says so.
+	dir := t.TempDir()
+	s = newTestStreams(nil)
+	s.out = bufio.NewWriter(full)
+	assert.Equal(t, exitFailed, runProgram([]string{"start-network", "line", "-n", "1", "--ports-origin", "0",
+		"--state-dir", dir}, s.streams))
+	assert.Contains(t, s.stderr.String(), "the network is running")
+	assert.Contains(t, s.stderr.String(), "hint: gossip stop-network -N default")
+	code, stdout, stderr := execute(t, "stop-network", "--state-dir", dir)
+	assert.Equal(t, exitDone, code, stderr)
+	assert.Equal(t, "Gossip network stopped\n", stdout)
+}
+
+func BenchmarkTree(b *testing.B) {
+	for name, args := range map[string][]string{"node": {"node"}, "all": nil} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				var _ *cobra.Command = newRootCommand(newCLI(newTestStreams(nil).streams),
+					commandGroups(args))
+			}
+		})
+	}
+}
+
+// runProgram executes a command line in this process, without interruption.
+func runProgram(args []string, s streams) int { return runCommandLine(context.Background(), args, s) }

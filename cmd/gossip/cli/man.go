@@ -1,0 +1,93 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/text"
+	"gossip/internal/base/version"
+)
+
+type genManResult struct {
+	Files []string `json:"files"`
+}
+
+func (r genManResult) WriteText(p text.Page) error {
+	p.Printf("%s\n", strings.Join(r.Files, "\n"))
+	return nil
+}
+
+// newManCommand returns the hidden command behind `make man`.
+func newManCommand(c *cli) *cobra.Command {
+	return &cobra.Command{
+		Use:     "gen-man DIR",
+		Short:   "Write the man pages into a directory",
+		Long:    "Write one man page for each command into a directory, which is created.\n\n" + exitStatus(),
+		Example: "  gossip gen-man man",
+		Hidden:  true,
+		Args:    wants("a directory"),
+		RunE:    func(cmd *cobra.Command, args []string) error { return runGenMan(c, cmd.Root(), args[0]) },
+	}
+}
+
+func runGenMan(c *cli, root *cobra.Command, dir string) error {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return fmt.Errorf("create the directory of the man pages: %w", err)
+	}
+	var result genManResult
+	for _, cmd := range append([]*cobra.Command{root}, root.Commands()...) {
+		if cmd.Hidden || cmd.Name() == "help" {
+			continue
+		}
+		name := strings.ReplaceAll(cmd.CommandPath(), " ", "-")
+		if err := os.WriteFile(filepath.Join(dir, name+".1"), []byte(manPage(name, cmd)), 0o644); err != nil {
+			return fmt.Errorf("write a man page: %w", err)
+		}
+		result.Files = append(result.Files, name+".1")
+	}
+	return c.print(result)
+}
+
+// manPage returns the man page of a command: its help, with the headings as sections. cobra's own generator
+// reads the help as Markdown, and would join the lines of tables.
+func manPage(name string, cmd *cobra.Command) string {
+	text := reflow(cmd.Long)
+	if cmd.Runnable() {
+		text += "\n" + cmd.UsageString()
+	}
+	// A heading is in capitals, or it is a few words and a colon.
+	heading := regexp.MustCompile(`(?m)^([A-Z][A-Z ]+|[A-Z]\w*( \w+){0,2}:)$`)
+	text = heading.ReplaceAllStringFunc(roff(text), func(line string) string {
+		return ".SH " + strings.ToUpper(strings.TrimSuffix(line, ":")) + "\n.nf"
+	})
+	fallback := ""
+	for _, pair := range [][2]string{{"ő", "o"}, {"á", "a"}, {"ã", "a"}, {"é", "e"}, {"…", "..."}} {
+		if strings.Contains(text, roff(pair[0])) { // some devices of groff lack it
+			fallback += ".fchar " + roff(pair[0]) + " " + pair[1] + "\n"
+		}
+	}
+	return fmt.Sprintf(`.TH %s 1 "" "gossip %s" "gossip manual"
+%s.SH NAME
+%s \- %s
+.SH DESCRIPTION
+.nf
+%s
+.SH SEE ALSO
+gossip(1), gossip\-exit\-codes(1)
+`, roff(strings.ToUpper(name)), version.Number, fallback, roff(name), roff(cmd.Short), text)
+}
+
+// roff escapes text for a man page: backslashes, hyphens, what would be a request at the beginning of a line,
+// and all that is not ASCII, which groff would read as Latin-1.
+func roff(text string) string {
+	text = strings.NewReplacer(`\`, `\e`, `-`, `\-`).Replace(text)
+	text = regexp.MustCompile(`[[:^ascii:]]`).ReplaceAllStringFunc(text, func(char string) string {
+		return fmt.Sprintf(`\[u%04X]`, []rune(char)[0])
+	})
+	return regexp.MustCompile(`(?m)^[.']`).ReplaceAllString(text, `\&$0`)
+}

@@ -1,0 +1,116 @@
+package cli
+
+import (
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// The tests in this file read the manual. Those that run its commands are in internal/test/e2e.
+
+func inProject(path string) string { return filepath.Join("..", "..", "..", path) }
+
+func readProjectFile(t *testing.T, path string) string {
+	content, err := os.ReadFile(inProject(path))
+	require.NoError(t, err)
+	return string(content)
+}
+
+// readDocs returns the README, the changelog and the pages of the manual, by their paths in the project.
+func readDocs(t *testing.T) map[string]string {
+	pages, err := filepath.Glob(inProject("doc/*.md"))
+	require.NoError(t, err)
+	paths := []string{"README.md", "CHANGELOG.md"}
+	for _, page := range pages {
+		paths = append(paths, "doc/"+filepath.Base(page))
+	}
+	docs := make(map[string]string)
+	for _, path := range paths {
+		docs[path] = readProjectFile(t, path)
+	}
+	return docs
+}
+
+func TestCIRunsTheCommandOfTheReadme(t *testing.T) {
+	t.Parallel()
+	firstScreen, _, _ := strings.Cut(readProjectFile(t, "README.md"), "\n## ")
+	assert.Contains(t, firstScreen, "make demo")
+	assert.Contains(t, firstScreen, "make test")
+	assert.Contains(t, strings.Split(readProjectFile(t, ".ci/run"), "\n"), "make ci")
+	assert.Regexp(t, `(?m)^ci:.* test `, readProjectFile(t, "Makefile"))
+}
+
+// TestManualLinks checks that every link has a target, that a link to a page shows its title, and that the
+// README links to every page.
+func TestManualLinks(t *testing.T) {
+	t.Parallel()
+	docs := readDocs(t)
+	link := regexp.MustCompile(`\[([^\]]+)\]\(([\w./-]*)(?:#([\w-]+))?\)`)
+	for name, text := range docs {
+		for _, match := range link.FindAllStringSubmatch(text, -1) {
+			label, target, anchor := strings.Join(strings.Fields(match[1]), " "), name, match[3]
+			if match[2] != "" {
+				target = path.Join(path.Dir(name), match[2])
+			}
+			page, isPage := docs[target]
+			switch {
+			case !isPage:
+				assert.FileExists(t, inProject(target), name)
+			case anchor != "":
+				assert.Contains(t, anchors(page), anchor, "%s links to %s", name, target)
+			default:
+				title, _, _ := strings.Cut(page, "\n")
+				assert.Equal(t, title, "# "+label, "%s links to %s", name, target)
+			}
+		}
+		if name != "README.md" {
+			assert.Contains(t, docs["README.md"], "]("+name+") |", "the table of pages")
+		}
+	}
+}
+
+// anchors returns the anchors that GitHub gives the headings of a page.
+func anchors(page string) (all []string) {
+	for _, heading := range regexp.MustCompile(`(?m)^#+ (.*)`).FindAllStringSubmatch(page, -1) {
+		words := regexp.MustCompile(`[^\w -]`).ReplaceAllString(strings.ToLower(heading[1]), "")
+		all = append(all, strings.ReplaceAll(words, " ", "-"))
+	}
+	return all
+}
+
+// TestManualNamesWhatExists checks the commands, flags and make targets in the text, and in the blocks that
+// no test can run.
+func TestManualNamesWhatExists(t *testing.T) {
+	t.Parallel()
+	makefile := readProjectFile(t, "Makefile")
+	commandLine := regexp.MustCompile("(?m)^gossip ([^ #|>&\n][^#|>&\n]*)|`gossip ([a-z][^`|]*)`")
+	for name, text := range readDocs(t) {
+		text = strings.ReplaceAll(text, "\\\n", " ")
+		text = regexp.MustCompile("(?s)```console.*?```").ReplaceAllString(text, "")
+		for _, line := range commandLine.FindAllStringSubmatch(text, -1) {
+			words := shellWords(line[1] + line[2])
+			root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(words))
+			root.InitDefaultHelpCmd()
+			cmd, args, err := root.Find(words)
+			require.NoError(t, err, "%s: %s", name, line[0])
+			assert.True(t, cmd.HasParent(), "%s: %s: no such command", name, line[0])
+			assert.NoError(t, cmd.ParseFlags(args), "%s: %s", name, line[0])
+		}
+		for _, target := range regexp.MustCompile("(?m)(?:^|`)make ([a-z0-9-]+)").FindAllStringSubmatch(text, -1) {
+			assert.Contains(t, makefile, "\n"+target[1]+":", name)
+		}
+	}
+}
+
+func shellWords(line string) (words []string) {
+	for _, word := range regexp.MustCompile(`"[^"]*"|'[^']*'|\S+`).FindAllString(line, -1) {
+		words = append(words, strings.Trim(word, `"'`))
+	}
+	return words
+}

@@ -1,0 +1,69 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+
+	"gossip/internal/cluster/nodecmd"
+)
+
+func newNodeCommand(c *cli) *cobra.Command {
+	o := nodecmd.NewOptions()
+	var preset presetArgs
+	cmd := &cobra.Command{
+		Use:   "node --id ID --listen HOST:PORT [--peer ID=HOST:PORT]...",
+		Short: "Run one node in the foreground",
+		Long: `
+Run a single node in the foreground, by hand or under a process manager. The node logs to standard error. On
+SIGTERM, Ctrl-C or a /STOP request, it forwards the messages that it has accepted and then exits.
+
+start-network runs this command once per node, or the smaller gossip-node program if that is installed next
+to gossip.
+
+Two nodes are linked when each lists the other with --peer. Both must use the same protocol. A peer's weight
+defaults to 1, and is used only by protocols with the parameter peers=weighted.
+
+With a --membership protocol, one running --peer is enough as a seed node to join the network. Nodes that
+share a --key-file also use UDP.
+
+Give all nodes of a network the same --run token, and other networks another. Nodes link only if their
+tokens are equal. Without tokens, a membership merges separate groups, with their messages and shared state,
+as soon as one node reuses an address of the other group.
+
+Each node needs its own ID. If two live nodes have the same one, the one that started later exits with an
+error that names both addresses. A node that has ended may restart on another address.
+
+With --signed, the node signs its messages and rejects all copies without a valid signature. All nodes of the
+network need the flag; gossip create-keys makes their keys.
+
+By default the node accepts connections only from the user who runs it and from root. On a non-loopback
+address, it accepts callers that authenticate with the key in --key-file, over TLS, and does not use UDP.
+With --open, it accepts any caller. GOSSIP_OPEN=1 has the same effect, but only on a loopback address.
+
+` + exitStatusWith(map[int]string{exitBusy: "busy: the port or the node ID is in use"}, exitBusy),
+		Example: `  gossip node --id 1 --listen 127.0.0.1:9001 --run lab1 --peer 2=127.0.0.1:9002
+  gossip node --id 2 --listen 127.0.0.1:9002 --run lab1 --peer 1=127.0.0.1:9001
+  gossip node --id 3 --listen 127.0.0.1:9003 --run lab2 --membership swim
+  gossip node --id 4 --listen 127.0.0.1:9004 --run lab2 --membership swim \
+    --peer 3=127.0.0.1:9003
+  gossip node --id 5 --listen 127.0.0.1:9005 --run lab3 --protocol averaging \
+    --value 36.6`,
+		Args: wants(),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			o.Network = c.network
+			if err := preset.applyToNode(o.ProtocolFlags()); err != nil {
+				return err
+			}
+			preset.printNotes(c)
+			return o.Run(cmd.Context(), c.err)
+		},
+	}
+	o.AddFlags(cmd.Flags())
+	preset.addTo(cmd)
+	cmd.Flag("preset").Usage = "`name` of a real system whose protocol, membership and parameters to use; " +
+		"other flags override it; see gossip presets"
+	registerProtocolCompletions(cmd)
+	for _, name := range nodecmd.RequiredFlags() {
+		_ = cmd.MarkFlagRequired(name) // the flag is there
+	}
+	return cmd
+}

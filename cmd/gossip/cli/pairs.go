@@ -1,0 +1,69 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/crdt"
+	"gossip/internal/files/textfile"
+)
+
+// maxPairLine is the longest line of set - that is read, in bytes. It has room to spare, so that a value that
+// is a little too long is refused with its size.
+const maxPairLine = 2 * crdt.MaxValue
+
+const pairHint = "each line must be a key, a space or tab, and a value of up to 64 KiB"
+
+// readPairs passes on each line of the input of set - as a write, until use fails.
+func readPairs(in io.Reader, use func(line int, w crdt.Write) error) error {
+	for lines := textfile.NewLines(in, maxPairLine); ; {
+		line, err := lines.Next()
+		switch {
+		case errors.Is(err, io.EOF):
+			return nil
+		case errors.Is(err, textfile.ErrLineTooLong):
+			return problem.Usagef("line %d is too long: it has more than %d KiB", lines.Number(), maxPairLine>>10).
+				WithHint(pairHint)
+		case err != nil:
+			return problem.Usagef("read standard input: %v", cmp.Or(errors.Unwrap(err), err)).
+				WithHint("redirect a file (gossip set - <pairs) or use a pipe (echo color green | gossip set -)")
+		}
+		w, err := parsePair(lines.Number(), line)
+		if err == nil {
+			err = use(lines.Number(), w)
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// countPairs checks the input of set -, and returns the number of its writes.
+func countPairs(ctx context.Context, in io.Reader) (total int, _ error) {
+	err := readPairs(in, func(int, crdt.Write) error {
+		total++
+		return ctx.Err()
+	})
+	return total, err
+}
+
+func parsePair(number int, line string) (crdt.Write, error) {
+	gap := strings.IndexAny(line, " \t")
+	if gap < 0 { // as in color=green, which would be a key without a value
+		err := problem.Usagef("line %d has no space after its key", number).WithHint(pairHint)
+		if strings.Contains(line, text.NoBreak) {
+			err.Text += ", only a no-break space (U+00A0)"
+		}
+		return crdt.Write{}, err
+	}
+	w := crdt.Write{Op: crdt.Set, Key: line[:gap], Value: line[gap+1:]}
+	if err := w.Check(); err != nil {
+		return w, problem.Usagef("line %d: %v", number, err).WithHint(pairHint)
+	}
+	return w, nil
+}

@@ -1,0 +1,84 @@
+package cli
+
+import (
+	"cmp"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/param"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/experiment"
+)
+
+type presetResult struct {
+	Name       string            `json:"name"`
+	Summary    string            `json:"summary"`
+	Topology   string            `json:"topology"`
+	Protocol   string            `json:"protocol"`
+	Membership string            `json:"membership"`
+	Settings   map[string]string `json:"settings"` // all flags that it sets, by name
+	Params     map[string]string `json:"params"`
+	Scenario   string            `json:"scenario"` // the text of the file
+}
+
+type presetList []presetResult
+
+func newPresetsCommand(c *cli) *cobra.Command {
+	return &cobra.Command{
+		Use:        "presets [NAME]",
+		Short:      "List the presets of real systems, or print one",
+		SuggestFor: []string{"preset", "list-presets", "describe-preset"},
+		Long: `
+List the presets, or print one as a scenario file. A preset has the topology, the protocol, the membership and
+the parameters of a real system. Its comments name the sources, mark our own choices, and say what it
+leaves out. You can save the file, edit it, and pass it to gossip simulate --scenario.
+
+To use a preset, pass --preset NAME to simulate, start-network, run, compare or ui. Flags, TOPOLOGY and a scenario
+file override it, and each --param overrides one parameter. Settings of the preset that do not fit yours are left
+out: for example, its parameters apply only to its own protocol. If the network is too small for the preset's
+topology, the command adapts the topology and prints a note. A preset never sets the number of nodes.
+
+` + exitStatus(),
+		Example: `  gossip presets
+  gossip presets ethereum > my.toml
+  gossip simulate --preset ethereum --protocol gossipsub,dedup
+  gossip start-network --preset libp2p -n 32`,
+		Args: wants("[the name of a preset]"),
+		RunE: func(_ *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				var list presetList
+				for _, p := range experiment.Presets() {
+					list = append(list, newPresetResult(p))
+				}
+				return c.print(list)
+			}
+			p, err := experiment.LookupPreset(args[0])
+			if err != nil {
+				return err
+			}
+			return c.print(newPresetResult(p))
+		},
+		ValidArgsFunction: completeFirst(completePresets),
+	}
+}
+
+func newPresetResult(p experiment.Preset) presetResult {
+	return presetResult{Name: p.Name, Summary: p.Summary, Topology: p.Topology, Protocol: p.Flag("protocol"),
+		Membership: cmp.Or(p.Flag("membership"), catalog.Static),
+		Settings:   param.ByName(p.Flags), Params: param.ByName(p.Params), Scenario: p.Text}
+}
+
+func (l presetList) WriteText(p text.Page) error {
+	var t text.Table
+	t.Row("PRESET", "TOPOLOGY", "PROTOCOL", "MEMBERSHIP", "SUMMARY")
+	for _, r := range l {
+		t.Row(r.Name, cmp.Or(r.Topology, "-"), cmp.Or(r.Protocol, "-"), r.Membership, r.Summary)
+	}
+	return t.Write(p)
+}
+
+func (r presetResult) WriteText(p text.Page) error {
+	_, err := p.Write([]byte(r.Scenario))
+	return err
+}

@@ -1,0 +1,366 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/model/flags"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+)
+
+const createTraceHint = "create a trace with gossip simulate --trace FILE or gossip judge --trace FILE"
+
+type replayOptions struct {
+	file        string
+	plain       bool
+	page        pageFlags
+	from, until string // "" for the start and the end
+	nodes       []string
+	message     int
+}
+
+func newReplayCommand(c *cli) *cobra.Command {
+	var opts replayOptions
+	cmd := &cobra.Command{
+		Use:   "replay FILE",
+		Short: "Replay the trace of a simulation or of a judged program",
+		Long: `
+Replay a trace file written by gossip simulate --trace or gossip judge --trace. On a terminal, the trace opens
+in the web UI. With --plain, or if standard output is not a terminal, the command prints one line per event
+and a summary. With -o json, it prints the lines of the trace file unchanged.
+
+The trace of a judged program follows one value, and its summary says why nodes lack that value. --node also
+accepts the program's names for its nodes: n0 is node 1. A replay never starts the program.
+
+--from, --until and --node select the events to print. The summary covers all events up to --until. These
+flags imply --plain, and so do a --message other than 1 and a trace with neither messages nor a membership.
+
+A trace that was modified or truncated is reported as an error.
+
+` + exitStatus(exitBusy),
+		Example: `  gossip simulate random 3 -n 64 --protocol rumor --trace run.jsonl
+  gossip replay run.jsonl
+  gossip replay run.jsonl --plain --node 7 --until 50ms
+  gossip replay run.jsonl -o json`,
+		Args: wants("FILE"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := flags.Text(&opts.file, "", fileNoun).Set(args[0]); err != nil {
+				return problem.Usagef("FILE is empty: %v", err).
+					WithHint(createTraceHint)
+			}
+			return runReplay(cmd.Context(), c, &opts)
+		},
+		ValidArgsFunction: completeFirst(completeFiles()),
+	}
+	fs := cmd.Flags()
+	fs.BoolVar(&opts.plain, "plain", false, "print the events as text instead of opening the web UI")
+	fs.Var(flags.Text(&opts.from, "", "a time or a round number"), "from",
+		"skip events before this `time`, like 12ms, or before this round in a synchronous run")
+	fs.Var(flags.Text(&opts.until, "", "a time or a round number"), "until",
+		"stop at this `time`, like 50ms, or after this round in a synchronous run")
+	fs.StringArrayVar(&opts.nodes, "node", nil,
+		"print only events at these `nodes` or on their links, like 3,7 or Berlin")
+	fs.Var(flags.Int(&opts.message, 1, 1, experiment.MaxMessages), "message",
+		"`number` of the message whose coverage the summary reports")
+	opts.page.addTo(fs)
+	registerCompletions(cmd, map[string]completer{"node": completeTracedNodes})
+	return cmd
+}
+
+func runReplay(ctx context.Context, c *cli, opts *replayOptions) error {
+	opts.nodes = slices.DeleteFunc(opts.nodes, func(list string) bool { return list == "" })
+	file, err := openTrace(ctx, opts.file)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	defer context.AfterFunc(ctx, func() {
+		file.SetReadDeadline(time.Now()) //nolint:errcheck // only pipes have deadlines, and only they block
+	})()
+	err = showTrace(ctx, c, file, opts)
+	if err != nil && ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if bad, ok := errors.AsType[*sim.TraceError](err); ok {
+		return problem.WithHint(fmt.Errorf("%s, %w", opts.file, bad),
+			"create a valid trace with gossip simulate --trace FILE or gossip judge --trace FILE")
+	}
+	return err
+}
+
+func openTrace(ctx context.Context, path string) (*os.File, error) {
+	file, err := parallel.Interruptible(ctx, func() (*os.File, error) { return os.Open(path) })
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if err != nil {
+		return nil, problem.Usagef("read the trace %s: %v", path, errors.Unwrap(err)).
+			WithHint(createTraceHint)
+	}
+	return file, nil
+}
+
+// showTrace opens the page or prints text. What only the text can do asks for text.
+func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions) error {
+	info, err := file.Stat()
+	if err != nil {
+		return err
+	}
+	if info.IsDir() {
+		return problem.Usagef("%s is a directory", opts.file).
+			WithHint("give a trace file written by gossip simulate --trace or gossip judge --trace")
+	}
+	onPage := opts.page.given() || c.outTerminal && !c.wantsJSON()
+	if opts.plain || opts.from+opts.until != "" || len(opts.nodes) > 0 || opts.message != 1 {
+		onPage = false
+	}
+	if info.Mode().IsRegular() { // a pipe can be read only once
+		header, err := checkTrace(ctx, file)
+		if err != nil {
+			return err
+		}
+		if onPage && suitsWebUI(header) {
+			return opts.page.open(ctx, c, opts.file, url.Values{"show": {"replay"}})
+		}
+	}
+	return replayPlain(ctx, c, file, opts)
+}
+
+// suitsWebUI reports whether a trace has messages, or a membership whose failure detection the web UI can show.
+// That shows nothing of an aggregation.
+func suitsWebUI(h sim.TraceHeader) bool {
+	protocol, err := catalog.LookupProtocol(h.Protocol)
+	return h.Messages > 0 || h.Membership != "" && err == nil && protocol.SpreadsMessages()
+}
+
+// checkTrace fails if a trace was changed or cut off. Otherwise it goes back to its beginning.
+func checkTrace(ctx context.Context, file io.ReadSeeker) (sim.TraceHeader, error) {
+	reader, err := sim.NewTraceReader(file)
+	if err != nil {
+		return sim.TraceHeader{}, err
+	}
+	for err == nil && ctx.Err() == nil {
+		err = reader.Skip()
+	}
+	if errors.Is(err, io.EOF) {
+		_, err = file.Seek(0, io.SeekStart)
+	}
+	return reader.Header(), cmp.Or(ctx.Err(), err)
+}
+
+// nodeIDs reads the values of --node.
+func (o *replayOptions) nodeIDs(h *sim.TraceHeader) (nodes []gossip.NodeID, err error) {
+	for _, list := range o.nodes {
+		if h.Judged != nil {
+			if list, err = replaceProgramNames(list, h); err != nil {
+				return nil, err
+			}
+		}
+		ids, err := h.FindAll(list)
+		if problem.HintOf(err) == text.NodesHint { // there is no network to list
+			err = problem.WithHint(err, fmt.Sprintf("the node IDs of this trace are 1 to %d", h.NumNodes))
+		}
+		if err != nil {
+			return nil, problem.AsUsage(err)
+		}
+		for _, id := range ids {
+			if id > h.NumNodes {
+				return nil, problem.Usagef("--node %d: node IDs range from 1 to %d", id, h.NumNodes)
+			}
+			nodes = append(nodes, gossip.NodeID(id))
+		}
+	}
+	return nodes, nil
+}
+
+// replayWindow says which records are printed.
+type replayWindow struct {
+	from, until time.Duration
+	nodes       []gossip.NodeID // nil for all
+}
+
+// window reads the filters, and checks them against the trace.
+func (o *replayOptions) window(h *sim.TraceHeader) (w replayWindow, err error) {
+	w = replayWindow{until: 1<<63 - 1}
+	for _, flag := range []struct {
+		name, text string
+		to         *time.Duration
+	}{{"--from", o.from, &w.from}, {"--until", o.until, &w.until}} {
+		if flag.text == "" {
+			continue
+		}
+		if *flag.to, err = parseTraceTime(h, flag.text); err != nil {
+			return w, problem.Usagef("%s: %v", flag.name, err)
+		}
+	}
+	if w.from > w.until {
+		return w, problem.Usagef("--from %s is after --until %s", o.from, o.until)
+	}
+	if w.nodes, err = o.nodeIDs(h); err != nil {
+		return w, err
+	}
+	if o.message > max(h.Messages, 1) {
+		return w, problem.Usagef("--message %d: the run had %s", o.message,
+			text.Amount(h.Messages, "message"))
+	}
+	return w, nil
+}
+
+// parseTraceTime reads a time that the user typed: a round of a synchronous run, or else a duration.
+func parseTraceTime(h *sim.TraceHeader, text string) (time.Duration, error) {
+	if h.Synchronous {
+		digits, ok := param.NormalizeInteger(text)
+		round, err := strconv.ParseInt(digits, 10, 64)
+		if !ok || err != nil || round < 0 || round > (1<<62)/h.RoundNS {
+			return 0, fmt.Errorf("%q must be a round number, because the run is synchronous", text)
+		}
+		return time.Duration(round * h.RoundNS), nil
+	}
+	d, err := time.ParseDuration(text)
+	if err != nil || d < 0 {
+		return 0, fmt.Errorf("%q must be a time since the start, like 12ms or 1.5s", text)
+	}
+	return d, nil
+}
+
+func (w *replayWindow) includes(r *sim.TraceRecord) bool {
+	if r.At < w.from {
+		return false
+	}
+	atPeer := r.Peer != 0 && slices.Contains(w.nodes, r.Peer)
+	return w.nodes == nil || slices.Contains(w.nodes, r.Node) || atPeer
+}
+
+// replayPlain prints records as lines, and then a summary.
+func replayPlain(ctx context.Context, c *cli, in io.Reader, opts *replayOptions) error {
+	reader, err := sim.NewTraceReader(in)
+	if err != nil {
+		return err
+	}
+	header := reader.Header()
+	w, err := opts.window(&header)
+	if err != nil {
+		return err
+	}
+	lines := replayLines{cli: c, header: &header, page: c.page(), tally: newReplayTally(opts.message, &header)}
+	lines.page.Label = header.Label
+	if header.Judged != nil {
+		lines.judged = newJudgedText(&header, lines.page)
+	}
+	if c.wantsJSON() {
+		if err := lines.printHeader(reader.HeaderLine()); err != nil {
+			return err
+		}
+	}
+	for {
+		record, err := reader.Next()
+		switch {
+		case errors.Is(err, io.EOF):
+			lines.printNotes(w.until, &w)
+			end := reader.End()
+			return lines.finish(&end)
+		case err != nil:
+			c.out.Flush() //nolint:errcheck // the last flush returns the error again
+			return err
+		case record.At > w.until:
+			lines.printNotes(w.until, &w)
+			return lines.finish(nil)
+		}
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		lines.printNotes(record.At, &w)
+		lines.tally.add(record)
+		if !w.includes(record) {
+			continue
+		}
+		if err := lines.print(record); err != nil {
+			return err
+		}
+	}
+}
+
+// replayLines prints records.
+type replayLines struct {
+	*cli
+	header *sim.TraceHeader
+	page   text.Page
+	tally  *replayTally
+	judged *judgedText // nil for a simulation
+}
+
+// printHeader prints the first line unchanged, so that its hash still matches, unless that could control a
+// terminal.
+func (l *replayLines) printHeader(line []byte) error {
+	if content := strings.TrimSuffix(string(line), "\n"); text.Printable(content) != content {
+		return l.printJSON(l.header)
+	}
+	_, err := l.out.Write(line)
+	return err
+}
+
+func (l *replayLines) print(r *sim.TraceRecord) error {
+	if l.wantsJSON() {
+		_, err := l.out.Write(r.Raw)
+		return err
+	}
+	var description string
+	if l.judged != nil {
+		description = l.judged.record(r)
+	} else {
+		description = recordText(r, l.page)
+	}
+	l.printEvent(r.At, r.Round, description)
+	return nil
+}
+
+// printNotes prints the notes up to a time that are in the window and have not been printed.
+func (l *replayLines) printNotes(until time.Duration, w *replayWindow) {
+	if l.judged == nil || l.wantsJSON() {
+		return
+	}
+	isSelected := func(node int) bool { return slices.Contains(w.nodes, gossip.NodeID(node)) }
+	for j := l.judged; len(j.notes) > 0 && j.notes[0].at <= until; j.notes = j.notes[1:] {
+		if note := j.notes[0]; note.at >= w.from &&
+			(w.nodes == nil || slices.ContainsFunc(note.nodes, isSelected)) {
+			l.printEvent(note.at, 0, note.text)
+		}
+	}
+}
+
+func (l *replayLines) printEvent(at time.Duration, round int64, description string) {
+	l.printf("%14s  %s\n", traceTime(l.header, at, round), description)
+}
+
+// finish prints the summary; as JSON, it prints the last line of the trace. end is nil if that was not read.
+func (l *replayLines) finish(end *sim.TraceEnd) error {
+	if !l.wantsJSON() {
+		l.printf("\n")
+		if l.judged != nil {
+			return l.judged.summary(l.tally, end).Write(l.out)
+		}
+		return l.tally.table(l.header, end).Write(l.out)
+	}
+	if end != nil {
+		l.out.Write(end.Line()) //nolint:errcheck // the last flush returns the error again
+	}
+	return nil
+}

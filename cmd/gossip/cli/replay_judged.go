@@ -1,0 +1,201 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
+	"gossip/internal/sim"
+)
+
+// judgedText describes the records of a judged run, which follow one value.
+type judgedText struct {
+	header *sim.TraceHeader
+	page   text.Page
+	value  string       // such as "value 1000003"
+	notes  []judgedNote // those that have not been printed
+}
+
+func newJudgedText(h *sim.TraceHeader, page text.Page) *judgedText {
+	j := &judgedText{header: h, page: page, value: fmt.Sprintf("value %d", h.Judged.Value)}
+	j.notes = j.listNotes()
+	return j
+}
+
+func (j *judgedText) record(r *sim.TraceRecord) string {
+	node, peer := j.page.Node(int(r.Node)), j.page.Node(int(r.Peer))
+	switch {
+	case r.Kind == sim.Published:
+		return fmt.Sprintf("a client submits %s to node %s", j.value, node)
+	case r.Kind == sim.Delivered:
+		return j.delivery(r)
+	case r.Kind == sim.Sent:
+		return fmt.Sprintf("node %s sends packet %d to %s", node, r.PacketID, peer)
+	case r.Kind == sim.Received:
+		return fmt.Sprintf("packet %d from node %s arrives at %s", r.PacketID, peer, node)
+	case r.Kind == sim.Lost:
+		return fmt.Sprintf("packet %d from node %s to %s is lost: %s", r.PacketID, node, peer,
+			text.Printable(r.Cause))
+	case r.Kind == sim.LinkWentDown && r.OneWay:
+		return fmt.Sprintf("the link from node %s to %s is cut in this direction", node, peer)
+	case r.Kind == sim.LinkWentUp && r.OneWay:
+		return fmt.Sprintf("the cut from node %s to %s ends", node, peer)
+	case r.Kind == sim.LinkWentDown:
+		return fmt.Sprintf("the link between nodes %s and %s goes down", node, peer)
+	case r.Kind == sim.LinkWentUp:
+		return fmt.Sprintf("the link between nodes %s and %s comes up", node, peer)
+	}
+	return recordText(r, j.page)
+}
+
+func (j *judgedText) delivery(r *sim.TraceRecord) string {
+	gets := fmt.Sprintf("node %s gets %s", j.page.Node(int(r.Node)), j.value)
+	switch {
+	case r.SenderUnknown:
+		gets += fmt.Sprintf(" between %s and %s, sender unknown", traceTime(j.header, r.After, 0),
+			traceTime(j.header, r.At, 0))
+		if r.Service != "" {
+			gets += "; a reply of " + text.Printable(r.Service) + " named it"
+		}
+		return gets
+	case r.Peer == 0:
+		return gets + " from the client"
+	}
+	gets += fmt.Sprintf(" from %s with packet %d", j.page.Node(int(r.Peer)), r.PacketID)
+	if r.Hop == 0 {
+		return gets + ", hop count unknown"
+	}
+	return fmt.Sprintf("%s, hop %d%s", gets, r.Hop, pathNote(r.Path, j.page.Painter))
+}
+
+// judgedNote is an event that the trace of a judged run has in its header instead of a record: the beginning
+// or the end of a fault, or the result of the final reads.
+type judgedNote struct {
+	at    time.Duration
+	nodes []int // --node selects the note by these
+	text  string
+}
+
+// listNotes returns all notes, ascending by time.
+func (j *judgedText) listNotes() (notes []judgedNote) {
+	judged := j.header.Judged
+	for _, span := range judged.Faults {
+		name := text.Printable(span.Text)
+		if span.From == span.Until {
+			notes = append(notes, judgedNote{span.From, nil, "a fault occurs: " + name})
+			continue
+		}
+		notes = append(notes, judgedNote{span.From, span.Paused, "a fault begins: " + name},
+			judgedNote{span.Until, span.Paused, "a fault ends: " + name})
+	}
+	var lacking []int
+	for _, missing := range judged.Missing {
+		lacking = append(lacking, missing.Node)
+	}
+	if len(lacking) > 0 {
+		notes = append(notes, judgedNote{judged.End, lacking,
+			"the final reads end, and " + j.value + " is missing at " + j.nodeList(lacking)})
+	}
+	slices.SortStableFunc(notes, func(a, b judgedNote) int { return cmp.Compare(a.at, b.at) })
+	return notes
+}
+
+// summary describes the run and the records so far. end is nil if the trace was not read to its end.
+func (j *judgedText) summary(t *replayTally, end *sim.TraceEnd) *text.Table {
+	h, judged := j.header, j.header.Judged
+	var table text.Table
+	table.Row("program", text.Printable(judged.Program))
+	table.Row("network", fmt.Sprintf("%s, %s, seed %d", text.Printable(h.Topology),
+		text.Amount(h.NumNodes, "node"), h.Seed))
+	table.Row("verdict", text.Printable(judged.Verdict))
+	for _, span := range judged.Faults {
+		table.Row("fault", text.Printable(span.Text)+" "+spanText(span))
+	}
+	if t.counts[sim.Sent] > 0 {
+		table.Row("packets", t.packets()+" (only those that name the value)")
+	} else {
+		table.Row("packets", "none is known to name the value")
+	}
+	if omitted := judged.Omitted.Describe(text.Thousands); omitted != "" {
+		table.Row("omitted", omitted)
+	}
+	if t.unknownSenders > 0 {
+		table.Row("senders", fmt.Sprintf("unknown for %s", text.Amount(t.unknownSenders, "arrival")))
+	}
+	if end == nil {
+		table.Row("ended", "stopped by --until, "+traceTime(h, t.at, 0))
+		table.Row(j.value, t.coverage(h))
+	}
+	j.addMissing(&table)
+	if end != nil {
+		table.Row("sha256", text.Printable(end.Hash))
+	}
+	return &table
+}
+
+func spanText(span sim.FaultSpan) string {
+	from, until := span.From.Round(time.Millisecond), span.Until.Round(time.Millisecond)
+	if span.From == span.Until {
+		return "at " + from.String()
+	}
+	return fmt.Sprintf("from %v to %v", from, until)
+}
+
+// addMissing adds the result of the final reads, and a row for each different reason.
+func (j *judgedText) addMissing(table *text.Table) {
+	missing := j.header.Judged.Missing
+	if len(missing) == 0 {
+		table.Row("final reads", "none lacks "+j.value)
+		return
+	}
+	table.Row("final reads", fmt.Sprintf("%s is missing at %s of %s", j.value, text.Thousands(len(missing)),
+		text.Amount(j.header.NumNodes, "node")))
+	var reasons []string
+	nodesWith := make(map[string][]int)
+	for _, m := range missing {
+		if nodesWith[m.Text] == nil {
+			reasons = append(reasons, m.Text)
+		}
+		nodesWith[m.Text] = append(nodesWith[m.Text], m.Node)
+	}
+	for _, reason := range reasons {
+		table.Row("missing", j.nodeList(nodesWith[reason])+": "+text.Printable(reason))
+	}
+}
+
+// nodeList names nodes, as in "node 3 (n2)" or "nodes 3 (n2), 4 (n3)".
+func (j *judgedText) nodeList(nodes []int) string {
+	if len(nodes) == 1 {
+		return "node " + j.page.NodeList(nodes)
+	}
+	return "nodes " + j.page.NodeList(nodes)
+}
+
+// replaceProgramNames replaces n0, n1 and so on in a list of nodes by their IDs. They take precedence over
+// equal names in a graph file, which stay available as name:n0.
+func replaceProgramNames(list string, h *sim.TraceHeader) (string, error) {
+	items := strings.Split(list, ",")
+	for i, item := range items {
+		ends := strings.Split(item, "..")
+		for k, word := range ends {
+			word = strings.TrimSpace(word)
+			index, err := strconv.Atoi(strings.TrimPrefix(word, "n"))
+			switch {
+			case err != nil || index < 0 || word != nodename.InProgram(index+1):
+			case index < h.NumNodes:
+				ends[k] = strconv.Itoa(index + 1)
+			case !slices.Contains(h.Names, word):
+				return "", problem.Usagef("--node %s: the program's nodes are n0 to %s", word,
+					nodename.InProgram(h.NumNodes))
+			}
+		}
+		items[i] = strings.Join(ends, "..")
+	}
+	return strings.Join(items, ","), nil
+}

@@ -1,0 +1,249 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/live/observe"
+	"gossip/internal/sim"
+)
+
+// replayTally sums up the records of a run that were read so far. It follows one message.
+type replayTally struct {
+	records  int
+	counts   map[sim.RecordKind]int
+	at       time.Duration // the time of the last record
+	round    int64
+	accepted int // messages
+
+	unknownSenders int // deliveries in a judged run
+
+	message int                    // the number of the message that is followed
+	holders map[gossip.NodeID]bool // the living nodes that have it
+	crashed map[gossip.NodeID]bool
+	changed map[gossip.NodeID]bool // the holders with a changed text
+
+	uncounted map[gossip.NodeID]bool // Byzantine nodes, and those that do not subscribe
+}
+
+func newReplayTally(message int, h *sim.TraceHeader) *replayTally {
+	uncounted := make(map[gossip.NodeID]bool)
+	for _, id := range h.Uncounted() {
+		uncounted[gossip.NodeID(id)] = true
+	}
+	return &replayTally{changed: make(map[gossip.NodeID]bool), uncounted: uncounted,
+		message: message, counts: make(map[sim.RecordKind]int),
+		holders: make(map[gossip.NodeID]bool), crashed: make(map[gossip.NodeID]bool)}
+}
+
+func (t *replayTally) add(r *sim.TraceRecord) {
+	t.records++
+	t.counts[r.Kind]++
+	t.at, t.round = r.At, r.Round
+	switch r.Kind {
+	case sim.Delivered:
+		t.accepted = max(t.accepted, r.Message)
+		if r.Message == t.message && !t.crashed[r.Node] && !t.uncounted[r.Node] {
+			t.holders[r.Node], t.changed[r.Node] = true, r.IsChanged
+		}
+		if r.SenderUnknown {
+			t.unknownSenders++
+		}
+	case sim.Replaced:
+		if r.Message == t.message {
+			t.changed[r.Node] = r.IsChanged
+		}
+	case sim.Crashed:
+		t.crashed[r.Node] = true
+		delete(t.holders, r.Node)
+	case sim.Restarted:
+		delete(t.crashed, r.Node)
+	}
+}
+
+// table sums up a run. end is nil if the trace was not read to its end.
+func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *text.Table {
+	var table text.Table
+	table.Row("run", fmt.Sprintf("%s, %s, %s, seed %d",
+		text.Printable(h.Protocol), text.Printable(h.Topology), text.Amount(h.NumNodes, "node"), h.Seed))
+	table.Row("records", text.Thousands(t.records))
+	ended := "stopped by --until"
+	if end != nil {
+		ended = string(end.Reason)
+	}
+	table.Row("ended", fmt.Sprintf("%s, %s", ended, traceTime(h, t.at, t.round)))
+	if len(t.crashed) > 0 {
+		table.Row("crashed", text.Thousands(len(t.crashed))+" at the end")
+	}
+	if len(h.Byzantine) > 0 {
+		table.Row("Byzantine", text.Count(len(h.Byzantine), "node")+", not counted")
+	}
+	table.Row("packets", t.packets())
+	if t.accepted > 0 {
+		table.Row("messages", fmt.Sprintf("%s accepted, delivered %s",
+			text.Thousands(t.accepted), text.Count(t.counts[sim.Delivered], "time")))
+		table.Row(fmt.Sprintf("message %d", t.message), t.coverage(h))
+	}
+	if end != nil {
+		table.Row("sha256", text.Printable(end.Hash))
+	}
+	return &table
+}
+
+func (t *replayTally) packets() string {
+	count := func(kind sim.RecordKind) string { return text.Thousands(t.counts[kind]) }
+	return fmt.Sprintf("%s sent, %s received, %s lost", count(sim.Sent), count(sim.Received), count(sim.Lost))
+}
+
+func (t *replayTally) coverage(h *sim.TraceHeader) string {
+	living, changed := h.NumNodes-len(t.uncounted), 0
+	for id := range t.crashed {
+		if !t.uncounted[id] {
+			living--
+		}
+	}
+	for id := range t.holders {
+		if t.changed[id] {
+			changed++
+		}
+	}
+	counted := "nodes"
+	if h.Subscribers != nil {
+		counted = "subscribers"
+	}
+	if len(h.Byzantine) > 0 {
+		counted = "honest " + counted
+	}
+	coverage := fmt.Sprintf("at %s of %s live %s (%s)",
+		text.Thousands(len(t.holders)), text.Thousands(living), counted, text.Percent(len(t.holders), living))
+	if changed > 0 {
+		coverage += fmt.Sprintf(", at %s with a changed text", text.Thousands(changed))
+	}
+	return coverage
+}
+
+func traceTime(h *sim.TraceHeader, at time.Duration, round int64) string {
+	if h.Synchronous {
+		return fmt.Sprintf("round %d", round)
+	}
+	if h.Judged != nil {
+		return fmt.Sprintf("%.6f s", at.Seconds())
+	}
+	return fmt.Sprintf("%d.%06d ms", at/time.Millisecond, at%time.Millisecond)
+}
+
+// recordText describes a record.
+func recordText(r *sim.TraceRecord, p text.Page) string {
+	node, peer := p.Node(int(r.Node)), p.Node(int(r.Peer))
+	switch r.Kind {
+	case sim.Published:
+		return fmt.Sprintf("a client submits a message to node %s", node)
+	case sim.Delivered:
+		if r.Peer == 0 {
+			return fmt.Sprintf("node %s accepts message %d, \"%s\"%s",
+				node, r.Message, text.Printable(r.Text), observe.MessageSuffix("", r.IsUrgent))
+		}
+		return fmt.Sprintf("node %s delivers %s from %s, hop %d%s",
+			node, messageText(r), peer, r.Hop, pathNote(r.Path, p.Painter))
+	case sim.Sent:
+		return fmt.Sprintf("node %s sends %s to %s", node, packetText(r), peer)
+	case sim.Doubled:
+		return fmt.Sprintf("%s from node %s to %s is duplicated", packetText(r), node, peer)
+	case sim.Lost:
+		return fmt.Sprintf("%s from node %s to %s is lost", packetText(r), node, peer)
+	case sim.Received:
+		return fmt.Sprintf("%s from node %s arrives at %s", packetText(r), peer, node)
+	case sim.TimerFired:
+		return fmt.Sprintf("a timer fires at node %s", node)
+	case sim.LinkWentUp:
+		return fmt.Sprintf("node %s regains its link to %s", node, peer)
+	case sim.LinkWentDown:
+		return fmt.Sprintf("node %s loses its link to %s", node, peer)
+	case sim.ViewChanged:
+		peers := text.Ranges(gossip.PeerIDs(new(gossip.PeerList(r.Peers))))
+		return fmt.Sprintf("node %s now has peers: %s", node, cmp.Or(peers, "none"))
+	case sim.MemberChanged:
+		return fmt.Sprintf("node %s considers %s %s", node, peer, text.Printable(r.State+" ("+r.Cause+")"))
+	case sim.KeyChanged:
+		return text.Printable(text.KeyValue(r.Key, r.ValueKind, r.Text)) + " at node " + node
+	case sim.Replaced:
+		return fmt.Sprintf("node %s replaces its text by that of %s from %s", node, messageText(r), peer)
+	case sim.ConductChanged:
+		return "node " + node + " " + conductText(r.Conduct)
+	case sim.Crashed:
+		return fmt.Sprintf("node %s crashes", node)
+	case sim.Restarted:
+		return fmt.Sprintf("node %s restarts", node)
+	}
+	return r.Kind.String()
+}
+
+// pathNote writes a path. It shortens a long one in the middle.
+func pathNote(path []gossip.NodeID, p text.Painter) string {
+	const shown = 12
+	if len(path) == 0 {
+		return ""
+	}
+	words := make([]string, 0, shown+1)
+	for i, id := range path {
+		switch {
+		case len(path) <= shown || i < shown/2 || i >= len(path)-shown/2:
+			words = append(words, p.Number(int(id)))
+		case i == shown/2:
+			words = append(words, "…")
+		}
+	}
+	return ": " + strings.Join(words, " ➜ ")
+}
+
+func messageText(r *sim.TraceRecord) string {
+	if r.IsChanged {
+		return fmt.Sprintf("changed message %d", r.Message)
+	}
+	return fmt.Sprintf("message %d", r.Message)
+}
+
+// packetText names a packet and what it carries.
+func packetText(r *sim.TraceRecord) string {
+	switch r.Packet.Content {
+	case gossip.MessageContent:
+		if r.Packet == gossip.Repair {
+			return messageText(r) + " (repair)"
+		}
+		return messageText(r)
+	case gossip.SumWeightContent:
+		return fmt.Sprintf("sum %g with weight %g", r.Sum, r.Weight)
+	case gossip.ValueContent:
+		return fmt.Sprintf("%s %g", r.Packet, r.Sum)
+	case gossip.SyncContent:
+		return fmt.Sprintf("sync: %s, %s, %s requested",
+			text.Amount(r.Ranges, "range"), text.Amount(r.Keys, "key"), text.Amount(r.Want, "message"))
+	}
+	about := ""
+	switch n := len(r.Messages); {
+	case r.Body != "":
+		about = " " + text.Printable(r.Body)
+	case n == 1:
+		about = fmt.Sprintf(" for message %d", r.Messages[0])
+	case n > 1:
+		about = fmt.Sprintf(" for %d messages", n)
+	}
+	return r.Packet.String() + about
+}
+
+// conductText says what a node does that has got a conduct.
+func conductText(c gossip.Conduct) string {
+	switch {
+	case c == gossip.Honest:
+		return "behaves honestly again"
+	case c == gossip.Lies:
+		return "begins to lie"
+	case c.IsLying():
+		return fmt.Sprintf("begins to lie, and to %s messages", c.Forwarding())
+	}
+	return fmt.Sprintf("begins to %s messages", c)
+}

@@ -1,0 +1,210 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/flags"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/reproduce"
+)
+
+func newReproduceCommand(c *cli) *cobra.Command {
+	var opts reproduce.Options
+	var list bool
+	var dataPath string
+	var figure figureOptions
+	seed := flags.Seed{Value: experiment.PresetSeed, Given: true}
+	cmd := &cobra.Command{
+		Use:   "reproduce [TABLE]...",
+		Short: "Rerun experiments from papers and check the results",
+		Long:  reproduceHelp(),
+		Example: `  gossip reproduce --list
+  gossip reproduce demers1
+  gossip reproduce demers3 --runs 200 --seed 7
+  gossip reproduce learning --data spambase.data
+  gossip reproduce -o json`,
+		Args: cobra.ArbitraryArgs,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			opts.Seed = seed.Value
+			if err := readSpambase(&opts, dataPath, args); err != nil {
+				return err
+			}
+			tables, err := findTables(args, opts)
+			if err != nil {
+				return err
+			}
+			if list {
+				return c.print(tableList(tables))
+			}
+			if figure.plot != "" && len(tables) > 1 {
+				return problem.Usagef("--plot can show only one experiment, not %d", len(tables)).
+					WithHint("choose one: gossip reproduce " + tables[0].Name + " --plot " + text.ShellWord(figure.plot))
+			}
+			if err := figure.checkPlot(); err != nil {
+				return err
+			}
+			return runReproduce(cmd.Context(), c, tables, figure)
+		},
+		ValidArgsFunction: completeTables,
+	}
+	fs := cmd.Flags()
+	fs.Var(flags.Int(&opts.Runs, 0, 1, maxReproduceRuns), "runs",
+		"number of runs per series (default: depends on the experiment)")
+	fs.Lookup("runs").DefValue = "" // the usage text says the default
+	fs.Var(&seed, "seed", "random seed; the same seed gives the same results")
+	fs.BoolVar(&opts.Quick, "quick", false, "use smaller networks and fewer runs, to finish in seconds")
+	fs.Var(flags.Text(&dataPath, "", fileNoun), "data", "`file` with the Spambase data, for "+
+		text.And(reproduce.TablesWithSpambase())+"; from "+reproduce.SpambaseURL)
+	fs.BoolVar(&list, "list", false, "list the experiments and their sources without running them")
+	fs.Var(flags.Text(&figure.plot, "", fileNoun), "plot",
+		"write a plot of one experiment's results against its targets to `file` (.svg, .png or .pdf)")
+	figure.addFlags(fs)
+	registerCompletions(cmd, map[string]completer{"plot": completeFiles(drawingEndings()...),
+		"data": completeFiles()})
+	return cmd
+}
+
+// readSpambase reads the file of --data, and refuses it if none of the named tables uses it.
+func readSpambase(opts *reproduce.Options, path string, names []string) (err error) {
+	users := reproduce.TablesWithSpambase()
+	switch {
+	case path == "":
+		return nil
+	case len(names) > 0 && !slices.ContainsFunc(names, func(name string) bool { return slices.Contains(users, name) }):
+		if _, err := findTables(names, *opts); err != nil {
+			return err
+		}
+		return problem.Usagef("--data applies only to the experiments %s", text.And(users)).WithHint("omit it")
+	}
+	opts.Spambase, err = reproduce.ReadSpambase(path)
+	return err
+}
+
+// maxReproduceRuns limits --runs, because the results of all runs of a series are kept in memory.
+const maxReproduceRuns = 100_000
+
+func reproduceHelp() string {
+	columns := entry("PAPER", "values published in the paper, or computed from its formulas") +
+		entry("EXPECTED", "replaces PAPER if any target is our own derivation; a note marks each of these") +
+		entry("INDEPENDENT", "values from "+reproduce.IndependentSource+", not from a published table") +
+		entry("TARGET", "replaces these if each target has its own tolerance; KIND then says whether it is "+
+			"published, measured on the real library, a formula, or from that reimplementation")
+	var b strings.Builder
+	fmt.Fprintf(&b, `
+Run experiments from the gossip literature in the simulator, and compare our results with target values.
+Without a TABLE, all experiments run. No running network is needed. The output of each experiment names its
+sources and the gossip simulate commands that repeat its runs.
+
+The targets are in these columns:
+
+%s
+All targets of sampling and hyparview are from that implementation.
+
+The number in parentheses after a target is how far our result is above or below it, in combined standard
+errors. A result agrees if it is within %v standard errors (3 in swim), or within the tolerance or
+the bounds that the row gives. A result that misses the tolerance of a TARGET by at most %v of its standard
+errors has the verdict "too few runs". "exact" means that every single run matched the target, and "not judged"
+that the target is shown only for comparison. In a --plot, each dot is our result divided by its target.
+
+If a result differs for a known reason, a note explains why. Any other difference is marked with an
+exclamation mark, and the exit code is %d.
+
+TABLES
+`, columns, reproduce.MaxDeviation, reproduce.MaxMiss, exitGoal)
+	for _, t := range reproduce.Tables(reproduce.Options{}) {
+		b.WriteString(entry(t.Name, t.Title))
+	}
+	return b.String() + "\n" + exitStatus(exitGoal)
+}
+
+// completeTables offers the experiments that are not among the arguments yet.
+func completeTables(_ *cobra.Command, args []string, _ string) (
+	[]cobra.Completion, cobra.ShellCompDirective) {
+	var words []cobra.Completion
+	for _, t := range reproduce.Tables(reproduce.Options{}) {
+		if !slices.Contains(args, t.Name) {
+			words = append(words, cobra.CompletionWithDesc(t.Name, t.Title))
+		}
+	}
+	return words, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
+}
+
+// findTables returns the named experiments, or all if no name is given.
+func findTables(names []string, o reproduce.Options) ([]reproduce.Table, error) {
+	if len(names) == 0 {
+		return reproduce.Tables(o), nil
+	}
+	var tables []reproduce.Table
+	for i, name := range names {
+		t, err := reproduce.Lookup(name, o)
+		if err != nil {
+			return nil, err
+		}
+		if slices.Contains(names[:i], name) {
+			return nil, problem.Usagef("%s is listed twice", name).WithHint("list each experiment only once")
+		}
+		tables = append(tables, t)
+	}
+	return tables, nil
+}
+
+func runReproduce(ctx context.Context, c *cli, tables []reproduce.Table, figure figureOptions) error {
+	var result reproduce.Results
+	c.setGCPercent(experiment.GCSmallRuns)
+	for i, t := range tables {
+		if c.errTerminal {
+			fmt.Fprint(c.err, t.Name) // until there is progress to show
+		}
+		report, err := t.Run(ctx, c.runProgress())
+		c.eraseProgress()
+		if err != nil {
+			return err
+		}
+		if !c.wantsJSON() {
+			if i > 0 {
+				c.printf("\n")
+			}
+			report.WriteText(c.page())
+			if err := c.out.Flush(); err != nil {
+				return err
+			}
+		}
+		result.Add(report)
+		if report.Interrupted {
+			break
+		}
+	}
+	if c.wantsJSON() {
+		if err := c.printJSON(result); err != nil {
+			return err
+		}
+	}
+	if first := result.Tables[0]; figure.plot != "" && len(first.Rows) > 0 {
+		if err := figure.savePlot(c, first.Chart()); err != nil {
+			return fmt.Errorf("the plot was not written: %w", err)
+		}
+	}
+	if result.Interrupted {
+		return ctx.Err() // an interrupted command has an exit code of its own
+	}
+	return result.Disagreement()
+}
+
+type tableList []reproduce.Table
+
+func (l tableList) WriteText(p text.Page) error {
+	var t text.Table
+	t.Row("TABLE", "EXPERIMENT AND SOURCE OF ITS TARGETS")
+	for _, row := range l {
+		t.Row(row.Name, row.Title)
+		t.Row("", row.Source)
+	}
+	return t.Write(p)
+}

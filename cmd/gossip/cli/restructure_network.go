@@ -1,0 +1,52 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/text"
+)
+
+func newRestructureNetworkCommand(c *cli) *cobra.Command {
+	var layout topologyArgs
+	cmd := &cobra.Command{
+		Use:   "restructure-network TOPOLOGY [PARAM]",
+		Short: "Change the topology of the running network",
+		Long: `
+Change the topology of the running network. TOPOLOGY and PARAM choose the new graph; gossip help
+topologies lists them.
+
+No node is restarted and no message is lost. Either all nodes switch to their new peers, or all keep their
+old ones. Dead nodes are left out, with a warning.
+
+Nodes keep the names that they have from a graph file. If the new graph is a file with names, a node takes the
+place that has its name, and the other nodes get the remaining places and names in the order of their IDs.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
+		Example: "  gossip restructure-network circular\n  gossip restructure-network random 4 --seed 7",
+		Args:    wants("a topology: "+text.Or(kindNames()), "[a topology parameter]"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			spec, err := layout.specWithoutSize(args)
+			if err != nil {
+				return err
+			}
+			network, err := c.open()
+			if err != nil {
+				return err
+			}
+			report, err := network.Restructure(cmd.Context(), spec)
+			if err != nil {
+				return err
+			}
+			layout.noteSeed(c, spec)
+			if note := network.Record().File.Note; note != "" && !c.quiet {
+				c.noteUnlessJSON("note: %s", text.Printable(note))
+			}
+			c.noteDead(report.Dead)
+			return c.printNodes(report, network.Record(), "Restructured", "%s now has", report.Nodes)
+		},
+		ValidArgsFunction: completeTopology,
+	}
+	layout.addTo(cmd)
+	c.addListFlags(cmd)
+	return cmd
+}

@@ -1,0 +1,173 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+)
+
+// command is a row of the table of commands.
+type command struct {
+	name      string
+	construct func(*cli) *cobra.Command
+}
+
+// commandGroup is a heading of the help with its commands.
+type commandGroup struct {
+	id, title string
+	commands  []command
+}
+
+// allCommands returns the table of all commands and help topics, in the order of the help.
+func allCommands() []commandGroup {
+	return []commandGroup{
+		{"start", "Getting Started:", []command{
+			{"ui", newUICommand},
+			{"start-network", newStartNetworkCommand},
+			{"send-message", newSendMessageCommand},
+			{"trace", newTraceCommand},
+			{"stop-network", newStopNetworkCommand},
+		}},
+		{"look", "Inspect a Network:", []command{
+			{"get-messages", newGetMessagesCommand},
+			{"plot", newPlotCommand},
+			{"watch", newWatchCommand},
+			{"list-nodes", newListNodesCommand},
+			{"list-peers", newListPeersCommand},
+			{"list-members", newListMembersCommand},
+			{"list-topics", newListTopicsCommand},
+			{"sample-peers", newSamplePeersCommand},
+			{"locate", newLocateCommand},
+			{"list-networks", newListNetworksCommand},
+			{"logs", newLogsCommand},
+			{"metrics", newMetricsCommand},
+		}},
+		{"change", "Change a Network:", []command{
+			{"add-node", newAddNodeCommand},
+			{"remove-node", newRemoveNodeCommand},
+			{"restart-node", newRestartNodeCommand},
+			{"connect", newConnectCommand},
+			{"disconnect", newDisconnectCommand},
+			{"subscribe", newSubscribeCommand},
+			{"unsubscribe", newUnsubscribeCommand},
+			{"set-tag", newSetTagCommand},
+			{"remove-tag", newRemoveTagCommand},
+			{"restructure-network", newRestructureNetworkCommand},
+			{"fault", newFaultCommand},
+			{"faults", newFaultsCommand},
+			{"heal", newHealCommand},
+		}},
+		{"state", "Shared State:", []command{
+			{"set", newSetCommand},
+			{"get", newGetCommand},
+			{"delete", newDeleteCommand},
+			{"add", newAddCommand},
+			{"add-element", newAddElementCommand},
+			{"remove-element", newRemoveElementCommand},
+			{"set-input", newSetInputCommand},
+		}},
+		{"measure", "Simulate and Measure:", []command{
+			{"describe-topology", newDescribeTopologyCommand},
+			{"describe-protocol", newDescribeProtocolCommand},
+			{"describe-membership", newDescribeMembershipCommand},
+			{"presets", newPresetsCommand},
+			{"advise", newAdviseCommand},
+			{"simulate", newSimulateCommand},
+			{"run", newRunCommand},
+			{"judge", newJudgeCommand},
+			{"replay", newReplayCommand},
+			{"reproduce", newReproduceCommand},
+			{"compare", newCompareCommand},
+			{"bench", newBenchCommand},
+		}},
+		{"program", "Other Commands:", []command{
+			{"node", newNodeCommand},
+			{"create-keys", newCreateKeysCommand},
+			{"slice", newSliceCommand},
+			{"maelstrom", newMaelstromCommand},
+			{"version", newVersionCommand},
+			{"completion", newCompletionCommand},
+			{"gen-man", newManCommand},
+			{"topologies", newTopologiesTopic},
+			{"node-names", newNodeNamesTopic},
+			{"protocols", newProtocolsTopic},
+			{"network-model", newNetworkModelTopic},
+			{"scenarios", newScenariosTopic},
+			{"simulate-metrics", newMetricsTopic},
+			{"glossary", newGlossaryTopic},
+			{"exit-codes", newExitCodesTopic},
+		}},
+	}
+}
+
+// commandGroups returns the commands that a command line needs. If it begins with the name of a command, it
+// needs only that one. Building all commands with their help texts takes longer than most of them run.
+func commandGroups(args []string) []commandGroup {
+	groups := allCommands()
+	if len(args) == 0 || args[0] == "gen-man" { // gen-man describes all commands
+		return groups
+	}
+	for _, group := range groups {
+		for _, row := range group.commands {
+			if row.name == args[0] {
+				group.commands = []command{row}
+				return []commandGroup{group}
+			}
+		}
+	}
+	return groups
+}
+
+// newRootCommand builds the command tree.
+func newRootCommand(c *cli, groups []commandGroup) *cobra.Command {
+	root := &cobra.Command{
+		Use:   "gossip",
+		Short: "A laboratory for gossip networks",
+		Long: `
+gossip is a laboratory for gossip networks. It runs networks of real processes, traces how messages spread
+through them, injects faults, and simulates the same protocols with up to millions of nodes. To try it:
+
+  gossip start-network
+  gossip send-message 1 Hello
+  gossip ui
+  gossip stop-network`,
+		Args:                       cobra.ArbitraryArgs,
+		SilenceErrors:              true,
+		SilenceUsage:               true,
+		SuggestionsMinimumDistance: 2,
+		CompletionOptions:          cobra.CompletionOptions{DisableDefaultCmd: true},
+		PersistentPreRunE:          c.begin,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) > 0 {
+				return unknownCommand(cmd, args[0])
+			}
+			return cmd.Help()
+		},
+	}
+	root.SetOut(c.out)
+	root.SetErr(c.err)
+	root.SetFlagErrorFunc(c.flagError)
+	setHelp(c, root)
+	root.SetHelpCommandGroupID(groups[len(groups)-1].id)
+	for _, group := range groups {
+		root.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
+		for _, row := range group.commands {
+			cmd := row.construct(c)
+			cmd.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
+			if cmd.Runnable() {
+				cmd.GroupID = group.id
+			}
+			cmd.Flags().SortFlags = false
+			cmd.DisableFlagsInUseLine = true
+			root.AddCommand(cmd)
+		}
+	}
+	for _, cmd := range append(root.Commands(), root) {
+		cmd.InitDefaultHelpFlag()
+		cmd.Flags().Lookup("help").Hidden = true // who reads it knows it
+	}
+	root.PersistentFlags().SortFlags = false
+	c.addFlags(root.PersistentFlags()) // last: commands with their own --output have changed the preset
+	registerCompletions(root, map[string]completer{
+		"network": c.completeNetworks, "state-dir": completeFiles(), "output": completeWords("text", "json"),
+	})
+	return root
+}

@@ -1,0 +1,115 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/sample"
+	"gossip/internal/core/tag"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/flags"
+	"gossip/internal/real/client"
+)
+
+type samplePeersResult wire.SampleReply
+
+func newSamplePeersCommand(c *cli) *cobra.Command {
+	var query wire.SampleRequest
+	count := flags.Int(&query.Count, 1, 1, gossip.MaxNodeID)
+	request := func(node *client.Client, ctx context.Context) (wire.SampleReply, error) {
+		return node.Sample(ctx, query)
+	}
+	cmd := &cobra.Command{
+		Use:        "sample-peers NODE [COUNT] [--by ORDER] [--tag NAME[=VALUE]]...",
+		Short:      "Query a node's peer sampling service",
+		SuggestFor: []string{"sample"},
+		Long: `
+Ask a node for COUNT distinct members that it considers alive. COUNT defaults to 1, and the node returns
+fewer members if it knows fewer. This is the peer sampling service, which works with every membership
+protocol. Programs can use it through the /SAMPLE request.
+
+--by selects which members are returned:
+
+  uniform  random members; none is repeated until all have been returned
+  head     the youngest members
+  tail     the oldest members
+
+With --membership sampling, a member's age grows with each exchange. With other membership protocols, it is
+the number of periods since the node learned of the member.
+
+With --tag, the node chooses among the live members that have all the given tags, itself included, and shows
+their tags. This is load balancing: uniform keeps a separate round for each set of tags. The node chooses only
+among the members that it knows (see list-members), and warns if it may lack tags.
+
+` + exitStatusWith(map[int]string{exitGoal: "no live member has the tags of --tag"},
+			exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: `  gossip sample-peers 4
+  gossip sample-peers 4 3 --by tail
+  gossip sample-peers 4 --tag service=web --tag healthy`,
+		Args: wants("a node ID", "[a peer count]"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) > 1 {
+				if err := count.Set(args[1]); err != nil {
+					return problem.Usagef("invalid COUNT %q: %v", args[1], err).
+						WithHint("gossip sample-peers 4 3")
+				}
+			}
+			id, network, err := c.openNode(args[0])
+			if err != nil {
+				return err
+			}
+			peers, err := observe.Ask(cmd.Context(), network, id, request)
+			if err != nil {
+				return err
+			}
+			if len(peers.Tags) > 0 && len(peers.Peers) == 0 {
+				return errNoneTagged(peers)
+			}
+			defer c.noteIncomplete(id, peers.Incomplete)
+			return c.print(samplePeersResult(peers), network.Record())
+		},
+		ValidArgsFunction: completeFirst(c.completeNodes),
+	}
+	cmd.Flags().Var(flags.Choice(&query.By, sample.Orders()...), "by",
+		"`order` in which members are chosen: uniform, head or tail")
+	c.addTagFilterFlag(cmd, (*tag.Filter)(&query.Tags))
+	registerCompletions(cmd, map[string]completer{"by": completeWords(sample.Orders()...)})
+	return cmd
+}
+
+func errNoneTagged(reply wire.SampleReply) error {
+	err := &problem.Error{Kind: problem.Missed,
+		Text: fmt.Sprintf("node %d knows no live member that is tagged %s", reply.Node, text.And(reply.Tags)),
+		Hint: fmt.Sprintf("gossip list-members %d shows the members that it knows, and their tags", reply.Node)}
+	if slices.ContainsFunc(reply.Tags, func(condition string) bool { return strings.Contains(condition, ",") }) {
+		err.Hint = "a comma is part of the value; repeat --tag to require several tags\n" + err.Hint
+	}
+	if !reply.Incomplete {
+		return err
+	}
+	return incompleteError{err.WithHint("the node has not fetched the shared state, so it may lack tags; " +
+		"ask another node")}
+}
+
+func (r samplePeersResult) WriteText(p text.Page) error {
+	if len(r.Peers) == 0 {
+		p.Printf("%s knows no live members\n", p.FullName(r.Node))
+	}
+	for _, peer := range r.Peers {
+		where := strings.TrimSpace("(" + text.Printable(peer.Addr) + ") " + p.NodeLabel(peer.ID))
+		tags := ""
+		if len(r.Tags) > 0 {
+			tags = ", " + formatTags(peer.NodeTags)
+		}
+		p.Printf("* %s %s, age %d%s\n", p.Name(peer.ID), where, peer.Age, tags)
+	}
+	return nil
+}

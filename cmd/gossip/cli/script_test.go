@@ -1,0 +1,175 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"os"
+	"os/exec"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/rogpeppe/go-internal/testscript"
+
+	"gossip/internal/real/client"
+	"gossip/internal/test/testenv"
+)
+
+// scriptExits runs a command and checks its exit code: exits 10 gossip list-nodes.
+func scriptExits(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) < 2 {
+		ts.Fatalf("usage: exits CODE command [argument...]")
+	}
+	want, err := strconv.Atoi(args[0])
+	ts.Check(err)
+	err = ts.Exec(args[1], args[2:]...)
+	got := 0
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		got = exit.ExitCode()
+	} else {
+		ts.Check(err)
+	}
+	if got != want {
+		ts.Fatalf("%v exits with %d, not %d", args[1:], got, want)
+	}
+}
+
+// scriptJSON checks values in the JSON of the last command: json stdout nodes.0.state running. In a path, *
+// means all elements of a list, and len its length.
+func scriptJSON(ts *testscript.TestScript, neg bool, args []string) {
+	if len(args) != 3 {
+		ts.Fatalf("usage: [!] json stdout|stderr path value")
+	}
+	var v any
+	if err := json.Unmarshal([]byte(ts.ReadFile(args[0])), &v); err != nil {
+		ts.Fatalf("not JSON: %v", err)
+	}
+	got := testenv.LookUp(v, strings.Split(args[1], "."))
+	if (got == args[2]) == neg {
+		ts.Fatalf("%s is %s", args[1], got)
+	}
+}
+
+// scriptUntil repeats a command until its output contains a text: until dead gossip list-nodes.
+func scriptUntil(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) < 2 {
+		ts.Fatalf("usage: until text command [argument...]")
+	}
+	repeat(ts, args[1:], func(out string) bool { return strings.Contains(out, args[0]) })
+}
+
+// scriptAwait repeats a command until its JSON has a value, written as for scriptJSON: await
+// messages.0.paths.len 3 gossip get-messages 10 -o json.
+func scriptAwait(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) < 3 {
+		ts.Fatalf("usage: await path value command [argument...]")
+	}
+	repeat(ts, args[2:], func(out string) bool {
+		var v any
+		return json.Unmarshal([]byte(out), &v) == nil && testenv.LookUp(v, strings.Split(args[0], ".")) == args[1]
+	})
+}
+
+// repeat runs a command until it succeeds and its output is as wanted.
+func repeat(ts *testscript.TestScript, command []string, good func(stdout string) bool) {
+	eventually(ts, "the output that was waited for of "+strings.Join(command, " "),
+		func(context.Context) bool {
+			return ts.Exec(command[0], command[1:]...) == nil && good(ts.ReadFile("stdout"))
+		})
+}
+
+// eventually repeats a check until it succeeds. The script fails if that takes too long.
+func eventually(ts *testscript.TestScript, what string, so func(context.Context) bool) {
+	const patience = 2 * time.Minute
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	defer cancel()
+	// The pause grows, so that a long wait leaves the processors to the other scripts.
+	for pause := 10 * time.Millisecond; !so(ctx); pause = min(pause*3/2, 200*time.Millisecond) {
+		select {
+		case <-ctx.Done():
+			ts.Fatalf("not within %v: %s", patience, what)
+		case <-time.After(pause):
+		}
+	}
+}
+
+// scriptGet stores a value from the JSON of the last command in an environment variable: get VICTIM
+// nodes.2.pid.
+func scriptGet(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 2 {
+		ts.Fatalf("usage: get VARIABLE path")
+	}
+	var v any
+	ts.Check(json.Unmarshal([]byte(ts.ReadFile("stdout")), &v))
+	ts.Setenv(args[0], testenv.LookUp(v, strings.Split(args[1], ".")))
+}
+
+// scriptListens waits until the log of a node or a slice has its address, and stores that in a variable:
+// listens ADDR log. Use it with port 0, for which the system chooses a free port.
+func scriptListens(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 2 {
+		ts.Fatalf("usage: listens VARIABLE log")
+	}
+	started := regexp.MustCompile(`msg="(?:node|slice) started".* addr=(\S+)`)
+	eventually(ts, "a node has started, says "+args[1], func(context.Context) bool {
+		log, _ := os.ReadFile(ts.MkAbs(args[1]))
+		found := started.FindSubmatch(log)
+		if found != nil {
+			ts.Setenv(args[0], string(found[1]))
+		}
+		return found != nil
+	})
+}
+
+// scriptAnswers waits until a node answers at an address.
+func scriptAnswers(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 1 {
+		ts.Fatalf("usage: answers HOST:PORT")
+	}
+	eventually(ts, "a node answers at "+args[0], func(ctx context.Context) bool {
+		c, err := client.Dial(ctx, args[0])
+		if err != nil {
+			return false
+		}
+		return c.Close() == nil
+	})
+}
+
+// scriptVisit opens the page at the address that a command prints to a file, and checks the settings in it:
+// visit printed 'show=replay'. With a path, it also posts the settings there, as the page does.
+func scriptVisit(ts *testscript.TestScript, _ bool, args []string) {
+	if len(args) < 2 || len(args) > 3 {
+		ts.Fatalf("usage: visit file settings [path]")
+	}
+	var address string
+	eventually(ts, "the address of the page is in "+args[0], func(context.Context) bool {
+		printed, _ := os.ReadFile(ts.MkAbs(args[0]))
+		address = regexp.MustCompile(`http://[^\s"]+`).FindString(string(printed))
+		return address != ""
+	})
+	jar, err := cookiejar.New(nil)
+	ts.Check(err)
+	browser := http.Client{Jar: jar}
+	reply, err := browser.Get(address)
+	ts.Check(err)
+	ts.Check(reply.Body.Close())
+	at := reply.Request.URL
+	if reply.StatusCode != http.StatusOK || at.RawQuery != args[1] {
+		ts.Fatalf("%s: %s", at, reply.Status)
+	}
+	if len(args) == 3 {
+		reply, err := browser.Post("http://"+at.Host+args[2], "application/x-www-form-urlencoded",
+			strings.NewReader(args[1]))
+		ts.Check(err)
+		defer reply.Body.Close()
+		if reply.StatusCode != http.StatusOK {
+			text, _ := io.ReadAll(reply.Body)
+			ts.Fatalf("%s: %s", args[2], text)
+		}
+	}
+}

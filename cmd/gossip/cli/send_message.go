@@ -1,0 +1,231 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/record"
+	"gossip/internal/core/gossip"
+	"gossip/internal/live/load"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/flags"
+)
+
+func newSendMessageCommand(c *cli) *cobra.Command {
+	var opts observe.PublishOptions
+	var waits bool
+	show := c.progress()
+	wait := observe.WaitOptions{Coverage: 1, Progress: func(reached, living int) {
+		show("reached %d of %s", reached, text.Amount(living, "node"))
+	}}
+	cmd := &cobra.Command{
+		Use:        "send-message NODE TEXT | send-message NODE -",
+		Short:      "Send a message, or a stream of messages, to a node",
+		SuggestFor: []string{"publish", "post"},
+		Long: `
+Send a message to a node, which spreads it through the network. The command returns as soon as another node
+also holds the message, and warns if no peer confirms it.
+
+With --wait, the command returns when all live nodes (or the --coverage fraction of them) have the message,
+and reports how long that took. If --timeout expires first, the exit code is 3, not 4. The default
+timeout does not count the time in which messages wait for long timers of the protocol. If the protocol
+repairs losses less often than every 5s, the default is longer by that interval.
+
+TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that begins with a hyphen. With --relays R, each
+node may forward the message R times to each peer, so it arrives by R times as many paths.
+
+If TEXT is -, each line of standard input is sent as a message, and blank lines are skipped. A line that
+cannot be sent is reported with its line number; the other lines are still sent, and the exit code is 1.
+With --wait, a node counts as reached once it has all the messages. If no line arrives for 5 minutes, the
+node disconnects.
+
+With --topic, only the nodes that subscribe to the topic store and forward the message, and --wait counts
+only them; see gossip help subscribe. NODE keeps the message even if it does not subscribe. If no live node
+subscribes, the command warns; with --wait it sends nothing, and the exit code is 3.
+
+With --urgent, the message overtakes the ordinary ones that wait for a limited upload or a slow peer, at every
+hop, and does not wait for the parameter linger. A packet that has begun is finished first. Ordinary messages
+keep a tenth of each link, however many urgent ones there are.
+
+` + exitStatusWith(map[int]string{
+			exitGoal:     "goal not met: with --wait, the message reached too few nodes in time",
+			exitTimedOut: "timeout: NODE itself did not respond, for example because it is paused",
+		}, exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: `  gossip send-message 1 "Hello World"
+  gossip send-message 8 banana --relays 3 --wait
+  gossip send-message 1 -- "-5 degrees"
+  gossip send-message 1 banana --wait --coverage 99% --timeout 2s
+  gossip send-message 1 "block 7" --topic blocks --wait
+  gossip send-message 1 alarm --urgent
+  seq 100000 | gossip send-message 1 - --wait`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			err := wants("a node ID", "a message text")(cmd, args)
+			if len(args) <= 2 {
+				return err
+			}
+			quoted := text.Printable(text.ShellWord(args[0])+" "+text.ShellArgument(strings.Join(args[1:], " "))) + "\n"
+			return problem.WithHint(err, "quote the text: gossip send-message "+quoted+problem.HintOf(err))
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			node, err := c.parseNode(args[0])
+			if err != nil {
+				return err
+			}
+			if err := checkWait(cmd.Flags(), waits, wait.Timeout); err != nil {
+				return err
+			}
+			if waits {
+				opts.Wait, wait.Patient = &wait, !cmd.Flags().Changed("timeout")
+			}
+			dash := cmd.ArgsLenAtDash() // how many arguments stand before --
+			if args[1] == "-" && (dash < 0 || dash == len(args)) {
+				return runSendLines(cmd.Context(), c, node, opts)
+			}
+			return runSendMessage(cmd.Context(), c, node, args[1], opts)
+		},
+		ValidArgsFunction: completeFirst(c.completeNodes),
+	}
+	fs := cmd.Flags()
+	fs.VarP(flags.Int(&opts.Relays, 1, 1, gossip.MaxRelays), "relays", "r",
+		"maximum number of times a node forwards the message to each peer, from 1 to 64")
+	c.addTopicFlag(cmd, &opts.Topic, "send to the subscribers of this `topic` only")
+	fs.BoolVar(&opts.IsUrgent, "urgent", false, "overtake the ordinary messages that wait on busy links")
+	fs.BoolVar(&waits, "wait", false, "wait until the message has reached the live nodes")
+	fs.Var(&wait.Coverage, "coverage",
+		"with --wait, the `fraction` of live nodes that the message must reach, such as 99% or 0.99")
+	fs.DurationVar(&wait.Timeout, "timeout", 10*time.Second, "with --wait, the maximum time to wait")
+	registerCompletions(cmd, map[string]completer{"coverage": completeWords("100%", "99%", "90%", "50%")})
+	return cmd
+}
+
+func runSendMessage(ctx context.Context, c *cli, node int, text string, opts observe.PublishOptions) error {
+	if err := observe.CheckText(text); err != nil {
+		return err
+	}
+	network, err := c.open(node)
+	if err != nil {
+		return err
+	}
+	opts.Note = c.note
+	opts.Accepted = func(holders int) error { // printed now, because waiting may take long
+		defer c.noteHolders(network.Record(), node, holders, "the message")
+		if !c.wantsJSON() {
+			c.printf("Message sent to %s\n", c.page(network.Record()).Name(node))
+		}
+		return c.flush()
+	}
+	published, missed := observe.Publish(ctx, network, node, text, opts)
+	c.eraseProgress()
+	if published.ID == "" {
+		return missed
+	}
+	if err := c.print(published, network.Record()); err != nil {
+		return err
+	}
+	return missed
+}
+
+// noteHolders warns if what a node has accepted is safe at no other.
+func (c *cli) noteHolders(of record.Network, node, holders int, what string) {
+	risk := "dies"
+	if of.Durable {
+		risk = "loses its journal"
+	}
+	if holders == 1 {
+		c.note("warning: no peer has confirmed %s, which may be lost if %s%d %s",
+			what, text.NodePrefix, node, risk)
+	}
+}
+
+// sendLines shows what becomes of messages from standard input.
+type sendLines struct {
+	c       *cli
+	name    string   // of the node, in its color
+	reasons []string // of the first refusals, each with its line number
+}
+
+// runSendLines sends each line of standard input to a node. With opts.Wait, it then waits until enough nodes
+// have them.
+func runSendLines(ctx context.Context, c *cli, to int, opts observe.PublishOptions) error {
+	network, err := c.open(to)
+	if err != nil {
+		return err
+	}
+	l := &sendLines{c: c, name: c.page(network.Record()).Name(to)}
+	show := c.progress()
+	sent, broken := load.Lines(ctx, c.in, network, to, load.LineOptions{
+		Relays: opts.Relays, Topic: opts.Topic, IsUrgent: opts.IsUrgent, Wait: opts.Wait, Note: c.note,
+		Refused: l.reportRefusal, Sent: l.printSummary,
+		Shown: func(accepted, perSecond int) {
+			sent := text.Count(accepted, "message")
+			show("%s sent to %s (%s/s)", sent, l.name, text.Thousands(perSecond))
+		},
+	})
+	c.eraseProgress()
+	if sent.Node == 0 {
+		return broken
+	}
+	c.noteHolders(network.Record(), to, sent.Holders, "some of the messages")
+	if err := c.print(sent, network.Record()); err != nil {
+		return err
+	}
+	return l.finalError(sent.Refused, broken)
+}
+
+// maxRefusalsShown is how many refused lines are reported one by one.
+const maxRefusalsShown = 10
+
+// reportRefusal reports a refused line at once, since a stream may go on for hours. In JSON the final error
+// has the reasons.
+func (l *sendLines) reportRefusal(line int, why error) {
+	if len(l.reasons) == maxRefusalsShown {
+		return
+	}
+	reason := fmt.Sprintf("line %d: %v", line, why)
+	l.reasons = append(l.reasons, reason)
+	if !l.c.wantsJSON() {
+		l.c.eraseProgress()
+		fmt.Fprintf(l.c.err, "refused: %s\n", text.Printable(reason))
+	}
+}
+
+// finalError returns the error that ended the stream or the wait too early, or an error if lines were
+// refused. In JSON it has both, because refusals were not reported before.
+func (l *sendLines) finalError(refused int, broken error) error {
+	if refused == 0 || broken != nil && !l.c.wantsJSON() {
+		return broken
+	}
+	message := text.CountWere(refused, "line") + " refused"
+	if l.c.wantsJSON() {
+		message += ": " + strings.Join(l.reasons, "; ")
+	}
+	if broken != nil {
+		return fmt.Errorf("%w; %s", broken, message)
+	}
+	return errors.New(message)
+}
+
+// printSummary prints how many messages were sent, before we wait for them.
+func (l *sendLines) printSummary(sent load.Sent) error {
+	l.c.eraseProgress()
+	if !l.c.wantsJSON() {
+		l.c.printf("%s\n", l.summary(sent))
+	}
+	return l.c.flush()
+}
+
+func (l *sendLines) summary(sent load.Sent) string {
+	accepted := text.Count(sent.Accepted, "message")
+	sentence := fmt.Sprintf("%s sent to %s in %.2f s", accepted, l.name, sent.Seconds)
+	if sent.Refused > 0 {
+		sentence += fmt.Sprintf(", %s refused", text.Thousands(sent.Refused))
+	}
+	return sentence
+}

@@ -1,0 +1,176 @@
+package cli
+
+import (
+	"context"
+	"io"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/core/crdt"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/real/client"
+	"gossip/internal/real/spool"
+)
+
+func newSetCommand(c *cli) *cobra.Command {
+	cmd := newWriteCommand(c, &cobra.Command{
+		Use:   "set KEY VALUE | set -",
+		Short: "Set a key of the shared state to a value",
+		Long: `
+Set a key of the shared state to a value of up to 64 KiB. The write spreads to all nodes by gossip. The key
+is a last-writer-wins register: of two writes to the same key, the later one wins on every node. A key can
+instead be a counter (see gossip add) or a set (see gossip add-element).
+
+With - as the only argument, the command reads standard input. Each line is a key, a space or tab, and a
+value, which is the rest of the line; blank lines are skipped. All lines are checked before the first write,
+and then written in order. If a write fails, the error gives the line at which to continue.`,
+		Example: "  gossip set color green --node 3\n  seq 20000 | sed 's/.*/key& value&/' | gossip set -",
+	})
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if slices.Equal(args, []string{"-"}) {
+			return nil
+		}
+		return wants("a key", "a value")(cmd, args)
+	}
+	return cmd
+}
+
+func newDeleteCommand(c *cli) *cobra.Command {
+	return newWriteCommand(c, &cobra.Command{
+		Use:   "delete KEY",
+		Short: "Delete a key of the shared state",
+		Long: `
+Delete a key of the shared state, whether it is a register, a counter or a set. The writes to the key that
+this node has seen are deleted permanently. An earlier write that has not reached this node yet is also
+deleted, provided that it arrives before the tombstone expires (see start-network --grace). Of a counter, only
+the additions after the deletion remain.`,
+		Example: "  gossip delete color",
+		Args:    wants("a key"),
+	})
+}
+
+func newAddCommand(c *cli) *cobra.Command {
+	cmd := newWriteCommand(c, &cobra.Command{
+		Use:   "add KEY AMOUNT",
+		Short: "Add to a counter in the shared state",
+		Long: `
+Add an integer, which may be negative, to a counter in the shared state. Concurrent additions at different
+nodes are all counted.`,
+		Example: "  gossip add visits 5 --node 2\n  gossip add stock -3",
+		Args:    wants("a key", "an amount"),
+	})
+	markSignedArgument(cmd, 1)
+	return cmd
+}
+
+func newAddElementCommand(c *cli) *cobra.Command {
+	return newWriteCommand(c, &cobra.Command{
+		Use:     "add-element KEY ELEMENT",
+		Short:   "Add an element to a set in the shared state",
+		Long:    "Add an element to a set in the shared state.",
+		Example: "  gossip add-element team bob",
+		Args:    wants("a key", "an element"),
+	})
+}
+
+func newRemoveElementCommand(c *cli) *cobra.Command {
+	return newWriteCommand(c, &cobra.Command{
+		Use:   "remove-element KEY ELEMENT",
+		Short: "Remove an element from a set in the shared state",
+		Long: `
+Remove an element from a set in the shared state. This cancels only the additions that have reached this
+node, so if another node adds the element concurrently, the element stays in the set. Removing the last
+element deletes the key.`,
+		Example: "  gossip remove-element team bob",
+		Args:    wants("a key", "an element"),
+	})
+}
+
+// newWriteCommand completes a command that has the name of a crdt.Op.
+func newWriteCommand(c *cli, cmd *cobra.Command) *cobra.Command {
+	cmd.Long += `
+
+The command returns as soon as another node also holds the write, and warns if no peer confirms it.
+
+` + incompleteHelp + `
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode)
+	node := c.addNodeFlag(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if cmd.Name() == string(crdt.Set) && len(args) == 1 {
+			return runSetLines(cmd.Context(), c, *node)
+		}
+		w, err := crdt.ParseWrite(append([]string{cmd.Name()}, args...))
+		if err != nil {
+			return problem.AsUsage(err)
+		}
+		return runWrite(cmd.Context(), c, *node, w)
+	}
+	return cmd
+}
+
+func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
+	id, network, err := c.openNodeForState(ctx, node)
+	if err != nil {
+		return err
+	}
+	reply, err := sendWrites(ctx, network, id, []crdt.Write{w})
+	if err != nil {
+		return err
+	}
+	return c.printWritten(network, reply)
+}
+
+func runSetLines(ctx context.Context, c *cli, node string) error {
+	var input spool.Spool
+	defer input.Close()
+	total, err := countPairs(ctx, io.TeeReader(c.in, &input)) // first, so that a bad line changes nothing
+	if err != nil {
+		return err
+	}
+	id, network, err := c.openNodeForState(ctx, node)
+	if err != nil {
+		return err
+	}
+	show := c.progress()
+	w := batchWriter{
+		result: wire.WriteReply{Node: id, Holders: 2},
+		send: func(writes []crdt.Write) (wire.WriteReply, error) {
+			return sendWrites(ctx, network, id, writes)
+		},
+		progress: func(applied int) {
+			show("%s of %s accepted", text.Thousands(applied), text.Count(total, "write"))
+		},
+	}
+	err = w.writeAll(input.Reader())
+	if c.eraseProgress(); err != nil {
+		return err
+	}
+	return c.printWritten(network, w.result)
+}
+
+func sendWrites(ctx context.Context, network *cluster.Network, node int,
+	writes []crdt.Write) (wire.WriteReply, error) {
+	write := func(to *client.Client, ctx context.Context) (wire.WriteReply, error) {
+		return to.Write(ctx, writes)
+	}
+	return observe.Ask(ctx, network, node, write)
+}
+
+type writeResult wire.WriteReply
+
+func (c *cli) printWritten(network *cluster.Network, reply wire.WriteReply) error {
+	c.noteIncomplete(reply.Node, reply.Incomplete)
+	c.noteHolders(network.Record(), reply.Node, reply.Holders, "the write")
+	return c.print(writeResult(reply), network.Record())
+}
+
+func (r writeResult) WriteText(p text.Page) error {
+	p.Printf("%s accepted by %s\n", text.Count(r.Writes, "write"), p.FullName(r.Node))
+	return nil
+}

@@ -1,0 +1,73 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/fault"
+	"gossip/internal/real/client"
+)
+
+type setInputResult struct {
+	Node  int     `json:"node"`
+	Input float64 `json:"input"`
+}
+
+func newSetInputCommand(c *cli) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "set-input NUMBER",
+		Short: "Change the value that a node contributes to the mean",
+		Long: `
+Change a node's input value in a network that computes a mean (with a protocol such as pushsum). The estimates
+of all nodes then converge to the new mean, which you can follow with gossip watch or gossip ui. A protocol
+that computes a median reads the inputs only when the nodes start, and refuses this command.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: "  gossip start-network --protocol pushsum --values uniform:0..100\n" +
+			"  gossip set-input 1000 --node 3",
+		Args: wants("a number"),
+	}
+	markSignedArgument(cmd, 0)
+	node := c.addNodeFlag(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		input, err := nodecmd.ParseInput(args[0])
+		if err != nil {
+			return problem.Usagef("invalid input %q: %v", args[0], err)
+		}
+		id, network, err := c.openNodeOrFirst(cmd.Context(), *node)
+		if err != nil {
+			return err
+		}
+		if info := network.Record().ProtocolInfo(); !info.Aggregates() {
+			return &problem.Error{
+				Text: fmt.Sprintf("protocol %s does not compute a mean, so nodes have no input", info.Name),
+				Hint: "gossip start-network --protocol pushsum starts a network that computes a mean"}
+		} else if info.Statistic != gossip.Mean {
+			return &problem.Error{
+				Text: fmt.Sprintf("protocol %s reads the inputs only when the nodes start", info.Name),
+				Hint: fmt.Sprintf("set them with gossip start-network --values; gossip fault 'lie %d with %s' "+
+					"makes the node report this value", id, fault.FormatValue(input))}
+		}
+		set := func(to *client.Client, ctx context.Context) (wire.ChangeReply, error) {
+			return to.SetInput(ctx, input)
+		}
+		if _, err := observe.Ask(cmd.Context(), network, id, set); err != nil {
+			return err
+		}
+		return c.print(setInputResult{id, input}, network.Record())
+	}
+	return cmd
+}
+
+func (r setInputResult) WriteText(p text.Page) error {
+	p.Printf("Input of %s set to %g\n", p.FullName(r.Node), r.Input)
+	return nil
+}

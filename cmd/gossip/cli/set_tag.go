@@ -1,0 +1,155 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/core/param"
+	"gossip/internal/core/tag"
+	"gossip/internal/model/flags"
+)
+
+func newSetTagCommand(c *cli) *cobra.Command {
+	var ttl time.Duration
+	cmd := tagCommand(c, &cobra.Command{
+		Use:        "set-tag NODES NAME=VALUE... [--ttl DURATION]",
+		Short:      "Set or renew tags of nodes",
+		SuggestFor: []string{"tag", "tags", "add-tag", "register"},
+		Long: `
+Set tags of nodes, as with Serf's tags. Each replaces a tag of the same name. Tags spread as shared state, and
+list-members and sample-peers select members by them. A node has up to 64 tags of up to 256 bytes.
+
+With --ttl, the tags expire unless the command is repeated in time, which makes them a health check. They
+expire in the view of every node, also if their owner is paused, cut off or dead, and a later renewal brings
+them back. They are not recorded, but are as safe as any write to the shared state. The command sets them at
+the nodes that respond, and fails if one of the nodes does not.`,
+		Example: `  gossip set-tag 1..4 service=web port=8080
+  gossip set-tag 3 healthy=yes --ttl 10s`,
+	}, "a tag", c.completeTags, func(args []string) (tag.Change, error) {
+		tags, err := tag.Add(nil, args...)
+		return tag.Change{Set: tags, TTL: ttl}, err
+	})
+	const usage = "`duration` after which the tags expire, such as 10s (default: they do not expire)"
+	cmd.Flags().Func("ttl", usage, func(value string) (err error) {
+		if ttl, err = time.ParseDuration(value); err != nil || ttl < tag.MinTTL || ttl > tag.MaxTTL {
+			return errors.New("it must be a duration from 1ms to 8760h, such as 10s")
+		}
+		ttl = ttl.Truncate(time.Millisecond)
+		return nil
+	})
+	return cmd
+}
+
+func newRemoveTagCommand(c *cli) *cobra.Command {
+	return tagCommand(c, &cobra.Command{
+		Use:        "remove-tag NODES NAME...",
+		Short:      "Remove tags from nodes",
+		SuggestFor: []string{"untag", "delete-tag", "deregister"},
+		Long: `
+Remove the tags with the given names from nodes, whether or not they expire. It is not an error if a node has
+no such tag.`,
+		Example: "  gossip remove-tag 3 healthy\n  gossip remove-tag all service port",
+	}, "the name of a tag", c.completeTagNames, func(args []string) (tag.Change, error) {
+		names, err := tag.DistinctNames(args)
+		return tag.Change{Remove: names}, err
+	})
+}
+
+// tagCommand completes the command set-tag or remove-tag. second, completeRest and parse are for the arguments
+// after the nodes.
+func tagCommand(c *cli, cmd *cobra.Command, second string, completeRest completer,
+	parse func([]string) (tag.Change, error)) *cobra.Command {
+	seed := flags.Seed{Value: rand.Uint64N(randomSeedLimit)}
+	cmd.Long += `
+
+NODES is all, a list of IDs, ranges and names such as 3,7,10..20, a percentage such as 30%, or a count such as
+'5 nodes'. A percentage or a count is drawn by the seed from all nodes of the network. A change without a TTL
+is recorded, so it survives restarts, and a dead or paused node gets it when it comes back.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode)
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if len(args) == 1 && strings.Contains(args[0], "=") { // a tag alone, or in the form of start-network --tag
+			return problem.Usagef("%s needs nodes, and then %s as a separate argument", cmd.Name(), second).
+				WithHint("usage: " + cmd.UseLine())
+		}
+		return wants("nodes", second)(cmd, args[:min(len(args), 2)])
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		change, err := parse(args[1:])
+		if err != nil {
+			return problem.Usagef("%v", err).WithHint("usage: " + cmd.UseLine())
+		}
+		return runTagChange(cmd.Context(), c, args[0], change, seed)
+	}
+	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, word string) (
+		[]cobra.Completion, cobra.ShellCompDirective) {
+		if len(args) == 0 {
+			return c.completeNodeList(cmd, args, word)
+		}
+		return completeRest(cmd, args, word)
+	}
+	cmd.Flags().Var(&seed, "seed", "seed for the random choice of nodes (default: random)")
+	return cmd
+}
+
+func runTagChange(ctx context.Context, c *cli, nodes string, change tag.Change, seed flags.Seed) error {
+	network, ids, isDrawn, err := c.openAndChoose(nodes, seed.Value)
+	if err != nil {
+		return err
+	}
+	rec := network.Record()
+	report, err := network.ChangeTags(ctx, ids, change)
+	if err != nil {
+		return err
+	}
+	if isDrawn && !seed.Given {
+		c.noteRandomSeed(seed.Value)
+	}
+	if len(report.Pending) > 0 {
+		c.noteUnlessJSON("note: %s dead or paused; the change applies after a restart or heal",
+			text.NodesAre(report.Pending))
+	}
+	if len(report.Unconfirmed) > 0 {
+		c.note("warning: no peer has confirmed the tags of %s", text.Nodes(report.Unconfirmed))
+	}
+	if change.TTL != 0 && len(rec.Hosts) > 1 {
+		if clocks := network.Clocks(ctx); clocks.Spread-clocks.Uncertainty > change.TTL/10 {
+			c.note("warning: the clocks of the hosts differ by %s, so the tags can expire that much early or late",
+				text.ShortTime(clocks.Spread))
+		}
+	}
+	return c.print(tagChangeResult{report, change.Set, change.TTL.Milliseconds(), change.Remove}, rec)
+}
+
+type tagChangeResult struct {
+	cluster.TagsReport
+	Tags    []string `json:"tags,omitempty"`
+	TTLMS   int64    `json:"ttl_ms,omitempty"`
+	Removed []string `json:"names,omitempty"`
+}
+
+func (r tagChangeResult) WriteText(p text.Page) error {
+	nodes, end := "no node", ""
+	if len(r.Nodes) > 0 {
+		nodes = text.Nodes(r.Nodes)
+	}
+	if r.TTLMS != 0 {
+		end = " for " + param.FormatDuration(time.Duration(r.TTLMS)*time.Millisecond)
+	} else if len(r.Changed) == 0 {
+		end = " (no change)"
+	}
+	if len(r.Removed) > 0 {
+		p.Printf("Removed %s from %s%s\n", text.And(r.Removed), nodes, end)
+	} else {
+		p.Printf("Tagged %s with %s%s\n", nodes, text.And(r.Tags), end)
+	}
+	return nil
+}

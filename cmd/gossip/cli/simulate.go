@@ -1,0 +1,298 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/live/realrun"
+	"gossip/internal/model/flags"
+	"gossip/internal/real/proc"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+)
+
+func newSimulateCommand(c *cli) *cobra.Command {
+	opts := new(simulateOptions)
+	cmd := &cobra.Command{
+		Use:   "simulate [TOPOLOGY [PARAM]]",
+		Short: "Simulate a network of any size and report metrics",
+		Long: `
+Simulate a gossip network and report metrics such as coverage, traffic and delivery time. The simulator runs
+the same protocol code as real nodes, in virtual time. It repeats each simulation several times and prints
+means with 95% confidence intervals; gossip help simulate-metrics defines the metrics.
+
+TOPOLOGY and PARAM choose the graph (see gossip help topologies). The default is random 3. It is full with
+--synchronous, and if a number of nodes is odd or less than 4, which random 3 does not allow. If a protocol
+is designed for more peers, the default has that many.
+
+--preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
+
+To sweep over a setting, give it a list (1e3,1e4) or a range (1..5, or 0..50%:10% with a step). Each
+combination of values is a point, and gets one row in the table or one point in the --plot. This works for
+TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that take a value. The exceptions are
+--write, --values, --label, --zone-sizes, and the flags that name a file or say how to read it. Each number in
+a --fault can be swept too, as in 'crash 0..50%:10%'. See gossip help scenarios for more on sweeps and for
+scenario files.
+
+Without --metrics, the results begin with the metrics that fit the settings: detection times and false
+positives for a membership with a crash, agreement for writes, convergence for aggregation, and otherwise
+coverage and delivery times.
+
+` + exitStatus(exitBusy),
+		Example: `  gossip simulate -n 1000 --protocol rumor --param k=1..5 --synchronous
+  gossip simulate random 4 --membership static,hyparview --fault 'crash 50%'
+  gossip simulate --protocol dedup --fault 'crash 0..50%:10%' --plot crash.svg
+  gossip simulate --protocol dedup --loss 0..50%:10% --metric coverage \
+    --plot loss.svg`,
+		Args: cobra.ArbitraryArgs,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if opts.merge {
+				return runMerge(cmd.Context(), c, opts, args)
+			}
+			if opts.shard.Count > 0 && cmd.Flags().Changed("output") && !c.wantsJSON() {
+				return problem.Usagef("--shard prints JSON, not %s", c.output).
+					WithHint("omit -o here, and pass it to --merge instead")
+			}
+			opts.Topology = args
+			if err := opts.read(cmd.Context()); err != nil {
+				return err
+			}
+			return runSimulate(cmd.Context(), c, opts)
+		},
+		ValidArgsFunction: completeTopology,
+	}
+	markTakesTopology(cmd)
+	opts.addFlags(cmd)
+	cmd.Flags().BoolVar(&opts.ui, "ui", false, "open the simulation in the web UI; see gossip help ui")
+	opts.page.addTo(cmd.Flags())
+	opts.addShardFlags(cmd)
+	for _, name := range []string{"no-browser", "listen"} {
+		f := cmd.Flags().Lookup(name)
+		f.Usage = "with --ui: " + f.Usage
+	}
+	groupFlags(cmd, scenarioFlagGroups()...)
+	// This flag replaces the one that all commands share.
+	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV), "output", "o",
+		"output format: text, json or csv")
+	for _, other := range []string{"trace", "plot", "output"} {
+		markExclusive(cmd, "ui", other)
+	}
+	registerCompletions(cmd, map[string]completer{"output": completeWords("text", "json", "csv")})
+	return cmd
+}
+
+// scenarioFlagGroups returns the sections of the help of simulate and run. The first one names no flags,
+// because the table of topologies says which there are.
+func scenarioFlagGroups() []flagGroup {
+	return []flagGroup{
+		{"Topology Flags:", ""},
+		graphFileFlagGroup(),
+		{"Protocol Flags:", "preset protocol param membership signed compress settle"},
+		{"Workload Flags:", "messages warmup from topic subscribers rate arrivals size entropy urgent urgent-size " +
+			"priority relays write values error data label"},
+		{"Network Flags:", "latency latency-between latency-matrix rtt-matrix latency-unit latency-jitter " +
+			"latency-per processing-delay upload bandwidth loss duplicate datagrams fault synchronous " +
+			"connection-limit hunt"},
+		{"Run Flags:", "scenario runs seed until shard merge open"},
+		{"Output Flags:", "output metrics every-run trace trace-hash ui no-browser listen"},
+		{"Plot Flags:", "plot metric " + figureFlagNames},
+	}
+}
+
+func (o *simulateOptions) addFlags(cmd *cobra.Command) {
+	fs := cmd.Flags()
+	o.Scenario = experiment.NewScenario(fs)
+	fs.Var(flags.Text(&o.file, "", fileNoun), "scenario",
+		"read the settings from a TOML `file`; flags override it; see gossip help scenarios")
+	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
+		"write every event of the first run to a trace `file` for gossip replay")
+	o.figureStyle.addFlags(fs)
+	o.logY.addFlag(fs, "y")
+	fs.Var(flags.Text(&o.plot, "", fileNoun), "plot",
+		"write a plot to `file` (.svg, .png or .pdf): a metric against the first numeric setting of a "+
+			"sweep, or else coverage over time")
+	fs.Var(flags.Text(&o.Metric, "", "the name of a metric"), "metric",
+		"`name` of the one metric on the y axis of --plot in a numeric sweep (default: the first of "+
+			"--metrics). Without either flag, the plot shows detect_dead for a membership with a crash, "+
+			"end_time for aggregation, t_agree for writes, coverage if a swept fault lowers it, and "+
+			"otherwise t_last")
+	registerProtocolCompletions(cmd)
+	registerCompletions(cmd, map[string]completer{
+		"scenario": completeFiles(), "values": completeFiles(), "data": completeFiles(), "trace": completeFiles(),
+		"latency-per": completeWords("message", "link"), "from": completeSimulatedOrigins,
+		"plot": completeFiles(drawingEndings()...), "metric": completeMetrics, "metrics": completeMetrics,
+		"preset": completePresets,
+	})
+}
+
+func completeMetrics(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	var words []cobra.Completion
+	for _, m := range sim.Metrics() {
+		words = append(words, cobra.CompletionWithDesc(m.Name, m.Doc))
+	}
+	return words, cobra.ShellCompDirectiveNoFileComp
+}
+
+// runSimulate makes the runs of an experiment and prints the results.
+func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
+	for _, note := range opts.FileNotes {
+		c.note("note: %s", text.Printable(note))
+	}
+	d, err := parallel.Interruptible(ctx, opts.Design) // it may read from pipes
+	if err != nil {
+		return err
+	}
+	if opts.ui {
+		noteTopology(c, d)
+		return opts.page.open(ctx, c, "", d.Settings())
+	}
+	if err := opts.check(d); err != nil {
+		return err
+	}
+	if err := d.Fit(proc.LimitHeap()); err != nil {
+		return err
+	}
+	if opts.real {
+		isOpen, err := opts.open.OnLoopback(c.getenv)
+		if err != nil {
+			return err
+		}
+		if err := realrun.Prepare(d, opts.Runs > 0, realrun.NodeOptions{Open: isOpen}); err != nil {
+			return err
+		}
+	}
+	c.setGCPercent(d.GCPercent())
+	opts.printNotes(c, d)
+	if err := opts.writeTrace(ctx, d); err != nil {
+		return err
+	}
+	if opts.shard.Count > 0 {
+		return runShard(ctx, c, d, opts.shard)
+	}
+	report, err := d.Run(ctx, c.runProgress())
+	c.eraseProgress()
+	if err != nil {
+		return err
+	}
+	if report.Made == 0 {
+		return ctx.Err()
+	}
+	if err := opts.print(c, report); err != nil {
+		return err
+	}
+	if err := opts.saveFigure(c, report); err != nil {
+		return problem.WithHint(fmt.Errorf("the plot was not written: %w", err),
+			"the same --seed repeats the same runs")
+	}
+	if report.Interrupted {
+		return ctx.Err() // an interrupted command has an exit code of its own
+	}
+	return nil
+}
+
+// runMerge prints the results of a sweep whose runs were made in shards.
+func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string) error {
+	typed := opts.firstGiven() + opts.Metric
+	report, err := parallel.Interruptible(ctx, func() (*experiment.Report, error) { // it may read from pipes
+		return opts.Merge(paths)
+	})
+	if err != nil {
+		return err
+	}
+	if opts.plot == "" && typed == "" {
+		opts.figureStyle, opts.Metric = figureStyle{}, "" // the parts have them for a figure, and none is wanted
+	}
+	if err := opts.check(report.Design()); err != nil {
+		return err
+	}
+	opts.printNotes(c, report.Design())
+	if err := opts.print(c, report); err != nil {
+		return err
+	}
+	return opts.saveFigure(c, report)
+}
+
+func (o *simulateOptions) print(c *cli, r *experiment.Report) error {
+	switch c.output {
+	case outputJSON:
+		return c.printJSON(r.Result())
+	case outputCSV:
+		for _, note := range r.Notes() {
+			c.note("%s", note)
+		}
+		return r.WriteCSV(c.out)
+	}
+	return r.WriteText(c.page())
+}
+
+// check refuses, before any run, what could not be shown or written afterwards.
+func (o *simulateOptions) check(d *experiment.Design) error {
+	if o.shard.Count > 0 {
+		return o.checkShard(d)
+	}
+	for _, check := range []func(*experiment.Design) error{
+		o.checkFiles, (*experiment.Design).CheckMetrics, o.checkFigure, o.checkTrace,
+	} {
+		if err := check(d); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// printNotes prints what users should know and the result does not say.
+func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
+	noteTopology(c, d)
+	if !c.wantsJSON() {
+		if !o.Seed.Given {
+			c.noteRandomSeed(o.Seed.Value)
+		}
+		for _, note := range d.Notes {
+			c.note("note: %s", note)
+		}
+	}
+	noteGraphFile(c, d.File)
+	c.noteNetwork(d.NetworkNotes...)
+	if note := d.RelayLimitNote(); note != "" && !c.wantsJSON() {
+		c.note("%s", note)
+	}
+}
+
+// noteTopology says if the topology is not the default, and how a preset was adapted. It does so with JSON too,
+// because that changes every result.
+func noteTopology(c *cli, d *experiment.Design) {
+	if d.TopologyNote != "" {
+		c.note("note: %s", d.TopologyNote)
+	}
+	c.noteNetwork(d.PresetNotes...)
+	c.noteNetwork(d.ParamNotes...)
+}
+
+// read fills the scenario from its file and the flags. Without --seed it chooses a seed.
+func (o *simulateOptions) read(ctx context.Context) error {
+	if o.file != "" {
+		const maxSize = 1 << 20 // bytes
+		content, err := parallel.Interruptible(ctx, func() ([]byte, error) { return nodecmd.ReadInput(o.file, maxSize) })
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if err != nil {
+			return problem.Usagef("--scenario: %v", err).
+				WithHint("give the path of a TOML file; see gossip help scenarios")
+		}
+		if err := o.ReadFile(o.file, content); err != nil {
+			return err
+		}
+	}
+	if !o.Seed.Given {
+		o.Seed.Value = rand.Uint64N(randomSeedLimit)
+	}
+	return nil
+}

@@ -1,0 +1,63 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/version"
+	"gossip/internal/study/experiment"
+)
+
+func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
+	const shardUsage = "split the runs into N shards, run only shard I of N, and print it as JSON for " +
+		"--merge; write it as `I/N`, like 3/40; needs --seed"
+	cmd.Flags().Func("shard", shardUsage, func(text string) (err error) {
+		o.shard, err = experiment.ParseShard(text)
+		return err
+	})
+	cmd.Flags().BoolVar(&o.merge, "merge", false,
+		"combine the files that --shard wrote, given as arguments, and print the results of the whole sweep")
+	markExclusive(cmd, "shard", "ui")
+	for _, other := range []string{"shard", "scenario", "trace", "ui"} {
+		markExclusive(cmd, "merge", other)
+	}
+}
+
+// checkShard is the check of a shard. It does not look at the file of the figure: the merge writes that.
+func (o *simulateOptions) checkShard(d *experiment.Design) error {
+	if !o.Seed.Given {
+		return problem.Usagef("--shard needs a seed: without one, each shard would use a different one").
+			WithHint("add --seed 1, or seed = 1 to the scenario file")
+	}
+	if o.shard.Number > 1 {
+		o.trace = "" // the first run belongs to shard 1
+	}
+	if err := cmp.Or(o.checkFiles(d), d.CheckMetrics(), o.checkTrace(d)); err != nil {
+		return err
+	}
+	// The merge may draw a figure that nobody has asked for yet, so the runs record what it needs.
+	if err := d.ChooseFigure(); o.plot != "" || o.Metric != "" {
+		return err
+	}
+	return nil
+}
+
+// runShard makes the runs of one shard and prints them as JSON. If it is interrupted, it prints nothing.
+func runShard(ctx context.Context, c *cli, d *experiment.Design, shard experiment.Shard) error {
+	part, err := d.RunShard(ctx, shard, partVersion(), c.runProgress())
+	c.eraseProgress()
+	if err != nil {
+		return err
+	}
+	return c.printJSON(part)
+}
+
+// partVersion names the source of the program. It leaves out the platform, which changes no run.
+func partVersion() string {
+	return strings.TrimSpace(fmt.Sprintf("%s %.12s", version.Number, version.Current().Commit))
+}

@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"cmp"
+	"log/slog"
+	"net"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/cluster/slice"
+	"gossip/internal/cluster/statedir"
+	"gossip/internal/real/keytls"
+)
+
+func newSliceCommand(c *cli) *cobra.Command {
+	var addr, keyFile string
+	cmd := &cobra.Command{
+		Use:   "slice [--listen HOST:PORT]",
+		Short: "Host part of a network that spans several machines",
+		Long: `
+Run a slice: a server that runs some of a network's nodes on this machine. Start a slice on each host, and
+then run gossip start-network --slices with the list of hosts. All other commands then work as they do on a
+single machine.
+
+A slice serves one network, the one named by -N, and remains available for the next start when that network
+is stopped. It runs until Ctrl-C or SIGTERM, and its nodes exit with it.
+
+A slice accepts only clients that authenticate with the network's key, over TLS 1.3. The key is read from
+.keys/NETWORK in the state directory (~/.local/state/gossip), and is generated if that file does not exist.
+Unless the machines share a home directory, copy one key file, with mode 0600, to every host and to the
+machine where you run the commands.
+
+With gossip start-network --on nomad --hosts N, you do not need to start slices or copy keys. NOMAD_ADDR and
+the other NOMAD_* environment variables select the Nomad cluster. gossip help start-network lists the
+related flags.
+
+In both cases the nodes listen on free ports, unless you pass --ports-origin to start-network.
+
+` + exitStatus(exitBusy),
+		Example: `  gossip slice
+  gossip slice -N demo --listen 10.0.0.2:7400 --key-file demo.key
+  gossip start-network random 3 -n 600 --slices hosta:7400,hostb:7400
+  gossip start-network random 3 -n 3000 --on nomad --hosts 5`,
+		Args: wants(),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			dir, err := c.findStateDir()
+			if err != nil {
+				return err
+			}
+			o := slice.Options{Dir: statedir.NetworkDir{Root: dir.Path, Network: c.network, Warn: dir.Warn},
+				Log: slog.New(slog.NewTextHandler(c.err, nil))}
+			if o.KeyFile, err = filepath.Abs(cmp.Or(keyFile, dir.DefaultKeyFile(c.network))); err != nil {
+				return err
+			}
+			if created, err := keytls.CreateKey(o.KeyFile); err != nil {
+				return problem.Wrap(err, "create the key file").WithHint("choose another file with --key-file")
+			} else if created {
+				o.Log.Info("made a new key: all hosts and commands need this one", "key_file", o.KeyFile)
+			}
+			listener, err := nodecmd.Listen(cmd.Context(), addr)
+			if err != nil {
+				return err
+			}
+			o.Listener = listener.(*net.TCPListener)
+			return slice.Run(cmd.Context(), o)
+		},
+	}
+	cmd.Flags().StringVar(&addr, "listen", ":"+slicePort, "`address` to listen on, as HOST:PORT")
+	cmd.Flags().StringVar(&keyFile, "key-file", "",
+		"`file` with the network key (default: .keys/NETWORK in the state directory)")
+	registerCompletions(cmd, map[string]completer{"key-file": completeFiles()})
+	return cmd
+}

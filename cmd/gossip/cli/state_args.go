@@ -1,0 +1,93 @@
+package cli
+
+import (
+	"context"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/live/observe"
+	"gossip/internal/real/client"
+)
+
+// addNodeFlag declares --node, for openNodeOrFirst.
+func (c *cli) addNodeFlag(cmd *cobra.Command) *string {
+	node := cmd.Flags().String("node", "",
+		"`ID` or name of the node to contact (default: the first that responds)")
+	registerCompletions(cmd, map[string]completer{"node": c.completeNodes})
+	return node
+}
+
+// openNodeOrFirst is openNode, but without an argument it returns the first node that answers. It only dials:
+// a write that was tried at several nodes might count twice.
+func (c *cli) openNodeOrFirst(ctx context.Context, arg string) (int, *cluster.Network, error) {
+	if arg != "" {
+		return c.openNode(arg)
+	}
+	network, err := c.open()
+	if err != nil {
+		return 0, nil, err
+	}
+	for _, node := range network.Record().Nodes {
+		connected, failed := network.Dial(ctx, node.ID)
+		if err = failed; err == nil {
+			return node.ID, network, connected.Close()
+		}
+	}
+	return 0, nil, err
+}
+
+// incompleteHelp is a paragraph of the help of the commands that call openNodeForState.
+const incompleteHelp = `A restarted node that cannot reach its peers may lack keys. The command then warns, and
+its JSON has "incomplete":true. Unless you name a node, it prefers one that has the shared state.`
+
+// openNodeForState is openNodeOrFirst, but prefers a node that has fetched the shared state.
+func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.Network, error) {
+	const searchTime = 10 * time.Second // a node takes up to half of it to give up on its peers
+	first, network, err := c.openNodeOrFirst(ctx, arg)
+	if err != nil || arg != "" {
+		return first, network, err
+	}
+	search, cancel := context.WithTimeout(ctx, searchTime)
+	defer cancel()
+	for _, node := range network.Record().Nodes {
+		if node.ID < first || search.Err() != nil {
+			continue
+		}
+		incomplete, err := observe.Ask(search, network, node.ID, (*client.Client).FetchState)
+		if err == nil && !incomplete {
+			return node.ID, network, nil
+		}
+	}
+	return first, network, nil
+}
+
+// noteIncomplete warns if a node has not fetched the shared state. It does so with -o json, too.
+func (c *cli) noteIncomplete(node int, incomplete bool) {
+	if incomplete {
+		c.note("warning: the shared state of %s%d may be incomplete: it has reached no peer that has the "+
+			"state since its start, or has no room for that state", text.NodePrefix, node)
+	}
+}
+
+// allowNegative lets a command with a signed argument take -3 without a -- before it. It puts a space before
+// such a number, so that the parser does not take it for a flag.
+func allowNegative(root *cobra.Command, args []string) []string {
+	cmd, _, _ := root.Find(args)
+	index, ok := signedArgument(cmd)
+	if !ok {
+		return args
+	}
+	first := slices.Index(args, cmd.Name()) + 1 + index
+	args, negative := slices.Clone(args), regexp.MustCompile(`^-[\d.]`)
+	for i := first; i < len(args) && !slices.Contains(args[:i], "--"); i++ {
+		if negative.MatchString(args[i]) {
+			args[i] = " " + args[i]
+		}
+	}
+	return args
+}

@@ -1,0 +1,102 @@
+package cli
+
+import (
+	"context"
+	"errors"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/nodecmd"
+)
+
+type stopNetworkResult struct {
+	Stopped []string `json:"stopped"`
+	all     bool     // --all was given, so the text names the networks
+}
+
+func (r stopNetworkResult) WriteText(p text.Page) error {
+	for _, network := range r.Stopped {
+		if r.all {
+			p.Printf("Gossip network %s stopped\n", network)
+		} else {
+			p.Printf("Gossip network stopped\n")
+		}
+	}
+	return nil
+}
+
+func newStopNetworkCommand(c *cli) *cobra.Command {
+	var all, forget bool
+	cmd := &cobra.Command{
+		Use:        "stop-network [--all | --forget]",
+		Short:      "Stop the network",
+		SuggestFor: []string{"kill", "down"},
+		Long: `
+Stop every node of the network and release its ports. The logs remain available until the network is started
+again.
+
+The messages are lost unless the network is durable. For a durable network, start-network --resume restores
+them, and start-network without --resume deletes them.
+
+With --all, the command stops every network, and succeeds even if none is running.
+
+If machines or containers share the state directory, a network can be stopped only where it was started.
+--all warns about the networks of other machines and containers, and skips them. If such a machine has been
+restarted, renamed or removed, --forget records its network as stopped, without ending any process there.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
+		Example: "  gossip stop-network\n  gossip stop-network -N demo\n  gossip stop-network --all",
+		Args:    wants(),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if all && cmd.Flags().Changed("network") {
+				return problem.Usagef("--all and --network cannot be used together").
+					WithHint("use --all to stop every network, or -N NAME to stop one")
+			}
+			c.process.OnClosedPipe(nodecmd.PipeWaits)
+			if all {
+				return c.stopAll(cmd.Context())
+			}
+			if err := c.stopOne(cmd.Context(), forget); err != nil {
+				return err
+			}
+			return c.print(stopNetworkResult{Stopped: []string{c.network}})
+		},
+	}
+	cmd.Flags().BoolVar(&all, "all", false, "stop every network")
+	cmd.Flags().BoolVar(&forget, "forget", false, "record a network of another machine as stopped")
+	markExclusive(cmd, "all", "forget")
+	return cmd
+}
+
+func (c *cli) stopOne(ctx context.Context, forget bool) error {
+	stateDir, err := c.findStateDir()
+	if err != nil {
+		return err
+	}
+	if !forget {
+		return stateDir.Stop(ctx, c.network)
+	}
+	machine, err := stateDir.Forget(ctx, c.network)
+	if err == nil && machine != "" {
+		c.noteUnlessJSON("note: the network is only recorded as stopped; no process on %s was ended",
+			text.Printable(machine))
+	}
+	return err
+}
+
+func (c *cli) stopAll(ctx context.Context) error {
+	stateDir, err := c.findStateDir()
+	if err != nil {
+		return err
+	}
+	stopped, err := stateDir.StopAll(ctx)
+	if stopped == nil {
+		return err
+	}
+	if len(stopped) == 0 && err == nil {
+		c.noteUnlessJSON("no network is running")
+	}
+	return errors.Join(err, c.print(stopNetworkResult{Stopped: stopped, all: true}))
+}

@@ -1,0 +1,254 @@
+package cli
+
+import (
+	"bufio"
+	"crypto/rand"
+	"encoding/csv"
+	"encoding/json"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/test/testenv"
+)
+
+// storedDir has files that released versions wrote. Its README describes them.
+const storedDir = "testdata/stored"
+
+func readStored(t *testing.T, path string) string {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(storedDir, path))
+	require.NoError(t, err)
+	return string(content)
+}
+
+// succeed runs a command line that must succeed without a warning, and returns its output.
+func succeed(t *testing.T, args ...string) string {
+	t.Helper()
+	code, stdout, stderr := execute(t, args...)
+	require.Equal(t, exitDone, code, "%s: %s", args, stderr)
+	assert.NotContains(t, stderr, "warning", args)
+	return stdout
+}
+
+func decode(t *testing.T, text string) (v any) {
+	t.Helper()
+	decoder := json.NewDecoder(strings.NewReader(text))
+	decoder.UseNumber() // times have 19 digits
+	require.NoError(t, decoder.Decode(&v))
+	return v
+}
+
+func field(t *testing.T, text, path string) string {
+	t.Helper()
+	return testenv.LookUp(decode(t, text), strings.Split(path, "."))
+}
+
+// assertKeeps checks that a JSON value has all that an older one had. Objects may have gained fields.
+func assertKeeps(t *testing.T, old, now any, path string) {
+	t.Helper()
+	switch old := old.(type) {
+	case map[string]any:
+		fields, _ := now.(map[string]any)
+		for name, value := range old {
+			assertKeeps(t, value, fields[name], path+"."+name)
+		}
+	case []any:
+		list, _ := now.([]any)
+		require.Len(t, list, len(old), path)
+		for i, value := range old {
+			assertKeeps(t, value, list[i], fmt.Sprint(path, ".", i))
+		}
+	default:
+		assert.Equal(t, old, now, path)
+	}
+}
+
+// assertKeepsColumns checks that a CSV table has the rows and columns of an older one.
+func assertKeepsColumns(t *testing.T, old, now string) {
+	t.Helper()
+	read := func(text string) (rows []any) {
+		records, err := csv.NewReader(strings.NewReader(text)).ReadAll()
+		require.NoError(t, err)
+		require.Greater(t, len(records), 1)
+		for _, cells := range records[1:] {
+			row := make(map[string]any)
+			for i, cell := range cells {
+				row[records[0][i]] = cell
+			}
+			rows = append(rows, row)
+		}
+		return rows
+	}
+	assertKeeps(t, read(old), read(now), "row")
+}
+
+// storedNetwork copies a network into a new state directory, with some texts of its state file replaced. It
+// returns a function that runs a command on it, and its directory.
+func storedNetwork(t *testing.T, fixture string, oldAndNew ...string) (run func(line string) string, dir string) {
+	home := t.TempDir()
+	dir = filepath.Join(home, "stored")
+	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join(storedDir, fixture))))
+	replacer := strings.NewReplacer(append(oldAndNew, "STATE", home)...)
+	text := replacer.Replace(readStored(t, fixture+"/network.json"))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "network.json"), []byte(text), 0o600))
+
+	var state record.Network
+	require.NoError(t, json.Unmarshal([]byte(text), &state))
+	rewritten, err := json.Marshal(state)
+	require.NoError(t, err)
+	assertKeeps(t, decode(t, text), decode(t, string(rewritten)), "state")
+
+	t.Cleanup(func() { succeed(t, "stop-network", "--all", "--state-dir", home) })
+	return func(line string) string {
+		t.Helper()
+		return succeed(t, append(strings.Fields(line), "-N", "stored", "--state-dir", home)...)
+	}, dir
+}
+
+func TestStoredState1(t *testing.T) {
+	run, _ := storedNetwork(t, "state-1")
+	assert.Regexp(t, `(?m)^stored +stopped +4 +turan`, run("list-networks"))
+	assert.Contains(t, run("logs 1"), `"node started" node=1 addr=127.0.0.1:24001 peers=3 protocol=rumor`)
+	run("start-network line -n 2 --ports-origin 0") // its name can be used again
+}
+
+func TestStoredState4AndJournal1(t *testing.T) {
+	run, _ := storedNetwork(t, "state-4")
+	run("start-network --resume --ports-origin 0")
+	nodes := run("list-nodes -o json")
+	for path, want := range map[string]string{
+		"protocol": "hybrid", "params.fanout": "2", "faults.*.fault": "latency 1ms",
+		"nodes.*.peers": "[2],[1],[],[]", "nodes.*.messages": "3,3,3,3",
+	} {
+		assert.Equal(t, want, field(t, nodes, path), path)
+	}
+	for _, node := range []string{"3", "4"} {
+		for name, line := range map[string]string{"messages": "get-messages ", "keys": "get --node "} {
+			expected := readStored(t, "state-4/expected/"+name+"-"+node+".json")
+			assertKeeps(t, decode(t, expected), decode(t, run(line+node+" -o json")), name+" of node "+node)
+		}
+	}
+	assert.Equal(t, "1,2", field(t, run("list-members 1 --tag role=cache -o json"), "members.*.id"))
+	run("add visits 100 --node 1")
+	assert.Equal(t, "112\n", run("get visits --node 1"))
+}
+
+// Node 3 has no peers. The damage hits the record in which node 1 sets the color to red, before green.
+func TestDamageInJournal1CostsOneRecord(t *testing.T) {
+	run, dir := storedNetwork(t, "state-4")
+	const name = "journals-1798261974152051964/node-3.journal"
+	damaged := strings.Replace(readStored(t, "state-4/"+name), `"red"`, `"rex"`, 1)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(damaged), 0o600))
+	code, _, stderr := execute(t, "start-network", "--resume", "--ports-origin", "0", "-N", "stored",
+		"--state-dir", filepath.Dir(dir))
+	require.Equal(t, exitDone, code, stderr)
+	assert.Contains(t, stderr, "is kept as "+filepath.Join(dir, name)+".damaged-1")
+	expected := readStored(t, "state-4/expected/keys-3.json")
+	assertKeeps(t, decode(t, expected), decode(t, run("get --node 3 -o json")), "keys")
+}
+
+func TestStoredJournal2(t *testing.T) {
+	run, _ := storedNetwork(t, "journal-2")
+	run("start-network --resume --ports-origin 0")
+	for _, node := range []string{"1", "2"} {
+		assert.Equal(t, "hello", field(t, run("get-messages "+node+" -o json"), "messages.*.text"))
+		assert.Equal(t, "color,hits,team", field(t, run("get -o json --node "+node), "values.*.key"))
+		assert.Equal(t, "yellow\n1\nann\n",
+			run("get color --node "+node)+run("get hits --node "+node)+run("get team --node "+node))
+	}
+}
+
+func TestStoredState6AndJournal3(t *testing.T) {
+	run, _ := storedNetwork(t, "state-6")
+	run("start-network --resume --ports-origin 0")
+	assert.Equal(t, "block 7", field(t, run("get-messages 2 --topic blocks -o json"), "messages.*.text"))
+	nodes := run("list-nodes -o json")
+	assert.Equal(t, "2,2,1", field(t, nodes, "nodes.*.messages"))
+	assert.Equal(t, "blocks", field(t, nodes, "nodes.1.topics.0"))
+}
+
+func TestStoredJournal4(t *testing.T) {
+	run, _ := storedNetwork(t, "journal-4")
+	run("start-network --resume --ports-origin 0")
+	messages := run("get-messages 2 -o json")
+	assert.Equal(t, "fire,calm", field(t, messages, "messages.*.text"))
+	assert.Equal(t, "true", field(t, messages, "messages.0.urgent"))
+}
+
+func TestStoredDataset1(t *testing.T) {
+	run, _ := storedNetwork(t, "dataset-1")
+	run("start-network --resume --ports-origin 0")
+	assert.Regexp(t, `^(0|0\.5|1),(0|0\.5|1)$`, field(t, run("list-nodes -o json"), "nodes.*.test_error"),
+		"the data has two test rows")
+}
+
+func TestStoredState5(t *testing.T) {
+	run, dir := storedNetwork(t, "state-5", "192.0.2.1", "127.0.0.1")
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "key"), []byte(rand.Text()+rand.Text()), 0o600))
+	run("start-network --resume --ports-origin 0")
+	assert.Equal(t, "over TLS", field(t, run("get-messages 2 -o json"), "messages.*.text"))
+	run("send-message 2 again --wait")
+
+	conn, err := net.Dial("tcp", field(t, run("list-nodes -o json"), "nodes.0.addr"))
+	require.NoError(t, err)
+	defer conn.Close()
+	fmt.Fprintln(conn, "/PEERS:")
+	reply, _ := bufio.NewReader(conn).ReadString('\n')
+	assert.Contains(t, reply, "needs TLS")
+}
+
+func TestStoredTraces(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"trace-2/plumtree.jsonl", "trace-2/rounds.jsonl"} {
+		lines := func(text string) (records []any) {
+			for line := range strings.Lines(text) {
+				records = append(records, decode(t, line))
+			}
+			return records
+		}
+		path := filepath.Join(storedDir, name)
+		assertKeeps(t, lines(readStored(t, name)), lines(succeed(t, "replay", path, "-o", "json")), name)
+		assert.NotEmpty(t, succeed(t, "replay", path, "--plain"))
+	}
+}
+
+func TestStoredSweepParts(t *testing.T) {
+	t.Parallel()
+	parts := storedDir + "/sweep-parts/"
+	assertKeepsColumns(t, readStored(t, "sweep-parts/merged.csv"),
+		succeed(t, "simulate", "--merge", parts+"part2.json", parts+"part1.json", "-o", "csv"))
+}
+
+// What a scenario simulates must stay the same. Its results may change with the protocols.
+func TestStoredScenarios(t *testing.T) {
+	t.Parallel()
+	for commit, seed := range map[string]string{
+		"7dd5df4": "1", "7dd5df4-tables": "1", "8fedcfe": "18446744073709551615",
+	} {
+		path := filepath.Join(storedDir, "scenarios", commit+".toml")
+		assertKeepsColumns(t, readStored(t, "scenarios/"+commit+".csv"),
+			succeed(t, "simulate", "--scenario", path, "-o", "csv"))
+		assert.Equal(t, seed, field(t, succeed(t, "simulate", "--scenario", path, "-o", "json"), "seed"))
+	}
+}
+
+func TestStoredGraphs(t *testing.T) {
+	for commit, peers := range map[string]string{
+		"7dd5df4": "[3,4,5],[3,4,5],[1,2],[1,2],[1,2]",
+		"8fedcfe": "[2,3,4],[1,3],[1,2,4],[1,3]",
+	} {
+		home := t.TempDir()
+		started := succeed(t, "start-network", "file", filepath.Join(storedDir, "graphs", commit+".json"),
+			"--ports-origin", "0", "--state-dir", home, "-o", "json")
+		succeed(t, "stop-network", "--state-dir", home)
+		assert.Equal(t, peers, field(t, started, "nodes.*.peers"), commit)
+	}
+}

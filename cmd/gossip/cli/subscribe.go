@@ -1,0 +1,115 @@
+package cli
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/flags"
+)
+
+const subscriberNodesHelp = `
+
+NODES is all, a list of IDs, ranges and names such as 3,7,10..20, a percentage such as 30%, or a count such as
+'5 nodes'. A percentage or a count is drawn by the seed from all nodes of the network. The change is applied
+to all of the nodes or to none. It is recorded, so it survives restarts, and a dead or paused node gets it when
+it comes back.
+
+`
+
+func newSubscribeCommand(c *cli) *cobra.Command {
+	return subscriptionCommand(c, true, "subscribe", "Subscribe nodes to topics", `
+Subscribe nodes to topics. A node stores and forwards a message with a topic (see send-message --topic) only if
+it subscribes to that topic, so the subscribers must be connected to each other. With a protocol that
+guarantees delivery, a new subscriber also fetches the older messages from its peers that subscribe.
+
+A topic has up to 128 ASCII letters, digits and the characters /._-, and a node up to 1,024 topics.`)
+}
+
+func newUnsubscribeCommand(c *cli) *cobra.Command {
+	return subscriptionCommand(c, false, "unsubscribe", "End the subscriptions of nodes to topics", `
+End the subscriptions of nodes to topics. The nodes keep the messages that they have, but take and forward no
+further messages of these topics.`)
+}
+
+// subscriptionCommand returns the command subscribe or unsubscribe.
+func subscriptionCommand(c *cli, subscribes bool, name, short, long string) *cobra.Command {
+	seed := flags.Seed{Value: rand.Uint64N(randomSeedLimit)}
+	cmd := &cobra.Command{
+		Use:     name + " NODES TOPIC...",
+		Short:   short,
+		Long:    long + subscriberNodesHelp + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
+		Example: "  gossip " + name + " 1..4 blocks\n  gossip " + name + " 30% blocks votes --seed 7",
+		Args: func(cmd *cobra.Command, args []string) error {
+			return wants("nodes", "a topic")(cmd, args[:min(len(args), 2)])
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return runSubscription(cmd.Context(), c, subscribes, args[0], args[1:], seed)
+		},
+		ValidArgsFunction: func(cmd *cobra.Command, args []string, word string) (
+			[]cobra.Completion, cobra.ShellCompDirective) {
+			if len(args) == 0 {
+				return c.completeNodeList(cmd, args, word)
+			}
+			return c.completeTopics(cmd, args, word)
+		},
+	}
+	cmd.Flags().Var(&seed, "seed", "seed for the random choice of nodes (default: random)")
+	return cmd
+}
+
+func runSubscription(ctx context.Context, c *cli, subscribes bool, nodes string, topics []string,
+	seed flags.Seed) error {
+	for _, topic := range topics {
+		if err := gossip.CheckTopic(topic); err != nil {
+			return problem.Usagef("%v", err).WithHint("give each topic as an argument of its own, after the nodes")
+		}
+	}
+	network, ids, isDrawn, err := c.openAndChoose(nodes, seed.Value)
+	if err != nil {
+		return err
+	}
+	rec := network.Record()
+	change := network.Unsubscribe
+	if subscribes {
+		change = network.Subscribe
+	}
+	report, err := change(ctx, ids, slices.Compact(slices.Sorted(slices.Values(topics))))
+	if err != nil {
+		return err
+	}
+	if isDrawn && !seed.Given {
+		c.noteRandomSeed(seed.Value)
+	}
+	if len(report.Dead) > 0 {
+		c.noteUnlessJSON("note: %s dead; the change applies after a restart", text.NodesAre(report.Dead))
+	}
+	return c.print(subscriptionResult{report, subscribes}, rec)
+}
+
+type subscriptionResult struct {
+	cluster.TopicsReport
+	subscribes bool
+}
+
+func (r subscriptionResult) WriteText(p text.Page) error {
+	done, preposition := "Unsubscribed", "from"
+	if r.subscribes {
+		done, preposition = "Subscribed", "to"
+	}
+	nodes, unchanged := "no node", ""
+	if len(r.Nodes) > 0 {
+		nodes = text.Nodes(r.Nodes)
+	}
+	if len(r.Changed) == 0 {
+		unchanged = " (no change)"
+	}
+	p.Printf("%s %s %s %s%s\n", done, nodes, preposition, text.And(r.Topics), unchanged)
+	return nil
+}

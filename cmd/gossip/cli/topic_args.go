@@ -1,0 +1,73 @@
+package cli
+
+import (
+	"errors"
+	"hash/crc32"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/files/nodename"
+	"gossip/internal/model/fault"
+	"gossip/topology"
+)
+
+// addTopicFlag declares --topic.
+func (c *cli) addTopicFlag(cmd *cobra.Command, topic *string, usage string) {
+	cmd.Flags().Func("topic", usage, func(name string) error {
+		if *topic != "" && *topic != name {
+			return errors.New("only one topic can be given")
+		}
+		*topic = name
+		return gossip.CheckTopic(name)
+	})
+	registerCompletions(cmd, map[string]completer{"topic": c.completeTopics})
+}
+
+// completeTopics offers the topics that have subscribers, and are not among the arguments yet.
+func (c *cli) completeTopics(_ *cobra.Command, args []string, _ string) (
+	[]cobra.Completion, cobra.ShellCompDirective) {
+	network, err := c.open()
+	if err != nil {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	subscribers := network.Record().Subscribers()
+	for _, given := range args[min(len(args), 1):] { // the first argument names nodes
+		delete(subscribers, given)
+	}
+	return slices.Sorted(maps.Keys(subscribers)), cobra.ShellCompDirectiveNoFileComp
+}
+
+// chooseSubscribers reads the values of start-network --subscribe, and returns the topics of each node. Each
+// topic has a draw of its own, which the other values do not change.
+func chooseSubscribers(values []string, graph *topology.Graph, seed uint64) (map[int][]string, error) {
+	topics := make(map[int][]string)
+	names, all := nodename.FromFile(graph.FileInfo()), slices.Collect(graph.IDs())
+	for _, arg := range values {
+		topic, which, hasNodes := strings.Cut(arg, "=")
+		if !hasNodes {
+			which = "all"
+		}
+		if err := gossip.CheckTopic(topic); err != nil {
+			return nil, problem.Usagef("--subscribe %q: %v", arg, err).
+				WithHint("use TOPIC or TOPIC=NODES, such as blocks=1..4, and repeat the flag for several topics")
+		}
+		ids, _, err := fault.ChooseNodes(which, names, all, seed^uint64(crc32.ChecksumIEEE([]byte(topic))))
+		if err != nil {
+			return nil, problem.Wrap(problem.AsUsage(err), "--subscribe %q", arg)
+		}
+		for _, id := range ids {
+			if _, exists := graph.Index(id); !exists {
+				return nil, problem.Usagef("--subscribe %q: there is no node %d", arg, id).
+					WithHint("the nodes are " + text.Ranges(all))
+			}
+			topics[id] = append(topics[id], topic)
+		}
+	}
+	return topics, nil
+}

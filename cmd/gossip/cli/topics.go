@@ -1,0 +1,241 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/sim"
+	"gossip/topology"
+)
+
+// newTopic returns a help topic: a command that cannot run. With -o json it prints the data behind its text,
+// if there are any.
+func newTopic(c *cli, name, summary, text string, data any) *cobra.Command {
+	cmd := &cobra.Command{Use: name, Short: summary, Long: text}
+	cmd.SetHelpFunc(func(cmd *cobra.Command, args []string) {
+		if c.wantsJSON() && data != nil {
+			_ = c.printJSON(data) // flush returns the error again
+			return
+		}
+		cmd.Parent().HelpFunc()(cmd, args)
+	})
+	return cmd
+}
+
+// entry returns the lines of a list in a help text: a name, and beside or below it what it means.
+func entry(name, meaning string) string {
+	const column = 22 // where the meaning begins
+	lines := text.Wrap(meaning, text.Width-column)
+	nextLine := "\n" + strings.Repeat(" ", column)
+	if len(name) >= column-2 {
+		name += nextLine
+	}
+	return fmt.Sprintf("  %-*s%s\n", column-2, name, strings.Join(lines, nextLine))
+}
+
+func newNodeNamesTopic(c *cli) *cobra.Command {
+	return newTopic(c, "node-names", "How to refer to the nodes of a graph file by name", `
+Nodes have the IDs 1, 2, 3 and so on. If the topology is a file, they also keep the names that they have in
+it. Wherever a command takes a node, you can write:
+
+  3, Gossip-Node-3   the node with the ID 3; a number is always an ID
+  Berlin             the node that the file calls Berlin; case matters
+  name:17            the node that the file calls 17, which may have another ID
+  name:all           the node that the file calls all, which is also a keyword
+
+In a list, a fault or a write, put a name in double or single quotes if it contains |, -> or a keyword such as
+at. Within quotes, a backslash escapes a quote or a backslash. A range of two names, such as name:0..name:9,
+has all IDs from that of the first to that of the second.
+
+  gossip send-message Berlin hello
+  gossip add-node --peers 'Berlin,New York'
+  gossip fault 'cut "New York" -> all'
+  gossip simulate file cities.txt --from Paris --fault 'crash Berlin at 5ms'
+
+If several nodes have the same name, use their IDs. gossip list-nodes shows the IDs and names of a running
+network.`, nil)
+}
+
+const graphFileHelp = `
+The format of a file is detected from its content and its extension. Self-loops and the direction of edges are
+dropped, repeated edges are merged, and a note says so. If a file is ambiguous, the error names the flag that
+decides it: --graph-format, --graph-header, --node-columns or --edge-column.
+`
+
+func newTopologiesTopic(c *cli) *cobra.Command {
+	help := "A topology is the graph that determines the peers of each node. These kinds are available; " +
+		"n is the number of nodes.\n\n"
+	for _, kind := range topology.Kinds() {
+		summary := kind.Summary
+		if kind.Nodes != "any number" {
+			summary += "; nodes: " + kind.Nodes
+		}
+		help += entry(kind.Synopsis(), summary)
+		for _, param := range kind.Params {
+			name := text.Words(param.Name)
+			if !param.Positional() {
+				name = "--" + param.Flag
+			}
+			if param.Default != "" {
+				name += " (default " + param.Default + ")"
+			}
+			help += entry("", fmt.Sprintf("%s: %s; %s", name, param.Doc, param.Bounds))
+		}
+	}
+	return newTopic(c, "topologies", "The kinds of graph that connect the nodes",
+		help+graphFileHelp+"\nRun gossip describe-topology TOPOLOGY to see the properties of a graph.", nil)
+}
+
+func newProtocolsTopic(c *cli) *cobra.Command {
+	text := "Select a protocol with --protocol NAME. The default is " + catalog.DefaultProtocol + ".\n\n"
+	for _, info := range catalog.Protocols() {
+		text += entry(info.Name, info.Summary)
+	}
+	return newTopic(c, "protocols", "The protocols that spread messages or compute a mean",
+		text+"\nRun gossip describe-protocol NAME to read about a protocol and its parameters.", nil)
+}
+
+func newNetworkModelTopic(c *cli) *cobra.Command {
+	return newTopic(c, "network-model", "Upload limits, measured latencies and processing delays", `
+A packet waits for the upload of its sender, then takes its latency, and then the processing delay of its
+receiver. gossip simulate, run, compare and start-network take the same flags for these.
+
+--upload RATE limits each node. Links with waiting packets share the rate evenly. Rates are per second, in
+bytes (10MB, 1MiB) or bits (50Mbit). Classes of nodes have their own rates, as in 20%=1Gbit,80%=50Mbit or
+1..4=1Gbit,rest=50Mbit. Nodes in no class are unlimited.
+
+--latency-matrix FILE has one-way times, and --rtt-matrix FILE round-trip times, which are halved. Commas,
+semicolons, tabs or blanks separate the cells. The labels are optional:
+
+  ,fra,iad,nrt
+  fra,0,90,230
+  iad,91,0,150
+  nrt,231,149,0
+
+The lower triangle alone works as well, and so does a list with the columns from, to and time. Numbers are
+milliseconds, unless they have a unit (0.09s), the header names one, as in "rtt (s)", or --latency-unit is given.
+
+Rows with names are the nodes of the same names in a graph file, or else regions. Regions are equal in size
+unless --zone-sizes 150,100,50 is given. Rows without names are the nodes in order, or the zones if there are
+as many of these.
+
+An empty cell, -, NA, 0 or -1 is a gap. A gap takes the time of the opposite direction; else --latency-between
+for regions and --latency for nodes, if given; else the shortest route through other rows. --latency applies
+within a region whose diagonal cell is a gap.
+
+--latency edges takes the number of each edge in the graph file as milliseconds. --latency geo takes the
+great-circle distance between nodes with a latitude and a longitude, at 200 km per ms. --latency-jitter adds
+a random delay to these and to the times of a matrix.
+
+--processing-delay is the time from the arrival of a message until the node delivers and forwards it.`, nil)
+}
+
+func newScenariosTopic(c *cli) *cobra.Command {
+	return newTopic(c, "scenarios", "Parameter sweeps and scenario files", `
+A sweep simulates every combination of several values. Where gossip simulate takes a number that describes the
+network, the messages, the protocol or a fault, it also takes a list such as 1e3,1e4,1e5, a range such as
+1..5, or a range with a step such as 0..50%:10%. --protocol, --membership and TOPOLOGY take lists of names. Each
+combination is a point of the sweep and a row of the result table; --plot draws the results. A number in a fault
+is named after the fault: --fault 'crash 0..50%:10% at 1s,2s' sweeps over crash_fraction and crash_start.
+
+A scenario is a sweep stored in a TOML file. gossip simulate --scenario FILE simulates it, and gossip run FILE
+runs it with real processes. Its keys are "topology" and the names of the flags; flags on the command line
+override them. The table "params" holds the protocol parameters and must come last:
+
+  topology = "random 6"
+  num-nodes = [100, 1000]
+  protocol = "rumor"
+  fault = ["crash 30% at 100ms"]
+  until = "10s"
+  [params]
+  k = "1..5"
+
+The path of an input file, as in topology = "file my net.txt" or in "values", is relative to the scenario file. If
+no file is there, it is relative to the working directory. The output files of "plot" and "trace" are always
+relative to the working directory.
+
+gossip presets prints the built-in scenario files of real systems.`, nil)
+}
+
+// metricGroup holds the metrics that the same kinds of run report.
+type metricGroup struct {
+	title   string
+	prefix  string // of the definitions; the title makes it redundant
+	metrics []sim.Metric
+}
+
+// metricGroups returns all metrics of the simulator, each in one group.
+func metricGroups() []metricGroup {
+	const spreading, aggregation, learning, all, membership, writes, ofRows = 0, 1, 2, 3, 4, 5, 6
+	groups := []metricGroup{
+		spreading:   {title: "Protocols that spread messages"},
+		aggregation: {title: "Protocols that compute a mean or a median", prefix: "aggregation: "},
+		learning:    {title: "Protocols that train a model", prefix: "learning: "},
+		all:         {title: "All protocols"},
+		membership:  {title: "Runs with a membership other than static", prefix: "membership: "},
+		writes:      {title: "Runs that write shared state", prefix: "shared state: "},
+		ofRows:      {title: "Single protocols and memberships"},
+	}
+	for _, m := range sim.Metrics() {
+		i := all
+		switch {
+		case m.Owner() != "":
+			i = ofRows
+		case m.NeedsMembership():
+			i = membership
+		case m.NeedsLearning():
+			i = learning
+		case m.NeedsWrites():
+			i = writes
+		case m.IsOfAggregation():
+			i = aggregation
+		case !m.Possible(gossip.ProtocolInfo{Goal: gossip.Aggregation}, 1):
+			i = spreading
+		}
+		m.Doc = strings.TrimPrefix(m.Doc, groups[i].prefix)
+		groups[i].metrics = append(groups[i].metrics, m)
+	}
+	return slices.DeleteFunc(groups, func(g metricGroup) bool { return g.metrics == nil })
+}
+
+func newMetricsTopic(c *cli) *cobra.Command {
+	text := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds with " +
+		"--synchronous. Live nodes are those that are alive at the end of the run. With several messages, a " +
+		"per-message metric is the mean over the messages, but rmr, ldh and mean_hop take all deliveries " +
+		"together. A metric has no value in a run in which its event does not occur, such as t_100 if a " +
+		"node is never reached. With -o json, each metric also has the source of its definition.\n\n" +
+		"For failure detection, see detect_first, detect_dead, detect_last, false_positives and " +
+		"false_alarm_rate under \"Runs with a membership other than static\".\n"
+	for _, group := range metricGroups() {
+		text += "\n" + group.title + ":\n\n"
+		for _, m := range group.metrics {
+			text += entry(m.Name, fmt.Sprintf("%s [%s]", m.Doc, m.Unit))
+		}
+	}
+	return newTopic(c, "simulate-metrics", "The metrics that simulations report", text, sim.Metrics())
+}
+
+func newExitCodesTopic(c *cli) *cobra.Command {
+	text := "Every command exits with one of these codes:\n\n"
+	for _, e := range exitCodes() {
+		text += fmt.Sprintf("  %3d  %s\n", e.Code, e.Text)
+	}
+	text += `
+The code is 130 for all three signals; SIGTERM does not give 143. Commands that run until they are
+interrupted, such as watch, ui, metrics and node, exit with 0.
+
+If its output is a closed pipe, a command cleans up and then ends silently by SIGPIPE, which shells report as
+141. Only watch exits with 0.
+
+With -o json, an error is one line of JSON on stderr that includes the exit code:
+
+  {"error":"no network named \"demo\" is running",
+   "hint":"gossip start-network -N demo","code":10}`
+	return newTopic(c, "exit-codes", "The exit codes of all commands", text, exitCodes())
+}

@@ -1,0 +1,95 @@
+package cli
+
+import (
+	"unicode/utf8"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/flags"
+	"gossip/internal/study/render"
+)
+
+func newTraceCommand(c *cli) *cobra.Command {
+	var duplicates bool
+	cmd := &cobra.Command{
+		Use:   "trace MESSAGE [-o tree | json | dot]",
+		Short: "Show how a message spread through the network",
+		Long: `
+Show how a message spread: a tree of which node received it from which peer and when, followed by a summary.
+MESSAGE is the message's ID, or its text if no other message has the same text.
+
+The summary includes these metrics:
+
+  Coverage           fraction of the live nodes that have the message
+  Time to 50%        time until 50% of the live nodes had it; likewise for 90%,
+                     99% and 100%
+  Last delivery hop  highest hop count of any delivery (first arrival)
+  Relays received    copies received from peers, including duplicates
+  Duplicates         copies received by a node that already had the message
+  Redundancy (RMR)   relative message redundancy: relays received per delivery
+                     from a peer, minus 1; 0 for a perfect tree, and if no peer
+                     delivered the message
+
+The metrics are defined as in gossip simulate, and computed from what the live nodes report. For a message
+with a topic, coverage and times count only the nodes that subscribe to it now. The copies that other nodes
+dropped are not counted.
+
+A node shown in parentheses forwarded the message, but has since exited, lost the message or stopped
+responding.
+
+If the network spans several hosts, times are corrected for the clock offsets between them, and "Clock
+uncertainty" shows the remaining error.
+
+-o dot prints the tree for Graphviz. With -o json, "accepted_ns" is the Unix time at which the origin
+accepted the message, "time" and "time_ns" are the milliseconds and nanoseconds since then, and "from" is 0
+at the origin. If the nodes have names from a graph file, "node_names" has them by ID.
+
+` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
+		Example: `  gossip trace "Hello World"
+  gossip trace "Hello World_1795401784123456001" -o json | jq .coverage
+  gossip trace "Hello World" -o dot | dot -Tsvg > trace.svg`,
+		Args: wants("a message ID or text"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			switch {
+			case args[0] == "":
+				return problem.Usagef("the message ID or text cannot be empty").
+					WithHint("gossip get-messages NODE lists a node's messages")
+			case !utf8.ValidString(args[0]):
+				return problem.Usagef("the message ID or text is not valid UTF-8")
+			}
+			network, err := c.open()
+			if err != nil {
+				return err
+			}
+			traced, err := observe.Trace(cmd.Context(), network, args[0])
+			if err != nil {
+				return err
+			}
+			switch c.output {
+			case outputJSON:
+				return c.printJSON(traced)
+			case outputDOT:
+				rec := network.Record()
+				color := func(node int) string { return render.Color(colorGroup(node, rec)).String() }
+				err = traced.WriteDOT(c.out, color)
+			default:
+				page := c.page(network.Record())
+				if err = traced.WriteText(page); err == nil && duplicates {
+					err = traced.WriteDuplicates(page)
+				}
+			}
+			for _, note := range traced.Notes() {
+				c.note("%s", note)
+			}
+			return err
+		},
+	}
+	cmd.Flags().BoolVar(&duplicates, "duplicates", false, "also list the duplicates that each node received")
+	// This flag replaces the one that all commands share.
+	format := flags.Choice(&c.output, outputTree, outputText, outputJSON, outputDOT)
+	cmd.Flags().VarP(format, "output", "o", "output format: tree, json or dot")
+	registerCompletions(cmd, map[string]completer{"output": completeWords("tree", "json", "dot")})
+	return cmd
+}

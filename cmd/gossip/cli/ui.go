@@ -1,0 +1,144 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/model/flags"
+	"gossip/internal/study/experiment"
+	"gossip/internal/web"
+)
+
+const uiHelp = `
+Open the web UI in a browser. It shows the running network, or else a first screen that leads to lessons,
+experiments with sliders, and simulations of real systems. You can play, pause and rewind, crash a node, drop
+in a graph file, and compare two protocols side by side. The command serves the UI
+until you press Ctrl-C, and then exits with code 0.
+
+--lesson opens the lessons. With a FILE, it checks and opens your own lesson, and reads the file again whenever you
+reload the page. The settings of a step are the URL of a run in the web UI, or its query. doc/lessons.md describes
+the format. This is a complete lesson:
+
+  title = "A ring"
+
+  [[steps]]
+  text = "16 nodes form a ring, and node 5 crashes."
+  settings = "topology=circular&num-nodes=16&fault=crash 5 at 1ms"
+  question = "Do all live nodes receive the message?"
+  answers = [
+    { text = "Yes" },
+    { text = "No", why = "It also travels the other way around." },
+  ]
+  right = 1
+
+Only you can use the web UI: its URL contains an access token, and on Linux, connections from other users
+of the machine are refused. /metrics needs no token. To use it from another machine, run this command on that machine:
+
+  ssh -t -L 8080:127.0.0.1:8080 HOST gossip ui --listen 127.0.0.1:8080
+
+`
+
+func newUICommand(c *cli) *cobra.Command {
+	var page pageFlags
+	var lesson lessonChoice
+	var preset experiment.Preset
+	cmd := &cobra.Command{
+		Use:        "ui [--lesson[=N|FILE]]",
+		Short:      "Open the web UI to watch gossip spread",
+		SuggestFor: []string{"web", "browser", "gui", "page", "lesson"},
+		Long:       uiHelp + exitStatus(exitBusy),
+		Example: `  gossip ui
+  gossip ui --lesson
+  gossip ui --lesson 8
+  gossip ui --lesson ring.toml
+  gossip ui --preset ethereum
+  gossip simulate random 3 -n 100 --protocol rumor --ui
+  gossip replay run.jsonl`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if lesson.number != 1 || len(args) != 1 {
+				return wants()(cmd, args)
+			}
+			if err := cmd.Flags().Set("lesson", args[0]); err != nil { // as in --lesson 2, without the =
+				return c.flagError(cmd, err)
+			}
+			return nil
+		},
+		ValidArgsFunction: completeLessonArgument,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if lesson.path != "" {
+				var err error
+				if page.lesson, err = web.OpenLessonFile(cmd.Context(), lesson.path); err != nil {
+					return err
+				}
+			}
+			settings := firstView(c, lesson, preset.Name, cmd.Flags().Changed("network"))
+			return page.open(cmd.Context(), c, "", settings)
+		},
+	}
+	fs := cmd.Flags()
+	fs.Var(flags.New(&lesson, lessonChoice{}, "lesson", readLessonChoice, lessonChoice.String), "lesson",
+		fmt.Sprintf("open a lesson, given as `N|FILE`: a built-in one from 1 to %d, or your own file "+
+			"(default: the first)", web.LessonCount()))
+	fs.Lookup("lesson").NoOptDefVal, fs.Lookup("lesson").DefValue = "1", ""
+	experiment.AddPresetFlag(fs, &preset)
+	fs.Lookup("preset").Usage = "simulate the real system with this `name`; see gossip presets"
+	registerCompletions(cmd, map[string]completer{"preset": completePresets, "lesson": completeFiles("toml")})
+	markExclusive(cmd, "lesson", "preset")
+	page.addTo(fs)
+	page.openNodes.AddTo(fs)
+	return cmd
+}
+
+// firstView returns the settings with which the page opens.
+func firstView(c *cli, lesson lessonChoice, preset string, namesNetwork bool) url.Values {
+	switch {
+	case lesson.path != "":
+		return url.Values{"show": {"lesson"}, "lesson": {web.FileLessonID}}
+	case lesson.number > 0:
+		return url.Values{"show": {"lesson"}, "lesson": {lesson.String()}}
+	case preset != "":
+		return url.Values{"preset": {preset}}
+	}
+	_, err := c.open()
+	if err == nil {
+		return url.Values{"show": {"network"}}
+	}
+	if namesNetwork {
+		c.note("note: %v; the web UI will show its first screen instead", err)
+	}
+	return nil
+}
+
+// lessonChoice is the value of --lesson: the number of a built-in lesson, or the path of a file.
+type lessonChoice struct {
+	number int
+	path   string
+}
+
+func readLessonChoice(arg string) (lessonChoice, error) {
+	if strings.Trim(arg, "+-0123456789") != "" {
+		return lessonChoice{path: arg}, nil
+	}
+	number, err := strconv.Atoi(arg)
+	if err != nil || number < 1 || number > web.LessonCount() {
+		return lessonChoice{}, fmt.Errorf("it must be an integer from 1 to %d, or the path of a lesson file",
+			web.LessonCount())
+	}
+	return lessonChoice{number: number}, nil
+}
+
+func (l lessonChoice) String() string { return cmp.Or(l.path, strconv.Itoa(l.number)) }
+
+// completeLessonArgument offers files after --lesson and a space, where cobra expects an argument.
+func completeLessonArgument(cmd *cobra.Command, args []string, word string) (
+	[]cobra.Completion, cobra.ShellCompDirective) {
+	if !cmd.Flags().Changed("lesson") {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	return completeFirst(completeFiles("toml"))(cmd, args, word)
+}

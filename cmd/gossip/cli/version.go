@@ -1,0 +1,27 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/text"
+	"gossip/internal/base/version"
+)
+
+type versionResult struct{ version.Build }
+
+func newVersionCommand(c *cli) *cobra.Command {
+	return &cobra.Command{
+		Use:   "version",
+		Short: "Print the version",
+		Long: "Print the version of gossip, the commit it was built from, and the Go version.\n\n" +
+			exitStatus(),
+		Example: "  gossip version\n  gossip version -o json",
+		Args:    wants(),
+		RunE:    func(*cobra.Command, []string) error { return c.print(versionResult{version.Current()}) },
+	}
+}
+
+func (r versionResult) WriteText(p text.Page) error {
+	p.Printf("gossip %s\n", r.Build)
+	return nil
+}

@@ -1,0 +1,25 @@
+package cli
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+)
+
+// checkWait checks --wait and the flags that need it.
+func checkWait(given *pflag.FlagSet, waits bool, timeout time.Duration) error {
+	for _, name := range []string{"coverage", "timeout"} {
+		if !waits && given.Changed(name) {
+			return problem.Usagef("--%s requires --wait", name).
+				WithHint(fmt.Sprintf("add --wait, or omit --%s", name))
+		}
+	}
+	if timeout <= 0 {
+		return problem.Usagef("--timeout must be positive, not %v", timeout).
+			WithHint("the default is " + given.Lookup("timeout").DefValue)
+	}
+	return nil
+}

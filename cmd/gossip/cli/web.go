@@ -1,0 +1,119 @@
+package cli
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"os"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/live/exporter"
+	"gossip/internal/model/flags"
+	"gossip/internal/real/peercred"
+	"gossip/internal/web"
+)
+
+// pageFlags are the flags of the commands that open the page.
+type pageFlags struct {
+	noBrowser bool
+	listen    string
+	openNodes nodecmd.OpenFlag // only ui declares the flag
+	lesson    *web.LessonFile  // only ui sets it
+}
+
+const anyPort = "127.0.0.1:0"
+
+func (p *pageFlags) addTo(fs *pflag.FlagSet) {
+	fs.BoolVar(&p.noBrowser, "no-browser", false, "print the URL of the web UI without opening a browser")
+	fs.Var(flags.New(&p.listen, anyPort, "address", readLoopback, strings.Clone), "listen",
+		"loopback `address` to serve the web UI on, as HOST:PORT; port 0 picks a free port")
+}
+
+func (p *pageFlags) given() bool { return p.noBrowser || p.listen != anyPort }
+
+// readLoopback reads an address that only this machine can reach: who uses the page can start programs.
+func readLoopback(text string) (string, error) {
+	host, _, err := net.SplitHostPort(text)
+	if err != nil {
+		return "", errors.New("it must be HOST:PORT, such as 127.0.0.1:8080")
+	}
+	if addr, err := netip.ParseAddr(host); host != "localhost" && (err != nil || !addr.IsLoopback()) {
+		return "", errors.New("it must be a loopback address, such as 127.0.0.1:8080; " +
+			"to reach the web UI from another machine, use ssh -L 8080:127.0.0.1:8080")
+	}
+	return text, nil
+}
+
+// open shows the page with these settings until ctx ends. trace is the name of a file that the page can
+// replay, or "".
+func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url.Values) error {
+	dir, err := c.findStateDir()
+	if err == nil {
+		dir.Executable, err = os.Executable() // the page runs commands
+	}
+	if err != nil {
+		return err
+	}
+	options := web.Options{StateDir: dir, Network: c.network, Trace: trace, Token: rand.Text(), Lesson: p.lesson}
+	options.Uploads = new(web.Uploads)
+	defer options.Uploads.Remove()
+	if options.OpenNodes, err = p.openNodes.OnLoopback(c.getenv); err != nil {
+		return err
+	}
+	listener, err := nodecmd.Listen(ctx, p.listen)
+	if err != nil {
+		return err
+	}
+	// Other users of the machine could take the token: they can read the command line of a browser, and
+	// browsers send cookies to all ports of a host. Where they cannot be told apart, the token has to do.
+	if peercred.Check(listener) == nil {
+		listener = peercred.OwnerListener{Listener: listener}
+	}
+	address := fmt.Sprintf("http://%s/?token=%s&%s", listener.Addr(), options.Token, settings.Encode())
+	address = strings.TrimSuffix(address, "&")
+	if c.wantsJSON() {
+		fmt.Fprintf(c.out, "{\"url\":%q}\n", address)
+	} else {
+		fmt.Fprintln(c.out, "The web UI is at", address)
+	}
+	if err := c.flush(); err != nil {
+		return errors.Join(err, listener.Close())
+	}
+	if !p.noBrowser {
+		go func() {
+			if err := openBrowser(address, c.getenv); err != nil {
+				fmt.Fprintf(c.err, "cannot open a browser (%v); open the URL manually\n", err)
+			}
+		}()
+	}
+	mux := metricsMux(dir, c.network)
+	mux.Handle("/", web.NewHandler(options))
+	return serve(ctx, listener, mux)
+}
+
+func metricsMux(dir cluster.StateDir, network string) *http.ServeMux {
+	mux := http.NewServeMux()
+	mux.Handle("GET /metrics", exporter.Handler(dir, network))
+	return mux
+}
+
+// serve answers requests until ctx ends, which is no error. That also ends what is still being answered, like
+// a run in real processes.
+func serve(ctx context.Context, listener net.Listener, handler http.Handler) error {
+	server := http.Server{Handler: handler, BaseContext: func(net.Listener) context.Context { return ctx }}
+	ended := make(chan error, 1)
+	context.AfterFunc(ctx, func() { ended <- server.Shutdown(context.Background()) })
+	if err := server.Serve(listener); ctx.Err() == nil {
+		return err
+	}
+	return <-ended
+}

@@ -1,0 +1,24 @@
+package text
+
+// EditDistance returns the Levenshtein distance: how many bytes must be inserted, deleted or replaced to turn
+// a into b.
+func EditDistance(a, b string) int {
+	// row[j] is the distance between b[:j] and the part of a that has been read.
+	row := make([]int, len(b)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := range len(a) {
+		diagonal := row[0]
+		row[0]++
+		for j := range len(b) {
+			replaced := diagonal
+			if a[i] != b[j] {
+				replaced++
+			}
+			diagonal = row[j+1]
+			row[j+1] = min(replaced, row[j]+1, row[j+1]+1)
+		}
+	}
+	return row[len(b)]
+}

@@ -1,0 +1,114 @@
+package text
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/base/problem"
+)
+
+// NodePrefix and a number make the name of a node.
+const NodePrefix = "Gossip-Node-"
+
+// MaxNodeID equals gossip.MaxNodeID, which this package cannot import.
+const MaxNodeID = 1 << 24
+
+// NodesHint says where users find the numbers of nodes.
+const NodesHint = "gossip list-nodes lists the nodes"
+
+// ParseNode reads the number or the name of a node.
+func ParseNode(s string) (int, error) {
+	digits := strings.TrimPrefix(s, NodePrefix)
+	n, err := strconv.ParseUint(digits, 10, 32)
+	if err != nil || n < 1 || n > MaxNodeID {
+		return 0, problem.Usagef("invalid node %q: it must be an ID from 1 to %d, or a name such as %s3", s,
+			MaxNodeID, NodePrefix).
+			WithHint(NodesHint)
+	}
+	return int(n), nil
+}
+
+// Painter colors text about a node as drawings color the node. A nil Painter leaves it as it is.
+type Painter func(node int, text string) string
+
+// Paint returns text in the color of a node.
+func (p Painter) Paint(node int, text string) string {
+	if p == nil {
+		return text
+	}
+	return p(node, text)
+}
+
+// Name returns the name of a node.
+func (p Painter) Name(node int) string { return p.Paint(node, NodePrefix+strconv.Itoa(node)) }
+
+// Number returns the number of a node.
+func (p Painter) Number(node int) string { return p.Paint(node, strconv.Itoa(node)) }
+
+// Numbers returns the numbers of nodes with a separator between them.
+func (p Painter) Numbers(nodes []int, separator string) string {
+	words := make([]string, len(nodes))
+	for i, node := range nodes {
+		words[i] = p.Number(node)
+	}
+	return strings.Join(words, separator)
+}
+
+// NodeLabel returns the name of a node in its graph file, or "".
+func (p Page) NodeLabel(node int) string {
+	if p.Label == nil {
+		return ""
+	}
+	return p.Label(node)
+}
+
+// withLabel adds the name that a node has in its graph file, if any, to a word for that node.
+func (p Page) withLabel(node int, word string) string {
+	if label := p.NodeLabel(node); label != "" {
+		return word + " (" + label + ")"
+	}
+	return word
+}
+
+// Node returns the number of a node with its label: 3 (Berlin).
+func (p Page) Node(node int) string { return p.withLabel(node, p.Number(node)) }
+
+// FullName returns the name of a node with its label: Gossip-Node-3 (Berlin). The lines that the original Python
+// program prints use Name instead.
+func (p Page) FullName(node int) string { return p.withLabel(node, p.Name(node)) }
+
+// NodeList is Ranges, but lists a few nodes with their labels.
+func (p Page) NodeList(nodes []int) string {
+	const maxLabeled = 12
+	if len(nodes) > maxLabeled || !p.HasLabels(nodes) {
+		return Ranges(nodes)
+	}
+	words := make([]string, len(nodes))
+	for i, node := range nodes {
+		words[i] = p.Node(node)
+	}
+	return strings.Join(words, ", ")
+}
+
+// HasLabels reports whether any of the nodes has a label.
+func (p Page) HasLabels(nodes []int) bool {
+	return slices.ContainsFunc(nodes, func(node int) bool { return p.NodeLabel(node) != "" })
+}
+
+// Nodes names nodes: node 3, nodes 3, 4.
+func Nodes(ids []int) string {
+	if len(ids) == 1 {
+		return fmt.Sprintf("node %d", ids[0])
+	}
+	return "nodes " + Ranges(ids)
+}
+
+// NodesAre is Nodes with a verb: node 3 is, nodes 3, 4 are.
+func NodesAre(ids []int) string {
+	if len(ids) == 1 {
+		return Nodes(ids) + " is"
+	}
+	return Nodes(ids) + " are"
+}

@@ -1,0 +1,153 @@
+package text
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"gossip/internal/base/lazyre"
+)
+
+// Width is the longest line of text that we write, however wide the terminal is.
+const Width = 80
+
+// NoBreak is a space at which Wrap breaks no line.
+const NoBreak = "\u00a0"
+
+// Wrap breaks a text into lines of at most width columns. A longer word gets a line of its own.
+func Wrap(text string, width int) []string {
+	var lines []string
+	line := ""
+	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || r == '\n' }) {
+		word = strings.ReplaceAll(word, NoBreak, " ")
+		switch {
+		case line == "":
+			line = word
+		case columns(line)+1+columns(word) > width:
+			lines, line = append(lines, line), word
+		default:
+			line += " " + word
+		}
+	}
+	return append(lines, line)
+}
+
+// FoldCommand breaks a command before its flags, so that it can still be pasted into a shell.
+func FoldCommand(command string) string {
+	units := strings.ReplaceAll(strings.ReplaceAll(command, " ", NoBreak), NoBreak+"-", " -")
+	return strings.Join(Wrap(units, Width-6), " \\\n    ")
+}
+
+var colorCode = lazyre.New(`\x1b\[[0-9;]*m`)
+
+// columns counts the characters that a terminal shows.
+func columns(text string) int {
+	if strings.Contains(text, "\x1b") { // most texts have no color, and the search is slow
+		text = colorCode().ReplaceAllString(text, "")
+	}
+	return utf8.RuneCountInString(text)
+}
+
+// Indent puts two spaces before each line that is not empty.
+func Indent(text string) string { return regexp.MustCompile(`(?m)^.`).ReplaceAllString(text, "  $0") }
+
+// Printable returns s as one line that is safe to print on a terminal. Control characters, and invisible ones
+// that reorder a line, are escaped as in Go: \n, \x1b, \u202e. Other text stays as it is, emoji included.
+func Printable(s string) string {
+	var b strings.Builder
+	for i, r := range s {
+		switch {
+		case r == utf8.RuneError && !strings.HasPrefix(s[i:], string(utf8.RuneError)):
+			fmt.Fprintf(&b, `\x%02x`, s[i])
+		case !controlsTerminal(r):
+			b.WriteRune(r)
+		case r == '\n', r == '\r', r == '\t':
+			b.WriteString(strings.Trim(strconv.QuoteRune(r), "'"))
+		case r < utf8.RuneSelf:
+			fmt.Fprintf(&b, `\x%02x`, r)
+		default:
+			fmt.Fprintf(&b, `\u%04x`, r)
+		}
+	}
+	return b.String()
+}
+
+// controlsTerminal reports whether r acts on the terminal instead of being shown: control characters, line
+// and paragraph separators, and bidirectional controls, which can make a line read differently. Joiners and
+// variation selectors are allowed, because emoji need them.
+func controlsTerminal(r rune) bool {
+	if r < unicode.MaxASCII { // fast path for most text
+		return r < ' '
+	}
+	return unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control)
+}
+
+// Words turns the name of a parameter into words: edge_probability becomes edge probability.
+func Words(name string) string { return strings.ReplaceAll(name, "_", " ") }
+
+// Excerpt returns the beginning of a text with more characters than the limit, and an ellipsis.
+func Excerpt(text string, limit int) string {
+	if utf8.RuneCountInString(text) <= limit {
+		return text
+	}
+	return string([]rune(text)[:limit]) + "…"
+}
+
+// KeyValue says in short what a key of the shared state reads as. Without a kind it has no value.
+func KeyValue(key, kind, value string) string {
+	if kind == "" {
+		return Excerpt(key, 24) + " deleted"
+	}
+	return Excerpt(key, 24) + " = " + Excerpt(value, 24)
+}
+
+// JSONLine returns v as one line of JSON. Characters that could act on a terminal are written as \uXXXX; they
+// occur only in strings.
+func JSONLine(v any) ([]byte, error) {
+	var b bytes.Buffer
+	enc := json.NewEncoder(&b)
+	enc.SetEscapeHTML(false)
+	if err := enc.Encode(v); err != nil {
+		return nil, err
+	}
+	harmful := func(r rune) bool { return r != '\n' && controlsTerminal(r) }
+	if !bytes.ContainsFunc(b.Bytes(), harmful) {
+		return b.Bytes(), nil
+	}
+	var line []byte
+	for _, r := range b.String() {
+		if harmful(r) {
+			line = fmt.Appendf(line, `\u%04x`, r)
+		} else {
+			line = utf8.AppendRune(line, r)
+		}
+	}
+	return line, nil
+}
+
+// OrEmpty turns nil into an empty list, so that JSON has [] instead of null.
+func OrEmpty[T any](list []T) []T {
+	if list == nil {
+		return []T{}
+	}
+	return list
+}
+
+// WriteError writes an error and its hint, which may be empty. Further lines of the error, such as the end of
+// a log, are indented, so that they do not look like our own.
+func WriteError(w io.Writer, text, hint string) {
+	label := "error: "
+	for line := range strings.Lines(text) {
+		fmt.Fprintf(w, "%s%s\n", label, Printable(strings.TrimRight(line, "\n")))
+		label = "  "
+	}
+	for line := range strings.Lines(hint) {
+		fmt.Fprintf(w, "hint: %s\n", Printable(strings.TrimRight(line, "\n")))
+	}
+}

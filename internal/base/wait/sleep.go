@@ -1,0 +1,17 @@
+package wait
+
+import (
+	"context"
+	"time"
+)
+
+// Sleep waits until d has passed or ctx has ended. It returns false if ctx has ended.
+func Sleep(ctx context.Context, d time.Duration) bool {
+	if d > 0 {
+		select {
+		case <-time.After(d):
+		case <-ctx.Done():
+		}
+	}
+	return ctx.Err() == nil
+}

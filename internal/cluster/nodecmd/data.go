@@ -1,0 +1,89 @@
+package nodecmd
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"runtime/debug"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/handover"
+	"gossip/internal/core/dataset"
+	"gossip/internal/core/gossip"
+	"gossip/internal/files/datafile"
+	"gossip/internal/model/flags"
+)
+
+// dataFlags are the flags of a node that learns. Each node deals all rows in the same way, and keeps its share.
+type dataFlags struct {
+	datafile.Flags
+	seed        flags.Seed
+	share       int // 0 means the ID
+	isInherited bool
+}
+
+func (d *dataFlags) addTo(fs *pflag.FlagSet) {
+	d.AddTo(fs)
+	fs.Var(&d.seed, "data-seed",
+		"`seed` for dealing the rows of --data to --num-nodes nodes; must be the same on every node (default 0)")
+	fs.Var(flags.Int(&d.share, 0, 1, gossip.MaxNodeID), "data-share",
+		"`number` of this node's share of the rows; above --num-nodes it gets none (default: its ID)")
+	fs.Lookup("data-share").DefValue = "" // its help already says it
+	fs.BoolVar(&d.isInherited, "inherit-data", false, "use the data inherited from start-network")
+	_ = fs.MarkHidden("inherit-data") // the flag is there
+}
+
+// readExamples reads the node's share of the data, unless it inherits the data.
+func (o *Options) readExamples(stderr io.Writer) error {
+	d, info := o.data, o.Protocol.Info()
+	switch {
+	case !info.Learns() && (d.seed.Given || d.share > 0):
+		return problem.Usagef("protocol %s trains no model, so --data-seed and --data-share do not apply",
+			info.Name).WithHint("omit them, or choose --protocol learning")
+	case !info.Learns():
+		return d.CheckProtocol(info)
+	case d.isInherited && !o.inherit:
+		return problem.Usagef("--inherit-data is only for nodes launched by start-network").
+			WithHint("use --data FILE")
+	case d.isInherited:
+		return nil
+	}
+	file, err := d.Read()
+	if err != nil {
+		return err
+	}
+	o.keepShare(file.Set)
+	if d.Path != "" {
+		fmt.Fprintf(stderr, "note: %s has %s\n", text.Printable(d.Path), file.Summary())
+	}
+	if !o.inherit && d.share == 0 && o.ID > o.Nodes {
+		fmt.Fprintf(stderr, "warning: this node gets no training rows, because its ID is above --num-nodes %d; "+
+			"choose its share with --data-share, from 1 to %[1]d\n", o.Nodes)
+	}
+	return nil
+}
+
+// inheritExamples takes the data of a spawned node from its starter.
+func (o *Options) inheritExamples(in *handover.Handover) error {
+	if !o.data.isInherited {
+		return nil
+	}
+	encoded, err := in.Data()
+	var set *dataset.Set
+	if err == nil {
+		set, err = dataset.Decode(encoded)
+	}
+	if err != nil {
+		return fmt.Errorf("read the data to learn from: %w", err)
+	}
+	o.keepShare(set)
+	return nil
+}
+
+func (o *Options) keepShare(set *dataset.Set) {
+	o.Examples = set.Deal(o.Nodes, o.Protocol.ClassSkew(), o.data.seed.Value).Share(cmp.Or(o.data.share, o.ID))
+	debug.FreeOSMemory() // the rows of all other nodes
+}

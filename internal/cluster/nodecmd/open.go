@@ -1,0 +1,43 @@
+package nodecmd
+
+import (
+	"strconv"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+)
+
+// openVariable is the default of --open for nodes that would ask the kernel who calls. It never applies beyond
+// loopback, so that a line in a shell profile cannot turn off TLS or expose a node to other machines.
+const openVariable = "GOSSIP_OPEN"
+
+// OpenFlag is --open. Without AddTo, only GOSSIP_OPEN counts.
+type OpenFlag struct {
+	value bool
+	flag  *pflag.Flag
+}
+
+// AddTo declares the flag.
+func (o *OpenFlag) AddTo(fs *pflag.FlagSet) {
+	fs.BoolVar(&o.value, "open", false, "let nodes accept connections from anyone, not only from you and root, "+
+		"as macOS and WSL 1 require; can also be set with "+openVariable+"=1")
+	o.flag = fs.Lookup("open")
+}
+
+// IsSet reports whether the flag itself is true.
+func (o *OpenFlag) IsSet() bool { return o.value }
+
+// OnLoopback reports whether nodes that listen on loopback without TLS serve all callers.
+func (o *OpenFlag) OnLoopback(getenv func(string) string) (bool, error) {
+	text := getenv(openVariable)
+	if o.flag != nil && o.flag.Changed || text == "" {
+		return o.value, nil
+	}
+	isOpen, err := strconv.ParseBool(text)
+	if err != nil {
+		return false, problem.Usagef("%s must be 1 or 0, not %.40q", openVariable, text).
+			WithHint(openVariable + "=1 lets nodes accept connections from every user of this machine")
+	}
+	return isOpen, nil
+}

@@ -1,0 +1,125 @@
+package nodecmd
+
+import (
+	"errors"
+	"fmt"
+	"log/slog"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/model/flags"
+	"gossip/internal/real/node"
+)
+
+// Options are the command line of a node.
+type Options struct {
+	node.Config
+	protocol ProtocolFlags
+	open     OpenFlag
+	signing  signingFlags
+	data     dataFlags
+	logLevel slog.Level
+	inherit  bool
+	keyFile  string
+	tls      bool
+}
+
+// NewOptions returns the defaults. The caller sets Network.
+func NewOptions() *Options { return &Options{Config: node.DefaultConfig()} }
+
+// RequiredFlags lists the flags that have no default.
+func RequiredFlags() []string { return []string{"id", "listen"} }
+
+// CompressUsage is the help of the flag --compress.
+const CompressUsage = "compress the batches between nodes (DEFLATE) where that makes them shorter"
+
+// AddFlags declares the flags of a node.
+func (o *Options) AddFlags(fs *pflag.FlagSet) {
+	fs.Var(flags.Int(&o.ID, 0, 1, gossip.MaxNodeID), "id",
+		"`ID` of this node, a positive integer (required)")
+	fs.StringVar(&o.Addr, "listen", "", "`address` to listen on, as HOST:PORT (required)")
+	fs.Func("peer", "`peer` to link to, as ID=HOST:PORT[@WEIGHT], followed by ,outbound or ,inbound if it "+
+		"matters who dialed; can be repeated", o.addPeer)
+	o.protocol.AddFlags(fs)
+	const valueUsage = "`number` that this node contributes if the protocol computes a mean (default: its ID)"
+	fs.Func("value", valueUsage, func(text string) error {
+		x, err := ParseInput(text)
+		o.Value = &x
+		return err
+	})
+	o.data.addTo(fs)
+	AddTagFlag(fs, &o.Tags, "tag of this node, as `NAME=VALUE`; can be repeated")
+	AddSubscribeFlag(fs, &o.Topics)
+	fs.StringVar(&o.StartID, "run", "",
+		"`token` shared by all nodes of a network, which keeps different networks apart; not a secret")
+	fs.Var(flags.Int(&o.MaxNodes, gossip.DefaultMaxNodes, 1, gossip.MaxNodeID), "max-nodes",
+		"highest node `ID` allowed in the network; must be the same on every node")
+	fs.Var(flags.Int(&o.Nodes, o.Nodes, 1, gossip.MaxNodeID), "num-nodes",
+		"`number` of nodes in the network, used to limit path lengths and to deal --data; must be the same on "+
+			"every node")
+	fs.StringVar(&o.keyFile, "key-file", "",
+		"`file` with the network's secret key, for TLS or for signing UDP packets")
+	fs.BoolVar(&o.tls, "tls", false, "use TLS even on a loopback address; requires --key-file")
+	o.open.AddTo(fs)
+	o.signing.addTo(fs)
+	fs.BoolVar(&o.Compress, "compress", false, CompressUsage+"; peers without this flag get plain lines")
+	fs.StringVar(&o.DurableDir, "durable", "", "store messages and shared state on disk in this `directory`")
+	AddRetainFlag(fs, &o.Retain)
+	AddGraceFlag(fs, &o.Grace)
+	fs.Var(flags.Size(&o.TextLimit, o.TextLimit), "text-limit", "maximum `size` of a message's text")
+	fs.Var(flags.Size(&o.StoreLimit, o.StoreLimit), "store-limit",
+		"maximum total `size` of the messages that the node stores")
+	fs.BoolVar(&o.NoSpares, "no-spares", false,
+		"acknowledge a message without a spare copy at a peer, so that it is lost if this node crashes first")
+	fs.Var(flags.Size(&o.OutboxLimit, o.OutboxLimit), "outbox-limit",
+		"maximum `size` of the send queue for each peer; messages that do not fit are sent later")
+	fs.Var(flags.Int(&o.MaxConnections, o.MaxConnections, 1, 1<<20), "max-connections",
+		"maximum `number` of client connections; a new connection beyond that replaces the longest idle one")
+	fs.TextVar(&o.logLevel, "log-level", slog.LevelInfo,
+		"minimum `level` to log: debug, info, warn or error")
+	fs.BoolVar(&o.inherit, "inherit", false, "use the resources inherited from start-network")
+	_ = fs.MarkHidden("inherit") // the flag is there
+}
+
+// AddSubscribeFlag declares --subscribe for one node.
+func AddSubscribeFlag(fs *pflag.FlagSet, topics *[]string) {
+	fs.Func("subscribe", "`topic` that the node subscribes to; can be repeated", func(topic string) error {
+		*topics = append(*topics, topic)
+		return gossip.CheckTopic(topic)
+	})
+}
+
+// addPeer reads a peer, ID=HOST:PORT[@WEIGHT][,DIRECTION].
+func (o *Options) addPeer(arg string) error {
+	digits, rest, ok := strings.Cut(arg, "=")
+	id, err := text.ParseNode(digits)
+	if !ok || err != nil {
+		return errors.New("it must be ID=HOST:PORT, such as 2=127.0.0.1:9002")
+	}
+	rest, direction, isDirected := strings.Cut(rest, ",")
+	addr, digits, weighted := strings.Cut(rest, "@")
+	if err := node.CheckAddr(addr); err != nil {
+		return fmt.Errorf("the address %q %w", addr, err)
+	}
+	peer := wire.Peer{ID: id, Addr: addr, Direction: wire.Direction(direction)}
+	if isDirected && (direction == "" || !peer.Direction.Valid()) {
+		return fmt.Errorf("the direction %q must be outbound or inbound; repeat --peer for several peers", direction)
+	}
+	if weighted {
+		const low, high = wire.MinWeight, wire.MaxWeight
+		peer.Weight, err = strconv.ParseFloat(digits, 64)
+		if err != nil || !(peer.Weight >= low && peer.Weight <= high) { // also refuses NaN
+			return fmt.Errorf("the weight %q must be a number from %g to %g", digits, low, high)
+		}
+	}
+	o.Peers = append(o.Peers, peer)
+	return nil
+}
+
+// ProtocolFlags returns the flags that choose the protocol, so that a command can complete them before Run.
+func (o *Options) ProtocolFlags() *ProtocolFlags { return &o.protocol }

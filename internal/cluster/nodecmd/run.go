@@ -1,0 +1,224 @@
+package nodecmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"os"
+	"runtime/debug"
+	"syscall"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/version"
+	"gossip/internal/cluster/handover"
+	"gossip/internal/real/keytls"
+	"gossip/internal/real/node"
+)
+
+// gcNode is by how many percent the memory of a node may grow before garbage is collected. A node keeps
+// nearly all that it gets, so there is little garbage: twice the usual growth saves a fifth of the CPU time
+// under load.
+const gcNode = 200
+
+// gcLargeState replaces gcNode while the shared state takes most of the memory. Overwriting keys makes as much
+// garbage as it stores, so the process would always be at three times the size of its state, plus its buffers.
+const gcLargeState = 50
+
+func setGCPercent(hasLargeState bool) {
+	if hasLargeState {
+		debug.SetGCPercent(gcLargeState)
+	} else {
+		debug.SetGCPercent(gcNode)
+	}
+}
+
+// Run runs the node until ctx ends or a client says /STOP. The log and warnings go to stderr.
+func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
+	protocol, err := o.protocol.Parse()
+	if err != nil {
+		return err
+	}
+	if info := protocol.Info(); o.Value != nil && !info.Aggregates() {
+		return problem.Usagef("protocol %s does not compute a mean, so --value does not apply", info.Name).
+			WithHint("omit --value, or add --protocol pushsum")
+	}
+	o.Protocol, o.Version = protocol, version.Number
+	if err := o.readOpen(); err != nil {
+		return err
+	}
+	if err := o.readKey(); err != nil {
+		return err
+	}
+	if err := o.readSigner(); err != nil {
+		return err
+	}
+	if err := o.readExamples(stderr); err != nil {
+		return err
+	}
+	o.logTo(stderr)
+	if os.Getenv("GOGC") == "" {
+		setGCPercent(false)
+		o.OnLargeState = setGCPercent
+	}
+	if o.inherit {
+		return o.runSpawned(ctx)
+	}
+	for _, a := range protocol.Adaptations() {
+		fmt.Fprintln(stderr, "note:", a)
+	}
+	if o.Listener, err = Listen(ctx, o.Addr); err != nil {
+		return err
+	}
+	o.Addr, o.JoinsLate = o.Listener.Addr().String(), true
+	if o.Key != nil {
+		if o.Datagrams, err = new(net.ListenConfig).ListenPacket(ctx, "udp", o.Addr); err != nil {
+			return errors.Join(listenError(err, o.Addr), o.Listener.Close())
+		}
+	}
+	n, err := node.New(o.Config)
+	if err != nil {
+		return errors.Join(problem.AsUsage(err), o.Listener.Close())
+	}
+	if o.Open {
+		WarnIfOpenBeyondLoopback(stderr, o.Listener.Addr().(*net.TCPAddr).IP.String())
+	}
+	if o.Protocol.HasMembership() && o.StartID == "" {
+		fmt.Fprintln(stderr, "warning: without --run, this node can merge separate groups of nodes, with "+
+			"their messages and shared state; give all nodes of a network the same --run TOKEN, and each "+
+			"network its own")
+	}
+	return explainDuplicate(n.Run(ctx))
+}
+
+func explainDuplicate(err error) error {
+	if duplicate := (*node.DuplicateError)(nil); errors.As(err, &duplicate) {
+		return &problem.Error{Kind: problem.Busy, Err: err,
+			Hint: fmt.Sprintf("choose another --id, or stop the node at %s first", duplicate.First)}
+	}
+	return err
+}
+
+// readOpen decides whether the node serves all callers. A spawned node has the setting of its network,
+// whatever the environment of the command that restarts it.
+func (o *Options) readOpen() (err error) {
+	host, _, _ := net.SplitHostPort(o.Addr)
+	if o.Open = o.open.IsSet(); !o.inherit && !o.tls && node.IsLoopback(host) {
+		o.Open, err = o.open.OnLoopback(os.Getenv)
+	}
+	return err
+}
+
+// readKey reads the key, which is either for TLS or for datagrams.
+func (o *Options) readKey() (err error) {
+	host, _, _ := net.SplitHostPort(o.Addr)
+	switch {
+	case o.keyFile == "" && o.tls:
+		return problem.Usagef("--tls requires --key-file")
+	case o.keyFile == "":
+		return nil
+	case o.tls || !o.Open && !node.IsLoopback(host):
+		o.TLS, err = keytls.ReadKey(o.keyFile)
+	default:
+		o.Key, err = ReadInput(o.keyFile, 4<<10)
+	}
+	if err != nil {
+		return problem.Usagef("--key-file: %v", err).
+			WithHint("create a key with: (umask 77; head -c 32 /dev/urandom > key)")
+	}
+	return nil
+}
+
+func (o *Options) logTo(w io.Writer) {
+	o.Log = slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: o.logLevel}))
+}
+
+// runSpawned runs a node for start-network or compare, and reports when it is ready. If the starter dies
+// before it has recorded the node, the node ends, because nobody else knows of it.
+func (o *Options) runSpawned(ctx context.Context) error {
+	in, err := handover.TakeOver()
+	if err != nil {
+		return err
+	}
+	o.Listener = in.Listener
+	o.logTo(in.Log())
+	if o.Peers, err = in.Contacts(o.Peers); err == nil && o.Protocol.HasMembership() && o.TLS == nil {
+		o.Datagrams, err = in.Datagrams()
+	}
+	if err := cmp.Or(err, o.inheritSigner(in), o.inheritExamples(in)); err != nil {
+		return in.Failed(err)
+	}
+	if in.IsSuccessor() { // it reports that it is ready before node.New checks the configuration
+		if err := o.Validate(); err != nil {
+			return in.Failed(err)
+		}
+	}
+	signals := ctx // ends when a signal asks the node to end
+	ctx, cancel := context.WithCancelCause(signals)
+	defer cancel(nil)
+	abandon := func(err error) { cancel(fmt.Errorf("%w: %w", node.ErrAbandoned, err)) }
+	go func() {
+		if err := in.Released(); err != nil {
+			abandon(err)
+		}
+	}()
+	if in.IsSuccessor() {
+		if o.Peers, err = in.AwaitTurn(ctx); err != nil {
+			return err
+		}
+	}
+	o.NotBefore, o.Founder, o.HiddenNodes = in.Now(), in.IsFounder(), in.HasHiddenNodes()
+	o.JoinsLate = o.Protocol.HasMembership() && (in.IsSuccessor() || o.ID > o.Nodes)
+	n, err := node.New(o.Config)
+	if err == nil && o.Protocol.HasMembership() {
+		err = in.AwaitOthers()
+	}
+	if err != nil {
+		return in.Failed(err)
+	}
+	go func() {
+		if down := n.Ready(ctx); len(down) > 0 {
+			return // the node is ending
+		}
+		if err := in.Ready(); err != nil {
+			abandon(err)
+		}
+	}()
+	err = n.Run(ctx)
+	if signals.Err() == nil { // the starter may have died
+		err = errors.Join(context.Cause(ctx), err)
+	}
+	return err
+}
+
+// Listen opens the port of --listen. If that is 0, the system chooses one.
+func Listen(ctx context.Context, addr string) (net.Listener, error) {
+	if _, _, err := net.SplitHostPort(addr); err != nil {
+		return nil, problem.Usagef("--listen %q is not host:port", addr).
+			WithHint("use an address such as 127.0.0.1:7001")
+	}
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", addr)
+	if err != nil {
+		return nil, listenError(err, addr)
+	}
+	return listener, nil
+}
+
+func listenError(err error, addr string) error {
+	failed := problem.Wrap(err, "listen on %s", addr)
+	failed.Hint = "choose another port, or port 0 to pick a free one"
+	if errors.Is(err, syscall.EADDRINUSE) {
+		failed.Kind = problem.Busy
+	}
+	return failed
+}
+
+// WarnIfOpenBeyondLoopback warns about --open at an address that other machines can reach.
+func WarnIfOpenBeyondLoopback(stderr io.Writer, host string) {
+	if !node.IsLoopback(host) {
+		fmt.Fprintf(stderr, "warning: anyone who can reach %s can read, change and stop the network\n", host)
+	}
+}

@@ -1,0 +1,70 @@
+package nodecmd
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"os"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/tag"
+)
+
+// ParseInput reads the number that a node brings to an aggregation.
+func ParseInput(text string) (float64, error) {
+	x, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
+	if err != nil || !(math.Abs(x) <= gossip.MaxValue) { // also refuses NaN
+		return 0, fmt.Errorf("it must be a number from %g to %g", -gossip.MaxValue, gossip.MaxValue)
+	}
+	return x, nil
+}
+
+// AddTagFlag declares --tag, which may be repeated.
+func AddTagFlag(fs *pflag.FlagSet, tags *[]string, usage string) {
+	fs.Func("tag", usage, func(text string) (err error) {
+		*tags, err = tag.Add(*tags, text)
+		return err
+	})
+}
+
+// AddGraceFlag declares --grace.
+func AddGraceFlag(fs *pflag.FlagSet, grace *time.Duration) {
+	const usage = "`duration` for which tombstones of deleted keys and set elements are kept (default 1h)"
+	fs.Func("grace", usage, func(text string) (err error) {
+		if *grace, err = time.ParseDuration(text); err != nil || *grace < time.Second {
+			return errors.New("it must be a duration of at least 1s, such as 10m")
+		}
+		return nil
+	})
+}
+
+// AddRetainFlag declares --retain.
+func AddRetainFlag(fs *pflag.FlagSet, retain *time.Duration) {
+	const usage = "discard messages older than this `duration`, such as 10m (default: keep all messages)"
+	fs.Func("retain", usage, func(text string) (err error) {
+		if *retain, err = time.ParseDuration(text); err != nil || *retain != 0 && *retain < time.Second {
+			return errors.New("it must be a duration of at least 1s, such as 10m, or 0 to keep all messages")
+		}
+		return nil
+	})
+}
+
+// ReadInput reads a file or a pipe of at most maxSize bytes.
+func ReadInput(path string, maxSize int64) ([]byte, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	content, err := io.ReadAll(io.LimitReader(file, maxSize+1))
+	if int64(len(content)) > maxSize {
+		return nil, fmt.Errorf("%s: the file is larger than %d bytes", path, maxSize)
+	}
+	return content, err
+}

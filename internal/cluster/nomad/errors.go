@@ -1,0 +1,112 @@
+package nomad
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"regexp"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/record"
+)
+
+const settingsHint = "check NOMAD_ADDR and the other NOMAD_* variables: nomad job status must work with them"
+
+// policy is the smallest ACL policy for a namespace with which all commands work. doc/clusters.md shows it.
+const policy = `namespace %q {
+  capabilities = ["submit-job", "read-job"]
+  variables {
+    path "nomad/jobs/gossip-*" { capabilities = ["write", "read", "destroy"] }
+  }
+}`
+
+// errorCount matches the heading of a list of errors, which is how Nomad refuses an invalid job.
+var errorCount = regexp.MustCompile(`\d+ errors? occurred:`)
+
+// explain turns the error of a request into one for users, which says what was attempted. Nil stays nil.
+func (c *Client) explain(ctx context.Context, err error, what string) error {
+	if err == nil {
+		return nil
+	}
+	e := problem.Wrap(err, "%s on Nomad at %s", what, c.api.Address())
+	status, body := replyOf(err)
+	if status != 0 {
+		reason := cmp.Or(strings.Join(splitErrors(body), "\n"), http.StatusText(status))
+		e.Text, e.Err = fmt.Sprintf("%s: HTTP %d: %s", e.Text, status, reason), nil
+	} else if errors.Is(err, context.DeadlineExceeded) {
+		e.Text, e.Err = e.Text+": no reply before the timeout", nil
+	}
+	switch {
+	case isDenied(err):
+		e.Hint = c.tokenHint(ctx)
+	case strings.Contains(body, "nonexistent node pool"):
+		e.Hint = "choose another pool with --node-pool; nomad node pool list shows the pools"
+	case strings.Contains(body, "nonexistent namespace"):
+		e.Hint = "set NOMAD_NAMESPACE to a namespace that nomad namespace list shows"
+	case strings.Contains(body, "No path to region"):
+		e.Hint = "check NOMAD_REGION; nomad server members shows the regions"
+	case errorCount.MatchString(body):
+		e.Hint = "--print-job shows the job that Nomad has refused"
+	case c.hasAnswered.Load() && c.isTransient(err):
+		e.Hint = "Nomad was unavailable until the timeout; check it with nomad server members, and try again"
+	default:
+		e.Hint = settingsHint
+	}
+	return e
+}
+
+func isDenied(err error) bool {
+	status, body := replyOf(err)
+	return status == http.StatusForbidden || strings.Contains(body, "ACL token expired") ||
+		strings.Contains(body, "ACL token not found")
+}
+
+// tokenHint says why Nomad denies a request. Its reply is the same for a token that is missing, invalid or
+// too weak.
+func (c *Client) tokenHint(ctx context.Context) string {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	hint := "NOMAD_TOKEN lacks a permission; use a token with this ACL policy:"
+	if !c.hasToken {
+		hint = "NOMAD_TOKEN is not set; set it to a token with this ACL policy:"
+	} else if _, _, err := c.api.ACLTokens().Self(query(ctx)); isDenied(err) {
+		hint = "NOMAD_TOKEN has expired or is unknown to Nomad; use a valid token with this ACL policy:"
+	}
+	return hint + "\n" + fmt.Sprintf(policy, c.namespace)
+}
+
+// splitErrors returns the errors in a message of Nomad as single lines. Nomad nests lists of errors, each
+// with a heading, bullets, tabs and empty lines.
+func splitErrors(message string) (lines []string) {
+	const maxLines = 10 // a proxy may send a whole web page
+	for line := range strings.Lines(errorCount.ReplaceAllString(message, "")) {
+		line = strings.Join(strings.Fields(strings.TrimPrefix(strings.TrimSpace(line), "*")), " ")
+		switch last := len(lines) - 1; {
+		case line == "":
+		case last >= 0 && strings.HasSuffix(lines[last], ":"):
+			lines[last] += " " + text.Printable(line)
+		case len(lines) == maxLines:
+			return append(lines, "...")
+		default:
+			lines = append(lines, text.Printable(line))
+		}
+	}
+	return lines
+}
+
+func jobTaken(j record.Job) error {
+	return takenError("job "+jobID(j), "nomad job stop -purge "+jobID(j))
+}
+
+func keyTaken(j record.Job) error {
+	return takenError("variable "+variablePath(j), "nomad var purge "+variablePath(j))
+}
+
+func takenError(what, removal string) error {
+	return &problem.Error{Kind: problem.Busy, Text: "Nomad already has a " + what,
+		Hint: "choose another name with -N NAME, or, if it is no longer needed, remove it with " + removal}
+}

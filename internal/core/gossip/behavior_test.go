@@ -1,0 +1,100 @@
+package gossip_test
+
+import (
+	"math"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/test/gossiptest"
+)
+
+// recorder is a protocol that records the timers and link changes that reach it.
+type recorder struct {
+	gossip.Base
+	alarm   gossip.Alarm
+	timers  []gossip.Timer
+	changes []gossip.LinkChange
+}
+
+const highestProtocolTimer = gossip.FirstMembershipTimer - 1
+
+func (r *recorder) Start(e *gossip.Env) { r.alarm.Set(e, highestProtocolTimer, e.Now()+time.Second) }
+
+func (r *recorder) Receive(*gossip.Env, gossip.NodeID, *gossip.Packet) {}
+
+func (r *recorder) TimerFired(_ *gossip.Env, timer gossip.Timer) { r.timers = append(r.timers, timer) }
+
+func (r *recorder) LinkChanged(_ *gossip.Env, _ gossip.NodeID, change gossip.LinkChange) {
+	r.changes = append(r.changes, change)
+}
+
+// memberRecorder is a membership that records the timers and failed links that reach it. It has no other
+// methods than those that these tests call.
+type memberRecorder struct {
+	gossip.Membership
+	timers []gossip.Timer
+	failed []gossip.NodeID
+}
+
+func (m *memberRecorder) TimerFired(_ gossip.MemberEnv, timer gossip.Timer) {
+	m.timers = append(m.timers, timer)
+}
+
+func (m *memberRecorder) LinkFailed(_ gossip.MemberEnv, id gossip.NodeID) {
+	m.failed = append(m.failed, id)
+}
+
+// newRecordingNode returns a node with a recorder, over a membership unless that is nil.
+func newRecordingNode(t *testing.T, membership *memberRecorder) (*gossiptest.SingleNode, *recorder) {
+	behavior := new(recorder)
+	row := gossip.ProtocolInfo{Name: "recorder", Goal: gossip.BestEffort, Style: gossip.Reactive}
+	row.Prepare = func(param.Values) (gossip.ProtocolSetup, error) {
+		return gossip.ProtocolSetup{New: func() gossip.Behavior { return behavior }}, nil
+	}
+	var below gossip.MembershipInfo
+	if membership != nil {
+		below.Prepare = func(param.Values) (gossip.MembershipSetup, error) {
+			create := func(gossip.Peers) gossip.Membership { return membership }
+			return gossip.MembershipSetup{New: create, Period: time.Second}, nil
+		}
+	}
+	return gossiptest.NewSingleNode(t, gossiptest.NewProtocolOver(t, below, row, ""), 2), behavior
+}
+
+func TestEachTimerReachesItsOwner(t *testing.T) {
+	membership := new(memberRecorder)
+	node, protocol := newRecordingNode(t, membership)
+	node.Do(gossip.Event{Kind: gossip.Start})
+	node.Elapse(2 * time.Second)
+	assert.Equal(t, []gossip.Timer{highestProtocolTimer}, protocol.timers)
+	for _, timer := range []gossip.Timer{
+		0, gossip.FirstMembershipTimer, gossip.FirstCoreTimer - 1, gossip.FirstCoreTimer, math.MaxUint8,
+	} {
+		node.Fire(timer)
+	}
+	assert.Equal(t, []gossip.Timer{highestProtocolTimer, 0}, protocol.timers)
+	assert.Equal(t, []gossip.Timer{gossip.FirstMembershipTimer, gossip.FirstCoreTimer - 1}, membership.timers)
+}
+
+func TestWithoutAMembershipItsTimersReachNobody(t *testing.T) {
+	node, protocol := newRecordingNode(t, nil)
+	assert.Empty(t, node.Fire(gossip.FirstMembershipTimer))
+	assert.Empty(t, protocol.timers)
+}
+
+func TestOnlyWithAMembershipALostLinkIsReset(t *testing.T) {
+	node, protocol := newRecordingNode(t, nil)
+	node.Do(gossip.Event{Kind: gossip.LinkDown, Peer: 2})
+	node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2})
+	assert.Equal(t, []gossip.LinkChange{gossip.WentDown, gossip.WentUp}, protocol.changes)
+
+	membership := new(memberRecorder)
+	node, protocol = newRecordingNode(t, membership)
+	node.Do(gossip.Event{Kind: gossip.LinkDown, Peer: 2})
+	assert.Equal(t, []gossip.NodeID{2}, membership.failed)
+	assert.Equal(t, []gossip.LinkChange{gossip.WasReset}, protocol.changes)
+}

@@ -1,0 +1,27 @@
+package gossip
+
+import "gossip/internal/core/dataset"
+
+// Learner is the Behavior of a protocol whose goal is Learning.
+type Learner interface {
+	// SetExamples is called once, before Start, with the node's share of the data.
+	SetExamples(share *dataset.Share)
+	// TestError returns the fraction of the test rows that the node's model classifies wrongly, and whether the
+	// node has test rows.
+	TestError() (float64, bool)
+}
+
+// ModelBody is the Body of a packet kind with CarriesModel.
+type ModelBody interface {
+	Body
+	// Corrupted returns what a node with the conduct Corrupts sends instead.
+	Corrupted() Body
+}
+
+// TestError returns the test error of the node's model, and whether it has one. Only nodes that learn do.
+func (n *Node) TestError() (float64, bool) {
+	if l, ok := n.behavior.(Learner); ok {
+		return l.TestError()
+	}
+	return 0, false
+}

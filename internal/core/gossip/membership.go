@@ -1,0 +1,286 @@
+package gossip
+
+import (
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"gossip/internal/core/param"
+)
+
+// Membership is a membership protocol at one node: it finds peers, and detects which nodes are gone. It is the
+// Peers of that node, so protocols do not depend on it. Node.Step calls its methods.
+type Membership interface {
+	Peers
+	IsPeer(id NodeID) bool
+
+	// Members yields all other nodes that this one knows of, and Member returns one of them.
+	Members(yield func(Member) bool)
+	Member(id NodeID) (_ Member, known bool)
+
+	// Join enters the network through the contacts. If the node is late, some of them may be dead.
+	Join(e MemberEnv, isLate bool)
+	// Joined reports whether the node has the peers that it can get.
+	Joined() bool
+	// Quit announces that the node leaves. No other method gets an event afterwards.
+	Quit(e MemberEnv)
+
+	// Receive handles a well-formed packet with MembersContent. Its kind may be that of another membership.
+	Receive(e MemberEnv, from NodeID, p *Packet)
+	// LinkFailed is called when the link to any node broke, or could not be opened.
+	LinkFailed(e MemberEnv, id NodeID)
+	// TimerFired is called for the timers from FirstMembershipTimer on.
+	TimerFired(e MemberEnv, timer Timer)
+}
+
+// TrafficObserver is a Membership that also sees the packets of the protocol and of the shared state.
+type TrafficObserver interface {
+	// AfterEvent is called after each event, with its actions. The event is a copy, because a pointer would
+	// make it escape to the heap in every Step.
+	AfterEvent(e MemberEnv, ev Event, actions []Action)
+}
+
+// AgeKeeper is a Membership that has its own definition of the age of a member, see Node.Age.
+type AgeKeeper interface {
+	Age(id NodeID) uint32
+}
+
+// ReserveKeeper is a Membership that may contact nodes that are not among its Members, see Node.InReserve.
+type ReserveKeeper interface {
+	InReserve(id NodeID) bool
+}
+
+// AccrualDetector is a Membership that measures how strongly it suspects each member, see Node.Phi.
+type AccrualDetector interface {
+	Phi(id NodeID, now time.Duration) (_ float64, known bool)
+}
+
+// TokenKeeper is a Membership whose nodes own tokens on a ring of keys, and spread them; see Node.Tokens.
+type TokenKeeper interface {
+	Tokens(id NodeID) []uint64
+	// TokenOwners yields the nodes that have tokens, ascending. These may include contacts that are no Members.
+	TokenOwners(yield func(NodeID) bool)
+	// Evict announces that another node has left, which releases its tokens.
+	Evict(e MemberEnv, id NodeID)
+	// ShutDown is Quit for a node that keeps its tokens.
+	ShutDown(e MemberEnv)
+}
+
+// MembershipInfo describes a membership. It is the membership's row in package catalog. The fields mean the
+// same as in ProtocolInfo.
+type MembershipInfo struct {
+	Name    string
+	Summary string
+	Doc     string
+	Source  string
+
+	// FullView says that each node knows all others. The nodes that start a network do so at once, whatever
+	// the topology is. Such a node must Notify the driver when one of these members is gone.
+	FullView bool
+
+	Params  []param.Param // by their short names
+	Packets []*PacketKind // all have MembersContent
+	Metrics []Metric
+
+	// OtherNames are the names of parameters in real systems. Commands accept them too.
+	OtherNames NameTable
+
+	// Prepare is nil if the peers are fixed.
+	Prepare func(param.Values) (MembershipSetup, error)
+}
+
+// NameTable says what parameters are called in some real systems.
+type NameTable struct {
+	Systems []string
+	Names   map[string][]string // by short name, one for each system; "" if a system lacks the setting
+	// Advice says what to use for settings that have no parameter with the same value, by their names in lower case.
+	Advice map[string]string
+}
+
+// Find returns the short name of the parameter that has another name, which may differ in case.
+func (t NameTable) Find(other string) (short string, found bool) {
+	matches := func(name string) bool { return name != "" && strings.EqualFold(name, other) }
+	for short, names := range t.Names { // at most one matches
+		if slices.ContainsFunc(names, matches) {
+			return short, true
+		}
+	}
+	return "", false
+}
+
+// MembershipSetup is what a membership makes of its parameters.
+type MembershipSetup struct {
+	// New creates the membership of one node. The contacts are ascending, and never change after the Join. All
+	// nodes from one call of Prepare run on one goroutine, so they may share memory.
+	New func(contacts Peers) Membership
+	// Period is the time between two cycles. It must be positive.
+	Period time.Duration
+	// StandingLinks says that peers are few and have each other as peers. The driver then keeps a link to each
+	// peer, and reports when it breaks.
+	StandingLinks bool
+	// SettlePeriods is the warm-up that the statistics of the membership need to converge; 0 if it keeps none.
+	SettlePeriods int
+	// LongestDetection, unless nil, returns how many periods a node may need to declare a crashed member dead, in
+	// a network of some nodes. A simulation waits for that.
+	LongestDetection func(nodes int) float64
+	// PairBytes and PairTime are the memory, and the time in each period, that a simulation needs for each
+	// ordered pair of nodes. They are 0 unless nodes keep exchanging state about all members.
+	PairBytes int
+	PairTime  time.Duration
+	// PairBytesSent is the memory of the packets that are sent in a period, for each pair. Those in flight add to
+	// PairBytes.
+	PairBytesSent int
+	// ListExchanges is how many exchanges a node starts in each period that cover all members. Between processes
+	// each of them needs a link, which makes it more costly than a datagram.
+	ListExchanges int
+	// SystemSize returns the bytes that the system which the membership models sends for a packet in a network
+	// of some nodes, including IP, UDP and TCP headers. It is nil if there is no such system.
+	SystemSize func(p *Packet, nodes int) int
+	// Detector is optional.
+	Detector Detector
+	// ParamNote is as in ProtocolSetup.
+	ParamNote string
+}
+
+// FullName returns the name that a parameter has on the command line, such as swim_interval.
+func (m MembershipInfo) FullName(short string) string { return m.Name + "_" + short }
+
+// FullParams returns the parameters with their full names.
+func (m MembershipInfo) FullParams() []param.Param {
+	params := slices.Clone(m.Params)
+	for i := range params {
+		for _, name := range []*string{&params[i].Name, &params[i].NotAbove, &params[i].NotBelow} {
+			if *name != "" {
+				*name = m.FullName(*name)
+			}
+		}
+		if adapt := params[i].Adapt; adapt != nil {
+			params[i].Adapt = func(v param.Values, isGiven bool) (int64, string) {
+				return adapt(v.Under(m.FullName("")), isGiven)
+			}
+		}
+	}
+	return params
+}
+
+// Setup parses parameters, given by their full names, and prepares the membership.
+func (m MembershipInfo) Setup(given map[string]string) (MembershipSetup, error) {
+	values, err := m.parse(given)
+	if err != nil {
+		return MembershipSetup{}, err
+	}
+	return m.prepare(values)
+}
+
+func (m MembershipInfo) parse(given map[string]string) (param.Values, error) {
+	return param.Parse(param.Owner{Kind: "membership", Name: m.Name}, m.FullParams(), given)
+}
+
+func (m MembershipInfo) prepare(values param.Values) (MembershipSetup, error) {
+	if m.Prepare == nil {
+		return MembershipSetup{StandingLinks: true}, nil
+	}
+	return m.Prepare(values.Under(m.FullName("")))
+}
+
+// KeepsTokens reports whether the membership is a TokenKeeper.
+func (m MembershipInfo) KeepsTokens() bool {
+	setup, err := m.Setup(nil)
+	if err != nil || setup.New == nil {
+		return false
+	}
+	_, keeps := setup.New(new(PeerList)).(TokenKeeper)
+	return keeps
+}
+
+// Members yields the other nodes that this one knows of, in any order. Like Member, IsPeer and Joined it is
+// only for a node with a membership.
+func (n *Node) Members() iter.Seq[Member] { return n.membership().Members }
+
+// Member returns what the node knows of another one.
+func (n *Node) Member(id NodeID) (_ Member, known bool) { return n.membership().Member(id) }
+
+// IsPeer reports whether a node is among the Peers.
+func (n *Node) IsPeer(id NodeID) bool { return n.membership().IsPeer(id) }
+
+// Joined reports whether the node has found its peers since the Join.
+func (n *Node) Joined() bool { return n.membership().Joined() }
+
+// InReserve reports whether the node may contact a node that is not among its Members. The driver has to keep
+// the address of that node.
+func (n *Node) InReserve(id NodeID) bool {
+	m, hasReserve := n.peers.(ReserveKeeper)
+	return hasReserve && m.InReserve(id)
+}
+
+// Phi returns the suspicion level of a member, if the membership is an AccrualDetector and knows the member.
+func (n *Node) Phi(id NodeID, now time.Duration) (_ float64, known bool) {
+	if m, accrues := n.peers.(AccrualDetector); accrues {
+		return m.Phi(id, now)
+	}
+	return 0, false
+}
+
+// KeepsTokens reports whether the membership is a TokenKeeper.
+func (n *Node) KeepsTokens() bool {
+	_, keeps := n.peers.(TokenKeeper)
+	return keeps
+}
+
+// Tokens returns the tokens of this node or of a member, ascending, as far as this node knows them. A member
+// that is dead keeps its tokens, and one that has left has none. The caller must not change the result.
+func (n *Node) Tokens(id NodeID) []uint64 {
+	if m, keeps := n.peers.(TokenKeeper); keeps {
+		return m.Tokens(id)
+	}
+	return nil
+}
+
+// TokenOwners yields the nodes that have Tokens, ascending. It is only for a node that KeepsTokens.
+func (n *Node) TokenOwners() iter.Seq[NodeID] { return n.peers.(TokenKeeper).TokenOwners }
+
+// Age returns the age of a member: the periods since Member.Since, unless the membership is an AgeKeeper.
+// Without a membership it is 0.
+func (n *Node) Age(m Member, now time.Duration) uint32 {
+	if !n.hasMembership {
+		return 0
+	}
+	if ages, ok := n.peers.(AgeKeeper); ok {
+		return ages.Age(m.ID)
+	}
+	return uint32((now - m.Since) / n.Protocol().Period())
+}
+
+func (n *Node) membership() Membership { return n.peers.(Membership) }
+
+// handleAsMember handles the events that are for the membership, and reports whether this was one.
+func (n *Node) handleAsMember(ev *Event) bool {
+	switch m, e := n.membership(), (MemberEnv{n.env()}); {
+	case n.hasQuit:
+	case ev.Kind == Join:
+		m.Join(e, ev.IsLate)
+	case ev.Kind == ShutDown && n.KeepsTokens():
+		m.(TokenKeeper).ShutDown(e)
+		n.hasQuit = true
+	case ev.Kind == Quit, ev.Kind == ShutDown:
+		m.Quit(e)
+		n.hasQuit = true
+	case ev.Kind == Evict && ev.Peer != 0 && n.KeepsTokens():
+		m.(TokenKeeper).Evict(e, ev.Peer)
+	case ev.Kind == TimerFired && ev.Timer.ofMembership():
+		m.TimerFired(e, ev.Timer)
+	case ev.Kind == LinkDown && ev.Peer != 0:
+		m.LinkFailed(e, ev.Peer)
+		e.ResetLink(ev.Peer)
+	case ev.Kind == LinkClosed:
+		n.deliverSpares(ev.Peer) // without a link, the node would not notice the death of their origin
+	case ev.Kind != Receive || ev.Packet == nil || ev.Packet.Kind.Content == StateContent:
+		return false
+	case ev.Packet.Kind.OfMembership():
+		m.Receive(e, ev.Peer, ev.Packet)
+	default: // protocols that keep state for each link must not see what a former peer has sent
+		return n.Protocol().info.Style != Periodic && !m.IsPeer(ev.Peer)
+	}
+	return true
+}

@@ -1,0 +1,117 @@
+package gossip
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"strconv"
+	"unicode/utf8"
+
+	"gossip/internal/core/decimal"
+)
+
+// NodeID identifies a node: 1 and up. 0 means no node.
+type NodeID uint32
+
+// MaxNodeID is the largest id that a node can have; see Config.MaxNodes.
+const MaxNodeID = 1 << 24
+
+// MaxRelays is the largest relay limit of a message.
+const MaxRelays = 64
+
+// Key identifies a message in the network: its origin, and the time at which that accepted it.
+type Key struct {
+	Origin NodeID
+	Time   int64 // Unix time, ns
+}
+
+// Valid reports whether a message can have the key. A Body must not accept other keys from the network.
+func (k Key) Valid() bool { return k.Origin >= 1 && k.Origin <= MaxNodeID && k.Time >= 1 }
+
+// Message is a text that a client published. It never changes.
+type Message struct {
+	Key
+	Text      string // UTF-8, not empty
+	Topic     string // "" is no topic: the message is for all nodes; see CheckTopic
+	Signature string // by the origin, SignatureSize bytes; "" if the message is not signed
+	IsUrgent  bool   // see Priority; it does not tell two messages apart, so a node keeps what came first
+}
+
+// SignatureSize is the length of an Ed25519 signature in bytes.
+const SignatureSize = 64
+
+// size returns the bytes of the content of the message.
+func (m *Message) size() int64 { return int64(len(m.Text) + len(m.Topic) + len(m.Signature)) }
+
+// sameAs reports whether two messages with the same key agree. Otherwise they conflict.
+func (m *Message) sameAs(other *Message) bool {
+	return m == other || m.Text == other.Text && m.Topic == other.Topic
+}
+
+func checkPublished(text string, relays uint8) error {
+	if !utf8.ValidString(text) {
+		return errors.New("the text is not valid UTF-8")
+	}
+	return checkRelayed(text, relays)
+}
+
+// checkRelayed does not check for UTF-8: that was done when the text was published.
+func checkRelayed(text string, relays uint8) error {
+	if text == "" {
+		return errors.New("the text is empty")
+	}
+	if relays < 1 || relays > MaxRelays {
+		return fmt.Errorf("relay limit %d is not between 1 and %d", relays, MaxRelays)
+	}
+	return nil
+}
+
+// ID returns the public name of the message: its text, an underscore, and its time in ns.
+func (m *Message) ID() string { return m.Text + "_" + strconv.FormatInt(m.Time, 10) }
+
+// ParseID splits a message id into text and time (Unix, ns). The text may contain underscores.
+func ParseID(id string) (text string, ns int64, err error) {
+	b, ns, err := ParseIDBytes([]byte(id))
+	return string(b), ns, err
+}
+
+// ParseIDBytes is ParseID for bytes. The text is a part of id, not a copy.
+func ParseIDBytes(id []byte) (text []byte, ns int64, err error) {
+	const usualDigits = 19 // of all times since 2001
+	if cut := len(id) - usualDigits - 1; cut > 0 && id[cut] == '_' {
+		if ns, size := decimal.Prefix(id[cut+1:]); size == usualDigits {
+			return id[:cut], ns, nil
+		}
+	}
+	cut := bytes.LastIndexByte(id, '_')
+	if cut < 0 {
+		return nil, 0, errors.New("message ID has no underscore; expected <text>_<unix ns>")
+	}
+	if cut == 0 {
+		return nil, 0, errors.New("message ID has an empty text; expected <text>_<unix ns>")
+	}
+	digits := id[cut+1:]
+	ns, size := decimal.Prefix(digits)
+	if ns == 0 || size < len(digits) {
+		return nil, 0, fmt.Errorf("message ID has the invalid time %.40q; expected <text>_<unix ns>", digits)
+	}
+	return id[:cut], ns, nil
+}
+
+// messageClock gives the messages of one node their times. Ids must be unique even if two nodes accept
+// the same text in the same nanosecond. So a node only uses times that are congruent to its id modulo a
+// power of two, which is at least as large as any id.
+type messageClock struct {
+	last int64
+}
+
+// next returns the first unused time of the node, at or after now.
+func (c *messageClock) next(now int64, id NodeID, modulus int64) int64 {
+	from := max(now, c.last+1, 1)
+	ns := from - from%modulus + int64(id)%modulus
+	if ns < from {
+		ns += modulus
+	}
+	c.last = ns
+	return ns
+}

@@ -1,0 +1,208 @@
+package gossip
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"gossip/internal/core/param"
+)
+
+// Selection is a protocol and the membership below it, with the parameters that a user gave.
+type Selection struct {
+	Protocol   ProtocolInfo
+	Membership MembershipInfo    // the zero value means fixed peers
+	Params     map[string]string // those of the membership by their full names; other names are ignored
+
+	// OtherKinds are the packet kinds of other protocols and memberships. A node ignores them instead of
+	// refusing them, so nodes with different protocols can be peers.
+	OtherKinds []*PacketKind
+}
+
+// Protocol is a Selection whose parameters are parsed and valid. Any number of nodes and goroutines can share
+// it. Package catalog builds one from names.
+type Protocol struct {
+	info   ProtocolInfo
+	values param.Values
+	setup  ProtocolSetup
+	linger time.Duration
+
+	membership       MembershipInfo
+	membershipValues param.Values
+	membershipSetup  MembershipSetup
+
+	kinds []*PacketKind
+}
+
+// NewProtocol parses the parameters of a selection. Those that are not given have their defaults.
+func NewProtocol(s Selection) (_ *Protocol, err error) {
+	p := &Protocol{info: s.Protocol, membership: s.Membership}
+	if p.membershipValues, err = s.Membership.parse(s.Params); err != nil {
+		return nil, err
+	}
+	if p.membershipSetup, err = s.Membership.prepare(p.membershipValues); err != nil {
+		return nil, err
+	}
+	owner := param.Owner{Kind: "protocol", Name: p.info.Name}
+	if p.values, err = param.Parse(owner, p.info.AllParams(), p.withFollowed(s.Params)); err != nil {
+		return nil, err
+	}
+	if p.setup, err = p.info.Prepare(p.values); err != nil {
+		return nil, err
+	}
+	if p.info.SpreadsMessages() {
+		p.linger = p.values.Duration(lingerParam().Name)
+	}
+	for _, kind := range slices.Concat(CoreKinds(), p.info.Packets, p.membership.Packets, s.OtherKinds) {
+		if !slices.ContainsFunc(p.kinds, func(k *PacketKind) bool { return k.Verb == kind.Verb }) {
+			p.kinds = append(p.kinds, kind)
+		}
+	}
+	return p, nil
+}
+
+// withFollowed adds the values that parameters of the protocol take from the membership, unless they are given.
+func (p *Protocol) withFollowed(given map[string]string) map[string]string {
+	all, ofMembership := make(map[string]string), param.ByName(p.membershipValues.Settings())
+	for _, declared := range p.info.Params {
+		if value, follows := ofMembership[declared.Follows]; follows {
+			all[declared.Name] = value
+		}
+	}
+	maps.Copy(all, given)
+	return all
+}
+
+// Info returns the row of the protocol.
+func (p *Protocol) Info() ProtocolInfo { return p.info }
+
+// Membership returns the row of the membership.
+func (p *Protocol) Membership() MembershipInfo { return p.membership }
+
+// Params returns the parameters of the protocol, and then those of the membership with their full names.
+func (p *Protocol) Params() []param.Param {
+	return append(p.info.AllParams(), p.membership.FullParams()...)
+}
+
+// Settings returns the values of the Params that apply, in the same order.
+func (p *Protocol) Settings() []param.Setting {
+	return append(p.values.Settings(), p.membershipValues.Settings()...)
+}
+
+// Adaptations returns the parameters that do not have the given value, or their default.
+func (p *Protocol) Adaptations() []param.Adaptation {
+	return slices.Concat(p.values.Adaptations(), p.membershipValues.Adaptations())
+}
+
+// Metrics returns the metrics of the protocol and of the membership.
+func (p *Protocol) Metrics() []Metric { return slices.Concat(p.info.Metrics, p.membership.Metrics) }
+
+// Kinds returns the packet kinds that a node accepts, one for each verb. Those of its own protocol and membership
+// take precedence over Selection.OtherKinds. The caller must not change the list.
+func (p *Protocol) Kinds() []*PacketKind { return p.kinds }
+
+// Interval returns the time between two cycles of a node, and whether the protocol has cycles.
+func (p *Protocol) Interval() (time.Duration, bool) { return p.setup.Interval, p.setup.Interval > 0 }
+
+// MaxInterval returns the longest time between two cycles of a node.
+func (p *Protocol) MaxInterval() time.Duration { return max(p.setup.Interval, p.setup.MaxInterval) }
+
+// Settle returns the time that the protocol needs before the first message; 0 if it needs none.
+func (p *Protocol) Settle() time.Duration { return p.setup.Settle }
+
+// Endless reports whether nodes keep sending when all of them have every message.
+func (p *Protocol) Endless() bool { return p.setup.Endless }
+
+// GivesUpAfter returns how long nodes try to repair a loss; 0 if they have no such limit.
+func (p *Protocol) GivesUpAfter() time.Duration { return p.setup.GivesUpAfter }
+
+// RepairsSlowly returns ProtocolSetup.RepairsSlowly.
+func (p *Protocol) RepairsSlowly() bool { return p.setup.RepairsSlowly }
+
+// AlignedPeriod returns ProtocolSetup.AlignedPeriod.
+func (p *Protocol) AlignedPeriod() time.Duration { return p.setup.AlignedPeriod }
+
+// ParamNotes says which parameters of the protocol and the membership the real systems refuse.
+func (p *Protocol) ParamNotes() []string {
+	notes := []string{p.setup.ParamNote, p.membershipSetup.ParamNote}
+	return slices.DeleteFunc(notes, func(note string) bool { return note == "" })
+}
+
+// Notes returns what the user should know about a run with messages, see ProtocolSetup.Notes.
+func (p *Protocol) Notes(w Workload) (notes []string) {
+	if p.setup.Notes == nil || w.Messages == 0 {
+		return nil
+	}
+	for _, note := range p.setup.Notes(w) {
+		notes = append(notes, "with protocol "+p.info.Name+", "+note)
+	}
+	return notes
+}
+
+// ClassSkew returns ProtocolSetup.ClassSkew.
+func (p *Protocol) ClassSkew() float64 { return p.setup.ClassSkew }
+
+// Pairing returns how the driver has to pair the nodes.
+func (p *Protocol) Pairing() Pairing { return p.setup.Pairing }
+
+// ContactsPeers reports whether nodes choose peers and contact them, see ArenaConfig.AcceptsContact.
+func (p *Protocol) ContactsPeers() bool {
+	return p.info.Style == Periodic && p.Pairing() == NoPairing && !p.setup.NoContacts
+}
+
+// Linger returns how long packets may wait to be sent in one batch; 0 if each is sent at once.
+func (p *Protocol) Linger() time.Duration { return p.linger }
+
+// HasMembership reports whether nodes find their peers themselves.
+func (p *Protocol) HasMembership() bool { return p.membershipSetup.New != nil }
+
+// StandingLinks reports whether the driver keeps a link to each peer, see MembershipSetup.StandingLinks.
+func (p *Protocol) StandingLinks() bool { return p.membershipSetup.StandingLinks }
+
+// HasOverlay reports whether a membership chooses only some of the nodes as peers.
+func (p *Protocol) HasOverlay() bool {
+	return p.HasMembership() && (p.StandingLinks() || !p.membership.FullView)
+}
+
+// Period returns the time between two cycles of the membership; 0 if there is no membership.
+func (p *Protocol) Period() time.Duration { return p.membershipSetup.Period }
+
+// SettlePeriods returns the warm-up of the membership in a simulation, in its periods.
+func (p *Protocol) SettlePeriods() int {
+	const usual = 10
+	return cmp.Or(p.membershipSetup.SettlePeriods, usual)
+}
+
+// DependsOnWarmup reports whether the membership keeps statistics, such as mean gaps, that need time to converge.
+func (p *Protocol) DependsOnWarmup() bool { return p.membershipSetup.SettlePeriods > 0 }
+
+// LongestDetection is MembershipSetup.LongestDetection, or 0 if the membership has none.
+func (p *Protocol) LongestDetection(nodes int) (periods float64) {
+	if longest := p.membershipSetup.LongestDetection; longest != nil {
+		return longest(nodes)
+	}
+	return 0
+}
+
+// PairCost returns the memory and the time that a simulation with a membership needs for each ordered pair of
+// nodes, if packets have some latency.
+func (p *Protocol) PairCost(latency time.Duration) (bytes float64, perPeriod time.Duration) {
+	s := &p.membershipSetup
+	return float64(s.PairBytes) + float64(s.PairBytesSent)*float64(latency)/float64(s.Period), s.PairTime
+}
+
+// ListExchanges returns MembershipSetup.ListExchanges.
+func (p *Protocol) ListExchanges() int { return p.membershipSetup.ListExchanges }
+
+// SystemSize is MembershipSetup.SystemSize. Without a system, it adds the headers of one packet to ownSize, the
+// size of the packet's line.
+func (p *Protocol) SystemSize(packet *Packet, ownSize, nodes int) int {
+	switch {
+	case p.membershipSetup.SystemSize != nil:
+		return p.membershipSetup.SystemSize(packet, nodes)
+	case packet.Datagram():
+		return ownSize + UDPHeaders
+	}
+	return ownSize + TCPHeaders
+}

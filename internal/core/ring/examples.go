@@ -1,0 +1,44 @@
+package ring
+
+import (
+	"strconv"
+
+	"gossip/internal/core/gossip"
+)
+
+// maxExamples limits the search for a key. A node with a millionth of the ring still owns one of these keys more
+// often than not.
+const maxExamples = 1 << 20
+
+// ExampleKeys yields key-1, key-2 and so on, each with its position.
+func ExampleKeys(yield func(string, uint64) bool) {
+	for i := 1; i <= maxExamples; i++ {
+		if key := "key-" + strconv.Itoa(i); !yield(key, Position(key)) {
+			return
+		}
+	}
+}
+
+// OwnedKeys returns the first of the ExampleKeys that each member owns. A member with a tiny share may have none.
+func (r Ring) OwnedKeys() map[gossip.NodeID]string {
+	keys := make(map[gossip.NodeID]string, len(r.members))
+	for key, position := range ExampleKeys {
+		if len(keys) == len(r.members) {
+			break
+		}
+		if owner := r.Owner(position); keys[owner] == "" {
+			keys[owner] = key
+		}
+	}
+	return keys
+}
+
+// DisputedKey returns the first of the ExampleKeys whose preference list differs among some rings, or "".
+func DisputedKey(replicas int, rings ...Ring) string {
+	for key, position := range ExampleKeys {
+		if ListsDiffer(position, replicas, rings...) {
+			return key
+		}
+	}
+	return ""
+}

@@ -1,0 +1,19 @@
+package ring
+
+import (
+	"slices"
+
+	"gossip/internal/core/gossip"
+)
+
+// Tokens returns count pseudorandom positions on the ring for a node, ascending. They depend only on the
+// arguments, so a node that restarts without any stored state has the same tokens. With one seed, no two nodes
+// share a token.
+func Tokens(seed uint64, id gossip.NodeID, count int) []uint64 {
+	tokens, offset := make([]uint64, count), gossip.Scramble(seed)
+	for k := range tokens {
+		tokens[k] = gossip.Scramble(offset + uint64(id)<<32 + uint64(k))
+	}
+	slices.Sort(tokens)
+	return tokens
+}

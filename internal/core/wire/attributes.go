@@ -1,0 +1,117 @@
+package wire
+
+import (
+	"encoding/base64"
+	"errors"
+	"fmt"
+
+	"gossip/internal/core/gossip"
+)
+
+// attributes are the optional parts of a message.
+type attributes struct {
+	topic, signature string
+	isUrgent         bool
+}
+
+func attributesOf(m *gossip.Message) attributes { return attributes{m.Topic, m.Signature, m.IsUrgent} }
+
+// belongTo reports whether a message has these attributes.
+func (a *attributes) belongTo(m *gossip.Message) bool {
+	return a.topic == m.Topic && a.signature == m.Signature && a.isUrgent == m.IsUrgent
+}
+
+// appendAttributes appends the third element of a relay, or nothing if the message has no attributes:
+//
+//	, {"topic": "blocks", "signature": "<base64>", "urgent": true}
+func appendAttributes(b []byte, m *gossip.Message) []byte {
+	if attributesOf(m) == (attributes{}) {
+		return b
+	}
+	b = append(b, ", {"...)
+	if m.Topic != "" {
+		b = AppendString(append(b, `"topic": `...), m.Topic)
+	}
+	if m.Topic != "" && m.Signature != "" {
+		b = append(b, ", "...)
+	}
+	if m.Signature != "" {
+		b = base64.StdEncoding.AppendEncode(append(b, `"signature": "`...), []byte(m.Signature))
+		b = append(b, '"')
+	}
+	if m.IsUrgent && b[len(b)-1] != '{' {
+		b = append(b, ", "...)
+	}
+	if m.IsUrgent {
+		b = append(b, `"urgent": true`...)
+	}
+	return append(b, '}')
+}
+
+func attributesSize(m *gossip.Message) (n int) {
+	if m.Topic != "" {
+		n += len(`, "topic": ""`) + stringSize(m.Topic)
+	}
+	if m.Signature != "" {
+		n += len(`, "signature": ""`) + base64.StdEncoding.EncodedLen(len(m.Signature))
+	}
+	if m.IsUrgent {
+		n += len(`, "urgent": true`)
+	}
+	if n > 0 {
+		n += len("{}")
+	}
+	return n
+}
+
+// attributes reads the object that appendAttributes writes.
+func (s *scanner) attributes() (a attributes, err error) {
+	if !s.take('{') {
+		return a, errors.New("expected the end of the list after the path, or an object with attributes")
+	}
+	for {
+		if err := s.attribute(&a); err != nil {
+			return a, err
+		}
+		if s.take('}') {
+			return a, nil
+		}
+		if !s.take(',') {
+			return a, errors.New("unterminated attributes")
+		}
+	}
+}
+
+// attribute reads "<name>": "<value>", or "urgent": true.
+func (s *scanner) attribute(a *attributes) error {
+	name, err := s.str()
+	if err != nil {
+		return err
+	}
+	if !s.take(':') {
+		return errors.New("missing colon after the name of an attribute")
+	}
+	if string(name) == "urgent" && !a.isUrgent {
+		if a.isUrgent = s.takeWord("true"); !a.isUrgent {
+			return errors.New(`the attribute "urgent" must be true or absent`)
+		}
+		return nil
+	}
+	value, err := s.str()
+	if err != nil {
+		return err
+	}
+	switch {
+	case string(name) == "topic" && a.topic == "":
+		a.topic = string(value)
+		return gossip.CheckTopic(a.topic)
+	case string(name) == "signature" && a.signature == "":
+		signature, err := base64.StdEncoding.Strict().AppendDecode(nil, value)
+		if err != nil || len(signature) != gossip.SignatureSize {
+			return fmt.Errorf("the signature is not %d bytes in base64", gossip.SignatureSize)
+		}
+		a.signature = string(signature)
+		return nil
+	}
+	return fmt.Errorf("unknown or repeated attribute %.40q", name)
+}

@@ -1,0 +1,199 @@
+package wire
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"math"
+	"strconv"
+
+	"gossip/internal/core/decimal"
+	"gossip/internal/core/gossip"
+)
+
+// codec writes and parses the payloads of packets. size returns the length of what append writes: a
+// simulation counts the bytes of millions of packets without writing them.
+type codec struct {
+	append func(b []byte, p gossip.Packet) []byte
+	parse  func(parser *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Packet, error)
+	size   func(p gossip.Packet) int
+}
+
+// codecs has a codec for each content.
+var codecs = [...]codec{
+	gossip.SignalContent:    {appendSignal, parseSignal, signalSize},
+	gossip.MessageContent:   {appendRelay, (*Parser).parseRelay, relaySize},
+	gossip.SyncContent:      {appendSync, parseSync, syncSize},
+	gossip.NoticesContent:   {appendNotices, parseNotices, noticesSize},
+	gossip.BodyContent:      {appendBody, parseBody, bodySize},
+	gossip.SumWeightContent: {appendSumWeight, parseSumWeight, sumWeightSize},
+	gossip.ValueContent:     {appendValue, parseValue, valueSize},
+	gossip.MembersContent:   {appendMembers, parseMembers, membersSize},
+	gossip.StateContent:     {appendState, parseState, stateSize},
+}
+
+// AppendPacket appends a packet as one line, with its newline.
+func AppendPacket(b []byte, p gossip.Packet) []byte {
+	b = append(append(b, p.Kind.Verb...), ':')
+	return append(codecs[p.Kind.Content].append(b, p), '\n')
+}
+
+// Size returns the length of the line that AppendPacket writes.
+func Size(p gossip.Packet) int {
+	return len(p.Kind.Verb) + len(":") + codecs[p.Kind.Content].size(p) + len("\n")
+}
+
+// Line parses one line of a link, without its newline. The packet shares no memory with the line.
+func (parser *Parser) Line(line []byte) (p gossip.Packet, err error) {
+	err = parser.Read(line, &p)
+	return p, err
+}
+
+// Read is Line for a packet that the caller provides.
+func (parser *Parser) Read(line []byte, p *gossip.Packet) error {
+	if parser.parseInEnvelope(&parser.lastLine, line, p) {
+		return nil
+	}
+	verb, payload, err := split(line)
+	if err != nil {
+		return err
+	}
+	kind := parser.kindOf(verb)
+	if kind == nil {
+		return fmt.Errorf("unknown verb %.40q on a link", verb)
+	}
+	*p, err = codecs[kind.Content].parse(parser, kind, payload)
+	if p.Kind = kind; err == nil && kind.Content == gossip.MessageContent {
+		parser.lastLine.remember(line, parser.tailSize, p)
+	}
+	return err
+}
+
+func (parser *Parser) kindOf(verb []byte) *gossip.PacketKind {
+	for _, kind := range parser.Kinds {
+		if kind.Verb == string(verb) {
+			return kind
+		}
+	}
+	return nil
+}
+
+// droppedPayload is the payload of a Poke that follows dropped packets.
+const droppedPayload = "dropped"
+
+func appendSignal(b []byte, p gossip.Packet) []byte {
+	if p.Number == gossip.Dropped {
+		b = append(b, droppedPayload...)
+	}
+	return b
+}
+
+func signalSize(p gossip.Packet) int { return len(appendSignal(nil, p)) }
+
+func parseSignal(_ *Parser, kind *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
+	switch {
+	case kind == gossip.Poke && string(payload) == droppedPayload:
+		p.Number = gossip.Dropped
+	case kind == gossip.Poke && len(payload) > 0:
+		err = fmt.Errorf("%s takes %q or no payload, but got %s",
+			kind.Verb, droppedPayload, excerpt(payload))
+	case len(payload) > 0:
+		err = fmt.Errorf("%s takes no payload, but got %s", kind.Verb, excerpt(payload))
+	}
+	return p, err
+}
+
+// urgentNotices precedes a list of notices that are all about urgent messages.
+const urgentNotices = "urgent|"
+
+// appendNotices appends [[origin,time,value],...].
+func appendNotices(b []byte, p gossip.Packet) []byte {
+	if p.Mark == gossip.Urgent {
+		b = append(b, urgentNotices...)
+	}
+	b = append(b, '[')
+	for i, n := range p.Control.Notices {
+		if i > 0 {
+			b = append(b, ',')
+		}
+		b = strconv.AppendUint(append(b, '['), uint64(n.Origin), 10)
+		b = decimal.Append(append(b, ','), n.Time)
+		b = strconv.AppendUint(append(b, ','), uint64(n.Value), 10)
+		b = append(b, ']')
+	}
+	return append(b, ']')
+}
+
+func parseNotices(_ *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Packet, error) {
+	s := scanner{rest: payload}
+	mark := gossip.Ordinary
+	if s.takeWord(urgentNotices) {
+		mark = gossip.Urgent
+	}
+	notices, err := s.notices()
+	if err != nil {
+		err = fmt.Errorf("%w in %s; %s takes [[<origin>, <unix ns>, <number>], ...]",
+			err, excerpt(payload), kind.Verb)
+	}
+	return gossip.Packet{Control: &gossip.Control{Notices: notices}, Mark: mark}, err
+}
+
+func (s *scanner) notices() ([]gossip.Notice, error) {
+	if !s.take('[') {
+		return nil, errors.New("expected a list")
+	}
+	var notices []gossip.Notice
+	if s.take(']') {
+		return notices, s.end()
+	}
+	const shortest = len("[1,1,0],")
+	notices = make([]gossip.Notice, 0, min(bytes.Count(s.rest, []byte("[")), len(s.rest)/shortest))
+	for {
+		n, err := s.notice()
+		if err != nil {
+			return nil, err
+		}
+		notices = append(notices, n)
+		if s.take(']') {
+			return notices, s.end()
+		}
+		if !s.take(',') {
+			return nil, errors.New("unterminated list")
+		}
+	}
+}
+
+// notice reads [origin, time, value].
+func (s *scanner) notice() (gossip.Notice, error) {
+	var n gossip.Notice
+	if !s.take('[') {
+		return n, errors.New("expected a list of three numbers")
+	}
+	var v [3]int64
+	for i, maxValue := range []int64{gossip.MaxNodeID, math.MaxInt64, math.MaxUint32} {
+		if i > 0 && !s.take(',') {
+			return n, errors.New("expected three numbers")
+		}
+		var ok bool
+		if v[i], ok = s.number(maxValue); !ok {
+			return n, errors.New("invalid number")
+		}
+	}
+	if v[0] < 1 || v[1] < 1 || !s.take(']') {
+		return n, errors.New("expected three numbers with a positive origin and time")
+	}
+	return gossip.Notice{Key: gossip.Key{Origin: gossip.NodeID(v[0]), Time: v[1]}, Value: uint32(v[2])}, nil
+}
+
+// Decode parses and checks a packet from a peer, so that the node can handle it in Step. The newline may be
+// missing. The packet shares no memory with the line. It is faster to keep a Parser and to call Check.
+func Decode(line []byte, from gossip.NodeID, to *gossip.Node) (*gossip.Packet, error) {
+	p, err := NewParser(to).Line(bytes.TrimSuffix(line, []byte("\n")))
+	if err == nil {
+		err = to.Check(from, p)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &p, nil
+}

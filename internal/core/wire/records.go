@@ -1,0 +1,121 @@
+package wire
+
+import (
+	"bufio"
+	"fmt"
+	"strconv"
+	"unicode/utf8"
+
+	"gossip/internal/core/decimal"
+	"gossip/internal/core/gossip"
+)
+
+// RecordWriter writes stored messages into replies. It does so in small pieces, so that a slow reader holds
+// no copy of a text. Errors stay in the bufio.Writer.
+type RecordWriter struct {
+	*bufio.Writer
+	piece []byte
+	ids   []gossip.NodeID
+}
+
+// Paths writes one entry of the reply to /GET: the id of a message and its selected paths.
+//
+//	"Hello World_1700000000000000001": [[1, 10], [1, 14, 12, 10]]
+func (w *RecordWriter) Paths(r gossip.Record, selection string) {
+	w.id(r.Message)
+	w.WriteString(": ")
+	w.paths(SelectPaths(r.Arrivals, func(a gossip.Arrival) int { return a.Path.Len() }, selection), ", ")
+}
+
+// Stored writes a StoredMessage.
+func (w *RecordWriter) Stored(r gossip.Record, unread bool) {
+	w.head(r.Message)
+	fmt.Fprintf(w, `,"received_ns":%d,"unread":%t,"relays":%d,"paths":`, r.Arrivals[0].At, unread, r.Relays)
+	w.paths(r.Arrivals, ",")
+	w.WriteString("}")
+}
+
+// Traced writes a TracedMessage.
+func (w *RecordWriter) Traced(r gossip.Record) {
+	w.head(r.Message)
+	w.WriteString(`,"arrivals":`)
+	w.List(len(r.Arrivals), ",", func(i int) {
+		w.WriteString(`{"path":`)
+		w.path(r.Arrivals[i].Path, ",")
+		fmt.Fprintf(w, `,"at_ns":%d}`, r.Arrivals[i].At)
+	})
+	if r.IsReplaced {
+		w.WriteString(`,"replaced":true`)
+	}
+	fmt.Fprintf(w, `,"unkept":%d}`, r.WithoutPath)
+}
+
+// Delivery writes a Delivery.
+func (w *RecordWriter) Delivery(r gossip.Record) {
+	arrivals := int64(len(r.Arrivals)) + int64(r.WithoutPath)
+	d := Delivery{int64(r.Message.Origin), r.Message.Time, int64(r.Arrivals[0].At), arrivals}
+	b, separator := w.piece[:0], byte('[')
+	for _, n := range d {
+		b, separator = decimal.Append(append(b, separator), n), ','
+	}
+	w.piece = append(b, ']')
+	w.Write(w.piece)
+}
+
+// List writes a JSON list of n elements.
+func (w *RecordWriter) List(n int, comma string, element func(i int)) {
+	w.WriteString("[")
+	for i := range n {
+		if i > 0 {
+			w.WriteString(comma)
+		}
+		element(i)
+	}
+	w.WriteString("]")
+}
+
+// head writes the beginning of a StoredMessage or a TracedMessage.
+func (w *RecordWriter) head(m *gossip.Message) {
+	w.WriteString(`{"id":`)
+	w.id(m)
+	w.WriteString(`,"text":"`)
+	w.escaped(m.Text)
+	if m.Topic != "" {
+		w.WriteString(`","topic":"`)
+		w.escaped(m.Topic)
+	}
+	fmt.Fprintf(w, `","origin":%d,"time_ns":%d`, m.Origin, m.Time)
+	if m.IsUrgent {
+		w.WriteString(`,"urgent":true`)
+	}
+}
+
+func (w *RecordWriter) id(m *gossip.Message) {
+	w.WriteString(`"`)
+	w.escaped(m.Text)
+	fmt.Fprintf(w, `_%d"`, m.Time)
+}
+
+// escaped writes a JSON string without its quotes.
+func (w *RecordWriter) escaped(text string) {
+	const pieceSize = 8 << 10
+	for text != "" {
+		end := min(len(text), pieceSize)
+		for end < len(text) && !utf8.RuneStart(text[end]) {
+			end++
+		}
+		w.piece, text = AppendString(w.piece[:0], text[:end]), text[end:]
+		w.Write(w.piece[1 : len(w.piece)-1])
+	}
+}
+
+func (w *RecordWriter) paths(arrivals []gossip.Arrival, comma string) {
+	w.List(len(arrivals), comma, func(i int) { w.path(arrivals[i].Path, comma) })
+}
+
+func (w *RecordWriter) path(p *gossip.Path, comma string) {
+	w.ids = p.AppendIDs(w.ids[:0])
+	w.List(len(w.ids), comma, func(i int) { w.number(int64(w.ids[i])) })
+}
+
+func (w *RecordWriter) number(n int64) { w.Write(strconv.AppendInt(w.AvailableBuffer(), n, 10)) }

@@ -1,0 +1,161 @@
+package wire
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+
+	"gossip/internal/core/gossip"
+)
+
+// appendRelay appends the payload of /RELAY and /REPAIR:
+//
+//	1|["Hello World_1700000000000000001", [1, 8]]
+//
+// A message with a topic or a signature, or an urgent one, has a third element, see appendAttributes.
+func appendRelay(b []byte, p gossip.Packet) []byte {
+	return appendRelayTail(appendID(appendRelayHead(b, p.Relays), p.Message), &p)
+}
+
+// AppendKeep appends a /KEEP line. Its payload is that of /RELAY.
+func AppendKeep(b []byte, p gossip.Packet) []byte {
+	return append(appendRelay(append(b, VerbKeep+":"...), p), '\n')
+}
+
+// appendPath appends a JSON list with a blank after each comma, like the original Python program.
+func appendPath(b []byte, ids []gossip.NodeID) []byte {
+	b = append(b, '[')
+	for i, id := range ids {
+		if i > 0 {
+			b = append(b, ", "...)
+		}
+		b = strconv.AppendUint(b, uint64(id), 10)
+	}
+	return append(b, ']')
+}
+
+// Parser parses the packets that one node receives. It allocates no Message that the node already has. It is
+// for one goroutine. All fields are optional, except that Line needs Kinds.
+type Parser struct {
+	// Kinds are the packets that Line accepts; see gossip.Protocol.Kinds.
+	Kinds []*gossip.PacketKind
+	// Known returns the message of the node with this key and this text, or nil.
+	Known func(key gossip.Key, text []byte) *gossip.Message
+	// Paths allocates the paths of the packets; see gossip.Node.Paths.
+	Paths *gossip.PathAllocator
+	// MaxPath returns the length of the longest path for a relay limit; see gossip.Node.MaxPath.
+	MaxPath func(relays uint8) int
+
+	ids                   []gossip.NodeID // of the last path
+	tailSize              int             // of the last relay, see envelope.remember
+	lastLine, lastPayload envelope        // for Read and for Relay
+	lastID                encodedID       // of the last relay in a known envelope
+}
+
+// NewParser returns a Parser for the packets that a node receives.
+func NewParser(node *gossip.Node) *Parser {
+	return &Parser{
+		Kinds: node.Protocol().Kinds(), Known: node.Store().Known, Paths: node.Paths(), MaxPath: node.MaxPath,
+	}
+}
+
+// Relay parses the payload of /RELAY: <relay limit>|["<id>", [<path>]]. The first node of the path is
+// the origin. The packet shares no memory with the payload.
+func (parser *Parser) Relay(payload []byte) (gossip.Packet, error) {
+	var p gossip.Packet
+	if parser.parseInEnvelope(&parser.lastPayload, payload, &p) {
+		return p, nil
+	}
+	p, err := parser.parseRelay(gossip.Relay, payload)
+	if p.Kind = gossip.Relay; err == nil {
+		parser.lastPayload.remember(payload, parser.tailSize, &p)
+	}
+	return p, err
+}
+
+func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
+	s := scanner{rest: payload}
+	digits := s.until('|')
+	if digits == nil {
+		return p, fmt.Errorf(`missing "|" in %s; /RELAY takes <relay limit>|["<id>", [<path>]]`, excerpt(payload))
+	}
+	if p.Relays, err = parseRelays(digits); err != nil {
+		return p, err
+	}
+	id, attributes, err := parser.scanMessage(&s)
+	if err != nil {
+		return p, fmt.Errorf(`%w in %s; /RELAY takes <relay limit>|["<id>", [<path>]]`, err, excerpt(payload))
+	}
+	text, ns, err := gossip.ParseIDBytes(id)
+	if err != nil {
+		return p, err
+	}
+	if parser.MaxPath != nil && len(parser.ids) > parser.MaxPath(p.Relays) {
+		return p, fmt.Errorf("the path has %d nodes, but the limit in this network is %d",
+			len(parser.ids), parser.MaxPath(p.Relays))
+	}
+	if parser.Paths == nil {
+		parser.Paths = new(gossip.PathAllocator)
+	}
+	p.Path = parser.Paths.New(parser.ids)
+	p.Message = parser.message(gossip.Key{Origin: parser.ids[0], Time: ns}, text, &attributes)
+	return p, nil
+}
+
+// message returns the message of the node that has this content, or else a new one.
+func (parser *Parser) message(key gossip.Key, text []byte, a *attributes) *gossip.Message {
+	if parser.Known != nil {
+		if m := parser.Known(key, text); m != nil && a.belongTo(m) {
+			return m
+		}
+	}
+	return &gossip.Message{
+		Key: key, Text: string(text), Topic: a.topic, Signature: a.signature, IsUrgent: a.isUrgent,
+	}
+}
+
+// scanMessage reads ["<id>", [<path>]], with optional attributes after the path. The id may alias the input.
+func (parser *Parser) scanMessage(s *scanner) (id []byte, a attributes, err error) {
+	if !s.take('[') {
+		return nil, a, errors.New("expected a list")
+	}
+	if id, err = s.str(); err != nil {
+		return nil, a, err
+	}
+	parser.tailSize = len(`"`) + len(s.rest)
+	if !s.take(',') {
+		return nil, a, errors.New("missing comma after the ID")
+	}
+	if parser.ids, err = s.path(parser.ids[:0]); err != nil {
+		return nil, a, err
+	}
+	if s.take(',') {
+		if a, err = s.attributes(); err != nil {
+			return nil, a, err
+		}
+	}
+	if !s.take(']') || s.peek() != 0 {
+		return nil, a, errors.New("expected the end of the list after the path")
+	}
+	return id, a, nil
+}
+
+// path reads a JSON list of node ids and appends them to ids.
+func (s *scanner) path(ids []gossip.NodeID) ([]gossip.NodeID, error) {
+	if !s.take('[') {
+		return ids, errors.New("missing path")
+	}
+	for {
+		id, ok := s.nodeID()
+		if !ok {
+			return ids, fmt.Errorf("path element is not a node ID (1 to %d)", gossip.MaxNodeID)
+		}
+		ids = append(ids, gossip.NodeID(id))
+		if s.take(']') {
+			return ids, nil
+		}
+		if !s.take(',') {
+			return ids, errors.New("unterminated path")
+		}
+	}
+}

@@ -1,0 +1,92 @@
+package wire
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"gossip/internal/core/gossip"
+)
+
+// AppendPeers appends the reply to /PEERS:
+//
+//	[[9, "Gossip-Node-9 (127.0.0.1:7009)"], [12, "Gossip-Node-12 (127.0.0.1:7012)"]]
+func AppendPeers(b []byte, peers []PeerStatus, name func(id int) string) []byte {
+	b = append(b, '[')
+	for i, p := range peers {
+		if i > 0 {
+			b = append(b, ", "...)
+		}
+		b = strconv.AppendInt(append(b, '['), int64(p.ID), 10)
+		b = append(b, ", "...)
+		b = append(AppendString(b, fmt.Sprintf("%s (%s)", name(p.ID), p.Addr)), ']')
+	}
+	return append(b, "]\n"...)
+}
+
+// SelectPaths returns the paths that a selection of /GET asks for. ShortestAndLongest returns the shortest
+// paths and then the longest, so a path that is both appears twice.
+func SelectPaths[T any](paths []T, length func(T) int, selection string) []T {
+	if selection == All || len(paths) == 0 {
+		return paths
+	}
+	var selected []T
+	selectLength := func(wanted int) {
+		for _, path := range paths {
+			if length(path) == wanted {
+				selected = append(selected, path)
+			}
+		}
+	}
+	byLength := func(a, b T) int { return length(a) - length(b) }
+	if selection != Longest {
+		selectLength(length(slices.MinFunc(paths, byLength)))
+	}
+	if selection != Shortest {
+		selectLength(length(slices.MaxFunc(paths, byLength)))
+	}
+	return selected
+}
+
+// AppendPostReply appends a PostReply. Clients publish many messages, so it is made faster than AppendJSON.
+func AppendPostReply(b []byte, r PostReply) []byte {
+	b = AppendString(append(b, `{"id":`...), r.ID)
+	b = strconv.AppendInt(append(b, `,"node":`...), int64(r.Node), 10)
+	b = strconv.AppendInt(append(b, `,"holders":`...), int64(r.Holders), 10)
+	return append(b, "}\n"...)
+}
+
+// ParsePostReply parses a reply to /NEW or /POST that is no ErrorReply.
+func ParsePostReply(line []byte) (PostReply, error) {
+	if rest, ok := bytes.CutPrefix(line, []byte(`{"id":`)); ok {
+		s := scanner{rest: rest}
+		id, err := s.str()
+		node, holders := s.field(`,"node":`), s.field(`,"holders":`)
+		if err == nil && node > 0 && holders > 0 && s.take('}') {
+			return PostReply{ID: string(id), Node: node, Holders: holders}, nil
+		}
+	}
+	var reply PostReply
+	err := json.Unmarshal(line, &reply)
+	return reply, err
+}
+
+// field reads a prefix and a number up to gossip.MaxNodeID. It returns 0 if they are not there.
+func (s *scanner) field(prefix string) int {
+	rest, ok := bytes.CutPrefix(s.rest, []byte(prefix))
+	if !ok {
+		return 0
+	}
+	s.rest = rest
+	n, _ := s.number(gossip.MaxNodeID)
+	return int(n)
+}
+
+// AppendPost appends a /POST request line.
+func AppendPost(b []byte, text string, relays int) []byte {
+	b = AppendString(append(b, VerbPost+`:{"text":`...), text)
+	b = strconv.AppendInt(append(b, `,"relays":`...), int64(relays), 10)
+	return append(b, "}\n"...)
+}

@@ -1,0 +1,160 @@
+package wire
+
+import (
+	"unicode/utf8"
+
+	"gossip/internal/core/gossip"
+)
+
+func relaySize(p gossip.Packet) int {
+	const punctuation = len(`|["_", []]`)
+	return punctuation + digits(int64(p.Relays)) + stringSize(p.Message.Text) + digits(p.Message.Time) +
+		p.Path.Digits() + len(", ")*max(p.Path.Len()-1, 0) + attributesSize(p.Message)
+}
+
+// stringSize returns the length of what AppendString writes, without the quotes.
+func stringSize(s string) int {
+	i := plainStringPrefix(s)
+	n := i
+	for i < len(s) {
+		c := s[i]
+		if c < utf8.RuneSelf {
+			n += escapeSize(c)
+			i++
+			continue
+		}
+		r, size := utf8.DecodeRuneInString(s[i:])
+		if n += codeUnitSize; r > 0xffff {
+			n += codeUnitSize // a surrogate pair
+		}
+		i += size
+	}
+	return n
+}
+
+const codeUnitSize = len(`\u0000`)
+
+// escapeSize returns the length of an ASCII character in a JSON string.
+func escapeSize(c byte) int {
+	switch {
+	case c == '"', c == '\\', c == '\n', c == '\r', c == '\t', c == '\b', c == '\f':
+		return len(`\n`)
+	case c < 0x20, c == 0x7f:
+		return codeUnitSize
+	}
+	return 1
+}
+
+func noticesSize(p gossip.Packet) int {
+	notices := p.Control.Notices
+	n := len("[]") + max(len(notices)-1, 0)
+	if p.Mark == gossip.Urgent {
+		n += len(urgentNotices)
+	}
+	for _, notice := range notices {
+		n += len("[,,]") + digits(int64(notice.Origin)) + digits(notice.Time) + digits(int64(notice.Value))
+	}
+	return n
+}
+
+func sumWeightSize(p gossip.Packet) int {
+	var space [64]byte
+	return len(appendSumWeight(space[:0], p))
+}
+
+func valueSize(p gossip.Packet) int {
+	var space [64]byte
+	return len(appendValue(space[:0], p))
+}
+
+func syncSize(packet gossip.Packet) int {
+	p := &packet.Control.Sync
+	n := len(`{"session":}`) + digits(int64(p.Session))
+	if p.Reply {
+		n += len(`,"reply":true`)
+	}
+	if p.Push {
+		n += len(`,"give":true`)
+	}
+	if p.Pull {
+		n += len(`,"take":true`)
+	}
+	if p.Full {
+		n += len(`,"full":true`)
+	}
+	if len(p.Ranges) > 0 {
+		n += len(`,"ranges":`) + len("[]") + len(p.Ranges) - 1
+		var last gossip.Bound
+		for i := range p.Ranges {
+			n += rangeSize(&p.Ranges[i], last)
+			last = p.Ranges[i].To
+		}
+	}
+	if len(p.Want) > 0 {
+		n += len(`,"want":`) + keysSize(p.Want)
+	}
+	return n + interestSize(p.Interest)
+}
+
+func interestSize(in *gossip.Interest) (n int) {
+	if in == nil {
+		return 0
+	}
+	if len(in.Topics) > 0 {
+		n += len(`,"topics":[]`) - len(",")
+	}
+	for _, topic := range in.Topics {
+		n += len(`"",`) + len(topic) // a topic needs no escapes
+	}
+	if in.All {
+		n += len(`,"all_topics":true`)
+	}
+	return n
+}
+
+// rangeSize returns the length of a rangeJSON. last is the end of the range before it.
+func rangeSize(r *gossip.Range, last gossip.Bound) int {
+	n := len("{}") - len(",") // the first field has no comma
+	if r.From != last {
+		n += len(`,"from":`) + keySize(r.From)
+	}
+	if r.To != gossip.LastBound() {
+		n += len(`,"to":`) + keySize(r.To)
+	}
+	if len(r.TextHashes) > 0 {
+		n += len(`,"hashes":""`) + 8*len(r.TextHashes)
+	}
+	if r.List {
+		return n + len(`,"keys":`) + keysSize(r.Keys)
+	}
+	if r.Count != 0 {
+		n += len(`,"count":`) + digits(int64(r.Count))
+	}
+	return n + len(`,"fingerprint":""`) + 2*16
+}
+
+func keysSize(keys []gossip.Key) int {
+	n := len("[]") + max(len(keys)-1, 0)
+	for _, k := range keys {
+		n += keySize(k)
+	}
+	return n
+}
+
+func keySize(k gossip.Key) int { return len("[,]") + digits(int64(k.Origin)) + digits(k.Time) }
+
+// digits returns the number of decimal digits of v, which must not be negative.
+func digits(v int64) int {
+	d := 1
+	if v >= 1e9 {
+		if v >= 1e18 { // the usual case: a Unix time in ns
+			return 19
+		}
+		v /= 1e9
+		d += 9
+	}
+	for bound := int64(10); v >= bound; bound *= 10 {
+		d++
+	}
+	return d
+}

@@ -1,0 +1,48 @@
+package wire
+
+import (
+	"fmt"
+	"strconv"
+
+	"gossip/internal/core/gossip"
+)
+
+// appendSumWeight appends [sum,weight].
+func appendSumWeight(b []byte, p gossip.Packet) []byte {
+	b = appendFloat(append(b, '['), p.SumWeight.Sum)
+	return append(appendFloat(append(b, ','), p.SumWeight.Weight), ']')
+}
+
+func parseSumWeight(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
+	p.SumWeight.Sum, p.SumWeight.Weight, err = parsePair(payload)
+	return p, err
+}
+
+// appendValue appends [value,number].
+func appendValue(b []byte, p gossip.Packet) []byte {
+	b = appendFloat(append(b, '['), p.SumWeight.Sum)
+	return append(strconv.AppendUint(append(b, ','), uint64(p.Number), 10), ']')
+}
+
+func parseValue(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
+	value, number, err := parsePair(payload)
+	p.SumWeight.Sum, p.Number = value, uint16(number)
+	if err == nil && float64(p.Number) != number {
+		err = fmt.Errorf("exchange number %v in %s is not an integer between 0 and 65535", number, excerpt(payload))
+	}
+	return p, err
+}
+
+// appendFloat appends a finite number as JSON. It has enough digits to restore the same bits.
+func appendFloat(b []byte, x float64) []byte { return strconv.AppendFloat(b, x, 'g', -1, 64) }
+
+func parsePair(payload []byte) (first, second float64, err error) {
+	var pair []*float64 // null becomes nil
+	if err := ParseLists(payload, &pair); err != nil {
+		return 0, 0, err
+	}
+	if len(pair) != 2 || pair[0] == nil || pair[1] == nil {
+		return 0, 0, fmt.Errorf("%s is not a pair of numbers", excerpt(payload))
+	}
+	return *pair[0], *pair[1], nil
+}

@@ -1,0 +1,110 @@
+package wire
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"gossip/internal/core/tag"
+)
+
+// TagRequest is the payload of /TAG.
+type TagRequest struct {
+	Tags     []string `json:"tags"`
+	TTLMS    *int64   `json:"ttl_ms,omitempty"`
+	Recorded bool     `json:"recorded,omitempty"` // see tag.Change
+}
+
+// UntagRequest is the payload of /UNTAG.
+type UntagRequest struct {
+	Names    []string `json:"names"`
+	Recorded bool     `json:"recorded,omitempty"` // see tag.Change
+}
+
+// TagsReply is the reply to /TAG and /UNTAG. A renewal is no change.
+type TagsReply struct {
+	ChangeReply
+	NodeTags
+	Holders    int  `json:"holders"`              // as in PostReply
+	Incomplete bool `json:"incomplete,omitempty"` // as in ReadReply
+}
+
+// NodeTags are the tags of a node.
+type NodeTags struct {
+	Tags  []string         `json:"tags,omitempty"`       // NAME=VALUE, ascending
+	TTLMS map[string]int64 `json:"tag_ttl_ms,omitempty"` // the time left of those that expire, by name
+}
+
+// NewNodeTags describes tags at a time at which none of them has expired.
+func NewNodeTags(tags []tag.Tag, now time.Duration) NodeTags {
+	result := NodeTags{Tags: tag.Texts(tags)}
+	for _, t := range tags {
+		if t.Expires == 0 {
+			continue
+		}
+		if result.TTLMS == nil {
+			result.TTLMS = make(map[string]int64)
+		}
+		result.TTLMS[tag.Name(t.Text)] = max((t.Expires - now).Milliseconds(), 1)
+	}
+	return result
+}
+
+// What has happened to the tag of a TagEvent.
+const (
+	TagSet     = "set"
+	TagRemoved = "removed"
+	TagExpired = "expired"
+)
+
+// ParseTag parses the payload of /TAG.
+func ParseTag(payload []byte) (c tag.Change, err error) {
+	var r TagRequest
+	if err := parseKnownFields(payload, &r); err != nil {
+		return c, err
+	}
+	if r.Tags == nil {
+		return c, errors.New(`the request has no "tags"; expected {"tags":["role=cache"]}`)
+	}
+	if r.TTLMS != nil {
+		if low, high := tag.MinTTL.Milliseconds(), tag.MaxTTL.Milliseconds(); *r.TTLMS < low || *r.TTLMS > high {
+			return c, fmt.Errorf(`"ttl_ms" must be from %d to %d; omit it for tags that do not expire`, low, high)
+		}
+		c.TTL = time.Duration(*r.TTLMS) * time.Millisecond
+	}
+	c.Recorded = r.Recorded
+	c.Set, err = tag.Add(nil, r.Tags...)
+	return c, err
+}
+
+// ParseUntag parses the payload of /UNTAG.
+func ParseUntag(payload []byte) (c tag.Change, _ error) {
+	var r UntagRequest
+	if err := parseKnownFields(payload, &r); err != nil {
+		return c, err
+	}
+	if r.Names == nil {
+		return c, errors.New(`the request has no "names"; expected {"names":["role"]}`)
+	}
+	c.Recorded = r.Recorded
+	var err error
+	c.Remove, err = tag.DistinctNames(r.Names)
+	return c, err
+}
+
+// parseKnownFields is ParseLists, but refuses unknown fields. A misspelled "ttl_ms" would otherwise give a tag
+// that never expires.
+func parseKnownFields(payload []byte, v any) error {
+	if err := ParseLists(payload, v); err != nil {
+		return err
+	}
+	strict := json.NewDecoder(bytes.NewReader(payload))
+	strict.DisallowUnknownFields()
+	if err := strict.Decode(v); err != nil {
+		return fmt.Errorf("invalid request %s: %.80s", excerpt(payload), strings.TrimPrefix(err.Error(), "json: "))
+	}
+	return nil
+}

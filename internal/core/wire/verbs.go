@@ -1,0 +1,318 @@
+package wire
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"gossip/internal/core/gossip"
+)
+
+// Verbs. The first five are those of the original Python program.
+const (
+	VerbNew      = "/NEW"
+	VerbRelay    = "/RELAY"
+	VerbGet      = "/GET"
+	VerbPeers    = "/PEERS"
+	VerbRemove   = "/REMOVE"
+	VerbOpen     = "/OPEN"
+	VerbStatus   = "/STATUS"
+	VerbPost     = "/POST"
+	VerbMessages = "/MESSAGES"
+	VerbConnect  = "/CONNECT"
+	VerbReplace  = "/REPLACE"
+	VerbReady    = "/READY"
+	VerbStop     = "/STOP"
+
+	VerbAwait      = "/AWAIT"
+	VerbTrace      = "/TRACE"
+	VerbDeliveries = "/DELIVERIES"
+	VerbWatch      = "/WATCH"
+	VerbMembers    = "/MEMBERS"
+	VerbSample     = "/SAMPLE"
+	VerbWrite      = "/WRITE"
+	VerbRead       = "/READ"
+	VerbInput      = "/INPUT"
+
+	VerbPublish     = "/PUBLISH"
+	VerbUrgent      = "/URGENT"
+	VerbSubscribe   = "/SUBSCRIBE"
+	VerbUnsubscribe = "/UNSUBSCRIBE"
+
+	VerbTag   = "/TAG"
+	VerbUntag = "/UNTAG"
+
+	VerbLocate = "/LOCATE"
+	VerbRing   = "/RING"
+	VerbEvict  = "/EVICT"
+
+	VerbKeep = "/KEEP" // only on links
+	VerbAt   = "/AT"   // only on links and in datagrams
+	VerbFrom = "/FROM" // only in datagrams
+
+	VerbDeflate = "/DEFLATE" // only on links that have agreed on it
+)
+
+// Split splits a request line without its newline. The payload aliases the line.
+func Split(line []byte) (verb string, payload []byte, err error) {
+	v, payload, err := split(line)
+	return string(v), payload, err
+}
+
+// split is Split without an allocation, for packets.
+func split(line []byte) (verb, payload []byte, err error) {
+	if len(line) == 0 {
+		return nil, nil, errors.New("empty line; expected /VERB:payload")
+	}
+	if !utf8.Valid(line) {
+		return nil, nil, errors.New("the line is not valid UTF-8")
+	}
+	if line[0] != '/' {
+		return nil, nil, fmt.Errorf("%s is not a request; expected /VERB:payload", excerpt(line))
+	}
+	cut := bytes.IndexByte(line, ':')
+	if cut < 0 {
+		return nil, nil, fmt.Errorf("missing colon after the verb in %s; expected /VERB:payload",
+			excerpt(line))
+	}
+	return line[:cut], line[cut+1:], nil
+}
+
+// excerpt quotes the beginning of an input for an error.
+func excerpt(b []byte) string {
+	const maxBytes = 40
+	if len(b) <= maxBytes {
+		return strconv.QuoteToASCII(string(b))
+	}
+	return strconv.QuoteToASCII(strings.ToValidUTF8(string(b[:maxBytes]), "")) + "..."
+}
+
+// ParseNew parses the payload of /NEW: <relay limit>|<text>.
+func ParseNew(payload []byte) (relays uint8, text string, err error) {
+	limit, rest, ok := bytes.Cut(payload, []byte("|"))
+	if !ok {
+		return 0, "", fmt.Errorf(`missing "|" in %s; /NEW takes <relay limit>|<text>`, excerpt(payload))
+	}
+	if relays, err = parseRelays(limit); err != nil {
+		return 0, "", err
+	}
+	return relays, string(rest), nil
+}
+
+// ParsePost parses the payload of /POST. The relay limit is 1 by default. It is not checked.
+func ParsePost(payload []byte) (relays uint8, text string, err error) {
+	if relays, text, ok := parsePlainPost(payload); ok {
+		return relays, text, nil
+	}
+	post, err := parsePostRequest(payload)
+	if err == nil && post.Topic != "" {
+		return 0, "", fmt.Errorf("%s takes no topic; use %s", VerbPost, VerbPublish)
+	}
+	return uint8(post.Relays), post.Text, err
+}
+
+// Verb returns the verb that publishes the message.
+func (p PostRequest) Verb() string {
+	switch {
+	case p.IsUrgent:
+		return VerbUrgent
+	case p.Topic != "":
+		return VerbPublish
+	}
+	return VerbPost
+}
+
+// ParseUrgent parses the payload of /URGENT, which is that of /POST with an optional topic. It has a verb of its
+// own because a node without priorities would ignore a field.
+func ParseUrgent(payload []byte) (PostRequest, error) {
+	post, err := parsePostRequest(payload)
+	if err != nil {
+		return post, err
+	}
+	post.IsUrgent = true
+	return post, gossip.CheckOptionalTopic(post.Topic)
+}
+
+func parsePostRequest(payload []byte) (PostRequest, error) {
+	post := PostRequest{Relays: 1}
+	if err := ParseJSON(payload, &post); err != nil {
+		return PostRequest{}, err
+	}
+	if lostSurrogate(post.Text, payload) {
+		return PostRequest{}, fmt.Errorf("the text is %w", errLoneSurrogate)
+	}
+	if post.Relays < 0 || post.Relays > 255 {
+		post.Relays = 0 // also invalid
+	}
+	return post, nil
+}
+
+// parsePlainPost parses only the form that AppendPost writes, but faster than ParseJSON.
+func parsePlainPost(payload []byte) (relays uint8, text string, ok bool) {
+	rest, ok := bytes.CutPrefix(payload, []byte(`{"text":`))
+	if !ok {
+		return 0, "", false
+	}
+	s := scanner{rest: rest}
+	b, err := s.str()
+	if err != nil {
+		return 0, "", false
+	}
+	if s.rest, ok = bytes.CutPrefix(s.rest, []byte(`,"relays":`)); !ok {
+		return 0, "", false
+	}
+	n, ok := s.number(gossip.MaxRelays)
+	if !ok || string(s.rest) != "}" {
+		return 0, "", false
+	}
+	return uint8(n), string(b), true
+}
+
+// parseRelays parses a relay limit, 1 to gossip.MaxRelays.
+func parseRelays(digits []byte) (uint8, error) {
+	n, err := strconv.Atoi(string(digits))
+	if err != nil || n < 1 || n > gossip.MaxRelays {
+		return 0, fmt.Errorf("relay limit %s is not a number between 1 and %d",
+			excerpt(digits), gossip.MaxRelays)
+	}
+	return uint8(n), nil
+}
+
+// ParseNodeID parses a node id: a decimal number without sign, 1 to gossip.MaxNodeID.
+func ParseNodeID(digits []byte) (gossip.NodeID, error) {
+	n, err := strconv.ParseUint(string(digits), 10, 32)
+	if err != nil || n < 1 || n > gossip.MaxNodeID {
+		return 0, fmt.Errorf("%s is not a node ID (1 to %d)",
+			excerpt(digits), gossip.MaxNodeID)
+	}
+	return gossip.NodeID(n), nil
+}
+
+// Selections of /GET: which messages, and which of their paths.
+const (
+	All    = "all"
+	Unread = "unread"
+	Read   = "read"
+
+	Shortest           = "shortest"
+	Longest            = "longest"
+	ShortestAndLongest = "shortest & longest"
+)
+
+// ParseGet parses the payload of /GET: <all|unread|read>|<all|shortest|longest|shortest & longest>.
+func ParseGet(payload []byte) (which, paths string, err error) {
+	which, paths, ok := strings.Cut(string(payload), "|")
+	if !ok {
+		const form = "<all|unread|read>|<all|shortest|longest|shortest & longest>"
+		return "", "", fmt.Errorf(`missing "|" in %s; /GET takes `+form, excerpt(payload))
+	}
+	if _, err = ParseWhich([]byte(which)); err != nil {
+		return "", "", err
+	}
+	switch paths {
+	case All, Shortest, Longest, ShortestAndLongest:
+		return which, paths, nil
+	}
+	return "", "", fmt.Errorf("unknown path filter %s; expected all, shortest, longest or shortest & longest",
+		excerpt([]byte(paths)))
+}
+
+// ParseWhich parses a selection of messages: all, unread or read.
+func ParseWhich(payload []byte) (string, error) {
+	switch which := string(payload); which {
+	case All, Unread, Read:
+		return which, nil
+	}
+	return "", fmt.Errorf("unknown message filter %s; expected all, unread or read", excerpt(payload))
+}
+
+// ParseJSON parses a payload that is one JSON value into v. It ignores unknown fields, so that a later
+// version can add some.
+func ParseJSON(payload []byte, v any) error {
+	if err := json.Unmarshal(payload, v); err != nil {
+		return fmt.Errorf("invalid JSON in %s: %w", excerpt(payload), explainJSONError(err))
+	}
+	return nil
+}
+
+// maxLists limits the lists and objects of a payload, and half its commas. An element, even an invalid one,
+// takes more memory than its text. Our own nodes send at most half as many.
+const maxLists = 1 << 17
+
+// ParseLists is ParseJSON for payloads with long lists and without texts. It limits their memory.
+func ParseLists(payload []byte, v any) error {
+	count := func(c string) int { return bytes.Count(payload, []byte(c)) }
+	if count("[")+count("{") > maxLists || count(",") > 2*maxLists {
+		return fmt.Errorf("the line has more than %d lists and objects, or more than %d commas",
+			maxLists, 2*maxLists)
+	}
+	return ParseJSON(payload, v)
+}
+
+// AppendJSON appends v as one line of pure ASCII JSON.
+func AppendJSON(b []byte, v any) []byte {
+	out, err := json.Marshal(v)
+	if err != nil {
+		panic("wire: " + err.Error()) // cannot happen: v is one of our own types
+	}
+	return append(appendASCII(b, out), '\n')
+}
+
+// AppendRequest appends one request line whose payload is v as JSON.
+func AppendRequest(b []byte, verb string, v any) []byte {
+	return AppendJSON(append(append(b, verb...), ':'), v)
+}
+
+// explainJSONError replaces the Go types in an error of the JSON decoder by words of JSON.
+func explainJSONError(err error) error {
+	wrong, ok := errors.AsType[*json.UnmarshalTypeError](err)
+	if !ok {
+		return err
+	}
+	subject := "the payload"
+	if wrong.Field != "" {
+		subject = wrong.Field
+	}
+	value, expected := describeValue(wrong.Value), describeType(wrong.Type)
+	return fmt.Errorf("%s is %s, but must be %s", subject, value, expected)
+}
+
+// describeValue translates the Value of an UnmarshalTypeError.
+func describeValue(value string) string {
+	if digits, ok := strings.CutPrefix(value, "number "); ok {
+		return digits
+	}
+	switch value {
+	case "array":
+		return "a list"
+	case "bool":
+		return "a boolean"
+	case "object":
+		return "an object"
+	}
+	return "a " + value
+}
+
+// describeType describes the JSON that a Go type takes.
+func describeType(t reflect.Type) string {
+	switch t.Kind() {
+	case reflect.Bool:
+		return "true or false"
+	case reflect.String:
+		return "a string"
+	case reflect.Slice, reflect.Array:
+		return "a list"
+	case reflect.Float64:
+		return "a number"
+	case reflect.Int, reflect.Int64:
+		return "an integer"
+	case reflect.Uint32:
+		return "an integer from 0 to 4294967295"
+	}
+	return "an object"
+}

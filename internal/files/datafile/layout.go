@@ -1,0 +1,193 @@
+package datafile
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/dataset"
+)
+
+// layout says what the columns of a table are. They count from 0.
+type layout struct {
+	width int
+	label int
+	names []string // nil without a header
+	keys  int      // so many columns at the start number or name the rows, and are no features
+}
+
+// layoutRows is how many rows decide the layout.
+const layoutRows = 50
+
+func findLayout(rows *records, label string) (l layout, err error) {
+	head, err := rows.first(layoutRows)
+	if err != nil {
+		return l, err
+	}
+	if len(head) < 2 {
+		return l, problem.Usagef("the table has %s", text.Amount(len(head), "row")).WithHint(tableHint)
+	}
+	first, rest := head[0], head[1:]
+	l.width = max(first.width(), rest[0].width())
+	if l.width < 2 {
+		return l, problem.Usagef("line %d has only one column", first.line).WithHint(tableHint)
+	}
+	hasKeys := !isNumber(rest[0].cells[0]) || couldNumberRows(rest)
+	if first.width() == l.width-1 && !hasNumber(first.cells) && hasKeys {
+		first.cells = slices.Insert(first.cells, 0, "") // R's write.table has no name for the row names
+	}
+	if l.label, err = findLabel(first, l.width, label); err != nil {
+		return l, err
+	}
+	isNamed := label != "" && !isColumnNumber(label)
+	if isNamed || l.isHeader(first, rest, rows) {
+		l.names, head = first.cells, rest
+	}
+	for l.keys < min(l.label, l.width-2) && l.identifiesRows(l.keys, head) {
+		l.keys++
+	}
+	if l.features() > dataset.MaxFeatures {
+		return l, problem.Usagef("the table has %s features; the maximum is %s", text.Thousands(l.features()),
+			text.Thousands(dataset.MaxFeatures)).WithHint("remove columns, or check that each row is on a line")
+	}
+	return l, nil
+}
+
+func (l layout) isFeature(column int) bool { return column != l.label && column >= l.keys }
+
+func (l layout) features() int { return l.width - 1 - l.keys }
+
+// columnName names a column in messages.
+func (l layout) columnName(column int) string {
+	if column < len(l.names) && l.names[column] != "" {
+		return fmt.Sprintf("column %d (%s)", column+1, quote(l.names[column]))
+	}
+	return fmt.Sprintf("column %d", column+1)
+}
+
+func isColumnNumber(label string) bool {
+	_, err := strconv.Atoi(label)
+	return err == nil
+}
+
+// findLabel returns the column that --label means.
+func findLabel(first record, width int, label string) (int, error) {
+	if label == "" {
+		return width - 1, nil
+	}
+	if number, err := strconv.Atoi(label); err == nil {
+		if number < 1 || number > width {
+			return 0, problem.Usagef("--label %d: the table has the columns 1 to %d", number, width).
+				WithHint("give the number or the name of a column, or omit --label for the last")
+		}
+		return number - 1, nil
+	}
+	column := slices.Index(first.cells, label)
+	switch {
+	case column >= 0 && slices.Contains(first.cells[column+1:], label):
+		return 0, problem.Usagef("--label %s: several columns have this name", quote(label)).
+			WithHint(fmt.Sprintf("give the number of the column, such as --label %d", column+1))
+	case column >= 0:
+		return column, nil
+	}
+	hint := "give a name from the header, or the number of the column, from 1"
+	if near := text.Nearest(label, first.cells); len(near) > 0 {
+		hint = "did you mean " + quote(near[0]) + "?"
+	}
+	return 0, problem.Usagef("--label %s: line %d has no column of this name", quote(label), first.line).
+		WithHint(hint)
+}
+
+// isHeader reports whether the first row names the columns. A row of data with one bad cell must not pass for a
+// header, because it would be skipped without a word. So a header has a label that no other row has, and besides
+// that a name for a feature, or the numbers that pandas gives to columns.
+func (l layout) isHeader(first record, rest []record, rows *records) bool {
+	var others []string
+	for column := range l.width {
+		if column != l.label {
+			others = append(others, first.cell(column))
+		}
+	}
+	isName := func(cell string) bool { return !isNumber(cell) && !isMissing(cell) }
+	if !slices.ContainsFunc(others, isName) && !isCount(slices.DeleteFunc(others, isMissing)) {
+		return false
+	}
+	label := canonicalLabel(first.cell(l.label))
+	if label == "0" && numbersColumnsOf(first.cells[:min(l.label, len(first.cells))], rest[0]) {
+		return true // pandas.concat numbers the column of the labels from 0 again
+	}
+	for row, err := range rows.all {
+		if err == nil && row.line >= rest[0].line && canonicalLabel(row.cell(l.label)) == label {
+			return slices.Equal(row.cells, first.cells) && !hasNumber(first.cells) // a repeated header
+		}
+	}
+	return true
+}
+
+// numbersColumnsOf reports whether the cells are 0, 1, 2 and so on, above a row of numbers with decimal marks.
+func numbersColumnsOf(cells []string, row record) bool {
+	const minColumns = 3 // fewer could do so by chance
+	for column := range cells {
+		if !strings.ContainsAny(row.cell(column), ".,") {
+			return false
+		}
+	}
+	return len(cells) >= minColumns && cells[0] == "0" && isCount(cells)
+}
+
+// identifiesRows reports whether a column has keys, by its name or because it is the first and counts the rows.
+func (l layout) identifiesRows(column int, rows []record) bool {
+	if column < len(l.names) {
+		name := strings.ToLower(l.names[column])
+		isSavedIndex := strings.HasPrefix(name, "unnamed: 0") // pandas has read the index as a column
+		if name == "id" || isSavedIndex || (name == "" && column == 0) {
+			return true
+		}
+	}
+	return column == 0 && countsRows(rows)
+}
+
+// couldNumberRows reports whether the first column has distinct integers, as it has after rows were sampled.
+func couldNumberRows(rows []record) bool {
+	seen := make(map[int]bool)
+	for _, row := range rows {
+		if number, err := strconv.Atoi(row.cell(0)); err == nil && number >= 0 {
+			seen[number] = true
+		}
+	}
+	return len(seen) == len(rows)
+}
+
+// countsRows reports whether the first column has the numbers of the rows.
+func countsRows(rows []record) bool {
+	const minRows = 4 // fewer could do so by chance
+	cells := make([]string, len(rows))
+	for i, row := range rows {
+		cells[i] = row.cell(0)
+	}
+	return len(cells) >= minRows && isCount(cells)
+}
+
+// isCount reports whether the cells are 0, 1, 2 and so on, or 1, 2, 3 and so on.
+func isCount(cells []string) bool {
+	start := 0
+	if len(cells) > 0 && cells[0] == "1" {
+		start = 1
+	}
+	for i, cell := range cells {
+		if cell != strconv.Itoa(start+i) {
+			return false
+		}
+	}
+	return len(cells) > 0
+}
+
+func hasNumber(cells []string) bool { return slices.ContainsFunc(cells, isNumber) }
+
+// quote shows a cell in a message.
+func quote(cell string) string {
+	return `"` + text.Printable(text.Excerpt(strings.ToValidUTF8(cell, "\uFFFD"), 40)) + `"`
+}

@@ -1,0 +1,146 @@
+package datafile
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/dataset"
+)
+
+// File is a table that was read.
+type File struct {
+	*dataset.Set
+	Description string // the classes, their column, and what was left out; safe for terminals
+}
+
+// Summary says in one line what the nodes learn from.
+func (f File) Summary() string {
+	size := f.Size()
+	return fmt.Sprintf("%s and %s with %s; %s; always predicting the more frequent class has a test error of %.3f",
+		text.Amount(size.TrainingRows, "training row"), text.Amount(size.TestRows, "test row"),
+		text.Amount(size.Features, "feature"), f.Description, f.BaselineError())
+}
+
+const (
+	tableHint  = "the file needs one example per line: numbers and a class label, separated by commas or tabs"
+	sampleHint = "use a random sample of the rows"
+	labelHint  = "the labels must name exactly two classes; --label chooses another column"
+)
+
+// Read reads a table. label is the name or the number of the column with the classes; "" means the last.
+func Read(in io.Reader, label string) (File, error) {
+	rows, err := readRecords(in)
+	if err != nil {
+		return File{}, err
+	}
+	var b builder
+	if b.layout, err = findLayout(rows, label); err != nil {
+		return File{}, err
+	}
+	b.table.Features = b.features()
+	isHeader := b.names != nil
+	for row, err := range rows.all {
+		if err == nil && !isHeader {
+			err = b.add(row)
+		}
+		if isHeader = false; err != nil {
+			return File{}, err
+		}
+	}
+	return b.finish()
+}
+
+// builder collects the rows of a table.
+type builder struct {
+	layout
+	table  dataset.Table
+	labels []string // by class, as canonicalLabel returns them
+	marks  decimalMarks
+}
+
+func (b *builder) add(row record) error {
+	if count := max(row.width(), min(len(row.cells), b.width)); count != b.width {
+		return problem.Usagef("line %d has %s, but the table has %d", row.line, text.Amount(count, "column"),
+			b.width).WithHint("each row needs a cell for every column; quote a cell that contains the separator")
+	}
+	if len(b.table.Values)+b.table.Features > dataset.MaxCells {
+		return problem.Usagef("line %d: the table has more than %s numbers", row.line,
+			text.Thousands(dataset.MaxCells)).WithHint(sampleHint)
+	}
+	for column, cell := range row.cells[:b.width] {
+		if b.isFeature(column) {
+			if err := b.addFeature(row.line, column, cell); err != nil {
+				return err
+			}
+		}
+	}
+	return b.addLabel(row.line, row.cells[b.label])
+}
+
+func (b *builder) addFeature(line, column int, cell string) error {
+	x, isNumeric := parseFeature(cell)
+	switch {
+	case isNumeric && math.Abs(x) <= dataset.MaxValue:
+		b.marks.add(line, cell)
+		b.table.Values = append(b.table.Values, x)
+		return nil
+	case isNumeric:
+		return b.cellError(line, column, "%s is outside of %g to %g", quote(cell), -dataset.MaxValue,
+			dataset.MaxValue).WithHint("scale the column, or remove the row")
+	case isMissing(cell):
+		return b.missingError(line, column, cell)
+	}
+	return b.cellError(line, column, "%s is not a number", quote(cell)).WithHint(fmt.Sprintf(
+		"correct the cell, or encode the column as numbers; if it has the classes, add --label %d", column+1))
+}
+
+func (b *builder) addLabel(line int, cell string) error {
+	if isMissing(cell) {
+		return b.missingError(line, b.label, cell)
+	}
+	label := canonicalLabel(cell)
+	if !slices.Contains(b.labels, label) {
+		if len(b.labels) == 2 {
+			return b.cellError(line, b.label, "%s is a third class, after %s and %s", quote(cell),
+				quote(b.labels[0]), quote(b.labels[1])).WithHint(labelHint)
+		}
+		b.labels = append(b.labels, label)
+	}
+	b.table.Classes = append(b.table.Classes, uint8(slices.Index(b.labels, label)))
+	return nil
+}
+
+func (b *builder) cellError(line, column int, format string, args ...any) *problem.Error {
+	return problem.Usagef("line %d, %s: %s", line, b.columnName(column), fmt.Sprintf(format, args...))
+}
+
+func (b *builder) missingError(line, column int, cell string) error {
+	mark := ""
+	if cell != "" {
+		mark = " (" + quote(cell) + ")"
+	}
+	return b.cellError(line, column, "the value is missing%s", mark).WithHint("fill it in, or remove the row")
+}
+
+func (b *builder) finish() (File, error) {
+	if len(b.labels) < 2 {
+		return File{}, problem.Usagef("all rows have the class %s in %s", quote(b.labels[0]),
+			b.columnName(b.label)).WithHint(labelHint)
+	}
+	set, err := dataset.New(&b.table)
+	if err != nil {
+		err = problem.Usagef("the classes are %s and %s: %v", quote(b.labels[0]), quote(b.labels[1]), err).
+			WithHint("add rows, or correct the label if it is mistyped")
+	}
+	description := fmt.Sprintf("classes %s and %s in %s", quote(b.labels[0]), quote(b.labels[1]),
+		b.columnName(b.label))
+	for column := range b.keys {
+		description += "; " + b.columnName(column) + " identifies the rows, and is left out"
+	}
+	return File{Set: set, Description: description}, cmp.Or(b.marks.check(), err)
+}

@@ -1,0 +1,157 @@
+package graphfile
+
+import (
+	"slices"
+
+	"gossip/internal/files/textfile"
+)
+
+// An edgeList is a table with one edge in each record.
+//
+//	# a comment, up to the end of the line; % begins one, too
+//	1 2
+//	3,4
+//	7          a line with one ID is a node, which may have no neighbors
+//	1 5 0.25   a third column is the number of the edge
+//	1 6 {'weight': 0.25, 'color': 'red'}   the attributes may be a dictionary, as networkx writes it
+//
+// Nodes may have names instead of IDs, such as Berlin, "New York" or (0, 1).
+type edgeList struct {
+	*table
+	plan      columnPlan
+	maxFields int // in a record; 0 for any number
+	spellings spellings
+	loneRows  int // under a header, without a target
+}
+
+const (
+	blanksHint = "if names contain blanks, put them in double quotes, or separate them with commas or tabs"
+	headerHint = "add --graph-header yes if it has titles, or --graph-header no if it is an edge"
+)
+
+func (t *table) readEdgeList() error {
+	l := &edgeList{table: t, spellings: spellings{unchecked: t.opts.Format == EdgeList}}
+	held := l.sample[:l.countHeldRecords()]
+	rows := l.sample
+	if l.header != nil || l.opts.Header == HeaderYes {
+		rows = rows[1:]
+	}
+	if err := l.planColumns(rows); err != nil {
+		return err
+	}
+	if err := l.each(len(held), l.add); err != nil {
+		return err
+	}
+	if err := l.resolveHeld(held); err != nil {
+		return err
+	}
+	if l.hints.bipartite {
+		l.remark("the graph is bipartite, so its nodes are named left1, right1 and so on")
+	}
+	// SNAP may count an edge once and list it in both directions.
+	if declared := l.hints.edges; declared > len(l.edges) ||
+		l.hints.konect && declared > 0 && declared < len(l.edges) {
+		l.remark("the file declares %s, but lists %d", amount(declared, "edge"), len(l.edges))
+	}
+	if l.loneRows > 0 {
+		l.remark("found no second node in %s", amount(l.loneRows, "line"))
+	}
+	return l.spellings.check(&l.nodes, l.splitter.separator != 0)
+}
+
+func isID(text string) bool {
+	_, ok := integerDigits(text)
+	return ok
+}
+
+func (r record) field(i int) string {
+	if i >= len(r.fields) {
+		return ""
+	}
+	return r.fields[i]
+}
+
+// add adds the edge or the single node of a record.
+func (l *edgeList) add(r record) error {
+	if err := l.checkWidth(r); err != nil {
+		return err
+	}
+	if len(r.fields) == 1 && l.plan.titles == nil || l.plan.titles != nil && r.field(l.plan.ends[1]) == "" {
+		return l.addLoneNode(r)
+	}
+	from, err := l.addEnd(r, 0)
+	if err != nil {
+		return err
+	}
+	to, err := l.addEnd(r, 1)
+	if err == nil {
+		err = l.join(from, to)
+	}
+	for _, f := range l.plan.numbers {
+		if err == nil && f.index < len(r.fields) {
+			err = l.numbers.set(f.column, len(l.edges)-1, r.fields[f.index])
+		}
+	}
+	if err != nil && l.plan.titles == nil && isWord(r.fields[0]) {
+		return hinted(blanksHint+"; otherwise choose the columns with --node-columns and --edge-column "+
+			"(none for no numbers), or add --graph-format adjlist", "%v", err)
+	}
+	if err != nil {
+		return err
+	}
+	return l.setDictionary(r.dictionary)
+}
+
+func (l *edgeList) checkWidth(r record) error {
+	switch {
+	case r.dictionary != "" && len(r.fields) > 2 && l.splitter.separator != 0 && l.plan.titles == nil:
+		return hinted(blanksHint, "more than two fields precede the dictionary")
+	case l.maxFields == 0 || len(r.fields) <= l.maxFields:
+		return nil
+	case l.plan.titles != nil:
+		return hinted("give every column a title, and put fields that contain the separator in double quotes",
+			"the header has %d fields, but this line has %d", l.maxFields, len(r.fields))
+	}
+	return hinted(layoutHint+"; "+blanksHint, "%d fields are too many for an edge and its number", len(r.fields))
+}
+
+// addLoneNode refuses a single name, which is more likely a title, a footer or part of another format than a
+// node. In CSV with a header, a single ID needs the empty cells of the other columns, as exports write them.
+func (l *edgeList) addLoneNode(r record) error {
+	if l.plan.titles == nil && (r.dictionary != "" || !isID(r.fields[0]) && !l.spellings.unchecked) {
+		return hinted("write two nodes per line, with the same separator in every line, and begin other text "+
+			"with #; or choose another format with --graph-format", "%s is not a node ID or an edge",
+			Quote(r.fields[0]))
+	}
+	hasCSVHeader := l.header != nil && l.splitter.separator != ' '
+	if hasCSVHeader && !l.spellings.unchecked && len(r.fields) == 1 && (r.unpadded || !isID(r.fields[0])) {
+		return hinted("delete the line or begin it with #; if it is a node without edges, add --graph-format "+
+			"edgelist", "%s is the only cell of the line, but an edge needs two nodes", Quote(r.fields[0]))
+	}
+	if slices.ContainsFunc(l.plan.numbers, func(f numberField) bool { return r.field(f.index) != "" }) {
+		return hinted("correct or delete the line", "the line has a number, but no second node")
+	}
+	if l.plan.titles != nil || hasCSVHeader {
+		l.loneRows++
+	}
+	_, err := l.addEnd(r, 0)
+	return err
+}
+
+// addEnd adds the source (0) or the target (1) of a record, with its attributes.
+func (l *edgeList) addEnd(r record, end int) (int32, error) {
+	text := r.field(l.plan.ends[end])
+	if l.hints.bipartite && text != "" {
+		return l.node([]string{"left", "right"}[end] + text)
+	}
+	node, err := l.node(text)
+	if err != nil {
+		return 0, err
+	}
+	for _, f := range l.plan.attributes {
+		if value := r.field(f.index); f.end == end && value != "" {
+			l.nodes.setAttribute(node, f.name, textfile.UnescapeCell(value))
+		}
+	}
+	return node, l.spellings.add(node, text, end, r)
+}

@@ -1,0 +1,143 @@
+package nodename
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/base/lazyre"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+)
+
+// maxCommas is the largest number of commas in a name that a list may have without quotes.
+const maxCommas = 7
+
+// ReplaceNames returns a comma-separated list of nodes and ranges with each name replaced by its ID. It leaves
+// numbers and the keywords, in any case, to the parser of the caller, and so every word if there are no names.
+// A comma does not separate two items if the text around it is a name, such as (0, 1).
+func (t Table) ReplaceNames(list string, keywords ...string) (string, error) {
+	var items []string
+	for pieces := Split(list, ","); len(pieces) > 0; {
+		n := t.piecesOfName(pieces)
+		item := strings.Join(pieces[:n], ",")
+		if word := strings.TrimSpace(item); !slices.Contains(keywords, strings.ToLower(word)) {
+			ids, err := t.replaceItem(word)
+			if err != nil {
+				return "", err
+			}
+			item = strings.Replace(item, word, ids, 1)
+		}
+		items, pieces = append(items, item), pieces[n:]
+	}
+	return strings.Join(items, ","), nil
+}
+
+// piecesOfName returns how many of the first pieces of a list make one item.
+func (t Table) piecesOfName(pieces []string) int {
+	if isNumeric(strings.TrimSpace(pieces[0])) {
+		return 1
+	}
+	for n := min(len(pieces), maxCommas+1); n > 1; n-- {
+		name := strings.TrimSpace(strings.Join(pieces[:n], ","))
+		if len(t.lookup(strings.TrimPrefix(name, Prefix))) > 0 {
+			return n
+		}
+	}
+	return 1
+}
+
+// replaceItem is ReplaceNames for one node or range.
+func (t Table) replaceItem(word string) (string, error) {
+	ends := Split(word, "..")
+	switch {
+	case word == "", t.Len() == 0 && !strings.HasPrefix(word, Prefix):
+		return word, nil
+	case isNumeric(word):
+		return word, t.checkNumbers(word, ends)
+	case len(ends) == 2 && len(t.lookup(strings.TrimPrefix(word, Prefix))) == 0:
+		return t.replaceRange(strings.TrimSpace(ends[0]), strings.TrimSpace(ends[1]))
+	}
+	id, err := t.Find(word)
+	return strconv.Itoa(id), err
+}
+
+// checkNumbers refuses a number that is not the ID of a node, but the name of one.
+func (t Table) checkNumbers(word string, ends []string) error {
+	for _, end := range ends {
+		if id, err := text.ParseNode(end); err == nil && t.has(id) {
+			continue
+		}
+		if hint := t.NumberHint(end); hint != "" {
+			return problem.Usagef("there is no node %s", end).WithHint(hint)
+		}
+	}
+	if !isDigits(word) && len(ends) == 1 && !strings.HasSuffix(word, "%") && len(t.lookup(word)) > 0 {
+		return problem.Usagef("%q is not a node ID", word).
+			WithHint("write " + Prefix + word + " for the node with that name")
+	}
+	return nil
+}
+
+// replaceRange returns the range of IDs from one named node to another.
+func (t Table) replaceRange(from, to string) (string, error) {
+	if isDigits(from) || isDigits(to) { // in name:0..5, the 5 was probably meant as a name
+		return "", problem.Usagef("the range %q has a name at one end and an ID at the other", from+".."+to).
+			WithHint("write two IDs, or two names such as " + Prefix + "0.." + Prefix + "5")
+	}
+	first, err := t.Find(from)
+	if err != nil {
+		return "", err
+	}
+	last, err := t.Find(to)
+	if err == nil && last < first {
+		err = problem.Usagef("the range %q ends before it begins: it is %d..%d", from+".."+to, first, last).
+			WithHint("write " + to + ".." + from)
+	}
+	return strconv.Itoa(first) + ".." + strconv.Itoa(last), err
+}
+
+// FindAll returns the nodes of a comma-separated list of nodes and ranges, in its order.
+func (t Table) FindAll(list string) (ids []int, err error) {
+	if list, err = t.ReplaceNames(list); err != nil {
+		return nil, err
+	}
+	for item := range strings.SplitSeq(list, ",") {
+		from, to, isRange := strings.Cut(item, "..")
+		if !isRange {
+			to = from
+		}
+		first, err := t.Find(strings.TrimSpace(from))
+		if err != nil {
+			return nil, err
+		}
+		last, err := t.Find(strings.TrimSpace(to))
+		if err != nil {
+			return nil, err
+		}
+		if last < first {
+			return nil, problem.Usagef("the range %d..%d ends before it begins", first, last).
+				WithHint("write " + strconv.Itoa(last) + ".." + strconv.Itoa(first))
+		}
+		for id := first; id <= last; id++ {
+			ids = append(ids, id)
+		}
+	}
+	return ids, nil
+}
+
+// HasNames reports whether a comma-separated list has anything besides numbers, ranges of numbers,
+// Gossip-Node-ID and the keywords.
+func HasNames(list string, keywords ...string) bool {
+	return slices.ContainsFunc(strings.Split(list, ","), func(item string) bool {
+		word := strings.TrimPrefix(strings.TrimSpace(item), text.NodePrefix)
+		return word != "" && !isNumeric(word) && !slices.Contains(keywords, word)
+	})
+}
+
+func isDigits(word string) bool { return word != "" && strings.Trim(word, "0123456789") == "" }
+
+// numeric matches a number, a percentage, or a range of them with an optional step.
+var numeric = lazyre.New(strings.ReplaceAll(`^N( *\.\. *N(:N)?)?$`, "N", `[-+]?\d*\.?\d+(e\d+)?( *%)?`))
+
+func isNumeric(word string) bool { return numeric().MatchString(word) }

@@ -1,0 +1,124 @@
+package exporter
+
+import (
+	"strconv"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"gossip/internal/cluster"
+	"gossip/internal/core/wire"
+)
+
+// collector has the replies of all nodes to one scrape.
+type collector struct {
+	nodes   []cluster.NodeInfo
+	durable bool // the nodes restore messages from journals
+}
+
+// Describe implements prometheus.Collector. It may leave the metrics to Collect.
+func (c collector) Describe(chan<- *prometheus.Desc) {}
+
+// Collect implements prometheus.Collector. It leaves out a value that a node does not report, since a 0 would
+// be wrong.
+func (c collector) Collect(metrics chan<- prometheus.Metric) {
+	const upHelp = "Whether the node responds (1) or not (0)."
+	for _, node := range c.nodes {
+		out := series{metrics, strconv.Itoa(node.ID)}
+		if node.State != cluster.NodeRunning {
+			out.gauge("node_up", 0, upHelp)
+			continue
+		}
+		out.gauge("node_up", 1, upHelp)
+		out.addDeliveries(node.Status, c.durable)
+		out.addTraffic(node.Status)
+		out.addGauges(node)
+	}
+}
+
+// series takes the metrics of one node.
+type series struct {
+	metrics chan<- prometheus.Metric
+	node    string
+}
+
+func (s series) addDeliveries(status wire.Status, durable bool) {
+	traffic := status.Traffic
+	arrived, buckets := int64(0), make(map[float64]uint64) // messages from peers
+	for i, count := range traffic.Delays {
+		arrived += count
+		if i < len(wire.DelayBounds) {
+			buckets[wire.DelayBounds[i].Seconds()] = uint64(arrived)
+		}
+	}
+	// A node of an older release has no Counts. All that it has ever stored was delivered to this process,
+	// unless it has a journal. The oldest nodes have no Delays either, which shows once they receive a relay.
+	delivered, seconds := int64(status.Messages+status.Forgotten), traffic.DelaySum.Seconds()
+	knowsDelivered, knowsArrived := !durable, arrived > 0 || traffic.RelaysReceived == 0
+	if counts := status.Counts; counts != nil {
+		delivered, seconds = counts.Accepted+arrived, counts.DelaySeconds
+		knowsDelivered, knowsArrived = true, true
+	}
+	if knowsDelivered {
+		s.counter("deliveries_total", delivered, "Messages delivered to the node, from clients and peers.")
+	}
+	if !knowsArrived {
+		return
+	}
+	if knowsDelivered {
+		s.counter("accepted_total", delivered-arrived, "Messages accepted from clients.")
+	}
+	s.counter("repairs_total", traffic.Repaired,
+		"Messages delivered by reconciliation, or from a spare copy after the link to their origin failed.")
+	if seconds >= 0 { // the sum of an older node can overflow
+		s.metrics <- prometheus.MustNewConstHistogram(
+			describe("delivery_seconds", "Time from acceptance of a message at its origin to delivery here."),
+			uint64(arrived), seconds, buckets, s.node)
+	}
+}
+
+func (s series) addTraffic(status wire.Status) {
+	traffic := status.Traffic
+	s.counter("relays_total", traffic.RelaysSent, "Copies of messages sent to peers, including repairs.")
+	s.counter("sent_bytes_total", traffic.BytesSent,
+		"Bytes of the relays and control packets sent to peers, without those of the membership.")
+	s.counter("membership_sent_bytes_total", traffic.MemberBytesSent, "Bytes of the membership packets sent.")
+	s.counter("overflows_total", traffic.Overflows, "Times a peer's send queue overflowed and dropped packets.")
+	if status.Counts != nil {
+		s.counter("duplicates_total", status.Counts.Duplicates,
+			"Copies received of messages that the node already stored.")
+	}
+	if status.Signed && status.Counts != nil {
+		s.counter("rejected_total", status.Counts.Rejected, "Copies rejected because they had no valid signature.")
+	}
+}
+
+func (s series) addGauges(node cluster.NodeInfo) {
+	peers, down := int64(len(node.Peers)), int64(len(node.Down))
+	members := peers
+	if m := node.Status.Members; m != nil {
+		members = int64(m.Alive + len(m.Suspect))
+	}
+	s.gauge("stored_messages", int64(node.Status.Messages), "Messages that the node stores.")
+	s.gauge("stored_bytes", node.Status.StoredBytes, "Size of the stored messages, as --store-limit counts it.")
+	s.gauge("members", members, "Other nodes known to the node, unless declared dead or known to have left.")
+	s.gauge("peers", peers, "Nodes to which the node sends messages.")
+	s.gauge("links_up", peers-down, "Peers whose link is up; with a membership, all peers.")
+	s.gauge("links_down", down, "Peers whose link is down; with a membership, always 0.")
+	if node.PSSBytes > 0 {
+		s.gauge("memory_bytes", node.PSSBytes, "Proportional set size (PSS) of the node's process.")
+	}
+}
+
+func (s series) counter(name string, value int64, help string) {
+	s.metrics <- prometheus.MustNewConstMetric(describe(name, help), prometheus.CounterValue, float64(value),
+		s.node)
+}
+
+func (s series) gauge(name string, value int64, help string) {
+	s.metrics <- prometheus.MustNewConstMetric(describe(name, help), prometheus.GaugeValue, float64(value),
+		s.node)
+}
+
+func describe(name, help string) *prometheus.Desc {
+	return prometheus.NewDesc("gossip_"+name, help, []string{"node"}, nil)
+}

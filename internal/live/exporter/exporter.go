@@ -1,0 +1,88 @@
+// Package exporter reports the counters of a running network in the format of Prometheus.
+//
+//	mux.Handle("GET /metrics", exporter.Handler(dir, "default"))
+//
+// Each request asks all nodes. doc/monitoring.md lists the metrics.
+package exporter
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+	"github.com/prometheus/common/expfmt"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/cluster"
+)
+
+// maxWait is the longest time that a scrape waits for the nodes. By default, Prometheus waits twice as long.
+const maxWait = 5 * time.Second
+
+// Handler serves the metrics of a network. While that is not running, it replies with an error.
+func Handler(dir cluster.StateDir, network string) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		wait := waitFor(r.Header.Get("X-Prometheus-Scrape-Timeout-Seconds"))
+		registry, err := scrape(r.Context(), dir, network, wait)
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusInternalServerError)
+			return
+		}
+		promhttp.HandlerFor(registry, promhttp.HandlerOpts{}).ServeHTTP(w, r)
+	})
+}
+
+// Write writes the metrics of a network once.
+func Write(ctx context.Context, w io.Writer, dir cluster.StateDir, network string) error {
+	registry, err := scrape(ctx, dir, network, maxWait)
+	if err != nil {
+		return err
+	}
+	families, err := registry.Gather()
+	for _, family := range families {
+		if _, err := expfmt.MetricFamilyToText(w, family); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// waitFor returns how long to wait for the nodes if the scraper has this timeout, in seconds. A quarter of the
+// timeout is left for the reply. A text that is not a positive number is ignored.
+func waitFor(timeout string) time.Duration {
+	seconds, err := strconv.ParseFloat(strings.TrimSpace(timeout), 64)
+	if err != nil || !(seconds > 0) { // also NaN
+		return maxWait
+	}
+	return time.Duration(min(seconds*3/4, maxWait.Seconds()) * float64(time.Second))
+}
+
+// scrape asks all nodes. One that does not reply within the wait counts as down.
+func scrape(ctx context.Context, dir cluster.StateDir, name string, wait time.Duration) (
+	*prometheus.Registry, error) {
+	bounded, cancel := context.WithTimeout(ctx, wait)
+	defer cancel()
+	var network *cluster.Network
+	opened := make(chan error, 1)
+	go func() { // it may wait for a silent host, and cannot be interrupted
+		var err error
+		network, err = dir.Open(name) // anew, because the network may have been restarted
+		opened <- err
+	}()
+	select {
+	case err := <-opened:
+		if err != nil {
+			return nil, err
+		}
+	case <-bounded.Done():
+		return nil, problem.Wrap(bounded.Err(), "find the nodes of network %q within %v", name, wait)
+	}
+	registry := prometheus.NewRegistry()
+	registry.MustRegister(collector{network.Survey(bounded), network.Record().Durable})
+	return registry, ctx.Err()
+}

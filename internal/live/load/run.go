@@ -1,0 +1,362 @@
+package load
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"os"
+	"slices"
+	"sync"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/base/wait"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
+	"gossip/internal/core/gossip"
+	"gossip/internal/live/observe"
+	"gossip/internal/real/proc"
+)
+
+// replyTimeout is the longest time without any reply from a node that gets messages.
+const replyTimeout = 4 * time.Second
+
+// A run checks the nodes, publishes messages, waits, and counts.
+type run struct {
+	network Network
+	note    func(string, ...any)
+	plan    Plan
+	nodes   []*target // nodes that replied before the load, ascending
+	origins []*target // those at which messages are published
+
+	clocks    *cluster.Clocks
+	messages  messageTable
+	ownBefore time.Duration // processor time of this process before the load
+	own       time.Duration // used by this process while the network worked
+	usage     usage
+}
+
+// usage is how the nodes are, and what they have used since before the load.
+type usage struct {
+	living                 map[int]bool
+	pssBytes               int64         // mean of the living nodes; 0 where unknown
+	cpu                    time.Duration // 0 where unknown
+	relays, control, bytes int64
+	savedBytes             int64 // by compression
+}
+
+// Run publishes messages in a network, and measures it until all have arrived or ctx ends.
+func Run(ctx context.Context, network Network, p Plan, note func(string, ...any)) (Result, error) {
+	if err := network.Record().SpreadsMessages(); err != nil {
+		return Result{}, err
+	}
+	p.isRandom = network.Record().Compresses()
+	r := &run{network: network, note: note, plan: p, messages: messageTable{}}
+	room, err := r.checkNodes(ctx)
+	if err != nil {
+		return Result{}, err
+	}
+	if r.plan, err = p.fit(network.Record().ProtocolInfo(), len(r.nodes), room); err != nil {
+		return Result{}, err
+	}
+	if err := r.measure(ctx); err != nil {
+		return Result{}, err
+	}
+	return r.result(ctx.Err() != nil), nil
+}
+
+// checkNodes reads the state of the nodes before the load, and leaves out those that do not reply. It
+// returns how many messages each can store, within its store limit and the memory of the machine.
+func (r *run) checkNodes(ctx context.Context) (room int, err error) {
+	infos, err := r.network.Nodes(ctx)
+	if err != nil {
+		return 0, err
+	}
+	if slices.Contains(r.network.Record().NodeArgs, "--retain") {
+		r.note("note: messages that the nodes discard during the run (--retain) count as missing")
+	}
+	limit := storeLimitOf(r.network.Record())
+	each := 700 + int64(r.plan.Size)*6/5 // approximate bytes of a stored message
+	minRoom := int64(math.MaxInt32)
+	for _, info := range r.withoutByzantine(infos) {
+		if info.State != cluster.NodeRunning {
+			if info.ID == r.plan.From {
+				return 0, info.Problem
+			}
+			r.note("note: node %d is %s and is excluded", info.ID, info.State)
+			continue
+		}
+		n := &target{id: info.ID, pid: info.PID, traffic: info.Status.Traffic,
+			fetched: info.Messages + info.Status.Forgotten}
+		minRoom = min(minRoom, max(limit-info.Status.StoredBytes, 0)/each)
+		r.nodes = append(r.nodes, n)
+		if r.plan.From == 0 || r.plan.From == n.id {
+			r.origins = append(r.origins, n)
+		}
+	}
+	if len(r.origins) == 0 {
+		return 0, &problem.Error{Kind: problem.TimedOut, Text: "no node responds", Hint: r.hint()}
+	}
+	return int(min(minRoom, proc.MemoryAvailable()/(each*int64(len(r.nodes))))), nil
+}
+
+// withoutByzantine leaves out the nodes that a fault makes misbehave, except one that the plan names as the
+// origin. If no node is honest, all stay.
+func (r *run) withoutByzantine(infos []cluster.NodeInfo) []cluster.NodeInfo {
+	rec := r.network.Record()
+	byzantine := slices.DeleteFunc(rec.Byzantine(), func(id int) bool { return id == r.plan.From })
+	if len(byzantine) == 0 || len(byzantine) == len(infos) {
+		return infos
+	}
+	r.note("note: %s Byzantine and not counted", text.NodesAre(byzantine))
+	return slices.DeleteFunc(infos, func(n cluster.NodeInfo) bool { return slices.Contains(byzantine, n.ID) })
+}
+
+func (r *run) hint() string { return "gossip list-nodes -N " + r.network.Record().Network }
+
+func storeLimitOf(rec record.Network) int64 {
+	i := slices.Index(rec.NodeArgs, "--store-limit") + 1
+	if i > 0 && i < len(rec.NodeArgs) {
+		if limit, err := text.ParseSize(rec.NodeArgs[i]); err == nil {
+			return limit
+		}
+	}
+	return gossip.DefaultStoreLimit
+}
+
+// measure publishes the messages, waits, and counts. If ctx ends, what was accepted still counts.
+func (r *run) measure(ctx context.Context) error {
+	last, err := r.publishAll(ctx)
+	if err != nil {
+		return err
+	}
+	if ctx.Err() == nil {
+		broken := func(n *target) error { return n.broken }
+		warnByReason(r.note, "no longer being sent messages", r.origins, broken)
+	}
+	warnByReason(r.note, "refusing messages", r.origins, func(n *target) error { return n.refusal })
+	if r.plan.Patient && r.network.Record().ProtocolInfo().Waits {
+		last = r.awaitTimers(ctx)
+	}
+	if err := r.collect(ctx, last.Add(r.plan.Timeout)); err != nil {
+		return err
+	}
+	for _, n := range r.nodes {
+		if n.err != nil && r.usage.living[n.id] {
+			r.note("warning: %s", text.Printable(n.err.Error()))
+		}
+	}
+	if len(r.messages) == 0 && ctx.Err() == nil {
+		return r.noneAccepted()
+	}
+	return nil
+}
+
+// awaitTimers waits until no node has messages pending, and returns when that was.
+func (r *run) awaitTimers(ctx context.Context) time.Time {
+	const calm = 2 * time.Second // an announcement may be on its way while no node has anything pending
+	r.note("note: waiting for the timers of the protocol; --timeout sets a limit")
+	ctx, cancel := context.WithTimeout(ctx, observe.MaxPendingWait)
+	defer cancel()
+	observe.AwaitNonePending(ctx, r.network, calm)
+	return time.Now()
+}
+
+// publishAll publishes the messages at their nodes. It returns the time of the last reply, but not later
+// than the plan's limit.
+func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
+	clients := make([]Node, len(r.origins))
+	for i, n := range r.origins {
+		if clients[i], err = r.network.Dial(ctx, n.id); err != nil {
+			return last, err
+		}
+		defer clients[i].Close()
+	}
+	r.clocks = r.network.Clocks(ctx)
+	used := r.network.ProcessorTimes()
+	for _, n := range r.nodes {
+		n.cpu = used[n.id]
+	}
+	r.ownBefore = proc.ProcessorTime(os.Getpid())
+	begin := time.Now()
+	if r.plan.limit > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, r.plan.limit)
+		defer cancel()
+	}
+	var all sync.WaitGroup
+	for i, n := range r.origins {
+		all.Go(func() { n.publish(ctx, clients[i], r.plan, r.plan.Source(begin, i, len(r.origins)), begin) })
+	}
+	all.Wait()
+	for _, n := range r.origins {
+		for i := range n.accepted {
+			m := &n.accepted[i]
+			r.messages[m.Key] = m
+			m.Time = r.clocks.Convert(n.id, m.Time)
+		}
+	}
+	last = time.Now()
+	if end := begin.Add(r.plan.limit); r.plan.limit > 0 && last.After(end) {
+		last = end
+	}
+	return last, nil
+}
+
+// warnByReason writes one warning for all nodes with the same error.
+func warnByReason(note func(string, ...any), what string, all []*target, wrong func(*target) error) {
+	const shown = 10 // reasons: in a large network each node may have its own
+	var reasons []string
+	nodes := make(map[string][]int) // by reason; "" has the nodes with further reasons
+	for _, n := range all {
+		err := wrong(n)
+		if err == nil {
+			continue
+		}
+		reason := err.Error()
+		switch {
+		case nodes[reason] != nil:
+		case len(reasons) < shown:
+			reasons = append(reasons, reason)
+		default:
+			reason = ""
+		}
+		nodes[reason] = append(nodes[reason], n.id)
+	}
+	for _, reason := range reasons {
+		note("warning: %s %s: %s", text.NodesAre(nodes[reason]), what, text.Printable(reason))
+	}
+	if others := nodes[""]; others != nil {
+		note("warning: %s %s, for other reasons", text.NodesAre(others), what)
+	}
+}
+
+// noneAccepted is the error when no node is known to have accepted a message.
+func (r *run) noneAccepted() error {
+	refused, unanswered := 0, 0
+	for _, n := range r.origins {
+		refused, unanswered = refused+n.refused, unanswered+n.unanswered
+	}
+	err := &problem.Error{Kind: problem.Failed, Text: "no node accepted a message",
+		Hint: r.hint() + " shows the state of the nodes"}
+	switch {
+	case unanswered > 0:
+		err.Kind = problem.TimedOut
+		err.Text = fmt.Sprintf("no node acknowledged a message: up to %s may have been accepted",
+			text.Count(unanswered, "message"))
+	case refused > 0:
+		err.Text = fmt.Sprintf("no node accepted a message: %s refused", text.CountWere(refused, "message"))
+	}
+	return err
+}
+
+// collect waits for the messages, measures the usage, and fetches the deliveries. The wait is for a number
+// of messages, so messages of others can end it too early: then it waits again.
+func (r *run) collect(ctx context.Context, deadline time.Time) error {
+	fetching := context.WithoutCancel(ctx)
+	for _, n := range r.nodes {
+		n.missing = len(r.messages)
+	}
+	for {
+		var all sync.WaitGroup
+		for _, n := range r.nodes {
+			if n.err == nil {
+				all.Go(func() { n.await(ctx, r.network, deadline) })
+			}
+		}
+		all.Wait()
+		r.own = proc.ProcessorTime(os.Getpid()) - r.ownBefore
+		if err := r.waitForRelays(ctx); err != nil {
+			return err
+		}
+		r.countDeliveries(fetching)
+		complete := !slices.ContainsFunc(r.nodes, func(n *target) bool { return n.missing != 0 && n.err == nil })
+		if complete || ctx.Err() != nil || !time.Now().Before(deadline) {
+			return nil
+		}
+	}
+}
+
+// countDeliveries fetches and counts the new deliveries of all nodes that reply. Only live nodes count. So if
+// a node has crashed or restarted since its deliveries were counted, the count starts over.
+func (r *run) countDeliveries(ctx context.Context) {
+	r.fetchDeliveries(ctx)
+	hasEnded := func(n *target) bool {
+		return n.countedPID != 0 && (!r.usage.living[n.id] || n.pid != n.countedPID)
+	}
+	if !slices.ContainsFunc(r.nodes, hasEnded) {
+		return
+	}
+	r.messages.forgetDeliveries()
+	for _, n := range r.nodes {
+		n.countedPID, n.fetched, n.lastNS, n.missing = 0, 0, 0, len(r.messages)
+	}
+	r.fetchDeliveries(ctx)
+}
+
+func (r *run) fetchDeliveries(ctx context.Context) {
+	for _, n := range r.nodes {
+		if n.err == nil && r.usage.living[n.id] {
+			n.missing -= r.messages.add(n.id, n.fetch(ctx, r.network, r.clocks))
+			n.countedPID = cmp.Or(n.countedPID, n.pid)
+		}
+	}
+}
+
+// waitForRelays measures the usage when no more relays are sent: the last copies come after the last
+// deliveries.
+func (r *run) waitForRelays(ctx context.Context) (err error) {
+	const interval, maxWait = 100 * time.Millisecond, time.Second
+	if r.usage, err = r.measureUsage(context.WithoutCancel(ctx)); err != nil {
+		return err
+	}
+	for end := time.Now().Add(maxWait); time.Now().Before(end) && wait.Sleep(ctx, interval); {
+		now, err := r.measureUsage(context.WithoutCancel(ctx))
+		if err != nil {
+			return err
+		}
+		if now.relays == r.usage.relays {
+			r.usage.living = now.living // some may have ended meanwhile
+			return nil
+		}
+		r.usage = now
+	}
+	return nil
+}
+
+// measureUsage asks the nodes for their state. It reads their processor time first, because replying uses
+// some.
+func (r *run) measureUsage(ctx context.Context) (now usage, err error) {
+	used := r.network.ProcessorTimes()
+	for _, n := range r.nodes {
+		now.cpu += max(used[n.id]-n.cpu, 0)
+	}
+	infos, err := r.network.Nodes(ctx)
+	if err != nil {
+		return now, err
+	}
+	now.living = make(map[int]bool)
+	measured := int64(0)
+	for _, info := range infos {
+		i, loaded := slices.BinarySearchFunc(r.nodes, info.ID,
+			func(n *target, id int) int { return n.id - id })
+		if !loaded || info.State == cluster.NodeDead {
+			continue
+		}
+		now.living[info.ID] = true
+		if info.PSSBytes > 0 {
+			now.pssBytes, measured = now.pssBytes+info.PSSBytes, measured+1
+		}
+		if info.State == cluster.NodeRunning {
+			traffic, before := info.Status.Traffic, r.nodes[i].traffic
+			now.relays += traffic.RelaysSent - before.RelaysSent
+			now.control += traffic.ControlSent - before.ControlSent
+			now.bytes += traffic.BytesSent - before.BytesSent
+			now.savedBytes += traffic.BytesSaved - before.BytesSaved
+		}
+	}
+	now.pssBytes /= max(measured, 1)
+	return now, nil
+}

@@ -1,0 +1,221 @@
+package observe
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
+	"gossip/internal/core/wire"
+	"gossip/internal/files/nodename"
+	"gossip/internal/real/client"
+)
+
+// Timeout limits the reply of one node to one request: long enough for a store full of messages.
+const Timeout = time.Minute
+
+// retryAfter is the time after which a node that did not reply is asked again.
+const retryAfter = 250 * time.Millisecond
+
+// reply is what a living node replied, or why it did not.
+type reply[T any] struct {
+	node  int
+	value T
+	err   error
+}
+
+// askAll asks all nodes at the same time. It returns the replies of the living ones, and the dead nodes;
+// both by id.
+func askAll[T any](network *cluster.Network, ask func(node int) (T, error)) (living []reply[T], dead []int) {
+	return askEach(network, network.Record().Nodes, ask)
+}
+
+// askEach is askAll for some nodes.
+func askEach[T any](network *cluster.Network, nodes []record.Node,
+	ask func(node int) (T, error)) (living []reply[T], dead []int) {
+	replies := parallel.Each(nodes, func(node record.Node) reply[T] {
+		value, err := ask(node.ID)
+		return reply[T]{node.ID, value, err}
+	})
+	for _, r := range replies {
+		if r.err != nil && !network.Alive(r.node) {
+			dead = append(dead, r.node)
+			continue
+		}
+		living = append(living, r)
+	}
+	return living, dead
+}
+
+// nodeClient is a living node with a client connected to it; its value is nil if the node does not reply.
+type nodeClient = reply[*client.Client]
+
+// openClients connects to the subscribers of a topic, or with "" to all nodes.
+func openClients(ctx context.Context, network *cluster.Network, topic string) (
+	clients []nodeClient, dead []int, _ error) {
+	nodes := slices.DeleteFunc(slices.Clone(network.Record().Nodes),
+		func(node record.Node) bool { return !node.Subscribes(topic) })
+	clients, dead = askEach(network, nodes, func(id int) (*client.Client, error) { return network.Dial(ctx, id) })
+	if ctx.Err() != nil {
+		closeClients(clients)
+	}
+	return clients, dead, ctx.Err()
+}
+
+func closeClients(clients []nodeClient) {
+	for _, c := range clients {
+		if c.value != nil {
+			_ = c.value.Close()
+		}
+	}
+}
+
+// Ask connects to a node, and makes one request.
+func Ask[T any](ctx context.Context, network *cluster.Network, node int,
+	request func(*client.Client, context.Context) (T, error)) (reply T, _ error) {
+	ctx, cancel := context.WithTimeout(ctx, Timeout)
+	defer cancel()
+	c, err := network.Dial(ctx, node)
+	if err != nil {
+		return reply, err
+	}
+	defer c.Close()
+	if reply, err = request(c, ctx); err != nil {
+		return reply, fmt.Errorf("query node %d: %w", node, err)
+	}
+	return reply, nil
+}
+
+// Messages fetches all, unread or read messages of a node: those of one topic, or with "" any.
+func Messages(ctx context.Context, network *cluster.Network, node int, which, topic string) (*client.Reply, error) {
+	ctx, cancel := context.WithTimeout(ctx, Timeout)
+	defer cancel()
+	client, err := network.Dial(ctx, node)
+	if err != nil {
+		return nil, err
+	}
+	defer client.Close()
+	messages, err := client.FetchTopic(ctx, which, topic)
+	if err != nil {
+		return nil, fmt.Errorf("get the messages of node %d: %w", node, err)
+	}
+	return messages, nil
+}
+
+// PeerTree is a node with its peers, their peers, and so on.
+type PeerTree struct {
+	Node  int     `json:"node"`
+	Name  string  `json:"node_name,omitempty"` // see nodename.Table.Name
+	Peers []*Peer `json:"peers"`
+
+	// showsDirections is only true in the topology dial: scripts rely on the ancestor's lines in the others.
+	showsDirections bool
+}
+
+// Peer is a node in the tree.
+type Peer struct {
+	ID   int    `json:"id"`
+	Name string `json:"node_name,omitempty"`
+	Addr string `json:"addr"`
+	// Direction is that of the link, as the node sees it by which this peer was reached; "" if not known.
+	Direction wire.Direction `json:"direction,omitempty"`
+	// Peers leaves out the node by which this peer was reached. It is empty at the greatest depth.
+	Peers []*Peer `json:"peers,omitempty"`
+	Shown bool    `json:"shown,omitempty"` // its peers are listed at another place of the tree
+
+	from int // the node by which it was reached
+}
+
+// Peers asks a node for its peers. With a depth above 1 it adds their peers, and so on.
+func Peers(ctx context.Context, network *cluster.Network, node, depth int) (PeerTree, error) {
+	peers, err := Ask(ctx, network, node, (*client.Client).Peers)
+	if err != nil {
+		return PeerTree{}, err
+	}
+	tree := PeerTree{Node: node, Peers: make([]*Peer, len(peers))}
+	tree.showsDirections = network.Record().HasDialTopology()
+	for i, peer := range peers {
+		tree.Peers[i] = &Peer{ID: peer.ID, Addr: peer.Addr, Direction: peer.Direction, from: node}
+	}
+	if depth > 1 {
+		nodes, err := network.Nodes(ctx)
+		if err != nil {
+			return PeerTree{}, err
+		}
+		tree.addLevels(nodes, depth)
+	}
+	names := network.Record().Names()
+	tree.Name = names.Name(node)
+	setNames(tree.Peers, names)
+	return tree, nil
+}
+
+func setNames(peers []*Peer, names nodename.Table) {
+	for _, peer := range peers {
+		peer.Name = names.Name(peer.ID)
+		setNames(peer.Peers, names)
+	}
+}
+
+func (t PeerTree) WriteText(p text.Page) error {
+	if len(t.Peers) == 0 {
+		p.Printf("%s has no peers\n", p.Name(t.Node))
+		return nil
+	}
+	p.Printf("%s has peers:\n", p.Name(t.Node))
+	t.writePeers(p, t.Peers, "")
+	return nil
+}
+
+// writePeers writes peers, and below each of them its own peers.
+func (t PeerTree) writePeers(p text.Page, peers []*Peer, indent string) {
+	for _, peer := range peers {
+		suffix := ""
+		if label := p.NodeLabel(peer.ID); label != "" {
+			suffix = " " + label
+		}
+		if t.showsDirections && peer.Direction != "" {
+			suffix += " " + text.Printable(string(peer.Direction))
+		}
+		if peer.Shown {
+			suffix += " …"
+		}
+		p.Printf("%s* %s (%s)%s\n", indent, p.Name(peer.ID), peer.Addr, suffix)
+		t.writePeers(p, peer.Peers, indent+"  ")
+	}
+}
+
+// addLevels adds further levels. It lists the peers of a node only where that is nearest to the root.
+func (t *PeerTree) addLevels(nodes []cluster.NodeInfo, depth int) {
+	known := make(map[int]cluster.NodeInfo, len(nodes))
+	for _, node := range nodes {
+		known[node.ID] = node
+	}
+	shown := map[int]bool{t.Node: true}
+	for level := t.Peers; depth > 1 && len(level) > 0; depth-- {
+		var next []*Peer
+		for _, peer := range level {
+			if shown[peer.ID] {
+				peer.Shown = true
+				continue
+			}
+			shown[peer.ID] = true
+			directions := make(map[int]wire.Direction)
+			for _, p := range known[peer.ID].Status.Peers {
+				directions[p.ID] = p.Direction
+			}
+			for _, id := range known[peer.ID].Peers {
+				if id != peer.from {
+					peer.Peers = append(peer.Peers,
+						&Peer{ID: id, Addr: known[id].Addr, Direction: directions[id], from: peer.ID})
+				}
+			}
+			next = append(next, peer.Peers...)
+		}
+		level = next
+	}
+}

@@ -1,0 +1,162 @@
+package observe
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"math"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/statedir"
+)
+
+// Logs are the logs of a network, running or not: of all its nodes, or of one.
+type Logs struct {
+	dir   string // the directory of the network, with the files node-<id>.log
+	node  int    // 0 for all
+	files map[int]*logFile
+}
+
+// LogLine is one line of a log.
+type LogLine struct {
+	Node  int
+	Text  string
+	stamp string // time of writing, in a form that sorts
+}
+
+// logField finds each name=value of a line, as package slog writes them.
+var logField = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(\S+?)=("(?:\\.|[^"\\])*"|\S*)`)
+})
+
+// MarshalJSON makes a field of each name=value. A line without a time, as in a stack trace, is a text.
+func (l LogLine) MarshalJSON() ([]byte, error) {
+	fields := map[string]any{"node": l.Node}
+	l.addDeprecatedFields(fields)
+	if !strings.HasPrefix(l.Text, "time=") {
+		fields["text"] = l.Text
+		return json.Marshal(fields)
+	}
+	for _, field := range logField().FindAllStringSubmatch(l.Text, -1) {
+		name, value := field[1], field[2]
+		fields[name] = value
+		if text, err := strconv.Unquote(value); err == nil && value[0] == '"' {
+			fields[name] = text
+		} else if json.Valid([]byte(value)) { // a number
+			fields[name] = json.RawMessage(value)
+		}
+	}
+	return json.Marshal(fields)
+}
+
+// OpenLogs finds the logs of a network; node is 0 for those of all nodes.
+func OpenLogs(home cluster.StateDir, network string, node int) (*Logs, error) {
+	l := &Logs{dir: filepath.Join(home.Path, network), node: node, files: make(map[int]*logFile)}
+	if there := l.find(); !there {
+		return nil, &problem.Error{Kind: problem.NotRunning,
+			Text: fmt.Sprintf("there are no logs for a network named %q", network),
+			Hint: "gossip start-network -N " + network}
+	}
+	if len(l.files) == 0 {
+		return nil, &problem.Error{Kind: problem.NoSuchNode,
+			Text: fmt.Sprintf("network %q has no log for node %d", network, node),
+			Hint: "gossip list-nodes -N " + network}
+	}
+	return l, nil
+}
+
+// find adds new logs, and reports whether the network has any.
+func (l *Logs) find() bool {
+	names, _ := fs.Glob(os.DirFS(l.dir), "node-*.log") // the pattern is right
+	for _, name := range names {
+		var id int
+		_, err := fmt.Sscanf(name, "node-%d.log", &id)
+		if err == nil && l.files[id] == nil && (l.node == 0 || l.node == id) {
+			l.files[id] = &logFile{node: id, path: filepath.Join(l.dir, name)}
+		}
+	}
+	return len(names) > 0
+}
+
+// Read returns the new lines in the order of time, including those of new nodes.
+func (l *Logs) Read() ([]LogLine, error) {
+	l.find()
+	var lines []LogLine
+	for _, id := range slices.Sorted(maps.Keys(l.files)) {
+		more, err := l.files[id].read()
+		if err != nil {
+			return nil, fmt.Errorf("read the log of node %d: %w", id, err)
+		}
+		lines = append(lines, more...)
+	}
+	slices.SortStableFunc(lines, func(a, b LogLine) int { return cmp.Compare(a.stamp, b.stamp) })
+	return lines, nil
+}
+
+// logFile is the log of one node. It was read up to offset.
+type logFile struct {
+	node      int
+	path      string
+	offset    int64
+	stamp     string // time of the last line
+	rotatedAt time.Time
+}
+
+// read returns the complete lines since the last call. If the log was rotated since, the offset is one in the
+// older file.
+func (f *logFile) read() ([]LogLine, error) {
+	var older []LogLine
+	rotated := f.path + statedir.RotatedSuffix
+	if info, err := os.Stat(rotated); err == nil && !info.ModTime().Equal(f.rotatedAt) {
+		if older, err = f.readFile(rotated); err != nil {
+			return nil, err
+		}
+		f.offset, f.rotatedAt = 0, info.ModTime()
+	}
+	newer, err := f.readFile(f.path)
+	return append(older, newer...), err
+}
+
+// readFile returns the complete lines from the offset on. A file that is shorter is read from its beginning.
+func (f *logFile) readFile(path string) ([]LogLine, error) {
+	file, err := os.Open(path)
+	if os.IsNotExist(err) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	if info, err := file.Stat(); err == nil && info.Size() < f.offset {
+		f.offset = 0
+	}
+	data, err := io.ReadAll(io.NewSectionReader(file, f.offset, math.MaxInt64-f.offset))
+	if err != nil {
+		return nil, err
+	}
+	whole := data[:bytes.LastIndexByte(data, '\n')+1]
+	f.offset += int64(len(whole))
+	var lines []LogLine
+	for text := range strings.Lines(string(whole)) {
+		text = strings.TrimSuffix(text, "\n")
+		// A line without a time, such as one of a stack trace, belongs to the line before.
+		if stamp, ok := strings.CutPrefix(text, "time="); ok {
+			f.stamp, _, _ = strings.Cut(stamp, " ")
+		}
+		lines = append(lines, LogLine{Node: f.node, Text: text, stamp: f.stamp})
+	}
+	return lines, nil
+}

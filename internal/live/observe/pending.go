@@ -1,0 +1,35 @@
+package observe
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gossip/internal/base/wait"
+	"gossip/internal/cluster"
+)
+
+// MaxPendingWait limits how long a command waits for nodes that have messages pending. Other clients may keep
+// them busy for ever.
+const MaxPendingWait = 10 * time.Minute
+
+// Surveyor is a running network whose nodes can be asked for their status.
+type Surveyor interface {
+	Nodes(ctx context.Context) ([]cluster.NodeInfo, error)
+}
+
+// AwaitNonePending returns when no node has had messages pending for some time (see wire.Status.Pending), when the
+// network cannot be asked, or when ctx ends.
+func AwaitNonePending(ctx context.Context, network Surveyor, calm time.Duration) {
+	const interval = time.Second // asking all nodes takes processor time, which bench reports
+	isPending := func(node cluster.NodeInfo) bool { return node.Status.Pending }
+	for since := time.Now(); time.Since(since) < calm && wait.Sleep(ctx, interval); {
+		nodes, err := network.Nodes(ctx)
+		if err != nil {
+			return
+		}
+		if slices.ContainsFunc(nodes, isPending) {
+			since = time.Now()
+		}
+	}
+}

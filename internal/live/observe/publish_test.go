@@ -1,0 +1,17 @@
+package observe
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"gossip/internal/plugin/catalog"
+)
+
+func TestWhatBecomesOfAMissedGoal(t *testing.T) {
+	for _, row := range catalog.Protocols() {
+		for _, several := range []bool{false, true} {
+			assert.Contains(t, missedHint(row, several), "gossip ", row.Name)
+		}
+	}
+}

@@ -1,0 +1,129 @@
+package observe
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/spread"
+)
+
+// Node is a live node, with its arrivals of the message.
+type Node struct {
+	ID          int
+	Arrivals    []Arrival // in order; the first is the delivery
+	WithoutPath int       // further arrivals, which were only counted
+
+	IsByzantine  bool // the summary leaves it out
+	IsOutsider   bool // likewise: it does not subscribe to the topic
+	HoldsChanged bool // its text is a forged one
+	GotChanged   bool // and was so at its delivery
+}
+
+// Arrival is the arrival of one copy at a node.
+type Arrival struct {
+	Path *gossip.Path  // from the origin to the node
+	At   time.Duration // since the acceptance; a negative time counts as 0
+}
+
+// Summary has the figures of one message. Its lists are never nil, so that JSON has no null.
+type Summary struct {
+	Origin      int         `json:"origin"`
+	Nodes       int         `json:"nodes"`          // the number of live honest subscribers
+	Reached     int         `json:"reached"`        // live nodes that have the message
+	Coverage    float64     `json:"coverage"`       // Reached / Nodes, 0 to 1
+	Relays      int         `json:"payload_relays"` // copies that a peer sent and that arrived
+	RMR         float64     `json:"rmr"`            // see spread.Redundancy
+	LDH         int         `json:"ldh"`
+	Milestones  []Milestone `json:"milestones"` // those that were reached, of 50, 90, 99 and 100 %
+	Hops        []int       `json:"hops"`       // Hops[h] is the number of deliveries at hop h
+	Deliveries  []Copy      `json:"deliveries"` // in order of time
+	Redundant   []Copy      `json:"redundant"`  // in the order of nodes and arrivals
+	WithoutPath int         `json:"unkept"`     // duplicates that are not in Redundant
+	Missing     []int       `json:"missing"`    // live nodes without the message, ascending
+}
+
+// Copy is one arrival at one node.
+type Copy struct {
+	Node int `json:"node"`
+	From int `json:"from"` // the peer that sent it; 0 for a client
+	Hop  int `json:"hop"`
+	Moment
+}
+
+// Milestone is the moment at which a percentage of the live nodes had the message.
+type Milestone struct {
+	Percent int `json:"percent"`
+	Nodes   int `json:"nodes"` // the number of nodes that this percentage needs
+	Moment
+}
+
+// Moment is a time since the acceptance.
+type Moment struct {
+	Time   float64 `json:"time"`    // in ms
+	TimeNS int64   `json:"time_ns"` // the same in ns
+}
+
+// At returns the time as a duration.
+func (m Moment) At() time.Duration { return time.Duration(m.TimeNS) }
+
+// Summarize computes the figures of a message. living must have all live nodes, ascending.
+func Summarize(origin int, living []Node) Summary {
+	s := Summary{Origin: origin, Milestones: []Milestone{},
+		Deliveries: []Copy{}, Redundant: []Copy{}, Missing: []int{}}
+	for _, node := range living {
+		if node.IsByzantine || node.IsOutsider {
+			continue
+		}
+		s.Nodes++
+		if len(node.Arrivals) == 0 {
+			s.Missing = append(s.Missing, node.ID)
+			continue
+		}
+		s.Deliveries = append(s.Deliveries, newCopy(node.ID, node.Arrivals[0]))
+		for _, arrival := range node.Arrivals[1:] {
+			s.Redundant = append(s.Redundant, newCopy(node.ID, arrival))
+		}
+		s.WithoutPath += node.WithoutPath
+	}
+	slices.SortStableFunc(s.Deliveries, func(a, b Copy) int { return cmp.Compare(a.TimeNS, b.TimeNS) })
+	s.Reached = len(s.Deliveries)
+	s.Coverage = spread.Coverage(s.Reached, s.Nodes)
+	s.Relays = len(s.Redundant) + s.WithoutPath
+	for _, d := range s.Deliveries {
+		if d.Hop > 0 { // the origin got the message from a client
+			s.Relays++
+		}
+	}
+	tally := Tally(s)
+	s.RMR, _ = tally.Redundancy()
+	s.LDH, s.Hops = tally.LastHop(), text.OrEmpty(tally.Hops())
+	for _, m := range tally.Milestones(0) {
+		s.Milestones = append(s.Milestones, Milestone{m.Percent, m.Nodes, momentOf(m.Delay)})
+	}
+	return s
+}
+
+// Tally returns the tally of messages that were traced at the same live nodes.
+func Tally(messages ...Summary) *spread.Tally {
+	live := 0
+	for _, m := range messages {
+		live = max(live, m.Nodes)
+	}
+	tally := spread.NewTally(len(messages), live)
+	for i, m := range messages {
+		for _, d := range m.Deliveries {
+			tally.AddDelivery(i, d.Hop, d.At())
+		}
+		tally.AddCopies(m.Relays)
+	}
+	return tally
+}
+
+func momentOf(at time.Duration) Moment { return Moment{text.Milliseconds(at), int64(at)} }
+
+func newCopy(node int, a Arrival) Copy {
+	return Copy{node, int(a.Path.Before()), max(a.Path.Len()-1, 0), momentOf(max(a.At, 0))}
+}

@@ -1,0 +1,159 @@
+package observe
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
+	"gossip/internal/core/wire"
+	"gossip/internal/real/client"
+)
+
+// Topics are the recorded subscriptions of a network.
+type Topics struct {
+	Topics []Topic `json:"topics"` // by name
+}
+
+// Topic is a topic with its subscribers.
+type Topic struct {
+	Name        string `json:"topic"`
+	Subscribers []int  `json:"subscribers"` // ascending
+	Dead        []int  `json:"dead"`        // those of them whose process has ended
+}
+
+// TopicsOf lists the topics to which at least one node subscribes.
+func TopicsOf(network *cluster.Network) Topics {
+	subscribers := network.Record().Subscribers()
+	isAlive := make(map[int]bool)
+	for _, node := range network.Record().Nodes {
+		isAlive[node.ID] = node.Topics != "" && network.Alive(node.ID)
+	}
+	result := Topics{Topics: []Topic{}}
+	for _, name := range slices.Sorted(maps.Keys(subscribers)) {
+		dead := slices.DeleteFunc(slices.Clone(subscribers[name]), func(id int) bool { return isAlive[id] })
+		result.Topics = append(result.Topics, Topic{name, subscribers[name], dead})
+	}
+	return result
+}
+
+// WriteText writes a table, or nothing if there are no topics.
+func (t Topics) WriteText(p text.Page) error {
+	if len(t.Topics) == 0 {
+		return nil
+	}
+	var table text.Table
+	table.Row("TOPIC", "SUBSCRIBERS", "NODES")
+	for _, topic := range t.Topics {
+		nodes := text.Ranges(topic.Subscribers)
+		if p.HasLabels(topic.Subscribers) {
+			nodes = p.NodeList(topic.Subscribers)
+		}
+		if len(topic.Dead) > 0 {
+			nodes += " (dead: " + text.Ranges(topic.Dead) + ")"
+		}
+		table.Row(topic.Name, text.Thousands(len(topic.Subscribers)), nodes)
+	}
+	return table.Write(p)
+}
+
+// checkSubscribers fails if the origin does not know topics, or if a wait has nobody to wait for. It warns if
+// subscribers cannot get the message.
+func checkSubscribers(ctx context.Context, network *cluster.Network, origin *client.Client, o OriginOptions) error {
+	ctx, cancel := context.WithTimeout(ctx, Timeout)
+	defer cancel()
+	if err := origin.CheckTopics(ctx); err != nil {
+		return err
+	}
+	id, live := origin.Identity().Node, liveSubscribers(network, o.Topic)
+	if len(live) == 0 && o.Wait != nil {
+		return &problem.Error{Kind: problem.Missed,
+			Text: fmt.Sprintf("nothing was sent: no live node subscribes to topic %q, so --wait cannot succeed",
+				o.Topic),
+			Hint: "gossip list-topics shows the subscriptions; gossip subscribe all " +
+				text.ShellArgument(o.Topic) + " adds one"}
+	}
+	peers, err := origin.Peers(ctx)
+	if err != nil {
+		return fmt.Errorf("query node %d: %w", id, err)
+	}
+	if warning := topicWarning(network.Record(), o.Topic, id, peers, live); warning != "" {
+		o.Note("warning: %s", warning)
+	}
+	return nil
+}
+
+// topicWarning says which of the live subscribers of a topic its messages cannot reach; "" if all are in reach.
+func topicWarning(rec record.Network, topic string, origin int, peers []wire.Peer, live []int) string {
+	subscribes := func(p wire.Peer) bool { return slices.Contains(live, p.ID) }
+	switch {
+	case len(live) == 0:
+		return fmt.Sprintf("no live node subscribes to topic %q; gossip list-topics shows the subscriptions", topic)
+	case slices.Equal(live, []int{origin}):
+		return ""
+	case !slices.ContainsFunc(peers, subscribes):
+		return fmt.Sprintf("no live peer of node %d subscribes to topic %q, and only subscribers forward its messages",
+			origin, topic)
+	case rec.HasMembership():
+		return ""
+	}
+	if cutOff := rec.CutOff(origin, live); len(cutOff) > 0 {
+		return fmt.Sprintf("no path of live subscribers of topic %q leads from node %d to %s, and only "+
+			"subscribers forward its messages", topic, origin, text.Nodes(cutOff))
+	}
+	return ""
+}
+
+// topicHint explains a missed goal if subscribers may have no path to the origin; else it is "".
+func (w *Waiter) topicHint(rec record.Network, origin int) string {
+	if w.topic == "" || !rec.HasMembership() && len(rec.CutOff(origin, liveSubscribers(w.network, w.topic))) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("only subscribers forward the messages of a topic, so each needs a path of subscribers to "+
+		"node %d; gossip subscribe adds subscribers", origin)
+}
+
+func liveSubscribers(network *cluster.Network, topic string) []int {
+	return slices.DeleteFunc(network.Record().Subscribers()[topic], func(id int) bool { return !network.Alive(id) })
+}
+
+// markSubscribers marks the nodes that do not subscribe to the topic of the message, so that a summary leaves
+// them out. Those that have the message, such as its origin, stay in the tree.
+func (t *Traced) markSubscribers(rec record.Network) {
+	subscribes := func(id int) bool {
+		node, _ := rec.Node(id)
+		return node.Subscribes(t.Topic)
+	}
+	isOutsider := func(id int) bool { return !subscribes(id) }
+	for i := range t.Living {
+		node := &t.Living[i]
+		if node.IsOutsider = isOutsider(node.ID); node.IsOutsider && len(node.Arrivals) > 0 {
+			t.outsiders = append(t.outsiders, node.ID)
+		}
+	}
+	t.silent = slices.DeleteFunc(slices.Clone(t.Unanswered), subscribes)
+	t.Unanswered, t.Dead = slices.DeleteFunc(t.Unanswered, isOutsider), slices.DeleteFunc(t.Dead, isOutsider)
+}
+
+// nodeNoun is the word for the nodes that count for a message with this topic.
+func nodeNoun(topic string) string {
+	if topic == "" {
+		return "node"
+	}
+	return "subscriber"
+}
+
+// MessageSuffix returns the words that follow the text of a message: " (topic blocks)", " (urgent)", or none.
+func MessageSuffix(topic string, isUrgent bool) (suffix string) {
+	if topic != "" {
+		suffix = " (topic " + text.Printable(topic) + ")"
+	}
+	if isUrgent {
+		suffix += " (urgent)"
+	}
+	return suffix
+}

@@ -1,0 +1,58 @@
+package realrun
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/fault"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/sim"
+)
+
+func TestMemberLogMeasuresDetection(t *testing.T) {
+	l := newMemberLog()
+	l.start, l.stop = l.start.Add(-time.Minute), func() error { return nil }
+	at := func(second time.Duration) int64 { return l.start.Add(second * time.Second).UnixNano() }
+	tell := func(second time.Duration, node, member int, state string, from int) {
+		require.NoError(t, l.addEvents([]observe.Event{{Event: wire.Event{Event: wire.MemberEvent,
+			TimeNS: at(second), Node: node, Peer: member, Member: state, From: from}}}))
+	}
+	tell(1, 1, 2, "dead", 0)
+	tell(12, 1, 3, "suspect", 0) // it may arrive before the crash is recorded
+	crash := record.Fault{Change: fault.Change{Kind: fault.Down, Nodes: []int{3}}, SinceNS: at(10)}
+	l.addFault(crash)
+	tell(15, 1, 3, "dead", 0)
+	assert.False(t, l.allKnow([]int{1, 2}))
+	tell(19, 2, 3, "dead", 1)
+	assert.True(t, l.allKnow([]int{1, 2}))
+
+	var r sim.Result
+	require.NoError(t, l.setMetrics(&r, 3, true))
+	for name, want := range map[string]float64{
+		"detect_first": 2, "detect_dead": 5, "detect_last": 9, "false_positives": 1, "false_suspicions": 0,
+	} {
+		got, _ := r.Value(name)
+		assert.Equal(t, want, got, name)
+	}
+
+	crash.Over = true
+	l.addFault(crash)
+	assert.True(t, l.allKnow([]int{1, 2, 4}), "no node is down")
+}
+
+func TestARunWaitsAsLongAsTheDetectorMayNeed(t *testing.T) {
+	timeout := func(threshold string) time.Duration {
+		protocol, err := catalog.NewProtocolOver("phi", "", map[string]string{"phi_threshold": threshold})
+		require.NoError(t, err)
+		return detectionTimeout(protocol, 16)
+	}
+	assert.Equal(t, 100*time.Second, timeout("8"))
+	assert.Greater(t, timeout("35"), 161*time.Second, "35 × ln 10 × the initial gap of 2 s")
+	assert.Equal(t, time.Hour, timeout("1000"))
+}

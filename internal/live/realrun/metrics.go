@@ -1,0 +1,141 @@
+package realrun
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/spread"
+	"gossip/internal/sim"
+)
+
+// setSpread computes the metrics of the simulator from what the nodes report about the messages.
+func (o *outcome) setSpread() {
+	summaries := make([]observe.Summary, len(o.messages))
+	for i, m := range o.messages {
+		summaries[i] = m.Summary
+	}
+	tally := observe.Tally(summaries...)
+	for name, value := range tally.Metrics(time.Second) {
+		o.Set(name, value)
+	}
+	o.Set("accepted", float64(len(o.messages)))
+	o.Hops = tally.Hops()
+}
+
+// setClassTimes sets the delivery times of urgent and of ordinary messages.
+func (o *outcome) setClassTimes(isUrgent map[string]bool) {
+	var times sim.ClassTimes
+	for _, m := range o.messages {
+		for _, d := range m.Deliveries {
+			if d.Hop > 0 {
+				times.Add(isUrgent[m.ID], d.At())
+			}
+		}
+	}
+	times.SetMetrics(&o.Result, time.Second)
+}
+
+// setChangedTexts sets the metrics of changed texts.
+func (o *outcome) setChangedTexts() {
+	var counts sim.ChangedTexts
+	for _, m := range o.messages {
+		counts.Deliveries += m.Reached
+		counts.Held += len(m.Changed)
+		for _, node := range m.Living {
+			if node.GotChanged && !node.IsByzantine {
+				counts.Delivered++
+			}
+		}
+	}
+	counts.SetMetrics(&o.Result)
+}
+
+// setAudienceTraffic limits the metric traffic to the nodes that count. No relay precedes the messages.
+func (p *processes) setAudienceTraffic(ctx context.Context, o *outcome) error {
+	statuses, err := p.audienceStatuses(ctx)
+	relays := int64(0)
+	for _, s := range statuses {
+		relays += s.Traffic.RelaysSent
+	}
+	o.Set("traffic", spread.Traffic(relays, len(o.accepted), len(statuses)))
+	return err
+}
+
+// countRejected sets the metric rejected. A crashed process takes its count with it.
+func (p *processes) countRejected(ctx context.Context, r *sim.Result) error {
+	statuses, err := p.audienceStatuses(ctx)
+	rejected := int64(0)
+	for _, s := range statuses {
+		if s.Counts != nil {
+			rejected += s.Counts.Rejected
+		}
+	}
+	r.Set("rejected", float64(rejected))
+	return err
+}
+
+// audienceStatuses asks the responding nodes that the metrics count.
+func (p *processes) audienceStatuses(ctx context.Context) (statuses []wire.Status, _ error) {
+	for _, c := range p.clients {
+		if !p.counts(c.Identity().Node) {
+			continue
+		}
+		status, err := request(ctx, c.Identity().Node, c.Status)
+		if err != nil {
+			return nil, err
+		}
+		statuses = append(statuses, status)
+	}
+	return statuses, nil
+}
+
+// counts reports whether the metrics count a node.
+func (p *processes) counts(id int) bool {
+	_, found := slices.BinarySearch(p.audience, id)
+	return found
+}
+
+// setTraffic sets the metrics of what n nodes sent between two moments.
+func (o *outcome) setTraffic(before, after wire.Traffic, n int) {
+	relays, control := after.RelaysSent-before.RelaysSent, after.ControlSent-before.ControlSent
+	controlBytes := after.ControlBytesSent - before.ControlBytesSent
+	o.Set("payload_messages", float64(relays))
+	o.Set("control_messages", float64(control))
+	o.Set("messages", float64(relays+control))
+	o.Set("payload_bytes", float64(after.BytesSent-before.BytesSent-controlBytes))
+	o.Set("control_bytes", float64(controlBytes))
+	o.Set("traffic", spread.Traffic(relays, len(o.accepted), n))
+}
+
+// collectMeasurements sets the metrics that the protocol and the membership define for themselves.
+func (p *processes) collectMeasurements(ctx context.Context, r *sim.Result) error {
+	statuses, err := p.audienceStatuses(ctx)
+	if err != nil {
+		return err
+	}
+	var nodes []map[string]float64
+	for _, status := range statuses {
+		nodes = append(nodes, status.Metrics)
+	}
+	r.SetMeasurements(slices.Values(nodes))
+	return nil
+}
+
+func (p *processes) findsMedian() bool { return p.Protocol.Info().Statistic == gossip.Median }
+
+// setRankError sets rank_error. The inputs are the IDs of the nodes.
+func (o *outcome) setRankError() {
+	ids := make(sim.Ranks, len(o.estimates))
+	for i := range ids {
+		ids[i] = float64(i + 1)
+	}
+	var sum float64
+	for _, estimate := range o.estimates {
+		sum += ids.Offset(estimate)
+	}
+	o.Set("rank_error", sum/float64(len(ids)))
+}

@@ -1,0 +1,94 @@
+package realrun
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/fault"
+)
+
+// traceAll returns how the messages have spread until now.
+//
+// A paused node is live and keeps its messages, but it cannot report them. So traceAll resumes such nodes,
+// and leaves out everything that arrives from then on.
+func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]observe.Traced, error) {
+	end := time.Now()
+	resumed, err := p.resumePaused(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var messages []observe.Traced
+	for _, reply := range accepted {
+		message, err := observe.Trace(ctx, p.running, reply.ID)
+		if problem.KindOf(err) == problem.NoSuchNode && len(p.Faults) > 0 {
+			message, err = p.traceOfLost(reply)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if lost := append(message.Dead, message.Unanswered...); len(lost) > 0 && len(p.Faults) == 0 {
+			return nil, fmt.Errorf("%s exited or stopped responding", text.Nodes(lost))
+		}
+		if resumed {
+			dropArrivalsAfter(&message, end)
+		}
+		message.CountHonest(p.Byzantine()) // also those whose fault is over
+		messages = append(messages, message)
+	}
+	return messages, nil
+}
+
+// resumePaused ends the pauses that are still in force, and reports whether there were any.
+func (p *processes) resumePaused(ctx context.Context) (resumed bool, err error) {
+	var pauses []string
+	for _, f := range p.running.Record().Faults {
+		if f.Kind == fault.Pause {
+			pauses = append(pauses, f.Name)
+		}
+	}
+	if len(pauses) == 0 {
+		return false, nil
+	}
+	if _, err := p.running.Heal(ctx, pauses...); err != nil {
+		return false, fmt.Errorf("resume the paused nodes: %w", err)
+	}
+	return true, nil
+}
+
+// traceOfLost returns the trace of a message whose holders have all crashed.
+func (p *processes) traceOfLost(accepted wire.PostReply) (observe.Traced, error) {
+	text, acceptedNS, err := gossip.ParseID(accepted.ID)
+	if err != nil {
+		return observe.Traced{}, fmt.Errorf("invalid reply from node %d: %w", accepted.Node, err)
+	}
+	var live []observe.Node
+	for _, node := range p.nodes {
+		if p.running.Alive(node.ID) {
+			live = append(live, observe.Node{ID: node.ID, IsOutsider: !p.Subscribes(node.ID)})
+		}
+	}
+	return observe.Traced{ID: accepted.ID, Text: text, AcceptedNS: acceptedNS, Living: live,
+		Summary: observe.Summarize(accepted.Node, live)}, nil
+}
+
+// dropArrivalsAfter reduces a trace to what had happened by the given time.
+func dropArrivalsAfter(message *observe.Traced, end time.Time) {
+	limit := time.Duration(end.UnixNano() - message.AcceptedNS)
+	isLate := func(a observe.Arrival) bool { return a.At > limit }
+	for i := range message.Living {
+		node := &message.Living[i]
+		node.Arrivals = slices.DeleteFunc(node.Arrivals, isLate)
+		if len(node.Arrivals) == 0 {
+			node.HoldsChanged, node.GotChanged = false, false
+			node.WithoutPath = 0 // these arrivals have no times, but none precedes the delivery
+		}
+	}
+	message.Summary = observe.Summarize(message.Origin, message.Living)
+}

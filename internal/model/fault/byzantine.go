@@ -1,0 +1,123 @@
+package fault
+
+import (
+	"slices"
+
+	"gossip/internal/core/gossip"
+)
+
+// Conduct returns how the Nodes of a Drop, a Corrupt or a Lie behave. For other kinds it returns gossip.Honest.
+func (k ChangeKind) Conduct() gossip.Conduct {
+	switch k {
+	case Drop:
+		return gossip.Drops
+	case Corrupt:
+		return gossip.Corrupts
+	case Lie:
+		return gossip.Lies
+	}
+	return gossip.Honest
+}
+
+// IsByzantine reports whether the change makes nodes misbehave.
+func (c Change) IsByzantine() bool { return c.Kind.Conduct() != gossip.Honest }
+
+// IsByzantine reports whether the fault makes nodes misbehave.
+func (f Fault) IsByzantine() bool { return f.kind().isByzantine }
+
+// IsPermanent reports whether the fault begins at the start and has no end.
+func (f Fault) IsPermanent() bool { return f.from == 0 && f.to == 0 }
+
+func drop(f Fault, net *network) ([]Change, error) {
+	return f.beginAndEnd(Change{Kind: Drop, Nodes: net.pickHonest(f)}, ConductEnd), nil
+}
+
+func corrupt(f Fault, net *network) ([]Change, error) {
+	return f.beginAndEnd(Change{Kind: Corrupt, Nodes: net.pickHonest(f)}, ConductEnd), nil
+}
+
+// pickHonest chooses the nodes of a Byzantine fault. A draw takes none that misbehaves already. It ignores
+// crashes, so that Plan.Byzantine does not depend on the nodes that these spare.
+func (net *network) pickHonest(f Fault) []int {
+	for _, c := range net.line.Misbehaving() {
+		net.take(c.Nodes)
+	}
+	if f.drawsLive {
+		return net.pick(f.targets[0], anyone)
+	}
+	return net.pick(f.targets[0], liveOrCrashed)
+}
+
+// DrawingLive returns the plan with Byzantine faults that draw only live nodes, as all other faults do. It is
+// for a running network, whose dead nodes may be gone for good.
+func (p Plan) DrawingLive() Plan {
+	p = slices.Clone(p)
+	for i := range p {
+		p[i].drawsLive = true
+	}
+	return p
+}
+
+// Misbehaving returns the Drop, Corrupt and Lie changes that the timeline does not end.
+func (t Timeline) Misbehaving() (active Timeline) {
+	for _, c := range t {
+		if c.IsByzantine() {
+			active = append(active, c)
+		} else if c.Kind == ConductEnd {
+			active = slices.DeleteFunc(active, func(begun Change) bool { return begun.Number == c.Number })
+		}
+	}
+	return active
+}
+
+// Conducts returns the conduct of each of n nodes after the last change, by ID - 1.
+func (t Timeline) Conducts(n int) []gossip.Conduct {
+	conducts := make([]gossip.Conduct, n)
+	for _, c := range t.Misbehaving() {
+		for _, id := range c.Nodes {
+			conducts[id-1] = conducts[id-1].And(c.Kind.Conduct())
+		}
+	}
+	return conducts
+}
+
+// Byzantine returns the nodes that misbehave at any time, ascending. All others are honest.
+func (t Timeline) Byzantine() (ids []int) {
+	for _, c := range t {
+		if c.IsByzantine() {
+			ids = append(ids, c.Nodes...)
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+// Byzantine returns the nodes that misbehave at any time in the Timeline with the same arguments. They stay the
+// same if that Timeline spares further honest nodes, so the origins of a run can be drawn among those.
+func (p Plan) Byzantine(n int, seed uint64, spared ...int) ([]int, error) {
+	if !slices.ContainsFunc(p, Fault.IsByzantine) {
+		return nil, nil
+	}
+	line, err := p.Timeline(n, seed, spared...)
+	return line.Byzantine(), err
+}
+
+// LeavesHonest reports whether any of n nodes is not named by a Byzantine fault.
+func (p Plan) LeavesHonest(n int) bool {
+	var named Nodes
+	for _, f := range p {
+		if !f.IsByzantine() || f.isEmpty {
+			continue
+		}
+		if f.targets[0].Which == All {
+			return false
+		}
+		named.Ranges = append(named.Ranges, f.targets[0].Ranges...)
+	}
+	return named.Count(n) < n
+}
+
+// Has reports whether the plan has a fault that begins with such a change, even one of no nodes.
+func (p Plan) Has(kind ChangeKind) bool {
+	return slices.ContainsFunc(p, func(f Fault) bool { return f.Kind == kind.Fault() })
+}

@@ -1,0 +1,41 @@
+package fault
+
+import (
+	"strings"
+
+	"gossip/internal/base/text"
+)
+
+// Help describes all kinds of fault, for the help of a command.
+func Help() string {
+	var b strings.Builder
+	for _, k := range Kinds() {
+		doc := k.Doc
+		if k.Timed {
+			doc += " Not available in the synchronous model, which has no latency."
+		}
+		b.WriteString(k.Synopsis + "\n" + paragraph(doc))
+		b.WriteString("    '" + strings.Join(k.Examples, "', '") + "'\n")
+	}
+	b.WriteString("\nNODES\n" + paragraph("Node IDs and ranges (3,7,10..20), a percentage (30%), a count "+
+		"(5 nodes), or all. A percentage or a count selects at random, by the seed, among the nodes that are "+
+		"live at that time. In gossip simulate and gossip run it spares the origins of messages and writes: "+
+		"a single origin always, and several as long as other nodes are left. For drop, corrupt and lie it "+
+		"selects nodes that are still honest, and --from random and --from all use only the others."))
+	b.WriteString(paragraph(`The nodes of a graph file also have names (Berlin,"New York"); see gossip help ` +
+		"node-names."))
+	b.WriteString("TIME\n" + paragraph("A duration (2s, 150ms), counted from the start of the run or of "+
+		"the gossip fault command. In the synchronous model it is a number of rounds (3). A fault without "+
+		"a start time begins immediately, and one without an end time stays active."))
+	b.WriteString("Sweeps\n" + paragraph("In gossip simulate and gossip run, every number can be a list or a "+
+		"range, and becomes a column of the results and an axis of the plot. 3,7 and 3..7 select several "+
+		"nodes; to sweep over a node ID, write a range with a step (3..7:1)."))
+	b.WriteString("    'crash 0..50%:10%', 'crash 1,2,4 nodes', 'pause 7 at 1s for 0s..8s:2s'\n")
+	return b.String()
+}
+
+// paragraph wraps and indents a text.
+func paragraph(prose string) string {
+	const indent, width = "    ", 78
+	return indent + strings.Join(text.Wrap(prose, width-len(indent)), "\n"+indent) + "\n"
+}

@@ -1,0 +1,239 @@
+package fault
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/base/text"
+)
+
+// Selection says how nodes are chosen.
+type Selection uint8
+
+// The ways to choose nodes.
+const (
+	Named      Selection = iota // by id
+	Percentage                  // a share of the living nodes, drawn by the seed
+	All
+	Rest    // all nodes that are not before the arrow; only behind "->"
+	Counted // a number of the living nodes, drawn by the seed
+)
+
+// Nodes is a choice of nodes. The zero value chooses none.
+type Nodes struct {
+	Which   Selection
+	Ranges  []Range // for Named, as the user wrote them
+	Percent float64 // for Percentage, 0 to 100
+	Number  int     // for Counted
+
+	spelled string // the Ranges with the names of the nodes; "" to write their IDs
+}
+
+// Range is the ids from First to Last, including both.
+type Range struct{ First, Last int }
+
+const nodesHint = "write node IDs and ranges such as 3,7,10..20, a percentage such as 30%, or all"
+
+// parseNodes reads a choice of nodes.
+func parseNodes(text string) (Nodes, error) {
+	text = strings.TrimSpace(text)
+	switch strings.ToLower(text) {
+	case "":
+		return Nodes{}, refuse(nodesHint, "no nodes are given")
+	case "all":
+		return Nodes{Which: All}, nil
+	case "rest":
+		return Nodes{Which: Rest}, nil
+	}
+	if number, ok := strings.CutSuffix(text, "%"); ok {
+		return parseShare(strings.TrimSpace(number))
+	}
+	if counted, ok := parseCount(text); ok {
+		return counted, nil
+	}
+	var named Nodes
+	for part := range strings.SplitSeq(text, ",") {
+		r, err := parseRange(strings.TrimSpace(part))
+		if err != nil {
+			return Nodes{}, err
+		}
+		named.Ranges = append(named.Ranges, r)
+	}
+	return named, nil
+}
+
+// ParseIDs reads all, or a list like 3,7,10..20, and returns these ones of the nodes 1 to n.
+func ParseIDs(text string, n int) ([]int, error) {
+	nodes, err := parseNodes(text)
+	if nodes.Which == All {
+		nodes = Nodes{Ranges: []Range{{1, n}}}
+	}
+	if err == nil && nodes.Which != Named {
+		err = fmt.Errorf("%q is not a list of node IDs", text)
+	}
+	if err := cmp.Or(err, nodes.checkSize(n)); err != nil {
+		return nil, err
+	}
+	return nodes.ids(), nil
+}
+
+func parseShare(text string) (Nodes, error) {
+	percent, err := strconv.ParseFloat(text, 64)
+	if err != nil || strings.Trim(text, "0123456789.") != "" {
+		return Nodes{}, refuse("write a percentage such as 30% or 2.5%",
+			"%q is not a percentage", text+"%")
+	}
+	share := Nodes{Which: Percentage, Percent: percent}
+	if percent > 100 {
+		return Nodes{}, refuse("write a percentage from 0% to 100%",
+			"the percentage %s is out of range", share)
+	}
+	return share, nil
+}
+
+func parseRange(text string) (Range, error) {
+	first, last, isRange := strings.Cut(text, "..")
+	if !isRange {
+		last = first
+	}
+	var ids [2]int
+	for i, end := range []string{first, last} {
+		id, err := strconv.ParseUint(strings.TrimSpace(end), 10, 31)
+		if err != nil {
+			hint := nodesHint
+			if share, err := strconv.ParseFloat(text, 64); err == nil && share > 0 && share < 1 {
+				percent := formatFloat(math.Round(share*1e6) / 1e4)
+				hint = "write a fraction of the nodes as a percentage: " + percent + "%"
+			}
+			return Range{}, refuse(hint, "%q is not a node ID", text)
+		}
+		ids[i] = int(id)
+	}
+	r := Range{ids[0], ids[1]}
+	if r.First < 1 {
+		return r, refuse("node IDs start at 1", "there is no node %d", r.First)
+	}
+	if r.Last < r.First {
+		return r, refuse(fmt.Sprintf("write %d..%d", max(r.Last, 1), r.First),
+			"the range %s ends before it begins", r)
+	}
+	return r, nil
+}
+
+// parseGroups reads the groups of a partition.
+func parseGroups(parts []string) ([]Nodes, error) {
+	var groups []Nodes
+	for _, part := range parts {
+		if strings.TrimSpace(part) == "" {
+			const hint = "list the nodes of each group; unlisted nodes form one more group"
+			return nil, refuse(hint, "a group is empty")
+		}
+		g, err := parseNodes(part)
+		switch {
+		case err != nil:
+			return nil, err
+		case g.Which == All || g.Which == Rest:
+			return nil, refuse("list only some of the nodes; the others form one more group",
+				"%q is not a group", g)
+		}
+		for _, earlier := range groups {
+			if id := sharedNode(earlier, g); id != 0 {
+				return nil, refuse("a node can be in only one group",
+					"node %d is in two groups, %s and %s", id, earlier, g)
+			}
+		}
+		groups = append(groups, g)
+	}
+	return groups, nil
+}
+
+// String writes the nodes as Parse reads them.
+func (nodes Nodes) String() string {
+	switch nodes.Which {
+	case All:
+		return "all"
+	case Rest:
+		return "rest"
+	case Percentage:
+		return formatFloat(nodes.Percent) + "%"
+	case Counted:
+		return text.Amount(nodes.Number, "node")
+	}
+	parts := make([]string, len(nodes.Ranges))
+	for i, r := range nodes.Ranges {
+		parts[i] = r.String()
+	}
+	return cmp.Or(nodes.spelled, strings.Join(parts, ","))
+}
+
+// String writes the range as Parse reads it.
+func (r Range) String() string {
+	if r.First == r.Last {
+		return strconv.Itoa(r.First)
+	}
+	return fmt.Sprintf("%d..%d", r.First, r.Last)
+}
+
+// checkSize refuses nodes that a network of n nodes does not have.
+func (nodes Nodes) checkSize(n int) error {
+	for _, r := range nodes.Ranges {
+		if r.Last > n {
+			return refuse(fmt.Sprintf("node IDs are 1 to %d", n),
+				"there is no node %d in a network of %s", r.Last, text.Amount(n, "node"))
+		}
+	}
+	if nodes.Number > n {
+		return refuse("write a smaller number", "a network of %s does not have %s", text.Amount(n, "node"), nodes)
+	}
+	if nodes.Which == Percentage && nodes.Percent > 0 && nodes.Count(n) == 0 {
+		least := formatFloat(math.Ceil(5000/float64(n)) / 100)
+		return refuse("write at least "+least+"%, or node IDs",
+			"%s of %s is less than half a node", nodes, text.Amount(n, "node"))
+	}
+	return nil
+}
+
+// Count returns how many of n nodes are chosen if all n are available.
+func (nodes Nodes) Count(n int) int {
+	switch nodes.Which {
+	case Named:
+		return len(nodes.ids())
+	case Percentage:
+		return int(math.Round(nodes.Percent * float64(n) / 100)) // the same on every machine
+	case Counted:
+		return nodes.Number
+	}
+	return n
+}
+
+// ids lists the nodes of a Named choice, ascending.
+func (nodes Nodes) ids() []int {
+	var ids []int
+	for _, r := range nodes.Ranges {
+		for id := r.First; id <= r.Last; id++ {
+			ids = append(ids, id)
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+// sharedNode returns the first node that both choices name, or 0.
+func sharedNode(a, b Nodes) int {
+	first := 0
+	for _, x := range a.Ranges {
+		for _, y := range b.Ranges {
+			id := max(x.First, y.First)
+			if id <= min(x.Last, y.Last) && (first == 0 || id < first) {
+				first = id
+			}
+		}
+	}
+	return first
+}
+
+func formatFloat(f float64) string { return strconv.FormatFloat(f, 'f', -1, 64) }

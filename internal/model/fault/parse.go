@@ -1,0 +1,287 @@
+package fault
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+)
+
+const (
+	keyBy    = "by"    // before a factor
+	keyEvery = "every" // before the time between two beats
+	keyWith  = "with"  // before the value of a lie
+)
+
+// The words before a time. A kind is written with some of them, but takes them all.
+const (
+	keyAt   = "at"
+	keyFrom = "from" // the same as "at"
+	keyFor  = "for"
+	keyTo   = "to"
+)
+
+// keywords returns the words that stand before a value. In other kinds than lie, "with" can be the name of a node.
+func (k Kind) keywords() []string {
+	words := []string{keyBy, keyEvery, keyAt, keyFrom, keyFor, keyTo}
+	if k.takesValue {
+		words = append(words, keyWith)
+	}
+	return words
+}
+
+// LookupKind returns the kind of the given name. The error suggests the kind that was probably meant.
+func LookupKind(name string) (Kind, error) {
+	kinds := Kinds()
+	names := make([]string, len(kinds))
+	for i, k := range kinds {
+		if k.Name == name {
+			return k, nil
+		}
+		names[i] = k.Name
+	}
+	meant := slices.IndexFunc(kinds, func(k Kind) bool { return slices.Contains(k.aliases, name) })
+	if near := text.Nearest(name, names); meant < 0 && len(near) > 0 {
+		meant = slices.Index(names, near[0])
+	}
+	hint := "the kinds of fault are " + strings.Join(names, ", ")
+	if meant >= 0 {
+		hint = fmt.Sprintf("did you mean %q? write %s", names[meant], kinds[meant].Synopsis)
+	}
+	return Kind{}, refuse(hint, "there is no fault %q", name)
+}
+
+// Parse reads a fault, such as "crash 30% at 2s". The clock says how its times are written.
+func Parse(text string, clock Clock) (Fault, error) {
+	f, err := parse(text, Fault{clock: clock})
+	if err != nil {
+		return Fault{}, problem.Wrap(err, "fault %q", text)
+	}
+	return f, nil
+}
+
+// parse reads a kind, its nodes, and then values behind keywords in any order. It completes f.
+func parse(text string, f Fault) (_ Fault, err error) {
+	if strings.ContainsAny(text, ";\n") {
+		return f, refuse("pass each fault separately", "this is more than one fault")
+	}
+	fields := strings.Fields(text)
+	if len(fields) == 0 {
+		return f, refuse("write a fault such as 'crash 30% at 2s'", "the fault is empty")
+	}
+	if IsLinkSetting(fields[0]) && !slices.Contains(fields, keyBy) { // with a factor, slow was meant
+		return f, linkSettingError(fields)
+	}
+	kind, err := LookupKind(strings.ToLower(fields[0]))
+	if err != nil {
+		return f, err
+	}
+	if err := refuseSweeps(text); err != nil {
+		return f, err
+	}
+	f.Kind = kind.Name
+	targets, rest := untilKeyword(fields[1:], kind.keywords())
+	if f.targets, err = kind.parseTargets(targets); err != nil {
+		if kind.takesValue && endsWithValue(targets) {
+			err = kind.refuse("%q is not a set of nodes, and a value needs %q before it", targets, keyWith)
+		}
+		return f, err
+	}
+	values := make(map[string]string)
+	for len(rest) > 0 {
+		key := strings.ToLower(rest[0])
+		if _, twice := values[key]; twice {
+			return f, kind.refuse("%q appears twice", key)
+		}
+		if values[key], rest = untilKeyword(rest[1:], kind.keywords()); values[key] == "" {
+			return f, kind.refuse("missing value after %q", key)
+		}
+	}
+	if f.factor, err = kind.parseFactor(values); err != nil {
+		return f, err
+	}
+	if text, given := values[keyWith]; given {
+		f.value = new(float64)
+		if *f.value, err = ParseValue(text); err != nil {
+			return f, err
+		}
+	}
+	if err = kind.parseTimes(&f, values); err == nil {
+		err = kind.parseInterval(&f, values)
+	}
+	return f, err
+}
+
+// IsLinkSetting reports whether a word names a setting of all links, which is a flag and not a kind of fault.
+func IsLinkSetting(word string) bool {
+	settings := []string{"latency", "latency-between", "loss", "upload", "processing-delay"}
+	return slices.Contains(settings, strings.ToLower(word))
+}
+
+// linkSettingError points from a fault such as "loss 5%" to the flag.
+func linkSettingError(fields []string) error {
+	name, value := strings.ToLower(fields[0]), "50ms"
+	if len(fields) == 2 {
+		value = fields[1]
+	} else if name == "loss" {
+		value = "5%"
+	} else if name == "upload" {
+		value = "10MB"
+	}
+	return refuse(fmt.Sprintf("use the flag instead: --%s %s", name, value),
+		"%s is a setting of the links, not a kind of fault", name)
+}
+
+// untilKeyword joins the fields before the first keyword, and returns the others.
+func untilKeyword(fields, keywords []string) (joined string, rest []string) {
+	i := slices.IndexFunc(fields, func(field string) bool {
+		return slices.Contains(keywords, strings.ToLower(field))
+	})
+	if i < 0 {
+		i = len(fields)
+	}
+	return strings.Join(fields[:i], " "), fields[i:]
+}
+
+// parseTargets reads the nodes that a fault of this kind is about.
+func (k Kind) parseTargets(text string) ([]Nodes, error) {
+	hasArrow := strings.Contains(text, arrow)
+	switch {
+	case text == "" && k.separator == bar:
+		return nil, k.refuse("%s needs groups of nodes", k.Name)
+	case text == "":
+		return nil, k.refuse("%s needs target nodes", k.Name)
+	case hasArrow && k.separator != arrow:
+		return nil, k.refuse("%s takes no arrow", k.Name)
+	case k.separator == bar:
+		return parseGroups(strings.Split(text, bar))
+	case strings.Contains(text, bar):
+		return nil, k.refuse("%s takes no groups", k.Name)
+	case !hasArrow && k.separator == arrow:
+		return nil, k.refuse("%s needs an arrow followed by nodes", k.Name)
+	}
+	var targets []Nodes
+	for _, part := range strings.SplitN(text, arrow, 2) {
+		nodes, err := parseNodes(part)
+		if err != nil {
+			return nil, err
+		}
+		targets = append(targets, nodes)
+	}
+	if targets[0].Which == Rest {
+		return nil, refuse(nodesHint, "%q is allowed only after the arrow of a cut", "rest")
+	}
+	return targets, nil
+}
+
+// parseFactor reads the factor if this kind has one, and else refuses it.
+func (k Kind) parseFactor(values map[string]string) (factor float64, err error) {
+	text, given := values[keyBy]
+	switch {
+	case given && !k.hasFactor:
+		return 0, k.refuse("%s takes no factor after %q", k.Name, keyBy)
+	case !k.hasFactor:
+		return 0, nil
+	case !given:
+		return 0, k.refuse("%s needs a factor after %q", k.Name, keyBy)
+	}
+	if factor, err = strconv.ParseFloat(text, 64); err != nil {
+		return 0, refuse("write a factor from 1 to 1000", "%q is not a factor", text)
+	}
+	if !(factor >= 1 && factor <= 1000) { // also refuses NaN
+		return 0, refuse(
+			"write a factor from 1 to 1000", "the factor %s is out of range", formatFloat(factor))
+	}
+	return factor, nil
+}
+
+// parseTimes reads when the fault begins and ends. Without a beginning it is there from the start.
+func (k Kind) parseTimes(f *Fault, values map[string]string) error {
+	const noEnd = "omit the end time to keep the fault active until the run ends"
+	times := make(map[string]time.Duration)
+	for _, key := range []string{keyAt, keyFrom, keyFor, keyTo} {
+		text, given := values[key]
+		if !given {
+			continue
+		}
+		if key != keyAt && k.end == "" {
+			return k.refuse("%s takes no time after %q", k.Name, key)
+		}
+		var err error
+		if times[key], err = f.clock.Parse(text); err != nil {
+			return problem.Wrap(err, "%s", key)
+		}
+	}
+	for _, same := range [][2]string{{keyAt, keyFrom}, {keyFor, keyTo}} {
+		if values[same[0]] != "" && values[same[1]] != "" {
+			return refuse("use only one of them", "%q and %q cannot be combined", same[0], same[1])
+		}
+	}
+	f.from = times[keyAt] + times[keyFrom] // one of them is 0
+	length, hasLength := times[keyFor]
+	to, hasEnd := times[keyTo]
+	if hasLength {
+		if length > math.MaxInt64-f.from {
+			return refuse(noEnd, "the end time is out of range")
+		}
+		to = f.from + length
+	}
+	f.isEmpty = f.mayBeEmpty && (hasLength || hasEnd) && to == f.from
+	if (hasLength || hasEnd) && to <= f.from && !f.isEmpty {
+		return refuse("choose a later end time, or "+noEnd,
+			"the end time %s is not after the start time %s", f.clock.Format(to), f.clock.Format(f.from))
+	}
+	f.to = to
+	return nil
+}
+
+// String writes the fault as Parse with the same Clock reads it.
+func (f Fault) String() string {
+	kind := f.kind()
+	words := []string{f.Kind}
+	for i, nodes := range f.targets {
+		if i > 0 {
+			words = append(words, kind.separator)
+		}
+		words = append(words, nodes.String())
+	}
+	if kind.hasFactor {
+		words = append(words, keyBy, formatFloat(f.factor))
+	}
+	if f.value != nil {
+		words = append(words, keyWith, FormatValue(*f.value))
+	}
+	if kind.repeats {
+		words = append(words, keyEvery, f.clock.Format(f.every))
+	}
+	beginKey, end := keyAt, f.to-f.from
+	if kind.end == keyTo {
+		beginKey, end = keyFrom, f.to
+	}
+	words = append(words, beginKey, f.clock.Format(f.from))
+	if f.to != 0 {
+		words = append(words, kind.end, f.clock.Format(end))
+	}
+	return strings.Join(words, " ")
+}
+
+// kind returns the fault's row of the table.
+func (f Fault) kind() Kind {
+	kind, _ := LookupKind(f.Kind) // Parse has found it before
+	return kind
+}
+
+// refuse returns an error whose hint is the grammar of the kind.
+func (k Kind) refuse(format string, args ...any) error {
+	return refuse("write "+k.Synopsis, format, args...)
+}
+
+// refuse returns the error for a wrong fault. The hint says what would work.
+func refuse(hint, format string, args ...any) error {
+	return problem.Usagef(format, args...).WithHint(hint)
+}

@@ -1,0 +1,192 @@
+package fault
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+)
+
+// Plan is a list of faults. Their order matters only for what the seed draws, and for faults that begin at
+// the same time.
+type Plan []Fault
+
+// Timeline is a list of changes, ascending by time. At the same time ends come before beginnings; otherwise
+// the order is that of the plan. Down and Pause name only living nodes, and Up only nodes that are down. A
+// change without an end lasts until the end of the run.
+type Timeline []Change
+
+// Change is one change of a network. Lists of ids ascend, name no node twice, and are never all empty. The
+// end of a fault repeats the lists of its beginning; only Up leaves out nodes that were restarted before.
+// Churn has a Down and an Up for each beat, all with one Number.
+// Changes share their lists: do not modify them.
+type Change struct {
+	At     time.Duration `json:"at_ns,omitempty"` // since the start
+	Kind   ChangeKind    `json:"kind,omitempty"`
+	Number int           `json:"number,omitempty"` // of the fault in its plan: ties an end to its beginning
+	Nodes  []int         `json:"nodes,omitempty"`
+	Others []int         `json:"others,omitempty"`
+	Groups [][]int       `json:"groups,omitempty"`
+	Factor float64       `json:"factor,omitempty"`
+	Value  *float64      `json:"value,omitempty"` // what liars claim; nil means their inputs
+}
+
+// Affects reports whether the change begins a fault of the link from one node to another: a Split, Cut, Slow
+// or Reset. For other kinds it returns false.
+func (c Change) Affects(from, to int) bool {
+	switch c.Kind {
+	case Split:
+		return slices.ContainsFunc(c.Groups, func(ids []int) bool {
+			return slices.Contains(ids, from) != slices.Contains(ids, to)
+		})
+	case Cut:
+		return slices.Contains(c.Nodes, from) && slices.Contains(c.Others, to)
+	case Slow, Reset:
+		return slices.Contains(c.Nodes, from) || slices.Contains(c.Nodes, to)
+	}
+	return false
+}
+
+// Validate checks the plan for a network of n nodes. If it returns nil, Timeline succeeds with every seed. It
+// also refuses a plan that leaves no node alive, even if Timeline would spare one.
+func (p Plan) Validate(n int) error {
+	var lastCrash Change
+	// If some crashes name nodes and others draw them, a few seeds may leave no node alive by chance.
+	mostBeats := int64(1)
+	for _, f := range p {
+		beats, _ := f.beats()
+		mostBeats = max(mostBeats, beats)
+	}
+	tries := min(max(int64(10_000_000/max(n, 1))/mostBeats, 10), 1000)
+	for seed := range uint64(tries) {
+		line, alive, err := p.build(n, seed)
+		if err != nil || alive > 0 {
+			return err
+		}
+		for _, c := range line {
+			if c.Kind == Down {
+				lastCrash = c
+			}
+		}
+	}
+	const hint = "leave some nodes alive, or restart some with \"for TIME\" or a fault such as " +
+		"'restart all at TIME'"
+	return refuse(hint, "fault %q: it would leave no live node in a network of %s",
+		p[lastCrash.Number], text.Amount(n, "node"))
+}
+
+// Timeline lists the changes of a network of n nodes. A seed draws the same nodes on every machine. Timeline
+// does not fail if Validate accepts the plan.
+//
+// The spared nodes, ascending, are the origins of the run: if a fault hit one, the results would describe that
+// accident and not the network. No draw takes a single spared node, not even one of 100%. Several are taken
+// only when no other node is left. A restart harms no node, and so spares none.
+func (p Plan) Timeline(n int, seed uint64, spared ...int) (Timeline, error) {
+	line, _, err := p.build(n, seed, spared...)
+	return line, err
+}
+
+// LargestDraw returns how many of n live nodes one fault of the plan draws at most.
+func (p Plan) LargestDraw(n int) (largest int) {
+	for _, f := range p {
+		drawn := 0
+		for _, nodes := range f.targets {
+			if nodes.isDrawn() && f.Kind != Up.Fault() {
+				drawn += nodes.Count(n)
+			}
+		}
+		largest = max(largest, drawn)
+	}
+	return largest
+}
+
+// Crashes reports whether the plan crashes any node of a network of n nodes.
+func (p Plan) Crashes(n int) bool {
+	return slices.ContainsFunc(p, func(f Fault) bool {
+		return f.kind().crashes && !f.isEmpty && f.targets[0].Count(n) > 0
+	})
+}
+
+// build makes the timeline, and returns how many nodes are alive at its end.
+func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int, err error) {
+	if n < 1 {
+		return nil, 0, refuse("faults need a network with nodes", "the network has %d nodes", n)
+	}
+	type step struct {
+		Fault
+		number int
+		beat   int64
+	}
+	var steps []step
+	for number, f := range p {
+		if err := f.checkSize(n); err != nil {
+			return nil, 0, problem.Wrap(err, "fault %q", f)
+		}
+		beats, _ := f.beats()
+		for i := range beats {
+			steps = append(steps, step{f.beat(i), number, i})
+		}
+	}
+	slices.SortStableFunc(steps, func(a, b step) int { return cmp.Compare(a.from, b.from) })
+	net := &network{size: n, down: make([]int32, n), alive: n, spared: spared}
+	// A restart stays valid at the point of a sweep where its crash has no duration.
+	net.anyCrash = slices.ContainsFunc(p, func(f Fault) bool { return f.isEmpty && f.kind().crashes })
+	net.anyDrawnCrash = net.anyCrash
+	for _, s := range steps {
+		f, number := s.Fault, s.number
+		net.applyUntil(f.from)
+		net.reseed(seed+uint64(s.beat)<<32, number)
+		changes, err := f.kind().changes(f, net)
+		if err != nil {
+			return nil, 0, problem.Wrap(err, "fault %q", f)
+		}
+		for i := range changes {
+			changes[i].Number = number
+		}
+		net.apply(changes[0])
+		net.schedule(changes[1:])
+	}
+	net.applyUntil(math.MaxInt64)
+	return net.line, net.alive, nil
+}
+
+// checkSize checks the fault for a network of n nodes.
+func (f Fault) checkSize(n int) error {
+	for _, nodes := range f.targets {
+		if err := nodes.checkSize(n); err != nil {
+			return err
+		}
+	}
+	if check := f.kind().check; check != nil {
+		return check(f, n)
+	}
+	return nil
+}
+
+// String writes the beginning of a fault as users do, with the nodes that were drawn and without times.
+func (c Change) String() string { return c.phrase(idList) }
+
+func idList(ids []int) string { return strings.ReplaceAll(text.Ranges(ids), " ", "") }
+
+// phrase is String with a function that writes each list of nodes.
+func (c Change) phrase(list func(ids []int) string) string {
+	kind, _ := LookupKind(c.Kind.Fault())
+	var sides []string
+	for _, ids := range slices.Concat(c.Groups, [][]int{c.Nodes, c.Others}) {
+		if len(ids) > 0 {
+			sides = append(sides, list(ids))
+		}
+	}
+	phrase := kind.Name + " " + strings.Join(sides, " "+kind.separator+" ")
+	if c.Factor > 0 {
+		phrase += " by " + formatFloat(c.Factor)
+	}
+	if c.Value != nil {
+		phrase += " " + keyWith + " " + FormatValue(*c.Value)
+	}
+	return phrase
+}

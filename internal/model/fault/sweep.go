@@ -1,0 +1,138 @@
+package fault
+
+import (
+	"slices"
+	"strings"
+
+	"gossip/internal/base/lazyre"
+	"gossip/internal/files/nodename"
+)
+
+// Quantity says what a number in a fault stands for.
+type Quantity string
+
+// The quantities.
+const (
+	FractionOfNodes Quantity = "fraction" // crash 30%
+	CountOfNodes    Quantity = "count"    // crash 5 nodes
+	NodeID          Quantity = "node"     // crash 7
+	Factor          Quantity = "factor"   // after "by"
+	Value           Quantity = "value"    // after "with"
+	Start           Quantity = "start"    // after "at" or "from"
+	Duration        Quantity = "duration" // after "for"
+	End             Quantity = "end"      // after "to"
+	Interval        Quantity = "interval" // after "every"
+)
+
+// IsTime reports whether a Clock reads the quantity.
+func (q Quantity) IsTime() bool {
+	return slices.Contains([]Quantity{Start, Duration, End, Interval}, q)
+}
+
+// Template is the text of a fault in which lists and ranges may stand for numbers: crash 0..50%:10% at 1s,2s.
+type Template struct {
+	Kind   string // the first word, in lower case
+	Sweeps []Sweep
+	text   string
+	names  nodename.Table // see WithNames
+}
+
+// Sweep is a list or a range in a Template.
+type Sweep struct {
+	Text     string // as it was written
+	Quantity Quantity
+	Target   int // for nodes: which group, or which side of the arrow, from 0
+
+	offset int // of Text in the template
+}
+
+var (
+	// wordPattern matches a quoted name, a separator, or a word. A list is one word even with spaces after its
+	// commas.
+	wordPattern    = lazyre.New(`"(?:[^"\\]|\\.)*"|->|\||(?:,\s+|[^\s\pZ|"-]|-[^\s\pZ|">])+`)
+	numbersPattern = lazyre.New(`^[0-9][0-9.,:%\s]*$`)
+	steppedPattern = lazyre.New(`^[0-9]+\.\.[0-9]+:[0-9]+$`)
+)
+
+// NewTemplate finds the lists and ranges in the text of a fault. 3,7 and 3..7 select nodes, so node IDs are
+// swept only by a range with a step. Other errors in the text are left to ParsePoint.
+func NewTemplate(text string) Template {
+	t := Template{text: text}
+	spans := wordPattern().FindAllStringIndex(nodename.Mask(text), -1)
+	word := func(i int) string {
+		if i >= len(spans) {
+			return ""
+		}
+		return strings.ToLower(text[spans[i][0]:spans[i][1]])
+	}
+	t.Kind = word(0)
+	afterKeyword := map[string]Quantity{keyBy: Factor, keyEvery: Interval, keyAt: Start, keyFrom: Start,
+		keyFor: Duration, keyTo: End}
+	if t.Kind == Lie.Fault() {
+		afterKeyword[keyWith] = Value
+	}
+	target, inTargets := 0, true
+	for i := 1; i < len(spans); i++ {
+		quantity := afterKeyword[word(i-1)]
+		if inTargets = inTargets && quantity == ""; inTargets {
+			quantity = quantityOfNodes(word(i), word(i+1))
+		}
+		if word(i) == arrow || word(i) == bar {
+			target++
+		}
+		if quantity == "" || !strings.Contains(word(i), "..") && !strings.Contains(word(i), ",") {
+			continue
+		}
+		sweep := Sweep{Text: text[spans[i][0]:spans[i][1]], Quantity: quantity, offset: spans[i][0]}
+		if inTargets {
+			sweep.Target = target
+		}
+		t.Sweeps = append(t.Sweeps, sweep)
+	}
+	return t
+}
+
+// quantityOfNodes returns what a word among the targets would sweep, or "" if it cannot be a sweep.
+func quantityOfNodes(word, next string) Quantity {
+	switch {
+	case !numbersPattern().MatchString(word):
+		return ""
+	case strings.Contains(word, "%"):
+		return FractionOfNodes
+	case isCountUnit(next):
+		return CountOfNodes
+	case steppedPattern().MatchString(word):
+		return NodeID
+	}
+	return ""
+}
+
+// Fill returns the text with one value in place of each sweep.
+func (t Template) Fill(values []string) string {
+	filled := t.text
+	for i, s := range slices.Backward(t.Sweeps) {
+		filled = filled[:s.offset] + values[i] + filled[s.offset+len(s.Text):]
+	}
+	return filled
+}
+
+// ParsePoint reads the fault with one value for each sweep. Unlike Parse, it lets a swept time shrink the
+// fault to no duration, so that a sweep can begin without the fault; see Fault.IsEmpty.
+func (t Template) ParsePoint(values []string, clock Clock) (Fault, error) {
+	text := t.Fill(values)
+	sweepsTime := slices.ContainsFunc(t.Sweeps, func(s Sweep) bool { return s.Quantity.IsTime() })
+	return parseWithNames(text, Fault{clock: clock, mayBeEmpty: sweepsTime}, t.names)
+}
+
+// IsEmpty reports whether the fault ends when it begins. It then changes nothing, and Parse refuses its text.
+func (f Fault) IsEmpty() bool { return f.isEmpty }
+
+// refuseSweeps returns an error if the text of a fault has a list or a range in place of a number.
+func refuseSweeps(text string) error {
+	sweeps := NewTemplate(text).Sweeps
+	if len(sweeps) == 0 {
+		return nil
+	}
+	return refuse("write one value; only gossip simulate and gossip run sweep over the numbers in a fault",
+		"%q is a sweep over several values", sweeps[0].Text)
+}

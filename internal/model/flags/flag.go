@@ -1,0 +1,230 @@
+package flags
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/param"
+)
+
+// Value is a pflag.Value for a variable of any type.
+type Value[T any] struct {
+	variable *T
+	kind     string // what the help calls it
+	read     func(arg string) (T, error)
+	write    func(T) string
+}
+
+// New sets the variable to its preset, and returns a flag that changes it.
+func New[T any](to *T, preset T, kind string,
+	read func(string) (T, error), write func(T) string) *Value[T] {
+	*to = preset
+	return &Value[T]{to, kind, read, write}
+}
+
+func (f *Value[T]) Set(arg string) error {
+	value, err := f.read(arg)
+	if err == nil {
+		*f.variable = value
+	}
+	return err
+}
+
+func (f *Value[T]) String() string { return f.write(*f.variable) }
+func (f *Value[T]) Type() string   { return f.kind }
+
+// Int is a flag for an integer from low to high, which may be written like 1e6.
+func Int(to *int, preset, low, high int) *Value[int] {
+	read := func(arg string) (int, error) {
+		digits, ok := param.NormalizeInteger(arg)
+		n, err := strconv.Atoi(digits)
+		if !ok || err != nil || n < low || n > high {
+			return 0, fmt.Errorf("it must be an integer from %d to %d", low, high)
+		}
+		return n, nil
+	}
+	return New(to, preset, "int", read, strconv.Itoa)
+}
+
+// Number is a flag for a number from low to high. The noun says in errors what the value must be.
+// If high is at most 1, the number may be written as a percentage.
+func Number(to *float64, preset, low, high float64, kind, noun string) *Value[float64] {
+	write := func(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
+	read := func(arg string) (float64, error) {
+		x, err := text.ParseShare(arg)
+		notShare := high > 1 && strings.HasSuffix(arg, "%")
+		if err != nil || notShare || !(x >= low && x <= high) {
+			return 0, fmt.Errorf("it must be %s from %s to %s%s", noun, write(low), write(high),
+				SuggestPercent(arg, low, high))
+		}
+		return x, nil
+	}
+	return New(to, preset, kind, read, write)
+}
+
+// SuggestPercent returns the end of an error about a fraction from low to high, if the argument lacks only a
+// percent sign: "; did you mean 99.9%?". Otherwise it returns "".
+func SuggestPercent(arg string, low, high float64) string {
+	if x, err := text.ParseShare(arg + "%"); err == nil && high <= 1 && x > 0.01 && x >= low && x <= high {
+		return "; did you mean " + arg + "%?"
+	}
+	return ""
+}
+
+// Choice is a flag for one of several words. The first one is the preset.
+func Choice[T ~string](to *T, words ...T) *Value[T] {
+	read := func(arg string) (T, error) {
+		if !slices.Contains(words, T(arg)) {
+			return "", fmt.Errorf("it must be %s", text.Or(words))
+		}
+		return T(arg), nil
+	}
+	return New(to, words[0], "format", read, plainText)
+}
+
+func plainText[T ~string](arg T) string { return string(arg) }
+
+// Text is a flag for a text. An empty value is refused: it usually comes from an unset shell variable.
+func Text(to *string, preset, noun string) *Value[string] {
+	read := func(arg string) (string, error) {
+		if arg == "" {
+			return "", fmt.Errorf("it must be %s (is a shell variable unset?)", noun)
+		}
+		return arg, nil
+	}
+	return New(to, preset, "string", read, plainText)
+}
+
+// Size is a flag for a number of bytes, written like 512MiB, 2GB or 100000.
+func Size[T int | int64](to *T, preset T) *Value[T] {
+	read := func(arg string) (T, error) {
+		size, err := text.ParseSize(arg)
+		return T(size), err
+	}
+	return New(to, preset, "size", read, func(size T) string { return text.FormatSize(int64(size)) })
+}
+
+// BoundedSize is a flag for a number of bytes up to a limit.
+func BoundedSize(to *int, preset, limit int) *Value[int] {
+	read := func(arg string) (int, error) {
+		size, err := text.ParseSize(arg)
+		if err != nil || size > int64(limit) {
+			return 0, fmt.Errorf("it must be a size from 1 to %d bytes (%s)", limit, text.RoundSize(int64(limit)))
+		}
+		return int(size), nil
+	}
+	return New(to, preset, "size", read, func(size int) string { return text.FormatSize(int64(size)) })
+}
+
+// Seed is a pflag.Value for the seed of a random generator.
+type Seed struct {
+	Value uint64
+	Given bool
+}
+
+func (s *Seed) Set(arg string) error {
+	digits, ok := param.NormalizeInteger(arg)
+	n, err := strconv.ParseUint(digits, 10, 64)
+	if !ok || err != nil {
+		return fmt.Errorf("it must be an integer from 0 to %d", uint64(1<<64-1))
+	}
+	s.Value, s.Given = n, true
+	return nil
+}
+
+func (s *Seed) String() string {
+	if !s.Given {
+		return ""
+	}
+	return strconv.FormatUint(s.Value, 10)
+}
+
+func (s *Seed) Type() string { return "number" }
+
+// Params is a pflag.Value for the parameters of a protocol. Each use of the flag adds one.
+type Params []param.Setting
+
+// Set accepts a parameter that was given before: cobra parses a command line twice to complete it. The name may
+// have capital letters, as in papers and specifications.
+func (p *Params) Set(arg string) error {
+	name, value, ok := strings.Cut(arg, "=")
+	if !ok || name == "" || value == "" {
+		return errors.New("it must be NAME=VALUE, such as fanout=2")
+	}
+	*p = append(*p, param.Setting{Name: strings.ToLower(name), Value: value})
+	return nil
+}
+
+func (p *Params) String() string {
+	words := make([]string, len(*p))
+	for i, s := range *p {
+		words[i] = s.Name + "=" + s.Value
+	}
+	return strings.Join(words, ",")
+}
+
+// Type contains "Array", so that cobra offers the flag more than once.
+func (p *Params) Type() string { return "paramArray" }
+
+// Has reports whether a parameter was given.
+func (p Params) Has(name string) bool {
+	return slices.ContainsFunc(p, func(s param.Setting) bool { return s.Name == name })
+}
+
+// Repeated returns a parameter that was given more than once, or "".
+func (p Params) Repeated() string {
+	for i, s := range p {
+		if p[:i].Has(s.Name) {
+			return s.Name
+		}
+	}
+	return ""
+}
+
+// Values returns the parameters by name.
+func (p Params) Values() map[string]string { return param.ByName(p) }
+
+// ExplainError replaces an error of the flag library that says too little.
+func ExplainError(flag *pflag.Flag, err error) error {
+	switch flag.Value.Type() {
+	case "bool":
+		if _, ok := errors.AsType[*strconv.NumError](err); ok {
+			return errors.New("it must be true or false")
+		}
+	case "duration":
+		return errors.New("it must be a duration with a unit, such as 500ms, 30s or 1h30m")
+	}
+	return err
+}
+
+// Fraction is a pflag.Value above 0 and up to 1, written like 100%, 99.5% or 0.9.
+type Fraction float64
+
+func (f *Fraction) Set(arg string) error {
+	value, err := text.ParseShare(arg)
+	if err != nil || !(value > 0 && value <= 1) {
+		return errors.New("it must be above 0% and at most 100%, such as 100%, 99.5% or 0.9" +
+			SuggestPercent(arg, 0, 1))
+	}
+	*f = Fraction(value)
+	return nil
+}
+
+func (f *Fraction) String() string {
+	return strconv.FormatFloat(math.Round(float64(*f)*1e10)/1e8, 'f', -1, 64) + "%"
+}
+
+func (f *Fraction) Type() string { return "fraction" }
+
+// Of returns how many of n things are at least this fraction, but never 0.
+func (f *Fraction) Of(n int) int {
+	const rounding = 1e-9 // 0.07 * 100 is a little more than 7
+	return max(int(math.Ceil(float64(*f)*float64(n)-rounding)), 1)
+}

@@ -1,0 +1,68 @@
+package netmodel
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
+	"gossip/topology"
+)
+
+// edgeTable takes the number of each edge as its latency, in the given unit.
+func edgeTable(g *topology.Graph, unit time.Duration) (*Table, string, error) {
+	if !g.HasEdgeValues() {
+		return nil, "", problem.Usagef("--latency edges needs a graph file with a number on each edge").
+			WithHint(`write the milliseconds behind each edge, as in "1 2 35", or use --latency geo if the ` +
+				"nodes have coordinates")
+	}
+	e := new(link.EdgeTimes)
+	e.First, e.Neighbors = g.Adjacency()
+	e.Times = make([]time.Duration, len(e.Neighbors))
+	for i := range g.Len() {
+		for at := e.First[i]; at < e.First[i+1]; at++ {
+			value, ok := g.EdgeValue(i, at-e.First[i])
+			ns := math.Round(value * float64(unit))
+			if !ok || !(ns >= 0 && ns <= float64(fault.MaxLatency)) {
+				return nil, "", edgeError(g, i, int(e.Neighbors[at]), value, ok)
+			}
+			e.Times[at] = time.Duration(ns)
+		}
+	}
+	table := &Table{Source: "latency " + string(FromEdges), Edges: e}
+	if len(e.Times) == 0 {
+		return table, "", nil
+	}
+	table.Longest = slices.Max(e.Times)
+	return table, fmt.Sprintf("the edges take %s one way", spanText(slices.Min(e.Times), table.Longest)), nil
+}
+
+func edgeError(g *topology.Graph, a, b int, value float64, hasValue bool) error {
+	edge := fmt.Sprintf("the edge between %s and %s", nodeLabel(g.FileInfo(), a), nodeLabel(g.FileInfo(), b))
+	if !hasValue {
+		return problem.Usagef("--latency edges: %s has no number", edge).
+			WithHint("give every edge in the file its latency")
+	}
+	return problem.Usagef("--latency edges: %s has the number %g, which is not a latency from 0 to 1h",
+		edge, value).WithHint("the numbers are milliseconds unless --latency-unit gives another unit")
+}
+
+// nodeLabel returns what the file calls the node with index i, for a message.
+func nodeLabel(file topology.FileInfo, i int) string {
+	if name := file.Name(i + 1); name != "" {
+		return strconv.Quote(text.Excerpt(name, maxQuoted))
+	}
+	return strconv.Itoa(i + 1)
+}
+
+// HasEdgeNumbers reports whether the file of a graph has weights or values for its edges.
+func HasEdgeNumbers(g *topology.Graph) bool { return g.HasEdgeValues() || g.Weighted() }
+
+// UnusedNumbersNote is for a run in which neither the latencies nor the protocol use those numbers.
+const UnusedNumbersNote = "the numbers on the edges of the graph file are ignored; --latency edges takes them " +
+	"as milliseconds, and protocols with --param peers=weighted as weights"

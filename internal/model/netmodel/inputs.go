@@ -1,0 +1,235 @@
+package netmodel
+
+import (
+	"cmp"
+	"errors"
+	"os"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/core/param"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/flags"
+	"gossip/topology"
+)
+
+// A Source says which attribute of a graph file gives the latencies. "" means none.
+type Source string
+
+// The values of --latency that are no distributions.
+const (
+	FromEdges Source = "edges"
+	FromGeo   Source = "geo"
+)
+
+// Help texts of flags that several commands declare.
+const (
+	DistributionUsage = "one-way packet `delay`: constant (10ms), uniform (5ms..20ms), exponential (exp:10ms), " +
+		"normal (normal:10ms,2ms)"
+	LatencyUsage = DistributionUsage + ", or from the graph file: edges (each edge's number) or geo (the " +
+		"distance between the nodes); with a matrix, the delay within a region"
+	JitterUsage = "random `delay` that is added to each latency from a matrix, from edges or from geo, " +
+		"like 0ms..5ms or exp:2ms"
+	ProcessingUsage = "`time` that a node takes to process a message before it delivers and forwards it, " +
+		"like 5ms or 1ms..10ms"
+)
+
+// Latency is the value of --latency: a distribution or a source.
+type Latency struct {
+	Distribution fault.Latency
+	Source       Source
+}
+
+// ParseLatency reads edges, geo, or what fault.ParseLatency reads.
+func ParseLatency(value string) (l Latency, err error) {
+	if source := Source(value); source == FromEdges || source == FromGeo {
+		return Latency{Source: source}, nil
+	}
+	l.Distribution, err = fault.ParseLatency(value)
+	return l, err
+}
+
+// String returns the form that ParseLatency reads.
+func (l Latency) String() string { return cmp.Or(string(l.Source), l.Distribution.String()) }
+
+// Inputs are the flags that place the nodes in regions and name the measured times between these. Call Read,
+// then Place for each topology, and then Table.
+type Inputs struct {
+	Matrix *Matrix // set by Read; nil if no flag names one
+
+	latencyPath, rttPath string
+	unit                 time.Duration // 0 if it is not given
+	zoneSizes            ZoneSizes
+}
+
+// The names of the flags that name files.
+const (
+	LatencyMatrixFlag = "latency-matrix"
+	RTTMatrixFlag     = "rtt-matrix"
+)
+
+// AddFlags declares the flags.
+func (in *Inputs) AddFlags(fs *pflag.FlagSet) {
+	const fileNoun = "the name of a file"
+	fs.Var(flags.Text(&in.latencyPath, "", fileNoun), LatencyMatrixFlag,
+		"`file` with a table of one-way latencies between nodes or regions; see gossip help network-model")
+	fs.Var(flags.Text(&in.rttPath, "", fileNoun), RTTMatrixFlag,
+		"`file` with a table of round-trip times, of which each direction takes half")
+	flags.MarkInputFile(fs, LatencyMatrixFlag)
+	flags.MarkInputFile(fs, RTTMatrixFlag)
+	fs.Var(flags.New(&in.unit, 0, "unit", parseUnit, formatUnit), "latency-unit",
+		"`unit` of the plain numbers in a matrix or on the edges: s, ms, us or ns (default ms)")
+	in.AddZoneFlag(fs)
+}
+
+// AddZoneFlag declares only --zone-sizes, for a command that needs no latencies.
+func (in *Inputs) AddZoneFlag(fs *pflag.FlagSet) {
+	fs.Var(flags.New(&in.zoneSizes, ZoneSizes{}, "sizes", ParseZoneSizes, ZoneSizes.String), "zone-sizes",
+		"`sizes` of the zones or regions, like 150,100,50 or 50%,30%,20%; fra=150,iad=100 also chooses rows "+
+			"of the matrix")
+}
+
+func parseUnit(word string) (time.Duration, error) {
+	if unitOf(word) == 0 {
+		return 0, errors.New("it must be s, ms, us or ns")
+	}
+	return unitOf(word), nil
+}
+
+func formatUnit(unit time.Duration) string {
+	if unit == 0 {
+		return ""
+	}
+	return param.FormatDuration(unit)[len("1"):]
+}
+
+// Setting is a flag that was given, and its value.
+type Setting struct{ Flag, Value string }
+
+// Settings lists the flags that were given.
+func (in *Inputs) Settings() (given []Setting) {
+	for _, s := range []Setting{{LatencyMatrixFlag, in.latencyPath}, {RTTMatrixFlag, in.rttPath},
+		{"latency-unit", formatUnit(in.unit)}, {"zone-sizes", in.zoneSizes.text}} {
+		if s.Value != "" {
+			given = append(given, s)
+		}
+	}
+	return given
+}
+
+// matrixFlag returns the flag that names the matrix, and the path, which is "" if there is none.
+func (in *Inputs) matrixFlag() (flag, path string) {
+	if in.rttPath != "" {
+		return RTTMatrixFlag, in.rttPath
+	}
+	return LatencyMatrixFlag, in.latencyPath
+}
+
+// matrixError returns a usage error about the matrix.
+func (in *Inputs) matrixError(hint, format string, args ...any) error {
+	flag, path := in.matrixFlag()
+	return problem.Usagef("--%s %s: "+format, append([]any{flag, path}, args...)...).WithHint(hint)
+}
+
+// Read reads the matrix, if a flag names one. It does so only once, because the file may be a pipe.
+func (in *Inputs) Read() error {
+	flag, path := in.matrixFlag()
+	switch {
+	case in.latencyPath != "" && in.rttPath != "":
+		return problem.Usagef("--latency-matrix cannot be used with --rtt-matrix").
+			WithHint("use the first for one-way times, and the second for round trips")
+	case path == "" && in.zoneSizes.names != nil:
+		return problem.Usagef("the names in --zone-sizes %s choose rows of a matrix, but there is none",
+			in.zoneSizes).WithHint("add --rtt-matrix FILE, or give only the sizes")
+	case path == "" || in.Matrix != nil:
+		return nil
+	}
+	const hint = "gossip help network-model shows the format"
+	file, err := os.Open(path)
+	if err != nil {
+		return problem.Usagef("--%s: %v", flag, err).WithHint(hint)
+	}
+	defer file.Close()
+	if in.Matrix, err = ReadMatrix(file, in.unit); err != nil {
+		return in.matrixError(cmp.Or(problem.HintOf(err), hint), "%v", err)
+	}
+	return nil
+}
+
+// Nodes returns the number of nodes that the inputs imply for a kind of topology, or 0 if they imply none.
+// Rows without names stand for nodes, unless there are zones.
+func (in *Inputs) Nodes(kind string) int {
+	switch {
+	case kind == topology.File:
+		return 0
+	case in.zoneSizes.sizes != nil:
+		return in.zoneSizes.total()
+	case in.Matrix != nil && !in.Matrix.hasNames() && kind != topology.Zones:
+		return in.Matrix.Size
+	}
+	return 0
+}
+
+// Request says for which network a table is wanted.
+type Request struct {
+	Placement Placement
+	Graph     *topology.Graph // only needed for a source; nil if the topology is not from a file
+	Source    Source
+
+	HasLatency    bool // --latency is given
+	HasBetween    bool // --latency-between is given
+	HasJitter     bool
+	HasMembership bool // any two nodes may be peers
+}
+
+// Table returns the table of latencies, and a note that says what it has. It returns nil if all latencies
+// are drawn from distributions.
+func (in *Inputs) Table(r Request) (table *Table, note string, err error) {
+	switch {
+	case r.Source != "" && in.Matrix != nil:
+		flag, _ := in.matrixFlag()
+		return nil, "", problem.Usagef("--latency %s cannot be used with --%s", r.Source, flag).
+			WithHint("both give the latency of each link; omit one")
+	case r.Source != "":
+		return in.graphTable(r)
+	case in.unit != 0 && in.Matrix == nil:
+		return nil, "", problem.Usagef("--latency-unit applies only to a matrix and to --latency edges").
+			WithHint("omit it; other times have their own units, as in --latency 10ms")
+	case in.Matrix != nil:
+		return in.matrixTable(r)
+	case r.HasJitter:
+		return nil, "", problem.Usagef("--latency-jitter needs a matrix, --latency edges or --latency geo").
+			WithHint("to vary a latency for all links, write --latency 10ms+exp:2ms or --latency 10ms..15ms")
+	}
+	return nil, "", nil
+}
+
+// graphTable takes the latencies from the graph file.
+func (in *Inputs) graphTable(r Request) (table *Table, note string, err error) {
+	switch {
+	case r.Graph == nil:
+		return nil, "", problem.Usagef("--latency %s needs a graph from a file", r.Source).
+			WithHint("use the topology file PATH, or give a latency such as 10ms")
+	case r.HasBetween:
+		return nil, "", problem.Usagef("--latency %s cannot be used with --latency-between", r.Source).
+			WithHint("the graph file gives the latency of every link; omit one of the two")
+	case r.Source == FromGeo:
+		if table, note, err = geoTable(r.Graph); err == nil && r.HasMembership {
+			table.Longest = table.Points.LongestDistance()
+		}
+	case r.HasMembership && r.Graph.Len() > MaxRows:
+		return nil, "", problem.Usagef("--latency edges with a membership needs the routes between all nodes, "+
+			"and is limited to %d nodes", MaxRows).WithHint("use a smaller graph, or a matrix of regions")
+	default:
+		if table, note, err = edgeTable(r.Graph, cmp.Or(in.unit, time.Millisecond)); err == nil && r.HasMembership {
+			table.Longest = max(table.Longest, table.Edges.LongestRoute())
+			note += "; other pairs of nodes take the shortest route along the edges"
+		}
+	}
+	if err != nil || note == "" {
+		return table, "", err
+	}
+	return table, "--latency " + string(r.Source) + ": " + note, nil
+}

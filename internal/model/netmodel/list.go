@@ -1,0 +1,127 @@
+package netmodel
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"gossip/internal/base/lazyre"
+)
+
+// The titles of the columns of a list.
+var (
+	fromTitle = lazyre.New(`(?i)^(from|source|src)(\PL|$)`)
+	toTitle   = lazyre.New(`(?i)^(to|target|dst|dest|destination)(\PL|$)`)
+	listTitle = lazyre.New(`(?i)^(rtt|latency|delay|time|ping|weight|value|avg|mean|median|ms)(\PL|$)`)
+)
+
+// keepListColumns reduces a table whose header has exactly one title for each column of a list to these three,
+// in their order. It returns any other table as it is.
+func keepListColumns(lines []line) []line {
+	var columns []int
+	header := lines[0].cells
+	for _, title := range []*regexp.Regexp{fromTitle(), toTitle(), listTitle()} {
+		i := slices.IndexFunc(header, title.MatchString)
+		if i < 0 || slices.ContainsFunc(header[i+1:], title.MatchString) {
+			return lines
+		}
+		columns = append(columns, i)
+	}
+	for i, l := range lines {
+		if len(l.cells) == len(header) { // readList refuses the others
+			lines[i].cells = []string{l.cells[columns[0]], l.cells[columns[1]], l.cells[columns[2]]}
+		} else {
+			lines[i].cells = nil
+		}
+	}
+	return lines
+}
+
+// hasListHeader reports whether a line names the columns of a list.
+func hasListHeader(first line) bool {
+	return len(first.cells) == 3 && listTitle().MatchString(first.cells[2])
+}
+
+// isList reports whether each line has two places and the time between them.
+func isList(lines []line, format timeFormat) (bool, error) {
+	if header := lines[0].cells; len(header) > 3 && slices.ContainsFunc(header, fromTitle().MatchString) &&
+		slices.ContainsFunc(header[1:], toTitle().MatchString) {
+		return false, errors.New("a list needs exactly one column of times; give it the title rtt or latency, " +
+			"and remove or rename the others")
+	}
+	last := lines[len(lines)-1].cells
+	if len(lines[0].cells) != 3 || len(last) != 3 {
+		return hasListHeader(lines[0]), nil
+	}
+	hasTwoNames := func(l line) bool {
+		return len(l.cells) == 3 && format.isLabel(l.cells[0]) && format.isLabel(l.cells[1]) &&
+			!format.isLabel(l.cells[2]) && !isGapWord(l.cells[2])
+	}
+	if hasListHeader(lines[0]) || len(lines) > 4 || slices.ContainsFunc(lines, hasTwoNames) {
+		return true, nil
+	}
+	if len(lines) == 4 && !slices.ContainsFunc(lines[0].cells, isNumber) {
+		lines = lines[1:] // the header has the names of three places, or unknown titles
+	}
+	if slices.ContainsFunc(lines, func(l line) bool { return len(l.cells) != 3 || !allIntegers(l.cells[:2]) }) {
+		return false, nil
+	}
+	if len(lines) < 3 {
+		return true, nil
+	}
+	// Three lines of three numbers can be either. In a matrix, each place is nearest to itself.
+	isMatrix := true
+	for i, l := range lines[len(lines)-3:] {
+		own, _, _ := splitTime(l.cells[i], format.hasDecimalComma())
+		isMatrix = isMatrix && !slices.ContainsFunc(l.cells, func(cell string) bool {
+			x, _, _ := splitTime(cell, format.hasDecimalComma())
+			return x > 0 && x < own
+		})
+	}
+	if !isMatrix && len(lines) == 3 {
+		return false, errors.New("three lines of three numbers can be a matrix or a list of pairs; " +
+			"give a list the header from,to,time, and the rows of a matrix labels")
+	}
+	return !isMatrix, nil
+}
+
+// readList reads lines with two places and a time.
+func readList(lines []line, format timeFormat) (*Matrix, error) {
+	title := ""
+	if format.isLabel(lines[0].cells[2]) {
+		if slices.ContainsFunc(lines[0].cells[:2], listTitle().MatchString) && !hasListHeader(lines[0]) {
+			return nil, errors.New("the times of a list must be in the third column, unless the two others " +
+				"have the titles from and to")
+		}
+		title, lines = lines[0].cells[2], lines[1:]
+	}
+	format, err := format.withUnitOf(title)
+	if err != nil {
+		return nil, err
+	}
+	var places []string
+	for _, l := range lines {
+		if len(l.cells) != 3 || l.cells[0] == "" || l.cells[1] == "" {
+			return nil, fmt.Errorf("line %d: a list needs two places and a time on each line", l.number)
+		}
+		places = append(places, l.cells[:2]...)
+	}
+	m, err := labeledMatrix(places)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range lines {
+		from, _ := m.row(l.cells[0])
+		to, _ := m.row(l.cells[1])
+		entry := &m.times[from][to]
+		if *entry != gap {
+			return nil, fmt.Errorf("line %d: the time from %s to %s is given twice", l.number,
+				quoted(l.cells[0]), quoted(l.cells[1]))
+		}
+		if *entry, err = format.parse(l.cells[2]); err != nil {
+			return nil, fmt.Errorf("line %d: %w", l.number, err)
+		}
+	}
+	return m, nil
+}

@@ -1,0 +1,140 @@
+package netmodel
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"golang.org/x/text/unicode/norm"
+
+	"gossip/internal/base/text"
+)
+
+// MaxRows limits the rows of a matrix, and the nodes among which all routes are computed.
+const MaxRows = 4096
+
+// A Matrix has the measured times between places, which are nodes or regions. Its JSON leaves out the times:
+// it has what is needed to assign nodes to rows.
+type Matrix struct {
+	Size   int      `json:"size"`
+	Labels []string `json:"labels,omitempty"` // of the rows and the columns; nil if the file has none
+	// HasOwnTime says for each row whether its diagonal has the time within the region.
+	HasOwnTime []bool `json:"has_own_time"`
+
+	times [][]time.Duration // from the place of the row to that of the column; may be gap
+	rowOf map[string]int32  // by labelKey; made at the first use
+}
+
+// ReadMatrix reads a table of times: a matrix with or without labels, its lower triangle, or a list with the
+// columns from, to and time. Numbers without a unit have the given one. If that is 0, they have the unit that
+// the header names, or else milliseconds.
+func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
+	lines, separator, err := readLines(r)
+	if err != nil {
+		return nil, err
+	}
+	if lines = withoutEmptyLines(lines); len(lines) == 0 {
+		return nil, errors.New("the file has no times")
+	}
+	lines = keepListColumns(lines)
+	format := timeFormat{unit, separator}
+	read := readGrid
+	if isList, err := isList(lines, format); err != nil {
+		return nil, err
+	} else if isList {
+		read = readList
+	}
+	m, err := read(lines, format)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(m.times, func(row []time.Duration) bool { return slices.Max(row) != gap }) {
+		return nil, errors.New("the file has no times: all of its cells are empty or 0")
+	}
+	for i, row := range m.times {
+		m.HasOwnTime = append(m.HasOwnTime, row[i] != gap)
+	}
+	return m, nil
+}
+
+// newMatrix returns a matrix of gaps.
+func newMatrix(size int, labels []string) (*Matrix, error) {
+	if size > MaxRows {
+		return nil, fmt.Errorf("the table has %d nodes or regions, but the limit is %d", size, MaxRows)
+	}
+	m := &Matrix{Size: size, Labels: labels, times: make([][]time.Duration, size)}
+	for i := range m.times {
+		m.times[i] = slices.Repeat([]time.Duration{gap}, size)
+	}
+	return m, nil
+}
+
+// labeledMatrix returns a matrix of gaps with a row for each distinct label. Names keep the order
+// in which they first appear, and numbers are sorted.
+func labeledMatrix(all []string) (*Matrix, error) {
+	isKnown := make(map[string]bool)
+	var labels []string
+	for _, label := range all {
+		if key := labelKey(label); !isKnown[key] {
+			isKnown[key], labels = true, append(labels, label)
+		}
+	}
+	if allIntegers(labels) {
+		slices.SortFunc(labels, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
+	}
+	return newMatrix(len(labels), labels)
+}
+
+// labelKey returns what all spellings of a label share: case and the encoding of accents do not count.
+func labelKey(label string) string { return strings.ToLower(norm.NFC.String(label)) }
+
+// row returns the row with a label.
+func (m *Matrix) row(label string) (row int32, found bool) {
+	if m.rowOf == nil {
+		m.rowOf = make(map[string]int32)
+		for i, known := range m.Labels {
+			m.rowOf[labelKey(known)] = int32(i)
+		}
+	}
+	row, found = m.rowOf[labelKey(label)]
+	return row, found
+}
+
+// withoutEmptyLines removes the lines that have only separators, as spreadsheets write them. They stay if a
+// matrix needs them as rows without any time.
+func withoutEmptyLines(lines []line) []line {
+	isEmpty := func(l line) bool { return !slices.ContainsFunc(l.cells, func(c string) bool { return c != "" }) }
+	kept := slices.DeleteFunc(slices.Clone(lines), isEmpty)
+	if len(kept) > 0 && len(lines) == len(kept[0].cells) && !slices.ContainsFunc(kept[0].cells, isWord) {
+		return lines
+	}
+	return kept
+}
+
+func isWord(cell string) bool { return timeFormat{}.isLabel(cell) }
+
+// hasNames reports whether the labels are names, and not only numbers.
+func (m *Matrix) hasNames() bool { return !allIntegers(m.Labels) }
+
+// label returns the label of a row for a message.
+func (m *Matrix) label(row int) string {
+	if m.Labels == nil {
+		return "row " + strconv.Itoa(row+1)
+	}
+	return quoted(m.Labels[row])
+}
+
+func allIntegers(words []string) bool {
+	return !slices.ContainsFunc(words, func(word string) bool {
+		_, err := strconv.ParseUint(word, 10, 64)
+		return err != nil
+	})
+}
+
+// sizeText describes the size of the matrix for a message.
+func (m *Matrix) sizeText() string { return text.Amount(m.Size, "row") }

@@ -1,0 +1,177 @@
+package netmodel
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/topology"
+)
+
+// A Placement assigns the nodes to the rows of a matrix. The zero value means that there is no matrix.
+type Placement struct {
+	rowOf      []int32 // by node index
+	hasRegions bool    // rows stand for zones, and not for single nodes
+	how        string  // says by which rule, for a note
+}
+
+// Place sets the zones in a spec, and assigns its nodes to the rows of the matrix. The spec must have its
+// number of nodes, but no defaults yet. file has the names of the nodes, if they are from a file.
+func (in *Inputs) Place(spec *topology.Spec, file topology.FileInfo) (Placement, error) {
+	if err := in.setZones(spec); err != nil || in.Matrix == nil {
+		return Placement{}, err
+	}
+	m, zones := in.Matrix, len(spec.ZoneSizes)
+	if count, given := spec.Values["zones"]; spec.Kind == topology.Zones && given {
+		zones = int(count)
+	} else if spec.Kind == topology.Zones {
+		zones, spec.Values["zones"] = m.Size, float64(m.Size)
+	}
+	switch {
+	case in.zoneSizes.names != nil:
+		return in.placeInNamedZones(spec)
+	case zones == m.Size:
+		return in.placeInZones(spec, countUp(zones))
+	case zones > 0 && spec.N != m.Size:
+		return Placement{}, in.matrixError("give a row for each zone or for each node; --zone-sizes "+
+			"NAME=SIZE,... chooses some of the rows", "it has %s, but the network has %s and %s",
+			m.sizeText(), text.Amount(zones, "zone"), text.Amount(spec.N, "node"))
+	case m.hasNames() && file.Names != nil:
+		return in.placeByLabel(spec.N, file, file.Name, "name")
+	case m.hasNames() && m.Size < spec.N && spec.Kind != topology.Turan:
+		spec.ZoneSizes = divide(spec.N, slices.Repeat([]float64{1}, m.Size))
+		return in.placeInZones(spec, countUp(m.Size))
+	}
+	return in.placeNumbered(spec.N, file)
+}
+
+// LacksTimeWithin reports whether a row has several nodes, but no latency between these nodes.
+func (m *Matrix) LacksTimeWithin(p Placement) bool {
+	hasNode := make([]bool, m.Size)
+	for _, row := range p.rowOf {
+		if hasNode[row] && !m.HasOwnTime[row] {
+			return true
+		}
+		hasNode[row] = true
+	}
+	return false
+}
+
+// setZones applies --zone-sizes.
+func (in *Inputs) setZones(spec *topology.Spec) (err error) {
+	zones := len(in.zoneSizes.sizes)
+	switch count, given := spec.Values["zones"]; {
+	case zones == 0:
+		return nil
+	case spec.Kind == topology.Turan:
+		return problem.Usagef("--zone-sizes cannot be used with the topology turan, which has its own groups").
+			WithHint("choose another topology, such as zones or random")
+	case given && count != float64(zones):
+		return problem.Usagef("--zone-sizes %s has %s, but the topology has %g", in.zoneSizes,
+			text.Amount(zones, "zone"), count).WithHint("omit the number behind zones")
+	case spec.Kind == topology.Zones:
+		spec.Values["zones"] = float64(zones)
+	}
+	spec.ZoneSizes, err = in.zoneSizes.forNodes(spec.N)
+	return err
+}
+
+// countUp returns the numbers from 0 to n-1.
+func countUp(n int) []int32 {
+	numbers := make([]int32, n)
+	for i := range numbers {
+		numbers[i] = int32(i)
+	}
+	return numbers
+}
+
+func (in *Inputs) placeInNamedZones(spec *topology.Spec) (Placement, error) {
+	var rows []int32
+	for _, name := range in.zoneSizes.names {
+		row, found := in.Matrix.row(name)
+		if !found {
+			return Placement{}, in.matrixError(in.Matrix.labelHint(name), "it has no row %s, which "+
+				"--zone-sizes names", quoted(name))
+		}
+		rows = append(rows, row)
+	}
+	return in.placeInZones(spec, rows)
+}
+
+// placeInZones gives the nodes of each zone its row.
+func (in *Inputs) placeInZones(spec *topology.Spec, rowOfZone []int32) (Placement, error) {
+	if spec.N < len(rowOfZone) {
+		return Placement{}, in.matrixError("use more nodes, or choose rows with --zone-sizes NAME=SIZE,...",
+			"it has %s, but the network has only %s", in.Matrix.sizeText(), text.Amount(spec.N, "node"))
+	}
+	sizes := spec.GroupSizes()
+	p := Placement{hasRegions: true}
+	for zone, size := range sizes {
+		p.rowOf = append(p.rowOf, slices.Repeat(rowOfZone[zone:zone+1], size)...)
+	}
+	p.how = "the nodes are in " + text.Amount(len(sizes), "region") + ": " + listSome(len(sizes),
+		func(zone int) string {
+			return fmt.Sprintf("%d in %s", sizes[zone], in.Matrix.label(int(rowOfZone[zone])))
+		})
+	return p, nil
+}
+
+// placeByLabel gives each node the row with its label, which is its name or its ID.
+func (in *Inputs) placeByLabel(n int, file topology.FileInfo, labelOf func(id int) string, noun string) (
+	Placement, error) {
+	p := Placement{rowOf: make([]int32, n), how: "the rows are matched to the nodes by " + noun}
+	var missing []int
+	for i := range p.rowOf {
+		var found bool
+		if p.rowOf[i], found = in.Matrix.row(labelOf(i + 1)); !found {
+			missing = append(missing, i)
+		}
+	}
+	if missing == nil {
+		return p, nil
+	}
+	hint := in.Matrix.labelHint(labelOf(missing[0] + 1))
+	if len(missing) == n {
+		hint += "\nif the rows are regions, assign the nodes to them with --zone-sizes"
+	}
+	return p, in.matrixError(hint, "it has no row for %s of the graph: %s", text.Amount(len(missing), "node"),
+		someNodes(file, missing))
+}
+
+// placeNumbered assigns nodes whose names play no part: by ID if the labels allow it, and else in order.
+func (in *Inputs) placeNumbered(n int, file topology.FileInfo) (Placement, error) {
+	m := in.Matrix
+	if m.Labels != nil && !m.hasNames() {
+		idOf := strconv.Itoa
+		if file.IDs != nil {
+			idOf = func(id int) string { return strconv.Itoa(file.IDs[id-1]) }
+		}
+		countsAsNodesDo := file.IDs != nil || m.Labels[0] != "0"
+		if p, err := in.placeByLabel(n, file, idOf, "ID"); countsAsNodesDo && (err == nil || m.Size != n) {
+			return p, err
+		}
+	}
+	if m.Size != n {
+		hint := fmt.Sprintf("use %s, or treat the rows as regions: --zone-sizes gives the number of nodes in each",
+			text.Amount(m.Size, "node"))
+		if m.Size > n && m.Labels == nil {
+			hint += "\nto use only some rows, as for the largest component of a graph, label them with the node IDs"
+		}
+		return Placement{}, in.matrixError(hint, "it has %s, but the network has %s", m.sizeText(),
+			text.Amount(n, "node"))
+	}
+	return Placement{rowOf: countUp(n), how: "the rows are the nodes 1 to " + strconv.Itoa(n) + ", in order"}, nil
+}
+
+// labelHint suggests labels for one that the matrix lacks.
+func (m *Matrix) labelHint(label string) string {
+	if m.Labels == nil {
+		return "its rows have no labels; add a first line with the names of the columns"
+	}
+	if near := text.Nearest(label, m.Labels); m.hasNames() && len(near) > 0 {
+		return "the nearest label to " + quoted(label) + " is " + quoted(near[0])
+	}
+	return "its labels are " + someLabels(m.Labels)
+}

@@ -1,0 +1,104 @@
+package catalog
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+)
+
+// LookupProtocol returns the row of a protocol. An empty name means DefaultProtocol.
+func LookupProtocol(name string) (gossip.ProtocolInfo, error) {
+	for _, info := range Protocols() {
+		if info.Name == cmp.Or(name, DefaultProtocol) {
+			return info, nil
+		}
+	}
+	return gossip.ProtocolInfo{}, &param.Error{
+		Text:   fmt.Sprintf("there is no protocol %q", name),
+		Advice: "the protocols are " + strings.Join(protocolNames(), ", ") + "; see gossip describe-protocol",
+	}
+}
+
+// ParseProtocol is LookupProtocol for a name that a user has typed. It refuses an empty name, and its usage
+// error suggests similar names.
+func ParseProtocol(name string) (gossip.ProtocolInfo, error) {
+	if name == "" {
+		return gossip.ProtocolInfo{}, problem.Usagef("the protocol name cannot be empty").
+			WithHint("the protocols are " + strings.Join(protocolNames(), ", "))
+	}
+	info, err := LookupProtocol(name)
+	if err == nil {
+		return info, nil
+	}
+	if near := text.Nearest(name, protocolNames()); len(near) > 0 {
+		return info, problem.Usagef("%v", err).WithHint("did you mean " + text.Or(near) + "?")
+	}
+	return info, problem.AsUsage(err)
+}
+
+func protocolNames() (names []string) {
+	for _, info := range Protocols() {
+		names = append(names, info.Name)
+	}
+	return names
+}
+
+// LookupMembership returns the row of a membership. An empty name means Static.
+func LookupMembership(name string) (gossip.MembershipInfo, error) {
+	var names []string
+	for _, info := range Memberships() {
+		if info.Name == cmp.Or(name, Static) {
+			return info, nil
+		}
+		names = append(names, info.Name)
+	}
+	return gossip.MembershipInfo{}, &param.Error{
+		Text:   fmt.Sprintf("there is no membership %q", name),
+		Advice: "the memberships are " + strings.Join(names, ", ") + "; see gossip describe-membership",
+	}
+}
+
+// ProtocolsWith returns the names of the protocols that have a parameter.
+func ProtocolsWith(paramName string) (names []string) {
+	for _, info := range Protocols() {
+		if info.HasParam(paramName) {
+			names = append(names, info.Name)
+		}
+	}
+	return names
+}
+
+// MembershipsWithTokens returns the names of the memberships whose nodes have tokens on a ring.
+func MembershipsWithTokens() (names []string) {
+	for _, info := range Memberships() {
+		if info.KeepsTokens() {
+			names = append(names, info.Name)
+		}
+	}
+	return names
+}
+
+// PacketKinds returns the packet kinds of the core and of all rows, each once.
+func PacketKinds() []*gossip.PacketKind {
+	kinds := gossip.CoreKinds()
+	add := func(more []*gossip.PacketKind) {
+		for _, kind := range more {
+			if !slices.Contains(kinds, kind) {
+				kinds = append(kinds, kind)
+			}
+		}
+	}
+	for _, info := range Protocols() {
+		add(info.Packets)
+	}
+	for _, info := range Memberships() {
+		add(info.Packets)
+	}
+	return kinds
+}

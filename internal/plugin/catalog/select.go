@@ -1,0 +1,134 @@
+package catalog
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/plugin/membership/hyparview"
+)
+
+// NewProtocol returns a protocol over the membership Static. An empty name means the default protocol, and
+// parameters that are not given have their defaults. The error is a *param.Error.
+func NewProtocol(name string, params map[string]string) (*gossip.Protocol, error) {
+	return NewProtocolOver(Static, name, params)
+}
+
+// NewProtocolOver is NewProtocol with a membership. The parameters are for both, see FullParamName.
+func NewProtocolOver(membership, name string, given map[string]string) (_ *gossip.Protocol, err error) {
+	s := gossip.Selection{Params: make(map[string]string), OtherKinds: PacketKinds()}
+	if s.Membership, err = LookupMembership(membership); err != nil {
+		return nil, err
+	}
+	for paramName, value := range given {
+		s.Params[FullParamName(s.Membership, name, paramName)] = value
+	}
+	if len(s.Params) < len(given) {
+		return nil, &param.Error{
+			Text: "a parameter is given twice", Advice: "use only one of its names",
+		}
+	}
+	setup, err := s.Membership.Setup(s.Params)
+	if err != nil {
+		return nil, err
+	}
+	if name == "" && !setup.StandingLinks {
+		name = DefaultPeriodicProtocol
+	}
+	if s.Protocol, err = LookupProtocol(name); err != nil {
+		return nil, err
+	}
+	if err := checkParamNames(s); err != nil {
+		return nil, err
+	}
+	p, err := gossip.NewProtocol(s)
+	if err == nil {
+		err = checkCombination(p)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+// FullParamName returns the full name of a parameter. A short name belongs to the protocol if that has such a
+// parameter, and otherwise to the membership. So does one of the membership's OtherNames.
+func FullParamName(membership gossip.MembershipInfo, protocol, paramName string) string {
+	info, _ := LookupProtocol(protocol) // an unknown protocol has no parameters of its own
+	switch short, isOtherName := membership.OtherNames.Find(paramName); {
+	case info.HasParam(paramName):
+	case param.Has(membership.Params, paramName):
+		return membership.FullName(paramName)
+	case isOtherName:
+		return membership.FullName(short)
+	}
+	return paramName
+}
+
+// adviceForOtherMemberships says which memberships have a parameter, or a counterpart of a real system's
+// setting. It returns "" if none has.
+func adviceForOtherMemberships(name string) string {
+	const needs = "needs --membership %s, or a preset with that membership"
+	var lines []string
+	for _, m := range Memberships() {
+		short, isOtherName := m.OtherNames.Find(name)
+		switch advice := m.OtherNames.Advice[strings.ToLower(name)]; {
+		case param.Has(m.FullParams(), name):
+			lines = append(lines, fmt.Sprintf("%s "+needs, name, m.Name))
+		case isOtherName:
+			lines = append(lines, fmt.Sprintf("%s is %s here; it "+needs, name, m.FullName(short), m.Name))
+		case advice != "":
+			lines = append(lines, advice)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// checkParamNames refuses a parameter that neither the protocol nor the membership has.
+func checkParamNames(s gossip.Selection) error {
+	subject := s.Protocol.Name
+	if s.Membership.Name != Static {
+		subject += " over " + s.Membership.Name
+	}
+	var declared []string
+	for _, p := range slices.Concat(s.Protocol.AllParams(), s.Membership.FullParams()) {
+		declared = append(declared, p.Name)
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.Params)) {
+		if slices.Contains(declared, name) {
+			continue
+		}
+		advice := "its parameters are " + strings.Join(declared, ", ")
+		if others := ProtocolsWith(name); others != nil {
+			advice += fmt.Sprintf("\nprotocols that have %s: %s", name, strings.Join(others, ", "))
+		}
+		advice = cmp.Or(adviceForOtherMemberships(name), advice)
+		return &param.Error{Text: fmt.Sprintf("protocol %s has no parameter %q", subject, name), Advice: advice}
+	}
+	return nil
+}
+
+// checkCombination refuses a protocol that cannot run over its membership.
+func checkCombination(p *gossip.Protocol) error {
+	switch {
+	case p.HasMembership() && p.Pairing() != gossip.NoPairing:
+		return &param.Error{
+			Text:   "this pairing draws pairs from the topology, so it needs the static membership",
+			Advice: "omit the parameter pairing, so that nodes choose partners from their views",
+		}
+	case !p.StandingLinks() && p.Info().Style != gossip.Periodic:
+		return &param.Error{
+			Text: fmt.Sprintf(
+				"protocol %s needs persistent links, which membership %s does not keep with these settings",
+				p.Info().Name, p.Membership().Name),
+			Advice: fmt.Sprintf(
+				"choose a protocol that contacts its peers in cycles, such as %s, or use --membership %s",
+				DefaultPeriodicProtocol, hyparview.Membership.Name),
+		}
+	}
+	return nil
+}

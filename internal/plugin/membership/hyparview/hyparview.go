@@ -1,0 +1,350 @@
+package hyparview
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/membership/view"
+)
+
+// hyParView is HyParView (Leitão, Pereira, Rodrigues, DSN 2007). The peers are a small active view, which is
+// the same at both ends of a link. Shuffles keep a larger passive view fresh, and that replaces lost peers.
+//
+// Four rules go beyond the paper:
+//
+//   - No member enters the active view before it has answered, so forged entries displace no peer.
+//   - A node repeats its Accept to all peers in each cycle. That reveals unresponsive peers, and links of
+//     which only one end knows because a packet was lost.
+//   - A request is urgent not only for a node without peers, but also to a peer that was lost, and if two
+//     places stay empty. That mixes the parts of a network after a partition, though their views are full.
+//   - Nodes find out whether the overlay is split, and then join its parts with a bridge: a link that no
+//     request displaces. See split.go.
+type hyParView struct {
+	cfg        *config
+	active     view.List[peerState]
+	passive    view.List[view.NoData] // in the order in which they are asked
+	asked      view.List[request]     // members with an unanswered Neighbor request, oldest first
+	offered    []gossip.Descriptor    // the members that the last shuffle offered
+	tries      int                    // how many more members may refuse before the node waits for the next cycle
+	forced     int                    // urgent requests to fill the view, in this cycle
+	evictions  int                    // how often peers have dropped this node since its view was last nearly full
+	returned   gossip.NodeID          // a peer that was lost, and is still to be asked; 0 if there is none
+	nextReturn time.Duration          // when such a member may take a peer's place again
+	bridges    []gossip.NodeID        // the peers whose links have joined parts of the overlay
+	nextBridge time.Duration          // when the node may ask for another bridge
+	root       rootElection
+
+	view.Partial
+}
+
+// The priorities of a Neighbor request, besides view.IfRoom and view.Urgent.
+const (
+	joining  = 2 // urgent, and the receiver tells others of the sender: JOIN in the paper
+	bridging = 3 // the link joins two parts of the overlay: the receiver exceeds its view if it must
+)
+
+// ForwardJoin announces that the first member of the list has joined. Number is the hops still to go.
+var ForwardJoin = view.NewKind("forward-join", "/FORWARDJOIN")
+
+// peerState is what a node keeps about each member of its active view.
+type peerState struct {
+	silentCycles uint32 // cycles since the last packet from the peer
+}
+
+// request is a Neighbor packet that has not been answered.
+type request struct {
+	priority uint32
+}
+
+// maxRefusals bounds the Neighbor requests of one search for peers. If all views of the network are full,
+// each request opens a link that is then refused.
+const maxRefusals = 12
+
+// Nodes that lack peers and can reach only one member push each other out of its view. maxForced bounds their
+// urgent requests in a cycle, and after maxEvictions they send none, so that the overlay becomes stable.
+const (
+	maxForced    = 3
+	maxEvictions = 6
+)
+
+func (h *hyParView) Len() int                     { return len(h.active) }
+func (h *hyParView) At(i int) gossip.NodeID       { return h.active[i].ID }
+func (h *hyParView) IsPeer(id gossip.NodeID) bool { return h.active.Has(id) }
+func (h *hyParView) Joined() bool                 { return h.QuickCycles == 0 && len(h.asked) == 0 }
+
+func (h *hyParView) Members(yield func(gossip.Member) bool) {
+	if h.active.Members(yield) && h.passive.Members(yield) {
+		h.Lost.Members(yield)
+	}
+}
+
+func (h *hyParView) Member(id gossip.NodeID) (gossip.Member, bool) {
+	if m, found := h.active.Find(id); found {
+		return m.Member(), true
+	}
+	if m, found := h.passive.Find(id); found {
+		return m.Member(), true
+	}
+	m, found := h.Lost.Find(id)
+	return m.Member(), found
+}
+
+// knows reports whether a node is among the Members.
+func (h *hyParView) knows(id gossip.NodeID) bool {
+	return h.active.Has(id) || h.passive.Has(id) || h.Lost.Has(id)
+}
+
+// Join first fills the passive view in the quick cycles. If all nodes of a line joined their neighbors at
+// once, they would form islands.
+func (h *hyParView) Join(e gossip.MemberEnv, _ bool) {
+	h.root.claim(e, h.cfg)
+	h.addContacts(e)
+	h.StartCycles(e, h.cfg.interval, h.cfg.quickStart+1) // the extra cycle requests the first peer
+	for _, m := range h.passive {                        // all contacts at once, because most may be dead
+		h.shuffle(e, m.ID, gossip.MemberPacket{Datagram: true})
+	}
+}
+
+func (h *hyParView) addContacts(e gossip.MemberEnv) {
+	h.addPassive(e, 0, view.Descriptors(e.DrawSome(h.Contacts, h.cfg.passive, 0)...), nil)
+}
+
+func (h *hyParView) Quit(e gossip.MemberEnv) {
+	for _, m := range h.active {
+		e.Signal(m.ID, view.Goodbye)
+	}
+}
+
+func (h *hyParView) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
+	if !h.Period.Due(e.Env) {
+		return
+	}
+	if len(h.passive) == 0 {
+		h.addContacts(e)
+	}
+	switch {
+	case h.QuickCycles == 0 || len(h.passive) == 0:
+		h.QuickCycles = 0
+		h.cycle(e)
+	case h.QuickCycles == 1:
+		h.ask(e, e.DrawOne(&h.passive), joining)
+	default:
+		h.shuffle(e, e.DrawOne(&h.passive), gossip.MemberPacket{Datagram: true})
+	}
+	h.SetNextCycle(e, h.cfg.interval)
+	h.tries, h.forced = maxRefusals, 0
+	h.fill(e)
+}
+
+func (h *hyParView) cycle(e gossip.MemberEnv) {
+	for len(h.asked) > 0 && e.Now()-h.asked[0].Since >= h.cfg.interval {
+		h.drop(e, h.asked[0].ID, gossip.Dead, gossip.NoAnswer)
+	}
+	for i, peer := range slices.Backward(h.active) {
+		if peer.Data.silentCycles >= h.cfg.silence {
+			h.drop(e, peer.ID, gossip.Dead, gossip.NoAnswer)
+			e.Signal(peer.ID, view.Disconnect)
+			continue
+		}
+		h.active[i].Data.silentCycles++
+	}
+	h.root.cycle(e, h.cfg)
+	h.sendHeartbeats(e, 0)
+	if !h.lacksPeers() {
+		h.evictions = 0
+	}
+	if view.TakeTurn(e, &h.NextCall, h.cfg.reconnect) {
+		h.ReferMembers(e, h.callLost(e), h.probe(e))
+	}
+	h.askReturned(e)
+	if len(h.active) > 0 {
+		h.shuffle(e, e.DrawOne(h), gossip.MemberPacket{Number: h.cfg.activeWalk})
+	} else if len(h.passive) > 0 {
+		h.shuffle(e, e.DrawOne(&h.passive), gossip.MemberPacket{Datagram: true})
+	}
+}
+
+// lacksPeers reports whether at least two places of the active view are empty.
+func (h *hyParView) lacksPeers() bool { return h.cfg.active-len(h.active) >= 2 }
+
+// askReturned asks the latest peer that was lost and is back, unless the node has just asked another one.
+func (h *hyParView) askReturned(e gossip.MemberEnv) {
+	if h.passive.Has(h.returned) && view.TakeTurn(e, &h.nextReturn, h.cfg.reconnect) {
+		h.ask(e, h.returned, view.Urgent)
+		h.returned = 0
+	}
+}
+
+// callLost sends a Shuffle to the next lost member, and returns that member, or 0 if there is none.
+func (h *hyParView) callLost(e gossip.MemberEnv) gossip.NodeID {
+	id := h.NextLost()
+	if id != 0 {
+		h.shuffle(e, id, gossip.MemberPacket{Datagram: true})
+	}
+	return id
+}
+
+// fill asks members of the passive view to take the empty places of the active one.
+func (h *hyParView) fill(e gossip.MemberEnv) {
+	for range len(h.passive) {
+		empty := h.cfg.active - len(h.active) - len(h.asked)
+		if empty <= 0 || h.tries <= 0 || h.QuickCycles > 0 {
+			return
+		}
+		next := h.passive[0]
+		h.passive = append(slices.Delete(h.passive, 0, 1), next)
+		if h.asked.Has(next.ID) {
+			continue
+		}
+		h.tries--
+		isUrgent := empty == h.cfg.active || h.tries == 0 && h.lacksPeers()
+		if isUrgent && h.forced < maxForced && h.evictions < maxEvictions {
+			h.forced++
+			h.ask(e, next.ID, view.Urgent)
+		} else {
+			h.ask(e, next.ID, view.IfRoom)
+		}
+	}
+}
+
+// ask asks a member to be a peer.
+func (h *hyParView) ask(e gossip.MemberEnv, id gossip.NodeID, priority uint32) {
+	if id != e.ID() && !h.active.Has(id) && !h.asked.Has(id) && len(h.asked) < 2*h.cfg.active {
+		h.asked = append(h.asked, view.Entry[request]{ID: id, Since: e.Now(), Data: request{priority}})
+		e.SendMembers(id, view.Neighbor, gossip.MemberPacket{Number: priority})
+	}
+}
+
+func (h *hyParView) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packet) {
+	kind, p := packet.Kind, packet.Control.Members
+	if kind != view.PingFor && len(p.List) > 1+h.cfg.shuffleActive+h.cfg.shufflePassive {
+		return
+	}
+	if i := h.active.Index(from); i >= 0 {
+		h.active[i].Data.silentCycles = 0
+	}
+	if id, hops := view.DepartureIn(e, from, kind, p); id != 0 {
+		h.receiveDeparture(e, from, id, hops)
+		return
+	}
+	lost, wasLost := h.Lost.Find(from)
+	h.NoteHeard(e, from)
+	h.Reserve(from)
+	switch kind {
+	case view.Neighbor:
+		h.receiveNeighbor(e, from, p.Number)
+	case view.Accept:
+		h.receiveAccept(e, from)
+		h.receiveHeartbeat(e, from, p.List)
+	case view.Disconnect:
+		h.receiveDisconnect(e, from)
+	case view.Ping:
+		h.answerProbe(e, from, p.List)
+	case view.PingFor:
+		h.ReceiveReferral(e, from, p.List)
+	case view.Ack:
+		h.receiveAck(e, from, p.List)
+	case ForwardJoin, view.Shuffle:
+		h.walk(e, from, kind, p)
+	case view.Shuffled:
+		h.addPassive(e, from, p.List, h.offered)
+		if p.Number == 0 { // the sender has no quick cycles left: it has joined, so the network exists
+			h.QuickCycles = min(h.QuickCycles, 1)
+		}
+		h.Hurry(e)
+	}
+	if wasLost {
+		h.readmit(e, lost)
+	}
+	h.fill(e)
+}
+
+// readmit handles a lost member that has sent a packet. Only a former peer may displace another one, or
+// else each request that gets lost would change the overlay.
+func (h *hyParView) readmit(e gossip.MemberEnv, m view.Entry[view.Loss]) {
+	h.addPassive(e, m.ID, view.Descriptors(m.ID), nil)
+	if m.Data.WasPeer {
+		h.returned = m.ID
+		h.askReturned(e)
+	}
+	h.callLost(e) // a partition may be over
+}
+
+func (h *hyParView) receiveDeparture(e gossip.MemberEnv, from, id gossip.NodeID, hops uint32) {
+	h.NoteDeparture(e, from, id, hops, false)
+	h.passive.Remove(id)
+	if id == from {
+		h.drop(e, id, gossip.Left, gossip.Told)
+	}
+	h.fill(e)
+}
+
+// shuffle offers the node itself and some of both views.
+func (h *hyParView) shuffle(e gossip.MemberEnv, to gossip.NodeID, p gossip.MemberPacket) {
+	p.List = make([]gossip.Descriptor, 1, 1+h.cfg.shuffleActive+h.cfg.shufflePassive)
+	p.List[0].ID = e.ID()
+	p.List = appendDrawn(e, p.List, h, h.cfg.shuffleActive, 0)
+	p.List = appendDrawn(e, p.List, &h.passive, h.cfg.shufflePassive, 0)
+	h.offered = p.List
+	e.SendMembers(to, view.Shuffle, p)
+}
+
+// appendDrawn appends descriptors of the members that Env.DrawSome returns.
+func appendDrawn(e gossip.MemberEnv, list []gossip.Descriptor, from gossip.Peers, count int,
+	except gossip.NodeID) []gossip.Descriptor {
+	var space [16]gossip.NodeID
+	drawn := e.DrawSomeInto(space[:], from, count, except)
+	end := len(list)
+	list = append(list, make([]gossip.Descriptor, len(drawn))...)
+	for i, id := range drawn {
+		list[end+i].ID = id
+	}
+	return list
+}
+
+// walk passes a ForwardJoin or a Shuffle to a random peer, or handles it if its walk ends here.
+func (h *hyParView) walk(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
+	p *gossip.MemberPacket) {
+	if len(p.List) == 0 {
+		return
+	}
+	var space [2]gossip.NodeID
+	origin, hops, next := p.List[0].ID, min(p.Number, h.cfg.activeWalk), e.DrawSomeInto(space[:], h, 1, from)
+	if kind == ForwardJoin && hops == h.cfg.passiveWalk {
+		h.addPassive(e, from, p.List, nil)
+	}
+	switch {
+	case hops > 0 && len(next) > 0:
+		e.SendMembers(next[0], kind, gossip.MemberPacket{List: p.List, Number: hops - 1})
+	case kind == ForwardJoin:
+		h.ask(e, origin, view.Urgent)
+	case origin != e.ID():
+		reply := appendDrawn(e, nil, &h.passive, len(p.List), origin)
+		e.SendMembers(origin, view.Shuffled,
+			gossip.MemberPacket{List: reply, Number: uint32(h.QuickCycles), Datagram: true})
+		h.addPassive(e, origin, p.List, reply)
+	}
+}
+
+// addPassive adds unknown members to the passive view. If the view is full, it first drops the members that
+// were sent to the other node, and then random ones.
+func (h *hyParView) addPassive(e gossip.MemberEnv, by gossip.NodeID, list, sent []gossip.Descriptor) {
+	var known view.Filter
+	h.active.AddTo(&known)
+	h.passive.AddTo(&known)
+	h.Lost.AddTo(&known)
+	for _, d := range list {
+		if known.MayHave(d.ID) && h.knows(d.ID) || d.ID == e.ID() || !h.Verify(e, by, d.ID) {
+			continue
+		}
+		for ; len(h.passive) == h.cfg.passive && len(sent) > 0; sent = sent[1:] {
+			h.passive.Remove(sent[0].ID)
+		}
+		if len(h.passive) == h.cfg.passive {
+			h.passive.Remove(e.DrawOne(&h.passive))
+		}
+		h.passive.Add(e, by, d.ID)
+		known.Add(d.ID)
+	}
+}

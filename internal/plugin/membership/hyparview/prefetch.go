@@ -1,0 +1,25 @@
+package hyparview
+
+import (
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/membership/view"
+)
+
+// PrefetchFields is for the simulator, see sim/members_prefetch.go.
+func (h *hyParView) PrefetchFields() int {
+	return h.Prefetch() + len(h.active) + len(h.asked) + h.tries + int(h.root.current.ID)
+}
+
+// PrefetchLists is for the simulator, too. Heartbeats and most steps of a walk do not need the passive view.
+func (h *hyParView) PrefetchLists(p *gossip.Packet, at time.Duration) int {
+	switch {
+	case p == nil && !h.IsCycleDue(at):
+		return 0
+	case p == nil, p.Kind == view.Shuffle && p.Control.Members.Number == 0, p.Kind == view.Shuffled,
+		p.Kind == view.Disconnect, p.Kind == view.Neighbor:
+		return h.active.Prefetch() + h.passive.Prefetch()
+	}
+	return h.active.Prefetch()
+}

@@ -1,0 +1,65 @@
+package phi
+
+import "gossip/internal/core/gossip"
+
+// The sizes in this file follow the serializers of the two systems, for IPv4 and an MTU of 1,500 bytes. They
+// leave out compression, encryption, TCP's own acknowledgements, and all application state except the tokens.
+
+const mtu = 1500
+
+// cassandraSize is gossip.MembershipSetup.SystemSize for Cassandra 4.
+func cassandraSize(p *gossip.Packet, _ int) int {
+	const (
+		envelope = 25 // the header of a message, and its frame; an estimate
+		names    = 59 // of the cluster and of the partitioner, as in the default cassandra.yaml
+		count    = 4  // before a list
+		address  = 7
+		digest   = address + 4 + 4         // with the generation and the version
+		state    = address + 4 + 4 + count // the same, and no application state
+		token    = 4 + 8
+	)
+	size := envelope
+	switch p.Kind {
+	case Syn:
+		size += names + count
+	case Ack:
+		size += 2 * count
+	case Ack2:
+		size += count
+	}
+	if body, hasBody := p.Control.Body.(*Body); hasBody {
+		size += digest*len(body.Versions) + state*len(body.States) + token*body.countTokens(p)
+	}
+	return size + gossip.TCPHeaders*ceilDiv(size, mtu-gossip.TCPHeaders)
+}
+
+// countTokens returns the number of tokens in the body of a packet.
+func (b *Body) countTokens(p *gossip.Packet) (count int) {
+	if len(p.Control.Members.List) == 0 {
+		return 0
+	}
+	for _, s := range b.States {
+		if s.tokens != nil {
+			count += len(*s.tokens)
+		}
+	}
+	return count
+}
+
+// chitchatSize is gossip.MembershipSetup.SystemSize for chitchat. It carries the heartbeats in its digests, and
+// sends a whole digest in both of the first two packets. IP fragments these datagrams.
+func chitchatSize(p *gossip.Packet, nodes int) int {
+	const (
+		envelope = 20             // with the name of the cluster; an estimate
+		identity = 2 + 10 + 8 + 7 // a name of 10 bytes, the generation and the address
+		digest   = identity + 3*8 // with the heartbeat and two versions
+		ipHeader = 20
+	)
+	size := gossip.UDPHeaders - ipHeader + envelope
+	if p.Kind == Syn || p.Kind == Ack {
+		size += digest * nodes
+	}
+	return size + ipHeader*ceilDiv(size, mtu-ipHeader)
+}
+
+func ceilDiv(a, b int) int { return (a + b - 1) / b }

@@ -1,0 +1,40 @@
+package sampling
+
+import (
+	"slices"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/membership/view"
+)
+
+var liarMetric = gossip.Metric{
+	Name: "sampling_liar_fraction", Unit: "fraction", OfLiars: true,
+	Doc: "with a lie fault, the fraction of the entries in a node's view that name liars",
+}
+
+// SetLying implements gossip.Liar. A liar starts no more exchanges than other nodes, but offers only liars. It
+// admits none to its own view, so that its exchanges are with honest nodes.
+func (s *sampling) SetLying(_ *gossip.Env, isLying bool, _ float64) { s.isLying = isLying }
+
+// isAccomplice reports to a liar whether another node lies, too.
+func isAccomplice(e *gossip.Env, id gossip.NodeID) bool {
+	_, lies := slices.BinarySearch(*e.Liars(), id)
+	return lies
+}
+
+// offerLiars returns the node itself and as many random liars as an offer can hold, all with the age 0.
+func (s *sampling) offerLiars(e gossip.MemberEnv) []gossip.Descriptor {
+	others := e.DrawSome(e.Liars(), s.cfg.size/2-1, e.ID())
+	return append(view.Descriptors(e.ID()), view.Descriptors(others...)...)
+}
+
+// Measure returns liarMetric, which is NaN for an empty view.
+func (s *sampling) Measure(e *gossip.Env, _ string) float64 {
+	liars := 0
+	for _, m := range s.view {
+		if e.IsLiar(m.ID) {
+			liars++
+		}
+	}
+	return float64(liars) / float64(len(s.view))
+}

@@ -1,0 +1,196 @@
+package swim
+
+import (
+	"math/rand/v2"
+	"slices"
+	"sort"
+	"time"
+
+	"gossip/internal/core/gossip"
+)
+
+// memberList is all members that a node knows: its contacts, and behind them the others. It stores only what
+// differs from "the contacts are alive", since 10,000 simulated nodes know 10,000 members each. As Peers it
+// is the members that are not gone.
+type memberList struct {
+	contacts     gossip.Peers // ascending
+	contactCount int          // 0 until the node joins
+	roster       *roster      // of the contacts and the node itself; nil if there is none
+	self         gossip.NodeID
+
+	others   []gossip.NodeID // in the order in which the node learned of them
+	changed  []gossip.Member // ascending by ID; a map would take three times the memory
+	gone     []int32         // positions of the members that are dead or have left, ascending
+	joinedAt time.Duration   // see Member.Since
+	digest   uint32          // the XOR of digestOf of all members
+
+	// A pass of probes visits all positions in steps of stride. That needs no shuffled list.
+	passSize, passLeft, position, stride int
+	passes                               int // that have begun
+}
+
+// Len implements gossip.Peers.
+func (l *memberList) Len() int { return l.size() - len(l.gone) }
+
+// At implements gossip.Peers.
+func (l *memberList) At(i int) gossip.NodeID { return l.idAt(positionWithout(l.gone, i)) }
+
+// positionWithout returns the i-th position that is not in skipped, which must be ascending.
+func positionWithout(skipped []int32, i int) int {
+	return i + sort.Search(len(skipped), func(k int) bool { return int(skipped[k])-k > i })
+}
+
+func (l *memberList) positionOf(id gossip.NodeID) (_ int32, known bool) {
+	if position, isContact := l.findContact(id); isContact {
+		return int32(position), true
+	}
+	i := slices.Index(l.others, id)
+	return int32(l.contactCount + i), i >= 0
+}
+
+func (l *memberList) size() int { return l.contactCount + len(l.others) }
+
+func (l *memberList) idAt(position int) gossip.NodeID {
+	if position >= l.contactCount {
+		return l.others[position-l.contactCount]
+	}
+	return l.contacts.At(position)
+}
+
+// rosterCount returns how many of the first positions the roster covers.
+func (l *memberList) rosterCount() int {
+	if l.roster == nil {
+		return 0
+	}
+	return l.contactCount
+}
+
+// isInRoster reports whether the list has a roster, and a node is one of the contacts in it.
+func (l *memberList) isInRoster(id gossip.NodeID) bool {
+	return l.roster != nil && id != 0 && id != l.self && int(id) <= l.roster.size
+}
+
+// findContact returns the position of a contact. It searches only the positions that the ID can have, which
+// are few if the contacts are nearly all IDs.
+func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
+	count := l.contactCount
+	switch {
+	case count == 0:
+		return 0, false
+	case l.roster != nil && id < l.self:
+		return int(id) - 1, l.isInRoster(id)
+	case l.roster != nil:
+		return int(id) - 2, l.isInRoster(id)
+	}
+	missing := int(l.contacts.At(count-1)) - count
+	first, end := max(int(id)-1-missing, 0), min(int(id), count)
+	i, found := sort.Find(end-first, func(i int) int { return int(id) - int(l.contacts.At(first+i)) })
+	return first + i, found
+}
+
+func (l *memberList) findChanged(id gossip.NodeID) (int, bool) {
+	i := sort.Search(len(l.changed), func(i int) bool { return l.changed[i].ID >= id })
+	return i, i < len(l.changed) && l.changed[i].ID == id
+}
+
+func (l *memberList) hasChanged(id gossip.NodeID) bool {
+	_, found := l.findChanged(id)
+	return found
+}
+
+func (l *memberList) get(id gossip.NodeID) (_ gossip.Member, known bool) {
+	if i, known := l.findChanged(id); known {
+		return l.changed[i], true
+	}
+	_, known = l.findContact(id)
+	return gossip.Member{ID: id, Since: l.joinedAt}, known
+}
+
+func (l *memberList) lives(id gossip.NodeID) bool {
+	m, known := l.get(id)
+	return known && !m.State.Gone()
+}
+
+func (l *memberList) all(yield func(gossip.Member) bool) {
+	for position := range l.size() {
+		if m, _ := l.get(l.idAt(position)); !yield(m) {
+			return
+		}
+	}
+}
+
+// addContacts is called when the node joins. The roster may be nil.
+func (l *memberList) addContacts(e gossip.MemberEnv, r *roster) {
+	l.self, l.contactCount, l.roster, l.joinedAt = e.ID(), l.contacts.Len(), r, e.Now()
+	if r != nil {
+		l.digest ^= r.digest ^ digestOf(gossip.Member{ID: l.self})
+		return
+	}
+	for i := range l.contactCount {
+		l.digest ^= digestOf(gossip.Member{ID: l.contacts.At(i)})
+	}
+}
+
+func (l *memberList) set(m gossip.Member) {
+	old, known := l.get(m.ID)
+	if known {
+		l.digest ^= digestOf(old)
+	} else {
+		l.others = append(l.others, m.ID)
+	}
+	if i, found := l.findChanged(m.ID); found {
+		l.changed[i] = m
+	} else {
+		l.changed = slices.Insert(l.changed, i, m)
+	}
+	l.digest ^= digestOf(m)
+	if old.State.Gone() == m.State.Gone() {
+		return
+	}
+	position, _ := l.positionOf(m.ID)
+	if i, wasGone := slices.BinarySearch(l.gone, position); wasGone {
+		l.gone = slices.Delete(l.gone, i, i+1)
+	} else {
+		l.gone = slices.Insert(l.gone, i, position)
+	}
+}
+
+// digestOf returns the hash of a member. It is 0 for a member that is gone, because a node that joins later
+// never learns of that member.
+func digestOf(m gossip.Member) uint32 {
+	if m.State.Gone() {
+		return 0
+	}
+	return hashPair(m.ID, m.Incarnation)
+}
+
+func hashPair(id gossip.NodeID, number uint32) uint32 {
+	return uint32(gossip.Scramble(uint64(id)<<32 | uint64(number)))
+}
+
+// nextTarget returns the member to probe, or 0 if there is no live member. Each member is probed once in a
+// pass, and each pass has another order (Das et al. 2002, section 4.3).
+func (l *memberList) nextTarget(random *rand.Rand) gossip.NodeID {
+	for l.Len() > 0 {
+		if l.passLeft == 0 {
+			l.passes++
+			l.passSize, l.passLeft, l.position, l.stride = l.size(), l.size(), random.IntN(l.size()), 0
+			for gcd(l.stride, l.passSize) != 1 {
+				l.stride = random.IntN(l.passSize)
+			}
+		}
+		l.passLeft--
+		l.position = (l.position + l.stride) % l.passSize
+		if id := l.idAt(l.position); l.lives(id) {
+			return id
+		}
+	}
+	return 0
+}
+
+func gcd(a, b int) int {
+	for b != 0 {
+		a, b = b, a%b
+	}
+	return a
+}

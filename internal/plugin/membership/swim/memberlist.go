@@ -1,0 +1,163 @@
+package swim
+
+import (
+	"slices"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/membership/view"
+)
+
+// This file has what hashicorp/memberlist v0.7.0 does differently; rules=memberlist selects it.
+//
+// Periods have a fixed length there, and a node's health extends only the deadline of a probe. A probe that is
+// answered in time therefore delays nothing. A node learns only from updates and lists: packets say nothing
+// about their sender, and only a probe tells its receiver of an accusation.
+
+// maxAwareness is the worst health: memberlist's AwarenessMaxMultiplier minus 1.
+const maxAwareness = 7
+
+// tick begins a period. Its probe waits until the last one has ended.
+func (s *swim) tick(e gossip.MemberEnv) {
+	s.period.Set(e.Env, view.PeriodTimer, e.Now()+s.cfg.interval)
+	s.recentDead = slices.DeleteFunc(s.recentDead, func(id gossip.NodeID) bool {
+		m, _ := s.list.get(id)
+		return e.Now()-m.Since > s.cfg.sync
+	})
+	s.probe.isNextDue = true
+	s.startDueProbe(e)
+}
+
+func (s *swim) startDueProbe(e gossip.MemberEnv) {
+	if s.probe.target != 0 || !s.probe.isNextDue {
+		return
+	}
+	passes := s.list.passes
+	s.probe = probe{target: s.list.nextTarget(e.Rand()), deadline: e.Now() + s.slowed(s.cfg.interval)}
+	if s.list.passes != passes || s.probe.target == 0 {
+		s.forgetBefore = e.Now() - s.cfg.sync
+	}
+	if s.probe.target == 0 {
+		return
+	}
+	var accusation []gossip.Descriptor
+	d := s.describe(s.probe.target)
+	if d.State == gossip.Suspect && s.cfg.buddy {
+		accusation = append(accusation, d)
+	}
+	s.probe.incarnation, s.probe.number = d.Number, s.ping(e, d.ID, accusation...)
+	s.probeTimer.Set(e.Env, timerProbe, e.Now()+s.cfg.timeout)
+}
+
+// continueTimedProbe asks for help after the timeout, and ends the probe at its deadline.
+func (s *swim) continueTimedProbe(e gossip.MemberEnv) {
+	switch p := &s.probe; {
+	case e.Now() < p.deadline:
+		s.askForHelp(e)
+		s.probeTimer.Advance(e.Env, timerProbe, p.deadline)
+	case p.hasTCPAck:
+		s.probeSucceeded(e)
+	default:
+		s.timedProbeFailed(e)
+	}
+	s.startDueProbe(e)
+}
+
+// timedProbeFailed worsens the health by 1 for each missing Nack, and suspects the target, unless that has
+// refuted a suspicion meanwhile.
+func (s *swim) timedProbeFailed(e gossip.MemberEnv) {
+	p := &s.probe
+	if p.helped {
+		s.changeHealth(len(p.helpers))
+	} else {
+		s.changeHealth(+1)
+	}
+	m, _ := s.list.get(p.target)
+	p.target = 0
+	s.reach.noteHelper(m.ID, 0)
+	if m.Incarnation == p.incarnation {
+		s.suspect(e, 0, m,
+			gossip.Descriptor{ID: m.ID, Number: m.Incarnation, State: gossip.Suspect, Accuser: e.ID()})
+	}
+}
+
+// receiveTimedAck handles the Ack of the current probe. memberlist opens a connection for each probe over TCP,
+// which takes a second round trip, and looks at the result only at the deadline.
+func (s *swim) receiveTimedAck(e gossip.MemberEnv, ack *gossip.MemberPacket) {
+	if p := &s.probe; !ack.Datagram && p.tcpAt != 0 {
+		roundTrip := e.Now() - p.tcpAt
+		p.hasTCPAck = p.hasTCPAck || e.Now()+roundTrip <= p.deadline
+		return
+	}
+	s.probeSucceeded(e)
+	s.startDueProbe(e)
+}
+
+// appendBroadcasts appends the updates that are due, also one about the node itself, if the packet is one that
+// memberlist sends over UDP.
+func (s *swim) appendBroadcasts(list []gossip.Descriptor, isUDP bool) []gossip.Descriptor {
+	if !isUDP {
+		return list
+	}
+	for _, id := range s.news.take(s.retransmitLimit(), make([]gossip.NodeID, 0, maxNews)) {
+		if id == s.self.ID {
+			list = append(list, s.self)
+		} else {
+			list = append(list, s.describe(id))
+		}
+	}
+	return list
+}
+
+func (s *swim) noteRecentDead(m gossip.Member) {
+	if s.recentDead = without(s.recentDead, m.ID); m.State == gossip.Dead {
+		s.recentDead = append(s.recentDead, m.ID)
+	}
+}
+
+// isForgotten reports whether memberlist has removed a member. After each pass of probes it removes those that
+// have been dead for its GossipToTheDeadTime. Any report that such a member is alive is news. The node still
+// lists it as dead and tries to reconnect, as Serf does.
+func (s *swim) isForgotten(m gossip.Member) bool {
+	return m.State == gossip.Dead && m.Since < s.forgetBefore
+}
+
+// isForgottenBySender reports whether memberlist would not have sent an entry of a MemberList. Only a node that
+// joins late uses such an entry, because it needs to know which of its contacts are dead.
+func isForgottenBySender(d gossip.Descriptor) bool { return d.State == gossip.Dead && d.Accuser != 0 }
+
+// resumeReconnecting gives the attempts to reconnect a random phase after a time without any. Serf's timer always
+// runs, so the nodes do not all make their attempts when they learn of a death.
+func (s *swim) resumeReconnecting(e gossip.MemberEnv) {
+	if s.cfg.reconnect > 0 && s.nextCall+s.cfg.interval < e.Now() {
+		s.nextCall = e.Within(s.cfg.reconnect)
+	}
+}
+
+// isReconnect reports whether a packet belongs to a comparison of lists with a member that the node has declared
+// dead. Serf exchanges its recent events on that connection, so the node then fetches the messages that it lacks.
+// With rings, the new links cause that anyway.
+func (s *swim) isReconnect(from gossip.NodeID, kind *gossip.PacketKind) bool {
+	if !s.cfg.likeMemberlist || s.cfg.rings > 0 || kind != Digest && kind != MemberList {
+		return false
+	}
+	m, _ := s.list.get(from)
+	return m.State == gossip.Dead
+}
+
+// clusterSize is the n of the suspicion timeout and the retransmit limit.
+func (s *swim) clusterSize() int { return (*gossipTargets)(s).Len() + 1 }
+
+// gossipTargets is the live members, and those that were declared dead within memberlist's GossipToTheDeadTime,
+// so that they can refute it. That time equals sync in all three configurations of memberlist.
+type gossipTargets swim
+
+// Len implements gossip.Peers.
+func (t *gossipTargets) Len() int { return t.list.Len() + len(t.recentDead) }
+
+// At implements gossip.Peers.
+func (t *gossipTargets) At(i int) gossip.NodeID {
+	if live := t.list.Len(); i >= live {
+		return t.recentDead[i-live]
+	}
+	return t.list.At(i)
+}

@@ -1,0 +1,172 @@
+package swim
+
+import (
+	"math"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/plugin/membership/view"
+)
+
+// config holds the parameters and the rosters; all nodes of an arena share it.
+type config struct {
+	interval, timeout, gossipInterval, sync, reconnect time.Duration
+	indirect, fanout, retransmit, rings                int
+	suspicion, suspicionMax, confirmations             int
+	health, confirm, buddy, tcp, verify                bool
+	likeMemberlist                                     bool // see memberlist.go
+
+	rosters rosters
+}
+
+// checksReach reports whether nodes look for silent members. SWIM as in the papers does not.
+func (c *config) checksReach() bool { return c.rings > 0 || c.verify }
+
+// longestDetection returns the periods of an unconfirmed suspicion, and some for the probe before it.
+func (c *config) longestDetection(nodes int) float64 {
+	const probePeriods = 4
+	return probePeriods + float64(c.suspicionMax)*c.leastSuspicion(nodes)
+}
+
+// leastSuspicion returns the periods of a confirmed suspicion.
+func (c *config) leastSuspicion(nodes int) float64 {
+	return float64(c.suspicion) * max(1, math.Log10(float64(nodes)))
+}
+
+// Membership is the row of the membership swim.
+var Membership = gossip.MembershipInfo{
+	Name: "swim", Summary: "every node knows all members and detects failures by probing",
+	Doc: `
+In each protocol period a node probes one member over UDP. If there is no reply, it asks other members
+to probe indirectly, and then suspects the member. A suspect that does not refute the suspicion in time
+is declared dead. Membership updates are piggybacked on the probes. The initial nodes of a network all
+know each other, regardless of the topology. A node's peers are its neighbors on hash rings of the live
+members.`[1:],
+	Source:     "Das, Gupta, Motivala, DSN 2002 (SWIM); Dadgar, Phillips, Currey, DSN 2018 (Lifeguard)",
+	FullView:   true,
+	Params:     params(),
+	OtherNames: otherNames(),
+	Packets: []*gossip.PacketKind{
+		view.Neighbor, view.Accept, view.Disconnect, view.Ping, view.Ack, view.PingFor, Nack, view.News,
+		Digest, MemberList,
+	},
+	Prepare: prepare,
+}
+
+func prepare(v param.Values) (gossip.MembershipSetup, error) {
+	cfg := newConfig(v)
+	create := func(contacts gossip.Peers) gossip.Membership {
+		cfg.rosters.nodes++
+		return newSwim(cfg, contacts)
+	}
+	return gossip.MembershipSetup{
+		New: create, Period: cfg.interval, StandingLinks: cfg.rings > 0, SystemSize: memberlistSize,
+		LongestDetection: cfg.longestDetection,
+		Detector: gossip.Detector{
+			Probe: view.Ping, Answer: view.Ack, Request: view.PingFor, Timeout: cfg.timeout,
+		},
+	}, nil
+}
+
+// The sources of defaults.
+const lan, lifeguard = "memberlist's LAN configuration", "Dadgar et al. 2018"
+
+const maxSuspicion = 1000
+
+func params() []param.Param {
+	return []param.Param{
+		rulesParam(),
+		param.NewDuration("interval", "1s", "protocol period: time between a node's probes", lan),
+		timeoutParam(),
+		param.NewInteger("indirect", "3", 0, 64,
+			"number of members asked to probe indirectly (k in the SWIM paper)", lan),
+		param.NewBoolean("tcp",
+			"retry an unanswered probe over TCP, and send updates over TCP while UDP is blocked", lan),
+		param.NewInteger("suspicion", "4", 1, maxSuspicion,
+			"minimum suspicion timeout in protocol periods; multiplied by log10(n) for n > 10 members", lan),
+		param.NewBoolean("health",
+			"Lifeguard's local health: a node that misses replies or is suspected probes more slowly",
+			lifeguard),
+		param.NewBoolean("confirm", "Lifeguard's dynamic suspicion timeout: it starts at its maximum and "+
+			"shrinks as other members confirm the suspicion", lifeguard),
+		param.NewInteger("suspicion_max", "6", 1, 100, "maximum suspicion timeout, as a multiple of the minimum; "+
+			"applies while a suspicion is unconfirmed", lan),
+		confirmationsParam(),
+		param.NewBoolean("buddy", "Lifeguard's buddy system: a probe tells a suspected member of the suspicion",
+			lifeguard),
+		param.NewBoolean("verify",
+			"ask a member directly before accepting a report that it has joined, left or died, and ask "+
+				"up to 16 members to probe indirectly before suspecting one",
+			"our choice: otherwise one false report gets a live member declared dead; the papers use false"),
+		param.NewInteger("retransmit", "4", 1, 100, "retransmission multiplier: with n members, a node sends "+
+			"each update swim_retransmit x ceil(log10(n+1)) times", lan),
+		param.NewInteger("fanout", "3", 0, 64, "number of members that a node gossips updates to between probes; "+
+			"0 only piggybacks updates on probes, as in the SWIM paper", lan),
+		gossipIntervalParam(),
+		param.NewDuration("sync", "30s", "time between full comparisons of member lists; "+
+			"twice as long from 32 other members, three times from 64, and so on; rounded up to whole periods",
+			lan).OrOff(),
+		view.ReconnectParam(),
+		param.NewInteger("rings", "2", 0, 16, "number of hash rings, each of which gives a node two peers; "+
+			"0 makes all members peers, without persistent links",
+			"our choice: resembles a random graph of degree 4"),
+	}
+}
+
+func rulesParam() param.Param {
+	p := param.NewChoice("rules", []string{"lifeguard", "memberlist"}, "whose rules apply where the Lifeguard "+
+		"paper and hashicorp/memberlist differ, as in the effect of a node's health on its probes", lifeguard)
+	p.Minor = true
+	return p
+}
+
+func gossipIntervalParam() param.Param {
+	p := param.NewDuration("gossip_interval", "200ms",
+		"time between rounds of gossip while a node has updates to send", lan)
+	p.Advice = "to turn the rounds off, as gossip_interval=0 does in Consul, use gossip_nodes=0"
+	return p
+}
+
+func timeoutParam() param.Param {
+	p := param.NewDuration("timeout", "500ms", "time that a node waits for the reply to a probe before it probes "+
+		"indirectly; half of swim_interval replaces a larger default, and a value that is not below swim_interval",
+		lan)
+	p.Min /= 2 // half of the shortest interval
+	p.Adapt = func(v param.Values, isGiven bool) (int64, string) {
+		timeout, interval := v.Duration("timeout"), v.Duration("interval")
+		switch {
+		case !isGiven:
+			return int64(min(timeout, interval/2)), "its default is at most half of " + v.FullName("interval")
+		case timeout >= interval:
+			return int64(interval / 2), "indirect probes need a part of " + v.FullName("interval")
+		}
+		return int64(timeout), ""
+	}
+	return p
+}
+
+func confirmationsParam() param.Param {
+	p := param.NewInteger("confirmations", "2", 0, maxSuspicion, "number of independent confirmations that "+
+		"reduce the suspicion timeout to its minimum (K in the Lifeguard paper); with swim_rules=memberlist, "+
+		"the default is swim_suspicion minus 2", lan)
+	p.Adapt = func(v param.Values, isGiven bool) (int64, string) {
+		if !isGiven && v.Choice("rules") == "memberlist" {
+			return int64(max(v.Int("suspicion")-2, 0)), ""
+		}
+		return int64(v.Int("confirmations")), ""
+	}
+	return p
+}
+
+func newConfig(v param.Values) *config {
+	return &config{
+		interval: v.Duration("interval"), timeout: v.Duration("timeout"),
+		gossipInterval: v.Duration("gossip_interval"), sync: v.Duration("sync"),
+		reconnect: v.Duration("reconnect"), indirect: v.Int("indirect"), fanout: v.Int("fanout"),
+		retransmit: v.Int("retransmit"), rings: v.Int("rings"), suspicion: v.Int("suspicion"),
+		suspicionMax: v.Int("suspicion_max"), confirmations: v.Int("confirmations"),
+		health: v.Bool("health"), confirm: v.Bool("confirm"), buddy: v.Bool("buddy"), tcp: v.Bool("tcp"),
+		verify: v.Bool("verify"), likeMemberlist: v.Choice("rules") == "memberlist",
+	}
+}

@@ -1,0 +1,30 @@
+package swim
+
+import (
+	"time"
+
+	"gossip/internal/core/gossip"
+)
+
+// PrefetchFields is for the simulator, see sim/members_prefetch.go.
+func (s *swim) PrefetchFields() int {
+	return int(s.self.ID) + s.list.contactCount + len(s.list.changed) + s.list.passLeft +
+		len(s.rings.nearest) + len(s.rings.watches) + len(s.reach.checks) + len(s.reach.silent) +
+		int(s.probe.target) + len(s.forOthers) + s.health + len(s.news) + int(s.period) + int(s.nextSync)
+}
+
+// PrefetchLists is for the simulator, too.
+func (s *swim) PrefetchLists(p *gossip.Packet, at time.Duration) int {
+	if p == nil && at < time.Duration(s.period) && len(s.news) == 0 {
+		return 0 // most likely the timer of a probe that was answered
+	}
+	r := &s.rings
+	sum := r.peers.Prefetch() + s.list.contacts.Len()
+	if last := len(r.watches) - 1; last >= 0 {
+		sum += int(r.watches[0].id + r.watches[last].id + r.nearest[0].id)
+	}
+	if last := len(s.list.changed) - 1; last >= 0 {
+		sum += int(s.list.changed[last/2].ID)
+	}
+	return sum
+}

@@ -1,0 +1,184 @@
+package swim
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/membership/view"
+)
+
+// probe is the probe of the current period.
+type probe struct {
+	target  gossip.NodeID // 0 once the probe is answered
+	number  uint32
+	helpers []gossip.NodeID // members that were sent a PingFor and have not sent a Nack
+	helped  bool            // the node has sent at least one PingFor
+
+	// Only for memberlist's rules.
+	incarnation     uint32        // of the target at the start
+	deadline, tcpAt time.Duration // tcpAt is when the Ping on a link was sent; 0 before
+	hasTCPAck       bool
+	isNextDue       bool // a period has begun meanwhile
+}
+
+// indirectProbe is a Ping that the node has sent for another one.
+type indirectProbe struct {
+	asker               gossip.NodeID
+	number, askerNumber uint32
+	nackAt              time.Duration // 0 if no Nack is to be sent
+}
+
+const (
+	maxHealth    = 8  // S in the Lifeguard paper
+	maxForOthers = 64 // indirect probes that a node remembers
+	// UDP counts as blocked after minTCPAcks probes in a row were answered only on a link. One such probe is
+	// not enough: it also happens on a busy machine, where more links would add to the load.
+	minTCPAcks = 3
+)
+
+func (s *swim) udpPasses() bool { return s.tcpAcks < minTCPAcks }
+
+func (s *swim) startProbe(e gossip.MemberEnv) {
+	s.probe = probe{target: s.list.nextTarget(e.Rand())}
+	if s.probe.target != 0 {
+		s.probe.number = s.ping(e, s.probe.target)
+		s.probeTimer.Set(e.Env, timerProbe, e.Now()+s.slowed(s.cfg.timeout))
+	}
+	s.period.Set(e.Env, view.PeriodTimer, e.Now()+s.slowed(s.cfg.interval))
+}
+
+// ping sends a Ping as a datagram, and returns its number.
+func (s *swim) ping(e gossip.MemberEnv, id gossip.NodeID, list ...gossip.Descriptor) uint32 {
+	s.lastNumber++
+	s.send(e, view.Ping, id, gossip.MemberPacket{List: list, Number: s.lastNumber, Datagram: true})
+	return s.lastNumber
+}
+
+func (s *swim) askForHelp(e gossip.MemberEnv) {
+	p := &s.probe
+	if p.helped {
+		s.askForMoreHelp(e)
+		return
+	}
+	p.helpers = s.drawHelpers(e, p.target, s.cfg.indirect)
+	p.helped = len(p.helpers) > 0
+	for _, id := range p.helpers {
+		s.send(e, view.PingFor, id,
+			gossip.MemberPacket{Number: p.number, List: view.Descriptors(p.target), Datagram: true})
+	}
+	if s.cfg.tcp {
+		p.tcpAt = e.Now()
+		s.send(e, view.Ping, p.target, gossip.MemberPacket{Number: p.number})
+	}
+	if s.cfg.checksReach() {
+		s.reach.check(e, p.target)
+	}
+	isSlow := s.health > 0 || s.reach.roundTrip > s.cfg.timeout // more helpers would only add to the load
+	if m, _ := s.list.get(p.target); s.cfg.verify && p.helped && !isSlow && m.State == gossip.Alive {
+		s.probeTimer.Set(e.Env, timerProbe, e.Now()+(s.cfg.interval-s.cfg.timeout)/2)
+	}
+}
+
+// askForMoreHelp sends the indirect probe to more members. This prevents a false suspicion if the first
+// helpers cannot reach the target either.
+func (s *swim) askForMoreHelp(e gossip.MemberEnv) {
+	p := &s.probe
+	for _, id := range s.drawHelpers(e, p.target, manyHelpers) {
+		s.send(e, view.PingFor, id,
+			gossip.MemberPacket{Number: p.number, List: view.Descriptors(p.target), Datagram: true})
+	}
+}
+
+// endProbe suspects a target that has not answered. If a helper has not replied either, the fault may be
+// local, so the health multiplier rises.
+func (s *swim) endProbe(e gossip.MemberEnv) {
+	if s.probe.target == 0 {
+		return
+	}
+	m, _ := s.list.get(s.probe.target)
+	s.reach.noteHelper(m.ID, 0)
+	if !s.probe.helped || len(s.probe.helpers) > 0 {
+		s.changeHealth(+1)
+	}
+	s.suspect(e, 0, m, gossip.Descriptor{ID: m.ID, Number: m.Incarnation, State: gossip.Suspect, Accuser: e.ID()})
+}
+
+// slowed multiplies a duration by the local health multiplier. Unlike in Lifeguard, it also applies to the
+// interval of updates: on an overloaded machine, updates would cause more suspicions, and these more updates.
+func (s *swim) slowed(d time.Duration) time.Duration { return d * time.Duration(1+s.health) }
+
+func (s *swim) changeHealth(by int) {
+	worst := maxHealth
+	if s.cfg.likeMemberlist {
+		worst = maxAwareness
+	}
+	if s.cfg.health {
+		s.health = min(max(s.health+by, 0), worst)
+	}
+}
+
+func (s *swim) receiveAck(e gossip.MemberEnv, from gossip.NodeID, p *gossip.MemberPacket) {
+	if p.Number == s.probe.number && s.probe.target != 0 {
+		if !p.Datagram {
+			s.tcpAcks++
+		}
+		if m, _ := s.list.get(from); s.tcpAcks == minTCPAcks && m.State == gossip.Alive {
+			e.Notify(gossip.Member{ID: from, Cause: gossip.OnlyTCP})
+		}
+		s.reach.noteHelper(s.probe.target, from)
+		if s.cfg.likeMemberlist {
+			s.receiveTimedAck(e, p)
+		} else {
+			s.probeSucceeded(e)
+		}
+	}
+	i := slices.IndexFunc(s.forOthers, func(o indirectProbe) bool { return o.number == p.Number })
+	if i >= 0 {
+		s.send(e, view.Ack, s.forOthers[i].asker,
+			gossip.MemberPacket{Number: s.forOthers[i].askerNumber, Datagram: true})
+		s.forOthers = slices.Delete(s.forOthers, i, i+1)
+	}
+}
+
+func (s *swim) probeSucceeded(e gossip.MemberEnv) {
+	s.probe.target = 0
+	s.probeTimer.Clear(e.Env, timerProbe)
+	s.changeHealth(-1)
+}
+
+func (s *swim) probeFor(e gossip.MemberEnv, asker gossip.NodeID, p *gossip.MemberPacket) {
+	if len(p.List) == 0 || p.List[0].ID == e.ID() {
+		return
+	}
+	missed := gossip.Descriptor{ID: p.List[0].ID, Accuser: asker}
+	o := indirectProbe{asker: asker, number: s.ping(e, missed.ID, missed), askerNumber: p.Number}
+	if s.cfg.health {
+		o.nackAt = e.Now() + s.cfg.nackDelay()
+		s.nackTimer.Advance(e.Env, timerNack, o.nackAt)
+	}
+	s.forOthers = append(s.forOthers[max(len(s.forOthers)-maxForOthers+1, 0):], o)
+}
+
+func (s *swim) sendNacks(e gossip.MemberEnv) {
+	for i, o := range s.forOthers {
+		if o.nackAt > e.Now() {
+			s.nackTimer.Advance(e.Env, timerNack, o.nackAt)
+		} else if o.nackAt != 0 {
+			s.send(e, Nack, o.asker, gossip.MemberPacket{Number: o.askerNumber, Datagram: true})
+			s.forOthers[i].nackAt = 0
+		}
+	}
+	if s.cfg.likeMemberlist { // it passes on no Ack after its Nack
+		s.forOthers = slices.DeleteFunc(s.forOthers, func(o indirectProbe) bool { return o.nackAt == 0 })
+	}
+}
+
+// nackDelay returns how long a helper waits for an Ack. With Lifeguard's rules its Nack arrives before the end
+// of the asker's period. With memberlist's defaults it does so only if that period is extended.
+func (c *config) nackDelay() time.Duration {
+	if c.likeMemberlist {
+		return c.timeout
+	}
+	return min(c.timeout, c.interval-c.timeout) * 4 / 5
+}

@@ -1,0 +1,216 @@
+package swim
+
+import (
+	"slices"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/membership/view"
+)
+
+// rings chooses a few peers from all members. Each ring orders the members by another hash of their IDs, and
+// a node links with the next one on either side. So nodes with equal lists choose each other, and one ring
+// alone connects all of them.
+//
+// A node skips a member that is silent, or to which it cannot open a link. So the rings close long before a
+// crashed member is declared dead. The next member on the ring may have a nearer neighbor, but it still
+// accepts an urgent request.
+type rings struct {
+	members     *memberList
+	reach       *reach
+	nearest     []ringNeighbor // two for each ring
+	bridges     []bridge
+	peers       view.List[view.NoData]
+	watches     []watch    // one for each peer
+	unreachable orderedSet // members to which a link has failed
+}
+
+type ringNeighbor struct {
+	id       gossip.NodeID // 0 if the node is alone
+	asked    bool          // a Neighbor request was sent in this period
+	isUrgent bool          // the request of the previous period did not lead to a link
+	distance uint64
+}
+
+func ringPosition(ring int, id gossip.NodeID) uint64 {
+	return gossip.Scramble(uint64(2*ring)<<32 | uint64(id))
+}
+
+// ringDistances returns how far a member is from a node: towards the higher positions, and towards the lower ones.
+func ringDistances(ring int, self, id gossip.NodeID) [2]uint64 {
+	ahead := ringPosition(ring, id) - ringPosition(ring, self)
+	return [...]uint64{ahead, -ahead}
+}
+
+func (r *rings) isNearest(id gossip.NodeID) bool {
+	return slices.ContainsFunc(r.nearest, func(near ringNeighbor) bool { return near.id == id })
+}
+
+func (r *rings) wants(id gossip.NodeID) bool {
+	i := r.findBridge(id)
+	return r.isNearest(id) || i >= 0 && r.bridges[i].isNeeded && r.isUsable(id)
+}
+
+func (r *rings) lacks(near ringNeighbor) bool { return near.id != 0 && !r.peers.Has(near.id) }
+
+func (r *rings) complete() bool { return !slices.ContainsFunc(r.nearest, r.lacks) }
+
+// consider makes a member the neighbor on each side of each ring where it is nearer than the current one.
+func (r *rings) consider(e gossip.MemberEnv, id gossip.NodeID) {
+	for ring := range len(r.nearest) / 2 {
+		for side, distance := range ringDistances(ring, e.ID(), id) {
+			near := &r.nearest[2*ring+side]
+			if (near.id == 0 || distance < near.distance) && r.isUsable(id) {
+				*near = ringNeighbor{id: id, distance: distance}
+			}
+		}
+	}
+}
+
+func (r *rings) isUsable(id gossip.NodeID) bool {
+	return r.members.lives(id) && !r.unreachable.has(id) && !r.reach.isSilent(id)
+}
+
+// join chooses the first ring neighbors, and requests their links.
+func (r *rings) join(e gossip.MemberEnv) {
+	if r.members.roster != nil {
+		for i := range r.nearest {
+			r.nearest[i] = r.nextInRoster(i, e.ID())
+		}
+	}
+	r.rebuild(e)
+}
+
+// rebuild replaces the ring neighbors that are not usable, and updates the links.
+func (r *rings) rebuild(e gossip.MemberEnv) {
+	hasGap := false
+	for i, near := range r.nearest {
+		if !r.isUsable(near.id) {
+			r.nearest[i], hasGap = r.nextInRoster(i, near.id), true
+		}
+	}
+	if list := r.members; hasGap {
+		for position := list.rosterCount(); position < list.size(); position++ {
+			r.consider(e, list.idAt(position))
+		}
+	}
+	r.relink(e)
+}
+
+// nextInRoster returns the nearest usable contact in the roster for nearest[i], if there is one. consider is called
+// for each member that becomes usable. So none is up to the previous neighbor, and none at all if that is 0.
+func (r *rings) nextInRoster(i int, previous gossip.NodeID) ringNeighbor {
+	list, ring, side := r.members, i/2, i%2
+	if list.roster == nil || previous == 0 {
+		return ringNeighbor{}
+	}
+	if !list.isInRoster(previous) {
+		previous = list.self
+	}
+	for id := range list.roster.walk(ring, side, previous) {
+		if id == list.self {
+			break
+		}
+		if r.isUsable(id) {
+			return ringNeighbor{id: id, distance: ringDistances(ring, list.self, id)[side]}
+		}
+	}
+	return ringNeighbor{}
+}
+
+// update adjusts the rings after the state of a member has changed.
+func (r *rings) update(e gossip.MemberEnv, id gossip.NodeID) {
+	if !r.members.lives(id) {
+		r.unreachable.remove(id)
+	}
+	r.consider(e, id)
+	r.rebuild(e)
+}
+
+// relink drops the links that neither end needs, and requests the missing ones. A peer that still needs a
+// dropped link requests it again.
+func (r *rings) relink(e gossip.MemberEnv) {
+	for i, w := range slices.Backward(r.watches) {
+		switch {
+		case r.wants(w.id):
+			r.watches[i].isInbound = false
+		case !w.isInbound || !r.isUsable(w.id):
+			r.unlink(e, w.id)
+			e.Signal(w.id, view.Disconnect)
+		}
+	}
+	for i, near := range r.nearest {
+		if r.lacks(near) && !near.asked {
+			r.nearest[i].asked = true
+			r.ask(e, near)
+		}
+	}
+	r.askForBridges(e)
+}
+
+func (r *rings) ask(e gossip.MemberEnv, near ringNeighbor) {
+	r.reach.check(e, near.id)
+	if near.isUrgent || len(r.reach.silent) > 0 {
+		e.SendMembers(near.id, view.Neighbor, gossip.MemberPacket{Number: view.Urgent})
+	} else {
+		e.Signal(near.id, view.Neighbor)
+	}
+}
+
+// retry repeats the link requests that were refused or did not arrive. It is called once in each period.
+func (r *rings) retry(e gossip.MemberEnv) {
+	for i, near := range r.nearest {
+		r.nearest[i].isUrgent, r.nearest[i].asked = near.asked && r.lacks(near), false
+	}
+	for i := range r.bridges {
+		r.bridges[i].asked = false
+	}
+	r.relink(e)
+	for _, id := range r.unreachable.ids {
+		e.Signal(id, view.Neighbor)
+	}
+	r.checkQuietPeers(e)
+}
+
+// link adds a peer, or renews its link. It is not known yet that packets reach the peer.
+func (r *rings) link(e gossip.MemberEnv, id gossip.NodeID) {
+	if !r.peers.Has(id) {
+		r.watches = append(r.watches, watch{id: id, isInbound: !r.wants(id), sentAt: e.Now()})
+	}
+	r.peers.Link(e, id)
+}
+
+func (r *rings) unlink(e gossip.MemberEnv, id gossip.NodeID) {
+	r.watches = slices.DeleteFunc(r.watches, func(w watch) bool { return w.id == id })
+	r.peers.Unlink(e, id)
+}
+
+func (r *rings) linkFailed(e gossip.MemberEnv, id gossip.NodeID) {
+	r.unlink(e, id)
+	if r.wants(id) {
+		r.unreachable.add(id)
+		r.rebuild(e)
+	}
+}
+
+// receive handles a Neighbor, an Accept or a Disconnect.
+func (r *rings) receive(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
+	p *gossip.MemberPacket) {
+	r.unreachable.remove(from)
+	r.consider(e, from)
+	switch {
+	case kind == view.Disconnect:
+		r.noteRefusal(e, from)
+		r.unlink(e, from)
+	case kind == view.Neighbor && (r.wants(from) || p.Number == view.Urgent && r.isUsable(from)):
+		e.Signal(from, view.Accept) // it must precede the packets that the protocol sends on the link
+		r.link(e, from)
+	case kind == view.Accept && r.peers.Has(from):
+	case kind == view.Accept && r.wants(from):
+		r.link(e, from)
+		r.noteHeard(e, from)
+	default:
+		r.unlink(e, from)
+		e.Signal(from, view.Disconnect)
+	}
+	r.relink(e)
+}

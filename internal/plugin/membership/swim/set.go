@@ -1,0 +1,28 @@
+package swim
+
+import "gossip/internal/core/gossip"
+
+// orderedSet is a set of members in the order in which they were added. That of a node which is cut off holds
+// all members. The zero value is empty.
+type orderedSet struct {
+	ids      []gossip.NodeID
+	contains map[gossip.NodeID]bool
+}
+
+func (s *orderedSet) has(id gossip.NodeID) bool { return len(s.ids) > 0 && s.contains[id] }
+
+func (s *orderedSet) add(id gossip.NodeID) {
+	if s.contains == nil {
+		s.contains = make(map[gossip.NodeID]bool)
+	}
+	if !s.contains[id] {
+		s.ids, s.contains[id] = append(s.ids, id), true
+	}
+}
+
+func (s *orderedSet) remove(id gossip.NodeID) {
+	if s.has(id) {
+		s.ids = without(s.ids, id)
+		delete(s.contains, id)
+	}
+}

@@ -1,0 +1,63 @@
+package swim
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/core/gossip"
+)
+
+// A node notices a silent peer without heartbeats, so an idle network sends nothing but its probes. It checks
+// a peer that has missed a probe, a peer whose probe it has missed, and a peer to which it has sent packets
+// of the protocol or of the shared state without hearing anything back.
+
+// watch is what a node knows about the link to one peer.
+type watch struct {
+	id        gossip.NodeID
+	isInbound bool          // only the peer wants the link
+	heardAt   time.Duration // when the peer last sent an answer, or a packet of the protocol or the core
+	sentAt    time.Duration // when the node first sent it such a packet after heardAt; 0 if it has not
+}
+
+// quietPeriods is the least time between two checks of a link that works, in protocol periods.
+const quietPeriods = 10
+
+func (r *rings) watchOf(id gossip.NodeID) *watch {
+	if i := slices.IndexFunc(r.watches, func(w watch) bool { return w.id == id }); i >= 0 {
+		return &r.watches[i]
+	}
+	return nil
+}
+
+// AfterEvent implements gossip.TrafficObserver.
+func (s *swim) AfterEvent(e gossip.MemberEnv, ev gossip.Event, actions []gossip.Action) {
+	r := &s.rings
+	if ev.Kind == gossip.Receive && ev.Packet != nil && !ev.Packet.Kind.OfMembership() {
+		r.noteHeard(e, ev.Peer)
+	}
+	for i := range actions {
+		if a := &actions[i]; a.Kind == gossip.Send && !a.Packet.Kind.OfMembership() {
+			if w := r.watchOf(a.Peer); w != nil && w.sentAt == 0 {
+				w.sentAt = e.Now()
+			}
+		}
+	}
+}
+
+func (r *rings) noteHeard(e gossip.MemberEnv, id gossip.NodeID) {
+	if w := r.watchOf(id); w != nil {
+		w.heardAt, w.sentAt = e.Now(), 0
+	}
+}
+
+// checkQuietPeers checks the peers from which nothing has arrived for quietPeriods, if the node has sent them
+// something meanwhile. It also checks idle peers that are not ring neighbors, because such a link should end
+// when it is no longer needed.
+func (r *rings) checkQuietPeers(e gossip.MemberEnv) {
+	for _, w := range r.watches {
+		isQuiet := e.Now()-w.heardAt >= quietPeriods*r.reach.interval
+		if isQuiet && (w.sentAt != 0 || !r.isNearest(w.id)) {
+			r.reach.check(e, w.id)
+		}
+	}
+}

@@ -1,0 +1,209 @@
+package view
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+)
+
+// Partial is the common state of the memberships in which a node knows only some others: their cycles, and
+// what a node remembers of members outside its views.
+type Partial struct {
+	Contacts    gossip.Peers
+	Lost        List[Loss]    // members that are gone, in the order of the next attempts to reconnect
+	Period      gossip.Alarm  // the alarm of PeriodTimer
+	QuickCycles int           // the number of quick cycles that remain
+	NextCall    time.Duration // the time of the next attempt to reconnect
+
+	met      map[gossip.NodeID]bool          // members that have sent to this node, except founders
+	departed map[gossip.NodeID]time.Duration // members that are said to have left, and when that was last news
+	reserve  reserve
+}
+
+// Loss is what a node remembers about a lost member.
+type Loss struct {
+	WasPeer bool // the node had a standing link to it
+}
+
+// A new node knows only its contacts, and would be cut off if these died. So its first cycles follow each
+// other quickly: the next one comes quickPause after an answer, and quickWait after a request without one.
+const (
+	quickPause = 20 * time.Millisecond
+	quickWait  = 500 * time.Millisecond
+)
+
+// QuickStartParam declares the parameter quick_start.
+func QuickStartParam() param.Param {
+	return param.NewInteger("quick_start", "20", 0, 1000,
+		"number of initial cycles that a new node runs as fast as replies arrive, to learn of more "+
+			"members than its seed nodes",
+		"our choice: enough to mix the views of a line topology; the papers use 0")
+}
+
+// maxLost bounds the lost members that a node remembers. One that answers is enough to heal a partition.
+const maxLost = 32
+
+// StartCycles sets the first cycle.
+func (v *Partial) StartCycles(e gossip.MemberEnv, interval time.Duration, quickCycles int) {
+	if v.Contacts.Len() > 0 && quickCycles > 0 {
+		v.QuickCycles, interval = quickCycles, quickPause
+	}
+	v.Period.Set(e.Env, PeriodTimer, e.Within(interval))
+}
+
+// SetNextCycle schedules the next cycle, and counts down the quick ones. It is called in each cycle.
+func (v *Partial) SetNextCycle(e gossip.MemberEnv, interval time.Duration) {
+	at := e.Now() + interval
+	switch {
+	case v.QuickCycles > 1:
+		at = e.Now() + min(interval, quickWait)
+	case v.QuickCycles == 1:
+		at = e.Within(interval)
+	}
+	v.QuickCycles = max(v.QuickCycles-1, 0)
+	v.Period.Set(e.Env, PeriodTimer, at)
+}
+
+// Hurry starts the next quick cycle soon. It is called when an exchange is complete.
+func (v *Partial) Hurry(e gossip.MemberEnv) {
+	if v.QuickCycles > 0 {
+		v.Period.Advance(e.Env, PeriodTimer, e.Now()+quickPause)
+	}
+}
+
+// NoteLost remembers a member that is gone. If the list is full, it drops a random entry, so that both old
+// and recent losses remain.
+func (v *Partial) NoteLost(e gossip.MemberEnv, id gossip.NodeID, state gossip.MemberState, cause gossip.Cause) {
+	if v.Lost.Has(id) {
+		return
+	}
+	if v.hasLeft(id) {
+		state, cause = gossip.Left, gossip.Told
+	}
+	if len(v.Lost) == maxLost {
+		v.Lost.Remove(e.DrawOne(&v.Lost))
+	}
+	m := Entry[Loss]{ID: id, Since: e.Now(), State: state, Cause: cause}
+	if cause == gossip.Told {
+		m.By = id
+	}
+	v.Lost = append(v.Lost, m)
+	e.Notify(m.Member())
+}
+
+// NoteHeard records that a packet has arrived from a member, and reports whether that member was lost.
+func (v *Partial) NoteHeard(e gossip.MemberEnv, id gossip.NodeID) bool {
+	if !e.IsFounder(id) {
+		if v.met == nil {
+			v.met = make(map[gossip.NodeID]bool)
+		}
+		v.met[id] = true
+	}
+	if len(v.departed) > 0 {
+		delete(v.departed, id)
+	}
+	wasLost := v.Lost.Remove(id)
+	if wasLost {
+		e.Notify(NewEntry[NoData](e, id, id).Member())
+	}
+	return wasLost
+}
+
+// Verify reports whether a member that the node by has named is known to exist. If not, it pings the member,
+// which enters the view with its Ack. So forged entries, and members that have left, displace no other
+// member.
+func (v *Partial) Verify(e gossip.MemberEnv, by, id gossip.NodeID) bool {
+	exists := !v.hasLeft(id) && (by == 0 || e.IsFounder(id) || v.met[id])
+	if exists {
+		v.reserve.add(id)
+	} else {
+		e.SendMembers(id, Ping, gossip.MemberPacket{Datagram: true})
+	}
+	return exists
+}
+
+func (v *Partial) hasLeft(id gossip.NodeID) bool {
+	if len(v.departed) == 0 {
+		return false
+	}
+	_, found := v.departed[id]
+	return found
+}
+
+// NextLost returns the lost member to contact next, in rotation, or 0 if there is none.
+func (v *Partial) NextLost() gossip.NodeID {
+	if len(v.Lost) == 0 {
+		return 0
+	}
+	first := v.Lost[0]
+	v.Lost = append(slices.Delete(v.Lost, 0, 1), first)
+	return first.ID
+}
+
+// reserveSize is the number of members in a reserve. A node of a smaller network forgets no member.
+const reserveSize = 64
+
+// reserve holds members that a node has known. Views forget members, so two parts of a network can end up
+// with views that name nobody in the other part. A member stays in the reserve until another one takes its
+// slot, and a small part has too few members to take all slots.
+type reserve struct {
+	slots [reserveSize]gossip.NodeID // by ID modulo the size; 0 is empty
+	turn  int                        // counts through the slots, and one more for the contacts
+}
+
+func (r *reserve) add(id gossip.NodeID) { r.slots[id%reserveSize] = id }
+
+// Prefetch reads the fields that most events need. The result means nothing, see gossip.Node.Prefetch.
+func (v *Partial) Prefetch() int { return len(v.Lost) + int(v.Period) + int(v.NextCall) }
+
+// IsCycleDue reports whether a timer that fires at some time will start a cycle, unless that is set anew before.
+func (v *Partial) IsCycleDue(at time.Duration) bool { return at >= time.Duration(v.Period) }
+
+// Reserve puts a member into the reserve.
+func (v *Partial) Reserve(id gossip.NodeID) { v.reserve.add(id) }
+
+// InReserve implements gossip.ReserveKeeper.
+func (v *Partial) InReserve(id gossip.NodeID) bool { return v.reserve.slots[id%reserveSize] == id }
+
+// NextToProbe returns the member of the reserve whose turn it is, or once in each round a random contact. It
+// skips peers and lost members, which are contacted anyway, and returns 0 if there is no other member.
+func (v *Partial) NextToProbe(e gossip.MemberEnv, isPeer func(gossip.NodeID) bool) gossip.NodeID {
+	r := &v.reserve
+	for range reserveSize + 1 {
+		// Each node starts at another slot, so that a network probes all its members in each cycle.
+		r.turn = (r.turn + 1) % (reserveSize + 1)
+		var id gossip.NodeID
+		if slot := (r.turn + int(e.ID())) % (reserveSize + 1); slot < reserveSize {
+			id = r.slots[slot]
+		} else if v.Contacts.Len() > 0 {
+			id = e.DrawOne(v.Contacts)
+		}
+		if id != 0 && id != e.ID() && !isPeer(id) && !v.Lost.Has(id) {
+			return id
+		}
+	}
+	return 0
+}
+
+// ReferMembers tells a random peer of two members that the node has just tried to contact. It does so only if
+// the node has lost a member. After links were cut, that peer may be the only node that can reach the two,
+// and may never have heard of them.
+func (v *Partial) ReferMembers(e gossip.MemberEnv, lost, probed gossip.NodeID) {
+	if lost != 0 && e.Peers().Len() > 0 {
+		list := Descriptors(lost, cmp.Or(probed, lost))
+		e.SendMembers(e.DrawOne(e.Peers()), PingFor,
+			gossip.MemberPacket{List: slices.Compact(list), Datagram: true})
+	}
+}
+
+// ReceiveReferral puts the members of ReferMembers into the reserve, where they wait for their turn.
+func (v *Partial) ReceiveReferral(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
+	for _, d := range list[:min(len(list), 2)] {
+		if d.ID != e.ID() {
+			v.Verify(e, from, d.ID)
+		}
+	}
+}

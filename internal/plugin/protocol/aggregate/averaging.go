@@ -1,0 +1,183 @@
+package aggregate
+
+import (
+	"math"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+)
+
+// averaging is push-pull averaging (Jelasity, Montresor, Babaoglu, ACM TOCS 2005): in each cycle a node
+// exchanges values with a peer, and both continue with the mean of the two.
+//
+// In the paper exchanges must not overlap: if the value of a node changed between its request and the reply,
+// the reply would overwrite the change. Here the reply is a difference. The peer subtracts it from its value,
+// and the node adds it to the value that it has by then. So the mass stays the same, unless a reply is lost.
+//
+// The values must also converge. A node that sent more requests before the first reply came would correct the
+// same difference several times. If replies took longer than a cycle, the values would grow without bound. So
+// a node waits for one reply at a time, for replyCycles cycles. That is one cycle unless replies are slow, so
+// a lost reply costs no time. If two nodes ask each other at the same time, only one reply changes the
+// values: otherwise the two would just swap them.
+type averaging struct {
+	aggregation
+	value         float64
+	waitingFor    gossip.NodeID // peer that has to reply; 0: none
+	exchangeCycle uint16        // cycle of the latest request; it is the Number of its packets
+	replyCycles   uint16        // cycles that a reply may take
+}
+
+// maxReplyCycles is the upper limit of replyCycles.
+const maxReplyCycles = 1 << 10
+
+// The packets of averaging.
+var (
+	// Exchange carries the sender's value. The reply is a Correct with the same Number.
+	Exchange = &gossip.PacketKind{
+		Name: "exchange", Verb: "/EXCHANGE", Content: gossip.ValueContent, Phase: gossip.ExchangePhase,
+	}
+	// Correct carries what the receiver has to add to its value.
+	Correct = &gossip.PacketKind{
+		Name: "correction", Verb: "/CORRECT", Content: gossip.ValueContent, Phase: gossip.ExchangePhase,
+		CarriesMass: true,
+	}
+)
+
+// Averaging is the row of the protocol averaging.
+var Averaging = gossip.ProtocolInfo{
+	Name:    "averaging",
+	Summary: "compute the mean of all nodes' values by pairwise averaging",
+	Doc: `
+Each node starts with a value. In each cycle it exchanges values with a random peer, and both adopt the
+mean of the two, so all values converge to the global mean. No messages are spread. If a reply is lost
+with a link, or a node fails with its value, the result stays too high or too low.`[1:],
+	Source:  "Jelasity, Montresor, Babaoglu, ACM TOCS 2005",
+	Goal:    gossip.Aggregation,
+	Style:   gossip.Periodic,
+	Packets: []*gossip.PacketKind{Exchange, Correct},
+	Params: append([]param.Param{{
+		Name: "pairing", Type: param.Choice, Choices: []string{"initiate", "random", "matching"},
+		Default: "initiate",
+		Doc: "how nodes are paired in a cycle: initiate (each node picks a peer), random (as many " +
+			"random pairs as nodes) or matching (two perfect matchings); random and matching need " +
+			"simulate --synchronous",
+		Source: "Jelasity, Montresor, Babaoglu 2005: initiate needs no coordinator, and the other two " +
+			"are the baselines of the paper's analysis",
+	}}, aggregationParams()...),
+	Prepare: prepareAveraging,
+}
+
+var pairings = map[string]gossip.Pairing{
+	"initiate": gossip.NoPairing, "random": gossip.RandomPairs, "matching": gossip.Matchings,
+}
+
+func prepareAveraging(v param.Values) (gossip.ProtocolSetup, error) {
+	cfg, err := newConfig(v)
+	pairing := pairings[v.Choice("pairing")]
+	cfg.pairedByDriver = pairing != gossip.NoPairing
+	return gossip.ProtocolSetup{
+		New:      func() gossip.Behavior { return &averaging{aggregation: newAggregation(cfg)} },
+		Interval: cfg.timing.Interval, MaxInterval: cfg.timing.MaxInterval, Pairing: pairing,
+	}, err
+}
+
+func (a *averaging) SetValue(_ gossip.NodeID, value float64) {
+	a.value, a.lastEstimate, a.replyCycles = value, value, 1
+}
+
+// SetLying implements gossip.Liar. A liar exchanges like any other node, but keeps its claim as its value.
+func (a *averaging) SetLying(e *gossip.Env, isLying bool, claim float64) {
+	if a.isLying = isLying; isLying {
+		a.value = claim
+		a.speedUp(e, claim)
+	}
+}
+
+func (a *averaging) SumWeight() gossip.SumWeight { return gossip.SumWeight{Sum: a.value, Weight: 1} }
+
+func (a *averaging) Estimate() (float64, bool) { return a.value, true }
+
+func (a *averaging) Settled() bool { return a.isSettled(a.value) }
+
+func (a *averaging) TimerFired(e *gossip.Env, timer gossip.Timer) {
+	if !a.startsCycle(e, timer, a.value) {
+		return
+	}
+	if a.waitingFor == 0 || a.cycle-a.exchangeCycle >= a.replyCycles {
+		a.waitingFor = 0
+		if peer, ok := a.chooser.Contact(e); ok {
+			a.waitingFor, a.exchangeCycle = peer, a.cycle
+			a.sendExchange(e, peer)
+		}
+	}
+	a.setNextCycle(e)
+}
+
+// ExchangeWith starts an exchange with a peer that the driver chose. The driver makes sure that exchanges do
+// not overlap.
+func (a *averaging) ExchangeWith(e *gossip.Env, peer gossip.NodeID) {
+	if a.cfg.pairedByDriver {
+		a.sendExchange(e, peer)
+	}
+}
+
+func (a *averaging) sendExchange(e *gossip.Env, peer gossip.NodeID) {
+	e.SendSumWeight(peer, Exchange, a.exchangeCycle, gossip.SumWeight{Sum: a.value})
+}
+
+func (a *averaging) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
+	switch p.Kind {
+	case Exchange:
+		if a.waitingFor == from && e.ID() < from { // both asked: only the peer's reply counts
+			e.SendSumWeight(from, Correct, p.Number, gossip.SumWeight{})
+			return
+		}
+		half := float64((a.value - p.SumWeight.Sum) / 2)
+		e.SendSumWeight(from, Correct, p.Number, gossip.SumWeight{Sum: half})
+		a.AddMass(e, gossip.SumWeight{Sum: -half})
+	case Correct:
+		a.replyReceived(p.Number)
+		a.AddMass(e, p.SumWeight)
+	}
+}
+
+// replyReceived adapts replyCycles to the time that a reply took. A late reply raises it to what would
+// have been enough. A reply in time sets it to half as much again as that reply took.
+func (a *averaging) replyReceived(number uint16) {
+	took := min(a.cycle-number, maxReplyCycles)
+	switch {
+	case number != a.exchangeCycle:
+		a.replyCycles = max(a.replyCycles, took+1)
+	case a.waitingFor != 0:
+		a.waitingFor = 0
+		a.replyCycles = took + took/2 + 1
+	}
+}
+
+// AddMass changes the value. If the driver chooses the pairs, there are no cycles, and each exchange
+// counts as one.
+func (a *averaging) AddMass(e *gossip.Env, s gossip.SumWeight) {
+	value := a.value
+	if !a.isLying {
+		value += s.Sum
+	}
+	if !(math.Abs(value) <= gossip.MaxMass) {
+		return // valid values cannot add up to this mass
+	}
+	a.value, a.hasHeard = value, true
+	if a.cfg.pairedByDriver {
+		a.endCycle(value)
+	} else {
+		a.speedUp(e, value)
+	}
+}
+
+// LinkChanged stops waiting for a reply that was lost with the link.
+func (a *averaging) LinkChanged(_ *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
+	if change != gossip.WentUp && a.waitingFor == peer {
+		a.waitingFor, a.replyCycles = 0, 1
+	}
+}
+
+// Prefetch reads one field, because the state has 64 bytes, and so is in one cache line.
+func (a *averaging) Prefetch() int { return int(a.cycle) }

@@ -1,0 +1,175 @@
+package aggregate
+
+import (
+	"math"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+)
+
+// median is the median rule (Doerr, Goldberg, Minder, Sauerwald, Scheideler, SPAA 2011): in each cycle a node
+// polls two random peers, and continues with the median of their values and its own.
+//
+// The two peers are drawn independently, so they can be the same. If they had to differ, two groups of a sparse
+// graph could keep different values forever.
+//
+// A node takes only the replies to its own polls, so a liar gains nothing by sending more. If one reply is lost,
+// the node keeps the other one, and polls one more peer. It waits for replies as averaging does.
+type median struct {
+	aggregation
+	value       float64
+	samples     [2]sample
+	pollCycle   uint16 // cycle of the latest polls; it is the Number of their packets
+	replyCycles uint16 // cycles that a reply may take
+}
+
+// sample is one of the two values that a node needs for its next step.
+type sample struct {
+	value      float64
+	waitingFor gossip.NodeID // peer that has to reply; 0: none
+	hasValue   bool
+}
+
+// The packets of median. Both carry the sender's value.
+var (
+	// Poll asks for a Value with the same Number.
+	Poll = &gossip.PacketKind{Name: "poll", Verb: "/POLL", Content: gossip.ValueContent, Phase: gossip.ExchangePhase}
+	// Value is the reply to a Poll.
+	Value = &gossip.PacketKind{
+		Name: "value", Verb: "/VALUE", Content: gossip.ValueContent, Phase: gossip.ExchangePhase,
+	}
+)
+
+// Median is the row of the protocol median.
+var Median = gossip.ProtocolInfo{
+	Name:    "median",
+	Summary: "agree on a value near the median of all nodes' values, even if a few nodes lie",
+	Doc: `
+Each node starts with a value. In each cycle it polls two random peers, and adopts the median of their
+values and its own. All nodes end with the same one of the initial values. It is near the median in
+rank, but rarely the median itself, and further from it in a sparse topology. Extreme values and a few
+liars hardly move it. No messages are spread. A node that starts later adopts the agreed value.`[1:],
+	Source:    "Doerr, Goldberg, Minder, Sauerwald, Scheideler, SPAA 2011",
+	Goal:      gossip.Aggregation,
+	Statistic: gossip.Median,
+	Style:     gossip.Periodic,
+	Packets:   []*gossip.PacketKind{Poll, Value},
+	Params: append([]param.Param{{
+		Name: "rounds", Type: param.Integer, Unit: "cycles", Min: 1, Max: 1000, Default: "3",
+		Doc: "number of consecutive cycles in which both polled peers have the node's value, after which it " +
+			"has settled (it keeps polling)", Source: "our choice, as for averaging",
+	}}, cycles.Params()...),
+	Prepare: prepareMedian,
+}
+
+func prepareMedian(v param.Values) (gossip.ProtocolSetup, error) {
+	timing, err := cycles.Config(v)
+	uniform := func(e *gossip.Env) gossip.NodeID { return e.DrawOne(e.Peers()) }
+	cfg := &config{
+		timing: timing, newChooser: func() gossip.Chooser { return uniform },
+		tolerance: math.SmallestNonzeroFloat64, rounds: uint16(v.Int("rounds")),
+	}
+	return gossip.ProtocolSetup{
+		New:      func() gossip.Behavior { return &median{aggregation: newAggregation(cfg)} },
+		Interval: timing.Interval, MaxInterval: timing.MaxInterval,
+	}, err
+}
+
+func (m *median) SetValue(_ gossip.NodeID, value float64) {
+	m.value, m.lastEstimate, m.replyCycles = value, value, 1
+}
+
+// SetLying implements gossip.Liar. A liar polls like any other node, but keeps its claim as its value.
+func (m *median) SetLying(e *gossip.Env, isLying bool, claim float64) {
+	if m.isLying = isLying; isLying {
+		m.value = claim
+		m.speedUp(e, claim)
+	}
+}
+
+func (m *median) Estimate() (float64, bool) { return m.value, true }
+
+func (m *median) Settled() bool { return m.isSettled(m.value) }
+
+func (m *median) TimerFired(e *gossip.Env, timer gossip.Timer) {
+	if !m.startsCycle(e, timer, m.value) {
+		return
+	}
+	isWaiting := m.samples[0].waitingFor != 0 || m.samples[1].waitingFor != 0
+	if !isWaiting || m.cycle-m.pollCycle >= m.replyCycles {
+		m.poll(e)
+	}
+	m.setNextCycle(e)
+}
+
+// poll asks a peer for each sample that is missing. A peer that is drawn twice is asked once.
+func (m *median) poll(e *gossip.Env) {
+	m.pollCycle = m.cycle
+	var polled gossip.NodeID
+	for i := range m.samples {
+		s := &m.samples[i]
+		if s.waitingFor = 0; s.hasValue {
+			continue
+		}
+		peer, ok := m.chooser.Contact(e)
+		if !ok {
+			continue
+		}
+		if peer != polled {
+			e.SendSumWeight(peer, Poll, m.cycle, gossip.SumWeight{Sum: m.value})
+		}
+		s.waitingFor, polled = peer, peer
+	}
+}
+
+func (m *median) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
+	switch p.Kind {
+	case Poll:
+		e.SendSumWeight(from, Value, p.Number, gossip.SumWeight{Sum: m.value})
+		m.speedUp(e, p.SumWeight.Sum)
+	case Value:
+		m.replyReceived(e, from, p)
+	}
+}
+
+func (m *median) replyReceived(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
+	took := min(m.cycle-p.Number, maxReplyCycles)
+	if p.Number != m.pollCycle {
+		m.replyCycles = max(m.replyCycles, took+1)
+		return
+	}
+	for i := range m.samples {
+		if m.samples[i].waitingFor == from {
+			m.samples[i] = sample{value: p.SumWeight.Sum, hasValue: true}
+		}
+	}
+	if m.samples[0].hasValue && m.samples[1].hasValue {
+		m.replyCycles = took + took/2 + 1
+		m.step(e, m.samples[0].value, m.samples[1].value)
+		m.samples = [2]sample{}
+	}
+}
+
+// step applies the median rule. A node that has seen another value has not settled, even if it keeps its own.
+func (m *median) step(e *gossip.Env, a, b float64) {
+	if m.hasHeard = true; a == m.value && b == m.value {
+		return
+	}
+	if !m.isLying {
+		m.value = min(max(m.value, min(a, b)), max(a, b))
+	}
+	m.lastEstimate = math.NaN()
+	m.speedUp(e, m.value)
+}
+
+// LinkChanged stops waiting for a reply that was lost with the link.
+func (m *median) LinkChanged(_ *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
+	for i := range m.samples {
+		if change != gossip.WentUp && m.samples[i].waitingFor == peer {
+			m.samples[i].waitingFor, m.replyCycles = 0, 1
+		}
+	}
+}
+
+// Prefetch reads both ends of the state, because they may be in two cache lines.
+func (m *median) Prefetch() int { return int(m.cfg.rounds) + int(m.replyCycles) }

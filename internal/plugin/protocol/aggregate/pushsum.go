@@ -1,0 +1,136 @@
+package aggregate
+
+import (
+	"math"
+	"slices"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+)
+
+// pushSum is push-sum (Kempe, Dobra, Gehrke, FOCS 2003, section 2): every node holds a sum and a
+// weight. In each cycle it sends half of both to a peer. It adds what it receives. Its estimate is the
+// sum divided by the weight.
+//
+// A lost packet takes its mass along, and then the estimates converge to a wrong result. So a node
+// sends nothing on a link that it knows to be down.
+type pushSum struct {
+	aggregation
+	held gossip.SumWeight
+	down []gossip.NodeID // peers whose links are down
+}
+
+// Push carries half of the sender's sum and weight.
+var Push = &gossip.PacketKind{Name: "push", Verb: "/PUSH", Content: gossip.SumWeightContent, CarriesMass: true}
+
+// PushSum is the row of the protocol pushsum.
+var PushSum = gossip.ProtocolInfo{
+	Name:    "pushsum",
+	Summary: "compute the mean or the sum of all nodes' values by passing on sums and weights",
+	Doc: `
+Each node holds a sum, initially its own value, and a weight. In each cycle it sends half of both to a
+random peer, and it adds whatever it receives. Its estimate is the sum divided by the weight. All
+estimates converge to the mean of the values, or to their sum if only node 1 starts with a weight. No
+messages are spread. Any sum and weight lost with a failed link or node stays missing from the result.`[1:],
+	Source:  "Kempe, Dobra, Gehrke, FOCS 2003, section 2",
+	Goal:    gossip.Aggregation,
+	Style:   gossip.Periodic,
+	Packets: []*gossip.PacketKind{Push},
+	Params: append([]param.Param{{
+		Name: "weight", Type: param.Choice, Choices: []string{"all", "one"}, Default: "all",
+		Doc: "which nodes start with weight 1 instead of 0: all (the estimate is the mean) or one " +
+			"(only node 1; the estimate is the sum)",
+		Source: "Kempe, Dobra, Gehrke 2003, section 2",
+	}}, aggregationParams()...),
+	Prepare: preparePushSum,
+}
+
+func preparePushSum(v param.Values) (gossip.ProtocolSetup, error) {
+	cfg, err := newConfig(v)
+	cfg.oneWeight = v.Choice("weight") == "one"
+	return gossip.ProtocolSetup{
+		New:      func() gossip.Behavior { return &pushSum{aggregation: newAggregation(cfg)} },
+		Interval: cfg.timing.Interval, MaxInterval: cfg.timing.MaxInterval,
+	}, err
+}
+
+func (p *pushSum) SetValue(id gossip.NodeID, value float64) {
+	p.held.Sum = value
+	if !p.cfg.oneWeight || id == 1 {
+		p.held.Weight = 1
+	}
+	p.lastEstimate = p.ratio()
+}
+
+// SetLying implements gossip.Liar. A liar holds its claim with the weight 1, whatever it sends and receives.
+func (p *pushSum) SetLying(e *gossip.Env, isLying bool, claim float64) {
+	if p.isLying = isLying; isLying {
+		p.held = gossip.SumWeight{Sum: claim, Weight: 1}
+		p.speedUp(e, claim)
+	}
+}
+
+func (p *pushSum) SumWeight() gossip.SumWeight { return p.held }
+
+// Estimate returns no estimate while the weight is 0, or so small that the ratio is not finite.
+func (p *pushSum) Estimate() (float64, bool) {
+	if r := p.ratio(); !math.IsNaN(r) {
+		return r, true
+	}
+	return 0, false
+}
+
+func (p *pushSum) Settled() bool { return p.isSettled(p.ratio()) }
+
+// ratio returns the estimate, NaN for none.
+func (p *pushSum) ratio() float64 {
+	if r := p.held.Sum / p.held.Weight; p.held.Weight > 0 && !math.IsInf(r, 0) {
+		return r
+	}
+	return math.NaN()
+}
+
+func (p *pushSum) TimerFired(e *gossip.Env, timer gossip.Timer) {
+	if !p.startsCycle(e, timer, p.ratio()) {
+		return
+	}
+	if peer, ok := p.chooser.Contact(e); ok && !slices.Contains(p.down, peer) {
+		half := gossip.SumWeight{Sum: float64(p.held.Sum / 2), Weight: float64(p.held.Weight / 2)}
+		if !p.isLying {
+			p.held.Sum -= half.Sum // not = half: the smallest numbers cannot be halved exactly
+			p.held.Weight -= half.Weight
+		}
+		e.SendSumWeight(peer, Push, 0, half)
+	}
+	p.setNextCycle(e)
+}
+
+func (p *pushSum) Receive(e *gossip.Env, _ gossip.NodeID, packet *gossip.Packet) {
+	if packet.Kind == Push {
+		p.AddMass(e, packet.SumWeight)
+	}
+}
+
+func (p *pushSum) AddMass(e *gossip.Env, s gossip.SumWeight) {
+	if p.isLying {
+		s = gossip.SumWeight{}
+	}
+	held := gossip.SumWeight{Sum: p.held.Sum + s.Sum, Weight: p.held.Weight + s.Weight}
+	if held.Check() != nil {
+		return // valid values cannot add up to this mass
+	}
+	p.held, p.hasHeard = held, true
+	p.speedUp(e, p.ratio())
+}
+
+func (p *pushSum) LinkChanged(_ *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
+	up, at := change != gossip.WentDown, slices.Index(p.down, peer)
+	switch {
+	case up && at >= 0:
+		p.down = slices.Delete(p.down, at, at+1)
+	case !up && at < 0:
+		p.down = append(p.down, peer)
+	}
+}
+
+func (p *pushSum) Prefetch() int { return int(p.cfg.rounds) + len(p.down) }

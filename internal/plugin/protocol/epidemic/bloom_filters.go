@@ -1,0 +1,127 @@
+package epidemic
+
+import (
+	"fmt"
+	"slices"
+
+	"gossip/internal/core/bloom"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+)
+
+// withBloom is the setting that selects Bloom filters.
+var withBloom = param.Setting{Name: "digest", Value: "bloom"}
+
+func digestParams() []param.Param {
+	const solana = "Solana's gossip, in anza-xyz/agave"
+	digest := param.NewChoice(withBloom.Name, []string{"ranges", withBloom.Value},
+		"how an anti-entropy exchange finds missing messages: ranges (fingerprints of ranges of IDs, whose cost "+
+			"grows with the difference) or bloom (a Bloom filter of all IDs, whose cost grows with the store)",
+		"our choice: ranges miss no message, and cost little while nothing differs")
+	digest.Minor = true
+	rate := param.NewFraction("bloom_false_positives", "10%",
+		"chance that a filter hides a missing message until a later exchange", solana)
+	rate.Min, rate.Max = rate.Max/1_000_000, rate.Max/10*9
+	hashes := param.NewInteger("bloom_hashes", "8", 1, bloom.MaxHashes, "number of hash functions of a filter", solana)
+	size := param.NewInteger("bloom_max_bytes", "16384", 128, bloom.MaxBytes,
+		"size of the largest filter; a store that needs more is split into parts, each with its own round trip",
+		"our choice: 22,000 IDs in one round trip")
+	return []param.Param{digest, rate.OnlyWith(withBloom), hashes.OnlyWith(withBloom), size.OnlyWith(withBloom)}
+}
+
+// minCapacity is the number of IDs that a filter must hold. With fewer, no split could make all parts fit.
+const minCapacity = 16
+
+func newBloomPlan(v param.Values) (bloom.Plan, error) {
+	hashes, maxBytes := v.Int("bloom_hashes"), v.Int("bloom_max_bytes")
+	plan := bloom.NewPlan(v.Fraction("bloom_false_positives"), hashes, maxBytes)
+	if plan.Capacity() < minCapacity {
+		return plan, &param.Error{
+			Text: fmt.Sprintf("with bloom_hashes=%d, this bloom_false_positives takes %.0f bits per ID, so a "+
+				"filter of bloom_max_bytes=%d holds fewer than %d IDs",
+				hashes, plan.BitsPerItem(), maxBytes, minCapacity),
+			Advice: "raise bloom_hashes, bloom_false_positives or bloom_max_bytes",
+		}
+	}
+	return plan, nil
+}
+
+// partOf returns the part of a message, if so many bits of its hash number the parts.
+func partOf(m gossip.Hashed, split uint8) uint16 { return uint16(m.OfKey >> (64 - split)) }
+
+// firstCursor splits the messages of the node so that each part fits into a filter. It starts at a random part:
+// a lost packet ends an exchange, so the last parts would otherwise seldom be reached.
+func firstCursor(e *gossip.Env, plan *bloom.Plan) (c cursor) {
+	if e.Store().Len() <= plan.Capacity() {
+		return c
+	}
+	for e.Store().Len()>>c.Split > plan.Capacity() && c.Split < maxSplit {
+		c.Split++
+	}
+	for c.Split < maxSplit && largestPart(e, c.Split) > plan.Capacity() {
+		c.Split++
+	}
+	c.Last = uint16(e.Rand().IntN(1 << c.Split))
+	c.Part = c.partAfter(c.Last)
+	return c
+}
+
+func largestPart(e *gossip.Env, split uint8) int {
+	counts := make([]int, 1<<split)
+	for m := range e.Held() {
+		counts[partOf(m, split)]++
+	}
+	return slices.Max(counts)
+}
+
+func (c *cursor) partAfter(part uint16) uint16 { return uint16((int(part) + 1) % (1 << c.Split)) }
+
+// newPartFilter returns a filter of the node's messages in the part of a cursor, with a new key. It includes the
+// keys that are done, so that the rate of false positives does not depend on where a reply was cut.
+func newPartFilter(e *gossip.Env, plan *bloom.Plan, at cursor) *partFilter {
+	if at == (cursor{}) {
+		at = firstCursor(e, plan)
+	}
+	f, retained := &partFilter{cursor: at, Topics: e.Topics()}, e.Retained()
+	if retained.From.Time > at.From.bound().Time {
+		f.From = wireKeyOf(retained.From)
+	}
+	if retained.To != gossip.LastBound() {
+		f.Before = retained.To.Time
+	}
+	items := make([]uint64, 0, e.Store().Len()>>at.Split)
+	for m := range e.Held() {
+		if partOf(m, at.Split) == at.Part {
+			items = append(items, m.OfAll)
+		}
+	}
+	f.Filter = plan.Build(items, e.Rand())
+	return f
+}
+
+// window returns the keys that the sender of the filter wants.
+func (f *partFilter) window() gossip.Window {
+	if f.Before == 0 {
+		return gossip.Window{From: f.From.bound(), To: gossip.LastBound()}
+	}
+	return gossip.Window{From: f.From.bound(), To: gossip.Bound{Time: f.Before}}
+}
+
+// serve sends a peer the messages that are not in its filter, as far as they fit into one reply. It returns the
+// cursor of the filter that it needs next, or nil after the last part. So an exchange tests each message once.
+func (f *partFilter) serve(e *gossip.Env, peer gossip.NodeID) (hasSent bool, next *cursor) {
+	hasSent, rest := e.SendRepairs(peer, func(yield func(int) bool) {
+		for m := range e.SharedWith(peer, f.Topics, f.window()) {
+			if partOf(m, f.Split) == f.Part && !f.Contains(m.OfAll) && !yield(m.Position) {
+				return
+			}
+		}
+	})
+	switch {
+	case rest.Valid():
+		next = &cursor{Split: f.Split, Part: f.Part, Last: f.Last, From: wireKeyOf(rest)}
+	case f.Part != f.Last:
+		next = &cursor{Split: f.Split, Part: f.partAfter(f.Part), Last: f.Last}
+	}
+	return hasSent, next
+}

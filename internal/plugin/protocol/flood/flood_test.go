@@ -1,0 +1,118 @@
+package flood
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/test/gossiptest"
+)
+
+// randomEdges returns a random connected graph: a circle, so that each node has at least 2 peers, and some
+// additional edges.
+func randomEdges(t *rapid.T) []gossiptest.Edge {
+	n := rapid.IntRange(3, 12).Draw(t, "nodes")
+	var edges []gossiptest.Edge
+	has := map[gossiptest.Edge]bool{}
+	add := func(a, b gossip.NodeID) {
+		if a != b && !has[gossiptest.Edge{a, b}] && !has[gossiptest.Edge{b, a}] {
+			has[gossiptest.Edge{a, b}] = true
+			edges = append(edges, gossiptest.Edge{a, b})
+		}
+	}
+	for i := range n {
+		add(gossip.NodeID(i+1), gossip.NodeID((i+1)%n+1))
+	}
+	for range rapid.IntRange(0, 2*n).Draw(t, "chords") {
+		add(gossip.NodeID(rapid.IntRange(1, n).Draw(t, "a")), gossip.NodeID(rapid.IntRange(1, n).Draw(t, "b")))
+	}
+	return edges
+}
+
+func TestFloodRecordsRelayLimitTimesDegreePaths(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		edges := randomEdges(rt)
+		net := gossiptest.NewNetwork(t, Flood, "", rapid.Uint64().Draw(rt, "seed"), edges)
+		r := rapid.IntRange(1, 4).Draw(rt, "relays")
+		origin := edges[rapid.IntRange(0, len(edges)-1).Draw(rt, "edge")][0]
+		key := net.Publish(origin, "x", uint8(r))
+		net.Settle(2*r*len(edges) + 1)
+		for _, id := range net.IDs() {
+			want := r * net.Node(id).Peers().Len()
+			if id == origin {
+				want++
+			}
+			require.Equal(rt, want, len(net.Arrivals(id, key)), "node %d", id)
+		}
+		net.RequireTruePaths(rt)
+	})
+}
+
+func TestFloodOnALineReachesTheEnds(t *testing.T) {
+	net := gossiptest.NewNetwork(t, Flood, "", 3, []gossiptest.Edge{{1, 2}, {2, 3}, {3, 4}})
+	key := net.Publish(2, "x", 3)
+	net.Settle(100)
+	var got []int
+	for _, id := range net.IDs() {
+		got = append(got, len(net.Arrivals(id, key)))
+	}
+	assert.Equal(t, []int{1, 1, 1, 1}, got, "a node of degree 1 has nobody to relay to")
+}
+
+func TestEveryMessageReachesEveryNodeAfterTheLinksHeal(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		edges := randomEdges(rt)
+		net := gossiptest.NewNetwork(t, Flood, "", rapid.Uint64().Draw(rt, "seed"), edges)
+		var keys []gossip.Key
+		for i := range rapid.IntRange(1, 12).Draw(rt, "steps") {
+			e := edges[rapid.IntRange(0, len(edges)-1).Draw(rt, "edge")]
+			if rapid.Bool().Draw(rt, "publish") {
+				keys = append(keys, net.Publish(e[0], fmt.Sprint("m", i), 1))
+			} else {
+				net.SetLink(e[0], e[1], !net.IsLinkUp(e[0], e[1]))
+			}
+			if rapid.Bool().Draw(rt, "settle") {
+				net.Settle(100_000)
+			}
+		}
+		for _, e := range edges {
+			if !net.IsLinkUp(e[0], e[1]) {
+				net.SetLink(e[0], e[1], true)
+			}
+		}
+		net.Settle(100_000)
+		for _, id := range net.IDs() {
+			require.Equal(rt, len(keys), net.Node(id).Store().Len(), "node %d", id)
+		}
+		net.RequireTruePaths(rt)
+	})
+}
+
+func TestANodeThatJoinsGetsTheHistory(t *testing.T) {
+	net := gossiptest.NewNetwork(t, Flood, "", 1, gossiptest.Triangle())
+	for i := range 20 { // so many that the store has an index
+		net.Publish(gossip.NodeID(i%3+1), fmt.Sprint("m", i), 1)
+	}
+	net.Settle(1000)
+	net.Connect(4, 1)
+	net.Connect(4, 2)
+	net.Settle(1000)
+	assert.Equal(t, 20, net.Node(4).Store().Len())
+}
+
+func TestSameEventsSameActions(t *testing.T) {
+	run := func() string {
+		net := gossiptest.NewNetwork(t, Flood, "", 42, gossiptest.Triangle())
+		net.StartTranscript()
+		for i := range 5 {
+			net.Publish(gossip.NodeID(i%3+1), fmt.Sprint("m", i), 2)
+		}
+		net.Settle(1000)
+		return net.Transcript()
+	}
+	assert.Equal(t, run(), run())
+}

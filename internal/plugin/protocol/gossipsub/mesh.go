@@ -1,0 +1,155 @@
+package gossipsub
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"gossip/internal/core/gossip"
+)
+
+// mesh is the state of one topic at a node.
+type mesh struct {
+	topic    string
+	isJoined bool // the node subscribes
+	// peers get the messages of the topic. If the node does not subscribe they are the specification's fanout:
+	// they get only its own messages, and do not know that they were chosen.
+	peers       []gossip.NodeID
+	publishedAt time.Duration                   // when the node last published without subscribing
+	backoffs    map[gossip.NodeID]time.Duration // when each ends
+}
+
+func (r *router) findMesh(topic string) (at int, found bool) {
+	return slices.BinarySearchFunc(r.meshes, topic, func(m *mesh, topic string) int {
+		return strings.Compare(m.topic, topic)
+	})
+}
+
+func (r *router) ensureMesh(topic string) *mesh {
+	at, found := r.findMesh(topic)
+	if !found {
+		r.meshes = slices.Insert(r.meshes, at, &mesh{topic: topic})
+	}
+	return r.meshes[at]
+}
+
+// joinedMesh returns nil unless the node subscribes to the topic.
+func (r *router) joinedMesh(topic string) *mesh {
+	if at, found := r.findMesh(topic); found && r.meshes[at].isJoined {
+		return r.meshes[at]
+	}
+	return nil
+}
+
+// SplitPeers implements gossip.PeerSplitter.
+func (r *router) SplitPeers(topic string) (listed []gossip.NodeID, areEager bool) {
+	if at, found := r.findMesh(topic); found {
+		return r.meshes[at].peers, true
+	}
+	return nil, true
+}
+
+func (m *mesh) has(peer gossip.NodeID) bool { return slices.Contains(m.peers, peer) }
+
+func (m *mesh) backOff(peer gossip.NodeID, until time.Duration) {
+	if m.backoffs == nil {
+		m.backoffs = make(map[gossip.NodeID]time.Duration)
+	}
+	m.backoffs[peer] = max(m.backoffs[peer], until)
+}
+
+// join starts a mesh, at first with the peers to which the node has published.
+func (r *router) join(e *gossip.Env, m *mesh) {
+	fanout := m.peers
+	m.isJoined, m.peers = true, nil
+	for _, peer := range fanout {
+		if r.mayGraft(e, m, peer) {
+			r.graft(e, m, peer)
+		}
+	}
+	r.fill(e, m)
+}
+
+func (r *router) leave(e *gossip.Env, m *mesh) {
+	for _, peer := range slices.Clone(m.peers) {
+		r.prune(e, m, peer, r.cfg.unsubscribeBackoff)
+	}
+	m.isJoined = false
+}
+
+func (r *router) mayGraft(e *gossip.Env, m *mesh, peer gossip.NodeID) bool {
+	_, backsOff := m.backoffs[peer]
+	return !m.has(peer) && !backsOff && r.scores.of(peer, e.Now()) >= 0
+}
+
+// fill grafts random peers until the mesh has d.
+func (r *router) fill(e *gossip.Env, m *mesh) {
+	candidates := r.candidates(e, m.topic, func(id gossip.NodeID) bool { return r.mayGraft(e, m, id) })
+	for _, peer := range draw(e, candidates, r.cfg.d-len(m.peers)) {
+		r.graft(e, m, peer)
+	}
+}
+
+// fillEarly serves a node that gets a message before its first heartbeat, as in a network that has just started.
+func (r *router) fillEarly(e *gossip.Env, m *mesh) {
+	if r.beats == 0 && m.isJoined && len(m.peers) < r.cfg.dLow {
+		r.fill(e, m)
+	}
+}
+
+func (r *router) fillFanout(e *gossip.Env, m *mesh) {
+	if len(m.peers) < r.cfg.d {
+		candidates := r.candidates(e, m.topic, func(id gossip.NodeID) bool { return !m.has(id) })
+		m.peers = append(m.peers, draw(e, candidates, r.cfg.d-len(m.peers))...)
+	}
+}
+
+func (r *router) add(e *gossip.Env, m *mesh, peer gossip.NodeID) {
+	m.peers = append(m.peers, peer)
+	r.scores.grafted(peer, m.topic, e.Now())
+}
+
+// remove takes a peer out of a mesh, if it is in it, and sends nothing.
+func (r *router) remove(e *gossip.Env, m *mesh, peer gossip.NodeID) {
+	if at := slices.Index(m.peers, peer); at >= 0 {
+		m.peers = slices.Delete(m.peers, at, at+1)
+		r.scores.pruned(peer, m.topic, e.Now())
+	}
+}
+
+func (r *router) graft(e *gossip.Env, m *mesh, peer gossip.NodeID) {
+	r.add(e, m, peer)
+	e.SendBody(peer, Graft, graft(m.topic))
+}
+
+func (r *router) prune(e *gossip.Env, m *mesh, peer gossip.NodeID, backoff time.Duration) {
+	r.remove(e, m, peer)
+	m.backOff(peer, e.Now()+backoff)
+	e.SendBody(peer, Prune, prune{m.topic, backoff.Truncate(time.Millisecond)})
+}
+
+func (r *router) receiveGraft(e *gossip.Env, from gossip.NodeID, topic string) {
+	m := r.joinedMesh(topic)
+	if m == nil { // the peer has an old list, perhaps from before a restart
+		if r.version == 0 {
+			r.version = int64(e.Now())
+		}
+		r.sendTopics(e, from)
+		return
+	}
+	isFull := len(m.peers) >= r.cfg.dHigh && !e.Dialed(from)
+	switch {
+	case m.has(from):
+	case isFull, e.Now() < m.backoffs[from], r.scores.of(from, e.Now()) < 0:
+		r.prune(e, m, from, r.cfg.pruneBackoff)
+	default:
+		r.add(e, m, from)
+	}
+}
+
+func (r *router) receivePrune(e *gossip.Env, from gossip.NodeID, p prune) {
+	if m := r.joinedMesh(p.topic); m != nil {
+		r.remove(e, m, from)
+		m.backOff(from, e.Now()+p.backoff)
+	}
+}

@@ -1,0 +1,54 @@
+package inv
+
+import (
+	"math"
+
+	"gossip/internal/core/gossip"
+)
+
+// idBytes is the size of an entry of Bitcoin's inv and getdata: a type of 4 bytes and a hash of 32.
+const idBytes = 36
+
+// counts is what a node has sent and received since its start.
+type counts struct {
+	idsSent, idsReceived int64 // in Inv packets
+	idsRequested         int64 // in received GetData packets
+	textBytes            int64 // of received messages
+}
+
+// The names of the metrics.
+const (
+	idsPerLink    = "inv_per_link"
+	announceBytes = "inv_announce_bytes"
+	totalBytes    = "inv_total_bytes"
+	announceShare = "inv_announce_share"
+)
+
+func metrics() []gossip.Metric {
+	return []gossip.Metric{
+		{Name: idsPerLink, Unit: "IDs", Doc: "announcements per link and message, in both directions together"},
+		{Name: announceBytes, Unit: "bytes",
+			Doc: "announcements that a node has received, at Bitcoin's 36 bytes per ID"},
+		{Name: totalBytes, Unit: "bytes",
+			Doc: "announcements, requests and texts that a node has received, at Bitcoin's 36 bytes per ID"},
+		{Name: announceShare, Unit: "fraction", Ratio: [2]string{announceBytes, totalBytes},
+			Doc: "the fraction of the bytes that announcements take"},
+	}
+}
+
+func (r *relay) Measure(e *gossip.Env, metric string) float64 {
+	c := &r.counts
+	announced := float64(idBytes * c.idsReceived)
+	total := float64(idBytes*(c.idsReceived+c.idsRequested) + c.textBytes)
+	switch metric {
+	case idsPerLink:
+		return float64(c.idsSent+c.idsReceived) / (float64(e.Peers().Len()) * float64(e.Store().End()))
+	case announceBytes:
+		return announced
+	case totalBytes:
+		return total
+	case announceShare:
+		return announced / total
+	}
+	return math.NaN()
+}

@@ -1,0 +1,114 @@
+package inv
+
+import (
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+)
+
+// config holds the parameters; all nodes share it.
+type config struct {
+	blockSize                         int  // a text of at least so many bytes is a block
+	choosesBySize                     bool // relay=auto
+	outboundInterval, inboundInterval time.Duration
+	sharesTimer, skipsKnown           bool
+	inboundDelay, requestTimeout      time.Duration
+	maxIDs                            int
+}
+
+// The values of the parameter relay.
+const bySize, allTransactions, allBlocks = "auto", "transactions", "blocks"
+
+// The bounds of the parameters.
+const (
+	shortest, longest = int64(time.Millisecond), int64(time.Hour)
+	largestText       = 1 << 30
+)
+
+// Protocol is the row of the protocol inv.
+var Protocol = gossip.ProtocolInfo{
+	Name:    "inv",
+	Summary: "announce IDs and send each message only on request, as Bitcoin does",
+	Doc: `
+A node announces the ID of each new message to its peers (inv). A peer that lacks the message requests it
+from one announcer at a time (getdata). Announcements of transactions wait for random timers, and a node
+prefers to request them from peers that it has dialed. Blocks are announced and requested at once. Without
+faults, each node receives each message exactly once. Nodes do not reconcile, so a node misses the messages
+that were announced while its links were down.`[1:],
+	Source:  "Bitcoin Core, src/net_processing.cpp",
+	Goal:    gossip.BestEffort,
+	Style:   gossip.Reactive,
+	Waits:   true,
+	Packets: []*gossip.PacketKind{Inv, GetData},
+	Params: []param.Param{
+		param.NewChoice("relay", []string{bySize, allTransactions, allBlocks},
+			"whether messages are relayed as transactions, with timers, or as blocks, without them; auto decides "+
+				"by block_size", "our choice"),
+		{
+			Name: "block_size", Type: param.Integer, Unit: "bytes", Min: 1, Max: largestText, Default: "100000",
+			Doc:    "with relay=auto, the size from which a message is a block",
+			Source: "our choice: Bitcoin Core relays transactions of up to 100,000 virtual bytes",
+		}, {
+			Name: "outbound_interval", Type: param.Duration, Min: shortest, Max: longest, Default: "2s",
+			Optional: true,
+			Doc: "mean time between two announcements of transactions to a peer that the node has dialed; 0 " +
+				"announces at once",
+			Source: "Bitcoin Core, OUTBOUND_INVENTORY_BROADCAST_INTERVAL",
+		}, {
+			Name: "inbound_interval", Type: param.Duration, Min: shortest, Max: longest, Default: "5s",
+			Optional: true,
+			Doc: "mean time between two announcements of transactions to a peer that has dialed the node; 0 " +
+				"announces at once",
+			Source: "Bitcoin Core, INBOUND_INVENTORY_BROADCAST_INTERVAL",
+		},
+		param.NewBoolean("shared_timer", "all inbound peers share one timer; if false, each has its own",
+			"Bitcoin Core"),
+		{
+			Name: "inbound_delay", Type: param.Duration, Min: shortest, Max: longest, Default: "2s", Optional: true,
+			Doc: "time that a node waits before it requests a transaction from an inbound peer, so that an " +
+				"outbound peer can announce it first",
+			Source: "Bitcoin Core, NONPREF_PEER_TX_DELAY",
+		}, {
+			Name: "request_timeout", Type: param.Duration, Min: shortest, Max: longest, Default: "1m",
+			Doc:    "time that a node waits for a requested message before it asks the next announcer",
+			Source: "Bitcoin Core, GETDATA_TX_INTERVAL",
+		}, {
+			Name: "max_ids", Type: param.Integer, Unit: "IDs", Min: 1, Max: maxIDsPerPacket, Default: "70",
+			Doc:    "most transactions in one announcement; each 1,000 that wait for the peer add 5, up to 1,000",
+			Source: "Bitcoin Core, INVENTORY_BROADCAST_TARGET; older versions have 35",
+		},
+		param.NewBoolean("skip_known", "do not announce a message to a peer that has announced or sent it",
+			"Bitcoin Core"),
+	},
+	Metrics:        metrics(),
+	KeepsFirstText: true,
+	Prepare:        prepare,
+}
+
+func prepare(v param.Values) (gossip.ProtocolSetup, error) {
+	cfg := &config{
+		blockSize:        v.Int("block_size"),
+		outboundInterval: v.Duration("outbound_interval"), inboundInterval: v.Duration("inbound_interval"),
+		sharesTimer: v.Bool("shared_timer"), skipsKnown: v.Bool("skip_known"),
+		inboundDelay: v.Duration("inbound_delay"), requestTimeout: v.Duration("request_timeout"),
+		maxIDs: v.Int("max_ids"),
+	}
+	switch v.Choice("relay") {
+	case allTransactions:
+		cfg.blockSize = largestText + 1
+	case allBlocks:
+		cfg.blockSize = 0
+	default:
+		cfg.choosesBySize = true
+	}
+	return gossip.ProtocolSetup{New: func() gossip.Behavior { return &relay{cfg: cfg} }, Notes: cfg.notes}, nil
+}
+
+// typeOf returns how a text of so many bytes is relayed.
+func (c *config) typeOf(size int) uint32 {
+	if size >= c.blockSize {
+		return block
+	}
+	return transaction
+}

@@ -1,0 +1,186 @@
+package learning
+
+import (
+	"math"
+	"slices"
+
+	"gossip/internal/core/dataset"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+)
+
+// Protocol is the row of the protocol learning.
+var Protocol = gossip.ProtocolInfo{
+	Name:    "learning",
+	Summary: "train a logistic regression by sending and merging models",
+	Doc: `
+Each node has some rows of a table, see --data. In each cycle it sends its model to a random peer. The receiver
+takes the mean of both models, weighted by their ages, and trains it in one pass over its own rows. The rows never
+leave their node, and no messages are spread. The other modes are baselines for comparison.`[1:],
+	Source:  "Ormándi, Hegedűs, Jelasity 2013; Hegedűs, Danner, Jelasity, DAIS 2019",
+	Goal:    gossip.Learning,
+	Style:   gossip.Periodic,
+	Params:  params(),
+	Packets: []*gossip.PacketKind{modelKind, globalKind, resultKind},
+	Metrics: []gossip.Metric{
+		{Name: ageMetric, Unit: "rows", Doc: "age of a node's model: the number of rows that it was trained on"},
+	},
+	Prepare: prepare,
+}
+
+const ageMetric = "learning_age"
+
+// The modes.
+const (
+	modeGossip    = "gossip"
+	modeNoMerge   = "nomerge"
+	modeFederated = "federated"
+	modeAlone     = "alone"
+)
+
+var cycles = gossip.CycleParams{
+	Activity: "learning", Interval: "1s",
+	Source: "our choice: slow enough to watch real nodes learn, and a time in seconds is a number of cycles",
+}
+
+const authors = "the authors' Gossip Learning Framework, for Spambase"
+
+func params() []param.Param {
+	own := []param.Param{
+		param.NewChoice("mode", []string{modeGossip, modeNoMerge, modeFederated, modeAlone},
+			"how the nodes learn together: gossip (merge each received model with the own one, then train), nomerge "+
+				"(replace the own model with it, then train), federated (all train the model of the first node, "+
+				"which takes the mean of the results) or alone (send nothing, and train once in each cycle)",
+			"Ormándi, Hegedűs, Jelasity 2013"),
+		param.NewFraction("skew", "0",
+			"how unevenly the classes are split: the fraction of each node's rows that is dealt in the order of "+
+				"the classes; with 1, each node has only one class", "our choice"),
+		param.NewNumber("lambda", "0.000001", 0, 1000, "strength of the L2 regularization", authors),
+		etaParam(),
+		param.NewInteger("batch", "10", 1, 1_000_000, "number of rows in each training step", authors),
+		gossip.PeersParam(),
+	}
+	return append(own, cycles.Params()...)
+}
+
+func etaParam() param.Param {
+	p := param.NewNumber("eta", "10000", 1e-6, 1e6, "learning rate: a batch changes the weights by eta divided by "+
+		"the model's age, times the summed gradient; capped at 1/lambda", authors)
+	p.Adapt = func(v param.Values, _ bool) (int64, string) {
+		const billion = 1e9 // see param.Param.Min
+		eta := v.Number("eta")
+		if lambda := v.Number("lambda"); eta*lambda > 1 {
+			eta = 1 / lambda
+		}
+		return int64(math.Round(eta * billion)), "above 1/lambda the weights diverge"
+	}
+	return p
+}
+
+// config holds the parameters; all nodes share it.
+type config struct {
+	training
+	mode       string
+	timing     gossip.CycleConfig
+	newChooser func() gossip.Chooser
+}
+
+func prepare(v param.Values) (gossip.ProtocolSetup, error) {
+	timing, err := cycles.Config(v)
+	cfg := &config{
+		training: training{eta: v.Number("eta"), lambda: v.Number("lambda"), batch: v.Int("batch")},
+		mode:     v.Choice("mode"), timing: timing, newChooser: gossip.ChooserFor(v),
+	}
+	setup := gossip.ProtocolSetup{Interval: timing.Interval, ClassSkew: v.Fraction("skew"),
+		NoContacts: cfg.mode == modeFederated || cfg.mode == modeAlone}
+	setup.New = func() gossip.Behavior {
+		if cfg.mode == modeFederated {
+			return &federated{learner: learner{cfg: cfg}}
+		}
+		return &gossiper{learner: learner{cfg: cfg}, chooser: cfg.newChooser()}
+	}
+	return setup, err
+}
+
+// learner is what the nodes of all modes have in common.
+type learner struct {
+	gossip.Base
+	cfg        *config
+	share      *dataset.Share
+	model      *model
+	cycleTimer gossip.CycleTimer
+
+	tested    *model // the model that testError belongs to
+	testError float64
+}
+
+func (l *learner) SetExamples(share *dataset.Share) {
+	l.share, l.model = share, newModel(share.Train.Features)
+}
+
+func (l *learner) TestError() (float64, bool) {
+	if l.share.Test.Len() == 0 {
+		return 0, false
+	}
+	if l.tested != l.model {
+		l.tested, l.testError = l.model, l.model.errorOn(&l.share.Test)
+	}
+	return l.testError, true
+}
+
+func (l *learner) Measure(*gossip.Env, string) float64 { return float64(l.model.age) }
+
+func (*learner) Repaired(*gossip.Env, int) bool { return true } // learning spreads no messages
+
+func (*learner) Active() bool { return true }
+
+// startsCycle reports whether the timer starts a cycle. If so, it sets the next one.
+func (l *learner) startsCycle(e *gossip.Env, timer gossip.Timer) bool {
+	isDue := l.cycleTimer.Due(e, &l.cfg.timing, timer)
+	if isDue {
+		l.cycleTimer.SetNext(e, &l.cfg.timing, false)
+	}
+	return isDue
+}
+
+// accepts reports whether a peer's model is for the same features, and small enough for sums to stay finite.
+func (l *learner) accepts(m *model) bool {
+	return len(m.weights) == len(l.model.weights) &&
+		!slices.ContainsFunc(m.weights, func(w float64) bool { return w > maxWeight || w < -maxWeight })
+}
+
+// trained returns a model after one pass over the node's rows.
+func (l *learner) trained(m *model) *model { return m.trainedOn(&l.share.Train, l.cfg.training) }
+
+// gossiper is a node in the modes gossip, nomerge and alone.
+type gossiper struct {
+	learner
+	chooser gossip.Chooser
+}
+
+func (g *gossiper) Start(e *gossip.Env) { g.cycleTimer.SetFirst(e, &g.cfg.timing) }
+
+func (g *gossiper) TimerFired(e *gossip.Env, timer gossip.Timer) {
+	switch {
+	case !g.startsCycle(e, timer):
+	case g.cfg.mode == modeAlone || e.Peers().Len() == 0: // no model can arrive that would start the training
+		g.model = g.trained(g.model)
+	default:
+		if peer, ok := g.chooser.Contact(e); ok {
+			e.SendBody(peer, modelKind, body{model: g.model})
+		}
+	}
+}
+
+func (g *gossiper) Receive(_ *gossip.Env, _ gossip.NodeID, p *gossip.Packet) {
+	if p.Kind != modelKind {
+		return
+	}
+	switch received := p.Control.Body.(body).model; {
+	case !g.accepts(received):
+	case g.cfg.mode == modeGossip:
+		g.model = g.trained(merged(g.model, received))
+	case g.cfg.mode == modeNoMerge:
+		g.model = g.trained(received)
+	}
+}

@@ -1,0 +1,56 @@
+package plumtree
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/core/gossip"
+)
+
+// missingMessage is a message that peers announced but that has not arrived.
+type missingMessage struct {
+	announcers  []announcer   // in the order in which they are asked; those already asked come last
+	announcedAt time.Duration // the first announcement
+	graftAt     time.Duration // when to ask for it next
+	grafts      int
+	first       [1]announcer // the memory of announcers while there is only one
+}
+
+// announcer is a peer that has a missing message.
+type announcer struct {
+	peer  gossip.NodeID
+	hops  uint32 // from the origin to the peer
+	asked bool
+}
+
+// add adds an announcer before those that were already asked, and reports whether it is new.
+func (m *missingMessage) add(a announcer) bool {
+	if includes(m.announcers, a.peer) {
+		return false
+	}
+	at := slices.IndexFunc(m.announcers, func(known announcer) bool { return known.asked })
+	if at < 0 {
+		at = len(m.announcers)
+	}
+	m.announcers = slices.Insert(m.announcers, at, a)
+	return true
+}
+
+// askedAnyway returns the index of the first announcer to which there is a request, or -1. Asking that one
+// gives the tree no needless link.
+func (m *missingMessage) askedAnyway(requests []request) int {
+	return slices.IndexFunc(m.announcers, func(a announcer) bool { return requestTo(requests, a.peer) != nil })
+}
+
+// ask returns the notice that asks announcer i for the message, and moves the announcer to the end of the list.
+func (m *missingMessage) ask(key gossip.Key, i int) gossip.Notice {
+	a := m.announcers[i]
+	a.asked = true
+	m.announcers = append(slices.Delete(m.announcers, i, i+1), a)
+	m.grafts++
+	return gossip.Notice{Key: key, Value: a.hops}
+}
+
+func includes(announcers []announcer, peer gossip.NodeID) bool {
+	return slices.ContainsFunc(announcers, func(a announcer) bool { return a.peer == peer })
+}

@@ -1,0 +1,266 @@
+package client
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"syscall"
+	"time"
+
+	"gossip/internal/core/crdt"
+	"gossip/internal/core/wire"
+	"gossip/internal/real/keytls"
+)
+
+// Client is one connection to one node.
+type Client struct {
+	conn     net.Conn
+	in       *bufio.Reader
+	identity wire.Identity
+	codec    Codec
+}
+
+// RemoteError says why a node refused a request.
+type RemoteError struct {
+	Text  string
+	Write *wire.RefusedWrite // nil unless the node says which write of a /WRITE it refused
+}
+
+func (e *RemoteError) Error() string { return e.Text }
+
+// ClosedError says that the other side closed the connection before it replied.
+type ClosedError struct {
+	Node int // 0 if it has not identified itself yet
+	Addr string
+}
+
+func (e *ClosedError) Error() string {
+	if e.Node == 0 {
+		return e.Addr + " closed the connection before it answered"
+	}
+	return fmt.Sprintf("node %d closed the connection before it answered", e.Node)
+}
+
+// Hint says what to do next, if the node is known.
+func (e *ClosedError) Hint() string {
+	if e.Node == 0 {
+		return ""
+	}
+	return fmt.Sprintf(
+		"gossip list-nodes shows whether it is still running; gossip restart-node %d restarts it", e.Node)
+}
+
+// Dial connects to a node and asks it who it is.
+func Dial(ctx context.Context, addr string) (*Client, error) { return DialWithKey(ctx, addr, nil) }
+
+// DialWithKey is Dial over TLS, unless the key is nil.
+func DialWithKey(ctx context.Context, addr string, key *keytls.Key) (*Client, error) {
+	conn, err := key.Dial(ctx, addr)
+	if ctx.Err() != nil && err != nil {
+		return nil, fmt.Errorf("dial %s: %w", addr, context.Cause(ctx))
+	}
+	if err != nil {
+		return nil, err
+	}
+	c := NewForeign(conn, Codec{})
+	c.codec.Append = appendPublishRequest
+	c.codec.Read = func(*bufio.Reader) (wire.PostReply, error) { return c.readPostReply() }
+	if err := c.call(ctx, wire.VerbOpen, wire.OpenRequest{}, &c.identity); err != nil {
+		_ = conn.Close()
+		return nil, fmt.Errorf("open a session with %s: %w", addr, err)
+	}
+	return c, nil
+}
+
+// Codec writes publish requests and reads the replies to them, in the format of one program.
+type Codec struct {
+	Append func(to []byte, r PublishRequest) []byte
+	Read   func(in *bufio.Reader) (wire.PostReply, error)
+}
+
+// NewForeign returns a client for a node of another program. Only PublishStream works with it.
+func NewForeign(conn net.Conn, codec Codec) *Client {
+	return &Client{conn: conn, in: bufio.NewReaderSize(conn, 16<<10), codec: codec}
+}
+
+// Close ends the connection.
+func (c *Client) Close() error { return c.conn.Close() }
+
+// Identity returns what the node said about itself.
+func (c *Client) Identity() wire.Identity { return c.identity }
+
+// Status returns the state of the node.
+func (c *Client) Status(ctx context.Context) (wire.Status, error) {
+	var s wire.Status
+	err := c.call(ctx, wire.VerbStatus, struct{}{}, &s)
+	return s, err
+}
+
+// Publish gives the node a text with a relay limit of 1 to 64. It returns once the node has acknowledged it.
+func (c *Client) Publish(ctx context.Context, text string, relays int) (wire.PostReply, error) {
+	var reply wire.PostReply
+	err := c.call(ctx, wire.VerbPost, wire.PostRequest{Text: text, Relays: relays}, &reply)
+	return reply, err
+}
+
+// Messages returns messages (wire.All, wire.Unread or wire.Read) in order of delivery. The node marks them as
+// read.
+func (c *Client) Messages(ctx context.Context, which string) ([]wire.StoredMessage, error) {
+	var reply wire.MessagesReply
+	err := c.send(ctx, messagesRequest(which, ""), &reply)
+	return reply.Messages, err
+}
+
+func messagesRequest(which, topic string) []byte {
+	if topic != "" {
+		which += "|" + topic
+	}
+	return []byte(wire.VerbMessages + ":" + which + "\n")
+}
+
+// Peers returns the peers of the node, ascending by id.
+func (c *Client) Peers(ctx context.Context) ([]wire.Peer, error) {
+	s, err := c.Status(ctx)
+	if err != nil {
+		return nil, err
+	}
+	peers := make([]wire.Peer, len(s.Peers))
+	for i, p := range s.Peers {
+		peers[i] = p.Peer
+	}
+	return peers, nil
+}
+
+// Members returns the members that the node knows.
+func (c *Client) Members(ctx context.Context) (wire.MembersReply, error) {
+	var reply wire.MembersReply
+	err := c.call(ctx, wire.VerbMembers, struct{}{}, &reply)
+	return reply, err
+}
+
+// Sample returns some members to talk to.
+func (c *Client) Sample(ctx context.Context, query wire.SampleRequest) (wire.SampleReply, error) {
+	var reply wire.SampleReply
+	err := c.call(ctx, wire.VerbSample, query, &reply)
+	if err == nil && len(query.Tags) > 0 && len(reply.Tags) == 0 { // the node has ignored the filter
+		return wire.SampleReply{}, &FixedTagsError{c.identity.Node}
+	}
+	return reply, err
+}
+
+// Write changes the shared state. It returns once the node has acknowledged all writes.
+func (c *Client) Write(ctx context.Context, writes []crdt.Write) (reply wire.WriteReply, _ error) {
+	err := c.call(ctx, wire.VerbWrite, wire.WriteRequest{Writes: writes}, &reply)
+	return reply, err
+}
+
+// Read returns a key of the shared state, or with "" all. The value of a counter is a json.Number.
+func (c *Client) Read(ctx context.Context, key string) (reply wire.ReadReply, _ error) {
+	err := c.exchange(ctx, wire.AppendRequest(nil, wire.VerbRead, wire.ReadRequest{Key: key}), func() error {
+		return c.decodeLine(func(d *decoder) error {
+			exact := json.NewDecoder(d.in)
+			exact.UseNumber()
+			return exact.Decode(&reply)
+		})
+	})
+	return reply, err
+}
+
+// FetchState makes the node fetch the shared state from its peers, unless it has done so. It reports whether
+// the node is still incomplete.
+func (c *Client) FetchState(ctx context.Context) (incomplete bool, _ error) {
+	reply, err := c.Read(ctx, "@tags/0") // any read does it, and this key never has a value
+	return reply.Incomplete, err
+}
+
+// SetInput changes the number that the node brings to an aggregation.
+func (c *Client) SetInput(ctx context.Context, input float64) (reply wire.ChangeReply, _ error) {
+	err := c.call(ctx, wire.VerbInput, wire.InputRequest{Input: &input}, &reply)
+	return reply, err
+}
+
+// SetPeers replaces all peers of the node, and reports whether that changed anything.
+func (c *Client) SetPeers(ctx context.Context, peers []wire.Peer) (bool, error) {
+	if peers == nil {
+		peers = []wire.Peer{}
+	}
+	var reply wire.ChangeReply
+	err := c.call(ctx, wire.VerbReplace, peers, &reply)
+	return reply.Changed, err
+}
+
+// Ready waits until the node has a link to every peer, or until shortly before the deadline of ctx. Without a
+// deadline it waits 10 s. It returns the peers without a link, ascending.
+func (c *Client) Ready(ctx context.Context) (down []int, err error) {
+	wait := 10 * time.Second
+	if deadline, ok := ctx.Deadline(); ok {
+		left := time.Until(deadline)
+		wait = max(left-left/10, time.Millisecond) // leave time for the reply
+	}
+	var reply wire.ReadyReply
+	err = c.call(ctx, wire.VerbReady, wire.ReadyRequest{TimeoutMS: wait.Milliseconds()}, &reply)
+	return reply.Down, err
+}
+
+// Stop makes the node refuse new messages, hand on what it accepted, and exit. It returns when the node has
+// handed everything on or given up; the reply says which.
+func (c *Client) Stop(ctx context.Context, stop wire.StopRequest) (wire.StopReply, error) {
+	var reply wire.StopReply
+	err := c.call(ctx, wire.VerbStop, stop, &reply)
+	return reply, err
+}
+
+func (c *Client) call(ctx context.Context, verb string, payload, reply any) error {
+	return c.send(ctx, wire.AppendRequest(nil, verb, payload), reply)
+}
+
+// send writes one request line and decodes the reply.
+func (c *Client) send(ctx context.Context, request []byte, reply any) error {
+	return c.exchange(ctx, request, func() error { return c.readReply(reply) })
+}
+
+// exchange writes one request line, and calls read for the reply.
+func (c *Client) exchange(ctx context.Context, request []byte, read func() error) error {
+	if err := ctx.Err(); err != nil {
+		return c.explain(ctx, err)
+	}
+	defer c.interruptWhenDone(ctx)()
+	if _, err := c.conn.Write(request); err != nil {
+		return c.explain(ctx, err)
+	}
+	err := read()
+	_, refused := errors.AsType[*RemoteError](err)
+	if err == nil || refused {
+		return err
+	}
+	return c.explain(ctx, err)
+}
+
+// interruptWhenDone makes reads and writes fail once ctx ends, until release is called.
+func (c *Client) interruptWhenDone(ctx context.Context) (release func() bool) {
+	_ = c.conn.SetDeadline(time.Time{}) // if the connection is closed, its next use fails
+	return context.AfterFunc(ctx, func() { _ = c.conn.SetDeadline(time.Unix(1, 0)) })
+}
+
+// explain returns the error of ctx if it has ended, and a ClosedError if the other side closed the
+// connection. Other errors stay as they are.
+func (c *Client) explain(ctx context.Context, err error) error {
+	if ctx.Err() != nil {
+		return fmt.Errorf("no answer from %s: %w", c.conn.RemoteAddr(), context.Cause(ctx))
+	}
+	if closedByNode(err) {
+		return &ClosedError{Node: c.identity.Node, Addr: c.conn.RemoteAddr().String()}
+	}
+	return err
+}
+
+// closedByNode reports whether the other side closed the connection. Which error we get depends on what it
+// had read, and on what we do next.
+func closedByNode(err error) bool {
+	return err == io.EOF || err == io.ErrUnexpectedEOF ||
+		errors.Is(err, syscall.EPIPE) || errors.Is(err, syscall.ECONNRESET)
+}

@@ -1,0 +1,199 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"iter"
+	"math"
+
+	"gossip/internal/core/wire"
+	"gossip/internal/real/spool"
+)
+
+// Reply is a whole reply to /MESSAGES or /READ, which may be larger than the memory. It can be read
+// repeatedly, and after the Client is closed. Close it.
+type Reply struct {
+	Node       int
+	Incomplete bool // see wire.ReadReply
+
+	text    spool.Spool
+	listErr error // see List.All
+}
+
+// FetchMessages is Messages with a Reply.
+func (c *Client) FetchMessages(ctx context.Context, which string) (*Reply, error) {
+	return c.FetchTopic(ctx, which, "")
+}
+
+// FetchTopic is FetchMessages for the messages of one topic, or with "" for all.
+func (c *Client) FetchTopic(ctx context.Context, which, topic string) (*Reply, error) {
+	if topic != "" {
+		if err := c.CheckTopics(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return c.fetch(ctx, messagesRequest(which, topic), "messages")
+}
+
+// FetchValues is Read with a Reply.
+func (c *Client) FetchValues(ctx context.Context, key string) (*Reply, error) {
+	return c.fetch(ctx, wire.AppendRequest(nil, wire.VerbRead, wire.ReadRequest{Key: key}), "values")
+}
+
+// fetch receives a reply, and reads the fields that precede the list with the given name.
+func (c *Client) fetch(ctx context.Context, request []byte, list string) (*Reply, error) {
+	r := new(Reply)
+	err := c.exchange(ctx, request, func() error {
+		if _, err := io.Copy(&r.text, &lineReader{c: c}); err != nil {
+			return err
+		}
+		d, hasList := newDecoder(r.text.Reader()), false
+		err := d.object(func(name string) error {
+			switch name {
+			case "node":
+				return d.decode(&r.Node)
+			case "incomplete":
+				return d.decode(&r.Incomplete)
+			case list:
+				hasList = true
+				return io.EOF
+			}
+			return d.skip()
+		})
+		if !hasList {
+			return c.unexpectedReply(cmp.Or(err, fmt.Errorf("the reply has no %q", list)))
+		}
+		return nil
+	})
+	if err != nil {
+		_ = r.Close()
+		return nil, err
+	}
+	return r, nil
+}
+
+// Close frees the reply.
+func (r *Reply) Close() error { return r.text.Close() }
+
+// each calls element for each element of the list with the given name, until ctx ends.
+func (r *Reply) each(ctx context.Context, list string, element func(*decoder) error) error {
+	d := newDecoder(r.text.Reader())
+	err := d.object(func(name string) error {
+		if name != list {
+			return d.skip()
+		}
+		return d.list(func() error { return cmp.Or(element(d), r.listErr, ctx.Err()) })
+	})
+	if err != nil {
+		return fmt.Errorf("read the reply of node %d: %w", r.Node, err)
+	}
+	return nil
+}
+
+// Message is a message in a Reply. The Paths of its StoredMessage are nil.
+type Message struct {
+	wire.StoredMessage
+	paths             List[[]int]
+	shortest, longest int // nodes in a path
+}
+
+// EachMessage passes on the messages of a reply to /MESSAGES.
+func (r *Reply) EachMessage(ctx context.Context, use func(Message)) error {
+	var m Message
+	fields := map[string]any{"id": &m.ID, "text": &m.Text, "origin": &m.Origin, "time_ns": &m.TimeNS,
+		"received_ns": &m.ReceivedNS, "unread": &m.Unread, "relays": &m.Relays, "topic": &m.Topic,
+		"urgent": &m.IsUrgent}
+	measure := func(path []int) {
+		m.shortest, m.longest = min(m.shortest, len(path)), max(m.longest, len(path))
+	}
+	return r.each(ctx, "messages", func(d *decoder) error {
+		m = Message{shortest: math.MaxInt}
+		err := d.object(func(name string) (err error) {
+			if field := fields[name]; field != nil {
+				return d.decode(field)
+			}
+			if name != "paths" {
+				return d.skip()
+			}
+			m.paths, err = readList(r, d, measure)
+			return err
+		})
+		if err == nil {
+			use(m)
+		}
+		return err
+	})
+}
+
+// SelectPaths yields the paths that wire.SelectPaths would return.
+func (m Message) SelectPaths(selection string) iter.Seq[[]int] {
+	var lengths []int
+	switch selection {
+	case wire.All:
+		return m.paths.All()
+	case wire.Shortest:
+		lengths = []int{m.shortest}
+	case wire.Longest:
+		lengths = []int{m.longest}
+	default:
+		lengths = []int{m.shortest, m.longest}
+	}
+	return func(yield func([]int) bool) {
+		for _, length := range lengths {
+			for path := range m.paths.All() {
+				if len(path) == length && !yield(path) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// Value is a key of the shared state in a Reply, see crdt.Value.
+type Value struct {
+	Key, Kind string
+	Scalar    any // a string, or the json.Number of a counter; nil for a set
+	Elements  List[string]
+}
+
+// EachValue passes on the values of a reply to /READ.
+func (r *Reply) EachValue(ctx context.Context, use func(Value)) error {
+	var v Value
+	return r.each(ctx, "values", func(d *decoder) error {
+		v = Value{}
+		err := d.object(func(name string) error {
+			switch name {
+			case "key":
+				return d.decode(&v.Key)
+			case "kind":
+				return d.decode(&v.Kind)
+			case "value":
+				return r.readValue(d, &v)
+			}
+			return d.skip()
+		})
+		if err == nil {
+			use(v)
+		}
+		return err
+	})
+}
+
+func (r *Reply) readValue(d *decoder, v *Value) (err error) {
+	switch first, _ := d.peek(); first {
+	case '[':
+		v.Elements, err = readList(r, d, func(string) {})
+	case '"':
+		var text string
+		err = d.decode(&text)
+		v.Scalar = text
+	default:
+		var count json.Number
+		err = d.decode(&count)
+		v.Scalar = count
+	}
+	return err
+}

@@ -1,0 +1,181 @@
+package client
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"time"
+
+	"gossip/internal/core/wire"
+)
+
+// PublishRequest is a text that a node is asked to publish.
+type PublishRequest struct {
+	Text   string
+	Topic  string    // may be empty
+	Relays int       // 1 to 64
+	Number int       // chosen by the caller, and passed back with the reply
+	Sent   time.Time // set by PublishStream when it writes the request
+
+	IsUrgent bool
+}
+
+// PublishStream publishes what comes out of requests until that channel is closed. At most window requests
+// wait for a reply at a time. It calls answered for each reply, in order; a *RemoteError means that the node
+// refused the text. It returns when all are answered, or with the error that broke the connection.
+func (c *Client) PublishStream(ctx context.Context, requests <-chan PublishRequest, window int,
+	answered func(PublishRequest, wire.PostReply, error)) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer c.interruptWhenDone(ctx)()
+	pending := make(chan PublishRequest, max(window, 1)) // its capacity is the window
+	written := make(chan error, 1)
+	go func() {
+		err := c.writeRequests(ctx, requests, pending)
+		close(pending)
+		if err != nil {
+			cancel() // no more replies will come
+		}
+		written <- err
+	}()
+	var broken error
+	for request := range pending {
+		if broken != nil {
+			continue
+		}
+		reply, err := c.codec.Read(c.in)
+		if _, refused := err.(*RemoteError); err != nil && !refused {
+			broken = c.explain(ctx, err)
+			cancel()
+			continue
+		}
+		answered(request, reply, err)
+	}
+	// If reading failed first, the writer only knows that it was cancelled.
+	err := <-written
+	if err == nil || broken != nil && errors.Is(err, context.Canceled) {
+		return broken
+	}
+	return err
+}
+
+// writeRequests writes the requests. It flushes when no more are ready, or when the window is full.
+func (c *Client) writeRequests(ctx context.Context, requests <-chan PublishRequest,
+	pending chan<- PublishRequest) error {
+	out := bufio.NewWriterSize(c.conn, 64<<10)
+	for {
+		var request PublishRequest
+		var open bool
+		select {
+		case request, open = <-requests:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+		if !open {
+			return nil
+		}
+		request.Sent = time.Now()
+		_, err := out.Write(c.codec.Append(out.AvailableBuffer(), request))
+		if err == nil && (len(requests) == 0 || len(pending) == cap(pending)) {
+			err = out.Flush()
+		}
+		if err != nil {
+			return c.explain(ctx, err)
+		}
+		select {
+		case pending <- request:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// Await returns when the node holds what is wanted, or when the timeout in the request is over.
+func (c *Client) Await(ctx context.Context, wanted wire.AwaitRequest) (wire.AwaitReply, error) {
+	var reply wire.AwaitReply
+	err := c.call(ctx, wire.VerbAwait, wanted, &reply)
+	return reply, err
+}
+
+// Trace returns what the node knows about how messages reached it.
+func (c *Client) Trace(ctx context.Context, query wire.TraceRequest) ([]wire.TracedMessage, error) {
+	return c.TraceSharing(ctx, query, func(text string) string { return text })
+}
+
+// TraceSharing is Trace, but keeps each ID and text as the equal string that share returns. All nodes send
+// the same texts, and a caller that asks many needs only one copy.
+func (c *Client) TraceSharing(ctx context.Context, query wire.TraceRequest,
+	share func(string) string) (traced []wire.TracedMessage, _ error) {
+	read := func(d *decoder) error {
+		return d.object(func(name string) error {
+			if name != "messages" {
+				return d.skip()
+			}
+			return d.list(func() error {
+				var m wire.TracedMessage
+				err := d.decode(&m)
+				m.ID, m.Text = share(m.ID), share(m.Text)
+				traced = append(traced, m)
+				return err
+			})
+		})
+	}
+	request := wire.AppendRequest(nil, wire.VerbTrace, query)
+	if err := c.exchange(ctx, request, func() error { return c.decodeLine(read) }); err != nil {
+		return nil, err
+	}
+	return traced, nil
+}
+
+// Deliveries returns the first arrival of each message, in order, from the given position on.
+func (c *Client) Deliveries(ctx context.Context, from int) ([]wire.Delivery, error) {
+	var all []wire.Delivery
+	for {
+		var page wire.DeliveriesReply
+		read := func() (err error) {
+			page, err = parseReply(c, wire.ParseDeliveriesReply)
+			return err
+		}
+		request := wire.AppendRequest(nil, wire.VerbDeliveries, wire.DeliveriesRequest{From: from})
+		if err := c.exchange(ctx, request, read); err != nil {
+			return nil, err
+		}
+		all = append(all, page.Deliveries...)
+		if page.Next <= from || page.Next >= page.Total {
+			return all, nil
+		}
+		from = page.Next
+	}
+}
+
+// Watch passes on the events of the node until ctx ends or the connection does. Afterwards the client cannot
+// be used any more.
+func (c *Client) Watch(ctx context.Context, query wire.WatchRequest, event func(wire.Event)) error {
+	var reply wire.WatchReply
+	if err := c.call(ctx, wire.VerbWatch, query, &reply); err != nil {
+		return err
+	}
+	defer c.interruptWhenDone(ctx)()
+	for {
+		var e wire.Event
+		if err := c.readReply(&e); err != nil {
+			return c.explain(ctx, err)
+		}
+		event(e)
+	}
+}
+
+// readPostReply reads the reply to one PublishRequest.
+func (c *Client) readPostReply() (wire.PostReply, error) { return parseReply(c, wire.ParsePostReply) }
+
+// parseReply is readReply for a reply that has a parser of its own.
+func parseReply[R any](c *Client, parse func(line []byte) (R, error)) (reply R, err error) {
+	line, err := c.readLine()
+	if err != nil {
+		return reply, err
+	}
+	if reply, err = parse(line); err != nil {
+		return reply, c.unexpectedReply(err)
+	}
+	return reply, nil
+}

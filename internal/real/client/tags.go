@@ -1,0 +1,38 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"gossip/internal/core/tag"
+	"gossip/internal/core/wire"
+)
+
+// FixedTagsError says that a node runs a release that neither changes tags nor samples by them.
+type FixedTagsError struct{ Node int }
+
+func (e *FixedTagsError) Error() string {
+	return fmt.Sprintf("node %d runs an earlier release of gossip, which cannot change tags or sample by them", e.Node)
+}
+
+// Hint says what to do next.
+func (e *FixedTagsError) Hint() string { return restartHint(e.Node) }
+
+// ChangeTags makes a change that either sets or removes tags. An empty one only returns the tags of the node.
+func (c *Client) ChangeTags(ctx context.Context, change tag.Change) (reply wire.TagsReply, err error) {
+	if len(change.Remove) > 0 {
+		err = c.call(ctx, wire.VerbUntag, wire.UntagRequest{Names: change.Remove, Recorded: change.Recorded}, &reply)
+	} else {
+		request := wire.TagRequest{Tags: append([]string{}, change.Set...), Recorded: change.Recorded}
+		if change.TTL != 0 {
+			request.TTLMS = new(change.TTL.Milliseconds())
+		}
+		err = c.call(ctx, wire.VerbTag, request, &reply)
+	}
+	if refused, ok := errors.AsType[*RemoteError](err); ok && strings.HasPrefix(refused.Text, "unknown verb") {
+		return reply, &FixedTagsError{c.identity.Node}
+	}
+	return reply, err
+}

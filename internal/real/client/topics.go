@@ -1,0 +1,59 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gossip/internal/core/wire"
+)
+
+// NoTopicsError says that a node runs a release that has no topics.
+type NoTopicsError struct{ Node int }
+
+func (e *NoTopicsError) Error() string {
+	return fmt.Sprintf("node %d runs an earlier release of gossip, which has no topics", e.Node)
+}
+
+// Hint says what to do next.
+func (e *NoTopicsError) Hint() string { return restartHint(e.Node) }
+
+func restartHint(node int) string {
+	return fmt.Sprintf("gossip restart-node %d restarts it with this release", node)
+}
+
+// CheckTopics returns a *NoTopicsError if the node does not know topics.
+func (c *Client) CheckTopics(ctx context.Context) error {
+	changeNothing := wire.TopicsRequest{Topics: []string{}}
+	err := c.call(ctx, wire.VerbSubscribe, changeNothing, new(wire.TopicsReply))
+	if _, refused := errors.AsType[*RemoteError](err); refused {
+		return &NoTopicsError{c.identity.Node}
+	}
+	return err
+}
+
+// SetTopics replaces all subscriptions of the node, and reports whether that changed anything.
+func (c *Client) SetTopics(ctx context.Context, topics []string) (bool, error) {
+	if err := c.CheckTopics(ctx); err != nil {
+		return false, err
+	}
+	var reply wire.TopicsReply
+	request := wire.TopicsRequest{Topics: append([]string{}, topics...), Only: true}
+	err := c.call(ctx, wire.VerbSubscribe, request, &reply)
+	return reply.Changed, err
+}
+
+// Post is Publish for a message that may have a topic, or be urgent.
+func (c *Client) Post(ctx context.Context, post wire.PostRequest) (wire.PostReply, error) {
+	var reply wire.PostReply
+	err := c.call(ctx, post.Verb(), post, &reply)
+	return reply, err
+}
+
+func appendPublishRequest(to []byte, r PublishRequest) []byte {
+	if r.Topic == "" && !r.IsUrgent {
+		return wire.AppendPost(to, r.Text, r.Relays)
+	}
+	post := wire.PostRequest{Text: r.Text, Relays: r.Relays, Topic: r.Topic, IsUrgent: r.IsUrgent}
+	return wire.AppendRequest(to, post.Verb(), post)
+}

@@ -1,0 +1,33 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"gossip/internal/core/wire"
+)
+
+// NoPriorityError says that a node runs a release that has no urgent messages.
+type NoPriorityError struct{ Node int }
+
+func (e *NoPriorityError) Error() string {
+	return fmt.Sprintf("node %d runs an earlier release of gossip, which has no urgent messages", e.Node)
+}
+
+// Hint says what to do next.
+func (e *NoPriorityError) Hint() string { return restartHint(e.Node) }
+
+// CheckUrgent returns a *NoPriorityError if the node does not know urgent messages.
+func (c *Client) CheckUrgent(ctx context.Context) error {
+	err := c.call(ctx, wire.VerbUrgent, wire.PostRequest{}, new(wire.PostReply)) // no node takes an empty text
+	refusal, refused := errors.AsType[*RemoteError](err)
+	switch {
+	case !refused:
+		return err
+	case strings.HasPrefix(refusal.Text, "unknown verb"):
+		return &NoPriorityError{c.identity.Node}
+	}
+	return nil
+}

@@ -1,0 +1,169 @@
+package maelstrom
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"slices"
+	"strings"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/files/textfile"
+)
+
+// Config describes a node. All nodes of a test need the same.
+type Config struct {
+	Protocol *gossip.Protocol // without a membership
+	Log      *slog.Logger     // gets the messages that the node ignores
+
+	// Counter says that the workload is g-counter or pn-counter. Without it a node finds that out by the
+	// first addition, and until then takes a read for one of g-set.
+	Counter bool
+
+	// Peers returns the peers of a node among the nodes 1 to n. With nil the node waits for Maelstrom's
+	// topology.
+	Peers func(id, n int) ([]int, error)
+	// Dialer, unless nil, returns which of two peers has dialed the other, or 0. It is called only after Peers.
+	Dialer func(a, b int) int
+}
+
+// node is one program of a test.
+type node struct {
+	cfg         Config
+	name        string
+	names       []string // names[i] is what Maelstrom calls node i+1
+	driver      *driver  // nil until the node knows its peers
+	isBroadcast bool     // a topology came: only the workload broadcast sends one
+	out         *json.Encoder
+	err         error // ends the node
+}
+
+// message is one line of Maelstrom's protocol.
+type message struct {
+	Src  string `json:"src"`
+	Dest string `json:"dest"`
+	Body any    `json:"body"`
+}
+
+// batchBody is the body of the messages between our nodes.
+type batchBody struct {
+	Type string `json:"type"` // batchType
+	batch
+}
+
+const batchType = "gossip"
+
+// maxLine bounds a line of the input, in bytes.
+const maxLine = 64 << 20
+
+// Run serves the messages from in, until in or ctx ends. It fails if Config.Peers does. A read from in may
+// outlast it, since nothing can interrupt one.
+func Run(ctx context.Context, cfg Config, in io.Reader, out *bufio.Writer) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	lines, ended := make(chan []byte), make(chan error, 1)
+	go func() { ended <- readLines(ctx, in, lines) }()
+	n := &node{cfg: cfg, out: json.NewEncoder(out)}
+	n.out.SetEscapeHTML(false)
+	var alarm <-chan time.Time
+	for n.err == nil {
+		var line []byte
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case err := <-ended:
+			return err
+		case line = <-lines:
+		case <-alarm:
+		}
+		if n.driver != nil {
+			n.driver.tick()
+		}
+		if err := n.handle(line); err != nil {
+			cfg.Log.Warn("ignored a message", "err", err, "line", fmt.Sprintf("%.200s", line))
+		}
+		if n.driver != nil {
+			alarm = time.After(n.driver.flush(n.sendBatch))
+		}
+		n.err = cmp.Or(n.err, out.Flush())
+	}
+	return n.err
+}
+
+func readLines(ctx context.Context, in io.Reader, lines chan<- []byte) error {
+	scanner := bufio.NewScanner(textfile.NewReader(in))
+	scanner.Buffer(nil, maxLine)
+	searched := 0 // bytes of the current line; searching them again would take seconds for a long one
+	scanner.Split(func(data []byte, atEnd bool) (int, []byte, error) {
+		if !atEnd && bytes.IndexByte(data[searched:], '\n') < 0 {
+			searched = len(data)
+			return 0, nil, nil
+		}
+		searched = 0
+		return bufio.ScanLines(data, atEnd)
+	})
+	number := 1
+	for ; scanner.Scan(); number++ {
+		select {
+		case lines <- bytes.Clone(scanner.Bytes()):
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	switch err := scanner.Err(); {
+	case errors.Is(err, bufio.ErrTooLong):
+		return fmt.Errorf("line %d is too long: a message must be one line of at most %d MiB",
+			number, maxLine>>20)
+	case err != nil:
+		return fmt.Errorf("read line %d: %w", number, err)
+	}
+	return nil
+}
+
+// handle handles one line. It returns an error only if there is nobody to tell.
+func (n *node) handle(line []byte) error {
+	if len(bytes.TrimSpace(line)) == 0 {
+		return nil
+	}
+	var r request
+	m := message{Body: &r}
+	err := json.Unmarshal(line, &m)
+	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok { // the other fields are set
+		field := wrong.Field[strings.LastIndex(wrong.Field, ".")+1:]
+		err = fmt.Errorf("%s cannot be of type %s", cmp.Or(field, "a message"), wrong.Value)
+	}
+	if r.Type == batchType && err == nil {
+		if n.driver == nil {
+			return nil // the sender was ready first; its next batch shows the gap
+		}
+		return n.driver.receive(n.id(m.Src), r.batch)
+	}
+	if m.Src == "" || r.ID == nil {
+		return cmp.Or(err, errNoRequest)
+	}
+	answer := reply{Type: r.Type + "_ok", InReplyTo: r.ID}
+	if err == nil {
+		err = n.serve(r, &answer)
+	}
+	if err != nil {
+		answer = reply{Type: "error", InReplyTo: r.ID, Code: codeOf(err), Text: err.Error()}
+	}
+	n.write(message{Src: cmp.Or(n.name, m.Dest), Dest: m.Src, Body: answer})
+	return nil
+}
+
+// id returns the id of a node, 0 if there is none of this name.
+func (n *node) id(name string) gossip.NodeID { return gossip.NodeID(slices.Index(n.names, name) + 1) }
+
+func (n *node) sendBatch(to gossip.NodeID, b batch) {
+	n.write(message{Src: n.name, Dest: n.names[to-1], Body: batchBody{batchType, b}})
+}
+
+func (n *node) write(m message) { n.err = cmp.Or(n.err, n.out.Encode(m)) }

@@ -1,0 +1,104 @@
+package node
+
+import (
+	"errors"
+	"fmt"
+	"net"
+	"sync"
+	"sync/atomic"
+
+	"gossip/internal/core/wire"
+	"gossip/internal/real/keytls"
+	"gossip/internal/real/peercred"
+)
+
+var errNotOwner = errors.New(
+	"permission denied: without --open, a node serves only the user who started it and root")
+
+// asksKernel reports whether the node learns from the kernel who calls. That works only on loopback.
+func (c Config) asksKernel() bool { return !c.Open && c.TLS == nil }
+
+// checkAccess fails if the node has to tell its owner from others, and cannot.
+func (c Config) checkAccess() error {
+	if !c.asksKernel() {
+		return nil
+	}
+	if addr, ok := c.Listener.Addr().(*net.TCPAddr); !ok || !addr.IP.IsLoopback() {
+		return fmt.Errorf("a node cannot identify callers at %s: listen on a loopback address, "+
+			"use --key-file, or allow all callers with --open", c.Addr)
+	}
+	if err := peercred.Check(c.Listener); err != nil {
+		return fmt.Errorf("%w; use --open or GOSSIP_OPEN=1 to allow all callers", err)
+	}
+	return nil
+}
+
+func (n *Node) callerOf(conn net.Conn) peercred.Kind {
+	if !n.cfg.asksKernel() {
+		return peercred.Owner
+	}
+	return peercred.Of(conn)
+}
+
+// refusals counts what the node has refused because it did not know the caller to be its owner.
+type refusals struct{ otherUsers, unidentified atomic.Int64 }
+
+func (r *refusals) status() wire.Refused {
+	return wire.Refused{OtherUsers: r.otherUsers.Load(), Unidentified: r.unidentified.Load()}
+}
+
+// identify asks who holds the other end of a new connection. If that is another user, it refuses the
+// connection and returns nil. It never waits.
+func (n *Node) identify(conn net.Conn) *connection {
+	who := n.callerOf(conn)
+	if who == peercred.Stranger {
+		n.refused.otherUsers.Add(1)
+		n.refuse(conn, errNotOwner)
+		return nil
+	}
+	c := newConnection(newRawConn(conn))
+	c.unidentified, c.foreign = who != peercred.Owner, who == peercred.Foreign
+	return c
+}
+
+// admitWithKey admits a caller once it has proven the key.
+func (n *Node) admitWithKey(plain net.Conn) {
+	conn, err := n.cfg.TLS.Accept(n.ctx, newRawConn(plain))
+	if err == nil {
+		n.admit(newConnection(conn))
+	} else if n.ctx.Err() == nil && !keytls.IsHangUp(err) {
+		n.cfg.Log.Warn("connection refused", "remote_addr", plain.RemoteAddr(), "err", err)
+	}
+}
+
+// admit starts to serve a connection, unless there are too many. It never waits for the caller.
+func (n *Node) admit(c *connection) {
+	if err := n.conns.add(c, n.connectionLimit()); err != nil {
+		if c.unidentified { // a known caller could have replaced a silent connection
+			n.refused.unidentified.Add(1)
+		}
+		n.refuse(c, err)
+		return
+	}
+	// A request that has arrived is read before the next connection is admitted. So a burst does not fill the
+	// limits before any of it is counted.
+	read := make(chan struct{})
+	c.markRead = sync.OnceFunc(func() { close(read) })
+	n.tasks.Go(func() {
+		defer c.markRead()
+		notifyBeforeWait(c.Conn, c.markRead)
+		if c.unidentified {
+			n.serveUnidentified(c)
+		} else {
+			n.serve(c)
+		}
+	})
+	<-read
+}
+
+func (n *Node) refuse(conn net.Conn, why error) {
+	n.cfg.Log.Warn("connection refused", "remote_addr", conn.RemoteAddr(), "err", why)
+	// So short a line fits into the socket.
+	_, _ = conn.Write(wire.AppendJSON(nil, wire.ErrorReply{Error: why.Error()}))
+	_ = conn.Close()
+}

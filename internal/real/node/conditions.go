@@ -1,0 +1,88 @@
+package node
+
+import (
+	"bytes"
+	"math/rand/v2"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+)
+
+// carry puts the packet in d.line into the outbox of a peer, or loses it, as the conditions say. It reports
+// false if the outbox is full. What gets lost counts as sent: the sender does not notice.
+func (d *driver) carry(p *peer, kind *gossip.PacketKind, priority gossip.Priority, limit int) bool {
+	if d.joinsBatch(p.link, kind) {
+		return d.addToBatch(p, kind, priority, limit)
+	}
+	if out := p.link.out; !p.hasConditions() && !out.holdsAny(d.clock.now) {
+		p.link.sentAt = d.clock.now
+		return out.ofClass(priority == gossip.Urgent).append(d.line, limit)
+	}
+	sent := transmission{size: len(d.line), priority: priority}
+	if !p.drawLoss() {
+		sent.lines = d.line
+	}
+	if kind.Payload() {
+		sent.relays = 1
+	}
+	return d.transmit(p, sent, limit)
+}
+
+// transmission is a packet or a batch on its way to an outbox.
+type transmission struct {
+	lines    []byte // what arrives; empty if all gets lost
+	size     int    // bytes for the upload, including what gets lost
+	relays   int    // counts the packets that carry a message
+	priority gossip.Priority
+}
+
+// transmit applies the upload and the latency. It reports false if the outbox is full.
+func (d *driver) transmit(p *peer, sent transmission, limit int) bool {
+	isLost, isUrgent := len(sent.lines) == 0, sent.priority == gossip.Urgent
+	out := p.link.out.ofClass(isUrgent)
+	if !d.limitsUpload(p) {
+		now := d.clock.now
+		p.link.sentAt = now + d.drawLatency(p)
+		return isLost || out.hold(sent.lines, limit, now, p.link.out.arrival(isUrgent, p.link.sentAt)-now)
+	}
+	p.link.sentAt = max(p.link.sentAt, d.clock.now)
+	packet := upload{to: p.id, link: p.link, part: noPart, relays: sent.relays, priority: sent.priority}
+	switch {
+	case isLost:
+	case sent.priority == gossip.Immediate:
+		packet.line = bytes.Clone(sent.lines)
+	default:
+		var fits bool
+		if packet.part, fits = out.holdForUpload(sent.lines, limit); !fits {
+			return false
+		}
+	}
+	d.addUpload(p.link.flow(&d.uplink), p.Upload, sent.size, packet)
+	return true
+}
+
+// hasConditions reports whether packets to the peer can be lost or delayed.
+func (p *peer) hasConditions() bool { return p.Loss > 0 || p.Latency != "" || p.Upload > 0 }
+
+func (p *peer) drawLoss() bool { return p.Loss > 0 && rand.Float64() < p.Loss }
+
+// drawLatency draws how long a packet to a peer takes. A node that stops sends at once.
+func (d *driver) drawLatency(p *peer) time.Duration {
+	if p.Latency == "" || d.draining {
+		return 0
+	}
+	return time.Duration(p.latency.Draw(rand.Uint64()))
+}
+
+// peerOrPlaceholder returns the peer with an ID. If there is none, it returns one that has only the conditions.
+func (d *driver) peerOrPlaceholder(id gossip.NodeID) *peer {
+	if p := d.peer(id); p != nil {
+		return p
+	}
+	remote := &peer{id: id}
+	if d.overlay != nil {
+		remote.set(wire.Peer{Conditions: d.overlay.conditions[id]})
+	}
+	return remote
+}

@@ -1,0 +1,341 @@
+package node
+
+import (
+	"fmt"
+	"io"
+	"math"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/plugin/protocol/epidemic"
+)
+
+const ms = time.Millisecond
+
+// setConditions changes what a node does to its packets to a peer, and leaves the rest as it is.
+func (nw *network) setConditions(from, to int, c wire.Conditions) (changed bool) {
+	nw.t.Helper()
+	one := nw.client(from)
+	peers, err := one.Peers(ctx(nw.t))
+	require.NoError(nw.t, err)
+	for i := range peers {
+		if peers[i].ID == to {
+			peers[i].Conditions = c
+		}
+	}
+	changed, err = one.SetPeers(ctx(nw.t), peers)
+	require.NoError(nw.t, err)
+	known, err := one.Peers(ctx(nw.t))
+	require.NoError(nw.t, err)
+	require.Equal(nw.t, peers, known)
+	return changed
+}
+
+// setConditions changes the conditions of a peer in the driver.
+func (p *peer) setConditions(c wire.Conditions) {
+	to := p.Peer
+	to.Conditions = c
+	p.set(to)
+}
+
+// linkOf returns the link of a node to its only peer, nil if it is down.
+func (r *running) linkOf() (l *link) {
+	r.node.do(func(d *driver) { l = d.peers[0].link })
+	return l
+}
+
+func TestPacketsTakeTheirLatencyAndKeepTheirOrder(t *testing.T) {
+	t.Parallel()
+	nw := launch(t, map[int][]int{9: {1}}, func(c *Config) { c.Peers[0].Latency = "30ms..60ms" })
+	one := nw.play(1, 9)
+	nw.linked()
+	c := nw.client(9)
+	const messages = 50
+	began := make([]time.Time, messages)
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		for i := range began {
+			began[i] = time.Now()
+			_, err := c.Publish(ctx(t), fmt.Sprintf("message %d", i), 1)
+			assert.NoError(t, err)
+		}
+	}()
+	arrived := make([]time.Time, messages)
+	for i := range arrived {
+		line := one.line()
+		for !strings.HasPrefix(line, wire.VerbRelay) {
+			line = one.line()
+		}
+		arrived[i] = time.Now()
+		require.Contains(t, line, fmt.Sprintf(`"message %d_`, i))
+	}
+	<-done
+	for i := range began {
+		assert.GreaterOrEqual(t, arrived[i].Sub(began[i]), 30*ms)
+		assert.Less(t, arrived[i].Sub(began[i]), testTimeout/2)
+	}
+}
+
+// carried returns a function that gives a packet to peer 1 of a node at the given time, and one that returns
+// what the writer of the link can take at a time.
+func carried(t *testing.T) (d *driver, put func(at time.Duration, line string), taken func(time.Duration) string) {
+	d, links := threePeers(t, "dedup")
+	d.alarm = time.NewTimer(time.Hour)
+	put = func(at time.Duration, line string) {
+		d.clock.now, d.line = at, []byte(line)
+		require.True(t, d.carry(d.peers[0], gossip.Relay, gossip.Ordinary, d.cfg.OutboxLimit))
+	}
+	return d, put, func(at time.Duration) string {
+		out := links[0].out
+		out.release(at)
+		chunk := string(out.next(0))
+		out.next(len(chunk))
+		return chunk
+	}
+}
+
+func TestAChangeOfTheLatencyKeepsTheOrder(t *testing.T) {
+	t.Parallel()
+	d, put, taken := carried(t)
+	one := d.peers[0]
+	one.setConditions(wire.Conditions{Latency: "100ms"})
+	put(0, "a")
+	put(10*ms, "b")
+	one.setConditions(wire.Conditions{Latency: "20ms"})
+	put(20*ms, "c") // behind b, which leaves at 110ms
+	one.setConditions(wire.Conditions{})
+	put(105*ms, "d")
+	assert.Empty(t, taken(100*ms-1))
+	assert.Equal(t, "a", taken(100*ms))
+	assert.Empty(t, taken(110*ms-1))
+	assert.Equal(t, "bcd", taken(110*ms))
+	put(111*ms, "e")
+	assert.Equal(t, "e", taken(111*ms), "nothing is left of the conditions")
+
+	one.setConditions(wire.Conditions{Latency: "1s"})
+	put(time.Second, "f")
+	cut := wire.Peer{ID: int(one.id), Addr: one.Addr, Conditions: wire.Conditions{Loss: 1}}
+	require.True(t, new(Node).addPeer(d, cut))
+	put(time.Second, "g")
+	assert.Empty(t, taken(math.MaxInt64), "a cut also loses what is on its way")
+}
+
+// The writer sleeps until something is due.
+func TestAWriterWakesWhenAPacketIsDue(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		out, began := newOutbox(), time.Now()
+		require.True(t, out.hold([]byte("a"), 10, 0, 50*ms))
+		<-out.wake
+		assert.Equal(t, 50*ms, time.Since(began))
+	})
+}
+
+func TestPacketsGetLost(t *testing.T) {
+	t.Parallel()
+	for _, loss := range []float64{0, 0.3, 1} {
+		d, _, taken := carried(t)
+		d.peers[0].setConditions(wire.Conditions{Loss: loss})
+		const packets = 10_000
+		for range packets {
+			d.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: epidemic.Request}})
+		}
+		left := strings.Count(taken(0), epidemic.Request.Verb)
+		deviation := math.Sqrt(packets * loss * (1 - loss))
+		assert.InDelta(t, packets*(1-loss), left, 6*deviation, "loss %g", loss)
+		assert.EqualValues(t, packets, d.traffic.ControlSent, "the sender notices nothing")
+	}
+}
+
+// What is held fills the outbox, but clients do not wait for it.
+func TestHeldPacketsCountTowardsTheLimitOnly(t *testing.T) {
+	t.Parallel()
+	d, put, taken := carried(t)
+	d.peers, d.cfg.OutboxLimit = d.peers[:1], 10*highWater
+	one := d.peers[0]
+	one.setConditions(wire.Conditions{Latency: "10ms"})
+	put(0, strings.Repeat("x", d.cfg.OutboxLimit))
+	assert.Empty(t, d.congested(false))
+	d.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: epidemic.Request}})
+	assert.True(t, one.link.dropping)
+	d.drained(one.link) // the writer has nothing to do, but the peer has not got everything
+	assert.True(t, one.link.dropping)
+	assert.EqualValues(t, 1, d.traffic.Overflows)
+	assert.NotEmpty(t, taken(10*ms))
+	takeAll(one.link)
+	d.drained(one.link)
+	assert.False(t, one.link.dropping)
+}
+
+func TestWhatDoesNotFitBehindHeldPacketsComesByReconciliation(t *testing.T) {
+	t.Parallel()
+	nw := pair(t, func(c *Config) {
+		c.Protocol, c.OutboxLimit, c.StallTime = protocolOf("dedup", nil), 200_000, time.Hour
+		c.Peers[0].Latency = "20ms"
+	})
+	up := nw.nodes[1].linkOf()
+	const messages = 50
+	nw.nodes[1].accept(t, messages, strings.Repeat("x", 20_000))
+	s, err := nw.client(1).Status(ctx(t))
+	require.NoError(t, err)
+	assert.Positive(t, s.Traffic.Overflows)
+	nw.holds(messages)
+	assert.Same(t, up, nw.nodes[1].linkOf(), "the link stayed up")
+}
+
+func TestANodeThatStopsHandsOnWhatItHeld(t *testing.T) {
+	t.Parallel()
+	nw := pair(t, func(c *Config) {
+		c.StopTimeout = testTimeout / 2
+		if c.ID == 1 {
+			c.Peers[0].Latency = "1h"
+		}
+	})
+	nw.nodes[1].accept(t, 10, "x")
+	unsent, handedOn := nw.nodes[1].node.drain(departure{})
+	assert.Zero(t, unsent)
+	assert.True(t, handedOn, "its peer has all messages")
+}
+
+// A peer that is removed still gets what was held. If it is separated, that is lost.
+func TestALinkEndsWithHeldPackets(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		end   string
+		heard int
+	}{
+		"removed":   {"/REMOVE:1\n", 10},
+		"separated": {`/CONNECT:{"id":1,"addr":"127.0.0.1:1","separated":true}` + "\n", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			nw := launch(t, map[int][]int{9: {1}}, func(c *Config) { c.Peers[0].Latency = "1h" })
+			one := nw.play(1, 9)
+			nw.linked()
+			heard := one.count(wire.VerbRelay)
+			nw.nodes[9].accept(t, 10, "x")
+			assert.Contains(t, talk(t, nw.nodes[9].addr, test.end), `"changed":true`)
+			assert.Equal(t, test.heard, <-heard)
+		})
+	}
+}
+
+// Both the node that dials and the one that does not can cut its direction.
+func TestACutLosesOneDirectionAndThenBothReconcile(t *testing.T) {
+	t.Parallel()
+	for _, from := range []int{1, 2} {
+		t.Run(fmt.Sprintf("from node %d", from), func(t *testing.T) {
+			to := 3 - from
+			nw := pair(t)
+			up := nw.nodes[from].linkOf()
+			nw.setConditions(from, to, wire.Conditions{Loss: 1})
+			var before, after int64
+			nw.nodes[from].node.do(func(*driver) { before = up.out.written + int64(up.out.backlog()) })
+			nw.publish(from, "lost")
+			nw.nodes[from].node.do(func(d *driver) {
+				after = up.out.written + int64(up.out.backlog())
+				assert.Positive(t, d.traffic.RelaysSent)
+			})
+			assert.Equal(t, before, after, "nothing leaves")
+			nw.publish(to, "arrives")
+			_, err := nw.client(from).Await(ctx(t), wire.AwaitRequest{
+				Messages: 2, TimeoutMS: testTimeout.Milliseconds(),
+			})
+			require.NoError(t, err)
+			assert.Same(t, up, nw.nodes[from].linkOf(), "nobody notices")
+
+			nw.setConditions(from, to, wire.Conditions{})
+			nw.holds(2)
+			assert.NotSame(t, up, nw.nodes[from].linkOf())
+		})
+	}
+}
+
+// The two ends learn of it one after the other, in any order.
+func TestSeparatedPeersHaveNoLinkUntilItIsOver(t *testing.T) {
+	t.Parallel()
+	for _, first := range []int{1, 2} {
+		t.Run(fmt.Sprintf("node %d first", first), func(t *testing.T) {
+			second := 3 - first
+			nw := pair(t)
+			require.True(t, nw.setConditions(first, second, wire.Conditions{Separated: true}))
+			assert.Nil(t, nw.nodes[first].linkOf(), "it ends at once")
+			nw.setConditions(second, first, wire.Conditions{Separated: true})
+			assert.Nil(t, nw.nodes[second].linkOf())
+			nw.nodes[1].node.do(func(d *driver) { assert.Nil(t, d.peers[0].stop, "it does not dial") })
+			nw.linked() // nobody waits for this link
+			open := `{"peer":1,"network":"test","run":"run-1"}`
+			answer, err := io.ReadAll(strangerAs(t, nw.nodes[2].addr, open))
+			require.NoError(t, err)
+			assert.Contains(t, string(answer), "node 2 is separated from node 1")
+			nw.publish(1, "one")
+			nw.publish(2, "two")
+
+			nw.setConditions(first, second, wire.Conditions{})
+			nw.setConditions(second, first, wire.Conditions{})
+			began := time.Now()
+			nw.linked()
+			t.Log("the link was up after", time.Since(began))
+			nw.holds(2)
+		})
+	}
+}
+
+// Whatever the conditions were, and in whatever order both ends learned of them, no link stays down for good.
+func TestAfterAStormOfConditionsEverybodyGetsEverything(t *testing.T) {
+	t.Parallel()
+	nw := start(t, ringOf(5))
+	all := []wire.Conditions{
+		{}, {Latency: "exp:2ms"}, {Latency: "3ms", Loss: 0.3}, {Loss: 1}, {Separated: true}, {Separated: true},
+	}
+	const steps = 100
+	random := rand.New(rand.NewPCG(1, 2))
+	for i := range steps {
+		from := 1 + random.IntN(5)
+		to := nw.peers[from][random.IntN(4)]
+		nw.setConditions(from, to, all[random.IntN(len(all))])
+		nw.publish(from, fmt.Sprint("message ", i))
+	}
+	for _, last := range []wire.Conditions{{Separated: true}, {}} { // so that everybody reconciles
+		for from, peers := range nw.peers {
+			for _, to := range peers {
+				nw.setConditions(from, to, last)
+			}
+		}
+	}
+	nw.linked()
+	nw.holds(steps)
+}
+
+func TestOtherConditionsDoNotTouchTheLink(t *testing.T) {
+	t.Parallel()
+	nw := pair(t)
+	up := nw.nodes[1].linkOf()
+	for _, c := range []wire.Conditions{{Latency: "1ms"}, {Latency: "1ms", Loss: 0.5}, {Loss: 1}} {
+		assert.True(t, nw.setConditions(1, 2, c))
+		assert.False(t, nw.setConditions(1, 2, c))
+	}
+	assert.Same(t, up, nw.nodes[1].linkOf())
+}
+
+func TestBadConditionsAreRefused(t *testing.T) {
+	t.Parallel()
+	nw := launch(t, map[int][]int{1: {}})
+	for bad, why := range map[string]string{
+		`"loss":1.1`: "the loss 1.1 is", `"loss":-1`: "the loss -1 is", `"latency":"fast"`: `invalid latency: "fast" is not a duration`,
+	} {
+		answer := talk(t, nw.nodes[1].addr, `/CONNECT:{"id":7,"addr":"127.0.0.1:1",`+bad+"}\n")
+		assert.Contains(t, failure(t, answer), "peer 7: "+why)
+	}
+	nan := wire.Peer{ID: 7, Addr: "127.0.0.1:1", Conditions: wire.Conditions{Loss: math.NaN()}}
+	_, err := DefaultConfig().checkPeers([]wire.Peer{nan})
+	require.ErrorContains(t, err, "peer 7: the loss NaN is")
+}

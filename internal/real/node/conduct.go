@@ -1,0 +1,81 @@
+package node
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/model/fault"
+	"gossip/internal/plugin/catalog"
+)
+
+// lies is what the conditions of its peers tell a node about the fault lie.
+type lies struct {
+	liars gossip.PeerList // the others, ascending; the core has a pointer to it
+	claim string          // see wire.Conditions.Claim
+}
+
+// followConduct gives the core the conduct that the conditions of its peers ask for. It comes before the
+// peers themselves, so that no packet leaves with the old conduct.
+func (d *driver) followConduct(peers []wire.Peer) {
+	conduct := gossip.Honest
+	d.lies = lies{}
+	for _, p := range peers {
+		conduct, d.lies.claim = conduct.And(p.Conduct), cmp.Or(d.lies.claim, p.Claim)
+		if p.Liar {
+			d.lies.liars = append(d.lies.liars, gossip.NodeID(p.ID))
+		}
+		if p.Liar && p.Conduct.IsLying() && d.overlay != nil { // it offers this peer, and may never have met it
+			d.overlay.directory.set(gossip.NodeID(p.ID), p.Addr)
+		}
+	}
+	slices.Sort(d.lies.liars)
+	if conduct != d.core.Conduct() {
+		d.cfg.Log.Warn("a fault changes the conduct", "conduct", conduct.String())
+	} else if !conduct.IsLying() { // else its claim may have changed
+		return
+	}
+	d.setConduct(conduct)
+}
+
+func (d *driver) setConduct(conduct gossip.Conduct) {
+	claim, err := fault.ParseValue(d.lies.claim)
+	if err != nil { // there is none
+		claim = d.cfg.value()
+	}
+	d.step(gossip.Event{Kind: gossip.SetConduct, Conduct: conduct, Amount: claim})
+}
+
+// checkLies refuses an invalid claim, and a lie that would have no effect.
+func (c Config) checkLies(peers []wire.Peer) error {
+	for _, p := range peers {
+		if _, err := fault.ParseValue(cmp.Or(p.Claim, "0")); err != nil {
+			return fmt.Errorf("peer %d: invalid claim: %w", p.ID, err)
+		}
+	}
+	i := slices.IndexFunc(peers, func(p wire.Peer) bool { return p.Conduct.IsLying() })
+	if i < 0 || c.Protocol == nil {
+		return nil
+	}
+	return catalog.CheckLie(c.Protocol.Info(), c.Protocol.Membership(), peers[i].Claim != "")
+}
+
+// isLiar reports whether an active fault makes another node lie.
+func (d *driver) isLiar(id gossip.NodeID) bool {
+	_, found := slices.BinarySearch(d.lies.liars, id)
+	return found
+}
+
+// isByzantine reports whether an active fault makes this node or another one misbehave.
+func (d *driver) isByzantine(id gossip.NodeID) bool {
+	if id == d.core.ID() {
+		return d.core.Conduct() != gossip.Honest
+	}
+	if d.overlay != nil {
+		return d.overlay.conditions[id].Byzantine
+	}
+	p := d.peer(id)
+	return p != nil && p.Byzantine
+}

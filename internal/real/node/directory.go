@@ -1,0 +1,97 @@
+package node
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"slices"
+	"strconv"
+	"strings"
+	"unique"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+)
+
+// directory has the addresses of members. The core knows only their ids.
+type directory struct {
+	entries []address // ascending by id
+	swept   int       // the number of entries after the last sweep
+}
+
+// address takes 16 bytes, since a node may know thousands.
+type address struct {
+	id   gossip.NodeID
+	port uint16
+	host unique.Handle[string]
+}
+
+func (d *directory) find(id gossip.NodeID) (int, bool) {
+	return slices.BinarySearchFunc(d.entries, id, func(a address, id gossip.NodeID) int {
+		return cmp.Compare(a.id, id)
+	})
+}
+
+// addr returns host:port, or "" if it is not known.
+func (d *directory) addr(id gossip.NodeID) string {
+	i, known := d.find(id)
+	if !known {
+		return ""
+	}
+	return net.JoinHostPort(d.entries[i].host.Value(), strconv.Itoa(int(d.entries[i].port)))
+}
+
+// set stores an address that has passed CheckAddr.
+func (d *directory) set(id gossip.NodeID, addr string) {
+	host, digits, _ := net.SplitHostPort(addr)
+	port, _ := strconv.Atoi(digits)
+	i, known := d.find(id)
+	if !known {
+		d.entries = slices.Insert(d.entries, i, address{})
+	}
+	d.entries[i] = address{id, uint16(port), unique.Make(host)}
+}
+
+// sweep forgets the addresses that are not needed, if some have come since the last time.
+func (d *directory) sweep(isNeeded func(gossip.NodeID) bool) {
+	if len(d.entries) > d.swept {
+		needed := slices.DeleteFunc(d.entries, func(a address) bool { return !isNeeded(a.id) })
+		d.entries = slices.Clone(needed) // frees the rest
+		d.swept = len(d.entries)
+	}
+}
+
+// appendAddresses appends the /AT line that goes before a packet: where this node and the members listen.
+func (d *driver) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
+	b = fmt.Appendf(b, "%s:%d=%s", wire.VerbAt, d.cfg.ID, d.cfg.Addr)
+	for _, m := range members {
+		if addr := d.overlay.directory.addr(m.ID); addr != "" && !m.State.Gone() {
+			b = fmt.Appendf(b, " %d=%s", m.ID, addr)
+		}
+	}
+	return append(b, '\n')
+}
+
+// learnAddresses handles the payload of an /AT line. Only a member itself can change its address.
+func (d *driver) learnAddresses(from gossip.NodeID, payload []byte) error {
+	for word := range strings.FieldsSeq(string(payload)) {
+		digits, addr, _ := strings.Cut(word, "=")
+		id, err := wire.ParseNodeID([]byte(digits))
+		if err != nil || int(id) > d.cfg.largestID() || CheckAddr(addr) != nil {
+			return fmt.Errorf("invalid address %.40q; expected ID=HOST:PORT with an ID of this network", word)
+		}
+		host, _, _ := net.SplitHostPort(addr)
+		if d.cfg.asksKernel() && !IsLoopback(host) {
+			return fmt.Errorf("%.40q is not a loopback address, and this node runs without --open", word)
+		}
+		_, known := d.overlay.directory.find(id)
+		mayChange := id == from && !net.ParseIP(host).IsUnspecified() // 0.0.0.0 would lead to this machine
+		if int(id) != d.cfg.ID && (!known || mayChange) {
+			d.overlay.directory.set(id, addr)
+		}
+	}
+	return nil
+}
+
+// IsLoopback reports whether only this machine can reach a host.
+func IsLoopback(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }

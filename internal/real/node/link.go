@@ -1,0 +1,304 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"math/rand/v2"
+	"net"
+	"os"
+	"sync"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/real/peercred"
+)
+
+// link is the connection to a peer.
+type link struct {
+	peer gossip.NodeID
+	conn net.Conn // nil while overlay.dial opens it
+	in   *wire.Reader
+
+	compresses bool // both ends have agreed on frames; it is set together with conn
+	beganEmpty bool // both ends have said in the handshake that they have no message
+
+	// Guarded by Node.mu.
+	out      *outbox
+	dropping bool  // the outbox was full: everything is dropped until it is empty
+	stalled  bool  // nothing moved for Config.StallTime: clients do not wait for it
+	ended    error // why the link ended; io.EOF if either side ended it on purpose
+
+	isForgotten bool          // the core knows that the link has ended, and gets no more of its packets
+	sentAt      time.Duration // when the last packet leaves
+	flowID      uint64        // its flow in the uplink; 0 before its first packet there
+	unprocessed int           // counts its packets that wait for the processing delay
+	processedAt time.Duration // when the last of them is due
+	isOld       bool          // the peer runs an earlier release; see noteOldPeer
+
+	droppingUrgent bool // dropping, for outbox.priority
+	lacksPriority  bool // the peer runs a release without urgent messages; see noteOldPeer
+
+	// acknowledge.go uses these fields. Node.mu guards them, too.
+	heardAt     time.Duration // when the last line came
+	givenUp     bool          // the peer is not asked again before it answers
+	keeps                     // of ordinary messages
+	urgentKeeps keeps
+
+	probes     probes
+	backlog    backlogNotices
+	hasSkipped bool // see repairSkipped
+}
+
+func newLink(peer gossip.NodeID, conn net.Conn, in *wire.Reader) *link {
+	return &link{peer: peer, conn: conn, in: in, out: newOutbox()}
+}
+
+// leaving is the last line on a link that a side ends on purpose. Without it the other side logs a lost link.
+const leaving = `{"leaving":true}`
+
+// abort ends the link at once.
+func (l *link) abort() { _ = l.conn.Close() }
+
+// closeWhenSent ends the link when the peer has taken what waits and has closed its side. After the grace the
+// node reads no more, and the peer has as long again to take the rest.
+func (l *link) closeWhenSent(grace time.Duration) {
+	l.ended = io.EOF
+	l.out.releaseAll()
+	l.out.append([]byte(leaving+"\n"), math.MaxInt)
+	l.out.close()
+	_ = l.conn.SetReadDeadline(time.Now().Add(grace))
+}
+
+// dial keeps a link to a peer of higher id until ctx ends. It reconnects with exponential backoff and jitter.
+func (n *Node) dial(ctx context.Context, id gossip.NodeID, addr string) {
+	pause := n.cfg.RedialMin
+	for ctx.Err() == nil {
+		opened, err := n.handshake(ctx, id, addr)
+		if err == nil {
+			pause = n.cfg.RedialMin
+			err = n.runLink(ctx, opened, nil, func() {})
+		}
+		if ctx.Err() != nil {
+			return
+		}
+		n.cfg.Log.Debug("no link", "peer", id, "err", err, "retry_in", pause)
+		wait := time.NewTimer(pause/2 + rand.N(pause/2+1))
+		select {
+		case <-ctx.Done():
+		case <-wait.C:
+		}
+		wait.Stop()
+		pause = min(2*pause, n.cfg.RedialMax)
+	}
+}
+
+// handshake connects to a peer and introduces this node. The reader may already hold the first packets.
+func (n *Node) handshake(ctx context.Context, id gossip.NodeID, addr string) (*link, error) {
+	ctx, cancel := context.WithTimeout(ctx, n.cfg.RequestTimeout)
+	defer cancel()
+	conn, err := n.cfg.TLS.Dial(ctx, addr)
+	if err != nil {
+		return nil, err
+	}
+	conn = newRawConn(conn)
+	stop := context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Unix(1, 0)) })
+	l := newLink(id, conn, wire.NewReader(conn, n.cfg.lineLimit(), nil))
+	err = n.introduce(l)
+	if !stop() && err == nil {
+		err = ctx.Err()
+	}
+	if err != nil {
+		l.in.Release()
+		_ = conn.SetWriteDeadline(time.Now().Add(time.Second))
+		_, _ = io.WriteString(conn, leaving+"\n") // a busy peer may accept the link only later
+		_ = conn.Close()
+		return nil, fmt.Errorf("open a link to node %d at %s: %w", id, addr, err)
+	}
+	return l, nil
+}
+
+func (n *Node) introduce(l *link) error {
+	conn, in, id := l.conn, l.in, l.peer
+	open := wire.OpenRequest{Peer: n.cfg.ID, Network: n.cfg.Network, StartID: n.cfg.StartID,
+		Addr: n.cfg.Addr, StartedNS: n.started.UnixNano(), Compress: n.cfg.compression(), Empty: n.isEmpty()}
+	if _, err := conn.Write(wire.AppendRequest(nil, wire.VerbOpen, open)); err != nil {
+		return err
+	}
+	line, err := in.Line()
+	if err != nil {
+		return err
+	}
+	if who := n.callerOf(conn); who != peercred.Owner { // anybody can take the port of a dead peer
+		if who == peercred.Stranger {
+			n.cfg.Log.Warn("another user has the port of a peer", "peer", id)
+		}
+		return errNotOwner
+	}
+	var reply struct {
+		wire.LinkReply
+		wire.ErrorReply
+	}
+	if err := json.Unmarshal(line, &reply); err != nil {
+		return errors.New("the reply is not from a gossip node")
+	}
+	if CheckAddr(reply.FirstAddr) == nil {
+		n.giveUpID(reply.FirstAddr)
+	}
+	if reply.Error != "" {
+		return errors.New(reply.Error)
+	}
+	if reply.Node != int(id) {
+		return fmt.Errorf("the address belongs to node %d", reply.Node)
+	}
+	l.compresses, l.beganEmpty = n.cfg.agreesOn(reply.Compress), open.Empty && reply.Empty
+	return nil
+}
+
+// accept serves a link that a peer opened, until it ends. It returns a refusedError if the node refuses it.
+func (n *Node) accept(conn net.Conn, in *wire.Reader, open wire.OpenRequest, joined func()) error {
+	if open.Network != n.cfg.Network || open.StartID != n.cfg.StartID {
+		return &refusedError{errOtherRun(n.cfg)}
+	}
+	if open.Peer < 0 || open.Peer > gossip.MaxNodeID {
+		return &refusedError{fmt.Errorf("%d is not a node ID", open.Peer)}
+	}
+	if CheckAddr(open.Addr) == nil { // older versions send none
+		if err := n.admitProcess(gossip.NodeID(open.Peer), process{open.Addr, open.StartedNS}); err != nil {
+			return &refusedError{err}
+		}
+	}
+	l := newLink(gossip.NodeID(open.Peer), conn, in)
+	l.beganEmpty = open.Empty && n.isEmpty()
+	reply := wire.LinkReply{Identity: n.identity, Empty: l.beganEmpty}
+	if l.compresses = n.cfg.agreesOn(open.Compress); l.compresses {
+		reply.Compress = open.Compress
+	}
+	return n.runLink(n.ctx, l, wire.AppendJSON(nil, reply), joined)
+}
+
+// runLink attaches a link to its peer, calls joined under the lock, and serves the link until it ends. If the
+// node refuses it, runLink returns a refusedError, and closes the connection if there is no greeting.
+func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined func()) error {
+	var refused error
+	n.do(func(d *driver) {
+		if refused = d.attach(l, greeting); refused == nil {
+			joined()
+			_ = l.conn.SetDeadline(time.Time{}) // here, because ending a link sets one
+		}
+	})
+	if refused != nil {
+		if greeting == nil {
+			l.in.Release()
+			_ = l.conn.Close()
+		}
+		return &refusedError{refused}
+	}
+	defer l.in.Release()
+	l.in.Exempt() // a peer has only one link, which bounds the memory anyway
+
+	var writer sync.WaitGroup
+	writer.Go(func() { n.writeLink(l) })
+	stop := context.AfterFunc(ctx, func() {
+		n.do(func(*driver) { l.closeWhenSent(n.cfg.StopTimeout) })
+	})
+	err := n.readLink(l)
+	stop()
+	n.do(func(d *driver) {
+		l.ended = cmp.Or(l.ended, err, errors.New("closed without notice: the peer may have crashed"))
+		d.detach(l)
+		l.out.close()
+	})
+	_ = l.conn.SetWriteDeadline(time.Now().Add(n.cfg.StopTimeout))
+	writer.Wait()
+	n.do(func(*driver) { l.out.discard() })
+	_ = l.conn.Close()
+	return err
+}
+
+func errOtherRun(c Config) error {
+	return fmt.Errorf("network or run token does not match: this is node %d of network %q", c.ID, c.Network)
+}
+
+type refusedError struct{ error }
+
+// writeLink sends the outbox. When that is closed and empty, writeLink closes this side of the connection.
+func (n *Node) writeLink(l *link) {
+	for range l.out.wake {
+		chunk, closed := n.nextChunk(l, 0)
+		for len(chunk) > 0 {
+			if _, err := l.conn.Write(chunk); err != nil {
+				n.do(func(*driver) { l.ended = cmp.Or(l.ended, err) })
+				l.abort()
+				return
+			}
+			chunk, closed = n.nextChunk(l, len(chunk))
+		}
+		if closed {
+			break
+		}
+	}
+	if half, ok := l.conn.(interface{ CloseWrite() error }); ok {
+		_ = half.CloseWrite()
+	}
+	_ = l.conn.SetReadDeadline(time.Now().Add(n.cfg.StopTimeout))
+}
+
+// nextChunk records how much of the last chunk was written. It returns the next one, and whether to end then.
+func (n *Node) nextChunk(l *link, written int) (chunk []byte, closed bool) {
+	if n.cfg.Compress {
+		n.sendBatch(l)
+	}
+	n.do(func(d *driver) {
+		l.out.release(d.clock.now)
+		l.out.shrink(d.clock.now)
+		d.probe(l)
+		chunk, closed = l.out.nextByPriority(written), l.out.closed
+		if len(chunk) == 0 {
+			l.stalled = false
+		}
+		d.drained(l)
+	})
+	return chunk, closed
+}
+
+// readLink handles what the peer sends. It takes the lock once for all lines that are already there.
+func (n *Node) readLink(l *link) error {
+	for {
+		line, err := l.in.Line()
+		if err == io.EOF || errors.Is(err, os.ErrDeadlineExceeded) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		if !wire.IsFrame(line) {
+			n.do(func(d *driver) { line = d.receiveReady(l, line) })
+		}
+		if line != nil {
+			n.receiveFrame(l, line)
+		}
+	}
+}
+
+// receiveReady handles a line and those that have arrived behind it. It stops at a frame, and returns that.
+func (d *driver) receiveReady(l *link, line []byte) (frame []byte) {
+	d.beginFeedback(l.peer)
+	defer d.endFeedback()
+	for !wire.IsFrame(line) {
+		d.receive(l, line)
+		if !l.in.Ready() {
+			return nil
+		}
+		var err error
+		if line, err = l.in.Line(); err != nil {
+			return nil // the next call of Line fails, too
+		}
+	}
+	return line
+}

@@ -1,0 +1,315 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"math/rand/v2"
+	"net"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"go.uber.org/goleak"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/real/client"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+// network is a network of nodes in this process.
+type network struct {
+	t     *testing.T
+	nodes map[int]*running
+	peers map[int][]int
+}
+
+type running struct {
+	node *Node
+	addr string
+	stop context.CancelFunc
+	done chan error
+}
+
+// start runs a node for every key of peers and waits until all links are up.
+func start(t *testing.T, peers map[int][]int, change ...func(*Config)) *network {
+	t.Helper()
+	nw := launch(t, peers, change...)
+	nw.linked()
+	return nw
+}
+
+// linked waits until all links are up.
+func (nw *network) linked() {
+	nw.t.Helper()
+	for id, r := range nw.nodes {
+		require.Empty(nw.t, r.node.Ready(ctx(nw.t)), "node %d has no link to these", id)
+	}
+}
+
+// launch runs a node for every key of peers. The test plays the other peers. Their ids must be lower, so that
+// they dial.
+func launch(t *testing.T, peers map[int][]int, change ...func(*Config)) *network {
+	t.Helper()
+	nw := &network{t: t, nodes: map[int]*running{}, peers: peers}
+	listeners := map[int]net.Listener{}
+	for id := range peers {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		require.NoError(t, err)
+		listeners[id] = l
+	}
+	t.Cleanup(nw.stop)
+	for id, list := range peers {
+		cfg := DefaultConfig()
+		cfg.ID, cfg.Listener, cfg.Addr = id, listeners[id], listeners[id].Addr().String()
+		cfg.Network, cfg.StartID, cfg.Log = "test", "run-1", slog.New(slog.DiscardHandler)
+		for _, p := range list {
+			addr := "127.0.0.1:1"
+			if l := listeners[p]; l != nil {
+				addr = l.Addr().String()
+			}
+			cfg.Peers = append(cfg.Peers, wire.Peer{ID: p, Addr: addr})
+		}
+		for _, f := range change {
+			f(&cfg)
+		}
+		nw.run(cfg)
+	}
+	return nw
+}
+
+func (nw *network) run(cfg Config) *running {
+	nw.t.Helper()
+	n, err := New(cfg)
+	require.NoError(nw.t, err)
+	run, cancel := context.WithCancel(context.Background())
+	r := &running{node: n, addr: cfg.Addr, stop: cancel, done: make(chan error, 1)}
+	go func() { r.done <- n.Run(run) }()
+	nw.nodes[cfg.ID] = r
+	return r
+}
+
+// stop stops all nodes. None hands on its messages, because the whole network ends.
+func (nw *network) stop() {
+	var draining sync.WaitGroup
+	for _, r := range nw.nodes {
+		draining.Go(func() { r.node.drain(departure{whole: true}); r.stop() })
+	}
+	draining.Wait()
+	for _, r := range nw.nodes {
+		if err := <-r.done; err != nil {
+			nw.t.Errorf("node %d: %v", r.node.cfg.ID, err)
+		}
+	}
+}
+
+func (nw *network) client(id int) *client.Client {
+	nw.t.Helper()
+	c, err := client.Dial(ctx(nw.t), nw.nodes[id].addr)
+	require.NoError(nw.t, err)
+	nw.t.Cleanup(func() { _ = c.Close() })
+	return c
+}
+
+// testTimeout is how long a test waits for anything. It is enough for a busy machine with the race detector.
+const testTimeout = 2 * time.Minute
+
+// ctx returns a context that ends after testTimeout.
+func ctx(t *testing.T) context.Context {
+	c, cancel := context.WithTimeout(context.Background(), testTimeout)
+	t.Cleanup(cancel)
+	return c
+}
+
+// eventually calls check until it succeeds.
+func eventually(t *testing.T, check func() error) {
+	t.Helper()
+	enough := time.After(testTimeout)
+	// The pause grows, so that a long wait leaves the processors to the other tests.
+	for pause := 2 * time.Millisecond; ; pause = min(pause*5/4, 25*time.Millisecond) {
+		err := check()
+		if err == nil {
+			return
+		}
+		select {
+		case <-enough:
+			require.NoError(t, err)
+		case <-time.After(pause):
+		}
+	}
+}
+
+// arrivals waits until every node has exactly the wanted number of paths of each message.
+func (nw *network) arrivals(wanted func(id int, m wire.StoredMessage) int, messages int) {
+	nw.t.Helper()
+	for _, id := range nw.ids() {
+		c := nw.client(id)
+		eventually(nw.t, func() error {
+			have, err := c.Messages(ctx(nw.t), wire.All)
+			if err != nil {
+				return err
+			}
+			if len(have) != messages {
+				return fmt.Errorf("node %d holds %d messages, not %d", id, len(have), messages)
+			}
+			for _, m := range have {
+				if want := wanted(id, m); len(m.Paths) != want {
+					return fmt.Errorf("node %d recorded %d paths of %q, not %d", id, len(m.Paths), m.ID, want)
+				}
+			}
+			return nil
+		})
+	}
+}
+
+// holds waits until every node has the given number of messages.
+func (nw *network) holds(messages int) {
+	nw.t.Helper()
+	for _, id := range nw.ids() {
+		a, err := nw.client(id).Await(ctx(nw.t), wire.AwaitRequest{
+			Messages: messages, TimeoutMS: testTimeout.Milliseconds(),
+		})
+		require.NoError(nw.t, err)
+		require.True(nw.t, a.Held, "node %d holds %d messages, not %d", id, a.Messages, messages)
+		require.Equal(nw.t, messages, a.Messages, "node %d", id)
+	}
+}
+
+func (nw *network) ids() []int {
+	var ids []int
+	for id := range nw.nodes {
+		ids = append(ids, id)
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// ringOf returns a ring of n nodes. The peers of each are the next two and the last two.
+func ringOf(n int) map[int][]int {
+	peers := map[int][]int{}
+	for i := range n {
+		for _, step := range []int{1, 2} {
+			j := (i + step) % n
+			peers[i+1] = append(peers[i+1], j+1)
+			peers[j+1] = append(peers[j+1], i+1)
+		}
+	}
+	return peers
+}
+
+func TestEveryNodeRecordsRelayLimitTimesDegreePaths(t *testing.T) {
+	t.Parallel()
+	nw := start(t, ringOf(9))
+	for r := 1; r <= 3; r++ {
+		_, err := nw.client(r).Publish(ctx(t), fmt.Sprintf("message with relay limit %d", r), r)
+		require.NoError(t, err)
+	}
+	nw.arrivals(func(id int, m wire.StoredMessage) int {
+		want := m.Relays * len(nw.peers[id])
+		if id == m.Origin {
+			want++
+		}
+		return want
+	}, 3)
+}
+
+// A node must not say that it is ready before it knows its peers.
+func TestReadyMeansReady(t *testing.T) {
+	t.Parallel()
+	for range 20 {
+		nw := start(t, ringOf(5))
+		for _, id := range nw.ids() {
+			s, err := nw.client(id).Status(ctx(t))
+			require.NoError(t, err)
+			require.Len(t, s.Peers, 4)
+			for _, p := range s.Peers {
+				require.Equal(t, wire.LinkUp, p.Link, "node %d, peer %d", id, p.ID)
+			}
+		}
+	}
+}
+
+// A start is faster if it makes only one core.
+func TestNewMakesOneCore(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer l.Close()
+	cfg := DefaultConfig()
+	cfg.ID, cfg.Listener, cfg.Log = 1, l, slog.New(slog.DiscardHandler)
+	core := testing.AllocsPerRun(100, func() {
+		protocol, err := catalog.NewProtocol("", nil)
+		require.NoError(t, err)
+		_, err = gossip.New(gossip.Config{
+			ID: 1, Peers: new(gossip.PeerList), Protocol: protocol, Rand: rand.New(rand.NewPCG(1, 2)),
+		})
+		require.NoError(t, err)
+	})
+	all := testing.AllocsPerRun(100, func() {
+		_, err := New(cfg)
+		require.NoError(t, err)
+	})
+	assert.Less(t, all, 2*core, "%v allocations, and a protocol and a core take %v", all, core)
+}
+
+// The alarm can go off while the node ends, and get the lock only afterwards.
+func TestALateAlarmSetsNoOther(t *testing.T) {
+	t.Parallel()
+	nw := launch(t, map[int][]int{9: {}}, func(c *Config) { c.Protocol = protocolOf("antientropy", nil) })
+	r := nw.nodes[9]
+	r.end(t)
+	delete(nw.nodes, 9)
+	r.node.do((*driver).fireTimers)
+	assert.False(t, r.node.driver.alarm.Stop(), "an alarm is set")
+}
+
+func TestRunSaysThatTheListenerFailed(t *testing.T) {
+	t.Parallel()
+	nw := launch(t, map[int][]int{9: {}})
+	r := nw.nodes[9]
+	delete(nw.nodes, 9)
+	require.NoError(t, r.node.cfg.Listener.Close())
+	require.ErrorIs(t, <-r.done, net.ErrClosed)
+}
+
+// /REPLACE also removes the weight of a peer.
+func TestReplacePeers(t *testing.T) {
+	t.Parallel()
+	nw := start(t, map[int][]int{1: {2}, 2: {1}})
+	c := nw.client(1)
+	peers, err := c.Peers(ctx(t))
+	require.NoError(t, err)
+	for _, step := range []struct {
+		weight  float64
+		changed bool
+	}{{2.5, true}, {2.5, false}, {0, true}, {0, false}} {
+		peers[0].Weight = step.weight
+		changed, err := c.SetPeers(ctx(t), peers)
+		require.NoError(t, err)
+		require.Equal(t, step.changed, changed, "weight %g", step.weight)
+		known, err := c.Peers(ctx(t))
+		require.NoError(t, err)
+		require.Equal(t, peers, known)
+	}
+}
+
+// /CONNECT changes only one peer. Without a weight in the request, the peer keeps its own.
+func TestConnectOnePeer(t *testing.T) {
+	t.Parallel()
+	nw := start(t, map[int][]int{1: {2}, 2: {1}})
+	for _, step := range []struct{ weight, changed string }{
+		{`,"weight":2.5`, "true"}, {`,"weight":2.5`, "false"}, {"", "false"},
+	} {
+		answer := talk(t, nw.nodes[1].addr, `/CONNECT:{"id":9,"addr":"127.0.0.1:1"`+step.weight+"}\n")
+		require.JSONEq(t, `{"node":1,"changed":`+step.changed+`}`, answer, "weight %q", step.weight)
+	}
+	peers, err := nw.client(1).Peers(ctx(t))
+	require.NoError(t, err)
+	require.Len(t, peers, 2)
+	require.Equal(t, wire.Peer{ID: 9, Addr: "127.0.0.1:1", Weight: 2.5}, peers[1])
+}

@@ -1,0 +1,260 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/model/fault"
+)
+
+// peer is a node that this one sends to.
+type peer struct {
+	wire.Peer
+	id         gossip.NodeID      // Peer.ID as the core takes it
+	latency    fault.Sampler      // Peer.Latency, parsed
+	processing fault.Sampler      // Peer.Processing, parsed
+	link       *link              // nil while the link is down
+	stop       context.CancelFunc // ends the dialer; nil if the peer dials
+	since      time.Duration      // when its link came up or went down
+
+	isVolatile      bool  // its last packet of the shared state said that it cannot write its journal
+	removalRequests int64 // counts the requests of unidentified callers that wait for the peer to die
+}
+
+// isReachable reports whether packets to the peer can arrive. p may be nil.
+func (p *peer) isReachable() bool { return p != nil && p.link != nil && p.Loss < 1 }
+
+// peerList implements gossip.Peers, gossip.Weights and gossip.Dialer.
+type peerList []*peer
+
+func (l *peerList) Len() int { return len(*l) }
+
+func (l *peerList) At(i int) gossip.NodeID { return (*l)[i].id }
+
+// Weight returns the weight of a peer in millionths.
+func (l *peerList) Weight(i int) uint64 {
+	return uint64(math.Round(cmp.Or((*l)[i].Weight, 1) / wire.MinWeight))
+}
+
+func (l *peerList) Dialed(id gossip.NodeID) (dialed, known bool) {
+	i, found := l.find(id)
+	if !found {
+		return false, false
+	}
+	direction := (*l)[i].Direction
+	return direction == wire.Outbound, direction != ""
+}
+
+// find returns the position of a peer, or where to insert it, and whether there is one.
+func (l *peerList) find(id gossip.NodeID) (int, bool) {
+	return slices.BinarySearchFunc(*l, id, func(p *peer, id gossip.NodeID) int {
+		return cmp.Compare(p.id, id)
+	})
+}
+
+// Up to fewPeers, a linear search is faster than a binary one.
+const fewPeers = 8
+
+// peer returns the peer of the given id, nil if there is none.
+func (d *driver) peer(id gossip.NodeID) *peer {
+	if len(d.peers) <= fewPeers {
+		for _, p := range d.peers {
+			if p.id == id {
+				return p
+			}
+		}
+		return nil
+	}
+	if i, known := d.peers.find(id); known {
+		return d.peers[i]
+	}
+	return nil
+}
+
+// linksDown returns the ids of the peers without a link, ascending. Those that are separated need none.
+func (d *driver) linksDown() []int {
+	down := []int{}
+	for _, p := range d.peers {
+		if p.link == nil && !p.Separated {
+			down = append(down, int(p.id))
+		}
+	}
+	return down
+}
+
+// isReady reports whether the node has all its links; with a membership, whether it has joined.
+func (d *driver) isReady() bool {
+	if d.overlay != nil {
+		return d.core.Joined()
+	}
+	return len(d.linksDown()) == 0
+}
+
+// attach makes l the link to its peer, and sends the greeting. It replaces an older link: the peer would not
+// open a second one if the first still worked.
+func (d *driver) attach(l *link, greeting []byte) error {
+	if d.overlay != nil {
+		return d.attachToOverlay(l, greeting)
+	}
+	p := d.peer(l.peer)
+	if p == nil {
+		return errNoPeer(l.peer, d.cfg.ID)
+	}
+	if p.Separated {
+		return errSeparated(d.cfg.ID, l.peer)
+	}
+	if old := p.link; old != nil {
+		old.closeWhenSent(d.cfg.StopTimeout)
+		d.detach(old)
+	}
+	p.link, p.since = l, d.clock.now
+	if len(greeting) > 0 {
+		d.write(l, greeting)
+	}
+	d.step(gossip.Event{Kind: gossip.LinkUp, Peer: p.id, AreEmpty: l.beganEmpty})
+	if l.beganEmpty && !d.isEmpty() { // a message came during the handshake, and was not sent to this peer
+		d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: p.id})
+	}
+	d.catchUp(p.id)
+	d.cfg.Log.Debug("link up", "peer", p.id)
+	d.reportLink(p.id, wire.LinkUp)
+	return nil
+}
+
+// isEmpty reports whether the node has static peers and has never had a message. Two such nodes say so in their
+// handshake, and need not reconcile.
+func (n *Node) isEmpty() (isEmpty bool) {
+	n.do(func(d *driver) { isEmpty = d.isEmpty() })
+	return isEmpty
+}
+
+func (d *driver) isEmpty() bool { return d.overlay == nil && d.core.Store().End() == 0 }
+
+func errNoPeer(other gossip.NodeID, node int) error {
+	return fmt.Errorf("node %d is not a peer of node %d", other, node)
+}
+
+func errSeparated(node int, peer gossip.NodeID) error {
+	return fmt.Errorf("node %d is separated from node %d by an active fault", node, peer)
+}
+
+// catchUp fetches what the journal may lack. Protocols that guarantee delivery ask anyway.
+func (d *driver) catchUp(from gossip.NodeID) {
+	if d.journal != nil && d.protocol.Goal != gossip.Reliable {
+		d.step(gossip.Event{Kind: gossip.CatchUp, Peer: from})
+	}
+}
+
+// detach takes a link from its peer, unless another one has replaced it.
+func (d *driver) detach(l *link) {
+	if d.overlay != nil {
+		d.endLink(l, l.ended)
+		return
+	}
+	p := d.peer(l.peer)
+	if p == nil || p.link != l {
+		return
+	}
+	p.link, p.since, l.isForgotten = nil, d.clock.now, true
+	d.stopUpload(l)
+	d.refuseKeeps(l)
+	d.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
+	if l.ended != io.EOF {
+		d.cfg.Log.Warn("link lost", "peer", p.id, "err", l.ended)
+	}
+	d.reportLink(p.id, wire.LinkDown)
+}
+
+// addPeer adds or changes a peer. Like dropPeer and setPeers, it reports whether that changed anything. A
+// link that is cut stays up, with a loss of 1. It is made anew after the cut, so that both ends reconcile.
+func (n *Node) addPeer(d *driver, added wire.Peer) bool {
+	id := gossip.NodeID(added.ID)
+	i, known := d.peers.find(id)
+	if known {
+		have := d.peers[i]
+		beginsCut, endsCut := have.Loss < 1 && added.Loss == 1, have.Loss == 1 && added.Loss < 1
+		needsNewLink := added.Addr != have.Addr || added.Separated != have.Separated || endsCut
+		if beginsCut || endsCut || added.Separated != have.Separated {
+			d.cfg.Log.Warn("a fault changes the link", "peer", id,
+				"cut", added.Loss == 1, "separated", added.Separated)
+			if have.link != nil {
+				d.stopUpload(have.link)
+				have.link.out.loseHeld()
+			}
+		}
+		if !needsNewLink {
+			changed := added != have.Peer
+			have.set(added)
+			return changed
+		}
+		n.dropPeer(d, id)
+	}
+	p := &peer{id: id, since: d.clock.now}
+	p.set(added)
+	d.peers = slices.Insert(d.peers, i, p)
+	if d.started {
+		n.expectLink(d, p)
+	}
+	return true
+}
+
+// set changes the weight and the conditions of a peer. Packets that are held already keep their times.
+func (p *peer) set(to wire.Peer) {
+	if p.Peer = to; to.Latency != "" {
+		latency, _ := fault.ParseLatency(to.Latency) // checkPeers accepted it
+		p.latency = latency.Sampler()
+	}
+	if to.Processing != "" {
+		processing, _ := fault.ParseLatency(to.Processing)
+		p.processing = processing.Sampler()
+	}
+}
+
+// expectLink tells the core that the link to a peer is down, and dials the peer if its id is higher and it is
+// not separated.
+func (n *Node) expectLink(d *driver, p *peer) {
+	d.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
+	if int(p.id) > d.cfg.ID && !p.Separated {
+		ctx, cancel := context.WithCancel(n.ctx)
+		p.stop = cancel
+		addr := p.Addr // the goroutine has no lock to read it
+		n.tasks.Go(func() { n.dial(ctx, p.id, addr) })
+	}
+}
+
+func (n *Node) dropPeer(d *driver, id gossip.NodeID) bool {
+	i, known := d.peers.find(id)
+	if !known {
+		return false
+	}
+	p := d.peers[i]
+	if p.stop != nil {
+		p.stop()
+	}
+	if l := p.link; l != nil {
+		l.closeWhenSent(d.cfg.StopTimeout) // what waits is still sent
+		d.detach(l)
+	}
+	d.peers = slices.Delete(d.peers, i, i+1)
+	return true
+}
+
+func (n *Node) setPeers(d *driver, peers map[gossip.NodeID]wire.Peer) bool {
+	changed := false
+	for _, p := range slices.Clone(d.peers) {
+		if _, stays := peers[p.id]; !stays {
+			changed = n.dropPeer(d, p.id) || changed
+		}
+	}
+	for _, p := range peers {
+		changed = n.addPeer(d, p) || changed
+	}
+	return changed
+}

@@ -1,0 +1,77 @@
+package node
+
+import (
+	"bufio"
+	"fmt"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+)
+
+// parseText parses the payload of a verb by which clients publish.
+type parseText func(payload []byte) (wire.PostRequest, error)
+
+// withoutTopic returns the parseText of a verb that has no topic.
+func withoutTopic(parse func([]byte) (relays uint8, text string, err error)) parseText {
+	return func(payload []byte) (wire.PostRequest, error) {
+		relays, text, err := parse(payload)
+		return wire.PostRequest{Text: text, Relays: int(relays)}, err
+	}
+}
+
+// publish accepts a text from a client, who waits while the node is overloaded. Node.acknowledge answers later.
+func (n *Node) publish(c *connection, parse parseText, payload []byte, out *bufio.Writer) error {
+	post, err := parse(payload)
+	if err != nil {
+		return err
+	}
+	var m *gossip.Message
+	accept := func(d *driver) { m, err = d.publish(post) }
+	if !n.doIfRoom(post.IsUrgent, accept) {
+		n.acknowledge(c, out) // replies to earlier requests need not wait
+		_ = out.Flush()
+		n.doWhenRoom(post.IsUrgent, accept)
+	}
+	if err == nil {
+		c.accepted = append(c.accepted, gossip.Packet{Message: m, Relays: uint8(post.Relays)})
+	}
+	return err
+}
+
+func (d *driver) publish(post wire.PostRequest) (*gossip.Message, error) {
+	switch {
+	case len(post.Text) > d.cfg.TextLimit:
+		return nil, fmt.Errorf("the text has %d bytes, but the limit is %d", len(post.Text), d.cfg.TextLimit)
+	case d.draining:
+		return nil, errStopping(d.cfg.ID)
+	case d.protocol.Aggregates():
+		return nil, fmt.Errorf("protocol %s does not spread messages; /STATUS returns its estimate",
+			d.protocol.Name)
+	case d.protocol.Learns():
+		return nil, fmt.Errorf("protocol %s does not spread messages; /STATUS returns its test error",
+			d.protocol.Name)
+	case d.diskErr != nil:
+		return nil, errDisk(d.cfg.ID, d.diskErr)
+	}
+	m, err := d.step(gossip.Event{
+		Kind: gossip.Publish, Text: post.Text, Topic: post.Topic, Relays: uint8(post.Relays),
+		IsUrgent: post.IsUrgent,
+	})
+	if err == nil {
+		d.paceOf(post.IsUrgent).charge(len(post.Text))
+	}
+	if err != gossip.ErrFull {
+		return m, err
+	}
+	why := "is full"
+	if !d.core.Store().Full() {
+		why = "has no room for a text of this size"
+	}
+	return nil, fmt.Errorf("node %d %s: its messages use %d bytes, and the limit is %d; "+
+		"start a network with a larger --store-limit or a short --retain",
+		d.cfg.ID, why, d.core.Store().Bytes(), d.cfg.StoreLimit)
+}
+
+func errDisk(id int, err error) error {
+	return fmt.Errorf("node %d cannot write to disk: %w", id, err)
+}

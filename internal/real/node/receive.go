@@ -1,0 +1,102 @@
+package node
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"unicode/utf8"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+)
+
+// receive handles a line from a link. The peer gets an error for a bad one. Its own errors are only logged.
+func (d *driver) receive(l *link, line []byte) {
+	if l.isForgotten {
+		return // the link was replaced, or its peer removed: the next link makes up for it
+	}
+	l.heardAt = d.clock.now
+	if err := d.handleLine(l, line); err != nil {
+		d.refuseLine(l, err)
+	}
+}
+
+func (d *driver) refuseLine(l *link, err error) {
+	d.cfg.Log.Warn("bad line from a peer", "peer", l.peer, "err", err)
+	d.write(l, wire.AppendJSON(nil, wire.ErrorReply{Error: err.Error()}))
+}
+
+func (d *driver) handleLine(l *link, line []byte) error {
+	switch payload, isKeep := bytes.CutPrefix(line, []byte(wire.VerbKeep+":")); {
+	case isKeep && utf8.Valid(payload):
+		return d.keep(l, payload)
+	case d.overlay != nil && bytes.HasPrefix(line, []byte(wire.VerbAt+":")):
+		return d.learnAddresses(l.peer, line[len(wire.VerbAt+":"):])
+	case string(line) == keptRequest, string(line) == urgentKeptRequest:
+		d.replyKept(l, string(line) == urgentKeptRequest)
+	case string(line) == keptAll, string(line) == keptNotAll:
+		d.receiveKept(l, false, string(line) == keptAll)
+	case string(line) == urgentKeptAll, string(line) == urgentKeptNotAll:
+		d.receiveKept(l, true, string(line) == urgentKeptAll)
+	case string(line) == leaving:
+		d.processRestOf(l)
+		l.ended = io.EOF
+	case string(line) == backlogLine:
+		d.noteBacklog(l)
+	case string(line) == uploadingLine:
+	case len(line) > 0 && line[0] == '{':
+		d.cfg.Log.Warn("a peer complains", "peer", l.peer, "line", string(line[:min(len(line), 200)]))
+		d.noteOldPeer(l, line)
+	default:
+		return d.handlePacketLine(l, line)
+	}
+	return nil
+}
+
+// handlePacketLine handles a line that has a packet for the core.
+func (d *driver) handlePacketLine(l *link, line []byte) error {
+	err := d.parser.Read(line, &d.packet)
+	if err == nil && !(d.delaysProcessing(l) && d.startProcessing(l, line, d.packet)) {
+		err = d.handlePacket(l.peer)
+	}
+	d.packet.Control = nil // it can be large
+	return err
+}
+
+// receivePacket checks a packet and passes it to the core.
+func (d *driver) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
+	d.packet = packet
+	err := d.handlePacket(from)
+	d.packet = gossip.Packet{}
+	return err
+}
+
+// handlePacket is receivePacket for d.packet. Keeping the packet in the driver saves an allocation.
+func (d *driver) handlePacket(from gossip.NodeID) error {
+	packet := &d.packet
+	if err := d.core.CheckAt(from, packet); err != nil {
+		return err
+	}
+	d.countReceived(packet)
+	ev := gossip.Event{Kind: gossip.Receive, Peer: from, Packet: packet}
+	if packet.Kind == gossip.Offer || packet.Kind == gossip.Delta {
+		d.receiveState(ev)
+		d.noteStatePacket(from, packet.Control.State)
+	} else {
+		d.step(ev)
+	}
+	return nil
+}
+
+// parseOneShotRelay parses a relay that did not come over a link. Its sender is the last node of its path,
+// which must be a peer. In a signed network it must be authentic.
+func (d *driver) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
+	packet, err := d.parser.Relay(payload)
+	if from := packet.Path.Last(); err == nil && !d.isPeer(from) {
+		err = fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, d.cfg.ID)
+	}
+	if err == nil {
+		err = d.checkAuthentic(packet)
+	}
+	return packet, err
+}

@@ -1,0 +1,81 @@
+package node
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/ring"
+	"gossip/internal/core/wire"
+	"gossip/internal/plugin/catalog"
+)
+
+func errNoTokens() error {
+	return fmt.Errorf("this node has no ring: start it with a membership that has tokens, such as %s",
+		catalog.MembershipsWithTokens()[0])
+}
+
+// ringMembers returns the nodes whose tokens this one knows. The caller sorts the tokens without the lock.
+func (n *Node) ringMembers() (members []ring.Member, err error) {
+	n.do(func(d *driver) {
+		if d.core.KeepsTokens() {
+			members = ring.MembersOf(d.core)
+		} else {
+			err = errNoTokens()
+		}
+	})
+	return members, err
+}
+
+func handleLocate(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
+	query, err := wire.ParseLocate(payload)
+	if err != nil {
+		return err
+	}
+	members, err := n.ringMembers()
+	if err != nil {
+		return err
+	}
+	r, result := ring.New(members), wire.LocateReply{Node: n.cfg.ID}
+	for _, key := range query.Keys {
+		result.Placements = append(result.Placements, wire.NewPlacement(r, key, query.Replicas))
+	}
+	return reply(out, result)
+}
+
+// handleRing accepts an empty payload, like the other verbs that only ask for a description.
+func handleRing(ctx context.Context, n *Node, payload []byte, out *bufio.Writer) error {
+	if len(payload) == 0 {
+		payload = []byte("{}")
+	}
+	return inJSON(describeRing)(ctx, n, payload, out)
+}
+
+func describeRing(_ context.Context, n *Node, query wire.RingRequest) (any, error) {
+	members, err := n.ringMembers()
+	return wire.NewRingReply(n.cfg.ID, members, query.Tokens), err
+}
+
+func evictMember(_ context.Context, n *Node, query wire.EvictRequest) (_ any, err error) {
+	switch {
+	case query.ID < 1 || query.ID > n.cfg.largestID():
+		return nil, fmt.Errorf(`"id" must be the ID of a node, from 1 to %d`, n.cfg.largestID())
+	case query.ID == n.cfg.ID:
+		return nil, errors.New("a node cannot evict itself; " + wire.VerbStop + " makes it leave")
+	}
+	id, result := gossip.NodeID(query.ID), wire.ChangeReply{Node: n.cfg.ID}
+	n.do(func(d *driver) {
+		switch {
+		case !d.core.KeepsTokens():
+			err = errNoTokens()
+		case d.draining:
+			err = errStopping(n.cfg.ID)
+		default:
+			result.Changed = len(d.core.Tokens(id)) > 0
+			d.step(gossip.Event{Kind: gossip.Evict, Peer: id})
+		}
+	})
+	return result, err
+}

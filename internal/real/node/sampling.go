@@ -1,0 +1,58 @@
+package node
+
+import (
+	"bufio"
+	"context"
+	"slices"
+	"strings"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/sample"
+	"gossip/internal/core/tag"
+	"gossip/internal/core/wire"
+)
+
+func handleSample(ctx context.Context, n *Node, payload []byte, out *bufio.Writer) error {
+	query, err := wire.ParseSample(payload)
+	if err != nil {
+		return err
+	}
+	result := wire.SampleReply{Node: n.cfg.ID, Peers: []wire.SampledPeer{}, Tags: query.Filter}
+	if len(query.Filter) > 0 {
+		result.Incomplete = n.fetchState(ctx)
+	}
+	n.do(func(d *driver) {
+		candidates := d.candidates(query.Filter)
+		if len(candidates) == 0 {
+			return
+		}
+		sampler := d.samplers.For(strings.Join(query.Filter, " "))
+		for _, m := range sampler.Sample(candidates, query.Count, query.Order, d.core.Rand()) {
+			peer := wire.SampledPeer{ID: int(m.ID), Addr: d.cfg.Addr, Age: m.Age, NodeTags: d.describeTags(int(m.ID))}
+			if peer.ID != d.cfg.ID {
+				peer.Addr = d.addrOf(m.ID)
+			}
+			result.Peers = append(result.Peers, peer)
+		}
+	})
+	return reply(out, result)
+}
+
+// candidates returns the live members that a filter selects. With a filter the node itself is one of them,
+// since it can offer a service like any other.
+func (d *driver) candidates(filter tag.Filter) (living []sample.Candidate) {
+	for _, m := range d.members() {
+		if m.State == gossip.Alive {
+			living = append(living, sample.Candidate{ID: m.ID, Age: d.core.Age(m, d.clock.now)})
+		}
+	}
+	if len(filter) == 0 {
+		return living
+	}
+	if !d.draining {
+		living = append(living, sample.Candidate{ID: d.core.ID()})
+	}
+	return slices.DeleteFunc(living, func(m sample.Candidate) bool {
+		return !filter.Matches(tag.Texts(d.tagsOf(int(m.ID))))
+	})
+}

@@ -1,0 +1,106 @@
+package node
+
+import "gossip/internal/core/gossip"
+
+// send puts a packet into the outbox of a peer, or drops it if there is no link or no room. The core makes up
+// for it when the link is up and has room again.
+func (d *driver) send(a *gossip.Action) {
+	if a.Packet.Kind.OfMembership() {
+		d.sendOfMembership(a.Peer, a.Packet)
+		return
+	}
+	p := d.peer(a.Peer)
+	if p == nil && d.overlay != nil {
+		p = d.reach(a.Peer)
+	}
+	priority := a.Packet.Priority()
+	isUrgent := priority == gossip.Urgent
+	if p == nil || p.link == nil || *p.link.droppingOf(isUrgent) || d.collectFeedback(p, &a.Packet) {
+		return
+	}
+	if a.Packet.Control != nil {
+		d.markIncomplete(a.Packet)
+		d.markVolatile(a.Packet)
+	}
+	if p.link.isOld || p.link.lacksPriority {
+		a.Packet = p.link.forOldPeer(a.Packet)
+	}
+	limit := d.cfg.OutboxLimit
+	resent := d.resentNextCycle(a.Packet.Kind)
+	if resent {
+		limit /= 2 // the other half is for packets that are sent only once
+		if p.link.out.ofClass(isUrgent).lacksRoom(len(a.Packet.Message.Text), limit) {
+			p.link.hasSkipped = true
+			return // before encoding it
+		}
+	}
+	if d.encoded != a.Packet { // most relays go to several peers
+		d.line = d.encoder.Append(d.line[:0], &a.Packet)
+		d.encoded = a.Packet
+	}
+	switch {
+	case len(d.line) > d.maxLine:
+		d.dropped++
+		d.cfg.Log.Error("relay dropped: no peer takes so long a line", "peer", p.id, "bytes", len(d.line))
+	case d.carry(p, a.Packet.Kind, priority, limit):
+		d.countSent(p.link, a.Packet.Kind)
+	case !resent:
+		d.overflow(p.link, isUrgent)
+	default:
+		p.link.hasSkipped = true
+	}
+}
+
+// countSent counts the packet in d.line as sent. The bytes of a batch count when it is compressed.
+func (d *driver) countSent(l *link, kind *gossip.PacketKind) {
+	size := int64(len(d.line))
+	if l.out.hasBatches() {
+		size = 0
+	}
+	d.traffic.BytesSent += size
+	if !kind.Payload() {
+		d.traffic.ControlSent++
+		d.traffic.ControlBytesSent += size
+		return
+	}
+	d.traffic.CountRelay(kind)
+}
+
+// resentNextCycle reports whether such packets are sent again in the next cycle, so that one may be dropped.
+func (d *driver) resentNextCycle(kind *gossip.PacketKind) bool {
+	return d.protocol.Style == gossip.Periodic && kind == gossip.Relay
+}
+
+func (d *driver) write(l *link, b []byte) {
+	if !l.dropping && !l.out.append(b, d.cfg.OutboxLimit) {
+		d.overflow(l, false)
+	}
+}
+
+// overflow is called when an outbox refused bytes. If it is closed, the link is about to end. If it is full,
+// the link drops everything of that class until it is empty.
+func (d *driver) overflow(l *link, isUrgent bool) {
+	if l.out.closed {
+		return
+	}
+	*l.droppingOf(isUrgent) = true
+	d.traffic.Overflows++
+	d.cfg.Log.Warn("outbox full: the peer is too slow, and will have to reconcile",
+		"peer", l.peer, "limit_bytes", d.cfg.OutboxLimit)
+}
+
+// drained is called when the writer of a link has made progress. If packets were dropped, the core must know
+// when the peer has all others of their class.
+func (d *driver) drained(l *link) {
+	d.repairSkipped(l)
+	for _, isUrgent := range [...]bool{false, true} {
+		dropping := l.droppingOf(isUrgent)
+		if !*dropping || !l.out.ofClass(isUrgent).isEmpty() {
+			continue
+		}
+		*dropping = false
+		if p := d.peer(l.peer); p != nil && p.link == l {
+			d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
+		}
+	}
+}

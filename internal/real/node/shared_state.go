@@ -1,0 +1,193 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"gossip/internal/core/crdt"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/core/tag"
+	"gossip/internal/core/wire"
+)
+
+// awaitPeer waits for something that needs a peer, unless none can be reached. It reports false if the time
+// was over first.
+func (n *Node) awaitPeer(ctx context.Context, until func(*driver) bool) bool {
+	ctx, cancel := context.WithTimeout(ctx, maxConfirmRounds*n.cfg.StallTime)
+	defer cancel()
+	return n.await(ctx, func(d *driver) bool {
+		return until(d) || !slices.ContainsFunc(d.peers, (*peer).isReachable)
+	})
+}
+
+// writeState makes writes until one is refused. It replies when they are safe, like acknowledge.
+func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, err error) {
+	var query wire.WriteRequest
+	if err := wire.ParseWrites(payload, &query); err != nil {
+		return nil, err
+	}
+	incomplete := n.fetchState(ctx)
+	var version uint64
+	applied := 0
+	n.do(func(d *driver) {
+		for ; applied < len(query.Writes); applied++ {
+			if err = d.writeForClient(&query.Writes[applied]); err != nil {
+				err = &wire.RefusedWrite{Reason: err, Applied: applied}
+				return
+			}
+			version = d.core.State().Self().Version
+		}
+	})
+	if applied == 0 {
+		return nil, err
+	}
+	holders, diskErr := n.awaitHolders(ctx, version)
+	if diskErr != nil {
+		return nil, diskErr
+	}
+	result := wire.WriteReply{Node: n.cfg.ID, Writes: len(query.Writes), Holders: holders, Incomplete: incomplete}
+	return result, err // the writes before a refused one are as safe as any
+}
+
+// awaitHolders waits until a peer, if one can, and the journal hold the writes of this node up to a version. It
+// returns how many nodes are known to hold them.
+func (n *Node) awaitHolders(ctx context.Context, version uint64) (int, error) {
+	holders := 1
+	n.awaitPeer(ctx, func(d *driver) bool {
+		if d.core.Confirmed(version) {
+			holders = 2
+		}
+		canConfirm := func(p *peer) bool { return p.isReachable() && !p.isVolatile }
+		return holders == 2 || !slices.ContainsFunc(d.peers, canConfirm)
+	})
+	if disk := n.driver.journal; disk != nil { // it never changes, and has locks of its own
+		if err := disk.Sync(); err != nil {
+			return holders, fmt.Errorf("%w; the write may still spread", errDisk(n.cfg.ID, err))
+		}
+	}
+	return holders, nil
+}
+
+// checkWritable reports why the node takes no writes from clients.
+func (d *driver) checkWritable() error {
+	switch {
+	case d.draining:
+		return errStopping(d.cfg.ID)
+	case d.diskErr != nil:
+		return errDisk(d.cfg.ID, d.diskErr)
+	}
+	return nil
+}
+
+func (d *driver) writeForClient(w *crdt.Write) error {
+	if strings.HasPrefix(w.Key, tag.Prefix) {
+		return fmt.Errorf("keys that begin with %s are reserved for node tags; change tags with gossip set-tag or %s",
+			tag.Prefix, wire.VerbTag)
+	}
+	if err := d.checkWritable(); err != nil {
+		return err
+	}
+	_, err := d.step(gossip.Event{Kind: gossip.Write, Write: w})
+	if err == gossip.ErrFull {
+		return d.errStateFull()
+	}
+	return err
+}
+
+// errStateFull says what would make room. A deleted key keeps a tombstone, so deleting helps at once only if
+// the values are large.
+func (d *driver) errStateFull() error {
+	usage, grace := d.stateUsage(), param.FormatDuration(cmp.Or(d.cfg.Grace, gossip.DefaultGrace))
+	text := fmt.Sprintf("node %d is full: its keys have reached the limit of %d bytes",
+		d.cfg.ID, d.cfg.StoreLimit)
+	if usage.Tombstones > 0 {
+		text += fmt.Sprintf(", and %d bytes are tombstones of deleted keys and elements", usage.Tombstones)
+	}
+	return fmt.Errorf("%s; deleting a key frees its value at once, but its tombstone of over 256 bytes only "+
+		"after --grace (%s); for more room, start a network with a larger --store-limit", text, grace)
+}
+
+func (d *driver) stateUsage() crdt.Usage {
+	if d.core.State() == nil {
+		return crdt.Usage{}
+	}
+	return d.core.State().Usage()
+}
+
+// noteStateSize calls Config.OnLargeState when the shared state, or the messages, have grown to take most of
+// the memory.
+func (d *driver) noteStateSize() {
+	const large = 4 << 20
+	state, messages := d.stateUsage().Total+d.core.PulledBytes(), d.core.Store().Bytes()
+	if isLarge := state > messages; max(state, messages) > large && isLarge != d.stateIsLarge {
+		if d.stateIsLarge = isLarge; d.cfg.OnLargeState != nil {
+			d.cfg.OnLargeState(isLarge)
+		}
+	}
+}
+
+// noteStatePacket is called after the core has had an Offer or a Delta.
+func (d *driver) noteStatePacket(from gossip.NodeID, packet *gossip.StatePacket) {
+	if p := d.peer(from); p != nil {
+		p.isVolatile = packet.Volatile
+	}
+	d.noteStateSize()
+	before := d.stateOverflows
+	if d.stateOverflows = d.core.StateOverflows(); d.stateOverflows && !before {
+		d.cfg.Log.Warn("no room for the shared state of a peer: delete keys, or raise --store-limit",
+			"peer", from, "state_bytes", d.stateUsage().Total, "limit_bytes", d.cfg.StoreLimit)
+	}
+}
+
+// noteState tells the journal and the watchers of a change.
+func (d *driver) noteState(a *gossip.Action) {
+	news := a.Packet.Control.State
+	if d.journal != nil {
+		for record := range stateRecords(news.Delta) {
+			d.journal.Append(record)
+		}
+	}
+	d.limitReaders()
+	d.noteStateSize()
+	d.tagWatch.noteKeys(news.Changed)
+	wants := func(q wire.WatchRequest) bool { return q.State }
+	if !slices.ContainsFunc(d.watchers, func(w *watcher) bool { return wants(w.query) }) {
+		return
+	}
+	for _, key := range news.Changed {
+		if _, isOverride := tag.NodeOf(key); isOverride {
+			continue // each renewal changes it; watchers get tag events instead
+		}
+		e := wire.Event{Event: wire.StateEvent, From: int(a.Peer), Key: key}
+		e.Kind, e.Value = d.core.State().Excerpt(key)
+		d.report(e, wants)
+	}
+}
+
+// setInput changes the value that the node brings to an aggregation.
+func setInput(_ context.Context, n *Node, query wire.InputRequest) (any, error) {
+	if query.Input == nil || math.Abs(*query.Input) > gossip.MaxValue {
+		return nil, errors.New("input must be a number from -1e290 to 1e290")
+	}
+	return n.change(func(d *driver) (bool, error) {
+		if d.lies.claim != "" {
+			return false, errors.New("a lie fault sets the value of this node; gossip heal clears it")
+		}
+		amount := *query.Input - d.cfg.value()
+		_, err := d.step(gossip.Event{Kind: gossip.AddInput, Amount: amount})
+		if err == nil {
+			d.cfg.Value = query.Input
+		}
+		if conduct := d.core.Conduct(); conduct.IsLying() {
+			d.setConduct(conduct) // it may claim its input
+		}
+		return amount != 0, err
+	})
+}

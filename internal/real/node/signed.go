@@ -1,0 +1,31 @@
+package node
+
+import (
+	"errors"
+
+	"gossip/internal/core/gossip"
+)
+
+func (c Config) checkSigner() error {
+	if c.Signer != nil && c.Protocol != nil && !c.Protocol.Info().SpreadsMessages() {
+		return errors.New("only messages can be signed, and protocol " + c.Protocol.Info().Name + " spreads none")
+	}
+	return nil
+}
+
+// noteRejected counts and logs a copy that is not authentic. The log has none of its text, which is the
+// sender's choice. repeatCounter limits the number of lines.
+func (d *driver) noteRejected(from gossip.NodeID, m *gossip.Message) {
+	d.counts.Rejected++
+	d.cfg.Log.Warn("rejected a message without a valid signature", "peer", from, "origin", m.Origin,
+		"time_ns", m.Time, "has_signature", m.Signature != "")
+}
+
+// checkAuthentic is for a relay that did not come over a link. Its caller gets an error if it is rejected.
+func (d *driver) checkAuthentic(p gossip.Packet) error {
+	if d.core.IsAuthentic(p.Message) {
+		return nil
+	}
+	d.noteRejected(p.Path.Last(), p.Message)
+	return gossip.ErrNotAuthentic
+}

@@ -1,0 +1,151 @@
+package node
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+)
+
+// span is a range of positions in the store, without its end.
+type span struct {
+	from, to int
+	skips    func(position int, m *gossip.Message) bool // nil skips none
+}
+
+// fetch selects all, read or unread messages, of one topic or with "" of any. It also returns which messages
+// had been read. The selected ones are read now.
+func (n *Node) fetch(which, topic string) (wanted span, before readMarks) {
+	n.do(func(d *driver) {
+		wanted.to, before = d.core.Store().End(), d.marks
+		if which != wire.Read {
+			d.marks.mark(d.core.Store(), topic)
+		}
+	})
+	if which == wire.Unread {
+		wanted.from = max(before.all, before.byTopic[topic])
+	}
+	wanted.skips = func(position int, m *gossip.Message) bool {
+		return topic != "" && m.Topic != topic ||
+			which != wire.All && before.isUnread(position, m) != (which == wire.Unread)
+	}
+	return wanted, before
+}
+
+// writeRecords calls write for the messages of a span. It takes them from the store a few at a time, so that
+// a slow reader has no list of its own.
+func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, comma string, write func(int, gossip.Record)) {
+	const pageSize = 32
+	for separator := ""; wanted.from < wanted.to; wanted.from += pageSize {
+		var page [pageSize]gossip.Record
+		n.do(func(d *driver) {
+			store := d.core.Store()
+			wanted.from = max(wanted.from, store.Start())
+			for k := range min(pageSize, wanted.to-wanted.from) {
+				page[k] = store.At(wanted.from + k)
+			}
+		})
+		for k, r := range page {
+			if r.Message == nil || wanted.skips != nil && wanted.skips(wanted.from+k, r.Message) {
+				continue
+			}
+			if _, err := w.WriteString(separator); err != nil {
+				return // Flush returns the error
+			}
+			write(wanted.from+k, r)
+			separator = comma
+		}
+	}
+}
+
+func handleGet(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
+	which, paths, err := wire.ParseGet(payload)
+	if err != nil {
+		return err
+	}
+	wanted, _ := n.fetch(which, "")
+	w := &wire.RecordWriter{Writer: out}
+	fmt.Fprint(w, "{")
+	n.writeRecords(w, wanted, ", ", func(_ int, r gossip.Record) { w.Paths(r, paths) })
+	fmt.Fprintln(w, "}")
+	return nil
+}
+
+func handleMessages(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
+	which, topic, err := wire.ParseMessages(payload)
+	if err != nil {
+		return err
+	}
+	wanted, read := n.fetch(which, topic)
+	w := &wire.RecordWriter{Writer: out}
+	fmt.Fprintf(w, `{"node":%d,"messages":[`, n.cfg.ID)
+	n.writeRecords(w, wanted, ",", func(i int, r gossip.Record) { w.Stored(r, read.isUnread(i, r.Message)) })
+	fmt.Fprintln(w, "]}")
+	return nil
+}
+
+func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
+	var query wire.TraceRequest
+	err := wire.ParseJSON(payload, &query)
+	text, ns := query.Text, int64(0)
+	if err == nil && query.ID != "" {
+		text, ns, err = gossip.ParseID(query.ID)
+	}
+	if err != nil {
+		return err
+	}
+	found := n.records(text, ns)
+	w := &wire.RecordWriter{Writer: out}
+	fmt.Fprintf(w, `{"node":%d,"messages":`, n.cfg.ID)
+	w.List(len(found), ",", func(i int) { w.Traced(found[i]) })
+	fmt.Fprintln(w, "}")
+	return nil
+}
+
+// records returns the latest messages; with a text or a time (Unix ns), only those that have it. A
+// forged text matches the one that it has replaced; if a time is given, it matches any text.
+func (n *Node) records(text string, ns int64) []gossip.Record {
+	var found []gossip.Record
+	wantsForged := gossip.IsForged(text)
+	matches := func(r *gossip.Record) bool {
+		m := r.Message
+		if ns != 0 {
+			return m.Time == ns && (m.Text == text || wantsForged || gossip.IsForged(m.Text))
+		}
+		return text == "" || m.Text == text || r.WasForgedFrom(text)
+	}
+	n.do(func(d *driver) {
+		store := d.core.Store()
+		for i := store.End() - 1; i >= store.Start() && len(found) < wire.MaxTraced; i-- {
+			r := store.At(i)
+			if store.Has(i) && matches(&r) {
+				found = append(found, r)
+			}
+		}
+	})
+	slices.Reverse(found)
+	return found
+}
+
+func handleDeliveries(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
+	var query wire.DeliveriesRequest
+	if err := wire.ParseJSON(payload, &query); err != nil {
+		return err
+	}
+	if query.From < 0 {
+		return errors.New(`"from" must not be negative`)
+	}
+	var start, end int
+	n.do(func(d *driver) { start, end = d.core.Store().Start(), d.core.Store().End() })
+	from := min(max(query.From, start), end)
+	wanted := span{from: from, to: min(from+wire.MaxDeliveries, end)}
+	w := &wire.RecordWriter{Writer: out}
+	fmt.Fprintf(w, `{"node":%d,"from":%d,"total":%d,"deliveries":[`, n.cfg.ID, query.From, end)
+	n.writeRecords(w, wanted, ",", func(_ int, r gossip.Record) { w.Delivery(r) })
+	fmt.Fprintf(w, `],"next":%d}`+"\n", wanted.to)
+	return nil
+}

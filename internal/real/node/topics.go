@@ -1,0 +1,101 @@
+package node
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+)
+
+func subscribeTopics(_ context.Context, n *Node, payload json.RawMessage) (any, error) {
+	request, err := parseTopics(payload)
+	if err != nil {
+		return nil, err
+	}
+	return n.changeTopics(func(topics []string) []string {
+		if request.Only {
+			return request.Topics
+		}
+		return slices.Concat(topics, request.Topics)
+	})
+}
+
+func unsubscribeTopics(_ context.Context, n *Node, payload json.RawMessage) (any, error) {
+	request, err := parseTopics(payload)
+	if err != nil {
+		return nil, err
+	}
+	if request.Only {
+		return nil, fmt.Errorf(`"only" is for %s`, wire.VerbSubscribe)
+	}
+	return n.changeTopics(func(topics []string) []string { return without(topics, request.Topics) })
+}
+
+// parseTopics returns a request whose topics are valid and ascending.
+func parseTopics(payload []byte) (request wire.TopicsRequest, _ error) {
+	if err := wire.ParseLists(payload, &request); err != nil {
+		return request, err
+	}
+	if request.Topics == nil {
+		return request, errors.New(`the request has no "topics"; expected {"topics":["blocks"]}`)
+	}
+	for _, topic := range request.Topics {
+		if err := gossip.CheckTopic(topic); err != nil {
+			return request, err
+		}
+	}
+	slices.Sort(request.Topics)
+	return request, nil
+}
+
+// without returns the topics that are not in an ascending list of others.
+func without(topics, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(topics), func(topic string) bool {
+		_, found := slices.BinarySearch(others, topic)
+		return found
+	})
+}
+
+// changeTopics replaces the subscriptions of the node by a function of them. After an error they are unchanged.
+func (n *Node) changeTopics(change func(topics []string) []string) (_ any, err error) {
+	result := wire.TopicsReply{ChangeReply: wire.ChangeReply{Node: n.cfg.ID}, Topics: []string{}}
+	n.do(func(d *driver) {
+		before := d.core.Topics()
+		result.Topics = append(result.Topics, change(before)...)
+		slices.Sort(result.Topics)
+		result.Topics = slices.Compact(result.Topics)
+		if result.Changed = !slices.Equal(before, result.Topics); result.Changed {
+			err = d.setTopics(result.Topics)
+		}
+	})
+	return result, err
+}
+
+// setTopics subscribes the node to exactly the given topics, which are valid and ascending.
+func (d *driver) setTopics(topics []string) error {
+	switch {
+	case d.draining:
+		return errStopping(d.cfg.ID)
+	case !d.protocol.SpreadsMessages():
+		return errNoTopics(d.protocol.Name)
+	case len(topics) > gossip.MaxTopics:
+		return fmt.Errorf("node %d would have %d topics, but the limit is %d", d.cfg.ID, len(topics),
+			gossip.MaxTopics)
+	}
+	before := d.core.Topics()
+	for _, topic := range without(before, topics) {
+		d.step(gossip.Event{Kind: gossip.Unsubscribe, Topic: topic})
+	}
+	for _, topic := range without(topics, before) {
+		d.step(gossip.Event{Kind: gossip.Subscribe, Topic: topic})
+	}
+	return nil
+}
+
+func errNoTopics(protocol string) error {
+	return fmt.Errorf("protocol %s does not spread messages, so it has no topics", protocol)
+}

@@ -1,0 +1,217 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"syscall"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"gossip/internal/core/wire"
+)
+
+// The client of the Python program sends /NEW, /RELAY or /REMOVE and hangs up. On kernels before 6.17, or if
+// the node is late, the caller can then no longer be identified: it may be the owner or any other user. Such
+// a caller may add messages to an eighth of the store, and remove a peer that is dead.
+const (
+	// maxUnidentifiedInput bounds the incomplete lines of all unidentified callers together, in bytes.
+	maxUnidentifiedInput = 8 << 20
+	// messageOverhead is about what a message takes in a store besides its text and its further paths.
+	messageOverhead = 256
+	// maxRepairAge is the age, at the start of a node, up to which a message may still be on its way to it.
+	maxRepairAge = 24 * time.Hour
+	// deathProbeInterval is the first pause between two attempts to connect to a peer that is expected to die.
+	deathProbeInterval = 20 * time.Millisecond
+)
+
+// unidentifiedBurst bounds the bytes that the node accepts from unidentified callers at once. The share of
+// the store alone is no bound: each node could accept its whole share before it hears of the others' messages,
+// and eight nodes would fill every store. With this limiter all nodes together accept half a store.
+func (c Config) unidentifiedBurst() *rate.Limiter {
+	burst := max(c.StoreLimit/2/int64(c.Nodes), 16*messageOverhead)
+	return rate.NewLimiter(rate.Limit(burst/16), int(burst))
+}
+
+// needsOwnerError is the refusal of a request that the node would have carried out for its owner.
+type needsOwnerError struct{ error }
+
+var errUnidentified = errors.New("permission denied: the kernel cannot identify this caller, as for a " +
+	"Windows program that calls into WSL 2; start the network with --open or GOSSIP_OPEN=1 to serve it")
+
+// serveUnidentified handles the request of an unidentified caller. Most have gone, so refusals are logged, and
+// counted if the owner would have been served. A caller with its socket in another kernel may wait, even after
+// it has closed its half of the connection, so it is told too.
+func (n *Node) serveUnidentified(c *connection) {
+	defer c.Close()
+	defer n.conns.remove(c)
+	defer context.AfterFunc(n.ctx, c.evict)()
+	in := wire.NewReader(c, n.cfg.lineLimit(), n.unidentifiedInput)
+	defer in.Release()
+	line, err := n.next(c, in, n.cfg.RequestTimeout)
+	switch {
+	case err == nil || err == wire.ErrUnterminated:
+		err = n.handleUnidentified(c, line, in)
+	case err == wire.ErrBusy || c.evicted.Load():
+		err = needsOwnerError{err}
+	}
+	if err == nil || err == errDisconnected {
+		return
+	}
+	reply := err
+	if _, needsOwner := errors.AsType[needsOwnerError](err); needsOwner {
+		n.refused.unidentified.Add(1)
+		reply = errUnidentified
+	}
+	// So short a line fits into the socket.
+	_, _ = c.Write(wire.AppendJSON(nil, wire.ErrorReply{Error: reply.Error()}))
+	if c.foreign {
+		n.cfg.Log.Warn("refused a caller that the kernel cannot identify", "remote_addr", c.RemoteAddr(),
+			"err", reply)
+	} else {
+		n.cfg.Log.Warn("refused a caller that had hung up", "err", err)
+	}
+}
+
+func (n *Node) handleUnidentified(c *connection, line []byte, rest *wire.Reader) error {
+	verb, payload, err := wire.Split(line)
+	if err != nil {
+		return err
+	}
+	switch verb {
+	case wire.VerbNew:
+		n.do(func(d *driver) { err = n.publishUnidentified(d, payload) })
+	case wire.VerbRelay:
+		n.do(func(d *driver) { err = n.relayUnidentified(d, payload) })
+	case wire.VerbRemove:
+		n.do(func(d *driver) { err = n.removeUnidentified(d, payload) })
+	default:
+		if verb == wire.VerbOpen && !c.foreign && hasGivenUp(payload, rest) {
+			return nil
+		}
+		err = needsOwnerError{fmt.Errorf("%.40q requires the caller to wait for the reply", verb)}
+	}
+	return err
+}
+
+// hasGivenUp reports whether an /OPEN comes from a peer, or from a client that has sent no request. Both
+// hang up if a stalled node does not reply, and lose nothing.
+func hasGivenUp(payload []byte, rest *wire.Reader) bool {
+	var open wire.OpenRequest
+	return wire.ParseJSON(payload, &open) == nil && open.Peer != 0 || rest.Wait() != nil
+}
+
+func (n *Node) publishUnidentified(d *driver, payload []byte) error {
+	relays, text, err := wire.ParseNew(payload)
+	if err == nil {
+		err = n.reserveUnidentified(d, len(text))
+	}
+	if err == nil {
+		_, err = d.publish(wire.PostRequest{Text: text, Relays: int(relays)})
+	}
+	return err
+}
+
+func (n *Node) relayUnidentified(d *driver, payload []byte) error {
+	packet, err := d.parseOneShotRelay(payload)
+	from := packet.Path.Last()
+	if err == nil {
+		err = d.core.Check(from, packet)
+	}
+	if err != nil {
+		return err
+	}
+	if packet, err = d.core.Unverified(packet, n.started.Add(-maxRepairAge).UnixNano()); err != nil {
+		return needsOwnerError{err}
+	}
+	const pathElementBytes = 24
+	size := len(packet.Message.Text) + len(packet.Message.Topic) + packet.Path.Len()*pathElementBytes
+	if err := n.reserveUnidentified(d, size); err != nil {
+		return err
+	}
+	return d.receivePacket(from, packet)
+}
+
+// reserveUnidentified fails unless unidentified callers may add a message of this size.
+func (n *Node) reserveUnidentified(d *driver, size int) error {
+	size += messageOverhead
+	// With a high relay limit the paths of a few hundred messages can take the whole share. They count only
+	// towards a second, larger bound, so that the owner loses no messages to them.
+	store, share := d.core.Store(), d.cfg.StoreLimit/8
+	if store.BytesWithoutRepeats()+int64(size) > share || store.Bytes()+int64(size) > 3*share {
+		return needsOwnerError{errors.New("store quota exceeded for callers that do not wait for the reply")}
+	}
+	if !n.unidentifiedBurst.AllowN(time.Now(), size) {
+		return needsOwnerError{errors.New("rate limit exceeded for callers that do not wait for the reply")}
+	}
+	return nil
+}
+
+// removeUnidentified removes a peer as soon as it is found dead. The Python program signals a node and asks
+// its peers at once, so the death may be a moment away. Until then the request counts as refused. The wait
+// takes no connection, and one goroutine for each peer.
+func (n *Node) removeUnidentified(d *driver, payload []byte) error {
+	id, err := wire.ParseNodeID(payload)
+	if err != nil {
+		return err
+	}
+	if n.cfg.hasMembership() {
+		return errOwnPeers
+	}
+	p := d.peer(id)
+	if p == nil {
+		return errNoPeer(id, n.cfg.ID)
+	}
+	n.refused.unidentified.Add(1)
+	if p.removalRequests++; p.removalRequests == 1 {
+		addr := p.Addr
+		n.tasks.Go(func() { n.removeWhenDead(p, addr) })
+	}
+	return nil
+}
+
+// removeWhenDead serves the removal requests for a peer. Those that come during one wait get another.
+func (n *Node) removeWhenDead(p *peer, addr string) {
+	for waiting := int64(1); waiting > 0; {
+		isDead := n.awaitDeath(p, addr)
+		n.do(func(d *driver) {
+			if isDead && p.link == nil && d.peer(p.id) == p {
+				n.dropPeer(d, p.id)
+			}
+			if d.peer(p.id) != p { // removed here, or by the owner
+				n.refused.unidentified.Add(-p.removalRequests)
+				waiting = 0
+				return
+			}
+			n.cfg.Log.Warn("refused to remove a living peer for a caller that had hung up", "peer", p.id)
+			p.removalRequests -= waiting
+			waiting = p.removalRequests
+		})
+	}
+}
+
+// awaitDeath reports whether the link to a peer ends, and its port refuses connections, within the time that
+// a node takes to stop. A peer that is paused or separated still accepts connections.
+func (n *Node) awaitDeath(p *peer, addr string) bool {
+	ctx, cancel := context.WithTimeout(n.ctx, 2*n.cfg.StopTimeout+n.cfg.StallTime)
+	defer cancel()
+	pause := deathProbeInterval
+	for n.await(ctx, func(*driver) bool { return p.link == nil }) {
+		conn, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
+		if errors.Is(err, syscall.ECONNREFUSED) {
+			return true
+		}
+		if err == nil {
+			_ = conn.Close()
+		}
+		select {
+		case <-ctx.Done():
+			return false
+		case <-time.After(pause):
+		}
+		pause = min(2*pause, n.cfg.StallTime)
+	}
+	return false
+}

@@ -1,0 +1,135 @@
+package proc
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/wait"
+)
+
+const (
+	// KillWait limits the wait after SIGKILL. Only a process that hangs inside the kernel needs longer than a
+	// moment.
+	KillWait = 5 * time.Second
+	// termGrace is how long a node may take after SIGTERM to hand on what it accepted and to exit.
+	termGrace = 3 * time.Second
+)
+
+const blockedHint = "inspect the process with ps; it may be blocked in the kernel, or held by a debugger"
+
+// SignalAndWait sends a signal, and waits until the process has ended after SIGKILL, is suspended after
+// SIGSTOP, or runs after SIGCONT. Signal 0 only checks that signals can be sent. A process that has ended is
+// no error.
+func (p Process) SignalAndWait(sig unix.Signal) error {
+	h, err := p.Find(false)
+	if err != nil {
+		return p.signalError(err)
+	}
+	defer h.Close()
+	if err := h.Signal(sig); err != nil || sig == 0 {
+		return p.signalError(err)
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), KillWait)
+	defer cancel()
+	if wait.Until(ctx, func() bool {
+		return p.HasEnded() || sig != unix.SIGKILL && p.Inspect().Suspended == (sig == unix.SIGSTOP)
+	}) == nil {
+		return nil
+	}
+	return &problem.Error{Kind: problem.TimedOut, Hint: blockedHint, Text: fmt.Sprintf(
+		"node %d (process %d) did not react to %s within %v", p.Node, p.PID, unix.SignalName(sig), KillWait)}
+}
+
+// EndOptions say how End asks a process to exit before it sends signals. With the zero value it does not ask.
+type EndOptions struct {
+	HasIdentifiedItself bool // see Find
+	// Request, unless nil, asks the node to exit, and reports whether the node has accepted that.
+	Request func(ctx context.Context) (isAccepted bool)
+	// Grace is how long the request and the exit may take together.
+	Grace time.Duration
+}
+
+// End ends the process and waits for that. It first makes the request of the options, then sends SIGTERM, and
+// at last SIGKILL. It omits SIGTERM if the process has accepted the request or is suspended. A process that
+// has ended is no error.
+func (p Process) End(ctx context.Context, o EndOptions) error {
+	h, err := p.Find(o.HasIdentifiedItself)
+	if errors.Is(err, ErrEnded) {
+		return nil
+	}
+	if err != nil {
+		return problem.Wrap(err, "stop node %d (process %d)", p.Node, p.PID)
+	}
+	defer h.Close()
+	if ctx.Err() != nil { // the node may not have had the time to reply
+		return problem.Wrap(context.Cause(ctx), "stop node %d", p.Node)
+	}
+	isAccepted := false
+	if o.Request != nil {
+		draining, cancel := context.WithTimeout(ctx, o.Grace)
+		defer cancel()
+		if isAccepted = o.Request(draining); isAccepted && h.Wait(draining) == nil {
+			return nil
+		}
+	}
+	if !isAccepted && !p.Inspect().Suspended {
+		if hasEnded, err := h.endBy(ctx, unix.SIGTERM, termGrace); hasEnded || err != nil {
+			return err
+		}
+	}
+	if ctx.Err() == nil {
+		if hasEnded, err := h.endBy(ctx, unix.SIGKILL, KillWait); hasEnded || err != nil {
+			return err
+		}
+	}
+	return &problem.Error{Kind: problem.TimedOut,
+		Text: fmt.Sprintf("node %d (process %d) did not exit", p.Node, p.PID), Hint: blockedHint}
+}
+
+// endBy sends the process a signal and reports whether it has ended within the grace period. It fails only if
+// the signal cannot be sent.
+func (h *Handle) endBy(ctx context.Context, sig unix.Signal, grace time.Duration) (hasEnded bool, _ error) {
+	waiting, cancel := context.WithTimeout(ctx, grace)
+	defer cancel()
+	if err := h.Signal(sig); err != nil {
+		return errors.Is(err, ErrEnded), h.signalError(err)
+	}
+	return h.Wait(waiting) == nil, nil
+}
+
+// KillAll sends SIGKILL to all processes, and then waits until they have ended.
+func KillAll(handles []*Handle) error {
+	var failed error
+	for _, h := range handles {
+		failed = cmp.Or(failed, h.signalError(h.Signal(unix.SIGKILL)))
+	}
+	if failed != nil {
+		return failed
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), KillWait)
+	defer cancel()
+	for _, h := range handles {
+		if err := h.Wait(ctx); err != nil {
+			return problem.Wrap(err, "wait for node %d (process %d) to exit", h.Node, h.PID)
+		}
+	}
+	return nil
+}
+
+// signalError explains why a signal could not be sent. It is nil if err is, or if the process has ended.
+func (p Process) signalError(err error) error {
+	if err == nil || errors.Is(err, ErrEnded) {
+		return nil
+	}
+	e := problem.Wrap(err, "send a signal to node %d (process %d)", p.Node, p.PID)
+	if errors.Is(err, unix.EPERM) {
+		e.Hint = "run the command as the user who started the node"
+	}
+	return e
+}

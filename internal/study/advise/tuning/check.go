@@ -1,0 +1,254 @@
+package tuning
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"gonum.org/v1/gonum/stat/distuv"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/param"
+	"gossip/internal/study/experiment"
+)
+
+// Check has the results of the three simulations of some settings.
+type Check struct {
+	Nodes     int        `json:"nodes"`     // fewer than in the question if that has too many
+	Predicted Prediction `json:"predicted"` // for this number of nodes
+	Crash     CrashCheck `json:"crash"`
+	Idle      IdleCheck  `json:"idle"`
+	Pause     PauseCheck `json:"pause"`
+}
+
+// Simulation says how to repeat a simulation.
+type Simulation struct {
+	Runs    int      `json:"runs"`
+	Command string   `json:"command"`
+	Args    []string `json:"args"` // of gossip
+}
+
+// CrashCheck has the runs in which one node crashes.
+type CrashCheck struct {
+	Simulation
+	Detected int     `json:"detected"`        // runs in which the node was declared dead after its crash
+	MeanMS   float64 `json:"detect_mean_ms"`  // of the metric detect_last
+	CI95MS   float64 `json:"detect_ci95_ms"`  // half the width of the confidence interval of that mean
+	WorstMS  float64 `json:"detect_worst_ms"` // of all runs
+}
+
+// IdleCheck has the runs without a fault. Its rates are per node and hour.
+type IdleCheck struct {
+	Simulation
+	NodeHours       float64 `json:"node_hours"`
+	Count           int     `json:"count"` // of false alarms, in all runs together
+	FalseAlarms     float64 `json:"false_alarms"`
+	FalseAlarmsHigh float64 `json:"false_alarms_high"` // the upper bound with 95 % confidence
+	FalseSuspicions float64 `json:"false_suspicions"`
+	Bandwidth       float64 `json:"member_bandwidth"` // bytes per node and second
+}
+
+// PauseCheck has the runs in which one node pauses.
+type PauseCheck struct {
+	Simulation
+	PauseMS  float64 `json:"pause_ms"`
+	Survived int     `json:"survived"` // runs without a false alarm
+}
+
+func (p PauseCheck) passed() bool { return float64(p.Survived) >= pauseSurvival*float64(p.Runs) }
+
+// The limits of a check, so that advice takes seconds. Work is counted in packets, and not in time, so that the
+// number of runs is the same on every machine.
+const (
+	budget        = 1e6 // for each of the three simulations
+	maxScaledWork = 7e6 // of a whole check; a network that needs more is scaled down
+	maxWork       = 2e7 // the same for a network that cannot be scaled down any further
+	runStep       = 10  // the numbers of runs are multiples of it
+	minCrashRuns  = 10
+	minPauseRuns  = 20 // with fewer, one unlucky run would fail the check
+	maxCrashRuns  = 100
+	maxPauseRuns  = 40
+	idleRuns      = 2
+	settleTime    = 10 // periods, the default of --settle
+)
+
+// checker simulates one combination of settings.
+type checker struct {
+	model
+	Options
+	budget   float64
+	workRate float64 // for each simulated second
+}
+
+func (n *network) newChecker(s Settings, nodes int, o Options) checker {
+	const (
+		updatesPerPacket = 4   // that take as much time to simulate as the packet itself
+		minEvents        = 0.1 // per node and second, however long the period is
+	)
+	m := n.model(s, nodes)
+	suspicions := m.suspicionRate()
+	_, updates := m.updateRates(suspicions)
+	return checker{m, o, budget, m.nodes * max(minEvents, m.packetRate(suspicions)+updates/updatesPerPacket)}
+}
+
+// check simulates settings, in a smaller network if necessary. It returns nil if that would take too long.
+func (n *network) check(ctx context.Context, s Settings, t Targets, o Options) (_ *Check, err error) {
+	c := n.newChecker(s, n.nodes, o)
+	for _, nodes := range []int{5000, 2000, 1000, 500, 200, 100} {
+		if nodes = max(nodes, n.minNodes()); nodes < n.nodes && c.minWork() > maxScaledWork {
+			c = n.newChecker(s, nodes, o)
+		}
+	}
+	if c.minWork() > maxWork {
+		return nil, nil
+	}
+	check := &Check{Nodes: int(c.nodes), Predicted: c.predict()}
+	if check.Crash, err = c.crash(ctx); err != nil {
+		return nil, err
+	}
+	if check.Idle, err = c.idle(ctx, t.FalseAlarms); err != nil {
+		return nil, err
+	}
+	check.Pause, err = c.longestSurvivedPause(ctx, check.Predicted.PauseMS, t.PauseMS)
+	return check, err
+}
+
+// minWork returns the work of the shortest check that is meaningful.
+func (c checker) minWork() float64 {
+	return minCrashRuns*c.runWork(c.detectionTime()) + minPauseRuns*c.runWork(2*c.detectionTime()) +
+		idleRuns*2*c.maxSuspicion()*c.workRate
+}
+
+// runWork returns the work of a run of some seconds with one fault, about which all nodes spread a few updates.
+func (c checker) runWork(length float64) float64 {
+	const updates = 3
+	return (settleTime*c.period+length)*c.workRate + updates*c.nodes*c.transmissions()
+}
+
+// runs returns how many runs of some seconds fit the budget.
+func (c checker) runs(length float64, least, most int) int {
+	return min(max(int(c.budget/c.runWork(length))/runStep*runStep, least), most)
+}
+
+func (c checker) crash(ctx context.Context) (check CrashCheck, err error) {
+	words := []string{"--fault", "crash 1 node at 0s"}
+	// A run ends when all nodes know of the crash, but without --until it may end after 100 periods or an hour.
+	if expected := c.detectionTime(); expected > min(50*c.period, 1800) {
+		words = append(words, "--until", wholeSeconds(2*expected))
+	}
+	count := c.runs(c.detectionTime(), minCrashRuns, maxCrashRuns)
+	simulation, runs, err := c.simulate(ctx, "a crash", count, words, "detect_last")
+	times := valuesOf(runs, "detect_last")
+	check = CrashCheck{Simulation: simulation, Detected: len(times)}
+	if len(times) > 0 {
+		stat := experiment.StatOf(times)
+		check.MeanMS, check.WorstMS = 1000*stat.Mean, 1000*stat.Max
+		if stat.CI95 != nil {
+			check.CI95MS = 1000 * *stat.CI95
+		}
+	}
+	return check, err
+}
+
+// idle counts false alarms. The warm-up is as long as a suspicion, because none can end earlier. The runs are
+// extended if that can confirm the goal.
+func (c checker) idle(ctx context.Context, goal float64) (IdleCheck, error) {
+	const hour, maxLength, maxExtension = 3600, 24 * 3600, 3
+	settle := c.maxSuspicion()
+	length := max(c.budget/idleRuns/c.workRate-settle, settle)
+	if needed := hour * upperCount(0) / goal / idleRuns / c.nodes; needed < maxExtension*length {
+		length = max(length, needed)
+	}
+	length = math.Ceil(min(length, maxLength))
+	simulation, runs, err := c.simulate(ctx, "an idle network", idleRuns,
+		[]string{"--settle", wholeSeconds(min(settle, maxLength)), "--until", wholeSeconds(length)},
+		"false_alarms", "false_suspicions", "member_bandwidth")
+	hours, count := idleRuns*c.nodes*length/hour, sumOf(runs, "false_alarms")
+	return IdleCheck{Simulation: simulation, NodeHours: hours, Count: int(count),
+		FalseAlarms: count / hours, FalseAlarmsHigh: upperCount(count) / hours,
+		FalseSuspicions: sumOf(runs, "false_suspicions") / hours,
+		Bandwidth:       sumOf(runs, "member_bandwidth") / idleRuns}, err
+}
+
+// upperCount returns the upper bound, with 95 % confidence, of the mean of a Poisson distributed count.
+func upperCount(count float64) float64 { return distuv.Gamma{Alpha: count + 1, Beta: 1}.Quantile(0.95) }
+
+// shorterPause is the fraction of a predicted pause that is trusted after its check has failed.
+const shorterPause = 0.8
+
+// longestSurvivedPause checks the predicted pause. If nodes do not survive it, it tries the goal or a shorter one.
+func (c checker) longestSurvivedPause(ctx context.Context, predictedMS, goalMS float64) (PauseCheck, error) {
+	check, err := c.pause(ctx, predictedMS)
+	if err != nil || check.passed() {
+		return check, err
+	}
+	if goalMS > 0 && goalMS < predictedMS {
+		return c.pause(ctx, goalMS)
+	}
+	return c.pause(ctx, 10*math.Floor(shorterPause*predictedMS/10))
+}
+
+func (c checker) pause(ctx context.Context, ms float64) (PauseCheck, error) {
+	pause := max(time.Duration(ms*float64(time.Millisecond)), time.Millisecond)
+	length := pause.Seconds() + c.detectionTime()
+	simulation, runs, err := c.simulate(ctx, "a pause", c.runs(length, minPauseRuns, maxPauseRuns),
+		[]string{"--fault", "pause 1 node at 0s for " + param.FormatDuration(pause), "--until", wholeSeconds(length)},
+		"false_alarms")
+	check := PauseCheck{Simulation: simulation, PauseMS: text.Milliseconds(pause)}
+	for _, count := range valuesOf(runs, "false_alarms") {
+		if count == 0 {
+			check.Survived++
+		}
+	}
+	return check, err
+}
+
+// simulate makes runs with some more arguments of gossip simulate.
+func (c checker) simulate(ctx context.Context, what string, runs int, more []string, metrics ...string) (
+	Simulation, []experiment.Run, error) {
+	words := slices.Concat(c.net.words(c.Settings, int(c.nodes)), more, []string{
+		"--metrics", strings.Join(metrics, ","), "--runs", strconv.Itoa(runs), "--seed", fmt.Sprint(c.Seed)})
+	s := Simulation{Runs: runs, Command: "gossip simulate", Args: append([]string{"simulate"}, words...)}
+	for _, word := range words {
+		s.Command += " " + text.ShellWord(word)
+	}
+	design, err := c.net.design.ParseVariant(words...)
+	if err != nil {
+		return s, nil, fmt.Errorf("set up the simulation of %s: %w", what, err)
+	}
+	report, err := design.Run(ctx, func(done, total int) {
+		if c.Progress != nil {
+			c.Progress(what, done, total)
+		}
+	})
+	switch {
+	case err != nil:
+		return s, nil, fmt.Errorf("simulate %s: %w", what, err)
+	case report.Interrupted:
+		return s, nil, ctx.Err()
+	}
+	return s, report.Points[0].Runs, nil
+}
+
+func wholeSeconds(x float64) string { return fmt.Sprintf("%.0fs", math.Ceil(seconds(x).Seconds())) }
+
+// valuesOf returns the values of a metric in the runs that have it.
+func valuesOf(runs []experiment.Run, metric string) (values []float64) {
+	for _, run := range runs {
+		if value, ok := run.Value(metric); ok {
+			values = append(values, value)
+		}
+	}
+	return values
+}
+
+func sumOf(runs []experiment.Run, metric string) (sum float64) {
+	for _, value := range valuesOf(runs, metric) {
+		sum += value
+	}
+	return sum
+}

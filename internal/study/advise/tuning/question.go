@@ -1,0 +1,160 @@
+package tuning
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/param"
+	"gossip/internal/plugin/membership/swim"
+	"gossip/internal/study/experiment"
+)
+
+// Question describes a network, the settings that it has, and the goals.
+type Question struct {
+	Nodes   int               // 0: as many as Network implies, or else the default of gossip simulate
+	Loss    float64           // the probability that a packet is lost
+	Network []param.Setting   // the flags of gossip simulate that give latencies and zones, without dashes
+	Preset  experiment.Preset // the starting point; zero means DefaultPreset
+	Params  []param.Setting   // where the starting point differs from the preset
+	Goals   Goals
+}
+
+// Goals are what the settings must achieve. A zero value sets no goal.
+type Goals struct {
+	Detect      time.Duration // the mean time from a crash until the last node has declared the node dead
+	FalseAlarms Rate          // how often a node may declare a live member dead
+	Pause       time.Duration // for how long a node may stand still without being declared dead
+}
+
+// DefaultPreset is the usual starting point.
+const DefaultPreset = "consul-lan"
+
+// MinNodes is the size of the smallest network.
+const MinNodes = 2
+
+// Membership returns the name of the membership that the advice is for.
+func Membership() string { return swim.Membership.Name }
+
+// Presets returns the presets that can be a starting point.
+func Presets() (presets []experiment.Preset) {
+	for _, p := range experiment.Presets() {
+		if canStartFrom(p) {
+			presets = append(presets, p)
+		}
+	}
+	return presets
+}
+
+// canStartFrom reports whether a preset is one of memberlist, which does not verify reports.
+func canStartFrom(p experiment.Preset) bool {
+	return p.Flag("membership") == Membership() && param.ByName(p.Params)[fullName("verify")] == "false"
+}
+
+func fullName(name string) string { return swim.Membership.FullName(name) }
+
+// complete fills in the preset, gives the parameters their full names, and checks both.
+func (q Question) complete() (_ Question, err error) {
+	if q.Preset.Name == "" {
+		if q.Preset, err = experiment.LookupPreset(DefaultPreset); err != nil {
+			return q, err
+		}
+	}
+	if !canStartFrom(q.Preset) {
+		var names []string
+		for _, p := range Presets() {
+			names = append(names, p.Name)
+		}
+		return q, problem.Usagef("preset %s has no settings of memberlist", q.Preset.Name).
+			WithHint("start from " + text.Or(names))
+	}
+	given := q.Params
+	q.Params = nil
+	for _, p := range given {
+		if p.Name, err = lookupParam(p.Name); err != nil {
+			return q, err
+		}
+		if _, isRepeated := param.ByName(q.Params)[p.Name]; isRepeated {
+			return q, problem.Usagef("--param sets %s twice", p.Name).WithHint("give each setting once")
+		}
+		q.Params = append(q.Params, p)
+	}
+	return q, nil
+}
+
+// Params returns the full names of the parameters that Question.Params may have.
+func Params() (names []string) {
+	for _, s := range swim.SettingNames() {
+		names = append(names, fullName(s.Param))
+	}
+	return names
+}
+
+// lookupParam returns the full name of a parameter that is given by our name, memberlist's or Consul's.
+func lookupParam(name string) (string, error) {
+	short, isOtherName := swim.Membership.OtherNames.Find(name)
+	if !isOtherName {
+		short = strings.TrimPrefix(name, fullName(""))
+	}
+	if slices.Contains(Params(), fullName(short)) {
+		return fullName(short), nil
+	}
+	return "", problem.Usagef("--param %q is not a setting of memberlist", name).
+		WithHint("use " + text.Or(Params()) + ", or their names in memberlist or Consul")
+}
+
+// Rate is a number of false alarms in a time, for each node or for the whole network.
+type Rate struct {
+	PerHour   float64
+	IsNetwork bool // PerHour is for all nodes together
+}
+
+// ParseRate reads a number per node and hour, or a form like 1/node/day or 1/cluster/week.
+func ParseRate(value string) (Rate, error) {
+	const day, minRate, maxRate = 24.0, 1e-30, 1e9
+	hours := map[string]float64{"h": 1, "hour": 1, "d": day, "day": day, "week": 7 * day, "month": 30 * day,
+		"year": 365 * day}
+	isNetwork := map[string]bool{"node": false, "server": false, "cluster": true, "network": true}
+	parts := strings.Split(strings.ToLower(strings.ReplaceAll(value, " ", "")), "/")
+	count, err := strconv.ParseFloat(parts[0], 64)
+	switch {
+	case err == nil && count == 0:
+		return Rate{}, errors.New("no settings rule out false alarms; give a small rate, like 1/cluster/year")
+	case err != nil || !(count >= minRate && count <= maxRate):
+	case len(parts) == 1:
+		return Rate{PerHour: count}, nil
+	case len(parts) == 2 && hours[parts[1]] > 0:
+		return Rate{}, fmt.Errorf("write %[1]s/cluster/%[2]s for all nodes together, or %[1]s/node/%[2]s for each node",
+			parts[0], parts[1])
+	case len(parts) == 3 && hours[parts[2]] > 0:
+		if whole, known := isNetwork[parts[1]]; known {
+			return Rate{count / hours[parts[2]], whole}, nil
+		}
+	}
+	return Rate{}, errors.New("it must be a positive number per node and hour, like 0.001, or a rate like " +
+		"1/node/year or 1/cluster/day; the times are hour, day, week, month and year")
+}
+
+// String returns a form that ParseRate reads, or "" for the zero value.
+func (r Rate) String() string {
+	switch {
+	case r.PerHour == 0:
+		return ""
+	case r.IsNetwork:
+		return fmt.Sprint(r.PerHour, "/cluster/hour")
+	}
+	return fmt.Sprint(r.PerHour)
+}
+
+// perNodeHour returns the rate for each node of a network.
+func (r Rate) perNodeHour(nodes int) float64 {
+	if r.IsNetwork {
+		return r.PerHour / float64(nodes)
+	}
+	return r.PerHour
+}

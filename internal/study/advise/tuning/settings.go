@@ -1,0 +1,103 @@
+package tuning
+
+import (
+	"encoding/json"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/plugin/membership/swim"
+	"gossip/internal/study/experiment"
+)
+
+// Settings are the parameters of swim that memberlist has too. Their JSON has the values as --param takes them.
+type Settings struct {
+	Interval, Timeout, GossipInterval, Sync               time.Duration
+	Indirect, Suspicion, SuspicionMax, Retransmit, Fanout int
+}
+
+// fields returns the durations and the integers by the short names of their parameters.
+func (s *Settings) fields() (map[string]*time.Duration, map[string]*int) {
+	durations := map[string]*time.Duration{"interval": &s.Interval, "timeout": &s.Timeout,
+		"gossip_interval": &s.GossipInterval, "sync": &s.Sync}
+	return durations, map[string]*int{"indirect": &s.Indirect, "suspicion": &s.Suspicion,
+		"suspicion_max": &s.SuspicionMax, "retransmit": &s.Retransmit, "fanout": &s.Fanout}
+}
+
+func settingsOf(protocol *gossip.Protocol) (s Settings) {
+	values := param.ByName(protocol.Settings())
+	durations, integers := s.fields()
+	for name, field := range durations {
+		*field, _ = time.ParseDuration(values[fullName(name)]) // the protocol has checked all values
+	}
+	for name, field := range integers {
+		*field, _ = strconv.Atoi(values[fullName(name)])
+	}
+	return s
+}
+
+func presetSettings(name string) (Settings, error) {
+	design, err := experiment.ParseDesign("--preset", name)
+	if err != nil {
+		return Settings{}, err
+	}
+	return settingsOf(design.Points[0].Setup.Protocol), nil
+}
+
+// value returns the value of a parameter in a form that --param and Consul both read.
+func (s Settings) value(name string) string {
+	durations, integers := s.fields()
+	if d := durations[name]; d != nil {
+		return param.FormatDuration(*d)
+	}
+	return strconv.Itoa(*integers[name])
+}
+
+// MarshalJSON implements json.Marshaler.
+func (s Settings) MarshalJSON() ([]byte, error) {
+	values := make(map[string]string)
+	for _, name := range swim.SettingNames() {
+		values[fullName(name.Param)] = s.value(name.Param)
+	}
+	return json.Marshal(values)
+}
+
+// Change is a setting with its names and two values.
+type Change struct {
+	Param      string `json:"param"`
+	Memberlist string `json:"memberlist"`
+	Consul     string `json:"consul"` // "" if Consul cannot set it
+	Old        string `json:"old"`
+	New        string `json:"new"`
+}
+
+// changesFrom lists the settings that differ from the old ones.
+func (s Settings) changesFrom(old Settings) []Change {
+	changes := []Change{}
+	for _, name := range swim.SettingNames() {
+		if before, after := old.value(name.Param), s.value(name.Param); before != after {
+			changes = append(changes, Change{fullName(name.Param), name.Memberlist, name.Consul, before, after})
+		}
+	}
+	return changes
+}
+
+// consulConfig returns a block in HCL with the changes that Consul can make, or "" if there are none.
+func consulConfig(pool string, changes []Change) string {
+	var lines strings.Builder
+	for _, c := range changes {
+		if _, err := strconv.Atoi(c.New); err != nil {
+			c.New = strconv.Quote(c.New)
+		}
+		if c.Consul != "" {
+			fmt.Fprintf(&lines, "  %s = %s\n", c.Consul, c.New)
+		}
+	}
+	if lines.Len() == 0 {
+		return ""
+	}
+	return pool + " {\n" + lines.String() + "}\n"
+}

@@ -1,0 +1,204 @@
+package tuning
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+)
+
+// Options are the options of Run.
+type Options struct {
+	Seed     uint64
+	Theory   bool // predict only, without simulations
+	Progress func(what string, done, total int)
+}
+
+// Advice is the answer to a question.
+type Advice struct {
+	Membership  string  `json:"membership"`
+	Preset      string  `json:"preset"`
+	Nodes       int     `json:"nodes"`
+	Loss        float64 `json:"loss"`
+	RoundTripMS float64 `json:"longest_round_trip_ms"`
+	Goals       Targets `json:"goals"`
+	Seed        uint64  `json:"seed"`
+
+	Start       Result   `json:"start"`
+	Recommended *Result  `json:"recommended"` // equals Start if that meets the goals; null without goals
+	Closest     *Result  `json:"closest"`     // replaces Recommended if no settings meet the goals
+	Rejected    []Result `json:"rejected"`    // predicted to meet the goals, but their checks failed
+	Changes     []Change `json:"changes"`     // from Start to Recommended or Closest
+	// ConsulConfig is a block in HCL with the values of Recommended or Closest that differ from Consul's defaults.
+	ConsulConfig string   `json:"consul_config"`
+	Warnings     []string `json:"warnings"`
+
+	Notes    []string `json:"-"` // what was read for the latencies, and which parameters were adapted
+	isPreset bool     // the starting point has the values of the preset
+	theory   bool
+}
+
+// maxAttempts is the number of candidates whose checks may fail before the search gives up.
+const maxAttempts = 4
+
+// Run reports what the starting point achieves, and searches for the least change that meets the goals. It fails
+// with a *problem.Error if the question is invalid, or with the error of the context. See also Advice.Err.
+func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
+	if q, err = q.complete(); err != nil {
+		return a, err
+	}
+	n, err := newNetwork(q)
+	if err != nil {
+		return a, err
+	}
+	a = Advice{
+		Membership: Membership(), Preset: q.Preset.Name, Nodes: n.nodes, Loss: q.Loss, Seed: o.Seed,
+		RoundTripMS: text.Milliseconds(n.longestRoundTrip), Rejected: []Result{}, Changes: []Change{},
+		Goals: Targets{text.Milliseconds(q.Goals.Detect), q.Goals.FalseAlarms.perNodeHour(n.nodes),
+			text.Milliseconds(q.Goals.Pause)},
+		Notes:    slices.Concat(n.design.NetworkNotes, n.design.ParamNotes),
+		isPreset: n.start == n.preset, theory: o.Theory,
+	}
+	assess := func(s Settings) (r Result, err error) {
+		r = Result{Settings: s, Fits: n.fits(s), Predicted: n.model(s, n.nodes).predict()}
+		if !o.Theory {
+			r.Check, err = n.check(ctx, s, a.Goals, o)
+		}
+		r.judge(a.Goals, n.nodes)
+		return r, err
+	}
+	if a.Start, err = assess(n.start); err != nil {
+		return a, err
+	}
+	switch {
+	case a.Goals == Targets{}:
+	case a.Start.acceptable():
+		a.Recommended = new(a.Start)
+	default:
+		if err := a.search(n.candidates(), assess); err != nil {
+			return a, err
+		}
+	}
+	return a, a.describeChanges()
+}
+
+// search sets Recommended, or else Closest. It sets neither if there are no candidates.
+func (a *Advice) search(candidates []*candidate, assess func(Settings) (Result, error)) error {
+	targets, tried := a.Goals, []Result{a.Start}
+	assessOnce := func(s Settings) (Result, error) {
+		if i := slices.IndexFunc(tried, func(r Result) bool { return r.Settings == s }); i >= 0 {
+			return tried[i], nil
+		}
+		r, err := assess(s)
+		tried = append(tried, r)
+		return r, err
+	}
+	for range maxAttempts {
+		s, found := firstMeeting(candidates, targets)
+		if !found {
+			break
+		}
+		r, err := assessOnce(s)
+		if err != nil || r.acceptable() {
+			a.Recommended = &r
+			return err
+		}
+		if s != a.Start.Settings {
+			a.Rejected = append(a.Rejected, r)
+		}
+		targets = r.tighten(targets, a.Goals)
+	}
+	if len(candidates) == 0 {
+		return nil
+	}
+	r, err := assessOnce(closest(candidates, targets))
+	if r.acceptable() { // the prediction was too cautious
+		a.Recommended = &r
+	} else {
+		a.Closest = &r
+	}
+	return err
+}
+
+// final returns the settings that the advice ends with.
+func (a Advice) final() Result {
+	switch {
+	case a.Recommended != nil:
+		return *a.Recommended
+	case a.Closest != nil:
+		return *a.Closest
+	}
+	return a.Start
+}
+
+// describeChanges sets Changes, ConsulConfig and Warnings.
+func (a *Advice) describeChanges() error {
+	pool, preset := "gossip_lan", DefaultPreset
+	if a.Preset == "consul-wan" {
+		pool, preset = "gossip_wan", a.Preset
+	}
+	defaults, err := presetSettings(preset)
+	if err != nil {
+		return err
+	}
+	final := a.final().Settings
+	a.Changes, a.Warnings = final.changesFrom(a.Start.Settings), []string{}
+	if !a.Start.Fits {
+		a.Warnings = append(a.Warnings, fmt.Sprintf("The starting point is too fast for a round trip of %s: the "+
+			"timeout (%s) must cover one round trip, and the rest of the interval (%s) two, for indirect probes.",
+			timeText(a.RoundTripMS), a.Start.Settings.value("timeout"), a.Start.Settings.value("interval")))
+	}
+	if final.Suspicion < lifeguardFrom {
+		a.Warnings = append(a.Warnings, fmt.Sprintf("With a suspicion multiplier below %d, memberlist waits for no "+
+			"confirmations, so one overloaded node can get healthy members declared dead.", lifeguardFrom))
+	}
+	if a.final().Predicted.PauseMS <= text.Milliseconds(final.Interval) {
+		a.Warnings = append(a.Warnings, "Refutations often fail to reach all nodes in time, so any pause that causes "+
+			"a suspicion risks a false alarm. More retransmissions (swim_retransmit) reduce that risk.")
+	}
+	if len(a.Changes) == 0 {
+		return nil
+	}
+	inConsul := final.changesFrom(defaults)
+	a.ConsulConfig = consulConfig(pool, inConsul)
+	for _, c := range inConsul {
+		if c.Consul == "" {
+			a.Warnings = append(a.Warnings, fmt.Sprintf("The figures assume %s = %s, which Consul cannot set; it "+
+				"uses %s.", c.Memberlist, c.New, c.Old))
+		}
+	}
+	return nil
+}
+
+// Err returns a problem of the kind Missed if no settings meet the goals. Its hint says what is achievable.
+func (a Advice) Err() error {
+	if a.Recommended != nil || a.Goals == (Targets{}) {
+		return nil
+	}
+	if a.Closest == nil {
+		return &problem.Error{Kind: problem.Missed, Hint: "check the latencies and their unit",
+			Text: fmt.Sprintf("no probe interval up to %v fits a round trip of %s", maxInterval,
+				timeText(a.RoundTripMS))}
+	}
+	var achievable []string
+	r := a.Closest
+	detect, alarms, pause := r.Predicted.DetectMS, r.Predicted.FalseAlarms, r.Predicted.PauseMS
+	if c := r.Check; c != nil && c.Nodes == a.Nodes {
+		detect, alarms, pause = max(detect, c.Crash.MeanMS), max(alarms, c.Idle.FalseAlarms), c.Pause.PauseMS
+	}
+	if a.Goals.DetectMS > 0 {
+		achievable = append(achievable, "a detection time of "+timeText(detect))
+	}
+	if a.Goals.FalseAlarms > 0 {
+		achievable = append(achievable, rateText(alarms)+" false alarms per node and hour")
+	}
+	if a.Goals.PauseMS > 0 && r.Check != nil && !r.Check.Pause.passed() {
+		achievable = append(achievable, "no pause without false alarms")
+	} else if a.Goals.PauseMS > 0 {
+		achievable = append(achievable, "a pause of "+timeText(pause))
+	}
+	return &problem.Error{Kind: problem.Missed, Text: "found no settings that meet the goals",
+		Hint: "relax a goal; the closest settings achieve " + text.And(achievable)}
+}

@@ -1,0 +1,148 @@
+package experiment
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/sim"
+)
+
+// TestInvariants checks the section "What always holds" of doc/metrics.md on random settings and faults.
+func TestInvariants(t *testing.T) {
+	for _, info := range catalog.Protocols() {
+		t.Run(info.Name, rapid.MakeCheck(func(t *rapid.T) {
+			words := drawSettings(t, info)
+			d, err := ParseDesign(words...)
+			if err != nil {
+				t.Skip(err) // rapid draws other settings, and fails if most are refused
+			}
+			t.Logf("gossip simulate '%s'", strings.Join(words, "' '"))
+			cfg, err := d.Points[0].Setup.Config(d.scenario.Seed.Value)
+			require.NoError(t, err)
+			result, err := sim.Run(t.Context(), cfg)
+			require.NoError(t, err)
+			checkMetrics(t, cfg, &result)
+			checkEnd(t, cfg, &result)
+		}))
+	}
+}
+
+func drawSettings(t *rapid.T, info gossip.ProtocolInfo) []string {
+	oneOf := func(choices ...string) string { return rapid.SampledFrom(choices).Draw(t, choices[len(choices)-1]) }
+	flags := []string{
+		oneOf("line", "star", "full", "random 4"), "--protocol", info.Name,
+		fmt.Sprint("-n ", rapid.IntRange(5, 12).Draw(t, "n"), " --seed ", rapid.IntRange(1, 1000).Draw(t, "seed")),
+		oneOf("", "", "--loss 20%", "--duplicate 20%"),
+	}
+	times, until := []string{"1ms", "30ms", "400ms", "3s"}, oneOf("--until 20s", "--until 4s")
+	if info.SpreadsMessages() {
+		flags = append(flags,
+			oneOf("", "--messages 3 --from all", "--messages 4 --rate 2 --from random", "--messages 3 --warmup 1"),
+			oneOf("", "", "--signed", "--subscribers 60%"))
+	}
+	switch model := oneOf("", "", "--upload 10KB", "--param linger=20ms", "--synchronous", "--membership"); {
+	case info.Learns():
+		times, until = times[:2], "--until 300ms"
+	case model == "--synchronous":
+		flags, times, until = append(flags, model), []string{"1", "2", "5", "20"}, "--until 200"
+	case model == "--membership":
+		flags = append(flags, model, oneOf("swim", "hyparview", "sampling", "phi"))
+		if info.SpreadsMessages() {
+			until = oneOf("", until) // with a limit, the run always lasts that long
+		}
+	default:
+		flags = append(flags, model)
+	}
+	words := strings.Fields(strings.Join(append(flags, until), " "))
+	for range rapid.IntRange(0, 3).Draw(t, "faults") {
+		kind := oneOf("crash %s", "pause %s", "partition %s", "cut %s -> rest", "slow %s by 10", "drop %s",
+			"corrupt %s", "reset %s")
+		text := fmt.Sprintf(kind, oneOf("1", "2", "2..4", "30%")) + oneOf("", " at "+oneOf(times...))
+		if kind != "reset %s" {
+			text += oneOf("", " for "+oneOf(times...))
+		}
+		words = append(words, "--fault", oneOf(text, text, text, "churn 20% every "+times[1]+" for "+times[len(times)-1]))
+	}
+	if info.SpreadsMessages() && oneOf("", "", "write") != "" {
+		words = append(words, "--write", "set color green")
+	}
+	return words
+}
+
+const rounding = 1e-9
+
+func checkMetrics(t *rapid.T, cfg sim.Config, r *sim.Result) {
+	m := make(map[string]float64)
+	for metric, value := range r.Values {
+		m[metric.Name] = value
+		require.GreaterOrEqual(t, value, 0.0, metric.Name)
+		if metric.Unit == "fraction" {
+			require.LessOrEqual(t, value, 1+rounding, metric.Name)
+		}
+	}
+	lacks := func(name string) bool { _, has := m[name]; return !has }
+	chains := []string{
+		"t_50 t_90 t_99 t_100 t_last end_time", "t_avg end_time", "mean_hop ldh", "batches messages",
+		"changed_delivered changed_held", "detect_dead detect_mean detect_last end_time", "test_error test_error_max",
+		"t_agree end_time",
+	}
+	if m["accepted"] == 1 || m["coverage"] == 1 {
+		chains = append(chains, "t_avg t_last")
+	}
+	for _, chain := range chains {
+		names := slices.DeleteFunc(strings.Fields(chain), lacks)
+		for i := 1; i < len(names); i++ {
+			require.LessOrEqual(t, m[names[i-1]], m[names[i]]+rounding, "%s <= %s", names[i-1], names[i])
+		}
+	}
+	require.Equal(t, m["messages"], m["payload_messages"]+m["control_messages"])
+	require.LessOrEqual(t, int(m["accepted"]), len(cfg.Messages)-cfg.Warmup)
+	require.Equal(t, m["agreement"] == 1, !lacks("t_agree"))
+	if lacks("coverage") {
+		return
+	}
+	require.InDelta(t, 1, m["coverage"]+m["residue"], rounding)
+	require.Equal(t, m["coverage"] == 1, !lacks("t_100"))
+	for name, least := range map[string]float64{"t_50": 0.5, "t_90": 0.9, "t_99": 0.99} {
+		require.True(t, lacks(name) || m["coverage"] >= least-rounding, name)
+	}
+	if cfg.Signed {
+		require.Zero(t, m["changed_held"])
+	}
+	if cfg.Protocol.Info().KeepsFirstText {
+		require.Equal(t, m["changed_delivered"], m["changed_held"])
+	}
+}
+
+func checkEnd(t *rapid.T, cfg sim.Config, r *sim.Result) {
+	coverage, hasCoverage := r.Value("coverage")
+	agreement, hasAgreement := r.Value("agreement")
+	isComplete := (!hasCoverage || coverage == 1) && (!hasAgreement || agreement == 1)
+	relativeError, _ := r.Value("relative_error")
+	switch r.End {
+	case sim.Covered:
+		require.True(t, isComplete, "covered")
+		require.True(t, hasCoverage || hasAgreement, "covered without anything to spread")
+	case sim.Quiet, sim.Stuck:
+		require.False(t, hasCoverage && isComplete && cfg.Warmup == 0, r.End) // the metrics omit the warm-up
+	case sim.Converged:
+		require.LessOrEqual(t, relativeError, cfg.Error)
+	case sim.Settled:
+		require.Greater(t, relativeError, cfg.Error)
+	case sim.Expired:
+		if limit := cfg.Until.Seconds(); limit > 0 && !cfg.Rounds.Synchronous {
+			require.InDelta(t, limit, r.Time, rounding)
+		}
+	}
+	isUndisturbed := len(cfg.Faults) == 0 && cfg.Network.Loss == 0 && cfg.Subscribers == nil
+	if cfg.Protocol.Info().Goal == gossip.Reliable && isUndisturbed && r.End != sim.Expired {
+		require.Equal(t, sim.Covered, r.End)
+	}
+}

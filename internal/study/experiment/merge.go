@@ -1,0 +1,161 @@
+package experiment
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/files/textfile"
+	"gossip/internal/sim"
+)
+
+const remakeHint = "run the shard again: gossip simulate ... --shard I/N > FILE"
+
+// Merge fills the scenario from the parts in some files, and returns the report of the whole sweep. It reads
+// no other files. Flags that choose how results are shown take precedence; other flags are refused.
+// The parts may be from an earlier version of the program, but all from the same one.
+func (s *Scenario) Merge(paths []string) (*Report, error) {
+	if given := s.givenFlags().Settings; len(given) > 0 {
+		name, _, _ := strings.Cut(given[0], "=")
+		return nil, problem.Usagef("--%s cannot be used with --merge: the runs are already complete", name).
+			WithHint("omit the flag; the shard files record the settings of the sweep")
+	}
+	parts, err := readParts(paths)
+	if err != nil {
+		return nil, err
+	}
+	d, err := s.designOf(parts[0])
+	if err != nil {
+		return nil, problem.Usagef("%s: %v", parts[0].path, err).WithHint(remakeHint)
+	}
+	made := make([]*Run, len(d.Points)*d.Runs)
+	for _, p := range parts {
+		if err := p.fill(made, d); err != nil {
+			return nil, err
+		}
+	}
+	return newReport(d, made), nil
+}
+
+// readParts returns all parts of one sweep, in the order of their shards.
+func readParts(paths []string) ([]*Part, error) {
+	if len(paths) == 0 {
+		return nil, problem.Usagef("--merge needs the files that --shard wrote").
+			WithHint("gossip simulate --merge part*.json")
+	}
+	var first *Part
+	var parts []*Part
+	for _, path := range paths {
+		p, err := readPart(path)
+		if err != nil {
+			return nil, err
+		}
+		if first == nil {
+			first, parts = p, make([]*Part, p.Count)
+		}
+		if p.Version != first.Version {
+			return nil, problem.Usagef("%s is from gossip %s, and %s is from gossip %s",
+				first.path, first.Version, path, p.Version).
+				WithHint("run all shards with the same version: results may differ between versions")
+		}
+		if difference := first.difference(p); difference != "" {
+			return nil, problem.Usagef("%s and %s are from different sweeps: %s",
+				first.path, path, difference).
+				WithHint("use the same command line and input files for all shards; " +
+					"change only I in --shard I/N")
+		}
+		if other := parts[p.Number-1]; other != nil {
+			return nil, problem.Usagef("shard %d is given twice: %s and %s", p.Number, other.path, path).
+				WithHint("omit one of the two files")
+		}
+		parts[p.Number-1] = p
+	}
+	var missing []int
+	for i, p := range parts {
+		if p == nil {
+			missing = append(missing, i+1)
+		}
+	}
+	if len(missing) > 0 {
+		return nil, problem.Usagef("missing shards: %s (of %d)", text.Ranges(missing), len(parts)).
+			WithHint(fmt.Sprintf("pass their files too, or run them: --shard %d/%d", missing[0], len(parts)))
+	}
+	return parts, nil
+}
+
+func readPart(path string) (*Part, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, problem.Usagef("--merge: %v", err).WithHint("pass the files that --shard wrote")
+	}
+	defer file.Close()
+	p, decoder := &Part{path: path}, json.NewDecoder(textfile.LimitJSON(textfile.NewReader(file)))
+	switch err := decoder.Decode(p); {
+	case err == io.EOF, err == io.ErrUnexpectedEOF:
+		return nil, problem.Usagef("%s is empty or truncated: its shard did not finish", path).
+			WithHint(remakeHint)
+	case textfile.IsLimit(err):
+		return nil, problem.Usagef("%s: %v", path, err).WithHint("pass only the files that --shard wrote")
+	case err != nil, !p.valid(), decoder.More():
+		return nil, problem.Usagef("%s is not the output of a single --shard command", path).
+			WithHint("pass only the files that --shard wrote")
+	case p.Checksum != p.checksum():
+		return nil, problem.Usagef("%s is damaged or was edited: checksum mismatch", path).
+			WithHint(remakeHint)
+	}
+	return p, nil
+}
+
+// difference says why two parts are not of the same sweep; "" if they are.
+func (p *Part) difference(other *Part) string {
+	switch {
+	case p.Count != other.Count:
+		return fmt.Sprintf("one has %d shards, the other %d", p.Count, other.Count)
+	case !slices.Equal(p.Settings, other.Settings):
+		return fmt.Sprintf("their settings differ in value or order\n%s\n%s",
+			strings.Join(p.Settings, " "), strings.Join(other.Settings, " "))
+	case p.Inputs != other.Inputs:
+		return "the topology file, the matrix, or the file of --values or --data had different contents"
+	}
+	return ""
+}
+
+// designOf fills the scenario from a part, and makes its design.
+func (s *Scenario) designOf(p *Part) (*Design, error) {
+	s.merging, s.graph, s.network.Matrix, s.data = true, p.Graph, p.Matrix, p.Data
+	overridden := func(text string) bool { return s.given(strings.Split(text, "=")[0]) }
+	for _, text := range slices.Concat(p.Settings, slices.DeleteFunc(p.Display, overridden)) {
+		if name, value, _ := strings.Cut(text, "="); name == topologyKey {
+			s.Topology = append(s.Topology, value)
+		} else if err := s.flags.Set(name, value); err != nil {
+			return nil, err
+		}
+	}
+	return s.Design()
+}
+
+// fill puts the runs of a part at their places among all runs.
+func (p *Part) fill(made []*Run, d *Design) error {
+	if !slices.EqualFunc(p.Runs, p.indexes(d), func(r partRun, i int) bool { return r.Index == i }) {
+		return problem.Usagef("%s does not contain the runs of shard %d", p.path, p.Number).
+			WithHint(remakeHint)
+	}
+	for _, r := range p.Runs {
+		run := &Run{Number: r.Index % d.Runs, Hash: r.Hash,
+			Result: sim.Result{End: r.End, Living: r.Living, Hops: r.Hops, Curve: r.Curve}}
+		run.Seed = RunSeed(d.scenario.Seed.Value, run.Number)
+		for name, value := range r.Metrics {
+			if !slices.ContainsFunc(sim.Metrics(), func(m sim.Metric) bool { return m.Name == name }) {
+				return problem.Usagef("%s: unknown metric %q", p.path, name).WithHint(remakeHint)
+			}
+			run.Set(name, value)
+		}
+		made[r.Index] = run
+	}
+	return nil
+}

@@ -1,0 +1,155 @@
+package experiment
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"runtime"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+
+	"gossip/internal/base/parallel"
+	"gossip/internal/core/gossip"
+	"gossip/internal/sim"
+)
+
+// Run is the result of one run.
+type Run struct {
+	Number int    // from 0
+	Hash   string // of its trace, with --trace-hash
+	sim.Result
+	Measured map[string]float64 // by name, beside the metrics
+}
+
+// Value returns the measured value or metric of that name.
+func (r *Run) Value(name string) (float64, bool) {
+	if value, ok := r.Measured[name]; ok {
+		return value, true
+	}
+	return r.Result.Value(name)
+}
+
+// Run makes the runs. If ctx ends first, the report has the finished runs, and there is no error.
+func (d *Design) Run(ctx context.Context, progress func(done, total int)) (*Report, error) {
+	made, err := d.makeRuns(ctx, Shard{1, 1}.indexes(d), progress)
+	if err != nil {
+		return nil, err
+	}
+	return newReport(d, made), nil
+}
+
+// makeRuns makes the runs with these indexes, or those that it can before ctx ends.
+func (d *Design) makeRuns(ctx context.Context, indexes []int, progress func(int, int)) ([]*Run, error) {
+	workers := d.Workers
+	if workers == 0 {
+		workers = runtime.GOMAXPROCS(0)
+	}
+	made := make([]*Run, len(d.Points)*d.Runs) // ordered by point; nil: not finished
+	todo := make(chan int, len(indexes))
+	for _, i := range indexes {
+		todo <- i
+	}
+	close(todo)
+	var mu sync.Mutex
+	done := 0
+	working, inner := errgroup.WithContext(ctx)
+	for range min(workers, len(indexes)) {
+		working.Go(func() error {
+			worker := sim.NewWorker()
+			for i := range todo {
+				run, err := d.run(inner, worker, i/d.Runs, i%d.Runs)
+				if inner.Err() != nil {
+					break // the run may be incomplete
+				}
+				if err != nil {
+					return err
+				}
+				mu.Lock()
+				made[i] = &run
+				done++
+				if progress != nil {
+					progress(done, len(indexes))
+				}
+				mu.Unlock()
+			}
+			return nil
+		})
+	}
+	if err := working.Wait(); err != nil && ctx.Err() == nil {
+		return nil, err
+	}
+	return made, nil
+}
+
+func (d *Design) run(ctx context.Context, worker *sim.Worker, point, number int) (run Run, err error) {
+	seed := RunSeed(d.scenario.Seed.Value, number)
+	cfg, err := parallel.Interruptible(ctx, func() (sim.Config, error) { // large graphs and texts take seconds
+		return d.Points[point].Setup.Config(seed)
+	})
+	if err != nil {
+		return run, fmt.Errorf("set up run %d (seed %d): %w", number+1, seed, err)
+	}
+	if run, err = d.Make(ctx, worker, cfg); err != nil {
+		return run, fmt.Errorf("run %d (seed %d): %w", number+1, seed, err)
+	}
+	run.Number = number
+	return run, nil
+}
+
+// makeRun makes a run, and with --trace-hash a hash of its trace.
+func (s *Scenario) makeRun(ctx context.Context, worker *sim.Worker, cfg sim.Config) (run Run, err error) {
+	if !s.traceHash {
+		run.Result, err = worker.Run(ctx, cfg)
+		return run, err
+	}
+	hasher := sim.NewHasher(cfg)
+	cfg.Observer = hasher
+	run.Result, err = worker.Run(ctx, cfg)
+	run.Hash = hasher.Hex()
+	return run, err
+}
+
+// PresetSeed is the default seed of advise and reproduce. It is fixed, so that users get the figures of the
+// documentation.
+const PresetSeed = 1
+
+// RunSeed returns the seed of a run, counted from 0. Run 0 has the seed of the experiment, so that other
+// commands can repeat it.
+func RunSeed(seed uint64, run int) uint64 {
+	if run == 0 {
+		return seed
+	}
+	return gossip.Scramble(gossip.Scramble(seed) + uint64(run))
+}
+
+// Inspector gets each record of a traced run. During the call it may read the nodes of the worker, for state
+// that no record has.
+type Inspector func(sim.Record, *sim.Worker)
+
+// Trace sets up the first run. The returned function makes the run and writes its trace.
+func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.Writer) error, err error) {
+	setup := d.Points[0].Setup
+	cfg, err := setup.Config(d.scenario.Seed.Value)
+	if err != nil {
+		return nil, err
+	}
+	return func(ctx context.Context, out io.Writer) error {
+		trace, err := sim.NewTraceWriter(out, sim.NewTraceHeader(cfg, setup.Topology))
+		if err != nil {
+			return err
+		}
+		worker := sim.NewWorker()
+		cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
+			trace.Observe(r)
+			for _, inspect := range inspectors {
+				inspect(r, worker)
+			}
+		})
+		result, err := worker.Run(ctx, cfg)
+		if err != nil {
+			return err
+		}
+		return trace.End(result.End)
+	}, nil
+}

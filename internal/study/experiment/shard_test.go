@@ -1,0 +1,51 @@
+package experiment
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/base/problem"
+)
+
+func TestRunsAreDealtOutInTurn(t *testing.T) {
+	d := &Design{Points: make([]designPoint, 2), Runs: 4}
+	assert.Equal(t, []int{0, 3, 6}, Shard{1, 3}.indexes(d))
+	assert.Equal(t, []int{2, 5}, Shard{3, 3}.indexes(d))
+	assert.Empty(t, Shard{9, 9}.indexes(d))
+}
+
+// A program that was built from changed source may write such parts, with a checksum that is right.
+func TestMergeRefusesWrongRuns(t *testing.T) {
+	for name, tt := range map[string]struct {
+		change func(*Part)
+		want   string
+	}{
+		"index too large": {func(p *Part) { p.Runs[1].Index = 99 }, "does not contain the runs of shard 1"},
+		"run twice":       {func(p *Part) { p.Runs[1].Index = 0 }, "does not contain the runs of shard 1"},
+		"run missing":     {func(p *Part) { p.Runs = p.Runs[:1] }, "does not contain the runs of shard 1"},
+		"unknown metric":  {func(p *Part) { p.Runs[0].Metrics["joy"] = 1 }, `unknown metric "joy"`},
+		"unknown flag":    {func(p *Part) { p.Settings[0] = "joy=1" }, "joy"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d, err := ParseDesign("-n", "10", "--runs", "2", "--seed", "1")
+			require.NoError(t, err)
+			p, err := d.RunShard(t.Context(), Shard{1, 1}, "v1", nil)
+			require.NoError(t, err)
+			tt.change(p)
+			p.Checksum = p.checksum()
+			text, err := json.Marshal(p)
+			require.NoError(t, err)
+			path := filepath.Join(t.TempDir(), "part.json")
+			require.NoError(t, os.WriteFile(path, text, 0o600))
+			_, err = NewScenario(pflag.NewFlagSet("", pflag.ContinueOnError)).Merge([]string{path})
+			assert.ErrorIs(t, err, problem.Invalid)
+			assert.ErrorContains(t, err, tt.want)
+		})
+	}
+}

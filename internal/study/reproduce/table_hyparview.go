@@ -1,0 +1,59 @@
+package reproduce
+
+import (
+	"context"
+	"fmt"
+
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+)
+
+// hyParView measures the overlay of HyParView, with Plumtree on it.
+func hyParView(quick bool) Table {
+	n := pick(quick, 1000, 10_000)
+	base := fmt.Sprintf("random 4 -n %d --membership hyparview --protocol plumtree --latency 10ms ", n)
+	return Table{
+		Name: "hyparview", Title: "HyParView: views, Plumtree redundancy, and a 50% crash",
+		Source: "targets " + independentOnly + "; protocols from Leitão, Pereira, Rodrigues, DSN 2007 and " +
+			"SRDS 2007",
+		Setting: "10,000 nodes, active view size 5, passive view size 30, measured after 50 cycles. All " +
+			"nodes join at once, not one by one as in the paper. In the second series, half of the nodes " +
+			"crash after 10 cycles, just as the message is published",
+		series: []series{{
+			args: base + "--settle 250s --messages 2 --rate 2", runs: pick(quick, 1, 2),
+			measure: hyParViewRun,
+			points: []point{{name: "after 50 cycles", figures: []figure{
+				near("share with 5 peers", "0.9985", pick(quick, 0.37, 0.12)). // 3 errors of a count
+												labeled("fraction with 5 peers"),
+				near("one_sided", "0", 0), near("passive_view", "30.0", 0.17),
+				near("RMR of message 1", "2.998", pick(quick, 0.4, 0.2)), // it has 5/n more
+				{Quantity: "RMR of message 2", Independent: printed("0"), Bounds: &[2]float64{0, 0.0005}},
+			}}},
+		}, {
+			args: base + "--fault 'crash 50%'", runs: pick(quick, 1, 2),
+			points: []point{{name: "half have crashed",
+				figures: []figure{near("coverage", "1", 0), near("components", "1", 0)}}},
+		}},
+	}
+}
+
+func hyParViewRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+	count, degrees := newMessageCount(len(cfg.Messages)), make([]int, cfg.Graph.Len())
+	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
+		count.Observe(r)
+		if r.Kind == sim.ViewChanged {
+			degrees[r.Node-1] = r.Peers.Len()
+		}
+	})
+	r, err := w.Run(ctx, cfg)
+	nodes, m := float64(len(degrees)), make(map[string]float64)
+	for _, degree := range degrees {
+		if degree == 5 {
+			m["share with 5 peers"] += 1 / nodes
+		}
+	}
+	for i := range count.copies {
+		m[fmt.Sprintf("RMR of message %d", i+1)] = count.redundancy(i)
+	}
+	return experiment.Run{Result: r, Measured: m}, err
+}

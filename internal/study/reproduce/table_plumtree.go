@@ -1,0 +1,117 @@
+package reproduce
+
+import (
+	"context"
+	"fmt"
+
+	"gossip/internal/model/spread"
+	"gossip/internal/plugin/protocol/plumtree"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+)
+
+// plumtreeTable measures how Plumtree builds its tree, message by message.
+func plumtreeTable(quick bool) Table {
+	n, messages := pick(quick, 1000, 10_000), pick(quick, 10, 100)
+	p := point{name: "random 5 " + powerText(n)}
+	for _, i := range []int{1, 2, 10, 100} {
+		if i > messages {
+			continue
+		}
+		rmr := figure{Quantity: fmt.Sprintf("RMR of message %d", i), equals: "nothing",
+			Origin: Derived, Formula: "0, because a tree delivers no duplicates"}
+		if i == 1 {
+			rmr.equals, rmr.Formula = "first", "(sum of degrees - (n-1))/(n-1) - 1, d-2 in the limit"
+		}
+		ldh := figure{Quantity: fmt.Sprintf("LDH of message %d", i), equals: "eccentricity",
+			Origin: Derived, Formula: "eccentricity of the origin"}
+		if !quick {
+			rmr.Independent, ldh.Independent = printed(pick(i == 1, "2.998", "0")), printed("9")
+		}
+		p.figures = append(p.figures, rmr, ldh)
+	}
+	p.figures = append(p.figures,
+		figure{Quantity: "PRUNE", equals: "outside",
+			Origin: Derived, Formula: "one packet per duplicate of message 1"},
+		figure{Quantity: "IHAVE of the last", label: "IHAVE, last message", equals: "outside",
+			Origin: Derived, Formula: "one packet in each direction of every link outside the tree"})
+	return Table{
+		Name: "plumtree", Title: "Plumtree: redundancy and last delivery hop per message",
+		Source: "our own derivation, exact for each graph" + secondTargets + "; protocol and metrics from " +
+			"Leitão, Pereira, Rodrigues, SRDS 2007, section 4",
+		Setting: "random 5-regular graph of 10,000 nodes, 100 messages from node 1 at intervals of 30 s, " +
+			"latency 1 s, GRAFT timeouts of 6 s and then 2 s, no tree optimization. The paper and the " +
+			"independent implementation use a HyParView overlay with active view size 5, whose degrees " +
+			"vary. RMR: copies per delivery, minus 1; LDH: maximum hop count; PRUNE and IHAVE: packets " +
+			"per node. The command below prints means over all messages",
+		series: []series{{
+			args: fmt.Sprintf("random 5 -n %d --latency 1s --protocol plumtree --param graft_timeout=6s "+
+				"--param graft_retry=2s --param graft_jitter=0 --param announce_delay=0 --param threshold=0 "+
+				"--messages %d --rate %v", n, messages, 1.0/30),
+			runs: pick(quick, 3, 5), measure: plumtreeRun, points: []point{p},
+		}},
+	}
+}
+
+// plumtreeRun makes a run, and measures each message by itself.
+func plumtreeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+	messages := len(cfg.Messages)
+	count := newMessageCount(messages)
+	cfg.Observer = count
+	r, err := w.Run(ctx, cfg)
+	nodes, edges := float64(cfg.Graph.Len()), float64(cfg.Graph.EdgeCount())
+	outside := 2 * (edges - (nodes - 1)) // links outside the tree, counted in both directions
+	m := map[string]float64{
+		"nothing": 0, "outside": outside / nodes, "first": (2*edges-(nodes-1))/(nodes-1) - 1,
+		"eccentricity":      float64(eccentricity(cfg.Graph, cfg.Messages[0].Origin-1)),
+		"PRUNE":             float64(count.prunes) / nodes,
+		"IHAVE of the last": float64(count.announced[messages-1]) / nodes,
+	}
+	for i := range messages {
+		m[fmt.Sprintf("RMR of message %d", i+1)] = count.redundancy(i)
+		m[fmt.Sprintf("LDH of message %d", i+1)] = float64(count.hops[i])
+	}
+	return experiment.Run{Result: r, Measured: m}, err
+}
+
+// messageCount is a sim.Observer that counts packets by message. Each message is everywhere before the next
+// one is published.
+type messageCount struct {
+	now        int // index of the message that was published last
+	copies     []int
+	deliveries []int // from peers
+	hops       []int
+	announced  []int
+	prunes     int
+}
+
+func newMessageCount(messages int) *messageCount {
+	return &messageCount{now: -1, copies: make([]int, messages), deliveries: make([]int, messages),
+		hops: make([]int, messages), announced: make([]int, messages)}
+}
+
+func (c *messageCount) redundancy(message int) float64 {
+	rmr, _ := spread.Redundancy(c.copies[message], c.deliveries[message])
+	return rmr
+}
+
+func (c *messageCount) Observe(r sim.Record) {
+	switch r.Kind {
+	case sim.Published:
+		c.now++
+	case sim.Delivered:
+		c.hops[c.now] = max(c.hops[c.now], r.Packet.Path.Len()-1)
+		if r.Peer != 0 {
+			c.deliveries[c.now]++
+		}
+	case sim.Received:
+		switch {
+		case r.Packet.Kind.Payload():
+			c.copies[c.now]++
+		case r.Packet.Kind == plumtree.IHave:
+			c.announced[c.now]++
+		case r.Packet.Kind == plumtree.Prune:
+			c.prunes++
+		}
+	}
+}

@@ -1,0 +1,114 @@
+package e2e
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/base/version"
+	"gossip/internal/cluster/handover"
+	"gossip/internal/test/testenv"
+)
+
+// shell runs a command in a directory, as somebody who has no make around it, and returns its output.
+func shell(t *testing.T, dir string, words ...string) string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), words[0], words[1:]...)
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), "MAKEFLAGS=", "MAKELEVEL=")
+	out, err := cmd.CombinedOutput()
+	require.NoError(t, err, "%s: %s", words, out)
+	return string(out)
+}
+
+// publishSource commits the working tree to a new repository, and returns its URL and the commit.
+func publishSource(t *testing.T) (url, commit string) {
+	repository := t.TempDir()
+	shell(t, repository, "git", "init", "--quiet", "--bare")
+	git := func(args ...string) string {
+		return shell(t, "../../..", append([]string{"git", "--git-dir", repository, "--work-tree", ".",
+			"-c", "user.name=test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false"},
+			args...)...)
+	}
+	git("add", "--all")
+	git("commit", "--quiet", "--message", "The source under test")
+	return "file://" + repository, strings.TrimSpace(git("rev-parse", "HEAD"))
+}
+
+// TestLongInstallation installs the program from a clone in each way that the README gives, and runs the main
+// job from outside the clone.
+func TestLongInstallation(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	url, commit := publishSource(t)
+	clone := func(l *lab) string {
+		dir := l.TempDir()
+		shell(l.T, dir, "git", "clone", "--quiet", url, ".")
+		return dir
+	}
+	use := func(l *lab, prefix, nodeProgram string) {
+		l.program, l.env = filepath.Join(prefix, "bin", "gossip"), []string{"PATH="}
+		assert.Contains(l, l.do("version"), "("+commit[:12]+")")
+		l.doMainJob(nodeProgram)
+	}
+
+	sub(t, "go install", func(l *lab) {
+		source, prefix := clone(l), l.TempDir()
+		shell(l.T, source, "env", "GOBIN="+filepath.Join(prefix, "bin"),
+			"go", "install", "-buildvcs=auto", "./cmd/gossip") // the default, unless GOFLAGS has another
+		require.NoError(l, os.RemoveAll(source))
+		use(l, prefix, "gossip")
+	})
+	sub(t, "make demo and make install", func(l *lab) {
+		source, prefix := clone(l), l.TempDir()
+		assert.Regexp(l, `(?s)↳ 1 ➜ .*Gossip-Node-12 removed.*Gossip network stopped.*Try next`,
+			shell(l.T, source, "make", "demo"))
+		shell(l.T, source, "make", "install", "PREFIX="+prefix)
+		assert.Empty(l, shell(l.T, source, "git", "status", "--porcelain"))
+		require.NoError(l, os.RemoveAll(source))
+		assertInstalled(l.T, prefix)
+		use(l, prefix, handover.NodeProgram)
+	})
+	sub(t, "make dist", func(l *lab) {
+		platform := "PLATFORMS=" + runtime.GOOS + "/" + runtime.GOARCH
+		source, other, prefix := clone(l), clone(l), l.TempDir()
+		shell(l.T, source, "make", "dist", platform)
+		shell(l.T, other, "env", "TZ=Asia/Tokyo", "GOSSIP_NETWORK=other", "GOMAXPROCS=1", "make", "dist", platform)
+		shell(l.T, filepath.Join(other, "dist"),
+			"sha256sum", "--check", filepath.Join(source, "dist", "SHA256SUMS"))
+		archive := strings.Join([]string{"gossip", version.Number, runtime.GOOS, runtime.GOARCH}, "-") + ".tar.gz"
+		shell(l.T, prefix, "tar", "-xzf", filepath.Join(source, "dist", archive), "--strip-components=1")
+		require.NoError(l, os.RemoveAll(source))
+		assertInstalled(l.T, prefix)
+		use(l, prefix, handover.NodeProgram)
+	})
+}
+
+// assertInstalled checks the files beside the programs.
+func assertInstalled(t *testing.T, prefix string) {
+	for path, texts := range map[string][]string{
+		"man/man1/gossip.1":                     {".TH GOSSIP 1"},
+		"man/man1/gossip-start-network.1":       {`\-\-num\-nodes`},
+		"bash-completion/completions/gossip":    {"__start_gossip"},
+		"zsh/site-functions/_gossip":            {"#compdef gossip"},
+		"fish/vendor_completions.d/gossip.fish": {"complete -c gossip"},
+		"doc/gossip/README.md":                  {"make demo"},
+		"doc/gossip/CHANGELOG.md":               {"# Changelog"},
+		"doc/gossip/doc/wire-protocol.md":       {"/NEW"},
+		"doc/gossip/NOTICES.txt": {"The Go Authors", "github.com/spf13/cobra v", "Mozilla Public License",
+			"SIL OPEN FONT LICENSE", "The FreeType Project LICENSE", "Cephes", "uPlot"},
+		"doc/gossip/scripts/examples/flood.py":      {"def main"},
+		"doc/gossip/scripts/examples/batch/main.go": {"package main"},
+	} {
+		content, err := os.ReadFile(filepath.Join(prefix, "share", path))
+		require.NoError(t, err)
+		for _, text := range texts {
+			assert.True(t, strings.Contains(string(content), text), "%s lacks %q", path, text)
+		}
+	}
+}

@@ -1,0 +1,205 @@
+package e2e
+
+import (
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/hashicorp/nomad/api"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/test/testenv"
+)
+
+// TestLongRealNomad runs all its cases on one agent.
+func TestLongRealNomad(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	if _, err := exec.LookPath("nomad"); err != nil {
+		t.Skip("there is no nomad on the PATH; the other tests use a fake one")
+	}
+	a := startNomadAgent(newLab(t))
+	a.weakTokensLeaveNothing()
+	a.impossibleJobsLeaveNothing()
+	a.networkRunsWithDocumentedPolicy()
+}
+
+// nomadAgent is a real Nomad with ACLs. Its one client is in the node pool "lab".
+type nomadAgent struct {
+	*lab
+	addr   string
+	admin  *api.Client
+	policy string // the one in the manual
+}
+
+// agentConfig keeps the agent from looking for cloud metadata, Consul, Vault and Docker.
+const agentConfig = `{
+	"ports": {"http": %d, "rpc": %d, "serf": %d}, "disable_update_check": true,
+	"acl": {"enabled": true, "token_min_expiration_ttl": "1ms"},
+	"consul": {"address": "unix://%s/no-consul", "auto_advertise": false, "server_auto_join": false,
+		"client_auto_join": false},
+	"client": {"cpu_total_compute": 2000, "node_pool": "lab", "options": {"driver.allowlist": "raw_exec",
+		"fingerprint.denylist": "env_aws,env_gce,env_azure,env_digitalocean,consul,vault"}}}`
+
+func startNomadAgent(l *lab) *nomadAgent {
+	var ports [3]int
+	for i := range ports {
+		free, err := net.Listen("tcp", "127.0.0.1:0")
+		require.NoError(l, err)
+		ports[i] = free.Addr().(*net.TCPAddr).Port
+		require.NoError(l, free.Close())
+	}
+	config := filepath.Join(l.dir, "agent.json")
+	settings := fmt.Appendf(nil, agentConfig, ports[0], ports[1], ports[2], l.dir)
+	require.NoError(l, os.WriteFile(config, settings, 0o600))
+	agent := exec.Command("nomad", "agent", "-dev", "-config", config)
+	require.NoError(l, agent.Start())
+	l.Cleanup(func() {
+		_ = agent.Process.Signal(os.Interrupt)
+		_ = agent.Wait()
+	})
+
+	a := &nomadAgent{lab: l, addr: fmt.Sprint("http://127.0.0.1:", ports[0])}
+	var err error
+	a.admin, err = api.NewClient(&api.Config{Address: a.addr})
+	require.NoError(l, err)
+	var token *api.ACLToken
+	require.Eventually(l, func() bool {
+		token, _, err = a.admin.ACLTokens().Bootstrap(nil)
+		return err == nil
+	}, 2*time.Minute, 100*time.Millisecond)
+	a.admin.SetSecretID(token.SecretID)
+	require.Eventually(l, func() bool {
+		nodes, _, _ := a.admin.Nodes().List(nil)
+		return len(nodes) > 0 && nodes[0].Status == api.NodeStatusReady
+	}, 2*time.Minute, 100*time.Millisecond)
+
+	page, err := os.ReadFile("../../../doc/clusters.md")
+	require.NoError(l, err)
+	_, block, _ := strings.Cut(string(page), "```hcl\n")
+	a.policy, _, _ = strings.Cut(block, "```")
+	return a
+}
+
+// token returns the secret of a new token. A lifetime of 0 is unlimited.
+func (a *nomadAgent) token(policy string, lifetime time.Duration) string {
+	name := fmt.Sprint("policy-", time.Now().UnixNano())
+	_, err := a.admin.ACLPolicies().Upsert(&api.ACLPolicy{Name: name, Rules: policy}, nil)
+	require.NoError(a, err)
+	token, _, err := a.admin.ACLTokens().Create(
+		&api.ACLToken{Type: "client", Policies: []string{name}, ExpirationTTL: lifetime}, nil)
+	require.NoError(a, err)
+	return token.SecretID
+}
+
+// tokenWithout returns a token with the policy of the manual, from which one piece is cut.
+func (a *nomadAgent) tokenWithout(piece string) string {
+	require.Contains(a, a.policy, piece)
+	return a.token(strings.Replace(a.policy, piece, "", 1), 0)
+}
+
+// use sets the environment of the next commands. Later variables override earlier ones.
+func (a *nomadAgent) use(token string, more ...string) {
+	a.env = []string{"NOMAD_ADDR=" + a.addr, "NOMAD_TOKEN=" + token, "NOMAD_NAMESPACE=", "NOMAD_REGION="}
+	a.env = append(a.env, more...)
+}
+
+func (a *nomadAgent) jobsAndVariables() [2]int {
+	everywhere := &api.QueryOptions{Namespace: api.AllNamespacesNamespace}
+	jobs, _, err := a.admin.Jobs().List(everywhere)
+	require.NoError(a, err)
+	variables, _, err := a.admin.Variables().List(everywhere)
+	require.NoError(a, err)
+	return [2]int{len(jobs), len(variables)}
+}
+
+// refused starts a network, which must fail and leave nothing. It returns the output without "hint: ".
+func (a *nomadAgent) refused(flags string) string {
+	a.Helper()
+	out := a.fails(exitFailed, "start-network --on nomad --timeout 2m "+flags)
+	assert.NotContains(a, out, "may still have")
+	assert.Zero(a, a.jobsAndVariables(), out)
+	assert.NoDirExists(a, filepath.Join(a.dir, a.name), out)
+	return strings.ReplaceAll(out, "hint: ", "")
+}
+
+func (a *nomadAgent) weakTokensLeaveNothing() {
+	const lacks, invalid = "lacks a permission", "has expired or is unknown"
+	for _, test := range []struct{ token, want string }{
+		{a.token(a.policy, time.Millisecond), invalid},
+		{"", "is not set"},
+		{"00000000-0000-0000-0000-000000000001", invalid},
+		{a.tokenWithout(`"submit-job", `), lacks},
+		{a.tokenWithout(`, "read-job"`), lacks},
+		{a.tokenWithout(`"write", `), lacks},
+		{a.tokenWithout(`"read", `), lacks},
+		{a.tokenWithout(`, "destroy"`), lacks},
+		{a.tokenWithout(`, "read", "destroy"`), lacks},
+		{a.token(strings.Replace(a.policy, "default", "team", 1), 0), lacks},
+		{a.token(`namespace "default" { policy = "write" }`, 0), lacks},
+	} {
+		a.use(test.token)
+		out := a.refused("--hosts 1 --node-pool lab")
+		assert.Contains(a, out, "NOMAD_TOKEN "+test.want)
+		assert.Contains(a, out, a.policy)
+	}
+	a.do("stop-network --all")
+}
+
+func (a *nomadAgent) impossibleJobsLeaveNothing() {
+	a.use(a.token(a.policy, 0))
+	assert.Contains(a, a.refused("--hosts 1"), `the node pool "default" has no host`)
+	assert.Contains(a, a.refused("--hosts 1 --node-pool other"),
+		fmt.Sprintf("HTTP 500: job \"gossip-%s\" is in nonexistent node pool \"other\"\n", a.name))
+	assert.Contains(a, a.refused("--hosts 2 --node-pool lab"), `"distinct_hosts"`)
+	a.use(a.token(strings.Replace(a.policy, "default", "other", 1), 0), "NOMAD_NAMESPACE=other")
+	assert.Contains(a, a.refused("--hosts 1 --node-pool lab"), "set NOMAD_NAMESPACE")
+}
+
+func (a *nomadAgent) networkRunsWithDocumentedPolicy() {
+	token := a.token(a.policy, 0)
+	a.use(token, "NOMAD_ADDR="+a.lossyProxy())
+	a.start("circular -n 4 --on nomad --hosts 1 --node-pool lab --timeout 2m")
+	a.do("send-message 1 hello --wait")
+
+	a.use("")
+	assert.Contains(a, a.fails(exitFailed, "stop-network"), "NOMAD_TOKEN is not set")
+	assert.Equal(a, [2]int{1, 1}, a.jobsAndVariables())
+	assert.Equal(a, "true", a.field("list-networks", "networks.0.holds_hosts"))
+
+	a.use(token)
+	a.do("stop-network")
+	assert.Zero(a, a.jobsAndVariables())
+	a.awaitProcesses(0)
+}
+
+// lossyProxy returns the address of a proxy that passes each request on, but closes the connection instead of
+// replying to the first request of each kind.
+func (a *nomadAgent) lossyProxy() string {
+	target, err := url.Parse(a.addr)
+	require.NoError(a, err)
+	proxy := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(target) }}
+	var seen sync.Map
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		query := r.URL.Query()
+		kind := r.Method + r.URL.Path + query.Get("purge") + query.Get("cas")
+		if _, isRepeated := seen.LoadOrStore(kind, true); !isRepeated {
+			proxy.ServeHTTP(httptest.NewRecorder(), r)
+			panic(http.ErrAbortHandler)
+		}
+		proxy.ServeHTTP(w, r)
+	}))
+	a.Cleanup(server.Close)
+	return server.URL
+}

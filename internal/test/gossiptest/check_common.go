@@ -1,0 +1,144 @@
+package gossiptest
+
+import (
+	"bytes"
+	"math/rand/v2"
+	"regexp"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+)
+
+// commonChecks are for both protocols and memberships.
+func commonChecks() []check {
+	return []check{
+		{"setup", checkSetup, once, allVariants},
+		{"determinism", checkDeterminism, seedCounts{quick: 1, total: 3}, allVariants},
+		{"bad input", checkBadInput, seedCounts{quick: 1, total: *seeds}, allVariants},
+	}
+}
+
+// checkDeterminism runs the same schedule twice, and then without the wire format. The transcripts must be
+// equal.
+func checkDeterminism(t testing.TB, protocol *gossip.Protocol, seed uint64) {
+	const minLength = 1000
+	record := func(seed uint64, wireFormat *codec) string {
+		s := newSchedule(t, protocol, seed)
+		s.codec, s.isLossy = wireFormat, true
+		s.StartTranscript()
+		for attempts := 0; attempts < 10 && s.transcript.Len() <= minLength; attempts++ {
+			s.run(20)
+		}
+		return s.Transcript()
+	}
+	first := record(seed, nil)
+	require.Greater(t, len(first), minLength, "the nodes do nearly nothing")
+	requireSameTranscript(t, first, record(seed, nil), "two runs with the same seed differ: use only Env.Now "+
+		"and Env.Rand, do not range over a map where the order can reach an action, and keep no global state")
+	requireSameTranscript(t, first, record(seed, new(codec)), "the nodes act differently when packets pass "+
+		"through the wire format: send only the fields of the kind's Content, let Body.Append write all that "+
+		"Receive reads, and do not change a packet after it was sent")
+	require.True(t, first != record(seed+100, nil), "another seed must give another run")
+}
+
+func requireSameTranscript(t testing.TB, a, b, advice string) {
+	if a == b {
+		return
+	}
+	linesA, linesB := strings.Split(a, "\n"), strings.Split(b, "\n")
+	i := 0
+	for linesA[i] == linesB[i] {
+		i++ // only the last line of a transcript is empty, so they differ there at the latest
+	}
+	t.Fatalf("%s\nline %d of one transcript: %s\nand of the other: %s", advice, i+1, linesA[i], linesB[i])
+}
+
+// checkBadInput collects the lines that nodes send. It then gives them to the nodes again: damaged, from other
+// senders, and at other times. A node may refuse or handle each line, but must not panic, and what it sends
+// afterwards must still be well-formed.
+func checkBadInput(t testing.TB, protocol *gossip.Protocol, seed uint64) {
+	s := newSchedule(t, protocol, seed)
+	s.isLossy = true
+	s.run(20)
+	s.restoreAll()
+	s.publishAt(s.drawNode())
+	s.Elapse(2 * max(time.Second, protocol.MaxInterval(), protocol.Period()))
+	examples := slices.DeleteFunc(slices.Clone(s.codec.examples), func(e example) bool {
+		return e.kind != gossip.Relay && slices.Contains(gossip.CoreKinds(), e.kind) // package wire tests these
+	})
+	stranger := gossip.NodeID(len(s.nodes) + 1)
+	for _, e := range examples {
+		s.Crash(e.to)
+		s.Restart(e.to) // a new node expects no reply
+		for _, from := range []gossip.NodeID{e.from, e.from, stranger, s.drawNode()} {
+			s.inject(route{from, e.to}, e.line)
+		}
+		for _, line := range mutations(s.random, e.line) {
+			s.inject(e.route, line)
+			s.inject(route{stranger, s.drawNode()}, line)
+		}
+		s.Elapse(20 * time.Millisecond)
+	}
+	s.Elapse(2 * max(protocol.MaxInterval(), protocol.Period(), time.Second))
+	for _, e := range examples {
+		s.inject(e.route, e.line)
+	}
+	s.Elapse(100 * time.Millisecond)
+}
+
+// inject gives a node a line, unless wire.Decode refuses it.
+func (s *schedule) inject(r route, line []byte) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			s.t.Fatalf("the line %q from node %d makes node %d panic: %v; PacketKind.Parse must refuse all that "+
+				"Receive cannot handle, and Receive must expect any packet from any node at any time\n%s",
+				line, r.from, r.to, cause, debug.Stack())
+		}
+	}()
+	if r.from == r.to {
+		return // drivers accept no link from the node itself
+	}
+	if p, err := wire.Decode(line, r.from, s.Node(r.to)); err == nil {
+		s.Receive(r.to, r.from, *p)
+	}
+}
+
+var numberPattern = regexp.MustCompile(`[0-9]+`)
+
+// extremeNumbers are at and beyond the limits of the usual types.
+var extremeNumbers = []string{
+	"0", "1", "-1", "255", "65535", "4294967295", "9223372036854775807", "18446744073709551616", "1e300",
+}
+
+// mutations returns damaged copies of a line. They keep its verb.
+func mutations(random *rand.Rand, line []byte) (lines [][]byte) {
+	const perMethod, replacements = 8, `09-,:[]{}" x`
+	start := bytes.IndexByte(line, ':') + 1
+	replace := func(from, to int, with string) {
+		lines = append(lines, slices.Concat(line[:from], []byte(with), line[to:]))
+	}
+	for _, payload := range []string{"", "[]", "{}", "null", "0", string(line[start:]) + string(line[start:])} {
+		replace(start, len(line), payload)
+	}
+	for i := 0; i < perMethod && start < len(line); i++ {
+		at := start + random.IntN(len(line)-start)
+		replace(at, len(line), "")
+		replace(at, at+1+random.IntN(len(line)-at), "")
+		replace(at, at+1, string(replacements[random.IntN(len(replacements))]))
+	}
+	numbers := numberPattern.FindAllIndex(line, -1)
+	random.Shuffle(len(numbers), func(i, j int) { numbers[i], numbers[j] = numbers[j], numbers[i] })
+	for _, bounds := range numbers[:min(len(numbers), perMethod)] {
+		for _, number := range extremeNumbers {
+			replace(bounds[0], bounds[1], number)
+		}
+	}
+	return lines
+}

@@ -1,0 +1,43 @@
+package gossiptest
+
+import (
+	"math"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+)
+
+// aggregationChecks are for the goal Aggregation.
+func aggregationChecks(statistic gossip.Statistic) []check {
+	if statistic == gossip.Mean {
+		return massChecks()
+	}
+	consensus := func(isLossy bool) func(testing.TB, *gossip.Protocol, uint64) {
+		return inEachComponent(isLossy, (*schedule).requireConsensus, (*schedule).requireSafety)
+	}
+	return []check{
+		{"consensus on reliable links", consensus(false), manySeeds(), allVariants},
+		{"consensus on lossy links", consensus(true), manySeeds(), allVariants},
+	}
+}
+
+// requireConsensus waits until all nodes of a component have settled on the same input. The inputs are node IDs.
+func (s *schedule) requireConsensus(component []gossip.NodeID) {
+	estimate := func(id gossip.NodeID) float64 {
+		value, _ := s.Node(id).Estimate()
+		return value
+	}
+	isUnfinished := func(id gossip.NodeID) bool {
+		return estimate(id) != estimate(component[0]) || len(component) > 1 && !s.Node(id).Settled()
+	}
+	s.ElapseUntil(func() bool { return !slices.ContainsFunc(component, isUnfinished) })
+	agreed := estimate(component[0])
+	require.True(s.t, agreed >= 1 && agreed == math.Trunc(agreed), "no node had the input %v", agreed)
+	for _, id := range component {
+		require.Equal(s.t, agreed, estimate(id), "node %d of %v disagrees", id, component)
+		require.False(s.t, isUnfinished(id), "node %d of %v never settles", id, component)
+	}
+}

@@ -1,0 +1,148 @@
+package gossiptest
+
+import (
+	"maps"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+)
+
+// singleNodeChecks give one node of a protocol events, and look at its actions.
+func singleNodeChecks() []check {
+	return []check{
+		{"outdated timers", checkOutdatedTimers, once, allVariants},
+		{"foreign kinds", checkForeignKinds, once, allVariants},
+		{"contacts", checkContacts, once, allVariants},
+		{"drained link", checkDrainedLink, once, onlyDefaults},
+		{"no pairing", checkNoPairing, once, onlyDefaults},
+	}
+}
+
+// startSingleNode returns a node that has had its first events.
+func startSingleNode(t testing.TB, protocol *gossip.Protocol, peers ...gossip.NodeID) *SingleNode {
+	node := NewSingleNode(t, protocol, peers...)
+	if protocol.HasMembership() {
+		node.Do(gossip.Event{Kind: gossip.Join})
+	}
+	node.Do(gossip.Event{Kind: gossip.Start})
+	return node
+}
+
+// checkOutdatedTimers fires all timers three times at the same moment. By the third time none can be due.
+func checkOutdatedTimers(t testing.TB, protocol *gossip.Protocol, _ uint64) {
+	node := startSingleNode(t, protocol, 2)
+	node.Publish("x")
+	node.Now += 2 * time.Minute
+	for round := range 3 {
+		timers := slices.Sorted(maps.Keys(node.dueAt)) // these include timers of the core
+		for timer := range gossip.FirstMembershipTimer {
+			timers = append(timers, timer)
+		}
+		for _, timer := range timers {
+			if sent := node.Fire(timer); round == 2 && len(sent) > 0 {
+				t.Fatalf("the node sends a packet of kind %s when timer %d fires without being due: "+
+					"TimerFired must check Alarm.Due", sent[0].Packet.Kind, timer)
+			}
+		}
+	}
+}
+
+// foreignBody is the Body of a protocol that the node does not know.
+type foreignBody struct{}
+
+func (foreignBody) Append(b []byte) []byte { return append(b, "foreign"...) }
+
+// foreignPackets returns a packet of an unknown kind for each content that a protocol may use.
+func foreignPackets() (packets []gossip.Packet) {
+	notices := []gossip.Notice{{Key: gossip.Key{Origin: 2, Time: int64(startTime)}, Value: 1}}
+	mass := gossip.SumWeight{Sum: 2, Weight: 1}
+	for content, p := range []gossip.Packet{
+		gossip.SignalContent:    {},
+		gossip.NoticesContent:   {Control: &gossip.Control{Notices: notices}},
+		gossip.BodyContent:      {Control: &gossip.Control{Body: foreignBody{}}},
+		gossip.SumWeightContent: {SumWeight: mass},
+		gossip.ValueContent:     {SumWeight: mass},
+	} {
+		p.Kind = &gossip.PacketKind{Name: "foreign", Verb: "/FOREIGN", Content: gossip.Content(content)}
+		packets = append(packets, p)
+	}
+	return packets
+}
+
+func checkForeignKinds(t testing.TB, protocol *gossip.Protocol, _ uint64) {
+	packets := foreignPackets()
+	if protocol.Info().Goal != gossip.Reliable {
+		packets = append(packets, gossip.Packet{Kind: gossip.Poke})
+	}
+	for _, p := range packets {
+		RequireIgnored(t, protocol, p)
+	}
+}
+
+// RequireIgnored checks that a packet from a peer causes no action at a new node, and does not change its mass.
+func RequireIgnored(t testing.TB, protocol *gossip.Protocol, p gossip.Packet) {
+	t.Helper()
+	node := startSingleNode(t, protocol, 2, 3)
+	mass := node.SumWeight()
+	require.NoError(t, node.Check(2, p))
+	actions := MustStep(node.Node, node.Now, gossip.Event{Kind: gossip.Receive, Peer: 2, Packet: &p}, nil)
+	require.True(t, len(actions) == 0 && node.SumWeight() == mass, "%s reacts to a packet of kind %s: "+
+		"Receive must compare Packet.Kind with its own kinds, and ignore all others",
+		protocol.Info().Name, p.Kind)
+}
+
+// checkContacts compares Protocol.ContactsPeers with what a node does with a message of its own and one of a
+// peer, until its tenth timer.
+func checkContacts(t testing.TB, protocol *gossip.Protocol, _ uint64) {
+	assert.Equal(t, protocol.ContactsPeers(), CountContacts(t, protocol) > 0, "a protocol must choose peers "+
+		"with Chooser.Contact or ContactMany if, and only if, its style is Periodic; connection limits need that")
+}
+
+// CountContacts returns how often a node asks ArenaConfig.AcceptsContact. The node gets a message from a
+// client and one from a peer, and then up to ten timers fire.
+func CountContacts(t testing.TB, protocol *gossip.Protocol) (contacts int) {
+	t.Helper()
+	arena, err := gossip.NewArena(gossip.ArenaConfig{
+		Protocol: protocol, Rand: NewRand(), AcceptsContact: func(gossip.NodeID) bool { contacts++; return true },
+	})
+	require.NoError(t, err)
+	node := new(gossip.Node)
+	require.NoError(t, arena.Init(node, gossip.NodeConfig{ID: 1, Peers: &gossip.PeerList{2, 3, 4}}))
+	actions := MustStep(node, 0, gossip.Event{Kind: gossip.Start}, nil)
+	actions = MustStep(node, 1, gossip.Event{Kind: gossip.Publish, Relays: 1, Text: "b"}, actions)
+	if protocol.Info().SpreadsMessages() {
+		relay := MessagePacket(gossip.Relay, "a", 5, 2)
+		actions = MustStep(node, 2, gossip.Event{Kind: gossip.Receive, Peer: 2, Packet: &relay}, actions)
+	}
+	now := time.Duration(2)
+	for range 10 {
+		i := slices.IndexFunc(actions, func(a gossip.Action) bool { return a.Kind == gossip.SetTimer })
+		if i < 0 {
+			break
+		}
+		now = max(now, actions[i].At)
+		fired := gossip.Event{Kind: gossip.TimerFired, Timer: actions[i].Timer}
+		actions = MustStep(node, now, fired, actions[i+1:])
+	}
+	return contacts
+}
+
+func checkDrainedLink(t testing.TB, protocol *gossip.Protocol, _ uint64) {
+	sent := startSingleNode(t, protocol, 2, 3).Do(gossip.Event{Kind: gossip.LinkDrained, Peer: 3})
+	if protocol.Info().Goal == gossip.Reliable {
+		assert.Equal(t, []gossip.NodeID{3}, Receivers(sent, gossip.Poke), "the peer must be asked to reconcile")
+	} else {
+		assert.Empty(t, sent, "only the goal Reliable repairs dropped packets")
+	}
+}
+
+func checkNoPairing(t testing.TB, protocol *gossip.Protocol, _ uint64) {
+	node := startSingleNode(t, protocol, 2)
+	assert.Empty(t, MustStep(node.Node, node.Now, gossip.Event{Kind: gossip.ExchangeWith, Peer: 2}, nil),
+		"ExchangeWith must do nothing without a Pairing")
+}

@@ -1,0 +1,68 @@
+package gossiptest
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+)
+
+// checkTopics has the subscribers 2 and 3 between the nodes 1 and 4, which do not subscribe. Node 5 subscribes,
+// but can be reached only through node 4.
+func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
+	const messages = 6
+	n := emptyNetwork(t, protocol, seed)
+	n.codec = new(codec)
+	n.startGraph(append(Line(1, 5), Edge{2, 4}))
+	n.Subscribe("a", 2, 3, 5)
+	n.Subscribe("b", 3, 4)
+	n.Publish(4, "for all", 1) // protocols that prune links do so now
+	n.Elapse(3 * time.Second)
+	for i := range messages {
+		n.PublishTo("a", gossip.NodeID(1+i%2), "a")
+	}
+	n.PublishTo("nobody", 5, "nobody")
+	held := func(id gossip.NodeID) int {
+		return len(slices.DeleteFunc(n.Texts(id), func(text string) bool { return text != "a" }))
+	}
+	hasSpread := func() bool { return held(2) > messages/2 || held(3) > 0 }
+	if protocol.Info().Goal == gossip.Reliable {
+		hasSpread = func() bool { return held(3) == messages }
+	}
+	require.True(t, n.ElapseUntil(hasSpread), "a subscriber lacks messages")
+	n.Elapse(5 * time.Second)
+	clear(n.Sent)
+	n.Elapse(5 * time.Second)
+	assert.Zero(t, n.Sent[gossip.Repair], "nodes go on repairing messages of topics")
+	defaults := NewProtocol(t, protocol.Info(), "")
+	if protocol.Info().Goal == gossip.Reliable && slices.Equal(protocol.Settings(), defaults.Settings()) {
+		assert.Zero(t, n.Sent[gossip.Relay], "nodes go on sending messages that their receivers drop: see "+
+			"Env.Declines and gossip.Decliner")
+	}
+	isActive := func(id gossip.NodeID) bool { return n.Node(id).Active() }
+	isQuiet := func() bool { return !slices.ContainsFunc(n.IDs(), isActive) }
+	require.True(t, protocol.Endless() || n.ElapseUntil(isQuiet), "nodes stay Active because of a peer that "+
+		"does not subscribe: see gossip.Decliner")
+	assert.Equal(t, messages/2, held(1), "an origin that does not subscribe keeps only its own messages")
+	assert.Zero(t, held(4)+held(5), "a node that does not subscribe stores no copy, and forwards none")
+	assert.NotContains(t, n.Texts(4), "nobody")
+}
+
+// checkLateSubscriber checks that a new subscriber gets the older messages, and passes them on.
+func checkLateSubscriber(t testing.TB, protocol *gossip.Protocol, _ uint64) {
+	const messages = 40 // a reconciliation compares fingerprints
+	n := newLine(t, protocol)
+	n.Subscribe("a", 1, 3)
+	for range messages {
+		n.PublishTo("a", 1, "x")
+	}
+	n.Elapse(5 * time.Second)
+	require.Empty(t, n.Texts(3))
+	n.Subscribe("a", 2)
+	require.True(t, n.ElapseUntil(func() bool { return n.Deliveries(3) == messages }),
+		"older messages do not pass a node that has subscribed since")
+}

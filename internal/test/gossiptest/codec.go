@@ -1,0 +1,70 @@
+package gossiptest
+
+import (
+	"bytes"
+	"slices"
+	"testing"
+	"unicode/utf8"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+)
+
+// codec passes packets through the wire format, as between real nodes. It keeps some lines of each kind.
+type codec struct {
+	line, again []byte
+	examples    []example
+}
+
+// example is a line that a node has sent.
+type example struct {
+	route
+	kind *gossip.PacketKind
+	line []byte // without its newline
+}
+
+// roundTrip encodes a packet, checks the line, and returns what the receiver decodes.
+func (c *codec) roundTrip(t testing.TB, from gossip.NodeID, to *gossip.Node, p gossip.Packet) gossip.Packet {
+	c.line = wire.AppendPacket(c.line[:0], p)
+	text := c.line[:len(c.line)-1]
+	if bytes.ContainsAny(text, "\r\n") || !utf8.Valid(text) {
+		t.Fatalf("the packet %q is not one line of valid UTF-8: Body.Append must escape line breaks and "+
+			"binary data", text)
+	}
+	if size := wire.Size(p); size != len(c.line) {
+		t.Fatalf("wire.Size is %d for the %d bytes of %q: Body.Append must append the same text each time",
+			size, len(c.line), c.line)
+	}
+	c.again = append(c.again[:0], c.line...)
+	decoded, err := wire.Decode(c.again, from, to)
+	if err != nil && p.Kind.Parse == nil {
+		t.Fatalf("the receiver refuses the packet %q: %v; if the node took this content from a body, the "+
+			"PacketKind.Parse of that body must refuse it", text, err)
+	} else if err != nil {
+		t.Fatalf("the receiver refuses the packet %q: %v; PacketKind.Parse must accept all that Body.Append "+
+			"writes", text, err)
+	}
+	clear(c.again) // real nodes reuse their buffers too
+	if c.again = wire.AppendPacket(c.again[:0], *decoded); !bytes.Equal(c.again, c.line) {
+		t.Fatalf("the packet %q becomes %q when it is parsed and written again: PacketKind.Parse must restore "+
+			"all that Body.Append writes, and must not keep its argument", c.line, c.again)
+	}
+	if p.Datagram() {
+		decoded.Control.Members.Datagram = true
+	}
+	c.keep(example{route{from, to.ID()}, p.Kind, text})
+	return *decoded
+}
+
+// keep keeps the first line of each kind, and the longest of the later ones.
+func (c *codec) keep(e example) {
+	i := slices.IndexFunc(c.examples, func(other example) bool { return other.kind == e.kind })
+	switch {
+	case i < 0:
+		e.line = bytes.Clone(e.line)
+		c.examples = append(c.examples, e, e)
+	case len(e.line) > len(c.examples[i+1].line):
+		e.line = bytes.Clone(e.line)
+		c.examples[i+1] = e
+	}
+}

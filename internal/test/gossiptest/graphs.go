@@ -1,0 +1,84 @@
+package gossiptest
+
+import (
+	"math/rand/v2"
+	"slices"
+
+	"gossip/internal/core/gossip"
+)
+
+// Edge names two nodes that are peers of each other.
+type Edge [2]gossip.NodeID
+
+// Triangle connects the nodes 1, 2 and 3.
+func Triangle() []Edge { return []Edge{{1, 2}, {2, 3}, {1, 3}} }
+
+// Line connects each node from first to last with the next one.
+func Line(first, last gossip.NodeID) (edges []Edge) {
+	for id := first; id < last; id++ {
+		edges = append(edges, Edge{id, id + 1})
+	}
+	return edges
+}
+
+// RandomRegular returns a connected random graph in which each of n nodes has the same degree. The degree must
+// be from 3 to n-2, and n must be even if the degree is odd.
+//
+// It is a ring with random chords. Package topology has better generators, but takes long to link.
+func RandomRegular(n, degree int, seed uint64) []Edge {
+	var edges []Edge
+	for distance := 1; distance <= degree/2; distance++ {
+		for i := range n {
+			edges = append(edges, Edge{gossip.NodeID(i + 1), gossip.NodeID((i+distance)%n + 1)})
+		}
+	}
+	for i := 0; degree%2 == 1 && i < n/2; i++ {
+		edges = append(edges, Edge{gossip.NodeID(i + 1), gossip.NodeID(i + 1 + n/2)})
+	}
+	isNew := func(e Edge) bool { return e[0] != e[1] && !hasEdge(edges, e[0], e[1]) }
+	random, chords := rand.New(rand.NewPCG(seed, 3)), edges[n:]
+	for range 10 * len(chords) { // two chords that swap their ends change no degree
+		a, b := &chords[random.IntN(len(chords))], &chords[random.IntN(len(chords))]
+		slices.Reverse(a[:])
+		if x, y := (Edge{a[0], b[1]}), (Edge{b[0], a[1]}); isNew(x) && isNew(y) {
+			*a, *b = x, y
+		}
+	}
+	return edges
+}
+
+func hasEdge(edges []Edge, a, b gossip.NodeID) bool {
+	return slices.Contains(edges, Edge{a, b}) || slices.Contains(edges, Edge{b, a})
+}
+
+// randomConnected returns a random tree of n nodes with some additional edges. Some nodes may have degree 1.
+func randomConnected(random *rand.Rand, n int) []Edge {
+	var edges []Edge
+	for i := 2; i <= n; i++ {
+		edges = append(edges, Edge{gossip.NodeID(1 + random.IntN(i-1)), gossip.NodeID(i)})
+	}
+	for range random.IntN(2 * n) {
+		a, b := gossip.NodeID(1+random.IntN(n)), gossip.NodeID(1+random.IntN(n))
+		if a < b && !hasEdge(edges, a, b) {
+			edges = append(edges, Edge{a, b})
+		}
+	}
+	return edges
+}
+
+// AllOthers returns the peers of a node in the complete graph of the nodes 1 to n.
+func AllOthers(self gossip.NodeID, n int) gossip.Peers { return allOthers{self, n} }
+
+type allOthers struct {
+	self gossip.NodeID
+	n    int
+}
+
+func (a allOthers) Len() int { return a.n - 1 }
+
+func (a allOthers) At(i int) gossip.NodeID {
+	if id := gossip.NodeID(i + 1); id < a.self {
+		return id
+	}
+	return gossip.NodeID(i + 2)
+}

@@ -1,0 +1,80 @@
+package gossiptest
+
+import (
+	"slices"
+
+	"gossip/internal/core/gossip"
+)
+
+// startMembers starts nodes with a membership. The contacts of a node are its neighbors in the graph, whose
+// nodes must be numbered from 1. If the membership has a FullView, they are all other nodes. The nodes have
+// sent their first packets, but none has arrived.
+func (n *Network) startMembers(edges []Edge) {
+	for _, e := range edges {
+		for _, id := range e {
+			if n.nodes[id] == nil {
+				n.nodes[id] = new(process)
+			}
+		}
+		n.addEdge(e[0], e[1])
+	}
+	n.limits.Nodes = len(n.nodes)
+	for _, id := range n.allIDs() {
+		contacts := sortedPeers(n.nodes[id].neighbors)
+		if n.protocol.Membership().FullView {
+			contacts = AllOthers(id, len(n.nodes))
+		}
+		n.create(id, contacts)
+	}
+	for _, id := range n.allIDs() {
+		n.Step(id, gossip.Event{Kind: gossip.Join})
+		n.Step(id, gossip.Event{Kind: gossip.Start})
+	}
+}
+
+// JoinLate starts a new or a crashed node in a network with a membership.
+func (n *Network) JoinLate(id gossip.NodeID, contacts ...gossip.NodeID) {
+	if n.nodes[id] == nil {
+		n.nodes[id] = new(process)
+	}
+	n.create(id, sortedPeers(contacts))
+	n.Step(id, gossip.Event{Kind: gossip.Join, IsLate: true})
+	n.Step(id, gossip.Event{Kind: gossip.Start})
+}
+
+func sortedPeers(ids []gossip.NodeID) gossip.Peers {
+	return new(gossip.PeerList(slices.Sorted(slices.Values(ids))))
+}
+
+// breakLink loses the packets between two members. If they had a link, both get LinkDown. They have one while
+// it carries packets, and with standing links while one is a peer of the other.
+func (n *Network) breakLink(a, b gossip.NodeID) {
+	ends, wasOpen := []*link{n.link(a, b), n.link(b, a)}, false
+	for _, l := range ends {
+		isStanding := n.protocol.StandingLinks() && !n.isDown(l.from) && n.Node(l.from).IsPeer(l.to)
+		isInUse := slices.ContainsFunc(l.packets, func(p gossip.Packet) bool { return !p.Datagram() })
+		wasOpen = wasOpen || isStanding || isInUse
+		n.dropPackets(l)
+	}
+	for _, l := range ends {
+		if wasOpen && !n.isDown(l.from) {
+			n.Step(l.from, gossip.Event{Kind: gossip.LinkDown, Peer: l.to})
+		}
+	}
+}
+
+func (n *Network) breakLinksOf(id gossip.NodeID) {
+	for _, other := range n.IDs() {
+		n.breakLink(id, other)
+	}
+}
+
+// peersOf returns the current peers of a node.
+func (n *Network) peersOf(id gossip.NodeID) []gossip.NodeID {
+	peers := n.Node(id).Peers()
+	ids := make([]gossip.NodeID, peers.Len())
+	for i := range ids {
+		ids[i] = peers.At(i)
+	}
+	return ids
+}

@@ -1,0 +1,69 @@
+package gossiptest
+
+import (
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+)
+
+// Params reads parameters in the form "mode=pull k=2". If a name occurs twice, the last value counts.
+func Params(text string) map[string]string {
+	params := map[string]string{}
+	for field := range strings.FieldsSeq(text) {
+		name, value, _ := strings.Cut(field, "=")
+		params[name] = value
+	}
+	return params
+}
+
+// NewProtocol returns the protocol of a row with fixed peers. The parameters have the form of Params.
+func NewProtocol(t testing.TB, row gossip.ProtocolInfo, params string) *gossip.Protocol {
+	t.Helper()
+	return NewProtocolOver(t, gossip.MembershipInfo{}, row, params)
+}
+
+// NewProtocolOver is NewProtocol with a membership, whose parameters have their full names.
+func NewProtocolOver(t testing.TB, membership gossip.MembershipInfo, row gossip.ProtocolInfo,
+	params string) *gossip.Protocol {
+	t.Helper()
+	given := Params(params)
+	p, err := gossip.NewProtocol(gossip.Selection{Protocol: row, Membership: membership, Params: given})
+	require.NoError(t, err, "parameters %q", params)
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		require.True(t, param.Has(p.Params(), name), "%s has no parameter %q", row.Name, name)
+	}
+	return p
+}
+
+// NewRand returns a random number generator that always yields the same numbers.
+func NewRand() *rand.Rand { return rand.New(rand.NewPCG(1, 2)) }
+
+// MustStep is Node.Step for an event that the node must accept. It panics otherwise.
+func MustStep(node *gossip.Node, now time.Duration, ev gossip.Event, actions []gossip.Action) []gossip.Action {
+	actions, err := node.Step(now, ev, actions)
+	if err != nil {
+		panic(err)
+	}
+	return actions
+}
+
+// MessagePacket returns a Relay or a Repair that has come along a path. The first node of the path is the
+// origin of the message, and the last one is the sender.
+func MessagePacket(kind *gossip.PacketKind, text string, timeNS int64, path ...gossip.NodeID) gossip.Packet {
+	message := &gossip.Message{Key: gossip.Key{Origin: path[0], Time: timeNS}, Text: text}
+	return gossip.Packet{Kind: kind, Relays: 1, Message: message, Path: gossip.NewPath(path)}
+}
+
+// Flight is a packet in flight, for tests that deliver packets in an order of their own.
+type Flight struct {
+	From, To gossip.NodeID
+	Packet   gossip.Packet
+}

@@ -1,0 +1,233 @@
+package gossiptest
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+)
+
+// schedule is a random graph, and a random sequence of messages and faults on it. All packets pass through the
+// wire format.
+type schedule struct {
+	*Network
+	random    *rand.Rand // the Network has its own
+	edges     []Edge     // on which faults happen
+	published map[gossip.Key]string
+	isLossy   bool // links lose, duplicate and reorder packets while they are up
+}
+
+func newSchedule(t testing.TB, protocol *gossip.Protocol, seed uint64) *schedule {
+	s := &schedule{
+		Network: emptyNetwork(t, protocol, seed), random: rand.New(rand.NewPCG(seed, 99)),
+		published: map[gossip.Key]string{},
+	}
+	s.codec = new(codec)
+	if !protocol.HasMembership() {
+		s.edges = randomConnected(s.random, 2+s.random.IntN(9))
+		s.startGraph(s.edges)
+		return s
+	}
+	size := 6 + s.random.IntN(5)
+	s.startMembers(randomConnected(s.random, size))
+	for _, a := range s.IDs() {
+		for b := a + 1; int(b) <= size; b++ {
+			s.edges = append(s.edges, Edge{a, b})
+		}
+	}
+	return s
+}
+
+// run runs a number of random events.
+func (s *schedule) run(events int) {
+	for range events {
+		if s.isLossy {
+			s.Faults = PacketFaults{
+				Loss: s.random.IntN(40), Duplication: s.random.IntN(20), Reordering: s.random.IntN(50),
+			}
+		}
+		s.runEvent()
+		s.Elapse(time.Duration(1+s.random.IntN(5)) * time.Millisecond)
+	}
+	s.Faults = PacketFaults{}
+}
+
+func (s *schedule) runEvent() {
+	edge, live := s.edges[s.random.IntN(len(s.edges))], s.IDs()
+	a, b := edge[0], edge[1]
+	if s.random.IntN(2) == 0 {
+		a, b = b, a
+	}
+	switch percent := s.random.IntN(100); {
+	case percent < 40 && len(live) > 0:
+		s.publishAt(s.drawNode())
+	case percent < 55 && !s.isDown(a) && !s.isDown(b):
+		s.SetLink(a, b, !s.IsLinkUp(a, b))
+	case percent < 62 && !s.isDown(a):
+		s.Crash(a)
+	case percent < 70 && s.isDown(a):
+		s.Restart(a)
+	case percent < 76 && s.IsLinkUp(a, b):
+		s.overflow(a, b)
+	case percent < 82:
+		s.Stall(s.drawSpan(4 * time.Second))
+	case percent < 85:
+		s.Elapse(s.drawSpan(15 * time.Second))
+	default:
+		s.Elapse(s.drawSpan(100 * time.Millisecond))
+	}
+}
+
+func (s *schedule) drawSpan(limit time.Duration) time.Duration {
+	return time.Duration(s.random.Int64N(int64(limit)))
+}
+
+// drawNode returns a random live node.
+func (s *schedule) drawNode() gossip.NodeID {
+	live := s.IDs()
+	return live[s.random.IntN(len(live))]
+}
+
+func (s *schedule) publishAt(id gossip.NodeID) {
+	text := fmt.Sprint("m", len(s.published))
+	s.published[s.Publish(id, text, uint8(1+s.random.IntN(3)))] = text
+}
+
+// overflow drops the packets in one direction of a link, and reports that the link has room again. With a
+// membership the link breaks instead, and can be opened again at once.
+func (s *schedule) overflow(from, to gossip.NodeID) {
+	if s.protocol.HasMembership() {
+		s.breakLink(from, to)
+		return
+	}
+	s.dropPackets(s.link(from, to))
+	s.DrainOutbox(from, to)
+}
+
+// leave ends a node in good order: it gets Leave, and ends when its last packets have arrived.
+func (s *schedule) leave(id gossip.NodeID) {
+	s.Step(id, gossip.Event{Kind: gossip.Leave})
+	for end := s.Now + 30*time.Second; s.Node(id).Leaving(); s.Elapse(time.Millisecond) {
+		if s.Now >= end {
+			s.t.Fatalf("node %d has not handed on its messages 30 s after Leave", id)
+		}
+	}
+	if s.protocol.HasMembership() {
+		s.Step(id, gossip.Event{Kind: gossip.Quit})
+	}
+	for _, other := range s.IDs() {
+		for l := s.link(id, other); len(l.packets) > 0; {
+			s.arrive(l, 0)
+		}
+	}
+	s.Crash(id)
+}
+
+// pathsKept is the default of gossip.ArenaConfig.PathsKept.
+const pathsKept = 64
+
+// requireSafety checks what must be true at every moment.
+func (s *schedule) requireSafety() {
+	s.RequireTruePaths(s.t)
+	for _, id := range s.IDs() {
+		node := s.Node(id)
+		for _, r := range node.Store().From(0) {
+			s.requireSoundRecord(id, r)
+		}
+		require.Equal(s.t, node.Store().Len(), s.Deliveries(id), "node %d must deliver all that it stores", id)
+		// A driver may call these between any two events.
+		_, _, _, _ = node.Measurements(), node.Active(), node.Pushes(), node.Prefetch()
+	}
+}
+
+func (s *schedule) requireSoundRecord(id gossip.NodeID, r gossip.Record) {
+	if text, isPublished := s.published[r.Message.Key]; !isPublished || text != r.Message.Text {
+		s.t.Fatalf("node %d stores a message that nobody published: %v", id, r.Message)
+	}
+	limit := pathsKept
+	if s.protocol.Info().Style == gossip.RepeatedFlooding {
+		peers := len(s.nodes[id].neighbors)
+		if s.protocol.HasMembership() {
+			peers = len(s.nodes) - 1
+		}
+		limit = int(r.Relays)*peers + 2 // with the origin's own path, and that of a repair
+	}
+	if len(r.Arrivals) > limit {
+		s.t.Fatalf("node %d stores %d paths of %v, and the limit is %d: a protocol that calls Env.AcceptCopy "+
+			"must bound the copies itself", id, len(r.Arrivals), r.Message, limit)
+	}
+	for k := 1; k < len(r.Arrivals); k++ {
+		if r.Arrivals[k].At < r.Arrivals[k-1].At {
+			s.t.Fatalf("node %d stores the arrivals of %v out of order", id, r.Message)
+		}
+	}
+}
+
+// components returns the connected components that the live nodes form with their peers.
+func (s *schedule) components() (components [][]gossip.NodeID) {
+	live, isSeen := s.IDs(), map[gossip.NodeID]bool{}
+	arePeers := func(a, b gossip.NodeID) bool {
+		return slices.Contains(s.peersOf(a), b) || slices.Contains(s.peersOf(b), a)
+	}
+	for _, id := range live {
+		if isSeen[id] {
+			continue
+		}
+		isSeen[id] = true
+		component := []gossip.NodeID{id}
+		for i := 0; i < len(component); i++ {
+			for _, other := range live {
+				if !isSeen[other] && s.IsLinkUp(component[i], other) && arePeers(component[i], other) {
+					isSeen[other] = true
+					component = append(component, other)
+				}
+			}
+		}
+		components = append(components, component)
+	}
+	return components
+}
+
+// requireCoverage waits until each message has reached all nodes of a component if one of them has it. It does
+// nothing unless the goal is Reliable.
+func (s *schedule) requireCoverage() {
+	if s.protocol.Info().Goal != gossip.Reliable {
+		return
+	}
+	for _, component := range s.components() {
+		held := map[gossip.Key]bool{}
+		for _, id := range component {
+			for key := range s.nodes[id].delivered {
+				held[key] = true
+			}
+		}
+		lacksSome := func(id gossip.NodeID) bool { return s.Deliveries(id) < len(held) }
+		s.ElapseUntil(func() bool { return !slices.ContainsFunc(component, lacksSome) })
+		for _, id := range component {
+			for key := range held {
+				if !s.HasDelivered(id, key) {
+					s.t.Fatalf("node %d never gets %q, although it is connected to a node that has it (%v): "+
+						"with the goal Reliable every message must reach every node; otherwise use BestEffort",
+						id, s.published[key], component)
+				}
+			}
+		}
+	}
+}
+
+// restoreAll restarts all crashed nodes, and brings all links up.
+func (s *schedule) restoreAll() {
+	for _, id := range s.crashedIDs() {
+		s.Restart(id)
+	}
+	for _, e := range s.edges {
+		if !s.IsLinkUp(e[0], e[1]) {
+			s.SetLink(e[0], e[1], true)
+		}
+	}
+}
