@@ -8,7 +8,8 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+	"gossip/internal/web/recording"
 )
 
 // menus is what the page needs to offer the protocols, memberships and presets.
@@ -47,7 +48,7 @@ func newMenus() menus {
 	for _, info := range catalog.Protocols() {
 		if info.SpreadsMessages() {
 			needsLinks := info.Style != gossip.Periodic
-			usual, _ := experiment.UsualTopology(info, maxNodes)
+			usual, _ := scenario.UsualTopology(info, recording.MaxNodes)
 			m.Protocols = append(m.Protocols,
 				protocolChoice{info.Name, info.Summary, needsLinks, strings.Join(usual, " ")})
 		}
@@ -57,7 +58,7 @@ func newMenus() menus {
 		m.Memberships = append(m.Memberships,
 			membershipChoice{info.Name, info.Summary, setup.StandingLinks, info.FullView})
 	}
-	for _, p := range experiment.Presets() {
+	for _, p := range scenario.Presets() {
 		settings := map[string]string{"topology": p.Topology}
 		for _, f := range p.Flags {
 			settings[f.Name] = f.Value
@@ -69,7 +70,7 @@ func newMenus() menus {
 
 // aboutPreset returns the paragraphs of the comment with which its file begins, except the summary. Indented lines
 // stay lines.
-func aboutPreset(p experiment.Preset) []string {
+func aboutPreset(p scenario.Preset) []string {
 	comment, _, _ := strings.Cut(p.Text, "\n\n")
 	unwrap := strings.NewReplacer("\n#\n# ", "\n\n", "\n#     ", " ", "\n#   ", "\n", "\n# ", " ")
 	return strings.Split(unwrap.Replace(comment), "\n\n")[1:]

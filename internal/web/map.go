@@ -6,6 +6,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/study/render"
+	"gossip/internal/web/recording"
 	"gossip/topology"
 )
 
@@ -17,7 +18,7 @@ type nodeMap struct {
 
 // placeNodes puts the nodes of a recording where gossip plot does.
 func placeNodes(r *http.Request) (placed nodeMap, err error) {
-	var network Recording // without what happened
+	var network recording.Recording // without what happened
 	if err := json.NewDecoder(r.Body).Decode(&network); err != nil {
 		return placed, problem.Usagef("invalid graph in the request: %v", err)
 	}

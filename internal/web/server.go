@@ -8,7 +8,8 @@ import (
 	"os"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/cluster"
+	"gossip/internal/web/lesson"
+	"gossip/internal/web/recording"
 )
 
 //go:embed page
@@ -16,14 +17,13 @@ var assets embed.FS
 
 // Options say what the page shows, and to whom.
 type Options struct {
-	StateDir cluster.StateDir // its Executable is the gossip program that nodes run
-	Network  string
-	Trace    string   // the file that POST /replay reads; "" if there is none
-	Token    string   // whoever has it may use the page
-	Uploads  *Uploads // for graph files that the user drops on the page; nil refuses them
-	// OpenNodes makes the nodes of runs in real processes serve all callers.
-	OpenNodes bool
-	Lesson    *LessonFile // offered beside the built-in lessons; may be nil
+	Trace    string       // the file that POST /replay reads; "" if there is none
+	Token    string       // whoever has it may use the page
+	Uploads  *Uploads     // for graph files that the user drops on the page; nil refuses them
+	Lesson   *lesson.File // offered beside the built-in lessons; may be nil
+	Recorder recording.Recorder
+
+	AddRoutes func(*http.ServeMux) // adds further routes, which need the token too; may be nil
 }
 
 // NewHandler returns the page with all that it asks for.
@@ -35,20 +35,22 @@ func NewHandler(o Options) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /", http.FileServerFS(page))
 	mux.HandleFunc("GET /catalog.js", serveCatalog)
-	mux.Handle("POST /run", answer(o.run))
-	mux.Handle("POST /replay", answer(o.replay))
-	mux.Handle("POST /map", answer(placeNodes))
-	mux.Handle("POST /flags", answer(listFlags))
-	mux.Handle("POST /form", answer(o.describeSettings))
-	mux.Handle("POST /change", answer(o.changeSettings))
-	mux.Handle("POST /graph", answer(o.storeGraph))
-	o.addNetworkRoutes(mux)
-	mux.Handle("POST /lessons", answer(o.listLessons))
+	mux.Handle("POST /run", JSONHandler(o.run))
+	mux.Handle("POST /replay", JSONHandler(o.replay))
+	mux.Handle("POST /map", JSONHandler(placeNodes))
+	mux.Handle("POST /flags", JSONHandler(listFlags))
+	mux.Handle("POST /form", JSONHandler(o.describeSettings))
+	mux.Handle("POST /change", JSONHandler(o.changeSettings))
+	mux.Handle("POST /graph", JSONHandler(o.storeGraph))
+	mux.Handle("POST /lessons", JSONHandler(o.listLessons))
+	if o.AddRoutes != nil {
+		o.AddRoutes(mux)
+	}
 	return guard(o.Token, mux)
 }
 
-// answer makes a handler of a function that returns what is sent as JSON.
-func answer[T any](f func(*http.Request) (T, error)) http.Handler {
+// JSONHandler makes a handler of a function that returns what is sent as JSON.
+func JSONHandler[T any](f func(*http.Request) (T, error)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		reply, err := f(r)
 		w.Header().Set("Content-Type", "application/json")
@@ -66,7 +68,7 @@ func answer[T any](f func(*http.Request) (T, error)) http.Handler {
 }
 
 // replay records the trace that was handed over.
-func (o Options) replay(*http.Request) (*Recording, error) {
+func (o Options) replay(*http.Request) (*recording.Recording, error) {
 	if o.Trace == "" {
 		return nil, problem.Usagef("no trace file is loaded").WithHint("run gossip replay FILE")
 	}
@@ -75,5 +77,16 @@ func (o Options) replay(*http.Request) (*Recording, error) {
 		return nil, err
 	}
 	defer file.Close()
-	return readTrace(file)
+	return recording.ReadTrace(file)
+}
+
+func (o Options) run(r *http.Request) (*recording.Recording, error) {
+	if err := r.ParseForm(); err != nil {
+		return nil, problem.Usagef("invalid settings in the request: %v", err)
+	}
+	return o.Recorder.Run(r.Context(), r.PostForm)
+}
+
+func (o Options) listLessons(r *http.Request) ([]lesson.Lesson, error) {
+	return lesson.List(r.Context(), o.Lesson)
 }

@@ -5,7 +5,10 @@ import (
 	"net/http"
 	"net/url"
 
+	"github.com/spf13/pflag"
+
 	"gossip/internal/base/problem"
+	"gossip/internal/study/scenario"
 	"gossip/internal/web/form"
 )
 
@@ -45,4 +48,15 @@ func (o Options) changeSettings(r *http.Request) (changedSettings, error) {
 			WithHint(o.Uploads.hideDirectory(problem.HintOf(err)))
 	}
 	return changedSettings{settings.Encode(), notes}, nil
+}
+
+// listFlags returns all settings, for the dialog with them.
+func listFlags(*http.Request) (flags []map[string]string, _ error) {
+	set := pflag.NewFlagSet("", pflag.ContinueOnError)
+	scenario.New(set)
+	set.VisitAll(func(f *pflag.Flag) {
+		_, usage := pflag.UnquoteUsage(f)
+		flags = append(flags, map[string]string{"name": f.Name, "usage": usage, "value": f.DefValue})
+	})
+	return flags, nil
 }

@@ -29,7 +29,7 @@ var (
 func TestLongNoCombinationFails(t *testing.T) {
 	testenv.Long(t)
 	random := rand.New(rand.NewPCG(*walkSeed, 0))
-	settings, _ := url.ParseQuery(smallRun)
+	settings, _ := url.ParseQuery("topology=random 3&num-nodes=16&protocol=dedup&seed=3")
 	for range *walkSteps {
 		described, err := form.Describe(settings)
 		require.NoError(t, err, settings.Encode())
@@ -79,7 +79,8 @@ func randomFault(random *rand.Rand, described form.Form) string {
 }
 
 func TestAnUploadedGraphKeepsItsName(t *testing.T) {
-	o := Options{Uploads: newUploads(t)}
+	o := Options{Uploads: new(Uploads)}
+	t.Cleanup(o.Uploads.Remove)
 	var topology string
 	require.NoError(t, json.Unmarshal(post(t, o, "/graph?name=my+net.txt", "1 2\n2 3\n").Body.Bytes(), &topology))
 	var described form.Form
@@ -96,16 +97,4 @@ func TestAnUploadedGraphKeepsItsName(t *testing.T) {
 	o.Uploads.Remove()
 	_, err := os.Stat(strings.TrimPrefix(topology, "file "))
 	assert.ErrorIs(t, err, os.ErrNotExist)
-}
-
-func TestATraceThatIsTooLargeIsCut(t *testing.T) {
-	trace, err := os.Open(writeSmallTrace(t))
-	require.NoError(t, err)
-	defer trace.Close()
-	r, err := readTrace(&boundedTrace{trace, 4000})
-	require.NoError(t, err)
-	assert.True(t, r.IsCut)
-	assert.Less(t, len(r.Deliveries.At), 16)
-	assert.GreaterOrEqual(t, r.End, r.Deliveries.At[len(r.Deliveries.At)-1])
-	assert.Regexp(t, `^the run is shown only until [\d.]+ms, because it has too many events`, r.Note)
 }

@@ -12,6 +12,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/internal/web/recording"
 )
 
 // post sends a request as the page does, and returns the reply.
@@ -31,44 +33,19 @@ func TestARunBecomesARecording(t *testing.T) {
 	reply := post(t, Options{}, "/run", url.Values{"topology": {"circular"}, "num-nodes": {"8"},
 		"protocol": {"dedup"}, "seed": {"1"}}.Encode())
 	require.Equal(t, http.StatusOK, reply.Code, reply.Body)
-	var r Recording
+	var r recording.Recording
 	require.NoError(t, json.Unmarshal(reply.Body.Bytes(), &r))
 	assert.Len(t, r.IDs, 8)
 	assert.Len(t, r.Edges, 16)
 	assert.Len(t, r.Deliveries.Node, 8)
-	assert.Equal(t, []recordedMessage{{"m1", 0, 0, ""}}, r.Messages)
+	assert.Equal(t, []recording.Message{{"m1", 0, 0, ""}}, r.Messages)
 	first := 0
 	for _, kind := range r.Packets.Kind {
-		if kind == firstCopy {
+		if kind == recording.FirstCopy {
 			first++
 		}
 	}
 	assert.Equal(t, 7, first, "one for each node but the origin")
-}
-
-func TestBadRequestsAreExplained(t *testing.T) {
-	for _, bad := range [][3]string{
-		{"/map", "x", "invalid graph in the request"},
-		{"/map", "{}", "without nodes"},
-		{"/map", `{"ids": [1, 2], "edges": [0, 2]}`, "3"},
-		{"/map", `{"ids": [1, 2], "groups": [0]}`, "groups has length 1"},
-		{"/run", "topology=moebius", "moebius"},
-		{"/run", "synchronous=maybe", "synchronous: it must be true or false"},
-		{"/run", "num-nodes=8,10", "the settings define 2 points"},
-		{"/run", "num-nodes=30000", "at most 20000 nodes"},
-		{"/run", "preset=cassandra&num-nodes=10000", "choose fewer nodes or another membership"},
-		{"/run", "protocol=pushsum&num-nodes=8", "this run has no messages"},
-		{"/run", "messages=0&num-nodes=8", "this run has no messages"},
-		{"/run", "messages=0&num-nodes=8&membership=swim&processes=true", "messages is 0"},
-		{"/run", "fault=crash 1..3 nodes", "the settings define 3 points"},
-		{"/do", `["stop-network"]`, "the web UI cannot run the command"},
-		{"/do", "7", "the web UI cannot run the command"},
-		{"/replay", "", "no trace file is loaded"},
-	} {
-		reply := post(t, Options{}, bad[0], bad[1])
-		assert.Equal(t, http.StatusBadRequest, reply.Code, bad)
-		assert.Contains(t, reply.Body.String(), bad[2], bad)
-	}
 }
 
 func TestVendoredFilesAreUnchanged(t *testing.T) {

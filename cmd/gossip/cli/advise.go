@@ -7,7 +7,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/cluster/host"
 	"gossip/internal/model/flags"
+	"gossip/internal/real/proc"
 	"gossip/internal/study/advise"
 	"gossip/internal/study/advise/tuning"
 	"gossip/internal/study/experiment"
@@ -18,7 +20,7 @@ func newAdviseCommand(c *cli) *cobra.Command {
 	var q advise.Question
 	var o advise.Options
 	var members membershipAdvice
-	seed := flags.Seed{Value: experiment.PresetSeed, Given: true}
+	seed := flags.Seed{Value: experiment.DefaultSeed, Given: true}
 	cmd := &cobra.Command{
 		Use:   "advise",
 		Short: "Recommend a protocol, or settings for failure detection",
@@ -74,7 +76,7 @@ command shows the closest ones, and exits with 3.
 				members.question.Nodes = q.Nodes
 			}
 			members.question.Loss, members.question.Params = q.Loss, members.params
-			return runMembershipAdvice(cmd.Context(), c, members.question, tuning.Options(o))
+			return runMembershipAdvice(cmd.Context(), c, members.question, tuning.Options{Seed: o.Seed, Theory: o.Theory})
 		},
 	}
 	chance := func(value *float64, name string, preset, low, high float64, usage string) {
@@ -129,7 +131,8 @@ func runAdvise(ctx context.Context, c *cli, q advise.Question, o advise.Options)
 			WithHint("the formulas of the protocols do not hold for fewer nodes; use gossip simulate")
 	}
 	c.setGCPercent(experiment.GCSmallRuns)
-	o.Progress = adviceProgress(c)
+	o.Progress, o.Memory = adviceProgress(c), proc.LimitHeap()
+	o.CanStart = func(nodes, links int) bool { return host.Cost{Nodes: nodes, Links: links}.Check() == nil }
 	answer, err := advise.Run(ctx, q, o)
 	c.eraseProgress()
 	if err != nil {

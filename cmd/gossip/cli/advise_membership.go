@@ -20,6 +20,7 @@ import (
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/advise/tuning"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 // The flags of advise that belong to only one kind of advice.
@@ -42,7 +43,7 @@ func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 	fs.Var(flags.Text(&m.membership, "", "the name of a membership"), "membership",
 		"recommend settings for the failure detection of the membership with this `name` ("+tuning.Membership()+
 			") instead of a protocol")
-	experiment.AddPresetFlag(fs, &m.question.Preset)
+	scenario.AddPresetFlag(fs, &m.question.Preset)
 	var presets []string
 	for _, p := range tuning.Presets() {
 		presets = append(presets, p.Name)
@@ -68,7 +69,7 @@ func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 // addLatencyFlags declares flags of simulate, whose values the question passes on to its simulations.
 func (m *membershipAdvice) addLatencyFlags(fs *pflag.FlagSet) {
 	simulate := pflag.NewFlagSet("simulate", pflag.ContinueOnError)
-	experiment.NewScenario(simulate)
+	scenario.New(simulate)
 	for name := range strings.FieldsSeq(latencyAdviceFlags) {
 		f := simulate.Lookup(name)
 		f.Value = recordedValue{f.Value, name, &m.question.Network}

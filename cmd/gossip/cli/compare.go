@@ -14,7 +14,7 @@ import (
 	"gossip/internal/live/realrun"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -126,7 +126,7 @@ func (o *compareOptions) parse(args []string, given func(flag string) bool) (err
 		return err
 	}
 	if given("entropy") && (!o.Compress || o.Size == 0) {
-		return experiment.UnusedEntropyError()
+		return scenario.UnusedEntropyError()
 	}
 	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, given("num-nodes"), 0, o.Protocol)
 	if err != nil {
@@ -176,7 +176,7 @@ func (o *compareOptions) parseFaults() error {
 		}
 		o.Faults = append(o.Faults, f)
 	}
-	return cmp.Or(experiment.CheckFaults(o.Faults, o.Graph.Len()), experiment.CheckLies(o.Faults, o.Protocol))
+	return cmp.Or(scenario.CheckFaults(o.Faults, o.Graph.Len()), scenario.CheckLies(o.Faults, o.Protocol))
 }
 
 func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {

@@ -12,7 +12,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 type completionResult struct {
@@ -124,7 +124,7 @@ func prepareCompletion(root *cobra.Command, args []string) {
 	}
 	for _, cmd := range root.Commands() {
 		cmd.Flags().VisitAll(func(f *pflag.Flag) {
-			if experiment.IsListFlag(f) {
+			if scenario.IsListFlag(f) {
 				f.Value = &distinctValue{Value: f.Value}
 			}
 		})

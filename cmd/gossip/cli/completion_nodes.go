@@ -12,7 +12,7 @@ import (
 
 	"gossip/internal/files/nodename"
 	"gossip/internal/sim"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -89,7 +89,7 @@ func completeSimulatedOrigins(cmd *cobra.Command, args []string, word string) (
 // typedGraphFlags returns the values of the flags that decide how a graph file is read.
 func typedGraphFlags(cmd *cobra.Command) (opts topology.FileOptions) {
 	own := pflag.NewFlagSet("", pflag.ContinueOnError)
-	experiment.AddGraphFlags(own, &opts)
+	scenario.AddGraphFlags(own, &opts)
 	cmd.Flags().Visit(func(f *pflag.Flag) {
 		_ = own.Set(f.Name, f.Value.String()) // it fails only for the other flags
 	})

@@ -7,7 +7,7 @@ import (
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
 	"gossip/internal/files/datafile"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 // dataArgs are --data and --label of the commands that start one network.
@@ -31,7 +31,7 @@ func (a *dataArgs) printNotes(c *cli, nodes int) {
 		return
 	}
 	c.note("note: %s has %s", text.Printable(cmp.Or(a.Path, "the synthetic data")), a.file.Summary())
-	if note := experiment.DataNote(a.file.Size(), nodes); note != "" {
+	if note := scenario.DataNote(a.file.Size(), nodes); note != "" {
 		c.note("note: %s", note)
 	}
 }

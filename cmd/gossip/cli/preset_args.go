@@ -11,19 +11,19 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 // presetArgs is the flag --preset of a command that starts real processes.
 type presetArgs struct {
-	experiment.PresetUse
+	scenario.PresetUse
 	flags   *pflag.FlagSet
 	applied []string // the topology, the flags and the parameters, as on a command line
 }
 
 func (p *presetArgs) addTo(cmd *cobra.Command) {
 	p.flags = cmd.Flags()
-	experiment.AddPresetFlag(p.flags, &p.Preset)
+	scenario.AddPresetFlag(p.flags, &p.Preset)
 	registerCompletions(cmd, map[string]completer{"preset": completePresets})
 }
 
@@ -88,7 +88,7 @@ func (p *presetArgs) printNotes(c *cli) {
 
 func completePresets(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var words []cobra.Completion
-	for _, p := range experiment.Presets() {
+	for _, p := range scenario.Presets() {
 		words = append(words, cobra.CompletionWithDesc(p.Name, p.Summary))
 	}
 	return words, cobra.ShellCompDirectiveNoFileComp

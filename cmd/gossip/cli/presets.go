@@ -8,7 +8,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 type presetResult struct {
@@ -48,12 +48,12 @@ topology, the command adapts the topology and prints a note. A preset never sets
 		RunE: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				var list presetList
-				for _, p := range experiment.Presets() {
+				for _, p := range scenario.Presets() {
 					list = append(list, newPresetResult(p))
 				}
 				return c.print(list)
 			}
-			p, err := experiment.LookupPreset(args[0])
+			p, err := scenario.LookupPreset(args[0])
 			if err != nil {
 				return err
 			}
@@ -63,7 +63,7 @@ topology, the command adapts the topology and prints a note. A preset never sets
 	}
 }
 
-func newPresetResult(p experiment.Preset) presetResult {
+func newPresetResult(p scenario.Preset) presetResult {
 	return presetResult{Name: p.Name, Summary: p.Summary, Topology: p.Topology, Protocol: p.Flag("protocol"),
 		Membership: cmp.Or(p.Flag("membership"), catalog.Static),
 		Settings:   param.ByName(p.Flags), Params: param.ByName(p.Params), Scenario: p.Text}

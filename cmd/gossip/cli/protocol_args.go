@@ -10,7 +10,7 @@ import (
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 func registerProtocolCompletions(cmd *cobra.Command) {
@@ -101,7 +101,7 @@ func chosenNames(cmd *cobra.Command, flagName string) []string {
 	}
 	list := flag.Value.String()
 	if presetFlag := cmd.Flag("preset"); presetFlag != nil && !flag.Changed {
-		preset, _ := experiment.LookupPreset(presetFlag.Value.String()) // without one, it sets nothing
+		preset, _ := scenario.LookupPreset(presetFlag.Value.String()) // without one, it sets nothing
 		list = cmp.Or(preset.Flag(flagName), list)
 	}
 	return strings.Split(list, ",")

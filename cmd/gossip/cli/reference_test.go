@@ -17,7 +17,7 @@ import (
 	"gossip/internal/core/param"
 	"gossip/internal/model/fault"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -164,7 +164,7 @@ func membershipParamTables() string {
 // settingNameTable has the names of swim's parameters in real systems, and their values in the presets.
 func settingNameTable() string {
 	info, _ := catalog.LookupMembership("swim")
-	presets := slices.DeleteFunc(experiment.Presets(), func(p experiment.Preset) bool {
+	presets := slices.DeleteFunc(scenario.Presets(), func(p scenario.Preset) bool {
 		return p.Flag("membership") != info.Name
 	})
 	titles := append([]string{"Parameter"}, info.OtherNames.Systems...)

@@ -20,7 +20,7 @@ func newReproduceCommand(c *cli) *cobra.Command {
 	var list bool
 	var dataPath string
 	var figure figureOptions
-	seed := flags.Seed{Value: experiment.PresetSeed, Given: true}
+	seed := flags.Seed{Value: experiment.DefaultSeed, Given: true}
 	cmd := &cobra.Command{
 		Use:   "reproduce [TABLE]...",
 		Short: "Rerun experiments from papers and check the results",

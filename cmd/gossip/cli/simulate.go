@@ -16,6 +16,8 @@ import (
 	"gossip/internal/real/proc"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
+	"gossip/internal/study/scenario"
 )
 
 func newSimulateCommand(c *cli) *cobra.Command {
@@ -108,7 +110,7 @@ func scenarioFlagGroups() []flagGroup {
 
 func (o *simulateOptions) addFlags(cmd *cobra.Command) {
 	fs := cmd.Flags()
-	o.Scenario = experiment.NewScenario(fs)
+	o.Scenario = scenario.New(fs)
 	fs.Var(flags.Text(&o.file, "", fileNoun), "scenario",
 		"read the settings from a TOML `file`; flags override it; see gossip help scenarios")
 	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
@@ -145,13 +147,13 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	for _, note := range opts.FileNotes {
 		c.note("note: %s", text.Printable(note))
 	}
-	d, err := parallel.Interruptible(ctx, opts.Design) // it may read from pipes
+	d, err := parallel.Interruptible(ctx, opts.design) // it may read from pipes
 	if err != nil {
 		return err
 	}
 	if opts.ui {
 		noteTopology(c, d)
-		return opts.page.open(ctx, c, "", d.Settings())
+		return opts.page.open(ctx, c, "", d.PageSettings())
 	}
 	if err := opts.check(d); err != nil {
 		return err
@@ -176,22 +178,22 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	if opts.shard.Count > 0 {
 		return runShard(ctx, c, d, opts.shard)
 	}
-	report, err := d.Run(ctx, c.runProgress())
+	results, err := report.Run(ctx, d, c.runProgress())
 	c.eraseProgress()
 	if err != nil {
 		return err
 	}
-	if report.Made == 0 {
+	if results.Made == 0 {
 		return ctx.Err()
 	}
-	if err := opts.print(c, report); err != nil {
+	if err := opts.print(c, results); err != nil {
 		return err
 	}
-	if err := opts.saveFigure(c, report); err != nil {
+	if err := opts.saveFigure(c, results); err != nil {
 		return problem.WithHint(fmt.Errorf("the plot was not written: %w", err),
 			"the same --seed repeats the same runs")
 	}
-	if report.Interrupted {
+	if results.Interrupted {
 		return ctx.Err() // an interrupted command has an exit code of its own
 	}
 	return nil
@@ -200,8 +202,12 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 // runMerge prints the results of a sweep whose runs were made in shards.
 func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string) error {
 	typed := opts.firstGiven() + opts.Metric
-	report, err := parallel.Interruptible(ctx, func() (*experiment.Report, error) { // it may read from pipes
-		return opts.Merge(paths)
+	results, err := parallel.Interruptible(ctx, func() (*report.Report, error) { // it may read from pipes
+		d, made, err := experiment.Merge(opts.Scenario, paths)
+		if err != nil {
+			return nil, err
+		}
+		return report.New(d, made), nil
 	})
 	if err != nil {
 		return err
@@ -209,17 +215,17 @@ func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string
 	if opts.plot == "" && typed == "" {
 		opts.figureStyle, opts.Metric = figureStyle{}, "" // the parts have them for a figure, and none is wanted
 	}
-	if err := opts.check(report.Design()); err != nil {
+	if err := opts.check(results.Design()); err != nil {
 		return err
 	}
-	opts.printNotes(c, report.Design())
-	if err := opts.print(c, report); err != nil {
+	opts.printNotes(c, results.Design())
+	if err := opts.print(c, results); err != nil {
 		return err
 	}
-	return opts.saveFigure(c, report)
+	return opts.saveFigure(c, results)
 }
 
-func (o *simulateOptions) print(c *cli, r *experiment.Report) error {
+func (o *simulateOptions) print(c *cli, r *report.Report) error {
 	switch c.output {
 	case outputJSON:
 		return c.printJSON(r.Result())
@@ -295,4 +301,12 @@ func (o *simulateOptions) read(ctx context.Context) error {
 		o.Seed.Value = rand.Uint64N(randomSeedLimit)
 	}
 	return nil
+}
+
+func (o *simulateOptions) design() (*experiment.Design, error) {
+	sweep, err := o.Sweep()
+	if err != nil {
+		return nil, err
+	}
+	return experiment.NewDesign(sweep)
 }

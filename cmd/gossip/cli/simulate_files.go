@@ -12,10 +12,12 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
+	"gossip/internal/study/scenario"
 )
 
 type simulateOptions struct {
-	*experiment.Scenario
+	*scenario.Scenario
 	file  string // the scenario
 	trace string
 	real  bool // run real processes instead of the simulator
@@ -25,10 +27,11 @@ type simulateOptions struct {
 	shard experiment.Shard // zero: all runs
 	merge bool             // the arguments are parts of shards
 	figureOptions
+	figure report.Figure
 }
 
 // checkFigure refuses a --plot that cannot be drawn.
-func (o *simulateOptions) checkFigure(d *experiment.Design) error {
+func (o *simulateOptions) checkFigure(d *experiment.Design) (err error) {
 	if o.plot == "" && o.Metric != "" {
 		return problem.Usagef("--metric needs --plot").
 			WithHint("add --plot FILE, or use --metrics to choose the metrics to print")
@@ -36,14 +39,15 @@ func (o *simulateOptions) checkFigure(d *experiment.Design) error {
 	if err := o.checkPlot(); err != nil || o.plot == "" {
 		return err
 	}
-	return d.ChooseFigure()
+	o.figure, err = report.ChooseFigure(d)
+	return err
 }
 
-func (o *simulateOptions) saveFigure(c *cli, r *experiment.Report) error {
+func (o *simulateOptions) saveFigure(c *cli, r *report.Report) error {
 	if o.plot == "" {
 		return nil
 	}
-	chart, err := r.Chart()
+	chart, err := r.Chart(o.figure)
 	if err != nil {
 		return err
 	}

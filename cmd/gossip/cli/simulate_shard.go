@@ -11,6 +11,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/version"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
 )
 
 func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
@@ -41,7 +42,7 @@ func (o *simulateOptions) checkShard(d *experiment.Design) error {
 		return err
 	}
 	// The merge may draw a figure that nobody has asked for yet, so the runs record what it needs.
-	if err := d.ChooseFigure(); o.plot != "" || o.Metric != "" {
+	if _, err := report.ChooseFigure(d); o.plot != "" || o.Metric != "" {
 		return err
 	}
 	return nil

@@ -20,6 +20,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
 )
 
 // All columns of a table have different names, whatever flags are given.
@@ -58,7 +59,7 @@ func simulated(t *testing.T, args ...string) (line string, result struct {
 	Points []struct {
 		Params  map[string]any
 		Runs    int
-		Metrics map[string]experiment.Stat
+		Metrics map[string]report.Stat
 		End     map[string]int
 		Hops    []float64
 		Results []map[string]any
@@ -141,7 +142,7 @@ func TestRate(t *testing.T) {
 			args := append([]string{"line", "-n", "3", "--protocol", "rumor",
 				"--param", "interval=" + round.String(),
 				"--messages", strconv.Itoa(len(tt.want))}, tt.args...)
-			d, err := simulateOptionsOf(t, args...).Design()
+			d, err := simulateOptionsOf(t, args...).design()
 			require.NoError(t, err)
 			cfg, err := d.Points[0].Setup.Config(1)
 			require.NoError(t, err)
@@ -200,7 +201,7 @@ func TestABareSimulateIsDoneInSeconds(t *testing.T) {
 		"what was asked for": {[]string{"--runs", "2"}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d, err := simulateOptionsOf(t, tt.args...).Design()
+			d, err := simulateOptionsOf(t, tt.args...).design()
 			require.NoError(t, err)
 			assert.Equal(t, tt.runs, d.Runs)
 		})
@@ -279,7 +280,7 @@ func designed(t *testing.T, args ...string) (*simulateOptions, *experiment.Desig
 	if err := opts.read(t.Context()); err != nil {
 		return opts, nil, err
 	}
-	d, err := opts.Design()
+	d, err := opts.design()
 	return opts, d, err
 }
 

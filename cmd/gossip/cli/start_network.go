@@ -24,8 +24,8 @@ import (
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
 	"gossip/internal/real/node"
-	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -221,7 +221,7 @@ func (o *startNetworkOptions) passValues(protocol gossip.ProtocolInfo) error {
 		return problem.Usagef("protocol %s does not compute a mean, so --values does not apply", protocol.Name).
 			WithHint("add --protocol pushsum")
 	}
-	values, err := experiment.ReadValues(o.values)
+	values, err := scenario.ReadValues(o.values)
 	inputs, n := values.ForNodes(o.Graph.Len(), o.Spec.Seed), o.Graph.Len()
 	if inputs != nil && len(inputs) != n {
 		return problem.Usagef("%s has %s for %s", o.values,

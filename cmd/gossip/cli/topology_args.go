@@ -14,7 +14,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/netmodel"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -39,7 +39,7 @@ func (t *topologyArgs) addTo(cmd *cobra.Command) {
 	markTakesTopology(cmd)
 	fs := cmd.Flags()
 	fs.Var(&t.seed, "seed", "seed for random topologies; the same seed gives the same graph (default: random)")
-	experiment.AddGraphFlags(fs, &t.file)
+	scenario.AddGraphFlags(fs, &t.file)
 	t.values = make(map[string]float64)
 	for _, kind := range topology.Kinds() {
 		for _, param := range kind.Params {
@@ -69,7 +69,7 @@ func graphFileFlagGroup() flagGroup {
 func (t *topologyArgs) spec(args []string, n int) (topology.Spec, error) {
 	spec, err := t.specWithoutSize(args)
 	if err != nil {
-		return spec, experiment.ExplainMisplaced(err, args)
+		return spec, scenario.ExplainMisplaced(err, args)
 	}
 	if spec.N = n; spec.Kind != topology.File { // a file has its own number of nodes
 		if t.placement, err = t.regions.Place(&spec, topology.FileInfo{}); err != nil {
@@ -77,7 +77,7 @@ func (t *topologyArgs) spec(args []string, n int) (topology.Spec, error) {
 		}
 	}
 	spec, err = spec.Resolved()
-	return spec, experiment.TopologyError(err, args)
+	return spec, scenario.TopologyError(err, args)
 }
 
 // readRegions reads the matrix, and returns the number of nodes: n if it was given, and else the one that the
@@ -105,7 +105,7 @@ func (t *topologyArgs) specWithoutSize(args []string) (topology.Spec, error) {
 		return topology.Spec{}, problem.AsUsage(err)
 	}
 	spec := topology.Spec{Kind: kind.Name, Values: make(map[string]float64), Seed: t.seed.Value, File: t.file}
-	if err := experiment.CheckGraphFlags(kind.Name, t.file); err != nil {
+	if err := scenario.CheckGraphFlags(kind.Name, t.file); err != nil {
 		return spec, err
 	}
 	if err := spec.SetArgument(kind, args); err != nil {
@@ -132,7 +132,7 @@ func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int,
 		return topology.Spec{}, nil, err
 	}
 	if len(args) == 0 && protocol != nil && !protocol.HasMembership() {
-		args, t.defaultNote = experiment.UsualTopology(protocol.Info(), n)
+		args, t.defaultNote = scenario.UsualTopology(protocol.Info(), n)
 	}
 	spec, err := t.spec(args, n)
 	if err != nil {
@@ -144,7 +144,7 @@ func (t *topologyArgs) layOut(args []string, n int, given bool, hosts int,
 			WithHint("omit -n: the file determines the number of nodes")
 	}
 	if err == nil && protocol != nil {
-		err = experiment.CheckWeights(protocol, graph)
+		err = scenario.CheckWeights(protocol, graph)
 	}
 	if err == nil && spec.Kind == topology.File {
 		spec.N = graph.Len()

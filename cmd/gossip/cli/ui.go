@@ -10,8 +10,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/model/flags"
-	"gossip/internal/study/experiment"
-	"gossip/internal/web"
+	"gossip/internal/real/proc"
+	"gossip/internal/study/scenario"
+	"gossip/internal/web/lesson"
+	"gossip/internal/web/recording"
 )
 
 const uiHelp = `
@@ -45,8 +47,8 @@ of the machine are refused. /metrics needs no token. To use it from another mach
 
 func newUICommand(c *cli) *cobra.Command {
 	var page pageFlags
-	var lesson lessonChoice
-	var preset experiment.Preset
+	var chosen lessonChoice
+	var preset scenario.Preset
 	cmd := &cobra.Command{
 		Use:        "ui [--lesson[=N|FILE]]",
 		Short:      "Open the web UI to watch gossip spread",
@@ -60,7 +62,7 @@ func newUICommand(c *cli) *cobra.Command {
   gossip simulate random 3 -n 100 --protocol rumor --ui
   gossip replay run.jsonl`,
 		Args: func(cmd *cobra.Command, args []string) error {
-			if lesson.number != 1 || len(args) != 1 {
+			if chosen.number != 1 || len(args) != 1 {
 				return wants()(cmd, args)
 			}
 			if err := cmd.Flags().Set("lesson", args[0]); err != nil { // as in --lesson 2, without the =
@@ -70,22 +72,23 @@ func newUICommand(c *cli) *cobra.Command {
 		},
 		ValidArgsFunction: completeLessonArgument,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if lesson.path != "" {
+			if chosen.path != "" {
 				var err error
-				if page.lesson, err = web.OpenLessonFile(cmd.Context(), lesson.path); err != nil {
+				recorder := recording.Recorder{Memory: proc.LimitHeap}
+				if page.lesson, err = lesson.Open(cmd.Context(), chosen.path, recorder); err != nil {
 					return err
 				}
 			}
-			settings := firstView(c, lesson, preset.Name, cmd.Flags().Changed("network"))
+			settings := firstView(c, chosen, preset.Name, cmd.Flags().Changed("network"))
 			return page.open(cmd.Context(), c, "", settings)
 		},
 	}
 	fs := cmd.Flags()
-	fs.Var(flags.New(&lesson, lessonChoice{}, "lesson", readLessonChoice, lessonChoice.String), "lesson",
+	fs.Var(flags.New(&chosen, lessonChoice{}, "lesson", readLessonChoice, lessonChoice.String), "lesson",
 		fmt.Sprintf("open a lesson, given as `N|FILE`: a built-in one from 1 to %d, or your own file "+
-			"(default: the first)", web.LessonCount()))
+			"(default: the first)", lesson.Count()))
 	fs.Lookup("lesson").NoOptDefVal, fs.Lookup("lesson").DefValue = "1", ""
-	experiment.AddPresetFlag(fs, &preset)
+	scenario.AddPresetFlag(fs, &preset)
 	fs.Lookup("preset").Usage = "simulate the real system with this `name`; see gossip presets"
 	registerCompletions(cmd, map[string]completer{"preset": completePresets, "lesson": completeFiles("toml")})
 	markExclusive(cmd, "lesson", "preset")
@@ -95,12 +98,12 @@ func newUICommand(c *cli) *cobra.Command {
 }
 
 // firstView returns the settings with which the page opens.
-func firstView(c *cli, lesson lessonChoice, preset string, namesNetwork bool) url.Values {
+func firstView(c *cli, chosen lessonChoice, preset string, namesNetwork bool) url.Values {
 	switch {
-	case lesson.path != "":
-		return url.Values{"show": {"lesson"}, "lesson": {web.FileLessonID}}
-	case lesson.number > 0:
-		return url.Values{"show": {"lesson"}, "lesson": {lesson.String()}}
+	case chosen.path != "":
+		return url.Values{"show": {"lesson"}, "lesson": {lesson.FileID}}
+	case chosen.number > 0:
+		return url.Values{"show": {"lesson"}, "lesson": {chosen.String()}}
 	case preset != "":
 		return url.Values{"preset": {preset}}
 	}
@@ -125,9 +128,9 @@ func readLessonChoice(arg string) (lessonChoice, error) {
 		return lessonChoice{path: arg}, nil
 	}
 	number, err := strconv.Atoi(arg)
-	if err != nil || number < 1 || number > web.LessonCount() {
+	if err != nil || number < 1 || number > lesson.Count() {
 		return lessonChoice{}, fmt.Errorf("it must be an integer from 1 to %d, or the path of a lesson file",
-			web.LessonCount())
+			lesson.Count())
 	}
 	return lessonChoice{number: number}, nil
 }

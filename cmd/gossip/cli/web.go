@@ -17,9 +17,11 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/live/exporter"
+	"gossip/internal/live/ui"
 	"gossip/internal/model/flags"
 	"gossip/internal/real/peercred"
 	"gossip/internal/web"
+	"gossip/internal/web/lesson"
 )
 
 // pageFlags are the flags of the commands that open the page.
@@ -27,7 +29,7 @@ type pageFlags struct {
 	noBrowser bool
 	listen    string
 	openNodes nodecmd.OpenFlag // only ui declares the flag
-	lesson    *web.LessonFile  // only ui sets it
+	lesson    *lesson.File     // only ui sets it
 }
 
 const anyPort = "127.0.0.1:0"
@@ -63,9 +65,9 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 	if err != nil {
 		return err
 	}
-	options := web.Options{StateDir: dir, Network: c.network, Trace: trace, Token: rand.Text(), Lesson: p.lesson}
-	options.Uploads = new(web.Uploads)
-	defer options.Uploads.Remove()
+	page := web.Options{Trace: trace, Token: rand.Text(), Lesson: p.lesson, Uploads: new(web.Uploads)}
+	defer page.Uploads.Remove()
+	options := ui.Options{Page: page, StateDir: dir, Network: c.network}
 	if options.OpenNodes, err = p.openNodes.OnLoopback(c.getenv); err != nil {
 		return err
 	}
@@ -78,7 +80,7 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 	if peercred.Check(listener) == nil {
 		listener = peercred.OwnerListener{Listener: listener}
 	}
-	address := fmt.Sprintf("http://%s/?token=%s&%s", listener.Addr(), options.Token, settings.Encode())
+	address := fmt.Sprintf("http://%s/?token=%s&%s", listener.Addr(), page.Token, settings.Encode())
 	address = strings.TrimSuffix(address, "&")
 	if c.wantsJSON() {
 		fmt.Fprintf(c.out, "{\"url\":%q}\n", address)
@@ -96,7 +98,7 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 		}()
 	}
 	mux := metricsMux(dir, c.network)
-	mux.Handle("/", web.NewHandler(options))
+	mux.Handle("/", ui.NewHandler(options))
 	return serve(ctx, listener, mux)
 }
 

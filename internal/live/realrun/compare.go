@@ -12,6 +12,7 @@ import (
 	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -92,11 +93,11 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 
 // setWorkload sets the messages and the faults. All runs have the same Byzantine nodes and subscribers.
 func (c *Comparison) setWorkload(cfg *sim.Config) error {
-	setup := experiment.Setup{Faults: c.Faults, Load: experiment.Load{
+	setup := scenario.Setup{Faults: c.Faults, Load: scenario.Load{
 		Count: c.Messages, From: "all", Size: c.Size, Subscribers: c.Subscribers, Entropy: c.entropy(),
 	}}
 	if c.Subscribers > 0 {
-		setup.Load.Topic = experiment.DefaultTopic
+		setup.Load.Topic = scenario.DefaultTopic
 	}
 	cfg.Seed = c.Spec.Seed
 	if err := setup.SetWorkload(cfg); err != nil {

@@ -16,7 +16,7 @@ import (
 	"gossip/internal/model/flags"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
 )
 
 // Compared is what compare prints with -o json.
@@ -84,7 +84,7 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 		m := comparedMetric{Name: metric.Name, Unit: strings.Replace(metric.Unit, "time", "s", 1), Real: value,
 			Verdict: outside}
 		if runs := simulated[metric.Name]; len(runs) > 0 {
-			m.Simulated = new(experiment.StatOf(runs).Mean)
+			m.Simulated = new(report.StatOf(runs).Mean)
 			m.Low, m.High = &runs[len(runs)*25/1000], &runs[(len(runs)-1)*975/1000]
 			if value >= *m.Low && value <= *m.High {
 				m.Verdict = inside
@@ -101,9 +101,9 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 			canBeFixed = false // real nodes are asked at some moment of a cycle
 		}
 		if canBeFixed && len(runs) == 2*simulatedRuns &&
-			experiment.NearlyEqual(slices.Min(runs), slices.Max(runs)) {
+			report.NearlyEqual(slices.Min(runs), slices.Max(runs)) {
 			m.Verdict = different
-			if experiment.NearlyEqual(value, runs[0]) {
+			if report.NearlyEqual(value, runs[0]) {
 				m.Verdict = equal
 			}
 		}

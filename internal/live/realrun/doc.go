@@ -9,7 +9,7 @@
 //
 //	design, err := experiment.ParseDesign("circular", "-n", "8", "--protocol", "dedup")
 //	err = realrun.Prepare(design, false, realrun.NodeOptions{})
-//	report, err := design.Run(ctx, nil)
+//	results, err := report.Run(ctx, design, nil)
 //
 // Each run starts a network of its own in a temporary state directory, and always stops it.
 package realrun

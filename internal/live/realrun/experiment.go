@@ -21,7 +21,7 @@ import (
 func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) error {
 	for _, p := range d.Points {
 		s := p.Setup
-		info, links := s.Protocol.Info(), s.Network
+		info, links := s.Protocol.Info(), s.Links
 		what := ""
 		switch {
 		case s.Rounds.Synchronous:
@@ -42,7 +42,7 @@ func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) error {
 	}
 	d.Notes = append(d.Notes, warmupNotes(d)...)
 	isMemberTraffic := func(m sim.Metric) bool { return strings.HasPrefix(m.Name, "member_") }
-	if slices.ContainsFunc(d.ChosenMetrics(), isMemberTraffic) {
+	if slices.ContainsFunc(d.Scenario.Metrics, isMemberTraffic) {
 		d.Notes = append(d.Notes, "only gossip simulate measures the metrics that begin with member_")
 	}
 	if d.Workers = 1; !runsGiven {
@@ -112,7 +112,7 @@ func Trace(ctx context.Context, d *experiment.Design, o NodeOptions) (made sim.C
 		made, messages = cfg, real.messages
 		return experiment.Run{Result: real.Result}, err
 	}
-	if _, err = d.Run(ctx, nil); err == nil {
+	if _, err = d.MakeRuns(ctx, nil); err == nil {
 		err = ctx.Err()
 	}
 	return made, messages, err

@@ -73,12 +73,6 @@ func (l Latency) Times(factor float64) Latency {
 	return l
 }
 
-// NoZonesError says that a flag or metric is about zones, and that a kind of topology has none.
-func NoZonesError(kind, what string) error {
-	return refuse("omit it, choose a topology with zones, such as zones 4, or add --zone-sizes",
-		"topology %s has no zones, so %s does not apply", kind, what)
-}
-
 // MaxLatency is the largest time that ParseLatency accepts.
 const MaxLatency = time.Hour
 

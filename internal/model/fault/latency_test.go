@@ -87,3 +87,13 @@ func TestExtremeDraws(t *testing.T) {
 		}
 	}
 }
+
+func TestLatencyTimes(t *testing.T) {
+	for text, want := range map[string]string{"10ms": "25ms", "10ms..20ms": "25ms..50ms", "exp:10ms": "exp:25ms",
+		"normal:10ms,2ms": "normal:25ms,5ms", "1h": "1h0m0s"} {
+		latency, err := ParseLatency(text)
+		require.NoError(t, err)
+		assert.Equal(t, want, latency.Times(2.5).String())
+	}
+	assert.Equal(t, Constant(time.Second), Constant(time.Second).Times(1))
+}

@@ -98,11 +98,16 @@ type Options struct {
 	Seed     uint64
 	Theory   bool // predict only, without simulations
 	Progress func(what string, done, total int)
+
+	Memory   int64                       // the bytes that are available for simulations; 0 means no limit
+	CanStart func(nodes, links int) bool // whether this machine can run such a network; nil means that it can
 }
 
 // Advice is the answer to a question.
 type Advice struct {
 	Question
+	canStart func(nodes, links int) bool // see Options
+
 	Living      int             `json:"living"`
 	Seed        uint64          `json:"seed"` // of the simulations
 	Rule        string          `json:"rule"` // how the recommendation was chosen, in words
@@ -130,7 +135,7 @@ func Run(ctx context.Context, q Question, o Options) (Advice, error) {
 		return Advice{}, problem.Usagef("--prefer time cannot be used with --theory").
 			WithHint("only simulations measure delivery times; omit one of the two flags")
 	}
-	a := Advice{Question: q, Living: int(q.living()), Seed: o.Seed, Rule: ruleText(q.Prefer, o.Theory)}
+	a := Advice{Question: q, canStart: o.CanStart, Living: int(q.living()), Seed: o.Seed, Rule: ruleText(q.Prefer, o.Theory)}
 	for _, c := range protocols() {
 		c = c.forQuestion(q)
 		if err := c.simulate(ctx, o); err != nil {

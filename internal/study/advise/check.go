@@ -1,6 +1,7 @@
 package advise
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -12,26 +13,26 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/real/proc"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
 	"gossip/topology"
 )
 
 // Check compares a prediction with simulations.
 type Check struct {
-	Nodes     int             `json:"nodes"`            // fewer than in the question if that has too many
-	Chosen    int             `json:"chosen,omitempty"` // the candidate's level, or a lower one
-	Predicted Prediction      `json:"predicted"`
-	Runs      int             `json:"runs"`
-	Reached   int             `json:"reached_all"`     // runs that reached all nodes
-	Low       float64         `json:"reliability_low"` // Wilson's interval of 95 %
-	High      float64         `json:"reliability_high"`
-	Coverage  experiment.Stat `json:"coverage"`
-	Rounds    experiment.Stat `json:"rounds"`  // until the last delivery
-	TimeMS    float64         `json:"time_ms"` // the mean
-	Payload   experiment.Stat `json:"payload_packets"`
-	Control   experiment.Stat `json:"control_packets"`
+	Nodes     int         `json:"nodes"`            // fewer than in the question if that has too many
+	Chosen    int         `json:"chosen,omitempty"` // the candidate's level, or a lower one
+	Predicted Prediction  `json:"predicted"`
+	Runs      int         `json:"runs"`
+	Reached   int         `json:"reached_all"`     // runs that reached all nodes
+	Low       float64     `json:"reliability_low"` // Wilson's interval of 95 %
+	High      float64     `json:"reliability_high"`
+	Coverage  report.Stat `json:"coverage"`
+	Rounds    report.Stat `json:"rounds"`  // until the last delivery
+	TimeMS    float64     `json:"time_ms"` // the mean
+	Payload   report.Stat `json:"payload_packets"`
+	Control   report.Stat `json:"control_packets"`
 }
 
 // simulate sets the commands and the checks of a candidate. If possible, a second check is at a lower level,
@@ -172,10 +173,10 @@ func (c *Candidate) check(ctx context.Context, runs int, o Options) (Check, erro
 		return Check{}, fmt.Errorf("set up protocol %s: %w", c.Protocol, err)
 	}
 	design.Runs = runs
-	if err := design.Fit(proc.LimitHeap()); err != nil {
+	if err := design.Fit(cmp.Or(o.Memory, math.MaxInt64)); err != nil {
 		return Check{}, problem.WithHint(err, "use fewer nodes, or --theory to skip the simulations")
 	}
-	report, err := design.Run(ctx, func(done, total int) {
+	results, err := report.Run(ctx, design, func(done, total int) {
 		if o.Progress != nil {
 			o.Progress(c.Protocol, done, total)
 		}
@@ -183,23 +184,23 @@ func (c *Candidate) check(ctx context.Context, runs int, o Options) (Check, erro
 	if err != nil {
 		return Check{}, fmt.Errorf("simulate %s: %w", c.Protocol, err)
 	}
-	if report.Interrupted {
+	if results.Interrupted {
 		return Check{}, ctx.Err()
 	}
-	measured := func(metric string, unit float64) experiment.Stat { // in this unit
+	measured := func(metric string, unit float64) report.Stat { // in this unit
 		var values []float64
-		for _, run := range report.Points[0].Runs {
+		for _, run := range results.Points[0].Runs {
 			if value, ok := run.Value(metric); ok {
 				values = append(values, value/unit)
 			}
 		}
-		return experiment.StatOf(values)
+		return report.StatOf(values)
 	}
 	round := 1.0
 	if c.asynchronous {
 		round = packetTime.Seconds()
 	}
-	reached := report.Points[0].RunsWith("t_100")
+	reached := results.Points[0].RunsWith("t_100")
 	low, high := wilson(reached, runs, 1.959963984540054)
 	return Check{
 		Nodes: c.question.Nodes, Chosen: c.Chosen, Predicted: c.Predicted,
@@ -228,5 +229,5 @@ func (c *Candidate) meets(reliability float64) bool {
 	}
 	check := c.Checks[0]
 	expected := min(reliability, check.Predicted.Reliability)
-	return experiment.ChanceOfAtMost(check.Reached, check.Runs, expected) >= unlikely
+	return report.ChanceOfAtMost(check.Reached, check.Runs, expected) >= unlikely
 }

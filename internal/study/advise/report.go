@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"gossip/internal/base/text"
-	"gossip/internal/cluster/host"
 )
 
 // WriteText writes the question, the candidates, the recommendation and the notes.
@@ -139,7 +138,7 @@ func (a Advice) writeRecommended(page text.Page) {
 		heading += fmt.Sprintf(" Alternatives that %s: %s.", alike, strings.Join(equal, "; "))
 	}
 	page.Paragraph(heading)
-	if (host.Cost{Nodes: a.Nodes, Links: a.Nodes * best.Degree / 2}).Check() != nil {
+	if a.canStart != nil && !a.canStart(a.Nodes, a.Nodes*best.Degree/2) {
 		page.Paragraph("This machine cannot run that many processes; use gossip simulate instead.")
 	}
 	page.Printf("\n%s\n\n", text.FoldCommand(a.Recommended.Command))

@@ -3,14 +3,13 @@ package experiment
 import (
 	"cmp"
 	"math"
-	"runtime"
 	"slices"
-	"strings"
 	"time"
 
-	"gossip/internal/base/problem"
-	"gossip/internal/base/text"
+	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
+	"gossip/internal/sim"
+	"gossip/internal/study/scenario"
 )
 
 // Memory of a run in bytes, rounded up. It was measured with up to a million nodes and 20 million packets in
@@ -33,23 +32,23 @@ const (
 const meshCopies = 8
 
 // estimateMemory returns the bytes that one run needs on a graph of this size.
-func (s *Setup) estimateMemory(nodes int, edges float64) int64 {
+func estimateMemory(s *scenario.Setup, nodes int, edges float64) int64 {
 	n := float64(nodes)
 	need := n * memoryPerNode
 	if 2*edges < n*(n-1) { // a complete graph stores no edges
 		need += edges * memoryPerEdge
 	}
-	if s.Upload.String() != "" || s.Network.Bandwidth > 0 && s.Load.Urgent != nil {
+	if s.Upload.String() != "" || s.Links.Bandwidth > 0 && s.Load.Urgent != nil {
 		need += n * memoryPerUplink
 	}
 	messages := float64(s.Load.Count)
-	need += messages * s.Load.meanSize() * memoryPerTextByte // nodes share the texts
+	need += messages * s.Load.MeanSize() * memoryPerTextByte // nodes share the texts
 	switch _, cycles := s.Protocol.Interval(); {
 	case !s.Protocol.Info().SpreadsMessages():
 	case cycles && s.Protocol.Info().Style != gossip.Periodic:
 		need += n*memoryPerHeartbeats + messages*(n*memoryPerDelivery+min(2*edges, n*meshCopies)*memoryPerPacket) +
 			edges*memoryPerPacket // at a heartbeat, packets may go to a part of all peers
-		need += s.topicLists(edges) * memoryPerTopicList
+		need += topicLists(s, edges) * memoryPerTopicList
 	case cycles:
 		need += n*memoryPerTimers + n*messages*memoryPerRumor
 	default:
@@ -70,69 +69,18 @@ func (s *Setup) estimateMemory(nodes int, edges float64) int64 {
 
 // topicLists returns how many lists of topics are sent at the start: with a protocol that has heartbeats, each
 // subscriber sends one to each peer.
-func (s *Setup) topicLists(edges float64) float64 {
+func topicLists(s *scenario.Setup, edges float64) float64 {
 	if _, cycles := s.Protocol.Interval(); s.Load.Topic == "" || !cycles || s.Protocol.Info().Style == gossip.Periodic {
 		return 0
 	}
 	return 2 * edges * cmp.Or(s.Load.Subscribers, 1)
 }
 
-// Percentages for the garbage collector, see debug.SetGCPercent.
-const (
-	GCSmallRuns  = 800 // thousands of runs with a megabyte of garbage each would keep the collector busy
-	gcMediumRuns = 200 // with a million packets in flight, collecting would take half of the time
-	gcLargeRuns  = 100 // these runs leave little garbage
-)
-
-// largePagesFrom is in bytes. From this size on, ordinary memory pages no longer fit the processor's page
-// table cache (TLB).
-const largePagesFrom = 64 << 20
-
-// GCPercent returns the percentage for the garbage collector that suits the runs.
-func (d *Design) GCPercent() int {
-	const mediumFrom, largeFrom = 64 << 20, 256 << 20 // bytes
-	switch {
-	case d.memory < mediumFrom:
-		return GCSmallRuns
-	case d.memory < largeFrom:
-		return gcMediumRuns
-	}
-	return gcLargeRuns
-}
-
-// Fit sets Workers to the number of runs that fit the available bytes at the same time. It fails if not even
-// one does.
-func (d *Design) Fit(available int64) error {
-	available = min(available, math.MaxInt) // the address space of a 32-bit program
-	if d.memory > available {
-		return problem.Usagef("one run needs about %s of memory, but only %s is available",
-			text.RoundSize(d.memory), text.RoundSize(available)).WithHint(d.memoryHint())
-	}
-	d.Workers = min(runtime.GOMAXPROCS(0), d.Runs*len(d.Points))
-	if d.memory > 0 {
-		d.Workers = int(min(int64(d.Workers), available/d.memory))
-	}
-	if d.memory >= largePagesFrom {
-		useLargePages(d.memory * int64(d.Workers))
-	}
-	return nil
-}
-
-func (d *Design) memoryHint() string {
-	ways := []string{"fewer nodes", "a sparser topology", "fewer messages"}
-	for _, flag := range []string{"size", "relays"} {
-		if d.scenario.given(flag) {
-			ways = append(ways, "a smaller --"+flag)
-		}
-	}
-	return strings.TrimSpace("use " + text.Or(ways) + "\n" + d.TopologyNote)
-}
-
 // Time of a run on one core, rounded up. It was measured with up to a million packets in flight.
 const (
 	timePerPacket    = 1 * time.Microsecond  // for protocols that send over every link
 	timePerDelivery  = 10 * time.Microsecond // for those that work in cycles: some 15 packets, and timers
-	timePerTopicList = 7 * time.Microsecond  // see Setup.topicLists
+	timePerTopicList = 7 * time.Microsecond  // see topicLists
 	timePerAggregate = 25 * time.Microsecond // for each node that computes a mean to a millionth
 )
 
@@ -160,7 +108,7 @@ func estimateTime(protocol *gossip.Protocol, nodes int, edges float64, messages,
 
 // estimateDigests returns the time that the cycles add to a run of a protocol that gives up on messages. They go
 // on between the messages, and after a fault until the nodes have given up.
-func (s *Setup) estimateDigests() time.Duration {
+func estimateDigests(s *scenario.Setup) time.Duration {
 	const timePerCycle, timePerID, usualMaxIDs = 2 * time.Microsecond, 200 * time.Nanosecond, 256
 	givesUpAfter, count := float64(s.Protocol.GivesUpAfter()), float64(s.Load.Count)
 	if givesUpAfter == 0 || count == 0 {
@@ -181,7 +129,7 @@ func (s *Setup) estimateDigests() time.Duration {
 
 // estimateMembership returns the memory and the time that a membership adds to a run. With a full view each
 // node keeps and passes on what has happened to each other one.
-func (s *Setup) estimateMembership() (int64, time.Duration) {
+func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 	const (
 		memoryPerMember, timePerPeriod = 10_000, 20 * time.Microsecond
 		memoryPerNews, timePerNews     = 400, 20 * time.Microsecond
@@ -200,7 +148,7 @@ func (s *Setup) estimateMembership() (int64, time.Duration) {
 	periods := float64(usualPeriods + s.Until/s.Protocol.Period())
 	runTime := n * (periods*float64(timePerPeriod) + hit*float64(timePerNews))
 	memory := n * (memoryPerMember + hit*memoryPerNews)
-	pairBytes, pairTime := s.Protocol.PairCost(s.Network.LongestLatency())
+	pairBytes, pairTime := s.Protocol.PairCost(s.Links.LongestLatency())
 	memory += n * n * pairBytes
 	runTime += n * n * (periods + float64(s.Protocol.SettlePeriods())) * float64(pairTime)
 	return int64(min(memory, 1<<61)), time.Duration(min(runTime, 1<<61))
@@ -219,9 +167,9 @@ func (d *Design) PairTime() time.Duration {
 	return 0
 }
 
-// presetRuns returns the default number of runs of a point: 20, or as many as one core makes in 4 seconds,
+// defaultRuns returns the default number of runs of a point: 20, or as many as one core makes in 4 seconds,
 // but at least 3 for a confidence interval.
-func presetRuns(runTime time.Duration) int {
+func defaultRuns(runTime time.Duration) int {
 	const (
 		budget  = 4 * time.Second // of one core
 		minRuns = 3
@@ -231,4 +179,35 @@ func presetRuns(runTime time.Duration) int {
 		return maxRuns
 	}
 	return max(int(budget/runTime), minRuns)
+}
+
+// estimateCompression returns the time that compression adds to a run. Each node compresses each short message,
+// and the simulator reuses the result for long ones.
+func estimateCompression(s *scenario.Setup) time.Duration {
+	const perFrame, perByte, longFrom = 40 * time.Microsecond, 50 * time.Nanosecond, 1 << 10
+	if !s.Compress {
+		return 0
+	}
+	frames, size := float64(s.Load.Count), s.Load.MeanSize()
+	if size < longFrom || s.Protocol.Linger() > 0 {
+		frames *= float64(s.Topology.N)
+	}
+	return time.Duration(min(frames*float64(perFrame+perByte*time.Duration(size)), float64(time.Hour)))
+}
+
+// estimateLearning returns the memory and the time that the models add to a run, rounded up.
+func estimateLearning(s *scenario.Setup, data dataset.Size, edges float64) (int64, time.Duration) {
+	const (
+		bytesPerWeight, modelsPerNode = 8, 4 // with those in flight, and garbage
+		nsPerTrainingCell             = 2
+		nsPerTestCell, testsPerNode   = 0.5, 45
+		nsPerPacket, nsPerWeight      = 1000, 10
+	)
+	n, features := float64(s.Topology.N), float64(data.Features)
+	cycles := float64(s.Until / sim.RoundLength(s.Protocol))
+	trainingCells, testCells := float64(data.TrainingRows)*features, float64(data.TestRows)*features
+	memory := bytesPerWeight*(n*modelsPerNode*features+trainingCells) + min(edges, 4*n)*memoryPerPacket
+	perCycle := float64(trainingCells*nsPerTrainingCell) + float64(n*(nsPerPacket+float64(features*nsPerWeight)))
+	runTime := float64(cycles*perCycle) + float64(min(cycles, testsPerNode)*n*testCells*nsPerTestCell)
+	return int64(min(memory, 1<<61)), time.Duration(min(runTime, 1<<61))
 }

@@ -24,7 +24,7 @@ func TestInvariants(t *testing.T) {
 				t.Skip(err) // rapid draws other settings, and fails if most are refused
 			}
 			t.Logf("gossip simulate '%s'", strings.Join(words, "' '"))
-			cfg, err := d.Points[0].Setup.Config(d.scenario.Seed.Value)
+			cfg, err := d.Points[0].Setup.Config(d.Scenario.Seed.Value)
 			require.NoError(t, err)
 			result, err := sim.Run(t.Context(), cfg)
 			require.NoError(t, err)

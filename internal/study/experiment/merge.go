@@ -12,34 +12,38 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/files/textfile"
 	"gossip/internal/sim"
+	"gossip/internal/study/scenario"
 )
 
 const remakeHint = "run the shard again: gossip simulate ... --shard I/N > FILE"
 
-// Merge fills the scenario from the parts in some files, and returns the report of the whole sweep. It reads
+// Merge fills the scenario from the parts in some files, and returns the design with all its runs. It reads
 // no other files. Flags that choose how results are shown take precedence; other flags are refused.
 // The parts may be from an earlier version of the program, but all from the same one.
-func (s *Scenario) Merge(paths []string) (*Report, error) {
-	if given := s.givenFlags().Settings; len(given) > 0 {
+func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ error) {
+	if given := s.GivenFlags().Settings; len(given) > 0 {
 		name, _, _ := strings.Cut(given[0], "=")
-		return nil, problem.Usagef("--%s cannot be used with --merge: the runs are already complete", name).
+		return nil, nil, problem.Usagef("--%s cannot be used with --merge: the runs are already complete", name).
 			WithHint("omit the flag; the shard files record the settings of the sweep")
 	}
 	parts, err := readParts(paths)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	d, err := s.designOf(parts[0])
+	sweep, err := s.Restore(parts[0].Description)
+	if err == nil {
+		d, err = NewDesign(sweep)
+	}
 	if err != nil {
-		return nil, problem.Usagef("%s: %v", parts[0].path, err).WithHint(remakeHint)
+		return nil, nil, problem.Usagef("%s: %v", parts[0].path, err).WithHint(remakeHint)
 	}
-	made := make([]*Run, len(d.Points)*d.Runs)
+	made = make([]*Run, len(d.Points)*d.Runs)
 	for _, p := range parts {
 		if err := p.fill(made, d); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 	}
-	return newReport(d, made), nil
+	return d, made, nil
 }
 
 // readParts returns all parts of one sweep, in the order of their shards.
@@ -125,20 +129,6 @@ func (p *Part) difference(other *Part) string {
 	return ""
 }
 
-// designOf fills the scenario from a part, and makes its design.
-func (s *Scenario) designOf(p *Part) (*Design, error) {
-	s.merging, s.graph, s.network.Matrix, s.data = true, p.Graph, p.Matrix, p.Data
-	overridden := func(text string) bool { return s.given(strings.Split(text, "=")[0]) }
-	for _, text := range slices.Concat(p.Settings, slices.DeleteFunc(p.Display, overridden)) {
-		if name, value, _ := strings.Cut(text, "="); name == topologyKey {
-			s.Topology = append(s.Topology, value)
-		} else if err := s.flags.Set(name, value); err != nil {
-			return nil, err
-		}
-	}
-	return s.Design()
-}
-
 // fill puts the runs of a part at their places among all runs.
 func (p *Part) fill(made []*Run, d *Design) error {
 	if !slices.EqualFunc(p.Runs, p.indexes(d), func(r partRun, i int) bool { return r.Index == i }) {
@@ -148,7 +138,7 @@ func (p *Part) fill(made []*Run, d *Design) error {
 	for _, r := range p.Runs {
 		run := &Run{Number: r.Index % d.Runs, Hash: r.Hash,
 			Result: sim.Result{End: r.End, Living: r.Living, Hops: r.Hops, Curve: r.Curve}}
-		run.Seed = RunSeed(d.scenario.Seed.Value, run.Number)
+		run.Seed = RunSeed(d.Scenario.Seed.Value, run.Number)
 		for name, value := range r.Metrics {
 			if !slices.ContainsFunc(sim.Metrics(), func(m sim.Metric) bool { return m.Name == name }) {
 				return problem.Usagef("%s: unknown metric %q", p.path, name).WithHint(remakeHint)

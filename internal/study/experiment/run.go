@@ -30,13 +30,9 @@ func (r *Run) Value(name string) (float64, bool) {
 	return r.Result.Value(name)
 }
 
-// Run makes the runs. If ctx ends first, the report has the finished runs, and there is no error.
-func (d *Design) Run(ctx context.Context, progress func(done, total int)) (*Report, error) {
-	made, err := d.makeRuns(ctx, Shard{1, 1}.indexes(d), progress)
-	if err != nil {
-		return nil, err
-	}
-	return newReport(d, made), nil
+// MakeRuns returns all runs, ordered by point. If ctx ends first, the unfinished ones are nil, and there is no error.
+func (d *Design) MakeRuns(ctx context.Context, progress func(done, total int)) ([]*Run, error) {
+	return d.makeRuns(ctx, Shard{1, 1}.indexes(d), progress)
 }
 
 // makeRuns makes the runs with these indexes, or those that it can before ctx ends.
@@ -83,7 +79,7 @@ func (d *Design) makeRuns(ctx context.Context, indexes []int, progress func(int,
 }
 
 func (d *Design) run(ctx context.Context, worker *sim.Worker, point, number int) (run Run, err error) {
-	seed := RunSeed(d.scenario.Seed.Value, number)
+	seed := RunSeed(d.Scenario.Seed.Value, number)
 	cfg, err := parallel.Interruptible(ctx, func() (sim.Config, error) { // large graphs and texts take seconds
 		return d.Points[point].Setup.Config(seed)
 	})
@@ -97,9 +93,9 @@ func (d *Design) run(ctx context.Context, worker *sim.Worker, point, number int)
 	return run, nil
 }
 
-// makeRun makes a run, and with --trace-hash a hash of its trace.
-func (s *Scenario) makeRun(ctx context.Context, worker *sim.Worker, cfg sim.Config) (run Run, err error) {
-	if !s.traceHash {
+// simulate makes a run, and with --trace-hash a hash of its trace.
+func (d *Design) simulate(ctx context.Context, worker *sim.Worker, cfg sim.Config) (run Run, err error) {
+	if !d.Scenario.TraceHash {
 		run.Result, err = worker.Run(ctx, cfg)
 		return run, err
 	}
@@ -110,9 +106,9 @@ func (s *Scenario) makeRun(ctx context.Context, worker *sim.Worker, cfg sim.Conf
 	return run, err
 }
 
-// PresetSeed is the default seed of advise and reproduce. It is fixed, so that users get the figures of the
+// DefaultSeed is the default seed of advise and reproduce. It is fixed, so that users get the figures of the
 // documentation.
-const PresetSeed = 1
+const DefaultSeed = 1
 
 // RunSeed returns the seed of a run, counted from 0. Run 0 has the seed of the experiment, so that other
 // commands can repeat it.
@@ -130,7 +126,7 @@ type Inspector func(sim.Record, *sim.Worker)
 // Trace sets up the first run. The returned function makes the run and writes its trace.
 func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.Writer) error, err error) {
 	setup := d.Points[0].Setup
-	cfg, err := setup.Config(d.scenario.Seed.Value)
+	cfg, err := setup.Config(d.Scenario.Seed.Value)
 	if err != nil {
 		return nil, err
 	}

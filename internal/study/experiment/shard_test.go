@@ -11,10 +11,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/study/scenario"
 )
 
 func TestRunsAreDealtOutInTurn(t *testing.T) {
-	d := &Design{Points: make([]designPoint, 2), Runs: 4}
+	d := &Design{Sweep: &scenario.Sweep{Points: make([]scenario.Point, 2)}, Runs: 4}
 	assert.Equal(t, []int{0, 3, 6}, Shard{1, 3}.indexes(d))
 	assert.Equal(t, []int{2, 5}, Shard{3, 3}.indexes(d))
 	assert.Empty(t, Shard{9, 9}.indexes(d))
@@ -43,7 +44,7 @@ func TestMergeRefusesWrongRuns(t *testing.T) {
 			require.NoError(t, err)
 			path := filepath.Join(t.TempDir(), "part.json")
 			require.NoError(t, os.WriteFile(path, text, 0o600))
-			_, err = NewScenario(pflag.NewFlagSet("", pflag.ContinueOnError)).Merge([]string{path})
+			_, _, err = Merge(scenario.New(pflag.NewFlagSet("", pflag.ContinueOnError)), []string{path})
 			assert.ErrorIs(t, err, problem.Invalid)
 			assert.ErrorContains(t, err, tt.want)
 		})

@@ -11,6 +11,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
 )
 
 // Options are the options of Tables.
@@ -127,7 +128,7 @@ func (t Table) Run(ctx context.Context, progress func(done, total int)) (Result,
 		total += s.runs * len(s.points)
 	}
 	for _, s := range t.series {
-		report, err := s.run(ctx, t.options.Workers, func(runs, _ int) {
+		results, err := s.run(ctx, t.options.Workers, func(runs, _ int) {
 			if progress != nil {
 				progress(done+runs, total)
 			}
@@ -136,7 +137,7 @@ func (t Table) Run(ctx context.Context, progress func(done, total int)) (Result,
 			return r, fmt.Errorf("%s: %w", t.Name, err)
 		}
 		for i, p := range s.points {
-			runs := report.Points[i].Runs
+			runs := results.Points[i].Runs
 			if len(runs) < s.runs {
 				break
 			}
@@ -152,8 +153,8 @@ func (t Table) Run(ctx context.Context, progress func(done, total int)) (Result,
 			}
 			r.Finished++
 		}
-		done += report.Made
-		if r.Interrupted = report.Interrupted; r.Interrupted {
+		done += results.Made
+		if r.Interrupted = results.Interrupted; r.Interrupted {
 			break
 		}
 	}
@@ -161,7 +162,7 @@ func (t Table) Run(ctx context.Context, progress func(done, total int)) (Result,
 	return r, nil
 }
 
-func (s *series) run(ctx context.Context, workers int, progress func(int, int)) (*experiment.Report, error) {
+func (s *series) run(ctx context.Context, workers int, progress func(int, int)) (*report.Report, error) {
 	design, err := experiment.ParseDesign(shellWords(s.args)...)
 	if err != nil {
 		return nil, err
@@ -175,7 +176,7 @@ func (s *series) run(ctx context.Context, workers int, progress func(int, int)) 
 	if s.measure != nil {
 		design.Make = s.measure
 	}
-	return design.Run(ctx, progress)
+	return report.Run(ctx, design, progress)
 }
 
 // WriteText writes what was run, and a table of the figures with notes.
@@ -219,18 +220,18 @@ type Results struct {
 }
 
 // Add adds the result of a table.
-func (r *Results) Add(report Result) {
-	r.Tables = append(r.Tables, report)
-	r.Interrupted = r.Interrupted || report.Interrupted
+func (r *Results) Add(result Result) {
+	r.Tables = append(r.Tables, result)
+	r.Interrupted = r.Interrupted || result.Interrupted
 	before := r.failed
-	for _, row := range report.Rows {
+	for _, row := range result.Rows {
 		r.judged = r.judged || row.Verdict != Unjudged && row.Verdict != ForComparison
 		if row.Failed {
 			r.failed++
 		}
 	}
 	if r.failed > before {
-		r.failedTables = append(r.failedTables, report.Name)
+		r.failedTables = append(r.failedTables, result.Name)
 	}
 	r.Agrees = nil
 	if r.failed > 0 || r.judged && !r.Interrupted {

@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
 )
 
 // Reference is a value that we compare our figure with.
@@ -197,7 +198,7 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 	if len(ours) == 0 {
 		return Row{}, fmt.Errorf("no run has a value for %s", f.Quantity)
 	}
-	mean := experiment.StatOf(ours)
+	mean := report.StatOf(ours)
 	r := Row{figure: f, Kind: f.targetKind(), Mean: mean.Mean, Runs: len(ours), Exact: f.equals != "",
 		MustAgree: f.explanation == "" || f.Paper != nil && f.Independent != nil, Verdict: Agrees, Note: f.note}
 	if mean.SD != nil && *mean.SD > 0 { // 0 would mean no error, but another run may have another value
@@ -207,7 +208,7 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 	case f.isForComparison:
 		r.Verdict, r.MustAgree = ForComparison, false
 	case r.Exact:
-		equal := experiment.StatOf(theirs).Mean
+		equal := report.StatOf(theirs).Mean
 		r.Paper = &Reference{Text: strconv.FormatFloat(equal, 'g', 6, 64), Value: equal}
 		if differing == 0 {
 			r.Deviation = new(float64)
@@ -228,7 +229,7 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 // compareWithBounds sets the verdict of a figure with Bounds.
 func (r *Row) compareWithBounds() {
 	nearest := min(max(r.Mean, r.Bounds[0]), r.Bounds[1])
-	if experiment.NearlyEqual(r.Mean, nearest) {
+	if report.NearlyEqual(r.Mean, nearest) {
 		return
 	}
 	r.Note = cmp.Or(r.explanation, r.note)

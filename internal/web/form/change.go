@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -175,7 +175,7 @@ func withUsualTopology(settings url.Values, protocol string) url.Values {
 	if err != nil || membershipOf(settings) != catalog.Static || !info.Multicasts && 2*degree >= info.UsualDegree {
 		return settings
 	}
-	args, _ := experiment.UsualTopology(info, sizeOf(settings))
+	args, _ := scenario.UsualTopology(info, sizeOf(settings))
 	return with(settings, "topology", strings.Join(args, " "))
 }
 

@@ -7,6 +7,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/live/realrun"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -65,7 +66,7 @@ func isAffordable(settings url.Values) bool {
 	return err == nil
 }
 
-func hasTooManyEdges(setup *experiment.Setup) bool {
+func hasTooManyEdges(setup *scenario.Setup) bool {
 	if setup.Protocol.Membership().FullView {
 		return false // its nodes do not use the graph
 	}
@@ -74,7 +75,7 @@ func hasTooManyEdges(setup *experiment.Setup) bool {
 }
 
 // setupOf returns the first run of some settings, or nil if it is invalid.
-func setupOf(settings url.Values) *experiment.Setup {
+func setupOf(settings url.Values) *scenario.Setup {
 	design, err := Design(leftOnly(settings))
 	if err != nil {
 		return nil

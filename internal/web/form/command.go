@@ -9,14 +9,14 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/text"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 // Commands returns a shell command for each run of some settings, which makes the same run and prints its metrics.
 func Commands(settings url.Values) (commands []string) {
 	for _, side := range Sides(settings) {
 		words := []string{"gossip", "simulate"}
-		graph := experiment.SplitTopology(side.Get("topology"))
+		graph := scenario.SplitTopology(side.Get("topology"))
 		if UsesProcesses(side) { // gossip run takes the topology only from a scenario
 			scenario := ""
 			if len(graph) > 0 {
@@ -45,7 +45,7 @@ func flagWords(side url.Values) (words []string) {
 	}
 	slices.SortStableFunc(names, func(a, b string) int { return rank(a) - rank(b) })
 	declared := pflag.NewFlagSet("", pflag.ContinueOnError)
-	experiment.NewScenario(declared)
+	scenario.New(declared)
 	for _, name := range names {
 		for _, value := range side[name] {
 			switch flag := declared.Lookup(name); {

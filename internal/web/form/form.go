@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 // Form is what the page shows beside a simulation.
@@ -60,8 +60,8 @@ type Option struct {
 // describer has the settings that a form describes.
 type describer struct {
 	settings url.Values
-	setup    *experiment.Setup // of the first run
-	preset   experiment.Preset // zero if there is none
+	setup    *scenario.Setup // of the first run
+	preset   scenario.Preset // zero if there is none
 }
 
 // Describe returns the form for some settings. It fails if their first run is invalid.
@@ -137,10 +137,10 @@ func capitalize(text string) string {
 }
 
 // presetOf returns the preset of some settings, which is zero if they have none.
-func presetOf(settings url.Values) experiment.Preset {
+func presetOf(settings url.Values) scenario.Preset {
 	if settings.Get("preset") == "" {
-		return experiment.Preset{}
+		return scenario.Preset{}
 	}
-	preset, _ := experiment.LookupPreset(settings.Get("preset")) // Design reports an unknown one
+	preset, _ := scenario.LookupPreset(settings.Get("preset")) // Design reports an unknown one
 	return preset
 }

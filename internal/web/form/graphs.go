@@ -5,7 +5,7 @@ import (
 	"os"
 	"sync"
 
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -14,24 +14,24 @@ import (
 var latestFile struct {
 	sync.Mutex
 	info   os.FileInfo
-	graphs *experiment.Graphs
+	graphs *scenario.Graphs
 }
 
 // graphsFor returns a cache that has the graph file of a run if that is unchanged since its last use.
-func graphsFor(side url.Values) *experiment.Graphs {
-	words := experiment.SplitTopology(side.Get("topology"))
+func graphsFor(side url.Values) *scenario.Graphs {
+	words := scenario.SplitTopology(side.Get("topology"))
 	if len(words) != 2 || words[0] != topology.File {
-		return new(experiment.Graphs)
+		return new(scenario.Graphs)
 	}
 	info, err := os.Stat(words[1])
 	if err != nil || !info.Mode().IsRegular() {
-		return new(experiment.Graphs)
+		return new(scenario.Graphs)
 	}
 	latestFile.Lock()
 	defer latestFile.Unlock()
 	if last := latestFile.info; last == nil || !os.SameFile(last, info) || last.Size() != info.Size() ||
 		!last.ModTime().Equal(info.ModTime()) {
-		latestFile.info, latestFile.graphs = info, new(experiment.Graphs)
+		latestFile.info, latestFile.graphs = info, new(scenario.Graphs)
 	}
 	return latestFile.graphs
 }

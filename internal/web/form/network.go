@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -108,7 +108,7 @@ func withPossibleSize(settings url.Values) url.Values {
 
 // alternatives returns the possible graphs nearest to an impossible one, the nearest in size first.
 func alternatives(settings url.Values) []topology.Spec {
-	words := experiment.SplitTopology(settings.Get("topology"))
+	words := scenario.SplitTopology(settings.Get("topology"))
 	if len(words) == 0 {
 		return nil // a preset adapts its own topology
 	}
@@ -208,7 +208,7 @@ func (d describer) latencySourceMenu() Control {
 const latencySource = "latency.source"
 
 func (d describer) lossSlider() Control {
-	loss := d.setup.Network.Loss
+	loss := d.setup.Links.Loss
 	return newSlider("loss", "Packet loss", "", percentage(loss),
 		percentages(0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, loss), same)
 }

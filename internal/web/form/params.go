@@ -10,7 +10,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 // paramPrefix begins the name of the control of a parameter.
@@ -99,7 +99,7 @@ func (d describer) accepts(p param.Param, v int64) bool {
 // protocolFor builds the protocol of the first run with some parameters, and those of its preset.
 func protocolFor(settings url.Values, given map[string]string) (*gossip.Protocol, error) {
 	membership, protocol := membershipOf(settings), protocolOf(settings)
-	use := experiment.PresetUse{Preset: presetOf(settings)}
+	use := scenario.PresetUse{Preset: presetOf(settings)}
 	return catalog.NewProtocolOver(membership, protocol, use.AddParams(membership, protocol, given))
 }
 

@@ -7,13 +7,13 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 func (d describer) protocolGroup() Group {
 	info := d.setup.Protocol.Info()
 	presets := []Option{{Value: "", Label: "None", Doc: "Loads the settings of a real system, such as Bitcoin."}}
-	for _, p := range experiment.Presets() {
+	for _, p := range scenario.Presets() {
 		presets = append(presets, Option{p.Name, p.Name, sentence(p.Summary)})
 	}
 	main, more := d.paramControls(info.Params, "")

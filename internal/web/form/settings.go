@@ -13,6 +13,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/model/flags"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -43,7 +44,7 @@ func UsesProcesses(side url.Values) bool { return side.Get("processes") == "true
 
 // Words writes the flags of a run as arguments of gossip simulate.
 func Words(side url.Values) []string {
-	words := experiment.SplitTopology(side.Get("topology"))
+	words := scenario.SplitTopology(side.Get("topology"))
 	for _, name := range flagNames(side) {
 		for _, value := range side[name] {
 			words = append(words, "--"+name+"="+value)
@@ -63,7 +64,7 @@ func flagNames(side url.Values) []string {
 
 // Design checks the flags of one run.
 func Design(side url.Values) (*experiment.Design, error) {
-	design, err := experiment.ParseDesignWith(graphsFor(side), Words(side)...)
+	sweep, err := scenario.Parse(graphsFor(side), Words(side)...)
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		flag := invalid.GetFlag()
 		err = fmt.Errorf("%s: %w", flag.Name, flags.ExplainError(flag, errors.Unwrap(invalid)))
@@ -71,12 +72,12 @@ func Design(side url.Values) (*experiment.Design, error) {
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
-	if len(design.Points) > 1 {
+	if len(sweep.Points) > 1 {
 		return nil, problem.Usagef("the web UI shows one run, but the settings define %d points",
-			len(design.Points)).
+			len(sweep.Points)).
 			WithHint("give each setting one value; to compare a second value, enter it for the second run")
 	}
-	return design, nil
+	return experiment.NewDesign(sweep)
 }
 
 // with returns a copy of the settings in which a name has these values, or none.

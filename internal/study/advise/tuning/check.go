@@ -14,6 +14,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
 )
 
 // Check has the results of the three simulations of some settings.
@@ -145,7 +146,7 @@ func (c checker) crash(ctx context.Context) (check CrashCheck, err error) {
 	times := valuesOf(runs, "detect_last")
 	check = CrashCheck{Simulation: simulation, Detected: len(times)}
 	if len(times) > 0 {
-		stat := experiment.StatOf(times)
+		stat := report.StatOf(times)
 		check.MeanMS, check.WorstMS = 1000*stat.Mean, 1000*stat.Max
 		if stat.CI95 != nil {
 			check.CI95MS = 1000 * *stat.CI95
@@ -216,11 +217,15 @@ func (c checker) simulate(ctx context.Context, what string, runs int, more []str
 	for _, word := range words {
 		s.Command += " " + text.ShellWord(word)
 	}
-	design, err := c.net.design.ParseVariant(words...)
+	sweep, err := c.net.sweep.Variant(words...)
 	if err != nil {
 		return s, nil, fmt.Errorf("set up the simulation of %s: %w", what, err)
 	}
-	report, err := design.Run(ctx, func(done, total int) {
+	design, err := experiment.NewDesign(sweep)
+	if err != nil {
+		return s, nil, fmt.Errorf("set up the simulation of %s: %w", what, err)
+	}
+	results, err := report.Run(ctx, design, func(done, total int) {
 		if c.Progress != nil {
 			c.Progress(what, done, total)
 		}
@@ -228,10 +233,10 @@ func (c checker) simulate(ctx context.Context, what string, runs int, more []str
 	switch {
 	case err != nil:
 		return s, nil, fmt.Errorf("simulate %s: %w", what, err)
-	case report.Interrupted:
+	case results.Interrupted:
 		return s, nil, ctx.Err()
 	}
-	return s, report.Points[0].Runs, nil
+	return s, results.Points[0].Runs, nil
 }
 
 func wholeSeconds(x float64) string { return fmt.Sprintf("%.0fs", math.Ceil(seconds(x).Seconds())) }

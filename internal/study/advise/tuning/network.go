@@ -14,14 +14,15 @@ import (
 	"gossip/internal/core/param"
 	"gossip/internal/model/netmodel"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
 // network is the network of a question, with a sample of its latencies.
 type network struct {
 	question Question
-	design   *experiment.Design // of the starting point; it is never run
-	setup    *experiment.Setup  // of its only point
+	sweep    *scenario.Sweep // of the starting point; it is never run
+	setup    *scenario.Setup // of its only point
 	nodes    int
 	preset   Settings // without Question.Params
 	start    Settings
@@ -45,20 +46,20 @@ func newNetwork(q Question) (*network, error) {
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
-	design, err := preset.ParseVariant(append(words, paramWords(q.Params)...)...)
+	sweep, err := preset.Variant(append(words, paramWords(q.Params)...)...)
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
-	if len(design.Points) > 1 {
+	if len(sweep.Points) > 1 {
 		return nil, problem.Usagef("advise takes one value for each setting, not a list or a sweep").
 			WithHint("run it once for each value, or sweep with gossip simulate")
 	}
-	setup := design.Points[0].Setup
+	setup := sweep.Points[0].Setup
 	if setup.Topology.N < MinNodes {
 		return nil, problem.Usagef("the network has %s, but failure detection needs at least %d",
 			text.Amount(setup.Topology.N, "node"), MinNodes).WithHint("give larger --zone-sizes, or --num-nodes")
 	}
-	n := &network{question: q, design: design, setup: setup, nodes: setup.Topology.N,
+	n := &network{question: q, sweep: sweep, setup: setup, nodes: setup.Topology.N,
 		preset: settingsOf(preset.Points[0].Setup.Protocol), start: settingsOf(setup.Protocol)}
 	n.sampleLatencies()
 	return n, nil
@@ -100,7 +101,7 @@ func (n *network) sampleLatencies() {
 	for zone, size := range n.setup.Topology.GroupSizes() {
 		zoneOf = append(zoneOf, slices.Repeat([]int{zone}, size)...)
 	}
-	latency, random := n.setup.Network.Latencies(zoneOf, seed), rand.New(rand.NewPCG(seed, seed))
+	latency, random := n.setup.Links.Latencies(zoneOf, seed), rand.New(rand.NewPCG(seed, seed))
 	roundTrip := func(a, b int) time.Duration { return latency(a, b) + latency(b, a) }
 	other := func(node int) int { return (node + 1 + random.IntN(n.nodes-1)) % n.nodes }
 	var sum time.Duration
@@ -112,7 +113,7 @@ func (n *network) sampleLatencies() {
 	}
 	slices.Sort(n.direct)
 	slices.Sort(n.indirect)
-	longest := max(n.direct[samples-samples/1000], longestInMatrix(n.setup.Network.Table))
+	longest := max(n.direct[samples-samples/1000], longestInMatrix(n.setup.Links.Table))
 	n.meanLatency, n.longestRoundTrip = sum/(2*samples), roundUp(longest, time.Millisecond)
 }
 
@@ -148,7 +149,7 @@ func (n *network) fits(s Settings) bool {
 func (n *network) minNodes() int {
 	const enoughForFormulas = 100
 	sizes := n.setup.Topology.GroupSizes()
-	if table := n.setup.Network.Table; table != nil && len(table.Regions.Times) != len(sizes) {
+	if table := n.setup.Links.Table; table != nil && len(table.Regions.Times) != len(sizes) {
 		return n.nodes // the rows are single nodes
 	}
 	return min(n.nodes, max(enoughForFormulas, 2*len(sizes)))

@@ -12,16 +12,16 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/membership/swim"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 // Question describes a network, the settings that it has, and the goals.
 type Question struct {
-	Nodes   int               // 0: as many as Network implies, or else the default of gossip simulate
-	Loss    float64           // the probability that a packet is lost
-	Network []param.Setting   // the flags of gossip simulate that give latencies and zones, without dashes
-	Preset  experiment.Preset // the starting point; zero means DefaultPreset
-	Params  []param.Setting   // where the starting point differs from the preset
+	Nodes   int             // 0: as many as Network implies, or else the default of gossip simulate
+	Loss    float64         // the probability that a packet is lost
+	Network []param.Setting // the flags of gossip simulate that give latencies and zones, without dashes
+	Preset  scenario.Preset // the starting point; zero means DefaultPreset
+	Params  []param.Setting // where the starting point differs from the preset
 	Goals   Goals
 }
 
@@ -42,8 +42,8 @@ const MinNodes = 2
 func Membership() string { return swim.Membership.Name }
 
 // Presets returns the presets that can be a starting point.
-func Presets() (presets []experiment.Preset) {
-	for _, p := range experiment.Presets() {
+func Presets() (presets []scenario.Preset) {
+	for _, p := range scenario.Presets() {
 		if canStartFrom(p) {
 			presets = append(presets, p)
 		}
@@ -52,7 +52,7 @@ func Presets() (presets []experiment.Preset) {
 }
 
 // canStartFrom reports whether a preset is one of memberlist, which does not verify reports.
-func canStartFrom(p experiment.Preset) bool {
+func canStartFrom(p scenario.Preset) bool {
 	return p.Flag("membership") == Membership() && param.ByName(p.Params)[fullName("verify")] == "false"
 }
 
@@ -61,7 +61,7 @@ func fullName(name string) string { return swim.Membership.FullName(name) }
 // complete fills in the preset, gives the parameters their full names, and checks both.
 func (q Question) complete() (_ Question, err error) {
 	if q.Preset.Name == "" {
-		if q.Preset, err = experiment.LookupPreset(DefaultPreset); err != nil {
+		if q.Preset, err = scenario.LookupPreset(DefaultPreset); err != nil {
 			return q, err
 		}
 	}

@@ -58,7 +58,7 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 		RoundTripMS: text.Milliseconds(n.longestRoundTrip), Rejected: []Result{}, Changes: []Change{},
 		Goals: Targets{text.Milliseconds(q.Goals.Detect), q.Goals.FalseAlarms.perNodeHour(n.nodes),
 			text.Milliseconds(q.Goals.Pause)},
-		Notes:    slices.Concat(n.design.NetworkNotes, n.design.ParamNotes),
+		Notes:    slices.Concat(n.sweep.NetworkNotes, n.sweep.ParamNotes),
 		isPreset: n.start == n.preset, theory: o.Theory,
 	}
 	assess := func(s Settings) (r Result, err error) {

@@ -14,7 +14,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
-	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/internal/test/testenv"
 )
 
@@ -27,8 +27,8 @@ func settings(words string) (all []param.Setting) {
 	return all
 }
 
-func preset(t *testing.T, name string) experiment.Preset {
-	p, err := experiment.LookupPreset(name)
+func preset(t *testing.T, name string) scenario.Preset {
+	p, err := scenario.LookupPreset(name)
 	require.NoError(t, err)
 	return p
 }
@@ -191,7 +191,7 @@ func TestLargeNetworksAreScaledDown(t *testing.T) {
 	words := n.words(n.start, 1000)
 	assert.Contains(t, words, "b=599,a=400,c=1")
 	require.NoError(t, os.Remove(matrix)) // a pipe can be read only once
-	_, err := n.design.ParseVariant(words...)
+	_, err := n.sweep.Variant(words...)
 	assert.NoError(t, err)
 }
 

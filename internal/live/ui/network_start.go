@@ -1,0 +1,117 @@
+package ui
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"net/http"
+	"os"
+	"slices"
+	"strconv"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/statedir"
+	"gossip/internal/plugin/catalog"
+)
+
+// The sizes of a network that the page starts. Each node is a process. The default topology has three links at
+// each node, and so needs an even number of nodes.
+const (
+	minStartNodes     = 4
+	defaultStartNodes = 16
+	maxStartNodes     = 64
+)
+
+// networkStatus says whether the network runs, and how a command line addresses it.
+type networkStatus struct {
+	Name    string   `json:"name"`
+	Running bool     `json:"running"`
+	Flags   []string `json:"flags"` // -N and --state-dir, unless they are the defaults
+
+	// What the page may start.
+	Open            bool   `json:"open"`
+	MinNodes        int    `json:"min_nodes"`
+	MaxNodes        int    `json:"max_nodes"`
+	DefaultNodes    int    `json:"default_nodes"`
+	DefaultProtocol string `json:"default_protocol"`
+}
+
+func (o Options) status(*http.Request) (networkStatus, error) {
+	_, err := o.StateDir.Open(o.Network)
+	s := networkStatus{Name: o.Network, Running: err == nil, Flags: []string{}, Open: o.OpenNodes,
+		MinNodes: minStartNodes, MaxNodes: maxStartNodes, DefaultNodes: defaultStartNodes,
+		DefaultProtocol: catalog.DefaultProtocol}
+	if o.Network != cmp.Or(os.Getenv("GOSSIP_NETWORK"), "default") {
+		s.Flags = append(s.Flags, "-N", o.Network)
+	}
+	if root, _ := statedir.DefaultRoot(os.Getenv); root != o.StateDir.Path {
+		s.Flags = append(s.Flags, "--state-dir", o.StateDir.Path)
+	}
+	return s, nil
+}
+
+// startChoices are all that a request can say about a new network. Empty fields mean the defaults.
+type startChoices struct {
+	Nodes      *int   `json:"nodes"`
+	Protocol   string `json:"protocol"`
+	Membership string `json:"membership"`
+}
+
+// words validates the choices and returns their command line. Its names come from the catalog, not from the
+// request.
+func (c startChoices) words(open bool) ([]string, error) {
+	nodes := *cmp.Or(c.Nodes, new(defaultStartNodes))
+	if nodes < minStartNodes || nodes > maxStartNodes || nodes%2 == 1 {
+		return nil, problem.Usagef("the web UI starts an even number of nodes from %d to %d, not %d",
+			minStartNodes, maxStartNodes, nodes).WithHint("use gossip start-network -n N for other sizes")
+	}
+	protocol, err := catalog.NewProtocolOver(cmp.Or(c.Membership, catalog.Static), c.Protocol, nil)
+	if err != nil {
+		return nil, problem.AsUsage(err)
+	}
+	return []string{"start-network", "--num-nodes", strconv.Itoa(nodes), "--protocol", protocol.Info().Name,
+		"--membership", cmp.Or(protocol.Membership().Name, catalog.Static), "--ports-origin", "0",
+		"--open=" + strconv.FormatBool(open), "--quiet"}, nil
+}
+
+// start starts the network, and replies when it runs. The nodes are sessions of their own, so they outlive
+// the UI. If the request ends first, no node is left.
+func (o Options) start(r *http.Request) (networkStatus, error) {
+	var choices startChoices
+	decoder := json.NewDecoder(r.Body)
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(&choices); err != nil {
+		return networkStatus{}, problem.Usagef("cannot read the choices for the network: %v", err).
+			WithHint(`send a JSON object with any of "nodes", "protocol" and "membership"`)
+	}
+	words, err := choices.words(o.OpenNodes)
+	if err != nil {
+		return networkStatus{}, err
+	}
+	if err := o.checkNoJournals(r.Context()); err != nil {
+		return networkStatus{}, err
+	}
+	if _, err := o.runCommand(r.Context(), words); err != nil {
+		return networkStatus{}, err
+	}
+	return o.status(r)
+}
+
+// checkNoJournals refuses to replace a durable network that has ended, because that would delete its data.
+func (o Options) checkNoJournals(ctx context.Context) error {
+	networks, err := o.StateDir.Networks(ctx)
+	if slices.ContainsFunc(networks, func(n cluster.Summary) bool {
+		return n.Network == o.Network && n.Durable && n.Alive == 0
+	}) {
+		return problem.Usagef("network %q is durable, and starting a new one would delete its data", o.Network).
+			WithHint("resume it with gossip start-network --resume -N " + o.Network +
+				", or choose another name with gossip ui -N NAME")
+	}
+	return err
+}
+
+// stop stops the network. It finishes even if the page is closed meanwhile.
+func (o Options) stop(r *http.Request) (string, error) {
+	return o.runCommand(context.WithoutCancel(r.Context()), []string{"stop-network"})
+}

@@ -1,0 +1,230 @@
+package ui
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"fmt"
+	"math"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/cluster"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/test/testenv"
+	"gossip/internal/web"
+	"gossip/internal/web/recording"
+)
+
+// patience is how long a test waits for anything.
+const patience = 2 * time.Minute
+
+func TestMain(m *testing.M) { os.Exit(testenv.Run(m)) }
+
+// realProgram returns options with the gossip program and an empty state directory.
+func realProgram(t testing.TB) Options {
+	t.Helper()
+	dir := cluster.StateDir{Path: filepath.Join(t.TempDir(), "state"), Executable: testenv.Program(t)}
+	return Options{StateDir: dir, Network: "test", Page: web.Options{Token: "secret"}}
+}
+
+// gossipCommand runs a command like somebody at a terminal.
+func gossipCommand(t testing.TB, o Options, args ...string) {
+	t.Helper()
+	args = append(args, "-N", o.Network, "--state-dir", o.StateDir.Path)
+	out, err := exec.Command(o.StateDir.Executable, args...).CombinedOutput()
+	require.NoError(t, err, "%s", out)
+}
+
+// stopAtEnd stops the network when the test ends, if it runs then.
+func stopAtEnd(t testing.TB, o Options) {
+	t.Cleanup(func() {
+		out, err := exec.Command(o.StateDir.Executable, "stop-network", "--all", "--state-dir", o.StateDir.Path).
+			CombinedOutput()
+		assert.NoError(t, err, "%s", out)
+	})
+}
+
+// listen returns a function that waits for the next line of POST /network with a part that is as wanted.
+func listen(t *testing.T, o Options) (await func(part string, wanted func(networkState) bool) networkState) {
+	t.Helper()
+	server := httptest.NewServer(NewHandler(o))
+	t.Cleanup(server.Close)
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	t.Cleanup(cancel)
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, server.URL+"/network", nil)
+	require.NoError(t, err)
+	r.Header.Set("Authorization", "Bearer "+o.Page.Token)
+	reply, err := server.Client().Do(r)
+	require.NoError(t, err)
+	t.Cleanup(func() { reply.Body.Close() })
+	lines := bufio.NewReader(reply.Body)
+	return func(part string, wanted func(networkState) bool) networkState {
+		t.Helper()
+		for {
+			line, err := lines.ReadBytes('\n')
+			require.NoError(t, err, "no such %s", part)
+			var parts map[string]json.RawMessage
+			require.NoError(t, json.Unmarshal(line, &parts))
+			if parts[part] == nil {
+				continue
+			}
+			var found networkState // a recording is a part of it
+			require.NoError(t, json.Unmarshal(parts[part], &found))
+			if wanted(found) {
+				return found
+			}
+		}
+	}
+}
+
+func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
+	t.Parallel()
+	o := realProgram(t)
+	whatever := func(networkState) bool { return true }
+	await := listen(t, o)
+	await("ended", whatever) // none runs yet
+
+	gossipCommand(t, o, "start-network", "random", "3", "-n", "16", "--seed", "7", "--ports-origin", "0")
+	t.Cleanup(func() { gossipCommand(t, o, "stop-network") })
+	state := await("state", whatever)
+	assert.Len(t, state.IDs, 16)
+	assert.Len(t, state.Edges, 48)
+
+	reply := post(t, o, "/do", `["send-message", "--", "1", "-5 degrees"]`)
+	require.JSONEq(t, `"Message sent to Gossip-Node-1\n"`, reply.Body.String())
+	spread := await("recording", whatever)
+	assert.Equal(t, []recording.Message{{"-5 degrees", 0, 0, ""}}, spread.Messages)
+	assert.Len(t, spread.Deliveries.Node, 16)
+	duplicates := slices.DeleteFunc(spread.Packets.Kind, func(k recording.PacketKind) bool { return k == recording.FirstCopy })
+	assert.Len(t, spread.Packets.From, 15+len(duplicates), "one first copy for each node but the origin")
+	assert.NotEmpty(t, duplicates, "flood sends it over each link both ways")
+
+	gossipCommand(t, o, "fault", "crash 5")
+	state = await("state", func(s networkState) bool { // its three peers report that the link is down
+		return s.States[4] == cluster.NodeDead && len(s.Changes.Node) == 1+3
+	})
+	assert.Equal(t, 4, state.Changes.Node[slices.Index(state.Changes.Peer, -1)])
+
+	reply = post(t, o, "/do", `["fault", "pause 6 for 5s"]`)
+	assert.Contains(t, reply.Body.String(), `Injected \"pause 6\" at `, "the answer does not wait for the end")
+	await("state", func(s networkState) bool { return s.States[5] == cluster.NodeStalled })
+	await("state", func(s networkState) bool { return s.States[5] == cluster.NodeRunning })
+
+	gossipCommand(t, o, "fault", "pause 7")
+	gossipCommand(t, o, "send-message", "1", "for all")
+	spread = await("recording", whatever)
+	assert.Len(t, spread.Deliveries.Node, 14, "5 is dead")
+	gossipCommand(t, o, "heal")
+	late := await("recording", func(s networkState) bool { return slices.Contains(s.Deliveries.Node, 6) })
+	assert.Negative(t, late.Messages[0].At)
+	at := late.Deliveries.At
+	assert.Equal(t, []bool{true, false}, []bool{at[0] == 0, at[len(at)-1] == 0}, "only the last ones are new")
+	again := listen(t, o)("recording", whatever)
+	assert.Equal(t, []recording.Message{{"for all", 0, 0, ""}}, again.Messages, "what came before the page")
+
+	reply = post(t, o, "/do", `["remove-node", "99"]`)
+	assert.Equal(t, http.StatusBadRequest, reply.Code)
+	assert.Contains(t, reply.Body.String(), `"hint":"its nodes are 1..16"`)
+	reply = post(t, o, "/do", `["stop-network"]`)
+	assert.Contains(t, reply.Body.String(), "the web UI cannot run the command")
+}
+
+func TestAMessageNewerThanThePageWaitsForItsBurst(t *testing.T) {
+	o := realProgram(t)
+	gossipCommand(t, o, "start-network", "-n", "4", "--ports-origin", "0")
+	t.Cleanup(func() { gossipCommand(t, o, "stop-network") })
+	network, err := o.StateDir.Open(o.Network)
+	require.NoError(t, err)
+	var sent []string
+	f := follower{network: network, burst: newBurst()}
+	f.send = func(kind string, _ any) { sent = append(sent, kind) }
+	require.NoError(t, f.look(t.Context()))
+	gossipCommand(t, o, "send-message", "1", "new")
+	f.trace(t.Context())
+	assert.Equal(t, []string{"state", "load"}, sent)
+}
+
+func TestARunInRealProcesses(t *testing.T) {
+	o := realProgram(t)
+	reply := post(t, o, "/run", url.Values{"topology": {"circular"}, "num-nodes": {"8"},
+		"protocol": {"flood"}, "fault": {"crash 3 at 100ms"}, "processes": {"true"}}.Encode())
+	require.Equal(t, http.StatusOK, reply.Code, reply.Body)
+	var r recording.Recording
+	require.NoError(t, json.Unmarshal(reply.Body.Bytes(), &r))
+	assert.Equal(t, "real processes", r.Title)
+	assert.Len(t, r.Edges, 16)
+	assert.Len(t, r.Deliveries.Node, 8, "node 3 had it, too: it has passed it on")
+	assert.Equal(t, recording.Changes{Node: []int{2}, Peer: []int{-1}, At: []int64{100_000}, Up: []bool{false}},
+		r.Changes)
+}
+
+// Node 2 has ended, but is on the path of node 3.
+func TestTracedPathsBecomeCopies(t *testing.T) {
+	arrival := func(ms int, path ...gossip.NodeID) observe.Arrival {
+		return observe.Arrival{Path: gossip.NewPath(path), At: time.Duration(ms) * time.Millisecond}
+	}
+	r := recording.Recording{IDs: []int{1, 2, 3, 4}}
+	addTraced(&r, []observe.Traced{{Text: "late", AcceptedNS: 5e6, Summary: observe.Summary{Origin: 4},
+		Living: []observe.Node{{ID: 4, Arrivals: []observe.Arrival{arrival(0, 4)}}}},
+		{Text: "m", AcceptedNS: 1e6, Summary: observe.Summary{Origin: 1}, Living: []observe.Node{
+			{ID: 1, Arrivals: []observe.Arrival{arrival(-1, 1), arrival(9, 1, 2, 3, 1)}},
+			{ID: 3, Arrivals: []observe.Arrival{arrival(8, 1, 2, 3)}},
+		}}}, 0, time.Second)
+	assert.Equal(t, []recording.Message{{"m", 0, 0, ""}, {"late", 3, 4000, ""}}, r.Messages)
+	assert.Equal(t, recording.Deliveries{[]int{0, 1, 3, 2}, []int{-1, 0, -1, 1}, []int64{0, 4000, 4000, 8000},
+		[]int{0, 1, 0, 2}, []int{0, 0, 1, 0}}, r.Deliveries)
+	assert.Equal(t, recording.Packets{From: []int{0, 1, 2}, To: []int{1, 2, 0}, Start: []int64{0, 4000, 8000},
+		End: []int64{4000, 8000, 9000}, Kind: []recording.PacketKind{recording.FirstCopy, recording.FirstCopy, recording.Duplicate},
+		Message: []int{0, 0, 0}}, r.Packets)
+	assert.EqualValues(t, 9000, r.End)
+}
+
+func TestABurstIsOverWhenNoMoreDeliveriesCome(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newBurst()
+		latest, _ := b.settled(2, 0)
+		assert.Equal(t, []burstMessage{{nodes: math.MaxInt}}, latest, "what came before the page")
+		settled := func(latency time.Duration) int {
+			messages, _ := b.settled(2, latency)
+			return len(messages)
+		}
+		deliver := func(node int, accepted time.Time) {
+			id := fmt.Sprintf("m_%d", accepted.UnixNano())
+			e := wire.Event{Node: node, TimeNS: time.Now().UnixNano(), ID: id}
+			require.NoError(t, b.add([]observe.Event{{Event: e, SinceAccepted: time.Since(accepted)}}))
+		}
+		for range 100 { // under load
+			accepted := time.Now()
+			deliver(1, accepted)
+			time.Sleep(100 * time.Millisecond)
+			deliver(2, accepted)
+			require.Zero(t, settled(0))
+		}
+		assert.EqualValues(t, 100, b.takeSlowest())
+		assert.Zero(t, b.takeSlowest())
+		time.Sleep(time.Second)
+		assert.Zero(t, settled(time.Second), "further copies may be on their way")
+		assert.Equal(t, maxTraced, settled(0))
+		assert.Zero(t, settled(0))
+
+		deliver(1, time.Now())
+		time.Sleep(time.Second)
+		assert.Zero(t, settled(0), "node 2 may still get it")
+		time.Sleep(2 * time.Second)
+		assert.Equal(t, 1, settled(0))
+	})
+}

@@ -1,0 +1,88 @@
+package report
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+)
+
+func notesOf(r *Report) string {
+	return strings.Join(strings.Fields(strings.Join(r.Notes(), " ")), " ")
+}
+
+func TestTimesOfRunsThatMissedNodesHaveANote(t *testing.T) {
+	const note = "missed more than 5% of the nodes at 1 of 2 points; the lowest mean coverage is 0.5, with num_nodes 21"
+	for metric, hasNote := range map[string]bool{"t_last": true, "t_50": true, "traffic": false} {
+		d := designOf(t, "line -n 11,21 --metrics "+metric, "crash 11")
+		figureOf(t, d) // the runs record what it needs
+		r := reportOf(t, d)
+		chart, err := r.Chart(figureOf(t, r.design))
+		require.NoError(t, err)
+		for _, shown := range []string{notesOf(r), chart.Caption, strings.Join(r.Result().Warnings, " ")} {
+			assert.Equal(t, hasNote, strings.Contains(shown, note), "%s: %s", metric, shown)
+		}
+	}
+}
+
+func TestTheUploadOfTheOriginMakesTwoGroups(t *testing.T) {
+	const flags = "line -n 2 --size 1MB --latency 0s --runs 10 --upload "
+	assert.Regexp(t, `two groups of runs, because each run draws the upload of the origin: t_avg is 0.1 s in \d runs `+
+		`with 10MB and 1 s in \d runs with 1MB; .* add 1=10MB to --upload`,
+		notesOf(reportOf(t, designOf(t, flags+"50%=10MB,50%=1MB"))))
+	assert.Empty(t, notesOf(reportOf(t, designOf(t, flags+"1=10MB,rest=1MB"))))
+}
+
+func TestASettingWithoutEffectHasANote(t *testing.T) {
+	const flags = "full --protocol rumor --param k=8,9 --param max_interval=1s,2s"
+	assert.Equal(t, "note: max_interval has no effect here: it changes nothing in any run",
+		notesOf(reportOf(t, designOf(t, flags))))
+	assert.NotContains(t, notesOf(reportOf(t, designOf(t, "--protocol flood,dedup --relays 1,2"))), "no effect")
+}
+
+func TestNotesWhereTheModelLeavesTheRealSystem(t *testing.T) {
+	const queue = "--preset libp2p -n 30 --size 100KB --upload 1MB --messages 100 --rate "
+	const events = "--preset consul-lan -n 100 --messages 200 --size 400 --rate "
+	const threshold = "--preset cassandra --param phi_convict_threshold="
+	for _, c := range []struct{ note, with, without, fault string }{
+		{"more than 32 messages", queue + "50", queue + "1", ""},
+		{"1 MiB", "--preset libp2p --size 1MiB", "--preset libp2p --size 1MB", ""},
+		{"Ethereum validates", "--preset ethereum", "--preset libp2p", "corrupt 2"},
+		{"refuses a d_out", "--preset libp2p --param d_out=3", "--preset ethereum --param d_out=3", ""},
+		{"d_out is 1 instead of 2", "--preset libp2p --param d=4,5", "--preset libp2p", ""},
+		{"d_out is 0 instead of 2", "--preset libp2p --param d=2,3", "--preset libp2p --param d=4", ""},
+		{"about 4.2 such events per second", events + "50", events + "4", ""},
+		{"512 bytes", "--preset consul-lan --size 100KB", "--preset consul-lan --size 400", ""},
+		{"compact blocks", "--preset bitcoin --size 1MB", "--preset bitcoin --size 20KB --param relay=blocks", ""},
+		{"request_timeout=10m", "--protocol inv --size 1MB", "--protocol inv", "pause 2"},
+		{"10 to 15 minutes", "--protocol inv", "--protocol dedup", "reset 1 at 100ms"},
+		{"--from random", "--preset bitcoin -n 200", "--preset bitcoin -n 200 --from random", ""},
+		{"outside 5 to 16", threshold + "3", threshold + "5,16", ""},
+		{"outside 5 to 16", threshold + "20", "--preset chitchat --param phi_threshold=20", ""},
+		{"max_interval=0", "--protocol antientropy", "--protocol antientropy --synchronous", ""},
+		{"a hub can skip peers", "star --protocol gossipsub", "--protocol gossipsub", ""},
+	} {
+		notes := func(flags string) string {
+			d := designOf(t, flags, c.fault)
+			return strings.Join(slices.Concat(d.Notes, d.ParamNotes), "\n")
+		}
+		assert.Contains(t, notes(c.with), c.note)
+		assert.NotContains(t, notes(c.without), c.note)
+	}
+}
+
+func TestWhatNoFalsePositiveProves(t *testing.T) {
+	t.Parallel()
+	d, err := experiment.ParseDesign(strings.Fields("--preset consul-lan -n 20 --messages 0 --until 90s --runs 2")...)
+	require.NoError(t, err)
+	r := reportOf(t, d)
+	assert.Contains(t, strings.Join(r.caveats(), "\n"),
+		"no false positive in 1 node-hours: under these conditions the rate is below 3 per node and hour")
+	assert.Subset(t, scenario.MetricNames(r.columns()), []string{"false_alarm_rate", "member_bandwidth"})
+	assert.InEpsilon(t, 151+(2*528+328+4*52)/30, r.Points[0].Metrics["member_bandwidth"].Mean, 0.02)
+}

@@ -1,0 +1,55 @@
+package report
+
+import (
+	"slices"
+
+	"gossip/internal/study/render"
+	"gossip/internal/study/scenario"
+)
+
+// CyclePoint is a point of a learning curve.
+type CyclePoint struct {
+	Cycle     int  `json:"cycle"`
+	TestError Stat `json:"test_error"`
+}
+
+// learningCurve returns the test error after each measured cycle, over the runs in which a node counts then.
+func (p Summary) learningCurve() (curve []CyclePoint) {
+	if !p.Learns() {
+		return nil
+	}
+	byCycle := make(map[int][]float64)
+	for _, run := range p.Runs {
+		for _, point := range run.Curve {
+			byCycle[int(point.Time)] = append(byCycle[int(point.Time)], point.Value)
+		}
+	}
+	for cycle, values := range byCycle {
+		curve = append(curve, CyclePoint{cycle, StatOf(values)})
+	}
+	slices.SortFunc(curve, func(a, b CyclePoint) int { return a.Cycle - b.Cycle })
+	return curve
+}
+
+// learningChart shows the test error against the cycles. The axis is logarithmic, because most of the progress is
+// made in the first cycles.
+func (r *Report) learningChart() render.Chart {
+	const logFrom = 20 // cycles
+	m := scenario.MetricNamed("test_error")
+	c := render.Chart{
+		Title: "Test error by cycle", Subtitle: r.caption(),
+		X: newAxis("cycles", false, ""), Y: newAxis(m.Axis+", mean over the nodes", true, ""),
+	}
+	for _, p := range r.Points {
+		s := render.Series{Name: r.curveName(p, "")}
+		for _, point := range p.learningCurve() {
+			addMean(&s, float64(point.Cycle), &point.TestError, true)
+			c.X.Log = c.X.Log || point.Cycle >= logFrom
+		}
+		if len(s.X) > 0 {
+			c.Series = append(c.Series, s)
+		}
+	}
+	c.Caption = r.explainCurves(m, c.Series)
+	return c
+}

@@ -1,0 +1,123 @@
+package report
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+)
+
+func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
+	const times = "detect_first detect_dead detect_last false_positives "
+	const detection = times + "false_alarm_rate"
+	for _, c := range []struct{ flags, fault, leading, plotted string }{
+		{"--loss 0,1%", "crash 10%", "coverage traffic", "t_last"},
+		{"", "crash 0,80%", "coverage traffic", "coverage"},
+		{"", "slow 50% by 1,2", "coverage traffic", "t_last"},
+		{"--membership swim --loss 0,1%", "", "coverage traffic", "t_last"},
+		{"--membership swim --param suspicion=2,4", "crash 7", detection, "detect_dead"},
+		{"--membership swim --messages 0", "crash 0,10%", detection, "detect_dead"},
+		{"--membership swim --param interval=1s,2s", "", "false_positives false_alarm_rate", "member_load"},
+		{"--membership swim --messages 0 --until 30s", "pause 7 for 0s,20s",
+			"false_positives", "false_alarm_rate"},
+		{"--membership hyparview", "crash 20%,30%", times + "false_positive_rate", "detect_last"},
+		{"--membership static,swim", "crash 0,80%", detection, "coverage"},
+		{"--protocol pushsum -n 10,20", "", "end_time variance_factor relative_error", "end_time"},
+		{"--messages 0 -n 10,20", "", "end_time messages", "messages"},
+	} {
+		d := designOf(t, c.flags, c.fault)
+		figureOf(t, d) // the runs record what it needs
+		r := reportOf(t, d)
+		assert.Regexp(t, "^"+c.leading, strings.Join(scenario.MetricNames(r.columns()), " "), c.flags)
+		assert.Equal(t, c.plotted, r.plottedMetric(figureOf(t, r.design)).Name, c)
+	}
+}
+
+func TestASinglePointBeginsWithItsQuestion(t *testing.T) {
+	for first, words := range map[string][]string{
+		"detect_first": {"--membership", "swim", "--fault", "crash 7"},
+		"agreement":    {"--write", "set a b", "--messages", "1"},
+		"end_time":     {"--protocol", "pushsum"},
+		"coverage":     {"--membership", "swim"},
+	} {
+		d, err := experiment.ParseDesign(append(words, "-n", "10", "--runs", "1")...)
+		require.NoError(t, err)
+		r := reportOf(t, d)
+		assert.Equal(t, first, r.rows()[0].Name)
+		assert.ElementsMatch(t, r.metrics(), r.rows())
+	}
+}
+
+func TestWhatNeedsMessagesIsRefusedWithout(t *testing.T) {
+	_, err := ChooseFigure(designOf(t, "--messages 0"))
+	assert.ErrorContains(t, err, "the runs have no messages")
+	assert.ErrorContains(t, designOf(t, "--messages 0 --metrics t_90").CheckMetrics(), "t_90 needs messages")
+	_, err = experiment.ParseDesign("--messages", "0", "--warmup", "1")
+	assert.ErrorContains(t, err, "--warmup 1 leaves none")
+}
+
+func TestNotesBeforeTheRuns(t *testing.T) {
+	for _, c := range []struct{ flags, fault, want string }{
+		{"--protocol dedup,plumtree", "", "flooded as with dedup"},
+		{"--protocol plumtree --messages 5", "", "flooded as with dedup"},
+		{"--protocol plumtree --messages 5 --rate 1", "", ""},
+		{"--messages 0", "", "nothing to do"},
+		{"--messages 0 --membership swim", "", "set its length with --until"},
+		{"--messages 0 --membership swim --until 1s", "", ""},
+		{"--from all --messages 11", "cut 50% -> all", "cannot spare every origin"},
+		{"--from all --messages 10", "cut 50% -> all", ""},
+	} {
+		if notes := designOf(t, c.flags, c.fault).Notes; c.want == "" {
+			assert.Empty(t, notes, c.flags)
+		} else {
+			assert.Contains(t, strings.Join(notes, "\n"), c.want, c.flags)
+		}
+	}
+}
+
+func TestNotesAboutRunsThatStoppedEarly(t *testing.T) {
+	caveats := func(coverage ...float64) string {
+		d := designOf(t, "")
+		d.Runs = len(coverage)
+		var runs []*experiment.Run
+		for _, value := range coverage {
+			var r sim.Result
+			r.Set("coverage", value)
+			r.Set("t_last", value)
+			if value >= 0.9 {
+				r.Set("t_90", 0.9)
+			}
+			runs = append(runs, &experiment.Run{Result: r})
+		}
+		return strings.Join(New(d, runs).Result().Notes, "\n")
+	}
+	assert.Empty(t, caveats(1, 0.9, 0.95))
+	assert.Empty(t, caveats(0.01, 0.05, 0.1), "all runs stopped early")
+	notes := caveats(1, 0.05, 0.95, 0.001, 1)
+	assert.Contains(t, notes, "in 2 of 5, at a coverage of at most 0.05, and the others reached at least 0.95")
+	assert.Contains(t, notes, "t_last is below t_90 because it includes 2 runs")
+}
+
+func TestRatesAndTotalsOfAMembership(t *testing.T) {
+	const flags = "zones 2 --membership swim --runs 1 --until "
+	long := reportOf(t, designOf(t, flags+"60s", "pause 7 for 30s"))
+	short := reportOf(t, designOf(t, flags+"10s", "crash 7"))
+	mean := func(r *Report, metric string) float64 { return r.Points[0].Metrics[metric].Mean }
+
+	require.Positive(t, mean(long, "false_positives"))
+	assert.InEpsilon(t, mean(long, "false_positives")/20*60, mean(long, "false_positive_rate"), 1e-9)
+	assert.InEpsilon(t, mean(long, "member_load")*20*60, mean(long, "member_messages"), 1e-9)
+	assert.InDelta(t, 2, mean(long, "member_idle_load"), 0.2, "a ping and an ack")
+	assert.Equal(t, mean(long, "member_idle_bytes"), mean(short, "member_idle_bytes"))
+
+	ofMessages := mean(long, "between_messages") - mean(long, "between_membership")
+	assert.Positive(t, ofMessages)
+	assert.Less(t, ofMessages, mean(long, "messages"))
+	assert.Contains(t, strings.Join(long.caveats(), "\n"),
+		"between_messages includes the packets of the membership")
+}

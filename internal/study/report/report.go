@@ -1,0 +1,332 @@
+package report
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/base/text"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+)
+
+// Report is the result of an experiment, ready to be shown.
+type Report struct {
+	design      *experiment.Design
+	Points      []Summary
+	Made        int  // finished runs
+	Interrupted bool // some runs were not finished
+}
+
+// Run makes the runs of a design. If ctx ends first, the report has the finished runs, and there is no error.
+func Run(ctx context.Context, d *experiment.Design, progress func(done, total int)) (*Report, error) {
+	made, err := d.MakeRuns(ctx, progress)
+	if err != nil {
+		return nil, err
+	}
+	return New(d, made), nil
+}
+
+// New sums up the runs, which are ordered by point. A nil run was not finished.
+func New(d *experiment.Design, made []*experiment.Run) *Report {
+	r := &Report{design: d}
+	for i := range d.Points {
+		var runs []experiment.Run
+		for _, run := range made[i*d.Runs : (i+1)*d.Runs] {
+			if run != nil {
+				runs = append(runs, *run)
+			}
+		}
+		r.Points = append(r.Points, summarize(&d.Points[i], runs))
+		r.Made += len(runs)
+	}
+	r.Interrupted = r.Made < len(made)
+	return r
+}
+
+// Design returns the design that the runs belong to.
+func (r *Report) Design() *experiment.Design { return r.design }
+
+// traceHash combines the hashes of all runs into one; "" without --trace-hash.
+func (r *Report) traceHash() string {
+	if !r.design.Scenario.TraceHash {
+		return ""
+	}
+	var hashes []string
+	for _, p := range r.Points {
+		for _, run := range p.Runs {
+			hashes = append(hashes, run.Hash)
+		}
+	}
+	return sim.CombineHashes(hashes)
+}
+
+// Notes returns what does not fit into a table or CSV.
+func (r *Report) Notes() (notes []string) {
+	for _, note := range append(r.missedNodesNotes(r.shownMetrics()...), r.caveats()...) {
+		notes = append(notes, wrapNote(note))
+	}
+	if hash := r.traceHash(); hash != "" {
+		notes = append(notes, "trace hash "+hash)
+	}
+	if r.Interrupted {
+		notes = append(notes, r.interruptedText()+" finished")
+	}
+	return notes
+}
+
+func (r *Report) interruptedText() string {
+	planned := r.design.Runs * len(r.design.Points)
+	return fmt.Sprintf("interrupted: %s of %s", text.Thousands(r.Made), text.Count(planned, "run"))
+}
+
+func (r *Report) hasMetric(metric string) bool {
+	return slices.ContainsFunc(r.Points, func(p Summary) bool { return p.Metrics[metric] != nil })
+}
+
+// metrics lists the chosen metrics, or else those that a run has.
+func (r *Report) metrics() []sim.Metric {
+	if chosen := r.design.Scenario.Metrics; chosen != nil {
+		return chosen
+	}
+	missing := func(m sim.Metric) bool { return !r.hasMetric(m.Name) }
+	return slices.DeleteFunc(slices.Clone(sim.Metrics()), missing)
+}
+
+// WriteText writes what all points have in common, and then a table.
+func (r *Report) WriteText(p text.Page) error {
+	r.head().Write(p)
+	p.Printf("\n")
+	if len(r.design.Swept) > 0 {
+		r.pointTable().Write(p)
+	} else {
+		r.metricTable().Write(p)
+		if hops := r.Points[0].Hops; len(hops) > 0 {
+			p.Printf("\n")
+			p.Paragraph("mean deliveries: " + hopsText(hops))
+		}
+	}
+	if r.design.Scenario.EveryRun {
+		p.Printf("\n")
+		r.runTable().Write(p)
+	}
+	for _, note := range r.Notes() {
+		p.Printf("\n%s\n", note)
+	}
+	return nil
+}
+
+// head lists what varies, and what all points have in common.
+func (r *Report) head() *text.Table {
+	var t text.Table
+	varies := make(map[string]bool)
+	for _, axis := range r.design.Swept {
+		varies[axis.Name] = true
+		t.Row("varies", axis.Name+" "+axisText(axis))
+	}
+	var settings []string
+	for _, s := range r.Points[0].Settings {
+		if !varies[s.Name] && !varies[s.Owner] && !s.IsMinor && !r.followsSweep(s) {
+			settings = append(settings, s.Name+text.NoBreak+text.Printable(s.Value.Text))
+		}
+	}
+	t.Row("fixed", strings.Join(settings, ", "))
+	for _, s := range r.Points[0].Settings {
+		if isParam := s.Owner == "protocol" || s.Owner == "membership"; isParam && !varies[s.Name] &&
+			!varies[s.Owner] && r.followsSweep(s) {
+			t.Row("follows", s.Name+" "+strings.Join(scenario.SomeDistinct(r.valuesOf(s.Name)), ", "))
+		}
+	}
+	if params := r.ownParams(varies, r.isFromPreset); len(params) > 0 {
+		t.Row("preset", strings.Join(params, ", "))
+	}
+	if params := r.ownParams(varies, r.isGivenForSome); len(params) > 0 {
+		t.Row("params", strings.Join(params, ", "))
+	}
+	if summary := r.design.Scenario.Data.Summary; summary != "" {
+		t.Row("data", text.Printable(summary))
+	}
+	model := "asynchronous, times in seconds"
+	if r.design.Scenario.Synchronous {
+		model = "synchronous, times in rounds"
+	}
+	t.Row("model", model)
+	for _, f := range r.design.Faults() {
+		t.Row("fault", f)
+	}
+	if counted := countedNodes(r.design); counted != "" {
+		t.Row("counted", "only the "+counted)
+	}
+	runs := text.Amount(r.design.Runs, "run")
+	if len(r.design.Points) > 1 {
+		runs += " per point"
+	}
+	if r.design.Scenario.Runs == 0 {
+		runs += " (--runs for more)"
+	}
+	t.Row("runs", runs+", seed "+strconv.FormatUint(r.design.Scenario.Seed.Value, 10))
+	t.Row("ended", r.endsText())
+	return &t
+}
+
+// followsSweep reports whether a parameter differs between the points because it depends on a swept one.
+func (r *Report) followsSweep(s scenario.Setting) bool {
+	return s.Owner != "" && r.design.AnyPoint(func(p scenario.Point) bool {
+		return slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool {
+			return other.Name == s.Name && other.Value.Text != s.Value.Text
+		})
+	})
+}
+
+// valuesOf returns the values of a setting at all points that have it.
+func (r *Report) valuesOf(name string) (values []string) {
+	for _, p := range r.design.Points {
+		if i := slices.IndexFunc(p.Settings, func(s scenario.Setting) bool { return s.Name == name }); i >= 0 {
+			values = append(values, p.Settings[i].Value.Text)
+		}
+	}
+	return values
+}
+
+func (r *Report) isFromPreset(owner string, s scenario.Setting) bool {
+	preset := r.design.Scenario.Preset
+	return owner == preset.Flag(s.Owner) && preset.HasParam(s.Name) && !r.isGivenForSome(owner, s)
+}
+
+// isGivenForSome reports whether --param sets a parameter that not all protocols of the sweep have.
+func (r *Report) isGivenForSome(_ string, s scenario.Setting) bool {
+	return s.Owner == "protocol" && r.design.Scenario.Params.Has(s.Name) && r.design.AnyPoint(func(p scenario.Point) bool {
+		return !slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool { return other.Name == s.Name })
+	})
+}
+
+// ownParams lists chosen parameters that only some points have, because their owner varies.
+func (r *Report) ownParams(varies map[string]bool, isChosen func(owner string, s scenario.Setting) bool) (params []string) {
+	listed, lastOwner := make(map[string]bool), ""
+	for _, p := range r.design.Points {
+		for _, s := range p.Settings {
+			owner := p.Values[s.Owner].Text
+			if !varies[s.Owner] || varies[s.Name] || listed[s.Name] || !isChosen(owner, s) {
+				continue
+			}
+			entry := s.Name + text.NoBreak + s.Value.Text
+			if owner != lastOwner {
+				entry = "for " + owner + ": " + entry
+			}
+			params, lastOwner, listed[s.Name] = append(params, entry), owner, true
+		}
+	}
+	return params
+}
+
+// metricTable has a row for each metric of the one point.
+func (r *Report) metricTable() *text.Table {
+	var t text.Table
+	t.Row("METRIC", "MEAN", "±95% CI", "SD", "MIN", "MAX", "UNIT")
+	for _, m := range r.rows() {
+		st := r.Points[0].Metrics[m.Name]
+		if st == nil {
+			t.Row(m.Name, "-", "-", "-", "-", "-", r.unitOf(m.Unit))
+			continue
+		}
+		mean, ci := meanText(*st)
+		sd := "-"
+		if st.SD != nil {
+			sd = text.FourDigits(*st.SD)
+		}
+		t.Row(m.Name, mean, ci, sd, text.FourDigits(st.Min), text.FourDigits(st.Max),
+			r.unitOf(m.Unit)+statRunsNote(st))
+	}
+	return &t
+}
+
+func (r *Report) pointTable() *text.Table {
+	heads := r.sweptHeads()
+	t := text.Table{Keys: len(heads)}
+	if r.Interrupted {
+		heads = append(heads, "RUNS")
+	}
+	columns := r.columns()
+	for _, m := range columns {
+		head := strings.ToUpper(m.Name)
+		if m.Unit == "time" {
+			head += " [" + r.unitOf(m.Unit) + "]"
+		}
+		heads = append(heads, head)
+	}
+	t.Row(heads...)
+	for _, p := range r.Points {
+		if len(p.Runs) == 0 {
+			continue // the experiment was interrupted before this point
+		}
+		row := r.sweptTexts(p)
+		if r.Interrupted {
+			row = append(row, text.Thousands(len(p.Runs)))
+		}
+		for _, m := range columns {
+			row = append(row, statText(p.Metrics[m.Name]))
+		}
+		t.Row(row...)
+	}
+	return &t
+}
+
+func (r *Report) runTable() *text.Table {
+	heads := append(r.sweptHeads(), "RUN")
+	t := text.Table{Keys: len(heads)}
+	columns := r.columns()
+	for _, m := range columns {
+		heads = append(heads, strings.ToUpper(m.Name))
+	}
+	t.Row(append(heads, "ENDED", "SEED")...)
+	for _, p := range r.Points {
+		for _, run := range p.Runs {
+			row := append(r.sweptTexts(p), strconv.Itoa(run.Number+1))
+			for _, m := range columns {
+				cell := "-"
+				if value, ok := run.Value(m.Name); ok {
+					cell = text.FourDigits(value)
+				}
+				row = append(row, cell)
+			}
+			t.Row(append(row, string(run.End), strconv.FormatUint(run.Seed, 10))...)
+		}
+	}
+	return &t
+}
+
+// sweptHeads returns the heads of the columns with the values that vary.
+func (r *Report) sweptHeads() (heads []string) {
+	for _, axis := range r.design.Swept {
+		heads = append(heads, strings.ToUpper(axis.Name))
+	}
+	return heads
+}
+
+// sweptTexts returns the values of a point that vary.
+func (r *Report) sweptTexts(p Summary) (cells []string) {
+	for _, axis := range r.design.Swept {
+		cell := p.Values[axis.Name].Text
+		for _, s := range p.Settings {
+			if axis.Name == "topology" && s.Owner == axis.Name {
+				cell += " " + s.Value.Text // random 3
+			}
+		}
+		cells = append(cells, text.Printable(cell))
+	}
+	return cells
+}
+
+// unitOf returns the unit of a metric as it is shown: times are in rounds or seconds.
+func (r *Report) unitOf(unit string) string {
+	switch {
+	case unit != "time":
+		return unit
+	case r.design.Scenario.Synchronous:
+		return "rounds"
+	}
+	return "s"
+}

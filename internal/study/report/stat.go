@@ -1,0 +1,214 @@
+package report
+
+import (
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+
+	"gonum.org/v1/gonum/stat/distuv"
+
+	"gossip/internal/base/text"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+)
+
+// Stat sums up the values of one metric over the runs that have it.
+type Stat struct {
+	Mean float64  `json:"mean"`
+	SD   *float64 `json:"sd"`   // of the sample; nil with one run, or if it overflows
+	CI95 *float64 `json:"ci95"` // half the width of the confidence interval of the mean; nil if SD is
+	Min  float64  `json:"min"`
+	Max  float64  `json:"max"`
+	Runs int      `json:"runs,omitempty"` // how many have a value; 0: all
+}
+
+// StatOf sums up some values. It uses Welford's algorithm (1962), which stays accurate if the mean is large.
+func StatOf(values []float64) Stat {
+	var s Stat
+	squares := 0.0
+	for i, x := range values {
+		if i == 0 {
+			s.Min, s.Max = x, x
+		}
+		s.Min, s.Max = min(s.Min, x), max(s.Max, x)
+		delta := x - s.Mean
+		s.Mean += delta / float64(i+1)
+		squares += float64(delta * (x - s.Mean)) // float64 prevents a fused operation: same result everywhere
+	}
+	if len(values) < 2 {
+		return s
+	}
+	n := float64(len(values))
+	sd := math.Sqrt(squares / (n - 1))
+	ci := distuv.StudentsT{Sigma: 1, Nu: n - 1}.Quantile(0.975) * sd / math.Sqrt(n)
+	if ci <= math.MaxFloat64 { // the squares may overflow
+		s.SD, s.CI95 = &sd, &ci
+	}
+	return s
+}
+
+// ChanceOfAtMost returns the chance that at most succeeded runs succeed, if each does with the given chance.
+func ChanceOfAtMost(succeeded, runs int, each float64) float64 {
+	return distuv.Binomial{N: float64(runs), P: each}.CDF(float64(succeeded))
+}
+
+// Summary sums up the runs of a point.
+type Summary struct {
+	*scenario.Point
+	Runs    []experiment.Run // the finished ones, ascending by number
+	Metrics map[string]*Stat // by name; only those that a run has
+	Ends    map[sim.End]int  // how many runs ended in which way
+	Hops    []float64        // Hops[h] is the mean number of deliveries at hop h, over runs with deliveries
+}
+
+func summarize(p *scenario.Point, runs []experiment.Run) Summary {
+	values := make(map[string][]float64) // of metrics
+	s := Summary{Point: p, Runs: runs, Metrics: make(map[string]*Stat), Ends: make(map[sim.End]int)}
+	spreading := 0 // runs with deliveries
+	for i := range runs {
+		run := &runs[i]
+		if len(run.Hops) > 0 {
+			spreading++
+		}
+		for m, value := range run.Values {
+			values[m.Name] = append(values[m.Name], value)
+		}
+		s.Ends[run.End]++
+		for h, deliveries := range run.Hops {
+			if h == len(s.Hops) {
+				s.Hops = append(s.Hops, 0)
+			}
+			s.Hops[h] += float64(deliveries)
+		}
+	}
+	for h := range s.Hops {
+		s.Hops[h] /= float64(spreading)
+	}
+	for name, all := range values {
+		st := StatOf(all)
+		if len(all) < len(runs) {
+			st.Runs = len(all)
+		}
+		s.Metrics[name] = &st
+	}
+	return s
+}
+
+// RunsWith returns how many runs have a value of a metric.
+func (s *Summary) RunsWith(metric string) int {
+	switch st := s.Metrics[metric]; {
+	case st == nil:
+		return 0
+	case st.Runs > 0:
+		return st.Runs
+	}
+	return len(s.Runs)
+}
+
+// axisText lists the values of an axis. It shortens a long list in the middle.
+func axisText(a scenario.Axis) string {
+	const shown = 8
+	words := make([]string, len(a.Values))
+	for i, v := range a.Values {
+		words[i] = text.Printable(v.Text)
+	}
+	if len(words) > shown {
+		words = append(append(words[:shown-2:shown-2], "..."), words[len(words)-1])
+	}
+	return strings.Join(words, ", ")
+}
+
+// endMeaning explains why a run ended.
+func endMeaning(end sim.End) string {
+	return map[sim.End]string{
+		sim.Quiet:     "nothing left to spread",
+		sim.Covered:   "all live nodes reached",
+		sim.Converged: "estimates within the tolerance",
+		sim.Settled:   "estimates stopped changing",
+		sim.Stuck:     "remaining nodes unreachable",
+		sim.Expired:   "time limit reached",
+	}[end]
+}
+
+// endsText says how runs ended: quiet (nothing left to spread), or 18 runs quiet (nothing left to spread),
+// 2 runs until (time limit reached).
+func (r *Report) endsText() string {
+	var parts []string
+	for _, end := range sim.Ends() {
+		n := 0
+		for _, p := range r.Points {
+			n += p.Ends[end]
+		}
+		reason := fmt.Sprintf("%s (%s)", end, endMeaning(end))
+		if n == r.Made {
+			return reason
+		}
+		if n > 0 {
+			parts = append(parts, strings.ReplaceAll(text.Count(n, "run")+" "+reason, " ", text.NoBreak))
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+// statText writes a mean with its interval: 16.79±0.12 (in 9 runs).
+func statText(s *Stat) string {
+	if s == nil {
+		return "-"
+	}
+	mean, ci := meanText(*s)
+	if s.CI95 != nil && *s.CI95 != 0 {
+		mean += "±" + ci
+	}
+	return mean + statRunsNote(s)
+}
+
+// statRunsNote says how many runs have a value, if not all have one.
+func statRunsNote(s *Stat) string {
+	if s.Runs == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" (in %s)", text.Amount(s.Runs, "run"))
+}
+
+// meanText writes a mean with its significant digits, and half the width of its interval with two digits.
+func meanText(s Stat) (mean, ci string) {
+	if s.CI95 == nil || *s.CI95 == 0 {
+		if ci = "-"; s.CI95 != nil {
+			ci = "0"
+		}
+		return text.FourDigits(s.Mean), ci
+	}
+	const (
+		maxPlaces = 6
+		maxNumber = 1e15 // a float64 cannot hold all digits of larger numbers
+	)
+	places := max(0, 1-int(math.Floor(math.Log10(*s.CI95))))
+	if places > maxPlaces || max(math.Abs(s.Mean), *s.CI95) >= maxNumber {
+		return strconv.FormatFloat(s.Mean, 'g', 3, 64), strconv.FormatFloat(*s.CI95, 'g', 2, 64)
+	}
+	if places == 0 {
+		return text.Rounded(s.Mean), text.Rounded(*s.CI95)
+	}
+	return text.Fixed(s.Mean, places), text.Fixed(*s.CI95, places)
+}
+
+// hopsText lists the mean number of deliveries at each hop.
+func hopsText(hops []float64) string {
+	const shown = 24
+	var parts []string
+	for hop, deliveries := range hops[:min(len(hops), shown)] {
+		phrase := fmt.Sprintf("%s at hop %d", text.FourDigits(deliveries), hop)
+		parts = append(parts, strings.ReplaceAll(phrase, " ", text.NoBreak))
+	}
+	if more := len(hops) - shown; more > 0 {
+		parts = append(parts, fmt.Sprintf("and %s more", text.Amount(more, "hop")))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// NearlyEqual reports whether a value differs from a reference by no more than rounding errors.
+func NearlyEqual(value, reference float64) bool {
+	return math.Abs(value-reference) <= 1e-9*math.Abs(reference)
+}

@@ -1,0 +1,109 @@
+package scenario
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/model/flags"
+	"gossip/internal/model/netmodel"
+	"gossip/topology"
+)
+
+// Description has all that is needed to make a sweep again without its input files. Sweep parts store it.
+type Description struct {
+	givenFlags
+	Graph  fileGraph        `json:"graph,omitzero"`
+	Matrix *netmodel.Matrix `json:"matrix,omitempty"`
+	Data   DataInfo         `json:"data,omitzero"`
+	Inputs string           `json:"inputs"` // a hash of the topology file, the matrix, --values and --data
+}
+
+// Describe returns what Restore needs.
+func (w *Sweep) Describe() Description {
+	s := w.Scenario
+	return Description{givenFlags: w.given, Graph: s.graph, Matrix: s.network.Matrix, Data: s.Data, Inputs: w.hashInputs()}
+}
+
+// Restore fills the scenario from a description, and makes its sweep, whose runs cannot be made again.
+func (s *Scenario) Restore(p Description) (*Sweep, error) {
+	s.merging, s.graph, s.network.Matrix, s.Data = true, p.Graph, p.Matrix, p.Data
+	overridden := func(text string) bool { return s.IsGiven(strings.Split(text, "=")[0]) }
+	for _, text := range slices.Concat(p.Settings, slices.DeleteFunc(p.Display, overridden)) {
+		if name, value, _ := strings.Cut(text, "="); name == topologyKey {
+			s.Topology = append(s.Topology, value)
+		} else if err := s.flags.Set(name, value); err != nil {
+			return nil, err
+		}
+	}
+	return s.Sweep()
+}
+
+// hashInputs hashes what was read, and not the files: they may be pipes.
+func (w *Sweep) hashInputs() string {
+	s, hash := w.Points[0].Setup, sha256.New() // writing to it cannot fail
+	for _, table := range w.Scenario.network.madeTables {
+		_ = json.NewEncoder(hash).Encode([]any{table.Regions, table.Edges, table.Points})
+	}
+	_ = binary.Write(hash, binary.LittleEndian, s.Values.Listed)
+	if s.Data != nil {
+		hash.Write(s.Data.Encode())
+	}
+	if s.Topology.Kind == topology.File {
+		graph, _ := s.Graphs.Generate(s.Topology) // setTopology has returned the error
+		fmt.Fprintln(hash, graph.FileIDs())
+		for _, name := range graph.FileInfo().Names { // they decide which nodes the flags mean
+			fmt.Fprintf(hash, "%q", name)
+		}
+		_ = topology.Write(hash, graph, topology.EdgeList, topology.WriteOptions{})
+	}
+	return fmt.Sprintf("%x", hash.Sum(nil))
+}
+
+// givenFlags are the topology and the flags that were given, each as NAME=VALUE.
+type givenFlags struct {
+	Settings []string `json:"settings"` // those that decide the runs; their order is that of the axes
+	Display  []string `json:"display"`  // those that only choose how results are shown
+}
+
+// displayFlags lists the flags that only choose how results are shown.
+func displayFlags() []string {
+	return []string{"metrics", "every-run", "plot", "metric", "title", "subtitle", "caption", "x-label",
+		"y-label", "log-x", "log-y"}
+}
+
+func (s *Scenario) GivenFlags() (given givenFlags) {
+	own := pflag.NewFlagSet("", pflag.ContinueOnError)
+	New(own)
+	add := func(name string, values ...string) {
+		for _, value := range values {
+			text := name + "=" + strings.ToValidUTF8(s.asWritten(value), "\uFFFD") // JSON has no other bytes
+			if slices.Contains(displayFlags(), name) {
+				given.Display = append(given.Display, text)
+			} else if name == topologyKey || own.Lookup(name) != nil {
+				given.Settings = append(given.Settings, text)
+			}
+		}
+	}
+	add(topologyKey, s.Topology...)
+	s.flags.Visit(func(f *pflag.Flag) {
+		switch value := f.Value.(type) {
+		case *quantity:
+			add(f.Name, value.text) // String would round shares
+		case *flags.Params:
+			for _, param := range *value {
+				add(f.Name, param.Name+"="+param.Value)
+			}
+		case pflag.SliceValue:
+			add(f.Name, value.GetSlice()...)
+		default:
+			add(f.Name, value.String())
+		}
+	})
+	return given
+}

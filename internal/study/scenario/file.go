@@ -1,0 +1,222 @@
+package scenario
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/BurntSushi/toml"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/files/textfile"
+	"gossip/internal/model/flags"
+	"gossip/internal/model/netmodel"
+)
+
+const (
+	// The keys of a scenario file that are not flags.
+	topologyKey = "topology"
+	paramsKey   = "params"
+
+	mustBeValue = "%s must be a number, a string, a boolean, or an array of these"
+)
+
+// scenarioFile is a scenario file that is being read. Its keys set flags.
+type scenarioFile struct {
+	path     string
+	text     string
+	flags    *pflag.FlagSet
+	scenario *Scenario
+}
+
+// ReadFile fills the scenario from a file. Flags that were given take precedence.
+func (s *Scenario) ReadFile(path string, content []byte) error {
+	content, _ = io.ReadAll(textfile.NewReader(bytes.NewReader(content))) // reading memory cannot fail
+	if len(bytes.TrimSpace(content)) == 0 {
+		return problem.Usagef("--scenario %s: the file is empty", path).
+			WithHint("see gossip help scenarios for the format, or omit --scenario")
+	}
+	file := scenarioFile{path: path, text: string(content), flags: s.flags, scenario: s}
+	if err := textfile.CheckTOML(file.text); err != nil {
+		return problem.Usagef("%s, %v", path, err).WithHint("see gossip help scenarios for the format")
+	}
+	values := make(map[string]any)
+	meta, err := toml.Decode(file.text, &values)
+	if bad, ok := errors.AsType[toml.ParseError](err); ok {
+		return file.syntaxError(bad)
+	}
+	if err != nil {
+		return problem.Usagef("%s: %v", path, err)
+	}
+	for _, key := range meta.Keys() { // in the order of the file, each once
+		name := key[0] // a dotted key, such as params.k, has several parts
+		switch {
+		case name == topologyKey:
+			err = file.setTopology(values[name])
+		case name == paramsKey && len(key) == 1:
+			if _, ok := values[name].(map[string]any); !ok {
+				return file.keyError(name, "write [params], followed by lines such as k = 3",
+					"%s must be a table", name)
+			}
+		case name != paramsKey:
+			err = file.setFlag(name, values[name])
+		case !s.Params.Has(key[1]):
+			err = file.setParam(key[1], values[paramsKey].(map[string]any)[key[1]])
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// syntaxError returns the error for invalid TOML. TOML has no numbers above 2^63-1, but seeds may be larger.
+func (s *scenarioFile) syntaxError(bad toml.ParseError) error {
+	if bad.LastKey == "seed" {
+		at := min(max(bad.Position.Start, 0), len(s.text))
+		literal := s.text[at:min(at+max(bad.Position.Len, 0), len(s.text))]
+		switch seed, err := strconv.ParseUint(literal, 0, 64); {
+		case errors.Is(err, strconv.ErrRange):
+			return s.set("seed", "seed", literal)
+		case err == nil && seed > math.MaxInt64:
+			return s.keyError("seed", fmt.Sprintf(`write it as a string: seed = "%d"`, seed),
+				"seed: a TOML integer can be at most %d", int64(math.MaxInt64))
+		}
+	}
+	return problem.Usagef("%s, line %d: %s", s.path, bad.Position.Line, bad.Message)
+}
+
+// setFlag sets the flag with the name of a key.
+func (s *scenarioFile) setFlag(key string, value any) error {
+	notKeys := []string{"scenario", "help", "output", "param", "network", "state-dir", "no-color",
+		"ui", "no-browser", "listen", "shard", "merge"}
+	if s.flags.Lookup(key) == nil || slices.Contains(notKeys, key) {
+		names := []string{topologyKey, paramsKey}
+		s.flags.VisitAll(func(f *pflag.Flag) {
+			if !slices.Contains(notKeys, f.Name) {
+				names = append(names, f.Name)
+			}
+		})
+		hint := "valid keys are " + strings.Join(names, ", ")
+		if near := text.Nearest(strings.ReplaceAll(key, "_", "-"), names); len(near) > 0 {
+			hint = "did you mean " + text.Or(near) + "?"
+		}
+		return s.keyError(key, hint, "unknown scenario key %q", key)
+	}
+	if s.flags.Changed(key) {
+		return nil
+	}
+	switch key {
+	case "fault":
+		texts, err := s.withFaultTexts(value)
+		if err != nil {
+			return err
+		}
+		return s.setTexts(key, texts)
+	case "write":
+		return s.setTexts(key, value)
+	}
+	arg, ok := scenarioValue(value)
+	if !ok {
+		return s.keyError(key, "see gossip simulate --help", mustBeValue, key)
+	}
+	if list, isList := value.([]any); isList && key == "upload" && netmodel.HasClasses(arg) {
+		arg = joinUploads(list)
+	}
+	if flags.NamesInputFile(s.flags.Lookup(key), arg) {
+		var err error
+		if arg, err = s.findInput(key, arg); err != nil {
+			return err
+		}
+	}
+	return s.set(key, key, arg)
+}
+
+// setTexts sets the faults or the writes: a text as the flag takes it, or a list of them.
+func (s *scenarioFile) setTexts(key string, value any) error {
+	texts, isList := value.([]any)
+	if !isList {
+		texts = []any{value}
+	}
+	for _, each := range texts {
+		text, ok := each.(string)
+		if !ok {
+			return s.keyError(key, `write fault = ["crash 30% at 2s"] above the first table`,
+				"a %s must be a string", key)
+		}
+		if err := s.set(key, key, text); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *scenarioFile) setParam(name string, value any) error {
+	text, ok := scenarioValue(value)
+	if !ok || text == "" {
+		return s.keyError(name, "see gossip describe-protocol", mustBeValue, name)
+	}
+	return s.set(name, "param", name+"="+text)
+}
+
+// set sets a flag. An error names the key.
+func (s *scenarioFile) set(key, flag, text string) error {
+	err := s.flags.Set(flag, text)
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		err = flags.ExplainError(s.flags.Lookup(flag), errors.Unwrap(invalid))
+	}
+	if err != nil {
+		return s.keyError(key, "see gossip simulate --help", "%s: %v", key, err)
+	}
+	return nil
+}
+
+// keyError returns an error about a key, with the line where it stands.
+func (s *scenarioFile) keyError(key, hint string, format string, args ...any) error {
+	return problem.Usagef("%s: %s", s.position(key, 1), fmt.Sprintf(format, args...)).WithHint(hint)
+}
+
+// position returns the path of the file, with the line of the nth occurrence of a key if there is one.
+func (s *scenarioFile) position(key string, nth int) string {
+	number := 0
+	for line := range strings.Lines(s.text) {
+		number++
+		name, _, _ := strings.Cut(line, "=")
+		if strings.Trim(name, " \t\r\n[]\"'") == key {
+			if nth--; nth == 0 {
+				return fmt.Sprintf("%s, line %d", s.path, number)
+			}
+		}
+	}
+	return s.path
+}
+
+// scenarioValue writes a value as a flag takes it. It reports false if no flag takes such a value.
+func scenarioValue(value any) (string, bool) {
+	switch v := value.(type) {
+	case string:
+		return v, true
+	case int64, bool:
+		return fmt.Sprint(v), true
+	case float64:
+		return strconv.FormatFloat(v, 'g', -1, 64), true
+	case []any:
+		words := make([]string, len(v))
+		for i, each := range v {
+			text, ok := scenarioValue(each)
+			if _, nested := each.([]any); nested || !ok {
+				return "", false
+			}
+			words[i] = text
+		}
+		return strings.Join(words, ","), len(words) > 0
+	}
+	return "", false
+}

@@ -1,0 +1,121 @@
+package scenario
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/model/flags"
+	"gossip/topology"
+)
+
+// SplitTopology splits a text such as "random 3" into the arguments TOPOLOGY [PARAM]. A path is the whole
+// rest of the text, so it may contain spaces, with or without quotes around it.
+func SplitTopology(text string) []string {
+	words := strings.Fields(text)
+	if len(words) < 2 || !takesPath(words[0]) {
+		return words
+	}
+	path := strings.TrimSpace(strings.TrimLeftFunc(text, unicode.IsSpace)[len(words[0]):])
+	if last := len(path) - 1; last > 1 && path[0] == path[last] && strings.Contains(`"'`, path[:1]) {
+		path = path[1:last]
+	}
+	return []string{words[0], path}
+}
+
+// takesPath reports whether the argument of a topology is a path.
+func takesPath(name string) bool {
+	kind, _ := topology.Lookup(name) // an unknown one has no parameters
+	return slices.ContainsFunc(kind.Params, func(p topology.Param) bool { return p.Type == topology.Path })
+}
+
+// topologyArgs returns the arguments TOPOLOGY [PARAM] for the value of the key "topology".
+func (s *scenarioFile) topologyArgs(value any) ([]string, error) {
+	text, ok := scenarioValue(value)
+	if !ok || strings.TrimSpace(text) == "" {
+		return nil, s.keyError(topologyKey, `write topology = "random 3"`,
+			"%s must be a non-empty string", topologyKey)
+	}
+	if list, _ := value.([]any); len(list) == 2 && takesPath(fmt.Sprint(list[0])) {
+		return []string{fmt.Sprint(list[0]), fmt.Sprint(list[1])}, nil
+	}
+	return SplitTopology(text), nil
+}
+
+// setTopology sets the topology, unless the command line has one.
+func (s *scenarioFile) setTopology(value any) error {
+	args, err := s.topologyArgs(value)
+	if err != nil || len(s.scenario.Topology) > 0 {
+		return err
+	}
+	if len(args) == 2 && takesPath(args[0]) {
+		args[1], err = s.findInput(topologyKey, args[1])
+	}
+	s.scenario.Topology = args
+	return err
+}
+
+// findInput returns where the input file is that a key names: relative to the scenario file, or else to the
+// working directory.
+func (s *scenarioFile) findInput(key, path string) (string, error) {
+	dir := s.directory()
+	if dir == "" || path == "" || filepath.IsAbs(path) {
+		return path, nil
+	}
+	beside := dir + path // filepath.Join would remove "..", which is wrong after a symbolic link
+	besideInfo, besideErr := os.Stat(beside)
+	workingInfo, workingErr := os.Stat(path)
+	switch {
+	case errors.Is(besideErr, fs.ErrNotExist) && errors.Is(workingErr, fs.ErrNotExist):
+		return "", s.keyError(key, "a path is relative to the scenario file, or else to the working directory",
+			"%s: there is no file %q or %q", key, beside, path)
+	case workingErr != nil:
+	case besideErr != nil, besideInfo.IsDir(), os.SameFile(besideInfo, workingInfo):
+		return path, nil
+	default:
+		s.scenario.FileNotes = append(s.scenario.FileNotes, fmt.Sprintf(
+			"%s: reading %q, not the file %q in the working directory", s.position(key, 1), beside, path))
+	}
+	s.scenario.writtenPaths[beside] = path
+	return beside, nil
+}
+
+// directory returns the directory of the scenario file with a final separator. It returns "" for the working
+// directory, and for a pipe or standard input, which have none.
+func (s *scenarioFile) directory() string {
+	dir, _ := filepath.Split(s.path)
+	info, err := os.Stat(s.path)
+	if err != nil || !info.Mode().IsRegular() || dir == "/dev/" || dir == "/dev/fd/" {
+		return ""
+	}
+	return dir
+}
+
+// asWritten returns a path as the scenario file has it, and any other text as it is. Results and sweep parts
+// use that form, so that they do not depend on the working directory.
+func (s *Scenario) asWritten(text string) string {
+	if written, found := s.writtenPaths[text]; found {
+		return written
+	}
+	return text
+}
+
+// An InputFile is a file that a flag names for reading.
+type InputFile struct{ Flag, Path string }
+
+// InputFiles returns the files of the flags that flags.MarkInputFile has marked.
+func (s *Scenario) InputFiles() (files []InputFile) {
+	s.flags.Visit(func(f *pflag.Flag) {
+		if path := f.Value.String(); flags.NamesInputFile(f, path) {
+			files = append(files, InputFile{f.Name, path})
+		}
+	})
+	return files
+}

@@ -1,0 +1,72 @@
+package scenario
+
+import (
+	"fmt"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/sim"
+)
+
+// CheckLies refuses a lie that has no effect on a protocol and its membership.
+func CheckLies(plan fault.Plan, protocol *gossip.Protocol) error {
+	if !plan.Has(fault.Lie) {
+		return nil
+	}
+	return catalog.CheckLie(protocol.Info(), protocol.Membership(), plan.HasValue())
+}
+
+// checkLies refuses a lie that has no effect at any point, and notes the points at which it has none.
+func (w *Sweep) checkLies() error {
+	var refusals []error
+	for _, p := range w.Points {
+		if p.lacksHonestNodes() {
+			return problem.Usagef("the faults make every node Byzantine, but metrics count only honest nodes").
+				WithHint("select fewer nodes")
+		}
+		if err := CheckLies(p.Setup.Faults, p.Setup.Protocol); err != nil {
+			refusals = append(refusals, err)
+		}
+	}
+	if len(refusals) == len(w.Points) {
+		return refusals[0]
+	}
+	for _, err := range refusals {
+		w.addNote(err.Error())
+	}
+	return nil
+}
+
+// lacksHonestNodes reports whether the faults draw all nodes of a run with liars or a median. Without an origin,
+// they spare none.
+func (p Point) lacksHonestNodes() bool {
+	s := p.Setup
+	if p.Publishes() || p.Writes() || !s.Faults.Has(fault.Lie) && s.Protocol.Info().Statistic != gossip.Median {
+		return false
+	}
+	byzantine, _ := s.Faults.Byzantine(s.Topology.N, 0) // the faults are valid
+	return len(byzantine) == s.Topology.N
+}
+
+// noteLiars says what liars claim, and when the runs end, unless the user has chosen that.
+func (w *Sweep) noteLiars(p Point) {
+	s := p.Setup
+	if p.Aggregates() && s.Faults.Has(fault.Lie) && !s.Faults.HasValue() {
+		w.addNote("the liars report their own inputs; 'lie NODES with 1e6' gives them an extreme value")
+	}
+	switch {
+	case s.Until > 0:
+	case p.Aggregates() && (s.Faults.HasEndlessLie() || s.Protocol.Info().Statistic == gossip.Median &&
+		s.Faults.Has(fault.Corrupt)):
+		w.addNote(fmt.Sprintf("estimates may never settle, so runs end at most %d cycles after the last fault; "+
+			"--until sets their length", sim.LiarRounds))
+	case s.Faults.Has(fault.Lie) && s.Protocol.Membership().CanLie():
+		w.addNote("liars need many cycles to enter the views; set the length of the runs with --until")
+	}
+}
+
+func (p *Point) lacksLiarsFor(m sim.Metric) bool {
+	return m.NeedsLiars() && !p.Setup.Faults.Has(fault.Lie)
+}

@@ -1,0 +1,122 @@
+package scenario
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/model/fault"
+)
+
+// This file has the notes that follow from the settings; caveats.go has those that follow from the results.
+
+// noteModel adds the notes of the protocol and the membership of a point, whose graph has so many edges.
+func (w *Sweep) noteModel(s *Setup, edges float64) {
+	n := s.Topology.N
+	isChurn := func(f fault.Fault) bool { return f.Kind == "churn" }
+	notes := s.Protocol.Notes(gossip.Workload{
+		Nodes: n, Degree: 2 * edges / float64(n),
+		Messages: s.Load.Count, Size: s.Load.Size, Gap: time.Duration(s.Load.Interval),
+		Upload: s.Upload.Slowest(), Bandwidth: s.Links.Bandwidth, LosesPackets: s.Links.Loss > 0,
+		HasOutages:   slices.ContainsFunc(fault.Outages(), s.Faults.Has) || slices.ContainsFunc(s.Faults, isChurn),
+		ChangesTexts: s.Faults.Has(fault.Corrupt) && !s.Signed,
+	})
+	w.Notes, w.ModelNotes = appendNew(w.Notes, notes...), appendNew(w.ModelNotes, notes...)
+	w.ParamNotes = appendNew(w.ParamNotes, s.Protocol.ParamNotes()...)
+}
+
+func (w *Sweep) addNote(note string) { w.Notes = appendNew(w.Notes, note) }
+
+// appendNew appends the notes that a list does not have yet.
+func appendNew(list []string, notes ...string) []string {
+	for _, note := range notes {
+		if !slices.Contains(list, note) {
+			list = append(list, note)
+		}
+	}
+	return list
+}
+
+// noteWorkload adds the notes about the messages of a point.
+func (w *Sweep) noteWorkload(p Point) {
+	s := p.Setup
+	info := s.Protocol.Info()
+	if info.WarmupNote != "" && p.Publishes() && (s.Load.Count == 1 || s.Load.Interval == 0) {
+		w.addNote("with protocol " + info.Name + ", " + info.WarmupNote +
+			"; to measure later messages, use --messages 20 --rate 1 --warmup 10")
+	}
+	if reachable := s.Topology.Values["reachable"]; reachable > 0 && reachable < 1 && p.Publishes() &&
+		!w.Scenario.IsGiven("from") {
+		w.addNote("the origin, node 1, accepts links, and so has more peers than most nodes; " +
+			"--from random measures an average origin")
+	}
+	if s.Load.Urgent != nil && s.Upload.String() == "" && s.Links.Bandwidth == 0 && !w.Sweeps("upload") {
+		w.addNote("without --upload or --bandwidth, no packets wait on links for urgent messages to overtake")
+	}
+	if s.Signed && p.Writes() {
+		w.addNote("--signed covers only messages; writes to the shared state are not signed")
+	}
+	isIdle := !p.Publishes() && !p.Writes() && p.spreads() && !w.Sweeps("messages")
+	switch {
+	case isIdle && !p.HasMembership():
+		w.addNote("with --messages 0 and static peers, the nodes have nothing to do; add --membership or --write")
+	case isIdle && s.Until == 0 && len(s.Faults) == 0:
+		w.addNote("without messages or faults, a run ends almost at once; set its length with --until")
+	}
+	if p.Writes() && s.Faults.Has(fault.Corrupt) {
+		w.addNote("corrupt changes the texts of messages; its nodes pass on the shared state unchanged")
+	}
+	n := s.Topology.N
+	if drawn := s.Faults.LargestDraw(n); drawn > 0 && s.Load.Count+len(s.Writes) > 1 {
+		messages, _, _ := s.Workload(n, w.Scenario.Seed.Value) // the faults are valid
+		count := len(origins(messages, s.Writes))
+		if count > 1 && count+drawn > n {
+			w.addNote("the faults cannot spare every origin, because too few other nodes are left; " +
+				"the results include messages and writes of faulty nodes")
+		}
+	}
+}
+
+// adaptationNotes has one note for each parameter that was adapted at some point.
+func (w *Sweep) adaptationNotes() (notes []string) {
+	var all []param.Adaptation
+	for _, p := range w.Points {
+		all = append(all, p.Setup.Protocol.Adaptations()...)
+	}
+	for len(all) > 0 {
+		first, from, to := all[0], []string(nil), []string(nil)
+		before := len(all)
+		all = slices.DeleteFunc(all, func(a param.Adaptation) bool {
+			isAlike := a.Name == first.Name && a.Reason == first.Reason
+			if isAlike {
+				from, to = append(from, a.From), append(to, a.To)
+			}
+			return isAlike
+		})
+		first.From, first.To = text.Or(SomeDistinct(from)), text.Or(SomeDistinct(to))
+		if count := before - len(all); count < len(w.Points) {
+			notes = append(notes, fmt.Sprintf("at %d of %d points, %v", count, len(w.Points), first))
+		} else {
+			notes = append(notes, first.String())
+		}
+	}
+	return notes
+}
+
+// SomeDistinct returns each value once, and shortens a long list to its ends.
+func SomeDistinct(values []string) (distinct []string) {
+	const listed = 8
+	seen := make(map[string]bool)
+	for _, v := range values {
+		if !seen[v] {
+			distinct, seen[v] = append(distinct, v), true
+		}
+	}
+	if len(distinct) > listed {
+		return slices.Replace(distinct, listed-2, len(distinct)-1, "...")
+	}
+	return distinct
+}

@@ -1,0 +1,66 @@
+package scenario
+
+import (
+	"cmp"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/pflag"
+)
+
+// PageSettings returns the flags that were given, as the page of gossip ui takes them, and the topology. If one
+// has two values, A,B, the second one is under the same name with "right." before it.
+func (w *Sweep) PageSettings() url.Values {
+	s, graph := w.Scenario, w.Points[0].Setup.Topology
+	settings := url.Values{
+		"topology":  {cmp.Or(strings.Join(s.Topology, " "), graph.Kind)},
+		"num-nodes": {strconv.Itoa(graph.N)},
+		"protocol":  {s.protocol},
+		"seed":      {strconv.FormatUint(s.Seed.Value, 10)},
+	}
+	known := pflag.NewFlagSet("", pflag.ContinueOnError)
+	New(known)
+	known.VisitAll(func(f *pflag.Flag) {
+		if s.IsGiven(f.Name) {
+			settings.Set(f.Name, s.flags.Lookup(f.Name).Value.String())
+		}
+	})
+	maps.DeleteFunc(settings, func(name string, _ []string) bool { // the page applies the preset again
+		return s.Preset.HasSet(name) || s.Preset.Name != "" && name == "protocol" && !s.IsGiven(name)
+	})
+	settings["fault"], settings["write"], settings["param"] = s.Faults, s.writes, nil
+	for _, param := range s.Params {
+		settings.Add("param", param.Name+"="+param.Value)
+	}
+	if len(w.Points) != 2 {
+		return settings // the page refuses other sweeps
+	}
+	if _, isFault := s.FaultAxisNamed(w.Swept[0].Name); isFault {
+		// An empty value makes the right side replace the faults of the left even if it has none.
+		settings["fault"], settings["right.fault"] = w.Points[0].Faults(), append(w.Points[1].Faults(), "")
+		return settings
+	}
+	first, second := w.Swept[0].Values[0].Text, w.Swept[0].Values[1].Text
+	for name, left := range settings {
+		for i, text := range left {
+			rest, found := strings.CutSuffix(text, first+","+second)
+			if found && name != "fault" { // lists of nodes are no sweep
+				right := slices.Clone(left)
+				left[i], right[i] = rest+first, rest+second
+				settings["right."+name] = right
+			}
+		}
+	}
+	if w.Swept[0].Name == "membership" { // each side takes only its own parameters
+		without := func(membership string) []string {
+			isIts := func(param string) bool { return strings.HasPrefix(param, membership+"_") }
+			return slices.DeleteFunc(slices.Clone(settings["param"]), isIts)
+		}
+		// An empty value makes the right side replace the parameters of the left even if it has none.
+		settings["param"], settings["right.param"] = without(second), append(without(first), "")
+	}
+	return settings
+}

@@ -1,0 +1,114 @@
+package scenario
+
+import (
+	"embed"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/BurntSushi/toml"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/param"
+	"gossip/internal/model/flags"
+)
+
+// presetFiles has a scenario file for each preset. Its first line is a comment with the summary. It has one value
+// for each key, and leaves the number of nodes to the user.
+//
+//go:embed presets/*.toml
+var presetFiles embed.FS
+
+// Preset is a built-in scenario with the settings of a real system.
+type Preset struct {
+	Name     string
+	Summary  string
+	Text     string          // of its scenario file
+	Topology string          // TOPOLOGY [PARAM]; "" if it sets none
+	Flags    []param.Setting // in the order of the file
+	Params   []param.Setting // of its protocol, and by their full names of its membership
+}
+
+// Presets returns all presets, ordered by name. The caller must not change their lists.
+func Presets() []Preset { return slices.Clone(parsedPresets()) }
+
+var parsedPresets = sync.OnceValue(func() (all []Preset) {
+	files, _ := presetFiles.ReadDir("presets") // they are in the program
+	for _, file := range files {
+		content, _ := presetFiles.ReadFile("presets/" + file.Name())
+		all = append(all, parsePreset(strings.TrimSuffix(file.Name(), ".toml"), string(content)))
+	}
+	return all
+})
+
+func parsePreset(name, content string) Preset {
+	first, _, _ := strings.Cut(content, "\n")
+	p := Preset{Name: name, Summary: strings.TrimSpace(strings.TrimPrefix(first, "#")), Text: content}
+	values := make(map[string]any)
+	meta, err := toml.Decode(content, &values)
+	if err != nil {
+		panic(fmt.Sprintf("preset %s: %v", name, err)) // a test reads all presets
+	}
+	for _, key := range meta.Keys() {
+		value, _ := scenarioValue(values[key[0]])
+		switch {
+		case key[0] == topologyKey:
+			p.Topology = value
+		case key[0] != paramsKey:
+			p.Flags = append(p.Flags, param.Setting{Name: key[0], Value: value})
+		case len(key) > 1:
+			value, _ = scenarioValue(values[paramsKey].(map[string]any)[key[1]])
+			p.Params = append(p.Params, param.Setting{Name: key[1], Value: value})
+		}
+	}
+	return p
+}
+
+// LookupPreset returns the preset with a name. Its error suggests similar names.
+func LookupPreset(name string) (Preset, error) {
+	all := Presets()
+	if i := slices.IndexFunc(all, func(p Preset) bool { return p.Name == name }); i >= 0 {
+		return all[i], nil
+	}
+	hint := "the presets are " + text.And(presetNames())
+	if near := text.Nearest(strings.ToLower(name), presetNames()); name != "" && len(near) > 0 {
+		hint = "did you mean " + text.Or(near) + "?"
+	} else if strings.HasSuffix(name, ".toml") {
+		hint = "a preset is built in; read a file with gossip simulate --scenario FILE or gossip run FILE"
+	}
+	return Preset{}, problem.Usagef("unknown preset %q", name).WithHint(hint)
+}
+
+func presetNames() (names []string) {
+	files, _ := presetFiles.ReadDir("presets")
+	for _, file := range files {
+		names = append(names, strings.TrimSuffix(file.Name(), ".toml"))
+	}
+	return names
+}
+
+// Flag returns the value that the preset gives to a flag, or "".
+func (p Preset) Flag(name string) string { return param.ByName(p.Flags)[name] }
+
+func (p Preset) HasParam(name string) bool { return flags.Params(p.Params).Has(name) }
+
+// AddPresetFlag declares --preset. Without the flag, the preset stays zero, and sets nothing.
+func AddPresetFlag(fs *pflag.FlagSet, to *Preset) {
+	lookUp := func(name string) (Preset, error) {
+		p, err := LookupPreset(name)
+		if err != nil && strings.Contains(name, ",") {
+			err = errors.New("only one preset can apply; to compare systems, give one preset, and list the others " +
+				"in --protocol or --membership")
+		} else if err != nil {
+			err = errors.New("there is no such preset; " + problem.HintOf(err))
+		}
+		return p, err
+	}
+	fs.Var(flags.New(to, Preset{}, "name", lookUp, func(p Preset) string { return p.Name }), "preset",
+		"`name` of a real system whose topology, protocol and parameters to use: "+text.Or(presetNames())+
+			"; other settings override it; see gossip presets")
+}

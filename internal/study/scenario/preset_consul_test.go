@@ -1,0 +1,55 @@
+package scenario
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/base/problem"
+)
+
+func TestPresetsTakeTheNamesOfTheirSystems(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]string{ // of the last point
+		"consul-wan":                                                         "swim_timeout=3s swim_confirmations=4 event_fanout=3",
+		"memberlist-local":                                                   "swim_confirmations=1 event_interval=100ms event_retransmit=2",
+		"consul-lan --param suspicion_mult=4,6":                              "swim_suspicion=6 swim_confirmations=4",
+		"consul-lan --param ProbeInterval=2s":                                "swim_interval=2s event_piggyback=2s",
+		"consul-lan --param interval=2s":                                     "swim_interval=2s event_interval=200ms",
+		"consul-lan --param GossipNodes=5":                                   "swim_fanout=5 event_fanout=5",
+		"consul-lan --param event_fanout=5":                                  "swim_fanout=3 event_fanout=5",
+		"cassandra --param phi_convict_threshold=5,12 --param num_tokens=4":  "phi_threshold=12 phi_tokens=4",
+		"chitchat --param gossip_interval=2s --param sampling_window_size=9": "phi_interval=2s phi_window=9",
+		"consul-lan --param gossip_interval=100ms":                           "swim_gossip_interval=100ms event_interval=100ms",
+	} {
+		d, err := Parse(nil, strings.Fields("--preset "+line)...)
+		require.NoError(t, err, line)
+		assert.Empty(t, d.ParamNotes, line)
+		settings := settingsOf(d.Points[len(d.Points)-1])
+		for setting := range strings.FieldsSeq(want) {
+			name, value, _ := strings.Cut(setting, "=")
+			assert.Equal(t, value, settings[name], "%s: %s", line, name)
+		}
+	}
+	for line, hint := range map[string]string{
+		"--param ProbeInterval=2s":                         "is swim_interval here; it needs --membership swim",
+		"--param gossip_interval=1s":                       "--membership swim, or a preset with that membership\ngossip_interval is phi_",
+		"--membership swim --param phi_threshold=3":        "phi_threshold needs --membership phi",
+		"--preset cassandra --param fd_max_interval_ms=9":  "use phi_max_gap",
+		"--preset consul-lan --param DisableTcpPings=true": "use swim_tcp=false",
+		"--preset consul-lan --param probe_timeout=x":      "swim_timeout of membership swim is",
+	} {
+		_, err := Parse(nil, strings.Fields(line)...)
+		assert.Contains(t, problem.HintOf(err), hint, line)
+	}
+}
+
+func TestASweepHasOneNoteForAnAdaptedParameter(t *testing.T) {
+	t.Parallel()
+	d, err := Parse(nil, "--preset", "consul-wan", "--param", "interval=1s,2s,5s")
+	require.NoError(t, err)
+	assert.Equal(t, []string{"at 2 of 3 points, swim_timeout is 500ms or 1s instead of 3s, because indirect " +
+		"probes need a part of swim_interval"}, d.ParamNotes)
+}

@@ -1,0 +1,171 @@
+package lesson
+
+import (
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"unicode/utf8"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/files/textfile"
+	"gossip/internal/web/form"
+	"gossip/internal/web/recording"
+)
+
+const maxLessonSize = 1 << 20 // bytes; a built-in lesson has about 5,000
+
+// A File is a lesson that a user wrote. It is read for each request, so that an edit needs no restart.
+type File struct {
+	path     string
+	recorder recording.Recorder
+
+	mu      sync.Mutex
+	content string // that passed the checks last
+	lesson  Lesson // of content
+}
+
+// Open reads and checks a lesson, which includes making its runs.
+func Open(ctx context.Context, path string, recorder recording.Recorder) (*File, error) {
+	f := &File{path: path, recorder: recorder}
+	if _, err := f.load(ctx); err != nil {
+		return nil, err
+	}
+	return f, nil
+}
+
+// load returns the lesson that the file has now.
+func (f *File) load(ctx context.Context) (Lesson, error) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	content, err := readLessonFile(f.path)
+	if err != nil {
+		return Lesson{}, err
+	}
+	if content == f.content {
+		return f.lesson, nil
+	}
+	l, err := parseLesson(f.path, content)
+	if err != nil {
+		return Lesson{}, err
+	}
+	l.ID = FileID
+	dir, _ := filepath.Split(f.path)
+	for _, step := range l.allSteps() {
+		err := step.prepare(ctx, dir, f.recorder)
+		if ctx.Err() != nil {
+			return Lesson{}, ctx.Err()
+		}
+		if err != nil {
+			return Lesson{}, problem.Wrap(problem.AsUsage(err), "%s, %s", f.path, step.name)
+		}
+	}
+	f.content, f.lesson = content, l
+	return l, nil
+}
+
+// readLessonFile returns the text of a file as UTF-8. It is not empty.
+func readLessonFile(path string) (string, error) {
+	refuse := func(reason, hint string) error {
+		return problem.Usagef("cannot read the lesson %s: %s", path, reason).WithHint(hint)
+	}
+	info, err := os.Stat(path) // opening a pipe would block
+	switch {
+	case err != nil:
+		return "", refuse(reasonOf(err), "give the path of a lesson file, or the number of a built-in lesson")
+	case info.IsDir():
+		return "", refuse("it is a directory", "give the path of a TOML file")
+	case !info.Mode().IsRegular():
+		return "", refuse("it is not a regular file", "save the lesson to a file; each page load reads it again")
+	case info.Size() > maxLessonSize:
+		return "", refuse("it is larger than "+text.FormatSize(maxLessonSize), lessonFormatHint)
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return "", refuse(reasonOf(err), "check the permissions of the file")
+	}
+	defer file.Close()
+	decoded, err := io.ReadAll(textfile.NewReader(io.LimitReader(file, maxLessonSize)))
+	content := string(decoded)
+	switch {
+	case err != nil:
+		return "", refuse(reasonOf(err), lessonFormatHint)
+	case isBlank(content):
+		return "", refuse("the file is empty", lessonFormatHint)
+	case strings.ContainsRune(content, 0):
+		return "", refuse("it is not a text file", "save the lesson as plain text in UTF-8")
+	}
+	return content, checkUTF8(path, content)
+}
+
+// reasonOf returns the text of an error without the operation and the path.
+func reasonOf(err error) string {
+	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
+		return pathErr.Err.Error()
+	}
+	return err.Error()
+}
+
+func checkUTF8(path, content string) error {
+	for i, line := range strings.Split(content, "\n") {
+		if !utf8.ValidString(line) {
+			return problem.Usagef("%s, line %d: the text is not UTF-8", path, i+1).
+				WithHint("save the lesson as plain text in UTF-8")
+		}
+	}
+	return nil
+}
+
+// prepare rewrites the settings as the page needs them, and checks them and the conditions against the
+// simulator. dir is the directory of the lesson file.
+func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording.Recorder) error {
+	settings, err := readLessonSettings(s.Settings, dir)
+	if err != nil {
+		return problem.Wrap(err, "settings")
+	}
+	s.Settings = settings.Encode()
+	sides := form.Sides(settings)
+	if len(s.Titles) > 0 && len(s.Titles) != len(sides) {
+		return problem.Usagef("the step has %s, but its settings have %s",
+			text.Count(len(s.Titles), "title"), text.Count(len(sides), "side")).
+			WithHint(`give each side one title; settings that begin with "right." make a second side`)
+	}
+	if err := tryRuns(ctx, sides, recorder); err != nil {
+		return err
+	}
+	if !s.hasConditions() {
+		return nil
+	}
+	shown, _, err := measure(ctx, sides, 1)
+	if err != nil {
+		return err
+	}
+	return s.checkConditions(shown)
+}
+
+// tryRuns makes the runs of a step as the page will request them.
+func tryRuns(ctx context.Context, sides []url.Values, recorder recording.Recorder) error {
+	var hasRounds []bool
+	for i, side := range sides {
+		run, err := recorder.Run(ctx, side)
+		if err != nil {
+			if problem.HintOf(err) == "" {
+				err = problem.WithHint(err, "settings are the flags of gossip simulate; "+
+					"the easiest way to write them is to copy the URL of a run from the web UI")
+			}
+			return problem.Wrap(err, "%s", [...]string{"settings", "settings of the second side"}[i])
+		}
+		hasRounds = append(hasRounds, run.Round > 0)
+	}
+	if hasRounds[0] != hasRounds[len(hasRounds)-1] {
+		return problem.Usagef("settings: a run in rounds cannot be compared with a run in milliseconds").
+			WithHint("set synchronous on both sides or on neither")
+	}
+	return nil
+}

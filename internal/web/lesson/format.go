@@ -1,0 +1,208 @@
+package lesson
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/BurntSushi/toml"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/files/textfile"
+)
+
+const lessonFormatHint = "see gossip help ui for an example, and doc/lessons.md for the format"
+
+// A tomlKey describes the value of a key in a lesson file.
+type tomlKey struct {
+	kind    string // one of the constants below
+	example string
+	// For an array of tables: what one is called, and its keys.
+	item string
+	keys map[string]tomlKey
+}
+
+const (
+	tomlString  = "a string"
+	tomlInteger = "an integer"
+	tomlStrings = "an array of strings"
+	tomlTables  = "an array of tables"
+)
+
+var answerKeys = map[string]tomlKey{
+	"text": {kind: tomlString, example: `text = "About half"`},
+	"why":  {kind: tomlString, example: `why = "A crash also cuts off the nodes behind it."`},
+	"if":   {kind: tomlString, example: `if = "coverage = 0.4..0.6"`},
+}
+
+var stepKeys = map[string]tomlKey{
+	"heading":  {kind: tomlString, example: `heading = "A ring"`},
+	"text":     {kind: tomlString, example: `text = "16 nodes form a ring."`},
+	"settings": {kind: tomlString, example: `settings = "topology=circular&num-nodes=16&seed=1"`},
+	"titles":   {kind: tomlStrings, example: `titles = ["Line", "Ring"]`},
+	"question": {kind: tomlString, example: `question = "Do all nodes receive the message?"`},
+	"answers": {kind: tomlTables, example: `answers = [{ text = "Yes" }, { text = "No" }]`,
+		item: "answer", keys: answerKeys},
+	"right": {kind: tomlInteger, example: "right = 1"},
+	"look":  {kind: tomlString, example: `look = "The message travels in both directions."`},
+	"facts": {kind: tomlStrings, example: `facts = ["coverage = 1"]`},
+}
+
+var lessonKeys = map[string]tomlKey{
+	"title":      {kind: tomlString, example: `title = "Rings"`},
+	"summary":    {kind: tomlString, example: `summary = "Why a ring survives one crash."`},
+	"conclusion": {kind: tomlString, example: `conclusion = "A second path tolerates a crash."`},
+	"intro":      {kind: tomlTables, example: "[[intro]] above each step", item: "intro step", keys: stepKeys},
+	"steps":      {kind: tomlTables, example: "[[steps]] above each step", item: "step", keys: stepKeys},
+}
+
+// parseLesson reads the text of a lesson file and checks its form. It neither reads nor runs the settings.
+func parseLesson(path, content string) (Lesson, error) {
+	if err := textfile.CheckTOML(content); err != nil {
+		return Lesson{}, problem.Usagef("%s, %v", path, err).WithHint(lessonFormatHint)
+	}
+	var table map[string]any
+	_, err := toml.Decode(content, &table)
+	if bad, ok := errors.AsType[toml.ParseError](err); ok {
+		return Lesson{}, problem.Usagef("%s, line %d: %s", path, bad.Position.Line, bad.Message).
+			WithHint(`a lesson is a TOML file: put text in "quotes", or in """three""" if it has several lines`)
+	}
+	// The decoder's own errors about types name the line of the last step that has the key.
+	if err := checkKeys(path, table, lessonKeys); err != nil {
+		return Lesson{}, err
+	}
+	var l Lesson
+	if _, err := toml.Decode(content, &l); err != nil {
+		return Lesson{}, problem.Usagef("%s: %v", path, err).WithHint(lessonFormatHint)
+	}
+	for key, steps := range map[string][]lessonStep{"intro": l.Intro, "steps": l.Steps} {
+		for i := range steps {
+			steps[i].name = fmt.Sprintf("%s %d", lessonKeys[key].item, i+1)
+		}
+	}
+	return l, l.checkForm(path)
+}
+
+// checkKeys refuses unknown keys and values of the wrong type, in a table and those within it.
+func checkKeys(where string, table map[string]any, keys map[string]tomlKey) error {
+	for _, name := range slices.Sorted(maps.Keys(table)) {
+		key, known := keys[name]
+		if !known {
+			return problem.Usagef("%s: unknown key %q", where, text.Excerpt(name, 40)).
+				WithHint(unknownKeyHint(name, keys))
+		}
+		if !hasKind(table[name], key.kind) {
+			return problem.Usagef("%s: %s must be %s", where, name, key.kind).WithHint("write " + key.example)
+		}
+		items, _ := arrayOf[map[string]any](table[name])
+		for i, item := range items {
+			if err := checkKeys(fmt.Sprintf("%s, %s %d", where, key.item, i+1), item, key.keys); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func unknownKeyHint(name string, keys map[string]tomlKey) string {
+	if _, ok := lessonKeys[name]; ok {
+		hint := name + " belongs at the top of the file, above the first step"
+		if _, inStep := keys["titles"]; inStep && name == "title" {
+			hint += "; a step has a heading, and titles for its sides"
+		}
+		return hint
+	}
+	if _, ok := stepKeys[name]; ok {
+		return name + " belongs to a step: write it directly below a line [[steps]]"
+	}
+	names := slices.Sorted(maps.Keys(keys))
+	if near := text.Nearest(strings.ToLower(name), names); len(near) > 0 {
+		return "did you mean " + text.Or(near) + "?"
+	}
+	return "the keys here are " + text.And(names)
+}
+
+func hasKind(value any, kind string) (ok bool) {
+	switch kind {
+	case tomlString:
+		_, ok = value.(string)
+	case tomlInteger:
+		_, ok = value.(int64)
+	case tomlStrings:
+		_, ok = arrayOf[string](value)
+	case tomlTables:
+		_, ok = arrayOf[map[string]any](value)
+	}
+	return ok
+}
+
+// arrayOf returns the items of a decoded array, and whether all have the type T.
+func arrayOf[T any](value any) ([]T, bool) {
+	if items, ok := value.([]T); ok {
+		return items, true
+	}
+	array, ok := value.([]any)
+	items := make([]T, len(array))
+	for i := 0; ok && i < len(array); i++ {
+		items[i], ok = array[i].(T)
+	}
+	return items, ok
+}
+
+func (l *Lesson) checkForm(path string) error {
+	if isBlank(l.Title) {
+		return problem.Wrap(missingKey("title", lessonKeys), "%s", path)
+	}
+	if len(l.Steps) == 0 {
+		return problem.Usagef("%s: the lesson has no steps", path).WithHint("write " + lessonKeys["steps"].example)
+	}
+	for _, step := range l.allSteps() {
+		if err := step.checkForm(); err != nil {
+			return problem.Wrap(err, "%s, %s", path, step.name)
+		}
+	}
+	return nil
+}
+
+func (s *lessonStep) checkForm() error {
+	switch {
+	case isBlank(s.Settings):
+		return missingKey("settings", stepKeys)
+	case !isBlank(s.Question):
+		return s.checkAnswers()
+	case s.Question != "" || len(s.Answers) > 0 || s.Right != 0:
+		return missingKey("question", stepKeys)
+	case isBlank(s.Text):
+		return missingKey("text", stepKeys)
+	case s.Look != "":
+		return problem.Usagef("look explains the answer, but the step has no question").
+			WithHint("add a question, or move the explanation into text")
+	}
+	return nil
+}
+
+func (s *lessonStep) checkAnswers() error {
+	if len(s.Answers) < 2 {
+		return problem.Usagef("a question needs at least two answers").
+			WithHint("write " + stepKeys["answers"].example)
+	}
+	for i, answer := range s.Answers {
+		if isBlank(answer.Text) {
+			return problem.Wrap(missingKey("text", answerKeys), "answer %d", i+1)
+		}
+	}
+	if s.Right < 1 || s.Right > len(s.Answers) {
+		return problem.Usagef("right must be the number of the right answer, from 1 to %d", len(s.Answers)).
+			WithHint("write right = 1 for the first answer")
+	}
+	return nil
+}
+
+func missingKey(name string, keys map[string]tomlKey) error {
+	return problem.Usagef("%s is missing or empty", name).WithHint("write " + keys[name].example)
+}
+
+func isBlank(s string) bool { return strings.TrimSpace(s) == "" }

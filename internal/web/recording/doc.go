@@ -1,0 +1,8 @@
+// Package recording converts a run to what the web UI draws. A Recording has everything that happened, so the page
+// can draw any moment, and going back costs no more than going on.
+//
+//	run, err := recording.Recorder{}.Run(ctx, url.Values{"protocol": {"dedup"}})
+//
+// ReadTrace reads the trace of a simulation (from_trace.go) or of one value in a user's program (from_judged.go).
+// Package ui fills recordings from what real nodes report.
+package recording

@@ -1,0 +1,199 @@
+package recording
+
+import (
+	"slices"
+	"strconv"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/sim"
+)
+
+// judgedRun has the additional data in the recording of a user's program. The only message is the value.
+type judgedRun struct {
+	Program string        `json:"program"`
+	Verdict string        `json:"verdict"`
+	Omitted string        `json:"omitted"` // which packets the trace lacks; "" if none
+	Missing []missingNode `json:"missing"`
+	Faults  []faultSpan   `json:"faults"`
+
+	Sources []source `json:"sources"` // by delivery
+	Drops   []Drop   `json:"drops"`   // ascending by time
+	Causes  []string `json:"causes"`  // the faults that dropped packets
+
+	InFlight []int `json:"in_flight"` // the packets that were in flight at the end; their End is their Start
+}
+
+// missingNode is a node whose final read lacks the value.
+type missingNode struct {
+	Node   int    `json:"node"`
+	Kind   string `json:"kind"`
+	Reason string `json:"reason"`
+}
+
+// faultSpan is a fault other than a crash.
+type faultSpan struct {
+	Text   string `json:"text"`
+	From   int64  `json:"from"`
+	Until  int64  `json:"until"`
+	Paused []int  `json:"paused"`
+}
+
+// source says where a delivery came from.
+type source struct {
+	Parent  int    `json:"parent"`  // the delivery by which the sender had the value; -1 if there is none
+	Packet  int    `json:"packet"`  // the first copy; -1 if there is none
+	Unknown bool   `json:"unknown"` // the sender is unknown, and the value arrived later than After
+	After   int64  `json:"after"`
+	Service string `json:"service,omitempty"`
+}
+
+// Drop is the loss of a packet.
+type Drop struct {
+	Packet int   `json:"packet"`
+	At     int64 `json:"at"`
+	Cause  int   `json:"cause"` // an index in Causes
+}
+
+// UnknownHop is the hop count of a delivery with an unknown sender on its way.
+const UnknownHop = -1
+
+// judgedRecorder adds the records of a judged run to a recording. They name their packets, so it never has to
+// match a packet by its link.
+type judgedRecorder struct {
+	*Recording
+	inFlight map[int]sentPacket // by the ID in the trace
+	arrived  map[int]sentPacket
+	holding  map[int]int    // by node: the delivery by which it has the value
+	causes   map[string]int // indexes in Judged.Causes
+}
+
+type sentPacket struct {
+	index  int // in Packets
+	parent int // see source
+}
+
+// readJudged adds a judged run to a recording that has its graph.
+func readJudged(trace *sim.TraceReader, recording *Recording) (*Recording, error) {
+	r := newJudgedRecorder(recording, trace.Header())
+	if err := r.readRecords(trace, r.add); err != nil {
+		return nil, err
+	}
+	r.End = trace.End().At.Microseconds()
+	// Nothing shows when a node discarded the value, so the node keeps it until its final read.
+	if slices.ContainsFunc(r.Judged.Missing, r.holdsValue) {
+		r.End = max(r.End, trace.Header().Judged.End.Microseconds())
+	}
+	return recording, r.finish()
+}
+
+func newJudgedRecorder(r *Recording, h sim.TraceHeader) *judgedRecorder {
+	j := h.Judged
+	r.Title = "value " + strconv.FormatInt(j.Value, 10)
+	r.Judged = &judgedRun{Program: text.Printable(j.Program), Verdict: text.Printable(j.Verdict),
+		Omitted: j.Omitted.Describe(text.Thousands), Missing: []missingNode{}, Faults: []faultSpan{},
+		Drops: []Drop{}, Causes: []string{}, InFlight: []int{}}
+	for _, m := range j.Missing {
+		r.Judged.Missing = append(r.Judged.Missing, missingNode{m.Node - 1, m.Kind, text.Printable(m.Text)})
+	}
+	for _, f := range j.Faults {
+		span := faultSpan{text.Printable(f.Text), f.From.Microseconds(), f.Until.Microseconds(), []int{}}
+		for _, id := range f.Paused {
+			span.Paused = append(span.Paused, id-1)
+		}
+		r.Judged.Faults = append(r.Judged.Faults, span)
+	}
+	r.addJudgedPartitions(j.Faults)
+	r.Names = make([]string, len(r.IDs))
+	for i, id := range r.IDs {
+		r.Names[i] = h.Label(id)
+	}
+	return &judgedRecorder{Recording: r, inFlight: make(map[int]sentPacket), arrived: make(map[int]sentPacket),
+		holding: make(map[int]int), causes: make(map[string]int)}
+}
+
+func (r *judgedRecorder) holdsValue(m missingNode) bool {
+	_, isHeld := r.holding[m.Node]
+	return isHeld
+}
+
+func (r *judgedRecorder) add(record *sim.TraceRecord) error {
+	at, node, peer := record.At.Microseconds(), int(record.Node)-1, int(record.Peer)-1
+	switch record.Kind {
+	case sim.Sent:
+		parent, isHeld := r.holding[node]
+		if !isHeld {
+			parent = -1
+		}
+		r.inFlight[record.PacketID] = sentPacket{r.Packets.Add(node, peer, at, at, Control, 0), parent}
+	case sim.Received, sim.Lost:
+		r.endPacket(record)
+	case sim.Delivered:
+		r.deliver(record)
+	case sim.Crashed, sim.Restarted:
+		delete(r.holding, node)
+		r.Changes.Add(node, -1, at, record.Kind == sim.Restarted)
+		r.Changes.OneWay = append(r.Changes.OneWay, false)
+	case sim.LinkWentDown, sim.LinkWentUp:
+		r.Changes.Add(node, peer, at, record.Kind == sim.LinkWentUp)
+		r.Changes.OneWay = append(r.Changes.OneWay, record.OneWay)
+	}
+	return nil
+}
+
+// endPacket records an arrival or a loss. A packet that reaches a node without the value, and is not its first
+// copy, stays a control packet: it named the value, and did not deliver it.
+func (r *judgedRecorder) endPacket(record *sim.TraceRecord) {
+	packet, isInFlight := r.inFlight[record.PacketID]
+	if !isInFlight {
+		return
+	}
+	delete(r.inFlight, record.PacketID)
+	at := record.At.Microseconds()
+	r.Packets.End[packet.index] = at
+	if record.Kind == sim.Received {
+		r.arrived[record.PacketID] = packet
+		if _, isHeld := r.holding[int(record.Node)-1]; isHeld {
+			r.Packets.Kind[packet.index] = Duplicate
+		}
+		return
+	}
+	cause, isKnown := r.causes[record.Cause]
+	if !isKnown {
+		cause = len(r.Judged.Causes)
+		r.causes[record.Cause], r.Judged.Causes = cause, append(r.Judged.Causes, text.Printable(record.Cause))
+	}
+	r.Packets.Kind[packet.index] = Lost
+	r.Judged.Drops = append(r.Judged.Drops, Drop{packet.index, at, cause})
+}
+
+func (r *judgedRecorder) deliver(record *sim.TraceRecord) {
+	at, node, peer := record.At.Microseconds(), int(record.Node)-1, int(record.Peer)-1
+	from := source{Parent: -1, Packet: -1, Unknown: record.SenderUnknown, After: record.After.Microseconds(),
+		Service: text.Printable(record.Service)}
+	if packet, hasArrived := r.arrived[record.PacketID]; hasArrived {
+		r.Packets.Kind[packet.index], from.Packet, from.Parent = FirstCopy, packet.index, packet.parent
+	}
+	hop := record.Hop
+	if peer < 0 && !record.SenderUnknown {
+		r.Messages = []Message{{r.Title, node, at, ""}}
+	} else if hop == 0 {
+		hop = UnknownHop
+	}
+	r.holding[node] = len(r.Deliveries.Node)
+	r.Deliveries.Add(node, peer, at, hop, 0)
+	r.Judged.Sources = append(r.Judged.Sources, from)
+}
+
+// finish lists the packets that neither arrived nor were lost.
+func (r *judgedRecorder) finish() error {
+	if len(r.Messages) == 0 {
+		return problem.Usagef("the trace has no delivery at the origin of its value").
+			WithHint("create a valid trace with gossip judge --trace FILE")
+	}
+	for _, packet := range r.inFlight {
+		r.Judged.InFlight = append(r.Judged.InFlight, packet.index)
+	}
+	slices.Sort(r.Judged.InFlight)
+	return nil
+}

@@ -1,0 +1,69 @@
+package recording
+
+import (
+	"context"
+	"net/url"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+	"gossip/internal/web/form"
+)
+
+// maxWait is the longest that a membership may keep the page waiting for a simulation.
+const maxWait = 2 * time.Minute
+
+// A Recorder makes runs and records them. The zero value only simulates, and does not limit memory.
+type Recorder struct {
+	// Memory returns the bytes that are available for a run.
+	Memory func() int64
+	// RunProcesses makes a run in real processes.
+	RunProcesses func(context.Context, *experiment.Design) (*Recording, error)
+}
+
+// Run makes the run that the settings of the page describe. They are flags of gossip simulate, by name.
+func (r Recorder) Run(ctx context.Context, side url.Values) (*Recording, error) {
+	useProcesses := form.UsesProcesses(side)
+	design, err := form.Design(side)
+	if err != nil {
+		return nil, err
+	}
+	if wait := design.PairTime(); wait > maxWait && !useProcesses {
+		return nil, problem.Usagef("simulating this membership with so many nodes would take about %.0f minutes",
+			wait.Minutes()).WithHint("choose fewer nodes or another membership, or use gossip simulate")
+	}
+	if r.Memory != nil {
+		if err := design.Fit(r.Memory()); err != nil {
+			return nil, err
+		}
+	}
+	run := Simulate
+	if useProcesses {
+		run = r.RunProcesses
+	}
+	if run == nil {
+		return nil, problem.Usagef("real processes are not available here").WithHint("use the simulator")
+	}
+	recording, err := run(ctx, design)
+	if err != nil {
+		return nil, err
+	}
+	return recording, checkShowable(recording, design.Points[0].Setup)
+}
+
+// checkShowable refuses a recording in which nothing happens that the page shows.
+func checkShowable(r *Recording, setup *scenario.Setup) error {
+	err := problem.Usagef("the web UI shows how messages spread, but this run has no messages")
+	switch {
+	case len(r.Messages) > 0:
+		return nil
+	case !setup.Protocol.Info().SpreadsMessages():
+		return err.WithHint("choose another protocol; see gossip help protocols")
+	case r.Members != nil:
+		return nil
+	case setup.Load.Count == 0 && len(setup.Writes) == 0:
+		return err.WithHint("publish a message, or choose a membership to watch")
+	}
+	return err.WithHint("no node accepted one; start the faults later")
+}

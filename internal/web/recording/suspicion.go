@@ -1,0 +1,76 @@
+package recording
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/model/fault"
+	"gossip/internal/sim"
+	"gossip/internal/study/scenario"
+)
+
+// pause is a time in which nodes stand still. A crash of a node ends it earlier for that node.
+type pause struct {
+	Nodes []int  `json:"nodes"`
+	From  int64  `json:"from"`
+	To    *int64 `json:"to,omitempty"` // nil if it does not end
+
+	number int // of its fault
+}
+
+// suspicionInspector adds what explains suspicions, and is in no trace: pauses, and the values of phi.
+type suspicionInspector struct {
+	round  time.Duration // 0 if the run has no rounds
+	faults fault.Timeline
+	phi    *phiSampler // nil unless the membership has an accrual detector
+}
+
+// newSuspicionInspector returns nil for a run without a membership.
+func newSuspicionInspector(setup *scenario.Setup) inspector {
+	protocol := setup.Protocol
+	if !protocol.HasMembership() {
+		return nil
+	}
+	s := new(suspicionInspector)
+	if setup.Rounds.Synchronous {
+		s.round = sim.RoundLength(protocol)
+	}
+	if threshold := protocol.Detector().Threshold; threshold > 0 {
+		s.phi = newPhiSampler(threshold, protocol.Period())
+	}
+	return s
+}
+
+func (s *suspicionInspector) inspect(r sim.Record, w *sim.Worker) {
+	s.faults = w.Faults()
+	if s.phi != nil {
+		s.phi.inspect(r, w)
+	}
+}
+
+func (s *suspicionInspector) addTo(r *Recording) {
+	clock := traceRecorder{round: s.round}
+	r.Members.Pauses = pausesOf(s.faults, clock.time)
+	if s.phi != nil {
+		r.Members.Phi = s.phi.result(s.round)
+	}
+}
+
+// pausesOf returns those of a timeline. timeOf converts its times to those of the recording.
+func pausesOf(line fault.Timeline, timeOf func(time.Duration) int64) (pauses []pause) {
+	for _, c := range line {
+		switch c.Kind {
+		case fault.Pause:
+			p := pause{From: timeOf(c.At), number: c.Number}
+			for _, id := range c.Nodes {
+				p.Nodes = append(p.Nodes, id-1)
+			}
+			pauses = append(pauses, p)
+		case fault.Resume:
+			if i := slices.IndexFunc(pauses, func(p pause) bool { return p.number == c.Number }); i >= 0 {
+				pauses[i].To = new(timeOf(c.At))
+			}
+		}
+	}
+	return pauses
+}
