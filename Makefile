@@ -28,10 +28,16 @@ export GOFLAGS := $(filter-out -trimpath -buildvcs=%,$(shell $(GO) env GOFLAGS))
 
 # Tests with real processes share one build. They mostly wait, so more run at once than there are cores.
 # A larger heap saves time in the linker and in the tests.
-TEST = GOGC=400 GOSSIP_TEST_PROGRAM='$(abspath $(BIN))/gossip' $(GO) test -count=1 -vet=off -parallel 8
+GO_TEST = GOGC=400 $(GO) test -vet=off -parallel 8
+TEST = GOSSIP_TEST_PROGRAM='$(abspath $(BIN))/gossip' $(GO_TEST) -count=1
+
+# These packages only compute, so Go's cache can skip their unchanged tests, unless COUNT is set. The cache does not
+# know that the tests of the others depend on the built program.
+PORTABLE_PACKAGES = $(patsubst %,./internal/%/...,sim plugin study web core files model base) ./topology/...
+OTHER_PACKAGES = $(filter-out $(shell $(GO) list $(PORTABLE_PACKAGES)),$(shell $(GO) list ./...))
 
 # The packages whose tests wait longest start first, so that the others compute meanwhile.
-WAITING_PACKAGES = ./cmd/gossip/cli ./internal/test/e2e ./internal/web
+WAITING_PACKAGES = ./cmd/gossip/cli ./internal/test/e2e ./internal/live/ui
 
 WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./scripts ./topology)))
 
@@ -41,8 +47,8 @@ PYTHON_SOURCES = $(shell find cmd internal topology scripts -name '*.py')
 CONTENDER_MODULES = scripts/memberlist scripts/libp2p
 
 # What make race runs: the packages that start goroutines, slowest first, and the tests of the commands that do.
-RACE_PACKAGES = $(addprefix ./internal/,node judge cluster/... web experiment client judge/program load nodecmd \
-	observe parallel)
+RACE_PACKAGES = $(addprefix ./internal/,real/node judge cluster/... live/ui web web/recording web/lesson study/report \
+	study/experiment real/client judge/program live/load live/observe base/parallel)
 RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch
 RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
 
@@ -58,8 +64,16 @@ demo: build ## run a network from start to stop, and show each command
 	@scripts/demo.sh $(BIN)/gossip
 
 .PHONY: test
-test: build ## run the tests of every command and package, in under 2 minutes
-	$(TEST) -p 4 -short $(WAITING_PACKAGES) ./...
+test: build ## run the tests of every command and package
+	@$(MAKE) --no-print-directory -j2 test-processes test-portable
+
+# Simulations run at a low priority, so that they do not starve the nodes of other tests.
+.PHONY: test-processes test-portable
+test-processes:
+	@$(TEST) -p 3 -short $(WAITING_PACKAGES) $(OTHER_PACKAGES)
+
+test-portable:
+	@nice -n 19 env $(GO_TEST) $(if $(COUNT),-count=$(COUNT)) -short $(PORTABLE_PACKAGES)
 
 .PHONY: test-long
 test-long: build ## run the long tests: browser, Nomad, papers, chaos, installation, the manual
@@ -71,6 +85,7 @@ race: build ## run the packages that have goroutines under the race detector, wh
 	CGO_ENABLED=1 $(TEST) -short $(RACE) -run '$(RACE_COMMANDS)' ./cmd/gossip/cli
 
 .PHONY: ci
+ci: export COUNT = 1
 ci: test ## what continuous integration runs, in about 15 minutes: test, test-long, race and lint
 	@$(MAKE) --no-print-directory -j2 ci-waiting ci-computing
 
@@ -107,10 +122,11 @@ fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases
 .PHONY: lint
 lint: export GOGC = 400
 lint: export GOMEMLIMIT = 2GiB
-lint: ## gofmt, vet for this system and for macOS, staticcheck; ruff, mypy, ESLint and tsc if they are installed
+lint: ## gofmt, vet (also for macOS), a build for js, staticcheck; ruff, mypy, ESLint and tsc if they are installed
 	@test -z "$$(gofmt -l cmd internal topology scripts)" || { gofmt -l cmd internal topology scripts; echo 'run: make fmt'; exit 1; }
 	$(GO) vet ./...
 	GOOS=darwin $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/... ./internal/... ./topology/...
+	GOOS=js GOARCH=wasm $(GO) build -gcflags='all=-N -l -dwarf=false' $(PORTABLE_PACKAGES)
 	$(GO) run honnef.co/go/tools/cmd/staticcheck ./...
 	@if command -v $(RUFF) >/dev/null; \
 	then $(RUFF) check --no-cache $(PYTHON_SOURCES) && $(RUFF) format --no-cache --diff $(PYTHON_SOURCES); \
@@ -179,7 +195,7 @@ doc: build ## update the generated tables of the manual, and the output that it 
 
 .PHONY: animation
 animation: ## record the picture of the README from the web UI; needs Chromium
-	$(GO) test -count=1 -run '^TestRecordTheAnimation$$' ./internal/web -animation '$(abspath doc/web-ui.gif)'
+	$(GO) test -count=1 -run '^TestRecordTheAnimation$$' ./internal/live/ui -animation '$(abspath doc/web-ui.gif)'
 
 .PHONY: man
 man: build ## write the man pages to man/

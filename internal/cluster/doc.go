@@ -1,11 +1,5 @@
 // Package cluster starts, finds, changes and stops networks of node processes, on this machine or on others.
-// It decides what happens in which order, and leaves the single steps to these packages:
-//
-//	record    the content of the state file, as plain data
-//	statedir  the files of a network, and its lock
-//	handover  what a spawned node inherits
-//	host      what can be done on the machine of a node, and how this machine does it
-//	slice     both ends of the connection to another host
+// It decides what happens in which order, and leaves the single steps to the packages below.
 //
 // # Starting a network
 //
@@ -55,4 +49,15 @@
 //
 // Every call ends with its context, and has a timeout for each node, so that no node can make a command
 // hang. All errors are of type *problem.Error, or wrap one.
+//
+// # The other packages of this group
+//
+//	record    the description of a network as plain data
+//	statedir  its files and its lock
+//	layout    putting a graph into the record; separate, so that a node process does not link topology
+//	host      ports and processes on this machine
+//	slice     the same on another host
+//	nomad     placement by Nomad
+//	handover  what a new node process inherits
+//	nodecmd   the command line of a node process
 package cluster

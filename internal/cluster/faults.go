@@ -107,17 +107,6 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(
 	return nil
 }
 
-// SetLinks changes link settings, such as record.Latency. It returns what has begun and what is over.
-func (n *Network) SetLinks(ctx context.Context, links ...record.Fault) ([]record.Fault, error) {
-	if err := record.CheckZones(n.record.Topology, links); err != nil {
-		return nil, err
-	}
-	isSetAnew := func(old record.Fault) bool {
-		return slices.ContainsFunc(links, func(f record.Fault) bool { return f.Name == old.Name })
-	}
-	return n.changeFaults(ctx, isSetAnew, links...)
-}
-
 // Heal undoes the named faults, or without a name all but those of SetLinks. It returns them when the
 // nodes that had crashed have their links and the shared state.
 func (n *Network) Heal(ctx context.Context, names ...string) ([]record.Fault, error) {

@@ -16,6 +16,7 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 )
 
 // run runs faults, and returns what was made, as a user reads it.
@@ -71,7 +72,7 @@ func TestFaultsOfLinks(t *testing.T) {
 	lab := newLab(t)
 	ctx := within(t, patience)
 	o := lab.options(t, 4)
-	o.Links = []record.Fault{record.Latency(fault.Constant(time.Millisecond))}
+	o.Links = link.Settings{Latency: link.Constant(time.Millisecond)}
 	network, err := lab.Start(ctx, o)
 	require.NoError(t, err)
 	slowly := wire.Conditions{Latency: "1ms"}
@@ -116,7 +117,7 @@ func TestFaultsOfLinks(t *testing.T) {
 	assert.Equal(t, usual, conditionsAt(t, network))
 	linked(t, network)
 	assert.Equal(t, []string{"latency: latency 1ms"}, inForce(t, network))
-	changed, err := network.SetLinks(ctx, record.Latency(fault.Latency{}), record.Loss(.5))
+	changed, err := network.SetLinks(ctx, link.Settings{Loss: .5}, "latency", "loss")
 	require.NoError(t, err)
 	require.Len(t, changed, 2)
 	assert.Equal(t, []any{"latency 1ms", true, "loss 50%", false},

@@ -134,7 +134,7 @@ func (l *launch) readingTime() time.Duration {
 	for _, bytes := range l.journals {
 		size += bytes
 	}
-	if l.next.IsSigned() {
+	if l.next.NodeSettings().Signed {
 		size *= 5 // a node verifies each message that it reads
 	}
 	return time.Duration(size>>20) * 400 * time.Millisecond

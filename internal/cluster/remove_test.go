@@ -85,7 +85,7 @@ func TestRemoveHubWithRewire(t *testing.T) {
 	ctx := within(t, patience)
 	o := lab.options(t, 5)
 	var err error
-	o.Graph, err = GenerateGraph(topology.Spec{Kind: topology.Star, N: 5}, 0)
+	o.Graph, err = generateGraph(topology.Spec{Kind: topology.Star, N: 5}, 0)
 	require.NoError(t, err)
 	network, err := lab.Start(ctx, o)
 	require.NoError(t, err)

@@ -29,7 +29,7 @@ type keySource struct {
 
 // readKeySource returns nil for a network that is not signed.
 func (n *Network) readKeySource(rec *record.Network) (*keySource, error) {
-	if !rec.IsSigned() {
+	if !rec.NodeSettings().Signed {
 		return nil, nil
 	}
 	secret, err := n.dir.ReadSigningSecret()

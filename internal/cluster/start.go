@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"slices"
 	"time"
 
 	"gossip/internal/base/problem"
@@ -20,6 +19,8 @@ import (
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/internal/real/proc"
 	"gossip/topology"
 )
@@ -37,20 +38,18 @@ type StartOptions struct {
 	Placement
 
 	Protocol   string            // of every node, also of those added later; empty means the default
-	Membership string            // likewise
+	Membership string            // of every node; empty means static
 	Params     map[string]string // of both
 	NodeArgs   []string          // further arguments of every node; absolute paths only
 	OwnArgs    map[int][]string  // those of single nodes, by id
 	Topics     map[int][]string  // to which single nodes subscribe, by id
 
-	Signed   bool // each node signs its messages with a key of its own, and rejects copies that are not authentic
-	Compress bool // the nodes compress their batches
-	Durable  bool // the nodes keep journals, and Resume can bring the network back
+	Node    settings.Node
+	Links   link.Settings
+	Durable bool // the nodes keep journals, and Resume can bring the network back
 
 	Data     *dataset.Set // from which the nodes learn; nil unless the protocol learns
 	DataSeed uint64       // for dealing its rows
-
-	Links []record.Fault // the link settings, such as record.Latency and record.Upload
 
 	// EndWithParent ends the nodes when this process ends, even by SIGKILL. That includes nodes that the
 	// returned Network adds or restarts, but not those that another process adds. Keep the Network as long
@@ -77,10 +76,7 @@ func (o StartOptions) complete() (StartOptions, error) {
 	if last > gossip.MaxNodeID {
 		return o, problem.Usagef("node ID %d exceeds the maximum, %d", last, gossip.MaxNodeID)
 	}
-	if err := checkSignedIDs(last); o.Signed && err != nil {
-		return o, err
-	}
-	if err := record.CheckZones(layout.TopologyOf(o.Spec), o.Links); err != nil {
+	if err := checkSignedIDs(last); o.Node.Signed && err != nil {
 		return o, err
 	}
 	if err := o.checkPlacement(); err != nil {
@@ -106,7 +102,7 @@ func (d StateDir) Start(ctx context.Context, o StartOptions) (*Network, error) {
 	}
 	n := d.newNetwork(newRecord(o))
 	if o.TLS {
-		n.record.Format, n.record.KeyFile = record.TLSFormat, cmp.Or(o.KeyFile, n.dir.KeyPath())
+		n.record.Format, n.record.KeyFile = max(n.record.Format, record.TLSFormat), cmp.Or(o.KeyFile, n.dir.KeyPath())
 	}
 	for _, id := range n.record.IDs() {
 		if err := n.record.SetTopics(id, o.Topics[id]); err != nil {
@@ -191,7 +187,7 @@ func (n *Network) replaceEarlier(l *launch, launchAll func() error) error {
 		kept = append(kept, earlier.record.JournalsName(), earlier.record.DataName(), statedir.RecordFile,
 			statedir.BackupFile)
 	}
-	if n.record.IsSigned() || err == nil && earlier.record.Durable {
+	if n.record.NodeSettings().Signed || err == nil && earlier.record.Durable {
 		kept = append(kept, statedir.SigningSecretFile)
 	}
 	if err := n.dir.Empty(kept...); err != nil {
@@ -269,7 +265,7 @@ func (n *Network) makeKey() error {
 			return err
 		}
 	}
-	if n.record.IsSigned() && !n.record.Resumed {
+	if n.record.NodeSettings().Signed && !n.record.Resumed {
 		if err := n.dir.EnsureSigningSecret(); err != nil {
 			return err
 		}
@@ -316,17 +312,12 @@ func newRecord(o StartOptions) record.Network {
 	rec := record.Network{
 		Format: record.PlainFormat, Network: o.Network, Durable: o.Durable,
 		CreatedNS: time.Now().UnixNano(), Host: o.Host, PortsOrigin: o.PortsOrigin, AnyPorts: o.PortsOrigin == 0,
-		Protocol: o.Protocol, Membership: o.Membership, Params: maps.Clone(o.Params), NodeArgs: o.NodeArgs,
-		NextID: last + 1, MaxNodes: maxNodes(last), StartNodes: o.Graph.Len(), OwnArgs: o.OwnArgs,
+		Protocol: o.Protocol, Membership: o.Membership, Params: maps.Clone(o.Params),
+		NodeArgs: append(o.Node.Args(), o.NodeArgs...),
+		NextID:   last + 1, MaxNodes: maxNodes(last), StartNodes: o.Graph.Len(), OwnArgs: o.OwnArgs,
 	}
 	for id := range o.Graph.IDs() {
 		rec.Nodes = append(rec.Nodes, record.Node{ID: id, Group: record.NoGroup})
-	}
-	if o.Signed {
-		rec.NodeArgs = append(slices.Clip(rec.NodeArgs), record.SignedFlag)
-	}
-	if o.Compress {
-		rec.NodeArgs = append(slices.Clip(rec.NodeArgs), record.CompressFlag)
 	}
 	if o.Data != nil {
 		addDataArgs(&rec, o)
@@ -335,7 +326,7 @@ func newRecord(o StartOptions) record.Network {
 		rec.SetOpen(true)
 	}
 	layout.SetGraph(&rec, o.Spec, o.Graph, rec.IDs())
-	rec.ReplaceFaults(nil, o.Links, time.Now())
+	rec.ReplaceFaults(nil, record.LinkFaults(o.Links), time.Now())
 	return rec
 }
 

@@ -11,22 +11,25 @@ import (
 	"gossip/topology"
 )
 
-// GenerateGraph generates the graph of a network. It estimates the size first, so that a graph which is
-// too large for this machine, or for this number of other hosts, is not generated at all.
-func GenerateGraph(spec topology.Spec, hosts int) (*topology.Graph, error) {
-	if spec.Kind != topology.File { // a file would be read twice, which a pipe does not allow
-		edges, err := topology.EstimateEdges(spec)
-		if err != nil {
-			return nil, problem.AsUsage(err)
-		}
-		if hosts > 0 { // each checks its own limits later
-			err = host.Cost{Nodes: spec.N / hosts, Links: int(edges) / hosts}.CheckSize()
-		} else {
-			err = host.Cost{Nodes: spec.N, Links: int(edges)}.Check()
-		}
-		if err != nil {
-			return nil, err
-		}
+// CheckSize refuses a graph that is too large for this machine, or for this number of other hosts, before it is
+// generated.
+func CheckSize(spec topology.Spec, hosts int) error {
+	if spec.Kind == topology.File {
+		return nil // it would be read twice, which a pipe does not allow
+	}
+	edges, err := topology.EstimateEdges(spec)
+	if err != nil {
+		return problem.AsUsage(err)
+	}
+	if hosts > 0 { // each checks its own limits later
+		return host.Cost{Nodes: spec.N / hosts, Links: int(edges) / hosts}.CheckSize()
+	}
+	return host.Cost{Nodes: spec.N, Links: int(edges)}.Check()
+}
+
+func generateGraph(spec topology.Spec, hosts int) (*topology.Graph, error) {
+	if err := CheckSize(spec, hosts); err != nil {
+		return nil, err
 	}
 	graph, err := topology.Generate(spec)
 	return graph, problem.AsUsage(err)
@@ -82,7 +85,7 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 	if err != nil {
 		return record.Network{}, problem.AsUsage(err)
 	}
-	g, err := GenerateGraph(spec, len(n.record.Hosts))
+	g, err := generateGraph(spec, len(n.record.Hosts))
 	if err == nil {
 		err = layout.CheckWeights(&n.record, g)
 	}

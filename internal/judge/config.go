@@ -9,7 +9,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/judge/program"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/link"
 	"gossip/topology"
 )
 
@@ -20,7 +20,7 @@ type Config struct {
 
 	Spec    topology.Spec   // resolved; its Seed also draws operations, faults, latencies and losses
 	Graph   *topology.Graph // advice to the nodes: they may send to any node
-	Network sim.Network     // only its latencies, loss and uploads apply
+	Network link.Settings   // only the settings that are for settings.Judge apply
 	Faults  fault.Plan      // their times count from the start of the workload
 
 	Workload   string        // see Workloads

@@ -11,7 +11,13 @@
 // for a program while it holds the mutex: each process has a goroutine that reads its output and one that
 // writes its input (pipes.go). What a program can make the host store is bounded (limits.go).
 //
-// The subpackages do not depend on this one: program runs processes, service has the key-value services,
-// history is the record of a run, verdict judges it, explain follows its values, and tracefile writes one of
-// them as a trace.
+// # The other packages of this group
+//
+//	program    the processes of the user's program
+//	service    the key-value services
+//	history    the record of a run
+//	verdict    its verdict and figures
+//	explain    how values spread or were lost
+//	tracefile  the spread of one value as a trace
+//	judgetest  goroutines as nodes, for tests on a virtual clock
 package judge

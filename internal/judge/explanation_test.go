@@ -10,7 +10,7 @@ import (
 
 	"gossip/internal/files/nodename"
 	"gossip/internal/judge/explain"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 )
 
 // TestNoEdgeIsGuessed compares every explained arrival with what the node knows about its sender.
@@ -51,7 +51,7 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			tr := trial{behaviors: tt.behaviors, change: func(c *Config) {
-				c.Network.Latency, c.Probe = fault.Uniform(20*time.Millisecond, 200*time.Millisecond), tt.probe
+				c.Network.Latency, c.Probe = link.Uniform(20*time.Millisecond, 200*time.Millisecond), tt.probe
 				c.Duration, c.Rate = 3*time.Second, 30
 			}}
 			if tt.fault != "" {
@@ -111,14 +111,14 @@ func TestReasons(t *testing.T) {
 		"a crash before it left": {behaviors: with(syncs()), fault: "crash 2 at 10ms for 1s", isExcused: true,
 			reasons: map[int]string{1: neverSent, 2: "^lost in a crash", 3: neverSent, 4: neverSent}},
 		"too little time": {behaviors: with(floods),
-			change:  func(c *Config) { c.Network.Latency = fault.Constant(5 * time.Second) },
+			change:  func(c *Config) { c.Network.Latency = link.Constant(5 * time.Second) },
 			reasons: map[int]string{4: `^still in flight: node 3 \(n2\) sent it at 5.00.s$`}},
 		"a read that asks the peers": {behaviors: with(pullsWhenRead), fault: "crash 4",
-			change: func(c *Config) { c.Network.Latency = fault.Constant(600 * time.Millisecond) },
+			change: func(c *Config) { c.Network.Latency = link.Constant(600 * time.Millisecond) },
 			reasons: map[int]string{1: `^still in flight: node 2 \(n1\) sent it at 7.60.s$`,
 				3: "^still in flight: node 2"}},
 		"hidden values": {behaviors: with(compresses()),
-			change:  func(c *Config) { c.Network.Latency = fault.Constant(5 * time.Second) },
+			change:  func(c *Config) { c.Network.Latency = link.Constant(5 * time.Second) },
 			reasons: map[int]string{4: unnamed}},
 		"small values": {behaviors: with(floods), fault: "partition 4 to 1s",
 			change:  func(c *Config) { c.FirstValue = 0 },

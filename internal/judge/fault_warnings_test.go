@@ -5,14 +5,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 )
 
 func TestFaultsThatNeedLatency(t *testing.T) {
 	t.Parallel()
 	tr := &trial{behaviors: with(syncs()), nodes: 2, faults: []string{"slow 1 by 3 from 1s", "reset 2 at 1s"}}
 	assert.Empty(t, tr.result(t).Warnings)
-	tr.change = func(c *Config) { c.Network.Latency = fault.Constant(0) }
+	tr.change = func(c *Config) { c.Network.Latency = link.Constant(0) }
 	assert.Equal(t, []string{
 		`fault "slow 1 by 3 from 1s" had no effect, because messages take no time; add --latency`,
 		`fault "reset 2 at 1s" had no effect, because messages take no time; add --latency`,

@@ -16,7 +16,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/judge/judgetest"
 	"gossip/internal/judge/verdict"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/test/testenv"
 )
 
@@ -198,11 +198,11 @@ func TestLongBacklogIsBounded(t *testing.T) {
 		<-n.ctx.Done()
 	}))
 	tr := trial{behaviors: with(sends, hangs), nodes: 2}
-	tr.change = func(c *Config) { c.Network.Latency = fault.Constant(0) }
+	tr.change = func(c *Config) { c.Network.Latency = link.Constant(0) }
 	_, err := tr.run(t)
 	assertMistake(t, err, "node 2 (n1) does not read its messages as fast as they arrive", "keep reading")
 
-	tr.change = func(c *Config) { c.Network.Latency = fault.Constant(time.Second) }
+	tr.change = func(c *Config) { c.Network.Latency = link.Constant(time.Second) }
 	_, err = tr.run(t)
 	assertMistake(t, err, "the nodes flood the network: 128MiB of messages are undelivered; node 1 (n0)", "retries")
 }
@@ -214,7 +214,7 @@ func TestRecordOfReadsIsBounded(t *testing.T) {
 	run := func(behaviors ...behavior) (err error) {
 		tr := &trial{behaviors: behaviors, nodes: 2, senders: make(map[string][]string)}
 		cfg := tr.config(t)
-		cfg.Rate, cfg.Network.Latency = 50, fault.Constant(0)
+		cfg.Rate, cfg.Network.Latency = 50, link.Constant(0)
 		synctest.Test(t, func(t *testing.T) {
 			h := newHost(cfg)
 			h.network.readsSize = maxReadsSize - 400*recordedRangeSize

@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"cmp"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -11,23 +10,20 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/judge/service"
-	"gossip/internal/model/fault"
-	"gossip/internal/model/flags"
+	"gossip/internal/model/link"
 	"gossip/internal/model/uplink"
 	"gossip/topology"
 )
 
 // network is the state of the links between all nodes.
 type network struct {
-	random                   *rand.Rand
-	latency, between, jitter fault.Sampler
-	zones                    []int // by node - 1; nil if there are none
-	services                 *service.Services
-	faultTexts               []string // by the number of the fault
-	lossText                 string
+	random     *rand.Rand
+	model      link.Model
+	direct     link.Sampler // the latency to a service, and from a node to itself
+	services   *service.Services
+	faultTexts []string // by the number of the fault
 
-	active  []fault.Change // the partitions, cuts and slow nodes
-	applied int            // the number of changes so far
+	applied int // the number of changes so far
 
 	backlog atomic.Int64 // see maxBacklog; the goroutines that write to the processes lower it
 	lastID  int          // of the messages to nodes
@@ -53,20 +49,23 @@ type packet struct {
 	cost     int64 // its part of the backlog
 	sentAt   time.Duration
 	dueAt    time.Duration
-	record   int // the index in history.Packets, or -1
+	record   int  // the index in history.Packets, or -1
+	isCopy   bool // the link has made it, so it counts in no figure
 }
 
 // crossesLink reports whether losses and the faults of links apply to the packet.
 func (p *packet) crossesLink() bool { return p.from != nil && p.to != nil && p.from != p.to }
 
+// conditions returns those of a packet that crosses a link.
+func (n *network) conditions(p *packet) link.Conditions {
+	return n.model.Conditions(p.from.id-1, p.to.id-1)
+}
+
 func (h *host) prepareNetwork() {
 	model, net := h.cfg.Network, &h.network
 	net.random = rand.New(rand.NewPCG(h.cfg.Spec.Seed, networkStream))
-	net.latency, net.jitter = model.Latency.Sampler(), model.Jitter.Sampler()
-	net.between = cmp.Or(model.Between, model.Latency).Sampler()
-	net.zones = topology.ZonesOf(h.cfg.Spec, h.cfg.Graph)
+	net.model, net.direct = link.NewModel(model, topology.ZonesOf(h.cfg.Spec, h.cfg.Graph)), model.Latency.Sampler()
 	net.services, h.history.Services = service.New(h.cfg.Spec.Seed), service.Names()
-	net.lossText = "loss " + new(flags.Fraction(model.Loss)).String()
 	net.types = make(map[string]uint16)
 	for _, f := range h.cfg.Faults {
 		net.faultTexts = append(net.faultTexts, text.Printable(f.String()))
@@ -146,23 +145,10 @@ func (h *host) launch(p *packet, arrive func(*packet)) {
 func (h *host) drawLatency(p *packet) time.Duration {
 	net := &h.network
 	if !p.crossesLink() {
-		return time.Duration(net.latency.Draw(net.random.Uint64()))
+		return time.Duration(net.direct.Draw(net.random.Uint64()))
 	}
-	from, to := p.from.id, p.to.id
-	sampler := &net.latency
-	if net.zones != nil && net.zones[from-1] != net.zones[to-1] {
-		sampler = &net.between
-	}
-	measured, isMeasured := h.cfg.Network.Table.Between(from-1, to-1)
-	if isMeasured {
-		sampler = &net.jitter
-	}
-	factor := 1.0
-	for _, c := range net.active {
-		if c.Kind == fault.Slow && c.Affects(from, to) {
-			factor = max(factor, c.Factor)
-		}
-	}
+	measured, sampler := net.model.Delay(p.from.id-1, p.to.id-1)
+	factor := net.conditions(p).Factor
 	return time.Duration(factor * float64(measured+time.Duration(sampler.Draw(net.random.Uint64()))))
 }
 
@@ -174,7 +160,26 @@ func (h *host) arrive(p *packet) {
 	h.network.noteDelay(h.now - p.dueAt)
 	if cause := h.dropCause(p); cause != "" {
 		h.drop(p, cause)
-	} else if in := p.to.instance; in == nil { // it has not started yet
+		return
+	}
+	h.handOver(p)
+	if p.crossesLink() {
+		h.duplicate(*p)
+	}
+}
+
+// duplicate lets a copy follow a packet, with the probability that its link has for that.
+func (h *host) duplicate(p packet) {
+	if chance := h.network.conditions(&p).Duplicate; chance > 0 && h.network.random.Float64() < chance {
+		p.record, p.isCopy = -1, true
+		h.network.backlog.Add(p.cost)
+		h.handOver(&p)
+	}
+}
+
+// handOver gives a packet that has arrived to the process of its receiver.
+func (h *host) handOver(p *packet) {
+	if in := p.to.instance; in == nil { // it has not started yet
 		p.to.early = append(p.to.early, p)
 	} else {
 		h.deliver(in, p)

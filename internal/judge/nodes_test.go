@@ -17,6 +17,7 @@ import (
 
 	"gossip/internal/judge/judgetest"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/topology"
 )
 
@@ -174,7 +175,7 @@ func (tr *trial) config(t *testing.T) Config {
 	cfg := DefaultConfig()
 	cfg.Program, cfg.Start = []string{"node"}, judgetest.Starter(tr.main)
 	cfg.Duration, cfg.Recovery, cfg.Rate = 4*time.Second, 3*time.Second, 20
-	cfg.Network.Latency = fault.Constant(100 * time.Millisecond)
+	cfg.Network.Latency = link.Constant(100 * time.Millisecond)
 	cfg.Spec = topology.Spec{Kind: topology.Grid, N: 9, Seed: 1}
 	if tr.nodes > 0 {
 		cfg.Spec.N = tr.nodes

@@ -76,7 +76,7 @@ func (r *recorder) typeNumber(name string) uint16 {
 
 // recordEnd notes that a packet has arrived, or else which fault has dropped it.
 func (h *host) recordEnd(p *packet, cause string) {
-	if cause != "" {
+	if cause != "" && !p.isCopy {
 		h.network.dropped++
 	}
 	if p.record < 0 {

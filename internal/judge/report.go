@@ -10,7 +10,7 @@ import (
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
 	"gossip/internal/model/fault"
-	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 )
 
 // WriteText writes the settings, the figures, the spread of one value, and the verdict.
@@ -53,14 +53,10 @@ func (r *Result) addSettings(table *text.Table) {
 	table.Row("run", fmt.Sprintf("%s for %v, %s, %s, seed %d", s.Workload, r.cfg.Duration, s.Topology,
 		text.Amount(s.Nodes, "node"), s.Seed))
 	links := []string{cmp.Or(s.Table, "latency "+s.Latency)}
-	for _, setting := range [][2]string{{"latency-between", s.Between}, {"jitter", s.Jitter},
-		{"upload", s.Upload}} {
-		if setting[1] != "" {
-			links = append(links, setting[0]+" "+setting[1])
+	for _, setting := range settings.LinkTexts(r.cfg.Network) {
+		if setting.Name != "latency" {
+			links = append(links, setting.Name+" "+setting.Value)
 		}
-	}
-	if s.Loss > 0 {
-		links = append(links, "loss "+new(flags.Fraction(s.Loss)).String())
 	}
 	table.Row("network", text.Printable(strings.Join(links, ", ")))
 	for number, words := range s.Faults {

@@ -7,7 +7,8 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/judge/verdict"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 )
 
 // Result is the verdict on a run, with its figures. Its fields are the JSON output; doc/judge.md describes them.
@@ -51,11 +52,13 @@ type Settings struct {
 	Nodes    int      `json:"num_nodes"`
 	Seed     uint64   `json:"seed"`
 	Latency  string   `json:"latency"`
-	sim.NetworkTexts
+	link.Texts
 	Loss       float64  `json:"loss"`
 	Faults     []string `json:"faults"`
 	DurationMS float64  `json:"duration_ms"`
 	RecoveryMS float64  `json:"recovery_ms"`
+
+	Scenario map[string]string `json:"scenario"` // see settings.Network.Texts
 }
 
 // result judges a finished run.
@@ -87,8 +90,8 @@ func (h *host) result() *Result {
 
 func (c *Config) settings() Settings {
 	s := Settings{Program: c.Program, Workload: c.Workload, Topology: c.Spec.Kind, Nodes: c.Graph.Len(),
-		Seed: c.Spec.Seed, Latency: c.Network.Latency.String(), NetworkTexts: c.Network.Texts(),
-		Loss: c.Network.Loss, Faults: []string{},
+		Seed: c.Spec.Seed, Latency: c.Network.Latency.String(), Texts: c.Network.Texts(),
+		Loss: c.Network.Loss, Faults: []string{}, Scenario: (&settings.Network{Links: c.Network}).Texts(),
 		DurationMS: text.Milliseconds(c.Duration), RecoveryMS: text.Milliseconds(c.Recovery)}
 	for _, f := range c.Faults {
 		s.Faults = append(s.Faults, f.String())

@@ -6,8 +6,10 @@ import (
 	"errors"
 	"io"
 	"maps"
+	"math"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -17,8 +19,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/judge/judgetest"
 	"gossip/internal/judge/verdict"
-	"gossip/internal/model/fault"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/link"
 )
 
 func kindsOf(r *Result) (kinds []verdict.Kind) {
@@ -122,10 +123,10 @@ func TestLinkSettings(t *testing.T) {
 		return r.Shown.Arrivals[0].AtMS
 	}
 	assert.InDelta(t, 300, hop([]string{"slow 1 by 3"}, func(*Config) {}), 3)
-	assert.InDelta(t, 40, hop(nil, func(c *Config) { c.Network.Latency = fault.Constant(40 * time.Millisecond) }), 3)
+	assert.InDelta(t, 40, hop(nil, func(c *Config) { c.Network.Latency = link.Constant(40 * time.Millisecond) }), 3)
 	const line = `{"body":{"type":"gossip","values":[1000000]},"dest":"n1","src":"n0"}` + "\n"
 	assert.InDelta(t, 100+10*len(line), hop(nil, func(c *Config) {
-		c.Network.Uploads = &netmodel.Uploads{Rest: 100}
+		c.Network.Uploads = &link.Uploads{Rest: 100}
 	}), 3)
 }
 
@@ -341,4 +342,24 @@ func TestReportSaysWhichNodesAFaultHit(t *testing.T) {
 	require.NoError(t, r.WriteText(text.Page{Writer: &out}))
 	assert.Contains(t, out.String(), "reset all at 1s (nodes: 1,2)\n")
 	assert.Contains(t, out.String(), "reset 100% at 2s (drawn: 1,2)\n")
+}
+
+func TestLinksDuplicatePackets(t *testing.T) {
+	t.Parallel()
+	for _, chance := range []float64{0, 0.3, 1} {
+		var received atomic.Int64
+		counts := func(_ *testNode, m *testMessage) bool {
+			if strings.HasPrefix(m.Src, "n") {
+				received.Add(1)
+			}
+			return false
+		}
+		r := (&trial{behaviors: with(counts, floods), nodes: 3, kind: "line", change: func(c *Config) {
+			c.Rate, c.Network.Duplicate = 200, chance
+		}}).result(t)
+		assert.True(t, r.IsValid)
+		assert.Equal(t, 2*r.Values.Attempted, r.Messages.Total, "the nodes have not sent the copies")
+		sent := float64(r.Messages.Total)
+		assert.InDelta(t, sent*(1+chance), received.Load(), 4*math.Sqrt(sent*chance*(1-chance)))
+	}
 }

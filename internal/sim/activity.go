@@ -52,7 +52,7 @@ const idleRounds = 64
 func (s *simulation) stuck() bool {
 	s.scheduleCheck()
 	if first, _ := s.cfg.Graph.Adjacency(); first == nil {
-		if len(s.faults.active) == 0 && s.links.loss < certain {
+		if len(s.faults.active) == 0 && s.links.Loss < 1 {
 			return false // every node reaches every other one
 		}
 		if s.n >= onDemandFrom {
@@ -119,11 +119,9 @@ func (s *simulation) anyActive() bool {
 	return false
 }
 
-const certain = chance(1 << 63)
-
 // reaches reports whether a packet from one node could arrive at the other.
 func (s *simulation) reaches(from, to uint32) bool {
-	return s.links.loss < certain && !s.faults.blocks(from, to)
+	return s.links.Loss < 1 && !s.faults.blocks(from, to)
 }
 
 // noneReachable reports whether no active node can reach a peer. Without feedback such nodes never lose
@@ -161,7 +159,7 @@ func stuckInParts[T comparable](s *simulation, holdings func(node int) T) bool {
 		groups = groups[:0]
 		for _, b := range s.faults.active {
 			if b.kind == fault.Split {
-				groups = binary.AppendUvarint(groups, uint64(b.group[i]))
+				groups = binary.AppendUvarint(groups, uint64(b.links.Group(i)))
 			}
 		}
 		held := holdings(i)
@@ -169,7 +167,7 @@ func stuckInParts[T comparable](s *simulation, holdings func(node int) T) bool {
 		switch {
 		case !known:
 			parts[string(groups)] = held
-		case held != others && s.links.loss < certain:
+		case held != others && s.links.Loss < 1:
 			return false
 		}
 	}

@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -44,7 +45,7 @@ func BenchmarkMessage(b *testing.B) {
 					began := time.Now()
 					result, err := Run(b.Context(), Config{
 						Graph: g, Protocol: r, Seed: uint64(i),
-						Network:  Network{Latency: fault.Uniform(5*time.Millisecond, 20*time.Millisecond)},
+						Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond)},
 						Messages: []Message{{Origin: 1}},
 					})
 					alone += time.Since(began)
@@ -73,7 +74,7 @@ func BenchmarkGossipSub(b *testing.B) {
 		require.NoError(b, err)
 		result, err := Run(b.Context(), Config{
 			Graph: g, Protocol: protocol, Seed: seed, Messages: []Message{{Origin: 1}},
-			Network: Network{Latency: fault.Uniform(20*time.Millisecond, 100*time.Millisecond)},
+			Network: link.Settings{Latency: link.Uniform(20*time.Millisecond, 100*time.Millisecond)},
 		})
 		require.NoError(b, err)
 		require.Equal(b, Covered, result.End)
@@ -91,7 +92,7 @@ func BenchmarkAveraging(b *testing.B) {
 			g := graph(b, topology.Full, n, 0)
 			for b.Loop() {
 				_, err := Run(b.Context(), Config{
-					Graph: g, Protocol: r, Rounds: Rounds{Synchronous: true}, Until: 20 * RoundLength(r),
+					Graph: g, Protocol: r, Rounds: settings.Rounds{Synchronous: true}, Until: 20 * RoundLength(r),
 				})
 				require.NoError(b, err)
 			}

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -16,7 +16,7 @@ import (
 // onALine returns a run on a line of 5 with a latency of 10 ms, and a message from node 1.
 func onALine(t *testing.T, protocol string, faults ...string) Config {
 	cfg := withFaults(t, newProtocol(t, protocol), topology.Line, 5, 1, faults...)
-	cfg.Network.Latency, cfg.ThroughWire = fault.Constant(10*ms), true
+	cfg.Network.Latency, cfg.ThroughWire = link.Constant(10*ms), true
 	return cfg
 }
 

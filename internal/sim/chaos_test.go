@@ -13,7 +13,8 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
@@ -104,13 +105,13 @@ func TestStormsThenCoverage(t *testing.T) {
 				cfg := Config{
 					Graph: graph(t, "powerlaw", n, uint64(seed)), Seed: uint64(seed),
 					Protocol: newProtocol(t, info.Name, "linger", lingerFor(uint64(seed))),
-					Network:  Network{Latency: fault.Uniform(1*ms, 40*ms)}, Faults: randomFaults(rng, n),
+					Network:  link.Settings{Latency: link.Uniform(1*ms, 40*ms)}, Faults: randomFaults(rng, n),
 					Until:       10 * time.Minute,
 					ThroughWire: seed%2 == 0,
 				}
 				if seed%3 == 2 {
-					cfg.Network.Uploads = &netmodel.Uploads{Rest: 20_000}
-					cfg.Network.Processing = fault.Uniform(0, 30*ms)
+					cfg.Network.Uploads = &link.Uploads{Rest: 20_000}
+					cfg.Network.Processing = link.Uniform(0, 30*ms)
 				}
 				for k := range 1 + rng.IntN(6) {
 					cfg.Messages = append(cfg.Messages, Message{
@@ -178,7 +179,7 @@ func TestMassIsConserved(t *testing.T) {
 			cfg := Config{
 				Graph: graph(t, topology.Full, 20, 0), Protocol: newProtocol(t, protocol), Seed: uint64(seed),
 				Until:   5 * time.Second,
-				Network: Network{Latency: fault.Uniform(1*ms, 300*ms), Loss: .1, Duplicate: .05, Datagrams: true},
+				Network: link.Settings{Latency: link.Uniform(1*ms, 300*ms), Loss: .1, Duplicate: .05, Datagrams: true},
 				Faults: slices.DeleteFunc(randomFaults(rng, 20),
 					func(c fault.Change) bool { return c.Kind == fault.Up }),
 			}
@@ -223,7 +224,7 @@ func TestWhoCannotBeReached(t *testing.T) {
 			Graph:    graph(t, "imp2d", 64, seed),
 			Protocol: newProtocol(t, "rumor", "stop", "heard", "k", "3", "jitter", "0", "max_interval", "0"),
 			Seed:     seed,
-			Rounds:   Rounds{Synchronous: true}, Messages: []Message{{Origin: 1}},
+			Rounds:   settings.Rounds{Synchronous: true}, Messages: []Message{{Origin: 1}},
 		})
 		covered, _ := r.Value("coverage")
 		assert.Equal(t, covered == 1, r.End == Covered)
@@ -269,10 +270,10 @@ func TestAPausedNodeStandsStill(t *testing.T) {
 		for _, synchronous := range []bool{false, true} {
 			cfg := Config{
 				Graph: graph(t, topology.Random, 20, 4), Protocol: newProtocol(t, info.Name), Seed: 4,
-				Rounds: Rounds{Synchronous: synchronous},
+				Rounds: settings.Rounds{Synchronous: synchronous},
 			}
 			if !synchronous {
-				cfg.Network.Latency = fault.Uniform(5*ms, 20*ms)
+				cfg.Network.Latency = link.Uniform(5*ms, 20*ms)
 			}
 			length := RoundLength(cfg.Protocol)
 			still := &stillness{t: t, nodes: []int{2, 3, 7}, from: length, to: 9 * length}
@@ -313,7 +314,7 @@ func TestNobodyIsPairedWhileItIsPaused(t *testing.T) {
 		length := RoundLength(protocol)
 		still := &stillness{t: t, nodes: []int{2, 3}, from: length, to: 9 * length}
 		r := run(t, Config{
-			Graph: graph(t, topology.Full, 10, 0), Protocol: protocol, Rounds: Rounds{Synchronous: true},
+			Graph: graph(t, topology.Full, 10, 0), Protocol: protocol, Rounds: settings.Rounds{Synchronous: true},
 			Faults: pause(still.from, still.to, still.nodes...), Observer: still,
 		})
 		assert.Equal(t, Converged, r.End)
@@ -328,7 +329,7 @@ func TestAPauseWithoutAnEnd(t *testing.T) {
 			for _, synchronous := range []bool{false, true} {
 				cfg := Config{
 					Graph: graph(t, kind, 20, 4), Protocol: newProtocol(t, info.Name), Seed: 4,
-					Rounds: Rounds{Synchronous: synchronous}, Faults: pause(0, 0, 2, 3),
+					Rounds: settings.Rounds{Synchronous: synchronous}, Faults: pause(0, 0, 2, 3),
 				}
 				if info.SpreadsMessages() {
 					cfg.Messages = []Message{{Origin: 1}, {At: ms, Origin: 2}}

@@ -133,7 +133,7 @@ func (b *batches) compress(batch []*batchedPacket, plain int) {
 	t, savedOfControl := &b.sim.tally, control-wire.PartOfFrame(frame, control, plain)
 	t.control.bytes -= int64(savedOfControl)
 	t.payload.bytes -= int64(saved - savedOfControl)
-	if b.sim.links.zones.apart(first.from, first.to) {
+	if b.sim.links.CrossesZones(int(first.from), int(first.to)) {
 		t.between.bytes -= int64(saved)
 	}
 }

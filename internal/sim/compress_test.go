@@ -7,16 +7,15 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gossip/internal/core/wire"
-	"gossip/internal/model/fault"
 	"gossip/internal/model/filler"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/link"
 	"gossip/topology"
 )
 
 func TestCompressionChangesOnlyBytesIfTheyTakeNoTime(t *testing.T) {
 	for _, linger := range []string{"0", "5ms"} {
 		cfg := Config{Graph: graph(t, topology.Full, 5, 1), Protocol: newProtocol(t, "plumtree", "linger", linger),
-			Network: Network{Latency: fault.Exponential(10 * ms), Loss: 0.1, Duplicate: 0.1}}
+			Network: link.Settings{Latency: link.Exponential(10 * ms), Loss: 0.1, Duplicate: 0.1}}
 		for i := range 10 {
 			cfg.Messages = append(cfg.Messages, Message{Origin: 1, Text: filler.Text(1, i, 200, 4)})
 		}
@@ -35,7 +34,7 @@ func TestCompressionChangesOnlyBytesIfTheyTakeNoTime(t *testing.T) {
 
 func TestABatchArrivesWhenItsFrameHasLeft(t *testing.T) {
 	const rate = 1000
-	for _, network := range []Network{{Bandwidth: rate}, {Uploads: &netmodel.Uploads{Rest: rate}}} {
+	for _, network := range []link.Settings{{Bandwidth: rate}, {Uploads: &link.Uploads{Rest: rate}}} {
 		cfg := Config{Graph: graph(t, topology.Line, 2, 1), Protocol: newProtocol(t, "dedup", "linger", "5ms"),
 			Network: network, Compress: true, Messages: make([]Message, 50)}
 		for i := range cfg.Messages {

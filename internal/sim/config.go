@@ -8,7 +8,8 @@ import (
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -20,8 +21,8 @@ type Config struct {
 
 	Zones []int // the zone of each node by index, see topology.ZonesOf; nil if there are none
 
-	Network Network
-	Rounds  Rounds // zero means the asynchronous model
+	Network link.Settings
+	Rounds  settings.Rounds // zero means the asynchronous model
 
 	Messages []Message      // ascending by At; none for aggregation
 	Signed   bool           // origins sign their messages with keys that follow from Seed, and nodes verify them
@@ -93,68 +94,6 @@ type Message struct {
 	IsUrgent bool // see gossip.Priority and Config.NoPriority
 }
 
-// Network is the model of the links. The zero value has no delay, loss or limits.
-type Network struct {
-	Latency   fault.Latency
-	Between   fault.Latency // between nodes of different zones; zero means Latency
-	PerLink   bool          // draw one latency for each direction of a link
-	Loss      float64       // chance that a packet gets lost, 0 to 1; the link stays up
-	Duplicate float64       // chance that a packet arrives twice, 0 to 1
-	Bandwidth int64         // bytes per second and direction of a link; 0: unlimited
-	Datagrams bool          // packets may overtake each other on a link
-
-	Table      *netmodel.Table   // replaces Latency and Between where it has a time; may be nil
-	Jitter     fault.Latency     // added to the times of the table
-	Processing fault.Latency     // at the receiver, see uplink.IsProcessed
-	Uploads    *netmodel.Uploads // nil: unlimited
-}
-
-// LongestLatency returns a time that hardly a packet exceeds once it has left its sender, see
-// fault.Latency.Longest.
-func (n Network) LongestLatency() time.Duration {
-	longest := max(n.Latency.Longest(), n.Between.Longest())
-	if n.Table != nil {
-		longest = max(longest, n.Table.Longest+n.Jitter.Longest())
-	}
-	return longest + n.Processing.Longest()
-}
-
-// NetworkTexts has the optional delays and limits of a network as their flags take them, for results.
-type NetworkTexts struct {
-	Between    string `json:"latency_between,omitempty"`
-	Table      string `json:"latency_table,omitempty"` // see netmodel.Table.Source
-	Jitter     string `json:"latency_jitter,omitempty"`
-	Processing string `json:"processing_delay,omitempty"`
-	Upload     string `json:"upload,omitempty"`
-}
-
-// Texts leaves the texts empty for what the network does not have.
-func (n Network) Texts() NetworkTexts {
-	textOf := func(l fault.Latency) string {
-		if l.Longest() == 0 {
-			return ""
-		}
-		return l.String()
-	}
-	t := NetworkTexts{Between: textOf(n.Between), Jitter: textOf(n.Jitter), Processing: textOf(n.Processing)}
-	if n.Table != nil {
-		t.Table = n.Table.Source
-	}
-	if n.Uploads != nil {
-		t.Upload = n.Uploads.Text
-	}
-	return t
-}
-
-// Rounds is the synchronous model of the papers.
-type Rounds struct {
-	Synchronous bool
-	// ConnectionLimit is how many contacts a node accepts in a round; 0: unlimited. A rejected node tries
-	// up to Hunt other peers in the same round (Demers et al. 1987, section 1.4).
-	ConnectionLimit int
-	Hunt            int
-}
-
 // End says why a run ended.
 type End string
 
@@ -205,13 +144,13 @@ func (c Config) Validate() error {
 	if c.Values != nil && len(c.Values) != n {
 		return fmt.Errorf("there are %d values for %d nodes", len(c.Values), n)
 	}
-	if (c.Zones != nil || c.Network.Between != fault.Latency{}) && len(c.Zones) != n {
+	if (c.Zones != nil || c.Network.Between != link.Latency{}) && len(c.Zones) != n {
 		return fmt.Errorf("zones are given for %d of %d nodes", len(c.Zones), n)
 	}
 	if c.Error < 0 || c.Until < 0 || c.Settle != nil && *c.Settle < 0 {
 		return errors.New("the error bound, time limit and settle time cannot be negative")
 	}
-	return c.Network.validate(c.Rounds)
+	return validateLinks(c.Network, c.Rounds)
 }
 
 func (c Config) validateTopic() error {
@@ -231,7 +170,7 @@ func (c Config) validateTopic() error {
 	return gossip.CheckTopic(c.Topic)
 }
 
-func (n Network) validate(r Rounds) error {
+func validateLinks(n link.Settings, r settings.Rounds) error {
 	for _, p := range []struct {
 		name  string
 		value float64
@@ -249,7 +188,7 @@ func (n Network) validate(r Rounds) error {
 		}
 		return nil
 	}
-	if n != (Network{Loss: n.Loss, Duplicate: n.Duplicate}) {
+	if n.HasDelays() {
 		return errors.New("latency and bandwidth do not apply to the synchronous model")
 	}
 	if r.Hunt > 0 && r.ConnectionLimit == 0 {

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 )
 
@@ -21,7 +21,7 @@ func TestStoresCountEveryCopy(t *testing.T) {
 			const n = 12
 			_, err := w.Run(t.Context(), Config{
 				Graph: graph(t, "powerlaw", n, seed), Protocol: newProtocol(t, info.Name), Seed: seed,
-				Network:  Network{Latency: fault.Uniform(1*ms, 40*ms), Duplicate: 0.1},
+				Network:  link.Settings{Latency: link.Uniform(1*ms, 40*ms), Duplicate: 0.1},
 				Faults:   randomFaults(rand.New(rand.NewPCG(seed, 1)), n),
 				Messages: []Message{{Origin: 1}, {Origin: 2, At: 50 * ms}}, Until: 10 * time.Minute,
 			})

@@ -12,7 +12,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -80,21 +80,21 @@ func TestSameSeedSameRun(t *testing.T) {
 	worker := NewWorker()
 	for _, info := range catalog.Protocols() {
 		for name, change := range map[string]func(*Config){
-			"uniform": func(c *Config) { c.Network.Latency = fault.Uniform(5*ms, 20*ms) },
+			"uniform": func(c *Config) { c.Network.Latency = link.Uniform(5*ms, 20*ms) },
 			"per link": func(c *Config) {
-				c.Network = Network{Latency: fault.Exponential(10 * ms), PerLink: true, Bandwidth: 50_000}
+				c.Network = link.Settings{Latency: link.Exponential(10 * ms), PerLink: true, Bandwidth: 50_000}
 			},
 			"upload": func(c *Config) {
-				c.Network = Network{Processing: fault.Uniform(0, 9*ms), Uploads: &netmodel.Uploads{Rest: 20_000}}
+				c.Network = link.Settings{Processing: link.Uniform(0, 9*ms), Uploads: &link.Uploads{Rest: 20_000}}
 				c.Faults = faults
 			},
 			"lossy": func(c *Config) {
-				c.Network = Network{Latency: fault.Normal(10*ms, 3*ms), Loss: .1, Duplicate: .1}
+				c.Network = link.Settings{Latency: link.Normal(10*ms, 3*ms), Loss: .1, Duplicate: .1}
 			},
 			"datagrams": func(c *Config) {
-				c.Network = Network{Latency: fault.Exponential(10 * ms), Datagrams: true}
+				c.Network = link.Settings{Latency: link.Exponential(10 * ms), Datagrams: true}
 			},
-			"faults":      func(c *Config) { c.Network.Latency = fault.Uniform(5*ms, 20*ms); c.Faults = faults },
+			"faults":      func(c *Config) { c.Network.Latency = link.Uniform(5*ms, 20*ms); c.Faults = faults },
 			"synchronous": func(c *Config) { c.Rounds.Synchronous = true },
 			"pause in rounds": func(c *Config) {
 				c.Rounds.Synchronous = true
@@ -136,7 +136,7 @@ func TestLinksKeepTheOrder(t *testing.T) {
 			o := &order{t: t, sent: map[[2]gossip.NodeID][]*gossip.Path{}}
 			run(t, Config{
 				Graph: graph(t, kind, 12, 3), Protocol: newProtocol(t, "flood"), Seed: 3, Observer: o,
-				Network:  Network{Latency: fault.Exponential(10 * ms), Datagrams: datagrams},
+				Network:  link.Settings{Latency: link.Exponential(10 * ms), Datagrams: datagrams},
 				Messages: []Message{{Origin: 1, Relays: 20}, {Origin: 2, Relays: 20}},
 			})
 			assert.Equal(t, datagrams, o.overtook > 0, "%s, datagrams %v", kind, datagrams)
@@ -149,7 +149,7 @@ func TestWhatWaitsKeepsItsOrder(t *testing.T) {
 	o := &order{t: t, sent: map[[2]gossip.NodeID][]*gossip.Path{}}
 	cfg := Config{
 		Graph: graph(t, topology.Full, 6, 3), Protocol: newProtocol(t, "flood"), Observer: o,
-		Network: Network{Latency: fault.Constant(10 * ms)}, Faults: pause(15*ms, 60*ms, 2, 3),
+		Network: link.Settings{Latency: link.Constant(10 * ms)}, Faults: pause(15*ms, 60*ms, 2, 3),
 	}
 	for k := range 10 {
 		cfg.Messages = append(cfg.Messages, Message{At: time.Duration(k) * 10 * ms, Origin: 1, Relays: 2})
@@ -188,7 +188,7 @@ func TestLatencyPerLinkIsAlwaysTheSame(t *testing.T) {
 	o := &delays{}
 	run(t, Config{
 		Graph: graph(t, topology.Circular, 10, 3), Protocol: newProtocol(t, "dedup"), Seed: 3, Observer: o,
-		Network:  Network{Latency: fault.Uniform(1*ms, 100*ms), PerLink: true},
+		Network:  link.Settings{Latency: link.Uniform(1*ms, 100*ms), PerLink: true},
 		Messages: []Message{{Origin: 1}, {At: time.Second, Origin: 1}},
 	})
 	require.Len(t, o.first, 11,

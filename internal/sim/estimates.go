@@ -114,7 +114,7 @@ func (e *estimates) allSettled(s *simulation) bool {
 
 // isolated reports whether faults or loss keep a node from reaching any peer.
 func (s *simulation) isolated(i int) bool {
-	return (s.faults.dead != nil || s.links.loss >= certain) && !s.reachesAny(i) || s.isAmongDroppers(i)
+	return (s.faults.dead != nil || s.links.Loss >= 1) && !s.reachesAny(i) || s.isAmongDroppers(i)
 }
 
 // isAmongDroppers reports whether all peers that a node reaches drop, so that it hears of no value.

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -36,7 +37,7 @@ func TestAMeanNextToNothing(t *testing.T) {
 				cfg := Config{
 					Graph:    graph(t, topology.Full, len(values), 0),
 					Protocol: newProtocol(t, protocol, "jitter", "0"), Seed: 1,
-					Values: values, Error: 1e-6, Rounds: Rounds{Synchronous: synchronous},
+					Values: values, Error: 1e-6, Rounds: settings.Rounds{Synchronous: synchronous},
 				}
 				r := run(t, cfg)
 				assert.Equal(t, Converged, r.End, "%s, %s", name, protocol)
@@ -87,7 +88,7 @@ func TestWhereNothingArrivesAllIsSettled(t *testing.T) {
 			for _, synchronous := range []bool{false, true} {
 				cfg := Config{
 					Graph: graph(t, topology.Full, 5, 0), Protocol: newProtocol(t, protocol), Error: 1e-6,
-					Rounds: Rounds{Synchronous: synchronous},
+					Rounds: settings.Rounds{Synchronous: synchronous},
 				}
 				change(&cfg)
 				r := run(t, cfg)

@@ -6,20 +6,19 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 )
 
 // faults is the state of the faults of a run.
 type faults struct {
 	sim           *simulation
-	applied       int             // number of changes so far
-	breakCount    uint32          // the length of log
-	log           []*linkBreak    // all breaks so far: they lose the packets that are under way
-	active        []*linkBreak    // the breaks that stop packets now, and the pauses
-	dead          []bool          // by node; nil in a run without faults
-	startedAt     []uint32        // by node: breakCount when it was last restarted
-	slowed        []int64         // by node: factor of its delays, thousandths; nil before the first Slow
-	slow          []*fault.Change // each Slow that is not over
-	waiting       []func()        // what happens when paused nodes go on, in its order
+	applied       int          // number of changes so far
+	breakCount    uint32       // the length of log
+	log           []*linkBreak // all breaks so far: they lose the packets that are under way
+	active        []*linkBreak // the breaks that stop packets now, and the pauses
+	dead          []bool       // by node; nil in a run without faults
+	startedAt     []uint32     // by node: breakCount when it was last restarted
+	waiting       []func()     // what happens when paused nodes go on, in its order
 	living        int
 	standingLinks bool // nodes keep their links open, and learn when these go up or down
 }
@@ -32,10 +31,8 @@ const onDemandFrom = 2049
 type linkBreak struct {
 	at     uint32 // breakCount when it began
 	kind   fault.ChangeKind
-	number int      // of the fault
-	nodes  []uint64 // a bit for each node
-	others []uint64 // the same
-	group  []int32  // by node; only for a Split
+	number int // of the fault
+	links  link.Set
 }
 
 func (f *faults) prepare(w *simulation) {
@@ -67,7 +64,7 @@ func (f *faults) isPaused(i uint32) bool { return len(f.active) > 0 && f.hasPaus
 
 func (f *faults) hasPause(i uint32) bool {
 	return slices.ContainsFunc(f.active, func(b *linkBreak) bool {
-		return b.kind == fault.Pause && has(b.nodes, i) && !f.gone(i, b.at)
+		return b.kind == fault.Pause && b.names(i) && !f.gone(i, b.at)
 	})
 }
 
@@ -81,64 +78,36 @@ func (f *faults) gone(i uint32, breakCount uint32) bool {
 
 // blocks reports whether packets from one node to the other are lost now.
 func (f *faults) blocks(from, to uint32) bool {
-	return f.dead != nil && (f.silent(from) || f.silent(to) || anyBreaks(f.active, from, to))
+	return f.isEitherSilent(from, to) || f.sim.links.HasRules() && f.sim.links.conditions(from, to).Drops()
+}
+
+func (f *faults) isEitherSilent(a, b uint32) bool {
+	return f.dead != nil && (f.silent(a) || f.silent(b))
 }
 
 // lost reports whether the link broke after a packet was sent, when breakCount had the given value.
 func (f *faults) lost(from, to uint32, breakCount uint32) bool {
-	return f.breakCount != breakCount && anyBreaks(f.log[breakCount:], from, to)
-}
-
-func anyBreaks(breaks []*linkBreak, from, to uint32) bool {
-	return slices.ContainsFunc(breaks, func(b *linkBreak) bool { return b.breaks(from, to) })
-}
-
-// slowness returns the factor of the delays between two nodes, in thousandths.
-func (f *faults) slowness(from, to uint32) int64 {
-	if f.slowed == nil {
-		return normalDelay
-	}
-	return max(f.slowed[from], f.slowed[to])
+	return f.breakCount != breakCount &&
+		slices.ContainsFunc(f.log[breakCount:], func(b *linkBreak) bool { return b.breaks(from, to) })
 }
 
 // breaks reports whether packets from one node to the other are lost.
 func (b *linkBreak) breaks(from, to uint32) bool {
 	switch b.kind {
-	case fault.Split:
-		return b.group[from] != b.group[to]
-	case fault.Cut, fault.Pause: // a pause has no others, and loses nothing
-		return has(b.nodes, from) && has(b.others, to)
-	case fault.CutEnd:
-		return has(b.nodes, from) && has(b.others, to) || has(b.nodes, to) && has(b.others, from)
+	case fault.Pause:
+		return false
+	case fault.CutEnd: // its links are opened again
+		return b.links.Has(int(from), int(to)) || b.links.Has(int(to), int(from))
 	}
-	return has(b.nodes, from) || has(b.nodes, to)
+	return b.links.Has(int(from), int(to))
 }
 
 // breaksLink reports whether packets are lost in at least one direction.
 func (b *linkBreak) breaksLink(from, to uint32) bool { return b.breaks(from, to) || b.breaks(to, from) }
 
-func has(set []uint64, i uint32) bool { return set[i>>6]>>(i&63)&1 == 1 }
-
-// set returns the bits of some node ids.
-func (f *faults) set(ids []int) []uint64 {
-	bits := make([]uint64, (f.sim.n+63)/64)
-	for _, id := range ids {
-		bits[(id-1)>>6] |= 1 << ((id - 1) & 63)
-	}
-	return bits
-}
-
 // breakLinks loses the packets that are under way on the links that a change is about.
 func (f *faults) breakLinks(c *fault.Change) *linkBreak {
-	b := &linkBreak{kind: c.Kind, number: c.Number, nodes: f.set(c.Nodes), others: f.set(c.Others)}
-	if c.Kind == fault.Split {
-		b.group = make([]int32, f.sim.n)
-		for g, ids := range c.Groups {
-			for _, id := range ids {
-				b.group[id-1] = int32(g + 1)
-			}
-		}
-	}
+	b := &linkBreak{kind: c.Kind, number: c.Number, links: c.Links()}
 	f.log = append(f.log, b)
 	f.breakCount++
 	b.at = f.breakCount
@@ -149,16 +118,19 @@ func (f *faults) breakLinks(c *fault.Change) *linkBreak {
 // apply makes the next change of the timeline.
 func (f *faults) apply(c *fault.Change) {
 	f.applied++
+	var separated [][2]uint32 // the links that were up before a Split
+	if c.Kind == fault.Split {
+		b := f.breakLinks(c)
+		separated, f.active = f.upLinks(b), append(f.active, b)
+	}
+	c.ApplyTo(&f.sim.links.Model)
 	switch c.Kind {
 	case fault.Down:
 		f.crash(c)
 	case fault.Up:
 		f.restart(c)
 	case fault.Split:
-		b := f.breakLinks(c)
-		links := f.upLinks(b)
-		f.active = append(f.active, b)
-		f.notify(gossip.LinkDown, links)
+		f.notify(gossip.LinkDown, separated)
 	case fault.SplitEnd:
 		f.notify(gossip.LinkUp, f.linksToRestore(f.end(c)))
 	case fault.Cut, fault.Pause:
@@ -168,12 +140,6 @@ func (f *faults) apply(c *fault.Change) {
 		f.resetLinks(c)
 	case fault.Reset:
 		f.resetLinks(c)
-	case fault.Slow:
-		f.slow = append(f.slow, c)
-		f.updateDelays()
-	case fault.SlowEnd:
-		f.slow = slices.DeleteFunc(f.slow, func(s *fault.Change) bool { return s.Number == c.Number })
-		f.updateDelays()
 	case fault.Resume:
 		f.end(c)
 	case fault.Drop, fault.Corrupt, fault.Lie, fault.ConductEnd:
@@ -186,21 +152,6 @@ func (f *faults) apply(c *fault.Change) {
 		happen() // or wait again, if the node is still paused
 	}
 	f.sim.tally.recount()
-}
-
-// updateDelays sets how slow each node is. If several faults slow it, the largest factor counts.
-func (f *faults) updateDelays() {
-	if f.slowed == nil {
-		f.slowed = make([]int64, f.sim.n)
-	}
-	for i := range f.slowed {
-		f.slowed[i] = normalDelay
-	}
-	for _, c := range f.slow {
-		for _, id := range c.Nodes {
-			f.slowed[id-1] = max(f.slowed[id-1], int64(c.Factor*normalDelay+0.5))
-		}
-	}
 }
 
 func (f *faults) crash(c *fault.Change) {
@@ -330,18 +281,11 @@ func (f *faults) linksToRestore(b *linkBreak) [][2]uint32 {
 }
 
 // names reports whether the change named a node, which for a cut means: before the arrow.
-func (b *linkBreak) names(i uint32) bool {
-	if b.kind == fault.Split {
-		return b.group[i] > 0
-	}
-	return has(b.nodes, i)
-}
+func (b *linkBreak) names(i uint32) bool { return b.links.Names(int(i)) }
 
 // linkDown reports whether a link is down. A cut does not bring it down, because no node notices a cut.
 func (f *faults) linkDown(from, to uint32) bool {
-	return f.dead[from] || f.dead[to] || slices.ContainsFunc(f.active, func(b *linkBreak) bool {
-		return b.kind == fault.Split && b.breaks(from, to)
-	})
+	return f.dead[from] || f.dead[to] || f.sim.links.HasRules() && f.sim.links.conditions(from, to).IsSeparated
 }
 
 // notify tells living nodes that their links to peers went up or down.

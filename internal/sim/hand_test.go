@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"slices"
 	"testing"
 	"time"
 
@@ -9,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -48,7 +49,7 @@ func TestLaterMessagesTakeAsLong(t *testing.T) {
 // TestLingerByHand has a line of two links, and 4 messages 1 ms apart. The first leaves at once, and the
 // others together, 50 ms after the second. Node 2 has been silent for long enough by then.
 func TestLingerByHand(t *testing.T) {
-	cfg := Config{Graph: graph(t, topology.Line, 3, 0), Network: Network{Latency: fault.Constant(10 * ms)}}
+	cfg := Config{Graph: graph(t, topology.Line, 3, 0), Network: link.Settings{Latency: link.Constant(10 * ms)}}
 	for i := range time.Duration(4) {
 		cfg.Messages = append(cfg.Messages, Message{At: i * ms, Origin: 1})
 	}
@@ -68,7 +69,7 @@ func TestLingerByHand(t *testing.T) {
 func TestARunWaitsForCopiesThatLinger(t *testing.T) {
 	cfg := Config{
 		Graph: graph(t, topology.Circular, 6, 0), Protocol: newProtocol(t, "flood", "linger", "1s"),
-		Network: Network{Latency: fault.Constant(10 * ms)}, Messages: []Message{{Origin: 1, Relays: 3}},
+		Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []Message{{Origin: 1, Relays: 3}},
 		Faults: fault.Timeline{{Kind: fault.Cut, Groups: [][]int{{1}, {4}}}}, // they have no link
 	}
 	requireFigures(t, figures{"payload_messages": 3 * 2 * 6}, run(t, cfg))
@@ -79,7 +80,7 @@ func TestARunWaitsForCopiesThatLinger(t *testing.T) {
 func TestWarmup(t *testing.T) {
 	for _, protocol := range []string{"flood", "plumtree"} {
 		cfg := Config{Graph: graph(t, topology.Random, 50, 3), Protocol: newProtocol(t, protocol),
-			Network:  Network{Latency: fault.Constant(10 * ms)},
+			Network:  link.Settings{Latency: link.Constant(10 * ms)},
 			Messages: []Message{{Origin: 7}}, Curve: true,
 			Faults: fault.Timeline{{Kind: fault.Down, Nodes: []int{3}}},
 		}
@@ -161,7 +162,7 @@ func TestByHand(t *testing.T) {
 				"end_time": 1.01},
 		}, {
 			"a hop is a round", topology.Circular, 8, "dedup",
-			func(c *Config) { c.Rounds.Synchronous = true; c.Network.Latency = fault.Latency{} }, Covered,
+			func(c *Config) { c.Rounds.Synchronous = true; c.Network.Latency = link.Latency{} }, Covered,
 			[]int{1, 2, 2, 2, 1},
 			figures{"t_last": 4, "t_avg": 16.0 / 7, "t_50": 2, "messages": 9, "rmr": 2.0 / 7, "end_time": 5},
 		}, {
@@ -252,7 +253,7 @@ func TestByHand(t *testing.T) {
 		}, {
 			"what waited for a round arrives in it", topology.Line, 3, "dedup",
 			func(c *Config) {
-				c.Rounds.Synchronous, c.Network.Latency = true, fault.Latency{}
+				c.Rounds.Synchronous, c.Network.Latency = true, link.Latency{}
 				round := RoundLength(c.Protocol)
 				c.Faults = pause(round, 5*round, 2)
 			}, Covered, []int{1, 1, 1},
@@ -260,7 +261,7 @@ func TestByHand(t *testing.T) {
 		}, {
 			"a client waits for a round", topology.Line, 3, "dedup",
 			func(c *Config) {
-				c.Rounds.Synchronous, c.Network.Latency = true, fault.Latency{}
+				c.Rounds.Synchronous, c.Network.Latency = true, link.Latency{}
 				c.Faults = pause(0, 5*RoundLength(c.Protocol), 1)
 			}, Covered, []int{1, 1, 1},
 			figures{"t_last": 2, "end_time": 7},
@@ -280,7 +281,7 @@ func TestByHand(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			cfg := Config{
 				Graph: graph(t, c.kind, c.n, 1), Protocol: newProtocol(t, c.protocol), Seed: 1,
-				Network: Network{Latency: fault.Constant(10 * ms)}, Messages: []Message{{Origin: 1}},
+				Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []Message{{Origin: 1}},
 			}
 			if c.change != nil {
 				c.change(&cfg)
@@ -305,10 +306,10 @@ func pause(from, to time.Duration, nodes ...int) fault.Timeline {
 func TestCurveOfALine(t *testing.T) {
 	cfg := Config{
 		Graph: graph(t, topology.Line, 4, 1), Protocol: newProtocol(t, "dedup"), Curve: true,
-		Network: Network{Latency: fault.Constant(10 * ms)}, Messages: []Message{{Origin: 2}},
+		Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []Message{{Origin: 2}},
 	}
 	assert.Equal(t, []Point{{0, .25}, {.01, .75}, {.02, 1}}, run(t, cfg).Curve)
-	cfg.Network, cfg.Rounds.Synchronous = Network{}, true
+	cfg.Network, cfg.Rounds.Synchronous = link.Settings{}, true
 	assert.Equal(t, []Point{{0, .25}, {1, .75}, {2, 1}}, run(t, cfg).Curve)
 }
 
@@ -317,7 +318,7 @@ func TestCurveOfALine(t *testing.T) {
 func TestCurveOfNothing(t *testing.T) {
 	cfg := Config{
 		Graph: graph(t, topology.Line, 4, 1), Protocol: newProtocol(t, "dedup"), Curve: true,
-		Network:  Network{Latency: fault.Constant(10 * ms)},
+		Network:  link.Settings{Latency: link.Constant(10 * ms)},
 		Messages: []Message{{Origin: 1}},
 		Faults:   fault.Timeline{{At: 5 * ms, Kind: fault.Down, Nodes: []int{1}}},
 	}
@@ -353,9 +354,8 @@ func TestEveryMetricIsPossibleWhereItIs(t *testing.T) {
 		r := run(t, cfg)
 		for _, m := range Metrics() {
 			_, measured := r.Value(m.Name)
-			needsMore := m.NeedsZones() || m.NeedsMembership() || m.NeedsWrites() || m.NeedsCorruption() ||
-				m.NeedsSignatures() || m.NeedsLiars() || m.NeedsUrgent()
-			assert.Equal(t, measured, m.Possible(info, n) && !needsMore, "%s of %s", m.Name, info.Name)
+			network := &settings.Network{Nodes: n, Protocol: cfg.Protocol, Load: settings.Load{Count: len(cfg.Messages)}}
+			assert.Equal(t, measured, settings.Unmet(m.Needs(), "", network) == nil, "%s of %s", m.Name, info.Name)
 		}
 	}
 	r := run(t, Config{
@@ -363,12 +363,9 @@ func TestEveryMetricIsPossibleWhereItIs(t *testing.T) {
 	})
 	_, measured := r.Value("control_bytes")
 	assert.False(t, measured)
-	info, err := catalog.LookupProtocol("pushsum")
-	require.NoError(t, err)
-	at := slices.IndexFunc(Metrics(), func(m Metric) bool { return m.Name == "control_bytes" })
-	controlBytes := Metrics()[at]
-	assert.False(t, controlBytes.Possible(info, skipBytesFrom))
-	assert.True(t, controlBytes.Possible(info, skipBytesFrom-1))
+	needs, protocol := metricNamed("control_bytes").Needs(), newProtocol(t, "pushsum")
+	assert.Error(t, settings.Unmet(needs, "", &settings.Network{Nodes: skipBytesFrom, Protocol: protocol}))
+	assert.NoError(t, settings.Unmet(needs, "", &settings.Network{Nodes: skipBytesFrom - 1, Protocol: protocol}))
 }
 
 func TestWhatMakesNoSenseIsRefused(t *testing.T) {
@@ -393,11 +390,11 @@ func TestWhatMakesNoSenseIsRefused(t *testing.T) {
 		"a negative time":       {func(c *Config) { c.Until = -1 }, "cannot be negative"},
 		"a limit without rounds": {func(c *Config) { c.Rounds.ConnectionLimit = 1 },
 			"apply only to the synchronous model"},
-		"hunting without a limit": {func(c *Config) { c.Rounds = Rounds{Synchronous: true, Hunt: 1} },
+		"hunting without a limit": {func(c *Config) { c.Rounds = settings.Rounds{Synchronous: true, Hunt: 1} },
 			"hunt needs a connection limit"},
 		"latency in rounds": {func(c *Config) {
 			c.Rounds.Synchronous = true
-			c.Network.Latency = fault.Constant(1)
+			c.Network.Latency = link.Constant(1)
 		}, "do not apply"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -414,7 +411,7 @@ func synchronous(t testing.TB, n int, protocol string, params ...string) Config 
 	params = append([]string{"jitter", "0", "max_interval", "0"}, params...)
 	return Config{
 		Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, protocol, params...),
-		Rounds:   Rounds{Synchronous: true},
+		Rounds:   settings.Rounds{Synchronous: true},
 		Messages: []Message{{Origin: 1}},
 	}
 }

@@ -1,31 +1,24 @@
 package sim
 
 import (
-	"cmp"
 	"math/bits"
 	"math/rand/v2"
 	"slices"
 	"time"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 )
 
-// links is the model of the links: how long packets take, and which get lost.
+// links carries out the link model: it draws latencies and losses, and keeps the order of packets.
 type links struct {
-	Network
-	random    *rand.Rand
-	loss      chance
-	duplicate chance
-	sampler   fault.Sampler
-	between   fault.Sampler // for nodes of different zones
-	jitter    fault.Sampler // for the times of the table
-	zones     zones
-	seed      uint64
-	size      int             // bytes of the packet that is being sent
-	isSent    bool            // an uplink has sent these bytes, within the bandwidth
-	datagram  bool            // that packet keeps no order
-	priority  gossip.Priority // of that packet, if it goes into an uplink
+	link.Model
+	random   *rand.Rand
+	seed     uint64
+	size     int             // bytes of the packet that is being sent
+	isSent   bool            // an uplink has sent these bytes, within the bandwidth
+	datagram bool            // that packet keeps no order
+	priority gossip.Priority // of that packet, if it goes into an uplink
 
 	// The times of a link are stored at its index in the adjacency list. Complete graphs have no such list:
 	// we use a matrix, or hash tables if it would be too large.
@@ -80,11 +73,6 @@ func (t *linkTimes) setBack(by int64) {
 	}
 }
 
-// chance is a probability times 2^63.
-type chance uint64
-
-func chanceOf(p float64) chance { return chance(p * (1 << 63)) }
-
 func (l *links) prepare(s *simulation) {
 	cfg := s.cfg
 	first, adj := cfg.Graph.Adjacency()
@@ -92,14 +80,12 @@ func (l *links) prepare(s *simulation) {
 		first, adj = nil, nil
 	}
 	*l = links{
-		Network: cfg.Network, random: s.networkRandom, seed: cfg.Seed,
-		loss: chanceOf(cfg.Network.Loss), duplicate: chanceOf(cfg.Network.Duplicate),
+		Model: link.NewModel(cfg.Network, cfg.Zones), random: s.networkRandom, seed: cfg.Seed,
 		first: first, adj: adj,
 		lastArrival: l.lastArrival, busyUntil: l.busyUntil, lastBatch: l.lastBatch,
 		lingers: cfg.Protocol.Linger() > 0,
 	}
-	l.prepareLatencies(cfg.Zones)
-	sameLatency := l.sampler.Fixed() && l.between.Fixed() && l.jitter.Fixed() || l.PerLink
+	sameLatency := l.HasFixedLatency() || l.PerLink
 	l.keepOrder = !l.Datagrams && !cfg.Rounds.Synchronous && (!sameLatency || len(cfg.Faults) > 0)
 	directions := len(adj)
 	if first == nil {
@@ -119,16 +105,10 @@ func (l *links) prepare(s *simulation) {
 	}
 }
 
-func (l *links) prepareLatencies(zoneOf []int) {
-	l.zones, l.sampler, l.jitter = zoneOf, l.Latency.Sampler(), l.Jitter.Sampler()
-	l.between = cmp.Or(l.Between, l.Latency).Sampler()
-}
-
 // Latencies returns a function that draws the latency of a packet between two node indexes, as a run does. For
 // zoneOf, see Config.Zones.
-func (n Network) Latencies(zoneOf []int, seed uint64) func(from, to int) time.Duration {
-	l := &links{Network: n, random: rand.New(rand.NewPCG(seed, 0)), seed: seed}
-	l.prepareLatencies(zoneOf)
+func Latencies(n link.Settings, zoneOf []int, seed uint64) func(from, to int) time.Duration {
+	l := &links{Model: link.NewModel(n, zoneOf), random: rand.New(rand.NewPCG(seed, 0)), seed: seed}
 	return func(from, to int) time.Duration { return time.Duration(l.latency(uint32(from), uint32(to))) }
 }
 
@@ -140,10 +120,11 @@ func (l *links) joinsBatch(from, to uint32, now int64) bool {
 	return joins
 }
 
-func (l *links) drawLoss() bool { return l.loss > 0 && chance(l.random.Uint64()>>1) < l.loss }
+func (l *links) conditions(from, to uint32) link.Conditions { return l.Conditions(int(from), int(to)) }
 
-func (l *links) drawDuplicate() bool {
-	return l.duplicate > 0 && chance(l.random.Uint64()>>1) < l.duplicate
+// draw reports whether something happens that has a probability. For 0, it takes no random number.
+func (l *links) draw(probability float64) bool {
+	return probability > 0 && l.random.Uint64()>>1 < uint64(probability*(1<<63))
 }
 
 // setPacket notes what the delay of the next packet depends on.
@@ -151,8 +132,8 @@ func (l *links) setPacket(p *gossip.Packet, size int, hasMembership bool) {
 	l.size, l.isSent, l.datagram = size, false, hasMembership && p.Datagram()
 }
 
-// arrivalTime returns when a packet arrives that is sent now. Its latency is multiplied by slowed/1000.
-func (l *links) arrivalTime(from, to uint32, now, slowed int64) int64 {
+// arrivalTime returns when a packet arrives that is sent now.
+func (l *links) arrivalTime(from, to uint32, now int64) int64 {
 	direction, sentNow := int64(0), now
 	if l.keepOrder || l.Bandwidth > 0 {
 		direction = l.directionIndex(from, to)
@@ -161,8 +142,8 @@ func (l *links) arrivalTime(from, to uint32, now, slowed int64) int64 {
 		now = l.sentAt(direction, now)
 	}
 	delay := l.latency(from, to)
-	if slowed != normalDelay {
-		delay = timesThousandths(delay, slowed)
+	if l.HasRules() {
+		delay = timesThousandths(delay, int64(float64(l.conditions(from, to).Factor*1000)+0.5))
 	}
 	if delay > int64(1<<62)-now {
 		delay = int64(1<<62) - now // later than any run ends
@@ -175,15 +156,12 @@ func (l *links) arrivalTime(from, to uint32, now, slowed int64) int64 {
 	return arrives
 }
 
-// useBandwidth makes a lost packet take its time on the link: it gets lost behind the link.
+// useBandwidth lets a lost packet occupy the link, as if it were dropped at the far end.
 func (l *links) useBandwidth(from, to uint32, now int64) {
 	if l.Bandwidth > 0 {
 		l.sentAt(l.directionIndex(from, to), now)
 	}
 }
-
-// normalDelay is the delay factor of a node that is not slow, in thousandths.
-const normalDelay = 1000
 
 // timesThousandths returns ns * thousandths / 1000, or a very large number if that overflows.
 func timesThousandths(ns, thousandths int64) int64 {
@@ -196,16 +174,8 @@ func timesThousandths(ns, thousandths int64) int64 {
 }
 
 func (l *links) latency(from, to uint32) int64 {
-	sampler := &l.sampler
-	if l.zones.apart(from, to) {
-		sampler = &l.between
-	}
-	var base int64
-	if l.Table != nil {
-		if measured, ok := l.Table.Between(int(from), int(to)); ok {
-			base, sampler = int64(measured), &l.jitter
-		}
-	}
+	measured, sampler := l.Delay(int(from), int(to))
+	base := int64(measured)
 	switch {
 	case sampler.Fixed():
 		return base + sampler.Draw(0)

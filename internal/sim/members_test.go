@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
@@ -42,7 +43,7 @@ func withFaults(t testing.TB, protocol *gossip.Protocol, kind string, n int, see
 	line, err := plan.Timeline(n, seed, 1)
 	require.NoError(t, err)
 	return Config{Graph: graph(t, kind, n, seed), Protocol: protocol, Seed: seed, Faults: line,
-		Network: Network{Latency: fault.Uniform(ms, 40*ms)}, Messages: []Message{{Origin: 1}}}
+		Network: link.Settings{Latency: link.Uniform(ms, 40*ms)}, Messages: []Message{{Origin: 1}}}
 }
 
 // Every protocol that guarantees delivery does so over every membership, after short storms and after long
@@ -123,7 +124,7 @@ func TestMembershipsInBothModelsOfTime(t *testing.T) {
 		_, err := readTrace(strings.NewReader(trace))
 		assert.NoError(t, err)
 
-		cfg.Network, cfg.Rounds.Synchronous, cfg.Until = Network{}, true, 0
+		cfg.Network, cfg.Rounds.Synchronous, cfg.Until = link.Settings{}, true, 0
 		want := figures{"coverage": 1}
 		if cfg.Protocol.HasOverlay() {
 			want["components"] = 1
@@ -142,7 +143,7 @@ func TestMembershipsInBothModelsOfTime(t *testing.T) {
 func TestHyParViewComesToRestOnAStar(t *testing.T) {
 	for seed := range uint64(20) {
 		cfg := withFaults(t, over(t, "hyparview", "", "quick_start=0 shuffle_passive=0"), "star", 30, seed)
-		cfg.Network = Network{}
+		cfg.Network = link.Settings{}
 		requireFigures(t, figures{"coverage": 1}, run(t, cfg))
 	}
 }

@@ -3,9 +3,8 @@ package sim
 import (
 	"math"
 	"slices"
-	"strings"
 
-	"gossip/internal/core/gossip"
+	"gossip/internal/model/settings"
 )
 
 // Metric is a number that describes a run.
@@ -14,82 +13,9 @@ type Metric struct {
 	Unit   string `json:"unit"` // "time" means rounds in the synchronous model, otherwise seconds
 	Axis   string `json:"axis"` // for figures, which put the unit before a time
 	Source string `json:"source"`
-	scope  scope
+	scope  *scope // nil if a protocol or a membership defines the metric
 	Doc    string `json:"doc"`
 }
-
-// scope says which runs can have a metric.
-type scope uint8
-
-const (
-	always       scope = iota
-	spreading          // protocols that spread messages
-	aggregation        // protocols that aggregate
-	training           // protocols that learn
-	bytesCounted       // all runs except aggregation from skipBytesFrom nodes on
-	membership         // runs with a membership
-	sharedState        // runs with writes
-	ofRow              // runs with the protocol or the membership that defines it
-)
-
-// NeedsMembership reports whether only runs with a membership can have the metric.
-func (m Metric) NeedsMembership() bool { return m.scope == membership }
-
-// NeedsMessages reports whether only runs with messages can have the metric.
-func (m Metric) NeedsMessages() bool { return m.scope == spreading }
-
-// NeedsLearning reports whether only runs of a protocol that learns have the metric.
-func (m Metric) NeedsLearning() bool { return m.scope == training }
-
-// NeedsCrash reports whether only runs in which a node crashes have the metric.
-func (m Metric) NeedsCrash() bool { return strings.HasPrefix(m.Name, "detect_") }
-
-// NeedsCorruption reports whether only runs with a corrupt fault have the metric.
-func (m Metric) NeedsCorruption() bool { return strings.HasPrefix(m.Name, "changed_") }
-
-// NeedsUrgent reports whether only runs with --urgent have the metric.
-func (m Metric) NeedsUrgent() bool { return m.Name == "t_urgent" || m.Name == "t_ordinary" }
-
-// NeedsWrites reports whether only runs with writes can have the metric.
-func (m Metric) NeedsWrites() bool { return m.scope == sharedState }
-
-// Possible reports whether runs of a protocol with this many nodes can have the metric. A run may still
-// lack it, and for the metric of a membership it returns false.
-func (m Metric) Possible(info gossip.ProtocolInfo, nodes int) bool {
-	switch m.scope {
-	case spreading:
-		return info.SpreadsMessages()
-	case aggregation:
-		return info.Aggregates() && m.fits(info.Statistic)
-	case training:
-		return info.Learns()
-	case ofRow:
-		return m.IsAmong(info.Metrics)
-	case bytesCounted:
-		return !info.Aggregates() || nodes < skipBytesFrom
-	}
-	return true
-}
-
-// IsOfAggregation reports whether only protocols that aggregate can have the metric.
-func (m Metric) IsOfAggregation() bool { return m.scope == aggregation }
-
-// fits reports whether a metric of aggregation applies to a statistic.
-func (m Metric) fits(statistic gossip.Statistic) bool {
-	if statistic == gossip.Median {
-		return m.Name != "mass_error"
-	}
-	return m.Name != "rank_error"
-}
-
-// NeedsLiars reports whether only runs with a lie fault have the metric.
-func (m Metric) NeedsLiars() bool { return m.Name == "liar_pull" || m.IsAmong(liarMetrics()) }
-
-// NeedsSignatures reports whether only signed runs have the metric.
-func (m Metric) NeedsSignatures() bool { return m.Name == "rejected" }
-
-// NeedsZones reports whether only runs with zones have the metric.
-func (m Metric) NeedsZones() bool { return strings.HasPrefix(m.Name, "between_") }
 
 // Metrics returns all metrics. Package spread computes those of how messages spread.
 func Metrics() []Metric { return append(metrics[:len(metrics):len(metrics)], rowMetrics()...) }
@@ -117,9 +43,9 @@ var metrics = [...]Metric{
 	{"t_avg", "time", "to delivery, on average", demers, spreading,
 		"mean time from publishing a message to its delivery, over the live nodes that received it " +
 			"from a peer"},
-	{"t_urgent", "time", "to delivery of urgent messages", common, spreading,
+	{"t_urgent", "time", "to delivery of urgent messages", common, spreading.with(settings.Urgent),
 		"with --urgent: t_avg of the urgent messages"},
-	{"t_ordinary", "time", "to delivery of ordinary messages", common, spreading,
+	{"t_ordinary", "time", "to delivery of ordinary messages", common, spreading.with(settings.Urgent),
 		"with --urgent: t_avg of the messages that are not urgent"},
 	{"t_last", "time", "to the last delivery", demers, spreading,
 		"time from publishing a message to its last delivery at a live node, even if coverage stays " +
@@ -141,7 +67,7 @@ var metrics = [...]Metric{
 	{"control_messages", "packets", "control packets sent", common, always,
 		"total packets sent that carry no message (control packets), such as requests, replies, " +
 			"announcements and fingerprints; excludes membership packets"},
-	{"batches", "batches", "batches of packets sent", common, spreading,
+	{"batches", "batches", "batches of packets sent", common, spreading.simulated(),
 		"total payload and control packets sent, where packets that the linger parameter sends " +
 			"together on one link count as one"},
 	{"payload_bytes", "bytes", "payload bytes sent", common, always,
@@ -150,10 +76,10 @@ var metrics = [...]Metric{
 	{"control_bytes", "bytes", "control bytes sent", common, bytesCounted,
 		"total size of the packets sent that carry no message, excluding membership packets; not " +
 			"counted for aggregation with more than 10,000 nodes"},
-	{"between_messages", "packets", "packets sent between zones", common, always,
+	{"between_messages", "packets", "packets sent between zones", common, always.with(settings.Zones).simulated(),
 		"with zones: total packets sent from one zone to another, including membership packets " +
 			"(see between_membership)"},
-	{"between_bytes", "bytes", "bytes sent between zones", common, bytesCounted,
+	{"between_bytes", "bytes", "bytes sent between zones", common, bytesCounted.with(settings.Zones).simulated(),
 		"with zones: total size of the packets sent from one zone to another; not counted for " +
 			"aggregation with more than 10,000 nodes"},
 	{"duplicates", "copies/node", "duplicates per node", common, spreading,
@@ -166,38 +92,38 @@ var metrics = [...]Metric{
 		"last delivery hop: the maximum hop count of any delivery at a live node"},
 	{"mean_hop", "hops", "mean hop count", common, spreading,
 		"mean hop count of the deliveries at live nodes, including the origin with 0 hops"},
-	{"changed_delivered", "fraction", "deliveries with a changed text", common, spreading,
+	{"changed_delivered", "fraction", "deliveries with a changed text", common, spreading.with(settings.Corruption),
 		"with a corrupt fault: fraction of the deliveries at live honest nodes in which the text was not that " +
 			"of the origin"},
-	{"changed_held", "fraction", "stored messages with a changed text", common, spreading,
+	{"changed_held", "fraction", "stored messages with a changed text", common, spreading.with(settings.Corruption),
 		"with a corrupt fault: fraction of the messages at live honest nodes that have a changed text at the " +
 			"end of the run; with most protocols, a shorter text replaces the original after its delivery"},
-	{"max_load", "packets", "packets at the busiest node", common, always,
+	{"max_load", "packets", "packets at the busiest node", common, always.simulated(),
 		"maximum number of packets that one node sent and received, including membership packets"},
-	{"lost", "packets", "packets lost", common, always,
+	{"lost", "packets", "packets lost", common, always.simulated(),
 		"total packets dropped by packet loss or by a fault"},
 	{"accepted", "texts", "messages accepted", common, spreading,
 		"number of messages that their origin accepted from a client; a crashed origin accepts none"},
-	{"rejected", "copies", "copies rejected", common, spreading,
+	{"rejected", "copies", "copies rejected", common, spreading.with(settings.Signatures),
 		"with --signed: total copies that honest nodes rejected because they had no valid signature; they " +
 			"count as neither deliveries nor duplicates"},
-	{"variance_factor", "ratio", "variance factor per round", jelasity, aggregation,
+	{"variance_factor", "ratio", "variance factor per round", jelasity, aggregation.simulated(),
 		"aggregation: factor by which the variance of the estimates is multiplied in each round, as a " +
 			"geometric mean over the rounds; lower is faster"},
 	{"relative_error", "ratio", "maximum relative error", "Kempe et al. 2003", aggregation,
 		"aggregation: maximum difference between a live node's final estimate and the true mean or median, " +
 			"divided by that, or by the largest absolute value if that is near 0; a median, and a mean with " +
 			"liars, is that of the honest nodes' values"},
-	{"mass_error", "ratio", "relative error of the sum", "Kempe et al. 2003", aggregation,
+	{"mass_error", "ratio", "relative error of the sum", "Kempe et al. 2003", aggregation.with(ofMean).simulated(),
 		"aggregation: error in mass conservation: the difference between the initial sum and the sum " +
 			"over nodes, packets in flight and lost packets, divided by the sum of the absolute initial " +
 			"values; undefined if all values are 0"},
-	{"rounds", "rounds", "rounds until the run ends", "Kempe et al. 2003", aggregation,
+	{"rounds", "rounds", "rounds until the run ends", "Kempe et al. 2003", aggregation.simulated(),
 		"aggregation: number of rounds, or protocol cycles in continuous time, until the run ends"},
-	{"rank_error", "fraction", "error in rank", "Doerr et al. 2011", aggregation,
+	{"rank_error", "fraction", "error in rank", "Doerr et al. 2011", aggregation.with(ofMedian),
 		"aggregation: for a median, the fraction of the honest nodes' values by which a live node's final " +
 			"estimate misses the median in rank, averaged over the nodes; 0.01 is the 49th or 51st percentile"},
-	{"liar_pull", "fraction", "fraction of the way to the lie", common, aggregation,
+	{"liar_pull", "fraction", "fraction of the way to the lie", common, aggregation.with(settings.Liars),
 		"aggregation: with a lie fault, how far the mean of the honest nodes' final estimates has moved from " +
 			"the true result (0) to the mean of the values that the liars claim (1)"},
 	{"test_error", "fraction", "test error", ormandi, training,
@@ -207,16 +133,16 @@ var metrics = [...]Metric{
 		"learning: test_error after 10 cycles, which shows how fast the nodes learn"},
 	{"test_error_max", "fraction", "test error of the worst node", common, training,
 		"learning: the largest test error of a live honest node at the end of the run"},
-	{"detect_first", "time", "until a crash is first detected", swimPapers, membership,
+	{"detect_first", "time", "until a crash is first detected", swimPapers, crashes,
 		"membership: time from a crash until the first node suspects the crashed node or declares it " +
 			"dead, averaged over the detected crashes"},
-	{"detect_dead", "time", "until a crashed node is declared dead", swimPapers, membership,
+	{"detect_dead", "time", "until a crashed node is declared dead", swimPapers, crashes,
 		"membership: time from a crash until the first node declares the crashed node dead, averaged " +
 			"over the crashed nodes that were declared dead"},
-	{"detect_mean", "time", "until the average node learns of a crash", common, membership,
+	{"detect_mean", "time", "until the average node learns of a crash", common, crashes,
 		"membership: time from a crash until a node declares the crashed node dead, averaged over the nodes " +
 			"that do so before it restarts or the run ends, and then over the crashed nodes that were declared dead"},
-	{"detect_last", "time", "until the last node learns of a crash", swimPapers, membership,
+	{"detect_last", "time", "until the last node learns of a crash", swimPapers, crashes,
 		"membership: time from a crash until the last node declares the crashed node dead, among the " +
 			"nodes that do so before it restarts or the run ends; averaged over the crashed nodes that were " +
 			"declared dead"},
@@ -237,26 +163,28 @@ var metrics = [...]Metric{
 	{"node_hours", "node-hours", "observed node-hours", common, membership,
 		"membership: the hours for which the nodes were live, summed over all nodes; the divisor of " +
 			"false_positive_rate and false_alarm_rate"},
-	{"member_load", "packets", "membership packets per node and period", swimPapers, membership,
+	{"member_load", "packets", "membership packets per node and period", swimPapers, membership.simulated(),
 		"membership: number of membership packets sent per live node and membership period, averaged over " +
 			"the run, including the reaction to faults"},
-	{"member_bytes", "bytes", "membership bytes per node and period", swimPapers, membership,
+	{"member_bytes", "bytes", "membership bytes per node and period", swimPapers, membership.simulated(),
 		"membership: size of the membership packets sent per live node and membership period, " +
 			"averaged over the run; excludes IP, UDP and TCP headers, and the addresses and signatures that " +
 			"real nodes add"},
-	{"member_bandwidth", "B/node/s", "membership bytes per node and second", common, membership,
+	{"member_bandwidth", "B/node/s", "membership bytes per node and second", common, membership.simulated(),
 		"membership: bytes sent per live node and second, including IP, UDP and TCP headers, averaged over " +
 			"the run; for a membership that models a real system, in the encoding of that system"},
-	{"member_idle_load", "packets", "idle membership packets per node and period", common, membership,
+	{"member_idle_load", "packets", "idle membership packets per node and period", common, membership.simulated(),
 		"membership: member_load in the second half of the warm-up (--settle), so without faults and " +
 			"independent of the length of the run"},
-	{"member_idle_bytes", "bytes", "idle membership bytes per node and period", common, membership,
+	{"member_idle_bytes", "bytes", "idle membership bytes per node and period", common, membership.simulated(),
 		"membership: member_bytes in the second half of the warm-up (--settle)"},
-	{"member_idle_bandwidth", "B/node/s", "idle membership bytes per node and second", common, membership,
+	{"member_idle_bandwidth", "B/node/s", "idle membership bytes per node and second", common,
+		membership.simulated(),
 		"membership: member_bandwidth in the second half of the warm-up (--settle)"},
-	{"member_messages", "packets", "membership packets sent", common, membership,
+	{"member_messages", "packets", "membership packets sent", common, membership.simulated(),
 		"membership: total membership packets sent"},
-	{"between_membership", "packets", "membership packets sent between zones", common, membership,
+	{"between_membership", "packets", "membership packets sent between zones", common,
+		membership.with(settings.Zones).simulated(),
 		"membership: with zones, the membership packets among between_messages"},
 	{"in_degree", "nodes", "mean in-degree", views, membership,
 		"membership: mean in-degree at the end of the run: the number of live nodes that have a given " +
@@ -274,7 +202,7 @@ var metrics = [...]Metric{
 	{"one_sided", "links", "asymmetric links", common, membership,
 		"membership: total asymmetric links at the end of the run: a live node has a live peer that " +
 			"does not have it as a peer"},
-	{"passive_view", "nodes", "size of the passive view", common, membership,
+	{"passive_view", "nodes", "size of the passive view", common, membership.simulated(),
 		"membership: mean number of members in a live node's partial view that are not its peers, at " +
 			"the end of the run"},
 	{"agreement", "fraction", "nodes that have the same state", common, sharedState,
@@ -283,7 +211,7 @@ var metrics = [...]Metric{
 	{"t_agree", "time", "from the last write to convergence", common, sharedState,
 		"shared state: time from the last write until all live nodes have identical state; needs " +
 			"--write"},
-	{"events", "steps", "events processed", common, always,
+	{"events", "steps", "events processed", common, always.simulated(),
 		"total events that the nodes processed, such as received packets and expired timers"},
 }
 

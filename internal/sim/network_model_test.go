@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/fault"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/link"
 	"gossip/topology"
 )
 
@@ -21,7 +21,7 @@ func uploading(t *testing.T, kind string, n int) Config {
 	r := run(t, cfg)
 	size, _ := r.Value("payload_bytes")
 	cfg.Graph = graph(t, kind, n, 1)
-	cfg.Network = Network{Latency: fault.Constant(10 * ms), Uploads: &netmodel.Uploads{Rest: int64(size)}}
+	cfg.Network = link.Settings{Latency: link.Constant(10 * ms), Uploads: &link.Uploads{Rest: int64(size)}}
 	return cfg
 }
 
@@ -76,7 +76,7 @@ func TestUploadByHand(t *testing.T) {
 // Probes do not wait for a large message, and the run waits for an upload that takes minutes.
 func TestASlowUploadWithAMembership(t *testing.T) {
 	cfg := withFaults(t, over(t, "swim", "dedup", ""), topology.Full, 4, 1)
-	cfg.Messages[0].Text, cfg.Network.Uploads = strings.Repeat("x", 200_000), &netmodel.Uploads{Rest: 4000}
+	cfg.Messages[0].Text, cfg.Network.Uploads = strings.Repeat("x", 200_000), &link.Uploads{Rest: 4000}
 	r := run(t, cfg)
 	requireFigures(t, figures{"coverage": 1, "false_suspicions": 0}, r)
 	last, _ := r.Value("t_last")
@@ -86,7 +86,7 @@ func TestASlowUploadWithAMembership(t *testing.T) {
 func TestProcessingDelayAtEachHop(t *testing.T) {
 	cfg := Config{Graph: graph(t, topology.Line, 5, 1), Protocol: newProtocol(t, "dedup"),
 		Messages: []Message{{Origin: 1}},
-		Network:  Network{Latency: fault.Constant(10 * ms), Processing: fault.Constant(3 * ms)}}
+		Network:  link.Settings{Latency: link.Constant(10 * ms), Processing: link.Constant(3 * ms)}}
 	requireFigures(t, figures{"t_last": 0.052}, run(t, cfg))
 	cfg.Faults = fault.Timeline{{Kind: fault.Slow, Nodes: []int{5}, Factor: 2}}
 	requireFigures(t, figures{"t_last": 0.062}, run(t, cfg))
@@ -99,14 +99,14 @@ func TestProcessingDelayAtEachHop(t *testing.T) {
 }
 
 func TestLatenciesFromATable(t *testing.T) {
-	table := &netmodel.Table{Regions: &netmodel.RegionTimes{RowOf: []int32{0, 0, 1, 1},
+	table := &link.Table{Regions: &link.RegionTimes{RowOf: []int32{0, 0, 1, 1},
 		Times: [][]time.Duration{{-1, 100 * ms}, {200 * ms, 3 * ms}}}}
 	for origin, want := range map[int]float64{1: 0.010 + 0.101 + 0.004, 4: 0.004 + 0.201 + 0.010} {
 		cfg := Config{Graph: graph(t, topology.Line, 4, 1), Protocol: newProtocol(t, "dedup"),
 			Messages: []Message{{Origin: origin}},
-			Network:  Network{Latency: fault.Constant(10 * ms), Table: table, Jitter: fault.Constant(ms)}}
+			Network:  link.Settings{Latency: link.Constant(10 * ms), Table: table, Jitter: link.Constant(ms)}}
 		requireFigures(t, figures{"t_last": want}, run(t, cfg))
-		cfg.Rounds.Synchronous, cfg.Network = true, Network{Table: table}
+		cfg.Rounds.Synchronous, cfg.Network = true, link.Settings{Table: table}
 		require.ErrorContains(t, cfg.Validate(), "do not apply to the synchronous model")
 	}
 }

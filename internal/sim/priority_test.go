@@ -11,9 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/model/fault"
 	"gossip/internal/model/filler"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -23,7 +22,7 @@ import (
 func busyRun(t *testing.T, spec topology.Spec, protocol string, params map[string]string, classes string) Config {
 	graph, err := topology.Generate(spec)
 	require.NoError(t, err)
-	cfg := Config{Graph: graph, Seed: 1, Network: Network{Bandwidth: 100_000}, ThroughWire: true}
+	cfg := Config{Graph: graph, Seed: 1, Network: link.Settings{Bandwidth: 100_000}, ThroughWire: true}
 	cfg.Protocol, err = catalog.NewProtocol(protocol, params)
 	require.NoError(t, err)
 	for i, class := range classes {
@@ -46,11 +45,11 @@ func metricsOf(t *testing.T, cfg Config) map[string]float64 {
 func TestUrgentMessagesOvertakeInEveryProtocol(t *testing.T) {
 	t.Parallel()
 	for _, info := range catalog.Protocols() {
-		if !metricNamed("t_urgent").Possible(info, 1) {
+		if !info.SpreadsMessages() {
 			continue
 		}
 		cfg := busyRun(t, topology.Spec{Kind: topology.Circular, N: 5}, info.Name, nil, strings.Repeat("o", 20)+"uu")
-		cfg.Network.Latency = fault.Exponential(time.Millisecond)
+		cfg.Network.Latency = link.Exponential(time.Millisecond)
 		with := metricsOf(t, cfg)
 		cfg.NoPriority = true
 		without := metricsOf(t, cfg)
@@ -64,7 +63,7 @@ func TestUrgentMessagesOvertakeInEveryProtocol(t *testing.T) {
 }
 
 func TestUrgentFramesOvertakeWholeFrames(t *testing.T) {
-	for _, network := range []Network{{Bandwidth: 1000}, {Uploads: &netmodel.Uploads{Rest: 1000}}} {
+	for _, network := range []link.Settings{{Bandwidth: 1000}, {Uploads: &link.Uploads{Rest: 1000}}} {
 		cfg := busyRun(t, topology.Spec{Kind: topology.Star, N: 2}, "dedup", map[string]string{"linger": "1ms"},
 			"oooooouu")
 		cfg.Network, cfg.Compress = network, true

@@ -2,14 +2,14 @@ package sim
 
 import (
 	"gossip/internal/core/gossip"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/model/uplink"
 )
 
 // processing holds the packets that have arrived, until their receivers have processed them.
 type processing struct {
 	on       bool
-	delay    fault.Sampler
+	delay    link.Sampler
 	arrivals []event            // an event of fromProcessing has its index here
 	free     []int32            // unused indexes
 	busy     map[int64]busyLink // by linkOf
@@ -21,8 +21,8 @@ type busyLink struct {
 	lastDone int64 // ns since 1970, because the clock is set back after the warm-up
 }
 
-func (p *processing) prepare(delay fault.Latency) {
-	*p = processing{on: delay != fault.Latency{}, delay: delay.Sampler(), arrivals: p.arrivals[:0], free: p.free[:0]}
+func (p *processing) prepare(delay link.Latency) {
+	*p = processing{on: delay != link.Latency{}, delay: delay.Sampler(), arrivals: p.arrivals[:0], free: p.free[:0]}
 	if p.on {
 		p.busy = make(map[int64]busyLink)
 	}

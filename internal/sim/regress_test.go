@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/topology"
 )
 
@@ -18,7 +19,7 @@ import (
 func TestWhoHearsNoAnswerIsStranded(t *testing.T) {
 	cfg := Config{
 		Graph: graph(t, "star", 10, 0), Protocol: newProtocol(t, "rumor"),
-		Network: Network{Latency: fault.Constant(10 * ms)}, Messages: []Message{{Origin: 2}},
+		Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []Message{{Origin: 2}},
 		Faults: fault.Timeline{{At: 2 * time.Second, Kind: fault.Down, Nodes: []int{1}}},
 	}
 	r := run(t, cfg)
@@ -32,7 +33,7 @@ func TestWhoHearsNoAnswerIsStranded(t *testing.T) {
 	assert.Equal(t, Covered, run(t, cfg).End)
 	cfg = Config{
 		Graph: graph(t, topology.Full, 10, 0), Protocol: newProtocol(t, "rumor"),
-		Messages: []Message{{Origin: 1}}, Network: Network{Loss: 1},
+		Messages: []Message{{Origin: 1}}, Network: link.Settings{Loss: 1},
 	}
 	assert.Equal(t, Stuck, run(t, cfg).End)
 }
@@ -41,7 +42,7 @@ func TestWhoHearsNoAnswerIsStranded(t *testing.T) {
 func TestTheEndOfTimeChangesNothingBefore(t *testing.T) {
 	cfg := Config{
 		Graph: graph(t, topology.Line, 2, 0), Protocol: newProtocol(t, "dedup"), Seed: 3,
-		Network:  Network{Latency: fault.Uniform(5*ms, 20*ms)},
+		Network:  link.Settings{Latency: link.Uniform(5*ms, 20*ms)},
 		Messages: []Message{{Origin: 1}, {Origin: 1}, {Origin: 1}, {Origin: 1}, {Origin: 1}},
 	}
 	short, _ := traced(t, NewWorker(), cfg)
@@ -57,7 +58,7 @@ func TestTheEndOfTimeChangesNothingBefore(t *testing.T) {
 func TestACrashLeavesNoPacketsOut(t *testing.T) {
 	cfg := Config{
 		Graph: graph(t, topology.Full, 19, 0), Protocol: newProtocol(t, "plumtree"),
-		Network:  Network{Latency: fault.Constant(10 * ms)},
+		Network:  link.Settings{Latency: link.Constant(10 * ms)},
 		Messages: []Message{{Origin: 1}, {At: time.Minute, Origin: 1}},
 	}
 	want := run(t, cfg)
@@ -86,7 +87,7 @@ func TestLargeCompleteGraphsHeal(t *testing.T) {
 	} {
 		r := run(t, Config{
 			Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, "hybrid"), Seed: 3, Faults: faults,
-			Network: Network{Latency: fault.Constant(10 * ms)}, Messages: []Message{{Origin: 2000}},
+			Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []Message{{Origin: 2000}},
 		})
 		assert.Equal(t, Covered, r.End, name)
 	}
@@ -147,7 +148,7 @@ func (o observe) Observe(r Record) { o(r) }
 func TestOneSlownessEndsAndAnotherGoesOn(t *testing.T) {
 	r := run(t, Config{
 		Graph: graph(t, topology.Line, 2, 0), Protocol: newProtocol(t, "dedup"),
-		Network:  Network{Latency: fault.Constant(10 * ms)},
+		Network:  link.Settings{Latency: link.Constant(10 * ms)},
 		Messages: []Message{{At: 2 * ms, Origin: 1}},
 		Faults: fault.Timeline{
 			{Kind: fault.Slow, Number: 0, Nodes: []int{1}, Factor: 2},
@@ -162,7 +163,7 @@ func TestOneSlownessEndsAndAnotherGoesOn(t *testing.T) {
 func TestLostPacketsTakeTheirTimeOnALink(t *testing.T) {
 	cfg := Config{
 		Graph: graph(t, topology.Line, 2, 0), Protocol: newProtocol(t, "dedup"), Seed: 1,
-		Network: Network{Bandwidth: 1000, Loss: .5},
+		Network: link.Settings{Bandwidth: 1000, Loss: .5},
 	}
 	for range 20 {
 		cfg.Messages = append(cfg.Messages, Message{Origin: 1})
@@ -179,7 +180,7 @@ func TestANodeThatBeginsAnewBringsItsValue(t *testing.T) {
 	for _, protocol := range []string{"averaging", "pushsum"} {
 		r := run(t, Config{
 			Graph: graph(t, topology.Full, 20, 0), Protocol: newProtocol(t, protocol), Until: 5 * time.Second,
-			Network: Network{Latency: fault.Constant(10 * ms)},
+			Network: link.Settings{Latency: link.Constant(10 * ms)},
 			Faults: fault.Timeline{{At: time.Second, Kind: fault.Down, Nodes: []int{3}},
 				{At: 3 * time.Second, Kind: fault.Up, Nodes: []int{3}}},
 		})

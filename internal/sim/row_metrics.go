@@ -18,7 +18,7 @@ func rowMetrics() (all []Metric) {
 				summary = m.Ratio[0] + " divided by " + m.Ratio[1]
 			}
 			all = append(all, Metric{
-				Name: m.Name, Unit: m.Unit, Axis: m.Name, Source: source, scope: ofRow,
+				Name: m.Name, Unit: m.Unit, Axis: m.Name, Source: source,
 				Doc: owner + ": " + m.Doc + "; " + summary,
 			})
 		}

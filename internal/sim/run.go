@@ -50,7 +50,7 @@ type asyncCarrier simulation
 func (c *asyncCarrier) carry(from, to uint32, p *gossip.Packet) {
 	s := (*simulation)(c)
 	s.queue.push(event{
-		at:   s.links.arrivalTime(from, to, s.now, s.faults.slowness(from, to)),
+		at:   s.links.arrivalTime(from, to, s.now),
 		from: from, to: to, index: s.packets.put(p), breakCount: s.faults.breakCount,
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/settings"
 )
 
 // settle lets the membership run before the start, and the protocol too if it needs that. It then sets the clock
@@ -16,7 +17,7 @@ func (s *simulation) settle(ctx context.Context) error {
 	usual := time.Duration(protocol.SettlePeriods())*protocol.Period() + protocol.Settle()
 	length := int64(*cmp.Or(s.cfg.Settle, &usual))
 	cfg, carrier := s.cfg, s.carrier
-	s.cfg.Observer, s.cfg.Rounds, s.carrier = nil, Rounds{}, (*asyncCarrier)(s)
+	s.cfg.Observer, s.cfg.Rounds, s.carrier = nil, settings.Rounds{}, (*asyncCarrier)(s)
 	s.epoch -= time.Duration(length)
 	s.members.detection.skipsAlarms = !protocol.Membership().FullView
 	s.tally.skipSent = s.isDirect // the idle load is that of the second half

@@ -8,14 +8,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/topology"
 )
 
 func meshConfig(t *testing.T) Config {
 	return Config{
 		Graph: graph(t, topology.Full, 30, 1), Protocol: newProtocol(t, "gossipsub"), Seed: 1,
-		Network:  Network{Latency: fault.Uniform(10*time.Millisecond, 11*time.Millisecond)},
+		Network:  link.Settings{Latency: link.Uniform(10*time.Millisecond, 11*time.Millisecond)},
 		Messages: []Message{{Origin: 1}},
 	}
 }
@@ -51,7 +51,7 @@ func TestAProtocolWarmsUpBeforeTheRun(t *testing.T) {
 func TestAProtocolSeesAMessageBeforeItsProcessingDelay(t *testing.T) {
 	cfg := meshConfig(t)
 	cfg.Messages[0].Text = strings.Repeat("x", 2000)
-	cfg.Network.Processing = fault.Uniform(time.Second, time.Second)
+	cfg.Network.Processing = link.Uniform(time.Second, time.Second)
 	times, _ := firstSent(t, cfg)
 	require.Contains(t, times, "idontwant")
 	assert.LessOrEqual(t, times["idontwant"], 11*time.Millisecond)

@@ -13,7 +13,7 @@ import (
 
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/gossip"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 )
 
 // largeWrites returns writes of 60 kB at node 1, one in each period, to some keys in turn. Each value starts
@@ -34,7 +34,7 @@ func TestHeavyWritesOnASlowLink(t *testing.T) {
 	cfg := withFaults(t, newProtocol(t, "dedup"), "line", 3, 1)
 	cfg.Messages = nil
 	cfg.Writes = append(largeWrites(count, keys, period), writeAt(t, 12*time.Second, 1, "set small 1"))
-	cfg.Network.Latency = fault.Uniform(2*time.Second, 2001*ms)
+	cfg.Network.Latency = link.Uniform(2*time.Second, 2001*ms)
 	w, arrived := NewWorker(), make(map[gossip.NodeID]time.Duration)
 	cfg.Observer = ObserverFunc(func(r Record) {
 		if r.Kind != KeyChanged || r.Value.Key != "small" && r.Value.Key != "k0" {

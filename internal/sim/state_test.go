@@ -12,7 +12,7 @@ import (
 
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/gossip"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 )
@@ -102,7 +102,7 @@ func stateStorm(t *testing.T, protocol *gossip.Protocol, seed uint64) {
 	n := 4 + rng.IntN(12)
 	cfg := Config{
 		Graph: graph(t, "powerlaw", n, seed), Protocol: protocol, Seed: seed, Faults: randomFaults(rng, n),
-		Network: Network{Latency: fault.Uniform(ms, 40*ms)}, Budget: 1500, Grace: 300 * ms,
+		Network: link.Settings{Latency: link.Uniform(ms, 40*ms)}, Budget: 1500, Grace: 300 * ms,
 		ThroughWire: seed%2 == 0,
 	}
 	if protocol.Info().SpreadsMessages() {
@@ -265,7 +265,7 @@ func TestAPullEndsWhileWritesGoOn(t *testing.T) {
 		text := fmt.Sprintf("set k%d %s", i%4, strings.Repeat("x", 60_000))
 		cfg.Writes = append(cfg.Writes, writeAt(t, time.Duration(i)*100*ms, 1, text))
 	}
-	cfg.Network.Latency = fault.Uniform(100*ms, 101*ms)
+	cfg.Network.Latency = link.Uniform(100*ms, 101*ms)
 	cfg.Observer = ObserverFunc(func(r Record) {
 		if r.Kind == KeyChanged && r.Value.Key == "color" {
 			assert.Less(t, r.At, 6*time.Second)
@@ -276,13 +276,13 @@ func TestAPullEndsWhileWritesGoOn(t *testing.T) {
 
 func TestSlowLinksAreNoObstacle(t *testing.T) {
 	cfg := withWrites(t, 3, []Write{writeAt(t, 0, 1, "set k v")})
-	cfg.Network.Latency = fault.Uniform(20*time.Second, 21*time.Second)
+	cfg.Network.Latency = link.Uniform(20*time.Second, 21*time.Second)
 	assert.Equal(t, "k=v", agreed(t, cfg))
 }
 
 func TestStateInRoundsAndInParts(t *testing.T) {
 	cfg := withWrites(t, 10, []Write{writeAt(t, 0, 1, "set k v"), writeAt(t, 0, 1, "add k 1")})
-	cfg.Network, cfg.Rounds.Synchronous = Network{}, true
+	cfg.Network, cfg.Rounds.Synchronous = link.Settings{}, true
 	requireFigures(t, figures{"agreement": 1, "t_agree": 5}, run(t, cfg))
 
 	r := run(t, withWrites(t, 10, cfg.Writes, "partition 1..3 from 0s"))

@@ -88,10 +88,8 @@ func (s *simulation) schedule(t nodeTimer, at int64) {
 // sendsDirectly reports whether every packet of a run goes straight to the carrier: nothing observes, holds,
 // loses or duplicates it.
 func sendsDirectly(cfg Config) bool {
-	n := &cfg.Network
 	return cfg.Observer == nil && !cfg.ThroughWire && len(cfg.Faults) == 0 &&
-		!cfg.Compress && cfg.Protocol.Linger() == 0 &&
-		n.Loss == 0 && n.Duplicate == 0 && n.Uploads == nil && n.Bandwidth == 0
+		!cfg.Compress && cfg.Protocol.Linger() == 0 && cfg.Network.IsPlain()
 }
 
 // send puts a packet on a link. If the link is down, the packet is dropped and not counted.
@@ -121,9 +119,10 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 	if hasUplink {
 		carrier, s.links.priority = &s.uplinks, p.Priority()
 	}
-	if s.faults.blocks(from, to) || s.links.drawLoss() {
+	c := s.links.conditions(from, to)
+	if s.faults.isEitherSilent(from, to) || c.Drops() || s.links.draw(c.Loss) {
 		if hasUplink {
-			s.uplinks.enqueue(from, to, noPacket) // it gets lost behind the uplink
+			s.uplinks.enqueue(from, to, noPacket) // it uses the upload before it is lost
 		} else {
 			s.links.useBandwidth(from, to, s.now)
 		}
@@ -134,7 +133,7 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 		p = s.passThroughWire(from, to, p)
 	}
 	carrier.carry(from, to, p)
-	if s.links.drawDuplicate() {
+	if s.links.draw(c.Duplicate) {
 		s.tally.countDuplicate(p)
 		s.observe(Doubled, from, to, p)
 		carrier.carry(from, to, p)

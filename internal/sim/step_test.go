@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -25,7 +25,7 @@ func TestSendingDirectlyChangesNoResult(t *testing.T) {
 	for name, protocol := range protocols {
 		direct := Config{
 			Graph: graph(t, topology.Random, 12, 1), Protocol: protocol, Seed: 1,
-			Network: Network{Latency: fault.Uniform(1*ms, 40*ms)}, Messages: []Message{{Origin: 1}},
+			Network: link.Settings{Latency: link.Uniform(1*ms, 40*ms)}, Messages: []Message{{Origin: 1}},
 		}
 		observed := direct
 		observed.Observer = ObserverFunc(func(Record) {})

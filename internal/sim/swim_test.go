@@ -12,6 +12,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/hyparview"
 	"gossip/internal/plugin/membership/swim"
@@ -31,7 +32,7 @@ func newStage(t *testing.T, protocol *gossip.Protocol, founders, largest int) *s
 	x := &stage{T: t}
 	require.NoError(t, x.prepare(t.Context(), Config{
 		Graph: graph(t, "full", largest, 1), Protocol: protocol, Seed: 1, ThroughWire: true,
-		Network: Network{Latency: fault.Uniform(ms, ms)}, Faults: make(fault.Timeline, 1),
+		Network: link.Settings{Latency: link.Uniform(ms, ms)}, Faults: make(fault.Timeline, 1),
 		Observer: ObserverFunc(func(r Record) { x.records = append(x.records, r) }),
 	}))
 	arena, err := gossip.NewArena(gossip.ArenaConfig{MaxNodes: largest, Founders: founders,

@@ -116,7 +116,7 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	t.addInFlight(p, 1)
 	c.packets++
 	c.bytes += int64(size)
-	if t.sim.links.zones.apart(from, to) {
+	if t.sim.links.CrossesZones(int(from), int(to)) {
 		t.between.packets++
 		t.between.bytes += int64(size)
 		if c == &t.membership {

@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/files/nodename"
+	"gossip/internal/model/link"
 	"gossip/topology"
 )
 
@@ -91,7 +92,7 @@ type TraceHeader struct {
 	ConnectionLimit int    `json:"connection_limit,omitempty"` // see Rounds
 	Hunt            int    `json:"hunt,omitempty"`
 	Latency         string `json:"latency,omitempty"` // see Network
-	NetworkTexts
+	link.Texts
 	PerLink   bool    `json:"latency_per_link,omitempty"`
 	Loss      float64 `json:"loss,omitempty"`
 	Duplicate float64 `json:"duplicate,omitempty"`
@@ -134,12 +135,12 @@ func NewTraceHeader(cfg Config, spec topology.Spec) TraceHeader {
 }
 
 // describeNetwork returns a header with the fields that do not depend on what the nodes run.
-func describeNetwork(graph *topology.Graph, spec topology.Spec, network Network) TraceHeader {
+func describeNetwork(graph *topology.Graph, spec topology.Spec, network link.Settings) TraceHeader {
 	h := TraceHeader{
 		Format: traceFormat, NumNodes: graph.Len(), Params: make(map[string]string),
 		Topology: spec.Kind, Values: spec.Values, Path: spec.Path, File: spec.File, ZoneSizes: spec.ZoneSizes,
 		PerLink: network.PerLink, Loss: network.Loss, Duplicate: network.Duplicate,
-		Bandwidth: network.Bandwidth, Datagrams: network.Datagrams, NetworkTexts: network.Texts(),
+		Bandwidth: network.Bandwidth, Datagrams: network.Datagrams, Texts: network.Texts(),
 	}
 	names := nodename.FromFile(graph.FileInfo())
 	if encoded, _ := json.Marshal(names); len(encoded) <= maxHeaderNames { // texts and integers cannot fail

@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/files/nodename"
+	"gossip/internal/model/link"
 	"gossip/topology"
 )
 
@@ -70,7 +71,7 @@ func (o OmittedPackets) Describe(format func(int) string) string {
 }
 
 // NewJudgedHeader describes a run of a user's program. The spec is that of the graph, with the seed of the run.
-func NewJudgedHeader(judged Judged, graph *topology.Graph, spec topology.Spec, network Network) TraceHeader {
+func NewJudgedHeader(judged Judged, graph *topology.Graph, spec topology.Spec, network link.Settings) TraceHeader {
 	h := describeNetwork(graph, spec, network)
 	h.Seed, h.Protocol, h.Latency = spec.Seed, judgedProtocol, network.Latency.String()
 	h.Messages, h.Judged = 1, &judged

@@ -20,6 +20,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
@@ -44,9 +45,9 @@ func traceOf(t testing.TB, w *Worker, cfg Config) string {
 func tracedRuns(t testing.TB) map[string]Config {
 	t.Helper()
 	circle, hundred := graph(t, "circular", 8, 0), graph(t, topology.Random, 100, 7)
-	uniform := Network{Latency: fault.Uniform(5*time.Millisecond, 20*time.Millisecond)}
-	lossy := Network{
-		Latency: fault.Exponential(10 * time.Millisecond), Loss: .1, Duplicate: .1, Datagrams: true,
+	uniform := link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond)}
+	lossy := link.Settings{
+		Latency: link.Exponential(10 * time.Millisecond), Loss: .1, Duplicate: .1, Datagrams: true,
 		Bandwidth: 100_000,
 	}
 	plan := fault.Plan{}
@@ -222,7 +223,7 @@ func (b *brokenLater) Write(p []byte) (int, error) {
 func BenchmarkHasher(b *testing.B) {
 	cfg := Config{
 		Graph: graph(b, topology.Random, 10_000, 7), Protocol: newProtocol(b, "flood"),
-		Network:  Network{Latency: fault.Uniform(5*time.Millisecond, 20*time.Millisecond)},
+		Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond)},
 		Messages: []Message{{Origin: 1}},
 	}
 	for _, on := range []bool{false, true} {

@@ -115,7 +115,7 @@ func (u *uplinks) wake(from uint32) {
 		}
 		s.links.setPacket(u.take(d), 0, s.members.on)
 		s.links.isSent = true
-		s.queue.push(event{at: s.links.arrivalTime(from, d.to, s.now, s.faults.slowness(from, d.to)),
+		s.queue.push(event{at: s.links.arrivalTime(from, d.to, s.now),
 			from: from, to: d.to, index: d.index, breakCount: d.breakCount})
 	}
 	u.schedule(from)

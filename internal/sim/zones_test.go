@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -18,7 +18,7 @@ func TestZonesOnALine(t *testing.T) {
 	dedup, err := catalog.NewProtocol("dedup", nil)
 	require.NoError(t, err)
 	cfg := Config{Graph: graph, Protocol: dedup, Zones: []int{0, 0, 1, 1},
-		Network:  Network{Latency: fault.Constant(time.Second), Between: fault.Constant(time.Minute)},
+		Network:  link.Settings{Latency: link.Constant(time.Second), Between: link.Constant(time.Minute)},
 		Messages: []Message{{Origin: 1}, {Origin: 1, At: 5 * time.Minute}}, Warmup: 1}
 	w := NewWorker()
 	value := func(metric string) float64 {
@@ -31,10 +31,10 @@ func TestZonesOnALine(t *testing.T) {
 	assert.Equal(t, 1.0, value("between_messages"), "without the warmup")
 	assert.Equal(t, value("payload_bytes")/3, value("between_bytes"), "the second of three growing packets")
 
-	cfg.Network.Between = fault.Latency{}
+	cfg.Network.Between = link.Latency{}
 	assert.Equal(t, 3.0, value("t_last"))
 
-	cfg.Network.Between = fault.Exponential(time.Second)
+	cfg.Network.Between = link.Exponential(time.Second)
 	value("t_last")
 	assert.True(t, w.sim.links.keepOrder, "packets between zones must not overtake each other")
 

@@ -52,9 +52,10 @@ func (o Options) changeSettings(r *http.Request) (changedSettings, error) {
 
 // listFlags returns all settings, for the dialog with them.
 func listFlags(*http.Request) (flags []map[string]string, _ error) {
-	set := pflag.NewFlagSet("", pflag.ContinueOnError)
-	scenario.New(set)
-	set.VisitAll(func(f *pflag.Flag) {
+	scenario.Simulation().FlagSet.VisitAll(func(f *pflag.Flag) {
+		if f.Hidden {
+			return
+		}
 		_, usage := pflag.UnquoteUsage(f)
 		flags = append(flags, map[string]string{"name": f.Name, "usage": usage, "value": f.DefValue})
 	})

@@ -9,10 +9,12 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/real/proc"
 	"gossip/internal/study/advise"
 	"gossip/internal/study/advise/tuning"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -20,6 +22,7 @@ func newAdviseCommand(c *cli) *cobra.Command {
 	var q advise.Question
 	var o advise.Options
 	var members membershipAdvice
+	var given *settings.Given
 	seed := flags.Seed{Value: experiment.DefaultSeed, Given: true}
 	cmd := &cobra.Command{
 		Use:   "advise",
@@ -64,7 +67,9 @@ command shows the closest ones, and exits with 3.
     --latency-between 40ms --pause 15s --false-alarms 1/cluster/week`,
 		Args: wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			o.Seed = seed.Value
+			var network settings.Network
+			given.Apply(&network, nil)
+			o.Seed, q.Loss = seed.Value, network.Links.Loss
 			isForMembership, err := members.isWanted(cmd.Flags())
 			if err != nil {
 				return err
@@ -75,7 +80,8 @@ command shows the closest ones, and exits with 3.
 			if cmd.Flags().Changed("num-nodes") || q.Nodes != defaultAdviceNodes {
 				members.question.Nodes = q.Nodes
 			}
-			members.question.Loss, members.question.Params = q.Loss, members.params
+			members.question.Loss = q.Loss
+			members.takeSettings(given)
 			return runMembershipAdvice(cmd.Context(), c, members.question, tuning.Options{Seed: o.Seed, Theory: o.Theory})
 		},
 	}
@@ -87,7 +93,7 @@ command shows the closest ones, and exits with 3.
 	fs.VarP(flags.New(&q.Nodes, defaultAdviceNodes, "int", parseAdviceNodes, strconv.Itoa), "num-nodes", "n",
 		"number of nodes, including crashed ones")
 	addNodesAlias(cmd, &q.Nodes)
-	chance(&q.Loss, "loss", 0, 0, advise.MaxChance, "`probability` that a packet is lost, like 5% or 0.05")
+	given = scenario.New(fs, settings.Advise).Given
 	chance(&q.Crash, "crash", 0, 0, advise.MaxChance,
 		"fraction of the nodes that have crashed, like 10% or 0.1")
 	chance(&q.Reliability, "reliability", 0.9999, advise.MinReliability, advise.MaxReliability,

@@ -16,7 +16,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/advise/tuning"
 	"gossip/internal/study/experiment"
@@ -35,7 +35,6 @@ const (
 type membershipAdvice struct {
 	membership string
 	question   tuning.Question
-	params     flags.Params
 }
 
 func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
@@ -43,15 +42,12 @@ func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 	fs.Var(flags.Text(&m.membership, "", "the name of a membership"), "membership",
 		"recommend settings for the failure detection of the membership with this `name` ("+tuning.Membership()+
 			") instead of a protocol")
-	scenario.AddPresetFlag(fs, &m.question.Preset)
 	var presets []string
 	for _, p := range tuning.Presets() {
 		presets = append(presets, p.Name)
 	}
-	fs.Lookup("preset").Usage = "`name` of the settings to start from: " + text.Or(presets) + " (default " +
-		tuning.DefaultPreset + ")"
-	fs.Var(&m.params, "param", "a setting in which your cluster differs from the preset, as `NAME=VALUE`; also "+
-		"takes the names of memberlist and Consul, like suspicion_mult=6; can be repeated")
+	fs.Var(scenario.PresetVar(&m.question.Preset), "preset",
+		"`name` of the settings to start from: "+text.Or(presets)+" (default "+tuning.DefaultPreset+")")
 	fs.Var(duration(&goals.Detect, time.Millisecond), "detect",
 		"goal: the mean `time` from a crash until the last node has declared the node dead, like 10s")
 	fs.Var(flags.New(&goals.FalseAlarms, tuning.Rate{}, "rate", tuning.ParseRate, tuning.Rate.String), "false-alarms",
@@ -59,38 +55,20 @@ func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 			"1/cluster/day or 1/node/year")
 	fs.Var(duration(&goals.Pause, time.Millisecond), "pause",
 		"goal: the `time` for which a node may stall without being declared dead, like 15s")
-	m.addLatencyFlags(fs)
 	registerCompletions(cmd, map[string]completer{
 		"membership": completeWords(tuning.Membership()), "preset": completeWords(presets...),
 		"param": completeAdviceParams, "latency-per": completeWords("message", "link"),
 	})
 }
 
-// addLatencyFlags declares flags of simulate, whose values the question passes on to its simulations.
-func (m *membershipAdvice) addLatencyFlags(fs *pflag.FlagSet) {
-	simulate := pflag.NewFlagSet("simulate", pflag.ContinueOnError)
-	scenario.New(simulate)
-	for name := range strings.FieldsSeq(latencyAdviceFlags) {
-		f := simulate.Lookup(name)
-		f.Value = recordedValue{f.Value, name, &m.question.Network}
-		fs.AddFlag(f)
-	}
-	fs.Lookup("latency").Usage = netmodel.DistributionUsage + "; with zones or a matrix, the delay within a region"
-	fs.Lookup("latency-jitter").Usage = "random `delay` that is added to each latency from a matrix, like " +
-		"0ms..5ms or exp:2ms"
-	fs.Lookup("latency-unit").Usage = "`unit` of the plain numbers in a matrix: s, ms, us or ns (default ms)"
-}
-
-// recordedValue is the value of a flag that also lists what it was set to.
-type recordedValue struct {
-	pflag.Value
-	flag  string
-	given *[]param.Setting
-}
-
-func (v recordedValue) Set(arg string) error {
-	*v.given = append(*v.given, param.Setting{Name: v.flag, Value: arg})
-	return v.Value.Set(arg)
+// takeSettings puts the parameters and the latencies into the question, which passes them on to its simulations.
+func (m *membershipAdvice) takeSettings(given *settings.Given) {
+	m.question.Params = given.Params
+	given.FlagSet.Visit(func(f *pflag.Flag) {
+		if slices.Contains(strings.Fields(latencyAdviceFlags), f.Name) {
+			m.question.Network = append(m.question.Network, param.Setting{Name: f.Name, Value: given.Text(f.Name)})
+		}
+	})
 }
 
 func completeAdviceParams(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {

@@ -29,7 +29,7 @@ func TestMembershipAdviceRefusesBadInput(t *testing.T) {
 		swim + "--param verify=true":      "is not a setting of memberlist",
 		swim + "--param suspicion=0":      "swim_suspicion",
 		swim + "--param suspicion=3,4":    "one value for each setting",
-		swim + "--latency 1ms,2ms":        "one value for each setting",
+		swim + "--latency 1ms,2ms":        "takes one value",
 		swim + "--latency edges":          "which advise does not read",
 		swim + "--latency-between 40ms":   "--zone-sizes 100,100,100",
 		swim + "--zone-sizes 1":           "needs at least 2",

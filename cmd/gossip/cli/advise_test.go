@@ -6,13 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/study/advise"
 	"gossip/internal/study/reproduce"
+	"gossip/internal/study/scenario"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
@@ -34,18 +35,14 @@ func TestAdviceCanBeFollowed(t *testing.T) {
 			words := candidate.Start
 			require.Equal(t, "start-network", words[1])
 
-			var opts startNetworkOptions
-			cmd := &cobra.Command{}
-			opts.topology.addTo(cmd)
-			opts.protocol.AddFlags(cmd.Flags())
-			cmd.Flags().VarP(flags.Int(&opts.nodes, 16, 1, advise.MaxNodes), "num-nodes", "n", "")
-			require.NoError(t, cmd.ParseFlags(words[2:]))
-			_, err = opts.topology.spec(cmd.Flags().Args(), opts.nodes)
+			s := scenario.New(new(pflag.FlagSet), settings.StartNetwork)
+			s.FlagSet.SetInterspersed(true)
+			require.NoError(t, s.FlagSet.Parse(words[2:]))
+			s.Topology = s.FlagSet.Args()
+			single, err := s.Single()
 			require.NoError(t, err, words)
-			rule, err := opts.protocol.Parse()
-			require.NoError(t, err, words)
-			assert.Equal(t, candidate.Protocol, rule.Info().Name)
-			assert.Equal(t, q.Nodes, opts.nodes)
+			assert.Equal(t, candidate.Protocol, single.Points[0].Setup.Protocol.Info().Name)
+			assert.Equal(t, q.Nodes, single.Points[0].Setup.Nodes)
 
 			real, rest, err := newRootCommand(newCLI(newTestStreams(nil).streams),
 				commandGroups(nil)).Find(words[1:])

@@ -293,7 +293,7 @@ func ofOthers() []badLine {
 		{"bench rate", []string{"bench", "--rate", "0"},
 			`invalid value "0" for --rate: it must be a number from 0.01 to 1000000`, ""},
 		{"bench window", []string{"bench", "--window", "0"}, "from 1 to 65536", ""},
-		{"bench size", []string{"bench", "--size", "2MiB"}, "from 1 to 1048576 bytes", ""},
+		{"bench size", []string{"bench", "--size", "2MiB"}, "from 1 to 1048576", ""},
 		{"bench messages", []string{"bench", "--messages", "0"}, "from 1 to 10000000", ""},
 		{"bench from", []string{"bench", "--from", "some"}, `it must be "all" or a node ID`, ""},
 		{"bench timeout", []string{"bench", "--timeout", "11m"}, "from 1ms to 10m", ""},

@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"math"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -9,16 +11,18 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/core/gossip"
+	"gossip/internal/cluster/record"
 	"gossip/internal/files/nodename"
 	"gossip/internal/live/load"
 	"gossip/internal/model/filler"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 )
 
 func newBenchCommand(c *cli) *cobra.Command {
 	var plan load.Plan
 	var from string
+	var given *settings.Given
 	cmd := &cobra.Command{
 		Use:   "bench [--rate R | --window W] [--messages N]",
 		Short: "Measure throughput and latency under load",
@@ -51,16 +55,17 @@ left out of all figures, unless --from names one.
   gossip bench --window 256 --size 1KiB --messages 50000 -o json`,
 		Args: wants(),
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
-			if err := checkPlan(plan, cmd.Flags().Changed("window")); err != nil {
+			if err := checkPlan(plan, given); err != nil {
 				return err
 			}
 			if plan.From, err = c.parseOrigin(from); err != nil {
 				return err
 			}
 			plan.Patient = !cmd.Flags().Changed("timeout")
-			return runBench(cmd.Context(), c, plan, cmd.Flags().Changed("entropy"))
+			return runBench(cmd.Context(), c, plan, given)
 		},
 	}
+	given = settings.Bind(cmd.Flags(), settings.Bench)
 	addPlanFlags(cmd.Flags(), &plan)
 	cmd.Flags().Var(flags.Text(&from, "all", `"all" or a node ID`), "from",
 		"`node` to send the messages to, or \"all\" for every node in turn")
@@ -69,35 +74,17 @@ left out of all figures, unless --from names one.
 }
 
 func addPlanFlags(fs *pflag.FlagSet, plan *load.Plan) {
-	const (
-		minRate, maxRate = 0.01, 1e6
-		maxWindow        = 1 << 16
-		maxMessages      = 10_000_000
-	)
-	preset := load.DefaultPlan()
-	fs.Var(flags.Number(&plan.Rate, 0, minRate, maxRate, "rate", "a number"), "rate",
-		"send at a fixed total rate of `R` messages per second")
-	fs.Lookup("rate").DefValue = "" // by default, the window sets the speed
-	fs.Var(flags.Int(&plan.Window, preset.Window, 1, maxWindow), "window",
+	const maxWindow = 1 << 16
+	defaults := load.DefaultPlan()
+	fs.Var(flags.Int(&plan.Window, defaults.Window, 1, maxWindow), "window",
 		"keep up to `W` unacknowledged messages in flight per client")
-	fs.Var(flags.BoundedSize(&plan.Size, preset.Size, gossip.DefaultTextLimit), "size",
-		"`size` of each message's text, in bytes or with a unit, such as 1KiB")
-	addEntropyFlag(fs, &plan.Entropy)
-	fs.Var(flags.Int(&plan.Messages, 0, 1, maxMessages), "messages",
-		"send `N` messages in total (default: up to 10,000)")
-	fs.Lookup("messages").DefValue = "" // the usage text says the default
-	fs.DurationVar(&plan.Timeout, "timeout", preset.Timeout,
+	fs.DurationVar(&plan.Timeout, "timeout", defaults.Timeout,
 		"maximum time to wait for deliveries after the last message is sent")
 }
 
-func addEntropyFlag(fs *pflag.FlagSet, entropy *int) {
-	fs.Var(flags.Int(entropy, filler.DefaultEntropy, 0, filler.MaxEntropy), "entropy", filler.EntropyUsage)
-	fs.Lookup("entropy").DefValue = "" // the usage text says the default
-}
-
 // checkPlan checks what single flags cannot check.
-func checkPlan(plan load.Plan, windowGiven bool) error {
-	if plan.Rate > 0 && windowGiven {
+func checkPlan(plan load.Plan, given *settings.Given) error {
+	if given.IsGiven("rate") && given.IsGiven("window") {
 		return problem.Usagef("--rate and --window cannot be used together").
 			WithHint("use --rate for a fixed send rate, or --window to send as fast as the network allows")
 	}
@@ -107,7 +94,7 @@ func checkPlan(plan load.Plan, windowGiven bool) error {
 	return nil
 }
 
-func runBench(ctx context.Context, c *cli, plan load.Plan, entropyGiven bool) error {
+func runBench(ctx context.Context, c *cli, plan load.Plan, given *settings.Given) error {
 	network, err := c.open()
 	if err == nil && plan.From != 0 {
 		err = network.CheckNode(plan.From)
@@ -115,9 +102,8 @@ func runBench(ctx context.Context, c *cli, plan load.Plan, entropyGiven bool) er
 	if err != nil {
 		return err
 	}
-	if entropyGiven && !network.Record().Compresses() {
-		return problem.Usagef("--entropy has no effect, because the network does not compress").
-			WithHint("omit it, or start the network with --compress")
+	if err := setLoad(c, &plan, given, network.Record()); err != nil {
+		return err
 	}
 	result, err := load.Run(ctx, load.ClusterNetwork{Network: network}, plan, c.note)
 	if err != nil {
@@ -127,6 +113,21 @@ func runBench(ctx context.Context, c *cli, plan load.Plan, entropyGiven bool) er
 		return err
 	}
 	return ctx.Err() // an interrupted command has an exit code of its own
+}
+
+// setLoad checks the settings against the running network, and puts them into the plan.
+func setLoad(c *cli, plan *load.Plan, given *settings.Given, rec record.Network) error {
+	n := &settings.Network{Node: rec.NodeSettings()}
+	given.Apply(n, nil)
+	plan.Rate, plan.Size, plan.Entropy = n.Load.Rate, n.Load.Size, *cmp.Or(n.Load.Entropy, new(filler.DefaultEntropy))
+	if given.IsGiven("messages") {
+		plan.Messages = n.Load.Count
+	} else {
+		n.Load.Count = math.MaxInt // as many as the time allows
+	}
+	notes, err := given.Check(n)
+	c.noteNetwork(notes...)
+	return err
 }
 
 // completeOrigins offers the values of --from.

@@ -3,18 +3,20 @@ package cli
 import (
 	"testing"
 
-	"gossip/internal/live/load"
-
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/internal/cluster/record"
+	"gossip/internal/live/load"
+	"gossip/internal/model/settings"
 )
 
 func TestBenchFlags(t *testing.T) {
 	t.Parallel()
 	var plan load.Plan
 	flags := pflag.NewFlagSet("bench", pflag.ContinueOnError)
-	addPlanFlags(flags, &plan)
+	given := settings.Bind(flags, settings.Bench)
 	for _, text := range []string{"0.01", "1", "2.5", "1e6"} {
 		assert.NoError(t, flags.Set("rate", text), text)
 	}
@@ -22,10 +24,11 @@ func TestBenchFlags(t *testing.T) {
 		assert.ErrorContains(t, flags.Set("rate", text), "it must be a number from 0.01 to 1000000", text)
 	}
 	require.NoError(t, flags.Set("size", "1MiB"))
+	require.NoError(t, setLoad(new(cli), &plan, given, record.Network{}))
 	assert.Equal(t, 1<<20, plan.Size)
 	for _, text := range []string{"", "0", "1048577", "2MiB", "x"} {
 		assert.ErrorContains(t, flags.Set("size", text),
-			"it must be a size from 1 to 1048576 bytes (1.0 MiB)", text)
+			"it must be a size like 1MiB or 100000 from 1 to 1048576", text)
 	}
 }
 

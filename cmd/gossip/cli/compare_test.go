@@ -21,6 +21,7 @@ import (
 
 // TestTheTwoDriversAgree compares networks of real processes with the simulator.
 func TestTheTwoDriversAgree(t *testing.T) {
+	t.Parallel()
 	for name, args := range map[string][]string{
 		"flood":             {"random", "3", "-n", "12"},
 		"flood, a line":     {"line", "-n", "8"},

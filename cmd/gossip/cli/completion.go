@@ -12,7 +12,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
-	"gossip/internal/study/scenario"
+	"gossip/internal/model/settings"
 )
 
 type completionResult struct {
@@ -124,7 +124,7 @@ func prepareCompletion(root *cobra.Command, args []string) {
 	}
 	for _, cmd := range root.Commands() {
 		cmd.Flags().VisitAll(func(f *pflag.Flag) {
-			if scenario.IsListFlag(f) {
+			if setting, ok := f.Value.(*settings.Flag); ok && setting.IsList() {
 				f.Value = &distinctValue{Value: f.Value}
 			}
 		})

@@ -87,13 +87,12 @@ func completeSimulatedOrigins(cmd *cobra.Command, args []string, word string) (
 }
 
 // typedGraphFlags returns the values of the flags that decide how a graph file is read.
-func typedGraphFlags(cmd *cobra.Command) (opts topology.FileOptions) {
-	own := pflag.NewFlagSet("", pflag.ContinueOnError)
-	scenario.AddGraphFlags(own, &opts)
+func typedGraphFlags(cmd *cobra.Command) topology.FileOptions {
+	own := scenario.Simulation()
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		_ = own.Set(f.Name, f.Value.String()) // it fails only for the other flags
+		_ = own.FlagSet.Set(f.Name, f.Value.String()) // it fails only for the other flags
 	})
-	return opts
+	return own.GraphOptions()
 }
 
 // isSmallFile reports whether a file can be read while the user types.

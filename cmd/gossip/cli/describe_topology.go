@@ -13,7 +13,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/layout"
 	"gossip/internal/cluster/record"
-	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -35,7 +35,6 @@ type componentSummary struct {
 
 func newDescribeTopologyCommand(c *cli) *cobra.Command {
 	var layout topologyArgs
-	var nodes int
 	var exact bool
 	cmd := &cobra.Command{
 		Use:        "describe-topology TOPOLOGY [PARAM]",
@@ -60,15 +59,12 @@ and marked with "about", unless you pass --exact.
   gossip describe-topology file Abilene.gml --largest-component`,
 		Args: wants("a topology: "+text.Or(kindNames()), "[the parameter of the topology]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			nodes, err := layout.readRegions(args, nodes, cmd.Flags().Changed("num-nodes"))
+			spec, err := layout.spec(args)
 			if err != nil {
 				return err
 			}
-			spec, err := layout.spec(args, nodes)
-			if err != nil {
-				return err
-			}
-			layout.noteSeed(c, spec)
+			c.noteNetwork(layout.FileNotes...)
+			layout.noteSeed(c)
 			r, err := parallel.Interruptible(cmd.Context(), func() (*describeTopologyResult, error) {
 				return measure(spec, exact)
 			})
@@ -81,9 +77,7 @@ and marked with "about", unless you pass --exact.
 		ValidArgsFunction: completeTopology,
 	}
 	fs := cmd.Flags()
-	fs.VarP(flags.Int(&nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
-	layout.addTo(cmd)
-	layout.regions.AddZoneFlag(fs)
+	layout.addTo(cmd, settings.DescribeTopology)
 	fs.BoolVar(&exact, "exact", false, "compute every metric exactly, however long it takes")
 	return cmd
 }

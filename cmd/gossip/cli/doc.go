@@ -6,7 +6,7 @@
 //
 // Commands share these files: cli.go finds the network, page.go prints results, exit.go maps errors to exit
 // codes, annotations.go records what a command declares about its command line, completion.go completes words
-// in the shell, topology_args.go and protocol_args.go read how a network is built, graph_file.go draws one,
+// in the shell, scenario_args.go reads how a network is built, graph_file.go draws one,
 // help.go and topics.go explain. No files use each other in a circle, so you can read from main.go down.
 //
 // Results go to stdout, everything else to stderr. Errors on the command line are found before any network is

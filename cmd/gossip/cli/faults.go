@@ -13,12 +13,13 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/settings"
 )
 
 type faultsResult struct {
@@ -62,16 +63,15 @@ func injectionTime(f record.Fault) string { return time.Unix(0, f.SinceNS).Forma
 
 // noteLoss warns if packets get lost and the protocol does not make up for that.
 func (c *cli) noteLoss(of record.Network) {
-	isLoss := func(f record.Fault) bool { return f.Loss > 0 }
 	info := of.ProtocolInfo()
-	if slices.ContainsFunc(of.Faults, isLoss) && info.SpreadsMessages() && !info.RepairsLoss() {
+	if of.Links().LosesPackets() && info.SpreadsMessages() && !info.RepairsLoss() {
 		c.note("warning: nodes will miss messages because protocol %s does not recover from packet loss; "+
 			"start the network with --protocol hybrid to avoid this", info.Name)
 	}
 }
 
 func newFaultCommand(c *cli) *cobra.Command {
-	var settings linkArgs
+	var given *settings.Given
 	var length time.Duration
 	seed := flags.Seed{Value: rand.Uint64N(randomSeedLimit)}
 	cmd := &cobra.Command{
@@ -88,8 +88,8 @@ you run gossip heal. For any other fault, and for churn (nodes that crash and re
 keeps running until the last scheduled change. Ctrl-C, SIGTERM or closing the terminal stops it early and clears
 the faults that it injected. If its output is a closed pipe, it still follows the schedule.
 
---latency, --loss, --upload and --processing-delay apply to all links, and --latency-between to the links
-between zones. Each stays active until you set it again or clear it by name, as in gossip heal latency; a value
+The flags for links, such as --latency and --loss, apply to all links.
+Each stays active until you set it again or clear it by name, as in gossip heal latency; a value
 of 0 also clears it. --for does not apply to them. A slow fault multiplies the latency, so it needs one.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
@@ -103,15 +103,15 @@ of 0 also clears it. --for does not apply to them. A slow fault multiplies the l
   gossip heal cut slow latency loss`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			text, given := strings.Join(args, " "), cmd.Flags().Changed
-			links, err := settings.changes(c, given, seed.Value)
-			if err != nil {
+			text, links := strings.Join(args, " "), given.Names()
+			if latency, _ := settings.ParseLatency(given.Text("latency")); latency.Source != "" {
+				return problem.Usagef("--latency %s needs the graph file, which a running network does not keep",
+					latency.Source).WithHint("give the flag to gossip start-network")
+			}
+			if err := checkFaultArgs(args, links, cmd.Flags().Changed("for")); err != nil {
 				return err
 			}
-			if err := checkFaultArgs(args, links, given("for")); err != nil {
-				return err
-			}
-			if given("for") {
+			if cmd.Flags().Changed("for") {
 				text += " for " + length.String()
 			}
 			var plan fault.Plan
@@ -124,41 +124,45 @@ of 0 also clears it. --for does not apply to them. A slow fault multiplies the l
 				}
 				plan = fault.Plan{f}
 			}
-			return runFault(cmd.Context(), c, links, plan, seed.Value)
+			return runFault(cmd.Context(), c, given, plan, seed.Value)
 		},
 	}
-	settings.addTo(cmd.Flags())
+	given = settings.Bind(cmd.Flags(), settings.Fault)
 	cmd.Flags().DurationVar(&length, "for", 0, "clear FAULT after this time, such as 10s")
 	cmd.Flags().Var(&seed, "seed", "seed for the random choice of affected nodes (default: random)")
 	return cmd
 }
 
-// changes returns the link settings that the flags of gossip fault set.
-func (a *linkArgs) changes(c *cli, given func(flag string) bool, seed uint64) (links []record.Fault, err error) {
-	if a.latency.Source != "" {
-		return nil, problem.Usagef("--latency %s needs the graph file, which a running network does not keep",
-			a.latency.Source).WithHint("give the flag to gossip start-network")
+// setLinks gives the running network the link settings of the flags.
+func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *settings.Given, seed uint64) error {
+	rec := network.Record()
+	n := &settings.Network{Links: rec.Links(), TopologyKind: rec.Topology.Kind, HasZones: rec.Topology.HasZones()}
+	given.Apply(n, nil)
+	notes, err := given.Check(n)
+	if err == nil {
+		n.Upload, err = n.Upload.ResolveNames(rec.Names())
 	}
-	var rec record.Network // only classes depend on it
-	if netmodel.HasClasses(a.upload.String()) {
-		network, err := c.open()
-		if err != nil {
-			return nil, err
-		}
-		rec = network.Record()
+	if err == nil {
+		n.Links.Uploads, err = n.Upload.Assign(rec.NextID-1, seed)
 	}
-	uploads, err := a.uploads(rec.Names(), rec.NextID-1, seed)
-	for _, f := range []record.Fault{record.Latency(a.latency.Distribution), record.LatencyBetween(a.between),
-		record.Processing(a.processing), record.Upload(uploads), record.Loss(a.loss)} {
-		if given(f.Name) {
-			links = append(links, f)
-		}
+	if err != nil {
+		return err
 	}
-	return links, err
+	changed, err := network.SetLinks(ctx, n.Links, given.Names()...)
+	if err := errors.Join(err, c.print(newFaultsResult(network.Record(), changed...))); err != nil {
+		return err
+	}
+	c.noteNetwork(notes...)
+	c.noteLoss(network.Record())
+	if rec.LatencyTable != nil && slices.ContainsFunc(changed, func(f record.Fault) bool { return f.Latency != "" && !f.Over }) {
+		c.note("note: the latency applies only where the latency table has no time; " +
+			"gossip heal latency-table removes the table")
+	}
+	return nil
 }
 
 // checkFaultArgs checks that the arguments of gossip fault go with its link settings and with --for.
-func checkFaultArgs(args []string, links []record.Fault, timed bool) error {
+func checkFaultArgs(args []string, links []string, timed bool) error {
 	text := strings.Join(args, " ")
 	switch {
 	case len(args) > 1 && !fault.IsLinkSetting(args[0]): // for those, the parser has the better hint
@@ -166,8 +170,8 @@ func checkFaultArgs(args []string, links []record.Fault, timed bool) error {
 			WithHint("quote it, which also protects | and > from the shell: gossip fault '" +
 				strings.ReplaceAll(text, "'", `'\''`) + "'")
 	case timed && text == "" && links != nil:
-		return problem.Usagef("--for does not apply to latency and loss, which stay active until cleared").
-			WithHint("omit --for, and later run gossip heal " + strings.Join(faultNames(links), " "))
+		return problem.Usagef("--for does not apply to link settings, which stay active until cleared").
+			WithHint("omit --for, and later run gossip heal " + strings.Join(links, " "))
 	case timed && text == "":
 		return problem.Usagef("--for needs a fault").WithHint("gossip fault 'pause 3' --for 10s")
 	case len(args) == 0 && links == nil:
@@ -176,8 +180,6 @@ func checkFaultArgs(args []string, links []record.Fault, timed bool) error {
 	}
 	return nil
 }
-
-func setsLatency(f record.Fault) bool { return f.Latency != "" && f.Latency != "0s" }
 
 func faultNames(faults []record.Fault) (names []string) {
 	for _, f := range faults {
@@ -197,24 +199,17 @@ func nothingHealed(active []record.Fault) string {
 		text.And(names), strings.Join(names, " "))
 }
 
-// runFault sets the latency and the loss of all links, if they are given, and then makes the faults.
-func runFault(ctx context.Context, c *cli, links []record.Fault, plan fault.Plan,
-	seed uint64) error {
+// runFault changes the link settings that are given, and then makes the faults.
+func runFault(ctx context.Context, c *cli, given *settings.Given, plan fault.Plan, seed uint64) error {
 	c.process.OnClosedPipe(nodecmd.PipeWaits) // an experiment must not depend on who reads the output
 	network, err := c.open()
 	if err != nil {
 		return err
 	}
 	defer holdSignals()() // until it has undone what it began
-	if links != nil {
-		changed, err := network.SetLinks(ctx, links...)
-		if err := errors.Join(err, c.print(newFaultsResult(network.Record(), changed...))); err != nil {
+	if given.Names() != nil {
+		if err := setLinks(ctx, c, network, given, seed); err != nil {
 			return err
-		}
-		c.noteLoss(network.Record())
-		if network.Record().LatencyTable != nil && slices.ContainsFunc(links, setsLatency) {
-			c.note("note: the latency applies only where the latency table has no time; " +
-				"gossip heal latency-table removes the table")
 		}
 	}
 	line, err := network.Timeline(plan, seed)
@@ -259,8 +254,8 @@ func newHealCommand(c *cli) *cobra.Command {
 Clear the named faults: links are restored, paused nodes resume, and crashed nodes are restarted. gossip
 faults lists the names.
 
-Without a NAME, all faults are cleared except the link settings: latency, latency-between, latency-table,
-processing-delay, upload and loss. To clear those, name them explicitly.
+Without a NAME, all faults are cleared except the link settings, such as latency and loss.
+To clear those, name them explicitly.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip heal\n  gossip heal partition slow-2\n  gossip heal latency loss",
@@ -271,7 +266,7 @@ processing-delay, upload and loss. To clear those, name them explicitly.
 			if err != nil {
 				return err
 			}
-			defer holdSignals()() // half of a change would be a riddle
+			defer holdSignals()() // so that the change is complete
 			healed, err := network.Heal(cmd.Context(), names...)
 			if healed == nil && err == nil {
 				c.noteUnlessJSON("%s", nothingHealed(network.Record().Faults))

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/internal/test/testenv"
@@ -41,7 +41,7 @@ func TestLongWhoRepairsLoss(t *testing.T) {
 				require.NoError(t, err)
 				result, err := sim.Run(t.Context(), sim.Config{
 					Graph: g, Protocol: protocol, Seed: seed, Messages: []sim.Message{{Origin: 1}},
-					Network: sim.Network{Latency: fault.Constant(10 * time.Millisecond), Loss: .3},
+					Network: link.Settings{Latency: link.Constant(10 * time.Millisecond), Loss: .3},
 				})
 				require.NoError(t, err)
 				if coverage, _ := result.Value("coverage"); coverage == 1 {

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
 )
 
 type helpResult struct {
@@ -41,7 +42,9 @@ type helpFlagResult struct {
 // flagGroup is a section of the flags in a command's help.
 type flagGroup struct {
 	title string
-	flags string // their names, in order; "" stands for all flags that no other group names
+	// flags has their names, in order. "*" stands for the settings whose section has this title, and "" for all
+	// flags that no other group names.
+	flags string
 }
 
 // groupFlags makes the help of a command list its flags in groups.
@@ -75,6 +78,11 @@ func writeUsage(cmd *cobra.Command, groups []flagGroup) {
 		names := strings.Fields(group.flags)
 		if group.flags == "" {
 			names = slices.DeleteFunc(flagNames(local), func(name string) bool { return slices.Contains(named, name) })
+		}
+		if i := slices.Index(names, "*"); i >= 0 {
+			names = slices.Replace(names, i, i+1, slices.DeleteFunc(flagNames(local), func(name string) bool {
+				return slices.Contains(named, name) || string(settings.SectionOf(local.Lookup(name))) != group.title
+			})...)
 		}
 		writeFlags(out, group.title, local, names)
 	}

@@ -17,7 +17,10 @@ import (
 func TestFlagGroups(t *testing.T) {
 	t.Parallel()
 	checkFlagGroups(t, newSimulateCommand, "num-nodes", "zone-sizes")
-	checkFlagGroups(t, newStartNetworkCommand, "num-nodes", "seed", "zone-sizes")
+	checkFlagGroups(t, newStartNetworkCommand, "num-nodes", "zone-sizes")
+	checkFlagGroups(t, newRunCommand, "num-nodes", "zone-sizes")
+	checkFlagGroups(t, newCompareCommand, "num-nodes", "zone-sizes")
+	checkFlagGroups(t, newJudgeCommand, "num-nodes", "zone-sizes")
 }
 
 func checkFlagGroups(t *testing.T, construct func(*cli) *cobra.Command, ofTopology ...string) {
@@ -35,7 +38,9 @@ func checkFlagGroups(t *testing.T, construct func(*cli) *cobra.Command, ofTopolo
 
 	var all []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		all = append(all, f.Name)
+		if !f.Hidden {
+			all = append(all, f.Name)
+		}
 	})
 	require.NotEmpty(t, all)
 	assert.ElementsMatch(t, all, listed(strings.Replace(help, "--help", "", 1)))

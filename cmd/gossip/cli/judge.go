@@ -58,7 +58,7 @@ The program runs with your rights and without a sandbox.
 		RunE: func(cmd *cobra.Command, args []string) error {
 			dash := cmd.ArgsLenAtDash()
 			o.Program = args[dash:]
-			if err := o.complete(c, cmd.Flags(), args[:dash]); err != nil {
+			if err := o.complete(cmd.Context(), c, args[:dash]); err != nil {
 				return err
 			}
 			return runJudge(cmd.Context(), c, o)

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -17,15 +18,12 @@ import (
 	"gossip/internal/judge"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
-	"gossip/topology"
+	"gossip/internal/model/settings"
 )
 
 type judgeOptions struct {
 	judge.Config
-	nodes      int
-	layout     topologyArgs
-	links      linkArgs
-	faults     []string
+	network    networkArgs
 	firstValue int
 	logs       string
 	trace      string
@@ -35,14 +33,8 @@ type judgeOptions struct {
 
 func (o *judgeOptions) addFlags(cmd *cobra.Command) {
 	fs := cmd.Flags()
-	fs.VarP(flags.Int(&o.nodes, 5, 1, judge.MaxNodes), "num-nodes", "n", "number of nodes")
-	o.layout.addTo(cmd)
-	o.links.addWithTables(fs, &o.layout)
-	fs.Lookup("seed").Usage = "random seed for the topology, the requests and the faults (default: random)"
-	fs.Lookup("processing-delay").Hidden = true
-	fs.StringArrayVar(&o.faults, "fault", nil,
-		"inject a `fault`, such as 'partition 50% from 5s to 15s'; can be repeated")
 	o.addWorkloadFlags(fs)
+	o.network.addTo(cmd, settings.Judge)
 	o.addLimitFlags(fs)
 	fs.Var(optional(&o.Value, "number", readInteger), "value",
 		"`value` to explain and show (default: the first lost one, or else the slowest)")
@@ -54,15 +46,13 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command) {
 	o.page.addTo(fs)
 	fs.Var(flags.Text(&o.logs, "", "a directory"), "logs",
 		"keep the standard error of each node in this `directory`, as n0.log and so on")
-	groupFlags(cmd,
-		flagGroup{"Workload Flags:",
-			"workload rate duration recovery timeout init-timeout first-value queue-clients"},
-		flagGroup{"Topology Flags:", ""},
-		graphFileFlagGroup(),
-		flagGroup{"Network Flags:", "fault latency loss latency-between latency-matrix rtt-matrix latency-unit " +
-			"latency-jitter upload"},
+	groupFlags(cmd, scenarioFlagGroups(map[settings.Section]string{
+		settings.ProtocolSection: "*",
+		settings.WorkloadSection: "workload rate duration recovery timeout init-timeout first-value queue-clients *",
+		settings.RunSection:      "scenario preset *",
+	},
 		flagGroup{"Grading Flags:", "max-messages-per-op max-latency max-median-latency min-rate min-availability"},
-		flagGroup{"Explanation Flags:", "value ui no-browser listen trace probe logs"})
+		flagGroup{"Explanation Flags:", "value ui no-browser listen trace probe logs"})...)
 	registerCompletions(cmd, map[string]completer{"workload": completeWords(judge.Workloads()...),
 		"trace": completeFiles(), "logs": completeFiles()})
 }
@@ -140,28 +130,16 @@ func readDuration(arg string, low time.Duration) (time.Duration, error) {
 }
 
 // complete turns the arguments before -- and the flags into a valid config.
-func (o *judgeOptions) complete(c *cli, fs *pflag.FlagSet, args []string) (err error) {
-	if fs.Changed("processing-delay") {
-		return problem.Usagef("--processing-delay does not apply to judge").
-			WithHint("your program takes its own time to process a message; omit the flag")
+func (o *judgeOptions) complete(ctx context.Context, c *cli, args []string) error {
+	if !o.network.Seed.Given { // the requests need one with any topology; a scenario file replaces it
+		o.network.Seed = flags.Seed{Value: rand.Uint64N(randomSeedLimit), Given: true}
 	}
-	if len(args) == 0 {
-		args = []string{topology.Grid}
-	}
-	if !o.layout.seed.Given {
-		o.layout.seed = flags.Seed{Value: rand.Uint64N(randomSeedLimit), Given: true}
-	}
-	if o.Spec, o.Graph, err = o.layout.layOut(args, o.nodes, fs.Changed("num-nodes"), 0, nil); err != nil {
+	if err := o.network.read(ctx, args, 0); err != nil {
 		return err
 	}
-	o.Spec.Seed, o.FirstValue = o.layout.seed.Value, int64(o.firstValue)
-	if o.Network, err = o.links.network(c, &o.layout, o.Spec, o.Graph, nil); err != nil {
-		return err
-	}
-	if o.Network.Between != (fault.Latency{}) && topology.ZonesOf(o.Spec, o.Graph) == nil {
-		return fault.NoZonesError(o.Spec.Kind, "--latency-between")
-	}
-	for _, words := range o.faults {
+	o.Spec, o.Graph, o.Network = o.network.setup.Topology, o.network.graph, o.network.setup.Links
+	o.FirstValue = int64(o.firstValue)
+	for _, words := range o.network.FaultTexts() {
 		f, err := o.parseFault(words)
 		if err != nil {
 			return err
@@ -171,7 +149,7 @@ func (o *judgeOptions) complete(c *cli, fs *pflag.FlagSet, args []string) (err e
 	if err := o.Validate(); err != nil {
 		return err
 	}
-	noteGraphFile(c, o.Graph.FileInfo())
+	o.network.printNotes(c)
 	return o.checkOutputs()
 }
 
@@ -212,11 +190,11 @@ func (o *judgeOptions) checkOutputs() error {
 	return checkWritable("the trace", o.trace)
 }
 
-// inputFiles returns the files of the topology and the latencies.
+// inputFiles returns the files of the scenario, the topology and the latencies.
 func (o *judgeOptions) inputFiles() []string {
-	files := []string{o.Spec.Path}
-	for _, setting := range o.layout.regions.Settings() {
-		files = append(files, setting.Value)
+	files := []string{o.Spec.Path, o.network.file}
+	for _, input := range o.network.InputFiles() {
+		files = append(files, input.Path)
 	}
 	return files
 }

@@ -45,7 +45,7 @@ func TestJudgeRefusesBadInput(t *testing.T) {
 		{"-w g-counter --max-latency 1s -- sh", "", "--max-latency"},
 		{"--no-browser -- sh", "", "need --ui"},
 		{"--latency-between 1s -- sh", "", "has no zones"},
-		{"--processing-delay 1s -- sh", "", "does not apply"},
+		{"--processing-delay 1s -- sh", "", "does not support --processing-delay"},
 		{"--trace - -- sh", "", "standard output"},
 		{"--trace " + program + " -- sh " + program, "", "would overwrite"},
 		{"-- sh", "crash n5", "n5"},

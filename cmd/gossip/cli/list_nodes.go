@@ -26,6 +26,7 @@ type listNodesResult struct {
 	Params     map[string]string `json:"params"` // all parameters of the protocol
 	Signed     bool              `json:"signed,omitempty"`
 	Compress   bool              `json:"compress,omitempty"`
+	Scenario   map[string]string `json:"scenario"` // see settings.Network.Texts
 	Nodes      []nodeResult      `json:"nodes"`
 	Opinions   observe.Opinions  `json:"opinions,omitempty"`
 	faultsResult
@@ -94,7 +95,7 @@ has the values of each node. gossip help simulate-metrics defines them.
 				learns: rec.ProtocolInfo().Learns(), faultsResult: newFaultsResult(rec, rec.Faults...)}
 			r.Protocol, r.Params = rec.Settings()
 			r.Membership = cmp.Or(rec.Membership, catalog.Static)
-			r.Signed, r.Compress = rec.IsSigned(), rec.Compresses()
+			r.Signed, r.Compress, r.Scenario = rec.NodeSettings().Signed, rec.NodeSettings().Compress, rec.Scenario()
 			r.Opinions = observe.OpinionsOf(nodes)
 			for _, n := range nodes {
 				node := nodeResult{NodeInfo: n, Conduct: rec.Conduct(n.ID), UptimeMS: n.Uptime.Milliseconds()}

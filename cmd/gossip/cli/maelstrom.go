@@ -3,14 +3,15 @@ package cli
 import (
 	"context"
 	"log/slog"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/real/maelstrom"
 	"gossip/topology"
@@ -21,7 +22,6 @@ import (
 // alternatives.
 const (
 	maelstromTopology = topology.Hubs
-	maelstromProtocol = "dedup"
 	maelstromLinger   = "80ms"
 )
 
@@ -29,9 +29,8 @@ const (
 const givenTopology = "given"
 
 type maelstromOptions struct {
-	layout   topologyArgs
-	protocol nodecmd.ProtocolFlags
-	counter  bool
+	layout  topologyArgs
+	counter bool
 }
 
 func newMaelstromCommand(c *cli) *cobra.Command {
@@ -61,12 +60,10 @@ measured results.
 		},
 	}
 	fs := cmd.Flags()
-	o.protocol.AddFlagsWithoutMembership(fs, maelstromProtocol)
 	fs.BoolVar(&o.counter, "counter", false,
 		"for the g-counter and pn-counter workloads: answer reads with 0 instead of [] before the first add")
-	o.layout.addTo(cmd)
-	o.layout.seed.Given = true // each node generates the graph, so none may draw a seed
-	fs.Lookup("seed").Usage = "random seed for generating the topology (default 0)"
+	o.layout.addTo(cmd, settings.Maelstrom)
+	o.layout.Seed.Given = true // each node generates the graph, so none may draw a seed
 	registerCompletions(cmd, map[string]completer{"protocol": completeProtocols, "param": completeParams})
 	return cmd
 }
@@ -84,7 +81,7 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 			hint := problem.HintOf(err) + "\nto use the topology that Maelstrom sends, choose given"
 			return problem.Usagef("%v", err).WithHint(hint)
 		}
-		spec, err := o.layout.specWithoutSize(args)
+		spec, err := o.layout.spec(args)
 		if err != nil {
 			return err
 		}
@@ -96,7 +93,7 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 			return graph.NeighborIDs(id), nil
 		}
 		cfg.Dialer = func(a, b int) int { return graph.Dialer(a, b) }
-	} else if len(args) > 1 || len(o.layout.values) > 0 || len(o.layout.file.Settings()) > 0 {
+	} else if len(args) > 1 || slices.ContainsFunc(o.layout.Names(), o.shapesGraph) {
 		return problem.Usagef("topology %s takes no parameters", givenTopology).
 			WithHint("choose the topology with Maelstrom's own --topology flag")
 	}
@@ -108,14 +105,14 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 }
 
 func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
-	if info, _ := catalog.LookupProtocol(o.protocol.Name); !info.SpreadsMessages() {
+	if info, _ := catalog.LookupProtocol(o.layout.Text("protocol")); !info.SpreadsMessages() {
 		return nil, problem.Usagef("protocol %s %s and spreads no messages", info.Name, info.Work()).
 			WithHint("choose another protocol, or omit --protocol")
 	}
-	if !o.protocol.Params.Has("linger") {
-		o.protocol.Params = append(o.protocol.Params, param.Setting{Name: "linger", Value: maelstromLinger})
+	if !o.layout.Params.Has("linger") {
+		o.layout.Params = append(o.layout.Params, param.Setting{Name: "linger", Value: maelstromLinger})
 	}
-	return o.protocol.Parse()
+	return o.layout.Protocol()
 }
 
 // maelstromGraph returns the graph for a test with n nodes.
@@ -131,4 +128,10 @@ func maelstromGraph(c *cli, spec topology.Spec, n int) (*topology.Graph, error) 
 	}
 	noteGraphFile(c, graph.FileInfo())
 	return graph, nil
+}
+
+// shapesGraph reports whether a setting is a parameter of a topology, or says how its file is read.
+func (o *maelstromOptions) shapesGraph(name string) bool {
+	section := o.layout.Flag(name).Section
+	return section == settings.TopologySection || section == settings.FileSection
 }

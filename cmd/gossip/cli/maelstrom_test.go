@@ -33,8 +33,11 @@ func judgeMaelstrom(t testing.TB, flags string, faults []string, args string) *j
 	require.NoError(t, cmd.ParseFlags(strings.Fields(challenge+" "+flags)))
 	self, err := os.Executable()
 	require.NoError(t, err)
-	o.faults, o.Program = faults, append([]string{self, "maelstrom"}, strings.Fields(args)...)
-	require.NoError(t, o.complete(newCLI(newTestStreams(nil).streams), cmd.Flags(), nil))
+	for _, f := range faults {
+		require.NoError(t, cmd.Flags().Set("fault", f))
+	}
+	o.Program = append([]string{self, "maelstrom"}, strings.Fields(args)...)
+	require.NoError(t, o.complete(t.Context(), newCLI(newTestStreams(nil).streams), nil))
 	return o
 }
 

@@ -12,15 +12,19 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"gossip/internal/base/text"
-	"gossip/internal/sim"
-	"gossip/internal/test/testenv"
-
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/statedir"
+	"gossip/internal/sim"
+	"gossip/internal/test/testenv"
 )
+
+// stallTimeout is for the tests in which no node stalls.
+const stallTimeout = "10s"
 
 func TestMain(m *testing.M) {
 	// With a command, the test binary acts as gossip, so that tests can spawn nodes.
@@ -28,6 +32,9 @@ func TestMain(m *testing.M) {
 		Main()
 	}
 	cobra.EnableCommandSorting = false // as main does; parallel tests must not
+	if err := os.Setenv(statedir.StallVariable, stallTimeout); err != nil {
+		panic(err)
+	}
 	testscript.Main(m, map[string]func(){"gossip": Main})
 }
 
@@ -66,6 +73,13 @@ func runScripts(t *testing.T, dir string) {
 			}
 			state := filepath.Join(env.WorkDir, ".state")
 			env.Setenv("GOSSIP_STATE_DIR", state)
+			script, err := os.ReadFile(filepath.Join(dir, strings.TrimPrefix(filepath.Base(env.WorkDir), "script-")+".txtar"))
+			if err != nil {
+				return err
+			}
+			if !regexp.MustCompile(`pause|STOP|stalled`).Match(script) {
+				env.Setenv(statedir.StallVariable, stallTimeout)
+			}
 			env.Setenv("TZ", "UTC")
 			env.Setenv("GORACE", "atexit_sleep_ms=0") // else each command takes a second under -race
 			env.Setenv("LINES", "two\nlines")         // texts that a script cannot write
@@ -105,8 +119,7 @@ func newTestStreams(env map[string]string) testStreams {
 	}
 }
 
-// execute runs a command line in this process, with an empty state directory. A test that talks to nodes in
-// this way is not parallel at the top level: beside tests that compute, it could miss the nodes' deadlines.
+// execute runs a command line in this process, with an empty state directory.
 func execute(t *testing.T, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
 	s := newTestStreams(map[string]string{"GOSSIP_STATE_DIR": filepath.Join(t.TempDir(), "state")})
@@ -197,6 +210,7 @@ func TestHelpIsAResult(t *testing.T) {
 
 // A result that cannot be written is a failure.
 func TestFullDisk(t *testing.T) {
+	t.Parallel()
 	full, err := os.OpenFile("/dev/full", os.O_WRONLY, 0)
 	if err != nil {
 		t.Logf("no /dev/full here: %v", err)

@@ -4,11 +4,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/study/scenario"
 )
 
 func newNodeCommand(c *cli) *cobra.Command {
 	o := nodecmd.NewOptions()
-	var preset presetArgs
+	var preset scenario.PresetUse
 	cmd := &cobra.Command{
 		Use:   "node --id ID --listen HOST:PORT [--peer ID=HOST:PORT]...",
 		Short: "Run one node in the foreground",
@@ -50,17 +51,19 @@ With --open, it accepts any caller. GOSSIP_OPEN=1 has the same effect, but only 
 		Args: wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			o.Network = c.network
-			if err := preset.applyToNode(o.ProtocolFlags()); err != nil {
+			if err := preset.SetFlags(o.Settings); err != nil {
 				return err
 			}
-			preset.printNotes(c)
+			preset.SetParams()
+			notePreset(c, &preset, nil)
 			return o.Run(cmd.Context(), c.err)
 		},
 	}
 	o.AddFlags(cmd.Flags())
-	preset.addTo(cmd)
-	cmd.Flag("preset").Usage = "`name` of a real system whose protocol, membership and parameters to use; " +
-		"other flags override it; see gossip presets"
+	cmd.Flags().Var(scenario.PresetVar(&preset.Preset), "preset",
+		"`name` of a real system whose protocol, membership and parameters to use; "+
+			"other flags override it; see gossip presets")
+	registerCompletions(cmd, map[string]completer{"preset": completePresets})
 	registerProtocolCompletions(cmd)
 	for _, name := range nodecmd.RequiredFlags() {
 		_ = cmd.MarkFlagRequired(name) // the flag is there

@@ -151,3 +151,10 @@ func (c *cli) eraseProgress() {
 		fmt.Fprint(c.err, "\r\x1b[K")
 	}
 }
+
+// noteNetwork says what was read for the latencies, also with JSON: it changes every result.
+func (c *cli) noteNetwork(notes ...string) {
+	for _, note := range notes {
+		c.note("note: %s", text.Printable(note))
+	}
+}

@@ -82,3 +82,11 @@ func (r presetResult) WriteText(p text.Page) error {
 	_, err := p.Write([]byte(r.Scenario))
 	return err
 }
+
+func completePresets(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	var words []cobra.Completion
+	for _, p := range scenario.Presets() {
+		words = append(words, cobra.CompletionWithDesc(p.Name, p.Summary))
+	}
+	return words, cobra.ShellCompDirectiveNoFileComp
+}

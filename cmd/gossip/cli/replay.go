@@ -21,9 +21,9 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
-	"gossip/internal/study/scenario"
 )
 
 const createTraceHint = "create a trace with gossip simulate --trace FILE or gossip judge --trace FILE"
@@ -78,7 +78,7 @@ A trace that was modified or truncated is reported as an error.
 		"stop at this `time`, like 50ms, or after this round in a synchronous run")
 	fs.StringArrayVar(&opts.nodes, "node", nil,
 		"print only events at these `nodes` or on their links, like 3,7 or Berlin")
-	fs.Var(flags.Int(&opts.message, 1, 1, scenario.MaxMessages), "message",
+	fs.Var(flags.Int(&opts.message, 1, 1, settings.MaxMessages), "message",
 		"`number` of the message whose coverage the summary reports")
 	opts.page.addTo(fs)
 	registerCompletions(cmd, map[string]completer{"node": completeTracedNodes})

@@ -4,6 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
 )
 
 func newRestructureNetworkCommand(c *cli) *cobra.Command {
@@ -25,7 +26,7 @@ place that has its name, and the other nodes get the remaining places and names 
 		Example: "  gossip restructure-network circular\n  gossip restructure-network random 4 --seed 7",
 		Args:    wants("a topology: "+text.Or(kindNames()), "[a topology parameter]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			spec, err := layout.specWithoutSize(args)
+			spec, err := layout.spec(args)
 			if err != nil {
 				return err
 			}
@@ -37,7 +38,7 @@ place that has its name, and the other nodes get the remaining places and names 
 			if err != nil {
 				return err
 			}
-			layout.noteSeed(c, spec)
+			layout.noteSeed(c)
 			if note := network.Record().File.Note; note != "" && !c.quiet {
 				c.noteUnlessJSON("note: %s", text.Printable(note))
 			}
@@ -46,7 +47,7 @@ place that has its name, and the other nodes get the remaining places and names 
 		},
 		ValidArgsFunction: completeTopology,
 	}
-	layout.addTo(cmd)
+	layout.addTo(cmd, settings.Restructure)
 	c.addListFlags(cmd)
 	return cmd
 }

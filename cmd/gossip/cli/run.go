@@ -4,13 +4,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 )
 
 // presetProcesses is the default number of nodes of a run with a preset, as in start-network.
 const presetProcesses = 16
 
 func newRunCommand(c *cli) *cobra.Command {
-	opts := &simulateOptions{real: true}
+	opts := new(simulateOptions)
 	cmd := &cobra.Command{
 		Use:   "run FILE",
 		Short: "Run a scenario file with real processes",
@@ -21,15 +22,14 @@ and ranges as in gossip simulate. With --preset, FILE is optional, and the defau
 
 Nodes keep no spare copies of new messages, as in the simulator.
 
-The metrics are defined as in gossip simulate, but some are not measured here, such as batches,
-between_messages, between_bytes, max_load, lost, events, and those that begin with member_. With a membership in
-which every node knows all members, such as swim, a run waits until all nodes have declared the crashed ones dead.
+The metrics are defined as in gossip simulate. A note says if one of --metrics is not measured here. With a
+membership in which every node knows all members, such as swim, a run waits until all nodes have declared the crashed
+ones dead.
 
 When many nodes share a few CPU cores, the measured times are meaningful only if link latency outweighs CPU
 time. The default latency is 5ms..20ms, as in the simulator.
 
-These settings work only in the simulator: --synchronous, --connection-limit, --hunt, --datagrams,
---duplicate, --bandwidth, --latency-per, --warmup, --write, --values, --trace and --trace-hash.
+The flags of gossip simulate that are not listed here work only in the simulator, and are refused.
 Aggregation protocols cannot be combined with --fault. A run of protocol learning lasts until --until, by default for
 100 cycles; --param interval=100ms makes these take 10 seconds.
 
@@ -43,16 +43,16 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 			return wants("the name of a scenario file")(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			for _, name := range []string{"scenario", "trace-hash"} {
-				if cmd.Flags().Changed(name) {
-					c.note("note: --%s works only with gossip simulate, and is ignored", name)
-				}
-			}
 			if opts.file = ""; len(args) > 0 {
 				opts.file = args[0]
 			}
 			if err := opts.read(cmd.Context()); err != nil {
 				return err
+			}
+			for _, name := range []string{"scenario", "trace-hash"} {
+				if cmd.Flags().Changed(name) {
+					c.note("note: --%s works only with gossip simulate, and is ignored", name)
+				}
 			}
 			if opts.Preset.Name != "" {
 				opts.SetDefaultNodes(presetProcesses)
@@ -62,26 +62,12 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 		},
 		ValidArgsFunction: completeFiles(),
 	}
-	opts.addFlags(cmd)
+	opts.addFlags(cmd, settings.Run)
 	opts.open.AddTo(cmd.Flags())
-	for _, name := range []string{"synchronous", "connection-limit", "hunt", "datagrams", "duplicate",
-		"bandwidth", "latency-per", "warmup", "write", "values", "trace", "trace-hash",
-		"scenario"} {
-		cmd.Flags().Lookup(name).Hidden = true // they do not work here, but a scenario file may have them
+	for _, name := range []string{"trace", "trace-hash", "scenario"} {
+		cmd.Flags().Lookup(name).Hidden = true // earlier releases accepted them
 	}
-	for name, usage := range map[string]string{
-		"runs": "`number` of runs per point (default 1)",
-		"seed": "random seed for the topology, the origins and the faults (default: random)",
-		"rate": "`number` of messages published per second (default: all at once)",
-		"until": "maximum `time` to wait for the network to become idle after the last message and " +
-			"fault, for crashes to be detected, or for aggregation to converge (default 30s, and for " +
-			"crashes as long as the membership may need); with a membership and --messages 0, the length of the run",
-		"settle": "`time` to wait between the start of the nodes and the first message or fault (default: " +
-			"what the protocol needs)",
-	} {
-		cmd.Flags().Lookup(name).Usage = usage
-	}
-	groupFlags(cmd, scenarioFlagGroups()...)
+	groupFlags(cmd, sweepFlagGroups()...)
 	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV), "output", "o",
 		"output format: text, json or csv")
 	return cmd

@@ -11,6 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/live/realrun"
+	"gossip/internal/model/settings"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/internal/test/testenv"
 )
 
@@ -33,9 +36,25 @@ func scenarioMetrics(t *testing.T, command ...string) map[string]float64 {
 	return means
 }
 
-// TestFaultsMeanTheSameOnBothDrivers runs one scenario file with each fault in the simulator and in real
-// processes. The nodes stand in a line, and a message comes from node 1.
+// realMetrics makes one run as gossip run does, and returns all that it measures.
+func realMetrics(t *testing.T, words ...string) map[string]float64 {
+	sweep, err := scenario.ParseFor(settings.Run, nil, words...)
+	require.NoError(t, err)
+	d, err := experiment.NewDesign(sweep)
+	require.NoError(t, err)
+	realrun.Prepare(d, false, realrun.NodeOptions{Program: testenv.Prebuilt()})
+	runs, err := d.MakeRuns(t.Context(), nil)
+	require.NoError(t, err)
+	for m, value := range runs[0].Values {
+		runs[0].Measured[m.Name] = value
+	}
+	return runs[0].Measured
+}
+
+// TestFaultsMeanTheSameOnBothDrivers runs one scenario with each fault in the simulator and in real
+// processes. The nodes form a line, and a message comes from node 1.
 func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		fault    string // none: the simulator has the same result without it
 		coverage float64
@@ -60,14 +79,11 @@ func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
 			require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
 			simulated := scenarioMetrics(t, "simulate", "--scenario", file)
 			const patience = 3 // seconds: the machine may be busy
-			real := scenarioMetrics(t, "run", file)
-			// Times count from the publication. If a busy machine delays that, a fault seems to end early.
-			for try := 1; try < 4 && (real["t_last"] < c.after || real["t_last"] >= c.after+patience); try++ {
-				real = scenarioMetrics(t, "run", file)
-			}
+			real := realMetrics(t, "line", "-n=6", "--latency=50ms", "--fault", c.fault)
 			for side, metrics := range map[string]map[string]float64{"simulated": simulated, "real": real} {
 				assert.InDelta(t, c.coverage, metrics["coverage"], 1e-9, side)
-				assert.GreaterOrEqual(t, metrics["t_last"], c.after, side)
+				// Faults count from the start, and delivery times from the publication.
+				assert.GreaterOrEqual(t, metrics[realrun.PublishedAt]+metrics["t_last"], c.after, side)
 				assert.Less(t, metrics["t_last"], c.after+patience, side)
 			}
 			assert.InDelta(t, simulated["mean_hop"], real["mean_hop"], 1e-9)
@@ -76,35 +92,27 @@ func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
 }
 
 // TestLongRealLinksAgreeWithTheSimulator compares 100 real nodes with 100 simulated runs. Links take so long that
-// the processors hardly matter. The test allows twice the range that 95 % of the runs have, and repeats the
-// comparison if something else kept the machine busy.
+// the processors hardly matter. The test allows twice the range that 95 % of the runs have.
 func TestLongRealLinksAgreeWithTheSimulator(t *testing.T) {
 	testenv.Long(t)
-	const tries = 3
+	code, stdout, stderr := execute(t, "compare", "random", "4", "-n", "100", "--latency", "100ms..400ms",
+		"--messages", "10", "--seed", "7", "-o", "json")
+	require.Equal(t, exitDone, code, "%s\n%s", stdout, stderr)
+	var r realrun.Compared
+	require.NoError(t, json.Unmarshal([]byte(stdout), &r))
 	var outside []string
-	for range tries {
-		code, stdout, stderr := execute(t, "compare", "random", "4", "-n", "100", "--latency", "50ms..200ms",
-			"--messages", "10", "--seed", "7", "-o", "json")
-		require.Equal(t, exitDone, code, "%s\n%s", stdout, stderr)
-		var r realrun.Compared
-		require.NoError(t, json.Unmarshal([]byte(stdout), &r))
-		outside = nil
-		compared := 0
-		for _, f := range r.Metrics {
-			switch f.Name {
-			case "coverage", "t_avg", "t_50", "t_90", "t_100", "ldh", "mean_hop":
-				compared++
-				margin := (*f.High - *f.Low) / 2
-				if f.Real < *f.Low-margin || f.Real > *f.High+margin {
-					outside = append(outside,
-						fmt.Sprintf("%s is %g, not in %g to %g", f.Name, f.Real, *f.Low, *f.High))
-				}
+	compared := 0
+	for _, f := range r.Metrics {
+		switch f.Name {
+		case "coverage", "t_avg", "t_50", "t_90", "t_100", "ldh", "mean_hop":
+			compared++
+			margin := (*f.High - *f.Low) / 2
+			if f.Real < *f.Low-margin || f.Real > *f.High+margin {
+				outside = append(outside,
+					fmt.Sprintf("%s is %g, not in %g to %g", f.Name, f.Real, *f.Low, *f.High))
 			}
 		}
-		require.Equal(t, 7, compared)
-		if len(outside) == 0 {
-			return
-		}
 	}
-	t.Error(outside)
+	require.Equal(t, 7, compared)
+	assert.Empty(t, outside)
 }

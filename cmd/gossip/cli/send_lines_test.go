@@ -115,6 +115,7 @@ func relay(t *testing.T, network *cluster.Network, id string) {
 // Messages of others do not count as lines that were sent. What others gave to the same node before the first
 // line is not waited for.
 func TestWaitForLinesCountsNoOthers(t *testing.T) {
+	t.Parallel()
 	c, network := startSilent(t)
 	from := dialNode(t, network, 1)
 	publish := func(node int, text string) string {
@@ -155,6 +156,7 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 
 // A wait says how far it is, on a terminal only.
 func TestWaitShowsProgress(t *testing.T) {
+	t.Parallel()
 	c, _ := startSilent(t)
 	for _, terminal := range []bool{true, false} {
 		for _, text := range []string{"hello", "-"} {

@@ -9,15 +9,12 @@ import (
 
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
-	"gossip/internal/base/text"
-	"gossip/internal/cluster/nodecmd"
-	"gossip/internal/live/realrun"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/real/proc"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
-	"gossip/internal/study/scenario"
 )
 
 func newSimulateCommand(c *cli) *cobra.Command {
@@ -70,8 +67,7 @@ coverage and delivery times.
 		},
 		ValidArgsFunction: completeTopology,
 	}
-	markTakesTopology(cmd)
-	opts.addFlags(cmd)
+	opts.addFlags(cmd, settings.Simulate)
 	cmd.Flags().BoolVar(&opts.ui, "ui", false, "open the simulation in the web UI; see gossip help ui")
 	opts.page.addTo(cmd.Flags())
 	opts.addShardFlags(cmd)
@@ -79,7 +75,7 @@ coverage and delivery times.
 		f := cmd.Flags().Lookup(name)
 		f.Usage = "with --ui: " + f.Usage
 	}
-	groupFlags(cmd, scenarioFlagGroups()...)
+	groupFlags(cmd, sweepFlagGroups()...)
 	// This flag replaces the one that all commands share.
 	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV), "output", "o",
 		"output format: text, json or csv")
@@ -90,29 +86,17 @@ coverage and delivery times.
 	return cmd
 }
 
-// scenarioFlagGroups returns the sections of the help of simulate and run. The first one names no flags,
-// because the table of topologies says which there are.
-func scenarioFlagGroups() []flagGroup {
-	return []flagGroup{
-		{"Topology Flags:", ""},
-		graphFileFlagGroup(),
-		{"Protocol Flags:", "preset protocol param membership signed compress settle"},
-		{"Workload Flags:", "messages warmup from topic subscribers rate arrivals size entropy urgent urgent-size " +
-			"priority relays write values error data label"},
-		{"Network Flags:", "latency latency-between latency-matrix rtt-matrix latency-unit latency-jitter " +
-			"latency-per processing-delay upload bandwidth loss duplicate datagrams fault synchronous " +
-			"connection-limit hunt"},
-		{"Run Flags:", "scenario runs seed until shard merge open"},
-		{"Output Flags:", "output metrics every-run trace trace-hash ui no-browser listen"},
-		{"Plot Flags:", "plot metric " + figureFlagNames},
-	}
+// sweepFlagGroups returns the sections of the help of simulate and run.
+func sweepFlagGroups() []flagGroup {
+	return scenarioFlagGroups(map[settings.Section]string{
+		settings.RunSection:    "scenario * shard merge open",
+		settings.OutputSection: "output * trace ui no-browser listen",
+	}, flagGroup{"Plot Flags:", "plot metric " + figureFlagNames})
 }
 
-func (o *simulateOptions) addFlags(cmd *cobra.Command) {
+func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command) {
 	fs := cmd.Flags()
-	o.Scenario = scenario.New(fs)
-	fs.Var(flags.Text(&o.file, "", fileNoun), "scenario",
-		"read the settings from a TOML `file`; flags override it; see gossip help scenarios")
+	o.addTo(cmd, command)
 	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
 		"write every event of the first run to a trace `file` for gossip replay")
 	o.figureStyle.addFlags(fs)
@@ -125,12 +109,10 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command) {
 			"--metrics). Without either flag, the plot shows detect_dead for a membership with a crash, "+
 			"end_time for aggregation, t_agree for writes, coverage if a swept fault lowers it, and "+
 			"otherwise t_last")
-	registerProtocolCompletions(cmd)
 	registerCompletions(cmd, map[string]completer{
-		"scenario": completeFiles(), "values": completeFiles(), "data": completeFiles(), "trace": completeFiles(),
+		"trace":       completeFiles(),
 		"latency-per": completeWords("message", "link"), "from": completeSimulatedOrigins,
 		"plot": completeFiles(drawingEndings()...), "metric": completeMetrics, "metrics": completeMetrics,
-		"preset": completePresets,
 	})
 }
 
@@ -144,9 +126,7 @@ func completeMetrics(*cobra.Command, []string, string) ([]cobra.Completion, cobr
 
 // runSimulate makes the runs of an experiment and prints the results.
 func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
-	for _, note := range opts.FileNotes {
-		c.note("note: %s", text.Printable(note))
-	}
+	c.noteNetwork(opts.FileNotes...)
 	d, err := parallel.Interruptible(ctx, opts.design) // it may read from pipes
 	if err != nil {
 		return err
@@ -161,12 +141,8 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	if err := d.Fit(proc.LimitHeap()); err != nil {
 		return err
 	}
-	if opts.real {
-		isOpen, err := opts.open.OnLoopback(c.getenv)
-		if err != nil {
-			return err
-		}
-		if err := realrun.Prepare(d, opts.Runs > 0, realrun.NodeOptions{Open: isOpen}); err != nil {
+	if opts.Command == settings.Run {
+		if err := opts.useProcesses(c, d); err != nil {
 			return err
 		}
 	}
@@ -189,6 +165,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	if err := opts.print(c, results); err != nil {
 		return err
 	}
+	opts.noteUnmeasured(c, results)
 	if err := opts.saveFigure(c, results); err != nil {
 		return problem.WithHint(fmt.Errorf("the plot was not written: %w", err),
 			"the same --seed repeats the same runs")
@@ -266,9 +243,7 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	}
 	noteGraphFile(c, d.File)
 	c.noteNetwork(d.NetworkNotes...)
-	if note := d.RelayLimitNote(); note != "" && !c.wantsJSON() {
-		c.note("%s", note)
-	}
+	c.noteNetwork(d.UnusedNotes...)
 }
 
 // noteTopology says if the topology is not the default, and how a preset was adapted. It does so with JSON too,
@@ -283,19 +258,8 @@ func noteTopology(c *cli, d *experiment.Design) {
 
 // read fills the scenario from its file and the flags. Without --seed it chooses a seed.
 func (o *simulateOptions) read(ctx context.Context) error {
-	if o.file != "" {
-		const maxSize = 1 << 20 // bytes
-		content, err := parallel.Interruptible(ctx, func() ([]byte, error) { return nodecmd.ReadInput(o.file, maxSize) })
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if err != nil {
-			return problem.Usagef("--scenario: %v", err).
-				WithHint("give the path of a TOML file; see gossip help scenarios")
-		}
-		if err := o.ReadFile(o.file, content); err != nil {
-			return err
-		}
+	if err := o.readFile(ctx); err != nil {
+		return err
 	}
 	if !o.Seed.Given {
 		o.Seed.Value = rand.Uint64N(randomSeedLimit)

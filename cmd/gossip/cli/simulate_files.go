@@ -11,16 +11,14 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/model/settings"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
-	"gossip/internal/study/scenario"
 )
 
 type simulateOptions struct {
-	*scenario.Scenario
-	file  string // the scenario
+	scenarioArgs
 	trace string
-	real  bool // run real processes instead of the simulator
 	ui    bool // show it on the page instead of running it here
 	page  pageFlags
 	open  nodecmd.OpenFlag // only for run
@@ -59,7 +57,7 @@ func (o *simulateOptions) checkTrace(d *experiment.Design) error {
 	switch {
 	case o.trace == "":
 		return nil
-	case o.real:
+	case o.Command == settings.Run:
 		return problem.Usagef("--trace works only in the simulator").
 			WithHint("gossip simulate --scenario FILE --trace FILE")
 	case o.trace == "-":

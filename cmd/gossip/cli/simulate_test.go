@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
@@ -216,7 +217,7 @@ func simulateOptionsOf(t *testing.T, args ...string) *simulateOptions {
 	t.Helper()
 	opts := new(simulateOptions)
 	cmd := new(cobra.Command)
-	opts.addFlags(cmd)
+	opts.addFlags(cmd, settings.Simulate)
 	require.NoError(t, cmd.ParseFlags(args))
 	opts.Topology = cmd.Flags().Args()
 	require.NoError(t, opts.read(t.Context()))
@@ -272,7 +273,7 @@ func TestSimulateAGraphFromAPipe(t *testing.T) {
 // designed checks a command line of simulate, without the name of the command.
 func designed(t *testing.T, args ...string) (*simulateOptions, *experiment.Design, error) {
 	opts, cmd := new(simulateOptions), new(cobra.Command)
-	opts.addFlags(cmd)
+	opts.addFlags(cmd, settings.Simulate)
 	if err := cmd.ParseFlags(args); err != nil {
 		return opts, nil, err
 	}

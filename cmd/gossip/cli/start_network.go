@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -17,37 +16,25 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
-	"gossip/internal/core/gossip"
 	"gossip/internal/core/tag"
 	"gossip/internal/files/nodename"
-	"gossip/internal/live/realrun"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/real/node"
 	"gossip/internal/study/render"
-	"gossip/internal/study/scenario"
-	"gossip/topology"
 )
 
 type startNetworkOptions struct {
 	cluster.StartOptions
-	topology   topologyArgs
-	protocol   nodecmd.ProtocolFlags
-	preset     presetArgs
+	network    networkArgs
 	placement  placementArgs
-	nodes      int
 	plot       plotFlag
-	storeLimit int64
-	retain     time.Duration
-	grace      time.Duration
 	tags       []string // NODES:NAME=VALUE
 	subscribe  []string // TOPIC[=NODES]
-	values     string
-	data       dataArgs
 	open       nodecmd.OpenFlag
 	resume     bool
 	foreground bool
-	links      linkArgs
 }
 
 func newStartNetworkCommand(c *cli) *cobra.Command {
@@ -63,6 +50,7 @@ is linked to its peers. If the start fails, no process is left running.
 TOPOLOGY and PARAM choose the graph; gossip help topologies lists them. The default is "random 3",
 in which every node has 3 random peers. If a protocol is designed for more peers, the default has that many.
 --preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
+--scenario FILE starts the network that gossip simulate simulates with the same file, without its workload.
 
 Without --latency, CPU scheduling decides which copy of a message arrives first, so many deliveries do not
 take the shortest path.
@@ -90,11 +78,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 			if opts.resume {
 				return runResume(cmd, c, &opts, started)
 			}
-			args, err := opts.preset.apply(args, opts.nodes, &opts.topology, &opts.protocol)
-			if err != nil {
-				return err
-			}
-			file, err := opts.parse(c, args, cmd.Flags().Changed)
+			file, err := opts.parse(cmd.Context(), c, args)
 			if err != nil {
 				return err
 			}
@@ -103,16 +87,10 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 		ValidArgsFunction: completeTopology,
 	}
 	fs := cmd.Flags()
-	fs.VarP(flags.Int(&opts.nodes, 16, 1, topology.MaxNodes), "num-nodes", "n", "number of nodes")
+	opts.network.addTo(cmd, settings.StartNetwork)
 	plot := fs.VarPF(&opts.plot, "plot", "P",
 		"plot the topology to FILE, which must follow an equals sign; --plot alone writes "+plotDefault)
 	plot.NoOptDefVal = plotDefault
-	opts.topology.addTo(cmd)
-	opts.preset.addTo(cmd)
-	opts.protocol.AddFlags(fs)
-	fs.BoolVar(&opts.Signed, "signed", false, nodecmd.SignedUsage+"; the shared state is not signed")
-	fs.BoolVar(&opts.Compress, "compress", false, nodecmd.CompressUsage)
-	opts.links.addWithTables(fs, &opts.topology)
 	fs.Var(flags.Int(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
 		"base `port`: node N listens on this port plus N; 0 picks free ports")
 	fs.StringVar(&opts.Host, "host", "127.0.0.1", "IP `address` that the nodes listen on")
@@ -120,47 +98,31 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	fs.BoolVar(&opts.foreground, "foreground", false, "stay in the foreground, and stop the network on Ctrl-C")
 	fs.DurationVar(&opts.ReadyTimeout, "timeout", 0,
 		"maximum time to wait for the nodes to start (default: 10s, plus 20ms per node and 1ms per link)")
-	fs.Var(flags.Size(&opts.storeLimit, 512<<20), "store-limit",
-		"maximum total size of the messages that each node stores")
-	nodecmd.AddRetainFlag(fs, &opts.retain)
-	nodecmd.AddGraceFlag(fs, &opts.grace)
 	fs.StringArrayVar(&opts.tags, "tag", nil,
 		"`tag` for a set of nodes, as NODES:NAME=VALUE, such as 1..4:role=cache; can be repeated")
 	fs.StringArrayVar(&opts.subscribe, "subscribe", nil,
 		"subscribe nodes to a `topic`, as TOPIC for all nodes or TOPIC=NODES, such as blocks=1..4 or "+
 			"blocks=30%; can be repeated")
-	fs.StringVar(&opts.values, "values", "ids",
-		"`inputs` of the nodes, for a protocol that computes a mean: ids (each node's ID), uniform, "+
-			"uniform:LOW..HIGH, or a file with one number per line")
-	opts.data.AddTo(fs)
 	fs.BoolVar(&opts.Durable, "durable", false,
 		"store messages and shared state on disk, so that they survive a restart")
 	fs.BoolVar(&opts.resume, "resume", false, "restart a durable network with its saved settings and data")
 	opts.open.AddTo(fs)
 	opts.placement.addFlags(cmd)
-	groupFlags(cmd,
-		flagGroup{"Topology Flags:", ""},
-		graphFileFlagGroup(),
-		flagGroup{"Protocol Flags:", "preset protocol param membership signed compress subscribe tag values data label"},
-		flagGroup{"Network Flags:", "latency latency-between latency-matrix rtt-matrix latency-unit latency-jitter " +
-			"processing-delay upload loss ports-origin host open"},
-		flagGroup{"Storage Flags:", "durable resume store-limit retain grace"},
-		flagGroup{"Cluster Flags:", "slices key-file on hosts node-pool program host-memory print-job"},
-		flagGroup{"Run Flags:", "foreground timeout"},
-		flagGroup{"Output Flags:", "plot quiet verbose"})
-	registerProtocolCompletions(cmd)
+	groupFlags(cmd, scenarioFlagGroups(map[settings.Section]string{
+		settings.WorkloadSection: "subscribe tag *",
+		settings.LinkSection:     "* ports-origin host open",
+		settings.StorageSection:  "durable resume *",
+		settings.RunSection:      "scenario * foreground timeout",
+		settings.OutputSection:   "plot quiet verbose",
+	}, flagGroup{"Cluster Flags:", "slices key-file on hosts node-pool program host-memory print-job"})...)
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(graphFileEndings()...)})
 	return cmd
 }
 
 // parse reads the arguments, checks the flags, and returns the file to draw to.
-func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag string) bool) (
-	file graphFile, err error) {
-	protocol, err := o.protocol.Parse()
-	if err != nil {
-		return file, err
-	}
-	if err := cmp.Or(nodecmd.CheckSigned(protocol, o.Signed), o.plot.checkArgs(args)); err != nil {
+func (o *startNetworkOptions) parse(ctx context.Context, c *cli, args []string) (file graphFile, err error) {
+	given := o.network.IsGiven
+	if err := o.plot.checkArgs(args); err != nil {
 		return file, err
 	}
 	if net.ParseIP(o.Host) == nil && o.Host != "localhost" {
@@ -182,56 +144,26 @@ func (o *startNetworkOptions) parse(c *cli, args []string, given func(flag strin
 	if file, err = o.plot.graphFile(c.network); err != nil {
 		return file, err
 	}
-	c.noteAdaptations(protocol)
-	o.Protocol, o.Params = protocol.Info().Name, o.protocol.Params.Values()
-	o.Membership = protocol.Membership().Name
-	o.NodeArgs = []string{"--store-limit", text.FormatSize(o.storeLimit)}
-	if o.retain > 0 {
-		o.NodeArgs = append(o.NodeArgs, "--retain", o.retain.String())
-	}
-	if o.grace > 0 {
-		o.NodeArgs = append(o.NodeArgs, "--grace", o.grace.String())
-	}
-	o.Spec, o.Graph, err = o.topology.layOut(args, o.nodes, given("num-nodes"), o.Hosts(), protocol)
-	if err != nil {
+	if err := o.network.read(ctx, args, o.Hosts()); err != nil {
 		return file, err
 	}
-	links, err := o.links.network(c, &o.topology, o.Spec, o.Graph, protocol)
-	if err != nil {
-		return file, err
-	}
-	o.Links = realrun.LinkSettings(links)
+	o.passSettings()
 	if o.Topics, err = chooseSubscribers(o.subscribe, o.Graph, o.Spec.Seed); err != nil {
 		return file, err
 	}
-	if o.Data, err = o.data.read(protocol.Info()); err != nil {
-		return file, err
-	}
-	o.DataSeed = o.Spec.Seed
-	o.OwnArgs = make(map[int][]string)
-	if given("values") {
-		err = o.passValues(protocol.Info())
-	}
-	return file, cmp.Or(err, o.passTags())
+	return file, o.passTags()
 }
 
-// passValues gives each node its input.
-func (o *startNetworkOptions) passValues(protocol gossip.ProtocolInfo) error {
-	if !protocol.Aggregates() {
-		return problem.Usagef("protocol %s does not compute a mean, so --values does not apply", protocol.Name).
-			WithHint("add --protocol pushsum")
-	}
-	values, err := scenario.ReadValues(o.values)
-	inputs, n := values.ForNodes(o.Graph.Len(), o.Spec.Seed), o.Graph.Len()
-	if inputs != nil && len(inputs) != n {
-		return problem.Usagef("%s has %s for %s", o.values,
-			text.Amount(len(inputs), "value"), text.Amount(n, "node")).
-			WithHint("the file needs one number per line and node, starting with node 1")
-	}
-	for i, x := range inputs {
+// passSettings copies the network that the settings describe into the options.
+func (o *startNetworkOptions) passSettings() {
+	s := o.network.setup
+	o.Spec, o.Graph, o.Node, o.Links = s.Topology, o.network.graph, s.Node, s.Links
+	o.Protocol, o.Membership, o.Params = s.Protocol.Info().Name, s.Protocol.Membership().Name, o.network.Params.Values()
+	o.Data, o.DataSeed = s.Data, o.Spec.Seed
+	o.OwnArgs = make(map[int][]string)
+	for i, x := range s.Values.ForNodes(o.Graph.Len(), o.Spec.Seed) {
 		o.OwnArgs[o.Graph.ID(i)] = []string{fmt.Sprintf("--value=%g", x)}
 	}
-	return err
 }
 
 // passTags gives each node its tags. Later ones replace earlier ones of the same name.
@@ -272,11 +204,9 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 	if err != nil {
 		return err
 	}
-	opts.preset.printNotes(c)
-	opts.data.printNotes(c, opts.Graph.Len())
-	opts.topology.noteSeedAndIDs(c, opts.Spec, opts.Graph)
+	opts.network.printNotes(c)
 	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), FileIDs: opts.Graph.FileIDs(),
-		Preset: opts.preset.Name}
+		Preset: opts.network.Preset.Name}
 	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}

@@ -27,6 +27,7 @@ type startNetworkResult struct {
 	Membership string              `json:"membership"`
 	Signed     bool                `json:"signed,omitempty"`
 	Compress   bool                `json:"compress,omitempty"`
+	Scenario   map[string]string   `json:"scenario"` // see settings.Network.Texts
 	Nodes      []startedNodeResult `json:"nodes"`
 	ReadyMS    int64               `json:"ready_ms"`
 	FileIDs    []int               `json:"file_ids,omitempty"` // see topology.Graph.FileIDs
@@ -61,7 +62,7 @@ func printStarted(c *cli, rec record.Network, r startNetworkResult) error {
 			rec.Membership)
 	}
 	r.Protocol.Name, r.Protocol.Params = rec.Settings()
-	r.Signed, r.Compress = rec.IsSigned(), rec.Compresses()
+	r.Signed, r.Compress, r.Scenario = rec.NodeSettings().Signed, rec.NodeSettings().Compress, rec.Scenario()
 	var nodes []cluster.NewPeers
 	for _, node := range rec.Nodes {
 		peers := rec.PeerIDs(node.ID)

@@ -114,6 +114,7 @@ func storedNetwork(t *testing.T, fixture string, oldAndNew ...string) (run func(
 }
 
 func TestStoredState1(t *testing.T) {
+	t.Parallel()
 	run, _ := storedNetwork(t, "state-1")
 	assert.Regexp(t, `(?m)^stored +stopped +4 +turan`, run("list-networks"))
 	assert.Contains(t, run("logs 1"), `"node started" node=1 addr=127.0.0.1:24001 peers=3 protocol=rumor`)
@@ -121,6 +122,7 @@ func TestStoredState1(t *testing.T) {
 }
 
 func TestStoredState4AndJournal1(t *testing.T) {
+	t.Parallel()
 	run, _ := storedNetwork(t, "state-4")
 	run("start-network --resume --ports-origin 0")
 	nodes := run("list-nodes -o json")
@@ -143,6 +145,7 @@ func TestStoredState4AndJournal1(t *testing.T) {
 
 // Node 3 has no peers. The damage hits the record in which node 1 sets the color to red, before green.
 func TestDamageInJournal1CostsOneRecord(t *testing.T) {
+	t.Parallel()
 	run, dir := storedNetwork(t, "state-4")
 	const name = "journals-1798261974152051964/node-3.journal"
 	damaged := strings.Replace(readStored(t, "state-4/"+name), `"red"`, `"rex"`, 1)
@@ -156,6 +159,7 @@ func TestDamageInJournal1CostsOneRecord(t *testing.T) {
 }
 
 func TestStoredJournal2(t *testing.T) {
+	t.Parallel()
 	run, _ := storedNetwork(t, "journal-2")
 	run("start-network --resume --ports-origin 0")
 	for _, node := range []string{"1", "2"} {
@@ -167,6 +171,7 @@ func TestStoredJournal2(t *testing.T) {
 }
 
 func TestStoredState6AndJournal3(t *testing.T) {
+	t.Parallel()
 	run, _ := storedNetwork(t, "state-6")
 	run("start-network --resume --ports-origin 0")
 	assert.Equal(t, "block 7", field(t, run("get-messages 2 --topic blocks -o json"), "messages.*.text"))
@@ -176,6 +181,7 @@ func TestStoredState6AndJournal3(t *testing.T) {
 }
 
 func TestStoredJournal4(t *testing.T) {
+	t.Parallel()
 	run, _ := storedNetwork(t, "journal-4")
 	run("start-network --resume --ports-origin 0")
 	messages := run("get-messages 2 -o json")
@@ -184,6 +190,7 @@ func TestStoredJournal4(t *testing.T) {
 }
 
 func TestStoredDataset1(t *testing.T) {
+	t.Parallel()
 	run, _ := storedNetwork(t, "dataset-1")
 	run("start-network --resume --ports-origin 0")
 	assert.Regexp(t, `^(0|0\.5|1),(0|0\.5|1)$`, field(t, run("list-nodes -o json"), "nodes.*.test_error"),
@@ -191,6 +198,7 @@ func TestStoredDataset1(t *testing.T) {
 }
 
 func TestStoredState5(t *testing.T) {
+	t.Parallel()
 	run, dir := storedNetwork(t, "state-5", "192.0.2.1", "127.0.0.1")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "key"), []byte(rand.Text()+rand.Text()), 0o600))
 	run("start-network --resume --ports-origin 0")
@@ -241,6 +249,7 @@ func TestStoredScenarios(t *testing.T) {
 }
 
 func TestStoredGraphs(t *testing.T) {
+	t.Parallel()
 	for commit, peers := range map[string]string{
 		"7dd5df4": "[3,4,5],[3,4,5],[1,2],[1,2],[1,2]",
 		"8fedcfe": "[2,3,4],[1,3],[1,2,4],[1,3]",
@@ -251,4 +260,15 @@ func TestStoredGraphs(t *testing.T) {
 		succeed(t, "stop-network", "--state-dir", home)
 		assert.Equal(t, peers, field(t, started, "nodes.*.peers"), commit)
 	}
+}
+
+func TestStoredState7(t *testing.T) {
+	t.Parallel()
+	run, dir := storedNetwork(t, "state-7")
+	assert.Equal(t, "25%", field(t, run("start-network --resume --ports-origin 0 -o json"), "scenario.duplicate"))
+	assert.Equal(t, "hello", field(t, run("get-messages 2 -o json"), "messages.*.text"))
+	run("heal duplicate")
+	state, err := os.ReadFile(filepath.Join(dir, "network.json"))
+	require.NoError(t, err)
+	assert.Equal(t, "6", field(t, string(state), "format"), "earlier releases can open it again")
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/text"
-	"gossip/internal/core/gossip"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -187,15 +187,15 @@ func metricGroups() []metricGroup {
 		switch {
 		case m.Owner() != "":
 			i = ofRows
-		case m.NeedsMembership():
+		case m.HasNeed(settings.Membership):
 			i = membership
-		case m.NeedsLearning():
+		case m.HasNeed(settings.Learning):
 			i = learning
-		case m.NeedsWrites():
+		case m.HasNeed(settings.Writes):
 			i = writes
-		case m.IsOfAggregation():
+		case m.HasNeed(settings.Aggregation):
 			i = aggregation
-		case !m.Possible(gossip.ProtocolInfo{Goal: gossip.Aggregation}, 1):
+		case m.HasNeed(settings.Spreading):
 			i = spreading
 		}
 		m.Doc = strings.TrimPrefix(m.Doc, groups[i].prefix)

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/spf13/cobra"
@@ -8,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster/layout"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -16,10 +18,10 @@ func parseTopology(t *testing.T, n int, line ...string) (topology.Spec, *topolog
 	t.Helper()
 	var args topologyArgs
 	cmd := &cobra.Command{}
-	args.addTo(cmd)
+	args.addTo(cmd, settings.DescribeTopology)
 	fs := cmd.Flags()
-	require.NoError(t, fs.Parse(line))
-	spec, err := args.spec(fs.Args(), n)
+	require.NoError(t, fs.Parse(append(line, "-n", strconv.Itoa(n))))
+	spec, err := args.spec(fs.Args())
 	return spec, &args, err
 }
 

@@ -88,8 +88,7 @@ func newUICommand(c *cli) *cobra.Command {
 		fmt.Sprintf("open a lesson, given as `N|FILE`: a built-in one from 1 to %d, or your own file "+
 			"(default: the first)", lesson.Count()))
 	fs.Lookup("lesson").NoOptDefVal, fs.Lookup("lesson").DefValue = "1", ""
-	scenario.AddPresetFlag(fs, &preset)
-	fs.Lookup("preset").Usage = "simulate the real system with this `name`; see gossip presets"
+	fs.Var(scenario.PresetVar(&preset), "preset", "simulate the real system with this `name`; see gossip presets")
 	registerCompletions(cmd, map[string]completer{"preset": completePresets, "lesson": completeFiles("toml")})
 	markExclusive(cmd, "lesson", "preset")
 	page.addTo(fs)

@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/model/fault"
 	"gossip/internal/real/client"
 	"gossip/internal/real/keytls"
@@ -77,16 +78,11 @@ func stalledError(h Host, node record.Node, err error) error {
 	return e
 }
 
-const (
-	// idleTimeout is the timeout for a node that uses no processor time. A healthy node replies within
-	// milliseconds.
-	idleTimeout = 2 * time.Second
-	// busyTimeout is the timeout for a node that uses processor time: on a busy machine nodes are slow.
-	busyTimeout = 15 * time.Second
-)
+// busyTimeout is the timeout for a node that uses processor time: on a busy machine nodes are slow.
+const busyTimeout = 15 * time.Second
 
 // RequestContext returns the context of one request to a node on a host. It ends with ctx, when the node has
-// used no processor time for 2 s, or after 15 s.
+// used no processor time for statedir.StallTimeout, or after 15 s.
 func RequestContext(ctx context.Context, h Host, node record.Node) (context.Context, context.CancelFunc) {
 	return requestContext(ctx, func() uint64 { return h.Inspect(node).CPUTicks })
 }
@@ -101,7 +97,7 @@ func requestContext(ctx context.Context, cpuTicks func() uint64) (context.Contex
 			select {
 			case <-request.Done():
 				return
-			case <-time.After(idleTimeout):
+			case <-time.After(statedir.StallTimeout()):
 			}
 			now := cpuTicks()
 			if now == before || now == 0 { // 0: its host has become unreachable

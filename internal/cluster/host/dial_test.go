@@ -6,9 +6,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"gossip/internal/base/problem"
-
 	"github.com/stretchr/testify/assert"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/cluster/statedir"
 )
 
 func TestAsking(t *testing.T) {
@@ -17,8 +18,8 @@ func TestAsking(t *testing.T) {
 		works time.Duration // how long the node works on the request
 		gives time.Duration // when the context ends
 	}{
-		"a node that does nothing":         {0, idleTimeout},
-		"one that works for a while":       {3*idleTimeout + time.Second, 5 * idleTimeout},
+		"a node that does nothing":         {0, statedir.StallTimeout()},
+		"one that works for a while":       {3*statedir.StallTimeout() + time.Second, 5 * statedir.StallTimeout()},
 		"one that works and never answers": {time.Hour, busyTimeout},
 	}
 	for name, test := range tests {

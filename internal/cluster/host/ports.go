@@ -16,6 +16,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/real/client"
 )
 
@@ -211,7 +212,7 @@ func portError(ctx context.Context, err error, addr string, id int) error {
 
 // portUser describes the node that listens on an address; "" if there is none.
 func portUser(ctx context.Context, addr string) string {
-	ctx, cancel := context.WithTimeout(ctx, idleTimeout)
+	ctx, cancel := context.WithTimeout(ctx, statedir.StallTimeout())
 	defer cancel()
 	c, err := client.Dial(ctx, addr)
 	if err != nil {

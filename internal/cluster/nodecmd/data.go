@@ -13,20 +13,17 @@ import (
 	"gossip/internal/cluster/handover"
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
-	"gossip/internal/files/datafile"
 	"gossip/internal/model/flags"
 )
 
 // dataFlags are the flags of a node that learns. Each node deals all rows in the same way, and keeps its share.
 type dataFlags struct {
-	datafile.Flags
 	seed        flags.Seed
 	share       int // 0 means the ID
 	isInherited bool
 }
 
 func (d *dataFlags) addTo(fs *pflag.FlagSet) {
-	d.AddTo(fs)
 	fs.Var(&d.seed, "data-seed",
 		"`seed` for dealing the rows of --data to --num-nodes nodes; must be the same on every node (default 0)")
 	fs.Var(flags.Int(&d.share, 0, 1, gossip.MaxNodeID), "data-share",
@@ -44,20 +41,21 @@ func (o *Options) readExamples(stderr io.Writer) error {
 		return problem.Usagef("protocol %s trains no model, so --data-seed and --data-share do not apply",
 			info.Name).WithHint("omit them, or choose --protocol learning")
 	case !info.Learns():
-		return d.CheckProtocol(info)
+		return nil
 	case d.isInherited && !o.inherit:
 		return problem.Usagef("--inherit-data is only for nodes launched by start-network").
 			WithHint("use --data FILE")
 	case d.isInherited:
 		return nil
 	}
-	file, err := d.Read()
+	source := o.Settings.DataSource()
+	file, err := source.Read()
 	if err != nil {
 		return err
 	}
 	o.keepShare(file.Set)
-	if d.Path != "" {
-		fmt.Fprintf(stderr, "note: %s has %s\n", text.Printable(d.Path), file.Summary())
+	if source.Path != "" {
+		fmt.Fprintf(stderr, "note: %s has %s\n", text.Printable(source.Path), file.Summary())
 	}
 	if !o.inherit && d.share == 0 && o.ID > o.Nodes {
 		fmt.Fprintf(stderr, "warning: this node gets no training rows, because its ID is above --num-nodes %d; "+

@@ -13,13 +13,14 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/real/node"
 )
 
 // Options are the command line of a node.
 type Options struct {
 	node.Config
-	protocol ProtocolFlags
+	Settings *settings.Given // the rows of the table; a command may complete them before Run
 	open     OpenFlag
 	signing  signingFlags
 	data     dataFlags
@@ -35,9 +36,6 @@ func NewOptions() *Options { return &Options{Config: node.DefaultConfig()} }
 // RequiredFlags lists the flags that have no default.
 func RequiredFlags() []string { return []string{"id", "listen"} }
 
-// CompressUsage is the help of the flag --compress.
-const CompressUsage = "compress the batches between nodes (DEFLATE) where that makes them shorter"
-
 // AddFlags declares the flags of a node.
 func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	fs.Var(flags.Int(&o.ID, 0, 1, gossip.MaxNodeID), "id",
@@ -45,7 +43,7 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.Addr, "listen", "", "`address` to listen on, as HOST:PORT (required)")
 	fs.Func("peer", "`peer` to link to, as ID=HOST:PORT[@WEIGHT], followed by ,outbound or ,inbound if it "+
 		"matters who dialed; can be repeated", o.addPeer)
-	o.protocol.AddFlags(fs)
+	o.Settings = settings.Bind(fs, settings.NodeProcess)
 	const valueUsage = "`number` that this node contributes if the protocol computes a mean (default: its ID)"
 	fs.Func("value", valueUsage, func(text string) error {
 		x, err := ParseInput(text)
@@ -67,15 +65,8 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	fs.BoolVar(&o.tls, "tls", false, "use TLS even on a loopback address; requires --key-file")
 	o.open.AddTo(fs)
 	o.signing.addTo(fs)
-	fs.BoolVar(&o.Compress, "compress", false, CompressUsage+"; peers without this flag get plain lines")
 	fs.StringVar(&o.DurableDir, "durable", "", "store messages and shared state on disk in this `directory`")
-	AddRetainFlag(fs, &o.Retain)
-	AddGraceFlag(fs, &o.Grace)
 	fs.Var(flags.Size(&o.TextLimit, o.TextLimit), "text-limit", "maximum `size` of a message's text")
-	fs.Var(flags.Size(&o.StoreLimit, o.StoreLimit), "store-limit",
-		"maximum total `size` of the messages that the node stores")
-	fs.BoolVar(&o.NoSpares, "no-spares", false,
-		"acknowledge a message without a spare copy at a peer, so that it is lost if this node crashes first")
 	fs.Var(flags.Size(&o.OutboxLimit, o.OutboxLimit), "outbox-limit",
 		"maximum `size` of the send queue for each peer; messages that do not fit are sent later")
 	fs.Var(flags.Int(&o.MaxConnections, o.MaxConnections, 1, 1<<20), "max-connections",
@@ -121,5 +112,19 @@ func (o *Options) addPeer(arg string) error {
 	return nil
 }
 
-// ProtocolFlags returns the flags that choose the protocol, so that a command can complete them before Run.
-func (o *Options) ProtocolFlags() *ProtocolFlags { return &o.protocol }
+// applySettings puts the rows of the table into the config. It returns the notes about them.
+func (o *Options) applySettings() (notes []string, err error) {
+	if o.Protocol, err = o.Settings.Protocol(); err != nil {
+		return nil, err
+	}
+	network := &settings.Network{Protocol: o.Protocol}
+	o.Settings.Apply(network, nil)
+	n := network.Node
+	o.signing.isSigned, o.Compress, o.NoSpares = n.Signed, n.Compress, n.NoSpares
+	o.StoreLimit, o.Retain, o.Grace = n.StoreLimit, n.Retain, n.Grace
+	for _, a := range o.Protocol.Adaptations() {
+		notes = append(notes, a.String())
+	}
+	unused, err := o.Settings.Check(network)
+	return append(notes, unused...), err
+}

@@ -38,15 +38,15 @@ func setGCPercent(hasLargeState bool) {
 
 // Run runs the node until ctx ends or a client says /STOP. The log and warnings go to stderr.
 func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
-	protocol, err := o.protocol.Parse()
+	notes, err := o.applySettings()
 	if err != nil {
 		return err
 	}
-	if info := protocol.Info(); o.Value != nil && !info.Aggregates() {
+	if info := o.Protocol.Info(); o.Value != nil && !info.Aggregates() {
 		return problem.Usagef("protocol %s does not compute a mean, so --value does not apply", info.Name).
 			WithHint("omit --value, or add --protocol pushsum")
 	}
-	o.Protocol, o.Version = protocol, version.Number
+	o.Version = version.Number
 	if err := o.readOpen(); err != nil {
 		return err
 	}
@@ -67,8 +67,8 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 	if o.inherit {
 		return o.runSpawned(ctx)
 	}
-	for _, a := range protocol.Adaptations() {
-		fmt.Fprintln(stderr, "note:", a)
+	for _, note := range notes {
+		fmt.Fprintln(stderr, "note:", note)
 	}
 	if o.Listener, err = Listen(ctx, o.Addr); err != nil {
 		return err

@@ -12,18 +12,6 @@ import (
 	"gossip/internal/core/signing"
 )
 
-// SignedUsage is the help of the flag --signed.
-const SignedUsage = "sign each message at its origin (Ed25519), and reject copies without a valid signature"
-
-// CheckSigned refuses --signed for a protocol that spreads no messages.
-func CheckSigned(protocol *gossip.Protocol, isSigned bool) error {
-	if info := protocol.Info(); isSigned && !info.SpreadsMessages() {
-		return problem.Usagef("protocol %s %s and spreads no messages, so --signed does not apply",
-			info.Name, info.Work()).WithHint("omit it; only messages can be signed")
-	}
-	return nil
-}
-
 // signingFlags are the flags of a node that signs its messages.
 type signingFlags struct {
 	isSigned                bool
@@ -33,7 +21,6 @@ type signingFlags struct {
 const createKeysHint = "gossip create-keys DIR makes the files for --signing-key and --public-keys"
 
 func (s *signingFlags) addTo(fs *pflag.FlagSet) {
-	fs.BoolVar(&s.isSigned, "signed", false, SignedUsage+"; requires --signing-key and --public-keys")
 	fs.StringVar(&s.privatePath, "signing-key", "", "`file` with this node's private key, for --signed")
 	fs.StringVar(&s.publicPath, "public-keys", "", "`file` with the public keys of all nodes, for --signed")
 }
@@ -41,9 +28,6 @@ func (s *signingFlags) addTo(fs *pflag.FlagSet) {
 // readSigner reads the keys of a node that is run by hand. A spawned node inherits its keys instead.
 func (o *Options) readSigner() error {
 	s := o.signing
-	if err := CheckSigned(o.Protocol, s.isSigned); err != nil {
-		return err
-	}
 	switch {
 	case !s.isSigned && s.privatePath+s.publicPath != "":
 		return problem.Usagef("--signing-key and --public-keys apply only with --signed").WithHint("add --signed")

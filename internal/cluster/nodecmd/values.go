@@ -1,14 +1,12 @@
 package nodecmd
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"math"
 	"os"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/pflag"
 
@@ -30,28 +28,6 @@ func AddTagFlag(fs *pflag.FlagSet, tags *[]string, usage string) {
 	fs.Func("tag", usage, func(text string) (err error) {
 		*tags, err = tag.Add(*tags, text)
 		return err
-	})
-}
-
-// AddGraceFlag declares --grace.
-func AddGraceFlag(fs *pflag.FlagSet, grace *time.Duration) {
-	const usage = "`duration` for which tombstones of deleted keys and set elements are kept (default 1h)"
-	fs.Func("grace", usage, func(text string) (err error) {
-		if *grace, err = time.ParseDuration(text); err != nil || *grace < time.Second {
-			return errors.New("it must be a duration of at least 1s, such as 10m")
-		}
-		return nil
-	})
-}
-
-// AddRetainFlag declares --retain.
-func AddRetainFlag(fs *pflag.FlagSet, retain *time.Duration) {
-	const usage = "discard messages older than this `duration`, such as 10m (default: keep all messages)"
-	fs.Func("retain", usage, func(text string) (err error) {
-		if *retain, err = time.ParseDuration(text); err != nil || *retain != 0 && *retain < time.Second {
-			return errors.New("it must be a duration of at least 1s, such as 10m, or 0 to keep all messages")
-		}
-		return nil
 	})
 }
 

@@ -58,8 +58,7 @@ func (r *Network) HidesNodes(starting []int) bool {
 	})
 }
 
-// ReplaceFaults ends some faults and begins others, each with a name of its own, and returns both. A link
-// setting of 0 only ends.
+// ReplaceFaults ends some faults and begins others, each with a name of its own, and returns both.
 func (r *Network) ReplaceFaults(isOver func(Fault) bool, begin []Fault, now time.Time) (changed []Fault) {
 	for _, f := range r.Faults {
 		if f.Over = isOver(f); f.Over {
@@ -69,9 +68,6 @@ func (r *Network) ReplaceFaults(isOver func(Fault) bool, begin []Fault, now time
 	}
 	r.Faults = slices.DeleteFunc(r.Faults, isOver)
 	for _, f := range begin {
-		if f.Kind == 0 && f.isUnset() {
-			continue
-		}
 		r.setData(f)
 		f.table, f.uploads = nil, nil
 		kind := f.Name
@@ -81,6 +77,7 @@ func (r *Network) ReplaceFaults(isOver func(Fault) bool, begin []Fault, now time
 		f.SinceNS = now.UnixNano()
 		r.Faults, changed = append(r.Faults, f), append(changed, f)
 	}
+	r.followConditions()
 	return changed
 }
 

@@ -16,10 +16,11 @@ import (
 
 func TestLatencyDependsOnZonesAlone(t *testing.T) {
 	t.Parallel()
-	within, between := Latency(fault.Constant(time.Millisecond)), LatencyBetween(fault.Constant(time.Second))
+	both := LinkFaults(link.Settings{Latency: link.Constant(time.Millisecond), Between: link.Constant(time.Second)})
+	within, between := both[0], both[1]
 	slow := Fault{Change: fault.Change{Kind: fault.Slow, Nodes: []int{4}, Factor: 2}}
 	for _, faults := range [][]Fault{{within, between, slow}, {slow, between, within}} {
-		s := Network{Topology: Topology{Kind: topology.Zones}, Faults: faults, Nodes: []Node{
+		s := Network{Topology: Topology{Kind: topology.Zones}, Faults: faults, NextID: 6, Nodes: []Node{
 			{ID: 1}, {ID: 2}, {ID: 3, Group: 1}, {ID: 4, Group: 1}, {ID: 5, Group: NoGroup}}}
 		for to, want := range map[int]string{2: "1ms", 3: "1s", 4: "2s", 5: "1s"} {
 			assert.Equal(t, want, s.Conditions(1, to).Latency, "to node %d", to)
@@ -32,7 +33,7 @@ func TestLatencyDependsOnZonesAlone(t *testing.T) {
 // What the faults do to the links is what they do in the simulator.
 func TestConditions(t *testing.T) {
 	t.Parallel()
-	latency := Latency(fault.Uniform(10*time.Millisecond, 20*time.Millisecond))
+	latency := LinkFaults(link.Settings{Latency: link.Uniform(10*time.Millisecond, 20*time.Millisecond)})[0]
 	tests := map[string]struct {
 		faults []string
 		links  []Fault
@@ -53,7 +54,7 @@ func TestConditions(t *testing.T) {
 				{1, 4}: {Latency: "30ms..60ms"}, {4, 1}: {Latency: "30ms..60ms"},
 				{2, 3}: {Latency: "30ms..60ms"}, {3, 2}: {Latency: "30ms..60ms"},
 				{2, 4}: {Latency: "30ms..60ms"}, {4, 2}: {Latency: "30ms..60ms"}}},
-		"all at once": {[]string{"cut 1 -> 2", "partition 1"}, []Fault{latency, Loss(.02)},
+		"all at once": {[]string{"cut 1 -> 2", "partition 1"}, append(LinkFaults(link.Settings{Loss: .02}), latency),
 			map[[2]int]wire.Conditions{
 				{1, 2}: {Latency: "10ms..20ms", Loss: 1, Separated: true},
 				{2, 1}: {Latency: "10ms..20ms", Loss: .02, Separated: true},
@@ -104,9 +105,10 @@ func TestConditionsOfTheNetworkModel(t *testing.T) {
 	table := &link.Table{Longest: 50 * ms, Regions: &link.RegionTimes{RowOf: []int32{0, 0, 1},
 		Times: [][]time.Duration{{-1, 40 * ms}, {50 * ms, -1}}}}
 	var started Network
-	started.ReplaceFaults(nil, []Fault{Latency(fault.Constant(ms)), LatencyTable(table, fault.Uniform(0, 2*ms)),
-		Processing(fault.Constant(3 * ms)), Upload(&link.Uploads{Rates: []int64{7, 0, 8}, Rest: 9}),
-		{Change: fault.Change{Kind: fault.Slow, Nodes: []int{2}, Factor: 2}}}, time.Now())
+	links := link.Settings{Latency: link.Constant(ms), Table: table, Jitter: link.Uniform(0, 2*ms),
+		Processing: link.Constant(3 * ms), Uploads: &link.Uploads{Text: "1=7,2=0,3=8,rest=9", Rates: []int64{7, 0, 8}, Rest: 9}}
+	slow := Fault{Change: fault.Change{Kind: fault.Slow, Nodes: []int{2}, Factor: 2}}
+	started.ReplaceFaults(nil, append(LinkFaults(links), slow), time.Now())
 	content, err := json.Marshal(started)
 	require.NoError(t, err)
 	var r Network

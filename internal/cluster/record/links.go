@@ -1,73 +1,50 @@
 package record
 
 import (
-	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
-	"gossip/internal/model/flags"
 	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 )
 
-// The names of the link settings that do not simply apply to all links.
+// The record stores each link setting as a fault with the name of its row, so that gossip heal can clear it. The
+// exception is the jitter, which belongs to the fault of the latency table.
 const (
-	latencyBetween = "latency-between"
-	latencyTable   = "latency-table"
-	upload         = "upload"
+	latencyTable  = "latency-table"
+	latencyJitter = "latency-jitter"
+	upload        = "upload"
 )
 
-// Latency is the fault that packets take time on all links. 0 ends it.
-func Latency(l fault.Latency) Fault {
-	return Fault{Name: "latency", Text: "latency " + l.String(),
-		Conditions: wire.Conditions{Latency: l.String()}}
-}
-
-// LatencyBetween takes the place of Latency for nodes of different zones. 0 ends it.
-func LatencyBetween(l fault.Latency) Fault {
-	return Fault{Name: latencyBetween, Text: latencyBetween + " " + l.String(),
-		Conditions: wire.Conditions{Latency: l.String()}}
-}
-
-// LatencyTable takes the place of Latency and LatencyBetween where the table has a time, and adds the jitter
-// to it. A nil table ends it.
-func LatencyTable(table *link.Table, jitter fault.Latency) Fault {
-	f := Fault{Name: latencyTable, table: table}
-	if table != nil {
-		f.Text = table.Source
+// LinkFaults returns a fault for each link setting that has an effect.
+func LinkFaults(s link.Settings) (faults []Fault) {
+	for _, setting := range settings.LinkTexts(s) {
+		f := Fault{Name: setting.Name, Text: setting.Name + " " + setting.Value}
+		switch setting.Name {
+		case latencyJitter:
+			continue
+		case upload:
+			f.uploads = s.Uploads
+		default:
+			alone := link.NewModel(settings.ParseLinks(setting), []int{0, 1})
+			f.Conditions = alone.Wire(0, 1)
+		}
+		faults = append(faults, f)
 	}
-	if table != nil && jitter != (fault.Latency{}) {
-		f.Text, f.Latency = f.Text+", jitter "+jitter.String(), jitter.String()
+	if s.Table == nil {
+		return faults
 	}
-	return f
-}
-
-// Processing is the delay that nodes take to process a message. 0 ends it.
-func Processing(l fault.Latency) Fault {
-	return Fault{Name: "processing-delay", Text: "processing-delay " + l.String(),
-		Conditions: wire.Conditions{Processing: l.String()}}
-}
-
-// Upload limits the rate at which each node sends. nil ends it.
-func Upload(uploads *link.Uploads) Fault {
-	f := Fault{Name: upload, uploads: uploads}
-	if uploads != nil {
-		f.Text = upload + " " + uploads.Text
+	f := Fault{Name: latencyTable, Text: s.Table.Source, table: s.Table}
+	if f.Latency = s.Jitter.TextOrEmpty(); f.Latency != "" {
+		f.Text += ", jitter " + f.Latency
 	}
-	return f
-}
-
-// Loss is the fault that packets get lost on all links, with a chance from 0 to 1. 0 ends it.
-func Loss(chance float64) Fault {
-	return Fault{Name: "loss", Text: "loss " + new(flags.Fraction(chance)).String(),
-		Conditions: wire.Conditions{Loss: chance}}
-}
-
-// isUnset reports whether a link setting has no effect.
-func (f Fault) isUnset() bool {
-	return f.Loss == 0 && cmp.Or(f.Latency, f.Processing, "0s") == "0s" && f.table == nil && f.uploads == nil
+	latencies := settings.LinkTexts(link.Settings{Latency: s.Latency, Between: s.Between}) // they come first
+	return slices.Insert(faults, len(latencies), f)
 }
 
 // setData gives the network the table or the rates of a link setting.
@@ -80,78 +57,71 @@ func (r *Network) setData(f Fault) {
 	}
 }
 
-// CheckZones refuses a LatencyBetween for a topology without zones.
-func CheckZones(t Topology, links []Fault) error {
-	needsZones := func(f Fault) bool { return f.Name == latencyBetween && f.Latency != "0s" }
-	if !t.HasZones() && slices.ContainsFunc(links, needsZones) {
-		return fault.NoZonesError(t.Kind, "--latency-between")
+// Links returns the link settings that are in force.
+func (r *Network) Links() link.Settings {
+	var texts []param.Setting
+	for _, f := range r.Faults {
+		if f.Name == latencyTable {
+			texts = append(texts, param.Setting{Name: latencyJitter, Value: f.Latency})
+		} else if f.Kind == 0 {
+			texts = append(texts, param.Setting{Name: f.Name, Value: strings.TrimPrefix(f.Text, f.Name+" ")})
+		}
 	}
-	return nil
+	s := settings.ParseLinks(texts...)
+	s.Table, s.Uploads = r.LatencyTable, r.Uploads
+	return s
+}
+
+// LongestLatency returns a time that hardly a packet exceeds on its link unless a node is slow.
+func (r *Network) LongestLatency() time.Duration {
+	links := r.Links()
+	return links.LongestLatency() - links.Processing.Longest()
+}
+
+// LinkModel returns the link settings with the rules of the active faults.
+func (r *Network) LinkModel() *link.Model {
+	links := r.Links()
+	var zones []int
+	if links.Between.Longest() > 0 && r.Topology.HasZones() {
+		zones = slices.Repeat([]int{NoGroup}, r.NextID)
+		for _, node := range r.Nodes {
+			zones[node.ID-1] = node.Group
+		}
+	}
+	model := link.NewModel(links, zones)
+	for _, f := range r.Faults {
+		if rule, ok := f.Rule(); ok {
+			model.Begin(rule)
+		}
+	}
+	return &model
 }
 
 // Conditions returns what the active faults do to packets from one node to another.
-func (r *Network) Conditions(from, to int) (c wire.Conditions) {
-	factor := 1.0
-	for _, f := range r.Faults {
-		c.Loss, c.Processing = max(c.Loss, f.Loss), cmp.Or(c.Processing, f.Processing)
-		if !f.Affects(from, to) {
-			continue
-		}
-		switch f.Kind {
-		case fault.Split, fault.Reset:
-			c.Separated = true
-		case fault.Cut:
-			c.Loss = 1
-		case fault.Slow:
-			factor = max(factor, f.Factor)
-		}
+func (r *Network) Conditions(from, to int) wire.Conditions { return r.conditionsFrom(from)(to) }
+
+// conditionsFrom returns Conditions for one sender, so that the model is made only once for all its peers.
+func (r *Network) conditionsFrom(from int) func(to int) wire.Conditions {
+	if len(r.Faults) == 0 {
+		return func(int) wire.Conditions { return wire.Conditions{} }
 	}
-	c.Conduct, c.Byzantine = r.Conduct(from), r.Conduct(to) != gossip.Honest
-	c.Liar, c.Claim = r.InFault(fault.Lie, to), r.claim(from)
-	c.Latency, c.Upload = r.latency(from, to), r.Uploads.Of(from-1)
-	if factor == 1 {
+	model, conduct, claim := r.LinkModel(), r.Conduct(from), r.claim(from)
+	return func(to int) wire.Conditions {
+		c := model.Wire(from-1, to-1)
+		c.Conduct, c.Claim = conduct, claim
+		c.Byzantine, c.Liar = r.Conduct(to) != gossip.Honest, r.InFault(fault.Lie, to)
 		return c
 	}
-	if latency, err := fault.ParseLatency(c.Latency); err == nil {
-		c.Latency = latency.Times(factor).String()
-	}
-	return c
 }
 
-// latency returns the latency from one node to another, or "" if there is none.
-func (r *Network) latency(from, to int) string {
-	if measured, ok := r.LatencyTable.Between(from-1, to-1); ok {
-		return r.jitter().Plus(measured).String()
-	}
-	between := r.latencyOf(latencyBetween)
-	if between != "" && r.Topology.HasZones() && r.Group(from) != r.Group(to) {
-		return between
-	}
-	return r.latencyOf("latency")
-}
+// HasNewConditions reports whether earlier releases would ignore the link setting.
+func (f Fault) HasNewConditions() bool { return f.NewConditions != wire.NewConditions{} }
 
-// latencyOf returns the latency in the link setting with a name, or "" if it is not in force.
-func (r *Network) latencyOf(name string) string {
-	if i := slices.IndexFunc(r.Faults, func(f Fault) bool { return f.Name == name }); i >= 0 {
-		return r.Faults[i].Latency
+// followConditions keeps earlier releases away from the network while they would drop a link setting.
+func (r *Network) followConditions() {
+	if slices.ContainsFunc(r.Faults, Fault.HasNewConditions) {
+		r.Format = ConditionsFormat
+	} else {
+		r.Format = min(r.Format, TopicsFormat)
 	}
-	return ""
-}
-
-func (r *Network) jitter() fault.Latency {
-	jitter, _ := fault.ParseLatency(cmp.Or(r.latencyOf(latencyTable), "0s")) // LatencyTable has written it
-	return jitter
-}
-
-// LongestLatency returns a time that hardly a packet exceeds unless a node is slow, or 0 if links have no latency.
-func (r *Network) LongestLatency() (longest time.Duration) {
-	for _, f := range r.Faults {
-		if latency, err := fault.ParseLatency(f.Latency); err == nil {
-			longest = max(longest, latency.Longest())
-		}
-	}
-	if r.LatencyTable != nil {
-		longest = max(longest, r.LatencyTable.Longest+r.jitter().Longest())
-	}
-	return longest
 }

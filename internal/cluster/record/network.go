@@ -18,8 +18,10 @@ const (
 	TLSFormat   = 5 // of networks with a KeyFile, which older versions cannot reach
 	// TopicsFormat is that of networks in which a node has or had a subscription, which older versions would drop.
 	TopicsFormat = 6
+	// ConditionsFormat is that of networks while they have wire.NewConditions.
+	ConditionsFormat = 7
 
-	LatestFormat = TopicsFormat
+	LatestFormat = ConditionsFormat
 )
 
 // Network is what is recorded about a network: enough to find and identify its processes, and to give each
@@ -29,7 +31,7 @@ type Network struct {
 	Network     string            `json:"network"`
 	StartID     string            `json:"run"`              // random, different for each start
 	BootID      string            `json:"boot_id"`          // of the machine at the start; empty where unknown
-	BootNS      int64             `json:"boot_ns"`          // when that booted; stays if its clock is set back
+	BootNS      int64             `json:"boot_ns"`          // the boot time of that machine, as seen at the start
 	Machine     Machine           `json:"machine,omitzero"` // zero with Hosts, or if unknown
 	CreatedNS   int64             `json:"created_ns"`
 	EndedNS     int64             `json:"ended_ns,omitempty"`  // 0 while it runs

@@ -18,6 +18,7 @@ import (
 func (r *Network) Peers(id int) []wire.Peer {
 	node, _ := r.Node(id)
 	var peers []wire.Peer
+	conditions := r.conditionsFrom(id)
 	for word := range strings.FieldsSeq(node.Peers) {
 		run, weight, _ := strings.Cut(word, "@")
 		from, to, _ := strings.Cut(run, "-")
@@ -27,7 +28,7 @@ func (r *Network) Peers(id int) []wire.Peer {
 		for number := first; number <= min(last, r.NextID-1); number++ {
 			peer, _ := r.Node(number)
 			peers = append(peers, wire.Peer{ID: number, Addr: peer.Addr, Weight: each,
-				Conditions: r.Conditions(id, number)})
+				Conditions: conditions(number)})
 		}
 	}
 	setDirections(peers, node.Outbound, wire.Outbound)
@@ -124,9 +125,10 @@ func (r *Network) PeersToSend(id int, comesBack bool) (peers []wire.Peer) {
 	}
 	membership, _ := catalog.LookupMembership(r.Membership)
 	knowsAll, contacts := comesBack || r.Resumed || membership.FullView && id <= r.StartNodes, r.PeerIDs(id)
+	conditions := r.conditionsFrom(id)
 	for _, other := range r.Nodes {
 		_, isContact := slices.BinarySearch(contacts, other.ID)
-		p := wire.Peer{ID: other.ID, Addr: other.Addr, Conditions: r.Conditions(id, other.ID),
+		p := wire.Peer{ID: other.ID, Addr: other.Addr, Conditions: conditions(other.ID),
 			OnlyConditions: !isContact && !knowsAll}
 		if p.ID != id && (!p.OnlyConditions || p.Conditions != wire.Conditions{}) {
 			peers = append(peers, p)

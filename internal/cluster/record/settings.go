@@ -8,6 +8,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 )
 
@@ -92,18 +93,14 @@ func (r *Network) SetOpen(isOpen bool) {
 	}
 }
 
-// SignedFlag is among the NodeArgs of a network whose nodes sign their messages. Older versions refuse it, and so
-// cannot add a node that would accept changed texts.
-const SignedFlag = "--signed"
+// NodeSettings returns the settings that all nodes have. They are stored only in NodeArgs: an older version refuses
+// an argument that it does not know, and so cannot add a node without it.
+func (r Network) NodeSettings() settings.Node { return settings.ParseNode(r.NodeArgs) }
 
-// IsSigned reports whether the nodes sign their messages, and reject all others.
-func (r *Network) IsSigned() bool { return slices.Contains(r.NodeArgs, SignedFlag) }
-
-// CompressFlag is among the NodeArgs of a network whose nodes compress their batches.
-const CompressFlag = "--compress"
-
-// Compresses reports whether the nodes compress their batches.
-func (r Network) Compresses() bool { return slices.Contains(r.NodeArgs, CompressFlag) }
+// Scenario returns the settings of the nodes and the links, see settings.Network.Texts.
+func (r Network) Scenario() map[string]string {
+	return (&settings.Network{Node: r.NodeSettings(), Links: r.Links()}).Texts()
+}
 
 // DataFlag is among the NodeArgs of a network whose nodes learn from data that their starter passes them.
 const DataFlag = "--inherit-data"

@@ -23,7 +23,13 @@ const protocolVersion = 1
 // would start the nodes without them, so it must refuse.
 const topicsVersion = 2
 
+// conditionsVersion is the same for a record with wire.NewConditions.
+const conditionsVersion = 3
+
 func (q request) version() int {
+	if q.Record != nil && q.Record.Format >= record.ConditionsFormat {
+		return conditionsVersion
+	}
 	if q.Record != nil && q.Record.Format >= record.TopicsFormat {
 		return topicsVersion
 	}

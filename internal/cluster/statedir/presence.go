@@ -53,13 +53,10 @@ func (d NetworkDir) hasPresence() bool {
 	}) != nil
 }
 
-// answerTimeout limits the wait of anyNodeAnswers. A healthy node replies within milliseconds.
-const answerTimeout = 2 * time.Second
-
 // anyNodeAnswers reports whether a node of this start replies at its address. It does not try TLS, since the
 // addresses may then be those of other hosts.
 func anyNodeAnswers(rec *record.Network) bool {
-	ctx, cancel := context.WithTimeout(context.Background(), answerTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), StallTimeout())
 	defer cancel()
 	return rec.KeyFile == "" && slices.Contains(parallel.Each(rec.Nodes, func(node record.Node) bool {
 		c, err := client.Dial(ctx, node.Addr)

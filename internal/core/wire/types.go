@@ -67,9 +67,10 @@ func (d Direction) Valid() bool { return d == "" || d == Outbound || d == Inboun
 // Conditions are what a node does to the packets that it sends to a peer, as a bad network would. The zero
 // value does nothing.
 type Conditions struct {
-	Latency   string  `json:"latency,omitempty"`   // how long they take, as fault.ParseLatency reads it
+	Latency   string  `json:"latency,omitempty"`   // how long they take, as link.ParseLatency reads it
 	Loss      float64 `json:"loss,omitempty"`      // chance that a packet gets lost; 1 cuts the link
 	Separated bool    `json:"separated,omitempty"` // there is no link
+	NewConditions
 
 	// Processing is how long the node takes to process a packet with data from the peer, written as Latency is.
 	Processing string `json:"processing,omitempty"`
@@ -87,6 +88,11 @@ type Conditions struct {
 	// Claim is the number that the node itself reports while it lies, as fault.ParseValue reads it; "" means its
 	// input. It must be the same for all peers.
 	Claim string `json:"claim,omitempty"`
+}
+
+// NewConditions are the conditions that the nodes of earlier releases ignore. Commands refuse them for such nodes.
+type NewConditions struct {
+	Duplicate float64 `json:"duplicate,omitempty"` // probability that a packet arrives twice
 }
 
 // PeerStatus is a peer with the state of its link.

@@ -81,9 +81,9 @@ func linkEvents(graph *topology.Graph, spans []span) []event {
 		}
 	}
 	slices.SortStableFunc(events, func(a, b event) int { return cmp.Compare(a.at, b.at) })
-	faultsOn := make(map[link]int)
+	faultsOn := make(map[direction]int)
 	return slices.DeleteFunc(events, func(e event) bool {
-		l := link{e.node, e.peer, e.oneWay}
+		l := direction{e.node, e.peer, e.oneWay}
 		if e.kind == sim.LinkWentDown {
 			faultsOn[l]++
 			return faultsOn[l] > 1
@@ -93,13 +93,13 @@ func linkEvents(graph *topology.Graph, spans []span) []event {
 	})
 }
 
-// link is an edge of the graph, or its direction from node to peer.
-type link struct {
+// direction is an edge of the graph, or its direction from node to peer.
+type direction struct {
 	node, peer int
 	oneWay     bool
 }
 
-func brokenLinks(graph *topology.Graph, c fault.Change) (links []link) {
+func brokenLinks(graph *topology.Graph, c fault.Change) (links []direction) {
 	if c.Kind != fault.Split && c.Kind != fault.Cut {
 		return nil
 	}
@@ -117,11 +117,11 @@ func brokenLinks(graph *topology.Graph, c fault.Change) (links []link) {
 	for a, b := range graph.Pairs() {
 		switch {
 		case groupOf[a] != groupOf[b], isCut(a, b) && isCut(b, a):
-			links = append(links, link{a, b, false})
+			links = append(links, direction{a, b, false})
 		case isCut(a, b):
-			links = append(links, link{a, b, true})
+			links = append(links, direction{a, b, true})
 		case isCut(b, a):
-			links = append(links, link{b, a, true})
+			links = append(links, direction{b, a, true})
 		}
 	}
 	return links

@@ -11,6 +11,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/judge/explain"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/sim"
 	"gossip/topology"
 )
@@ -20,7 +21,7 @@ type Run struct {
 	Program string        // the command line, such as "python3 node.py"; it is only ever displayed
 	Spec    topology.Spec // resolved; Spec.Seed is the seed of the run
 	Graph   *topology.Graph
-	Network sim.Network
+	Network link.Settings
 	Faults  fault.Timeline // all changes as they were applied, with the ends that healed the network
 	End     time.Duration  // when the final reads were complete
 	Verdict string         // one line, such as "invalid: 41 of 48 values are lost"

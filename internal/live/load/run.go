@@ -14,7 +14,6 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
-	"gossip/internal/cluster/record"
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
 	"gossip/internal/real/proc"
@@ -52,7 +51,7 @@ func Run(ctx context.Context, network Network, p Plan, note func(string, ...any)
 	if err := network.Record().SpreadsMessages(); err != nil {
 		return Result{}, err
 	}
-	p.isRandom = network.Record().Compresses()
+	p.isRandom = network.Record().NodeSettings().Compress
 	r := &run{network: network, note: note, plan: p, messages: messageTable{}}
 	room, err := r.checkNodes(ctx)
 	if err != nil {
@@ -74,10 +73,10 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	if slices.Contains(r.network.Record().NodeArgs, "--retain") {
+	if r.network.Record().NodeSettings().Retain > 0 {
 		r.note("note: messages that the nodes discard during the run (--retain) count as missing")
 	}
-	limit := storeLimitOf(r.network.Record())
+	limit := cmp.Or(r.network.Record().NodeSettings().StoreLimit, gossip.DefaultStoreLimit)
 	each := 700 + int64(r.plan.Size)*6/5 // approximate bytes of a stored message
 	minRoom := int64(math.MaxInt32)
 	for _, info := range r.withoutByzantine(infos) {
@@ -115,16 +114,6 @@ func (r *run) withoutByzantine(infos []cluster.NodeInfo) []cluster.NodeInfo {
 }
 
 func (r *run) hint() string { return "gossip list-nodes -N " + r.network.Record().Network }
-
-func storeLimitOf(rec record.Network) int64 {
-	i := slices.Index(rec.NodeArgs, "--store-limit") + 1
-	if i > 0 && i < len(rec.NodeArgs) {
-		if limit, err := text.ParseSize(rec.NodeArgs[i]); err == nil {
-			return limit
-		}
-	}
-	return gossip.DefaultStoreLimit
-}
 
 // measure publishes the messages, waits, and counts. If ctx ends, what was accepted still counts.
 func (r *run) measure(ctx context.Context) error {

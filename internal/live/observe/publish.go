@@ -200,7 +200,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 		o.Note("note: %s Byzantine and not counted", text.NodesAre(w.byzantine))
 	}
 	corrupts := func(id int) bool { return rec.Conduct(id).Forwarding() == gossip.Corrupts }
-	if !rec.IsSigned() && slices.ContainsFunc(w.byzantine, corrupts) {
+	if !rec.NodeSettings().Signed && slices.ContainsFunc(w.byzantine, corrupts) {
 		o.Note("note: without --signed, a node with a changed text counts as reached; gossip trace lists them")
 	}
 	return w, nil

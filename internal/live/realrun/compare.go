@@ -7,9 +7,8 @@ import (
 	"time"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
@@ -18,25 +17,15 @@ import (
 
 // Comparison says what real processes and the simulator both do.
 type Comparison struct {
-	Spec     topology.Spec
-	Graph    *topology.Graph
-	Protocol *gossip.Protocol
-	Signed   bool
-	Compress bool
-	Entropy  int // of the texts of Size with Compress, in bits per byte
-	Messages int
-	Size     int           // of the text of each message in bytes; 0 means a few
-	Timeout  time.Duration // to reach all nodes, and until the network is quiet
-	Patient  bool          // Timeout does not count the time in which nodes have messages pending
-	Nodes    NodeOptions
+	// Setup has a seed in its topology, and only permanent Byzantine faults. If its links have no latency, Run sets
+	// the one that it measures.
+	scenario.Setup
+	Graph   *topology.Graph
+	Timeout time.Duration // to reach all nodes, and until the network is quiet
+	Patient bool          // Timeout does not count the time in which nodes have messages pending
+	Options NodeOptions
 
-	Data *dataset.Set // see sim.Config; Messages must be 0 if the protocol learns
-
-	Faults      fault.Plan // Byzantine and permanent
-	Subscribers float64    // see experiment.Load
-
-	Network     sim.Network // of both sides; without a latency Run sets what it measures
-	latencyFrom string      // says where the latency of the simulator is from
+	latencyFrom string // says where the latency of the simulator is from
 
 	byzantine, subscribers []int // as drawn
 
@@ -46,15 +35,15 @@ type Comparison struct {
 // Run starts real processes, then makes many simulated runs, and compares their metrics.
 func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	p := processes{
-		Config: sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Network, Error: meanTolerance},
-		spec:   c.Spec, inTurn: true, timeout: c.Timeout, isPatient: c.Patient, options: c.Nodes,
+		Config: sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Links, Error: meanTolerance},
+		spec:   c.Topology, inTurn: true, timeout: c.Timeout, isPatient: c.Patient, options: c.Options,
 	}
-	p.Zones, p.Signed, p.Compress = topology.ZonesOf(c.Spec, c.Graph), c.Signed, c.Compress
+	p.Zones, p.Signed, p.Compress = topology.ZonesOf(c.Topology, c.Graph), c.Node.Signed, c.Node.Compress
 	if c.Protocol.Info().Learns() {
-		p.Data, p.Seed, p.Until = c.Data, c.Spec.Seed, comparedCycles*sim.RoundLength(c.Protocol)
+		p.Data, p.Seed, p.Until = c.Data, c.Topology.Seed, comparedCycles*sim.RoundLength(c.Protocol)
 	}
 	if !c.Protocol.Info().Aggregates() {
-		if err := c.setWorkload(&p.Config); err != nil {
+		if err := c.drawWorkload(&p.Config); err != nil {
 			return Compared{}, err
 		}
 	}
@@ -64,17 +53,17 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	}
 	var measured time.Duration
 	c.latencyFrom = "--latency, on both sides"
-	if c.Network.Table != nil {
+	if c.Links.Table != nil {
 		c.latencyFrom = "where the table has no time"
 	}
-	if c.Network.Latency == (fault.Latency{}) && c.Network.Table == nil {
+	if c.Links.Latency == (link.Latency{}) && c.Links.Table == nil {
 		slices.Sort(real.roundTrips)
 		measured = real.roundTrips[len(real.roundTrips)/2] / 2
-		c.Network.Latency = fault.Exponential(measured)
+		c.Links.Latency = link.Exponential(measured)
 		c.latencyFrom = "half the median round trip to the real nodes"
 	}
 	cfg := p.Config
-	cfg.Network = c.Network
+	cfg.Network = c.Links
 	if c.Protocol.DependsOnWarmup() {
 		cfg.Settle, c.crashSettle = new(time.Duration), &real.ageAtCrash // as young as the real network
 	}
@@ -91,28 +80,15 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	return report, err
 }
 
-// setWorkload sets the messages and the faults. All runs have the same Byzantine nodes and subscribers.
-func (c *Comparison) setWorkload(cfg *sim.Config) error {
-	setup := scenario.Setup{Faults: c.Faults, Load: scenario.Load{
-		Count: c.Messages, From: "all", Size: c.Size, Subscribers: c.Subscribers, Entropy: c.entropy(),
-	}}
-	if c.Subscribers > 0 {
-		setup.Load.Topic = scenario.DefaultTopic
-	}
-	cfg.Seed = c.Spec.Seed
-	if err := setup.SetWorkload(cfg); err != nil {
+// drawWorkload sets the messages and the faults. All runs have the same Byzantine nodes and subscribers.
+func (c *Comparison) drawWorkload(cfg *sim.Config) error {
+	c.Load.From = "all"
+	cfg.Seed = c.Topology.Seed
+	if err := c.SetWorkload(cfg); err != nil {
 		return err
 	}
 	c.byzantine, c.subscribers = cfg.Byzantine(), cfg.Subscribers
 	return nil
-}
-
-// entropy returns nil unless the texts are random.
-func (c *Comparison) entropy() *int {
-	if !c.Compress || c.Size == 0 {
-		return nil
-	}
-	return &c.Entropy
 }
 
 // compare compares the real metrics with those of the simulator. If the real nodes did not converge, the
@@ -142,8 +118,8 @@ const schedulingDelay = 20 * time.Millisecond
 // withIrregularLatency returns a run whose packets overtake each other and the protocol's timers, as they can
 // between real processes.
 func withIrregularLatency(cfg sim.Config) sim.Config {
-	cfg.Network.Latency = fault.Exponential(max(cfg.Network.LongestLatency(), schedulingDelay))
-	cfg.Network.Between, cfg.Network.Table = fault.Latency{}, nil
+	cfg.Network.Latency = link.Exponential(max(cfg.Network.LongestLatency(), schedulingDelay))
+	cfg.Network.Between, cfg.Network.Table = link.Latency{}, nil
 	return cfg
 }
 
@@ -155,7 +131,7 @@ const simulatedRuns = 100
 func (c *Comparison) simulate(ctx context.Context, cfg sim.Config) (map[string][]float64, error) {
 	all := make(map[string][]float64)
 	for worker, run := sim.NewWorker(), 0; run < simulatedRuns; run++ {
-		cfg.Seed = experiment.RunSeed(c.Spec.Seed, run)
+		cfg.Seed = experiment.RunSeed(c.Topology.Seed, run)
 		result, err := worker.Run(ctx, cfg)
 		if err != nil {
 			return nil, err

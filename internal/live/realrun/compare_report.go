@@ -13,7 +13,8 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/filler"
-	"gossip/internal/model/flags"
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/internal/study/report"
@@ -29,7 +30,7 @@ type Compared struct {
 	Seed       uint64            `json:"seed"`    // of the graph and of the first simulated run
 	Latency    string            `json:"latency"` // as --latency takes it
 	From       string            `json:"latency_from"`
-	sim.NetworkTexts
+	link.Texts
 	Loss    float64          `json:"loss"`  // 0 to 1
 	Agree   bool             `json:"agree"` // no metric is different
 	Metrics []comparedMetric `json:"metrics"`
@@ -42,6 +43,9 @@ type Compared struct {
 	Entropy  *int `json:"entropy,omitempty"` // of the texts in bits per byte, if they are random
 	singleRunComparison
 
+	Scenario map[string]string `json:"scenario"` // see settings.Network.Texts
+
+	links       []param.Setting
 	unconverged error // set if the real nodes did not compute the mean in time
 }
 
@@ -70,12 +74,12 @@ const (
 // in all runs, also with irregular latencies, only the graph and the protocol determine.
 func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string][]float64) Compared {
 	r := Compared{
-		Topology: layout.TopologyOf(c.Spec), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
+		Topology: layout.TopologyOf(c.Topology), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
 		Protocol: c.Protocol.Info().Name, Params: param.ByName(c.Protocol.Settings()),
 		Membership: c.Protocol.Membership().Name,
-		Seed:       c.Spec.Seed, Latency: c.Network.Latency.String(), From: c.latencyFrom,
-		Loss: c.Network.Loss, NetworkTexts: c.Network.Texts(),
-		Byzantine: c.byzantine, Subscribers: c.subscribers, Compress: c.Compress, Entropy: c.entropy(),
+		Seed:       c.Topology.Seed, Latency: c.Links.Latency.String(), From: c.latencyFrom,
+		Loss: c.Links.Loss, Texts: c.Links.Texts(), Scenario: c.Texts(), links: settings.LinkTexts(c.Links),
+		Byzantine: c.byzantine, Subscribers: c.subscribers, Compress: c.Node.Compress, Entropy: c.Load.Entropy,
 	}
 	for metric, value := range real.Values {
 		if metric.Name == "node_hours" {
@@ -94,7 +98,7 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 		// No graph determines the links of a membership, but its promise holds.
 		canBeFixed := !c.Protocol.HasMembership() || metric.Name == "components" ||
 			metric.Name == "coverage" && c.Protocol.Info().Goal == gossip.Reliable
-		if c.Compress && strings.HasSuffix(metric.Name, "_bytes") {
+		if c.Node.Compress && strings.HasSuffix(metric.Name, "_bytes") {
 			canBeFixed = false // the size of a frame depends on the digits of the times in it
 		}
 		if c.Protocol.Info().Learns() {
@@ -137,14 +141,14 @@ func (r Compared) WriteText(p text.Page) error {
 	if r.Table == "" || r.Latency != "0s" {
 		head.Row("latency", r.Latency+" ("+r.From+")")
 	}
-	for _, row := range [][2]string{{"between zones", r.Between}, {"latency table", r.Table},
-		{"jitter", r.Jitter}, {"processing delay", r.Processing}, {"upload", r.Upload}} {
-		if row[1] != "" {
-			head.Row(row[0], text.Printable(row[1]))
-		}
+	if r.Table != "" {
+		head.Row("latency table", text.Printable(r.Table))
 	}
-	if r.Loss > 0 {
-		head.Row("loss", new(flags.Fraction(r.Loss)).String())
+	titles := strings.NewReplacer("latency-between", "between zones", "latency-", "", "-", " ")
+	for _, setting := range r.links {
+		if setting.Name != "latency" {
+			head.Row(titles.Replace(setting.Name), text.Printable(setting.Value))
+		}
 	}
 	if r.Byzantine != nil {
 		head.Row("Byzantine", text.Nodes(r.Byzantine)+", not counted")

@@ -13,7 +13,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -58,7 +58,7 @@ func TestMetricsAreThoseOfTheSimulator(t *testing.T) {
 			log := &arrivalLog{nodes: 40, index: make(map[gossip.Key]int)}
 			result, err := sim.Run(t.Context(), sim.Config{
 				Graph: graph, Protocol: rule, Seed: 7, Observer: log,
-				Network:  sim.Network{Latency: fault.Uniform(5*time.Millisecond, 20*time.Millisecond)},
+				Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond)},
 				Messages: []sim.Message{{Origin: 1}, {Origin: 2, At: 3 * time.Second}},
 			})
 			require.NoError(t, err)
@@ -87,9 +87,10 @@ func TestMetricThatRacesWithATimerIsNotFixed(t *testing.T) {
 	require.NoError(t, err)
 	rule, err := catalog.NewProtocol("plumtree", map[string]string{"graft_timeout": "10ms"})
 	require.NoError(t, err)
-	c := &Comparison{Spec: spec, Graph: graph, Protocol: rule,
-		Network: sim.Network{Latency: fault.Exponential(10 * time.Microsecond)}}
-	cfg := sim.Config{Graph: graph, Protocol: rule, Network: c.Network,
+	c := &Comparison{Graph: graph}
+	c.Topology, c.Protocol = spec, rule
+	c.Links = link.Settings{Latency: link.Exponential(10 * time.Microsecond)}
+	cfg := sim.Config{Graph: graph, Protocol: rule, Network: c.Links,
 		Messages: []sim.Message{{Origin: 1}, {Origin: 2, At: time.Second}}}
 
 	var real sim.Result
@@ -111,8 +112,9 @@ func TestVerdicts(t *testing.T) {
 	}
 	rule, err := catalog.NewProtocol("flood", nil)
 	require.NoError(t, err)
-	c := &Comparison{Spec: topology.Spec{Kind: "line", N: 2}, Graph: new(topology.Graph), Protocol: rule,
-		Network: sim.Network{Latency: fault.Constant(time.Millisecond), Loss: 0.02}, latencyFrom: "here"}
+	c := &Comparison{Graph: new(topology.Graph), latencyFrom: "here"}
+	c.Topology, c.Protocol = topology.Spec{Kind: "line", N: 2}, rule
+	c.Links = link.Settings{Latency: link.Constant(time.Millisecond), Loss: 0.02}
 	simulated := map[string][]float64{"t_50": varied, "ldh": varied, "coverage": shared}
 	measured := func(values map[string]float64) (real sim.Result) {
 		for name, value := range values {

@@ -10,7 +10,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 )
@@ -81,7 +81,7 @@ type messageSpread struct {
 // A measured latency is a constant in that run; measured is 0 if the latency was given.
 func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcome, measured time.Duration) error {
 	if measured > 0 {
-		cfg.Network.Latency = fault.Constant(measured)
+		cfg.Network.Latency = link.Constant(measured)
 	}
 	cfg.Seed = r.Seed
 	simulated, err := traceSimulation(ctx, cfg)

@@ -7,8 +7,9 @@
 //
 // For example:
 //
-//	design, err := experiment.ParseDesign("circular", "-n", "8", "--protocol", "dedup")
-//	err = realrun.Prepare(design, false, realrun.NodeOptions{})
+//	sweep, err := scenario.ParseFor(settings.Run, nil, "circular", "-n", "8", "--protocol", "dedup")
+//	design, err := experiment.NewDesign(sweep)
+//	realrun.Prepare(design, false, realrun.NodeOptions{})
 //	results, err := report.Run(ctx, design, nil)
 //
 // Each run starts a network of its own in a temporary state directory, and always stops it.

@@ -5,46 +5,22 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
-	"gossip/internal/base/problem"
-	"gossip/internal/cluster/record"
 	"gossip/internal/live/observe"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/topology"
 )
 
+// PublishedAt is the key in experiment.Run.Measured for the seconds from the start of the faults to the first
+// publication, from which delivery times count. In the simulator it is 0.
+const PublishedAt = "published_at"
+
 // Prepare lets an experiment run in real processes, one run after the other. Without --runs there is one
-// run of each point. It refuses what real processes cannot do.
-func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) error {
-	for _, p := range d.Points {
-		s := p.Setup
-		info, links := s.Protocol.Info(), s.Links
-		what := ""
-		switch {
-		case s.Rounds.Synchronous:
-			what = "synchronous rounds"
-		case links.Datagrams || links.Duplicate > 0 || links.Bandwidth > 0 || links.PerLink:
-			what = "--datagrams, --duplicate, --bandwidth or --latency-per link"
-		case info.Aggregates() && (len(s.Faults) > 0 || s.Values.Uniform || s.Values.Listed != nil):
-			what = "--fault or --values with an aggregation protocol"
-		case len(s.Writes) > 0:
-			what = "--write; use gossip set on a running network instead"
-		case s.Load.Warmup > 0:
-			what = "--warmup"
-		default:
-			continue
-		}
-		return problem.Usagef("real processes do not support %s", what).
-			WithHint("remove the setting, or use the simulator: gossip simulate --scenario FILE")
-	}
+// run of each point. The scenario must be one of settings.Run, which refuses what real processes cannot do.
+func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) {
 	d.Notes = append(d.Notes, warmupNotes(d)...)
-	isMemberTraffic := func(m sim.Metric) bool { return strings.HasPrefix(m.Name, "member_") }
-	if slices.ContainsFunc(d.Scenario.Metrics, isMemberTraffic) {
-		d.Notes = append(d.Notes, "only gossip simulate measures the metrics that begin with member_")
-	}
 	if d.Workers = 1; !runsGiven {
 		d.Runs = 1
 	}
@@ -52,9 +28,12 @@ func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) error {
 		p := newProcesses(cfg, o)
 		p.detects = true
 		real, err := p.run(ctx)
-		return experiment.Run{Result: real.Result}, err
+		run := experiment.Run{Result: real.Result}
+		if len(real.messages) > 0 {
+			run.Measured = map[string]float64{PublishedAt: time.Unix(0, real.messages[0].AcceptedNS).Sub(p.faultsBegan).Seconds()}
+		}
+		return run, err
 	}
-	return nil
 }
 
 // warmupNotes says if the results will differ from those of the simulator, because real nodes get no warm-up.
@@ -93,20 +72,11 @@ func (p *processes) subscriptions() map[int][]string {
 	return topics
 }
 
-// LinkSettings returns the network model of a simulation as the settings of real links.
-func LinkSettings(n sim.Network) []record.Fault {
-	return []record.Fault{record.Latency(n.Latency), record.LatencyBetween(n.Between),
-		record.LatencyTable(n.Table, n.Jitter), record.Processing(n.Processing), record.Upload(n.Uploads),
-		record.Loss(n.Loss)}
-}
-
 // Trace makes one run of an experiment in real processes. It returns what was run, and how each
 // message spread.
 func Trace(ctx context.Context, d *experiment.Design, o NodeOptions) (made sim.Config,
 	messages []observe.Traced, err error) {
-	if err := Prepare(d, false, o); err != nil {
-		return made, nil, err
-	}
+	Prepare(d, false, o)
 	d.Make = func(ctx context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 		real, err := newProcesses(cfg, o).run(ctx)
 		made, messages = cfg, real.messages

@@ -21,6 +21,7 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
 	"gossip/internal/real/client"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -53,14 +54,15 @@ type processes struct {
 	isPatient bool // the timeout counts from the last time that a node had messages pending
 	detects   bool // measure how the membership detects the crashes among the faults
 
-	members   *memberLog // nil unless detects is set and the nodes have a membership
-	running   *cluster.Network
-	nodes     []record.Node    // a copy from the start, because running is in use while it applies faults
-	clients   []*client.Client // connections to the nodes that respond
-	pendingAt time.Time        // when a node last had messages pending, see wire.Status.Pending
-	audience  []int            // see sim.Config.Audience
-	expired   bool             // the timeout was over before the network was quiet
-	isUrgent  map[string]bool  // by message ID; with NoPriority the nodes do not know
+	members     *memberLog // nil unless detects is set and the nodes have a membership
+	running     *cluster.Network
+	nodes       []record.Node    // a copy from the start, because running is in use while it applies faults
+	clients     []*client.Client // connections to the nodes that respond
+	pendingAt   time.Time        // when a node last had messages pending, see wire.Status.Pending
+	faultsBegan time.Time        // the times of the faults count from here, or a little later
+	audience    []int            // see sim.Config.Audience
+	expired     bool             // the timeout was over before the network was quiet
+	isUrgent    map[string]bool  // by message ID; with NoPriority the nodes do not know
 }
 
 // run starts a network, measures it, and always stops it. Its state is in a temporary directory. If this
@@ -74,9 +76,10 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	p.running, err = stateDir.Start(ctx, cluster.StartOptions{
 		Network: "run", Graph: p.Graph, Spec: p.spec, EndWithParent: true, Open: p.options.Open,
 		Protocol: p.Protocol.Info().Name, Params: param.ByName(p.Protocol.Settings()),
-		Links: LinkSettings(p.Network), Membership: p.Protocol.Membership().Name, Signed: p.Signed,
-		Topics: p.subscriptions(), Compress: p.Compress, Data: p.Dataset(), DataSeed: p.Seed,
-		NodeArgs: []string{"--no-spares"}, // after a fault, a spare would spread what the protocol has not sent
+		Links: p.Network, Membership: p.Protocol.Membership().Name,
+		Topics: p.subscriptions(), Data: p.Dataset(), DataSeed: p.Seed,
+		// After a fault, a spare would spread what the protocol has not sent.
+		Node: settings.Node{Signed: p.Signed, Compress: p.Compress, NoSpares: true},
 	})
 	if err != nil {
 		return outcome{}, errors.Join(err, os.RemoveAll(dir))
@@ -250,11 +253,15 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 // the nodes that accepted a message. Faults from the start are there before the first message.
 func (p *processes) publishAll(ctx context.Context) ([]wire.PostReply, error) {
 	accepted, errs := make([]wire.PostReply, len(p.Messages)), make([]error, len(p.Messages)+1)
+	p.faultsBegan = time.Now()
 	var working sync.WaitGroup
 	made := make(chan record.Fault, 2*len(p.Faults)) // each begins and ends
 	working.Go(func() {
 		defer close(made)
 		errs[len(p.Messages)] = p.running.RunFaults(ctx, p.Faults, func(f record.Fault) {
+			if f.At == 0 && !f.Over {
+				p.faultsBegan = time.Now()
+			}
 			p.members.addFault(f)
 			made <- f
 		})

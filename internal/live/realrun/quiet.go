@@ -55,7 +55,7 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 			return err
 		}
 	}
-	reliable := p.Network.Loss == 0 && len(p.Faults) == 0
+	reliable := !p.Network.LosesPackets() && len(p.Faults) == 0
 	_, cycles := p.Protocol.Interval()
 	guaranteed, awaited := p.Protocol.Info().Goal == gossip.Reliable, messages
 	if !guaranteed || !reliable && !cycles {
@@ -68,7 +68,7 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 		if all && err == nil && awaited < messages {
 			all, err = p.hasStoppedSpreading(ctx, messages)
 		}
-		relaying := now.RelaysSent != last.RelaysSent || reliable && now.RelaysSent != now.RelaysReceived
+		relaying := now.RelaysSent != last.RelaysSent || reliable && now.RelaysSent > now.RelaysReceived
 		controlling := !cycles && now.ControlSent != last.ControlSent
 		if !all || relaying || controlling {
 			last, quiet = now, time.Now()
@@ -93,6 +93,7 @@ func (p *processes) hasStoppedSpreading(ctx context.Context, messages int) (bool
 		return true, nil
 	}
 	network, hasMembership := p.running.Record(), p.Protocol.HasMembership()
+	links := network.LinkModel()
 	reconciles := hasMembership && p.Protocol.Info().Goal == gossip.Reliable && p.hasOutages()
 	for _, from := range nodes {
 		for _, to := range nodes {
@@ -101,8 +102,8 @@ func (p *processes) hasStoppedSpreading(ctx context.Context, messages int) (bool
 				continue
 			}
 			isPeer := slices.ContainsFunc(from.Peers, func(link wire.PeerStatus) bool { return link.ID == to.Node })
-			way := network.Conditions(from.Node, to.Node)
-			if (isPeer || hasMembership) && !way.Separated && way.Loss < 1 {
+			way := links.Conditions(from.Node-1, to.Node-1)
+			if (isPeer || hasMembership) && !way.Drops() && way.Loss < 1 {
 				return false, nil
 			}
 		}

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	defaultBeats = 10 // if neither the fault nor the run has an end
+	defaultIntervals = 10 // if neither the fault nor the run has an end
 
 	// A timeline is made in advance, and each beat looks at all nodes.
 	maxBeats           = 10_000
@@ -33,7 +33,7 @@ func (k Kind) parseInterval(f *Fault, values map[string]string) (err error) {
 	switch {
 	case f.every == 0:
 		return refuse(`write a time greater than 0 after "every"`, "the churn interval is 0")
-	case f.every > (math.MaxInt64-f.from)/defaultBeats:
+	case f.every > (math.MaxInt64-f.from)/defaultIntervals:
 		return refuse("write shorter times", "the end time is out of range")
 	}
 	return nil
@@ -41,7 +41,7 @@ func (k Kind) parseInterval(f *Fault, values map[string]string) (err error) {
 
 func checkChurn(f Fault, n int) error {
 	share, most := f.targets[0], min(maxBeats, maxBeatsTimesNodes/n)
-	switch beats, _ := f.beats(); {
+	switch beats, _ := f.occurrences(); {
 	case !share.isDrawn():
 		return refuse(
 			"write a percentage such as 5%, or a count such as 3 nodes; to crash specific nodes, use crash",
@@ -56,8 +56,8 @@ func checkChurn(f Fault, n int) error {
 	return nil
 }
 
-// beats returns how often the fault happens, and when the last beat is over.
-func (f Fault) beats() (count int64, end time.Duration) {
+// occurrences returns how often the fault happens, and when the last beat is over.
+func (f Fault) occurrences() (count int64, end time.Duration) {
 	before := func(end time.Duration) int64 { return int64(max(end-f.from-1, 0)/f.every) + 1 }
 	switch {
 	case f.isEmpty:
@@ -70,12 +70,12 @@ func (f Fault) beats() (count int64, end time.Duration) {
 		// It ends just after the run: nodes that come back at its last moment would count as not reached.
 		return before(f.clock.End), max(f.clock.End, f.from) + max(f.clock.Round, 1)
 	}
-	return defaultBeats, f.from + defaultBeats*f.every
+	return defaultIntervals, f.from + defaultIntervals*f.every
 }
 
-// beat returns one beat, counted from 0, as a fault that lasts until the next one.
-func (f Fault) beat(i int64) Fault {
-	count, end := f.beats()
+// occurrence returns one beat, counted from 0, as a fault that lasts until the next one.
+func (f Fault) occurrence(i int64) Fault {
+	count, end := f.occurrences()
 	f.from, f.to = f.from+time.Duration(i)*f.every, end
 	if i < count-1 {
 		f.to = f.from + f.every

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/link"
 )
 
 // Fault is one thing that goes wrong. Only Parse makes one.
@@ -38,6 +39,8 @@ type Kind struct {
 	isByzantine bool   // it makes nodes misbehave
 	repeats     bool   // it has a time behind "every", and changes is called for each beat
 	end         string // the word before its end: keyFor after "at", keyTo after "from", or "" if it has none
+
+	effect link.Effect // on its links while it lasts; nil for a fault of nodes
 
 	// check refuses a fault that is impossible in a network of n nodes. It may be nil.
 	check func(f Fault, n int) error
@@ -79,7 +82,7 @@ func Outages() []ChangeKind { return []ChangeKind{Down, Split, Cut, Reset, Pause
 
 // Fault returns the name of the kind of fault that begins with such a change.
 func (k ChangeKind) Fault() string {
-	return [...]string{Down: "crash", Up: "restart", Split: "partition", Cut: "cut", Slow: "slow",
+	return map[ChangeKind]string{Down: "crash", Up: "restart", Split: "partition", Cut: "cut", Slow: "slow",
 		Reset: "reset", Pause: "pause", Drop: "drop", Corrupt: "corrupt", Lie: "lie"}[k]
 }
 
@@ -112,7 +115,7 @@ func Kinds() []Kind {
 			Doc: "At each interval, the nodes that crashed in the previous interval restart empty, and " +
 				"then PERCENT of the live nodes crash, as with crash. When the churn ends, all of them are " +
 				"back. Without \"to\", it lasts until " +
-				"--until, or else for " + text.Amount(defaultBeats, "interval") + ".",
+				"--until, or else for " + text.Amount(defaultIntervals, "interval") + ".",
 			Examples: []string{"churn 5% every 10s from 1s", "churn 10% every 2s from 1s to 9s"},
 			aliases:  []string{"turnover"},
 			crashes:  true,
@@ -141,6 +144,7 @@ func Kinds() []Kind {
 			end:       keyTo,
 			check:     checkPartition,
 			changes:   partition,
+			effect:    link.Separate,
 		},
 		{
 			Name:     "cut",
@@ -154,6 +158,7 @@ func Kinds() []Kind {
 			end:       keyTo,
 			check:     checkCut,
 			changes:   cut,
+			effect:    link.Cut,
 		},
 		{
 			Name:      "slow",
@@ -165,6 +170,7 @@ func Kinds() []Kind {
 			hasFactor: true,
 			end:       keyTo,
 			changes:   slow,
+			effect:    link.Slow,
 		},
 		{
 			Name:     "reset",
@@ -173,6 +179,7 @@ func Kinds() []Kind {
 			Examples: []string{"reset 5% at 1s"},
 			aliases:  []string{"break", "disconnect", "reconnect", "flap"},
 			changes:  reset,
+			effect:   link.Separate,
 		},
 		{
 			Name:     "drop",

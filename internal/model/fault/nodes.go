@@ -237,9 +237,3 @@ func sharedNode(a, b Nodes) int {
 }
 
 func formatFloat(f float64) string { return strconv.FormatFloat(f, 'f', -1, 64) }
-
-// NoZonesError says that a flag or metric is about zones, and that a kind of topology has none.
-func NoZonesError(kind, what string) error {
-	return refuse("omit it, choose a topology with zones, such as zones 4, or add --zone-sizes",
-		"topology %s has no zones, so %s does not apply", kind, what)
-}

@@ -119,7 +119,7 @@ func parse(text string, f Fault) (_ Fault, err error) {
 
 // IsLinkSetting reports whether a word names a setting of all links, which is a flag and not a kind of fault.
 func IsLinkSetting(word string) bool {
-	settings := []string{"latency", "latency-between", "loss", "upload", "processing-delay"}
+	settings := []string{"latency", "latency-between", "loss", "duplicate", "upload", "processing-delay"}
 	return slices.Contains(settings, strings.ToLower(word))
 }
 
@@ -128,7 +128,7 @@ func linkSettingError(fields []string) error {
 	name, value := strings.ToLower(fields[0]), "50ms"
 	if len(fields) == 2 {
 		value = fields[1]
-	} else if name == "loss" {
+	} else if name == "loss" || name == "duplicate" {
 		value = "5%"
 	} else if name == "upload" {
 		value = "10MB"

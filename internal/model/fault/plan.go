@@ -35,22 +35,6 @@ type Change struct {
 	Value  *float64      `json:"value,omitempty"` // what liars claim; nil means their inputs
 }
 
-// Affects reports whether the change begins a fault of the link from one node to another: a Split, Cut, Slow
-// or Reset. For other kinds it returns false.
-func (c Change) Affects(from, to int) bool {
-	switch c.Kind {
-	case Split:
-		return slices.ContainsFunc(c.Groups, func(ids []int) bool {
-			return slices.Contains(ids, from) != slices.Contains(ids, to)
-		})
-	case Cut:
-		return slices.Contains(c.Nodes, from) && slices.Contains(c.Others, to)
-	case Slow, Reset:
-		return slices.Contains(c.Nodes, from) || slices.Contains(c.Nodes, to)
-	}
-	return false
-}
-
 // Validate checks the plan for a network of n nodes. If it returns nil, Timeline succeeds with every seed. It
 // also refuses a plan that leaves no node alive, even if Timeline would spare one.
 func (p Plan) Validate(n int) error {
@@ -58,7 +42,7 @@ func (p Plan) Validate(n int) error {
 	// If some crashes name nodes and others draw them, a few seeds may leave no node alive by chance.
 	mostBeats := int64(1)
 	for _, f := range p {
-		beats, _ := f.beats()
+		beats, _ := f.occurrences()
 		mostBeats = max(mostBeats, beats)
 	}
 	tries := min(max(int64(10_000_000/max(n, 1))/mostBeats, 10), 1000)
@@ -126,9 +110,9 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 		if err := f.checkSize(n); err != nil {
 			return nil, 0, problem.Wrap(err, "fault %q", f)
 		}
-		beats, _ := f.beats()
+		beats, _ := f.occurrences()
 		for i := range beats {
-			steps = append(steps, step{f.beat(i), number, i})
+			steps = append(steps, step{f.occurrence(i), number, i})
 		}
 	}
 	slices.SortStableFunc(steps, func(a, b step) int { return cmp.Compare(a.from, b.from) })

@@ -21,10 +21,6 @@ const (
 	DefaultEntropy = MaxEntropy
 )
 
-// EntropyUsage is the help of the flag --entropy.
-const EntropyUsage = "entropy of the texts of --size in a network with --compress, in whole `bits` per byte " +
-	"from 0 to 6; a text uses 2^bits different characters (default 6, random base64)"
-
 // stream keeps the random numbers of texts apart from others with the same seed.
 const stream = 0x74657874 << 32
 

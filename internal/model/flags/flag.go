@@ -111,18 +111,6 @@ func Size[T int | int64](to *T, preset T) *Value[T] {
 	return New(to, preset, "size", read, func(size T) string { return text.FormatSize(int64(size)) })
 }
 
-// BoundedSize is a flag for a number of bytes up to a limit.
-func BoundedSize(to *int, preset, limit int) *Value[int] {
-	read := func(arg string) (int, error) {
-		size, err := text.ParseSize(arg)
-		if err != nil || size > int64(limit) {
-			return 0, fmt.Errorf("it must be a size from 1 to %d bytes (%s)", limit, text.RoundSize(int64(limit)))
-		}
-		return int(size), nil
-	}
-	return New(to, preset, "size", read, func(size int) string { return text.FormatSize(int64(size)) })
-}
-
 // Seed is a pflag.Value for the seed of a random generator.
 type Seed struct {
 	Value uint64

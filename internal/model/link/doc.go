@@ -1,9 +1,15 @@
-// Package lookup has the latencies and the upload rates of a network as plain tables. Package netmodel makes
-// them from flags and files. They are a package of their own because a node process reads them from the state
-// file, and must not pay at its start for the libraries of graphs and file formats.
+// Package link is the one model of the links between nodes, for the simulator, the judge and real nodes.
 //
-//	latency, isKnown := table.Between(0, 4) // from node 1 to node 5
-//	rate := uploads.Of(0)
+// Settings apply to all links. A fault adds a Rule for some links while it lasts. The Model combines both:
 //
-// Nodes are given by index, which is the ID minus 1.
+//	m := link.NewModel(settings, zones)
+//	m.Begin(link.Rule{Links: link.Touching([]int{7}), Effect: link.Slow, Amount: 10})
+//	base, sampler := m.Delay(0, 6)
+//	conditions := m.Conditions(0, 6) // from node 1 to node 7
+//
+// The model states conditions, and has no random generator and no clock. Each driver draws and queues for itself:
+// sim/step.go, judge/network.go and real/node/conditions.go. A packet first waits for the upload of its sender. Then
+// it takes its latency, and if it carries data, the processing delay of its receiver.
+//
+// Lists of nodes have IDs. A single node is given by its index, which is the ID minus 1.
 package link

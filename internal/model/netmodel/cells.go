@@ -16,7 +16,7 @@ import (
 
 	"gossip/internal/base/lazyre"
 	"gossip/internal/files/graphfile"
-	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
 )
 
 // Limits of the file of a matrix.
@@ -212,7 +212,7 @@ func (f timeFormat) parse(cell string) (time.Duration, error) {
 		unit = f.unit
 	}
 	ns := math.Round(x * float64(unit))
-	if ns < 0 || ns > float64(fault.MaxLatency) {
+	if ns < 0 || ns > float64(link.MaxLatency) {
 		return 0, fmt.Errorf("%s is not a time from 0 to 1h", quoted(cell))
 	}
 	return time.Duration(ns), nil

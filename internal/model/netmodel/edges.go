@@ -9,13 +9,13 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
 // edgeTable takes the number of each edge as its latency, in the given unit.
-func edgeTable(g *topology.Graph, unit time.Duration) (*Table, string, error) {
+func edgeTable(g *topology.Graph, unit time.Duration) (*link.Table, string, error) {
 	if !g.HasEdgeValues() {
 		return nil, "", problem.Usagef("--latency edges needs a graph file with a number on each edge").
 			WithHint(`write the milliseconds behind each edge, as in "1 2 35", or use --latency geo if the ` +
@@ -28,13 +28,13 @@ func edgeTable(g *topology.Graph, unit time.Duration) (*Table, string, error) {
 		for at := e.First[i]; at < e.First[i+1]; at++ {
 			value, ok := g.EdgeValue(i, at-e.First[i])
 			ns := math.Round(value * float64(unit))
-			if !ok || !(ns >= 0 && ns <= float64(fault.MaxLatency)) {
+			if !ok || !(ns >= 0 && ns <= float64(link.MaxLatency)) {
 				return nil, "", edgeError(g, i, int(e.Neighbors[at]), value, ok)
 			}
 			e.Times[at] = time.Duration(ns)
 		}
 	}
-	table := &Table{Source: "latency " + string(FromEdges), Edges: e}
+	table := &link.Table{Source: "latency " + string(settings.FromEdges), Edges: e}
 	if len(e.Times) == 0 {
 		return table, "", nil
 	}

@@ -11,11 +11,12 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
 // geoTable takes the latencies from the distances between the nodes.
-func geoTable(g *topology.Graph) (*Table, string, error) {
+func geoTable(g *topology.Graph) (*link.Table, string, error) {
 	vectors := make([]r3.Vec, g.Len())
 	var missing []int
 	for i := range vectors {
@@ -40,7 +41,7 @@ func geoTable(g *topology.Graph) (*Table, string, error) {
 	for i, v := range vectors {
 		points[i] = link.Point(v)
 	}
-	table, shortest := &Table{Source: "latency " + string(FromGeo), Points: points}, time.Duration(math.MaxInt64)
+	table, shortest := &link.Table{Source: "latency " + string(settings.FromGeo), Points: points}, time.Duration(math.MaxInt64)
 	for a, b := range g.Pairs() {
 		latency := points.Between(a-1, b-1)
 		shortest, table.Longest = min(shortest, latency), max(table.Longest, latency)

@@ -6,53 +6,13 @@ import (
 	"os"
 	"time"
 
-	"github.com/spf13/pflag"
-
 	"gossip/internal/base/problem"
 	"gossip/internal/core/param"
-	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
-
-// A Source says which attribute of a graph file gives the latencies. "" means none.
-type Source string
-
-// The values of --latency that are no distributions.
-const (
-	FromEdges Source = "edges"
-	FromGeo   Source = "geo"
-)
-
-// Help texts of flags that several commands declare.
-const (
-	DistributionUsage = "one-way packet `delay`: constant (10ms), uniform (5ms..20ms), exponential (exp:10ms), " +
-		"normal (normal:10ms,2ms)"
-	LatencyUsage = DistributionUsage + ", or from the graph file: edges (each edge's number) or geo (the " +
-		"distance between the nodes); with a matrix, the delay within a region"
-	JitterUsage = "random `delay` that is added to each latency from a matrix, from edges or from geo, " +
-		"like 0ms..5ms or exp:2ms"
-	ProcessingUsage = "`time` that a node takes to process a message before it delivers and forwards it, " +
-		"like 5ms or 1ms..10ms"
-)
-
-// Latency is the value of --latency: a distribution or a source.
-type Latency struct {
-	Distribution fault.Latency
-	Source       Source
-}
-
-// ParseLatency reads edges, geo, or what fault.ParseLatency reads.
-func ParseLatency(value string) (l Latency, err error) {
-	if source := Source(value); source == FromEdges || source == FromGeo {
-		return Latency{Source: source}, nil
-	}
-	l.Distribution, err = fault.ParseLatency(value)
-	return l, err
-}
-
-// String returns the form that ParseLatency reads.
-func (l Latency) String() string { return cmp.Or(string(l.Source), l.Distribution.String()) }
 
 // Inputs are the flags that place the nodes in regions and name the measured times between these. Call Read,
 // then Place for each topology, and then Table.
@@ -70,25 +30,28 @@ const (
 	RTTMatrixFlag     = "rtt-matrix"
 )
 
-// AddFlags declares the flags.
-func (in *Inputs) AddFlags(fs *pflag.FlagSet) {
+// Rows returns the settings that fill the inputs.
+func (in *Inputs) Rows() []settings.Row {
 	const fileNoun = "the name of a file"
-	fs.Var(flags.Text(&in.latencyPath, "", fileNoun), LatencyMatrixFlag,
-		"`file` with a table of one-way latencies between nodes or regions; see gossip help network-model")
-	fs.Var(flags.Text(&in.rttPath, "", fileNoun), RTTMatrixFlag,
-		"`file` with a table of round-trip times, of which each direction takes half")
-	flags.MarkInputFile(fs, LatencyMatrixFlag)
-	flags.MarkInputFile(fs, RTTMatrixFlag)
-	fs.Var(flags.New(&in.unit, 0, "unit", parseUnit, formatUnit), "latency-unit",
-		"`unit` of the plain numbers in a matrix or on the edges: s, ms, us or ns (default ms)")
-	in.AddZoneFlag(fs)
-}
-
-// AddZoneFlag declares only --zone-sizes, for a command that needs no latencies.
-func (in *Inputs) AddZoneFlag(fs *pflag.FlagSet) {
-	fs.Var(flags.New(&in.zoneSizes, ZoneSizes{}, "sizes", ParseZoneSizes, ZoneSizes.String), "zone-sizes",
-		"`sizes` of the zones or regions, like 150,100,50 or 50%,30%,20%; fra=150,iad=100 also chooses rows "+
-			"of the matrix")
+	const commands = settings.AllDrivers | settings.Advise
+	inTime := []*settings.Need{settings.ContinuousTime}
+	return append(settings.InSection(settings.LinkSection, []settings.Row{
+		{Name: LatencyMatrixFlag,
+			Help: "`file` with a table of one-way latencies between nodes or regions; see gossip help network-model",
+			Var:  flags.Text(&in.latencyPath, "", fileNoun), Domain: settings.File(fileNoun), Example: "matrix.csv",
+			For: commands, Needs: inTime},
+		{Name: RTTMatrixFlag, Help: "`file` with a table of round-trip times, of which each direction takes half",
+			Var: flags.Text(&in.rttPath, "", fileNoun), Domain: settings.File(fileNoun), Example: "matrix.csv",
+			For: commands, Needs: inTime},
+		{Name: "latency-unit", Help: "`unit` of the plain numbers in a matrix or on the edges: s, ms, us or ns (default ms)",
+			Var: flags.New(&in.unit, 0, "unit", parseUnit, formatUnit), Example: "us", For: commands,
+			In: []settings.Override{{For: settings.Advise,
+				Help: "`unit` of the plain numbers in a matrix: s, ms, us or ns (default ms)"}}},
+	}), settings.Row{Name: "zone-sizes", Section: settings.TopologySection,
+		Help: "`sizes` of the zones or regions, like 150,100,50 or 50%,30%,20%; fra=150,iad=100 also chooses rows " +
+			"of the matrix",
+		Var: flags.New(&in.zoneSizes, ZoneSizes{}, "sizes", ParseZoneSizes, ZoneSizes.String), Example: "25%,75%",
+		For: commands | settings.DescribeTopology})
 }
 
 func parseUnit(word string) (time.Duration, error) {
@@ -176,7 +139,7 @@ func (in *Inputs) Nodes(kind string) int {
 type Request struct {
 	Placement Placement
 	Graph     *topology.Graph // only needed for a source; nil if the topology is not from a file
-	Source    Source
+	Source    settings.LatencySource
 
 	HasLatency    bool // --latency is given
 	HasBetween    bool // --latency-between is given
@@ -186,7 +149,7 @@ type Request struct {
 
 // Table returns the table of latencies, and a note that says what it has. It returns nil if all latencies
 // are drawn from distributions.
-func (in *Inputs) Table(r Request) (table *Table, note string, err error) {
+func (in *Inputs) Table(r Request) (table *link.Table, note string, err error) {
 	switch {
 	case r.Source != "" && in.Matrix != nil:
 		flag, _ := in.matrixFlag()
@@ -207,7 +170,7 @@ func (in *Inputs) Table(r Request) (table *Table, note string, err error) {
 }
 
 // graphTable takes the latencies from the graph file.
-func (in *Inputs) graphTable(r Request) (table *Table, note string, err error) {
+func (in *Inputs) graphTable(r Request) (table *link.Table, note string, err error) {
 	switch {
 	case r.Graph == nil:
 		return nil, "", problem.Usagef("--latency %s needs a graph from a file", r.Source).
@@ -215,7 +178,7 @@ func (in *Inputs) graphTable(r Request) (table *Table, note string, err error) {
 	case r.HasBetween:
 		return nil, "", problem.Usagef("--latency %s cannot be used with --latency-between", r.Source).
 			WithHint("the graph file gives the latency of every link; omit one of the two")
-	case r.Source == FromGeo:
+	case r.Source == settings.FromGeo:
 		if table, note, err = geoTable(r.Graph); err == nil && r.HasMembership {
 			table.Longest = table.Points.LongestDistance()
 		}

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/link"
 )
 
 // MaxRows limits the rows of a matrix, and the nodes among which all routes are computed.
@@ -138,3 +139,5 @@ func allIntegers(words []string) bool {
 
 // sizeText describes the size of the matrix for a message.
 func (m *Matrix) sizeText() string { return text.Amount(m.Size, "row") }
+
+const gap = link.Gap

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"gossip/internal/base/text"
-	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
 )
 
@@ -15,7 +14,7 @@ import (
 //
 // A gap takes the time of the opposite direction. If that is missing too, it takes the flag that would apply
 // without a matrix, if that is given, and else the shortest route through other rows.
-func (in *Inputs) matrixTable(r Request) (*Table, string, error) {
+func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	flag, path := in.matrixFlag()
 	times := in.Matrix.oneWay(flag == RTTMatrixFlag)
 	used := slices.Compact(slices.Sorted(slices.Values(r.Placement.rowOf)))
@@ -37,7 +36,7 @@ func (in *Inputs) matrixTable(r Request) (*Table, string, error) {
 		}
 		notes = append(notes, "the shortest route through other rows applies to "+pairs+" without a time")
 	}
-	table := &Table{Source: flag + " " + path, Regions: keepRows(times, used, r.Placement.rowOf)}
+	table := &link.Table{Source: flag + " " + path, Regions: keepRows(times, used, r.Placement.rowOf)}
 	for _, row := range table.Regions.Times {
 		table.Longest = max(table.Longest, slices.Max(row))
 	}
@@ -123,7 +122,7 @@ func (in *Inputs) routeGaps(times [][]time.Duration, used []int32, hasRegions bo
 			if to != self && row[to] == gap {
 				return in.noRouteError(int(self), int(to), hasRegions)
 			}
-			row[to] = min(row[to], fault.MaxLatency)
+			row[to] = min(row[to], link.MaxLatency)
 		}
 		filled[self] = row
 	}
@@ -153,8 +152,8 @@ func (in *Inputs) noRouteError(from, to int, hasRegions bool) error {
 }
 
 // keepRows returns the times among the used rows, which are ascending.
-func keepRows(times [][]time.Duration, used, rowOf []int32) *RegionTimes {
-	kept := &RegionTimes{RowOf: make([]int32, len(rowOf))}
+func keepRows(times [][]time.Duration, used, rowOf []int32) *link.RegionTimes {
+	kept := &link.RegionTimes{RowOf: make([]int32, len(rowOf))}
 	newRow := make([]int32, len(times))
 	for i, from := range used {
 		row := make([]time.Duration, len(used))

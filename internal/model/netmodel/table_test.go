@@ -13,6 +13,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -30,12 +32,12 @@ type matrixCase struct {
 	request       Request
 }
 
-func (c matrixCase) table(t *testing.T) (table *Table, spec topology.Spec, note string, err error) {
+func (c matrixCase) table(t *testing.T) (table *link.Table, spec topology.Spec, note string, err error) {
 	path := filepath.Join(t.TempDir(), "m.csv")
 	require.NoError(t, os.WriteFile(path, []byte(c.matrix), 0o600))
 	var in Inputs
 	fs := pflag.NewFlagSet("", pflag.ContinueOnError)
-	in.AddFlags(fs)
+	settings.Bind(fs, settings.Simulate, in.Rows()...)
 	if err := fs.Parse(strings.Fields(strings.ReplaceAll(c.flags, "FILE", path))); err != nil {
 		return nil, spec, "", err
 	}
@@ -56,15 +58,15 @@ func (c matrixCase) table(t *testing.T) (table *Table, spec topology.Spec, note 
 	return table, spec, note, err
 }
 
-func requireTimes(t *testing.T, table *Table, want map[[2]int]time.Duration) {
+func requireTimes(t *testing.T, table *link.Table, want map[[2]int]time.Duration) {
 	t.Helper()
 	content, err := json.Marshal(table)
 	require.NoError(t, err)
-	stored := new(Table)
+	stored := new(link.Table)
 	require.NoError(t, json.Unmarshal(content, stored))
 	require.NoError(t, stored.Validate())
 	for pair, latency := range want {
-		for _, table := range []*Table{table, stored} {
+		for _, table := range []*link.Table{table, stored} {
 			got, ok := table.Between(pair[0]-1, pair[1]-1)
 			assert.Equal(t, latency, got, "from node %d to node %d", pair[0], pair[1])
 			assert.Equal(t, latency != gap, ok)
@@ -129,8 +131,8 @@ func TestInputsThatDoNotFit(t *testing.T) {
 		`no time between "a" and "c", not even through`: {matrix: "a b 1\nc d 1\n", flags: rtt, kind: "full", n: 4},
 		"cannot be used with --rtt-matrix":              {flags: rtt + "--latency-matrix FILE"},
 		"--latency geo cannot be used with": {matrix: fourRows, flags: rtt, kind: "full",
-			request: Request{Source: FromGeo}},
-		"--latency edges needs a graph from a file": {kind: "full", request: Request{Source: FromEdges}},
+			request: Request{Source: settings.FromGeo}},
+		"--latency edges needs a graph from a file": {kind: "full", request: Request{Source: settings.FromEdges}},
 		"--latency-jitter needs a matrix":           {kind: "full", request: Request{HasJitter: true}},
 		"--latency-unit applies only to":            {flags: "--latency-unit s", kind: "full"},
 		"choose rows of a matrix, but there is":     {flags: "--zone-sizes a=1"},
@@ -156,9 +158,9 @@ func square(t *testing.T) *topology.Graph {
 
 func TestLatencyOfEdges(t *testing.T) {
 	values := map[[2]int]float64{{1, 2}: 1.5, {2, 3}: 0, {3, 4}: 20, {1, 4}: 100}
-	tableOf := func() (*Table, string, error) {
+	tableOf := func() (*link.Table, string, error) {
 		g := square(t).WithEdgeValues(func(a, b int) float64 { return values[[2]int{a, b}] })
-		return new(Inputs).Table(Request{Source: FromEdges, Graph: g})
+		return new(Inputs).Table(Request{Source: settings.FromEdges, Graph: g})
 	}
 	table, note, err := tableOf()
 	require.NoError(t, err)
@@ -176,7 +178,7 @@ func TestLatencyOfEdges(t *testing.T) {
 func TestLatencyOfDistances(t *testing.T) {
 	const us = time.Microsecond
 	positions := []topology.Position{{}, {Latitude: math.NaN()}, {Longitude: 90}, {Latitude: 1}}
-	request := Request{Source: FromGeo, Graph: square(t).WithPositions(positions)}
+	request := Request{Source: settings.FromGeo, Graph: square(t).WithPositions(positions)}
 	table, note, err := new(Inputs).Table(request)
 	require.NoError(t, err)
 	assert.Contains(t, note, "placed 1 node without coordinates among the neighbors: 2")
@@ -185,7 +187,7 @@ func TestLatencyOfDistances(t *testing.T) {
 	positions[0].Latitude = 120
 	_, _, err = new(Inputs).Table(request)
 	assert.ErrorContains(t, err, "node 1 has the latitude 120")
-	_, _, err = new(Inputs).Table(Request{Source: FromGeo, Graph: square(t)})
+	_, _, err = new(Inputs).Table(Request{Source: settings.FromGeo, Graph: square(t)})
 	assert.ErrorContains(t, err, "needs a graph file whose nodes have coordinates")
 }
 
@@ -197,7 +199,7 @@ func TestADamagedTableIsRefused(t *testing.T) {
 		`{"edges":{"first":[0,1,2],"neighbors":[1,7],"times_ns":[1,1]}}`,
 		`{"edges":{"first":[0,1,2],"neighbors":[1,0],"times_ns":[1]}}`,
 	} {
-		table := new(Table)
+		table := new(link.Table)
 		require.NoError(t, json.Unmarshal([]byte(content), table))
 		assert.Error(t, table.Validate(), content)
 	}

@@ -11,6 +11,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -41,7 +42,7 @@ func ParseZoneSizes(value string) (ZoneSizes, error) {
 	switch {
 	case z.names != nil && len(z.names) != len(z.sizes):
 		return z, errors.New("give a name to every zone or to none, as in fra=150,iad=100")
-	case z.arePercent && math.Abs(sum-100) > percentRounding:
+	case z.arePercent && math.Abs(sum-100) > settings.PercentRounding:
 		return z, fmt.Errorf("the zones add up to %.6g%%, not to 100%%", sum)
 	case !z.arePercent && sum > topology.MaxNodes:
 		return z, fmt.Errorf("the zones add up to more than %d nodes", topology.MaxNodes)
@@ -54,7 +55,7 @@ func (z ZoneSizes) parseSize(word string) (float64, error) {
 		return 0, errors.New("give every size as a percentage or none, as in 50%,30%,20%")
 	}
 	if z.arePercent {
-		return parsePercent(word)
+		return settings.ParsePercent(word)
 	}
 	digits, _ := param.NormalizeInteger(word)
 	size, err := strconv.Atoi(digits)

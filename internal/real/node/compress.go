@@ -18,24 +18,27 @@ import (
 // batch is consecutive packets for one link. Node.mu guards it; once it is complete, it does not change.
 type batch struct {
 	lines    []byte
-	arriving []byte // the lines that do not get lost; only if hasLosses
+	arriving []byte // the lines that the peer gets; only if isAltered
 	control  int    // bytes of lines that belong to control packets
 	relays   int    // counts the packets that carry a message
 	number   uint64 // ascends among the batches of a link
 
 	priority   gossip.Priority // of all its packets
-	hasLosses  bool
-	ofMembers  bool // a packet of the membership, which is here only to keep its place: it stays plain
-	isComplete bool // it takes no more packets
+	isAltered  bool            // the link loses or duplicates some of its lines
+	ofMembers  bool            // a packet of the membership, which is here only to keep its place: it stays plain
+	isComplete bool            // it takes no more packets
 
 	traffic *wire.Traffic // where its bytes count
 }
 
-func (b *batch) add(line []byte, kind *gossip.PacketKind, isLost bool) {
-	if isLost && !b.hasLosses {
-		b.hasLosses, b.arriving = true, bytes.Clone(b.lines)
-	} else if !isLost && b.hasLosses {
-		b.arriving = append(b.arriving, line...)
+func (b *batch) add(line []byte, kind *gossip.PacketKind, copies int) {
+	if copies != 1 && !b.isAltered {
+		b.isAltered, b.arriving = true, bytes.Clone(b.lines)
+	}
+	if b.isAltered {
+		for range copies {
+			b.arriving = append(b.arriving, line...)
+		}
 	}
 	b.lines = append(b.lines, line...)
 	if kind.Payload() {
@@ -47,7 +50,7 @@ func (b *batch) add(line []byte, kind *gossip.PacketKind, isLost bool) {
 
 // plain returns the lines that the peer is to get.
 func (b *batch) plain() []byte {
-	if b.hasLosses {
+	if b.isAltered {
 		return b.arriving
 	}
 	return b.lines
@@ -87,7 +90,7 @@ func (d *driver) addToBatch(p *peer, kind *gossip.PacketKind, priority gossip.Pr
 			isComplete: ofMembers || priority == gossip.AfterUrgent}
 		o.batches = append(o.batches, b)
 	}
-	b.add(d.line, kind, p.drawLoss())
+	b.add(d.line, kind, p.drawCopies())
 	o.batched += len(d.line)
 	o.signal()
 	return true
@@ -127,8 +130,11 @@ func (n *Node) sendBatch(l *link) {
 	sent := transmission{lines: b.plain(), size: len(b.lines), relays: b.relays, priority: b.priority}
 	if l.compresses && !b.ofMembers {
 		sent.lines = n.compressor.shorten(b.lines)
-		if sent.size = len(sent.lines); b.hasLosses {
-			sent.lines = n.compressor.shorten(b.arriving)
+		if sent.size = len(sent.lines); b.isAltered {
+			sent.lines = b.arriving
+			if len(b.arriving) <= len(b.lines) { // with duplicates, they may exceed the limit of a frame
+				sent.lines = n.compressor.shorten(b.arriving)
+			}
 		}
 	}
 	n.do(func(d *driver) {

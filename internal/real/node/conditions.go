@@ -2,11 +2,14 @@ package node
 
 import (
 	"bytes"
+	"cmp"
+	"fmt"
 	"math/rand/v2"
 	"time"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
+	linkmodel "gossip/internal/model/link"
 )
 
 // carry puts the packet in d.line into the outbox of a peer, or loses it, as the conditions say. It reports
@@ -20,8 +23,10 @@ func (d *driver) carry(p *peer, kind *gossip.PacketKind, priority gossip.Priorit
 		return out.ofClass(priority == gossip.Urgent).append(d.line, limit)
 	}
 	sent := transmission{size: len(d.line), priority: priority}
-	if !p.drawLoss() {
+	if copies := p.drawCopies(); copies == 1 {
 		sent.lines = d.line
+	} else {
+		sent.lines = bytes.Repeat(d.line, copies)
 	}
 	if kind.Payload() {
 		sent.relays = 1
@@ -62,10 +67,39 @@ func (d *driver) transmit(p *peer, sent transmission, limit int) bool {
 	return true
 }
 
-// hasConditions reports whether packets to the peer can be lost or delayed.
-func (p *peer) hasConditions() bool { return p.Loss > 0 || p.Latency != "" || p.Upload > 0 }
+// hasConditions reports whether the link to the peer does anything to packets.
+func (p *peer) hasConditions() bool {
+	return p.Loss > 0 || p.Latency != "" || p.Upload > 0 || p.NewConditions != wire.NewConditions{}
+}
 
-func (p *peer) drawLoss() bool { return p.Loss > 0 && rand.Float64() < p.Loss }
+// drawCopies draws how many times a packet arrives: 0 if it is lost, and 2 if it is duplicated. It decides for
+// lines, batches and datagrams.
+func (p *peer) drawCopies() int {
+	switch {
+	case p.Loss > 0 && rand.Float64() < p.Loss:
+		return 0
+	case p.Duplicate > 0 && rand.Float64() < p.Duplicate:
+		return 2
+	}
+	return 1
+}
+
+// checkConditions refuses conditions that no link can have.
+func checkConditions(c wire.Conditions) error {
+	if !(c.Loss >= 0 && c.Loss <= 1) {
+		return fmt.Errorf("the loss %g is not between 0 and 1", c.Loss)
+	}
+	if !(c.Duplicate >= 0 && c.Duplicate <= 1) {
+		return fmt.Errorf("the duplication %g is not between 0 and 1", c.Duplicate)
+	}
+	if _, err := linkmodel.ParseLatency(cmp.Or(c.Latency, "0s")); err != nil {
+		return fmt.Errorf("invalid latency: %w", err)
+	}
+	if _, err := linkmodel.ParseLatency(cmp.Or(c.Processing, "0s")); err != nil {
+		return fmt.Errorf("invalid processing delay: %w", err)
+	}
+	return nil
+}
 
 // drawLatency draws how long a packet to a peer takes. A node that stops sends at once.
 func (d *driver) drawLatency(p *peer) time.Duration {

@@ -13,7 +13,6 @@ import (
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
-	"gossip/internal/model/fault"
 	"gossip/internal/real/keytls"
 )
 
@@ -209,14 +208,8 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 		if !p.Direction.Valid() {
 			return nil, fmt.Errorf("peer %d: the direction %.40q is neither outbound nor inbound", p.ID, p.Direction)
 		}
-		if !(p.Loss >= 0 && p.Loss <= 1) {
-			return nil, fmt.Errorf("peer %d: the loss %g is not between 0 and 1", p.ID, p.Loss)
-		}
-		if _, err := fault.ParseLatency(cmp.Or(p.Latency, "0s")); err != nil {
-			return nil, fmt.Errorf("peer %d: invalid latency: %w", p.ID, err)
-		}
-		if _, err := fault.ParseLatency(cmp.Or(p.Processing, "0s")); err != nil {
-			return nil, fmt.Errorf("peer %d: invalid processing delay: %w", p.ID, err)
+		if err := checkConditions(p.Conditions); err != nil {
+			return nil, fmt.Errorf("peer %d: %w", p.ID, err)
 		}
 		if p.Upload < 0 {
 			return nil, fmt.Errorf("peer %d: the upload %d is negative", p.ID, p.Upload)

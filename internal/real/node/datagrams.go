@@ -53,9 +53,14 @@ func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
 	if socket == nil || err != nil || len(datagram) > maxDatagram {
 		return false
 	}
-	write := func() { _, _ = socket.WriteTo(datagram, net.UDPAddrFromAddrPort(addr)) } // it may get lost
 	remote := d.peerOrPlaceholder(to)
-	switch isLost, delay := remote.drawLoss(), d.drawLatency(remote); {
+	copies := remote.drawCopies()
+	write := func() {
+		for range copies {
+			_, _ = socket.WriteTo(datagram, net.UDPAddrFromAddrPort(addr)) // it may get lost
+		}
+	}
+	switch isLost, delay := copies == 0, d.drawLatency(remote); {
 	case remote.Separated:
 	case d.limitsUpload(remote):
 		packet := upload{to: to, part: noPart}

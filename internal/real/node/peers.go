@@ -11,15 +11,15 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
-	"gossip/internal/model/fault"
+	linkmodel "gossip/internal/model/link"
 )
 
 // peer is a node that this one sends to.
 type peer struct {
 	wire.Peer
 	id         gossip.NodeID      // Peer.ID as the core takes it
-	latency    fault.Sampler      // Peer.Latency, parsed
-	processing fault.Sampler      // Peer.Processing, parsed
+	latency    linkmodel.Sampler  // Peer.Latency, parsed
+	processing linkmodel.Sampler  // Peer.Processing, parsed
 	link       *link              // nil while the link is down
 	stop       context.CancelFunc // ends the dialer; nil if the peer dials
 	since      time.Duration      // when its link came up or went down
@@ -208,11 +208,11 @@ func (n *Node) addPeer(d *driver, added wire.Peer) bool {
 // set changes the weight and the conditions of a peer. Packets that are held already keep their times.
 func (p *peer) set(to wire.Peer) {
 	if p.Peer = to; to.Latency != "" {
-		latency, _ := fault.ParseLatency(to.Latency) // checkPeers accepted it
+		latency, _ := linkmodel.ParseLatency(to.Latency) // checkPeers accepted it
 		p.latency = latency.Sampler()
 	}
 	if to.Processing != "" {
-		processing, _ := fault.ParseLatency(to.Processing)
+		processing, _ := linkmodel.ParseLatency(to.Processing)
 		p.processing = processing.Sampler()
 	}
 }

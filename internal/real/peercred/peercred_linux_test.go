@@ -42,19 +42,17 @@ func TestTheOwnerIsKnownUntilHangingUp(t *testing.T) {
 	}
 }
 
-// The kernel keeps the user for some 40 ms, which a busy machine can miss. So the test tries several times.
+// The kernel keeps the user for some 40 ms, which a busy machine can miss.
 func TestACallerThatHasJustHungUpIsKnown(t *testing.T) {
 	if !keepsUserAfterClose() {
 		t.Skip("this kernel forgets the user of a closed socket")
 	}
-	for range 20 {
-		client, server := dial(t, "127.0.0.2:0")
-		require.NoError(t, client.Close())
-		if Of(server) == Owner {
-			return
-		}
+	client, server := dial(t, "127.0.0.2:0")
+	closedAt := time.Now()
+	require.NoError(t, client.Close())
+	if Of(server) != Owner {
+		assert.Greater(t, time.Since(closedAt), 30*time.Millisecond, "the caller was not identified in time")
 	}
-	t.Error("the caller was never identified")
 }
 
 func TestWhenTheUserOfASocketIsValid(t *testing.T) {

@@ -185,7 +185,7 @@ func defaultRuns(runTime time.Duration) int {
 // and the simulator reuses the result for long ones.
 func estimateCompression(s *scenario.Setup) time.Duration {
 	const perFrame, perByte, longFrom = 40 * time.Microsecond, 50 * time.Nanosecond, 1 << 10
-	if !s.Compress {
+	if !s.Node.Compress {
 		return 0
 	}
 	frames, size := float64(s.Load.Count), s.Load.MeanSize()

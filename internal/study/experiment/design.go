@@ -36,7 +36,7 @@ func NewDesign(sweep *scenario.Sweep) (*Design, error) {
 
 // ParseDesign makes the design of the arguments of gossip simulate.
 func ParseDesign(words ...string) (*Design, error) {
-	sweep, err := scenario.Parse(nil, words...)
+	sweep, err := scenario.Parse(words...)
 	if err != nil {
 		return nil, err
 	}

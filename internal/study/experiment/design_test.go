@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
 
@@ -52,42 +52,42 @@ func TestWorkers(t *testing.T) {
 // The estimate is at least 0.8 and at most 2.5 times the measured memory, which includes the program itself.
 func TestMemory(t *testing.T) {
 	const million = 1_000_000
-	inRounds := sim.Rounds{Synchronous: true}
+	inRounds := settings.Rounds{Synchronous: true}
 	for _, tt := range []struct {
 		protocol string
 		nodes    int
 		edges    float64
-		load     scenario.Load
-		rounds   sim.Rounds
+		load     settings.Load
+		rounds   settings.Rounds
 		measured int64 // KiB
 	}{
-		{"dedup", million, 1.5 * million, scenario.Load{Count: 1}, sim.Rounds{}, 431_604},
-		{"flood", million, 1.5 * million, scenario.Load{Count: 1}, sim.Rounds{}, 611_740},
-		{"rumor", million, 5e11 - 5e5, scenario.Load{Count: 1}, sim.Rounds{}, 1_452_760},
-		{"averaging", million, 5e11 - 5e5, scenario.Load{}, sim.Rounds{}, 401_176},
-		{"dedup", 3000, 4_498_500, scenario.Load{Count: 1}, sim.Rounds{}, 1_270_748},
-		{"dedup", 3000, 4_498_500, scenario.Load{Count: 1, Relays: 64}, sim.Rounds{}, 1_270_748},
-		{"dedup", 3000, 4_498_500, scenario.Load{Count: 1}, inRounds, 1_882_808},
-		{"dedup", 10_000, 30_000, scenario.Load{Count: 100}, sim.Rounds{}, 609_968},
-		{"flood", 10_000, 30_000, scenario.Load{Count: 100}, sim.Rounds{}, 860_992},
-		{"flood", 10_000, 30_000, scenario.Load{Count: 100}, inRounds, 1_150_328},
-		{"rumor", 10_000, 30_000, scenario.Load{Count: 100}, sim.Rounds{}, 926_336},
-		{"hybrid", 10_000, 30_000, scenario.Load{Count: 100}, sim.Rounds{}, 1_001_564},
-		{"plumtree", 100_000, 300_000, scenario.Load{Count: 1}, sim.Rounds{}, 120_964},
-		{"gossipsub", 700, 244_650, scenario.Load{Count: 1, Topic: "a"}, sim.Rounds{}, 322_356},
-		{"antientropy", 100_000, 300_000, scenario.Load{Count: 1}, sim.Rounds{}, 155_548},
-		{"flood", 500, 124_750, scenario.Load{Count: 1, Relays: 64}, sim.Rounds{}, 1_862_948},
-		{"flood", 300, 44_850, scenario.Load{Count: 4, Relays: 16}, sim.Rounds{}, 543_944},
-		{"flood", 300, 44_850, scenario.Load{Count: 1, Relays: 64}, inRounds, 1_375_712},
-		{"flood", 1000, 2000, scenario.Load{Count: 10, Relays: 64}, sim.Rounds{}, 257_832},
-		{"flood", 1000, 3000, scenario.Load{Count: 10, Relays: 64}, inRounds, 723_924},
-		{"flood", 100_000, 150_000, scenario.Load{Count: 1, Relays: 64}, inRounds, 2_611_848},
-		{"flood", 100_000, 99_999, scenario.Load{Count: 1, Relays: 64}, sim.Rounds{}, 56_760}, // a line
-		{"flood", 10, 45, scenario.Load{Count: 1000, Size: 1 << 20}, sim.Rounds{}, 1_228_940},
+		{"dedup", million, 1.5 * million, settings.Load{Count: 1}, settings.Rounds{}, 431_604},
+		{"flood", million, 1.5 * million, settings.Load{Count: 1}, settings.Rounds{}, 611_740},
+		{"rumor", million, 5e11 - 5e5, settings.Load{Count: 1}, settings.Rounds{}, 1_452_760},
+		{"averaging", million, 5e11 - 5e5, settings.Load{}, settings.Rounds{}, 401_176},
+		{"dedup", 3000, 4_498_500, settings.Load{Count: 1}, settings.Rounds{}, 1_270_748},
+		{"dedup", 3000, 4_498_500, settings.Load{Count: 1, Relays: 64}, settings.Rounds{}, 1_270_748},
+		{"dedup", 3000, 4_498_500, settings.Load{Count: 1}, inRounds, 1_882_808},
+		{"dedup", 10_000, 30_000, settings.Load{Count: 100}, settings.Rounds{}, 609_968},
+		{"flood", 10_000, 30_000, settings.Load{Count: 100}, settings.Rounds{}, 860_992},
+		{"flood", 10_000, 30_000, settings.Load{Count: 100}, inRounds, 1_150_328},
+		{"rumor", 10_000, 30_000, settings.Load{Count: 100}, settings.Rounds{}, 926_336},
+		{"hybrid", 10_000, 30_000, settings.Load{Count: 100}, settings.Rounds{}, 1_001_564},
+		{"plumtree", 100_000, 300_000, settings.Load{Count: 1}, settings.Rounds{}, 120_964},
+		{"gossipsub", 700, 244_650, settings.Load{Count: 1, Topic: "a"}, settings.Rounds{}, 322_356},
+		{"antientropy", 100_000, 300_000, settings.Load{Count: 1}, settings.Rounds{}, 155_548},
+		{"flood", 500, 124_750, settings.Load{Count: 1, Relays: 64}, settings.Rounds{}, 1_862_948},
+		{"flood", 300, 44_850, settings.Load{Count: 4, Relays: 16}, settings.Rounds{}, 543_944},
+		{"flood", 300, 44_850, settings.Load{Count: 1, Relays: 64}, inRounds, 1_375_712},
+		{"flood", 1000, 2000, settings.Load{Count: 10, Relays: 64}, settings.Rounds{}, 257_832},
+		{"flood", 1000, 3000, settings.Load{Count: 10, Relays: 64}, inRounds, 723_924},
+		{"flood", 100_000, 150_000, settings.Load{Count: 1, Relays: 64}, inRounds, 2_611_848},
+		{"flood", 100_000, 99_999, settings.Load{Count: 1, Relays: 64}, settings.Rounds{}, 56_760}, // a line
+		{"flood", 10, 45, settings.Load{Count: 1000, Size: 1 << 20}, settings.Rounds{}, 1_228_940},
 	} {
 		rule, err := catalog.NewProtocol(tt.protocol, nil)
 		require.NoError(t, err)
-		s := scenario.Setup{Protocol: rule, Load: tt.load, Rounds: tt.rounds}
+		s := scenario.Setup{Network: settings.Network{Protocol: rule, Load: tt.load, Rounds: tt.rounds}}
 		got := estimateMemory(&s, tt.nodes, tt.edges) >> 10
 		assert.Greater(t, got*10, tt.measured*8, "%v", tt)
 		assert.Less(t, got, tt.measured*5/2, "%v", tt)

@@ -95,7 +95,7 @@ func (d *Design) run(ctx context.Context, worker *sim.Worker, point, number int)
 
 // simulate makes a run, and with --trace-hash a hash of its trace.
 func (d *Design) simulate(ctx context.Context, worker *sim.Worker, cfg sim.Config) (run Run, err error) {
-	if !d.Scenario.TraceHash {
+	if !d.Scenario.IsOn("trace-hash") {
 		run.Result, err = worker.Run(ctx, cfg)
 		return run, err
 	}

@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -44,7 +43,7 @@ func TestMergeRefusesWrongRuns(t *testing.T) {
 			require.NoError(t, err)
 			path := filepath.Join(t.TempDir(), "part.json")
 			require.NoError(t, os.WriteFile(path, text, 0o600))
-			_, _, err = Merge(scenario.New(pflag.NewFlagSet("", pflag.ContinueOnError)), []string{path})
+			_, _, err = Merge(scenario.Simulation(), []string{path})
 			assert.ErrorIs(t, err, problem.Invalid)
 			assert.ErrorContains(t, err, tt.want)
 		})

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/settings"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -57,7 +57,7 @@ func (r *Report) runLengthNotes(shown []string) []string {
 			means, idle = append(means, name), append(idle, "member_idle_"+quantity)
 		}
 	}
-	if len(means) == 0 || len(r.design.Scenario.Faults) == 0 {
+	if len(means) == 0 || len(r.design.Scenario.FaultTexts()) == 0 {
 		return nil
 	}
 	return []string{"the reaction to faults is averaged over the whole run, so the length of the run affects " +
@@ -134,7 +134,7 @@ func twoGroupsNote(p Summary) string {
 
 func isDeliveryTime(metric string) bool {
 	m := scenario.MetricNamed(metric)
-	return m.Unit == "time" && m.NeedsMessages()
+	return m.Unit == "time" && m.HasNeed(settings.Spreading)
 }
 
 // missedNodesNotes says if the metrics include delivery times of runs that missed many nodes, and names the worst
@@ -184,7 +184,7 @@ func originClassNote(p Summary) string {
 // timesByOriginUpload returns t_avg of each run by the upload of its origin, if a run has only one origin.
 func (s *Summary) timesByOriginUpload() map[int64][]float64 {
 	setup, times := *s.Setup, make(map[int64][]float64)
-	if !netmodel.HasClasses(setup.Upload.String()) || setup.Load.DrawsOrigins() && setup.Load.Count > 1 {
+	if !settings.HasClasses(setup.Upload.String()) || setup.Load.DrawsOrigins() && setup.Load.Count > 1 {
 		return nil
 	}
 	setup.Load.Count, setup.Load.Size = 1, 0 // only the origin is needed

@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
@@ -27,11 +28,11 @@ type Figure struct {
 	metric sim.Metric // zero: see Report.plottedMetric
 }
 
-// ChooseFigure chooses what the figure shows: a metric against a quantity or, if no number varies, the
+// ChooseFigure chooses what the figure shows: a metric against a setting or, if no number varies, the
 // coverage over time. For protocols that learn it is the test error by cycle, unless a metric is named or the
 // curves would be too many.
 func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
-	namesOther := len(d.Scenario.Metrics) > 0 && !d.Scenario.Metrics[0].NeedsLearning()
+	namesOther := len(d.Scenario.Metrics) > 0 && !d.Scenario.Metrics[0].HasNeed(settings.Learning)
 	if d.AllLearn() && d.Scenario.Metric == "" && len(d.Points) <= maxCurves &&
 		!(namesOther && slices.ContainsFunc(d.Swept, scenario.Axis.IsNumeric)) {
 		return f, nil
@@ -118,7 +119,7 @@ func (r *Report) coverageChart() render.Chart {
 			curves = append(curves, run.Curve)
 		}
 		s := render.Series{Name: r.curveName(p, "")}
-		times, means := meanCurve(curves, r.design.Scenario.Synchronous)
+		times, means := meanCurve(curves, r.design.Scenario.IsSynchronous())
 		for i, t := range times {
 			addMean(&s, t, &means[i], true)
 		}
@@ -193,19 +194,19 @@ func newAxis(label string, fractions bool, unit string) render.Axis {
 	return render.Axis{Label: label + unit, Percent: fractions}
 }
 
-// metricChart shows a metric against the quantity x.
+// metricChart shows a metric against the setting x.
 func (r *Report) metricChart(x string, m sim.Metric) render.Chart {
 	what, yUnit := r.metricLabel(m)
 	by := r.design.Scenario.Label(x)
 	unit := r.Points[0].Values[x].Kind
-	xUnit, xScale := map[scenario.Kind]string{scenario.DurationValue: " (s)", scenario.Size: " (bytes)"}[unit], 1.0
-	if unit == scenario.Rate {
+	xUnit, xScale := map[settings.Kind]string{settings.DurationValue: " (s)", settings.Size: " (bytes)"}[unit], 1.0
+	if unit == settings.Rate {
 		suffix, bytes := text.RateUnit(r.Points[0].Values[x].Text)
 		xUnit, xScale = " ("+cmp.Or(suffix, "bytes")+"/s)", float64(bytes)
 	}
 	c := render.Chart{
 		Title: strings.ToUpper(what[:1]) + what[1:] + ", by " + by, Subtitle: r.caption(), Points: true,
-		X: newAxis(by, unit == scenario.Share, xUnit),
+		X: newAxis(by, unit == settings.Share, xUnit),
 		Y: newAxis(what, m.Unit == "fraction", yUnit),
 	}
 	points := slices.SortedStableFunc(slices.Values(r.Points), func(a, b Summary) int {
@@ -274,7 +275,7 @@ func (r *Report) caption() string {
 	var parts []string
 	for _, s := range r.Points[0].Settings {
 		flag := strings.ReplaceAll(s.Name, "_", "-")
-		givenValue := s.Value.Kind != scenario.BoolValue && flag != "values" && given.IsGiven(flag)
+		givenValue := s.Value.Kind != settings.BoolValue && flag != "values" && given.IsGiven(flag)
 		switch {
 		case slices.ContainsFunc(r.design.Swept, func(a scenario.Axis) bool { return a.Name == s.Name }):
 		case s.Name == "path": // it follows the topology
@@ -289,7 +290,7 @@ func (r *Report) caption() string {
 	if faults := r.design.Faults(); len(faults) > 0 {
 		parts = append(parts, faultsText(faults))
 	}
-	if given.Synchronous {
+	if given.IsSynchronous() {
 		parts = append(parts, "synchronous")
 	}
 	if r.Interrupted {

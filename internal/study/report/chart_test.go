@@ -7,12 +7,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/model/settings"
 	"gossip/internal/study/scenario"
 )
 
 func TestAxesOfFigures(t *testing.T) {
 	axis := func(text string) scenario.Axis {
-		a, err := scenario.NewAxis("x", text, scenario.DomainOf(scenario.Decimal))
+		a, err := scenario.NewAxis("x", text, settings.DomainOf(settings.Decimal))
 		require.NoError(t, err)
 		return a
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
@@ -44,7 +45,7 @@ func leadingMetrics(d *experiment.Design) (names []string) {
 	if studiesDetection(d) {
 		names = append(names, "detect_first", "detect_dead", "detect_last",
 			"false_positives", falseRate(d), "false_suspicions", "member_bandwidth")
-		if len(d.Scenario.Faults) > 0 {
+		if len(d.Scenario.FaultTexts()) > 0 {
 			names = append(names, "member_idle_bandwidth")
 		}
 	}
@@ -166,12 +167,12 @@ func (r *Report) pointName(p Summary) string {
 
 // liarMetrics names the metrics that show what liars achieve.
 func liarMetrics() []string {
-	return scenario.MetricNames(slices.DeleteFunc(sim.Metrics(), func(m sim.Metric) bool { return !m.NeedsLiars() }))
+	return scenario.MetricNames(slices.DeleteFunc(sim.Metrics(), func(m sim.Metric) bool { return !m.HasNeed(settings.Liars) }))
 }
 
 // countedNodes names the nodes that the metrics count, or returns "" if they count all.
 func countedNodes(d *experiment.Design) string {
-	hasTopic := d.AnyPoint(func(p scenario.Point) bool { return p.Setup.Load.Subscribers > 0 })
+	hasTopic := d.AnyPoint(func(p scenario.Point) bool { return p.Publishes() && p.Setup.Load.Subscribers > 0 })
 	switch hasByzantine := slices.ContainsFunc(d.Points[0].Setup.Faults, fault.Fault.IsByzantine); {
 	case hasByzantine && hasTopic:
 		return "honest subscribers"

@@ -103,7 +103,7 @@ func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
 			result.Metrics = append(result.Metrics, entry{m.Name, st})
 		}
 	}
-	if !r.design.Scenario.EveryRun {
+	if !r.design.Scenario.IsOn("every-run") {
 		return result
 	}
 	for _, run := range p.Runs {
@@ -122,7 +122,7 @@ func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
 // WriteCSV writes a line for each point, or for each run.
 func (r *Report) WriteCSV(out io.Writer) error {
 	w := textfile.NewCSVWriter(out)
-	if r.design.Scenario.EveryRun {
+	if r.design.Scenario.IsOn("every-run") {
 		r.writeRuns(w)
 	} else {
 		r.writePoints(w)

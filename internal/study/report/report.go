@@ -52,7 +52,7 @@ func (r *Report) Design() *experiment.Design { return r.design }
 
 // traceHash combines the hashes of all runs into one; "" without --trace-hash.
 func (r *Report) traceHash() string {
-	if !r.design.Scenario.TraceHash {
+	if !r.design.Scenario.IsOn("trace-hash") {
 		return ""
 	}
 	var hashes []string
@@ -109,7 +109,7 @@ func (r *Report) WriteText(p text.Page) error {
 			p.Paragraph("mean deliveries: " + hopsText(hops))
 		}
 	}
-	if r.design.Scenario.EveryRun {
+	if r.design.Scenario.IsOn("every-run") {
 		p.Printf("\n")
 		r.runTable().Write(p)
 	}
@@ -150,7 +150,7 @@ func (r *Report) head() *text.Table {
 		t.Row("data", text.Printable(summary))
 	}
 	model := "asynchronous, times in seconds"
-	if r.design.Scenario.Synchronous {
+	if r.design.Scenario.IsSynchronous() {
 		model = "synchronous, times in rounds"
 	}
 	t.Row("model", model)
@@ -325,7 +325,7 @@ func (r *Report) unitOf(unit string) string {
 	switch {
 	case unit != "time":
 		return unit
-	case r.design.Scenario.Synchronous:
+	case r.design.Scenario.IsSynchronous():
 		return "rounds"
 	}
 	return "s"

@@ -6,16 +6,11 @@ import (
 	"slices"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
 	"gossip/internal/sim"
 )
 
 // This file draws the subscribers of a run, and the origins of its messages among the honest ones.
-
-// DefaultTopic is the topic of the messages if only some nodes subscribe.
-const DefaultTopic = "news"
-
-// DrawsOrigins reports whether the messages come from many nodes, and not from Load.Node.
-func (l Load) DrawsOrigins() bool { return l.From == "all" || l.From == "random" }
 
 // SetWorkload sets the messages, the subscribers and the faults of a run, from its graph and its seed.
 func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
@@ -38,13 +33,13 @@ func (s *Setup) Workload(n int, seed uint64) (messages []sim.Message, subscriber
 	if s.Load.Count == 0 {
 		return nil, nil, nil
 	}
-	subscribers = s.Load.drawSubscribers(n, seed)
+	subscribers = drawSubscribers(s.Load, n, seed)
 	if !s.Load.DrawsOrigins() {
-		return s.Load.Messages(n, seed), subscribers, nil
+		return drawMessages(s.Load, n, seed), subscribers, nil
 	}
 	byzantine, err := s.Faults.Byzantine(n, seed, origins(nil, s.Writes)...)
 	if err != nil || byzantine == nil && subscribers == nil {
-		return s.Load.Messages(n, seed), nil, err
+		return drawMessages(s.Load, n, seed), nil, err
 	}
 	candidates := slices.Clone(subscribers)
 	for id := 1; subscribers == nil && id <= n; id++ {
@@ -58,7 +53,7 @@ func (s *Setup) Workload(n int, seed uint64) (messages []sim.Message, subscriber
 	if len(candidates) == 0 {
 		candidates = []int{first} // the faults then spare it
 	}
-	messages = s.Load.Messages(len(candidates), seed)
+	messages = drawMessages(s.Load, len(candidates), seed)
 	for i := range messages {
 		messages[i].Origin = candidates[messages[i].Origin-1]
 	}
@@ -67,7 +62,7 @@ func (s *Setup) Workload(n int, seed uint64) (messages []sim.Message, subscriber
 
 // drawSubscribers returns the nodes that subscribe, ascending, or nil if all do. A fixed origin is among them,
 // and a larger fraction contains a smaller one.
-func (l Load) drawSubscribers(n int, seed uint64) []int {
+func drawSubscribers(l settings.Load, n int, seed uint64) []int {
 	count := max(int(math.Round(l.Subscribers*float64(n))), 1)
 	if l.Subscribers == 0 || count == n {
 		return nil

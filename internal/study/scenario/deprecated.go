@@ -6,6 +6,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -42,11 +43,11 @@ func (s *scenarioFile) withFaultTexts(value any) ([]any, error) {
 // fallBackToFull chooses the topology full if none is given and the default is impossible for a number of
 // nodes. It applies to all points, so that they remain comparable. It returns a note if it did.
 func (s *Scenario) fallBackToFull() (note string) {
-	if len(s.Topology) > 0 || s.Synchronous {
+	if len(s.Topology) > 0 || s.IsSynchronous() {
 		return ""
 	}
-	sizes := s.quantities[0].values
-	i := slices.IndexFunc(sizes, func(n Value) bool {
+	sizes := s.sizes()
+	i := slices.IndexFunc(sizes, func(n settings.Value) bool {
 		_, err := topology.Spec{Kind: topology.Random, N: n.Int()}.Resolved()
 		return err != nil
 	})

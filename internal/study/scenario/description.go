@@ -12,6 +12,7 @@ import (
 
 	"gossip/internal/model/flags"
 	"gossip/internal/model/netmodel"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -37,7 +38,7 @@ func (s *Scenario) Restore(p Description) (*Sweep, error) {
 	for _, text := range slices.Concat(p.Settings, slices.DeleteFunc(p.Display, overridden)) {
 		if name, value, _ := strings.Cut(text, "="); name == topologyKey {
 			s.Topology = append(s.Topology, value)
-		} else if err := s.flags.Set(name, value); err != nil {
+		} else if err := s.FlagSet.Set(name, value); err != nil {
 			return nil, err
 		}
 	}
@@ -78,29 +79,29 @@ func displayFlags() []string {
 }
 
 func (s *Scenario) GivenFlags() (given givenFlags) {
-	own := pflag.NewFlagSet("", pflag.ContinueOnError)
-	New(own)
 	add := func(name string, values ...string) {
 		for _, value := range values {
 			text := name + "=" + strings.ToValidUTF8(s.asWritten(value), "\uFFFD") // JSON has no other bytes
 			if slices.Contains(displayFlags(), name) {
 				given.Display = append(given.Display, text)
-			} else if name == topologyKey || own.Lookup(name) != nil {
+			} else if name == topologyKey || s.Flag(name) != nil {
 				given.Settings = append(given.Settings, text)
 			}
 		}
 	}
 	add(topologyKey, s.Topology...)
-	s.flags.Visit(func(f *pflag.Flag) {
+	s.FlagSet.Visit(func(f *pflag.Flag) {
 		switch value := f.Value.(type) {
-		case *quantity:
-			add(f.Name, value.text) // String would round shares
+		case *settings.Flag:
+			if value.Form == settings.List {
+				add(f.Name, value.Text) // String would round shares
+			} else {
+				add(f.Name, value.Texts()...)
+			}
 		case *flags.Params:
 			for _, param := range *value {
 				add(f.Name, param.Name+"="+param.Value)
 			}
-		case pflag.SliceValue:
-			add(f.Name, value.GetSlice()...)
 		default:
 			add(f.Name, value.String())
 		}

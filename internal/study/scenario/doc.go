@@ -4,7 +4,7 @@
 // A Scenario holds the words. Sweep checks them, and makes a Point for each combination of values. The Setup of a
 // point and a seed give one run:
 //
-//	sweep, err := scenario.Parse(nil, "random", "3", "-n", "100,1000", "--protocol", "dedup")
+//	sweep, err := scenario.Parse("random", "3", "-n", "100,1000", "--protocol", "dedup")
 //	cfg, err := sweep.Points[0].Setup.Config(seed)
 //
 // A command that starts one network gets a sweep with one point. Flags take precedence over the file, and the

@@ -10,6 +10,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -25,7 +26,7 @@ type faultAxis struct {
 func (s *Scenario) readFaultAxes() (axes []Axis, err error) {
 	s.FaultAxes = nil
 	seen := make(map[string]int) // faults by kind
-	for i, arg := range s.Faults {
+	for i, arg := range s.FaultTexts() {
 		template := fault.NewTemplate(arg)
 		seen[template.Kind]++
 		for _, sweep := range template.Sweeps {
@@ -68,7 +69,7 @@ func (s *Scenario) nameSweep(kind string, nth int, sweep fault.Sweep) (name, wor
 		name += strconv.Itoa(sweep.Target + 1)
 		words += fmt.Sprintf(", set %d", sweep.Target+1)
 	}
-	if sweep.Quantity.IsTime() && s.Synchronous {
+	if sweep.Quantity.IsTime() && s.IsSynchronous() {
 		words += " in rounds"
 	}
 	return name, words
@@ -78,25 +79,23 @@ func (s *Scenario) nameSweep(kind string, nth int, sweep fault.Sweep) (name, wor
 var rangeStart = regexp.MustCompile(`(^|,)\s*([0-9]+(?:\.[0-9]+)?)\.\.`)
 
 // parseSweep reads the values of a list or a range in a fault.
-func (s *Scenario) parseSweep(sweep fault.Sweep) ([]Value, error) {
+func (s *Scenario) parseSweep(sweep fault.Sweep) ([]settings.Value, error) {
 	switch q := sweep.Quantity; {
 	case q == fault.FractionOfNodes:
 		return parsePercentages(sweep.Text)
 	case q == fault.Factor, q == fault.Value:
-		return DomainOf(Decimal).Parse(sweep.Text)
+		return settings.DomainOf(settings.Decimal).Parse(sweep.Text)
 	case !q.IsTime():
-		return Between(Whole, "0", strconv.Itoa(topology.MaxNodes)).Parse(sweep.Text)
-	case s.Synchronous:
-		rounds := DomainOf(Whole)
-		rounds.noun = "a whole number of rounds"
-		return rounds.Parse(sweep.Text)
+		return settings.Between(settings.Whole, "0", strconv.Itoa(topology.MaxNodes)).Parse(sweep.Text)
+	case s.IsSynchronous():
+		return settings.DomainOf(settings.Whole).Called("a whole number of rounds").Parse(sweep.Text)
 	}
-	return DomainOf(DurationValue).Parse(sweep.Text)
+	return settings.DomainOf(settings.DurationValue).Parse(sweep.Text)
 }
 
 // parsePercentages reads fractions of the nodes. A number without a percent sign is a node ID elsewhere in a
 // fault, and a fraction of 1 in flags, so only 0 and the start of a range may omit the sign.
-func parsePercentages(list string) ([]Value, error) {
+func parsePercentages(list string) ([]settings.Value, error) {
 	list = rangeStart.ReplaceAllString(list, "$1$2%..")
 	isSeparator := func(r rune) bool { return strings.ContainsRune(",: ", r) }
 	for _, number := range strings.FieldsFunc(strings.ReplaceAll(list, "..", ","), isSeparator) {
@@ -104,9 +103,7 @@ func parsePercentages(list string) ([]Value, error) {
 			return nil, fmt.Errorf("%q needs a percent sign", number)
 		}
 	}
-	percentages := Between(Share, "0", "1")
-	percentages.noun = "a percentage from 0% to 100%"
-	return percentages.Parse(list)
+	return settings.Between(settings.Share, "0", "1").Called("a percentage from 0% to 100%").Parse(list)
 }
 
 // FaultAxisNamed returns the axis of that name, if it belongs to a fault.
@@ -123,8 +120,8 @@ func (s *Scenario) faultValues(index int, p Combination) (values []string) {
 	for _, axis := range s.FaultAxes {
 		switch v := p[axis.Name]; {
 		case axis.fault != index:
-		case v.Kind == Share:
-			values = append(values, v.percentage())
+		case v.Kind == settings.Share:
+			values = append(values, v.Percentage())
 		default:
 			values = append(values, v.Text)
 		}
@@ -133,22 +130,22 @@ func (s *Scenario) faultValues(index int, p Combination) (values []string) {
 }
 
 func (s *Scenario) setFaults(setup *Setup, p Combination) error {
-	for i, text := range s.Faults {
+	for i, text := range s.FaultTexts() {
 		f, err := fault.NewTemplate(text).WithNames(s.names()).ParsePoint(s.faultValues(i, p), s.clock(setup))
 		if err != nil {
 			return problem.AsUsage(err)
 		}
-		if kind, err := fault.LookupKind(f.Kind); err == nil && kind.Timed && s.Synchronous {
+		if kind, err := fault.LookupKind(f.Kind); err == nil && kind.Timed && s.IsSynchronous() {
 			return problem.Usagef("the fault %q cannot be used with --synchronous", f).
 				WithHint("synchronous rounds do not model delays; omit the fault or --synchronous")
 		}
 		setup.Faults = append(setup.Faults, f)
 	}
-	return CheckFaults(setup.Faults, setup.Topology.N)
+	return checkFaults(setup.Faults, setup.Topology.N)
 }
 
-// CheckFaults refuses faults that leave nothing to measure among n nodes.
-func CheckFaults(plan fault.Plan, n int) error {
+// checkFaults refuses faults that leave nothing to measure among n nodes.
+func checkFaults(plan fault.Plan, n int) error {
 	if err := plan.Validate(n); err != nil {
 		return problem.AsUsage(err)
 	}
@@ -164,7 +161,7 @@ func (w *Sweep) Faults() []string {
 	texts := []string{}
 	for i, f := range w.Points[0].Setup.Faults {
 		if slices.ContainsFunc(w.Scenario.FaultAxes, func(a faultAxis) bool { return a.fault == i }) {
-			texts = append(texts, text.Printable(strings.Join(strings.Fields(w.Scenario.Faults[i]), " ")))
+			texts = append(texts, text.Printable(strings.Join(strings.Fields(w.Scenario.FaultTexts()[i]), " ")))
 		} else {
 			texts = append(texts, f.String())
 		}

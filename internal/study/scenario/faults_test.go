@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -60,7 +59,7 @@ func TestBadFaultSweeps(t *testing.T) {
 		"slow 1 by 0,1":             "the factor 0 is out of range",
 		"loss 0..5%:1%":             "loss is a setting of the links",
 	} {
-		_, err := Parse(nil, "--fault", text)
+		_, err := Parse("--fault", text)
 		assert.ErrorContains(t, err, want)
 	}
 }
@@ -71,7 +70,7 @@ func TestFaultSweepsInScenarioFiles(t *testing.T) {
 		"[[fault]]\nkind = 'crash'\nnodes = '10..20%:10%'\nat = '1s..2s:1s'",
 		"[[fault]]\nkind = 'crash'\nnodes = ['10%', '20%']\nat = ['1s', '2s']",
 	} {
-		s := New(pflag.NewFlagSet("", pflag.ContinueOnError))
+		s := Simulation()
 		require.NoError(t, s.ReadFile("sweep.toml", []byte(content)))
 		d, err := s.Sweep()
 		require.NoError(t, err)

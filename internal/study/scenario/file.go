@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/BurntSushi/toml"
 	"github.com/spf13/pflag"
@@ -17,7 +18,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/files/textfile"
 	"gossip/internal/model/flags"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/settings"
 )
 
 const (
@@ -34,6 +35,7 @@ type scenarioFile struct {
 	text     string
 	flags    *pflag.FlagSet
 	scenario *Scenario
+	skipped  []string // the keys that the command has no use for
 }
 
 // ReadFile fills the scenario from a file. Flags that were given take precedence.
@@ -43,7 +45,7 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 		return problem.Usagef("--scenario %s: the file is empty", path).
 			WithHint("see gossip help scenarios for the format, or omit --scenario")
 	}
-	file := scenarioFile{path: path, text: string(content), flags: s.flags, scenario: s}
+	file := scenarioFile{path: path, text: string(content), flags: s.FlagSet, scenario: s}
 	if err := textfile.CheckTOML(file.text); err != nil {
 		return problem.Usagef("%s, %v", path, err).WithHint("see gossip help scenarios for the format")
 	}
@@ -67,12 +69,17 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 			}
 		case name != paramsKey:
 			err = file.setFlag(name, values[name])
+		case s.Skips("param"):
+			file.skipped = appendNew(file.skipped, paramsKey)
 		case !s.Params.Has(key[1]):
 			err = file.setParam(key[1], values[paramsKey].(map[string]any)[key[1]])
 		}
 		if err != nil {
 			return err
 		}
+	}
+	if s.hasFile = true; file.skipped != nil {
+		s.FileNotes = append(s.FileNotes, fmt.Sprintf("%s: gossip %v does not use %s", path, s.Command, text.And(file.skipped)))
 	}
 	return nil
 }
@@ -93,22 +100,31 @@ func (s *scenarioFile) syntaxError(bad toml.ParseError) error {
 	return problem.Usagef("%s, line %d: %s", s.path, bad.Position.Line, bad.Message)
 }
 
+// keys returns the keys that a file may have: the settings, and the flags for the output of simulate and run.
+var keys = sync.OnceValue(func() []string {
+	names := []string{topologyKey, paramsKey}
+	for _, f := range Simulation().All {
+		if f.Name != "param" {
+			names = append(names, f.Name)
+		}
+	}
+	return appendNew(names, append(displayFlags(), "trace", "open")...)
+})
+
 // setFlag sets the flag with the name of a key.
 func (s *scenarioFile) setFlag(key string, value any) error {
-	notKeys := []string{"scenario", "help", "output", "param", "network", "state-dir", "no-color",
-		"ui", "no-browser", "listen", "shard", "merge"}
-	if s.flags.Lookup(key) == nil || slices.Contains(notKeys, key) {
-		names := []string{topologyKey, paramsKey}
-		s.flags.VisitAll(func(f *pflag.Flag) {
-			if !slices.Contains(notKeys, f.Name) {
-				names = append(names, f.Name)
-			}
-		})
+	if names := keys(); !slices.Contains(names, key) {
 		hint := "valid keys are " + strings.Join(names, ", ")
 		if near := text.Nearest(strings.ReplaceAll(key, "_", "-"), names); len(near) > 0 {
 			hint = "did you mean " + text.Or(near) + "?"
 		}
 		return s.keyError(key, hint, "unknown scenario key %q", key)
+	}
+	setting := s.scenario.Flag(key)
+	isOwnFlag := setting == nil && settings.Sweeps.Has(s.scenario.Command) && s.flags.Lookup(key) != nil
+	if !isOwnFlag && s.scenario.Skips(key) {
+		s.skipped = appendNew(s.skipped, key)
+		return nil
 	}
 	if s.flags.Changed(key) {
 		return nil
@@ -127,10 +143,10 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 	if !ok {
 		return s.keyError(key, "see gossip simulate --help", mustBeValue, key)
 	}
-	if list, isList := value.([]any); isList && key == "upload" && netmodel.HasClasses(arg) {
+	if list, isList := value.([]any); isList && key == "upload" && settings.HasClasses(arg) {
 		arg = joinUploads(list)
 	}
-	if flags.NamesInputFile(s.flags.Lookup(key), arg) {
+	if setting != nil && setting.Domain.NamesFile(arg) {
 		var err error
 		if arg, err = s.findInput(key, arg); err != nil {
 			return err
@@ -173,7 +189,8 @@ func (s *scenarioFile) set(key, flag, text string) error {
 		err = flags.ExplainError(s.flags.Lookup(flag), errors.Unwrap(invalid))
 	}
 	if err != nil {
-		return s.keyError(key, "see gossip simulate --help", "%s: %v", key, err)
+		hint := fmt.Sprintf("correct it, or override it with --%s; see gossip %v --help", flag, s.scenario.Command)
+		return s.keyError(key, hint, "%s: %v", key, err)
 	}
 	return nil
 }

@@ -10,9 +10,6 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/spf13/pflag"
-
-	"gossip/internal/model/flags"
 	"gossip/topology"
 )
 
@@ -110,12 +107,12 @@ func (s *Scenario) asWritten(text string) string {
 // An InputFile is a file that a flag names for reading.
 type InputFile struct{ Flag, Path string }
 
-// InputFiles returns the files of the flags that flags.MarkInputFile has marked.
+// InputFiles returns the files that the settings name, except that of the topology.
 func (s *Scenario) InputFiles() (files []InputFile) {
-	s.flags.Visit(func(f *pflag.Flag) {
-		if path := f.Value.String(); flags.NamesInputFile(f, path) {
+	for _, f := range s.All {
+		if path := f.String(); f.Domain.NamesFile(path) {
 			files = append(files, InputFile{f.Name, path})
 		}
-	})
+	}
 	return files
 }

@@ -22,12 +22,12 @@ type DataInfo struct {
 	Summary string `json:"summary"`
 }
 
-// readData returns nil if no protocol learns, and when shards are merged.
+// readData returns nil if no protocol learns.
 func (s *Scenario) readData() (*dataset.Set, error) {
-	if s.merging || !slices.ContainsFunc(s.protocols(), gossip.ProtocolInfo.Learns) {
+	if !slices.ContainsFunc(s.protocols(), gossip.ProtocolInfo.Learns) {
 		return nil, nil
 	}
-	file, err := s.dataFlags.Read()
+	file, err := s.DataSource().Read()
 	if err != nil {
 		return nil, err
 	}
@@ -35,8 +35,8 @@ func (s *Scenario) readData() (*dataset.Set, error) {
 	return file.Set, nil
 }
 
-// DataNote returns a note if there are too few rows for the nodes, and else "".
-func DataNote(data dataset.Size, nodes int) string {
+// dataNote returns a note if there are too few rows for the nodes, and else "".
+func dataNote(data dataset.Size, nodes int) string {
 	if data.TrainingRows >= nodes {
 		return ""
 	}
@@ -47,11 +47,11 @@ func DataNote(data dataset.Size, nodes int) string {
 // noteLearning adds the notes about a point that learns.
 func (w *Sweep) noteLearning(p Point) {
 	s := p.Setup
-	if note := DataNote(w.Scenario.Data.Size, s.Topology.N); note != "" {
+	if note := dataNote(w.Scenario.Data.Size, s.Topology.N); note != "" {
 		w.addNote(note)
 	}
 	line, _ := s.Faults.Timeline(s.Topology.N, 0) // setFaults has checked the plan
-	if len(line) > 0 && line[len(line)-1].At >= s.Until && w.Scenario.until == "" {
+	if len(line) > 0 && line[len(line)-1].At >= s.Until && w.Scenario.Text("until") == "" {
 		w.addNote(fmt.Sprintf("a run ends after %d cycles, before the last fault begins or ends; "+
 			"--until makes it longer", sim.DefaultLearningCycles))
 	}

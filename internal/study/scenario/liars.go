@@ -10,8 +10,8 @@ import (
 	"gossip/internal/sim"
 )
 
-// CheckLies refuses a lie that has no effect on a protocol and its membership.
-func CheckLies(plan fault.Plan, protocol *gossip.Protocol) error {
+// checkLies refuses a lie that has no effect on a protocol and its membership.
+func checkLies(plan fault.Plan, protocol *gossip.Protocol) error {
 	if !plan.Has(fault.Lie) {
 		return nil
 	}
@@ -26,7 +26,7 @@ func (w *Sweep) checkLies() error {
 			return problem.Usagef("the faults make every node Byzantine, but metrics count only honest nodes").
 				WithHint("select fewer nodes")
 		}
-		if err := CheckLies(p.Setup.Faults, p.Setup.Protocol); err != nil {
+		if err := checkLies(p.Setup.Faults, p.Setup.Protocol); err != nil {
 			refusals = append(refusals, err)
 		}
 	}
@@ -65,8 +65,4 @@ func (w *Sweep) noteLiars(p Point) {
 	case s.Faults.Has(fault.Lie) && s.Protocol.Membership().CanLie():
 		w.addNote("liars need many cycles to enter the views; set the length of the runs with --until")
 	}
-}
-
-func (p *Point) lacksLiarsFor(m sim.Metric) bool {
-	return m.NeedsLiars() && !p.Setup.Faults.Has(fault.Lie)
 }

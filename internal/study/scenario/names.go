@@ -8,6 +8,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
+	"gossip/internal/model/settings"
 )
 
 // originFlag is the flag for the origin of the messages.
@@ -18,42 +19,36 @@ func (s *Scenario) names() nodename.Table {
 	return nodename.Table{Names: s.graph.Names, IDs: s.graph.IDs}
 }
 
-// mayNameOrigins reports whether the text of --from can be read, or its error explained, only with the names of
-// the nodes. Node 0 exists only in a file.
-func mayNameOrigins(list string) bool {
-	return nodename.HasNames(list, "all", "random") || slices.Contains(strings.Split(list, ","), "0")
-}
-
 // resolveOrigins reads a --from with names, for which it needs the graph, and replaces the values of its axis.
-func (s *Scenario) resolveOrigins(axes []Axis, graphs *Graphs) error {
-	q := s.flags.Lookup(originFlag).Value.(*quantity)
-	if !mayNameOrigins(q.text) {
+func (s *Scenario) resolveOrigins(axes []Axis) error {
+	from := s.Flag(originFlag)
+	if !settings.MayNameOrigins(from.Text) {
 		return nil
 	}
 	first := make(Combination)
 	for _, axis := range axes {
 		first[axis.Name] = axis.Values[0]
 	}
-	if err := s.setTopology(&Setup{Graphs: graphs}, first); err != nil {
+	if err := s.setTopology(&Setup{Graphs: s.graphs}, first); err != nil {
 		return err
 	}
 	names := s.names()
-	withIDs, err := names.ReplaceNames(q.text, "all", "random")
+	withIDs, err := names.ReplaceNames(from.Text, "all", "random")
 	if err == nil {
-		q.values, err = q.domain.Parse(withIDs)
+		from.Values, err = settings.Origins().Parse(withIDs)
 	}
 	if err != nil {
-		return problem.Usagef("invalid value %q for --%s: %v", q.text, originFlag, err).
+		return problem.Usagef("invalid value %q for --%s: %v", from.Text, originFlag, err).
 			WithHint(problem.HintOf(err))
 	}
 	s.origins = make(map[string]int)
-	for i, v := range q.values {
+	for i, v := range from.Values {
 		if id, err := text.ParseNode(v.Text); err == nil {
-			q.values[i].Text = names.Spell(id)
-			s.origins[q.values[i].Text] = id
+			from.Values[i].Text = names.Spell(id)
+			s.origins[from.Values[i].Text] = id
 		}
 	}
-	axes[slices.IndexFunc(axes, func(a Axis) bool { return a.Name == originFlag })].Values = q.values
+	axes[slices.IndexFunc(axes, func(a Axis) bool { return a.Name == originFlag })].Values = from.Values
 	return nil
 }
 

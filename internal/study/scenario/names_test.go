@@ -17,7 +17,7 @@ func sweepOfCities(t *testing.T, flags ...string) (*Sweep, error) {
 	path := filepath.Join(t.TempDir(), "cities.csv")
 	const edges = "source;target\nBerlin;New York\nNew York;Washington, DC\nBerlin;all\n"
 	require.NoError(t, os.WriteFile(path, []byte(edges), 0o600))
-	return Parse(nil, append([]string{"file", path}, flags...)...)
+	return Parse(append([]string{"file", path}, flags...)...)
 }
 
 func TestOriginsByName(t *testing.T) {

@@ -5,18 +5,19 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/link"
 	"gossip/internal/model/netmodel"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
 // networkInputs are the matrix and the zones of a scenario, and the tables that its points share.
 type networkInputs struct {
 	netmodel.Inputs
-	tables     map[string]*netmodel.Table // by what they depend on
-	madeTables []*netmodel.Table          // the same, in the order of the points
+	tables     map[string]*link.Table // by what they depend on
+	madeTables []*link.Table          // the same, in the order of the points
 	notes      []string
 }
 
@@ -40,7 +41,7 @@ func (s *Scenario) readNetwork() error {
 // SetDefaultNodes sets the number of nodes for a scenario without -n.
 func (s *Scenario) SetDefaultNodes(n int) {
 	if !s.IsGiven("num-nodes") {
-		s.quantities[0].values = []Value{{Text: strconv.Itoa(n), Kind: Whole, Number: float64(n)}}
+		s.Flag(nodesFlag).Values = []settings.Value{{Text: strconv.Itoa(n), Kind: settings.Whole, Number: float64(n)}}
 	}
 }
 
@@ -52,10 +53,11 @@ func (s *Scenario) setNetwork(setup *Setup, p Combination) (err error) {
 	if _, err := setup.Upload.Assign(setup.Topology.N, 0); err != nil || s.merging {
 		return err
 	}
-	latency, _ := netmodel.ParseLatency(p["latency"].Text) // its flag has checked it, unless there is none
+	latency, _ := settings.ParseLatency(p["latency"].Text) // its flag has checked it, unless there is none
 	request := netmodel.Request{Placement: setup.placement, Source: latency.Source,
 		HasLatency: s.IsGiven("latency"), HasBetween: setup.Links.Between.Longest() > 0,
-		HasJitter: s.IsGiven("latency-jitter") && !s.sweepsSource(), HasMembership: setup.Protocol.HasMembership()}
+		HasJitter:     setup.Links.Jitter.Longest() > 0 && !s.sweepsSource(),
+		HasMembership: setup.Protocol == nil || setup.Protocol.HasMembership()} // a user's program may send to any node
 	key := fmt.Sprint(setup.Topology.N, setup.Topology.GroupSizes(), request.Source, request.HasBetween,
 		request.HasMembership)
 	if table, known := s.network.tables[key]; known {
@@ -79,7 +81,7 @@ func (s *Scenario) setNetwork(setup *Setup, p Combination) (err error) {
 // noteUnusedNumbers adds a note if no point uses the numbers on the edges of the graph file.
 func (w *Sweep) noteUnusedNumbers() {
 	usesNumbers := func(p Point) bool {
-		return p.Setup.Protocol.UsesWeights() || p.Values["latency"].Text == string(netmodel.FromEdges)
+		return p.Setup.usesWeights() || p.Values["latency"].Text == string(settings.FromEdges)
 	}
 	if w.Scenario.graph.HasNumbers && !w.AnyPoint(usesNumbers) {
 		w.addNote(netmodel.UnusedNumbersNote)
@@ -88,20 +90,20 @@ func (w *Sweep) noteUnusedNumbers() {
 
 // sweepsSource reports whether some point takes its latencies from the graph file.
 func (s *Scenario) sweepsSource() bool {
-	return slices.ContainsFunc(s.flags.Lookup("latency").Value.(*quantity).values, func(v Value) bool {
-		latency, _ := netmodel.ParseLatency(v.Text)
+	return slices.ContainsFunc(s.Flag("latency").Values, func(v settings.Value) bool {
+		latency, _ := settings.ParseLatency(v.Text)
 		return latency.Source != ""
 	})
 }
 
 // add keeps a table for other points. A sweep over the number of nodes gets only the note of its first point.
-func (n *networkInputs) add(key string, table *netmodel.Table, note string) {
-	isSameSource := func(made *netmodel.Table) bool { return made.Source == table.Source }
+func (n *networkInputs) add(key string, table *link.Table, note string) {
+	isSameSource := func(made *link.Table) bool { return made.Source == table.Source }
 	if note != "" && !slices.ContainsFunc(n.madeTables, isSameSource) {
 		n.notes = append(n.notes, note)
 	}
 	if n.tables == nil {
-		n.tables = make(map[string]*netmodel.Table)
+		n.tables = make(map[string]*link.Table)
 	}
 	n.tables[key], n.madeTables = table, append(n.madeTables, table)
 }
@@ -110,46 +112,6 @@ func (n *networkInputs) add(key string, table *netmodel.Table, note string) {
 // matrix replaces it for all nodes.
 func (s *Scenario) showsLatency(setup *Setup) bool {
 	return s.IsGiven("latency") || s.network.Matrix == nil || s.network.Matrix.LacksTimeWithin(setup.placement)
-}
-
-// canonicalLatencyOrSource is canonicalLatency that also takes edges and geo.
-func canonicalLatencyOrSource(arg string) (string, error) {
-	latency, err := netmodel.ParseLatency(arg)
-	return latency.String(), err
-}
-
-// delayDomain returns the domain of distributions in which constant times are numbers, so that a sweep over
-// them has an axis. A range with a step, such as 0s..20ms:5ms, is a sweep, and one without is a distribution.
-func delayDomain(distributions Domain) Domain {
-	return Domain{parseOwn: func(arg string) ([]Value, error) {
-		isDistribution := func(piece string) bool {
-			_, notConstant := time.ParseDuration(strings.TrimSpace(piece))
-			return notConstant != nil && !(strings.Contains(piece, "..") && strings.Contains(piece, ":"))
-		}
-		if slices.ContainsFunc(splitList(arg), isDistribution) {
-			return distributions.Parse(arg)
-		}
-		return Between(DurationValue, "0s", "1h").Parse(arg)
-	}}
-}
-
-// parseUploads reads the values of --upload: rates, or settings with classes, which semicolons separate.
-func parseUploads(arg string) ([]Value, error) {
-	separator := ","
-	if netmodel.HasClasses(arg) {
-		separator = ";"
-	} else if !slices.ContainsFunc(splitList(arg), netmodel.IsUnlimited) {
-		return Between(Rate, "1", "1000GB").Parse(arg)
-	}
-	var values []Value
-	for setting := range strings.SplitSeq(arg, separator) {
-		setting = strings.TrimSpace(setting)
-		if _, err := netmodel.ParseUpload(setting); err != nil {
-			return nil, err
-		}
-		values = append(values, Value{Text: setting})
-	}
-	return values, Domain{}.checkDistinct(values)
 }
 
 // joinUploads writes the values of an array in a scenario file as a sweep over classes.

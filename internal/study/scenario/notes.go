@@ -11,7 +11,7 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// This file has the notes that follow from the settings; caveats.go has those that follow from the results.
+// This file has the notes that follow from the settings; package report has those that follow from the results.
 
 // noteModel adds the notes of the protocol and the membership of a point, whose graph has so many edges.
 func (w *Sweep) noteModel(s *Setup, edges float64) {
@@ -20,9 +20,9 @@ func (w *Sweep) noteModel(s *Setup, edges float64) {
 	notes := s.Protocol.Notes(gossip.Workload{
 		Nodes: n, Degree: 2 * edges / float64(n),
 		Messages: s.Load.Count, Size: s.Load.Size, Gap: time.Duration(s.Load.Interval),
-		Upload: s.Upload.Slowest(), Bandwidth: s.Links.Bandwidth, LosesPackets: s.Links.Loss > 0,
+		Upload: s.Upload.Slowest(), Bandwidth: s.Links.Bandwidth, LosesPackets: s.Links.LosesPackets(),
 		HasOutages:   slices.ContainsFunc(fault.Outages(), s.Faults.Has) || slices.ContainsFunc(s.Faults, isChurn),
-		ChangesTexts: s.Faults.Has(fault.Corrupt) && !s.Signed,
+		ChangesTexts: s.Faults.Has(fault.Corrupt) && !s.Node.Signed,
 	})
 	w.Notes, w.ModelNotes = appendNew(w.Notes, notes...), appendNew(w.ModelNotes, notes...)
 	w.ParamNotes = appendNew(w.ParamNotes, s.Protocol.ParamNotes()...)
@@ -53,10 +53,7 @@ func (w *Sweep) noteWorkload(p Point) {
 		w.addNote("the origin, node 1, accepts links, and so has more peers than most nodes; " +
 			"--from random measures an average origin")
 	}
-	if s.Load.Urgent != nil && s.Upload.String() == "" && s.Links.Bandwidth == 0 && !w.Sweeps("upload") {
-		w.addNote("without --upload or --bandwidth, no packets wait on links for urgent messages to overtake")
-	}
-	if s.Signed && p.Writes() {
+	if s.Node.Signed && p.Writes() {
 		w.addNote("--signed covers only messages; writes to the shared state are not signed")
 	}
 	isIdle := !p.Publishes() && !p.Writes() && p.spreads() && !w.Sweeps("messages")

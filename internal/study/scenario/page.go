@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/spf13/pflag"
 )
 
 // PageSettings returns the flags that were given, as the page of gossip ui takes them, and the topology. If one
@@ -21,17 +19,13 @@ func (w *Sweep) PageSettings() url.Values {
 		"protocol":  {s.protocol},
 		"seed":      {strconv.FormatUint(s.Seed.Value, 10)},
 	}
-	known := pflag.NewFlagSet("", pflag.ContinueOnError)
-	New(known)
-	known.VisitAll(func(f *pflag.Flag) {
-		if s.IsGiven(f.Name) {
-			settings.Set(f.Name, s.flags.Lookup(f.Name).Value.String())
-		}
-	})
+	for _, name := range s.Names() {
+		settings.Set(name, s.Text(name))
+	}
 	maps.DeleteFunc(settings, func(name string, _ []string) bool { // the page applies the preset again
 		return s.Preset.HasSet(name) || s.Preset.Name != "" && name == "protocol" && !s.IsGiven(name)
 	})
-	settings["fault"], settings["write"], settings["param"] = s.Faults, s.writes, nil
+	settings["fault"], settings["write"], settings["param"] = s.FaultTexts(), s.Flag("write").Texts(), nil
 	for _, param := range s.Params {
 		settings.Add("param", param.Name+"="+param.Value)
 	}

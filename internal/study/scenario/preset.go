@@ -78,7 +78,7 @@ func LookupPreset(name string) (Preset, error) {
 	if near := text.Nearest(strings.ToLower(name), presetNames()); name != "" && len(near) > 0 {
 		hint = "did you mean " + text.Or(near) + "?"
 	} else if strings.HasSuffix(name, ".toml") {
-		hint = "a preset is built in; read a file with gossip simulate --scenario FILE or gossip run FILE"
+		hint = "a preset is built in; read a file with --scenario FILE or gossip run FILE"
 	}
 	return Preset{}, problem.Usagef("unknown preset %q", name).WithHint(hint)
 }
@@ -96,8 +96,8 @@ func (p Preset) Flag(name string) string { return param.ByName(p.Flags)[name] }
 
 func (p Preset) HasParam(name string) bool { return flags.Params(p.Params).Has(name) }
 
-// AddPresetFlag declares --preset. Without the flag, the preset stays zero, and sets nothing.
-func AddPresetFlag(fs *pflag.FlagSet, to *Preset) {
+// PresetVar returns the value of --preset. Without the flag, the preset stays zero, and sets nothing.
+func PresetVar(to *Preset) pflag.Value {
 	lookUp := func(name string) (Preset, error) {
 		p, err := LookupPreset(name)
 		if err != nil && strings.Contains(name, ",") {
@@ -108,7 +108,5 @@ func AddPresetFlag(fs *pflag.FlagSet, to *Preset) {
 		}
 		return p, err
 	}
-	fs.Var(flags.New(to, Preset{}, "name", lookUp, func(p Preset) string { return p.Name }), "preset",
-		"`name` of a real system whose topology, protocol and parameters to use: "+text.Or(presetNames())+
-			"; other settings override it; see gossip presets")
+	return flags.New(to, Preset{}, "name", lookUp, func(p Preset) string { return p.Name })
 }

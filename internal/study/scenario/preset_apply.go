@@ -7,10 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/pflag"
-
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 )
 
@@ -20,14 +19,14 @@ type PresetUse struct {
 	Preset
 	Notes []string // what was left out or adapted, unless the user has replaced it
 
-	flags   *pflag.FlagSet
-	applied []string // the flags that have their values from the preset, and topologyKey
+	settings *settings.Given
+	applied  []string // the flags that have their values from the preset, and topologyKey
 }
 
 // SetFlags gives the preset's values to the flags that the user has not set, except those of topologies. It skips
 // flags that the command lacks.
-func (u *PresetUse) SetFlags(fs *pflag.FlagSet) error {
-	u.flags = fs
+func (u *PresetUse) SetFlags(given *settings.Given) error {
+	u.settings = given
 	for _, choosesProtocol := range []bool{true, false} { // the protocol decides which others apply
 		for _, f := range u.Flags {
 			if (f.Name == "protocol" || f.Name == "membership") != choosesProtocol || !u.isOpen(f.Name) ||
@@ -36,7 +35,7 @@ func (u *PresetUse) SetFlags(fs *pflag.FlagSet) error {
 			}
 			if why := u.conflict(f); why != "" {
 				if f.Value != "false" {
-					u.note("its setting %s=%s does not apply %s", f.Name, f.Value, why)
+					u.note("%s", why)
 				}
 			} else if err := u.set(f); err != nil {
 				return err
@@ -48,12 +47,12 @@ func (u *PresetUse) SetFlags(fs *pflag.FlagSet) error {
 
 // isOpen reports whether the command has a flag that is not set yet.
 func (u *PresetUse) isOpen(flag string) bool {
-	return u.flags.Lookup(flag) != nil && !u.flags.Changed(flag)
+	return u.settings.Flag(flag) != nil && !u.settings.IsGiven(flag)
 }
 
 func (u *PresetUse) set(f param.Setting) error {
 	u.applied = append(u.applied, f.Name)
-	if err := u.flags.Set(f.Name, f.Value); err != nil {
+	if err := u.settings.FlagSet.Set(f.Name, f.Value); err != nil {
 		return fmt.Errorf("preset %s: %w", u.Name, err)
 	}
 	return nil
@@ -67,44 +66,36 @@ func (u *PresetUse) note(format string, args ...any) {
 
 // given returns the values of a flag, or nil if it is not set.
 func (u *PresetUse) given(flag string) []string {
-	if !u.flags.Changed(flag) {
+	if !u.settings.IsGiven(flag) {
 		return nil
 	}
-	return strings.Split(u.flags.Lookup(flag).Value.String(), ",")
+	return strings.Split(u.settings.Text(flag), ",")
 }
 
-// conflict says why a flag of the preset cannot be used with the other settings, like "with --synchronous". It
-// returns "" if it can.
+// conflict says why a flag of the preset cannot be used with the command or the other settings, or returns "".
 func (u *PresetUse) conflict(f param.Setting) string {
-	switch f.Name {
-	case "protocol":
-		refuses := func(membership string) bool { return cannotRun(membership, f.Value) }
-		return firstConflict("to membership", u.given("membership"), refuses)
-	case "membership":
-		refuses := func(protocol string) bool { return cannotRun(f.Value, protocol) }
-		return firstConflict("to protocol", u.given("protocol"), refuses)
-	case "settle":
-		if !u.flags.Changed("membership") && !slices.Contains(u.given("protocol"), u.Flag("protocol")) {
-			return "without its membership or protocol"
+	what := "its setting " + f.Name + "=" + f.Value
+	if !u.settings.Supports(f.Name) {
+		return fmt.Sprintf("%s does not apply to gossip %v", what, u.settings.Command)
+	}
+	for _, membership := range u.given("membership") {
+		if f.Name == "protocol" && cannotRun(membership, f.Value) {
+			return what + " does not apply to membership " + membership
 		}
 	}
-	all := quantities()
-	i := slices.IndexFunc(all, func(q *quantity) bool { return q.flag == f.Name })
-	if i < 0 {
-		return ""
-	}
-	if all[i].model == asynchronous && slices.Contains(u.given("synchronous"), "true") {
-		return "with --synchronous"
-	}
-	return firstConflict("to protocol", u.given("protocol"), func(name string) bool {
-		info, err := catalog.LookupProtocol(name)
-		return err == nil && all[i].class == spreading && !info.SpreadsMessages()
-	})
-}
-
-func firstConflict(words string, names []string, conflicts func(string) bool) string {
-	if i := slices.IndexFunc(names, conflicts); i >= 0 {
-		return words + " " + names[i]
+	for name := range strings.SplitSeq(u.settings.Text("protocol"), ",") {
+		if f.Name == "membership" && u.settings.IsGiven("protocol") && cannotRun(f.Value, name) {
+			return what + " does not apply to protocol " + name
+		}
+		protocol, err := catalog.NewProtocol(name, nil)
+		if err != nil {
+			continue // the command reports it
+		}
+		n := &settings.Network{Protocol: protocol, NamesMembership: u.settings.IsGiven("membership"),
+			Rounds: settings.Rounds{Synchronous: u.settings.IsOn("synchronous")}}
+		if err := settings.Unmet(u.settings.Flag(f.Name).Needs, what, n); err != nil {
+			return err.Error()
+		}
 	}
 	return ""
 }
@@ -177,3 +168,28 @@ func (u *PresetUse) openParams(membership, protocol string, given map[string]str
 
 // HasSet reports whether a flag, or with topologyKey the topology, has its value from the preset.
 func (u *PresetUse) HasSet(name string) bool { return slices.Contains(u.applied, name) }
+
+// SetParams adds the preset's parameters to those of a command with one protocol.
+func (u *PresetUse) SetParams() {
+	g := u.settings
+	params := u.AddParams(g.Text("membership"), g.ProtocolName(), g.Params.Values())
+	for _, name := range slices.Sorted(maps.Keys(params)) {
+		if !g.Params.Has(name) {
+			g.Params = append(g.Params, param.Setting{Name: name, Value: params[name]})
+		}
+	}
+}
+
+// Words returns the flags and parameters that result from the preset after SetParams, as on a command line.
+func (u *PresetUse) Words() (words []string) {
+	for _, f := range u.Flags {
+		if u.settings.IsGiven(f.Name) {
+			words = append(words, "--"+f.Name+"="+u.settings.Text(f.Name))
+		}
+	}
+	params := u.settings.Params.Values()
+	for _, name := range slices.Sorted(maps.Keys(params)) {
+		words = append(words, "--param"+text.NoBreak+name+"="+params[name])
+	}
+	return words
+}

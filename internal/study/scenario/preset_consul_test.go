@@ -24,7 +24,7 @@ func TestPresetsTakeTheNamesOfTheirSystems(t *testing.T) {
 		"chitchat --param gossip_interval=2s --param sampling_window_size=9": "phi_interval=2s phi_window=9",
 		"consul-lan --param gossip_interval=100ms":                           "swim_gossip_interval=100ms event_interval=100ms",
 	} {
-		d, err := Parse(nil, strings.Fields("--preset "+line)...)
+		d, err := Parse(strings.Fields("--preset " + line)...)
 		require.NoError(t, err, line)
 		assert.Empty(t, d.ParamNotes, line)
 		settings := settingsOf(d.Points[len(d.Points)-1])
@@ -41,14 +41,14 @@ func TestPresetsTakeTheNamesOfTheirSystems(t *testing.T) {
 		"--preset consul-lan --param DisableTcpPings=true": "use swim_tcp=false",
 		"--preset consul-lan --param probe_timeout=x":      "swim_timeout of membership swim is",
 	} {
-		_, err := Parse(nil, strings.Fields(line)...)
+		_, err := Parse(strings.Fields(line)...)
 		assert.Contains(t, problem.HintOf(err), hint, line)
 	}
 }
 
 func TestASweepHasOneNoteForAnAdaptedParameter(t *testing.T) {
 	t.Parallel()
-	d, err := Parse(nil, "--preset", "consul-wan", "--param", "interval=1s,2s,5s")
+	d, err := Parse("--preset", "consul-wan", "--param", "interval=1s,2s,5s")
 	require.NoError(t, err)
 	assert.Equal(t, []string{"at 2 of 3 points, swim_timeout is 500ms or 1s instead of 3s, because indirect " +
 		"probes need a part of swim_interval"}, d.ParamNotes)

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -22,8 +21,8 @@ func settingsOf(p Point) map[string]string {
 }
 
 func sweepOfFile(t *testing.T, content string, words ...string) *Sweep {
-	s := New(pflag.NewFlagSet("", pflag.ContinueOnError))
-	require.NoError(t, s.flags.Parse(words))
+	s := Simulation()
+	require.NoError(t, s.FlagSet.Parse(words))
 	require.NoError(t, s.ReadFile("my.toml", []byte(content)))
 	d, err := s.Sweep()
 	require.NoError(t, err)
@@ -36,7 +35,7 @@ func TestAPresetEqualsItsScenarioFile(t *testing.T) {
 		assert.NotEmpty(t, p.Summary)
 		assert.Contains(t, p.Text, "https://", "it names its sources")
 		assert.Empty(t, p.Flag("num-nodes"), "start-network would start that many processes")
-		d, err := Parse(nil, "--preset", p.Name)
+		d, err := Parse("--preset", p.Name)
 		require.NoError(t, err)
 		require.Len(t, d.Points, 1)
 		assert.Empty(t, d.PresetNotes)
@@ -58,7 +57,7 @@ func TestNoOverrideMakesAPresetFail(t *testing.T) {
 	}
 	for _, p := range Presets() {
 		for _, line := range lines {
-			_, err := Parse(nil, append(strings.Fields(line), "--preset", p.Name)...)
+			_, err := Parse(append(strings.Fields(line), "--preset", p.Name)...)
 			assert.NoError(t, err, "%s %s", p.Name, line)
 		}
 	}
@@ -77,7 +76,7 @@ func TestWhatOverridesAPreset(t *testing.T) {
 		{"ethereum -n 10", "degree=9", "using random 9, because random 20 is impossible with 10 nodes"},
 		{"ethereum -n 1", "topology=full", "using the topology full"},
 		{"ethereum --membership sampling", "protocol=hybrid", "does not apply to membership sampling"},
-		{"libp2p --protocol pushsum", "signed=", "signed=true does not apply to protocol pushsum"},
+		{"libp2p --protocol pushsum", "signed=", "no messages, so its setting signed=true does not apply"},
 		{"bitcoin", "topology=dial outbound=8 reachable=0.09 protocol=inv", ""},
 		{"bitcoin random 8", "degree=8 reachable= protocol=inv", ""},
 		{"bitcoin dial 4", "outbound=4 reachable=0.09", ""},
@@ -85,7 +84,7 @@ func TestWhatOverridesAPreset(t *testing.T) {
 		{"bitcoin dial 4,8 -n 100", "outbound=8 reachable=0.17", "--reachable 0.17"},
 		{"bitcoin --reachable 5", "outbound=2 reachable=5", "using dial 2"},
 	} {
-		d, err := Parse(nil, strings.Fields("--preset "+c.line)...)
+		d, err := Parse(strings.Fields("--preset " + c.line)...)
 		require.NoError(t, err, c.line)
 		got := settingsOf(d.Points[len(d.Points)-1])
 		for setting := range strings.FieldsSeq(c.want) {
@@ -112,8 +111,8 @@ func TestAPresetWithAMembershipAndLatencies(t *testing.T) {
 		"": "swim 2s 1ms", "--param interval=3s --protocol dedup": "swim 3s 1ms",
 		"--membership hyparview": "hyparview  1ms", "--synchronous": "swim 2s ",
 	} {
-		s := New(pflag.NewFlagSet("", pflag.ContinueOnError))
-		require.NoError(t, s.flags.Parse(strings.Fields(line)))
+		s := Simulation()
+		require.NoError(t, s.FlagSet.Parse(strings.Fields(line)))
 		s.Preset.Preset = lan
 		d, err := s.Sweep()
 		require.NoError(t, err, line)
@@ -124,7 +123,7 @@ func TestAPresetWithAMembershipAndLatencies(t *testing.T) {
 
 func TestThePageGetsThePresetInPlaceOfItsSettings(t *testing.T) {
 	t.Parallel()
-	d, err := Parse(nil, "--preset=bitcoin", "-n=100")
+	d, err := Parse("--preset=bitcoin", "-n=100")
 	require.NoError(t, err)
 	settings := d.PageSettings()
 	maps.DeleteFunc(settings, func(_ string, values []string) bool { return len(values) == 0 })

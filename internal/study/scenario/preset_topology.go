@@ -10,12 +10,9 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
-
-func isTopologyFlag(name string) bool {
-	return slices.ContainsFunc(topologyQuantities(), func(q *quantity) bool { return q.flag == name })
-}
 
 // SetTopology returns the arguments TOPOLOGY [PARAM]: the given ones, or else those of the preset. If the kind is
 // that of the preset, it also sets the preset's flags of that kind. It adapts what comes from the preset, so that the
@@ -29,7 +26,7 @@ func (u *PresetUse) SetTopology(args []string, sizes []int) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	search := graphSearch{kind: kind, sizes: sizes, given: make(map[string][]Value)}
+	search := graphSearch{kind: kind, sizes: sizes, given: make(map[string][]settings.Value)}
 	wanted := search.read(u, args, own)
 	found, isPossible := search.nearest(wanted)
 	if len(args) == 0 {
@@ -48,9 +45,9 @@ func (u *PresetUse) SetTopology(args []string, sizes []int) ([]string, error) {
 	}
 	for _, p := range kind.Params {
 		if value, isOwn := found[p.Name]; isOwn && p.Positional() {
-			args = []string{kind.Name, Decimal.format(value)}
+			args = []string{kind.Name, settings.Decimal.Format(value)}
 		} else if isOwn {
-			err = cmp.Or(err, u.set(param.Setting{Name: p.Flag, Value: Decimal.format(value)}))
+			err = cmp.Or(err, u.set(param.Setting{Name: p.Flag, Value: settings.Decimal.Format(value)}))
 		}
 	}
 	return args, err
@@ -60,7 +57,7 @@ func (u *PresetUse) SetTopology(args []string, sizes []int) ([]string, error) {
 type graphSearch struct {
 	kind  topology.Kind
 	sizes []int
-	given map[string][]Value // by the user, by the name of the parameter
+	given map[string][]settings.Value // by the user, by the name of the parameter
 }
 
 // read notes the values that the user has given, and returns those of the preset for the other parameters. Invalid
@@ -140,9 +137,9 @@ func (g *graphSearch) describe(args []string, values map[string]float64) string 
 	words := slices.Clone(args)
 	for _, p := range g.kind.Params {
 		if value, has := values[p.Name]; has && p.Positional() {
-			words[1] = Decimal.format(value)
+			words[1] = settings.Decimal.Format(value)
 		} else if has {
-			words = append(words, "--"+p.Flag, Decimal.format(value))
+			words = append(words, "--"+p.Flag, settings.Decimal.Format(value))
 		}
 	}
 	return strings.Join(words, " ")
@@ -153,7 +150,7 @@ func (g *graphSearch) sizesText() string { return text.Count(slices.Min(g.sizes)
 // presetTopology lets the preset choose the topology, once the numbers of nodes are known.
 func (s *Scenario) presetTopology() (err error) {
 	var sizes []int
-	for _, n := range s.quantities[0].values {
+	for _, n := range s.sizes() {
 		sizes = append(sizes, n.Int())
 	}
 	s.Topology, err = s.Preset.SetTopology(s.Topology, sizes)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -19,7 +20,7 @@ func TestSetup(t *testing.T) {
 	require.NoError(t, err)
 	s := Setup{
 		Topology: topology.Spec{Kind: "random", N: 10, Values: map[string]float64{"degree": 3}, Seed: 1},
-		Protocol: rule, Load: Load{Count: 12, From: "all", Interval: 5, Size: 4, Relays: 2},
+		Network:  settings.Network{Protocol: rule, Load: settings.Load{Count: 12, From: "all", Interval: 5, Size: 4, Relays: 2}},
 	}
 	cfg, err := s.Config(7)
 	require.NoError(t, err)
@@ -35,7 +36,7 @@ func TestSetup(t *testing.T) {
 	assert.Equal(t, sim.Message{At: 55, Origin: 2, Text: "0012", Relays: 2}, cfg.Messages[11])
 	require.NoError(t, cfg.Validate())
 
-	s.Load = Load{Count: 1000, From: "random"}
+	s.Load = settings.Load{Count: 1000, From: "random"}
 	cfg, err = s.Config(7)
 	require.NoError(t, err)
 	origins := make(map[int]int)
@@ -63,19 +64,19 @@ func TestCrashesSpareTheOneOrigin(t *testing.T) {
 	crash, err := fault.Parse("crash 90% at 1s", fault.Clock{})
 	require.NoError(t, err)
 	for name, tt := range map[string]struct {
-		load   Load
+		load   settings.Load
 		spared bool
 	}{
-		"one origin":          {Load{Count: 3, Node: 7}, true},
-		"each in turn":        {Load{Count: 3, From: "all"}, false},
-		"random origins":      {Load{Count: 3, From: "random"}, false},
-		"one from all":        {Load{Count: 1, From: "all"}, true},
-		"one at a random one": {Load{Count: 1, From: "random"}, true},
-		"aggregation":         {Load{}, false},
+		"one origin":          {settings.Load{Count: 3, Node: 7}, true},
+		"each in turn":        {settings.Load{Count: 3, From: "all"}, false},
+		"random origins":      {settings.Load{Count: 3, From: "random"}, false},
+		"one from all":        {settings.Load{Count: 1, From: "all"}, true},
+		"one at a random one": {settings.Load{Count: 1, From: "random"}, true},
+		"aggregation":         {settings.Load{}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := Setup{Topology: topology.Spec{Kind: topology.Line, N: 10}, Protocol: rule, Load: tt.load,
-				Faults: fault.Plan{crash}}
+			s := Setup{Topology: topology.Spec{Kind: topology.Line, N: 10},
+				Network: settings.Network{Protocol: rule, Load: tt.load, Faults: fault.Plan{crash}}}
 			crashed := 0
 			for seed := range uint64(50) {
 				cfg, err := s.Config(seed)
@@ -119,8 +120,8 @@ func TestPace(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var at []time.Duration
-			load := Load{Count: len(tt.want), Node: 1, Interval: tt.gap, Round: tt.round}
-			for _, m := range load.Messages(4, 1) {
+			load := settings.Load{Count: len(tt.want), Node: 1, Interval: tt.gap, Round: tt.round}
+			for _, m := range drawMessages(load, 4, 1) {
 				at = append(at, m.At)
 			}
 			assert.Equal(t, tt.want, at)

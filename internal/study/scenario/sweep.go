@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/model/netmodel"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -21,6 +21,8 @@ type Sweep struct {
 	File  topology.FileInfo // how the graph differs from the topology file
 	Notes []string          // what the result will lack
 
+	UnusedNotes []string // which settings have no effect
+
 	TopologyNote string // why the topology is not the default, although none was given; "" if it is
 
 	NetworkNotes []string // what was read for the latencies, and how gaps were filled
@@ -29,37 +31,35 @@ type Sweep struct {
 	ModelNotes   []string // those of Notes that come from the protocol
 }
 
-// Parse makes the sweep of the arguments of gossip simulate. graphs is a cache that several sweeps share, or nil.
-func Parse(graphs *Graphs, words ...string) (*Sweep, error) { return parseWords(graphs, nil, words) }
+// Parse makes the sweep of the arguments of gossip simulate.
+func Parse(words ...string) (*Sweep, error) { return Simulation().parse(words) }
+
+// ParseFor is Parse for simulate or run. graphs is a cache that several sweeps share, or nil.
+func ParseFor(c settings.Command, graphs *Graphs, words ...string) (*Sweep, error) {
+	s := New(pflag.NewFlagSet(c.String(), pflag.ContinueOnError), c)
+	s.graphs = cmp.Or(graphs, s.graphs)
+	return s.parse(words)
+}
 
 // Variant is Parse for arguments that name the same matrix as those of the sweep. It does not read the file
 // again, because that may be a pipe.
 func (w *Sweep) Variant(words ...string) (*Sweep, error) {
-	return parseWords(nil, w.Scenario.network.Matrix, words)
+	s := Simulation()
+	s.network.Matrix = w.Scenario.network.Matrix
+	return s.parse(words)
 }
 
-func parseWords(graphs *Graphs, matrix *netmodel.Matrix, words []string) (*Sweep, error) {
-	s := New(pflag.NewFlagSet("simulate", pflag.ContinueOnError))
-	s.graphs, s.network.Matrix = graphs, matrix
-	if err := s.flags.Parse(words); err != nil {
+func (s *Scenario) parse(words []string) (*Sweep, error) {
+	if err := s.FlagSet.Parse(words); err != nil {
 		return nil, err
 	}
-	s.Topology = s.flags.Args()
+	s.Topology = s.FlagSet.Args()
 	return s.Sweep()
 }
 
 // Sweep checks the scenario and makes its points.
 func (s *Scenario) Sweep() (*Sweep, error) {
-	if err := s.Preset.SetFlags(s.flags); err != nil {
-		return nil, err
-	}
-	if err := s.checkModel(); err != nil {
-		return nil, err
-	}
-	if err := s.readNetwork(); err != nil {
-		return nil, err
-	}
-	if err := s.presetTopology(); err != nil {
+	if err := s.complete(); err != nil {
 		return nil, err
 	}
 	topologyNote := cmp.Or(s.useUsualDegree(), s.fallBackToFull())
@@ -68,8 +68,7 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
-	graphs := cmp.Or(s.graphs, new(Graphs))
-	if err := s.resolveOrigins(axes, graphs); err != nil {
+	if err := s.resolveOrigins(axes); err != nil {
 		return nil, err
 	}
 	points, err := Combinations(axes)
@@ -82,18 +81,12 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 			w.Swept = append(w.Swept, axis)
 		}
 	}
-	var values Values
-	if !s.merging {
-		if values, err = ReadValues(s.Values); err != nil {
-			return nil, err
-		}
-	}
-	data, err := s.readData()
+	inputs, err := s.readInputs()
 	if err != nil {
 		return nil, err
 	}
 	for _, p := range points {
-		made, err := s.newPoint(p, Setup{Values: values, Data: data, Graphs: graphs})
+		made, err := s.newPoint(p, inputs)
 		if err != nil {
 			return nil, err
 		}
@@ -101,13 +94,40 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 			return nil, problem.AsUsage(err)
 		}
 	}
-	if err := cmp.Or(w.checkLies(), w.checkEntropy()); err != nil {
+	if err := w.check(); err != nil {
 		return nil, err
 	}
+	return w, w.checkLies()
+}
+
+// readInputs reads the files that all points share, except the graph and the matrix.
+func (s *Scenario) readInputs() (inputs Setup, err error) {
+	if inputs.Graphs = s.graphs; s.merging {
+		return inputs, nil
+	}
+	if inputs.Values, err = readValues(s.Text("values")); err == nil {
+		inputs.Data, err = s.readData()
+	}
+	return inputs, err
+}
+
+// check compares the points with the needs of the settings, and collects the notes about all of them.
+func (w *Sweep) check() (err error) {
+	s := w.Scenario
+	w.UnusedNotes, err = s.Check(w.networks()...)
 	w.NetworkNotes, w.PresetNotes = s.network.notes, s.Preset.Notes
-	w.ParamNotes = append(w.adaptationNotes(), w.ParamNotes...)
+	if s.Supports("protocol") {
+		w.ParamNotes = append(w.adaptationNotes(), w.ParamNotes...)
+	}
 	w.noteUnusedNumbers()
-	return w, nil
+	return err
+}
+
+func (w *Sweep) networks() (all []*settings.Network) {
+	for _, p := range w.Points {
+		all = append(all, &p.Setup.Network)
+	}
+	return all
 }
 
 func (w *Sweep) addPoint(p Point) error {

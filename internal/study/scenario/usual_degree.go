@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -44,8 +45,8 @@ func (s *Scenario) useUsualDegree() (note string) {
 	if densest.UsualDegree == 0 {
 		return ""
 	}
-	fewest := slices.MinFunc(s.quantities[0].values, func(a, b Value) int { return cmp.Compare(a.Number, b.Number) })
-	most := slices.MaxFunc(s.quantities[0].values, func(a, b Value) int { return cmp.Compare(a.Number, b.Number) })
+	fewest := slices.MinFunc(s.sizes(), func(a, b settings.Value) int { return cmp.Compare(a.Number, b.Number) })
+	most := slices.MaxFunc(s.sizes(), func(a, b settings.Value) int { return cmp.Compare(a.Number, b.Number) })
 	if fewest.Int() <= densest.UsualDegree && most.Int() > 2*densest.UsualDegree {
 		return "" // no one topology suits these sizes
 	}

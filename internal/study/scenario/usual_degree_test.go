@@ -47,6 +47,6 @@ func TestEachProtocolOfASweepTakesItsOwnParameters(t *testing.T) {
 	}
 	assert.Equal(t, []string{"d=4", "k=2"}, got)
 
-	_, err := Parse(nil, "--protocol", "dedup,gossipsub", "--param", "k=2")
+	_, err := Parse("--protocol", "dedup,gossipsub", "--param", "k=2")
 	assert.ErrorContains(t, err, `has no parameter "k"`)
 }

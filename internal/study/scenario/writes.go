@@ -13,7 +13,7 @@ import (
 
 // setWrites reads --write. A run with writes has messages only if --messages says so.
 func (s *Scenario) setWrites(setup *Setup, _ Combination) error {
-	for _, arg := range s.writes {
+	for _, arg := range s.Flag("write").Texts() {
 		words, err := writeWords(arg, s.names())
 		if err != nil {
 			return problem.Wrap(problem.AsUsage(err), "--write %q", text.Excerpt(arg, 60))
@@ -28,7 +28,7 @@ func (s *Scenario) setWrites(setup *Setup, _ Combination) error {
 		}
 		setup.Writes = append(setup.Writes, w)
 	}
-	if len(s.writes) > 0 && !s.IsGiven("messages") {
+	if setup.HasWrites = len(setup.Writes) > 0; setup.HasWrites && !s.IsGiven("messages") {
 		setup.Load.Count = 0
 	}
 	return nil

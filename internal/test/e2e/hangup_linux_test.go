@@ -102,8 +102,8 @@ func (l *lab) theDeadAreRemoved(start func(*lab, string)) {
 	}
 }
 
-// TestTheOwnerRemovesLivingPeersAndHangsUp needs an idle machine: a node that is 40 ms late cannot identify
-// the caller. Such a request must be counted, and the test then tries again.
+// A node that is 40 ms late cannot identify a caller that has hung up. Only then may it refuse the request, and it
+// must count it.
 func TestTheOwnerRemovesLivingPeersAndHangsUp(t *testing.T) {
 	var system unix.Utsname
 	require.NoError(t, unix.Uname(&system))
@@ -113,27 +113,26 @@ func TestTheOwnerRemovesLivingPeersAndHangsUp(t *testing.T) {
 		t.Skip("before Linux 6.17 the kernel forgets the user of a closed socket")
 	}
 	l := newLab(t)
-	const tries, nodes = 10, 21 // 420 requests
-	for try := 1; ; try++ {
-		l.start(fmt.Sprint("full -n ", nodes))
-		refused := int64(0)
-		for _, node := range l.network().Record().Nodes {
-			for peer := 1; peer <= nodes; peer++ {
-				if peer != node.ID {
-					ancestorClient{t, node.Addr}.removePeer(peer)
-				}
+	const nodes = 21 // 420 requests
+	l.start(fmt.Sprint("full -n ", nodes))
+	flawless := 0
+	for _, node := range l.network().Record().Nodes {
+		start := time.Now()
+		for peer := 1; peer <= nodes; peer++ {
+			if peer != node.ID {
+				ancestorClient{t, node.Addr}.removePeer(peer)
 			}
-			l.awaitStatus(node.ID, "every request carried out or counted", func(s wire.Status) bool {
-				return int64(len(s.Peers)) == s.Refused.Unidentified
-			})
-			refused += l.status(node.ID).Refused.Unidentified
 		}
-		if refused == 0 {
-			return
+		l.awaitStatus(node.ID, "every request carried out or counted", func(s wire.Status) bool {
+			return int64(len(s.Peers)) == s.Refused.Unidentified
+		})
+		if took := time.Since(start); l.status(node.ID).Refused.Unidentified > 0 {
+			assert.Greater(t, took, 30*time.Millisecond, "node %d refused a request that it got in time", node.ID)
+		} else {
+			flawless++
 		}
-		require.Less(t, try, tries, "%d requests were refused", refused)
-		l.do("stop-network")
 	}
+	assert.Positive(t, flawless)
 }
 
 func (l *lab) strangerHangsUp(start func(*lab, string)) {

@@ -18,6 +18,7 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/core/wire"
+	"gossip/internal/model/settings"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
@@ -25,7 +26,8 @@ import (
 // TestPrometheusReadsTheMetrics checks the metrics of a real network by the rules of the official library.
 func TestPrometheusReadsTheMetrics(t *testing.T) {
 	t.Parallel()
-	network := startRealWith(t, topology.Spec{Kind: topology.Line, N: 3}, cluster.StartOptions{Signed: true})
+	network := startRealWith(t, topology.Spec{Kind: topology.Line, N: 3}, cluster.StartOptions{
+		Node: settings.Node{Signed: true}})
 	_, err := dialNode(t, network, 1).Publish(testenv.Patience(t), "hello", 1)
 	require.NoError(t, err)
 	waiting := wire.AwaitRequest{Messages: 1, TimeoutMS: 60_000}

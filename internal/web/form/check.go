@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/live/realrun"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
@@ -37,11 +36,6 @@ func designsOf(settings url.Values) (designs []*experiment.Design, _ error) {
 		showsMembers := setup.Protocol.HasMembership() && !UsesProcesses(side)
 		if !setup.Protocol.Info().SpreadsMessages() || setup.Load.Count+len(setup.Writes) == 0 && !showsMembers {
 			return nil, problem.Usagef("the web UI shows how messages spread, but this run has no messages")
-		}
-		if UsesProcesses(side) {
-			if err := realrun.Prepare(design, false, realrun.NodeOptions{}); err != nil {
-				return nil, err
-			}
 		}
 		if len(designs) > 0 && designs[0].Points[0].Setup.Rounds.Synchronous != setup.Rounds.Synchronous {
 			return nil, problem.Usagef("a run in rounds cannot be compared with a run in milliseconds")

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/pflag"
-
 	"gossip/internal/base/text"
 	"gossip/internal/study/scenario"
 )
@@ -44,8 +42,7 @@ func flagWords(side url.Values) (words []string) {
 		return slices.Index(last, name) + 1
 	}
 	slices.SortStableFunc(names, func(a, b string) int { return rank(a) - rank(b) })
-	declared := pflag.NewFlagSet("", pflag.ContinueOnError)
-	scenario.New(declared)
+	declared := scenario.Simulation().FlagSet
 	for _, name := range names {
 		for _, value := range side[name] {
 			switch flag := declared.Lookup(name); {

@@ -39,7 +39,7 @@ func (d describer) messagesGroup() Group {
 		newSlider("size", "Size", "It matters if the upload rate is limited, and for some protocols.",
 			d.flag("size", ""), []string{"", "1KiB", "16KiB", "128KiB"}, sizeLabel),
 		newSwitch("signed", "Signed", "Nodes reject a message whose text was changed on its way.",
-			strconv.FormatBool(d.setup.Signed)))
+			strconv.FormatBool(d.setup.Node.Signed)))
 	return group
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
@@ -64,7 +65,11 @@ func flagNames(side url.Values) []string {
 
 // Design checks the flags of one run.
 func Design(side url.Values) (*experiment.Design, error) {
-	sweep, err := scenario.Parse(graphsFor(side), Words(side)...)
+	command := settings.Simulate
+	if UsesProcesses(side) {
+		command = settings.Run
+	}
+	sweep, err := scenario.ParseFor(command, graphsFor(side), Words(side)...)
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		flag := invalid.GetFlag()
 		err = fmt.Errorf("%s: %w", flag.Name, flags.ExplainError(flag, errors.Unwrap(invalid)))

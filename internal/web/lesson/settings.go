@@ -9,11 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/pflag"
-
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
 	"gossip/internal/web/form"
@@ -29,8 +27,7 @@ var percentEscape = regexp.MustCompile(`%[0-9A-Fa-f]{2}`)
 // directory of the lesson file, with its final separator.
 func readLessonSettings(written, dir string) (url.Values, error) {
 	settings := ParseQuery(written)
-	known := pflag.NewFlagSet("", pflag.ContinueOnError)
-	scenario.New(known)
+	known := scenario.Simulation()
 	for name, values := range settings {
 		own := strings.TrimPrefix(name, form.RightPrefix)
 		if own == "processes" {
@@ -40,11 +37,11 @@ func readLessonSettings(written, dir string) (url.Values, error) {
 			}
 			continue
 		}
-		if own != "topology" && known.Lookup(own) == nil {
+		if own != "topology" && !known.Supports(own) {
 			return nil, unknownSetting(own, known)
 		}
 		for i, value := range values {
-			values[i] = withAbsolutePath(known.Lookup(own), value, dir)
+			values[i] = withAbsolutePath(known.Flag(own), value, dir)
 		}
 	}
 	AddPageDefaults(settings)
@@ -74,9 +71,13 @@ func ParseQuery(written string) url.Values {
 	return settings
 }
 
-func unknownSetting(name string, known *pflag.FlagSet) error {
+func unknownSetting(name string, known *scenario.Scenario) error {
 	names := []string{"topology"}
-	known.VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	for _, f := range known.All {
+		if known.Supports(f.Name) {
+			names = append(names, f.Name)
+		}
+	}
 	hint := "write NAME=VALUE&NAME=VALUE with the flags of gossip simulate, or copy the URL of a run from the web UI"
 	if near := text.Nearest(name, names); len(near) > 0 {
 		hint = "did you mean " + text.Or(near) + "?"
@@ -86,12 +87,12 @@ func unknownSetting(name string, known *pflag.FlagSet) error {
 
 // withAbsolutePath returns the value of a flag, or of the topology if flag is nil, with the file that it names
 // found by findBeside.
-func withAbsolutePath(flag *pflag.Flag, value, dir string) string {
+func withAbsolutePath(flag *settings.Flag, value, dir string) string {
 	if flag == nil {
 		if words := scenario.SplitTopology(value); len(words) == 2 && words[0] == topology.File {
 			return topology.File + " " + findBeside(dir, words[1])
 		}
-	} else if flags.NamesInputFile(flag, value) {
+	} else if flag.Domain.NamesFile(value) {
 		return findBeside(dir, value)
 	}
 	return value

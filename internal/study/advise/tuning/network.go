@@ -12,7 +12,10 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
+	"gossip/internal/model/link"
 	"gossip/internal/model/netmodel"
+	"gossip/internal/model/settings"
+	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
@@ -69,7 +72,7 @@ func newNetwork(q Question) (*network, error) {
 func checkNetworkFlags(given []param.Setting) error {
 	flags := param.ByName(given)
 	hasZones := flags["zone-sizes"]+flags[netmodel.RTTMatrixFlag]+flags[netmodel.LatencyMatrixFlag] != ""
-	if latency, _ := netmodel.ParseLatency(flags["latency"]); latency.Source != "" {
+	if latency, _ := settings.ParseLatency(flags["latency"]); latency.Source != "" {
 		return problem.Usagef("--latency %s needs a graph file, which advise does not read", latency.Source).
 			WithHint("give a latency like 10ms, or a table with --rtt-matrix")
 	}
@@ -101,7 +104,7 @@ func (n *network) sampleLatencies() {
 	for zone, size := range n.setup.Topology.GroupSizes() {
 		zoneOf = append(zoneOf, slices.Repeat([]int{zone}, size)...)
 	}
-	latency, random := n.setup.Links.Latencies(zoneOf, seed), rand.New(rand.NewPCG(seed, seed))
+	latency, random := sim.Latencies(n.setup.Links, zoneOf, seed), rand.New(rand.NewPCG(seed, seed))
 	roundTrip := func(a, b int) time.Duration { return latency(a, b) + latency(b, a) }
 	other := func(node int) int { return (node + 1 + random.IntN(n.nodes-1)) % n.nodes }
 	var sum time.Duration
@@ -118,7 +121,7 @@ func (n *network) sampleLatencies() {
 }
 
 // longestInMatrix returns the longest round trip between two rows. A sample may miss a small region.
-func longestInMatrix(table *netmodel.Table) (longest time.Duration) {
+func longestInMatrix(table *link.Table) (longest time.Duration) {
 	if table == nil {
 		return 0
 	}

@@ -19,7 +19,7 @@ import (
 )
 
 // settings reads words like latency=1ms.
-func settings(words string) (all []param.Setting) {
+func paramsOf(words string) (all []param.Setting) {
 	for word := range strings.FieldsSeq(words) {
 		name, value, _ := strings.Cut(word, "=")
 		all = append(all, param.Setting{Name: name, Value: value})
@@ -64,7 +64,7 @@ func TestParseRate(t *testing.T) {
 
 func TestFormulasByHand(t *testing.T) {
 	t.Parallel()
-	n := networkOf(t, Question{Nodes: 100, Loss: 0.1, Network: settings("latency=10ms")})
+	n := networkOf(t, Question{Nodes: 100, Loss: 0.1, Network: paramsOf("latency=10ms")})
 	m := n.model(n.start, 100)
 	assert.Equal(t, 20*time.Millisecond, n.longestRoundTrip)
 	assert.InDelta(t, 8, m.minSuspicion(), 1e-9)
@@ -88,9 +88,9 @@ func TestRecommendations(t *testing.T) {
 		"keeps confirmations": {Question{Goals: Goals{Detect: 8 * s}}, "interval=600ms timeout=300ms"},
 		"long pause":          {Question{Goals: Goals{Pause: 15 * s}}, "interval=1.5s"},
 		"loss":                {Question{Loss: 0.1, Goals: Goals{FalseAlarms: Rate{PerHour: 1e-3}}}, "retransmit=6"},
-		"slow links": {Question{Network: settings("latency=300ms"), Goals: Goals{Detect: 60 * s}},
+		"slow links": {Question{Network: paramsOf("latency=300ms"), Goals: Goals{Detect: 60 * s}},
 			"interval=2s timeout=790ms"},
-		"own settings": {Question{Params: settings("SuspicionMult=8"), Goals: Goals{Detect: 16 * s}}, "suspicion=5"},
+		"own settings": {Question{Params: paramsOf("SuspicionMult=8"), Goals: Goals{Detect: 16 * s}}, "suspicion=5"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -117,7 +117,7 @@ func TestImpossibleGoals(t *testing.T) {
 	assert.Equal(t, Verdicts{Detect: Missed, Pause: Predicted}, a.Closest.Verdicts)
 	assert.Regexp(t, `a detection time of 2\d\.?\d?s and a pause of 2\d`, problem.HintOf(a.Err()))
 
-	q.Network = settings("latency=1m")
+	q.Network = paramsOf("latency=1m")
 	a, err = Run(t.Context(), q, Options{Theory: true})
 	require.NoError(t, err)
 	assert.EqualError(t, a.Err(), "no probe interval up to 1m30s fits a round trip of 120s")
@@ -127,7 +127,7 @@ func TestImpossibleGoals(t *testing.T) {
 // The block must have all that differs from Consul's defaults, and not only the changes.
 func TestConsulConfig(t *testing.T) {
 	t.Parallel()
-	q := Question{Nodes: 100, Preset: preset(t, "consul-wan"), Params: settings("gossip_interval=1s indirect=5"),
+	q := Question{Nodes: 100, Preset: preset(t, "consul-wan"), Params: paramsOf("gossip_interval=1s indirect=5"),
 		Goals: Goals{Detect: 55 * time.Second}}
 	a, err := Run(t.Context(), q, Options{Theory: true})
 	require.NoError(t, err)
@@ -185,7 +185,7 @@ func TestLargeNetworksAreScaledDown(t *testing.T) {
 	t.Parallel()
 	matrix := filepath.Join(t.TempDir(), "rtt.csv")
 	require.NoError(t, os.WriteFile(matrix, []byte(",a,b,c\na,1,20,300\nb,20,1,310\nc,300,310,1\n"), 0o600))
-	n := networkOf(t, Question{Network: append(settings("zone-sizes=b=60000,a=39999,c=1"),
+	n := networkOf(t, Question{Network: append(paramsOf("zone-sizes=b=60000,a=39999,c=1"),
 		param.Setting{Name: "rtt-matrix", Value: matrix})})
 	assert.Equal(t, 310*time.Millisecond, n.longestRoundTrip, "the region with one node counts")
 	words := n.words(n.start, 1000)
@@ -207,7 +207,7 @@ func TestInterrupt(t *testing.T) {
 func TestLongFormulasMatchSimulations(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	q := Question{Nodes: 60, Loss: 0.1, Preset: preset(t, "memberlist-local"), Params: settings("retransmit=3")}
+	q := Question{Nodes: 60, Loss: 0.1, Preset: preset(t, "memberlist-local"), Params: paramsOf("retransmit=3")}
 	n := networkOf(t, q)
 	c := n.newChecker(n.start, n.nodes, Options{Seed: 1})
 	c.budget /= 2

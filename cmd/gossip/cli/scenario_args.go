@@ -1,0 +1,119 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/base/parallel"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
+	"gossip/internal/study/scenario"
+	"gossip/topology"
+)
+
+// scenarioArgs describe a whole network: the arguments, the settings and --scenario.
+type scenarioArgs struct {
+	topologyArgs
+	file string
+}
+
+// addTo declares the flags. Declare a flag of the command first if a setting has the same name.
+func (a *scenarioArgs) addTo(cmd *cobra.Command, command settings.Command) {
+	a.topologyArgs.addTo(cmd, command)
+	cmd.Flags().Var(flags.Text(&a.file, "", fileNoun), "scenario",
+		"read the settings from a TOML `file`; flags override it; see gossip help scenarios")
+	registerProtocolCompletions(cmd)
+	registerCompletions(cmd, map[string]completer{"scenario": completeFiles(), "values": completeFiles(),
+		"data": completeFiles(), "preset": completePresets})
+}
+
+// readFile takes the settings that the command line lacks from the scenario file, if there is one.
+func (a *scenarioArgs) readFile(ctx context.Context) error {
+	if a.file == "" {
+		return nil
+	}
+	const maxSize = 1 << 20 // bytes
+	content, err := parallel.Interruptible(ctx, func() ([]byte, error) { return nodecmd.ReadInput(a.file, maxSize) })
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if err != nil {
+		return problem.Usagef("--scenario: %v", err).WithHint("give the path of a TOML file; see gossip help scenarios")
+	}
+	return a.ReadFile(a.file, content)
+}
+
+// networkArgs are the scenarioArgs of a command that starts one network of processes.
+type networkArgs struct {
+	scenarioArgs
+	sweep *scenario.Sweep
+	setup *scenario.Setup
+	graph *topology.Graph
+}
+
+// read checks the settings, and generates the graph. hosts is 0 for a network on this machine.
+func (a *networkArgs) read(ctx context.Context, args []string, hosts int) (err error) {
+	a.Topology = args
+	if err := a.readFile(ctx); err != nil {
+		return err
+	}
+	if a.sweep, err = parallel.Interruptible(ctx, a.Single); err != nil { // it may read from pipes
+		return err
+	}
+	a.setup = a.sweep.Points[0].Setup
+	if err := cluster.CheckSize(a.setup.Topology, hosts); err != nil {
+		return err
+	}
+	a.graph, err = a.setup.Draw(a.chooseSeed(a.setup.Topology.Kind))
+	return err
+}
+
+// printNotes says how the settings were understood.
+func (a *networkArgs) printNotes(c *cli) {
+	w := a.sweep
+	c.noteNetwork(slices.Concat(a.FileNotes, w.UnusedNotes, w.ParamNotes)...)
+	if a.setup.Data != nil {
+		c.noteNetwork(cmp.Or(a.Text("data"), "the synthetic data") + " has " + a.Data.Summary)
+	}
+	if c.quiet {
+		return
+	}
+	c.noteNetwork(w.NetworkNotes...)
+	for _, note := range w.Notes {
+		c.noteUnlessJSON("note: %s", note)
+	}
+	notePreset(c, &a.Preset, a.Topology)
+	if w.TopologyNote != "" {
+		c.noteNetwork(w.TopologyNote)
+	}
+	a.noteSeed(c)
+	noteGraphFile(c, a.graph.FileInfo())
+}
+
+// notePreset says which settings a preset has led to, with the arguments TOPOLOGY [PARAM].
+func notePreset(c *cli, preset *scenario.PresetUse, args []string) {
+	if preset.Name == "" {
+		return
+	}
+	c.noteNetwork(preset.Notes...)
+	line := "preset " + preset.Name + ": " + text.Printable(strings.Join(slices.Concat(args, preset.Words()), " "))
+	c.noteUnlessJSON("%s", strings.ReplaceAll(strings.Join(text.Wrap(line, text.Width), "\n"), text.NoBreak, " "))
+}
+
+// scenarioFlagGroups returns the sections of the settings for the help. own has the command's other flags in these
+// sections, as flagGroup.flags takes them.
+func scenarioFlagGroups(own map[settings.Section]string, more ...flagGroup) (groups []flagGroup) {
+	usual := map[settings.Section]string{settings.ProtocolSection: "preset *", settings.RunSection: "scenario *"}
+	for _, section := range settings.Sections() {
+		groups = append(groups, flagGroup{string(section), cmp.Or(own[section], usual[section], "*")})
+	}
+	return append(groups, more...)
+}

@@ -1,0 +1,11 @@
+// Package model groups the description of a network, which all drivers share.
+//
+//	settings  the table of all settings, with their needs and the commands that support them
+//	link      the link model: latencies, losses, duplicates, and the rules of faults
+//	uplink    the upload that the links of a node share
+//	netmodel  latency tables from matrices, edges and coordinates
+//	fault     the syntax of faults, and their timeline
+//	spread    the one definition of coverage, redundancy and delivery times
+//	filler    random texts with a stated entropy, for networks that compress
+//	flags     types of flags
+package model

@@ -1,0 +1,276 @@
+package link
+
+import (
+	"fmt"
+	"math/bits"
+	"sort"
+	"strings"
+	"sync"
+	"time"
+)
+
+// Latency is the distribution of the time that a packet takes. The zero value means no time.
+type Latency struct {
+	kind latencyKind
+	a, b time.Duration
+	base time.Duration // added to each draw; 0 in a constant latency
+}
+
+type latencyKind uint8
+
+const (
+	constant latencyKind = iota
+	uniform
+	exponential
+	normal
+)
+
+// Constant takes d for every packet.
+func Constant(d time.Duration) Latency { return Latency{kind: constant, a: d} }
+
+// Uniform is distributed uniformly from low to high.
+func Uniform(low, high time.Duration) Latency { return Latency{kind: uniform, a: low, b: high} }
+
+// Exponential is distributed exponentially.
+func Exponential(mean time.Duration) Latency { return Latency{kind: exponential, a: mean} }
+
+// Normal is distributed normally. Negative values become 0.
+func Normal(mean, deviation time.Duration) Latency {
+	return Latency{kind: normal, a: mean, b: deviation}
+}
+
+// Plus returns the latency of packets that take d longer, up to MaxLatency.
+func (l Latency) Plus(d time.Duration) Latency {
+	if l.kind == constant {
+		return Constant(min(l.a+d, MaxLatency))
+	}
+	l.base = min(l.base+d, MaxLatency)
+	return l
+}
+
+// String returns the form that ParseLatency reads.
+func (l Latency) String() string {
+	if base := l.base; base > 0 {
+		l.base = 0
+		return base.String() + "+" + l.String()
+	}
+	switch l.kind {
+	case uniform:
+		return fmt.Sprintf("%v..%v", l.a, l.b)
+	case exponential:
+		return fmt.Sprintf("exp:%v", l.a)
+	case normal:
+		return fmt.Sprintf("normal:%v,%v", l.a, l.b)
+	}
+	return l.a.String()
+}
+
+// TextOrEmpty is String, but returns "" if packets take no time.
+func (l Latency) TextOrEmpty() string {
+	if l.Longest() == 0 {
+		return ""
+	}
+	return l.String()
+}
+
+// Times returns the latency of links that take factor times as long, up to MaxLatency.
+func (l Latency) Times(factor float64) Latency {
+	l.a = time.Duration(min(float64(l.a)*factor, float64(MaxLatency)))
+	l.b = time.Duration(min(float64(l.b)*factor, float64(MaxLatency)))
+	l.base = time.Duration(min(float64(l.base)*factor, float64(MaxLatency)))
+	return l
+}
+
+// MaxLatency is the largest time that ParseLatency accepts.
+const MaxLatency = time.Hour
+
+// ParseLatency reads a latency: 10ms, 5ms..20ms (uniform), exp:10ms (mean), normal:10ms,2ms (mean and
+// standard deviation), or a constant plus one of these, such as 40ms+exp:2ms.
+func ParseLatency(text string) (Latency, error) {
+	first, rest, isSum := strings.Cut(text, "+")
+	base, err := parseTime(first)
+	if !isSum || err != nil { // the plus may be a sign
+		return parseDistribution(text)
+	}
+	latency, err := parseDistribution(rest)
+	return latency.Plus(base), err
+}
+
+func parseDistribution(text string) (Latency, error) {
+	if mean, ok := strings.CutPrefix(text, "exp:"); ok {
+		d, err := parseTime(mean)
+		return Exponential(d), err
+	}
+	if rest, ok := strings.CutPrefix(text, "normal:"); ok {
+		mean, deviation, err := parseTimes(rest, ",", "normal:10ms,2ms")
+		return Normal(mean, deviation), err
+	}
+	if strings.Contains(text, "..") {
+		low, high, err := parseTimes(text, "..", "5ms..20ms")
+		if err == nil && low > high {
+			err = fmt.Errorf("the range %s is reversed; write %v..%v", text, high, low)
+		}
+		return Uniform(low, high), err
+	}
+	if kind, _, ok := strings.Cut(text, ":"); ok {
+		return Latency{}, fmt.Errorf(
+			"unknown latency distribution %q; use exp:MEAN or normal:MEAN,DEVIATION", kind)
+	}
+	d, err := parseTime(text)
+	return Constant(d), err
+}
+
+func parseTimes(text, separator, example string) (a, b time.Duration, err error) {
+	first, second, ok := strings.Cut(text, separator)
+	if !ok {
+		return 0, 0, fmt.Errorf("%q must be two durations, such as %s", text, example)
+	}
+	if a, err = parseTime(first); err != nil {
+		return 0, 0, err
+	}
+	b, err = parseTime(second)
+	return a, b, err
+}
+
+func parseTime(text string) (time.Duration, error) {
+	d, err := time.ParseDuration(text)
+	if err != nil && strings.Trim(text, ".0123456789") == "" {
+		if _, err := time.ParseDuration(text + "ms"); err == nil {
+			return 0, fmt.Errorf("%q is missing a unit, as in %sms", text, text)
+		}
+	}
+	if err != nil || d < 0 || d > MaxLatency {
+		return 0, fmt.Errorf("%q is not a duration from 0 to %gh, such as 10ms", text, MaxLatency.Hours())
+	}
+	return d, nil
+}
+
+// A Sampler draws latencies of one distribution.
+type Sampler struct {
+	Latency
+	table *delayTable // nil if the distribution needs none
+}
+
+// Sampler prepares draws.
+func (l Latency) Sampler() Sampler {
+	s := Sampler{Latency: l}
+	switch l.kind {
+	case exponential:
+		s.table = exponentialTable()
+	case normal:
+		s.table = normalTable()
+	}
+	return s
+}
+
+// Fixed reports whether all packets take the same time.
+func (l Latency) Fixed() bool { return l.kind == constant }
+
+// Longest returns a time that less than one packet in a million exceeds.
+func (l Latency) Longest() time.Duration {
+	switch l.kind {
+	case uniform:
+		return l.base + l.b
+	case exponential:
+		return l.base + 14*l.a
+	case normal:
+		return l.base + l.a + 5*l.b
+	}
+	return l.a
+}
+
+// Draw turns 64 random bits into a latency in ns.
+func (s *Sampler) Draw(random uint64) int64 {
+	switch s.kind {
+	case uniform:
+		part, _ := bits.Mul64(random, uint64(s.b-s.a)+1)
+		return int64(s.base+s.a) + int64(part)
+	case exponential:
+		return int64(s.base) + timesUnits(int64(s.a), s.table.draw(random>>1))
+	case normal:
+		deviation := timesUnits(int64(s.b), s.table.draw(random>>2))
+		if random&1 == 1 {
+			deviation = -deviation
+		}
+		return int64(s.base) + max(0, int64(s.a)+deviation)
+	}
+	return int64(s.a)
+}
+
+// timesUnits multiplies a time by a result of delayTable.draw.
+func timesUnits(ns, units int64) int64 {
+	high, low := bits.Mul64(uint64(ns), uint64(units))
+	if high>>(unitBits-1) > 0 {
+		return 1<<63 - 1
+	}
+	return int64(high<<(64-unitBits) | low>>unitBits)
+}
+
+// delayTable is the upper tail of a distribution: values[i] is the chance to exceed i steps, times 2^63. We
+// use only integer arithmetic, because math.Exp and math.Log may differ in the last bit between machines,
+// and an event that comes a nanosecond earlier can change a whole run.
+type delayTable struct {
+	values []uint64
+	steps  int64 // per unit: a mean or a standard deviation
+}
+
+// unitBits is the scale of what draw returns: 2^32 is one unit.
+const unitBits = 32
+
+// draw returns the value that is exceeded with the given chance, which must be less than values[0]. It
+// interpolates linearly, with an error of less than a step squared.
+func (t *delayTable) draw(chance uint64) int64 {
+	i := sort.Search(len(t.values), func(i int) bool { return t.values[i] <= chance })
+	if i == len(t.values) {
+		return int64(i-1) << unitBits / t.steps
+	}
+	above, below := t.values[i-1], t.values[i] // above > chance >= below
+	if chance == below {
+		return int64(i) << unitBits / t.steps
+	}
+	part, _ := bits.Div64(above-chance, 0, above-below) // part of a step, times 2^64
+	return (int64(i-1)<<unitBits + int64(part>>(64-unitBits))) / t.steps
+}
+
+// exponentialTable returns e^-x in steps of 1/64 of the mean. Its first value is 2^63. All samplers share one
+// table, because a node can have thousands of peers.
+var exponentialTable = sync.OnceValue(func() *delayTable {
+	const (
+		steps  = 64
+		factor = 18160753814917686419 // 2^64 e^(-1/64)
+	)
+	t := &delayTable{steps: steps}
+	for value := uint64(1 << 63); value > 0; {
+		t.values = append(t.values, value)
+		value, _ = bits.Mul64(value, factor)
+	}
+	return t
+})
+
+// normalTable returns the upper half of the normal distribution in steps of 1/128 of the standard
+// deviation, up to 9 standard deviations. Its first value is 2^62. We compute the density e^(-x*x/2) from
+// the ratio of its values at x and x+h, which falls by the same factor in each step. Simpson's rule adds it
+// up from the far end, where the values are smallest.
+var normalTable = sync.OnceValue(func() *delayTable {
+	const (
+		steps   = 128
+		reach   = 9 * 2 * steps        // in half steps
+		peak    = 28746820885731650    // 2^64 h/sqrt(2 pi), where h is 1/256
+		ratio   = 18446603336758065834 // 2^64 e^(-h*h/2)
+		falling = 18446462600880313685 // 2^64 e^(-h*h)
+	)
+	density := make([]uint64, reach+1)
+	for i, value, r := 0, uint64(peak), uint64(ratio); i <= reach; i++ {
+		density[i] = value
+		value, _ = bits.Mul64(value, r)
+		r, _ = bits.Mul64(r, falling)
+	}
+	t := &delayTable{steps: steps, values: make([]uint64, reach/2+1)}
+	var sum uint64 // three times the integral, times 2^63
+	for i := reach - 2; i >= 0; i -= 2 {
+		sum += (density[i] + 4*density[i+1] + density[i+2]) / 2
+		t.values[i/2] = sum / 3
+	}
+	t.values[0] = 1 << 62
+	return t
+})

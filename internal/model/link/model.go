@@ -1,0 +1,75 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"gossip/internal/core/wire"
+)
+
+// Model has the settings of the links, and the rules that are in force.
+type Model struct {
+	Settings
+	zones                  []int
+	within, across, jitter Sampler // for nodes of one zone, of different zones, and with a time in the table
+	base                   Conditions
+	rules                  []Rule // in the order in which they began
+}
+
+// NewModel returns a model without rules. zones has the zone of each node by index, or is nil.
+func NewModel(s Settings, zones []int) Model {
+	return Model{Settings: s, zones: zones, base: s.conditions(),
+		within: s.Latency.Sampler(), across: cmp.Or(s.Between, s.Latency).Sampler(), jitter: s.Jitter.Sampler()}
+}
+
+// Begin puts a rule in force.
+func (m *Model) Begin(r Rule) { m.rules = append(m.rules, r) }
+
+// End removes the rule with a number, if there is one.
+func (m *Model) End(number int) {
+	m.rules = slices.DeleteFunc(m.rules, func(r Rule) bool { return r.Number == number })
+}
+
+// HasRules reports whether a rule is in force.
+func (m *Model) HasRules() bool { return len(m.rules) > 0 }
+
+// CrossesZones reports whether two nodes are in different zones.
+func (m *Model) CrossesZones(a, b int) bool { return m.zones != nil && m.zones[a] != m.zones[b] }
+
+// Delay returns the latency from one node to another: a constant, plus a draw from the sampler.
+func (m *Model) Delay(from, to int) (time.Duration, *Sampler) {
+	if m.Table != nil {
+		if measured, ok := m.Table.Between(from, to); ok {
+			return measured, &m.jitter
+		}
+	}
+	if m.CrossesZones(from, to) {
+		return 0, &m.across
+	}
+	return 0, &m.within
+}
+
+// Conditions returns what the settings and the rules do to a packet from one node to another.
+func (m *Model) Conditions(from, to int) Conditions {
+	c := m.base
+	for i := range m.rules {
+		if r := &m.rules[i]; r.Links.Has(from, to) {
+			if !c.Drops() {
+				c.Cause = r.Number
+			}
+			c = r.Effect(c, r.Amount)
+		}
+	}
+	return c
+}
+
+// Wire returns all that a real node must know about its link to another one.
+func (m *Model) Wire(from, to int) wire.Conditions {
+	c := m.Conditions(from, to)
+	base, sampler := m.Delay(from, to)
+	w := c.toWire()
+	w.Latency = sampler.Plus(base).Times(c.Factor).TextOrEmpty()
+	w.Processing, w.Upload = m.Processing.TextOrEmpty(), m.Uploads.Of(from)
+	return w
+}

@@ -1,0 +1,118 @@
+package link
+
+import (
+	"slices"
+
+	"gossip/internal/core/gossip"
+)
+
+// A Rule is a fault of some links.
+type Rule struct {
+	Number int // of the fault
+	Links  Set
+	Effect Effect
+	Amount float64 // for the effect
+}
+
+// An Effect returns the conditions of a link with a rule applied. The row of a fault in fault.Kinds names it.
+type Effect func(c Conditions, amount float64) Conditions
+
+// Cut drops all packets, while the link stays up.
+func Cut(c Conditions, _ float64) Conditions {
+	c.IsCut = true
+	return c
+}
+
+// Separate takes the link down.
+func Separate(c Conditions, _ float64) Conditions {
+	c.IsSeparated = true
+	return c
+}
+
+// Slow multiplies the latency. Of several factors, the largest counts.
+func Slow(c Conditions, factor float64) Conditions {
+	c.Factor = max(c.Factor, factor)
+	return c
+}
+
+// A Set is some directions of links. It also answers for nodes that join later, which no list names.
+type Set struct {
+	shape         shape
+	nodes, others nodeSet
+	groups        []int32 // by node index, from 1
+}
+
+type shape uint8
+
+const (
+	touching shape = iota
+	directed
+	across
+)
+
+// Touching returns the links that begin or end at one of some nodes.
+func Touching(ids []int) Set { return Set{shape: touching, nodes: newNodeSet(ids)} }
+
+// Directed returns the directions from some nodes to others.
+func Directed(from, to []int) Set {
+	return Set{shape: directed, nodes: newNodeSet(from), others: newNodeSet(to)}
+}
+
+// Across returns the links between different groups. The nodes in no group are one more group.
+func Across(groups [][]int) Set {
+	s := Set{shape: across, nodes: newNodeSet(slices.Concat(groups...))}
+	s.groups = make([]int32, 64*len(s.nodes))
+	for g, ids := range groups {
+		for _, id := range ids {
+			if s.nodes.has(id - 1) {
+				s.groups[id-1] = int32(g + 1)
+			}
+		}
+	}
+	return s
+}
+
+// Has reports whether the direction from one node to another is in the set.
+func (s *Set) Has(from, to int) bool {
+	switch s.shape {
+	case directed:
+		return s.nodes.has(from) && s.others.has(to)
+	case across:
+		return s.Group(from) != s.Group(to)
+	}
+	return s.nodes.has(from) || s.nodes.has(to)
+}
+
+// Names reports whether a node was listed. For Directed, only the senders count.
+func (s *Set) Names(node int) bool { return s.nodes.has(node) }
+
+// Group returns the number of a node's group from 1, or 0 if it is in none.
+func (s *Set) Group(node int) int {
+	if uint(node) < uint(len(s.groups)) {
+		return int(s.groups[node])
+	}
+	return 0
+}
+
+// nodeSet has a bit for each node index.
+type nodeSet []uint64
+
+// newNodeSet skips impossible IDs, which a damaged state file may have.
+func newNodeSet(ids []int) (set nodeSet) {
+	for _, id := range ids {
+		if id < 1 || id > gossip.MaxNodeID {
+			continue
+		}
+		word := (id - 1) / 64
+		if missing := word + 1 - len(set); missing > 0 {
+			set = append(set, make(nodeSet, missing)...)
+		}
+		set[word] |= 1 << ((id - 1) % 64)
+	}
+	return set
+}
+
+func (s nodeSet) has(node int) bool {
+	word := uint(node) / 64
+	return word < uint(len(s)) && s[word]>>(uint(node)%64)&1 == 1
+}

@@ -1,0 +1,23 @@
+package link
+
+// Texts has the optional delays and limits of a network as their flags take them, for results.
+// Later settings are only in settings.Network.Texts.
+type Texts struct {
+	Between    string `json:"latency_between,omitempty"`
+	Table      string `json:"latency_table,omitempty"` // see Table.Source
+	Jitter     string `json:"latency_jitter,omitempty"`
+	Processing string `json:"processing_delay,omitempty"`
+	Upload     string `json:"upload,omitempty"`
+}
+
+// Texts leaves the texts empty for what the network does not have.
+func (s Settings) Texts() Texts {
+	t := Texts{Between: s.Between.TextOrEmpty(), Jitter: s.Jitter.TextOrEmpty(), Processing: s.Processing.TextOrEmpty()}
+	if s.Table != nil {
+		t.Table = s.Table.Source
+	}
+	if s.Uploads != nil {
+		t.Upload = s.Uploads.Text
+	}
+	return t
+}

@@ -1,0 +1,249 @@
+package settings
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/base/lazyre"
+	"gossip/internal/core/param"
+	"gossip/internal/model/flags"
+)
+
+// Domain is the set of values that a setting can have.
+type Domain struct {
+	kind      Kind
+	noun      string   // describes a value and its bounds, for errors
+	words     []string // the words allowed; nil: any
+	low, high float64  // bounds of numbers
+
+	// canonical returns the one form that all spellings of a word share; nil: each word has one spelling.
+	canonical func(text string) (string, error)
+	// numbers are allowed beside the words, also as ranges; nil: none.
+	numbers *Domain
+	// parseOwn reads a whole text, for values with commas of their own; nil: Parse does.
+	parseOwn func(text string) ([]Value, error)
+	// hasOwnCommas reports whether the commas of a text are within one value; nil means never.
+	hasOwnCommas func(text string) bool
+
+	isFile   bool     // see File
+	keywords []string // that are no paths
+}
+
+// DomainOf returns the domain of all values of a kind.
+func DomainOf(k Kind) Domain {
+	noun := [...]string{"a word", "true or false", "a whole number", "a number",
+		"a fraction (like 0.02 or 2%)", "a size like 1MiB or 100000", "a duration like 10ms",
+		"a rate like 10MB or 50Mbit"}[k]
+	d := Domain{kind: k, noun: noun, low: math.Inf(-1), high: math.Inf(1)}
+	if k == BoolValue {
+		d.words = []string{"true", "false"}
+	}
+	return d
+}
+
+// Words returns the domain of the given words, or of any word if none are given.
+func Words(noun string, words ...string) Domain { return Domain{noun: noun, words: words} }
+
+// Between returns the domain of the numbers from low to high. The bounds are written as values are.
+func Between(k Kind, low, high string) Domain {
+	d := DomainOf(k)
+	d.low, _ = k.Parse(low)
+	d.high, _ = k.Parse(high)
+	d.noun += " from " + low + " to " + high
+	return d
+}
+
+// Called returns the domain with another description for errors.
+func (d Domain) Called(noun string) Domain {
+	d.noun = noun
+	return d
+}
+
+// ParamDomain returns the domain of a parameter of a protocol. The protocol checks the bounds.
+func ParamDomain(p param.Param) Domain {
+	switch p.Type {
+	case param.Boolean:
+		return DomainOf(BoolValue)
+	case param.Choice:
+		return Words("one of "+strings.Join(p.Choices, ", "), p.Choices...)
+	case param.Duration:
+		return DomainOf(DurationValue)
+	case param.Integer:
+		return DomainOf(Whole)
+	case param.Number:
+		return DomainOf(Decimal)
+	}
+	return DomainOf(Share)
+}
+
+// invalidValue is the error for a text that is not in a domain.
+type invalidValue struct{ text, noun string }
+
+func (e *invalidValue) Error() string { return fmt.Sprintf("%q is not %s", e.text, e.noun) }
+
+// explainOnly shortens the error about a value if that is the whole text.
+func explainOnly(err error, text string) error {
+	if bad, ok := errors.AsType[*invalidValue](err); ok && bad.text == text {
+		return errors.New("it must be " + bad.noun)
+	}
+	return err
+}
+
+// Parse reads the values of a setting: one, a list (1,2,5), a range (1..5, 0..0.5:0.1), or a list with
+// ranges in it (1,2,5..8). The step of whole numbers is 1 by default; other numbers need a step. A range
+// includes its end if a step hits it.
+func (d Domain) Parse(text string) ([]Value, error) {
+	if d.parseOwn != nil {
+		return d.parseOwn(text)
+	}
+	var values, typed []Value // typed keeps percentages, for errors
+	for _, piece := range SplitList(text) {
+		piece = strings.TrimSpace(piece)
+		more, err := d.parsePiece(piece)
+		if err != nil {
+			return nil, explainOnly(err, text)
+		}
+		if len(values)+len(more) > MaxPoints {
+			return nil, fmt.Errorf("the list has more than %d values", MaxPoints)
+		}
+		values = append(values, more...)
+		for _, v := range more {
+			if v.Kind == Share && strings.Contains(piece, "%") {
+				v.Text = v.Percentage()
+			}
+			typed = append(typed, v)
+		}
+	}
+	return values, d.checkDistinct(typed)
+}
+
+// SplitList splits a list at its commas, except that within a normal distribution: normal:10ms,2ms.
+func SplitList(text string) []string { return listItem().FindAllString(text, -1) }
+
+var listItem = lazyre.New(`[^,]*normal:[^,]*,[^,]*|[^,]*`)
+
+// checkDistinct refuses a value that is given twice, also in two spellings.
+func (d Domain) checkDistinct(values []Value) error {
+	seen := make(map[string]string, len(values))
+	for _, v := range values {
+		key := v.Text // the same for all spellings of a value
+		if v.Numeric() {
+			key = strconv.FormatFloat(v.Number, 'g', -1, 64)
+		} else if d.canonical != nil {
+			key, _ = d.canonical(v.Text)
+		}
+		first, twice := seen[key]
+		switch {
+		case !twice:
+			seen[key] = v.Text
+		case first == v.Text:
+			return fmt.Errorf("%s is listed twice", v.Text)
+		default:
+			return fmt.Errorf("%s is listed twice: %s is the same value", first, v.Text)
+		}
+	}
+	return nil
+}
+
+// parsePiece reads one value or one range.
+func (d Domain) parsePiece(text string) ([]Value, error) {
+	low, rest, isRange := strings.Cut(text, "..")
+	switch {
+	case isRange && d.kind >= Whole:
+		return d.parseRange(text, low, rest)
+	case isRange && d.numbers != nil:
+		values, err := d.numbers.parseRange(text, low, rest)
+		for i := range values {
+			values[i] = Value{Text: values[i].Text, Kind: d.kind}
+		}
+		return values, err
+	}
+	v, err := d.ParseValue(text)
+	return []Value{v}, err
+}
+
+// ParseValue reads one value. Its text stays as typed, except for unusual forms of numbers, such as .5 for
+// 0.5.
+func (d Domain) ParseValue(text string) (Value, error) {
+	if d.kind < Whole {
+		if text == "" || d.words != nil && !slices.Contains(d.words, text) {
+			return Value{}, &invalidValue{text, d.noun}
+		}
+		if d.canonical != nil {
+			if _, err := d.canonical(text); err != nil {
+				return Value{}, err
+			}
+		}
+		return Value{Text: text, Kind: d.kind}, nil
+	}
+	x, ok := d.kind.Parse(text)
+	if !ok || x < d.low || x > d.high {
+		return Value{}, &invalidValue{text, d.noun + flags.SuggestPercent(text, d.low, d.high)}
+	}
+	rewrite := d.kind == Whole || !json.Valid([]byte(text))
+	if d.kind == DurationValue {
+		rewrite = x == 0
+	}
+	if rewrite && d.kind != Rate {
+		text = d.kind.Format(x)
+	}
+	return Value{Text: text, Kind: d.kind, Number: x}, nil
+}
+
+// parseRange reads low..high or low..high:step.
+func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
+	high, by, stepped := strings.Cut(rest, ":")
+	from, err := d.ParseValue(low)
+	if err != nil {
+		return nil, err
+	}
+	to, err := d.ParseValue(high)
+	if err != nil {
+		return nil, err
+	}
+	step := 0.0
+	if d.kind == Whole {
+		step = 1
+	}
+	if stepped {
+		var ok bool
+		if step, ok = d.kind.Parse(by); !ok {
+			return nil, fmt.Errorf("the step %q of %s must have the same type as the values", by, text)
+		}
+		if step <= 0 {
+			return nil, fmt.Errorf("the step %q of %s must be positive", by, text)
+		}
+	}
+	length := to.Number - from.Number
+	switch {
+	case step == 0 && length > 0:
+		tenth := d.kind.formatLike(length/10, high)
+		if strings.HasSuffix(high, "%") {
+			tenth = new(flags.Fraction(length / 10)).String()
+		}
+		return nil, fmt.Errorf("%s needs a step, like %s..%s:%s", text, low, high, tenth)
+	case step == 0:
+		return nil, fmt.Errorf("%s needs a step, like %s..%s:STEP", text, low, high)
+	case length < 0:
+		return nil, fmt.Errorf("the range %s is descending; write %s..%s", text, high, low)
+	case length/step >= MaxPoints:
+		return nil, fmt.Errorf("%s has more than %d values", text, MaxPoints)
+	}
+	const rounding = 1e-6 // of a step: 0.3 / 0.1 is a little less than 3
+	values := make([]Value, int(length/step+rounding)+1)
+	for i := range values {
+		x := from.Number + float64(i)*step // adding up the steps would add up their errors
+		if math.Abs(x) < rounding*step {
+			x = 0
+		}
+		if values[i], err = d.ParseValue(d.kind.formatLike(x, high)); err != nil {
+			return nil, err
+		}
+	}
+	return values, nil
+}

@@ -1,0 +1,127 @@
+package settings
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/pflag"
+)
+
+// A Flag is a row as one command has it, with its values. Unless the row has a Var, it is the flag's pflag.Value.
+type Flag struct {
+	Row
+	Text   string  // all that was given, as one list
+	Values []Value // given, or by default
+
+	command  Command
+	declared *pflag.Flag
+}
+
+// sectionAnnotation holds the Section of a flag.
+const sectionAnnotation = "gossip_section"
+
+// SectionOf returns the section of a flag, or "" if it is no setting.
+func SectionOf(f *pflag.Flag) Section {
+	return Section(strings.Join(f.Annotations[sectionAnnotation], ""))
+}
+
+func declare(fs *pflag.FlagSet, c Command, row Row) *Flag {
+	f := &Flag{Row: row.in(c), command: c}
+	if f.Default != "" {
+		f.Values, _ = f.parse(f.Default) // a test checks the defaults
+	}
+	f.declared = fs.VarPF(cmp.Or[pflag.Value](f.Var, f), f.Name, f.Short, f.Help)
+	f.declared.Hidden = !f.For.Has(c)
+	f.declared.Annotations = map[string][]string{sectionAnnotation: {string(f.Section)}}
+	if f.isSwitch() {
+		f.declared.NoOptDefVal = "true"
+	}
+	if f.isSwitch() && !f.IsList() {
+		f.declared.DefValue = "false"
+	}
+	return f
+}
+
+// Key returns the name of the setting in results.
+func (f *Flag) Key() string { return strings.ReplaceAll(f.Name, "-", "_") }
+
+// IsList reports whether the flag takes several values, and adds to them when it is repeated.
+func (f *Flag) IsList() bool { return f.Var == nil && f.Form == List && Sweeps.Has(f.command) }
+
+func (f *Flag) isGiven() bool { return f.declared.Changed }
+
+func (f *Flag) isSwitch() bool { return f.Domain.kind == BoolValue }
+
+func (f *Flag) isNeutral() bool { return f.Neutral != "" && f.String() == f.Neutral }
+
+// Set implements pflag.Value.
+func (f *Flag) Set(arg string) (err error) {
+	switch {
+	case f.Form == Repeated:
+		f.Values = append(f.Values, Value{Text: arg})
+		return nil
+	case f.IsList(), f.hasOwnCommas():
+		f.Text = strings.TrimPrefix(f.Text+","+arg, ",")
+	default:
+		f.Text = arg
+	}
+	f.Values, err = f.parse(f.Text)
+	return err
+}
+
+func (f *Flag) hasOwnCommas() bool {
+	return f.Domain.hasOwnCommas != nil && f.Domain.hasOwnCommas(f.Text)
+}
+
+func (f *Flag) parse(arg string) ([]Value, error) {
+	if isOn, err := strconv.ParseBool(arg); err == nil && f.isSwitch() {
+		arg = strconv.FormatBool(isOn)
+	}
+	if f.Form == Single {
+		v, err := f.Domain.ParseValue(arg)
+		return []Value{v}, explainOnly(err, arg)
+	}
+	values, err := f.Domain.Parse(arg)
+	if len(values) > 1 && !f.IsList() {
+		return nil, f.command.OneValueError()
+	}
+	return values, err
+}
+
+// OneValueError says that the command does not sweep.
+func (c Command) OneValueError() error {
+	return fmt.Errorf("gossip %v takes one value; only simulate and run take a list", c)
+}
+
+// Texts returns the text of each value.
+func (f *Flag) Texts() (texts []string) {
+	for _, v := range f.Values {
+		texts = append(texts, v.Text)
+	}
+	return texts
+}
+
+func (f *Flag) String() string {
+	switch {
+	case f.Var != nil:
+		return f.Var.String()
+	case f.hasOwnCommas():
+		return f.Text
+	}
+	return strings.Join(f.Texts(), ",")
+}
+
+// Type implements pflag.Value. Cobra offers a flag again if its type contains "Array".
+func (f *Flag) Type() string {
+	switch {
+	case f.isSwitch():
+		return "bool"
+	case f.Form == Repeated:
+		return "stringArray"
+	case f.Domain.kind == Whole && !f.IsList():
+		return "int"
+	}
+	return "number"
+}

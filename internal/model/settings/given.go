@@ -1,0 +1,158 @@
+package settings
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/core/gossip"
+	"gossip/internal/files/datafile"
+	"gossip/internal/model/filler"
+	"gossip/internal/model/flags"
+	"gossip/internal/plugin/catalog"
+)
+
+const paramFlag = "param"
+
+// Given has the settings of one command, from its flags, a scenario file or a preset.
+type Given struct {
+	Command Command
+	FlagSet *pflag.FlagSet
+	All     []*Flag // in the order of the table
+	Params  flags.Params
+}
+
+// Bind declares the flags of those rows of the table and of more that a command supports. The commands of AllDrivers
+// also get each other's rows as hidden flags, so that CheckCommand can say where they apply. A flag that the command
+// has declared already keeps its own meaning.
+func Bind(fs *pflag.FlagSet, c Command, more ...Row) *Given {
+	g := &Given{Command: c, FlagSet: fs}
+	rows := slices.Concat(table(), more)
+	for _, section := range Sections() {
+		for _, row := range rows {
+			if row.Section != section || fs.Lookup(row.Name) != nil {
+				continue
+			}
+			if row.Name == paramFlag {
+				row.Var = &g.Params
+			}
+			if row.For.Has(c) || AllDrivers.Has(c) && AllDrivers.Has(row.For) {
+				g.All = append(g.All, declare(fs, c, row))
+			}
+		}
+	}
+	return g
+}
+
+// Flag returns the flag of a setting, or nil if the command has none.
+func (g *Given) Flag(name string) *Flag {
+	if i := slices.IndexFunc(g.All, func(f *Flag) bool { return f.Name == name }); i >= 0 {
+		return g.All[i]
+	}
+	return nil
+}
+
+// Supports reports whether the command can carry out a setting.
+func (g *Given) Supports(name string) bool {
+	f := g.Flag(name)
+	return f != nil && f.For.Has(g.Command)
+}
+
+// IsGiven reports whether a flag, the scenario file or the preset has a value for a setting.
+func (g *Given) IsGiven(name string) bool { return g.FlagSet.Changed(name) }
+
+// Text returns the values of a setting as its flag takes them, or "" if it has none.
+func (g *Given) Text(name string) string {
+	if f := g.Flag(name); f != nil {
+		return f.String()
+	}
+	return ""
+}
+
+// IsOn reports whether a switch is true.
+func (g *Given) IsOn(name string) bool { return g.Text(name) == "true" }
+
+// Names returns the names of the given settings, in the order of the table.
+func (g *Given) Names() (names []string) {
+	for _, f := range g.All {
+		if f.isGiven() {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// Apply puts the settings into a network that has its protocol, if it needs one. In a sweep, point has the value
+// of each list by its key.
+func (g *Given) Apply(n *Network, point map[string]Value) {
+	n.Load = Load{Count: 1, Node: 1}
+	if n.Protocol != nil && n.Protocol.Info().Aggregates() {
+		n.Error = 1e-6
+	}
+	for _, f := range g.All {
+		if f.Row.Set == nil || f.Values == nil || !f.For.Has(g.Command) {
+			continue
+		}
+		if !f.IsList() {
+			f.Row.Set(n, f.Values[0])
+		} else if v, ok := point[f.Key()]; ok {
+			f.Row.Set(n, v)
+		}
+	}
+	if n.Protocol != nil && !n.Protocol.Info().SpreadsMessages() {
+		n.Load = Load{}
+	}
+	n.chooseEntropy()
+}
+
+// chooseEntropy makes the texts of --size and --urgent-size random if the nodes compress them, and only then.
+func (n *Network) chooseEntropy() {
+	if !n.Node.Compress || n.Load.Size == 0 && n.Load.UrgentSize == 0 {
+		n.Load.Entropy = nil
+	} else if n.Load.Entropy == nil {
+		n.Load.Entropy = new(filler.DefaultEntropy)
+	}
+}
+
+// Protocol returns the one protocol of real nodes. It gives the parameters their full names.
+func (g *Given) Protocol() (*gossip.Protocol, error) {
+	for _, name := range []string{"protocol", "membership"} {
+		if list := g.Text(name); strings.Contains(list, ",") {
+			return nil, problem.Usagef("--%s %s: %v", name, list, g.Command.OneValueError())
+		}
+	}
+	if _, err := catalog.ParseProtocol(g.Text("protocol")); err != nil {
+		return nil, err
+	}
+	if name := g.Params.Repeated(); name != "" {
+		return nil, problem.Usagef("--param: %s is given twice", name).WithHint("give each parameter once")
+	}
+	protocol, err := catalog.NewProtocolOver(g.Text("membership"), g.ProtocolName(), g.Params.Values())
+	if err != nil {
+		return nil, problem.AsUsage(err)
+	}
+	for i, param := range g.Params {
+		g.Params[i].Name = catalog.FullParamName(protocol.Membership(), g.ProtocolName(), param.Name)
+	}
+	if pairing := protocol.Pairing(); pairing != gossip.NoPairing {
+		return nil, problem.Usagef("pairing=%s needs a central coordinator to pair the nodes, "+
+			"and a real network has none", pairing).
+			WithHint("omit the pairing parameter, or use gossip simulate --synchronous")
+	}
+	return protocol, nil
+}
+
+// ProtocolName returns the name that Protocol passes to the catalog. It is empty if the membership chooses.
+func (g *Given) ProtocolName() string {
+	if g.IsGiven("membership") && !g.IsGiven("protocol") {
+		return ""
+	}
+	return g.Text("protocol")
+}
+
+// DataSource returns the values of --data and --label.
+func (g *Given) DataSource() datafile.Source {
+	return datafile.Source{Path: g.Text("data"), Label: g.Text("label")}
+}

@@ -1,0 +1,163 @@
+package settings
+
+import (
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
+	"gossip/internal/plugin/catalog"
+)
+
+// A Need is a condition under which a setting has an effect, or a metric has a value.
+type Need struct {
+	Holds func(*Network) bool
+	// Error says that the condition does not hold for something like "--size", and what to do.
+	Error func(what string, n *Network) error
+	// AtAnyPoint makes one point of a sweep enough. Otherwise, a setting is refused if any point lacks its need.
+	AtAnyPoint bool
+}
+
+// newNeed returns a need whose error is a format with a verb for the setting.
+func newNeed(format, hint string, holds func(*Network) bool) *Need {
+	return &Need{Holds: holds, Error: func(what string, _ *Network) error {
+		return problem.Usagef(format, what).WithHint(hint)
+	}}
+}
+
+func atAnyPoint(need *Need) *Need {
+	need.AtAnyPoint = true
+	return need
+}
+
+// The needs of time and links.
+var (
+	ContinuousTime = newNeed("%s cannot be used with --synchronous",
+		"synchronous rounds do not model delays; omit one of the two flags",
+		func(n *Network) bool { return !n.Rounds.Synchronous })
+	rounds = newNeed("%s applies only to synchronous rounds", "add --synchronous",
+		func(n *Network) bool { return n.Rounds.Synchronous })
+	limitToHunt = newNeed("%s needs a connection limit: without one, no contact is rejected",
+		"add --connection-limit 1, or omit --hunt",
+		func(n *Network) bool { return n.Rounds.Hunt == 0 || n.Rounds.ConnectionLimit > 0 })
+	randomLatency = newNeed("%s has no effect, because no latency is random", "",
+		func(n *Network) bool { return !n.Links.HasFixedLatency() })
+	varyingLatency = newNeed("%s has no effect, because all packets on a link take the same time", "",
+		func(n *Network) bool {
+			return !n.Links.HasFixedLatency() && !n.Links.PerLink || n.Faults.Has(fault.Slow)
+		})
+	gapInTable = newNeed("%s has no effect, because the matrix has all times between the regions", "",
+		func(n *Network) bool { return n.Links.Table.HasGap() })
+	queues = newNeed("%s: without --upload or --bandwidth, no packets wait on links for urgent messages to overtake", "",
+		func(n *Network) bool { return n.Upload.String() != "" || n.Links.Bandwidth > 0 })
+
+	Zones           = &Need{Holds: func(n *Network) bool { return n.HasZones }, Error: noZonesError}
+	zonesForLatency = &Need{Error: noZonesError,
+		Holds: func(n *Network) bool { return n.HasZones || n.Links.Between.Longest() == 0 }}
+)
+
+// The needs of the workload.
+var (
+	Messages = newNeed("%s does not apply, because the run publishes no messages", "",
+		func(n *Network) bool { return n.Load.Count > 0 })
+	MessagesOrWrites = newNeed("%s needs messages, but --messages is 0", "omit it, or publish a message: --messages 1",
+		func(n *Network) bool { return n.Load.Count > 0 || n.HasWrites })
+	severalMessages = newNeed("%s has no effect with only one message; see --messages", "",
+		func(n *Network) bool { return n.Load.Count > 1 })
+	rateForPoisson = newNeed("%s poisson needs a rate: without one, all messages are published at once",
+		"add --rate 10, or omit --arrivals",
+		func(n *Network) bool { return !n.Load.IsPoisson || n.Load.Rate > 0 })
+	Urgent = newNeed("%s needs urgent messages, but the run has none", "omit it, or add --urgent 10%",
+		func(n *Network) bool { return n.Load.Urgent != nil })
+	Writes = newNeed("%s needs writes to the shared state, but the run has none", "add --write 'set color green'",
+		func(n *Network) bool { return n.HasWrites })
+	Signatures = newNeed("%s needs signatures, but the messages are not signed", "omit it, or add --signed",
+		func(n *Network) bool { return n.Node.Signed })
+	compressedTexts = atAnyPoint(newNeed("%s applies only to the texts of --size, and only with --compress",
+		"give all three, as in --compress --size 1KiB --entropy 4, or omit --entropy",
+		func(n *Network) bool { return n.Load.Entropy != nil }))
+	compressingNetwork = newNeed("%s has no effect, because the network does not compress",
+		"omit it, or start the network with --compress",
+		func(n *Network) bool { return n.Node.Compress })
+
+	Crash = newNeed("%s has no value, because no node crashes; see --fault", "",
+		func(n *Network) bool { return n.Faults.Crashes(n.Nodes) })
+	Corruption = newNeed("%s needs nodes that change texts", "omit it, or add --fault 'corrupt 10%'",
+		func(n *Network) bool { return n.Faults.Has(fault.Corrupt) })
+	Liars = newNeed("%s needs nodes that lie", "omit it, or add --fault 'lie 1%'",
+		func(n *Network) bool { return n.Faults.Has(fault.Lie) })
+)
+
+// The needs of the protocol and the membership.
+var (
+	Spreading = &Need{Error: goalError,
+		Holds: func(n *Network) bool { return n.Protocol == nil || n.Protocol.Info().SpreadsMessages() }}
+	Aggregation = &Need{Holds: func(n *Network) bool { return n.Protocol.Info().Aggregates() }, Error: goalError}
+	Learning    = &Need{Holds: func(n *Network) bool { return n.Protocol.Info().Learns() }, Error: noModelError}
+	noLearning  = &Need{Holds: func(n *Network) bool { return !n.Protocol.Info().Learns() }, Error: goalError}
+	contacts    = &Need{Holds: func(n *Network) bool { return n.Protocol.ContactsPeers() }, Error: noContactsError}
+
+	noAggregation = newNeed("real processes do not support %s with an aggregation protocol",
+		"omit it, or use gossip simulate",
+		func(n *Network) bool { return !n.Protocol.Info().Aggregates() })
+	relayLimit = newNeed("%s has no effect: the relay limit applies only to protocol flood", "",
+		func(n *Network) bool { return n.Protocol.Info().Style == gossip.RepeatedFlooding })
+	Membership = newNeed("%s needs a membership protocol, but the peers are static",
+		"omit it, or add --membership NAME; gossip describe-membership lists the names",
+		func(n *Network) bool { return n.Protocol.HasMembership() })
+	warmup = &Need{Error: Membership.Error,
+		Holds: func(n *Network) bool { return n.Protocol.HasMembership() || n.Protocol.Settle() > 0 }}
+	namedWarmup = &Need{Error: Membership.Error, AtAnyPoint: true,
+		Holds: func(n *Network) bool { return n.NamesMembership || warmup.Holds(n) }}
+)
+
+func noZonesError(what string, n *Network) error {
+	return problem.Usagef("topology %s has no zones, so %s does not apply", n.TopologyKind, what).
+		WithHint("omit it, choose a topology with zones, such as zones 4, or add --zone-sizes")
+}
+
+// goalError says that something is for another kind of protocol: they spread messages, aggregate, or learn.
+func goalError(what string, n *Network) error {
+	const hint = "omit it, or choose another --protocol"
+	info := n.Protocol.Info()
+	if info.Learns() {
+		return problem.Usagef("protocol %s trains a model, so %s does not apply", info.Name, what).WithHint(hint)
+	}
+	if info.Aggregates() {
+		return problem.Usagef("protocol %s computes a %s and spreads no messages, so %s does not apply",
+			info.Name, info.Statistic, what).WithHint(hint)
+	}
+	return problem.Usagef("protocol %s spreads messages and computes no mean, so %s does not apply", info.Name, what).
+		WithHint(protocolHint(gossip.ProtocolInfo.Aggregates))
+}
+
+func noModelError(what string, n *Network) error {
+	return problem.Usagef("protocol %s trains no model, so %s does not apply", n.Protocol.Info().Name, what).
+		WithHint(protocolHint(gossip.ProtocolInfo.Learns))
+}
+
+func noContactsError(what string, n *Network) error {
+	protocol := n.Protocol
+	name := protocol.Info().Name
+	if pairing := protocol.Pairing(); pairing != "" {
+		return problem.Usagef("protocol %s with pairing=%s chooses the pairs centrally, so %s does not apply",
+			name, pairing, what).
+			WithHint("omit it, or let the nodes choose their peers: gossip describe-protocol " + name)
+	}
+	if protocol.Info().Style == gossip.Periodic {
+		return problem.Usagef("with these parameters, protocol %s chooses no peers to contact, so %s does not apply",
+			name, what).WithHint("omit it, or change the parameters: gossip describe-protocol " + name)
+	}
+	return problem.Usagef("protocol %s does not contact peers periodically, so %s does not apply",
+		name, what).WithHint(protocolHint(func(p gossip.ProtocolInfo) bool { return p.Style == gossip.Periodic }))
+}
+
+// protocolHint names the protocols for which a condition holds.
+func protocolHint(holds func(gossip.ProtocolInfo) bool) string {
+	var names []string
+	for _, info := range catalog.Protocols() {
+		if holds(info) {
+			names = append(names, info.Name)
+		}
+	}
+	return "omit it, or choose --protocol " + text.Or(names)
+}

@@ -1,0 +1,95 @@
+package settings
+
+import "slices"
+
+// linkRows returns the settings of the links.
+func linkRows() []Row { return slices.Concat(delayRows(), packetRows(), roundRows()) }
+
+// delayRows returns the settings for how long a packet takes.
+func delayRows() []Row {
+	const distributions = "one-way packet `delay`: constant (10ms), uniform (5ms..20ms), exponential (exp:10ms), " +
+		"normal (normal:10ms,2ms)"
+	latency := Domain{noun: "a latency like 10ms, 5ms..20ms, exp:10ms or normal:10ms,2ms", canonical: canonicalLatency}
+	return []Row{
+		{Name: "latency", Help: distributions + ", or from the graph file: edges (each edge's number) or geo (the " +
+			"distance between the nodes); with a matrix, the delay within a region",
+			Domain: Domain{noun: latency.noun, canonical: canonicalLatencyOrSource}, Default: "0s", Example: "7ms",
+			For: AllDrivers | Fault | Advise, Needs: []*Need{ContinuousTime},
+			In: []Override{
+				{For: Sweeps | Advise, Default: "5ms..20ms"},
+				{For: Advise, Help: distributions + "; with zones or a matrix, the delay within a region"},
+				{For: Fault, Help: distributions}},
+			Set: func(n *Network, v Value) { n.Links.Latency = v.latency() },
+			Get: func(n *Network) string { return n.Links.Latency.TextOrEmpty() }},
+		{Name: "latency-between", Help: "one-way packet `delay` between zones, like 40ms; 0s or unset uses --latency",
+			Label: "latency between zones", Domain: latency, Example: "40ms",
+			For: AllDrivers | Fault | Advise, Needs: []*Need{ContinuousTime, zonesForLatency}, Wants: []*Need{gapInTable},
+			Set: func(n *Network, v Value) { n.Links.Between = v.latency() },
+			Get: func(n *Network) string { return n.Links.Between.TextOrEmpty() }},
+		{Name: "latency-per", Help: "`scope` of a random latency: draw a latency for each packet (message) or once " +
+			"per link direction (link) (default message)",
+			Domain: Words("message or link", "message", "link"), Neutral: "message", Example: "link",
+			For: Simulate | Advise, Needs: []*Need{ContinuousTime}, Wants: []*Need{randomLatency},
+			Set: func(n *Network, v Value) { n.Links.PerLink = v.Text == "link" }},
+		{Name: "latency-jitter", Help: "random `delay` that is added to each latency from a matrix, from edges or " +
+			"from geo, like 0ms..5ms or exp:2ms",
+			Domain: latency, Example: "exp:2ms", For: AllDrivers | Advise, Needs: []*Need{ContinuousTime},
+			In: []Override{{For: Advise,
+				Help: "random `delay` that is added to each latency from a matrix, like 0ms..5ms or exp:2ms"}},
+			Set: func(n *Network, v Value) { n.Links.Jitter = v.latency() },
+			Get: func(n *Network) string { return n.Links.Jitter.TextOrEmpty() }},
+		{Name: "processing-delay", Help: "`time` that a node takes to process a message before it delivers and " +
+			"forwards it, like 5ms or 1ms..10ms",
+			Domain: delayDomain(latency), Example: "5ms", For: Starting | Fault, Needs: []*Need{ContinuousTime},
+			Set: func(n *Network, v Value) { n.Links.Processing = v.latency() },
+			Get: func(n *Network) string { return n.Links.Processing.TextOrEmpty() }},
+		{Name: "upload", Help: "upload `rate` of each node, shared evenly among its busy links, like 10MB or 50Mbit " +
+			"(per second); or classes of nodes, like 20%=1Gbit,80%=50Mbit or 1..4=1Gbit,rest=50Mbit " +
+			"(default: unlimited)",
+			Domain: Domain{parseOwn: parseUploads, hasOwnCommas: HasClasses}, Example: "1Mbit",
+			For: AllDrivers | Fault, Needs: []*Need{ContinuousTime},
+			Set: func(n *Network, v Value) { n.Upload, _ = ParseUpload(v.Text) },
+			Get: func(n *Network) string { return n.Links.Texts().Upload }},
+	}
+}
+
+// packetRows returns the settings for what else a link does to packets.
+func packetRows() []Row {
+	return []Row{
+		{Name: "loss", Help: "`probability` that a packet is lost, like 2% or 0.02", Label: "packet loss",
+			Domain: fraction(), Neutral: "0", Example: "20%", For: AllDrivers | Fault | Advise,
+			In:  []Override{{For: Advise, Domain: new(Between(Share, "0", "0.9"))}},
+			Set: func(n *Network, v Value) { n.Links.Loss = v.Number },
+			Get: func(n *Network) string { return unlessZero(n.Links.Loss, percentText) }},
+		{Name: "duplicate", Help: "`probability` that a packet arrives twice, like 1% or 0.01", Label: "packet duplication",
+			Domain: fraction(), Neutral: "0", Example: "20%", For: AllDrivers | Fault,
+			Set: func(n *Network, v Value) { n.Links.Duplicate = v.Number },
+			Get: func(n *Network) string { return unlessZero(n.Links.Duplicate, percentText) }},
+		{Name: "bandwidth", Help: "`rate` in each direction of a link, like 1MiB or 50Mbit (per second) (default: unlimited)",
+			Label: "bandwidth per second", Domain: Domain{parseOwn: parseBandwidths}, Example: "1Mbit",
+			For: Simulate, Needs: []*Need{ContinuousTime},
+			Set: func(n *Network, v Value) { n.Links.Bandwidth = int64(v.Number) }},
+		{Name: "datagrams", Help: "allow packets on a link to arrive out of order, as with UDP",
+			Form: Single, Domain: DomainOf(BoolValue), Neutral: "false", Example: "true",
+			For: Simulate, Needs: []*Need{ContinuousTime}, Wants: []*Need{varyingLatency},
+			Set: func(n *Network, v Value) { n.Links.Datagrams = v.isTrue() }},
+	}
+}
+
+// roundRows returns the settings of the synchronous model.
+func roundRows() []Row {
+	return []Row{
+		{Name: "synchronous",
+			Help: "simulate synchronous rounds, as most papers do, instead of continuous time with latencies",
+			Form: Single, Domain: DomainOf(BoolValue), Neutral: "false", Example: "true", For: Simulate,
+			Set: func(n *Network, v Value) { n.Rounds.Synchronous = v.isTrue() }},
+		{Name: "connection-limit", Help: "maximum `number` of contacts that a node accepts per round; needs " +
+			"--synchronous (default: 0, unlimited)",
+			Domain: Integers(0, 1_000_000), Example: "1", For: Simulate, Needs: []*Need{rounds, contacts},
+			Set: func(n *Network, v Value) { n.Rounds.ConnectionLimit = v.Int() }},
+		{Name: "hunt", Help: "`number` of other peers that a node tries in the same round after a peer at its " +
+			"--connection-limit rejects it (default 0)",
+			Domain: Integers(0, 1_000_000), Example: "2", For: Simulate, Needs: []*Need{rounds, contacts, limitToHunt},
+			Set: func(n *Network, v Value) { n.Rounds.Hunt = v.Int() }},
+	}
+}

@@ -1,0 +1,213 @@
+package settings
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/link"
+)
+
+// UploadClasses is the value of --upload. The zero value limits no node.
+type UploadClasses struct {
+	text    string
+	classes []uploadClass
+	rest    int64 // the rate of the nodes in no class; 0 means unlimited
+
+	rateTexts map[int64]string // of the classes
+}
+
+// uploadClass is some nodes and their rate.
+type uploadClass struct {
+	nodes   string  // as in a fault; "" if they are drawn
+	percent float64 // of all nodes, if they are drawn
+	rate    int64   // bytes per second; 0 means unlimited
+}
+
+// HasClasses reports whether a value of --upload names classes. Its commas then separate these, and not the
+// values of a sweep.
+func HasClasses(value string) bool {
+	return strings.Contains(value, "=") || strings.Contains(value, "%")
+}
+
+// ParseUpload reads one rate, or classes such as 20%=1Gbit,80%=50Mbit or 1,7..9=1Gbit,rest=50Mbit.
+func ParseUpload(value string) (u UploadClasses, err error) {
+	u.text = value
+	if !HasClasses(value) {
+		u.rest, err = parseUploadRate(value)
+		return u, err
+	}
+	u.rateTexts = make(map[int64]string)
+	nodes, percent, hasRest := "", 0.0, false
+	for part := range strings.SplitSeq(strings.ReplaceAll(value, "%:", "%="), ",") {
+		last, rateText, isComplete := strings.Cut(part, "=")
+		if nodes += last; !isComplete { // a list of nodes has commas, too
+			nodes += ","
+			continue
+		}
+		class, err := parseClass(strings.TrimSpace(nodes), rateText)
+		if err != nil {
+			return u, err
+		}
+		u.rateTexts[class.rate] = strings.TrimSpace(rateText)
+		nodes, percent = "", percent+class.percent
+		switch isRest := class.nodes == "rest" || class.nodes == "all"; {
+		case isRest && hasRest:
+			return u, errors.New("only one class can have the rest of the nodes")
+		case isRest:
+			u.rest, hasRest = class.rate, true
+		default:
+			u.classes = append(u.classes, class)
+		}
+	}
+	if nodes != "" {
+		return u, fmt.Errorf("%q is not a class; write NODES=RATE, such as 20%%=1Gbit or rest=50Mbit",
+			strings.TrimSuffix(nodes, ","))
+	}
+	if percent > 100+PercentRounding {
+		return u, fmt.Errorf("the classes add up to %.6g%%, which is more than all nodes", percent)
+	}
+	if !hasRest && percent >= 100-PercentRounding { // so that nodes that are added later have a limit
+		u.rest = u.classes[len(u.classes)-1].rate
+	}
+	return u, nil
+}
+
+// PercentRounding is how far a sum of percentages may be from 100, as that of 33.3, 33.3 and 33.3 is.
+const PercentRounding = 0.15
+
+func parseClass(nodes, rate string) (class uploadClass, err error) {
+	if class.rate, err = parseUploadRate(strings.TrimSpace(rate)); err != nil {
+		return class, fmt.Errorf("the rate %q of %s is invalid: %w", rate, nodes, err)
+	}
+	switch {
+	case nodes == "":
+		return class, errors.New("a class has no nodes; write NODES=RATE, such as 20%=1Gbit")
+	case strings.HasSuffix(nodes, "%"):
+		class.percent, err = ParsePercent(nodes)
+	default:
+		class.nodes = nodes
+	}
+	return class, err
+}
+
+func ParsePercent(word string) (float64, error) {
+	percent, err := strconv.ParseFloat(strings.TrimSpace(strings.TrimSuffix(word, "%")), 64)
+	if err != nil || !(percent >= 0 && percent <= 100) {
+		return 0, fmt.Errorf("%q is not a percentage from 0%% to 100%%", word)
+	}
+	return percent, nil
+}
+
+// IsUnlimited reports whether a rate means no limit.
+func IsUnlimited(rate string) bool { return rate == "unlimited" || rate == "0" }
+
+func parseUploadRate(word string) (int64, error) {
+	if IsUnlimited(word) {
+		return 0, nil
+	}
+	return text.ParseRate(word)
+}
+
+// String returns the value as it was given.
+func (u UploadClasses) String() string { return u.text }
+
+// Slowest returns the lowest rate of a class in bytes per second, or 0 if no node has a limit.
+func (u UploadClasses) Slowest() int64 {
+	slowest := u.rest
+	for _, class := range u.classes {
+		if slowest == 0 || class.rate > 0 && class.rate < slowest {
+			slowest = class.rate
+		}
+	}
+	return slowest
+}
+
+// RateText returns the rate of a class as it was given.
+func (u UploadClasses) RateText(rate int64) string { return cmp.Or(u.rateTexts[rate], "unlimited") }
+
+// ResolveNames returns the classes with the IDs of the nodes that they list by name.
+func (u UploadClasses) ResolveNames(names nodename.Table) (_ UploadClasses, err error) {
+	u.classes = slices.Clone(u.classes)
+	for i, class := range u.classes {
+		if class.nodes == "" {
+			continue
+		}
+		if u.classes[i].nodes, err = names.ReplaceNames(class.nodes); err != nil {
+			return u, problem.Wrap(problem.AsUsage(err), "--upload %s", u.text)
+		}
+	}
+	return u, nil
+}
+
+// uploadDraws selects the random stream for the classes, so that they change nothing else in a run.
+const uploadDraws = 0x75706c6f6164
+
+// Assign gives each of n nodes its rate. Listed nodes come first; the percentages are then drawn from the
+// others by the seed. The result is nil if no node has a limit.
+func (u UploadClasses) Assign(n int, seed uint64) (*link.Uploads, error) {
+	if len(u.classes) == 0 && u.rest == 0 {
+		return nil, nil
+	}
+	assigned := &link.Uploads{Text: u.text, Rest: u.rest}
+	if len(u.classes) == 0 {
+		return assigned, nil
+	}
+	assigned.Rates = make([]int64, n)
+	others, err := u.assignListed(assigned.Rates)
+	if err != nil {
+		return nil, problem.Usagef("--upload %s: %v", u.text, err).WithHint(problem.HintOf(err))
+	}
+	rand.New(rand.NewPCG(seed, uploadDraws)).Shuffle(len(others), func(i, j int) {
+		others[i], others[j] = others[j], others[i]
+	})
+	percent, taken := 0.0, 0
+	for _, class := range u.classes {
+		percent += class.percent // rounding the sums keeps the total exact
+		end := min(int(math.Round(percent*float64(n)/100)), len(others))
+		if class.percent > 0 && end == taken {
+			return nil, problem.Usagef("--upload %s: no node is left for the class of %g%% in a network of %s",
+				u.text, class.percent, text.Amount(n, "node")).WithHint("use more nodes, or other percentages")
+		}
+		for ; taken < end; taken++ {
+			assigned.Rates[others[taken]] = class.rate
+		}
+	}
+	return assigned, nil
+}
+
+// assignListed sets the rates of the nodes that a class lists. It gives the others the rate of the rest, and
+// returns their indexes.
+func (u UploadClasses) assignListed(rates []int64) (others []int, err error) {
+	isListed := make([]bool, len(rates))
+	for _, class := range u.classes {
+		if class.nodes == "" {
+			continue
+		}
+		ids, err := fault.ParseIDs(class.nodes, len(rates))
+		if err != nil {
+			return nil, err
+		}
+		for _, id := range ids {
+			if isListed[id-1] {
+				return nil, fmt.Errorf("node %d is in two classes", id)
+			}
+			rates[id-1], isListed[id-1] = class.rate, true
+		}
+	}
+	for i := range rates {
+		if !isListed[i] {
+			rates[i], others = u.rest, append(others, i)
+		}
+	}
+	return others, nil
+}

@@ -1,0 +1,116 @@
+package settings
+
+import (
+	"encoding/json"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/param"
+	"gossip/internal/model/link"
+)
+
+// MaxPoints limits the points of an experiment, and the values of one setting.
+const MaxPoints = 10_000
+
+// Kind is the type of the values of a setting.
+type Kind uint8
+
+// The kinds of values. Those from Whole on are numbers.
+const (
+	WordValue Kind = iota // one of some names
+	BoolValue             // true or false
+	Whole                 // a whole number, which may be written like 1e6
+	Decimal
+	Share // a part of 1, also in percent: 2% is 0.02
+	Size  // in bytes
+	DurationValue
+	Rate // in bytes per second, which may be written in bits
+)
+
+// Value is one value of a setting.
+type Value struct {
+	Text   string // as typed and shown
+	Kind   Kind
+	Number float64 // only if Numeric; a duration in seconds
+}
+
+// Numeric reports whether the value is a number, so that it has a place on an axis.
+func (v Value) Numeric() bool { return v.Kind >= Whole }
+
+// Int returns the value as a whole number.
+func (v Value) Int() int { return int(v.Number) }
+
+// Percentage writes a share in percent.
+func (v Value) Percentage() string { return Decimal.Format(100*v.Number) + "%" }
+
+func (v Value) isTrue() bool { return v.Text == "true" }
+
+func (v Value) duration() time.Duration {
+	d, _ := time.ParseDuration(v.Text) // the domain has checked it
+	return d
+}
+
+// latency is zero for a LatencySource.
+func (v Value) latency() link.Latency {
+	l, _ := link.ParseLatency(v.Text)
+	return l
+}
+
+// MarshalJSON writes numbers and booleans as such, sizes in bytes, and everything else as a string.
+func (v Value) MarshalJSON() ([]byte, error) {
+	switch {
+	case v.Kind == WordValue, v.Kind == DurationValue:
+		return json.Marshal(v.Text)
+	case json.Valid([]byte(v.Text)):
+		return []byte(v.Text), nil
+	}
+	return json.Marshal(v.Number)
+}
+
+// Parse reads a number of this kind.
+func (k Kind) Parse(arg string) (x float64, ok bool) {
+	switch k {
+	case Whole:
+		digits, ok := param.NormalizeInteger(arg)
+		n, err := strconv.ParseInt(digits, 10, 64)
+		return float64(n), ok && err == nil
+	case Size:
+		n, err := text.ParseSize(arg)
+		return float64(n), err == nil
+	case Rate:
+		n, err := text.ParseRate(arg)
+		return float64(n), err == nil
+	case DurationValue:
+		d, err := time.ParseDuration(arg)
+		return d.Seconds(), err == nil
+	}
+	x, err := text.ParseShare(arg)
+	if k != Share && strings.HasSuffix(arg, "%") {
+		return 0, false
+	}
+	return x, err == nil && strings.Trim(arg, "+-.0123456789eE%") == "" // refuses Inf and 0x1p4
+}
+
+// Format writes a number so that parse returns the same one.
+func (k Kind) Format(x float64) string {
+	switch k {
+	case Size:
+		return text.FormatSize(int64(x))
+	case DurationValue:
+		return param.FormatDuration(time.Duration(math.Round(x * float64(time.Second))))
+	}
+	const digits = 15 // a float64 has 17, but sums are wrong in the last two: 0.30000000000000004
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', digits, 64), 64)
+	return strconv.FormatFloat(rounded, 'f', -1, 64)
+}
+
+// formatLike is format that writes a rate in the unit of an example: 10MB and 80Mbit are both usual.
+func (k Kind) formatLike(x float64, example string) string {
+	if k == Rate {
+		return text.FormatRate(int64(x), example)
+	}
+	return k.Format(x)
+}

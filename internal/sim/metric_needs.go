@@ -1,0 +1,81 @@
+package sim
+
+import (
+	"cmp"
+	"slices"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/settings"
+)
+
+// scope says which runs have a metric.
+type scope struct {
+	needs, wants []*settings.Need // as in settings.Row
+	isSimulated  bool             // real processes do not measure it
+}
+
+var (
+	always    = &scope{}
+	spreading = &scope{needs: []*settings.Need{settings.Spreading, settings.MessagesOrWrites},
+		wants: []*settings.Need{settings.Messages}}
+	aggregation  = always.with(settings.Aggregation)
+	training     = always.with(settings.Learning)
+	membership   = always.with(settings.Membership)
+	crashes      = &scope{needs: membership.needs, wants: []*settings.Need{settings.Crash}}
+	sharedState  = always.with(settings.Writes)
+	bytesCounted = always.with(&settings.Need{
+		Holds: func(n *settings.Network) bool { return !n.Protocol.Info().Aggregates() || n.Nodes < skipBytesFrom },
+		Error: func(what string, n *settings.Network) error {
+			return problem.Usagef("aggregation bytes are not counted in a network of %s, so %s is not available",
+				text.Count(n.Nodes, "node"), what).WithHint("omit it, or simulate fewer nodes")
+		}})
+
+	ofMean, ofMedian = statisticNeed(gossip.Mean), statisticNeed(gossip.Median)
+)
+
+func (s scope) with(need *settings.Need) *scope {
+	s.needs = append(slices.Clip(s.needs), need)
+	return &s
+}
+
+func (s scope) simulated() *scope {
+	s.isSimulated = true
+	return &s
+}
+
+func statisticNeed(statistic gossip.Statistic) *settings.Need {
+	return &settings.Need{
+		Holds: func(n *settings.Network) bool { return n.Protocol.Info().Statistic == statistic },
+		Error: func(what string, n *settings.Network) error {
+			info := n.Protocol.Info()
+			return problem.Usagef("protocol %s computes a %s, so %s does not apply", info.Name, info.Statistic, what).
+				WithHint("omit it; gossip help metrics describes all metrics")
+		}}
+}
+
+// Needs returns the conditions without which no run has the metric, and asking for it is an error.
+func (m Metric) Needs() []*settings.Need {
+	if m.scope != nil {
+		return m.scope.needs
+	}
+	owner := &settings.Need{
+		Holds: func(n *settings.Network) bool { return m.IsAmong(n.Protocol.Metrics()) },
+		Error: func(what string, _ *settings.Network) error {
+			return problem.Usagef("%s is measured only by %s", what, m.Owner()).WithHint("omit it, or add --" + m.Owner())
+		}}
+	if m.IsAmong(liarMetrics()) {
+		return []*settings.Need{settings.Liars, owner}
+	}
+	return []*settings.Need{owner}
+}
+
+// Wants returns further conditions of the metric, whose absence gets only a note.
+func (m Metric) Wants() []*settings.Need { return cmp.Or(m.scope, always).wants }
+
+// HasNeed reports whether a condition is among the needs of the metric.
+func (m Metric) HasNeed(need *settings.Need) bool { return slices.Contains(m.Needs(), need) }
+
+// IsSimulatedOnly reports whether real processes never measure the metric.
+func (m Metric) IsSimulatedOnly() bool { return cmp.Or(m.scope, always).isSimulated }

@@ -1,0 +1,96 @@
+package scenario
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
+	"gossip/internal/sim"
+)
+
+// CanHave reports whether runs of the point can have a value of a metric.
+func (p Point) CanHave(m sim.Metric) bool {
+	return settings.Unmet(m.Needs(), "", &p.Setup.Network) == nil
+}
+
+// Expects reports whether runs of the point should have a metric. Without a crash, for example, none is detected.
+func (p Point) Expects(m sim.Metric) bool {
+	return p.CanHave(m) && settings.Unmet(m.Wants(), "", &p.Setup.Network) == nil
+}
+
+// CheckMetrics refuses the chosen metrics that no run can have, and notes those that some runs will lack.
+func (w *Sweep) CheckMetrics() error {
+	for _, m := range w.Scenario.Metrics {
+		if err := w.checkMetric("--metrics", m); err != nil {
+			return err
+		}
+	}
+	if w.Scenario.Metric == "" {
+		return nil
+	}
+	m, err := lookupMetric(w.Scenario.Metric)
+	if err != nil {
+		return problem.Usagef("--metric: %v", err)
+	}
+	return w.checkMetric("--metric", m)
+}
+
+func (w *Sweep) checkMetric(flag string, m sim.Metric) error {
+	points := w.networks()
+	if count, err := settings.CountUnmet(m.Needs(), flag+" "+m.Name, points); count == len(points) {
+		return err
+	}
+	switch count, err := settings.CountUnmet(slices.Concat(m.Needs(), m.Wants()), "the metric "+m.Name, points); {
+	case m.IsSimulatedOnly() && w.Scenario.Command == settings.Run:
+		w.addNote("only gossip simulate measures " + m.Name)
+	case count == len(points):
+		w.addNote(err.Error())
+	case count > 0:
+		w.addNote(fmt.Sprintf("at %d of %d points, %v", count, len(points), err))
+	}
+	return nil
+}
+
+// parseMetrics reads names of metrics, separated by commas.
+func parseMetrics(text string) ([]sim.Metric, error) {
+	var chosen []sim.Metric
+	for name := range strings.SplitSeq(text, ",") {
+		m, err := lookupMetric(strings.TrimSpace(name))
+		if err != nil {
+			return nil, err
+		}
+		if slices.Contains(chosen, m) {
+			return nil, fmt.Errorf("%s is listed twice", name)
+		}
+		chosen = append(chosen, m)
+	}
+	return chosen, nil
+}
+
+func MetricNames(metrics []sim.Metric) []string {
+	var names []string
+	for _, m := range metrics {
+		names = append(names, m.Name)
+	}
+	return names
+}
+
+func lookupMetric(name string) (sim.Metric, error) {
+	names := MetricNames(sim.Metrics())
+	if i := slices.Index(names, name); i >= 0 {
+		return sim.Metrics()[i], nil
+	}
+	if near := text.Nearest(name, names); name != "" && len(near) > 0 {
+		return sim.Metric{}, fmt.Errorf("unknown metric %q; did you mean %s?", name, text.Or(near))
+	}
+	return sim.Metric{}, fmt.Errorf("unknown metric %q; the metrics are %s", name, strings.Join(names, ", "))
+}
+
+// MetricNamed returns a metric that is known to exist.
+func MetricNamed(name string) sim.Metric {
+	m, _ := lookupMetric(name)
+	return m
+}

@@ -1,0 +1,137 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/text"
+	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
+	"gossip/internal/sim"
+	"gossip/topology"
+)
+
+// This file continues the table of package settings with the rows that need a topology or an experiment.
+
+// The bounds of the commands.
+const (
+	MaxRuns          = 1_000_000 // of all points together
+	MaxComparedNodes = 256
+	MaxJudgedNodes   = 1000
+)
+
+const nodesFlag = "num-nodes"
+
+// withTopology are the commands whose arguments are TOPOLOGY [PARAM], or that read these from a file.
+const withTopology = settings.AllDrivers | settings.Maelstrom | settings.Restructure | settings.DescribeTopology
+
+// topologyRows returns the number of nodes, and then the flags of the kinds of topologies.
+var topologyRows = sync.OnceValue(func() []settings.Row {
+	rows := []settings.Row{{Name: nodesFlag, Short: "n", Help: "number of nodes", Label: "number of nodes",
+		Domain: settings.Integers(1, topology.MaxNodes), Default: "16", Example: "12",
+		For: settings.AllDrivers | settings.DescribeTopology,
+		In: []settings.Override{
+			{For: settings.Sweeps, Default: "1000"},
+			{For: settings.Compare, Domain: new(settings.Integers(1, MaxComparedNodes))},
+			{For: settings.Judge, Default: "5", Domain: new(settings.Integers(1, MaxJudgedNodes))}}}}
+	for _, kind := range topology.Kinds() {
+		for _, p := range kind.Params {
+			if p.Positional() || slices.ContainsFunc(rows, func(r settings.Row) bool { return r.Name == p.Flag }) {
+				continue
+			}
+			row := settings.Row{Name: p.Flag, Help: fmt.Sprintf("%s: %s (default %s)", kind.Name, p.Doc, p.Default),
+				Domain: topologyParamDomain(p), Example: "0.9", For: withTopology}
+			if p.Type == topology.Int {
+				row.Example = "3"
+			}
+			rows = append(rows, row)
+		}
+	}
+	return settings.InSection(settings.TopologySection, rows)
+})
+
+func isTopologyFlag(name string) bool {
+	return slices.ContainsFunc(topologyRows()[1:], func(r settings.Row) bool { return r.Name == name })
+}
+
+// graphFileRows returns the settings that decide how the file of a topology is read.
+func (s *Scenario) graphFileRows() []settings.Row {
+	opts := &s.graphOptions
+	choice := func(to *string, words ...string) pflag.Value {
+		value := flags.Choice(to, words...)
+		*to = ""
+		return value
+	}
+	readColumns := func(arg string) (string, error) {
+		return arg, topology.FileOptions{NodeColumns: cmp.Or(arg, ",")}.Validate()
+	}
+	return settings.InSection(settings.FileSection, []settings.Row{
+		{Name: "graph-format",
+			Help: "`format` of the topology file: " + text.Or(topology.FileFormats()) + " (default: detected)",
+			Var:  choice(&opts.Format, topology.FileFormats()...), Example: "edgelist", For: withTopology},
+		{Name: "graph-header", Help: "`answer` to whether the first line of the topology file has titles or counts: " +
+			"yes or no (default: detected)",
+			Var: choice(&opts.Header, "yes", "no"), Example: "yes", For: withTopology},
+		{Name: "node-columns", Help: "the two `columns` of the topology file that have the nodes, by title or number, " +
+			"like 2,3 (default: detected)",
+			Var: flags.New(&opts.NodeColumns, "", "columns", readColumns, strings.Clone), Example: "2,1", For: withTopology},
+		{Name: "edge-column", Help: "`column` or attribute of the topology file that has the weights or latencies of " +
+			"the edges, by title or number, or none (default: detected)",
+			Var: flags.Text(&opts.EdgeColumn, "", "a title, a number or none"), Example: "none", For: withTopology},
+		switchRow("largest-component", "use only the largest connected component of the topology file", withTopology),
+	})
+}
+
+// runRows returns the preset, and the settings for how many runs there are and how long.
+func (s *Scenario) runRows() []settings.Row {
+	preset := settings.Row{Name: "preset", Section: settings.ProtocolSection,
+		Help: "`name` of a real system whose topology, protocol and parameters to use: " + text.Or(presetNames()) +
+			"; other settings override it; see gossip presets",
+		Var: PresetVar(&s.Preset.Preset), Example: "cdn-purge", For: settings.AllDrivers,
+		In: []settings.Override{{For: settings.Judge,
+			Help: "`name` of a real system whose topology and links to use; see gossip presets"}}}
+	return append(settings.InSection(settings.RunSection, []settings.Row{
+		{Name: "runs", Help: "`number` of runs per point (default: 20, or as few as 3 for large simulations)",
+			Var: flags.Int(&s.Runs, 0, 1, MaxRuns), Example: "2", For: settings.Sweeps,
+			In: []settings.Override{{For: settings.Run, Help: "`number` of runs per point (default 1)"}}},
+		{Name: "seed", Help: "seed for random topologies; the same seed gives the same graph (default: random)",
+			Var: &s.Seed, Example: "7", For: withTopology,
+			In: []settings.Override{
+				{For: settings.Simulate, Help: "random seed; the same seed repeats the same runs (default: random)"},
+				{For: settings.Run, Help: "random seed for the topology, the origins and the faults (default: random)"},
+				{For: settings.Judge, Help: "random seed for the topology, the requests and the faults (default: random)"},
+				{For: settings.Maelstrom, Help: "random seed for generating the topology (default 0)"}}},
+		{Name: "until", Help: "maximum simulated `time` of a run, like 30s, or a number of rounds with --synchronous " +
+			"(default: 1h, or 100000 rounds; for learning, 100 cycles); if set, a run with a membership other than " +
+			"static continues until then",
+			Form: settings.Single, Domain: settings.Text("a time like 30s, or a number of rounds"), Example: "9s",
+			For: settings.Sweeps,
+			In: []settings.Override{{For: settings.Run, Help: "maximum `time` to wait for the network to become idle " +
+				"after the last message and fault, for crashes to be detected, or for aggregation to converge " +
+				"(default 30s, and for crashes as long as the membership may need); with a membership and " +
+				"--messages 0, the length of the run"}}},
+	}), preset)
+}
+
+// outputRows returns the settings for what the results show.
+func (s *Scenario) outputRows() []settings.Row {
+	listMetrics := func(m []sim.Metric) string { return strings.Join(MetricNames(m), ",") }
+	return settings.InSection(settings.OutputSection, []settings.Row{
+		{Name: "metrics",
+			Help: "comma-separated `names` of the metrics to print in the results; see gossip help simulate-metrics",
+			Var:  flags.New(&s.Metrics, nil, "names", parseMetrics, listMetrics), Example: "messages", For: settings.Sweeps},
+		switchRow("every-run", "also print the results of each individual run", settings.Sweeps),
+		switchRow("trace-hash", "print a hash of all simulated events, to check that two simulations are identical",
+			settings.Sweeps),
+	})
+}
+
+func switchRow(name, help string, commands settings.Command) settings.Row {
+	return settings.Row{Name: name, Help: help, Form: settings.Single, Domain: settings.DomainOf(settings.BoolValue),
+		Neutral: "false", Example: "true", For: commands}
+}

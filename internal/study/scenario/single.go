@@ -1,0 +1,157 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
+	"gossip/topology"
+)
+
+// This file is for the commands that take one value for each setting.
+
+// Single checks the scenario of a command that starts one network, and returns a sweep with one point. The judge
+// parses its faults itself, because they name the nodes of a program.
+func (s *Scenario) Single() (*Sweep, error) {
+	if err := s.complete(); err != nil {
+		return nil, err
+	}
+	setup, err := s.readInputs()
+	if err != nil {
+		return nil, err
+	}
+	w := &Sweep{Scenario: s}
+	w.noteOtherDefaults()
+	if err := w.chooseProtocol(&setup); err != nil {
+		return nil, err
+	}
+	p, err := s.onlyCombination()
+	if err != nil {
+		return nil, err
+	}
+	if err := setup.fill(p, s.setTopology, s.setRows, s.setNetwork, s.checkFileWeights); err != nil {
+		return nil, err
+	}
+	w.Points = []Point{{Values: p, Setup: &setup}}
+	if note := dataNote(s.Data.Size, setup.Nodes); setup.Data != nil && note != "" {
+		w.addNote(note)
+	}
+	if err := w.check(); err != nil || s.Command != settings.Compare {
+		return w, err
+	}
+	return w, s.setPermanentFaults(&setup)
+}
+
+// chooseProtocol sets the protocol, and the topology that suits it if none is given.
+func (w *Sweep) chooseProtocol(setup *Setup) (err error) {
+	s := w.Scenario
+	if !s.Supports("protocol") {
+		if len(s.Topology) == 0 {
+			s.Topology = []string{topology.Grid} // as in Maelstrom
+		}
+		return nil
+	}
+	s.Preset.SetParams()
+	if setup.Protocol, err = s.Protocol(); err != nil {
+		return err
+	}
+	w.ParamNotes = setup.Protocol.ParamNotes()
+	if len(s.Topology) == 0 && !setup.Protocol.HasMembership() {
+		s.Topology, w.TopologyNote = UsualTopology(setup.Protocol.Info(), s.sizes()[0].Int())
+	}
+	return nil
+}
+
+// noteOtherDefaults names the settings that a scenario file leaves open, if the simulator has other defaults.
+func (w *Sweep) noteOtherDefaults() {
+	s := w.Scenario
+	if !s.hasFile {
+		return
+	}
+	var names []string
+	if len(s.Topology) == 0 && !s.Supports("protocol") {
+		names = append(names, topologyKey)
+	}
+	readsGraph := len(s.Topology) > 0 && s.Topology[0] == topology.File
+	for _, simulated := range Simulation().All {
+		if f := s.Flag(simulated.Name); f != nil && simulated.Default != "" && simulated.Default != f.Default &&
+			!s.IsGiven(f.Name) && f.String() == f.Default && !(f.Name == nodesFlag && readsGraph) {
+			names = append(names, f.Name)
+		}
+	}
+	if names != nil {
+		w.addNote(fmt.Sprintf("the scenario does not set %s, so gossip %v uses other defaults than gossip simulate",
+			text.Or(names), s.Command))
+	}
+}
+
+// onlyCombination returns the values of the topology and the settings. The flags have refused lists already.
+func (s *Scenario) onlyCombination() (Combination, error) {
+	axes, err := s.topologyAxes()
+	if err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(axes, Axis.Swept) {
+		return nil, problem.Usagef("topology %s: %v", strings.Join(s.Topology, " "), s.Command.OneValueError())
+	}
+	for _, f := range s.All {
+		if f.Form == settings.List && f.Values != nil {
+			axes = append(axes, axisOf(f))
+		}
+	}
+	points, err := Combinations(axes)
+	return points[0], err
+}
+
+// setPermanentFaults accepts the faults that do not depend on time: the two sides of compare publish at different
+// times.
+func (s *Scenario) setPermanentFaults(setup *Setup) error {
+	for _, text := range s.FaultTexts() {
+		f, err := fault.ParseWithNames(text, fault.Clock{}, s.names())
+		if err != nil {
+			return problem.AsUsage(err)
+		}
+		if !f.IsByzantine() || !f.IsPermanent() {
+			return problem.Usagef("fault %q: compare supports only drop, corrupt and lie, without times", text).
+				WithHint("gossip run and gossip simulate take the same flags, and every fault")
+		}
+		setup.Faults = append(setup.Faults, f)
+	}
+	return cmp.Or(checkFaults(setup.Faults, setup.Nodes), checkLies(setup.Faults, setup.Protocol))
+}
+
+// Draw returns the graph for a seed, which is that of the first simulated run, and draws the uploads of its nodes.
+func (s *Setup) Draw(seed uint64) (*topology.Graph, error) {
+	s.Topology.Seed = seed
+	graph, err := s.graph(seed)
+	if err == nil {
+		s.Links.Uploads, err = s.Upload.Assign(graph.Len(), seed)
+	}
+	return graph, problem.AsUsage(err)
+}
+
+// Spec returns the topology for a command that needs nothing else. It reads no graph file. If the command has no
+// --num-nodes, the spec is not resolved.
+func (s *Scenario) Spec() (topology.Spec, error) {
+	if err := s.readNetwork(); err != nil {
+		return topology.Spec{}, err
+	}
+	p, err := s.onlyCombination()
+	if err != nil {
+		return topology.Spec{}, err
+	}
+	if !s.Supports(nodesFlag) {
+		return s.specOf(p)
+	}
+	var setup Setup
+	err = s.resolveTopology(&setup, p)
+	if setup.Topology.Kind == topology.File && s.IsGiven("zone-sizes") {
+		s.FileNotes = append(s.FileNotes, "--zone-sizes does not change the graph of a file")
+	}
+	return setup.Topology, err
+}

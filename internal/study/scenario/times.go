@@ -1,0 +1,88 @@
+package scenario
+
+import (
+	"math"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
+	"gossip/internal/sim"
+)
+
+// setRate sets the interval of messages, if a rate is given.
+func (s *Scenario) setRate(setup *Setup, rate settings.Value) error {
+	if setup.Load.Rate == 0 {
+		return nil
+	}
+	unit, until := time.Second, time.Duration(sim.DefaultUntil)
+	if s.IsSynchronous() {
+		unit = sim.RoundLength(setup.Protocol)
+		until, setup.Load.Round = sim.DefaultRounds*unit, unit
+	}
+	if setup.Until > 0 {
+		until = setup.Until
+	}
+	interval := float64(unit) / rate.Number
+	gaps := float64(setup.Load.Count - 1)
+	if setup.Load.IsPoisson && gaps > 0 {
+		gaps += float64(4 * math.Sqrt(gaps)) // standard deviations of their sum
+	}
+	if last := interval * gaps; last >= float64(until) {
+		take := "take"
+		if setup.Load.IsPoisson {
+			take = "may take"
+		}
+		return problem.Usagef("%s messages at a rate of %s %s longer than the run",
+			text.Thousands(setup.Load.Count), rate.Text, take).
+			WithHint("raise --rate or --until, or lower --messages")
+	}
+	setup.Load.Interval = interval
+	return nil
+}
+
+// clock says how the times of faults and writes are written.
+func (s *Scenario) clock(setup *Setup) fault.Clock {
+	clock := fault.Clock{End: setup.Until}
+	if s.IsSynchronous() {
+		clock.Round = sim.RoundLength(setup.Protocol)
+	}
+	return clock
+}
+
+// setUntil reads --until: a time, or a number of rounds.
+func (s *Scenario) setUntil(setup *Setup, _ Combination) error {
+	const (
+		maxRounds = 10_000_000
+		year      = 8760 * time.Hour
+	)
+	until := s.Text("until")
+	if until == "" {
+		if setup.Protocol.Info().Learns() {
+			setup.Until = sim.DefaultLearningCycles * sim.RoundLength(setup.Protocol)
+		}
+		return nil
+	}
+	if !s.IsSynchronous() {
+		d, err := time.ParseDuration(until)
+		if err != nil || d <= 0 || d > year {
+			return problem.Usagef("--until %s: it must be a positive duration of at most a year, like 30s",
+				until).WithHint("to give a number of rounds, add --synchronous")
+		}
+		setup.Until = d
+		return nil
+	}
+	rounds, whole := settings.Whole.Parse(until)
+	if !whole || rounds < 1 || rounds > maxRounds {
+		return problem.Usagef("--until %s: with --synchronous it must be a number of rounds from 1 to %d",
+			until, maxRounds)
+	}
+	round := sim.RoundLength(setup.Protocol)
+	if time.Duration(rounds) > math.MaxInt64/4/round {
+		return problem.Usagef("--until %s: %.0f rounds of %v overflow the simulated clock",
+			until, rounds, round).WithHint("use fewer rounds or a shorter protocol interval")
+	}
+	setup.Until = time.Duration(rounds) * round
+	return nil
+}

@@ -1,0 +1,217 @@
+package scenario
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/netmodel"
+	"gossip/internal/model/settings"
+	"gossip/internal/plugin/catalog"
+	"gossip/topology"
+)
+
+// checkFileWeights refuses a graph whose file has unusable weights, if the protocol needs them.
+func (s *Scenario) checkFileWeights(setup *Setup, _ Combination) error {
+	if setup.Topology.Kind != topology.File || s.merging || !setup.usesWeights() {
+		return nil
+	}
+	graph, err := setup.Graphs.Generate(setup.Topology)
+	if err != nil {
+		return problem.AsUsage(err)
+	}
+	return problem.AsUsage(graph.WeightError())
+}
+
+// topologyParamDomain returns the domain of a parameter of a topology. The topology checks the bounds.
+func topologyParamDomain(p topology.Param) settings.Domain {
+	if p.Type == topology.Int {
+		return settings.DomainOf(settings.Whole)
+	}
+	return settings.DomainOf(settings.Share) // the other parameters are chances
+}
+
+// topologyParamName returns the name of a parameter in results, with a prefix if a protocol has one of that
+// name.
+func topologyParamName(name string) string {
+	if catalog.ProtocolsWith(name) != nil {
+		return "topology_" + name
+	}
+	return name
+}
+
+// topologyAxes returns the kinds of topologies and, if given, the positional parameter. Without a topology it
+// is that of start-network, or with --synchronous that of the papers.
+func (s *Scenario) topologyAxes() ([]Axis, error) {
+	name := topology.Random
+	if s.IsSynchronous() {
+		name = topology.Full
+	}
+	if len(s.Topology) > 0 {
+		name = s.Topology[0]
+	}
+	if name == "" {
+		_, err := topology.Lookup(name)
+		return nil, problem.AsUsage(err)
+	}
+	kinds, err := NewAxis("topology", name, settings.Words("a topology"))
+	if err != nil {
+		return nil, problem.Usagef("TOPOLOGY: %v", err).
+			WithHint("give one topology, like random, or a comma-separated list, like line,full")
+	}
+	var kind topology.Kind
+	for _, v := range kinds.Values {
+		if kind, err = topology.Lookup(v.Text); err != nil {
+			return nil, s.explainMisplaced(problem.AsUsage(err))
+		}
+	}
+	if len(s.Topology) < 2 {
+		return []Axis{kinds}, nil
+	}
+	if kinds.Swept() {
+		return nil, problem.Usagef("the topology parameter %q cannot be used with several topologies: %s",
+			s.Topology[1], name).WithHint("omit the parameter, or simulate one topology at a time")
+	}
+	argument, err := argumentAxis(kind, s.Topology)
+	return []Axis{kinds, argument}, s.explainMisplaced(err)
+}
+
+// topologyError makes a usage error of what is wrong with a topology. If no arguments named it, the hint says
+// which one it is.
+func topologyError(err error, args []string) error {
+	if err != nil && len(args) == 0 {
+		err = problem.WithHint(err,
+			problem.HintOf(err)+"\nthe default topology is random 3; choose another, like full")
+	}
+	return problem.AsUsage(err)
+}
+
+// explainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if the first one is a
+// number of nodes or a scenario file instead, or the last one is the value of a switch.
+func (s *Scenario) explainMisplaced(err error) error {
+	args := s.Topology
+	if err == nil || len(args) == 0 {
+		return err
+	}
+	if _, notNumbers := settings.DomainOf(settings.Whole).Parse(args[0]); notNumbers == nil && s.Supports(nodesFlag) {
+		return problem.WithHint(err, "to set the number of nodes, write -n "+args[0])
+	}
+	if _, notBooleans := settings.DomainOf(settings.BoolValue).Parse(args[len(args)-1]); notBooleans == nil {
+		return problem.WithHint(err, fmt.Sprintf("the value of a switch follows an equals sign, as in --signed=%s "+
+			"or --compress=%[1]s", args[len(args)-1]))
+	}
+	if strings.HasSuffix(args[0], ".toml") && settings.AllDrivers.Has(s.Command) {
+		return problem.WithHint(err,
+			"to read a scenario file, run gossip "+s.Command.String()+" --scenario "+text.ShellWord(args[0]))
+	}
+	return err
+}
+
+// argumentAxis returns the positional parameter of a topology.
+func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
+	i := slices.IndexFunc(kind.Params, topology.Param.Positional)
+	if i < 0 || len(args) > 2 || kind.Params[i].Type == topology.Path {
+		spec := topology.Spec{Values: make(map[string]float64)}
+		err := problem.AsUsage(spec.SetArgument(kind, args)) // its error says what is wrong
+		return Axis{Name: "path", Values: []settings.Value{{Text: spec.Path}}}, err
+	}
+	param := kind.Params[i]
+	axis, err := NewAxis(topologyParamName(param.Name), args[1], topologyParamDomain(param))
+	if err != nil {
+		if strings.HasPrefix(err.Error(), "it must be") {
+			err = fmt.Errorf("%w, not %q", err, args[1])
+		}
+		return axis, problem.Usagef("%s: %s: %v", kind.Name, text.Words(param.Name), err).
+			WithHint(fmt.Sprintf("%s: %s, %s", text.Words(param.Name), param.Doc, param.Bounds))
+	}
+	return axis, nil
+}
+
+// fileGraph is what a design needs to know about the graph in the file of the topology.
+type fileGraph struct {
+	Nodes int   `json:"nodes"`
+	Edges int   `json:"edges"`
+	IDs   []int `json:"file_ids,omitempty"`
+
+	Names  []string `json:"file_names,omitempty"`
+	Remark string   `json:"remark,omitempty"`
+
+	KeptIDs    bool `json:"kept_ids,omitempty"`
+	HasNumbers bool `json:"edge_numbers,omitempty"`
+}
+
+// GraphOptions returns the settings that decide how the file of a topology is read.
+func (s *Scenario) GraphOptions() topology.FileOptions {
+	opts := s.graphOptions
+	opts.LargestComponent = s.IsOn("largest-component")
+	return opts
+}
+
+// specOf returns the topology of a point. It leaves out the checks that depend on the number of nodes.
+func (s *Scenario) specOf(p Combination) (topology.Spec, error) {
+	kind, _ := topology.Lookup(p["topology"].Text) // topologyAxes has checked it
+	spec := topology.Spec{Kind: kind.Name, N: p["num_nodes"].Int(), Path: p["path"].Text,
+		File: s.GraphOptions(), Values: make(map[string]float64)}
+	if given := spec.File.Settings(); len(given) > 0 && kind.Name != topology.File {
+		flag := "--" + strings.ReplaceAll(given[0].Name, "_", "-")
+		return spec, problem.Usagef("topology %s reads no file, so %s does not apply", kind.Name, flag).
+			WithHint("omit " + flag + ", or choose the topology file PATH")
+	}
+	for _, param := range kind.Params {
+		if v := p[topologyParamName(param.Name)]; v.Numeric() {
+			spec.Values[param.Name] = v.Number
+		}
+	}
+	for _, f := range s.All {
+		if s.IsGiven(f.Name) && isTopologyFlag(f.Name) {
+			if err := kind.CheckFlag(f.Key(), f.Name); err != nil {
+				return spec, problem.AsUsage(err)
+			}
+		}
+	}
+	return spec, nil
+}
+
+// resolveTopology completes the topology of a point and places its nodes, unless they are in a file.
+func (s *Scenario) resolveTopology(setup *Setup, p Combination) error {
+	spec, err := s.specOf(p)
+	if err == nil && spec.Kind != topology.File {
+		setup.placement, err = s.network.Place(&spec, topology.FileInfo{})
+	}
+	if err != nil {
+		return err
+	}
+	setup.Topology, err = spec.Resolved()
+	return topologyError(err, s.Topology)
+}
+
+func (s *Scenario) setTopology(setup *Setup, p Combination) error {
+	err := s.resolveTopology(setup, p)
+	if err == nil && setup.Topology.Kind == topology.File {
+		err = s.readGraph(setup, p["num_nodes"].Int())
+	}
+	setup.Nodes, setup.TopologyKind, setup.HasZones = setup.Topology.N, setup.Topology.Kind, setup.Topology.HasZones()
+	return err
+}
+
+// readGraph reads the topology file, which must have the number of nodes if that is given, and places its nodes.
+func (s *Scenario) readGraph(setup *Setup, nodes int) (err error) {
+	if !s.merging {
+		graph, err := setup.Graphs.Generate(setup.Topology)
+		if err != nil {
+			return problem.AsUsage(err)
+		}
+		file := graph.FileInfo()
+		s.graph = fileGraph{Nodes: graph.Len(), Edges: graph.EdgeCount(), IDs: file.IDs, Names: file.Names,
+			Remark: file.Remark, KeptIDs: file.KeptIDs, HasNumbers: netmodel.HasEdgeNumbers(graph)}
+	}
+	if s.IsGiven(nodesFlag) && s.graph.Nodes != nodes {
+		return problem.Usagef("the topology file has %s, but -n is %d", text.Amount(s.graph.Nodes, "node"), nodes).
+			WithHint("omit -n")
+	}
+	setup.Topology.N = s.graph.Nodes
+	setup.placement, err = s.network.Place(&setup.Topology, topology.FileInfo{IDs: s.graph.IDs, Names: s.graph.Names})
+	return err
+}

@@ -1,0 +1,6 @@
+// Package test groups the packages that only tests use.
+//
+//	testenv     shared helpers
+//	gossiptest  nodes in virtual time, and the conformance suite that every protocol passes
+//	e2e         the tests of the built programs, and of the manual
+package test
