@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/internal/files/graphfile"
+	"gossip/internal/files/table"
 )
 
 // File is the connected graph that Load reads from Spec.Path, with the options in Spec.File. Spec.N is ignored.
@@ -162,9 +162,9 @@ func (f FileInfo) label(i, id int) string {
 	hasName := i < len(f.Names) && f.Names[i] != ""
 	switch {
 	case hasName && f.IDs != nil:
-		return fmt.Sprintf("%d (%s)", f.IDs[i], graphfile.Quote(f.Names[i]))
+		return fmt.Sprintf("%d (%s)", f.IDs[i], table.Quote(f.Names[i]))
 	case hasName:
-		return graphfile.Quote(f.Names[i])
+		return table.Quote(f.Names[i])
 	case f.IDs != nil:
 		return strconv.Itoa(f.IDs[i])
 	}

@@ -156,7 +156,8 @@ func receiveSweep(cmd *cobra.Command, c settings.Command) (*settings.Given, func
 			cfg.Graph, cfg.Protocol, cfg.Network, cfg.Data = nil, nil, link.Settings{}, nil
 			got = append(got, cfg)
 		}
-		return append(got, d.Runs, o.Metrics, o.IsOn("every-run"), o.IsOn("trace-hash")), d.UnusedNotes, nil
+		return append(got, d.Runs, o.Metrics, o.IsOn("every-run"), o.IsOn("trace-hash")),
+			append(d.UnusedNotes, d.NetworkNotes...), nil
 	}
 }
 
@@ -179,7 +180,8 @@ func receiveNetwork(cmd *cobra.Command, c settings.Command) (*settings.Given, fu
 		case settings.Judge:
 			got = append(got, a.FaultTexts())
 		}
-		return got, a.sweep.UnusedNotes, nil
+		return got,
+			append(a.sweep.UnusedNotes, a.sweep.NetworkNotes...), nil
 	}
 }
 

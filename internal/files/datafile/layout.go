@@ -9,6 +9,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/dataset"
+	"gossip/internal/files/table"
 )
 
 // layout says what the columns of a table are. They count from 0.
@@ -31,20 +32,20 @@ func findLayout(rows *records, label string) (l layout, err error) {
 		return l, problem.Usagef("the table has %s", text.Amount(len(head), "row")).WithHint(tableHint)
 	}
 	first, rest := head[0], head[1:]
-	l.width = max(first.width(), rest[0].width())
+	l.width = max(first.Width(), rest[0].Width())
 	if l.width < 2 {
-		return l, problem.Usagef("line %d has only one column", first.line).WithHint(tableHint)
+		return l, problem.Usagef("line %d has only one column", first.Line).WithHint(tableHint)
 	}
-	hasKeys := !isNumber(rest[0].cells[0]) || couldNumberRows(rest)
-	if first.width() == l.width-1 && !hasNumber(first.cells) && hasKeys {
-		first.cells = slices.Insert(first.cells, 0, "") // R's write.table has no name for the row names
+	hasKeys := !isNumber(rest[0].Cells[0]) || couldNumberRows(rest)
+	if first.Width() == l.width-1 && !hasNumber(first.Cells) && hasKeys {
+		first.Cells = slices.Insert(first.Cells, 0, "") // R's write.table has no name for the row names
 	}
 	if l.label, err = findLabel(first, l.width, label); err != nil {
 		return l, err
 	}
 	isNamed := label != "" && !isColumnNumber(label)
 	if isNamed || l.isHeader(first, rest, rows) {
-		l.names, head = first.cells, rest
+		l.names, head = first.Cells, rest
 	}
 	for l.keys < min(l.label, l.width-2) && l.identifiesRows(l.keys, head) {
 		l.keys++
@@ -74,7 +75,7 @@ func isColumnNumber(label string) bool {
 }
 
 // findLabel returns the column that --label means.
-func findLabel(first record, width int, label string) (int, error) {
+func findLabel(first table.Row, width int, label string) (int, error) {
 	if label == "" {
 		return width - 1, nil
 	}
@@ -85,53 +86,53 @@ func findLabel(first record, width int, label string) (int, error) {
 		}
 		return number - 1, nil
 	}
-	column := slices.Index(first.cells, label)
+	column := slices.Index(first.Cells, label)
 	switch {
-	case column >= 0 && slices.Contains(first.cells[column+1:], label):
+	case column >= 0 && slices.Contains(first.Cells[column+1:], label):
 		return 0, problem.Usagef("--label %s: several columns have this name", quote(label)).
 			WithHint(fmt.Sprintf("give the number of the column, such as --label %d", column+1))
 	case column >= 0:
 		return column, nil
 	}
 	hint := "give a name from the header, or the number of the column, from 1"
-	if near := text.Nearest(label, first.cells); len(near) > 0 {
+	if near := text.Nearest(label, first.Cells); len(near) > 0 {
 		hint = "did you mean " + quote(near[0]) + "?"
 	}
-	return 0, problem.Usagef("--label %s: line %d has no column of this name", quote(label), first.line).
+	return 0, problem.Usagef("--label %s: line %d has no column of this name", quote(label), first.Line).
 		WithHint(hint)
 }
 
 // isHeader reports whether the first row names the columns. A row of data with one bad cell must not pass for a
 // header, because it would be skipped without a word. So a header has a label that no other row has, and besides
 // that a name for a feature, or the numbers that pandas gives to columns.
-func (l layout) isHeader(first record, rest []record, rows *records) bool {
+func (l layout) isHeader(first table.Row, rest []table.Row, rows *records) bool {
 	var others []string
 	for column := range l.width {
 		if column != l.label {
-			others = append(others, first.cell(column))
+			others = append(others, first.Cell(column))
 		}
 	}
 	isName := func(cell string) bool { return !isNumber(cell) && !isMissing(cell) }
 	if !slices.ContainsFunc(others, isName) && !isCount(slices.DeleteFunc(others, isMissing)) {
 		return false
 	}
-	label := canonicalLabel(first.cell(l.label))
-	if label == "0" && numbersColumnsOf(first.cells[:min(l.label, len(first.cells))], rest[0]) {
+	label := canonicalLabel(first.Cell(l.label))
+	if label == "0" && numbersColumnsOf(first.Cells[:min(l.label, len(first.Cells))], rest[0]) {
 		return true // pandas.concat numbers the column of the labels from 0 again
 	}
 	for row, err := range rows.all {
-		if err == nil && row.line >= rest[0].line && canonicalLabel(row.cell(l.label)) == label {
-			return slices.Equal(row.cells, first.cells) && !hasNumber(first.cells) // a repeated header
+		if err == nil && row.Line >= rest[0].Line && canonicalLabel(row.Cell(l.label)) == label {
+			return slices.Equal(row.Cells, first.Cells) && !hasNumber(first.Cells) // a repeated header
 		}
 	}
 	return true
 }
 
 // numbersColumnsOf reports whether the cells are 0, 1, 2 and so on, above a row of numbers with decimal marks.
-func numbersColumnsOf(cells []string, row record) bool {
+func numbersColumnsOf(cells []string, row table.Row) bool {
 	const minColumns = 3 // fewer could do so by chance
 	for column := range cells {
-		if !strings.ContainsAny(row.cell(column), ".,") {
+		if !strings.ContainsAny(row.Cell(column), ".,") {
 			return false
 		}
 	}
@@ -139,7 +140,7 @@ func numbersColumnsOf(cells []string, row record) bool {
 }
 
 // identifiesRows reports whether a column has keys, by its name or because it is the first and counts the rows.
-func (l layout) identifiesRows(column int, rows []record) bool {
+func (l layout) identifiesRows(column int, rows []table.Row) bool {
 	if column < len(l.names) {
 		name := strings.ToLower(l.names[column])
 		isSavedIndex := strings.HasPrefix(name, "unnamed: 0") // pandas has read the index as a column
@@ -151,10 +152,10 @@ func (l layout) identifiesRows(column int, rows []record) bool {
 }
 
 // couldNumberRows reports whether the first column has distinct integers, as it has after rows were sampled.
-func couldNumberRows(rows []record) bool {
+func couldNumberRows(rows []table.Row) bool {
 	seen := make(map[int]bool)
 	for _, row := range rows {
-		if number, err := strconv.Atoi(row.cell(0)); err == nil && number >= 0 {
+		if number, err := strconv.Atoi(row.Cell(0)); err == nil && number >= 0 {
 			seen[number] = true
 		}
 	}
@@ -162,11 +163,11 @@ func couldNumberRows(rows []record) bool {
 }
 
 // countsRows reports whether the first column has the numbers of the rows.
-func countsRows(rows []record) bool {
+func countsRows(rows []table.Row) bool {
 	const minRows = 4 // fewer could do so by chance
 	cells := make([]string, len(rows))
 	for i, row := range rows {
-		cells[i] = row.cell(0)
+		cells[i] = row.Cell(0)
 	}
 	return len(cells) >= minRows && isCount(cells)
 }

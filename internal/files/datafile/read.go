@@ -10,6 +10,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/dataset"
+	"gossip/internal/files/table"
 )
 
 // File is a table that was read.
@@ -52,7 +53,7 @@ func Read(in io.Reader, label string) (File, error) {
 			return File{}, err
 		}
 	}
-	return b.finish()
+	return b.finish(rows.Preamble)
 }
 
 // builder collects the rows of a table.
@@ -60,33 +61,33 @@ type builder struct {
 	layout
 	table  dataset.Table
 	labels []string // by class, as canonicalLabel returns them
-	marks  decimalMarks
+	marks  table.Marks
 }
 
-func (b *builder) add(row record) error {
-	if count := max(row.width(), min(len(row.cells), b.width)); count != b.width {
-		return problem.Usagef("line %d has %s, but the table has %d", row.line, text.Amount(count, "column"),
+func (b *builder) add(row table.Row) error {
+	if count := max(row.Width(), min(len(row.Cells), b.width)); count != b.width {
+		return problem.Usagef("line %d has %s, but the table has %d", row.Line, text.Amount(count, "column"),
 			b.width).WithHint("each row needs a cell for every column; quote a cell that contains the separator")
 	}
 	if len(b.table.Values)+b.table.Features > dataset.MaxCells {
-		return problem.Usagef("line %d: the table has more than %s numbers", row.line,
+		return problem.Usagef("line %d: the table has more than %s numbers", row.Line,
 			text.Thousands(dataset.MaxCells)).WithHint(sampleHint)
 	}
-	for column, cell := range row.cells[:b.width] {
+	for column, cell := range row.Cells[:b.width] {
 		if b.isFeature(column) {
-			if err := b.addFeature(row.line, column, cell); err != nil {
+			if err := b.addFeature(row.Line, column, cell); err != nil {
 				return err
 			}
 		}
 	}
-	return b.addLabel(row.line, row.cells[b.label])
+	return b.addLabel(row.Line, row.Cells[b.label])
 }
 
 func (b *builder) addFeature(line, column int, cell string) error {
 	x, isNumeric := parseFeature(cell)
 	switch {
 	case isNumeric && math.Abs(x) <= dataset.MaxValue:
-		b.marks.add(line, cell)
+		b.marks.Add(line, cell)
 		b.table.Values = append(b.table.Values, x)
 		return nil
 	case isNumeric:
@@ -127,7 +128,7 @@ func (b *builder) missingError(line, column int, cell string) error {
 	return b.cellError(line, column, "the value is missing%s", mark).WithHint("fill it in, or remove the row")
 }
 
-func (b *builder) finish() (File, error) {
+func (b *builder) finish(p table.Preamble) (File, error) {
 	if len(b.labels) < 2 {
 		return File{}, problem.Usagef("all rows have the class %s in %s", quote(b.labels[0]),
 			b.columnName(b.label)).WithHint(labelHint)
@@ -142,5 +143,11 @@ func (b *builder) finish() (File, error) {
 	for column := range b.keys {
 		description += "; " + b.columnName(column) + " identifies the rows, and is left out"
 	}
-	return File{Set: set, Description: description}, cmp.Or(b.marks.check(), err)
+	if len(p.Titles) > 0 {
+		description += "; skipped " + text.Amount(len(p.Titles), "line") + " above the header"
+	}
+	if remark := b.marks.Remark(); remark != "" {
+		description += "; " + remark
+	}
+	return File{Set: set, Description: description}, cmp.Or(problem.AsUsage(b.marks.Check(p.Separator)), err)
 }

@@ -11,8 +11,8 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// table writes twelve rows. The format gets the index, a fraction, an integer and a label.
-func table(header, format string, labels ...string) string {
+// tableOf writes twelve rows. The format gets the index, a fraction, an integer and a label.
+func tableOf(header, format string, labels ...string) string {
 	if labels == nil {
 		labels = []string{"0", "1"}
 	}
@@ -25,31 +25,31 @@ func table(header, format string, labels ...string) string {
 const plain = "%[2]v,%[3]d,%[4]s"
 
 func TestTheSameTableInManyForms(t *testing.T) {
-	want, err := Read(strings.NewReader(table("", plain)), "")
+	want, err := Read(strings.NewReader(tableOf("", plain)), "")
 	require.NoError(t, err)
 	assert.Equal(t, `10 training rows and 2 test rows with 2 features; classes "0" and "1" in column 3; `+
 		`always predicting the more frequent class has a test error of 0.500`, want.Summary())
 	for name, c := range map[string]struct{ content, label string }{
-		"header":              {content: table("a,b,class\n", plain)},
-		"words as labels":     {content: table("", plain, "ham", "not ham")},
-		"signs as labels":     {content: table("", plain, "-1", "+1")},
-		"tabs":                {content: table("a b\tc,d\te\n", "%[2]v\t%[3]d\t%[4]s")},
-		"blanks":              {content: table("", "  %[2]v   %[3]d %[4]s ")},
-		"decimal commas":      {content: strings.ReplaceAll(table("sep=;\na;b;c\n", "%[2]v;%[3]d;%[4]s"), ".", ",")},
-		"Windows":             {content: "\ufeff" + strings.ReplaceAll(table("", plain), "\n", "\r\n")},
-		"quotes":              {content: table(`"a;1","b ""2""","c"`+"\n", `"%[2]v", "%[3]d","%[4]s"`)},
-		"empty cells":         {content: table("a,b,c,,\n", plain+",,") + ",,,,\n\n"},
-		"comments":            {content: table("# a,b,c\n#made today\n\n", plain) + "# end"},
-		"pandas":              {content: table(",a,b,c\n", "%d,%v,%d,%s")},
-		"pandas, unnamed":     {content: table("0,1,2\n", plain)},
-		"R":                   {content: table("\"a\" \"b\" \"c\"\n", `"r%d" %v %d %s`)},
-		"R, sampled":          {content: table("\"a\" \"b\" \"c\"\n", `"%d7" %v %d %s`)},
-		"pandas, saved twice": {content: table(",Unnamed: 0,a,b,c\n", "%[1]d,%[1]d7,%v,%d,%s")},
-		"IDs":                 {content: table("ID,a,b,c\n", "%d7,%v,%d,%s")},
-		"row numbers":         {content: table("id,a,b,c\n", "%d,%v,%d,%s")},
-		"years as names":      {content: table("a,2020,c\n", plain)},
-		"label by name":       {table("y,a,b\n", "%[4]s,%[2]v,%[3]d", "no", "yes"), "y"},
-		"label by position":   {table("", "%[2]v,%[4]s,%[3]d", "no", "yes"), "2"},
+		"header":              {content: tableOf("a,b,class\n", plain)},
+		"words as labels":     {content: tableOf("", plain, "ham", "not ham")},
+		"signs as labels":     {content: tableOf("", plain, "-1", "+1")},
+		"tabs":                {content: tableOf("a b\tc,d\te\n", "%[2]v\t%[3]d\t%[4]s")},
+		"blanks":              {content: tableOf("", "  %[2]v   %[3]d %[4]s ")},
+		"decimal commas":      {content: strings.ReplaceAll(tableOf("sep=;\na;b;c\n", "%[2]v;%[3]d;%[4]s"), ".", ",")},
+		"Windows":             {content: "\ufeff" + strings.ReplaceAll(tableOf("", plain), "\n", "\r\n")},
+		"quotes":              {content: tableOf(`"a;1","b ""2""","c"`+"\n", `"%[2]v", "%[3]d","%[4]s"`)},
+		"empty cells":         {content: tableOf("a,b,c,,\n", plain+",,") + ",,,,\n\n"},
+		"comments":            {content: tableOf("# a,b,c\n#made today\n\n", plain) + "# end"},
+		"pandas":              {content: tableOf(",a,b,c\n", "%d,%v,%d,%s")},
+		"pandas, unnamed":     {content: tableOf("0,1,2\n", plain)},
+		"R":                   {content: tableOf("\"a\" \"b\" \"c\"\n", `"r%d" %v %d %s`)},
+		"R, sampled":          {content: tableOf("\"a\" \"b\" \"c\"\n", `"%d7" %v %d %s`)},
+		"pandas, saved twice": {content: tableOf(",Unnamed: 0,a,b,c\n", "%[1]d,%[1]d7,%v,%d,%s")},
+		"IDs":                 {content: tableOf("ID,a,b,c\n", "%d7,%v,%d,%s")},
+		"row numbers":         {content: tableOf("id,a,b,c\n", "%d,%v,%d,%s")},
+		"years as names":      {content: tableOf("a,2020,c\n", plain)},
+		"label by name":       {tableOf("y,a,b\n", "%[4]s,%[2]v,%[3]d", "no", "yes"), "y"},
+		"label by position":   {tableOf("", "%[2]v,%[4]s,%[3]d", "no", "yes"), "2"},
 	} {
 		got, err := Read(strings.NewReader(c.content), c.label)
 		if assert.NoError(t, err, name) {
@@ -68,19 +68,19 @@ func TestTruthValuesAreFeatures(t *testing.T) {
 
 func TestHeaderOfJoinedPandasFrames(t *testing.T) {
 	for format, want := range map[string]int{"%d.5,%v,%d.0,%s": 12, "%d7,%v,%d,%s": 13} {
-		file, err := Read(strings.NewReader(table("0,1,2,0\n", format)), "")
+		file, err := Read(strings.NewReader(tableOf("0,1,2,0\n", format)), "")
 		require.NoError(t, err)
 		assert.Equal(t, want, file.Size().TrainingRows+file.Size().TestRows, format)
 	}
 }
 
 func TestBadTables(t *testing.T) {
-	rows := table("", plain)
+	rows := tableOf("", plain)
 	for _, c := range []struct{ content, label, want string }{
 		{"", "", "the table has 0 rows"},
 		{"a,b\n", "", "the table has 1 row"},
 		{"1\n2\n", "", "line 1 has only one column"},
-		{"PK\x03\x04\x14\x00\x06\x00\x08\x01\x02", "", "it is not a text file"},
+		{"PK\x03\x04\x14\x00\x06\x00\x08\x01\x02", "", "a ZIP archive or a spreadsheet"},
 		{"a,b,c\n\n1,2,0\n1,x,1\n", "", `line 4, column 2 ("b"): "x" is not a number`},
 		{"1,x,0\n" + rows, "", `line 1, column 2: "x" is not a number`},
 		{"x,y,0\n" + rows, "", `line 1, column 1: "x" is not a number`},
@@ -94,12 +94,12 @@ func TestBadTables(t *testing.T) {
 		{rows + "1e999,2,1\n", "", `line 13, column 1: "1e999" is outside of -1e+100 to 1e+100`},
 		{rows + "1,1\n", "", "line 13 has 2 columns, but the table has 3"},
 		{rows + "1,2,1,4\n", "", "line 13 has 4 columns, but the table has 3"},
-		{rows + "\"1,2,1\n1,2,1\n", "", "line 13 has a quotation mark that is misplaced or not closed"},
+		{rows + "\"1,2,1\n1,2,1\n", "", "line 13: a quotation mark is misplaced or not closed"},
 		{rows + "\x1b[2J,2,1\n", "", `line 13, column 1: "\x1b[2J" is not a number`},
 		{"a,b,c\n" + rows + "a,b,c\n", "", `line 14, column 1 ("a"): "a" is not a number`},
-		{rows + "\"1,5\",2,1\n", "", `line 13 has the number "1,5" with a comma, but line 1 has "0.25" with a point`},
-		{"999\t0\n1,234\t1\n7\t0\n8\t1\n", "", `line 2: the comma in "1,234" could be a decimal mark or a thousands`},
-		{table("", plain, "1", "1.0"), "", `all rows have the class "1" in column 3`},
+		{rows + "\"1,5\",2,1\n", "", `"1,5" in line 13 and "0.25" in line 1 have different decimal separators`},
+		{"999\t0\n1,234\t1\n7\t0\n8\t1\n", "", `the comma of "1,234" in line 2 can mark thousands or decimals`},
+		{tableOf("", plain, "1", "1.0"), "", `all rows have the class "1" in column 3`},
 		{"5,0\n7,0\n3,1\n", "", "each class needs a row for training and one for testing, but they have 2 and 1"},
 		{rows, "4", "--label 4: the table has the columns 1 to 3"},
 		{"a,b,class\n" + rows, "clas", `--label "clas": line 1 has no column of this name`},
@@ -113,8 +113,8 @@ func TestBadTables(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
-	f.Add(table("a,b,c\n", plain), "c")
-	f.Add(table("sep=;\n;a;b;c\n", "%d;%v;%d;%s"), "")
+	f.Add(tableOf("a,b,c\n", plain), "c")
+	f.Add(tableOf("sep=;\n;a;b;c\n", "%d;%v;%d;%s"), "")
 	f.Fuzz(func(t *testing.T, content, label string) {
 		if file, err := Read(strings.NewReader(content), label); err == nil {
 			size := file.Size()

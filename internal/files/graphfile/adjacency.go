@@ -4,10 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+
+	"gossip/internal/files/table"
 )
 
 // readAdjacencyList reads lines of a node and its neighbors.
-func (t *table) readAdjacencyList() error {
+func (t *textTable) readAdjacencyList() error {
 	if t.isMultiline() {
 		return t.readMultilineList()
 	}
@@ -17,7 +19,7 @@ func (t *table) readAdjacencyList() error {
 	}
 	return t.each(first, func(r record) error {
 		if r.dictionary != "" {
-			return hinted("add --graph-format edgelist", "an adjacency list has no dictionaries")
+			return table.Hinted("add --graph-format edgelist", "an adjacency list has no dictionaries")
 		}
 		from, err := t.node(r.fields[0])
 		for i := 1; err == nil && i < len(r.fields); i++ {
@@ -31,7 +33,7 @@ func (t *table) readAdjacencyList() error {
 }
 
 // readMultilineList reads the layout of isMultiline.
-func (t *table) readMultilineList() error {
+func (t *textTable) readMultilineList() error {
 	node, remaining := "", 0
 	err := t.each(0, func(r record) (err error) {
 		if remaining > 0 && len(r.fields) == 1 {
@@ -42,7 +44,7 @@ func (t *table) readMultilineList() error {
 			return t.setDictionary(r.dictionary)
 		}
 		if remaining > 0 {
-			return fmt.Errorf("expected another neighbor of %s", Quote(node))
+			return fmt.Errorf("expected another neighbor of %s", table.Quote(node))
 		}
 		node = r.fields[0]
 		if remaining, err = strconv.Atoi(r.fields[len(r.fields)-1]); err != nil || len(r.fields) != 2 {
@@ -52,7 +54,7 @@ func (t *table) readMultilineList() error {
 		return err
 	})
 	if err == nil && remaining > 0 {
-		return fmt.Errorf("the file ends before the last neighbor of %s", Quote(node))
+		return fmt.Errorf("the file ends before the last neighbor of %s", table.Quote(node))
 	}
 	return err
 }

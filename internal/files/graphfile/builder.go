@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+
+	"gossip/internal/files/table"
 )
 
 // A builder collects the nodes and edges of a file as they come, and makes the Graph at the end.
@@ -51,7 +53,7 @@ func (b *builder) declare(text string) (int32, error) {
 		return 0, err
 	}
 	if b.nodes.declared[node] {
-		return 0, fmt.Errorf("node %s appears twice", Quote(text))
+		return 0, fmt.Errorf("node %s appears twice", table.Quote(text))
 	}
 	b.nodes.declared[node] = true
 	return node, nil
@@ -143,8 +145,8 @@ func (b *builder) checkDeclared(indexes []int32, nodes int) error {
 			continue
 		}
 		if b.format != GraphML && b.format != GEXF {
-			return hinted("add the node to the list of nodes, or correct the edge",
-				"an edge names the node %s, which does not exist", Quote(b.nodes.text(int32(node))))
+			return table.Hinted("add the node to the list of nodes, or correct the edge",
+				"an edge names the node %s, which does not exist", table.Quote(b.nodes.text(int32(node))))
 		}
 		missing++
 	}

@@ -3,13 +3,15 @@ package graphfile
 import (
 	"slices"
 	"strconv"
+
+	"gossip/internal/files/table"
 )
 
 // planColumns decides what the fields are, given the first rows.
 func (l *edgeList) planColumns(rows []record) error {
 	if l.header != nil {
 		if l.header.isOfNodes() && l.opts.NodeColumns == "" && l.opts.Format == "" {
-			return hinted("use the table of the edges, or choose the columns of their ends with --node-columns",
+			return table.Hinted("use the table of the edges, or choose the columns of their ends with --node-columns",
 				"the file is a table of nodes, with the columns %s", quoteAll(l.header.titles))
 		}
 		if l.header.confirm(rows); l.header.certain {
@@ -36,12 +38,12 @@ func (l *edgeList) planUntitled(rows []record) error {
 		l.plan.ends, knowsEnds = [2]int{0, 2}, true
 	}
 	if !knowsEnds && hasIndexColumn(rows) {
-		return hinted("add --node-columns 2,3 if it is an index, or --node-columns 1,2 if it has nodes",
+		return table.Hinted("add --node-columns 2,3 if it is an index, or --node-columns 1,2 if it has nodes",
 			"the first column counts the lines, so it can be an index")
 	}
 	if !knowsEnds && hasRelationColumn(l.sample) {
-		return hinted("add --node-columns 1,3 if it is a kind of edge, or --node-columns 1,2 if it is a node",
-			"the second column is always %s", Quote(rows[0].fields[1]))
+		return table.Hinted("add --node-columns 1,3 if it is a kind of edge, or --node-columns 1,2 if it is a node",
+			"the second column is always %s", table.Quote(rows[0].fields[1]))
 	}
 	decided := knowsEnds || l.opts.EdgeColumn != ""
 	if !decided {

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // maxGroupEdges limits the edges to and from groups in braces, where a few bytes stand for many edges.
@@ -201,7 +203,7 @@ func (p *dotParser) attributes(defaults []attribute) ([]attribute, error) {
 			}
 			if p.accept('=') {
 				if value = p.next(); !value.isText() {
-					return nil, value.unexpected("a value for " + Quote(name.text))
+					return nil, value.unexpected("a value for " + table.Quote(name.text))
 				}
 			}
 			list = slices.DeleteFunc(list, func(a attribute) bool { return a.name == name.text })

@@ -3,6 +3,7 @@ package graphfile
 import (
 	"slices"
 
+	"gossip/internal/files/table"
 	"gossip/internal/files/textfile"
 )
 
@@ -17,7 +18,7 @@ import (
 //
 // Nodes may have names instead of IDs, such as Berlin, "New York" or (0, 1).
 type edgeList struct {
-	*table
+	*textTable
 	plan      columnPlan
 	maxFields int // in a record; 0 for any number
 	spellings spellings
@@ -29,8 +30,8 @@ const (
 	headerHint = "add --graph-header yes if it has titles, or --graph-header no if it is an edge"
 )
 
-func (t *table) readEdgeList() error {
-	l := &edgeList{table: t, spellings: spellings{unchecked: t.opts.Format == EdgeList}}
+func (t *textTable) readEdgeList() error {
+	l := &edgeList{textTable: t, spellings: spellings{unchecked: t.opts.Format == EdgeList}}
 	held := l.sample[:l.countHeldRecords()]
 	rows := l.sample
 	if l.header != nil || l.opts.Header == HeaderYes {
@@ -93,7 +94,7 @@ func (l *edgeList) add(r record) error {
 		}
 	}
 	if err != nil && l.plan.titles == nil && isWord(r.fields[0]) {
-		return hinted(blanksHint+"; otherwise choose the columns with --node-columns and --edge-column "+
+		return table.Hinted(blanksHint+"; otherwise choose the columns with --node-columns and --edge-column "+
 			"(none for no numbers), or add --graph-format adjlist", "%v", err)
 	}
 	if err != nil {
@@ -105,31 +106,31 @@ func (l *edgeList) add(r record) error {
 func (l *edgeList) checkWidth(r record) error {
 	switch {
 	case r.dictionary != "" && len(r.fields) > 2 && l.splitter.separator != 0 && l.plan.titles == nil:
-		return hinted(blanksHint, "more than two fields precede the dictionary")
+		return table.Hinted(blanksHint, "more than two fields precede the dictionary")
 	case l.maxFields == 0 || len(r.fields) <= l.maxFields:
 		return nil
 	case l.plan.titles != nil:
-		return hinted("give every column a title, and put fields that contain the separator in double quotes",
+		return table.Hinted("give every column a title, and put fields that contain the separator in double quotes",
 			"the header has %d fields, but this line has %d", l.maxFields, len(r.fields))
 	}
-	return hinted(layoutHint+"; "+blanksHint, "%d fields are too many for an edge and its number", len(r.fields))
+	return table.Hinted(layoutHint+"; "+blanksHint, "%d fields are too many for an edge and its number", len(r.fields))
 }
 
 // addLoneNode refuses a single name, which is more likely a title, a footer or part of another format than a
 // node. In CSV with a header, a single ID needs the empty cells of the other columns, as exports write them.
 func (l *edgeList) addLoneNode(r record) error {
 	if l.plan.titles == nil && (r.dictionary != "" || !isID(r.fields[0]) && !l.spellings.unchecked) {
-		return hinted("write two nodes per line, with the same separator in every line, and begin other text "+
+		return table.Hinted("write two nodes per line, with the same separator in every line, and begin other text "+
 			"with #; or choose another format with --graph-format", "%s is not a node ID or an edge",
-			Quote(r.fields[0]))
+			table.Quote(r.fields[0]))
 	}
 	hasCSVHeader := l.header != nil && l.splitter.separator != ' '
 	if hasCSVHeader && !l.spellings.unchecked && len(r.fields) == 1 && (r.unpadded || !isID(r.fields[0])) {
-		return hinted("delete the line or begin it with #; if it is a node without edges, add --graph-format "+
-			"edgelist", "%s is the only cell of the line, but an edge needs two nodes", Quote(r.fields[0]))
+		return table.Hinted("delete the line or begin it with #; if it is a node without edges, add --graph-format "+
+			"edgelist", "%s is the only cell of the line, but an edge needs two nodes", table.Quote(r.fields[0]))
 	}
 	if slices.ContainsFunc(l.plan.numbers, func(f numberField) bool { return r.field(f.index) != "" }) {
-		return hinted("correct or delete the line", "the line has a number, but no second node")
+		return table.Hinted("correct or delete the line", "the line has a number, but no second node")
 	}
 	if l.plan.titles != nil || hasCSVHeader {
 		l.loneRows++

@@ -3,6 +3,8 @@ package graphfile
 import (
 	"slices"
 	"strconv"
+
+	"gossip/internal/files/table"
 )
 
 // countHeldRecords returns how many records at the top may be titles or counts, and wait for the end.
@@ -37,7 +39,8 @@ func (l *edgeList) resolveHeld(held []record) (err error) {
 		isData = l.resolveCounts(held)
 	}
 	for i := 0; isData && err == nil && i < len(held); i++ {
-		err = atLine(held[i].line, l.add(held[i]))
+		l.numbers.line = held[i].line
+		err = table.AtLine(held[i].line, l.add(held[i]))
 	}
 	return err
 }
@@ -55,14 +58,14 @@ func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 	case hasSource || hasTarget || l.nodes.len() == 0 && !h.recognized:
 		return true, nil
 	case !h.recognized && l.spellings.hasWords():
-		err = hinted(headerHint, "%s and %s occur in no other line, so this is either a header or an edge that "+
-			"is not connected to the rest", Quote(source), Quote(target))
+		err = table.Hinted(headerHint, "%s and %s occur in no other line, so this is either a header or an edge that "+
+			"is not connected to the rest", table.Quote(source), table.Quote(target))
 	case most > len(h.titles):
-		err = hinted("give every column a title, such as source, target and weight",
+		err = table.Hinted("give every column a title, such as source, target and weight",
 			"the header has %d fields, but other lines have %d", len(h.titles), most)
 	}
 	l.remark("line %d was read as a header", h.line)
-	return false, atLine(h.line, err)
+	return false, table.AtLine(h.line, err)
 }
 
 // resolveCounts reports whether the first numbers are an edge or nodes, and not the numbers of nodes and

@@ -4,10 +4,12 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // checkForeign refuses a table in a format that is not read, because its lines would be taken for edges.
-func (t *table) checkForeign() error {
+func (t *textTable) checkForeign() error {
 	matches := func(pattern string) bool { return regexp.MustCompile(pattern).MatchString(t.src.beginning) }
 	name := ""
 	switch {
@@ -24,13 +26,13 @@ func (t *table) checkForeign() error {
 	default:
 		return nil
 	}
-	return hinted("convert it to an edge list or GraphML; if it is an edge list, add --graph-format edgelist",
+	return table.Hinted("convert it to an edge list or GraphML; if it is an edge list, add --graph-format edgelist",
 		"the file is in the %s format, which is not supported", name)
 }
 
 // isMETIS reports whether the first line has the numbers of nodes and edges, and line i after it has the
 // neighbors of node i, each of which lists node i in turn.
-func (t *table) isMETIS() bool {
+func (t *textTable) isMETIS() bool {
 	counts, rows := t.sample[0], t.sample[1:]
 	nodes, _ := strconv.Atoi(counts.fields[0])
 	edges, _ := strconv.Atoi(counts.fields[1])

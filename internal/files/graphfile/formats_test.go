@@ -50,7 +50,7 @@ func TestGML(t *testing.T) {
 			"None-None | Köln & Bonn", directed + "; merged 1 reverse or parallel edge"},
 		"labels as IDs": {`graph [ node [ id 0 label "1" ] node [ id 1 label "2" ] ]`, "1 | 2", ""},
 		"text as value": {`graph [ edge [ source 1 target 2 value "n" ] ]`, "1-2",
-			`ignored "value", which is not always a number`},
+			`ignored "value", which is not always a number (edge 1 has "n")`},
 	})
 	checkRefusals(t, Options{}, map[string]refusalCase{
 		"cut": {"graph [\n node [ id 1 ]\n",

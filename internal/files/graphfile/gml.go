@@ -4,6 +4,8 @@ import (
 	"errors"
 	"html"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // A gmlParser reads GML (M. Himsolt, GML: a portable graph file format, 1997): lists of keys and values,
@@ -66,7 +68,7 @@ func (p *gmlParser) list(visit func(attribute), enter func(key string) error) er
 		case value.kind == '[':
 			err = p.list(nil, nil)
 		case !value.isText():
-			err = value.unexpected("a value for " + Quote(key.text))
+			err = value.unexpected("a value for " + table.Quote(key.text))
 		case visit != nil:
 			visit(attribute{key.text, value.text})
 		}

@@ -3,6 +3,8 @@ package graphfile
 import (
 	"cmp"
 	"encoding/xml"
+
+	"gossip/internal/files/table"
 )
 
 // graphMLElement reads an element within graphml.
@@ -35,7 +37,7 @@ func (p *xmlParser) graphMLGraph(graph xml.StartElement) error {
 			p.directed = p.directed || own == "true" || directed && own == ""
 			return p.graphMLEdge(e)
 		case "hyperedge":
-			return hinted("replace it with edges between two nodes each", "hyperedges are not supported")
+			return table.Hinted("replace it with edges between two nodes each", "hyperedges are not supported")
 		}
 		return nil
 	})

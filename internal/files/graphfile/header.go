@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // A header is the first record of an edge list if that may have the titles of the columns. Unless that is
@@ -190,8 +192,8 @@ func (p *columnPlan) findTitled(numbers *edgeNumbers, line int) (remark string, 
 	}
 	remark = fmt.Sprintf("line %d was read as a header", line)
 	if _, _, found := findNodeTitles(p.titles); !found && len(p.titles) > 2 {
-		remark += fmt.Sprintf(" with the nodes in %s and %s", Quote(p.titles[p.ends[0]]),
-			Quote(p.titles[p.ends[1]]))
+		remark += fmt.Sprintf(" with the nodes in %s and %s", table.Quote(p.titles[p.ends[0]]),
+			table.Quote(p.titles[p.ends[1]]))
 	}
 	if len(ignored) > 0 {
 		remark += " (ignored columns: " + quoteAll(ignored) + ")"

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // maxJSON is the size of the largest JSON file, in bytes. Reading takes several times as much memory.
@@ -50,7 +52,7 @@ func readJSON(src *source) ([]byte, error) {
 			return bytes.Join(blocks, nil), nil
 		}
 	}
-	return nil, hinted("use an edge list instead", "the file exceeds the limit of %d MiB for JSON", maxJSON>>20)
+	return nil, table.Hinted("use an edge list instead", "the file exceeds the limit of %d MiB for JSON", maxJSON>>20)
 }
 
 // A jsonFilter follows the nesting of a text, and quotes NaN and Infinity, which Python writes although JSON

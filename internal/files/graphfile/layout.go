@@ -3,13 +3,15 @@ package graphfile
 import (
 	"slices"
 	"strconv"
+
+	"gossip/internal/files/table"
 )
 
 const layoutHint = "add --graph-format adjlist if each line has a node and its neighbors, or " +
 	"--graph-format edgelist if each line has one edge"
 
 // chooseLayout sets the format of a table, unless it is known.
-func (t *table) chooseLayout() error {
+func (t *textTable) chooseLayout() error {
 	if t.format != "" {
 		return nil
 	}
@@ -21,7 +23,7 @@ func (t *table) chooseLayout() error {
 	case t.opts.EdgeColumn != "" && t.opts.EdgeColumn != NoColumn:
 	case t.isMatrix():
 		if t.format = Matrix; !t.isBinaryMatrix() {
-			return hinted("pass round-trip times with --rtt-matrix FILE or latencies with --latency-matrix "+
+			return table.Hinted("pass round-trip times with --rtt-matrix FILE or latencies with --latency-matrix "+
 				"FILE, and choose a topology such as full; if each number other than 0 is an edge, add "+
 				"--graph-format matrix", "the file is a matrix of numbers, not a list of edges")
 		}
@@ -44,7 +46,7 @@ func widths(records []record) (least, most int) {
 
 // detectAdjacencyList tells an adjacency list from an edge list with further columns. Up to three columns are
 // an edge list unless that is very unlikely.
-func (t *table) detectAdjacencyList() error {
+func (t *textTable) detectAdjacencyList() error {
 	records := t.sample
 	if t.opts.Header == HeaderYes {
 		records = records[1:]
@@ -71,7 +73,7 @@ func (t *table) detectAdjacencyList() error {
 		t.remark("each line has a node and its neighbors (if it has one edge, add --graph-format edgelist)")
 	case most > 3 && !ragged && hasCommonThirdField(records):
 	case most > 3 && (ragged || closed || !t.complete), isLikely && !isSimpleEdgeList(records):
-		return hinted(layoutHint, "the file can be an adjacency list, or an edge list with further columns")
+		return table.Hinted(layoutHint, "the file can be an adjacency list, or an edge list with further columns")
 	case isLikely, symmetric,
 		ragged && isInteger(records[0].fields[0]) && (!t.complete || thirdFieldsAreNodes(records)):
 		t.remark("the third column has the numbers of the edges (if it has further neighbors, add " +
@@ -159,7 +161,7 @@ func isWord(field string) bool {
 
 // isMultiline reports whether the table is a multiline adjacency list of networkx: a node and its degree, and
 // then a line for each neighbor, with a dictionary.
-func (t *table) isMultiline() bool {
+func (t *textTable) isMultiline() bool {
 	return len(t.sample[0].fields) == 2 && t.sample[0].dictionary == "" &&
 		slices.ContainsFunc(t.sample, func(r record) bool { return len(r.fields) == 1 && r.dictionary != "" })
 }

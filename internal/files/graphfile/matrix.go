@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"strconv"
+
+	"gossip/internal/files/table"
 )
 
 // A matrixShape says where the numbers of a table are if it is a matrix.
@@ -14,7 +16,7 @@ type matrixShape struct {
 	size                    int      // the number of these columns
 }
 
-func (t *table) matrixShape() (m matrixShape) {
+func (t *textTable) matrixShape() (m matrixShape) {
 	first, second := t.sample[0].fields, t.sample[min(1, len(t.sample)-1)].fields
 	hasCorner := first[0] == "" || isWord(first[0]) && len(first) > 1 && first[1] == second[0]
 	hasTitles := hasCorner || slices.ContainsFunc(first[1:], isWord)
@@ -34,7 +36,7 @@ func (t *table) matrixShape() (m matrixShape) {
 
 // isMatrix reports whether the table has numbers, and either the same labels on its rows and columns, or a
 // square shape with the smallest numbers on the diagonal.
-func (t *table) isMatrix() bool {
+func (t *textTable) isMatrix() bool {
 	m := t.matrixShape()
 	rows, titled, fitting := t.sample[m.titleRows:], 0, 0
 	for i, r := range rows {
@@ -73,7 +75,7 @@ func fitsDiagonal(cells []string, row, size int) bool {
 }
 
 // isBinaryMatrix reports whether the sample has only 0 and 1, and is therefore no matrix of times.
-func (t *table) isBinaryMatrix() bool {
+func (t *textTable) isBinaryMatrix() bool {
 	m := t.matrixShape()
 	return !slices.ContainsFunc(t.sample[m.titleRows:], func(r record) bool {
 		return slices.ContainsFunc(r.fields[m.labelColumns:], func(cell string) bool {
@@ -84,11 +86,11 @@ func (t *table) isBinaryMatrix() bool {
 }
 
 // readMatrix reads an adjacency matrix.
-func (t *table) readMatrix() error {
+func (t *textTable) readMatrix() error {
 	m := t.matrixShape()
 	columns, err := t.matrixColumns(m)
 	if err != nil {
-		return atLine(t.sample[0].line, err)
+		return table.AtLine(t.sample[0].line, err)
 	}
 	rows, byLabel := 0, m.titles != nil && m.labelColumns == 1
 	err = t.each(m.titleRows, func(r record) (err error) {
@@ -113,14 +115,14 @@ func (t *table) readMatrix() error {
 		return err
 	})
 	if err == nil && !byLabel && rows != len(columns) {
-		return hinted("if the first line has titles, add --graph-header yes", "the matrix has %s, but %s",
+		return table.Hinted("if the first line has titles, add --graph-header yes", "the matrix has %s, but %s",
 			amount(rows, "row"), amount(len(columns), "column"))
 	}
 	return err
 }
 
 // matrixColumns adds the node of each column.
-func (t *table) matrixColumns(m matrixShape) ([]int32, error) {
+func (t *textTable) matrixColumns(m matrixShape) ([]int32, error) {
 	titles := m.titles
 	for id := 1; m.titles == nil && id <= m.size; id++ {
 		titles = append(titles, strconv.Itoa(id))
@@ -128,7 +130,7 @@ func (t *table) matrixColumns(m matrixShape) ([]int32, error) {
 	columns := make([]int32, len(titles))
 	for i, title := range titles {
 		if _, found := t.nodes.find(title); found {
-			return nil, fmt.Errorf("the column %s appears twice", Quote(title))
+			return nil, fmt.Errorf("the column %s appears twice", table.Quote(title))
 		}
 		var err error
 		if columns[i], err = t.node(title); err != nil {

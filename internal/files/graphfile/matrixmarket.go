@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // A matrixMarketParser reads a matrix in the Matrix Market exchange format (NIST IR 5935). A square matrix
@@ -28,8 +30,8 @@ type matrixMarketParser struct {
 
 func parseMatrixMarket(src *source, b *builder) error {
 	p := matrixMarketParser{builder: b}
-	lines := lineReader{src: src}
-	if err := lines.each(p.addLine); err != nil {
+	lines := table.NewLines(src.Reader)
+	if err := lines.Each(p.addLine); err != nil {
 		return err
 	}
 	if p.read < p.entries {
@@ -113,7 +115,7 @@ func (p *matrixMarketParser) setEntries() (err error) {
 	case !p.has("array"):
 		if p.entries, err = strconv.ParseInt(p.fields[2], 10, 64); err != nil || p.entries < 0 ||
 			p.entries > MaxEdges {
-			return fmt.Errorf("the number of entries is %s, but must be from 0 to %d", Quote(p.fields[2]),
+			return fmt.Errorf("the number of entries is %s, but must be from 0 to %d", table.Quote(p.fields[2]),
 				MaxEdges)
 		}
 	case !p.isTriangular():
@@ -172,7 +174,7 @@ func (p *matrixMarketParser) addCoordinates() error {
 func parseNodeCount(text string) (int, error) {
 	n, err := strconv.Atoi(text)
 	if err != nil || n < 0 || n > MaxNodes {
-		return 0, fmt.Errorf("the number of nodes is %s, but must be from 1 to %d", Quote(text), MaxNodes)
+		return 0, fmt.Errorf("the number of nodes is %s, but must be from 1 to %d", table.Quote(text), MaxNodes)
 	}
 	return n, nil
 }
@@ -181,7 +183,7 @@ func parseNodeCount(text string) (int, error) {
 func parseIndex(text string, n int) (int32, error) {
 	i, err := strconv.Atoi(text)
 	if err != nil || i < 1 || i > n {
-		return 0, fmt.Errorf("%s is not a node from 1 to %d", Quote(text), n)
+		return 0, fmt.Errorf("%s is not a node from 1 to %d", table.Quote(text), n)
 	}
 	return int32(i - 1), nil
 }
@@ -200,7 +202,7 @@ func (b *builder) addNumberedNodes(n int) error {
 func (b *builder) addCell(from, to int32, text string) error {
 	switch x, err := parseNumber(text); {
 	case err != nil:
-		return fmt.Errorf("%s is not a number", Quote(text))
+		return fmt.Errorf("%s is not a number", table.Quote(text))
 	case x == 0 || math.IsNaN(x):
 		return nil
 	}

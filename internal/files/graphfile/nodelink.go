@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // nodeLinkFile is the JSON of d3 and of networkx's node_link_data. The lists are decoded one element at a time.
@@ -42,7 +44,7 @@ func parseNodeLink(src *source, b *builder) error {
 	b.directed = file.Directed
 	switch hasLinks, hasEdges := hasElements(file.Links), hasElements(file.Edges); {
 	case !hasLinks && !hasEdges && (file.Adjacency != nil || file.Elements != nil || file.hasNoLists()):
-		return hinted("write it with networkx's node_link_data, or as GraphML",
+		return table.Hinted("write it with networkx's node_link_data, or as GraphML",
 			`the JSON has neither "links" nor "edges"`)
 	case !hasEdges:
 		return addNodeLink(b, file.Nodes, "links", file.Links)
@@ -83,7 +85,7 @@ func compareLists(b *builder, file nodeLinkFile) (areDisjoint bool, err error) {
 	}
 	areDisjoint = len(seen) == len(lists[0])+len(lists[1])
 	if !areDisjoint && !slices.Equal(lists[0], lists[1]) {
-		return false, hinted("delete one of the two lists", `"links" and "edges" differ`)
+		return false, table.Hinted("delete one of the two lists", `"links" and "edges" differ`)
 	}
 	return areDisjoint, nil
 }

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"gossip/internal/files/table"
 )
 
 // A nodeTable gives each spelling of a node a handle: 0, 1, 2 and so on, in the order of the file.
@@ -59,7 +61,7 @@ func (t *nodeTable) add(text string) (int32, error) {
 	case text == "":
 		return 0, errors.New("a node ID is missing")
 	case len(text) > maxName:
-		return 0, fmt.Errorf("the node %s is longer than the limit of %d bytes", Quote(text), maxName)
+		return 0, fmt.Errorf("the node %s is longer than the limit of %d bytes", table.Quote(text), maxName)
 	case isSmall:
 		if id >= len(t.bySmallID) {
 			t.bySmallID = append(t.bySmallID, make([]int32, id+1-len(t.bySmallID))...)

@@ -8,6 +8,9 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/files/table"
 )
 
 const weightName = "weight"
@@ -26,7 +29,9 @@ type edgeNumbers struct {
 	byTitle map[string]*column // nil for an attribute that is not kept
 	ignored []string           // titles of the first attributes that have numbers, but are not kept
 
-	withComma, withPoint string // the first numbers with these decimal separators
+	marks     table.Marks
+	line      int  // that is being read; 0 unless the file is a table
+	separator rune // of the cells of a table
 }
 
 // A column holds one attribute of all edges.
@@ -34,7 +39,7 @@ type column struct {
 	name    string    // one of valueNames
 	title   string    // as the file has it
 	numbers []float64 // by edge, NaN for none; it may be shorter
-	hasText bool      // some value is no number, so the column is not used
+	badCell string    // describes the first value that is no number; the column is then not used
 }
 
 // column returns the column of an attribute, or nil if it is not kept. The text is one of its values.
@@ -88,41 +93,25 @@ func (n *edgeNumbers) named(name, title string) *column {
 
 // set stores the number of an edge in a column, which may be nil.
 func (n *edgeNumbers) set(c *column, edge int, text string) error {
-	if c == nil || c.hasText {
+	if c == nil || c.badCell != "" {
 		return nil
 	}
 	x, err := parseNumber(text)
 	switch {
 	case err != nil && c.name == weightName:
-		return hinted("correct it, choose another column with --edge-column, or add --edge-column none",
-			"%s is not a number, such as 2.5", Quote(text))
+		return table.Hinted("correct it, choose another column with --edge-column, or add --edge-column none",
+			"%s is not a number, such as 2.5", table.Quote(text))
 	case err != nil:
-		c.hasText, c.numbers = true, nil
+		c.badCell, c.numbers = fmt.Sprintf("edge %d has %s", edge+1, table.Quote(text)), nil
+		if n.line > 0 {
+			c.badCell = fmt.Sprintf("line %d has %s", n.line, table.Quote(text))
+		}
 		return nil
 	}
 	c.numbers = extended(c.numbers, edge+1, math.NaN())
 	c.numbers[edge] = x
-	return n.checkSeparator(text)
-}
-
-// checkSeparator refuses a file in which a comma or a point must be a thousands separator.
-func (n *edgeNumbers) checkSeparator(text string) error {
-	switch at := lastSeparator(text); {
-	case at < 0:
-	case text[at] == ',' && n.withComma == "":
-		n.withComma = strings.Clone(text)
-	case text[at] == '.' && n.withPoint == "":
-		n.withPoint = strings.Clone(text)
-	}
-	if n.withComma != "" && n.withPoint != "" {
-		return hinted("write the numbers without thousands separators, or add --edge-column none",
-			"the numbers %s and %s have different decimal separators", Quote(n.withComma), Quote(n.withPoint))
-	}
+	n.marks.Add(n.line, withoutNumPyType(text))
 	return nil
-}
-
-func lastSeparator(text string) int {
-	return max(strings.LastIndexByte(text, ','), strings.LastIndexByte(text, '.'))
 }
 
 // choose gives the graph the weights and values of its edges, and returns remarks on the choice.
@@ -134,8 +123,9 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 		return slices.Index(valueNames(), a.name) - slices.Index(valueNames(), b.name)
 	})
 	for _, c := range n.columns {
-		if c.hasText {
-			remarks = append(remarks, fmt.Sprintf("ignored %s, which is not always a number", Quote(c.title)))
+		if c.badCell != "" {
+			remarks = append(remarks, fmt.Sprintf("ignored %s, which is not always a number (%s)", table.Quote(c.title),
+				c.badCell))
 		}
 		if countNaN(c.numbers) == len(c.numbers) {
 			continue
@@ -145,14 +135,15 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 		}
 		if g.Values == nil {
 			if g.Values, g.valuesAreWeights = c.numbers, c.name == weightName; !g.valuesAreWeights {
-				remarks = append(remarks, "took the numbers of the edges from "+Quote(c.title))
+				remarks = append(remarks, "took the numbers of the edges from "+table.Quote(c.title))
 			}
 		}
 	}
-	if n.withComma != "" {
-		x, _ := parseNumber(n.withComma)
-		remarks = append(remarks, fmt.Sprintf("read commas as decimal separators (%s is %v)",
-			Quote(n.withComma), x))
+	if remark := n.marks.Remark(); remark != "" {
+		remarks = append(remarks, remark)
+	}
+	if err := n.marks.Check(n.separator); err != nil {
+		return nil, table.Hinted(problem.HintOf(err)+", or add --edge-column none", "%v", err)
 	}
 	return remarks, nil
 }
@@ -163,7 +154,7 @@ func errNoColumn(flag, name string, titles []string) error {
 	if len(titles) > 0 {
 		hint = "give " + flag + " one of " + quoteAll(titles)
 	}
-	return hinted(hint, "the edges have no column or attribute %s", Quote(name))
+	return table.Hinted(hint, "the edges have no column or attribute %s", table.Quote(name))
 }
 
 // parseNumber reads a number, which may have a decimal comma or a type of NumPy. It converts a duration such
@@ -171,43 +162,22 @@ func errNoColumn(flag, name string, titles []string) error {
 func parseNumber(text string) (float64, error) {
 	x, err := strconv.ParseFloat(text, 64)
 	if err != nil {
-		text = withoutNumPyType(strings.Map(dropGroupSpace, strings.TrimSpace(text)))
-		x, err = strconv.ParseFloat(withDecimalPoint(text), 64)
+		text = table.Normalize(withoutNumPyType(strings.TrimSpace(text)))
+		x, err = strconv.ParseFloat(text, 64)
 	}
 	switch {
 	case math.IsInf(x, 0):
 		return math.NaN(), nil
 	case err == nil:
 		return x, nil
-	case IsMissing(text):
+	case table.IsMissing(text):
 		return math.NaN(), nil
 	}
-	if d, err := time.ParseDuration(strings.Replace(withDecimalPoint(text), " ", "", 1)); err == nil &&
+	if d, err := time.ParseDuration(strings.Replace(text, " ", "", 1)); err == nil &&
 		strings.HasSuffix(text, "s") { // 5m may be meters
 		return float64(d) / float64(time.Millisecond), nil
 	}
 	return 0, errors.New("not a number")
-}
-
-// dropGroupSpace removes the no-break spaces with which spreadsheets group digits.
-func dropGroupSpace(r rune) rune {
-	if r == '\u00a0' || r == '\u202f' {
-		return -1
-	}
-	return r
-}
-
-// withDecimalPoint rewrites 0,5 and 1.234,5 and 1,234.5 as Go writes numbers.
-func withDecimalPoint(text string) string {
-	at := lastSeparator(text)
-	if at < 0 || strings.IndexByte(text, text[at]) < at {
-		return text
-	}
-	groups := strings.FieldsFunc(text[:at], func(r rune) bool { return r == ',' || r == '.' })
-	if len(groups) > 1 && slices.ContainsFunc(groups[1:], func(g string) bool { return len(g) != 3 }) {
-		return text
-	}
-	return strings.Join(groups, "") + "." + text[at+1:]
 }
 
 // isValue reports whether a text is a number, in any spelling that parseNumber reads, and not a missing one.
@@ -225,10 +195,4 @@ func withoutNumPyType(text string) string {
 		}
 	}
 	return text
-}
-
-// IsMissing reports whether a cell has one of the usual spellings of a missing number.
-func IsMissing(cell string) bool {
-	spellings := []string{"", "na", "n/a", "#n/a", "<na>", "nan", "inf", "none", "null", "-", "–", "—", "?"}
-	return slices.Contains(spellings, strings.ToLower(cell))
 }

@@ -6,6 +6,8 @@ import (
 	"html"
 	"strconv"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // A pajekParser reads a Pajek network: sections that begin with a line such as *Vertices 3 or *Edges.
@@ -20,8 +22,8 @@ type pajekParser struct {
 
 func parsePajek(src *source, b *builder) error {
 	p := pajekParser{builder: b, vertices: -1}
-	lines := lineReader{src: src}
-	if err := lines.each(p.addLine); err != nil {
+	lines := table.NewLines(src.Reader)
+	if err := lines.Each(p.addLine); err != nil {
 		return err
 	}
 	return p.endSection()
@@ -40,7 +42,7 @@ func (p *pajekParser) addLine(line string) error {
 		if beginsComment(p.fields[0]) || strings.HasPrefix(p.fields[0], "/") {
 			return nil
 		}
-		return fmt.Errorf("expected *Vertices, but found %s", Quote(line))
+		return fmt.Errorf("expected *Vertices, but found %s", table.Quote(line))
 	case "*vertices":
 		return p.addVertex()
 	case "*edges", "*arcs":
@@ -86,7 +88,7 @@ func (p *pajekParser) beginSection(name string) error {
 		return nil
 	case "*network", "*edges", "*arcs", "*edgeslist", "*arcslist", "*matrix":
 	default:
-		return fmt.Errorf("unknown section %s", Quote(p.fields[0]))
+		return fmt.Errorf("unknown section %s", table.Quote(p.fields[0]))
 	}
 	p.section, p.cells = name, 0
 	return nil

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // The limits of a file.
@@ -14,8 +16,8 @@ const (
 	MaxNodes = 10_000_000
 	MaxEdges = 1 << 28 // before repeated edges are merged
 
-	maxDepth = 100      // of XML elements, brackets and braces
-	maxLine  = 16 << 20 // bytes of a line or a token; an adjacency list has long lines
+	maxDepth = 100           // of XML elements, brackets and braces
+	maxLine  = table.MaxLine // bytes of a line or a token
 )
 
 // A Format is the name of a file format, as --graph-format takes it.
@@ -103,7 +105,7 @@ func Read(r io.Reader, path string, opts Options) (*Graph, error) {
 		}
 		return nil, err
 	}
-	if src.latin1.used {
+	if src.text.HasLatin1() {
 		b.remark("the text is not UTF-8 and was read as Latin-1")
 	}
 	return b.graph()
@@ -118,17 +120,17 @@ func parse(src *source, b *builder) error {
 		return parseTable(src, b)
 	}
 	if b.opts.Header != "" || b.opts.NodeColumns != "" {
-		return hinted("omit --graph-header and --node-columns",
+		return table.Hinted("omit --graph-header and --node-columns",
 			"the file is %s, which has no header line and no columns", b.format.title())
 	}
 	err := parser(src, b)
-	if _, hasHint := errors.AsType[*hintedError](err); err != nil && !hasHint {
+	if _, hasHint := errors.AsType[*table.HintedError](err); err != nil && !hasHint {
 		alternative := "choose another format with --graph-format"
 		if b.format == MatrixMarket {
 			alternative = "add --graph-format edgelist to read each line as an edge, and --graph-header yes " +
 				"if the first has the size"
 		}
-		return &hintedError{err, "the file was read as " + b.format.title() + "; correct it, or " + alternative}
+		return table.Hinted("the file was read as "+b.format.title()+"; correct it, or "+alternative, "%w", err)
 	}
 	return err
 }
@@ -156,27 +158,6 @@ func (g *Graph) Summary() string {
 		amount(len(g.Edges), "edge"), strings.Join(g.Remarks, "; "))
 }
 
-// A hintedError also says what to do about the error.
-type hintedError struct {
-	error
-	hint string
-}
-
-func (e *hintedError) Unwrap() error { return e.error }
-func (e *hintedError) Hint() string  { return e.hint }
-
-func hinted(hint, format string, args ...any) error {
-	return &hintedError{fmt.Errorf(format, args...), hint}
-}
-
-// atLine adds the line number to an error, and leaves nil as it is.
-func atLine(line int, err error) error {
-	if err == nil {
-		return nil
-	}
-	return fmt.Errorf("line %d: %w", line, err)
-}
-
 func errTooDeep() error { return fmt.Errorf("the nesting exceeds the limit of %d levels", maxDepth) }
 
 func amount(n int, noun string) string {
@@ -186,21 +167,12 @@ func amount(n int, noun string) string {
 	return strconv.Itoa(n) + " " + noun + "s"
 }
 
-// Quote shortens and quotes text from a file for a message.
-func Quote(text string) string {
-	const most = 40
-	if len(text) > most {
-		text = strings.ToValidUTF8(text[:most], "") + "..."
-	}
-	return strconv.Quote(text)
-}
-
 // quoteAll quotes the first few texts of a list.
 func quoteAll(texts []string) string {
 	const most = 8
 	var list []string
 	for _, text := range texts[:min(len(texts), most)] {
-		list = append(list, Quote(text))
+		list = append(list, table.Quote(text))
 	}
 	if len(texts) > most {
 		list = append(list, "...")

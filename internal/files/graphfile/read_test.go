@@ -15,6 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
+
+	"gossip/internal/files/table"
 )
 
 // graphText writes the edges and then the nodes without any, by their names or else their IDs. A value follows
@@ -69,7 +71,7 @@ func checkRefusals(t *testing.T, opts Options, cases map[string]refusalCase) {
 			_, err := Read(strings.NewReader(test.text), "", opts)
 			require.ErrorContains(t, err, test.err)
 			if test.hint != "" {
-				hinted, ok := errors.AsType[*hintedError](err)
+				hinted, ok := errors.AsType[*table.HintedError](err)
 				require.True(t, ok)
 				assert.Contains(t, hinted.Hint(), test.hint)
 			}
@@ -156,7 +158,7 @@ func TestDamagedFiles(t *testing.T) {
 	checkRefusals(t, Options{}, map[string]refusalCase{
 		"empty":     {"", "the file is empty", ""},
 		"cut gzip":  {whole[:len(whole)-9], "the gzip data is damaged or incomplete", "again"},
-		"gzip bomb": {gzipped("#" + strings.Repeat(" ", 2*freeExpansion)), "expands by more", "decompress"},
+		"gzip bomb": {gzipped("#" + strings.Repeat(" ", 2*(8<<20))), "expands by more", "decompress"},
 		"ZIP":       {"PK\x03\x04....", "a ZIP archive or a spreadsheet", "CSV"},
 		"bzip2":     {"BZh91AY&SY..", "compressed with bzip2", "decompress"},
 		"binary":    {"\x7fELF\x02\x01\x01\x00", "the file is not text", ""},
@@ -220,3 +222,7 @@ func TestInfinityAtTheEndOfABlock(t *testing.T) {
 		assert.Equal(t, "1-2 | 2-3:-1", graphText(g))
 	}
 }
+
+type readerFunc func(p []byte) (int, error)
+
+func (f readerFunc) Read(p []byte) (int, error) { return f(p) }

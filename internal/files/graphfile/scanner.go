@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // A scanner reads the bytes of GML or DOT, and counts lines. After a failure it returns only endOfText.
@@ -39,7 +41,7 @@ func (t token) unexpected(expected string) error {
 	if t.kind == 0 {
 		return fmt.Errorf("expected %s, but the file ends", expected)
 	}
-	return fmt.Errorf("expected %s, but found %s", expected, Quote(t.text))
+	return fmt.Errorf("expected %s, but found %s", expected, table.Quote(t.text))
 }
 
 // peek returns the byte at an offset from the next one, or endOfText.
@@ -119,5 +121,5 @@ func (s *scanner) result(err error) error {
 	if s.err != nil {
 		err = s.err
 	}
-	return atLine(s.line, err)
+	return table.AtLine(s.line, err)
 }

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"gossip/internal/files/table"
 )
 
 const forceHint = "correct it, or add --graph-format edgelist to accept every field as a node"
@@ -42,13 +44,13 @@ func (s *spellings) add(node int32, text string, end int, r record) error {
 
 func (s *spellings) checkWord(text string, r record) error {
 	if isNumber(text) && strings.Contains(text, ".") || strings.Trim(text, "0123456789, ") == "" {
-		return hinted("choose the columns of the nodes with --node-columns, or add --graph-format edgelist to "+
+		return table.Hinted("choose the columns of the nodes with --node-columns, or add --graph-format edgelist to "+
 			"accept every field as a node", "%s is not a node ID: IDs are integers, such as 3, or names",
-			Quote(text))
+			table.Quote(text))
 	}
 	if s.stray == nil && r.dictionary == "" { // before a dictionary, a name is certainly meant
-		s.stray = atLine(r.line, hinted(forceHint,
-			"%s is not a node ID, but at least half of the nodes in the file are numbers", Quote(text)))
+		s.stray = table.AtLine(r.line, table.Hinted(forceHint,
+			"%s is not a node ID, but at least half of the nodes in the file are numbers", table.Quote(text)))
 	}
 	return checkName(text)
 }
@@ -57,9 +59,9 @@ func (s *spellings) checkWord(text string, r record) error {
 func checkName(text string) error {
 	switch {
 	case strings.ContainsFunc(text, unicode.IsControl):
-		return fmt.Errorf("%s is not a node ID: a name cannot contain control characters", Quote(text))
+		return fmt.Errorf("%s is not a node ID: a name cannot contain control characters", table.Quote(text))
 	case strings.Count(text, "[") != strings.Count(text, "]"):
-		return fmt.Errorf("%s is not a node ID: write the edges without brackets", Quote(text))
+		return fmt.Errorf("%s is not a node ID: write the edges without brackets", table.Quote(text))
 	}
 	return nil
 }
@@ -87,8 +89,8 @@ func (s *spellings) check(nodes *nodeTable, hasSeparator bool) error {
 		}
 		digits, _ := integerDigits(text)
 		if _, found := nodes.find(digits); conflict == nil && (found || padded[digits]) {
-			conflict = hinted("use one spelling, or begin the names of different nodes with a letter",
-				"the ID %s is also written as %s", Quote(digits), Quote(text))
+			conflict = table.Hinted("use one spelling, or begin the names of different nodes with a letter",
+				"the ID %s is also written as %s", table.Quote(digits), table.Quote(text))
 		}
 		padded[digits], hasZero = true, hasZero || digits == "0"
 	}

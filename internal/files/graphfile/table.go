@@ -8,12 +8,14 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
-// A table is a text of records, one per line: an edge list, an adjacency list or a matrix.
-type table struct {
+// A textTable is a text of records, one per line: an edge list, an adjacency list or a matrix.
+type textTable struct {
 	*builder
-	lines    lineReader
+	lines    *table.Lines
 	splitter splitter
 
 	sample   []record // the first records, from which the layout is chosen
@@ -42,7 +44,7 @@ type commentHints struct {
 }
 
 func parseTable(src *source, b *builder) error {
-	t := &table{builder: b, lines: lineReader{src: src}}
+	t := &textTable{builder: b, lines: table.NewLines(src.Reader)}
 	if err := t.readPreamble(); err != nil {
 		return err
 	}
@@ -58,7 +60,7 @@ func parseTable(src *source, b *builder) error {
 	switch {
 	case err != nil:
 	case t.format != EdgeList && t.opts.NodeColumns != "":
-		err = hinted("omit --node-columns", "the file is %s, which has no node columns", t.format.title())
+		err = table.Hinted("omit --node-columns", "the file is %s, which has no node columns", t.format.title())
 	case t.format == AdjacencyList:
 		err = t.readAdjacencyList()
 	case t.format == Matrix:
@@ -66,6 +68,7 @@ func parseTable(src *source, b *builder) error {
 	default:
 		err = t.readEdgeList()
 	}
+	t.numbers.separator = t.splitter.separator
 	if t.doubtfulComment > 0 {
 		t.remark("lines that begin with # or %%, such as line %d, were read as comments (put such a name in "+
 			"double quotes)", t.doubtfulComment)
@@ -73,58 +76,20 @@ func parseTable(src *source, b *builder) error {
 	return err
 }
 
-// readPreamble skips what spreadsheets put above a table: a line such as "sep=;", and titles above a header.
-func (t *table) readPreamble() error {
-	const maxTitleLines = 10
-	var lines []string
-	for len(lines) < maxTitleLines {
-		line, err := t.lines.next()
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		if err != nil {
-			return err
-		}
-		if sep, found := strings.CutPrefix(strings.Trim(line, `"`), "sep="); found && t.lines.number == 1 &&
-			sep != "" && strings.Contains(",;\t| :", sep[:1]) {
-			t.splitter.separator = rune(sep[0])
-			continue
-		}
-		lines = append(lines, line)
+// readPreamble skips a line such as "sep=;", and the titles above a header that names the columns of the nodes.
+func (t *textTable) readPreamble() error {
+	p, err := t.lines.SkipPreamble(table.Dialect{Separators: "\t;,|", IsComment: beginsComment,
+		IsHeader: func(cells []string) bool {
+			_, _, found := findNodeTitles(cells)
+			return found && t.opts.Header != HeaderNo
+		}})
+	if t.splitter.separator = p.Separator; len(p.Titles) > 0 {
+		t.remark("skipped %s above the header", amount(len(p.Titles), "line"))
 	}
-	if titles := t.countTitleLines(lines); titles > 0 {
-		t.remark("skipped %s above the header", amount(titles, "line"))
-		lines = lines[titles:]
-	}
-	t.lines.putBack(lines)
-	return nil
+	return err
 }
 
-// countTitleLines returns the number of lines above a header with known titles, if each has only one cell.
-func (t *table) countTitleLines(lines []string) int {
-	for at, line := range lines {
-		s := splitter{separator: cmp.Or(t.splitter.separator, chooseSeparator(line))}
-		fields, _, _ := s.split(line)
-		if _, _, found := findNodeTitles(fields); !found || s.separator == ' ' || t.opts.Header == HeaderNo {
-			continue
-		}
-		hasTitle := false
-		for _, above := range lines[:at] {
-			cells, _, _ := s.split(above)
-			if len(cells) > 1 {
-				return 0
-			}
-			hasTitle = hasTitle || len(cells) == 1
-		}
-		if hasTitle {
-			return at
-		}
-		break
-	}
-	return 0
-}
-
-func (t *table) readSample() error {
+func (t *textTable) readSample() error {
 	const maxRecords, maxFields = 1000, 100_000
 	for fields := 0; len(t.sample) < maxRecords && (fields < maxFields || len(t.sample) < 3) &&
 		t.src.idleBytes < maxLine; {
@@ -149,14 +114,15 @@ func (t *table) readSample() error {
 
 // each calls add for the records of the sample from the given one on, and for the rest of the file. The fields
 // are valid during the call.
-func (t *table) each(from int, add func(record) error) error {
+func (t *textTable) each(from int, add func(record) error) error {
 	var batch []record
 	var fields []string
 	var end error
 	for records := t.sample[from:]; ; records = batch {
 		for _, r := range records {
+			t.numbers.line = r.line
 			if err := add(r); err != nil {
-				return atLine(r.line, err)
+				return table.AtLine(r.line, err)
 			}
 		}
 		if errors.Is(end, io.EOF) {
@@ -174,7 +140,7 @@ func (t *table) each(from int, add func(record) error) error {
 const batchFields = 512
 
 // readBatch appends some records, and the fields that they refer to. It returns both also with an error.
-func (t *table) readBatch(batch []record, fields []string) ([]record, []string, error) {
+func (t *textTable) readBatch(batch []record, fields []string) ([]record, []string, error) {
 	for len(fields) < batchFields && t.src.idleBytes < maxLine/2 || len(batch) == 0 {
 		r, err := t.next()
 		if err != nil {
@@ -188,13 +154,13 @@ func (t *table) readBatch(batch []record, fields []string) ([]record, []string, 
 }
 
 // next returns the next record with at least one field, or io.EOF.
-func (t *table) next() (record, error) {
+func (t *textTable) next() (record, error) {
 	for {
-		line, err := t.lines.next()
+		line, err := t.lines.Next()
 		if err != nil {
 			return record{}, err
 		}
-		r := record{line: t.lines.number, quoted: strings.HasPrefix(line, `"`)}
+		r := record{line: t.lines.Number(), quoted: strings.HasPrefix(line, `"`)}
 		if r.fields, r.dictionary, err = t.split(line); err == nil && len(r.fields) == 0 {
 			if r.dictionary != "" {
 				err = errors.New("a node ID is missing before the dictionary")
@@ -204,12 +170,12 @@ func (t *table) next() (record, error) {
 		}
 		r.unpadded = len(r.fields) == 1 &&
 			!strings.ContainsRune(line[strings.LastIndexByte(line, '"')+1:], t.splitter.separator)
-		return r, atLine(r.line, err)
+		return r, table.AtLine(r.line, err)
 	}
 }
 
 // split splits a line, together with the following ones into which a field in quotes extends.
-func (t *table) split(line string) (fields []string, dictionary string, err error) {
+func (t *textTable) split(line string) (fields []string, dictionary string, err error) {
 	const maxLines, maxBytes = 100, 64 << 10
 	if t.sample == nil && t.opts.Format != EdgeList && strings.Contains(line, ":") && !beginsComment(line) {
 		t.hasColons = regexp.MustCompile(`^\s*\w+ ?:(\s*$|\s+[\w\[])`).MatchString(line)
@@ -219,7 +185,7 @@ func (t *table) split(line string) (fields []string, dictionary string, err erro
 	}
 	fields, dictionary, err = t.splitter.split(line)
 	for i := 0; err != nil && errors.Is(err, errOpenQuote) && i < maxLines && len(line) < maxBytes; i++ {
-		more, end := t.lines.next()
+		more, end := t.lines.Next()
 		if end != nil {
 			break
 		}
@@ -230,7 +196,7 @@ func (t *table) split(line string) (fields []string, dictionary string, err erro
 }
 
 // splitAfterColon splits a line such as "1: 2, 3" or "1: [2, 3]".
-func (t *table) splitAfterColon(line string) (fields []string, dictionary string, err error) {
+func (t *textTable) splitAfterColon(line string) (fields []string, dictionary string, err error) {
 	fields, dictionary, err = t.splitter.split(strings.Map(func(r rune) rune {
 		if strings.ContainsRune(":,[]", r) {
 			return ' '
@@ -238,14 +204,14 @@ func (t *table) splitAfterColon(line string) (fields []string, dictionary string
 		return r
 	}, line))
 	if len(fields) > 0 && !strings.Contains(line, ":") {
-		err = hinted("if the first line is a title, begin it with #",
+		err = table.Hinted("if the first line is a title, begin it with #",
 			"the first line has a colon after its node, but this line has none")
 	}
 	return fields, dictionary, err
 }
 
 // readComment looks at a line without fields.
-func (t *table) readComment(line string) error {
+func (t *textTable) readComment(line string) error {
 	if !beginsComment(line) {
 		return nil
 	}
@@ -253,7 +219,7 @@ func (t *table) readComment(line string) error {
 		return t.readNodeComment(rest)
 	}
 	if t.splitter.separator != 0 && isGlued(line) {
-		t.doubtfulComment = cmp.Or(t.doubtfulComment, t.lines.number)
+		t.doubtfulComment = cmp.Or(t.doubtfulComment, t.lines.Number())
 	}
 	if t.sample != nil {
 		return nil
@@ -266,7 +232,7 @@ func (t *table) readComment(line string) error {
 		t.hints.edges, _ = strconv.Atoi(words[0])
 	case len(words) == 4 && words[0] == "Nodes:" && words[2] == "Edges:": // SNAP
 		t.hints.edges, _ = strconv.Atoi(words[3])
-	case strings.HasPrefix(line, "# GMT ") && t.lines.number == 2:
+	case strings.HasPrefix(line, "# GMT ") && t.lines.Number() == 2:
 		t.hints.adjacency = true
 	case strings.HasPrefix(line, "# Directed graph"): // SNAP
 		t.directed = true
@@ -281,7 +247,7 @@ func (t *table) readComment(line string) error {
 const NodeComment = "# node "
 
 // readNodeComment leaves a text of any other form as a comment.
-func (t *table) readNodeComment(text string) error {
+func (t *textTable) readNodeComment(text string) error {
 	id, text, _ := strings.Cut(text, " ")
 	for isInteger(id) {
 		name, rest, _ := strings.Cut(strings.TrimSpace(text), "=")

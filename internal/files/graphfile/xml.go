@@ -7,6 +7,8 @@ import (
 	"io"
 	"regexp"
 	"strings"
+
+	"gossip/internal/files/table"
 )
 
 // An xmlParser walks the elements of GraphML or GEXF. It ignores namespaces, which differ between versions.
@@ -43,7 +45,7 @@ func parseXML(src *source, b *builder) error {
 		return fmt.Errorf("line %d: invalid XML: %s", syntax.Line, CleanName(syntax.Msg))
 	}
 	line, _ := p.decoder.InputPos()
-	return atLine(line, err)
+	return table.AtLine(line, err)
 }
 
 func (p *xmlParser) root(e xml.StartElement) error {
@@ -55,8 +57,8 @@ func (p *xmlParser) root(e xml.StartElement) error {
 		p.format = GEXF
 		return p.each(p.gexfElement)
 	}
-	return hinted("use GraphML or GEXF; if this is a web page, download the raw file",
-		"the root element is %s, and not graphml or gexf", Quote(e.Name.Local))
+	return table.Hinted("use GraphML or GEXF; if this is a web page, download the raw file",
+		"the root element is %s, and not graphml or gexf", table.Quote(e.Name.Local))
 }
 
 // children calls visit for each element within the open one, and returns the text between them. What visit
@@ -113,7 +115,7 @@ func (p *xmlParser) beginGraph() error {
 }
 
 func errSeveralGraphs() error {
-	return hinted("save each graph in a file of its own", "the file has more than one graph")
+	return table.Hinted("save each graph in a file of its own", "the file has more than one graph")
 }
 
 // declareKey reads the declaration of an attribute, with its default.

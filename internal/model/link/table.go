@@ -36,19 +36,6 @@ func (t *Table) Between(a, b int) (time.Duration, bool) {
 	return latency, latency != Gap
 }
 
-// HasGap reports whether the table lacks the time between two different regions. t may be nil, and then lacks all.
-func (t *Table) HasGap() bool {
-	if t == nil || t.Regions == nil {
-		return t == nil
-	}
-	for i, row := range t.Regions.Times {
-		if slices.Contains(row[:i], Gap) || slices.Contains(row[i+1:], Gap) {
-			return true
-		}
-	}
-	return false
-}
-
 func (t *Table) nodes() int {
 	switch {
 	case t.Regions != nil:

@@ -17,8 +17,12 @@ import (
 // edgeTable takes the number of each edge as its latency, in the given unit.
 func edgeTable(g *topology.Graph, unit time.Duration) (*link.Table, string, error) {
 	if !g.HasEdgeValues() {
-		return nil, "", problem.Usagef("--latency edges needs a graph file with a number on each edge").
-			WithHint(`write the milliseconds behind each edge, as in "1 2 35", or use --latency geo if the ` +
+		reason := "--latency edges needs a graph file with a number on each edge"
+		if remark := g.FileInfo().Remark; remark != "" { // it names a cell that is no number
+			reason += "; " + remark
+		}
+		return nil, "", problem.Usagef("%s", reason).
+			WithHint(`give each edge its milliseconds, as in "1 2 35", or use --latency geo if the ` +
 				"nodes have coordinates")
 	}
 	e := new(link.EdgeTimes)

@@ -6,22 +6,22 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"time"
 
 	"gossip/internal/base/text"
+	"gossip/internal/files/table"
 )
 
 // A grid is the lines of a matrix, with its labels taken off.
 type grid struct {
 	corner        string   // the cell above the labels of the rows
 	columns, rows []string // the labels; nil if there are none
-	body          []line
+	body          []table.Row
 }
 
 // readGrid reads a matrix. If both its rows and its columns have labels, they may differ in order, and rows
 // may be missing.
-func readGrid(lines []line, format timeFormat) (*Matrix, error) {
-	g, err := newGrid(lines, format)
+func readGrid(lines []table.Row, format timeFormat) (*Matrix, error) {
+	g, err := newGrid(lines)
 	if err != nil {
 		return nil, err
 	}
@@ -33,9 +33,9 @@ func readGrid(lines []line, format timeFormat) (*Matrix, error) {
 		return nil, err
 	}
 	for i, l := range g.body {
-		for j, cell := range l.cells {
-			if m.times[rowAt[i]][columnAt[j]], err = format.parse(cell); err != nil {
-				return nil, fmt.Errorf("line %d: %w", l.number, err)
+		for j, cell := range l.Cells {
+			if m.times[rowAt[i]][columnAt[j]], err = format.parse(l.Line, cell); err != nil {
+				return nil, fmt.Errorf("line %d: %w", l.Line, err)
 			}
 		}
 	}
@@ -43,29 +43,29 @@ func readGrid(lines []line, format timeFormat) (*Matrix, error) {
 }
 
 // newGrid finds the labels, and checks that each row has a cell for each column.
-func newGrid(lines []line, format timeFormat) (g grid, err error) {
+func newGrid(lines []table.Row) (g grid, err error) {
 	lines = withoutFinalSeparators(lines)
 	g.body = lines
-	if hasHeader(lines, format) {
-		g.columns, g.body = lines[0].cells, lines[1:]
+	if hasHeader(lines) {
+		g.columns, g.body = lines[0].Cells, lines[1:]
 	}
 	if len(g.body) == 0 {
 		return g, errors.New("the file has a header, but no times")
 	}
-	width := len(g.body[len(g.body)-1].cells)
-	if width == 1 && len(g.body) > 1 && len(g.body[0].cells) == 1 {
+	width := len(g.body[len(g.body)-1].Cells)
+	if width == 1 && len(g.body) > 1 && len(g.body[0].Cells) == 1 {
 		return g, errors.New("the file has only one column; separate the cells with commas, semicolons or blanks")
 	}
-	if g.hasRowLabels(width, format) {
+	if g.hasRowLabels(width) {
 		if len(g.columns) >= width {
 			g.corner, g.columns = g.columns[0], g.columns[1:]
 		}
 		for i, l := range g.body {
-			g.rows, g.body[i].cells = append(g.rows, l.cells[0]), l.cells[1:]
+			g.rows, g.body[i].Cells = append(g.rows, l.Cells[0]), l.Cells[1:]
 		}
 	}
-	if first := g.body[0].cells; g.rows == nil && g.columns == nil && len(first) == 1 && width > 1 {
-		if own, err := (timeFormat{time.Millisecond, format.separator}).parse(first[0]); err == nil && own != gap {
+	if first := g.body[0].Cells; g.rows == nil && g.columns == nil && len(first) == 1 && width > 1 {
+		if x, unit, ok := splitTime(first[0]); ok && (x > 0 || x == 0 && unit > 0) {
 			return g, errors.New("the first cell of the triangle can be the time within the first region, or " +
 				"that between the first two; add labels, or a diagonal of zeros")
 		}
@@ -74,36 +74,36 @@ func newGrid(lines []line, format timeFormat) (g grid, err error) {
 }
 
 // withoutFinalSeparators removes the empty last cells of a table whose lines all end with a separator.
-func withoutFinalSeparators(lines []line) []line {
-	needsLastCell := func(l line) bool { return len(l.cells) < len(lines) || l.cells[len(l.cells)-1] != "" }
-	for len(lines[0].cells) > len(lines) && !slices.ContainsFunc(lines, needsLastCell) {
+func withoutFinalSeparators(lines []table.Row) []table.Row {
+	needsLastCell := func(l table.Row) bool { return len(l.Cells) < len(lines) || l.Cells[len(l.Cells)-1] != "" }
+	for len(lines[0].Cells) > len(lines) && !slices.ContainsFunc(lines, needsLastCell) {
 		for i := range lines {
-			lines[i].cells = lines[i].cells[:len(lines[i].cells)-1]
+			lines[i].Cells = lines[i].Cells[:len(lines[i].Cells)-1]
 		}
 	}
 	return lines
 }
 
 // hasHeader reports whether the first line has the labels of the columns.
-func hasHeader(lines []line, format timeFormat) bool {
-	corner, rest := lines[0].cells[0], lines[0].cells[1:]
-	if slices.ContainsFunc(rest, format.isLabel) {
+func hasHeader(lines []table.Row) bool {
+	corner, rest := lines[0].Cells[0], lines[0].Cells[1:]
+	if slices.ContainsFunc(rest, isLabel) {
 		// One word among numbers is a typing error, for which parse has the better message.
-		return !slices.ContainsFunc(lines[0].cells, isNumber) || slices.Equal(rest, firstColumn(lines[1:]))
+		return !slices.ContainsFunc(lines[0].Cells, isNumber) || slices.Equal(rest, firstColumn(lines[1:]))
 	}
 	if len(lines) == len(rest)+2 && len(rest) > 0 { // numbers above a matrix, without a corner
-		return isSequence(lines[0].cells)
+		return isSequence(lines[0].Cells)
 	}
 	if len(rest) == 0 || isNumber(corner) || !allIntegers(rest) || !slices.Equal(rest, firstColumn(lines[1:])) {
 		return false
 	}
 	// The first row of a symmetric matrix with an empty diagonal equals its first column, too.
-	return len(lines[1].cells) > 1 && lines[1].cells[1] != corner || isSequence(rest)
+	return len(lines[1].Cells) > 1 && lines[1].Cells[1] != corner || isSequence(rest)
 }
 
-func firstColumn(lines []line) (cells []string) {
+func firstColumn(lines []table.Row) (cells []string) {
 	for _, l := range lines {
-		cells = append(cells, l.cells[0])
+		cells = append(cells, l.Cells[0])
 	}
 	return cells
 }
@@ -123,9 +123,9 @@ func isSequence(cells []string) bool {
 }
 
 // hasRowLabels reports whether the first cell of each line of the body is a label.
-func (g *grid) hasRowLabels(width int, format timeFormat) bool {
+func (g *grid) hasRowLabels(width int) bool {
 	first, rows := firstColumn(g.body), len(g.body)
-	labels := len(slices.DeleteFunc(slices.Clone(first), func(cell string) bool { return !format.isLabel(cell) }))
+	labels := len(slices.DeleteFunc(slices.Clone(first), func(cell string) bool { return !isLabel(cell) }))
 	switch {
 	case 2*labels > rows:
 		return true
@@ -143,16 +143,16 @@ func (g *grid) checkShape() error {
 	if g.columns != nil {
 		columns = len(g.columns)
 	}
-	isTriangle := len(g.body) > 1 && len(g.body[0].cells) == 1 && len(g.body[1].cells) == 2 ||
-		len(g.body[0].cells) == 0
+	isTriangle := len(g.body) > 1 && len(g.body[0].Cells) == 1 && len(g.body[1].Cells) == 2 ||
+		len(g.body[0].Cells) == 0
 	for i, l := range g.body {
 		wanted := columns
 		if isTriangle {
-			wanted = min(len(g.body[0].cells)+i, columns)
+			wanted = min(len(g.body[0].Cells)+i, columns)
 		}
-		if len(l.cells) != wanted {
+		if len(l.Cells) != wanted {
 			return fmt.Errorf("line %d has %s, but needs %d: a matrix has a row and a column for each node "+
-				"or region", l.number, text.Amount(len(l.cells), "time"), wanted)
+				"or region", l.Line, text.Amount(len(l.Cells), "time"), wanted)
 		}
 	}
 	if g.rows == nil && columns != len(g.body) {
@@ -198,7 +198,7 @@ func (g *grid) emptyMatrix() (m *Matrix, rowAt, columnAt []int32, err error) {
 	for i, row := range rowAt {
 		if !isTriangle && !slices.Contains(columnAt, row) {
 			return nil, nil, nil, fmt.Errorf("line %d: the row %s has no column; the columns are %s",
-				g.body[i].number, quoted(rows[i]), someLabels(columns))
+				g.body[i].Line, quoted(rows[i]), someLabels(columns))
 		}
 	}
 	return m, rowAt, columnAt, nil

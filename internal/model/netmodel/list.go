@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gossip/internal/base/lazyre"
+	"gossip/internal/files/table"
 )
 
 // The titles of the columns of a list.
@@ -18,9 +19,9 @@ var (
 
 // keepListColumns reduces a table whose header has exactly one title for each column of a list to these three,
 // in their order. It returns any other table as it is.
-func keepListColumns(lines []line) []line {
+func keepListColumns(lines []table.Row) []table.Row {
 	var columns []int
-	header := lines[0].cells
+	header := lines[0].Cells
 	for _, title := range []*regexp.Regexp{fromTitle(), toTitle(), listTitle()} {
 		i := slices.IndexFunc(header, title.MatchString)
 		if i < 0 || slices.ContainsFunc(header[i+1:], title.MatchString) {
@@ -29,42 +30,42 @@ func keepListColumns(lines []line) []line {
 		columns = append(columns, i)
 	}
 	for i, l := range lines {
-		if len(l.cells) == len(header) { // readList refuses the others
-			lines[i].cells = []string{l.cells[columns[0]], l.cells[columns[1]], l.cells[columns[2]]}
+		if len(l.Cells) == len(header) { // readList refuses the others
+			lines[i].Cells = []string{l.Cells[columns[0]], l.Cells[columns[1]], l.Cells[columns[2]]}
 		} else {
-			lines[i].cells = nil
+			lines[i].Cells = nil
 		}
 	}
 	return lines
 }
 
 // hasListHeader reports whether a line names the columns of a list.
-func hasListHeader(first line) bool {
-	return len(first.cells) == 3 && listTitle().MatchString(first.cells[2])
+func hasListHeader(first table.Row) bool {
+	return len(first.Cells) == 3 && listTitle().MatchString(first.Cells[2])
 }
 
 // isList reports whether each line has two places and the time between them.
-func isList(lines []line, format timeFormat) (bool, error) {
-	if header := lines[0].cells; len(header) > 3 && slices.ContainsFunc(header, fromTitle().MatchString) &&
+func isList(lines []table.Row) (bool, error) {
+	if header := lines[0].Cells; len(header) > 3 && slices.ContainsFunc(header, fromTitle().MatchString) &&
 		slices.ContainsFunc(header[1:], toTitle().MatchString) {
 		return false, errors.New("a list needs exactly one column of times; give it the title rtt or latency, " +
 			"and remove or rename the others")
 	}
-	last := lines[len(lines)-1].cells
-	if len(lines[0].cells) != 3 || len(last) != 3 {
+	last := lines[len(lines)-1].Cells
+	if len(lines[0].Cells) != 3 || len(last) != 3 {
 		return hasListHeader(lines[0]), nil
 	}
-	hasTwoNames := func(l line) bool {
-		return len(l.cells) == 3 && format.isLabel(l.cells[0]) && format.isLabel(l.cells[1]) &&
-			!format.isLabel(l.cells[2]) && !isGapWord(l.cells[2])
+	hasTwoNames := func(l table.Row) bool {
+		return len(l.Cells) == 3 && isLabel(l.Cells[0]) && isLabel(l.Cells[1]) &&
+			!isLabel(l.Cells[2]) && !isGapWord(l.Cells[2])
 	}
 	if hasListHeader(lines[0]) || len(lines) > 4 || slices.ContainsFunc(lines, hasTwoNames) {
 		return true, nil
 	}
-	if len(lines) == 4 && !slices.ContainsFunc(lines[0].cells, isNumber) {
+	if len(lines) == 4 && !slices.ContainsFunc(lines[0].Cells, isNumber) {
 		lines = lines[1:] // the header has the names of three places, or unknown titles
 	}
-	if slices.ContainsFunc(lines, func(l line) bool { return len(l.cells) != 3 || !allIntegers(l.cells[:2]) }) {
+	if slices.ContainsFunc(lines, func(l table.Row) bool { return len(l.Cells) != 3 || !allIntegers(l.Cells[:2]) }) {
 		return false, nil
 	}
 	if len(lines) < 3 {
@@ -73,9 +74,9 @@ func isList(lines []line, format timeFormat) (bool, error) {
 	// Three lines of three numbers can be either. In a matrix, each place is nearest to itself.
 	isMatrix := true
 	for i, l := range lines[len(lines)-3:] {
-		own, _, _ := splitTime(l.cells[i], format.hasDecimalComma())
-		isMatrix = isMatrix && !slices.ContainsFunc(l.cells, func(cell string) bool {
-			x, _, _ := splitTime(cell, format.hasDecimalComma())
+		own, _, _ := splitTime(l.Cells[i])
+		isMatrix = isMatrix && !slices.ContainsFunc(l.Cells, func(cell string) bool {
+			x, _, _ := splitTime(cell)
 			return x > 0 && x < own
 		})
 	}
@@ -87,14 +88,14 @@ func isList(lines []line, format timeFormat) (bool, error) {
 }
 
 // readList reads lines with two places and a time.
-func readList(lines []line, format timeFormat) (*Matrix, error) {
+func readList(lines []table.Row, format timeFormat) (*Matrix, error) {
 	title := ""
-	if format.isLabel(lines[0].cells[2]) {
-		if slices.ContainsFunc(lines[0].cells[:2], listTitle().MatchString) && !hasListHeader(lines[0]) {
+	if isLabel(lines[0].Cells[2]) {
+		if slices.ContainsFunc(lines[0].Cells[:2], listTitle().MatchString) && !hasListHeader(lines[0]) {
 			return nil, errors.New("the times of a list must be in the third column, unless the two others " +
 				"have the titles from and to")
 		}
-		title, lines = lines[0].cells[2], lines[1:]
+		title, lines = lines[0].Cells[2], lines[1:]
 	}
 	format, err := format.withUnitOf(title)
 	if err != nil {
@@ -102,25 +103,25 @@ func readList(lines []line, format timeFormat) (*Matrix, error) {
 	}
 	var places []string
 	for _, l := range lines {
-		if len(l.cells) != 3 || l.cells[0] == "" || l.cells[1] == "" {
-			return nil, fmt.Errorf("line %d: a list needs two places and a time on each line", l.number)
+		if len(l.Cells) != 3 || l.Cells[0] == "" || l.Cells[1] == "" {
+			return nil, fmt.Errorf("line %d: a list needs two places and a time on each line", l.Line)
 		}
-		places = append(places, l.cells[:2]...)
+		places = append(places, l.Cells[:2]...)
 	}
 	m, err := labeledMatrix(places)
 	if err != nil {
 		return nil, err
 	}
 	for _, l := range lines {
-		from, _ := m.row(l.cells[0])
-		to, _ := m.row(l.cells[1])
+		from, _ := m.row(l.Cells[0])
+		to, _ := m.row(l.Cells[1])
 		entry := &m.times[from][to]
 		if *entry != gap {
-			return nil, fmt.Errorf("line %d: the time from %s to %s is given twice", l.number,
-				quoted(l.cells[0]), quoted(l.cells[1]))
+			return nil, fmt.Errorf("line %d: the time from %s to %s is given twice", l.Line,
+				quoted(l.Cells[0]), quoted(l.Cells[1]))
 		}
-		if *entry, err = format.parse(l.cells[2]); err != nil {
-			return nil, fmt.Errorf("line %d: %w", l.number, err)
+		if *entry, err = format.parse(l.Line, l.Cells[2]); err != nil {
+			return nil, fmt.Errorf("line %d: %w", l.Line, err)
 		}
 	}
 	return m, nil

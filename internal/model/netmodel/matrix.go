@@ -13,6 +13,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"gossip/internal/base/text"
+	"gossip/internal/files/table"
 	"gossip/internal/model/link"
 )
 
@@ -35,7 +36,7 @@ type Matrix struct {
 // columns from, to and time. Numbers without a unit have the given one. If that is 0, they have the unit that
 // the header names, or else milliseconds.
 func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
-	lines, separator, err := readLines(r)
+	lines, preamble, err := readLines(r)
 	if err != nil {
 		return nil, err
 	}
@@ -43,15 +44,15 @@ func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
 		return nil, errors.New("the file has no times")
 	}
 	lines = keepListColumns(lines)
-	format := timeFormat{unit, separator}
+	format := timeFormat{unit, preamble.Titles, new(table.Marks)}
 	read := readGrid
-	if isList, err := isList(lines, format); err != nil {
+	if isList, err := isList(lines); err != nil {
 		return nil, err
 	} else if isList {
 		read = readList
 	}
 	m, err := read(lines, format)
-	if err != nil {
+	if err := cmp.Or(err, format.marks.Check(preamble.Separator)); err != nil {
 		return nil, err
 	}
 	if !slices.ContainsFunc(m.times, func(row []time.Duration) bool { return slices.Max(row) != gap }) {
@@ -108,16 +109,14 @@ func (m *Matrix) row(label string) (row int32, found bool) {
 
 // withoutEmptyLines removes the lines that have only separators, as spreadsheets write them. They stay if a
 // matrix needs them as rows without any time.
-func withoutEmptyLines(lines []line) []line {
-	isEmpty := func(l line) bool { return !slices.ContainsFunc(l.cells, func(c string) bool { return c != "" }) }
+func withoutEmptyLines(lines []table.Row) []table.Row {
+	isEmpty := func(l table.Row) bool { return !slices.ContainsFunc(l.Cells, func(c string) bool { return c != "" }) }
 	kept := slices.DeleteFunc(slices.Clone(lines), isEmpty)
-	if len(kept) > 0 && len(lines) == len(kept[0].cells) && !slices.ContainsFunc(kept[0].cells, isWord) {
+	if len(kept) > 0 && len(lines) == len(kept[0].Cells) && !slices.ContainsFunc(kept[0].Cells, isLabel) {
 		return lines
 	}
 	return kept
 }
-
-func isWord(cell string) bool { return timeFormat{}.isLabel(cell) }
 
 // hasNames reports whether the labels are names, and not only numbers.
 func (m *Matrix) hasNames() bool { return !allIntegers(m.Labels) }

@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/internal/files/table"
 )
 
 const ms = time.Millisecond
@@ -98,32 +100,32 @@ func TestAMatrixMayBeCompressed(t *testing.T) {
 
 func TestBadMatrices(t *testing.T) {
 	for content, want := range map[string]string{
-		"":                                      "the file has no times",
-		"# nothing\n":                           "the file has no times",
-		"0 0\n0 0\n":                            "all of its cells are empty or 0",
-		"a,b,c,d\n":                             "a header, but no times",
-		"0 1 2 3\n1 0 2\n2 1 0 3\n3 2 1 0\n":    "line 2 has 3 times, but needs 4",
-		"0 5 7 9\n0 3 4\n0 2\n0\n":              "line 2 has 3 times, but needs 4",
-		"0 9O\n90 0\n":                          `line 1: "9O" is not a time`,
-		"0 90\n-5 0\n":                          `line 2: "-5" is not a time from 0 to 1h`,
-		"0 1e99\n1 0\n":                         "is not a time from 0 to 1h",
-		",a,a\na,0,1\nb,1,0\n":                  `two columns have the label "a"`,
-		",a,b\np,0,1\nq,1,0\n":                  `line 2: the row "p" has no column`,
-		"src,dst,rtt_min,rtt_max\na,b,1,2\n":    "exactly one column of times",
-		"a,b,c,d\n0,1,2,3\n1,0,2,3\n":           "the header names 4 columns, but the file has 2 lines",
-		"1 2 35\n1 3 40\n2 3 50\n":              "can be a matrix or a list",
-		"u,v,w\n1,2,10\n2,3,20\n1,3,30\n":       "can be a matrix or a list",
-		"rtt,a,b\n9,1,2\n9,2,3\n9,3,4\n9,4,5\n": "must be in the third column",
-		"90\n230 150\n":                         "the first cell of the triangle",
-		"from,to,distance_km\na,b,400\n":        "the times must be in s, ms, us or ns",
-		"0\t1,200\n1,200\t0\n":                  `the comma in "1,200" can mark thousands or decimals`,
-		"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR":   "the file is not text",
-		"a\nb\n":                                "the file has only one column",
-		"a b 1\na b 2\n":                        `line 2: the time from "a" to "b" is given twice`,
-		"from,to,rtt\na,b\n":                    "line 2: a list needs two places and a time",
-		"\"a,b\n1,2\n":                          "line 1: its quotation marks do not match",
-		strings.Repeat("1\n", 5000):             "line 4098: a matrix can have at most 4096 rows",
-		strings.Repeat("1", maxLineSize+1):      "line 1 is longer than 1 MiB",
+		"":                                          "the file has no times",
+		"# nothing\n":                               "the file has no times",
+		"0 0\n0 0\n":                                "all of its cells are empty or 0",
+		"a,b,c,d\n":                                 "a header, but no times",
+		"0 1 2 3\n1 0 2\n2 1 0 3\n3 2 1 0\n":        "line 2 has 3 times, but needs 4",
+		"0 5 7 9\n0 3 4\n0 2\n0\n":                  "line 2 has 3 times, but needs 4",
+		"0 9O\n90 0\n":                              `line 1: "9O" is not a time`,
+		"0 90\n-5 0\n":                              `line 2: "-5" is not a time from 0 to 1h`,
+		"0 1e99\n1 0\n":                             "is not a time from 0 to 1h",
+		",a,a\na,0,1\nb,1,0\n":                      `two columns have the label "a"`,
+		",a,b\np,0,1\nq,1,0\n":                      `line 2: the row "p" has no column`,
+		"src,dst,rtt_min,rtt_max\na,b,1,2\n":        "exactly one column of times",
+		"a,b,c,d\n0,1,2,3\n1,0,2,3\n":               "the header names 4 columns, but the file has 2 lines",
+		"1 2 35\n1 3 40\n2 3 50\n":                  "can be a matrix or a list",
+		"u,v,w\n1,2,10\n2,3,20\n1,3,30\n":           "can be a matrix or a list",
+		"rtt,a,b\n9,1,2\n9,2,3\n9,3,4\n9,4,5\n":     "must be in the third column",
+		"90\n230 150\n":                             "the first cell of the triangle",
+		"from,to,distance_km\na,b,400\n":            "the times must be in s, ms, us or ns",
+		"0\t1,200\n1,200\t0\n":                      `the comma of "1,200" in line 1 can mark thousands or decimals`,
+		"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR":       "the file is not text",
+		"a\nb\n":                                    "the file has only one column",
+		"a b 1\na b 2\n":                            `line 2: the time from "a" to "b" is given twice`,
+		"from,to,rtt\na,b\n":                        "line 2: a list needs two places and a time",
+		"\"a,b\n1,2\n":                              "line 1: a quotation mark is misplaced or not closed",
+		strings.Repeat("1\n", 5000):                 "line 4098: a matrix can have at most 4096 rows",
+		strings.Repeat("1", (table.MaxLine+8192)+1): "line 1 is longer than the limit of 16 MiB",
 	} {
 		_, err := ReadMatrix(strings.NewReader(content), 0)
 		assert.ErrorContains(t, err, want, "%.60q", content)

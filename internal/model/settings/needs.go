@@ -45,8 +45,6 @@ var (
 		func(n *Network) bool {
 			return !n.Links.HasFixedLatency() && !n.Links.PerLink || n.Faults.Has(fault.Slow)
 		})
-	gapInTable = newNeed("%s has no effect, because the matrix has all times between the regions", "",
-		func(n *Network) bool { return n.Links.Table.HasGap() })
 	queues = newNeed("%s: without --upload or --bandwidth, no packets wait on links for urgent messages to overtake", "",
 		func(n *Network) bool { return n.Upload.String() != "" || n.Links.Bandwidth > 0 })
 

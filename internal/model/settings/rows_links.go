@@ -23,7 +23,7 @@ func delayRows() []Row {
 			Get: func(n *Network) string { return n.Links.Latency.TextOrEmpty() }},
 		{Name: "latency-between", Help: "one-way packet `delay` between zones, like 40ms; 0s or unset uses --latency",
 			Label: "latency between zones", Domain: latency, Example: "40ms",
-			For: AllDrivers | Fault | Advise, Needs: []*Need{ContinuousTime, zonesForLatency}, Wants: []*Need{gapInTable},
+			For: AllDrivers | Fault | Advise, Needs: []*Need{ContinuousTime, zonesForLatency},
 			Set: func(n *Network, v Value) { n.Links.Between = v.latency() },
 			Get: func(n *Network) string { return n.Links.Between.TextOrEmpty() }},
 		{Name: "latency-per", Help: "`scope` of a random latency: draw a latency for each packet (message) or once " +

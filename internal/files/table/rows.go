@@ -1,0 +1,152 @@
+package table
+
+import (
+	"bufio"
+	"cmp"
+	"encoding/csv"
+	"errors"
+	"io"
+	"strings"
+
+	"gossip/internal/base/lazyre"
+)
+
+// A Table is a text of rows with one separator.
+type Table struct {
+	Preamble // its Separator is the chosen one
+	text     string
+	dialect  Dialect
+}
+
+// A Row is a line that is neither empty nor a comment. Its cells have no space around them.
+type Row struct {
+	Line  int // from 1
+	Cells []string
+}
+
+// Cell returns "" beyond the end of the row.
+func (r Row) Cell(column int) string {
+	if column < len(r.Cells) {
+		return r.Cells[column]
+	}
+	return ""
+}
+
+// Width returns the number of cells up to the last that is not empty.
+func (r Row) Width() int {
+	n := len(r.Cells)
+	for n > 0 && r.Cells[n-1] == "" {
+		n--
+	}
+	return n
+}
+
+// Read reads a file whose text has at most maxSize bytes.
+func Read(r io.Reader, d Dialect, maxSize int64) (*Table, error) {
+	decoded, err := Decode(r)
+	if err != nil {
+		return nil, err
+	}
+	var text strings.Builder
+	switch size, err := io.Copy(&text, io.LimitReader(decoded, maxSize+1)); {
+	case err != nil:
+		return nil, err
+	case size > maxSize:
+		return nil, Hinted("use a part of the rows", "the file is larger than %d MiB", maxSize>>20)
+	case strings.Contains(text.String(), "\x00"):
+		return nil, errNotText()
+	}
+	t := &Table{text: text.String(), dialect: d}
+	lines := t.lines()
+	if t.Preamble, err = lines.SkipPreamble(d); err != nil {
+		return nil, err
+	}
+	t.Separator = d.chooseSeparator(lines, t.Separator)
+	return t, nil
+}
+
+func (t *Table) lines() *Lines { return NewLines(bufio.NewReader(strings.NewReader(t.text))) }
+
+var quotedText = lazyre.New(`"[^"]*"`)
+
+// chooseSeparator returns that of the first line with several cells. A declared one counts if that line has it.
+func (d Dialect) chooseSeparator(lines *Lines, declared rune) rune {
+	var fallback rune
+	for line, err := lines.Next(); err == nil; line, err = lines.Next() { // Rows reports an error
+		unquoted := quotedText().ReplaceAllString(strings.TrimSpace(line), "x")
+		switch separator := d.separatorOf(unquoted); {
+		case d.skips(line):
+		case strings.ContainsRune(unquoted, declared):
+			return declared
+		case fallback != 0 && separator != '\t':
+			return fallback
+		case separator != '\t' && strings.Contains(line, "\t"): // only the next line shows if these tabs end empty cells
+			fallback = separator
+		case strings.ContainsRune(unquoted, separator):
+			return separator
+		}
+	}
+	return cmp.Or(fallback, ',')
+}
+
+// separatorOf returns the first separator of the dialect that a line has, or else a space.
+func (d Dialect) separatorOf(line string) rune {
+	for _, separator := range d.Separators {
+		if strings.ContainsRune(strings.TrimSpace(line), separator) {
+			return separator
+		}
+	}
+	return ' '
+}
+
+// Rows yields the rows, and ends after an error. A cell in quotes may span lines.
+func (t *Table) Rows(yield func(Row, error) bool) {
+	const maxQuotedLines = 100
+	lines := t.lines()
+	_, _ = lines.SkipPreamble(t.dialect) // Read has checked it
+	for {
+		line, err := lines.Next()
+		if errors.Is(err, io.EOF) {
+			return
+		}
+		if err == nil && t.dialect.skips(line) {
+			continue
+		}
+		row := Row{Line: lines.Number()}
+		for i := 0; i < maxQuotedLines && strings.Count(line, `"`)%2 == 1; i++ {
+			more, _ := lines.Next() // without more lines, split fails
+			line += "\n" + more
+		}
+		if err == nil {
+			row.Cells, err = split(line, t.Separator)
+			err = AtLine(row.Line, err)
+		}
+		if !yield(row, err) || err != nil {
+			return
+		}
+	}
+}
+
+// split returns the cells of a line.
+func split(line string, separator rune) (cells []string, err error) {
+	if separator == ' ' {
+		line = strings.TrimSpace(strings.ReplaceAll(line, "\t", " "))
+	}
+	switch {
+	case strings.Contains(line, `"`):
+		reader := csv.NewReader(strings.NewReader(line))
+		reader.Comma, reader.TrimLeadingSpace = separator, separator != '\t'
+		if cells, err = reader.Read(); err != nil {
+			return nil, Hinted(`quote whole cells, and write "" for a quotation mark within one`,
+				"a quotation mark is misplaced or not closed")
+		}
+	case separator == ' ':
+		cells = strings.Fields(line)
+	default:
+		cells = strings.Split(line, string(separator))
+	}
+	for i := range cells {
+		cells[i] = strings.TrimSpace(cells[i])
+	}
+	return cells, nil
+}
