@@ -82,7 +82,7 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(
 		isThis := func(f record.Fault) bool { return f.Run == run && f.Number == c.Number }
 		hasBegun := slices.ContainsFunc(line[:i], func(b fault.Change) bool { return b.Number == c.Number })
 		var begin []record.Fault
-		if !hasBegun || c.Kind == fault.Down { // each beat of a churn is a new crash
+		if !hasBegun || c.Kind == fault.Down { // each occurrence of a churn is a new crash
 			begin = []record.Fault{{Name: c.Kind.Fault(), Text: c.String(), Change: c, Run: run}}
 		}
 		err = change(ctx, isThis, begin...)
@@ -150,7 +150,7 @@ func (n *Network) healHint(word string, all []string) string {
 func (n *Network) changeFaults(ctx context.Context, isOver func(record.Fault) bool, begin ...record.Fault) (
 	changed []record.Fault, err error) {
 	err = n.update(ctx, func() error {
-		ctx := context.WithoutCancel(ctx) // half of a change would be a riddle
+		ctx := context.WithoutCancel(ctx) // an interrupt must not leave the change incomplete
 		before, next := n.record.Clone(), n.record.Clone()
 		list := next.ReplaceFaults(isOver, begin, time.Now())
 		crashed, paused := next.HitUnlike(before, fault.Down), next.HitUnlike(before, fault.Pause)

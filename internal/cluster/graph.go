@@ -10,7 +10,7 @@ import (
 	"gossip/topology"
 )
 
-// Graph returns the graph of the living nodes, as they report it now, and the stalled or unreachable nodes,
+// Graph returns the graph of the live nodes, as they report it now, and the stalled or unreachable nodes,
 // ascending. An edge needs the reports of both ends; if one is silent, or with a membership, one is enough.
 // The graph has the positions and edge values of the file of the topology.
 func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, err error) {

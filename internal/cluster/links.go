@@ -35,5 +35,7 @@ func (n *Network) ignoresNewConditions(ctx context.Context) bool {
 		_, isRecorded := n.record.Position(p.ID)
 		return isRecorded && p.NewConditions == wire.NewConditions{}
 	}
-	return slices.ContainsFunc(infos, func(info NodeInfo) bool { return slices.ContainsFunc(info.Status.Peers, isIgnored) })
+	return slices.ContainsFunc(infos, func(info NodeInfo) bool {
+		return slices.ContainsFunc(info.Status.Peers, isIgnored)
+	})
 }

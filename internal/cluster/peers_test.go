@@ -76,7 +76,7 @@ func TestRestartBetweenSuspendedNodes(t *testing.T) {
 	assert.Equal(t, shape, edges(t, network))
 }
 
-// No living node knows the edge between two dead nodes, nor its weight.
+// No live node knows the edge between two dead nodes, nor its weight.
 func TestRestartTwoDeadNeighbors(t *testing.T) {
 	t.Parallel()
 	lab := newLab(t)

@@ -22,13 +22,13 @@ type RemoveReport struct {
 	Plan         topology.Plan // what Rewire changed
 	Components   [][]int       // of the living network, see topology.Components
 	Split        bool          // the neighbors are in several components now
-	Stopped      bool          // it was the last living node, so the network was stopped
+	Stopped      bool          // it was the last live node, so the network was stopped
 	MessagesLost bool          // no peer took over the messages that only this node had
 }
 
 // RemoveNode removes a node, which may be dead or stalled. A running one hands on what it accepted. With
 // Rewire the new edges are there before the node leaves, so the network stays connected. If a neighbor
-// does not reply, nothing is changed. Removing the last living node stops the network. A node can be removed again
+// does not reply, nothing is changed. Removing the last live node stops the network. A node can be removed again
 // while another one still has its tokens.
 func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (RemoveReport, error) {
 	var report RemoveReport

@@ -117,7 +117,7 @@ func (n *Network) replaceProcess(ctx context.Context, id int) (messagesLost bool
 	return messagesLost && !next.Durable, err
 }
 
-// startAgain starts new processes for dead nodes, all of them or none. It leaves living nodes alone.
+// startAgain starts new processes for dead nodes, all of them or none. It leaves live nodes alone.
 func (n *Network) startAgain(ctx context.Context, ids []int) error {
 	dead := slices.DeleteFunc(slices.Clone(ids),
 		func(id int) bool { return n.CheckNode(id) != nil || n.Alive(id) })

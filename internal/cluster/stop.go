@@ -92,7 +92,7 @@ func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 	return stopped, errors.Join(failures...)
 }
 
-// endNodes ends every living node, and records that the network has ended. It works on a full disk, too;
+// endNodes ends every live node, and records that the network has ended. It works on a full disk, too;
 // afterwards the network may count as one that died.
 func (n *Network) endNodes(ctx context.Context) error {
 	n.record.Stopping, n.record.Died = true, false

@@ -39,7 +39,7 @@ func generateGraph(spec topology.Spec, hosts int) (*topology.Graph, error) {
 type RestructureReport struct {
 	Network  string          `json:"network"`
 	Topology record.Topology `json:"topology"`
-	Nodes    []NewPeers      `json:"nodes"` // the living ones
+	Nodes    []NewPeers      `json:"nodes"` // the live ones
 	Dead     []int           `json:"dead"`  // nodes that have died and were left out, ascending
 }
 
@@ -49,8 +49,8 @@ type NewPeers struct {
 	Peers []int `json:"peers"` // ascending
 }
 
-// Restructure gives the living nodes a new topology without restarting them: all of them, or none. Node k
-// of the new graph is the k-th living node by id, unless names match (see layout.AssignNodes); spec.N is
+// Restructure gives the live nodes a new topology without restarting them: all of them, or none. Node k
+// of the new graph is the k-th live node by id, unless names match (see layout.AssignNodes); spec.N is
 // ignored. Restructure waits for the new links.
 func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (RestructureReport, error) {
 	var report RestructureReport

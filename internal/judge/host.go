@@ -14,7 +14,7 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// host is the state of a run. Only do may be used to reach the fields below mu.
+// host is the state of a run. The fields below mu are accessed only within the method do.
 type host struct {
 	cfg       Config
 	workload  *workload

@@ -48,7 +48,7 @@ func (a *activeNodes) note(i uint32, active bool) {
 // links, so the next one comes after twice the time.
 const idleRounds = 64
 
-// stuck reports whether no active node can reach a living peer that lacks one of its messages.
+// stuck reports whether no active node can reach a live peer that lacks one of its messages.
 func (s *simulation) stuck() bool {
 	s.scheduleCheck()
 	if first, _ := s.cfg.Graph.Adjacency(); first == nil {
@@ -62,7 +62,7 @@ func (s *simulation) stuck() bool {
 	return !s.canSpread(s.peers.of)
 }
 
-// canSpread reports whether an active node can reach a living peer that lacks one of its messages. A node that
+// canSpread reports whether an active node can reach a live peer that lacks one of its messages. A node that
 // does not push needs the way back, too.
 func (s *simulation) canSpread(peersOf func(i int) gossip.Peers) bool {
 	for i := range s.nodes {
@@ -109,7 +109,7 @@ func (s *simulation) lastChange() (last int64) {
 	return last
 }
 
-// anyActive reports whether a living node is active.
+// anyActive reports whether a live node is active.
 func (s *simulation) anyActive() bool {
 	for i := range s.nodes {
 		if !s.faults.silent(uint32(i)) && s.nodes[i].Active() {

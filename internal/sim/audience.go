@@ -12,7 +12,7 @@ import (
 type audience struct {
 	byzantine  []bool           // by node; nil if all are honest
 	conducts   []gossip.Conduct // by node, now; nil if all are honest
-	atEnd      []gossip.Conduct // by node, after the last change; likewise
+	atEnd      []gossip.Conduct // by node, after the last change; nil if all are honest
 	subscribes []bool           // by node; nil if all do
 	isPartial  bool             // one of these lists is not nil
 	topics     []string         // of a subscriber

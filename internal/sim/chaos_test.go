@@ -264,7 +264,7 @@ func (s *stillness) Observe(r Record) {
 }
 
 // TestAPausedNodeStandsStill, and afterwards it learns what it missed: links that went down and up, nodes
-// that began anew, and messages from clients.
+// that began again, and messages from clients.
 func TestAPausedNodeStandsStill(t *testing.T) {
 	for _, info := range catalog.Protocols() {
 		for _, synchronous := range []bool{false, true} {
@@ -353,7 +353,7 @@ func TestAPauseWithoutAnEnd(t *testing.T) {
 	cfg.Graph = graph(t, topology.Full, 20, 0)
 	cfg.Protocol = newProtocol(t, "rumor", "mode", "push", "stop", "never")
 	assert.Equal(t, Stuck, run(t, cfg).End)
-	// A node that began anew asks the paused one for ever.
+	// A node that began again asks the paused one for ever.
 	cfg.Protocol, cfg.Faults = newProtocol(t, "dedup"), append(pause(time.Second, 0, 2),
 		fault.Change{At: 2 * time.Second, Kind: fault.Down, Nodes: []int{3}},
 		fault.Change{At: 3 * time.Second, Kind: fault.Up, Nodes: []int{3}})

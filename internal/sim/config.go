@@ -44,7 +44,7 @@ type Config struct {
 
 	Writes []Write       // to the shared state, in any order
 	Grace  time.Duration // see gossip.ArenaConfig
-	Budget int           // likewise
+	Budget int           // see gossip.ArenaConfig
 
 	// Warmup is how many of the first messages are left out of all metrics except end_time and events.
 	// Plumtree builds its tree with them. What is sent of them after the next message was published counts.
@@ -52,7 +52,7 @@ type Config struct {
 
 	// Values are what aggregation averages, by node index; nil means the node ids.
 	Values []float64
-	// Error ends a run of aggregation when the estimates of all living nodes are this close to the true
+	// Error ends a run of aggregation when the estimates of all live nodes are this close to the true
 	// mean. It is relative to the mean, or to the largest value if the mean is next to 0. With 0 only the
 	// protocol decides when it has converged.
 	Error float64
@@ -99,7 +99,7 @@ type End string
 
 const (
 	Quiet     End = "quiet"     // nothing is left to spread
-	Covered   End = "covered"   // every living node has all messages
+	Covered   End = "covered"   // every live node has all messages
 	Converged End = "converged" // the estimates are as exact as Config.Error or the protocol demands
 	Settled   End = "settled"   // no estimate changes any more, but not all are as exact as Config.Error
 	Stuck     End = "stuck"     // no node that still spreads something can reach a peer that lacks it

@@ -143,7 +143,7 @@ func (e *estimates) withinError(s *simulation) bool {
 	return true
 }
 
-// variance returns the variance of the estimates of the living nodes around their own mean. The conversions
+// variance returns the variance of the estimates of the live nodes around their own mean. The conversions
 // round each product before it is added, so that every machine gets the same result.
 func (e *estimates) variance(s *simulation) float64 {
 	var sum, squares, count float64

@@ -18,7 +18,7 @@ type faults struct {
 	active        []*linkBreak // the breaks that stop packets now, and the pauses
 	dead          []bool       // by node; nil in a run without faults
 	startedAt     []uint32     // by node: breakCount when it was last restarted
-	waiting       []func()     // what happens when paused nodes go on, in its order
+	waiting       []func()     // the events that paused nodes get when they resume, in order
 	living        int
 	standingLinks bool // nodes keep their links open, and learn when these go up or down
 }
@@ -59,7 +59,7 @@ func (f *faults) silent(i uint32) bool {
 	return f.down(i) || f.applied == len(f.sim.cfg.Faults) && f.isPaused(i)
 }
 
-// isPaused reports whether a node stands still. A crash ends its pauses.
+// isPaused reports whether a node is suspended. A crash ends its pauses.
 func (f *faults) isPaused(i uint32) bool { return len(f.active) > 0 && f.hasPause(i) }
 
 func (f *faults) hasPause(i uint32) bool {
@@ -68,7 +68,7 @@ func (f *faults) hasPause(i uint32) bool {
 	})
 }
 
-// wait keeps an event until its paused node goes on. It then comes after the packets that waited.
+// wait keeps an event until its paused node resumes. It then comes after the packets that waited.
 func (f *faults) wait(e event) { f.waiting = append(f.waiting, func() { f.sim.queue.push(e) }) }
 
 // gone reports whether a node has crashed since breakCount had the given value.
@@ -288,7 +288,7 @@ func (f *faults) linkDown(from, to uint32) bool {
 	return f.dead[from] || f.dead[to] || f.sim.links.HasRules() && f.sim.links.conditions(from, to).IsSeparated
 }
 
-// notify tells living nodes that their links to peers went up or down.
+// notify tells live nodes that their links to peers went up or down.
 func (f *faults) notify(kind gossip.EventKind, links [][2]uint32) {
 	record := LinkWentUp
 	if kind == gossip.LinkDown {

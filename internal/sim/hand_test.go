@@ -354,7 +354,8 @@ func TestEveryMetricIsPossibleWhereItIs(t *testing.T) {
 		r := run(t, cfg)
 		for _, m := range Metrics() {
 			_, measured := r.Value(m.Name)
-			network := &settings.Network{Nodes: n, Protocol: cfg.Protocol, Load: settings.Load{Count: len(cfg.Messages)}}
+			network := &settings.Network{Nodes: n, Protocol: cfg.Protocol,
+				Load: settings.Load{Count: len(cfg.Messages)}}
 			assert.Equal(t, measured, settings.Unmet(m.Needs(), "", network) == nil, "%s of %s", m.Name, info.Name)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"gossip/topology"
 )
 
-// Overlay has the peers of each living node, by id. Real networks are measured with it, too.
+// Overlay has the peers of each live node, by id. Real networks are measured with it, too.
 type Overlay map[int][]int
 
 // SetMetrics sets the metrics of who has whom as a peer, after the given changes.
@@ -69,8 +69,8 @@ func separates(c fault.Change, a, b int) bool {
 
 // overlayLinks describes the links of an Overlay.
 type overlayLinks struct {
-	ids            []int      // of the living nodes, ascending
-	edges          [][2]int32 // where one living node has another as a peer
+	ids            []int      // of the live nodes, ascending
+	edges          [][2]int32 // where one live node has another as a peer
 	inDegree       []int      // by id
 	dead, oneSided int
 }

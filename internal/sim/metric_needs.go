@@ -63,7 +63,8 @@ func (m Metric) Needs() []*settings.Need {
 	owner := &settings.Need{
 		Holds: func(n *settings.Network) bool { return m.IsAmong(n.Protocol.Metrics()) },
 		Error: func(what string, _ *settings.Network) error {
-			return problem.Usagef("%s is measured only by %s", what, m.Owner()).WithHint("omit it, or add --" + m.Owner())
+			return problem.Usagef("%s is measured only by %s", what, m.Owner()).
+				WithHint("omit it, or add --" + m.Owner())
 		}}
 	if m.IsAmong(liarMetrics()) {
 		return []*settings.Need{settings.Liars, owner}

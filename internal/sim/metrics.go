@@ -220,7 +220,7 @@ type Result struct {
 	Seed   uint64
 	End    End
 	Time   float64 // when the run ended
-	Living int     // living nodes at the end
+	Living int     // live nodes at the end
 	Hops   []int   // Hops[h] is the number of deliveries at hop h, over all messages
 	// Curve is the mean coverage by time since publishing, see Config.Curve; nil if no message was accepted. With
 	// a protocol that learns, it is the mean test error by cycle.

@@ -17,7 +17,8 @@ func TestPlumtreeWithManySenders(t *testing.T) {
 	for _, kind := range []string{topology.Grid, topology.Random} {
 		t.Run(kind, func(t *testing.T) {
 			cfg := Config{
-				Graph: graph(t, kind, 16, 1), Network: link.Settings{Latency: link.Constant(100 * ms)}, Seed: 1, Warmup: 200,
+				Graph: graph(t, kind, 16, 1), Network: link.Settings{Latency: link.Constant(100 * ms)}, Seed: 1,
+				Warmup: 200,
 			}
 			for i := range 300 {
 				cfg.Messages = append(cfg.Messages, Message{At: time.Duration(i) * 20 * ms, Origin: 1 + i*7%16})

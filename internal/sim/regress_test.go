@@ -14,7 +14,7 @@ import (
 	"gossip/topology"
 )
 
-// TestWhoHearsNoAnswerIsStranded: an active node without living peers never loses interest. The run ends
+// TestWhoHearsNoAnswerIsStranded: an active node without live peers never loses interest. The run ends
 // all the same, and packets that it could not send are not counted.
 func TestWhoHearsNoAnswerIsStranded(t *testing.T) {
 	cfg := Config{

@@ -131,7 +131,7 @@ func (s *simulation) arrive(e *event) {
 
 // isOver reports whether nothing can change any more. The caller notices itself when the queue is empty.
 // But a node that does not learn of a fault may ask an unreachable peer for ever. Such a run is over when
-// all living nodes have all messages.
+// all live nodes have all messages.
 func (s *simulation) isOver() bool {
 	switch {
 	case s.stateSpreads():
@@ -159,7 +159,7 @@ func (s *simulation) isCutOff() bool {
 	return s.audience.isPartial && s.now >= s.active.nextCheck && s.stuck()
 }
 
-// copiesLinger reports whether a living node holds copies back. It is for protocols that only react.
+// copiesLinger reports whether a live node holds copies back. It is for protocols that only react.
 func (s *simulation) copiesLinger() bool { return s.links.lingers && s.anyActive() }
 
 // endReason returns why a run ended in which nothing can change any more.

@@ -15,7 +15,7 @@ type tally struct {
 	lost           int64
 	payload        packetCount // packets sent that carry a message
 	control        packetCount
-	membership     packetCount // in neither of these
+	membership     packetCount // packets of the membership; part of neither payload nor control
 	between        packetCount // those of all three kinds that go to another zone
 	betweenMembers int64       // the packets of the membership among these
 	warmupMembers  int64       // packets of the membership during the warmup messages

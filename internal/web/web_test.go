@@ -7,6 +7,9 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"path"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -38,7 +41,7 @@ func TestARunBecomesARecording(t *testing.T) {
 	assert.Len(t, r.IDs, 8)
 	assert.Len(t, r.Edges, 16)
 	assert.Len(t, r.Deliveries.Node, 8)
-	assert.Equal(t, []recording.Message{{"m1", 0, 0, ""}}, r.Messages)
+	assert.Equal(t, []recording.Message{{Text: "m1", Origin: 0, At: 0}}, r.Messages)
 	first := 0
 	for _, kind := range r.Packets.Kind {
 		if kind == recording.FirstCopy {
@@ -58,4 +61,31 @@ func TestVendoredFilesAreUnchanged(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, want, fmt.Sprintf("%x", sha256.Sum256(content)), "%s is not that of uPlot 1.6.32", name)
 	}
+}
+
+// A script imports only from its own folder and from earlier ones, and no scripts import each other in a circle.
+func TestTheScriptsAreLayered(t *testing.T) {
+	folders := []string{"catalog.js", "base", "run", "picture", "stage", "experiment", "lessons", "live",
+		"welcome.js", "app.js"}
+	layerOf := func(name string) int { return slices.Index(folders, strings.Split(name, "/")[0]) }
+	imports := regexp.MustCompile(`(?m)^(?:import|export) .* from '(.*)';$`)
+	isDone := map[string]bool{"catalog.js": true} // the server makes it
+	var visit func(name string, importers []string)
+	visit = func(name string, importers []string) {
+		require.NotContains(t, importers, name, "a circle")
+		require.NotEqual(t, -1, layerOf(name), name)
+		if isDone[name] {
+			return
+		}
+		script, err := assets.ReadFile("page/" + name)
+		require.NoError(t, err)
+		for _, match := range imports.FindAllStringSubmatch(string(script), -1) {
+			imported := path.Join(path.Dir(name), match[1])
+			assert.LessOrEqual(t, layerOf(imported), layerOf(name), "%s imports %s", name, imported)
+			visit(imported, append(importers, name))
+		}
+		isDone[name] = true
+	}
+	visit("app.js", nil)
+	assert.Greater(t, len(isDone), 70)
 }

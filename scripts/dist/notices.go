@@ -86,7 +86,7 @@ func listComponents(ctx context.Context, p platform) (map[string]component, erro
 	}
 	components := map[string]component{
 		"uPlot":       {"internal/web/page/vendor", map[string]bool{".": true}},
-		"world-atlas": {"internal/web/page/land", map[string]bool{".": true}},
+		"world-atlas": {"internal/web/page/picture/land", map[string]bool{".": true}},
 	}
 	for packages := json.NewDecoder(bytes.NewReader(out)); packages.More(); {
 		var listed struct {

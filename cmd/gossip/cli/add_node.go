@@ -38,7 +38,7 @@ func (r startedNodeResult) WriteText(p text.Page) error {
 	return nil
 }
 
-// printPeers writes a line that ends with the peers of a node. Without peers it has no blank at its end.
+// printPeers writes a line that ends with the peers of a node. Without peers it has no space at its end.
 func printPeers(p text.Page, intro string, peers []int) {
 	p.Printf("%s\n", strings.TrimRight(intro+" peers:   "+p.Numbers(peers, ", "), " "))
 }

@@ -82,7 +82,8 @@ command shows the closest ones, and exits with 3.
 			}
 			members.question.Loss = q.Loss
 			members.takeSettings(given)
-			return runMembershipAdvice(cmd.Context(), c, members.question, tuning.Options{Seed: o.Seed, Theory: o.Theory})
+			return runMembershipAdvice(cmd.Context(), c, members.question,
+				tuning.Options{Seed: o.Seed, Theory: o.Theory})
 		},
 	}
 	chance := func(value *float64, name string, preset, low, high float64, usage string) {

@@ -177,7 +177,7 @@ func flagNames(flags *pflag.FlagSet) (names []string) {
 // meantFlag returns a hint to what an unknown flag may stand for.
 func (c *cli) meantFlag(cmd *cobra.Command, name, otherwise string) string {
 	_, rest, _ := strings.Cut(strings.Join(c.args, "=")+"=", "--"+name+"=")
-	value, _, _ := strings.Cut(rest, "=") // what was typed behind the flag
+	value, _, _ := strings.Cut(rest, "=") // what was typed after the flag
 	if value == "" || value[0] == '-' {
 		value = "VALUE"
 	}

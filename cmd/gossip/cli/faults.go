@@ -154,7 +154,8 @@ func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *sett
 	}
 	c.noteNetwork(notes...)
 	c.noteLoss(network.Record())
-	if rec.LatencyTable != nil && slices.ContainsFunc(changed, func(f record.Fault) bool { return f.Latency != "" && !f.Over }) {
+	if rec.LatencyTable != nil &&
+		slices.ContainsFunc(changed, func(f record.Fault) bool { return f.Latency != "" && !f.Over }) {
 		c.note("note: the latency applies only where the latency table has no time; " +
 			"gossip heal latency-table removes the table")
 	}

@@ -73,7 +73,8 @@ func runScripts(t *testing.T, dir string) {
 			}
 			state := filepath.Join(env.WorkDir, ".state")
 			env.Setenv("GOSSIP_STATE_DIR", state)
-			script, err := os.ReadFile(filepath.Join(dir, strings.TrimPrefix(filepath.Base(env.WorkDir), "script-")+".txtar"))
+			script, err := os.ReadFile(filepath.Join(dir,
+				strings.TrimPrefix(filepath.Base(env.WorkDir), "script-")+".txtar"))
 			if err != nil {
 				return err
 			}

@@ -23,7 +23,7 @@ type replayTally struct {
 	unknownSenders int // deliveries in a judged run
 
 	message int                    // the number of the message that is followed
-	holders map[gossip.NodeID]bool // the living nodes that have it
+	holders map[gossip.NodeID]bool // the live nodes that have it
 	crashed map[gossip.NodeID]bool
 	changed map[gossip.NodeID]bool // the holders with a changed text
 

@@ -84,7 +84,7 @@ keep a tenth of each link, however many urgent ones there are.
 			if waits {
 				opts.Wait, wait.Patient = &wait, !cmd.Flags().Changed("timeout")
 			}
-			dash := cmd.ArgsLenAtDash() // how many arguments stand before --
+			dash := cmd.ArgsLenAtDash() // how many arguments precede --
 			if args[1] == "-" && (dash < 0 || dash == len(args)) {
 				return runSendLines(cmd.Context(), c, node, opts)
 			}

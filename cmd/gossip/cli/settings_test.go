@@ -23,7 +23,8 @@ import (
 )
 
 // receiver declares the settings of a command. Its function returns what the driver gets, and the notes.
-type receiver func(cmd *cobra.Command, c settings.Command) (*settings.Given, func() (got []any, notes []string, _ error))
+type receiver func(cmd *cobra.Command, c settings.Command) (*settings.Given,
+	func() (got []any, notes []string, _ error))
 
 // TestEverySettingInEveryCommand gives the example of each row to each command that has it, together with various
 // other settings. It must be refused, get a note, or change what the driver receives, and that at least once.
@@ -31,8 +32,10 @@ func TestEverySettingInEveryCommand(t *testing.T) {
 	t.Parallel()
 	contexts := []string{
 		"", "zones 2", "powerlaw", "smallworld", "erdos", "dial 2", "file graph.csv", "--rtt-matrix=matrix.csv",
-		"--synchronous --protocol=rumor", "--synchronous --protocol=rumor --connection-limit=3", "--membership=hyparview",
-		"--messages=4", "--messages=4 --rate=5", "--messages=0", "--write=set\u00a0a\u00a0b", "--upload=2MB --urgent=100%",
+		"--synchronous --protocol=rumor", "--synchronous --protocol=rumor --connection-limit=3",
+		"--membership=hyparview",
+		"--messages=4", "--messages=4 --rate=5", "--messages=0", "--write=set\u00a0a\u00a0b",
+		"--upload=2MB --urgent=100%",
 		"--upload=2MB", "--compress --size=2KB", "--protocol=pushsum", "--protocol=learning --data=other.csv",
 	}
 	for commands, receive := range map[settings.Command]receiver{
@@ -152,7 +155,8 @@ func receiveSweep(cmd *cobra.Command, c settings.Command) (*settings.Given, func
 			if err != nil {
 				return nil, nil, err
 			}
-			got = append(got, p.Setup.Topology, describeProtocolOf(cfg.Protocol), describeLinks(c, cfg.Network), describeData(cfg.Data))
+			got = append(got, p.Setup.Topology, describeProtocolOf(cfg.Protocol), describeLinks(c, cfg.Network),
+				describeData(cfg.Data))
 			cfg.Graph, cfg.Protocol, cfg.Network, cfg.Data = nil, nil, link.Settings{}, nil
 			got = append(got, cfg)
 		}

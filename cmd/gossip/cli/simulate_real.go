@@ -18,7 +18,8 @@ func (o *simulateOptions) useProcesses(c *cli, d *experiment.Design) error {
 	}
 	realrun.Prepare(d, o.Runs > 0, realrun.NodeOptions{Open: isOpen})
 	if nodes := o.Flag("num-nodes"); !o.IsGiven(nodes.Name) && strconv.Itoa(d.Points[0].Setup.Nodes) == nodes.Default {
-		c.noteUnlessJSON("note: starting %s processes, the default; -n or the key num-nodes sets their number", nodes.Default)
+		c.noteUnlessJSON("note: starting %s processes, the default; -n or the key num-nodes sets their number",
+			nodes.Default)
 	}
 	return nil
 }
@@ -32,7 +33,8 @@ func (o *simulateOptions) noteUnmeasured(c *cli, r *report.Report) {
 	for _, m := range o.Metrics {
 		isExplained := func(p report.Summary) bool { return p.Metrics[m.Name] != nil || !p.Expects(m) }
 		if !m.IsSimulatedOnly() && !slices.ContainsFunc(r.Points, isExplained) {
-			c.noteUnlessJSON("note: real processes gave no value for %s with these settings; try gossip simulate", m.Name)
+			c.noteUnlessJSON("note: real processes gave no value for %s with these settings; try gossip simulate",
+				m.Name)
 		}
 	}
 }

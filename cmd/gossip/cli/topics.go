@@ -145,7 +145,8 @@ combination is a point of the sweep and a row of the result table; --plot draws 
 is named after the fault: --fault 'crash 0..50%:10% at 1s,2s' sweeps over crash_fraction and crash_start.
 
 A scenario is a sweep stored in a TOML file. gossip simulate --scenario FILE simulates it, and gossip run FILE
-runs it with real processes. Its keys are "topology" and the names of the flags; flags on the command line
+runs it with real processes. start-network, compare and judge take --scenario too, with one value for each key; a note
+names the keys that they do not use. The keys are "topology" and the names of the flags; flags on the command line
 override them. The table "params" holds the protocol parameters and must come last:
 
   topology = "random 6"

@@ -42,7 +42,7 @@ type Files struct {
 	Gate      *os.File // a pipe that ends when all nodes are ready; nil without a membership
 
 	PrivateKey *os.File // a pipe with the signing key of the node; nil unless Info.HasKeys is true
-	PublicKeys *os.File // a file that all nodes share; likewise
+	PublicKeys *os.File // a file that all nodes share; nil unless Info.HasKeys is true
 
 	Data *os.File // a file that all nodes share; nil unless Info.HasData is true
 }

@@ -37,7 +37,7 @@ type localLaunch struct {
 	hasHiddenNodes bool // see handover.Info
 
 	keys       *SigningKeys // nil unless the network is signed
-	publicKeys *os.File     // likewise
+	publicKeys *os.File     // nil unless the network is signed
 	data       *os.File     // nil unless the nodes learn
 }
 

@@ -106,7 +106,8 @@ func TestConditionsOfTheNetworkModel(t *testing.T) {
 		Times: [][]time.Duration{{-1, 40 * ms}, {50 * ms, -1}}}}
 	var started Network
 	links := link.Settings{Latency: link.Constant(ms), Table: table, Jitter: link.Uniform(0, 2*ms),
-		Processing: link.Constant(3 * ms), Uploads: &link.Uploads{Text: "1=7,2=0,3=8,rest=9", Rates: []int64{7, 0, 8}, Rest: 9}}
+		Processing: link.Constant(3 * ms),
+		Uploads:    &link.Uploads{Text: "1=7,2=0,3=8,rest=9", Rates: []int64{7, 0, 8}, Rest: 9}}
 	slow := Fault{Change: fault.Change{Kind: fault.Slow, Nodes: []int{2}, Factor: 2}}
 	started.ReplaceFaults(nil, append(LinkFaults(links), slow), time.Now())
 	content, err := json.Marshal(started)

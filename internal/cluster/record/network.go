@@ -82,10 +82,10 @@ type Node struct {
 	NotInformed bool   `json:"untold,omitempty"` // the node may not know these peers and topics
 	Topics      string `json:"topics,omitempty"` // its subscriptions, ascending and separated by commas
 
-	// PendingTags has the names of tags whose recorded change the node may not know, with blanks between them.
+	// PendingTags has the names of tags whose recorded change the node may not know, with spaces between them.
 	PendingTags string `json:"pending_tags,omitempty"`
 
-	// Outbound has the IDs of the peers that the node has dialed, with blanks between them, and Inbound those that
+	// Outbound has the IDs of the peers that the node has dialed, with spaces between them, and Inbound those that
 	// have dialed it. Of the other peers that is not known.
 	Outbound string `json:"outbound,omitempty"`
 	Inbound  string `json:"inbound,omitempty"`

@@ -46,7 +46,7 @@ func (d NetworkDir) Empty(except ...string) error {
 }
 
 // remove removes the directory of a network; the caller holds its lock. The lock file goes last: a
-// command that waits for it then begins anew, see TryLock. If another one has created a new lock by then,
+// command that waits for it then begins again, see TryLock. If another one has created a new lock by then,
 // or the user has files there, the directory stays.
 func (d NetworkDir) remove() error {
 	if err := d.Empty(); err != nil {

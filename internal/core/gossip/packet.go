@@ -5,20 +5,20 @@ package gossip
 // Packets can be compared with ==, and the simulator copies each one in flight. So all content that is large
 // or rare is behind the pointer Control.
 type Packet struct {
-	Kind      *PacketKind
-	Message   *Message
-	Path      *Path // from the origin to the sender; in a Deliver action to this node
-	Control   *Control
-	SumWeight SumWeight
-	Relays    uint8    // relay limit, 1 to MaxRelays
-	Mark      Priority // of a control packet; the node sets it, and drivers call Priority
-	Number    uint16   // with ValueContent it matches a reply to its request; in a Poke it is Dropped or 0
+	Kind            *PacketKind
+	Message         *Message
+	Path            *Path // from the origin to the sender; in a Deliver action to this node
+	Control         *Control
+	SumWeight       SumWeight
+	Relays          uint8    // relay limit, 1 to MaxRelays
+	ControlPriority Priority // of a control packet; the node sets it, and drivers call Priority
+	Number          uint16   // with ValueContent it matches a reply to its request; in a Poke it is Dropped or 0
 }
 
 // Set copies a packet that was written only a moment ago. It copies each field by itself: a processor
 // has to wait if it reads in one piece what it has just written in smaller ones.
 func (p *Packet) Set(q *Packet) {
-	p.Kind, p.Relays, p.Mark, p.Number = q.Kind, q.Relays, q.Mark, q.Number
+	p.Kind, p.Relays, p.ControlPriority, p.Number = q.Kind, q.Relays, q.ControlPriority, q.Number
 	p.Message, p.Path, p.Control = q.Message, q.Path, q.Control
 	p.SumWeight.Sum, p.SumWeight.Weight = q.SumWeight.Sum, q.SumWeight.Weight
 }

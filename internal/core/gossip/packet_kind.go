@@ -22,8 +22,8 @@ type PacketKind struct {
 	// not keep the slice.
 	Parse func(text []byte) (Body, error)
 
-	// Phase says when the packet arrives in a synchronous round. Most kinds leave it at zero.
-	Phase Phase
+	// RoundPhase says when the packet arrives in a synchronous round. Most kinds leave it at zero.
+	Phase RoundPhase
 	// CarriesMass says that Packet.SumWeight has left the sender, and is part of the total of an aggregation.
 	CarriesMass bool
 	// CarriesModel says that the Body is a ModelBody. Byzantine nodes withhold or corrupt it.
@@ -70,15 +70,15 @@ type SizedBody interface {
 	Size() int
 }
 
-// Phase is the step of a synchronous round in which a packet arrives. See sim.Rounds.
-type Phase uint8
+// RoundPhase is the step of a synchronous round in which a packet arrives. See sim.Rounds.
+type RoundPhase uint8
 
 // The phases.
 const (
-	ControlPhase  Phase = iota // after all timers, before any message
-	ExchangePhase              // at once, before the timer of the next node fires
-	MessagePhase               // together with the messages
-	FeedbackPhase              // after the messages, if it is the reply to one
+	ControlPhase  RoundPhase = iota // after all timers, before any message
+	ExchangePhase                   // at once, before the timer of the next node fires
+	MessagePhase                    // together with the messages
+	FeedbackPhase                   // after the messages, if it is the reply to one
 )
 
 // The kinds that every node has, whatever its protocol is. Protocols send and receive Relay. The others are

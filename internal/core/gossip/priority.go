@@ -26,7 +26,7 @@ func (p *Packet) Priority() Priority {
 	case p.Kind.Payload() && p.Message.IsUrgent:
 		return Urgent
 	}
-	return p.Mark
+	return p.ControlPriority
 }
 
 // prioritize marks the control packets among the actions from position first on that concern urgent messages.
@@ -41,7 +41,7 @@ func (n *Node) prioritize(first int) {
 		case p.Kind == Repair && p.Message.IsUrgent:
 			repaired = a.Peer
 		case a.Peer == repaired && (p.Kind == Sync || p.Kind.Content == BodyContent): // or a protocol's own digest
-			p.Mark = AfterUrgent // or the peer would ask again for repairs that still wait
+			p.ControlPriority = AfterUrgent // or the peer would ask again for repairs that still wait
 		case p.Kind.Content == NoticesContent:
 			n.prioritizeNotices(a.Peer, p)
 		}
@@ -64,11 +64,11 @@ func (n *Node) prioritizeNotices(peer NodeID, p *Packet) {
 		}
 	}
 	if ordinary == nil {
-		p.Mark = Urgent
+		p.ControlPriority = Urgent
 		return
 	}
 	p.Control = &Control{Notices: ordinary}
-	n.send(peer, Packet{Kind: p.Kind, Control: &Control{Notices: urgent}, Mark: Urgent})
+	n.send(peer, Packet{Kind: p.Kind, Control: &Control{Notices: urgent}, ControlPriority: Urgent})
 }
 
 // isUrgent reports whether a message is urgent or, if the node lacks it, was announced as urgent.
@@ -79,7 +79,7 @@ func (n *Node) isUrgent(key Key) bool {
 	return n.extras != nil && n.extras.announcedUrgent[key]
 }
 
-// maxAnnouncedUrgent bounds extras.announcedUrgent. The node then starts anew, and its requests for the earlier
+// maxAnnouncedUrgent bounds extras.announcedUrgent. The node then starts again, and its requests for the earlier
 // messages are Ordinary.
 const maxAnnouncedUrgent = 1 << 12
 

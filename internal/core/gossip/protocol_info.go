@@ -14,8 +14,8 @@ type ProtocolInfo struct {
 	Doc     string // what the protocol does and what it guarantees, in sentences
 	Source  string // where it was published
 
-	Goal    Goal
-	Style   Style
+	Goal    ProtocolGoal
+	Style   SendingStyle
 	Params  []param.Param
 	Packets []*PacketKind // the kinds that it sends, besides Relay
 	Metrics []Metric
@@ -93,13 +93,13 @@ type ProtocolSetup struct {
 	Pairing Pairing
 }
 
-// Goal says what a protocol achieves.
-type Goal uint8
+// ProtocolGoal says what a protocol achieves.
+type ProtocolGoal uint8
 
 // The goals.
 const (
 	// BestEffort means that a message may miss some nodes.
-	BestEffort Goal = iota + 1
+	BestEffort ProtocolGoal = iota + 1
 	// Reliable means that every live node gets every accepted message, once the live nodes are connected. The
 	// protocol has to achieve this only on links that stay up: the node reconciles with a peer whenever their
 	// link comes up or has dropped packets.
@@ -112,13 +112,13 @@ const (
 	Learning
 )
 
-// Style says when the nodes of a protocol send.
-type Style uint8
+// SendingStyle says when the nodes of a protocol send.
+type SendingStyle uint8
 
 // The styles. All but Periodic need standing links, because they only react to events.
 const (
 	// Flooding sends a new message to all peers at once.
-	Flooding Style = iota + 1
+	Flooding SendingStyle = iota + 1
 	// RepeatedFlooding also forwards duplicates, as often as the relay limit of the message allows.
 	RepeatedFlooding
 	// Reactive sends in response to messages and packets, but may delay a message or skip peers.

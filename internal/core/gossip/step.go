@@ -219,7 +219,7 @@ func (n *Node) receive(from NodeID, p *Packet) {
 	if p.Kind == Repair {
 		n.ensureSessions().extendTimeout(n, from)
 	}
-	if p.Mark == Urgent && p.Kind.Announces {
+	if p.ControlPriority == Urgent && p.Kind.Announces {
 		n.noteUrgent(p.Control.Notices)
 	}
 	if p.Kind.Payload() && !n.screen(from, p) {

@@ -11,7 +11,7 @@ type Workload struct {
 	Gap      time.Duration // mean time between two messages
 
 	Upload    int64 // bytes per second of the slowest node; 0: unlimited
-	Bandwidth int64 // likewise, of each link
+	Bandwidth int64 // the bytes per second of each link
 
 	LosesPackets bool // at random
 	HasOutages   bool // faults stop nodes or links for a while

@@ -103,7 +103,7 @@ func parsePublicKey(line []byte) (_ PublicKey, ok bool) {
 	return PublicKey{gossip.NodeID(id), key}, ok && err == nil && id >= 1 && id <= gossip.MaxNodeID
 }
 
-// Encode returns one line for each key: the ID of the node, a blank, and the key in base64.
+// Encode returns one line for each key: the ID of the node, a space, and the key in base64.
 func (p PublicKeys) Encode() (text []byte) {
 	for _, k := range p {
 		text = append(strconv.AppendUint(text, uint64(k.Node), 10), ' ')

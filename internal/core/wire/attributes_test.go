@@ -65,7 +65,7 @@ func TestBadAttributesAreRefused(t *testing.T) {
 func TestUrgentNoticesRoundTrip(t *testing.T) {
 	kind := &gossip.PacketKind{Verb: "/X", Content: gossip.NoticesContent}
 	notices := []gossip.Notice{{Key: gossip.Key{Origin: 1, Time: 7}, Value: 2}}
-	p := gossip.Packet{Kind: kind, Control: &gossip.Control{Notices: notices}, Mark: gossip.Urgent}
+	p := gossip.Packet{Kind: kind, Control: &gossip.Control{Notices: notices}, ControlPriority: gossip.Urgent}
 	const line = "/X:urgent|[[1,7,2]]"
 	assert.Equal(t, line+"\n", string(AppendPacket(nil, p)))
 	assert.Equal(t, len(line)+1, Size(p))

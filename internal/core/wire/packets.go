@@ -108,7 +108,7 @@ const urgentNotices = "urgent|"
 
 // appendNotices appends [[origin,time,value],...].
 func appendNotices(b []byte, p gossip.Packet) []byte {
-	if p.Mark == gossip.Urgent {
+	if p.ControlPriority == gossip.Urgent {
 		b = append(b, urgentNotices...)
 	}
 	b = append(b, '[')
@@ -135,7 +135,7 @@ func parseNotices(_ *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Pa
 		err = fmt.Errorf("%w in %s; %s takes [[<origin>, <unix ns>, <number>], ...]",
 			err, excerpt(payload), kind.Verb)
 	}
-	return gossip.Packet{Control: &gossip.Control{Notices: notices}, Mark: mark}, err
+	return gossip.Packet{Control: &gossip.Control{Notices: notices}, ControlPriority: mark}, err
 }
 
 func (s *scanner) notices() ([]gossip.Notice, error) {

@@ -22,7 +22,7 @@ func AppendKeep(b []byte, p gossip.Packet) []byte {
 	return append(appendRelay(append(b, VerbKeep+":"...), p), '\n')
 }
 
-// appendPath appends a JSON list with a blank after each comma, like the original Python program.
+// appendPath appends a JSON list with a space after each comma, like the original Python program.
 func appendPath(b []byte, ids []gossip.NodeID) []byte {
 	b = append(b, '[')
 	for i, id := range ids {

@@ -123,7 +123,7 @@ func (s *scanner) end() error {
 // nodeID reads a node id. It is faster than number for what our own nodes write.
 func (s *scanner) nodeID() (int64, bool) {
 	if len(s.rest) > 1 && s.rest[0] == ' ' {
-		s.rest = s.rest[1:] // the blank that they write after a comma
+		s.rest = s.rest[1:] // the space that they write after a comma
 	}
 	v, n := int64(0), 0
 	for n < len(s.rest) && n < 8 && s.rest[n] >= '0' && s.rest[n] <= '9' {

@@ -48,7 +48,7 @@ func escapeSize(c byte) int {
 func noticesSize(p gossip.Packet) int {
 	notices := p.Control.Notices
 	n := len("[]") + max(len(notices)-1, 0)
-	if p.Mark == gossip.Urgent {
+	if p.ControlPriority == gossip.Urgent {
 		n += len(urgentNotices)
 	}
 	for _, notice := range notices {

@@ -103,7 +103,7 @@ func findLabel(first table.Row, width int, label string) (int, error) {
 }
 
 // isHeader reports whether the first row names the columns. A row of data with one bad cell must not pass for a
-// header, because it would be skipped without a word. So a header has a label that no other row has, and besides
+// header, because it would be skipped silently. So a header has a label that no other row has, and besides
 // that a name for a feature, or the numbers that pandas gives to columns.
 func (l layout) isHeader(first table.Row, rest []table.Row, rows *records) bool {
 	var others []string

@@ -22,7 +22,8 @@ func readRecords(in io.Reader) (*records, error) {
 	isHeader := func(cells []string) bool {
 		return table.Row{Cells: cells}.Width() > 1 && !slices.ContainsFunc(cells, isFeature)
 	}
-	t, err := table.Read(in, table.Dialect{Separators: separators, IsComment: isComment, IsHeader: isHeader}, maxFileSize)
+	t, err := table.Read(in, table.Dialect{Separators: separators, IsComment: isComment, IsHeader: isHeader},
+		maxFileSize)
 	return &records{t}, problem.AsUsage(err)
 }
 

@@ -91,7 +91,7 @@ func hasRelationColumn(rows []record) bool {
 		(isID(source) && isID(target) || isWord(source) && isWord(target))
 }
 
-// mayHaveBlanks reports whether the further columns may be parts of names that contain blanks.
+// mayHaveBlanks reports whether the further columns may be parts of names that contain spaces.
 func (l *edgeList) mayHaveBlanks(rows []record) bool {
 	return l.splitter.separator == ' ' && slices.ContainsFunc(rows, func(r record) bool {
 		return len(r.fields) > 2 && isWord(r.fields[0]) && slices.ContainsFunc(r.fields[2:], isWord)

@@ -38,7 +38,7 @@ func isMatrixMarketBanner(text string) bool {
 	return len(rest) >= len(banner) && len(rest) < len(text) && strings.EqualFold(rest[:len(banner)], banner)
 }
 
-// withoutLeadingComments skips blanks and the comments of all formats but XML.
+// withoutLeadingComments skips spaces and the comments of all formats but XML.
 func withoutLeadingComments(text string) string {
 	for {
 		switch text = strings.TrimLeft(text, " \t\n"); {

@@ -9,13 +9,13 @@ import (
 	"unicode/utf8"
 )
 
-// A splitter splits the lines of a table into fields. Unlike encoding/csv, it knows blanks as separators,
+// A splitter splits the lines of a table into fields. Unlike encoding/csv, it knows spaces as separators,
 // comments, and the tuples and dictionaries of Python.
 //
-// As long as the lines begin with integers, blanks, commas and semicolons all separate fields. Names may
+// As long as the lines begin with integers, spaces, commas and semicolons all separate fields. Names may
 // contain these, so the first other line chooses one separator for the rest of the file.
 type splitter struct {
-	separator rune     // a tab, a semicolon, a comma, a bar, or a space for any blanks; 0 if none is chosen
+	separator rune     // a tab, a semicolon, a comma, a bar, or a space for any spaces; 0 if none is chosen
 	columns   int      // of the header, if that cannot be an edge; else 0
 	plainCSV  bool     // there are no tuples, no dictionaries, and no comments after a field
 	fields    []string // reused for every line
@@ -85,7 +85,7 @@ func chooseSeparator(line string) rune {
 	return ' '
 }
 
-// hasEncodedBlanks reports whether blanks separate names in which a plus sign stands for the blank after each
+// hasEncodedBlanks reports whether spaces separate names in which a plus sign stands for the space after each
 // comma, as in Rocketfuel's "San+Jose,+CA4062 Anaheim,+CA4101 4".
 func hasEncodedBlanks(line string) bool {
 	commas := strings.Count(line, ",")
@@ -124,7 +124,7 @@ func (s *splitter) splitAt(fields []string, line string) (_ []string, dictionary
 }
 
 // beginsTrailer returns a test for whether the rest of a line, in the given column, is a comment or a
-// dictionary. Unless blanks separate the fields, it is strict, because #N/A, Room #1 and {x} are values in CSV.
+// dictionary. Unless spaces separate the fields, it is strict, because #N/A, Room #1 and {x} are values in CSV.
 func (s *splitter) beginsTrailer(column int) func(rest string) bool {
 	return func(rest string) bool {
 		switch {
@@ -143,11 +143,11 @@ func (s *splitter) beginsTrailer(column int) func(rest string) bool {
 
 func beginsComment(text string) bool { return text != "" && (text[0] == '#' || text[0] == '%') }
 
-// isGlued reports whether no blank follows the comment sign with which a text begins.
+// isGlued reports whether no space follows the comment sign with which a text begins.
 func isGlued(text string) bool { return len(text) > 1 && text[1] != ' ' && text[1] != '\t' }
 
 // cutField cuts a line at its first separator outside a pair of parentheses, so that a tuple is one field. A
-// comment or a dictionary ends the field only after a blank, so that C# is a name.
+// comment or a dictionary ends the field only after a space, so that C# is a name.
 func cutField(line string, separator rune, beginsTrailer func(string) bool) (field, rest string) {
 	tupleEnd, afterBlank := 0, false
 	for i, r := range line {

@@ -61,7 +61,7 @@ type jsonFilter struct {
 	src                       *source
 	depth                     int
 	inString, escaped, inWord bool
-	hasEnded, hasExcess       bool   // the first value is complete; more than blanks follows it
+	hasEnded, hasExcess       bool   // the first value is complete; more than spaces follows it
 	hash, previousHash        uint64 // of the text of the current and the previous node or edge
 }
 

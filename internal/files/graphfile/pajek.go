@@ -55,7 +55,7 @@ func (p *pajekParser) addLine(line string) error {
 	return nil
 }
 
-// split splits a line at blanks outside double quotes.
+// split splits a line at spaces outside double quotes.
 func (p *pajekParser) split(line string) {
 	p.fields = p.fields[:0]
 	for ; line != ""; line = strings.TrimLeft(line, " \t") {

@@ -93,7 +93,7 @@ func (s *scanner) takeEnclosed(belongs func(c int) bool) string {
 	return text
 }
 
-// skipBlanks skips blanks and comments: those from # to the end of the line, and those of C.
+// skipBlanks skips spaces and comments: those from # to the end of the line, and those of C.
 func (s *scanner) skipBlanks() {
 	for {
 		switch c := s.peek(0); {

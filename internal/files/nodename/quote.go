@@ -2,7 +2,7 @@ package nodename
 
 import "strings"
 
-// The characters that may stand before an opening quote, and after a closing one. Elsewhere a quote is part of
+// The characters that may precede an opening quote, and after a closing one. Elsewhere a quote is part of
 // a name, as in O'Hare.
 const (
 	beforeName = " \t,|>."

@@ -107,7 +107,8 @@ func (m *Marks) Check(separator rune) error {
 	case m.comma.cell != "" && m.point.cell != "":
 		return Hinted(hint, "the numbers %v and %v have different decimal separators", m.comma, m.point)
 	case m.comma.cell != "" && !m.isDecimal && separator != ';':
-		return Hinted("remove the commas, or write decimal points", "the comma of %v can mark thousands or decimals", m.comma)
+		return Hinted("remove the commas, or write decimal points", "the comma of %v can mark thousands or decimals",
+			m.comma)
 	}
 	return nil
 }

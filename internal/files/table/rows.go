@@ -80,7 +80,8 @@ func (d Dialect) chooseSeparator(lines *Lines, declared rune) rune {
 			return declared
 		case fallback != 0 && separator != '\t':
 			return fallback
-		case separator != '\t' && strings.Contains(line, "\t"): // only the next line shows if these tabs end empty cells
+			// only the next line shows if these tabs end empty cells
+		case separator != '\t' && strings.Contains(line, "\t"):
 			fallback = separator
 		case strings.ContainsRune(unquoted, separator):
 			return separator

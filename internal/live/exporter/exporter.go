@@ -71,7 +71,7 @@ func scrape(ctx context.Context, dir cluster.StateDir, name string, wait time.Du
 	opened := make(chan error, 1)
 	go func() { // it may wait for a silent host, and cannot be interrupted
 		var err error
-		network, err = dir.Open(name) // anew, because the network may have been restarted
+		network, err = dir.Open(name) // again, because the network may have been restarted
 		opened <- err
 	}()
 	select {

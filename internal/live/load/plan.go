@@ -17,15 +17,15 @@ import (
 )
 
 // The defaults of a run, which takes less than ten seconds: at most publishLimit to publish, replyGrace for
-// the last replies, and meanwhile presetTimeout for the messages to arrive.
+// the last replies, and meanwhile defaultTimeout for the messages to arrive.
 const (
 	maxPresetMessages   = 10_000
 	maxPresetDeliveries = 400_000 // of all nodes: more would take long to fetch
 	cyclicDivisor       = 5       // fewer messages where each is relayed in many cycles
 	maxWaitingMessages  = 200     // where messages wait for long timers, which let few of them pass at a time
-	presetSeconds       = 2       // of messages, if there is a rate
+	defaultSeconds      = 2       // of messages, if there is a rate
 	publishLimit        = 3 * time.Second
-	presetTimeout       = 4 * time.Second
+	defaultTimeout      = 4 * time.Second
 )
 
 // rateWindow replaces the window if there is a rate. It limits what a node that does not reply can cost a
@@ -49,7 +49,7 @@ type Plan struct {
 }
 
 // DefaultPlan keeps any network busy, for at most ten seconds.
-func DefaultPlan() Plan { return Plan{Size: 64, Window: 32, Timeout: presetTimeout} }
+func DefaultPlan() Plan { return Plan{Size: 64, Window: 32, Timeout: defaultTimeout} }
 
 // fit completes the plan for a protocol and a number of nodes. Each node can store room more messages.
 func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
@@ -66,7 +66,7 @@ func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 			p.Messages, text.RoundSize(int64(p.Size))).
 			WithHint(fmt.Sprintf("at most %d fit within the store limit and this machine's memory", room))
 	case p.Messages == 0:
-		p.Messages, p.limit = min(presetMessages(nodes, p.Rate, row.Style == gossip.Periodic), room), publishLimit
+		p.Messages, p.limit = min(defaultMessages(nodes, p.Rate, row.Style == gossip.Periodic), room), publishLimit
 		if row.Waits {
 			p.Messages = min(p.Messages, maxWaitingMessages)
 		}
@@ -74,14 +74,14 @@ func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 	return p, nil
 }
 
-// presetMessages returns the default number of messages.
-func presetMessages(nodes int, rate float64, cyclic bool) int {
+// defaultMessages returns the default number of messages.
+func defaultMessages(nodes int, rate float64, cyclic bool) int {
 	n := min(maxPresetMessages, maxPresetDeliveries/max(nodes, 1))
 	if cyclic {
 		n /= cyclicDivisor
 	}
 	if rate > 0 {
-		n = min(n, int(rate*presetSeconds))
+		n = min(n, int(rate*defaultSeconds))
 	}
 	return max(n, 1)
 }

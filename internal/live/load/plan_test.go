@@ -31,7 +31,7 @@ func TestPresetMessages(t *testing.T) {
 		"nobody":                  {0, 0, false, 10_000},
 	} {
 		t.Run(name, func(t *testing.T) {
-			assert.Equal(t, tt.want, presetMessages(tt.nodes, tt.rate, tt.cyclic))
+			assert.Equal(t, tt.want, defaultMessages(tt.nodes, tt.rate, tt.cyclic))
 		})
 	}
 }
@@ -81,13 +81,13 @@ func TestBenchPlan(t *testing.T) {
 		error   string
 	}{
 		"the preset": {options(func(*Plan) {}), 1 << 20,
-			Plan{Messages: 10_000, Size: 64, Window: 32, Timeout: presetTimeout, limit: publishLimit}, ""},
+			Plan{Messages: 10_000, Size: 64, Window: 32, Timeout: defaultTimeout, limit: publishLimit}, ""},
 		"as many as there fit": {options(func(*Plan) {}), 77,
-			Plan{Messages: 77, Size: 64, Window: 32, Timeout: presetTimeout, limit: publishLimit}, ""},
+			Plan{Messages: 77, Size: 64, Window: 32, Timeout: defaultTimeout, limit: publishLimit}, ""},
 		"a number": {options(func(o *Plan) { o.Messages = 5 }), 5,
-			Plan{Messages: 5, Size: 64, Window: 32, Timeout: presetTimeout}, ""},
+			Plan{Messages: 5, Size: 64, Window: 32, Timeout: defaultTimeout}, ""},
 		"a rate": {options(func(o *Plan) { o.Rate, o.Messages = 10, 5 }), 5,
-			Plan{Messages: 5, Size: 64, Window: rateWindow, Rate: 10, Timeout: presetTimeout}, ""},
+			Plan{Messages: 5, Size: 64, Window: rateWindow, Rate: 10, Timeout: defaultTimeout}, ""},
 		"too many":  {options(func(o *Plan) { o.Messages = 6 }), 5, Plan{}, "are too many"},
 		"full":      {options(func(*Plan) {}), 0, Plan{}, "reached their store limit"},
 		"full, one": {options(func(o *Plan) { o.Messages = 1 }), 0, Plan{}, "reached their store limit"},

@@ -23,7 +23,7 @@ type Result struct {
 	Nodes               int               `json:"nodes"`    // living
 	Messages            int               `json:"messages"` // accepted
 	Refused             int               `json:"refused"`
-	Complete            int               `json:"complete"` // messages that reached all living nodes
+	Complete            int               `json:"complete"` // messages that reached all live nodes
 	SizeBytes           int               `json:"size_bytes"`
 	Window              int               `json:"window"`         // 0 with a rate
 	Rate                float64           `json:"rate_per_s"`     // 0 with a window
@@ -213,10 +213,10 @@ func (table messageTable) forgetDeliveries() {
 	}
 }
 
-// totals are the figures of all messages at the living nodes.
+// totals are the figures of all messages at the live nodes.
 type totals struct {
 	deliveries int           // first arrivals, except at the origins
-	expected   int           // deliveries if every living node had every message
+	expected   int           // deliveries if every live node had every message
 	span       time.Duration // from the first acceptance to the last delivery
 	// For each message that reached all nodes, the ms that this took since its acceptance, and since its
 	// planned time. Both are sorted.

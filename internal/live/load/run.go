@@ -40,7 +40,7 @@ type run struct {
 // usage is how the nodes are, and what they have used since before the load.
 type usage struct {
 	living                 map[int]bool
-	pssBytes               int64         // mean of the living nodes; 0 where unknown
+	pssBytes               int64         // mean of the live nodes; 0 where unknown
 	cpu                    time.Duration // 0 where unknown
 	relays, control, bytes int64
 	savedBytes             int64 // by compression

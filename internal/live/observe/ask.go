@@ -21,14 +21,14 @@ const Timeout = time.Minute
 // retryAfter is the time after which a node that did not reply is asked again.
 const retryAfter = 250 * time.Millisecond
 
-// reply is what a living node replied, or why it did not.
+// reply is what a live node replied, or why it did not.
 type reply[T any] struct {
 	node  int
 	value T
 	err   error
 }
 
-// askAll asks all nodes at the same time. It returns the replies of the living ones, and the dead nodes;
+// askAll asks all nodes at the same time. It returns the replies of the live ones, and the dead nodes;
 // both by id.
 func askAll[T any](network *cluster.Network, ask func(node int) (T, error)) (living []reply[T], dead []int) {
 	return askEach(network, network.Record().Nodes, ask)
@@ -51,7 +51,7 @@ func askEach[T any](network *cluster.Network, nodes []record.Node,
 	return living, dead
 }
 
-// nodeClient is a living node with a client connected to it; its value is nil if the node does not reply.
+// nodeClient is a live node with a client connected to it; its value is nil if the node does not reply.
 type nodeClient = reply[*client.Client]
 
 // openClients connects to the subscribers of a topic, or with "" to all nodes.

@@ -6,7 +6,7 @@
 //
 // A node that does not reply is reported, and never waited for longer than Timeout.
 //
-// Summarize computes the figures of one message. It needs one Node for each living node, with the recorded
+// Summarize computes the figures of one message. It needs one Node for each live node, with the recorded
 // arrivals. These can come from real nodes or from a simulation. Package spread defines the figures.
 //
 // # The tree

@@ -150,14 +150,14 @@ func (s *Spread) noun() string { return countedNoun(len(s.Byzantine), s.topic) }
 
 // WaitOptions say when a wait ends.
 type WaitOptions struct {
-	Coverage flags.Fraction // of the living nodes, that is enough
+	Coverage flags.Fraction // of the live nodes, that is enough
 	Timeout  time.Duration
 	// Patient makes Timeout count from the last time that a node had messages pending, see wire.Status.Pending.
 	Patient  bool
 	Progress func(reached, living int) // called several times a second; required
 }
 
-// Waiter waits until enough of the living nodes have a message. It connects to them before the message is
+// Waiter waits until enough of the live nodes have a message. It connects to them before the message is
 // published.
 type Waiter struct {
 	WaitOptions

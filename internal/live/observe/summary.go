@@ -17,7 +17,7 @@ type Node struct {
 	WithoutPath int       // further arrivals, which were only counted
 
 	IsByzantine  bool // the summary leaves it out
-	IsOutsider   bool // likewise: it does not subscribe to the topic
+	IsOutsider   bool // the summary leaves it out: it does not subscribe to the topic
 	HoldsChanged bool // its text is a forged one
 	GotChanged   bool // and was so at its delivery
 }

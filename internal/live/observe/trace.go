@@ -29,7 +29,7 @@ type Traced struct {
 	IsUrgent   bool   `json:"urgent,omitempty"`
 	AcceptedNS int64  `json:"accepted_ns"` // Unix ns
 	Summary
-	Unanswered []int `json:"unanswered"` // living nodes that do not reply; they count as not reached
+	Unanswered []int `json:"unanswered"` // live nodes that do not reply; they count as not reached
 	Dead       []int `json:"dead"`       // not counted
 
 	Byzantine []int `json:"byzantine,omitempty"` // live nodes that misbehave; not counted
@@ -42,13 +42,13 @@ type Traced struct {
 
 	NodeNames map[int]string `json:"node_names,omitempty"` // by ID, see nodename.Table.Name
 
-	Living    []Node `json:"-"` // what each living node knows
+	Living    []Node `json:"-"` // what each live node knows
 	names     nodename.Table
-	outsiders []int // living nodes that have the message, but do not subscribe to its topic
-	silent    []int // living nodes that do not reply and are not counted
+	outsiders []int // live nodes that have the message, but do not subscribe to its topic
+	silent    []int // live nodes that do not reply and are not counted
 }
 
-// Trace asks every living node for the one message that has this id or this text. "" is the latest message.
+// Trace asks every live node for the one message that has this id or this text. "" is the latest message.
 func Trace(ctx context.Context, network *cluster.Network, message string) (Traced, error) {
 	asking, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
@@ -193,7 +193,7 @@ func keepOrder(living []Node) {
 		for _, node := range living {
 			for i, a := range node.Arrivals {
 				earliest := time.Duration(0)
-				// A sender that was restarted has got the message anew, by another path.
+				// A sender that was restarted has got the message again, by another path.
 				if cause := first[a.Path.Before()]; cause != nil && cause.Path.Len() < a.Path.Len() {
 					earliest = cause.At
 				}

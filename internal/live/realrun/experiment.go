@@ -30,7 +30,8 @@ func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) {
 		real, err := p.run(ctx)
 		run := experiment.Run{Result: real.Result}
 		if len(real.messages) > 0 {
-			run.Measured = map[string]float64{PublishedAt: time.Unix(0, real.messages[0].AcceptedNS).Sub(p.faultsBegan).Seconds()}
+			run.Measured = map[string]float64{PublishedAt: time.Unix(0,
+				real.messages[0].AcceptedNS).Sub(p.faultsBegan).Seconds()}
 		}
 		return run, err
 	}

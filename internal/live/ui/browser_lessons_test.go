@@ -137,7 +137,7 @@ func compareDefaults(p tab) {
 		settings := lesson.ParseQuery(query)
 		lesson.AddPageDefaults(settings)
 		assert.Equal(p, settings, lesson.ParseQuery(value[string](p, fmt.Sprintf(
-			"import('./settings.js').then(({ withDefaults }) => String(withDefaults(%q)))", query))), query)
+			"import('./experiment/settings.js').then(({ withDefaults }) => String(withDefaults(%q)))", query))), query)
 	}
 }
 

@@ -53,7 +53,7 @@ func (p tab) load(settings string) {
 // headlineAt returns the figure and the text about the left side. The time may use its detection as d.
 func headlineAt(p tab, time string) string {
 	p.Helper()
-	return strings.ReplaceAll(value[string](p, `import('./probes.js').then(({ memberHeadline }) => {
+	return strings.ReplaceAll(value[string](p, `import('./stage/headline.js').then(({ memberHeadline }) => {
 		const [side] = gossip.sides, d = side.recording.detection;
 		gossip.player.go(`+time+`);
 		return Object.values(memberHeadline(side, side.t) ?? {}).join(': ');

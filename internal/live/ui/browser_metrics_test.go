@@ -15,7 +15,7 @@ import (
 // showTheSimulatorsMetrics compares the figures of the page at the end of a run with those of simulate.
 func showTheSimulatorsMetrics(p tab) {
 	const figures = `(async (query) => {
-		const [{ Recording }, { Spread }] = [await import('./recording.js'), await import('./spread.js')];
+		const [{ Recording }, { Spread }] = [await import('./run/recording.js'), await import('./stage/spread.js')];
 		const data = await (await fetch('/run', { method: 'POST', body: new URLSearchParams(query) })).json();
 		const spread = new Spread(new Recording(data));
 		const { coverage, wanted, hops, duplicates } = spread.at(data.end);

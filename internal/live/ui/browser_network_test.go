@@ -76,7 +76,7 @@ func checkValueColors(p tab) {
 	}`
 	assert.Equal(p, []string{"green", "green", "red", "red"}, value[[]string](p,
 		"gossip.sides[0].recording.messages.flatMap(({ color }) => [color.dark, color.light]).map("+strongest+")"))
-	assert.Equal(p, []string{"red", "blue", "green"}, value[[]string](p, `import('./value_colors.js')
+	assert.Equal(p, []string{"red", "blue", "green"}, value[[]string](p, `import('./base/value_colors.js')
 		.then(({ withNamedColors }) => withNamedColors(['Orange', 'tea', 'light green']
 			.map((value) => ({ key: 'k', text: 'k = ' + value }))).map(({ color }) => color.dark).map(`+strongest+"))"),
 		"tea does not get the first hue, which is orange")

@@ -52,14 +52,14 @@ func showARepair(p tab) {
 	p.open("topology=random 20&num-nodes=36&protocol=gossipsub&fault=drop 70%25&seed=8")
 	assert.Subset(p, p.packetLegend(), []string{"announcement (IHAVE)", "request (IWANT)", "eager link (mesh)",
 		"delivered on request", "delivered to a dropper", "drops messages"})
-	const labels = `import('./repairs.js').then(({ repairsOf }) => {
+	const labels = `import('./run/repairs.js').then(({ repairsOf }) => {
 		const { view, recording, recording: { packets: { start, end } } } = gossip.sides[0];
 		const pictures = repairsOf(recording).packets.map((i) => view.toSVG((start[i] + end[i]) / 2));
 		return ['IHAVE', 'IWANT', 'message'].map((text) => pictures.findIndex((svg) => svg.includes('>' + text + '<')));
 	})`
 	assert.NotContains(p, value[[]int](p, labels), -1, "each step of a repair is named")
 
-	const earlyDuplicates = `import('./looks.js').then(({ lookOf, looks }) => {
+	const earlyDuplicates = `import('./picture/looks.js').then(({ lookOf, looks }) => {
 		const { recording, recording: { packets: { kind, to, start, end } } } = gossip.sides[0];
 		const early = [...kind.keys()].filter((i) => kind[i] === 1 && recording.deliveryOf(to[i], 0, start[i]) < 0);
 		const count = (times) => early.filter((i) => lookOf(recording, i, times[i]) === looks.duplicate).length;
@@ -69,7 +69,7 @@ func showARepair(p tab) {
 	assert.Positive(p, counts[0])
 	assert.Equal(p, []int{0, counts[0]}, counts[1:], "a copy is a duplicate only once its receiver has the message")
 
-	const slowdowns = `import('./repairs.js').then(({ paceRepairs, repairsOf }) => {
+	const slowdowns = `import('./run/repairs.js').then(({ paceRepairs, repairsOf }) => {
 		const { recording } = gossip.sides[0];
 		paceRepairs([recording]);
 		const first = Math.min(...repairsOf(recording).packets.map((i) => recording.packets.start[i]));
@@ -81,14 +81,14 @@ func showARepair(p tab) {
 // packetLegend returns the labels of the packets, the links and the Byzantine nodes.
 func (p tab) packetLegend() []string {
 	p.Helper()
-	return value[[]string](p, `import('./overlay.js').then(({ packetLegend }) =>
+	return value[[]string](p, `import('./picture/entries.js').then(({ packetLegend }) =>
 		packetLegend(gossip.sides.map((side) => side.recording), 'dark').map(({ label }) => label))`)
 }
 
 // countLines counts the lines that the picture of a moment has in a color of inks.js.
 func (p tab) countLines(at int, ink string) int {
 	p.Helper()
-	return value[int](p, fmt.Sprintf(`import('./inks.js').then(({ inks }) => {
+	return value[int](p, fmt.Sprintf(`import('./base/inks.js').then(({ inks }) => {
 		const svg = new DOMParser().parseFromString(gossip.sides[0].view.toSVG(%d), 'image/svg+xml');
 		const paths = [...svg.querySelectorAll('path[stroke="' + inks.dark.%s + '"]')];
 		return paths.map((path) => path.getAttribute('d')).join('').split('M').length - 1;

@@ -92,7 +92,7 @@ func checkContrast(p tab) {
 	pairs := value[[]struct {
 		Color, On string
 		Least     float64
-	}](p, `import('./colors.js').then(({ themes, outlineOf, textOn }) =>
+	}](p, `import('./base/colors.js').then(({ themes, outlineOf, textOn }) =>
 		Object.entries(themes).flatMap(([name, theme]) => {
 			const { background, area, ramp, hues, waiting, waitingOutline, waitingText, fault, lost } = theme;
 			const graphics = [waitingOutline, fault, lost, ...hues, ...ramp.map((color) => outlineOf(color, name))];
@@ -122,7 +122,7 @@ func checkCaptionAndLegend(p tab) {
 	assert.Greater(p, start[0].X, 2*value[float64](p, "gossip.sides[0].view.radius"), "space for marks")
 	assert.Contains(p, networkSVG(p), ">10</text>", "a crashed node keeps its number")
 
-	still := value[string](p, "import('./still.js').then(({ pictureToSVG }) => pictureToSVG(gossip.sides, 0))")
+	still := value[string](p, "import('./stage/still.js').then(({ pictureToSVG }) => pictureToSVG(gossip.sides, 0))")
 	var parsed struct {
 		Texts []string `xml:"text"`
 	}
@@ -236,7 +236,7 @@ func swipe(p tab, fingers ...[2]point) {
 
 func refuseToSaveNothing(p tab) {
 	for _, save := range []string{"savePage", "savePicture"} {
-		assert.Contains(p, value[string](p, `import('./export.js').then((saving) =>
+		assert.Contains(p, value[string](p, `import('./stage/export.js').then((saving) =>
 			new Promise((tell) => saving.`+save+`({ sides: [], fail: (error) => tell(error.message) })))`),
 			"nothing to save")
 	}

@@ -70,7 +70,9 @@ func TestAJudgedRunBecomesARecording(t *testing.T) {
 	var r recording.Recording
 	require.NoError(t, json.Unmarshal(reply.Body.Bytes(), &r))
 	assert.Equal(t, []recording.Message{{Text: "value 1000001", At: 7_000_000}}, r.Messages, "one origin")
-	assert.Equal(t, []recording.PacketKind{recording.Duplicate, recording.Lost, recording.FirstCopy, recording.FirstCopy, recording.Control, recording.Control}, r.Packets.Kind)
+	assert.Equal(t,
+		[]recording.PacketKind{recording.Duplicate, recording.Lost, recording.FirstCopy, recording.FirstCopy,
+			recording.Control, recording.Control}, r.Packets.Kind)
 	assert.Equal(t, []int{-1, 0, -1, 2}, r.Deliveries.From)
 	assert.Equal(t, []int{0, 1, recording.UnknownHop, recording.UnknownHop}, r.Deliveries.Hop)
 	assert.Equal(t, []recording.Drop{{Packet: 1, At: 7_010_000}}, r.Judged.Drops)

@@ -18,7 +18,8 @@ func addTraced(r *recording.Recording, messages []observe.Traced, since int64, l
 	var copies []arrivedCopy
 	for i, m := range messages {
 		accepted := (m.AcceptedNS - since) / 1000
-		r.Messages = append(r.Messages, recording.Message{m.Text, slices.Index(r.IDs, m.Origin), accepted, ""})
+		r.Messages = append(r.Messages,
+			recording.Message{Text: m.Text, Origin: slices.Index(r.IDs, m.Origin), At: accepted})
 		addChangedTexts(r, m, i, accepted)
 		for _, c := range copiesOf(m, latency) {
 			c.message, c.start, c.end = i, max(c.start+accepted, 0), max(c.end+accepted, 0)
@@ -99,7 +100,8 @@ func addChangedTexts(r *recording.Recording, m observe.Traced, message int, acce
 			at = node.Arrivals[0].At
 		}
 		if node.HoldsChanged && index >= 0 {
-			r.Texts = append(r.Texts, recording.TextChange{index, message, max(accepted+max(at.Microseconds(), 0), 0), true})
+			r.Texts = append(r.Texts, recording.TextChange{Node: index, Message: message,
+				At: max(accepted+max(at.Microseconds(), 0), 0), Changed: true})
 		}
 	}
 }

@@ -180,7 +180,8 @@ func addEarlierValues(r *recording.Recording, held recording.HeldValues, k *live
 
 // addValueChanges adds what nodes have reported, in the order of time, and reports whether a value has changed.
 // Time 0 is the first write, or when the packet of the first change was sent.
-func addValueChanges(r *recording.Recording, held recording.HeldValues, events []observe.Event, latency time.Duration) (changed bool) {
+func addValueChanges(r *recording.Recording, held recording.HeldValues, events []observe.Event,
+	latency time.Duration) (changed bool) {
 	start, flight := events[0].TimeNS, latency.Microseconds()+100
 	if events[0].From != 0 {
 		start -= 1000 * flight

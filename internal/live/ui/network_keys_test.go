@@ -15,7 +15,7 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// reportValue lets a node reportValue a value of the key color, and advances the virtual clock of synctest by a millisecond.
+// reportValue lets a node report a value of the key color, and advances the virtual clock of synctest by a millisecond.
 // from is 0 for a write.
 func reportValue(l *liveKeys, node, from int, value string) {
 	l.add([]observe.Event{{Event: wire.Event{Event: wire.StateEvent, Node: node, From: from, Key: "color",
@@ -50,11 +50,14 @@ func TestOnlyANewWriteHasAnOrigin(t *testing.T) {
 		reportValue(&l, 1, 0, "red")
 		reportValue(&l, 2, 1, "red")
 		reportValue(&l, 3, 2, "red")
-		assert.Equal(t, []recording.Message{{"color = red", 0, 0, "color"}}, recordKeys(t, &l).Messages)
+		assert.Equal(t, []recording.Message{{Text: "color = red", Origin: 0, At: 0, Key: "color"}},
+			recordKeys(t, &l).Messages)
 
 		reportValue(&l, 3, 0, "green") // at a node that is cut off
 		r := recordKeys(t, &l)
-		assert.Equal(t, []recording.Message{{"color = red", -1, -1, "color"}, {"color = green", 2, 0, "color"}},
+		assert.Equal(t,
+			[]recording.Message{{Text: "color = red", Origin: -1, At: -1, Key: "color"},
+				{Text: "color = green", Origin: 2, At: 0, Key: "color"}},
 			r.Messages)
 		assert.Equal(t, []int64{0, 0, 0, 0}, r.Deliveries.At, "the writer has the value from the start")
 		assert.Equal(t, []string{"red[1 2]", "green[3]"}, holders(t, &l))
@@ -62,10 +65,12 @@ func TestOnlyANewWriteHasAnOrigin(t *testing.T) {
 		reportValue(&l, 2, 3, "green") // after the partition has healed
 		reportValue(&l, 1, 2, "green")
 		r = recordKeys(t, &l)
-		assert.Equal(t, []recording.Message{{"color = red", -1, -1, "color"}, {"color = green", -1, -1, "color"}},
+		assert.Equal(t,
+			[]recording.Message{{Text: "color = red", Origin: -1, At: -1, Key: "color"},
+				{Text: "color = green", Origin: -1, At: -1, Key: "color"}},
 			r.Messages)
-		assert.Equal(t, recording.Deliveries{[]int{0, 1, 2, 1, 0}, []int{-1, -1, -1, 2, 1}, []int64{0, 0, 0, 100, 1100},
-			[]int{0, 0, 0, 1, 2}, []int{0, 0, 1, 1, 1}}, r.Deliveries)
+		assert.Equal(t, recording.Deliveries{Node: []int{0, 1, 2, 1, 0}, From: []int{-1, -1, -1, 2, 1},
+			At: []int64{0, 0, 0, 100, 1100}, Hop: []int{0, 0, 0, 1, 2}, Message: []int{0, 0, 1, 1, 1}}, r.Deliveries)
 		assert.Equal(t, []string{"green[1 2 3]"}, holders(t, &l))
 
 		l.forgetOthers([]cluster.NodeInfo{{ID: 1, State: cluster.NodeStalled}, {ID: 2, State: cluster.NodeDead}})
@@ -78,7 +83,8 @@ func TestAWriteIsShownAlthoughItsValueWasReadFirst(t *testing.T) {
 		var l liveKeys
 		l.setValues(cluster.NodeInfo{ID: 2}, map[string]string{"color": "red"})
 		reportValue(&l, 2, 0, "red")
-		assert.Equal(t, []recording.Message{{"color = red", 1, 0, "color"}}, recordKeys(t, &l).Messages)
+		assert.Equal(t, []recording.Message{{Text: "color = red", Origin: 1, At: 0, Key: "color"}},
+			recordKeys(t, &l).Messages)
 	})
 }
 

@@ -29,7 +29,8 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 			r.Changes.Add(i, -1, 0, false)
 		}
 		if conduct := rec.Conduct(node.ID); conduct != gossip.Honest {
-			r.Byzantine, r.Conducts = append(r.Byzantine, i), append(r.Conducts, recording.ConductChange{i, 0, conduct})
+			r.Byzantine, r.Conducts = append(r.Byzantine, i),
+				append(r.Conducts, recording.ConductChange{Node: i, Conduct: conduct})
 		}
 		for _, peer := range rec.Peers(node.ID) {
 			at := slices.Index(r.IDs, peer.ID)

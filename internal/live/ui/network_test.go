@@ -107,9 +107,11 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	reply := post(t, o, "/do", `["send-message", "--", "1", "-5 degrees"]`)
 	require.JSONEq(t, `"Message sent to Gossip-Node-1\n"`, reply.Body.String())
 	spread := await("recording", whatever)
-	assert.Equal(t, []recording.Message{{"-5 degrees", 0, 0, ""}}, spread.Messages)
+	assert.Equal(t, []recording.Message{{Text: "-5 degrees", Origin: 0, At: 0}}, spread.Messages)
 	assert.Len(t, spread.Deliveries.Node, 16)
-	duplicates := slices.DeleteFunc(spread.Packets.Kind, func(k recording.PacketKind) bool { return k == recording.FirstCopy })
+	duplicates := slices.DeleteFunc(spread.Packets.Kind, func(k recording.PacketKind) bool {
+		return k == recording.FirstCopy
+	})
 	assert.Len(t, spread.Packets.From, 15+len(duplicates), "one first copy for each node but the origin")
 	assert.NotEmpty(t, duplicates, "flood sends it over each link both ways")
 
@@ -134,7 +136,8 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	at := late.Deliveries.At
 	assert.Equal(t, []bool{true, false}, []bool{at[0] == 0, at[len(at)-1] == 0}, "only the last ones are new")
 	again := listen(t, o)("recording", whatever)
-	assert.Equal(t, []recording.Message{{"for all", 0, 0, ""}}, again.Messages, "what came before the page")
+	assert.Equal(t, []recording.Message{{Text: "for all", Origin: 0, At: 0}}, again.Messages,
+		"what came before the page")
 
 	reply = post(t, o, "/do", `["remove-node", "99"]`)
 	assert.Equal(t, http.StatusBadRequest, reply.Code)
@@ -184,11 +187,12 @@ func TestTracedPathsBecomeCopies(t *testing.T) {
 			{ID: 1, Arrivals: []observe.Arrival{arrival(-1, 1), arrival(9, 1, 2, 3, 1)}},
 			{ID: 3, Arrivals: []observe.Arrival{arrival(8, 1, 2, 3)}},
 		}}}, 0, time.Second)
-	assert.Equal(t, []recording.Message{{"m", 0, 0, ""}, {"late", 3, 4000, ""}}, r.Messages)
-	assert.Equal(t, recording.Deliveries{[]int{0, 1, 3, 2}, []int{-1, 0, -1, 1}, []int64{0, 4000, 4000, 8000},
-		[]int{0, 1, 0, 2}, []int{0, 0, 1, 0}}, r.Deliveries)
+	assert.Equal(t, []recording.Message{{Text: "m", Origin: 0, At: 0}, {Text: "late", Origin: 3, At: 4000}}, r.Messages)
+	assert.Equal(t, recording.Deliveries{Node: []int{0, 1, 3, 2}, From: []int{-1, 0, -1, 1},
+		At: []int64{0, 4000, 4000, 8000}, Hop: []int{0, 1, 0, 2}, Message: []int{0, 0, 1, 0}}, r.Deliveries)
 	assert.Equal(t, recording.Packets{From: []int{0, 1, 2}, To: []int{1, 2, 0}, Start: []int64{0, 4000, 8000},
-		End: []int64{4000, 8000, 9000}, Kind: []recording.PacketKind{recording.FirstCopy, recording.FirstCopy, recording.Duplicate},
+		End:     []int64{4000, 8000, 9000},
+		Kind:    []recording.PacketKind{recording.FirstCopy, recording.FirstCopy, recording.Duplicate},
 		Message: []int{0, 0, 0}}, r.Packets)
 	assert.EqualValues(t, 9000, r.End)
 }

@@ -18,7 +18,8 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 		return nil, problem.Usagef("real processes record only how messages spread, but messages is 0").
 			WithHint("publish a message, or use the simulator")
 	}
-	cfg, messages, err := realrun.Trace(ctx, design, realrun.NodeOptions{Program: o.StateDir.Executable, Open: o.OpenNodes})
+	cfg, messages, err := realrun.Trace(ctx, design,
+		realrun.NodeOptions{Program: o.StateDir.Executable, Open: o.OpenNodes})
 	if err != nil {
 		return nil, err
 	}

@@ -11,12 +11,12 @@ import (
 const (
 	defaultIntervals = 10 // if neither the fault nor the run has an end
 
-	// A timeline is made in advance, and each beat looks at all nodes.
-	maxBeats           = 10_000
-	maxBeatsTimesNodes = 100_000_000
+	// A timeline is made in advance, and each occurrence looks at all nodes.
+	maxOccurrences           = 10_000
+	maxOccurrencesTimesNodes = 100_000_000
 )
 
-// parseInterval reads the time between two beats if this kind repeats, and else refuses it.
+// parseInterval reads the time between two occurrences if this kind repeats, and else refuses it.
 func (k Kind) parseInterval(f *Fault, values map[string]string) (err error) {
 	text, given := values[keyEvery]
 	switch {
@@ -40,8 +40,8 @@ func (k Kind) parseInterval(f *Fault, values map[string]string) (err error) {
 }
 
 func checkChurn(f Fault, n int) error {
-	share, most := f.targets[0], min(maxBeats, maxBeatsTimesNodes/n)
-	switch beats, _ := f.occurrences(); {
+	share, most := f.targets[0], min(maxOccurrences, maxOccurrencesTimesNodes/n)
+	switch occurrences, _ := f.occurrences(); {
 	case !share.isDrawn():
 		return refuse(
 			"write a percentage such as 5%, or a count such as 3 nodes; to crash specific nodes, use crash",
@@ -49,14 +49,14 @@ func checkChurn(f Fault, n int) error {
 	case share.Count(n) == n:
 		return refuse("write a smaller percentage",
 			"it would crash every node in a network of %s", text.Amount(n, "node"))
-	case beats > int64(most):
+	case occurrences > int64(most):
 		return refuse(`write a longer interval after "every", or an earlier end time after "to"`,
-			"it has %d churn intervals, but the maximum is %d for %s", beats, most, text.Amount(n, "node"))
+			"it has %d churn intervals, but the maximum is %d for %s", occurrences, most, text.Amount(n, "node"))
 	}
 	return nil
 }
 
-// occurrences returns how often the fault happens, and when the last beat is over.
+// occurrences returns how often the fault happens, and when the last occurrence is over.
 func (f Fault) occurrences() (count int64, end time.Duration) {
 	before := func(end time.Duration) int64 { return int64(max(end-f.from-1, 0)/f.every) + 1 }
 	switch {
@@ -73,7 +73,7 @@ func (f Fault) occurrences() (count int64, end time.Duration) {
 	return defaultIntervals, f.from + defaultIntervals*f.every
 }
 
-// occurrence returns one beat, counted from 0, as a fault that lasts until the next one.
+// occurrence returns one interval of a churn, counted from 0, as a fault that lasts until the next one.
 func (f Fault) occurrence(i int64) Fault {
 	count, end := f.occurrences()
 	f.from, f.to = f.from+time.Duration(i)*f.every, end

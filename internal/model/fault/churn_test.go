@@ -8,12 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestChurnBeats(t *testing.T) {
+func TestChurnOccurrences(t *testing.T) {
 	for _, c := range []struct {
-		text  string
-		clock Clock
-		beats []int // in seconds
-		end   time.Duration
+		text        string
+		clock       Clock
+		occurrences []int // in seconds
+		end         time.Duration
 	}{
 		{"churn 20% every 2s", Clock{}, []int{0, 2, 4, 6, 8, 10, 12, 14, 16, 18}, seconds(20)},
 		{"churn 20% every 2s from 1s to 6s", Clock{End: time.Hour}, []int{1, 3, 5}, seconds(6)},
@@ -26,12 +26,12 @@ func TestChurnBeats(t *testing.T) {
 		t.Run(c.text, func(t *testing.T) {
 			line, err := plan(t, c.text, c.clock).Timeline(100, 1, 7)
 			require.NoError(t, err)
-			require.Len(t, line, 2*len(c.beats))
-			for i, at := range c.beats {
+			require.Len(t, line, 2*len(c.occurrences))
+			for i, at := range c.occurrences {
 				nodes, back := line[2*i].Nodes, c.end
-				if i+1 < len(c.beats) {
-					back = seconds(c.beats[i+1])
-					assert.NotEqual(t, nodes, line[2*i+2].Nodes, "each beat draws anew")
+				if i+1 < len(c.occurrences) {
+					back = seconds(c.occurrences[i+1])
+					assert.NotEqual(t, nodes, line[2*i+2].Nodes, "each occurrence draws anew")
 				}
 				assert.Len(t, nodes, 20)
 				assert.NotContains(t, nodes, 7, "it is spared")

@@ -84,7 +84,7 @@ func (c Change) idle(n int) bool {
 type candidates uint8
 
 const (
-	anyone candidates = iota // all nodes by name, but draws take only living ones
+	anyone candidates = iota // all nodes by name, but draws take only live ones
 	living
 	crashed
 	liveOrCrashed

@@ -16,7 +16,7 @@ type Fault struct {
 	factor   float64       // of slow
 	value    *float64      // of lie; nil if it has none
 	from, to time.Duration // since the start; to is 0 if the fault has no end
-	every    time.Duration // from one beat to the next; 0 if the fault happens once
+	every    time.Duration // from one occurrence to the next; 0 if the fault happens once
 	clock    Clock
 
 	drawsLive           bool // see Plan.DrawingLive
@@ -34,10 +34,10 @@ type Kind struct {
 	aliases     []string // not accepted, but the error then suggests this kind
 	separator   string   // between its choices of nodes: arrow or bar; "" if it has only one
 	hasFactor   bool
-	takesValue  bool   // it may have a value behind "with"
-	crashes     bool   // it ends nodes
+	takesValue  bool   // it may have a value after "with"
+	crashes     bool   // it crashes nodes
 	isByzantine bool   // it makes nodes misbehave
-	repeats     bool   // it has a time behind "every", and changes is called for each beat
+	repeats     bool   // it has a time after "every", and changes is called for each occurrence
 	end         string // the word before its end: keyFor after "at", keyTo after "from", or "" if it has none
 
 	effect link.Effect // on its links while it lasts; nil for a fault of nodes
@@ -60,16 +60,16 @@ type ChangeKind uint8
 
 // The changes that a driver has to make. Nodes, Others, Groups, Factor, Value and Number are fields of Change.
 const (
-	Down       ChangeKind = iota + 1 // Nodes end without a word
-	Up                               // Nodes that ended begin anew, empty
+	Down       ChangeKind = iota + 1 // Nodes crash without notice
+	Up                               // crashed Nodes restart without their data
 	Split                            // links between Groups break; the nodes in no group are one more group
 	SplitEnd                         // the Split with the same Number is over
 	Cut                              // nothing gets from Nodes to Others any more, and no node notices
-	CutEnd                           // the Cut with the same Number is over; its links are made anew
+	CutEnd                           // the Cut with the same Number is over; its links are opened again
 	Slow                             // packets from and to Nodes take Factor times as long
 	SlowEnd                          // the Slow with the same Number is over
 	Reset                            // all links of Nodes break, lose what is on its way, and come up at once
-	Pause                            // Nodes stand still, and packets to them wait; a crash ends it
+	Pause                            // Nodes are suspended, and packets to them wait; a crash ends it
 	Resume                           // the Pause with the same Number is over; others may still hold Nodes
 	Drop                             // Nodes have the conduct gossip.Drops, also after a restart
 	Corrupt                          // Nodes have the conduct gossip.Corrupts, also after a restart

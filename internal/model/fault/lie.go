@@ -55,7 +55,7 @@ func ParseValue(text string) (float64, error) {
 	return value, nil
 }
 
-// endsWithValue reports whether a text has a value behind another word, as in "1..10 1000".
+// endsWithValue reports whether a text has a value after another word, as in "1..10 1000".
 func endsWithValue(text string) bool {
 	words := strings.Fields(text)
 	if len(words) < 2 || strings.HasSuffix(words[len(words)-2], ",") {

@@ -17,10 +17,10 @@ type Selection uint8
 // The ways to choose nodes.
 const (
 	Named      Selection = iota // by id
-	Percentage                  // a share of the living nodes, drawn by the seed
+	Percentage                  // a share of the live nodes, drawn by the seed
 	All
-	Rest    // all nodes that are not before the arrow; only behind "->"
-	Counted // a number of the living nodes, drawn by the seed
+	Rest    // all nodes that are not before the arrow; only after "->"
+	Counted // a number of the live nodes, drawn by the seed
 )
 
 // Nodes is a choice of nodes. The zero value chooses none.

@@ -14,7 +14,7 @@ import (
 
 const (
 	keyBy    = "by"    // before a factor
-	keyEvery = "every" // before the time between two beats
+	keyEvery = "every" // before the time between two occurrences
 	keyWith  = "with"  // before the value of a lie
 )
 
@@ -26,7 +26,7 @@ const (
 	keyTo   = "to"
 )
 
-// keywords returns the words that stand before a value. In other kinds than lie, "with" can be the name of a node.
+// keywords returns the words that precede a value. "with" is one only in a lie; elsewhere it can name a node.
 func (k Kind) keywords() []string {
 	words := []string{keyBy, keyEvery, keyAt, keyFrom, keyFor, keyTo}
 	if k.takesValue {
@@ -65,7 +65,7 @@ func Parse(text string, clock Clock) (Fault, error) {
 	return f, nil
 }
 
-// parse reads a kind, its nodes, and then values behind keywords in any order. It completes f.
+// parse reads a kind, its nodes, and then values after keywords in any order. It completes f.
 func parse(text string, f Fault) (_ Fault, err error) {
 	if strings.ContainsAny(text, ";\n") {
 		return f, refuse("pass each fault separately", "this is more than one fault")

@@ -16,13 +16,13 @@ import (
 type Plan []Fault
 
 // Timeline is a list of changes, ascending by time. At the same time ends come before beginnings; otherwise
-// the order is that of the plan. Down and Pause name only living nodes, and Up only nodes that are down. A
+// the order is that of the plan. Down and Pause name only live nodes, and Up only nodes that are down. A
 // change without an end lasts until the end of the run.
 type Timeline []Change
 
 // Change is one change of a network. Lists of ids ascend, name no node twice, and are never all empty. The
 // end of a fault repeats the lists of its beginning; only Up leaves out nodes that were restarted before.
-// Churn has a Down and an Up for each beat, all with one Number.
+// Churn has a Down and an Up for each occurrence, all with one Number.
 // Changes share their lists: do not modify them.
 type Change struct {
 	At     time.Duration `json:"at_ns,omitempty"` // since the start
@@ -40,12 +40,12 @@ type Change struct {
 func (p Plan) Validate(n int) error {
 	var lastCrash Change
 	// If some crashes name nodes and others draw them, a few seeds may leave no node alive by chance.
-	mostBeats := int64(1)
+	mostOccurrences := int64(1)
 	for _, f := range p {
-		beats, _ := f.occurrences()
-		mostBeats = max(mostBeats, beats)
+		occurrences, _ := f.occurrences()
+		mostOccurrences = max(mostOccurrences, occurrences)
 	}
-	tries := min(max(int64(10_000_000/max(n, 1))/mostBeats, 10), 1000)
+	tries := min(max(int64(10_000_000/max(n, 1))/mostOccurrences, 10), 1000)
 	for seed := range uint64(tries) {
 		line, alive, err := p.build(n, seed)
 		if err != nil || alive > 0 {
@@ -102,16 +102,16 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 	}
 	type step struct {
 		Fault
-		number int
-		beat   int64
+		number     int
+		occurrence int64
 	}
 	var steps []step
 	for number, f := range p {
 		if err := f.checkSize(n); err != nil {
 			return nil, 0, problem.Wrap(err, "fault %q", f)
 		}
-		beats, _ := f.occurrences()
-		for i := range beats {
+		occurrences, _ := f.occurrences()
+		for i := range occurrences {
 			steps = append(steps, step{f.occurrence(i), number, i})
 		}
 	}
@@ -123,7 +123,7 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 	for _, s := range steps {
 		f, number := s.Fault, s.number
 		net.applyUntil(f.from)
-		net.reseed(seed+uint64(s.beat)<<32, number)
+		net.reseed(seed+uint64(s.occurrence)<<32, number)
 		changes, err := f.kind().changes(f, net)
 		if err != nil {
 			return nil, 0, problem.Wrap(err, "fault %q", f)

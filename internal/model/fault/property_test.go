@@ -146,7 +146,7 @@ func checkTimeline(t *rapid.T, p Plan, line Timeline, n int) {
 		begun, isOpen := open[c.Number]
 		switch {
 		case f.every > 0 && c.Kind == Down:
-			require.Zero(t, (c.At-f.from)%f.every, "churn crashes nodes only at its beats")
+			require.Zero(t, (c.At-f.from)%f.every, "churn crashes nodes only at its occurrences")
 			open[c.Number] = c
 		case !isOpen:
 			require.Equal(t, kinds.begin, c.Kind)

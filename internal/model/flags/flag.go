@@ -22,10 +22,10 @@ type Value[T any] struct {
 	write    func(T) string
 }
 
-// New sets the variable to its preset, and returns a flag that changes it.
-func New[T any](to *T, preset T, kind string,
+// New sets the variable to its default, and returns a flag that changes it.
+func New[T any](to *T, initial T, kind string,
 	read func(string) (T, error), write func(T) string) *Value[T] {
-	*to = preset
+	*to = initial
 	return &Value[T]{to, kind, read, write}
 }
 
@@ -41,7 +41,7 @@ func (f *Value[T]) String() string { return f.write(*f.variable) }
 func (f *Value[T]) Type() string   { return f.kind }
 
 // Int is a flag for an integer from low to high, which may be written like 1e6.
-func Int(to *int, preset, low, high int) *Value[int] {
+func Int(to *int, initial, low, high int) *Value[int] {
 	read := func(arg string) (int, error) {
 		digits, ok := param.NormalizeInteger(arg)
 		n, err := strconv.Atoi(digits)
@@ -50,12 +50,12 @@ func Int(to *int, preset, low, high int) *Value[int] {
 		}
 		return n, nil
 	}
-	return New(to, preset, "int", read, strconv.Itoa)
+	return New(to, initial, "int", read, strconv.Itoa)
 }
 
 // Number is a flag for a number from low to high. The noun says in errors what the value must be.
 // If high is at most 1, the number may be written as a percentage.
-func Number(to *float64, preset, low, high float64, kind, noun string) *Value[float64] {
+func Number(to *float64, initial, low, high float64, kind, noun string) *Value[float64] {
 	write := func(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
 	read := func(arg string) (float64, error) {
 		x, err := text.ParseShare(arg)
@@ -66,7 +66,7 @@ func Number(to *float64, preset, low, high float64, kind, noun string) *Value[fl
 		}
 		return x, nil
 	}
-	return New(to, preset, kind, read, write)
+	return New(to, initial, kind, read, write)
 }
 
 // SuggestPercent returns the end of an error about a fraction from low to high, if the argument lacks only a
@@ -78,7 +78,7 @@ func SuggestPercent(arg string, low, high float64) string {
 	return ""
 }
 
-// Choice is a flag for one of several words. The first one is the preset.
+// Choice is a flag for one of several words. The first one is the default.
 func Choice[T ~string](to *T, words ...T) *Value[T] {
 	read := func(arg string) (T, error) {
 		if !slices.Contains(words, T(arg)) {
@@ -92,23 +92,23 @@ func Choice[T ~string](to *T, words ...T) *Value[T] {
 func plainText[T ~string](arg T) string { return string(arg) }
 
 // Text is a flag for a text. An empty value is refused: it usually comes from an unset shell variable.
-func Text(to *string, preset, noun string) *Value[string] {
+func Text(to *string, initial, noun string) *Value[string] {
 	read := func(arg string) (string, error) {
 		if arg == "" {
 			return "", fmt.Errorf("it must be %s (is a shell variable unset?)", noun)
 		}
 		return arg, nil
 	}
-	return New(to, preset, "string", read, plainText)
+	return New(to, initial, "string", read, plainText)
 }
 
 // Size is a flag for a number of bytes, written like 512MiB, 2GB or 100000.
-func Size[T int | int64](to *T, preset T) *Value[T] {
+func Size[T int | int64](to *T, initial T) *Value[T] {
 	read := func(arg string) (T, error) {
 		size, err := text.ParseSize(arg)
 		return T(size), err
 	}
-	return New(to, preset, "size", read, func(size T) string { return text.FormatSize(int64(size)) })
+	return New(to, initial, "size", read, func(size T) string { return text.FormatSize(int64(size)) })
 }
 
 // Seed is a pflag.Value for the seed of a random generator.

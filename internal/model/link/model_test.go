@@ -10,7 +10,8 @@ import (
 )
 
 func TestRulesCombine(t *testing.T) {
-	m := NewModel(Settings{Latency: Constant(time.Millisecond), Between: Constant(time.Second), Loss: 0.1, Duplicate: 0.2},
+	m := NewModel(Settings{Latency: Constant(time.Millisecond), Between: Constant(time.Second), Loss: 0.1,
+		Duplicate: 0.2},
 		[]int{0, 0, 1})
 	m.Begin(Rule{Number: 0, Links: Touching([]int{2}), Effect: Slow, Amount: 3})
 	m.Begin(Rule{Number: 1, Links: Directed([]int{1}, []int{2, 3}), Effect: Cut})

@@ -91,7 +91,7 @@ func unitOf(word string) time.Duration {
 	return 0
 }
 
-// isUnit reports whether a word behind a number is its unit. In capitals it is rather a label, such as US.
+// isUnit reports whether a word after a number is its unit. In capitals it is rather a label, such as US.
 func isUnit(word string) bool { return unitOf(word) > 0 && word == strings.ToLower(word) }
 
 func isNumber(word string) bool {
@@ -99,7 +99,7 @@ func isNumber(word string) bool {
 	return ok && unit == 0
 }
 
-// splitTime reads a number and the unit behind it, which is 0 if there is none.
+// splitTime reads a number and the unit after it, which is 0 if there is none.
 func splitTime(cell string) (x float64, unit time.Duration, ok bool) {
 	end := strings.LastIndexAny(cell, "0123456789.") + 1
 	number, unitText := cell[:end], strings.TrimSpace(cell[end:])

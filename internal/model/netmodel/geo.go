@@ -41,7 +41,8 @@ func geoTable(g *topology.Graph) (*link.Table, string, error) {
 	for i, v := range vectors {
 		points[i] = link.Point(v)
 	}
-	table, shortest := &link.Table{Source: "latency " + string(settings.FromGeo), Points: points}, time.Duration(math.MaxInt64)
+	table, shortest := &link.Table{Source: "latency " + string(settings.FromGeo), Points: points},
+		time.Duration(math.MaxInt64)
 	for a, b := range g.Pairs() {
 		latency := points.Between(a-1, b-1)
 		shortest, table.Longest = min(shortest, latency), max(table.Longest, latency)

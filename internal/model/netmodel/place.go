@@ -70,7 +70,7 @@ func (in *Inputs) setZones(spec *topology.Spec) (err error) {
 			WithHint("choose another topology, such as zones or random")
 	case given && count != float64(zones):
 		return problem.Usagef("--zone-sizes %s has %s, but the topology has %g", in.zoneSizes,
-			text.Amount(zones, "zone"), count).WithHint("omit the number behind zones")
+			text.Amount(zones, "zone"), count).WithHint("omit the number after zones")
 	case spec.Kind == topology.Zones:
 		spec.Values["zones"] = float64(zones)
 	}

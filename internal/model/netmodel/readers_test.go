@@ -29,19 +29,21 @@ func TestAllReadersAgree(t *testing.T) {
 	want, err := datafile.Read(strings.NewReader(plain), "1")
 	require.NoError(t, err)
 	for name, c := range map[string]struct{ content, refusal string }{
-		"gzip":                  {content: zipped.String()},
-		"UTF-16":                {content: "\xff\xfe" + strings.Join(strings.Split(plain, ""), "\x00") + "\x00"},
-		"Windows":               {content: "# caf\xe9\r\n" + with("\n", "\r\n") + "\x1a"},
-		"tabs":                  {content: with(",", "\t")},
-		"spaces":                {content: with(",", "  ")},
-		"declared separator":    {content: "sep=:\n" + with(",", ":")},
-		"Markdown":              {content: "|" + strings.TrimSuffix(with("cy\n", "cy|\n|---|---|--:|\n|", ",", " | ", "\n", "|\n|"), "|")},
-		"titles":                {content: "Links (Europe, 2026),,\n,,\n" + plain},
-		"title with a comma":    {content: "Links, Europe\n\n" + with(",", ";")},
-		"German":                {content: with(",", ";", "1230.5", "1.230,5")},
-		"French":                {content: with(",", ";", "1230.5", "1\u202f230,5")},
-		"English":               {content: with("1230.5", `"1,230.5"`)},
-		"mixed marks":           {with(",", ";", "1230.5", "1.230", "7", "7,5"), `"7,5" in line 3 and "1.230" in line 2`},
+		"gzip":               {content: zipped.String()},
+		"UTF-16":             {content: "\xff\xfe" + strings.Join(strings.Split(plain, ""), "\x00") + "\x00"},
+		"Windows":            {content: "# caf\xe9\r\n" + with("\n", "\r\n") + "\x1a"},
+		"tabs":               {content: with(",", "\t")},
+		"spaces":             {content: with(",", "  ")},
+		"declared separator": {content: "sep=:\n" + with(",", ":")},
+		"Markdown": {content: "|" + strings.TrimSuffix(with("cy\n", "cy|\n|---|---|--:|\n|", ",", " | ",
+			"\n", "|\n|"), "|")},
+		"titles":             {content: "Links (Europe, 2026),,\n,,\n" + plain},
+		"title with a comma": {content: "Links, Europe\n\n" + with(",", ";")},
+		"German":             {content: with(",", ";", "1230.5", "1.230,5")},
+		"French":             {content: with(",", ";", "1230.5", "1\u202f230,5")},
+		"English":            {content: with("1230.5", `"1,230.5"`)},
+		"mixed marks": {with(",", ";", "1230.5", "1.230", "7", "7,5"),
+			`"7,5" in line 3 and "1.230" in line 2`},
 		"thousands or decimals": {with("1230.5", `"1,230"`), `"1,230" in line 2 can mark thousands or decimals`},
 		"open quote":            {with("7", `"7`), "line 3"},
 		"spreadsheet":           {"PK\x03\x04" + plain, "a ZIP archive or a spreadsheet"},
@@ -81,7 +83,8 @@ func TestABadLatencyIsNamedWithItsLine(t *testing.T) {
 }
 
 func TestATitleMayNameTheUnit(t *testing.T) {
-	for title, want := range map[string]time.Duration{"RTT (s)": 2 * time.Second, "RTT in the US": 2 * time.Millisecond} {
+	for title, want := range map[string]time.Duration{"RTT (s)": 2 * time.Second,
+		"RTT in the US": 2 * time.Millisecond} {
 		m, err := ReadMatrix(strings.NewReader(title+"\n,a,b\na,,2\nb,2,\n"), 0)
 		require.NoError(t, err)
 		assert.Equal(t, want, m.times[0][1], title)

@@ -45,7 +45,8 @@ var (
 		func(n *Network) bool {
 			return !n.Links.HasFixedLatency() && !n.Links.PerLink || n.Faults.Has(fault.Slow)
 		})
-	queues = newNeed("%s: without --upload or --bandwidth, no packets wait on links for urgent messages to overtake", "",
+	queues = newNeed("%s: without --upload or --bandwidth, no packets wait on links for urgent messages to overtake",
+		"",
 		func(n *Network) bool { return n.Upload.String() != "" || n.Links.Bandwidth > 0 })
 
 	Zones           = &Need{Holds: func(n *Network) bool { return n.HasZones }, Error: noZonesError}

@@ -147,5 +147,6 @@ func InSection(section Section, rows []Row) []Row {
 // table returns all rows. Their order is that of the help, and of the settings in JSON and CSV.
 var table = sync.OnceValue(func() []Row {
 	return slices.Concat(InSection(ProtocolSection, protocolRows()), InSection(LinkSection, linkRows()),
-		InSection(WorkloadSection, slices.Concat(messageRows(), otherWorkRows())), InSection(StorageSection, storageRows()))
+		InSection(WorkloadSection, slices.Concat(messageRows(), otherWorkRows())),
+		InSection(StorageSection, storageRows()))
 })

@@ -131,7 +131,8 @@ func parseBandwidths(arg string) ([]Value, error) {
 
 // Origins returns the domain of --from, once the names of nodes are replaced by their IDs.
 func Origins() Domain {
-	return Domain{noun: "all, random, or a node ID", canonical: canonicalOrigin, numbers: new(Integers(1, gossip.MaxNodeID))}
+	return Domain{noun: "all, random, or a node ID", canonical: canonicalOrigin,
+		numbers: new(Integers(1, gossip.MaxNodeID))}
 }
 
 // parseOrigins leaves a list with names as one value, until the graph is known.

@@ -24,14 +24,17 @@ func scheduleRows() []Row {
 			In: []Override{
 				{For: Compare, Default: "5", Domain: new(Integers(0, 1000)), Help: "`number` of messages to publish: " +
 					"the first from node 1, the second from node 2, and so on; 0 compares a membership alone"},
-				{For: Bench, Domain: new(Integers(1, 10_000_000)), Help: "send `N` messages in total (default: up to 10,000)"}},
+				{For: Bench, Domain: new(Integers(1, 10_000_000)),
+					Help: "send `N` messages in total (default: up to 10,000)"}},
 			Set: func(n *Network, v Value) { n.Load.Count = v.Int() }},
 		{Name: "warmup", Help: "`number` of initial messages to exclude from the metrics, for example while plumtree " +
 			"builds its tree",
 			Domain: Integers(0, MaxMessages-1), Neutral: "0", Example: "1", For: Simulate, Needs: spreading,
 			Set: func(n *Network, v Value) { n.Load.Warmup = v.Int() }},
-		{Name: "from", Help: "`origin` of the messages: a node ID or name, all (every node in turn) or random (default 1)",
-			Domain: Domain{parseOwn: parseOrigins}, Example: "2", For: Sweeps, Needs: spreading, Wants: []*Need{Messages},
+		{Name: "from",
+			Help:   "`origin` of the messages: a node ID or name, all (every node in turn) or random (default 1)",
+			Domain: Domain{parseOwn: parseOrigins}, Example: "2", For: Sweeps, Needs: spreading,
+			Wants: []*Need{Messages},
 			Set: func(n *Network, v Value) {
 				n.Load.From = v.Text
 				n.Load.Node, _ = text.ParseNode(v.Text)
@@ -68,23 +71,27 @@ func contentRows() []Row {
 			Label: "size of urgent messages", Domain: size, Example: "100", For: Sweeps, Needs: urgent, Wants: messages,
 			Set: func(n *Network, v Value) { n.Load.UrgentSize = v.Int() }},
 		{Name: "priority",
-			Help:   "let urgent messages overtake; --priority=false,true compares with one queue for all (default true)",
+			Help: "let urgent messages overtake; --priority=false,true compares with one queue for all (default " +
+				"true)",
 			Domain: DomainOf(BoolValue), Example: "false", For: Sweeps, Needs: urgent, Wants: messages,
 			Set: func(n *Network, v Value) { n.Load.NoPriority = !v.isTrue() }},
-		{Name: "size", Help: "`size` of the text of each message, like 1KiB (default: a few bytes)", Label: "message size",
+		{Name: "size", Help: "`size` of the text of each message, like 1KiB (default: a few bytes)",
+			Label:  "message size",
 			Domain: size, Example: "1KB", For: Measuring | Bench, Needs: spreading, Wants: messages,
 			In: []Override{
 				{For: Compare, Needs: []*Need{noLearning}},
 				{For: Bench, Default: "64", Help: "`size` of the text of each message, like 1KiB"}},
 			Set: func(n *Network, v Value) { n.Load.Size = v.Int() }},
-		{Name: "entropy", Help: "entropy of the texts of --size in a network with --compress, in whole `bits` per byte " +
-			"from 0 to 6; a text uses 2^bits different characters (default 6, random base64)",
+		{Name: "entropy",
+			Help: "entropy of the texts of --size in a network with --compress, in whole `bits` per byte " +
+				"from 0 to 6; a text uses 2^bits different characters (default 6, random base64)",
 			Label: "entropy in bits per byte", Domain: Integers(0, filler.MaxEntropy), Example: "2",
 			For: Measuring | Bench, Needs: []*Need{Spreading, compressedTexts}, Wants: messages,
 			In:  []Override{{For: Bench, Needs: []*Need{compressingNetwork}}},
 			Set: func(n *Network, v Value) { n.Load.Entropy = new(v.Int()) }},
 		{Name: "relays", Short: "r",
-			Help:   "relay `limit` of protocol flood: how many times a node may forward a message to each peer (default 1)",
+			Help: "relay `limit` of protocol flood: how many times a node may forward a message to each peer " +
+				"(default 1)",
 			Domain: Integers(1, gossip.MaxRelays), Neutral: "1", Example: "2",
 			For: Sweeps, Needs: spreading, Wants: []*Need{Messages, relayLimit},
 			Set: func(n *Network, v Value) { n.Load.Relays = v.Int() }},
@@ -103,13 +110,16 @@ func contentRows() []Row {
 // otherWorkRows returns the settings of writes, aggregation, learning and faults.
 func otherWorkRows() []Row {
 	return []Row{
-		{Name: "write", Help: "apply a `write` to the shared state, like 'set color green on 3 at 20ms' (node 3, after " +
-			"20ms); can be repeated",
+		{Name: "write",
+			Help: "apply a `write` to the shared state, like 'set color green on 3 at 20ms' (node 3, after " +
+				"20ms); can be repeated",
 			Form: Repeated, Example: "set color green", For: Simulate},
-		{Name: "values", Help: "`source` of the values that aggregation protocols average: ids (the node IDs), uniform " +
-			"(0 to 1), uniform:LOW..HIGH, or a file with one number per line",
+		{Name: "values",
+			Help: "`source` of the values that aggregation protocols average: ids (the node IDs), uniform " +
+				"(0 to 1), uniform:LOW..HIGH, or a file with one number per line",
 			Form: Single, Domain: File("ids, uniform, or the name of a file", "ids", "uniform", "uniform:"),
-			Default: "ids", Neutral: "ids", Example: "uniform", For: Simulate | StartNetwork, Needs: []*Need{Aggregation}},
+			Default: "ids", Neutral: "ids", Example: "uniform", For: Simulate | StartNetwork,
+			Needs: []*Need{Aggregation}},
 		{Name: "error", Help: "relative `tolerance` for aggregation: a run has converged when every estimate is this " +
 			"close to the true mean or median (default 1e-6)",
 			Domain: fraction(), Example: "1%", For: Sweeps, Needs: []*Need{Aggregation},
@@ -127,7 +137,8 @@ func otherWorkRows() []Row {
 			Form: Repeated, Example: "crash 2", For: Measuring | Judge,
 			In: []Override{
 				{For: Run | Compare, Needs: []*Need{noAggregation}},
-				{For: Compare, Help: "a drop, corrupt or lie `fault` for the whole run, like 'drop 30%'; can be repeated"},
+				{For: Compare,
+					Help: "a drop, corrupt or lie `fault` for the whole run, like 'drop 30%'; can be repeated"},
 				{For: Judge, Help: "inject a `fault`, like 'partition 50% from 5s to 15s'; can be repeated"}}},
 	}
 }

@@ -23,6 +23,8 @@ func TestWhatRealNodesGetIsStored(t *testing.T) {
 }
 
 func TestTheArgumentsOfEarlierReleases(t *testing.T) {
-	args := strings.Fields("--store-limit 1MiB --retain 10m0s --grace 1h0m0s --signed --inherit-data --data-seed=7 --open")
-	assert.Equal(t, Node{Signed: true, StoreLimit: 1 << 20, Retain: 10 * time.Minute, Grace: time.Hour}, ParseNode(args))
+	args := strings.Fields("--store-limit 1MiB --retain 10m0s --grace 1h0m0s --signed --inherit-data " +
+		"--data-seed=7 --open")
+	assert.Equal(t, Node{Signed: true, StoreLimit: 1 << 20, Retain: 10 * time.Minute, Grace: time.Hour},
+		ParseNode(args))
 }

@@ -57,7 +57,7 @@ func TestProtocolsIgnoreTheKindsOfOthers(t *testing.T) {
 // new protocol needs no entry.
 func TestGoalsAndActivity(t *testing.T) {
 	for name, want := range map[string]struct {
-		goal                           gossip.Goal
+		goal                           gossip.ProtocolGoal
 		isActive, isActiveWithAMessage bool
 	}{
 		"flood":       {goal: gossip.Reliable},

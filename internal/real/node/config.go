@@ -28,7 +28,7 @@ type Config struct {
 	Protocol *gossip.Protocol // the protocol with its parameters; nil means the default
 	Value    *float64         // the start value of this node in an aggregation; nil means the id
 	Examples *dataset.Share   // from which the node learns, if its protocol does
-	Tags     []string         // those that it starts with: NAME=VALUE without blanks, ascending
+	Tags     []string         // those that it starts with: NAME=VALUE without spaces, ascending
 	Topics   []string         // to which the node subscribes at its start
 	Seed     uint64           // of the protocol's random choices; 0 means a random one
 	MaxNodes int              // see gossip.Config

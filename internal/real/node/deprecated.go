@@ -31,7 +31,7 @@ func (d *driver) noteOldPeer(l *link, complaint []byte) {
 
 // forOldPeer returns a packet without the optional fields that such a peer refuses.
 func (l *link) forOldPeer(p gossip.Packet) gossip.Packet {
-	p.Mark = gossip.Ordinary
+	p.ControlPriority = gossip.Ordinary
 	if p.Kind.Payload() && p.Message.IsUrgent && p.Message.Signature == "" { // a signature covers the urgency
 		ordinary := *p.Message
 		ordinary.IsUrgent, p.Message = false, &ordinary

@@ -69,7 +69,7 @@ func (d *driver) openJournal() (err error) {
 	return nil
 }
 
-// journalRecord returns the time of the first arrival of a message, a blank, and a /RELAY line with its path.
+// journalRecord returns the time of the first arrival of a message, a space, and a /RELAY line with its path.
 func journalRecord(m *gossip.Message, relays uint8, first gossip.Arrival) []byte {
 	b := strconv.AppendInt(make([]byte, 0, 128+len(m.Text)), int64(first.At), 10)
 	p := gossip.Packet{Kind: gossip.Relay, Message: m, Relays: relays, Path: first.Path}

@@ -28,7 +28,7 @@ func TestTheJournalKeepsTopicAndSignature(t *testing.T) {
 		require.NoError(t, err)
 		d.persist(gossip.Packet{Message: &m, Relays: 1, Path: gossip.NewPath([]gossip.NodeID{1})})
 		require.NoError(t, d.journal.Close())
-		for range 2 { // the second time, the first line is broken, and the node writes the file anew
+		for range 2 { // the second time, the first line is broken, and the node writes the file again
 			d, err = newDriver(cfg)
 			require.NoError(t, err)
 			require.NoError(t, d.journal.Close())

@@ -30,7 +30,7 @@ func (d *driver) endFeedback() {
 func (d *driver) collectFeedback(to *peer, p *gossip.Packet) bool {
 	f := &d.feedback
 	if p.Kind.Phase != gossip.FeedbackPhase || p.Kind.Content != gossip.NoticesContent ||
-		to.id != f.peer || to.Loss > 0 || p.Mark != gossip.Ordinary {
+		to.id != f.peer || to.Loss > 0 || p.ControlPriority != gossip.Ordinary {
 		return false
 	}
 	if f.packets++; f.packets <= singleFeedbacks || len(f.notices) > 0 && p.Kind != f.kind {

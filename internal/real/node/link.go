@@ -286,7 +286,7 @@ func (n *Node) readLink(l *link) error {
 	}
 }
 
-// receiveReady handles a line and those that have arrived behind it. It stops at a frame, and returns that.
+// receiveReady handles a line and those that have arrived after it. It stops at a frame, and returns that.
 func (d *driver) receiveReady(l *link, line []byte) (frame []byte) {
 	d.beginFeedback(l.peer)
 	defer d.endFeedback()

@@ -56,7 +56,7 @@ func (d *driver) join(peers []wire.Peer) {
 	}
 }
 
-// setConditions sets the conditions on the way to all nodes. A link is made anew after a cut, as in addPeer.
+// setConditions sets the conditions on the way to all nodes. A link is made again after a cut, as in addPeer.
 func (d *driver) setConditions(peers []wire.Peer) (changed bool) {
 	o := d.overlay
 	before := o.conditions

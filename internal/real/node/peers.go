@@ -173,7 +173,7 @@ func (d *driver) detach(l *link) {
 }
 
 // addPeer adds or changes a peer. Like dropPeer and setPeers, it reports whether that changed anything. A
-// link that is cut stays up, with a loss of 1. It is made anew after the cut, so that both ends reconcile.
+// link that is cut stays up, with a loss of 1. It is made again after the cut, so that both ends reconcile.
 func (n *Node) addPeer(d *driver, added wire.Peer) bool {
 	id := gossip.NodeID(added.ID)
 	i, known := d.peers.find(id)

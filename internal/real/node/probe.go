@@ -10,7 +10,7 @@ import (
 // read all lines before it. The answer follows its replies to those, unless the network model holds them.
 const (
 	probeInterval = 64 << 10 // bytes between two probes
-	probeBurst    = 8 << 10  // a periodic protocol that sends so many bytes at once gets a probe behind them
+	probeBurst    = 8 << 10  // a periodic protocol that sends so many bytes at once gets a probe after them
 	maxProbes     = 64       // without an answer, on one link
 )
 

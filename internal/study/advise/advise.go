@@ -135,7 +135,8 @@ func Run(ctx context.Context, q Question, o Options) (Advice, error) {
 		return Advice{}, problem.Usagef("--prefer time cannot be used with --theory").
 			WithHint("only simulations measure delivery times; omit one of the two flags")
 	}
-	a := Advice{Question: q, canStart: o.CanStart, Living: int(q.living()), Seed: o.Seed, Rule: ruleText(q.Prefer, o.Theory)}
+	a := Advice{Question: q, canStart: o.CanStart, Living: int(q.living()), Seed: o.Seed,
+		Rule: ruleText(q.Prefer, o.Theory)}
 	for _, c := range protocols() {
 		c = c.forQuestion(q)
 		if err := c.simulate(ctx, o); err != nil {

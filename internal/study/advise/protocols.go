@@ -170,7 +170,7 @@ func (q Question) mongeringPackets(coverage, k float64) *Packets {
 	return &Packets{Payload: arrived / (1 - q.Loss), Control: arrived}
 }
 
-// predictReconciliation predicts for a message that spreads until all nodes with a living peer have it.
+// predictReconciliation predicts for a message that spreads until all nodes with a live peer have it.
 func (q Question) predictReconciliation(degree, _ float64) Prediction {
 	alone := math.Pow(1-q.aliveChance(), degree)
 	p := q.predictSpread(alone, alone)

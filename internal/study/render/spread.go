@@ -36,7 +36,7 @@ func (s *scene) hopColor(hop int) RGB {
 	return scale[int(at)].mix(scale[min(int(at)+1, 3)], part)
 }
 
-// legend returns the words for the colors of hops, each behind a square in that color.
+// legend returns the words for the colors of hops, each after a square in that color.
 func (s *scene) legend() (lines []line) {
 	size, steps := s.subtitleSize(), min(s.lastHop, 7) // more do not fit
 	title, subtitle := s.headings()

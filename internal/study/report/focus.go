@@ -18,9 +18,10 @@ import (
 func studiesMembership(d *experiment.Design) bool {
 	return !d.AnyPoint(func(p scenario.Point) bool { return !p.OnlyRunsMembership() }) ||
 		d.AnyPoint(func(p scenario.Point) bool {
-			return p.Setup.Protocol.Membership().FullView && slices.ContainsFunc(p.Settings, func(s scenario.Setting) bool {
-				return s.Owner == "membership" && d.Sweeps(s.Name)
-			})
+			return p.Setup.Protocol.Membership().FullView &&
+				slices.ContainsFunc(p.Settings, func(s scenario.Setting) bool {
+					return s.Owner == "membership" && d.Sweeps(s.Name)
+				})
 		})
 }
 
@@ -167,7 +168,9 @@ func (r *Report) pointName(p Summary) string {
 
 // liarMetrics names the metrics that show what liars achieve.
 func liarMetrics() []string {
-	return scenario.MetricNames(slices.DeleteFunc(sim.Metrics(), func(m sim.Metric) bool { return !m.HasNeed(settings.Liars) }))
+	return scenario.MetricNames(slices.DeleteFunc(sim.Metrics(), func(m sim.Metric) bool {
+		return !m.HasNeed(settings.Liars)
+	}))
 }
 
 // countedNodes names the nodes that the metrics count, or returns "" if they count all.

@@ -12,7 +12,8 @@ import (
 // learned makes one run of each point on the synthetic data.
 func learned(t *testing.T, args ...string) *Report {
 	t.Helper()
-	d, err := experiment.ParseDesign(append(args, "-n", "40", "--protocol", "learning", "--runs", "1", "--seed", "1")...)
+	d, err := experiment.ParseDesign(append(args, "-n", "40", "--protocol", "learning", "--runs", "1", "--seed",
+		"1")...)
 	require.NoError(t, err)
 	figureOf(t, d) // the runs record what it needs
 	r, err := Run(t.Context(), d, nil)

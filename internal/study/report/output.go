@@ -24,9 +24,10 @@ type Result struct {
 	Interrupted bool              `json:"interrupted"`        // some runs were not finished
 	FileIDs     []int             `json:"file_ids,omitempty"` // see Design
 	TraceHash   string            `json:"trace_hash,omitempty"`
-	Data        scenario.DataInfo `json:"data,omitzero"`      // only if a protocol learns
-	Notes       []string          `json:"notes,omitempty"`    // about means that are easy to misread
-	Warnings    []string          `json:"warnings,omitempty"` // about limits of the model, and nodes that the times omit
+	Data        scenario.DataInfo `json:"data,omitzero"`   // only if a protocol learns
+	Notes       []string          `json:"notes,omitempty"` // about means that are easy to misread
+	// about limits of the model, and nodes that the times omit
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // pointResult is one combination of values.

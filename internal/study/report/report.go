@@ -198,13 +198,15 @@ func (r *Report) isFromPreset(owner string, s scenario.Setting) bool {
 
 // isGivenForSome reports whether --param sets a parameter that not all protocols of the sweep have.
 func (r *Report) isGivenForSome(_ string, s scenario.Setting) bool {
-	return s.Owner == "protocol" && r.design.Scenario.Params.Has(s.Name) && r.design.AnyPoint(func(p scenario.Point) bool {
-		return !slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool { return other.Name == s.Name })
-	})
+	return s.Owner == "protocol" && r.design.Scenario.Params.Has(s.Name) &&
+		r.design.AnyPoint(func(p scenario.Point) bool {
+			return !slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool { return other.Name == s.Name })
+		})
 }
 
 // ownParams lists chosen parameters that only some points have, because their owner varies.
-func (r *Report) ownParams(varies map[string]bool, isChosen func(owner string, s scenario.Setting) bool) (params []string) {
+func (r *Report) ownParams(varies map[string]bool,
+	isChosen func(owner string, s scenario.Setting) bool) (params []string) {
 	listed, lastOwner := make(map[string]bool), ""
 	for _, p := range r.design.Points {
 		for _, s := range p.Settings {

@@ -253,7 +253,7 @@ func (r *Results) Disagreement() error {
 		Hint: "try another --seed or more --runs to tell random variation from a real difference"}
 }
 
-// shellWords splits arguments at blanks that are not in single quotes.
+// shellWords splits arguments at spaces that are not in single quotes.
 func shellWords(args string) (words []string) {
 	for i, part := range strings.Split(args, "'") {
 		if i%2 == 1 {

@@ -102,7 +102,7 @@ func (c changes) meanTimes() (average, last float64) {
 type silences struct {
 	crashed    gossip.NodeID
 	heartbeats []uint32        // the highest of the crashed node, by the ID of the observer
-	roseAt     []time.Duration // likewise
+	roseAt     []time.Duration // when that heartbeat last rose, by the ID of the observer
 	sum        time.Duration
 	count      int
 }

@@ -75,7 +75,8 @@ func (s *Scenario) axes() ([]Axis, error) {
 			axes = append(axes, params...)
 		case f.Name == "fault":
 			axes = append(axes, faults...)
-		case ok && list.IsList() && list.Values != nil && !(s.IsSynchronous() && slices.Contains(list.Needs, settings.ContinuousTime)):
+		case ok && list.IsList() && list.Values != nil &&
+			!(s.IsSynchronous() && slices.Contains(list.Needs, settings.ContinuousTime)):
 			axes = append(axes, axisOf(list))
 		}
 	}

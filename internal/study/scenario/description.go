@@ -28,7 +28,8 @@ type Description struct {
 // Describe returns what Restore needs.
 func (w *Sweep) Describe() Description {
 	s := w.Scenario
-	return Description{givenFlags: w.given, Graph: s.graph, Matrix: s.network.Matrix, Data: s.Data, Inputs: w.hashInputs()}
+	return Description{givenFlags: w.given, Graph: s.graph, Matrix: s.network.Matrix, Data: s.Data,
+		Inputs: w.hashInputs()}
 }
 
 // Restore fills the scenario from a description, and makes its sweep, whose runs cannot be made again.

@@ -79,7 +79,8 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 		}
 	}
 	if s.hasFile = true; file.skipped != nil {
-		s.FileNotes = append(s.FileNotes, fmt.Sprintf("%s: gossip %v does not use %s", path, s.Command, text.And(file.skipped)))
+		s.FileNotes = append(s.FileNotes,
+			fmt.Sprintf("%s: gossip %v does not use %s", path, s.Command, text.And(file.skipped)))
 	}
 	return nil
 }

@@ -77,9 +77,11 @@ func (s *Scenario) graphFileRows() []settings.Row {
 		{Name: "graph-header", Help: "`answer` to whether the first line of the topology file has titles or counts: " +
 			"yes or no (default: detected)",
 			Var: choice(&opts.Header, "yes", "no"), Example: "yes", For: withTopology},
-		{Name: "node-columns", Help: "the two `columns` of the topology file that have the nodes, by title or number, " +
-			"like 2,3 (default: detected)",
-			Var: flags.New(&opts.NodeColumns, "", "columns", readColumns, strings.Clone), Example: "2,1", For: withTopology},
+		{Name: "node-columns",
+			Help: "the two `columns` of the topology file that have the nodes, by title or number, " +
+				"like 2,3 (default: detected)",
+			Var: flags.New(&opts.NodeColumns, "", "columns", readColumns, strings.Clone), Example: "2,1",
+			For: withTopology},
 		{Name: "edge-column", Help: "`column` or attribute of the topology file that has the weights or latencies of " +
 			"the edges, by title or number, or none (default: detected)",
 			Var: flags.Text(&opts.EdgeColumn, "", "a title, a number or none"), Example: "none", For: withTopology},
@@ -104,7 +106,8 @@ func (s *Scenario) runRows() []settings.Row {
 			In: []settings.Override{
 				{For: settings.Simulate, Help: "random seed; the same seed repeats the same runs (default: random)"},
 				{For: settings.Run, Help: "random seed for the topology, the origins and the faults (default: random)"},
-				{For: settings.Judge, Help: "random seed for the topology, the requests and the faults (default: random)"},
+				{For: settings.Judge,
+					Help: "random seed for the topology, the requests and the faults (default: random)"},
 				{For: settings.Maelstrom, Help: "random seed for generating the topology (default 0)"}}},
 		{Name: "until", Help: "maximum simulated `time` of a run, like 30s, or a number of rounds with --synchronous " +
 			"(default: 1h, or 100000 rounds; for learning, 100 cycles); if set, a run with a membership other than " +
@@ -124,7 +127,8 @@ func (s *Scenario) outputRows() []settings.Row {
 	return settings.InSection(settings.OutputSection, []settings.Row{
 		{Name: "metrics",
 			Help: "comma-separated `names` of the metrics to print in the results; see gossip help simulate-metrics",
-			Var:  flags.New(&s.Metrics, nil, "names", parseMetrics, listMetrics), Example: "messages", For: settings.Sweeps},
+			Var:  flags.New(&s.Metrics, nil, "names", parseMetrics, listMetrics), Example: "messages",
+			For: settings.Sweeps},
 		switchRow("every-run", "also print the results of each individual run", settings.Sweeps),
 		switchRow("trace-hash", "print a hash of all simulated events, to check that two simulations are identical",
 			settings.Sweeps),

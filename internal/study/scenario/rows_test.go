@@ -14,7 +14,8 @@ import (
 func TestNamesOfSettings(t *testing.T) {
 	taken := map[string]bool{"topology": true, "path": true}
 	for _, f := range Simulation().All {
-		if f.IsList() && !isTopologyFlag(f.Name) || slices.Contains([]string{"values", "synchronous", "datagrams"}, f.Name) {
+		if f.IsList() && !isTopologyFlag(f.Name) ||
+			slices.Contains([]string{"values", "synchronous", "datagrams"}, f.Name) {
 			assert.NotContains(t, taken, f.Key())
 			taken[f.Key()] = true
 		}

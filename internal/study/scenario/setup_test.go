@@ -20,7 +20,8 @@ func TestSetup(t *testing.T) {
 	require.NoError(t, err)
 	s := Setup{
 		Topology: topology.Spec{Kind: "random", N: 10, Values: map[string]float64{"degree": 3}, Seed: 1},
-		Network:  settings.Network{Protocol: rule, Load: settings.Load{Count: 12, From: "all", Interval: 5, Size: 4, Relays: 2}},
+		Network: settings.Network{Protocol: rule,
+			Load: settings.Load{Count: 12, From: "all", Interval: 5, Size: 4, Relays: 2}},
 	}
 	cfg, err := s.Config(7)
 	require.NoError(t, err)

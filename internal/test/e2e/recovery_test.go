@@ -19,7 +19,7 @@ import (
 // for it.
 func TestASmallOutboxLosesNothing(t *testing.T) {
 	t.Parallel()
-	for _, row := range promising() {
+	for _, row := range reliableProtocols() {
 		if !row.Floods() {
 			continue // these protocols queue little for a peer that does not answer
 		}

@@ -59,8 +59,8 @@ func speaking(row gossip.ProtocolInfo) []string {
 	return args
 }
 
-// promising returns the protocols that guarantee delivery.
-func promising() []gossip.ProtocolInfo {
+// reliableProtocols returns the protocols that guarantee delivery.
+func reliableProtocols() []gossip.ProtocolInfo {
 	var rows []gossip.ProtocolInfo
 	for _, row := range catalog.Protocols() {
 		if row.Goal == gossip.Reliable {
@@ -203,8 +203,8 @@ func (o *ordeal) join(t *testing.T) {
 // every node has every accepted message.
 func TestNothingIsLost(t *testing.T) {
 	t.Parallel()
-	for _, i := range testenv.Cases(t, 1, len(promising())) {
-		row := promising()[i]
+	for _, i := range testenv.Cases(t, 1, len(reliableProtocols())) {
+		row := reliableProtocols()[i]
 		t.Run(row.Name, func(t *testing.T) {
 			t.Parallel() // much of it is waiting
 			o := begin(t, traffic{every: 20 * time.Millisecond, size: 64}, speaking(row)...)

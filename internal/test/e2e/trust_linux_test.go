@@ -247,8 +247,8 @@ func (l *lab) killUnderLoad(book *ledger, messages int, ids ...int) {
 }
 
 func (l *lab) acceptingNodeIsKilled() {
-	for _, i := range testenv.Cases(l, 1, len(promising())) {
-		row := promising()[i]
+	for _, i := range testenv.Cases(l, 1, len(reliableProtocols())) {
+		row := reliableProtocols()[i]
 		sub(l.T, row.Name, func(l *lab) {
 			line := "circular -n 3 --protocol " + row.Name
 			if row.Name == "serf" {

@@ -1,7 +1,7 @@
 // @ts-check
 // The first screen: what gossip is, a message that spreads again and again, and the ways into the other modes.
-import { element, find, fromHTML } from './dom.js';
-import { networkStatus, startNetwork } from './network_start.js';
+import { element, find, fromHTML } from './base/dom.js';
+import { networkStatus, startNetwork } from './live/network_start.js';
 
 const markup = `
   <div id="pitch">

@@ -9,7 +9,7 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// pause is a time in which nodes stand still. A crash of a node ends it earlier for that node.
+// pause is a time in which nodes are suspended. A crash of a node ends it earlier for that node.
 type pause struct {
 	Nodes []int  `json:"nodes"`
 	From  int64  `json:"from"`

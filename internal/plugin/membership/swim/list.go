@@ -9,7 +9,7 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// memberList is all members that a node knows: its contacts, and behind them the others. It stores only what
+// memberList is all members that a node knows: its contacts, and after them the others. It stores only what
 // differs from "the contacts are alive", since 10,000 simulated nodes know 10,000 members each. As Peers it
 // is the members that are not gone.
 type memberList struct {

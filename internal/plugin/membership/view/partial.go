@@ -159,7 +159,7 @@ func (r *reserve) add(id gossip.NodeID) { r.slots[id%reserveSize] = id }
 // Prefetch reads the fields that most events need. The result means nothing, see gossip.Node.Prefetch.
 func (v *Partial) Prefetch() int { return len(v.Lost) + int(v.Period) + int(v.NextCall) }
 
-// IsCycleDue reports whether a timer that fires at some time will start a cycle, unless that is set anew before.
+// IsCycleDue reports whether a timer that fires at some time will start a cycle, unless that is set again before.
 func (v *Partial) IsCycleDue(at time.Duration) bool { return at >= time.Duration(v.Period) }
 
 // Reserve puts a member into the reserve.

@@ -29,7 +29,7 @@ type Question struct {
 type Goals struct {
 	Detect      time.Duration // the mean time from a crash until the last node has declared the node dead
 	FalseAlarms Rate          // how often a node may declare a live member dead
-	Pause       time.Duration // for how long a node may stand still without being declared dead
+	Pause       time.Duration // for how long a node may stall without being declared dead
 }
 
 // DefaultPreset is the usual starting point.

@@ -1,0 +1,192 @@
+// @ts-check
+// The live view: follows what the server reports about the running network, and passes it to the parts of the
+// view. What the user does here is done to the real nodes, by commands of the gossip program.
+import { find } from '../base/dom.js';
+import { NodeActions } from './network_actions.js';
+import { EstimateChart, LoadCharts } from './network_charts.js';
+import { Commands } from './network_commands.js';
+import { Faults } from './network_faults.js';
+import { StartForm } from './network_form.js';
+import { SharedState } from './network_keys.js';
+import { NetworkPanel } from './network_panel.js';
+import { Stage } from './network_stage.js';
+import { networkStatus } from './network_start.js';
+
+/** @typedef {import('../app.js').Page} Page */
+
+/**
+ * Data is the part of Recording in recording.go that the live view reads or writes.
+ * @typedef {object} Data
+ * @property {string} protocol
+ * @property {string} kind
+ * @property {number} seed
+ * @property {number[]} ids
+ * @property {string[]} [names]
+ * @property {number[] | null} edges pairs of indexes
+ * @property {import('../base/value_colors.js').Message[] | null} messages
+ * @property {Record<'node' | 'from' | 'at' | 'hop' | 'message', number[] | null>} deliveries
+ * @property {number} end
+ * @property {string} [topic]
+ * @property {{others?: unknown[], what: string[], standing_links: boolean}} [members]
+ * @property {{x: number[], y: number[]}} [map]
+ */
+
+/**
+ * Fault is one that is in force.
+ * @typedef {object} Fault
+ * @property {string} name for gossip heal
+ * @property {string} fault in words
+ * @property {number} [kind] absent for a setting of all links
+ * @property {number[]} [nodes]
+ */
+
+/**
+ * State is networkState of network_state.go.
+ * @typedef {Data & {states: string[], faults: Fault[], computes: string, membership: string, topics: string[],
+ *   can_lie: boolean, durable: boolean, started_ms: number}} State
+ */
+
+/**
+ * Report is a line from the server. It has one of these fields.
+ * @typedef {object} Report
+ * @property {{message: string, hint: string}} [ended] why no network runs
+ * @property {State} [state]
+ * @property {Data} [recording]
+ * @property {import('./network_keys.js').Key[]} [keys]
+ * @property {import('./network_charts.js').Load} [load]
+ * @property {[number, number]} [estimates] the lowest and the highest
+ */
+
+const root = document.documentElement;
+
+/**
+ * showNetwork follows the network for as long as the page is open.
+ * @param {Page} page
+ * @returns {Promise<never>}
+ */
+export async function showNetwork(page) {
+  root.classList.add('connecting');
+  const view = new LiveView(page, await networkStatus(page));
+  let connection = new AbortController();
+  document.addEventListener('visibilitychange', () => {
+    connection.abort(); // browsers open only six to a server, so a hidden tab has none
+    connection = new AbortController();
+  });
+  for (;;) {
+    if (!document.hidden) {
+      const { signal } = connection;
+      for await (const report of readReports(signal)) {
+        await view.take(report).catch(page.fail);
+      }
+      find('offline').hidden = signal.aborted;
+    }
+    await new Promise((resolve) => setTimeout(resolve, 1000));
+  }
+}
+
+/**
+ * @param {AbortSignal} signal
+ * @returns {AsyncGenerator<Report>} what the server reports, until the connection ends for any reason
+ */
+async function* readReports(signal) {
+  try {
+    const reply = await fetch('/network', { method: 'POST', signal });
+    const reader = reply.body.pipeThrough(new TextDecoderStream()).getReader();
+    let rest = '';
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      const lines = (rest + part.value).split('\n');
+      rest = lines.pop();
+      yield* lines.map((line) => JSON.parse(line));
+    }
+  } catch {
+    // The caller says that the connection is lost, and tries again.
+  }
+}
+
+class LiveView {
+  /**
+   * @param {Page} page
+   * @param {import('./network_start.js').Status} status
+   */
+  constructor(page, status) {
+    const commands = this.commands = new Commands(page, status.flags);
+    this.panel = new NetworkPanel(page, commands, status.name);
+    this.form = new StartForm(page, commands, status);
+    this.faults = new Faults(page, commands);
+    this.keys = new SharedState(() => this.stage.showPresent());
+    this.stage = new Stage(page, this.keys);
+    this.load = new LoadCharts();
+    this.estimates = new EstimateChart();
+    this.actions = new NodeActions(page, commands, this.panel, this.faults);
+    Object.assign(page, { nodeActions: this.select.bind(this) });
+    page.onrestyle = () => {
+      this.load.recolor();
+      this.estimates.recolor();
+    };
+    this.page = page;
+  }
+
+  /**
+   * @param {Report} report
+   * @returns {Promise<void>}
+   */
+  async take({ ended, state, recording, keys, load, estimates }) {
+    find('offline').hidden = true;
+    if (ended) {
+      return this.end(ended.message);
+    }
+    if (state) {
+      if (state.started_ms !== this.state?.started_ms) {
+        this.clear(); // one network may replace another between two reports
+      }
+      this.state = state;
+      root.classList.remove('connecting', 'no-network');
+      [this.form, this.panel, this.faults, this.actions, this.keys, this.stage].forEach((part) => part.update(state));
+    }
+    if (keys) {
+      this.keys.take(keys);
+      this.stage.noteKeys();
+    }
+    if (estimates) {
+      this.estimates.add(this.state.computes, ...estimates);
+    }
+    if (load) {
+      this.stage.noteLoad(this.load.add(load, this.state.ids.length));
+    }
+    if (recording) {
+      this.load.hideIfOld();
+      await this.stage.add(recording);
+    }
+    await this.stage.refresh();
+  }
+
+  /**
+   * end removes what was shown of a network, and offers to start one.
+   * @param {string} reason
+   * @returns {void}
+   */
+  end(reason) {
+    root.classList.remove('connecting');
+    root.classList.add('no-network');
+    document.title = 'gossip: no network is running';
+    this.clear();
+    this.form.show(reason);
+  }
+
+  /** @returns {void} */
+  clear() {
+    [this.stage, this.keys, this.load, this.estimates].forEach((part) => part.clear());
+  }
+
+  /**
+   * select makes the forms act at the selected node, and says how it is now.
+   * @param {number} node
+   * @returns {import('./network_actions.js').Action[]} its buttons
+   */
+  select(node) {
+    const id = this.page.sides[0].data.ids[node];
+    this.panel.chooseNode(id);
+    find('node-now').textContent = [this.panel.describe(id), ...this.keys.heldBy(id)].join('\n');
+    return this.actions.of(node);
+  }
+}

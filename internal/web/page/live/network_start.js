@@ -1,0 +1,43 @@
+// @ts-check
+// Starting a network of real processes. Only call startNetwork when the user asks for it, never for a URL.
+
+/** @typedef {import('../app.js').Page} Page */
+
+/**
+ * Choices describe a new network. The server has a default for each, and refuses other fields.
+ * @typedef {object} Choices
+ * @property {number} [nodes] an even number
+ * @property {string} [protocol]
+ * @property {string} [membership]
+ */
+
+/**
+ * Status is networkStatus of network_start.go.
+ * @typedef {object} Status
+ * @property {string} name
+ * @property {boolean} running
+ * @property {string[]} flags that a command needs to address this network
+ * @property {boolean} open whether new nodes serve all users of the machine
+ * @property {number} min_nodes
+ * @property {number} max_nodes
+ * @property {number} default_nodes
+ * @property {string} default_protocol
+ */
+
+/**
+ * startNetwork resolves when the network runs. It rejects with an error that page.fail can show.
+ * @param {Page} page
+ * @param {Choices} [choices]
+ * @returns {Promise<void>}
+ */
+export async function startNetwork(page, choices = {}) {
+  await page.ask('/network/start', choices);
+}
+
+/**
+ * @param {Page} page
+ * @returns {Promise<Status>}
+ */
+export function networkStatus(page) {
+  return page.ask('/network/status');
+}

@@ -1,0 +1,147 @@
+// @ts-check
+// What explains a protocol's use of its links: the eager and lazy peers of the selected node, and the steps of
+// repairs.
+import { themes } from '../base/colors.js';
+import { inks } from '../base/inks.js';
+import { nodeText } from '../base/names.js';
+import { eagerPeersOf } from '../run/eager.js';
+import { repairsOf } from '../run/repairs.js';
+import { dotted, paintAlike, placeOnLink, strokeLinks, workingLinks } from './links.js';
+import { lookOf } from './looks.js';
+import { fill } from './nodes.js';
+
+/** @typedef {import('./looks.js').Context} Context */
+/** @typedef {import('./links.js').Recording} Recording */
+/** @typedef {import('./links.js').View} View */
+
+const maxListedPeers = 24;
+const maxLabels = 6; // of packets in flight
+
+/**
+ * paintOverlay paints what belongs on top of the nodes.
+ * @param {Context} c
+ * @param {View} view
+ * @returns {void}
+ */
+export function paintOverlay(c, view) {
+  if (view.chosen >= 0 && eagerPeersOf(view.recording)) {
+    paintSelectedLinks(c, view);
+  }
+  paintRepairs(c, view);
+}
+
+/**
+ * @param {Context} c
+ * @param {View} view
+ * @returns {void}
+ */
+function paintSelectedLinks(c, view) {
+  const { recording, chosen, time, radius } = view;
+  const { eager, lazy } = splitPeers(recording, chosen, time);
+  const color = inks[view.theme].selected;
+  const width = Math.max(1.4, radius / 9);
+  /** @type {(peers: number[]) => number[][]} */
+  const linksTo = (peers) => peers.map((peer) => [chosen, peer]);
+  strokeLinks(c, view, linksTo(eager), color, width * 1.4);
+  c.setLineDash(dotted(width));
+  strokeLinks(c, view, linksTo(lazy), color, width);
+  c.setLineDash([]);
+}
+
+/**
+ * paintRepairs highlights the packets of repairs and their links, and names the packets if there are few.
+ * @param {Context} c
+ * @param {View} view
+ * @returns {void}
+ */
+function paintRepairs(c, view) {
+  const { recording, time, radius, recording: { packets: { from, to, start, end, type, types, message } } } = view;
+  const flying = repairsOf(recording).packets.filter((i) => start[i] <= time && time < end[i]);
+  if (flying.length > maxLabels) {
+    return;
+  }
+  const width = Math.max(1.5, radius / 9);
+  for (const i of flying) {
+    const look = lookOf(recording, i, time);
+    const ink = inks[view.theme][look.ink];
+    const color = look.isCopy ? view.signalColor(message[i], ink) : ink;
+    strokeLinks(c, view, [[from[i], to[i]]], themes[view.theme].background, width + 4);
+    strokeLinks(c, view, [[from[i], to[i]]], color, width);
+    paintAlike(c, view, [i], color, look);
+  }
+  const labeled = new Map(flying.map((i) => [`${from[i]} ${to[i]}`, i])); // one label for each link
+  for (const i of labeled.values()) {
+    const place = placeOnLink(view, from[i], to[i], (time - start[i]) / (end[i] - start[i]));
+    paintLabel(c, view, types[type[i]]?.verb ?? 'message', place, inks[view.theme][lookOf(recording, i, time).ink]);
+  }
+}
+
+/**
+ * paintLabel writes a text on a colored box above a place.
+ * @param {Context} c
+ * @param {View} view
+ * @param {string} text
+ * @param {number[]} place x and y
+ * @param {string} color
+ * @returns {void}
+ */
+function paintLabel(c, view, text, [x, y], color) {
+  const size = Math.max(11, Math.min(18, view.radius * 0.5 + 6));
+  const font = view.context.font = `700 ${size.toFixed(1)}px system-ui, sans-serif`;
+  const width = view.context.measureText(text).width + 0.7 * size;
+  const middle = y - 1.6 * size;
+  fill(c, color, () => c.rect(x - width / 2, middle - 0.7 * size, width, 1.4 * size));
+  Object.assign(c, { font, fillStyle: themes[view.theme].background, textAlign: 'center' });
+  c.fillText(text, x, middle + 0.36 * size);
+}
+
+/**
+ * @param {Recording} recording
+ * @param {number} t
+ * @returns {number} it changes whenever the drawn links do
+ */
+export function overlayVersion(recording, t) {
+  const peers = eagerPeersOf(recording);
+  return (peers?.isDrawn ? peers.version(t) : 0) + recording.audience.version(t);
+}
+
+/**
+ * @param {import('../stage/side.js').Side} side
+ * @param {number} node
+ * @returns {string} a line with its eager peers and one with its lazy peers, or nothing
+ */
+export function describeLinks(side, node) {
+  const { recording, t } = side;
+  const { ids, names } = side.data;
+  if (!eagerPeersOf(recording) || recording.down(t).includes(node)) {
+    return '';
+  }
+  const { eager, lazy } = splitPeers(recording, node, t);
+  /** @type {(peers: number[]) => string} */
+  const list = (peers) => {
+    const named = peers.slice(0, maxListedPeers).map((peer) => nodeText({ ids, names }, peer)).join(', ') || 'none';
+    return peers.length > maxListedPeers ? `${named} and ${peers.length - maxListedPeers} more` : named;
+  };
+  return `eager peers (${eagerPeersOf(recording).name}): ${list(eager)}\nlazy peers: ${list(lazy)}`;
+}
+
+/**
+ * @param {Recording} recording
+ * @param {number} node
+ * @param {number} t
+ * @returns {{eager: number[], lazy: number[]}} the peers to which it has a working link, ascending
+ */
+function splitPeers(recording, node, t) {
+  const { members, edges, audience } = recording;
+  members?.go(t);
+  const links = members?.linksOf(node) ?? [];
+  for (let i = members ? -1 : edges.indexOf(node); i >= 0; i = edges.indexOf(node, i + 1)) {
+    links.push([node, edges[i % 2 === 0 ? i + 1 : i - 1]]);
+  }
+  const peers = workingLinks(recording, links, t).map(([, peer]) => peer).sort((a, b) => a - b);
+  const eager = eagerPeersOf(recording).at(t)[node];
+  return {
+    eager: peers.filter((peer) => eager.has(peer)),
+    lazy: peers.filter((peer) => !eager.has(peer) && audience.subscribes(node) && audience.subscribes(peer)),
+  };
+}

@@ -1,0 +1,85 @@
+// @ts-check
+// The moments of a run that the time bar names: faults, the steps of their detection, and full coverage.
+
+/**
+ * @typedef {object} Milestone
+ * @property {number} at
+ * @property {string} label
+ * @property {'fault' | 'repair' | 'suspect' | 'dead' | 'spread'} kind
+ * @property {number} rank where space is short, the labels with the lowest ranks stay
+ */
+
+/**
+ * FaultSpan is the time in which a fault is in force.
+ * @typedef {{kind: keyof typeof faultLabels, from: number, to: number}} FaultSpan
+ */
+
+/** @typedef {import('./judged.js').JudgedRecording & {partitions?: {from: number, to?: number}[]}} AnyRecording */
+
+const faultLabels = { // of the beginning and of the end
+  crash: ['Crash', 'Restart'],
+  partition: ['Partition', 'Partition ends'],
+  pause: ['Pause', 'Pause ends'],
+  link: ['Links down', 'Links up'],
+  other: ['Fault', 'Fault ends'],
+};
+
+/**
+ * @param {import('./recording.js').Recording} recording
+ * @returns {FaultSpan[]} one that never ends lasts until Infinity
+ */
+export function faultSpans(recording) {
+  const { outages, members, judged, partitions } = /** @type {AnyRecording} */ (recording);
+  const spanOf = (kind) => ({ from, to = Infinity }) => ({ kind, from, to });
+  /** @type {FaultSpan[]} */
+  const declared = judged?.faults.map(({ text, from, until }) =>
+    ({ kind: text.match(/^(partition|pause)\b/)?.[0] ?? 'other', from, to: until })) ??
+    [...partitions?.map(spanOf('partition')) ?? [], ...members?.pauses.map(spanOf('pause')) ?? []];
+  const spans = new Map(declared.map((span) => [`${span.kind} ${span.from} ${span.to}`, span]));
+  const crashes = outages.filter(({ peer }) => peer < 0);
+  // Links also go down because of the other faults.
+  const explained = new Set([...declared, ...crashes].map(({ from }) => from));
+  for (const { peer, from, to } of outages.filter((outage) => outage.peer < 0 || !explained.has(outage.from))) {
+    const kind = peer < 0 ? 'crash' : 'link';
+    spans.set(`${kind} ${from} ${to}`, { kind, from, to });
+  }
+  return [...spans.values()].sort((a, b) => a.from - b.from);
+}
+
+/**
+ * @param {import('../stage/side.js').Side} side
+ * @returns {Milestone[]} ascending by time; of several faults of one kind only the first
+ */
+export function milestones({ recording, all }) {
+  /** @type {Milestone[]} */
+  const list = [];
+  for (const [kind, [{ from, to }, ...later]] of Map.groupBy(faultSpans(recording), (span) => span.kind)) {
+    const [begins, ends] = faultLabels[kind];
+    const label = later.some((span) => span.from > from) ? `First ${begins.toLowerCase()}` : begins;
+    list.push({ at: from, label, kind: 'fault', rank: 0 }, { at: to, label: ends, kind: 'repair', rank: 2 });
+  }
+  const isAlone = !recording.detection?.lead;
+  list.push({ at: all, label: 'All reached', kind: 'spread', rank: isAlone ? 1 : 5 });
+  if (recording.showsDetection) {
+    list.push(...detectionMilestones(recording.detection));
+  }
+  return list.filter(({ at }) => Number.isFinite(at)).sort((a, b) => a.at - b.at);
+}
+
+/**
+ * @param {import('./detection.js').Detection} detection
+ * @returns {Milestone[]} those that did not happen have no finite time
+ */
+function detectionMilestones({ main }) {
+  /** @typedef {'suspected' | 'declared' | 'knownToAll' | 'refuted'} Step */
+  const first = (/** @type {Step} */ step) => main.reduce((t, each) => Math.min(t, each[step] ?? Infinity), Infinity);
+  const last = (/** @type {Step} */ step) => main.reduce((t, each) => Math.max(t, each[step] ?? Infinity), -Infinity);
+  // A suspect refutes. A node that restarts, or whose heartbeat rises again, is just found to be alive.
+  const isRefuted = main.some(({ crashed, suspected }) => crashed === undefined && suspected >= 0);
+  return [
+    { at: first('suspected'), label: 'Suspected', kind: 'suspect', rank: 3 },
+    { at: first('declared'), label: 'Declared dead', kind: 'dead', rank: 1 },
+    { at: last('knownToAll'), label: 'Known to all', kind: 'dead', rank: 4 },
+    { at: first('refuted'), label: isRefuted ? 'Refuted' : 'Alive again', kind: 'repair', rank: 3 },
+  ];
+}

@@ -1,0 +1,218 @@
+// A recorded run, with quick answers about any of its moments. Times are in µs since its start. Nodes,
+// messages, packets and deliveries are indexes. Message -1 means all messages together.
+import { ascending, countUntil } from '../base/search.js';
+import { withNamedColors } from '../base/value_colors.js';
+import { Audience } from './audience.js';
+import { Detection } from './detection.js';
+import { Members } from './members.js';
+import { sharePace } from './scenes.js';
+
+const maxFlying = 2000; // packets in the picture
+
+// What packets meant to their receivers. Control packets carry no message.
+export const kinds = { first: 0, duplicate: 1, lost: 2, control: 3 };
+
+export class Recording {
+  start = 0; // of the playback
+  // These are absent from the data of most runs; see byzantine.go.
+  conducts;
+  texts;
+  byzantine;
+  subscribers;
+  topic;
+  /** @type {number[]} by node */
+  ids;
+  round = 0; // its length; 0 if the run has no rounds
+  /** @type {Detection | undefined} only if the run has a membership and comes from a trace */
+  detection;
+  showsDetection = false; // it is the subject of the run, alone or beside the messages
+  /** @type {import('./pace.js').PiecewisePace | undefined} replaces the even pace of the player */
+  pace;
+
+  constructor(data) {
+    Object.assign(this, withoutNulls(data));
+    this.n = data.ids.length;
+    // Old messages that come late are there from the start.
+    this.messages = withNamedColors(this.messages).map((sent) => ({ ...sent, at: Math.max(0, sent.at) }));
+    this.packets = withoutNulls(data.packets);
+    this.deliveries = withoutNulls(data.deliveries);
+    this.outages = listOutages(withoutNulls(data.changes));
+    this.crashes = Map.groupBy(this.outages.filter(isCrash), (outage) => outage.node);
+    this.turns = this.outages.flatMap((outage) => [outage.from, outage.to]).sort(ascending);
+    const { start, end } = this.packets;
+    // Packets of a round take no time. To be seen, they travel during the round before.
+    this.packets.start = start.map((at, i) => at === end[i] ? at - 0.75 * this.round : at);
+    this.longestFlight = this.packets.start.reduce((longest, at, i) => Math.max(longest, end[i] - at), 0);
+    this.landings = Float64Array.from(end).sort();
+    this.audience = new Audience(this);
+    this.#sortDeliveries();
+    const last = Math.max(this.deliveries.at.at(-1) ?? 0, this.outages.at(-1)?.from ?? 0,
+      data.conducts?.at(-1).at ?? 0, (data.texts ?? []).reduce((latest, { at }) => Math.max(latest, at), 0));
+    this.end = Math.min(data.end, last + this.longestFlight) || 1; // lets packets land that are on their way
+    this.spreadEnd = this.end; // after it, only the membership has something to show
+    this.end = Math.max(this.end, data.overlay?.at?.at(-1) ?? 0);
+    this.members = data.members && new Members(data.members, data.ids, data.names);
+    if (this.members) {
+      this.spreadEnd = this.deliveries.at.at(-1) || this.end;
+      this.end = Math.max(this.end, this.members.turns.at(-1) ?? 0);
+    }
+    this.runEnd = data.end;
+    if (data.members?.by ?? data.members?.probes ?? data.members?.phi) {
+      this.#addDetection(data.members.full_view);
+    }
+  }
+
+  /**
+   * @param {boolean} hasFullView whether each node has an opinion of every other
+   * @returns {void}
+   */
+  #addDetection(hasFullView) {
+    this.detection = new Detection(this);
+    this.showsDetection = hasFullView || this.messages.length === 0;
+    if (this.messages.length === 0) {
+      this.end = this.spreadEnd = Math.max(this.end, this.runEnd);
+      this.members.showsLinks = !this.members.probes;
+    } else if (this.showsDetection && this.detection.lead) {
+      this.end = Math.max(this.end, Math.min(this.runEnd, Math.round(1.03 * this.end))); // lets the last marks fade
+    }
+    sharePace([this]);
+  }
+
+  #sortDeliveries() {
+    const { node, at, message } = this.deliveries;
+    const all = range(0, at.length);
+    const replacedAt = this.#followKeys();
+    const lostAt = (i) => Math.min(this.nextCrash(node[i], at[i]), replacedAt[i] ?? Infinity);
+    this.lostAt = all.map(lostAt);
+    this.byNode = Map.groupBy(all, (i) => node[i]);
+    this.counted = all.filter((i) => this.audience.counts(node[i]));
+    const lists = [...Map.groupBy(this.counted, (i) => message[i]), [-1, this.counted]];
+    this.gains = new Map(lists.map(([m, list]) => [m, list.map((i) => at[i])]));
+    this.losses = new Map(lists.map(([m, list]) => [m, list.map((i) => this.lostAt[i]).sort(ascending)]));
+  }
+
+  // The values of one key are messages that share a slot; any other message has its own. This returns when
+  // each delivery is replaced by the next one of its slot, and finds the message with which each slot ends.
+  #followKeys() {
+    const { node, at, message } = this.deliveries;
+    const names = this.messages.map(({ key }, i) => key ?? i);
+    const slots = new Map([...new Set(names)].map((name, slot) => [name, slot]));
+    this.slots = names.map((name) => slots.get(name));
+    this.finals = [...slots.keys()].map((name) => typeof name === 'number' ? name : names.indexOf(name));
+    this.hasKeys = this.messages.some(({ key }) => key);
+    const [replacedAt, latest] = [[], new Map()];
+    for (let i = 0; this.hasKeys && i < at.length; i++) {
+      const slot = this.slots[message[i]];
+      const place = slot * this.n + node[i];
+      if (latest.has(place)) {
+        replacedAt[latest.get(place)] = at[i];
+      }
+      latest.set(place, i);
+      this.finals[slot] = message[i];
+    }
+    return replacedAt;
+  }
+
+  // late returns how long 98 % of the deliveries took at most: one late node would make all others alike.
+  get late() {
+    const { at, message } = this.deliveries;
+    const delays = at.map((time, i) => time - this.messages[message[i]].at).sort(ascending);
+    return delays[Math.floor(delays.length * 0.98)] || 1;
+  }
+
+  // nextCrash returns when a node loses what it received at time t, or Infinity.
+  nextCrash(node, t) {
+    return Math.max(t, this.crashes.get(node)?.find(({ to }) => to > t)?.from ?? Infinity);
+  }
+
+  // holders counts the nodes of the audience that have the message; who crashed has lost it. For all messages,
+  // it is the sum.
+  holders(t, message) {
+    return countUntil(this.gains.get(message) ?? [], t) - countUntil(this.losses.get(message) ?? [], t);
+  }
+
+  // upToDate is the sum of the holders, but of a key only its last value counts.
+  upToDate(t) {
+    return (this.hasKeys ? this.finals : [-1]).reduce((sum, last) => sum + this.holders(t, last), 0);
+  }
+
+  // deliveryOf returns the last one by then, or -1.
+  deliveryOf(node, message, t) {
+    const { at, message: messages } = this.deliveries;
+    const fits = (i) => at[i] <= t && (message < 0 || messages[i] === message);
+    return this.byNode.get(node)?.findLast(fits) ?? -1;
+  }
+
+  // path lists the nodes over which the message came, from its origin to the node.
+  path(node, t, message) {
+    const nodes = [];
+    let i = this.deliveryOf(node, message, t);
+    while (i >= 0 && nodes.length < this.n) {
+      nodes.unshift(this.deliveries.node[i]);
+      i = this.deliveryOf(this.deliveries.from[i], message, this.deliveries.at[i]);
+    }
+    return nodes;
+  }
+
+  // flying counts the packets on their way.
+  flying(t) {
+    return countUntil(this.packets.start, t) - countUntil(this.landings, t);
+  }
+
+  // inFlight lists them, but of a crowd only every second, fourth ... of those that bring nothing new.
+  inFlight(t) {
+    const { start, end, kind } = this.packets;
+    const every = 2 ** Math.floor(Math.log2(1 + this.flying(t) / maxFlying));
+    const shown = [];
+    for (let i = countUntil(start, t - this.longestFlight - 1); start[i] <= t; i++) {
+      if (end[i] > t && (kind[i] === kinds.first || i % every === 0)) {
+        shown.push(i);
+      }
+    }
+    return shown;
+  }
+
+  down(t) {
+    return this.#outagesAt(t).filter(isCrash).map(({ node }) => node);
+  }
+
+  // brokenLinks lists both ends of each, and whether it is broken only from the first to the second.
+  brokenLinks(t) {
+    return this.#outagesAt(t).filter((outage) => !isCrash(outage))
+      .map(({ node, peer, oneWay }) => [node, peer, oneWay]);
+  }
+
+  #outagesAt(t) {
+    return this.outages.filter(({ from, to }) => from <= t && t < to);
+  }
+}
+
+// range lists the indexes from begin until before end.
+export function range(begin, end) {
+  return Array.from({ length: end - begin }, (_, i) => begin + i);
+}
+
+const isCrash = (outage) => outage.peer < 0;
+
+function withoutNulls(lists) {
+  return Object.fromEntries(Object.entries(lists).map(([name, list]) => [name, list ?? []]));
+}
+
+// listOutages says from when to when nodes (their peer is -1) and links were down. Both ends report a link.
+function listOutages({ node, peer, at, up, one_way }) {
+  const outages = [];
+  const lasts = new Map();
+  for (let i = 0; i < at.length; i++) {
+    const oneWay = one_way?.[i] ?? false;
+    const [second, first] = oneWay ? [peer[i], node[i]] : [node[i], peer[i]].sort(ascending);
+    const key = `${first} ${second} ${oneWay}`;
+    const isDown = lasts.get(key)?.to === Infinity;
+    if (up[i] && isDown) {
+      lasts.get(key).to = at[i];
+    } else if (!up[i] && !isDown) {
+      lasts.set(key, { node: first, peer: second, oneWay, from: at[i], to: Infinity });
+      outages.push(lasts.get(key));
+    }
+  }
+  return outages;
+}

@@ -1,0 +1,111 @@
+// @ts-check
+// The caption of a side: a large figure and what it counts, and the text alternative of the picture.
+import { element } from '../base/dom.js';
+import { amount, number, setText } from '../base/words.js';
+import { partitionAt } from '../picture/partitions.js';
+import { memberHeadline } from './headline.js';
+
+/** @typedef {import('./side.js').Side} Side */
+
+const restMs = 200; // the text alternative follows when the time has stood still for so long
+const playingMs = 2000; // and so often during the playback
+const help = 'Press N to select the next node, and shift N for the previous one. Plus and minus zoom, and 0 resets ' +
+  'the zoom.';
+
+let made = 0; // captions, for the IDs of their elements
+
+export class Caption {
+  title = element('span', { className: 'title' });
+  figure = element('strong', { className: 'coverage' });
+  count = element('span', { className: 'count' });
+  predicate = element('span', { className: 'predicate' });
+  outcome = element('span', { className: 'outcome' });
+  box = element('figcaption', {}, this.title, this.figure, this.count, this.predicate, this.outcome);
+  alternative = element('span', { className: 'alternative', id: `picture-${++made}`, hidden: true });
+  #timer = 0;
+  #describedAt = -Infinity;
+
+  /**
+   * @param {Side} side
+   * @param {HTMLCanvasElement} canvas
+   */
+  constructor(side, canvas) {
+    const { title, judged, ids } = side.data;
+    this.side = side;
+    this.title.textContent = title;
+    if (judged) {
+      const { length } = judged.missing;
+      this.outcome.textContent = length === 0 ? 'no final read lacks it'
+        : `missing at ${number(length)} of ${amount(ids.length, 'node')} at the end`;
+      this.box.classList.toggle('failed', length > 0);
+    }
+    canvas.setAttribute('aria-labelledby', this.alternative.id);
+    canvas.setAttribute('aria-description', help);
+  }
+
+  /**
+   * @param {number} t
+   * @returns {void}
+   */
+  draw(t) {
+    const headline = memberHeadline(this.side, t);
+    const [figure, count, predicate] = headline ? [headline.figure, headline.text, ''] : coverage(this.side, t);
+    if (this.side.data.is_cut) {
+      const isAtCut = t >= this.side.recording.end;
+      setText(this.outcome, isAtCut ? 'The run goes on, but is too large to show.' : '\u00a0');
+      this.box.classList.add('failed');
+    }
+    setText(this.figure, figure);
+    setText(this.count, count);
+    setText(this.predicate, predicate && ` ${predicate}`);
+    clearTimeout(this.#timer);
+    if (performance.now() - this.#describedAt > playingMs) {
+      this.#describe(t);
+    } else {
+      const isPlaying = () => document.documentElement.matches('.playing'); // frames may be slow
+      this.#timer = setTimeout(() => isPlaying() || this.#describe(t), restMs);
+    }
+  }
+
+  /**
+   * @param {number} t
+   * @returns {void}
+   */
+  #describe(t) {
+    const { side, side: { recording } } = this;
+    this.#describedAt = performance.now();
+    const crashed = recording.down(t).length;
+    const sides = partitionAt(recording, t).now?.sides;
+    const sizes = sides && [...Map.groupBy(sides, Number).values()].map(({ length }) => number(length));
+    setText(this.alternative, [
+      `${this.title.textContent}. Network: ${side.about}.`,
+      `At ${side.time(t)}: ${this.count.textContent}${this.predicate.textContent}.`,
+      crashed > 0 && `${amount(crashed, 'node')} crashed.`,
+      sizes && `A partition divides it into sides of ${new Intl.ListFormat('en').format(sizes)} nodes.`,
+    ].filter(Boolean).join(' '));
+  }
+}
+
+/**
+ * @param {Side} side
+ * @param {number} t
+ * @returns {string[]} the percentage, what it counts, and what is true of these
+ */
+function coverage({ recording, now, data: { judged } }, t) {
+  const { messages, finals, audience, topic, hasKeys } = recording;
+  if (messages.length === 0) {
+    return ['', 'no messages', ''];
+  }
+  const isSum = finals.length > 1;
+  const total = isSum ? `${number(now.wanted)} deliveries` : amount(now.wanted, audience.noun);
+  const verb = now.has === 1 ? 'has' : 'have';
+  const value = messages.length > 1 ? 'final value' : 'value';
+  const predicate = isSum ? `of ${amount(finals.length, hasKeys ? 'value' : 'message')}`
+    : `${verb} the ${hasKeys || judged ? value : 'message'}`;
+  const changed = audience.changedAt(t).filter((node) => audience.counts(node)).length;
+  return [
+    now.has > 0 && now.coverage < 0.01 ? '<1%' : `${Math.floor(now.coverage * 100)}%`,
+    `${number(now.has)} of ${total}${topic ? ` (topic ${topic})` : ''}`,
+    changed > 0 ? `${predicate}, ${amount(changed, 'node')} with a changed text` : predicate,
+  ];
+}

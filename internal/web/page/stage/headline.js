@@ -1,0 +1,136 @@
+// @ts-check
+// What the caption says about failure detection at a moment.
+import { amount, number } from '../base/words.js';
+
+/** @typedef {{figure: string, text: string}} Headline */
+/** @typedef {import('../run/recording.js').Recording} Recording */
+
+const space = '\u00a0'; // keeps a node's number on its line
+
+/**
+ * @param {import('./side.js').Side} side
+ * @param {number} t
+ * @returns {Headline | undefined} none while messages spread, or if nothing has failed in a run with messages
+ */
+export function memberHeadline({ recording }, t) {
+  const { detection, members, messages, spreadEnd, pace } = recording;
+  if (!recording.showsDetection) {
+    return undefined;
+  }
+  const begun = detection.main.filter((episode) => (episode.crashed ?? episode.noticed) <= t);
+  const isProbing = t >= detection.leadProbes[0]?.sent && t < detection.lead.noticed;
+  // The final coverage stays for a moment.
+  const hasSpread = () => t > spreadEnd && t >= pace.after(spreadEnd, 1);
+  const paused = detection.paused(t);
+  const hasFailure = begun.length > 0 || isProbing || paused.length > 0 && detection.lead;
+  if (messages.length > 0 && !(hasSpread() && hasFailure)) {
+    return undefined;
+  }
+  members.go(t);
+  const open = begun.filter(({ node }) => members.markOf(node) || detection.isDown(node, t));
+  const nodes = [...new Set(open.map(({ node }) => node))];
+  if (isProbing) {
+    return { figure: 'Probe', text: describeProbing(recording, t) };
+  }
+  const falselyDead = detection.episodes.filter(({ node, crashed, declared, cleared }) =>
+    crashed === undefined && declared <= t && !(cleared <= t) && !detection.isDown(node, t));
+  if (falselyDead.length === 1) { // a false positive matters more than a correct detection
+    return describeOne(recording, falselyDead[0].node, t);
+  }
+  if (nodes.length === 0 && paused.length === 1) {
+    return describeOne(recording, paused[0], t);
+  }
+  const accused = nodes.length > 0 ? nodes : [...recording.ids.keys()].filter((node) => members.markOf(node));
+  return accused.length > 0 ? describeFailed(recording, accused, t) : describeCalm(recording, begun.length > 0, t);
+}
+
+/**
+ * @param {Recording} recording
+ * @param {boolean} hasRecovered whether some nodes were down or accused before
+ * @param {number} t
+ * @returns {Headline}
+ */
+function describeCalm({ detection }, hasRecovered, t) {
+  const figure = `${number(detection.live(t))} live`;
+  if (detection.probes.length > 0 && !hasRecovered) {
+    return { figure, text: 'Nodes probe each other, and none is suspected' };
+  }
+  return { figure, text: `No node is considered dead${hasRecovered ? ' or suspected any more' : ''}` };
+}
+
+/**
+ * @param {Recording} recording
+ * @param {number} t between the probe that led to the first suspicion and that suspicion
+ * @returns {string}
+ */
+function describeProbing({ ids, detection: { lead, leadProbes } }, t) {
+  const [asker, target] = [ids[lead.accuser], ids[lead.node]];
+  if (leadProbes.some(({ request }) => request?.sent <= t)) {
+    return `Node${space}${asker} asks other nodes to probe node${space}${target}`;
+  }
+  return `Node${space}${asker} probes node${space}${target} and gets no answer`;
+}
+
+/**
+ * @param {Recording} recording
+ * @param {number} node
+ * @param {number} t
+ * @returns {Headline}
+ */
+function describeOne({ ids, members, detection }, node, t) {
+  const { suspect, dead, left } = members.counts[node];
+  const count = dead + left || suspect;
+  const observers = detection.observers(node, t);
+  const isDown = detection.isDown(node, t);
+  const condition = detection.paused(t).includes(node) ? 'paused' : 'alive';
+  if (count === 0) {
+    const phi = detection.phiAt(node, 'highest', t);
+    const fault = `Node${space}${ids[node]} ${isDown ? 'has crashed' : `is ${condition}`}`;
+    if (phi === null) {
+      return { figure: isDown ? 'Crash' : 'Pause', text: `${fault}, and no node has noticed yet` };
+    }
+    const text = `${fault}; the threshold is${space}${members.phi.threshold}`;
+    return { figure: `phi ${phi.toFixed(1)}`, text };
+  }
+  const who = `${number(count)} of ${amount(observers, isDown ? 'live node' : 'other node')}`;
+  const what = dead + left > 0 ? `${count === 1 ? 'has' : 'have'} declared node${space}${ids[node]} dead`
+    : `${count === 1 ? 'suspects' : 'suspect'} node${space}${ids[node]}`;
+  return { figure: percent(count, observers), text: `${who} ${what}${isDown ? '' : `, which is ${condition}`}` };
+}
+
+/**
+ * @param {Recording} recording
+ * @param {number[]} nodes that are down or accused
+ * @param {number} t
+ * @returns {Headline}
+ */
+function describeFailed(recording, nodes, t) {
+  const { members, detection } = recording;
+  const down = nodes.filter((node) => detection.isDown(node, t));
+  const subjects = down.length > 0 ? down : nodes;
+  if (subjects.length === 1) {
+    return describeOne(recording, subjects[0], t);
+  }
+  const dead = subjects.filter((node) => members.counts[node].dead + members.counts[node].left > 0).length;
+  const count = dead || subjects.filter((node) => members.counts[node].suspect > 0).length;
+  const total = down.length || detection.live(t);
+  const who = `${number(count)} of ${amount(total, down.length > 0 ? 'crashed node' : 'live node')}`;
+  if (count === 0) {
+    return { figure: 'Crash', text: `${amount(total, 'node')} have crashed, and no node has noticed yet` };
+  }
+  const text = `${who} ${count === 1 ? 'is' : 'are'} ${dead > 0 ? 'considered dead' : 'suspected'} by some node`;
+  return { figure: percent(count, total), text };
+}
+
+/**
+ * @param {number} count
+ * @param {number} total
+ * @returns {string} rounded, but 0% only for none and 100% only for all
+ */
+function percent(count, total) {
+  const rounded = Math.round(100 * count / Math.max(1, total));
+  if (count > 0 && rounded === 0) {
+    return '<1%';
+  }
+  return `${count < total ? Math.min(99, rounded) : rounded}%`;
+}

@@ -1,0 +1,173 @@
+// @ts-check
+// The table of metrics, with a column for each side.
+import { element } from '../base/dom.js';
+import { countUntil } from '../base/search.js';
+import { amount, number, setText } from '../base/words.js';
+import { kinds } from '../run/recording.js';
+
+/** @typedef {import('./side.js').Side} Side */
+/** @typedef {import('../run/judged.js').JudgedRecording} Recording */
+
+/**
+ * @typedef {object} Row
+ * @property {string} label
+ * @property {string} explanation
+ * @property {(recording: Recording) => unknown} applies whether a run has the metric
+ * @property {(side: Side) => string} value at the moment that the side shows
+ * @property {boolean} [countsAll] it includes control packets, which real processes do not record
+ */
+
+const none = '–';
+
+/** @type {Record<string, Row['applies']>} */
+const has = {
+  messages: ({ messages }) => messages.length > 0,
+  controlPackets: ({ messages, judged, hasKeys, packets }) =>
+    messages.length > 0 && !judged && !hasKeys && packets.kind.includes(kinds.control),
+  detector: ({ showsDetection, detection, messages }) =>
+    showsDetection && (messages.length === 0 || detection.episodes.length > 0),
+  crash: ({ showsDetection, crashes }) => showsDetection && crashes.size > 0,
+  suspects: (recording) => has.detector(recording) &&
+    (recording.members.probes || recording.detection.episodes.some(({ suspected }) => suspected >= 0)),
+};
+
+/** @type {Row[]} */
+const rows = [{
+  label: 'Time to 50%', applies: has.messages, value: (side) => side.half <= side.t ? side.duration(side.half) : none,
+  explanation: 'When half of the live nodes had the message',
+}, {
+  label: 'Time to 100%', applies: has.messages, value: (side) => side.all <= side.t ? side.duration(side.all) : none,
+  explanation: 'When all live nodes had the message',
+}, {
+  label: 'Longest path', applies: has.messages, value: longestPath,
+  explanation: 'The most hops that a message took from its origin to a node',
+}, {
+  label: 'Packets sent', applies: has.messages, value: ({ now }) => number(now.sent), countsAll: true,
+  explanation: 'All packets that the protocol has sent so far, without those of the membership',
+}, {
+  label: 'Packets per node', applies: has.messages, countsAll: true,
+  value: ({ now, recording }) => (now.sent / recording.n).toFixed(2),
+  explanation: 'The packets sent, divided by the number of nodes',
+}, {
+  label: 'Message copies', applies: has.controlPackets, value: ({ now }) => number(now.copies),
+  explanation: 'The packets that carry a whole message; the others are control packets',
+}, {
+  label: 'Duplicates', applies: has.messages, value: ({ now }) => number(now.duplicates),
+  explanation: 'Copies that arrived at a node that already had the message',
+}, {
+  label: 'Time to suspect', applies: (recording) => has.crash(recording) && has.suspects(recording),
+  value: (side) => delay(side, 'noticed'),
+  explanation: 'From a crash until the first node suspects the crashed node; the mean of all crashes (detect_first)',
+}, {
+  label: 'Time to detect', applies: has.crash, value: (side) => delay(side, 'declared'),
+  explanation: 'From a crash until the first node declares the crashed node dead; the mean of all crashes ' +
+    '(detect_dead)',
+}, {
+  label: 'Last detection', applies: has.crash, value: (side) => delay(side, 'lastDeclared'),
+  explanation: 'From a crash until the last node declares the crashed node dead; the mean of all crashes ' +
+    '(detect_last)',
+}, {
+  label: 'False suspicions', applies: has.suspects,
+  value: ({ recording, t }) => number(countUntil(recording.detection.falseSuspicions, t)),
+  explanation: 'How often a node suspected a live node on its own evidence (false_suspicions)',
+}, {
+  label: 'False positives', applies: has.detector,
+  value: ({ recording, t }) => number(countUntil(recording.detection.falsePositives, t)),
+  explanation: 'How often a node declared a live node dead on its own evidence (false_positives)',
+}];
+
+export class MetricsTable {
+  /** @type {{row: Row, side: Side, cell: HTMLElement}[]} those that have a value */
+  #cells = [];
+  /** @type {HTMLElement} */
+  #remark;
+  /** @type {Side[]} */
+  #sides = [];
+
+  /** @param {HTMLTableElement} table with a head and a body */
+  constructor(table) {
+    this.table = table;
+    this.#remark = element('p', { id: 'remark', className: 'hint' });
+    table.after(this.#remark);
+  }
+
+  /**
+   * show makes the columns for some sides, and hides the rows that apply to none of them.
+   * @param {Side[]} sides
+   * @returns {void}
+   */
+  show(sides) {
+    const heads = sides.map(({ data: { title } }) =>
+      element('th', { className: 'side', scope: 'col', title }, element('span', {}, title)));
+    this.table.tHead.replaceChildren(element('tr', {}, element('td'), ...heads));
+    this.#cells = [];
+    this.#sides = sides;
+    const hasControls = sides.some(({ recording }) => has.controlPackets(/** @type {Recording} */ (recording)));
+    this.table.tBodies[0].replaceChildren(...rows.map((row) => {
+      const cells = sides.map((side) => ({ row, side, cell: element('td', {}, none) }));
+      const applies = (/** @type {{side: Side}} */ { side }) => row.applies(/** @type {Recording} */ (side.recording));
+      const isShown = cells.some(applies);
+      const isUnknown = (/** @type {{side: Side}} */ { side }) => row.countsAll && hasControls && side.data.is_real;
+      const known = cells.filter((cell) => !isUnknown(cell));
+      this.#cells.push(...known.filter((cell) => applies(cell) || isShown && hasValueAnyway(cell)));
+      const head = element('th', { scope: 'row', title: row.explanation }, row.label);
+      return element('tr', { hidden: !isShown }, head, ...cells.map(({ cell }) => cell));
+    }));
+  }
+
+  /** @returns {void} */
+  draw() {
+    this.#cells.forEach(({ row, side, cell }) => setText(cell, row.value(side)));
+    setText(this.#remark, remarkOn(this.#sides));
+  }
+}
+
+/**
+ * @param {Side[]} sides
+ * @returns {string} what the table leaves unsaid at the moment that the sides show
+ */
+function remarkOn(sides) {
+  const recordings = sides.map(({ recording }) => /** @type {Recording} */ (recording));
+  const end = Math.max(...recordings.map((recording) => recording.end));
+  const totals = recordings.map(({ packets }) => packets.kind.length);
+  const goesOn = sides.some(({ t, now, data }, i) => t >= end && now.sent < totals[i] && !data.is_cut && !data.judged);
+  return [
+    recordings.some(has.crash) && 'Detection times count from the crash.',
+    goesOn && recordings.every(has.messages) && 'Nothing new arrives after this, but nodes go on sending. ' +
+      `The whole run has ${totals.map(number).join(' and ')} packets.`,
+  ].filter(Boolean).join(' ');
+}
+
+/**
+ * @param {{row: Row, side: Side}} cell of a row that only the other side needs
+ * @returns {boolean}
+ */
+function hasValueAnyway({ row, side: { recording } }) {
+  return row.applies === has.controlPackets ? recording.messages.length > 0
+    : row.applies === has.detector && recording.showsDetection;
+}
+
+/**
+ * @param {Side} side
+ * @returns {string} the highest hop count, which is unknown if a sender is
+ */
+function longestPath({ now, t, recording }) {
+  if (t < (/** @type {Recording} */ (recording).firstUnknown ?? Infinity)) {
+    return amount(now.hops, 'hop');
+  }
+  return now.hops > 0 ? `at least ${amount(now.hops, 'hop')}` : 'unknown';
+}
+
+/**
+ * @param {Side} side
+ * @param {'noticed' | 'declared' | 'lastDeclared'} step
+ * @returns {string} the mean time from a crash to that step
+ */
+function delay(side, step) {
+  const { detection, round } = side.recording;
+  const mean = detection.meanDelay(step, side.t);
+  if (Number.isNaN(mean)) {
+    return none;
+  }
+  return round ? amount(Math.round(10 * mean / round) / 10, 'round') : side.time(mean);
+}

@@ -1,0 +1,231 @@
+// The figures beside the picture: a table, curves, and the chosen node.
+import { unitFor } from '../base/axis.js';
+import { maxHues, messageColor, themes } from '../base/colors.js';
+import { amount, number } from '../base/words.js';
+import { phiColors } from '../picture/opinions.js';
+import { describeLinks } from '../picture/overlay.js';
+import { Chart } from './charts.js';
+import { MetricsTable } from './metrics.js';
+import { markFuture } from './track.js';
+
+/** @typedef {import('./side.js').Side} Side */
+/** @typedef {import('./charts.js').Line & {value: (t: number, index: number) => number | null}} Curve */
+
+const points = 240; // of each curve
+
+export class Figures {
+  /** @type {Chart[]} */
+  charts = [];
+  /** @type {Chart | undefined} it follows the chosen node */
+  #phiChart;
+  #phiNode = -1;
+  #range = { start: 0, end: 1 };
+
+  /**
+   * @param {HTMLElement} table with a head and a body
+   * @param {HTMLElement} box for the charts
+   */
+  constructor(table, box) {
+    this.table = new MetricsTable(table);
+    this.box = box;
+  }
+
+  /**
+   * show draws the curves of a whole run.
+   * @param {Side[]} sides
+   * @param {{start: number, end: number}} range of the playback
+   * @returns {void}
+   */
+  show(sides, { start, end }) {
+    this.#range = { start, end };
+    this.table.show(sides);
+    [...this.charts, this.#phiChart].forEach((old) => old?.remove());
+    [this.#phiChart, this.#phiNode] = [undefined, -1];
+    this.charts = [...this.#messageCharts(sides), ...this.#detectionCharts(sides)];
+  }
+
+  /**
+   * draw shows the moment that the sides show.
+   * @param {Side[]} sides
+   * @returns {void}
+   */
+  draw(sides) {
+    this.table.draw();
+    markFuture(sides[0].t);
+    const node = phiSubject(sides);
+    if (node !== this.#phiNode) {
+      this.#phiChart?.remove();
+      [this.#phiChart, this.#phiNode] = [node < 0 ? undefined : this.#drawPhi(sides, node), node];
+    }
+  }
+
+  /**
+   * @param {Side[]} sides
+   * @returns {Chart[]}
+   */
+  #messageCharts(sides) {
+    const spreading = sides.filter(({ recording }) => recording.messages.length > 0);
+    if (spreading.length === 0) {
+      return [];
+    }
+    // Detection takes so much longer that the curves of the messages would be vertical lines.
+    const last = Math.max(...spreading.map(({ recording }) => 1.2 * recording.spreadEnd));
+    const end = sides.some(({ recording }) => recording.detection?.lead) && last < this.#range.end / 4 ? last
+      : this.#range.end;
+    const percent = (value) => `${value}%`;
+    const charts = [this.#chart(sides, 'Coverage', coverage(spreading), { range: [0, 100], format: percent }, end)];
+    const { judged, packets } = sides[0].recording;
+    if (!judged || packets.kind.length > 0) {
+      const flying = spreading.map((side) => lineOf(side, (t) => inFlight(side.recording, t)));
+      charts.push(this.#chart(sides, 'Packets in flight', flying, { format: number, isCount: true }, end));
+    }
+    return charts;
+  }
+
+  /**
+   * @param {Side[]} sides
+   * @returns {Chart[]} how many nodes suspect the failed ones and consider them dead, if any does
+   */
+  #detectionCharts(sides) {
+    const detecting = sides.filter(({ recording }) => recording.showsDetection && recording.detection.lead);
+    const ids = new Set(detecting.flatMap(({ recording: { detection, ids: all } }) =>
+      detection.subjects.map((node) => all[node])));
+    const lines = detecting.flatMap((side) => {
+      const { detection } = side.recording;
+      const totals = detection.totals(this.#times(this.#range.end));
+      const { suspect, dead } = themes[side.view.theme];
+      const line = (name, color, field) => ({ ...styleOf(sides, side, name, color), isDashed: field === 'suspect',
+        value: (_, i) => totals[i][field] });
+      return [
+        ...detection.main.some(({ suspected }) => suspected >= 0) ? [line('suspect', suspect, 'suspect')] : [],
+        ...detection.main.some(({ declared }) => declared >= 0) ? [line('consider dead', dead, 'gone')] : [],
+      ];
+    });
+    const title = ids.size === 1 ? `Opinions about node ${[...ids][0]} (nodes)`
+      : `Opinions about ${amount(ids.size, 'node')} (pairs)`;
+    return lines.length > 0 ? [this.#chart(sides, title, lines, { format: number, isCount: true, hasKey: true })] : [];
+  }
+
+  /**
+   * @param {Side[]} sides
+   * @param {number} node
+   * @returns {Chart} the phi that the other nodes have for the node
+   */
+  #drawPhi(sides, node) {
+    const accruing = sides.filter(({ recording }) => recording.detection?.phi.has(node));
+    const lines = accruing.flatMap((side) => ['highest', 'lowest'].map((which) => ({
+      ...styleOf(sides, side, which, phiColors[side.view.theme]), isDashed: which === 'lowest',
+      value: (t) => t <= side.recording.runEnd ? side.recording.detection.phiAt(node, which, t) : null,
+    })));
+    const thresholds = [...new Set(accruing.map(({ recording }) => recording.members.phi.threshold))];
+    const limits = thresholds.map((value) => ({ value, label: `Threshold ${value}` }));
+    const title = `Phi of node ${accruing[0].recording.ids[node]} at the other nodes`;
+    const range = [0, 1.4 * Math.max(...thresholds)];
+    const chart = this.#chart(sides, title, lines, { format: number, range, limits, isTall: true });
+    this.box.prepend(chart.box);
+    return chart;
+  }
+
+  /**
+   * @param {number} end
+   * @returns {number[]} the times at which a curve has its points
+   */
+  #times(end) {
+    const { start } = this.#range;
+    return Array.from({ length: points + 1 }, (_, i) => start + (end - start) * i / points);
+  }
+
+  /**
+   * @param {Side[]} sides
+   * @param {string} title
+   * @param {Curve[]} lines
+   * @param {Partial<import('./charts.js').ChartOptions>} options
+   * @param {number} [end] of its time axis
+   * @returns {Chart}
+   */
+  #chart(sides, title, lines, options, end = this.#range.end) {
+    const times = this.#times(end);
+    const chart = new Chart(this.box, title, { lines, unit: unitFor(sides[0].recording, end), ...options });
+    chart.set(times, ...lines.map((line) => times.map(line.value)));
+    chart.box.style.setProperty('--zoom', (this.#range.end - times[0]) / (end - times[0]));
+    return chart;
+  }
+}
+
+/**
+ * @param {Side[]} sides
+ * @returns {number} the node whose phi to show: the chosen one, or else the first that fails, or else any; or -1
+ */
+function phiSubject(sides) {
+  const detections = sides.map(({ recording }) => recording.detection).filter((each) => each?.phi.size > 0);
+  const failing = detections.map(({ lead, subjects, recording }) =>
+    lead?.node ?? subjects[0] ?? recording.members.pauses[0]?.nodes[0]);
+  const candidates = [sides[0].view.chosen, ...failing, ...detections.map(({ phi }) => phi.keys().next().value)];
+  return candidates.find((node) => detections.some(({ phi }) => phi.has(node))) ?? -1;
+}
+
+/**
+ * @param {Side[]} sides
+ * @param {Side} side
+ * @param {string} name of one of the side's lines in a chart
+ * @param {string} color for that line if there is no other side
+ * @returns {{name: string, color: string}}
+ */
+function styleOf(sides, side, name, color) {
+  return sides.length > 1 ? { name: `${name} (${side.data.title})`, color: side.color } : { name, color };
+}
+
+/**
+ * @param {import('../run/recording.js').Recording} recording
+ * @param {number} t
+ * @returns {number} the packets in flight; in a run with rounds, those that arrive at the end of the round
+ */
+function inFlight(recording, t) {
+  const { round } = recording;
+  return recording.flying(round ? (Math.floor(t / round) + 0.5) * round : t);
+}
+
+function lineOf(side, value) {
+  return { name: side.data.title, color: side.color, value };
+}
+
+// coverage has a line for each side, or for each message of a single side.
+function coverage(sides) {
+  const [{ recording, spread, view }] = sides;
+  if (sides.length > 1 || recording.messages.length === 1) {
+    return sides.map((side) => lineOf(side, (t) => 100 * side.spread.at(t).coverage));
+  }
+  return recording.messages.slice(0, maxHues).map(({ text, color }, i) => (
+    { name: text, color: color?.[view.theme] ?? messageColor(i), value: (t) => 100 * spread.coverageOf(i, t) }
+  ));
+}
+
+/**
+ * @param {import('./side.js').Side} side
+ * @param {number} node
+ * @returns {string} how the node got the message, and whether it is Byzantine or holds a changed text
+ */
+export function describeNode(side, node) {
+  const facts = [describeDelivery(side, node), ...side.recording.audience.describe(node, side.t)].join('; ');
+  return [facts, describeLinks(side, node)].filter((line) => line).join('\n');
+}
+
+// describeDelivery says how a node got the message, or the last one of several.
+function describeDelivery(side, node) {
+  const { t, recording, recording: { deliveries, messages } } = side;
+  const last = recording.deliveryOf(node, -1, t);
+  if (recording.down(t).includes(node)) {
+    return 'crashed';
+  }
+  if (last < 0) {
+    return messages.length > 0 ? 'not reached yet' : 'live';
+  }
+  const message = deliveries.message[last];
+  const name = messages.length > 1 ? messages[message].text : 'the message';
+  if (messages[message].key && deliveries.from[last] < 0 && messages[message].origin !== node) {
+    return `holds ${messages[message].text}`;
+  }
+  const path = recording.path(node, t, message).map((index) => recording.names?.[index] || recording.ids[index]);
+  const way = `after ${amount(path.length - 1, 'hop')}: ${path.join(' → ')}`;
+  return path.length > 1 ? `received ${name} at ${side.time(deliveries.at[last])} ${way}` : `origin of ${name}`;
+}

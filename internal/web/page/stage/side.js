@@ -1,0 +1,127 @@
+// One side of the picture: a network, and in large figures how many of its nodes have the message.
+import { element } from '../base/dom.js';
+import { amount } from '../base/words.js';
+import { placeOnEarth } from '../picture/geo.js';
+import { circle, rings } from '../picture/rings.js';
+import { View } from '../picture/view.js';
+import { JudgedRecording } from '../run/judged.js';
+import { Recording } from '../run/recording.js';
+import { Caption } from './caption.js';
+import { Spread } from './spread.js';
+
+const maps = new Map(); // by network: two sides often have the same one, and so has the next run
+const regular = ['grid', 'torus', 'tree', 'line', 'circular', 'star', 'smallworld'];
+const maxOnCircle = 100; // nodes
+
+export class Side {
+  color = ''; // that tells it from the other side
+
+  constructor(data) {
+    this.data = data;
+    this.recording = data.judged ? new JudgedRecording(data) : new Recording(data);
+    this.about = `${data.topology ?? data.kind}, ${amount(data.ids.length, 'node')}, seed ${data.seed}`;
+    const canvas = element('canvas', { role: 'img', tabIndex: 0 });
+    this.texts = new Caption(this, canvas);
+    this.caption = this.texts.box;
+    this.box = element('figure', {}, canvas, this.texts.alternative, this.caption);
+    this.view = new View(canvas, this.recording);
+    this.spread = new Spread(this.recording);
+    this.half = this.spread.timeTo(50);
+    this.all = this.spread.timeTo(100);
+    this.resized = new ResizeObserver(() => {
+      const { offsetLeft, offsetTop, offsetWidth, offsetHeight } = this.caption;
+      this.view.reserved = { width: offsetLeft + offsetWidth, height: offsetTop + offsetHeight };
+      this.view.resize();
+    });
+    this.resized.observe(this.box);
+    this.resized.observe(this.caption);
+  }
+
+  // stops returns when something arrived, or members changed. With hops it returns when all have it that ever
+  // get it over one hop, over two, and so on; or the rounds.
+  stops(hops) {
+    const { deliveries: { at, hop }, round, end, members } = this.recording;
+    if (!hops) {
+      return at.concat(members?.turns ?? []);
+    }
+    if (round) {
+      return Array.from({ length: end / round + 1 }, (_, i) => i * round);
+    }
+    const known = hop.map((count, i) => [count, at[i]]).filter(([count]) => count >= 0);
+    return Object.values(Object.fromEntries(known)); // the last one of each
+  }
+
+  // usualLayout is a map where one can read it: for few nodes, for regular networks, and on the Earth.
+  get usualLayout() {
+    return this.recording.n <= 100 || regular.includes(this.data.kind) || this.data.coordinates ? 'map' : 'rings';
+  }
+
+  // place puts the nodes where they were before, or else where the layout wants them.
+  async place(layout, ask, places) {
+    this.layout = layout;
+    this.places = places ?? (layout === 'map' ? await this.map(ask) : rings(this.recording));
+    this.view.place(this.places, layout);
+  }
+
+  /**
+   * map puts the nodes at their coordinates, on a circle if each knows all others, or else where gossip plot
+   * does. That it asks the server, and makes a part of the data: a saved page needs it.
+   * @param {(path: string, body: object) => Promise<import('../picture/view.js').Places>} ask
+   * @returns {Promise<import('../picture/view.js').Places>}
+   */
+  async map(ask) {
+    const { kind, seed, groups, ids, edges, coordinates, members } = this.data;
+    if (coordinates) {
+      return placeOnEarth(coordinates, edges ?? []);
+    }
+    if (members?.full_view && ids.length <= maxOnCircle) {
+      return circle(ids.length);
+    }
+    const network = { kind, seed, groups, ids, edges };
+    if (this.data.members && kind === 'line') {
+      network.kind = 'circular'; // on a line all links would lie on each other
+    }
+    const key = JSON.stringify(network);
+    if (!this.data.map && !maps.has(key)) {
+      maps.set(key, ask('/map', network));
+      maps.get(key).catch(() => maps.delete(key)); // to ask again
+    }
+    return this.data.map ??= await maps.get(key);
+  }
+
+  // time writes a moment: rounds where the run has them, and in a judged run as its reasons and faults do.
+  time(t) {
+    const { round, judged, decimals } = this.recording;
+    if (round) {
+      return `round ${Math.floor(t / round)}`;
+    }
+    return judged ? `${(t / 1e6).toFixed(decimals)}s` : timeText(t);
+  }
+
+  /**
+   * @param {number} t a moment
+   * @returns {string} how long it took until then; in a judged run, since a client submitted the value
+   */
+  duration(t) {
+    const { judged, messages, firstUnknown } = this.recording;
+    if (!judged) {
+      return this.time(t);
+    }
+    const bound = firstUnknown <= t ? 'at most ' : ''; // an arrival from an unknown sender may have been earlier
+    return bound + timeText(t - messages[0].at);
+  }
+
+  draw(t) {
+    this.t = t;
+    this.now = this.spread.at(t);
+    this.view.draw(t);
+    this.texts.draw(t);
+  }
+
+  remove() {
+    this.resized.disconnect();
+    this.box.remove();
+  }
+}
+
+const timeText = (t) => t < 1e6 ? `${(t / 1e3).toFixed(1)} ms` : `${(t / 1e6).toFixed(2)} s`;
