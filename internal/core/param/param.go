@@ -66,29 +66,29 @@ const (
 	AlwaysZero
 )
 
-// NewInteger declares an integer from least to most. The preset is its default, as a user would type it.
-func NewInteger(name, preset string, least, most int64, doc, source string) Param {
-	return Param{Name: name, Type: Integer, Min: least, Max: most, Default: preset, Doc: doc, Source: source}
+// NewInteger declares an integer from least to most. The byDefault is its default, as a user would type it.
+func NewInteger(name, byDefault string, least, most int64, doc, source string) Param {
+	return Param{Name: name, Type: Integer, Min: least, Max: most, Default: byDefault, Doc: doc, Source: source}
 }
 
 // NewDuration declares a duration from 10 ms to an hour.
-func NewDuration(name, preset, doc, source string) Param {
+func NewDuration(name, byDefault, doc, source string) Param {
 	return Param{Name: name, Type: Duration, Min: int64(10 * time.Millisecond), Max: int64(time.Hour),
-		Default: preset, Doc: doc, Source: source}
+		Default: byDefault, Doc: doc, Source: source}
 }
 
 // one is the number that a Fraction and a Number have for 1.
 const one = 1_000_000_000
 
 // NewFraction declares a number from 0 to 1.
-func NewFraction(name, preset, doc, source string) Param {
-	return Param{Name: name, Type: Fraction, Max: one, Default: preset, Doc: doc, Source: source}
+func NewFraction(name, byDefault, doc, source string) Param {
+	return Param{Name: name, Type: Fraction, Max: one, Default: byDefault, Doc: doc, Source: source}
 }
 
 // NewNumber declares a decimal number from least to most. It is kept with nine decimal places.
-func NewNumber(name, preset string, least, most float64, doc, source string) Param {
+func NewNumber(name, byDefault string, least, most float64, doc, source string) Param {
 	return Param{Name: name, Type: Number, Min: int64(math.Round(least * one)), Max: int64(math.Round(most * one)),
-		Default: preset, Doc: doc, Source: source}
+		Default: byDefault, Doc: doc, Source: source}
 }
 
 // NewBoolean declares a boolean that is true by default.
@@ -213,9 +213,9 @@ func (p Param) Parse(text string) (int64, bool) {
 
 // IsDefault reports whether a text has the value of the default.
 func (p Param) IsDefault(text string) bool {
-	preset, _ := p.Parse(p.Default)
+	byDefault, _ := p.Parse(p.Default)
 	v, ok := p.Parse(text)
-	return ok && v == preset
+	return ok && v == byDefault
 }
 
 // Format is the inverse of Parse. It writes equal values in the same way.

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/transform"
 
 	"gossip/internal/files/textfile"
@@ -128,7 +127,7 @@ func (l *latin1Fallback) Transform(dst, src []byte, atEOF bool) (written, read i
 		}
 		r, size := utf8.DecodeRune(src[read:])
 		if r == utf8.RuneError && size == 1 {
-			r, l.used = charmap.Windows1252.DecodeByte(src[read]), true
+			r, l.used = fromWindows1252(src[read]), true
 		}
 		if written+utf8.RuneLen(r) > len(dst) {
 			return written, read, transform.ErrShortDst
@@ -137,4 +136,13 @@ func (l *latin1Fallback) Transform(dst, src []byte, atEOF bool) (written, read i
 		read += size
 	}
 	return written, read, nil
+}
+
+// fromWindows1252 decodes a byte. Package charmap would add the tables of all its encodings to each node process.
+func fromWindows1252(b byte) rune {
+	const from0x80 = "€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd‘’“”•–—˜™š›œ\ufffdžŸ"
+	if b >= 0x80 && b < 0xa0 {
+		return []rune(from0x80)[b-0x80]
+	}
+	return rune(b)
 }

@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -25,23 +24,6 @@ const sectionAnnotation = "gossip_section"
 // SectionOf returns the section of a flag, or "" if it is no setting.
 func SectionOf(f *pflag.Flag) Section {
 	return Section(strings.Join(f.Annotations[sectionAnnotation], ""))
-}
-
-func declare(fs *pflag.FlagSet, c Command, row Row) *Flag {
-	f := &Flag{Row: row.in(c), command: c}
-	if f.Default != "" {
-		f.Values, _ = f.parse(f.Default) // a test checks the defaults
-	}
-	f.declared = fs.VarPF(cmp.Or[pflag.Value](f.Var, f), f.Name, f.Short, f.Help)
-	f.declared.Hidden = !f.For.Has(c)
-	f.declared.Annotations = map[string][]string{sectionAnnotation: {string(f.Section)}}
-	if f.isSwitch() {
-		f.declared.NoOptDefVal = "true"
-	}
-	if f.isSwitch() && !f.IsList() {
-		f.declared.DefValue = "false"
-	}
-	return f
 }
 
 // Key returns the name of the setting in results.

@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -29,21 +30,39 @@ type Given struct {
 // has declared already keeps its own meaning.
 func Bind(fs *pflag.FlagSet, c Command, more ...Row) *Given {
 	g := &Given{Command: c, FlagSet: fs}
-	rows := slices.Concat(table(), more)
+	rows := slices.Clip(table())
+	for i := range more {
+		rows = append(rows, &more[i])
+	}
 	for _, section := range Sections() {
 		for _, row := range rows {
-			if row.Section != section || fs.Lookup(row.Name) != nil {
-				continue
-			}
-			if row.Name == paramFlag {
-				row.Var = &g.Params
-			}
-			if row.For.Has(c) || AllDrivers.Has(c) && AllDrivers.Has(row.For) {
-				g.All = append(g.All, declare(fs, c, row))
+			isBound := row.For.Has(c) || AllDrivers.Has(c) && AllDrivers.Has(row.For)
+			if row.Section == section && isBound && fs.Lookup(row.Name) == nil {
+				g.All = append(g.All, g.declare(row))
 			}
 		}
 	}
 	return g
+}
+
+func (g *Given) declare(row *Row) *Flag {
+	f := &Flag{Row: row.in(g.Command), command: g.Command}
+	if f.Name == paramFlag {
+		f.Var = &g.Params
+	}
+	if f.Default != "" {
+		f.Values, _ = f.parse(f.Default) // a test checks the defaults
+	}
+	f.declared = g.FlagSet.VarPF(cmp.Or[pflag.Value](f.Var, f), f.Name, f.Short, f.Help)
+	f.declared.Hidden = !f.For.Has(g.Command)
+	f.declared.Annotations = map[string][]string{sectionAnnotation: {string(f.Section)}}
+	if f.isSwitch() {
+		f.declared.NoOptDefVal = "true"
+	}
+	if f.isSwitch() && !f.IsList() {
+		f.declared.DefValue = "false"
+	}
+	return f
 }
 
 // Flag returns the flag of a setting, or nil if the command has none.

@@ -2,7 +2,6 @@ package settings
 
 import (
 	"cmp"
-	"slices"
 	"sync"
 
 	"github.com/spf13/pflag"
@@ -145,8 +144,17 @@ func InSection(section Section, rows []Row) []Row {
 }
 
 // table returns all rows. Their order is that of the help, and of the settings in JSON and CSV.
-var table = sync.OnceValue(func() []Row {
-	return slices.Concat(InSection(ProtocolSection, protocolRows()), InSection(LinkSection, linkRows()),
-		InSection(WorkloadSection, slices.Concat(messageRows(), otherWorkRows())),
-		InSection(StorageSection, storageRows()))
+var table = sync.OnceValue(func() (all []*Row) {
+	add := func(section Section, groups ...[]Row) { // without copies, which each node process would pay for
+		for _, rows := range groups {
+			for i := range InSection(section, rows) {
+				all = append(all, &rows[i])
+			}
+		}
+	}
+	add(ProtocolSection, protocolRows())
+	add(LinkSection, delayRows(), packetRows(), roundRows())
+	add(WorkloadSection, scheduleRows(), contentRows(), otherWorkRows())
+	add(StorageSection, storageRows())
+	return all
 })

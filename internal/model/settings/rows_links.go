@@ -1,10 +1,5 @@
 package settings
 
-import "slices"
-
-// linkRows returns the settings of the links.
-func linkRows() []Row { return slices.Concat(delayRows(), packetRows(), roundRows()) }
-
 // delayRows returns the settings for how long a packet takes.
 func delayRows() []Row {
 	const distributions = "one-way packet `delay`: constant (10ms), uniform (5ms..20ms), exponential (exp:10ms), " +

@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"slices"
 	"strconv"
 
 	"gossip/internal/base/text"
@@ -11,9 +10,6 @@ import (
 
 // MaxMessages limits the messages of a run.
 const MaxMessages = 1_000_000
-
-// messageRows returns the settings of the messages.
-func messageRows() []Row { return slices.Concat(scheduleRows(), contentRows()) }
 
 // scheduleRows returns the settings for when and where messages are published.
 func scheduleRows() []Row {

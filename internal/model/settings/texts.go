@@ -28,10 +28,9 @@ func (n *Network) texts() (texts []param.Setting) {
 
 // storedRow returns the row with a name, if it has a Get.
 func storedRow(name string) (*Row, bool) {
-	rows := table()
-	for i := range rows {
-		if rows[i].Name == name {
-			return &rows[i], rows[i].Get != nil
+	for _, row := range table() {
+		if row.Name == name {
+			return row, row.Get != nil
 		}
 	}
 	return nil, false
