@@ -31,9 +31,10 @@ func (n *Network) SetLinks(ctx context.Context, links link.Settings, names ...st
 // ignoresNewConditions reports whether a node runs an earlier release, which shows in the links of its status.
 func (n *Network) ignoresNewConditions(ctx context.Context) bool {
 	infos, _ := n.snapshots(context.WithoutCancel(ctx), n.record.IDs()) // only ctx could fail it
+	wanted := link.NewModel(n.record.Links(), nil)
 	isIgnored := func(p wire.PeerStatus) bool {
 		_, isRecorded := n.record.Position(p.ID)
-		return isRecorded && p.NewConditions == wire.NewConditions{}
+		return isRecorded && p.NewConditions != wanted.Wire(0, 1).NewConditions
 	}
 	return slices.ContainsFunc(infos, func(info NodeInfo) bool {
 		return slices.ContainsFunc(info.Status.Peers, isIgnored)

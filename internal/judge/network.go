@@ -58,7 +58,7 @@ func (p *packet) crossesLink() bool { return p.from != nil && p.to != nil && p.f
 
 // conditions returns those of a packet that crosses a link.
 func (n *network) conditions(p *packet) link.Conditions {
-	return n.model.Conditions(p.from.id-1, p.to.id-1)
+	return *n.model.Conditions(p.from.id-1, p.to.id-1)
 }
 
 func (h *host) prepareNetwork() {

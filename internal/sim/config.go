@@ -171,13 +171,8 @@ func (c Config) validateTopic() error {
 }
 
 func validateLinks(n link.Settings, r settings.Rounds) error {
-	for _, p := range []struct {
-		name  string
-		value float64
-	}{{"loss", n.Loss}, {"duplicate", n.Duplicate}} {
-		if !(p.value >= 0 && p.value <= 1) { // also if it is NaN
-			return fmt.Errorf("%s must be a probability from 0 to 1, not %v", p.name, p.value)
-		}
+	if err := n.Validate(); err != nil {
+		return err
 	}
 	if n.Bandwidth < 0 || r.ConnectionLimit < 0 || r.Hunt < 0 {
 		return errors.New("bandwidth, connection limit and hunt cannot be negative")

@@ -78,7 +78,7 @@ func (f *faults) gone(i uint32, breakCount uint32) bool {
 
 // blocks reports whether packets from one node to the other are lost now.
 func (f *faults) blocks(from, to uint32) bool {
-	return f.isEitherSilent(from, to) || f.sim.links.HasRules() && f.sim.links.conditions(from, to).Drops()
+	return f.isEitherSilent(from, to) || f.sim.links.HasRules() && f.sim.links.Conditions(int(from), int(to)).Drops()
 }
 
 func (f *faults) isEitherSilent(a, b uint32) bool {
@@ -285,7 +285,8 @@ func (b *linkBreak) names(i uint32) bool { return b.links.Names(int(i)) }
 
 // linkDown reports whether a link is down. A cut does not bring it down, because no node notices a cut.
 func (f *faults) linkDown(from, to uint32) bool {
-	return f.dead[from] || f.dead[to] || f.sim.links.HasRules() && f.sim.links.conditions(from, to).IsSeparated
+	return f.dead[from] || f.dead[to] || f.sim.links.HasRules() &&
+		f.sim.links.Conditions(int(from), int(to)).IsSeparated
 }
 
 // notify tells live nodes that their links to peers went up or down.

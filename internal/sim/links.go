@@ -85,8 +85,7 @@ func (l *links) prepare(s *simulation) {
 		lastArrival: l.lastArrival, busyUntil: l.busyUntil, lastBatch: l.lastBatch,
 		lingers: cfg.Protocol.Linger() > 0,
 	}
-	sameLatency := l.HasFixedLatency() || l.PerLink
-	l.keepOrder = !l.Datagrams && !cfg.Rounds.Synchronous && (!sameLatency || len(cfg.Faults) > 0)
+	l.keepOrder = !l.Datagrams && !cfg.Rounds.Synchronous && (l.CanReorder() || len(cfg.Faults) > 0)
 	directions := len(adj)
 	if first == nil {
 		directions = -1
@@ -120,8 +119,6 @@ func (l *links) joinsBatch(from, to uint32, now int64) bool {
 	return joins
 }
 
-func (l *links) conditions(from, to uint32) link.Conditions { return l.Conditions(int(from), int(to)) }
-
 // draw reports whether something happens that has a probability. For 0, it takes no random number.
 func (l *links) draw(probability float64) bool {
 	return probability > 0 && l.random.Uint64()>>1 < uint64(probability*(1<<63))
@@ -143,7 +140,7 @@ func (l *links) arrivalTime(from, to uint32, now int64) int64 {
 	}
 	delay := l.latency(from, to)
 	if l.HasRules() {
-		delay = timesThousandths(delay, int64(float64(l.conditions(from, to).Factor*1000)+0.5))
+		delay = timesThousandths(delay, int64(float64(l.Conditions(int(from), int(to)).Factor*1000)+0.5))
 	}
 	if delay > int64(1<<62)-now {
 		delay = int64(1<<62) - now // later than any run ends

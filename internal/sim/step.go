@@ -119,7 +119,7 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 	if hasUplink {
 		carrier, s.links.priority = &s.uplinks, p.Priority()
 	}
-	c := s.links.conditions(from, to)
+	c := s.links.Conditions(int(from), int(to))
 	if s.faults.isEitherSilent(from, to) || c.Drops() || s.links.draw(c.Loss) {
 		if hasUplink {
 			s.uplinks.enqueue(from, to, noPacket) // it uses the upload before it is lost
@@ -133,7 +133,7 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 		p = s.passThroughWire(from, to, p)
 	}
 	carrier.carry(from, to, p)
-	if s.links.draw(c.Duplicate) {
+	if s.links.draw(s.links.Conditions(int(from), int(to)).Duplicate) {
 		s.tally.countDuplicate(p)
 		s.observe(Doubled, from, to, p)
 		carrier.carry(from, to, p)

@@ -8,8 +8,10 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
 
@@ -100,6 +102,8 @@ type TraceHeader struct {
 	Datagrams bool    `json:"datagrams,omitempty"`
 	ZoneSizes []int   `json:"zone_sizes,omitempty"`
 
+	Links map[string]string `json:"links,omitempty"` // all other link settings, as their flags take them
+
 	Messages int `json:"messages"` // number of texts to publish
 	Faults   int `json:"faults"`   // number of changes by faults
 
@@ -141,6 +145,12 @@ func describeNetwork(graph *topology.Graph, spec topology.Spec, network link.Set
 		Topology: spec.Kind, Values: spec.Values, Path: spec.Path, File: spec.File, ZoneSizes: spec.ZoneSizes,
 		PerLink: network.PerLink, Loss: network.Loss, Duplicate: network.Duplicate,
 		Bandwidth: network.Bandwidth, Datagrams: network.Datagrams, Texts: network.Texts(),
+	}
+	own := link.Settings{Latency: network.Latency, Between: network.Between, Jitter: network.Jitter,
+		Processing: network.Processing, Uploads: network.Uploads, Loss: network.Loss, Duplicate: network.Duplicate}
+	hasField := func(s param.Setting) bool { return slices.Contains(settings.LinkTexts(own), s) }
+	if others := slices.DeleteFunc(settings.LinkTexts(network), hasField); len(others) > 0 {
+		h.Links = param.ByName(others)
 	}
 	names := nodename.FromFile(graph.FileInfo())
 	if encoded, _ := json.Marshal(names); len(encoded) <= maxHeaderNames { // texts and integers cannot fail

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"net/http"
 	"os"
+	"strings"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/web/lesson"
@@ -33,7 +34,7 @@ func NewHandler(o Options) http.Handler {
 		panic(err) // the files are in the program
 	}
 	mux := http.NewServeMux()
-	mux.Handle("GET /", http.FileServerFS(page))
+	mux.Handle("GET /", withoutFolders(http.FileServerFS(page)))
 	mux.HandleFunc("GET /catalog.js", serveCatalog)
 	mux.Handle("POST /run", JSONHandler(o.run))
 	mux.Handle("POST /replay", JSONHandler(o.replay))
@@ -47,6 +48,18 @@ func NewHandler(o Options) http.Handler {
 		o.AddRoutes(mux)
 	}
 	return guard(o.Token, mux)
+}
+
+// withoutFolders keeps a file server from listing folders, some of which have the names of routes.
+func withoutFolders(files http.Handler) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		if info, err := fs.Stat(assets, "page"+strings.TrimSuffix(r.URL.Path, "/")); err == nil && info.IsDir() &&
+			r.URL.Path != "/" {
+			http.NotFound(w, r)
+			return
+		}
+		files.ServeHTTP(w, r)
+	}
 }
 
 // JSONHandler makes a handler of a function that returns what is sent as JSON.

@@ -165,8 +165,10 @@ func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *sett
 // checkFaultArgs checks that the arguments of gossip fault go with its link settings and with --for.
 func checkFaultArgs(args []string, links []string, timed bool) error {
 	text := strings.Join(args, " ")
-	switch {
-	case len(args) > 1 && !fault.IsLinkSetting(args[0]): // for those, the parser has the better hint
+	switch err := settings.CheckFaultNames(text); {
+	case err != nil:
+		return err
+	case len(args) > 1:
 		return problem.Usagef("the fault must be a single argument, but there are %d", len(args)).
 			WithHint("quote it, which also protects | and > from the shell: gossip fault '" +
 				strings.ReplaceAll(text, "'", `'\''`) + "'")

@@ -36,6 +36,7 @@ func TestEverySettingInEveryCommand(t *testing.T) {
 		"--membership=hyparview",
 		"--messages=4", "--messages=4 --rate=5", "--messages=0", "--write=set\u00a0a\u00a0b",
 		"--upload=2MB --urgent=100%",
+		"--latency=3ms", "--loss=1%",
 		"--upload=2MB", "--compress --size=2KB", "--protocol=pushsum", "--protocol=learning --data=other.csv",
 	}
 	for commands, receive := range map[settings.Command]receiver{

@@ -118,7 +118,10 @@ const schedulingDelay = 20 * time.Millisecond
 // withIrregularLatency returns a run whose packets overtake each other and the protocol's timers, as they can
 // between real processes.
 func withIrregularLatency(cfg sim.Config) sim.Config {
-	cfg.Network.Latency = link.Exponential(max(cfg.Network.LongestLatency(), schedulingDelay))
+	n := cfg.Network
+	usual := link.Settings{Latency: n.Latency, Between: n.Between, Table: n.Table, Jitter: n.Jitter,
+		Processing: n.Processing}
+	cfg.Network.Latency = link.Exponential(max(usual.LongestLatency(), schedulingDelay))
 	cfg.Network.Between, cfg.Network.Table = link.Latency{}, nil
 	return cfg
 }

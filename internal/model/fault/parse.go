@@ -74,9 +74,6 @@ func parse(text string, f Fault) (_ Fault, err error) {
 	if len(fields) == 0 {
 		return f, refuse("write a fault such as 'crash 30% at 2s'", "the fault is empty")
 	}
-	if IsLinkSetting(fields[0]) && !slices.Contains(fields, keyBy) { // with a factor, slow was meant
-		return f, linkSettingError(fields)
-	}
 	kind, err := LookupKind(strings.ToLower(fields[0]))
 	if err != nil {
 		return f, err
@@ -115,26 +112,6 @@ func parse(text string, f Fault) (_ Fault, err error) {
 		err = kind.parseInterval(&f, values)
 	}
 	return f, err
-}
-
-// IsLinkSetting reports whether a word names a setting of all links, which is a flag and not a kind of fault.
-func IsLinkSetting(word string) bool {
-	settings := []string{"latency", "latency-between", "loss", "duplicate", "upload", "processing-delay"}
-	return slices.Contains(settings, strings.ToLower(word))
-}
-
-// linkSettingError points from a fault such as "loss 5%" to the flag.
-func linkSettingError(fields []string) error {
-	name, value := strings.ToLower(fields[0]), "50ms"
-	if len(fields) == 2 {
-		value = fields[1]
-	} else if name == "loss" || name == "duplicate" {
-		value = "5%"
-	} else if name == "upload" {
-		value = "10MB"
-	}
-	return refuse(fmt.Sprintf("use the flag instead: --%s %s", name, value),
-		"%s is a setting of the links, not a kind of fault", name)
 }
 
 // untilKeyword joins the fields before the first keyword, and returns the others.

@@ -8,13 +8,13 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// Model has the settings of the links, and the rules that are in force.
+// Model has the settings of the links, and the rules that are in force. It is for one goroutine at a time.
 type Model struct {
 	Settings
 	zones                  []int
-	within, across, jitter Sampler // for nodes of one zone, of different zones, and with a time in the table
-	base                   Conditions
-	rules                  []Rule // in the order in which they began
+	within, across, jitter Sampler    // for nodes of one zone, of different zones, and with a time in the table
+	base, result           Conditions // without rules, and of the last call
+	rules                  []Rule     // in the order in which they began
 }
 
 // NewModel returns a model without rules. zones has the zone of each node by index, or is nil.
@@ -50,15 +50,24 @@ func (m *Model) Delay(from, to int) (time.Duration, *Sampler) {
 	return 0, &m.within
 }
 
-// Conditions returns what the settings and the rules do to a packet from one node to another.
-func (m *Model) Conditions(from, to int) Conditions {
-	c := m.base
+// Conditions returns what the settings and the rules do to a packet from one node to another. The result is valid
+// until the next call, and must not be changed: the simulator asks for each packet, and a copy would slow it.
+func (m *Model) Conditions(from, to int) *Conditions {
+	if len(m.rules) == 0 {
+		return &m.base
+	}
+	return m.applyRules(from, to)
+}
+
+func (m *Model) applyRules(from, to int) *Conditions {
+	c := &m.result
+	*c = m.base
 	for i := range m.rules {
 		if r := &m.rules[i]; r.Links.Has(from, to) {
 			if !c.Drops() {
 				c.Cause = r.Number
 			}
-			c = r.Effect(c, r.Amount)
+			r.Effect(c, r.Amount)
 		}
 	}
 	return c

@@ -21,7 +21,7 @@ func TestRulesCombine(t *testing.T) {
 	assert.Equal(t, wire.Conditions{Latency: "3ms", Loss: 1, NewConditions: twice}, m.Wire(0, 1))
 	assert.Equal(t, wire.Conditions{Latency: "3ms", Loss: 0.1, NewConditions: twice}, m.Wire(1, 0))
 	assert.Equal(t, wire.Conditions{Latency: "2s", Loss: 0.1, Separated: true, NewConditions: twice}, m.Wire(2, 0))
-	assert.Equal(t, Conditions{Loss: 0.1, Duplicate: 0.2, Factor: 2, IsCut: true, IsSeparated: true, Cause: 1},
+	assert.Equal(t, &Conditions{Loss: 0.1, Duplicate: 0.2, Factor: 2, IsCut: true, IsSeparated: true, Cause: 1},
 		m.Conditions(0, 2))
 	m.End(1)
 	assert.Equal(t, 2, m.Conditions(0, 2).Cause)

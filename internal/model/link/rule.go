@@ -14,26 +14,17 @@ type Rule struct {
 	Amount float64 // for the effect
 }
 
-// An Effect returns the conditions of a link with a rule applied. The row of a fault in fault.Kinds names it.
-type Effect func(c Conditions, amount float64) Conditions
+// An Effect applies a rule to the conditions of a link. The row of a fault in fault.Kinds names it.
+type Effect func(c *Conditions, amount float64)
 
 // Cut drops all packets, while the link stays up.
-func Cut(c Conditions, _ float64) Conditions {
-	c.IsCut = true
-	return c
-}
+func Cut(c *Conditions, _ float64) { c.IsCut = true }
 
 // Separate takes the link down.
-func Separate(c Conditions, _ float64) Conditions {
-	c.IsSeparated = true
-	return c
-}
+func Separate(c *Conditions, _ float64) { c.IsSeparated = true }
 
 // Slow multiplies the latency. Of several factors, the largest counts.
-func Slow(c Conditions, factor float64) Conditions {
-	c.Factor = max(c.Factor, factor)
-	return c
-}
+func Slow(c *Conditions, factor float64) { c.Factor = max(c.Factor, factor) }
 
 // A Set is some directions of links. It also answers for nodes that join later, which no list names.
 type Set struct {

@@ -1,6 +1,8 @@
 package link
 
 import (
+	"cmp"
+	"fmt"
 	"time"
 
 	"gossip/internal/core/wire"
@@ -22,6 +24,18 @@ type Settings struct {
 	Uploads    *Uploads // nil: unlimited
 }
 
+// Validate refuses probabilities that are none.
+func (s Settings) Validate() error {
+	return cmp.Or(checkProbability("loss", s.Loss), checkProbability("duplicate", s.Duplicate))
+}
+
+func checkProbability(name string, p float64) error {
+	if !(p >= 0 && p <= 1) { // also if it is NaN
+		return fmt.Errorf("%s must be a probability from 0 to 1, not %v", name, p)
+	}
+	return nil
+}
+
 // LongestLatency returns a time that hardly a packet exceeds once it has left its sender, see
 // Latency.Longest.
 func (s Settings) LongestLatency() time.Duration {
@@ -32,7 +46,8 @@ func (s Settings) LongestLatency() time.Duration {
 	return longest + s.Processing.Longest()
 }
 
-// IsPlain reports whether the links only add latency: nothing loses, duplicates or queues a packet.
+// IsPlain reports whether the links only add latency: nothing loses, duplicates or queues a packet. The simulator
+// then takes a faster path. A setting that is not listed here turns that off.
 func (s Settings) IsPlain() bool {
 	return s == Settings{Latency: s.Latency, Between: s.Between, PerLink: s.PerLink, Datagrams: s.Datagrams,
 		Table: s.Table, Jitter: s.Jitter, Processing: s.Processing}
@@ -41,10 +56,14 @@ func (s Settings) IsPlain() bool {
 // LosesPackets reports whether packets can be lost without a fault.
 func (s Settings) LosesPackets() bool { return s.Loss > 0 }
 
-// HasFixedLatency reports whether no latency is random.
+// HasFixedLatency reports whether all distributions are constants.
 func (s Settings) HasFixedLatency() bool {
 	return s.Latency.Fixed() && s.Between.Fixed() && s.Jitter.Fixed()
 }
+
+// CanReorder reports whether packets on one link can take different times without a fault. Only then does the
+// simulator have to keep them in order.
+func (s Settings) CanReorder() bool { return !s.HasFixedLatency() && !s.PerLink }
 
 // HasDelays reports whether a setting is about time, and so has no meaning in synchronous rounds.
 func (s Settings) HasDelays() bool {
@@ -62,7 +81,7 @@ type Conditions struct {
 }
 
 // Drops reports whether no packet arrives. A driver draws no loss then.
-func (c Conditions) Drops() bool { return c.IsCut || c.IsSeparated }
+func (c *Conditions) Drops() bool { return c.IsCut || c.IsSeparated }
 
 // conditions returns those of a link to which no rule applies.
 func (s Settings) conditions() Conditions {
@@ -70,7 +89,7 @@ func (s Settings) conditions() Conditions {
 }
 
 // toWire returns the conditions as a real node gets them, for which a cut is a certain loss.
-func (c Conditions) toWire() wire.Conditions {
+func (c *Conditions) toWire() wire.Conditions {
 	w := wire.Conditions{Loss: c.Loss, Separated: c.IsSeparated}
 	w.Duplicate = c.Duplicate
 	if c.IsCut {

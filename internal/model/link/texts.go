@@ -1,7 +1,7 @@
 package link
 
 // Texts has the optional delays and limits of a network as their flags take them, for results.
-// Later settings are only in settings.Network.Texts.
+// A new setting needs no field here: results get its text from its row.
 type Texts struct {
 	Between    string `json:"latency_between,omitempty"`
 	Table      string `json:"latency_table,omitempty"` // see Table.Source

@@ -3,6 +3,8 @@ package settings
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 
 	"gossip/internal/base/problem"
 )
@@ -27,12 +29,31 @@ func CountUnmet(needs []*Need, what string, points []*Network) (count int, first
 	return count, first
 }
 
-// CheckCommand refuses the given settings that the command cannot carry out.
+// CheckCommand refuses the given settings that a command of AllDrivers cannot carry out.
 func (g *Given) CheckCommand() error {
 	for _, f := range g.All {
 		if f.isGiven() && !f.For.Has(g.Command) && !f.isNeutral() {
 			return problem.Usagef("gossip %v does not support --%s", g.Command, f.Name).
 				WithHint(fmt.Sprintf("remove the setting, or use gossip %v", f.For&AllDrivers))
+		}
+	}
+	return CheckFaultNames(g.Flag("fault").Texts()...)
+}
+
+// CheckFaultNames points from a fault such as "loss 5%" to the flag.
+func CheckFaultNames(faults ...string) error {
+	for _, f := range faults {
+		words := strings.Fields(f)
+		if len(words) == 0 || slices.Contains(words, "by") { // with a factor, slow was meant
+			continue
+		}
+		if row, ok := storedRow(strings.ToLower(words[0])); ok && row.For.Has(Fault) {
+			value := row.Example
+			if len(words) == 2 {
+				value = words[1]
+			}
+			return problem.Usagef("fault %q: %s is a setting of the links, not a kind of fault", f, row.Name).
+				WithHint(fmt.Sprintf("use the flag instead: --%s %s", row.Name, value))
 		}
 	}
 	return nil

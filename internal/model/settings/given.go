@@ -59,8 +59,8 @@ func (g *Given) declare(row *Row) *Flag {
 	if f.isSwitch() {
 		f.declared.NoOptDefVal = "true"
 	}
-	if f.isSwitch() && !f.IsList() {
-		f.declared.DefValue = "false"
+	if f.Neutral != "" && f.Default == "" && !f.IsList() && !strings.Contains(f.Help, "(default") {
+		f.declared.DefValue = f.Neutral
 	}
 	return f
 }

@@ -29,32 +29,7 @@ func atAnyPoint(need *Need) *Need {
 	return need
 }
 
-// The needs of time and links.
-var (
-	ContinuousTime = newNeed("%s cannot be used with --synchronous",
-		"synchronous rounds do not model delays; omit one of the two flags",
-		func(n *Network) bool { return !n.Rounds.Synchronous })
-	rounds = newNeed("%s applies only to synchronous rounds", "add --synchronous",
-		func(n *Network) bool { return n.Rounds.Synchronous })
-	limitToHunt = newNeed("%s needs a connection limit: without one, no contact is rejected",
-		"add --connection-limit 1, or omit --hunt",
-		func(n *Network) bool { return n.Rounds.Hunt == 0 || n.Rounds.ConnectionLimit > 0 })
-	randomLatency = newNeed("%s has no effect, because no latency is random", "",
-		func(n *Network) bool { return !n.Links.HasFixedLatency() })
-	varyingLatency = newNeed("%s has no effect, because all packets on a link take the same time", "",
-		func(n *Network) bool {
-			return !n.Links.HasFixedLatency() && !n.Links.PerLink || n.Faults.Has(fault.Slow)
-		})
-	queues = newNeed("%s: without --upload or --bandwidth, no packets wait on links for urgent messages to overtake",
-		"",
-		func(n *Network) bool { return n.Upload.String() != "" || n.Links.Bandwidth > 0 })
-
-	Zones           = &Need{Holds: func(n *Network) bool { return n.HasZones }, Error: noZonesError}
-	zonesForLatency = &Need{Error: noZonesError,
-		Holds: func(n *Network) bool { return n.HasZones || n.Links.Between.Longest() == 0 }}
-)
-
-// The needs of the workload.
+// The needs of the workload. Those of the links are beside their rows.
 var (
 	Messages = newNeed("%s does not apply, because the run publishes no messages", "",
 		func(n *Network) bool { return n.Load.Count > 0 })
@@ -108,11 +83,6 @@ var (
 	namedWarmup = &Need{Error: Membership.Error, AtAnyPoint: true,
 		Holds: func(n *Network) bool { return n.NamesMembership || warmup.Holds(n) }}
 )
-
-func noZonesError(what string, n *Network) error {
-	return problem.Usagef("topology %s has no zones, so %s does not apply", n.TopologyKind, what).
-		WithHint("omit it, choose a topology with zones, such as zones 4, or add --zone-sizes")
-}
 
 // goalError says that something is for another kind of protocol: they spread messages, aggregate, or learn.
 func goalError(what string, n *Network) error {

@@ -1,5 +1,10 @@
 package settings
 
+import (
+	"gossip/internal/base/problem"
+	"gossip/internal/model/fault"
+)
+
 // delayRows returns the settings for how long a packet takes.
 func delayRows() []Row {
 	const distributions = "one-way packet `delay`: constant (10ms), uniform (5ms..20ms), exponential (exp:10ms), " +
@@ -8,7 +13,7 @@ func delayRows() []Row {
 	return []Row{
 		{Name: "latency", Help: distributions + ", or from the graph file: edges (each edge's number) or geo (the " +
 			"distance between the nodes); with a matrix, the delay within a region",
-			Domain: Domain{noun: latency.noun, canonical: canonicalLatencyOrSource}, Default: "0s", Example: "7ms",
+			Domain: Domain{noun: latency.noun, canonical: canonicalLatencyOrSource}, Neutral: "0s", Example: "7ms",
 			For: AllDrivers | Fault | Advise, Needs: []*Need{ContinuousTime},
 			In: []Override{
 				{For: Sweeps | Advise, Default: "5ms..20ms"},
@@ -17,7 +22,7 @@ func delayRows() []Row {
 			Set: func(n *Network, v Value) { n.Links.Latency = v.latency() },
 			Get: func(n *Network) string { return n.Links.Latency.TextOrEmpty() }},
 		{Name: "latency-between", Help: "one-way packet `delay` between zones, like 40ms; 0s or unset uses --latency",
-			Label: "latency between zones", Domain: latency, Example: "40ms",
+			Label: "latency between zones", Domain: latency, Neutral: "0s", Example: "40ms",
 			For: AllDrivers | Fault | Advise, Needs: []*Need{ContinuousTime, zonesForLatency},
 			Set: func(n *Network, v Value) { n.Links.Between = v.latency() },
 			Get: func(n *Network) string { return n.Links.Between.TextOrEmpty() }},
@@ -28,14 +33,16 @@ func delayRows() []Row {
 			Set: func(n *Network, v Value) { n.Links.PerLink = v.Text == "link" }},
 		{Name: "latency-jitter", Help: "random `delay` that is added to each latency from a matrix, from edges or " +
 			"from geo, like 0ms..5ms or exp:2ms",
-			Domain: latency, Example: "exp:2ms", For: AllDrivers | Advise, Needs: []*Need{ContinuousTime},
+			Domain: latency, Neutral: "0s", Example: "exp:2ms",
+			For: AllDrivers | Advise, Needs: []*Need{ContinuousTime},
 			In: []Override{{For: Advise,
 				Help: "random `delay` that is added to each latency from a matrix, like 0ms..5ms or exp:2ms"}},
 			Set: func(n *Network, v Value) { n.Links.Jitter = v.latency() },
 			Get: func(n *Network) string { return n.Links.Jitter.TextOrEmpty() }},
 		{Name: "processing-delay", Help: "`time` that a node takes to process a message before it delivers and " +
 			"forwards it, like 5ms or 1ms..10ms",
-			Domain: delayDomain(latency), Example: "5ms", For: Starting | Fault, Needs: []*Need{ContinuousTime},
+			Domain: delayDomain(latency), Neutral: "0s", Example: "5ms",
+			For: Starting | Fault, Needs: []*Need{ContinuousTime},
 			Set: func(n *Network, v Value) { n.Links.Processing = v.latency() },
 			Get: func(n *Network) string { return n.Links.Processing.TextOrEmpty() }},
 		{Name: "upload", Help: "upload `rate` of each node, shared evenly among its busy links, like 10MB or 50Mbit " +
@@ -89,4 +96,34 @@ func roundRows() []Row {
 			Domain: Integers(0, 1_000_000), Example: "2", For: Simulate, Needs: []*Need{rounds, contacts, limitToHunt},
 			Set: func(n *Network, v Value) { n.Rounds.Hunt = v.Int() }},
 	}
+}
+
+// The needs of time and links.
+var (
+	ContinuousTime = newNeed("%s cannot be used with --synchronous",
+		"synchronous rounds do not model delays; omit one of the two flags",
+		func(n *Network) bool { return !n.Rounds.Synchronous })
+	rounds = newNeed("%s applies only to synchronous rounds", "add --synchronous",
+		func(n *Network) bool { return n.Rounds.Synchronous })
+	limitToHunt = newNeed("%s needs a connection limit: without one, no contact is rejected",
+		"add --connection-limit 1, or omit --hunt",
+		func(n *Network) bool { return n.Rounds.Hunt == 0 || n.Rounds.ConnectionLimit > 0 })
+	randomLatency = newNeed("%s has no effect, because no latency is random", "",
+		func(n *Network) bool { return !n.Links.HasFixedLatency() })
+	varyingLatency = newNeed("%s has no effect, because all packets on a link take the same time", "",
+		func(n *Network) bool {
+			return n.Links.CanReorder() || n.Faults.Has(fault.Slow)
+		})
+	queues = newNeed("%s: without --upload or --bandwidth, no packets wait on links for urgent messages to overtake",
+		"",
+		func(n *Network) bool { return n.Upload.String() != "" || n.Links.Bandwidth > 0 })
+
+	Zones           = &Need{Holds: func(n *Network) bool { return n.HasZones }, Error: noZonesError}
+	zonesForLatency = &Need{Error: noZonesError,
+		Holds: func(n *Network) bool { return n.HasZones || n.Links.Between.Longest() == 0 }}
+)
+
+func noZonesError(what string, n *Network) error {
+	return problem.Usagef("topology %s has no zones, so %s does not apply", n.TopologyKind, what).
+		WithHint("omit it, choose a topology with zones, such as zones 4, or add --zone-sizes")
 }
