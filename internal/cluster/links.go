@@ -17,8 +17,8 @@ func (n *Network) SetLinks(ctx context.Context, links link.Settings, names ...st
 	begin := slices.DeleteFunc(record.LinkFaults(links), func(f record.Fault) bool { return !isNamed(f) })
 	before := slices.DeleteFunc(record.LinkFaults(n.record.Links()), func(f record.Fault) bool { return !isNamed(f) })
 	changed, err := n.changeFaults(ctx, isNamed, begin...)
-	i := slices.IndexFunc(begin, record.Fault.HasNewConditions)
-	if err != nil || i < 0 || !n.ignoresNewConditions(ctx) {
+	i := slices.IndexFunc(begin, record.Fault.HasRecentConditions)
+	if err != nil || i < 0 || !n.ignoresRecentConditions(ctx) {
 		return changed, err
 	}
 	if _, err := n.changeFaults(ctx, isNamed, before...); err != nil {
@@ -28,13 +28,13 @@ func (n *Network) SetLinks(ctx context.Context, links link.Settings, names ...st
 		WithHint("stop the network, and start it again with this version of gossip")
 }
 
-// ignoresNewConditions reports whether a node runs an earlier release, which shows in the links of its status.
-func (n *Network) ignoresNewConditions(ctx context.Context) bool {
+// ignoresRecentConditions reports whether a node runs an earlier release, which shows in the links of its status.
+func (n *Network) ignoresRecentConditions(ctx context.Context) bool {
 	infos, _ := n.snapshots(context.WithoutCancel(ctx), n.record.IDs()) // only ctx could fail it
 	wanted := link.NewModel(n.record.Links(), nil)
 	isIgnored := func(p wire.PeerStatus) bool {
 		_, isRecorded := n.record.Position(p.ID)
-		return isRecorded && p.NewConditions != wanted.Wire(0, 1).NewConditions
+		return isRecorded && p.RecentConditions != wanted.Wire(0, 1).RecentConditions
 	}
 	return slices.ContainsFunc(infos, func(info NodeInfo) bool {
 		return slices.ContainsFunc(info.Status.Peers, isIgnored)

@@ -4,7 +4,7 @@
 //	protocol, _ := catalog.NewProtocol("dedup", nil)
 //	result, err := sim.Run(ctx, sim.Config{
 //		Graph: graph, Protocol: protocol, Seed: 7,
-//		Network:  sim.Network{Latency: fault.Uniform(5*time.Millisecond, 20*time.Millisecond)},
+//		Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond)},
 //		Messages: []sim.Message{{Origin: 1}},
 //	})
 //	coverage, _ := result.Value("coverage")

@@ -93,7 +93,7 @@ type TraceHeader struct {
 	RoundNS         int64  `json:"round_ns,omitempty"`         // length of a round; only in synchronous runs
 	ConnectionLimit int    `json:"connection_limit,omitempty"` // see Rounds
 	Hunt            int    `json:"hunt,omitempty"`
-	Latency         string `json:"latency,omitempty"` // see Network
+	Latency         string `json:"latency,omitempty"` // see link.Settings
 	link.Texts
 	PerLink   bool    `json:"latency_per_link,omitempty"`
 	Loss      float64 `json:"loss,omitempty"`

@@ -10,15 +10,20 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
+	"gossip/internal/judge"
 	"gossip/internal/model/link"
 	"gossip/internal/model/settings"
+	"gossip/internal/study/advise"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -216,4 +221,13 @@ func receivePart(cmd *cobra.Command, c settings.Command) (*settings.Given, func(
 		return []any{spec, describeProtocolOf(n.Protocol), n.Node, describeLinks(c, n.Links), n.Load, a.DataSource(),
 			advice.question.Network, advice.question.Params}, append(notes, a.FileNotes...), err
 	}
+}
+
+// A lower group cannot import these limits, and has a copy.
+func TestCopiedLimits(t *testing.T) {
+	assert.Equal(t, gossip.MaxNodeID, text.MaxNodeID)
+	assert.Equal(t, judge.MaxNodes, scenario.MaxJudgedNodes)
+	loss := settings.Bind(new(pflag.FlagSet), settings.Advise).Flag("loss")
+	assert.NoError(t, loss.Set(fmt.Sprint(advise.MaxChance)))
+	assert.Error(t, loss.Set(fmt.Sprint(advise.MaxChance+0.001)))
 }

@@ -114,12 +114,12 @@ func (r *Network) conditionsFrom(from int) func(to int) wire.Conditions {
 	}
 }
 
-// HasNewConditions reports whether earlier releases would ignore the link setting.
-func (f Fault) HasNewConditions() bool { return f.NewConditions != wire.NewConditions{} }
+// HasRecentConditions reports whether earlier releases would ignore the link setting.
+func (f Fault) HasRecentConditions() bool { return f.RecentConditions != wire.RecentConditions{} }
 
 // followConditions keeps earlier releases away from the network while they would drop a link setting.
 func (r *Network) followConditions() {
-	if slices.ContainsFunc(r.Faults, Fault.HasNewConditions) {
+	if slices.ContainsFunc(r.Faults, Fault.HasRecentConditions) {
 		r.Format = ConditionsFormat
 	} else {
 		r.Format = min(r.Format, TopicsFormat)

@@ -18,7 +18,7 @@ const (
 	TLSFormat   = 5 // of networks with a KeyFile, which older versions cannot reach
 	// TopicsFormat is that of networks in which a node has or had a subscription, which older versions would drop.
 	TopicsFormat = 6
-	// ConditionsFormat is that of networks while they have wire.NewConditions. The first field that is added
+	// ConditionsFormat is that of networks while they have wire.RecentConditions. The first field that is added
 	// to those after a release needs a new format.
 	ConditionsFormat = 7
 

@@ -23,7 +23,7 @@ const protocolVersion = 1
 // would start the nodes without them, so it must refuse.
 const topicsVersion = 2
 
-// conditionsVersion is the same for a record with wire.NewConditions.
+// conditionsVersion is the same for a record with wire.RecentConditions.
 const conditionsVersion = 3
 
 func (q request) version() int {

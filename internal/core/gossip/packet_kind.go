@@ -70,7 +70,7 @@ type SizedBody interface {
 	Size() int
 }
 
-// RoundPhase is the step of a synchronous round in which a packet arrives. See sim.Rounds.
+// RoundPhase is the step of a synchronous round in which a packet arrives. See settings.Rounds.
 type RoundPhase uint8
 
 // The phases.

@@ -70,7 +70,7 @@ type Conditions struct {
 	Latency   string  `json:"latency,omitempty"`   // how long they take, as link.ParseLatency reads it
 	Loss      float64 `json:"loss,omitempty"`      // chance that a packet gets lost; 1 cuts the link
 	Separated bool    `json:"separated,omitempty"` // there is no link
-	NewConditions
+	RecentConditions
 
 	// Processing is how long the node takes to process a packet with data from the peer, written as Latency is.
 	Processing string `json:"processing,omitempty"`
@@ -90,8 +90,8 @@ type Conditions struct {
 	Claim string `json:"claim,omitempty"`
 }
 
-// NewConditions are the conditions that the nodes of earlier releases ignore. Commands refuse them for such nodes.
-type NewConditions struct {
+// RecentConditions are the conditions that the nodes of earlier releases ignore. Commands refuse them for such nodes.
+type RecentConditions struct {
 	Duplicate float64 `json:"duplicate,omitempty"` // probability that a packet arrives twice
 }
 

@@ -11,13 +11,13 @@
 //	// {At: 2s, Kind: Down, Nodes: [3 8 9 ...]}, {At: 7s, Kind: Up, Nodes: [3 8 9 ...]}
 //
 // Kinds lists the grammar of each kind of fault, and Help explains it. A Template is a fault with lists or
-// ranges in place of numbers; package experiment reads their values, and makes one Fault for each point.
+// ranges in place of numbers; package scenario reads their values, and makes one Fault for each point.
 //
 // The faults drop, corrupt and lie make nodes Byzantine, see gossip.Conduct. Timeline.Byzantine lists these nodes.
 //
 // # A new kind
 //
 // Add a row to Kinds, and in the same file the function that returns its changes. The parser, String and the
-// help use the row. If no ChangeKind fits, add one there, name its fault in ChangeKind.Fault, and make the
-// change in faults.go of the packages sim, cluster and judge.
+// help use the row. If no ChangeKind fits, add one there, and name its fault in ChangeKind.Fault. A fault of links
+// names its link.Effect in the row. For one of nodes, make the change in faults.go of sim, cluster and judge.
 package fault

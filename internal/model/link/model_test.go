@@ -17,10 +17,10 @@ func TestRulesCombine(t *testing.T) {
 	m.Begin(Rule{Number: 1, Links: Directed([]int{1}, []int{2, 3}), Effect: Cut})
 	m.Begin(Rule{Number: 2, Links: Across([][]int{{3}}), Effect: Separate})
 	m.Begin(Rule{Number: 3, Links: Touching([]int{1}), Effect: Slow, Amount: 2})
-	twice := wire.NewConditions{Duplicate: 0.2}
-	assert.Equal(t, wire.Conditions{Latency: "3ms", Loss: 1, NewConditions: twice}, m.Wire(0, 1))
-	assert.Equal(t, wire.Conditions{Latency: "3ms", Loss: 0.1, NewConditions: twice}, m.Wire(1, 0))
-	assert.Equal(t, wire.Conditions{Latency: "2s", Loss: 0.1, Separated: true, NewConditions: twice}, m.Wire(2, 0))
+	twice := wire.RecentConditions{Duplicate: 0.2}
+	assert.Equal(t, wire.Conditions{Latency: "3ms", Loss: 1, RecentConditions: twice}, m.Wire(0, 1))
+	assert.Equal(t, wire.Conditions{Latency: "3ms", Loss: 0.1, RecentConditions: twice}, m.Wire(1, 0))
+	assert.Equal(t, wire.Conditions{Latency: "2s", Loss: 0.1, Separated: true, RecentConditions: twice}, m.Wire(2, 0))
 	assert.Equal(t, &Conditions{Loss: 0.1, Duplicate: 0.2, Factor: 2, IsCut: true, IsSeparated: true, Cause: 1},
 		m.Conditions(0, 2))
 	m.End(1)

@@ -100,6 +100,7 @@ func parseClass(nodes, rate string) (class uploadClass, err error) {
 	return class, err
 }
 
+// ParsePercent reads a percentage such as 20%, and returns 20.
 func ParsePercent(word string) (float64, error) {
 	percent, err := strconv.ParseFloat(strings.TrimSpace(strings.TrimSuffix(word, "%")), 64)
 	if err != nil || !(percent >= 0 && percent <= 100) {

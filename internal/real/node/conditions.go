@@ -69,7 +69,7 @@ func (d *driver) transmit(p *peer, sent transmission, limit int) bool {
 
 // hasConditions reports whether the link to the peer does anything to packets.
 func (p *peer) hasConditions() bool {
-	return p.Loss > 0 || p.Latency != "" || p.Upload > 0 || p.NewConditions != wire.NewConditions{}
+	return p.Loss > 0 || p.Latency != "" || p.Upload > 0 || p.RecentConditions != wire.RecentConditions{}
 }
 
 // drawCopies draws how many times a packet arrives: 0 if it is lost, and 2 if it is duplicated. It decides for

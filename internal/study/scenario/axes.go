@@ -89,6 +89,7 @@ func (s *Scenario) axes() ([]Axis, error) {
 	return axes, nil
 }
 
+// IsNumeric reports whether all values are numbers.
 func (a Axis) IsNumeric() bool {
 	return !slices.ContainsFunc(a.Values, func(v settings.Value) bool { return !v.Numeric() })
 }

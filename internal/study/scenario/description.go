@@ -79,6 +79,7 @@ func displayFlags() []string {
 		"y-label", "log-x", "log-y"}
 }
 
+// GivenFlags returns the settings that were given, as sweep parts store them.
 func (s *Scenario) GivenFlags() (given givenFlags) {
 	add := func(name string, values ...string) {
 		for _, value := range values {

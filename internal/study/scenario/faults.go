@@ -17,7 +17,7 @@ import (
 // faultAxis is a number in a fault that is given as a list or a range.
 type faultAxis struct {
 	Axis
-	fault    int // its index in Scenario.faults
+	fault    int // its index in Scenario.FaultTexts
 	quantity fault.Quantity
 	words    string // for figures
 }

@@ -12,8 +12,10 @@ import (
 
 // This file has what differs for protocols that learn: their data, and the notes about it.
 
+// Learns reports whether the protocol trains a model.
 func (p Point) Learns() bool { return p.Setup.Protocol.Info().Learns() }
 
+// AllLearn reports whether the protocols of all points train a model.
 func (w *Sweep) AllLearn() bool { return !w.AnyPoint(func(p Point) bool { return !p.Learns() }) }
 
 // DataInfo is what a design needs to know about the data, also when it merges shards and reads no file.

@@ -70,6 +70,7 @@ func parseMetrics(text string) ([]sim.Metric, error) {
 	return chosen, nil
 }
 
+// MetricNames returns the name of each metric.
 func MetricNames(metrics []sim.Metric) []string {
 	var names []string
 	for _, m := range metrics {

@@ -16,6 +16,7 @@ type Point struct {
 	Edges    float64   // of its graph; an estimate for a random one
 }
 
+// Aggregates reports whether the protocol computes a mean or a median.
 func (p Point) Aggregates() bool { return p.Setup.Protocol.Info().Aggregates() }
 
 func (p Point) spreads() bool { return p.Setup.Protocol.Info().SpreadsMessages() }
@@ -65,10 +66,13 @@ func (s *Scenario) setRows(setup *Setup, p Combination) error {
 	return s.setRate(setup, p["rate"])
 }
 
+// Publishes reports whether the runs have messages.
 func (p Point) Publishes() bool { return p.Setup.Load.Count > 0 }
 
+// Writes reports whether the runs write to the shared state.
 func (p Point) Writes() bool { return len(p.Setup.Writes) > 0 }
 
+// HasMembership reports whether the nodes find their peers themselves.
 func (p Point) HasMembership() bool { return p.Setup.Protocol.HasMembership() }
 
 // DetectsCrashes reports whether the point has a membership, and a crash for it to detect.

@@ -94,6 +94,7 @@ func presetNames() (names []string) {
 // Flag returns the value that the preset gives to a flag, or "".
 func (p Preset) Flag(name string) string { return param.ByName(p.Flags)[name] }
 
+// HasParam reports whether the preset sets a parameter.
 func (p Preset) HasParam(name string) bool { return flags.Params(p.Params).Has(name) }
 
 // PresetVar returns the value of --preset. Without the flag, the preset stays zero, and sets nothing.

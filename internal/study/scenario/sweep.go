@@ -153,10 +153,12 @@ func (w *Sweep) addPoint(p Point) error {
 	return nil
 }
 
+// AnyPoint reports whether a condition holds for some point.
 func (w *Sweep) AnyPoint(holds func(Point) bool) bool {
 	return slices.ContainsFunc(w.Points, holds)
 }
 
+// Sweeps reports whether the setting with this name in results has several values.
 func (w *Sweep) Sweeps(name string) bool {
 	return slices.ContainsFunc(w.Swept, func(a Axis) bool { return a.Name == name })
 }

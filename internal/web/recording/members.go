@@ -33,6 +33,7 @@ const (
 	forgetsAll = "forgets" // the node has crashed
 )
 
+// Add appends one entry.
 func (m *Members) Add(node int, at int64, what string, others ...int) {
 	m.Node, m.At = append(m.Node, node), append(m.At, at)
 	m.What, m.Others = append(m.What, what), append(m.Others, others)

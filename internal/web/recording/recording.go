@@ -47,7 +47,7 @@ type Message struct {
 	Text   string `json:"text"`
 	Origin int    `json:"origin"`
 	At     int64  `json:"at"`
-	Key    string `json:"key,omitempty"` // it is a value of this key, see addValue
+	Key    string `json:"key,omitempty"` // it is a value of this key, see AddValue
 }
 
 // Deliveries are the first arrivals of messages.
@@ -55,10 +55,11 @@ type Deliveries struct {
 	Node    []int   `json:"node"`
 	From    []int   `json:"from"` // -1 at the origin, and if the sender is unknown
 	At      []int64 `json:"at"`
-	Hop     []int   `json:"hop"` // or unknownHop
+	Hop     []int   `json:"hop"` // or UnknownHop
 	Message []int   `json:"message"`
 }
 
+// Add appends one entry.
 func (d *Deliveries) Add(node, from int, at int64, hop, message int) {
 	d.Node, d.From = append(d.Node, node), append(d.From, from)
 	d.At, d.Hop = append(d.At, at), append(d.Hop, hop)
@@ -75,6 +76,7 @@ type Changes struct {
 	OneWay []bool `json:"one_way,omitempty"` // only the direction from Node to Peer; only in a judged run
 }
 
+// Add appends one entry.
 func (c *Changes) Add(node, peer int, at int64, up bool) {
 	c.Node, c.Peer = append(c.Node, node), append(c.Peer, peer)
 	c.At, c.Up = append(c.At, at), append(c.Up, up)

@@ -6,7 +6,7 @@ import "slices"
 type HeldValues map[int]map[string]int
 
 // AddValue notes what a key reads as at a node. The page shows each value of a key as a message, which takes
-// the place of the one before. addValue returns that message, or -1 if the node had it already.
+// the place of the one before. AddValue returns that message, or -1 if the node had it already.
 func (r *Recording) AddValue(held HeldValues, node, from int, at int64, key, text string) int {
 	if old, has := held[node][key]; has && r.Messages[r.Deliveries.Message[old]].Text == text {
 		return -1
