@@ -49,7 +49,7 @@ func (w *Sweep) checkMetric(flag string, m sim.Metric) error {
 	case count == len(points):
 		w.addNote(err.Error())
 	case count > 0:
-		w.addNote(fmt.Sprintf("at %d of %d points, %v", count, len(points), err))
+		w.addNote(fmt.Sprintf("no value at %d of %d points: %v", count, len(points), err))
 	}
 	return nil
 }
