@@ -103,7 +103,8 @@ func (l *lab) theDeadAreRemoved(start func(*lab, string)) {
 }
 
 // A node that is 40 ms late cannot identify a caller that has hung up. Only then may it refuse the request, and it
-// must count it.
+// must count it. The node is paused meanwhile, so that each caller has hung up before it is accepted: if both happen
+// at the same moment, the kernel can forget the caller at once.
 func TestTheOwnerRemovesLivingPeersAndHangsUp(t *testing.T) {
 	var system unix.Utsname
 	require.NoError(t, unix.Uname(&system))
@@ -117,12 +118,14 @@ func TestTheOwnerRemovesLivingPeersAndHangsUp(t *testing.T) {
 	l.start(fmt.Sprint("full -n ", nodes))
 	flawless := 0
 	for _, node := range l.network().Record().Nodes {
+		require.NoError(t, unix.Kill(node.PID, unix.SIGSTOP))
 		start := time.Now()
 		for peer := 1; peer <= nodes; peer++ {
 			if peer != node.ID {
 				ancestorClient{t, node.Addr}.removePeer(peer)
 			}
 		}
+		require.NoError(t, unix.Kill(node.PID, unix.SIGCONT))
 		l.awaitStatus(node.ID, "every request carried out or counted", func(s wire.Status) bool {
 			return int64(len(s.Peers)) == s.Refused.Unidentified
 		})
