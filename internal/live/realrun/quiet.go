@@ -64,6 +64,7 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	var last wire.Traffic
 	quiet := time.Now()
 	return p.poll(ctx, func() (bool, error) {
+		askedAt := time.Now() // the answers say nothing about a later time
 		now, all, err := p.traffic(ctx, awaited)
 		if all && err == nil && awaited < messages {
 			all, err = p.hasStoppedSpreading(ctx, messages)
@@ -73,9 +74,21 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 		if !all || relaying || controlling {
 			last, quiet = now, time.Now()
 		}
-		return time.Since(quiet) >= p.quietTime(), err
+		overdue := askedAt.Sub(quiet) - p.quietTime()
+		if err != nil || overdue < 0 {
+			return false, err
+		}
+		mayBeLate := !reliable && (!cycles || now.RelaysSent > now.RelaysReceived)
+		if mayBeLate && overdue < min(maxLateness, p.timeout/4) {
+			_, all, err = p.traffic(ctx, messages)
+		}
+		return all, err
 	})
 }
+
+// maxLateness is how much longer a run with losses or faults waits while a node lacks a message. The counts do not
+// tell a lost packet from one that a busy machine delays.
+const maxLateness = time.Second
 
 // hasStoppedSpreading reports whether all nodes have the messages, or no node can still pass one on. A pause in
 // the relays does not show that: a rumor backs off during a fault, announcements are no relays, and a membership

@@ -31,7 +31,7 @@ func TestChurnOccurrences(t *testing.T) {
 				nodes, back := line[2*i].Nodes, c.end
 				if i+1 < len(c.occurrences) {
 					back = seconds(c.occurrences[i+1])
-					assert.NotEqual(t, nodes, line[2*i+2].Nodes, "each occurrence draws anew")
+					assert.NotEqual(t, nodes, line[2*i+2].Nodes, "each occurrence draws again")
 				}
 				assert.Len(t, nodes, 20)
 				assert.NotContains(t, nodes, 7, "it is spared")
