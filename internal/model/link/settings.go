@@ -24,7 +24,7 @@ type Settings struct {
 	Uploads    *Uploads // nil: unlimited
 }
 
-// Validate refuses probabilities that are none.
+// Validate refuses a probability outside the range from 0 to 1.
 func (s Settings) Validate() error {
 	return cmp.Or(checkProbability("loss", s.Loss), checkProbability("duplicate", s.Duplicate))
 }
@@ -36,7 +36,7 @@ func checkProbability(name string, p float64) error {
 	return nil
 }
 
-// LongestLatency returns a time that hardly a packet exceeds once it has left its sender, see
+// LongestLatency returns a time that almost no packet exceeds once it has left its sender, see
 // Latency.Longest.
 func (s Settings) LongestLatency() time.Duration {
 	longest := max(s.Latency.Longest(), s.Between.Longest())
@@ -83,7 +83,7 @@ type Conditions struct {
 // Drops reports whether no packet arrives. A driver draws no loss then.
 func (c *Conditions) Drops() bool { return c.IsCut || c.IsSeparated }
 
-// conditions returns those of a link to which no rule applies.
+// conditions returns the conditions of a link to which no rule applies.
 func (s Settings) conditions() Conditions {
 	return Conditions{Loss: s.Loss, Duplicate: s.Duplicate, Factor: 1}
 }

@@ -25,9 +25,9 @@ type Given struct {
 	Params  flags.Params
 }
 
-// Bind declares the flags of those rows of the table and of more that a command supports. The commands of AllDrivers
-// also get each other's rows as hidden flags, so that CheckCommand can say where they apply. A flag that the command
-// has declared already keeps its own meaning.
+// Bind declares a flag for each row that a command supports. The rows in more extend the table. The commands of
+// AllDrivers also get each other's rows as hidden flags, so that CheckCommand can say where they apply. A flag that
+// the command has declared already keeps its own meaning.
 func Bind(fs *pflag.FlagSet, c Command, more ...Row) *Given {
 	g := &Given{Command: c, FlagSet: fs}
 	rows := slices.Clip(table())
