@@ -39,7 +39,7 @@ OTHER_PACKAGES = $(filter-out $(shell $(GO) list $(PORTABLE_PACKAGES)),$(shell $
 # The packages whose tests wait longest start first, so that the others compute meanwhile.
 WAITING_PACKAGES = ./cmd/gossip/cli ./internal/test/e2e ./internal/live/ui
 
-WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./scripts ./topology)))
+WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./protocol ./scripts ./topology)))
 
 PYTHON_SOURCES = $(shell find cmd internal topology scripts -name '*.py')
 
@@ -123,9 +123,9 @@ fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases
 lint: export GOGC = 400
 lint: export GOMEMLIMIT = 2GiB
 lint: ## gofmt, vet (also for macOS), a build for js, staticcheck; ruff, mypy, ESLint and tsc if they are installed
-	@test -z "$$(gofmt -l cmd internal topology scripts)" || { gofmt -l cmd internal topology scripts; echo 'run: make fmt'; exit 1; }
+	@test -z "$$(gofmt -l cmd internal protocol topology scripts)" || { gofmt -l cmd internal protocol topology scripts; echo 'run: make fmt'; exit 1; }
 	$(GO) vet ./...
-	GOOS=darwin $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/... ./internal/... ./topology/...
+	GOOS=darwin $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/... ./internal/... ./protocol/... ./topology/...
 	GOOS=js GOARCH=wasm $(GO) build -gcflags='all=-N -l -dwarf=false' $(PORTABLE_PACKAGES)
 	$(GO) run honnef.co/go/tools/cmd/staticcheck ./...
 	@if command -v $(RUFF) >/dev/null; \
@@ -149,7 +149,7 @@ lint-contenders: ## vet and staticcheck for the modules with go-libp2p-pubsub an
 
 .PHONY: fmt
 fmt: ## format the sources
-	gofmt -w cmd internal topology scripts
+	gofmt -w cmd internal protocol topology scripts
 	@if command -v $(RUFF) >/dev/null; then $(RUFF) format --no-cache $(PYTHON_SOURCES); fi
 
 .PHONY: cover
@@ -162,7 +162,7 @@ bench: build ## write the figures of doc/measurements.md and the README from one
 
 .PHONY: bench-go
 bench-go: ## run every Go benchmark once, except that of make maelstrom
-	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./internal/... ./topology/...
+	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./internal/... ./protocol/... ./topology/...
 
 .PHONY: maelstrom
 maelstrom: ## measure gossip maelstrom under gossip judge, and the judge itself: 14 settings, 30 s each

@@ -1,4 +1,4 @@
-// Package base groups the utilities that know nothing of gossip.
+// Package base groups the utilities that all other groups may use.
 //
 //	problem   errors with hints and exit codes
 //	text      formatting and parsing of words, numbers and tables; suggestions after a typo
@@ -6,4 +6,6 @@
 //	parallel  bounded and interruptible concurrency
 //	lazyre    regular expressions that are compiled at their first use
 //	version   the version of the program
+//	blame     finds the user's code that has panicked or hangs
+//	private   what package protocol shares with the core
 package base

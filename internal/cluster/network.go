@@ -35,6 +35,16 @@ func (n *Network) Record() record.Network { return n.record.Clone() }
 // LogPath returns where a node writes its log.
 func (n *Network) LogPath(id int) string { return n.dir.LogPath(id) }
 
+// ProtocolPanic returns the error of the first node that a panic of a user's protocol has ended, or nil.
+func (n *Network) ProtocolPanic() error {
+	for _, node := range n.record.Nodes {
+		if err := host.ProtocolPanic(n.dir, &n.record, node.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // JournalPath returns where a node of a durable network keeps its messages.
 func (n *Network) JournalPath(id int) string { return n.dir.JournalPath(&n.record, id) }
 

@@ -9,7 +9,7 @@ import (
 
 // activeNodes tracks which nodes still send messages unasked.
 type activeNodes struct {
-	counted   bool // nodes lose interest, so count matters
+	counted   bool // timers do not tell when the nodes are done, so count matters
 	endless   bool // nodes never stop, so the run ends when nothing is left to spread
 	givesUp   bool // endless nodes offer a message only for a while
 	active    []bool
@@ -25,7 +25,8 @@ func (a *activeNodes) prepare(s *simulation) {
 	}
 	a.endless = s.cfg.Protocol.Endless()
 	a.givesUp = s.cfg.Protocol.GivesUpAfter() > 0
-	a.counted = info.Goal != gossip.Reliable && !a.endless
+	_, hasCycles := s.cfg.Protocol.Interval()
+	a.counted = (hasCycles || info.Waits) && !a.endless
 	if a.counted {
 		a.active = resized(a.active, s.n)
 		clear(a.active)

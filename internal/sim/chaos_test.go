@@ -125,8 +125,8 @@ func TestStormsThenCoverage(t *testing.T) {
 				r, err := w.Run(t.Context(), cfg)
 				require.NoError(t, err, again)
 				require.Equal(t, n, r.Living, again)
-				requireSafe(t, &w.sim, again)
-				if info.Goal != gossip.Reliable {
+				requireSafe(t, w.sim, again)
+				if !info.Reliable {
 					continue
 				}
 				require.NotEqual(t, Expired, r.End, again)
@@ -206,7 +206,7 @@ func TestAnEmptiedNetwork(t *testing.T) {
 		}
 		r := run(t, cfg)
 		assert.Equal(t, 4, r.Living)
-		if info.Goal == gossip.Reliable {
+		if info.Reliable {
 			assert.Equal(t, Quiet, r.End, "%s: the first message is lost", info.Name)
 			requireFigures(t, figures{"accepted": 2, "coverage": 0.5}, r)
 		}
@@ -295,7 +295,7 @@ func TestAPausedNodeStandsStill(t *testing.T) {
 			r := run(t, cfg)
 			assert.Positive(t, still.seen)
 			assert.Equal(t, info.Learns(), r.End == Expired, "%s, synchronous %v", info.Name, synchronous)
-			if info.Goal == gossip.Reliable {
+			if info.Reliable {
 				assert.Equal(t, Covered, r.End, "%s, synchronous %v", info.Name, synchronous)
 				requireFigures(t, figures{"accepted": 3, "coverage": 1}, r)
 			}
@@ -339,7 +339,7 @@ func TestAPauseWithoutAnEnd(t *testing.T) {
 				assert.Equal(t, 20, r.Living, name)
 				assert.NotEqual(t, Covered, r.End, name)
 				assert.Equal(t, info.Learns(), r.End == Expired, name) // learning has a fixed length
-				if info.Goal == gossip.Reliable {
+				if info.Reliable {
 					requireFigures(t, figures{"accepted": 1, "coverage": 18.0 / 20}, r)
 				}
 			}

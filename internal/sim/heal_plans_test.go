@@ -94,7 +94,7 @@ func (p *plan) drawProtocol(m gossip.MembershipInfo) *gossip.Protocol {
 	var usable []*gossip.Protocol
 	for _, info := range catalog.Protocols() {
 		protocol, err := catalog.NewProtocolOver(m.Name, info.Name, params)
-		if err == nil && info.Goal == gossip.Reliable {
+		if err == nil && info.Reliable {
 			usable = append(usable, protocol)
 		}
 	}

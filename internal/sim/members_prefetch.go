@@ -7,7 +7,7 @@ import (
 )
 
 // prefetchable is a membership that can read ahead what its next event will need. Both methods change nothing,
-// and their results mean nothing; see gossip.Node.Prefetch. A membership does not have to implement them.
+// and their results mean nothing; see prefetcher. A membership does not have to implement them.
 type prefetchable interface {
 	// PrefetchFields reads the membership's own fields.
 	PrefetchFields() int

@@ -52,7 +52,7 @@ func TestStormsOverMemberships(t *testing.T) {
 	for _, m := range catalog.Memberships()[1:] {
 		for k, info := range catalog.Protocols() {
 			_, err := catalog.NewProtocolOver(m.Name, info.Name, nil)
-			if err != nil || info.Goal != gossip.Reliable {
+			if err != nil || !info.Reliable {
 				continue
 			}
 			t.Run(m.Name+"/"+info.Name, func(t *testing.T) {

@@ -106,7 +106,7 @@ func TestAnyMemberSkipsNoneThatIsAwayOrGone(t *testing.T) {
 					return
 				}
 				if timers++; timers%50 == 0 {
-					found += requireAwayOrGoneVisited(t, &w.sim)
+					found += requireAwayOrGoneVisited(t, w.sim)
 				}
 			})
 			_, err := w.Run(t.Context(), cfg)

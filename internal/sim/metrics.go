@@ -276,6 +276,11 @@ func (r *Result) Set(name string, value float64) {
 	if !slices.ContainsFunc(rowMetrics(), func(m Metric) bool { return m.Name == name }) {
 		panic("sim: there is no metric " + name)
 	}
+	r.setOfRow(name, value)
+}
+
+// setOfRow also takes a metric that the catalog lacks, because it is from a user's protocol.
+func (r *Result) setOfRow(name string, value float64) {
 	if r.ofRows == nil {
 		r.ofRows = make(map[string]float64)
 	}

@@ -2,8 +2,6 @@ package sim
 
 import (
 	"math/rand/v2"
-
-	"gossip/internal/core/gossip"
 )
 
 // prefetchFrom is the number of nodes from which they do not fit the cache of a processor core.
@@ -22,16 +20,18 @@ type prefetcher struct {
 
 	memberEvents []memberEvent // of the current batch
 
+	state            stateReader
 	relaysDuplicates bool
 	readsArrivals    bool // a duplicate makes a node read or extend the arrivals of its message
 }
 
 func (p *prefetcher) prepare(s *simulation) {
-	style := s.cfg.Protocol.Info().Style
+	info := s.cfg.Protocol.Info()
+	onlyForwards := len(info.Packets) == 0 && !info.Periodic
 	*p = prefetcher{
 		sim: s, on: s.n >= prefetchFrom,
-		relaysDuplicates: style == gossip.RepeatedFlooding,
-		readsArrivals:    style != gossip.Flooding || pathsKept(s.cfg, s.n) != 1,
+		relaysDuplicates: info.RelaysDuplicates,
+		readsArrivals:    !onlyForwards || pathsKept(s.cfg, s.n) != 1,
 	}
 	s.queue.prefetch, s.queue.lookahead = nil, 0
 	switch {
@@ -74,17 +74,8 @@ func (p *prefetcher) events(events []event) {
 
 // protocols reads the state of the protocol, and the arrivals of the first message.
 func (p *prefetcher) protocols(nodes []uint32) {
-	all, sum := p.sim.nodes, 0
-	rest := nodes
-	for ; len(rest) >= 4; rest = rest[4:] { // with fewer instructions per call, more reads overlap
-		all[rest[0]].Prefetch()
-		all[rest[1]].Prefetch()
-		all[rest[2]].Prefetch()
-		all[rest[3]].Prefetch()
-	}
-	for _, i := range rest {
-		all[i].Prefetch()
-	}
+	all := p.sim.nodes
+	sum := p.state.read(all, nodes)
 	if p.readsArrivals && !p.sim.estimates.aggregates {
 		for _, i := range nodes {
 			sum += all[i].Store().Prefetch()

@@ -56,7 +56,7 @@ func TestUrgentMessagesOvertakeInEveryProtocol(t *testing.T) {
 		assert.Less(t, with["t_urgent"], without["t_urgent"], info.Name)
 		assert.Less(t, with["t_urgent"], with["t_ordinary"], info.Name)
 		assert.InEpsilon(t, with["t_avg"], (2*with["t_urgent"]+20*with["t_ordinary"])/22, 0.2, info.Name)
-		if info.Goal == gossip.Reliable {
+		if info.Reliable {
 			assert.Equal(t, 1.0, with["coverage"], info.Name)
 		}
 	}

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"iter"
+	"math"
 	"slices"
 	"sync"
 
@@ -64,7 +65,9 @@ func (r *Result) SetMeasurements(nodes iter.Seq[map[string]float64]) {
 		}
 	}
 	for name, sum := range sums {
-		r.Set(name, sum/float64(counts[name]))
+		if !math.IsInf(sum, 0) {
+			r.setOfRow(name, sum/float64(counts[name]))
+		}
 	}
 	for _, m := range ratioMetrics() {
 		if divisor := sums[m.Ratio[1]]; divisor != 0 {

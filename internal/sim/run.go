@@ -11,15 +11,36 @@ import (
 func Run(ctx context.Context, cfg Config) (Result, error) { return NewWorker().Run(ctx, cfg) }
 
 // Worker makes one run after the other and reuses its memory. Only one goroutine may use it.
-type Worker struct{ sim simulation }
+type Worker struct{ sim *simulation }
 
-func NewWorker() *Worker { return new(Worker) }
+func NewWorker() *Worker { return &Worker{new(simulation)} }
 
 func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
 	if err := cfg.Validate(); err != nil {
 		return Result{}, err
 	}
-	s := &w.sim
+	s := w.sim
+	if !cfg.Protocol.Info().IsAdded {
+		return s.run(ctx, cfg)
+	}
+	if err := TryOnce(ctx, cfg.Protocol); err != nil {
+		return Result{}, err
+	}
+	var r Result
+	err := s.runGuarded(ctx, cfg, func() (err error) {
+		if r, err = s.run(ctx, cfg); err != nil {
+			return err
+		}
+		return s.guard.checkEnd(r.End)
+	})
+	if err != nil {
+		w.sim = new(simulation) // a protocol that hangs still uses the old one
+		return Result{}, err
+	}
+	return r, nil
+}
+
+func (s *simulation) run(ctx context.Context, cfg Config) (Result, error) {
 	if err := s.prepare(ctx, cfg); err != nil {
 		return Result{}, err
 	}

@@ -29,7 +29,8 @@ type simulation struct {
 	audience      audience
 	tally         tally
 	carrier       carrier
-	isDirect      bool // see sendsDirectly
+	isDirect      bool   // see sendsDirectly
+	guard         *guard // nil for a built-in protocol
 	actions       []gossip.Action
 	active        activeNodes
 	estimates     estimates
@@ -120,6 +121,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 			return err
 		}
 	}
+	s.prefetcher.state = newStateReader(s.nodes[0].Behavior())
 	s.active.prepare(s)
 	s.estimates.prepare(s)
 	return nil
@@ -132,7 +134,7 @@ const onePathFrom = 20_000
 // duplicates would take much of the memory at a million nodes, and results need only their number.
 // Repeated flooding relays duplicates, so it needs their paths.
 func pathsKept(cfg Config, nodes int) int {
-	if nodes >= onePathFrom && cfg.Protocol.Info().Style != gossip.RepeatedFlooding {
+	if nodes >= onePathFrom && !cfg.Protocol.Info().RelaysDuplicates {
 		return 1
 	}
 	return 0

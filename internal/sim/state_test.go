@@ -119,7 +119,7 @@ func stateStorm(t *testing.T, protocol *gossip.Protocol, seed uint64) {
 		cfg.Writes = append(cfg.Writes, writeAt(t, time.Duration(rng.IntN(2500))*ms, 1+rng.IntN(n), text))
 	}
 	w := NewWorker()
-	audit := &stateAudit{t: t, sim: &w.sim, again: fmt.Sprint("seed ", seed),
+	audit := &stateAudit{t: t, sim: w.sim, again: fmt.Sprint("seed ", seed),
 		digest: make(map[gossip.NodeID]map[crdt.Owner]uint64)}
 	additions := make(map[crdt.ID]bool)
 	cfg.Observer = ObserverFunc(func(r Record) {

@@ -28,6 +28,9 @@ func (s *simulation) carryOut(i uint32, actions []gossip.Action, err error) {
 	if err != nil {
 		panic("sim: " + err.Error()) // Validate has checked the input
 	}
+	if s.guard != nil {
+		s.guard.afterStep(i, actions)
+	}
 	s.actions = actions
 	s.tally.events++
 	s.packets.startStep()

@@ -166,7 +166,7 @@ func (t *tally) relaySize(p *gossip.Packet, path int) int {
 func (t *tally) addInFlight(p *gossip.Packet, copies int) {
 	if p.Kind.Payload() {
 		t.copiesInFlight += copies
-	} else if p.Kind.Announces {
+	} else if p.Kind.Announces() {
 		t.offersInFlight += copies
 	} else if p.Kind.Aggregates() {
 		t.massInFlight += float64(copies) * p.Mass().Sum

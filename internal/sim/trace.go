@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/version"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/files/nodename"
@@ -81,6 +82,7 @@ type TraceHeader struct {
 	Values   map[string]float64 `json:"topology_params,omitempty"` // written in the order of their names
 	Path     string             `json:"topology_path,omitempty"`
 	Protocol string             `json:"protocol"`
+	Module   string             `json:"module,omitempty"` // only with a user's protocol, see version.Module
 	Params   map[string]string  `json:"params"`
 
 	File topology.FileOptions `json:"topology_file,omitzero"`
@@ -121,6 +123,9 @@ func NewTraceHeader(cfg Config, spec topology.Spec) TraceHeader {
 	h := describeNetwork(cfg.Graph, spec, cfg.Network)
 	h.Seed, h.Protocol, h.Signed = cfg.Seed, cfg.Protocol.Info().Name, cfg.Signed
 	h.Compress = cfg.Compress
+	if cfg.Protocol.Info().IsAdded {
+		h.Module = version.Module()
+	}
 	h.Synchronous, h.ConnectionLimit = cfg.Rounds.Synchronous, cfg.Rounds.ConnectionLimit
 	h.Hunt, h.Messages, h.Faults = cfg.Rounds.Hunt, len(cfg.Messages), len(cfg.Faults)
 	h.Byzantine, h.Topic, h.Subscribers = cfg.Byzantine(), cfg.Topic, cfg.Subscribers

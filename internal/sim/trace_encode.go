@@ -99,7 +99,7 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 		b = appendNumber(b, "sum", p.SumWeight.Sum)
 	}
 	if p.Kind.Parse != nil {
-		e.body = p.Control.Body.Append(e.body[:0])
+		e.body = wire.AppendBody(e.body[:0], *p)
 		b = appendExcerpt(append(b, `,"body":`...), string(e.body))
 	}
 	return b

@@ -36,7 +36,7 @@ type TraceRecord struct {
 	Path    []gossip.NodeID `json:"path"`    // of a delivery or an arrival, to Node
 
 	Messages []int   `json:"messages"` // that a control packet lists
-	Body     string  `json:"body"`     // its beginning, see gossip.Body
+	Body     string  `json:"body"`     // its beginning, see wire.AppendBody
 	Sum      float64 `json:"sum"`      // see gossip.SumWeight
 	Weight   float64 `json:"weight"`
 	Ranges   int     `json:"ranges"` // number of ranges in a reconciliation packet
@@ -205,6 +205,9 @@ func (r *TraceReader) parse(line []byte) error {
 		return errors.New("the record contains non-ASCII characters")
 	case kind < 1:
 		return fmt.Errorf("unknown event %.40q", parsed.Event)
+	case packet < 0 && RecordKind(kind).hasPacket() && r.header.Module != "":
+		return fmt.Errorf("the packet type %.40q is from the module %.100q; read the trace with its program",
+			parsed.PacketKind, r.header.Module)
 	case packet < 0 && RecordKind(kind).hasPacket():
 		return fmt.Errorf("unknown packet type %.40q", parsed.PacketKind)
 	case record.Node < 1 || slices.Contains(record.Peers, 0):

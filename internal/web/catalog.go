@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"strings"
 
-	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
 	"gossip/internal/web/recording"
@@ -47,7 +46,7 @@ func newMenus() menus {
 	m := menus{PeriodicProtocol: catalog.DefaultPeriodicProtocol}
 	for _, info := range catalog.Protocols() {
 		if info.SpreadsMessages() {
-			needsLinks := info.Style != gossip.Periodic
+			needsLinks := !info.Periodic
 			usual, _ := scenario.UsualTopology(info, recording.MaxNodes)
 			m.Protocols = append(m.Protocols,
 				protocolChoice{info.Name, info.Summary, needsLinks, strings.Join(usual, " ")})

@@ -11,6 +11,7 @@ import (
 	"runtime/debug"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -80,6 +81,7 @@ type cli struct {
 	args   []string // the command line
 	parsed bool     // the command line is valid, and the command has begun
 
+	hasOpened atomic.Bool // the command has opened the network
 	warnings  sync.Map    // see warnOnce
 	slicePool *slice.Pool // the connections to other hosts; runCommandLine closes it
 }
@@ -149,6 +151,7 @@ func (c *cli) open(ids ...int) (*cluster.Network, error) {
 	if err != nil {
 		return nil, err
 	}
+	c.hasOpened.Store(true)
 	for _, id := range ids {
 		if err := network.CheckNode(id); err != nil {
 			return nil, err

@@ -157,7 +157,7 @@ func (r protocolResult) guarantee() string {
 func newProtocolResult(info gossip.ProtocolInfo) protocolResult {
 	r := protocolResult{
 		description: description{Name: info.Name, Summary: info.Summary, Doc: info.Doc, Source: info.Source},
-		IsReliable:  info.Goal == gossip.Reliable, IsAggregation: info.Aggregates(), Learns: info.Learns(),
+		IsReliable:  info.Reliable, IsAggregation: info.Aggregates(), Learns: info.Learns(),
 		Params: newParamResults(info.AllParams()),
 	}
 	if r.IsAggregation {

@@ -1,4 +1,5 @@
-// Package cli has the commands of the program gossip.
+// Package cli has the commands of the program gossip. Other modules call [Main] to add protocols to it; see package
+// gossip/protocol.
 //
 // Each command has a file, or a few whose names begin with its own. A constructor declares the arguments and
 // flags; a run function calls the package that does the work, and prints the result. To add a command, write

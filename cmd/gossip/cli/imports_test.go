@@ -14,14 +14,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// groups lists the folders of internal, and the public package topology, from the lowest layer up. A group may
+// groups lists the folders of internal, and the public packages, from the lowest layer up. A group may
 // import itself and those in its row; tests are exempt. doc/architecture.md says what each is for.
 func groups() [][2]string {
-	const toModel = "base core plugin files model"
+	const toModel = "base protocol core plugin files model"
 	return [][2]string{
 		{"base", ""},
-		{"core", "base"},
-		{"plugin", "base core"},
+		{"protocol", "base"},
+		{"core", "base protocol"},
+		{"plugin", "base protocol core"},
 		{"files", "base core"},
 		{"topology", "base files"},
 		{"model", "base core plugin files topology"},
@@ -32,13 +33,14 @@ func groups() [][2]string {
 		{"cluster", toModel + " topology real"},
 		{"judge", toModel + " topology sim real"},
 		{"live", toModel + " topology sim study web real cluster"},
-		{"test", "base core"},
+		{"test", "base protocol core plugin"},
+		{"protocoltest", "base protocol sim study test"},
 	}
 }
 
 // groupOf returns the group of a package of this module.
 func groupOf(path string) string {
-	group, _, _ := strings.Cut(shortName(path), "/")
+	group, _, _ := strings.Cut(strings.TrimPrefix(shortName(path), "protocol/"), "/")
 	return group
 }
 
@@ -50,14 +52,15 @@ func impure() []string {
 }
 
 type listedPackage struct {
-	ImportPath string
-	Imports    []string
-	Deps       []string // all packages that it imports, directly or not
+	ImportPath                         string
+	Imports, TestImports, XTestImports []string
+	Deps                               []string // all packages that it imports, directly or not
 }
 
 // listModule runs go list once for all tests.
 var listModule = sync.OnceValues(func() ([]byte, error) {
-	return exec.Command("go", "list", "-buildvcs=false", "-json=ImportPath,Imports,Deps", "gossip/...").Output()
+	return exec.Command("go", "list", "-buildvcs=false", "-json=ImportPath,Imports,TestImports,XTestImports,Deps",
+		"gossip/...").Output()
 })
 
 // packages lists the packages of this module.
@@ -140,13 +143,13 @@ func shortName(path string) string {
 }
 
 // TestTheCoreIsPure checks the core, the protocols, the memberships. The codec, the keys and the data sets
-// are exempt: drivers call them.
+// are exempt: drivers call them. So is package declare, which uses reflection for bodies.
 func TestTheCoreIsPure(t *testing.T) {
 	t.Parallel()
 	core := slices.DeleteFunc(packages(t), func(p listedPackage) bool {
 		group, name := groupOf(p.ImportPath), shortName(p.ImportPath)
-		return group != "core" && group != "plugin" ||
-			slices.Contains([]string{"core/wire", "core/signing", "core/dataset"}, name)
+		return group != "core" && group != "plugin" && group != "protocol" ||
+			slices.Contains([]string{"core/wire", "core/signing", "core/dataset", "plugin/declare"}, name)
 	})
 	require.Greater(t, len(core), 20)
 	for _, p := range core {
@@ -156,6 +159,19 @@ func TestTheCoreIsPure(t *testing.T) {
 					"%s imports %s", p.ImportPath, imported)
 			}
 		}
+	}
+}
+
+// Users vary these protocols in a copy of the directory, in a module of their own.
+func TestTheCopyableProtocolsImportNothingInternal(t *testing.T) {
+	t.Parallel()
+	imports := make(map[string][]string)
+	for _, p := range packages(t) {
+		imports[shortName(p.ImportPath)] = slices.Concat(p.Imports, p.TestImports, p.XTestImports)
+	}
+	for _, name := range []string{"dedup", "rumor", "plumtree", "gossipsub", "inv", "bimodal"} {
+		own := slices.DeleteFunc(imports["plugin/protocol/"+name], func(path string) bool { return !ours(path) })
+		assert.Equal(t, []string{"gossip/protocol"}, slices.Compact(own), name)
 	}
 }
 

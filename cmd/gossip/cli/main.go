@@ -1,22 +1,37 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/slice"
+	"gossip/protocol"
 )
 
-// Main executes the command line of the process, and exits.
-func Main() {
+// Main is the program gossip with further protocols. It executes the command line of the process, and exits. Real nodes
+// are processes of the same program, so the caller should do nothing else. A protocol with the name of a built-in one
+// replaces it. If a declaration has a mistake, Main reports that and exits with 1.
+func Main(protocols ...protocol.Protocol) {
 	if len(os.Args) > 1 && os.Args[1] == nomad.HelperArgument {
 		os.Exit(nomad.RunHelper(os.Args[2:]))
+	}
+	replaced, err := addProtocols(protocols)
+	if err != nil {
+		text.WriteError(os.Stderr, err.Error(), cmp.Or(problem.HintOf(err), "see go doc -all gossip/protocol"))
+		os.Exit(exitFailed)
+	}
+	if len(replaced) > 0 && !asksForJSON(os.Args[1:]) {
+		fmt.Fprintf(os.Stderr, "note: this program replaces the built-in %s; to compare them, change Protocol.Name\n",
+			text.And(replaced))
 	}
 	cobra.EnableCommandSorting = false // the table in root.go has the order of the help
 	ctx, process := nodecmd.NewProcess()
@@ -38,6 +53,7 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 	if err != nil && !c.parsed && !errors.Is(err, problem.Invalid) {
 		err = problem.Usagef("%v", err) // cobra's own errors about the command line
 	}
+	c.warnOfPanic()
 	if flushErr := c.flush(); err == nil {
 		err = flushErr
 	}

@@ -29,13 +29,13 @@ const stallTimeout = "10s"
 func TestMain(m *testing.M) {
 	// With a command, the test binary acts as gossip, so that tests can spawn nodes.
 	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-test.") {
-		Main()
+		Main(labProtocols()...)
 	}
 	cobra.EnableCommandSorting = false // as main does; parallel tests must not
 	if err := os.Setenv(statedir.StallVariable, stallTimeout); err != nil {
 		panic(err)
 	}
-	testscript.Main(m, map[string]func(){"gossip": Main})
+	testscript.Main(m, map[string]func(){"gossip": func() { Main() }, "lab": func() { Main(labProtocols()...) }})
 }
 
 // TestScripts runs the scripts in testdata/script. Each has its own state directory, and its networks are

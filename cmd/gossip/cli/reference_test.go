@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/text"
-	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/fault"
 	"gossip/internal/plugin/catalog"
@@ -118,7 +117,7 @@ func protocolTable() string {
 		guarantee := "not always"
 		if !info.SpreadsMessages() {
 			guarantee = "has no messages"
-		} else if info.Goal == gossip.Reliable {
+		} else if info.Reliable {
 			guarantee = "yes"
 		}
 		table += tableRow(backquoted(info.Name), info.Summary, guarantee, info.Source)

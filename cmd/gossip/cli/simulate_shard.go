@@ -60,5 +60,6 @@ func runShard(ctx context.Context, c *cli, d *experiment.Design, shard experimen
 
 // partVersion names the source of the program. It leaves out the platform, which changes no run.
 func partVersion() string {
-	return strings.TrimSpace(fmt.Sprintf("%s %.12s", version.Number, version.Current().Commit))
+	source := cmp.Or(version.Module(), fmt.Sprintf("%.12s", version.Current().Commit))
+	return strings.TrimSpace(version.Number + " " + source)
 }

@@ -13,7 +13,8 @@ func newVersionCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
 		Short: "Print the version",
-		Long: "Print the version of gossip, the commit it was built from, and the Go version.\n\n" +
+		Long: "Print the version of gossip, the commit it was built from, and the Go version. A program with your own " +
+			"protocols names your module and its commit.\n\n" +
 			exitStatus(),
 		Example: "  gossip version\n  gossip version -o json",
 		Args:    wants(),

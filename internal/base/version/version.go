@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"runtime"
 	"runtime/debug"
+	"strings"
+	"sync"
 )
 
 // Number is the version of gossip. Nodes tell it to each other.
@@ -14,6 +16,7 @@ const Number = "0.1.0"
 // Build describes a program. Its fields are the JSON of gossip version.
 type Build struct {
 	Version  string `json:"version"`
+	Module   string `json:"module,omitempty"` // see Module; the commit is then one of that module
 	Commit   string `json:"commit,omitempty"` // of the source, if it was built from a repository
 	Modified bool   `json:"modified"`         // the source was changed since that commit
 	Go       string `json:"go"`
@@ -22,7 +25,7 @@ type Build struct {
 
 // Current returns the build of the running program.
 func Current() Build {
-	build := Build{Version: Number, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
+	build := Build{Version: Number, Module: Module(), Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, setting := range info.Settings {
 			switch setting.Key {
@@ -36,6 +39,21 @@ func Current() Build {
 	return build
 }
 
+// Module returns the path of the user's module that the program was built from, with "@" and its version if Go knows
+// one. It is "" for gossip itself.
+func Module() string { return module() }
+
+var module = sync.OnceValue(func() string {
+	switch info, ok := debug.ReadBuildInfo(); {
+	case !ok || info.Main.Path == "gossip":
+		return ""
+	case strings.HasPrefix(info.Main.Version, "v"):
+		return info.Main.Path + "@" + info.Main.Version
+	default:
+		return info.Main.Path
+	}
+})
+
 // String returns what --version prints after the name of the program.
 func (b Build) String() string {
 	source := ""
@@ -44,6 +62,9 @@ func (b Build) String() string {
 	}
 	if b.Commit != "" && b.Modified {
 		source = fmt.Sprintf(" (%.12s, modified)", b.Commit)
+	}
+	if b.Module != "" {
+		source = " in module " + b.Module + source
 	}
 	return fmt.Sprintf("%s%s %s %s", b.Version, source, b.Go, b.Platform)
 }

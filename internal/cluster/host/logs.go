@@ -1,6 +1,7 @@
 package host
 
 import (
+	"bytes"
 	"errors"
 	"io/fs"
 	"os"
@@ -8,6 +9,9 @@ import (
 	"strconv"
 	"time"
 
+	"gossip/internal/base/blame"
+	"gossip/internal/base/problem"
+	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 )
 
@@ -66,4 +70,17 @@ func LogStamps(d statedir.NetworkDir) map[string]FileStamp {
 		}
 	}
 	return stamps
+}
+
+// ProtocolPanic returns an error if a node runs a user's protocol, and its log ends with a panic.
+func ProtocolPanic(d statedir.NetworkDir, network *record.Network, id int) error {
+	if !network.ProtocolInfo().IsAdded {
+		return nil
+	}
+	log, _ := os.ReadFile(d.LogPath(id))                             // that of a node on another host may be missing
+	log = log[bytes.LastIndex(log, []byte(`msg="node started"`))+1:] // an earlier process may have panicked
+	if err := blame.PanicInLog(network.Protocol, string(log)); err != nil {
+		return problem.Wrap(err, "node %d has ended", id)
+	}
+	return nil
 }

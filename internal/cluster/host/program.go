@@ -12,6 +12,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/version"
 	"gossip/internal/cluster/handover"
+	"gossip/internal/plugin/catalog"
 )
 
 const (
@@ -35,13 +36,13 @@ func Program(executable string) (string, error) {
 }
 
 // nodeCommand returns the program that runs a node, and its arguments before the flags: gossip-node
-// beside gossip if it is of the same build, else `gossip node`.
+// beside gossip if it is of the same build and has all protocols, else `gossip node`.
 func nodeCommand(ctx context.Context, executable string) ([]string, error) {
 	program, err := Program(executable)
 	if err != nil {
 		return nil, err
 	}
-	if resolved, err := filepath.EvalSymlinks(program); err == nil {
+	if resolved, err := filepath.EvalSymlinks(program); err == nil && !catalog.HasAdded() {
 		lean := filepath.Join(filepath.Dir(resolved), handover.NodeProgram)
 		if isSameBuild(ctx, resolved, lean, executable == "") {
 			return []string{lean}, nil

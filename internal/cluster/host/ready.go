@@ -66,6 +66,9 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 }
 
 func (l *localLaunch) startError(id int, reason string) error {
+	if err := ProtocolPanic(l.host.Dir, l.next, id); err != nil {
+		return err
+	}
 	return &problem.Error{Kind: problem.Failed,
 		Text: fmt.Sprintf("node %d did not start: %s%s", id, reason, l.logTail(id)),
 		Hint: "none of the new nodes was left running"}

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"math"
+
+	"gossip/protocol"
 )
 
 // Statistic says what an aggregation computes from the values of the nodes.
@@ -33,9 +35,14 @@ type Aggregator interface {
 // Exchanges move mass without changing its total, so the estimates can only converge to the right result.
 type MassHolder interface {
 	// AddMass adds to what the node holds, unless the result would fail SumWeight.Check.
-	AddMass(e *Env, s SumWeight)
+	AddMass(e protocol.Env, s SumWeight)
 	// SumWeight returns the mass that the node holds.
 	SumWeight() SumWeight
+}
+
+// Exchanger is an Aggregator that lets the driver choose who exchanges with whom, see InnerSetup.Pairing.
+type Exchanger interface {
+	ExchangeWith(e protocol.Env, peer NodeID)
 }
 
 // MaxValue is the largest absolute value that a node can begin with. The sum of as many values as there

@@ -3,11 +3,13 @@ package gossip
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"time"
 
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/slab"
+	"gossip/protocol"
 )
 
 // Arena is what the nodes on one goroutine have in common: their protocol, their source of randomness, the
@@ -18,7 +20,7 @@ type Arena struct {
 	forger       forger
 
 	cfg           ArenaConfig
-	newBehavior   func() Behavior
+	newBehavior   func() protocol.Behavior
 	newMembership func(contacts Peers) Membership // nil if the peers are fixed
 	modulus       int64                           // of message times, see messageClock
 	paths         PathAllocator
@@ -26,11 +28,15 @@ type Arena struct {
 	admission     admission // only a node with an Arena of its own has limits
 	lastLookup    lastLookup
 	lastNotices   [2]*singleNotice // with the value 0, and with another one
+	lastList      *Control         // see contentOfList
+	contacts      []NodeID         // the result of Env.Contacts
+	maxActions    int              // of a Step, see maxAddedActions
 	driverEncodes bool             // see Config.EncodesPackets
 	hasUrgent     bool             // a node has stored an urgent message, or has heard of one
 
-	now     time.Duration // of the current Step
-	actions []Action      // that this Step returns
+	now      time.Duration // of the current Step
+	actions  []Action      // that this Step returns
+	received *Packet       // see InnerEnv.Received
 }
 
 // ArenaConfig describes what the nodes have in common.
@@ -54,7 +60,7 @@ type ArenaConfig struct {
 	Rand *rand.Rand
 
 	// PathsKept is the number of paths that a node keeps for each message. 0 means 64 or, with more peers,
-	// one for each peer. It does not apply to Env.AcceptCopy, which keeps all paths.
+	// one for each peer. It does not apply to InnerEnv.AcceptCopy, which keeps all paths.
 	PathsKept int
 
 	// AcceptsContact reports whether a peer accepts that a node contacts it; nil means that every peer
@@ -64,11 +70,11 @@ type ArenaConfig struct {
 	HuntLimit      int
 
 	// IsByzantine reports whether a node misbehaves because of a fault; nil means that none does. It is only
-	// for metrics, see Env.IsByzantine.
+	// for metrics, see InnerEnv.IsByzantine.
 	IsByzantine func(NodeID) bool
-	// IsLiar is the same for the nodes that lie, see Env.IsLiar.
+	// IsLiar is the same for the nodes that lie, see InnerEnv.IsLiar.
 	IsLiar func(NodeID) bool
-	// Liars are the nodes that lie now, see Env.Liars; nil means none. The driver may change the list between two
+	// Liars are the nodes that lie now, see InnerEnv.Liars; nil means none. The driver may change the list between two
 	// Steps.
 	Liars *PeerList
 }
@@ -82,6 +88,9 @@ type NodeConfig struct {
 	Topics   []string       // to which the node subscribes from its start
 	Examples *dataset.Share // for a protocol that learns; nil means none
 }
+
+// maxAddedActions stops an endless loop in a user's protocol before its packets fill the memory.
+const maxAddedActions = 1 << 21
 
 // NewArena returns an Arena that no node uses yet.
 func NewArena(cfg ArenaConfig) (*Arena, error) {
@@ -108,7 +117,10 @@ func NewArena(cfg ArenaConfig) (*Arena, error) {
 		return nil, err
 	}
 	a := &Arena{
-		cfg: cfg, modulus: 1, newBehavior: setup.New, newMembership: membership.New,
+		cfg: cfg, modulus: 1, newBehavior: setup.New, newMembership: membership.New, maxActions: math.MaxInt,
+	}
+	if p.info.IsAdded {
+		a.maxActions = cfg.MaxNodes + maxAddedActions
 	}
 	for a.modulus < int64(cfg.MaxNodes) {
 		a.modulus *= 2

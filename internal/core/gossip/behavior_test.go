@@ -10,25 +10,24 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/test/gossiptest"
+	"gossip/protocol"
 )
 
 // recorder is a protocol that records the timers and link changes that reach it.
 type recorder struct {
-	gossip.Base
+	protocol.Base
 	alarm   gossip.Alarm
 	timers  []gossip.Timer
-	changes []gossip.LinkChange
+	changes []protocol.LinkChange
 }
 
 const highestProtocolTimer = gossip.FirstMembershipTimer - 1
 
-func (r *recorder) Start(e *gossip.Env) { r.alarm.Set(e, highestProtocolTimer, e.Now()+time.Second) }
+func (r *recorder) Start(e protocol.Env) { r.alarm.Set(e, highestProtocolTimer, e.Now()+time.Second) }
 
-func (r *recorder) Receive(*gossip.Env, gossip.NodeID, *gossip.Packet) {}
+func (r *recorder) TimerFired(_ protocol.Env, timer gossip.Timer) { r.timers = append(r.timers, timer) }
 
-func (r *recorder) TimerFired(_ *gossip.Env, timer gossip.Timer) { r.timers = append(r.timers, timer) }
-
-func (r *recorder) LinkChanged(_ *gossip.Env, _ gossip.NodeID, change gossip.LinkChange) {
+func (r *recorder) LinkChanged(_ protocol.Env, _ gossip.NodeID, change protocol.LinkChange) {
 	r.changes = append(r.changes, change)
 }
 
@@ -51,10 +50,7 @@ func (m *memberRecorder) LinkFailed(_ gossip.MemberEnv, id gossip.NodeID) {
 // newRecordingNode returns a node with a recorder, over a membership unless that is nil.
 func newRecordingNode(t *testing.T, membership *memberRecorder) (*gossiptest.SingleNode, *recorder) {
 	behavior := new(recorder)
-	row := gossip.ProtocolInfo{Name: "recorder", Goal: gossip.BestEffort, Style: gossip.Reactive}
-	row.Prepare = func(param.Values) (gossip.ProtocolSetup, error) {
-		return gossip.ProtocolSetup{New: func() gossip.Behavior { return behavior }}, nil
-	}
+	row := gossiptest.Row(protocol.Protocol{Name: "recorder", New: func() protocol.Behavior { return behavior }})
 	var below gossip.MembershipInfo
 	if membership != nil {
 		below.Prepare = func(param.Values) (gossip.MembershipSetup, error) {
@@ -67,34 +63,34 @@ func newRecordingNode(t *testing.T, membership *memberRecorder) (*gossiptest.Sin
 
 func TestEachTimerReachesItsOwner(t *testing.T) {
 	membership := new(memberRecorder)
-	node, protocol := newRecordingNode(t, membership)
+	node, behavior := newRecordingNode(t, membership)
 	node.Do(gossip.Event{Kind: gossip.Start})
 	node.Elapse(2 * time.Second)
-	assert.Equal(t, []gossip.Timer{highestProtocolTimer}, protocol.timers)
+	assert.Equal(t, []gossip.Timer{highestProtocolTimer}, behavior.timers)
 	for _, timer := range []gossip.Timer{
 		0, gossip.FirstMembershipTimer, gossip.FirstCoreTimer - 1, gossip.FirstCoreTimer, math.MaxUint8,
 	} {
 		node.Fire(timer)
 	}
-	assert.Equal(t, []gossip.Timer{highestProtocolTimer, 0}, protocol.timers)
+	assert.Equal(t, []gossip.Timer{highestProtocolTimer, 0}, behavior.timers)
 	assert.Equal(t, []gossip.Timer{gossip.FirstMembershipTimer, gossip.FirstCoreTimer - 1}, membership.timers)
 }
 
 func TestWithoutAMembershipItsTimersReachNobody(t *testing.T) {
-	node, protocol := newRecordingNode(t, nil)
+	node, behavior := newRecordingNode(t, nil)
 	assert.Empty(t, node.Fire(gossip.FirstMembershipTimer))
-	assert.Empty(t, protocol.timers)
+	assert.Empty(t, behavior.timers)
 }
 
 func TestOnlyWithAMembershipALostLinkIsReset(t *testing.T) {
-	node, protocol := newRecordingNode(t, nil)
+	node, behavior := newRecordingNode(t, nil)
 	node.Do(gossip.Event{Kind: gossip.LinkDown, Peer: 2})
 	node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2})
-	assert.Equal(t, []gossip.LinkChange{gossip.WentDown, gossip.WentUp}, protocol.changes)
+	assert.Equal(t, []protocol.LinkChange{protocol.WentDown, protocol.WentUp}, behavior.changes)
 
 	membership := new(memberRecorder)
-	node, protocol = newRecordingNode(t, membership)
+	node, behavior = newRecordingNode(t, membership)
 	node.Do(gossip.Event{Kind: gossip.LinkDown, Peer: 2})
 	assert.Equal(t, []gossip.NodeID{2}, membership.failed)
-	assert.Equal(t, []gossip.LinkChange{gossip.WasReset}, protocol.changes)
+	assert.Equal(t, []protocol.LinkChange{protocol.WasReset}, behavior.changes)
 }

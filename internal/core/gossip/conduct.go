@@ -118,7 +118,7 @@ func (n *Node) keepOwn(p *Packet) bool {
 	switch kind := p.Kind; {
 	case kind.Payload():
 		return p.Message.Origin == n.id
-	case kind.Announces && kind.Content == NoticesContent:
+	case kind.Announces() && kind.Content == NoticesContent:
 		var own []Notice
 		for _, notice := range p.Control.Notices {
 			if notice.Origin == n.id {
@@ -130,7 +130,7 @@ func (n *Node) keepOwn(p *Packet) bool {
 		}
 		return own != nil
 	default:
-		return !kind.Announces && !kind.Aggregates() && !kind.CarriesModel && kind != Offer && kind != Delta
+		return !kind.Announces() && !kind.Aggregates() && !kind.CarriesModel && kind != Offer && kind != Delta
 	}
 }
 
@@ -186,12 +186,12 @@ func (f *forger) forge(m *Message) *Message {
 const patientCycles = 64
 
 // mayStillSpread limits Node.Active for a Byzantine node. It gets no feedback for the messages that it does not
-// pass on, so a BestEffort protocol would never lose interest in them. One that Waits gets as long as
+// pass on, so a best-effort protocol would never lose interest in them. One that Waits gets as long as
 // its timers take for the messages that it does pass on.
 func (n *Node) mayStillSpread() bool {
 	conduct := n.Conduct().Forwarding()
 	passesAllOn := conduct == Honest || conduct == Corrupts && n.arena.cfg.Signer == nil
-	if passesAllOn || n.Protocol().info.Goal != BestEffort {
+	if passesAllOn || !n.Protocol().info.IsBestEffort() {
 		return true
 	}
 	interval, hasCycles := n.Protocol().Interval()

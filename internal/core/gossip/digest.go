@@ -2,8 +2,31 @@ package gossip
 
 import "iter"
 
-// This file is for protocols that reconcile with digests of their own, in place of Env.Reconcile. It gives them
-// the same rules for topics, limits and conflicting texts.
+// This file is for anti-entropy. Reconcile compares ranges of keys. The other methods give a digest of the protocol's
+// own the same rules for topics, limits and conflicting texts.
+
+// Exchange says in which directions a reconciliation moves messages.
+type Exchange struct {
+	Push bool // the node sends what the peer lacks
+	Pull bool // the node gets what it lacks
+	// TracksPeer makes the node remember if the peer lacked nothing, see InnerEnv.PeersComplete.
+	TracksPeer bool
+}
+
+// Reconcile starts one reconciliation with a peer, unless the last one still waits for a reply. It is not
+// retried.
+func (e InnerEnv) Reconcile(peer NodeID, x Exchange) {
+	s := session{peer: peer, push: x.Push, pull: x.Pull}
+	if x.TracksPeer {
+		s.offered = e.store.end
+	}
+	e.node().ensureSessions().startRound(e.node(), s)
+}
+
+// PeersComplete reports whether every peer is known to have all messages of the node.
+func (e InnerEnv) PeersComplete() bool {
+	return e.node().ensureSessions().peerProgress.complete(e.node())
+}
 
 // Hashed is a stored message as a digest sees it.
 type Hashed struct {
@@ -17,7 +40,7 @@ type Window struct{ From, To Bound }
 
 // Retained returns the keys that the node would store now, see Limits.Retain. A digest must exclude all others,
 // or peers would send those messages again and again.
-func (e *Env) Retained() Window {
+func (e InnerEnv) Retained() Window {
 	l := &e.arena.admission
 	if l.Retain == 0 {
 		return Window{To: LastBound()}
@@ -26,13 +49,13 @@ func (e *Env) Retained() Window {
 }
 
 // Held yields the stored messages that the node takes, ascending by key. Its digest describes these.
-func (e *Env) Held() iter.Seq[Hashed] {
+func (e InnerEnv) Held() iter.Seq[Hashed] {
 	return e.hashed(party{interest: anyTopic}, Window{To: LastBound()})
 }
 
 // SharedWith is Held for the messages in a window that a peer with the given topics takes too. The topics must
 // ascend.
-func (e *Env) SharedWith(peer NodeID, topics []string, w Window) iter.Seq[Hashed] {
+func (e InnerEnv) SharedWith(peer NodeID, topics []string, w Window) iter.Seq[Hashed] {
 	other := party{id: peer}
 	if len(topics) > 0 {
 		other.interest = &Interest{Topics: topics}
@@ -40,7 +63,7 @@ func (e *Env) SharedWith(peer NodeID, topics []string, w Window) iter.Seq[Hashed
 	return e.hashed(other, w)
 }
 
-func (e *Env) hashed(peer party, w Window) iter.Seq[Hashed] {
+func (e InnerEnv) hashed(peer party, w Window) iter.Seq[Hashed] {
 	return func(yield func(Hashed) bool) {
 		if compareKeys(w.From, w.To) >= 0 {
 			return
@@ -57,11 +80,11 @@ func (e *Env) hashed(peer party, w Window) iter.Seq[Hashed] {
 // SendRepairs sends the messages at some positions as Repair packets, up to the limits of one reply in a
 // reconciliation. It reports whether the peer gets any, and returns the key of the first message that did not fit,
 // or the zero Key.
-func (e *Env) SendRepairs(peer NodeID, positions iter.Seq[int]) (hasSent bool, rest Key) {
+func (e InnerEnv) SendRepairs(peer NodeID, positions iter.Seq[int]) (hasSent bool, rest Key) {
 	r := reconciliation{store: &e.store}
 	for i := range positions {
 		if r.atLimit() {
-			rest = e.Record(i).Message.Key
+			rest = e.record(i).Message.Key
 			break
 		}
 		r.addRepair(i)
@@ -73,13 +96,13 @@ func (e *Env) SendRepairs(peer NodeID, positions iter.Seq[int]) (hasSent bool, r
 
 // EndRepairs is called for a packet that follows the repairs of a peer. If some of these were forged, that has no
 // effect on later reconciliations.
-func (e *Env) EndRepairs(peer NodeID) {
+func (e InnerEnv) EndRepairs(peer NodeID) {
 	if e.extras != nil {
 		e.extras.sessions.forgers.remove(peer)
 	}
 }
 
 // NotePeerHas tells PeersComplete that a peer has the messages before a position in the store.
-func (e *Env) NotePeerHas(peer NodeID, end int) {
+func (e InnerEnv) NotePeerHas(peer NodeID, end int) {
 	e.node().ensureSessions().peerProgress.set(peer, end)
 }

@@ -21,12 +21,13 @@
 // The core knows no protocol and no membership. Each is a package with a row in package catalog.
 //
 //   - A protocol decides which messages a node sends to which peers, or computes a result from one value of
-//     each node. Its row is a ProtocolInfo. At each node it is a Behavior, which acts through an Env.
+//     each node. It is written against the public package protocol, and its row is a ProtocolInfo. Some built-in
+//     protocols need more, see Inner and Extension.
 //   - A membership finds peers and detects failures. Its row is a MembershipInfo. At each node it is a
 //     Membership, which acts through a MemberEnv.
 //
 // Both declare their own packets (PacketKind), timers (Timer, Alarm), parameters (package param) and metrics
-// (Metric). doc/extending.md has a worked example.
+// (Metric).
 //
 // The core gives every protocol the Store of messages with their paths, and reconciliation: reconcile.go finds
 // the messages that one of two nodes lacks, and sessions.go decides when to do this, and with whom. limits.go,

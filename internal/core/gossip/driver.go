@@ -60,7 +60,7 @@ func (t *Timers) Next() (time.Duration, bool) {
 // OfProtocol returns how many of the timers the protocol has set.
 func (t *Timers) OfProtocol() (count int) {
 	for _, w := range t.waiting {
-		if w.timer.ofProtocol() {
+		if isProtocolTimer(w.timer) {
 			count++
 		}
 	}

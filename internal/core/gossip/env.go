@@ -1,139 +1,108 @@
 package gossip
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"time"
+
+	"gossip/protocol"
 )
 
-// Env is a Node as its protocol sees it: the same memory with other methods. It is valid only during the call
-// that received it. What a protocol sends becomes actions of the current Step.
+// Env implements protocol.Env, which documents its methods. It is the memory of a Node with other methods, so passing
+// it allocates nothing. What a protocol sends becomes actions of the current Step.
 type Env Node
 
 func (n *Node) env() *Env  { return (*Env)(n) }
 func (e *Env) node() *Node { return (*Node)(e) }
 
-// ID returns the ID of the node.
-func (e *Env) ID() NodeID { return e.id }
-
-// Now returns the time of the current event, since the Unix epoch.
+func (e *Env) ID() NodeID         { return e.id }
 func (e *Env) Now() time.Duration { return e.arena.now }
+func (e *Env) Rand() *rand.Rand   { return e.arena.cfg.Rand }
+func (e *Env) Peers() Peers       { return e.peers }
+func (e *Env) Topics() []string   { return e.node().Topics() }
 
-// Rand returns the only source of randomness that a protocol may use.
-func (e *Env) Rand() *rand.Rand { return e.arena.cfg.Rand }
+func (e *Env) Stored() (first, end int)        { return e.store.Start(), e.store.end }
+func (e *Env) Has(i int) bool                  { return i < e.store.end && e.store.Has(i) }
+func (e *Env) Find(key Key) (int, bool)        { return e.store.Find(key) }
+func (e *Env) Message(i int) protocol.Message  { return e.record(i).Message.public() }
+func (e *Env) DeliveredAt(i int) time.Duration { return e.record(i).Arrivals[0].At }
+func (e *Env) Sender(i int) NodeID             { return e.record(i).Arrivals[0].Path.Before() }
+func (e *Env) Hops(i int) int                  { return e.record(i).Arrivals[0].Path.Len() - 1 }
+func (e *Env) Declines(key Key) bool           { return e.store.declines(key) || e.node().hasDeclined(key) }
 
-// Peers returns the current peers, including those whose links are down. The list may change between events.
-func (e *Env) Peers() Peers { return e.peers }
-
-// Store returns the messages of the node.
-func (e *Env) Store() *Store { return &e.store }
-
-// Record returns the message at position i with its arrivals. The caller must not change or keep the result.
-func (e *Env) Record(i int) *Record { return e.store.record(i) }
-
-// Declines reports whether it is useless to request a message, because it is too old, the store is full, or a
-// copy has shown that the node does not subscribe to its topic.
-func (e *Env) Declines(key Key) bool { return e.store.declines(key) || e.node().hasDeclined(key) }
-
-// Accept records the arrival of a Relay. If the message is new, it stores and delivers it. It returns the
-// position of the message, and whether it is new.
-func (e *Env) Accept(from NodeID, p *Packet) (i int, isNew bool) {
-	i, known := e.store.Find(p.Message.Key)
-	if !known {
-		i = e.store.add(p.Message, p.Relays)
+func (e *Env) record(i int) *Record {
+	if s := &e.store; i < s.end && (i == 0 || i >= s.Start()) {
+		if r := s.record(i); r.Message != nil {
+			return r
+		}
 	}
-	path := e.store.addArrival(e.node(), i, p.Path, false)
-	if !known {
-		delivery := &e.node().addAction(Deliver, from).Packet
-		delivery.Kind, delivery.Message, delivery.Path, delivery.Relays = p.Kind, p.Message, path, p.Relays
-	}
-	return i, !known
+	panic("the node has no message at this position; see Env.Has and Behavior.Forgot")
 }
 
-// AcceptCopy is Accept for a protocol that forwards duplicates, and bounds their number itself. It keeps the
-// path of every copy, and returns the Relay that forwards this one.
-func (e *Env) AcceptCopy(from NodeID, p *Packet) Packet {
-	i, known := e.store.Find(p.Message.Key)
-	if !known {
-		i = e.store.add(p.Message, p.Relays)
-	}
-	path := e.store.addArrival(e.node(), i, p.Path, true)
-	if path == nil { // the store has no room for the path, but the peers need it
-		path = e.arena.paths.Append(p.Path, e.id)
-	}
-	r := e.store.record(i)
-	relay := Packet{Kind: Relay, Message: r.Message, Path: path, Relays: r.Relays}
-	if !known {
-		e.node().deliver(from, relay)
-	}
-	return relay
-}
+func (e *Env) Relay(to NodeID, i int) { e.record(i).setRelay(e.addPacket(to)) }
 
-// Discard counts a duplicate of the message at position i, and keeps nothing else of it. A protocol passes each
-// Relay to Accept, AcceptCopy or Discard, so that the redundancy of real nodes can be measured.
-func (e *Env) Discard(i int) { e.store.countArrival(i) }
-
-// Relay returns the packet that forwards the message at position i, with the path of its first arrival.
-func (e *Env) Relay(i int) Packet { return e.node().packetFor(Relay, i) }
-
-// Send sends a packet to a peer. If their link is down, the packet is dropped.
-func (e *Env) Send(to NodeID, p Packet) { e.node().addAction(Send, to).Packet.Set(&p) }
-
-// SendToPeers sends a packet to all peers except one. With 0 it skips none.
-func (e *Env) SendToPeers(p Packet, except NodeID) {
+func (e *Env) Flood(except NodeID, i int) {
+	r := e.record(i)
 	for k := range e.peers.Len() {
 		if peer := e.peers.At(k); peer != except {
-			e.node().addAction(Send, peer).Packet.Set(&p)
+			r.setRelay(e.addPacket(peer))
 		}
 	}
 }
 
-// SendNotices sends a packet of a kind with NoticesContent. The notices must not change afterwards.
-func (e *Env) SendNotices(to NodeID, kind *PacketKind, notices []Notice) {
-	e.Send(to, Packet{Kind: kind, Control: &Control{Notices: notices}})
+// setRelay makes an empty packet the Relay of a message, with the path of its first arrival.
+func (r *Record) setRelay(p *Packet) {
+	p.Kind, p.Message, p.Path, p.Relays = Relay, r.Message, r.Arrivals[0].Path, r.Relays
 }
 
-// SendBody sends a packet of a kind with BodyContent.
-func (e *Env) SendBody(to NodeID, kind *PacketKind, body Body) {
-	e.Send(to, Packet{Kind: kind, Control: &Control{Body: body}})
+func (e *Env) Send(to NodeID, p protocol.Packet) {
+	var content *Control
+	kind := e.kindOf(p.Kind)
+	switch {
+	case kind.Content == SignalContent && p.Body == nil && p.Notices == nil:
+	case kind.Content == NoticesContent && p.Body == nil:
+		content = e.node().contentOfList(p.Notices)
+	case kind.Content == BodyContent && p.Notices == nil && kind.IsBody(p.Body):
+		content = &Control{Body: p.Body}
+	default:
+		panic(wrongContent(p))
+	}
+	sent := e.addPacket(to)
+	sent.Kind, sent.Control = kind, content
 }
 
-// SendSumWeight sends a packet of a kind with SumWeightContent or ValueContent.
-func (e *Env) SendSumWeight(to NodeID, kind *PacketKind, number uint16, s SumWeight) {
-	p := &e.node().addAction(Send, to).Packet
-	p.Kind, p.Number = kind, number
-	p.SumWeight.Sum, p.SumWeight.Weight = s.Sum, s.Weight
+func (e *Env) SendNotice(to NodeID, declared *protocol.Kind, notice Notice) {
+	kind, content := e.kindOf(declared), e.node().contentOf(notice)
+	if kind.Content != NoticesContent {
+		panic(wrongContent(protocol.Packet{Kind: declared, Notices: content.Notices}))
+	}
+	sent := e.addPacket(to)
+	sent.Kind, sent.Control = kind, content
 }
 
-// PullFrom fetches all messages that the node lacks from a peer, and retries until that succeeds. They arrive
-// through Behavior.Repaired.
 func (e *Env) PullFrom(peer NodeID) { e.node().ensureSessions().pullFrom(e.node(), peer) }
 
-// Exchange says in which directions a reconciliation moves messages.
-type Exchange struct {
-	Push bool // the node sends what the peer lacks
-	Pull bool // the node gets what it lacks
-	// TracksPeer makes the node remember if the peer lacked nothing, see Env.PeersComplete.
-	TracksPeer bool
+// addPacket adds a Send action, and returns its packet so that the caller can fill it in.
+func (e *Env) addPacket(to NodeID) *Packet {
+	if len(e.arena.actions) > e.arena.maxActions {
+		panic("it sends millions of packets in one event, probably in an endless loop")
+	}
+	return &e.node().addAction(Send, to).Packet
 }
 
-// Reconcile starts one reconciliation with a peer, unless the last one still waits for a reply. It is not
-// retried.
-func (e *Env) Reconcile(peer NodeID, x Exchange) {
-	s := session{peer: peer, push: x.Push, pull: x.Pull}
-	if x.TracksPeer {
-		s.offered = e.store.end
+func (e *Env) kindOf(declared *protocol.Kind) *PacketKind {
+	for _, kind := range e.arena.cfg.Protocol.info.Packets {
+		if kind.Declared == declared {
+			return kind
+		}
 	}
-	e.node().ensureSessions().startRound(e.node(), s)
+	panic("the Kind of the packet is not in Protocol.Kinds")
 }
 
-// PeersComplete reports whether every peer is known to have all messages of the node.
-func (e *Env) PeersComplete() bool { return e.node().ensureSessions().peerProgress.complete(e.node()) }
-
-// AssumeComplete makes PeersComplete skip a peer, or with false forget what it knows about that peer.
-func (e *Env) AssumeComplete(peer NodeID, isComplete bool) {
-	messages := 0
-	if isComplete {
-		messages = allMessages
+func wrongContent(p protocol.Packet) string {
+	if p.Notices != nil && !p.Kind.Notices {
+		return fmt.Sprintf("a packet of kind %s has notices, but Kind.Notices is false", p.Kind.Name)
 	}
-	e.node().ensureSessions().peerProgress.set(peer, messages)
+	return fmt.Sprintf("a packet of kind %s has a body of type %T, but Kind.Body has the type %T",
+		p.Kind.Name, p.Body, p.Kind.Body)
 }

@@ -11,11 +11,10 @@ type Learner interface {
 	TestError() (float64, bool)
 }
 
-// ModelBody is the Body of a packet kind with CarriesModel.
+// ModelBody is the body of a packet kind with CarriesModel.
 type ModelBody interface {
-	Body
 	// Corrupted returns what a node with the conduct Corrupts sends instead.
-	Corrupted() Body
+	Corrupted() any
 }
 
 // TestError returns the test error of the node's model, and whether it has one. Only nodes that learn do.

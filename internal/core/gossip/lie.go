@@ -1,15 +1,19 @@
 package gossip
 
+import (
+	"gossip/protocol"
+)
+
 // Liar is a Behavior or a Membership that has a way to lie. Unlike dropping and corrupting, a lie depends on what
 // the packets mean, so the core cannot make it.
 type Liar interface {
 	// SetLying is called when the node begins or ceases to lie, and when its claim changes. That may be before
 	// Join and Start. The claim is the value that an Aggregator reports while it lies.
-	SetLying(e *Env, isLying bool, claim float64)
+	SetLying(e protocol.Env, isLying bool, claim float64)
 }
 
 // Liars returns the nodes that lie now, ascending; it may lack this one. Only a Liar that lies may call it.
-func (e *Env) Liars() *PeerList {
+func (e InnerEnv) Liars() *PeerList {
 	if liars := e.arena.cfg.Liars; liars != nil {
 		return liars
 	}
@@ -17,7 +21,7 @@ func (e *Env) Liars() *PeerList {
 }
 
 // IsLiar is IsByzantine for the nodes that lie. Only Measure may call it.
-func (e *Env) IsLiar(id NodeID) bool { return e.arena.cfg.IsLiar != nil && e.arena.cfg.IsLiar(id) }
+func (e InnerEnv) IsLiar(id NodeID) bool { return e.arena.cfg.IsLiar != nil && e.arena.cfg.IsLiar(id) }
 
 func (n *Node) setLying(isLying bool, claim float64) error {
 	if err := checkValue(claim); err != nil {

@@ -34,7 +34,7 @@ type admission struct {
 // message from the far future would never be forgotten.
 const MaxClockLead = time.Minute
 
-// MaxPath returns the most nodes that the path of a relay can have. With RepeatedFlooding a copy can pass
+// MaxPath returns the most nodes that the path of a relay can have. With RelaysDuplicates a copy can pass
 // each node twice as often as its relay limit says. Drivers refuse longer paths before they allocate them.
 func (n *Node) MaxPath(relays uint8) int {
 	arena := n.arena
@@ -136,7 +136,7 @@ func (n *Node) forgetOld() {
 	}
 	period := min(l.Retain/10, time.Second)
 	tick := n.now().Truncate(period)
-	new(Alarm).Set(n.env(), timerForget, tick+period)
+	new(Alarm).Set(n.inner(), timerForget, tick+period)
 	l.horizon = int64(tick - l.Retain)
 	before := n.store.Bytes()
 	n.store.forgetBefore(l.horizon)

@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/slab"
+	"gossip/internal/plugin/protocol/dedup"
 	"gossip/internal/plugin/protocol/flood"
 	"gossip/internal/test/gossiptest"
 )
@@ -32,7 +33,7 @@ func TestThePathAtTheLimitStillReachesAll(t *testing.T) {
 
 // Peer 9 answers each request just in time, and never with a fingerprint that fits.
 func TestASlowLiarLosesItsTurnAndThenItsSession(t *testing.T) {
-	net := gossiptest.NewNetwork(t, flood.Dedup, "", 1, []gossiptest.Edge{{1, 2}})
+	net := gossiptest.NewNetwork(t, gossiptest.Row(dedup.Protocol), "", 1, []gossiptest.Edge{{1, 2}})
 	net.SetLink(1, 2, false)
 	net.Publish(2, "missed", 1)
 	net.Step(1, gossip.Event{Kind: gossip.LinkUp, Peer: 9})
@@ -51,7 +52,7 @@ func TestASlowLiarLosesItsTurnAndThenItsSession(t *testing.T) {
 
 // The conformance suite checks with every protocol which messages are forgotten.
 func TestForgottenMessagesLeaveNoMemory(t *testing.T) {
-	net := gossiptest.NewNetwork(t, flood.Dedup, "", 1, gossiptest.Line(1, 2))
+	net := gossiptest.NewNetwork(t, gossiptest.Row(dedup.Protocol), "", 1, gossiptest.Line(1, 2))
 	net.RestartWithLimits(gossip.Limits{Retain: time.Second}, 1, 2)
 	for i := range 3 * slab.ChunkSize {
 		net.Publish(gossip.NodeID(1+i%2), "x", 1)
@@ -69,7 +70,7 @@ func TestForgottenMessagesLeaveNoMemory(t *testing.T) {
 // The conformance suite checks with every protocol which of two texts stays.
 func TestAReplacedTextChangesTheFingerprint(t *testing.T) {
 	for _, others := range []int{0, 100} { // a reconciliation lists the keys, or compares fingerprints
-		net := gossiptest.NewNetwork(t, flood.Dedup, "", 1, gossiptest.Line(1, 3))
+		net := gossiptest.NewNetwork(t, gossiptest.Row(dedup.Protocol), "", 1, gossiptest.Line(1, 3))
 		for range others {
 			net.Publish(2, "x", 1)
 		}

@@ -74,7 +74,7 @@ func (l *lingering) afterEvent(n *Node, ev *Event, first int) {
 	clear(arena.actions[len(kept):])
 	arena.actions = kept
 
-	isOver := l.timer.Due(n.env())
+	isOver := l.timer.Due(n.inner())
 	wasSilent := wasEmpty && n.now() >= l.sentAt+l.linger
 	joinsLast := wasEmpty && n.now() == l.sentAt // what came in one batch goes on in one
 	switch {
@@ -85,13 +85,13 @@ func (l *lingering) afterEvent(n *Node, ev *Event, first int) {
 	case isOver, wasSilent, joinsLast, l.isFull(n), isHandingOn(n, ev):
 		l.flush(n)
 	case wasEmpty:
-		l.timer.Set(n.env(), timerLinger, n.now()+l.linger)
+		l.timer.Set(n.inner(), timerLinger, n.now()+l.linger)
 	}
 }
 
 // noteArrival remembers that a peer has a message, unless the protocol promises a number of copies.
 func (l *lingering) noteArrival(n *Node, ev *Event) {
-	promisesCopies := n.Protocol().info.Style == RepeatedFlooding
+	promisesCopies := n.Protocol().info.RelaysDuplicates
 	if ev.Kind != Receive || !ev.Packet.Kind.Payload() || l.messages == 0 || promisesCopies {
 		return
 	}
@@ -135,7 +135,7 @@ func (l *lingering) flush(n *Node) {
 	}
 	clear(l.peerHas)
 	l.waiting = slices.Delete(l.waiting, 0, len(l.waiting))
-	l.messages, l.textBytes, l.timer, l.sentAt = 0, 0, 0, n.now()
+	l.messages, l.textBytes, l.timer, l.sentAt = 0, 0, Alarm{}, n.now()
 }
 
 // holdsMessages reports whether a packet with a message waits to be sent.

@@ -12,6 +12,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/membership/swim"
 	"gossip/internal/plugin/membership/view"
+	"gossip/internal/plugin/protocol/dedup"
 	"gossip/internal/plugin/protocol/flood"
 	"gossip/internal/test/gossiptest"
 )
@@ -47,7 +48,7 @@ func lingerFor(node *gossiptest.SingleNode, span time.Duration) []string {
 }
 
 func TestPacketsOfABusyNodeLeaveTogether(t *testing.T) {
-	node := busyNode(t, flood.Dedup)
+	node := busyNode(t, gossiptest.Row(dedup.Protocol))
 	assert.Empty(t, node.Receive(2, relayOf(2, 2)))
 	assert.Equal(t, []time.Duration{node.Now + testLinger}, node.SetTimes)
 	assert.True(t, node.Active() && node.Pushes())
@@ -67,9 +68,9 @@ func TestARelayToAPeerThatHasItDoesNotLeave(t *testing.T) {
 		text string // of the copy from 3
 		want []string
 	}{
-		"dedup":                  {flood.Dedup, "m2", nil},
+		"dedup":                  {gossiptest.Row(dedup.Protocol), "m2", nil},
 		"flood promises paths":   {flood.Flood, "m2", []string{"m2 to 3", "m2 to 2"}},
-		"the peer has a forgery": {flood.Dedup, "z", []string{"m2 to 3"}},
+		"the peer has a forgery": {gossiptest.Row(dedup.Protocol), "z", []string{"m2 to 3"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			node := busyNode(t, test.row)
@@ -83,7 +84,7 @@ func TestARelayToAPeerThatHasItDoesNotLeave(t *testing.T) {
 }
 
 func TestOnlyTheFirstMessageOfAClientLeavesAtOnce(t *testing.T) {
-	node := busyNode(t, flood.Dedup)
+	node := busyNode(t, gossiptest.Row(dedup.Protocol))
 	node.Receive(2, relayOf(2, 2))
 	assert.Equal(t, []string{"m2 to 3", "a to 2", "a to 3"}, relayed(node.Publish("a")))
 	node.Now += time.Millisecond
@@ -93,7 +94,7 @@ func TestOnlyTheFirstMessageOfAClientLeavesAtOnce(t *testing.T) {
 }
 
 func TestAFullBatchLeavesEarly(t *testing.T) {
-	node := busyNode(t, flood.Dedup)
+	node := busyNode(t, gossiptest.Row(dedup.Protocol))
 	for i := range int64(2*gossip.MaxBatchPackets - 1) {
 		require.Empty(t, node.Receive(2, relayOf(2, 2+i)))
 	}
@@ -107,14 +108,14 @@ func TestAFullBatchLeavesEarly(t *testing.T) {
 
 // TestALeaveDoesNotLinger: a real node has 2 s to hand on its messages, which takes several round trips.
 func TestALeaveDoesNotLinger(t *testing.T) {
-	node := busyNode(t, flood.Dedup)
+	node := busyNode(t, gossiptest.Row(dedup.Protocol))
 	node.Receive(2, relayOf(2, 2))
 	sent := node.Do(gossip.Event{Kind: gossip.Leave})
 	assert.Equal(t, []string{"m2 to 3"}, relayed(sent))
 	assert.Equal(t, []gossip.NodeID{2, 3}, asked(sent))
 
-	assert.Len(t, busyNode(t, flood.Dedup).Receive(2, syncPacket(gossip.SyncPacket{Push: true})), 1)
-	assert.Empty(t, busyNode(t, flood.Dedup).Receive(2, syncPacket(gossip.SyncPacket{Pull: true})))
+	assert.Len(t, busyNode(t, gossiptest.Row(dedup.Protocol)).Receive(2, syncPacket(gossip.SyncPacket{Push: true})), 1)
+	assert.Empty(t, busyNode(t, gossiptest.Row(dedup.Protocol)).Receive(2, syncPacket(gossip.SyncPacket{Pull: true})))
 }
 
 func TestAMembershipDoesNotLinger(t *testing.T) {

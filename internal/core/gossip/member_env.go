@@ -1,7 +1,11 @@
 package gossip
 
+import (
+	"gossip/protocol"
+)
+
 // MemberEnv is a Node as its membership sees it. A membership may send to any node, not only to peers.
-type MemberEnv struct{ *Env }
+type MemberEnv struct{ InnerEnv }
 
 // SendMembers sends a packet of the membership. Its list must not change afterwards.
 func (e MemberEnv) SendMembers(to NodeID, kind *PacketKind, p MemberPacket) {
@@ -9,13 +13,13 @@ func (e MemberEnv) SendMembers(to NodeID, kind *PacketKind, p MemberPacket) {
 }
 
 // SendBody is SendMembers for a kind that has a Parse function, and so a body after its list.
-func (e MemberEnv) SendBody(to NodeID, kind *PacketKind, p MemberPacket, body Body) {
+func (e MemberEnv) SendBody(to NodeID, kind *PacketKind, p MemberPacket, body any) {
 	both := new(struct { // in one allocation
 		control Control
 		members MemberPacket
 	})
 	both.control.Members, both.control.Body, both.members = &both.members, body, p
-	e.Send(to, Packet{Kind: kind, Control: &both.control})
+	e.SendPacket(to, Packet{Kind: kind, Control: &both.control})
 }
 
 // noMembers is the content of all packets that say no more than their kind. A Control never changes.
@@ -23,8 +27,11 @@ var noMembers = &Control{Members: new(MemberPacket)}
 
 // Signal sends an empty packet of the membership over a link.
 func (e MemberEnv) Signal(to NodeID, kind *PacketKind) {
-	e.Send(to, Packet{Kind: kind, Control: noMembers})
+	e.SendPacket(to, Packet{Kind: kind, Control: noMembers})
 }
+
+// SendToPeers sends a packet to all peers except one. With 0 it skips none.
+func (e MemberEnv) SendToPeers(p Packet, except NodeID) { e.node().sendToPeers(p, except) }
 
 // Notify tells the driver that the state of a member has changed.
 func (e MemberEnv) Notify(m Member) {
@@ -40,7 +47,7 @@ func (e MemberEnv) LinkUp(peer NodeID) { e.node().linkUp(peer, false) }
 
 // ResetLink ends all that the protocol, reconciliation and the shared state have in progress with a node. If
 // they send to it again, the driver opens a new link.
-func (e MemberEnv) ResetLink(id NodeID) { e.node().linkDown(id, WasReset) }
+func (e MemberEnv) ResetLink(id NodeID) { e.node().linkDown(id, protocol.WasReset) }
 
 // IsFounder reports whether a node is one of those that started the network, and so is known to exist.
 func (e MemberEnv) IsFounder(id NodeID) bool {

@@ -68,7 +68,7 @@ type TokenKeeper interface {
 }
 
 // MembershipInfo describes a membership. It is the membership's row in package catalog. The fields mean the
-// same as in ProtocolInfo.
+// same as in protocol.Protocol.
 type MembershipInfo struct {
 	Name    string
 	Summary string
@@ -139,7 +139,7 @@ type MembershipSetup struct {
 	SystemSize func(p *Packet, nodes int) int
 	// Detector is optional.
 	Detector Detector
-	// ParamNote is as in ProtocolSetup.
+	// ParamNote is as protocol.Setup.Note.
 	ParamNote string
 }
 
@@ -256,7 +256,7 @@ func (n *Node) membership() Membership { return n.peers.(Membership) }
 
 // handleAsMember handles the events that are for the membership, and reports whether this was one.
 func (n *Node) handleAsMember(ev *Event) bool {
-	switch m, e := n.membership(), (MemberEnv{n.env()}); {
+	switch m, e := n.membership(), (MemberEnv{n.inner()}); {
 	case n.hasQuit:
 	case ev.Kind == Join:
 		m.Join(e, ev.IsLate)
@@ -268,7 +268,7 @@ func (n *Node) handleAsMember(ev *Event) bool {
 		n.hasQuit = true
 	case ev.Kind == Evict && ev.Peer != 0 && n.KeepsTokens():
 		m.(TokenKeeper).Evict(e, ev.Peer)
-	case ev.Kind == TimerFired && ev.Timer.ofMembership():
+	case ev.Kind == TimerFired && isMembershipTimer(ev.Timer):
 		m.TimerFired(e, ev.Timer)
 	case ev.Kind == LinkDown && ev.Peer != 0:
 		m.LinkFailed(e, ev.Peer)
@@ -280,7 +280,7 @@ func (n *Node) handleAsMember(ev *Event) bool {
 	case ev.Packet.Kind.OfMembership():
 		m.Receive(e, ev.Peer, ev.Packet)
 	default: // protocols that keep state for each link must not see what a former peer has sent
-		return n.Protocol().info.Style != Periodic && !m.IsPeer(ev.Peer)
+		return !n.Protocol().info.Periodic && !m.IsPeer(ev.Peer)
 	}
 	return true
 }

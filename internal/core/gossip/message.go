@@ -7,26 +7,16 @@ import (
 	"strconv"
 	"unicode/utf8"
 
+	"gossip/internal/base/private"
 	"gossip/internal/core/decimal"
+	"gossip/protocol"
 )
 
-// NodeID identifies a node: 1 and up. 0 means no node.
-type NodeID uint32
-
 // MaxNodeID is the largest id that a node can have; see Config.MaxNodes.
-const MaxNodeID = 1 << 24
+const MaxNodeID = private.MaxNodeID
 
 // MaxRelays is the largest relay limit of a message.
 const MaxRelays = 64
-
-// Key identifies a message in the network: its origin, and the time at which that accepted it.
-type Key struct {
-	Origin NodeID
-	Time   int64 // Unix time, ns
-}
-
-// Valid reports whether a message can have the key. A Body must not accept other keys from the network.
-func (k Key) Valid() bool { return k.Origin >= 1 && k.Origin <= MaxNodeID && k.Time >= 1 }
 
 // Message is a text that a client published. It never changes.
 type Message struct {
@@ -39,6 +29,11 @@ type Message struct {
 
 // SignatureSize is the length of an Ed25519 signature in bytes.
 const SignatureSize = 64
+
+// public returns the message as protocols see it.
+func (m *Message) public() protocol.Message {
+	return protocol.Message{Key: m.Key, Text: m.Text, Topic: m.Topic, IsUrgent: m.IsUrgent}
+}
 
 // size returns the bytes of the content of the message.
 func (m *Message) size() int64 { return int64(len(m.Text) + len(m.Topic) + len(m.Signature)) }

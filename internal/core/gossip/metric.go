@@ -1,39 +1,38 @@
 package gossip
 
-import "math"
+import (
+	"math"
 
-// Metric is a number that a protocol or a membership measures at each node. The result of a run is its mean
-// over the live nodes at the end.
+	"gossip/protocol"
+)
+
+// Metric is a protocol.Metric of a protocol or a membership, with full names such as "gossipsub_mesh". The Behavior or
+// the Membership is a protocol.Measurer, whose Oracle is an InnerEnv.
 type Metric struct {
-	Name string // starts with the name of the protocol or membership, such as "plumtree_eager_peers"
-	Unit string // such as "peers"
-	Doc  string // what it measures, as a phrase in lower case
+	Name, Unit, Doc string
+	Ratio           [2]string
 
-	// Ratio, unless empty, names two other metrics of the row. The result of a run is then the first one divided
-	// by the second, in place of the mean of what the nodes measure.
-	Ratio [2]string
 	// OfLiars says that the metric shows what liars achieve. Only runs with a lie fault report it.
 	OfLiars bool
 }
 
-// Measurer is a Behavior or a Membership whose row has Metrics.
-type Measurer interface {
-	// Measure returns the current value of one of these metrics at the node. NaN means that it has none.
-	Measure(e *Env, metric string) float64
-}
-
 // IsByzantine reports whether a fault makes a node misbehave. Only Measure may call it: a protocol cannot know
 // this.
-func (e *Env) IsByzantine(id NodeID) bool {
+func (e InnerEnv) IsByzantine(id NodeID) bool {
 	return e.arena.cfg.IsByzantine != nil && e.arena.cfg.IsByzantine(id)
 }
 
 // Measurements returns the metrics of the node's protocol and membership, by name. It leaves out values that
 // are not finite, and returns nil if there is none.
 func (n *Node) Measurements() (values map[string]float64) {
-	measure := func(source any, metrics []Metric) {
+	measure := func(source any, owner string, metrics []Metric) {
 		for _, m := range metrics {
-			value := source.(Measurer).Measure(n.env(), m.Name)
+			var value float64
+			if m.Ratio[0] == "" {
+				value = source.(protocol.Measurer).Measure(n.inner(), m.Name[len(owner)+len("_"):])
+			} else {
+				value = values[m.Ratio[0]] / values[m.Ratio[1]]
+			}
 			if math.IsNaN(value) || math.IsInf(value, 0) {
 				continue
 			}
@@ -43,7 +42,8 @@ func (n *Node) Measurements() (values map[string]float64) {
 			values[m.Name] = value
 		}
 	}
-	measure(n.behavior, n.Protocol().info.Metrics)
-	measure(n.peers, n.Protocol().membership.Metrics)
+	p := n.Protocol()
+	measure(n.behavior, p.info.Name, p.info.Metrics)
+	measure(n.peers, p.membership.Name, p.membership.Metrics)
 	return values
 }

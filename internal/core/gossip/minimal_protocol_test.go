@@ -7,29 +7,21 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/core/param"
+	"gossip/protocol"
 )
 
 // relayOnce is the protocol of the tests inside this package, which cannot import the real ones. It relays the
 // first copy of a message to all other peers.
-type relayOnce struct{ Base }
+type relayOnce struct{ protocol.Base }
 
-func (relayOnce) Published(e *Env, i int) { e.SendToPeers(e.Relay(i), 0) }
-
-func (relayOnce) Receive(e *Env, from NodeID, p *Packet) {
-	if p.Kind == Relay {
-		if i, isNew := e.Accept(from, p); isNew {
-			e.SendToPeers(e.Relay(i), from)
-		}
-	}
-}
+func (relayOnce) Delivered(e protocol.Env, from NodeID, i int) { e.Flood(from, i) }
 
 func testProtocol() *Protocol {
 	p, err := NewProtocol(Selection{Protocol: ProtocolInfo{
-		Name: "relayonce", Goal: Reliable, Style: Flooding,
-		Prepare: func(param.Values) (ProtocolSetup, error) {
-			return ProtocolSetup{New: func() Behavior { return relayOnce{} }}, nil
-		},
+		Packets: []*PacketKind{{Declared: noticeKind, Content: NoticesContent}},
+		Protocol: protocol.Protocol{Name: "relayonce", Reliable: true, Prepare: func(protocol.Values) (protocol.Setup, error) {
+			return protocol.Setup{New: func() protocol.Behavior { return relayOnce{} }}, nil
+		}},
 	}})
 	if err != nil {
 		panic(err)

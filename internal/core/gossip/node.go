@@ -4,15 +4,10 @@ import (
 	"fmt"
 	"math/rand/v2"
 
+	"gossip/internal/base/private"
 	"gossip/internal/core/dataset"
+	"gossip/protocol"
 )
-
-// Peers is the list of peers of a node. A driver may change it between two Steps. The interface is so
-// small that the peers in a complete graph of a million nodes can be a pair of numbers.
-type Peers interface {
-	Len() int
-	At(i int) NodeID
-}
 
 // Config describes one node.
 type Config struct {
@@ -53,8 +48,10 @@ const (
 // Node is one node of a gossip network. It has 128 bytes, two cache lines, because a simulator has millions.
 // What only some nodes need belongs into extras.
 type Node struct {
+	private.Seal // for Env
+
 	peers         Peers
-	behavior      Behavior
+	behavior      protocol.Behavior
 	arena         *Arena
 	extras        *extras // nil until the node needs one of them
 	id            NodeID
@@ -76,6 +73,7 @@ type extras struct {
 	state    *sharedState // nil without shared state
 	linger   *lingering   // nil if packets are sent at once
 	conduct  Conduct
+	rotation *Rotation   // nil unless peers=roundrobin
 	topics   *topicState // nil until the node has to do with a topic
 
 	announcedUrgent map[Key]bool // see noteUrgent
@@ -114,8 +112,8 @@ func (n *Node) Rand() *rand.Rand { return n.arena.cfg.Rand }
 // Peers returns the nodes to which the protocol sends. They may be read between two Steps.
 func (n *Node) Peers() Peers { return n.peers }
 
-// Behavior returns the protocol's state at this node. It is for the tests of that protocol.
-func (n *Node) Behavior() Behavior { return n.behavior }
+// Behavior returns the protocol's state at this node. Drivers must not change it.
+func (n *Node) Behavior() protocol.Behavior { return n.behavior }
 
 // Leaving reports whether the node still hands its messages to its peers because of a Leave. It ends
 // when at least one peer, and every peer with a link, has all of them, except those of other topics. A driver
@@ -140,17 +138,13 @@ func (n *Node) Active() bool { return n.holdsMessages() || n.behavior.Active() &
 // Pushes reports whether the node sends messages without being asked. These arrive even if the way back is
 // cut.
 func (n *Node) Pushes() bool {
-	p, isPusher := n.behavior.(Pusher)
-	return n.holdsMessages() || isPusher && p.Pushes()
+	if p, ok := n.behavior.(Pusher); ok && p.Pushes() {
+		return true
+	}
+	return n.holdsMessages() || n.Protocol().setup.Pushes && n.behavior.Active()
 }
 
-// Prefetch reads the state of the protocol that the next event will most likely need, and changes nothing. A
-// driver of a million nodes waits for memory most of the time, and the processor loads it in parallel if the
-// driver first prefetches several nodes. The fewer instructions that takes, the more loads overlap. The result
-// means nothing; without it, the compiler would remove the reads.
-func (n *Node) Prefetch() int { return n.behavior.Prefetch() }
-
-func (n *Node) isReliable() bool { return n.Protocol().info.Goal == Reliable }
+func (n *Node) isReliable() bool { return n.Protocol().info.Reliable }
 
 func (n *Node) ensureExtras() *extras {
 	if n.extras == nil {

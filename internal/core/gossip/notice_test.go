@@ -4,9 +4,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"gossip/protocol"
 )
 
-var noticeKind = &PacketKind{Name: "notice", Verb: "/NOTICE", Content: NoticesContent}
+var noticeKind = &protocol.Kind{Name: "notice", Notices: true}
 
 // sendNotices sends a packet for each time, as in one Step.
 func sendNotices(n *Node, times ...int64) []Action {

@@ -1,36 +1,36 @@
 package gossip
 
-// PeerSplitter is the Behavior of a protocol that sends whole messages only to some of its peers, the eager ones,
-// and at most announces them to the others, the lazy ones. ProtocolInfo.Overlay names what the eager links form.
-type PeerSplitter interface {
-	// SplitPeers returns either the eager or the lazy peers for the messages of a topic, whichever the protocol
-	// stores. All other peers are of the other class. It changes nothing, and the list is valid until the next Step.
-	SplitPeers(topic string) (listed []NodeID, areEager bool)
+import (
+	"gossip/protocol"
+)
+
+// Overlay returns the noun for what the eager links of a protocol.Splitter form, and "" for other protocols.
+func (p *Protocol) Overlay() string {
+	switch _, splits := p.setup.New().(protocol.Splitter); {
+	case !splits:
+		return ""
+	case p.info.FormsTree:
+		return "tree"
+	}
+	return "mesh"
 }
 
-// SplitPeers is PeerSplitter.SplitPeers. It may be called between two Steps. With another protocol, no peer is lazy.
+// SplitPeers asks a protocol.Splitter. It may be called between two Steps. With another protocol, no peer is lazy.
 func (n *Node) SplitPeers(topic string) (listed []NodeID, areEager bool) {
-	if s, ok := n.behavior.(PeerSplitter); ok {
+	if s, ok := n.behavior.(protocol.Splitter); ok {
 		return s.SplitPeers(topic)
 	}
 	return nil, false
 }
 
-// MeshKeeper is a Behavior that starts to use a new link or subscription only some time later, and does not send
-// the messages of that time afterwards. Commands that change a network wait for it.
-type MeshKeeper interface {
-	// IsGrafting reports whether the node has yet to add peers to a mesh. It changes nothing.
-	IsGrafting(e *Env) bool
-}
-
-// KeepsMesh reports whether the Behavior is a MeshKeeper.
+// KeepsMesh reports whether the Behavior is a protocol.Settler.
 func (p *Protocol) KeepsMesh() bool {
-	_, keeps := p.setup.New().(MeshKeeper)
+	_, keeps := p.setup.New().(protocol.Settler)
 	return keeps
 }
 
-// IsGrafting is MeshKeeper.IsGrafting, and false with another protocol. It may be called between two Steps.
+// IsGrafting asks a protocol.Settler, and is false with another protocol. It may be called between two Steps.
 func (n *Node) IsGrafting() bool {
-	m, keeps := n.behavior.(MeshKeeper)
-	return keeps && m.IsGrafting(n.env())
+	m, keeps := n.behavior.(protocol.Settler)
+	return keeps && m.IsSettling(n.env())
 }

@@ -1,5 +1,10 @@
 package gossip
 
+import (
+	"encoding"
+	"encoding/json"
+)
+
 // Packet is what a node sends over a link at once. The Content of its kind says which fields it uses.
 //
 // Packets can be compared with ==, and the simulator copies each one in flight. So all content that is large
@@ -36,16 +41,10 @@ type SumWeight struct {
 // Control is the content of a control packet. It never changes after it was sent.
 type Control struct {
 	Notices []Notice
-	Body    Body
+	Body    any // see protocol.Kind.Body
 	Sync    SyncPacket
 	Members *MemberPacket
 	State   *StatePacket
-}
-
-// Notice says something about one message.
-type Notice struct {
-	Key
-	Value uint32 // the kind of the packet defines its meaning
 }
 
 // SyncPacket is one step of a reconciliation; see reconcile.go. The responder sends exactly one reply
@@ -78,4 +77,13 @@ type Range struct {
 	Fingerprint Fingerprint
 	Keys        []Key    // ascending
 	TextHashes  []uint32 // one for each key, or none
+}
+
+// EncodeBody appends the text of a body, see protocol.Kind.Body.
+func EncodeBody(b []byte, body any) ([]byte, error) {
+	if appender, hasText := body.(encoding.TextAppender); hasText {
+		return appender.AppendText(b)
+	}
+	text, err := json.Marshal(body)
+	return append(b, text...), err
 }

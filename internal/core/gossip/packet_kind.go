@@ -3,39 +3,35 @@ package gossip
 import (
 	"cmp"
 	"strings"
+
+	"gossip/protocol"
 )
 
-// PacketKind describes one kind of packet. A package declares each of its kinds as a variable, and lists it in
-// its row (ProtocolInfo.Packets). Kinds are compared by address, and never change.
+// PacketKind describes one kind of packet to the core and the drivers. Package declare makes one of each protocol.Kind.
+// Kinds are compared by address, and never change.
 type PacketKind struct {
 	Name    string  // in traces, such as "announce"
 	Verb    string  // on the wire, such as "/IHAVE"
 	Content Content // what the packet carries
+	Role    protocol.Role
+	Term    string // see Label; "" means the verb
 
-	// Term is the name in the protocol's specification, if it is not the verb. The web UI shows it.
-	Term string
+	// Declared is nil for the kinds of the core and of memberships, and for Extension.InnerKinds.
+	Declared *protocol.Kind
 
-	// Parse reads a Body from what its Append wrote. BodyContent needs it. With MembersContent it is optional:
-	// the body then follows the list of members.
-	//
-	// The text comes from the network, so Parse must refuse everything that Receive cannot handle. It must
-	// not keep the slice.
-	Parse func(text []byte) (Body, error)
+	// Parse reads a body from the network, and does not keep the slice. BodyContent needs it. With MembersContent it
+	// is optional: the body then follows the list of members.
+	Parse func(text []byte) (body any, err error)
+
+	// IsBody reports whether a value has the type of Declared.Body.
+	IsBody func(any) bool
 
 	// RoundPhase says when the packet arrives in a synchronous round. Most kinds leave it at zero.
 	Phase RoundPhase
 	// CarriesMass says that Packet.SumWeight has left the sender, and is part of the total of an aggregation.
 	CarriesMass bool
-	// CarriesModel says that the Body is a ModelBody. Byzantine nodes withhold or corrupt it.
+	// CarriesModel says that the body is a ModelBody. Byzantine nodes withhold or corrupt it.
 	CarriesModel bool
-	// Announces says that the packet offers messages that its receiver can request. A simulation does not end
-	// while one is in flight.
-	Announces bool
-	// Requests says that the packet asks its receiver for messages. It only affects how the web UI draws it.
-	Requests bool
-	// IsDigest says that the packet summarizes what its sender has, so that the receiver can find the differences.
-	// It only affects how the web UI draws it.
-	IsDigest bool
 	// Urgent says that the packet does not linger, and overtakes those that wait for the upload of its sender,
 	// even urgent messages; see Immediate.
 	Urgent bool
@@ -57,17 +53,10 @@ const (
 	StateContent                    // Control.State
 )
 
-// Body is packet content of a type that only one protocol or membership knows. It must not change after it
-// was sent, because simulated nodes share it.
-type Body interface {
-	// Append appends the body as UTF-8 text without a line break.
-	Append(b []byte) []byte
-}
-
-// SizedBody is a Body that can tell the length of its text faster than Append writes it. The simulator needs the
-// length of every packet.
+// SizedBody is a body that can tell the length of its text faster than AppendText writes it. The simulator needs
+// the length of every packet.
 type SizedBody interface {
-	Size() int
+	WireSize() int
 }
 
 // RoundPhase is the step of a synchronous round in which a packet arrives. See settings.Rounds.
@@ -89,13 +78,13 @@ var (
 	// Repair carries a message that a reconciliation found missing at the receiver.
 	Repair = &PacketKind{Name: "repair", Verb: "/REPAIR", Content: MessageContent, Phase: MessagePhase}
 	// Sync is one step of a reconciliation.
-	Sync = &PacketKind{Name: "sync", Verb: "/SYNC", Content: SyncContent, IsDigest: true}
+	Sync = &PacketKind{Name: "sync", Verb: "/SYNC", Content: SyncContent, Role: protocol.Digest}
 	// Poke asks the receiver to reconcile with the sender, which may have new messages.
 	Poke = &PacketKind{Name: "poke", Verb: "/POKE", Content: SignalContent}
 	// Offer carries the hash of the sender's shared state.
-	Offer = &PacketKind{Name: "offer", Verb: "/OFFER", Content: StateContent, IsDigest: true}
+	Offer = &PacketKind{Name: "offer", Verb: "/OFFER", Content: StateContent, Role: protocol.Digest}
 	// Pull carries the digest of the sender's shared state. The reply is a Delta.
-	Pull = &PacketKind{Name: "pull", Verb: "/PULL", Content: StateContent, IsDigest: true}
+	Pull = &PacketKind{Name: "pull", Verb: "/PULL", Content: StateContent, Role: protocol.Digest}
 	// Delta carries entries of the shared state that the receiver lacks.
 	Delta = &PacketKind{Name: "delta", Verb: "/DELTA", Content: StateContent, Phase: MessagePhase}
 )
@@ -111,6 +100,9 @@ func (k *PacketKind) Label() string { return cmp.Or(k.Term, strings.TrimPrefix(k
 
 // Payload reports whether packets of this kind carry a message. All others are control packets.
 func (k *PacketKind) Payload() bool { return k.Content == MessageContent }
+
+// Announces reports whether packets of this kind offer messages that their receiver can request.
+func (k *PacketKind) Announces() bool { return k.Role == protocol.Announcement }
 
 // OfMembership reports whether packets of this kind belong to a membership.
 func (k *PacketKind) OfMembership() bool { return k.Content == MembersContent }

@@ -1,20 +1,17 @@
 package gossip
 
-// Previewer is a Behavior that acts on a new message while the driver's processing delay runs, as real nodes do
-// before they validate a message. Receive gets the message when the delay is over. Without a delay, Preview is
-// not called.
-type Previewer interface {
-	Preview(e *Env, from NodeID, m *Message)
-}
+import (
+	"gossip/protocol"
+)
 
 // Previews reports whether the node has a use for a Preview event with a packet of this kind. The event is
 // optional for drivers.
 func (n *Node) Previews(kind *PacketKind) bool {
-	_, isPreviewer := n.behavior.(Previewer)
+	_, isPreviewer := n.behavior.(protocol.Previewer)
 	return isPreviewer && kind == Relay
 }
 
-// preview passes on only a message that Receive would get as a new one.
+// preview passes on only a message that the node would deliver.
 func (n *Node) preview(from NodeID, p *Packet) {
 	if !n.Previews(p.Kind) || n.hasMembership && !n.IsPeer(from) {
 		return
@@ -22,6 +19,6 @@ func (n *Node) preview(from NodeID, p *Packet) {
 	m := p.Message
 	isWanted := n.Subscribes(m.Topic) && !n.store.declines(m.Key)
 	if _, known := n.store.Find(m.Key); !known && isWanted && n.IsAuthentic(m) {
-		n.behavior.(Previewer).Preview(n.env(), from, m)
+		n.behavior.(protocol.Previewer).Preview(n.env(), from, m.public())
 	}
 }

@@ -3,6 +3,8 @@ package gossip
 import (
 	"fmt"
 	"slices"
+
+	"gossip/protocol"
 )
 
 // Interest says which messages with a topic the sender of a SyncPacket compares, besides those that it
@@ -31,7 +33,7 @@ func (in *Interest) check() error {
 	if in == nil {
 		return nil
 	}
-	if err := CheckTopics(in.Topics); err != nil {
+	if err := protocol.CheckTopics(in.Topics...); err != nil {
 		return fmt.Errorf("topics of a reconciliation: %w", err)
 	}
 	return nil

@@ -2,7 +2,6 @@ package gossip
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"time"
 )
@@ -316,7 +315,7 @@ func (s *sessions) linkDown(n *Node, peer NodeID) {
 // the next planned session has started, and so is what a leaving node hands on. The sessions of
 // Env.Reconcile are not retried, because the protocol starts the next one in its next cycle.
 func (s *sessions) timerFired(n *Node) {
-	if !s.timer.Due(n.env()) {
+	if !s.timer.Due(n.inner()) {
 		return
 	}
 	if s.pendingPoke.at != 0 && s.pendingPoke.at <= n.now() {
@@ -354,16 +353,13 @@ func (s *sessions) setTimer(n *Node) {
 		}
 	}
 	if first != 0 {
-		s.timer.Advance(n.env(), timerSession, first)
+		s.timer.Advance(n.inner(), timerSession, first)
 	}
 }
 
 // peerProgress says how many messages each peer is known to have, counted from the first one in this
 // node's store. A node that only pushes may slow down when its peers lack nothing.
 type peerProgress map[NodeID]int
-
-// allMessages is the progress of a peer without a link: both ends reconcile when the link comes up.
-const allMessages = math.MaxInt
 
 func (p *peerProgress) set(peer NodeID, messages int) {
 	if *p == nil {

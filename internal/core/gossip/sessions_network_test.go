@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/protocol/dedup"
 	"gossip/internal/plugin/protocol/epidemic"
-	"gossip/internal/plugin/protocol/flood"
 	"gossip/internal/plugin/protocol/plumtree"
 	"gossip/internal/test/gossiptest"
 )
@@ -36,7 +36,7 @@ func TestRoundsWithinALatencyComeToAnEnd(t *testing.T) {
 
 // TestPokesDoNotStarveAPull: if each Poke started the pull again, one every 30 ms would keep it from ending.
 func TestPokesDoNotStarveAPull(t *testing.T) {
-	net := gossiptest.NewNetwork(t, flood.Dedup, "", 1, []gossiptest.Edge{{1, 2}})
+	net := gossiptest.NewNetwork(t, gossiptest.Row(dedup.Protocol), "", 1, []gossiptest.Edge{{1, 2}})
 	for i := range 20_000 {
 		net.Publish(1, fmt.Sprint("old", i), 1)
 	}
@@ -57,8 +57,8 @@ func TestPokesDoNotStarveAPull(t *testing.T) {
 // TestADrainedLinkAsksForWhatWasAskedInVain: packets of the node itself were dropped, too, such as the grafts
 // of Plumtree. Nothing else would repeat these requests.
 func TestADrainedLinkAsksForWhatWasAskedInVain(t *testing.T) {
-	net := gossiptest.NewNetwork(t, plumtree.Protocol, "", 1, []gossiptest.Edge{{1, 2}, {2, 3}, {1, 3}})
-	net.Receive(2, 1, gossip.Packet{Kind: plumtree.Prune})
+	net := gossiptest.NewNetwork(t, gossiptest.Row(plumtree.Protocol), "", 1, []gossiptest.Edge{{1, 2}, {2, 3}, {1, 3}})
+	net.Receive(2, 1, gossip.Packet{Kind: gossiptest.KindOf(net.Protocol().Info(), plumtree.Prune)})
 	net.FillOutbox(1, 2) // 2 only announces messages to 1, whose requests are dropped
 	key := net.Publish(2, "x", 1)
 	net.Crash(3)
@@ -108,7 +108,7 @@ func TestHealingAPartitionSendsHardlyAnythingTwice(t *testing.T) {
 func TestLinksThatLosePackets(t *testing.T) {
 	missing := 0
 	for seed := range uint64(10) {
-		net := gossiptest.NewNetwork(t, flood.Dedup, "", seed, gossiptest.RandomRegular(12, 3, seed))
+		net := gossiptest.NewNetwork(t, gossiptest.Row(dedup.Protocol), "", seed, gossiptest.RandomRegular(12, 3, seed))
 		net.Faults.Loss = 20
 		for i := range 10 {
 			net.Publish(gossip.NodeID(1+i), "x", 1)

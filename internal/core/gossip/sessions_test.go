@@ -9,9 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/protocol/dedup"
 	"gossip/internal/plugin/protocol/epidemic"
 	"gossip/internal/plugin/protocol/flood"
 	"gossip/internal/plugin/protocol/plumtree"
+	"gossip/internal/plugin/protocol/rumor"
 	"gossip/internal/test/gossiptest"
 )
 
@@ -22,7 +24,7 @@ func newNode(t *testing.T, row gossip.ProtocolInfo, params string,
 }
 
 // reactiveRows are the protocols that leave it to the core to pass on what a reconciliation brings.
-var reactiveRows = []gossip.ProtocolInfo{flood.Flood, flood.Dedup, plumtree.Protocol}
+var reactiveRows = []gossip.ProtocolInfo{flood.Flood, gossiptest.Row(dedup.Protocol), gossiptest.Row(plumtree.Protocol)}
 
 func poked(actions []gossip.Action) []gossip.NodeID {
 	return gossiptest.Receivers(actions, gossip.Poke)
@@ -53,13 +55,13 @@ func ended(session uint32) gossip.Packet {
 }
 
 func TestEmptyNodesDoNotReconcile(t *testing.T) {
-	node := newNode(t, flood.Dedup, "", 2)
+	node := newNode(t, gossiptest.Row(dedup.Protocol), "", 2)
 	assert.Empty(t, asked(node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2, AreEmpty: true})))
 	assert.Equal(t, []gossip.NodeID{2}, asked(node.Receive(2, gossip.Packet{Kind: gossip.Poke})))
 }
 
 func TestOnePullAtATime(t *testing.T) {
-	node := newNode(t, flood.Dedup, "", 2, 3, 4)
+	node := newNode(t, gossiptest.Row(dedup.Protocol), "", 2, 3, 4)
 	assert.Equal(t, []gossip.NodeID{2}, asked(node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2})))
 	assert.Empty(t, asked(node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 3})))
 	assert.Empty(t, asked(node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 4})))
@@ -81,7 +83,7 @@ func TestAHubPullsFromManyAtOnce(t *testing.T) {
 		"quick links":                   {10 * time.Millisecond, true, []gossip.NodeID{3}},
 		"the first peer was empty, too": {400 * time.Millisecond, false, []gossip.NodeID{3}},
 	} {
-		node := newNode(t, flood.Dedup, "", 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
+		node := newNode(t, gossiptest.Row(dedup.Protocol), "", 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
 		for peer := gossip.NodeID(2); peer <= 11; peer++ {
 			node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: peer})
 		}
@@ -96,7 +98,7 @@ func TestAHubPullsFromManyAtOnce(t *testing.T) {
 // TestAPokeDuringAPullAsksAfterwards: the new messages of the peer may have come too late for its reply. A
 // pull that started again with each Poke might never end.
 func TestAPokeDuringAPullAsksAfterwards(t *testing.T) {
-	node := newNode(t, flood.Dedup, "", 2, 3)
+	node := newNode(t, gossiptest.Row(dedup.Protocol), "", 2, 3)
 	node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2})
 	node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 3})
 	assert.Empty(t, asked(node.Receive(2, gossip.Packet{Kind: gossip.Poke})))
@@ -106,7 +108,7 @@ func TestAPokeDuringAPullAsksAfterwards(t *testing.T) {
 
 // TestAPokeAfterDroppedPacketsAsksAtOnce: the reply may have been dropped.
 func TestAPokeAfterDroppedPacketsAsksAtOnce(t *testing.T) {
-	node := newNode(t, flood.Dedup, "", 2, 3)
+	node := newNode(t, gossiptest.Row(dedup.Protocol), "", 2, 3)
 	node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2})
 	node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 3})
 	poke := gossip.Packet{Kind: gossip.Poke, Number: gossip.Dropped}
@@ -116,7 +118,7 @@ func TestAPokeAfterDroppedPacketsAsksAtOnce(t *testing.T) {
 }
 
 func TestASilentPeerDelaysTheOthersOneTimeout(t *testing.T) {
-	node := newNode(t, flood.Dedup, "", 2, 3)
+	node := newNode(t, gossiptest.Row(dedup.Protocol), "", 2, 3)
 	node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2})
 	node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 3})
 	assert.Empty(t, node.Elapse(gossip.SessionTimeout-10*time.Millisecond))
@@ -136,7 +138,7 @@ func TestASilentPeerDelaysTheOthersOneTimeout(t *testing.T) {
 // TestAPieceMayTakeLong: on a slow link, the messages of one reply can take longer than the timeout. The node
 // must not ask again while they arrive.
 func TestAPieceMayTakeLong(t *testing.T) {
-	node := newNode(t, flood.Dedup, "", 2)
+	node := newNode(t, gossiptest.Row(dedup.Protocol), "", 2)
 	node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2})
 	for i := range 10 {
 		assert.Empty(t, asked(node.Elapse(800*time.Millisecond)))
@@ -200,16 +202,16 @@ func TestARoundDoesNotEndALeave(t *testing.T) {
 
 // TestLeaveWaitsForAPeer: the driver may give up, but the node does not.
 func TestLeaveWaitsForAPeer(t *testing.T) {
-	node := newNode(t, epidemic.Rumor, "")
+	node := newNode(t, gossiptest.Row(rumor.Protocol), "")
 	node.Do(gossip.Event{Kind: gossip.Leave})
 	assert.False(t, node.Leaving(), "nobody is there to take it")
-	node = newNode(t, epidemic.Rumor, "", 2, 3)
+	node = newNode(t, gossiptest.Row(rumor.Protocol), "", 2, 3)
 	node.Do(gossip.Event{Kind: gossip.Leave})
 	node.Do(gossip.Event{Kind: gossip.LinkDown, Peer: 2})
 	node.Do(gossip.Event{Kind: gossip.LinkDown, Peer: 3})
 	assert.False(t, node.Leaving(), "there is nothing to hand on")
 
-	node = newNode(t, flood.Dedup, "", 2, 3)
+	node = newNode(t, gossiptest.Row(dedup.Protocol), "", 2, 3)
 	node.Publish("x")
 	assert.Equal(t, []gossip.NodeID{2, 3}, asked(node.Do(gossip.Event{Kind: gossip.Leave})))
 	node.Do(gossip.Event{Kind: gossip.LinkDown, Peer: 2})
@@ -226,7 +228,7 @@ func TestLeaveWaitsForAPeer(t *testing.T) {
 
 // TestTheResponderKeepsNothing: anybody may send any number of requests.
 func TestTheResponderKeepsNothing(t *testing.T) {
-	node := newNode(t, flood.Dedup, "", 2)
+	node := newNode(t, gossiptest.Row(dedup.Protocol), "", 2)
 	for i := range 1000 {
 		question := gossip.SyncPacket{Session: uint32(i), Pull: true,
 			Ranges: []gossip.Range{{To: gossip.LastBound()}}}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/core/param"
+	"gossip/protocol"
 )
 
 // Selection is a protocol and the membership below it, with the parameters that a user gave.
@@ -23,10 +24,12 @@ type Selection struct {
 // Protocol is a Selection whose parameters are parsed and valid. Any number of nodes and goroutines can share
 // it. Package catalog builds one from names.
 type Protocol struct {
-	info   ProtocolInfo
-	values param.Values
-	setup  ProtocolSetup
-	linger time.Duration
+	info       ProtocolInfo
+	values     param.Values
+	setup      protocol.Setup
+	inner      InnerSetup
+	peerChoice peerChoice
+	linger     time.Duration
 
 	membership       MembershipInfo
 	membershipValues param.Values
@@ -50,6 +53,12 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 	}
 	if p.setup, err = p.info.Prepare(p.values); err != nil {
 		return nil, err
+	}
+	if p.info.PrepareInner != nil {
+		p.inner = p.info.PrepareInner(p.values)
+	}
+	for _, setting := range p.values.Settings() {
+		p.peerChoice = cmp.Or(p.peerChoice, peerChoices[setting])
 	}
 	if p.info.SpreadsMessages() {
 		p.linger = p.values.Duration(lingerParam().Name)
@@ -106,7 +115,9 @@ func (p *Protocol) Kinds() []*PacketKind { return p.kinds }
 func (p *Protocol) Interval() (time.Duration, bool) { return p.setup.Interval, p.setup.Interval > 0 }
 
 // MaxInterval returns the longest time between two cycles of a node.
-func (p *Protocol) MaxInterval() time.Duration { return max(p.setup.Interval, p.setup.MaxInterval) }
+func (p *Protocol) MaxInterval() time.Duration {
+	return max(p.setup.Interval, p.values.DurationOrZero("max_interval"), p.inner.SlowRepair)
+}
 
 // Settle returns the time that the protocol needs before the first message; 0 if it needs none.
 func (p *Protocol) Settle() time.Duration { return p.setup.Settle }
@@ -117,38 +128,38 @@ func (p *Protocol) Endless() bool { return p.setup.Endless }
 // GivesUpAfter returns how long nodes try to repair a loss; 0 if they have no such limit.
 func (p *Protocol) GivesUpAfter() time.Duration { return p.setup.GivesUpAfter }
 
-// RepairsSlowly returns ProtocolSetup.RepairsSlowly.
-func (p *Protocol) RepairsSlowly() bool { return p.setup.RepairsSlowly }
+// RepairsSlowly reports whether InnerSetup.SlowRepair is set.
+func (p *Protocol) RepairsSlowly() bool { return p.inner.SlowRepair > 0 }
 
-// AlignedPeriod returns ProtocolSetup.AlignedPeriod.
-func (p *Protocol) AlignedPeriod() time.Duration { return p.setup.AlignedPeriod }
+// AlignedPeriod returns InnerSetup.AlignedPeriod.
+func (p *Protocol) AlignedPeriod() time.Duration { return p.inner.AlignedPeriod }
 
 // ParamNotes says which parameters of the protocol and the membership the real systems refuse.
 func (p *Protocol) ParamNotes() []string {
-	notes := []string{p.setup.ParamNote, p.membershipSetup.ParamNote}
+	notes := []string{p.setup.Note, p.membershipSetup.ParamNote}
 	return slices.DeleteFunc(notes, func(note string) bool { return note == "" })
 }
 
-// Notes returns what the user should know about a run with messages, see ProtocolSetup.Notes.
+// Notes returns what the user should know about a run with messages, see Extension.Notes.
 func (p *Protocol) Notes(w Workload) (notes []string) {
-	if p.setup.Notes == nil || w.Messages == 0 {
+	if p.info.Notes == nil || w.Messages == 0 {
 		return nil
 	}
-	for _, note := range p.setup.Notes(w) {
+	for _, note := range p.info.Notes(p.values, w) {
 		notes = append(notes, "with protocol "+p.info.Name+", "+note)
 	}
 	return notes
 }
 
-// ClassSkew returns ProtocolSetup.ClassSkew.
-func (p *Protocol) ClassSkew() float64 { return p.setup.ClassSkew }
+// ClassSkew returns InnerSetup.ClassSkew.
+func (p *Protocol) ClassSkew() float64 { return p.inner.ClassSkew }
 
 // Pairing returns how the driver has to pair the nodes.
-func (p *Protocol) Pairing() Pairing { return p.setup.Pairing }
+func (p *Protocol) Pairing() Pairing { return p.inner.Pairing }
 
 // ContactsPeers reports whether nodes choose peers and contact them, see ArenaConfig.AcceptsContact.
 func (p *Protocol) ContactsPeers() bool {
-	return p.info.Style == Periodic && p.Pairing() == NoPairing && !p.setup.NoContacts
+	return p.info.Periodic && p.Pairing() == NoPairing && !p.inner.NoContacts
 }
 
 // Linger returns how long packets may wait to be sent in one batch; 0 if each is sent at once.

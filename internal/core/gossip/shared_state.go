@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gossip/internal/core/crdt"
+	"gossip/protocol"
 )
 
 // sharedState spreads the shared state, beside any protocol and over any membership. Package crdt merges it.
@@ -22,7 +23,7 @@ type sharedState struct {
 	replica    *crdt.Replica
 	pulls      []*pull     // at most one for each peer, in the order of their offers
 	transfers  []*transfer // at most one for each peer, oldest first
-	cycleTimer CycleTimer
+	cycleTimer protocol.Cycle
 	retry      Alarm
 	offeredAt  time.Duration // when the node last offered news; 0 if a peer has spoken since
 	hasNews    bool          // that the next cycle has to offer, see manyPeers
@@ -65,10 +66,10 @@ const (
 	fewOffers = 6
 )
 
-// stateTiming is our choice: quick enough for people who watch, and next to no load while nothing changes.
-var stateTiming = CycleConfig{
-	Interval: 200 * time.Millisecond, MaxInterval: 2 * time.Second, Jitter: 10, Timer: timerStateCycle,
-}
+// stateInterval is our choice: quick enough for people who watch, and next to no load while nothing changes.
+const stateInterval = 200 * time.Millisecond
+
+var stateCycle = protocol.Cycles{Interval: stateInterval, MaxInterval: 2 * time.Second, Timer: timerStateCycle}.New(nil)
 
 var errNoWrite = errors.New("write event has no write operation")
 
@@ -150,7 +151,7 @@ func (n *Node) sharedState() *sharedState {
 func (n *Node) ensureSharedState() *sharedState {
 	if n.sharedState() == nil {
 		self := crdt.Owner{Node: uint32(n.id), Born: int64(n.now())}
-		n.ensureExtras().state = &sharedState{replica: crdt.New(self)}
+		n.ensureExtras().state = &sharedState{replica: crdt.New(self), cycleTimer: stateCycle}
 	}
 	return n.extras.state
 }
@@ -196,7 +197,7 @@ func (s *sharedState) merge(n *Node, from NodeID, d crdt.Delta) {
 }
 
 func (s *sharedState) offerNews(n *Node, except NodeID) {
-	s.cycleTimer.SpeedUp(n.env(), &stateTiming)
+	s.cycleTimer.Hurry(n.inner())
 	if s.offeredAt == n.now() {
 		return // one offer is enough for a batch of writes
 	}
@@ -204,7 +205,7 @@ func (s *sharedState) offerNews(n *Node, except NodeID) {
 	cfg, hasMany := &n.arena.cfg, n.peers.Len() > manyPeers
 	switch {
 	case !cfg.Protocol.StandingLinks() || hasMany && cfg.Dense:
-		for _, peer := range n.env().DrawSome(n.peers, fewOffers, except) {
+		for _, peer := range n.inner().DrawSome(n.peers, fewOffers, except) {
 			s.offer(n, peer)
 		}
 	case hasMany && n.now() < s.pacedUntil:
@@ -215,7 +216,7 @@ func (s *sharedState) offerNews(n *Node, except NodeID) {
 }
 
 func (s *sharedState) offerToAll(n *Node, except NodeID) {
-	s.hasNews, s.pacedUntil = false, n.now()+stateTiming.Interval
+	s.hasNews, s.pacedUntil = false, n.now()+stateInterval
 	for k := range n.peers.Len() {
 		if peer := n.peers.At(k); peer != except {
 			s.offer(n, peer)
@@ -299,17 +300,17 @@ func (s *sharedState) linkChanged(n *Node, kind EventKind, peer NodeID) {
 }
 
 func (s *sharedState) timerFired(n *Node, timer Timer) {
-	if s.retry.Due(n.env()) {
+	if s.retry.Due(n.inner()) {
 		s.runPulls(n)
 	}
-	if s.cycleTimer.Due(n.env(), &stateTiming, timer) {
+	if s.cycleTimer.Due(n.inner(), timer) {
 		s.expire(n)
 		if s.hasNews {
 			s.offerToAll(n, 0)
 		} else if n.peers.Len() > 0 {
-			s.offer(n, n.env().DrawOne(n.peers))
+			s.offer(n, n.inner().DrawOne(n.peers))
 		}
-		s.cycleTimer.SetNext(n.env(), &stateTiming, true)
+		s.cycleTimer.Next(n.inner(), true)
 	}
 }
 

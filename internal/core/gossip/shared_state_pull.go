@@ -100,7 +100,7 @@ func (s *sharedState) runPulls(n *Node) {
 			isBusy = true
 		}
 		if !t.isWaiting() {
-			s.retry.Advance(n.env(), timerStatePull, t.retryAt)
+			s.retry.Advance(n.inner(), timerStatePull, t.retryAt)
 		}
 	}
 }

@@ -3,6 +3,8 @@ package gossip
 import (
 	"errors"
 	"slices"
+
+	"gossip/protocol"
 )
 
 // Signer makes and checks the signatures of messages. Package signing implements it with Ed25519. Its results
@@ -29,7 +31,7 @@ func (n *Node) verify(m *Message) bool {
 	return n.arena.cfg.Signer.Verify(m)
 }
 
-// reject handles a copy that is not authentic. Neither the store nor the protocol learns of it, so the node
+// reject handles a copy that is not authentic. The store does not learn of it, so the node
 // still takes the true message from any peer.
 func (n *Node) reject(from NodeID, p *Packet) {
 	n.Paths().discard()
@@ -37,15 +39,7 @@ func (n *Node) reject(from NodeID, p *Packet) {
 	if p.Kind == Repair {
 		n.ensureSessions().forgers.add(from)
 	}
-	if observer, ok := n.behavior.(RejectionObserver); ok {
-		observer.Rejected(n.env(), from, p.Message.Key)
-	}
-}
-
-// RejectionObserver is a Behavior that waits for requested messages, and so has to learn of a copy with a wrong
-// signature. Behavior.Receive never gets one.
-type RejectionObserver interface {
-	Rejected(e *Env, from NodeID, key Key)
+	n.behavior.Refused(n.env(), from, p.Message.Key, protocol.BadSignature)
 }
 
 // forgers are the peers whose repairs were rejected since their last Sync packet. The node still lacks those

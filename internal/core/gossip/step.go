@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"time"
+
+	"gossip/protocol"
 )
 
 var (
@@ -39,7 +41,7 @@ func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, er
 	}
 	if n.hasMembership && err == nil {
 		if m, ok := n.peers.(TrafficObserver); ok {
-			m.AfterEvent(MemberEnv{n.env()}, ev, arena.actions[len(actions):])
+			m.AfterEvent(MemberEnv{n.inner()}, ev, arena.actions[len(actions):])
 		}
 	}
 	return arena.actions, err
@@ -119,7 +121,7 @@ func (n *Node) handle(ev *Event) error {
 
 func (n *Node) timerFired(timer Timer) {
 	switch {
-	case timer.ofProtocol():
+	case isProtocolTimer(timer):
 		n.behavior.TimerFired(n.env(), timer)
 	case timer == timerSession:
 		n.ensureSessions().timerFired(n)
@@ -137,7 +139,7 @@ func (n *Node) linkChanged(ev *Event) error {
 	case kind == LinkUp:
 		n.linkUp(peer, ev.AreEmpty)
 	case kind == LinkDown:
-		n.linkDown(peer, WentDown)
+		n.linkDown(peer, protocol.WentDown)
 	default:
 		n.linkDrained(peer)
 	}
@@ -148,7 +150,7 @@ func (n *Node) linkUp(peer NodeID, areEmpty bool) {
 	if s := n.sharedState(); s != nil {
 		s.linkChanged(n, LinkUp, peer)
 	}
-	n.behavior.LinkChanged(n.env(), peer, WentUp)
+	n.behavior.LinkChanged(n.env(), peer, protocol.WentUp)
 	if n.isReliable() && !areEmpty {
 		n.ensureSessions().pullFrom(n, peer)
 	}
@@ -157,7 +159,7 @@ func (n *Node) linkUp(peer NodeID, areEmpty bool) {
 	}
 }
 
-func (n *Node) linkDown(peer NodeID, change LinkChange) {
+func (n *Node) linkDown(peer NodeID, change protocol.LinkChange) {
 	if s := n.sharedState(); s != nil {
 		s.linkChanged(n, LinkDown, peer)
 	}
@@ -197,7 +199,7 @@ func (n *Node) publish(ev *Event) {
 	i := n.store.add(m, ev.Relays)
 	n.store.addArrivalHere(n, i, p.Path, max(n.now(), time.Duration(key.Time))) // not before it originated
 	n.deliver(0, p)
-	n.behavior.Published(n.env(), i)
+	n.behavior.Delivered(n.env(), 0, i)
 }
 
 // newKey returns a key that no stored message has. After a restart with a clock that was set back, old
@@ -211,43 +213,6 @@ func (n *Node) newKey() Key {
 	}
 }
 
-func (n *Node) receive(from NodeID, p *Packet) {
-	if p.Kind.Payload() && !n.IsAuthentic(p.Message) {
-		n.reject(from, p)
-		return
-	}
-	if p.Kind == Repair {
-		n.ensureSessions().extendTimeout(n, from)
-	}
-	if p.ControlPriority == Urgent && p.Kind.Announces {
-		n.noteUrgent(p.Control.Notices)
-	}
-	if p.Kind.Payload() && !n.screen(from, p) {
-		return
-	}
-	switch {
-	case p.Kind == Sync:
-		n.ensureSessions().receive(n, from, &p.Control.Sync)
-	case p.Kind == Repair:
-		if i, known := n.store.Find(p.Message.Key); known {
-			n.store.countArrival(i) // it came in another way first, and a repair brings no paths
-			return
-		}
-		i, _ := n.env().Accept(from, p)
-		if !n.behavior.Repaired(n.env(), i) {
-			n.ensureSessions().schedulePoke(n, from)
-		}
-	case p.Kind.Content == StateContent:
-		n.ensureSharedState().receive(n, from, p.Kind, p.Control.State)
-	case p.Kind != Poke:
-		n.behavior.Receive(n.env(), from, p)
-	case n.isReliable() && p.Number == Dropped:
-		n.ensureSessions().restart(n, from)
-	case n.isReliable():
-		n.ensureSessions().pullFrom(n, from)
-	}
-}
-
 func (n *Node) deliver(from NodeID, p Packet) { n.addAction(Deliver, from).Packet.Set(&p) }
 
 // packetFor returns a packet with the message at position i, and with the path of its first arrival.
@@ -256,4 +221,10 @@ func (n *Node) packetFor(kind *PacketKind, i int) Packet {
 	return Packet{Kind: kind, Message: r.Message, Path: r.Arrivals[0].Path, Relays: r.Relays}
 }
 
-func (n *Node) sendToPeers(p Packet, except NodeID) { n.env().SendToPeers(p, except) }
+func (n *Node) sendToPeers(p Packet, except NodeID) {
+	for k := range n.peers.Len() {
+		if peer := n.peers.At(k); peer != except {
+			n.addAction(Send, peer).Packet.Set(&p)
+		}
+	}
+}

@@ -127,7 +127,7 @@ func (s *Store) moreRecords() *records {
 	return s.more
 }
 
-// Prefetch reads the last arrival of the first message, see Node.Prefetch.
+// Prefetch reads the last arrival of the first message, so that the processor loads it. The result means nothing.
 func (s *Store) Prefetch() int {
 	if arrivals := s.first.Arrivals; len(arrivals) > 0 {
 		return int(arrivals[len(arrivals)-1].At)

@@ -1,39 +1,21 @@
 package gossip
 
 import (
-	"errors"
 	"fmt"
 	"slices"
-	"strings"
+
+	"gossip/internal/base/private"
+	"gossip/protocol"
 )
 
-// Limits for topics. Ethereum has names of about 60 bytes, and nodes with about 200 topics.
+// Limits for topics.
 const (
-	MaxTopicLength = 128  // bytes
-	MaxTopics      = 1024 // subscriptions of one node
+	MaxTopicLength = private.MaxTopicLength
+	MaxTopics      = private.MaxTopics
 )
-
-// topicPunctuation is what a topic may have besides ASCII letters and digits. So it needs no escapes in a line,
-// a shell or a page.
-const topicPunctuation = "/._-"
 
 // CheckTopic reports why a name cannot be that of a topic.
-func CheckTopic(topic string) error {
-	if topic == "" {
-		return errors.New("the topic is empty")
-	}
-	if len(topic) > MaxTopicLength {
-		return fmt.Errorf("the topic has %d bytes, but the limit is %d", len(topic), MaxTopicLength)
-	}
-	for _, c := range topic {
-		isLetter := c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
-		if !isLetter && (c < '0' || c > '9') && !strings.ContainsRune(topicPunctuation, c) {
-			return fmt.Errorf("the topic %q contains %q; use ASCII letters, digits and the characters %s",
-				topic, c, topicPunctuation)
-		}
-	}
-	return nil
-}
+func CheckTopic(topic string) error { return protocol.CheckTopics(topic) }
 
 // CheckOptionalTopic is CheckTopic that also accepts "", which means no topic.
 func CheckOptionalTopic(topic string) error {
@@ -41,34 +23,6 @@ func CheckOptionalTopic(topic string) error {
 		return nil
 	}
 	return CheckTopic(topic)
-}
-
-// CheckTopics reports why a list from a peer cannot be its subscriptions, which ascend.
-func CheckTopics(topics []string) error {
-	if len(topics) > MaxTopics {
-		return fmt.Errorf("there are %d topics, but the limit is %d", len(topics), MaxTopics)
-	}
-	for i, topic := range topics {
-		if err := CheckTopic(topic); err != nil {
-			return err
-		}
-		if i > 0 && topics[i-1] >= topic {
-			return errors.New("the topics are not in ascending order")
-		}
-	}
-	return nil
-}
-
-// TopicObserver is a Behavior that reacts to the subscriptions of its node. It reads those that the node has
-// from its start in Start, with Env.Topics.
-type TopicObserver interface {
-	SubscriptionChanged(e *Env, topic string, subscribes bool)
-}
-
-// Decliner is a Behavior that must answer a Relay even if the node does not subscribe to its topic, because
-// the sender would repeat it otherwise. It must not accept or forward the message.
-type Decliner interface {
-	Declined(e *Env, from NodeID, key Key)
 }
 
 // topicState is what a node keeps about topics.
@@ -106,10 +60,6 @@ func (n *Node) Topics() []string {
 // Subscribes reports whether the node takes the messages of a topic. Every node takes those without one.
 func (n *Node) Subscribes(topic string) bool { return topic == "" || n.interest().includes(topic) }
 
-// Topics is Node.Topics. Behavior.Receive never gets a new message of another topic. Published and Repaired
-// get one only if this node is its origin.
-func (e *Env) Topics() []string { return e.node().Topics() }
-
 // takes reports whether the node handles a copy of a message. An origin keeps its own messages whatever their
 // topic is, and a reconciliation brings them back after a restart.
 func (n *Node) takes(p *Packet, isStored bool) bool {
@@ -118,16 +68,15 @@ func (n *Node) takes(p *Packet, isStored bool) bool {
 
 // decline drops a copy of a message of another topic.
 func (n *Node) decline(from NodeID, p *Packet) {
-	announces := func(kind *PacketKind) bool { return kind.Announces }
-	if slices.ContainsFunc(n.Protocol().info.Packets, announces) { // other protocols request nothing by its key
+	if slices.ContainsFunc(n.Protocol().info.Packets, (*PacketKind).Announces) { // other protocols request nothing by its key
 		t := n.ensureTopics()
 		if t.declined == nil || len(t.declined) == maxDeclined {
 			t.declined = make(map[Key]bool)
 		}
 		t.declined[p.Message.Key] = true
 	}
-	if d, ok := n.behavior.(Decliner); ok && p.Kind == Relay {
-		d.Declined(n.env(), from, p.Message.Key)
+	if p.Kind == Relay {
+		n.behavior.Refused(n.env(), from, p.Message.Key, protocol.OtherTopic)
 	}
 }
 
@@ -151,9 +100,7 @@ func (n *Node) setSubscription(topic string, subscribes bool) error {
 	if changed, err := n.changeTopics(topic, subscribes); !changed {
 		return err
 	}
-	if observer, ok := n.behavior.(TopicObserver); ok {
-		observer.SubscriptionChanged(n.env(), topic, subscribes)
-	}
+	n.behavior.SubscriptionChanged(n.env(), topic, subscribes)
 	if subscribes {
 		n.extras.topics.declined = nil
 		n.catchUpOn(topic)

@@ -11,9 +11,11 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/protocol/dedup"
 	"gossip/internal/plugin/protocol/epidemic"
 	"gossip/internal/plugin/protocol/flood"
 	"gossip/internal/plugin/protocol/plumtree"
+	"gossip/internal/plugin/protocol/rumor"
 	"gossip/internal/test/gossiptest"
 )
 
@@ -39,7 +41,7 @@ func TestCheckTopic(t *testing.T) {
 }
 
 func TestSubscriptionsAreASortedSetWithALimit(t *testing.T) {
-	net := gossiptest.NewNetwork(t, epidemic.Rumor, "", 1, gossiptest.Line(1, 2))
+	net := gossiptest.NewNetwork(t, gossiptest.Row(rumor.Protocol), "", 1, gossiptest.Line(1, 2))
 	node := net.Node(1)
 	for _, topic := range []string{"b", "c", "a", "b"} {
 		net.Subscribe(topic, 1)
@@ -106,7 +108,7 @@ func TestAntiEntropyWithDifferentTopicsComesToRest(t *testing.T) {
 }
 
 func TestOtherTopicsCostAReconciliationAtMostOneRoundTrip(t *testing.T) {
-	net := gossiptest.NewNetwork(t, flood.Dedup, "", 1, gossiptest.Line(1, 2))
+	net := gossiptest.NewNetwork(t, gossiptest.Row(dedup.Protocol), "", 1, gossiptest.Line(1, 2))
 	net.Subscribe("a", 1)
 	net.Subscribe("b", 2)
 	for i := range 3000 {
@@ -121,7 +123,7 @@ func TestOtherTopicsCostAReconciliationAtMostOneRoundTrip(t *testing.T) {
 }
 
 func TestAnOriginGetsItsMessagesBackWithoutSubscribing(t *testing.T) {
-	net := gossiptest.NewNetwork(t, flood.Dedup, "", 1, gossiptest.Line(1, 2))
+	net := gossiptest.NewNetwork(t, gossiptest.Row(dedup.Protocol), "", 1, gossiptest.Line(1, 2))
 	net.Subscribe("a", 2)
 	net.PublishTo("a", 1, "own")
 	net.PublishTo("a", 2, "other")
@@ -156,7 +158,7 @@ func TestALeavingNodeHandsEachMessageToASubscriber(t *testing.T) {
 		handedOn bool
 		repairs  int
 	}{"both topics have a subscriber": {"b", true, 2}, "one has none": {"c", false, 1}} {
-		net := gossiptest.NewNetwork(t, epidemic.Rumor, "", 1, gossiptest.Line(1, 3))
+		net := gossiptest.NewNetwork(t, gossiptest.Row(rumor.Protocol), "", 1, gossiptest.Line(1, 3))
 		net.Subscribe("a", 2)
 		net.Receive(2, 9, topicPacket("a", "kept", 7, 9))
 		net.Unsubscribe("a", 2)
@@ -173,7 +175,7 @@ func TestALeavingNodeHandsEachMessageToASubscriber(t *testing.T) {
 }
 
 func TestALeavingNodeWaitsForAPeerThatMaySubscribe(t *testing.T) {
-	net := gossiptest.NewNetwork(t, flood.Dedup, "", 1, gossiptest.Line(1, 3))
+	net := gossiptest.NewNetwork(t, gossiptest.Row(dedup.Protocol), "", 1, gossiptest.Line(1, 3))
 	net.Subscribe("a", 3)
 	net.SetLink(2, 3, false)
 	net.PublishTo("a", 2, "x")
@@ -187,7 +189,7 @@ func TestALeavingNodeWaitsForAPeerThatMaySubscribe(t *testing.T) {
 }
 
 func TestOnlyASubscriberKeepsASpare(t *testing.T) {
-	net := gossiptest.NewNetwork(t, flood.Dedup, "", 1, gossiptest.Line(1, 2))
+	net := gossiptest.NewNetwork(t, gossiptest.Row(dedup.Protocol), "", 1, gossiptest.Line(1, 2))
 	spare := topicPacket("a", "acknowledged", 7, 1)
 	kept, _ := net.Node(2).KeepSpare(spare)
 	assert.False(t, kept)
@@ -200,7 +202,7 @@ func TestOnlyASubscriberKeepsASpare(t *testing.T) {
 }
 
 func TestAFullNodePassesOnOnlyItsTopics(t *testing.T) {
-	net := gossiptest.NewNetwork(t, flood.Dedup, "", 1, gossiptest.Line(1, 3))
+	net := gossiptest.NewNetwork(t, gossiptest.Row(dedup.Protocol), "", 1, gossiptest.Line(1, 3))
 	net.RestartWithLimits(gossip.Limits{Store: 1}, 2)
 	net.Subscribe("a", 2, 3)
 	net.Subscribe("b", 3)
@@ -237,12 +239,12 @@ func TestMessagesWithTopicsAreForgotten(t *testing.T) {
 }
 
 func TestAnAnnouncedMessageOfAnotherTopicIsRequestedOnce(t *testing.T) {
-	net := gossiptest.NewNetwork(t, plumtree.Protocol, "", 1, gossiptest.Triangle())
+	net := gossiptest.NewNetwork(t, gossiptest.Row(plumtree.Protocol), "", 1, gossiptest.Triangle())
 	net.Publish(1, "this prunes the link from 2 to 3", 1)
 	net.Elapse(time.Second)
 	clear(net.Sent)
 	net.PublishTo("a", 2, "x")
 	net.Elapse(time.Minute)
-	assert.Equal(t, 1, net.Sent[plumtree.Graft])
+	assert.Equal(t, 1, net.Sent[gossiptest.KindOf(net.Protocol().Info(), plumtree.Graft)])
 	assert.Equal(t, 2, net.Sent[gossip.Relay])
 }

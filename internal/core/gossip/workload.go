@@ -2,7 +2,7 @@ package gossip
 
 import "time"
 
-// Workload describes a run for ProtocolSetup.Notes.
+// Workload describes a run for Extension.Notes.
 type Workload struct {
 	Nodes    int
 	Degree   float64 // mean number of peers

@@ -50,6 +50,9 @@ type Param struct {
 	// Follows is the full name of a parameter of a membership. Over that membership, its value is the default.
 	Follows string
 
+	// DefaultFrom is protocol.Param.DefaultFrom, with the value as a user would type it.
+	DefaultFrom func(v Values) (text, reason string)
+
 	// Adapt, unless nil, returns the value that applies, which may depend on earlier parameters. v has these and
 	// the parameter itself. A reason, such as "it must be less than interval", makes the change an Adaptation; it
 	// is "" if the value stays, or if Doc defines the default in terms of other parameters.

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"gossip/internal/base/private"
 )
 
 // Setting is the name of a parameter with its value as text.
@@ -42,6 +44,8 @@ type Owner struct {
 // Values holds a value for each declared parameter. Its methods panic on a name that was not declared with
 // the type that they return.
 type Values struct {
+	private.Seal // it implements protocol.Values
+
 	params  []Param
 	numbers []int64 // as Param.Parse returns them
 	prefix  string  // see Under
@@ -68,7 +72,7 @@ func Parse(owner Owner, declared []Param, given map[string]string) (Values, erro
 	for i, p := range declared {
 		text, isGiven := given[p.Name]
 		if !isGiven {
-			text = p.Default
+			text = v.defaultOf(p)
 		}
 		var ok bool
 		if v.numbers[i], ok = p.Parse(text); !ok {
@@ -95,6 +99,18 @@ func Parse(owner Owner, declared []Param, given map[string]string) (Values, erro
 		}
 	}
 	return v, nil
+}
+
+// defaultOf returns the default of a parameter whose predecessors are parsed.
+func (v *Values) defaultOf(p Param) string {
+	if p.DefaultFrom == nil {
+		return p.Default
+	}
+	text, reason := p.DefaultFrom(*v)
+	if !p.IsDefault(text) && reason != "" {
+		v.adaptations = append(v.adaptations, Adaptation{p.Name, p.Default, text, reason})
+	}
+	return text
 }
 
 // applies reports whether a parameter has what it Needs.
@@ -155,13 +171,16 @@ func (v Values) Duration(name string) time.Duration {
 	return time.Duration(v.numbers[v.index(name, Duration)])
 }
 
-// Fraction returns the value of a Fraction.
-func (v Values) Fraction(name string) float64 {
-	return float64(v.numbers[v.index(name, Fraction)]) / one
+// DurationOrZero is Duration for a parameter that may not be declared, or not as a Duration.
+func (v Values) DurationOrZero(name string) time.Duration {
+	if i := Index(v.params, v.prefix+name); i >= 0 && v.params[i].Type == Duration {
+		return time.Duration(v.numbers[i])
+	}
+	return 0
 }
 
-// Number returns the value of a Number.
-func (v Values) Number(name string) float64 { return float64(v.numbers[v.index(name, Number)]) / one }
+// Float returns the value of a Number or a Fraction.
+func (v Values) Float(name string) float64 { return float64(v.numbers[v.index(name, Number)]) / one }
 
 // Bool returns the value of a Boolean.
 func (v Values) Bool(name string) bool { return v.numbers[v.index(name, Boolean)] != 0 }
@@ -185,8 +204,8 @@ func (v Values) Settings() []Setting {
 
 func (v Values) index(name string, want Type) int {
 	i := Index(v.params, v.prefix+name)
-	if i < 0 || v.params[i].Type != want {
-		panic(fmt.Sprintf("param: no %s parameter %q is declared", want, v.prefix+name))
+	if i < 0 || v.params[i].Type != want && (want != Number || v.params[i].Type != Fraction) {
+		panic(fmt.Sprintf("no %s parameter %q is declared", want, v.prefix+name))
 	}
 	return i
 }

@@ -74,9 +74,9 @@ func TestAWrongValueIsRefusedWithItsBoundsAndTheDefault(t *testing.T) {
 
 func TestReadingAnUndeclaredValuePanics(t *testing.T) {
 	v := parse(t, nil)
-	assert.PanicsWithValue(t, `param: no integer parameter "kk" is declared`, func() { v.Int("kk") })
-	assert.PanicsWithValue(t, `param: no duration parameter "k" is declared`, func() { v.Duration("k") })
-	assert.PanicsWithValue(t, `param: no boolean parameter "slow_eager" is declared`,
+	assert.PanicsWithValue(t, `no integer parameter "kk" is declared`, func() { v.Int("kk") })
+	assert.PanicsWithValue(t, `no duration parameter "k" is declared`, func() { v.Duration("k") })
+	assert.PanicsWithValue(t, `no boolean parameter "slow_eager" is declared`,
 		func() { v.Under("slow_").Bool("eager") })
 }
 
@@ -85,7 +85,7 @@ func TestAFractionIsADecimalNumberOrAPercentage(t *testing.T) {
 	for text, want := range map[string]float64{"0.25": 0.25, "99.9%": 0.999, "1": 1, "0": 0, "1e-2": 0.01} {
 		v, err := Parse(testOwner, []Param{p}, map[string]string{"share": text})
 		require.NoError(t, err)
-		assert.Equal(t, want, v.Fraction("share"))
+		assert.Equal(t, want, v.Float("share"))
 	}
 	_, err := Parse(testOwner, []Param{p}, map[string]string{"share": "25"})
 	assert.EqualError(t, err, "share=25: share of protocol example must be 0 to 1")

@@ -12,7 +12,7 @@ import (
 	"gossip/internal/core/tag"
 	"gossip/internal/plugin/membership/phi"
 	"gossip/internal/plugin/membership/swim"
-	"gossip/internal/plugin/protocol/flood"
+	"gossip/internal/plugin/protocol/dedup"
 	"gossip/internal/test/gossiptest"
 )
 
@@ -30,9 +30,9 @@ type cluster struct {
 // forEachMembership runs a test in a network in which all nodes see the server's tag, which expires at a time.
 func forEachMembership(t *testing.T, test func(c cluster, expires time.Duration)) {
 	for name, protocol := range map[string]*gossip.Protocol{
-		"static": gossiptest.NewProtocol(t, flood.Dedup, ""),
-		"swim":   gossiptest.NewProtocolOver(t, swim.Membership, flood.Dedup, "swim_verify=false"),
-		"phi":    gossiptest.NewProtocolOver(t, phi.Membership, flood.Dedup, ""),
+		"static": gossiptest.NewProtocol(t, gossiptest.Row(dedup.Protocol), ""),
+		"swim":   gossiptest.NewProtocolOver(t, swim.Membership, gossiptest.Row(dedup.Protocol), "swim_verify=false"),
+		"phi":    gossiptest.NewProtocolOver(t, phi.Membership, gossiptest.Row(dedup.Protocol), ""),
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := cluster{gossiptest.NewNetworkOf(t, protocol, 1, gossiptest.RandomRegular(12, 3, 1)), t}

@@ -6,14 +6,20 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// appendBody appends the text of a body, whose format is defined by the kind of its packet.
-func appendBody(b []byte, p gossip.Packet) []byte { return p.Control.Body.Append(b) }
+// AppendBody appends the body of a packet. It panics if the protocol has sent one that cannot be encoded.
+func AppendBody(b []byte, p gossip.Packet) []byte {
+	b, err := gossip.EncodeBody(b, p.Control.Body)
+	if err != nil {
+		panic(fmt.Sprintf("the body of a packet of kind %s cannot be encoded: %v", p.Kind, err))
+	}
+	return b
+}
 
 func bodySize(p gossip.Packet) int {
 	if body, isSized := p.Control.Body.(gossip.SizedBody); isSized {
-		return body.Size()
+		return body.WireSize()
 	}
-	return len(appendBody(make([]byte, 0, 64), p))
+	return len(AppendBody(make([]byte, 0, 64), p))
 }
 
 func parseBody(_ *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Packet, error) {

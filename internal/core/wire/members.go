@@ -26,7 +26,7 @@ func appendMembers(b []byte, p gossip.Packet) []byte {
 		b = append(b, ']')
 	}
 	if b = append(b, ']'); p.Kind.Parse != nil {
-		b = appendBody(append(b, ' '), p)
+		b = AppendBody(append(b, ' '), p)
 	}
 	return b
 }

@@ -25,7 +25,7 @@ var codecs = [...]codec{
 	gossip.MessageContent:   {appendRelay, (*Parser).parseRelay, relaySize},
 	gossip.SyncContent:      {appendSync, parseSync, syncSize},
 	gossip.NoticesContent:   {appendNotices, parseNotices, noticesSize},
-	gossip.BodyContent:      {appendBody, parseBody, bodySize},
+	gossip.BodyContent:      {AppendBody, parseBody, bodySize},
 	gossip.SumWeightContent: {appendSumWeight, parseSumWeight, sumWeightSize},
 	gossip.ValueContent:     {appendValue, parseValue, valueSize},
 	gossip.MembersContent:   {appendMembers, parseMembers, membersSize},

@@ -316,3 +316,13 @@ func describeType(t reflect.Type) string {
 	}
 	return "an object"
 }
+
+// ReservedVerbs returns the verbs of this package, which no protocol or membership may give to a kind of packet.
+func ReservedVerbs() []string {
+	return []string{
+		VerbNew, VerbRelay, VerbGet, VerbPeers, VerbRemove, VerbOpen, VerbStatus, VerbPost, VerbMessages, VerbConnect,
+		VerbReplace, VerbReady, VerbStop, VerbAwait, VerbTrace, VerbDeliveries, VerbWatch, VerbMembers, VerbSample,
+		VerbWrite, VerbRead, VerbInput, VerbKeep, VerbAt, VerbFrom, VerbPublish, VerbSubscribe, VerbUnsubscribe, VerbTag,
+		VerbUntag, VerbUrgent, VerbLocate, VerbRing, VerbEvict, VerbDeflate,
+	}
+}

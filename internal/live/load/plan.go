@@ -66,7 +66,7 @@ func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 			p.Messages, text.RoundSize(int64(p.Size))).
 			WithHint(fmt.Sprintf("at most %d fit within the store limit and this machine's memory", room))
 	case p.Messages == 0:
-		p.Messages, p.limit = min(defaultMessages(nodes, p.Rate, row.Style == gossip.Periodic), room), publishLimit
+		p.Messages, p.limit = min(defaultMessages(nodes, p.Rate, row.Periodic), room), publishLimit
 		if row.Waits {
 			p.Messages = min(p.Messages, maxWaitingMessages)
 		}

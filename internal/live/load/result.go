@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gossip/internal/base/text"
+	"gossip/internal/base/version"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/filler"
@@ -19,6 +20,7 @@ import (
 type Result struct {
 	Network             string            `json:"network"`
 	Protocol            string            `json:"protocol"`
+	Module              string            `json:"module,omitempty"` // see version.Module
 	Params              map[string]string `json:"params"`
 	Nodes               int               `json:"nodes"`    // living
 	Messages            int               `json:"messages"` // accepted
@@ -85,6 +87,7 @@ func (r *run) result(interrupted bool) Result {
 		OwnCPUSeconds:      r.own.Seconds(),
 		PSSBytes:           r.usage.pssBytes, Interrupted: interrupted, load: r.plan.words(len(r.origins)),
 	}
+	result.Module = version.Module()
 	result.Protocol, result.Params = r.network.Record().Settings()
 	if r.usage.cpu > 0 { // else the system does not tell
 		each := ratio(r.usage.cpu.Seconds()*1000, messages)
@@ -132,6 +135,9 @@ func (r Result) WriteText(p text.Page) error {
 	}
 	var t text.Table
 	t.Row("protocol", r.Protocol)
+	if r.Module != "" {
+		t.Row("module", r.Module)
+	}
 	t.Row("load", r.load)
 	t.Row("accepted", accepted)
 	t.Row("delivered", delivered)

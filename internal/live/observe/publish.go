@@ -335,7 +335,7 @@ func blockedHint(faults []record.Fault) string {
 
 // missedHint says what happens to messages that did not reach enough nodes in time.
 func missedHint(protocol gossip.ProtocolInfo, several bool) string {
-	dying := protocol.Name != "" && protocol.Goal != gossip.Reliable
+	dying := protocol.Name != "" && !protocol.Reliable
 	switch {
 	case dying && several:
 		return fmt.Sprintf("protocol %s does not guarantee delivery, so messages may have died out; "+

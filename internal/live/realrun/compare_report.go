@@ -8,9 +8,9 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/base/version"
 	"gossip/internal/cluster/layout"
 	"gossip/internal/cluster/record"
-	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/filler"
 	"gossip/internal/model/link"
@@ -25,6 +25,7 @@ type Compared struct {
 	Topology   record.Topology   `json:"topology"`
 	NumNodes   int               `json:"num_nodes"`
 	Protocol   string            `json:"protocol"`
+	Module     string            `json:"module,omitempty"` // see version.Module
 	Membership string            `json:"membership"`
 	Params     map[string]string `json:"params"`
 	Seed       uint64            `json:"seed"`    // of the graph and of the first simulated run
@@ -76,8 +77,8 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 	r := Compared{
 		Topology: layout.TopologyOf(c.Topology), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
 		Protocol: c.Protocol.Info().Name, Params: param.ByName(c.Protocol.Settings()),
-		Membership: c.Protocol.Membership().Name,
-		Seed:       c.Topology.Seed, Latency: c.Links.Latency.String(), From: c.latencyFrom,
+		Membership: c.Protocol.Membership().Name, Module: version.Module(),
+		Seed: c.Topology.Seed, Latency: c.Links.Latency.String(), From: c.latencyFrom,
 		Loss: c.Links.Loss, Texts: c.Links.Texts(), Scenario: c.Texts(), links: settings.LinkTexts(c.Links),
 		Byzantine: c.byzantine, Subscribers: c.subscribers, Compress: c.Node.Compress, Entropy: c.Load.Entropy,
 	}
@@ -97,7 +98,7 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 		runs := slices.Concat(simulated[metric.Name], irregular[metric.Name])
 		// No graph determines the links of a membership, but its promise holds.
 		canBeFixed := !c.Protocol.HasMembership() || metric.Name == "components" ||
-			metric.Name == "coverage" && c.Protocol.Info().Goal == gossip.Reliable
+			metric.Name == "coverage" && c.Protocol.Info().Reliable
 		if c.Node.Compress && strings.HasSuffix(metric.Name, "_bytes") {
 			canBeFixed = false // the size of a frame depends on the digits of the times in it
 		}
@@ -135,6 +136,9 @@ func (r Compared) WriteText(p text.Page) error {
 	head.Row("network", text.Printable(r.Topology.Kind)+", "+text.Amount(r.NumNodes, "node")+", seed "+
 		strconv.FormatUint(r.Seed, 10))
 	head.Row("protocol", r.Protocol)
+	if r.Module != "" {
+		head.Row("module", r.Module)
+	}
 	if r.Membership != catalog.Static {
 		head.Row("membership", r.Membership)
 	}

@@ -161,7 +161,7 @@ func (r *Compared) checkCounts(real, simulated outcome) []countCheck {
 	checks := []countCheck{checkCount("messages accepted", len(real.messages), len(simulated.messages))}
 	info, _ := catalog.LookupProtocol(r.Protocol) // the comparison has run it
 	allForward := r.Byzantine == nil && r.Subscribers == nil
-	if info.Goal == gossip.Reliable && r.Loss == 0 && allForward && isDeterministic("coverage") {
+	if info.Reliable && r.Loss == 0 && allForward && isDeterministic("coverage") {
 		checks = append(checks, checkDeliveries(r.NumNodes, real, simulated))
 	}
 	if !isDeterministic("payload_messages") {

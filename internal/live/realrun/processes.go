@@ -68,6 +68,11 @@ type processes struct {
 // run starts a network, measures it, and always stops it. Its state is in a temporary directory. If this
 // process is killed, the nodes end, too: paused ones as soon as they resume.
 func (p *processes) run(ctx context.Context) (outcome, error) {
+	if p.Protocol.Info().IsAdded { // the simulator explains mistakes that would only make real nodes time out
+		if err := sim.TryOnce(ctx, p.Protocol); err != nil {
+			return outcome{}, err
+		}
+	}
 	dir, err := os.MkdirTemp("", "gossip-run-")
 	if err != nil {
 		return outcome{}, fmt.Errorf("create the state directory of the network: %w", err)
@@ -87,9 +92,7 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	p.nodes, p.audience = p.running.Record().Nodes, p.Audience()
 	real, err := p.measure(ctx)
 	p.disconnect()
-	if ctx.Err() != nil {
-		err = ctx.Err() // the other errors follow from it
-	}
+	err = cmp.Or(ctx.Err(), p.running.ProtocolPanic(), err) // the later errors follow from the earlier ones
 	stopping, cancel := context.WithTimeout(context.WithoutCancel(ctx), 30*time.Second)
 	defer cancel()
 	if err := p.running.Stop(stopping); err != nil {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
 	"gossip/internal/real/client"
@@ -57,7 +56,7 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	}
 	reliable := !p.Network.LosesPackets() && len(p.Faults) == 0
 	_, cycles := p.Protocol.Interval()
-	guaranteed, awaited := p.Protocol.Info().Goal == gossip.Reliable, messages
+	guaranteed, awaited := p.Protocol.Info().Reliable, messages
 	if !guaranteed || !reliable && !cycles {
 		awaited = 0
 	}
@@ -107,7 +106,7 @@ func (p *processes) hasStoppedSpreading(ctx context.Context, messages int) (bool
 	}
 	network, hasMembership := p.running.Record(), p.Protocol.HasMembership()
 	links := network.LinkModel()
-	reconciles := hasMembership && p.Protocol.Info().Goal == gossip.Reliable && p.hasOutages()
+	reconciles := hasMembership && p.Protocol.Info().Reliable && p.hasOutages()
 	for _, from := range nodes {
 		for _, to := range nodes {
 			isAhead := from.Messages > to.Messages && p.counts(from.Node) && p.counts(to.Node)
@@ -161,7 +160,7 @@ func (p *processes) quietTime() time.Duration {
 		quiet += controlBytes * time.Second / time.Duration(rate)
 	}
 	_, cycles := p.Protocol.Interval()
-	if !cycles || p.Protocol.Info().Goal == gossip.Reliable {
+	if !cycles || p.Protocol.Info().Reliable {
 		return quiet
 	}
 	maxInterval := p.Protocol.MaxInterval()

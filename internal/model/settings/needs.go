@@ -74,7 +74,7 @@ var (
 		"omit it, or use gossip simulate",
 		func(n *Network) bool { return !n.Protocol.Info().Aggregates() })
 	relayLimit = newNeed("%s has no effect: the relay limit applies only to protocol flood", "",
-		func(n *Network) bool { return n.Protocol.Info().Style == gossip.RepeatedFlooding })
+		func(n *Network) bool { return n.Protocol.Info().RelaysDuplicates })
 	Membership = newNeed("%s needs a membership protocol, but the peers are static",
 		"omit it, or add --membership NAME; gossip describe-membership lists the names",
 		func(n *Network) bool { return n.Protocol.HasMembership() })
@@ -112,12 +112,12 @@ func noContactsError(what string, n *Network) error {
 			name, pairing, what).
 			WithHint("omit it, or let the nodes choose their peers: gossip describe-protocol " + name)
 	}
-	if protocol.Info().Style == gossip.Periodic {
+	if protocol.Info().Periodic {
 		return problem.Usagef("with these parameters, protocol %s chooses no peers to contact, so %s does not apply",
 			name, what).WithHint("omit it, or change the parameters: gossip describe-protocol " + name)
 	}
 	return problem.Usagef("protocol %s does not contact peers periodically, so %s does not apply",
-		name, what).WithHint(protocolHint(func(p gossip.ProtocolInfo) bool { return p.Style == gossip.Periodic }))
+		name, what).WithHint(protocolHint(func(p gossip.ProtocolInfo) bool { return p.Periodic }))
 }
 
 // protocolHint names the protocols for which a condition holds.

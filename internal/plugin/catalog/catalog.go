@@ -1,39 +1,61 @@
 package catalog
 
 import (
+	"slices"
+
 	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/declare"
 	"gossip/internal/plugin/membership/hyparview"
 	"gossip/internal/plugin/membership/phi"
 	"gossip/internal/plugin/membership/sampling"
 	"gossip/internal/plugin/membership/swim"
 	"gossip/internal/plugin/protocol/aggregate"
 	"gossip/internal/plugin/protocol/bimodal"
+	"gossip/internal/plugin/protocol/dedup"
 	"gossip/internal/plugin/protocol/epidemic"
 	"gossip/internal/plugin/protocol/flood"
 	"gossip/internal/plugin/protocol/gossipsub"
 	"gossip/internal/plugin/protocol/inv"
 	"gossip/internal/plugin/protocol/learning"
 	"gossip/internal/plugin/protocol/plumtree"
+	"gossip/internal/plugin/protocol/rumor"
 )
 
-// Protocols returns all protocols, in the order of the help.
-func Protocols() []gossip.ProtocolInfo {
-	return []gossip.ProtocolInfo{
-		flood.Flood,
-		flood.Dedup,
-		epidemic.Rumor,
-		epidemic.AntiEntropy,
-		epidemic.Hybrid,
-		epidemic.Serf,
-		plumtree.Protocol,
-		gossipsub.Protocol,
-		inv.Protocol,
-		bimodal.Protocol,
-		aggregate.PushSum,
-		aggregate.Averaging,
-		aggregate.Median,
-		learning.Protocol,
+// Protocols returns all protocols, in the order of the help. The caller must not change the list.
+func Protocols() []gossip.ProtocolInfo { return protocols }
+
+var protocols = []gossip.ProtocolInfo{
+	flood.Flood,
+	declare.BuiltIn(dedup.Protocol, gossip.Extension{}),
+	declare.BuiltIn(rumor.Protocol, gossip.Extension{Notes: rumorNotes}),
+	epidemic.AntiEntropy,
+	epidemic.Hybrid,
+	epidemic.Serf,
+	declare.BuiltIn(plumtree.Protocol, gossip.Extension{
+		WarmupNote: "messages are flooded as with dedup until the first one has built the tree",
+	}),
+	declare.BuiltIn(gossipsub.Protocol, gossip.Extension{Notes: gossipsubNotes}),
+	declare.BuiltIn(inv.Protocol, gossip.Extension{Notes: invNotes}),
+	declare.BuiltIn(bimodal.Protocol, gossip.Extension{}),
+	aggregate.PushSum,
+	aggregate.Averaging,
+	aggregate.Median,
+	learning.Protocol,
+}
+
+// Add adds a user's protocol, before the program does anything else. It takes the place of a protocol with the same
+// name, so that a new built-in one breaks no user's program.
+func Add(row gossip.ProtocolInfo) {
+	if i := slices.IndexFunc(protocols, func(p gossip.ProtocolInfo) bool { return p.Name == row.Name }); i >= 0 {
+		protocols[i] = row
+	} else {
+		protocols = append(protocols, row)
 	}
+}
+
+// HasAdded reports whether the program has a user's protocol.
+func HasAdded() bool {
+	return slices.ContainsFunc(protocols, func(p gossip.ProtocolInfo) bool { return p.IsAdded })
 }
 
 // Memberships returns all memberships, in the order of the help.

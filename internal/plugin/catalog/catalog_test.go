@@ -2,12 +2,14 @@ package catalog
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
 	"gossip/internal/test/gossiptest"
 )
 
@@ -35,6 +37,15 @@ func TestProtocolsAndMembershipsShareNoVerb(t *testing.T) {
 	}
 }
 
+// Package protocol promises users these verbs.
+func TestNoVerbBeginsWithX(t *testing.T) {
+	verbs := wire.ReservedVerbs()
+	for _, kind := range PacketKinds() {
+		verbs = append(verbs, kind.Verb)
+	}
+	assert.NotContains(t, strings.Join(verbs, " "), "/X")
+}
+
 // TestProtocolsIgnoreTheKindsOfOthers uses the real kinds. The conformance suite uses invented ones, which
 // also cover bodies.
 func TestProtocolsIgnoreTheKindsOfOthers(t *testing.T) {
@@ -57,17 +68,17 @@ func TestProtocolsIgnoreTheKindsOfOthers(t *testing.T) {
 // new protocol needs no entry.
 func TestGoalsAndActivity(t *testing.T) {
 	for name, want := range map[string]struct {
-		goal                           gossip.ProtocolGoal
-		isActive, isActiveWithAMessage bool
+		goal                                       gossip.ProtocolGoal
+		isReliable, isActive, isActiveWithAMessage bool
 	}{
-		"flood":       {goal: gossip.Reliable},
-		"dedup":       {goal: gossip.Reliable},
-		"plumtree":    {goal: gossip.Reliable},
-		"rumor":       {goal: gossip.BestEffort, isActiveWithAMessage: true},
-		"antientropy": {goal: gossip.Reliable, isActive: true, isActiveWithAMessage: true},
-		"hybrid":      {goal: gossip.Reliable, isActive: true, isActiveWithAMessage: true},
-		"serf":        {goal: gossip.Reliable, isActive: true, isActiveWithAMessage: true},
-		"bimodal":     {goal: gossip.BestEffort},
+		"flood":       {isReliable: true},
+		"dedup":       {isReliable: true},
+		"plumtree":    {isReliable: true},
+		"rumor":       {goal: gossip.Spreading, isActiveWithAMessage: true},
+		"antientropy": {isReliable: true, isActive: true, isActiveWithAMessage: true},
+		"hybrid":      {isReliable: true, isActive: true, isActiveWithAMessage: true},
+		"serf":        {isReliable: true, isActive: true, isActiveWithAMessage: true},
+		"bimodal":     {goal: gossip.Spreading},
 		"pushsum":     {goal: gossip.Aggregation, isActive: true, isActiveWithAMessage: true},
 		"median":      {goal: gossip.Aggregation, isActive: true, isActiveWithAMessage: true},
 		"averaging":   {goal: gossip.Aggregation, isActive: true, isActiveWithAMessage: true},
@@ -75,6 +86,7 @@ func TestGoalsAndActivity(t *testing.T) {
 		protocol, err := NewProtocol(name, nil)
 		require.NoError(t, err)
 		assert.Equal(t, want.goal, protocol.Info().Goal, name)
+		assert.Equal(t, want.isReliable, protocol.Info().Reliable, name)
 		node := gossiptest.NewSingleNode(t, protocol, 2, 3)
 		assert.Equal(t, want.isActive, node.Active(), name)
 		node.Publish("x")

@@ -120,7 +120,7 @@ func checkCombination(p *gossip.Protocol) error {
 			Text:   "this pairing draws pairs from the topology, so it needs the static membership",
 			Advice: "omit the parameter pairing, so that nodes choose partners from their views",
 		}
-	case !p.StandingLinks() && p.Info().Style != gossip.Periodic:
+	case !p.StandingLinks() && !p.Info().Periodic:
 		return &param.Error{
 			Text: fmt.Sprintf(
 				"protocol %s needs persistent links, which membership %s does not keep with these settings",

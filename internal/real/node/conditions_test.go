@@ -15,7 +15,6 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
-	"gossip/internal/plugin/protocol/epidemic"
 )
 
 const ms = time.Millisecond
@@ -147,9 +146,9 @@ func TestPacketsGetLost(t *testing.T) {
 		d.peers[0].setConditions(wire.Conditions{Loss: loss})
 		const packets = 10_000
 		for range packets {
-			d.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: epidemic.Request}})
+			d.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: requestKind}})
 		}
-		left := strings.Count(taken(0), epidemic.Request.Verb)
+		left := strings.Count(taken(0), requestKind.Verb)
 		deviation := math.Sqrt(packets * loss * (1 - loss))
 		assert.InDelta(t, packets*(1-loss), left, 6*deviation, "loss %g", loss)
 		assert.EqualValues(t, packets, d.traffic.ControlSent, "the sender notices nothing")
@@ -165,7 +164,7 @@ func TestHeldPacketsCountTowardsTheLimitOnly(t *testing.T) {
 	one.setConditions(wire.Conditions{Latency: "10ms"})
 	put(0, strings.Repeat("x", d.cfg.OutboxLimit))
 	assert.Empty(t, d.congested(false))
-	d.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: epidemic.Request}})
+	d.send(&gossip.Action{Kind: gossip.Send, Peer: 1, Packet: gossip.Packet{Kind: requestKind}})
 	assert.True(t, one.link.dropping)
 	d.drained(one.link) // the writer has nothing to do, but the peer has not got everything
 	assert.True(t, one.link.dropping)
@@ -339,3 +338,5 @@ func TestBadConditionsAreRefused(t *testing.T) {
 	_, err := DefaultConfig().checkPeers([]wire.Peer{nan})
 	require.ErrorContains(t, err, "peer 7: the loss NaN is")
 }
+
+var requestKind = &gossip.PacketKind{Name: "request", Verb: "/REQUEST"}

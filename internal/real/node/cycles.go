@@ -37,7 +37,7 @@ func (p *postponement) total(now time.Duration) time.Duration {
 }
 
 func (d *driver) spreadsInCycles() bool {
-	return d.protocol.Style == gossip.Periodic && d.protocol.SpreadsMessages()
+	return d.protocol.Periodic && d.protocol.SpreadsMessages()
 }
 
 // postpone sets a timer that is due to a later time if it has to wait for peers, and reports whether it did.

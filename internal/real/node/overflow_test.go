@@ -82,7 +82,7 @@ func TestLongWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
 			row := must(catalog.LookupProtocol(name))(t)
 			s, err := one.Status(ctx(t))
 			require.NoError(t, err)
-			if row.Floods() {
+			if row.Name == "flood" || row.Name == "dedup" {
 				assert.Positive(t, s.Traffic.Overflows)
 			}
 			if name == "hybrid" {

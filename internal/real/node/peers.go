@@ -147,7 +147,7 @@ func errSeparated(node int, peer gossip.NodeID) error {
 
 // catchUp fetches what the journal may lack. Protocols that guarantee delivery ask anyway.
 func (d *driver) catchUp(from gossip.NodeID) {
-	if d.journal != nil && d.protocol.Goal != gossip.Reliable {
+	if d.journal != nil && !d.protocol.Reliable {
 		d.step(gossip.Event{Kind: gossip.CatchUp, Peer: from})
 	}
 }

@@ -28,7 +28,7 @@ func protocolOf(protocol string, params map[string]string) *gossip.Protocol {
 // interest. serf reconciles more often than by default, so that a test need not wait for it.
 func each(t *testing.T, run func(t *testing.T, row gossip.ProtocolInfo, use func(*Config))) {
 	for _, row := range catalog.Protocols() {
-		if row.Goal != gossip.Reliable && row.Name != "rumor" {
+		if !row.Reliable && row.Name != "rumor" {
 			continue
 		}
 		t.Run(row.Name, func(t *testing.T) {
@@ -131,7 +131,7 @@ func (nw *network) repairs() (sum int64) {
 func TestANodeThatComesBackEmptyGetsTheHistory(t *testing.T) {
 	t.Parallel()
 	each(t, func(t *testing.T, row gossip.ProtocolInfo, use func(*Config)) {
-		if row.Goal != gossip.Reliable {
+		if !row.Reliable {
 			return
 		}
 		nw := start(t, ringOf(5), use)
@@ -155,7 +155,7 @@ func TestANodeThatComesBackEmptyGetsTheHistory(t *testing.T) {
 		})
 		require.NoError(t, err)
 		assert.True(t, a.Held, "%d of %d messages", a.Messages, messages)
-		if row.Floods() { // otherwise the cycles of its peers bring some messages a second time
+		if row.Name == "flood" || row.Name == "dedup" { // otherwise the cycles of its peers bring some messages a second time
 			repairs := nw.repairs() - before
 			assert.GreaterOrEqual(t, repairs, int64(messages))
 			assert.Less(t, repairs, int64(2*messages), "few messages come twice")

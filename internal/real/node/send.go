@@ -68,7 +68,7 @@ func (d *driver) countSent(l *link, kind *gossip.PacketKind) {
 
 // resentNextCycle reports whether such packets are sent again in the next cycle, so that one may be dropped.
 func (d *driver) resentNextCycle(kind *gossip.PacketKind) bool {
-	return d.protocol.Style == gossip.Periodic && kind == gossip.Relay
+	return d.protocol.Periodic && kind == gossip.Relay
 }
 
 func (d *driver) write(l *link, b []byte) {

@@ -249,7 +249,7 @@ func (d *driver) status() wire.Status {
 		Dropped:     d.dropped,
 		Uploading:   d.uplink.relays,
 		Pending:     d.protocol.Waits && d.core.Active(),
-		Spreading:   d.protocol.Goal == gossip.BestEffort && d.core.Active(),
+		Spreading:   d.protocol.IsBestEffort() && d.core.Active(),
 		Grafting:    d.core.IsGrafting(),
 		Timers:      d.timers.OfProtocol(),
 		Protocol:    d.protocol.Name,

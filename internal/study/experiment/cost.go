@@ -45,7 +45,7 @@ func estimateMemory(s *scenario.Setup, nodes int, edges float64) int64 {
 	need += messages * s.Load.MeanSize() * memoryPerTextByte // nodes share the texts
 	switch _, cycles := s.Protocol.Interval(); {
 	case !s.Protocol.Info().SpreadsMessages():
-	case cycles && s.Protocol.Info().Style != gossip.Periodic:
+	case cycles && !s.Protocol.Info().Periodic:
 		need += n*memoryPerHeartbeats + messages*(n*memoryPerDelivery+min(2*edges, n*meshCopies)*memoryPerPacket) +
 			edges*memoryPerPacket // at a heartbeat, packets may go to a part of all peers
 		need += topicLists(s, edges) * memoryPerTopicList
@@ -54,7 +54,7 @@ func estimateMemory(s *scenario.Setup, nodes int, edges float64) int64 {
 	default:
 		copies := 2 * edges * messages // each link carries each message once in each direction
 		isTree := edges < n            // no copy comes back there, so the relay limit changes nothing
-		if s.Protocol.Info().Style == gossip.RepeatedFlooding && !isTree {
+		if s.Protocol.Info().RelaysDuplicates && !isTree {
 			copies *= float64(max(s.Load.Relays, 1))
 		}
 		packet := float64(memoryPerPacket)
@@ -70,7 +70,7 @@ func estimateMemory(s *scenario.Setup, nodes int, edges float64) int64 {
 // topicLists returns how many lists of topics are sent at the start: with a protocol that has heartbeats, each
 // subscriber sends one to each peer.
 func topicLists(s *scenario.Setup, edges float64) float64 {
-	if _, cycles := s.Protocol.Interval(); s.Load.Topic == "" || !cycles || s.Protocol.Info().Style == gossip.Periodic {
+	if _, cycles := s.Protocol.Interval(); s.Load.Topic == "" || !cycles || s.Protocol.Info().Periodic {
 		return 0
 	}
 	return 2 * edges * cmp.Or(s.Load.Subscribers, 1)
@@ -92,13 +92,13 @@ func estimateTime(protocol *gossip.Protocol, nodes int, edges float64, messages,
 	switch _, cycles := protocol.Interval(); {
 	case protocol.Info().Aggregates():
 		estimate = n * float64(timePerAggregate)
-	case cycles && protocol.Info().Style != gossip.Periodic:
+	case cycles && !protocol.Info().Periodic:
 		estimate = (n*float64(messages+1))*float64(timePerDelivery) + 2*edges*float64(timePerPacket)
 	case cycles:
 		estimate = n * float64(messages) * float64(timePerDelivery)
 	default:
 		packets := 2 * edges * float64(messages)
-		if protocol.Info().Style == gossip.RepeatedFlooding {
+		if protocol.Info().RelaysDuplicates {
 			packets *= float64(max(relays, 1))
 		}
 		estimate = packets * float64(timePerPacket)

@@ -142,7 +142,7 @@ func checkEnd(t *rapid.T, cfg sim.Config, r *sim.Result) {
 		}
 	}
 	isUndisturbed := len(cfg.Faults) == 0 && cfg.Network.Loss == 0 && cfg.Subscribers == nil
-	if cfg.Protocol.Info().Goal == gossip.Reliable && isUndisturbed && r.End != sim.Expired {
+	if cfg.Protocol.Info().Reliable && isUndisturbed && r.End != sim.Expired {
 		require.Equal(t, sim.Covered, r.End)
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 )
@@ -42,7 +41,7 @@ func TestSignaturesTurnCorruptNodesIntoDroppers(t *testing.T) {
 			assert.Zero(t, signed("changed_delivered"))
 			assert.Zero(t, signed("changed_held"))
 			assert.Positive(t, signed("rejected"))
-			if info.Goal == gossip.Reliable || info.Floods() { // otherwise the coverage depends on the timing
+			if info.Reliable { // otherwise the coverage depends on the timing
 				assert.Equal(t, firstRunOf(t, protocol, "--fault=drop 40%")("coverage"), signed("coverage"))
 			}
 			with, without := firstRunOf(t, protocol, "--signed"), firstRunOf(t, protocol)

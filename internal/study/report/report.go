@@ -193,7 +193,8 @@ func (r *Report) valuesOf(name string) (values []string) {
 
 func (r *Report) isFromPreset(owner string, s scenario.Setting) bool {
 	preset := r.design.Scenario.Preset
-	return owner == preset.Flag(s.Owner) && preset.HasParam(s.Name) && !r.isGivenForSome(owner, s)
+	isSet := owner == preset.Flag(s.Owner) && preset.HasParam(s.Name) || preset.SetsParamOf(owner, s.Name)
+	return isSet && !r.isGivenForSome(owner, s)
 }
 
 // isGivenForSome reports whether --param sets a parameter that not all protocols of the sweep have.
@@ -207,19 +208,25 @@ func (r *Report) isGivenForSome(_ string, s scenario.Setting) bool {
 // ownParams lists chosen parameters that only some points have, because their owner varies.
 func (r *Report) ownParams(varies map[string]bool,
 	isChosen func(owner string, s scenario.Setting) bool) (params []string) {
-	listed, lastOwner := make(map[string]bool), ""
+	var listed []scenario.Setting
+	owners := make(map[string][]string) // by parameter
 	for _, p := range r.design.Points {
 		for _, s := range p.Settings {
 			owner := p.Values[s.Owner].Text
-			if !varies[s.Owner] || varies[s.Name] || listed[s.Name] || !isChosen(owner, s) {
+			if !varies[s.Owner] || varies[s.Name] || slices.Contains(owners[s.Name], owner) || !isChosen(owner, s) {
 				continue
 			}
-			entry := s.Name + text.NoBreak + s.Value.Text
-			if owner != lastOwner {
-				entry = "for " + owner + ": " + entry
+			if owners[s.Name] = append(owners[s.Name], owner); len(owners[s.Name]) == 1 {
+				listed = append(listed, s)
 			}
-			params, lastOwner, listed[s.Name] = append(params, entry), owner, true
 		}
+	}
+	for i, s := range listed {
+		entry := s.Name + text.NoBreak + s.Value.Text
+		if i == 0 || !slices.Equal(owners[s.Name], owners[listed[i-1].Name]) {
+			entry = "for " + text.And(owners[s.Name]) + ": " + entry
+		}
+		params = append(params, entry)
 	}
 	return params
 }

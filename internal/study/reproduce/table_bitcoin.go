@@ -46,7 +46,7 @@ func bitcoin(quick bool) Table {
 func firstInvRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	wait := -1.0
 	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
-		if wait < 0 && r.Kind == sim.Sent && r.Packet.Kind == inv.Inv {
+		if wait < 0 && r.Kind == sim.Sent && r.Packet.Kind.Declared == inv.Inv {
 			wait = (r.At - cfg.Messages[0].At).Seconds()
 		}
 	})

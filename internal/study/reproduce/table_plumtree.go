@@ -108,9 +108,9 @@ func (c *messageCount) Observe(r sim.Record) {
 		switch {
 		case r.Packet.Kind.Payload():
 			c.copies[c.now]++
-		case r.Packet.Kind == plumtree.IHave:
+		case r.Packet.Kind.Declared == plumtree.IHave:
 			c.announced[c.now]++
-		case r.Packet.Kind == plumtree.Prune:
+		case r.Packet.Kind.Declared == plumtree.Prune:
 			c.prunes++
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
+	"gossip/internal/base/version"
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
@@ -60,6 +61,9 @@ func (s *Scenario) settings(p Combination, setup *Setup) []Setting {
 		return settings.Value{Text: settings.Decimal.Format(x), Kind: settings.Decimal, Number: x}
 	}
 	spec, info := setup.Topology, setup.Protocol.Info()
+	if module := version.Module(); module != "" {
+		add("module", settings.Value{Text: module})
+	}
 	if s.Preset.Name != "" {
 		add("preset", settings.Value{Text: s.Preset.Name})
 	}

@@ -109,8 +109,8 @@ func cannotRun(membership, protocol string) bool {
 }
 
 // AddParams returns the given parameters of a protocol and its membership together with those of the preset. The
-// preset's count only for its own protocol and membership, and as far as they are valid with the given ones, here
-// and in the real system.
+// preset's count only for its own membership and as SetsParamOf says, and as far as they are valid with the given ones,
+// here and in the real system.
 func (u *PresetUse) AddParams(membership, protocol string, given map[string]string) map[string]string {
 	alone, _ := catalog.NewProtocolOver(membership, protocol, given) // nil if they need the preset's
 	isValid := func(params map[string]string) bool {
@@ -162,8 +162,15 @@ func (u *PresetUse) openParams(membership, protocol string, given map[string]str
 		if param.Has(own.FullParams(), p.Name) {
 			return isGiven[p.Name] || own.Name != chosen.Name
 		}
-		return isGiven[p.Name] || protocol != cmp.Or(u.Flag("protocol"), catalog.DefaultProtocol)
+		return isGiven[p.Name] || !u.SetsParamOf(protocol, p.Name)
 	})
+}
+
+// SetsParamOf reports whether the preset has a parameter for a protocol: for its own, or for a user's that declares it.
+func (p Preset) SetsParamOf(protocol, name string) bool {
+	info, _ := catalog.LookupProtocol(protocol)
+	isOwn := protocol == cmp.Or(p.Flag("protocol"), catalog.DefaultProtocol)
+	return p.HasParam(name) && info.HasParam(name) && (isOwn || info.IsAdded)
 }
 
 // HasSet reports whether a flag, or with topologyKey the topology, has its value from the preset.

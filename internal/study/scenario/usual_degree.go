@@ -18,36 +18,36 @@ func UsualTopology(info gossip.ProtocolInfo, n int) (args []string, note string)
 		return []string{topology.Full}, fmt.Sprintf("using the topology %s, because with protocol %s the origin "+
 			"sends to all nodes", topology.Full, info.Name)
 	}
-	if info.UsualDegree == 0 {
+	if info.Degree == 0 {
 		return nil, ""
 	}
-	degree := info.UsualDegree + info.UsualDegree%2 // an even degree is possible for any number of nodes
+	degree := info.Degree + info.Degree%2 // an even degree is possible for any number of nodes
 	args, name := []string{topology.Random, strconv.Itoa(degree)}, fmt.Sprintf("random %d", degree)
 	if n <= degree {
 		args, name = []string{topology.Full}, topology.Full
 	}
 	return args, fmt.Sprintf("using the topology %s, because protocol %s is designed for about %d peers",
-		name, info.Name, info.UsualDegree)
+		name, info.Name, info.Degree)
 }
 
-// useUsualDegree chooses the topology if none is given and a protocol has a UsualDegree. It applies to all points,
+// useUsualDegree chooses the topology if none is given and a protocol has a Degree. It applies to all points,
 // so that they remain comparable. It returns a note if it did.
 func (s *Scenario) useUsualDegree() (note string) {
 	protocols := s.protocols()
 	if len(s.Topology) > 0 || len(protocols) == 0 || s.IsGiven("membership") {
 		return ""
 	}
-	densest := slices.MaxFunc(protocols, func(a, b gossip.ProtocolInfo) int { return a.UsualDegree - b.UsualDegree })
+	densest := slices.MaxFunc(protocols, func(a, b gossip.ProtocolInfo) int { return a.Degree - b.Degree })
 	if len(protocols) == 1 && densest.Multicasts { // most others would send over all links of a complete graph
 		s.Topology, note = UsualTopology(densest, 0)
 		return note
 	}
-	if densest.UsualDegree == 0 {
+	if densest.Degree == 0 {
 		return ""
 	}
 	fewest := slices.MinFunc(s.sizes(), func(a, b settings.Value) int { return cmp.Compare(a.Number, b.Number) })
 	most := slices.MaxFunc(s.sizes(), func(a, b settings.Value) int { return cmp.Compare(a.Number, b.Number) })
-	if fewest.Int() <= densest.UsualDegree && most.Int() > 2*densest.UsualDegree {
+	if fewest.Int() <= densest.Degree && most.Int() > 2*densest.Degree {
 		return "" // no one topology suits these sizes
 	}
 	s.Topology, note = UsualTopology(densest, fewest.Int())
@@ -62,9 +62,9 @@ func (w *Sweep) noteFewPeers(s *Setup, edges float64) {
 		w.addNote("with protocol " + info.Name + ", the first copies reach only the origin's peers, and the other " +
 			"nodes wait for the repair; the protocol is designed for networks in which all nodes are peers")
 	}
-	if degree := 2 * edges / n; !s.Protocol.HasMembership() && degree < min(float64(info.UsualDegree), n-1)/2 {
+	if degree := 2 * edges / n; !s.Protocol.HasMembership() && degree < min(float64(info.Degree), n-1)/2 {
 		w.addNote(fmt.Sprintf("protocol %s is designed for about %d peers; with less than half as many on "+
 			"average, most nodes forward to all their peers, while a hub can skip peers that have no other "+
-			"source", info.Name, info.UsualDegree))
+			"source", info.Name, info.Degree))
 	}
 }

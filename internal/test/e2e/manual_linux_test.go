@@ -53,14 +53,17 @@ func followPage(t *testing.T, path string) {
 		t.Skip("this page needs python3")
 	}
 	program := testenv.Program(t)
-	if slices.ContainsFunc(steps, step.changesSource) && !isInNetworkNamespace() {
-		program = buildWithChanges(t, string(content), steps)
+	if usesGo(content) && !isInNetworkNamespace() {
+		goCommand(t, "mod", "tidy", "-diff") // downloads all that the reader's go mod tidy needs
 	}
-	steps = slices.DeleteFunc(steps, func(s step) bool { return s.changesSource() || s.isSlow() && !*update })
+	steps = slices.DeleteFunc(steps, func(s step) bool { return s.isSlow() && !*update })
 	if len(steps) == 0 || !inNetworkNamespace(t, program) {
 		return
 	}
 	r, shift := newReader(t), 0
+	if usesGo(content) {
+		r.prepareGo()
+	}
 	downloads := filepath.Join("testdata", "manual", strings.TrimSuffix(filepath.Base(path), ".md"))
 	if _, err := os.Stat(downloads); err == nil {
 		require.NoError(t, os.CopyFS(r.dir, os.DirFS(downloads)))
@@ -146,8 +149,7 @@ func (r *reader) shell(command string) *exec.Cmd {
 // follow carries out a step, and returns what it printed.
 func (r *reader) follow(s step) string {
 	if s.file != "" {
-		content := strings.Join(s.lines, "\n") + "\n"
-		require.NoError(r, os.WriteFile(filepath.Join(r.dir, s.file), []byte(content), 0o644))
+		r.save(s)
 		return ""
 	}
 	if strings.HasSuffix(s.command, "&") || s.runsUntilInterrupted() {

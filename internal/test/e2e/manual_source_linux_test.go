@@ -1,62 +1,56 @@
 package e2e
 
 import (
+	"bytes"
 	"encoding/json"
 	"go/format"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-// changesSource reports whether the step adds or patches a Go file of the project.
-func (s step) changesSource() bool { return strings.HasSuffix(s.file, ".go") }
+// usesGo reports whether a page builds a module of the reader's own.
+func usesGo(page []byte) bool { return bytes.Contains(page, []byte("$ go mod init ")) }
 
-// buildWithChanges builds the programs with the source changes of a page, runs the page's go test commands with
-// them, and returns the path of gossip. An overlay leaves the project's files as they are.
-func buildWithChanges(t *testing.T, page string, steps []step) string {
+// goCommand runs go in the project, and returns its output.
+func goCommand(t *testing.T, args ...string) []byte {
+	out, err := exec.Command("go", args...).CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	return out
+}
+
+// prepareGo puts the checkout beside the reader's directory, and lets Go work from its caches without a network.
+func (r *reader) prepareGo() {
 	root, err := filepath.Abs("../../..")
-	require.NoError(t, err)
-	dir, replaced := t.TempDir(), make(map[string]string)
-	for _, s := range steps {
-		if !s.changesSource() {
-			continue
-		}
-		original := filepath.Join(root, s.file)
-		changed := filepath.Join(dir, strings.ReplaceAll(s.file, "/", "-"))
-		source := strings.Join(s.lines, "\n") + "\n"
-		if old, err := os.ReadFile(changed); err == nil {
-			source = applyDiff(t, string(old), s.lines)
-		} else if old, err := os.ReadFile(original); err == nil && strings.HasPrefix(source, " ") {
-			source = applyDiff(t, string(old), s.lines)
-		}
-		formatted, err := format.Source([]byte(source))
-		require.NoError(t, err, s.file)
-		require.Equal(t, string(formatted), source, "%s is formatted", s.file)
-		require.NoError(t, os.WriteFile(changed, formatted, 0o644))
-		replaced[original] = changed
+	require.NoError(r, err)
+	require.NoError(r, os.Symlink(root, filepath.Join(r.dir, "..", "gossip")))
+	var env map[string]string
+	require.NoError(r, json.Unmarshal(goCommand(r.T, "env", "-json"), &env))
+	for _, name := range []string{"GOCACHE", "GOMODCACHE", "GOFLAGS", "CGO_ENABLED"} {
+		r.env = append(r.env, name+"="+env[name])
 	}
-	overlay := filepath.Join(dir, "overlay.json")
-	content, err := json.Marshal(map[string]any{"Replace": replaced})
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(overlay, content, 0o644))
-	run := func(verb string, args ...string) string {
-		cmd := exec.Command("go", append([]string{verb, "-overlay", overlay}, args...)...)
-		cmd.Dir = root
-		out, err := cmd.CombinedOutput()
-		require.NoError(t, err, "%s", out)
-		return string(out)
+	r.env = append(r.env, "GOPROXY=off", "GOSUMDB=off")
+	require.NoError(r, r.shell("go telemetry off").Run()) // its process would write to HOME after the test
+}
+
+// save writes the file of a step, or patches it if the step is a diff.
+func (r *reader) save(s step) {
+	path, content := filepath.Join(r.dir, s.file), strings.Join(s.lines, "\n")+"\n"
+	if s.isDiff {
+		old, err := os.ReadFile(path)
+		require.NoError(r, err)
+		content = applyDiff(r.T, string(old), s.lines)
 	}
-	for _, command := range regexp.MustCompile(`(?m)^go test (.*)`).FindAllStringSubmatch(page, -1) {
-		out := run("test", append(strings.Fields(command[1]), "-vet=off", "-count=1", "-short", "-v")...)
-		require.Regexp(t, `--- PASS: \w+/`, out, "%s runs some case", command[0])
+	if strings.HasSuffix(s.file, ".go") {
+		formatted, err := format.Source([]byte(content))
+		require.NoError(r, err, s.file)
+		require.Equal(r, string(formatted), content, "%s is formatted", s.file)
 	}
-	run("build", "-o", dir+"/", "./cmd/...")
-	return filepath.Join(dir, "gossip")
+	require.NoError(r, os.WriteFile(path, []byte(content), 0o644))
 }
 
 // applyDiff applies the lines of one hunk. Each starts with a space, a plus or a minus.
@@ -69,9 +63,6 @@ func applyDiff(t *testing.T, source string, hunk []string) string {
 		if line[0] != '-' {
 			after += line[1:] + "\n"
 		}
-	}
-	if strings.Contains(source, after) {
-		return source // a reader has followed the page in this copy of the project
 	}
 	require.Equal(t, 1, strings.Count(source, before), "the context of the diff occurs once:\n%s", before)
 	return strings.Replace(source, before, after, 1)

@@ -17,6 +17,7 @@ type step struct {
 	file    string // if not empty, lines are its content
 	lines   []string
 	at      int  // the index of the first of the lines in the page
+	isDiff  bool // the lines are a hunk for the file
 	varies  bool // the output differs from run to run
 }
 
@@ -29,8 +30,8 @@ func parseSteps(page []string) (steps []step) {
 		}
 		start := i + 1
 		i = start + slices.Index(page[start:], "```")
-		if _, file, isFile := strings.Cut(info, " file="); isFile {
-			steps = append(steps, step{file: file, lines: page[start:i], at: start})
+		if language, file, isFile := strings.Cut(info, " file="); isFile {
+			steps = append(steps, step{file: file, lines: page[start:i], at: start, isDiff: language == "diff"})
 		} else if strings.HasPrefix(info, "console") {
 			steps = append(steps, parseConsole(page[:i], start, info == "console varies")...)
 		}

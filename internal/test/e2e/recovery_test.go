@@ -20,7 +20,7 @@ import (
 func TestASmallOutboxLosesNothing(t *testing.T) {
 	t.Parallel()
 	for _, row := range reliableProtocols() {
-		if !row.Floods() {
+		if row.Name != "flood" && row.Name != "dedup" {
 			continue // these protocols queue little for a peer that does not answer
 		}
 		t.Run(row.Name, func(t *testing.T) {

@@ -63,7 +63,7 @@ func speaking(row gossip.ProtocolInfo) []string {
 func reliableProtocols() []gossip.ProtocolInfo {
 	var rows []gossip.ProtocolInfo
 	for _, row := range catalog.Protocols() {
-		if row.Goal == gossip.Reliable {
+		if row.Reliable {
 			rows = append(rows, row)
 		}
 	}

@@ -1,76 +1,77 @@
 package gossiptest
 
 import (
+	"cmp"
 	"fmt"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
+	"gossip/protocol"
 )
 
-// announcer is a small correct protocol with a Body and a Metric. A node announces each new message, and its
+// announcer is a small correct protocol with a body and a metric. A node announces each new message, and its
 // peers request those that they lack.
 type announcer struct {
-	gossip.Base
-	announce, request *gossip.PacketKind
-	requests          int
+	protocol.Base
+	requests int
 }
 
-// keyBody names a message.
-type keyBody gossip.Key
+var (
+	announce = &protocol.Kind{Name: "inv", Body: keyBody{}}
+	request  = &protocol.Kind{Name: "want", Body: keyBody{}}
+)
 
-func (k keyBody) Append(b []byte) []byte { return fmt.Appendf(b, "%d@%d", k.Origin, k.Time) }
+// keyBody names a message. Only defective protocols set the other fields.
+type keyBody struct {
+	protocol.Key
+	text     string // replaces the encoding
+	isMarked bool   // is not encoded
+}
 
-func parseKey(text []byte) (gossip.Body, error) {
-	var k keyBody
+func (k keyBody) AppendText(b []byte) ([]byte, error) {
+	return append(b, cmp.Or(k.text, fmt.Sprintf("%d@%d", k.Origin, k.Time))...), nil
+}
+
+func (k *keyBody) UnmarshalText(text []byte) error {
 	_, err := fmt.Sscanf(string(text), "%d@%d", &k.Origin, &k.Time)
-	return k, err
+	return err
 }
 
 // announcerRow returns a row with kinds of its own, which a test may change. If wrap is not nil, it returns
 // the Behavior of a node in place of the announcer.
-func announcerRow(wrap func(*announcer) gossip.Behavior) gossip.ProtocolInfo {
-	announce := &gossip.PacketKind{Name: "inv", Verb: "/INV", Content: gossip.BodyContent, Parse: parseKey}
-	request := &gossip.PacketKind{Name: "want", Verb: "/WANT", Content: gossip.BodyContent, Parse: parseKey}
-	create := func() gossip.Behavior {
-		a := &announcer{announce: announce, request: request}
-		if wrap != nil {
-			return wrap(a)
-		}
-		return a
-	}
-	return gossip.ProtocolInfo{
+func announcerRow(wrap func(*announcer) protocol.Behavior) gossip.ProtocolInfo {
+	return Row(protocol.Protocol{
 		Name: "announcer", Summary: "announce and request", Doc: "It is an example.", Source: "this test",
-		Goal: gossip.Reliable, Style: gossip.Reactive, Packets: []*gossip.PacketKind{announce, request},
-		Metrics: []gossip.Metric{{Name: "announcer_requests", Unit: "packets", Doc: "requests sent"}},
-		Prepare: func(param.Values) (gossip.ProtocolSetup, error) {
-			return gossip.ProtocolSetup{New: create}, nil
+		Reliable: true, Kinds: []*protocol.Kind{announce, request},
+		Metrics: []protocol.Metric{{Name: "requests", Unit: "packets", Doc: "requests sent"}},
+		New: func() protocol.Behavior {
+			if wrap != nil {
+				return wrap(new(announcer))
+			}
+			return new(announcer)
 		},
-	}
+	})
 }
 
-func (a *announcer) Published(e *gossip.Env, i int) { a.announceToPeers(e, i, 0) }
-
-func (a *announcer) announceToPeers(e *gossip.Env, i int, except gossip.NodeID) {
-	body := keyBody(e.Record(i).Message.Key)
-	e.SendToPeers(gossip.Packet{Kind: a.announce, Control: &gossip.Control{Body: body}}, except)
+func (a *announcer) Delivered(e protocol.Env, from protocol.NodeID, i int) {
+	announceToPeers(e, keyBody{Key: e.Message(i).Key}, from)
 }
 
-func (a *announcer) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
-	switch p.Kind {
-	case gossip.Relay:
-		if i, isNew := e.Accept(from, p); isNew {
-			a.announceToPeers(e, i, from)
-		}
-	case a.announce:
-		if _, isKnown := e.Store().Find(gossip.Key(p.Control.Body.(keyBody))); !isKnown {
-			a.requests++
-			e.SendBody(from, a.request, p.Control.Body)
-		}
-	case a.request:
-		if i, isKnown := e.Store().Find(gossip.Key(p.Control.Body.(keyBody))); isKnown {
-			e.Send(from, e.Relay(i))
+func announceToPeers(e protocol.Env, body keyBody, except protocol.NodeID) {
+	for k := range e.Peers().Len() {
+		if peer := e.Peers().At(k); peer != except {
+			e.Send(peer, protocol.Packet{Kind: announce, Body: body})
 		}
 	}
 }
 
-func (a *announcer) Measure(*gossip.Env, string) float64 { return float64(a.requests) }
+func (a *announcer) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet) {
+	switch i, isKnown := e.Find(p.Body.(keyBody).Key); {
+	case p.Kind == announce && !isKnown:
+		a.requests++
+		e.Send(from, protocol.Packet{Kind: request, Body: p.Body})
+	case p.Kind == request && isKnown:
+		e.Relay(from, i)
+	}
+}
+
+func (a *announcer) Measure(protocol.Oracle, string) float64 { return float64(a.requests) }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"math/rand/v2"
 	"regexp"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/base/blame"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 )
@@ -43,8 +43,8 @@ func checkDeterminism(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	requireSameTranscript(t, first, record(seed, nil), "two runs with the same seed differ: use only Env.Now "+
 		"and Env.Rand, do not range over a map where the order can reach an action, and keep no global state")
 	requireSameTranscript(t, first, record(seed, new(codec)), "the nodes act differently when packets pass "+
-		"through the wire format: send only the fields of the kind's Content, let Body.Append write all that "+
-		"Receive reads, and do not change a packet after it was sent")
+		"through the wire format: do not change notices or a body after they were sent or received, and "+
+		"encode all that Receive reads")
 	require.True(t, first != record(seed+100, nil), "another seed must give another run")
 }
 
@@ -97,9 +97,9 @@ func checkBadInput(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 func (s *schedule) inject(r route, line []byte) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			s.t.Fatalf("the line %q from node %d makes node %d panic: %v; PacketKind.Parse must refuse all that "+
+			s.t.Fatalf("the line %q from node %d makes node %d panic: %v; a body's Validate must refuse all that "+
 				"Receive cannot handle, and Receive must expect any packet from any node at any time\n%s",
-				line, r.from, r.to, cause, debug.Stack())
+				line, r.from, r.to, cause, blame.PlaceOfPanic())
 		}
 	}()
 	if r.from == r.to {

@@ -13,7 +13,10 @@ import (
 )
 
 // singleNodeChecks give one node of a protocol events, and look at its actions.
-func singleNodeChecks() []check {
+func singleNodeChecks(row gossip.ProtocolInfo) []check {
+	if row.IsAdded { // these checks are about the core, or about conventions that package protocol does not require
+		return nil
+	}
 	return []check{
 		{"outdated timers", checkOutdatedTimers, once, allVariants},
 		{"foreign kinds", checkForeignKinds, once, allVariants},
@@ -52,11 +55,6 @@ func checkOutdatedTimers(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	}
 }
 
-// foreignBody is the Body of a protocol that the node does not know.
-type foreignBody struct{}
-
-func (foreignBody) Append(b []byte) []byte { return append(b, "foreign"...) }
-
 // foreignPackets returns a packet of an unknown kind for each content that a protocol may use.
 func foreignPackets() (packets []gossip.Packet) {
 	notices := []gossip.Notice{{Key: gossip.Key{Origin: 2, Time: int64(startTime)}, Value: 1}}
@@ -64,7 +62,7 @@ func foreignPackets() (packets []gossip.Packet) {
 	for content, p := range []gossip.Packet{
 		gossip.SignalContent:    {},
 		gossip.NoticesContent:   {Control: &gossip.Control{Notices: notices}},
-		gossip.BodyContent:      {Control: &gossip.Control{Body: foreignBody{}}},
+		gossip.BodyContent:      {Control: &gossip.Control{Body: "foreign"}},
 		gossip.SumWeightContent: {SumWeight: mass},
 		gossip.ValueContent:     {SumWeight: mass},
 	} {
@@ -76,7 +74,7 @@ func foreignPackets() (packets []gossip.Packet) {
 
 func checkForeignKinds(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	packets := foreignPackets()
-	if protocol.Info().Goal != gossip.Reliable {
+	if !protocol.Info().Reliable {
 		packets = append(packets, gossip.Packet{Kind: gossip.Poke})
 	}
 	for _, p := range packets {
@@ -91,8 +89,7 @@ func RequireIgnored(t testing.TB, protocol *gossip.Protocol, p gossip.Packet) {
 	mass := node.SumWeight()
 	require.NoError(t, node.Check(2, p))
 	actions := MustStep(node.Node, node.Now, gossip.Event{Kind: gossip.Receive, Peer: 2, Packet: &p}, nil)
-	require.True(t, len(actions) == 0 && node.SumWeight() == mass, "%s reacts to a packet of kind %s: "+
-		"Receive must compare Packet.Kind with its own kinds, and ignore all others",
+	require.True(t, len(actions) == 0 && node.SumWeight() == mass, "%s reacts to a packet of kind %s",
 		protocol.Info().Name, p.Kind)
 }
 
@@ -100,7 +97,7 @@ func RequireIgnored(t testing.TB, protocol *gossip.Protocol, p gossip.Packet) {
 // peer, until its tenth timer.
 func checkContacts(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	assert.Equal(t, protocol.ContactsPeers(), CountContacts(t, protocol) > 0, "a protocol must choose peers "+
-		"with Chooser.Contact or ContactMany if, and only if, its style is Periodic; connection limits need that")
+		"with Env.Contacts if, and only if, it is Periodic; connection limits need that")
 }
 
 // CountContacts returns how often a node asks ArenaConfig.AcceptsContact. The node gets a message from a
@@ -134,10 +131,10 @@ func CountContacts(t testing.TB, protocol *gossip.Protocol) (contacts int) {
 
 func checkDrainedLink(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	sent := startSingleNode(t, protocol, 2, 3).Do(gossip.Event{Kind: gossip.LinkDrained, Peer: 3})
-	if protocol.Info().Goal == gossip.Reliable {
+	if protocol.Info().Reliable {
 		assert.Equal(t, []gossip.NodeID{3}, Receivers(sent, gossip.Poke), "the peer must be asked to reconcile")
 	} else {
-		assert.Empty(t, sent, "only the goal Reliable repairs dropped packets")
+		assert.Empty(t, sent, "only a Reliable protocol repairs dropped packets")
 	}
 }
 

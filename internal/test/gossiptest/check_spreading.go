@@ -42,7 +42,7 @@ func checkWithoutFaults(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		return deliveries > messages
 	}
 	require.True(t, s.ElapseUntil(hasSpread),
-		"no message reaches a second node: Published must spread it, and Receive must call Env.Accept")
+		"no message reaches a second node: Delivered must spread it")
 	s.requireCoverage()
 	s.requireSafety()
 }
@@ -110,7 +110,7 @@ func checkLeaving(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	wasPeer := func(other gossip.NodeID) bool { return slices.Contains(peers, other) }
 	for _, component := range s.components() {
 		require.True(t, slices.ContainsFunc(component, wasPeer), "the node had a link to each component")
-		if protocol.Info().Goal == gossip.Reliable {
+		if protocol.Info().Reliable {
 			require.Equal(t, len(s.published), s.Deliveries(component[0]), "messages ended with their origin")
 		}
 	}
@@ -132,13 +132,17 @@ func checkEndless(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	clear(n.Sent)
 	n.Elapse(5 * time.Minute)
 	if protocol.Endless() {
-		assert.NotEmpty(t, n.Sent, "the nodes stop sending, so do not set ProtocolSetup.Endless")
+		assert.NotEmpty(t, n.Sent, "the nodes stop sending, so do not set Setup.Endless")
 		return
+	}
+	if _, hasCycles := protocol.Interval(); !hasCycles {
+		assert.True(t, len(n.Sent) == 0 && len(n.timers) == 0, "nodes still send packets or set timers after "+
+			"5 minutes, so a simulation would not end: stop them, or set Setup.Interval")
 	}
 	isActive := func(id gossip.NodeID) bool { return n.Node(id).Active() }
 	assert.True(t, n.Sent[gossip.Relay]+n.Sent[gossip.Sync] == 0 && !slices.ContainsFunc(n.IDs(), isActive),
 		"nodes still offer a message or are Active after 5 minutes, so a simulation would not end: "+
-			"set ProtocolSetup.Endless")
+			"set Setup.Endless")
 }
 
 // checkForgetting has two nodes that forget messages after a second, and one that keeps and offers them. The

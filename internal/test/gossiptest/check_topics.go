@@ -30,7 +30,7 @@ func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		return len(slices.DeleteFunc(n.Texts(id), func(text string) bool { return text != "a" }))
 	}
 	hasSpread := func() bool { return held(2) > messages/2 || held(3) > 0 }
-	if protocol.Info().Goal == gossip.Reliable {
+	if protocol.Info().Reliable {
 		hasSpread = func() bool { return held(3) == messages }
 	}
 	require.True(t, n.ElapseUntil(hasSpread), "a subscriber lacks messages")
@@ -39,14 +39,14 @@ func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	n.Elapse(5 * time.Second)
 	assert.Zero(t, n.Sent[gossip.Repair], "nodes go on repairing messages of topics")
 	defaults := NewProtocol(t, protocol.Info(), "")
-	if protocol.Info().Goal == gossip.Reliable && slices.Equal(protocol.Settings(), defaults.Settings()) {
+	if protocol.Info().Reliable && slices.Equal(protocol.Settings(), defaults.Settings()) {
 		assert.Zero(t, n.Sent[gossip.Relay], "nodes go on sending messages that their receivers drop: see "+
-			"Env.Declines and gossip.Decliner")
+			"Env.Declines and Behavior.Refused")
 	}
 	isActive := func(id gossip.NodeID) bool { return n.Node(id).Active() }
 	isQuiet := func() bool { return !slices.ContainsFunc(n.IDs(), isActive) }
 	require.True(t, protocol.Endless() || n.ElapseUntil(isQuiet), "nodes stay Active because of a peer that "+
-		"does not subscribe: see gossip.Decliner")
+		"does not subscribe: see Behavior.Refused")
 	assert.Equal(t, messages/2, held(1), "an origin that does not subscribe keeps only its own messages")
 	assert.Zero(t, held(4)+held(5), "a node that does not subscribe stores no copy, and forwards none")
 	assert.NotContains(t, n.Texts(4), "nobody")

@@ -28,26 +28,26 @@ func (c *codec) roundTrip(t testing.TB, from gossip.NodeID, to *gossip.Node, p g
 	c.line = wire.AppendPacket(c.line[:0], p)
 	text := c.line[:len(c.line)-1]
 	if bytes.ContainsAny(text, "\r\n") || !utf8.Valid(text) {
-		t.Fatalf("the packet %q is not one line of valid UTF-8: Body.Append must escape line breaks and "+
+		t.Fatalf("the packet %q is not one line of valid UTF-8: AppendText must escape line breaks and "+
 			"binary data", text)
 	}
 	if size := wire.Size(p); size != len(c.line) {
-		t.Fatalf("wire.Size is %d for the %d bytes of %q: Body.Append must append the same text each time",
+		t.Fatalf("wire.Size is %d for the %d bytes of %q: AppendText must append the same text each time",
 			size, len(c.line), c.line)
 	}
 	c.again = append(c.again[:0], c.line...)
 	decoded, err := wire.Decode(c.again, from, to)
 	if err != nil && p.Kind.Parse == nil {
 		t.Fatalf("the receiver refuses the packet %q: %v; if the node took this content from a body, the "+
-			"PacketKind.Parse of that body must refuse it", text, err)
+			"method Validate of that body must refuse it", text, err)
 	} else if err != nil {
-		t.Fatalf("the receiver refuses the packet %q: %v; PacketKind.Parse must accept all that Body.Append "+
-			"writes", text, err)
+		t.Fatalf("the receiver refuses the packet %q: %v; UnmarshalText and Validate must accept all that "+
+			"is sent", text, err)
 	}
 	clear(c.again) // real nodes reuse their buffers too
 	if c.again = wire.AppendPacket(c.again[:0], *decoded); !bytes.Equal(c.again, c.line) {
-		t.Fatalf("the packet %q becomes %q when it is parsed and written again: PacketKind.Parse must restore "+
-			"all that Body.Append writes, and must not keep its argument", c.line, c.again)
+		t.Fatalf("the packet %q becomes %q when it is parsed and written again: UnmarshalText must restore "+
+			"all that AppendText writes, and must not keep its argument", c.line, c.again)
 	}
 	if p.Datagram() {
 		decoded.Control.Members.Datagram = true

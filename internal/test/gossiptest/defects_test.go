@@ -13,6 +13,7 @@ import (
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/protocol/aggregate"
 	"gossip/internal/plugin/protocol/epidemic"
+	"gossip/protocol"
 )
 
 // defective is an announcer of which a test replaces some methods.
@@ -23,21 +24,21 @@ type defective struct {
 
 // defects has functions that run in place of the methods of an announcer, unless they are nil.
 type defects struct {
-	published  func(a *announcer, e *gossip.Env, i int)
-	receive    func(a *announcer, e *gossip.Env, from gossip.NodeID, p *gossip.Packet)
-	timerFired func(a *announcer, e *gossip.Env)
-	parse      func(text []byte) (gossip.Body, error) // of announcements
+	published  func(a *announcer, e protocol.Env, i int)
+	receive    func(a *announcer, e protocol.Env, from gossip.NodeID, p protocol.Packet)
+	timerFired func(a *announcer, e protocol.Env)
+	parse      func(text []byte) (any, error) // of announcements
 }
 
-func (d defective) Published(e *gossip.Env, i int) {
-	if d.published == nil {
-		d.announcer.Published(e, i)
+func (d defective) Delivered(e protocol.Env, from gossip.NodeID, i int) {
+	if d.published == nil || from != 0 {
+		d.announcer.Delivered(e, from, i)
 	} else {
 		d.published(d.announcer, e, i)
 	}
 }
 
-func (d defective) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
+func (d defective) Receive(e protocol.Env, from gossip.NodeID, p protocol.Packet) {
 	if d.receive == nil {
 		d.announcer.Receive(e, from, p)
 	} else {
@@ -45,7 +46,7 @@ func (d defective) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) 
 	}
 }
 
-func (d defective) TimerFired(e *gossip.Env, _ gossip.Timer) {
+func (d defective) TimerFired(e protocol.Env, _ gossip.Timer) {
 	if d.timerFired != nil {
 		d.timerFired(d.announcer, e)
 	}
@@ -53,7 +54,7 @@ func (d defective) TimerFired(e *gossip.Env, _ gossip.Timer) {
 
 func requireRejected(t *testing.T, checkName, want string, d defects) {
 	t.Helper()
-	row := announcerRow(func(a *announcer) gossip.Behavior { return defective{a, d} })
+	row := announcerRow(func(a *announcer) protocol.Behavior { return defective{a, d} })
 	if d.parse != nil {
 		row.Packets[0].Parse = d.parse
 	}
@@ -62,39 +63,38 @@ func requireRejected(t *testing.T, checkName, want string, d defects) {
 
 func TestLostMessagesAreNoticed(t *testing.T) {
 	requireRejected(t, "no faults", "no message reaches a second node", defects{
-		published: func(*announcer, *gossip.Env, int) {},
+		published: func(*announcer, protocol.Env, int) {},
 	})
-	dropsSome := defects{published: func(a *announcer, e *gossip.Env, i int) {
+	dropsSome := defects{published: func(a *announcer, e protocol.Env, i int) {
 		if e.Rand().IntN(2) == 0 {
-			a.Published(e, i)
+			a.Delivered(e, 0, i)
 		}
 	}}
-	requireRejected(t, "no faults", "otherwise use BestEffort", dropsSome)
+	requireRejected(t, "no faults", "is not Reliable", dropsSome)
 }
 
 func TestDefectiveBodiesAreNoticed(t *testing.T) {
-	announcing := func(body gossip.Body) defects {
-		return defects{published: func(a *announcer, e *gossip.Env, _ int) {
-			e.SendBody(e.Peers().At(0), a.announce, body)
+	announcing := func(body keyBody) defects {
+		return defects{published: func(a *announcer, e protocol.Env, _ int) {
+			announceToPeers(e, body, 0)
 		}}
 	}
-	requireRejected(t, "no faults", "not one line of valid UTF-8", announcing(textBody("1@2\n")))
-	requireRejected(t, "no faults", "not one line of valid UTF-8", announcing(textBody("1@2\xff")))
-	requireRejected(t, "no faults", "the receiver refuses the packet", announcing(textBody("no key")))
+	requireRejected(t, "no faults", "not one line of valid UTF-8", announcing(keyBody{text: "1@2\n"}))
+	requireRejected(t, "no faults", "not one line of valid UTF-8", announcing(keyBody{text: "1@2\xff"}))
+	requireRejected(t, "no faults", "the receiver refuses the packet", announcing(keyBody{text: "no key"}))
 	requireRejected(t, "no faults", "when it is parsed and written again", defects{
-		parse: func([]byte) (gossip.Body, error) { return keyBody{Origin: 1, Time: 1}, nil },
+		parse: func([]byte) (any, error) { return keyBody{}, nil },
 	})
 }
 
-// A simulation passes on all fields of a packet, and real nodes only those of its Content.
+// A simulation passes on all fields of a body, and real nodes only those that it encodes.
 func TestFieldsThatAreNotEncodedAreNoticed(t *testing.T) {
 	requireRejected(t, "determinism", "through the wire format", defects{
-		published: func(a *announcer, e *gossip.Env, i int) {
-			content := &gossip.Control{Body: keyBody(e.Record(i).Message.Key)}
-			e.SendToPeers(gossip.Packet{Kind: a.announce, Control: content, Number: 7}, 0)
+		published: func(a *announcer, e protocol.Env, i int) {
+			announceToPeers(e, keyBody{Key: e.Message(i).Key, isMarked: true}, 0)
 		},
-		receive: func(a *announcer, e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
-			if p.Kind != a.announce || p.Number == 7 {
+		receive: func(a *announcer, e protocol.Env, from gossip.NodeID, p protocol.Packet) {
+			if p.Kind != announce || p.Body.(keyBody).isMarked {
 				a.Receive(e, from, p)
 			}
 		},
@@ -103,13 +103,15 @@ func TestFieldsThatAreNotEncodedAreNoticed(t *testing.T) {
 
 func TestPanicsOnBadInputAreNoticed(t *testing.T) {
 	requireRejected(t, "bad input", "panic: runtime error: slice bounds", defects{
-		parse: func(text []byte) (gossip.Body, error) {
+		parse: func(text []byte) (any, error) {
 			_ = text[:bytes.IndexByte(text, '@')]
-			return parseKey(text)
+			var k keyBody
+			err := k.UnmarshalText(text)
+			return k, err
 		},
 	})
 	requireRejected(t, "bad input", "panic: runtime error: index out of range", defects{
-		receive: func(a *announcer, e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
+		receive: func(a *announcer, e protocol.Env, from gossip.NodeID, p protocol.Packet) {
 			peers := gossip.PeerIDs(e.Peers())
 			_ = peers[slices.Index(peers, int(from))] // it takes each sender for a peer
 			a.Receive(e, from, p)
@@ -120,29 +122,21 @@ func TestPanicsOnBadInputAreNoticed(t *testing.T) {
 func TestSharedMutableStateIsNoticed(t *testing.T) {
 	calls := 0
 	requireRejected(t, "determinism", "two runs with the same seed differ", defects{
-		published: func(a *announcer, e *gossip.Env, _ int) {
+		published: func(a *announcer, e protocol.Env, _ int) {
 			calls++
-			e.SendBody(e.Peers().At(0), a.announce, keyBody{Origin: 1, Time: int64(calls)})
-		},
-	})
-}
-
-func TestReactionsToForeignKindsAreNoticed(t *testing.T) {
-	requireRejected(t, "foreign kinds", "reacts to a packet of kind foreign", defects{
-		receive: func(a *announcer, e *gossip.Env, from gossip.NodeID, _ *gossip.Packet) {
-			e.SendBody(from, a.request, keyBody{})
+			announceToPeers(e, keyBody{Key: gossip.Key{Origin: 1, Time: int64(calls)}}, 0)
 		},
 	})
 }
 
 func TestDefectiveTimersAreNoticed(t *testing.T) {
-	relayAll := func(_ *announcer, e *gossip.Env) { e.SendToPeers(e.Relay(0), 0) }
+	relayAll := func(_ *announcer, e protocol.Env) { e.Flood(0, 0) }
 	requireRejected(t, "outdated timers", "must check Alarm.Due", defects{timerFired: relayAll})
 
-	repeating := func(next func(e *gossip.Env) time.Duration) defects {
+	repeating := func(next func(e protocol.Env) time.Duration) defects {
 		return defects{
-			published: func(_ *announcer, e *gossip.Env, _ int) { new(gossip.Alarm).Set(e, 0, next(e)) },
-			timerFired: func(a *announcer, e *gossip.Env) {
+			published: func(_ *announcer, e protocol.Env, _ int) { new(gossip.Alarm).Set(e, 0, next(e)) },
+			timerFired: func(a *announcer, e protocol.Env) {
 				new(gossip.Alarm).Set(e, 0, next(e))
 				if next(e) > e.Now() {
 					relayAll(a, e)
@@ -150,18 +144,18 @@ func TestDefectiveTimersAreNoticed(t *testing.T) {
 			},
 		}
 	}
-	requireRejected(t, "endless", "set ProtocolSetup.Endless",
-		repeating(func(e *gossip.Env) time.Duration { return e.Now() + time.Minute }))
+	requireRejected(t, "endless", "set Setup.Endless",
+		repeating(func(e protocol.Env) time.Duration { return e.Now() + time.Minute }))
 	requireRejected(t, "endless", "to a time that has passed",
-		repeating(func(*gossip.Env) time.Duration { return time.Minute }))
+		repeating(func(protocol.Env) time.Duration { return time.Minute }))
 }
 
 func TestUnaccountedMassIsNoticed(t *testing.T) {
 	row := aggregate.PushSum
-	row.Prepare = func(v param.Values) (gossip.ProtocolSetup, error) {
+	row.Prepare = func(v protocol.Values) (protocol.Setup, error) {
 		setup, err := aggregate.PushSum.Prepare(v)
 		create := setup.New
-		setup.New = func() gossip.Behavior {
+		setup.New = func() protocol.Behavior {
 			b := create()
 			return massLoser{b, b.(gossip.Aggregator)}
 		}
@@ -172,11 +166,11 @@ func TestUnaccountedMassIsNoticed(t *testing.T) {
 
 // massLoser is an aggregation that ignores the mass that it receives.
 type massLoser struct {
-	gossip.Behavior
+	protocol.Behavior
 	gossip.Aggregator
 }
 
-func (massLoser) Receive(*gossip.Env, gossip.NodeID, *gossip.Packet) {}
+func (massLoser) Receive(protocol.Env, gossip.NodeID, protocol.Packet) {}
 
 // neverJoined is a membership that never finishes joining.
 type neverJoined struct{ *greeter }

@@ -1,13 +1,11 @@
-// Package gossiptest tests protocols and memberships without sockets, in virtual time. Only tests import it.
-// It imports no protocol, so the tests of a protocol may use it from inside their package.
+// Package gossiptest tests protocols and memberships without sockets, in virtual time. It imports no protocol, so
+// the tests of a protocol may use it from inside their package.
 //
 // # The conformance suite
 //
 // CheckProtocol and CheckMembership check all that the core and the drivers expect of a row. The tests of
-// package catalog call them for every row, so a protocol in the catalog needs no call of its own. One that is
-// not there yet calls
-//
-//	func TestConformance(t *testing.T) { gossiptest.CheckProtocol(t, Protocol, "mode=pull k=2") }
+// package catalog call them for every row, so a protocol in the catalog needs no call of its own. Package
+// protocoltest calls CheckProtocol for users.
 //
 // The checks that draw random schedules run two seeds. In a test whose name begins with TestLong they run the
 // other seeds, up to the flag -seeds. A failure prints the command that repeats it.
@@ -27,5 +25,5 @@
 //
 // A SingleNode is one node whose peers are played by the test.
 //
-// The package registers the flags -seeds and -update, so a test that imports it must not declare them.
+// The package registers the flags -seeds and -update, so a test of this module must not declare them.
 package gossiptest

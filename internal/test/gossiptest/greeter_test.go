@@ -6,6 +6,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/protocol"
 )
 
 // greeter is a small correct membership with a Body and a Metric. In each period a node sends its members to
@@ -19,9 +20,9 @@ type greeter struct {
 // textBody is any text.
 type textBody string
 
-func (t textBody) Append(b []byte) []byte { return append(b, t...) }
+func (t textBody) AppendText(b []byte) ([]byte, error) { return append(b, t...), nil }
 
-func parseText(text []byte) (gossip.Body, error) { return textBody(text), nil }
+func parseText(text []byte) (any, error) { return textBody(text), nil }
 
 // greeterRow is like announcerRow.
 func greeterRow(wrap func(*greeter) gossip.Membership) gossip.MembershipInfo {
@@ -63,7 +64,7 @@ func (g *greeter) Member(id gossip.NodeID) (gossip.Member, bool) {
 func (g *greeter) Join(e gossip.MemberEnv, _ bool) { g.greet(e) }
 
 func (g *greeter) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
-	if g.alarm.Due(e.Env) {
+	if g.alarm.Due(e) {
 		g.greet(e)
 	}
 }
@@ -74,7 +75,7 @@ func (g *greeter) greet(e gossip.MemberEnv) {
 		members.List = append(members.List, gossip.Descriptor{ID: id})
 	}
 	e.SendBody(e.DrawOne(g), g.hello, *members, textBody(" grüß [dich]"))
-	g.alarm.Set(e.Env, gossip.FirstMembershipTimer, e.Now()+time.Second)
+	g.alarm.Set(e, gossip.FirstMembershipTimer, e.Now()+time.Second)
 }
 
 func (g *greeter) Receive(e gossip.MemberEnv, from gossip.NodeID, p *gossip.Packet) {
@@ -97,4 +98,4 @@ func (g *greeter) add(e gossip.MemberEnv, id gossip.NodeID) {
 func (*greeter) Joined() bool                               { return true }
 func (*greeter) Quit(gossip.MemberEnv)                      {}
 func (*greeter) LinkFailed(gossip.MemberEnv, gossip.NodeID) {}
-func (g *greeter) Measure(*gossip.Env, string) float64      { return float64(g.Len()) }
+func (g *greeter) Measure(protocol.Oracle, string) float64  { return float64(g.Len()) }

@@ -3,6 +3,7 @@ package gossiptest
 import (
 	"maps"
 	"math/rand/v2"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +13,8 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/plugin/declare"
+	"gossip/protocol"
 )
 
 // Params reads parameters in the form "mode=pull k=2". If a name occurs twice, the last value counts.
@@ -22,6 +25,24 @@ func Params(text string) map[string]string {
 		params[name] = value
 	}
 	return params
+}
+
+// Row returns the row of a built-in protocol that has no Extension.
+func Row(p protocol.Protocol) gossip.ProtocolInfo { return declare.BuiltIn(p, gossip.Extension{}) }
+
+// KindOf returns what a row has made of one of its kinds.
+func KindOf(row gossip.ProtocolInfo, kind *protocol.Kind) *gossip.PacketKind {
+	return row.Packets[slices.Index(row.Kinds, kind)]
+}
+
+// State returns a field of a node's Behavior, such as "scores.byPeer". It is for the tests of the protocols that users
+// copy, which are outside their packages.
+func State(node *gossip.Node, path string) reflect.Value {
+	v := reflect.ValueOf(node.Behavior())
+	for name := range strings.SplitSeq(path, ".") {
+		v = reflect.Indirect(v).FieldByName(name)
+	}
+	return v
 }
 
 // NewProtocol returns the protocol of a row with fixed peers. The parameters have the form of Params.

@@ -141,7 +141,7 @@ func (s *schedule) requireSafety() {
 		}
 		require.Equal(s.t, node.Store().Len(), s.Deliveries(id), "node %d must deliver all that it stores", id)
 		// A driver may call these between any two events.
-		_, _, _, _ = node.Measurements(), node.Active(), node.Pushes(), node.Prefetch()
+		_, _, _ = node.Measurements(), node.Active(), node.Pushes()
 	}
 }
 
@@ -150,7 +150,7 @@ func (s *schedule) requireSoundRecord(id gossip.NodeID, r gossip.Record) {
 		s.t.Fatalf("node %d stores a message that nobody published: %v", id, r.Message)
 	}
 	limit := pathsKept
-	if s.protocol.Info().Style == gossip.RepeatedFlooding {
+	if s.protocol.Info().RelaysDuplicates {
 		peers := len(s.nodes[id].neighbors)
 		if s.protocol.HasMembership() {
 			peers = len(s.nodes) - 1
@@ -158,7 +158,7 @@ func (s *schedule) requireSoundRecord(id gossip.NodeID, r gossip.Record) {
 		limit = int(r.Relays)*peers + 2 // with the origin's own path, and that of a repair
 	}
 	if len(r.Arrivals) > limit {
-		s.t.Fatalf("node %d stores %d paths of %v, and the limit is %d: a protocol that calls Env.AcceptCopy "+
+		s.t.Fatalf("node %d stores %d paths of %v, and the limit is %d: a protocol that calls AcceptCopy "+
 			"must bound the copies itself", id, len(r.Arrivals), r.Message, limit)
 	}
 	for k := 1; k < len(r.Arrivals); k++ {
@@ -196,7 +196,7 @@ func (s *schedule) components() (components [][]gossip.NodeID) {
 // requireCoverage waits until each message has reached all nodes of a component if one of them has it. It does
 // nothing unless the goal is Reliable.
 func (s *schedule) requireCoverage() {
-	if s.protocol.Info().Goal != gossip.Reliable {
+	if !s.protocol.Info().Reliable {
 		return
 	}
 	for _, component := range s.components() {
@@ -212,7 +212,7 @@ func (s *schedule) requireCoverage() {
 			for key := range held {
 				if !s.HasDelivered(id, key) {
 					s.t.Fatalf("node %d never gets %q, although it is connected to a node that has it (%v): "+
-						"with the goal Reliable every message must reach every node; otherwise use BestEffort",
+						"every message must reach every node, or the protocol is not Reliable",
 						id, s.published[key], component)
 				}
 			}

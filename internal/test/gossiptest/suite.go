@@ -6,16 +6,26 @@ import (
 	"fmt"
 	"os"
 	"regexp"
-	"runtime/debug"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
+	"gossip/internal/base/blame"
+	"gossip/internal/base/version"
 	"gossip/internal/core/gossip"
 	"gossip/internal/test/testenv"
 )
 
-var seeds = flag.Int("seeds", 12, "number of random schedules for each check of each variant")
+// flags returns where the flags of this package belong. A user's tests may declare flags with the same names.
+func flags() *flag.FlagSet {
+	if version.Module() != "" {
+		return new(flag.FlagSet)
+	}
+	return flag.CommandLine
+}
+
+var seeds = flags().Int("seeds", 12, "number of random schedules for each check of each variant")
 
 // lingerVariant is a variant of every protocol that spreads messages.
 const lingerVariant = "linger=30ms"
@@ -47,6 +57,7 @@ type suite struct {
 	checkRow    func(t testing.TB) // the other checks run only if this one passes
 	variants    []string           // the first is empty, for the defaults
 	checks      []check
+	isAdded     bool // the row is a user's
 	newProtocol func(t testing.TB, variant string) *gossip.Protocol
 }
 
@@ -78,7 +89,8 @@ func protocolSuite(row gossip.ProtocolInfo, variants []string) suite {
 	s := suite{
 		checkRow: func(t testing.TB) { checkProtocolRow(t, row) },
 		variants: []string{""},
-		checks:   slices.Concat(commonChecks(), singleNodeChecks()),
+		isAdded:  row.IsAdded,
+		checks:   slices.Concat(commonChecks(), singleNodeChecks(row)),
 		newProtocol: func(t testing.TB, variant string) *gossip.Protocol {
 			return NewProtocol(t, row, variant)
 		},
@@ -92,7 +104,7 @@ func protocolSuite(row gossip.ProtocolInfo, variants []string) suite {
 		s.variants = append(s.variants, lingerVariant)
 		s.checks = append(s.checks, spreadingChecks()...)
 	}
-	if row.Goal == gossip.Reliable {
+	if row.Reliable {
 		s.checks = append(s.checks, reliableChecks()...)
 	}
 	s.addVariants(variants)
@@ -123,17 +135,26 @@ func (s *suite) addVariants(variants []string) {
 
 func (s suite) run(t *testing.T) {
 	t.Helper()
-	isQuick := len(testenv.Cases(t, once.quick, once.total)) > 0
+	isQuick := len(s.seeds(t, once)) > 0
 	if isQuick && !t.Run("row", func(t *testing.T) { failOnPanic(t, func() { s.checkRow(t) }) }) {
 		return
 	}
+	var hasFailed atomic.Bool
 	for _, variant := range s.variants {
 		t.Run(cmp.Or(variant, "defaults"), func(t *testing.T) {
 			t.Parallel()
 			protocol := s.newProtocol(t, variant)
 			for c, seed := range s.cases(t, variant) {
+				if s.isAdded && hasFailed.Load() {
+					return // one mistake makes most checks fail
+				}
 				t.Run(fmt.Sprintf("%s/seed %d", c.name, seed), func(t *testing.T) {
-					t.Cleanup(func() { logCommand(t) })
+					t.Cleanup(func() {
+						if t.Failed() {
+							hasFailed.Store(true)
+							s.logCommand(t)
+						}
+					})
 					failOnPanic(t, func() { c.run(t, protocol, seed) })
 				})
 			}
@@ -148,7 +169,7 @@ func (s suite) cases(t testing.TB, variant string) func(yield func(check, uint64
 			if c.scope == onlyDefaults && variant != "" {
 				continue
 			}
-			for _, seed := range testenv.Cases(t, c.seeds.quick, c.seeds.total) {
+			for _, seed := range s.seeds(t, c.seeds) {
 				if !yield(c, uint64(seed)) {
 					return
 				}
@@ -157,21 +178,32 @@ func (s suite) cases(t testing.TB, variant string) func(yield func(check, uint64
 	}
 }
 
+// seeds returns the seeds of the running test. A user has one test for all of them.
+func (s suite) seeds(t testing.TB, counts seedCounts) (numbers []int) {
+	if !s.isAdded {
+		return testenv.Cases(t, counts.quick, counts.total)
+	}
+	for i := 0; i < counts.quick || i < counts.total && !testing.Short(); i++ {
+		numbers = append(numbers, i)
+	}
+	return numbers
+}
+
 // failOnPanic turns a panic into a failure of one test, so that the other tests still run.
 func failOnPanic(t testing.TB, run func()) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			t.Fatalf("panic: %v\n%s", cause, debug.Stack())
+			t.Fatalf("panic: %v\n%s", cause, blame.PlaceOfPanic())
 		}
 	}()
 	run()
 }
 
 // logCommand logs how to repeat a test that has failed.
-func logCommand(t *testing.T) {
-	if t.Failed() {
-		dir, _ := os.Getwd()
-		pattern := strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^")
-		t.Logf("to repeat: go test %s -seeds %d -run '^%s$'", dir, *seeds, pattern)
+func (s suite) logCommand(t *testing.T) {
+	args, _ := os.Getwd()
+	if !s.isAdded {
+		args += fmt.Sprint(" -seeds ", *seeds)
 	}
+	t.Logf("to repeat: go test %s -run '^%s$'", args, strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^"))
 }

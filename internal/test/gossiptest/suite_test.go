@@ -14,6 +14,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/core/wire"
 	"gossip/internal/plugin/protocol/epidemic"
 )
 
@@ -67,23 +68,17 @@ func TestInconsistentRowsAreRejected(t *testing.T) {
 		damage      func(*row)
 	}{
 		{"row", "set Summary", func(r *row) { r.Summary = "" }},
-		{"row", "set Goal", func(r *row) { r.Goal = 0 }},
-		{"row", "set Style", func(r *row) { r.Style = 0 }},
-		{"row", "set Prepare", func(r *row) { r.Prepare = nil }},
-		{"row", "a slash and capital letters", func(r *row) { r.Packets[0].Verb = "INV" }},
-		{"row", "want and another kind of this row or its protocol have the same Verb", func(r *row) { r.Packets[0].Verb = "/WANT" }},
-		{"row", "inv and a kind of the core have the same Verb", func(r *row) { r.Packets[0].Verb = "/PULL" }},
+		{"row", "a slash and a name in capitals", func(r *row) { r.Packets[0].Verb = "INV" }},
+		{"row", "another kind has its Name or its Verb", func(r *row) { r.Packets[0].Verb = "/XWANT" }},
+		{"row", "the node itself uses", func(r *row) { r.Packets[0].Verb = "/PULL" }},
 		{"row", "package wire uses the verb /GET", func(r *row) { r.Packets[0].Verb = "/GET" }},
-		{"row", "set its Parse", func(r *row) { r.Packets[0].Parse = nil }},
-		{"row", "belongs to the core", func(r *row) { r.Packets[0].Content = gossip.MembersContent }},
-		{"row", "remove relay from Packets", func(r *row) { r.Packets[0] = gossip.Relay }},
 		{"row", `start with "announcer_"`, func(r *row) { r.Metrics[0].Name = "requests" }},
 		{"row", "must be 1 to 9", withParam(param.NewInteger("k", "10", 1, 9, "doc", "source"))},
 		{"row", "linger is declared twice", withParam(param.NewBoolean("linger", "doc", "source"))},
-		{"setup", "must set ProtocolSetup.Interval", func(r *row) { r.Style = gossip.Periodic }},
+		{"setup", "must set Setup.Interval", func(r *row) { r.Periodic = true }},
 		{"setup", "must implement gossip.Aggregator", func(r *row) { r.Goal = gossip.Aggregation }},
-		{"contacts", "Chooser.Contact", func(r *row) { r.Style = gossip.Periodic }},
-		{"no faults", "kind want, which its row does not list", func(r *row) { r.Packets = r.Packets[:1] }},
+		{"contacts", "Env.Contacts", func(r *row) { r.Periodic = true }},
+		{"no faults", "is not in Protocol.Kinds", func(r *row) { r.Packets = r.Packets[:1] }},
 	} {
 		t.Run(c.want, func(t *testing.T) {
 			r := announcerRow(nil)
@@ -101,7 +96,7 @@ func TestAllVerbsOfPackageWireAreReserved(t *testing.T) {
 	for _, match := range verbDeclaration.FindAllSubmatch(source, -1) {
 		declared = append(declared, string(match[1]))
 	}
-	assert.ElementsMatch(t, declared, reservedVerbs, "update reservedVerbs")
+	assert.ElementsMatch(t, declared, wire.ReservedVerbs(), "update ReservedVerbs")
 }
 
 var verbDeclaration = regexp.MustCompile(`Verb\w+ += "(/\w+)"`)

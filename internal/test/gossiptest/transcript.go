@@ -1,7 +1,6 @@
 package gossiptest
 
 import (
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -13,9 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
 )
 
-var update = flag.Bool("update", false, "rewrite the transcripts in testdata")
+var update = flags().Bool("update", false, "rewrite the transcripts in testdata")
 
 // NewScript returns a Network that records a transcript from the moment at which its links are up.
 func NewScript(t testing.TB, row gossip.ProtocolInfo, params string, edges []Edge) *Network {
@@ -92,7 +92,7 @@ func describeControl(c *gossip.Control) (text string) {
 		}
 	}
 	if c.Body != nil {
-		text += " " + string(c.Body.Append(nil))
+		text += " " + BodyText(c.Body)
 	}
 	return text
 }
@@ -113,4 +113,9 @@ func describeSync(p *gossip.SyncPacket) string {
 		text += fmt.Sprintf(" wants %d", len(p.Want))
 	}
 	return text
+}
+
+// BodyText returns a body as it is on the wire.
+func BodyText(body any) string {
+	return string(wire.AppendBody(nil, gossip.Packet{Control: &gossip.Control{Body: body}}))
 }

@@ -172,7 +172,7 @@ func withCrash(settings url.Values) url.Values {
 func withUsualTopology(settings url.Values, protocol string) url.Values {
 	info, _ := catalog.LookupProtocol(protocol)
 	degree, err := strconv.Atoi(strings.TrimPrefix(settings.Get("topology"), topology.Random+" "))
-	if err != nil || membershipOf(settings) != catalog.Static || !info.Multicasts && 2*degree >= info.UsualDegree {
+	if err != nil || membershipOf(settings) != catalog.Static || !info.Multicasts && 2*degree >= info.Degree {
 		return settings
 	}
 	args, _ := scenario.UsualTopology(info, sizeOf(settings))

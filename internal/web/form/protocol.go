@@ -5,7 +5,6 @@ import (
 	"net/url"
 	"slices"
 
-	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
 )
@@ -22,7 +21,7 @@ func (d describer) protocolGroup() Group {
 	menu := newMenu("protocol", "Protocol", info.Name, protocolOptions())
 	group := Group{Name: "protocol", Title: "Protocol", Summary: info.Name,
 		Controls: append([]Control{menu}, main...), More: slices.Concat(more, added, rest)}
-	if info.Style == gossip.RepeatedFlooding {
+	if info.RelaysDuplicates {
 		group.Controls = append(group.Controls, newSlider("relays", "Relay limit",
 			"How many times a node may forward a message to each peer.", d.flag("relays", "1"),
 			[]string{"1", "2", "3", "4"}, same))

@@ -15,7 +15,7 @@ const maxOverlayChanges = 300_000
 // overlay says to which peers each node pushes whole messages, as a list of changes. At first no peer is eager.
 // A peer that is not eager is lazy.
 type overlay struct {
-	Name string `json:"name"` // of what the eager links form, see gossip.ProtocolInfo.Overlay
+	Name string `json:"name"` // of what the eager links form, see gossip.Protocol.Overlay
 
 	Node  []int   `json:"node,omitempty"`
 	Peer  []int   `json:"peer,omitempty"`
@@ -43,12 +43,12 @@ type overlayInspector struct {
 
 // peerSplit is the state of one node.
 type peerSplit struct {
-	listed []gossip.NodeID // see gossip.PeerSplitter
+	listed []gossip.NodeID // see protocol.Splitter
 	eager  []gossip.NodeID
 }
 
 func newOverlayInspector(setup *scenario.Setup) inspector {
-	name := setup.Protocol.Info().Overlay
+	name := setup.Protocol.Overlay()
 	if name == "" {
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // PacketKind says what a packet meant to its receiver.
@@ -64,11 +65,11 @@ func (p *Packets) setType(i int, kind *gossip.PacketKind) {
 
 func roleOf(kind *gossip.PacketKind) string {
 	switch {
-	case kind.Announces:
+	case kind.Announces():
 		return "announcement"
-	case kind.IsDigest:
+	case kind.Role == protocol.Digest:
 		return "digest"
-	case kind.Requests:
+	case kind.Role == protocol.Request:
 		return "request"
 	}
 	return "other"

@@ -5,6 +5,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/sim"
+	"gossip/protocol"
 )
 
 // traffic is what a traceRecorder remembers in order to tell what each packet meant to its receiver.
@@ -56,9 +57,9 @@ func (r *traceRecorder) receive(way journey, at int64, record *sim.TraceRecord) 
 		r.Packets.Kind[i] = Rejected
 	case kind.Payload() && lacks(record.Message):
 		r.Packets.Kind[i] = Ignored // unless a delivery follows
-	case kind.Announces && slices.ContainsFunc(record.Messages, lacks):
+	case kind.Announces() && slices.ContainsFunc(record.Messages, lacks):
 		r.Packets.News = append(r.Packets.News, i)
-	case kind.Requests:
+	case kind.Role == protocol.Request:
 		for _, number := range record.Messages {
 			r.requested[journey{way.to, way.from, r.messageOf(number), nil}] = true
 		}

@@ -117,7 +117,7 @@ func (h *hyParView) Quit(e gossip.MemberEnv) {
 }
 
 func (h *hyParView) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
-	if !h.Period.Due(e.Env) {
+	if !h.Period.Due(e) {
 		return
 	}
 	if len(h.passive) == 0 {

@@ -49,8 +49,8 @@ func BodyOf(p *gossip.Packet) *Body { return p.Control.Body.(*Body) }
 
 const tokenBytes = 8
 
-// Append implements gossip.Body.
-func (b *Body) Append(text []byte) []byte {
+// AppendText implements encoding.TextAppender.
+func (b *Body) AppendText(text []byte) ([]byte, error) {
 	for i, v := range b.Versions {
 		text = v.appendItem(text, i)
 	}
@@ -66,7 +66,7 @@ func (b *Body) Append(text []byte) []byte {
 			}
 		}
 	}
-	return text
+	return text, nil
 }
 
 // appendItem appends the version as the i-th item of a list.
@@ -79,8 +79,8 @@ func (v Version) appendItem(text []byte, i int) []byte {
 	return strconv.AppendUint(append(text, ':'), uint64(v.Heartbeat), 10)
 }
 
-// Size implements gossip.SizedBody.
-func (b *Body) Size() int {
+// WireSize implements gossip.SizedBody.
+func (b *Body) WireSize() int {
 	size := len(";") + max(len(b.Versions)-1, 0) + max(len(b.States)-1, 0)
 	for _, v := range b.Versions {
 		size += v.size()
@@ -112,7 +112,7 @@ func digits(x uint32) int {
 var errBody = errors.New("expected <id>:<generation>:<heartbeat>,...;" +
 	"<id>:<generation>:<heartbeat>:<0 or 1>[:<tokens>],... with ascending IDs")
 
-func parseBody(text []byte) (gossip.Body, error) {
+func parseBody(text []byte) (any, error) {
 	versions, states, hasBoth := strings.Cut(string(text), ";")
 	b := new(Body)
 	ok := hasBoth && parseItems(versions, func(v Version, rest string) bool {

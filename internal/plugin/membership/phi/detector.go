@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // arrivals summarizes the times at which the node saw the heartbeat of a member rise.
@@ -104,7 +105,7 @@ func (p *phi) receiveEchoed(e gossip.MemberEnv, from gossip.NodeID) {
 }
 
 // Measure implements gossip.Measurer.
-func (p *phi) Measure(*gossip.Env, string) float64 {
+func (p *phi) Measure(protocol.Oracle, string) float64 {
 	if len(p.live) == 0 {
 		return math.NaN()
 	}

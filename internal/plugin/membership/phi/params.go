@@ -115,7 +115,7 @@ func newConfig(v param.Values) *config {
 		maxGap: interval * time.Duration(v.Int("max_gap")), initialGap: interval * time.Duration(v.Int("initial_gap")),
 		fanout: v.Int("fanout"), seeds: v.Int("seeds"), tokens: v.Int("tokens"), tokenSeed: uint64(v.Int("token_seed")),
 		window: uint32(v.Int("window")), initialGaps: uint32(v.Int("initial_gaps")),
-		threshold: v.Number("threshold"), gapsPerPhi: 1,
+		threshold: v.Float("threshold"), gapsPerPhi: 1,
 		echo: v.Bool("echo"), datagrams: isChitchat, likeChitchat: isChitchat,
 	}
 	if v.Bool("ln10") {

@@ -40,7 +40,7 @@ func (p *phi) Join(e gossip.MemberEnv, isLate bool) {
 			p.seeds = append(p.seeds, m.ID)
 		}
 	}
-	p.cycle.Set(e.Env, view.PeriodTimer, e.Within(p.cfg.interval))
+	p.cycle.Set(e, view.PeriodTimer, e.Within(p.cfg.interval))
 	if isLate {
 		p.joining = new(joining)
 		p.continueJoining(e)
@@ -75,11 +75,11 @@ func (p *phi) sendLastHeartbeat(e gossip.MemberEnv, to []gossip.NodeID) {
 }
 
 func (p *phi) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
-	dueAt := time.Duration(p.cycle)
-	if timer != view.PeriodTimer || !p.cycle.Due(e.Env) {
+	dueAt := p.cycle.At()
+	if timer != view.PeriodTimer || !p.cycle.Due(e) {
 		return
 	}
-	p.cycle.Set(e.Env, view.PeriodTimer, e.Now()+p.cfg.interval)
+	p.cycle.Set(e, view.PeriodTimer, e.Now()+p.cfg.interval)
 	p.find(p.self).Heartbeat++
 	p.sendSyn(e, p.drawPartners(e)...)
 	p.notePause(e.Now(), e.Now()-dueAt)

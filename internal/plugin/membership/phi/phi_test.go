@@ -81,7 +81,7 @@ func (n node) phi(id gossip.NodeID) float64 {
 func bodyIn(t *testing.T, sent []gossip.Action, kind *gossip.PacketKind) string {
 	require.Len(t, sent, 1)
 	require.Equal(t, kind, sent[0].Packet.Kind)
-	return string(sent[0].Packet.Control.Body.Append(nil))
+	return gossiptest.BodyText(sent[0].Packet.Control.Body)
 }
 
 func TestPhiIsTheSilenceInMeanGaps(t *testing.T) {

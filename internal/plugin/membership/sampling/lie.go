@@ -5,6 +5,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/membership/view"
+	"gossip/protocol"
 )
 
 var liarMetric = gossip.Metric{
@@ -14,10 +15,10 @@ var liarMetric = gossip.Metric{
 
 // SetLying implements gossip.Liar. A liar starts no more exchanges than other nodes, but offers only liars. It
 // admits none to its own view, so that its exchanges are with honest nodes.
-func (s *sampling) SetLying(_ *gossip.Env, isLying bool, _ float64) { s.isLying = isLying }
+func (s *sampling) SetLying(_ protocol.Env, isLying bool, _ float64) { s.isLying = isLying }
 
 // isAccomplice reports to a liar whether another node lies, too.
-func isAccomplice(e *gossip.Env, id gossip.NodeID) bool {
+func isAccomplice(e gossip.MemberEnv, id gossip.NodeID) bool {
 	_, lies := slices.BinarySearch(*e.Liars(), id)
 	return lies
 }
@@ -29,10 +30,10 @@ func (s *sampling) offerLiars(e gossip.MemberEnv) []gossip.Descriptor {
 }
 
 // Measure returns liarMetric, which is NaN for an empty view.
-func (s *sampling) Measure(e *gossip.Env, _ string) float64 {
+func (s *sampling) Measure(o protocol.Oracle, _ string) float64 {
 	liars := 0
 	for _, m := range s.view {
-		if e.IsLiar(m.ID) {
+		if o.(gossip.InnerEnv).IsLiar(m.ID) {
 			liars++
 		}
 	}

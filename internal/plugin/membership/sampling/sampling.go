@@ -72,7 +72,7 @@ func (s *sampling) Quit(e gossip.MemberEnv) {
 }
 
 func (s *sampling) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
-	if !s.Period.Due(e.Env) {
+	if !s.Period.Due(e) {
 		return
 	}
 	s.SetNextCycle(e, s.cfg.interval)
@@ -242,7 +242,7 @@ func (s *sampling) merge(e gossip.MemberEnv, from gossip.NodeID, list []gossip.D
 	s.Lost.AddTo(&known)
 	for _, d := range list {
 		switch {
-		case d.ID == e.ID() || s.isLying && isAccomplice(e.Env, d.ID):
+		case d.ID == e.ID() || s.isLying && isAccomplice(e, d.ID):
 		case known.MayHave(d.ID) && (s.Lost.Has(d.ID) || s.refresh(e, from, d)):
 		case s.Verify(e, from, d.ID):
 			known.Add(d.ID)

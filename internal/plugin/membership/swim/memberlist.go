@@ -18,7 +18,7 @@ const maxAwareness = 7
 
 // tick begins a period. Its probe waits until the last one has ended.
 func (s *swim) tick(e gossip.MemberEnv) {
-	s.period.Set(e.Env, view.PeriodTimer, e.Now()+s.cfg.interval)
+	s.period.Set(e, view.PeriodTimer, e.Now()+s.cfg.interval)
 	s.recentDead = slices.DeleteFunc(s.recentDead, func(id gossip.NodeID) bool {
 		m, _ := s.list.get(id)
 		return e.Now()-m.Since > s.cfg.sync
@@ -45,7 +45,7 @@ func (s *swim) startDueProbe(e gossip.MemberEnv) {
 		accusation = append(accusation, d)
 	}
 	s.probe.incarnation, s.probe.number = d.Number, s.ping(e, d.ID, accusation...)
-	s.probeTimer.Set(e.Env, timerProbe, e.Now()+s.cfg.timeout)
+	s.probeTimer.Set(e, timerProbe, e.Now()+s.cfg.timeout)
 }
 
 // continueTimedProbe asks for help after the timeout, and ends the probe at its deadline.
@@ -53,7 +53,7 @@ func (s *swim) continueTimedProbe(e gossip.MemberEnv) {
 	switch p := &s.probe; {
 	case e.Now() < p.deadline:
 		s.askForHelp(e)
-		s.probeTimer.Advance(e.Env, timerProbe, p.deadline)
+		s.probeTimer.Advance(e, timerProbe, p.deadline)
 	case p.hasTCPAck:
 		s.probeSucceeded(e)
 	default:

@@ -170,7 +170,7 @@ func (s *swim) setAlarm(e gossip.MemberEnv, x *suspicion) {
 	s.alarms = slices.DeleteFunc(s.alarms, func(old alarm) bool { return old.id == a.id })
 	at := sort.Search(len(s.alarms), func(i int) bool { return s.alarms[i].at > a.at })
 	s.alarms = slices.Insert(s.alarms, at, a)
-	s.suspicionTimer.Advance(e.Env, timerSuspicion, max(a.at, e.Now()))
+	s.suspicionTimer.Advance(e, timerSuspicion, max(a.at, e.Now()))
 }
 
 func (s *swim) endSuspicions(e gossip.MemberEnv) {
@@ -186,7 +186,7 @@ func (s *swim) endSuspicions(e gossip.MemberEnv) {
 		}
 	}
 	if len(s.alarms) > 0 {
-		s.suspicionTimer.Advance(e.Env, timerSuspicion, s.alarms[0].at)
+		s.suspicionTimer.Advance(e, timerSuspicion, s.alarms[0].at)
 	}
 }
 
@@ -266,8 +266,8 @@ func (s *swim) retransmitLimit() int {
 
 func (s *swim) announce(e gossip.MemberEnv, id gossip.NodeID) {
 	s.news.add(id)
-	if s.cfg.fanout > 0 && !s.gossipTimer.IsSet() {
-		s.gossipTimer.Set(e.Env, timerGossip, e.Within(s.gossipInterval()))
+	if s.cfg.fanout > 0 && s.gossipTimer.At() == 0 {
+		s.gossipTimer.Set(e, timerGossip, e.Within(s.gossipInterval()))
 	}
 }
 
@@ -282,7 +282,7 @@ func (s *swim) sendNews(e gossip.MemberEnv) {
 	for _, id := range e.DrawSome((*gossipTargets)(s), s.cfg.fanout, 0) {
 		if len(s.news) > 0 {
 			s.send(e, view.News, id, gossip.MemberPacket{Datagram: s.udpPasses()})
-			s.gossipTimer.Set(e.Env, timerGossip, e.Now()+s.gossipInterval())
+			s.gossipTimer.Set(e, timerGossip, e.Now()+s.gossipInterval())
 		}
 	}
 }

@@ -10,12 +10,12 @@ import (
 func (s *swim) PrefetchFields() int {
 	return int(s.self.ID) + s.list.contactCount + len(s.list.changed) + s.list.passLeft +
 		len(s.rings.nearest) + len(s.rings.watches) + len(s.reach.checks) + len(s.reach.silent) +
-		int(s.probe.target) + len(s.forOthers) + s.health + len(s.news) + int(s.period) + int(s.nextSync)
+		int(s.probe.target) + len(s.forOthers) + s.health + len(s.news) + int(s.period.At()) + int(s.nextSync)
 }
 
 // PrefetchLists is for the simulator, too.
 func (s *swim) PrefetchLists(p *gossip.Packet, at time.Duration) int {
-	if p == nil && at < time.Duration(s.period) && len(s.news) == 0 {
+	if p == nil && at < s.period.At() && len(s.news) == 0 {
 		return 0 // most likely the timer of a probe that was answered
 	}
 	r := &s.rings

@@ -43,9 +43,9 @@ func (s *swim) startProbe(e gossip.MemberEnv) {
 	s.probe = probe{target: s.list.nextTarget(e.Rand())}
 	if s.probe.target != 0 {
 		s.probe.number = s.ping(e, s.probe.target)
-		s.probeTimer.Set(e.Env, timerProbe, e.Now()+s.slowed(s.cfg.timeout))
+		s.probeTimer.Set(e, timerProbe, e.Now()+s.slowed(s.cfg.timeout))
 	}
-	s.period.Set(e.Env, view.PeriodTimer, e.Now()+s.slowed(s.cfg.interval))
+	s.period.Set(e, view.PeriodTimer, e.Now()+s.slowed(s.cfg.interval))
 }
 
 // ping sends a Ping as a datagram, and returns its number.
@@ -76,7 +76,7 @@ func (s *swim) askForHelp(e gossip.MemberEnv) {
 	}
 	isSlow := s.health > 0 || s.reach.roundTrip > s.cfg.timeout // more helpers would only add to the load
 	if m, _ := s.list.get(p.target); s.cfg.verify && p.helped && !isSlow && m.State == gossip.Alive {
-		s.probeTimer.Set(e.Env, timerProbe, e.Now()+(s.cfg.interval-s.cfg.timeout)/2)
+		s.probeTimer.Set(e, timerProbe, e.Now()+(s.cfg.interval-s.cfg.timeout)/2)
 	}
 }
 
@@ -143,7 +143,7 @@ func (s *swim) receiveAck(e gossip.MemberEnv, from gossip.NodeID, p *gossip.Memb
 
 func (s *swim) probeSucceeded(e gossip.MemberEnv) {
 	s.probe.target = 0
-	s.probeTimer.Clear(e.Env, timerProbe)
+	s.probeTimer.Clear(e, timerProbe)
 	s.changeHealth(-1)
 }
 
@@ -155,7 +155,7 @@ func (s *swim) probeFor(e gossip.MemberEnv, asker gossip.NodeID, p *gossip.Membe
 	o := indirectProbe{asker: asker, number: s.ping(e, missed.ID, missed), askerNumber: p.Number}
 	if s.cfg.health {
 		o.nackAt = e.Now() + s.cfg.nackDelay()
-		s.nackTimer.Advance(e.Env, timerNack, o.nackAt)
+		s.nackTimer.Advance(e, timerNack, o.nackAt)
 	}
 	s.forOthers = append(s.forOthers[max(len(s.forOthers)-maxForOthers+1, 0):], o)
 }
@@ -163,7 +163,7 @@ func (s *swim) probeFor(e gossip.MemberEnv, asker gossip.NodeID, p *gossip.Membe
 func (s *swim) sendNacks(e gossip.MemberEnv) {
 	for i, o := range s.forOthers {
 		if o.nackAt > e.Now() {
-			s.nackTimer.Advance(e.Env, timerNack, o.nackAt)
+			s.nackTimer.Advance(e, timerNack, o.nackAt)
 		} else if o.nackAt != 0 {
 			s.send(e, Nack, o.asker, gossip.MemberPacket{Number: o.askerNumber, Datagram: true})
 			s.forOthers[i].nackAt = 0

@@ -72,7 +72,7 @@ func (r *reach) check(e gossip.MemberEnv, id gossip.NodeID) {
 // planRound schedules the next round of checks. It ignores the local health multiplier, because that is high
 // at exactly those nodes whose links are cut.
 func (r *reach) planRound(e gossip.MemberEnv) {
-	r.timer.Advance(e.Env, timerCheck, e.Now()+min(max(r.interval, r.roundTrip), (1+maxHealth)*r.interval))
+	r.timer.Advance(e, timerCheck, e.Now()+min(max(r.interval, r.roundTrip), (1+maxHealth)*r.interval))
 }
 
 // runChecks runs one round: it pings each member that is being checked, and marks those as silent that have

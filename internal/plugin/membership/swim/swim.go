@@ -95,7 +95,7 @@ func (s *swim) Join(e gossip.MemberEnv, isLate bool) {
 	s.sync(e)
 	s.rings.join(e)
 	s.nextSync = e.Within(1 + s.syncInterval())
-	s.period.Set(e.Env, view.PeriodTimer, e.Within(s.cfg.interval))
+	s.period.Set(e, view.PeriodTimer, e.Within(s.cfg.interval))
 }
 
 // Quit announces the departure to some random members, and to each peer on its link, so that the peer knows
@@ -112,7 +112,7 @@ func (s *swim) Quit(e gossip.MemberEnv) {
 
 func (s *swim) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
 	switch {
-	case timer == view.PeriodTimer && s.period.Due(e.Env):
+	case timer == view.PeriodTimer && s.period.Due(e):
 		if s.cfg.likeMemberlist {
 			s.tick(e)
 		} else {
@@ -120,19 +120,19 @@ func (s *swim) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
 			s.startProbe(e)
 		}
 		s.mend(e)
-	case timer == timerProbe && s.probeTimer.Due(e.Env) && s.probe.target != 0:
+	case timer == timerProbe && s.probeTimer.Due(e) && s.probe.target != 0:
 		if s.cfg.likeMemberlist {
 			s.continueTimedProbe(e)
 		} else {
 			s.askForHelp(e)
 		}
-	case timer == timerNack && s.nackTimer.Due(e.Env):
+	case timer == timerNack && s.nackTimer.Due(e):
 		s.sendNacks(e)
-	case timer == timerSuspicion && s.suspicionTimer.Due(e.Env):
+	case timer == timerSuspicion && s.suspicionTimer.Due(e):
 		s.endSuspicions(e)
-	case timer == timerGossip && s.gossipTimer.Due(e.Env):
+	case timer == timerGossip && s.gossipTimer.Due(e):
 		s.sendNews(e)
-	case timer == timerCheck && s.reach.timer.Due(e.Env):
+	case timer == timerCheck && s.reach.timer.Due(e):
 		s.runChecks(e)
 	}
 }

@@ -94,7 +94,7 @@ func (l *List[T]) Remove(id gossip.NodeID) bool {
 	return i >= 0
 }
 
-// Prefetch reads each cache line of the list. The result means nothing, see gossip.Node.Prefetch.
+// Prefetch reads each cache line of the list. The result means nothing, but keeps the reads.
 func (l List[T]) Prefetch() (sum int) {
 	for i := len(l) - 1; i >= 0; i -= 2 {
 		sum += int(l[i].ID)

@@ -51,7 +51,7 @@ func (v *Partial) StartCycles(e gossip.MemberEnv, interval time.Duration, quickC
 	if v.Contacts.Len() > 0 && quickCycles > 0 {
 		v.QuickCycles, interval = quickCycles, quickPause
 	}
-	v.Period.Set(e.Env, PeriodTimer, e.Within(interval))
+	v.Period.Set(e, PeriodTimer, e.Within(interval))
 }
 
 // SetNextCycle schedules the next cycle, and counts down the quick ones. It is called in each cycle.
@@ -64,13 +64,13 @@ func (v *Partial) SetNextCycle(e gossip.MemberEnv, interval time.Duration) {
 		at = e.Within(interval)
 	}
 	v.QuickCycles = max(v.QuickCycles-1, 0)
-	v.Period.Set(e.Env, PeriodTimer, at)
+	v.Period.Set(e, PeriodTimer, at)
 }
 
 // Hurry starts the next quick cycle soon. It is called when an exchange is complete.
 func (v *Partial) Hurry(e gossip.MemberEnv) {
 	if v.QuickCycles > 0 {
-		v.Period.Advance(e.Env, PeriodTimer, e.Now()+quickPause)
+		v.Period.Advance(e, PeriodTimer, e.Now()+quickPause)
 	}
 }
 
@@ -156,11 +156,11 @@ type reserve struct {
 
 func (r *reserve) add(id gossip.NodeID) { r.slots[id%reserveSize] = id }
 
-// Prefetch reads the fields that most events need. The result means nothing, see gossip.Node.Prefetch.
-func (v *Partial) Prefetch() int { return len(v.Lost) + int(v.Period) + int(v.NextCall) }
+// Prefetch reads the fields that most events need. The result means nothing, but keeps the reads.
+func (v *Partial) Prefetch() int { return len(v.Lost) + int(v.Period.At()) + int(v.NextCall) }
 
 // IsCycleDue reports whether a timer that fires at some time will start a cycle, unless that is set again before.
-func (v *Partial) IsCycleDue(at time.Duration) bool { return at >= time.Duration(v.Period) }
+func (v *Partial) IsCycleDue(at time.Duration) bool { return at >= v.Period.At() }
 
 // Reserve puts a member into the reserve.
 func (v *Partial) Reserve(id gossip.NodeID) { v.reserve.add(id) }

@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/test/gossiptest"
+	"gossip/protocol"
 )
 
 func newNode(t *testing.T, id gossip.NodeID, value float64, peers gossip.PeerList, row gossip.ProtocolInfo,
@@ -186,7 +187,7 @@ func TestInventedMassStaysWithinBounds(t *testing.T) {
 
 // No LinkUp follows a reset, because the next packet opens a new link.
 func TestPushSumKeepsPushingAfterAReset(t *testing.T) {
-	for change, wantsPush := range map[gossip.LinkChange]bool{gossip.WentDown: false, gossip.WasReset: true} {
+	for change, wantsPush := range map[protocol.LinkChange]bool{protocol.WentDown: false, protocol.WasReset: true} {
 		n := newNode(t, 1, 5, []gossip.NodeID{2}, PushSum, "interval=1s jitter=0")
 		gossiptest.MustStep(n, 0, gossip.Event{Kind: gossip.Start}, nil)
 		n.Behavior().LinkChanged((*gossip.Env)(n), 2, change)

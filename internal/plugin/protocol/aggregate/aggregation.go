@@ -2,9 +2,9 @@ package aggregate
 
 import (
 	"math"
+	"time"
 
-	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
+	"gossip/protocol"
 )
 
 // aggregation is what the protocols of this package have in common.
@@ -12,10 +12,9 @@ import (
 // A node that has settled goes on exchanging. If it stopped, it would keep its mass from the peers that
 // have not settled, and they would agree on another result. It may slow down, as max_interval allows.
 type aggregation struct {
-	gossip.Base
+	protocol.Base
 	cfg        *config
-	chooser    gossip.Chooser
-	cycleTimer gossip.CycleTimer
+	cycleTimer protocol.Cycle
 
 	// The next three fields tell whether the estimate has stopped changing. A cycle counts if something arrived.
 	lastEstimate float64 // at the end of the last cycle that counted; NaN: none
@@ -28,50 +27,49 @@ type aggregation struct {
 
 // config holds the parameters; all nodes share it.
 type config struct {
-	timing         gossip.CycleConfig
-	newChooser     func() gossip.Chooser
+	timing         protocol.Cycle
+	interval       time.Duration
 	tolerance      float64
 	rounds         uint16
 	oneWeight      bool // pushsum: only node 1 has weight
 	pairedByDriver bool // averaging: the driver draws the pairs
 }
 
-const timerCycle gossip.Timer = 0
+const timerCycle protocol.Timer = 0
 
-var cycles = gossip.CycleParams{
-	Activity: "exchange", Idle: "a node's estimate is stable", Interval: "100ms", MaxInterval: "0",
+var cycles = protocol.Cycles{
+	Activity: "exchange", Idle: "a node's estimate is stable", Interval: 100 * time.Millisecond,
 	Source: "our choice: about 1,000 round trips on one machine, so that exchanges rarely overlap",
 	Timer:  timerCycle,
 }
 
-func aggregationParams() []param.Param {
+func aggregationParams() []protocol.Param {
 	const course = "a common course exercise: the ratio changes by less than 1e-10 for three rounds"
-	params := []param.Param{
+	params := []protocol.Param{
 		{
-			Name: "digits", Type: param.Integer, Min: 1, Max: 15, Default: "10",
+			Name: "digits", Min: 1, Max: 15, Default: 10,
 			Doc: "precision in decimal places: an estimate counts as stable if it changes by less than " +
 				"10^-digits, or only in its last three bits",
 			Source: course,
 		}, {
-			Name: "rounds", Type: param.Integer, Unit: "cycles", Min: 1, Max: 1000, Default: "3",
+			Name: "rounds", Unit: "cycles", Min: 1, Max: 1000, Default: 3,
 			Doc: "number of consecutive cycles with a stable estimate after which a node has settled (it " +
 				"keeps exchanging); cycles in which nothing arrived do not count", Source: course,
 		},
-		gossip.PeersParam(),
+		protocol.ContactParam(),
 	}
 	return append(params, cycles.Params()...)
 }
 
-func newConfig(v param.Values) (*config, error) {
-	timing, err := cycles.Config(v)
+func newConfig(v protocol.Values) *config {
 	return &config{
-		timing: timing, newChooser: gossip.ChooserFor(v),
+		timing: cycles.New(v), interval: v.Duration("interval"),
 		tolerance: math.Pow10(-v.Int("digits")), rounds: uint16(v.Int("rounds")),
-	}, err
+	}
 }
 
 func newAggregation(cfg *config) aggregation {
-	return aggregation{cfg: cfg, chooser: cfg.newChooser()}
+	return aggregation{cfg: cfg, cycleTimer: cfg.timing}
 }
 
 // isSettled reports whether a node with this estimate has settled. Packets that arrived since its last
@@ -80,19 +78,15 @@ func (a *aggregation) isSettled(estimate float64) bool {
 	return a.stableCycles >= a.cfg.rounds && a.unchanged(estimate)
 }
 
-func (a *aggregation) Start(e *gossip.Env) {
+func (a *aggregation) Start(e protocol.Env) {
 	if !a.cfg.pairedByDriver {
-		a.cycleTimer.SetFirst(e, &a.cfg.timing)
+		a.cycleTimer.Start(e)
 	}
 }
 
-func (a *aggregation) Repaired(_ *gossip.Env, _ int) bool {
-	return true // aggregation spreads no messages
-}
-
 // startsCycle reports whether the timer starts a new cycle. If so, it first ends the last one.
-func (a *aggregation) startsCycle(e *gossip.Env, timer gossip.Timer, estimate float64) bool {
-	if !a.cycleTimer.Due(e, &a.cfg.timing, timer) {
+func (a *aggregation) startsCycle(e protocol.Env, timer protocol.Timer, estimate float64) bool {
+	if !a.cycleTimer.Due(e, timer) {
 		return false
 	}
 	if e.Peers().Len() == 0 {
@@ -104,14 +98,14 @@ func (a *aggregation) startsCycle(e *gossip.Env, timer gossip.Timer, estimate fl
 }
 
 // setNextCycle sets the timer for the next cycle, which may come later if the node has settled.
-func (a *aggregation) setNextCycle(e *gossip.Env) {
-	a.cycleTimer.SetNext(e, &a.cfg.timing, a.stableCycles >= a.cfg.rounds)
+func (a *aggregation) setNextCycle(e protocol.Env) {
+	a.cycleTimer.Next(e, a.stableCycles >= a.cfg.rounds)
 }
 
 // speedUp ends the longer intervals of a settled node when its estimate changes.
-func (a *aggregation) speedUp(e *gossip.Env, estimate float64) {
-	if a.cycleTimer.HasSlowedDown(&a.cfg.timing) && !a.unchanged(estimate) {
-		a.cycleTimer.SpeedUp(e, &a.cfg.timing)
+func (a *aggregation) speedUp(e protocol.Env, estimate float64) {
+	if a.cycleTimer.Interval() > a.cfg.interval && !a.unchanged(estimate) {
+		a.cycleTimer.Hurry(e)
 	}
 }
 

@@ -4,7 +4,8 @@ import (
 	"math"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
+	"gossip/internal/plugin/declare"
+	"gossip/protocol"
 )
 
 // averaging is push-pull averaging (Jelasity, Montresor, Babaoglu, ACM TOCS 2005): in each cycle a node
@@ -22,9 +23,9 @@ import (
 type averaging struct {
 	aggregation
 	value         float64
-	waitingFor    gossip.NodeID // peer that has to reply; 0: none
-	exchangeCycle uint16        // cycle of the latest request; it is the Number of its packets
-	replyCycles   uint16        // cycles that a reply may take
+	waitingFor    protocol.NodeID // peer that has to reply; 0: none
+	exchangeCycle uint16          // cycle of the latest request; it is the Number of its packets
+	replyCycles   uint16          // cycles that a reply may take
 }
 
 // maxReplyCycles is the upper limit of replyCycles.
@@ -44,19 +45,17 @@ var (
 )
 
 // Averaging is the row of the protocol averaging.
-var Averaging = gossip.ProtocolInfo{
+var Averaging = declare.BuiltIn(protocol.Protocol{
 	Name:    "averaging",
 	Summary: "compute the mean of all nodes' values by pairwise averaging",
 	Doc: `
 Each node starts with a value. In each cycle it exchanges values with a random peer, and both adopt the
 mean of the two, so all values converge to the global mean. No messages are spread. If a reply is lost
 with a link, or a node fails with its value, the result stays too high or too low.`[1:],
-	Source:  "Jelasity, Montresor, Babaoglu, ACM TOCS 2005",
-	Goal:    gossip.Aggregation,
-	Style:   gossip.Periodic,
-	Packets: []*gossip.PacketKind{Exchange, Correct},
-	Params: append([]param.Param{{
-		Name: "pairing", Type: param.Choice, Choices: []string{"initiate", "random", "matching"},
+	Source:   "Jelasity, Montresor, Babaoglu, ACM TOCS 2005",
+	Periodic: true,
+	Params: append([]protocol.Param{{
+		Name: "pairing", Choices: []string{"initiate", "random", "matching"},
 		Default: "initiate",
 		Doc: "how nodes are paired in a cycle: initiate (each node picks a peer), random (as many " +
 			"random pairs as nodes) or matching (two perfect matchings); random and matching need " +
@@ -65,28 +64,31 @@ with a link, or a node fails with its value, the result stays too high or too lo
 			"are the baselines of the paper's analysis",
 	}}, aggregationParams()...),
 	Prepare: prepareAveraging,
-}
+}, gossip.Extension{
+	Goal: gossip.Aggregation, InnerKinds: []*gossip.PacketKind{Exchange, Correct},
+	PrepareInner: func(v protocol.Values) gossip.InnerSetup {
+		return gossip.InnerSetup{Pairing: pairings[v.Choice("pairing")]}
+	},
+})
 
 var pairings = map[string]gossip.Pairing{
 	"initiate": gossip.NoPairing, "random": gossip.RandomPairs, "matching": gossip.Matchings,
 }
 
-func prepareAveraging(v param.Values) (gossip.ProtocolSetup, error) {
-	cfg, err := newConfig(v)
-	pairing := pairings[v.Choice("pairing")]
-	cfg.pairedByDriver = pairing != gossip.NoPairing
-	return gossip.ProtocolSetup{
-		New:      func() gossip.Behavior { return &averaging{aggregation: newAggregation(cfg)} },
-		Interval: cfg.timing.Interval, MaxInterval: cfg.timing.MaxInterval, Pairing: pairing,
-	}, err
+func prepareAveraging(v protocol.Values) (protocol.Setup, error) {
+	cfg := newConfig(v)
+	cfg.pairedByDriver = pairings[v.Choice("pairing")] != gossip.NoPairing
+	return protocol.Setup{
+		New: func() protocol.Behavior { return &averaging{aggregation: newAggregation(cfg)} },
+	}, nil
 }
 
-func (a *averaging) SetValue(_ gossip.NodeID, value float64) {
+func (a *averaging) SetValue(_ protocol.NodeID, value float64) {
 	a.value, a.lastEstimate, a.replyCycles = value, value, 1
 }
 
 // SetLying implements gossip.Liar. A liar exchanges like any other node, but keeps its claim as its value.
-func (a *averaging) SetLying(e *gossip.Env, isLying bool, claim float64) {
+func (a *averaging) SetLying(e protocol.Env, isLying bool, claim float64) {
 	if a.isLying = isLying; isLying {
 		a.value = claim
 		a.speedUp(e, claim)
@@ -99,13 +101,13 @@ func (a *averaging) Estimate() (float64, bool) { return a.value, true }
 
 func (a *averaging) Settled() bool { return a.isSettled(a.value) }
 
-func (a *averaging) TimerFired(e *gossip.Env, timer gossip.Timer) {
+func (a *averaging) TimerFired(e protocol.Env, timer protocol.Timer) {
 	if !a.startsCycle(e, timer, a.value) {
 		return
 	}
 	if a.waitingFor == 0 || a.cycle-a.exchangeCycle >= a.replyCycles {
 		a.waitingFor = 0
-		if peer, ok := a.chooser.Contact(e); ok {
+		if peer, ok := gossip.Inner(e).Contact(nil); ok {
 			a.waitingFor, a.exchangeCycle = peer, a.cycle
 			a.sendExchange(e, peer)
 		}
@@ -115,25 +117,25 @@ func (a *averaging) TimerFired(e *gossip.Env, timer gossip.Timer) {
 
 // ExchangeWith starts an exchange with a peer that the driver chose. The driver makes sure that exchanges do
 // not overlap.
-func (a *averaging) ExchangeWith(e *gossip.Env, peer gossip.NodeID) {
+func (a *averaging) ExchangeWith(e protocol.Env, peer protocol.NodeID) {
 	if a.cfg.pairedByDriver {
 		a.sendExchange(e, peer)
 	}
 }
 
-func (a *averaging) sendExchange(e *gossip.Env, peer gossip.NodeID) {
-	e.SendSumWeight(peer, Exchange, a.exchangeCycle, gossip.SumWeight{Sum: a.value})
+func (a *averaging) sendExchange(e protocol.Env, peer protocol.NodeID) {
+	gossip.Inner(e).SendSumWeight(peer, Exchange, a.exchangeCycle, gossip.SumWeight{Sum: a.value})
 }
 
-func (a *averaging) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
-	switch p.Kind {
+func (a *averaging) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Packet) {
+	switch p := gossip.Inner(e).Received(); p.Kind {
 	case Exchange:
 		if a.waitingFor == from && e.ID() < from { // both asked: only the peer's reply counts
-			e.SendSumWeight(from, Correct, p.Number, gossip.SumWeight{})
+			gossip.Inner(e).SendSumWeight(from, Correct, p.Number, gossip.SumWeight{})
 			return
 		}
 		half := float64((a.value - p.SumWeight.Sum) / 2)
-		e.SendSumWeight(from, Correct, p.Number, gossip.SumWeight{Sum: half})
+		gossip.Inner(e).SendSumWeight(from, Correct, p.Number, gossip.SumWeight{Sum: half})
 		a.AddMass(e, gossip.SumWeight{Sum: -half})
 	case Correct:
 		a.replyReceived(p.Number)
@@ -156,7 +158,7 @@ func (a *averaging) replyReceived(number uint16) {
 
 // AddMass changes the value. If the driver chooses the pairs, there are no cycles, and each exchange
 // counts as one.
-func (a *averaging) AddMass(e *gossip.Env, s gossip.SumWeight) {
+func (a *averaging) AddMass(e protocol.Env, s gossip.SumWeight) {
 	value := a.value
 	if !a.isLying {
 		value += s.Sum
@@ -173,11 +175,8 @@ func (a *averaging) AddMass(e *gossip.Env, s gossip.SumWeight) {
 }
 
 // LinkChanged stops waiting for a reply that was lost with the link.
-func (a *averaging) LinkChanged(_ *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
-	if change != gossip.WentUp && a.waitingFor == peer {
+func (a *averaging) LinkChanged(_ protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
+	if change != protocol.WentUp && a.waitingFor == peer {
 		a.waitingFor, a.replyCycles = 0, 1
 	}
 }
-
-// Prefetch reads one field, because the state has 64 bytes, and so is in one cache line.
-func (a *averaging) Prefetch() int { return int(a.cycle) }

@@ -4,7 +4,8 @@ import (
 	"math"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
+	"gossip/internal/plugin/declare"
+	"gossip/protocol"
 )
 
 // median is the median rule (Doerr, Goldberg, Minder, Sauerwald, Scheideler, SPAA 2011): in each cycle a node
@@ -26,7 +27,7 @@ type median struct {
 // sample is one of the two values that a node needs for its next step.
 type sample struct {
 	value      float64
-	waitingFor gossip.NodeID // peer that has to reply; 0: none
+	waitingFor protocol.NodeID // peer that has to reply; 0: none
 	hasValue   bool
 }
 
@@ -41,7 +42,7 @@ var (
 )
 
 // Median is the row of the protocol median.
-var Median = gossip.ProtocolInfo{
+var Median = declare.BuiltIn(protocol.Protocol{
 	Name:    "median",
 	Summary: "agree on a value near the median of all nodes' values, even if a few nodes lie",
 	Doc: `
@@ -49,38 +50,32 @@ Each node starts with a value. In each cycle it polls two random peers, and adop
 values and its own. All nodes end with the same one of the initial values. It is near the median in
 rank, but rarely the median itself, and further from it in a sparse topology. Extreme values and a few
 liars hardly move it. No messages are spread. A node that starts later adopts the agreed value.`[1:],
-	Source:    "Doerr, Goldberg, Minder, Sauerwald, Scheideler, SPAA 2011",
-	Goal:      gossip.Aggregation,
-	Statistic: gossip.Median,
-	Style:     gossip.Periodic,
-	Packets:   []*gossip.PacketKind{Poll, Value},
-	Params: append([]param.Param{{
-		Name: "rounds", Type: param.Integer, Unit: "cycles", Min: 1, Max: 1000, Default: "3",
+	Source:   "Doerr, Goldberg, Minder, Sauerwald, Scheideler, SPAA 2011",
+	Periodic: true,
+	Params: append([]protocol.Param{{
+		Name: "rounds", Unit: "cycles", Min: 1, Max: 1000, Default: 3,
 		Doc: "number of consecutive cycles in which both polled peers have the node's value, after which it " +
 			"has settled (it keeps polling)", Source: "our choice, as for averaging",
 	}}, cycles.Params()...),
 	Prepare: prepareMedian,
-}
+}, gossip.Extension{Goal: gossip.Aggregation, Statistic: gossip.Median, InnerKinds: []*gossip.PacketKind{Poll, Value}})
 
-func prepareMedian(v param.Values) (gossip.ProtocolSetup, error) {
-	timing, err := cycles.Config(v)
-	uniform := func(e *gossip.Env) gossip.NodeID { return e.DrawOne(e.Peers()) }
+func prepareMedian(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
-		timing: timing, newChooser: func() gossip.Chooser { return uniform },
+		timing: cycles.New(v), interval: v.Duration("interval"),
 		tolerance: math.SmallestNonzeroFloat64, rounds: uint16(v.Int("rounds")),
 	}
-	return gossip.ProtocolSetup{
-		New:      func() gossip.Behavior { return &median{aggregation: newAggregation(cfg)} },
-		Interval: timing.Interval, MaxInterval: timing.MaxInterval,
-	}, err
+	return protocol.Setup{
+		New: func() protocol.Behavior { return &median{aggregation: newAggregation(cfg)} },
+	}, nil
 }
 
-func (m *median) SetValue(_ gossip.NodeID, value float64) {
+func (m *median) SetValue(_ protocol.NodeID, value float64) {
 	m.value, m.lastEstimate, m.replyCycles = value, value, 1
 }
 
 // SetLying implements gossip.Liar. A liar polls like any other node, but keeps its claim as its value.
-func (m *median) SetLying(e *gossip.Env, isLying bool, claim float64) {
+func (m *median) SetLying(e protocol.Env, isLying bool, claim float64) {
 	if m.isLying = isLying; isLying {
 		m.value = claim
 		m.speedUp(e, claim)
@@ -91,7 +86,7 @@ func (m *median) Estimate() (float64, bool) { return m.value, true }
 
 func (m *median) Settled() bool { return m.isSettled(m.value) }
 
-func (m *median) TimerFired(e *gossip.Env, timer gossip.Timer) {
+func (m *median) TimerFired(e protocol.Env, timer protocol.Timer) {
 	if !m.startsCycle(e, timer, m.value) {
 		return
 	}
@@ -103,36 +98,36 @@ func (m *median) TimerFired(e *gossip.Env, timer gossip.Timer) {
 }
 
 // poll asks a peer for each sample that is missing. A peer that is drawn twice is asked once.
-func (m *median) poll(e *gossip.Env) {
+func (m *median) poll(e protocol.Env) {
 	m.pollCycle = m.cycle
-	var polled gossip.NodeID
+	var polled protocol.NodeID
 	for i := range m.samples {
 		s := &m.samples[i]
 		if s.waitingFor = 0; s.hasValue {
 			continue
 		}
-		peer, ok := m.chooser.Contact(e)
+		peer, ok := gossip.Inner(e).Contact(nil)
 		if !ok {
 			continue
 		}
 		if peer != polled {
-			e.SendSumWeight(peer, Poll, m.cycle, gossip.SumWeight{Sum: m.value})
+			gossip.Inner(e).SendSumWeight(peer, Poll, m.cycle, gossip.SumWeight{Sum: m.value})
 		}
 		s.waitingFor, polled = peer, peer
 	}
 }
 
-func (m *median) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
-	switch p.Kind {
+func (m *median) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Packet) {
+	switch p := gossip.Inner(e).Received(); p.Kind {
 	case Poll:
-		e.SendSumWeight(from, Value, p.Number, gossip.SumWeight{Sum: m.value})
+		gossip.Inner(e).SendSumWeight(from, Value, p.Number, gossip.SumWeight{Sum: m.value})
 		m.speedUp(e, p.SumWeight.Sum)
 	case Value:
 		m.replyReceived(e, from, p)
 	}
 }
 
-func (m *median) replyReceived(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
+func (m *median) replyReceived(e protocol.Env, from protocol.NodeID, p *gossip.Packet) {
 	took := min(m.cycle-p.Number, maxReplyCycles)
 	if p.Number != m.pollCycle {
 		m.replyCycles = max(m.replyCycles, took+1)
@@ -151,7 +146,7 @@ func (m *median) replyReceived(e *gossip.Env, from gossip.NodeID, p *gossip.Pack
 }
 
 // step applies the median rule. A node that has seen another value has not settled, even if it keeps its own.
-func (m *median) step(e *gossip.Env, a, b float64) {
+func (m *median) step(e protocol.Env, a, b float64) {
 	if m.hasHeard = true; a == m.value && b == m.value {
 		return
 	}
@@ -163,13 +158,10 @@ func (m *median) step(e *gossip.Env, a, b float64) {
 }
 
 // LinkChanged stops waiting for a reply that was lost with the link.
-func (m *median) LinkChanged(_ *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
+func (m *median) LinkChanged(_ protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	for i := range m.samples {
-		if change != gossip.WentUp && m.samples[i].waitingFor == peer {
+		if change != protocol.WentUp && m.samples[i].waitingFor == peer {
 			m.samples[i].waitingFor, m.replyCycles = 0, 1
 		}
 	}
 }
-
-// Prefetch reads both ends of the state, because they may be in two cache lines.
-func (m *median) Prefetch() int { return int(m.cfg.rounds) + int(m.replyCycles) }

@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
+	"gossip/internal/plugin/declare"
+	"gossip/protocol"
 )
 
 // pushSum is push-sum (Kempe, Dobra, Gehrke, FOCS 2003, section 2): every node holds a sum and a
@@ -17,14 +18,14 @@ import (
 type pushSum struct {
 	aggregation
 	held gossip.SumWeight
-	down []gossip.NodeID // peers whose links are down
+	down []protocol.NodeID // peers whose links are down
 }
 
 // Push carries half of the sender's sum and weight.
 var Push = &gossip.PacketKind{Name: "push", Verb: "/PUSH", Content: gossip.SumWeightContent, CarriesMass: true}
 
 // PushSum is the row of the protocol pushsum.
-var PushSum = gossip.ProtocolInfo{
+var PushSum = declare.BuiltIn(protocol.Protocol{
 	Name:    "pushsum",
 	Summary: "compute the mean or the sum of all nodes' values by passing on sums and weights",
 	Doc: `
@@ -32,29 +33,26 @@ Each node holds a sum, initially its own value, and a weight. In each cycle it s
 random peer, and it adds whatever it receives. Its estimate is the sum divided by the weight. All
 estimates converge to the mean of the values, or to their sum if only node 1 starts with a weight. No
 messages are spread. Any sum and weight lost with a failed link or node stays missing from the result.`[1:],
-	Source:  "Kempe, Dobra, Gehrke, FOCS 2003, section 2",
-	Goal:    gossip.Aggregation,
-	Style:   gossip.Periodic,
-	Packets: []*gossip.PacketKind{Push},
-	Params: append([]param.Param{{
-		Name: "weight", Type: param.Choice, Choices: []string{"all", "one"}, Default: "all",
+	Source:   "Kempe, Dobra, Gehrke, FOCS 2003, section 2",
+	Periodic: true,
+	Params: append([]protocol.Param{{
+		Name: "weight", Choices: []string{"all", "one"}, Default: "all",
 		Doc: "which nodes start with weight 1 instead of 0: all (the estimate is the mean) or one " +
 			"(only node 1; the estimate is the sum)",
 		Source: "Kempe, Dobra, Gehrke 2003, section 2",
 	}}, aggregationParams()...),
 	Prepare: preparePushSum,
-}
+}, gossip.Extension{Goal: gossip.Aggregation, InnerKinds: []*gossip.PacketKind{Push}})
 
-func preparePushSum(v param.Values) (gossip.ProtocolSetup, error) {
-	cfg, err := newConfig(v)
+func preparePushSum(v protocol.Values) (protocol.Setup, error) {
+	cfg := newConfig(v)
 	cfg.oneWeight = v.Choice("weight") == "one"
-	return gossip.ProtocolSetup{
-		New:      func() gossip.Behavior { return &pushSum{aggregation: newAggregation(cfg)} },
-		Interval: cfg.timing.Interval, MaxInterval: cfg.timing.MaxInterval,
-	}, err
+	return protocol.Setup{
+		New: func() protocol.Behavior { return &pushSum{aggregation: newAggregation(cfg)} },
+	}, nil
 }
 
-func (p *pushSum) SetValue(id gossip.NodeID, value float64) {
+func (p *pushSum) SetValue(id protocol.NodeID, value float64) {
 	p.held.Sum = value
 	if !p.cfg.oneWeight || id == 1 {
 		p.held.Weight = 1
@@ -63,7 +61,7 @@ func (p *pushSum) SetValue(id gossip.NodeID, value float64) {
 }
 
 // SetLying implements gossip.Liar. A liar holds its claim with the weight 1, whatever it sends and receives.
-func (p *pushSum) SetLying(e *gossip.Env, isLying bool, claim float64) {
+func (p *pushSum) SetLying(e protocol.Env, isLying bool, claim float64) {
 	if p.isLying = isLying; isLying {
 		p.held = gossip.SumWeight{Sum: claim, Weight: 1}
 		p.speedUp(e, claim)
@@ -90,28 +88,26 @@ func (p *pushSum) ratio() float64 {
 	return math.NaN()
 }
 
-func (p *pushSum) TimerFired(e *gossip.Env, timer gossip.Timer) {
+func (p *pushSum) TimerFired(e protocol.Env, timer protocol.Timer) {
 	if !p.startsCycle(e, timer, p.ratio()) {
 		return
 	}
-	if peer, ok := p.chooser.Contact(e); ok && !slices.Contains(p.down, peer) {
+	if peer, ok := gossip.Inner(e).Contact(nil); ok && !slices.Contains(p.down, peer) {
 		half := gossip.SumWeight{Sum: float64(p.held.Sum / 2), Weight: float64(p.held.Weight / 2)}
 		if !p.isLying {
 			p.held.Sum -= half.Sum // not = half: the smallest numbers cannot be halved exactly
 			p.held.Weight -= half.Weight
 		}
-		e.SendSumWeight(peer, Push, 0, half)
+		gossip.Inner(e).SendSumWeight(peer, Push, 0, half)
 	}
 	p.setNextCycle(e)
 }
 
-func (p *pushSum) Receive(e *gossip.Env, _ gossip.NodeID, packet *gossip.Packet) {
-	if packet.Kind == Push {
-		p.AddMass(e, packet.SumWeight)
-	}
+func (p *pushSum) Receive(e protocol.Env, _ protocol.NodeID, _ protocol.Packet) {
+	p.AddMass(e, gossip.Inner(e).Received().SumWeight)
 }
 
-func (p *pushSum) AddMass(e *gossip.Env, s gossip.SumWeight) {
+func (p *pushSum) AddMass(e protocol.Env, s gossip.SumWeight) {
 	if p.isLying {
 		s = gossip.SumWeight{}
 	}
@@ -123,8 +119,8 @@ func (p *pushSum) AddMass(e *gossip.Env, s gossip.SumWeight) {
 	p.speedUp(e, p.ratio())
 }
 
-func (p *pushSum) LinkChanged(_ *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
-	up, at := change != gossip.WentDown, slices.Index(p.down, peer)
+func (p *pushSum) LinkChanged(_ protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
+	up, at := change != protocol.WentDown, slices.Index(p.down, peer)
 	switch {
 	case up && at >= 0:
 		p.down = slices.Delete(p.down, at, at+1)
@@ -132,5 +128,3 @@ func (p *pushSum) LinkChanged(_ *gossip.Env, peer gossip.NodeID, change gossip.L
 		p.down = append(p.down, peer)
 	}
 }
-
-func (p *pushSum) Prefetch() int { return int(p.cfg.rounds) + len(p.down) }

@@ -4,101 +4,100 @@ import (
 	"math"
 	"slices"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // bimodal is the protocol at one node.
 type bimodal struct {
-	gossip.Base
+	protocol.Base
 	cfg        *config
-	chooser    gossip.Chooser
-	cycleTimer gossip.CycleTimer
+	cycleTimer protocol.Cycle
 	ledger     ledger
 	cache      cache
 
-	firstRecent int             // position in the store; the messages before it have expired
-	digest      *gossip.Control // of all recent messages; nil if these have changed, or do not fit into one
+	firstRecent int               // position in the store; the messages before it have expired
+	digest      []protocol.Notice // of all recent messages; nil if these have changed, or do not fit into one
 
 	sentInCycle, retransmissions int
 	warningCycles                int // cycles left in which the peers may not have heard of a missed message
 }
 
 // Start counts the messages of a journal.
-func (b *bimodal) Start(e *gossip.Env) {
-	for _, r := range e.Store().From(0) {
-		b.ledger.deliver(r.Message)
+func (b *bimodal) Start(e protocol.Env) {
+	for i, end := e.Stored(); i < end; i++ {
+		if e.Has(i) {
+			b.ledger.deliver(e.Message(i))
+		}
 	}
-	b.cycleTimer.SetFirst(e, &b.cfg.timing)
+	b.cycleTimer.Start(e)
 }
 
-func (b *bimodal) Published(e *gossip.Env, i int) {
-	e.SendToPeers(e.Relay(i), 0)
-	b.delivered(e, i)
+func (b *bimodal) Delivered(e protocol.Env, from protocol.NodeID, i int) {
+	if from == 0 {
+		e.Flood(0, i)
+	}
+	b.addRecent(e, i)
 }
 
-func (b *bimodal) Repaired(e *gossip.Env, i int) bool {
-	b.delivered(e, i)
+func (b *bimodal) Repaired(e protocol.Env, i int) bool {
+	b.addRecent(e, i)
 	return true
 }
 
-func (b *bimodal) delivered(e *gossip.Env, i int) {
-	if m := e.Record(i).Message; b.ledger.deliver(m) {
+func (b *bimodal) addRecent(e protocol.Env, i int) {
+	if m := e.Message(i); b.ledger.deliver(m) {
 		b.cache.arrivedLate(m.Time)
 	}
 	b.digest = nil
-	b.cycleTimer.SpeedUp(e, &b.cfg.timing)
+	b.cycleTimer.Hurry(e)
 }
 
-func (b *bimodal) Forgot(e *gossip.Env) {
-	b.ledger.forget(e.Store())
+func (b *bimodal) Forgot(e protocol.Env) {
+	b.ledger.forget(e)
 	b.digest = nil
 }
 
-func (b *bimodal) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
+func (b *bimodal) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet) {
 	switch p.Kind {
-	case gossip.Relay:
-		if i, isNew := e.Accept(from, p); isNew {
-			b.delivered(e, i)
-		}
 	case Recent:
-		b.solicit(e, from, p.Control.Notices)
+		b.solicit(e, from, p.Notices)
 	case Solicit:
-		b.retransmit(e, from, p.Control.Notices)
+		b.retransmit(e, from, p.Notices)
 	case Expired:
-		b.findMissed(e, p.Control.Body.(tallies))
+		b.findMissed(e, p.Body.(tallies))
 	}
 }
 
 // solicit requests what the node lacks, even if it has asked another peer: that request may be lost.
-func (b *bimodal) solicit(e *gossip.Env, peer gossip.NodeID, offered []gossip.Notice) {
-	var lacking []gossip.Notice
+func (b *bimodal) solicit(e protocol.Env, peer protocol.NodeID, offered []protocol.Notice) {
+	var lacking []protocol.Notice
 	for _, n := range offered {
-		if _, has := e.Store().Find(n.Key); !has && !e.Declines(n.Key) && len(lacking) < maxIDsPerPacket {
-			lacking = append(lacking, gossip.Notice{Key: n.Key})
+		if _, has := e.Find(n.Key); !has && !e.Declines(n.Key) && len(lacking) < maxIDsPerPacket {
+			lacking = append(lacking, protocol.Notice{Key: n.Key})
 		}
 	}
 	if len(lacking) > 0 {
-		e.SendNotices(peer, Solicit, lacking)
+		e.Send(peer, protocol.Packet{Kind: Solicit, Notices: lacking})
 	}
 }
 
 // retransmit sends the newest messages first, so that a node that is far behind stays up to date with
 // those, while it catches up on the others.
-func (b *bimodal) retransmit(e *gossip.Env, peer gossip.NodeID, requested []gossip.Notice) {
+func (b *bimodal) retransmit(e protocol.Env, peer protocol.NodeID, requested []protocol.Notice) {
 	b.expire(e)
 	for _, n := range slices.Backward(requested) {
 		if b.sentInCycle == b.cfg.maxRetransmissions {
 			return
 		}
-		if i, has := e.Store().Find(n.Key); has && i >= b.firstRecent {
-			e.Send(peer, e.Relay(i))
+		if i, has := e.Find(n.Key); has && i >= b.firstRecent {
+			e.Relay(peer, i)
 			b.sentInCycle++
 			b.retransmissions++
 		}
 	}
 }
 
-func (b *bimodal) findMissed(e *gossip.Env, list tallies) {
+func (b *bimodal) findMissed(e protocol.Env, list tallies) {
 	for _, t := range list {
 		if _, subscribes := slices.BinarySearch(e.Topics(), t.topic); t.topic != "" && !subscribes {
 			continue
@@ -106,13 +105,13 @@ func (b *bimodal) findMissed(e *gossip.Env, list tallies) {
 		if revealed := b.ledger.compare(t); revealed > 0 {
 			b.warningCycles = noticeCycles
 			b.cache.missed(revealed, t.upTo)
-			b.cycleTimer.SpeedUp(e, &b.cfg.timing)
+			b.cycleTimer.Hurry(e)
 		}
 	}
 }
 
-func (b *bimodal) TimerFired(e *gossip.Env, timer gossip.Timer) {
-	if !b.cycleTimer.Due(e, &b.cfg.timing, timer) {
+func (b *bimodal) TimerFired(e protocol.Env, timer protocol.Timer) {
+	if !b.cycleTimer.Due(e, timer) {
 		return
 	}
 	b.expire(e)
@@ -120,54 +119,52 @@ func (b *bimodal) TimerFired(e *gossip.Env, timer gossip.Timer) {
 	b.sentInCycle, b.warningCycles = 0, max(b.warningCycles-1, 0)
 	digest, expired := b.nextDigest(e), b.ledger.tallies(e, b.cfg.maxIDs)
 	if digest != nil || len(expired) > 0 {
-		var space [8]gossip.NodeID
-		for _, peer := range b.chooser.ContactMany(e, b.cfg.fanout, space[:]) {
+		for _, peer := range e.Contacts(b.cfg.fanout) {
 			if digest != nil {
-				e.Send(peer, gossip.Packet{Kind: Recent, Control: digest})
+				e.Send(peer, protocol.Packet{Kind: Recent, Notices: digest})
 			}
 			if len(expired) > 0 {
-				e.SendBody(peer, Expired, expired)
+				e.Send(peer, protocol.Packet{Kind: Expired, Body: expired})
 			}
 		}
 	}
-	b.cycleTimer.SetNext(e, &b.cfg.timing, digest == nil && b.warningCycles == 0)
+	b.cycleTimer.Next(e, digest == nil && b.warningCycles == 0)
 }
 
 // expire ends the offer of the messages whose window is over.
-func (b *bimodal) expire(e *gossip.Env) {
-	store := e.Store()
-	for b.firstRecent = max(b.firstRecent, store.Start()); b.firstRecent < store.End(); b.firstRecent++ {
-		if !store.Has(b.firstRecent) {
+func (b *bimodal) expire(e protocol.Env) {
+	first, end := e.Stored()
+	for b.firstRecent = max(b.firstRecent, first); b.firstRecent < end; b.firstRecent++ {
+		if !e.Has(b.firstRecent) {
 			continue
 		}
-		r := e.Record(b.firstRecent)
-		if e.Now()-r.Arrivals[0].At <= b.cfg.window {
+		if e.Now()-e.DeliveredAt(b.firstRecent) <= b.cfg.window {
 			return
 		}
-		b.ledger.expire(r.Message)
+		b.ledger.expire(e.Message(b.firstRecent))
 		b.digest = nil
 	}
 }
 
-// nextDigest returns the content of a Recent packet, or nil if there is no recent message. If there are too many,
+// nextDigest returns the notices of a Recent packet, or nil if there is no recent message. If there are too many,
 // the newest ones alone would never repair the beginning of a burst.
-func (b *bimodal) nextDigest(e *gossip.Env) *gossip.Control {
-	end := e.Store().End()
+func (b *bimodal) nextDigest(e protocol.Env) []protocol.Notice {
+	_, end := e.Stored()
 	recent := end - b.firstRecent
 	if recent == 0 || b.digest != nil {
 		return b.digest
 	}
-	notices := make([]gossip.Notice, 0, min(recent, b.cfg.maxIDs))
+	notices := make([]protocol.Notice, 0, min(recent, b.cfg.maxIDs))
 	add := func(from, to int) {
 		for i := from; i < to; i++ {
-			if e.Store().Has(i) {
-				notices = append(notices, gossip.Notice{Key: e.Record(i).Message.Key})
+			if e.Has(i) {
+				notices = append(notices, protocol.Notice{Key: e.Message(i).Key})
 			}
 		}
 	}
 	if recent <= b.cfg.maxIDs {
 		add(b.firstRecent, end)
-		b.digest = &gossip.Control{Notices: notices}
+		b.digest = notices
 		return b.digest
 	}
 	firstNewest, others := end-b.cfg.maxIDs/2, (b.cfg.maxIDs+1)/2
@@ -175,16 +172,14 @@ func (b *bimodal) nextDigest(e *gossip.Env) *gossip.Control {
 	add(b.firstRecent, b.firstRecent+from+others-firstNewest) // the random part wraps around
 	add(from, min(from+others, firstNewest))
 	add(firstNewest, end)
-	return &gossip.Control{Notices: notices}
+	return notices
 }
 
 // Active reports whether the node has news for its peers that GivesUpAfter does not allow for: on a sparse graph,
 // it takes many cycles until all nodes know that they have missed a message.
 func (b *bimodal) Active() bool { return b.warningCycles > 0 }
 
-func (b *bimodal) Prefetch() int { return b.firstRecent }
-
-func (b *bimodal) Measure(_ *gossip.Env, metric string) float64 {
+func (b *bimodal) Measure(_ protocol.Oracle, metric string) float64 {
 	switch metric {
 	case missedMetric:
 		return float64(b.ledger.missed())

@@ -5,7 +5,7 @@ import "time"
 // cache counts how often a node would have to empty a cache, if each message were a purge.
 type cache struct {
 	flushes   int
-	flushedAt int64 // as gossip.Key.Time
+	flushedAt int64 // as protocol.Key.Time
 	stale     int64 // missed purges that may be later than the last flush
 	cycles    int   // that have ended since there is one
 }

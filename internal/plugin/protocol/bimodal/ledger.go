@@ -4,16 +4,16 @@ import (
 	"slices"
 	"sort"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // streamID names the messages of one origin in one topic. A node takes either all of them or none.
 type streamID struct {
-	origin gossip.NodeID
+	origin protocol.NodeID
 	topic  string
 }
 
-func streamOf(m *gossip.Message) streamID { return streamID{m.Origin, m.Topic} }
+func streamOf(m protocol.Message) streamID { return streamID{m.Origin, m.Topic} }
 
 // stream is what a node knows about the messages of a streamID.
 type stream struct {
@@ -78,7 +78,7 @@ func (l *ledger) stream(id streamID) *stream {
 }
 
 // deliver counts a new message, and reports whether it counted as missed. A peer that got it late offers it longer.
-func (l *ledger) deliver(m *gossip.Message) (wasMissed bool) {
+func (l *ledger) deliver(m protocol.Message) (wasMissed bool) {
 	s := l.stream(streamOf(m))
 	if s == nil {
 		return false
@@ -92,7 +92,7 @@ func (l *ledger) deliver(m *gossip.Message) (wasMissed bool) {
 }
 
 // expire counts a delivered message that has left the window.
-func (l *ledger) expire(m *gossip.Message) {
+func (l *ledger) expire(m protocol.Message) {
 	if s := l.stream(streamOf(m)); s != nil {
 		s.expired, s.expiredUpTo, l.hasTallies = s.expired+1, max(s.expiredUpTo, m.Time), true
 	}
@@ -100,11 +100,11 @@ func (l *ledger) expire(m *gossip.Message) {
 
 // forget drops the times of the messages that the store has removed. These have expired, even if their window
 // has not ended.
-func (l *ledger) forget(store *gossip.Store) {
+func (l *ledger) forget(e protocol.Env) {
 	for i := range l.streams {
 		s := &l.streams[i]
 		for len(s.times) > 0 {
-			if _, isStored := store.Find(gossip.Key{Origin: s.origin, Time: s.times[0]}); isStored {
+			if _, isStored := e.Find(protocol.Key{Origin: s.origin, Time: s.times[0]}); isStored {
 				break
 			}
 			s.forgotten++
@@ -128,7 +128,7 @@ func (l *ledger) compare(t tally) (revealed int64) {
 }
 
 // tallies returns those of up to limit streams. If there are more streams, it begins at a random one.
-func (l *ledger) tallies(e *gossip.Env, limit int) (list tallies) {
+func (l *ledger) tallies(e protocol.Env, limit int) (list tallies) {
 	if !l.hasTallies {
 		return nil
 	}

@@ -7,32 +7,30 @@ import (
 	"math"
 	"strconv"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // The packets of the protocol. The values of all notices are 0.
 var (
 	// Recent is a digest: the IDs of messages that the sender offers, in the order of their delivery.
-	Recent = &gossip.PacketKind{Name: "recent", Verb: "/RECENT", Content: gossip.NoticesContent, Announces: true}
+	Recent = &protocol.Kind{Name: "recent", Verb: "/RECENT", Notices: true, Role: protocol.Announcement}
 	// Solicit requests messages of a digest, in the order of the digest.
-	Solicit = &gossip.PacketKind{Name: "solicit", Verb: "/SOLICIT", Content: gossip.NoticesContent, Requests: true}
+	Solicit = &protocol.Kind{Name: "solicit", Verb: "/SOLICIT", Notices: true, Role: protocol.Request}
 	// Expired counts the messages that the sender does not offer any more.
-	Expired = &gossip.PacketKind{
-		Name: "expired", Verb: "/EXPIRED", Content: gossip.BodyContent, Parse: parseTallies,
-	}
+	Expired = &protocol.Kind{Name: "expired", Verb: "/EXPIRED", Body: tallies{}}
 )
 
 // tally says that at least count messages of a stream have expired, none of which is later than upTo.
 type tally struct {
 	streamID
-	upTo  int64 // as gossip.Key.Time
+	upTo  int64 // as protocol.Key.Time
 	count int64
 }
 
 // tallies is the body of an Expired packet: "origin,time,count" or "origin,time,count,topic", separated by spaces.
 type tallies []tally
 
-func (list tallies) Append(b []byte) []byte {
+func (list tallies) AppendText(b []byte) ([]byte, error) {
 	for i, t := range list {
 		if i > 0 {
 			b = append(b, ' ')
@@ -44,7 +42,7 @@ func (list tallies) Append(b []byte) []byte {
 			b = append(append(b, ','), t.topic...)
 		}
 	}
-	return b
+	return b, nil
 }
 
 // maxCount keeps the sum of the counts of all streams within an int64.
@@ -52,19 +50,18 @@ const maxCount = math.MaxInt64 / (2 * maxStreams)
 
 var errTally = errors.New("expected origin,time,count or origin,time,count,topic, with positive numbers")
 
-func parseTallies(text []byte) (gossip.Body, error) {
-	var list tallies
+func (list *tallies) UnmarshalText(text []byte) error {
 	for entry := range bytes.SplitSeq(text, []byte(" ")) {
-		if len(list) == maxIDsPerPacket {
-			return nil, fmt.Errorf("there are more than %d entries", maxIDsPerPacket)
+		if len(*list) == maxIDsPerPacket {
+			return fmt.Errorf("there are more than %d entries", maxIDsPerPacket)
 		}
 		t, err := parseTally(entry)
 		if err != nil {
-			return nil, fmt.Errorf("entry %d: %w", len(list)+1, err)
+			return fmt.Errorf("entry %d: %w", len(*list)+1, err)
 		}
-		list = append(list, t)
+		*list = append(*list, t)
 	}
-	return list, nil
+	return nil
 }
 
 func parseTally(entry []byte) (tally, error) {
@@ -73,17 +70,20 @@ func parseTally(entry []byte) (tally, error) {
 		return tally{}, errTally
 	}
 	var numbers [3]int64
-	for i, largest := range [...]int64{gossip.MaxNodeID, math.MaxInt64, maxCount} {
+	for i, largest := range [...]int64{math.MaxUint32, math.MaxInt64, maxCount} {
 		n, err := strconv.ParseInt(string(fields[i]), 10, 64)
 		if err != nil || n < 1 || n > largest {
 			return tally{}, errTally
 		}
 		numbers[i] = n
 	}
-	t := tally{streamID: streamID{origin: gossip.NodeID(numbers[0])}, upTo: numbers[1], count: numbers[2]}
+	t := tally{streamID: streamID{origin: protocol.NodeID(numbers[0])}, upTo: numbers[1], count: numbers[2]}
+	if !(protocol.Key{Origin: t.origin, Time: t.upTo}).Valid() {
+		return tally{}, errTally
+	}
 	if len(fields) == 3 {
 		return t, nil
 	}
 	t.topic = string(fields[3])
-	return t, gossip.CheckTopic(t.topic)
+	return t, protocol.CheckTopics(t.topic)
 }

@@ -4,14 +4,12 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
+	"gossip/protocol"
 )
 
 // config holds the parameters; all nodes share it.
 type config struct {
-	timing                     gossip.CycleConfig
-	newChooser                 func() gossip.Chooser
+	timing                     protocol.Cycle
 	fanout                     int
 	window                     time.Duration
 	maxIDs, maxRetransmissions int
@@ -26,18 +24,18 @@ const noticeCycles = 32
 
 // The names of the metrics.
 const (
-	missedMetric          = "bimodal_missed"
-	flushesMetric         = "bimodal_flushes"
-	retransmissionsMetric = "bimodal_retransmissions"
+	missedMetric          = "missed"
+	flushesMetric         = "flushes"
+	retransmissionsMetric = "retransmissions"
 )
 
-var cycles = gossip.CycleParams{
-	Activity: "digest", Idle: "a node has no recent message", Interval: "100ms", MaxInterval: "0",
+var cycles = protocol.Cycles{
+	Activity: "digest", Idle: "a node has no recent message", Interval: 100 * time.Millisecond,
 	Source: "our choice, as for the other protocols with cycles",
 }
 
-// Protocol is the row of the protocol bimodal.
-var Protocol = gossip.ProtocolInfo{
+// Protocol declares bimodal.
+var Protocol = protocol.Protocol{
 	Name:    "bimodal",
 	Summary: "send one copy to each peer, then repair losses with digests of recent IDs",
 	Doc: `
@@ -47,23 +45,29 @@ message only for the time of the parameter window, so a node that is cut off for
 The node finds that out from its peers, and counts a flush: a cache that has missed a purge must be
 emptied.`[1:],
 	Source:         "Birman et al. 1999 (Bimodal Multicast)",
-	Goal:           gossip.BestEffort,
-	Style:          gossip.Periodic,
+	Periodic:       true,
 	Multicasts:     true,
 	KeepsFirstText: true,
-	Packets:        []*gossip.PacketKind{Recent, Solicit, Expired},
-	Params: slices.Concat(cycles.Params(), []param.Param{
-		param.NewInteger("fanout", "1", 1, 1000, "number of peers that get a digest in each cycle",
-			"our choice: the formula for the stale fraction assumes it"),
-		param.NewDuration("window", "10s", "time after its delivery for which a node lists a message in its "+
-			"digests and retransmits it", "our choice").AtLeast("interval"),
-		param.NewInteger("max_ids", "256", 1, maxIDsPerPacket, "most IDs in one digest; if a node has more, it "+
-			"lists the newest in one half and a random part of the others in the other half", "our choice"),
-		param.NewInteger("max_retransmissions", "256", 1, 1<<20, "most copies that a node sends on request in "+
-			"one cycle, newest first", "our choice"),
-		gossip.PeersParam(),
+	Kinds:          []*protocol.Kind{Recent, Solicit, Expired},
+	Params: slices.Concat(cycles.Params(), []protocol.Param{
+		{
+			Name: "fanout", Default: 1, Min: 1, Max: 1000, Doc: "number of peers that get a digest in each cycle",
+			Source: "our choice: the formula for the stale fraction assumes it",
+		}, {
+			Name: "window", Default: 10 * time.Second, Min: 10 * time.Millisecond, AtLeast: "interval",
+			Doc:    "time after its delivery for which a node lists a message in its digests and retransmits it",
+			Source: "our choice",
+		}, {
+			Name: "max_ids", Default: 256, Min: 1, Max: maxIDsPerPacket, Source: "our choice",
+			Doc: "most IDs in one digest; if a node has more, it lists the newest in one half and a random part of " +
+				"the others in the other half",
+		}, {
+			Name: "max_retransmissions", Default: 256, Min: 1, Max: 1 << 20, Source: "our choice",
+			Doc: "most copies that a node sends on request in one cycle, newest first",
+		},
+		protocol.ContactParam(),
 	}),
-	Metrics: []gossip.Metric{
+	Metrics: []protocol.Metric{
 		{Name: missedMetric, Unit: "messages",
 			Doc: "messages that a node knows it lacks, and that its peers have stopped offering"},
 		{Name: flushesMetric, Unit: "flushes",
@@ -73,15 +77,14 @@ emptied.`[1:],
 	Prepare: prepare,
 }
 
-func prepare(v param.Values) (gossip.ProtocolSetup, error) {
-	timing, err := cycles.Config(v)
+func prepare(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
-		timing: timing, newChooser: gossip.ChooserFor(v), fanout: v.Int("fanout"), window: v.Duration("window"),
+		timing: cycles.New(v), fanout: v.Int("fanout"), window: v.Duration("window"),
 		maxIDs: v.Int("max_ids"), maxRetransmissions: v.Int("max_retransmissions"),
 	}
-	return gossip.ProtocolSetup{
-		New:      func() gossip.Behavior { return &bimodal{cfg: cfg, chooser: cfg.newChooser()} },
-		Interval: timing.Interval, MaxInterval: timing.MaxInterval, Endless: true,
-		GivesUpAfter: cfg.window + noticeCycles*max(timing.Interval, timing.MaxInterval),
-	}, err
+	return protocol.Setup{
+		New:          func() protocol.Behavior { return &bimodal{cfg: cfg, cycleTimer: cfg.timing} },
+		Endless:      true,
+		GivesUpAfter: cfg.window + noticeCycles*max(v.Duration("interval"), v.Duration("max_interval")),
+	}, nil
 }

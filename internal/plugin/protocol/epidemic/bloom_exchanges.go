@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/core/bloom"
 	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // bloomExchanges are the exchanges of Bloom filters that a node has started. To pull, it sends its filters. To
@@ -25,7 +26,7 @@ type bloomExchanges struct {
 
 // bloomExchange is an exchange that waits for a reply.
 type bloomExchange struct {
-	peer        gossip.NodeID
+	peer        protocol.NodeID
 	number      uint32 // of its last request
 	requestedAt time.Duration
 	offered     int  // Store.End at the start
@@ -46,14 +47,14 @@ func (b *bloomExchanges) timeout() time.Duration {
 	return min(cmp.Or(2*b.replyTime, firstTimeout), maxTimeout)
 }
 
-func (b *bloomExchanges) indexOf(peer gossip.NodeID) int {
+func (b *bloomExchanges) indexOf(peer protocol.NodeID) int {
 	return slices.IndexFunc(b.active, func(x bloomExchange) bool { return x.peer == peer })
 }
 
 // cycle starts an exchange with a peer, unless the last one still waits for a reply. If that is overdue, its
 // messages may be queued on a slow link, and another filter would bring them again. So the node first sends an
 // empty request, whose reply arrives after them.
-func (b *bloomExchanges) cycle(e *gossip.Env, peer gossip.NodeID) {
+func (b *bloomExchanges) cycle(e gossip.InnerEnv, peer protocol.NodeID) {
 	for len(b.active) > maxOverdue && b.abandonIfOverdue(e, 0) {
 	}
 	if i := b.indexOf(peer); i < 0 {
@@ -63,7 +64,7 @@ func (b *bloomExchanges) cycle(e *gossip.Env, peer gossip.NodeID) {
 	}
 }
 
-func (b *bloomExchanges) abandonIfOverdue(e *gossip.Env, i int) bool {
+func (b *bloomExchanges) abandonIfOverdue(e gossip.InnerEnv, i int) bool {
 	if e.Now() < b.active[i].requestedAt+b.timeout() {
 		return false
 	}
@@ -72,7 +73,7 @@ func (b *bloomExchanges) abandonIfOverdue(e *gossip.Env, i int) bool {
 	return true
 }
 
-func (b *bloomExchanges) start(e *gossip.Env, peer gossip.NodeID) {
+func (b *bloomExchanges) start(e gossip.InnerEnv, peer protocol.NodeID) {
 	var own, theirs *cursor
 	if b.cfg.pull {
 		own = new(cursor)
@@ -84,7 +85,7 @@ func (b *bloomExchanges) start(e *gossip.Env, peer gossip.NodeID) {
 }
 
 // request sends the node's filter at one cursor, and asks for the peer's at another. Either may be nil.
-func (b *bloomExchanges) request(e *gossip.Env, x bloomExchange, own, theirs *cursor) {
+func (b *bloomExchanges) request(e gossip.InnerEnv, x bloomExchange, own, theirs *cursor) {
 	if own != nil && e.Store().Full() {
 		e.Reconcile(x.peer, b.cfg.exchange())
 		return
@@ -96,10 +97,10 @@ func (b *bloomExchanges) request(e *gossip.Env, x bloomExchange, own, theirs *cu
 	if own != nil {
 		p.Filter = newPartFilter(e, &b.cfg.plan, *own)
 	}
-	e.SendBody(x.peer, Bloom, p)
+	e.Send(x.peer, protocol.Packet{Kind: Bloom, Body: p})
 }
 
-func (b *bloomExchanges) receiveReply(e *gossip.Env, from gossip.NodeID, p *bloomPacket) {
+func (b *bloomExchanges) receiveReply(e gossip.InnerEnv, from protocol.NodeID, p *bloomPacket) {
 	i := b.indexOf(from)
 	if i < 0 || b.active[i].number != p.Number {
 		if p.Number <= b.abandoned { // it is late, and no duplicate: the next ones get more time
@@ -131,7 +132,7 @@ func (b *bloomExchanges) receiveReply(e *gossip.Env, from gossip.NodeID, p *bloo
 }
 
 // push serves a filter of the peer, and returns the cursor of the next one, or nil.
-func (b *bloomExchanges) push(e *gossip.Env, x *bloomExchange, f *partFilter) *cursor {
+func (b *bloomExchanges) push(e gossip.InnerEnv, x *bloomExchange, f *partFilter) *cursor {
 	hasSent, next := f.serve(e, x.peer)
 	x.peerLacked = x.peerLacked || hasSent
 	switch {
@@ -145,12 +146,12 @@ func (b *bloomExchanges) push(e *gossip.Env, x *bloomExchange, f *partFilter) *c
 }
 
 // linkChanged ends the exchange with a peer, because its packets may be lost.
-func (b *bloomExchanges) linkChanged(peer gossip.NodeID) {
+func (b *bloomExchanges) linkChanged(peer protocol.NodeID) {
 	b.active = slices.DeleteFunc(b.active, func(x bloomExchange) bool { return x.peer == peer })
 }
 
 // answerBloom replies to a request of a peer.
-func answerBloom(e *gossip.Env, plan *bloom.Plan, from gossip.NodeID, p *bloomPacket) {
+func answerBloom(e gossip.InnerEnv, plan *bloom.Plan, from protocol.NodeID, p *bloomPacket) {
 	reply := &bloomPacket{Number: p.Number, Reply: true, Full: p.Ask != nil && e.Store().Full()}
 	if p.Filter != nil && !reply.Full {
 		_, reply.Ask = p.Filter.serve(e, from)
@@ -158,5 +159,5 @@ func answerBloom(e *gossip.Env, plan *bloom.Plan, from gossip.NodeID, p *bloomPa
 	if p.Ask != nil && !reply.Full {
 		reply.Filter = newPartFilter(e, plan, *p.Ask)
 	}
-	e.SendBody(from, Bloom, reply)
+	e.Send(from, protocol.Packet{Kind: Bloom, Body: reply})
 }

@@ -7,6 +7,7 @@ import (
 	"gossip/internal/core/bloom"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/protocol"
 )
 
 // withBloom is the setting that selects Bloom filters.
@@ -32,9 +33,9 @@ func digestParams() []param.Param {
 // minCapacity is the number of IDs that a filter must hold. With fewer, no split could make all parts fit.
 const minCapacity = 16
 
-func newBloomPlan(v param.Values) (bloom.Plan, error) {
+func newBloomPlan(v protocol.Values) (bloom.Plan, error) {
 	hashes, maxBytes := v.Int("bloom_hashes"), v.Int("bloom_max_bytes")
-	plan := bloom.NewPlan(v.Fraction("bloom_false_positives"), hashes, maxBytes)
+	plan := bloom.NewPlan(v.Float("bloom_false_positives"), hashes, maxBytes)
 	if plan.Capacity() < minCapacity {
 		return plan, &param.Error{
 			Text: fmt.Sprintf("with bloom_hashes=%d, this bloom_false_positives takes %.0f bits per ID, so a "+
@@ -51,7 +52,7 @@ func partOf(m gossip.Hashed, split uint8) uint16 { return uint16(m.OfKey >> (64 
 
 // firstCursor splits the messages of the node so that each part fits into a filter. It starts at a random part:
 // a lost packet ends an exchange, so the last parts would otherwise seldom be reached.
-func firstCursor(e *gossip.Env, plan *bloom.Plan) (c cursor) {
+func firstCursor(e gossip.InnerEnv, plan *bloom.Plan) (c cursor) {
 	if e.Store().Len() <= plan.Capacity() {
 		return c
 	}
@@ -66,7 +67,7 @@ func firstCursor(e *gossip.Env, plan *bloom.Plan) (c cursor) {
 	return c
 }
 
-func largestPart(e *gossip.Env, split uint8) int {
+func largestPart(e gossip.InnerEnv, split uint8) int {
 	counts := make([]int, 1<<split)
 	for m := range e.Held() {
 		counts[partOf(m, split)]++
@@ -78,7 +79,7 @@ func (c *cursor) partAfter(part uint16) uint16 { return uint16((int(part) + 1) %
 
 // newPartFilter returns a filter of the node's messages in the part of a cursor, with a new key. It includes the
 // keys that are done, so that the rate of false positives does not depend on where a reply was cut.
-func newPartFilter(e *gossip.Env, plan *bloom.Plan, at cursor) *partFilter {
+func newPartFilter(e gossip.InnerEnv, plan *bloom.Plan, at cursor) *partFilter {
 	if at == (cursor{}) {
 		at = firstCursor(e, plan)
 	}
@@ -109,7 +110,7 @@ func (f *partFilter) window() gossip.Window {
 
 // serve sends a peer the messages that are not in its filter, as far as they fit into one reply. It returns the
 // cursor of the filter that it needs next, or nil after the last part. So an exchange tests each message once.
-func (f *partFilter) serve(e *gossip.Env, peer gossip.NodeID) (hasSent bool, next *cursor) {
+func (f *partFilter) serve(e gossip.InnerEnv, peer protocol.NodeID) (hasSent bool, next *cursor) {
 	hasSent, rest := e.SendRepairs(peer, func(yield func(int) bool) {
 		for m := range e.SharedWith(peer, f.Topics, f.window()) {
 			if partOf(m, f.Split) == f.Part && !f.Contains(m.OfAll) && !yield(m.Position) {

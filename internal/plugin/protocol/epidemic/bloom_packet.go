@@ -10,11 +10,12 @@ import (
 
 	"gossip/internal/core/bloom"
 	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // Bloom is one step of an exchange of Bloom filters. It follows the repairs that its sender has for the last step.
-var Bloom = &gossip.PacketKind{
-	Name: "bloom", Verb: "/BLOOM", Content: gossip.BodyContent, Parse: parseBloom, IsDigest: true,
+var Bloom = &protocol.Kind{
+	Name: "bloom", Verb: "/BLOOM", Body: &bloomPacket{}, Role: protocol.Digest,
 }
 
 // bloomPacket is the body of a Bloom packet. Like its fields, it never changes after it was sent.
@@ -54,7 +55,7 @@ func (k *wireKey) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
-func (k wireKey) bound() gossip.Bound { return gossip.Bound{Origin: gossip.NodeID(k[0]), Time: k[1]} }
+func (k wireKey) bound() gossip.Bound { return gossip.Bound{Origin: protocol.NodeID(k[0]), Time: k[1]} }
 
 // partFilter is a filter of the messages that its sender has in the current part of a cursor.
 type partFilter struct {
@@ -66,7 +67,7 @@ type partFilter struct {
 
 // FilterBits returns the size of the Bloom filter in a packet, or 0 if it has none.
 func FilterBits(p *gossip.Packet) int {
-	if p.Kind == Bloom {
+	if p.Kind.Declared == Bloom {
 		if f := p.Control.Body.(*bloomPacket).Filter; f != nil {
 			return f.Size
 		}
@@ -77,26 +78,23 @@ func FilterBits(p *gossip.Packet) int {
 // maxBloomBody is enough for the largest filter and the longest list of topics, in bytes.
 const maxBloomBody = 1 << 20
 
-func parseBloom(text []byte) (gossip.Body, error) {
+func (p *bloomPacket) UnmarshalText(text []byte) error {
 	if len(text) > maxBloomBody {
-		return nil, fmt.Errorf("it has %d bytes, but the limit is %d", len(text), maxBloomBody)
+		return fmt.Errorf("it has %d bytes, but the limit is %d", len(text), maxBloomBody)
 	}
-	p := new(bloomPacket)
+	type fields bloomPacket // without this method, which package json would call
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.DisallowUnknownFields()
-	if err := decoder.Decode(p); err != nil {
-		return nil, err
+	if err := decoder.Decode((*fields)(p)); err != nil {
+		return err
 	}
 	if len(bytes.TrimSpace(text[decoder.InputOffset():])) > 0 {
-		return nil, errors.New("unexpected data after the object")
+		return errors.New("unexpected data after the object")
 	}
-	if err := p.check(); err != nil {
-		return nil, err
-	}
-	return p, nil
+	return nil
 }
 
-func (p *bloomPacket) check() error {
+func (p *bloomPacket) Validate() error {
 	if p.Ask != nil {
 		if err := p.Ask.check(); err != nil {
 			return err
@@ -125,17 +123,17 @@ func (f *partFilter) check() error {
 	if err := f.cursor.check(); err != nil {
 		return err
 	}
-	if err := gossip.CheckTopics(f.Topics); err != nil {
+	if err := protocol.CheckTopics(f.Topics...); err != nil {
 		return err
 	}
 	return f.Check()
 }
 
-// Append appends the packet as JSON, without the fields that are false, 0 or empty.
-func (p *bloomPacket) Append(b []byte) []byte { return p.appendWith(b, p.bits()) }
+// AppendText appends the packet as JSON, without the fields that are false, 0 or empty.
+func (p *bloomPacket) AppendText(b []byte) ([]byte, error) { return p.appendWith(b, p.bits()), nil }
 
-// Size implements gossip.SizedBody.
-func (p *bloomPacket) Size() int {
+// WireSize implements gossip.SizedBody.
+func (p *bloomPacket) WireSize() int {
 	var space [256]byte
 	return len(p.appendWith(space[:0], nil)) + base64.StdEncoding.EncodedLen(len(p.bits()))
 }

@@ -50,7 +50,7 @@ func TestModesWithFilters(t *testing.T) {
 		fill(net.Node(2), 21, 40, "x")
 		cycleOf(net, 1)
 		assert.Equal(t, want, [2]int{net.Node(1).Store().Len(), net.Node(2).Store().Len()}, mode)
-		assert.Equal(t, 2, net.Sent[Bloom], mode)
+		assert.Equal(t, 2, net.Sent[bloomKind], mode)
 		assert.Zero(t, net.Sent[gossip.Sync], mode)
 	}
 }
@@ -69,12 +69,12 @@ func TestALongExchangeHidesATenth(t *testing.T) {
 		cycleOf(net, initiator)
 		assert.InDelta(t, 0.9*missing, net.Node(1).Store().Len()-held, 50, params)
 		assert.Equal(t, net.Node(1).Store().Len()-held, net.Sent[gossip.Repair], params)
-		assert.GreaterOrEqual(t, net.Sent[Bloom], 8, params)
+		assert.GreaterOrEqual(t, net.Sent[bloomKind], 8, params)
 	}
 }
 
 func bloomOf(body *bloomPacket) gossip.Packet {
-	return gossip.Packet{Kind: Bloom, Control: &gossip.Control{Body: body}}
+	return gossip.Packet{Kind: bloomKind, Control: &gossip.Control{Body: body}}
 }
 
 func lastBody(sent []gossip.Action) *bloomPacket {
@@ -197,7 +197,7 @@ func TestBloomPacketsAreChecked(t *testing.T) {
 		filter(`"hashes":1,"topics":["b","a"]`):     "ascending",
 		strings.Repeat(" ", maxBloomBody+1):         "limit is 1048576",
 	} {
-		_, err := parseBloom([]byte(text))
+		_, err := bloomKind.Parse([]byte(text))
 		assert.ErrorContains(t, err, want, "%.80s", text)
 	}
 }
@@ -205,8 +205,8 @@ func TestBloomPacketsAreChecked(t *testing.T) {
 func TestBloomPacketsSurviveTheWire(t *testing.T) {
 	const text = `{"number":7,"reply":true,"full":true,"ask":{"split":16,"part":65535,"last":3,"from":[8,9]},` +
 		`"filter":{"from":[0,5],"before":6,"topics":["a","b"],"hashes":8,"key":4294967295,"size":9,"bits":"/wE="}}`
-	body, err := parseBloom([]byte(text))
+	body, err := bloomKind.Parse([]byte(text))
 	require.NoError(t, err)
-	assert.Equal(t, text, string(body.Append(nil)))
-	assert.Equal(t, len(text), body.(gossip.SizedBody).Size())
+	assert.Equal(t, text, gossiptest.BodyText(body))
+	assert.Equal(t, len(text), body.(gossip.SizedBody).WireSize())
 }

@@ -8,13 +8,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/protocol/rumor"
 	"gossip/internal/test/gossiptest"
 )
+
+var rumorRow, bloomKind = gossiptest.Row(rumor.Protocol), gossiptest.KindOf(AntiEntropy, Bloom)
 
 func TestIntervalBacksOffAndReturnsAtOnce(t *testing.T) {
 	const ms = time.Millisecond
 	params := "interval=100ms max_interval=1s jitter=0 mode=pull"
-	for timer, row := range []gossip.ProtocolInfo{antiEntropyTimer: AntiEntropy, rumorTimer: Rumor} {
+	for timer, row := range []gossip.ProtocolInfo{antiEntropyTimer: AntiEntropy, rumorTimer: rumorRow} {
 		t.Run(row.Name, func(t *testing.T) {
 			node, timer := newNode(t, row, params, 2), gossip.Timer(timer)
 			node.Do(gossip.Event{Kind: gossip.Start})
@@ -76,7 +79,7 @@ func TestParametersThatContradictEachOther(t *testing.T) {
 	for _, c := range []struct {
 		row    gossip.ProtocolInfo
 		prefix string
-	}{{Rumor, ""}, {AntiEntropy, ""}, {Hybrid, ""}, {Hybrid, "backstop_"}} {
+	}{{rumorRow, ""}, {AntiEntropy, ""}, {Hybrid, ""}, {Hybrid, "backstop_"}} {
 		prepare := func(maxInterval string) error {
 			params := map[string]string{c.prefix + "interval": "5s", c.prefix + "max_interval": maxInterval}
 			_, err := gossip.NewProtocol(gossip.Selection{Protocol: c.row, Params: params})
@@ -95,7 +98,7 @@ func TestWhoNeverStops(t *testing.T) {
 	for _, c := range []struct {
 		row    gossip.ProtocolInfo
 		params string
-	}{{AntiEntropy, ""}, {Hybrid, ""}, {Rumor, "stop=never"}, {Rumor, "stop=heard k=1000000"}} {
+	}{{AntiEntropy, ""}, {Hybrid, ""}, {rumorRow, "stop=never"}, {rumorRow, "stop=heard k=1000000"}} {
 		t.Run(c.row.Name+" "+c.params, func(t *testing.T) {
 			net := gossiptest.NewNetwork(t, c.row, c.params, 1, gossiptest.Triangle())
 			assert.True(t, net.Protocol().Endless())
@@ -108,6 +111,6 @@ func TestWhoNeverStops(t *testing.T) {
 		})
 	}
 	for _, params := range []string{"", "stop=coin", "mode=pull"} {
-		assert.False(t, gossiptest.NewProtocol(t, Rumor, params).Endless(), params)
+		assert.False(t, gossiptest.NewProtocol(t, rumorRow, params).Endless(), params)
 	}
 }

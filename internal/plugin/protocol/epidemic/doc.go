@@ -1,7 +1,6 @@
-// Package epidemic has the protocols of Demers et al. (PODC 1987), in which nodes contact random peers in cycles.
+// Package epidemic has the protocols with anti-entropy (Demers et al., PODC 1987).
 //
-//   - Rumor spreads a message until nodes lose interest. It is fast, and may miss nodes.
 //   - AntiEntropy reconciles all messages with one peer in each cycle, by ranges or by Bloom filters.
-//   - Hybrid runs both.
+//   - Hybrid adds the protocol of package rumor.
 //   - Serf is a real system's variant of Hybrid, in which a node sends each message a fixed number of times.
 package epidemic

@@ -18,7 +18,7 @@ func TestHybridReachesWhomTheRumorMissed(t *testing.T) {
 	edges := gossiptest.RandomRegular(60, 6, 1)
 	missed := 0
 	for seed := range uint64(5) {
-		net := gossiptest.NewNetwork(t, Rumor, params, seed, edges)
+		net := gossiptest.NewNetwork(t, rumorRow, params, seed, edges)
 		key := net.Publish(1, "x", 1)
 		net.Elapse(20 * time.Second)
 		for _, id := range net.IDs() {
@@ -41,7 +41,7 @@ func TestWhatAntiEntropyBringsIsHotAgain(t *testing.T) {
 	node := newNode(t, Hybrid, "", 2, 3)
 	node.Do(gossip.Event{Kind: gossip.Start})
 	node.Receive(2, gossiptest.MessagePacket(gossip.Repair, "x", 1, 9, 2))
-	require.Len(t, node.Behavior().(*hybrid).rumor.hot, 1)
+	require.True(t, node.Behavior().(*hybrid).Behavior.Active())
 	sent := node.FireWhenDue(rumorTimer)
 	require.Len(t, sent, 1)
 	assert.Equal(t, gossip.Relay, sent[0].Packet.Kind)

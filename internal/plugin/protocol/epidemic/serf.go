@@ -9,10 +9,12 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/plugin/declare"
+	"gossip/protocol"
 )
 
 // Serf is the row of the protocol serf.
-var Serf = gossip.ProtocolInfo{
+var Serf = declare.BuiltIn(protocol.Protocol{
 	Name:    "serf",
 	Summary: "user events of Serf and Consul: send each message a fixed number of times",
 	Doc: `
@@ -21,30 +23,39 @@ ceil(log10(n+1)) times, where n counts the node and its peers. It sends on a tim
 messages are queued, and with each probe of the failure detector and each reply. A slow reconciliation, like
 memberlist's push/pull, repairs what that misses. The protocol is designed for nodes that have all others as
 peers, as with --preset consul-lan.`[1:],
-	Source:  "hashicorp/serf, over the broadcast queue of hashicorp/memberlist v0.7.0",
-	Goal:    gossip.Reliable,
-	Style:   gossip.Periodic,
-	Params:  serfParams(),
-	Prepare: prepareSerf,
-}
+	Source:   "hashicorp/serf, over the broadcast queue of hashicorp/memberlist v0.7.0",
+	Reliable: true,
+	Periodic: true,
+	Prepare:  prepareSerf,
+}, gossip.Extension{InnerParams: serfParams(), PrepareInner: prepareSerfInner, Notes: serfNotes})
 
-func prepareSerf(v param.Values) (gossip.ProtocolSetup, error) {
+func newSerfConfig(v protocol.Values) *serfConfig {
 	cfg := &serfConfig{
 		interval: v.Duration("event_interval"), piggyback: v.Duration("event_piggyback"), piggybacked: 2,
 		sync: v.Duration("event_sync"), fanout: v.Int("event_fanout"), retransmit: v.Int("event_retransmit"),
-		isAligned: v.Choice("event_timers") == "aligned", newChooser: gossip.ChooserFor(v),
+		isAligned: v.Choice("event_timers") == "aligned",
 	}
-	setup := gossip.ProtocolSetup{
-		New:      func() gossip.Behavior { return &serf{cfg: cfg, chooser: cfg.newChooser()} },
-		Interval: cfg.interval, MaxInterval: cfg.sync, Settle: 2 * cfg.interval, Endless: true,
-		RepairsSlowly: cfg.sync > 0, Notes: cfg.notes,
-	}
-	if cfg.isAligned {
-		setup.AlignedPeriod = max(cfg.interval, cfg.piggyback)
-	} else { // the probe and the reply leave at different times
+	if !cfg.isAligned { // the probe and the reply leave at different times
 		cfg.piggyback, cfg.piggybacked = cfg.piggyback/2, 1
 	}
-	return setup, nil
+	return cfg
+}
+
+func prepareSerf(v protocol.Values) (protocol.Setup, error) {
+	cfg := newSerfConfig(v)
+	return protocol.Setup{
+		New:      func() protocol.Behavior { return &serf{cfg: cfg} },
+		Interval: cfg.interval, Settle: 2 * cfg.interval, Endless: true,
+	}, nil
+}
+
+func prepareSerfInner(v protocol.Values) gossip.InnerSetup {
+	cfg := newSerfConfig(v)
+	setup := gossip.InnerSetup{SlowRepair: cfg.sync}
+	if cfg.isAligned {
+		setup.AlignedPeriod = max(cfg.interval, cfg.piggyback)
+	}
+	return setup
 }
 
 func serfParams() []param.Param {
@@ -63,7 +74,7 @@ func serfParams() []param.Param {
 		param.NewChoice("event_timers", []string{"independent", "aligned"}, "whether each node's timers have a "+
 			"random phase, or all fire together, as when a test starts all nodes at one instant; a message then "+
 			"takes one hop per round", "servers start at different times"),
-		gossip.PeersParam(),
+		declare.Params(protocol.ContactParam())[0],
 	}
 }
 
@@ -74,18 +85,18 @@ type serfConfig struct {
 	piggybacked        int           // the packets that it sends each time
 	fanout, retransmit int
 	isAligned          bool // the timers of all nodes have the same phase
-	newChooser         func() gossip.Chooser
 }
 
 // transmissions returns how often a node sends a message. ceil(log10(n+1)) is the number of digits of n.
 func (c *serfConfig) transmissions(nodes int) int { return c.retransmit * len(strconv.Itoa(nodes)) }
 
-// notes says where a run differs from Serf, whose packets have a limited size.
-func (c *serfConfig) notes(w gossip.Workload) (notes []string) {
+// serfNotes says where a run differs from Serf, whose packets have a limited size.
+func serfNotes(v protocol.Values, w gossip.Workload) (notes []string) {
 	const (
 		maxEventBytes, packetBytes = 512, 1400 // Serf's UserEventSizeLimit and memberlist's UDPBufferSize
 		headerBytes                = 35        // an estimate for the encoding of an event with a short name
 	)
+	c := newSerfConfig(v)
 	perPacket := float64(packetBytes / (w.Size + headerBytes))
 	packetRate := float64(c.fanout)/c.interval.Seconds() + float64(c.piggybacked)/c.piggyback.Seconds()
 	switch capacity := perPacket * packetRate / float64(c.transmissions(w.Nodes)); {
@@ -105,12 +116,11 @@ func (c *serfConfig) notes(w gossip.Workload) (notes []string) {
 // serf is the protocol at one node. It sets the timers for sending only while messages are queued, but to the
 // times at which they would fire if they always ran.
 type serf struct {
-	gossip.Base
+	protocol.Base
 	cfg                                  *serfConfig
-	chooser                              gossip.Chooser
 	queue                                []queuedMessage
 	gossipPhase, piggybackPhase          time.Duration // a past time at which each timer would have fired
-	gossipAlarm, piggybackAlarm, syncing gossip.Alarm
+	gossipAlarm, piggybackAlarm, syncing protocol.Alarm
 	hasJoined                            bool // the node has begun its first reconciliation
 }
 
@@ -120,7 +130,8 @@ type queuedMessage struct {
 }
 
 // Start plans an early reconciliation, because a node of Serf fetches the recent events when it joins.
-func (s *serf) Start(e *gossip.Env) {
+func (s *serf) Start(env protocol.Env) {
+	e := gossip.Inner(env)
 	if !s.cfg.isAligned {
 		s.gossipPhase = e.Within(s.cfg.interval) - s.cfg.interval
 		s.piggybackPhase = e.Within(s.cfg.piggyback) - s.cfg.piggyback
@@ -128,38 +139,30 @@ func (s *serf) Start(e *gossip.Env) {
 	s.syncing.Set(e, antiEntropyTimer, e.Within(s.cfg.interval))
 }
 
-func (s *serf) Published(e *gossip.Env, i int) {
+func (s *serf) Delivered(e protocol.Env, _ protocol.NodeID, i int) {
 	s.queue = append(s.queue, queuedMessage{position: i})
 	s.planSending(e)
 }
 
-func (s *serf) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
-	if p.Kind == gossip.Relay {
-		if i, isNew := e.Accept(from, p); isNew {
-			s.Published(e, i)
-		}
-	}
-}
-
 // Repaired does not queue the message, and neither does Serf.
-func (*serf) Repaired(*gossip.Env, int) bool { return true }
+func (*serf) Repaired(protocol.Env, int) bool { return true }
 
-func (s *serf) Forgot(e *gossip.Env) {
-	s.queue = slices.DeleteFunc(s.queue, func(m queuedMessage) bool { return !e.Store().Has(m.position) })
+func (s *serf) Forgot(e protocol.Env) {
+	s.queue = slices.DeleteFunc(s.queue, func(m queuedMessage) bool { return !e.Has(m.position) })
 }
 
-func (s *serf) TimerFired(e *gossip.Env, timer gossip.Timer) {
+func (s *serf) TimerFired(e protocol.Env, timer protocol.Timer) {
 	switch {
 	case timer == rumorTimer && s.gossipAlarm.Due(e):
 		s.sendQueue(e, s.cfg.fanout)
 	case timer == piggybackTimer && s.piggybackAlarm.Due(e):
 		s.sendQueue(e, s.cfg.piggybacked)
 	case timer == antiEntropyTimer && s.syncing.Due(e):
-		s.reconcile(e)
+		s.reconcile(gossip.Inner(e))
 	}
 }
 
-func (s *serf) planSending(e *gossip.Env) {
+func (s *serf) planSending(e protocol.Env) {
 	next := func(phase, interval time.Duration) time.Duration {
 		return e.Now() + interval - (e.Now()-phase)%interval
 	}
@@ -170,15 +173,14 @@ func (s *serf) planSending(e *gossip.Env) {
 }
 
 // sendQueue sends the queued messages to some peers, and removes those that reach the retransmit limit.
-func (s *serf) sendQueue(e *gossip.Env, count int) {
+func (s *serf) sendQueue(e protocol.Env, count int) {
 	if len(s.queue) == 0 {
 		return
 	}
 	limit := s.cfg.transmissions(e.Peers().Len() + 1)
-	var space [8]gossip.NodeID
-	for _, peer := range s.chooser.ContactMany(e, count, space[:]) {
+	for _, peer := range e.Contacts(count) {
 		for i, m := range s.queue {
-			e.Send(peer, e.Relay(m.position))
+			e.Relay(peer, m.position)
 			s.queue[i].sent++
 		}
 		s.queue = slices.DeleteFunc(s.queue, func(m queuedMessage) bool { return m.sent >= limit })
@@ -186,8 +188,8 @@ func (s *serf) sendQueue(e *gossip.Env, count int) {
 	s.planSending(e)
 }
 
-func (s *serf) reconcile(e *gossip.Env) {
-	peer, ok := s.chooser.Contact(e)
+func (s *serf) reconcile(e gossip.InnerEnv) {
+	peer, ok := e.Contact(nil)
 	if ok {
 		e.Reconcile(peer, gossip.Exchange{Push: true, Pull: true})
 	}
@@ -206,5 +208,3 @@ func (s *serf) reconcile(e *gossip.Env) {
 func (*serf) Active() bool { return true }
 
 func (s *serf) Pushes() bool { return len(s.queue) > 0 }
-
-func (s *serf) Prefetch() int { return len(s.queue) }

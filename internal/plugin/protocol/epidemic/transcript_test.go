@@ -9,16 +9,8 @@ import (
 
 // TestScripts compares what happens in some scenarios with the transcripts in testdata.
 func TestScripts(t *testing.T) {
-	t.Run("rumor, until nobody is interested", rumorUntilNobodyIsInterested)
 	t.Run("antientropy, a pull and a push", antiEntropyPullsAndPushes)
 	t.Run("hybrid, what the rumor missed", hybridRepairsWhatTheRumorMissed)
-}
-
-func rumorUntilNobodyIsInterested(t *testing.T) {
-	net := gossiptest.NewScript(t, Rumor, "k=1 jitter=0", gossiptest.Triangle())
-	net.Publish(1, "hello", 1)
-	net.Elapse(time.Second)
-	net.CheckTranscript()
 }
 
 func antiEntropyPullsAndPushes(t *testing.T) {

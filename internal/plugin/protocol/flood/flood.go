@@ -5,8 +5,9 @@ import (
 	"slices"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
 	"gossip/internal/core/slab"
+	"gossip/internal/plugin/declare"
+	"gossip/protocol"
 )
 
 // flood is the protocol of the Python program from which this one descends. A message has a relay limit r,
@@ -20,7 +21,7 @@ import (
 // times in each direction. Every node then records r x degree paths, and the origin one more, its own.
 // A node with one peer has nobody to relay to, so its peer gets nothing from it.
 type flood struct {
-	gossip.Base
+	protocol.Base
 	first   linkCounts                 // of the first message
 	more    *slab.Chunks[linkCounts]   // of the others: message i is at i-1
 	memory  *slab.Allocator[linkCount] // shared with the other nodes of the arena
@@ -34,29 +35,28 @@ type linkCounts struct {
 }
 
 // Flood is the row of the protocol flood.
-var Flood = gossip.ProtocolInfo{
+var Flood = declare.BuiltIn(protocol.Protocol{
 	Name:    "flood",
 	Summary: "relay every accepted copy to all peers but its sender, up to a relay limit",
 	Doc: `
 Each message carries a relay limit R, set with send-message --relays. A node accepts a message at most R
 times from each peer and sends it at most R times to each peer. It relays every copy that it accepts to
 all peers except the sender, so each node records R x degree paths.`[1:],
-	Source: "the Python program gossip-network-example",
-	Goal:   gossip.Reliable,
-	Style:  gossip.RepeatedFlooding,
-	Prepare: func(param.Values) (gossip.ProtocolSetup, error) {
+	Source:   "the Python program gossip-network-example",
+	Reliable: true,
+	Prepare: func(protocol.Values) (protocol.Setup, error) {
 		memory := new(slab.Allocator[linkCount])
-		return gossip.ProtocolSetup{New: func() gossip.Behavior { return &flood{memory: memory} }}, nil
+		return protocol.Setup{New: func() protocol.Behavior { return &flood{memory: memory} }}, nil
 	},
-}
+}, gossip.Extension{RelaysDuplicates: true})
 
 // linkCount says how often a message was sent to one peer, and accepted from it.
 type linkCount struct {
-	peer           gossip.NodeID
+	peer           protocol.NodeID
 	sent, accepted uint8
 }
 
-func (f *flood) countsOf(e *gossip.Env, i int) *linkCounts {
+func (f *flood) countsOf(e gossip.InnerEnv, i int) *linkCounts {
 	c := &f.first
 	if i > 0 {
 		for f.moreCounts().Len() < i {
@@ -80,19 +80,21 @@ func (f *flood) moreCounts() *slab.Chunks[linkCounts] {
 	return f.more
 }
 
-func (f *flood) Forgot(e *gossip.Env) { f.moreCounts().DropBefore(e.Store().Start() - 1) }
+func (f *flood) Forgot(e protocol.Env) {
+	f.moreCounts().DropBefore(gossip.Inner(e).Store().Start() - 1)
+}
 
 // Up to countScanLimit counters, a scan is faster than a binary search.
 const countScanLimit = 16
 
 // at returns the counter for a peer, which is probably at position hint. A long list is most likely in
 // ascending order.
-func (c *linkCounts) at(peer gossip.NodeID, hint int) *linkCount {
+func (c *linkCounts) at(peer protocol.NodeID, hint int) *linkCount {
 	if hint < len(c.counts) && c.counts[hint].peer == peer {
 		return &c.counts[hint]
 	}
 	if len(c.counts) > countScanLimit {
-		k, found := slices.BinarySearchFunc(c.counts, peer, func(l linkCount, id gossip.NodeID) int {
+		k, found := slices.BinarySearchFunc(c.counts, peer, func(l linkCount, id protocol.NodeID) int {
 			return cmp.Compare(l.peer, id)
 		})
 		if found {
@@ -109,15 +111,18 @@ func (c *linkCounts) at(peer gossip.NodeID, hint int) *linkCount {
 }
 
 // LinkChanged makes every fullSince invalid: a peer may have joined.
-func (f *flood) LinkChanged(_ *gossip.Env, _ gossip.NodeID, _ gossip.LinkChange) {
+func (f *flood) LinkChanged(_ protocol.Env, _ protocol.NodeID, _ protocol.LinkChange) {
 	f.changes++
 }
 
-func (f *flood) Published(e *gossip.Env, i int) {
-	f.relay(e, i, 0, e.Relay(i))
+// Delivered is called only at the origin.
+func (f *flood) Delivered(env protocol.Env, _ protocol.NodeID, i int) {
+	e := gossip.Inner(env)
+	r := e.Store().At(i)
+	f.relay(e, i, 0, gossip.Packet{Kind: gossip.Relay, Message: r.Message, Path: r.Arrivals[0].Path, Relays: r.Relays})
 }
 
-func (f *flood) relay(e *gossip.Env, i int, from gossip.NodeID, p gossip.Packet) {
+func (f *flood) relay(e gossip.InnerEnv, i int, from protocol.NodeID, p gossip.Packet) {
 	c := f.countsOf(e, i)
 	if c.fullSince == f.changes+1 {
 		return
@@ -128,7 +133,7 @@ func (f *flood) relay(e *gossip.Env, i int, from gossip.NodeID, p gossip.Packet)
 		l := c.at(peer, k)
 		if peer != from && l.sent < p.Relays {
 			l.sent++
-			e.Send(peer, p)
+			e.SendPacket(peer, p)
 		}
 		full = full && l.sent >= p.Relays
 	}
@@ -137,13 +142,13 @@ func (f *flood) relay(e *gossip.Env, i int, from gossip.NodeID, p gossip.Packet)
 	}
 }
 
-func (f *flood) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
-	if p.Kind != gossip.Relay {
-		return
-	}
+// Receive gets each copy.
+func (f *flood) Receive(env protocol.Env, from protocol.NodeID, _ protocol.Packet) {
+	e := gossip.Inner(env)
+	p := e.Received()
 	i, limit := e.Store().End(), p.Relays // the position that a new message gets
-	if stored, known := e.Store().Find(p.Message.Key); known {
-		i, limit = stored, e.Record(stored).Relays
+	if stored, known := e.Find(p.Message.Key); known {
+		i, limit = stored, e.Store().At(stored).Relays
 	}
 	c := f.countsOf(e, i).at(from, 0)
 	if c.accepted >= limit {
@@ -154,6 +159,7 @@ func (f *flood) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
 	f.relay(e, i, from, e.AcceptCopy(from, p))
 }
 
+// Prefetch reads the counters, so that the simulator can load them in advance.
 func (f *flood) Prefetch() int {
 	if len(f.first.counts) == 0 {
 		return 0

@@ -3,6 +3,7 @@ package flood
 import (
 	"testing"
 
+	"gossip/internal/plugin/protocol/dedup"
 	"gossip/internal/test/gossiptest"
 )
 
@@ -20,7 +21,7 @@ func floodFromALeaf(t *testing.T) {
 }
 
 func dedupWithALinkDownAndUp(t *testing.T) {
-	net := gossiptest.NewScript(t, Dedup, "", gossiptest.Triangle())
+	net := gossiptest.NewScript(t, gossiptest.Row(dedup.Protocol), "", gossiptest.Triangle())
 	net.Note("link 2-3 goes down, and 1 publishes")
 	net.SetLink(2, 3, false)
 	net.Publish(1, "first", 1)

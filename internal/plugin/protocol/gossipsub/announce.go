@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // messageCache lists the messages that a node announces and serves, ascending by position. The specification
@@ -12,10 +12,10 @@ import (
 type messageCache []cachedMessage
 
 type cachedMessage struct {
-	position   int             // in the store
-	beat       int             // heartbeats before it arrived
-	requesters []gossip.NodeID // one entry for each IWANT that was answered
-	deliverers []gossip.NodeID // peers that got credit for it; only with scoring
+	position   int               // in the store
+	beat       int               // heartbeats before it arrived
+	requesters []protocol.NodeID // one entry for each IWANT that was answered
+	deliverers []protocol.NodeID // peers that got credit for it; only with scoring
 }
 
 // add returns the new entry, which is valid until the cache changes.
@@ -35,16 +35,16 @@ func (c messageCache) find(position int) *cachedMessage {
 }
 
 // recent returns the messages that arrived after a heartbeat, by topic.
-func (c messageCache) recent(e *gossip.Env, after int) (byTopic map[string][]gossip.Notice) {
+func (c messageCache) recent(e protocol.Env, after int) (byTopic map[string][]protocol.Notice) {
 	for _, cached := range c {
 		if cached.beat <= after {
 			continue
 		}
 		if byTopic == nil {
-			byTopic = make(map[string][]gossip.Notice)
+			byTopic = make(map[string][]protocol.Notice)
 		}
-		m := e.Record(cached.position).Message
-		byTopic[m.Topic] = append(byTopic[m.Topic], gossip.Notice{Key: m.Key})
+		m := e.Message(cached.position)
+		byTopic[m.Topic] = append(byTopic[m.Topic], protocol.Notice{Key: m.Key})
 	}
 	return byTopic
 }
@@ -53,34 +53,34 @@ func (c *messageCache) dropUntil(beat int) {
 	*c = slices.DeleteFunc(*c, func(m cachedMessage) bool { return m.beat <= beat })
 }
 
-func (c *messageCache) dropForgotten(store *gossip.Store) {
-	*c = slices.DeleteFunc(*c, func(m cachedMessage) bool { return !store.Has(m.position) })
+func (c *messageCache) dropForgotten(e protocol.Env) {
+	*c = slices.DeleteFunc(*c, func(m cachedMessage) bool { return !e.Has(m.position) })
 }
 
 // announce sends IHAVE to some subscribers outside the mesh. If there are too many messages, each gets another
 // random part of them.
-func (r *router) announce(e *gossip.Env, m *mesh, recent []gossip.Notice) {
+func (r *router) announce(e protocol.Env, m *mesh, recent []protocol.Notice) {
 	if len(recent) == 0 {
 		return
 	}
-	outside := r.candidates(e, m.topic, func(id gossip.NodeID) bool { return !m.has(id) })
+	outside := r.candidates(e, m.topic, func(id protocol.NodeID) bool { return !m.has(id) })
 	for _, peer := range draw(e, outside, max(r.cfg.dLazy, int(r.cfg.gossipFactor*float64(len(outside))))) {
 		notices := recent
 		if len(recent) > r.cfg.maxIHave {
 			notices = slices.Clone(draw(e, recent, r.cfg.maxIHave))
 		}
-		e.SendNotices(peer, IHave, notices)
+		e.Send(peer, protocol.Packet{Kind: IHave, Notices: notices})
 		r.announced += len(notices)
 	}
 }
 
 // receiveIHave requests all that the node lacks, even if it has asked another peer for it: that one may not
 // answer.
-func (r *router) receiveIHave(e *gossip.Env, from gossip.NodeID, notices []gossip.Notice) {
-	var lacking []gossip.Notice
+func (r *router) receiveIHave(e protocol.Env, from protocol.NodeID, notices []protocol.Notice) {
+	var lacking []protocol.Notice
 	for _, n := range notices {
-		if _, has := e.Store().Find(n.Key); !has && !r.unwanted.validates(n.Key) && !e.Declines(n.Key) {
-			lacking = append(lacking, gossip.Notice{Key: n.Key})
+		if _, has := e.Find(n.Key); !has && !r.unwanted.validates(n.Key) && !e.Declines(n.Key) {
+			lacking = append(lacking, protocol.Notice{Key: n.Key})
 		}
 	}
 	if len(lacking) == 0 {
@@ -91,25 +91,25 @@ func (r *router) receiveIHave(e *gossip.Env, from gossip.NodeID, notices []gossi
 		lacking = draw(e, lacking, allowed)
 	}
 	if len(lacking) > 0 {
-		e.SendNotices(from, IWant, lacking)
+		e.Send(from, protocol.Packet{Kind: IWant, Notices: lacking})
 		p.requested, r.requested = p.requested+len(lacking), r.requested+len(lacking)
 	}
 }
 
-func (r *router) receiveIWant(e *gossip.Env, from gossip.NodeID, notices []gossip.Notice) {
+func (r *router) receiveIWant(e protocol.Env, from protocol.NodeID, notices []protocol.Notice) {
 	for _, n := range notices {
-		i, has := e.Store().Find(n.Key)
+		i, has := e.Find(n.Key)
 		if !has {
 			continue
 		}
 		if cached := r.cache.find(i); cached != nil && cached.servedTo(from) < r.cfg.retransmissions {
 			cached.requesters = append(cached.requesters, from)
-			e.Send(from, e.Relay(i))
+			e.Relay(from, i)
 		}
 	}
 }
 
-func (m *cachedMessage) servedTo(peer gossip.NodeID) (times int) {
+func (m *cachedMessage) servedTo(peer protocol.NodeID) (times int) {
 	for _, requester := range m.requesters {
 		if requester == peer {
 			times++

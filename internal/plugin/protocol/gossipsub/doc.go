@@ -9,7 +9,7 @@
 //   - announce.go has IHAVE and IWANT, and unwanted.go has IDONTWANT.
 //   - subscriptions.go tells peers the topics of the node.
 //   - score.go rates peers by the messages that they deliver.
-//   - notes.go says where a run differs from the library.
+//   - params.go declares the protocol, with its name and parameters.
 //
 // The specification is at https://github.com/libp2p/specs/tree/master/pubsub/gossipsub. Where it leaves a choice,
 // or where go-libp2p-pubsub differs from it, this package does what that library does.

@@ -2,21 +2,22 @@ package gossipsub
 
 import (
 	"slices"
+	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // router is GossipSub at one node.
 type router struct {
-	gossip.Base
+	protocol.Base
 	cfg       *config
-	meshes    []*mesh                      // ascending by topic; the first is that of messages without one
-	peers     map[gossip.NodeID]*peerState // only peers of which there is something to remember
-	version   int64                        // of the node's topics, see topicList; 0 if it never had one
+	meshes    []*mesh                        // ascending by topic; the first is that of messages without one
+	peers     map[protocol.NodeID]*peerState // only peers of which there is something to remember
+	version   int64                          // of the node's topics, see topicList; 0 if it never had one
 	cache     messageCache
 	unwanted  unwanted
 	scores    scores
-	heartbeat gossip.Alarm
+	heartbeat protocol.Alarm
 	beats     int // heartbeats so far
 
 	announced, requested int // IDs, for the metrics
@@ -36,11 +37,11 @@ func newRouter(cfg *config) *router {
 	return &router{cfg: cfg, meshes: []*mesh{{isJoined: true}}, scores: scores{cfg: cfg.score}}
 }
 
-func (r *router) peer(id gossip.NodeID) *peerState {
+func (r *router) peer(id protocol.NodeID) *peerState {
 	p := r.peers[id]
 	if p == nil {
 		if r.peers == nil {
-			r.peers = make(map[gossip.NodeID]*peerState)
+			r.peers = make(map[protocol.NodeID]*peerState)
 		}
 		p = new(peerState)
 		r.peers[id] = p
@@ -48,7 +49,7 @@ func (r *router) peer(id gossip.NodeID) *peerState {
 	return p
 }
 
-func (r *router) Start(e *gossip.Env) {
+func (r *router) Start(e protocol.Env) {
 	for _, topic := range e.Topics() {
 		r.ensureMesh(topic).isJoined = true
 	}
@@ -56,12 +57,12 @@ func (r *router) Start(e *gossip.Env) {
 		r.topicsChanged(e)
 	}
 	r.scores.decayedAt = e.Now()
-	r.heartbeat.Set(e, timerHeartbeat, e.Within(r.cfg.heartbeat))
+	r.heartbeat.Set(e, timerHeartbeat, e.Now()+1+time.Duration(e.Rand().Int64N(int64(r.cfg.heartbeat))))
 }
 
-func (r *router) Published(e *gossip.Env, i int) {
+func (r *router) publish(e protocol.Env, i int) {
 	r.cache.add(i, r.beats)
-	m := r.ensureMesh(e.Record(i).Message.Topic)
+	m := r.ensureMesh(e.Message(i).Topic)
 	if !m.isJoined {
 		m.publishedAt = e.Now()
 		r.fillFanout(e, m)
@@ -69,56 +70,59 @@ func (r *router) Published(e *gossip.Env, i int) {
 	r.fillEarly(e, m)
 	receivers := m.peers
 	if r.cfg.floodPublish {
-		receivers = r.candidates(e, m.topic, func(gossip.NodeID) bool { return true })
+		receivers = r.candidates(e, m.topic, func(protocol.NodeID) bool { return true })
 	}
 	r.forward(e, i, receivers, 0)
 }
 
-func (r *router) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
-	r.scores.decay(e.Now())
+func (r *router) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet) {
+	r.scores.decay(e)
 	switch p.Kind {
-	case gossip.Relay:
-		r.receiveMessage(e, from, p)
 	case Topics:
-		r.receiveTopics(e, from, p.Control.Body.(*topicList))
+		r.receiveTopics(e, from, p.Body.(*topicList))
 	case Graft:
-		r.receiveGraft(e, from, string(p.Control.Body.(graft)))
+		r.receiveGraft(e, from, string(p.Body.(graft)))
 	case Prune:
-		r.receivePrune(e, from, p.Control.Body.(prune))
+		r.receivePrune(e, from, p.Body.(prune))
 	case IHave:
-		r.receiveIHave(e, from, p.Control.Notices)
+		r.receiveIHave(e, from, p.Notices)
 	case IWant:
-		r.receiveIWant(e, from, p.Control.Notices)
+		r.receiveIWant(e, from, p.Notices)
 	case IDontWant:
-		r.receiveIDontWant(e, from, p.Control.Notices)
+		r.receiveIDontWant(e, from, p.Notices)
 	}
 }
 
-func (r *router) receiveMessage(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
-	i, isNew := e.Accept(from, p)
-	m := r.joinedMesh(p.Message.Topic)
-	if m == nil {
-		return // a copy of a message from before the node unsubscribed
-	}
-	if !isNew {
-		r.noteDuplicate(e, from, i)
+func (r *router) Delivered(e protocol.Env, from protocol.NodeID, i int) {
+	if from == 0 {
+		r.publish(e, i)
 		return
 	}
-	if !r.unwanted.endValidation(p.Message.Key) {
-		r.sendIDontWant(e, from, m, p.Message)
+	r.scores.decay(e)
+	message := e.Message(i)
+	m := r.joinedMesh(message.Topic)
+	if m == nil {
+		return // the node has not started yet
+	}
+	if !r.unwanted.endValidation(message.Key) {
+		r.sendIDontWant(e, from, m, message)
 	}
 	r.scores.firstDelivery(from, m.topic)
 	if cached := r.cache.add(i, r.beats); r.scores.cfg != nil {
-		cached.deliverers = []gossip.NodeID{from}
+		cached.deliverers = []protocol.NodeID{from}
 	}
 	r.fillEarly(e, m)
 	r.forward(e, i, m.peers, from)
 }
 
-// noteDuplicate gives a peer credit for a timely copy of the message at position i, once.
-func (r *router) noteDuplicate(e *gossip.Env, from gossip.NodeID, i int) {
-	record := e.Record(i)
-	if r.scores.cfg == nil || e.Now()-record.Arrivals[0].At > r.scores.cfg.window {
+// Duplicate gives a peer credit for a timely copy of the message at position i, once.
+func (r *router) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
+	if r.scores.cfg == nil {
+		return
+	}
+	r.scores.decay(e)
+	topic := e.Message(i).Topic
+	if r.joinedMesh(topic) == nil || e.Now()-e.DeliveredAt(i) > r.scores.cfg.window {
 		return
 	}
 	if cached := r.cache.find(i); cached != nil {
@@ -127,46 +131,44 @@ func (r *router) noteDuplicate(e *gossip.Env, from gossip.NodeID, i int) {
 		}
 		cached.deliverers = append(cached.deliverers, from)
 	}
-	r.scores.timelyCopy(from, record.Message.Topic)
+	r.scores.timelyCopy(from, topic)
 }
 
 // forward sends the message at position i to some peers, except to those that are known to have it.
-func (r *router) forward(e *gossip.Env, i int, peers []gossip.NodeID, from gossip.NodeID) {
-	p := e.Relay(i)
+func (r *router) forward(e protocol.Env, i int, peers []protocol.NodeID, from protocol.NodeID) {
+	key := e.Message(i).Key
 	for _, peer := range peers {
-		if peer != from && peer != p.Message.Origin && !r.unwanted.has(peer, p.Message.Key) {
-			e.Send(peer, p)
+		if peer != from && peer != key.Origin && !r.unwanted.has(peer, key) {
+			e.Relay(peer, i)
 		}
 	}
 }
 
 // Repaired gets the messages of an origin that has left or crashed. Peers may have most of them, so they are
 // only announced.
-func (r *router) Repaired(_ *gossip.Env, i int) bool {
+func (r *router) Repaired(_ protocol.Env, i int) bool {
 	r.cache.add(i, r.beats)
 	return true
 }
 
-func (r *router) Forgot(e *gossip.Env) { r.cache.dropForgotten(e.Store()) }
+func (r *router) Forgot(e protocol.Env) { r.cache.dropForgotten(e) }
 
 // LinkChanged takes the peer out of all meshes in any case: the peer does the same, or has restarted. Its
 // backoffs and its counters stay, so that it gains little from a new link.
-func (r *router) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
+func (r *router) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	for _, m := range r.meshes {
 		r.remove(e, m, peer)
 	}
 	r.scores.disconnected(peer)
 	p := r.peer(peer)
-	p.isDown, p.confirmed = change == gossip.WentDown, 0
-	if change == gossip.WentDown {
+	p.isDown, p.confirmed = change == protocol.WentDown, 0
+	if change == protocol.WentDown {
 		p.topics, p.version = nil, 0
 	}
-	if change == gossip.WentUp && r.version > 0 {
+	if change == protocol.WentUp && r.version > 0 {
 		r.sendTopics(e, peer)
 	}
 }
 
 // Active stays true while the node answers IWANT, so that a simulation waits for the last requests.
 func (r *router) Active() bool { return len(r.cache) > 0 }
-
-func (r *router) Prefetch() int { return len(r.meshes[0].peers) }

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
-const timerHeartbeat gossip.Timer = 0
+const timerHeartbeat protocol.Timer = 0
 
 // As in go-libp2p-pubsub, a node grafts a pruned peer only after a clean-up has dropped its backoff.
 const (
@@ -17,7 +17,7 @@ const (
 	backoffSlack = 2 * time.Second // the peer's backoff may have begun later
 )
 
-func (r *router) TimerFired(e *gossip.Env, _ gossip.Timer) {
+func (r *router) TimerFired(e protocol.Env, _ protocol.Timer) {
 	if !r.heartbeat.Due(e) {
 		return
 	}
@@ -25,7 +25,7 @@ func (r *router) TimerFired(e *gossip.Env, _ gossip.Timer) {
 	if (r.beats+1)%cleanUpEvery == 0 {
 		r.cleanUp(e)
 	}
-	r.scores.decay(e.Now())
+	r.scores.decay(e)
 	r.repeatTopics(e)
 	recent := r.cache.recent(e, r.beats-r.cfg.cacheGossip)
 	for _, m := range r.meshes {
@@ -48,14 +48,14 @@ func (r *router) TimerFired(e *gossip.Env, _ gossip.Timer) {
 	}
 }
 
-func (r *router) hasFanout(e *gossip.Env, m *mesh) bool {
+func (r *router) hasFanout(e protocol.Env, m *mesh) bool {
 	return m.publishedAt > 0 && e.Now() < m.publishedAt+r.cfg.fanoutTTL
 }
 
 // maintain corrects the size of a mesh, and the number of its outbound peers.
-func (r *router) maintain(e *gossip.Env, m *mesh) {
+func (r *router) maintain(e protocol.Env, m *mesh) {
 	for k := len(m.peers) - 1; k >= 0; k-- {
-		if peer := m.peers[k]; r.scores.of(peer, e.Now()) < 0 {
+		if peer := m.peers[k]; r.scores.of(peer) < 0 {
 			r.prune(e, m, peer, r.cfg.pruneBackoff)
 		}
 	}
@@ -66,19 +66,19 @@ func (r *router) maintain(e *gossip.Env, m *mesh) {
 		r.reduce(e, m)
 	}
 	if lacking := r.cfg.dOut - countOutbound(e, m.peers); lacking > 0 && len(m.peers) >= r.cfg.dLow {
-		fits := func(id gossip.NodeID) bool { return e.Dialed(id) && r.mayGraft(e, m, id) }
+		fits := func(id protocol.NodeID) bool { return e.Dialed(id) && r.mayGraft(e, m, id) }
 		for _, peer := range draw(e, r.candidates(e, m.topic, fits), lacking) {
 			r.graft(e, m, peer)
 		}
 	}
 }
 
-// IsGrafting implements gossip.MeshKeeper: a peer may lack the node's topics, or the next heartbeat would graft one.
-func (r *router) IsGrafting(e *gossip.Env) bool {
-	isUntold := func(id gossip.NodeID) bool { return r.peers[id] != nil && r.peers[id].confirmed != r.version }
+// IsSettling implements protocol.Settler: a peer may lack the node's topics, or the next heartbeat would graft one.
+func (r *router) IsSettling(e protocol.Env) bool {
+	isUntold := func(id protocol.NodeID) bool { return r.peers[id] != nil && r.peers[id].confirmed != r.version }
 	return len(r.candidates(e, "", isUntold)) > 0 || slices.ContainsFunc(r.meshes, func(m *mesh) bool {
 		isSmall, lacksOutbound := len(m.peers) < r.cfg.dLow, countOutbound(e, m.peers) < r.cfg.dOut
-		isWanted := func(id gossip.NodeID) bool {
+		isWanted := func(id protocol.NodeID) bool {
 			return (isSmall || lacksOutbound && e.Dialed(id)) && r.mayGraft(e, m, id)
 		}
 		return m.isJoined && len(r.candidates(e, m.topic, isWanted)) > 0
@@ -87,10 +87,10 @@ func (r *router) IsGrafting(e *gossip.Env) bool {
 
 // reduce prunes all but d peers. Those with the d_score best scores stay, and others at random. Outbound peers
 // take the places of the last ones until d_out of them stay.
-func (r *router) reduce(e *gossip.Env, m *mesh) {
+func (r *router) reduce(e protocol.Env, m *mesh) {
 	peers := draw(e, slices.Clone(m.peers), len(m.peers))
-	slices.SortStableFunc(peers, func(a, b gossip.NodeID) int {
-		return cmp.Compare(r.scores.of(b, e.Now()), r.scores.of(a, e.Now()))
+	slices.SortStableFunc(peers, func(a, b protocol.NodeID) int {
+		return cmp.Compare(r.scores.of(b), r.scores.of(a))
 	})
 	draw(e, peers[r.cfg.dScore:], len(peers))
 	kept, surplus := peers[:r.cfg.d], peers[r.cfg.d:]
@@ -104,7 +104,7 @@ func (r *router) reduce(e *gossip.Env, m *mesh) {
 	}
 }
 
-func countOutbound(e *gossip.Env, peers []gossip.NodeID) (count int) {
+func countOutbound(e protocol.Env, peers []protocol.NodeID) (count int) {
 	for _, peer := range peers {
 		if e.Dialed(peer) {
 			count++
@@ -114,18 +114,19 @@ func countOutbound(e *gossip.Env, peers []gossip.NodeID) (count int) {
 }
 
 // cleanUp drops backoffs that have ended, topics that the node no longer uses, and the state of former peers.
-func (r *router) cleanUp(e *gossip.Env) {
+func (r *router) cleanUp(e protocol.Env) {
 	r.meshes = slices.DeleteFunc(r.meshes, func(m *mesh) bool {
-		maps.DeleteFunc(m.backoffs, func(_ gossip.NodeID, until time.Duration) bool {
+		maps.DeleteFunc(m.backoffs, func(_ protocol.NodeID, until time.Duration) bool {
 			return e.Now() > until+backoffSlack
 		})
 		return !m.isJoined && !r.hasFanout(e, m) && len(m.backoffs) == 0
 	})
 	if len(r.peers) > 0 {
-		current := gossip.PeerIDs(e.Peers())
-		maps.DeleteFunc(r.peers, func(id gossip.NodeID, _ *peerState) bool {
-			_, isPeer := slices.BinarySearch(current, int(id))
-			return !isPeer
-		})
+		peers := e.Peers()
+		isPeer := make(map[protocol.NodeID]bool, peers.Len())
+		for k := range peers.Len() {
+			isPeer[peers.At(k)] = true
+		}
+		maps.DeleteFunc(r.peers, func(id protocol.NodeID, _ *peerState) bool { return !isPeer[id] })
 	}
 }

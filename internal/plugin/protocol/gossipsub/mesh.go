@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // mesh is the state of one topic at a node.
@@ -14,9 +14,9 @@ type mesh struct {
 	isJoined bool // the node subscribes
 	// peers get the messages of the topic. If the node does not subscribe they are the specification's fanout:
 	// they get only its own messages, and do not know that they were chosen.
-	peers       []gossip.NodeID
-	publishedAt time.Duration                   // when the node last published without subscribing
-	backoffs    map[gossip.NodeID]time.Duration // when each ends
+	peers       []protocol.NodeID
+	publishedAt time.Duration                     // when the node last published without subscribing
+	backoffs    map[protocol.NodeID]time.Duration // when each ends
 }
 
 func (r *router) findMesh(topic string) (at int, found bool) {
@@ -41,25 +41,25 @@ func (r *router) joinedMesh(topic string) *mesh {
 	return nil
 }
 
-// SplitPeers implements gossip.PeerSplitter.
-func (r *router) SplitPeers(topic string) (listed []gossip.NodeID, areEager bool) {
+// SplitPeers implements protocol.Splitter.
+func (r *router) SplitPeers(topic string) (listed []protocol.NodeID, areEager bool) {
 	if at, found := r.findMesh(topic); found {
 		return r.meshes[at].peers, true
 	}
 	return nil, true
 }
 
-func (m *mesh) has(peer gossip.NodeID) bool { return slices.Contains(m.peers, peer) }
+func (m *mesh) has(peer protocol.NodeID) bool { return slices.Contains(m.peers, peer) }
 
-func (m *mesh) backOff(peer gossip.NodeID, until time.Duration) {
+func (m *mesh) backOff(peer protocol.NodeID, until time.Duration) {
 	if m.backoffs == nil {
-		m.backoffs = make(map[gossip.NodeID]time.Duration)
+		m.backoffs = make(map[protocol.NodeID]time.Duration)
 	}
 	m.backoffs[peer] = max(m.backoffs[peer], until)
 }
 
 // join starts a mesh, at first with the peers to which the node has published.
-func (r *router) join(e *gossip.Env, m *mesh) {
+func (r *router) join(e protocol.Env, m *mesh) {
 	fanout := m.peers
 	m.isJoined, m.peers = true, nil
 	for _, peer := range fanout {
@@ -70,65 +70,65 @@ func (r *router) join(e *gossip.Env, m *mesh) {
 	r.fill(e, m)
 }
 
-func (r *router) leave(e *gossip.Env, m *mesh) {
+func (r *router) leave(e protocol.Env, m *mesh) {
 	for _, peer := range slices.Clone(m.peers) {
 		r.prune(e, m, peer, r.cfg.unsubscribeBackoff)
 	}
 	m.isJoined = false
 }
 
-func (r *router) mayGraft(e *gossip.Env, m *mesh, peer gossip.NodeID) bool {
+func (r *router) mayGraft(e protocol.Env, m *mesh, peer protocol.NodeID) bool {
 	_, backsOff := m.backoffs[peer]
-	return !m.has(peer) && !backsOff && r.scores.of(peer, e.Now()) >= 0
+	return !m.has(peer) && !backsOff && r.scores.of(peer) >= 0
 }
 
 // fill grafts random peers until the mesh has d.
-func (r *router) fill(e *gossip.Env, m *mesh) {
-	candidates := r.candidates(e, m.topic, func(id gossip.NodeID) bool { return r.mayGraft(e, m, id) })
+func (r *router) fill(e protocol.Env, m *mesh) {
+	candidates := r.candidates(e, m.topic, func(id protocol.NodeID) bool { return r.mayGraft(e, m, id) })
 	for _, peer := range draw(e, candidates, r.cfg.d-len(m.peers)) {
 		r.graft(e, m, peer)
 	}
 }
 
 // fillEarly serves a node that gets a message before its first heartbeat, as in a network that has just started.
-func (r *router) fillEarly(e *gossip.Env, m *mesh) {
+func (r *router) fillEarly(e protocol.Env, m *mesh) {
 	if r.beats == 0 && m.isJoined && len(m.peers) < r.cfg.dLow {
 		r.fill(e, m)
 	}
 }
 
-func (r *router) fillFanout(e *gossip.Env, m *mesh) {
+func (r *router) fillFanout(e protocol.Env, m *mesh) {
 	if len(m.peers) < r.cfg.d {
-		candidates := r.candidates(e, m.topic, func(id gossip.NodeID) bool { return !m.has(id) })
+		candidates := r.candidates(e, m.topic, func(id protocol.NodeID) bool { return !m.has(id) })
 		m.peers = append(m.peers, draw(e, candidates, r.cfg.d-len(m.peers))...)
 	}
 }
 
-func (r *router) add(e *gossip.Env, m *mesh, peer gossip.NodeID) {
+func (r *router) add(e protocol.Env, m *mesh, peer protocol.NodeID) {
 	m.peers = append(m.peers, peer)
 	r.scores.grafted(peer, m.topic, e.Now())
 }
 
 // remove takes a peer out of a mesh, if it is in it, and sends nothing.
-func (r *router) remove(e *gossip.Env, m *mesh, peer gossip.NodeID) {
+func (r *router) remove(e protocol.Env, m *mesh, peer protocol.NodeID) {
 	if at := slices.Index(m.peers, peer); at >= 0 {
 		m.peers = slices.Delete(m.peers, at, at+1)
-		r.scores.pruned(peer, m.topic, e.Now())
+		r.scores.pruned(peer, m.topic)
 	}
 }
 
-func (r *router) graft(e *gossip.Env, m *mesh, peer gossip.NodeID) {
+func (r *router) graft(e protocol.Env, m *mesh, peer protocol.NodeID) {
 	r.add(e, m, peer)
-	e.SendBody(peer, Graft, graft(m.topic))
+	e.Send(peer, protocol.Packet{Kind: Graft, Body: graft(m.topic)})
 }
 
-func (r *router) prune(e *gossip.Env, m *mesh, peer gossip.NodeID, backoff time.Duration) {
+func (r *router) prune(e protocol.Env, m *mesh, peer protocol.NodeID, backoff time.Duration) {
 	r.remove(e, m, peer)
 	m.backOff(peer, e.Now()+backoff)
-	e.SendBody(peer, Prune, prune{m.topic, backoff.Truncate(time.Millisecond)})
+	e.Send(peer, protocol.Packet{Kind: Prune, Body: prune{m.topic, backoff.Truncate(time.Millisecond)}})
 }
 
-func (r *router) receiveGraft(e *gossip.Env, from gossip.NodeID, topic string) {
+func (r *router) receiveGraft(e protocol.Env, from protocol.NodeID, topic string) {
 	m := r.joinedMesh(topic)
 	if m == nil { // the peer has an old list, perhaps from before a restart
 		if r.version == 0 {
@@ -140,14 +140,14 @@ func (r *router) receiveGraft(e *gossip.Env, from gossip.NodeID, topic string) {
 	isFull := len(m.peers) >= r.cfg.dHigh && !e.Dialed(from)
 	switch {
 	case m.has(from):
-	case isFull, e.Now() < m.backoffs[from], r.scores.of(from, e.Now()) < 0:
+	case isFull, e.Now() < m.backoffs[from], r.scores.of(from) < 0:
 		r.prune(e, m, from, r.cfg.pruneBackoff)
 	default:
 		r.add(e, m, from)
 	}
 }
 
-func (r *router) receivePrune(e *gossip.Env, from gossip.NodeID, p prune) {
+func (r *router) receivePrune(e protocol.Env, from protocol.NodeID, p prune) {
 	if m := r.joinedMesh(p.topic); m != nil {
 		r.remove(e, m, from)
 		m.backOff(from, e.Now()+p.backoff)

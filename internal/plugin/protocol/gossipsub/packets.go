@@ -7,44 +7,42 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // The packets of GossipSub. Notices have the value 0.
 var (
 	// Topics lists the subscriptions of the sender, and confirms those of the receiver.
-	Topics = &gossip.PacketKind{
-		Name: "topics", Verb: "/GSTOPICS", Term: "SUBSCRIBE", Content: gossip.BodyContent, Parse: parseTopics,
-	}
+	Topics = &protocol.Kind{Name: "topics", Verb: "/GSTOPICS", Label: "SUBSCRIBE", Body: &topicList{}}
 	// Graft says that the sender has added the receiver to a mesh.
-	Graft = &gossip.PacketKind{
-		Name: "mesh_graft", Verb: "/GSGRAFT", Term: "GRAFT", Content: gossip.BodyContent, Parse: parseGraft,
-	}
+	Graft = &protocol.Kind{Name: "mesh_graft", Verb: "/GSGRAFT", Label: "GRAFT", Body: graft("")}
 	// Prune says that the sender has removed the receiver from a mesh, or refuses its Graft.
-	Prune = &gossip.PacketKind{
-		Name: "mesh_prune", Verb: "/GSPRUNE", Term: "PRUNE", Content: gossip.BodyContent, Parse: parsePrune,
-	}
+	Prune = &protocol.Kind{Name: "mesh_prune", Verb: "/GSPRUNE", Label: "PRUNE", Body: prune{}}
 	// IHave announces recent messages.
-	IHave = &gossip.PacketKind{
-		Name: "ihave", Verb: "/GSIHAVE", Term: "IHAVE", Content: gossip.NoticesContent, Announces: true,
+	IHave = &protocol.Kind{
+		Name: "ihave", Verb: "/GSIHAVE", Label: "IHAVE", Notices: true, Role: protocol.Announcement,
 	}
 	// IWant requests announced messages.
-	IWant = &gossip.PacketKind{
-		Name: "iwant", Verb: "/GSIWANT", Term: "IWANT", Content: gossip.NoticesContent, Requests: true,
-	}
+	IWant = &protocol.Kind{Name: "iwant", Verb: "/GSIWANT", Label: "IWANT", Notices: true, Role: protocol.Request}
 	// IDontWant asks the receiver not to send messages that the sender has.
-	IDontWant = &gossip.PacketKind{
-		Name: "idontwant", Verb: "/GSIDONTWANT", Term: "IDONTWANT", Content: gossip.NoticesContent, Urgent: true,
-	}
+	IDontWant = &protocol.Kind{Name: "idontwant", Verb: "/GSIDONTWANT", Label: "IDONTWANT", Notices: true, Urgent: true}
 )
 
 // graft is the body of a Graft: the topic, which is empty for messages without one.
 type graft string
 
-func (g graft) Append(b []byte) []byte { return append(b, g...) }
+func (g graft) AppendText(b []byte) ([]byte, error) { return append(b, g...), nil }
 
-func parseGraft(text []byte) (gossip.Body, error) {
-	return graft(text), gossip.CheckOptionalTopic(string(text))
+func (g *graft) UnmarshalText(text []byte) error {
+	*g = graft(text)
+	return checkOptionalTopic(string(text))
+}
+
+func checkOptionalTopic(topic string) error {
+	if topic == "" {
+		return nil
+	}
+	return protocol.CheckTopics(topic)
 }
 
 // prune is the body of a Prune: "<backoff in ms> <topic>", or only the backoff.
@@ -56,21 +54,22 @@ type prune struct {
 // maxBackoff is the longest backoff that a peer can ask for, and the bound of the parameters.
 const maxBackoff = time.Hour
 
-func (p prune) Append(b []byte) []byte {
+func (p prune) AppendText(b []byte) ([]byte, error) {
 	b = strconv.AppendInt(b, p.backoff.Milliseconds(), 10)
 	if p.topic != "" {
 		b = append(append(b, ' '), p.topic...)
 	}
-	return b
+	return b, nil
 }
 
-func parsePrune(text []byte) (gossip.Body, error) {
+func (p *prune) UnmarshalText(text []byte) error {
 	digits, topic, _ := strings.Cut(string(text), " ")
 	ms, err := strconv.ParseInt(digits, 10, 64)
 	if err != nil || ms < 0 || ms > maxBackoff.Milliseconds() {
-		return nil, fmt.Errorf("expected a backoff of 0 to %d ms, and then the topic", maxBackoff.Milliseconds())
+		return fmt.Errorf("expected a backoff of 0 to %d ms, and then the topic", maxBackoff.Milliseconds())
 	}
-	return prune{topic, time.Duration(ms) * time.Millisecond}, gossip.CheckOptionalTopic(topic)
+	*p = prune{topic, time.Duration(ms) * time.Millisecond}
+	return checkOptionalTopic(topic)
 }
 
 // topicList is the body of a Topics packet: "<version> <confirmed> <topic> <topic>…".
@@ -80,28 +79,28 @@ type topicList struct {
 	topics    []string // ascending
 }
 
-func (l *topicList) Append(b []byte) []byte {
+func (l *topicList) AppendText(b []byte) ([]byte, error) {
 	b = strconv.AppendInt(b, l.version, 10)
 	b = strconv.AppendInt(append(b, ' '), l.confirmed, 10)
 	for _, topic := range l.topics {
 		b = append(append(b, ' '), topic...)
 	}
-	return b
+	return b, nil
 }
 
 var errTopicList = errors.New("expected a version, the confirmed version, and then the topics")
 
-func parseTopics(text []byte) (gossip.Body, error) {
-	const numbers = 2
-	words := strings.SplitN(string(text), " ", numbers+gossip.MaxTopics) // CheckTopic refuses a longer rest
+func (l *topicList) UnmarshalText(text []byte) error {
+	const numbers, maxWords = 2, 4096
+	words := strings.SplitN(string(text), " ", maxWords) // CheckTopics refuses so many
 	if len(words) < numbers {
-		return nil, errTopicList
+		return errTopicList
 	}
 	version, err := strconv.ParseInt(words[0], 10, 64)
 	confirmed, confirmedErr := strconv.ParseInt(words[1], 10, 64)
 	if err != nil || confirmedErr != nil || version < 0 || confirmed < 0 {
-		return nil, errTopicList
+		return errTopicList
 	}
-	topics := words[numbers:]
-	return &topicList{version, confirmed, topics}, gossip.CheckTopics(topics)
+	*l = topicList{version, confirmed, words[numbers:]}
+	return protocol.CheckTopics(l.topics...)
 }

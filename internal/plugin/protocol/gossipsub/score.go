@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 type scoreConfig struct {
@@ -24,7 +24,7 @@ const decayToZero = 0.01
 // Without a config, all scores are 0.
 type scores struct {
 	cfg       *scoreConfig
-	byPeer    map[gossip.NodeID][]counters
+	byPeer    map[protocol.NodeID][]counters
 	decayedAt time.Duration
 }
 
@@ -39,15 +39,15 @@ type counters struct {
 	graftedAt time.Duration
 }
 
-func (s *scores) of(peer gossip.NodeID, now time.Duration) (score float64) {
+func (s *scores) of(peer protocol.NodeID) (score float64) {
 	for _, c := range s.byPeer[peer] {
-		score += c.first - s.deficitPenalty(&c, now) - c.failure
+		score += c.first - s.deficitPenalty(&c) - c.failure
 	}
 	return score
 }
 
 // deficitPenalty is P3: the square of what a peer's count of timely copies lacks.
-func (s *scores) deficitPenalty(c *counters, now time.Duration) float64 {
+func (s *scores) deficitPenalty(c *counters) float64 {
 	if !c.isActive {
 		return 0
 	}
@@ -56,7 +56,7 @@ func (s *scores) deficitPenalty(c *counters, now time.Duration) float64 {
 }
 
 // counters returns nil without scoring.
-func (s *scores) counters(peer gossip.NodeID, topic string) *counters {
+func (s *scores) counters(peer protocol.NodeID, topic string) *counters {
 	if s.cfg == nil {
 		return nil
 	}
@@ -64,7 +64,7 @@ func (s *scores) counters(peer gossip.NodeID, topic string) *counters {
 	at := slices.IndexFunc(all, func(c counters) bool { return c.topic == topic })
 	if at < 0 {
 		if s.byPeer == nil {
-			s.byPeer = make(map[gossip.NodeID][]counters)
+			s.byPeer = make(map[protocol.NodeID][]counters)
 		}
 		at, all = len(all), append(all, counters{topic: topic})
 		s.byPeer[peer] = all
@@ -72,34 +72,34 @@ func (s *scores) counters(peer gossip.NodeID, topic string) *counters {
 	return &all[at]
 }
 
-func (s *scores) firstDelivery(peer gossip.NodeID, topic string) {
+func (s *scores) firstDelivery(peer protocol.NodeID, topic string) {
 	if c := s.counters(peer, topic); c != nil {
 		c.first = min(c.first+1, s.cfg.firstCap)
 		s.timelyCopy(peer, topic)
 	}
 }
 
-func (s *scores) timelyCopy(peer gossip.NodeID, topic string) {
+func (s *scores) timelyCopy(peer protocol.NodeID, topic string) {
 	if c := s.counters(peer, topic); c != nil && c.inMesh {
 		c.timely = min(c.timely+1, s.cfg.timelyCap)
 	}
 }
 
-func (s *scores) grafted(peer gossip.NodeID, topic string, now time.Duration) {
+func (s *scores) grafted(peer protocol.NodeID, topic string, now time.Duration) {
 	if c := s.counters(peer, topic); c != nil {
 		c.inMesh, c.isActive, c.graftedAt = true, false, now
 	}
 }
 
-func (s *scores) pruned(peer gossip.NodeID, topic string, now time.Duration) {
+func (s *scores) pruned(peer protocol.NodeID, topic string) {
 	if c := s.counters(peer, topic); c != nil && c.inMesh {
-		c.failure += s.deficitPenalty(c, now)
+		c.failure += s.deficitPenalty(c)
 		c.inMesh = false
 	}
 }
 
 // disconnected ends P3 for a peer, so that its score decays to 0. The library drops the score some time later.
-func (s *scores) disconnected(peer gossip.NodeID) {
+func (s *scores) disconnected(peer protocol.NodeID) {
 	for i := range s.byPeer[peer] {
 		s.byPeer[peer][i].isActive = false
 	}
@@ -107,11 +107,11 @@ func (s *scores) disconnected(peer gossip.NodeID) {
 
 // decay shrinks the counters once for each decay interval that has passed, and drops those that say nothing.
 // The intervals count from the start of the node, and are independent of its heartbeats.
-func (s *scores) decay(now time.Duration) {
-	if s.cfg == nil || now-s.decayedAt < s.cfg.decayInterval {
+func (s *scores) decay(e protocol.Env) {
+	if s.cfg == nil || e.Now()-s.decayedAt < s.cfg.decayInterval {
 		return
 	}
-	intervals := (now - s.decayedAt) / s.cfg.decayInterval
+	intervals := (e.Now() - s.decayedAt) / s.cfg.decayInterval
 	s.decayedAt += intervals * s.cfg.decayInterval
 	for peer, all := range s.byPeer {
 		for i := range all {
@@ -123,7 +123,7 @@ func (s *scores) decay(now time.Duration) {
 		}
 		s.byPeer[peer] = slices.DeleteFunc(all, func(c counters) bool { return !c.inMesh && c.isZero() })
 	}
-	maps.DeleteFunc(s.byPeer, func(_ gossip.NodeID, all []counters) bool { return len(all) == 0 })
+	maps.DeleteFunc(s.byPeer, func(_ protocol.NodeID, all []counters) bool { return len(all) == 0 })
 }
 
 func (c counters) isZero() bool {

@@ -3,7 +3,7 @@ package gossipsub
 import (
 	"maps"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // Limits for IDONTWANT, those of go-libp2p-pubsub.
@@ -19,26 +19,26 @@ const maxValidating = 1 << 14
 // of heartbeats before an entry was added.
 type unwanted struct {
 	byPeers    map[peerMessage]int
-	validating map[gossip.Key]int // messages that have arrived here, and wait for the processing delay
+	validating map[protocol.Key]int // messages that have arrived here, and wait for the processing delay
 }
 
 type peerMessage struct {
-	peer gossip.NodeID
-	key  gossip.Key
+	peer protocol.NodeID
+	key  protocol.Key
 }
 
-func (u *unwanted) has(peer gossip.NodeID, key gossip.Key) bool {
+func (u *unwanted) has(peer protocol.NodeID, key protocol.Key) bool {
 	_, found := u.byPeers[peerMessage{peer, key}]
 	return found
 }
 
-func (u *unwanted) validates(key gossip.Key) bool {
+func (u *unwanted) validates(key protocol.Key) bool {
 	_, found := u.validating[key]
 	return found
 }
 
 // endValidation reports whether Preview has handled the message.
-func (u *unwanted) endValidation(key gossip.Key) bool {
+func (u *unwanted) endValidation(key protocol.Key) bool {
 	found := u.validates(key)
 	delete(u.validating, key)
 	return found
@@ -46,40 +46,39 @@ func (u *unwanted) endValidation(key gossip.Key) bool {
 
 func (u *unwanted) dropUntil(beat int) {
 	maps.DeleteFunc(u.byPeers, func(_ peerMessage, added int) bool { return added <= beat })
-	maps.DeleteFunc(u.validating, func(_ gossip.Key, added int) bool { return added <= beat })
+	maps.DeleteFunc(u.validating, func(_ protocol.Key, added int) bool { return added <= beat })
 }
 
-// Preview implements gossip.Previewer. IDONTWANT leaves before the message is validated, because the other
+// Preview implements protocol.Previewer. IDONTWANT leaves before the message is validated, because the other
 // copies are sent during that time.
-func (r *router) Preview(e *gossip.Env, from gossip.NodeID, message *gossip.Message) {
+func (r *router) Preview(e protocol.Env, from protocol.NodeID, message protocol.Message) {
 	u, m := &r.unwanted, r.joinedMesh(message.Topic)
 	if m == nil || u.validates(message.Key) || len(u.validating) >= maxValidating {
 		return
 	}
 	if u.validating == nil {
-		u.validating = make(map[gossip.Key]int)
+		u.validating = make(map[protocol.Key]int)
 	}
 	u.validating[message.Key] = r.beats
 	r.sendIDontWant(e, from, m, message)
 }
 
-func (r *router) sendIDontWant(e *gossip.Env, from gossip.NodeID, m *mesh, message *gossip.Message) {
+func (r *router) sendIDontWant(e protocol.Env, from protocol.NodeID, m *mesh, message protocol.Message) {
 	if r.cfg.largeFrom == 0 || len(message.Text) < r.cfg.largeFrom {
 		return
 	}
-	p := gossip.Packet{Kind: IDontWant, Control: &gossip.Control{Notices: []gossip.Notice{{Key: message.Key}}}}
 	for _, peer := range m.peers {
 		if peer != from {
-			e.Send(peer, p)
+			e.SendNotice(peer, IDontWant, protocol.Notice{Key: message.Key})
 		}
 	}
 }
 
 // receiveIDontWant ignores the messages that the node has: their copies are queued, and are not taken back.
-func (r *router) receiveIDontWant(e *gossip.Env, from gossip.NodeID, notices []gossip.Notice) {
+func (r *router) receiveIDontWant(e protocol.Env, from protocol.NodeID, notices []protocol.Notice) {
 	u := &r.unwanted
 	for _, n := range notices {
-		if _, has := e.Store().Find(n.Key); has {
+		if _, has := e.Find(n.Key); has {
 			continue
 		}
 		p := r.peer(from)

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // queue holds the transactions that the node has still to announce to one peer.
 type queue struct {
-	peer       gossip.NodeID
+	peer       protocol.NodeID
 	isOutbound bool
 	positions  []int // in the store, ascending; queues may share a list of one
 }
@@ -23,40 +23,37 @@ type queue struct {
 // because the time until the next firing does not depend on the time since the last one.
 type trickle struct {
 	at   time.Duration
-	peer gossip.NodeID // or allInbound
+	peer protocol.NodeID // or allInbound
 }
 
 // allInbound is the peer of the one timer that all inbound peers share.
-const allInbound gossip.NodeID = 0
+const allInbound protocol.NodeID = 0
 
 // announce tells the peers of the message at position i, except for those that are known to hold it. It sorts
 // the holders. A block or an urgent message does not wait for their timers.
-func (r *relay) announce(e *gossip.Env, i int, holders []gossip.NodeID) {
+func (r *relay) announce(e protocol.Env, i int, holders []protocol.NodeID) {
 	slices.Sort(holders)
-	m := e.Record(i).Message
-	notice := gossip.Notice{Key: m.Key, Value: r.cfg.typeOf(len(m.Text))}
+	m := e.Message(i)
+	notice := protocol.Notice{Key: m.Key, Value: r.cfg.typeOf(len(m.Text))}
 	position := []int{i}
-	var immediate *gossip.Control // all peers that are told at once share it
-	for k := range e.Peers().Len() {
-		peer := e.Peers().At(k)
+	peers := e.Peers()
+	for k := range peers.Len() {
+		peer := peers.At(k)
 		if _, holds := slices.BinarySearch(holders, peer); holds || r.down[peer] {
 			continue
 		}
 		if notice.Value == transaction && !m.IsUrgent && r.enqueue(e, peer, position) {
 			continue
 		}
-		if immediate == nil {
-			immediate = &gossip.Control{Notices: []gossip.Notice{notice}}
-		}
 		r.counts.idsSent++
-		e.Send(peer, gossip.Packet{Kind: Inv, Control: immediate})
+		e.SendNotice(peer, Inv, notice)
 	}
 	r.setAnnounceAlarm(e)
 }
 
 // enqueue makes a transaction wait for the timer of a peer. It returns false if that timer is turned off. The
 // position is a list of one, which an empty queue takes as it is.
-func (r *relay) enqueue(e *gossip.Env, peer gossip.NodeID, position []int) bool {
+func (r *relay) enqueue(e protocol.Env, peer protocol.NodeID, position []int) bool {
 	isOutbound := e.Dialed(peer)
 	if r.cfg.interval(isOutbound) == 0 {
 		return false
@@ -85,14 +82,14 @@ func (c *config) interval(isOutbound bool) time.Duration {
 	return c.inboundInterval
 }
 
-func (r *relay) findQueue(peer gossip.NodeID) (at int, found bool) {
-	return slices.BinarySearchFunc(r.queues, peer, func(q queue, peer gossip.NodeID) int {
+func (r *relay) findQueue(peer protocol.NodeID) (at int, found bool) {
+	return slices.BinarySearchFunc(r.queues, peer, func(q queue, peer protocol.NodeID) int {
 		return cmp.Compare(q.peer, peer)
 	})
 }
 
 // timerOf returns the peer of the trickle for which a queue waits.
-func (r *relay) timerOf(q *queue) gossip.NodeID {
+func (r *relay) timerOf(q *queue) protocol.NodeID {
 	if !q.isOutbound && r.cfg.sharesTimer {
 		return allInbound
 	}
@@ -100,7 +97,7 @@ func (r *relay) timerOf(q *queue) gossip.NodeID {
 }
 
 // startTimer starts the timer of a queue, unless that is the shared one and runs already.
-func (r *relay) startTimer(e *gossip.Env, q *queue) {
+func (r *relay) startTimer(e protocol.Env, q *queue) {
 	t := trickle{peer: r.timerOf(q)}
 	if t.peer == allInbound {
 		if r.sharedTimerRuns {
@@ -113,14 +110,14 @@ func (r *relay) startTimer(e *gossip.Env, q *queue) {
 	r.trickles = slices.Insert(r.trickles, at, t)
 }
 
-func (r *relay) setAnnounceAlarm(e *gossip.Env) {
+func (r *relay) setAnnounceAlarm(e protocol.Env) {
 	if len(r.trickles) > 0 {
 		r.announceAlarm.Advance(e, timerAnnounce, r.trickles[len(r.trickles)-1].at)
 	}
 }
 
 // announceDue sends the announcements of the timers that are due.
-func (r *relay) announceDue(e *gossip.Env) {
+func (r *relay) announceDue(e protocol.Env) {
 	for len(r.trickles) > 0 && r.trickles[len(r.trickles)-1].at <= e.Now() {
 		peer := r.trickles[len(r.trickles)-1].peer
 		r.trickles = r.trickles[:len(r.trickles)-1]
@@ -142,22 +139,22 @@ func (r *relay) announceDue(e *gossip.Env) {
 }
 
 // sendQueued announces the oldest transactions of a queue. As in Bitcoin Core, a long queue sends more of them.
-func (r *relay) sendQueued(e *gossip.Env, q *queue) {
+func (r *relay) sendQueued(e protocol.Env, q *queue) {
 	count := min(len(q.positions), r.cfg.maxIDs+len(q.positions)/1000*5, maxIDsPerPacket)
-	notices := make([]gossip.Notice, count)
+	notices := make([]protocol.Notice, count)
 	for k, i := range q.positions[:count] {
-		notices[k] = gossip.Notice{Key: e.Record(i).Message.Key, Value: transaction}
+		notices[k] = protocol.Notice{Key: e.Message(i).Key, Value: transaction}
 	}
 	r.queued -= count
 	r.counts.idsSent += int64(count)
-	e.SendNotices(q.peer, Inv, notices)
+	e.Send(q.peer, protocol.Packet{Kind: Inv, Notices: notices})
 	if q.positions = q.positions[count:]; len(q.positions) > 0 {
 		r.startTimer(e, q)
 	}
 }
 
 // skip takes the message at position i from the queue of a peer that turns out to hold it.
-func (r *relay) skip(peer gossip.NodeID, i int) {
+func (r *relay) skip(peer protocol.NodeID, i int) {
 	at, found := r.findQueue(peer)
 	if !found || !r.cfg.skipsKnown {
 		return
@@ -180,11 +177,11 @@ func (r *relay) clearQueue(q *queue) {
 	r.trickles = slices.DeleteFunc(r.trickles, func(t trickle) bool { return t.peer == q.peer })
 }
 
-func (r *relay) Forgot(e *gossip.Env) {
-	isForgotten := func(i int) bool { return !e.Store().Has(i) }
+func (r *relay) Forgot(e protocol.Env) {
+	isForgotten := func(i int) bool { return !e.Has(i) }
 	for at := range r.queues {
 		q := &r.queues[at]
-		if !slices.ContainsFunc(q.positions, e.Store().Has) {
+		if !slices.ContainsFunc(q.positions, e.Has) {
 			r.clearQueue(q)
 			continue
 		}

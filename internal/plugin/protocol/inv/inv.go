@@ -1,13 +1,15 @@
 package inv
 
-import "gossip/internal/core/gossip"
+import (
+	"gossip/protocol"
+)
 
 // The packets of the protocol. The value of a notice is the type of its message.
 var (
 	// Inv announces messages that the sender has.
-	Inv = &gossip.PacketKind{Name: "inv", Verb: "/INV", Content: gossip.NoticesContent, Announces: true}
+	Inv = &protocol.Kind{Name: "inv", Verb: "/INV", Notices: true, Role: protocol.Announcement}
 	// GetData requests messages that the receiver has announced.
-	GetData = &gossip.PacketKind{Name: "getdata", Verb: "/GETDATA", Content: gossip.NoticesContent, Requests: true}
+	GetData = &protocol.Kind{Name: "getdata", Verb: "/GETDATA", Notices: true, Role: protocol.Request}
 )
 
 // The types of messages, with the numbers that they have in Bitcoin's inventory vectors.
@@ -20,39 +22,51 @@ const (
 const maxIDsPerPacket = 1000
 
 const (
-	timerAnnounce gossip.Timer = iota // the earliest of relay.trickles is due
-	timerRequest                      // the earliest of relay.requests is due
+	timerAnnounce protocol.Timer = iota // the earliest of relay.trickles is due
+	timerRequest                        // the earliest of relay.requests is due
 )
 
 // relay is the protocol at one node.
 type relay struct {
-	gossip.Base
+	protocol.Base
 	cfg *config
 
-	down map[gossip.NodeID]bool // peers without a link, for which nothing is queued; may be nil
+	down map[protocol.NodeID]bool // peers without a link, for which nothing is queued; may be nil
 
 	queues          []queue   // ascending by peer
 	queued          int       // announcements in all queues
 	trickles        []trickle // the timers that run; the earliest comes last
 	sharedTimerRuns bool
-	announceAlarm   gossip.Alarm
+	announceAlarm   protocol.Alarm
 
-	wanted       map[gossip.Key]*wantedMessage // announced, but not arrived; nil while there is none
-	announcers   int                           // of all wanted messages
+	wanted       map[protocol.Key]*wantedMessage // announced, but not arrived; nil while there is none
+	announcers   int                             // of all wanted messages
 	requests     agenda
-	requestAlarm gossip.Alarm
+	requestAlarm protocol.Alarm
 
 	counts counts
 }
 
-func (r *relay) Published(e *gossip.Env, i int) { r.announce(e, i, nil) }
+func (r *relay) Delivered(e protocol.Env, from protocol.NodeID, i int) {
+	if from == 0 {
+		r.announce(e, i, nil)
+		return
+	}
+	r.counts.textBytes += int64(len(e.Message(i).Text))
+	r.arrived(e, i, from)
+}
 
-func (r *relay) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
+func (r *relay) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
+	r.counts.textBytes += int64(len(e.Message(i).Text))
+	r.skip(from, i)
+}
+
+func (r *relay) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet) {
 	switch p.Kind {
 	case Inv:
-		r.counts.idsReceived += int64(len(p.Control.Notices))
-		for _, notice := range p.Control.Notices {
-			if i, known := e.Store().Find(notice.Key); known {
+		r.counts.idsReceived += int64(len(p.Notices))
+		for _, notice := range p.Notices {
+			if i, known := e.Find(notice.Key); known {
 				r.skip(from, i)
 			} else {
 				r.addAnnouncer(e, from, notice)
@@ -60,31 +74,24 @@ func (r *relay) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
 		}
 		r.requestDue(e)
 	case GetData:
-		r.counts.idsRequested += int64(len(p.Control.Notices))
-		for _, notice := range p.Control.Notices {
-			if i, known := e.Store().Find(notice.Key); known {
-				e.Send(from, e.Relay(i))
+		r.counts.idsRequested += int64(len(p.Notices))
+		for _, notice := range p.Notices {
+			if i, known := e.Find(notice.Key); known {
+				e.Relay(from, i)
 			}
-		}
-	case gossip.Relay:
-		r.counts.textBytes += int64(len(p.Message.Text))
-		if i, isNew := e.Accept(from, p); isNew {
-			r.arrived(e, i, from)
-		} else {
-			r.skip(from, i)
 		}
 	}
 }
 
-func (r *relay) Repaired(e *gossip.Env, i int) bool {
-	r.arrived(e, i, e.Record(i).Arrivals[0].Path.Before())
+func (r *relay) Repaired(e protocol.Env, i int) bool {
+	r.arrived(e, i, e.Sender(i))
 	return true
 }
 
 // arrived ends the requests for the new message at position i, and announces it.
-func (r *relay) arrived(e *gossip.Env, i int, from gossip.NodeID) {
-	holders := []gossip.NodeID{from}
-	if m := r.wanted[e.Record(i).Message.Key]; m != nil {
+func (r *relay) arrived(e protocol.Env, i int, from protocol.NodeID) {
+	holders := []protocol.NodeID{from}
+	if m := r.wanted[e.Message(i).Key]; m != nil {
 		for _, a := range m.announcers {
 			holders = append(holders, a.peer)
 		}
@@ -97,23 +104,21 @@ func (r *relay) arrived(e *gossip.Env, i int, from gossip.NodeID) {
 	r.announce(e, i, holders)
 }
 
-// Declined ends the requests for a message of a topic to which the node does not subscribe.
-func (r *relay) Declined(e *gossip.Env, _ gossip.NodeID, key gossip.Key) {
-	if m := r.wanted[key]; m != nil {
+// Refused ends the requests for a message of another topic. If the awaited announcer has sent a forged copy, it asks
+// the next one at once.
+func (r *relay) Refused(e protocol.Env, from protocol.NodeID, key protocol.Key, why protocol.Refusal) {
+	switch m := r.wanted[key]; {
+	case m == nil:
+	case why == protocol.OtherTopic:
 		r.forget(m)
 		r.setRequestAlarm(e)
-	}
-}
-
-// Rejected asks the next announcer at once if the awaited one has sent a forged copy.
-func (r *relay) Rejected(e *gossip.Env, from gossip.NodeID, key gossip.Key) {
-	if m := r.wanted[key]; m != nil && m.awaited == from {
+	case m.awaited == from:
 		r.requests.schedule(m, e.Now())
 		r.requestDue(e)
 	}
 }
 
-func (r *relay) TimerFired(e *gossip.Env, timer gossip.Timer) {
+func (r *relay) TimerFired(e protocol.Env, timer protocol.Timer) {
 	switch {
 	case timer == timerAnnounce && r.announceAlarm.Due(e):
 		r.announceDue(e)
@@ -124,14 +129,14 @@ func (r *relay) TimerFired(e *gossip.Env, timer gossip.Timer) {
 
 // LinkChanged forgets a peer whose link has ended, as Bitcoin Core does. A request on the old link may be lost
 // in any case, so the node does not wait for its timeout.
-func (r *relay) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
+func (r *relay) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	if r.down == nil {
-		r.down = make(map[gossip.NodeID]bool)
+		r.down = make(map[protocol.NodeID]bool)
 	}
-	if delete(r.down, peer); change == gossip.WentDown {
+	if delete(r.down, peer); change == protocol.WentDown {
 		r.down[peer] = true
 	}
-	hasEnded := change != gossip.WentUp
+	hasEnded := change != protocol.WentUp
 	if at, found := r.findQueue(peer); found && hasEnded {
 		r.clearQueue(&r.queues[at])
 	}
@@ -139,10 +144,3 @@ func (r *relay) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.Lin
 }
 
 func (r *relay) Active() bool { return r.queued > 0 || len(r.wanted) > 0 }
-
-func (r *relay) Prefetch() int {
-	if len(r.queues) == 0 || len(r.trickles) == 0 {
-		return len(r.requests)
-	}
-	return int(r.queues[len(r.queues)/2].peer + r.trickles[len(r.trickles)-1].peer)
-}

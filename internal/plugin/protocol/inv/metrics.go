@@ -3,7 +3,7 @@ package inv
 import (
 	"math"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // idBytes is the size of an entry of Bitcoin's inv and getdata: a type of 4 bytes and a hash of 32.
@@ -18,14 +18,14 @@ type counts struct {
 
 // The names of the metrics.
 const (
-	idsPerLink    = "inv_per_link"
-	announceBytes = "inv_announce_bytes"
-	totalBytes    = "inv_total_bytes"
-	announceShare = "inv_announce_share"
+	idsPerLink    = "per_link"
+	announceBytes = "announce_bytes"
+	totalBytes    = "total_bytes"
+	announceShare = "announce_share"
 )
 
-func metrics() []gossip.Metric {
-	return []gossip.Metric{
+func metrics() []protocol.Metric {
+	return []protocol.Metric{
 		{Name: idsPerLink, Unit: "IDs", Doc: "announcements per link and message, in both directions together"},
 		{Name: announceBytes, Unit: "bytes",
 			Doc: "announcements that a node has received, at Bitcoin's 36 bytes per ID"},
@@ -36,19 +36,18 @@ func metrics() []gossip.Metric {
 	}
 }
 
-func (r *relay) Measure(e *gossip.Env, metric string) float64 {
+func (r *relay) Measure(e protocol.Oracle, metric string) float64 {
 	c := &r.counts
 	announced := float64(idBytes * c.idsReceived)
 	total := float64(idBytes*(c.idsReceived+c.idsRequested) + c.textBytes)
 	switch metric {
 	case idsPerLink:
-		return float64(c.idsSent+c.idsReceived) / (float64(e.Peers().Len()) * float64(e.Store().End()))
+		_, messages := e.Stored()
+		return float64(c.idsSent+c.idsReceived) / (float64(e.Peers().Len()) * float64(messages))
 	case announceBytes:
 		return announced
 	case totalBytes:
 		return total
-	case announceShare:
-		return announced / total
 	}
 	return math.NaN()
 }

@@ -3,14 +3,12 @@ package inv
 import (
 	"time"
 
-	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
+	"gossip/protocol"
 )
 
 // config holds the parameters; all nodes share it.
 type config struct {
-	blockSize                         int  // a text of at least so many bytes is a block
-	choosesBySize                     bool // relay=auto
+	blockSize                         int // a text of at least so many bytes is a block
 	outboundInterval, inboundInterval time.Duration
 	sharesTimer, skipsKnown           bool
 	inboundDelay, requestTimeout      time.Duration
@@ -20,14 +18,10 @@ type config struct {
 // The values of the parameter relay.
 const bySize, allTransactions, allBlocks = "auto", "transactions", "blocks"
 
-// The bounds of the parameters.
-const (
-	shortest, longest = int64(time.Millisecond), int64(time.Hour)
-	largestText       = 1 << 30
-)
+const largestText = 1 << 30 // bytes
 
-// Protocol is the row of the protocol inv.
-var Protocol = gossip.ProtocolInfo{
+// Protocol declares inv.
+var Protocol = protocol.Protocol{
 	Name:    "inv",
 	Summary: "announce IDs and send each message only on request, as Bitcoin does",
 	Doc: `
@@ -36,57 +30,56 @@ from one announcer at a time (getdata). Announcements of transactions wait for r
 prefers to request them from peers that it has dialed. Blocks are announced and requested at once. Without
 faults, each node receives each message exactly once. Nodes do not reconcile, so a node misses the messages
 that were announced while its links were down.`[1:],
-	Source:  "Bitcoin Core, src/net_processing.cpp",
-	Goal:    gossip.BestEffort,
-	Style:   gossip.Reactive,
-	Waits:   true,
-	Packets: []*gossip.PacketKind{Inv, GetData},
-	Params: []param.Param{
-		param.NewChoice("relay", []string{bySize, allTransactions, allBlocks},
-			"whether messages are relayed as transactions, with timers, or as blocks, without them; auto decides "+
-				"by block_size", "our choice"),
+	Source: "Bitcoin Core, src/net_processing.cpp",
+	Waits:  true,
+	Kinds:  []*protocol.Kind{Inv, GetData},
+	Params: []protocol.Param{
 		{
-			Name: "block_size", Type: param.Integer, Unit: "bytes", Min: 1, Max: largestText, Default: "100000",
+			Name: "relay", Default: bySize, Choices: []string{bySize, allTransactions, allBlocks},
+			Doc: "whether messages are relayed as transactions, with timers, or as blocks, without them; auto decides " +
+				"by block_size",
+			Source: "our choice",
+		}, {
+			Name: "block_size", Unit: "bytes", Min: 1, Max: largestText, Default: 100_000,
 			Doc:    "with relay=auto, the size from which a message is a block",
 			Source: "our choice: Bitcoin Core relays transactions of up to 100,000 virtual bytes",
 		}, {
-			Name: "outbound_interval", Type: param.Duration, Min: shortest, Max: longest, Default: "2s",
-			Optional: true,
+			Name: "outbound_interval", Default: 2 * time.Second, ZeroIsOff: true,
 			Doc: "mean time between two announcements of transactions to a peer that the node has dialed; 0 " +
 				"announces at once",
 			Source: "Bitcoin Core, OUTBOUND_INVENTORY_BROADCAST_INTERVAL",
 		}, {
-			Name: "inbound_interval", Type: param.Duration, Min: shortest, Max: longest, Default: "5s",
-			Optional: true,
+			Name: "inbound_interval", Default: 5 * time.Second, ZeroIsOff: true,
 			Doc: "mean time between two announcements of transactions to a peer that has dialed the node; 0 " +
 				"announces at once",
 			Source: "Bitcoin Core, INBOUND_INVENTORY_BROADCAST_INTERVAL",
-		},
-		param.NewBoolean("shared_timer", "all inbound peers share one timer; if false, each has its own",
-			"Bitcoin Core"),
-		{
-			Name: "inbound_delay", Type: param.Duration, Min: shortest, Max: longest, Default: "2s", Optional: true,
+		}, {
+			Name: "shared_timer", Default: true,
+			Doc: "all inbound peers share one timer; if false, each has its own", Source: "Bitcoin Core",
+		}, {
+			Name: "inbound_delay", Default: 2 * time.Second, ZeroIsOff: true,
 			Doc: "time that a node waits before it requests a transaction from an inbound peer, so that an " +
 				"outbound peer can announce it first",
 			Source: "Bitcoin Core, NONPREF_PEER_TX_DELAY",
 		}, {
-			Name: "request_timeout", Type: param.Duration, Min: shortest, Max: longest, Default: "1m",
+			Name: "request_timeout", Default: time.Minute,
 			Doc:    "time that a node waits for a requested message before it asks the next announcer",
 			Source: "Bitcoin Core, GETDATA_TX_INTERVAL",
 		}, {
-			Name: "max_ids", Type: param.Integer, Unit: "IDs", Min: 1, Max: maxIDsPerPacket, Default: "70",
+			Name: "max_ids", Unit: "IDs", Min: 1, Max: maxIDsPerPacket, Default: 70,
 			Doc:    "most transactions in one announcement; each 1,000 that wait for the peer add 5, up to 1,000",
 			Source: "Bitcoin Core, INVENTORY_BROADCAST_TARGET; older versions have 35",
+		}, {
+			Name: "skip_known", Default: true,
+			Doc: "do not announce a message to a peer that has announced or sent it", Source: "Bitcoin Core",
 		},
-		param.NewBoolean("skip_known", "do not announce a message to a peer that has announced or sent it",
-			"Bitcoin Core"),
 	},
 	Metrics:        metrics(),
 	KeepsFirstText: true,
 	Prepare:        prepare,
 }
 
-func prepare(v param.Values) (gossip.ProtocolSetup, error) {
+func prepare(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
 		blockSize:        v.Int("block_size"),
 		outboundInterval: v.Duration("outbound_interval"), inboundInterval: v.Duration("inbound_interval"),
@@ -99,10 +92,8 @@ func prepare(v param.Values) (gossip.ProtocolSetup, error) {
 		cfg.blockSize = largestText + 1
 	case allBlocks:
 		cfg.blockSize = 0
-	default:
-		cfg.choosesBySize = true
 	}
-	return gossip.ProtocolSetup{New: func() gossip.Behavior { return &relay{cfg: cfg} }, Notes: cfg.notes}, nil
+	return protocol.Setup{New: func() protocol.Behavior { return &relay{cfg: cfg} }}, nil
 }
 
 // typeOf returns how a text of so many bytes is relayed.

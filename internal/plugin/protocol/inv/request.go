@@ -4,21 +4,21 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // wantedMessage is a message that peers have announced, but that has not arrived.
 type wantedMessage struct {
 	deadline   time.Duration // the timeout of its request, or without one when an announcer may be asked
 	place      int           // its index in the agenda plus 1; 0 if it is not there
-	notice     gossip.Notice
+	notice     protocol.Notice
 	announcers []announcer
-	awaited    gossip.NodeID // the announcer whose reply the node waits for; 0: none
+	awaited    protocol.NodeID // the announcer whose reply the node waits for; 0: none
 }
 
 // announcer is a peer that has a wanted message.
 type announcer struct {
-	peer        gossip.NodeID
+	peer        protocol.NodeID
 	isPreferred bool
 	wasAsked    bool
 	readyAt     time.Duration // it is not asked earlier
@@ -28,7 +28,7 @@ type announcer struct {
 const maxAnnouncers = 1 << 17
 
 // addAnnouncer notes that a peer has a message that the node lacks. The caller must call requestDue.
-func (r *relay) addAnnouncer(e *gossip.Env, peer gossip.NodeID, notice gossip.Notice) {
+func (r *relay) addAnnouncer(e protocol.Env, peer protocol.NodeID, notice protocol.Notice) {
 	m := r.wanted[notice.Key]
 	switch {
 	case e.Declines(notice.Key), m != nil && m.indexOf(peer) >= 0:
@@ -38,7 +38,7 @@ func (r *relay) addAnnouncer(e *gossip.Env, peer gossip.NodeID, notice gossip.No
 		return
 	case m == nil:
 		if r.wanted == nil {
-			r.wanted = make(map[gossip.Key]*wantedMessage)
+			r.wanted = make(map[protocol.Key]*wantedMessage)
 		}
 		m = &wantedMessage{notice: notice}
 		r.wanted[notice.Key] = m
@@ -54,14 +54,14 @@ func (r *relay) addAnnouncer(e *gossip.Env, peer gossip.NodeID, notice gossip.No
 	}
 }
 
-func (m *wantedMessage) indexOf(peer gossip.NodeID) int {
+func (m *wantedMessage) indexOf(peer protocol.NodeID) int {
 	return slices.IndexFunc(m.announcers, func(a announcer) bool { return a.peer == peer })
 }
 
 // requestDue requests the messages whose deadline has come. It gives up those whose announcers were all asked.
-func (r *relay) requestDue(e *gossip.Env) {
-	var asked []gossip.NodeID
-	var notices [][]gossip.Notice // by peer, as in asked
+func (r *relay) requestDue(e protocol.Env) {
+	var asked []protocol.NodeID
+	var notices [][]protocol.Notice // by peer, as in asked
 	for len(r.requests) > 0 && r.requests[0].deadline <= e.Now() {
 		m := r.requests[0]
 		m.awaited = 0
@@ -82,23 +82,23 @@ func (r *relay) requestDue(e *gossip.Env) {
 	}
 	for at, peer := range asked {
 		for part := range slices.Chunk(notices[at], maxIDsPerPacket) {
-			e.SendNotices(peer, GetData, part)
+			e.Send(peer, protocol.Packet{Kind: GetData, Notices: part})
 		}
 	}
 	r.setRequestAlarm(e)
 }
 
-func (r *relay) setRequestAlarm(e *gossip.Env) {
+func (r *relay) setRequestAlarm(e protocol.Env) {
 	if len(r.requests) > 0 {
 		r.requestAlarm.Advance(e, timerRequest, r.requests[0].deadline)
-	} else if r.requestAlarm.IsSet() {
+	} else if r.requestAlarm.At() != 0 {
 		r.requestAlarm.Clear(e, timerRequest)
 	}
 }
 
 // nextAnnouncer chooses among the announcers that were not asked yet, as Bitcoin Core does: at random among those
 // that are ready, preferred ones first. If none is ready, it returns the one that will be first, or nil.
-func (m *wantedMessage) nextAnnouncer(e *gossip.Env) (best *announcer) {
+func (m *wantedMessage) nextAnnouncer(e protocol.Env) (best *announcer) {
 	equals := 0
 	for i := range m.announcers {
 		a := &m.announcers[i]
@@ -133,7 +133,7 @@ func (r *relay) forget(m *wantedMessage) {
 
 // cancelRequests asks again for the messages that the node awaits from a peer. If the peer is gone, it is no
 // longer among the announcers.
-func (r *relay) cancelRequests(e *gossip.Env, peer gossip.NodeID, isGone bool) {
+func (r *relay) cancelRequests(e protocol.Env, peer protocol.NodeID, isGone bool) {
 	for _, m := range slices.Clone(r.requests) {
 		at := m.indexOf(peer)
 		if at < 0 {

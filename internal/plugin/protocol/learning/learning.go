@@ -3,32 +3,33 @@ package learning
 import (
 	"math"
 	"slices"
+	"time"
 
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/plugin/declare"
+	"gossip/protocol"
 )
 
 // Protocol is the row of the protocol learning.
-var Protocol = gossip.ProtocolInfo{
+var Protocol = declare.BuiltIn(protocol.Protocol{
 	Name:    "learning",
 	Summary: "train a logistic regression by sending and merging models",
 	Doc: `
 Each node has some rows of a table, see --data. In each cycle it sends its model to a random peer. The receiver
 takes the mean of both models, weighted by their ages, and trains it in one pass over its own rows. The rows never
 leave their node, and no messages are spread. The other modes are baselines for comparison.`[1:],
-	Source:  "Ormándi, Hegedűs, Jelasity 2013; Hegedűs, Danner, Jelasity, DAIS 2019",
-	Goal:    gossip.Learning,
-	Style:   gossip.Periodic,
-	Params:  params(),
-	Packets: []*gossip.PacketKind{modelKind, globalKind, resultKind},
-	Metrics: []gossip.Metric{
+	Source:   "Ormándi, Hegedűs, Jelasity 2013; Hegedűs, Danner, Jelasity, DAIS 2019",
+	Periodic: true,
+	Kinds:    []*protocol.Kind{modelKind, globalKind, resultKind},
+	Metrics: []protocol.Metric{
 		{Name: ageMetric, Unit: "rows", Doc: "age of a node's model: the number of rows that it was trained on"},
 	},
 	Prepare: prepare,
-}
+}, gossip.Extension{Goal: gossip.Learning, InnerParams: params(), PrepareInner: prepareInner})
 
-const ageMetric = "learning_age"
+const ageMetric = "age"
 
 // The modes.
 const (
@@ -38,8 +39,8 @@ const (
 	modeAlone     = "alone"
 )
 
-var cycles = gossip.CycleParams{
-	Activity: "learning", Interval: "1s",
+var cycles = protocol.Cycles{
+	Activity: "learning", Interval: time.Second,
 	Source: "our choice: slow enough to watch real nodes learn, and a time in seconds is a number of cycles",
 }
 
@@ -58,9 +59,8 @@ func params() []param.Param {
 		param.NewNumber("lambda", "0.000001", 0, 1000, "strength of the L2 regularization", authors),
 		etaParam(),
 		param.NewInteger("batch", "10", 1, 1_000_000, "number of rows in each training step", authors),
-		gossip.PeersParam(),
 	}
-	return append(own, cycles.Params()...)
+	return slices.Concat(own, declare.Params(protocol.ContactParam()), declare.Params(cycles.Params()...))
 }
 
 func etaParam() param.Param {
@@ -68,8 +68,8 @@ func etaParam() param.Param {
 		"the model's age, times the summed gradient; capped at 1/lambda", authors)
 	p.Adapt = func(v param.Values, _ bool) (int64, string) {
 		const billion = 1e9 // see param.Param.Min
-		eta := v.Number("eta")
-		if lambda := v.Number("lambda"); eta*lambda > 1 {
+		eta := v.Float("eta")
+		if lambda := v.Float("lambda"); eta*lambda > 1 {
 			eta = 1 / lambda
 		}
 		return int64(math.Round(eta * billion)), "above 1/lambda the weights diverge"
@@ -80,35 +80,37 @@ func etaParam() param.Param {
 // config holds the parameters; all nodes share it.
 type config struct {
 	training
-	mode       string
-	timing     gossip.CycleConfig
-	newChooser func() gossip.Chooser
+	mode   string
+	timing protocol.Cycle
 }
 
-func prepare(v param.Values) (gossip.ProtocolSetup, error) {
-	timing, err := cycles.Config(v)
+func prepare(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
-		training: training{eta: v.Number("eta"), lambda: v.Number("lambda"), batch: v.Int("batch")},
-		mode:     v.Choice("mode"), timing: timing, newChooser: gossip.ChooserFor(v),
+		training: training{eta: v.Float("eta"), lambda: v.Float("lambda"), batch: v.Int("batch")},
+		mode:     v.Choice("mode"), timing: cycles.New(v),
 	}
-	setup := gossip.ProtocolSetup{Interval: timing.Interval, ClassSkew: v.Fraction("skew"),
-		NoContacts: cfg.mode == modeFederated || cfg.mode == modeAlone}
-	setup.New = func() gossip.Behavior {
+	create := func() protocol.Behavior {
+		l := learner{cfg: cfg, cycleTimer: cfg.timing}
 		if cfg.mode == modeFederated {
-			return &federated{learner: learner{cfg: cfg}}
+			return &federated{learner: l}
 		}
-		return &gossiper{learner: learner{cfg: cfg}, chooser: cfg.newChooser()}
+		return &gossiper{learner: l}
 	}
-	return setup, err
+	return protocol.Setup{New: create}, nil
+}
+
+func prepareInner(v protocol.Values) gossip.InnerSetup {
+	mode := v.Choice("mode")
+	return gossip.InnerSetup{ClassSkew: v.Float("skew"), NoContacts: mode == modeFederated || mode == modeAlone}
 }
 
 // learner is what the nodes of all modes have in common.
 type learner struct {
-	gossip.Base
+	protocol.Base
 	cfg        *config
 	share      *dataset.Share
 	model      *model
-	cycleTimer gossip.CycleTimer
+	cycleTimer protocol.Cycle
 
 	tested    *model // the model that testError belongs to
 	testError float64
@@ -128,17 +130,15 @@ func (l *learner) TestError() (float64, bool) {
 	return l.testError, true
 }
 
-func (l *learner) Measure(*gossip.Env, string) float64 { return float64(l.model.age) }
-
-func (*learner) Repaired(*gossip.Env, int) bool { return true } // learning spreads no messages
+func (l *learner) Measure(protocol.Oracle, string) float64 { return float64(l.model.age) }
 
 func (*learner) Active() bool { return true }
 
 // startsCycle reports whether the timer starts a cycle. If so, it sets the next one.
-func (l *learner) startsCycle(e *gossip.Env, timer gossip.Timer) bool {
-	isDue := l.cycleTimer.Due(e, &l.cfg.timing, timer)
+func (l *learner) startsCycle(e protocol.Env, timer protocol.Timer) bool {
+	isDue := l.cycleTimer.Due(e, timer)
 	if isDue {
-		l.cycleTimer.SetNext(e, &l.cfg.timing, false)
+		l.cycleTimer.Next(e, false)
 	}
 	return isDue
 }
@@ -155,28 +155,27 @@ func (l *learner) trained(m *model) *model { return m.trainedOn(&l.share.Train, 
 // gossiper is a node in the modes gossip, nomerge and alone.
 type gossiper struct {
 	learner
-	chooser gossip.Chooser
 }
 
-func (g *gossiper) Start(e *gossip.Env) { g.cycleTimer.SetFirst(e, &g.cfg.timing) }
+func (g *gossiper) Start(e protocol.Env) { g.cycleTimer.Start(e) }
 
-func (g *gossiper) TimerFired(e *gossip.Env, timer gossip.Timer) {
+func (g *gossiper) TimerFired(e protocol.Env, timer protocol.Timer) {
 	switch {
 	case !g.startsCycle(e, timer):
 	case g.cfg.mode == modeAlone || e.Peers().Len() == 0: // no model can arrive that would start the training
 		g.model = g.trained(g.model)
 	default:
-		if peer, ok := g.chooser.Contact(e); ok {
-			e.SendBody(peer, modelKind, body{model: g.model})
+		if peer, ok := gossip.Inner(e).Contact(nil); ok {
+			e.Send(peer, protocol.Packet{Kind: modelKind, Body: body{model: g.model}})
 		}
 	}
 }
 
-func (g *gossiper) Receive(_ *gossip.Env, _ gossip.NodeID, p *gossip.Packet) {
+func (g *gossiper) Receive(_ protocol.Env, _ protocol.NodeID, p protocol.Packet) {
 	if p.Kind != modelKind {
 		return
 	}
-	switch received := p.Control.Body.(body).model; {
+	switch received := p.Body.(body).model; {
 	case !g.accepts(received):
 	case g.cfg.mode == modeGossip:
 		g.model = g.trained(merged(g.model, received))

@@ -45,22 +45,22 @@ func TestMeansOfModels(t *testing.T) {
 func TestTrainingGivesTheSameBitsEverywhere(t *testing.T) {
 	data := dataset.Synthetic()
 	a := newModel(data.Train.Features).trainedOn(&data.Train, training{eta: 1, lambda: 0.01, batch: 10})
-	line := body{model: merged(a, a.trainedOn(&data.Test, training{eta: 3, batch: 7}))}.Append(nil)
+	line, _ := body{model: merged(a, a.trainedOn(&data.Test, training{eta: 3, batch: 7}))}.AppendText(nil)
 	assert.Equal(t, "6ea043d92dcbf298", fmt.Sprintf("%.8x", sha256.Sum256(line)))
 }
 
 func TestBodies(t *testing.T) {
 	b := body{model: &model{[]float64{1, -2}, 41}, version: 7, hops: 3}
 	const line = "41:7:3:AAAAAAAA8D8AAAAAAAAAwA=="
-	assert.Equal(t, line, string(b.Append(nil)))
-	assert.Equal(t, len(line), b.Size())
-	parsed, err := parseBody([]byte(line))
+	assert.Equal(t, line, gossiptest.BodyText(b))
+	assert.Equal(t, len(line), b.WireSize())
+	parsed, err := Protocol.Packets[0].Parse([]byte(line))
 	require.NoError(t, err)
 	assert.Equal(t, b, parsed)
 	assert.Equal(t, []float64{-1, 2}, b.Corrupted().(body).model.weights)
 	for _, bad := range []string{"", "1:0:0:", "1:0:AAAAAAAA8D8=", "-1:0:0:AAAAAAAA8D8=", "1:0:0:AAAA",
 		"1:0:0:AAAAAAAA8H8=", "1:0:0:AQAAAAAA+H8=", "9007199254740993:0:0:AAAAAAAA8D8="} {
-		_, err := parseBody([]byte(bad))
+		_, err := Protocol.Packets[0].Parse([]byte(bad))
 		assert.Error(t, err, bad)
 	}
 }
@@ -68,9 +68,10 @@ func TestBodies(t *testing.T) {
 func TestModelsThatDoNotFitAreIgnored(t *testing.T) {
 	node := gossiptest.NewSingleNode(t, gossiptest.NewProtocol(t, Protocol, ""), 2)
 	receive := func(weights ...float64) float64 {
-		p := body{model: &model{weights, 100}}.packet(modelKind)
+		p := gossip.Packet{Kind: gossiptest.KindOf(Protocol, modelKind),
+			Control: &gossip.Control{Body: body{model: &model{weights, 100}}}}
 		node.Do(gossip.Event{Kind: gossip.Receive, Peer: 2, Packet: &p})
-		return node.Measurements()[ageMetric]
+		return node.Measurements()["learning_age"]
 	}
 	assert.Zero(t, receive(1, 2, 3), "it is for other data")
 	assert.Zero(t, receive(1e300, 0))

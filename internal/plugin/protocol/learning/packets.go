@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // The packets. On the wire each has AGE:VERSION:HOPS:WEIGHTS after its verb, with the weights as little-endian
@@ -21,9 +22,8 @@ var (
 	resultKind = newKind("result", "/RESULT") // federated: the global model after a node has trained it
 )
 
-func newKind(name, verb string) *gossip.PacketKind {
-	return &gossip.PacketKind{Name: name, Verb: verb, Content: gossip.BodyContent, Parse: parseBody,
-		CarriesModel: true}
+func newKind(name, verb string) *protocol.Kind {
+	return &protocol.Kind{Name: name, Verb: verb, Body: body{}}
 }
 
 // body is the content of all three kinds.
@@ -37,10 +37,6 @@ const maxHops = 2 * gossip.MaxNodeID
 
 const weightSize = 8 // bytes
 
-func (b body) packet(kind *gossip.PacketKind) gossip.Packet {
-	return gossip.Packet{Kind: kind, Control: &gossip.Control{Body: b}}
-}
-
 func (b body) appendNumbers(line []byte) []byte {
 	for _, number := range [...]int64{b.model.age, int64(b.version), int64(b.hops)} {
 		line = append(strconv.AppendInt(line, number, 10), ':')
@@ -48,23 +44,22 @@ func (b body) appendNumbers(line []byte) []byte {
 	return line
 }
 
-// Append implements gossip.Body.
-func (b body) Append(line []byte) []byte {
+func (b body) AppendText(line []byte) ([]byte, error) {
 	raw := make([]byte, 0, weightSize*len(b.model.weights))
 	for _, w := range b.model.weights {
 		raw = binary.LittleEndian.AppendUint64(raw, math.Float64bits(w))
 	}
-	return base64.StdEncoding.AppendEncode(b.appendNumbers(line), raw)
+	return base64.StdEncoding.AppendEncode(b.appendNumbers(line), raw), nil
 }
 
-// Size implements gossip.SizedBody.
-func (b body) Size() int {
+// WireSize implements gossip.SizedBody.
+func (b body) WireSize() int {
 	var space [64]byte
 	return len(b.appendNumbers(space[:0])) + base64.StdEncoding.EncodedLen(weightSize*len(b.model.weights))
 }
 
 // Corrupted implements gossip.ModelBody. The model with negated weights predicts the opposite class.
-func (b body) Corrupted() gossip.Body {
+func (b body) Corrupted() any {
 	negated := &model{weights: make([]float64, len(b.model.weights)), age: b.model.age}
 	for i, w := range b.model.weights {
 		negated.weights[i] = -w
@@ -75,27 +70,28 @@ func (b body) Corrupted() gossip.Body {
 
 var errBody = errors.New("expected AGE:VERSION:HOPS:WEIGHTS, with up to 10,001 finite doubles in base64")
 
-func parseBody(text []byte) (gossip.Body, error) {
+func (b *body) UnmarshalText(text []byte) error {
 	var numbers [3]int64
 	for i, largest := range [...]int64{maxAge, math.MaxInt64, maxHops} {
 		digits, rest, found := bytes.Cut(text, []byte(":"))
 		number, err := strconv.ParseUint(string(digits), 10, 63)
 		if !found || err != nil || int64(number) > largest {
-			return nil, errBody
+			return errBody
 		}
 		numbers[i], text = int64(number), rest
 	}
 	raw, err := base64.StdEncoding.Strict().AppendDecode(nil, text)
 	count := len(raw) / weightSize
 	if err != nil || count < 1 || count > dataset.MaxFeatures+1 || len(raw) != count*weightSize {
-		return nil, errBody
+		return errBody
 	}
 	m := &model{weights: make([]float64, count), age: numbers[0]}
 	for i := range m.weights {
 		m.weights[i] = math.Float64frombits(binary.LittleEndian.Uint64(raw[weightSize*i:]))
 		if math.IsNaN(m.weights[i]) || math.IsInf(m.weights[i], 0) {
-			return nil, errBody
+			return errBody
 		}
 	}
-	return body{model: m, version: time.Duration(numbers[1]), hops: int(numbers[2])}, nil
+	*b = body{model: m, version: time.Duration(numbers[1]), hops: int(numbers[2])}
+	return nil
 }

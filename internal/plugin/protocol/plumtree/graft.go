@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // request is what a node asks one peer for at once.
 type request struct {
-	peer    gossip.NodeID
-	notices []gossip.Notice
+	peer    protocol.NodeID
+	notices []protocol.Notice
 	grafts  bool // the link joins the tree
 }
 
@@ -28,7 +28,7 @@ const (
 
 // arrived is called when a message arrives, and returns the peers that have announced it. Its delay is the time
 // since it was announced, or 0.
-func (t *plumtree) arrived(now time.Duration, key gossip.Key) []announcer {
+func (t *plumtree) arrived(now time.Duration, key protocol.Key) []announcer {
 	m := t.missing[key]
 	if m == nil {
 		t.updateDelay(0)
@@ -37,7 +37,7 @@ func (t *plumtree) arrived(now time.Duration, key gossip.Key) []announcer {
 	delete(t.missing, key)
 	t.updateDelay(now - m.announcedAt)
 	if m.grafts == 0 {
-		t.needed = slices.DeleteFunc(t.needed, func(peer gossip.NodeID) bool { return includes(m.announcers, peer) })
+		t.needed = slices.DeleteFunc(t.needed, func(peer protocol.NodeID) bool { return includes(m.announcers, peer) })
 		for _, a := range m.announcers {
 			t.noteCaughtUp(a.peer, now)
 		}
@@ -46,11 +46,11 @@ func (t *plumtree) arrived(now time.Duration, key gossip.Key) []announcer {
 }
 
 type peerTime struct {
-	peer gossip.NodeID
+	peer protocol.NodeID
 	at   time.Duration
 }
 
-func (t *plumtree) noteCaughtUp(peer gossip.NodeID, now time.Duration) {
+func (t *plumtree) noteCaughtUp(peer protocol.NodeID, now time.Duration) {
 	if i := slices.IndexFunc(t.caughtUp, func(c peerTime) bool { return c.peer == peer }); i >= 0 {
 		t.caughtUp[i].at = now
 	} else {
@@ -72,7 +72,7 @@ func (t *plumtree) updateDelay(late time.Duration) {
 }
 
 // graftTimeout returns how long to wait for an announced message: minGraftTimeout with jitter.
-func (t *plumtree) graftTimeout(e *gossip.Env) time.Duration {
+func (t *plumtree) graftTimeout(e protocol.Env) time.Duration {
 	wait := t.minGraftTimeout()
 	return wait + time.Duration(e.Rand().Int64N(int64(wait)*t.cfg.graftJitter/100+1))
 }
@@ -97,12 +97,12 @@ func (t *plumtree) readyAt(now time.Duration, m *missingMessage) time.Duration {
 func (t *plumtree) isCut(now time.Duration) bool { return now < t.cutUntil }
 
 // scheduleGraft sets when to ask for a missing message, in place of any earlier time.
-func (t *plumtree) scheduleGraft(key gossip.Key, m *missingMessage, until time.Duration) {
+func (t *plumtree) scheduleGraft(key protocol.Key, m *missingMessage, until time.Duration) {
 	m.graftAt = until
 	t.graftQueue.push(graftDue{key, until})
 }
 
-func (t *plumtree) setGraftTimer(e *gossip.Env) {
+func (t *plumtree) setGraftTimer(e protocol.Env) {
 	if len(t.graftQueue) > 0 {
 		t.graftTimer.Advance(e, timerGraft, t.graftQueue[0].at)
 	}
@@ -118,7 +118,7 @@ func (t *plumtree) current(due graftDue) *missingMessage {
 
 // graftOverdue asks for the messages that are overdue. A GRAFT makes its link eager at the peer, so a PRUNE
 // follows it if the link is to stay lazy.
-func (t *plumtree) graftOverdue(e *gossip.Env) {
+func (t *plumtree) graftOverdue(e protocol.Env) {
 	requests := t.takeOverdue(e)
 	if len(requests) > 0 {
 		t.askForMore(requests)
@@ -127,7 +127,7 @@ func (t *plumtree) graftOverdue(e *gossip.Env) {
 		if r.grafts {
 			t.setEager(e, r.peer)
 		}
-		e.SendNotices(r.peer, Graft, r.notices)
+		e.Send(r.peer, protocol.Packet{Kind: Graft, Notices: r.notices})
 		if t.isLazy(r.peer) {
 			t.prune(e, r.peer)
 			if !slices.Contains(t.needed, r.peer) {
@@ -143,7 +143,7 @@ func (t *plumtree) graftOverdue(e *gossip.Env) {
 }
 
 // takeOverdue chooses whom to ask for the messages that are overdue, and schedules their next requests.
-func (t *plumtree) takeOverdue(e *gossip.Env) (requests []request) {
+func (t *plumtree) takeOverdue(e protocol.Env) (requests []request) {
 	for len(t.graftQueue) > 0 && t.graftQueue[0].at <= e.Now() {
 		next := t.graftQueue.pop()
 		key, m := next.key, t.current(next)
@@ -180,7 +180,7 @@ func (t *plumtree) takeOverdue(e *gossip.Env) (requests []request) {
 // does. Any other is more likely lost or on a long path than cut off, and a needless link causes duplicates
 // until the root's next message. So it takes evidence of a gap: a link went down, or the peer is needed twice in
 // a row.
-func (t *plumtree) shouldGraft(now time.Duration, key gossip.Key, m *missingMessage, peer gossip.NodeID) bool {
+func (t *plumtree) shouldGraft(now time.Duration, key protocol.Key, m *missingMessage, peer protocol.NodeID) bool {
 	return t.election.isRoot(now, key.Origin) || t.isCut(now) || m.grafts == 0 && slices.Contains(t.needed, peer)
 }
 
@@ -200,7 +200,7 @@ func (t *plumtree) askForMore(requests []request) {
 }
 
 // requestTo returns the request to a peer, or nil.
-func requestTo(requests []request, peer gossip.NodeID) *request {
+func requestTo(requests []request, peer protocol.NodeID) *request {
 	for i := range requests {
 		if requests[i].peer == peer {
 			return &requests[i]

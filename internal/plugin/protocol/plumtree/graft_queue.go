@@ -3,7 +3,7 @@ package plumtree
 import (
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // graftQueue is a binary heap. The earliest time comes first. It does not use container/heap, which would
@@ -12,7 +12,7 @@ type graftQueue []graftDue
 
 // graftDue says when to ask for a missing message.
 type graftDue struct {
-	key gossip.Key
+	key protocol.Key
 	at  time.Duration
 }
 

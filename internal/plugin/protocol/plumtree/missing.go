@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // missingMessage is a message that peers announced but that has not arrived.
@@ -18,7 +18,7 @@ type missingMessage struct {
 
 // announcer is a peer that has a missing message.
 type announcer struct {
-	peer  gossip.NodeID
+	peer  protocol.NodeID
 	hops  uint32 // from the origin to the peer
 	asked bool
 }
@@ -43,14 +43,14 @@ func (m *missingMessage) askedAnyway(requests []request) int {
 }
 
 // ask returns the notice that asks announcer i for the message, and moves the announcer to the end of the list.
-func (m *missingMessage) ask(key gossip.Key, i int) gossip.Notice {
+func (m *missingMessage) ask(key protocol.Key, i int) protocol.Notice {
 	a := m.announcers[i]
 	a.asked = true
 	m.announcers = append(slices.Delete(m.announcers, i, i+1), a)
 	m.grafts++
-	return gossip.Notice{Key: key, Value: a.hops}
+	return protocol.Notice{Key: key, Value: a.hops}
 }
 
-func includes(announcers []announcer, peer gossip.NodeID) bool {
+func includes(announcers []announcer, peer protocol.NodeID) bool {
 	return slices.ContainsFunc(announcers, func(a announcer) bool { return a.peer == peer })
 }

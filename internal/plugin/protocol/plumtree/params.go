@@ -3,8 +3,7 @@ package plumtree
 import (
 	"time"
 
-	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
+	"gossip/protocol"
 )
 
 // config holds the parameters; all nodes share it.
@@ -20,11 +19,11 @@ type config struct {
 const defaultsSource = "our choice: longer than scheduling delays on a busy machine; ports of the paper's " +
 	"code for fast networks use "
 
-// The bounds of the parameters that are durations.
-const shortest, longest = int64(time.Millisecond), int64(time.Minute)
+// longest bounds the parameters that are durations.
+const longest = time.Minute
 
-// Protocol is the row of the protocol plumtree.
-var Protocol = gossip.ProtocolInfo{
+// Protocol declares plumtree.
+var Protocol = protocol.Protocol{
 	Name:    "plumtree",
 	Summary: "push messages along a self-repairing spanning tree; announce them on other links",
 	Doc: `
@@ -33,57 +32,49 @@ links (lazy push). A duplicate prunes its link from the tree, unless that is a n
 an announced message does not arrive in time, the node requests it, which grafts that link onto the
 tree. Once the tree has formed, each node receives each message once. If several nodes publish at the
 same time, only the messages of one of them, the root, prune links.`[1:],
-	Source:  "Leitão, Pereira, Rodrigues, SRDS 2007",
-	Goal:    gossip.Reliable,
-	Style:   gossip.Reactive,
-	Packets: []*gossip.PacketKind{IHave, Graft, Prune},
-	Params: []param.Param{{
-		Name: "graft_timeout", Type: param.Duration, Min: shortest, Max: longest,
-		Default: "200ms",
+	Source:   "Leitão, Pereira, Rodrigues, SRDS 2007",
+	Reliable: true,
+	Kinds:    []*protocol.Kind{IHave, Graft, Prune},
+	Params: []protocol.Param{{
+		Name: "graft_timeout", Max: longest, Default: 200 * time.Millisecond,
 		Doc: "minimum time that a node waits for an announced message before requesting it; the wait " +
 			"grows while messages arrive slowly",
 		Source: defaultsSource + "80ms",
 	}, {
-		Name: "graft_jitter", Type: param.Integer, Unit: "percent", Max: 1000, Default: "100",
+		Name: "graft_jitter", Unit: "percent", Max: 1000, Default: 100,
 		Doc: "maximum random extension of graft_timeout, in percent; the paper uses 0",
 		Source: "our choice: the first node to request a message forwards it before its " +
 			"peers request it too",
 	}, {
-		Name: "graft_retry", Type: param.Duration, Min: shortest, Max: longest,
-		Default: "100ms",
+		Name: "graft_retry", Max: longest, Default: 100 * time.Millisecond,
 		Doc: "time that a node waits for a requested message before asking the next " +
 			"peer that announced it", Source: defaultsSource + "40ms",
 	}, {
-		Name: "announce_delay", Type: param.Duration, Min: shortest, Max: longest,
-		Default: "5ms", Optional: true,
+		Name: "announce_delay", Max: longest, Default: 5 * time.Millisecond, ZeroIsOff: true,
 		Doc:    "time for which announcements are held to be sent in one batch; 0 sends each immediately",
 		Source: defaultsSource + "5ms",
 	}, {
-		Name: "threshold", Type: param.Integer, Unit: "hops", Min: 1, Max: 1_000_000,
-		Default: "0", Optional: true,
+		Name: "threshold", Unit: "hops", Min: 1, Max: 1_000_000, Default: 0, ZeroIsOff: true,
 		Doc: "number of hops that an announced path must save to replace the path in the tree; 0 " +
 			"disables this optimization",
 		Source: "our choice: with several origins, shortening the paths from one lengthens those from " +
 			"another; Leitão et al. 2007, section 4.2, use 7 with a single origin",
 	}, {
-		Name: "root_timeout", Type: param.Duration, Min: shortest, Max: longest,
-		Default: "2s", Optional: true,
+		Name: "root_timeout", Max: longest, Default: 2 * time.Second, ZeroIsOff: true,
 		Doc: "time for which the root, the one origin whose messages prune links, keeps this role after its " +
 			"last message; with 0 the messages of all origins prune, as in the paper",
 		Source: "our choice: longer than a message takes to reach all nodes, and short enough to replace " +
 			"a silent root soon",
 	}},
-	WarmupNote: "messages are flooded as with dedup until the first one has built the tree",
-	Overlay:    "tree",
-	FormsTree:  true,
-	Prepare:    prepare,
+	FormsTree: true,
+	Prepare:   prepare,
 }
 
-func prepare(v param.Values) (gossip.ProtocolSetup, error) {
+func prepare(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
 		graftTimeout: v.Duration("graft_timeout"), graftRetry: v.Duration("graft_retry"),
 		graftJitter: int64(v.Int("graft_jitter")), announceDelay: v.Duration("announce_delay"),
 		threshold: v.Int("threshold"), rootTimeout: v.Duration("root_timeout"),
 	}
-	return gossip.ProtocolSetup{New: func() gossip.Behavior { return &plumtree{cfg: cfg} }}, nil
+	return protocol.Setup{New: func() protocol.Behavior { return &plumtree{cfg: cfg} }}, nil
 }

@@ -1,6 +1,8 @@
 package plumtree
 
-import "gossip/internal/core/gossip"
+import (
+	"gossip/protocol"
+)
 
 // parent is the peer that brought the root's newest message first. It got this message earlier, or has a newer one.
 // So the links to the parents have no cycle, and connect all nodes to the root.
@@ -9,28 +11,28 @@ import "gossip/internal/core/gossip"
 // duplicates can cut the link that has repaired this. The tree then has a gap. So while there are several origins,
 // a node keeps the link to its parent eager at both ends.
 type parent struct {
-	peer   gossip.NodeID // 0 at the root
-	newest gossip.Key
+	peer   protocol.NodeID // 0 at the root
+	newest protocol.Key
 }
 
 // isAhead reports whether a newer message of the same origin has arrived before this one.
-func (p parent) isAhead(key gossip.Key) bool {
+func (p parent) isAhead(key protocol.Key) bool {
 	return key.Origin == p.newest.Origin && key.Time < p.newest.Time
 }
 
 // keepsEager reports whether the link to a peer must not be pruned.
-func (t *plumtree) keepsEager(e *gossip.Env, peer gossip.NodeID) bool {
+func (t *plumtree) keepsEager(e protocol.Env, peer protocol.NodeID) bool {
 	return peer == t.parent.peer && t.election.isContested(e.Now())
 }
 
 // chooseParent adds the link to the tree that brought the first copy of a message of the root.
-func (t *plumtree) chooseParent(e *gossip.Env, peer gossip.NodeID, key gossip.Key) {
+func (t *plumtree) chooseParent(e protocol.Env, peer protocol.NodeID, key protocol.Key) {
 	if t.election.isContested(e.Now()) {
 		if t.parent.isAhead(key) {
 			return
 		}
 		if hasMoved := key.Origin == t.parent.newest.Origin && peer != t.parent.peer; hasMoved || t.isLazy(peer) {
-			e.SendNotices(peer, Graft, nil) // the link can be lazy at the peer, which only a timeout would undo
+			e.Send(peer, protocol.Packet{Kind: Graft}) // the link can be lazy at the peer, which only a timeout would undo
 		}
 	}
 	t.parent = parent{peer, key}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // plumtree is Plumtree (Leitão, Pereira, Rodrigues, SRDS 2007): nodes push messages along the links of
@@ -26,18 +26,18 @@ import (
 //   - The time that an announced message may take follows the times that were measured, as in TCP (RFC
 //     6298): a message that waits in a queue is late, not lost.
 type plumtree struct {
-	gossip.Base
+	protocol.Base
 	cfg           *config
-	lazy          []gossip.NodeID
+	lazy          []protocol.NodeID
 	election      election
 	parent        parent
 	announcements []announcement // sent when announceTimer fires
-	announceTimer gossip.Alarm
-	missing       map[gossip.Key]*missingMessage // announced, but not arrived; nil while there is none
-	graftQueue    graftQueue                     // when to ask for them
-	graftTimer    gossip.Alarm
+	announceTimer protocol.Alarm
+	missing       map[protocol.Key]*missingMessage // announced, but not arrived; nil while there is none
+	graftQueue    graftQueue                       // when to ask for them
+	graftTimer    protocol.Alarm
 	// needed has the lazy peers that were asked for a message, until the tree brings one that they announced.
-	needed   []gossip.NodeID
+	needed   []protocol.NodeID
 	cutUntil time.Duration // see isCut
 	// caughtUp has, for each announcer, when the tree last brought a message that it had announced.
 	caughtUp []peerTime
@@ -48,26 +48,26 @@ type plumtree struct {
 // The packets of Plumtree. The value of a notice is the number of hops from the origin to the announcer.
 var (
 	// IHave announces messages that the sender has.
-	IHave = &gossip.PacketKind{Name: "announce", Verb: "/IHAVE", Content: gossip.NoticesContent, Announces: true}
+	IHave = &protocol.Kind{Name: "announce", Verb: "/IHAVE", Notices: true, Role: protocol.Announcement}
 	// Graft asks the receiver to send these messages now, and later ones as they arrive.
-	Graft = &gossip.PacketKind{Name: "graft", Verb: "/GRAFT", Content: gossip.NoticesContent, Requests: true}
+	Graft = &protocol.Kind{Name: "graft", Verb: "/GRAFT", Notices: true, Role: protocol.Request}
 	// Prune asks the receiver to only announce messages from now on.
-	Prune = &gossip.PacketKind{Name: "prune", Verb: "/PRUNE", Content: gossip.SignalContent}
+	Prune = &protocol.Kind{Name: "prune", Verb: "/PRUNE"}
 )
 
 const (
-	timerAnnounce gossip.Timer = iota // the waiting announcements are due
-	timerGraft                        // an announced message is overdue
+	timerAnnounce protocol.Timer = iota // the waiting announcements are due
+	timerGraft                          // an announced message is overdue
 )
 
 // announcement is a message that the node will announce to its lazy peers, except to those that have it.
 type announcement struct {
 	position int
-	from     gossip.NodeID
+	from     protocol.NodeID
 	holders  []announcer
 }
 
-func (a announcement) isFor(peer gossip.NodeID) bool {
+func (a announcement) isFor(peer protocol.NodeID) bool {
 	return peer != a.from && !includes(a.holders, peer)
 }
 
@@ -76,20 +76,31 @@ func (a announcement) isFor(peer gossip.NodeID) bool {
 // reconcile instead.
 const maxAnnounceAge = 10 * time.Second
 
-func (t *plumtree) Published(e *gossip.Env, i int) {
-	t.election.observe(e.Now(), t.cfg.rootTimeout, e.ID())
-	if t.election.isRoot(e.Now(), e.ID()) {
-		t.parent = parent{newest: e.Record(i).Message.Key}
+// Delivered forwards a new message. If it is the root's, the link that brought it joins the tree.
+func (t *plumtree) Delivered(e protocol.Env, from protocol.NodeID, i int) {
+	now, key := e.Now(), e.Message(i).Key
+	a := announcement{position: i, from: from}
+	if from != 0 {
+		a.holders = t.arrived(now, key)
 	}
-	t.spread(e, announcement{position: i})
+	t.election.observe(now, t.cfg.rootTimeout, key.Origin)
+	switch {
+	case !t.election.isRoot(now, key.Origin):
+	case from == 0:
+		t.parent = parent{newest: key}
+	default:
+		t.chooseParent(e, from, key)
+		a.holders = nil // the announcers need its hops, see optimize
+	}
+	t.spread(e, a)
 }
 
 // spread pushes a message to the eager peers and announces it to the lazy ones.
-func (t *plumtree) spread(e *gossip.Env, a announcement) {
-	p := e.Relay(a.position)
-	for k := range e.Peers().Len() {
-		if peer := e.Peers().At(k); peer != a.from && !t.isLazy(peer) {
-			e.Send(peer, p)
+func (t *plumtree) spread(e protocol.Env, a announcement) {
+	peers := e.Peers()
+	for k := range peers.Len() {
+		if peer := peers.At(k); peer != a.from && !t.isLazy(peer) {
+			e.Relay(peer, a.position)
 		}
 	}
 	if !slices.ContainsFunc(t.lazy, a.isFor) {
@@ -103,96 +114,77 @@ func (t *plumtree) spread(e *gossip.Env, a announcement) {
 	}
 }
 
-func (t *plumtree) sendAnnouncements(e *gossip.Env) {
+func (t *plumtree) sendAnnouncements(e protocol.Env) {
 	for _, peer := range t.lazy {
 		t.announceTo(e, peer)
 	}
 	t.announcements = t.announcements[:0]
 }
 
-func (t *plumtree) announceTo(e *gossip.Env, peer gossip.NodeID) {
-	notices := make([]gossip.Notice, 0, len(t.announcements))
+func (t *plumtree) announceTo(e protocol.Env, peer protocol.NodeID) {
+	notices := make([]protocol.Notice, 0, len(t.announcements))
 	for _, a := range t.announcements {
 		if a.isFor(peer) {
 			notices = append(notices, hopsNotice(e, a.position))
 		}
 	}
 	if len(notices) > 0 {
-		e.SendNotices(peer, IHave, notices)
+		e.Send(peer, protocol.Packet{Kind: IHave, Notices: notices})
 	}
 }
 
 // hopsNotice names the message at position i, and says how many hops it took to this node.
-func hopsNotice(e *gossip.Env, i int) gossip.Notice {
-	r := e.Record(i)
-	return gossip.Notice{Key: r.Message.Key, Value: uint32(r.Arrivals[0].Path.Len() - 1)}
+func hopsNotice(e protocol.Env, i int) protocol.Notice {
+	return protocol.Notice{Key: e.Message(i).Key, Value: uint32(e.Hops(i))}
 }
 
-func (t *plumtree) Receive(e *gossip.Env, from gossip.NodeID, p *gossip.Packet) {
+func (t *plumtree) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet) {
 	switch p.Kind {
-	case gossip.Relay:
-		if i, isNew := e.Accept(from, p); isNew {
-			t.receiveNew(e, i, from, p.Message.Key)
-		} else if t.election.isRoot(e.Now(), p.Message.Origin) {
-			t.pruneDuplicate(e, i, from)
-		}
 	case Prune:
 		t.receivePrune(e, from)
 	case Graft:
 		t.setEager(e, from)
-		for _, notice := range p.Control.Notices {
-			if i, have := e.Store().Find(notice.Key); have {
-				e.Send(from, e.Relay(i))
+		for _, notice := range p.Notices {
+			if i, have := e.Find(notice.Key); have {
+				e.Relay(from, i)
 			}
 		}
 	case IHave:
-		for _, notice := range p.Control.Notices {
+		for _, notice := range p.Notices {
 			t.receiveIHave(e, from, notice)
 		}
 	}
-}
-
-// receiveNew forwards the first copy of message i. If the message is the root's, its link joins the tree.
-func (t *plumtree) receiveNew(e *gossip.Env, i int, from gossip.NodeID, key gossip.Key) {
-	announcers := t.arrived(e.Now(), key)
-	t.election.observe(e.Now(), t.cfg.rootTimeout, key.Origin)
-	if !t.election.isRoot(e.Now(), key.Origin) {
-		t.spread(e, announcement{position: i, from: from, holders: announcers})
-		return
-	}
-	t.chooseParent(e, from, key)
-	t.spread(e, announcement{position: i, from: from}) // the announcers need its hops, see optimize
 }
 
 // Until the nodes agree on the root, each of two links can bring the first copy of one message and a duplicate
 // of another. If a node pruned both, it would get all later messages only after it has waited for announced
 // ones. The next two functions prevent most of this; with one sender they change nothing.
 
-// pruneDuplicate prunes the link that brought a duplicate of message i. It keeps the link if that of
+// Duplicate prunes the link that brought a duplicate of the root. It keeps the link if that of
 // the first copy was pruned already.
-func (t *plumtree) pruneDuplicate(e *gossip.Env, i int, peer gossip.NodeID) {
-	if !t.isLazy(e.Record(i).Arrivals[0].Path.Before()) && !t.keepsEager(e, peer) {
+func (t *plumtree) Duplicate(e protocol.Env, peer protocol.NodeID, i int) {
+	if t.election.isRoot(e.Now(), e.Message(i).Origin) && !t.isLazy(e.Sender(i)) && !t.keepsEager(e, peer) {
 		t.prune(e, peer)
 	}
 }
 
 // receivePrune makes the link to a peer lazy. If no eager link is left, the node grafts this one again.
-func (t *plumtree) receivePrune(e *gossip.Env, peer gossip.NodeID) {
+func (t *plumtree) receivePrune(e protocol.Env, peer protocol.NodeID) {
 	t.setLazy(peer)
 	if len(t.lazy) >= e.Peers().Len() || t.keepsEager(e, peer) {
 		t.setEager(e, peer)
-		e.SendNotices(peer, Graft, nil)
+		e.Send(peer, protocol.Packet{Kind: Graft})
 	}
 }
 
-func (t *plumtree) prune(e *gossip.Env, peer gossip.NodeID) {
+func (t *plumtree) prune(e protocol.Env, peer protocol.NodeID) {
 	t.setLazy(peer)
-	e.Send(peer, gossip.Packet{Kind: Prune})
+	e.Send(peer, protocol.Packet{Kind: Prune})
 }
 
-func (t *plumtree) isLazy(peer gossip.NodeID) bool { return slices.Contains(t.lazy, peer) }
+func (t *plumtree) isLazy(peer protocol.NodeID) bool { return slices.Contains(t.lazy, peer) }
 
-func (t *plumtree) setLazy(peer gossip.NodeID) {
+func (t *plumtree) setLazy(peer protocol.NodeID) {
 	if !t.isLazy(peer) {
 		t.lazy = append(t.lazy, peer)
 	}
@@ -200,16 +192,16 @@ func (t *plumtree) setLazy(peer gossip.NodeID) {
 
 // setEager adds the link to a peer to the tree. It announces the waiting messages to the peer now, because
 // the timer only tells lazy peers.
-func (t *plumtree) setEager(e *gossip.Env, peer gossip.NodeID) {
+func (t *plumtree) setEager(e protocol.Env, peer protocol.NodeID) {
 	if at := slices.Index(t.lazy, peer); at >= 0 {
 		t.lazy = slices.Delete(t.lazy, at, at+1)
-		t.needed = slices.DeleteFunc(t.needed, func(other gossip.NodeID) bool { return other == peer })
+		t.needed = slices.DeleteFunc(t.needed, func(other protocol.NodeID) bool { return other == peer })
 		t.announceTo(e, peer)
 	}
 }
 
-func (t *plumtree) receiveIHave(e *gossip.Env, from gossip.NodeID, notice gossip.Notice) {
-	if i, known := e.Store().Find(notice.Key); known {
+func (t *plumtree) receiveIHave(e protocol.Env, from protocol.NodeID, notice protocol.Notice) {
+	if i, known := e.Find(notice.Key); known {
 		t.optimize(e, i, from, notice)
 		return
 	}
@@ -220,7 +212,7 @@ func (t *plumtree) receiveIHave(e *gossip.Env, from gossip.NodeID, notice gossip
 			return
 		}
 		if t.missing == nil {
-			t.missing = make(map[gossip.Key]*missingMessage)
+			t.missing = make(map[protocol.Key]*missingMessage)
 		}
 		m = &missingMessage{announcedAt: e.Now()}
 		m.announcers = m.first[:0]
@@ -237,26 +229,21 @@ func (t *plumtree) receiveIHave(e *gossip.Env, from gossip.NodeID, notice gossip
 
 // optimize makes the announcer of a message the parent, instead of the peer that sent it first, if that
 // makes the path shorter by at least the threshold.
-func (t *plumtree) optimize(e *gossip.Env, i int, from gossip.NodeID, notice gossip.Notice) {
+func (t *plumtree) optimize(e protocol.Env, i int, from protocol.NodeID, notice protocol.Notice) {
 	if t.cfg.threshold == 0 || !t.election.isRoot(e.Now(), notice.Origin) {
 		return
 	}
-	path := e.Record(i).Arrivals[0].Path
-	if path.Len() < 2 {
-		return
-	}
-	came, offered := path.Len()-1, int(notice.Value)+1
-	parent := path.Before()
-	if came-offered < t.cfg.threshold || parent == from || t.isLazy(parent) {
+	parent, came, offered := e.Sender(i), e.Hops(i), int(notice.Value)+1
+	if parent == 0 || came-offered < t.cfg.threshold || parent == from || t.isLazy(parent) {
 		return
 	}
 	t.parent.peer = from
 	t.setEager(e, from)
-	e.SendNotices(from, Graft, nil)
+	e.Send(from, protocol.Packet{Kind: Graft})
 	t.prune(e, parent)
 }
 
-func (t *plumtree) TimerFired(e *gossip.Env, timer gossip.Timer) {
+func (t *plumtree) TimerFired(e protocol.Env, timer protocol.Timer) {
 	switch {
 	case timer == timerAnnounce && t.announceTimer.Due(e):
 		t.sendAnnouncements(e)
@@ -265,30 +252,31 @@ func (t *plumtree) TimerFired(e *gossip.Env, timer gossip.Timer) {
 	}
 }
 
-func (t *plumtree) Repaired(e *gossip.Env, i int) bool {
-	r := e.Record(i)
-	delete(t.missing, r.Message.Key)
-	if e.Now()-time.Duration(r.Message.Time) > maxAnnounceAge {
+func (t *plumtree) Repaired(e protocol.Env, i int) bool {
+	key := e.Message(i).Key
+	delete(t.missing, key)
+	if e.Now()-time.Duration(key.Time) > maxAnnounceAge {
 		return false
 	}
-	from := r.Arrivals[0].Path.Before()
-	for k := range e.Peers().Len() {
-		if peer := e.Peers().At(k); peer != from {
-			e.SendNotices(peer, IHave, []gossip.Notice{hopsNotice(e, i)})
+	from := e.Sender(i)
+	peers := e.Peers()
+	for k := range peers.Len() {
+		if peer := peers.At(k); peer != from {
+			e.SendNotice(peer, IHave, hopsNotice(e, i))
 		}
 	}
 	return true
 }
 
-func (t *plumtree) Forgot(e *gossip.Env) {
-	isForgotten := func(a announcement) bool { return !e.Store().Has(a.position) }
+func (t *plumtree) Forgot(e protocol.Env) {
+	isForgotten := func(a announcement) bool { return !e.Has(a.position) }
 	t.announcements = slices.DeleteFunc(t.announcements, isForgotten)
 }
 
 // LinkChanged makes the link eager, as in the paper. A peer without a link is not asked for messages.
-func (t *plumtree) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.LinkChange) {
-	if change != gossip.WentUp {
-		if !t.isLazy(peer) && e.Store().End() > 0 { // before the first message there is no tree
+func (t *plumtree) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
+	if change != protocol.WentUp {
+		if _, end := e.Stored(); !t.isLazy(peer) && end > 0 { // before the first message there is no tree
 			t.cutUntil = e.Now() + t.cfg.rootTimeout
 		}
 		t.caughtUp = slices.DeleteFunc(t.caughtUp, func(c peerTime) bool { return c.peer == peer })
@@ -299,7 +287,5 @@ func (t *plumtree) LinkChanged(e *gossip.Env, peer gossip.NodeID, change gossip.
 	t.setEager(e, peer)
 }
 
-// SplitPeers implements gossip.PeerSplitter. All topics share one tree.
-func (t *plumtree) SplitPeers(string) (listed []gossip.NodeID, areEager bool) { return t.lazy, false }
-
-func (t *plumtree) Prefetch() int { return len(t.lazy) }
+// SplitPeers implements protocol.Splitter. All topics share one tree.
+func (t *plumtree) SplitPeers(string) (listed []protocol.NodeID, areEager bool) { return t.lazy, false }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 // election chooses the root: the origin whose messages prune and graft links.
@@ -30,11 +30,11 @@ const maxCandidates = 32
 
 // rank scatters the IDs: if nodes published in the order of their ranks, no new message would be the root's.
 // No two IDs have the same rank, because the factor (2^32 divided by the golden ratio) is odd.
-func rank(origin gossip.NodeID) uint32 { return uint32(origin) * 0x9e3779b1 }
+func rank(origin protocol.NodeID) uint32 { return uint32(origin) * 0x9e3779b1 }
 
 // observe records that the node got a new message from an origin. With the timeout 0 it does nothing, so
 // every origin counts as the root.
-func (el *election) observe(now, timeout time.Duration, origin gossip.NodeID) {
+func (el *election) observe(now, timeout time.Duration, origin protocol.NodeID) {
 	if timeout == 0 {
 		return
 	}
@@ -55,7 +55,7 @@ func (el *election) observe(now, timeout time.Duration, origin gossip.NodeID) {
 }
 
 // isRoot reports whether the messages of an origin change the tree: no candidate has a lower rank.
-func (el *election) isRoot(now time.Duration, origin gossip.NodeID) bool {
+func (el *election) isRoot(now time.Duration, origin protocol.NodeID) bool {
 	for _, c := range el.candidates {
 		if c.until > now {
 			return rank(origin) <= c.rank

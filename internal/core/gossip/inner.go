@@ -1,0 +1,53 @@
+package gossip
+
+import (
+	"gossip/protocol"
+)
+
+// InnerEnv is an Env with the methods that package protocol does not publish.
+type InnerEnv struct{ *Env }
+
+// Inner is the one way for a built-in protocol to reach further into the core than package protocol allows. Such a
+// protocol cannot be copied to another module. Its row may have an Extension.
+func Inner(e protocol.Env) InnerEnv { return InnerEnv{e.(*Env)} }
+
+func (n *Node) inner() InnerEnv { return InnerEnv{n.env()} }
+
+// Store returns the messages of the node.
+func (e InnerEnv) Store() *Store { return &e.store }
+
+// Received returns the packet of the current call of Behavior.Receive, if that has no protocol.Kind: it is one of
+// Extension.InnerKinds, or a Relay for a protocol that RelaysDuplicates.
+func (e InnerEnv) Received() *Packet { return e.arena.received }
+
+// SendPacket sends a packet of any kind.
+func (e InnerEnv) SendPacket(to NodeID, p Packet) { e.node().addAction(Send, to).Packet.Set(&p) }
+
+// SendSumWeight sends a packet of a kind with SumWeightContent or ValueContent.
+func (e InnerEnv) SendSumWeight(to NodeID, kind *PacketKind, number uint16, s SumWeight) {
+	p := &e.node().addAction(Send, to).Packet
+	p.Kind, p.Number = kind, number
+	p.SumWeight.Sum, p.SumWeight.Weight = s.Sum, s.Weight
+}
+
+// AcceptCopy stores a Relay with its path, and delivers its message if that is new. It returns the Relay that forwards
+// this copy. A protocol that RelaysDuplicates passes each copy to AcceptCopy or Discard, and bounds their number.
+func (e InnerEnv) AcceptCopy(from NodeID, p *Packet) Packet {
+	i, known := e.store.Find(p.Message.Key)
+	if !known {
+		i = e.store.add(p.Message, p.Relays)
+	}
+	path := e.store.addArrival(e.node(), i, p.Path, true)
+	if path == nil { // the store has no room for the path, but the peers need it
+		path = e.arena.paths.Append(p.Path, e.id)
+	}
+	r := e.store.record(i)
+	relay := Packet{Kind: Relay, Message: r.Message, Path: path, Relays: r.Relays}
+	if !known {
+		e.node().deliver(from, relay)
+	}
+	return relay
+}
+
+// Discard counts a duplicate of the message at position i, and keeps nothing else of it.
+func (e InnerEnv) Discard(i int) { e.store.countArrival(i) }

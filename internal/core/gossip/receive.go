@@ -1,0 +1,79 @@
+package gossip
+
+import (
+	"slices"
+
+	"gossip/protocol"
+)
+
+// receive passes a packet to the part of the node that handles its kind. It ignores the kinds of other protocols.
+func (n *Node) receive(from NodeID, p *Packet) {
+	switch kind := p.Kind; {
+	case kind.Payload():
+		n.receiveCopy(from, p)
+	case slices.Contains(n.Protocol().info.Packets, kind):
+		n.passToProtocol(from, p)
+	case kind == Sync:
+		n.ensureSessions().receive(n, from, &p.Control.Sync)
+	case kind.Content == StateContent:
+		n.ensureSharedState().receive(n, from, kind, p.Control.State)
+	case kind != Poke || !n.isReliable():
+	case p.Number == Dropped:
+		n.ensureSessions().restart(n, from)
+	default:
+		n.ensureSessions().pullFrom(n, from)
+	}
+}
+
+func (n *Node) passToProtocol(from NodeID, p *Packet) {
+	if p.Control == nil {
+		n.arena.received = p
+		n.behavior.Receive(n.env(), from, protocol.Packet{Kind: p.Kind.Declared})
+		return
+	}
+	if p.ControlPriority == Urgent && p.Kind.Announces() {
+		n.noteUrgent(p.Control.Notices)
+	}
+	n.behavior.Receive(n.env(), from,
+		protocol.Packet{Kind: p.Kind.Declared, Notices: p.Control.Notices, Body: p.Control.Body})
+}
+
+// receiveCopy handles a Relay or a Repair.
+func (n *Node) receiveCopy(from NodeID, p *Packet) {
+	if !n.IsAuthentic(p.Message) {
+		n.reject(from, p)
+		return
+	}
+	if p.Kind == Repair {
+		n.ensureSessions().extendTimeout(n, from)
+	}
+	if !n.screen(from, p) {
+		return
+	}
+	info := &n.Protocol().info
+	switch i, known := n.store.Find(p.Message.Key); {
+	case p.Kind == Repair && known:
+		n.store.countArrival(i) // it came in another way first, and a repair brings no paths
+	case p.Kind == Repair:
+		if !n.behavior.Repaired(n.env(), n.accept(from, p)) && info.Goal == Spreading {
+			n.ensureSessions().schedulePoke(n, from)
+		}
+	case info.Goal != Spreading:
+	case info.RelaysDuplicates:
+		n.passToProtocol(from, p)
+	case known:
+		n.store.addArrival(n, i, p.Path, false)
+		n.behavior.Duplicate(n.env(), from, i)
+	default:
+		n.behavior.Delivered(n.env(), from, n.accept(from, p))
+	}
+}
+
+// accept stores and delivers a new message, and returns its position.
+func (n *Node) accept(from NodeID, p *Packet) int {
+	i := n.store.add(p.Message, p.Relays)
+	path := n.store.addArrival(n, i, p.Path, false)
+	delivery := &n.addAction(Deliver, from).Packet
+	delivery.Kind, delivery.Message, delivery.Path, delivery.Relays = p.Kind, p.Message, path, p.Relays
+	return i
+}

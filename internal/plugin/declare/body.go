@@ -1,0 +1,135 @@
+package declare
+
+import (
+	"bytes"
+	"encoding"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"unicode/utf8"
+
+	"gossip/internal/core/gossip"
+)
+
+var (
+	textAppender    = reflect.TypeFor[encoding.TextAppender]()
+	textUnmarshaler = reflect.TypeFor[encoding.TextUnmarshaler]()
+	jsonUnmarshaler = reflect.TypeFor[json.Unmarshaler]()
+)
+
+// newParser returns the inverse of gossip.EncodeBody for a type. It refuses a type that would lose something on the wire,
+// which simulated nodes would not notice: they share bodies.
+func newParser(t reflect.Type) (func(text []byte) (any, error), error) {
+	target, decode := t, json.Unmarshal
+	if t.Kind() == reflect.Pointer {
+		target = t.Elem()
+	}
+	switch pointer := reflect.PointerTo(target); {
+	case t.Implements(textAppender) && pointer.Implements(textUnmarshaler):
+		decode = func(text []byte, body any) error { return body.(encoding.TextUnmarshaler).UnmarshalText(text) }
+	case pointer.Implements(textAppender):
+		return nil, fmt.Errorf("%v needs the method AppendText, and %v the method UnmarshalText", t, pointer)
+	default:
+		if err := checkJSON(target, target.String(), map[reflect.Type]bool{}); err != nil {
+			return nil, fmt.Errorf("its Body does not survive the wire as JSON: %w", err)
+		}
+	}
+	return func(text []byte) (any, error) {
+		body := reflect.New(target)
+		err := decode(text, body.Interface())
+		if v, validates := body.Interface().(interface{ Validate() error }); validates && err == nil {
+			err = v.Validate()
+		}
+		if target == t {
+			body = body.Elem()
+		}
+		return body.Interface(), err
+	}, nil
+}
+
+// checkJSON finds a part of a type that JSON cannot restore. The path names the type in the error.
+func checkJSON(t reflect.Type, path string, seen map[reflect.Type]bool) error {
+	if p := reflect.PointerTo(t); seen[t] || p.Implements(jsonUnmarshaler) || p.Implements(textUnmarshaler) {
+		return nil
+	}
+	seen[t] = true
+	switch t.Kind() {
+	case reflect.Interface, reflect.Func, reflect.Chan, reflect.Complex64, reflect.Complex128, reflect.UnsafePointer:
+		return fmt.Errorf("%s has the type %v", path, t)
+	case reflect.Map:
+		if _, err := json.Marshal(reflect.MakeMap(t).Interface()); err != nil {
+			return fmt.Errorf("%s is a map with keys of type %v; use a slice", path, t.Key())
+		}
+		return checkJSON(t.Elem(), path, seen)
+	case reflect.Pointer, reflect.Slice, reflect.Array:
+		return checkJSON(t.Elem(), path, seen)
+	case reflect.Struct:
+		for i := range t.NumField() {
+			f := t.Field(i)
+			isPromoted := f.Anonymous && f.Type.Kind() == reflect.Struct
+			if !f.IsExported() && !isPromoted || f.Tag.Get("json") == "-" {
+				return fmt.Errorf("the field %s.%s is not exported", path, f.Name)
+			}
+			if err := checkJSON(f.Type, path+"."+f.Name, seen); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// CheckContent returns an error unless a real node would receive the notices or the body of a packet as they were sent.
+func CheckContent(p gossip.Packet) error {
+	for _, notice := range p.Control.Notices {
+		if !notice.Valid() {
+			return fmt.Errorf("no message can have the key %+v", notice.Key)
+		}
+	}
+	if p.Kind.Content != gossip.BodyContent {
+		return nil
+	}
+	text, err := gossip.EncodeBody(nil, p.Control.Body)
+	if err != nil {
+		return err
+	}
+	if bytes.ContainsAny(text, "\r\n") || !utf8.Valid(text) {
+		return fmt.Errorf("%.80q is not one line of valid UTF-8", text)
+	}
+	received, err := p.Kind.Parse(text)
+	if err != nil {
+		return fmt.Errorf("the receiver refuses %.80q: %w", text, err)
+	}
+	if !isSame(reflect.ValueOf(p.Control.Body), reflect.ValueOf(received)) {
+		return fmt.Errorf("%.80q arrives as %.80q", fmt.Sprintf("%+v", p.Control.Body), fmt.Sprintf("%+v", received))
+	}
+	return nil
+}
+
+// isSame is reflect.DeepEqual, except that a nil slice or map equals an empty one.
+func isSame(a, b reflect.Value) bool {
+	if !a.IsValid() || !b.IsValid() || a.Type() != b.Type() {
+		return !a.IsValid() && !b.IsValid()
+	}
+	same := true
+	switch a.Kind() {
+	case reflect.Pointer, reflect.Interface:
+		same = isSame(a.Elem(), b.Elem())
+	case reflect.Struct:
+		for i := range a.NumField() {
+			same = same && isSame(a.Field(i), b.Field(i))
+		}
+	case reflect.Slice, reflect.Array:
+		same = a.Len() == b.Len()
+		for i := range a.Len() {
+			same = same && isSame(a.Index(i), b.Index(i))
+		}
+	case reflect.Map:
+		same = a.Len() == b.Len()
+		for _, key := range a.MapKeys() {
+			same = same && isSame(a.MapIndex(key), b.MapIndex(key))
+		}
+	default:
+		same = a.Comparable() && a.Equal(b)
+	}
+	return same
+}

@@ -1,0 +1,21 @@
+package dedup
+
+import (
+	"gossip/protocol"
+)
+
+// Protocol declares dedup.
+var Protocol = protocol.Protocol{
+	Name:    "dedup",
+	Summary: "relay the first copy to all peers but its sender; suppress duplicates",
+	Doc: `
+When a message first arrives, a node relays it to all peers except the sender. Duplicates are counted
+and their paths are recorded, but they are not relayed. The message's relay limit is ignored.`[1:],
+	Source:   "flooding with duplicate suppression; common knowledge",
+	Reliable: true,
+	New:      func() protocol.Behavior { return dedup{} },
+}
+
+type dedup struct{ protocol.Base }
+
+func (dedup) Delivered(e protocol.Env, from protocol.NodeID, i int) { e.Flood(from, i) }

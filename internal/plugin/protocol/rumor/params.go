@@ -1,0 +1,119 @@
+package rumor
+
+import (
+	"slices"
+	"time"
+
+	"gossip/protocol"
+)
+
+// config holds the parameters. All nodes share it.
+type config struct {
+	push, pull bool // which way messages move between a node and the peer that it contacts
+	fanout     int
+	feedback   bool
+	stop       stopRule
+	k          uint32
+}
+
+// usesFeedback reports whether receivers say if they needed a message.
+func (c *config) usesFeedback() bool {
+	return c.feedback && (c.stop == stopCounter || c.stop == stopCoin)
+}
+
+// stopRule says when a node loses interest.
+type stopRule uint8
+
+const (
+	stopCounter stopRule = iota // after k consecutive useless cycles
+	stopCoin                    // with probability 1/k after a useless contact
+	stopHeard                   // after it has received the message k times
+	stopNever
+)
+
+var stopRules = map[string]stopRule{
+	"counter": stopCounter, "coin": stopCoin, "heard": stopHeard, "never": stopNever,
+}
+
+const demersTable1 = "Demers et al. 1987, table 1"
+
+// Protocol declares rumor.
+var Protocol = protocol.Protocol{
+	Name:    "rumor",
+	Summary: "rumor mongering: infective nodes contact random peers until they lose interest",
+	Doc: `
+A node that receives a message becomes infective. In each cycle it contacts random peers to push its hot
+rumors, pull theirs, or both, until it loses interest. While replies are overdue, it backs off and sends
+a message less and less often. Delivery is probabilistic: a message may die out before it reaches every
+node, and nothing repairs that. The protocol hybrid adds that repair.`[1:],
+	Source:   "Demers et al. 1987, section 1.4",
+	Periodic: true,
+	Params:   params(),
+	Kinds:    []*protocol.Kind{Request, Feedback},
+	Prepare:  prepare,
+}
+
+func prepare(v protocol.Values) (protocol.Setup, error) {
+	cfg := &config{
+		push: v.Choice("mode") != "pull", pull: v.Choice("mode") != "push", fanout: v.Int("fanout"),
+		feedback: v.Bool("feedback"), stop: stopRules[v.Choice("stop")], k: uint32(v.Int("k")),
+	}
+	cycle := cycles.New(v)
+	return protocol.Setup{
+		New: func() protocol.Behavior { return &rumor{cfg: cfg, cycleTimer: cycle} },
+		// With stop=heard, the last nodes never receive the message often enough.
+		Endless: cfg.stop == stopNever || cfg.stop == stopHeard,
+		Pushes:  cfg.push,
+	}, nil
+}
+
+var cycles = protocol.Cycles{
+	Activity: "rumor", Idle: "a node learns nothing new", Interval: 50 * time.Millisecond, MaxInterval: time.Second,
+	Source: "our choice: about 1,000 round trips on one machine",
+}
+
+func params() []protocol.Param {
+	own := []protocol.Param{
+		{
+			Name: "fanout", Unit: "peers", Min: 1, Max: 1024, Default: 1,
+			Doc: "number of distinct peers that a node contacts per cycle", Source: demersTable1,
+		}, {
+			Name: "mode", Choices: []string{"push", "pull", "pushpull"}, Default: "push",
+			Doc: "direction of an exchange: push (infective nodes send their rumors), pull (every node " +
+				"asks for rumors) or pushpull (both)", Source: demersTable1,
+		}, {
+			Name: "feedback", Default: true,
+			Doc: "if true, only contacts with peers that already had the message make a node lose " +
+				"interest; if false (blind), every contact does",
+			Source: demersTable1,
+		}, {
+			Name: "stop", Choices: []string{"counter", "coin", "heard", "never"},
+			Default: "counter",
+			Doc: "when a node stops spreading a message: counter (after k consecutive cycles without a " +
+				"useful contact), coin (with probability 1/k after each useless contact), heard (after " +
+				"receiving it k times, which the last nodes never do) or never",
+			Source: demersTable1,
+		}, {
+			Name: "k", Min: 1, Max: 1_000_000, Default: 5,
+			Doc: "threshold of the stop rule: k cycles for counter, probability 1/k for " +
+				"coin, k copies for heard", Source: demersTable1 + ", where k=5 misses 0.1% of the nodes",
+		},
+		protocol.ContactParam(),
+	}
+	return append(own, cycleParams()...)
+}
+
+// cycleParams makes 0 the default of max_interval if nodes pull. The nodes that lack a message are the idle ones. If
+// they pull less often, a rumor dies out among the nodes that have it.
+func cycleParams() []protocol.Param {
+	all := cycles.Params()
+	p := &all[slices.IndexFunc(all, func(p protocol.Param) bool { return p.Name == "max_interval" })]
+	p.Doc += " and with mode=pull or pushpull"
+	p.DefaultFrom = func(v protocol.Values) (any, string) {
+		if v.Choice("mode") != "push" {
+			return 0, ""
+		}
+		return cycles.MaxInterval, ""
+	}
+	return all
+}

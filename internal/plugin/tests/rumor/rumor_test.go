@@ -1,0 +1,145 @@
+package rumor_test
+
+import (
+	"math"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/test/gossiptest"
+	"gossip/internal/test/testenv"
+)
+
+// TestLongCoinWithOneSideIsTheCounterOfOne: with k=1, both end after the first useless contact.
+func TestLongCoinWithOneSideIsTheCounterOfOne(t *testing.T) {
+	testenv.Long(t)
+	params := "mode=push feedback=true stop=coin k=1"
+	s, m, _ := spreadMany(t, 1000, 100, params)
+	assert.InDelta(t, .1747, s.Mean, 5*s.StandardError)
+	assert.InDelta(t, 1.744, m.Mean, 5*m.StandardError)
+	more, _, _ := spreadMany(t, 1000, 100, params+" k=2")
+	assert.Less(t, more.Mean, s.Mean/2)
+}
+
+func TestLongPushResidueIsExponentialInTraffic(t *testing.T) {
+	testenv.Long(t)
+	for _, k := range []string{"1", "2", "3"} {
+		s, m, _ := spreadMany(t, 1000, 60, "k="+k)
+		assert.InDelta(t, math.Exp(-m.Mean), s.Mean, 5*s.StandardError+.05*s.Mean, "s = e^-m for push, k=%s", k)
+	}
+}
+
+func TestFanoutContactsSoManyPeersACycle(t *testing.T) {
+	r := newRounds(t, 100, 1, "fanout=4 stop=never")
+	r.publish()
+	for range 4 {
+		infective, before := r.hot(), r.relays
+		r.next()
+		assert.Equal(t, 4*infective, r.relays-before)
+	}
+	assert.Greater(t, r.hot(), 40)
+}
+
+func TestFanoutBeyondThePeersContactsAllOfThem(t *testing.T) {
+	r := newRounds(t, 5, 1, "fanout=1024")
+	r.publish()
+	r.next()
+	assert.Equal(t, 4, r.relays)
+	assert.Zero(t, r.result().residue)
+}
+
+// TestHeardStopsAfterReceivingKTimes: many course projects use this rule. A node that received the message k
+// times stops sending it. The last nodes never receive it so often.
+func TestHeardStopsAfterReceivingKTimes(t *testing.T) {
+	r := newRounds(t, 200, 3, "stop=heard k=5")
+	key := r.publish()
+	for range 100 {
+		r.next()
+	}
+	assert.Zero(t, r.result().residue)
+	var received []int
+	for _, n := range r.nodes {
+		i, known := n.Store().Find(key)
+		require.True(t, known)
+		heard := len(n.Store().At(i).Arrivals)
+		received = append(received, heard)
+		if n.ID() == key.Origin {
+			heard-- // its own
+		}
+		hot := n.Active()
+		assert.Equal(t, heard < 5, hot, "node %d heard it %d times", n.ID(), heard)
+	}
+	assert.Equal(t, 1+r.relays, sum(received), "every relay arrived, and one arrival is the origin's own")
+}
+
+func sum(values []int) int {
+	total := 0
+	for _, v := range values {
+		total += v
+	}
+	return total
+}
+
+func TestNeverStopsNever(t *testing.T) {
+	r := newRounds(t, 20, 1, "stop=never")
+	r.publish()
+	for range 300 {
+		r.next()
+	}
+	assert.Equal(t, 20, r.hot())
+}
+
+// TestBlindCounterSendsKTimes: without feedback every cycle counts, so a node sends exactly k times.
+func TestBlindCounterSendsKTimes(t *testing.T) {
+	r := newRounds(t, 1000, 1, "feedback=false stop=counter k=3")
+	e := r.spread(1000)
+	assert.InDelta(t, 3*(1-e.residue), e.traffic, 1e-9)
+	assert.Empty(t, r.inFlight[2], "nobody answers")
+}
+
+func TestBlindAsksForNoFeedback(t *testing.T) {
+	for _, params := range []string{"feedback=false", "stop=heard k=3", "stop=never"} {
+		r := newRounds(t, 10, 1, params)
+		relay := gossiptest.MessagePacket(gossip.Relay, "x", r.publish().Time, 1)
+		r.next()
+		r.step(1, gossip.Event{Kind: gossip.Receive, Peer: 1, Packet: &relay})
+		assert.Empty(t, r.inFlight[2], "%v", params)
+	}
+}
+
+// TestCopiesOfOneCycleAreAllNeeded: cycles begin at a random time. All copies that arrive in the same cycle
+// as the first one are needed. Copies in later cycles are useless.
+func TestCopiesOfOneCycleAreAllNeeded(t *testing.T) {
+	const interval = 50 * time.Millisecond
+	for phase := time.Duration(0); phase < interval; phase += time.Millisecond {
+		n := gossiptest.NewSingleNode(t, gossiptest.NewProtocol(t, row, "interval=50ms jitter=0"), 2, 3)
+		n.Now += phase
+		needed := func(from gossip.NodeID) bool {
+			answers := n.Receive(from, gossiptest.MessagePacket(gossip.Relay, "x", 1024, 9, from))
+			require.Len(t, answers, 1)
+			return answers[0].Packet.Control.Notices[0].Value == 1
+		}
+		require.True(t, needed(2), "the first copy")
+		n.Now += 2 * time.Millisecond
+		require.True(t, needed(3), "2 ms later, first copy at %v of an interval of the wall clock", phase)
+		n.FireWhenDue(rumorTimer)
+		require.False(t, needed(3), "in the next cycle")
+	}
+}
+
+// TestLateAnswersBringFewCopies: in a busy network feedback takes long. Nodes that sent a message in each cycle
+// until it came would make the network still busier.
+func TestLateAnswersBringFewCopies(t *testing.T) {
+	net := gossiptest.NewNetwork(t, row, "interval=10ms stop=counter k=1", 1,
+		[]gossiptest.Edge{{1, 2}})
+	net.Publish(1, "x", 1)
+	slow := net.WithLatency(time.Second)
+	slow.Elapse(1900 * time.Millisecond)
+	assert.InDelta(t, 2*(lateCycles+5), net.Sent[gossip.Relay], 3,
+		"in the first cycles, then after 8, 16, 32, 64 and 128, by either node")
+	slow.Elapse(10 * time.Second)
+	assert.Less(t, net.Sent[gossip.Relay], 40, "an answer ends it")
+}

@@ -1,0 +1,169 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gossip/internal/base/blame"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/plugin/declare"
+)
+
+// guard looks for the mistakes of a user's protocol during a run. It changes no result. Runs of built-in protocols
+// have none.
+type guard struct {
+	sim      *simulation
+	watchdog blame.Watchdog
+	kinds    []*gossip.PacketKind
+	sent     []int // by kind
+
+	// Work is a number of events and actions. A correct protocol stays far below maxWork at one instant, between two
+	// deliveries, and in flight.
+	maxWork, instantWork, idleWork float64
+	instant                        int64
+}
+
+// mistake is the value of the panic with which a guard ends a run.
+type mistake struct{ err error }
+
+// maxCallTime is how long one method of a user's protocol may take. Tests shorten it.
+var maxCallTime = 10 * time.Second
+
+// runGuarded calls run with a guard. After an error the simulation must not be used again.
+func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() error) error {
+	info, nodes := cfg.Protocol.Info(), float64(cfg.Graph.Len())
+	perMessage := 16*float64(cfg.Graph.EdgeCount()) + 64*nodes
+	s.guard = &guard{
+		sim: s, watchdog: blame.Watchdog{ProtocolName: info.Name, Limit: maxCallTime},
+		kinds: info.Packets, sent: make([]int, len(info.Packets)),
+		maxWork: 1e6 + 1000*nodes + perMessage*float64(1+len(cfg.Messages)+len(cfg.Writes)),
+	}
+	return s.guard.watchdog.Run(ctx, func() (err error) {
+		defer func() {
+			switch cause := recover().(type) {
+			case nil:
+				s.guard = nil
+			case mistake:
+				err = cause.err
+			default:
+				err = situationalError{blame.Panic(info.Name, cause)}
+			}
+		}()
+		return run()
+	})
+}
+
+// situationalError is a mistake that need not show in another network.
+type situationalError struct{ error }
+
+func (e situationalError) Unwrap() error { return e.error }
+
+func (g *guard) errorf(format string, args ...any) *problem.Error {
+	return &problem.Error{Text: "protocol " + g.watchdog.ProtocolName + " " + fmt.Sprintf(format, args...)}
+}
+
+// afterStep checks the actions of the node with index i, before they are carried out.
+func (g *guard) afterStep(i uint32, actions []gossip.Action) {
+	g.watchdog.Progress()
+	var err error
+	for k := 0; k < len(actions) && err == nil; k++ {
+		switch a := &actions[k]; {
+		case a.Kind == gossip.Deliver:
+			g.idleWork = 0
+		case a.Kind == gossip.Send:
+			err = g.checkPacket(gossip.NodeID(i+1), a.Peer, &a.Packet)
+		case a.Kind == gossip.SetTimer && a.At < epochStart/2:
+			err = g.errorf("sets timer %d to %v after the Unix epoch, which has long passed", a.Timer, a.At).
+				WithHint("a timer takes a time, not a delay: add e.Now()")
+		}
+	}
+	if err == nil {
+		err = g.checkWork(float64(1 + len(actions)))
+	}
+	if err != nil {
+		panic(mistake{err})
+	}
+}
+
+// checkPacket finds what would work in a simulation, but not between real nodes. It checks a sample of the contents.
+func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
+	const first, every = 256, 64
+	if !g.hasLink(from, to) {
+		return situationalError{g.errorf("sends a packet of kind %s from node %d to node %d, which is not its peer",
+			p.Kind, from, to).WithHint("a node has links only to Env.Peers, and from is 0 at the origin of a message")}
+	}
+	k := slices.Index(g.kinds, p.Kind)
+	if k < 0 || p.Control == nil {
+		return nil
+	}
+	if g.sent[k]++; g.sent[k] > first && g.sent[k]%every != 0 {
+		return nil
+	}
+	if err := declare.CheckContent(*p); err != nil {
+		return g.errorf("sends a packet of kind %s that does not survive the wire: %v", p.Kind, err).
+			WithHint("see go doc gossip/protocol Kind")
+	}
+	return nil
+}
+
+func (g *guard) hasLink(from, to gossip.NodeID) bool {
+	s := g.sim
+	if to == 0 || to == from || int64(to) > int64(s.n) {
+		return false
+	}
+	if s.members.on || s.peers.isFull {
+		return true
+	}
+	first, adj := s.cfg.Graph.Adjacency()
+	_, isPeer := slices.BinarySearch(adj[first[from-1]:first[from]], int32(to-1))
+	return isPeer
+}
+
+func (g *guard) checkWork(work float64) error {
+	s := g.sim
+	if s.now != g.instant {
+		g.instant, g.instantWork = s.now, 0
+	}
+	if g.instantWork += work; g.awaitsEnd() {
+		g.idleWork += work
+	}
+	switch {
+	case g.instantWork > g.maxWork:
+		return g.errorf("never lets time pass: its nodes keep acting at %v", time.Duration(s.now)).
+			WithHint("set timers later than e.Now(), and do not answer every packet with another one")
+	case float64(s.queue.len) > g.maxWork:
+		return g.errorf("never ends: its packets or timers multiply, and %s are waiting", text.Thousands(s.queue.len)).
+			WithHint("do not forward every duplicate, or answer every packet with several others")
+	case g.idleWork > g.maxWork:
+		return g.endlessError()
+	}
+	return nil
+}
+
+// awaitsEnd reports whether the run goes on only until the protocol comes to rest.
+func (g *guard) awaitsEnd() bool {
+	s := g.sim
+	return s.cfg.Until == 0 && !s.pending() && !s.members.on && !s.active.endless && len(s.cfg.Writes) == 0
+}
+
+// checkEnd refuses a run that has been idle for long when it reaches the default time limit.
+func (g *guard) checkEnd(end End) error {
+	if end == Expired && g.awaitsEnd() && g.sim.lastChange() < g.sim.now/2 {
+		return g.endlessError()
+	}
+	return nil
+}
+
+func (g *guard) endlessError() error {
+	s, cause := g.sim, "send packets or set timers"
+	if s.active.count > 0 {
+		cause = "are Active"
+	}
+	idle := time.Duration(s.now - s.lastChange()).Round(time.Millisecond)
+	return g.errorf("never ends: %v after the last delivery, its nodes still %s", idle, cause).
+		WithHint(`see "When a run ends" in go doc gossip/protocol, or limit the run with --until`)
+}

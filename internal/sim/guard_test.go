@@ -1,0 +1,149 @@
+package sim
+
+import (
+	"math"
+	"runtime"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/link"
+	"gossip/internal/plugin/declare"
+	"gossip/protocol"
+	"gossip/topology"
+)
+
+// scripted is a user's protocol. It floods unless it has a function for deliveries.
+type scripted struct {
+	protocol.Base
+	delivered, duplicate func(e protocol.Env, from protocol.NodeID, i int)
+	fired                func(e protocol.Env)
+	receive              func(e protocol.Env, from protocol.NodeID, p protocol.Packet)
+	interval             time.Duration
+	isActive             bool
+}
+
+func (s scripted) Delivered(e protocol.Env, from protocol.NodeID, i int) {
+	if s.delivered == nil {
+		e.Flood(from, i)
+	} else {
+		s.delivered(e, from, i)
+	}
+}
+
+func (s scripted) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
+	if s.duplicate != nil {
+		s.duplicate(e, from, i)
+	}
+}
+
+func (s scripted) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet) {
+	if s.receive != nil {
+		s.receive(e, from, p)
+	}
+}
+
+func (s scripted) TimerFired(e protocol.Env, _ protocol.Timer) { s.fired(e) }
+func (s scripted) Active() bool                                { return s.isActive }
+
+var (
+	numberKind = &protocol.Kind{Name: "number", Body: 0.0}
+	wordKind   = &protocol.Kind{Name: "word", Body: ""}
+	listKind   = &protocol.Kind{Name: "list", Notices: true}
+)
+
+// run spreads one message along a line of five nodes.
+func (s scripted) run(t *testing.T) (Result, error) {
+	trials.Clear()
+	row, err := declare.Added(protocol.Protocol{
+		Name: "mine", Kinds: []*protocol.Kind{numberKind, wordKind, listKind},
+		Prepare: func(protocol.Values) (protocol.Setup, error) {
+			return protocol.Setup{New: func() protocol.Behavior { return s }, Interval: s.interval}, nil
+		},
+	})
+	require.NoError(t, err)
+	cfg := Config{Messages: []Message{{Origin: 1}}, Network: link.Settings{Latency: link.Uniform(time.Second, time.Second)}}
+	cfg.Protocol, err = gossip.NewProtocol(gossip.Selection{Protocol: row})
+	require.NoError(t, err)
+	cfg.Graph, err = topology.Generate(topology.Spec{Kind: "line", N: 5})
+	require.NoError(t, err)
+	return Run(t.Context(), cfg)
+}
+
+func onDelivery(act func(e protocol.Env)) scripted {
+	return scripted{delivered: func(e protocol.Env, _ protocol.NodeID, _ int) { act(e) }}
+}
+
+func sending(p protocol.Packet) scripted {
+	return onDelivery(func(e protocol.Env) { e.Send(e.Peers().At(0), p) })
+}
+
+func ticking(interval time.Duration) scripted {
+	set := func(e protocol.Env) { e.SetTimer(0, e.Now()+interval) }
+	s := onDelivery(set)
+	s.fired = set
+	return s
+}
+
+// delaying floods a second after each delivery.
+func delaying() scripted {
+	s := ticking(time.Second)
+	s.fired = func(e protocol.Env) { e.Flood(0, 0) }
+	return s
+}
+
+func TestMistakesOfAUsersProtocolAreNamed(t *testing.T) {
+	var calls time.Duration
+	unstable, neverActive, alwaysActive := delaying(), delaying(), ticking(time.Second)
+	unstable.delivered = func(e protocol.Env, _ protocol.NodeID, _ int) { calls++; e.SetTimer(0, e.Now()+calls) }
+	neverActive.interval, alwaysActive.interval, alwaysActive.isActive = time.Second, time.Second, true
+	echo := sending(protocol.Packet{Kind: listKind})
+	echo.receive = protocol.Env.Send
+	for want, s := range map[string]scripted{
+		"panicked: runtime error: index out of range":  onDelivery(func(e protocol.Env) { _ = e.Topics()[0] }),
+		"panicked: the node has no message at this":    onDelivery(func(e protocol.Env) { e.Relay(2, 99) }),
+		"panicked: the number of a timer must be":      onDelivery(func(e protocol.Env) { e.SetTimer(64, e.Now()) }),
+		"sets timer 0 to 1s after the Unix epoch":      onDelivery(func(e protocol.Env) { e.SetTimer(0, time.Second) }),
+		"from node 1 to node 3, which is not its peer": onDelivery(func(e protocol.Env) { e.Relay(3, 0) }),
+		"to node 0, which is not its peer":             {delivered: protocol.Env.Relay},
+		"is not in Protocol.Kinds":                     sending(protocol.Packet{Kind: &protocol.Kind{Name: "other"}}),
+		"type int, but Kind.Body has the type float64": sending(protocol.Packet{Kind: numberKind, Body: 1}),
+		"the wire: json: unsupported value: NaN":       sending(protocol.Packet{Kind: numberKind, Body: math.NaN()}),
+		`the wire: "\xff" arrives as`:                  sending(protocol.Packet{Kind: wordKind, Body: "\xff"}),
+		"no message can have the key":                  sending(protocol.Packet{Kind: listKind, Notices: []protocol.Notice{{}}}),
+		"is not deterministic":                         unstable,
+		"runs would end too early":                     neverActive,
+		"its nodes still are Active":                   alwaysActive,
+		"its nodes still send packets or set timers":   echo,
+		"never ends: 8m":                               ticking(time.Millisecond),
+		"never lets time pass":                         ticking(0),
+		"its packets or timers multiply":               {duplicate: protocol.Env.Flood},
+	} {
+		_, err := s.run(t)
+		assert.ErrorContains(t, err, want)
+		assert.Regexp(t, "^protocol mine ", err, want)
+	}
+}
+
+func TestAMethodThatDoesNotReturnIsNamed(t *testing.T) {
+	defer func(usual time.Duration) { maxCallTime = usual }(maxCallTime)
+	maxCallTime = 100 * time.Millisecond
+	_, err := onDelivery(func(protocol.Env) {
+		<-t.Context().Done()
+		runtime.Goexit()
+	}).run(t)
+	assert.EqualError(t, err, "protocol mine hangs: a method has not returned for 100ms")
+	assert.Contains(t, problem.HintOf(err), "TestAMethodThatDoesNotReturnIsNamed.func2 at ")
+}
+
+func TestWithoutCyclesARunWaitsForAllTimers(t *testing.T) {
+	r, err := delaying().run(t)
+	require.NoError(t, err)
+	assert.Equal(t, Covered, r.End)
+	last, _ := r.Value("t_last")
+	assert.Equal(t, 8.0, last, "four hops, each with a second of delay and one of latency")
+}

@@ -1,0 +1,40 @@
+// Package protocoltest is the conformance suite for protocols. It needs no sockets, and runs in virtual time:
+//
+//	func TestConformance(t *testing.T) { protocoltest.Check(t, myProtocol, "fanout=1 delay=1s") }
+package protocoltest
+
+import (
+	"testing"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/sim"
+	"gossip/internal/study/scenario"
+	"gossip/internal/test/gossiptest"
+	"gossip/protocol"
+)
+
+// Check tests a protocol with its defaults, with linger, and with each variant. A variant is a list of parameters, such
+// as "mode=pull k=2". The subtests run in parallel, and with -short they use fewer seeds.
+//
+// Check fails unless
+//
+//   - the declaration is valid, and nodes start with the bounds of each parameter;
+//   - the same seed gives the same run, also through the wire format;
+//   - no damaged or unexpected packet causes a panic;
+//   - messages spread, runs end, and nodes cope with topics and with forgetting messages;
+//   - a Reliable protocol reaches all nodes in random schedules of lost links, crashes and restarts.
+//
+// Later releases may find more mistakes.
+func Check(t *testing.T, p protocol.Protocol, variants ...string) {
+	t.Helper()
+	row, err := scenario.DeclareProtocol(p)
+	for _, variant := range append([]string{""}, variants...) {
+		if err == nil {
+			err = sim.Try(gossiptest.NewProtocol(t, row, variant))
+		}
+	}
+	if err != nil {
+		t.Fatalf("%v\n%s", err, problem.HintOf(err))
+	}
+	t.Run(p.Name, func(t *testing.T) { gossiptest.CheckProtocol(t, row, variants...) })
+}

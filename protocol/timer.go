@@ -1,0 +1,44 @@
+package protocol
+
+import "time"
+
+// Timer identifies a timer of a node. A protocol numbers its timers from 0 to 63.
+type Timer uint8
+
+// Alarm is the state of one timer of which only the last setting counts. The zero value is not set.
+type Alarm struct{ at time.Duration }
+
+// Set makes a timer fire at a time such as e.Now()+delay, in place of any earlier setting.
+func (a *Alarm) Set(e Env, t Timer, at time.Duration) {
+	if a.at != at {
+		a.at = at
+		e.SetTimer(t, at)
+	}
+}
+
+// Advance is Set, unless the alarm is due earlier anyway.
+func (a *Alarm) Advance(e Env, t Timer, at time.Duration) {
+	if a.at == 0 || a.at > at {
+		a.at = at
+		e.SetTimer(t, at)
+	}
+}
+
+// Clear unsets the alarm.
+func (a *Alarm) Clear(e Env, t Timer) {
+	a.at = 0
+	e.DropTimer(t)
+}
+
+// At returns when the alarm is due; 0 if it is not set.
+func (a *Alarm) At() time.Duration { return a.at }
+
+// Due reports whether the alarm is due, and if so unsets it. Call it in Behavior.TimerFired, which is also called for
+// the settings that were replaced.
+func (a *Alarm) Due(e Env) bool {
+	if a.at == 0 || e.Now() < a.at {
+		return false
+	}
+	a.at = 0
+	return true
+}
