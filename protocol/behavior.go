@@ -39,9 +39,9 @@ type Behavior interface {
 	// drop those for which Env.Has is false, or check them before each use.
 	Forgot(e Env)
 
-	// Active reports whether the node will still send, offer or await a message. A protocol needs it only if it has a
-	// Setup.Interval or Waits; see "When a run ends". It changes nothing.
-	Active() bool
+	// Active reports whether the node will still send, offer or request a message even if it receives nothing. A protocol
+	// needs it only if it has a Setup.Interval or Waits, and is not Endless. It changes and sends nothing.
+	Active(e Env) bool
 }
 
 // Base is a Behavior whose methods do nothing, and return false.
@@ -57,7 +57,7 @@ func (Base) TimerFired(Env, Timer)                 {}
 func (Base) LinkChanged(Env, NodeID, LinkChange)   {}
 func (Base) SubscriptionChanged(Env, string, bool) {}
 func (Base) Forgot(Env)                            {}
-func (Base) Active() bool                          { return false }
+func (Base) Active(Env) bool                       { return false }
 
 // Refusal says why a node has not stored a copy.
 type Refusal uint8

@@ -31,7 +31,8 @@
 // # Rules
 //
 //   - A protocol is deterministic. It takes the time from Env.Now and random numbers from Env.Rand, starts no
-//     goroutine, changes no global variable, and never sends in the order of a map.
+//     goroutine, and never sends in the order of a map.
+//   - Its nodes share no state, whether in a global variable or in one of Prepare.
 //   - Its methods return promptly. To wait, it sets a timer.
 //   - Any packet can arrive from any node at any time, because nodes restart without their protocol's state. With
 //     faults, packets are also lost and duplicated.
@@ -40,11 +41,17 @@
 // # When a run ends
 //
 // A run ends when no packet is in flight and no timer is set. A protocol whose timers never stop has a
-// Setup.Interval. Its runs end when no node is Active, and no message or Announcement is in flight. If its nodes
-// cannot tell when they are done, it also sets Setup.Endless.
+// Setup.Interval. Its runs end when no node is Active, and no copy, Announcement or Request with content is in
+// flight. If its nodes cannot tell when they are done, as with pulling, it sets Setup.Endless instead of being Active.
+//
+// # Synchronous rounds
+//
+// With --synchronous, each round first fires the timers that are due. Then the control packets arrive, with their
+// replies; then the copies; then the Feedback. All else that a copy causes arrives in the next round, after its timers.
+// So a timeout for the answer to a forwarded copy needs two rounds.
 //
 // # Compatibility
 //
 // No exported name will be removed or changed. Structs may gain fields, so name the fields in literals. Env, Oracle and
-// Values may gain methods. Behavior will not: new events become optional interfaces, such as [Previewer].
+// Values may gain methods. The other interfaces will not: new events become further optional interfaces.
 package protocol

@@ -62,7 +62,7 @@ type Env interface {
 	PullFrom(peer NodeID)
 
 	// SetTimer makes a timer fire once, at a time such as e.Now()+delay. Earlier settings of the timer still fire;
-	// an Alarm replaces them. With --synchronous it fires in the first round from that time on.
+	// an Alarm replaces them.
 	SetTimer(t Timer, at time.Duration)
 	// DropTimer says that the settings of a timer are no longer needed. They may still fire.
 	DropTimer(t Timer)

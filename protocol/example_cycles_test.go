@@ -28,7 +28,7 @@ type batcher struct {
 
 func (b *batcher) Start(e protocol.Env)                               { b.cycle.Start(e) }
 func (b *batcher) Delivered(_ protocol.Env, _ protocol.NodeID, i int) { b.fresh = append(b.fresh, i) }
-func (b *batcher) Active() bool                                       { return len(b.fresh) > 0 }
+func (b *batcher) Active(protocol.Env) bool                           { return len(b.fresh) > 0 }
 
 func (b *batcher) TimerFired(e protocol.Env, t protocol.Timer) {
 	if !b.cycle.Due(e, t) {

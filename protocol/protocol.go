@@ -20,7 +20,8 @@ type Protocol struct {
 	New func() Behavior
 
 	// Prepare reads the parameters. An error refuses their combination. It may be called many times, also
-	// concurrently. The nodes of one Setup never run concurrently, so they may share a configuration and buffers.
+	// concurrently. The nodes of one Setup never run concurrently, so they may share a configuration, and scratch
+	// space whose content they neither keep nor send.
 	Prepare func(Values) (Setup, error)
 
 	// Reliable promises that every connected node gets every message, as long as links stay up and lose nothing. The
@@ -64,7 +65,7 @@ type Setup struct {
 	Settle time.Duration
 
 	// Endless says that nodes keep offering a message when all of them have it. A run then ends at full coverage, or
-	// when no Active node can reach a node that lacks a message.
+	// when no node can reach a peer that lacks one of its messages. If nodes are ever Active, only those count.
 	Endless bool
 
 	// Pushes says that the Active nodes of an Endless protocol send messages unasked, and so reach a peer even if the

@@ -16,7 +16,7 @@ func (a *Alarm) Set(e Env, t Timer, at time.Duration) {
 	}
 }
 
-// Advance is Set, unless the alarm is due earlier anyway.
+// Advance brings the alarm forward: it is Set, unless the alarm is due earlier anyway.
 func (a *Alarm) Advance(e Env, t Timer, at time.Duration) {
 	if a.at == 0 || a.at > at {
 		a.at = at

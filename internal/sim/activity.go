@@ -66,9 +66,10 @@ func (s *simulation) stuck() bool {
 // canSpread reports whether an active node can reach a live peer that lacks one of its messages. A node that
 // does not push needs the way back, too.
 func (s *simulation) canSpread(peersOf func(i int) gossip.Peers) bool {
+	areAllActive := s.guard != nil && s.active.endless && !s.guard.hasSeenActive
 	for i := range s.nodes {
 		node := &s.nodes[i]
-		if s.faults.silent(uint32(i)) || !node.Active() {
+		if s.faults.silent(uint32(i)) || !areAllActive && !node.Active() {
 			continue
 		}
 		peers := peersOf(i)

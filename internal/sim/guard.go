@@ -1,25 +1,26 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"gossip/internal/base/blame"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
-	"gossip/internal/plugin/declare"
 )
 
-// guard looks for the mistakes of a user's protocol during a run. It changes no result. Runs of built-in protocols
-// have none.
+// guard looks for the mistakes of a user's protocol during a run. Runs of built-in protocols have none.
 type guard struct {
 	sim      *simulation
 	watchdog blame.Watchdog
 	kinds    []*gossip.PacketKind
 	sent     []int // by kind
+	samples  []sample
+
+	hasSeenActive bool // so the protocol implements Active
 
 	// Work is a number of events and actions. A correct protocol stays far below maxWork at one instant, between two
 	// deliveries, and in flight.
@@ -53,7 +54,7 @@ func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() erro
 				err = situationalError{blame.Panic(info.Name, cause)}
 			}
 		}()
-		return run()
+		return cmp.Or(run(), s.guard.checkSamples())
 	})
 }
 
@@ -74,6 +75,7 @@ func (g *guard) afterStep(i uint32, actions []gossip.Action) {
 		switch a := &actions[k]; {
 		case a.Kind == gossip.Deliver:
 			g.idleWork = 0
+			g.hasSeenActive = g.hasSeenActive || g.sim.nodes[i].Behavior().Active((*gossip.Env)(&g.sim.nodes[i]))
 		case a.Kind == gossip.Send:
 			err = g.checkPacket(gossip.NodeID(i+1), a.Peer, &a.Packet)
 		case a.Kind == gossip.SetTimer && a.At < epochStart/2:
@@ -87,40 +89,6 @@ func (g *guard) afterStep(i uint32, actions []gossip.Action) {
 	if err != nil {
 		panic(mistake{err})
 	}
-}
-
-// checkPacket finds what would work in a simulation, but not between real nodes. It checks a sample of the contents.
-func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
-	const first, every = 256, 64
-	if !g.hasLink(from, to) {
-		return situationalError{g.errorf("sends a packet of kind %s from node %d to node %d, which is not its peer",
-			p.Kind, from, to).WithHint("a node has links only to Env.Peers, and from is 0 at the origin of a message")}
-	}
-	k := slices.Index(g.kinds, p.Kind)
-	if k < 0 || p.Control == nil {
-		return nil
-	}
-	if g.sent[k]++; g.sent[k] > first && g.sent[k]%every != 0 {
-		return nil
-	}
-	if err := declare.CheckContent(*p); err != nil {
-		return g.errorf("sends a packet of kind %s that does not survive the wire: %v", p.Kind, err).
-			WithHint("see go doc gossip/protocol Kind")
-	}
-	return nil
-}
-
-func (g *guard) hasLink(from, to gossip.NodeID) bool {
-	s := g.sim
-	if to == 0 || to == from || int64(to) > int64(s.n) {
-		return false
-	}
-	if s.members.on || s.peers.isFull {
-		return true
-	}
-	first, adj := s.cfg.Graph.Adjacency()
-	_, isPeer := slices.BinarySearch(adj[first[from-1]:first[from]], int32(to-1))
-	return isPeer
 }
 
 func (g *guard) checkWork(work float64) error {
@@ -150,9 +118,9 @@ func (g *guard) awaitsEnd() bool {
 	return s.cfg.Until == 0 && !s.pending() && !s.members.on && !s.active.endless && len(s.cfg.Writes) == 0
 }
 
-// checkEnd refuses a run that has been idle for long when it reaches the default time limit.
+// checkEnd refuses a run that reaches the default time limit with nodes that still act long after the last delivery.
 func (g *guard) checkEnd(end End) error {
-	if end == Expired && g.awaitsEnd() && g.sim.lastChange() < g.sim.now/2 {
+	if half := g.sim.now / 2; end == Expired && g.awaitsEnd() && g.sim.lastChange() < half && g.instant > half {
 		return g.endlessError()
 	}
 	return nil
@@ -165,5 +133,6 @@ func (g *guard) endlessError() error {
 	}
 	idle := time.Duration(s.now - s.lastChange()).Round(time.Millisecond)
 	return g.errorf("never ends: %v after the last delivery, its nodes still %s", idle, cause).
-		WithHint(`see "When a run ends" in go doc gossip/protocol, or limit the run with --until`)
+		WithHint("a protocol with heartbeats sets Setup.Interval, and one that is never done Setup.Endless\n" +
+			`see "When a run ends" in go doc gossip/protocol, or limit the run with --until`)
 }

@@ -3,6 +3,8 @@ package sim
 import (
 	"math"
 	"runtime"
+	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -24,7 +26,8 @@ type scripted struct {
 	fired                func(e protocol.Env)
 	receive              func(e protocol.Env, from protocol.NodeID, p protocol.Packet)
 	interval             time.Duration
-	isActive             bool
+	isActive, isEndless  bool
+	prepare              func(s *scripted) // may change the others for one Setup
 }
 
 func (s scripted) Delivered(e protocol.Env, from protocol.NodeID, i int) {
@@ -48,12 +51,12 @@ func (s scripted) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packe
 }
 
 func (s scripted) TimerFired(e protocol.Env, _ protocol.Timer) { s.fired(e) }
-func (s scripted) Active() bool                                { return s.isActive }
+func (s scripted) Active(protocol.Env) bool                    { return s.isActive }
 
 var (
 	numberKind = &protocol.Kind{Name: "number", Body: 0.0}
 	wordKind   = &protocol.Kind{Name: "word", Body: ""}
-	listKind   = &protocol.Kind{Name: "list", Notices: true}
+	listKind   = &protocol.Kind{Name: "list", Notices: true, Role: protocol.Request}
 )
 
 // run spreads one message along a line of five nodes.
@@ -62,7 +65,11 @@ func (s scripted) run(t *testing.T) (Result, error) {
 	row, err := declare.Added(protocol.Protocol{
 		Name: "mine", Kinds: []*protocol.Kind{numberKind, wordKind, listKind},
 		Prepare: func(protocol.Values) (protocol.Setup, error) {
-			return protocol.Setup{New: func() protocol.Behavior { return s }, Interval: s.interval}, nil
+			own := s
+			if s.prepare != nil {
+				s.prepare(&own)
+			}
+			return protocol.Setup{New: func() protocol.Behavior { return own }, Interval: s.interval, Endless: s.isEndless}, nil
 		},
 	})
 	require.NoError(t, err)
@@ -103,6 +110,15 @@ func TestMistakesOfAUsersProtocolAreNamed(t *testing.T) {
 	neverActive.interval, alwaysActive.interval, alwaysActive.isActive = time.Second, time.Second, true
 	echo := sending(protocol.Packet{Kind: listKind})
 	echo.receive = protocol.Env.Send
+	sharing := scripted{prepare: func(s *scripted) {
+		var once sync.Once
+		s.delivered = func(e protocol.Env, from protocol.NodeID, i int) { once.Do(func() { e.Flood(from, i) }) }
+	}}
+	reusing := onDelivery(func(e protocol.Env) {
+		notices := slices.Repeat([]protocol.Notice{{Key: e.Message(0).Key}}, 2)
+		e.Send(e.Peers().At(0), protocol.Packet{Kind: listKind, Notices: notices})
+	})
+	reusing.receive = func(_ protocol.Env, _ protocol.NodeID, p protocol.Packet) { p.Notices[0].Value++ }
 	for want, s := range map[string]scripted{
 		"panicked: runtime error: index out of range":  onDelivery(func(e protocol.Env) { _ = e.Topics()[0] }),
 		"panicked: the node has no message at this":    onDelivery(func(e protocol.Env) { e.Relay(2, 99) }),
@@ -115,6 +131,8 @@ func TestMistakesOfAUsersProtocolAreNamed(t *testing.T) {
 		"the wire: json: unsupported value: NaN":       sending(protocol.Packet{Kind: numberKind, Body: math.NaN()}),
 		`the wire: "\xff" arrives as`:                  sending(protocol.Packet{Kind: wordKind, Body: "\xff"}),
 		"no message can have the key":                  sending(protocol.Packet{Kind: listKind, Notices: []protocol.Notice{{}}}),
+		"shares state between nodes":                   sharing,
+		"changes a packet of kind list after it was":   reusing,
 		"is not deterministic":                         unstable,
 		"runs would end too early":                     neverActive,
 		"its nodes still are Active":                   alwaysActive,
@@ -146,4 +164,29 @@ func TestWithoutCyclesARunWaitsForAllTimers(t *testing.T) {
 	assert.Equal(t, Covered, r.End)
 	last, _ := r.Value("t_last")
 	assert.Equal(t, 8.0, last, "four hops, each with a second of delay and one of latency")
+}
+
+func TestARunWaitsForRequests(t *testing.T) {
+	s := scripted{interval: time.Second}
+	s.delivered = func(e protocol.Env, _ protocol.NodeID, i int) {
+		e.SendNotice(e.Peers().At(e.Peers().Len()-1), listKind, protocol.Notice{Key: e.Message(i).Key})
+	}
+	s.receive = func(e protocol.Env, from protocol.NodeID, p protocol.Packet) {
+		if i, found := e.Find(p.Notices[0].Key); found {
+			e.Relay(from, i)
+		} else {
+			e.Send(from, p)
+		}
+	}
+	r, err := s.run(t)
+	require.NoError(t, err)
+	assert.Equal(t, Covered, r.End)
+}
+
+func TestAnEndlessProtocolNeedsNoMethodActive(t *testing.T) {
+	s := delaying()
+	s.isEndless, s.interval = true, time.Millisecond // so it is idle for far more than idleRounds
+	r, err := s.run(t)
+	require.NoError(t, err)
+	assert.Equal(t, Covered, r.End)
 }

@@ -50,7 +50,7 @@ func statisticNeed(statistic gossip.Statistic) *settings.Need {
 		Holds: func(n *settings.Network) bool { return n.Protocol.Info().Statistic == statistic },
 		Error: func(what string, n *settings.Network) error {
 			info := n.Protocol.Info()
-			return problem.Usagef("protocol %s computes a %s, so %s does not apply", info.Name, info.Statistic, what).
+			return problem.Usagef("protocol %s %s, so %s does not apply", info.Name, info.Task.Work, what).
 				WithHint("omit it; gossip help metrics describes all metrics")
 		}}
 }

@@ -46,8 +46,8 @@ func (p *prefetcher) prepare(s *simulation) {
 // events prefetches for up to prefetchCount events of the queue.
 func (p *prefetcher) events(events []event) {
 	s, sum := p.sim, 0
-	var space [prefetchCount]uint32
-	receivers := space[:0]
+	var space, timerSpace [prefetchCount]uint32
+	receivers, woken := space[:0], timerSpace[:0]
 	for i := range events {
 		if e := &events[i]; e.byNode() {
 			sum += int(s.nodes[e.to].ID()) + s.nodes[e.to].Store().End()
@@ -57,6 +57,8 @@ func (p *prefetcher) events(events []event) {
 		if e := &events[i]; e.byNode() && e.index >= 0 {
 			sum += int(s.packets.packet(e.index).Relays)
 			receivers = append(receivers, e.to)
+		} else if e.byNode() {
+			woken = append(woken, e.to)
 		}
 	}
 	for i := range events {
@@ -65,7 +67,7 @@ func (p *prefetcher) events(events []event) {
 			sum += path.Len() + path.Digits() // they may be in two cache lines
 		}
 	}
-	p.sum += sum
+	p.sum += sum + p.state.read(s.nodes, woken)
 	p.protocols(receivers)
 	if !s.members.on && !s.peers.isFull {
 		p.links(p.relaying(receivers))

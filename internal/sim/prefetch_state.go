@@ -13,7 +13,7 @@ import (
 type stateReader struct {
 	itab   unsafe.Pointer // identifies the type of the behaviors that it reads; nil: none
 	last   uintptr        // the offset of the last byte that it reads
-	isDeep bool           // all behaviors are deepPrefetchers
+	isDeep bool           // all behaviors are deepPrefetchers, which it calls instead
 }
 
 // deepPrefetcher is a built-in protocol that follows a pointer at nearly every event.
@@ -34,14 +34,21 @@ func newStateReader(example protocol.Behavior) stateReader {
 	if t.Kind() != reflect.Pointer || t.Elem().Size() == 0 {
 		return stateReader{}
 	}
-	_, isDeep := example.(deepPrefetcher)
-	return stateReader{itab: unpack(example).itab, last: min(t.Elem().Size(), maxStateBytes) - 1, isDeep: isDeep}
+	if _, isDeep := example.(deepPrefetcher); isDeep {
+		return stateReader{isDeep: true}
+	}
+	return stateReader{itab: unpack(example).itab, last: min(t.Elem().Size(), maxStateBytes) - 1}
 }
 
 // read reads the state of the nodes with some indexes. The result means nothing.
 func (r stateReader) read(all []gossip.Node, nodes []uint32) (sum int) {
+	if r.isDeep {
+		for _, i := range nodes {
+			sum += all[i].Behavior().(deepPrefetcher).Prefetch()
+		}
+	}
 	if r.itab == nil {
-		return 0
+		return sum
 	}
 	for _, i := range nodes {
 		if b := unpack(all[i].Behavior()); b.itab == r.itab && b.data != nil {
@@ -49,11 +56,6 @@ func (r stateReader) read(all []gossip.Node, nodes []uint32) (sum int) {
 				sum += int(*(*byte)(unsafe.Add(b.data, offset)))
 			}
 			sum += int(*(*byte)(unsafe.Add(b.data, r.last)))
-		}
-	}
-	if r.isDeep {
-		for _, i := range nodes {
-			sum += all[i].Behavior().(deepPrefetcher).Prefetch()
 		}
 	}
 	return sum

@@ -6,6 +6,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
+	"gossip/protocol"
 )
 
 // tally counts the packets and the deliveries of a run.
@@ -166,11 +167,16 @@ func (t *tally) relaySize(p *gossip.Packet, path int) int {
 func (t *tally) addInFlight(p *gossip.Packet, copies int) {
 	if p.Kind.Payload() {
 		t.copiesInFlight += copies
-	} else if p.Kind.Announces() {
+	} else if p.Kind.Announces() || t.isUsersRequest(p) {
 		t.offersInFlight += copies
 	} else if p.Kind.Aggregates() {
 		t.massInFlight += float64(copies) * p.Mass().Sum
 	}
+}
+
+// isUsersRequest reports whether a user's protocol asks for certain messages. Built-in ones stay active meanwhile.
+func (t *tally) isUsersRequest(p *gossip.Packet) bool {
+	return p.Kind.Role == protocol.Request && p.Control != nil && t.sim.guard != nil
 }
 
 // countDuplicate counts the second copy that the network made of a packet.

@@ -10,29 +10,55 @@ import (
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
 	"gossip/internal/model/link"
+	"gossip/protocol"
 	"gossip/topology"
 )
 
-// Try makes two small runs of a user's protocol, and returns the first mistake. Besides those that a guard finds, these
-// are a result that differs for one seed, and a run that ends too early.
+// Try makes some small runs of a user's protocol, and returns the first mistake. Besides those that a guard finds, these
+// are a result that differs for one seed, state that nodes share, and a run that ends too early.
 func Try(p *gossip.Protocol) error {
 	cfg, err := trialConfig(p)
-	var hashes [2]string
-	for i := 0; i < len(hashes) && err == nil; i++ {
-		hasher := NewHasher(cfg)
-		cfg.Observer = hasher
-		if err = runTrial(cfg); err == nil {
-			hashes[i] = hasher.Hex()
-		}
-	}
-	if err != nil || hashes[0] == hashes[1] {
+	if err != nil {
 		return err
 	}
-	return &problem.Error{
-		Text: "protocol " + p.Info().Name + " is not deterministic: two runs with the same seed differ",
-		Hint: "use only e.Now() and e.Rand(), change no global variable, and do not send in the order of a map",
+	separate, single := cfg, cfg
+	if separate.Protocol, err = withSeparateSetups(p); err != nil {
+		return err
 	}
+	single.Messages = cfg.Messages[:1] // no other message keeps this run going
+	var outcomes [4]string
+	for i, cfg := range []Config{cfg, cfg, separate, single} {
+		if outcomes[i], err = runTrial(cfg); err != nil {
+			return err
+		}
+	}
+	switch name := p.Info().Name; {
+	case outcomes[1] != outcomes[0]:
+		return &problem.Error{Text: "protocol " + name + " is not deterministic: two runs with the same seed differ",
+			Hint: "use only e.Now() and e.Rand(), change no global variable, and do not send in the order of a map"}
+	case outcomes[2] != outcomes[0]:
+		return &problem.Error{Text: "protocol " + name + " shares state between nodes, which real nodes cannot do",
+			Hint: "create all that a node changes in Setup.New, not in Prepare"}
+	}
+	return nil
+}
+
+// withSeparateSetups returns the protocol with a call of Prepare for each node, as in real processes.
+func withSeparateSetups(p *gossip.Protocol) (*gossip.Protocol, error) {
+	row, prepare := p.Info(), p.Info().Prepare
+	row.Prepare = func(v protocol.Values) (protocol.Setup, error) {
+		setup, err := prepare(v)
+		setup.New = func() protocol.Behavior {
+			own, _ := prepare(v) // it has accepted these values
+			return own.New()
+		}
+		return setup, err
+	}
+	return gossip.NewProtocol(gossip.Selection{
+		Protocol: row, Membership: p.Membership(), Params: param.ByName(p.Settings()),
+	})
 }
 
 // trialRounds limits a trial, in units of RoundLength.
@@ -57,22 +83,34 @@ func trialConfig(p *gossip.Protocol) (Config, error) {
 	return cfg, err
 }
 
-// runTrial lets the nodes go on after the end of the run, to see whether they were done.
-func runTrial(cfg Config) error {
-	const laterRounds = 10
-	s, ctx := new(simulation), context.Background()
-	return s.runGuarded(ctx, cfg, func() error {
-		if r, err := s.run(ctx, cfg); err != nil || r.End != Quiet || !s.active.counted {
+// runTrial returns the hash of the trace, with the protocol's metrics.
+func runTrial(cfg Config) (string, error) {
+	s, ctx, hasher := new(simulation), context.Background(), NewHasher(cfg)
+	cfg.Observer = hasher
+	var r Result
+	err := s.runGuarded(ctx, cfg, func() (err error) {
+		if r, err = s.run(ctx, cfg); err != nil || r.End != Quiet || !s.active.counted {
 			return err
 		}
-		deliveries := len(s.tally.log)
-		s.runNodesUntil(ctx, s.now+laterRounds*int64(RoundLength(cfg.Protocol)))
-		if len(s.tally.log) == deliveries {
-			return nil
-		}
-		return s.guard.errorf("still spreads messages when no node is Active, so runs would end too early").
-			WithHint("Active must be true while a node will send, offer or await a message")
+		return s.checkIsDone(ctx)
 	})
+	if err != nil {
+		return "", err
+	}
+	return fmt.Sprint(hasher.Hex(), r.ofRows), nil
+}
+
+// checkIsDone lets the nodes go on after the end of the run.
+func (s *simulation) checkIsDone(ctx context.Context) error {
+	const laterRounds = 10
+	deliveries := len(s.tally.log)
+	s.runNodesUntil(ctx, s.now+laterRounds*int64(max(RoundLength(s.cfg.Protocol), 100*time.Millisecond)))
+	if len(s.tally.log) == deliveries {
+		return nil
+	}
+	return s.guard.errorf("still spreads messages when no node is Active, so runs would end too early").
+		WithHint("Active must be true while a node will send, offer or request a message\n" +
+			"announcements and requests need their Kind.Role")
 }
 
 // trials has a func() error for each user's protocol with its settings.

@@ -19,7 +19,7 @@ import (
 // Check fails unless
 //
 //   - the declaration is valid, and nodes start with the bounds of each parameter;
-//   - the same seed gives the same run, also through the wire format;
+//   - the same seed gives the same run, also through the wire format, and nodes share no state;
 //   - no damaged or unexpected packet causes a panic;
 //   - messages spread, runs end, and nodes cope with topics and with forgetting messages;
 //   - a Reliable protocol reaches all nodes in random schedules of lost links, crashes and restarts.

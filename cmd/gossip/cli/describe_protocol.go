@@ -18,6 +18,8 @@ type protocolResult struct {
 	Learns        bool          `json:"learns,omitempty"`
 	Statistic     string        `json:"statistic,omitempty"` // what an aggregation computes: mean or median
 	Params        []paramResult `json:"params"`
+
+	task gossip.Task
 }
 
 // description is what the results for a protocol and for a membership have in common.
@@ -142,12 +144,8 @@ func writeParams(p text.Page, params []paramResult) error {
 // guarantee says which nodes get a message.
 func (r protocolResult) guarantee() string {
 	switch {
-	case r.Statistic == gossip.Median.String():
-		return "spreads no messages; all nodes agree on one of their values, which is near the median in rank"
-	case r.IsAggregation:
-		return "spreads no messages; all estimates converge to one value, which is exact if nothing is lost"
-	case r.Learns:
-		return "spreads no messages; the test error usually falls, but no level is guaranteed"
+	case r.task.Guarantee != "":
+		return "spreads no messages; " + r.task.Guarantee
 	case r.IsReliable:
 		return "every live node receives every accepted message, once the live nodes are connected"
 	}
@@ -158,10 +156,10 @@ func newProtocolResult(info gossip.ProtocolInfo) protocolResult {
 	r := protocolResult{
 		description: description{Name: info.Name, Summary: info.Summary, Doc: info.Doc, Source: info.Source},
 		IsReliable:  info.Reliable, IsAggregation: info.Aggregates(), Learns: info.Learns(),
-		Params: newParamResults(info.AllParams()),
+		Params: newParamResults(info.AllParams()), task: info.Task,
 	}
 	if r.IsAggregation {
-		r.Statistic = info.Statistic.String()
+		r.Statistic = info.Task.Result
 	}
 	return r
 }

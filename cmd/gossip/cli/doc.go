@@ -1,6 +1,7 @@
 // Package cli has the commands of the program gossip. Other modules call [Main] to add protocols to it; see package
 // gossip/protocol.
-//
+package cli
+
 // Each command has a file, or a few whose names begin with its own. A constructor declares the arguments and
 // flags; a run function calls the package that does the work, and prints the result. To add a command, write
 // such a file and add its name and constructor to the table in root.go.
@@ -12,4 +13,3 @@
 //
 // Results go to stdout, everything else to stderr. Errors on the command line are found before any network is
 // opened, and exit with 2.
-package cli

@@ -106,7 +106,7 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 
 func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
 	if info, _ := catalog.LookupProtocol(o.layout.Text("protocol")); !info.SpreadsMessages() {
-		return nil, problem.Usagef("protocol %s %s and spreads no messages", info.Name, info.Work()).
+		return nil, problem.Usagef("protocol %s %s and spreads no messages", info.Name, info.Task.Work).
 			WithHint("choose another protocol, or omit --protocol")
 	}
 	if !o.layout.Params.Has("linger") {

@@ -6,8 +6,11 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"log/slog"
 	"runtime"
 	"runtime/debug"
+	"slices"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -17,8 +20,8 @@ import (
 )
 
 // Panic returns the error for the result of recover. It must be called from the deferred function.
-func Panic(protocolName string, cause any) error {
-	return panicError(protocolName, cause, PlaceOfPanic())
+func Panic(protocolName string, cause any) *problem.Error {
+	return &problem.Error{Text: fmt.Sprintf("protocol %s panicked: %v", protocolName, cause), Hint: PlaceOfPanic()}
 }
 
 // PlaceOfPanic returns the user's calls that have led to a panic, or else the whole stack trace. It must be called from
@@ -29,18 +32,26 @@ func PlaceOfPanic() string {
 	return cmp.Or(usersCalls(belowPanic), stack)
 }
 
-// PanicInLog is Panic for the output of a process that has ended. It returns nil if that shows no panic.
-func PanicInLog(protocolName, log string) error {
-	at := strings.LastIndex("\n"+log, "\npanic: ")
-	if at < 0 {
-		return nil
+// LogPanic is deferred by a real node. It logs a panic before any client sees its connection close, and lets it go on.
+func LogPanic(log *slog.Logger, protocolName string) {
+	if cause := recover(); cause != nil {
+		err := Panic(protocolName, cause)
+		log.Error("panic", "err", err.Text, "place", err.Hint)
+		panic(cause)
 	}
-	cause, stack, _ := strings.Cut(log[at+len("panic: "):], "\n")
-	return panicError(protocolName, strings.TrimSuffix(cause, " [recovered, repanicked]"), usersCalls(stack))
 }
 
-func panicError(protocolName string, cause any, place string) error {
-	return &problem.Error{Text: fmt.Sprintf("protocol %s panicked: %v", protocolName, cause), Hint: place}
+var loggedPanic = lazyre.New(`(?m)^time=\S+ level=ERROR msg=panic err=(".*") place=(".*")$`)
+
+// PanicInLog returns the first error that LogPanic has written to a log in slog's text format, or nil.
+func PanicInLog(log []byte) error {
+	match := loggedPanic().FindSubmatch(log)
+	if match == nil {
+		return nil
+	}
+	text, _ := strconv.Unquote(string(match[1]))
+	place, _ := strconv.Unquote(string(match[2]))
+	return &problem.Error{Text: text, Hint: place}
 }
 
 // Watchdog runs work that calls a protocol.
@@ -114,5 +125,6 @@ func usersCalls(stack string) string {
 			led = len(calls)
 		}
 	}
-	return strings.Join(calls[:min(led, maxCalls)], "\n")
+	calls = slices.Compact(calls[:led])
+	return strings.Join(calls[:min(len(calls), maxCalls)], "\n")
 }

@@ -77,9 +77,9 @@ func ProtocolPanic(d statedir.NetworkDir, network *record.Network, id int) error
 	if !network.ProtocolInfo().IsAdded {
 		return nil
 	}
-	log, _ := os.ReadFile(d.LogPath(id))                             // that of a node on another host may be missing
-	log = log[bytes.LastIndex(log, []byte(`msg="node started"`))+1:] // an earlier process may have panicked
-	if err := blame.PanicInLog(network.Protocol, string(log)); err != nil {
+	log, _ := os.ReadFile(d.LogPath(id))                                   // that of a node on another host may be missing
+	log = log[max(bytes.LastIndex(log, []byte(`msg="node started"`)), 0):] // an earlier process may have panicked
+	if err := blame.PanicInLog(log); err != nil {
 		return problem.Wrap(err, "node %d has ended", id)
 	}
 	return nil

@@ -24,13 +24,9 @@ func (r Network) SpreadsMessages() error {
 	if row.SpreadsMessages() {
 		return nil
 	}
-	work, shown := "aggregates the values of its nodes", "their estimates"
-	if row.Learns() {
-		work, shown = row.Work(), "the test errors"
-	}
 	return &problem.Error{
-		Text: fmt.Sprintf("network %q spreads no messages: its protocol, %s, %s", r.Network, row.Name, work),
-		Hint: "gossip list-nodes shows " + shown + "; to send messages, start a network " +
+		Text: fmt.Sprintf("network %q spreads no messages: its protocol, %s, %s", r.Network, row.Name, row.Task.Work),
+		Hint: "gossip list-nodes shows the " + row.Task.Progress + "s; to send messages, start a network " +
 			"with another --protocol"}
 }
 

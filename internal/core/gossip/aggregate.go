@@ -19,8 +19,6 @@ const (
 	Median
 )
 
-func (s Statistic) String() string { return [...]string{Mean: "mean", Median: "median"}[s] }
-
 // Aggregator is the Behavior of a protocol whose goal is Aggregation.
 type Aggregator interface {
 	// SetValue is called once, before Start, with the value of the node.

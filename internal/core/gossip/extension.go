@@ -11,6 +11,7 @@ import (
 type Extension struct {
 	Goal      ProtocolGoal
 	Statistic Statistic // what an Aggregation computes
+	Task      Task      // zero for Spreading
 
 	// RelaysDuplicates says that nodes forward each copy, up to the relay limit of its message. The node then does not
 	// store a Relay, but passes it to Behavior.Receive; see InnerEnv.AcceptCopy.
@@ -29,6 +30,14 @@ type Extension struct {
 	// Notes, unless nil, returns what is surprising in a run, or unlike the real system. Commands print each note
 	// after "with protocol NAME, ".
 	Notes func(protocol.Values, Workload) []string
+}
+
+// Task has the words for what nodes do instead of spreading messages.
+type Task struct {
+	Work      string // such as "computes a mean"
+	Result    string // such as "mean"
+	Progress  string // what a node reports meanwhile, such as "estimate"
+	Guarantee string
 }
 
 // InnerSetup extends protocol.Setup.
@@ -53,7 +62,7 @@ type InnerSetup struct {
 
 // Pusher is a Behavior that is always Active, but sends messages unasked only at times; see protocol.Setup.Pushes.
 type Pusher interface {
-	Pushes() bool
+	Pushes(e protocol.Env) bool
 }
 
 // ProtocolGoal says what the nodes of a protocol do.

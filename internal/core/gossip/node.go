@@ -133,15 +133,17 @@ func (n *Node) HandedOn() bool {
 
 // Active reports whether the node will still send something that may be new to another node, even if nothing
 // arrives. The network is quiet when no node is active, no packet is in flight and no timer is set.
-func (n *Node) Active() bool { return n.holdsMessages() || n.behavior.Active() && n.mayStillSpread() }
+func (n *Node) Active() bool {
+	return n.holdsMessages() || n.behavior.Active(n.env()) && n.mayStillSpread()
+}
 
 // Pushes reports whether the node sends messages without being asked. These arrive even if the way back is
 // cut.
 func (n *Node) Pushes() bool {
-	if p, ok := n.behavior.(Pusher); ok && p.Pushes() {
+	if p, ok := n.behavior.(Pusher); ok && p.Pushes(n.env()) {
 		return true
 	}
-	return n.holdsMessages() || n.Protocol().setup.Pushes && n.behavior.Active()
+	return n.holdsMessages() || n.Protocol().setup.Pushes && n.behavior.Active(n.env())
 }
 
 func (n *Node) isReliable() bool { return n.Protocol().info.Reliable }

@@ -32,17 +32,6 @@ func (info ProtocolInfo) Learns() bool { return info.Goal == Learning }
 // SpreadsMessages reports whether the nodes spread messages, instead of computing something.
 func (info ProtocolInfo) SpreadsMessages() bool { return info.Goal == Spreading }
 
-// Work says what the nodes do, as in "protocol NAME spreads messages".
-func (info ProtocolInfo) Work() string {
-	switch info.Goal {
-	case Aggregation:
-		return "computes a " + info.Statistic.String()
-	case Learning:
-		return "trains a model"
-	}
-	return "spreads messages"
-}
-
 // RepairsLoss reports whether the protocol recovers messages that are lost on a link that stays up.
 func (info ProtocolInfo) RepairsLoss() bool {
 	return info.Reliable && info.Periodic || info.Multicasts

@@ -189,7 +189,7 @@ func (s *Store) find(key Key) (int, bool) {
 	if s.more != nil && s.more.index != nil {
 		return s.more.index.find(s, key)
 	}
-	for i := range s.end {
+	for i := s.end - 1; i >= 0; i-- { // most packets are about recent messages
 		if m := s.record(i).Message; m != nil && m.Key == key {
 			return i, true
 		}

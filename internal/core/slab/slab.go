@@ -35,7 +35,7 @@ type Chunks[T any] struct {
 const ChunkSize = 256
 
 // At returns the i-th element. The pointer is valid until the next Add.
-func (c *Chunks[T]) At(i int) *T { return &c.list[i/ChunkSize-c.dropped][i%ChunkSize] }
+func (c *Chunks[T]) At(i int) *T { return &c.list[int(uint(i)/ChunkSize)-c.dropped][uint(i)%ChunkSize] }
 
 // Len returns the number of elements, including the dropped ones.
 func (c *Chunks[T]) Len() int { return c.len }

@@ -10,7 +10,6 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/web/recording"
@@ -33,7 +32,7 @@ type networkState struct {
 
 func newNetworkState(resting recording.Recording, rec record.Network, nodes []cluster.NodeInfo) networkState {
 	s := networkState{Recording: resting, Faults: text.OrEmpty(slices.Clone(rec.Faults)), Durable: rec.Durable,
-		Computes: computedBy(rec.ProtocolInfo()), Membership: cmp.Or(rec.Membership, catalog.Static),
+		Computes: rec.ProtocolInfo().Task.Result, Membership: cmp.Or(rec.Membership, catalog.Static),
 		Topics: text.OrEmpty(slices.Sorted(maps.Keys(rec.Subscribers()))), StartedMS: rec.CreatedNS / 1e6}
 	membership, _ := catalog.LookupMembership(s.Membership) // the nodes run it
 	s.CanLie = catalog.CheckLie(rec.ProtocolInfo(), membership, false) == nil
@@ -44,16 +43,6 @@ func newNetworkState(resting recording.Recording, rec record.Network, nodes []cl
 		s.States = append(s.States, node.State)
 	}
 	return s
-}
-
-func computedBy(info gossip.ProtocolInfo) string {
-	switch {
-	case info.Learns():
-		return "model"
-	case info.Aggregates():
-		return info.Statistic.String()
-	}
-	return ""
 }
 
 // load is what all nodes have counted until a moment. What a node has counted is lost when it ends.

@@ -92,8 +92,8 @@ func goalError(what string, n *Network) error {
 		return problem.Usagef("protocol %s trains a model, so %s does not apply", info.Name, what).WithHint(hint)
 	}
 	if info.Aggregates() {
-		return problem.Usagef("protocol %s computes a %s and spreads no messages, so %s does not apply",
-			info.Name, info.Statistic, what).WithHint(hint)
+		return problem.Usagef("protocol %s %s and spreads no messages, so %s does not apply",
+			info.Name, info.Task.Work, what).WithHint(hint)
 	}
 	return problem.Usagef("protocol %s spreads messages and computes no mean, so %s does not apply", info.Name, what).
 		WithHint(protocolHint(gossip.ProtocolInfo.Aggregates))

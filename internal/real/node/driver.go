@@ -173,10 +173,8 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 	if hasNewState {
 		d.announceTags()
 	}
-	switch d.protocol.Goal {
-	case gossip.Aggregation:
+	if len(d.watchers) > 0 {
 		d.reportEstimate()
-	case gossip.Learning:
 		d.reportTestError()
 	}
 	return delivered, nil

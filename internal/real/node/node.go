@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"gossip/internal/base/blame"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/uplink"
@@ -166,6 +167,9 @@ func (n *Node) start(d *driver) {
 func (n *Node) do(f func(d *driver)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	if n.driver.protocol.IsAdded {
+		defer blame.LogPanic(n.cfg.Log, n.driver.protocol.Name)
+	}
 	n.driver.clock.tick()
 	f(n.driver)
 	n.driver.reportTags()

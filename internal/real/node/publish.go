@@ -44,12 +44,9 @@ func (d *driver) publish(post wire.PostRequest) (*gossip.Message, error) {
 		return nil, fmt.Errorf("the text has %d bytes, but the limit is %d", len(post.Text), d.cfg.TextLimit)
 	case d.draining:
 		return nil, errStopping(d.cfg.ID)
-	case d.protocol.Aggregates():
-		return nil, fmt.Errorf("protocol %s does not spread messages; /STATUS returns its estimate",
-			d.protocol.Name)
-	case d.protocol.Learns():
-		return nil, fmt.Errorf("protocol %s does not spread messages; /STATUS returns its test error",
-			d.protocol.Name)
+	case !d.protocol.SpreadsMessages():
+		return nil, fmt.Errorf("protocol %s does not spread messages; /STATUS returns its %s",
+			d.protocol.Name, d.protocol.Task.Progress)
 	case d.diskErr != nil:
 		return nil, errDisk(d.cfg.ID, d.diskErr)
 	}

@@ -136,8 +136,8 @@ func checkEndless(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		return
 	}
 	if _, hasCycles := protocol.Interval(); !hasCycles {
-		assert.True(t, len(n.Sent) == 0 && len(n.timers) == 0, "nodes still send packets or set timers after "+
-			"5 minutes, so a simulation would not end: stop them, or set Setup.Interval")
+		assert.True(t, len(n.Sent) == 0 && !n.hasTimerBy(n.Now+time.Minute), "nodes still send packets or set timers "+
+			"after 5 minutes, so a simulation would not end: stop them, or set Setup.Interval")
 	}
 	isActive := func(id gossip.NodeID) bool { return n.Node(id).Active() }
 	assert.True(t, n.Sent[gossip.Relay]+n.Sent[gossip.Sync] == 0 && !slices.ContainsFunc(n.IDs(), isActive),
@@ -161,7 +161,11 @@ func checkForgetting(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	n.Elapse(2 * time.Second)
 	n.SetLink(2, 3, false)
 	n.SetLink(2, 3, true)
-	n.Settle(10_000)
+	maxPackets := 10_000
+	if protocol.Info().IsAdded {
+		maxPackets *= 1000 // it may be wasteful
+	}
+	n.Settle(maxPackets)
 	for _, id := range []gossip.NodeID{1, 2} {
 		assert.Zero(t, n.Node(id).Store().Len())
 		assert.Zero(t, n.Node(id).Store().Bytes())

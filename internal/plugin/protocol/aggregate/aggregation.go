@@ -4,6 +4,7 @@ import (
 	"math"
 	"time"
 
+	"gossip/internal/core/gossip"
 	"gossip/protocol"
 )
 
@@ -131,4 +132,9 @@ func (a *aggregation) unchanged(estimate float64) bool {
 	return math.Abs(estimate-a.lastEstimate) < max(a.cfg.tolerance, float64(math.Abs(estimate)*lastBits))
 }
 
-func (*aggregation) Active() bool { return true }
+func (*aggregation) Active(protocol.Env) bool { return true }
+
+var meanTask = gossip.Task{
+	Work: "computes a mean", Result: "mean", Progress: "estimate",
+	Guarantee: "all estimates converge to one value, which is exact if nothing is lost",
+}

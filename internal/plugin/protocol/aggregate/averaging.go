@@ -65,7 +65,7 @@ with a link, or a node fails with its value, the result stays too high or too lo
 	}}, aggregationParams()...),
 	Prepare: prepareAveraging,
 }, gossip.Extension{
-	Goal: gossip.Aggregation, InnerKinds: []*gossip.PacketKind{Exchange, Correct},
+	Goal: gossip.Aggregation, Task: meanTask, InnerKinds: []*gossip.PacketKind{Exchange, Correct},
 	PrepareInner: func(v protocol.Values) gossip.InnerSetup {
 		return gossip.InnerSetup{Pairing: pairings[v.Choice("pairing")]}
 	},

@@ -58,7 +58,13 @@ liars hardly move it. No messages are spread. A node that starts later adopts th
 			"has settled (it keeps polling)", Source: "our choice, as for averaging",
 	}}, cycles.Params()...),
 	Prepare: prepareMedian,
-}, gossip.Extension{Goal: gossip.Aggregation, Statistic: gossip.Median, InnerKinds: []*gossip.PacketKind{Poll, Value}})
+}, gossip.Extension{
+	Goal: gossip.Aggregation, Statistic: gossip.Median, InnerKinds: []*gossip.PacketKind{Poll, Value},
+	Task: gossip.Task{
+		Work: "computes a median", Result: "median", Progress: "estimate",
+		Guarantee: "all nodes agree on one of their values, which is near the median in rank",
+	},
+})
 
 func prepareMedian(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{

@@ -42,7 +42,7 @@ messages are spread. Any sum and weight lost with a failed link or node stays mi
 		Source: "Kempe, Dobra, Gehrke 2003, section 2",
 	}}, aggregationParams()...),
 	Prepare: preparePushSum,
-}, gossip.Extension{Goal: gossip.Aggregation, InnerKinds: []*gossip.PacketKind{Push}})
+}, gossip.Extension{Goal: gossip.Aggregation, Task: meanTask, InnerKinds: []*gossip.PacketKind{Push}})
 
 func preparePushSum(v protocol.Values) (protocol.Setup, error) {
 	cfg := newConfig(v)

@@ -71,7 +71,10 @@ func (b *bimodal) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packe
 // solicit requests what the node lacks, even if it has asked another peer: that request may be lost.
 func (b *bimodal) solicit(e protocol.Env, peer protocol.NodeID, offered []protocol.Notice) {
 	var lacking []protocol.Notice
-	for _, n := range offered {
+	for k, n := range offered {
+		if k < len(b.digest) && b.digest[k] == n {
+			continue // most nodes deliver in the same order, which saves the search
+		}
 		if _, has := e.Find(n.Key); !has && !e.Declines(n.Key) && len(lacking) < maxIDsPerPacket {
 			lacking = append(lacking, protocol.Notice{Key: n.Key})
 		}
@@ -177,7 +180,7 @@ func (b *bimodal) nextDigest(e protocol.Env) []protocol.Notice {
 
 // Active reports whether the node has news for its peers that GivesUpAfter does not allow for: on a sparse graph,
 // it takes many cycles until all nodes know that they have missed a message.
-func (b *bimodal) Active() bool { return b.warningCycles > 0 }
+func (b *bimodal) Active(protocol.Env) bool { return b.warningCycles > 0 }
 
 func (b *bimodal) Measure(_ protocol.Oracle, metric string) float64 {
 	switch metric {

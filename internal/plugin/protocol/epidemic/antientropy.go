@@ -162,4 +162,4 @@ func (a *antiEntropy) TimerFired(env protocol.Env, timer protocol.Timer) {
 	a.cycleTimer.Next(e, idle)
 }
 
-func (*antiEntropy) Active() bool { return true }
+func (*antiEntropy) Active(protocol.Env) bool { return true }

@@ -82,6 +82,6 @@ func (h *hybrid) TimerFired(e protocol.Env, timer protocol.Timer) {
 	}
 }
 
-func (*hybrid) Active() bool { return true }
+func (*hybrid) Active(protocol.Env) bool { return true }
 
-func (h *hybrid) Pushes() bool { return h.pushesRumors && h.Behavior.Active() }
+func (h *hybrid) Pushes(e protocol.Env) bool { return h.pushesRumors && h.Behavior.Active(e) }

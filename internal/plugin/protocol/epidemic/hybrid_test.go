@@ -41,7 +41,7 @@ func TestWhatAntiEntropyBringsIsHotAgain(t *testing.T) {
 	node := newNode(t, Hybrid, "", 2, 3)
 	node.Do(gossip.Event{Kind: gossip.Start})
 	node.Receive(2, gossiptest.MessagePacket(gossip.Repair, "x", 1, 9, 2))
-	require.True(t, node.Behavior().(*hybrid).Behavior.Active())
+	require.True(t, node.Pushes())
 	sent := node.FireWhenDue(rumorTimer)
 	require.Len(t, sent, 1)
 	assert.Equal(t, gossip.Relay, sent[0].Packet.Kind)

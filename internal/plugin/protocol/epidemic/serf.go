@@ -205,6 +205,6 @@ func (s *serf) reconcile(e gossip.InnerEnv) {
 	}
 }
 
-func (*serf) Active() bool { return true }
+func (*serf) Active(protocol.Env) bool { return true }
 
-func (s *serf) Pushes() bool { return len(s.queue) > 0 }
+func (s *serf) Pushes(protocol.Env) bool { return len(s.queue) > 0 }

@@ -127,9 +127,9 @@ func (f *flood) relay(e gossip.InnerEnv, i int, from protocol.NodeID, p gossip.P
 	if c.fullSince == f.changes+1 {
 		return
 	}
-	full := true
-	for k := range e.Peers().Len() {
-		peer := e.Peers().At(k)
+	full, peers := true, e.Peers()
+	for k := range peers.Len() {
+		peer := peers.At(k)
 		l := c.at(peer, k)
 		if peer != from && l.sent < p.Relays {
 			l.sent++

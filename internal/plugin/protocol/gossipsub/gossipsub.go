@@ -171,4 +171,4 @@ func (r *router) LinkChanged(e protocol.Env, peer protocol.NodeID, change protoc
 }
 
 // Active stays true while the node answers IWANT, so that a simulation waits for the last requests.
-func (r *router) Active() bool { return len(r.cache) > 0 }
+func (r *router) Active(protocol.Env) bool { return len(r.cache) > 0 }

@@ -1,7 +1,6 @@
 package gossipsub
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -35,7 +34,7 @@ of the specification, in any case: D_low is d_low.`[1:],
 	Prepare:        prepare,
 }
 
-// The sources of the defaults. A parameter that names none has that of the library.
+// The sources of the defaults.
 const (
 	library = "go-libp2p-pubsub"
 	ours    = "our choice, tried with go-libp2p-pubsub; the specification leaves it to the application"
@@ -46,7 +45,6 @@ func params() []protocol.Param {
 	all := slices.Concat(meshParams(), messageParams(), scoreParams())
 	for i := range all {
 		all[i].Minor = !slices.Contains(major, all[i].Name)
-		all[i].Source = cmp.Or(all[i].Source, library)
 	}
 	return all
 }
@@ -59,21 +57,23 @@ const (
 
 func meshParams() []protocol.Param {
 	return []protocol.Param{
-		{Name: "d", Default: 6, Max: maxPeers, Unit: "peers", Doc: "size to which a heartbeat fills or reduces a mesh"},
-		{Name: "d_low", Default: 5, Max: maxPeers, AtMost: "d", Unit: "peers",
+		{Name: "d", Default: 6, Max: maxPeers, Unit: "peers", Source: library,
+			Doc: "size to which a heartbeat fills or reduces a mesh"},
+		{Name: "d_low", Default: 5, Max: maxPeers, AtMost: "d", Unit: "peers", Source: library,
 			Doc: "size below which a heartbeat fills a mesh"},
-		{Name: "d_high", Default: 12, Max: maxPeers, AtLeast: "d", Unit: "peers",
+		{Name: "d_high", Default: 12, Max: maxPeers, AtLeast: "d", Unit: "peers", Source: library,
 			Doc: "size at which a mesh refuses inbound peers, and a heartbeat reduces it"},
-		{Name: "d_score", Default: 4, Max: maxPeers, AtMost: "d", Unit: "peers",
+		{Name: "d_score", Default: 4, Max: maxPeers, AtMost: "d", Unit: "peers", Source: library,
 			Doc: "peers that stay for their score when a mesh is reduced"},
 		{Name: "d_out", Default: usualOutbound, DefaultFrom: defaultOutbound, Max: maxPeers, AtMost: "d_low",
-			Unit: "peers", Doc: "outbound peers that a mesh should have"},
-		{Name: "heartbeat_interval", Default: time.Second, Min: shortest, Doc: "time between two heartbeats of a node"},
-		{Name: "prune_backoff", Default: time.Minute, Min: shortest,
+			Unit: "peers", Doc: "outbound peers that a mesh should have", Source: library},
+		{Name: "heartbeat_interval", Default: time.Second, Min: shortest, Source: library,
+			Doc: "time between two heartbeats of a node"},
+		{Name: "prune_backoff", Default: time.Minute, Min: shortest, Source: library,
 			Doc: "time after a prune in which neither end may graft the other"},
-		{Name: "unsubscribe_backoff", Default: 10 * time.Second, Min: shortest,
+		{Name: "unsubscribe_backoff", Default: 10 * time.Second, Min: shortest, Source: library,
 			Doc: "prune_backoff for a node that unsubscribes"},
-		{Name: "fanout_ttl", Default: time.Minute, Min: shortest,
+		{Name: "fanout_ttl", Default: time.Minute, Min: shortest, Source: library,
 			Doc: "time for which a node keeps the d peers to which it published a topic without subscribing"},
 		{Name: "flood_publish", Default: false, Doc: "the origin sends a message to all peers that subscribe",
 			Source: library + "; the specification recommends true"},
@@ -82,20 +82,21 @@ func meshParams() []protocol.Param {
 
 func messageParams() []protocol.Param {
 	return []protocol.Param{
-		{Name: "d_lazy", Default: 6, Max: maxPeers, Unit: "peers",
+		{Name: "d_lazy", Default: 6, Max: maxPeers, Unit: "peers", Source: library,
 			Doc: "minimum number of peers that get IHAVE at a heartbeat"},
-		{Name: "gossip_factor", Default: 0.25,
+		{Name: "gossip_factor", Default: 0.25, Source: library,
 			Doc: "fraction of the subscribers outside the mesh that get IHAVE, if that is more than d_lazy"},
-		{Name: "mcache_len", Default: 5, Min: 1, Max: 1000, Unit: "heartbeats",
+		{Name: "mcache_len", Default: 5, Min: 1, Max: 1000, Unit: "heartbeats", Source: library,
 			Doc: "time for which a node answers IWANT for a message"},
-		{Name: "mcache_gossip", Default: 3, Min: 1, Max: 1000, ZeroIsOff: true, AtMost: "mcache_len",
+		{Name: "mcache_gossip", Default: 3, Min: 1, Max: 1000, ZeroIsOff: true, AtMost: "mcache_len", Source: library,
 			Unit: "heartbeats", Doc: "time for which a node announces a message; 0 disables this"},
-		{Name: "gossip_retransmission", Default: 3, Min: 1, Max: 100, Unit: "copies",
+		{Name: "gossip_retransmission", Default: 3, Min: 1, Max: 100, Unit: "copies", Source: library,
 			Doc: "how often a peer can request one message"},
-		{Name: "max_ihave_length", Default: 5000, Min: 1, Max: 20_000, Unit: "IDs",
+		{Name: "max_ihave_length", Default: 5000, Min: 1, Max: 20_000, Unit: "IDs", Source: library,
 			Doc: "limit for one IHAVE, and for what a node requests from one peer between two heartbeats"},
-		{Name: "idontwant", Default: true, Doc: "send IDONTWANT for large messages, as in v1.2"},
-		{Name: "idontwant_message_threshold", Default: 1024, Min: 1, Max: 1 << 30, Unit: "bytes",
+		{Name: "idontwant", Default: true, Source: library,
+			Doc: "send IDONTWANT for large messages, as in v1.2"},
+		{Name: "idontwant_message_threshold", Default: 1024, Min: 1, Max: 1 << 30, Unit: "bytes", Source: library,
 			Doc: "size of the text from which a message counts as large"},
 	}
 }
@@ -106,10 +107,10 @@ func scoreParams() []protocol.Param {
 			Doc: "scoring: factor for " + of + " at each decay_interval"}
 	}
 	return []protocol.Param{
-		{Name: "scoring", Default: false,
+		{Name: "scoring", Default: false, Source: library,
 			Doc: "rate peers by P2, P3 and P3b of the specification, and prune those with a negative score; on a " +
 				"topic with few messages, honest nodes then prune each other"},
-		{Name: "decay_interval", Default: time.Second, Min: shortest,
+		{Name: "decay_interval", Default: time.Second, Min: shortest, Source: library,
 			Doc: "scoring: time between two decays of the counters"},
 		{Name: "first_message_deliveries_cap", Default: 10, Min: 1, Unit: "messages", Source: ours,
 			Doc: "scoring: limit for the count of a peer's first deliveries (P2)"},

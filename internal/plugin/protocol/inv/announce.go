@@ -141,16 +141,24 @@ func (r *relay) announceDue(e protocol.Env) {
 // sendQueued announces the oldest transactions of a queue. As in Bitcoin Core, a long queue sends more of them.
 func (r *relay) sendQueued(e protocol.Env, q *queue) {
 	count := min(len(q.positions), r.cfg.maxIDs+len(q.positions)/1000*5, maxIDsPerPacket)
-	notices := make([]protocol.Notice, count)
-	for k, i := range q.positions[:count] {
-		notices[k] = protocol.Notice{Key: e.Message(i).Key, Value: transaction}
-	}
 	r.queued -= count
 	r.counts.idsSent += int64(count)
-	e.Send(q.peer, protocol.Packet{Kind: Inv, Notices: notices})
+	sendTransactions(e, q.peer, q.positions[:count])
 	if q.positions = q.positions[count:]; len(q.positions) > 0 {
 		r.startTimer(e, q)
 	}
+}
+
+func sendTransactions(e protocol.Env, peer protocol.NodeID, positions []int) {
+	if len(positions) == 1 {
+		e.SendNotice(peer, Inv, protocol.Notice{Key: e.Message(positions[0]).Key, Value: transaction})
+		return
+	}
+	notices := make([]protocol.Notice, len(positions))
+	for k, i := range positions {
+		notices[k] = protocol.Notice{Key: e.Message(i).Key, Value: transaction}
+	}
+	e.Send(peer, protocol.Packet{Kind: Inv, Notices: notices})
 }
 
 // skip takes the message at position i from the queue of a peer that turns out to hold it.

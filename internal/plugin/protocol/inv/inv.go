@@ -143,4 +143,4 @@ func (r *relay) LinkChanged(e protocol.Env, peer protocol.NodeID, change protoco
 	r.cancelRequests(e, peer, hasEnded)
 }
 
-func (r *relay) Active() bool { return r.queued > 0 || len(r.wanted) > 0 }
+func (r *relay) Active(protocol.Env) bool { return r.queued > 0 || len(r.wanted) > 0 }

@@ -27,7 +27,13 @@ leave their node, and no messages are spread. The other modes are baselines for 
 		{Name: ageMetric, Unit: "rows", Doc: "age of a node's model: the number of rows that it was trained on"},
 	},
 	Prepare: prepare,
-}, gossip.Extension{Goal: gossip.Learning, InnerParams: params(), PrepareInner: prepareInner})
+}, gossip.Extension{
+	Goal: gossip.Learning, InnerParams: params(), PrepareInner: prepareInner,
+	Task: gossip.Task{
+		Work: "trains a model", Result: "model", Progress: "test error",
+		Guarantee: "the test error usually falls, but no level is guaranteed",
+	},
+})
 
 const ageMetric = "age"
 
@@ -132,7 +138,7 @@ func (l *learner) TestError() (float64, bool) {
 
 func (l *learner) Measure(protocol.Oracle, string) float64 { return float64(l.model.age) }
 
-func (*learner) Active() bool { return true }
+func (*learner) Active(protocol.Env) bool { return true }
 
 // startsCycle reports whether the timer starts a cycle. If so, it sets the next one.
 func (l *learner) startsCycle(e protocol.Env, timer protocol.Timer) bool {

@@ -122,6 +122,12 @@ func (t *plumtree) sendAnnouncements(e protocol.Env) {
 }
 
 func (t *plumtree) announceTo(e protocol.Env, peer protocol.NodeID) {
+	if len(t.announcements) == 1 { // the usual case needs no list
+		if a := t.announcements[0]; a.isFor(peer) {
+			e.SendNotice(peer, IHave, hopsNotice(e, a.position))
+		}
+		return
+	}
 	notices := make([]protocol.Notice, 0, len(t.announcements))
 	for _, a := range t.announcements {
 		if a.isFor(peer) {

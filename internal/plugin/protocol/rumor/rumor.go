@@ -241,4 +241,4 @@ func (r *rumor) endCycle() {
 }
 
 // Active is false without hot messages: the node may ask its peers for theirs, but has nothing new for them.
-func (r *rumor) Active() bool { return len(r.hot) > 0 }
+func (r *rumor) Active(protocol.Env) bool { return len(r.hot) > 0 }

@@ -1,0 +1,70 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/cespare/xxhash/v2"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/plugin/declare"
+)
+
+// sample is a packet that a guard has checked, with the hash of its line when it was sent.
+type sample struct {
+	packet gossip.Packet
+	hash   uint64
+}
+
+const maxSamples = 1024
+
+func hashOfLine(p gossip.Packet) uint64 { return xxhash.Sum64(wire.AppendPacket(nil, p)) }
+
+// checkPacket finds what would work in a simulation, but not between real nodes. It checks a sample of the contents.
+func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
+	const first, every = 256, 64
+	if !g.hasLink(from, to) {
+		return situationalError{g.errorf("sends a packet of kind %s from node %d to node %d, which is not its peer",
+			p.Kind, from, to).WithHint("a node has links only to Env.Peers, and from is 0 at the origin of a message")}
+	}
+	k := slices.Index(g.kinds, p.Kind)
+	if k < 0 || p.Control == nil {
+		return nil
+	}
+	if g.sent[k]++; g.sent[k] > first && g.sent[k]%every != 0 {
+		return nil
+	}
+	if err := declare.CheckContent(*p); err != nil {
+		return g.errorf("sends a packet of kind %s that does not survive the wire: %v", p.Kind, err).
+			WithHint("see go doc gossip/protocol Kind")
+	}
+	if g.samples = append(g.samples, sample{*p, hashOfLine(*p)}); len(g.samples) == maxSamples {
+		return g.checkSamples()
+	}
+	return nil
+}
+
+// checkSamples finds content that has changed since it was sent, and drops the samples.
+func (g *guard) checkSamples() error {
+	for _, s := range g.samples {
+		if hashOfLine(s.packet) != s.hash {
+			return g.errorf("changes a packet of kind %s after it was sent", s.packet.Kind).
+				WithHint("simulated nodes share notices and bodies; copy a slice or map before you send, sort or reuse it")
+		}
+	}
+	g.samples = g.samples[:0]
+	return nil
+}
+
+func (g *guard) hasLink(from, to gossip.NodeID) bool {
+	s := g.sim
+	if to == 0 || to == from || int64(to) > int64(s.n) {
+		return false
+	}
+	if s.members.on || s.peers.isFull {
+		return true
+	}
+	first, adj := s.cfg.Graph.Adjacency()
+	_, isPeer := slices.BinarySearch(adj[first[from-1]:first[from]], int32(to-1))
+	return isPeer
+}
