@@ -93,14 +93,18 @@ func (c *Cycle) Next(e Env, idle bool) {
 	if !idle || c.interval == 0 {
 		c.interval = c.timing.shortest
 	}
-	c.schedule(e)
+	wait := c.interval
+	if spread := c.spread(); spread > 0 {
+		wait += time.Duration(e.Rand().Int64N(int64(2*spread+1))) - spread
+	}
+	c.alarm.Set(e, c.timing.timer, e.Now()+wait)
 }
 
 // Hurry resets the interval, and makes a cycle come after one interval at the latest. Call it when there is news.
 func (c *Cycle) Hurry(e Env) {
 	c.interval = c.timing.shortest
 	if c.alarm.at == 0 || c.alarm.at > e.Now()+c.interval+c.spread() {
-		c.schedule(e)
+		c.Next(e, false)
 	}
 }
 
@@ -108,11 +112,3 @@ func (c *Cycle) Hurry(e Env) {
 func (c *Cycle) Interval() time.Duration { return c.interval }
 
 func (c *Cycle) spread() time.Duration { return c.interval * time.Duration(c.timing.jitter) / 100 }
-
-func (c *Cycle) schedule(e Env) {
-	wait := c.interval
-	if spread := c.spread(); spread > 0 {
-		wait += time.Duration(e.Rand().Int64N(int64(2*spread+1))) - spread
-	}
-	c.alarm.Set(e, c.timing.timer, e.Now()+wait)
-}

@@ -11,9 +11,12 @@ import (
 // stateReader reads the struct to which the Behavior of a node points, for the prefetcher. So no protocol needs code
 // for that.
 type stateReader struct {
-	itab   unsafe.Pointer // identifies the type of the behaviors that it reads; nil: none
-	last   uintptr        // the offset of the last byte that it reads
-	isDeep bool           // all behaviors are deepPrefetchers, which it calls instead
+	itab    unsafe.Pointer // identifies the type of the behaviors that it reads
+	offsets []uintptr      // at least one in each cache line of their state; nil if there is none
+	isDeep  bool           // all behaviors are deepPrefetchers
+
+	states []unsafe.Pointer // of the current batch, like the next
+	deep   []deepPrefetcher
 }
 
 // deepPrefetcher is a built-in protocol that follows a pointer at nearly every event.
@@ -31,32 +34,46 @@ const (
 
 func newStateReader(example protocol.Behavior) stateReader {
 	t := reflect.TypeOf(example)
-	if t.Kind() != reflect.Pointer || t.Elem().Size() == 0 {
+	if t.Kind() != reflect.Pointer {
 		return stateReader{}
 	}
-	if _, isDeep := example.(deepPrefetcher); isDeep {
-		return stateReader{isDeep: true}
+	r, size := stateReader{itab: unpack(example).itab}, min(t.Elem().Size(), maxStateBytes)
+	for offset := uintptr(0); offset < size; offset += cacheLine {
+		r.offsets = append(r.offsets, offset)
 	}
-	return stateReader{itab: unpack(example).itab, last: min(t.Elem().Size(), maxStateBytes) - 1}
+	if size > cacheLine { // it may begin in the middle of a line
+		r.offsets = append(r.offsets, size-1)
+	}
+	_, r.isDeep = example.(deepPrefetcher)
+	return r
 }
 
 // read reads the state of the nodes with some indexes. The result means nothing.
-func (r stateReader) read(all []gossip.Node, nodes []uint32) (sum int) {
-	if r.isDeep {
-		for _, i := range nodes {
-			sum += all[i].Behavior().(deepPrefetcher).Prefetch()
-		}
+func (r *stateReader) read(all []gossip.Node, nodes []uint32) (sum int) {
+	if r.offsets == nil {
+		return 0
 	}
-	if r.itab == nil {
-		return sum
-	}
+	states, deep := r.states[:0], r.deep[:0]
 	for _, i := range nodes {
 		if b := unpack(all[i].Behavior()); b.itab == r.itab && b.data != nil {
-			for offset := uintptr(0); offset < r.last; offset += cacheLine {
-				sum += int(*(*byte)(unsafe.Add(b.data, offset)))
-			}
-			sum += int(*(*byte)(unsafe.Add(b.data, r.last)))
+			states = append(states, b.data)
 		}
+	}
+	for _, offset := range r.offsets {
+		for _, state := range states {
+			sum += int(*(*byte)(unsafe.Add(state, offset)))
+		}
+	}
+	for k := 0; r.isDeep && k < len(nodes); k++ {
+		deep = append(deep, all[nodes[k]].Behavior().(deepPrefetcher))
+	}
+	r.states, r.deep = states, deep
+	return sum + readDeep(deep)
+}
+
+func readDeep(behaviors []deepPrefetcher) (sum int) {
+	for _, b := range behaviors {
+		sum += b.Prefetch()
 	}
 	return sum
 }

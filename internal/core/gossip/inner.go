@@ -21,7 +21,7 @@ func (e InnerEnv) Store() *Store { return &e.store }
 func (e InnerEnv) Received() *Packet { return e.arena.received }
 
 // SendPacket sends a packet of any kind.
-func (e InnerEnv) SendPacket(to NodeID, p Packet) { e.node().addAction(Send, to).Packet.Set(&p) }
+func (e InnerEnv) SendPacket(to NodeID, p *Packet) { e.node().addAction(Send, to).Packet.Set(p) }
 
 // SendSumWeight sends a packet of a kind with SumWeightContent or ValueContent.
 func (e InnerEnv) SendSumWeight(to NodeID, kind *PacketKind, number uint16, s SumWeight) {
@@ -30,23 +30,17 @@ func (e InnerEnv) SendSumWeight(to NodeID, kind *PacketKind, number uint16, s Su
 	p.SumWeight.Sum, p.SumWeight.Weight = s.Sum, s.Weight
 }
 
-// AcceptCopy stores a Relay with its path, and delivers its message if that is new. It returns the Relay that forwards
-// this copy. A protocol that RelaysDuplicates passes each copy to AcceptCopy or Discard, and bounds their number.
-func (e InnerEnv) AcceptCopy(from NodeID, p *Packet) Packet {
+// AcceptCopy stores a Relay with its path, and delivers its message if that is new. It returns the path to this
+// node. A protocol that RelaysDuplicates passes each copy to AcceptCopy or Discard, and bounds their number.
+func (e InnerEnv) AcceptCopy(from NodeID, p *Packet) *Path {
 	i, known := e.store.Find(p.Message.Key)
 	if !known {
-		i = e.store.add(p.Message, p.Relays)
+		return e.store.record(e.node().accept(from, p)).Arrivals[0].Path
 	}
-	path := e.store.addArrival(e.node(), i, p.Path, true)
-	if path == nil { // the store has no room for the path, but the peers need it
-		path = e.arena.paths.Append(p.Path, e.id)
+	if path := e.store.addArrival(e.node(), i, p.Path, true); path != nil {
+		return path
 	}
-	r := e.store.record(i)
-	relay := Packet{Kind: Relay, Message: r.Message, Path: path, Relays: r.Relays}
-	if !known {
-		e.node().deliver(from, relay)
-	}
-	return relay
+	return e.arena.paths.Append(p.Path, e.id) // the store has no room for the path, but the peers need it
 }
 
 // Discard counts a duplicate of the message at position i, and keeps nothing else of it.

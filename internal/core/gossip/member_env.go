@@ -19,7 +19,7 @@ func (e MemberEnv) SendBody(to NodeID, kind *PacketKind, p MemberPacket, body an
 		members MemberPacket
 	})
 	both.control.Members, both.control.Body, both.members = &both.members, body, p
-	e.SendPacket(to, Packet{Kind: kind, Control: &both.control})
+	e.SendPacket(to, &Packet{Kind: kind, Control: &both.control})
 }
 
 // noMembers is the content of all packets that say no more than their kind. A Control never changes.
@@ -27,7 +27,7 @@ var noMembers = &Control{Members: new(MemberPacket)}
 
 // Signal sends an empty packet of the membership over a link.
 func (e MemberEnv) Signal(to NodeID, kind *PacketKind) {
-	e.SendPacket(to, Packet{Kind: kind, Control: noMembers})
+	e.SendPacket(to, &Packet{Kind: kind, Control: noMembers})
 }
 
 // SendToPeers sends a packet to all peers except one. With 0 it skips none.

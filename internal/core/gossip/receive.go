@@ -12,7 +12,12 @@ func (n *Node) receive(from NodeID, p *Packet) {
 	case kind.Payload():
 		n.receiveCopy(from, p)
 	case slices.Contains(n.Protocol().info.Packets, kind):
-		n.passToProtocol(from, p)
+		if p.Control != nil {
+			n.receiveContent(from, p)
+			return
+		}
+		n.arena.received = p
+		n.behavior.Receive(n.env(), from, protocol.Packet{Kind: kind.Declared})
 	case kind == Sync:
 		n.ensureSessions().receive(n, from, &p.Control.Sync)
 	case kind.Content == StateContent:
@@ -25,12 +30,8 @@ func (n *Node) receive(from NodeID, p *Packet) {
 	}
 }
 
-func (n *Node) passToProtocol(from NodeID, p *Packet) {
-	if p.Control == nil {
-		n.arena.received = p
-		n.behavior.Receive(n.env(), from, protocol.Packet{Kind: p.Kind.Declared})
-		return
-	}
+// receiveContent gives the protocol a packet with notices or a body.
+func (n *Node) receiveContent(from NodeID, p *Packet) {
 	if p.ControlPriority == Urgent && p.Kind.Announces() {
 		n.noteUrgent(p.Control.Notices)
 	}
@@ -60,7 +61,8 @@ func (n *Node) receiveCopy(from NodeID, p *Packet) {
 		}
 	case info.Goal != Spreading:
 	case info.RelaysDuplicates:
-		n.passToProtocol(from, p)
+		n.arena.received = p
+		n.behavior.Receive(n.env(), from, protocol.Packet{})
 	case known:
 		n.store.addArrival(n, i, p.Path, false)
 		n.behavior.Duplicate(n.env(), from, i)

@@ -105,7 +105,13 @@ func (a *aggregation) setNextCycle(e protocol.Env) {
 
 // speedUp ends the longer intervals of a settled node when its estimate changes.
 func (a *aggregation) speedUp(e protocol.Env, estimate float64) {
-	if a.cycleTimer.Interval() > a.cfg.interval && !a.unchanged(estimate) {
+	if a.cycleTimer.Interval() > a.cfg.interval {
+		a.hurryIfChanged(e, estimate) // a call of its own, so that the usual case is inlined
+	}
+}
+
+func (a *aggregation) hurryIfChanged(e protocol.Env, estimate float64) {
+	if !a.unchanged(estimate) {
 		a.cycleTimer.Hurry(e)
 	}
 }

@@ -109,7 +109,7 @@ func (a *averaging) TimerFired(e protocol.Env, timer protocol.Timer) {
 		a.waitingFor = 0
 		if peer, ok := gossip.Inner(e).Contact(nil); ok {
 			a.waitingFor, a.exchangeCycle = peer, a.cycle
-			a.sendExchange(e, peer)
+			a.sendExchange(gossip.Inner(e), peer)
 		}
 	}
 	a.setNextCycle(e)
@@ -119,12 +119,12 @@ func (a *averaging) TimerFired(e protocol.Env, timer protocol.Timer) {
 // not overlap.
 func (a *averaging) ExchangeWith(e protocol.Env, peer protocol.NodeID) {
 	if a.cfg.pairedByDriver {
-		a.sendExchange(e, peer)
+		a.sendExchange(gossip.Inner(e), peer)
 	}
 }
 
-func (a *averaging) sendExchange(e protocol.Env, peer protocol.NodeID) {
-	gossip.Inner(e).SendSumWeight(peer, Exchange, a.exchangeCycle, gossip.SumWeight{Sum: a.value})
+func (a *averaging) sendExchange(e gossip.InnerEnv, peer protocol.NodeID) {
+	e.SendSumWeight(peer, Exchange, a.exchangeCycle, gossip.SumWeight{Sum: a.value})
 }
 
 func (a *averaging) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Packet) {

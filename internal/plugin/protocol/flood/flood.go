@@ -119,10 +119,10 @@ func (f *flood) LinkChanged(_ protocol.Env, _ protocol.NodeID, _ protocol.LinkCh
 func (f *flood) Delivered(env protocol.Env, _ protocol.NodeID, i int) {
 	e := gossip.Inner(env)
 	r := e.Store().At(i)
-	f.relay(e, i, 0, gossip.Packet{Kind: gossip.Relay, Message: r.Message, Path: r.Arrivals[0].Path, Relays: r.Relays})
+	f.relay(e, i, 0, &gossip.Packet{Kind: gossip.Relay, Message: r.Message, Path: r.Arrivals[0].Path, Relays: r.Relays})
 }
 
-func (f *flood) relay(e gossip.InnerEnv, i int, from protocol.NodeID, p gossip.Packet) {
+func (f *flood) relay(e gossip.InnerEnv, i int, from protocol.NodeID, p *gossip.Packet) {
 	c := f.countsOf(e, i)
 	if c.fullSince == f.changes+1 {
 		return
@@ -156,7 +156,9 @@ func (f *flood) Receive(env protocol.Env, from protocol.NodeID, _ protocol.Packe
 		return
 	}
 	c.accepted++
-	f.relay(e, i, from, e.AcceptCopy(from, p))
+	relay := gossip.Packet{Kind: gossip.Relay, Path: e.AcceptCopy(from, p), Relays: limit}
+	relay.Message = e.Store().At(i).Message
+	f.relay(e, i, from, &relay)
 }
 
 // Prefetch reads the counters, so that the simulator can load them in advance.
@@ -164,5 +166,5 @@ func (f *flood) Prefetch() int {
 	if len(f.first.counts) == 0 {
 		return 0
 	}
-	return int(f.first.counts[0].sent)
+	return int(f.first.counts[0].sent + f.first.counts[len(f.first.counts)-1].sent) // they may be in two cache lines
 }
