@@ -3,7 +3,8 @@ package protocol
 // Behavior is a protocol at one node. Embed [Base], and write only the methods that the protocol needs. They are
 // called one at a time. The argument i is the position of a stored message, see [Env].
 type Behavior interface {
-	// Start is called once, when the node starts. A real node may already have messages from its journal.
+	// Start is called once, when the node starts. A real node may already have messages from its journal. While the
+	// node joins a membership, LinkChanged and what it causes can come earlier, so create all state in New.
 	Start(e Env)
 
 	// Delivered is called for the first copy of a message, which the protocol has to spread. from is 0 if a client has

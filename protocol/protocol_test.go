@@ -22,7 +22,8 @@ const exampleVariable = "GOSSIP_TEST_EXAMPLE"
 
 // The examples end their process, so the test binary runs each as a program.
 func TestMain(m *testing.M) {
-	if example := map[string]func(){"lazy": Example, "batches": ExampleCycles}[os.Getenv(exampleVariable)]; example != nil {
+	examples := map[string]func(){"lazy": Example, "batches": ExampleCycles}
+	if example := examples[os.Getenv(exampleVariable)]; example != nil {
 		example()
 	}
 	m.Run()
@@ -48,7 +49,9 @@ func TestTheExamplesConform(t *testing.T) {
 // The checks that only users' protocols get must not refuse a copy of a built-in one.
 func TestLongCopiesConform(t *testing.T) {
 	testenv.Long(t)
-	for _, p := range []protocol.Protocol{dedup.Protocol, rumor.Protocol, plumtree.Protocol, inv.Protocol, bimodal.Protocol} {
+	for _, p := range []protocol.Protocol{
+		dedup.Protocol, rumor.Protocol, plumtree.Protocol, inv.Protocol, bimodal.Protocol,
+	} {
 		p.Name = "my" + p.Name
 		protocoltest.Check(t, p)
 	}

@@ -49,7 +49,7 @@ func (g *guard) checkSamples() error {
 	for _, s := range g.samples {
 		if hashOfLine(s.packet) != s.hash {
 			return g.errorf("changes a packet of kind %s after it was sent", s.packet.Kind).
-				WithHint("simulated nodes share notices and bodies; copy a slice or map before you send, sort or reuse it")
+				WithHint("simulated nodes share packets; copy a slice or map before you send, sort or reuse it")
 		}
 	}
 	g.samples = g.samples[:0]

@@ -69,11 +69,13 @@ func (s scripted) run(t *testing.T) (Result, error) {
 			if s.prepare != nil {
 				s.prepare(&own)
 			}
-			return protocol.Setup{New: func() protocol.Behavior { return own }, Interval: s.interval, Endless: s.isEndless}, nil
+			create := func() protocol.Behavior { return own }
+			return protocol.Setup{New: create, Interval: s.interval, Endless: s.isEndless}, nil
 		},
 	})
 	require.NoError(t, err)
-	cfg := Config{Messages: []Message{{Origin: 1}}, Network: link.Settings{Latency: link.Uniform(time.Second, time.Second)}}
+	cfg := Config{Messages: []Message{{Origin: 1}}}
+	cfg.Network.Latency = link.Uniform(time.Second, time.Second)
 	cfg.Protocol, err = gossip.NewProtocol(gossip.Selection{Protocol: row})
 	require.NoError(t, err)
 	cfg.Graph, err = topology.Generate(topology.Spec{Kind: "line", N: 5})

@@ -39,7 +39,8 @@ func labProtocols() []protocol.Protocol {
 	copied.Name = cmp.Or(os.Getenv("LAB_NAME"), "mysub")
 	early := cmp.Or(os.Getenv("LAB_PARAM"), "early")
 	return []protocol.Protocol{copied, {
-		Name: "fragile", Params: []protocol.Param{{Name: early, Default: false}}, Metrics: []protocol.Metric{{Name: "seven"}},
+		Name: "fragile", Params: []protocol.Param{{Name: early, Default: false}},
+		Metrics: []protocol.Metric{{Name: "seven"}},
 		Prepare: func(v protocol.Values) (protocol.Setup, error) {
 			return protocol.Setup{New: func() protocol.Behavior { return fragile{panicsAtStart: v.Bool(early)} }}, nil
 		},

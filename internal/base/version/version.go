@@ -25,7 +25,8 @@ type Build struct {
 
 // Current returns the build of the running program.
 func Current() Build {
-	build := Build{Version: Number, Module: Module(), Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
+	build := Build{Version: Number, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
+	build.Module = Module()
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, setting := range info.Settings {
 			switch setting.Key {

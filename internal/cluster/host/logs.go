@@ -77,7 +77,7 @@ func ProtocolPanic(d statedir.NetworkDir, network *record.Network, id int) error
 	if !network.ProtocolInfo().IsAdded {
 		return nil
 	}
-	log, _ := os.ReadFile(d.LogPath(id))                                   // that of a node on another host may be missing
+	log, _ := os.ReadFile(d.LogPath(id))                                   // it may be on another host
 	log = log[max(bytes.LastIndex(log, []byte(`msg="node started"`)), 0):] // an earlier process may have panicked
 	if err := blame.PanicInLog(log); err != nil {
 		return problem.Wrap(err, "node %d has ended", id)

@@ -68,7 +68,7 @@ func (n *Node) takes(p *Packet, isStored bool) bool {
 
 // decline drops a copy of a message of another topic.
 func (n *Node) decline(from NodeID, p *Packet) {
-	if slices.ContainsFunc(n.Protocol().info.Packets, (*PacketKind).Announces) { // other protocols request nothing by its key
+	if slices.ContainsFunc(n.Protocol().info.Packets, (*PacketKind).Announces) { // others request nothing by its key
 		t := n.ensureTopics()
 		if t.declined == nil || len(t.declined) == maxDeclined {
 			t.declined = make(map[Key]bool)

@@ -89,7 +89,9 @@ func PacketKinds() []*gossip.PacketKind {
 	kinds := gossip.CoreKinds()
 	add := func(more []*gossip.PacketKind) {
 		for _, kind := range more {
-			isShared := func(k *gossip.PacketKind) bool { return k == kind || k.Declared != nil && k.Declared == kind.Declared }
+			isShared := func(k *gossip.PacketKind) bool {
+				return k == kind || k.Declared != nil && k.Declared == kind.Declared
+			}
 			if !slices.ContainsFunc(kinds, isShared) {
 				kinds = append(kinds, kind)
 			}

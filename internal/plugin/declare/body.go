@@ -17,8 +17,8 @@ var (
 	jsonUnmarshaler = reflect.TypeFor[json.Unmarshaler]()
 )
 
-// newParser returns the inverse of gossip.EncodeBody for a type. It refuses a type that would lose something on the wire,
-// which simulated nodes would not notice: they share bodies.
+// newParser returns the inverse of gossip.EncodeBody for a type. It refuses a type that would lose something on the
+// wire, which simulated nodes would not notice: they share bodies.
 func newParser(t reflect.Type) (func(text []byte) (any, error), error) {
 	target, decode := t, json.Unmarshal
 	if t.Kind() == reflect.Pointer {

@@ -19,13 +19,28 @@ func BuiltIn(p protocol.Protocol, x gossip.Extension) gossip.ProtocolInfo { retu
 
 // Added returns the row of a user's protocol. The error names the protocol and the mistake.
 func Added(p protocol.Protocol) (row gossip.ProtocolInfo, err error) {
-	if row, err = newRow(p, gossip.Extension{}); err != nil {
+	if row, err = newRow(withTexts(p), gossip.Extension{}); err != nil {
 		return row, fmt.Errorf("protocol %q: %w", p.Name, err)
 	}
 	row.IsAdded, row.Prepare = true, checked(row)
 	defer reportPanic(p.Name, &err) // of a DefaultFrom
 	_, err = gossip.NewProtocol(gossip.Selection{Protocol: row})
 	return row, err
+}
+
+// withTexts fills the optional texts, so that the help and the web UI have no gaps.
+func withTexts(p protocol.Protocol) protocol.Protocol {
+	const noDoc, noSource = "not described", "no source given"
+	p.Summary, p.Source = cmp.Or(p.Summary, "added by this program"), cmp.Or(p.Source, noSource)
+	p.Doc = cmp.Or(p.Doc, "It has no further description.")
+	p.Params, p.Metrics = slices.Clone(p.Params), slices.Clone(p.Metrics)
+	for i, d := range p.Params {
+		p.Params[i].Doc, p.Params[i].Source = cmp.Or(d.Doc, noDoc), cmp.Or(d.Source, noSource)
+	}
+	for i, m := range p.Metrics {
+		p.Metrics[i].Doc = cmp.Or(m.Doc, noDoc)
+	}
+	return p
 }
 
 func newRow(p protocol.Protocol, x gossip.Extension) (row gossip.ProtocolInfo, err error) {

@@ -43,7 +43,8 @@ func newParam(d protocol.Param) (param.Param, error) {
 	}
 	byDefault, isAllowed := p.Parse(fmt.Sprint(d.Default))
 	if !isAllowed {
-		return p, fmt.Errorf("its Default is %v, but must be %s; change it, or Min, Max or Choices", d.Default, p.Bounds())
+		return p, fmt.Errorf("its Default is %v, but must be %s; change it, or Min, Max or Choices",
+			d.Default, p.Bounds())
 	}
 	p.Default = p.Format(byDefault)
 	if d.AtLeast != "" {
@@ -129,7 +130,8 @@ func checkIntervals(params []param.Param, v protocol.Values) error {
 		if interval != "" && v.Duration(p.Name) != 0 && v.Duration(p.Name) < v.Duration(interval) {
 			return &param.Error{
 				Text: fmt.Sprintf("%s=%s is shorter than %s=%s",
-					p.Name, param.FormatDuration(v.Duration(p.Name)), interval, param.FormatDuration(v.Duration(interval))),
+					p.Name, param.FormatDuration(v.Duration(p.Name)),
+					interval, param.FormatDuration(v.Duration(interval))),
 				Advice: fmt.Sprintf("raise it, or set %s=0 to keep the interval fixed", p.Name),
 			}
 		}

@@ -29,9 +29,6 @@ func checkParams(t testing.TB, s gossip.Selection, params []param.Param) {
 		_, isAllowed := p.Parse(p.Default)
 		require.True(t, isAllowed, "the Default %q of %s must be %s", p.Default, p.Name, p.Bounds())
 		assert.NotEmpty(t, p.Bounds(), "set the Choices of %s", p.Name)
-		if s.Protocol.IsAdded {
-			continue
-		}
 		assert.NotEmpty(t, p.Doc, "set the Doc of %s", p.Name)
 		assert.NotEmpty(t, p.Source, "set the Source of %s: where its default comes from", p.Name)
 	}

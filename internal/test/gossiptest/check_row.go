@@ -17,15 +17,13 @@ import (
 
 var namePattern = regexp.MustCompile(`^[a-z][a-z0-9_-]*$`)
 
-// checkProtocolRow checks what package declare does not. Only built-in rows need all texts.
+// checkProtocolRow checks what package declare does not.
 func checkProtocolRow(t testing.TB, row gossip.ProtocolInfo) {
-	if !row.IsAdded {
-		checkTexts(t, rowTexts{name: row.Name, summary: row.Summary, doc: row.Doc, source: row.Source})
-		checkMetrics(t, row.Name, row.Metrics)
-	}
+	checkTexts(t, rowTexts{name: row.Name, summary: row.Summary, doc: row.Doc, source: row.Source})
+	checkMetrics(t, row.Name, row.Metrics)
 	checkKinds(t, row.Packets, nil)
 	for _, kind := range row.InnerKinds {
-		assert.True(t, kind.Aggregates(), "%s has neither SumWeightContent nor ValueContent: make it a protocol.Kind", kind)
+		assert.True(t, kind.Aggregates(), "%s carries no SumWeight: make it a protocol.Kind", kind)
 	}
 	checkParams(t, gossip.Selection{Protocol: row}, row.AllParams())
 	assert.Empty(t, NewProtocol(t, row, "").Pairing(),

@@ -32,7 +32,7 @@ func (t *plumtree) chooseParent(e protocol.Env, peer protocol.NodeID, key protoc
 			return
 		}
 		if hasMoved := key.Origin == t.parent.newest.Origin && peer != t.parent.peer; hasMoved || t.isLazy(peer) {
-			e.Send(peer, protocol.Packet{Kind: Graft}) // the link can be lazy at the peer, which only a timeout would undo
+			e.Send(peer, protocol.Packet{Kind: Graft}) // it can be lazy at the peer, which only a timeout would undo
 		}
 	}
 	t.parent = parent{peer, key}
