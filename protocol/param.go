@@ -9,7 +9,7 @@ import (
 // Param declares a parameter. Users set and sweep it with --param, and the web UI has a control for it. A preset that
 // has a parameter of the same name sets it too. Only Name and Default are required.
 type Param struct {
-	Name string
+	Name string // not that of a setting of gossip simulate, such as loss or size
 
 	// Default also gives the type: int, float64, time.Duration, bool, or a string that is one of the Choices.
 	Default any

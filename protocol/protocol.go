@@ -43,8 +43,8 @@ type Protocol struct {
 	// backpressure along these links.
 	FormsTree bool
 
-	// Waits says that messages can wait for timers of many seconds. Behavior.Active must be true meanwhile. The
-	// default timeouts of commands do not count that time, and runs end as with a Setup.Interval.
+	// Waits says that messages can wait for timers of many seconds. Behavior.Active must be true meanwhile, and
+	// while a request is unanswered. Runs end when no node is Active, and default timeouts do not count that time.
 	Waits bool
 
 	// KeepsFirstText says that a copy with another text for a stored key is a duplicate, as in systems that compare

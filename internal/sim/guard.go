@@ -92,6 +92,7 @@ func (g *guard) afterStep(i uint32, actions []gossip.Action) {
 }
 
 func (g *guard) checkWork(work float64) error {
+	const patience = 2e7 // takes a few seconds; nodes that back off can stay active for many minutes
 	s := g.sim
 	if s.now != g.instant {
 		g.instant, g.instantWork = s.now, 0
@@ -106,7 +107,7 @@ func (g *guard) checkWork(work float64) error {
 	case float64(s.queue.len) > g.maxWork:
 		return g.errorf("never ends: its packets or timers multiply, and %s are waiting", text.Thousands(s.queue.len)).
 			WithHint("do not forward every duplicate, or answer every packet with several others")
-	case g.idleWork > g.maxWork:
+	case g.idleWork > g.maxWork+patience:
 		return g.endlessError()
 	}
 	return nil

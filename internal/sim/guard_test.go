@@ -139,7 +139,7 @@ func TestMistakesOfAUsersProtocolAreNamed(t *testing.T) {
 		"runs would end too early":                     neverActive,
 		"its nodes still are Active":                   alwaysActive,
 		"its nodes still send packets or set timers":   echo,
-		"never ends: 8m":                               ticking(time.Millisecond),
+		"never ends: 17m":                              ticking(100 * time.Microsecond),
 		"never lets time pass":                         ticking(0),
 		"its packets or timers multiply":               {duplicate: protocol.Env.Flood},
 	} {

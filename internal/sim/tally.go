@@ -51,6 +51,8 @@ type tally struct {
 	skipSent         bool             // neither the counts nor the sizes of packets have an effect, see settle
 	massInFlight     float64
 	lostMass         float64 // lost mass, minus what duplicates and restarted nodes added
+
+	awaitsRequests bool // offersInFlight includes requests, because a user's protocol need not be active meanwhile
 }
 
 type packetCount struct {
@@ -83,6 +85,7 @@ func (t *tally) prepare(s *simulation) {
 	if len(s.cfg.Messages) == 1 && cap(t.log) < s.n {
 		t.log = make([]delivery, 0, s.n)
 	}
+	t.awaitsRequests = s.cfg.Protocol.Info().IsAdded && !s.cfg.Protocol.Info().Waits
 }
 
 // prepareCopiesByNode allocates copiesByNode only if nodes end, to save memory and time.
@@ -167,16 +170,11 @@ func (t *tally) relaySize(p *gossip.Packet, path int) int {
 func (t *tally) addInFlight(p *gossip.Packet, copies int) {
 	if p.Kind.Payload() {
 		t.copiesInFlight += copies
-	} else if p.Kind.Announces() || t.isUsersRequest(p) {
+	} else if p.Kind.Announces() || t.awaitsRequests && p.Kind.Role == protocol.Request && p.Control != nil {
 		t.offersInFlight += copies
 	} else if p.Kind.Aggregates() {
 		t.massInFlight += float64(copies) * p.Mass().Sum
 	}
-}
-
-// isUsersRequest reports whether a user's protocol asks for certain messages. Built-in ones stay active meanwhile.
-func (t *tally) isUsersRequest(p *gossip.Packet) bool {
-	return p.Kind.Role == protocol.Request && p.Control != nil && t.sim.guard != nil
 }
 
 // countDuplicate counts the second copy that the network made of a packet.
