@@ -34,7 +34,7 @@ func TestImpossibleEventsAreRefused(t *testing.T) {
 		})
 	}
 	n := newTestNode(t, 2)
-	empty := Packet{Kind: Relay, Relays: 1, Path: NewPath([]NodeID{2}), Message: &Message{Key: Key{2, 1}}}
+	empty := Packet{Kind: Relay, Relays: 1, Path: NewPath([]NodeID{2}), Message: &Message{Key: Key{Origin: 2, Time: 1}}}
 	assert.EqualError(t, n.Check(2, empty), "the text is empty")
 }
 

@@ -35,8 +35,8 @@ func TestIndexFindsEveryKey(t *testing.T) {
 		have, found := store.Find(key(i))
 		require.True(t, found)
 		require.Equal(t, at, have)
-		for _, other := range []Key{{key(i).Origin, key(i).Time + 1}, {key(i).Origin, key(i).Time - 1},
-			{8, key(i).Time}} {
+		for _, other := range []Key{{Origin: key(i).Origin, Time: key(i).Time + 1},
+			{Origin: key(i).Origin, Time: key(i).Time - 1}, {Origin: 8, Time: key(i).Time}} {
 			_, found = store.Find(other)
 			require.False(t, found)
 		}

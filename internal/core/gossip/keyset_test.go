@@ -115,8 +115,8 @@ func TestFingerprintsTellSetsApart(t *testing.T) {
 			seen[fingerprintOf(k)] = k
 		}
 	}
-	a, b := fingerprintOf(Key{1, 5}), fingerprintOf(Key{2, 4})
-	c, d := fingerprintOf(Key{1, 4}), fingerprintOf(Key{2, 5})
+	a, b := fingerprintOf(Key{Origin: 1, Time: 5}), fingerprintOf(Key{Origin: 2, Time: 4})
+	c, d := fingerprintOf(Key{Origin: 1, Time: 4}), fingerprintOf(Key{Origin: 2, Time: 5})
 	assert.NotEqual(t, a.plus(b), c.plus(d), "sums of origins and times do not show through")
 	assert.Equal(t, a, a.plus(b).minus(b))
 }

@@ -20,9 +20,9 @@ func TestAPathThatWasNotKeptIsNotFreeTheNextTime(t *testing.T) {
 func TestPassedKeysAreBounded(t *testing.T) {
 	var passed passedKeys
 	for ns := range int64(2 * maxPassed) {
-		require.False(t, passed.has(Key{1, ns + 1}))
-		passed.add(Key{1, ns + 1})
+		require.False(t, passed.has(Key{Origin: 1, Time: ns + 1}))
+		passed.add(Key{Origin: 1, Time: ns + 1})
 	}
-	assert.True(t, passed.has(Key{1, 1}))
+	assert.True(t, passed.has(Key{Origin: 1, Time: 1}))
 	assert.Less(t, len(passed.later), maxPassed)
 }
