@@ -102,7 +102,8 @@ type Splitter interface {
 }
 
 // Settler is a Behavior that begins to use a new link or subscription only some time later, as with a mesh. Commands
-// that change a real network wait for it, so that the next message is not missed.
+// that change a real network wait for it, so that the next message is not missed. It needs a Setup.Settle, which
+// tells them how long that may take.
 type Settler interface {
 	// IsSettling reports whether the node has yet to adapt to such a change. It changes and sends nothing.
 	IsSettling(e Env) bool

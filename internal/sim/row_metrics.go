@@ -70,7 +70,7 @@ func (r *Result) SetMeasurements(nodes iter.Seq[map[string]float64]) {
 		}
 	}
 	for _, m := range ratioMetrics() {
-		if divisor := sums[m.Ratio[1]]; divisor != 0 {
+		if divisor := sums[m.Ratio[1]]; divisor != 0 && counts[m.Ratio[0]] > 0 {
 			r.Set(m.Name, sums[m.Ratio[0]]/divisor)
 		}
 	}

@@ -94,3 +94,32 @@ func TestOnlyWithAMembershipALostLinkIsReset(t *testing.T) {
 	assert.Equal(t, []gossip.NodeID{2}, membership.failed)
 	assert.Equal(t, []protocol.LinkChange{protocol.WasReset}, behavior.changes)
 }
+
+// unanswered stays active, as if it waited for acknowledgments. It has no value of the metric "part".
+type unanswered struct{ protocol.Base }
+
+func (unanswered) Active(protocol.Env) bool { return true }
+
+func (unanswered) Measure(_ protocol.Oracle, metric string) float64 {
+	return map[string]float64{"part": math.NaN(), "whole": 2}[metric]
+}
+
+func newUnansweredNode(t *testing.T) *gossiptest.SingleNode {
+	row := gossiptest.Row(protocol.Protocol{
+		Name: "mine", Reliable: true, New: func() protocol.Behavior { return unanswered{} },
+		Metrics: []protocol.Metric{{Name: "part"}, {Name: "whole"}, {Name: "share", Ratio: [2]string{"part", "whole"}}},
+	})
+	return gossiptest.NewSingleNode(t, gossiptest.NewProtocol(t, row, ""), 2)
+}
+
+func TestADropperOfAReliableProtocolKeepsNoRunGoing(t *testing.T) {
+	node := newUnansweredNode(t)
+	node.Receive(2, gossiptest.MessagePacket(gossip.Relay, "x", 1, 2))
+	assert.True(t, node.Active())
+	node.Do(gossip.Event{Kind: gossip.SetConduct, Conduct: gossip.Drops})
+	assert.False(t, node.Active())
+}
+
+func TestARatioWithoutADividendHasNoValue(t *testing.T) {
+	assert.Equal(t, map[string]float64{"mine_whole": 2}, newUnansweredNode(t).Measurements())
+}

@@ -186,12 +186,12 @@ func (f *forger) forge(m *Message) *Message {
 const patientCycles = 64
 
 // mayStillSpread limits Node.Active for a Byzantine node. It gets no feedback for the messages that it does not
-// pass on, so a best-effort protocol would never lose interest in them. One that Waits gets as long as
+// pass on, so its protocol would never lose interest in them. One that Waits gets as long as
 // its timers take for the messages that it does pass on.
 func (n *Node) mayStillSpread() bool {
 	conduct := n.Conduct().Forwarding()
 	passesAllOn := conduct == Honest || conduct == Corrupts && n.arena.cfg.Signer == nil
-	if passesAllOn || !n.Protocol().info.IsBestEffort() {
+	if p := n.Protocol(); passesAllOn || !p.info.SpreadsMessages() || p.info.Reliable && p.Endless() {
 		return true
 	}
 	interval, hasCycles := n.Protocol().Interval()

@@ -27,11 +27,11 @@ func (e InnerEnv) IsByzantine(id NodeID) bool {
 func (n *Node) Measurements() (values map[string]float64) {
 	measure := func(source any, owner string, metrics []Metric) {
 		for _, m := range metrics {
-			var value float64
+			value := math.NaN()
 			if m.Ratio[0] == "" {
 				value = source.(protocol.Measurer).Measure(n.inner(), m.Name[len(owner)+len("_"):])
-			} else {
-				value = values[m.Ratio[0]] / values[m.Ratio[1]]
+			} else if dividend, isMeasured := values[m.Ratio[0]]; isMeasured {
+				value = dividend / values[m.Ratio[1]]
 			}
 			if math.IsNaN(value) || math.IsInf(value, 0) {
 				continue

@@ -70,7 +70,7 @@ const (
 	FeedbackPhase                   // after the messages, if it is the reply to one
 )
 
-// The kinds that every node has, whatever its protocol is. Protocols send and receive Relay. The others are
+// The kinds that every node has, whatever its protocol is. Protocols send a Relay with Env.Relay. The others are
 // for reconciliation and for the shared state, and the node handles them itself.
 var (
 	// Relay carries a message that spreads.

@@ -101,7 +101,7 @@ func (s *sessions) restart(n *Node, peer NodeID) {
 	}
 }
 
-// startRound starts a session for Env.Reconcile, unless an earlier one with the same peer still waits for a
+// startRound starts a session for InnerEnv.Reconcile, unless an earlier one with the same peer still waits for a
 // reply: if each cycle started it again, it would never end.
 func (s *sessions) startRound(n *Node, begun session) {
 	for _, a := range s.active {
@@ -313,7 +313,7 @@ func (s *sessions) linkDown(n *Node, peer NodeID) {
 
 // timerFired sends a Poke that is due, and ends the sessions whose peer is overdue. Repairs are retried after
 // the next planned session has started, and so is what a leaving node hands on. The sessions of
-// Env.Reconcile are not retried, because the protocol starts the next one in its next cycle.
+// InnerEnv.Reconcile are not retried, because the protocol starts the next one in its next cycle.
 func (s *sessions) timerFired(n *Node) {
 	if !s.timer.Due(n.inner()) {
 		return
