@@ -157,7 +157,7 @@ cover: ## report the test coverage of each package
 	$(GO) test -short -cover ./...
 
 .PHONY: bench
-bench: build ## write the figures of doc/measurements.md and the README from one run; takes 10 to 15 minutes
+bench: build ## write the figures of doc/reference/measurements.md and the README from one run; takes 10 to 15 minutes
 	$(GO) run ./scripts/bench -program $(BIN)/gossip -runs $(RUNS) -write .
 
 .PHONY: bench-go
@@ -195,7 +195,7 @@ doc: build ## update the generated tables of the manual, and the output that it 
 
 .PHONY: animation
 animation: ## record the picture of the README from the web UI; needs Chromium
-	$(GO) test -count=1 -run '^TestRecordTheAnimation$$' ./internal/live/ui -animation '$(abspath doc/web-ui.gif)'
+	$(GO) test -count=1 -run '^TestRecordTheAnimation$$' ./internal/live/ui -animation '$(abspath doc/guides/web-ui.gif)'
 
 .PHONY: man
 man: build ## write the man pages to man/

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the first network of doc/first-network.md, and more, with a given program: scripts/demo.sh bin/gossip
+# Runs the first network of doc/guides/first-network.md, and more, with a given program: scripts/demo.sh bin/gossip
 # The network has a state directory of its own, and is stopped whatever happens. If the usual ports
 # are taken, it takes others.
 set -euo pipefail

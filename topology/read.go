@@ -14,7 +14,7 @@ import (
 // MaxID is the largest node ID that Read keeps.
 const MaxID = 1_000_000_000
 
-// FileOptions decide how a graph file is read. What is left empty is detected. doc/graph-files.md has the
+// FileOptions decide how a graph file is read. What is left empty is detected. doc/reference/topologies.md has the
 // rules.
 type FileOptions struct {
 	// Format is one of FileFormats.

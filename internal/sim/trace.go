@@ -65,7 +65,7 @@ type Record struct {
 }
 
 // A trace describes one run as JSON lines: a header, a line for each Record, and an end. It is the same on
-// every machine. doc/file-formats.md describes every field.
+// every machine. doc/spec/file-formats.md describes every field.
 
 // traceFormat is the version of the format.
 const traceFormat = "gossip-simulation-2"

@@ -1,4 +1,4 @@
-// Command bench measures the figures of doc/measurements.md on this Linux machine, and prints them as they
+// Command bench measures the figures of doc/reference/measurements.md on this Linux machine, and prints them as they
 // come. `make bench` runs it, and has it write them into that page and the README. Run it in the root of the
 // checkout:
 //

@@ -11,7 +11,7 @@ import (
 )
 
 // pagePaths returns the pages that have blocks, relative to the root of the checkout.
-func pagePaths() []string { return []string{"doc/measurements.md", "README.md"} }
+func pagePaths() []string { return []string{"doc/reference/measurements.md", "README.md"} }
 
 // markedBlock matches a block with its markers. The groups are the first marker, the name in it, and the last.
 var markedBlock = regexp.MustCompile(`(?s)(<!-- make bench: (\w+) -->\n).*?(<!-- end -->)`)

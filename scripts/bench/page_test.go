@@ -32,7 +32,7 @@ func TestPagesAreWrittenOnlyIfTheirMarkersAgree(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, string(written), "\n<!-- make bench: headline -->\nfirst\n<!-- end -->\n")
 
-	require.NoError(t, os.WriteFile(filepath.Join(copies, "doc/measurements.md"), nil, 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(copies, "doc/reference/measurements.md"), nil, 0o600))
 	err = writePages(copies, copies, map[string]string{"headline": "second\n"})
 	assert.ErrorContains(t, err, "have the blocks [headline]")
 	after, err := os.ReadFile(readme)

@@ -105,7 +105,7 @@ func documentation(ctx context.Context, program string) (files []file, _ error) 
 	return append(files, examples...), err
 }
 
-// exampleNodes returns the sources of the nodes that doc/own-node.md links to.
+// exampleNodes returns the sources of the nodes that doc/guides/own-node.md links to.
 func exampleNodes() (files []file, _ error) {
 	for _, pattern := range []string{"scripts/examples/*.py", "scripts/examples/*/*.go"} {
 		paths, _ := filepath.Glob(pattern) // the pattern is valid

@@ -47,7 +47,7 @@ func TestTheDocumentedGoVersionIsEnough(t *testing.T) {
 	}
 	const documented, required = `go\.dev\) ([\d.]+) or later`, `(?m)^go (\S+)$`
 	want := find("README.md", documented)
-	assert.Equal(t, want, find("doc/installing.md", documented))
+	assert.Equal(t, want, find("doc/guides/installing.md", documented))
 	assert.Equal(t, want, find("go.mod", required))
 	assert.Equal(t, want, find("scripts/memberlist/go.mod", required))
 }

@@ -1,6 +1,6 @@
 """A broadcast node that sends each neighbor its unacknowledged values in batches.
 
-It survives partitions, and needs few messages. doc/own-node.md explains it.
+It survives partitions, and needs few messages. doc/guides/own-node.md explains it.
 
     gossip judge -- python3 batch.py
 """

@@ -1,6 +1,6 @@
 """A broadcast node that sends each new value once to its neighbors.
 
-It loses values if the network drops a message. doc/own-node.md explains it.
+It loses values if the network drops a message. doc/guides/own-node.md explains it.
 
     gossip judge -- python3 flood.py
 """

@@ -1,6 +1,6 @@
 """A broadcast node that repeats each value until the neighbor acknowledges it.
 
-It survives partitions, but needs many messages. doc/own-node.md explains it.
+It survives partitions, but needs many messages. doc/guides/own-node.md explains it.
 
     gossip judge -- python3 retry.py
 """

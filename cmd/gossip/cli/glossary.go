@@ -12,7 +12,7 @@ func newGlossaryTopic(c *cli) *cobra.Command {
 
 type definition struct{ name, meaning string }
 
-// glossary returns the terms in alphabetical order. make doc copies them to doc/glossary.md.
+// glossary returns the terms in alphabetical order.
 func glossary() []definition {
 	return []definition{
 		{"ancestor", "the Python program gossip-network-example, whose commands, output and line protocol gossip keeps"},

@@ -15,7 +15,7 @@ import (
 )
 
 // groups lists the folders of internal, and the public packages, from the lowest layer up. A group may
-// import itself and those in its row; tests are exempt. doc/architecture.md says what each is for.
+// import itself and those in its row; tests are exempt. doc/dev/architecture.md says what each is for.
 func groups() [][2]string {
 	const toModel = "base protocol core plugin files model"
 	return [][2]string{
@@ -82,7 +82,7 @@ func packages(t *testing.T) []listedPackage {
 
 func TestGroupsImportOnlyLowerOnes(t *testing.T) {
 	t.Parallel()
-	allowed, page := make(map[string][]string), readProjectFile(t, "doc/architecture.md")
+	allowed, page := make(map[string][]string), readProjectFile(t, "doc/dev/architecture.md")
 	for _, row := range groups() {
 		for lower := range strings.FieldsSeq(row[1]) {
 			assert.Contains(t, allowed, lower, "the row of %s comes too early", row[0])

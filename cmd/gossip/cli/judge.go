@@ -26,8 +26,8 @@ func newJudgeCommand(c *cli) *cobra.Command {
 		Long: `
 Run copies of your own program as the nodes of a network, send them requests while faults occur, and decide
 whether they work. The program speaks Maelstrom's protocol: one JSON message per line on standard input and
-standard output. It can call the services seq-kv, lin-kv, lww-kv and lin-tso. doc/own-node.md shows how to write
-one, and doc/judge.md is the reference.
+standard output. It can call the services seq-kv, lin-kv, lww-kv and lin-tso. doc/guides/own-node.md shows how to write
+one, and doc/reference/judge.md is the reference.
 
 After --duration and the last fault, the network heals, and the judge waits for the time of --recovery. Then it
 reads every live node once more. The run is invalid if such a read lacks a value, has one twice or is not

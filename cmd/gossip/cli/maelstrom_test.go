@@ -22,7 +22,7 @@ import (
 )
 
 // challenge has the flags of gossip judge for the test by which people compare their programs, see
-// doc/maelstrom.md. Later flags replace these.
+// doc/reference/judge.md. Later flags replace these.
 const challenge = "--seed 1 -n 25 --latency 100ms --rate 100 --queue-clients"
 
 // judgeMaelstrom returns the options that judge gossip maelstrom with some arguments.

@@ -24,11 +24,11 @@ func readProjectFile(t *testing.T, path string) string {
 
 // readDocs returns the README, the changelog and the pages of the manual, by their paths in the project.
 func readDocs(t *testing.T) map[string]string {
-	pages, err := filepath.Glob(inProject("doc/*.md"))
+	pages, err := filepath.Glob(inProject("doc/*/*.md"))
 	require.NoError(t, err)
-	paths := []string{"README.md", "CHANGELOG.md"}
+	paths := []string{"README.md", "CHANGELOG.md", "doc/README.md"}
 	for _, page := range pages {
-		paths = append(paths, "doc/"+filepath.Base(page))
+		paths = append(paths, strings.TrimPrefix(page, inProject("")+"/"))
 	}
 	docs := make(map[string]string)
 	for _, path := range paths {
@@ -46,8 +46,8 @@ func TestCIRunsTheCommandOfTheReadme(t *testing.T) {
 	assert.Regexp(t, `(?m)^ci:.* test `, readProjectFile(t, "Makefile"))
 }
 
-// TestManualLinks checks that every link has a target, that a link to a page shows its title, and that the
-// README links to every page.
+// TestManualLinks checks that every link has a target, that a link to a page shows its title, and that every page is
+// in an index: the guides in the README, and the others in doc/README.md.
 func TestManualLinks(t *testing.T) {
 	t.Parallel()
 	docs := readDocs(t)
@@ -69,8 +69,13 @@ func TestManualLinks(t *testing.T) {
 				assert.Equal(t, title, "# "+label, "%s links to %s", name, target)
 			}
 		}
-		if name != "README.md" {
-			assert.Contains(t, docs["README.md"], "]("+name+") |", "the table of pages")
+		switch path.Dir(name) {
+		case ".", "doc":
+		case "doc/guides":
+			assert.True(t, strings.Contains(docs["README.md"], "]("+name+") |"), "README.md lacks %s", name)
+		default:
+			row := "](" + strings.TrimPrefix(name, "doc/") + ") |"
+			assert.True(t, strings.Contains(docs["doc/README.md"], row), "doc/README.md lacks %s", name)
 		}
 	}
 }

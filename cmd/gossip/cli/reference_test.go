@@ -2,7 +2,6 @@ package cli
 
 import (
 	"flag"
-	"fmt"
 	"os"
 	"regexp"
 	"slices"
@@ -12,12 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/base/text"
 	"gossip/internal/core/param"
-	"gossip/internal/model/fault"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
-	"gossip/topology"
 )
 
 var update = flag.Bool("update", false, "rewrite the generated tables of the manual")
@@ -26,16 +22,8 @@ var update = flag.Bool("update", false, "rewrite the generated tables of the man
 // rewrites them.
 func TestReferenceTables(t *testing.T) {
 	tables := map[string]string{
-		"commands":              commandTables(),
-		"exit codes":            exitCodeTable(),
-		"topologies":            topologyTable(),
-		"protocols":             protocolTable(),
-		"protocol parameters":   protocolParamTable(),
-		"membership parameters": membershipParamTables(),
-		"setting names":         settingNameTable(),
-		"faults":                faultTable(),
-		"metrics":               metricTables(),
-		"glossary":              glossaryTable(),
+		"protocols":     protocolTable(),
+		"setting names": settingNameTable(),
 	}
 	generated := regexp.MustCompile(`(?s)(<!-- make doc: ([a-z ]+) -->\n).*?(<!-- end -->)`)
 	for path, text := range readDocs(t) {
@@ -69,48 +57,6 @@ func tableRow(cells ...string) string {
 
 func backquoted(text string) string { return "`" + text + "`" }
 
-func commandTables() string {
-	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
-	root.InitDefaultHelpCmd()
-	var tables []string
-	for _, group := range root.Groups() {
-		table := "## " + strings.TrimSuffix(group.Title, ":") + "\n\n" + tableHeader("Command", "Description")
-		for _, cmd := range root.Commands() {
-			if cmd.GroupID == group.ID && !cmd.Hidden {
-				table += tableRow(backquoted(cmd.Use), cmd.Short)
-			}
-		}
-		tables = append(tables, table)
-	}
-	return strings.Join(tables, "\n")
-}
-
-func exitCodeTable() string {
-	table := tableHeader("Code", "Meaning")
-	for _, e := range exitCodes() {
-		table += tableRow(fmt.Sprint(e.Code), e.Text)
-	}
-	return table
-}
-
-func topologyTable() string {
-	table := tableHeader("Kind", "Graph", "Defaults")
-	for _, kind := range topology.Kinds() {
-		var defaults []string
-		for _, param := range kind.Params {
-			name := text.Words(param.Name)
-			if !param.Positional() {
-				name = backquoted("--" + param.Flag)
-			}
-			if param.Default != "" {
-				defaults = append(defaults, name+" "+param.Default)
-			}
-		}
-		table += tableRow(backquoted(kind.Synopsis()), kind.Summary, strings.Join(defaults, ", "))
-	}
-	return table
-}
-
 func protocolTable() string {
 	table := tableHeader("Protocol", "Rule", "Reaches every node", "Source")
 	for _, info := range catalog.Protocols() {
@@ -123,41 +69,6 @@ func protocolTable() string {
 		table += tableRow(backquoted(info.Name), info.Summary, guarantee, info.Source)
 	}
 	return table
-}
-
-// protocolParamTable has one row for a parameter that several protocols define alike.
-func protocolParamTable() string {
-	type definition struct{ name, value, doc string }
-	var params []definition
-	protocols := make(map[definition][]string)
-	for _, info := range catalog.Protocols() {
-		for _, p := range info.AllParams() {
-			key := definition{p.Name, p.Default, p.Doc}
-			if protocols[key] == nil {
-				params = append(params, key)
-			}
-			protocols[key] = append(protocols[key], info.Name)
-		}
-	}
-	table := tableHeader("Protocols", "Parameter", "Default", "Meaning")
-	for _, p := range params {
-		table += tableRow(strings.Join(protocols[p], ", "), backquoted(p.name), backquoted(p.value), p.doc)
-	}
-	return table
-}
-
-func membershipParamTables() string {
-	var tables []string
-	for _, info := range catalog.Memberships() {
-		table := tableHeader("Parameter of "+backquoted(info.Name), "Default", "Meaning")
-		for _, p := range info.Params {
-			table += tableRow(backquoted(p.Name), backquoted(p.Default), p.Doc)
-		}
-		if len(info.Params) > 0 {
-			tables = append(tables, table)
-		}
-	}
-	return strings.Join(tables, "\n")
 }
 
 // settingNameTable has the names of swim's parameters in real systems, and their values in the presets.
@@ -180,34 +91,6 @@ func settingNameTable() string {
 			cells = append(cells, param.ByName(p.Params)[names[0]])
 		}
 		table += tableRow(cells...)
-	}
-	return table
-}
-
-func faultTable() string {
-	table := tableHeader("Syntax", "Effect", "Example")
-	for _, kind := range fault.Kinds() {
-		table += tableRow(backquoted(kind.Synopsis), kind.Doc, backquoted(kind.Examples[0]))
-	}
-	return table
-}
-
-func metricTables() string {
-	var tables []string
-	for _, group := range metricGroups() {
-		table := "## " + group.title + "\n\n" + tableHeader("Metric", "Unit", "Definition")
-		for _, m := range group.metrics {
-			table += tableRow(backquoted(m.Name), m.Unit, m.Doc)
-		}
-		tables = append(tables, table)
-	}
-	return strings.Join(tables, "\n")
-}
-
-func glossaryTable() string {
-	table := tableHeader("Term", "Meaning")
-	for _, t := range glossary() {
-		table += tableRow(t.name, t.meaning)
 	}
 	return table
 }

@@ -215,7 +215,7 @@ func TestWildcardNamespaceIsRefused(t *testing.T) {
 }
 
 func TestManualShowsThePolicy(t *testing.T) {
-	page, err := os.ReadFile("../../../doc/clusters.md")
+	page, err := os.ReadFile("../../../doc/guides/clusters.md")
 	require.NoError(t, err)
 	assert.Contains(t, string(page), "```hcl\n"+strings.Replace(policy, "%q", `"default"`, 1)+"\n```")
 }

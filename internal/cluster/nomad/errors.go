@@ -16,7 +16,7 @@ import (
 
 const settingsHint = "check NOMAD_ADDR and the other NOMAD_* variables: nomad job status must work with them"
 
-// policy is the smallest ACL policy for a namespace with which all commands work. doc/clusters.md shows it.
+// policy is the smallest ACL policy for a namespace with which all commands work. doc/guides/clusters.md shows it.
 const policy = `namespace %q {
   capabilities = ["submit-job", "read-job"]
   variables {

@@ -1,6 +1,6 @@
 // Package crdt is the shared state of a network at one node: registers, counters and sets that can be merged
 // in any order, any number of times. It is pure, like package gossip, which carries the state from node to
-// node. doc/shared-state.md describes it for users.
+// node. doc/guides/shared-state.md describes it for users.
 //
 // Each write becomes an Entry. Its owner, one life of one node, gives it the next version. A Replica knows
 // which versions of each owner it has seen, and keeps the entries that no other entry replaces. So an entry

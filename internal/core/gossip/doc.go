@@ -52,7 +52,7 @@
 // Links of datagrams can lose packets while they are up. Their driver numbers the packets. If a number is
 // missing, the receiver reports LinkDrained, and both nodes fetch what they lack from each other.
 //
-// PeerList and Timers are enough for a simple driver. doc/drivers.md walks through one, that of package
+// PeerList and Timers are enough for a simple driver. doc/dev/drivers.md walks through one, that of package
 // maelstrom.
 //
 // # Drivers and memberships

@@ -1,5 +1,5 @@
 // Package tag is the tags of nodes, such as role=cache: their syntax, filters, and their form in the shared
-// state. It is pure, like package crdt. doc/shared-state.md describes tags for users.
+// state. It is pure, like package crdt. doc/guides/shared-state.md describes tags for users.
 //
 // A node starts with the tags of its command line, and changes them at run time. Only the node itself, the
 // Owner, writes its registers:

@@ -1,5 +1,5 @@
 // Package wire parses and writes the lines of the protocol: requests, replies and packets.
-// doc/wire-protocol.md is the reference.
+// doc/spec/wire-protocol.md is the reference.
 //
 //	verb, payload, err := wire.Split(line)        // "/NEW", "1|Hello"
 //	relays, text, err := wire.ParseNew(payload)   // 1, "Hello"

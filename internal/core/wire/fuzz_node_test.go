@@ -140,7 +140,7 @@ func FuzzNode(f *testing.F) {
 	})
 }
 
-// Nodes send the fingerprints that doc/wire-protocol.md defines.
+// Nodes send the fingerprints that doc/spec/wire-protocol.md defines.
 func TestFingerprintsAreThoseOfTheProtocol(t *testing.T) {
 	mix := func(x uint64) uint64 {
 		x ^= x >> 30

@@ -12,9 +12,9 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// doc/wire-protocol.md shows packets exactly as nodes write them.
+// doc/spec/wire-protocol.md shows packets exactly as nodes write them.
 func TestThePacketsInTheProtocol(t *testing.T) {
-	text, err := os.ReadFile("../../../doc/wire-protocol.md")
+	text, err := os.ReadFile("../../../doc/spec/wire-protocol.md")
 	require.NoError(t, err)
 	shown := map[*gossip.PacketKind]bool{}
 	unwrapped := strings.ReplaceAll(string(text), "\n        ", "") // a long example continues with a deeper indent

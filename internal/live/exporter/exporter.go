@@ -2,7 +2,7 @@
 //
 //	mux.Handle("GET /metrics", exporter.Handler(dir, "default"))
 //
-// Each request asks all nodes. doc/monitoring.md lists the metrics.
+// Each request asks all nodes. doc/guides/monitoring.md lists the metrics.
 package exporter
 
 import (

@@ -5,5 +5,5 @@
 // its own to its standard output. Run is such a node.
 //
 // node.go reads and writes the lines, requests.go answers the clients, and driver.go drives the core.
-// doc/drivers.md walks through the last one.
+// doc/dev/drivers.md walks through the last one.
 package maelstrom

@@ -11,7 +11,7 @@
 //
 // Each connection, link writer and dialer has its own goroutine. They share the driver, which Node.mu guards,
 // and use it only inside Node.do. Nobody waits for the network there: packets go into bounded outboxes.
-// Between two peers the node with the lower id dials. doc/wire-protocol.md describes what they send.
+// Between two peers the node with the lower id dials. doc/spec/wire-protocol.md describes what they send.
 //
 // access.go decides who may speak, unidentified.go what a caller may do that hung up before it was identified,
 // acknowledge.go when a client gets its reply, and durable.go what is on disk. With a membership the core

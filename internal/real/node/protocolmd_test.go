@@ -16,15 +16,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// example is a request in doc/wire-protocol.md with its replies.
+// example is a request in doc/spec/wire-protocol.md with its replies.
 type example struct {
 	request string
 	answers []string
 }
 
-// examples returns the lines after "C:" and "N:" in doc/wire-protocol.md.
+// examples returns the lines after "C:" and "N:" in doc/spec/wire-protocol.md.
 func examples(t *testing.T) []example {
-	text, err := os.ReadFile("../../../doc/wire-protocol.md")
+	text, err := os.ReadFile("../../../doc/spec/wire-protocol.md")
 	require.NoError(t, err)
 	var all []example
 	open := false // the last line belongs to a reply
@@ -75,7 +75,7 @@ func shapeOf(t *testing.T, line string) string {
 	return shape(v)
 }
 
-// Nodes reply to clients as doc/wire-protocol.md shows it.
+// Nodes reply to clients as doc/spec/wire-protocol.md shows it.
 func TestTheExamplesInTheProtocol(t *testing.T) {
 	t.Parallel()
 	all := examples(t)

@@ -8,7 +8,7 @@ import (
 )
 
 // stateFetch tracks whether a node has the shared state that the network had before the node started. Such a
-// node is complete, and stays so. doc/wire-protocol.md has the rules.
+// node is complete, and stays so. doc/spec/wire-protocol.md has the rules.
 type stateFetch struct {
 	isComplete     bool
 	stateRequested bool // the shared state has been requested from at least one peer

@@ -14,7 +14,7 @@ import (
 	"gossip/internal/sim"
 )
 
-// TestInvariants checks the section "What always holds" of doc/metrics.md on random settings and faults.
+// TestInvariants checks the section "What always holds" of doc/reference/simulator.md on random settings and faults.
 func TestInvariants(t *testing.T) {
 	for _, info := range catalog.Protocols() {
 		t.Run(info.Name, rapid.MakeCheck(func(t *rapid.T) {

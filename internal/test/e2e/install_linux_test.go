@@ -99,7 +99,7 @@ func assertInstalled(t *testing.T, prefix string) {
 		"fish/vendor_completions.d/gossip.fish": {"complete -c gossip"},
 		"doc/gossip/README.md":                  {"make demo"},
 		"doc/gossip/CHANGELOG.md":               {"# Changelog"},
-		"doc/gossip/doc/wire-protocol.md":       {"/NEW"},
+		"doc/gossip/doc/spec/wire-protocol.md":  {"/NEW"},
 		"doc/gossip/NOTICES.txt": {"The Go Authors", "github.com/spf13/cobra v", "Mozilla Public License",
 			"SIL OPEN FONT LICENSE", "The FreeType Project LICENSE", "Cephes", "uPlot"},
 		"doc/gossip/scripts/examples/flood.py":      {"def main"},

@@ -28,7 +28,7 @@ func TestReadme(t *testing.T) {
 func TestLongManual(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	pages, err := filepath.Glob("../../../doc/*.md")
+	pages, err := filepath.Glob("../../../doc/*/*.md")
 	require.NoError(t, err)
 	require.NotEmpty(t, pages)
 	for _, path := range pages {

@@ -11,7 +11,7 @@ import (
 )
 
 // A step is a command of a page of the manual, or a file that the page tells the reader to save.
-// doc/extending.md explains how pages mark them.
+// doc/dev/extending.md explains how pages mark them.
 type step struct {
 	command string // for bash
 	file    string // if not empty, lines are its content

@@ -61,7 +61,7 @@ func TestPrometheusReadsTheMetrics(t *testing.T) {
 	} {
 		assert.Contains(t, text, line+"\n")
 	}
-	manual, err := os.ReadFile("../../../doc/monitoring.md")
+	manual, err := os.ReadFile("../../../doc/guides/monitoring.md")
 	require.NoError(t, err)
 	for _, name := range regexp.MustCompile(`gossip_\w+`).FindAllString(string(manual), -1) {
 		if name != "gossip_memory_bytes" || runtime.GOOS == "linux" {

@@ -85,7 +85,7 @@ func startNomadAgent(l *lab) *nomadAgent {
 		return len(nodes) > 0 && nodes[0].Status == api.NodeStatusReady
 	}, 2*time.Minute, 100*time.Millisecond)
 
-	page, err := os.ReadFile("../../../doc/clusters.md")
+	page, err := os.ReadFile("../../../doc/guides/clusters.md")
 	require.NoError(l, err)
 	_, block, _ := strings.Cut(string(page), "```hcl\n")
 	a.policy, _, _ = strings.Cut(block, "```")

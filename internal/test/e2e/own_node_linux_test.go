@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	ownNodePage = "../../../doc/own-node.md"
+	ownNodePage = "../../../doc/guides/own-node.md"
 	examplesDir = "../../../scripts/examples"
 )
 

@@ -27,7 +27,7 @@ import (
 	"gossip/internal/test/testenv"
 )
 
-// TestTrust checks the guarantees of doc/SECURITY.md with real processes.
+// TestTrust checks the guarantees of doc/reference/security.md with real processes.
 func TestTrust(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]func(*lab){

@@ -35,7 +35,7 @@ func openLesson(t testing.TB, path string) *File {
 }
 
 func TestTheLessonOfTheManualLoads(t *testing.T) {
-	manual, err := os.ReadFile("../../../doc/lessons.md")
+	manual, err := os.ReadFile("../../../doc/guides/lessons.md")
 	require.NoError(t, err)
 	_, example, _ := strings.Cut(string(manual), "```toml file=ring.toml\n")
 	example, _, _ = strings.Cut(example, "```")

@@ -14,7 +14,7 @@ import (
 	"gossip/internal/files/textfile"
 )
 
-const lessonFormatHint = "see gossip help ui for an example, and doc/lessons.md for the format"
+const lessonFormatHint = "see gossip help ui for an example, and doc/guides/lessons.md for the format"
 
 // A tomlKey describes the value of a key in a lesson file.
 type tomlKey struct {

@@ -18,7 +18,7 @@ var lessonFiles embed.FS
 // FileID is the value of "lesson" in the URL that opens the lesson of a File.
 const FileID = "file"
 
-// Lesson is a lesson file, and what the page gets of it. doc/lessons.md describes the fields.
+// Lesson is a lesson file, and what the page gets of it. doc/guides/lessons.md describes the fields.
 type Lesson struct {
 	ID         string       `json:"id" toml:"-"` // in the URL: its number, or FileLessonID
 	Title      string       `json:"title"`

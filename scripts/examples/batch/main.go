@@ -1,5 +1,5 @@
 // Batch is a broadcast node that sends each neighbor its unacknowledged values in batches. It survives
-// partitions, and needs few messages. doc/own-node.md explains it.
+// partitions, and needs few messages. doc/guides/own-node.md explains it.
 //
 //	go build -o mynode batch/main.go
 //	gossip judge -- ./mynode

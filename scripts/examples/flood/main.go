@@ -1,5 +1,5 @@
 // Flood is a broadcast node that sends each new value once to its neighbors. It loses values if the network
-// drops a message. doc/own-node.md explains it.
+// drops a message. doc/guides/own-node.md explains it.
 //
 //	go build -o mynode flood/main.go
 //	gossip judge -- ./mynode

@@ -1,5 +1,5 @@
 // Retry is a broadcast node that repeats each value until the neighbor acknowledges it. It survives
-// partitions, but needs many messages. doc/own-node.md explains it.
+// partitions, but needs many messages. doc/guides/own-node.md explains it.
 //
 //	go build -o mynode retry/main.go
 //	gossip judge -- ./mynode

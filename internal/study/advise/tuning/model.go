@@ -18,7 +18,7 @@ type Prediction struct {
 const pauseSurvival = 0.95
 
 // model has the formulas for some settings in a network. Its times are in seconds, and its rates per node and
-// second. doc/swim.md explains the formulas.
+// second. doc/reference/memberships.md explains the formulas.
 type model struct {
 	Settings
 	net             *network
