@@ -29,24 +29,6 @@ func TestRatioIsTakenWithinTheRun(t *testing.T) {
 	assert.True(t, math.IsNaN(pairedRatio(runs, nil, result.throughput)))
 }
 
-func TestTargets(t *testing.T) {
-	b := &bench{options: options{sizes: fullSizes()}, figures: figures{
-		{ratioToReference, "dedup"}: 0.6, {ratioToReference, "flood"}: 0.449,
-		{relaysPerDelivery, "rumor"}: 7, {relaysPerDelivery, "hybrid"}: 8.5,
-	}}
-	block, err := b.targets(t.Context())
-	require.NoError(t, err)
-	for _, row := range []string{
-		"| `dedup`: messages/s, relative to `raw` | at least 0.6 | 0.600 | met |\n",
-		"| `flood`: messages/s, relative to `raw` | at least 0.45 | 0.449 | missed |\n",
-		"| `rumor`: relays per delivery under full load | at most 8 | 7.00 | met |\n",
-		"| `hybrid`: relays per delivery under full load | at most 8 | 8.50 | missed |\n",
-		"| `plumtree`: relays per delivery under full load | at most 1.2 | not measured |  |\n",
-	} {
-		assert.Contains(t, block, row)
-	}
-}
-
 func TestParseMetrics(t *testing.T) {
 	const out = "BenchmarkKeys-2 \t 1\t 45 ns/op\t 8301 overwrite-ns/key\t 190.5 heap-B/key\t 5800 write-ns/key\nPASS\n"
 	metrics, err := parseMetrics(out, []string{"write-ns/key", "heap-B/key"})

@@ -30,7 +30,7 @@ func (b *bench) machine(ctx context.Context) (string, error) {
 	t.add("Program", strings.TrimSpace(version))
 	t.add("Repetitions", fmt.Sprintf("%d for throughput and network size, otherwise %d", b.runs, b.fewRuns()))
 	if b.isSmall {
-		t.add("Sizes", "reduced by `-small`; the figures are not comparable with the targets")
+		t.add("Sizes", "reduced by `-small`; the figures are not comparable with those of a full run")
 	}
 	return t.String(), nil
 }

@@ -5,7 +5,7 @@
 //	go run ./scripts/bench [-sections NAME,...] [-compare 16] [-only NAME,...] [-runs 5] [-small] [-write DIR]
 //
 // Each section (sections.go) produces one block of Markdown, which replaces the text between two markers of a
-// page (page.go). The targets and the README's headline are derived from the sections' figures (goals.go).
+// page (page.go). The README's headline is derived from the sections' figures (headline.go).
 //
 // The throughput of gossip is compared with a minimal reference (rawflood), go-libp2p-pubsub (scripts/libp2p)
 // and hashicorp/memberlist (scripts/memberlist); see contender.go. The baseline for starting a network is

@@ -34,7 +34,6 @@ func sections() []section {
 		{name: "memberships", measure: (*bench).memberships},
 		{name: "state", measure: (*bench).state},
 		{name: "hosts", measure: (*bench).hosts},
-		{name: "targets", measure: (*bench).targets, isAlways: true},
 		{name: "headline", measure: (*bench).headline, isAlways: true},
 	}
 }
@@ -58,7 +57,7 @@ func checkSections(names []string) error {
 
 // sizes are the amounts of work in the sections.
 type sizes struct {
-	compared    []int         // nodes, ascending; the first size is also for the targets and for batching
+	compared    []int         // nodes, ascending; the first size is also for the headline and for batching
 	loadTime    time.Duration // approximate length of a measurement of throughput
 	networks    []int         // nodes, ascending
 	idleNodes   int           // for memory and CPU time

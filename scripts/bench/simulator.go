@@ -2,11 +2,8 @@ package main
 
 import (
 	"context"
-	"encoding/csv"
 	"fmt"
 	"path/filepath"
-	"slices"
-	"strconv"
 	"strings"
 
 	"gossip/internal/base/text"
@@ -55,7 +52,7 @@ func (b *bench) simulator(ctx context.Context) (string, error) {
 		}
 		t.add(row...)
 	}
-	return t.String(), b.manySenders(ctx)
+	return t.String(), nil
 }
 
 // measureSimulation returns the cost of each run of the simulator, and of the bare loop if there is one.
@@ -82,45 +79,14 @@ func (b *bench) simulate(ctx context.Context, nodes int, args string) (cost, err
 	return costOf(b.gossip(ctx, strings.Fields(fmt.Sprintf("simulate %s -n %d --runs 1 --seed 1", args, nodes))...))
 }
 
-// manySenders compares the median delivery time of plumtree with that of dedup, in virtual time.
-func (b *bench) manySenders(ctx context.Context) error {
-	const args = "simulate grid -n 16 --protocol dedup,plumtree --latency 100ms --messages 200 --warmup 100 " +
-		"--rate 50 --from random --runs 5 --seed 1 --metrics t_50 -o csv"
-	out, err := output(b.gossip(ctx, strings.Fields(args)...))
-	if err != nil {
-		return err
-	}
-	medians := csvColumn(out, "t_50_mean")
-	if len(medians) != 2 {
-		return fmt.Errorf("want two values of t_50_mean from gossip %s, got this output:\n%s", args, out)
-	}
-	b.figures[figure{latencyToDedup, "plumtree"}] = medians[1] / medians[0]
-	return nil
-}
-
-// csvColumn returns the numbers in the column with a title, or nil if there is no such column.
-func csvColumn(content, title string) (numbers []float64) {
-	rows, err := csv.NewReader(strings.NewReader(content)).ReadAll()
-	if err != nil || len(rows) == 0 || !slices.Contains(rows[0], title) {
-		return nil
-	}
-	for _, row := range rows[1:] {
-		if x, err := strconv.ParseFloat(row[slices.Index(rows[0], title)], 64); err == nil {
-			numbers = append(numbers, x)
-		}
-	}
-	return numbers
-}
-
 // scaling measures simulated memberships, and how the cost of swim grows with the nodes.
 func (b *bench) scaling(ctx context.Context) (string, error) {
 	t := newTable("Membership", "Nodes", "Peak memory", "CPU time", "Growth")
 	for _, membership := range []string{"sampling", "hyparview"} {
-		seconds, row, err := b.simulateMembers(ctx, membership, b.sizes.members, b.fewRuns())
+		_, row, err := b.simulateMembers(ctx, membership, b.sizes.members, b.fewRuns())
 		if err != nil {
 			return "", err
 		}
-		b.figures[figure{membershipCPUSeconds, membership}] = seconds
 		t.add(row...)
 	}
 	var swim []float64 // the CPU seconds at each size
@@ -139,8 +105,6 @@ func (b *bench) scaling(ctx context.Context) (string, error) {
 		swim = append(swim, seconds)
 		t.add(row...)
 	}
-	b.figures[figure{growthToMedium, "swim"}] = swim[1] / swim[0]
-	b.figures[figure{growthToLarge, "swim"}] = swim[2] / swim[1]
 	return t.String(), nil
 }
 

@@ -38,7 +38,7 @@ func (b *bench) throughput(ctx context.Context) (string, error) {
 		}
 		measured := b.figures
 		if i > 0 {
-			measured = figures{} // the targets are for the first size
+			measured = figures{} // the headline is for the first size
 		}
 		if len(b.sizes.compared) > 1 {
 			blocks = append(blocks, paragraph("%s:", text.Count(nodes, "node")))
@@ -80,7 +80,6 @@ func throughputTable(all []contender, results map[string][]result, measured figu
 		ratio, relays := pairedRatio(runs, results[reference], result.throughput), medianOf(runs, result.relays)
 		measured[figure{messagesPerSecond, who.name}] = speed(who)
 		measured[figure{ratioToReference, who.name}] = ratio
-		measured[figure{relaysPerDelivery, who.name}] = relays
 		t.add(who.title, number(speed(who), 3), number(ratio, 2), leastDelivered(runs),
 			amount(medianOf(runs, result.idleLatencyMS), 2, "ms"), number(relays, 3),
 			number(medianOf(runs, result.bytes), 3), amount(medianOf(runs, result.cpuMicroseconds), 2, "µs"))
