@@ -33,7 +33,7 @@ type Param struct {
 	Unit   string // what an int counts; with "percent", users may append %
 	Doc    string // what the parameter does, as a phrase in lower case
 	Source string // where the default comes from
-	Minor  bool   // summaries of a run omit it while it has its default
+	Minor  bool   // the web UI shows it among the details
 }
 
 // Values has the value of each parameter. Its methods panic on a name that is not declared with their type.

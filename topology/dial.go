@@ -34,7 +34,7 @@ func dialKind() Kind {
 			min:    0, max: MaxNodes, fallback: constant(1),
 		}},
 		Random:   true,
-		aliases:  []string{"bitcoin", "outbound", "k-out", "kout"},
+		related:  []string{"bitcoin", "outbound", "k-out", "kout"},
 		check:    checkDial,
 		edges:    func(s Spec) float64 { return float64(s.N) * s.float("outbound") },
 		generate: generateDial,

@@ -31,7 +31,8 @@ func erdosKind() Kind {
 			min: 0, max: 1, fallback: func(n int) float64 { return round4(2 * threshold(n)) },
 		}},
 		Random:  true,
-		aliases: []string{"erdos-renyi", "erdosrenyi", "renyi", "gnp", "er", "binomial"},
+		aliases: []string{"erdos-renyi", "gnp"},
+		related: []string{"renyi", "er", "binomial"},
 		check: func(s Spec) *ParamError {
 			least := round4(threshold(s.N))
 			if s.float("edge_probability") >= least {

@@ -23,7 +23,7 @@ func fileKind() Kind {
 				"Matrix Market or node-link JSON, which may be compressed with gzip",
 			Bounds: "a connected graph, unless --largest-component is given",
 		}},
-		aliases: []string{"edgelist", "edge-list", "json", "import", "graphml", "gml", "gexf", "csv"},
+		related: []string{"edgelist", "edge-list", "json", "import", "graphml", "gml", "gexf", "csv"},
 		generate: func(s Spec, _ *randomSource) (*Graph, error) {
 			g, err := Load(s.Path, s.File)
 			if err != nil {

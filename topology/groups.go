@@ -3,6 +3,8 @@ package topology
 import (
 	"fmt"
 	"slices"
+
+	"gossip/internal/base/text"
 )
 
 // Groups returns the group of each node by index: a number from 0, or -1 for a node that was added after g
@@ -50,7 +52,7 @@ func equalSizes(n, groups int) []int {
 }
 
 // HasZones reports whether the nodes are divided into zones.
-func (s Spec) HasZones() bool { return s.Kind == Zones || len(s.ZoneSizes) > 0 }
+func (s Spec) HasZones() bool { return text.SameName(s.Kind, Zones) || len(s.ZoneSizes) > 0 }
 
 // ZonesOf is Groups if the groups are zones, and else nil.
 func ZonesOf(s Spec, g *Graph) []int {

@@ -17,7 +17,8 @@ type Kind struct {
 	Params  []Param // at most one of them is positional
 	Random  bool    // the seed matters
 
-	aliases []string // other names: Lookup does not accept them, but suggests the kind for them
+	aliases []string // other names of the same graph, which Lookup accepts
+	related []string // names that may mean another graph; the error of Lookup suggests the kind for them
 
 	check    func(Spec) *ParamError                    // checks values that depend on each other; may be nil
 	edges    func(Spec) float64                        // the expected number; nil if only the graph shows it
@@ -97,11 +98,14 @@ func Kinds() []Kind {
 	}
 }
 
-// Lookup returns the kind with the given name, or an *UnknownKindError.
+// Lookup returns the kind with the given name, or an *UnknownKindError. A generated kind is also found in another
+// spelling, such as Power-Law or Turán, and by its other usual names, such as random-regular or ring.
 func Lookup(name string) (Kind, error) {
 	kinds := Kinds()
+	matches := func(known string) bool { return text.SameName(name, known) }
 	for _, k := range kinds {
-		if k.Name == name {
+		// File has one spelling, so that callers can tell from a name whether a file will be read.
+		if k.Name == name || k.Name != File && matches(k.Name) || slices.ContainsFunc(k.aliases, matches) {
 			return k, nil
 		}
 	}
@@ -134,7 +138,7 @@ func nearestKind(kinds []Kind, name string) string {
 	name = strings.ToLower(name)
 	best, nearest := len(name)/3+1, ""
 	for _, k := range kinds {
-		for _, known := range append([]string{k.Name}, k.aliases...) {
+		for _, known := range slices.Concat([]string{k.Name}, k.aliases, k.related) {
 			if d := text.EditDistance(name, known); d < best {
 				best, nearest = d, k.Name
 			}

@@ -64,8 +64,8 @@ func TestLookup(t *testing.T) {
 	tests := map[string]struct{ name, hint string }{
 		"misspelled":            {"cirular", `did you mean "circular"?`},
 		"two errors":            {"poverlow", `did you mean "powerlaw"?`},
-		"upper case":            {"Turan", `did you mean "turan"?`},
-		"known elsewhere":       {"ring", `did you mean "circular"?`},
+		"upper case":            {"File", `did you mean "file"?`},
+		"known elsewhere":       {"barabasi-albert", `did you mean "powerlaw"?`},
 		"elsewhere, misspelled": {"watts-strogats", `did you mean "smallworld"?`},
 		"unknown": {"hypercube",
 			"the topologies are circular, random, powerlaw, turan, line, full,"},
@@ -79,6 +79,25 @@ func TestLookup(t *testing.T) {
 			assert.Contains(t, err.Error(), `there is no topology "`+test.name+`"`)
 			assert.Contains(t, unknown.Hint(), test.hint)
 		})
+	}
+}
+
+func TestOtherNamesGiveTheSameGraph(t *testing.T) {
+	for typed, name := range map[string]string{
+		"random-regular": "random", "RandomRegular": "random", "Power_Law": "powerlaw", "power law": "powerlaw",
+		"TURÁN": "turan", "tura\u0301n": "turan", "Erdős–Rényi": "erdos", "ring": "circular", "Zones": "zones",
+	} {
+		spec, own := Spec{Kind: typed, N: 16, Seed: 1}, Spec{Kind: name, N: 16, Seed: 1}
+		resolved, err := spec.Resolved()
+		require.NoError(t, err)
+		assert.Equal(t, name, resolved.Kind)
+		got, err := Generate(spec)
+		require.NoError(t, err)
+		want, err := Generate(own)
+		require.NoError(t, err)
+		assert.Equal(t, want, got, typed)
+		assert.Equal(t, Groups(own, want), Groups(spec, got), typed)
+		assert.Equal(t, ZonesOf(own, want), ZonesOf(spec, got), typed)
 	}
 }
 

@@ -42,9 +42,9 @@ func powerLawKind() Kind {
 			Doc: "number of edges added with each new node", Bounds: "1 to n-1",
 			min: 1, max: MaxNodes - 1, fallback: constant(3),
 		}},
-		Random: true,
-		aliases: []string{"power-law", "scalefree", "scale-free", "holme-kim", "holmekim", "barabasi",
-			"barabasi-albert", "preferential", "powerlaw-cluster"},
+		Random:  true,
+		aliases: []string{"scale-free", "holme-kim", "powerlaw-cluster"},
+		related: []string{"barabasi", "barabasi-albert", "preferential"},
 		check: func(s Spec) *ParamError {
 			if m := s.int("edges"); m >= s.N {
 				return refuse("edges", fmt.Sprintf("must be below the number of nodes, %d", s.N),

@@ -37,7 +37,7 @@ func randomKind() Kind {
 			min:    0, max: MaxNodes - 1, fallback: constant(3),
 		}},
 		Random:   true,
-		aliases:  []string{"regular", "random-regular", "randomregular", "k-regular"},
+		aliases:  []string{"regular", "random-regular", "k-regular"},
 		check:    checkRandom,
 		edges:    func(s Spec) float64 { return float64(s.N) * s.float("degree") / 2 },
 		generate: generateRandom,

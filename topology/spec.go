@@ -46,6 +46,7 @@ func (s Spec) resolve() (Kind, Spec, error) {
 	if err != nil {
 		return Kind{}, Spec{}, err
 	}
+	s.Kind = kind.Name
 	resolved, bad := s.checkValues(kind)
 	if bad == nil {
 		bad = resolved.checkEdgeCount(kind)
@@ -63,6 +64,7 @@ func EstimateEdges(s Spec) (float64, error) {
 	if err != nil {
 		return 0, err
 	}
+	s.Kind = kind.Name
 	resolved, bad := s.checkValues(kind)
 	if bad != nil {
 		return 0, bad.complete(s, kind)

@@ -20,7 +20,7 @@ func treeKind() Kind {
 			Doc: "number of children per node", Bounds: "1 or more",
 			min: 1, max: MaxNodes, fallback: constant(2),
 		}},
-		aliases: []string{"binary", "binarytree", "binary-tree", "heap"},
+		related: []string{"binary", "binarytree", "binary-tree", "heap"},
 		edges:   func(s Spec) float64 { return float64(s.N - 1) },
 		generate: func(s Spec, _ *randomSource) (*Graph, error) {
 			branching := s.int("branching")

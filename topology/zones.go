@@ -34,7 +34,7 @@ func zonesKind() Kind {
 			min: 1, max: MaxNodes, fallback: constant(2),
 		}},
 		Random:   true,
-		aliases:  []string{"regions", "datacenters", "hierarchical", "geographic"},
+		related:  []string{"regions", "datacenters", "hierarchical", "geographic"},
 		check:    checkZones,
 		edges:    zonesEdges,
 		generate: generateZones,

@@ -77,7 +77,7 @@ func Workloads() (names []string) {
 
 func lookupWorkload(name string) (*workload, error) {
 	for _, w := range workloads() {
-		if w.name == name {
+		if text.SameName(w.name, name) {
 			return w, nil
 		}
 	}

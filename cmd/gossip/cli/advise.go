@@ -2,7 +2,9 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -29,9 +31,9 @@ func newAdviseCommand(c *cli) *cobra.Command {
 		Short: "Recommend a protocol, or settings for failure detection",
 		Long: `
 Recommend a protocol and its settings, so that a message reaches every live node with the given probability
-despite packet loss and crashed nodes. Formulas predict the minimum degree, fanout or k that each protocol
-needs, and simulations check the predictions.
+despite packet loss and crashed nodes. With --membership swim, recommend settings for failure detection instead.
 
+Formulas predict the minimum degree, fanout or k that each protocol needs, and simulations check the predictions.
 The table has one row with the prediction for each protocol. The row below it has the simulation results: how
 many runs reached all live nodes, and the mean time to the last delivery. PAYLOAD and CONTROL count the
 packets that the whole network sends per message. --theory skips the simulations and prints the formulas
@@ -47,7 +49,7 @@ the protocol.
 --loss models a datagram network. The links of start-network lose no packets unless you also pass --loss to
 it.
 
-With --membership swim, the command tunes failure detection instead. It starts from the settings of --preset,
+With --membership swim, the command starts from the settings of --preset,
 and changes as few as possible to meet the goals --detect, --false-alarms and --pause. It prints the changes
 with their names in memberlist and Consul, the figures and the traffic before and after them, and the commands
 that repeat its simulations. Without a goal, it reports what the preset achieves.
@@ -99,7 +101,7 @@ command shows the closest ones, and exits with 3.
 		"fraction of the nodes that have crashed, like 10% or 0.1")
 	chance(&q.Reliability, "reliability", 0.9999, advise.MinReliability, advise.MaxReliability,
 		"required `probability` that a message reaches all live nodes")
-	fs.Var(flags.Choice(&q.Topology, topology.Random, topology.Full), "topology",
+	fs.Var(flags.New(&q.Topology, topology.Random, "name", readAdvisedTopology, strings.Clone), "topology",
 		"`kind` of topology: random (a random regular graph) or full (a complete graph)")
 	fs.Var(flags.Int(&q.Degree, 0, 0, advise.MaxDegree), "degree",
 		"number of peers per node in the random topology (default: as many as each protocol needs)")
@@ -113,6 +115,7 @@ command shows the closest ones, and exits with 3.
 		"prefer":   completeWords(string(advise.PreferMessages), string(advise.PreferTime)),
 	})
 	members.addFlags(cmd)
+	settings.MarkEveryday(cmd.Flags(), "num-nodes", "crash", "reliability", "membership", "preset", "detect", "theory")
 	groupFlags(cmd, flagGroup{"Flags:", ""}, flagGroup{"Protocol Flags:", protocolAdviceFlags},
 		flagGroup{"Failure Detection Flags:", "membership " + detectionGoalFlags + " " + latencyAdviceFlags})
 	return cmd
@@ -151,4 +154,11 @@ func runAdvise(ctx context.Context, c *cli, q advise.Question, o advise.Options)
 			Hint: "lower --reliability, or allow a higher --degree"}
 	}
 	return err
+}
+
+func readAdvisedTopology(name string) (string, error) {
+	if kind, _ := topology.Lookup(name); kind.Name == topology.Random || kind.Name == topology.Full {
+		return kind.Name, nil
+	}
+	return "", errors.New("it must be random or full")
 }

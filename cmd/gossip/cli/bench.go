@@ -70,6 +70,7 @@ left out of all figures, unless --from names one.
 	cmd.Flags().Var(flags.Text(&from, "all", `"all" or a node ID`), "from",
 		"`node` to send the messages to, or \"all\" for every node in turn")
 	registerCompletions(cmd, map[string]completer{"from": c.completeOrigins})
+	settings.MarkEveryday(cmd.Flags(), "from")
 	return cmd
 }
 

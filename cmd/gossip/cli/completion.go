@@ -38,6 +38,7 @@ names, and topologies. To enable it, run the line for your shell:
   fish        gossip completion fish > ~/.config/fish/completions/gossip.fish
   powershell  gossip completion powershell | Out-String | Invoke-Expression
 
+[details]
 ` + exitStatus(),
 		Example: "  source <(gossip completion bash)",
 		Args:    wants("a shell: bash, zsh, fish or powershell"),

@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"strings"
-
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/problem"
@@ -10,7 +8,7 @@ import (
 	"gossip/internal/study/advise"
 )
 
-// This file has the flags and JSON fields that exist only for scripts written for release 7dd5df4. No help
+// This file has the flags that exist only for scripts written for release 7dd5df4. No help
 // text mentions them.
 
 // addNodesAlias adds --nodes to advise, as a hidden alias of --num-nodes, whose variable is nodes.
@@ -30,13 +28,4 @@ func addNodesAlias(cmd *cobra.Command, nodes *int) {
 		*nodes = alias
 		return nil
 	}
-}
-
-// examplesOf returns the field "examples" of help -o json. The root command has them in its description.
-func examplesOf(cmd *cobra.Command) string {
-	if cmd.HasParent() {
-		return cmd.Example
-	}
-	_, examples, _ := strings.Cut(cmd.Long, ":\n\n")
-	return examples
 }

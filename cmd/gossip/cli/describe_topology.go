@@ -63,7 +63,7 @@ and marked with "about", unless you pass --exact.
 			if err != nil {
 				return err
 			}
-			c.noteNetwork(layout.FileNotes...)
+			c.noteNetwork(layout.InputNotes...)
 			layout.noteSeed(c)
 			r, err := parallel.Interruptible(cmd.Context(), func() (*describeTopologyResult, error) {
 				return measure(spec, exact)

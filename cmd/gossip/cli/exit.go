@@ -141,7 +141,7 @@ func (c *cli) flagError(cmd *cobra.Command, err error) error {
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		return problem.Usagef("invalid value %q for --%s: %v", invalid.GetValue(), invalid.GetFlag().Name,
 			flags.ExplainError(invalid.GetFlag(), errors.Unwrap(invalid))).
-			WithHint(hint)
+			WithHint(helpHint(cmd, invalid.GetFlag().Name))
 	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		digits := unknown.GetSpecifiedShortnames()
@@ -169,11 +169,6 @@ func takesArguments(cmd *cobra.Command) bool {
 	return cmd.ValidateArgs([]string{"1"}) == nil || cmd.ValidateArgs([]string{"1", "2"}) == nil
 }
 
-func flagNames(flags *pflag.FlagSet) (names []string) {
-	flags.VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
-	return names
-}
-
 // meantFlag returns a hint to what an unknown flag may stand for.
 func (c *cli) meantFlag(cmd *cobra.Command, name, otherwise string) string {
 	_, rest, _ := strings.Cut(strings.Join(c.args, "=")+"=", "--"+name+"=")
@@ -187,6 +182,12 @@ func (c *cli) meantFlag(cmd *cobra.Command, name, otherwise string) string {
 	}
 	if name == "topology" && takesTopology(cmd) {
 		return "the topology is an argument, not a flag: write " + value + " without --topology"
+	}
+	for _, kind := range topology.Kinds() {
+		isMeant := func(p topology.Param) bool { return p.Positional() && p.Name == name }
+		if takesTopology(cmd) && slices.ContainsFunc(kind.Params, isMeant) {
+			return fmt.Sprintf("it is an argument of the topology: write %s %s %s", cmd.CommandPath(), kind.Name, value)
+		}
 	}
 	shown := slices.DeleteFunc(flagNames(cmd.Flags()), func(name string) bool { return cmd.Flag(name).Hidden })
 	if near := text.Nearest(name, shown); len(near) > 0 {

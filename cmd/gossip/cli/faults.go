@@ -79,9 +79,10 @@ func newFaultCommand(c *cli) *cobra.Command {
 		Short: "Inject a fault into the running network",
 		Long: `
 Inject a fault into the running network: crash, restart or pause nodes, make them lie, or drop or corrupt
-messages, or disrupt links. FAULT has the same syntax as in gossip simulate, with times measured from now;
-gossip help faults lists all kinds. The command prints each fault as it is injected or cleared, with the nodes
-it affects and the name that gossip heal accepts.
+messages, or disrupt links. gossip help faults has the syntax, and gossip heal clears a fault.
+
+Times are measured from now. The command prints each fault as it is injected or cleared, with the nodes it affects and
+the name that gossip heal accepts.
 
 If the fault starts now and has no end time, the command returns at once and the fault stays active until
 you run gossip heal. For any other fault, and for churn (nodes that crash and restart repeatedly), the command
@@ -130,6 +131,7 @@ of 0 also clears it. --for does not apply to them. A slow fault multiplies the l
 	given = settings.Bind(cmd.Flags(), settings.Fault)
 	cmd.Flags().DurationVar(&length, "for", 0, "clear FAULT after this time, such as 10s")
 	cmd.Flags().Var(&seed, "seed", "seed for the random choice of affected nodes (default: random)")
+	settings.MarkEveryday(cmd.Flags(), "for")
 	return cmd
 }
 
@@ -233,7 +235,7 @@ func newFaultsCommand(c *cli) *cobra.Command {
 		Short: "List the active faults (its help has the fault syntax)",
 		Long: "List the active faults of the network, each with the name that gossip heal accepts.\n\n" +
 			"gossip fault and gossip simulate --fault accept these kinds of fault:\n\n" +
-			text.Indent(fault.Help()) + "\n" + exitStatus(exitNotRunning),
+			text.Indent(fault.Help()) + "\n" + detailsMarker + exitStatus(exitNotRunning),
 		Example: "  gossip faults",
 		Args:    wants(),
 		RunE: func(*cobra.Command, []string) error {

@@ -50,6 +50,7 @@ Repeat -p to choose the paths, and -t to choose the timestamp format:
   -ppp   shortest and longest    -ttt   date, time and zone before the text
   -A     all paths (default)
 
+[details]
 The timestamp is the time at which the origin accepted the message, in the local time zone.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),

@@ -5,14 +5,12 @@ import (
 	"compress/gzip"
 	"fmt"
 	"io"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
-	"gossip/internal/model/flags"
 	"gossip/internal/study/render"
 	"gossip/topology"
 )
@@ -73,42 +71,6 @@ func (f graphFile) save(rec record.Network, graph *topology.Graph, o render.Opti
 		}
 		return render.Draw(w, graph, f.render, o)
 	})
-}
-
-// plotDefault is the value of --plot without a file, as the help shows it.
-const plotDefault = "<network>.svg"
-
-// plotFlag is the file of --plot[=FILE]; "" means no drawing.
-type plotFlag string
-
-func (f *plotFlag) Set(s string) error { return flags.Text((*string)(f), "", fileNoun).Set(s) }
-func (f *plotFlag) String() string     { return string(*f) }
-func (f *plotFlag) Type() string       { return "FILE" }
-
-// checkArgs refuses `--plot x.svg`: without an = the file is an argument of the topology.
-func (f plotFlag) checkArgs(args []string) error {
-	readsFile := len(args) == 2 && args[0] == topology.File
-	if f != plotDefault || len(args) == 0 || readsFile {
-		return nil
-	}
-	last := args[len(args)-1]
-	ending := filepath.Ext(strings.TrimSuffix(strings.ToLower(last), ".gz"))
-	if !slices.Contains(graphFileEndings(), strings.TrimPrefix(ending, ".")) {
-		return nil
-	}
-	return problem.Usagef("--plot needs an equals sign before the file name %q", last).
-		WithHint(fmt.Sprintf("to plot to that file, write --plot=%s", last))
-}
-
-// graphFile returns the file that was asked for.
-func (f plotFlag) graphFile(network string) (graphFile, error) {
-	switch f {
-	case "":
-		return graphFile{}, nil
-	case plotDefault:
-		return newGraphFile(network + ".svg")
-	}
-	return newGraphFile(string(f))
 }
 
 // exportOptions returns what an export has besides nodes and edges: how the network was made, and the name,

@@ -1,17 +1,10 @@
 package cli
 
 import (
-	"fmt"
-	"io"
-	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-
-	"gossip/internal/base/text"
-	"gossip/internal/model/settings"
 )
 
 type helpResult struct {
@@ -39,115 +32,31 @@ type helpFlagResult struct {
 	Shared    bool   `json:"shared,omitempty"` // all commands have it
 }
 
-// flagGroup is a section of the flags in a command's help.
-type flagGroup struct {
-	title string
-	// flags has their names, in order. "*" stands for the settings whose section has this title, and "" for all
-	// flags that no other group names.
-	flags string
-}
-
-// groupFlags makes the help of a command list its flags in groups.
-func groupFlags(cmd *cobra.Command, groups ...flagGroup) {
-	cmd.SetUsageFunc(func(cmd *cobra.Command) error {
-		writeUsage(cmd, groups)
-		return nil
-	})
-}
-
-// writeUsage writes the help below the description. A template would be shorter, but makes the linker keep
-// all methods: the program would have 20 MB instead of 14.
-func writeUsage(cmd *cobra.Command, groups []flagGroup) {
-	out := cmd.OutOrStdout()
-	if cmd.HasParent() {
-		fmt.Fprintf(out, "Usage:\n  %s\n\n", cmd.UseLine())
-		fmt.Fprintf(out, "Examples:\n%s\n", cmd.Example)
-	} else {
-		for _, group := range cmd.Groups() {
-			writeCommands(out, group.Title, cmd, func(sub *cobra.Command) bool { return sub.GroupID == group.ID })
-		}
-		writeCommands(out, "Help Topics:", cmd, (*cobra.Command).IsAdditionalHelpTopicCommand)
-		fmt.Fprintln(out, `Run "gossip help NAME" to read about a command or a topic.`)
-	}
-	var named []string
-	for _, group := range groups {
-		named = append(named, strings.Fields(group.flags)...)
-	}
-	local := cmd.LocalFlags()
-	for _, group := range groups {
-		names := strings.Fields(group.flags)
-		if group.flags == "" {
-			names = slices.DeleteFunc(flagNames(local), func(name string) bool { return slices.Contains(named, name) })
-		}
-		if i := slices.Index(names, "*"); i >= 0 {
-			names = slices.Replace(names, i, i+1, slices.DeleteFunc(flagNames(local), func(name string) bool {
-				return slices.Contains(named, name) || string(settings.SectionOf(local.Lookup(name))) != group.title
-			})...)
-		}
-		writeFlags(out, group.title, local, names)
-	}
-	writeFlags(out, "Global Flags:", cmd.InheritedFlags(), flagNames(cmd.InheritedFlags()))
-}
-
-// writeFlags lists those of the named flags that are in the set under a title, unless there are none.
-func writeFlags(out io.Writer, title string, set *pflag.FlagSet, names []string) {
-	shown := &pflag.FlagSet{} // unsorted
-	for _, name := range names {
-		if f := set.Lookup(name); f != nil {
-			shown.AddFlag(flagAsShown(*f))
-		}
-	}
-	if shown.HasAvailableFlags() {
-		fmt.Fprintf(out, "\n%s\n%s", title, shown.FlagUsagesWrapped(text.Width))
-	}
-}
-
-// flagAsShown changes a copy of a flag so that pflag prints an optional value as --plot[=FILE], and omits a
-// default of 0s as it does for its own durations.
-func flagAsShown(f pflag.Flag) *pflag.Flag {
-	if placeholder, usage := pflag.UnquoteUsage(&f); f.NoOptDefVal != "" && placeholder != "" {
-		f.Value, f.NoOptDefVal, f.Usage = untypedValue{f.Value}, placeholder, usage
-	}
-	if f.DefValue == "0s" {
-		f.DefValue = "0"
-	}
-	return &f
-}
-
-// untypedValue is a value for which pflag prints no placeholder.
-type untypedValue struct{ pflag.Value }
-
-func (untypedValue) Type() string { return "" }
-
-// writeCommands lists the selected subcommands of root under a title, each with its summary.
-func writeCommands(out io.Writer, title string, root *cobra.Command, selected func(*cobra.Command) bool) {
-	fmt.Fprintln(out, title)
-	for _, sub := range root.Commands() {
-		if !sub.Hidden && selected(sub) {
-			fmt.Fprintf(out, "  %-20s %s\n", sub.Name(), sub.Short)
-		}
-	}
-	fmt.Fprintln(out)
-}
-
-// setHelp makes help obey -o json, and fit a terminal of 80 columns.
+// setHelp gives the help two depths, and makes it obey -o json, which always has everything.
 func setHelp(c *cli, root *cobra.Command) {
-	root.SetHelpCommand(newHelpCommand(c))
+	help := newHelpCommand(c)
+	root.SetHelpCommand(help)
 	groupFlags(root, flagGroup{title: "Flags:"}) // commands inherit it
-	text := root.HelpFunc()
+	writeFullHelp := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
+		intro := introduction(cmd.Long)
 		cmd.Long = reflow(cmd.Long)
-		if c.wantsJSON() {
+		switch {
+		case c.wantsJSON():
 			_ = c.printJSON(newHelpResult(cmd))
-			return
+		case help.CalledAs() != "" || !cmd.Runnable():
+			writeFullHelp(cmd, args)
+		case cmd.HasParent():
+			writeShortHelp(c.out, cmd, intro)
+		default:
+			writeOverview(c.out, cmd)
 		}
-		text(cmd, args)
 	})
 }
 
 func newHelpResult(cmd *cobra.Command) helpResult {
 	r := helpResult{Command: cmd.CommandPath(), Usage: cmd.UseLine(), Summary: cmd.Short,
-		Description: cmd.Long, Examples: examplesOf(cmd), Flags: []helpFlagResult{}}
+		Description: cmd.Long, Examples: cmd.Example, Flags: []helpFlagResult{}}
 	for _, sub := range cmd.Commands() {
 		topic := sub.IsAdditionalHelpTopicCommand()
 		if topic || sub.IsAvailableCommand() {
@@ -171,21 +80,14 @@ func newHelpResult(cmd *cobra.Command) helpResult {
 	return r
 }
 
-// reflow wraps the paragraphs of a help text. Lines that begin with a space stay as they are.
-func reflow(help string) string {
-	paragraph := regexp.MustCompile(`(?m)^\S.*(\n\S.*)*`)
-	return paragraph.ReplaceAllStringFunc(strings.TrimSpace(help), func(lines string) string {
-		return strings.Join(text.Wrap(lines, text.Width), "\n")
-	})
-}
-
 // newHelpCommand replaces cobra's own help, which does not fail on an unknown topic.
 func newHelpCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:   "help [command or topic]",
 		Short: "Show the help of a command or a topic",
 		Long: `
-Show the help of a command or a topic; gossip --help lists both. With -o json, the help of a command is an
+Show everything about a command or a topic, or list them all. COMMAND --help is the short form.
+With -o json, the help of a command is an
 object with its usage, description, examples and flags, and the topics exit-codes and simulate-metrics are arrays.
 
 ` + exitStatus(),

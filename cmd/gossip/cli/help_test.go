@@ -2,6 +2,7 @@ package cli
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,7 +33,7 @@ func checkFlagGroups(t *testing.T, construct func(*cli) *cobra.Command, ofTopolo
 		}
 		return names
 	}
-	_, help, _ := execute(t, cmd.Name(), "--help")
+	_, help, _ := execute(t, "help", cmd.Name())
 	_, help, _ = strings.Cut(help, "\nTopology Flags:\n")
 	help, _, _ = strings.Cut(help, "\nGlobal Flags:\n")
 
@@ -56,10 +57,49 @@ func checkFlagGroups(t *testing.T, construct func(*cli) *cobra.Command, ofTopolo
 
 func TestHelpShowsOptionalValuesAndNoZeroDefaults(t *testing.T) {
 	t.Parallel()
-	_, help, _ := execute(t, "start-network", "--help")
-	assert.Contains(t, help, "--plot[=FILE] ")
+	_, help, _ := execute(t, "help", "start-network")
+	assert.Contains(t, help, "--plot [FILE] ")
 	assert.NotContains(t, help, "0s)")
 	assert.Contains(t, help, "10  with --resume: ")
 	_, help, _ = execute(t, "ui", "--help")
-	assert.Contains(t, help, "--lesson[=N|FILE] ")
+	assert.Contains(t, help, "--lesson [N|FILE] ")
+}
+
+func TestOverviewBeginsWithTheEverydayCommandsAndNamesAll(t *testing.T) {
+	t.Parallel()
+	_, help, _ := execute(t, "--help")
+	assert.Regexp(t, `^(.+\n){2}\nEveryday Commands:\n  start-network .*\n  send-message .*\n  get-messages .*\n`+
+		`  list-peers .*\n  remove-node .*\n  stop-network .*\n\n`, help)
+	for _, cmd := range newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil)).Commands() {
+		assert.Equal(t, !cmd.Hidden, regexp.MustCompile(` `+cmd.Name()+`[ ,\n]`).MatchString(help), cmd.Name())
+	}
+}
+
+func TestHelpHasTwoDepths(t *testing.T) {
+	t.Parallel()
+	const maxFlags = 15 // a command with more must mark its everyday ones
+	for _, cmd := range newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil)).Commands() {
+		if !cmd.Runnable() {
+			continue
+		}
+		_, short, _ := execute(t, cmd.Name(), "--help")
+		_, full, _ := execute(t, "help", cmd.Name())
+		assert.Contains(t, short, cmd.Example)
+		assert.Contains(t, short, `"gossip help `+cmd.Name()+`"`)
+		assert.NotContains(t, short, ":\n\nUsage:", "the introduction announces a list that it lacks")
+		assert.NotContains(t, short, "EXIT STATUS")
+		assert.Contains(t, full, "EXIT STATUS")
+
+		everyday, others := splitFlags(cmd)
+		assert.LessOrEqual(t, len(everyday), maxFlags, cmd.Name())
+		man := manPage(cmd.Name(), cmd)
+		for _, name := range slices.Concat(everyday, others) {
+			row := regexp.MustCompile(`(?m)^  (-\w,|   ) --` + name + `[ \[]`)
+			assert.Equal(t, slices.Contains(everyday, name), row.MatchString(short), "%s --%s", cmd.Name(), name)
+			assert.Regexp(t, row, full)
+			assert.Contains(t, man, roff("--"+name))
+		}
+	}
+	_, short, _ := execute(t, "simulate", "--help", "-o", "json")
+	assert.Contains(t, short, `"name":"hunt"`, "JSON has all flags")
 }

@@ -26,8 +26,9 @@ func newJudgeCommand(c *cli) *cobra.Command {
 		Long: `
 Run copies of your own program as the nodes of a network, send them requests while faults occur, and decide
 whether they work. The program speaks Maelstrom's protocol: one JSON message per line on standard input and
-standard output. It can call the services seq-kv, lin-kv, lww-kv and lin-tso. doc/guides/own-node.md shows how to write
-one, and doc/reference/judge.md is the reference.
+standard output. It runs with your rights and without a sandbox. doc/guides/own-node.md shows how to write one.
+
+The program can call the services seq-kv, lin-kv, lww-kv and lin-tso. doc/reference/judge.md is the reference.
 
 After --duration and the last fault, the network heals, and the judge waits for the time of --recovery. Then it
 reads every live node once more. The run is invalid if such a read lacks a value, has one twice or is not
@@ -38,8 +39,6 @@ The default TOPOLOGY is grid; see gossip help topologies. Broadcast nodes are to
 may send to any node.
 Faults and the report number the nodes from 1, and the program calls them n0, n1 and so on: node 1 is n0. Faults
 accept both; see gossip help faults.
-
-The program runs with your rights and without a sandbox.
 
 ` + exitStatusWith(map[int]string{
 			exitDone:   "the run is valid",

@@ -42,10 +42,11 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command) {
 		"arrive; these reads affect no figure")
 	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
 		"write the spread of that value to a `file` for gossip replay")
-	fs.BoolVar(&o.ui, "ui", false, "after the run, replay the spread of that value in the web UI")
+	fs.BoolVar(&o.ui, "ui", false, "after the run, replay the spread of one value (see --value) in the web UI")
 	o.page.addTo(fs)
 	fs.Var(flags.Text(&o.logs, "", "a directory"), "logs",
 		"keep the standard error of each node in this `directory`, as n0.log and so on")
+	settings.MarkEveryday(cmd.Flags(), "workload", "rate", "duration", "ui", "logs")
 	groupFlags(cmd, scenarioFlagGroups(map[settings.Section]string{
 		settings.ProtocolSection: "*",
 		settings.WorkloadSection: "workload rate duration recovery timeout init-timeout first-value queue-clients *",

@@ -30,7 +30,7 @@ func TestJudgeRefusesBadInput(t *testing.T) {
 		{"-- no-such-program", "", "not found in PATH"},
 		{"gird -- sh", "", "grid"},
 		{"-w kafka -- sh", "", "the workloads are broadcast, g-set"},
-		{"-w gcounter -- sh", "", "did you mean g-counter"},
+		{"-w g-countr -- sh", "", "did you mean g-counter"},
 		{"-n 1001 -- sh", "", "--num-nodes"},
 		{"--rate 0 -- sh", "", "less than one operation"},
 		{"--rate NaN -- sh", "", "--rate"},

@@ -32,6 +32,7 @@ network is in one of these states:
   damaged    its state file cannot be read
   elsewhere  it was started on another machine or in another container
 
+[details]
 A network that was stopped, has died or failed to start can still hold other hosts, for example if its Nomad
 job could not be removed. The list then says so (holds_hosts in JSON), and gossip stop-network releases them.
 

@@ -46,8 +46,7 @@ workloads are served with gossip messages, and g-counter and pn-counter with the
 The default TOPOLOGY is ` + maelstromTopology + `; see gossip help topologies. With the topology "given", the
 nodes use the topology that Maelstrom sends. Only the broadcast workload sends one.
 
-The linger parameter defaults to ` + maelstromLinger + ` for every protocol. See doc/reference/judge.md for
-measured results.
+The linger parameter defaults to ` + maelstromLinger + ` for every protocol. doc/reference/judge.md says how to run it.
 
 ` + exitStatus(),
 		Example: `  maelstrom test -w broadcast --node-count 25 --time-limit 20 --rate 100 \

@@ -147,7 +147,7 @@ func TestEveryCommandExplainsItself(t *testing.T) {
 
 func TestHelpDescribesEveryCommandAndTopic(t *testing.T) {
 	t.Parallel()
-	_, help, _ := execute(t, "--help")
+	_, help, _ := execute(t, "help")
 	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
 	root.InitDefaultHelpCmd()
 	for _, cmd := range root.Commands() {
@@ -171,7 +171,9 @@ func TestHelpFitsATerminal(t *testing.T) {
 	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
 	for _, cmd := range append(root.Commands(), root) {
 		_, help, _ := execute(t, strings.Fields(cmd.CommandPath() + " --help")[1:]...)
-		for line := range strings.Lines(help) {
+		_, full, _ := execute(t, append([]string{"help"}, strings.Fields(cmd.CommandPath())[1:]...)...)
+		assert.NotContains(t, help+full, strings.TrimSpace(detailsMarker))
+		for line := range strings.Lines(help + full) {
 			line = strings.TrimSuffix(line, "\n")
 			assert.LessOrEqual(t, utf8.RuneCountInString(line), text.Width, line)
 		}

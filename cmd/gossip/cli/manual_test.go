@@ -40,6 +40,7 @@ func readDocs(t *testing.T) map[string]string {
 func TestCIRunsTheCommandOfTheReadme(t *testing.T) {
 	t.Parallel()
 	firstScreen, _, _ := strings.Cut(readProjectFile(t, "README.md"), "\n## ")
+	assert.Contains(t, firstScreen, "make install")
 	assert.Contains(t, firstScreen, "make demo")
 	assert.Contains(t, firstScreen, "make test")
 	assert.Contains(t, strings.Split(readProjectFile(t, ".ci/run"), "\n"), "make ci")
@@ -62,6 +63,7 @@ func TestManualLinks(t *testing.T) {
 			switch {
 			case !isPage:
 				assert.FileExists(t, inProject(target), name)
+				assert.Regexp(t, `^(doc|scripts/examples)/`, target, "%s links to a file that is not installed", name)
 			case anchor != "":
 				assert.Contains(t, anchors(page), anchor, "%s links to %s", name, target)
 			default:

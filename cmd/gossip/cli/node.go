@@ -4,6 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/model/settings"
 	"gossip/internal/study/scenario"
 )
 
@@ -68,5 +69,6 @@ With --open, it accepts any caller. GOSSIP_OPEN=1 has the same effect, but only 
 	for _, name := range nodecmd.RequiredFlags() {
 		_ = cmd.MarkFlagRequired(name) // the flag is there
 	}
+	settings.MarkEveryday(cmd.Flags(), "id", "listen", "peer")
 	return cmd
 }

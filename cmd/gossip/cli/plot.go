@@ -43,6 +43,7 @@ the format:
   .dot .gexf .gml .graphml    graph data for other tools
   .json                       node-link JSON of NetworkX and D3
 
+[details]
 "start-network file" can read every edge list and graph data file again. Add .gz to the extension to compress
 such a file.
 

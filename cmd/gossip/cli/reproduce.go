@@ -11,6 +11,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/reproduce"
 )
@@ -68,6 +69,7 @@ func newReproduceCommand(c *cli) *cobra.Command {
 	figure.addFlags(fs)
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(drawingEndings()...),
 		"data": completeFiles()})
+	settings.MarkEveryday(cmd.Flags(), "list", "quick", "plot")
 	return cmd
 }
 

@@ -19,19 +19,25 @@ type commandGroup struct {
 // allCommands returns the table of all commands and help topics, in the order of the help.
 func allCommands() []commandGroup {
 	return []commandGroup{
-		{"start", "Getting Started:", []command{
-			{"ui", newUICommand},
+		{"start", "Everyday Commands:", []command{
 			{"start-network", newStartNetworkCommand},
 			{"send-message", newSendMessageCommand},
-			{"trace", newTraceCommand},
+			{"get-messages", newGetMessagesCommand},
+			{"list-peers", newListPeersCommand},
+			{"remove-node", newRemoveNodeCommand},
 			{"stop-network", newStopNetworkCommand},
 		}},
-		{"look", "Inspect a Network:", []command{
-			{"get-messages", newGetMessagesCommand},
+		{"next", "Next Steps:", []command{
+			{"trace", newTraceCommand},
 			{"plot", newPlotCommand},
+			{"ui", newUICommand},
+			{"fault", newFaultCommand},
+			{"simulate", newSimulateCommand},
+			{"judge", newJudgeCommand},
+		}},
+		{"look", "Inspect a Network:", []command{
 			{"watch", newWatchCommand},
 			{"list-nodes", newListNodesCommand},
-			{"list-peers", newListPeersCommand},
 			{"list-members", newListMembersCommand},
 			{"list-topics", newListTopicsCommand},
 			{"sample-peers", newSamplePeersCommand},
@@ -42,7 +48,6 @@ func allCommands() []commandGroup {
 		}},
 		{"change", "Change a Network:", []command{
 			{"add-node", newAddNodeCommand},
-			{"remove-node", newRemoveNodeCommand},
 			{"restart-node", newRestartNodeCommand},
 			{"connect", newConnectCommand},
 			{"disconnect", newDisconnectCommand},
@@ -51,7 +56,6 @@ func allCommands() []commandGroup {
 			{"set-tag", newSetTagCommand},
 			{"remove-tag", newRemoveTagCommand},
 			{"restructure-network", newRestructureNetworkCommand},
-			{"fault", newFaultCommand},
 			{"faults", newFaultsCommand},
 			{"heal", newHealCommand},
 		}},
@@ -64,15 +68,13 @@ func allCommands() []commandGroup {
 			{"remove-element", newRemoveElementCommand},
 			{"set-input", newSetInputCommand},
 		}},
-		{"measure", "Simulate and Measure:", []command{
+		{"measure", "Study and Measure:", []command{
 			{"describe-topology", newDescribeTopologyCommand},
 			{"describe-protocol", newDescribeProtocolCommand},
 			{"describe-membership", newDescribeMembershipCommand},
 			{"presets", newPresetsCommand},
 			{"advise", newAdviseCommand},
-			{"simulate", newSimulateCommand},
 			{"run", newRunCommand},
-			{"judge", newJudgeCommand},
 			{"replay", newReplayCommand},
 			{"reproduce", newReproduceCommand},
 			{"compare", newCompareCommand},
@@ -122,10 +124,9 @@ func newRootCommand(c *cli, groups []commandGroup) *cobra.Command {
 		Use:   "gossip",
 		Short: "A laboratory for gossip networks",
 		Long: `
-gossip is a laboratory for gossip networks. It runs networks of real processes, traces how messages spread
-through them, injects faults, and simulates the same protocols with up to millions of nodes. To try it:
-
-  gossip start-network
+gossip is a laboratory for gossip networks. It runs them as real processes, or simulates them with up to millions
+of nodes.`,
+		Example: `  gossip start-network
   gossip send-message 1 Hello
   gossip ui
   gossip stop-network`,

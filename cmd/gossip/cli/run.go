@@ -70,5 +70,6 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 	groupFlags(cmd, sweepFlagGroups()...)
 	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV), "output", "o",
 		"output format: text, json or csv")
+	settings.MarkEveryday(cmd.Flags(), "plot", "output")
 	return cmd
 }

@@ -35,6 +35,14 @@ func (a *scenarioArgs) addTo(cmd *cobra.Command, command settings.Command) {
 		"data": completeFiles(), "preset": completePresets})
 }
 
+// readSettings completes the flags: it reads the scenario file, and replaces the textbook names of protocols.
+func (a *scenarioArgs) readSettings(ctx context.Context) error {
+	if err := a.readFile(ctx); err != nil {
+		return err
+	}
+	return a.ReplaceRumorModes()
+}
+
 // readFile takes the settings that the command line lacks from the scenario file, if there is one.
 func (a *scenarioArgs) readFile(ctx context.Context) error {
 	if a.file == "" {
@@ -66,7 +74,7 @@ type networkArgs struct {
 // read checks the settings, and generates the graph. hosts is 0 for a network on this machine.
 func (a *networkArgs) read(ctx context.Context, args []string, hosts int) (err error) {
 	a.Topology = args
-	if err := a.readFile(ctx); err != nil {
+	if err := a.readSettings(ctx); err != nil {
 		return err
 	}
 	if a.sweep, err = parallel.Interruptible(ctx, a.Single); err != nil { // it may read from pipes
@@ -83,7 +91,7 @@ func (a *networkArgs) read(ctx context.Context, args []string, hosts int) (err e
 // printNotes says how the settings were understood.
 func (a *networkArgs) printNotes(c *cli) {
 	w := a.sweep
-	c.noteNetwork(slices.Concat(a.FileNotes, w.UnusedNotes, w.ParamNotes)...)
+	c.noteNetwork(slices.Concat(a.InputNotes, w.UnusedNotes, w.ParamNotes)...)
 	if a.setup.Data != nil {
 		c.noteNetwork(cmp.Or(a.Text("data"), "the synthetic data") + " has " + a.Data.Summary)
 	}

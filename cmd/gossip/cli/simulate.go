@@ -23,33 +23,35 @@ func newSimulateCommand(c *cli) *cobra.Command {
 		Use:   "simulate [TOPOLOGY [PARAM]]",
 		Short: "Simulate a network of any size and report metrics",
 		Long: `
-Simulate a gossip network and report metrics such as coverage, traffic and delivery time. The simulator runs
-the same protocol code as real nodes, in virtual time. It repeats each simulation several times and prints
-means with 95% confidence intervals; gossip help simulate-metrics defines the metrics.
+Simulate a gossip network several times, and print means with 95% confidence intervals. TOPOLOGY is
+random-regular 3 by default; gossip help topologies lists the others. To compare values of a setting, give it a list
+(100,1000) or a range (1..5, or 0..50%:10% with a step).
 
-TOPOLOGY and PARAM choose the graph (see gossip help topologies). The default is random 3. It is full with
+The simulator runs the same protocol code as real nodes, in virtual time. gossip help simulate-metrics defines the
+metrics.
+
+The default topology is full with
 --synchronous, and if a number of nodes is odd or less than 4, which random 3 does not allow. If a protocol
 is designed for more peers, the default has that many.
 
 --preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
 
-To sweep over a setting, give it a list (1e3,1e4) or a range (1..5, or 0..50%:10% with a step). Each
-combination of values is a point, and gets one row in the table or one point in the --plot. This works for
+In a sweep, each combination of values is a point, and gets one row in the table or one point in the --plot. This works for
 TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that take a value. The exceptions are
 --write, --values, --label, --zone-sizes, and the flags that name a file or say how to read it. Each number in
 a --fault can be swept too, as in 'crash 0..50%:10%'. See gossip help scenarios for more on sweeps and for
 scenario files.
 
-Without --metrics, the results begin with the metrics that fit the settings: detection times and false
+Without --metrics, the text has the metrics that fit the settings: detection times and false
 positives for a membership with a crash, agreement for writes, convergence for aggregation, and otherwise
-coverage and delivery times.
+coverage and delivery times. --metrics all shows every metric, every parameter and the deliveries at each hop. JSON
+and CSV have all metrics unless --metrics names some.
 
 ` + exitStatus(exitBusy),
-		Example: `  gossip simulate -n 1000 --protocol rumor --param k=1..5 --synchronous
-  gossip simulate random 4 --membership static,hyparview --fault 'crash 50%'
+		Example: `  gossip simulate power-law -n 10000 --protocol flood,rumor,plumtree
+  gossip simulate --protocol rumor --param k=1..5 --synchronous
   gossip simulate --protocol dedup --fault 'crash 0..50%:10%' --plot crash.svg
-  gossip simulate --protocol dedup --loss 0..50%:10% --metric coverage \
-    --plot loss.svg`,
+  gossip simulate --preset consul-lan -n 100 --fault 'crash 7 at 1s'`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if opts.merge {
@@ -79,6 +81,7 @@ coverage and delivery times.
 	// This flag replaces the one that all commands share.
 	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV), "output", "o",
 		"output format: text, json or csv")
+	settings.MarkEveryday(cmd.Flags(), "plot", "output")
 	for _, other := range []string{"trace", "plot", "output"} {
 		markExclusive(cmd, "ui", other)
 	}
@@ -102,8 +105,8 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 	o.figureStyle.addFlags(fs)
 	o.logY.addFlag(fs, "y")
 	fs.Var(flags.Text(&o.plot, "", fileNoun), "plot",
-		"write a plot to `file` (.svg, .png or .pdf): a metric against the first numeric setting of a "+
-			"sweep, or else coverage over time")
+		"write a plot to `file` (.svg, .png or .pdf): the first of --metrics against the first numeric setting "+
+			"of a sweep, or else coverage over time")
 	fs.Var(flags.Text(&o.Metric, "", "the name of a metric"), "metric",
 		"`name` of the one metric on the y axis of --plot in a numeric sweep (default: the first of "+
 			"--metrics). Without either flag, the plot shows detect_dead for a membership with a crash, "+
@@ -126,7 +129,7 @@ func completeMetrics(*cobra.Command, []string, string) ([]cobra.Completion, cobr
 
 // runSimulate makes the runs of an experiment and prints the results.
 func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
-	c.noteNetwork(opts.FileNotes...)
+	c.noteNetwork(opts.InputNotes...)
 	d, err := parallel.Interruptible(ctx, opts.design) // it may read from pipes
 	if err != nil {
 		return err
@@ -258,7 +261,7 @@ func noteTopology(c *cli, d *experiment.Design) {
 
 // read fills the scenario from its file and the flags. Without --seed it chooses a seed.
 func (o *simulateOptions) read(ctx context.Context) error {
-	if err := o.readFile(ctx); err != nil {
+	if err := o.readSettings(ctx); err != nil {
 		return err
 	}
 	if !o.Seed.Given {

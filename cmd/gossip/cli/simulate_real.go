@@ -17,9 +17,15 @@ func (o *simulateOptions) useProcesses(c *cli, d *experiment.Design) error {
 		return err
 	}
 	realrun.Prepare(d, o.Runs > 0, realrun.NodeOptions{Open: isOpen})
-	if nodes := o.Flag("num-nodes"); !o.IsGiven(nodes.Name) && strconv.Itoa(d.Points[0].Setup.Nodes) == nodes.Default {
-		c.noteUnlessJSON("note: starting %s processes, the default; -n or the key num-nodes sets their number",
-			nodes.Default)
+	const many = 200
+	most := 0
+	for _, p := range d.Points {
+		most = max(most, p.Setup.Nodes)
+	}
+	if !o.IsGiven("num-nodes") && strconv.Itoa(most) == o.Flag("num-nodes").Default {
+		c.note("note: starting %d processes, the default; -n or the key num-nodes sets their number", most)
+	} else if most >= many {
+		c.note("note: starting %d processes; gossip simulate takes the same settings, and needs none", most)
 	}
 	return nil
 }

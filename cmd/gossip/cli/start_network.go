@@ -44,11 +44,19 @@ func newStartNetworkCommand(c *cli) *cobra.Command {
 		Short:      "Start a network",
 		SuggestFor: []string{"up", "create"},
 		Long: `
-Start a network in which each node is a separate process. The command returns when every node responds and
-is linked to its peers. If the start fails, no process is left running.
+Start a network in which each node is a separate process. TOPOLOGY and PARAM choose the graph; gossip help
+topologies has more kinds:
 
-TOPOLOGY and PARAM choose the graph; gossip help topologies lists them. The default is "random 3",
-in which every node has 3 random peers. If a protocol is designed for more peers, the default has that many.
+  circular                 a ring
+  random-regular [DEGREE]  every node has DEGREE random peers (the default, 3)
+  power-law [EDGES]        a few hubs, and many nodes with few peers
+  turan [PARTITIONS]       every node is linked to all outside its partition
+  file PATH                your own graph
+
+[details]
+The command returns when every node responds and is linked to its peers. If the start fails, no process is left running.
+
+If a protocol is designed for more than 3 peers, the default topology has that many.
 --preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
 --scenario FILE starts the network that gossip simulate simulates with the same file, without its workload.
 
@@ -63,9 +71,9 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 ` + exitStatusWith(map[int]string{exitNotRunning: "with --resume: there is no durable network to resume"},
 			exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip start-network
-  gossip start-network zones 4 -n 32 --latency 2ms --latency-between 80ms
-  gossip start-network -n 100 --membership swim --tag 1..4:role=cache
-  gossip start-network random 5 --seed 7 -N demo --ports-origin 0 --plot=a.png
+  gossip start-network power-law -n 32 --plot network.png
+  gossip start-network random-regular 5 --latency 20ms --loss 2%
+  gossip start-network circular -N second --ports-origin 0
   gossip start-network file edges.txt --protocol rumor --param fanout=2`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -89,7 +97,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	fs := cmd.Flags()
 	opts.network.addTo(cmd, settings.StartNetwork)
 	plot := fs.VarPF(&opts.plot, "plot", "P",
-		"plot the topology to FILE, which must follow an equals sign; --plot alone writes "+plotDefault)
+		"plot the topology to FILE (.svg, .png or .pdf); --plot alone writes "+plotDefault)
 	plot.NoOptDefVal = plotDefault
 	fs.Var(flags.Int(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
 		"base `port`: node N listens on this port plus N; 0 picks free ports")
@@ -108,6 +116,7 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	fs.BoolVar(&opts.resume, "resume", false, "restart a durable network with its saved settings and data")
 	opts.open.AddTo(fs)
 	opts.placement.addFlags(cmd)
+	settings.MarkEveryday(fs, "plot", "ports-origin")
 	groupFlags(cmd, scenarioFlagGroups(map[settings.Section]string{
 		settings.WorkloadSection: "subscribe tag *",
 		settings.LinkSection:     "* ports-origin host open",
@@ -122,9 +131,6 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 // parse reads the arguments, checks the flags, and returns the file to draw to.
 func (o *startNetworkOptions) parse(ctx context.Context, c *cli, args []string) (file graphFile, err error) {
 	given := o.network.IsGiven
-	if err := o.plot.checkArgs(args); err != nil {
-		return file, err
-	}
 	if net.ParseIP(o.Host) == nil && o.Host != "localhost" {
 		return file, problem.Usagef("--host must be an IP address of this machine, not %q", o.Host).
 			WithHint("the default is 127.0.0.1; use 0.0.0.0 for all interfaces, or --slices for other machines")

@@ -28,17 +28,6 @@ func newTopic(c *cli, name, summary, text string, data any) *cobra.Command {
 	return cmd
 }
 
-// entry returns the lines of a list in a help text: a name, and beside or below it what it means.
-func entry(name, meaning string) string {
-	const column = 22 // where the meaning begins
-	lines := text.Wrap(meaning, text.Width-column)
-	nextLine := "\n" + strings.Repeat(" ", column)
-	if len(name) >= column-2 {
-		name += nextLine
-	}
-	return fmt.Sprintf("  %-*s%s\n", column-2, name, strings.Join(lines, nextLine))
-}
-
 func newNodeNamesTopic(c *cli) *cobra.Command {
 	return newTopic(c, "node-names", "How to refer to the nodes of a graph file by name", `
 Nodes have the IDs 1, 2, 3 and so on. If the topology is a file, they also keep the names that they have in
@@ -70,7 +59,7 @@ decides it: --graph-format, --graph-header, --node-columns or --edge-column.
 
 func newTopologiesTopic(c *cli) *cobra.Command {
 	help := "A topology is the graph that determines the peers of each node. These kinds are available; " +
-		"n is the number of nodes.\n\n"
+		"n is the number of nodes. Their usual names work too, such as ring, random-regular, power-law or Turán.\n\n"
 	for _, kind := range topology.Kinds() {
 		summary := kind.Summary
 		if kind.Nodes != "any number" {

@@ -90,30 +90,3 @@ func TestSeeds(t *testing.T) {
 	assert.True(t, args.seedIsRandom)
 	assert.Less(t, spec.Seed, uint64(randomSeedLimit))
 }
-
-func TestStrayFile(t *testing.T) {
-	t.Parallel()
-	tests := []struct {
-		name  string
-		flag  []string
-		args  []string
-		stray bool
-	}{
-		{"no plot", nil, []string{"x.svg"}, false},
-		{"plot and nothing", []string{plotDefault}, nil, false},
-		{"plot and kind", []string{plotDefault}, []string{"random", "3"}, false},
-		{"plot and file", []string{plotDefault}, []string{"random", "x.svg"}, true},
-		{"plot with its own file", []string{"y.svg"}, []string{"random", "x.svg"}, false},
-		{"a graph from a file", []string{plotDefault}, []string{"file", "x.json"}, false},
-		{"both", []string{plotDefault}, []string{"file", "x.json", "y.svg"}, true},
-	}
-	for _, tt := range tests {
-		t.Run(tt.name, func(t *testing.T) {
-			var f plotFlag
-			for _, s := range tt.flag {
-				require.NoError(t, f.Set(s))
-			}
-			assert.Equal(t, tt.stray, f.checkArgs(tt.args) != nil)
-		})
-	}
-}

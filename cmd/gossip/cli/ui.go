@@ -50,7 +50,7 @@ func newUICommand(c *cli) *cobra.Command {
 	var chosen lessonChoice
 	var preset scenario.Preset
 	cmd := &cobra.Command{
-		Use:        "ui [--lesson[=N|FILE]]",
+		Use:        "ui [--lesson [N|FILE]]",
 		Short:      "Open the web UI to watch gossip spread",
 		SuggestFor: []string{"web", "browser", "gui", "page", "lesson"},
 		Long:       uiHelp + exitStatus(exitBusy),

@@ -21,7 +21,7 @@ const usage = `Usage: gossip-node --id ID --listen HOST:PORT [--peer ID=HOST:POR
 
 Run a single node in the foreground. gossip starts this program once per node
 of a network. It is equivalent to gossip node but uses less memory; see
-gossip node --help for details.
+gossip help node for details.
 
 Example:
   gossip-node --id 2 --listen 127.0.0.1:9002 --run lab1 --membership swim \

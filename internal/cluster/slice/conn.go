@@ -90,7 +90,7 @@ func (e endpoint) explain(err error) error {
 		failure.Hint = fmt.Sprintf(
 			"the slice is not running; start it on that host with gossip slice -N %s", e.network)
 	case errors.Is(err, keytls.ErrOtherKey):
-		failure.Hint = "copy the same key file to all hosts; see gossip slice --help for its location"
+		failure.Hint = "copy the same key file to all hosts; see gossip help slice for its location"
 	case keytls.IsHangUp(err):
 		failure.Hint = "the slice may have been killed, so check its log; on Nomad, --host-memory " +
 			"gives it more memory"

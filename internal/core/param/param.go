@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"gossip/internal/base/text"
 )
 
 // Type is the type of a parameter's values.
@@ -32,7 +34,7 @@ type Param struct {
 	Default  string   // as a user would type it
 	Optional bool     // 0 is allowed even below Min, and turns the feature off
 	InRounds RoundRule
-	Minor    bool   // summaries of a run leave it out while it has its default
+	Minor    bool   // the web UI shows it among the details
 	Doc      string // what the parameter does, as a phrase in lower case
 	Source   string // where the default comes from
 
@@ -184,32 +186,32 @@ func FormatDuration(d time.Duration) string {
 
 // Parse returns a value as a number: ns for a Duration, billionths for a Fraction or a Number, 0 or 1 for a
 // Boolean, the position in Choices for a Choice. It reports whether the value is allowed.
-func (p Param) Parse(text string) (int64, bool) {
+func (p Param) Parse(arg string) (int64, bool) {
 	switch p.Type {
 	case Boolean:
-		v, err := strconv.ParseBool(text)
+		v, err := strconv.ParseBool(arg)
 		if v {
 			return 1, err == nil
 		}
 		return 0, err == nil
 	case Choice:
-		i := slices.Index(p.Choices, text)
+		i := slices.Index(p.Choices, text.Respell(arg, p.Choices))
 		return int64(i), i >= 0
 	case Duration:
-		d, err := time.ParseDuration(text)
+		d, err := time.ParseDuration(arg)
 		return int64(d), err == nil && p.inRange(int64(d))
 	case Fraction:
-		v, ok := parseFraction(text)
+		v, ok := parseFraction(arg)
 		return v, ok && p.inRange(v)
 	case Number:
-		x, err := strconv.ParseFloat(text, 64)
+		x, err := strconv.ParseFloat(arg, 64)
 		v := int64(math.Round(x * one))
 		return v, err == nil && math.Abs(x) < math.MaxInt64/one && p.inRange(v)
 	}
 	if p.Unit == "percent" {
-		text = strings.TrimSuffix(text, "%")
+		arg = strings.TrimSuffix(arg, "%")
 	}
-	digits, ok := NormalizeInteger(text)
+	digits, ok := NormalizeInteger(arg)
 	v, err := strconv.ParseInt(digits, 10, 64)
 	return v, ok && err == nil && p.inRange(v)
 }

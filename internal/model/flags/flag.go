@@ -81,10 +81,11 @@ func SuggestPercent(arg string, low, high float64) string {
 // Choice is a flag for one of several words. The first one is the default.
 func Choice[T ~string](to *T, words ...T) *Value[T] {
 	read := func(arg string) (T, error) {
-		if !slices.Contains(words, T(arg)) {
+		word := text.Respell(T(arg), words)
+		if !slices.Contains(words, word) {
 			return "", fmt.Errorf("it must be %s", text.Or(words))
 		}
-		return T(arg), nil
+		return word, nil
 	}
 	return New(to, words[0], "format", read, plainText)
 }
@@ -139,16 +140,18 @@ func (s *Seed) Type() string { return "number" }
 // Params is a pflag.Value for the parameters of a protocol. Each use of the flag adds one.
 type Params []param.Setting
 
-// Set accepts a parameter that was given before: cobra parses a command line twice to complete it. The name may
-// have capital letters, as in papers and specifications.
+// Set accepts a parameter that was given before: cobra parses a command line twice to complete it.
 func (p *Params) Set(arg string) error {
 	name, value, ok := strings.Cut(arg, "=")
 	if !ok || name == "" || value == "" {
 		return errors.New("it must be NAME=VALUE, such as fanout=2")
 	}
-	*p = append(*p, param.Setting{Name: strings.ToLower(name), Value: value})
+	*p = append(*p, param.Setting{Name: ParamName(name), Value: value})
 	return nil
 }
+
+// ParamName returns the name of a parameter that may have capital letters, as in papers, or hyphens, as flags do.
+func ParamName(typed string) string { return strings.ReplaceAll(strings.ToLower(typed), "-", "_") }
 
 func (p *Params) String() string {
 	words := make([]string, len(*p))

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/lazyre"
+	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
 )
@@ -23,6 +24,8 @@ type Domain struct {
 
 	// canonical returns the one form that all spellings of a word share; nil: each word has one spelling.
 	canonical func(text string) (string, error)
+	// spell returns the name of which a word is another spelling, or else the word; nil: words has the names.
+	spell func(word string) string
 	// numbers are allowed beside the words, also as ranges; nil: none.
 	numbers *Domain
 	// parseOwn reads a whole text, for values with commas of their own; nil: Parse does.
@@ -48,6 +51,11 @@ func DomainOf(k Kind) Domain {
 
 // Words returns the domain of the given words, or of any word if none are given.
 func Words(noun string, words ...string) Domain { return Domain{noun: noun, words: words} }
+
+// Names returns the domain of all words, in which spell turns other spellings into the names that results have.
+func Names(noun string, spell func(word string) string) Domain {
+	return Domain{noun: noun, spell: spell}
+}
 
 // Between returns the domain of the numbers from low to high. The bounds are written as values are.
 func Between(k Kind, low, high string) Domain {
@@ -101,7 +109,7 @@ func (d Domain) Parse(text string) ([]Value, error) {
 	if d.parseOwn != nil {
 		return d.parseOwn(text)
 	}
-	var values, typed []Value // typed keeps percentages, for errors
+	var values []Value
 	for _, piece := range SplitList(text) {
 		piece = strings.TrimSpace(piece)
 		more, err := d.parsePiece(piece)
@@ -112,14 +120,8 @@ func (d Domain) Parse(text string) ([]Value, error) {
 			return nil, fmt.Errorf("the list has more than %d values", MaxPoints)
 		}
 		values = append(values, more...)
-		for _, v := range more {
-			if v.Kind == Share && strings.Contains(piece, "%") {
-				v.Text = v.Percentage()
-			}
-			typed = append(typed, v)
-		}
 	}
-	return values, d.checkDistinct(typed)
+	return values, d.checkDistinct(values)
 }
 
 // SplitList splits a list at its commas, except that within a normal distribution: normal:10ms,2ms.
@@ -140,11 +142,11 @@ func (d Domain) checkDistinct(values []Value) error {
 		first, twice := seen[key]
 		switch {
 		case !twice:
-			seen[key] = v.Text
-		case first == v.Text:
-			return fmt.Errorf("%s is listed twice", v.Text)
+			seen[key] = v.Shown()
+		case first == v.Shown():
+			return fmt.Errorf("%s is listed twice", first)
 		default:
-			return fmt.Errorf("%s is listed twice: %s is the same value", first, v.Text)
+			return fmt.Errorf("%s is listed twice: %s is the same value", first, v.Shown())
 		}
 	}
 	return nil
@@ -171,15 +173,7 @@ func (d Domain) parsePiece(text string) ([]Value, error) {
 // 0.5.
 func (d Domain) ParseValue(text string) (Value, error) {
 	if d.kind < Whole {
-		if text == "" || d.words != nil && !slices.Contains(d.words, text) {
-			return Value{}, &invalidValue{text, d.noun}
-		}
-		if d.canonical != nil {
-			if _, err := d.canonical(text); err != nil {
-				return Value{}, err
-			}
-		}
-		return Value{Text: text, Kind: d.kind}, nil
+		return d.parseWord(text)
 	}
 	x, ok := d.kind.Parse(text)
 	if !ok || x < d.low || x > d.high {
@@ -189,10 +183,30 @@ func (d Domain) ParseValue(text string) (Value, error) {
 	if d.kind == DurationValue {
 		rewrite = x == 0
 	}
+	v := Value{Text: text, Kind: d.kind, Number: x}
 	if rewrite && d.kind != Rate {
-		text = d.kind.Format(x)
+		v.Text = d.kind.Format(x)
 	}
-	return Value{Text: text, Kind: d.kind, Number: x}, nil
+	if d.kind == Size || strings.HasSuffix(text, "%") {
+		v = v.typedAs(text)
+	}
+	return v, nil
+}
+
+func (d Domain) parseWord(typed string) (Value, error) {
+	word := text.Respell(typed, d.words)
+	if d.spell != nil {
+		word = d.spell(typed)
+	}
+	if word == "" || d.words != nil && !slices.Contains(d.words, word) {
+		return Value{}, &invalidValue{typed, d.noun}
+	}
+	if d.canonical != nil {
+		if _, err := d.canonical(word); err != nil {
+			return Value{}, err
+		}
+	}
+	return Value{Text: word, Kind: d.kind}.typedAs(typed), nil
 }
 
 // parseRange reads low..high or low..high:step.
@@ -223,9 +237,6 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	switch {
 	case step == 0 && length > 0:
 		tenth := d.kind.formatLike(length/10, high)
-		if strings.HasSuffix(high, "%") {
-			tenth = new(flags.Fraction(length / 10)).String()
-		}
 		return nil, fmt.Errorf("%s needs a step, like %s..%s:%s", text, low, high, tenth)
 	case step == 0:
 		return nil, fmt.Errorf("%s needs a step, like %s..%s:STEP", text, low, high)
@@ -241,9 +252,15 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 		if math.Abs(x) < rounding*step {
 			x = 0
 		}
-		if values[i], err = d.ParseValue(d.kind.formatLike(x, high)); err != nil {
+		plain, typed := d.kind.Format(x), d.kind.formatLike(x, high)
+		if d.kind == Rate {
+			plain = typed // 10MB and 80Mbit are both usual
+		}
+		v, err := d.ParseValue(plain)
+		if err != nil {
 			return nil, err
 		}
+		values[i] = v.typedAs(typed)
 	}
 	return values, nil
 }

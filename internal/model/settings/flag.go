@@ -26,6 +26,21 @@ func SectionOf(f *pflag.Flag) Section {
 	return Section(strings.Join(f.Annotations[sectionAnnotation], ""))
 }
 
+// everydayAnnotation marks a flag that --help lists.
+const everydayAnnotation = "gossip_everyday"
+
+// MarkEveryday does for a command's own flags what Row.Everyday does for settings.
+func MarkEveryday(fs *pflag.FlagSet, names ...string) {
+	for _, name := range names {
+		if err := fs.SetAnnotation(name, everydayAnnotation, []string{}); err != nil {
+			panic(err)
+		}
+	}
+}
+
+// IsEveryday reports whether a flag is marked as one that most users of its command need.
+func IsEveryday(f *pflag.Flag) bool { return f.Annotations[everydayAnnotation] != nil }
+
 // Key returns the name of the setting in results.
 func (f *Flag) Key() string { return strings.ReplaceAll(f.Name, "-", "_") }
 

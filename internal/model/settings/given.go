@@ -8,7 +8,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
 	"gossip/internal/files/datafile"
 	"gossip/internal/model/filler"
 	"gossip/internal/model/flags"
@@ -23,13 +25,15 @@ type Given struct {
 	FlagSet *pflag.FlagSet
 	All     []*Flag // in the order of the table
 	Params  flags.Params
+
+	typedNames map[string]string // of the parameters, by their full names
 }
 
 // Bind declares a flag for each row that a command supports. The rows in more extend the table. The commands of
 // AllDrivers also get each other's rows as hidden flags, so that CheckCommand can say where they apply. A flag that
 // the command has declared already keeps its own meaning.
 func Bind(fs *pflag.FlagSet, c Command, more ...Row) *Given {
-	g := &Given{Command: c, FlagSet: fs}
+	g := &Given{Command: c, FlagSet: fs, typedNames: make(map[string]string)}
 	rows := slices.Clip(table())
 	for i := range more {
 		rows = append(rows, &more[i])
@@ -56,6 +60,9 @@ func (g *Given) declare(row *Row) *Flag {
 	f.declared = g.FlagSet.VarPF(cmp.Or[pflag.Value](f.Var, f), f.Name, f.Short, f.Help)
 	f.declared.Hidden = !f.For.Has(g.Command)
 	f.declared.Annotations = map[string][]string{sectionAnnotation: {string(f.Section)}}
+	if f.Everyday.Has(g.Command) {
+		MarkEveryday(g.FlagSet, f.Name)
+	}
 	if f.isSwitch() {
 		f.declared.NoOptDefVal = "true"
 	}
@@ -149,11 +156,14 @@ func (g *Given) Protocol() (*gossip.Protocol, error) {
 		return nil, problem.Usagef("--param: %s is given twice", name).WithHint("give each parameter once")
 	}
 	protocol, err := catalog.NewProtocolOver(g.Text("membership"), g.ProtocolName(), g.Params.Values())
+	membership, _ := catalog.LookupMembership(g.Text("membership")) // err has an unknown one
+	g.CompleteParamNames(membership, g.ProtocolName())
 	if err != nil {
-		return nil, problem.AsUsage(err)
+		return nil, g.ErrorAsTyped(err)
 	}
-	for i, param := range g.Params {
-		g.Params[i].Name = catalog.FullParamName(protocol.Membership(), g.ProtocolName(), param.Name)
+	declared := protocol.Params()
+	for i, p := range g.Params { // the state file and JSON have one spelling of each choice
+		g.Params[i].Value = text.Respell(p.Value, declared[param.Index(declared, p.Name)].Choices)
 	}
 	if pairing := protocol.Pairing(); pairing != gossip.NoPairing {
 		return nil, problem.Usagef("pairing=%s needs a central coordinator to pair the nodes, "+

@@ -97,10 +97,11 @@ type Row struct {
 	Neutral string // the value that means the same as no value, if there is one; every command accepts it
 	Example string // a value with an effect, for the test of all rows
 
-	For   Command // the commands that can carry it out
-	Needs []*Need // if one is not met, the setting is refused
-	Wants []*Need // if no point meets them, it gets a note
-	In    []Override
+	For      Command // the commands that can carry it out
+	Everyday Command // those whose --help lists it; gossip help lists all
+	Needs    []*Need // if one is not met, the setting is refused
+	Wants    []*Need // if no point meets them, it gets a note
+	In       []Override
 
 	// Set puts a value into a network. It is nil if the value needs the graph or a file, and package scenario
 	// reads it.

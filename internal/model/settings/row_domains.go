@@ -114,9 +114,15 @@ func (d Domain) NamesFile(value string) bool {
 	return d.isFile && value != "" && !slices.ContainsFunc(d.keywords, matches)
 }
 
-// unchecked returns the domain of a text that the catalog checks later, because its errors have better hints.
-func unchecked() Domain {
-	return Domain{parseOwn: func(arg string) ([]Value, error) { return []Value{{Text: arg}}, nil }}
+// unchecked returns the domain of a list of names that the catalog checks later, because its errors have better hints.
+func unchecked(spell func(name string) string) Domain {
+	return Domain{parseOwn: func(arg string) ([]Value, error) {
+		names := strings.Split(arg, ",")
+		for i, name := range names {
+			names[i] = spell(name)
+		}
+		return []Value{{Text: strings.Join(names, ",")}}, nil
+	}}
 }
 
 func rates() Domain { return Between(Rate, "1", "1000GB") }

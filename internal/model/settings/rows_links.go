@@ -14,7 +14,7 @@ func delayRows() []Row {
 		{Name: "latency", Help: distributions + ", or from the graph file: edges (each edge's number) or geo (the " +
 			"distance between the nodes); with a matrix, the delay within a region",
 			Domain: Domain{noun: latency.noun, canonical: canonicalLatencyOrSource}, Neutral: "0s", Example: "7ms",
-			For: AllDrivers | Fault | Advise, Needs: []*Need{ContinuousTime},
+			For: AllDrivers | Fault | Advise, Everyday: AllDrivers | Fault, Needs: []*Need{ContinuousTime},
 			In: []Override{
 				{For: Sweeps | Advise, Default: "5ms..20ms"},
 				{For: Advise, Help: distributions + "; with zones or a matrix, the delay within a region"},
@@ -60,9 +60,10 @@ func packetRows() []Row {
 	return []Row{
 		{Name: "loss", Help: "`probability` that a packet is lost, like 2% or 0.02", Label: "packet loss",
 			Domain: fraction(), Neutral: "0", Example: "20%", For: AllDrivers | Fault | Advise,
-			In:  []Override{{For: Advise, Domain: new(Between(Share, "0", "0.9"))}},
-			Set: func(n *Network, v Value) { n.Links.Loss = v.Number },
-			Get: func(n *Network) string { return unlessZero(n.Links.Loss, percentText) }},
+			Everyday: AllDrivers | Fault | Advise,
+			In:       []Override{{For: Advise, Domain: new(Between(Share, "0", "0.9"))}},
+			Set:      func(n *Network, v Value) { n.Links.Loss = v.Number },
+			Get:      func(n *Network) string { return unlessZero(n.Links.Loss, percentText) }},
 		{Name: "duplicate", Help: "`probability` that a packet arrives twice, like 1% or 0.01",
 			Label:  "packet duplication",
 			Domain: fraction(), Neutral: "0", Example: "20%", For: AllDrivers | Fault,
@@ -86,7 +87,8 @@ func roundRows() []Row {
 		{Name: "synchronous",
 			Help: "simulate synchronous rounds, as most papers do, instead of continuous time with latencies",
 			Form: Single, Domain: DomainOf(BoolValue), Neutral: "false", Example: "true", For: Simulate,
-			Set: func(n *Network, v Value) { n.Rounds.Synchronous = v.isTrue() }},
+			Everyday: Simulate,
+			Set:      func(n *Network, v Value) { n.Rounds.Synchronous = v.isTrue() }},
 		{Name: "connection-limit", Help: "maximum `number` of contacts that a node accepts per round; needs " +
 			"--synchronous (default: 0, unlimited)",
 			Domain: Integers(0, 1_000_000), Example: "1", For: Simulate, Needs: []*Need{rounds, contacts},

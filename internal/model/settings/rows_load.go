@@ -16,7 +16,8 @@ func scheduleRows() []Row {
 	spreading := []*Need{Spreading}
 	return []Row{
 		{Name: "messages", Help: "`number` of messages to publish per run; 0 measures a membership alone (default 1)",
-			Domain: Integers(0, MaxMessages), Example: "3", For: Measuring | Bench, Needs: spreading,
+			Domain: Integers(0, MaxMessages), Example: "3", For: Measuring | Bench,
+			Everyday: Measuring | Bench, Needs: spreading,
 			In: []Override{
 				{For: Compare, Default: "5", Domain: new(Integers(0, 1000)), Help: "`number` of messages to publish: " +
 					"the first from node 1, the second from node 2, and so on; 0 compares a membership alone"},
@@ -38,7 +39,7 @@ func scheduleRows() []Row {
 		{Name: "rate",
 			Help:   "`number` of messages published per second, or per round with --synchronous (default: all at once)",
 			Domain: Between(Decimal, "0.001", "1000000000"), Example: "2",
-			For: Sweeps | Bench, Needs: spreading, Wants: []*Need{Messages, severalMessages},
+			For: Sweeps | Bench, Everyday: Bench, Needs: spreading, Wants: []*Need{Messages, severalMessages},
 			In: []Override{
 				{For: Run, Help: "`number` of messages published per second (default: all at once)"},
 				{For: Bench, Domain: new(Between(Decimal, "0.01", "1000000")),
@@ -73,7 +74,8 @@ func contentRows() []Row {
 			Set: func(n *Network, v Value) { n.Load.NoPriority = !v.isTrue() }},
 		{Name: "size", Help: "`size` of the text of each message, like 1KiB (default: a few bytes)",
 			Label:  "message size",
-			Domain: size, Example: "1KB", For: Measuring | Bench, Needs: spreading, Wants: messages,
+			Domain: size, Example: "1KB", For: Measuring | Bench,
+			Everyday: Bench, Needs: spreading, Wants: messages,
 			In: []Override{
 				{For: Compare, Needs: []*Need{noLearning}},
 				{For: Bench, Default: "64", Help: "`size` of the text of each message, like 1KiB"}},
@@ -130,7 +132,7 @@ func otherWorkRows() []Row {
 			For: Starting | NodeProcess, Needs: []*Need{Learning}},
 		{Name: "fault", Help: "inject a `fault`, like 'crash 30% at 2s', or sweep over its numbers, like " +
 			"'crash 0..50%:10%'; can be repeated; see gossip help faults",
-			Form: Repeated, Example: "crash 2", For: Measuring | Judge,
+			Form: Repeated, Example: "crash 2", For: Measuring | Judge, Everyday: Sweeps | Judge,
 			In: []Override{
 				{For: Run | Compare, Needs: []*Need{noAggregation}},
 				{For: Compare,

@@ -17,17 +17,19 @@ func protocolRows() []Row {
 	)
 	return []Row{
 		{Name: "protocol", Help: "`name` of the gossip protocol; see gossip help protocols",
-			Domain: unchecked(), Default: catalog.DefaultProtocol, Example: "rumor",
-			For: Starting | NodeProcess | Maelstrom, In: []Override{{For: Maelstrom, Default: "dedup"}}},
+			Domain: unchecked(catalog.SpellProtocol), Default: catalog.DefaultProtocol, Example: "rumor",
+			For:      Starting | NodeProcess | Maelstrom,
+			Everyday: Starting | NodeProcess | Maelstrom, In: []Override{{For: Maelstrom, Default: "dedup"}}},
 		{Name: paramFlag, Help: "protocol or membership parameter as `NAME=VALUE`, like fanout=2; can be repeated",
 			Example: "linger=5ms", For: Starting | NodeProcess | Maelstrom | Advise,
+			Everyday: Starting | NodeProcess | Maelstrom,
 			In: []Override{{For: Advise, Help: "a setting in which your cluster differs from the preset, as " +
 				"`NAME=VALUE`; also takes the names of memberlist and Consul, like suspicion_mult=6; can be " +
 				"repeated"}}},
 		{Name: "membership", Help: "`name` of the membership protocol; see gossip describe-membership (default static)",
-			Domain: Domain{noun: "a membership", canonical: canonicalMembership}, Example: "swim",
-			For: Starting | NodeProcess,
-			In: []Override{{For: ^Sweeps, Domain: new(unchecked()), Default: catalog.Static,
+			Domain:  Domain{noun: "a membership", spell: catalog.SpellMembership, canonical: canonicalMembership},
+			Example: "swim", For: Starting | NodeProcess, Everyday: Simulate | StartNetwork | NodeProcess,
+			In: []Override{{For: ^Sweeps, Domain: new(unchecked(catalog.SpellMembership)), Default: catalog.Static,
 				Help: "`name` of the membership protocol; see gossip describe-membership"}},
 			Set: func(n *Network, _ Value) { n.NamesMembership = true }},
 		{Name: "signed", Help: signedHelp, Domain: DomainOf(BoolValue), Neutral: "false", Example: "true",

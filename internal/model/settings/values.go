@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"encoding/json"
 	"math"
 	"strconv"
@@ -32,9 +33,20 @@ const (
 
 // Value is one value of a setting.
 type Value struct {
-	Text   string // as typed and shown
+	Text   string // in JSON and CSV
+	Typed  string // in the user's spelling and unit, if that differs from Text
 	Kind   Kind
 	Number float64 // only if Numeric; a duration in seconds
+}
+
+// Shown returns the value as text output shows it.
+func (v Value) Shown() string { return cmp.Or(v.Typed, v.Text) }
+
+func (v Value) typedAs(typed string) Value {
+	if v.Typed = ""; typed != v.Text {
+		v.Typed = typed
+	}
+	return v
 }
 
 // Numeric reports whether the value is a number, so that it has a place on an axis.
@@ -107,10 +119,16 @@ func (k Kind) Format(x float64) string {
 	return strconv.FormatFloat(rounded, 'f', -1, 64)
 }
 
-// formatLike is format that writes a rate in the unit of an example: 10MB and 80Mbit are both usual.
+// formatLike is Format in the unit of an example.
 func (k Kind) formatLike(x float64, example string) string {
-	if k == Rate {
+	switch unit := strings.TrimLeft(example, "0123456789."); {
+	case k == Rate, k == Size:
 		return text.FormatRate(int64(x), example)
+	case k == Share && unit == "%":
+		return Value{Number: x}.Percentage()
+	case k == DurationValue && (unit == "ms" || unit == "s"):
+		seconds, _ := k.Parse("1" + unit)
+		return Decimal.Format(x/seconds) + unit
 	}
 	return k.Format(x)
 }

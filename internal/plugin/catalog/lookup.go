@@ -32,9 +32,13 @@ func ParseProtocol(name string) (gossip.ProtocolInfo, error) {
 		return gossip.ProtocolInfo{}, problem.Usagef("the protocol name cannot be empty").
 			WithHint("the protocols are " + strings.Join(protocolNames(), ", "))
 	}
-	info, err := LookupProtocol(name)
+	info, err := LookupProtocol(SpellProtocol(name))
 	if err == nil {
 		return info, nil
+	}
+	if mode, ok := RumorMode(name); ok {
+		return info, problem.Usagef("%s is a mode of protocol %s", name, Rumor).
+			WithHint(fmt.Sprintf("use --protocol %s --param mode=%s; see gossip describe-protocol %[1]s", Rumor, mode))
 	}
 	if near := text.Nearest(name, protocolNames()); len(near) > 0 {
 		return info, problem.Usagef("%v", err).WithHint("did you mean " + text.Or(near) + "?")
@@ -53,7 +57,7 @@ func protocolNames() (names []string) {
 func LookupMembership(name string) (gossip.MembershipInfo, error) {
 	var names []string
 	for _, info := range Memberships() {
-		if info.Name == cmp.Or(name, Static) {
+		if text.SameName(info.Name, cmp.Or(name, Static)) {
 			return info, nil
 		}
 		names = append(names, info.Name)

@@ -17,8 +17,7 @@ import (
 // This file has the notes that keep a result from being misread.
 
 // caveats returns the notes about means that are easy to misread.
-func (r *Report) caveats() []string {
-	shown := r.shownMetrics()
+func (r *Report) caveats(shown []string) []string {
 	notes := slices.Concat(r.notesOfPoints(twoGroupsNote), r.notesOfPoints(slowUploadNote), r.noEffectNotes())
 	if slices.ContainsFunc(shown, isDeliveryTime) {
 		notes = append(notes, r.notesOfPoints(originClassNote)...)
@@ -82,6 +81,9 @@ func (r *Report) noFalsePositiveNotes() []string {
 	}
 	least := slices.Min(hours)
 	observed := text.Rounded(least) + " node-hours"
+	if text.Rounded(least) == "1" {
+		observed = "1 node-hour"
+	}
 	if !NearlyEqual(least, slices.Max(hours)) {
 		observed = "at least " + observed
 	}
@@ -204,7 +206,7 @@ func (s *Summary) timesByOriginUpload() map[int64][]float64 {
 func (r *Report) noEffectNotes() (notes []string) {
 	for _, axis := range r.design.Swept {
 		if !r.Interrupted && !r.dependsOn(axis) {
-			notes = append(notes, axis.Name+" has no effect here: it changes nothing in any run")
+			notes = append(notes, r.nameOf(axis.Name)+" has no effect here: it changes nothing in any run")
 		}
 	}
 	return notes

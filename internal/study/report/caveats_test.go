@@ -81,8 +81,8 @@ func TestWhatNoFalsePositiveProves(t *testing.T) {
 	d, err := experiment.ParseDesign(strings.Fields("--preset consul-lan -n 20 --messages 0 --until 90s --runs 2")...)
 	require.NoError(t, err)
 	r := reportOf(t, d)
-	assert.Contains(t, strings.Join(r.caveats(), "\n"),
-		"no false positive in 1 node-hours: under these conditions the rate is below 3 per node and hour")
+	assert.Contains(t, strings.Join(r.caveats(r.shownMetrics()), "\n"),
+		"no false positive in 1 node-hour: under these conditions the rate is below 3 per node and hour")
 	assert.Subset(t, scenario.MetricNames(r.columns()), []string{"false_alarm_rate", "member_bandwidth"})
 	assert.InEpsilon(t, 151+(2*528+328+4*52)/30, r.Points[0].Metrics["member_bandwidth"].Mean, 0.02)
 }

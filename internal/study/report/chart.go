@@ -287,7 +287,7 @@ func (r *Report) caption() string {
 			parts = append(parts, given.SettingText(s.Name, s.Value))
 		}
 	}
-	if faults := r.design.Faults(); len(faults) > 0 {
+	if faults := r.design.TypedFaults(); len(faults) > 0 {
 		parts = append(parts, faultsText(faults))
 	}
 	if given.IsSynchronous() {

@@ -18,7 +18,7 @@ import (
 func studiesMembership(d *experiment.Design) bool {
 	return !d.AnyPoint(func(p scenario.Point) bool { return !p.OnlyRunsMembership() }) ||
 		d.AnyPoint(func(p scenario.Point) bool {
-			return p.Setup.Protocol.Membership().FullView &&
+			return detectsFailures(p) &&
 				slices.ContainsFunc(p.Settings, func(s scenario.Setting) bool {
 					return s.Owner == "membership" && d.Sweeps(s.Name)
 				})
@@ -34,38 +34,86 @@ func studiesDetection(d *experiment.Design) bool {
 // falseRate names the metric for how often live nodes are declared dead: false alarms, if all memberships of the
 // sweep have them.
 func falseRate(d *experiment.Design) string {
-	if d.AnyPoint(func(p scenario.Point) bool { return p.HasMembership() && !p.Setup.Protocol.Membership().FullView }) {
+	if d.AnyPoint(func(p scenario.Point) bool { return p.HasMembership() && !detectsFailures(p) }) {
 		return "false_positive_rate"
 	}
 	return "false_alarm_rate"
 }
 
 // leadingMetrics names the metrics that come before those of messages, most important first.
-func leadingMetrics(d *experiment.Design) (names []string) {
-	names = liarMetrics()
-	if studiesDetection(d) {
-		names = append(names, "detect_first", "detect_dead", "detect_last",
-			"false_positives", falseRate(d), "false_suspicions", "member_bandwidth")
-		if len(d.Scenario.FaultTexts()) > 0 {
-			names = append(names, "member_idle_bandwidth")
-		}
-	}
-	if studiesMembership(d) {
-		names = append(names, "member_load")
-	}
+func (r *Report) leadingMetrics() []string {
+	names := append(liarMetrics(), r.membershipMetrics()...)
 	names = append(names, "agreement", "t_agree", "test_error_10", "test_error", "test_error_max")
-	if !d.AnyPoint(func(p scenario.Point) bool { return !p.Aggregates() }) {
+	if !r.design.AnyPoint(func(p scenario.Point) bool { return !p.Aggregates() }) {
 		names = append(names, "end_time", "variance_factor", "relative_error", "rank_error")
 	}
 	return names
 }
 
-// rows lists the metrics of a single point: the chosen ones, or else all, with the leading ones first.
+// membershipMetrics names what a membership achieves and costs, if that is part of the question.
+func (r *Report) membershipMetrics() []string {
+	d := r.design
+	if !studiesDetection(d) {
+		return nil
+	}
+	cost := "member_bandwidth"
+	if len(d.Scenario.FaultTexts()) > 0 && r.hasMetric("member_idle_bandwidth") {
+		cost = "member_idle_bandwidth" // it does not depend on the length of the run
+	}
+	switch {
+	case !d.AnyPoint(detectsFailures) && studiesMembership(d):
+		return []string{"detect_last", "components", "dead_links", "in_degree", "clustering", cost}
+	case !d.AnyPoint(detectsFailures):
+		return []string{"detect_last", "components"}
+	case d.AnyPoint(scenario.Point.DetectsCrashes):
+		return []string{"detect_first", "detect_dead", "detect_last", "false_positives", falseRate(d), cost}
+	case studiesMembership(d) || len(d.Scenario.FaultTexts()) > 0:
+		return []string{"false_positives", falseRate(d), "false_suspicions", cost}
+	}
+	return []string{"false_positives", cost}
+}
+
+// detectsFailures reports whether the membership is a failure detector for all members, and not a partial view.
+func detectsFailures(p scenario.Point) bool { return p.Setup.Protocol.Membership().FullView }
+
+// messageMetrics names how far and how fast the messages spread, and what that costs. A test of a failure detector
+// has a message by default, which is of no interest unless the user has said something about it.
+func (r *Report) messageMetrics() []string {
+	d, s := r.design, r.design.Scenario
+	isTyped := func(name string) bool { return s.IsGiven(name) && !s.Preset.HasSet(name) }
+	setsProtocol := func(set scenario.Setting) bool { return set.Owner == "protocol" && s.Params.Has(set.Name) }
+	testsDetector := !d.AnyPoint(func(p scenario.Point) bool { return !detectsFailures(p) }) &&
+		(d.AnyPoint(scenario.Point.DetectsCrashes) || studiesMembership(d))
+	if testsDetector && !slices.ContainsFunc([]string{"protocol", "messages", "size", "from"}, isTyped) &&
+		!slices.ContainsFunc(d.Points[0].Settings, setsProtocol) {
+		return nil
+	}
+	names := []string{"coverage", "changed_delivered", "changed_held", "traffic", "t_avg", "t_urgent", "t_ordinary",
+		"t_last", "variance_factor", "relative_error"}
+	if isTyped("compress") {
+		names = append(names, "payload_bytes")
+	}
+	return names
+}
+
+// rows lists the metrics of a single point. It has room for more than the columns of a sweep: the packets of all
+// kinds, the hops, and the metrics that a user's protocol declares.
 func (r *Report) rows() []sim.Metric {
+	const handful = 6
 	if r.design.Scenario.Metrics != nil {
 		return r.design.Scenario.Metrics
 	}
-	return r.measured(append(leadingMetrics(r.design), scenario.MetricNames(sim.Metrics())...))
+	names := scenario.MetricNames(r.columns())
+	if slices.Contains(names, "coverage") && len(names) < handful {
+		names = append(names, "mean_hop", "messages")
+	}
+	info := r.Points[0].Setup.Protocol.Info()
+	for _, m := range sim.Metrics() {
+		if info.IsAdded && m.IsAmong(info.Metrics) {
+			names = append(names, m.Name)
+		}
+	}
+	return r.measured(names)
 }
 
 // columns lists the metrics of a table of points or runs: the chosen ones, or else the main ones.
@@ -73,19 +121,24 @@ func (r *Report) columns() []sim.Metric {
 	if r.design.Scenario.Metrics != nil {
 		return r.design.Scenario.Metrics
 	}
-	names := leadingMetrics(r.design)
+	names := r.leadingMetrics()
+	if r.design.Scenario.ShowsAll {
+		return r.measured(append(names, scenario.MetricNames(sim.Metrics())...))
+	}
 	if r.hasMetric("coverage") {
-		names = append(names, "coverage", "changed_delivered", "changed_held", "traffic", "t_avg", "t_urgent",
-			"t_ordinary", "t_last", "variance_factor", "relative_error")
+		names = append(names, r.messageMetrics()...)
 	} else if r.design.AllLearn() {
 		names = append(names, "messages")
-	} else {
-		names = append(names, "end_time", "variance_factor", "relative_error")
-		if r.design.AnyPoint(func(p scenario.Point) bool { return !p.OnlyRunsMembership() }) {
-			names = append(names, "messages")
-		}
+	} else if r.design.AnyPoint(func(p scenario.Point) bool { return !p.OnlyRunsMembership() }) {
+		names = append(names, "end_time", "variance_factor", "relative_error", "messages")
 	}
-	return r.measured(append(names, "between_messages", "between_bytes", r.design.Scenario.Metric))
+	if !studiesDetection(r.design) && r.design.AnyPoint(detectsFailures) {
+		names = append(names, "false_positives", "member_bandwidth")
+	}
+	if slices.Contains(names, "coverage") || !studiesDetection(r.design) {
+		names = append(names, "between_messages", "between_bytes")
+	}
+	return r.measured(append(names, r.design.Scenario.Metric))
 }
 
 // measured returns those of the named metrics that a run has, each once.
@@ -161,7 +214,7 @@ func (r *Report) anyStat(metric string, holds func(*Stat) bool) bool {
 func (r *Report) pointName(p Summary) string {
 	parts := r.sweptTexts(p)
 	for i, axis := range r.design.Swept {
-		parts[i] = axis.Name + " " + parts[i]
+		parts[i] = r.nameOf(axis.Name) + " " + parts[i]
 	}
 	return strings.Join(parts, ", ")
 }

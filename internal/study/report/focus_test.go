@@ -13,8 +13,7 @@ import (
 )
 
 func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
-	const times = "detect_first detect_dead detect_last false_positives "
-	const detection = times + "false_alarm_rate"
+	const detection = "detect_first detect_dead detect_last false_positives false_alarm_rate"
 	for _, c := range []struct{ flags, fault, leading, plotted string }{
 		{"--loss 0,1%", "crash 10%", "coverage traffic", "t_last"},
 		{"", "crash 0,80%", "coverage traffic", "coverage"},
@@ -25,7 +24,7 @@ func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
 		{"--membership swim --param interval=1s,2s", "", "false_positives false_alarm_rate", "member_load"},
 		{"--membership swim --messages 0 --until 30s", "pause 7 for 0s,20s",
 			"false_positives", "false_alarm_rate"},
-		{"--membership hyparview", "crash 20%,30%", times + "false_positive_rate", "detect_last"},
+		{"--membership hyparview", "crash 20%,30%", "detect_last components coverage", "detect_last"},
 		{"--membership static,swim", "crash 0,80%", detection, "coverage"},
 		{"--protocol pushsum -n 10,20", "", "end_time variance_factor relative_error", "end_time"},
 		{"--messages 0 -n 10,20", "", "end_time messages", "messages"},
@@ -38,6 +37,23 @@ func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
 	}
 }
 
+func TestASinglePointShowsAHandfulOfMetrics(t *testing.T) {
+	const messages = "coverage traffic t_avg t_last"
+	const crash = "detect_first detect_dead detect_last false_positives false_alarm_rate member_idle_bandwidth"
+	for _, c := range []struct{ flags, fault, want string }{
+		{"", "", messages + " mean_hop messages"},
+		{"--preset consul-lan", "crash 7 at 1s", crash},
+		{"--preset consul-lan --messages 2", "crash 7 at 1s", crash + " " + messages},
+		{"--membership swim", "pause 7 for 20s", messages + " false_positives member_bandwidth"},
+		{"--protocol pushsum", "", "end_time variance_factor relative_error messages"},
+	} {
+		r := reportOf(t, designOf(t, c.flags, c.fault))
+		assert.Equal(t, c.want, strings.Join(r.shownMetrics(), " "), c)
+		all := reportOf(t, designOf(t, c.flags+" --metrics all", c.fault))
+		assert.Equal(t, all.Result(), r.Result(), "JSON has everything")
+	}
+}
+
 func TestASinglePointBeginsWithItsQuestion(t *testing.T) {
 	for first, words := range map[string][]string{
 		"detect_first": {"--membership", "swim", "--fault", "crash 7"},
@@ -45,7 +61,7 @@ func TestASinglePointBeginsWithItsQuestion(t *testing.T) {
 		"end_time":     {"--protocol", "pushsum"},
 		"coverage":     {"--membership", "swim"},
 	} {
-		d, err := experiment.ParseDesign(append(words, "-n", "10", "--runs", "1")...)
+		d, err := experiment.ParseDesign(append(words, "-n", "10", "--runs", "1", "--metrics", "all")...)
 		require.NoError(t, err)
 		r := reportOf(t, d)
 		assert.Equal(t, first, r.rows()[0].Name)
@@ -104,7 +120,7 @@ func TestNotesAboutRunsThatStoppedEarly(t *testing.T) {
 }
 
 func TestRatesAndTotalsOfAMembership(t *testing.T) {
-	const flags = "zones 2 --membership swim --runs 1 --until "
+	const flags = "zones 2 --membership swim --metrics all --runs 1 --until "
 	long := reportOf(t, designOf(t, flags+"60s", "pause 7 for 30s"))
 	short := reportOf(t, designOf(t, flags+"10s", "crash 7"))
 	mean := func(r *Report, metric string) float64 { return r.Points[0].Metrics[metric].Mean }
@@ -118,6 +134,6 @@ func TestRatesAndTotalsOfAMembership(t *testing.T) {
 	ofMessages := mean(long, "between_messages") - mean(long, "between_membership")
 	assert.Positive(t, ofMessages)
 	assert.Less(t, ofMessages, mean(long, "messages"))
-	assert.Contains(t, strings.Join(long.caveats(), "\n"),
+	assert.Contains(t, strings.Join(long.caveats(long.shownMetrics()), "\n"),
 		"between_messages includes the packets of the membership")
 }

@@ -78,13 +78,13 @@ func (o orderedObject) MarshalJSON() ([]byte, error) {
 
 // Result returns the report as JSON shows it.
 func (r *Report) Result() Result {
-	s := r.design.Scenario
+	s, metrics := r.design.Scenario, r.metrics()
+	names := scenario.MetricNames(metrics)
 	result := Result{
 		Seed: s.Seed.Value, Runs: r.design.Runs, Unit: r.unitOf("time"), Faults: r.design.Faults(),
-		Interrupted: r.Interrupted, FileIDs: r.design.File.IDs, TraceHash: r.traceHash(), Notes: r.caveats(),
-		Warnings: slices.Concat(r.design.ModelNotes, r.missedNodesNotes(r.shownMetrics()...)), Data: s.Data,
+		Interrupted: r.Interrupted, FileIDs: r.design.File.IDs, TraceHash: r.traceHash(), Notes: r.caveats(names),
+		Warnings: slices.Concat(r.design.ModelNotes, r.missedNodesNotes(names...)), Data: s.Data,
 	}
-	metrics := r.metrics()
 	for _, p := range r.Points {
 		result.Points = append(result.Points, r.pointResult(p, metrics))
 	}

@@ -64,9 +64,12 @@ func (r *Report) traceHash() string {
 	return sim.CombineHashes(hashes)
 }
 
-// Notes returns what does not fit into a table or CSV.
-func (r *Report) Notes() (notes []string) {
-	for _, note := range append(r.missedNodesNotes(r.shownMetrics()...), r.caveats()...) {
+// Notes returns what does not fit into CSV.
+func (r *Report) Notes() []string { return r.notes(scenario.MetricNames(r.metrics())) }
+
+// notes returns what a reader of some metrics should know.
+func (r *Report) notes(shown []string) (notes []string) {
+	for _, note := range append(r.missedNodesNotes(shown...), r.caveats(shown)...) {
 		notes = append(notes, wrapNote(note))
 	}
 	if hash := r.traceHash(); hash != "" {
@@ -104,7 +107,7 @@ func (r *Report) WriteText(p text.Page) error {
 		r.pointTable().Write(p)
 	} else {
 		r.metricTable().Write(p)
-		if hops := r.Points[0].Hops; len(hops) > 0 {
+		if hops := r.Points[0].Hops; len(hops) > 0 && r.design.Scenario.ShowsAll {
 			p.Printf("\n")
 			p.Paragraph("mean deliveries: " + hopsText(hops))
 		}
@@ -113,122 +116,13 @@ func (r *Report) WriteText(p text.Page) error {
 		p.Printf("\n")
 		r.runTable().Write(p)
 	}
-	for _, note := range r.Notes() {
+	for _, note := range r.notes(r.shownMetrics()) {
 		p.Printf("\n%s\n", note)
 	}
+	if all := len(r.metrics()); len(r.shownMetrics()) < all {
+		p.Printf("\n--metrics all shows all %d metrics; gossip help simulate-metrics defines them.\n", all)
+	}
 	return nil
-}
-
-// head lists what varies, and what all points have in common.
-func (r *Report) head() *text.Table {
-	var t text.Table
-	varies := make(map[string]bool)
-	for _, axis := range r.design.Swept {
-		varies[axis.Name] = true
-		t.Row("varies", axis.Name+" "+axisText(axis))
-	}
-	var settings []string
-	for _, s := range r.Points[0].Settings {
-		if !varies[s.Name] && !varies[s.Owner] && !s.IsMinor && !r.followsSweep(s) {
-			settings = append(settings, s.Name+text.NoBreak+text.Printable(s.Value.Text))
-		}
-	}
-	t.Row("fixed", strings.Join(settings, ", "))
-	for _, s := range r.Points[0].Settings {
-		if isParam := s.Owner == "protocol" || s.Owner == "membership"; isParam && !varies[s.Name] &&
-			!varies[s.Owner] && r.followsSweep(s) {
-			t.Row("follows", s.Name+" "+strings.Join(scenario.SomeDistinct(r.valuesOf(s.Name)), ", "))
-		}
-	}
-	if params := r.ownParams(varies, r.isFromPreset); len(params) > 0 {
-		t.Row("preset", strings.Join(params, ", "))
-	}
-	if params := r.ownParams(varies, r.isGivenForSome); len(params) > 0 {
-		t.Row("params", strings.Join(params, ", "))
-	}
-	if summary := r.design.Scenario.Data.Summary; summary != "" {
-		t.Row("data", text.Printable(summary))
-	}
-	model := "asynchronous, times in seconds"
-	if r.design.Scenario.IsSynchronous() {
-		model = "synchronous, times in rounds"
-	}
-	t.Row("model", model)
-	for _, f := range r.design.Faults() {
-		t.Row("fault", f)
-	}
-	if counted := countedNodes(r.design); counted != "" {
-		t.Row("counted", "only the "+counted)
-	}
-	runs := text.Amount(r.design.Runs, "run")
-	if len(r.design.Points) > 1 {
-		runs += " per point"
-	}
-	if r.design.Scenario.Runs == 0 {
-		runs += " (--runs for more)"
-	}
-	t.Row("runs", runs+", seed "+strconv.FormatUint(r.design.Scenario.Seed.Value, 10))
-	t.Row("ended", r.endsText())
-	return &t
-}
-
-// followsSweep reports whether a parameter differs between the points because it depends on a swept one.
-func (r *Report) followsSweep(s scenario.Setting) bool {
-	return s.Owner != "" && r.design.AnyPoint(func(p scenario.Point) bool {
-		return slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool {
-			return other.Name == s.Name && other.Value.Text != s.Value.Text
-		})
-	})
-}
-
-// valuesOf returns the values of a setting at all points that have it.
-func (r *Report) valuesOf(name string) (values []string) {
-	for _, p := range r.design.Points {
-		if i := slices.IndexFunc(p.Settings, func(s scenario.Setting) bool { return s.Name == name }); i >= 0 {
-			values = append(values, p.Settings[i].Value.Text)
-		}
-	}
-	return values
-}
-
-func (r *Report) isFromPreset(owner string, s scenario.Setting) bool {
-	preset := r.design.Scenario.Preset
-	isSet := owner == preset.Flag(s.Owner) && preset.HasParam(s.Name) || preset.SetsParamOf(owner, s.Name)
-	return isSet && !r.isGivenForSome(owner, s)
-}
-
-// isGivenForSome reports whether --param sets a parameter that not all protocols of the sweep have.
-func (r *Report) isGivenForSome(_ string, s scenario.Setting) bool {
-	return s.Owner == "protocol" && r.design.Scenario.Params.Has(s.Name) &&
-		r.design.AnyPoint(func(p scenario.Point) bool {
-			return !slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool { return other.Name == s.Name })
-		})
-}
-
-// ownParams lists chosen parameters that only some points have, because their owner varies.
-func (r *Report) ownParams(varies map[string]bool,
-	isChosen func(owner string, s scenario.Setting) bool) (params []string) {
-	var listed []scenario.Setting
-	owners := make(map[string][]string) // by parameter
-	for _, p := range r.design.Points {
-		for _, s := range p.Settings {
-			owner := p.Values[s.Owner].Text
-			if !varies[s.Owner] || varies[s.Name] || slices.Contains(owners[s.Name], owner) || !isChosen(owner, s) {
-				continue
-			}
-			if owners[s.Name] = append(owners[s.Name], owner); len(owners[s.Name]) == 1 {
-				listed = append(listed, s)
-			}
-		}
-	}
-	for i, s := range listed {
-		entry := s.Name + text.NoBreak + s.Value.Text
-		if i == 0 || !slices.Equal(owners[s.Name], owners[listed[i-1].Name]) {
-			entry = "for " + text.And(owners[s.Name]) + ": " + entry
-		}
-		params = append(params, entry)
-	}
-	return params
 }
 
 // metricTable has a row for each metric of the one point.
@@ -310,7 +204,7 @@ func (r *Report) runTable() *text.Table {
 // sweptHeads returns the heads of the columns with the values that vary.
 func (r *Report) sweptHeads() (heads []string) {
 	for _, axis := range r.design.Swept {
-		heads = append(heads, strings.ToUpper(axis.Name))
+		heads = append(heads, strings.ToUpper(r.nameOf(axis.Name)))
 	}
 	return heads
 }
@@ -318,7 +212,7 @@ func (r *Report) sweptHeads() (heads []string) {
 // sweptTexts returns the values of a point that vary.
 func (r *Report) sweptTexts(p Summary) (cells []string) {
 	for _, axis := range r.design.Swept {
-		cell := p.Values[axis.Name].Text
+		cell := p.Values[axis.Name].Shown()
 		for _, s := range p.Settings {
 			if axis.Name == "topology" && s.Owner == axis.Name {
 				cell += " " + s.Value.Text // random 3
@@ -328,6 +222,9 @@ func (r *Report) sweptTexts(p Summary) (cells []string) {
 	}
 	return cells
 }
+
+// nameOf returns the name under which the user has given a setting.
+func (r *Report) nameOf(setting string) string { return r.design.Scenario.AsTyped(setting) }
 
 // unitOf returns the unit of a metric as it is shown: times are in rounds or seconds.
 func (r *Report) unitOf(unit string) string {

@@ -112,7 +112,7 @@ func axisText(a scenario.Axis) string {
 	const shown = 8
 	words := make([]string, len(a.Values))
 	for i, v := range a.Values {
-		words[i] = text.Printable(v.Text)
+		words[i] = text.Printable(v.Shown())
 	}
 	if len(words) > shown {
 		words = append(append(words[:shown-2:shown-2], "..."), words[len(words)-1])

@@ -93,7 +93,7 @@ func Tables(o Options) []Table {
 func Lookup(name string, o Options) (Table, error) {
 	var names []string
 	for _, t := range Tables(o) {
-		if t.Name == name {
+		if text.SameName(t.Name, name) {
 			return t, nil
 		}
 		names = append(names, t.Name)

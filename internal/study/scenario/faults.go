@@ -158,13 +158,21 @@ func checkFaults(plan fault.Plan, n int) error {
 
 // Faults lists the faults of all points, as --fault takes them: with their lists and ranges.
 func (w *Sweep) Faults() []string {
-	texts := []string{}
+	texts, typed := []string{}, w.TypedFaults()
 	for i, f := range w.Points[0].Setup.Faults {
 		if slices.ContainsFunc(w.Scenario.FaultAxes, func(a faultAxis) bool { return a.fault == i }) {
-			texts = append(texts, text.Printable(strings.Join(strings.Fields(w.Scenario.FaultTexts()[i]), " ")))
+			texts = append(texts, typed[i])
 		} else {
 			texts = append(texts, f.String())
 		}
+	}
+	return texts
+}
+
+// TypedFaults lists the faults in the user's words and units.
+func (w *Sweep) TypedFaults() (texts []string) {
+	for _, typed := range w.Scenario.FaultTexts() {
+		texts = append(texts, text.Printable(strings.Join(strings.Fields(typed), " ")))
 	}
 	return texts
 }

@@ -71,7 +71,7 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 			err = file.setFlag(name, values[name])
 		case s.Skips("param"):
 			file.skipped = appendNew(file.skipped, paramsKey)
-		case !s.Params.Has(key[1]):
+		case !s.Params.Has(flags.ParamName(key[1])):
 			err = file.setParam(key[1], values[paramsKey].(map[string]any)[key[1]])
 		}
 		if err != nil {
@@ -79,7 +79,7 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 		}
 	}
 	if s.hasFile = true; file.skipped != nil {
-		s.FileNotes = append(s.FileNotes,
+		s.InputNotes = append(s.InputNotes,
 			fmt.Sprintf("%s: gossip %v does not use %s", path, s.Command, text.And(file.skipped)))
 	}
 	return nil
@@ -142,7 +142,7 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 	}
 	arg, ok := scenarioValue(value)
 	if !ok {
-		return s.keyError(key, "see gossip simulate --help", mustBeValue, key)
+		return s.keyError(key, "see gossip help simulate", mustBeValue, key)
 	}
 	if list, isList := value.([]any); isList && key == "upload" && settings.HasClasses(arg) {
 		arg = joinUploads(list)
@@ -190,7 +190,7 @@ func (s *scenarioFile) set(key, flag, text string) error {
 		err = flags.ExplainError(s.flags.Lookup(flag), errors.Unwrap(invalid))
 	}
 	if err != nil {
-		hint := fmt.Sprintf("correct it, or override it with --%s; see gossip %v --help", flag, s.scenario.Command)
+		hint := fmt.Sprintf("correct it, or override it with --%s; see gossip help %v", flag, s.scenario.Command)
 		return s.keyError(key, hint, "%s: %v", key, err)
 	}
 	return nil

@@ -77,7 +77,7 @@ func (s *scenarioFile) findInput(key, path string) (string, error) {
 	case besideErr != nil, besideInfo.IsDir(), os.SameFile(besideInfo, workingInfo):
 		return path, nil
 	default:
-		s.scenario.FileNotes = append(s.scenario.FileNotes, fmt.Sprintf(
+		s.scenario.InputNotes = append(s.scenario.InputNotes, fmt.Sprintf(
 			"%s: reading %q, not the file %q in the working directory", s.position(key, 1), beside, path))
 	}
 	s.scenario.writtenPaths[beside] = path

@@ -21,7 +21,7 @@ func (s *Scenario) Label(name string) string {
 	if f := s.Flag(strings.ReplaceAll(name, "_", "-")); f != nil && f.Label != "" {
 		return f.Label
 	}
-	return text.Words(name)
+	return text.Words(s.AsTyped(name))
 }
 
 // SettingText names a setting and its value in figures.
@@ -30,7 +30,7 @@ func (s *Scenario) SettingText(name string, v settings.Value) string {
 	case "num_nodes":
 		return text.Count(v.Int(), "node")
 	case "topology", "protocol", "membership":
-		return v.Text
+		return v.Shown()
 	}
 	if v.Kind == settings.Share { // the axes are in percent, too
 		v.Text = new(flags.Fraction(v.Number)).String()
@@ -38,7 +38,7 @@ func (s *Scenario) SettingText(name string, v settings.Value) string {
 	if v.Kind == settings.Size && !strings.HasSuffix(v.Text, "B") {
 		v.Text = text.DecimalSize(int64(v.Number))
 	}
-	return s.Label(name) + " " + v.Text
+	return s.Label(name) + " " + v.Shown()
 }
 
 // Setting is a setting and its value.
@@ -68,7 +68,7 @@ func (s *Scenario) settings(p Combination, setup *Setup) []Setting {
 		add("preset", settings.Value{Text: s.Preset.Name})
 	}
 	add("num_nodes", number(float64(spec.N)))
-	add("topology", settings.Value{Text: spec.Kind})
+	add("topology", p["topology"])
 	for _, name := range slices.Sorted(maps.Keys(spec.Values)) {
 		v, given := p[topologyParamName(name)]
 		if !given {
@@ -82,7 +82,7 @@ func (s *Scenario) settings(p Combination, setup *Setup) []Setting {
 	for _, option := range spec.File.Settings() {
 		add(option.Name, settings.Value{Text: option.Value})
 	}
-	add("protocol", settings.Value{Text: info.Name})
+	add("protocol", p["protocol"])
 	declared := setup.Protocol.Params()
 	indexOf := func(name string) int { return param.Index(declared, name) }
 	for _, param := range setup.Protocol.Settings() {
@@ -94,11 +94,14 @@ func (s *Scenario) settings(p Combination, setup *Setup) []Setting {
 		if err != nil { // Settings may show a value in a form that Parse does not read
 			values = []settings.Value{{Text: param.Value}}
 		}
+		if given, ok := p[param.Name]; ok && given.Number == values[0].Number { // it was not adapted
+			values[0].Typed = given.Shown()
+		}
 		owner := "protocol"
 		if i >= len(info.AllParams()) {
 			owner = "membership"
 		}
-		isMinor := declared[i].Minor && !s.Params.Has(param.Name) && declared[i].IsDefault(param.Value)
+		isMinor := !s.Params.Has(param.Name) && !s.ShowsAll
 		all = append(all, Setting{Name: param.Name, Value: values[0], Owner: owner, IsMinor: isMinor})
 	}
 	for _, f := range s.All {

@@ -35,6 +35,7 @@ func (w *Sweep) CheckMetrics() error {
 	if err != nil {
 		return problem.Usagef("--metric: %v", err)
 	}
+	w.Scenario.Metric = m.Name
 	return w.checkMetric("--metric", m)
 }
 
@@ -52,6 +53,14 @@ func (w *Sweep) checkMetric(flag string, m sim.Metric) error {
 		w.addNote(fmt.Sprintf("no value at %d of %d points: %v", count, len(points), err))
 	}
 	return nil
+}
+
+// setMetrics takes the value of --metrics, and returns it.
+func (s *Scenario) setMetrics(list string) (_ string, err error) {
+	if s.Metrics, s.ShowsAll = nil, text.SameName(list, "all"); !s.ShowsAll {
+		s.Metrics, err = parseMetrics(list)
+	}
+	return list, err
 }
 
 // parseMetrics reads names of metrics, separated by commas.
@@ -81,7 +90,7 @@ func MetricNames(metrics []sim.Metric) []string {
 
 func lookupMetric(name string) (sim.Metric, error) {
 	names := MetricNames(sim.Metrics())
-	if i := slices.Index(names, name); i >= 0 {
+	if i := slices.Index(names, text.Respell(name, names)); i >= 0 {
 		return sim.Metrics()[i], nil
 	}
 	if near := text.Nearest(name, names); name != "" && len(near) > 0 {

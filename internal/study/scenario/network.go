@@ -30,7 +30,7 @@ func (s *Scenario) readNetwork() error {
 	}
 	kind := ""
 	if len(s.Topology) > 0 {
-		kind = s.Topology[0]
+		kind = spellTopology(s.Topology[0])
 	}
 	if n := s.network.Nodes(kind); n > 0 {
 		s.SetDefaultNodes(n)

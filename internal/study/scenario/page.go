@@ -37,10 +37,14 @@ func (w *Sweep) PageSettings() url.Values {
 		settings["fault"], settings["right.fault"] = w.Points[0].Faults(), append(w.Points[1].Faults(), "")
 		return settings
 	}
-	first, second := w.Swept[0].Values[0].Text, w.Swept[0].Values[1].Text
+	values := w.Swept[0].Values
+	first, second := values[0].Text, values[1].Text
 	for name, left := range settings {
 		for i, text := range left {
 			rest, found := strings.CutSuffix(text, first+","+second)
+			if !found {
+				rest, found = strings.CutSuffix(text, values[0].Shown()+","+values[1].Shown())
+			}
 			if found && name != "fault" { // lists of nodes are no sweep
 				right := slices.Clone(left)
 				left[i], right[i] = rest+first, rest+second

@@ -71,7 +71,7 @@ func parsePreset(name, content string) Preset {
 // LookupPreset returns the preset with a name. Its error suggests similar names.
 func LookupPreset(name string) (Preset, error) {
 	all := Presets()
-	if i := slices.IndexFunc(all, func(p Preset) bool { return p.Name == name }); i >= 0 {
+	if i := slices.IndexFunc(all, func(p Preset) bool { return text.SameName(p.Name, name) }); i >= 0 {
 		return all[i], nil
 	}
 	hint := "the presets are " + text.And(presetNames())

@@ -196,7 +196,7 @@ func (u *PresetUse) Words() (words []string) {
 	}
 	params := u.settings.Params.Values()
 	for _, name := range slices.Sorted(maps.Keys(params)) {
-		words = append(words, "--param"+text.NoBreak+name+"="+params[name])
+		words = append(words, "--param"+text.NoBreak+u.settings.AsTyped(name)+"="+params[name])
 	}
 	return words
 }

@@ -39,7 +39,7 @@ func TestPresetsTakeTheNamesOfTheirSystems(t *testing.T) {
 		"--membership swim --param phi_threshold=3":        "phi_threshold needs --membership phi",
 		"--preset cassandra --param fd_max_interval_ms=9":  "use phi_max_gap",
 		"--preset consul-lan --param DisableTcpPings=true": "use swim_tcp=false",
-		"--preset consul-lan --param probe_timeout=x":      "swim_timeout of membership swim is",
+		"--preset consul-lan --param probe_timeout=x":      "probe_timeout of membership swim is",
 	} {
 		_, err := Parse(strings.Fields(line)...)
 		assert.Contains(t, problem.HintOf(err), hint, line)
@@ -51,5 +51,5 @@ func TestASweepHasOneNoteForAnAdaptedParameter(t *testing.T) {
 	d, err := Parse("--preset", "consul-wan", "--param", "interval=1s,2s,5s")
 	require.NoError(t, err)
 	assert.Equal(t, []string{"at 2 of 3 points, swim_timeout is 500ms or 1s instead of 3s, because indirect " +
-		"probes need a part of swim_interval"}, d.ParamNotes)
+		"probes need a part of interval"}, d.ParamNotes)
 }

@@ -19,7 +19,7 @@ import (
 // graph is possible with each of the numbers of nodes.
 func (u *PresetUse) SetTopology(args []string, sizes []int) ([]string, error) {
 	own := SplitTopology(u.Topology)
-	if len(own) == 0 || len(args) > 0 && args[0] != own[0] {
+	if len(own) == 0 || len(args) > 0 && spellTopology(args[0]) != own[0] {
 		return args, nil
 	}
 	kind, err := topology.Lookup(own[0])

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -41,7 +42,7 @@ func (s *Scenario) setProtocol(setup *Setup, p Combination) error {
 	}
 	protocol, err := catalog.NewProtocolOver(membership, info.Name, s.Preset.AddParams(membership, info.Name, params))
 	if err != nil {
-		return problem.AsUsage(err)
+		return s.ErrorAsTyped(err)
 	}
 	if pairing := protocol.Pairing(); pairing != gossip.NoPairing && !s.IsSynchronous() {
 		return problem.Usagef("protocol %s with pairing=%s needs synchronous rounds, "+
@@ -103,10 +104,10 @@ func (s *Scenario) completeProtocol() {
 	named, _, _ := strings.Cut(s.protocol, ",")
 	for _, m := range s.memberships() {
 		variants := []map[string]string{nil}
-		for i, param := range s.Params {
-			s.Params[i].Name = catalog.FullParamName(m, named, param.Name)
+		s.CompleteParamNames(m, named)
+		for _, param := range s.Params {
 			for _, text := range strings.Split(strings.ReplaceAll(param.Value, "..", ","), ",") {
-				variants = append(variants, map[string]string{s.Params[i].Name: text})
+				variants = append(variants, map[string]string{param.Name: text})
 			}
 		}
 		for _, params := range variants {
@@ -118,12 +119,34 @@ func (s *Scenario) completeProtocol() {
 	}
 }
 
+// ReplaceRumorModes turns --protocol push,pull into --protocol rumor --param mode=push,pull, with a note. Beside
+// other protocols, which may have a mode of their own, the catalog refuses these names with a hint.
+func (s *Scenario) ReplaceRumorModes() error {
+	f := s.Flag("protocol")
+	modes := f.Text
+	for name := range strings.SplitSeq(modes, ",") {
+		if _, ok := catalog.RumorMode(name); !ok || s.Params.Has("mode") || !s.Supports("protocol") {
+			return nil
+		}
+	}
+	if !f.IsList() && strings.Contains(modes, ",") {
+		return problem.Usagef("--protocol %s: %v", modes, s.Command.OneValueError())
+	}
+	note := fmt.Sprintf("using --protocol %s --param mode=%s", catalog.Rumor, modes)
+	if !s.Params.Has("stop") {
+		note += "; add --param stop=never for the textbook protocol, in which no node stops"
+	}
+	f.Text, s.InputNotes = "", append(s.InputNotes, note)
+	return cmp.Or(f.Set(catalog.Rumor), s.FlagSet.Set("param", "mode="+modes))
+}
+
 func (s *Scenario) protocolAxis() (Axis, error) {
 	if s.protocol == "" {
 		_, err := catalog.ParseProtocol("")
 		return Axis{}, err
 	}
-	axis, err := NewAxis("protocol", s.protocol, settings.Words("a protocol"))
+	typed := cmp.Or(s.Flag("protocol").Text, s.protocol)
+	axis, err := NewAxis("protocol", typed, settings.Names("a protocol", catalog.SpellProtocol))
 	if err != nil {
 		return axis, problem.Usagef("--protocol: %v", err)
 	}
@@ -174,8 +197,9 @@ func (s *Scenario) paramAxes() ([]Axis, error) {
 		}
 		axis, err := NewAxis(given.Name, given.Value, settings.ParamDomain(declared[i]))
 		if err != nil {
-			return nil, problem.Usagef("--param %s: %v", given.Name, err).
-				WithHint(given.Name + " of " + owner + " is " + declared[i].Bounds())
+			name := s.AsTyped(given.Name)
+			return nil, problem.Usagef("--param %s: %v", name, err).
+				WithHint(name + " of " + owner + " is " + declared[i].Bounds())
 		}
 		axes = append(axes, axis)
 	}

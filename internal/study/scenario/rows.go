@@ -12,7 +12,6 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/topology"
 )
 
@@ -34,7 +33,7 @@ const withTopology = settings.AllDrivers | settings.Maelstrom | settings.Restruc
 var topologyRows = sync.OnceValue(func() []settings.Row {
 	rows := []settings.Row{{Name: nodesFlag, Short: "n", Help: "number of nodes", Label: "number of nodes",
 		Domain: settings.Integers(1, topology.MaxNodes), Default: "16", Example: "12",
-		For: settings.AllDrivers | settings.DescribeTopology,
+		For: settings.AllDrivers | settings.DescribeTopology, Everyday: withTopology,
 		In: []settings.Override{
 			{For: settings.Sweeps, Default: "1000"},
 			{For: settings.Compare, Domain: new(settings.Integers(1, MaxComparedNodes))},
@@ -92,17 +91,18 @@ func (s *Scenario) graphFileRows() []settings.Row {
 // runRows returns the preset, and the settings for how many runs there are and how long.
 func (s *Scenario) runRows() []settings.Row {
 	preset := settings.Row{Name: "preset", Section: settings.ProtocolSection,
-		Help: "`name` of a real system whose topology, protocol and parameters to use: " + text.Or(presetNames()) +
-			"; other settings override it; see gossip presets",
+		Help: "`name` of a real system whose settings to use, like " +
+			"consul-lan or ethereum; other settings override it; see gossip presets",
 		Var: PresetVar(&s.Preset.Preset), Example: "cdn-purge", For: settings.AllDrivers,
+		Everyday: settings.Starting,
 		In: []settings.Override{{For: settings.Judge,
 			Help: "`name` of a real system whose topology and links to use; see gossip presets"}}}
 	return append(settings.InSection(settings.RunSection, []settings.Row{
 		{Name: "runs", Help: "`number` of runs per point (default: 20, or as few as 3 for large simulations)",
-			Var: flags.Int(&s.Runs, 0, 1, MaxRuns), Example: "2", For: settings.Sweeps,
+			Var: flags.Int(&s.Runs, 0, 1, MaxRuns), Example: "2", For: settings.Sweeps, Everyday: settings.Sweeps,
 			In: []settings.Override{{For: settings.Run, Help: "`number` of runs per point (default 1)"}}},
 		{Name: "seed", Help: "seed for random topologies; the same seed gives the same graph (default: random)",
-			Var: &s.Seed, Example: "7", For: withTopology,
+			Var: &s.Seed, Example: "7", For: withTopology, Everyday: withTopology,
 			In: []settings.Override{
 				{For: settings.Simulate, Help: "random seed; the same seed repeats the same runs (default: random)"},
 				{For: settings.Run, Help: "random seed for the topology, the origins and the faults (default: random)"},
@@ -123,12 +123,11 @@ func (s *Scenario) runRows() []settings.Row {
 
 // outputRows returns the settings for what the results show.
 func (s *Scenario) outputRows() []settings.Row {
-	listMetrics := func(m []sim.Metric) string { return strings.Join(MetricNames(m), ",") }
 	return settings.InSection(settings.OutputSection, []settings.Row{
 		{Name: "metrics",
-			Help: "comma-separated `names` of the metrics to print in the results; see gossip help simulate-metrics",
-			Var:  flags.New(&s.Metrics, nil, "names", parseMetrics, listMetrics), Example: "messages",
-			For: settings.Sweeps},
+			Help: "comma-separated `names` of the metrics to print, or all; see gossip help simulate-metrics",
+			Var:  flags.New(new(string), "", "names", s.setMetrics, strings.Clone), Example: "messages",
+			For: settings.Sweeps, Everyday: settings.Sweeps},
 		switchRow("every-run", "also print the results of each individual run", settings.Sweeps),
 		switchRow("trace-hash", "print a hash of all simulated events, to check that two simulations are identical",
 			settings.Sweeps),

@@ -20,11 +20,12 @@ type Scenario struct {
 	Seed     flags.Seed
 	Preset   PresetUse // its name is "" without --preset
 
-	Runs    int          // of each point; 0 leaves the choice to the experiment
-	Metrics []sim.Metric // to show; nil means the usual ones
-	Metric  string       // shown in the figure of a sweep; "" means the usual one
+	Runs     int          // of each point; 0 leaves the choice to the experiment
+	Metrics  []sim.Metric // to show; nil means the usual ones
+	ShowsAll bool         // --metrics all, which leaves Metrics nil
+	Metric   string       // shown in the figure of a sweep; "" means the usual one
 
-	FileNotes    []string          // how input files were found, and what was left out of them
+	InputNotes   []string          // how names and input files were understood, and what was left out
 	writtenPaths map[string]string // see asWritten
 	hasFile      bool
 

@@ -151,7 +151,7 @@ func (s *Scenario) Spec() (topology.Spec, error) {
 	var setup Setup
 	err = s.resolveTopology(&setup, p)
 	if setup.Topology.Kind == topology.File && s.IsGiven("zone-sizes") {
-		s.FileNotes = append(s.FileNotes, "--zone-sizes does not change the graph of a file")
+		s.InputNotes = append(s.InputNotes, "--zone-sizes does not change the graph of a file")
 	}
 	return setup.Topology, err
 }

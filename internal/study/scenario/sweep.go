@@ -119,6 +119,9 @@ func (w *Sweep) check() (err error) {
 	if s.Supports("protocol") {
 		w.ParamNotes = append(w.adaptationNotes(), w.ParamNotes...)
 	}
+	for i, note := range w.ParamNotes {
+		w.ParamNotes[i] = s.AsTyped(note)
+	}
 	w.noteUnusedNumbers()
 	return err
 }

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -42,6 +43,12 @@ func topologyParamName(name string) string {
 	return name
 }
 
+// spellTopology returns the name that a kind has in results. An unknown name stays as it is.
+func spellTopology(name string) string {
+	kind, _ := topology.Lookup(name)
+	return cmp.Or(kind.Name, name)
+}
+
 // topologyAxes returns the kinds of topologies and, if given, the positional parameter. Without a topology it
 // is that of start-network, or with --synchronous that of the papers.
 func (s *Scenario) topologyAxes() ([]Axis, error) {
@@ -56,7 +63,7 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 		_, err := topology.Lookup(name)
 		return nil, problem.AsUsage(err)
 	}
-	kinds, err := NewAxis("topology", name, settings.Words("a topology"))
+	kinds, err := NewAxis("topology", name, settings.Names("a topology", spellTopology))
 	if err != nil {
 		return nil, problem.Usagef("TOPOLOGY: %v", err).
 			WithHint("give one topology, like random, or a comma-separated list, like line,full")

@@ -74,7 +74,7 @@ func wrongValues(p param.Param) []string {
 	case param.Boolean:
 		return []string{"", "maybe", "2"}
 	case param.Choice:
-		values := []string{"", "nonsense", "0", strings.ToUpper(p.Choices[0])}
+		values := []string{"", "nonsense", "0", p.Choices[0] + "?"}
 		return slices.DeleteFunc(values, func(v string) bool { return slices.Contains(p.Choices, v) })
 	case param.Fraction:
 		return []string{"", "half", "-0.1", "1.5", "101%", "NaN"}

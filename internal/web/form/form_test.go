@@ -108,7 +108,7 @@ func TestAChangeAdaptsOtherSettings(t *testing.T) {
 func TestAnImpossibleValueIsRefused(t *testing.T) {
 	for change, want := range map[Change]string{
 		{"seed", "abc"}:            "seed",
-		{"protocol", "rumour"}:     `no protocol "rumour"`,
+		{"protocol", "rumer"}:      `no protocol "rumer"`,
 		{"topology", "moebius"}:    "moebius",
 		{"num-nodes", "many"}:      "num-nodes",
 		{"param.fanout", "3"}:      "fanout",

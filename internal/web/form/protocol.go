@@ -60,11 +60,13 @@ func (d describer) membershipGroup() Group {
 
 // protocolOf and membershipOf return the names that apply, also if the settings are invalid.
 func protocolOf(settings url.Values) string {
-	return cmp.Or(settings.Get("protocol"), presetOf(settings).Flag("protocol"), catalog.DefaultProtocol)
+	return catalog.SpellProtocol(
+		cmp.Or(settings.Get("protocol"), presetOf(settings).Flag("protocol"), catalog.DefaultProtocol))
 }
 
 func membershipOf(settings url.Values) string {
-	return cmp.Or(settings.Get("membership"), presetOf(settings).Flag("membership"), catalog.Static)
+	return catalog.SpellMembership(
+		cmp.Or(settings.Get("membership"), presetOf(settings).Flag("membership"), catalog.Static))
 }
 
 func same(text string) string { return text }

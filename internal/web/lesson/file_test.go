@@ -107,7 +107,7 @@ func TestBadLessonFilesAreExplained(t *testing.T) {
 		{"right = 2", `right = "2"`, "right must be an integer", "right = 1"},
 		{"right = 2", "right = 2\ntitles = ['a', 'b']", "2 titles, but its settings have 1 side", "right."},
 		{settings, "protocl=dedup", `step 1: settings: unknown setting "protocl"`, "did you mean protocol?"},
-		{settings, "right.protocol=rumour", `settings of the second side: `, "rumor"},
+		{settings, "right.protocol=rumer", `settings of the second side: `, "rumor"},
 		{settings, "num-nodes=8,10", "2 points", "one value"},
 		{settings, "messages=0", "this run has no messages", "publish"},
 		{settings, "right.synchronous=true", "rounds cannot be compared", "both sides"},

@@ -1,0 +1,119 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
+)
+
+// This file writes the lists of gossip help and of the man pages.
+
+// flagGroup is a section of the flags in a command's help.
+type flagGroup struct {
+	title string
+	// flags has their names, in order. "*" stands for the settings whose section has this title, and "" for all
+	// flags that no other group names.
+	flags string
+}
+
+// groupFlags makes the help of a command list its flags in groups.
+func groupFlags(cmd *cobra.Command, groups ...flagGroup) {
+	cmd.SetUsageFunc(func(cmd *cobra.Command) error {
+		writeUsage(cmd, groups)
+		return nil
+	})
+}
+
+// writeUsage writes the help below the description. A template would be shorter, but makes the linker keep
+// all methods: the program would have 20 MB instead of 14.
+func writeUsage(cmd *cobra.Command, groups []flagGroup) {
+	out := cmd.OutOrStdout()
+	if cmd.HasParent() {
+		fmt.Fprintf(out, "Usage:\n  %s\n\n", cmd.UseLine())
+	} else {
+		for _, group := range cmd.Groups() {
+			writeCommands(out, group.Title, cmd, inGroup(group))
+		}
+		writeCommands(out, "Help Topics:", cmd, (*cobra.Command).IsAdditionalHelpTopicCommand)
+		fmt.Fprint(out, "Run \"gossip help NAME\" to read about a command or a topic.\n\n")
+	}
+	fmt.Fprintf(out, "Examples:\n%s\n", cmd.Example)
+	var named []string
+	for _, group := range groups {
+		named = append(named, strings.Fields(group.flags)...)
+	}
+	local := cmd.LocalFlags()
+	for _, group := range groups {
+		names := strings.Fields(group.flags)
+		if group.flags == "" {
+			names = slices.DeleteFunc(flagNames(local), func(name string) bool { return slices.Contains(named, name) })
+		}
+		if i := slices.Index(names, "*"); i >= 0 {
+			names = slices.Replace(names, i, i+1, slices.DeleteFunc(flagNames(local), func(name string) bool {
+				return slices.Contains(named, name) || string(settings.SectionOf(local.Lookup(name))) != group.title
+			})...)
+		}
+		writeFlags(out, group.title, local, names)
+	}
+	writeFlags(out, "Global Flags:", cmd.InheritedFlags(), flagNames(cmd.InheritedFlags()))
+}
+
+// writeFlags lists those of the named flags that are in the set under a title, unless there are none.
+func writeFlags(out io.Writer, title string, set *pflag.FlagSet, names []string) {
+	shown := &pflag.FlagSet{} // unsorted
+	for _, name := range names {
+		if f := set.Lookup(name); f != nil {
+			shown.AddFlag(flagAsShown(*f))
+		}
+	}
+	if shown.HasAvailableFlags() {
+		fmt.Fprintf(out, "\n%s\n%s", title, shown.FlagUsagesWrapped(text.Width))
+	}
+}
+
+// flagAsShown changes a copy of a flag so that pflag prints an optional value as --plot [FILE], and omits a
+// default of 0s as it does for its own durations.
+func flagAsShown(f pflag.Flag) *pflag.Flag {
+	if placeholder, usage := pflag.UnquoteUsage(&f); f.NoOptDefVal != "" && placeholder != "" {
+		f.NoOptDefVal, f.Value, f.Usage = "", optionalValue{f.Value, placeholder}, usage
+	}
+	if f.DefValue == "0s" {
+		f.DefValue = "0"
+	}
+	return &f
+}
+
+// optionalValue is a value whose placeholder has brackets.
+type optionalValue struct {
+	pflag.Value
+	placeholder string
+}
+
+func (v optionalValue) Type() string { return "[" + v.placeholder + "]" }
+
+// writeCommands lists the selected subcommands of root under a title, each with its summary.
+func writeCommands(out io.Writer, title string, root *cobra.Command, selected func(*cobra.Command) bool) {
+	fmt.Fprintln(out, title)
+	for _, sub := range root.Commands() {
+		if !sub.Hidden && selected(sub) {
+			fmt.Fprintf(out, "  %-20s %s\n", sub.Name(), sub.Short)
+		}
+	}
+	fmt.Fprintln(out)
+}
+
+func inGroup(group *cobra.Group) func(*cobra.Command) bool {
+	return func(cmd *cobra.Command) bool { return cmd.GroupID == group.ID }
+}
+
+func flagNames(flags *pflag.FlagSet) (names []string) {
+	flags.VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	return names
+}

@@ -1,0 +1,86 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
+)
+
+// This file writes the answer to --help.
+
+// describedGroups is the number of groups whose commands have a line each in gossip --help.
+const describedGroups = 2
+
+// writeOverview describes the commands that most users need, and names the others.
+func writeOverview(out io.Writer, root *cobra.Command) {
+	fmt.Fprintf(out, "%s\n\n", root.Long)
+	for _, group := range root.Groups()[:describedGroups] {
+		writeCommands(out, group.Title, root, inGroup(group))
+	}
+	writeNames := func(title string, selected func(*cobra.Command) bool) {
+		var names []string
+		for _, cmd := range root.Commands() {
+			if !cmd.Hidden && selected(cmd) {
+				names = append(names, cmd.Name())
+			}
+		}
+		fmt.Fprint(out, entry(title, strings.Join(names, ", ")))
+	}
+	fmt.Fprintln(out, "More:")
+	for _, group := range root.Groups()[describedGroups:] {
+		writeNames(group.Title, inGroup(group))
+	}
+	writeNames("Help Topics:", (*cobra.Command).IsAdditionalHelpTopicCommand)
+	fmt.Fprint(out, `
+"gossip COMMAND --help" shows examples and the everyday flags.
+"gossip help NAME" shows everything about a command or a topic.
+"gossip help" describes all commands, and global flags such as -o json.
+`)
+}
+
+// writeShortHelp writes what a command does, its examples and its everyday flags.
+func writeShortHelp(out io.Writer, cmd *cobra.Command, intro string) {
+	fmt.Fprintf(out, "%s\n\nUsage:\n  %s\n\nExamples:\n%s\n", intro, cmd.UseLine(), cmd.Example)
+	everyday, others := splitFlags(cmd)
+	writeFlags(out, "Flags:", cmd.LocalFlags(), everyday)
+	more := "global flags"
+	if len(others) > 0 {
+		more = text.Count(len(others), "more flag")
+	}
+	fmt.Fprintf(out, "\nRun \"gossip help %s\" for details, exit codes and %s.\n", cmd.Name(), more)
+}
+
+// splitFlags returns the names of the flags that --help lists, and of the others. A command with few flags marks
+// none as everyday, and lists all.
+func splitFlags(cmd *cobra.Command) (everyday, others []string) {
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		switch {
+		case f.Hidden:
+		case settings.IsEveryday(f):
+			everyday = append(everyday, f.Name)
+		default:
+			others = append(others, f.Name)
+		}
+	})
+	if everyday == nil {
+		return others, nil
+	}
+	return everyday, others
+}
+
+// helpHint returns the shortest help that explains all the flags that were given, and the named ones.
+func helpHint(cmd *cobra.Command, named ...string) string {
+	_, others := splitFlags(cmd)
+	isUsed := func(name string) bool { return cmd.Flags().Changed(name) || slices.Contains(named, name) }
+	if slices.ContainsFunc(others, isUsed) {
+		return "gossip help " + cmd.Name()
+	}
+	return cmd.CommandPath() + " --help"
+}
