@@ -85,29 +85,22 @@ func documentation(ctx context.Context, program string) (files []file, _ error) 
 	if _, err := output(ctx, defaults, program, "gen-man", man); err != nil {
 		return nil, err
 	}
-	// The manual keeps the paths that it has in the source, so that its links work.
-	for pattern, to := range map[string]string{
-		filepath.Join(man, "*.1"): "share/man/man1/",
-		"README.md":               docDir,
-		"CHANGELOG.md":            docDir,
-		"doc/*.*":                 docDir + "doc/",
-	} {
-		paths, _ := filepath.Glob(pattern) // the pattern is valid
-		for _, path := range paths {
-			content, err := os.ReadFile(path)
-			if err != nil {
-				return nil, err
-			}
-			files = append(files, file{path: to + filepath.Base(path), content: content})
+	pages, _ := filepath.Glob(filepath.Join(man, "*.1")) // the pattern is valid
+	for _, path := range pages {
+		content, err := os.ReadFile(path)
+		if err != nil {
+			return nil, err
 		}
+		files = append(files, file{path: "share/man/man1/" + filepath.Base(path), content: content})
 	}
-	examples, err := exampleNodes()
-	return append(files, examples...), err
+	manual, err := manualFiles()
+	return append(files, manual...), err
 }
 
-// exampleNodes returns the sources of the nodes that doc/guides/own-node.md links to.
-func exampleNodes() (files []file, _ error) {
-	for _, pattern := range []string{"scripts/examples/*.py", "scripts/examples/*/*.go"} {
+// manualFiles returns the manual and the example nodes. They keep their paths, so that the links work.
+func manualFiles() (files []file, _ error) {
+	for _, pattern := range []string{"README.md", "CHANGELOG.md", "doc/README.md", "doc/*/*.*",
+		"scripts/examples/*.py", "scripts/examples/*/*.go"} {
 		paths, _ := filepath.Glob(pattern) // the pattern is valid
 		for _, path := range paths {
 			content, err := os.ReadFile(path)
