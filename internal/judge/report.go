@@ -16,7 +16,7 @@ import (
 // WriteText writes the settings, the figures, the spread of one value, and the verdict.
 func (r *Result) WriteText(p text.Page) error {
 	var table text.Table
-	r.addSettings(&table)
+	r.addSettings(&table, p)
 	r.addFigures(&table)
 	if err := table.Write(p); err != nil {
 		return err
@@ -47,15 +47,15 @@ func writeItem(p text.Page, heading, words string) {
 	p.Printf("%s%s\n", margin, strings.Join(lines, "\n"+indent))
 }
 
-func (r *Result) addSettings(table *text.Table) {
+func (r *Result) addSettings(table *text.Table, p text.Page) {
 	s := r.Run
 	table.Row("program", text.Printable(commandLine(s.Program)))
 	table.Row("run", fmt.Sprintf("%s for %v, %s, %s, seed %d", s.Workload, r.cfg.Duration, s.Topology,
 		text.Amount(s.Nodes, "node"), s.Seed))
-	links := []string{cmp.Or(s.Table, "latency "+s.Latency)}
+	links := []string{cmp.Or(s.Table, "latency "+p.AsTyped("latency", s.Latency))}
 	for _, setting := range settings.LinkTexts(r.cfg.Network) {
 		if setting.Name != "latency" {
-			links = append(links, setting.Name+" "+setting.Value)
+			links = append(links, setting.Name+" "+p.AsTyped(setting.Name, setting.Value))
 		}
 	}
 	table.Row("network", text.Printable(strings.Join(links, ", ")))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"math"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -121,6 +122,9 @@ func setLoad(c *cli, plan *load.Plan, given *settings.Given, rec record.Network)
 	n := &settings.Network{Node: rec.NodeSettings()}
 	given.Apply(n, nil)
 	plan.Rate, plan.Size, plan.Entropy = n.Load.Rate, n.Load.Size, *cmp.Or(n.Load.Entropy, new(filler.DefaultEntropy))
+	if typed := given.Flag("size").Text; strings.HasSuffix(typed, "B") {
+		plan.SizeText = typed
+	}
 	if given.IsGiven("messages") {
 		plan.Messages = n.Load.Count
 	} else {

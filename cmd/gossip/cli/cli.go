@@ -78,8 +78,9 @@ type cli struct {
 	quiet    bool // see addListFlags
 	verbose  bool
 
-	args   []string // the command line
-	parsed bool     // the command line is valid, and the command has begun
+	args   []string       // the command line
+	flags  *pflag.FlagSet // of the command, once it has begun
+	parsed bool           // the command line is valid, and the command has begun
 
 	hasOpened atomic.Bool // the command has opened the network
 	warnings  sync.Map    // see warnOnce
@@ -116,7 +117,7 @@ func (c *cli) begin(cmd *cobra.Command, _ []string) error {
 	if err := record.ValidName(c.network); err != nil {
 		return problem.AsUsage(err)
 	}
-	c.parsed = true
+	c.flags, c.parsed = cmd.Flags(), true
 	return nil
 }
 

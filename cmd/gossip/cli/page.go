@@ -6,6 +6,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
+	"gossip/internal/model/settings"
 	"gossip/internal/study/render"
 	"gossip/topology"
 )
@@ -49,6 +50,9 @@ func (c *cli) print(result interface{ WriteText(text.Page) error }, of ...record
 // page returns where a result is written as text, in color if the terminal shows colors.
 func (c *cli) page(of ...record.Network) text.Page {
 	p := text.Page{Writer: c.out}
+	if c.flags != nil {
+		p.Typed = settings.TypedValues(c.flags)
+	}
 	for _, rec := range of {
 		p.Label = rec.File.Label
 	}

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
+	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -115,4 +117,26 @@ func TestLongRealLinksAgreeWithTheSimulator(t *testing.T) {
 	}
 	require.Equal(t, 7, compared)
 	assert.Empty(t, outside)
+}
+
+func TestRunAnnouncesManyProcesses(t *testing.T) {
+	t.Parallel()
+	for nodes, want := range map[string]string{
+		"":       "^note: starting 1000 processes, the default",
+		"16,500": "^note: starting 500 processes;",
+		"16":     "^$",
+	} {
+		opts, cmd, notes := new(simulateOptions), new(cobra.Command), new(strings.Builder)
+		opts.addFlags(cmd, settings.Run)
+		opts.open.AddTo(cmd.Flags())
+		if nodes != "" {
+			require.NoError(t, cmd.Flags().Set("num-nodes", nodes))
+		}
+		d, err := opts.design()
+		require.NoError(t, err)
+		c := newCLI(newTestStreams(nil).streams)
+		c.output, c.err = outputJSON, notes
+		require.NoError(t, opts.useProcesses(c, d))
+		assert.Regexp(t, want, notes.String())
+	}
 }

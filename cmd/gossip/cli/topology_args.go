@@ -86,3 +86,9 @@ func kindNames() []string {
 	}
 	return names
 }
+
+// wantsTopology checks the number of arguments of a command that has no default topology.
+func wantsTopology(cmd *cobra.Command, args []string) error {
+	check := wants("a topology: "+text.Or(kindNames()), "[the parameter of the topology]")
+	return check(cmd, scenario.JoinTopologyName(args))
+}

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -12,7 +13,11 @@ type Page struct {
 	io.Writer
 	Painter
 	Label func(node int) string // the printable name of a node in its graph file, or ""; may be nil
+	Typed map[string]string     // the settings of the command as the user typed them, by flag
 }
+
+// AsTyped returns the value of a setting in the user's unit, if the user has given it.
+func (p Page) AsTyped(flag, value string) string { return cmp.Or(p.Typed[flag], value) }
 
 // Printf writes a part of the result.
 func (p Page) Printf(format string, args ...any) { fmt.Fprintf(p, format, args...) }

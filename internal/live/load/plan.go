@@ -1,6 +1,7 @@
 package load
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,6 +38,7 @@ type Plan struct {
 	Messages int           // in all; 0: as many as suit the network
 	Size     int           // bytes of each text
 	Entropy  int           // of the texts in bits per byte, if the network compresses
+	SizeText string        // Size as the user typed it; may be ""
 	Window   int           // messages of each client without a reply, at most
 	Rate     float64       // messages/s of all clients together; 0: as fast as the window allows
 	From     int           // the only node that gets messages; 0: all in turn
@@ -63,7 +65,7 @@ func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 		return p, problem.WithHint(full, "restart the network with a larger --store-limit")
 	case p.Messages > room:
 		return p, problem.Usagef("%d messages of %s are too many: each node would have to store all of them",
-			p.Messages, text.RoundSize(int64(p.Size))).
+			p.Messages, p.sizeText()).
 			WithHint(fmt.Sprintf("at most %d fit within the store limit and this machine's memory", room))
 	case p.Messages == 0:
 		p.Messages, p.limit = min(defaultMessages(nodes, p.Rate, row.Periodic), room), publishLimit
@@ -128,8 +130,10 @@ func (p Plan) text(number int) string {
 	return digits[max(len(digits)-p.Size, 0):]
 }
 
+func (p Plan) sizeText() string { return cmp.Or(p.SizeText, text.RoundSize(int64(p.Size))) }
+
 func (p Plan) words(clients int) string {
-	phrase := fmt.Sprintf("%s of %s, ", text.Amount(p.Messages, "message"), text.RoundSize(int64(p.Size)))
+	phrase := fmt.Sprintf("%s of %s, ", text.Amount(p.Messages, "message"), p.sizeText())
 	if p.Rate > 0 {
 		return phrase + text.Number(p.Rate) + " per second"
 	}

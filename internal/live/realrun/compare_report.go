@@ -142,6 +142,9 @@ func (r Compared) WriteText(p text.Page) error {
 	if r.Membership != catalog.Static {
 		head.Row("membership", r.Membership)
 	}
+	if slices.ContainsFunc(r.links, func(s param.Setting) bool { return s.Name == "latency" }) { // it is not measured
+		r.Latency = p.AsTyped("latency", r.Latency)
+	}
 	if r.Table == "" || r.Latency != "0s" {
 		head.Row("latency", r.Latency+" ("+r.From+")")
 	}
@@ -151,7 +154,7 @@ func (r Compared) WriteText(p text.Page) error {
 	titles := strings.NewReplacer("latency-between", "between zones", "latency-", "", "-", " ")
 	for _, setting := range r.links {
 		if setting.Name != "latency" {
-			head.Row(titles.Replace(setting.Name), text.Printable(setting.Value))
+			head.Row(titles.Replace(setting.Name), text.Printable(p.AsTyped(setting.Name, setting.Value)))
 		}
 	}
 	if r.Byzantine != nil {

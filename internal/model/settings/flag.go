@@ -41,6 +41,17 @@ func MarkEveryday(fs *pflag.FlagSet, names ...string) {
 // IsEveryday reports whether a flag is marked as one that most users of its command need.
 func IsEveryday(f *pflag.Flag) bool { return f.Annotations[everydayAnnotation] != nil }
 
+// TypedValues returns the settings that were given, as they were typed.
+func TypedValues(fs *pflag.FlagSet) map[string]string {
+	typed := make(map[string]string)
+	fs.Visit(func(given *pflag.Flag) {
+		if f, ok := given.Value.(*Flag); ok {
+			typed[f.Name] = f.Text
+		}
+	})
+	return typed
+}
+
 // Key returns the name of the setting in results.
 func (f *Flag) Key() string { return strings.ReplaceAll(f.Name, "-", "_") }
 

@@ -70,6 +70,7 @@ func (s *Scenario) complete() error {
 		return err
 	}
 	s.protocol = s.Text("protocol")
+	s.Topology = JoinTopologyName(s.Topology)
 	if err := s.readNetwork(); err != nil {
 		return err
 	}

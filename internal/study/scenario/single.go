@@ -138,6 +138,7 @@ func (s *Setup) Draw(seed uint64) (*topology.Graph, error) {
 // Spec returns the topology for a command that needs nothing else. It reads no graph file. If the command has no
 // --num-nodes, the spec is not resolved.
 func (s *Scenario) Spec() (topology.Spec, error) {
+	s.Topology = JoinTopologyName(s.Topology)
 	if err := s.readNetwork(); err != nil {
 		return topology.Spec{}, err
 	}

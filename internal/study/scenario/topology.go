@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -47,6 +48,18 @@ func topologyParamName(name string) string {
 func spellTopology(name string) string {
 	kind, _ := topology.Lookup(name)
 	return cmp.Or(kind.Name, name)
+}
+
+// JoinTopologyName makes one argument of a name with two words, such as power law.
+func JoinTopologyName(args []string) []string {
+	if len(args) < 2 || !strings.ContainsFunc(args[1], unicode.IsLetter) {
+		return args
+	}
+	name := args[0] + "-" + args[1]
+	if _, err := topology.Lookup(name); err != nil {
+		return args
+	}
+	return append([]string{name}, args[2:]...)
 }
 
 // topologyAxes returns the kinds of topologies and, if given, the positional parameter. Without a topology it
