@@ -39,7 +39,7 @@ the format. This is a complete lesson:
   right = 1
 
 Only you can use the web UI: its URL contains an access token, and on Linux, connections from other users
-of the machine are refused. /metrics needs no token. To use it from another machine, run this command on that machine:
+of the machine are refused. /metrics needs no token. To use it on a remote HOST, run this where your browser is:
 
   ssh -t -L 8080:127.0.0.1:8080 HOST gossip ui --listen 127.0.0.1:8080
 

@@ -48,6 +48,21 @@ func (r *Report) shownMetrics() []string {
 	return scenario.MetricNames(r.columns())
 }
 
+// notedMetrics names the metrics about which JSON and CSV have notes: all, or in a sweep the main ones.
+func (r *Report) notedMetrics() []string {
+	if s := r.design.Scenario; len(r.design.Swept) == 0 || s.Metrics != nil || s.ShowsAll {
+		return scenario.MetricNames(r.metrics())
+	}
+	names := []string{"t_avg", "t_last", r.design.Scenario.Metric}
+	if studiesDetection(r.design) {
+		names = append(names, "false_positives", "member_bandwidth")
+	}
+	if studiesMembership(r.design) {
+		names = append(names, "member_load")
+	}
+	return scenario.MetricNames(r.measured(names))
+}
+
 // runLengthNotes names the shown metrics that depend on the length of a run with faults, if there are any.
 func (r *Report) runLengthNotes(shown []string) []string {
 	var means, idle []string

@@ -79,7 +79,7 @@ func (o orderedObject) MarshalJSON() ([]byte, error) {
 // Result returns the report as JSON shows it.
 func (r *Report) Result() Result {
 	s, metrics := r.design.Scenario, r.metrics()
-	names := scenario.MetricNames(metrics)
+	names := r.notedMetrics()
 	result := Result{
 		Seed: s.Seed.Value, Runs: r.design.Runs, Unit: r.unitOf("time"), Faults: r.design.Faults(),
 		Interrupted: r.Interrupted, FileIDs: r.design.File.IDs, TraceHash: r.traceHash(), Notes: r.caveats(names),

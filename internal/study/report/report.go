@@ -10,7 +10,6 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
-	"gossip/internal/study/scenario"
 )
 
 // Report is the result of an experiment, ready to be shown.
@@ -65,7 +64,7 @@ func (r *Report) traceHash() string {
 }
 
 // Notes returns what does not fit into CSV.
-func (r *Report) Notes() []string { return r.notes(scenario.MetricNames(r.metrics())) }
+func (r *Report) Notes() []string { return r.notes(r.notedMetrics()) }
 
 // notes returns what a reader of some metrics should know.
 func (r *Report) notes(shown []string) (notes []string) {
