@@ -122,15 +122,18 @@ func (b *batches) compress(batch []*batchedPacket, plain int) {
 	if saved == 0 {
 		return
 	}
-	frame, control := plain-saved, 0
+	frame, control, uncounted := plain-saved, 0, 0
 	for _, p := range batch {
 		if !p.packet.Kind.Payload() {
 			control += p.size
+		} else if b.sim.tally.isOfWarmup(&p.packet) {
+			uncounted += p.size
 		}
 		p.size = 0
 	}
 	first.size = frame
 	t, savedOfControl := &b.sim.tally, control-wire.PartOfFrame(frame, control, plain)
+	saved = max(saved-uncounted+wire.PartOfFrame(frame, uncounted, plain), savedOfControl)
 	t.control.bytes -= int64(savedOfControl)
 	t.payload.bytes -= int64(saved - savedOfControl)
 	if b.sim.links.CrossesZones(int(first.from), int(first.to)) {

@@ -47,7 +47,7 @@ type Config struct {
 	Budget int           // see gossip.ArenaConfig
 
 	// Warmup is how many of the first messages are left out of all metrics except end_time and events.
-	// Plumtree builds its tree with them. What is sent of them after the next message was published counts.
+	// Plumtree builds its tree with them. Control packets count from the publication of the next message on.
 	Warmup int
 
 	// Values are what aggregation averages, by node index; nil means the node ids.

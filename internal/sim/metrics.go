@@ -156,8 +156,8 @@ var metrics = [...]Metric{
 		"membership: false_positives per live node and hour"},
 	{"false_alarms", "events", "false alarms", common, membership,
 		"membership: where nodes know all members, the number of times that a live node came to be listed as " +
-			"dead; its false_positives count as one until no node has listed it as dead for 10 s, and as none " +
-			"if they follow a crash for which it was declared dead"},
+			"dead, by any number of nodes. An alarm ends when no node has listed the node as dead for 10 s. " +
+			"Late news of a real crash is not an alarm"},
 	{"false_alarm_rate", "1/node/h", "false alarms per node and hour", common, membership,
 		"membership: false_alarms per live node and hour"},
 	{"node_hours", "node-hours", "observed node-hours", common, membership,

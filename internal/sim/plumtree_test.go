@@ -33,12 +33,13 @@ func TestPlumtreeWithManySenders(t *testing.T) {
 				return median, redundancy
 			}
 			dedupMedian, dedupRedundancy := measure("dedup")
+			assert.InDelta(t, 1.2, dedupRedundancy, 1e-9, "24 links carry 33 copies to 15 nodes")
 			median, redundancy := measure("plumtree")
 			assert.LessOrEqual(t, median, 2*dedupMedian)
-			assert.LessOrEqual(t, redundancy, dedupRedundancy/5)
+			assert.LessOrEqual(t, redundancy, dedupRedundancy/10)
 
 			_, redundancy = measure("plumtree", "root_timeout", "0")
-			assert.Greater(t, redundancy, dedupRedundancy/2, "if all origins prune, the tree does not last")
+			assert.Greater(t, redundancy, dedupRedundancy/4, "if all origins prune, the tree does not last")
 		})
 	}
 }

@@ -14,8 +14,8 @@ func signerOf(cfg Config) gossip.Signer {
 }
 
 // countRejected takes back the arrival that countReceived has counted for a copy that is not authentic.
-func (t *tally) countRejected(node uint32) {
-	if !t.sim.audience.counts(node) {
+func (t *tally) countRejected(node uint32, p *gossip.Packet) {
+	if !t.sim.audience.counts(node) || t.isOfWarmup(p) {
 		return
 	}
 	t.rejected++

@@ -69,7 +69,7 @@ func (s *simulation) note(i uint32, a *gossip.Action) {
 		s.tally.textReplaced(i, a.Packet.Message)
 		s.observe(Replaced, i, uint32(a.Peer-1), &a.Packet)
 	case gossip.Reject:
-		s.tally.countRejected(i)
+		s.tally.countRejected(i, &a.Packet)
 	case gossip.NewPeers:
 		s.observeView(i)
 	case gossip.Notify:
@@ -105,7 +105,7 @@ func (s *simulation) send(from, to uint32, p *gossip.Packet) {
 		return
 	}
 	size := s.tally.countSent(from, to, p)
-	if s.links.lingers && !p.Kind.OfMembership() && s.links.joinsBatch(from, to, s.now) {
+	if s.links.lingers && !p.Kind.OfMembership() && s.links.joinsBatch(from, to, s.now) && !s.tally.isOfWarmup(p) {
 		s.tally.joinedBatch++
 	}
 	s.observe(Sent, from, to, p)

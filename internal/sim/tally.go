@@ -103,6 +103,10 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	if t.skipSent {
 		return 0
 	}
+	if t.isOfWarmup(p) {
+		t.addInFlight(p, 1)
+		return t.size(p)
+	}
 	t.addLoad(from)
 	c, size := &t.control, 0
 	if !t.skipBytes || !p.Kind.Aggregates() {
@@ -184,20 +188,35 @@ func (t *tally) countDuplicate(p *gossip.Packet) {
 }
 
 func (t *tally) countLost(p *gossip.Packet) {
-	t.lost++
+	if !t.isOfWarmup(p) {
+		t.lost++
+	}
 	t.addInFlight(p, -1)
 	t.lostMass += p.Mass().Sum
 }
 
 func (t *tally) countReceived(to uint32, p *gossip.Packet) {
-	t.addLoad(to)
 	t.addInFlight(p, -1)
+	if t.isOfWarmup(p) {
+		return
+	}
+	t.addLoad(to)
 	if p.Kind.Payload() && t.sim.audience.counts(to) {
 		t.arrived++
 		if t.copiesByNode != nil {
 			t.copiesByNode[to]++
 		}
 	}
+}
+
+// isOfWarmup reports whether a packet is a copy of a message of the warmup. These may still spread beside the measured
+// messages, and must not count as their copies.
+func (t *tally) isOfWarmup(p *gossip.Packet) bool {
+	if t.sim.cfg.Warmup == 0 || !p.Kind.Payload() {
+		return false
+	}
+	index, isKnown := t.indexes[p.Message.Key]
+	return isKnown && int(index) < t.sim.cfg.Warmup
 }
 
 // resetCounts forgets the packets of the warmup.

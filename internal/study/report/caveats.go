@@ -221,7 +221,7 @@ func (s *Summary) timesByOriginUpload() map[int64][]float64 {
 func (r *Report) noEffectNotes() (notes []string) {
 	for _, axis := range r.design.Swept {
 		if !r.Interrupted && !r.dependsOn(axis) {
-			notes = append(notes, r.nameOf(axis.Name)+" has no effect here: it changes nothing in any run")
+			notes = append(notes, r.nameOf(axis.Name)+" has no effect here: these values give the same results")
 		}
 	}
 	return notes

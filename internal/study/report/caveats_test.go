@@ -40,7 +40,7 @@ func TestTheUploadOfTheOriginMakesTwoGroups(t *testing.T) {
 
 func TestASettingWithoutEffectHasANote(t *testing.T) {
 	const flags = "full --protocol rumor --param k=8,9 --param max_interval=1s,2s"
-	assert.Equal(t, "note: max_interval has no effect here: it changes nothing in any run",
+	assert.Equal(t, "note: max_interval has no effect here: these values give the same results",
 		notesOf(reportOf(t, designOf(t, flags))))
 	assert.NotContains(t, notesOf(reportOf(t, designOf(t, "--protocol flood,dedup --relays 1,2"))), "no effect")
 }

@@ -90,7 +90,7 @@ func (r *Report) messageMetrics() []string {
 	}
 	names := []string{"coverage", "changed_delivered", "changed_held", "traffic", "t_avg", "t_urgent", "t_ordinary",
 		"t_last", "variance_factor", "relative_error"}
-	if isTyped("compress") {
+	if isTyped("size") || isTyped("compress") {
 		names = append(names, "payload_bytes")
 	}
 	return names

@@ -154,7 +154,7 @@ func (r *Report) pointTable() *text.Table {
 	columns := r.columns()
 	for _, m := range columns {
 		head := strings.ToUpper(m.Name)
-		if m.Unit == "time" {
+		if m.Unit == "time" || strings.HasSuffix(m.Unit, "/s") || strings.HasSuffix(m.Unit, "/h") {
 			head += " [" + r.unitOf(m.Unit) + "]"
 		}
 		heads = append(heads, head)

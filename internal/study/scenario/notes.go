@@ -9,6 +9,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
 )
 
 // This file has the notes that follow from the settings; package report has those that follow from the results.
@@ -45,8 +46,8 @@ func (w *Sweep) noteWorkload(p Point) {
 	s := p.Setup
 	info := s.Protocol.Info()
 	if info.WarmupNote != "" && p.Publishes() && (s.Load.Count == 1 || s.Load.Interval == 0) {
-		w.addNote("with protocol " + info.Name + ", " + info.WarmupNote +
-			"; to measure later messages, use --messages 20 --rate 1 --warmup 10")
+		w.addNote("with protocol " + info.Name + ", " + info.WarmupNote + "; to measure later messages, use " +
+			"--messages 20 --rate " + settings.Decimal.Format(p.lightRate()) + " --warmup 10")
 	}
 	if reachable := s.Topology.Values["reachable"]; reachable > 0 && reachable < 1 && p.Publishes() &&
 		!w.Scenario.IsGiven("from") {
@@ -75,6 +76,17 @@ func (w *Sweep) noteWorkload(p Point) {
 				"the results include messages and writes of faulty nodes")
 		}
 	}
+}
+
+// lightRate returns a number of messages per second, at most 1, at which flooding leaves the uploads mostly idle.
+func (p Point) lightRate() float64 {
+	const maxLoad, minRate = 0.25, 0.001
+	s, rate := p.Setup, 1.0
+	upload, bytesPerNode := float64(s.Upload.Slowest()), float64(s.Load.Size)*2*p.Edges/float64(s.Topology.N)
+	for upload > 0 && rate*bytesPerNode > maxLoad*upload && rate > minRate {
+		rate /= 10
+	}
+	return rate
 }
 
 // adaptationNotes has one note for each parameter that was adapted at some point.

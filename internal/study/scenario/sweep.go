@@ -144,6 +144,7 @@ func (w *Sweep) addPoint(p Point) error {
 	} else if edges, err = topology.EstimateEdges(s.Topology); err != nil {
 		return err
 	}
+	p.Edges = edges
 	w.noteModel(s, edges)
 	w.noteWorkload(p)
 	w.noteLiars(p)
@@ -151,7 +152,6 @@ func (w *Sweep) addPoint(p Point) error {
 	if p.Learns() {
 		w.noteLearning(p)
 	}
-	p.Edges = edges
 	w.Points = append(w.Points, p)
 	return nil
 }
