@@ -110,7 +110,8 @@ func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 		}
 		return false, problem.Usagef("advise has no formulas for membership %s, only for %s", info.Name,
 			tuning.Membership()).WithHint(fmt.Sprintf("gossip describe-membership %s lists its parameters; to sweep "+
-			"over one, add --param NAME=A,B,C to\ngossip simulate %s -n 100 --fault 'crash 1 node'", info.Name, chosen))
+			"over one, add --param NAME=A,B,C to\ngossip simulate %s -n 100 --fault 'crash 1 node'\n"+
+			"for false alarms, use --fault 'pause 1 node for 15s' instead", info.Name, chosen))
 	case preset.Name != "" && preset.Flag("membership") == "":
 		return false, problem.Usagef("advise takes a preset only for failure detection, and %s has none", preset.Name).
 			WithHint("omit --preset to choose a protocol, or run gossip simulate --preset " + preset.Name)

@@ -144,6 +144,7 @@ func (c *cli) flagError(cmd *cobra.Command, err error) error {
 			WithHint(helpHint(cmd, invalid.GetFlag().Name))
 	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
+		hint = helpHint(cmd, flagNames(cmd.LocalFlags())...)
 		digits := unknown.GetSpecifiedShortnames()
 		takesArgs := takesArguments(cmd)
 		if takesArgs && digits != "" && '0' <= digits[0] && digits[0] <= '9' { // a negative number
@@ -190,7 +191,12 @@ func (c *cli) meantFlag(cmd *cobra.Command, name, otherwise string) string {
 		}
 	}
 	shown := slices.DeleteFunc(flagNames(cmd.Flags()), func(name string) bool { return cmd.Flag(name).Hidden })
-	if near := text.Nearest(name, shown); len(near) > 0 {
+	near := text.Nearest(name, shown)
+	const prefix = 3 // letters, as uplink shares with upload
+	if len(near) == 0 && len(name) > prefix {
+		near = slices.DeleteFunc(shown, func(flag string) bool { return !strings.HasPrefix(flag, name[:prefix]) })
+	}
+	if len(near) > 0 {
 		return "did you mean --" + strings.Join(near, " or --") + "?"
 	}
 	return otherwise

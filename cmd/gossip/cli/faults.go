@@ -257,9 +257,7 @@ func newHealCommand(c *cli) *cobra.Command {
 		Short: "Clear active faults",
 		Long: `
 Clear the named faults: links are restored, paused nodes resume, and crashed nodes are restarted. gossip
-faults lists the names.
-
-Without a NAME, all faults are cleared except the link settings, such as latency and loss.
+faults lists the names. Without a NAME, all faults are cleared except the link settings, such as latency and loss.
 To clear those, name them explicitly.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),

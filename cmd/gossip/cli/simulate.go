@@ -48,9 +48,10 @@ coverage and delivery times. --metrics all shows every metric, every parameter a
 and CSV have all metrics unless --metrics names some.
 
 ` + exitStatus(exitBusy),
-		Example: `  gossip simulate power-law -n 10000 --protocol flood,rumor,plumtree
+		Example: `  gossip simulate power-law -n 10000 --protocol flood,rumor
   gossip simulate --protocol rumor --param k=1..5 --synchronous
   gossip simulate --protocol dedup --fault 'crash 0..50%:10%' --plot crash.svg
+  gossip simulate -n 500 --protocol dedup,gossipsub --size 256KB --upload 20Mbit
   gossip simulate --preset consul-lan -n 100 --fault 'crash 7 at 1s'`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -100,7 +100,7 @@ bytes (10MB, 1MiB) or bits (50Mbit). Classes of nodes have their own rates, as i
 1..4=1Gbit,rest=50Mbit. Nodes in no class are unlimited.
 
 --latency-matrix FILE has one-way times, and --rtt-matrix FILE round-trip times, which are halved. Commas,
-semicolons, tabs or blanks separate the cells. The labels are optional:
+semicolons, tabs or spaces separate the cells. The labels are optional:
 
   ,fra,iad,nrt
   fra,0,90,230

@@ -103,7 +103,7 @@ func explainOnly(err error, text string) error {
 }
 
 // Parse reads the values of a setting: one, a list (1,2,5), a range (1..5, 0..0.5:0.1), or a list with
-// ranges in it (1,2,5..8). The step of whole numbers is 1 by default; other numbers need a step. A range
+// ranges in it (1,2,5..8). The step between whole numbers is 1 by default; other numbers need a step. A range
 // includes its end if a step hits it.
 func (d Domain) Parse(text string) ([]Value, error) {
 	if d.parseOwn != nil {
@@ -221,7 +221,7 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 		return nil, err
 	}
 	step := 0.0
-	if d.kind == Whole {
+	if d.kind == Whole || d.kind == Decimal && to.Number-from.Number > 1 && !strings.Contains(low+high, ".") {
 		step = 1
 	}
 	if stepped {
