@@ -26,7 +26,8 @@
 //
 // The node stores the messages, recognizes duplicates, checks topics and signatures, and carries out faults. The
 // protocol only decides what to send to whom, and when. Package gossip/protocol/protocoltest checks a protocol. In
-// the checkout, doc/guides/own-protocol.md is a guide, and protocol/example*_test.go are programs with packets and cycles.
+// the checkout, doc/guides/own-protocol.md is a guide, and protocol/example*_test.go are programs with packets
+// and cycles.
 //
 // # Rules
 //

@@ -11,7 +11,7 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// Result is the verdict on a run, with its figures. Its fields are the JSON output; doc/reference/judge.md describes them.
+// Result is the verdict on a run, with its figures. Its fields are the JSON output; see doc/reference/judge.md.
 type Result struct {
 	IsValid bool `json:"valid"` // there are no problems, and so all limits are met
 	verdict.Verdict

@@ -34,7 +34,8 @@ List the presets, or print one as a scenario file. A preset has the topology, th
 the parameters of a real system. Its comments name the sources, mark our own choices, and say what it
 leaves out. You can save the file, edit it, and pass it to gossip simulate --scenario.
 
-To use a preset, pass --preset NAME to simulate, start-network, run, compare or ui. Flags, TOPOLOGY and a scenario
+To use a preset, pass --preset NAME to simulate, start-network, run, compare, judge, node or ui.
+Flags, TOPOLOGY and a scenario
 file override it, and each --param overrides one parameter. Settings of the preset that do not fit yours are left
 out: for example, its parameters apply only to its own protocol. If the network is too small for the preset's
 topology, the command adapts the topology and prints a note. A preset never sets the number of nodes.

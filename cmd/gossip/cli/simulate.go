@@ -36,11 +36,11 @@ is designed for more peers, the default has that many.
 
 --preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
 
-In a sweep, each combination of values is a point, and gets one row in the table or one point in the --plot. This works for
-TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that take a value. The exceptions are
---write, --values, --label, --zone-sizes, and the flags that name a file or say how to read it. Each number in
-a --fault can be swept too, as in 'crash 0..50%:10%'. See gossip help scenarios for more on sweeps and for
-scenario files.
+In a sweep, each combination of values is a point, and gets one row in the table or one point in the --plot.
+This works for TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that take a value.
+The exceptions are --write, --values, --label, --zone-sizes, and the flags that name a file or say how to read it.
+Each number in a --fault can be swept too, as in 'crash 0..50%:10%'. See gossip help scenarios for
+more on sweeps and for scenario files.
 
 Without --metrics, the text has the metrics that fit the settings: detection times and false
 positives for a membership with a crash, agreement for writes, convergence for aggregation, and otherwise

@@ -23,8 +23,8 @@ in a graph file, and compare two protocols side by side. The command serves the 
 until you press Ctrl-C, and then exits with code 0.
 
 --lesson opens the lessons. With a FILE, it checks and opens your own lesson, and reads the file again whenever you
-reload the page. The settings of a step are the URL of a run in the web UI, or its query. doc/guides/lessons.md describes
-the format. This is a complete lesson:
+reload the page. The settings of a step are the URL of a run in the web UI, or its query.
+doc/guides/lessons.md describes the format. This is a complete lesson:
 
   title = "A ring"
 

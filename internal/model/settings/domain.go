@@ -253,8 +253,11 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 			x = 0
 		}
 		plain, typed := d.kind.Format(x), d.kind.formatLike(x, high)
-		if d.kind == Rate {
+		switch d.kind {
+		case Rate:
 			plain = typed // 10MB and 80Mbit are both usual
+		case Size:
+			typed = d.kind.formatLike(x, by) // not 0.064MB in 64KB..1MB:64KB
 		}
 		v, err := d.ParseValue(plain)
 		if err != nil {

@@ -109,7 +109,7 @@ func (t *Tally) Milestones(message int) (reached []Milestone) {
 	return reached
 }
 
-// Metrics iterates over the metrics that are defined, by their names in doc/reference/simulator.md. Times are multiples
+// Metrics iterates over the metrics that are defined, by their names in results. Times are multiples
 // of unit. Coverage, residue and times are means over the messages, and are defined only if every message has
 // them; t_avg needs only one. The other metrics take the deliveries of all messages together.
 func (t *Tally) Metrics(unit time.Duration) iter.Seq2[string, float64] {

@@ -94,7 +94,8 @@ func (s *Scenario) settings(p Combination, setup *Setup) []Setting {
 		if err != nil { // Settings may show a value in a form that Parse does not read
 			values = []settings.Value{{Text: param.Value}}
 		}
-		if given, ok := p[param.Name]; ok && given.Number == values[0].Number { // it was not adapted
+		given := p[param.Name]
+		if given.Text == values[0].Text || given.Numeric() && given.Number == values[0].Number { // it was not adapted
 			values[0].Typed = given.Shown()
 		}
 		owner := "protocol"

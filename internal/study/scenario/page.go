@@ -20,7 +20,11 @@ func (w *Sweep) PageSettings() url.Values {
 		"seed":      {strconv.FormatUint(s.Seed.Value, 10)},
 	}
 	for _, name := range s.Names() {
-		settings.Set(name, s.Text(name))
+		if f := s.Flag(name); name == "size" {
+			settings.Set(name, f.Text) // 128KB, not 125KiB
+		} else {
+			settings.Set(name, f.String())
+		}
 	}
 	maps.DeleteFunc(settings, func(name string, _ []string) bool { // the page applies the preset again
 		return s.Preset.HasSet(name) || s.Preset.Name != "" && name == "protocol" && !s.IsGiven(name)

@@ -145,7 +145,7 @@ func (u *PresetUse) AddParams(membership, protocol string, given map[string]stri
 		for _, p := range rest {
 			names = append(names, p.Name+"="+p.Value)
 		}
-		u.note("ignoring %s, which the given parameters do not allow", text.And(names))
+		u.note("ignoring %s, which the other settings do not allow", text.And(names))
 	}
 	return params
 }
