@@ -90,8 +90,7 @@ func (h *host) result() *Result {
 
 func (c *Config) settings() Settings {
 	s := Settings{Program: c.Program, Workload: text.Respell(c.Workload, Workloads()), Topology: c.Spec.Kind,
-		Nodes: c.Graph.Len(),
-		Seed:  c.Spec.Seed, Latency: c.Network.Latency.String(), Texts: c.Network.Texts(),
+		Nodes: c.Graph.Len(), Seed: c.Spec.Seed, Latency: c.Network.Latency.String(), Texts: c.Network.Texts(),
 		Loss: c.Network.Loss, Faults: []string{}, Scenario: (&settings.Network{Links: c.Network}).Texts(),
 		DurationMS: text.Milliseconds(c.Duration), RecoveryMS: text.Milliseconds(c.Recovery)}
 	for _, f := range c.Faults {

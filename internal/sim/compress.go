@@ -133,7 +133,8 @@ func (b *batches) compress(batch []*batchedPacket, plain int) {
 	}
 	first.size = frame
 	t, savedOfControl := &b.sim.tally, control-wire.PartOfFrame(frame, control, plain)
-	saved = max(saved-uncounted+wire.PartOfFrame(frame, uncounted, plain), savedOfControl)
+	savedOfWarmup := uncounted - wire.PartOfFrame(frame, uncounted, plain)
+	saved = max(saved-savedOfWarmup, savedOfControl) // both parts are rounded
 	t.control.bytes -= int64(savedOfControl)
 	t.payload.bytes -= int64(saved - savedOfControl)
 	if b.sim.links.CrossesZones(int(first.from), int(first.to)) {

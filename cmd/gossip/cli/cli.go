@@ -172,5 +172,5 @@ func (c *cli) setGCPercent(percent int) {
 func asksForJSON(args []string) bool {
 	const gap = "\x00" // no argument contains it
 	flags, _, _ := strings.Cut(gap+strings.Join(args, gap)+gap, gap+"--"+gap)
-	return regexp.MustCompile(`\x00(-o[=\x00]?|--output[=\x00])json(\x00|$)`).MatchString(flags)
+	return regexp.MustCompile(`\x00(-o[=\x00]?|--output[=\x00])(?i:json)(\x00|$)`).MatchString(flags)
 }

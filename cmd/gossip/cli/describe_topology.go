@@ -57,7 +57,7 @@ and marked with "about", unless you pass --exact.
   gossip describe-topology powerlaw -n 100000 --seed 1
   gossip describe-topology file edges.txt -o json
   gossip describe-topology file Abilene.gml --largest-component`,
-		Args: wantsTopology,
+		Args: wantsTopology("a topology: " + text.Or(kindNames())),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			spec, err := layout.spec(args)
 			if err != nil {

@@ -14,6 +14,7 @@ import (
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/real/maelstrom"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -46,13 +47,14 @@ workloads are served with gossip messages, and g-counter and pn-counter with the
 The default TOPOLOGY is ` + maelstromTopology + `; see gossip help topologies. With the topology "given", the
 nodes use the topology that Maelstrom sends. Only the broadcast workload sends one.
 
-The linger parameter defaults to ` + maelstromLinger + ` for every protocol. doc/reference/judge.md says how to run it.
+The linger parameter defaults to ` + maelstromLinger + ` for every protocol.
+doc/reference/judge.md has the command line for Maelstrom.
 
 ` + exitStatus(),
 		Example: `  maelstrom test -w broadcast --node-count 25 --time-limit 20 --rate 100 \
     --latency 100 --bin bin/gossip -- maelstrom
   gossip maelstrom given --protocol plumtree --param linger=0`,
-		Args:              wants("[TOPOLOGY]", "[the parameter of the topology]"),
+		Args:              wantsTopology("[TOPOLOGY]"),
 		ValidArgsFunction: completeTopology,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return runMaelstrom(cmd.Context(), c, o, args)
@@ -72,7 +74,7 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 	if cfg.Protocol, err = o.parseProtocol(); err != nil {
 		return err
 	}
-	if len(args) == 0 {
+	if args = scenario.JoinTopologyName(args); len(args) == 0 {
 		args = []string{maelstromTopology}
 	}
 	if args[0] != givenTopology {

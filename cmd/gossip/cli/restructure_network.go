@@ -24,7 +24,7 @@ place that has its name, and the other nodes get the remaining places and names 
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip restructure-network circular\n  gossip restructure-network random 4 --seed 7",
-		Args:    wantsTopology,
+		Args:    wantsTopology("a topology: " + text.Or(kindNames())),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			spec, err := layout.spec(args)
 			if err != nil {

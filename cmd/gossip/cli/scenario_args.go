@@ -40,7 +40,7 @@ func (a *scenarioArgs) readSettings(ctx context.Context) error {
 	if err := a.readFile(ctx); err != nil {
 		return err
 	}
-	return a.ReplaceRumorModes()
+	return a.ExpandTextbookNames()
 }
 
 // readFile takes the settings that the command line lacks from the scenario file, if there is one.

@@ -30,8 +30,8 @@ random-regular 3 by default; gossip help topologies lists the others. To compare
 The simulator runs the same protocol code as real nodes, in virtual time. gossip help simulate-metrics defines the
 metrics.
 
-The default topology is full with
---synchronous, and if a number of nodes is odd or less than 4, which random 3 does not allow. If a protocol
+With --synchronous, the default topology is the complete graph (full). The same holds if a number of nodes is odd or
+less than 4, which random-regular 3 does not allow. If a protocol
 is designed for more peers, the default has that many.
 
 --preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.

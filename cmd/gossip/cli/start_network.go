@@ -44,11 +44,11 @@ func newStartNetworkCommand(c *cli) *cobra.Command {
 		Short:      "Start a network",
 		SuggestFor: []string{"up", "create"},
 		Long: `
-Start a network in which each node is a separate process. TOPOLOGY and PARAM choose the graph; gossip help
-topologies has more kinds:
+Start a network in which each node is a separate process. TOPOLOGY and PARAM choose the graph, by default
+random-regular 3. These are the main kinds; gossip help topologies has all:
 
   circular                 a ring
-  random-regular [DEGREE]  every node has DEGREE random peers (the default, 3)
+  random-regular [DEGREE]  every node has DEGREE random peers
   power-law [EDGES]        a few hubs, and many nodes with few peers
   turan [PARTITIONS]       every node is linked to all outside its partition
   file PATH                your own graph

@@ -87,8 +87,9 @@ func kindNames() []string {
 	return names
 }
 
-// wantsTopology checks the number of arguments of a command that has no default topology.
-func wantsTopology(cmd *cobra.Command, args []string) error {
-	check := wants("a topology: "+text.Or(kindNames()), "[the parameter of the topology]")
-	return check(cmd, scenario.JoinTopologyName(args))
+// wantsTopology is wants for the arguments TOPOLOGY [PARAM], of which the first may have two words.
+func wantsTopology(first string) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		return wants(first, "[the parameter of the topology]")(cmd, scenario.JoinTopologyName(args))
+	}
 }

@@ -36,9 +36,9 @@ func ParseProtocol(name string) (gossip.ProtocolInfo, error) {
 	if err == nil {
 		return info, nil
 	}
-	if mode, ok := RumorMode(name); ok {
-		return info, problem.Usagef("%s is a mode of protocol %s", name, Rumor).
-			WithHint(fmt.Sprintf("use --protocol %s --param mode=%s; see gossip describe-protocol %[1]s", Rumor, mode))
+	if mode, ok := rumorMode(name); ok {
+		return info, problem.Usagef("%s is a mode of protocol rumor", name).
+			WithHint("use --protocol rumor --param mode=" + mode + "; see gossip describe-protocol rumor")
 	}
 	if near := text.Nearest(name, protocolNames()); len(near) > 0 {
 		return info, problem.Usagef("%v", err).WithHint("did you mean " + text.Or(near) + "?")

@@ -119,25 +119,19 @@ func (s *Scenario) completeProtocol() {
 	}
 }
 
-// ReplaceRumorModes turns --protocol push,pull into --protocol rumor --param mode=push,pull, with a note. Beside
-// other protocols, which may have a mode of their own, the catalog refuses these names with a hint.
-func (s *Scenario) ReplaceRumorModes() error {
+// ExpandTextbookNames replaces a --protocol such as push,pull with the settings that it stands for, and adds a note.
+func (s *Scenario) ExpandTextbookNames() error {
 	f := s.Flag("protocol")
-	modes := f.Text
-	for name := range strings.SplitSeq(modes, ",") {
-		if _, ok := catalog.RumorMode(name); !ok || s.Params.Has("mode") || !s.Supports("protocol") {
-			return nil
-		}
+	e, ok := catalog.ExpandTextbookNames(f.Text, s.Params.Has)
+	if !ok || !s.Supports("protocol") {
+		return nil
 	}
-	if !f.IsList() && strings.Contains(modes, ",") {
-		return problem.Usagef("--protocol %s: %v", modes, s.Command.OneValueError())
+	if !f.IsList() && strings.Contains(f.Text, ",") {
+		return problem.Usagef("--protocol %s: %v", f.Text, s.Command.OneValueError())
 	}
-	note := fmt.Sprintf("using --protocol %s --param mode=%s", catalog.Rumor, modes)
-	if !s.Params.Has("stop") {
-		note += "; add --param stop=never for the textbook protocol, in which no node stops"
-	}
-	f.Text, s.InputNotes = "", append(s.InputNotes, note)
-	return cmp.Or(f.Set(catalog.Rumor), s.FlagSet.Set("param", "mode="+modes))
+	s.InputNotes = append(s.InputNotes, e.Note)
+	f.Text = "" // Set adds to a list
+	return cmp.Or(f.Set(e.Protocol), s.FlagSet.Set("param", e.Param))
 }
 
 func (s *Scenario) protocolAxis() (Axis, error) {
