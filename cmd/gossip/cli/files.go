@@ -65,3 +65,19 @@ func saveFile(path string, write func(io.Writer) error) error {
 	}
 	return os.Rename(file.Name(), path)
 }
+
+// sameFile reports whether writing to one path replaces the file at the other. Terminals, pipes and /dev/null
+// can be used twice: nothing is lost in them.
+func sameFile(a, b string) bool {
+	infoA, errA := os.Stat(a)
+	infoB, errB := os.Stat(b)
+	switch {
+	case errA == nil && errB == nil:
+		return infoA.Mode().IsRegular() && os.SameFile(infoA, infoB)
+	case errA == nil || errB == nil || filepath.Base(a) != filepath.Base(b):
+		return false
+	}
+	dirA, errA := os.Stat(filepath.Dir(a))
+	dirB, errB := os.Stat(filepath.Dir(b))
+	return errA == nil && errB == nil && os.SameFile(dirA, dirB)
+}

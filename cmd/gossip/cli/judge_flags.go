@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"strconv"
 	"strings"
 	"time"
@@ -182,20 +181,8 @@ func (o *judgeOptions) checkOutputs() error {
 		return problem.Usagef("--trace cannot write to standard output (-)").
 			WithHint("the report goes to standard output; give a file name for the trace")
 	}
-	for _, input := range append(o.inputFiles(), o.Program...) {
-		if _, err := os.Stat(input); err == nil && sameFile(o.trace, input) {
-			return problem.Usagef("--trace would overwrite %s",
-				input).WithHint("choose a different file for --trace")
-		}
+	if err := o.network.checkOverwrite("--trace", o.trace, o.Program...); err != nil {
+		return err
 	}
 	return checkWritable("the trace", o.trace)
-}
-
-// inputFiles returns the files of the scenario, the topology and the latencies.
-func (o *judgeOptions) inputFiles() []string {
-	files := []string{o.Spec.Path, o.network.file}
-	for _, input := range o.network.InputFiles() {
-		files = append(files, input.Path)
-	}
-	return files
 }

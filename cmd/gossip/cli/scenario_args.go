@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"os"
 	"slices"
 	"strings"
 
@@ -86,6 +87,20 @@ func (a *networkArgs) read(ctx context.Context, args []string, hosts int) (err e
 	}
 	a.graph, err = a.setup.Draw(a.chooseSeed(a.setup.Topology.Kind))
 	return err
+}
+
+// checkOverwrite refuses the output file of a flag if it is an input of the network, or one of some other inputs.
+func (a *networkArgs) checkOverwrite(flag, output string, others ...string) error {
+	inputs := append([]string{a.setup.Topology.Path, a.file}, others...)
+	for _, input := range a.InputFiles() {
+		inputs = append(inputs, input.Path)
+	}
+	for _, input := range inputs {
+		if _, err := os.Stat(input); err == nil && sameFile(output, input) {
+			return problem.Usagef("%s would overwrite %s", flag, input).WithHint("choose a different file for " + flag)
+		}
+	}
+	return nil
 }
 
 // printNotes says how the settings were understood.

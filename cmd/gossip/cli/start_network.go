@@ -153,6 +153,9 @@ func (o *startNetworkOptions) parse(ctx context.Context, c *cli, args []string) 
 	if err := o.network.read(ctx, args, o.Hosts()); err != nil {
 		return file, err
 	}
+	if err := o.network.checkOverwrite("--plot", file.path); err != nil {
+		return file, err
+	}
 	o.passSettings()
 	if o.Topics, err = chooseSubscribers(o.subscribe, o.Graph, o.Spec.Seed); err != nil {
 		return file, err
