@@ -82,10 +82,13 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(
 		isThis := func(f record.Fault) bool { return f.Run == run && f.Number == c.Number }
 		hasBegun := slices.ContainsFunc(line[:i], func(b fault.Change) bool { return b.Number == c.Number })
 		var begin []record.Fault
-		if !hasBegun || c.Kind == fault.Down { // each occurrence of a churn is a new crash
-			begin = []record.Fault{{Name: c.Kind.Fault(), Text: c.String(), Change: c, Run: run}}
+		if !hasBegun || c.Kind.End() != 0 { // each occurrence begins anew
+			begin = []record.Fault{{Name: c.Fault(), Text: c.String(), Change: c, Run: run}}
 		}
 		err = change(ctx, isThis, begin...)
+		if err == nil && !hasBegun && (c.IsOnUDP || c.Delay > 0) && n.ignoresRecentConditions(ctx) {
+			return oldNodesError(begin[0].Quoted())
+		}
 		if c.At == 0 {
 			start = time.Now()
 		}
@@ -183,7 +186,11 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(record.Fault) bo
 			return errors.Join(nothingChanged(ctx, err), n.finish(ctx)) // the old faults are in force again
 		}
 		changed = list
-		notCrashed := n.signal(crashed, unix.SIGKILL)
+		ending := unix.SIGKILL
+		if slices.ContainsFunc(begin, func(f record.Fault) bool { return f.IsOrderly }) {
+			ending = unix.SIGTERM
+		}
+		notCrashed := n.signal(crashed, ending)
 		_, missed := n.inform(ctx, n.notInformed())
 		return cmp.Or(notCrashed, n.signal(paused, unix.SIGSTOP), missed)
 	})

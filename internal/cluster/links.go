@@ -24,19 +24,22 @@ func (n *Network) SetLinks(ctx context.Context, links link.Settings, names ...st
 	if _, err := n.changeFaults(ctx, isNamed, before...); err != nil {
 		return nil, err
 	}
-	return nil, problem.Usagef("--%s needs newer nodes than this network has; nothing was changed", begin[i].Name).
+	return nil, oldNodesError("--" + begin[i].Name)
+}
+
+func oldNodesError(what string) error {
+	return problem.Usagef("%s needs newer nodes than this network has; nothing was changed", what).
 		WithHint("stop the network, and start it again with this version of gossip")
 }
 
 // ignoresRecentConditions reports whether a node runs an earlier release, which shows in the links of its status.
 func (n *Network) ignoresRecentConditions(ctx context.Context) bool {
 	infos, _ := n.snapshots(context.WithoutCancel(ctx), n.record.IDs()) // only ctx could fail it
-	wanted := link.NewModel(n.record.Links(), nil)
-	isIgnored := func(p wire.PeerStatus) bool {
-		_, isRecorded := n.record.Position(p.ID)
-		return isRecorded && p.RecentConditions != wanted.Wire(0, 1).RecentConditions
-	}
+	wanted := n.record.LinkModel()
 	return slices.ContainsFunc(infos, func(info NodeInfo) bool {
-		return slices.ContainsFunc(info.Status.Peers, isIgnored)
+		return slices.ContainsFunc(info.Status.Peers, func(p wire.PeerStatus) bool {
+			_, isRecorded := n.record.Position(p.ID)
+			return isRecorded && p.RecentConditions != wanted.Wire(info.ID-1, p.ID-1).RecentConditions
+		})
 	})
 }

@@ -113,15 +113,8 @@ func (c *Config) validateValue(w *workload) error {
 	return nil
 }
 
-// faultEnds has the change that ends each fault which the judge heals. Crashed nodes stay down.
-func faultEnds() map[fault.ChangeKind]fault.ChangeKind {
-	return map[fault.ChangeKind]fault.ChangeKind{
-		fault.Split: fault.SplitEnd, fault.Cut: fault.CutEnd, fault.Slow: fault.SlowEnd, fault.Pause: fault.Resume,
-	}
-}
-
 // timeline returns the changes of the faults, and the time at which the network heals: the end of the workload,
-// or the last change if that is later. Faults without an end get one then.
+// or the last change if that is later. Faults without an end get one then, but crashed nodes stay down.
 func (c *Config) timeline() (line fault.Timeline, healAt time.Duration, err error) {
 	if i := slices.IndexFunc(c.Faults, fault.Fault.IsByzantine); i >= 0 {
 		return nil, 0, problem.Usagef("fault %q: judge cannot make your program Byzantine, because it does not "+
@@ -143,9 +136,9 @@ func (c *Config) timeline() (line fault.Timeline, healAt time.Duration, err erro
 	}
 	for _, begin := range slices.Clone(line) {
 		end := begin
-		end.At, end.Kind = healAt, faultEnds()[begin.Kind]
+		end.At, end.Kind = healAt, begin.Kind.End()
 		isEnd := func(c fault.Change) bool { return c.Number == end.Number && c.Kind == end.Kind }
-		if end.Kind == 0 || slices.ContainsFunc(line, isEnd) {
+		if end.Kind == 0 || begin.Kind == fault.Down || slices.ContainsFunc(line, isEnd) {
 			continue
 		}
 		if begin.At == healAt {

@@ -15,8 +15,10 @@ func (h *host) warnOfIneffectiveFaults(r *Result) {
 	if h.cfg.Network.LongestLatency() > 0 {
 		return
 	}
+	isNamed := make(map[int]bool) // a fault may repeat
 	for _, c := range h.timeline {
-		if c.Kind == fault.Slow || c.Kind == fault.Reset && h.network.dropped == 0 {
+		if c.Kind == fault.Slow && !isNamed[c.Number] || c.Kind == fault.Reset && h.network.dropped == 0 {
+			isNamed[c.Number] = true
 			r.Warn("fault %q had no effect, because messages take no time; add --latency",
 				h.network.faultTexts[c.Number])
 		}

@@ -3,6 +3,7 @@ package judge
 import (
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/link"
 )
 
 // applyChange makes the next change of the timeline.
@@ -13,6 +14,8 @@ func (h *host) applyChange(c fault.Change) {
 	for _, id := range c.Nodes {
 		switch n := h.nodes[id-1]; {
 		case h.err != nil:
+		case c.Kind == fault.Down && c.IsOrderly && !n.isPaused():
+			h.shutDown(n, words)
 		case c.Kind == fault.Down:
 			h.crash(n, words)
 		case c.Kind == fault.Up:
@@ -39,8 +42,11 @@ func (h *host) dropCause(p *packet) string {
 				return n.resetBy
 			}
 		}
-		if h.network.random.Float64() < c.Loss {
-			return "loss " + new(flags.Fraction(c.Loss)).String()
+		switch draw, loss := h.network.random.Float64(), h.cfg.Network.Loss; {
+		case draw < loss:
+			return "loss " + new(flags.Fraction(loss)).String()
+		case draw < link.Either(c.Loss, c.DatagramLoss): // all messages are datagrams here
+			return h.network.faultTexts[c.Cause]
 		}
 	}
 	if p.to.instance == nil {

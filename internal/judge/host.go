@@ -37,6 +37,7 @@ type host struct {
 	isOver  bool          // events and messages are ignored
 
 	nodes   []*node
+	leaving []*instance // all that were shut down
 	setup   setup
 	clients clients
 	network network
@@ -216,6 +217,9 @@ func (h *host) stop() {
 		if n.instance != nil {
 			n.instance.kill()
 		}
+	}
+	for _, in := range h.leaving {
+		in.kill()
 	}
 	h.tasks.Wait()
 }

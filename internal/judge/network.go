@@ -148,8 +148,8 @@ func (h *host) drawLatency(p *packet) time.Duration {
 		return time.Duration(net.direct.Draw(net.random.Uint64()))
 	}
 	measured, sampler := net.model.Delay(p.from.id-1, p.to.id-1)
-	factor := net.conditions(p).Factor
-	return time.Duration(factor * float64(measured+time.Duration(sampler.Draw(net.random.Uint64()))))
+	c := net.conditions(p)
+	return c.Lag + time.Duration(c.Factor*float64(measured+time.Duration(sampler.Draw(net.random.Uint64()))))
 }
 
 // arrive passes a packet to its receiver, unless a fault drops it.

@@ -32,6 +32,7 @@ type instance struct {
 	isInitialized bool      // it has answered init
 	isReady       bool      // it has answered topology too, if the workload sends one
 	isOpen        bool      // packets from nodes reach it
+	isLeaving     bool      // see shutDown
 	held          []*packet // they arrived while it was paused or not open
 
 	lines      int             // how many it has written
@@ -114,13 +115,32 @@ func (h *host) continueSetup(in *instance) {
 
 // crash ends the process of a node. What waits for it is lost.
 func (h *host) crash(n *node, fault string) {
-	in := n.instance
-	n.instance, n.downBy, n.pausedBy = nil, fault, nil
-	in.kill()
-	h.history.Crashes = append(h.history.Crashes, history.Crash{Node: n.id, At: h.elapsed(), Fault: fault})
-	for _, p := range slices.Concat(in.held, h.takeUploads(n)) {
+	n.instance.kill()
+	h.takeDown(n, fault)
+	for _, p := range h.takeUploads(n) {
 		h.drop(p, fault)
 	}
+}
+
+// shutDown closes the input of a node's process, and kills it after exitGrace. Until then, its messages to nodes
+// and services are delivered.
+func (h *host) shutDown(n *node, fault string) {
+	in := n.instance
+	in.isLeaving, h.leaving = true, append(h.leaving, in)
+	in.process.CloseInput()
+	h.events.add(h.now+exitGrace, in.kill)
+	h.takeDown(n, fault)
+}
+
+// takeDown detaches a node from its process.
+func (h *host) takeDown(n *node, fault string) {
+	in := n.instance
+	n.instance, n.downBy, n.pausedBy = nil, fault, nil
+	h.history.Crashes = append(h.history.Crashes, history.Crash{Node: n.id, At: h.elapsed(), Fault: fault})
+	for _, p := range in.held {
+		h.drop(p, fault)
+	}
+	in.held = nil
 	for _, c := range []*client{n.client, n.prober} {
 		if r := c.waiting; r != nil {
 			r.isDisturbed = true

@@ -137,9 +137,11 @@ func (h *host) pass(in *instance, messages []message) {
 		return
 	}
 	h.do(func() {
-		for i := 0; i < len(messages) && in.node.instance == in && h.err == nil; i++ {
-			h.tick()
-			h.receive(in, &messages[i])
+		for i := 0; i < len(messages) && h.err == nil; i++ {
+			if m := &messages[i]; in.node.instance == in || in.isLeaving && m.mistake == nil && m.dest.kind != clientAddress {
+				h.tick()
+				h.receive(in, m)
+			}
 		}
 	})
 }

@@ -73,16 +73,14 @@ func (r *Result) addSettings(table *text.Table, p text.Page) {
 
 // drawnNodes returns a fault with the nodes that it hit, or "" if it hit several sets in turn.
 func (r *Result) drawnNodes(number int) (words string) {
-	changes := 0
 	for _, c := range r.timeline {
-		if c.Number == number {
-			if changes++; changes == 1 {
-				words = c.String()
-			}
+		switch {
+		case c.Number != number:
+		case words == "":
+			words = c.String()
+		case c.Kind.End() != 0 && c.String() != words:
+			return ""
 		}
-	}
-	if changes > 2 {
-		return ""
 	}
 	return words
 }

@@ -50,17 +50,18 @@ func (h *host) addWarnings(r *Result) {
 // warnOfLateFaults keeps a shortened run from passing a program without testing it. A late crash still tests
 // whether the node catches up, and so does a fault that follows an earlier one without a gap.
 func (h *host) warnOfLateFaults(r *Result) {
-	var activeUntil time.Duration // by the faults that were in time
-	for _, c := range h.timeline {
-		isEnd := func(end fault.Change) bool { return end.Number == c.Number && end.Kind == faultEnds()[c.Kind] }
+	var activeUntil time.Duration  // by the faults that were in time
+	hasBegun := make(map[int]bool) // by the number of the fault; only its first occurrence can be late
+	for _, c := range h.timeline.Spans(h.healAt) {
 		switch {
-		case faultEnds()[c.Kind] == 0 && c.Kind != fault.Reset:
-		case c.At >= h.cfg.Duration && c.At > activeUntil:
+		case c.Kind == fault.Down:
+		case c.At >= h.cfg.Duration && c.At > activeUntil && !hasBegun[c.Number]:
 			r.Warn("fault %q began after the workload, which ended at %v; raise --duration to test it",
 				h.network.faultTexts[c.Number], h.cfg.Duration)
 		case c.Kind != fault.Reset:
-			activeUntil = max(activeUntil, h.timeline[slices.IndexFunc(h.timeline, isEnd)].At)
+			activeUntil = max(activeUntil, c.Until)
 		}
+		hasBegun[c.Number] = true
 	}
 }
 

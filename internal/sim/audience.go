@@ -15,6 +15,7 @@ type audience struct {
 	atEnd      []gossip.Conduct // by node, after the last change; nil if all are honest
 	subscribes []bool           // by node; nil if all do
 	isPartial  bool             // one of these lists is not nil
+	among      []bool           // by node, see Config.Among; nil if all are
 	topics     []string         // of a subscriber
 
 	size       int // nodes that count for messages
@@ -32,6 +33,9 @@ func (a *audience) prepare(cfg Config) {
 	}
 	if cfg.Topic != "" {
 		a.topics = []string{cfg.Topic}
+	}
+	if cfg.Among != nil {
+		a.among = membersOf(cfg.Among, n)
 	}
 	if cfg.Subscribers != nil {
 		a.subscribes = membersOf(cfg.Subscribers, n)
@@ -103,7 +107,7 @@ func (a *audience) isHonest(i uint32) bool { return a.byzantine == nil || !a.byz
 
 func (a *audience) isSubscriber(i uint32) bool { return a.subscribes == nil || a.subscribes[i] }
 
-// counts reports whether the metrics of messages count a node.
+// counts reports whether the messages are meant for a node. A run ends when they have reached these nodes.
 func (a *audience) counts(i uint32) bool { return !a.isPartial || a.isHonest(i) && a.isSubscriber(i) }
 
 // isSource reports whether others can get a message from a node that holds it, once all faults have begun.

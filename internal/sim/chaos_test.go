@@ -67,7 +67,7 @@ func randomFaults(rng *rand.Rand, n int) fault.Timeline {
 			begin.Others, end.Others = some(), nil
 			end.Others = begin.Others
 		case 3:
-			begin.Kind, end.Kind, begin.Factor = fault.Slow, fault.SlowEnd, float64(1+rng.IntN(20))
+			begin.Kind, end.Kind, begin.Factor = fault.Slow, fault.RuleEnd, float64(1+rng.IntN(20))
 		case 4:
 			begin.Kind, end.Kind = fault.Reset, fault.Reset
 		case 5:

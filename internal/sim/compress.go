@@ -132,6 +132,9 @@ func (b *batches) compress(batch []*batchedPacket, plain int) {
 		p.size = 0
 	}
 	first.size = frame
+	if !b.sim.audience.isAmong(first.from) {
+		return
+	}
 	t, savedOfControl := &b.sim.tally, control-wire.PartOfFrame(frame, control, plain)
 	savedOfWarmup := uncounted - wire.PartOfFrame(frame, uncounted, plain)
 	saved = max(saved-savedOfWarmup, savedOfControl) // both parts are rounded

@@ -31,6 +31,13 @@ type Config struct {
 
 	Topic       string // of all messages; "" is none
 	Subscribers []int  // the IDs of the nodes that subscribe to Topic, ascending; nil means all
+	// Among limits the metrics to these nodes, ascending; nil means all. It does not change the run.
+	Among []int
+	// Affected are the nodes that the faults name, ascending. The others count as healthy.
+	Affected []int
+	// EndsAtHealthyAlarm ends the run soon after the first false alarm about a healthy node.
+	EndsAtHealthyAlarm bool
+
 	// CountChanged measures changed texts even if no fault changes one, as at the first point of a sweep.
 	CountChanged bool
 	// CountLiars is the same for the metrics of liars.
@@ -74,6 +81,7 @@ type Config struct {
 	Evictions []Eviction // in any order
 
 	Curve       bool     // fill in Result.Curve
+	Timeline    bool     // fill in Result.Timeline
 	ThroughWire bool     // pass packets through the line protocol, for tests
 	Observer    Observer // may be nil
 }

@@ -2,24 +2,42 @@ package sim
 
 import (
 	"maps"
+	"slices"
 	"time"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/model/fault"
 )
 
 // Detection measures how soon nodes notice crashes, and how often they err. Tell it what happens in the order
 // of time. The zero value is ready.
 type Detection struct {
-	skipsAlarms bool // SetAlarms will not be called
+	skipsAlarms     bool      // SetAlarms will not be called
+	among, affected []int     // see Config
+	listings        *listings // nil without Config.Timeline
 
 	crashedAt map[int]time.Duration // of the nodes that are down, by id
 	noticed   map[int]*detectionTimes
 	all       []*detectionTimes
 	wrong     [gossip.Left + 1]int // by state
 
-	alarms     map[int]*alarm // the latest of each live node, by id
-	alarmCount int
+	alarms map[int]*alarm // the latest of each live node, by id
+	flaps  map[int]int    // the number of alarms, by id
+}
+
+// NewDetection returns the detection for a run with a membership.
+func NewDetection(cfg Config) Detection {
+	d := Detection{skipsAlarms: !cfg.Protocol.Membership().FullView, among: cfg.Among, affected: cfg.Affected}
+	if cfg.Timeline {
+		d.listings = newListings(cfg.Affected)
+	}
+	return d
+}
+
+// Flap counts the false alarms about one member.
+type Flap struct {
+	Node       int  `json:"node"`
+	IsAffected bool `json:"affected"` // see Config.Affected
+	Count      int  `json:"count"`
 }
 
 // alarm is the time in which nodes list a live node as dead.
@@ -45,6 +63,7 @@ func (d *Detection) Crashed(at time.Duration, id int) {
 		d.crashedAt, d.noticed = make(map[int]time.Duration), make(map[int]*detectionTimes)
 	}
 	d.crashedAt[id], d.noticed[id] = at, nil
+	d.listings.withdrawAll(at, id)
 	delete(d.alarms, id)
 	for _, a := range d.alarms {
 		a.withdraw(id, at)
@@ -63,9 +82,22 @@ func (d *Detection) Restarted(at time.Duration, id int) {
 // endWarmup forgets what has happened so far, except for the alarms that go on. Nodes that have declared each
 // other dead in the warm-up must not count as a network without false alarms.
 func (d *Detection) endWarmup() {
-	open := d.alarms
-	maps.DeleteFunc(open, func(_ int, a *alarm) bool { return a.accusers.len == 0 })
-	*d = Detection{skipsAlarms: d.skipsAlarms, alarms: open, alarmCount: len(open)}
+	maps.DeleteFunc(d.alarms, func(_ int, a *alarm) bool { return a.accusers.len == 0 })
+	clear(d.wrong[:])
+	clear(d.flaps)
+	for id := range d.alarms {
+		d.flaps[id] = 1
+	}
+	d.listings.endWarmup()
+}
+
+func (d *Detection) hasHealthyAlarm() bool {
+	for id := range d.flaps {
+		if !isListed(d.affected, id) {
+			return true
+		}
+	}
+	return false
 }
 
 func (d *Detection) setAlarm(id int, a *alarm) {
@@ -73,7 +105,7 @@ func (d *Detection) setAlarm(id int, a *alarm) {
 		return
 	}
 	if d.alarms == nil {
-		d.alarms = make(map[int]*alarm)
+		d.alarms, d.flaps = make(map[int]*alarm), make(map[int]int)
 	}
 	d.alarms[id] = a
 }
@@ -88,6 +120,10 @@ type Opinion struct {
 
 // Noticed notes an opinion.
 func (d *Detection) Noticed(o Opinion) {
+	if d.among != nil && !isListed(d.among, o.Member) {
+		return
+	}
+	d.listings.note(o)
 	if crashedAt, isDown := d.crashedAt[o.Member]; !isDown {
 		d.noticedLive(o)
 	} else if o.State != gossip.Alive {
@@ -104,13 +140,11 @@ func (d *Detection) noticedLive(o Opinion) {
 		a.withdraw(o.Node, o.At)
 	case a != nil && (a.accusers.len > 0 || o.At-a.endedAt < alarmGap):
 		a.accusers.add(o.Node)
-	case !o.IsTold:
-		d.alarmCount++
-		if !d.skipsAlarms {
-			a = new(alarm)
-			a.accusers.add(o.Node)
-			d.setAlarm(o.Member, a)
-		}
+	case !o.IsTold && !d.skipsAlarms:
+		a = new(alarm)
+		a.accusers.add(o.Node)
+		d.setAlarm(o.Member, a)
+		d.flaps[o.Member]++
 	}
 }
 
@@ -152,7 +186,7 @@ func (d *Detection) SetMetrics(r *Result, inUnits func(ns float64) float64) {
 	r.Set("false_positives", float64(d.wrong[gossip.Dead]))
 }
 
-// SetRate sets the rate of false positives. nodeTime is a result of NodeTime.
+// SetRate sets the rate of false positives. nodeTime is a result of Config.NodeTime.
 func (d *Detection) SetRate(r *Result, nodeTime float64) {
 	hours := nodeTime / float64(time.Hour)
 	r.Set("false_positive_rate", float64(d.wrong[gossip.Dead])/hours)
@@ -162,20 +196,11 @@ func (d *Detection) SetRate(r *Result, nodeTime float64) {
 // SetAlarms sets the number and the rate of false alarms. It needs a membership with a full view, because a
 // node with a partial one forgets a member instead of taking back that it is dead.
 func (d *Detection) SetAlarms(r *Result, nodeTime float64) {
-	r.Set("false_alarms", float64(d.alarmCount))
-	r.Set("false_alarm_rate", float64(d.alarmCount)/(nodeTime/float64(time.Hour)))
-}
-
-// NodeTime returns the sum of the times for which n nodes have been live until the end, in ns.
-func NodeTime(n int, applied fault.Timeline, end time.Duration) float64 {
-	lived := float64(n) * float64(end)
-	for _, c := range applied {
-		switch rest := float64(float64(len(c.Nodes)) * float64(end-c.At)); c.Kind {
-		case fault.Down:
-			lived -= rest
-		case fault.Up:
-			lived += rest
-		}
+	count := 0
+	for _, id := range slices.Sorted(maps.Keys(d.flaps)) {
+		count += d.flaps[id]
+		r.Flaps = append(r.Flaps, Flap{id, isListed(d.affected, id), d.flaps[id]})
 	}
-	return lived
+	r.Set("false_alarms", float64(count))
+	r.Set("false_alarm_rate", float64(count)/(nodeTime/float64(time.Hour)))
 }

@@ -19,6 +19,7 @@ type faults struct {
 	dead          []bool       // by node; nil in a run without faults
 	startedAt     []uint32     // by node: breakCount when it was last restarted
 	waiting       []func()     // the events that paused nodes get when they resume, in order
+	leaving       *shutdown    // nil unless nodes are shutting down
 	living        int
 	standingLinks bool // nodes keep their links open, and learn when these go up or down
 }
@@ -155,6 +156,14 @@ func (f *faults) apply(c *fault.Change) {
 }
 
 func (f *faults) crash(c *fault.Change) {
+	if f.sim.members.on {
+		for _, id := range c.Nodes {
+			f.sim.members.detection.Crashed(time.Duration(f.sim.now), id)
+		}
+	}
+	if c.IsOrderly {
+		f.sim.shutDown(c.Nodes)
+	}
 	for _, id := range c.Nodes {
 		i := uint32(id - 1)
 		f.sim.observe(Crashed, i, 0, nil)
@@ -162,9 +171,6 @@ func (f *faults) crash(c *fault.Change) {
 		f.sim.active.note(i, false)
 		f.living--
 		f.sim.audience.addLiving(i, -1)
-		if f.sim.members.on {
-			f.sim.members.detection.Crashed(time.Duration(f.sim.now), id)
-		}
 	}
 	b := f.breakLinks(c)
 	links := f.upLinks(b)

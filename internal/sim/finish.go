@@ -66,7 +66,7 @@ func (s *simulation) inUnits(ns float64) float64 { return ns / float64(s.timeUni
 func (s *simulation) setSpreadMetrics(r *Result) {
 	numbers, accepted := s.numberMeasuredMessages()
 	r.Set("accepted", float64(accepted))
-	living := s.audience.living
+	size, living := s.measuredAudience()
 	if accepted == 0 || living == 0 {
 		return
 	}
@@ -75,7 +75,7 @@ func (s *simulation) setSpreadMetrics(r *Result) {
 	for name, value := range measured.Metrics(s.timeUnit()) {
 		r.Set(name, value)
 	}
-	r.Set("traffic", spread.Traffic(s.tally.payload.packets-s.tally.sentByOthers, accepted, s.audience.size))
+	r.Set("traffic", spread.Traffic(s.tally.payload.packets-s.tally.sentByOthers, accepted, size))
 	if s.tally.countsChanged {
 		s.setChangedMetrics(r, numbers)
 	}
@@ -113,7 +113,7 @@ func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays 
 	for k, d := range t.log {
 		index := t.messageOf(k)
 		switch {
-		case numbers[index] == notMeasured, !s.audience.counts(d.node):
+		case numbers[index] == notMeasured, !s.audience.measures(d.node):
 		case t.stillHeld(k, d):
 			delay := d.at - t.messages[index].at
 			measured.AddDelivery(numbers[index], int(d.hop), time.Duration(delay))
@@ -142,15 +142,21 @@ func (s *simulation) setChangedMetrics(r *Result, numbers []int) {
 	t := &s.tally
 	var counts ChangedTexts
 	for k, d := range t.log {
-		if t.logChanged[k] && numbers[t.messageOf(k)] != notMeasured && s.audience.counts(d.node) &&
+		if t.logChanged[k] && numbers[t.messageOf(k)] != notMeasured && s.audience.measures(d.node) &&
 			t.stillHeld(k, d) {
 			counts.Delivered++
 		}
 	}
-	for i, x := range t.messages {
-		if numbers[i] != notMeasured {
-			counts.Deliveries += x.holders
-			counts.Held += x.changed
+	for i := range uint32(s.n) {
+		if s.faults.down(i) || !s.audience.measures(i) {
+			continue
+		}
+		for _, held := range s.nodes[i].Store().From(0) {
+			if numbers[t.indexOf(held.Message)] != notMeasured {
+				if counts.Deliveries++; t.isChanged(held.Message) {
+					counts.Held++
+				}
+			}
 		}
 	}
 	counts.SetMetrics(r)

@@ -17,7 +17,8 @@ type links struct {
 	seed     uint64
 	size     int             // bytes of the packet that is being sent
 	isSent   bool            // an uplink has sent these bytes, within the bandwidth
-	datagram bool            // that packet keeps no order
+	datagram bool            // that packet is a datagram of a membership
+	stream   stream          // of that packet
 	priority gossip.Priority // of that packet, if it goes into an uplink
 
 	// The times of a link are stored at its index in the adjacency list. Complete graphs have no such list:
@@ -25,6 +26,7 @@ type links struct {
 	first       []int
 	adj         []int32
 	matrixSize  int       // number of nodes; 0 if there is no matrix
+	retransmits bool      // the run has a membership, and time for TCP to repeat its packets
 	keepOrder   bool      // packets must not overtake each other
 	lastArrival linkTimes // of the last packet
 	busyUntil   linkTimes // when all packets so far are sent; only with a bandwidth
@@ -83,9 +85,10 @@ func (l *links) prepare(s *simulation) {
 		Model: link.NewModel(cfg.Network, cfg.Zones), random: s.networkRandom, seed: cfg.Seed,
 		first: first, adj: adj,
 		lastArrival: l.lastArrival, busyUntil: l.busyUntil, lastBatch: l.lastBatch,
-		lingers: cfg.Protocol.Linger() > 0,
+		lingers: cfg.Protocol.Linger() > 0, retransmits: s.members.on && !cfg.Rounds.Synchronous,
 	}
-	l.keepOrder = !l.Datagrams && !cfg.Rounds.Synchronous && (l.CanReorder() || len(cfg.Faults) > 0)
+	l.keepOrder = !l.Datagrams && !cfg.Rounds.Synchronous &&
+		(l.CanReorder() || len(cfg.Faults) > 0 || l.retransmits && l.LosesPackets())
 	directions := len(adj)
 	if first == nil {
 		directions = -1
@@ -126,7 +129,7 @@ func (l *links) draw(probability float64) bool {
 
 // setPacket notes what the delay of the next packet depends on.
 func (l *links) setPacket(p *gossip.Packet, size int, hasMembership bool) {
-	l.size, l.isSent, l.datagram = size, false, hasMembership && p.Datagram()
+	l.size, l.isSent, l.datagram, l.stream = size, false, hasMembership && p.Datagram(), stream{}
 }
 
 // arrivalTime returns when a packet arrives that is sent now.
@@ -140,13 +143,15 @@ func (l *links) arrivalTime(from, to uint32, now int64) int64 {
 	}
 	delay := l.latency(from, to)
 	if l.HasRules() {
-		delay = timesThousandths(delay, int64(float64(l.Conditions(int(from), int(to)).Factor*1000)+0.5))
+		c := l.Conditions(int(from), int(to))
+		delay = slowed(delay, c) + int64(c.Lag)
 	}
+	delay += l.stream.delay
 	if delay > int64(1<<62)-now {
 		delay = int64(1<<62) - now // later than any run ends
 	}
 	arrives := now + delay
-	if l.keepOrder && !l.datagram { // after the packet before it
+	if l.keepOrder && !l.datagram && !l.stream.isOwn { // after the packet before it
 		arrives = max(arrives, l.lastArrival.get(direction))
 		l.lastArrival.set(direction, arrives, sentNow)
 	}
@@ -158,6 +163,11 @@ func (l *links) useBandwidth(from, to uint32, now int64) {
 	if l.Bandwidth > 0 {
 		l.sentAt(l.directionIndex(from, to), now)
 	}
+}
+
+// slowed applies the factor of some conditions to a time.
+func slowed(ns int64, c *link.Conditions) int64 {
+	return timesThousandths(ns, int64(float64(c.Factor*1000)+0.5))
 }
 
 // timesThousandths returns ns * thousandths / 1000, or a very large number if that overflows.

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"math"
 	"slices"
 	"time"
 
@@ -16,7 +17,8 @@ type members struct {
 	detection Detection
 	nextCheck int64 // of whether the run is over, ns
 
-	declaredGone idSet // the members that any node has ever declared dead or left
+	staysImpaired bool  // a cut or a lag has no end
+	declaredGone  idSet // the members that any node has ever declared dead or left
 
 	idle       packetCount // of the membership in the second half of the settle time
 	idleLength int64       // of that half, ns
@@ -25,6 +27,17 @@ type members struct {
 // After maxIdlePeriods, or as many seconds, without a fault or a delivery we give up a network that has not
 // mended, unless its parameters make it that slow.
 const maxIdlePeriods = 100
+
+func newMembers(cfg Config) members {
+	if !cfg.Protocol.HasMembership() {
+		return members{}
+	}
+	impairs := func(s fault.Span) bool {
+		return s.Until == math.MaxInt64 && (s.Kind == fault.Cut || s.Kind == fault.Lose || s.Kind == fault.Lag)
+	}
+	return members{on: true, detection: NewDetection(cfg), nextCheck: int64(cfg.Protocol.Period()),
+		staysImpaired: slices.ContainsFunc(cfg.Faults.Spans(math.MaxInt64), impairs)}
+}
 
 // contactsOf returns whom a node is given when it starts. As with real processes, one that comes back gets
 // all: its neighbors in the graph may be dead.
@@ -87,6 +100,9 @@ func (s *simulation) membersAreDone() bool {
 	}
 	period := int64(s.cfg.Protocol.Period())
 	s.members.nextCheck = s.now + period
+	if s.cfg.EndsAtHealthyAlarm && s.members.detection.hasHealthyAlarm() {
+		return true
+	}
 	if s.cfg.Until > 0 || s.pending() || s.worksInCycles() {
 		return false
 	}
@@ -126,8 +142,8 @@ func (s *simulation) isMended() bool {
 	if len(s.cfg.Faults) == 0 {
 		return true
 	}
-	if slices.ContainsFunc(s.faults.active, func(b *linkBreak) bool { return b.kind == fault.Cut }) {
-		return false // there is no one right opinion of a node that only some can hear
+	if s.members.staysImpaired {
+		return false // there is no one right opinion of a node that only some can hear, or only at times
 	}
 	fullView := s.cfg.Protocol.Membership().FullView
 	isWrong := func(i uint32, m gossip.Member) bool {
@@ -149,19 +165,20 @@ func (s *simulation) overlay() Overlay {
 
 // setMemberRates sets the metrics of the membership that are per node and time.
 func (s *simulation) setMemberRates(r *Result) {
-	lived := NodeTime(s.n, s.cfg.Faults[:s.faults.applied], time.Duration(s.now))
+	lived := s.cfg.NodeTime(s.cfg.Faults[:s.faults.applied], time.Duration(s.now))
 	s.members.detection.SetRate(r, lived)
 	if s.cfg.Protocol.Membership().FullView {
 		s.members.detection.SetAlarms(r, lived)
+		s.members.detection.SetTimeline(r, time.Duration(s.now), s.timeUnit())
 	}
 	period := float64(s.cfg.Protocol.Period())
 	r.Set("member_load", float64(s.tally.membership.packets)/(lived/period))
 	r.Set("member_bytes", float64(s.tally.membership.bytes)/(lived/period))
 	r.Set("member_bandwidth", float64(s.tally.membership.systemBytes)/(lived/float64(time.Second)))
-	idlePeriods := float64(s.n) * float64(s.members.idleLength) / period
+	idlePeriods := float64(s.cfg.measuredNodes()) * float64(s.members.idleLength) / period
 	r.Set("member_idle_load", float64(s.members.idle.packets)/idlePeriods)
 	r.Set("member_idle_bytes", float64(s.members.idle.bytes)/idlePeriods)
-	idleSeconds := float64(s.n) * time.Duration(s.members.idleLength).Seconds()
+	idleSeconds := float64(s.cfg.measuredNodes()) * time.Duration(s.members.idleLength).Seconds()
 	r.Set("member_idle_bandwidth", float64(s.members.idle.systemBytes)/idleSeconds)
 }
 

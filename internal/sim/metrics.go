@@ -157,7 +157,7 @@ var metrics = [...]Metric{
 	{"false_alarms", "events", "false alarms", common, membership,
 		"membership: where nodes know all members, the number of times that a live node came to be listed as " +
 			"dead, by any number of nodes. An alarm ends when no node has listed the node as dead for 10 s. " +
-			"Late news of a real crash is not an alarm"},
+			"Late news of a real crash is not an alarm. This is what operators call flapping"},
 	{"false_alarm_rate", "1/node/h", "false alarms per node and hour", common, membership,
 		"membership: false_alarms per live node and hour"},
 	{"node_hours", "node-hours", "observed node-hours", common, membership,
@@ -225,6 +225,9 @@ type Result struct {
 	// Curve is the mean coverage by time since publishing, see Config.Curve; nil if no message was accepted. With
 	// a protocol that learns, it is the mean test error by cycle.
 	Curve []Point
+
+	Flaps    []Flap    // ascending by node; only for a membership with a full view
+	Timeline *Timeline // see Config.Timeline
 
 	values   [len(metrics)]float64
 	measured [len(metrics)]bool

@@ -37,7 +37,7 @@ func (s *simulation) setPriorityMetrics(r *Result, numbers []int) {
 	var times ClassTimes
 	for k, d := range t.log {
 		index := t.messageOf(k)
-		if d.hop > 0 && numbers[index] != notMeasured && s.audience.counts(d.node) && t.stillHeld(k, d) {
+		if d.hop > 0 && numbers[index] != notMeasured && s.audience.measures(d.node) && t.stillHeld(k, d) {
 			times.Add(s.cfg.Messages[index].IsUrgent, time.Duration(d.at-t.messages[index].at))
 		}
 	}

@@ -153,7 +153,7 @@ func TestOneSlownessEndsAndAnotherGoesOn(t *testing.T) {
 		Faults: fault.Timeline{
 			{Kind: fault.Slow, Number: 0, Nodes: []int{1}, Factor: 2},
 			{Kind: fault.Slow, Number: 1, Nodes: []int{1}, Factor: 10},
-			{At: ms, Kind: fault.SlowEnd, Number: 1, Nodes: []int{1}},
+			{At: ms, Kind: fault.RuleEnd, Number: 1, Nodes: []int{1}},
 		},
 	})
 	requireFigures(t, figures{"t_last": .02}, r)

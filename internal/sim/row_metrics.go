@@ -113,7 +113,7 @@ func (c Config) DropUnmeasured(r *Result) {
 // measurements yields what the live nodes that count measure.
 func (s *simulation) measurements(yield func(map[string]float64) bool) {
 	for i := range s.nodes {
-		if s.isLiveHonest(i) && s.audience.isSubscriber(uint32(i)) && !yield(s.nodes[i].Measurements()) {
+		if s.isLiveHonest(i) && s.audience.measures(uint32(i)) && !yield(s.nodes[i].Measurements()) {
 			return
 		}
 	}

@@ -19,7 +19,6 @@ func (s *simulation) settle(ctx context.Context) error {
 	cfg, carrier := s.cfg, s.carrier
 	s.cfg.Observer, s.cfg.Rounds, s.carrier = nil, settings.Rounds{}, (*asyncCarrier)(s)
 	s.epoch -= time.Duration(length)
-	s.members.detection.skipsAlarms = !protocol.Membership().FullView
 	s.tally.skipSent = s.isDirect // the idle load is that of the second half
 	if s.members.on {
 		s.stepAll(ctx, gossip.Join)

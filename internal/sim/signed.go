@@ -15,7 +15,7 @@ func signerOf(cfg Config) gossip.Signer {
 
 // countRejected takes back the arrival that countReceived has counted for a copy that is not authentic.
 func (t *tally) countRejected(node uint32, p *gossip.Packet) {
-	if !t.sim.audience.counts(node) || t.isOfWarmup(p) {
+	if !t.sim.audience.measures(node) || t.isOfWarmup(p) {
 		return
 	}
 	t.rejected++

@@ -70,7 +70,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 		s.epoch += time.Duration(gossip.Scramble(cfg.Seed) % uint64(period))
 	}
 	s.queue.reset()
-	s.members = members{on: cfg.Protocol.HasMembership(), nextCheck: int64(cfg.Protocol.Period())}
+	s.members = newMembers(cfg)
 	s.prefetcher.prepare(s)
 	s.packets.reset()
 	s.networkRandom = rand.New(rand.NewPCG(cfg.Seed, streamNetwork))

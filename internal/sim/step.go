@@ -39,6 +39,9 @@ func (s *simulation) carryOut(i uint32, actions []gossip.Action, err error) {
 		case a.Kind == gossip.Send && s.isDirect:
 			to := uint32(a.Peer - 1)
 			s.links.setPacket(&a.Packet, s.tally.countSent(i, to, &a.Packet), s.members.on)
+			if s.links.usesTCP(&a.Packet) {
+				s.links.drawStream(i, to, &a.Packet) // without loss, it arrives
+			}
 			s.carrier.carry(i, to, &a.Packet)
 		case a.Kind == gossip.Send:
 			s.send(i, uint32(a.Peer-1), &a.Packet)
@@ -105,7 +108,7 @@ func (s *simulation) send(from, to uint32, p *gossip.Packet) {
 		return
 	}
 	size := s.tally.countSent(from, to, p)
-	if s.links.lingers && !p.Kind.OfMembership() && s.links.joinsBatch(from, to, s.now) && !s.tally.isOfWarmup(p) {
+	if s.links.lingers && !p.Kind.OfMembership() && s.links.joinsBatch(from, to, s.now) && s.tally.isCounted(from, p) {
 		s.tally.joinedBatch++
 	}
 	s.observe(Sent, from, to, p)
@@ -119,11 +122,12 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 	s.links.setPacket(p, size, s.members.on)
 	carrier := s.carrier
 	hasUplink := s.links.Uploads.Of(int(from)) > 0 || s.uplinks.defaultRate > 0
-	if hasUplink {
+	if leaving := s.faults.leaving; leaving != nil && leaving.involves(from, to) {
+		carrier, hasUplink = leaving, false
+	} else if hasUplink {
 		carrier, s.links.priority = &s.uplinks, p.Priority()
 	}
-	c := s.links.Conditions(int(from), int(to))
-	if s.faults.isEitherSilent(from, to) || c.Drops() || s.links.draw(c.Loss) {
+	if s.faults.isEitherSilent(from, to) || s.links.loses(from, to, p) {
 		if hasUplink {
 			s.uplinks.enqueue(from, to, noPacket) // it uses the upload before it is lost
 		} else {
@@ -144,7 +148,7 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 }
 
 func (s *simulation) lose(from, to uint32, p *gossip.Packet) {
-	s.tally.countLost(p)
+	s.tally.countLost(from, p)
 	s.observe(Lost, from, to, p)
 }
 

@@ -103,7 +103,7 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	if t.skipSent {
 		return 0
 	}
-	if t.isOfWarmup(p) {
+	if !t.isCounted(from, p) {
 		t.addInFlight(p, 1)
 		return t.size(p)
 	}
@@ -114,7 +114,7 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	}
 	if p.Kind.Payload() {
 		c = &t.payload
-		if !t.sim.audience.counts(from) {
+		if !t.sim.audience.measures(from) {
 			t.sentByOthers++
 		}
 	} else if p.Kind.OfMembership() {
@@ -187,8 +187,8 @@ func (t *tally) countDuplicate(p *gossip.Packet) {
 	t.lostMass -= p.Mass().Sum
 }
 
-func (t *tally) countLost(p *gossip.Packet) {
-	if !t.isOfWarmup(p) {
+func (t *tally) countLost(from uint32, p *gossip.Packet) {
+	if t.isCounted(from, p) {
 		t.lost++
 	}
 	t.addInFlight(p, -1)
@@ -197,16 +197,21 @@ func (t *tally) countLost(p *gossip.Packet) {
 
 func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 	t.addInFlight(p, -1)
-	if t.isOfWarmup(p) {
+	if !t.isCounted(to, p) {
 		return
 	}
 	t.addLoad(to)
-	if p.Kind.Payload() && t.sim.audience.counts(to) {
+	if p.Kind.Payload() && t.sim.audience.measures(to) {
 		t.arrived++
 		if t.copiesByNode != nil {
 			t.copiesByNode[to]++
 		}
 	}
+}
+
+// isCounted reports whether the metrics count a packet at its sender or its receiver.
+func (t *tally) isCounted(node uint32, p *gossip.Packet) bool {
+	return t.sim.audience.isAmong(node) && !t.isOfWarmup(p)
 }
 
 // isOfWarmup reports whether a packet is a copy of a message of the warmup. These may still spread beside the measured

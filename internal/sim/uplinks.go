@@ -35,6 +35,7 @@ type departure struct {
 	to         uint32
 	index      int32 // its place in the pool, or noPacket
 	breakCount uint32
+	stream     stream
 }
 
 // noPacket stands for a packet that is lost, but takes its share of the upload.
@@ -85,7 +86,8 @@ func (u *uplinks) enqueue(from, to uint32, index int32) {
 	if s.links.datagram {
 		flow |= datagramFlow
 	}
-	up.AddWith(s.links.priority, u.now(), flow, s.links.size, departure{to, index, s.faults.breakCount})
+	packet := departure{to, index, s.faults.breakCount, s.links.stream}
+	up.AddWith(s.links.priority, u.now(), flow, s.links.size, packet)
 	u.schedule(from)
 }
 
@@ -114,7 +116,7 @@ func (u *uplinks) wake(from uint32) {
 			continue
 		}
 		s.links.setPacket(u.take(d), 0, s.members.on)
-		s.links.isSent = true
+		s.links.isSent, s.links.stream = true, d.stream
 		s.queue.push(event{at: s.links.arrivalTime(from, d.to, s.now),
 			from: from, to: d.to, index: d.index, breakCount: d.breakCount})
 	}

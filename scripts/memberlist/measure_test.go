@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"log"
@@ -22,27 +23,29 @@ import (
 )
 
 var (
-	scenario = flag.String("scenario", "", "what to measure: idle, crash, pause, partition or event")
-	config   = flag.String("config", "lan", "memberlist's configuration: lan, wan or local")
-	nodes    = flag.Int("n", 100, "number of nodes")
-	runs     = flag.Int("runs", 1, "number of clusters")
-	repeats  = flag.Int("repeats", 1, "measurements in each cluster")
-	length   = flag.Duration("length", time.Minute, "time of one measurement")
-	pause    = flag.Duration("pause", 10*time.Second, "length of a pause or a partition")
-	cutOff   = flag.Int("cut-off", 50, "number of nodes on one side of a partition")
-	loss     = flag.Float64("loss", 0, "probability that a packet is lost")
-	latency  = flag.Duration("latency", time.Millisecond, "one-way latency within a zone")
-	between  = flag.Duration("between", 0, "one-way latency between three zones; 0: there is one zone")
-	aligned  = flag.Bool("aligned", false, "start all nodes at one instant, so that their tickers fire together")
-	tcp      = flag.Bool("tcp", true, "retry a probe over TCP")
-	encrypt  = flag.Bool("encrypt", false, "encrypt with AES")
-	payloads = flag.Bool("payloads", false, "add tags and coordinates of the size that Consul's have")
+	scenario  = flag.String("scenario", "", "what to measure: idle, crash, pause, partition, event or incident")
+	config    = flag.String("config", "lan", "memberlist's configuration: lan, wan or local")
+	nodes     = flag.Int("n", 100, "number of nodes")
+	runs      = flag.Int("runs", 1, "number of clusters")
+	repeats   = flag.Int("repeats", 1, "measurements in each cluster")
+	length    = flag.Duration("length", time.Minute, "time of one measurement")
+	pause     = flag.Duration("pause", 10*time.Second, "length of a pause or a partition")
+	cutOff    = flag.Int("cut-off", 50, "number of nodes on one side of a partition")
+	loss      = flag.Float64("loss", 0, "probability that a packet is lost")
+	latency   = flag.Duration("latency", time.Millisecond, "one-way latency within a zone")
+	between   = flag.Duration("between", 0, "one-way latency between three zones; 0: there is one zone")
+	aligned   = flag.Bool("aligned", false, "start all nodes at one instant, so that their tickers fire together")
+	tcp       = flag.Bool("tcp", true, "retry a probe over TCP")
+	suspicion = flag.Int("suspicion", 0, "SuspicionMult; 0: that of the configuration")
+	encrypt   = flag.Bool("encrypt", false, "encrypt with AES")
+	payloads  = flag.Bool("payloads", false, "add tags and coordinates of the size that Consul's have")
 )
 
 // TestMeasure runs clusters of the real memberlist in virtual time, and prints the targets of gossip reproduce
 // memberlist. memberlist seeds its own random numbers, so the results vary:
 //
 //	go test -run Measure -scenario crash -config wan -length 150s -runs 40
+//	go test -run Measure -scenario incident -n 50 -length 2m -runs 20 -out 0.5
 func TestMeasure(t *testing.T) {
 	if *scenario == "" {
 		t.Skip("this is a measurement, not a check; select a -scenario to run it")
@@ -55,7 +58,8 @@ func TestMeasure(t *testing.T) {
 	for range *runs {
 		synctest.Test(t, func(t *testing.T) {
 			c := startCluster(t)
-			c.suspicions = &sink.count
+			sink.cluster.Store(c)
+			defer sink.cluster.Store(nil)
 			defer c.stop()
 			for i := range *repeats {
 				m := c.members[1+i%(*nodes-1)]
@@ -84,12 +88,15 @@ type cluster struct {
 	network
 	members          []*member
 	pushPullInterval time.Duration
-	suspicions       *atomic.Int64 // see suspicionSink
+	byName           map[string]*member
+	suspicions       atomic.Int64 // see suspicionSink
 
-	mu          sync.Mutex // guards all below, member.seen and member.failed
+	mu          sync.Mutex // guards all below, and member.seen, failed and lastMissed
 	subject     string     // the node that has crashed or paused; or ""
 	learned     []time.Time
 	falseDeaths int
+	bySubject   map[string]float64 // nil except during an incident
+	alarms      map[string]*alarm  // by the name of the member
 }
 
 // member is a node, and the delegate of its memberlist.
@@ -102,10 +109,13 @@ type member struct {
 	seen     map[string]bool // events
 	tags     []byte
 	failed   map[string]string // the addresses of the members that it has declared dead, by name
+
+	probeInterval time.Duration
+	lastMissed    string // the target of its last failed probe
 }
 
 func startCluster(t *testing.T) *cluster {
-	c := &cluster{}
+	c := &cluster{byName: make(map[string]*member)}
 	c.endpoints, c.latency = make(map[string]*endpoint), func(from, to int) time.Duration {
 		if *between > 0 && from%3 != to%3 {
 			return *between
@@ -117,6 +127,7 @@ func startCluster(t *testing.T) *cluster {
 			seen: map[string]bool{}, failed: map[string]string{}})
 	}
 	for _, m := range c.members {
+		c.byName[m.name] = m
 		m.start(t)
 		if !*aligned {
 			time.Sleep(rand.N(20*time.Second) / time.Duration(*nodes))
@@ -164,6 +175,8 @@ func (m *member) start(t *testing.T) {
 	m.cluster.pushPullInterval = cfg.PushPullInterval
 	cfg.Name, cfg.Transport, cfg.Logger = m.name, m.endpoint, log.New(m, "", 0)
 	cfg.Delegate, cfg.Events, cfg.DisableTcpPings = m, m, !*tcp
+	cfg.SuspicionMult = cmp.Or(*suspicion, cfg.SuspicionMult)
+	m.probeInterval, cfg.MetricLabels = cfg.ProbeInterval, []metrics.Label{{Name: "node", Value: m.name}}
 	if *encrypt {
 		cfg.SecretKey = make([]byte, 32)
 	}
@@ -209,6 +222,8 @@ func (c *cluster) measure(t *testing.T, m *member) map[string]float64 {
 	switch *scenario {
 	case "partition":
 		figures = c.partition()
+	case "incident":
+		figures = c.incident()
 	case "crash":
 		m.list.Shutdown()
 	case "pause":
@@ -247,12 +262,23 @@ func (c *cluster) measure(t *testing.T, m *member) map[string]float64 {
 // failed probes of members that are suspects already, or that have refuted or died meanwhile.
 type suspicionSink struct {
 	metrics.BlackholeSink
-	count atomic.Int64
+	cluster atomic.Pointer[cluster] // nil unless one is measured
 }
 
-func (s *suspicionSink) IncrCounterWithLabels(key []string, _ float32, _ []metrics.Label) {
-	if key[len(key)-1] == "suspect" && strings.Contains(string(debug.Stack()), ".probeNode(") {
-		s.count.Add(1)
+func (s *suspicionSink) IncrCounterWithLabels(key []string, _ float32, node []metrics.Label) {
+	c := s.cluster.Load()
+	if c != nil && key[len(key)-1] == "suspect" && strings.Contains(string(debug.Stack()), ".probeNode(") {
+		c.suspicions.Add(1)
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.count("suspicions", c.byName[node[0].Value].lastMissed)
+	}
+}
+
+// AddSampleWithLabels gets the duration of each probe, at its end.
+func (s *suspicionSink) AddSampleWithLabels(key []string, _ float32, node []metrics.Label) {
+	if c := s.cluster.Load(); c != nil && key[len(key)-1] == "probeNode" {
+		c.byName[node[0].Value].holdProbes()
 	}
 }
 
@@ -265,6 +291,8 @@ func (m *member) Write(line []byte) (int, error) {
 	case m.endpoint.crashed.Load() || *scenario == "crash" && strings.Contains(text, c.subject+" "):
 	case strings.Contains(text, "as failed, suspect timeout reached"):
 		c.falseDeaths++
+	case strings.Contains(text, "has failed, no acks received"):
+		m.lastMissed = strings.Fields(text)[3]
 	}
 	return len(line), nil
 }
@@ -274,6 +302,7 @@ func (m *member) NotifyLeave(n *memberlist.Node) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	m.failed[n.Name] = n.Address()
+	c.accuse(n.Name, 1)
 	if n.Name == c.subject && *scenario != "event" && !m.endpoint.crashed.Load() {
 		c.learned = append(c.learned, time.Now())
 	}
@@ -282,6 +311,9 @@ func (m *member) NotifyLeave(n *memberlist.Node) {
 func (m *member) NotifyJoin(n *memberlist.Node) {
 	m.cluster.mu.Lock()
 	defer m.cluster.mu.Unlock()
+	if m.failed[n.Name] != "" {
+		m.cluster.accuse(n.Name, -1)
+	}
 	delete(m.failed, n.Name)
 }
 

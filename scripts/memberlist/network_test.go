@@ -25,6 +25,8 @@ type network struct {
 	latency   func(from, to int) time.Duration
 	cutOff    atomic.Int64 // the number of nodes, from the first one on, that a partition separates from the others
 
+	incidentAt atomic.Int64 // Unix ns, see incident_test.go
+
 	udpBytes, tcpBytes atomic.Int64 // sent, including headers
 	largestWrite       atomic.Int64 // to a connection, without headers
 }
@@ -43,8 +45,6 @@ type endpoint struct {
 	mu          sync.Mutex
 	pausedUntil time.Time
 }
-
-func (n *network) isLost() bool { return rand.Float64() < n.loss }
 
 func (n *network) separates(a, b *endpoint) bool {
 	cutOff := int(n.cutOff.Load())
@@ -71,7 +71,7 @@ func (e *endpoint) awaitResume() {
 	e.mu.Lock()
 	until := e.pausedUntil
 	e.mu.Unlock()
-	time.Sleep(time.Until(until))
+	time.Sleep(max(time.Until(until), e.stallLeftAt(time.Now())))
 }
 
 func (e *endpoint) FinalAdvertiseAddr(string, int) (net.IP, int, error) {
@@ -87,10 +87,10 @@ func (e *endpoint) WriteTo(b []byte, addr string) (time.Time, error) {
 	if e.crashed.Load() {
 		return time.Now(), nil
 	}
-	if n.udpBytes.Add(int64(len(b) + udpHeaders)); n.isLost() || n.separates(e, to) {
+	if n.udpBytes.Add(int64(len(b) + udpHeaders)); rand.Float64() < e.lossTo(to, true) || n.separates(e, to) {
 		return time.Now(), nil
 	}
-	time.AfterFunc(n.latency(e.index, to.index), func() {
+	time.AfterFunc(n.latency(e.index, to.index)+to.lateness(), func() {
 		if to.awaitResume(); to.crashed.Load() {
 			return
 		}
@@ -107,7 +107,7 @@ func (e *endpoint) DialTimeout(addr string, timeout time.Duration) (net.Conn, er
 	e.awaitResume()
 	n, to := e.network, e.network.endpoints[addr]
 	handshake := n.latency(e.index, to.index) + n.latency(to.index, e.index)
-	bothArrive := (1 - n.loss) * (1 - n.loss)
+	bothArrive := (1 - e.lossTo(to, false)) * (1 - to.lossTo(e, false))
 	for wait := synTimeout; handshake < timeout && rand.Float64() >= bothArrive; wait *= 2 {
 		handshake += wait
 	}
@@ -162,11 +162,11 @@ func (c *conn) Write(b []byte) (int, error) {
 	n.tcpBytes.Add(int64(len(b) + (segments+(segments+1)/2)*tcpHeaders)) // one ACK for two segments
 	n.largestWrite.Store(max(n.largestWrite.Load(), int64(len(b))))
 	delay := n.latency(c.from.index, c.to.index)
-	for wait := dataTimeout + 2*delay; n.isLost() && delay < time.Minute; wait *= 2 {
+	for wait := dataTimeout + 2*delay; rand.Float64() < c.from.lossTo(c.to, false) && delay < time.Minute; wait *= 2 {
 		delay += wait
 	}
 	data := bytes.Clone(b)
-	c.after(delay, func() {
+	c.after(delay+c.to.lateness(), func() {
 		c.Conn.SetWriteDeadline(time.Now().Add(time.Minute)) // the other end may never read
 		c.Conn.Write(data)
 	})

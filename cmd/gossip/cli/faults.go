@@ -85,7 +85,7 @@ Times are measured from now. The command prints each fault as it is injected or 
 the name that gossip heal accepts.
 
 If the fault starts now and has no end time, the command returns at once and the fault stays active until
-you run gossip heal. For any other fault, and for churn (nodes that crash and restart repeatedly), the command
+you run gossip heal. For any other fault, and for one that repeats, the command
 keeps running until the last scheduled change. Ctrl-C, SIGTERM or closing the terminal stops it early and clears
 the faults that it injected. If its output is a closed pipe, it still follows the schedule.
 
@@ -223,6 +223,9 @@ func runFault(ctx context.Context, c *cli, given *settings.Given, plan fault.Pla
 	}
 	if len(line) == 0 && plan != nil {
 		c.noteUnlessJSON("nothing to do: the fault affects no nodes; gossip list-nodes shows their state")
+	}
+	if rec := network.Record(); slices.ContainsFunc(plan, fault.Fault.IsOnUDP) && !rec.HasMembership() {
+		c.noteNetwork(fault.NoDatagramsNote)
 	}
 	return network.RunFaults(ctx, line, func(f record.Fault) {
 		_ = errors.Join(c.print(newFaultsResult(network.Record(), f)), c.out.Flush()) // errors come again

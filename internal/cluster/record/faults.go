@@ -43,7 +43,7 @@ func (f Fault) TextWithNames(names nodename.Table) string {
 
 // Blocks reports whether the fault keeps packets from live nodes.
 func (f Fault) Blocks() bool {
-	return f.Kind == fault.Split || f.Kind == fault.Cut || f.Kind == fault.Pause ||
+	return f.Kind == fault.Split || f.Kind == fault.Cut || f.Kind == fault.Lose && !f.IsOnUDP || f.Kind == fault.Pause ||
 		f.Kind.Conduct().Forwarding() != gossip.Honest
 }
 
@@ -54,7 +54,7 @@ func (r *Network) HidesNodes(starting []int) bool {
 		if f.Kind == fault.Down || f.Kind == fault.Pause {
 			return slices.ContainsFunc(f.Nodes, staysAway)
 		}
-		return f.Kind == fault.Split || f.Kind == fault.Cut || f.Kind == fault.Reset
+		return slices.Contains([]fault.ChangeKind{fault.Split, fault.Cut, fault.Lose, fault.Lag, fault.Reset}, f.Kind)
 	})
 }
 

@@ -108,16 +108,21 @@ func (r *Network) conditionsFrom(from int) func(to int) wire.Conditions {
 	model, conduct, claim := r.LinkModel(), r.Conduct(from), r.claim(from)
 	return func(to int) wire.Conditions {
 		c := model.Wire(from-1, to-1)
+		if r.HasMembership() {
+			c.ReturnLoss = model.Wire(to-1, from-1).Loss
+		}
 		c.Conduct, c.Claim = conduct, claim
 		c.Byzantine, c.Liar = r.Conduct(to) != gossip.Honest, r.InFault(fault.Lie, to)
 		return c
 	}
 }
 
-// HasRecentConditions reports whether earlier releases would ignore the link setting.
-func (f Fault) HasRecentConditions() bool { return f.RecentConditions != wire.RecentConditions{} }
+// HasRecentConditions reports whether earlier releases would ignore or misread the fault.
+func (f Fault) HasRecentConditions() bool {
+	return f.RecentConditions != wire.RecentConditions{} || f.Kind == fault.Lose || f.Kind == fault.Lag || f.IsBothWays
+}
 
-// followConditions keeps earlier releases away from the network while they would drop a link setting.
+// followConditions keeps earlier releases away from the network while they would drop a fault.
 func (r *Network) followConditions() {
 	if slices.ContainsFunc(r.Faults, Fault.HasRecentConditions) {
 		r.Format = ConditionsFormat

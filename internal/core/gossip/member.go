@@ -62,7 +62,18 @@ type MemberPacket struct {
 	List     []Descriptor
 	Number   uint32 // the kind of the packet defines its meaning
 	Datagram bool   // it needs no link, and may get lost or overtake others; the driver sets it on arrival
+	Stream   Stream // only the driver of the sender sees it
 }
+
+// Stream says which TCP connection the modeled system uses for a packet that is no datagram.
+type Stream uint8
+
+// The streams. Only packets on a SharedStream wait for each other.
+const (
+	SharedStream Stream = iota // the one connection between the two nodes
+	NewStream                  // a connection of its own, which takes a handshake
+	ReplyStream                // the connection of the packet that it answers
+)
 
 // Datagram reports whether the packet travels without a link.
 func (p *Packet) Datagram() bool { return p.Kind.OfMembership() && p.Control.Members.Datagram }

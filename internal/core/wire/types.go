@@ -72,6 +72,8 @@ type Conditions struct {
 	Separated bool    `json:"separated,omitempty"` // there is no link
 	RecentConditions
 
+	// ReturnLoss is the Loss of the opposite direction. It is for the handshakes of a membership.
+	ReturnLoss float64 `json:"return_loss,omitempty"`
 	// Processing is how long the node takes to process a packet with data from the peer, written as Latency is.
 	Processing string `json:"processing,omitempty"`
 	// Upload is the rate in bytes per second that the node shares among all peers with this field; 0 means
@@ -92,7 +94,9 @@ type Conditions struct {
 
 // RecentConditions are the conditions that the nodes of earlier releases ignore. Commands refuse them for such nodes.
 type RecentConditions struct {
-	Duplicate float64 `json:"duplicate,omitempty"` // probability that a packet arrives twice
+	Duplicate    float64       `json:"duplicate,omitempty"`     // probability that a packet arrives twice
+	DatagramLoss float64       `json:"datagram_loss,omitempty"` // a further probability that a datagram gets lost
+	Lag          time.Duration `json:"lag_ns,omitempty"`        // added to the latency, but not to that of a handshake
 }
 
 // PeerStatus is a peer with the state of its link.

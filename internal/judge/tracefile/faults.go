@@ -11,33 +11,21 @@ import (
 	"gossip/topology"
 )
 
-// span is the beginning of a fault other than a crash, with the time at which the fault ended.
-type span struct {
-	fault.Change
-	until time.Duration
-}
-
-// spansDuring returns the faults that were in force at some time from first to last.
-func spansDuring(run Run, first, last time.Duration) []span {
-	var spans []span
-	for _, c := range run.Faults {
-		switch c.Kind {
-		case fault.Split, fault.Cut, fault.Slow, fault.Pause:
-			spans = append(spans, span{c, max(run.End, last+1)})
-		case fault.Reset:
-			spans = append(spans, span{c, c.At})
-		case fault.SplitEnd, fault.CutEnd, fault.SlowEnd, fault.Resume:
-			if i := slices.IndexFunc(spans, func(s span) bool { return s.Number == c.Number }); i >= 0 {
-				spans[i].until = min(spans[i].until, c.At)
-			}
-		}
+// spansDuring returns the faults other than crashes that were in force at some time from first to last.
+func spansDuring(run Run, first, last time.Duration) []fault.Span {
+	end := max(run.End, last+1)
+	spans := run.Faults.Spans(end)
+	for i := range spans {
+		spans[i].Until = min(spans[i].Until, end)
 	}
-	return slices.DeleteFunc(spans, func(s span) bool { return s.until <= first || s.At > last })
+	return slices.DeleteFunc(spans, func(s fault.Span) bool {
+		return s.Kind == fault.Down || s.Until <= first || s.At > last
+	})
 }
 
-func describeSpans(spans []span) (described []sim.FaultSpan) {
+func describeSpans(spans []fault.Span) (described []sim.FaultSpan) {
 	for _, s := range spans {
-		d := sim.FaultSpan{Text: text.Excerpt(s.String(), maxText), From: s.At, Until: s.until}
+		d := sim.FaultSpan{Text: text.Excerpt(s.String(), maxText), From: s.At, Until: s.Until}
 		if s.Kind == fault.Pause {
 			d.Paused = s.Nodes
 		}
@@ -47,7 +35,7 @@ func describeSpans(spans []span) (described []sim.FaultSpan) {
 }
 
 // faultEvents lists the changes of nodes and links until last, without the outages that ended before first.
-func faultEvents(run Run, spans []span, first, last time.Duration) []event {
+func faultEvents(run Run, spans []fault.Span, first, last time.Duration) []event {
 	events := slices.Concat(crashEvents(run.Faults, first), linkEvents(run.Graph, spans))
 	return slices.DeleteFunc(events, func(e event) bool { return e.at > last })
 }
@@ -70,13 +58,13 @@ func crashEvents(faults fault.Timeline, first time.Duration) (events []event) {
 
 // linkEvents lists when links of the graph went down and came up. A link that several faults break stays down
 // until the last of them ends.
-func linkEvents(graph *topology.Graph, spans []span) []event {
+func linkEvents(graph *topology.Graph, spans []fault.Span) []event {
 	var events []event
 	for _, s := range spans {
 		for _, link := range brokenLinks(graph, s.Change) {
 			down := event{at: s.At, kind: sim.LinkWentDown, node: link.node, peer: link.peer, oneWay: link.oneWay}
 			up := down
-			up.at, up.kind = s.until, sim.LinkWentUp
+			up.at, up.kind = s.Until, sim.LinkWentUp
 			events = append(events, down, up)
 		}
 	}
@@ -103,20 +91,11 @@ func brokenLinks(graph *topology.Graph, c fault.Change) (links []direction) {
 	if c.Kind != fault.Split && c.Kind != fault.Cut {
 		return nil
 	}
-	groupOf := make(map[int]int) // 0 for the nodes in no group
-	for i, group := range c.Groups {
-		for _, node := range group {
-			groupOf[node] = i + 1
-		}
-	}
-	isCut := func(from, to int) bool {
-		_, isSender := slices.BinarySearch(c.Nodes, from)
-		_, isReceiver := slices.BinarySearch(c.Others, to)
-		return c.Kind == fault.Cut && isSender && isReceiver
-	}
+	broken := c.Links()
+	isCut := func(from, to int) bool { return broken.Has(from-1, to-1) }
 	for a, b := range graph.Pairs() {
 		switch {
-		case groupOf[a] != groupOf[b], isCut(a, b) && isCut(b, a):
+		case isCut(a, b) && isCut(b, a):
 			links = append(links, direction{a, b, false})
 		case isCut(a, b):
 			links = append(links, direction{a, b, true})

@@ -26,7 +26,7 @@ type memberLog struct {
 	outages  fault.Timeline // only Down and Up
 	opinions []sim.Opinion
 	down     map[int]bool
-	dead     map[[2]int]bool // by observer and member: whether the latest opinion is that it is dead
+	dead     map[[2]int]bool // by observer and member: whether the latest opinion is that it is dead or has left
 }
 
 func newMemberLog() *memberLog {
@@ -71,11 +71,13 @@ func (l *memberLog) addEvents(events []observe.Event) error {
 		if e.Event.Event != wire.MemberEvent {
 			continue
 		}
-		state := map[string]gossip.MemberState{"suspect": gossip.Suspect, "dead": gossip.Dead}[e.Member]
+		state := map[string]gossip.MemberState{
+			"suspect": gossip.Suspect, "dead": gossip.Dead, "left": gossip.Left,
+		}[e.Member]
 		l.opinions = append(l.opinions, sim.Opinion{
 			At: l.since(e.TimeNS), Node: e.Node, Member: e.Peer, State: state, IsTold: e.From != 0,
 		})
-		l.dead[[2]int{e.Node, e.Peer}] = state == gossip.Dead
+		l.dead[[2]int{e.Node, e.Peer}] = state.Gone()
 	}
 	return nil
 }
@@ -113,14 +115,14 @@ func (l *memberLog) allKnow(observers []int) bool {
 	return true
 }
 
-// setMetrics ends the watch of a network of n nodes, and sets the metrics of detection.
-func (l *memberLog) setMetrics(r *sim.Result, n int, fullView bool) error {
+// setMetrics ends the watch of a network, and sets the metrics of detection.
+func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
 	end := time.Since(l.start)
 	if err := l.stop(); err != nil {
 		return err
 	}
 	slices.SortStableFunc(l.opinions, func(a, b sim.Opinion) int { return cmp.Compare(a.At, b.At) })
-	var detection sim.Detection
+	detection := sim.NewDetection(cfg)
 	outages := l.outages
 	for _, o := range l.opinions {
 		for ; len(outages) > 0 && outages[0].At <= o.At; outages = outages[1:] {
@@ -135,9 +137,10 @@ func (l *memberLog) setMetrics(r *sim.Result, n int, fullView bool) error {
 		detection.Noticed(o)
 	}
 	detection.SetMetrics(r, func(ns float64) float64 { return ns / 1e9 })
-	lived := sim.NodeTime(n, l.outages, end)
-	if detection.SetRate(r, lived); fullView {
+	lived := cfg.NodeTime(l.outages, end)
+	if detection.SetRate(r, lived); cfg.Protocol.Membership().FullView {
 		detection.SetAlarms(r, lived)
+		detection.SetTimeline(r, end, time.Second)
 	}
 	return nil
 }

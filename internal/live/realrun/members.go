@@ -82,5 +82,5 @@ func (p *processes) awaitDetection(ctx context.Context, r *sim.Result) error {
 		}
 		p.expired = p.expired || hadExpired
 	}
-	return cmp.Or(p.members.setMetrics(r, len(p.nodes), p.Protocol.Membership().FullView), ctx.Err())
+	return cmp.Or(p.members.setMetrics(r, p.Config), ctx.Err())
 }

@@ -81,7 +81,7 @@ func (p *processes) countRejected(ctx context.Context, r *sim.Result) error {
 // audienceStatuses asks the responding nodes that the metrics count.
 func (p *processes) audienceStatuses(ctx context.Context) (statuses []wire.Status, _ error) {
 	for _, c := range p.clients {
-		if !p.counts(c.Identity().Node) {
+		if id := c.Identity().Node; !p.counts(id) || !p.IsAmong(id) {
 			continue
 		}
 		status, err := request(ctx, c.Identity().Node, c.Status)
@@ -97,6 +97,24 @@ func (p *processes) audienceStatuses(ctx context.Context) (statuses []wire.Statu
 func (p *processes) counts(id int) bool {
 	_, found := slices.BinarySearch(p.audience, id)
 	return found
+}
+
+// sentTraffic returns what the responding nodes in Config.Among have sent.
+func (p *processes) sentTraffic(ctx context.Context) (sum wire.Traffic, _ error) {
+	for _, c := range p.clients {
+		if !p.IsAmong(c.Identity().Node) {
+			continue
+		}
+		s, err := request(ctx, c.Identity().Node, c.Status)
+		if err != nil {
+			return sum, err
+		}
+		sum.RelaysSent += s.Traffic.RelaysSent
+		sum.ControlSent += s.Traffic.ControlSent
+		sum.BytesSent += s.Traffic.BytesSent
+		sum.ControlBytesSent += s.Traffic.ControlBytesSent
+	}
+	return sum, nil
 }
 
 // setTraffic sets the metrics of what n nodes sent between two moments.

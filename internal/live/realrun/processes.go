@@ -214,7 +214,7 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	if err := p.waitQuiet(ctx, 0); err != nil { // at the start, the nodes reconcile over new links
 		return real, err
 	}
-	before, _, err := p.traffic(ctx, 0)
+	before, err := p.sentTraffic(ctx)
 	if err != nil {
 		return real, err
 	}
@@ -234,7 +234,7 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	if err != nil {
 		return real, err
 	}
-	after, _, err := p.traffic(ctx, 0)
+	after, err := p.sentTraffic(ctx)
 	if err != nil {
 		return real, err
 	}
@@ -242,7 +242,7 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	isCrash := func(c fault.Change) bool { return c.Kind == fault.Down }
 	if !slices.ContainsFunc(p.Faults, isCrash) && len(p.clients) == len(p.nodes) {
 		real.setTraffic(before, after, p.Graph.Len())
-		if len(p.audience) < len(p.nodes) {
+		if len(p.audience) < len(p.nodes) || p.Among != nil {
 			err = p.setAudienceTraffic(ctx, &real)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"gossip/internal/real/client"
 )
 
-// traffic returns the traffic of all nodes together. all is false if a node has fewer messages than given, if
+// traffic returns the packets of all nodes together. all is false if a node has fewer messages than given, if
 // a link is still to come up, or if messages wait for an upload or a timer.
 func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic, all bool, err error) {
 	for _, c := range p.clients {
@@ -27,8 +27,6 @@ func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic
 		sum.RelaysSent += s.Traffic.RelaysSent
 		sum.RelaysReceived += s.Traffic.RelaysReceived
 		sum.ControlSent += s.Traffic.ControlSent
-		sum.BytesSent += s.Traffic.BytesSent
-		sum.ControlBytesSent += s.Traffic.ControlBytesSent
 	}
 	return sum, true, nil
 }
@@ -149,12 +147,12 @@ func (p *processes) waitRepaired(ctx context.Context, messages int) error {
 // way, and nodes may pause for their longest interval. If delivery is guaranteed, waitQuiet counts the
 // messages instead.
 func (p *processes) quietTime() time.Duration {
-	slowest := 1.0
+	slowest, lag := 1.0, time.Duration(0)
 	for _, c := range p.Faults {
-		slowest = max(slowest, c.Factor)
+		slowest, lag = max(slowest, c.Factor), max(lag, c.Delay)
 	}
 	quiet := 60*time.Millisecond + time.Duration(slowest*float64(p.Network.LongestLatency()))
-	quiet += p.Protocol.Linger()
+	quiet += p.Protocol.Linger() + lag
 	if rate := p.Network.Uploads.Slowest(); rate > 0 {
 		const controlBytes = 4 << 10 // announcements and requests that may wait for the upload
 		quiet += controlBytes * time.Second / time.Duration(rate)

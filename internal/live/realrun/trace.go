@@ -24,6 +24,12 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 	if err != nil {
 		return nil, err
 	}
+	uncounted := p.Byzantine() // also those whose fault is over
+	for _, node := range p.nodes {
+		if !p.IsAmong(node.ID) {
+			uncounted = append(uncounted, node.ID)
+		}
+	}
 	var messages []observe.Traced
 	for _, reply := range accepted {
 		message, err := observe.Trace(ctx, p.running, reply.ID)
@@ -39,7 +45,7 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 		if resumed {
 			dropArrivalsAfter(&message, end)
 		}
-		message.CountHonest(p.Byzantine()) // also those whose fault is over
+		message.CountHonest(uncounted)
 		messages = append(messages, message)
 	}
 	return messages, nil

@@ -26,14 +26,14 @@ func (c Change) IsByzantine() bool { return c.Kind.Conduct() != gossip.Honest }
 func (f Fault) IsByzantine() bool { return f.kind().isByzantine }
 
 // IsPermanent reports whether the fault begins at the start and has no end.
-func (f Fault) IsPermanent() bool { return f.from == 0 && f.to == 0 }
+func (f Fault) IsPermanent() bool { return f.from == 0 && f.to == 0 && f.every == 0 }
 
 func drop(f Fault, net *network) ([]Change, error) {
-	return f.beginAndEnd(Change{Kind: Drop, Nodes: net.pickHonest(f)}, ConductEnd), nil
+	return f.beginAndEnd(Change{Kind: Drop, Nodes: net.pickHonest(f)}), nil
 }
 
 func corrupt(f Fault, net *network) ([]Change, error) {
-	return f.beginAndEnd(Change{Kind: Corrupt, Nodes: net.pickHonest(f)}, ConductEnd), nil
+	return f.beginAndEnd(Change{Kind: Corrupt, Nodes: net.pickHonest(f)}), nil
 }
 
 // pickHonest chooses the nodes of a Byzantine fault. A draw takes none that misbehaves already. It ignores

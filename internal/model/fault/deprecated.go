@@ -26,7 +26,7 @@ const (
 //
 // It checks the keys, the types and the nodes. Parse checks the rest.
 func TextOfTable(table map[string]any) (string, error) {
-	keys := append([]string{keyKind, keyNodes, keyOthers, keyGroups}, new(Kind).keywords()...)
+	keys := append([]string{keyKind, keyNodes, keyOthers, keyGroups}, new(Kind).keywords("")...)
 	for _, key := range slices.Sorted(maps.Keys(table)) {
 		if !slices.Contains(keys, key) {
 			return "", refuse("valid keys are "+strings.Join(keys, ", "), "unknown key %q", key)
@@ -45,7 +45,7 @@ func TextOfTable(table map[string]any) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for _, key := range new(Kind).keywords() {
+	for _, key := range new(Kind).keywords("") {
 		if value, given := table[key]; given {
 			word, ok := scalarText(value)
 			if list, isList := value.([]any); isList && len(list) > 1 {
@@ -98,7 +98,7 @@ func (k Kind) targetsOfTable(table map[string]any) (string, error) {
 	// The check is here, so that Parse cannot take a part of the text for a time.
 	template := NewTemplate(k.Name + " " + text)
 	for _, sweep := range template.Sweeps {
-		if sweep.Quantity.IsTime() || sweep.Quantity == Factor {
+		if sweep.Quantity.IsTime() || sweep.Quantity == Factor || sweep.Quantity == Loss {
 			return "", refuse(hint, "%q is not a choice of nodes", text)
 		}
 	}

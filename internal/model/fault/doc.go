@@ -17,7 +17,7 @@
 //
 // # A new kind
 //
-// Add a row to Kinds, and in the same file the function that returns its changes. The parser, String and the
-// help use the row. If no ChangeKind fits, add one there, and name its fault in ChangeKind.Fault. A fault of links
-// names its link.Effect in the row. For one of nodes, make the change in faults.go of sim, cluster and judge.
+// Add a row to Kinds, and in changes.go the function that returns its changes. The parser, String and the
+// help use the row. If no ChangeKind fits, add one, also to ChangeKind.Fault and ChangeKind.End. A fault of links
+// names its link.Effect in Change.Rule. For one of nodes, make the change in faults.go of sim, cluster and judge.
 package fault

@@ -22,6 +22,8 @@ type network struct {
 	pcg    rand.PCG
 	spared []int // ids that draws avoid, ascending; see Plan.Timeline
 
+	first map[int]Change // the first beginning of each fault, by its number
+
 	anyCrash      bool // some fault was a crash
 	anyDrawnCrash bool // and one of them drew its nodes
 }
@@ -71,13 +73,10 @@ func (net *network) apply(c Change) {
 
 // idle reports whether the change has no effect in a network of n nodes.
 func (c Change) idle(n int) bool {
-	switch c.Kind {
-	case Split, SplitEnd:
+	if c.Kind == Split || c.Kind == SplitEnd {
 		return len(c.Groups) == 0 || len(c.Groups[0]) == n
-	case Cut, CutEnd:
-		return len(c.Nodes) == 0 || len(c.Others) == 0
 	}
-	return len(c.Nodes) == 0
+	return len(c.Nodes) == 0 || c.Others != nil && len(c.Others) == 0
 }
 
 // candidates says which nodes a fault can choose.

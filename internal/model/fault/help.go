@@ -15,7 +15,11 @@ func Help() string {
 			doc += " Not available in the synchronous model, which has no latency."
 		}
 		b.WriteString(k.Synopsis + "\n" + paragraph(doc))
-		b.WriteString("    '" + strings.Join(k.Examples, "', '") + "'\n")
+		var examples []string
+		for _, example := range k.Examples {
+			examples = append(examples, "'"+strings.ReplaceAll(example, " ", text.NoBreak)+"'")
+		}
+		b.WriteString(strings.ReplaceAll(paragraph(strings.Join(examples, ", ")), text.NoBreak, " "))
 	}
 	b.WriteString("\nNODES\n" + paragraph("Node IDs and ranges (3,7,10..20), a percentage (30%), a count "+
 		"(5 nodes), or all. A percentage or a count selects at random, by the seed, among the nodes that are "+
@@ -27,6 +31,9 @@ func Help() string {
 	b.WriteString("TIME\n" + paragraph("A duration (2s, 150ms), counted from the start of the run or of "+
 		"the gossip fault command. In the synchronous model it is a number of rounds (3). A fault without "+
 		"a start time begins immediately, and one without an end time stays active."))
+	b.WriteString("Repetition\n" + paragraph(`"for TIME every TIME" repeats any fault that has a duration, with the `+
+		`same nodes. It ends at "to", or else as churn does.`))
+	b.WriteString("    'cut 7 <-> rest for 5s every 30s from 1m to 11m'\n")
 	b.WriteString("Sweeps\n" + paragraph("In gossip simulate and gossip run, every number can be a list or a "+
 		"range, and becomes a column of the results and an axis of the plot. 3,7 and 3..7 select several "+
 		"nodes; to sweep over a node ID, write a range with a step (3..7:1)."))

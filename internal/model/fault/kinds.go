@@ -1,11 +1,9 @@
 package fault
 
 import (
-	"slices"
 	"time"
 
 	"gossip/internal/base/text"
-	"gossip/internal/model/link"
 )
 
 // Fault is one thing that goes wrong. Only Parse makes one.
@@ -13,12 +11,14 @@ type Fault struct {
 	Kind string // a Kind.Name
 
 	targets  []Nodes       // one choice of nodes, the two sides of an arrow, or groups
-	factor   float64       // of slow
+	amount   float64       // after "by", see Kind.amount
 	value    *float64      // of lie; nil if it has none
 	from, to time.Duration // since the start; to is 0 if the fault has no end
 	every    time.Duration // from one occurrence to the next; 0 if the fault happens once
+	length   time.Duration // of each occurrence, if the fault repeats
 	clock    Clock
 
+	isBothWays, isOnUDP bool // of cut
 	drawsLive           bool // see Plan.DrawingLive
 	mayBeEmpty, isEmpty bool // see Template.ParsePoint
 }
@@ -33,14 +33,12 @@ type Kind struct {
 
 	aliases     []string // not accepted, but the error then suggests this kind
 	separator   string   // between its choices of nodes: arrow or bar; "" if it has only one
-	hasFactor   bool
-	takesValue  bool   // it may have a value after "with"
-	crashes     bool   // it crashes nodes
-	isByzantine bool   // it makes nodes misbehave
-	repeats     bool   // it has a time after "every", and changes is called for each occurrence
-	end         string // the word before its end: keyFor after "at", keyTo after "from", or "" if it has none
-
-	effect link.Effect // on its links while it lasts; nil for a fault of nodes
+	amount      *amount  // what follows "by"; nil if nothing does
+	takesValue  bool     // it may have a value after "with"
+	crashes     bool     // it crashes nodes
+	isByzantine bool     // it makes nodes misbehave
+	redraws     bool     // it needs "every"; each occurrence draws other nodes, and lasts until the next
+	end         string   // the word before its end: keyFor after "at", keyTo after "from", or "" if it has none
 
 	// check refuses a fault that is impossible in a network of n nodes. It may be nil.
 	check func(f Fault, n int) error
@@ -51,23 +49,24 @@ type Kind struct {
 
 // The separators.
 const (
-	arrow = "->" // NODES -> NODES
-	bar   = "|"  // GROUP | GROUP ...
+	arrow    = "->"  // NODES -> NODES
+	bothWays = "<->" // NODES <-> NODES
+	bar      = "|"   // GROUP | GROUP ...
 )
 
 // ChangeKind says what changes.
 type ChangeKind uint8
 
-// The changes that a driver has to make. Nodes, Others, Groups, Factor, Value and Number are fields of Change.
+// The changes that a driver has to make. The comments name fields of Change. State files have these numbers.
 const (
-	Down       ChangeKind = iota + 1 // Nodes crash without notice
+	Down       ChangeKind = iota + 1 // Nodes crash without notice, or shut down if IsOrderly
 	Up                               // crashed Nodes restart without their data
 	Split                            // links between Groups break; the nodes in no group are one more group
 	SplitEnd                         // the Split with the same Number is over
 	Cut                              // nothing gets from Nodes to Others any more, and no node notices
 	CutEnd                           // the Cut with the same Number is over; its links are opened again
 	Slow                             // packets from and to Nodes take Factor times as long
-	SlowEnd                          // the Slow with the same Number is over
+	RuleEnd                          // the Slow, Lose or Lag with the same Number is over
 	Reset                            // all links of Nodes break, lose what is on its way, and come up at once
 	Pause                            // Nodes are suspended, and packets to them wait; a crash ends it
 	Resume                           // the Pause with the same Number is over; others may still hold Nodes
@@ -75,6 +74,8 @@ const (
 	Corrupt                          // Nodes have the conduct gossip.Corrupts, also after a restart
 	ConductEnd                       // the Drop, Corrupt or Lie with the same Number is over
 	Lie                              // Nodes have the conduct gossip.Lies, also after a restart, and claim Value
+	Lose                             // Percent of the packets from Nodes to Others are lost; if IsOnUDP, only datagrams
+	Lag                              // Nodes get all packets later by Delay
 )
 
 // Outages returns the changes that stop nodes or links.
@@ -83,7 +84,21 @@ func Outages() []ChangeKind { return []ChangeKind{Down, Split, Cut, Reset, Pause
 // Fault returns the name of the kind of fault that begins with such a change.
 func (k ChangeKind) Fault() string {
 	return map[ChangeKind]string{Down: "crash", Up: "restart", Split: "partition", Cut: "cut", Slow: "slow",
-		Reset: "reset", Pause: "pause", Drop: "drop", Corrupt: "corrupt", Lie: "lie"}[k]
+		Reset: "reset", Pause: "pause", Drop: "drop", Corrupt: "corrupt", Lie: "lie", Lose: "cut", Lag: "lag"}[k]
+}
+
+// End returns the change that ends a fault which begins with k, or 0 if there is none.
+func (k ChangeKind) End() ChangeKind {
+	return map[ChangeKind]ChangeKind{Down: Up, Split: SplitEnd, Cut: CutEnd, Pause: Resume,
+		Slow: RuleEnd, Lose: RuleEnd, Lag: RuleEnd, Drop: ConductEnd, Corrupt: ConductEnd, Lie: ConductEnd}[k]
+}
+
+// Fault returns the name of the kind of fault that begins with the change.
+func (c Change) Fault() string {
+	if c.IsOrderly {
+		return "leave"
+	}
+	return c.Kind.Fault()
 }
 
 // Kinds returns the table of faults, in the order of the help. The caller owns it.
@@ -99,6 +114,17 @@ func Kinds() []Kind {
 			crashes:  true,
 			end:      keyFor,
 			changes:  crash,
+		},
+		{
+			Name:     "leave",
+			Synopsis: "leave NODES at TIME [for TIME]",
+			Doc: "The nodes shut down in good order, as in a rolling restart. They first hand their messages to their " +
+				"peers, and announce their departure. With \"for\", they restart empty after that time.",
+			Examples: []string{"leave 3 at 10s for 20s"},
+			aliases:  []string{"shutdown", "quit", "exit", "drain", "depart", "rolling"},
+			crashes:  true,
+			end:      keyFor,
+			changes:  leave,
 		},
 		{
 			Name:     "restart",
@@ -119,7 +145,7 @@ func Kinds() []Kind {
 			Examples: []string{"churn 5% every 10s from 1s", "churn 10% every 2s from 1s to 9s"},
 			aliases:  []string{"turnover"},
 			crashes:  true,
-			repeats:  true,
+			redraws:  true,
 			end:      keyTo,
 			check:    checkChurn,
 			changes:  crash,
@@ -128,10 +154,22 @@ func Kinds() []Kind {
 			Name:     "pause",
 			Synopsis: "pause NODES at TIME [for TIME]",
 			Doc:      "The nodes are suspended, and packets to them are held until they resume.",
-			Examples: []string{"pause 7 at 2s for 5s"},
-			aliases:  []string{"suspend", "freeze", "stall", "hang", "sleep"},
+			Examples: []string{"pause 7 at 2s for 5s", "pause 3 nodes for 12s every 40s"},
+			aliases:  []string{"suspend", "freeze", "hang", "sleep"},
 			end:      keyFor,
 			changes:  pause,
+		},
+		{
+			Name:     "lag",
+			Synopsis: "lag NODES by DELAY from TIME [to TIME]",
+			Doc: "The nodes are starved of CPU, and handle each packet from another node DELAY late. Their timers " +
+				"and their own packets are on time.",
+			Timed:    true,
+			Examples: []string{"lag 7 by 2s", "lag 3 nodes by 500ms from 1m to 5m"},
+			aliases:  []string{"starve", "starved", "overload", "cpu", "throttle"},
+			amount:   delayAmount,
+			end:      keyTo,
+			changes:  lag,
 		},
 		{
 			Name:     "partition",
@@ -144,42 +182,40 @@ func Kinds() []Kind {
 			end:       keyTo,
 			check:     checkPartition,
 			changes:   partition,
-			effect:    link.Separate,
 		},
 		{
 			Name:     "cut",
-			Synopsis: "cut NODES -> NODES from TIME [to TIME]",
-			Doc: "Packets from the first set of nodes to the second are silently dropped; the opposite " +
-				"direction still works. After the arrow, \"rest\" means all nodes that are " +
-				"not in the first set.",
-			Examples:  []string{"cut 1,2 -> 3,4 from 1s to 2s", "cut 10% -> all from 1s to 4s"},
+			Synopsis: "cut NODES -> NODES [by PERCENT] [on udp] from TIME [to TIME]",
+			Doc: "Packets from the first set of nodes to the second are silently dropped. With <-> for the arrow, " +
+				"so are those in the opposite direction. \"rest\" means all nodes that are not on the other side. " +
+				"\"by\" drops only that share of the packets, and \"on udp\" only datagrams, such as probes.",
+			Examples: []string{"cut 1,2 -> 3,4 from 1s to 2s", "cut 1..40 -> rest by 20% from 1m to 11m",
+				"cut 7 <-> rest on udp"},
 			aliases:   []string{"block", "sever", "mute", "blackhole"},
 			separator: arrow,
+			amount:    lossAmount,
 			end:       keyTo,
 			check:     checkCut,
 			changes:   cut,
-			effect:    link.Cut,
 		},
 		{
-			Name:      "slow",
-			Synopsis:  "slow NODES by FACTOR from TIME [to TIME]",
-			Doc:       "Packets from and to the nodes take FACTOR times as long (1 to 1000).",
-			Timed:     true,
-			Examples:  []string{"slow 10% by 10 from 1s to 5s"},
-			aliases:   []string{"delay", "lag", "latency", "degrade"},
-			hasFactor: true,
-			end:       keyTo,
-			changes:   slow,
-			effect:    link.Slow,
+			Name:     "slow",
+			Synopsis: "slow NODES by FACTOR from TIME [to TIME]",
+			Doc:      "Packets from and to the nodes take FACTOR times as long (1 to 1000).",
+			Timed:    true,
+			Examples: []string{"slow 10% by 10 from 1s to 5s"},
+			aliases:  []string{"delay", "latency", "degrade"},
+			amount:   factorAmount,
+			end:      keyTo,
+			changes:  slow,
 		},
 		{
 			Name:     "reset",
 			Synopsis: "reset NODES at TIME",
 			Doc:      "All links of the nodes break, lose the packets in flight, and reconnect immediately.",
 			Examples: []string{"reset 5% at 1s"},
-			aliases:  []string{"break", "disconnect", "reconnect", "flap"},
+			aliases:  []string{"break", "disconnect", "reconnect"},
 			changes:  reset,
-			effect:   link.Separate,
 		},
 		{
 			Name:     "drop",
@@ -216,100 +252,4 @@ func Kinds() []Kind {
 			changes:     lie,
 		},
 	}
-}
-
-func crash(f Fault, net *network) ([]Change, error) {
-	net.anyCrash = true
-	net.anyDrawnCrash = net.anyDrawnCrash || f.targets[0].isDrawn()
-	net.takeSoleSpared()
-	return f.beginAndEnd(Change{Kind: Down, Nodes: net.pick(f.targets[0], living)}, Up), nil
-}
-
-// restart refuses nodes that certainly did not crash before.
-func restart(f Fault, net *network) ([]Change, error) {
-	const hint = "restart applies only to nodes that crashed earlier"
-	if !net.anyCrash {
-		return nil, refuse(hint, "no node is dead at %s", f.clock.Format(f.from))
-	}
-	if !net.anyDrawnCrash {
-		for _, id := range f.targets[0].ids() {
-			if net.down[id-1] == 0 {
-				return nil, refuse(hint, "node %d is alive at %s", id, f.clock.Format(f.from))
-			}
-		}
-	}
-	return []Change{{At: f.from, Kind: Up, Nodes: net.pick(f.targets[0], crashed)}}, nil
-}
-
-func pause(f Fault, net *network) ([]Change, error) {
-	net.takeSoleSpared()
-	return f.beginAndEnd(Change{Kind: Pause, Nodes: net.pick(f.targets[0], living)}, Resume), nil
-}
-
-// partition leaves the spared nodes in the group of the unlisted nodes. If several groups leave no other node
-// for that one, as in 50% | 50%, it spares none: they would be cut off from all others.
-func partition(f Fault, net *network) ([]Change, error) {
-	unlisted := net.alive
-	for _, group := range f.targets {
-		unlisted -= group.Count(net.alive)
-	}
-	if spared := net.spared; len(f.targets) > 1 && unlisted <= len(spared) {
-		net.spared = nil
-		defer func() { net.spared = spared }()
-	}
-	groups := slices.DeleteFunc(net.pickApart(f.targets), func(ids []int) bool { return len(ids) == 0 })
-	return f.beginAndEnd(Change{Kind: Split, Groups: groups}, SplitEnd), nil
-}
-
-func checkPartition(f Fault, n int) error {
-	total := 0
-	for _, group := range f.targets {
-		total += group.Count(n)
-	}
-	switch {
-	case total > n:
-		return refuse("make the groups smaller",
-			"the groups need %s, but the network has only %d", text.Amount(total, "node"), n)
-	case total == n && len(f.targets) == 1:
-		return refuse("list only some of the nodes; the others form one more group",
-			"a single group of all %d nodes does not partition the network", n)
-	}
-	return nil
-}
-
-func cut(f Fault, net *network) ([]Change, error) {
-	sides := net.pickApart(f.targets)
-	return f.beginAndEnd(Change{Kind: Cut, Nodes: sides[0], Others: sides[1]}, CutEnd), nil
-}
-
-// checkCut refuses two sides that cannot be drawn without a node in both.
-func checkCut(f Fault, n int) error {
-	from, to := f.targets[0], f.targets[1]
-	isDrawn := from.isDrawn() || to.isDrawn()
-	if !isDrawn || to.Which == All || to.Which == Rest || from.Count(n)+to.Count(n) <= n {
-		return nil
-	}
-	return refuse("select fewer nodes, or write all or rest after the arrow",
-		"%s and %s add up to more nodes than the network has", from, to)
-}
-
-func slow(f Fault, net *network) ([]Change, error) {
-	nodes := net.pick(f.targets[0], anyone)
-	return f.beginAndEnd(Change{Kind: Slow, Nodes: nodes, Factor: f.factor}, SlowEnd), nil
-}
-
-func reset(f Fault, net *network) ([]Change, error) {
-	return []Change{{At: f.from, Kind: Reset, Nodes: net.pick(f.targets[0], living)}}, nil
-}
-
-// beginAndEnd returns the change that begins the fault. If the fault has an end, a second change of the given
-// kind ends it.
-func (f Fault) beginAndEnd(begin Change, endKind ChangeKind) []Change {
-	begin.At = f.from
-	if f.to == 0 {
-		return []Change{begin}
-	}
-	end := begin
-	end.At, end.Kind = f.to, endKind
-	return []Change{begin, end}
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func lie(f Fault, net *network) ([]Change, error) {
-	return f.beginAndEnd(Change{Kind: Lie, Nodes: net.pickHonest(f), Value: f.value}, ConductEnd), nil
+	return f.beginAndEnd(Change{Kind: Lie, Nodes: net.pickHonest(f), Value: f.value}), nil
 }
 
 // HasValue reports whether a lie of the plan gives its nodes a value to claim.
@@ -21,7 +21,9 @@ func (p Plan) HasValue() bool {
 
 // HasEndlessLie reports whether a lie of the plan has no end.
 func (p Plan) HasEndlessLie() bool {
-	return slices.ContainsFunc(p, func(f Fault) bool { return f.Kind == Lie.Fault() && f.to == 0 && !f.isEmpty })
+	return slices.ContainsFunc(p, func(f Fault) bool {
+		return f.Kind == Lie.Fault() && f.to == 0 && f.every == 0 && !f.isEmpty
+	})
 }
 
 // Lies returns the changes that make nodes lie.

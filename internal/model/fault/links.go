@@ -1,8 +1,6 @@
 package fault
 
 import (
-	"sync"
-
 	"gossip/internal/model/link"
 )
 
@@ -11,6 +9,10 @@ func (c Change) Links() link.Set {
 	switch {
 	case c.Kind == Split:
 		return link.Across(c.Groups)
+	case c.Kind == Lag:
+		return link.Toward(c.Nodes)
+	case c.IsBothWays:
+		return link.Mutual(c.Nodes, c.Others)
 	case c.Kind == Cut, c.Kind == CutEnd, c.Others != nil:
 		return link.Directed(c.Nodes, c.Others)
 	}
@@ -19,21 +21,26 @@ func (c Change) Links() link.Set {
 
 // Rule returns the rule for the links, if the change begins a fault that has one.
 func (c Change) Rule() (link.Rule, bool) {
-	effect := effects()[c.Kind.Fault()]
-	if effect == nil {
+	r := link.Rule{Number: c.Number}
+	switch {
+	case c.Kind == Split, c.Kind == Reset:
+		r.Effect = link.Separate
+	case c.Kind == Cut:
+		r.Effect = link.Cut
+	case c.Kind == Lose && c.IsOnUDP:
+		r.Effect, r.Amount = link.LoseDatagrams, c.Percent/100
+	case c.Kind == Lose:
+		r.Effect, r.Amount = link.Lose, c.Percent/100
+	case c.Kind == Slow:
+		r.Effect, r.Amount = link.Slow, c.Factor
+	case c.Kind == Lag:
+		r.Effect, r.Amount = link.Lag, float64(c.Delay)
+	default:
 		return link.Rule{}, false
 	}
-	return link.Rule{Number: c.Number, Links: c.Links(), Effect: effect, Amount: c.Factor}, true
+	r.Links = c.Links()
+	return r, true
 }
-
-// effects has the effect of each kind of fault by its name.
-var effects = sync.OnceValue(func() map[string]link.Effect {
-	byName := make(map[string]link.Effect)
-	for _, kind := range Kinds() {
-		byName[kind.Name] = kind.effect
-	}
-	return byName
-})
 
 // ApplyTo begins or ends the rule of a change. A reset takes no time in a timeline, so it leaves none.
 func (c Change) ApplyTo(m *link.Model) {

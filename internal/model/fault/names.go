@@ -53,13 +53,17 @@ func replaceNames(text string, names nodename.Table) (_ string, err error) {
 		return text, nil //nolint:nilerr // the parser reports it
 	}
 	end += len(text) - len(trimmed)
-	targets, rest := nodename.CutAtKeyword(text[end:], kind.keywords()...)
+	targets, rest := nodename.CutAtKeyword(text[end:], kind.keywords(text)...)
 	if strings.ContainsAny(nodename.Mask(targets), ";\n") || refuseSweeps(text) != nil {
 		return text, nil // the parser refuses several faults, and sweeps
 	}
 	groups := nodename.Split(targets, bar)
 	for i, group := range groups {
-		sides := nodename.Split(group, arrow)
+		separator := arrow
+		if strings.Contains(nodename.Mask(group), bothWays) {
+			separator = bothWays
+		}
+		sides := nodename.Split(group, separator)
 		for k, side := range sides {
 			if _, isCount := parseCount(strings.TrimSpace(side)); isCount {
 				continue
@@ -68,7 +72,7 @@ func replaceNames(text string, names nodename.Table) (_ string, err error) {
 				return "", err
 			}
 		}
-		groups[i] = strings.Join(sides, arrow)
+		groups[i] = strings.Join(sides, separator)
 	}
 	return text[:end] + strings.Join(groups, bar) + rest, nil
 }

@@ -19,7 +19,7 @@ const (
 	Named      Selection = iota // by id
 	Percentage                  // a share of the live nodes, drawn by the seed
 	All
-	Rest    // all nodes that are not before the arrow; only after "->"
+	Rest    // all nodes that are not on the other side of the arrow
 	Counted // a number of the live nodes, drawn by the seed
 )
 

@@ -1,19 +1,21 @@
 package fault
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 )
 
 const (
-	keyBy    = "by"    // before a factor
+	keyBy    = "by"    // before an amount
+	keyOn    = "on"    // before the transport of a cut
 	keyEvery = "every" // before the time between two occurrences
 	keyWith  = "with"  // before the value of a lie
 )
@@ -26,13 +28,38 @@ const (
 	keyTo   = "to"
 )
 
-// keywords returns the words that precede a value. "with" is one only in a lie; elsewhere it can name a node.
-func (k Kind) keywords() []string {
+// transportPattern finds "on" where it is not the name of a node.
+var transportPattern = lazyre.New(`(?i)\son\s+(udp|tcp)\b`)
+
+// keywords returns the words that precede a value in the text of a fault. "with" is one only in a lie, and "on" only
+// before a transport; elsewhere they can name a node.
+func (k Kind) keywords(text string) []string {
 	words := []string{keyBy, keyEvery, keyAt, keyFrom, keyFor, keyTo}
 	if k.takesValue {
 		words = append(words, keyWith)
 	}
+	if transportPattern().MatchString(text) {
+		words = append(words, keyOn)
+	}
 	return words
+}
+
+// LossHint gives the form of a fault that loses packets.
+const LossHint = "to lose packets between some nodes, write 'cut 1..4 -> rest by 20% from 1s to 4s'"
+
+// formHint returns the faults that a word may stand for, if the name of one kind would not be enough.
+func formHint(word string) string {
+	switch word {
+	case "loss", "lose", "lossy", "lost", "packet", "packetloss", "packet-loss":
+		return LossHint
+	case "udp", "firewall":
+		return "to block UDP, write 'cut 7 <-> rest on udp'"
+	case "stall", "stalls", "gc":
+		return "for nodes that stop, write 'pause 3 nodes for 12s every 40s'; for a slow one, 'lag 7 by 2s'"
+	case "flap", "flaps", "flapping", "flaky":
+		return "repeat a fault: 'pause 7 for 12s every 40s' for a node, 'cut 7 <-> rest for 12s every 40s' for its links"
+	}
+	return ""
 }
 
 // LookupKind returns the kind of the given name. The error suggests the kind that was probably meant.
@@ -53,7 +80,7 @@ func LookupKind(name string) (Kind, error) {
 	if meant >= 0 {
 		hint = fmt.Sprintf("did you mean %q? write %s", names[meant], kinds[meant].Synopsis)
 	}
-	return Kind{}, refuse(hint, "there is no fault %q", name)
+	return Kind{}, refuse(cmp.Or(formHint(name), hint), "there is no fault %q", name)
 }
 
 // Parse reads a fault, such as "crash 30% at 2s". The clock says how its times are written.
@@ -82,7 +109,7 @@ func parse(text string, f Fault) (_ Fault, err error) {
 		return f, err
 	}
 	f.Kind = kind.Name
-	targets, rest := untilKeyword(fields[1:], kind.keywords())
+	targets, rest := untilKeyword(fields[1:], kind.keywords(text))
 	if f.targets, err = kind.parseTargets(targets); err != nil {
 		if kind.takesValue && endsWithValue(targets) {
 			err = kind.refuse("%q is not a set of nodes, and a value needs %q before it", targets, keyWith)
@@ -95,23 +122,35 @@ func parse(text string, f Fault) (_ Fault, err error) {
 		if _, twice := values[key]; twice {
 			return f, kind.refuse("%q appears twice", key)
 		}
-		if values[key], rest = untilKeyword(rest[1:], kind.keywords()); values[key] == "" {
+		if values[key], rest = untilKeyword(rest[1:], kind.keywords(text)); values[key] == "" {
 			return f, kind.refuse("missing value after %q", key)
 		}
 	}
-	if f.factor, err = kind.parseFactor(values); err != nil {
-		return f, err
+	f.isBothWays = strings.Contains(targets, bothWays)
+	err = kind.parseValues(&f, values)
+	return f, err
+}
+
+// parseValues reads the texts after the keywords into f.
+func (k Kind) parseValues(f *Fault, values map[string]string) (err error) {
+	if f.amount, err = k.parseAmount(values); err != nil {
+		return err
+	}
+	if transport, given := values[keyOn]; given {
+		if f.isOnUDP = k.separator == arrow && strings.EqualFold(transport, "udp"); !f.isOnUDP {
+			return refuse(formHint("udp"), "%s cannot be limited to %q", k.Name, transport)
+		}
 	}
 	if text, given := values[keyWith]; given {
 		f.value = new(float64)
 		if *f.value, err = ParseValue(text); err != nil {
-			return f, err
+			return err
 		}
 	}
-	if err = kind.parseTimes(&f, values); err == nil {
-		err = kind.parseInterval(&f, values)
+	if _, repeats := values[keyEvery]; repeats || k.redraws {
+		return k.parseRepetition(f, values)
 	}
-	return f, err
+	return k.parseTimes(f, values)
 }
 
 // untilKeyword joins the fields before the first keyword, and returns the others.
@@ -127,12 +166,15 @@ func untilKeyword(fields, keywords []string) (joined string, rest []string) {
 
 // parseTargets reads the nodes that a fault of this kind is about.
 func (k Kind) parseTargets(text string) ([]Nodes, error) {
+	text = strings.Replace(text, bothWays, arrow, 1)
 	hasArrow := strings.Contains(text, arrow)
 	switch {
 	case text == "" && k.separator == bar:
 		return nil, k.refuse("%s needs groups of nodes", k.Name)
 	case text == "":
 		return nil, k.refuse("%s needs target nodes", k.Name)
+	case hasArrow && k.Name == Drop.Fault():
+		return nil, refuse(LossHint, "drop makes nodes Byzantine, and takes no arrow")
 	case hasArrow && k.separator != arrow:
 		return nil, k.refuse("%s takes no arrow", k.Name)
 	case k.separator == bar:
@@ -150,31 +192,10 @@ func (k Kind) parseTargets(text string) ([]Nodes, error) {
 		}
 		targets = append(targets, nodes)
 	}
-	if targets[0].Which == Rest {
-		return nil, refuse(nodesHint, "%q is allowed only after the arrow of a cut", "rest")
+	if targets[0].Which == Rest && targets[len(targets)-1].Which == Rest {
+		return nil, refuse(nodesHint, "%q is allowed only on one side of the arrow of a cut", "rest")
 	}
 	return targets, nil
-}
-
-// parseFactor reads the factor if this kind has one, and else refuses it.
-func (k Kind) parseFactor(values map[string]string) (factor float64, err error) {
-	text, given := values[keyBy]
-	switch {
-	case given && !k.hasFactor:
-		return 0, k.refuse("%s takes no factor after %q", k.Name, keyBy)
-	case !k.hasFactor:
-		return 0, nil
-	case !given:
-		return 0, k.refuse("%s needs a factor after %q", k.Name, keyBy)
-	}
-	if factor, err = strconv.ParseFloat(text, 64); err != nil {
-		return 0, refuse("write a factor from 1 to 1000", "%q is not a factor", text)
-	}
-	if !(factor >= 1 && factor <= 1000) { // also refuses NaN
-		return 0, refuse(
-			"write a factor from 1 to 1000", "the factor %s is out of range", formatFloat(factor))
-	}
-	return factor, nil
 }
 
 // parseTimes reads when the fault begins and ends. Without a beginning it is there from the start.
@@ -215,36 +236,6 @@ func (k Kind) parseTimes(f *Fault, values map[string]string) error {
 	}
 	f.to = to
 	return nil
-}
-
-// String writes the fault as Parse with the same Clock reads it.
-func (f Fault) String() string {
-	kind := f.kind()
-	words := []string{f.Kind}
-	for i, nodes := range f.targets {
-		if i > 0 {
-			words = append(words, kind.separator)
-		}
-		words = append(words, nodes.String())
-	}
-	if kind.hasFactor {
-		words = append(words, keyBy, formatFloat(f.factor))
-	}
-	if f.value != nil {
-		words = append(words, keyWith, FormatValue(*f.value))
-	}
-	if kind.repeats {
-		words = append(words, keyEvery, f.clock.Format(f.every))
-	}
-	beginKey, end := keyAt, f.to-f.from
-	if kind.end == keyTo {
-		beginKey, end = keyFrom, f.to
-	}
-	words = append(words, beginKey, f.clock.Format(f.from))
-	if f.to != 0 {
-		words = append(words, kind.end, f.clock.Format(end))
-	}
-	return strings.Join(words, " ")
 }
 
 // kind returns the fault's row of the table.

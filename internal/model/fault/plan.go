@@ -2,9 +2,9 @@ package fault
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"gossip/internal/base/problem"
@@ -22,7 +22,7 @@ type Timeline []Change
 
 // Change is one change of a network. Lists of ids ascend, name no node twice, and are never all empty. The
 // end of a fault repeats the lists of its beginning; only Up leaves out nodes that were restarted before.
-// Churn has a Down and an Up for each occurrence, all with one Number.
+// A fault that repeats has a beginning and an end for each occurrence, all with one Number.
 // Changes share their lists: do not modify them.
 type Change struct {
 	At     time.Duration `json:"at_ns,omitempty"` // since the start
@@ -33,6 +33,12 @@ type Change struct {
 	Groups [][]int       `json:"groups,omitempty"`
 	Factor float64       `json:"factor,omitempty"`
 	Value  *float64      `json:"value,omitempty"` // what liars claim; nil means their inputs
+
+	Percent    float64       `json:"percent,omitempty"`
+	Delay      time.Duration `json:"delay_ns,omitempty"`
+	IsBothWays bool          `json:"both_ways,omitempty"` // a Cut or a Lose also applies from Others to Nodes
+	IsOnUDP    bool          `json:"udp,omitempty"`
+	IsOrderly  bool          `json:"orderly,omitempty"`
 }
 
 // Validate checks the plan for a network of n nodes. If it returns nil, Timeline succeeds with every seed. It
@@ -95,6 +101,60 @@ func (p Plan) Crashes(n int) bool {
 	})
 }
 
+// Affected returns the nodes that the faults name or draw in a timeline of the plan, ascending. In a cut, all and rest
+// name no node: they stand for the network that the other side is cut from.
+func (p Plan) Affected(line Timeline) []int {
+	affected := make(map[int]bool)
+	for _, c := range line {
+		for side, ids := range append([][]int{c.Nodes, c.Others}, c.Groups...) {
+			if c.Others != nil && slices.Contains([]Selection{All, Rest}, p[c.Number].targets[side].Which) {
+				continue
+			}
+			for _, id := range ids {
+				affected[id] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(affected))
+}
+
+// Span is one occurrence of a fault: the change that begins it, and the time of its end.
+type Span struct {
+	Change
+	Until time.Duration
+}
+
+// Spans returns the occurrences in the order of their beginnings. Those without an end last until the given time, a
+// crash until all its nodes are back, and a reset takes no time.
+func (t Timeline) Spans(end time.Duration) (spans []Span) {
+	latest := make(map[int]int)                               // the index of a span, by the number of its fault
+	downIn, stillDown := make(map[int]int), make(map[int]int) // the span of each node, and a count for each span
+	for _, c := range t {
+		switch {
+		case c.Kind == Up:
+			for _, id := range c.Nodes {
+				if stillDown[downIn[id]]--; stillDown[downIn[id]] == 0 {
+					spans[downIn[id]].Until = c.At
+				}
+			}
+		case c.Kind == Down:
+			for _, id := range c.Nodes {
+				downIn[id] = len(spans)
+			}
+			stillDown[len(spans)] = len(c.Nodes)
+			spans = append(spans, Span{c, end})
+		case c.Kind == Reset:
+			spans = append(spans, Span{c, c.At})
+		case c.Kind.End() != 0:
+			latest[c.Number] = len(spans)
+			spans = append(spans, Span{c, end})
+		default:
+			spans[latest[c.Number]].Until = c.At
+		}
+	}
+	return spans
+}
+
 // build makes the timeline, and returns how many nodes are alive at its end.
 func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int, err error) {
 	if n < 1 {
@@ -116,7 +176,7 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 		}
 	}
 	slices.SortStableFunc(steps, func(a, b step) int { return cmp.Compare(a.from, b.from) })
-	net := &network{size: n, down: make([]int32, n), alive: n, spared: spared}
+	net := &network{size: n, down: make([]int32, n), alive: n, spared: spared, first: make(map[int]Change)}
 	// A restart stays valid at the point of a sweep where its crash has no duration.
 	net.anyCrash = slices.ContainsFunc(p, func(f Fault) bool { return f.isEmpty && f.kind().crashes })
 	net.anyDrawnCrash = net.anyCrash
@@ -124,7 +184,7 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 		f, number := s.Fault, s.number
 		net.applyUntil(f.from)
 		net.reseed(seed+uint64(s.occurrence)<<32, number)
-		changes, err := f.kind().changes(f, net)
+		changes, err := net.changesOf(f, number)
 		if err != nil {
 			return nil, 0, problem.Wrap(err, "fault %q", f)
 		}
@@ -145,32 +205,11 @@ func (f Fault) checkSize(n int) error {
 			return err
 		}
 	}
+	if err := f.checkOccurrences(n); err != nil {
+		return err
+	}
 	if check := f.kind().check; check != nil {
 		return check(f, n)
 	}
 	return nil
-}
-
-// String writes the beginning of a fault as users do, with the nodes that were drawn and without times.
-func (c Change) String() string { return c.phrase(idList) }
-
-func idList(ids []int) string { return strings.ReplaceAll(text.Ranges(ids), " ", "") }
-
-// phrase is String with a function that writes each list of nodes.
-func (c Change) phrase(list func(ids []int) string) string {
-	kind, _ := LookupKind(c.Kind.Fault())
-	var sides []string
-	for _, ids := range slices.Concat(c.Groups, [][]int{c.Nodes, c.Others}) {
-		if len(ids) > 0 {
-			sides = append(sides, list(ids))
-		}
-	}
-	phrase := kind.Name + " " + strings.Join(sides, " "+kind.separator+" ")
-	if c.Factor > 0 {
-		phrase += " by " + formatFloat(c.Factor)
-	}
-	if c.Value != nil {
-		phrase += " " + keyWith + " " + FormatValue(*c.Value)
-	}
-	return phrase
 }

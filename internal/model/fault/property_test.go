@@ -126,7 +126,7 @@ func TestTimelinesHoldTogether(t *testing.T) {
 // changeKinds has the changes that begin and end each kind of fault.
 var changeKinds = map[string]struct{ begin, end ChangeKind }{
 	"crash": {Down, Up}, "restart": {Up, 0}, "partition": {Split, SplitEnd}, "cut": {Cut, CutEnd},
-	"slow": {Slow, SlowEnd}, "reset": {Reset, 0}, "pause": {Pause, Resume},
+	"slow": {Slow, RuleEnd}, "reset": {Reset, 0}, "pause": {Pause, Resume},
 	"drop": {Drop, ConductEnd}, "corrupt": {Corrupt, ConductEnd}, "lie": {Lie, ConductEnd},
 }
 

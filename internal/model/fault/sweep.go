@@ -16,7 +16,9 @@ const (
 	FractionOfNodes Quantity = "fraction" // crash 30%
 	CountOfNodes    Quantity = "count"    // crash 5 nodes
 	NodeID          Quantity = "node"     // crash 7
-	Factor          Quantity = "factor"   // after "by"
+	Factor          Quantity = "factor"   // after "by" in a slow
+	Loss            Quantity = "loss"     // after "by" in a cut
+	Delay           Quantity = "delay"    // after "by" in a lag
 	Value           Quantity = "value"    // after "with"
 	Start           Quantity = "start"    // after "at" or "from"
 	Duration        Quantity = "duration" // after "for"
@@ -49,7 +51,7 @@ type Sweep struct {
 var (
 	// wordPattern matches a quoted name, a separator, or a word. A list is one word even with spaces after its
 	// commas.
-	wordPattern    = lazyre.New(`"(?:[^"\\]|\\.)*"|->|\||(?:,\s+|[^\s\pZ|"-]|-[^\s\pZ|">])+`)
+	wordPattern    = lazyre.New(`"(?:[^"\\]|\\.)*"|->|\||(?:,\s+|[^\s\pZ|"<-]|-[^\s\pZ|">])+`)
 	numbersPattern = lazyre.New(`^[0-9][0-9.,:%\s]*$`)
 	steppedPattern = lazyre.New(`^[0-9]+\.\.[0-9]+:[0-9]+$`)
 )
@@ -68,6 +70,9 @@ func NewTemplate(text string) Template {
 	t.Kind = word(0)
 	afterKeyword := map[string]Quantity{keyBy: Factor, keyEvery: Interval, keyAt: Start, keyFrom: Start,
 		keyFor: Duration, keyTo: End}
+	if kind, _ := LookupKind(t.Kind); kind.amount != nil {
+		afterKeyword[keyBy] = kind.amount.quantity
+	}
 	if t.Kind == Lie.Fault() {
 		afterKeyword[keyWith] = Value
 	}

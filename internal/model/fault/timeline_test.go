@@ -123,7 +123,7 @@ func TestTimelineByHand(t *testing.T) {
 		}},
 		{"slow", "slow all by 2.5 from 1s to 2s", Timeline{
 			{At: seconds(1), Kind: Slow, Nodes: ids(1, 10), Factor: 2.5},
-			{At: seconds(2), Kind: SlowEnd, Nodes: ids(1, 10), Factor: 2.5},
+			{At: seconds(2), Kind: RuleEnd, Nodes: ids(1, 10), Factor: 2.5},
 		}},
 		{"a crashed node has no links to reset", "crash 1,2 at 1s; reset 1..3 at 2s", Timeline{
 			{At: seconds(1), Kind: Down, Nodes: []int{1, 2}},

@@ -64,10 +64,11 @@ func (m *Model) applyRules(from, to int) *Conditions {
 	*c = m.base
 	for i := range m.rules {
 		if r := &m.rules[i]; r.Links.Has(from, to) {
-			if !c.Drops() {
+			wasDropped, loss := c.Drops(), c.Loss+c.DatagramLoss
+			r.Effect(c, r.Amount)
+			if !wasDropped && (c.Drops() || c.Loss+c.DatagramLoss > loss) {
 				c.Cause = r.Number
 			}
-			r.Effect(c, r.Amount)
 		}
 	}
 	return c

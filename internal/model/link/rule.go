@@ -2,6 +2,7 @@ package link
 
 import (
 	"slices"
+	"time"
 
 	"gossip/internal/core/gossip"
 )
@@ -14,7 +15,7 @@ type Rule struct {
 	Amount float64 // for the effect
 }
 
-// An Effect applies a rule to the conditions of a link. The row of a fault in fault.Kinds names it.
+// An Effect applies a rule to the conditions of a link. fault.Change.Rule chooses it.
 type Effect func(c *Conditions, amount float64)
 
 // Cut drops all packets, while the link stays up.
@@ -25,6 +26,23 @@ func Separate(c *Conditions, _ float64) { c.IsSeparated = true }
 
 // Slow multiplies the latency. Of several factors, the largest counts.
 func Slow(c *Conditions, factor float64) { c.Factor = max(c.Factor, factor) }
+
+// Lose drops packets with a probability, independently of other losses.
+func Lose(c *Conditions, probability float64) { c.Loss = Either(c.Loss, probability) }
+
+// LoseDatagrams is Lose for datagrams only.
+func LoseDatagrams(c *Conditions, probability float64) {
+	c.DatagramLoss = Either(c.DatagramLoss, probability)
+}
+
+// Either returns the probability that at least one of two independent events happens.
+func Either(p, q float64) float64 { return p + float64((1-p)*q) } // the conversion keeps machines from fusing
+
+// MaxLag bounds Conditions.Lag.
+const MaxLag = time.Hour
+
+// Lag makes the receiver handle packets some nanoseconds late. Of several lags, the longest counts.
+func Lag(c *Conditions, ns float64) { c.Lag = max(c.Lag, time.Duration(ns)) }
 
 // A Set is some directions of links. It also answers for nodes that join later, which no list names.
 type Set struct {
@@ -37,7 +55,9 @@ type shape uint8
 
 const (
 	touching shape = iota
+	toward
 	directed
+	mutual
 	across
 )
 
@@ -48,6 +68,14 @@ func Touching(ids []int) Set { return Set{shape: touching, nodes: newNodeSet(ids
 func Directed(from, to []int) Set {
 	return Set{shape: directed, nodes: newNodeSet(from), others: newNodeSet(to)}
 }
+
+// Mutual returns both directions between some nodes and others.
+func Mutual(some, others []int) Set {
+	return Set{shape: mutual, nodes: newNodeSet(some), others: newNodeSet(others)}
+}
+
+// Toward returns the directions that end at one of some nodes.
+func Toward(ids []int) Set { return Set{shape: toward, nodes: newNodeSet(ids)} }
 
 // Across returns the links between different groups. The nodes in no group are one more group.
 func Across(groups [][]int) Set {
@@ -68,13 +96,17 @@ func (s *Set) Has(from, to int) bool {
 	switch s.shape {
 	case directed:
 		return s.nodes.has(from) && s.others.has(to)
+	case mutual:
+		return s.nodes.has(from) && s.others.has(to) || s.nodes.has(to) && s.others.has(from)
+	case toward:
+		return s.nodes.has(to)
 	case across:
 		return s.Group(from) != s.Group(to)
 	}
 	return s.nodes.has(from) || s.nodes.has(to)
 }
 
-// Names reports whether a node was listed. For Directed, only the senders count.
+// Names reports whether a node was listed. For Directed and Mutual, only the first list counts.
 func (s *Set) Names(node int) bool { return s.nodes.has(node) }
 
 // Group returns the number of a node's group from 1, or 0 if it is in none.

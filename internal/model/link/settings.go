@@ -72,12 +72,14 @@ func (s Settings) HasDelays() bool {
 
 // Conditions say what happens to a packet from one node to another, besides its latency.
 type Conditions struct {
-	Loss, Duplicate float64 // probabilities
-	Factor          float64 // multiplies the latency; 1 unless a node is slow
+	Loss, Duplicate float64       // probabilities
+	Factor          float64       // multiplies the latency; 1 unless a node is slow
+	DatagramLoss    float64       // a further probability, for datagrams only
+	Lag             time.Duration // added to the latency
 
 	IsCut       bool // the packet is dropped, and no node notices
 	IsSeparated bool // the link is down
-	Cause       int  // the number of the first rule that drops the packet
+	Cause       int  // the number of the first rule that drops the packet, or else of the last that may
 }
 
 // Drops reports whether no packet arrives. A driver draws no loss then.
@@ -91,7 +93,7 @@ func (s Settings) conditions() Conditions {
 // toWire returns the conditions as a real node gets them, for which a cut is a certain loss.
 func (c *Conditions) toWire() wire.Conditions {
 	w := wire.Conditions{Loss: c.Loss, Separated: c.IsSeparated}
-	w.Duplicate = c.Duplicate
+	w.Duplicate, w.DatagramLoss, w.Lag = c.Duplicate, c.DatagramLoss, c.Lag
 	if c.IsCut {
 		w.Loss = 1
 	}

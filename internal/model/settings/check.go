@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/fault"
 )
 
 // Unmet returns the error of the first need that a network does not meet, or nil.
@@ -52,8 +53,12 @@ func CheckFaultNames(faults ...string) error {
 			if len(words) == 2 {
 				value = words[1]
 			}
+			hint := fmt.Sprintf("use the flag instead: --%s %s", row.Name, value)
+			if row.Name == "loss" {
+				hint += "\n" + fault.LossHint
+			}
 			return problem.Usagef("fault %q: %s is a setting of the links, not a kind of fault", f, row.Name).
-				WithHint(fmt.Sprintf("use the flag instead: --%s %s", row.Name, value))
+				WithHint(hint)
 		}
 	}
 	return nil

@@ -1,6 +1,8 @@
 package settings
 
 import (
+	"slices"
+
 	"gossip/internal/base/problem"
 	"gossip/internal/model/fault"
 )
@@ -114,7 +116,8 @@ var (
 		func(n *Network) bool { return !n.Links.HasFixedLatency() })
 	varyingLatency = newNeed("%s has no effect, because all packets on a link take the same time", "",
 		func(n *Network) bool {
-			return n.Links.CanReorder() || n.Faults.Has(fault.Slow)
+			return n.Links.CanReorder() || n.Faults.Has(fault.Slow) || n.Faults.Has(fault.Lag) ||
+				slices.ContainsFunc(n.Faults, fault.Fault.IsOnUDP)
 		})
 	queues = newNeed("%s: without --upload or --bandwidth, no packets wait on links for urgent messages to overtake",
 		"",

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"math"
 	"sync"
+	"time"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
@@ -26,6 +27,7 @@ type batch struct {
 	priority   gossip.Priority // of all its packets
 	isAltered  bool            // the link loses or duplicates some of its lines
 	ofMembers  bool            // a packet of the membership, which is here only to keep its place: it stays plain
+	delay      time.Duration   // of that packet, see drawFate
 	isComplete bool            // it takes no more packets
 
 	traffic *wire.Traffic // where its bytes count
@@ -73,7 +75,7 @@ func (d *driver) joinsBatch(l *link, kind *gossip.PacketKind) bool {
 }
 
 // addToBatch is carry for a packet that joins a batch.
-func (d *driver) addToBatch(p *peer, kind *gossip.PacketKind, priority gossip.Priority, limit int) bool {
+func (d *driver) addToBatch(p *peer, packet *gossip.Packet, priority gossip.Priority, limit int) bool {
 	o := p.link.out.ofClass(priority == gossip.Urgent)
 	if o.closed || o.lacksRoom(len(d.line), limit) && !(priority == gossip.Immediate && o.batched < limit) {
 		return false
@@ -82,7 +84,7 @@ func (d *driver) addToBatch(p *peer, kind *gossip.PacketKind, priority gossip.Pr
 	if len(o.batches) > 0 {
 		b = o.batches[len(o.batches)-1]
 	}
-	ofMembers := kind.OfMembership()
+	ofMembers := packet.Kind.OfMembership()
 	if b == nil || b.isComplete || ofMembers || b.priority != priority || !wire.FitsBatch(len(b.lines), len(d.line)) {
 		turns := &p.link.out.batchTurns
 		turns.added++
@@ -90,7 +92,9 @@ func (d *driver) addToBatch(p *peer, kind *gossip.PacketKind, priority gossip.Pr
 			isComplete: ofMembers || priority == gossip.AfterUrgent}
 		o.batches = append(o.batches, b)
 	}
-	b.add(d.line, kind, p.drawCopies())
+	copies, delay := d.drawFate(p, packet)
+	b.add(d.line, packet.Kind, copies)
+	b.delay = delay
 	o.batched += len(d.line)
 	o.signal()
 	return true
@@ -127,7 +131,7 @@ func (n *Node) sendBatch(l *link) {
 	if b == nil {
 		return
 	}
-	sent := transmission{lines: b.plain(), size: len(b.lines), relays: b.relays, priority: b.priority}
+	sent := transmission{lines: b.plain(), size: len(b.lines), relays: b.relays, priority: b.priority, delay: b.delay}
 	if l.compresses && !b.ofMembers {
 		sent.lines = n.compressor.shorten(b.lines)
 		if sent.size = len(sent.lines); b.isAltered {

@@ -14,16 +14,18 @@ import (
 
 // carry puts the packet in d.line into the outbox of a peer, or loses it, as the conditions say. It reports
 // false if the outbox is full. What gets lost counts as sent: the sender does not notice.
-func (d *driver) carry(p *peer, kind *gossip.PacketKind, priority gossip.Priority, limit int) bool {
+func (d *driver) carry(p *peer, packet *gossip.Packet, priority gossip.Priority, limit int) bool {
+	kind := packet.Kind
 	if d.joinsBatch(p.link, kind) {
-		return d.addToBatch(p, kind, priority, limit)
+		return d.addToBatch(p, packet, priority, limit)
 	}
 	if out := p.link.out; !p.hasConditions() && !out.holdsAny(d.clock.now) {
 		p.link.sentAt = d.clock.now
 		return out.ofClass(priority == gossip.Urgent).append(d.line, limit)
 	}
-	sent := transmission{size: len(d.line), priority: priority}
-	if copies := p.drawCopies(); copies == 1 {
+	copies, delay := d.drawFate(p, packet)
+	sent := transmission{size: len(d.line), priority: priority, delay: delay}
+	if copies == 1 {
 		sent.lines = d.line
 	} else {
 		sent.lines = bytes.Repeat(d.line, copies)
@@ -40,6 +42,7 @@ type transmission struct {
 	size     int    // bytes for the upload, including what gets lost
 	relays   int    // counts the packets that carry a message
 	priority gossip.Priority
+	delay    time.Duration // by TCP, see drawFate
 }
 
 // transmit applies the upload and the latency. It reports false if the outbox is full.
@@ -48,11 +51,12 @@ func (d *driver) transmit(p *peer, sent transmission, limit int) bool {
 	out := p.link.out.ofClass(isUrgent)
 	if !d.limitsUpload(p) {
 		now := d.clock.now
-		p.link.sentAt = now + d.drawLatency(p)
+		p.link.sentAt = now + d.drawLatency(p) + sent.delay
 		return isLost || out.hold(sent.lines, limit, now, p.link.out.arrival(isUrgent, p.link.sentAt)-now)
 	}
 	p.link.sentAt = max(p.link.sentAt, d.clock.now)
-	packet := upload{to: p.id, link: p.link, part: noPart, relays: sent.relays, priority: sent.priority}
+	packet := upload{to: p.id, link: p.link, part: noPart, relays: sent.relays, priority: sent.priority,
+		delay: sent.delay}
 	switch {
 	case isLost:
 	case sent.priority == gossip.Immediate:
@@ -69,25 +73,55 @@ func (d *driver) transmit(p *peer, sent transmission, limit int) bool {
 
 // hasConditions reports whether the link to the peer does anything to packets.
 func (p *peer) hasConditions() bool {
-	return p.Loss > 0 || p.Latency != "" || p.Upload > 0 || p.RecentConditions != wire.RecentConditions{}
+	return p.Loss > 0 || p.ReturnLoss > 0 || p.Latency != "" || p.Upload > 0 ||
+		p.RecentConditions != wire.RecentConditions{}
 }
 
-// drawCopies draws how many times a packet arrives: 0 if it is lost, and 2 if it is duplicated. It decides for
-// lines, batches and datagrams.
-func (p *peer) drawCopies() int {
+// drawFate draws how many times a packet on a link arrives, and how long TCP delays one of the membership. A datagram
+// that has to take the link is lost like any other datagram.
+func (d *driver) drawFate(p *peer, packet *gossip.Packet) (copies int, delay time.Duration) {
 	switch {
-	case p.Loss > 0 && rand.Float64() < p.Loss:
+	case !packet.Kind.OfMembership():
+		return p.drawCopies(p.Loss), 0
+	case packet.Datagram():
+		return p.drawCopies(p.lossOfDatagrams()), 0
+	}
+	tcp := linkmodel.TCP{Loss: p.Loss, ReturnLoss: p.ReturnLoss, RoundTrip: p.drawOneWay() + p.drawOneWay(),
+		Dials: packet.Control.Members.Stream == gossip.NewStream}
+	switch delay, arrives := tcp.Delay(happens); {
+	case !arrives:
+		return 0, 0
+	case d.draining:
+		return p.drawCopies(0), 0
+	default:
+		return p.drawCopies(0), delay
+	}
+}
+
+func (p *peer) lossOfDatagrams() float64 { return linkmodel.Either(p.Loss, p.DatagramLoss) }
+
+// drawCopies draws how many times a packet arrives: 0 if it is lost, and 2 if it is duplicated.
+func (p *peer) drawCopies(loss float64) int {
+	switch {
+	case happens(loss):
 		return 0
-	case p.Duplicate > 0 && rand.Float64() < p.Duplicate:
+	case happens(p.Duplicate):
 		return 2
 	}
 	return 1
 }
 
+func happens(probability float64) bool { return probability > 0 && rand.Float64() < probability }
+
 // checkConditions refuses conditions that no link can have.
 func checkConditions(c wire.Conditions) error {
-	if !(c.Loss >= 0 && c.Loss <= 1) {
-		return fmt.Errorf("the loss %g is not between 0 and 1", c.Loss)
+	for _, loss := range []float64{c.Loss, c.DatagramLoss, c.ReturnLoss} {
+		if !(loss >= 0 && loss <= 1) {
+			return fmt.Errorf("the loss %g is not between 0 and 1", loss)
+		}
+	}
+	if c.Lag < 0 || c.Lag > linkmodel.MaxLag {
+		return fmt.Errorf("the lag %v is not between 0s and %v", c.Lag, linkmodel.MaxLag)
 	}
 	if !(c.Duplicate >= 0 && c.Duplicate <= 1) {
 		return fmt.Errorf("the duplication %g is not between 0 and 1", c.Duplicate)
@@ -103,7 +137,14 @@ func checkConditions(c wire.Conditions) error {
 
 // drawLatency draws how long a packet to a peer takes. A node that stops sends at once.
 func (d *driver) drawLatency(p *peer) time.Duration {
-	if p.Latency == "" || d.draining {
+	if d.draining {
+		return 0
+	}
+	return p.drawOneWay() + p.Lag
+}
+
+func (p *peer) drawOneWay() time.Duration {
+	if p.Latency == "" {
 		return 0
 	}
 	return time.Duration(p.latency.Draw(rand.Uint64()))

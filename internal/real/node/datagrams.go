@@ -38,7 +38,7 @@ func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 	d.line = wire.AppendPacket(d.appendAddresses(d.line[:0], p.Control.Members.List), p)
 	d.encoded = gossip.Packet{}
 	if !p.Datagram() || !d.sendDatagram(to, d.line) {
-		d.carry(d.reach(to), p.Kind, p.Priority(), 2*d.cfg.OutboxLimit)
+		d.carry(d.reach(to), &p, p.Priority(), 2*d.cfg.OutboxLimit)
 	}
 }
 
@@ -54,7 +54,7 @@ func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
 		return false
 	}
 	remote := d.peerOrPlaceholder(to)
-	copies := remote.drawCopies()
+	copies := remote.drawCopies(remote.lossOfDatagrams())
 	write := func() {
 		for range copies {
 			_, _ = socket.WriteTo(datagram, net.UDPAddrFromAddrPort(addr)) // it may get lost

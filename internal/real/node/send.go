@@ -42,7 +42,7 @@ func (d *driver) send(a *gossip.Action) {
 	case len(d.line) > d.maxLine:
 		d.dropped++
 		d.cfg.Log.Error("relay dropped: no peer takes so long a line", "peer", p.id, "bytes", len(d.line))
-	case d.carry(p, a.Packet.Kind, priority, limit):
+	case d.carry(p, &a.Packet, priority, limit):
 		d.countSent(p.link, a.Packet.Kind)
 	case !resent:
 		d.overflow(p.link, isUrgent)

@@ -31,7 +31,8 @@ type upload struct {
 	relays int    // counts the packets in it that carry a message
 
 	priority gossip.Priority
-	line     []byte // of an Immediate packet; nil if it gets lost
+	delay    time.Duration // see transmission
+	line     []byte        // of an Immediate packet; nil if it gets lost
 }
 
 const (
@@ -121,7 +122,7 @@ func (d *driver) popUploadsUntil(end time.Duration) {
 	now := d.clock.now
 	for packet, leftAt, ok := d.uplink.Pop(end); ok; packet, leftAt, ok = d.uplink.Pop(end) {
 		d.uplink.count(packet, -1)
-		switch arrives := leftAt + d.drawLatency(d.peerOrPlaceholder(packet.to)); {
+		switch arrives := leftAt + packet.delay + d.drawLatency(d.peerOrPlaceholder(packet.to)); {
 		case packet.write != nil:
 			time.AfterFunc(arrives-now, packet.write)
 		case packet.line != nil:

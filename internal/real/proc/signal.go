@@ -24,9 +24,12 @@ const (
 const blockedHint = "inspect the process with ps; it may be blocked in the kernel, or held by a debugger"
 
 // SignalAndWait sends a signal, and waits until the process has ended after SIGKILL, is suspended after
-// SIGSTOP, or runs after SIGCONT. Signal 0 only checks that signals can be sent. A process that has ended is
-// no error.
+// SIGSTOP, or runs after SIGCONT. Signal 0 only checks that signals can be sent. SIGTERM is as in End. A
+// process that has ended is no error.
 func (p Process) SignalAndWait(sig unix.Signal) error {
+	if sig == unix.SIGTERM {
+		return p.End(context.Background(), EndOptions{})
+	}
 	h, err := p.Find(false)
 	if err != nil {
 		return p.signalError(err)

@@ -81,10 +81,12 @@ var rangeStart = regexp.MustCompile(`(^|,)\s*([0-9]+(?:\.[0-9]+)?)\.\.`)
 // parseSweep reads the values of a list or a range in a fault.
 func (s *Scenario) parseSweep(sweep fault.Sweep) ([]settings.Value, error) {
 	switch q := sweep.Quantity; {
-	case q == fault.FractionOfNodes:
+	case q == fault.FractionOfNodes, q == fault.Loss:
 		return parsePercentages(sweep.Text)
 	case q == fault.Factor, q == fault.Value:
 		return settings.DomainOf(settings.Decimal).Parse(sweep.Text)
+	case q == fault.Delay:
+		return settings.DomainOf(settings.DurationValue).Parse(sweep.Text)
 	case !q.IsTime():
 		return settings.Between(settings.Whole, "0", strconv.Itoa(topology.MaxNodes)).Parse(sweep.Text)
 	case s.IsSynchronous():
@@ -93,7 +95,7 @@ func (s *Scenario) parseSweep(sweep fault.Sweep) ([]settings.Value, error) {
 	return settings.DomainOf(settings.DurationValue).Parse(sweep.Text)
 }
 
-// parsePercentages reads fractions of the nodes. A number without a percent sign is a node ID elsewhere in a
+// parsePercentages reads fractions of nodes or packets. A number without a percent sign is a node ID elsewhere in a
 // fault, and a fraction of 1 in flags, so only 0 and the start of a range may omit the sign.
 func parsePercentages(list string) ([]settings.Value, error) {
 	list = rangeStart.ReplaceAllString(list, "$1$2%..")

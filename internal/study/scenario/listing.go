@@ -128,6 +128,9 @@ func (s *Scenario) settings(p Combination, setup *Setup) []Setting {
 	if s.IsSynchronous() {
 		add("synchronous", settings.Value{Text: "true", Kind: settings.BoolValue})
 	}
+	if s.Text("among") != "" {
+		add("among", settings.Value{Text: s.Text("among")})
+	}
 	if s.IsOn("datagrams") {
 		add("datagrams", settings.Value{Text: "true", Kind: settings.BoolValue})
 	}

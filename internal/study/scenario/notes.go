@@ -17,12 +17,12 @@ import (
 // noteModel adds the notes of the protocol and the membership of a point, whose graph has so many edges.
 func (w *Sweep) noteModel(s *Setup, edges float64) {
 	n := s.Topology.N
-	isChurn := func(f fault.Fault) bool { return f.Kind == "churn" }
 	notes := s.Protocol.Notes(gossip.Workload{
 		Nodes: n, Degree: 2 * edges / float64(n),
 		Messages: s.Load.Count, Size: s.Load.Size, Gap: time.Duration(s.Load.Interval),
-		Upload: s.Upload.Slowest(), Bandwidth: s.Links.Bandwidth, LosesPackets: s.Links.LosesPackets(),
-		HasOutages:   slices.ContainsFunc(fault.Outages(), s.Faults.Has) || slices.ContainsFunc(s.Faults, isChurn),
+		Upload: s.Upload.Slowest(), Bandwidth: s.Links.Bandwidth,
+		LosesPackets: s.Links.LosesPackets() || s.Faults.LosesPackets(),
+		HasOutages:   slices.ContainsFunc(fault.Outages(), s.Faults.Has) || s.Faults.Crashes(n),
 		ChangesTexts: s.Faults.Has(fault.Corrupt) && !s.Node.Signed,
 	})
 	w.Notes, w.ModelNotes = appendNew(w.Notes, notes...), appendNew(w.ModelNotes, notes...)
@@ -63,6 +63,12 @@ func (w *Sweep) noteWorkload(p Point) {
 		w.addNote("with --messages 0 and static peers, the nodes have nothing to do; add --membership or --write")
 	case isIdle && s.Until == 0 && len(s.Faults) == 0:
 		w.addNote("without messages or faults, a run ends almost at once; set its length with --until")
+	}
+	if s.Faults.Has(fault.Drop) && p.HasMembership() && (isIdle || s.Protocol.Membership().FullView) {
+		w.addNote("drop makes nodes withhold messages, but they answer probes; " + fault.LossHint)
+	}
+	if slices.ContainsFunc(s.Faults, fault.Fault.IsOnUDP) && !p.HasMembership() && !s.Links.Datagrams {
+		w.addNote(fault.NoDatagramsNote)
 	}
 	if p.Writes() && s.Faults.Has(fault.Corrupt) {
 		w.addNote("corrupt changes the texts of messages; its nodes pass on the shared state unchanged")

@@ -25,7 +25,7 @@ func (p Point) spreads() bool { return p.Setup.Protocol.Info().SpreadsMessages()
 func (s *Scenario) newPoint(p Combination, inputs Setup) (Point, error) {
 	setup := &inputs
 	err := setup.fill(p, s.setTopology, s.setProtocol, s.setUntil, s.setRows, s.setNetwork, s.setOrigin,
-		s.setFaults, s.setWrites, s.checkFileWeights)
+		s.setFaults, s.setAmong, s.setWrites, s.checkFileWeights)
 	if err != nil {
 		return Point{}, err
 	}

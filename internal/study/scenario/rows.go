@@ -128,6 +128,11 @@ func (s *Scenario) outputRows() []settings.Row {
 			Help: "comma-separated `names` of the metrics to print, or all; see gossip help simulate-metrics",
 			Var:  flags.New(new(string), "", "names", s.setMetrics, strings.Clone), Example: "messages",
 			For: settings.Sweeps, Everyday: settings.Sweeps},
+		{Name: "among", Help: "limit the metrics to some `nodes`: deliveries and traffic at them, suspicions and false " +
+			"alarms about them; write them as in a fault, or unaffected (named by no fault), affected, or for " +
+			"topology dial, reachable or unreachable; the overlay and the shared state are measured as a whole",
+			Form: settings.Single, Domain: settings.Text("a choice of nodes"), Example: "2..4", For: settings.Sweeps,
+			Needs: []*settings.Need{settings.Spreading}},
 		switchRow("every-run", "also print the results of each individual run", settings.Sweeps),
 		switchRow("trace-hash", "print a hash of all simulated events, to check that two simulations are identical",
 			settings.Sweeps),

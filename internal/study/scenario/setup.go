@@ -18,8 +18,10 @@ type Setup struct {
 	Values   Values
 	Data     *dataset.Set // see sim.Config
 	Curve    bool         // see sim.Config
+	Timeline bool         // see sim.Config
 	Graphs   *Graphs      // keeps graphs that runs share; nil: each run makes its own
 
+	among     among
 	placement netmodel.Placement // of the nodes in the rows of the matrix
 }
 
@@ -30,6 +32,7 @@ const (
 	subscriberDraws
 	urgentDraws
 	arrivalDraws
+	amongDraws
 )
 
 // Config returns the run with this seed. Several goroutines may call it at once.
@@ -44,11 +47,15 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 		Warmup: s.Load.Warmup, Values: s.Values.ForNodes(n, seed),
 		Error: s.Error, Until: s.Until, Curve: s.Curve, Zones: topology.ZonesOf(s.Topology, graph),
 		Settle: s.Settle, Writes: s.Writes, Signed: s.Node.Signed, Compress: s.Node.Compress, Data: s.Data,
+		Timeline: s.Timeline,
 	}
 	if cfg.Network.Uploads, err = s.Upload.Assign(n, seed); err != nil {
 		return cfg, err
 	}
-	err = s.SetWorkload(&cfg)
+	if err = s.SetWorkload(&cfg); err == nil && (s.among.words != "" || s.Protocol.HasMembership()) {
+		cfg.Affected = s.Faults.Affected(cfg.Faults)
+		cfg.Among, err = s.measuredNodes(cfg.Affected, seed)
+	}
 	return cfg, err
 }
 

@@ -38,7 +38,7 @@ func (d describer) faultKinds() []FaultKind {
 func newFaultKind(kind fault.Kind) FaultKind {
 	doc, _, _ := strings.Cut(kind.Doc, ". ")
 	offered := FaultKind{Name: kind.Name, Doc: sentence(strings.ReplaceAll(doc, "\n", " "))}
-	offered.Doc = strings.NewReplacer("FACTOR", "10", "PERCENT", "some").Replace(offered.Doc)
+	offered.Doc = strings.NewReplacer("FACTOR", "10", "DELAY", "2s", "PERCENT", "some").Replace(offered.Doc)
 	switch {
 	case strings.Contains(kind.Synopsis, "every TIME"): // its length is that of a cycle
 	case strings.Contains(kind.Synopsis, "[for TIME]"):
@@ -49,7 +49,8 @@ func newFaultKind(kind fault.Kind) FaultKind {
 	required := strings.Replace(kind.Synopsis, "[from TIME]", "from TIME", 1)
 	required = regexp.MustCompile(` \[[^]]*\](\.\.\.)?`).ReplaceAllString(required, "")
 	offered.Text = strings.NewReplacer("-> NODES", "-> all", "NODES", "{nodes}", "GROUP", "{nodes}",
-		"PERCENT", "{nodes}", "FACTOR", "10", "every TIME", "every {length}", "TIME", "{start}").Replace(required)
+		"PERCENT", "{nodes}", "FACTOR", "10", "DELAY", "2s",
+		"every TIME", "every {length}", "TIME", "{start}").Replace(required)
 	return offered
 }
 

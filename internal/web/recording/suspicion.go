@@ -1,7 +1,7 @@
 package recording
 
 import (
-	"slices"
+	"math"
 	"time"
 
 	"gossip/internal/model/fault"
@@ -15,7 +15,6 @@ type pause struct {
 	From  int64  `json:"from"`
 	To    *int64 `json:"to,omitempty"` // nil if it does not end
 
-	number int // of its fault
 }
 
 // suspicionInspector adds what explains suspicions, and is in no trace: pauses, and the values of phi.
@@ -58,19 +57,19 @@ func (s *suspicionInspector) addTo(r *Recording) {
 
 // pausesOf returns those of a timeline. timeOf converts its times to those of the recording.
 func pausesOf(line fault.Timeline, timeOf func(time.Duration) int64) (pauses []pause) {
-	for _, c := range line {
-		switch c.Kind {
-		case fault.Pause:
-			p := pause{From: timeOf(c.At), number: c.Number}
-			for _, id := range c.Nodes {
-				p.Nodes = append(p.Nodes, id-1)
-			}
-			pauses = append(pauses, p)
-		case fault.Resume:
-			if i := slices.IndexFunc(pauses, func(p pause) bool { return p.number == c.Number }); i >= 0 {
-				pauses[i].To = new(timeOf(c.At))
-			}
+	const never = math.MaxInt64
+	for _, span := range line.Spans(never) {
+		if span.Kind != fault.Pause {
+			continue
 		}
+		p := pause{From: timeOf(span.At)}
+		for _, id := range span.Nodes {
+			p.Nodes = append(p.Nodes, id-1)
+		}
+		if span.Until != never {
+			p.To = new(timeOf(span.Until))
+		}
+		pauses = append(pauses, p)
 	}
 	return pauses
 }

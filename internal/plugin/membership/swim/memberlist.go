@@ -2,6 +2,7 @@ package swim
 
 import (
 	"slices"
+	"time"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/membership/view"
@@ -16,9 +17,16 @@ import (
 // maxAwareness is the worst health: memberlist's AwarenessMaxMultiplier minus 1.
 const maxAwareness = 7
 
+// nextTick returns when a ticker fires next. memberlist starts those of probes and of gossip together, so a suspicion
+// begins with a round of gossip, and just misses it. The news of the death waits for less, unless the timeout is a
+// multiple of that interval, and so reaches more nodes before their own timeouts end.
+func (s *swim) nextTick(e gossip.MemberEnv, interval time.Duration) time.Duration {
+	return e.Now() + interval - (e.Now()-s.tickersBegan)%interval
+}
+
 // tick begins a period. Its probe waits until the last one has ended.
 func (s *swim) tick(e gossip.MemberEnv) {
-	s.period.Set(e, view.PeriodTimer, e.Now()+s.cfg.interval)
+	s.period.Set(e, view.PeriodTimer, s.nextTick(e, s.cfg.interval))
 	s.recentDead = slices.DeleteFunc(s.recentDead, func(id gossip.NodeID) bool {
 		m, _ := s.list.get(id)
 		return e.Now()-m.Since > s.cfg.sync
@@ -80,16 +88,26 @@ func (s *swim) timedProbeFailed(e gossip.MemberEnv) {
 	}
 }
 
-// receiveTimedAck handles the Ack of the current probe. memberlist opens a connection for each probe over TCP,
-// which takes a second round trip, and looks at the result only at the deadline.
+// receiveTimedAck handles the Ack of the current probe. memberlist looks at the result of a probe over TCP only at
+// the deadline.
 func (s *swim) receiveTimedAck(e gossip.MemberEnv, ack *gossip.MemberPacket) {
-	if p := &s.probe; !ack.Datagram && p.tcpAt != 0 {
-		roundTrip := e.Now() - p.tcpAt
-		p.hasTCPAck = p.hasTCPAck || e.Now()+roundTrip <= p.deadline
+	if p := &s.probe; !ack.Datagram && p.triesTCP {
+		p.hasTCPAck = p.hasTCPAck || e.Now() <= p.deadline
 		return
 	}
 	s.probeSucceeded(e)
 	s.startDueProbe(e)
+}
+
+// streamOf returns the connection of a packet over TCP. memberlist opens one for each probe and each exchange of lists.
+func streamOf(kind *gossip.PacketKind) gossip.Stream {
+	switch kind {
+	case view.Ping, Digest:
+		return gossip.NewStream
+	case view.Ack, MemberList:
+		return gossip.ReplyStream
+	}
+	return gossip.SharedStream
 }
 
 // appendBroadcasts appends the updates that are due, also one about the node itself, if the packet is one that

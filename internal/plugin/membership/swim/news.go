@@ -197,6 +197,7 @@ func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeI
 	p.List = append(slices.Grow(p.List, 1+s.news.count()), self)
 	if s.cfg.likeMemberlist {
 		p.List = s.appendBroadcasts(p.List, kind == view.News || p.Datagram)
+		p.Stream = streamOf(kind)
 	} else {
 		p.List = s.appendUpdates(p.List, to)
 	}
@@ -266,23 +267,27 @@ func (s *swim) retransmitLimit() int {
 
 func (s *swim) announce(e gossip.MemberEnv, id gossip.NodeID) {
 	s.news.add(id)
-	if s.cfg.fanout > 0 && s.gossipTimer.At() == 0 {
-		s.gossipTimer.Set(e, timerGossip, e.Within(s.gossipInterval()))
+	switch {
+	case s.cfg.fanout == 0, s.gossipTimer.At() != 0:
+	case s.cfg.likeMemberlist:
+		s.gossipTimer.Set(e, timerGossip, s.nextGossip(e))
+	default:
+		s.gossipTimer.Set(e, timerGossip, e.Within(s.slowed(s.cfg.gossipInterval)))
 	}
 }
 
-func (s *swim) gossipInterval() time.Duration {
+func (s *swim) nextGossip(e gossip.MemberEnv) time.Duration {
 	if s.cfg.likeMemberlist {
-		return s.cfg.gossipInterval
+		return s.nextTick(e, s.cfg.gossipInterval)
 	}
-	return s.slowed(s.cfg.gossipInterval)
+	return e.Now() + s.slowed(s.cfg.gossipInterval)
 }
 
 func (s *swim) sendNews(e gossip.MemberEnv) {
 	for _, id := range e.DrawSome((*gossipTargets)(s), s.cfg.fanout, 0) {
 		if len(s.news) > 0 {
 			s.send(e, view.News, id, gossip.MemberPacket{Datagram: s.udpPasses()})
-			s.gossipTimer.Set(e, timerGossip, e.Now()+s.gossipInterval())
+			s.gossipTimer.Set(e, timerGossip, s.nextGossip(e))
 		}
 	}
 }

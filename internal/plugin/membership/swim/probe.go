@@ -16,10 +16,11 @@ type probe struct {
 	helped  bool            // the node has sent at least one PingFor
 
 	// Only for memberlist's rules.
-	incarnation     uint32        // of the target at the start
-	deadline, tcpAt time.Duration // tcpAt is when the Ping on a link was sent; 0 before
-	hasTCPAck       bool
-	isNextDue       bool // a period has begun meanwhile
+	incarnation uint32 // of the target at the start
+	deadline    time.Duration
+	triesTCP    bool // a Ping was sent on a link
+	hasTCPAck   bool
+	isNextDue   bool // a period has begun meanwhile
 }
 
 // indirectProbe is a Ping that the node has sent for another one.
@@ -37,7 +38,8 @@ const (
 	minTCPAcks = 3
 )
 
-func (s *swim) udpPasses() bool { return s.tcpAcks < minTCPAcks }
+// udpPasses reports whether to send updates as datagrams. memberlist always does.
+func (s *swim) udpPasses() bool { return s.tcpAcks < minTCPAcks || s.cfg.likeMemberlist }
 
 func (s *swim) startProbe(e gossip.MemberEnv) {
 	s.probe = probe{target: s.list.nextTarget(e.Rand())}
@@ -68,7 +70,7 @@ func (s *swim) askForHelp(e gossip.MemberEnv) {
 			gossip.MemberPacket{Number: p.number, List: view.Descriptors(p.target), Datagram: true})
 	}
 	if s.cfg.tcp {
-		p.tcpAt = e.Now()
+		p.triesTCP = true
 		s.send(e, view.Ping, p.target, gossip.MemberPacket{Number: p.number})
 	}
 	if s.cfg.checksReach() {

@@ -35,6 +35,7 @@ type swim struct {
 	// Only for memberlist's rules.
 	recentDead   []gossip.NodeID // see gossipTargets
 	forgetBefore time.Duration   // see isForgotten
+	tickersBegan time.Duration   // see nextTick
 
 	period, probeTimer, nackTimer, suspicionTimer, gossipTimer gossip.Alarm
 	nextSync, nextCall                                         time.Duration
@@ -96,6 +97,7 @@ func (s *swim) Join(e gossip.MemberEnv, isLate bool) {
 	s.rings.join(e)
 	s.nextSync = e.Within(1 + s.syncInterval())
 	s.period.Set(e, view.PeriodTimer, e.Within(s.cfg.interval))
+	s.tickersBegan = s.period.At() - s.cfg.interval
 }
 
 // Quit announces the departure to some random members, and to each peer on its link, so that the peer knows

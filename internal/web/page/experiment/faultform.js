@@ -30,7 +30,8 @@ const markup = `
   </form>`;
 
 const examples = ['crash 3,7 at 20ms for 50ms', 'restart all at 100ms', 'partition 1..4 | 5..8 from 0s to 50ms',
-  'pause 5 for 20ms', 'cut 10% -> all for 20ms', 'slow 10% by 3'];
+  'pause 5 for 20ms', 'cut 10% -> all for 20ms', 'slow 10% by 3', 'cut 1..4 -> rest by 50%',
+  'cut 5 <-> rest on udp', 'pause 5 for 6s every 10s to 30s', 'lag 5 by 2s', 'leave 5 at 1s for 5s'];
 
 export class FaultForm {
   /** @type {FaultKind[]} */

@@ -1,0 +1,100 @@
+package fault
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/base/text"
+)
+
+// This file has the functions that the table of kinds names; see also cut.go, byzantine.go and lie.go.
+
+func crash(f Fault, net *network) ([]Change, error) {
+	net.anyCrash = true
+	net.anyDrawnCrash = net.anyDrawnCrash || f.targets[0].isDrawn()
+	net.takeSoleSpared()
+	return f.beginAndEnd(Change{Kind: Down, Nodes: net.pick(f.targets[0], living)}), nil
+}
+
+func leave(f Fault, net *network) ([]Change, error) {
+	changes, err := crash(f, net)
+	changes[0].IsOrderly = true
+	return changes, err
+}
+
+// restart refuses nodes that certainly did not crash before.
+func restart(f Fault, net *network) ([]Change, error) {
+	const hint = "restart applies only to nodes that crashed earlier"
+	if !net.anyCrash {
+		return nil, refuse(hint, "no node is dead at %s", f.clock.Format(f.from))
+	}
+	if !net.anyDrawnCrash {
+		for _, id := range f.targets[0].ids() {
+			if net.down[id-1] == 0 {
+				return nil, refuse(hint, "node %d is alive at %s", id, f.clock.Format(f.from))
+			}
+		}
+	}
+	return []Change{{At: f.from, Kind: Up, Nodes: net.pick(f.targets[0], crashed)}}, nil
+}
+
+func pause(f Fault, net *network) ([]Change, error) {
+	net.takeSoleSpared()
+	return f.beginAndEnd(Change{Kind: Pause, Nodes: net.pick(f.targets[0], living)}), nil
+}
+
+// partition leaves the spared nodes in the group of the unlisted nodes. If several groups leave no other node
+// for that one, as in 50% | 50%, it spares none: they would be cut off from all others.
+func partition(f Fault, net *network) ([]Change, error) {
+	unlisted := net.alive
+	for _, group := range f.targets {
+		unlisted -= group.Count(net.alive)
+	}
+	if spared := net.spared; len(f.targets) > 1 && unlisted <= len(spared) {
+		net.spared = nil
+		defer func() { net.spared = spared }()
+	}
+	groups := slices.DeleteFunc(net.pickApart(f.targets), func(ids []int) bool { return len(ids) == 0 })
+	return f.beginAndEnd(Change{Kind: Split, Groups: groups}), nil
+}
+
+func checkPartition(f Fault, n int) error {
+	total := 0
+	for _, group := range f.targets {
+		total += group.Count(n)
+	}
+	switch {
+	case total > n:
+		return refuse("make the groups smaller",
+			"the groups need %s, but the network has only %d", text.Amount(total, "node"), n)
+	case total == n && len(f.targets) == 1:
+		return refuse("list only some of the nodes; the others form one more group",
+			"a single group of all %d nodes does not partition the network", n)
+	}
+	return nil
+}
+
+func slow(f Fault, net *network) ([]Change, error) {
+	nodes := net.pick(f.targets[0], anyone)
+	return f.beginAndEnd(Change{Kind: Slow, Nodes: nodes, Factor: f.amount}), nil
+}
+
+func lag(f Fault, net *network) ([]Change, error) {
+	nodes := net.pick(f.targets[0], anyone)
+	return f.beginAndEnd(Change{Kind: Lag, Nodes: nodes, Delay: time.Duration(f.amount)}), nil
+}
+
+func reset(f Fault, net *network) ([]Change, error) {
+	return []Change{{At: f.from, Kind: Reset, Nodes: net.pick(f.targets[0], living)}}, nil
+}
+
+// beginAndEnd returns the change that begins the fault. If the fault has an end, a second change ends it.
+func (f Fault) beginAndEnd(begin Change) []Change {
+	begin.At = f.from
+	if f.to == 0 {
+		return []Change{begin}
+	}
+	end := begin
+	end.At, end.Kind = f.to, begin.Kind.End()
+	return []Change{begin, end}
+}

@@ -1,0 +1,66 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/model/fault"
+)
+
+// This file limits the metrics to Config.Among.
+
+// IsAmong reports whether the metrics are about a node.
+func (c Config) IsAmong(id int) bool { return c.Among == nil || isListed(c.Among, id) }
+
+func isListed(ascending []int, id int) bool {
+	_, found := slices.BinarySearch(ascending, id)
+	return found
+}
+
+// measuredNodes returns the number of nodes that the metrics are about.
+func (c Config) measuredNodes() int {
+	if c.Among == nil {
+		return c.Graph.Len()
+	}
+	return len(c.Among)
+}
+
+// NodeTime returns the sum of the times for which the measured nodes have been live until the end, in ns.
+func (c Config) NodeTime(applied fault.Timeline, end time.Duration) float64 {
+	lived := float64(c.measuredNodes()) * float64(end)
+	for _, change := range applied {
+		nodes := 0
+		for _, id := range change.Nodes {
+			if c.IsAmong(id) {
+				nodes++
+			}
+		}
+		switch rest := float64(float64(nodes) * float64(end-change.At)); change.Kind {
+		case fault.Down:
+			lived -= rest
+		case fault.Up:
+			lived += rest
+		}
+	}
+	return lived
+}
+
+func (a *audience) isAmong(i uint32) bool { return a.among == nil || a.among[i] }
+
+// measures reports whether the metrics of messages count a node.
+func (a *audience) measures(i uint32) bool { return a.counts(i) && a.isAmong(i) }
+
+// measuredAudience returns how many nodes the metrics of messages count, and how many of them are alive.
+func (s *simulation) measuredAudience() (size, living int) {
+	if s.cfg.Among == nil {
+		return s.audience.size, s.audience.living
+	}
+	for i := range uint32(s.n) {
+		if s.audience.measures(i) {
+			if size++; !s.faults.down(i) {
+				living++
+			}
+		}
+	}
+	return size, living
+}

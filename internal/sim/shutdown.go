@@ -1,0 +1,68 @@
+package sim
+
+import (
+	"slices"
+
+	"gossip/internal/core/gossip"
+)
+
+// shutdown carries the packets from and to nodes that leave in good order. A real node that stops sends without
+// latency, and here the whole exchange takes no time.
+type shutdown struct {
+	sim     *simulation
+	nodes   idSet
+	packets []packetInFlight
+}
+
+// maxShutdownTrips ends the exchange if a protocol answers every packet.
+const maxShutdownTrips = 100
+
+// shutDown lets nodes hand on their messages and their state, and then announce that they leave. A paused node
+// can do neither.
+func (s *simulation) shutDown(ids []int) {
+	d := &shutdown{sim: s}
+	ids = slices.DeleteFunc(slices.Clone(ids), func(id int) bool { return s.faults.isPaused(uint32(id - 1)) })
+	for _, id := range ids {
+		d.nodes.add(id)
+	}
+	s.faults.leaving = d
+	for _, id := range ids {
+		if node := &s.nodes[id-1]; s.tally.incomplete > 0 && node.Store().Len() > 0 || node.HasState() {
+			s.step(uint32(id-1), gossip.Event{Kind: gossip.Leave})
+			d.exchange(false)
+		}
+	}
+	if s.members.on {
+		for _, id := range ids {
+			s.step(uint32(id-1), gossip.Event{Kind: gossip.ShutDown})
+		}
+		d.exchange(true)
+	}
+	s.faults.leaving = nil
+}
+
+func (d *shutdown) involves(from, to uint32) bool {
+	return d.nodes.has(int(from+1)) || d.nodes.has(int(to+1))
+}
+
+func (d *shutdown) carry(from, to uint32, p *gossip.Packet) {
+	d.packets = append(d.packets, packetInFlight{from: from, to: to, packet: *p})
+}
+
+// exchange delivers the packets and their replies. Nodes that have left get none.
+func (d *shutdown) exchange(haveLeft bool) {
+	s := d.sim
+	s.batches.flush()
+	for trip := 0; len(d.packets) > 0; trip++ {
+		packets := d.packets
+		d.packets = nil
+		for _, p := range packets {
+			if trip == maxShutdownTrips || s.faults.isPaused(p.to) || haveLeft && d.nodes.has(int(p.to+1)) {
+				s.lose(p.from, p.to, &p.packet)
+			} else {
+				s.receive(p.from, p.to, &p.packet)
+			}
+		}
+		s.batches.flush()
+	}
+}

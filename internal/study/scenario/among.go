@@ -1,0 +1,80 @@
+package scenario
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/files/nodename"
+	"gossip/internal/model/fault"
+)
+
+// among is the value of --among.
+type among struct {
+	words string // "" means all nodes
+	names nodename.Table
+}
+
+const amongHint = "write affected, unaffected, reachable, unreachable, node IDs such as 3,7,10..20, or a percentage"
+
+// setAmong reads --among, and checks it for a point.
+func (s *Scenario) setAmong(setup *Setup, _ Combination) error {
+	if setup.among = (among{s.Text("among"), s.names()}); setup.among.words == "" {
+		return nil
+	}
+	line, _ := setup.Faults.Timeline(setup.Topology.N, 0) // setFaults has checked the plan
+	affected := setup.Faults.Affected(line)
+	ids, err := setup.measuredNodes(affected, 0)
+	switch {
+	case err != nil:
+		return problem.Wrap(problem.AsUsage(err), "--among %q", setup.among.words)
+	case len(ids) > 0, len(s.FaultAxes) > 0 && len(affected) == 0: // a sweep may begin without the fault
+		return nil
+	}
+	return problem.Usagef("--among %q selects no node", setup.among.words).WithHint(cmp.Or(map[string]string{
+		"affected":    "add a --fault that names some nodes",
+		"unaffected":  "the faults name all nodes; in a cut, write rest for the healthy side, and in a partition omit it",
+		"unreachable": "give the fraction of the nodes that accept links, like --reachable 0.1",
+	}[setup.among.words], amongHint))
+}
+
+// measuredNodes returns sim.Config.Among.
+func (s *Setup) measuredNodes(affected []int, seed uint64) ([]int, error) {
+	if s.among.words == "" {
+		return nil, nil
+	}
+	n := s.Topology.N
+	all, _ := fault.ParseIDs("all", n) // this text is valid
+	switch word := strings.ToLower(strings.TrimSpace(s.among.words)); word {
+	case "affected", "unaffected", "healthy":
+		return slices.DeleteFunc(all, func(id int) bool {
+			_, isAffected := slices.BinarySearch(affected, id)
+			return isAffected != (word == "affected")
+		}), nil
+	case "reachable", "unreachable":
+		count, isDial := s.Topology.Values["reachable"]
+		if !isDial {
+			return nil, problem.Usagef("in topology %s, all nodes accept links", s.Topology.Kind).
+				WithHint("use the topology dial with --reachable")
+		}
+		if count <= 1 {
+			count = math.Round(count * float64(n))
+		}
+		if word == "reachable" { // those with the lowest IDs
+			return all[:int(count)], nil
+		}
+		return all[int(count):], nil
+	}
+	ids, _, err := fault.ChooseNodes(s.among.words, s.among.names, all, gossip.Scramble(seed)+amongDraws)
+	if err == nil && len(ids) > 0 && slices.Max(ids) > n {
+		err = problem.Usagef("there is no node %d in a network of %s", slices.Max(ids), text.Amount(n, "node"))
+	}
+	if err != nil && s.among.names.Len() == 0 { // else the hint suggests a name
+		err = problem.WithHint(err, amongHint)
+	}
+	return ids, err
+}
