@@ -152,6 +152,7 @@ func (r *rounds) run(ctx context.Context) (End, error) {
 		case r.round >= last:
 			return Expired, nil
 		}
+		s.noteProgress()
 		r.round++
 		s.now = r.round * r.length
 	}

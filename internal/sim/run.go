@@ -11,15 +11,19 @@ import (
 func Run(ctx context.Context, cfg Config) (Result, error) { return NewWorker().Run(ctx, cfg) }
 
 // Worker makes one run after the other and reuses its memory. Only one goroutine may use it.
-type Worker struct{ sim *simulation }
+type Worker struct {
+	sim      *simulation
+	progress runProgress
+}
 
-func NewWorker() *Worker { return &Worker{new(simulation)} }
+func NewWorker() *Worker { return &Worker{sim: new(simulation)} }
 
 func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
 	if err := cfg.Validate(); err != nil {
 		return Result{}, err
 	}
 	s := w.sim
+	s.progress = &w.progress
 	if !cfg.Protocol.Info().IsAdded {
 		return s.run(ctx, cfg)
 	}
@@ -88,6 +92,9 @@ func (s *simulation) runQueue(ctx context.Context) (End, error) {
 	for events := 0; s.queue.len > 0; events++ {
 		if events%contextCheckEvery == 0 && ctx.Err() != nil {
 			return "", ctx.Err()
+		}
+		if events%progressEvery == 0 {
+			s.noteProgress()
 		}
 		if s.isOver() {
 			return s.endReason(), nil

@@ -40,6 +40,7 @@ type simulation struct {
 	members       members
 	sharing       sharing
 	prefetcher    prefetcher
+	progress      *runProgress // may be nil
 }
 
 // carrier brings packets to their receivers: by a queue of events, or in rounds.

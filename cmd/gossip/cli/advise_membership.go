@@ -143,9 +143,9 @@ func runMembershipAdvice(ctx context.Context, c *cli, q tuning.Question, o tunin
 }
 
 // adviceProgress shows which simulation is running.
-func adviceProgress(c *cli) func(what string, done, total int) {
+func adviceProgress(c *cli) func(what string, done, total int, running float64) {
 	show := c.progress()
-	return func(what string, done, total int) {
-		show("simulating %s: %s of %s", what, text.Thousands(done), text.Count(total, "run"))
+	return func(what string, done, total int, running float64) {
+		show("simulating %s: %s", what, runsText(done, total, running))
 	}
 }

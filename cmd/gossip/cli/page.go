@@ -7,6 +7,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/model/settings"
+	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/topology"
 )
@@ -141,12 +142,21 @@ func (c *cli) progress() func(format string, args ...any) {
 }
 
 // runProgress shows how many runs have ended, and how long the others will take.
-func (c *cli) runProgress() func(done, total int) {
+func (c *cli) runProgress() experiment.Progress {
 	show, started := c.progress(), time.Now()
-	return func(done, total int) {
-		left := time.Duration(float64(time.Since(started)) / float64(done) * float64(total-done))
-		show("%s of %s, %v left", text.Thousands(done), text.Count(total, "run"), left.Round(time.Second))
+	return func(done, total int, running float64) {
+		words, elapsed := runsText(done, total, running), time.Since(started)
+		if made := float64(done) + running; made > 0 {
+			show("%s, %v left", words, time.Duration(float64(elapsed)/made*(float64(total)-made)).Round(time.Second))
+		} else {
+			show("%s, %v so far", words, elapsed.Round(time.Second))
+		}
 	}
+}
+
+func runsText(done, total int, running float64) string {
+	percent := int(100 * (float64(done) + running) / float64(max(total, 1)))
+	return fmt.Sprintf("%d%%, %s of %s", percent, text.Thousands(done), text.Count(total, "run"))
 }
 
 // eraseProgress clears the line of the terminal that shows progress.

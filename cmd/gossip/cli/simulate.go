@@ -95,7 +95,7 @@ func sweepFlagGroups() []flagGroup {
 	return scenarioFlagGroups(map[settings.Section]string{
 		settings.RunSection:    "scenario * shard merge open",
 		settings.OutputSection: "output * trace ui no-browser listen",
-	}, flagGroup{"Plot Flags:", "plot metric " + figureFlagNames})
+	}, flagGroup{"Plot Flags:", "plot chart metric " + figureFlagNames})
 }
 
 func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command) {
@@ -107,14 +107,20 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 	o.logY.addFlag(fs, "y")
 	fs.Var(flags.Text(&o.plot, "", fileNoun), "plot",
 		"write a plot to `file` (.svg, .png or .pdf): the first of --metrics against the first numeric setting "+
-			"of a sweep, or else coverage over time")
+			"of a sweep, or else one of the charts of --chart")
+	fs.Var(flags.Choice(&o.Chart, report.TimelineChart, report.CoverageChart), "chart",
+		"`kind` of --plot: timeline has the members that are suspected and declared dead over time, with a panel for "+
+			"each point; cdf has the coverage over time (default without a numeric sweep: timeline for swim or phi "+
+			"with faults, loss or no messages, otherwise cdf)")
+	o.Chart, fs.Lookup("chart").DefValue = "", ""
 	fs.Var(flags.Text(&o.Metric, "", "the name of a metric"), "metric",
 		"`name` of the one metric on the y axis of --plot in a numeric sweep (default: the first of "+
 			"--metrics). Without either flag, the plot shows detect_dead for a membership with a crash, "+
 			"end_time for aggregation, t_agree for writes, coverage if a swept fault lowers it, and "+
 			"otherwise t_last")
 	registerCompletions(cmd, map[string]completer{
-		"trace":       completeFiles(),
+		"trace": completeFiles(), "chart": completeWords(report.TimelineChart, report.CoverageChart),
+		"among":       completeWords("affected", "unaffected", "reachable", "unreachable"),
 		"latency-per": completeWords("message", "link"), "from": completeSimulatedOrigins,
 		"plot": completeFiles(drawingEndings()...), "metric": completeMetrics, "metrics": completeMetrics,
 	})
@@ -182,7 +188,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 
 // runMerge prints the results of a sweep whose runs were made in shards.
 func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string) error {
-	typed := opts.firstGiven() + opts.Metric
+	typed := opts.firstGiven() + opts.Metric + opts.Chart
 	results, err := parallel.Interruptible(ctx, func() (*report.Report, error) { // it may read from pipes
 		d, made, err := experiment.Merge(opts.Scenario, paths)
 		if err != nil {
@@ -194,7 +200,8 @@ func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string
 		return err
 	}
 	if opts.plot == "" && typed == "" {
-		opts.figureStyle, opts.Metric = figureStyle{}, "" // the parts have them for a figure, and none is wanted
+		// The parts have these for a figure, and none is wanted.
+		opts.figureStyle, opts.Metric, opts.Chart = figureStyle{}, "", ""
 	}
 	if err := opts.check(results.Design()); err != nil {
 		return err

@@ -32,6 +32,9 @@ func (o *simulateOptions) checkFigure(d *experiment.Design) (err error) {
 		return problem.Usagef("--metric needs --plot").
 			WithHint("add --plot FILE, or use --metrics to choose the metrics to print")
 	}
+	if o.plot == "" && o.Chart != "" {
+		return problem.Usagef("--chart needs --plot").WithHint("add --plot FILE")
+	}
 	if err := o.checkPlot(); err != nil || o.plot == "" {
 		return err
 	}

@@ -42,7 +42,7 @@ func (o *simulateOptions) checkShard(d *experiment.Design) error {
 		return err
 	}
 	// The merge may draw a figure that nobody has asked for yet, so the runs record what it needs.
-	if _, err := report.ChooseFigure(d); o.plot != "" || o.Metric != "" {
+	if _, err := report.ChooseFigure(d); o.plot != "" || o.Metric != "" || o.Chart != "" {
 		return err
 	}
 	return nil

@@ -24,7 +24,10 @@ func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) {
 	if d.Workers = 1; !runsGiven {
 		d.Runs = 1
 	}
-	d.Make = func(ctx context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+	d.Make = func(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+		if began, length := time.Now(), cfg.PlannedLength(); length > 0 {
+			defer experiment.Periodically(func() { w.SetProgress(time.Since(began).Seconds() / length.Seconds()) })()
+		}
 		p := newProcesses(cfg, o)
 		p.detects = true
 		real, err := p.run(ctx)

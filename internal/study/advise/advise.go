@@ -97,7 +97,7 @@ func (q Question) peers() int {
 type Options struct {
 	Seed     uint64
 	Theory   bool // predict only, without simulations
-	Progress func(what string, done, total int)
+	Progress func(what string, done, total int, running float64)
 
 	Memory   int64                       // the bytes that are available for simulations; 0 means no limit
 	CanStart func(nodes, links int) bool // whether this machine can run such a network; nil means that it can

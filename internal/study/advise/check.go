@@ -176,9 +176,9 @@ func (c *Candidate) check(ctx context.Context, runs int, o Options) (Check, erro
 	if err := design.Fit(cmp.Or(o.Memory, math.MaxInt64)); err != nil {
 		return Check{}, problem.WithHint(err, "use fewer nodes, or --theory to skip the simulations")
 	}
-	results, err := report.Run(ctx, design, func(done, total int) {
+	results, err := report.Run(ctx, design, func(done, total int, running float64) {
 		if o.Progress != nil {
-			o.Progress(c.Protocol, done, total)
+			o.Progress(c.Protocol, done, total, running)
 		}
 	})
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -142,6 +143,12 @@ func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 	if s.Protocol.Membership().FullView {
 		line, _ := s.Faults.Timeline(s.Topology.N, 0) // setFaults has checked the plan
 		for _, c := range line {
+			if c.Kind == fault.RuleEnd && c.Others != nil {
+				continue
+			}
+			if c.Kind == fault.Lose && len(c.Others) < len(c.Nodes) { // the news is about the smaller side
+				c.Nodes = c.Others
+			}
 			hit = min(hit+float64(len(c.Nodes)+len(slices.Concat(c.Groups...))), n)
 		}
 	}

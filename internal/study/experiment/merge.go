@@ -137,7 +137,8 @@ func (p *Part) fill(made []*Run, d *Design) error {
 	}
 	for _, r := range p.Runs {
 		run := &Run{Number: r.Index % d.Runs, Hash: r.Hash,
-			Result: sim.Result{End: r.End, Living: r.Living, Hops: r.Hops, Curve: r.Curve}}
+			Result: sim.Result{End: r.End, Living: r.Living, Hops: r.Hops, Curve: r.Curve, Flaps: r.Flaps,
+				Timeline: r.Timeline}}
 		run.Seed = RunSeed(d.Scenario.Seed.Value, run.Number)
 		for name, value := range r.Metrics {
 			if !slices.ContainsFunc(sim.Metrics(), func(m sim.Metric) bool { return m.Name == name }) {

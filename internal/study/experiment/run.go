@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"runtime"
-	"sync"
 
 	"golang.org/x/sync/errgroup"
 
@@ -31,12 +30,12 @@ func (r *Run) Value(name string) (float64, bool) {
 }
 
 // MakeRuns returns all runs, ordered by point. If ctx ends first, the unfinished ones are nil, and there is no error.
-func (d *Design) MakeRuns(ctx context.Context, progress func(done, total int)) ([]*Run, error) {
+func (d *Design) MakeRuns(ctx context.Context, progress Progress) ([]*Run, error) {
 	return d.makeRuns(ctx, Shard{1, 1}.indexes(d), progress)
 }
 
 // makeRuns makes the runs with these indexes, or those that it can before ctx ends.
-func (d *Design) makeRuns(ctx context.Context, indexes []int, progress func(int, int)) ([]*Run, error) {
+func (d *Design) makeRuns(ctx context.Context, indexes []int, progress Progress) ([]*Run, error) {
 	workers := d.Workers
 	if workers == 0 {
 		workers = runtime.GOMAXPROCS(0)
@@ -47,12 +46,14 @@ func (d *Design) makeRuns(ctx context.Context, indexes []int, progress func(int,
 		todo <- i
 	}
 	close(todo)
-	var mu sync.Mutex
-	done := 0
-	working, inner := errgroup.WithContext(ctx)
+	m := meter{progress: progress, total: len(indexes)}
 	for range min(workers, len(indexes)) {
+		m.workers = append(m.workers, sim.NewWorker())
+	}
+	defer Periodically(func() { m.report(0) })()
+	working, inner := errgroup.WithContext(ctx)
+	for _, worker := range m.workers {
 		working.Go(func() error {
-			worker := sim.NewWorker()
 			for i := range todo {
 				run, err := d.run(inner, worker, i/d.Runs, i%d.Runs)
 				if inner.Err() != nil {
@@ -61,13 +62,9 @@ func (d *Design) makeRuns(ctx context.Context, indexes []int, progress func(int,
 				if err != nil {
 					return err
 				}
-				mu.Lock()
 				made[i] = &run
-				done++
-				if progress != nil {
-					progress(done, len(indexes))
-				}
-				mu.Unlock()
+				worker.SetProgress(0)
+				m.report(1)
 			}
 			return nil
 		})

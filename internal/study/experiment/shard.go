@@ -61,11 +61,14 @@ type partRun struct {
 	Hops    []int              `json:"hops"`
 	Curve   []sim.Point        `json:"curve,omitempty"`
 	Hash    string             `json:"trace_hash,omitempty"`
+
+	Flaps    []sim.Flap    `json:"flaps,omitempty"`
+	Timeline *sim.Timeline `json:"timeline,omitempty"`
 }
 
 // RunShard makes the runs of a shard. If ctx ends first, there is no part.
 func (d *Design) RunShard(ctx context.Context, shard Shard, version string,
-	progress func(done, total int)) (*Part, error) {
+	progress Progress) (*Part, error) {
 	indexes := shard.indexes(d)
 	made, err := d.makeRuns(ctx, indexes, progress)
 	if err := cmp.Or(err, ctx.Err()); err != nil {
@@ -77,7 +80,8 @@ func (d *Design) RunShard(ctx context.Context, shard Shard, version string,
 		for m, value := range run.Values {
 			metrics[m.Name] = value
 		}
-		p.Runs = append(p.Runs, partRun{i, run.End, run.Living, metrics, run.Hops, run.Curve, run.Hash})
+		p.Runs = append(p.Runs, partRun{i, run.End, run.Living, metrics, run.Hops, run.Curve, run.Hash,
+			run.Flaps, run.Timeline})
 	}
 	p.Checksum = p.checksum()
 	return p, nil

@@ -18,6 +18,9 @@ type Chart struct {
 	Series []Series // in the order of the legend
 	Points bool     // marks the points of the curves, because only these were measured
 
+	// Panels, unless nil, are drawn in place of Series, which then only decide the x axis and the legend.
+	Panels []Panel
+
 	Warn WarnFunc
 }
 

@@ -53,6 +53,9 @@ func layOut(c Chart) (*figure, plot, error) {
 		return nil, plot{}, err
 	}
 	height := max(plotHeight, 1.4*tickSize*float64(len(c.Y.Names)))
+	if c.Panels != nil {
+		height = c.panelsHeight()
+	}
 	l := &chartLayout{chart: c, measurer: m, figure: &figure{warn: c.Warn},
 		legend: newLegend(c, m, plotWidth, height),
 		plot: plot{width: plotWidth, height: height,
@@ -61,9 +64,13 @@ func layOut(c Chart) (*figure, plot, error) {
 	l.measureWidth()
 	l.measureHeight()
 	l.drawHeader()
-	l.drawAxes()
+	if c.Panels != nil {
+		l.drawPanels()
+	} else {
+		l.drawAxes()
+		l.drawSeries()
+	}
 	l.drawAxisLabels()
-	l.drawSeries()
 	l.legend.draw(l.figure, l.legendAt)
 	l.figure.lines = append(l.figure.lines, l.caption.placed(point{l.plot.at.x, l.captionTop + captionSize})...)
 	l.describe()
@@ -92,8 +99,10 @@ func (l *chartLayout) removeCrowdedTicks() {
 // measureWidth sets the horizontal positions of the plot and the legend, and the width of the figure.
 func (l *chartLayout) measureWidth() {
 	widest, beyond := 0.0, 0.0 // widest label of the y axis; how far labels of the x axis reach beyond it
-	for _, t := range l.plot.y.ticks {
-		widest = max(widest, l.measurer.labelWidth(t.label, tickSize))
+	for _, y := range append(l.chart.subplotScales(), l.plot.y) {
+		for _, t := range y.ticks {
+			widest = max(widest, l.measurer.labelWidth(t.label, tickSize))
+		}
 	}
 	for _, t := range l.plot.x.ticks {
 		beyond = max(beyond,

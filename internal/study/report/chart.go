@@ -26,20 +26,31 @@ const maxCurves = 24
 type Figure struct {
 	x      string     // the setting on the x axis; "" for time
 	metric sim.Metric // zero: see Report.plottedMetric
+
+	isTimeline bool
 }
 
 // ChooseFigure chooses what the figure shows: a metric against a setting or, if no number varies, the
 // coverage over time. For protocols that learn it is the test error by cycle, unless a metric is named or the
-// curves would be too many.
+// curves would be too many. For a failure detector it is the timeline. --chart overrides all that.
 func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
+	switch chart := d.Scenario.Chart; {
+	case chart == TimelineChart, chart == "" && prefersTimeline(d):
+		for _, p := range d.Points {
+			p.Setup.Timeline, p.Setup.Curve = true, p.Publishes() // a merge of shards may ask for either
+		}
+		return Figure{isTimeline: true}, checkTimeline(d)
+	case chart == CoverageChart && d.Scenario.Metric != "":
+		return f, problem.Usagef("--metric does not apply to --chart %s", chart).WithHint("omit one of the two flags")
+	}
 	namesOther := len(d.Scenario.Metrics) > 0 && !d.Scenario.Metrics[0].HasNeed(settings.Learning)
-	if d.AllLearn() && d.Scenario.Metric == "" && len(d.Points) <= maxCurves &&
+	if d.AllLearn() && d.Scenario.Metric+d.Scenario.Chart == "" && len(d.Points) <= maxCurves &&
 		!(namesOther && slices.ContainsFunc(d.Swept, scenario.Axis.IsNumeric)) {
 		return f, nil
 	}
 	curves := 1
 	for _, axis := range d.Swept {
-		if f.x == "" && axis.IsNumeric() {
+		if f.x == "" && axis.IsNumeric() && d.Scenario.Chart == "" {
 			f.x = axis.Name
 			continue
 		}
@@ -90,6 +101,11 @@ func checkCoverage(d *experiment.Design) error {
 // Chart returns the figure that ChooseFigure chose. It is an error if no run has a value to show.
 func (r *Report) Chart(f Figure) (render.Chart, error) {
 	switch f.metric = r.plottedMetric(f); {
+	case f.isTimeline && r.hasTimelines():
+		return r.timelineChart(), nil
+	case f.isTimeline && (r.design.Scenario.Chart != "" || !r.hasMetric("coverage")), f.x == "" && r.lacksCurves():
+		return render.Chart{}, problem.Usagef("the shards were not made for this chart").
+			WithHint("run them again with the same --plot and --chart")
 	case f.x == "" && r.design.AllLearn() && r.Made > 0:
 		return r.learningChart(), nil
 	case f.x == "" && !r.hasMetric("coverage"):
@@ -101,6 +117,14 @@ func (r *Report) Chart(f Figure) (render.Chart, error) {
 	default:
 		return r.metricChart(f.x, f.metric), nil
 	}
+}
+
+// lacksCurves reports whether a run has a coverage, but has not recorded it over time.
+func (r *Report) lacksCurves() bool {
+	return slices.ContainsFunc(r.Points, func(p Summary) bool {
+		return p.Metrics["coverage"] != nil &&
+			!slices.ContainsFunc(p.Runs, func(run experiment.Run) bool { return run.Curve != nil })
+	})
 }
 
 func (r *Report) coverageChart() render.Chart {
@@ -270,7 +294,9 @@ func (r *Report) curveName(p Summary, x string) string {
 }
 
 // caption lists the settings that do not vary, except defaults.
-func (r *Report) caption() string {
+func (r *Report) caption() string { return r.captionWith(r.design.TypedFaults()) }
+
+func (r *Report) captionWith(faults []string) string {
 	given := r.design.Scenario
 	var parts []string
 	for _, s := range r.Points[0].Settings {
@@ -287,7 +313,7 @@ func (r *Report) caption() string {
 			parts = append(parts, given.SettingText(s.Name, s.Value))
 		}
 	}
-	if faults := r.design.TypedFaults(); len(faults) > 0 {
+	if len(faults) > 0 {
 		parts = append(parts, faultsText(faults))
 	}
 	if given.IsSynchronous() {

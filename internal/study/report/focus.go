@@ -67,7 +67,9 @@ func (r *Report) membershipMetrics() []string {
 		return []string{"detect_last", "components"}
 	case d.AnyPoint(scenario.Point.DetectsCrashes):
 		return []string{"detect_first", "detect_dead", "detect_last", "false_positives", falseRate(d), cost}
-	case studiesMembership(d) || len(d.Scenario.FaultTexts()) > 0:
+	case len(d.Scenario.FaultTexts()) > 0:
+		return []string{"false_alarms", "false_positives", falseRate(d), "false_suspicions", cost}
+	case studiesMembership(d):
 		return []string{"false_positives", falseRate(d), "false_suspicions", cost}
 	}
 	return []string{"false_positives", cost}

@@ -39,6 +39,7 @@ type pointResult struct {
 	End     map[sim.End]int `json:"end"`               // how many runs ended in which way
 	Hops    []float64       `json:"hops"`              // mean number of deliveries at hop 0, 1, ...
 	Curve   []CyclePoint    `json:"curve,omitempty"`   // only if the protocol learns
+	Flaps   []sim.Flap      `json:"flaps,omitempty"`   // see Summary.Flaps
 	Results []runResult     `json:"results,omitempty"` // with --every-run
 }
 
@@ -92,7 +93,8 @@ func (r *Report) Result() Result {
 }
 
 func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
-	result := pointResult{Runs: len(p.Runs), End: p.Ends, Hops: text.OrEmpty(p.Hops), Curve: p.learningCurve()}
+	result := pointResult{Runs: len(p.Runs), End: p.Ends, Hops: text.OrEmpty(p.Hops), Curve: p.learningCurve(),
+		Flaps: p.Flaps()}
 	for _, setting := range p.Settings {
 		result.Params = append(result.Params, entry{setting.Name, setting.Value})
 	}

@@ -21,7 +21,7 @@ type Report struct {
 }
 
 // Run makes the runs of a design. If ctx ends first, the report has the finished runs, and there is no error.
-func Run(ctx context.Context, d *experiment.Design, progress func(done, total int)) (*Report, error) {
+func Run(ctx context.Context, d *experiment.Design, progress experiment.Progress) (*Report, error) {
 	made, err := d.MakeRuns(ctx, progress)
 	if err != nil {
 		return nil, err
@@ -115,6 +115,7 @@ func (r *Report) WriteText(p text.Page) error {
 		p.Printf("\n")
 		r.runTable().Write(p)
 	}
+	r.writeFlaps(p)
 	for _, note := range r.notes(r.shownMetrics()) {
 		p.Printf("\n%s\n", note)
 	}

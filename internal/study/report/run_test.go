@@ -58,7 +58,7 @@ func TestRunsAreTheSameForAnyWorkers(t *testing.T) {
 
 func TestProgress(t *testing.T) {
 	var last atomic.Int64
-	_, err := Run(t.Context(), fakeDesign(t, 2, 5, 3, fake), func(done, total int) {
+	_, err := Run(t.Context(), fakeDesign(t, 2, 5, 3, fake), func(done, total int, _ float64) {
 		assert.Equal(t, 10, total)
 		assert.Equal(t, last.Add(1), int64(done), "each run once, in order")
 	})

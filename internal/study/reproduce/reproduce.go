@@ -118,7 +118,7 @@ type Result struct {
 }
 
 // Run runs a table. If the context ends first, the result has the finished points.
-func (t Table) Run(ctx context.Context, progress func(done, total int)) (Result, error) {
+func (t Table) Run(ctx context.Context, progress experiment.Progress) (Result, error) {
 	began := time.Now()
 	r := Result{Table: t, Seed: t.options.Seed, Rows: []Row{}}
 	total, done := 0, 0
@@ -128,9 +128,9 @@ func (t Table) Run(ctx context.Context, progress func(done, total int)) (Result,
 		total += s.runs * len(s.points)
 	}
 	for _, s := range t.series {
-		results, err := s.run(ctx, t.options.Workers, func(runs, _ int) {
+		results, err := s.run(ctx, t.options.Workers, func(runs, _ int, running float64) {
 			if progress != nil {
-				progress(done+runs, total)
+				progress(done+runs, total, running)
 			}
 		})
 		if err != nil {
@@ -162,7 +162,7 @@ func (t Table) Run(ctx context.Context, progress func(done, total int)) (Result,
 	return r, nil
 }
 
-func (s *series) run(ctx context.Context, workers int, progress func(int, int)) (*report.Report, error) {
+func (s *series) run(ctx context.Context, workers int, progress experiment.Progress) (*report.Report, error) {
 	design, err := experiment.ParseDesign(shellWords(s.args)...)
 	if err != nil {
 		return nil, err

@@ -165,7 +165,7 @@ func TestReproductionInterrupted(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	table, err := Lookup("demers1", Options{Seed: 1, Quick: true, Workers: 1})
 	require.NoError(t, err)
-	r, err := table.Run(ctx, func(done, total int) {
+	r, err := table.Run(ctx, func(done, total int, _ float64) {
 		assert.Equal(t, 120, total)
 		if done == 60 {
 			stop()

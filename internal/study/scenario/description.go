@@ -75,7 +75,7 @@ type givenFlags struct {
 
 // displayFlags lists the flags that only choose how results are shown.
 func displayFlags() []string {
-	return []string{"metrics", "every-run", "plot", "metric", "title", "subtitle", "caption", "x-label",
+	return []string{"metrics", "every-run", "plot", "chart", "metric", "title", "subtitle", "caption", "x-label",
 		"y-label", "log-x", "log-y"}
 }
 

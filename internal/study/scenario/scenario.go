@@ -24,6 +24,7 @@ type Scenario struct {
 	Metrics  []sim.Metric // to show; nil means the usual ones
 	ShowsAll bool         // --metrics all, which leaves Metrics nil
 	Metric   string       // shown in the figure of a sweep; "" means the usual one
+	Chart    string       // the kind of that figure; "" means the usual one
 
 	InputNotes   []string          // how names and input files were understood, and what was left out
 	writtenPaths map[string]string // see asWritten

@@ -225,9 +225,9 @@ func (c checker) simulate(ctx context.Context, what string, runs int, more []str
 	if err != nil {
 		return s, nil, fmt.Errorf("set up the simulation of %s: %w", what, err)
 	}
-	results, err := report.Run(ctx, design, func(done, total int) {
+	results, err := report.Run(ctx, design, func(done, total int, running float64) {
 		if c.Progress != nil {
-			c.Progress(what, done, total)
+			c.Progress(what, done, total, running)
 		}
 	})
 	switch {

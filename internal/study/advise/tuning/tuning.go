@@ -13,7 +13,7 @@ import (
 type Options struct {
 	Seed     uint64
 	Theory   bool // predict only, without simulations
-	Progress func(what string, done, total int)
+	Progress func(what string, done, total int, running float64)
 }
 
 // Advice is the answer to a question.

@@ -1,0 +1,47 @@
+package sim
+
+import (
+	"sync/atomic"
+	"time"
+)
+
+// runProgress is what another goroutine may read of a run.
+type runProgress struct{ millionths atomic.Int64 }
+
+func (p *runProgress) set(fraction float64) {
+	if p != nil && fraction >= 0 { // not NaN
+		p.millionths.Store(int64(min(fraction, 0.99) * 1e6))
+	}
+}
+
+// Progress estimates the fraction of the current run that is done. Any goroutine may call it.
+func (w *Worker) Progress() float64 { return float64(w.progress.millionths.Load()) / 1e6 }
+
+// SetProgress is for those who make a run by other means, or have finished one.
+func (w *Worker) SetProgress(fraction float64) { w.progress.set(fraction) }
+
+// PlannedLength returns the time for which the run is expected to last at least.
+func (c Config) PlannedLength() (length time.Duration) {
+	if c.Until > 0 && (c.Protocol.HasMembership() || !c.Protocol.Info().SpreadsMessages()) {
+		return c.Until
+	}
+	if n := len(c.Faults); n > 0 {
+		length = c.Faults[n-1].At
+	}
+	if n := len(c.Messages); n > 0 {
+		length = max(length, c.Messages[n-1].At)
+	}
+	return length
+}
+
+// progressEvery is the number of events between two calls of noteProgress.
+const progressEvery = 1 << 12
+
+// noteProgress estimates by the time if the run has a planned length, and else by the deliveries.
+func (s *simulation) noteProgress() {
+	if length := s.cfg.PlannedLength(); length > 0 {
+		s.progress.set(float64(s.now) / float64(length))
+	} else {
+		s.progress.set(float64(len(s.tally.log)) / float64(s.n*len(s.cfg.Messages)))
+	}
+}
