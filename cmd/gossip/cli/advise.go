@@ -24,14 +24,14 @@ func newAdviseCommand(c *cli) *cobra.Command {
 	var q advise.Question
 	var o advise.Options
 	var members membershipAdvice
-	var given *settings.Given
+	var given scenarioArgs
 	seed := flags.Seed{Value: experiment.DefaultSeed, Given: true}
 	cmd := &cobra.Command{
 		Use:   "advise",
 		Short: "Recommend a protocol, or settings for failure detection",
 		Long: `
 Recommend a protocol and its settings, so that a message reaches every live node with the given probability
-despite packet loss and crashed nodes. With --membership swim, recommend settings for failure detection instead.
+despite packet loss and crashed nodes. With --membership swim or --fault, recommend settings for failure detection instead.
 
 Formulas predict the minimum degree, fanout or k that each protocol needs, and simulations check the predictions.
 The table has one row with the prediction for each protocol. The row below it has the simulation results: how
@@ -59,16 +59,25 @@ is "met" if the simulations show it, and "not refuted" if they are too small for
 A node survives a pause if nobody declares it dead in 95% of the runs. If no settings meet the goals, the
 command shows the closest ones, and exits with 3.
 
+With an incident, given as --fault or in a --scenario, the command replays it with one change after the other, until no
+healthy member is declared dead: none that the faults do not name. It reports the cost in detection time. If no setting
+helps, it exits with 3.
+
 ` + exitStatusWith(map[int]string{exitGoal: "goal not met: no protocol or settings achieve it"}, exitGoal),
 		Example: `  gossip advise --num-nodes 1000 --reliability 0.9999
   gossip advise --num-nodes 1000 --loss 5% --crash 10% --reliability 0.9999
   gossip advise --num-nodes 200 --crash 30% --topology full --prefer time
   gossip advise --num-nodes 1e6 --theory -o json
   gossip advise --membership swim -n 100 --loss 2% --detect 9s
+  gossip advise -n 30 --fault 'cut rest -> 1..3 by 70% for 1m'
   gossip advise --membership swim --zone-sizes 50,30,20 --latency 1ms \
     --latency-between 40ms --pause 15s --false-alarms 1/cluster/week`,
 		Args: wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := given.readFile(cmd.Context()); err != nil {
+				return err
+			}
+			c.noteNetwork(given.InputNotes...)
 			var network settings.Network
 			given.Apply(&network, nil)
 			o.Seed, q.Loss = seed.Value, network.Links.Loss
@@ -83,7 +92,7 @@ command shows the closest ones, and exits with 3.
 				members.question.Nodes = q.Nodes
 			}
 			members.question.Loss = q.Loss
-			members.takeSettings(given)
+			members.takeSettings(given.Scenario)
 			return runMembershipAdvice(cmd.Context(), c, members.question,
 				tuning.Options{Seed: o.Seed, Theory: o.Theory})
 		},
@@ -96,7 +105,8 @@ command shows the closest ones, and exits with 3.
 	fs.VarP(flags.New(&q.Nodes, defaultAdviceNodes, "int", parseAdviceNodes, strconv.Itoa), "num-nodes", "n",
 		"number of nodes, including crashed ones")
 	addNodesAlias(cmd, &q.Nodes)
-	given = scenario.New(fs, settings.Advise).Given
+	given.Scenario = scenario.New(fs, settings.Advise)
+	given.addFileFlag(cmd)
 	chance(&q.Crash, "crash", 0, 0, advise.MaxChance,
 		"fraction of the nodes that have crashed, like 10% or 0.1")
 	chance(&q.Reliability, "reliability", 0.9999, advise.MinReliability, advise.MaxReliability,
@@ -115,7 +125,8 @@ command shows the closest ones, and exits with 3.
 		"prefer":   completeWords(string(advise.PreferMessages), string(advise.PreferTime)),
 	})
 	members.addFlags(cmd)
-	settings.MarkEveryday(cmd.Flags(), "num-nodes", "crash", "reliability", "membership", "preset", "detect", "theory")
+	settings.MarkEveryday(cmd.Flags(), "num-nodes", "crash", "reliability", "membership", "preset", "detect", "theory",
+		"scenario")
 	groupFlags(cmd, flagGroup{"Flags:", ""}, flagGroup{"Protocol Flags:", protocolAdviceFlags},
 		flagGroup{"Failure Detection Flags:", "membership " + detectionGoalFlags + " " + latencyAdviceFlags})
 	return cmd

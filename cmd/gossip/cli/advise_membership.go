@@ -16,7 +16,6 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
-	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/advise/tuning"
 	"gossip/internal/study/experiment"
@@ -26,7 +25,7 @@ import (
 // The flags of advise that belong to only one kind of advice.
 const (
 	protocolAdviceFlags = "reliability crash topology degree prefer"
-	detectionGoalFlags  = "preset param detect false-alarms pause"
+	detectionGoalFlags  = "preset param detect false-alarms pause fault until scenario"
 	latencyAdviceFlags  = "latency latency-between zone-sizes rtt-matrix latency-matrix latency-unit latency-jitter " +
 		"latency-per"
 )
@@ -61,9 +60,10 @@ func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 	})
 }
 
-// takeSettings puts the parameters and the latencies into the question, which passes them on to its simulations.
-func (m *membershipAdvice) takeSettings(given *settings.Given) {
-	m.question.Params = given.Params
+// takeSettings puts the network and the incident into the question, which passes them on to its simulations.
+func (m *membershipAdvice) takeSettings(given *scenario.Scenario) {
+	m.question.Params, m.question.Topology = given.Params, given.Topology
+	m.question.Faults, m.question.Until = given.FaultTexts(), given.Text("until")
 	given.FlagSet.Visit(func(f *pflag.Flag) {
 		if slices.Contains(strings.Fields(latencyAdviceFlags), f.Name) {
 			m.question.Network = append(m.question.Network, param.Setting{Name: f.Name, Value: given.Text(f.Name)})
@@ -91,6 +91,9 @@ func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 		return ""
 	}
 	preset := m.question.Preset
+	if fs.Changed("fault") && preset.Name == "" {
+		m.membership = cmp.Or(m.membership, tuning.Membership())
+	}
 	info, err := catalog.LookupMembership(cmp.Or(m.membership, preset.Flag("membership")))
 	if err != nil {
 		return false, problem.AsUsage(err)
@@ -126,6 +129,12 @@ func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 }
 
 func runMembershipAdvice(ctx context.Context, c *cli, q tuning.Question, o tuning.Options) error {
+	switch hasIncident := len(q.Faults) > 0; {
+	case hasIncident && o.Theory:
+		return problem.Usagef("--theory has no formulas for faults").WithHint("omit --theory to simulate the incident")
+	case !hasIncident && q.Until != "":
+		c.noteNetwork("--until has no effect without --fault")
+	}
 	c.setGCPercent(experiment.GCSmallRuns)
 	o.Progress = adviceProgress(c)
 	advice, err := parallel.Interruptible(ctx, func() (tuning.Advice, error) { // it may read from a pipe

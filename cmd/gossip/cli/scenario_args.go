@@ -29,11 +29,16 @@ type scenarioArgs struct {
 // addTo declares the flags. Declare a flag of the command first if a setting has the same name.
 func (a *scenarioArgs) addTo(cmd *cobra.Command, command settings.Command) {
 	a.topologyArgs.addTo(cmd, command)
+	a.addFileFlag(cmd)
+	registerProtocolCompletions(cmd)
+	registerCompletions(cmd, map[string]completer{"values": completeFiles(),
+		"data": completeFiles(), "preset": completePresets})
+}
+
+func (a *scenarioArgs) addFileFlag(cmd *cobra.Command) {
 	cmd.Flags().Var(flags.Text(&a.file, "", fileNoun), "scenario",
 		"read the settings from a TOML `file`; flags override it; see gossip help scenarios")
-	registerProtocolCompletions(cmd)
-	registerCompletions(cmd, map[string]completer{"scenario": completeFiles(), "values": completeFiles(),
-		"data": completeFiles(), "preset": completePresets})
+	registerCompletions(cmd, map[string]completer{"scenario": completeFiles()})
 }
 
 // readSettings completes the flags: it reads the scenario file, and replaces the textbook names of protocols.

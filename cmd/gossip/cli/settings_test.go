@@ -213,7 +213,7 @@ func receivePart(cmd *cobra.Command, c settings.Command) (*settings.Given, func(
 		}
 		var advice membershipAdvice
 		if c == settings.Advise {
-			advice.takeSettings(a.Given)
+			advice.takeSettings(a.Scenario)
 		}
 		a.Apply(n, nil)
 		n.Links.Uploads, _ = n.Upload.Assign(20, 1)

@@ -13,6 +13,7 @@ import (
 	"gossip/internal/model/fault"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
 )
 
 func TestMemberLogMeasuresDetection(t *testing.T) {
@@ -33,7 +34,11 @@ func TestMemberLogMeasuresDetection(t *testing.T) {
 	assert.True(t, l.allKnow([]int{1, 2}))
 
 	var r sim.Result
-	require.NoError(t, l.setMetrics(&r, 3, true))
+	design, err := experiment.ParseDesign("-n", "3", "--membership", "swim")
+	require.NoError(t, err)
+	cfg, err := design.Points[0].Setup.Config(1)
+	require.NoError(t, err)
+	require.NoError(t, l.setMetrics(&r, cfg))
 	for name, want := range map[string]float64{
 		"detect_first": 2, "detect_dead": 5, "detect_last": 9, "false_positives": 1, "false_suspicions": 0,
 	} {

@@ -62,12 +62,19 @@ func someFault(t *rapid.T, n int, clock Clock, names ...string) Fault {
 			first = last
 		}
 	}
-	if kind.repeats {
+	if kind.redraws {
 		f.targets = []Nodes{someChoice(t, n, Percentage)}
 		f.every = unit * time.Duration(rapid.IntRange(1, 5).Draw(t, "every"))
+		f.length = f.every
+	}
+	if kind.Name == "cut" {
+		f.amount, f.isBothWays = allPackets, rapid.Bool().Draw(t, "both ways")
+	}
+	if kind.Name == "lag" {
+		f.amount = float64(rapid.IntRange(0, 1e9).Draw(t, "delay"))
 	}
 	if kind.Name == "slow" {
-		f.factor = rapid.Float64Range(1, 1000).Draw(t, "factor")
+		f.amount = rapid.Float64Range(1, 1000).Draw(t, "factor")
 	}
 	return f
 }
@@ -128,6 +135,7 @@ var changeKinds = map[string]struct{ begin, end ChangeKind }{
 	"crash": {Down, Up}, "restart": {Up, 0}, "partition": {Split, SplitEnd}, "cut": {Cut, CutEnd},
 	"slow": {Slow, RuleEnd}, "reset": {Reset, 0}, "pause": {Pause, Resume},
 	"drop": {Drop, ConductEnd}, "corrupt": {Corrupt, ConductEnd}, "lie": {Lie, ConductEnd},
+	"leave": {Down, Up}, "lag": {Lag, RuleEnd},
 }
 
 // checkTimeline walks a timeline as a driver would.

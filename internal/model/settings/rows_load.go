@@ -132,8 +132,9 @@ func otherWorkRows() []Row {
 			For: Starting | NodeProcess, Needs: []*Need{Learning}},
 		{Name: "fault", Help: "inject a `fault`, like 'crash 30% at 2s', or sweep over its numbers, like " +
 			"'crash 0..50%:10%'; can be repeated; see gossip help faults",
-			Form: Repeated, Example: "crash 2", For: Measuring | Judge, Everyday: Sweeps | Judge,
+			Form: Repeated, Example: "crash 2", For: Measuring | Judge | Advise, Everyday: Sweeps | Judge | Advise,
 			In: []Override{
+				{For: Advise, Help: "a `fault` of an incident, in which no healthy member may be declared dead; can be repeated"},
 				{For: Run | Compare, Needs: []*Need{noAggregation}},
 				{For: Compare,
 					Help: "a drop, corrupt or lie `fault` for the whole run, like 'drop 30%'; can be repeated"},

@@ -143,7 +143,7 @@ func TestLostPacketsCountInTheirBatch(t *testing.T) {
 	n, u, l := batchingNode(t, wire.Conditions{})
 	for _, loss := range []float64{0, 1, 0} {
 		u.peers[0].Loss, u.line = loss, fmt.Appendf(nil, "%s%v\n", repetitive, loss)
-		require.True(t, u.carry(u.peers[0], gossip.Relay, gossip.Ordinary, u.cfg.OutboxLimit))
+		require.True(t, u.carry(u.peers[0], &gossip.Packet{Kind: gossip.Relay}, gossip.Ordinary, u.cfg.OutboxLimit))
 	}
 	n.sendBatch(l)
 	lines, err := wire.Unpack(l.out.held[:len(l.out.held)-1], 1<<20)
@@ -159,7 +159,7 @@ func TestBatchesAreBoundedAndSurviveTheEndOfTheLink(t *testing.T) {
 		u.put(0, gossip.Relay, wire.MaxBatch/2)
 	}
 	assert.Len(t, l.out.batches, 2)
-	assert.False(t, u.carry(u.peers[0], gossip.Relay, gossip.Ordinary, 3*wire.MaxBatch/2),
+	assert.False(t, u.carry(u.peers[0], &gossip.Packet{Kind: gossip.Relay}, gossip.Ordinary, 3*wire.MaxBatch/2),
 		"batches count towards the limit")
 	l.out.close()
 	assert.Len(t, l.out.next(0), 3*wire.MaxBatch/2)

@@ -91,7 +91,7 @@ func carried(t *testing.T) (d *driver, put func(at time.Duration, line string), 
 	d.alarm = time.NewTimer(time.Hour)
 	put = func(at time.Duration, line string) {
 		d.clock.now, d.line = at, []byte(line)
-		require.True(t, d.carry(d.peers[0], gossip.Relay, gossip.Ordinary, d.cfg.OutboxLimit))
+		require.True(t, d.carry(d.peers[0], &gossip.Packet{Kind: gossip.Relay}, gossip.Ordinary, d.cfg.OutboxLimit))
 	}
 	return d, put, func(at time.Duration) string {
 		out := links[0].out

@@ -137,7 +137,7 @@ func TestAPeerWithoutPrioritiesGetsOrdinaryMessages(t *testing.T) {
 // putText sends a line of one letter that compresses well, and fills a batch.
 func (u uploadingNode) putText(letter string, priority gossip.Priority) bool {
 	u.line = []byte(strings.Repeat(letter, wire.MaxBatch/2) + "\n")
-	return u.carry(u.peers[0], gossip.Relay, priority, u.cfg.OutboxLimit)
+	return u.carry(u.peers[0], &gossip.Packet{Kind: gossip.Relay}, priority, u.cfg.OutboxLimit)
 }
 
 // writeFrames plays the writer of a link without an upload limit. It returns the letter of each frame.

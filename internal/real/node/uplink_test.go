@@ -32,7 +32,7 @@ func newUploadingNode(t *testing.T, c wire.Conditions) uploadingNode {
 func (u uploadingNode) put(peer int, kind *gossip.PacketKind, size int) {
 	u.line = []byte(strings.Repeat("x", size))
 	packet := gossip.Packet{Kind: kind, Message: new(gossip.Message)}
-	require.True(u.t, u.carry(u.peers[peer], kind, packet.Priority(), u.cfg.OutboxLimit))
+	require.True(u.t, u.carry(u.peers[peer], &gossip.Packet{Kind: kind}, packet.Priority(), u.cfg.OutboxLimit))
 }
 
 // takenAt returns how many bytes the writer of each link gets at a time.

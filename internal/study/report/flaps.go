@@ -40,7 +40,8 @@ func (r *Report) flapText(p Summary) string {
 				continue
 			}
 			if total += f.Count; len(most) < named {
-				most = append(most, fmt.Sprintf("node %s (%d)", text.Printable(names.Spell(f.Node)), f.Count))
+				most = append(most, fmt.Sprintf("node %s (%s)", text.Printable(names.Spell(f.Node)),
+					text.Count(f.Count, "time")))
 			}
 		}
 		if total > 0 {
@@ -67,7 +68,6 @@ func (r *Report) writeFlaps(page text.Page) {
 		if len(r.Points) > 1 {
 			words = r.pointName(p) + ": " + words
 		}
-		page.Printf("\n")
-		page.Paragraph(words)
+		page.Printf("\n%s\n", strings.Join(text.Wrap(words, text.Width), "\n"))
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/BurntSushi/toml"
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/files/textfile"
@@ -46,6 +47,9 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 			WithHint("see gossip help scenarios for the format, or omit --scenario")
 	}
 	file := scenarioFile{path: path, text: string(content), flags: s.FlagSet, scenario: s}
+	if err := file.refuseConsul(); err != nil {
+		return err
+	}
 	if err := textfile.CheckTOML(file.text); err != nil {
 		return problem.Usagef("%s, %v", path, err).WithHint("see gossip help scenarios for the format")
 	}
@@ -85,6 +89,19 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 	return nil
 }
 
+// consulPattern finds the keys of a Consul agent, in HCL or JSON. None of them is a key of scenarios.
+var consulPattern = lazyre.New(`(?m)^(\s*|\s*\{.*)"?(gossip_[lw]an|datacenter|data_dir|retry_join)"?\s*[={:]`)
+
+func (s *scenarioFile) refuseConsul() error {
+	if !consulPattern().MatchString(s.text) {
+		return nil
+	}
+	return problem.Usagef("%s is a configuration of Consul, not a scenario", s.path).
+		WithHint("give each setting of its gossip_lan block as a parameter, like\n" +
+			"--preset consul-lan --param probe_interval=2s --param suspicion_mult=6\n" +
+			"for gossip_wan, use --preset consul-wan")
+}
+
 // syntaxError returns the error for invalid TOML. TOML has no numbers above 2^63-1, but seeds may be larger.
 func (s *scenarioFile) syntaxError(bad toml.ParseError) error {
 	if bad.LastKey == "seed" {
@@ -122,7 +139,7 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 		return s.keyError(key, hint, "unknown scenario key %q", key)
 	}
 	setting := s.scenario.Flag(key)
-	isOwnFlag := setting == nil && settings.Sweeps.Has(s.scenario.Command) && s.flags.Lookup(key) != nil
+	isOwnFlag := setting == nil && s.scenario.Command.Has(settings.Sweeps|settings.Advise) && s.flags.Lookup(key) != nil
 	if !isOwnFlag && s.scenario.Skips(key) {
 		s.skipped = appendNew(s.skipped, key)
 		return nil

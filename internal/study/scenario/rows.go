@@ -113,8 +113,10 @@ func (s *Scenario) runRows() []settings.Row {
 			"(default: 1h, or 100000 rounds; for learning, 100 cycles); if set, a run with a membership other than " +
 			"static continues until then",
 			Form: settings.Single, Domain: settings.Text("a time like 30s, or a number of rounds"), Example: "9s",
-			For: settings.Sweeps,
-			In: []settings.Override{{For: settings.Run, Help: "maximum `time` to wait for the network to become idle " +
+			For: settings.Sweeps | settings.Advise,
+			In: []settings.Override{{For: settings.Advise,
+				Help: "`length` of the incident (default: until its faults have ended; 5m for one without an end)",
+			}, {For: settings.Run, Help: "maximum `time` to wait for the network to become idle " +
 				"after the last message and fault, for crashes to be detected, or for aggregation to converge " +
 				"(default 30s, and for crashes as long as the membership may need); with a membership and " +
 				"--messages 0, the length of the run"}}},

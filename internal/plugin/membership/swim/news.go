@@ -1,6 +1,7 @@
 package swim
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"sort"
@@ -197,7 +198,7 @@ func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeI
 	p.List = append(slices.Grow(p.List, 1+s.news.count()), self)
 	if s.cfg.likeMemberlist {
 		p.List = s.appendBroadcasts(p.List, kind == view.News || p.Datagram)
-		p.Stream = streamOf(kind)
+		p.Stream = cmp.Or(p.Stream, streamOf(kind))
 	} else {
 		p.List = s.appendUpdates(p.List, to)
 	}

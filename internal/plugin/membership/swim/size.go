@@ -48,7 +48,7 @@ func (c curve) at(x int) int {
 // in which both nodes send their lists. memberlist has no packets that manage links.
 func memberlistSize(packet *gossip.Packet, nodes int) int {
 	switch kind, p := packet.Kind, packet.Control.Members; {
-	case kind == Digest:
+	case kind == Digest, kind == MemberList && p.Stream == gossip.NewStream:
 		return connectionBytes + 2*streamSize(stateBytes.at(nodes))
 	case kind == view.Ping && !p.Datagram:
 		return connectionBytes + streamSize(streamPingBytes)

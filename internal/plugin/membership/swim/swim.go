@@ -145,6 +145,9 @@ func (s *swim) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pa
 		s.tcpAcks = 0
 	}
 	reconnects := s.isReconnect(from, kind)
+	if s.cfg.likeMemberlist && kind == MemberList && p.Number == wantsList { // memberlist replies before it merges
+		s.send(e, MemberList, from, gossip.MemberPacket{List: s.describeAll()})
+	}
 	s.learnAll(e, from, kind, p.List)
 	if s.unconfirmed != nil {
 		s.confirmContacts(from, kind, p)
@@ -247,7 +250,7 @@ func (s *swim) mend(e gossip.MemberEnv) {
 		if i := e.Rand().IntN(max(len(gone), s.list.Len())); i < len(gone) {
 			s.lastCalled = cmp.Or(s.lastCalled, i) + 1 // in turn, because only one may be reachable
 			id := s.list.idAt(int(gone[s.lastCalled%len(gone)]))
-			s.send(e, Digest, id, gossip.MemberPacket{Number: s.digest()})
+			s.compareLists(e, id)
 		}
 	}
 	s.rings.retry(e)
@@ -271,8 +274,18 @@ func (s *swim) digest() uint32 {
 
 func (s *swim) sync(e gossip.MemberEnv) {
 	if s.list.Len() > 0 {
-		s.send(e, Digest, e.DrawOne(&s.list), gossip.MemberPacket{Number: s.digest()})
+		s.compareLists(e, s.drawSyncTarget(e))
 	}
+}
+
+// compareLists begins with a digest. With memberlist's rules, a node that knows that the digests differ sends its list
+// at once, as the library always does: the list then arrives even if no reply does.
+func (s *swim) compareLists(e gossip.MemberEnv, id gossip.NodeID) {
+	if s.cfg.likeMemberlist && len(s.suspicions) > 0 {
+		s.send(e, MemberList, id, gossip.MemberPacket{List: s.describeAll(), Number: wantsList, Stream: gossip.NewStream})
+		return
+	}
+	s.send(e, Digest, id, gossip.MemberPacket{Number: s.digest()})
 }
 
 // wantsList is the Number of a MemberList whose receiver should send its own.
@@ -289,7 +302,7 @@ func (s *swim) receiveSync(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.
 		s.send(e, MemberList, from, gossip.MemberPacket{})
 	case kind == Digest:
 		s.send(e, MemberList, from, gossip.MemberPacket{List: s.describeAll(), Number: wantsList})
-	case p.Number == wantsList:
+	case p.Number == wantsList && !s.cfg.likeMemberlist:
 		s.send(e, MemberList, from, gossip.MemberPacket{List: s.describeAll()})
 	}
 }

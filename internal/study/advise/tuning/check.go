@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
+	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
 )
@@ -83,6 +84,8 @@ type checker struct {
 	Options
 	budget   float64
 	workRate float64 // for each simulated second
+
+	makeRun func(context.Context, *sim.Worker, sim.Config) (experiment.Run, error) // nil: as gossip simulate does
 }
 
 func (n *network) newChecker(s Settings, nodes int, o Options) checker {
@@ -93,7 +96,8 @@ func (n *network) newChecker(s Settings, nodes int, o Options) checker {
 	m := n.model(s, nodes)
 	suspicions := m.suspicionRate()
 	_, updates := m.updateRates(suspicions)
-	return checker{m, o, budget, m.nodes * max(minEvents, m.packetRate(suspicions)+updates/updatesPerPacket)}
+	return checker{model: m, Options: o, budget: budget,
+		workRate: m.nodes * max(minEvents, m.packetRate(suspicions)+updates/updatesPerPacket)}
 }
 
 // check simulates settings, in a smaller network if necessary. It returns nil if that would take too long.
@@ -224,6 +228,9 @@ func (c checker) simulate(ctx context.Context, what string, runs int, more []str
 	design, err := experiment.NewDesign(sweep)
 	if err != nil {
 		return s, nil, fmt.Errorf("set up the simulation of %s: %w", what, err)
+	}
+	if c.makeRun != nil {
+		design.Make = c.makeRun
 	}
 	results, err := report.Run(ctx, design, func(done, total int, running float64) {
 		if c.Progress != nil {

@@ -9,5 +9,7 @@
 // goals by how little they change. Simulations (check.go) measure the best one, and verdict.go compares the result
 // with the goals. If it misses one, the predictions are corrected by what was measured, and the search is repeated.
 //
+// An incident has no formulas, so incident.go replays it with one remedy after the other.
+//
 // Each simulation is made from the arguments of gossip simulate, so that users can repeat it.
 package tuning

@@ -3,6 +3,8 @@ package tuning
 import (
 	"math"
 	"time"
+
+	"gossip/internal/model/link"
 )
 
 // Prediction is what the formulas say about some settings.
@@ -106,8 +108,9 @@ func (m model) longestPause(missedRefutations float64) time.Duration {
 func (m model) suspicionRate() float64 {
 	twoWay, rest := m.arrival*m.arrival, m.Interval-m.Timeout
 	direct := 1 - twoWay*fractionBelow(m.net.direct, m.Interval)
-	overTCP := 1 - twoWay*fractionBelow(m.net.direct, rest/2) // connecting takes a round trip too
-	helperWaits := fractionBelow(m.net.direct, m.Timeout)     // it gives up after the timeout
+	tcp := link.TCP{Loss: 1 - m.arrival, ReturnLoss: 1 - m.arrival, RoundTrip: min(2*m.net.meanLatency, rest/2-1)}
+	overTCP := 1 - tcp.Answered(rest)*fractionBelow(m.net.direct, rest/2) // connecting takes a round trip too
+	helperWaits := fractionBelow(m.net.direct, m.Timeout)                 // it gives up after the timeout
 	indirect := 1 - twoWay*twoWay*min(helperWaits, fractionBelow(m.net.indirect, rest))
 	return direct * overTCP * math.Pow(indirect, m.helpers()) / m.period
 }

@@ -37,10 +37,16 @@ type network struct {
 
 // newNetwork checks the flags of a question, and reads its matrix.
 func newNetwork(q Question) (*network, error) {
-	if err := checkNetworkFlags(q.Network); err != nil {
+	if err := checkNetworkFlags(q.Network); err != nil && q.Topology == nil {
 		return nil, err
 	}
 	words := []string{topology.Line, "--preset", q.Preset.Name, "--messages", "0"} // a graph for any size
+	if q.Topology != nil {
+		words = slices.Concat(q.Topology, words[1:])
+	}
+	if words = append(words, q.faultWords()...); q.Until != "" {
+		words = append(words, "--until", q.Until)
+	}
 	if q.Nodes > 0 {
 		words = append(words, "-n", strconv.Itoa(q.Nodes))
 	}
@@ -151,6 +157,9 @@ func (n *network) fits(s Settings) bool {
 // minNodes returns the size to which the network can be scaled down without losing a zone or a row of the matrix.
 func (n *network) minNodes() int {
 	const enoughForFormulas = 100
+	if n.question.Topology != nil {
+		return n.nodes // it may not exist in another size
+	}
 	sizes := n.setup.Topology.GroupSizes()
 	if table := n.setup.Links.Table; table != nil && len(table.Regions.Times) != len(sizes) {
 		return n.nodes // the rows are single nodes
@@ -173,7 +182,7 @@ func (n *network) words(s Settings, nodes int) []string {
 	for _, c := range s.changesFrom(n.preset) {
 		params = append(params, param.Setting{Name: c.Param, Value: c.New})
 	}
-	return slices.Concat([]string{"-n", strconv.Itoa(nodes), "--preset", n.question.Preset.Name},
+	return slices.Concat(n.question.Topology, []string{"-n", strconv.Itoa(nodes), "--preset", n.question.Preset.Name},
 		paramWords(params), flagWords(flags), []string{"--messages", "0"})
 }
 

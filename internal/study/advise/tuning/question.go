@@ -23,6 +23,17 @@ type Question struct {
 	Preset  scenario.Preset // the starting point; zero means DefaultPreset
 	Params  []param.Setting // where the starting point differs from the preset
 	Goals   Goals
+
+	Topology []string // TOPOLOGY [PARAM] of a scenario, which may have zones and names
+	Faults   []string // an incident, in which no healthy member may be declared dead
+	Until    string   // the length of the incident; "" means until its faults have ended
+}
+
+func (q Question) faultWords() (words []string) {
+	for _, f := range q.Faults {
+		words = append(words, "--fault", f)
+	}
+	return words
 }
 
 // Goals are what the settings must achieve. A zero value sets no goal.

@@ -23,6 +23,10 @@ func (a Advice) WriteText(page text.Page) error {
 	if a.ConsulConfig != "" {
 		page.Printf("\nIn the configuration of every Consul agent:\n\n%s", a.ConsulConfig)
 	}
+	if incident := a.final().Incident; incident != nil {
+		page.Printf("\nTo replay the incident; add --plot FILE for its timeline:\n\n%s\n",
+			text.FoldCommand(text.Printable(incident.Command)))
+	}
 	if check := a.final().Check; check != nil {
 		page.Printf("\nTo repeat the simulations with a crash, without faults, and with a pause:\n")
 		for _, s := range []Simulation{check.Crash.Simulation, check.Idle.Simulation, check.Pause.Simulation} {
@@ -43,6 +47,9 @@ func (a Advice) questionText() string {
 	question := fmt.Sprintf("%s, round trips of up to %s, %s%% packet loss. Starting point: %s.",
 		text.Count(a.Nodes, "node"), timeText(a.RoundTripMS), text.Number(100*a.Loss), start)
 	var goals []string
+	if len(a.Faults) > 0 {
+		goals = append(goals, "no healthy member is declared dead in the incident")
+	}
 	if a.Goals.DetectMS > 0 {
 		goals = append(goals, "all nodes know of a crash within "+timeText(a.Goals.DetectMS)+" on average")
 	}
@@ -61,7 +68,10 @@ func (a Advice) questionText() string {
 
 func (a Advice) writeChanges(page text.Page) {
 	switch {
-	case a.Goals == Targets{}:
+	case a.hasNoRemedy:
+		page.Printf("No setting helps against this incident.\n\n")
+		return
+	case a.Goals == Targets{} && len(a.Faults) == 0:
 		return
 	case a.Recommended != nil && len(a.Changes) == 0:
 		page.Printf("Recommended: change nothing.\n\n")
@@ -100,6 +110,8 @@ func (a Advice) figures() *text.Table {
 			t.Row(cells...)
 		}
 	}
+	row("incident: healthy declared dead", replayed(func(c *IncidentCheck) int { return c.Healthy }))
+	row("  affected declared dead", replayed(func(c *IncidentCheck) int { return c.Affected }))
 	row("detection time, predicted", func(r Result) string { return timeText(r.Predicted.DetectMS) })
 	row("  simulated mean", simulated(func(c *Check) string { return c.Crash.meanText() }))
 	row("  worst run", simulated(func(c *Check) string { return c.Crash.worstText() }))
@@ -126,6 +138,16 @@ func (a Advice) figures() *text.Table {
 		return text.Thousands(c.Nodes)
 	}))
 	return &t
+}
+
+// replayed returns a cell that is empty for a result without an incident.
+func replayed(count func(*IncidentCheck) int) func(Result) string {
+	return func(r Result) string {
+		if r.Incident == nil {
+			return ""
+		}
+		return fmt.Sprintf("%s in %d runs", text.Thousands(count(r.Incident)), r.Incident.Runs)
+	}
 }
 
 // simulated returns a cell that is empty for a result without a check.
@@ -174,13 +196,11 @@ func (a Advice) notes() []string {
 		}
 	}
 	for _, rejected := range a.Rejected {
-		var changes []string
-		for _, c := range rejected.Settings.changesFrom(a.Start.Settings) {
-			changes = append(changes, c.Param+"="+c.New)
-		}
-		notes = append(notes, "Rejected by simulation: "+text.And(changes)+".")
+		notes = append(notes, "Rejected by simulation: "+rejected.Settings.changeText(a.Start.Settings)+".")
 	}
 	switch {
+	case len(a.Faults) > 0:
+		notes = append(a.incidentNotes(), notes...)
 	case a.Goals == Targets{}:
 		notes = append(notes, "For a recommendation, set a goal with --detect, --false-alarms or --pause.")
 	case a.Goals.PauseMS == 0:
@@ -198,7 +218,8 @@ spread of news     D = (ln n / ln(1+f) + ln n / f) x (G/2 + mean latency),
 detection time     2T + S + D, or more if confirmations take longer than S
 missed refutation  m = (n-1) e^(-aL) nodes, where a node sends it L times
 longest pause      T + S - D, or T minus a round trip if m > 0.05
-failed probe       q = (1-a^2)^2 (1-a^4)^swim_indirect
+failed probe       q = (1-a^2) (1-a^4)^swim_indirect x the probability that
+                   TCP, with its retransmissions, is too late
 false alarms       q/T x m x the probability that nothing repairs the miss
 `
 

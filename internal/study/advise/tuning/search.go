@@ -18,7 +18,7 @@ type candidate struct {
 const (
 	minInterval, maxInterval   = 100 * time.Millisecond, 90 * time.Second
 	minSuspicion, maxSuspicion = 2, 18
-	maxRetransmit              = 12
+	maxRetransmit, maxFanout   = 12, 12
 	minGossipInterval          = 100 * time.Millisecond // as in memberlist's settings for one machine
 	maxIndirect                = 8
 )
@@ -113,6 +113,7 @@ func rankOf(s, start Settings) (rank [4]float64) {
 		float64(s.Interval) / float64(start.Interval), float64(s.Timeout) / float64(start.Timeout),
 		float64(s.GossipInterval) / float64(start.GossipInterval), float64(s.Suspicion) / float64(start.Suspicion),
 		float64(s.Retransmit) / float64(start.Retransmit), float64(s.Indirect+1) / float64(start.Indirect+1),
+		float64(max(s.Fanout, 1)) / float64(max(start.Fanout, 1)),
 	} {
 		if ratio != 1 {
 			rank[2]++

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/membership/swim"
@@ -83,6 +84,15 @@ func (s Settings) changesFrom(old Settings) []Change {
 		}
 	}
 	return changes
+}
+
+// changeText lists the settings that differ from the old ones, as --param takes them.
+func (s Settings) changeText(old Settings) string {
+	var changes []string
+	for _, c := range s.changesFrom(old) {
+		changes = append(changes, c.Param+"="+c.New)
+	}
+	return text.And(changes)
 }
 
 // consulConfig returns a block in HCL with the changes that Consul can make, or "" if there are none.

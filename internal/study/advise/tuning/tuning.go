@@ -26,6 +26,9 @@ type Advice struct {
 	Goals       Targets `json:"goals"`
 	Seed        uint64  `json:"seed"`
 
+	Faults    []string   `json:"faults,omitempty"`
+	Unhelpful []Settings `json:"unhelpful,omitempty"` // tried against the faults, in vain
+
 	Start       Result   `json:"start"`
 	Recommended *Result  `json:"recommended"` // equals Start if that meets the goals; null without goals
 	Closest     *Result  `json:"closest"`     // replaces Recommended if no settings meet the goals
@@ -35,9 +38,10 @@ type Advice struct {
 	ConsulConfig string   `json:"consul_config"`
 	Warnings     []string `json:"warnings"`
 
-	Notes    []string `json:"-"` // what was read for the latencies, and which parameters were adapted
-	isPreset bool     // the starting point has the values of the preset
-	theory   bool
+	Notes       []string `json:"-"` // what was read for the latencies, and which parameters were adapted
+	isPreset    bool     // the starting point has the values of the preset
+	theory      bool
+	hasNoRemedy bool // no settings protect the healthy members from the faults
 }
 
 // maxAttempts is the number of candidates whose checks may fail before the search gives up.
@@ -59,7 +63,13 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 		Goals: Targets{text.Milliseconds(q.Goals.Detect), q.Goals.FalseAlarms.perNodeHour(n.nodes),
 			text.Milliseconds(q.Goals.Pause)},
 		Notes:    slices.Concat(n.sweep.NetworkNotes, n.sweep.ParamNotes),
-		isPreset: n.start == n.preset, theory: o.Theory,
+		isPreset: n.start == n.preset, theory: o.Theory, Faults: q.Faults,
+	}
+	var incident *replayer
+	if len(q.Faults) > 0 {
+		if incident, err = n.newReplayer(ctx, o); err != nil {
+			return a, err
+		}
 	}
 	assess := func(s Settings) (r Result, err error) {
 		r = Result{Settings: s, Fits: n.fits(s), Predicted: n.model(s, n.nodes).predict()}
@@ -78,6 +88,11 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 		a.Recommended = new(a.Start)
 	default:
 		if err := a.search(n.candidates(), assess); err != nil {
+			return a, err
+		}
+	}
+	if incident != nil {
+		if err := a.searchIncident(ctx, incident, assess); err != nil {
 			return a, err
 		}
 	}
@@ -172,9 +187,19 @@ func (a *Advice) describeChanges() error {
 	return nil
 }
 
+func (a Advice) missesGoals() bool { return a.Recommended == nil && a.Goals != Targets{} }
+
 // Err returns a problem of the kind Missed if no settings meet the goals. Its hint says what is achievable.
 func (a Advice) Err() error {
-	if a.Recommended != nil || a.Goals == (Targets{}) {
+	if a.hasNoRemedy {
+		hint := "tuning does not help against these faults; repair the affected nodes, or stop them"
+		if a.Goals != (Targets{}) {
+			hint = "relax the other goals, which rule out some settings"
+		}
+		return &problem.Error{Kind: problem.Missed, Hint: hint,
+			Text: "found no settings with which no healthy member is declared dead"}
+	}
+	if !a.missesGoals() {
 		return nil
 	}
 	if a.Closest == nil {

@@ -34,6 +34,8 @@ type Result struct {
 	Predicted Prediction `json:"predicted"`
 	Check     *Check     `json:"check"` // null without a simulation
 	Verdicts  Verdicts   `json:"verdicts"`
+
+	Incident *IncidentCheck `json:"incident,omitempty"`
 }
 
 // acceptable reports whether the settings fit the round trips and miss no goal.

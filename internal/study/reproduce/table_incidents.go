@@ -1,0 +1,80 @@
+package reproduce
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+)
+
+// incidents compares the faults of incidents with the real memberlist; see scripts/memberlist.
+func incidents(quick bool) Table {
+	all := []series{
+		incident("rack loses 20% outgoing", 50, "cut 10% -> rest by 20%",
+			ranged{"0.10", 0, 0.6}, ranged{"0.15", 0, 0.6}, ranged{"0", 0, 0.1}, ranged{"0", 0, 0.1}),
+		incident("rack loses 50% outgoing", 50, "cut 10% -> rest by 50%",
+			ranged{"19.8", 15, 25}, ranged{"18.1", 13, 23}, ranged{"0.10", 0, 0.5}, ranged{"0.05", 0, 0.5}),
+		incident("one node without UDP", 50, "cut 1 <-> rest on udp",
+			ranged{"0", 0, 0}, ranged{"0", 0, 0}, ranged{"0", 0, 0}, ranged{"0", 0, 0}),
+		incident("rack stalls 12 s of 20", 50, "pause 10% for 12s every 20s",
+			ranged{"36.4", 33, 40}, ranged{"0", 0, 0.5}, ranged{"29.2", 27, 30}, ranged{"0", 0, 0.1}),
+		incident("one starved node", 50, "lag 1 by 2s",
+			ranged{"33.4", 28, 39}, ranged{"9.1", 7.5, 11}, ranged{"0.06", 0, 0.5}, ranged{"0.06", 0, 0.5}),
+		incident("rack loses 80% incoming", 50, "cut rest -> 10% by 80%",
+			ranged{"128", 108, 147}, ranged{"57.6", 49, 66}, ranged{"5.5", 3.5, 7.5}, ranged{"7.5", 4.5, 10.5}),
+		incident("50% outgoing, 100 nodes", 100, "cut 10% -> rest by 50%",
+			ranged{"43", 32, 53}, ranged{"36", 27, 46}, ranged{"0", 0, 0.8}, ranged{"0", 0, 0.8}),
+	}
+	stalls := &all[3].points[0]
+	stalls.figures = append(stalls.figures, measured("false_positives", "407")...)
+	return Table{
+		Name: "incidents", Title: "memberlist in incidents: lossy racks, blocked UDP, stalls and starved nodes",
+		Source: "hashicorp/memberlist v0.7.0, run for this project in virtual time",
+		Setting: "the LAN configuration, 50 nodes unless a row says otherwise, and a latency of 1 ms; a rack is 10% of " +
+			"the nodes. Rows count false_suspicions and false_alarms (deaths) in 2 minutes, about the affected nodes, " +
+			"and with --among unaffected about the healthy ones. Brackets have the range for a mean of 20 runs",
+		series: all[:pick(quick, 5, len(all))],
+	}
+}
+
+// ranged is a mean of the real library, with the range in which that of the simulator must lie.
+type ranged struct {
+	mean      string
+	low, high float64
+}
+
+func (r ranged) figure(quantity, measured string) figure {
+	f := target(quantity, MeasuredTarget, r.mean).from(measured)
+	f.Bounds, f.Tolerance = &[2]float64{r.low, r.high}, fmt.Sprintf("[%v, %v]", r.low, r.high)
+	return f
+}
+
+func incident(name string, nodes int, fault string, suspicions, healthySuspicions, deaths, healthyDeaths ranged) series {
+	return series{
+		args: fmt.Sprintf("--preset consul-lan -n %d --latency 1ms --messages 0 --settle 1m --until 2m --fault '%s' "+
+			"--among affected", nodes, fault),
+		runs: 20, measure: alsoAmongHealthy,
+		points: []point{{name: name, figures: []figure{
+			suspicions.figure("suspicions, affected", "false_suspicions"),
+			healthySuspicions.figure("suspicions, healthy", "healthy_false_suspicions"),
+			deaths.figure("deaths, affected", "false_alarms"),
+			healthyDeaths.figure("deaths, healthy", "healthy_false_alarms"),
+		}}},
+	}
+}
+
+// alsoAmongHealthy makes a run, and repeats it for the nodes that it has not measured.
+func alsoAmongHealthy(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
+	if run.Result, err = w.Run(ctx, cfg); err != nil {
+		return run, err
+	}
+	cfg.Among = slices.DeleteFunc(slices.Collect(cfg.Graph.IDs()), cfg.IsAmong)
+	healthy, err := w.Run(ctx, cfg)
+	run.Measured = make(map[string]float64)
+	for m, value := range healthy.Values {
+		run.Measured["healthy_"+m.Name] = value
+	}
+	return run, err
+}
