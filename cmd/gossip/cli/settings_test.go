@@ -219,7 +219,7 @@ func receivePart(cmd *cobra.Command, c settings.Command) (*settings.Given, func(
 		n.Links.Uploads, _ = n.Upload.Assign(20, 1)
 		notes, err = a.Check(n)
 		return []any{spec, describeProtocolOf(n.Protocol), n.Node, describeLinks(c, n.Links), n.Load, a.DataSource(),
-			advice.question.Network, advice.question.Params}, append(notes, a.InputNotes...), err
+			advice.question}, append(notes, a.InputNotes...), err
 	}
 }
 

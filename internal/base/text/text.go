@@ -40,9 +40,19 @@ func Wrap(text string, width int) []string {
 
 // FoldCommand breaks a command before its flags, so that it can still be pasted into a shell.
 func FoldCommand(command string) string {
-	units := strings.ReplaceAll(strings.ReplaceAll(command, " ", NoBreak), NoBreak+"-", " -")
-	return strings.Join(Wrap(units, Width-6), " \\\n    ")
+	words := shellWordPattern().FindAllString(command, -1)
+	for i, word := range words {
+		if words[i] = strings.ReplaceAll(word, " ", NoBreak); i > 0 && word[0] == '-' {
+			words[i] = " " + words[i]
+		} else if i > 0 {
+			words[i] = NoBreak + words[i]
+		}
+	}
+	return strings.Join(Wrap(strings.Join(words, ""), Width-6), " \\\n    ")
 }
+
+// shellWordPattern matches a word with its quoted parts, within which a line must not break.
+var shellWordPattern = lazyre.New(`(?:\\.|'[^']*'|[^ ])+`)
 
 var colorCode = lazyre.New(`\x1b\[[0-9;]*m`)
 

@@ -88,3 +88,8 @@ func TestJSONCarriesEverything(t *testing.T) {
 		assert.Equal(t, text, back)
 	})
 }
+
+func TestFoldCommandKeepsQuotedWordsWhole(t *testing.T) {
+	start := "gossip simulate " + strings.Repeat("x", 40)
+	assert.Equal(t, start+" \\\n    --fault 'cut 1 -> rest by 20%'", FoldCommand(start+" --fault 'cut 1 -> rest by 20%'"))
+}

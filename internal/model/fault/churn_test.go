@@ -51,7 +51,7 @@ func TestBadChurn(t *testing.T) {
 		"churn 5% every 1ms to 1h": "3600000 churn intervals, but the maximum is 100",
 		"churn 100% every 1s":      "it would crash every node",
 		"churn 3,7 every 1s":       "not a percentage",
-		"crash 5% every 1s":        `takes no interval after "every"`,
+		"reset 5% every 1s":        `takes no interval after "every"`,
 	} {
 		f, err := Parse(text, Clock{})
 		if err == nil {

@@ -154,7 +154,7 @@ func Kinds() []Kind {
 			Name:     "pause",
 			Synopsis: "pause NODES at TIME [for TIME]",
 			Doc:      "The nodes are suspended, and packets to them are held until they resume.",
-			Examples: []string{"pause 7 at 2s for 5s", "pause 3 nodes for 12s every 40s"},
+			Examples: []string{"pause 7 at 2s for 5s", "pause 3 nodes for 12s every 40s from 1m"},
 			aliases:  []string{"suspend", "freeze", "hang", "sleep"},
 			end:      keyFor,
 			changes:  pause,
@@ -165,7 +165,7 @@ func Kinds() []Kind {
 			Doc: "The nodes are starved of CPU, and handle each packet from another node DELAY late. Their timers " +
 				"and their own packets are on time.",
 			Timed:    true,
-			Examples: []string{"lag 7 by 2s", "lag 3 nodes by 500ms from 1m to 5m"},
+			Examples: []string{"lag 7 by 2s from 1m to 5m"},
 			aliases:  []string{"starve", "starved", "overload", "cpu", "throttle"},
 			amount:   delayAmount,
 			end:      keyTo,
@@ -190,7 +190,7 @@ func Kinds() []Kind {
 				"so are those in the opposite direction. \"rest\" means all nodes that are not on the other side. " +
 				"\"by\" drops only that share of the packets, and \"on udp\" only datagrams, such as probes.",
 			Examples: []string{"cut 1,2 -> 3,4 from 1s to 2s", "cut 1..40 -> rest by 20% from 1m to 11m",
-				"cut 7 <-> rest on udp"},
+				"cut 7 <-> rest on udp from 1m"},
 			aliases:   []string{"block", "sever", "mute", "blackhole"},
 			separator: arrow,
 			amount:    lossAmount,

@@ -149,7 +149,9 @@ func (t Timeline) Spans(end time.Duration) (spans []Span) {
 			latest[c.Number] = len(spans)
 			spans = append(spans, Span{c, end})
 		default:
-			spans[latest[c.Number]].Until = c.At
+			if i, hasBegun := latest[c.Number]; hasBegun {
+				spans[i].Until = c.At
+			}
 		}
 	}
 	return spans

@@ -23,7 +23,7 @@ func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
 		{"--membership swim --messages 0", "crash 0,10%", detection, "detect_dead"},
 		{"--membership swim --param interval=1s,2s", "", "false_positives false_alarm_rate", "member_load"},
 		{"--membership swim --messages 0 --until 30s", "pause 7 for 0s,20s",
-			"false_positives", "false_alarm_rate"},
+			"false_alarms false_positives", "false_alarm_rate"},
 		{"--membership hyparview", "crash 20%,30%", "detect_last components coverage", "detect_last"},
 		{"--membership static,swim", "crash 0,80%", detection, "coverage"},
 		{"--protocol pushsum -n 10,20", "", "end_time variance_factor relative_error", "end_time"},

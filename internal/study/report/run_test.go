@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -57,13 +59,21 @@ func TestRunsAreTheSameForAnyWorkers(t *testing.T) {
 }
 
 func TestProgress(t *testing.T) {
-	var last atomic.Int64
-	_, err := Run(t.Context(), fakeDesign(t, 2, 5, 3, fake), func(done, total int, _ float64) {
-		assert.Equal(t, 10, total)
-		assert.Equal(t, last.Add(1), int64(done), "each run once, in order")
+	synctest.Test(t, func(t *testing.T) {
+		d := fakeDesign(t, 1, 2, 1, fake)
+		d.Make = func(_ context.Context, w *sim.Worker, _ sim.Config) (experiment.Run, error) {
+			w.SetProgress(0.25)
+			time.Sleep(600 * time.Millisecond)
+			return experiment.Run{}, nil
+		}
+		var shown []float64
+		_, err := Run(t.Context(), d, func(done, total int, running float64) {
+			assert.Equal(t, 2, total)
+			shown = append(shown, float64(done)+running)
+		})
+		require.NoError(t, err)
+		assert.Equal(t, []float64{0.25, 1, 1.25, 2}, shown, "each run once, in order, and twice a second in between")
 	})
-	require.NoError(t, err)
-	assert.Equal(t, int64(10), last.Load())
 }
 
 func TestInterruptedRunsAreLeftOut(t *testing.T) {

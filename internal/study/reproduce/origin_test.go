@@ -52,6 +52,7 @@ func TestOriginsOfTargets(t *testing.T) {
 		"droppers":   {Derived, Measured},
 		"liars":      {Derived, independent},
 		"memberlist": {Measured, SystemFormula},
+		"incidents":  {Measured},
 		"cassandra":  {Derived, independent},
 		"chitchat":   {independent},
 		"bitcoin":    {Published, Derived, independent},

@@ -166,7 +166,9 @@ func TestFaultsFollowTheirGrammar(t *testing.T) {
 	}
 	assert.Equal(t, []string{
 		"crash {nodes} at {start} for {length}",
+		"leave {nodes} at {start} for {length}",
 		"churn {nodes} every {length} from {start}", "pause {nodes} at {start} for {length}",
+		"lag {nodes} by 2s from {start} to {end}",
 		"partition {nodes} from {start} to {end}", "cut {nodes} -> all from {start} to {end}",
 		"slow {nodes} by 10 from {start} to {end}", "reset {nodes} at {start}", "drop {nodes} from {start} to {end}",
 		"corrupt {nodes} from {start} to {end}",

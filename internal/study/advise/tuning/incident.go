@@ -172,9 +172,12 @@ func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess func(Se
 // incidentNotes says what the advice costs, and what the replays do and do not show.
 func (a Advice) incidentNotes() (notes []string) {
 	if r := a.Recommended; r != nil {
-		if len(a.Changes) > 0 {
-			notes = append(notes, fmt.Sprintf("Cost: the detection time goes from %s to %s.",
-				timeText(a.Start.detectMS(a.Nodes)), timeText(r.detectMS(a.Nodes))))
+		switch before, after := timeText(a.Start.detectMS(a.Nodes)), timeText(r.detectMS(a.Nodes)); {
+		case len(a.Changes) == 0:
+		case before == after:
+			notes = append(notes, "Cost: none in detection time, which stays at "+after+".")
+		default:
+			notes = append(notes, "Cost: the detection time goes from "+before+" to "+after+".")
 		}
 		notes = append(notes, fmt.Sprintf("No healthy member was declared dead in %d runs. With 95%% confidence, such an "+
 			"incident has fewer than %s of these false alarms on average.", r.Incident.Runs,
@@ -184,7 +187,7 @@ func (a Advice) incidentNotes() (notes []string) {
 		}
 	}
 	if count := len(a.Unhelpful); count > 0 {
-		notes = append(notes, fmt.Sprintf("Healthy members were still declared dead with %s, up to %s.",
+		notes = append(notes, fmt.Sprintf("Healthy members were still declared dead with %s; the last was %s.",
 			text.Count(count, "other change"), a.Unhelpful[count-1].changeText(a.Start.Settings)))
 	}
 	return notes
