@@ -65,14 +65,18 @@ func (r *Report) membershipMetrics() []string {
 		return []string{"detect_last", "components", "dead_links", "in_degree", "clustering", cost}
 	case !d.AnyPoint(detectsFailures):
 		return []string{"detect_last", "components"}
-	case d.AnyPoint(scenario.Point.DetectsCrashes):
+	case d.AnyPoint(scenario.Point.DetectsCrashes) && !d.AnyPoint(impairsLiveNodes):
 		return []string{"detect_first", "detect_dead", "detect_last", "false_positives", falseRate(d), cost}
 	case len(d.Scenario.FaultTexts()) > 0:
-		return []string{"false_alarms", "false_positives", falseRate(d), "false_suspicions", cost}
+		return []string{"detect_last", "false_alarms", "false_positives", falseRate(d), "false_suspicions", cost}
 	case studiesMembership(d):
 		return []string{"false_positives", falseRate(d), "false_suspicions", cost}
 	}
 	return []string{"false_positives", cost}
+}
+
+func impairsLiveNodes(p scenario.Point) bool {
+	return slices.ContainsFunc([]fault.ChangeKind{fault.Cut, fault.Lag, fault.Pause}, p.Setup.Faults.Has)
 }
 
 // detectsFailures reports whether the membership is a failure detector for all members, and not a partial view.

@@ -138,6 +138,9 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 		}
 		return s.keyError(key, hint, "unknown scenario key %q", key)
 	}
+	if s.scenario.Command == settings.Advise && key == "messages" && value == int64(0) {
+		return nil // its simulations have none either
+	}
 	setting := s.scenario.Flag(key)
 	isOwnFlag := setting == nil && s.scenario.Command.Has(settings.Sweeps|settings.Advise) && s.flags.Lookup(key) != nil
 	if !isOwnFlag && s.scenario.Skips(key) {

@@ -99,16 +99,6 @@ func (s *swim) receiveTimedAck(e gossip.MemberEnv, ack *gossip.MemberPacket) {
 	s.startDueProbe(e)
 }
 
-// drawSyncTarget returns the member with which to compare lists. memberlist avoids suspects.
-func (s *swim) drawSyncTarget(e gossip.MemberEnv) gossip.NodeID {
-	if s.cfg.likeMemberlist && len(s.suspicions) > 0 {
-		if drawn := s.drawHelpers(e, 0, 1); len(drawn) > 0 {
-			return drawn[0]
-		}
-	}
-	return e.DrawOne(&s.list)
-}
-
 // streamOf returns the connection of a packet over TCP. memberlist opens one for each probe and each exchange of lists.
 func streamOf(kind *gossip.PacketKind) gossip.Stream {
 	switch kind {

@@ -274,7 +274,7 @@ func (s *swim) digest() uint32 {
 
 func (s *swim) sync(e gossip.MemberEnv) {
 	if s.list.Len() > 0 {
-		s.compareLists(e, s.drawSyncTarget(e))
+		s.compareLists(e, e.DrawOne(&s.list))
 	}
 }
 

@@ -21,6 +21,8 @@ type IncidentCheck struct {
 	Simulation
 	Healthy  int `json:"false_alarms_healthy"`  // in all runs together
 	Affected int `json:"false_alarms_affected"` // about the nodes that a fault names
+
+	Bandwidth float64 `json:"member_bandwidth"` // bytes per node and second
 }
 
 // The limits of a replay. Its work is counted in events, so that the number of runs is the same on every machine.
@@ -69,7 +71,7 @@ func (n *network) newReplayer(ctx context.Context, o Options) (*replayer, error)
 // replay counts the false alarms with some settings. With givesUp, the first about a healthy member is errFlapped.
 func (r *replayer) replay(ctx context.Context, s Settings, givesUp bool) (*IncidentCheck, error) {
 	simulation, runs, err := r.simulate(ctx, s, givesUp)
-	check := &IncidentCheck{Simulation: simulation}
+	check := &IncidentCheck{Simulation: simulation, Bandwidth: sumOf(runs, "member_bandwidth") / float64(r.runs)}
 	for _, run := range runs {
 		for _, f := range run.Flaps {
 			if f.IsAffected {
@@ -97,7 +99,7 @@ func (r *replayer) simulate(ctx context.Context, s Settings, givesUp bool) (Simu
 		return run, err
 	}
 	words := append(r.net.question.faultWords(), "--until", wholeSeconds(r.length.Seconds()+c.maxSuspicion()))
-	return c.simulate(ctx, what, r.runs, words, "false_alarms")
+	return c.simulate(ctx, what, r.runs, words, "false_alarms", "member_bandwidth")
 }
 
 // remedies returns the settings to try against an incident, the least change first: each setting of Consul alone, and
@@ -171,6 +173,7 @@ func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess func(Se
 
 // incidentNotes says what the advice costs, and what the replays do and do not show.
 func (a Advice) incidentNotes() (notes []string) {
+	notes = []string{"Only the first three rows are from the incident. Its runs go on for one suspicion timeout after it."}
 	if r := a.Recommended; r != nil {
 		switch before, after := timeText(a.Start.detectMS(a.Nodes)), timeText(r.detectMS(a.Nodes)); {
 		case len(a.Changes) == 0:
@@ -183,7 +186,7 @@ func (a Advice) incidentNotes() (notes []string) {
 			"incident has fewer than %s of these false alarms on average.", r.Incident.Runs,
 			rateText(upperCount(0)/float64(r.Incident.Runs))))
 		if r.Incident.Affected > 0 {
-			notes = append(notes, "Members that a fault names are still declared dead. To tolerate their stalls, add --pause.")
+			notes = append(notes, "Members that a fault names are still declared dead. The replay names them.")
 		}
 	}
 	if count := len(a.Unhelpful); count > 0 {

@@ -112,6 +112,12 @@ func (a Advice) figures() *text.Table {
 	}
 	row("incident: healthy declared dead", replayed(func(c *IncidentCheck) int { return c.Healthy }))
 	row("  affected declared dead", replayed(func(c *IncidentCheck) int { return c.Affected }))
+	row("  bytes/node/s", func(r Result) string {
+		if r.Incident == nil {
+			return ""
+		}
+		return text.Rounded(r.Incident.Bandwidth)
+	})
 	row("detection time, predicted", func(r Result) string { return timeText(r.Predicted.DetectMS) })
 	row("  simulated mean", simulated(func(c *Check) string { return c.Crash.meanText() }))
 	row("  worst run", simulated(func(c *Check) string { return c.Crash.worstText() }))
