@@ -83,7 +83,7 @@ and CSV have all metrics unless --metrics names some.
 	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV), "output", "o",
 		"output format: text, json or csv")
 	settings.MarkEveryday(cmd.Flags(), "plot", "output")
-	for _, other := range []string{"trace", "plot", "output"} {
+	for _, other := range []string{"trace", "plot", "output", "among"} {
 		markExclusive(cmd, "ui", other)
 	}
 	registerCompletions(cmd, map[string]completer{"output": completeWords("text", "json", "csv")})

@@ -121,7 +121,7 @@ func compareDetectors(p tab) {
 // showTheMetricsOfDetection compares the table at the end of a run with the metrics of simulate.
 func showTheMetricsOfDetection(p tab) {
 	for _, query := range []string{
-		"membership=swim&fault=crash 2..3 at 1s for 12s&fault=crash 5 at 3s&fault=pause 7 at 2s for 9s&loss=0.1",
+		"membership=swim&fault=crash 2..3 at 1s for 12s&fault=crash 5 at 3s&fault=pause 7 at 2s for 15s&loss=0.1",
 		"membership=phi&protocol=hybrid&fault=crash 2 at 1s&fault=partition 7..8 at 1s for 25s",
 	} {
 		query += "&topology=line&num-nodes=8&seed=3&messages=0"

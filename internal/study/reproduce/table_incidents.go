@@ -1,17 +1,13 @@
 package reproduce
 
 import (
-	"context"
 	"fmt"
 	"slices"
-
-	"gossip/internal/sim"
-	"gossip/internal/study/experiment"
 )
 
 // incidents compares the faults of incidents with the real memberlist; see scripts/memberlist.
 func incidents(quick bool) Table {
-	all := []series{
+	all := [][]series{
 		incident("rack loses 20% outgoing", 50, "cut 10% -> rest by 20%",
 			ranged{"0.10", 0, 0.6}, ranged{"0.15", 0, 0.6}, ranged{"0", 0, 0.1}, ranged{"0", 0, 0.1}),
 		incident("rack loses 50% outgoing", 50, "cut 10% -> rest by 50%",
@@ -27,15 +23,15 @@ func incidents(quick bool) Table {
 		incident("50% outgoing, 100 nodes", 100, "cut 10% -> rest by 50%",
 			ranged{"43", 32, 53}, ranged{"36", 27, 46}, ranged{"0", 0, 0.8}, ranged{"0", 0, 0.8}),
 	}
-	stalls := &all[3].points[0]
+	stalls := &all[3][0].points[0]
 	stalls.figures = append(stalls.figures, measured("false_positives", "407")...)
 	return Table{
 		Name: "incidents", Title: "memberlist in incidents: lossy racks, blocked UDP, stalls and starved nodes",
 		Source: "hashicorp/memberlist v0.7.0, run for this project in virtual time",
 		Setting: "the LAN configuration, 50 nodes unless a row says otherwise, and a latency of 1 ms; a rack is 10% of " +
-			"the nodes. Rows count false_suspicions and false_alarms (deaths) in 2 minutes, about the affected nodes, " +
-			"and with --among unaffected about the healthy ones. Brackets have the range for a mean of 20 runs",
-		series: all[:pick(quick, 5, len(all))],
+			"the nodes. Rows count false_suspicions and false_alarms (deaths) in 2 minutes, about the affected nodes " +
+			"and about the others. Brackets have the range for a mean of 20 runs",
+		series: slices.Concat(all[:pick(quick, 5, len(all))]...),
 	}
 }
 
@@ -51,30 +47,18 @@ func (r ranged) figure(quantity, measured string) figure {
 	return f
 }
 
-func incident(name string, nodes int, fault string, suspicions, healthySuspicions, deaths, healthyDeaths ranged) series {
-	return series{
-		args: fmt.Sprintf("--preset consul-lan -n %d --latency 1ms --messages 0 --settle 1m --until 2m --fault '%s' "+
-			"--among affected", nodes, fault),
-		runs: 20, measure: alsoAmongHealthy,
-		points: []point{{name: name, figures: []figure{
-			suspicions.figure("suspicions, affected", "false_suspicions"),
-			healthySuspicions.figure("suspicions, healthy", "healthy_false_suspicions"),
-			deaths.figure("deaths, affected", "false_alarms"),
-			healthyDeaths.figure("deaths, healthy", "healthy_false_alarms"),
-		}}},
+// incident returns a series for the affected nodes, and one for the healthy ones.
+func incident(name string, nodes int, fault string,
+	suspicions, healthySuspicions, deaths, healthyDeaths ranged) []series {
+	among := func(group string, suspicions, deaths ranged) series {
+		return series{
+			args: fmt.Sprintf("--preset consul-lan -n %d --latency 1ms --messages 0 --settle 1m --until 2m "+
+				"--fault '%s' --among %s", nodes, fault, group),
+			runs: 20,
+			points: []point{{name: name, figures: []figure{
+				suspicions.figure("suspicions, "+group, "false_suspicions"), deaths.figure("deaths, "+group, "false_alarms"),
+			}}},
+		}
 	}
-}
-
-// alsoAmongHealthy makes a run, and repeats it for the nodes that it has not measured.
-func alsoAmongHealthy(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
-	if run.Result, err = w.Run(ctx, cfg); err != nil {
-		return run, err
-	}
-	cfg.Among = slices.DeleteFunc(slices.Collect(cfg.Graph.IDs()), cfg.IsAmong)
-	healthy, err := w.Run(ctx, cfg)
-	run.Measured = make(map[string]float64)
-	for m, value := range healthy.Values {
-		run.Measured["healthy_"+m.Name] = value
-	}
-	return run, err
+	return []series{among("affected", suspicions, deaths), among("unaffected", healthySuspicions, healthyDeaths)}
 }

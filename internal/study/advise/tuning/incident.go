@@ -54,7 +54,13 @@ func (n *network) newReplayer(ctx context.Context, o Options) (*replayer, error)
 			WithHint("in a cut, write rest for the healthy side; for stalls of all nodes, set the goal --pause")
 	}
 	r := &replayer{net: n, options: o, runs: 1}
+	hasBegun := make(map[int]bool) // by the number of the fault
 	for _, span := range line.Spans(-1) {
+		if until := n.setup.Until; until > 0 && span.At >= until && !hasBegun[span.Number] {
+			return nil, problem.Usagef("fault %q begins after the incident has ended", n.question.Faults[span.Number]).
+				WithHint("raise --until, or omit it")
+		}
+		hasBegun[span.Number] = true
 		if span.Until < 0 {
 			span.Until = span.At + endlessFaultTime
 		}

@@ -146,7 +146,8 @@ func (m model) staysUnrepaired() float64 {
 		return 1
 	}
 	interval := m.Sync.Seconds() * max(1, math.Floor(math.Log2(m.nodes-1))-3)
-	return math.Exp(-2 * m.arrival * m.arrival * m.maxSuspicion() / interval)
+	tcp := link.TCP{Loss: 1 - m.arrival, ReturnLoss: 1 - m.arrival}
+	return math.Exp(-2 * tcp.Answered(seconds(m.maxSuspicion())) * m.maxSuspicion() / interval)
 }
 
 // packetRate returns the rate of probes, indirect probes, their replies, and gossip.
