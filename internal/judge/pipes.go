@@ -138,7 +138,8 @@ func (h *host) pass(in *instance, messages []message) {
 	}
 	h.do(func() {
 		for i := 0; i < len(messages) && h.err == nil; i++ {
-			if m := &messages[i]; in.node.instance == in || in.isLeaving && m.mistake == nil && m.dest.kind != clientAddress {
+			m := &messages[i]
+			if in.node.instance == in || in.isLeaving && m.mistake == nil && m.dest.kind != clientAddress {
 				h.tick()
 				h.receive(in, m)
 			}

@@ -134,7 +134,8 @@ func otherWorkRows() []Row {
 			"'crash 0..50%:10%'; can be repeated; see gossip help faults",
 			Form: Repeated, Example: "crash 2", For: Measuring | Judge | Advise, Everyday: Sweeps | Judge | Advise,
 			In: []Override{
-				{For: Advise, Help: "a `fault` of an incident, in which no healthy member may be declared dead; can be repeated"},
+				{For: Advise,
+					Help: "a `fault` of an incident, in which no healthy member may be declared dead; can be repeated"},
 				{For: Run | Compare, Needs: []*Need{noAggregation}},
 				{For: Compare,
 					Help: "a drop, corrupt or lie `fault` for the whole run, like 'drop 30%'; can be repeated"},

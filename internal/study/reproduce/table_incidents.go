@@ -56,7 +56,8 @@ func incident(name string, nodes int, fault string,
 				"--fault '%s' --among %s", nodes, fault, group),
 			runs: 20,
 			points: []point{{name: name, figures: []figure{
-				suspicions.figure("suspicions, "+group, "false_suspicions"), deaths.figure("deaths, "+group, "false_alarms"),
+				suspicions.figure("suspicions, "+group, "false_suspicions"),
+				deaths.figure("deaths, "+group, "false_alarms"),
 			}}},
 		}
 	}

@@ -82,7 +82,8 @@ func params() []param.Param {
 		param.NewInteger("indirect", "3", 0, 64,
 			"number of members asked to probe indirectly (k in the SWIM paper)", lan),
 		param.NewBoolean("tcp",
-			"retry an unanswered probe over TCP; with Lifeguard's rules, also send updates over TCP while UDP is blocked", lan),
+			"retry an unanswered probe over TCP; with Lifeguard's rules, also send updates over TCP "+
+				"while UDP is blocked", lan),
 		param.NewInteger("suspicion", "4", 1, maxSuspicion,
 			"minimum suspicion timeout in protocol periods; multiplied by log10(n) for n > 10 members", lan),
 		param.NewBoolean("health",

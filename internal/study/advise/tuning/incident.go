@@ -29,7 +29,9 @@ type IncidentCheck struct {
 const (
 	incidentBudget                   = 3e7
 	minIncidentRuns, maxIncidentRuns = 6, 40
-	endlessFaultTime                 = 5 * time.Minute // for which a fault without an end is replayed, unless --until is given
+
+	// endlessFaultTime is how long a fault without an end is replayed, unless --until is given.
+	endlessFaultTime = 5 * time.Minute
 )
 
 // errFlapped ends the replay of a candidate.
