@@ -82,7 +82,7 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(
 		isThis := func(f record.Fault) bool { return f.Run == run && f.Number == c.Number }
 		hasBegun := slices.ContainsFunc(line[:i], func(b fault.Change) bool { return b.Number == c.Number })
 		var begin []record.Fault
-		if !hasBegun || c.Kind.End() != 0 { // each occurrence begins anew
+		if !hasBegun || c.Kind.End() != 0 { // each occurrence is recorded as a new fault
 			begin = []record.Fault{{Name: c.Fault(), Text: c.String(), Change: c, Run: run}}
 		}
 		err = change(ctx, isThis, begin...)

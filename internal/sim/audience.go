@@ -70,8 +70,7 @@ func (c Config) Audience() (ids []int) {
 
 // Subscribes reports whether a node takes the messages of the run.
 func (c Config) Subscribes(id int) bool {
-	_, isListed := slices.BinarySearch(c.Subscribers, id)
-	return isListed || c.Subscribers == nil
+	return c.Subscribers == nil || isListed(c.Subscribers, id)
 }
 
 // uncounted returns those of n nodes that are not in the Audience, ascending.

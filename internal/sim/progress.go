@@ -17,7 +17,7 @@ func (p *runProgress) set(fraction float64) {
 // Progress estimates the fraction of the current run that is done. Any goroutine may call it.
 func (w *Worker) Progress() float64 { return float64(w.progress.millionths.Load()) / 1e6 }
 
-// SetProgress is for those who make a run by other means, or have finished one.
+// SetProgress sets that estimate: for a run in real processes, and to 0 between runs.
 func (w *Worker) SetProgress(fraction float64) { w.progress.set(fraction) }
 
 // PlannedLength returns the time for which the run is expected to last at least.

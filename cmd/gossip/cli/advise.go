@@ -60,8 +60,8 @@ A node survives a pause if nobody declares it dead in 95% of the runs. If no set
 command shows the closest ones, and exits with 3.
 
 With an incident, given as --fault or in a --scenario, the command replays it with one change after the other, until no
-healthy member is declared dead: none that the faults do not name. It reports the cost in detection time. If no setting
-helps, it exits with 3.
+healthy member is declared dead. A member is healthy if no fault names it. The command reports the cost in detection
+time. If no setting helps, it exits with 3.
 
 ` + exitStatusWith(map[int]string{exitGoal: "goal not met: no protocol or settings achieve it"}, exitGoal),
 		Example: `  gossip advise --num-nodes 1000 --reliability 0.9999

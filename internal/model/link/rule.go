@@ -36,7 +36,7 @@ func LoseDatagrams(c *Conditions, probability float64) {
 }
 
 // Either returns the probability that at least one of two independent events happens.
-func Either(p, q float64) float64 { return p + float64((1-p)*q) } // the conversion keeps machines from fusing
+func Either(p, q float64) float64 { return p + float64((1-p)*q) } // the conversion prevents a fused multiply-add
 
 // MaxLag bounds Conditions.Lag.
 const MaxLag = time.Hour

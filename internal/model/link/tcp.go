@@ -11,15 +11,15 @@ const (
 // tcpDeadline is how long a membership waits for a connection, and then for data: memberlist's TCPTimeout in a LAN.
 const tcpDeadline = 10 * time.Second
 
-// TCP is the way of a packet that a membership sends over a connection. Losses delay such a packet.
+// TCP models the connection over which a membership sends a packet. Losses delay the packet instead of dropping it.
 type TCP struct {
 	Loss, ReturnLoss float64 // probabilities, in the packet's direction and in the opposite one
 	RoundTrip        time.Duration
 	Dials            bool // a handshake comes first, which needs both directions
 }
 
-// Delay returns the time that the handshake and the retransmissions add to the latency. happens draws whether
-// something with a probability does.
+// Delay returns the time that the handshake and the retransmissions add to the latency. happens returns true with the
+// given probability.
 func (t TCP) Delay(happens func(probability float64) bool) (delay time.Duration, arrives bool) {
 	retry := func(loss float64, timeout time.Duration) (waited time.Duration) {
 		for ; waited < tcpDeadline && happens(loss); timeout *= 2 {

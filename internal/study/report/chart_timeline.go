@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
@@ -39,6 +40,9 @@ func checkTimeline(d *experiment.Design) error {
 	case d.AnyPoint(func(p scenario.Point) bool { return !detectsFailures(p) }):
 		return problem.Usagef("--chart timeline needs a membership in which each node lists all members").
 			WithHint("use --membership swim or phi, or a preset such as consul-lan")
+	case d.Scenario.Command == settings.Run && (d.AnyPoint(scenario.Point.Aggregates) || d.AnyPoint(scenario.Point.Learns)):
+		return problem.Usagef("real processes record no timeline during aggregation or learning").
+			WithHint("use gossip simulate")
 	case len(d.Points) > maxPanels:
 		return problem.Usagef("the timeline would have %d panels; the maximum is %d", len(d.Points), maxPanels).
 			WithHint("sweep over fewer values, or omit --chart to plot a metric")
@@ -83,8 +87,13 @@ func (r *Report) timelineChart() render.Chart {
 	if r.design.Runs > 1 {
 		c.Caption += ", averaged over the runs"
 	}
+	noFlaps := "No live member was declared dead."
+	if r.design.Scenario.Text("among") != "" {
+		c.Caption += ". Only the members selected by --among count"
+		noFlaps = "None of them flapped."
+	}
 	if c.Caption += "."; len(r.Points) == 1 {
-		c.Caption += " " + cmp.Or(r.flapText(r.Points[0]), "No live member was declared dead.")
+		c.Caption += " " + cmp.Or(r.flapText(r.Points[0]), noFlaps)
 	}
 	return c
 }

@@ -110,7 +110,7 @@ func (r *replayer) simulate(ctx context.Context, s Settings, givesUp bool) (Simu
 	return c.simulate(ctx, what, r.runs, words, "false_alarms", "member_bandwidth")
 }
 
-// remedies returns the settings to try against an incident, the least change first: each setting of Consul alone, and
+// remedies returns the settings to try against an incident, the least change first: four settings of Consul alone, and
 // then some together. They begin with base, which meets the other goals.
 func (n *network) remedies(base Settings) []Settings {
 	all := []Settings{base}
