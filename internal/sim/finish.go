@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"slices"
 	"strconv"
 	"time"
 
@@ -84,7 +83,7 @@ func (s *simulation) setSpreadMetrics(r *Result) {
 	}
 	r.Hops = measured.Hops()
 	if s.cfg.Curve {
-		r.Curve = s.curve(delays, accepted*living)
+		r.Curve = CoverageCurve(delays, accepted*living, s.timeUnit())
 	}
 }
 
@@ -107,7 +106,7 @@ func (s *simulation) numberMeasuredMessages() (numbers []int, count int) {
 
 // addArrivals adds the deliveries and copies of the run to measured. If the run records a curve, it returns
 // the delays of the deliveries at live nodes.
-func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays []int64) {
+func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays []time.Duration) {
 	t := &s.tally
 	crashedDeliveries := 0
 	for k, d := range t.log {
@@ -115,8 +114,8 @@ func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays 
 		switch {
 		case numbers[index] == notMeasured, !s.audience.measures(d.node):
 		case t.stillHeld(k, d):
-			delay := d.at - t.messages[index].at
-			measured.AddDelivery(numbers[index], int(d.hop), time.Duration(delay))
+			delay := time.Duration(d.at - t.messages[index].at)
+			measured.AddDelivery(numbers[index], int(d.hop), delay)
 			if s.cfg.Curve {
 				delays = append(delays, delay)
 			}
@@ -180,30 +179,4 @@ func textOf(m *Message, index int) string {
 		return m.Text
 	}
 	return "m" + strconv.Itoa(index+1)
-}
-
-// minCurvePoints is how many points a long curve has in continuous time, or up to twice as many.
-const minCurvePoints = 512
-
-// curve returns the mean coverage over the time since publishing. It gets the times of all deliveries, and
-// how many full coverage needs. There is a point for each round. In continuous time the coverage grows by
-// at most a few thousandths between two points.
-func (s *simulation) curve(times []int64, all int) []Point {
-	if len(times) == 0 {
-		return []Point{{}} // the coverage stays 0
-	}
-	slices.Sort(times) // with several messages they are not in order
-	stride := 1
-	if !s.cfg.Rounds.Synchronous {
-		stride = max(1, len(times)/minCurvePoints)
-	}
-	var points []Point
-	for i, at := range times {
-		last := i+1 == len(times)
-		lastOfItsTime := last || times[i+1] != at
-		if lastOfItsTime && (last || s.cfg.Rounds.Synchronous || i%stride == 0 || i < 8) {
-			points = append(points, Point{s.inUnits(float64(at)), float64(i+1) / float64(all)})
-		}
-	}
-	return points
 }

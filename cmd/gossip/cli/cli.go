@@ -61,11 +61,13 @@ type outputFormat string
 
 // All commands take text and json. Those that take more have an --output flag of their own.
 const (
-	outputText outputFormat = "text"
-	outputJSON outputFormat = "json"
-	outputCSV  outputFormat = "csv"
-	outputTree outputFormat = "tree"
-	outputDOT  outputFormat = "dot"
+	outputText     outputFormat = "text"
+	outputJSON     outputFormat = "json"
+	outputCSV      outputFormat = "csv"
+	outputLaTeX    outputFormat = "latex"
+	outputMarkdown outputFormat = "markdown"
+	outputTree     outputFormat = "tree"
+	outputDOT      outputFormat = "dot"
 )
 
 // cli has the streams, and the values of the flags that all commands share.

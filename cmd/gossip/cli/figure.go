@@ -3,6 +3,8 @@ package cli
 import (
 	"fmt"
 	"io"
+	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -10,11 +12,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/flags"
 	"gossip/internal/study/render"
 )
 
 // figureFlagNames lists the flags that change a plot, for the sections of the help.
-const figureFlagNames = "title subtitle caption x-label y-label log-x log-y"
+const figureFlagNames = "plot-size title subtitle caption x-label y-label legend bands log-x log-y"
 
 // figureOptions are the flags for a figure with curves.
 type figureOptions struct {
@@ -26,7 +30,9 @@ type figureOptions struct {
 type figureStyle struct {
 	headings
 	caption, xLabel, yLabel plotText
-	logX, logY              axisScale
+	logX, logY, bands       plotSwitch
+	size                    render.Size
+	legend                  []string
 }
 
 // headings are the flags for the text above a figure or a drawing.
@@ -44,13 +50,25 @@ func (s *figureStyle) addFlags(fs *pflag.FlagSet) {
 		"use this `text` below the plot, where it says what the intervals are; '' omits it")
 	fs.Var(&s.xLabel, "x-label", "use this `text` as the label of the x axis")
 	fs.Var(&s.yLabel, "y-label", "use this `text` as the label of the y axis")
-	s.logX.addFlag(fs, "x")
+	s.logX.addScaleFlag(fs, "x")
+}
+
+// addCurveFlags declares the other flags, for a chart whose y axis has numbers.
+func (s *figureStyle) addCurveFlags(fs *pflag.FlagSet) {
+	s.logY.addScaleFlag(fs, "y")
+	fs.Var(flags.New(&s.size, render.Size{}, "size", render.ParseSize, render.Size.String), "plot-size",
+		"`size` of the whole plot in in, cm, mm, pt or px, like 3.3x2.4in for the column of a paper; text stays "+
+			"readable, and the default caption, subtitle and title are omitted if they leave too little room")
+	fs.StringArrayVar(&s.legend, "legend", nil, "comma-separated `names` of the curves, in the order of the legend; "+
+		"repeat the flag instead if a name has a comma; '' omits the legend")
+	fs.VarPF(&s.bands, "bands", "", "draw the confidence intervals, or omit them with --bands=false "+
+		"(default true)").NoOptDefVal = "true"
 }
 
 // firstGiven returns the name of a flag that was given, or "".
 func (s *figureStyle) firstGiven() string {
-	given := []bool{s.title.given, s.subtitle.given, s.caption.given, s.xLabel.given, s.yLabel.given,
-		s.logX.given, s.logY.given}
+	given := []bool{s.size != render.Size{}, s.title.given, s.subtitle.given, s.caption.given, s.xLabel.given,
+		s.yLabel.given, s.legend != nil, s.bands.given, s.logX.given, s.logY.given}
 	for i, name := range strings.Fields(figureFlagNames) {
 		if given[i] {
 			return name
@@ -67,27 +85,51 @@ func (o *figureOptions) checkPlot() error {
 		return nil
 	case o.plot == "":
 		return problem.Usagef("--%s requires --plot", given).WithHint("add --plot FILE")
-	case err != nil:
+	case err != nil && !o.plotsCSV():
 		return problem.Usagef("cannot plot to %q: unsupported file extension", o.plot).
-			WithHint("use .svg, .png or .pdf")
+			WithHint("use .svg, .png or .pdf, or .csv for the points")
 	}
 	return checkWritable("the plot", o.plot)
 }
 
+func (o *figureOptions) plotsCSV() bool { return strings.EqualFold(filepath.Ext(o.plot), ".csv") }
+
 // savePlot applies the flags to a chart, and writes it.
 func (o *figureOptions) savePlot(c *cli, chart render.Chart) error {
+	if o.plotsCSV() {
+		return saveFile(o.plot, chart.WriteCSV)
+	}
 	chart.X.Log, chart.Y.Log = o.logX.or(chart.X.Log), o.logY.or(chart.Y.Log)
 	for _, note := range chart.FitLogAxes() {
-		chart.Caption += " " + strings.ToUpper(note[:1]) + note[1:] + "."
-		if o.logX.isLog || o.logY.isLog || o.caption.given {
+		chart.Caption += " " + text.Capitalized(note) + "."
+		if o.logX.isOn || o.logY.isOn || o.caption.given {
 			c.note("note: %s", note)
 		}
 	}
 	chart.Title, chart.Subtitle = o.title.or(chart.Title), o.subtitle.or(chart.Subtitle)
 	chart.X.Label, chart.Y.Label = o.xLabel.or(chart.X.Label), o.yLabel.or(chart.Y.Label)
 	chart.Caption, chart.Warn = o.caption.or(chart.Caption), c.warnOnce
+	chart.Size = o.size
+	o.makeRoom(c, &chart)
 	format, _ := render.FormatFromPath(o.plot) // checkPlot has found it valid
 	return saveFile(o.plot, func(w io.Writer) error { return render.DrawChart(w, chart, format) })
+}
+
+// makeRoom omits default texts from a small chart, and prints them for the caption in a paper.
+func (s *figureStyle) makeRoom(c *cli, chart *render.Chart) {
+	var omitted []string
+	for _, each := range []struct {
+		words *string
+		flag  plotText
+	}{{&chart.Caption, s.caption}, {&chart.Subtitle, s.subtitle}, {&chart.Title, s.title}} {
+		if !each.flag.given && chart.IsCrowded() {
+			omitted, *each.words = slices.Insert(omitted, 0, text.Printable(*each.words)), ""
+		}
+	}
+	if omitted != nil {
+		lines := text.Wrap(strings.Join(omitted, ". "), text.Width-2)
+		c.note("note: the plot has no room for this text; put it into your caption:\n%s", text.Indent(strings.Join(lines, "\n")))
+	}
 }
 
 // maxPlotText bounds a text of a figure, in characters, because the figure grows with it.
@@ -121,29 +163,29 @@ func (t *plotText) or(preset string) string {
 	return t.text
 }
 
-// axisScale is a boolean flag that makes an axis logarithmic or linear. Without it, the values decide.
-type axisScale struct{ isLog, given bool }
+// plotSwitch is a boolean flag whose default depends on the figure.
+type plotSwitch struct{ isOn, given bool }
 
-func (s *axisScale) addFlag(fs *pflag.FlagSet, axis string) {
+func (s *plotSwitch) addScaleFlag(fs *pflag.FlagSet, axis string) {
 	usage := fmt.Sprintf("make the %s axis of the plot logarithmic, or linear with --log-%[1]s=false "+
 		"(default: chosen from the values)", axis)
 	fs.VarPF(s, "log-"+axis, "", usage).NoOptDefVal = "true"
 }
 
-func (s *axisScale) Set(text string) (err error) {
-	s.isLog, err = strconv.ParseBool(text)
+func (s *plotSwitch) Set(text string) (err error) {
+	s.isOn, err = strconv.ParseBool(text)
 	s.given = true
 	return err
 }
 
-func (s *axisScale) String() string   { return strconv.FormatBool(s.isLog) }
-func (s *axisScale) Type() string     { return "bool" }
-func (s *axisScale) IsBoolFlag() bool { return true }
+func (s *plotSwitch) String() string   { return strconv.FormatBool(s.isOn) }
+func (s *plotSwitch) Type() string     { return "bool" }
+func (s *plotSwitch) IsBoolFlag() bool { return true }
 
-// or returns whether the axis is logarithmic, given what the values suggest.
-func (s *axisScale) or(preset bool) bool {
+// or returns the value of the flag, or else the default.
+func (s *plotSwitch) or(preset bool) bool {
 	if s.given {
-		return s.isLog
+		return s.isOn
 	}
 	return preset
 }

@@ -65,7 +65,7 @@ func newReproduceCommand(c *cli) *cobra.Command {
 		text.And(reproduce.TablesWithSpambase())+"; from "+reproduce.SpambaseURL)
 	fs.BoolVar(&list, "list", false, "list the experiments and their sources without running them")
 	fs.Var(flags.Text(&figure.plot, "", fileNoun), "plot",
-		"write a plot of one experiment's results against its targets to `file` (.svg, .png or .pdf)")
+		"write a plot of one experiment's results against its targets to `file` (.svg, .png, .pdf or .csv)")
 	figure.addFlags(fs)
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(drawingEndings()...),
 		"data": completeFiles()})

@@ -3,7 +3,6 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 )
 
@@ -68,8 +67,6 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 		cmd.Flags().Lookup(name).Hidden = true // earlier releases accepted them
 	}
 	groupFlags(cmd, sweepFlagGroups()...)
-	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV), "output", "o",
-		"output format: text, json or csv")
-	settings.MarkEveryday(cmd.Flags(), "plot", "output")
+	c.addTableFormats(cmd)
 	return cmd
 }

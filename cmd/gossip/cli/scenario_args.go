@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -37,7 +38,7 @@ func (a *scenarioArgs) addTo(cmd *cobra.Command, command settings.Command) {
 
 func (a *scenarioArgs) addFileFlag(cmd *cobra.Command) {
 	cmd.Flags().Var(flags.Text(&a.file, "", fileNoun), "scenario",
-		"read the settings from a TOML `file`; flags override it; see gossip help scenarios")
+		"read the settings from a TOML `file`, or from the JSON of earlier results; flags override it; see gossip help scenarios")
 	registerCompletions(cmd, map[string]completer{"scenario": completeFiles()})
 }
 
@@ -54,7 +55,10 @@ func (a *scenarioArgs) readFile(ctx context.Context) error {
 	if a.file == "" {
 		return nil
 	}
-	const maxSize = 1 << 20 // bytes
+	maxSize := int64(1 << 20) // bytes
+	if strings.EqualFold(filepath.Ext(a.file), ".json") {
+		maxSize = 1 << 30 // results can have a million runs
+	}
 	content, err := parallel.Interruptible(ctx, func() ([]byte, error) { return nodecmd.ReadInput(a.file, maxSize) })
 	if ctx.Err() != nil {
 		return ctx.Err()

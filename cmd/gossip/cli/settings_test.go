@@ -43,6 +43,7 @@ func TestEverySettingInEveryCommand(t *testing.T) {
 		"--upload=2MB --urgent=100%",
 		"--latency=3ms", "--loss=1%",
 		"--upload=2MB", "--compress --size=2KB", "--protocol=pushsum", "--protocol=learning --data=other.csv",
+		"--protocol=flood,dedup",
 	}
 	for commands, receive := range map[settings.Command]receiver{
 		settings.Sweeps: receiveSweep,
@@ -166,7 +167,7 @@ func receiveSweep(cmd *cobra.Command, c settings.Command) (*settings.Given, func
 			cfg.Graph, cfg.Protocol, cfg.Network, cfg.Data = nil, nil, link.Settings{}, nil
 			got = append(got, cfg)
 		}
-		return append(got, d.Runs, o.Metrics, o.IsOn("every-run"), o.IsOn("trace-hash")),
+		return append(got, d.Runs, d.Baseline, o.Metrics, o.IsOn("every-run"), o.IsOn("trace-hash")),
 			append(d.UnusedNotes, d.NetworkNotes...), nil
 	}
 }

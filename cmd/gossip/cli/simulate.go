@@ -79,15 +79,19 @@ and CSV have all metrics unless --metrics names some.
 		f.Usage = "with --ui: " + f.Usage
 	}
 	groupFlags(cmd, sweepFlagGroups()...)
-	// This flag replaces the one that all commands share.
-	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV), "output", "o",
-		"output format: text, json or csv")
-	settings.MarkEveryday(cmd.Flags(), "plot", "output")
+	c.addTableFormats(cmd)
 	for _, other := range []string{"trace", "plot", "output", "among"} {
 		markExclusive(cmd, "ui", other)
 	}
-	registerCompletions(cmd, map[string]completer{"output": completeWords("text", "json", "csv")})
 	return cmd
+}
+
+// addTableFormats replaces the --output that all commands share.
+func (c *cli) addTableFormats(cmd *cobra.Command) {
+	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV, outputLaTeX, outputMarkdown),
+		"output", "o", "output format: text, json, csv, latex or markdown")
+	settings.MarkEveryday(cmd.Flags(), "output")
+	registerCompletions(cmd, map[string]completer{"output": completeWords("text", "json", "csv", "latex", "markdown")})
 }
 
 // sweepFlagGroups returns the sections of the help of simulate and run.
@@ -104,14 +108,16 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
 		"write every event of the first run to a trace `file` for gossip replay")
 	o.figureStyle.addFlags(fs)
-	o.logY.addFlag(fs, "y")
+	o.figureStyle.addCurveFlags(fs)
 	fs.Var(flags.Text(&o.plot, "", fileNoun), "plot",
-		"write a plot to `file` (.svg, .png or .pdf): the first of --metrics against the first numeric setting "+
-			"of a sweep, or else one of the charts of --chart")
-	fs.Var(flags.Choice(&o.Chart, report.TimelineChart, report.CoverageChart), "chart",
-		"`kind` of --plot: timeline has the members that are suspected and declared dead over time, with a panel for "+
-			"each point; cdf has the coverage over time (default without a numeric sweep: timeline for swim or phi "+
-			"with faults, loss or no messages, otherwise cdf)")
+		"write a plot to `file` (.svg, .png or .pdf), or its points (.csv); --chart chooses what it shows")
+	settings.MarkEveryday(fs, "plot")
+	charts := []string{report.SweepChart, report.CoverageChart, report.TimelineChart}
+	fs.Var(flags.Choice(&o.Chart, charts...), "chart",
+		"`kind` of --plot: sweep has a metric against the first numeric setting that varies; cdf has the distribution "+
+			"of the delivery times, with a curve for each point; timeline has the members that are suspected and "+
+			"declared dead over time, with a panel for each point (default: sweep if a number varies, timeline for "+
+			"swim or phi with faults, loss or no messages, and otherwise cdf)")
 	o.Chart, fs.Lookup("chart").DefValue = "", ""
 	fs.Var(flags.Text(&o.Metric, "", "the name of a metric"), "metric",
 		"`name` of the one metric on the y axis of --plot in a numeric sweep (default: the first of "+
@@ -119,10 +125,10 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 			"end_time for aggregation, t_agree for writes, coverage if a swept fault lowers it, and "+
 			"otherwise t_last")
 	registerCompletions(cmd, map[string]completer{
-		"trace": completeFiles(), "chart": completeWords(report.TimelineChart, report.CoverageChart),
+		"trace": completeFiles(), "chart": completeWords(charts...),
 		"among":       completeWords("affected", "unaffected", "reachable", "unreachable"),
 		"latency-per": completeWords("message", "link"), "from": completeSimulatedOrigins,
-		"plot": completeFiles(drawingEndings()...), "metric": completeMetrics, "metrics": completeMetrics,
+		"plot": completeFiles(append(drawingEndings(), "csv")...), "metric": completeMetrics, "metrics": completeMetrics,
 	})
 }
 
@@ -222,8 +228,19 @@ func (o *simulateOptions) print(c *cli, r *report.Report) error {
 			c.note("%s", note)
 		}
 		return r.WriteCSV(c.out)
+	case outputText:
+		return r.WriteText(c.page())
 	}
-	return r.WriteText(c.page())
+	for _, note := range r.TableNotes() {
+		c.note("%s", note)
+	}
+	if o.IsOn("every-run") {
+		c.note("note: -o %s has no rows for single runs; -o csv has them", c.output)
+	}
+	if c.output == outputLaTeX {
+		return r.WriteLaTeX(c.out)
+	}
+	return r.WriteMarkdown(c.out)
 }
 
 // check refuses, before any run, what could not be shown or written afterwards.
@@ -283,5 +300,6 @@ func (o *simulateOptions) design() (*experiment.Design, error) {
 	if err != nil {
 		return nil, err
 	}
+	sweep.HashInputs()
 	return experiment.NewDesign(sweep)
 }

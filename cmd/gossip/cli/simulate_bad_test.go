@@ -193,7 +193,7 @@ func ofSimulations() []badLine {
 		line("figure format", `cannot plot to "x.doc"`, ".svg, .png or .pdf", "--plot", "x.doc"),
 		line("figure nowhere", "directory no/where", "an existing, writable directory", "--plot",
 			filepath.Join("no", "where", "x.svg")),
-		line("output", "it must be text, json or csv", "", "-o", "yaml"),
+		line("output", "it must be text, json, csv, latex or markdown", "", "-o", "yaml"),
 		line("memory", "of memory, but only", "use fewer nodes", "random", "20", "-n", "1e7",
 			"--messages", "100000"),
 		line("scenario without an end", "--scenario: /dev/zero: the file is larger than 1048576 bytes",

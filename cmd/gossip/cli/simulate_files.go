@@ -27,7 +27,7 @@ type simulateOptions struct {
 }
 
 // checkFigure refuses a --plot that cannot be drawn.
-func (o *simulateOptions) checkFigure(d *experiment.Design) (err error) {
+func (o *simulateOptions) checkFigure(d *experiment.Design) error {
 	if o.plot == "" && o.Metric != "" {
 		return problem.Usagef("--metric needs --plot").
 			WithHint("add --plot FILE, or use --metrics to choose the metrics to print")
@@ -38,8 +38,15 @@ func (o *simulateOptions) checkFigure(d *experiment.Design) (err error) {
 	if err := o.checkPlot(); err != nil || o.plot == "" {
 		return err
 	}
-	o.figure, err = report.ChooseFigure(d)
-	return err
+	return o.chooseFigure(d)
+}
+
+func (o *simulateOptions) chooseFigure(d *experiment.Design) (err error) {
+	if o.figure, err = report.ChooseFigure(d); err != nil {
+		return err
+	}
+	o.figure.OmitsBands = !o.bands.or(true) && !o.plotsCSV()
+	return o.figure.NameCurves(d, o.legend)
 }
 
 func (o *simulateOptions) saveFigure(c *cli, r *report.Report) error {

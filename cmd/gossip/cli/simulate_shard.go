@@ -3,15 +3,11 @@ package cli
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/base/version"
 	"gossip/internal/study/experiment"
-	"gossip/internal/study/report"
 )
 
 func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
@@ -42,7 +38,7 @@ func (o *simulateOptions) checkShard(d *experiment.Design) error {
 		return err
 	}
 	// The merge may draw a figure that nobody has asked for yet, so the runs record what it needs.
-	if _, err := report.ChooseFigure(d); o.plot != "" || o.Metric != "" || o.Chart != "" {
+	if err := o.chooseFigure(d); o.plot != "" || o.Metric != "" || o.Chart != "" {
 		return err
 	}
 	return nil
@@ -50,16 +46,10 @@ func (o *simulateOptions) checkShard(d *experiment.Design) error {
 
 // runShard makes the runs of one shard and prints them as JSON. If it is interrupted, it prints nothing.
 func runShard(ctx context.Context, c *cli, d *experiment.Design, shard experiment.Shard) error {
-	part, err := d.RunShard(ctx, shard, partVersion(), c.runProgress())
+	part, err := d.RunShard(ctx, shard, c.runProgress())
 	c.eraseProgress()
 	if err != nil {
 		return err
 	}
 	return c.printJSON(part)
-}
-
-// partVersion names the source of the program. It leaves out the platform, which changes no run.
-func partVersion() string {
-	source := cmp.Or(version.Module(), fmt.Sprintf("%.12s", version.Current().Commit))
-	return strings.TrimSpace(version.Number + " " + source)
 }

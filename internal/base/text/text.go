@@ -98,6 +98,12 @@ func controlsTerminal(r rune) bool {
 	return unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control)
 }
 
+// Capitalized returns a text with its first letter in upper case.
+func Capitalized(words string) string {
+	_, size := utf8.DecodeRuneInString(words)
+	return strings.ToUpper(words[:size]) + words[size:]
+}
+
 // Words turns the name of a parameter into words: edge_probability becomes edge probability.
 func Words(name string) string { return strings.ReplaceAll(name, "_", " ") }
 

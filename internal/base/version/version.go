@@ -55,6 +55,16 @@ var module = sync.OnceValue(func() string {
 	}
 })
 
+// Source names the source of the running program. It leaves out the platform, which changes no simulation.
+func Source() string {
+	b := Current()
+	words := fmt.Sprintf("%s %s %.12s", b.Version, b.Module, b.Commit)
+	if b.Modified {
+		words += " modified"
+	}
+	return strings.Join(strings.Fields(words), " ")
+}
+
 // String returns what --version prints after the name of the program.
 func (b Build) String() string {
 	source := ""

@@ -15,8 +15,16 @@ import (
 // setSpread computes the metrics of the simulator from what the nodes report about the messages.
 func (o *outcome) setSpread() {
 	summaries := make([]observe.Summary, len(o.messages))
+	var delays []time.Duration
+	live := 0
 	for i, m := range o.messages {
-		summaries[i] = m.Summary
+		summaries[i], live = m.Summary, max(live, m.Nodes)
+		for _, d := range m.Deliveries {
+			delays = append(delays, d.At())
+		}
+	}
+	if live > 0 {
+		o.Curve = sim.CoverageCurve(delays, live*len(o.messages), time.Second)
 	}
 	tally := observe.Tally(summaries...)
 	for name, value := range tally.Metrics(time.Second) {

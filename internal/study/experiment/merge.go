@@ -37,7 +37,7 @@ func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ erro
 	if err != nil {
 		return nil, nil, problem.Usagef("%s: %v", parts[0].path, err).WithHint(remakeHint)
 	}
-	made = make([]*Run, len(d.Points)*d.Runs)
+	d.Version, made = parts[0].Version, make([]*Run, len(d.Points)*d.Runs)
 	for _, p := range parts {
 		if err := p.fill(made, d); err != nil {
 			return nil, nil, err

@@ -67,14 +67,13 @@ type partRun struct {
 }
 
 // RunShard makes the runs of a shard. If ctx ends first, there is no part.
-func (d *Design) RunShard(ctx context.Context, shard Shard, version string,
-	progress Progress) (*Part, error) {
+func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (*Part, error) {
 	indexes := shard.indexes(d)
 	made, err := d.makeRuns(ctx, indexes, progress)
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}
-	p := &Part{Shard: shard, Version: version, Description: d.Describe()}
+	p := &Part{Shard: shard, Version: d.Version, Description: d.Describe()}
 	for _, i := range indexes {
 		run, metrics := made[i], make(map[string]float64)
 		for m, value := range run.Values {

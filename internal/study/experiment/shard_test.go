@@ -35,7 +35,7 @@ func TestMergeRefusesWrongRuns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d, err := ParseDesign("-n", "10", "--runs", "2", "--seed", "1")
 			require.NoError(t, err)
-			p, err := d.RunShard(t.Context(), Shard{1, 1}, "v1", nil)
+			p, err := d.RunShard(t.Context(), Shard{1, 1}, nil)
 			require.NoError(t, err)
 			tt.change(p)
 			p.Checksum = p.checksum()

@@ -156,7 +156,7 @@ func (s *scene) headings() (title, subtitle paragraph) {
 		s.wrapped = &wrappedHeadings{source: s.subtitle,
 			title: m.wrap(line{class: "title", text: s.name, bold: true, size: s.titleSize,
 				color: titleColor()}, maxWidth),
-			subtitle: m.wrap(line{class: "subtitle", text: s.subtitle, size: s.subtitleSize(),
+			subtitle: m.wrapSubtitle(line{class: "subtitle", text: s.subtitle, size: s.subtitleSize(),
 				color: subtitleColor()}, maxWidth),
 		}
 	}

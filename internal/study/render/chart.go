@@ -7,16 +7,19 @@ import (
 	"slices"
 )
 
-// A Chart is a picture of curves over one pair of axes. Long texts are wrapped, and the picture grows.
+// A Chart is a picture of curves over one pair of axes. Long texts are wrapped, and the subtitle is cut after two lines.
 type Chart struct {
 	Title, Subtitle string // above the picture; may be empty
 	Caption         string // below the picture; may be empty
+
+	Size Size
 
 	X, Y   Axis
 	Shares bool // the values are fractions: a linear y axis always goes from 0 to 1
 
 	Series []Series // in the order of the legend
 	Points bool     // marks the points of the curves, because only these were measured
+	Keys   []string // the columns of WriteCSV that say what each series is
 
 	// Panels, unless nil, are drawn in place of Series, which then only decide the x axis and the legend.
 	Panels []Panel
@@ -26,18 +29,30 @@ type Chart struct {
 
 // An Axis maps numbers to places. Its ends depend on the data.
 type Axis struct {
+	Name    string // of its column in WriteCSV
 	Label   string // what the numbers mean, with their unit: "time (s)"
 	Log     bool   // logarithmic; 0 has a place of its own, below a break, and a negative value leaves a gap
 	Percent bool   // the ticks say percent: 50 for 0.5
+	Bytes   bool   // the ticks say 1.5 MB for 1,500,000
+
+	// Marks, unless nil, are the ticks, in ascending order. Those that have no room are left out.
+	Marks []Mark
 
 	// Names replace the numbers of a y axis: they stand at 1, 2, ...
 	Names []string
 }
 
+// A Mark is a tick with its label.
+type Mark struct {
+	At    float64
+	Label string
+}
+
 // A Series is one curve: the points (X[i], Y[i]), joined in their order. A point that is not finite, or
 // that the axis cannot show, leaves a gap.
 type Series struct {
-	Name string // in the legend, which is left out if no series has a name
+	Name string   // in the legend, which is left out if no series has a name
+	Keys []string // a value for each of Chart.Keys
 	X, Y []float64
 
 	// Low and High are the ends of the band around the curve at each X; nil for none.
@@ -62,6 +77,9 @@ func DrawChart(w io.Writer, c Chart, format Format) error {
 		return err
 	}
 	f, _, err := layOut(c)
+	if err == nil && c.isSized() {
+		f.resize(c.Size)
+	}
 	if err == nil {
 		err = f.write(w, format)
 	}

@@ -20,21 +20,16 @@ const (
 )
 
 const (
-	// The size of the plot; names on the y axis may make it higher. The figure is larger, by what is drawn
-	// around the plot.
-	plotWidth, plotHeight = 520.0, 310.0
-
-	chartMargin = 16.0
 	tickLength  = 5.0
 	minorLength = 3.0
 	tickGap     = 4.0 // between a tick and its label
-	labelGap    = 9.0 // between tick labels and axis label
 
 	mostXTicks, mostYTicks = 10, 6
 )
 
 // A chartLayout holds what the parts of a figure need to know about each other.
 type chartLayout struct {
+	spacing
 	chart    Chart
 	measurer textMeasurer
 	plot     plot
@@ -43,7 +38,7 @@ type chartLayout struct {
 	figure   *figure
 
 	title, subtitle, xLabel, yLabel, caption paragraph
-	captionTop                               float64
+	textLeft, captionTop                     float64
 }
 
 // layOut places everything. It returns the figure, and the plot in it.
@@ -52,17 +47,7 @@ func layOut(c Chart) (*figure, plot, error) {
 	if err != nil {
 		return nil, plot{}, err
 	}
-	height := max(plotHeight, 1.4*tickSize*float64(len(c.Y.Names)))
-	if c.Panels != nil {
-		height = c.panelsHeight()
-	}
-	l := &chartLayout{chart: c, measurer: m, figure: &figure{warn: c.Warn},
-		legend: newLegend(c, m, plotWidth, height),
-		plot: plot{width: plotWidth, height: height,
-			x: newXScale(c, mostXTicks), y: newYScale(c, mostYTicks)}}
-	l.removeCrowdedTicks()
-	l.measureWidth()
-	l.measureHeight()
+	l := fit(c, m)
 	l.drawHeader()
 	if c.Panels != nil {
 		l.drawPanels()
@@ -72,10 +57,24 @@ func layOut(c Chart) (*figure, plot, error) {
 	}
 	l.drawAxisLabels()
 	l.legend.draw(l.figure, l.legendAt)
-	l.figure.lines = append(l.figure.lines, l.caption.placed(point{l.plot.at.x, l.captionTop + captionSize})...)
+	l.figure.lines = append(l.figure.lines, l.caption.placed(point{l.textLeft, l.captionTop + captionSize})...)
 	l.describe()
 	return l.figure, l.plot, nil
 }
+
+// measure arranges the texts around a plot of the given size, and so finds the size of the figure.
+func measure(c Chart, m textMeasurer, width, height float64) *chartLayout {
+	l := &chartLayout{spacing: c.spacing(), chart: c, measurer: m, figure: &figure{warn: c.Warn},
+		plot: plot{width: width, height: height,
+			x: newXScale(c, mostXTicks), y: newYScale(c, ticksFor(height, mostYTicks))}}
+	l.removeCrowdedTicks()
+	l.measureWidth()
+	l.measureHeight()
+	return l
+}
+
+// ticksFor returns how many steps a y axis of some height has room for.
+func ticksFor(height float64, most int) int { return min(most, max(2, int(height/(2*tickSize)))) }
 
 // removeCrowdedTicks removes ticks of the x axis until their labels have room.
 func (l *chartLayout) removeCrowdedTicks() {
@@ -85,7 +84,7 @@ func (l *chartLayout) removeCrowdedTicks() {
 			if t.label == "" {
 				break // minor ticks come last
 			}
-			at, half := l.plot.x.place(t.at)*plotWidth, l.measurer.labelWidth(t.label, tickSize)/2
+			at, half := l.plot.x.place(t.at)*l.plot.width, l.measurer.labelWidth(t.label, tickSize)/2
 			room = room && (k == 0 || at-half-last >= 1.2*tickSize)
 			last = at + half
 		}
@@ -96,54 +95,63 @@ func (l *chartLayout) removeCrowdedTicks() {
 	}
 }
 
-// measureWidth sets the horizontal positions of the plot and the legend, and the width of the figure.
+// measureWidth sets the horizontal positions of the plot, the legend and the texts, and the width of the figure.
 func (l *chartLayout) measureWidth() {
+	p := &l.plot
 	widest, beyond := 0.0, 0.0 // widest label of the y axis; how far labels of the x axis reach beyond it
-	for _, y := range append(l.chart.subplotScales(), l.plot.y) {
+	for _, y := range l.yScales() {
 		for _, t := range y.ticks {
 			widest = max(widest, l.measurer.labelWidth(t.label, tickSize))
 		}
 	}
-	for _, t := range l.plot.x.ticks {
-		beyond = max(beyond,
-			l.plot.x.place(t.at)*plotWidth+l.measurer.labelWidth(t.label, tickSize)/2-plotWidth)
+	for _, t := range p.x.ticks {
+		beyond = max(beyond, p.x.place(t.at)*p.width+l.measurer.labelWidth(t.label, tickSize)/2-p.width)
 	}
 	l.yLabel = l.measurer.wrap(line{text: l.chart.Y.Label, size: axisLabelSize, color: titleColor(),
-		anchor: middle, upward: true}, l.plot.height+2*chartMargin)
-	left := chartMargin + l.yLabel.height(labelGap+axisLabelSize) + widest + tickGap + tickLength
-	right := left + plotWidth
-	l.plot.at.x, l.figure.width = left, right+max(chartMargin+6, beyond+chartMargin/2)
+		anchor: middle, upward: true}, p.height+2*(l.margin+topGap))
+	p.at.x = l.margin + l.yLabel.height(l.labelGap+axisLabelSize) + widest + tickGap + tickLength
+	right := p.at.x + p.width
+	l.figure.width = right + max(l.margin+topGap, beyond+l.margin/2)
+
+	l.textLeft = p.at.x
+	if l.chart.isSized() { // the texts and the legend need the whole width
+		l.textLeft, right = l.margin, l.figure.width-l.margin
+	}
+	l.legend = newLegend(l.chart, l.measurer, right-l.textLeft, p.height)
 	if width, _ := l.legend.size(); l.legend.below {
-		l.legendAt.x = left + (plotWidth-width)/2
+		l.legendAt.x = min(p.at.x+(p.width-width)/2, right-width)
 	} else if width > 0 {
-		l.legendAt.x = right + max(1.5*chartMargin, beyond+chartMargin/2)
-		l.figure.width = l.legendAt.x + width + chartMargin
+		l.legendAt.x = right + max(1.5*l.margin, beyond+l.margin/2)
+		l.figure.width = l.legendAt.x + width + l.margin
 	}
 }
+
+// topGap is the room for the upper half of the highest tick label.
+const topGap = 6.0
 
 // measureHeight wraps the horizontal texts, and sets the vertical positions and the height of the figure.
 func (l *chartLayout) measureHeight() {
-	c, wrap, maxWidth := l.chart, l.measurer.wrap, l.figure.width-l.plot.at.x-chartMargin
+	c, wrap, maxWidth := l.chart, l.measurer.wrap, l.figure.width-l.textLeft-l.margin
 	l.title = wrap(line{text: c.Title, bold: true, size: chartTitleSize, color: titleColor()}, maxWidth)
-	l.subtitle = wrap(line{text: c.Subtitle, size: chartSubtitleSize, color: subtitleColor()}, maxWidth)
+	l.subtitle = l.measurer.wrapSubtitle(line{text: c.Subtitle, size: chartSubtitleSize, color: subtitleColor()}, maxWidth)
 	l.caption = wrap(line{text: c.Caption, size: captionSize, color: subtitleColor()}, maxWidth)
-	l.xLabel = wrap(line{text: c.X.Label, size: axisLabelSize, color: titleColor(), anchor: middle}, plotWidth)
+	l.xLabel = wrap(line{text: c.X.Label, size: axisLabelSize, color: titleColor(), anchor: middle}, l.plot.width)
 
-	top := chartMargin + 6 + l.title.height(1.5*chartTitleSize) + l.subtitle.height(1.6*chartSubtitleSize)
-	bottom := top + l.plot.height + tickLength + tickGap + tickSize + l.xLabel.height(labelGap+axisLabelSize)
+	top := l.margin + topGap + l.title.height(1.5*chartTitleSize) + l.subtitle.height(1.6*chartSubtitleSize)
+	bottom := top + l.plot.height + tickLength + tickGap + tickSize + l.xLabel.height(l.labelGap+axisLabelSize)
 	l.plot.at.y, l.legendAt.y = top, top
 	if _, height := l.legend.size(); l.legend.below {
-		l.legendAt.y = bottom + 0.7*chartMargin
+		l.legendAt.y = bottom + l.legendGap
 		bottom = l.legendAt.y + height
 	}
-	l.captionTop = bottom + labelGap
-	l.figure.height = bottom + l.caption.height(labelGap+captionSize) + chartMargin
+	l.captionTop = bottom + l.labelGap
+	l.figure.height = bottom + l.caption.height(l.labelGap+captionSize) + l.margin
 }
 
 func (l *chartLayout) drawHeader() {
-	x, below := l.plot.at.x, chartMargin+l.title.height(1.5*chartTitleSize)
-	l.figure.lines = slices.Concat(l.figure.lines, l.title.placed(point{x, chartMargin + 0.75*chartTitleSize}),
-		l.subtitle.placed(point{x, below + 0.75*chartSubtitleSize}))
+	below := l.margin + l.title.height(1.5*chartTitleSize)
+	l.figure.lines = slices.Concat(l.figure.lines, l.title.placed(point{l.textLeft, l.margin + 0.75*chartTitleSize}),
+		l.subtitle.placed(point{l.textLeft, below + 0.75*chartSubtitleSize}))
 }
 
 // drawAxes draws the axes with their ticks, and a grid line at each tick with a label.
@@ -174,8 +182,9 @@ func (l *chartLayout) drawAxes() {
 				grid.paths = append(grid.paths, []point{at, at.plus(side.across)})
 			}
 			axis.paths = append(axis.paths, []point{at, at.plus(side.outward.times(length))})
-			text.anchor, text.at = side.anchor, at.plus(side.label)
-			f.lines = append(f.lines, l.measurer.label(t.label, text)...)
+			if text.anchor, text.at = side.anchor, at.plus(side.label); !side.isUnlabeled {
+				f.lines = append(f.lines, l.measurer.label(t.label, text)...)
+			}
 		}
 		if side.zero {
 			at, out := corner.plus(side.along.times(breakPlace)), side.outward.times(minorLength)
@@ -190,10 +199,10 @@ func (l *chartLayout) drawAxes() {
 }
 
 func (l *chartLayout) drawAxisLabels() {
-	const below = tickLength + tickGap + tickSize + labelGap + 0.8*axisLabelSize
+	below := tickLength + tickGap + tickSize + l.labelGap + 0.8*axisLabelSize
 	l.figure.lines = slices.Concat(l.figure.lines,
 		l.xLabel.placed(l.plot.on(point{0.5, 0}).plus(point{0, below})),
-		l.yLabel.placed(point{chartMargin + 0.8*axisLabelSize, l.plot.on(point{0, 0.5}).y}))
+		l.yLabel.placed(point{l.margin + 0.8*axisLabelSize, l.plot.on(point{0, 0.5}).y}))
 }
 
 // drawSeries draws all bands, then all curves, then all markers, so that no band covers a curve.

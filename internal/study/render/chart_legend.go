@@ -102,8 +102,9 @@ func (s curveStyle) mark(at point, title string) shape {
 const bandOpacity = 0.17
 
 // A legend names the curves. It is to the right of the plot, or below it if the names fit into one row or
-// have no room at the right. It never covers curves.
+// have no room at the right, and in a chart with a Size. It never covers curves.
 type legend struct {
+	spacing
 	chart       Chart
 	names       []paragraph // of the series; empty if they have no names
 	below       bool
@@ -112,10 +113,7 @@ type legend struct {
 }
 
 const (
-	sampleWidth = 30.0 // the length of the piece of curve
-	sampleGap   = 8.0  // between that and the name
-	columnGap   = 20.0
-	rowHeight   = 18.0
+	sampleWidth = 30.0  // the length of the piece of curve
 	maxBeside   = 190.0 // the widest name in a legend to the right of the plot
 	maxInOneRow = 4
 )
@@ -125,22 +123,23 @@ func newLegend(c Chart, m textMeasurer, width, height float64) legend {
 	if !slices.ContainsFunc(c.Series, func(s Series) bool { return s.Name != "" }) {
 		return legend{}
 	}
-	all := legend{chart: c, columns: 1}
+	all := legend{spacing: c.spacing(), chart: c, columns: 1}
 	widest := 0.0
 	for _, s := range c.Series {
-		name := m.wrap(line{text: s.Name, size: legendSize, color: titleColor()}, width-sampleWidth-sampleGap)
+		name := m.wrap(line{text: s.Name, size: legendSize, color: titleColor()}, width-sampleWidth-all.sampleGap)
 		for _, l := range name {
 			widest = max(widest, m.width(l))
 		}
 		all.names = append(all.names, name)
 	}
-	all.columnWidth = sampleWidth + sampleGap + widest + columnGap
+	all.columnWidth = sampleWidth + all.sampleGap + widest + all.columnGap
 	n := len(all.names)
-	fitting := int((width + columnGap) / all.columnWidth)
+	fitting := int((width + all.columnGap) / all.columnWidth)
 	oneRow := n <= maxInOneRow && n <= fitting
-	all.below = oneRow || widest > maxBeside || all.rowTop(n) > height
+	all.below = oneRow || c.isSized() || widest > maxBeside || all.rowTop(n) > height
 	if all.below {
-		all.columns = min(n, max(1, fitting))
+		rows := (n + max(1, fitting) - 1) / max(1, fitting)
+		all.columns = (n + rows - 1) / rows // four names become two and two, not three and one
 	}
 	return all
 }
@@ -150,7 +149,7 @@ func (l legend) size() (width, height float64) {
 		return 0, 0
 	}
 	rows := (len(l.names) + l.columns - 1) / l.columns
-	return float64(l.columns)*l.columnWidth - columnGap, l.rowTop(rows)
+	return float64(l.columns)*l.columnWidth - l.columnGap, l.rowTop(rows)
 }
 
 // rowTop returns the height of the rows before the given one.
@@ -160,7 +159,7 @@ func (l legend) rowTop(row int) (top float64) {
 		for _, name := range names {
 			extra = max(extra, name.extraHeight())
 		}
-		top += rowHeight + extra
+		top += l.rowHeight + extra
 	}
 	return top
 }
@@ -169,7 +168,7 @@ func (l legend) rowTop(row int) (top float64) {
 func (l legend) draw(f *figure, corner point) {
 	for i, name := range l.names {
 		s, style := l.chart.Series[i], styleOf(i, l.chart.Points)
-		left := corner.plus(point{float64(i%l.columns) * l.columnWidth, l.rowTop(i/l.columns) + rowHeight/2})
+		left := corner.plus(point{float64(i%l.columns) * l.columnWidth, l.rowTop(i/l.columns) + l.rowHeight/2})
 		right := left.plus(point{sampleWidth, 0})
 		joined := len(s.X) > 1 && !s.Apart
 		if joined && s.Low != nil {
@@ -187,6 +186,6 @@ func (l legend) draw(f *figure, corner point) {
 			mark.class = "sample"
 			f.shapes = append(f.shapes, mark)
 		}
-		f.lines = append(f.lines, name.placed(right.plus(point{sampleGap, digitHeight / 2 * legendSize}))...)
+		f.lines = append(f.lines, name.placed(right.plus(point{l.sampleGap, digitHeight / 2 * legendSize}))...)
 	}
 }

@@ -21,67 +21,75 @@ type Subplot struct {
 }
 
 const (
-	panelTitleHeight                              = 24.0
-	bandHeight, bandBarHeight                     = 22.0, 5.0
-	subplotTitleHeight, subplotHeight, subplotGap = 22.0, 100.0, 24.0
-	mostSubplotTicks                              = 4
+	subplotHeight    = 100.0 // in a chart without a Size
+	bandBarHeight    = 5.0
+	mostSubplotTicks = 4
 )
 
-// panelsHeight returns the height of all panels, without the labels below the last plot.
-func (c Chart) panelsHeight() float64 {
-	height := -subplotGap
+// panelsHeight returns the height of all panels, given that of each plot, without the labels below the last one.
+func (c Chart) panelsHeight(each float64) float64 {
+	s := c.spacing()
+	height := -s.subplotGap
 	for _, p := range c.Panels {
 		if p.Title != "" {
-			height += panelTitleHeight
+			height += s.panelTitle
 		}
-		height += bandHeight*float64(len(p.Bands)) + (subplotTitleHeight+subplotHeight+subplotGap)*float64(len(p.Plots))
+		height += s.band*float64(len(p.Bands)) + (s.subplotTitle+each+s.subplotGap)*float64(len(p.Plots))
 	}
 	return height
 }
 
-// subplotScales returns the y axes of the plots of a panel. They reach from 0 to at least 1.
-func (c Chart) subplotScales() (scales []scale) {
+// subplotHeight returns the height of each plot of a panel.
+func (l *chartLayout) subplotHeight() float64 {
+	c := l.chart
+	return (l.plot.height - c.panelsHeight(0)) / float64(len(c.Panels)*len(c.Panels[0].Plots))
+}
+
+// yScales returns the y axis of the plot, or those of the plots of a panel, which reach from 0 to at least 1.
+func (l *chartLayout) yScales() (scales []scale) {
+	c := l.chart
 	if c.Panels == nil {
-		return nil
+		return []scale{l.plot.y}
 	}
 	for i := range c.Panels[0].Plots {
 		together := Chart{Y: c.Y, Series: []Series{{X: []float64{0, 1}, Y: []float64{0, 1}}}}
 		for _, p := range c.Panels {
 			together.Series = append(together.Series, p.Plots[i].Series...)
 		}
-		scales = append(scales, newYScale(together, mostSubplotTicks))
+		scales = append(scales, newYScale(together, ticksFor(l.subplotHeight(), mostSubplotTicks)))
 	}
 	return scales
 }
 
-// drawPanels fills the plot with the panels.
+// drawPanels fills the plot with the panels. In a chart with a Size, only the last plot has labels on its x axis.
 func (l *chartLayout) drawPanels() {
-	top, scales := l.plot.at.y, l.chart.subplotScales()
+	top, height, scales := l.plot.at.y, l.subplotHeight(), l.yScales()
 	write := func(words line, baseline float64) {
 		words.at = point{l.plot.at.x, baseline}
 		l.figure.lines = append(l.figure.lines, l.measurer.cut(words, l.plot.width))
 	}
-	for _, p := range l.chart.Panels {
+	for n, p := range l.chart.Panels {
 		if p.Title != "" {
-			top += panelTitleHeight
+			top += l.panelTitle
 			write(line{text: p.Title, size: axisLabelSize, bold: true, color: titleColor()}, top-tickGap)
 		}
 		for _, band := range p.Bands {
-			top += bandHeight
+			top += l.band
 			l.labelBand(band, top-bandBarHeight-tickGap)
 			l.shade(band, top-bandBarHeight, top, 0.6)
 		}
 		for i, subplot := range p.Plots {
-			top += subplotTitleHeight
+			top += l.subplotTitle
 			write(line{text: subplot.Title, size: legendSize, color: titleColor()}, top-tickLength)
 			for _, band := range p.Bands {
-				l.shade(band, top, top+subplotHeight, 0.07)
+				l.shade(band, top, top+height, 0.07)
 			}
 			part := *l
-			part.chart.Series, part.plot.at.y, part.plot.height, part.plot.y = subplot.Series, top, subplotHeight, scales[i]
+			part.chart.Series, part.plot.at.y, part.plot.height, part.plot.y = subplot.Series, top, height, scales[i]
+			part.plot.x.isUnlabeled = l.chart.isSized() && (n < len(l.chart.Panels)-1 || i < len(p.Plots)-1)
 			part.drawAxes()
 			part.drawSeries()
-			top += subplotHeight + subplotGap
+			top += height + l.subplotGap
 		}
 	}
 }

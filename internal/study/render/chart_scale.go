@@ -12,6 +12,8 @@ type scale struct {
 	least     float64 // the smallest step between ticks: 1 if all values are whole numbers, else 0
 	ticks     []tick
 	zero      bool // a logarithmic axis begins with 0 and a break
+
+	isUnlabeled bool // the labels of the ticks are below another plot
 }
 
 // On a logarithmic axis with 0, these are the places of 0, of the break, and of the low end.
@@ -193,8 +195,13 @@ func (s *scale) setTicks(most int) {
 	} else {
 		s.ticks = linearTicks(factor*s.low, factor*s.high, most, s.least)
 	}
-	for k := range s.ticks {
-		s.ticks[k].at /= factor
+	for k, t := range s.ticks {
+		if s.ticks[k].at /= factor; s.axis.Bytes && t.label != "" {
+			s.ticks[k].label = bytesLabel(t.at)
+		}
+	}
+	if s.axis.Marks != nil {
+		s.ticks = s.spacedMarks(most)
 	}
 	for k, name := range s.axis.Names {
 		s.ticks = append(s.ticks[:k], tick{float64(k + 1), name})
@@ -202,4 +209,17 @@ func (s *scale) setTicks(most int) {
 	if s.zero {
 		s.ticks = append([]tick{{0, "0"}}, s.ticks...)
 	}
+}
+
+// spacedMarks returns the marks that are on the axis, and at least 1/most of it apart. It prefers the two ends.
+func (s *scale) spacedMarks(most int) (ticks []tick) {
+	marks := slices.DeleteFunc(slices.Clone(s.axis.Marks), func(m Mark) bool { return m.At < s.low || m.At > s.high })
+	isApart := func(from, to float64) bool { return s.place(to)-s.place(from) >= 0.9/float64(most) }
+	for k, m := range marks {
+		last := len(marks) - 1
+		if k == 0 || isApart(ticks[len(ticks)-1].at, m.At) && (k == last || isApart(m.At, marks[last].At)) {
+			ticks = append(ticks, tick{m.At, m.Label})
+		}
+	}
+	return ticks
 }

@@ -54,7 +54,8 @@ func linearTicks(low, high float64, most int, least float64) []tick {
 }
 
 // linearLabel writes a number with as many decimals as a step of ten to the power needs. If the largest
-// number on the axis is very large or very small, all numbers are written as multiples of its power of ten.
+// number on the axis is in the millions, the numbers have prefixes. If it is larger still, or very small, all numbers
+// are written as multiples of its power of ten.
 func linearLabel(v, largest float64, power int) string {
 	if v == 0 {
 		return "0"
@@ -65,7 +66,25 @@ func linearLabel(v, largest float64, power int) string {
 	if short || needsAllDigits {
 		return withCommas(v, max(0, -power))
 	}
+	if leading > 0 && leading < 12 {
+		return withPrefix(v, "", " k", " M", " G")
+	}
 	return withCommas(timesPower(v, -leading), max(0, leading-power)) + "×10^" + exponentText(leading)
+}
+
+// withPrefix writes a number in the largest of some units that it reaches. Each unit is 1,000 times the one before.
+func withPrefix(v float64, units ...string) string {
+	for ; len(units) > 1 && math.Abs(v) >= 1000; units = units[1:] {
+		v /= 1000
+	}
+	return strings.Replace(strconv.FormatFloat(v, 'g', 12, 64), "-", minus, 1) + units[0]
+}
+
+func bytesLabel(bytes float64) string {
+	if bytes == 0 {
+		return "0"
+	}
+	return withPrefix(bytes, " B", " KB", " MB", " GB", " TB")
 }
 
 // withCommas writes a number with the given decimals, and commas between the thousands.

@@ -13,7 +13,7 @@
 //
 // PNG and PDF contain their own font, Liberation Sans. A character that it lacks shows as an empty box, with a
 // warning (font.go). An SVG asks the reader for Helvetica or a similar font. Titles, labels and captions are
-// wrapped (wrap.go), and the figure grows with them.
+// wrapped (wrap.go), and the figure grows with them. In a chart with a Size, the plot shrinks instead (chart_fit.go).
 //
 // # How to add a layout
 //

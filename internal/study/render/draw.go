@@ -32,7 +32,7 @@ type Format string
 // The formats that Draw and DrawChart write. All three show the same picture.
 const (
 	SVG Format = "svg" // real SVG: one element per node and edge, with ids, titles and classes
-	PNG Format = "png" // two pixels per unit
+	PNG Format = "png" // two pixels per unit, unless a chart has a Size
 	PDF Format = "pdf" // vectors, one page
 )
 

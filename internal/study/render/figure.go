@@ -13,6 +13,7 @@ import (
 type page struct {
 	width, height float64
 	name, summary string // for screen readers
+	size          Size   // unless it is zero, the units are points in all formats
 }
 
 // A figure is a picture before it is written in some format.
@@ -150,10 +151,10 @@ func (m textMeasurer) label(text string, l line) []line {
 		return []line{l}
 	}
 	above := line{text: exponent, size: raisedSize * l.size, color: l.color}
-	total := m.width(l) + m.width(above)
-	l.at.x -= l.anchor.share() * total
-	l.anchor = start
-	above.at = point{l.at.x + m.width(l), l.at.y - raise*l.size}
+	// The two parts are anchored where they meet, so that they stay together in any font.
+	l.at.x += (m.width(l) - l.anchor.share()*(m.width(l)+m.width(above))) / widerFont
+	l.anchor = end
+	above.at = point{l.at.x, l.at.y - raise*l.size}
 	return []line{l, above}
 }
 

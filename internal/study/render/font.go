@@ -53,13 +53,16 @@ func (m textMeasurer) advance(buffer *sfnt.Buffer, r rune, bold bool) (width flo
 	return float64(advance) / float64(fixed.I(size)), err == nil
 }
 
+// DejaVu Sans, the usual fallback on Linux, is wider than Liberation Sans by these factors.
+const widerFont, widerBoldFont = 1.15, 1.25
+
 // width returns an upper estimate of the width of a line, in points. A viewer of an SVG may substitute a wider
 // font, which may also have the characters that the embedded one lacks.
 func (m textMeasurer) width(l line) float64 {
 	const ideograph = 1.0
-	otherFonts := 1.15 // DejaVu Sans, the usual fallback on Linux
+	otherFonts := widerFont
 	if l.bold {
-		otherFonts = 1.25
+		otherFonts = widerBoldFont
 	}
 	var buffer sfnt.Buffer
 	total := 0.0

@@ -1,18 +1,23 @@
 package render
 
 import (
+	"bytes"
+	"encoding/binary"
 	"fmt"
+	"hash/crc32"
 	"image/color"
 	"io"
 	"math"
+	"slices"
 
 	"git.sr.ht/~sbinet/gg"
 )
 
-const resolution = 2 // pixels per unit
-
 func (f *figure) writePNG(w io.Writer) error {
-	c := pngCanvas{gg.NewContext(int(math.Ceil(resolution*f.width)), int(math.Ceil(resolution*f.height)))}
+	const slack = 1e-6 // for rounding errors
+	resolution := f.size.pixelsPerPoint()
+	c := pngCanvas{gg.NewContext(int(math.Ceil(resolution*f.width-slack)), int(math.Ceil(resolution*f.height-slack))),
+		resolution}
 	c.SetColor(color.White)
 	c.Clear()
 	c.Scale(resolution, resolution)
@@ -25,10 +30,32 @@ func (f *figure) writePNG(w io.Writer) error {
 	if err := c.text(f.lines); err != nil {
 		return err
 	}
-	return c.EncodePNG(w)
+	if f.size.Unit == "" || f.size.Unit == pixels {
+		return c.EncodePNG(w)
+	}
+	return c.encodeForPrint(w)
 }
 
-type pngCanvas struct{ *gg.Context }
+type pngCanvas struct {
+	*gg.Context
+	resolution float64 // pixels per unit
+}
+
+// encodeForPrint adds a pHYs chunk with the resolution, from which LaTeX and word processors compute the size.
+func (c pngCanvas) encodeForPrint(w io.Writer) error {
+	const headerEnd, inMeters = 33, 1 // the signature and IHDR; the unit
+	var file bytes.Buffer
+	if err := c.EncodePNG(&file); err != nil {
+		return err
+	}
+	number := func(n uint32) []byte { return binary.BigEndian.AppendUint32(nil, n) }
+	perMeter := number(uint32(math.Round(printDPI / 0.0254)))
+	data := slices.Concat(perMeter, perMeter, []byte{inMeters})
+	chunk := append([]byte("pHYs"), data...)
+	_, err := w.Write(slices.Insert(file.Bytes(), headerEnd,
+		slices.Concat(number(uint32(len(data))), chunk, number(crc32.ChecksumIEEE(chunk)))...))
+	return err
+}
 
 func (c pngCanvas) shape(s shape) {
 	if s.fill.visible() {
@@ -42,11 +69,11 @@ func (c pngCanvas) shape(s shape) {
 		return
 	}
 	c.SetColor(s.stroke.color())
-	c.SetLineWidth(resolution * s.width) // gg scales neither the width nor the dashes
+	c.SetLineWidth(c.resolution * s.width) // gg scales neither the width nor the dashes
 	c.SetLineCapButt()
 	dash := make([]float64, len(s.dash))
 	for i, d := range s.dash {
-		dash[i] = resolution * d
+		dash[i] = c.resolution * d
 	}
 	c.SetDash(dash...)
 	for _, path := range s.paths {
@@ -72,12 +99,12 @@ func (c pngCanvas) text(lines []line) error {
 	var last line
 	for _, l := range lines {
 		if l.bold != last.bold || l.size != last.size {
-			if err := c.LoadFontFaceFromBytes(l.font(), resolution*l.size); err != nil {
+			if err := c.LoadFontFaceFromBytes(l.font(), c.resolution*l.size); err != nil {
 				return fmt.Errorf("load the embedded font: %w", err)
 			}
 			last = l
 		}
-		at := l.at.times(resolution)
+		at := l.at.times(c.resolution)
 		c.SetRGB255(l.color.parts())
 		c.Push()
 		if l.upward {

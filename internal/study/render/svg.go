@@ -2,6 +2,7 @@ package render
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/xml"
 	"fmt"
 	"io"
@@ -26,13 +27,19 @@ func (f *figure) writeSVG(w io.Writer) error {
 // the style sheet, with the given additional rules.
 func openSVG(out *bufio.Writer, p page, rules string) {
 	width, height := decimal(p.width), decimal(p.height)
-	fmt.Fprintf(out, `<svg xmlns="http://www.w3.org/2000/svg" width="%[1]s" height="%[2]s" `+
-		`viewBox="0 0 %[1]s %[2]s" role="img" aria-labelledby="title desc">`+"\n", width, height)
+	fmt.Fprintf(out, `<svg xmlns="http://www.w3.org/2000/svg" width="%s" height="%s" `+
+		`viewBox="0 0 %s %s" role="img" aria-labelledby="title desc">`+"\n", p.length(p.width), p.length(p.height),
+		width, height)
 	fmt.Fprintf(out, `<title id="title">%s</title>`+"\n"+`<desc id="desc">%s</desc>`+"\n",
 		escape(p.name), escape(p.summary))
 	fmt.Fprint(out, "<style>\n.paper{fill:#FFFFFF}\n",
 		"text{font-family:Helvetica, Arial, 'Liberation Sans', sans-serif}\n", rules, "</style>\n")
 	fmt.Fprintf(out, `<rect class="paper" width="%s" height="%s"/>`+"\n", width, height)
+}
+
+// length writes a side of the page in the unit of its size.
+func (p page) length(units float64) string {
+	return decimal(units/cmp.Or(p.size.points(), 1)) + p.size.Unit
 }
 
 func (s shape) writeSVG(out *bufio.Writer) {

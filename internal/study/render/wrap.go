@@ -47,6 +47,16 @@ func (m textMeasurer) wrap(l line, maxWidth float64) (lines paragraph) {
 	return lines
 }
 
+// wrapSubtitle is wrap for at most two lines. An ellipsis replaces the rest.
+func (m textMeasurer) wrapSubtitle(l line, maxWidth float64) paragraph {
+	lines := m.wrap(l, maxWidth)
+	if len(lines) <= 2 {
+		return lines
+	}
+	lines[1].text += " …"
+	return paragraph{lines[0], m.cut(lines[1], maxWidth)}
+}
+
 // extraHeight returns the distance between the first baseline and the last.
 func (p paragraph) extraHeight() float64 {
 	if len(p) == 0 {

@@ -83,7 +83,7 @@ func TestChartsWrapLongTexts(t *testing.T) {
 	c.X.Label, c.Y.Label, c.Series[0].Name = long("across "), long("upward"), long("name ")
 	f, _, err := layOut(c)
 	require.NoError(t, err)
-	requireLegible(t, f, c.Title, c.Subtitle, c.Caption, c.X.Label, c.Y.Label, c.Series[0].Name)
+	requireLegible(t, f, c.Title, "…", c.Caption, c.X.Label, c.Y.Label, c.Series[0].Name)
 
 	c.Y = Axis{Names: strings.Fields(long("row "))}
 	f, _, err = layOut(c)
@@ -95,7 +95,7 @@ func TestDrawingsWrapLongTitles(t *testing.T) {
 	opts := Options{Title: strings.Repeat("7", 200), Subtitle: strings.Repeat("below ", 50),
 		Deliveries: along(3), LastHop: 2}
 	s := drawing{graph: path(t, 3), opts: opts}.scene()
-	requireLegible(t, s.figure(), opts.Title, opts.Subtitle)
+	requireLegible(t, s.figure(), opts.Title, "…")
 	header := s.header()
 	assert.Less(t, header[len(header)-1].at.y, s.nodes[0].at.y-s.nodes[0].radius)
 	bytesOf(t, path(t, 3), SVG, Options{Title: " ", Subtitle: " "})

@@ -231,7 +231,7 @@ func (r *Report) noEffectNotes() (notes []string) {
 func (r *Report) dependsOn(axis scenario.Axis) bool {
 	first := make(map[string][]experiment.Run) // by the other settings
 	for _, p := range r.Points {
-		others := r.curveName(p, axis.Name)
+		others := curveName(r.design, p.Values, axis.Name)
 		if runs, found := first[others]; !found {
 			first[others] = p.Runs
 		} else if !slices.EqualFunc(runs, p.Runs, haveSameMetrics) {

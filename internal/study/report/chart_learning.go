@@ -33,15 +33,15 @@ func (p Summary) learningCurve() (curve []CyclePoint) {
 
 // learningChart shows the test error against the cycles. The axis is logarithmic, because most of the progress is
 // made in the first cycles.
-func (r *Report) learningChart() render.Chart {
+func (r *Report) learningChart(f Figure) render.Chart {
 	const logFrom = 20 // cycles
 	m := scenario.MetricNamed("test_error")
 	c := render.Chart{
 		Title: "Test error by cycle", Subtitle: r.caption(),
-		X: newAxis("cycles", false, ""), Y: newAxis(m.Axis+", mean over the nodes", true, ""),
+		Keys: r.curveKeys(""), X: newAxis("cycle", "cycles", false), Y: newAxis(m.Name, "mean "+m.Axis, true),
 	}
 	for _, p := range r.Points {
-		s := render.Series{Name: r.curveName(p, "")}
+		s := r.newCurve(f, p)
 		for _, point := range p.learningCurve() {
 			addMean(&s, float64(point.Cycle), &point.TestError, true)
 			c.X.Log = c.X.Log || point.Cycle >= logFrom
@@ -50,6 +50,6 @@ func (r *Report) learningChart() render.Chart {
 			c.Series = append(c.Series, s)
 		}
 	}
-	c.Caption = r.explainCurves(m, c.Series)
+	r.finishCurves(&c, f, m)
 	return c
 }

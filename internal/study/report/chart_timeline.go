@@ -16,11 +16,8 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// The values of --chart.
-const (
-	TimelineChart = "timeline"
-	CoverageChart = "cdf"
-)
+// The curves of a timeline.
+const affectedCurve, healthyCurve = "affected by a fault", "healthy"
 
 const (
 	maxPanels = 6
@@ -59,10 +56,10 @@ func (r *Report) hasTimelines() bool {
 	})
 }
 
-func (r *Report) timelineChart() render.Chart {
+func (r *Report) timelineChart(f Figure) render.Chart {
 	c := render.Chart{
 		Title: "Members suspected and declared dead", Subtitle: r.captionWith(nil),
-		X: newAxis("time", false, " ("+r.unitOf("time")+")"), Y: newAxis("members", false, ""),
+		Keys: append(r.curveKeys(""), "state"), X: r.timeAxis("time"), Y: newAxis("members", "members", false),
 	}
 	end := 1.0
 	for _, p := range r.Points {
@@ -78,8 +75,9 @@ func (r *Report) timelineChart() render.Chart {
 		for _, run := range p.Runs {
 			suspected, dead = append(suspected, run.Timeline.Suspected), append(dead, run.Timeline.Dead)
 		}
-		c.Panels = append(c.Panels, render.Panel{Title: r.curveName(p, ""), Bands: r.faultBands(p, end),
-			Plots: []render.Subplot{countsPlot("suspected", suspected, end), countsPlot("declared dead", dead, end)}})
+		panel := r.newCurve(Figure{}, p)
+		c.Panels = append(c.Panels, render.Panel{Title: panel.Name, Bands: r.faultBands(p, end), Plots: []render.Subplot{
+			f.countsPlot("suspected", panel.Keys, suspected, end), f.countsPlot("declared dead", panel.Keys, dead, end)}})
 	}
 	c.Series = c.Panels[0].Plots[0].Series
 	c.Caption = fmt.Sprintf("A member counts while at least one node lists it so. Each value is the peak within %s %s",
@@ -98,10 +96,10 @@ func (r *Report) timelineChart() render.Chart {
 	return c
 }
 
-// countsPlot shows the mean of the counts of some runs.
-func countsPlot(title string, runs []sim.MemberCounts, end float64) render.Subplot {
+// countsPlot shows the mean of the counts of some runs. keys are the values of their point.
+func (f Figure) countsPlot(title string, keys []string, runs []sim.MemberCounts, end float64) render.Subplot {
 	series := func(name string, curveOf func(sim.MemberCounts) []sim.Point) render.Series {
-		s := render.Series{Name: name, Y: make([]float64, curveSteps+1)}
+		s := render.Series{Name: f.nameOf(name), Keys: append(slices.Clip(keys), title), Y: make([]float64, curveSteps+1)}
 		for step := range s.Y {
 			s.X = append(s.X, end*float64(step)/curveSteps)
 		}
@@ -113,8 +111,8 @@ func countsPlot(title string, runs []sim.MemberCounts, end float64) render.Subpl
 		return s
 	}
 	return render.Subplot{Title: title, Series: []render.Series{
-		series("affected by a fault", func(c sim.MemberCounts) []sim.Point { return c.Affected }),
-		series("healthy", func(c sim.MemberCounts) []sim.Point { return c.Healthy }),
+		series(affectedCurve, func(c sim.MemberCounts) []sim.Point { return c.Affected }),
+		series(healthyCurve, func(c sim.MemberCounts) []sim.Point { return c.Healthy }),
 	}}
 }
 

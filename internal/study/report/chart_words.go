@@ -4,12 +4,17 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"path/filepath"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
 	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
+	"gossip/internal/study/scenario"
 )
 
 // metricLabel names a metric on an axis. The unit is "" if the name implies it, and for fractions.
@@ -55,14 +60,17 @@ func (r *Report) explainCurves(m sim.Metric, curves []render.Series) string {
 			caveat = " A value from a single run has no interval."
 		}
 	}
+	if marks == nil {
+		return "Means of " + runs + "."
+	}
 	return fmt.Sprintf("Means of %s; %s show 95%% confidence intervals (Student's t).%s",
 		runs, text.And(marks), caveat)
 }
 
-// hasBand reports whether two consecutive points of a curve have a value.
+// hasBand reports whether two consecutive points of a curve have an interval.
 func hasBand(s render.Series) bool {
 	for k := range s.Y {
-		if hasValue(s, k) && hasValue(s, k+1) {
+		if hasInterval(s, k) && hasInterval(s, k+1) {
 			return true
 		}
 	}
@@ -72,11 +80,85 @@ func hasBand(s render.Series) bool {
 // hasBar reports whether a point of a curve stands alone, so that its interval is drawn as a bar.
 func hasBar(s render.Series) bool {
 	for k := range s.Y {
-		if hasValue(s, k) && !hasValue(s, k-1) && !hasValue(s, k+1) {
+		if hasInterval(s, k) && !hasInterval(s, k-1) && !hasInterval(s, k+1) {
 			return true
 		}
 	}
 	return false
 }
 
-func hasValue(s render.Series, k int) bool { return k >= 0 && k < len(s.Y) && !math.IsNaN(s.Y[k]) }
+func hasInterval(s render.Series, k int) bool {
+	return k >= 0 && k < len(s.Low) && !math.IsNaN(s.Low[k])
+}
+
+// partialRuns says how many runs of a point have the metric, as in "9 to 10 of 10", if some lack it.
+func (r *Report) partialRuns(m sim.Metric) string {
+	low, high := r.design.Runs, 0
+	for _, p := range r.Points {
+		if p.Expects(m) {
+			runs := p.RunsWith(m.Name)
+			low, high = min(low, runs), max(high, runs)
+		}
+	}
+	if low == r.design.Runs {
+		return ""
+	}
+	counts := text.Thousands(low)
+	if high > low {
+		counts += " to " + text.Thousands(high)
+	}
+	return counts + " of " + text.Thousands(r.design.Runs)
+}
+
+// curveName lists the values that vary, except x.
+func curveName(d *experiment.Design, values scenario.Combination, x string) string {
+	var parts []string
+	for _, axis := range d.Swept {
+		if axis.Name == x {
+			continue
+		}
+		parts = append(parts, d.Scenario.SettingText(axis.Name, values[axis.Name]))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// caption lists the settings that do not vary, except defaults.
+func (r *Report) caption() string { return r.captionWith(r.design.TypedFaults()) }
+
+func (r *Report) captionWith(faults []string) string {
+	given := r.design.Scenario
+	var parts []string
+	for _, s := range r.Points[0].Settings {
+		flag := strings.ReplaceAll(s.Name, "_", "-")
+		givenValue := s.Value.Kind != settings.BoolValue && flag != "values" && given.IsGiven(flag)
+		switch {
+		case slices.ContainsFunc(r.design.Swept, func(a scenario.Axis) bool { return a.Name == s.Name }):
+		case s.Name == "path": // it follows the topology
+			parts[len(parts)-1] += " " + filepath.Base(s.Value.Text)
+		case s.Name == "data":
+			parts = append(parts, "data "+filepath.Base(s.Value.Text))
+		case s.Name == "num_nodes", s.Name == "topology", s.Name == "protocol",
+			given.Params.Has(s.Name), s.Owner == "topology", givenValue:
+			parts = append(parts, given.SettingText(s.Name, s.Value))
+		}
+	}
+	if len(faults) > 0 {
+		parts = append(parts, faultsText(faults))
+	}
+	if given.IsSynchronous() {
+		parts = append(parts, "synchronous")
+	}
+	if r.Interrupted {
+		return strings.Join(append(parts, r.interruptedText()), ", ")
+	}
+	return strings.Join(append(parts, text.Amount(r.design.Runs, "run")), ", ")
+}
+
+// faultsText lists faults, or counts them if the list would leave no room in a subtitle.
+func faultsText(faults []string) string {
+	const maxLength = 100
+	if joined := strings.Join(faults, ", "); utf8.RuneCountInString(joined) <= maxLength {
+		return joined
+	}
+	return text.Amount(len(faults), "fault")
+}

@@ -50,7 +50,7 @@ func TestASinglePointShowsAHandfulOfMetrics(t *testing.T) {
 		r := reportOf(t, designOf(t, c.flags, c.fault))
 		assert.Equal(t, c.want, strings.Join(r.shownMetrics(), " "), c)
 		all := reportOf(t, designOf(t, c.flags+" --metrics all", c.fault))
-		assert.Equal(t, all.Result(), r.Result(), "JSON has everything")
+		assert.Equal(t, all.Result().Points, r.Result().Points, "JSON has everything")
 	}
 }
 

@@ -18,7 +18,7 @@ func (r *Report) head() *text.Table {
 	varies := make(map[string]bool)
 	for _, axis := range r.design.Swept {
 		varies[axis.Name] = true
-		t.Row("varies", r.nameOf(axis.Name)+" "+axisText(axis))
+		t.Row("varies", r.nameOf(axis.Name)+" "+axis.Listed())
 	}
 	var fixed []string
 	for _, s := range r.Points[0].Settings {

@@ -42,7 +42,9 @@ func New(d *experiment.Design, made []*experiment.Run) *Report {
 		r.Points = append(r.Points, summarize(&d.Points[i], runs))
 		r.Made += len(runs)
 	}
-	r.Interrupted = r.Made < len(made)
+	if r.Interrupted = r.Made < len(made); d.Baseline != nil {
+		r.compareWithBaseline()
+	}
 	return r
 }
 
@@ -65,6 +67,9 @@ func (r *Report) traceHash() string {
 
 // Notes returns what does not fit into CSV.
 func (r *Report) Notes() []string { return r.notes(r.notedMetrics()) }
+
+// TableNotes returns what the reader of a table for a paper should know.
+func (r *Report) TableNotes() []string { return r.notes(r.shownMetrics()) }
 
 // notes returns what a reader of some metrics should know.
 func (r *Report) notes(shown []string) (notes []string) {
@@ -103,13 +108,16 @@ func (r *Report) WriteText(p text.Page) error {
 	r.head().Write(p)
 	p.Printf("\n")
 	if len(r.design.Swept) > 0 {
-		r.pointTable().Write(p)
+		r.pointTable(r.Points, func(p Summary, metric string) string { return statText(p.Metrics[metric]) }).Write(p)
 	} else {
 		r.metricTable().Write(p)
 		if hops := r.Points[0].Hops; len(hops) > 0 && r.design.Scenario.ShowsAll {
 			p.Printf("\n")
 			p.Paragraph("mean deliveries: " + hopsText(hops))
 		}
+	}
+	if r.design.Baseline != nil {
+		r.writeDifferences(p)
 	}
 	if r.design.Scenario.IsOn("every-run") {
 		p.Printf("\n")
@@ -146,7 +154,8 @@ func (r *Report) metricTable() *text.Table {
 	return &t
 }
 
-func (r *Report) pointTable() *text.Table {
+// pointTable has a row for each of some points, and a column for each metric.
+func (r *Report) pointTable(points []Summary, cell func(p Summary, metric string) string) *text.Table {
 	heads := r.sweptHeads()
 	t := text.Table{Keys: len(heads)}
 	if r.Interrupted {
@@ -161,7 +170,7 @@ func (r *Report) pointTable() *text.Table {
 		heads = append(heads, head)
 	}
 	t.Row(heads...)
-	for _, p := range r.Points {
+	for _, p := range points {
 		if len(p.Runs) == 0 {
 			continue // the experiment was interrupted before this point
 		}
@@ -170,7 +179,7 @@ func (r *Report) pointTable() *text.Table {
 			row = append(row, text.Thousands(len(p.Runs)))
 		}
 		for _, m := range columns {
-			row = append(row, statText(p.Metrics[m.Name]))
+			row = append(row, cell(p, m.Name))
 		}
 		t.Row(row...)
 	}

@@ -61,6 +61,8 @@ type Summary struct {
 	Metrics map[string]*Stat // by name; only those that a run has
 	Ends    map[sim.End]int  // how many runs ended in which way
 	Hops    []float64        // Hops[h] is the mean number of deliveries at hop h, over runs with deliveries
+
+	baseline *Summary // nil unless --baseline compares the point with another
 }
 
 func summarize(p *scenario.Point, runs []experiment.Run) Summary {
@@ -105,19 +107,6 @@ func (s *Summary) RunsWith(metric string) int {
 		return st.Runs
 	}
 	return len(s.Runs)
-}
-
-// axisText lists the values of an axis. It shortens a long list in the middle.
-func axisText(a scenario.Axis) string {
-	const shown = 8
-	words := make([]string, len(a.Values))
-	for i, v := range a.Values {
-		words[i] = text.Printable(v.Shown())
-	}
-	if len(words) > shown {
-		words = append(append(words[:shown-2:shown-2], "..."), words[len(words)-1])
-	}
-	return strings.Join(words, ", ")
 }
 
 // endMeaning explains why a run ended.

@@ -75,6 +75,13 @@ func TestCurveInTime(t *testing.T) {
 	assert.Equal(t, []float64{0.1, 1}, []float64{got[0].Mean, got[curveSteps].Mean})
 	assert.InDelta(t, 0.55, got[curveSteps/2].Mean, 1e-12)
 
+	// One late delivery must not hide the others.
+	times, got = meanCurve([][]sim.Point{
+		{{Time: 0, Value: 0.25}, {Time: 0.01, Value: 0.5}, {Time: 0.02, Value: 0.75}, {Time: 100, Value: 1}},
+	}, false)
+	assert.Equal(t, []float64{0, 0.01, 0.02, 0.5}, times[:4])
+	assert.Equal(t, []float64{0.5, 0.75}, []float64{got[1].Mean, got[2].Mean})
+
 	some := []sim.Point{{Time: 0, Value: 0.5}, {Time: 2, Value: 1}}
 	_, want := meanCurve([][]sim.Point{some, some}, false)
 	_, got = meanCurve([][]sim.Point{some, nil, some}, false)

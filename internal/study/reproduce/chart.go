@@ -56,7 +56,7 @@ func (r Result) Chart() render.Chart {
 		Subtitle: runs + ", " + r.Source,
 		Caption:  "Dots show our means divided by their targets. Bars show " + bars + "; exact results have none.",
 		Series:   append([]render.Series{ours}, r.targetLines()...),
-		X:        render.Axis{Label: label}, Y: render.Axis{Names: names},
+		X:        render.Axis{Name: "ratio", Label: label}, Y: render.Axis{Name: "row", Names: names},
 	}
 }
 

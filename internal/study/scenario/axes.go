@@ -2,10 +2,12 @@ package scenario
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/model/settings"
 )
 
@@ -23,6 +25,26 @@ func NewAxis(name, text string, d settings.Domain) (Axis, error) {
 
 // Swept reports whether the axis has several values.
 func (a Axis) Swept() bool { return len(a.Values) > 1 }
+
+func (a Axis) texts() (texts []string) {
+	for _, v := range a.Values {
+		texts = append(texts, v.Text)
+	}
+	return texts
+}
+
+// Listed lists the values. It shortens a long list in the middle.
+func (a Axis) Listed() string {
+	const shown = 8
+	words := make([]string, len(a.Values))
+	for i, v := range a.Values {
+		words[i] = text.Printable(v.Shown())
+	}
+	if len(words) > shown {
+		words = append(append(words[:shown-2:shown-2], "..."), words[len(words)-1])
+	}
+	return strings.Join(words, ", ")
+}
 
 // Combination is one combination of values, by the names of the axes.
 type Combination map[string]settings.Value

@@ -23,13 +23,14 @@ type Description struct {
 	Matrix *netmodel.Matrix `json:"matrix,omitempty"`
 	Data   DataInfo         `json:"data,omitzero"`
 	Inputs string           `json:"inputs"` // a hash of the topology file, the matrix, --values and --data
+	Files  []Input          `json:"files,omitempty"`
 }
 
 // Describe returns what Restore needs.
 func (w *Sweep) Describe() Description {
 	s := w.Scenario
 	return Description{givenFlags: w.given, Graph: s.graph, Matrix: s.network.Matrix, Data: s.Data,
-		Inputs: w.hashInputs()}
+		Inputs: w.hashContents(), Files: w.Inputs}
 }
 
 // Restore fills the scenario from a description, and makes its sweep, whose runs cannot be made again.
@@ -43,11 +44,15 @@ func (s *Scenario) Restore(p Description) (*Sweep, error) {
 			return nil, err
 		}
 	}
-	return s.Sweep()
+	w, err := s.Sweep()
+	if err == nil {
+		w.Inputs = p.Files
+	}
+	return w, err
 }
 
-// hashInputs hashes what was read, and not the files: they may be pipes.
-func (w *Sweep) hashInputs() string {
+// hashContents hashes what was read, and not the files: they may be pipes.
+func (w *Sweep) hashContents() string {
 	s, hash := w.Points[0].Setup, sha256.New() // writing to it cannot fail
 	for _, table := range w.Scenario.network.madeTables {
 		_ = json.NewEncoder(hash).Encode([]any{table.Regions, table.Edges, table.Points})
@@ -75,9 +80,12 @@ type givenFlags struct {
 
 // displayFlags lists the flags that only choose how results are shown.
 func displayFlags() []string {
-	return []string{"metrics", "every-run", "plot", "chart", "metric", "title", "subtitle", "caption", "x-label",
-		"y-label", "log-x", "log-y"}
+	return append(tableFlags(), "plot", "plot-size", "chart", "metric", "title", "subtitle", "caption", "x-label",
+		"y-label", "legend", "bands", "log-x", "log-y")
 }
+
+// tableFlags lists those of displayFlags that change the printed results.
+func tableFlags() []string { return []string{"metrics", "every-run", "baseline"} }
 
 // GivenFlags returns the settings that were given, as sweep parts store them.
 func (s *Scenario) GivenFlags() (given givenFlags) {
@@ -104,6 +112,8 @@ func (s *Scenario) GivenFlags() (given givenFlags) {
 			for _, param := range *value {
 				add(f.Name, param.Name+"="+param.Value)
 			}
+		case pflag.SliceValue:
+			add(f.Name, value.GetSlice()...)
 		default:
 			add(f.Name, value.String())
 		}

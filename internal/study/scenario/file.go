@@ -37,9 +37,10 @@ type scenarioFile struct {
 	flags    *pflag.FlagSet
 	scenario *Scenario
 	skipped  []string // the keys that the command has no use for
+	inputs   []Input  // if the file has results
 }
 
-// ReadFile fills the scenario from a file. Flags that were given take precedence.
+// ReadFile fills the scenario from a TOML file, or from the JSON of earlier results. Flags that were given take precedence.
 func (s *Scenario) ReadFile(path string, content []byte) error {
 	content, _ = io.ReadAll(textfile.NewReader(bytes.NewReader(content))) // reading memory cannot fail
 	if len(bytes.TrimSpace(content)) == 0 {
@@ -47,21 +48,15 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 			WithHint("see gossip help scenarios for the format, or omit --scenario")
 	}
 	file := scenarioFile{path: path, text: string(content), flags: s.FlagSet, scenario: s}
-	if err := file.refuseConsul(); err != nil {
+	decode := file.decodeTOML
+	if isJSON(content) {
+		decode = file.decodeResults
+	}
+	values, keys, err := decode()
+	if err != nil {
 		return err
 	}
-	if err := textfile.CheckTOML(file.text); err != nil {
-		return problem.Usagef("%s, %v", path, err).WithHint("see gossip help scenarios for the format")
-	}
-	values := make(map[string]any)
-	meta, err := toml.Decode(file.text, &values)
-	if bad, ok := errors.AsType[toml.ParseError](err); ok {
-		return file.syntaxError(bad)
-	}
-	if err != nil {
-		return problem.Usagef("%s: %v", path, err)
-	}
-	for _, key := range meta.Keys() { // in the order of the file, each once
+	for _, key := range keys {
 		name := key[0] // a dotted key, such as params.k, has several parts
 		switch {
 		case name == topologyKey:
@@ -87,6 +82,27 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 			fmt.Sprintf("%s: gossip %v does not use %s", path, s.Command, text.And(file.skipped)))
 	}
 	return nil
+}
+
+// decodeTOML returns the values of the file, and its keys in their order.
+func (s *scenarioFile) decodeTOML() (values map[string]any, keys [][]string, _ error) {
+	if err := s.refuseConsul(); err != nil {
+		return nil, nil, err
+	}
+	if err := textfile.CheckTOML(s.text); err != nil {
+		return nil, nil, problem.Usagef("%s, %v", s.path, err).WithHint("see gossip help scenarios for the format")
+	}
+	meta, err := toml.Decode(s.text, &values)
+	if bad, ok := errors.AsType[toml.ParseError](err); ok {
+		return nil, nil, s.syntaxError(bad)
+	}
+	if err != nil {
+		return nil, nil, problem.Usagef("%s: %v", s.path, err)
+	}
+	for _, key := range meta.Keys() {
+		keys = append(keys, key)
+	}
+	return values, keys, nil
 }
 
 // consulPattern finds the keys of a Consul agent, in HCL or JSON. None of them is a key of scenarios.
@@ -138,7 +154,7 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 		}
 		return s.keyError(key, hint, "unknown scenario key %q", key)
 	}
-	if s.scenario.Command == settings.Advise && key == "messages" && value == int64(0) {
+	if s.scenario.Command == settings.Advise && key == "messages" && fmt.Sprint(value) == "0" {
 		return nil // its simulations have none either
 	}
 	setting := s.scenario.Flag(key)
@@ -157,7 +173,7 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 			return err
 		}
 		return s.setTexts(key, texts)
-	case "write":
+	case "write", "legend":
 		return s.setTexts(key, value)
 	}
 	arg, ok := scenarioValue(value)
@@ -176,7 +192,7 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 	return s.set(key, key, arg)
 }
 
-// setTexts sets the faults or the writes: a text as the flag takes it, or a list of them.
+// setTexts sets the faults, the writes or the legend: a text as the flag takes it, or a list of them.
 func (s *scenarioFile) setTexts(key string, value any) error {
 	texts, isList := value.([]any)
 	if !isList {
@@ -185,8 +201,11 @@ func (s *scenarioFile) setTexts(key string, value any) error {
 	for _, each := range texts {
 		text, ok := each.(string)
 		if !ok {
-			return s.keyError(key, `write fault = ["crash 30% at 2s"] above the first table`,
-				"a %s must be a string", key)
+			hint := `write fault = ["crash 30% at 2s"] above the first table`
+			if key != "fault" {
+				hint = "put it in quotation marks"
+			}
+			return s.keyError(key, hint, "a %s must be a string", key)
 		}
 		if err := s.set(key, key, text); err != nil {
 			return err

@@ -62,6 +62,9 @@ func (s *scenarioFile) setTopology(value any) error {
 // findInput returns where the input file is that a key names: relative to the scenario file, or else to the
 // working directory.
 func (s *scenarioFile) findInput(key, path string) (string, error) {
+	if i := slices.IndexFunc(s.inputs, func(in Input) bool { return in.Key == key && in.Path == path }); i >= 0 {
+		return s.findRepeatedInput(s.inputs[i])
+	}
 	dir := s.directory()
 	if dir == "" || path == "" || filepath.IsAbs(path) {
 		return path, nil

@@ -6,40 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/base/text"
 	"gossip/internal/base/version"
 	"gossip/internal/core/param"
-	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 )
-
-// Label names a setting in figures.
-func (s *Scenario) Label(name string) string {
-	if axis, ok := s.FaultAxisNamed(name); ok {
-		return axis.words
-	}
-	if f := s.Flag(strings.ReplaceAll(name, "_", "-")); f != nil && f.Label != "" {
-		return f.Label
-	}
-	return text.Words(s.AsTyped(name))
-}
-
-// SettingText names a setting and its value in figures.
-func (s *Scenario) SettingText(name string, v settings.Value) string {
-	switch name {
-	case "num_nodes":
-		return text.Count(v.Int(), "node")
-	case "topology", "protocol", "membership":
-		return v.Shown()
-	}
-	if v.Kind == settings.Share { // the axes are in percent, too
-		v.Text = new(flags.Fraction(v.Number)).String()
-	}
-	if v.Kind == settings.Size && !strings.HasSuffix(v.Text, "B") {
-		v.Text = text.DecimalSize(int64(v.Number))
-	}
-	return s.Label(name) + " " + v.Shown()
-}
 
 // Setting is a setting and its value.
 type Setting struct {

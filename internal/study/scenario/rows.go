@@ -135,6 +135,11 @@ func (s *Scenario) outputRows() []settings.Row {
 			"topology dial, reachable or unreachable; the overlay and the shared state are measured as a whole",
 			Form: settings.Single, Domain: settings.Text("a choice of nodes"), Example: "2..4", For: settings.Sweeps,
 			Needs: []*settings.Need{settings.Spreading}},
+		{Name: "baseline", Help: "also print each point's difference from the point with these `values`, like " +
+			"protocol=gossipsub, and its other values; runs with the same seed are compared, and n.s. marks a " +
+			"difference that is not significant",
+			Var: flags.New(&s.baseline, "", "values", s.addBaseline, strings.Clone), Example: "protocol=flood",
+			For: settings.Sweeps},
 		switchRow("every-run", "also print the results of each individual run", settings.Sweeps),
 		switchRow("trace-hash", "print a hash of all simulated events, to check that two simulations are identical",
 			settings.Sweeps),

@@ -29,6 +29,7 @@ type Scenario struct {
 	InputNotes   []string          // how names and input files were understood, and what was left out
 	writtenPaths map[string]string // see asWritten
 	hasFile      bool
+	baseline     string // the values of --baseline
 
 	FaultAxes []faultAxis // the lists and ranges in the faults
 	Data      DataInfo    // zero unless a protocol learns

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/version"
 	"gossip/internal/model/settings"
 	"gossip/topology"
 )
@@ -15,8 +16,13 @@ import (
 type Sweep struct {
 	Scenario *Scenario
 	given    givenFlags
+	axes     []Axis
 	Points   []Point
 	Swept    []Axis // those with several values
+
+	Baseline Combination // the values of --baseline; nil without it
+	Version  string      // of the program that makes the runs
+	Inputs   []Input     // see HashInputs
 
 	File  topology.FileInfo // how the graph differs from the topology file
 	Notes []string          // what the result will lack
@@ -75,11 +81,14 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &Sweep{Scenario: s, given: given, TopologyNote: topologyNote}
+	w := &Sweep{Scenario: s, given: given, axes: axes, TopologyNote: topologyNote, Version: version.Source()}
 	for _, axis := range axes {
 		if axis.Swept() {
 			w.Swept = append(w.Swept, axis)
 		}
+	}
+	if w.Baseline, err = w.findBaseline(); err != nil {
+		return nil, err
 	}
 	inputs, err := s.readInputs()
 	if err != nil {

@@ -1,0 +1,82 @@
+package render
+
+import (
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/base/lazyre"
+	"gossip/internal/files/textfile"
+)
+
+// WriteCSV writes a row for each point of each curve, also of those in panels. The curves are numbered
+// from 1, because pgfplots can filter only by numbers. A value that is not finite is empty.
+func (c Chart) WriteCSV(out io.Writer) error {
+	w := textfile.NewCSVWriter(out)
+	w.Write(c.columns())
+	for i, s := range c.drawnSeries() {
+		curve := mapped(append([]string{strconv.Itoa(i + 1), s.Name}, s.Keys...), plainCell)
+		for k, x := range s.X {
+			if !finite(x) {
+				continue // it only makes a gap
+			}
+			row := append(slices.Clip(curve), cell(s.X, k), cell(s.Y, k), cell(s.Low, k), cell(s.High, k))
+			if c.Y.Names != nil {
+				row = append(row, plainCell(c.Y.nameAt(s.Y[k])))
+			}
+			w.Write(row)
+		}
+	}
+	return w.Flush()
+}
+
+// columns returns the header. A key with the name of another column gets a prefix, as in the CSV of single runs.
+func (c Chart) columns() []string {
+	own := []string{"curve", "label", c.X.Name, c.Y.Name, "low", "high"}
+	if c.Y.Names != nil {
+		own = append(own, "name")
+	}
+	return slices.Insert(slices.Clone(own), 2, mapped(c.Keys, func(key string) string {
+		if slices.Contains(own, key) {
+			return "param_" + key
+		}
+		return key
+	})...)
+}
+
+func (c Chart) drawnSeries() (all []Series) {
+	if c.Panels == nil {
+		return c.Series
+	}
+	for _, p := range c.Panels {
+		for _, subplot := range p.Plots {
+			all = append(all, subplot.Series...)
+		}
+	}
+	return all
+}
+
+// nameAt returns the name that stands at a value, or "".
+func (a Axis) nameAt(v float64) string {
+	if i := int(v); float64(i) == v && i >= 1 && i <= len(a.Names) {
+		return a.Names[i-1]
+	}
+	return ""
+}
+
+func cell(values []float64, k int) string {
+	if values == nil || !finite(values[k]) {
+		return ""
+	}
+	const digits = 12 // more would show rounding errors
+	return strconv.FormatFloat(values[k], 'g', digits, 64)
+}
+
+var groupedNumber = lazyre.New(`\b\d{1,3}(,\d{3})+\b`)
+
+// plainCell changes a text for pgfplots, which has no quoted cells, and for which % begins a comment.
+func plainCell(text string) string {
+	text = groupedNumber().ReplaceAllStringFunc(text, strings.NewReplacer(",", "").Replace)
+	return strings.NewReplacer(",", ";", "%", " percent", "\n", " ").Replace(text)
+}

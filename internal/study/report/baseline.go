@@ -1,0 +1,142 @@
+package report
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/text"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+)
+
+// Difference sums up by how much a metric exceeds that of the baseline. It compares the runs with the same seed in
+// which both have the metric, so its interval is that of the paired t-test.
+type Difference struct {
+	Stat
+	IsSignificant *bool `json:"significant"` // the interval excludes 0; nil if there is no interval
+}
+
+// compareWithBaseline gives each point its baseline: the point with the values of --baseline, and otherwise its own.
+func (r *Report) compareWithBaseline() {
+	keyOf := func(p Summary) (key string, isBaseline bool) {
+		isBaseline = true
+		for _, axis := range r.design.Swept {
+			if v, isFixed := r.design.Baseline[axis.Name]; isFixed {
+				isBaseline = isBaseline && p.Values[axis.Name].Text == v.Text
+			} else {
+				key += p.Values[axis.Name].Text + "\x00"
+			}
+		}
+		return key, isBaseline
+	}
+	baselines := make(map[string]*Summary)
+	for i, p := range r.Points {
+		if key, isBaseline := keyOf(p); isBaseline {
+			baselines[key] = &r.Points[i]
+		}
+	}
+	for i, p := range r.Points {
+		if key, isBaseline := keyOf(p); !isBaseline {
+			r.Points[i].baseline = baselines[key]
+		}
+	}
+}
+
+// difference returns nil for a baseline, and if no pair of runs has the metric.
+func (s *Summary) difference(metric string) *Difference {
+	var values []float64
+	for _, run := range s.Runs {
+		if value, ok := s.runDifference(run, metric); ok {
+			values = append(values, value)
+		}
+	}
+	if values == nil {
+		return nil
+	}
+	d := &Difference{Stat: StatOf(values)}
+	if len(values) < len(s.Runs) {
+		d.Runs = len(values)
+	}
+	if d.CI95 != nil && NearlyEqual(d.Min, d.Max) { // they differ only by rounding
+		d.SD, d.CI95 = new(0.0), new(0.0)
+	}
+	if d.CI95 != nil {
+		d.IsSignificant = new(math.Abs(d.Mean) > *d.CI95)
+	}
+	return d
+}
+
+// runDifference compares a run with the run of the baseline that has the same seed.
+func (s *Summary) runDifference(run experiment.Run, metric string) (difference float64, ok bool) {
+	if s.baseline == nil {
+		return 0, false
+	}
+	i, found := slices.BinarySearchFunc(s.baseline.Runs, run.Number,
+		func(other experiment.Run, number int) int { return other.Number - number })
+	if !found {
+		return 0, false
+	}
+	value, has := run.Value(metric)
+	base, baseHas := s.baseline.Runs[i].Value(metric)
+	if NearlyEqual(value, base) {
+		value = base
+	}
+	return value - base, has && baseHas
+}
+
+const notSignificant = "n.s."
+
+// differenceText writes a difference with its sign and its interval: +0.12±0.31 n.s.
+func differenceText(d *Difference) string {
+	if d == nil {
+		return "-"
+	}
+	words := statText(&d.Stat)
+	if d.Mean > 0 {
+		words = "+" + words
+	}
+	if isZero := d.Min == 0 && d.Max == 0; d.IsSignificant != nil && !*d.IsSignificant && !isZero {
+		words += " " + notSignificant
+	}
+	return words
+}
+
+// baselineText lists the values of --baseline in the words of a function.
+func (r *Report) baselineText(wordsOf func(name string) string) string {
+	var parts []string
+	for _, axis := range r.design.Swept {
+		if _, isFixed := r.design.Baseline[axis.Name]; isFixed {
+			parts = append(parts, wordsOf(axis.Name))
+		}
+	}
+	return text.Printable(strings.Join(parts, ", "))
+}
+
+// explainDifferences says what a reader needs to know about the differences in some metrics, or returns "".
+func (r *Report) explainDifferences(metrics []sim.Metric) string {
+	if r.design.Runs == 1 {
+		return "One run does not show whether a difference is significant."
+	}
+	for _, p := range r.Points {
+		for _, m := range metrics {
+			if strings.HasSuffix(differenceText(p.difference(m.Name)), notSignificant) {
+				return notSignificant + ": not significant; the 95% confidence interval includes 0."
+			}
+		}
+	}
+	return ""
+}
+
+// writeDifferences writes a table like that of the points.
+func (r *Report) writeDifferences(page text.Page) {
+	name := r.baselineText(func(name string) string { return r.nameOf(name) + " " + r.design.Baseline[name].Shown() })
+	heading := text.Wrap("Difference from "+name+", between runs with the same seed:", text.Width)
+	page.Printf("\n%s\n\n", strings.Join(heading, "\n"))
+	compared := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool { return p.baseline == nil })
+	cell := func(p Summary, metric string) string { return differenceText(p.difference(metric)) }
+	r.pointTable(compared, cell).Write(page)
+	if explanation := r.explainDifferences(r.columns()); explanation != "" {
+		page.Printf("\n%s\n", explanation)
+	}
+}

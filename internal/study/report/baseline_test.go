@@ -1,0 +1,113 @@
+package report
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/study/experiment"
+)
+
+// reportWith returns the report of a design whose runs have these values of t_last. A negative one is missing.
+func reportWith(t *testing.T, flags string, values ...float64) *Report {
+	t.Helper()
+	d, err := experiment.ParseDesign(strings.Fields(flags + " --seed 1 --metrics t_last")...)
+	require.NoError(t, err)
+	var runs []*experiment.Run
+	for i, value := range values {
+		runs = append(runs, &experiment.Run{Number: i % d.Runs})
+		if value >= 0 {
+			runs[i].Set("t_last", value)
+		}
+	}
+	return New(d, runs)
+}
+
+func TestDifferencesArePaired(t *testing.T) {
+	r := reportWith(t, "--protocol dedup,flood,rumor,hybrid --runs 4 --baseline protocol=flood",
+		1.1, 2.3, 3.2, 4.2,
+		1, 2, 3, 4,
+		1.2, 1.9, 3, 4.1,
+		0.5, -1, 2, -1)
+
+	// The intervals of the first two points overlap widely. The differences are 0.1, 0.3, 0.2 and 0.2.
+	d := r.Points[0].difference("t_last")
+	assert.InDelta(t, 0.2, d.Mean, 1e-12)
+	assert.InDelta(t, 3.18245*0.0816497/2, *d.CI95, 1e-5)
+	assert.Equal(t, "+0.20±0.13", differenceText(d))
+	assert.Nil(t, r.Points[1].difference("t_last"), "the baseline")
+	assert.Equal(t, "+0.05±0.21 n.s.", differenceText(r.Points[2].difference("t_last")))
+	assert.Equal(t, "-0.8±3.2 (in 2 runs) n.s.", differenceText(r.Points[3].difference("t_last")))
+}
+
+func TestEachPointHasItsOwnBaseline(t *testing.T) {
+	for baseline, want := range map[string][]string{
+		"protocol=flood":              {"-", "-", "+2", "+6"},
+		"n=2e1":                       {"-1", "-", "-5", "-"},
+		"protocol=flood,num-nodes=10": {"-", "+1", "+2", "+7"},
+	} {
+		r := reportWith(t, "--protocol flood,dedup -n 10,20 --runs 1 --baseline "+baseline, 1, 2, 3, 8)
+		var got []string
+		for _, p := range r.Points {
+			got = append(got, differenceText(p.difference("t_last")))
+		}
+		assert.Equal(t, want, got, baseline)
+	}
+}
+
+func TestRoundingIsNoDifference(t *testing.T) {
+	tenth := 0.1
+	r := reportWith(t, "-n 10,20,30 --runs 2 --baseline n=10", 0.3, 0.6, 3*tenth, 6*tenth, 0.4, 0.7)
+	same := r.Points[1].difference("t_last")
+	assert.Equal(t, "0", differenceText(same))
+	assert.False(t, *same.IsSignificant)
+	assert.Equal(t, "+0.1", differenceText(r.Points[2].difference("t_last")))
+}
+
+func TestTablesForPapers(t *testing.T) {
+	r := reportWith(t, "--size 128KB,1MB,2KB --upload 50Mbit --runs 2 --baseline size=128000",
+		1000, 1002, 999, 1003, 900, 902)
+	r.design.Version = "1"
+	var latex, markdown strings.Builder
+	require.NoError(t, r.WriteLaTeX(&latex))
+	assert.Contains(t, latex.String(), `\toprule
+Message size & \begin{tabular}[b]{@{}r@{}}Time to last\\delivery (s)\end{tabular} \\
+\midrule
+128 KB & $1{,}001 \pm 12.7$ \\
+1 MB & $1{,}001 \pm 25.4$ \\
+2 KB & $901 \pm 12.7$ \\
+\midrule
+\multicolumn{2}{@{}l}{\emph{Difference from 128 KB}} \\
+1 MB & $0 \pm 12.7$ n.s. \\
+2 KB & $-100$ \\
+\bottomrule
+`)
+	require.NoError(t, r.WriteMarkdown(&markdown))
+	assert.Equal(t, `| Message size | Time to last delivery (s) |
+|:--|--:|
+| 128 KB | 1,001 ± 12.7 |
+| 1 MB | 1,001 ± 25.4 |
+| 2 KB | 901 ± 12.7 |
+
+Difference from 128 KB:
+
+| Message size | Time to last delivery (s) |
+|:--|--:|
+| 1 MB | 0 ± 12.7 n.s. |
+| 2 KB | -100 |
+
+Settings: 1,000 nodes, random, degree 3, flood, upload 50 Mbit/s, 2 runs, seed 1; gossip 1.
+Values are means ± half the width of their 95% confidence intervals (Student's t).
+Differences are between runs with the same seed.
+n.s.: not significant; the 95% confidence interval includes 0.
+`, markdown.String())
+}
+
+func TestTextStaysText(t *testing.T) {
+	assert.Equal(t, `{[}a] \textbackslash{}input\{x\} 5\% \& \$\#\_ a-{}-b`, latexText(`[a] \input{x} 5% & $#_ a--b`))
+	assert.Equal(t, "\\[a\\](b) \\<i\\> \\| \\*\\_\\`\\\\", markdownText("[a](b) <i> | *_`\\"))
+	assert.Equal(t, `$7.12\times10^{-9} \pm 2.3\times10^{18}$ (in 2 runs)`, latexNumber("7.12e-09±2.3e+18 (in 2 runs)"))
+	assert.Equal(t, "--", latexNumber("-"))
+}

@@ -1,0 +1,161 @@
+package report
+
+import (
+	"cmp"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/files/textfile"
+	"gossip/internal/sim"
+	"gossip/internal/study/scenario"
+)
+
+// WriteCSV writes a line for each point, or for each run.
+func (r *Report) WriteCSV(out io.Writer) error {
+	w := textfile.NewCSVWriter(out)
+	if r.design.Scenario.IsOn("every-run") {
+		r.writeRuns(w)
+	} else {
+		r.writePoints(w)
+	}
+	return w.Flush()
+}
+
+// faultsColumn is the name of the column with the faults. It exists only if there are faults.
+const faultsColumn = "faults"
+
+// settingNames lists the names of all settings of all points.
+func (r *Report) settingNames() []string {
+	var names []string
+	for _, p := range r.design.Points {
+		for _, s := range p.Settings {
+			if !slices.Contains(names, s.Name) {
+				names = append(names, s.Name)
+			}
+		}
+	}
+	if len(r.design.Faults()) > 0 {
+		names = append(names, faultsColumn)
+	}
+	return names
+}
+
+func (r *Report) settingTexts(p Summary, names []string) []string {
+	cells := make([]string, len(names))
+	for _, s := range p.Settings {
+		cells[slices.Index(names, s.Name)] = s.Value.Text
+	}
+	if i := slices.Index(names, faultsColumn); i >= 0 {
+		cells[i] = strings.Join(p.Faults(), "; ")
+	}
+	return cells
+}
+
+func (r *Report) writePoints(w *textfile.CSVWriter) {
+	settings, metrics, compared := r.settingNames(), r.metrics(), r.comparedMetrics()
+	head := append(slices.Clone(settings), "runs", "runs_planned")
+	for _, m := range metrics {
+		for _, figure := range []string{"_mean", "_sd", "_ci95", "_min", "_max", "_runs"} {
+			head = append(head, m.Name+figure)
+		}
+	}
+	for _, end := range sim.Ends() {
+		head = append(head, "end_"+string(end))
+	}
+	for _, m := range compared {
+		head = append(head, m.Name+"_diff_mean", m.Name+"_diff_ci95", m.Name+"_diff_significant", m.Name+"_diff_runs")
+	}
+	w.Write(head)
+	for _, p := range r.Points {
+		row := append(r.settingTexts(p, settings), strconv.Itoa(len(p.Runs)), strconv.Itoa(r.design.Runs))
+		for _, m := range metrics {
+			row = append(row, statCells(p.Metrics[m.Name], p.RunsWith(m.Name))...)
+		}
+		for _, end := range sim.Ends() {
+			row = append(row, strconv.Itoa(p.Ends[end]))
+		}
+		for _, m := range compared {
+			row = append(row, differenceCells(p.difference(m.Name), len(p.Runs))...)
+		}
+		w.Write(row)
+	}
+}
+
+// writeRuns writes a line for each run. A setting with the name of a metric gets a prefix: messages is both.
+func (r *Report) writeRuns(w *textfile.CSVWriter) {
+	settings, metrics, compared := r.settingNames(), r.metrics(), r.comparedMetrics()
+	var head []string
+	for _, name := range settings {
+		if slices.Contains(scenario.MetricNames(sim.Metrics()), name) {
+			name = "param_" + name
+		}
+		head = append(head, name)
+	}
+	head = append(head, "run", "runs_planned", "seed", "end", "living")
+	for _, m := range metrics {
+		head = append(head, m.Name)
+	}
+	for _, m := range compared {
+		head = append(head, m.Name+"_diff")
+	}
+	w.Write(head)
+	for _, p := range r.Points {
+		cells := r.settingTexts(p, settings)
+		for _, run := range p.Runs {
+			row := append(slices.Clone(cells), strconv.Itoa(run.Number+1), strconv.Itoa(r.design.Runs),
+				strconv.FormatUint(run.Seed, 10), string(run.End), strconv.Itoa(run.Living))
+			for _, m := range metrics {
+				row = append(row, optionalCell(run.Value(m.Name)))
+			}
+			for _, m := range compared {
+				row = append(row, optionalCell(p.runDifference(run, m.Name)))
+			}
+			w.Write(row)
+		}
+	}
+}
+
+// statCells returns the CSV cells of a metric. They are empty if no run has it.
+func statCells(s *Stat, runs int) []string {
+	if s == nil {
+		return make([]string, 6)
+	}
+	cells := []string{formatNumber(s.Mean), "", "",
+		formatNumber(s.Min), formatNumber(s.Max), strconv.Itoa(runs)}
+	if s.SD != nil {
+		cells[1], cells[2] = formatNumber(*s.SD), formatNumber(*s.CI95)
+	}
+	return cells
+}
+
+// comparedMetrics returns the metrics that have columns for their differences.
+func (r *Report) comparedMetrics() []sim.Metric {
+	if r.design.Baseline == nil {
+		return nil
+	}
+	return r.metrics()
+}
+
+// differenceCells returns the CSV cells of a difference at a point with some runs.
+func differenceCells(d *Difference, runs int) []string {
+	if d == nil {
+		return make([]string, 4)
+	}
+	cells := []string{formatNumber(d.Mean), "", "", strconv.Itoa(cmp.Or(d.Runs, runs))}
+	if d.CI95 != nil {
+		cells[1], cells[2] = formatNumber(*d.CI95), strconv.FormatBool(*d.IsSignificant)
+	}
+	return cells
+}
+
+func optionalCell(x float64, exists bool) string {
+	if !exists {
+		return ""
+	}
+	return formatNumber(x)
+}
+
+// formatNumber writes a number in the shortest form that is exact.
+func formatNumber(x float64) string { return strconv.FormatFloat(x, 'g', -1, 64) }

@@ -1,0 +1,92 @@
+package scenario
+
+import (
+	"slices"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
+)
+
+// addBaseline takes a value of --baseline, and returns all values so far as one list. An empty value removes them.
+func (s *Scenario) addBaseline(list string) (string, error) {
+	if list == "" {
+		return "", nil
+	}
+	return strings.TrimPrefix(s.baseline+","+list, ","), nil
+}
+
+// findBaseline reads --baseline: NAME=VALUE for some of the settings that vary.
+func (w *Sweep) findBaseline() (baseline Combination, _ error) {
+	list := w.Scenario.baseline
+	if list == "" {
+		return nil, nil
+	}
+	if len(w.Swept) == 0 {
+		return nil, problem.Usagef("--baseline %s needs a sweep, but no setting has several values", list).
+			WithHint("give a list, as in --protocol flood,rumor --baseline protocol=flood")
+	}
+	baseline = make(Combination)
+	for _, item := range w.splitBaseline(list) {
+		name, typed, _ := strings.Cut(item, "=")
+		axis, isSwept := w.sweptAxis(name)
+		if !isSwept {
+			return nil, problem.Usagef("--baseline %s: %q is not a setting that varies", list, name).
+				WithHint("write NAME=VALUE, such as " + w.baselineExamples())
+		}
+		i := slices.IndexFunc(axis.Values, func(v settings.Value) bool { return isSpelled(v, strings.TrimSpace(typed)) })
+		if i < 0 {
+			return nil, problem.Usagef("--baseline %s: no point has %s", list, item).
+				WithHint("the values of " + name + " are " + axis.Listed())
+		}
+		if _, isTwice := baseline[axis.Name]; isTwice {
+			return nil, problem.Usagef("--baseline %s: %s is given twice", list, name).WithHint("choose one value")
+		}
+		baseline[axis.Name] = axis.Values[i]
+	}
+	return baseline, nil
+}
+
+// splitBaseline splits a list only before the name of a setting, because values can have commas too.
+func (w *Sweep) splitBaseline(list string) (items []string) {
+	for part := range strings.SplitSeq(list, ",") {
+		name, _, _ := strings.Cut(part, "=")
+		if _, isSwept := w.sweptAxis(name); isSwept || items == nil {
+			items = append(items, part)
+		} else {
+			items[len(items)-1] += "," + part
+		}
+	}
+	return items
+}
+
+// sweptAxis finds a setting that varies by its name in results, or as the user has typed it.
+func (w *Sweep) sweptAxis(name string) (Axis, bool) {
+	name = strings.TrimSpace(name)
+	for _, axis := range w.Swept {
+		f := w.Scenario.flagOf(axis.Name)
+		if text.SameName(name, axis.Name) || text.SameName(name, w.Scenario.AsTyped(axis.Name)) ||
+			f != nil && f.Short != "" && f.Short == name {
+			return axis, true
+		}
+	}
+	return Axis{}, false
+}
+
+// isSpelled reports whether a text is a spelling of a value, as 0.1 is of 10%.
+func isSpelled(v settings.Value, typed string) bool {
+	if v.Numeric() {
+		number, ok := v.Kind.Parse(typed)
+		return ok && number == v.Number
+	}
+	return typed == v.Text || typed == v.Shown()
+}
+
+func (w *Sweep) baselineExamples() string {
+	var examples []string
+	for _, axis := range w.Swept {
+		examples = append(examples, text.ShellWord(w.Scenario.AsTyped(axis.Name)+"="+axis.Values[0].Shown()))
+	}
+	return text.Or(examples)
+}

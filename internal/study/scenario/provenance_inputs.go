@@ -1,0 +1,83 @@
+package scenario
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"gossip/internal/base/text"
+)
+
+// An Input identifies a file that a sweep has read.
+type Input struct {
+	Key    string `json:"key"`              // of the scenario
+	Path   string `json:"path"`             // as the scenario has it
+	SHA256 string `json:"sha256,omitempty"` // of its bytes; "" for a pipe, which can be read only once
+}
+
+// HashInputs sets Inputs.
+func (w *Sweep) HashInputs() {
+	s := w.Scenario
+	files := s.InputFiles()
+	if len(s.Topology) == 2 && takesPath(s.Topology[0]) {
+		files = slices.Insert(files, 0, InputFile{topologyKey, s.Topology[1]})
+	}
+	for _, file := range files {
+		w.Inputs = append(w.Inputs, Input{Key: file.Flag, Path: s.asWritten(file.Path), SHA256: hashFile(file.Path)})
+	}
+}
+
+// hashFile returns "" unless the path is that of a regular file that can be read.
+func hashFile(path string) string {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+		return ""
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return ""
+	}
+	defer file.Close()
+	hash := sha256.New()
+	if _, err := io.Copy(hash, file); err != nil {
+		return ""
+	}
+	return fmt.Sprintf("%x", hash.Sum(nil))
+}
+
+// findRepeatedInput returns where the file is from which results were made.
+func (s *scenarioFile) findRepeatedInput(in Input) (string, error) {
+	flag := "add --" + in.Key + " FILE"
+	if in.Key == topologyKey {
+		flag = "add the arguments file FILE"
+	}
+	if in.SHA256 == "" {
+		return "", s.keyError(in.Key, flag, "%s: the results have no hash of %q, which was a pipe", in.Key, in.Path)
+	}
+	places := s.placesOf(in.Path)
+	if i := slices.IndexFunc(places, func(path string) bool { return hashFile(path) == in.SHA256 }); i >= 0 {
+		s.scenario.writtenPaths[places[i]] = in.Path
+		return places[i], nil
+	}
+	if i := slices.IndexFunc(places, func(path string) bool { return hashFile(path) != "" }); i >= 0 {
+		return "", s.keyError(in.Key, "restore the file; to use another one, or this one as it is, "+flag,
+			"%s: %q is not the file from which the results were made; its SHA-256 was %s", in.Key, places[i], in.SHA256)
+	}
+	return "", s.keyError(in.Key, "copy it beside "+text.ShellWord(s.path)+", or "+flag,
+		"%s: there is no file %q", in.Key, in.Path)
+}
+
+// placesOf returns where an input of results may be. Its path can be relative to a scenario file in a subdirectory of
+// the working directory, or it can be from another machine.
+func (s *scenarioFile) placesOf(path string) []string {
+	places := []string{s.directory() + path, path, s.directory() + filepath.Base(path)}
+	entries, _ := os.ReadDir(".") // without them, there are fewer places
+	for _, entry := range entries {
+		if entry.IsDir() {
+			places = append(places, filepath.Join(entry.Name(), path))
+		}
+	}
+	return places
+}
