@@ -16,6 +16,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/advise/tuning"
 	"gossip/internal/study/experiment"
@@ -57,6 +58,7 @@ func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 	registerCompletions(cmd, map[string]completer{
 		"membership": completeWords(tuning.Membership()), "preset": completeWords(presets...),
 		"param": completeAdviceParams, "latency-per": completeWords("message", "link"),
+		"latency": completeWords(string(settings.FromWorld)),
 	})
 }
 

@@ -106,8 +106,8 @@ of 0 also clears it. --for does not apply to them. A slow fault multiplies the l
 		RunE: func(cmd *cobra.Command, args []string) error {
 			text, links := strings.Join(args, " "), given.Names()
 			if latency, _ := settings.ParseLatency(given.Text("latency")); latency.Source != "" {
-				return problem.Usagef("--latency %s needs the graph file, which a running network does not keep",
-					latency.Source).WithHint("give the flag to gossip start-network")
+				return problem.Usagef("--latency %s can be set only when a network starts", latency.Source).
+					WithHint("give the flag to gossip start-network")
 			}
 			if err := checkFaultArgs(args, links, cmd.Flags().Changed("for")); err != nil {
 				return err

@@ -16,6 +16,7 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/netmodel"
 	"gossip/internal/model/settings"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
@@ -33,7 +34,8 @@ func (a *scenarioArgs) addTo(cmd *cobra.Command, command settings.Command) {
 	a.addFileFlag(cmd)
 	registerProtocolCompletions(cmd)
 	registerCompletions(cmd, map[string]completer{"values": completeFiles(),
-		"data": completeFiles(), "preset": completePresets})
+		"data": completeFiles(), "preset": completePresets,
+		"latency": completeWords(string(settings.FromWorld), string(settings.FromGeo), string(settings.FromEdges))})
 }
 
 func (a *scenarioArgs) addFileFlag(cmd *cobra.Command) {
@@ -94,7 +96,7 @@ func (a *networkArgs) read(ctx context.Context, args []string, hosts int) (err e
 	if err := cluster.CheckSize(a.setup.Topology, hosts); err != nil {
 		return err
 	}
-	a.graph, err = a.setup.Draw(a.chooseSeed(a.setup.Topology.Kind))
+	a.graph, err = a.setup.Draw(a.chooseSeed(a.setup.Topology.Kind, netmodel.IsWorld(a.setup.Links.Table)))
 	return err
 }
 

@@ -18,7 +18,7 @@ const randomSeedLimit = 1_000_000
 // topologyArgs are the arguments TOPOLOGY [PARAM] of a command, and its settings.
 type topologyArgs struct {
 	*scenario.Scenario
-	seedIsRandom bool // the seed was not given, and the graph depends on it
+	seedIsRandom bool // the seed was not given, and the network depends on it
 }
 
 // addTo declares the arguments and flags on a command.
@@ -33,13 +33,13 @@ func (t *topologyArgs) addTo(cmd *cobra.Command, command settings.Command) {
 func (t *topologyArgs) spec(args []string) (topology.Spec, error) {
 	t.Topology = args
 	spec, err := t.Spec()
-	spec.Seed = t.chooseSeed(spec.Kind)
+	spec.Seed = t.chooseSeed(spec.Kind, false)
 	return spec, err
 }
 
-// chooseSeed returns the given seed, or else a random one if a kind of topology needs it.
-func (t *topologyArgs) chooseSeed(kindName string) uint64 {
-	if kind, _ := topology.Lookup(kindName); kind.Random && !t.Seed.Given {
+// chooseSeed returns the given seed, or else a random one if a kind of topology or the cities of the nodes need it.
+func (t *topologyArgs) chooseSeed(kindName string, drawsCities bool) uint64 {
+	if kind, _ := topology.Lookup(kindName); (kind.Random || drawsCities) && !t.Seed.Given {
 		t.Seed.Value, t.seedIsRandom = rand.Uint64N(randomSeedLimit), true
 	}
 	return t.Seed.Value

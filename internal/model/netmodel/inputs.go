@@ -139,7 +139,7 @@ func (in *Inputs) Nodes(kind string) int {
 // Request says for which network a table is wanted.
 type Request struct {
 	Placement Placement
-	Graph     *topology.Graph // only needed for a source; nil if the topology is not from a file
+	Graph     *topology.Graph // only needed for edges and geo; nil if the topology is not from a file
 	Source    settings.LatencySource
 
 	HasLatency    bool // --latency is given
@@ -149,25 +149,31 @@ type Request struct {
 }
 
 // Table returns the table of latencies, and a note that says what it has. It returns nil if all latencies
-// are drawn from distributions.
+// are drawn from distributions. Each run must pass the table through PlaceInCities.
 func (in *Inputs) Table(r Request) (table *link.Table, note string, err error) {
 	switch {
 	case r.Source != "" && in.Matrix != nil:
 		flag, _ := in.matrixFlag()
 		return nil, "", problem.Usagef("--latency %s cannot be used with --%s", r.Source, flag).
 			WithHint("both give the latency of each link; omit one")
+	case r.Source == settings.FromWorld:
+		return in.worldTable(r)
 	case r.Source != "":
 		return in.graphTable(r)
 	case in.unit != 0 && in.Matrix == nil:
-		return nil, "", problem.Usagef("--latency-unit applies only to a matrix and to --latency edges").
-			WithHint("omit it; other times have their own units, as in --latency 10ms")
+		return nil, "", unusedUnitError()
 	case in.Matrix != nil:
 		return in.matrixTable(r)
 	case r.HasJitter:
-		return nil, "", problem.Usagef("--latency-jitter needs a matrix, --latency edges or --latency geo").
+		return nil, "", problem.Usagef("--latency-jitter needs a matrix, or --latency world, geo or edges").
 			WithHint("to vary a latency for all links, write --latency 10ms+exp:2ms or --latency 10ms..15ms")
 	}
 	return nil, "", nil
+}
+
+func unusedUnitError() error {
+	return problem.Usagef("--latency-unit applies only to a matrix and to --latency edges").
+		WithHint("omit it; other times have their own units, as in --latency 10ms")
 }
 
 // graphTable takes the latencies from the graph file.
@@ -175,7 +181,7 @@ func (in *Inputs) graphTable(r Request) (table *link.Table, note string, err err
 	switch {
 	case r.Graph == nil:
 		return nil, "", problem.Usagef("--latency %s needs a graph from a file", r.Source).
-			WithHint("use the topology file PATH, or give a latency such as 10ms")
+			WithHint("use the topology file PATH, --latency world, or a latency such as 10ms")
 	case r.HasBetween:
 		return nil, "", problem.Usagef("--latency %s cannot be used with --latency-between", r.Source).
 			WithHint("the graph file gives the latency of every link; omit one of the two")

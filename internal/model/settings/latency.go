@@ -2,18 +2,24 @@ package settings
 
 import (
 	"cmp"
+	"fmt"
+	"strings"
 
 	"gossip/internal/model/link"
 )
 
-// A LatencySource says which attribute of a graph file gives the latencies. "" means none.
+// A LatencySource says what gives each link its own latency. "" means none.
 type LatencySource string
 
 // The values of --latency that are no distributions.
 const (
-	FromEdges LatencySource = "edges"
-	FromGeo   LatencySource = "geo"
+	FromEdges LatencySource = "edges" // the numbers in a graph file
+	FromGeo   LatencySource = "geo"   // the coordinates in a graph file
+	FromWorld LatencySource = "world" // built-in cities
 )
+
+// NeedsGraphFile reports whether the latencies come from a graph file.
+func (s LatencySource) NeedsGraphFile() bool { return s == FromEdges || s == FromGeo }
 
 // Latency is the value of --latency: a distribution or a source.
 type Latency struct {
@@ -21,12 +27,20 @@ type Latency struct {
 	Source       LatencySource
 }
 
-// ParseLatency reads edges, geo, or what link.ParseLatency reads.
+// ParseLatency reads world, geo, edges, or what link.ParseLatency reads.
 func ParseLatency(value string) (l Latency, err error) {
-	if source := LatencySource(value); source == FromEdges || source == FromGeo {
+	first, jitter, isSum := strings.Cut(value, "+")
+	if source := LatencySource(first); source == FromWorld || source.NeedsGraphFile() {
+		if isSum {
+			return l, fmt.Errorf("%s cannot be part of a sum; write --latency %[1]s --latency-jitter %s", source,
+				cmp.Or(jitter, "DELAY"))
+		}
 		return Latency{Source: source}, nil
 	}
 	l.Distribution, err = link.ParseLatency(value)
+	if err != nil && !strings.ContainsAny(value, "0123456789") {
+		err = fmt.Errorf("%w; the named latencies are world, geo and edges", err)
+	}
 	return l, err
 }
 

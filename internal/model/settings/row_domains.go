@@ -15,7 +15,7 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// canonicalLatencyOrSource is canonicalLatency that also takes edges and geo.
+// canonicalLatencyOrSource is canonicalLatency that also takes a LatencySource.
 func canonicalLatencyOrSource(arg string) (string, error) {
 	latency, err := ParseLatency(arg)
 	return latency.String(), err

@@ -11,15 +11,16 @@ import (
 func delayRows() []Row {
 	const distributions = "one-way packet `delay`: constant (10ms), uniform (5ms..20ms), exponential (exp:10ms), " +
 		"normal (normal:10ms,2ms)"
+	const world = ", world (nodes in cities around the world)"
 	latency := Domain{noun: "a latency like 10ms, 5ms..20ms, exp:10ms or normal:10ms,2ms", canonical: canonicalLatency}
 	return []Row{
-		{Name: "latency", Help: distributions + ", or from the graph file: edges (each edge's number) or geo (the " +
-			"distance between the nodes); with a matrix, the delay within a region",
+		{Name: "latency", Help: distributions + world + ", or from the graph file: edges (each edge's number) or " +
+			"geo (the distance between the nodes); with a matrix, the delay within a region",
 			Domain: Domain{noun: latency.noun, canonical: canonicalLatencyOrSource}, Neutral: "0s", Example: "7ms",
 			For: AllDrivers | Fault | Advise, Everyday: AllDrivers | Fault, Needs: []*Need{ContinuousTime},
 			In: []Override{
 				{For: Sweeps | Advise, Default: "5ms..20ms"},
-				{For: Advise, Help: distributions + "; with zones or a matrix, the delay within a region"},
+				{For: Advise, Help: distributions + world + "; with zones or a matrix, the delay within a region"},
 				{For: Fault, Help: distributions}},
 			Set: func(n *Network, v Value) { n.Links.Latency = v.latency() },
 			Get: func(n *Network) string { return n.Links.Latency.TextOrEmpty() }},
@@ -33,12 +34,12 @@ func delayRows() []Row {
 			Domain: Words("message or link", "message", "link"), Neutral: "message", Example: "link",
 			For: Simulate | Advise, Needs: []*Need{ContinuousTime}, Wants: []*Need{randomLatency},
 			Set: func(n *Network, v Value) { n.Links.PerLink = v.Text == "link" }},
-		{Name: "latency-jitter", Help: "random `delay` that is added to each latency from a matrix, from edges or " +
-			"from geo, like 0ms..5ms or exp:2ms",
+		{Name: "latency-jitter", Help: "random `delay` that is added to each latency from a matrix, world, geo or " +
+			"edges, like 0ms..5ms or exp:2ms",
 			Domain: latency, Neutral: "0s", Example: "exp:2ms",
 			For: AllDrivers | Advise, Needs: []*Need{ContinuousTime},
 			In: []Override{{For: Advise,
-				Help: "random `delay` that is added to each latency from a matrix, like 0ms..5ms or exp:2ms"}},
+				Help: "random `delay` that is added to each latency from a matrix or world, like 0ms..5ms or exp:2ms"}},
 			Set: func(n *Network, v Value) { n.Links.Jitter = v.latency() },
 			Get: func(n *Network) string { return n.Links.Jitter.TextOrEmpty() }},
 		{Name: "processing-delay", Help: "`time` that a node takes to process a message before it delivers and " +

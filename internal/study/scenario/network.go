@@ -88,7 +88,7 @@ func (w *Sweep) noteUnusedNumbers() {
 	}
 }
 
-// sweepsSource reports whether some point takes its latencies from the graph file.
+// sweepsSource reports whether some point takes its latencies from the graph file or from the cities.
 func (s *Scenario) sweepsSource() bool {
 	return slices.ContainsFunc(s.Flag("latency").Values, func(v settings.Value) bool {
 		latency, _ := settings.ParseLatency(v.Text)

@@ -49,6 +49,7 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 		Settle: s.Settle, Writes: s.Writes, Signed: s.Node.Signed, Compress: s.Node.Compress, Data: s.Data,
 		Timeline: s.Timeline,
 	}
+	cfg.Network.Table = netmodel.PlaceInCities(s.Links.Table, n, seed)
 	if cfg.Network.Uploads, err = s.Upload.Assign(n, seed); err != nil {
 		return cfg, err
 	}

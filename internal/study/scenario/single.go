@@ -9,6 +9,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/netmodel"
 	"gossip/internal/model/settings"
 	"gossip/topology"
 )
@@ -125,11 +126,13 @@ func (s *Scenario) setPermanentFaults(setup *Setup) error {
 	return cmp.Or(checkFaults(setup.Faults, setup.Nodes), checkLies(setup.Faults, setup.Protocol))
 }
 
-// Draw returns the graph for a seed, which is that of the first simulated run, and draws the uploads of its nodes.
+// Draw returns the graph for a seed, which is that of the first simulated run, and draws the cities and the
+// uploads of its nodes.
 func (s *Setup) Draw(seed uint64) (*topology.Graph, error) {
 	s.Topology.Seed = seed
 	graph, err := s.graph(seed)
 	if err == nil {
+		s.Links.Table = netmodel.PlaceInCities(s.Links.Table, graph.Len(), seed)
 		s.Links.Uploads, err = s.Upload.Assign(graph.Len(), seed)
 	}
 	return graph, problem.AsUsage(err)

@@ -78,9 +78,9 @@ func newNetwork(q Question) (*network, error) {
 func checkNetworkFlags(given []param.Setting) error {
 	flags := param.ByName(given)
 	hasZones := flags["zone-sizes"]+flags[netmodel.RTTMatrixFlag]+flags[netmodel.LatencyMatrixFlag] != ""
-	if latency, _ := settings.ParseLatency(flags["latency"]); latency.Source != "" {
+	if latency, _ := settings.ParseLatency(flags["latency"]); latency.Source.NeedsGraphFile() {
 		return problem.Usagef("--latency %s needs a graph file, which advise does not read", latency.Source).
-			WithHint("give a latency like 10ms, or a table with --rtt-matrix")
+			WithHint("give a latency like 10ms, --latency world, or a table with --rtt-matrix")
 	}
 	if flags["latency-between"] != "" && !hasZones {
 		return problem.Usagef("--latency-between needs zones").
@@ -110,7 +110,9 @@ func (n *network) sampleLatencies() {
 	for zone, size := range n.setup.Topology.GroupSizes() {
 		zoneOf = append(zoneOf, slices.Repeat([]int{zone}, size)...)
 	}
-	latency, random := sim.Latencies(n.setup.Links, zoneOf, seed), rand.New(rand.NewPCG(seed, seed))
+	links := n.setup.Links
+	links.Table = netmodel.PlaceInCities(links.Table, n.nodes, seed)
+	latency, random := sim.Latencies(links, zoneOf, seed), rand.New(rand.NewPCG(seed, seed))
 	roundTrip := func(a, b int) time.Duration { return latency(a, b) + latency(b, a) }
 	other := func(node int) int { return (node + 1 + random.IntN(n.nodes-1)) % n.nodes }
 	var sum time.Duration
@@ -160,8 +162,8 @@ func (n *network) minNodes() int {
 	if n.question.Topology != nil {
 		return n.nodes // it may not exist in another size
 	}
-	sizes := n.setup.Topology.GroupSizes()
-	if table := n.setup.Links.Table; table != nil && len(table.Regions.Times) != len(sizes) {
+	sizes, table := n.setup.Topology.GroupSizes(), n.setup.Links.Table
+	if table != nil && !netmodel.IsWorld(table) && len(table.Regions.Times) != len(sizes) {
 		return n.nodes // the rows are single nodes
 	}
 	return min(n.nodes, max(enoughForFormulas, 2*len(sizes)))

@@ -197,6 +197,14 @@ func TestLargeNetworksAreScaledDown(t *testing.T) {
 	assert.NoError(t, err)
 }
 
+func TestTheWorldIsSampledAndCanBeScaledDown(t *testing.T) {
+	t.Parallel()
+	n := networkOf(t, Question{Nodes: 10_000, Network: paramsOf("latency=world")})
+	assert.InDelta(t, 0.0533, n.meanLatency.Seconds(), 0.002, "the mean over the cities, weighted by their nodes")
+	assert.Equal(t, 311*time.Millisecond, n.longestRoundTrip)
+	assert.Equal(t, 100, n.minNodes())
+}
+
 func TestInterrupt(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithCancel(t.Context())
