@@ -8,6 +8,7 @@ import (
 
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
+	"gossip/internal/web/form"
 	"gossip/internal/web/recording"
 )
 
@@ -39,6 +40,7 @@ type presetChoice struct {
 	Name     string            `json:"name"`
 	Summary  string            `json:"summary"`
 	Settings map[string]string `json:"settings"` // its topology and its flags
+	Latency  string            `json:"latency"`  // see form.PresetLatency
 	About    []string          `json:"about"`    // paragraphs on its sources, and on what it leaves out
 }
 
@@ -62,7 +64,8 @@ func newMenus() menus {
 		for _, f := range p.Flags {
 			settings[f.Name] = f.Value
 		}
-		m.Presets = append(m.Presets, presetChoice{p.Name, p.Summary, settings, aboutPreset(p)})
+		m.Presets = append(m.Presets,
+			presetChoice{p.Name, p.Summary, settings, form.PresetLatency(p.Name), aboutPreset(p)})
 	}
 	return m
 }

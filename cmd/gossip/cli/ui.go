@@ -12,6 +12,7 @@ import (
 	"gossip/internal/model/flags"
 	"gossip/internal/real/proc"
 	"gossip/internal/study/scenario"
+	"gossip/internal/web/form"
 	"gossip/internal/web/lesson"
 	"gossip/internal/web/recording"
 )
@@ -103,6 +104,8 @@ func firstView(c *cli, chosen lessonChoice, preset string, namesNetwork bool) ur
 		return url.Values{"show": {"lesson"}, "lesson": {lesson.FileID}}
 	case chosen.number > 0:
 		return url.Values{"show": {"lesson"}, "lesson": {chosen.String()}}
+	case form.PresetLatency(preset) != "":
+		return url.Values{"preset": {preset}, "latency": {form.PresetLatency(preset)}}
 	case preset != "":
 		return url.Values{"preset": {preset}}
 	}

@@ -147,5 +147,6 @@ func operateSystems(p tab) {
 	crashChosenNode(p)
 	switchMode(p, "systems")
 	follow(p, "#edit-system", "simulation")
-	p.expectRun("--preset bitcoin", "run.protocol === 'inv'")
+	p.expectRun("--preset bitcoin -n 200 --latency world", "run.protocol === 'inv'")
+	assert.Contains(p, p.text(`[id="field-latency.source-doc"]`), "Each node is in a random city")
 }

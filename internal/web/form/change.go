@@ -112,6 +112,11 @@ func withPreset(settings url.Values, name string) url.Values {
 	for _, flag := range preset.Flags {
 		delete(changed, flag.Name)
 	}
+	if latency := PresetLatency(preset.Name); latency != "" {
+		changed.Set("latency", latency)
+	} else if changed.Get("latency") == PresetLatency(presetOf(settings).Name) {
+		delete(changed, "latency") // it came with the former preset
+	}
 	if preset.Flag("protocol") == "" {
 		changed.Set("protocol", catalog.DefaultPeriodicProtocol)
 	}

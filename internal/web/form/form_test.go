@@ -90,7 +90,13 @@ func TestAChangeAdaptsOtherSettings(t *testing.T) {
 			"protocol=rumor&param=fanout=3&right.protocol=dedup&right.param=", ""},
 		{"", Change{"messages", "4"}, "messages=4&rate=10", ""},
 		{"loss=5%", Change{"loss", "0%"}, "", ""},
-		{"loss=5%", Change{"preset", "bitcoin"}, "preset=bitcoin&num-nodes=100&loss=5%", ""},
+		{"loss=5%", Change{"preset", "bitcoin"}, "preset=bitcoin&num-nodes=100&loss=5%&latency=world", ""},
+		{"preset=ethereum&latency=world", Change{"preset", "libp2p"}, "preset=libp2p&num-nodes=100", ""},
+		{"latency=world", Change{"preset", "libp2p"}, "preset=libp2p&num-nodes=100&latency=world", ""},
+		{"latency=world", Change{"topology", "grid"}, "topology=grid&latency=world", ""},
+		{"", Change{"latency.source", "world"}, "latency=world", ""},
+		{"preset=ethereum&num-nodes=100&latency=world", Change{"latency.source", "5ms..20ms"},
+			"preset=ethereum&num-nodes=100", ""},
 		{"preset=ethereum&num-nodes=100", Change{"preset", ""},
 			"topology=random 20&protocol=gossipsub&num-nodes=100", ""},
 		{"param=k=3&loss=5%", Change{}, "loss=5%", ""},
@@ -135,6 +141,16 @@ func TestControlsComeFromTheCatalog(t *testing.T) {
 	assert.Equal(t, "8", controlOf(t, parse(t, "preset=ethereum"), "param.d").Value)
 	assert.Equal(t, []string{"8", "27", "64", "125", "216", "343", "512", "1000", "2197", "4913", "10648"},
 		valuesOf(controlOf(t, parse(t, "topology=grid3d&num-nodes=27"), "num-nodes")))
+}
+
+func TestTheMenuOfSourcesReplacesTheLatencySlider(t *testing.T) {
+	for query, want := range map[string]string{"": "latency", "latency=world": "latency.source"} {
+		form, err := Describe(parse(t, query))
+		require.NoError(t, err)
+		shown := form.Groups[1].Controls
+		assert.Equal(t, want, shown[len(shown)-2].Name, query)
+		assert.Equal(t, []string{"5ms..20ms", "world"}, valuesOf(controlOf(t, parse(t, query), "latency.source")))
+	}
 }
 
 func TestAChangedGraphFileIsReadAgain(t *testing.T) {

@@ -25,8 +25,9 @@ func (d describer) networkGroup() Group {
 	if spec.Kind != topology.File {
 		group.Controls = append(append(group.Controls, d.sizeSlider()), d.argumentSliders()...)
 	}
-	group.Controls = append(group.Controls, d.flagControls(d.latencySlider(), d.lossSlider())...)
-	group.More = d.flagControls(d.latencySourceMenu(), newSlider("upload", "Upload rate",
+	latency, source := d.latencyControls()
+	group.Controls = append(group.Controls, d.flagControls(latency, d.lossSlider())...)
+	group.More = d.flagControls(source, newSlider("upload", "Upload rate",
 		"What each node can send per second. It matters for large messages.", d.flag("upload", ""),
 		[]string{"1Mbit", "10Mbit", "50Mbit", "100Mbit", "1Gbit", ""}, uploadLabel))
 	return group
@@ -165,47 +166,6 @@ func (d describer) argumentSliders() []Control {
 	return []Control{newSlider(argumentControl, capitalize(p.Name), sentence(p.Doc), strconv.Itoa(current),
 		integers(values...), same)}
 }
-
-const usualLatency = "5ms..20ms"
-
-// latenciesFromFile are the values of --latency that read the graph file.
-func latenciesFromFile() []Option {
-	return []Option{
-		{"geo", "From the coordinates", "A packet takes as long as light in a fiber between the two places."},
-		{"edges", "From the edges", "The number on each edge of the file is its latency in milliseconds."},
-	}
-}
-
-func (d describer) latencySlider() Control {
-	value := d.flag("latency", usualLatency)
-	if slices.ContainsFunc(latenciesFromFile(), func(o Option) bool { return o.Value == value }) {
-		return Control{}
-	}
-	return newSlider("latency", "Latency", "", value,
-		[]string{"1ms..4ms", "2ms..10ms", usualLatency, "5ms..100ms", "50ms..200ms", "100ms..400ms"},
-		strings.NewReplacer("ms..", "–", "ms", " ms").Replace)
-}
-
-// latencySourceMenu offers the latencies that the graph file has.
-func (d describer) latencySourceMenu() Control {
-	if d.setup.Topology.Kind != topology.File {
-		return Control{}
-	}
-	value := d.flag("latency", usualLatency)
-	options := []Option{{usualLatency, "Random", "Each packet takes a random time."}}
-	for _, option := range latenciesFromFile() {
-		if check(withFlag(d.settings, "latency", option.Value)) == nil {
-			options = append(options, option)
-		}
-	}
-	if value != "geo" && value != "edges" {
-		options[0].Value = value
-	}
-	return newMenu(latencySource, "Source of latencies", value, options)
-}
-
-// latencySource is a second control for --latency.
-const latencySource = "latency.source"
 
 func (d describer) lossSlider() Control {
 	loss := d.setup.Links.Loss

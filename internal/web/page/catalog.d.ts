@@ -2,6 +2,6 @@
 export const catalog: {
   protocols: { name: string, summary: string, needsLinks: boolean, usualTopology: string }[],
   memberships: { name: string, summary: string, hasLinks: boolean, fullView: boolean }[],
-  presets: { name: string, summary: string, settings: Record<string, string>, about: string[] }[],
+  presets: { name: string, summary: string, settings: Record<string, string>, latency: string, about: string[] }[],
   periodicProtocol: string,
 };

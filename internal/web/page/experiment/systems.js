@@ -14,6 +14,9 @@ const markup = `
     <fieldset id="detecting"><legend>Detecting a crash</legend></fieldset>
   </div>`;
 
+const worldNote = ' This run adds --latency world, which places the nodes in cities around the world.' +
+  ' Its times are not those of the real network, which has thousands of nodes that validate each message.';
+
 /**
  * @param {import('../app.js').Page} page
  * @returns {Promise<void>}
@@ -40,7 +43,7 @@ export async function showSystems(page) {
     const radio = [...find('systems').querySelectorAll('input')].find(({ value }) => value === preset.name);
     radio.checked = true;
     radio.parentElement.after(watch, details);
-    watch.textContent = mechanismOf(preset);
+    watch.textContent = mechanismOf(preset) + (page.settings.get('latency') === preset.latency ? worldNote : '');
     about.replaceChildren(...preset.about.map((paragraph) => element('p', {}, paragraph)));
     edit.href = `?${new URLSearchParams([...flagsOf(page.settings), ...looksOf(page.settings)])}`;
     const { settings } = page;
@@ -94,5 +97,6 @@ function flagsFor(preset) {
   const crash = [['num-nodes', '16'], ['messages', '0'], ['fault', 'crash 8 at 2s']];
   // Links stay visible with few nodes, but if only a part of the nodes accepts links, the graph needs many.
   const nodes = preset.settings.reachable ? '200' : '40';
-  return [['preset', preset.name], ...detectsFailures(preset) ? crash : [['num-nodes', nodes]]];
+  const latency = preset.latency ? [['latency', preset.latency]] : [];
+  return [['preset', preset.name], ...latency, ...detectsFailures(preset) ? crash : [['num-nodes', nodes]]];
 }
