@@ -41,6 +41,9 @@ func (l *edgeList) planUntitled(rows []record) error {
 		return table.Hinted("add --node-columns 2,3 if it is an index, or --node-columns 1,2 if it has nodes",
 			"the first column counts the lines, so it can be an index")
 	}
+	if l.mayHaveTimes {
+		return errContactsOrEdges()
+	}
 	if !knowsEnds && hasRelationColumn(l.sample) {
 		return table.Hinted("add --node-columns 1,3 if it is a kind of edge, or --node-columns 1,2 if it is a node",
 			"the second column is always %s", table.Quote(rows[0].fields[1]))

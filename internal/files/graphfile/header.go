@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/files/table"
 )
 
@@ -148,6 +149,9 @@ func (p *columnPlan) findColumn(flag, name string) (int, error) {
 	return 0, errNoColumn(flag, name, p.titles)
 }
 
+// leadingTitle matches the title of an index, a time or a weight.
+var leadingTitle = lazyre.New(`(?i)^(|id|index|unnamed: 0|weight|t|ts|(.*[_ .])?(date|time|datetime)(stamp|step|[_ .].*)?)$`)
+
 // findEnds chooses the columns of the nodes. If their titles are unknown, they are the first two after an
 // index, a time or a weight.
 func (p *columnPlan) findEnds(chosen string) (err error) {
@@ -158,8 +162,7 @@ func (p *columnPlan) findEnds(chosen string) (err error) {
 			target, err = p.findColumn("--node-columns", second)
 		}
 	case found:
-	case len(p.titles) > 2 && slices.Contains([]string{"", "id", "index", "unnamed: 0", "time", "timestamp",
-		weightName}, strings.ToLower(p.titles[0])):
+	case len(p.titles) > 2 && leadingTitle().MatchString(p.titles[0]):
 		source, target = 1, 2
 	default:
 		source, target = 0, 1

@@ -17,7 +17,7 @@ func (t *textTable) chooseLayout() error {
 	}
 	t.format = EdgeList
 	switch h := t.header; {
-	case t.hints.konect, t.opts.NodeColumns != "", h != nil && h.recognized:
+	case t.hints.konect, t.opts.NodeColumns != "", h != nil && h.recognized, t.mayHaveTimes && !t.isMatrix():
 	case t.hints.adjacency, t.hasColons, t.isMultiline():
 		t.format = AdjacencyList
 	case t.opts.EdgeColumn != "" && t.opts.EdgeColumn != NoColumn:

@@ -24,6 +24,7 @@ type textTable struct {
 
 	hints           commentHints
 	hasColons       bool // a colon follows the first node of each line
+	mayHaveTimes    bool // the table can be a contact list or an edge list with numbers
 	doubtfulComment int  // the first comment line that could begin with a name, such as #go; 0 if none
 }
 
@@ -56,6 +57,9 @@ func parseTable(src *source, b *builder) error {
 			return err
 		}
 	}
+	if t.mayLackNodeColumns() {
+		t.mayHaveTimes = t.findContacts()
+	}
 	err := t.chooseLayout()
 	switch {
 	case err != nil:
@@ -74,6 +78,12 @@ func parseTable(src *source, b *builder) error {
 			"double quotes)", t.doubtfulComment)
 	}
 	return err
+}
+
+// mayLackNodeColumns reports whether the table may be an edge list, and neither it nor a flag says where the nodes are.
+func (t *textTable) mayLackNodeColumns() bool {
+	return (t.format == "" || t.format == EdgeList) && t.opts.NodeColumns == "" && !t.hints.konect &&
+		!t.hints.adjacency && !t.hasColons && (t.header == nil || !t.header.recognized)
 }
 
 // readPreamble skips a line such as "sep=;", and the titles above a header that names the columns of the nodes.
