@@ -69,7 +69,8 @@ func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 }
 
 // resolveCounts reports whether the first numbers are an edge or nodes, and not the numbers of nodes and
-// edges. They are counts if they are right, and if they would otherwise add a node or a self-loop.
+// edges. They are counts if they are right, and if they would otherwise add a node or a self-loop. The number of
+// nodes may include some without edges.
 func (l *edgeList) resolveCounts(held []record) (isData bool) {
 	last := held[len(held)-1]
 	nodes, edges := held[0].fields[0], last.fields[len(last.fields)-1]
@@ -80,15 +81,20 @@ func (l *edgeList) resolveCounts(held []record) (isData bool) {
 	inRange := l.spellings.largestID <= n && len(l.edges) > 0
 	nodesMatch := inRange && n == l.nodes.len()
 	edgesMatch := inRange && (m == len(l.edges) || 2*m == len(l.edges)) // the file may list both directions
-	isCounts := nodesMatch && edgesMatch && (!hasN || !hasM || nodes == last.field(1))
+	_, hasZero := l.nodes.find("0")
+	isNextID := max(n, m) == l.nodes.len()+1 && !hasZero // then the line may well be an edge to one more node
+	isCounts := edgesMatch && (nodesMatch || n > l.nodes.len() && !isNextID) &&
+		(!hasN || !hasM || nodes == last.field(1))
 	if len(last.fields) == 1 { // single IDs are nodes, unless the IDs are from 0 to n-1, or names
-		_, hasZero := l.nodes.find("0")
 		isCounts = nodesMatch && !hasN && (hasZero || l.spellings.hasWords()) && (len(held) == 1 || edgesMatch)
 	}
 	switch {
 	case isCounts:
 		l.remark("skipped the counts of nodes and edges in line %d (to read them as data, add --graph-header no)",
 			last.line)
+		if n > l.nodes.len() {
+			l.remark("left out %s that no line names", amount(n-l.nodes.len(), "node"))
+		}
 	case len(last.fields) > 1 && (edgesMatch && n >= l.nodes.len() || nodesMatch && !hasM && m > n+1):
 		l.remark("line %d was read as an edge (if it has the counts of nodes and edges, add --graph-header yes)",
 			last.line)
