@@ -13,16 +13,28 @@ func (t *textTable) readAdjacencyList() error {
 	if t.isMultiline() {
 		return t.readMultilineList()
 	}
+	return t.readNeighbors(1)
+}
+
+// readSIF reads the simple interaction format of Cytoscape: lines of a node, a kind of edge, and its neighbors.
+func (t *textTable) readSIF() error { return t.readNeighbors(2) }
+
+// readNeighbors reads lines that begin with a node, and have its neighbors from the given field on.
+func (t *textTable) readNeighbors(firstNeighbor int) error {
 	first := 0
 	if t.opts.Header == HeaderYes {
 		first = 1
 	}
 	return t.each(first, func(r record) error {
 		if r.dictionary != "" {
-			return table.Hinted("add --graph-format edgelist", "an adjacency list has no dictionaries")
+			return table.Hinted("add --graph-format edgelist", "%s has no dictionaries", t.format.title())
+		}
+		if len(r.fields) == firstNeighbor && t.format == SIF {
+			return table.Hinted("if each line has just two nodes, add --graph-format edgelist",
+				"a line of SIF needs a node, a kind of edge and further nodes, but this one has two fields")
 		}
 		from, err := t.node(r.fields[0])
-		for i := 1; err == nil && i < len(r.fields); i++ {
+		for i := firstNeighbor; err == nil && i < len(r.fields); i++ {
 			var to int32
 			if to, err = t.node(r.fields[i]); err == nil {
 				err = t.join(from, to)

@@ -1,6 +1,7 @@
 package graphfile
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
@@ -45,8 +46,7 @@ func (l *edgeList) planUntitled(rows []record) error {
 		return errContactsOrEdges()
 	}
 	if !knowsEnds && hasRelationColumn(l.sample) {
-		return table.Hinted("add --node-columns 1,3 if it is a kind of edge, or --node-columns 1,2 if it is a node",
-			"the second column is always %s", table.Quote(rows[0].fields[1]))
+		return errRelationColumn(l.sample)
 	}
 	decided := knowsEnds || l.opts.EdgeColumn != ""
 	if !decided {
@@ -84,14 +84,28 @@ func isNoConnector(field string) bool {
 	return !slices.Contains([]string{"-", "--", "->", "<->"}, field)
 }
 
-// hasRelationColumn reports whether one word stands between two nodes in all rows, as in "1 pp 2".
+// hasRelationColumn reports whether words that are no nodes stand between two nodes, as in "1 pp 2". Either it is
+// always the same word, or the columns beside it share nodes.
 func hasRelationColumn(rows []record) bool {
-	if least, _ := widths(rows); least < 3 || len(rows) < 2 {
+	rows = slices.DeleteFunc(slices.Clone(rows), func(r record) bool { return len(r.fields) == 1 })
+	if least, _ := widths(rows); least < 3 || len(rows) < 2 || columnHas(rows, 1, isValue) {
 		return false
 	}
-	source, relation, target := rows[0].fields[0], rows[0].fields[1], rows[0].fields[2]
-	return isWord(relation) && !columnHas(rows, 1, func(f string) bool { return f != relation }) &&
-		(isID(source) && isID(target) || isWord(source) && isWord(target))
+	source, target := rows[0].fields[0], rows[0].fields[2]
+	if len(columnSet(rows, 1)) == 1 {
+		return isID(source) && isID(target) || isWord(source) && isWord(target)
+	}
+	return overlap(rows, 0, 1) == 0 && overlap(rows, 1, 2) == 0 &&
+		(overlap(rows, 0, 2) >= 0.5 || isWord(target) && overlap(rows, 0, 2) > 0)
+}
+
+func errRelationColumn(rows []record) error {
+	flag := "--node-columns 1,3"
+	if least, most := widths(rows); least < most {
+		flag = "--graph-format sif"
+	}
+	return table.Hinted("add "+flag+" if it has kinds of edges, or --node-columns 1,2 if it has nodes",
+		"the second column can have kinds of edges, such as %s", quoteAll(slices.Sorted(maps.Keys(columnSet(rows, 1)))))
 }
 
 // mayHaveBlanks reports whether the further columns may be parts of names that contain spaces.

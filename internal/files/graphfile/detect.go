@@ -16,8 +16,8 @@ func detect(beginning, path string) Format {
 	switch {
 	case isMatrixMarketBanner(beginning), extension(path) == ".mtx" && isSquareSize(strings.Fields(firstLine)):
 		return MatrixMarket
-	case leadingDigits(text) > 0 && byExtension != AdjacencyList: // no other format begins with a number
-		return ""
+	case leadingDigits(text) > 0 && byExtension != AdjacencyList && byExtension != SIF:
+		return "" // no other format begins with a number
 	case matches(`^(?i)<(\?xml|!--|!doctype|html|(\w+:)?(graphml|gexf)\b)`):
 		return GraphML // parseXML corrects it by the root element
 	case matches(`^(\{|\[\s*[\[{])`):
@@ -55,7 +55,7 @@ func withoutLeadingComments(text string) string {
 func formatOfExtension(path string) Format {
 	return map[string]Format{
 		".adjlist": AdjacencyList, ".adj": AdjacencyList, ".graphml": GraphML, ".gexf": GEXF, ".gml": GML,
-		".dot": DOT, ".gv": DOT, ".paj": Pajek, ".json": NodeLink,
+		".dot": DOT, ".gv": DOT, ".paj": Pajek, ".json": NodeLink, ".sif": SIF,
 	}[extension(path)]
 }
 

@@ -164,3 +164,13 @@ func TestNodeLink(t *testing.T) {
 		"bad weight":  {`{"links": [[1, 2, "heavy"]]}`, `"heavy" is not a number`, "--edge-column none"},
 	})
 }
+
+func TestSIF(t *testing.T) {
+	checkGraphs(t, Options{Format: SIF}, map[string]graphCase{
+		"spaces": {"a pp b c\nb pd c\nd\n", "a-b | a-c | b-c | d", ""},
+		"tabs":   {"gene d\ngene a\tbinds to\tgene b\n", "gene a-gene b | gene d", ""},
+	})
+	checkRefusals(t, Options{Format: SIF}, map[string]refusalCase{
+		"no kind": {"a b\n", "line 1: a line of SIF needs", "--graph-format edgelist"},
+	})
+}

@@ -28,6 +28,7 @@ func (t *textTable) chooseLayout() error {
 				"--graph-format matrix", "the file is a matrix of numbers, not a list of edges")
 		}
 		t.remark("each 1 is an edge")
+	case hasRelationColumn(t.sample): // planUntitled refuses it
 	default:
 		return t.detectAdjacencyList()
 	}

@@ -35,11 +35,12 @@ const (
 	Pajek         Format = "pajek"
 	MatrixMarket  Format = "mtx"
 	NodeLink      Format = "json"
+	SIF           Format = "sif"
 )
 
 // Formats returns all formats.
 func Formats() []Format {
-	return []Format{EdgeList, AdjacencyList, Matrix, GraphML, GEXF, GML, DOT, Pajek, MatrixMarket, NodeLink}
+	return []Format{EdgeList, AdjacencyList, Matrix, GraphML, GEXF, GML, DOT, Pajek, MatrixMarket, NodeLink, SIF}
 }
 
 // title names the format in a sentence.
@@ -47,7 +48,7 @@ func (f Format) title() string {
 	return map[Format]string{
 		EdgeList: "an edge list", AdjacencyList: "an adjacency list", Matrix: "an adjacency matrix",
 		GraphML: "GraphML", GEXF: "GEXF", GML: "GML", DOT: "DOT", Pajek: "Pajek", MatrixMarket: "Matrix Market",
-		NodeLink: "node-link JSON",
+		NodeLink: "node-link JSON", SIF: "SIF",
 	}[f]
 }
 

@@ -140,6 +140,7 @@ func TestContentComesBeforeTheExtension(t *testing.T) {
 		{"x.gml", "1 2\n", "1-2"},
 		{"x.mtx", "4 4 2\n2 1\n3 2\n", "1-2 | 2-3 | 4"},
 		{"x.mtx", "2 1\n3 2\n", "1-2 | 2-3"},
+		{"x.sif", "1 pp 2\n2 pd 3\n", "1-2 | 2-3"},
 		{"x.net", "a b\n", "a-b"},
 		{"x.json", "graph { a -- b }", "a-b"},
 		{"x.dot", "graph{}", ""},

@@ -49,6 +49,9 @@ func parseTable(src *source, b *builder) error {
 	if err := t.readPreamble(); err != nil {
 		return err
 	}
+	if t.format == SIF && strings.Contains(src.beginning, "\t") { // the first line may be a single node
+		t.splitter.separator = '\t'
+	}
 	if err := t.readSample(); err != nil || len(t.sample) == 0 {
 		return err
 	}
@@ -67,6 +70,8 @@ func parseTable(src *source, b *builder) error {
 		err = table.Hinted("omit --node-columns", "the file is %s, which has no node columns", t.format.title())
 	case t.format == AdjacencyList:
 		err = t.readAdjacencyList()
+	case t.format == SIF:
+		err = t.readSIF()
 	case t.format == Matrix:
 		err = t.readMatrix()
 	default:
