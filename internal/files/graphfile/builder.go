@@ -19,8 +19,9 @@ type builder struct {
 	edges   [][2]int32 // of node handles, with self-loops and repetitions
 	numbers edgeNumbers
 
-	mentions int64 // of nodes, see countMention
-	directed bool  // the file says that some edge has a direction
+	groups   []int32 // the nodes that contain others
+	mentions int64   // of nodes, see countMention
+	directed bool    // the file says that some edge has a direction
 	remarks  []string
 }
 
@@ -103,7 +104,7 @@ func (b *builder) setEdgeNumber(text string) error {
 
 // graph numbers the nodes, and makes the graph simple.
 func (b *builder) graph() (*Graph, error) {
-	if b.nodes.len() == 0 {
+	if b.removeGroups(); b.nodes.len() == 0 {
 		return nil, errors.New("the file has no nodes")
 	}
 	g := &Graph{Format: b.format}
@@ -127,6 +128,32 @@ func (b *builder) graph() (*Graph, error) {
 	g.Edges = b.edges
 	g.Remarks = append(b.remarks, g.simplify()...)
 	return g, nil
+}
+
+// removeGroups removes the nodes that only contain others, as the groups of yEd do. A group with an edge stays.
+func (b *builder) removeGroups() {
+	if len(b.groups) == 0 {
+		return
+	}
+	isContainer, before := make([]bool, b.nodes.len()), b.nodes.len()
+	for _, node := range b.groups {
+		isContainer[node] = true
+	}
+	for _, e := range b.edges {
+		isContainer[e[0]], isContainer[e[1]] = false, false
+	}
+	if b.removeNodes(func(node int32) bool { return isContainer[node] }); b.nodes.len() < before {
+		b.remark("left out %s without edges", amount(before-b.nodes.len(), "group"))
+	}
+}
+
+// removeNodes removes nodes that have no edges. The others get new handles.
+func (b *builder) removeNodes(isRemoved func(node int32) bool) {
+	var handles []int32
+	b.nodes, handles = b.nodes.without(isRemoved)
+	for k, e := range b.edges {
+		b.edges[k] = [2]int32{handles[e[0]], handles[e[1]]}
+	}
 }
 
 // checkDeclared looks for nodes that only an edge names, in a format that lists its nodes. XML may have them,

@@ -18,7 +18,10 @@ func TestXML(t *testing.T) {
 			`<node id="c"/><edge source="c" target="b" directed="true"><data key="w">4</data></edge>`),
 			"a-b:3 | b-c:4", directed},
 		"yEd": {graphML("", `<node id="n0"><data key="d6"><y:Shape><y:NodeLabel>R&amp;D<y:Model/></y:NodeLabel>
-			</y:Shape></data><graph><node id="n0::n0"/></graph></node>`), "R&D | n0::n0", ""},
+			</y:Shape></data></node>`), "R&D", ""},
+		"groups": {graphML("", `<node id="g" yfiles.foldertype="group"><data key="label">G</data><graph>
+			<node id="a"><data key="label">A</data></node><node id="b"><graph><node id="c"/></graph></node></graph>
+			</node>`+ab), "A-b | c", "left out 1 group without edges"},
 		"no names": {graphML("", `<node id="1"><data key="label">Gossip-Node-1</data></node>
 			<node id="5"><data key="name">5</data></node>`), "1 | 5", ""},
 		"codes":      {graphML("", `<node id="01"/><node id="1"/><edge source="1" target="01"/>`), "1-01", ""},
@@ -48,6 +51,8 @@ func TestGML(t *testing.T) {
 			node [ id 0 label "None" ] node [ id 1 label "None" ] node [ id 2 label "K&#246;ln &amp;` + "\n" + `Bonn" ]
 			edge [ source 0 target 1 id "e0" ] edge [ source 0 target 1 LinkLabel "< 10 [Gbps]" ] ]`,
 			"None-None | Köln & Bonn", directed + "; merged 1 reverse or parallel edge"},
+		"groups of yEd": {`graph [ node [ id 1 isGroup 1 ] node [ id 2 gid 1 ] node [ id 3 ] edge [ source 2 target 3 ] ]`,
+			"2-3", "left out 1 group without edges"},
 		"labels as IDs": {`graph [ node [ id 0 label "1" ] node [ id 1 label "2" ] ]`, "1 | 2", ""},
 		"text as value": {`graph [ edge [ source 1 target 2 value "n" ] ]`, "1-2",
 			`ignored "value", which is not always a number (edge 1 has "n")`},

@@ -110,7 +110,9 @@ func (p *gmlParser) element(kind string) error {
 		return err
 	}
 	for _, a := range attributes {
-		p.nodes.setAttribute(node, a.name, a.text)
+		if p.nodes.setAttribute(node, a.name, a.text); a == (attribute{"isGroup", "1"}) { // yEd
+			p.groups = append(p.groups, node)
+		}
 	}
 	return nil
 }

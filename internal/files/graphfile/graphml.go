@@ -59,6 +59,7 @@ func (p *xmlParser) graphMLNode(element xml.StartElement) error {
 	return p.each(func(e xml.StartElement) error {
 		switch e.Name.Local {
 		case "graph":
+			p.groups = append(p.groups, node)
 			return p.graphMLGraph(e)
 		case "data":
 			text, err := p.children(findLabel)

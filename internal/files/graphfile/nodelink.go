@@ -191,20 +191,10 @@ func (p *nodeLinkParser) resolveEnds() error {
 	for k, e := range p.edges {
 		p.edges[k] = [2]int32{listedNode[e[0]], listedNode[e[1]]}
 	}
-	if p.nodes.truncate(p.listed); p.indexesOnly {
+	if p.removeNodes(func(node int32) bool { return int(node) >= p.listed }); p.indexesOnly {
 		p.remark(`read "source" and "target" as positions in "nodes", from 0, because they are not all IDs`)
 	}
 	return nil
-}
-
-// truncate removes all handles from n on. They have no attributes.
-func (t *nodeTable) truncate(n int) {
-	kept := nodeTable{labels: t.labels, coordinates: t.coordinates}
-	for node := range int32(n) {
-		_, _ = kept.add(t.text(node)) // it was accepted before
-	}
-	kept.declared = t.declared[:n]
-	*t = kept
 }
 
 // jsonObject holds the values of an object by their keys.

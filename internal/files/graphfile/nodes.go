@@ -75,6 +75,25 @@ func (t *nodeTable) add(text string) (int32, error) {
 	return node, nil
 }
 
+// without returns a table that lacks some nodes, and the new handles of the others by their old ones.
+func (t *nodeTable) without(isRemoved func(node int32) bool) (kept nodeTable, handles []int32) {
+	handles = make([]int32, t.len())
+	for node := range int32(t.len()) {
+		if isRemoved(node) {
+			continue
+		}
+		handles[node], _ = kept.add(t.text(node)) // it was accepted before
+		kept.declared[handles[node]] = t.declared[node]
+		if int(node) < len(t.labels) {
+			kept.labels = append(kept.labels, t.labels[node])
+		}
+		if int(node) < len(t.coordinates) {
+			kept.coordinates = append(kept.coordinates, t.coordinates[node])
+		}
+	}
+	return kept, handles
+}
+
 // prefetch brings into the processor's cache what find needs for some texts, see textSet.
 func (t *nodeTable) prefetch(texts []string) {
 	const cachedNodes = 10_000
