@@ -22,7 +22,7 @@ type FileOptions struct {
 	// Header is "yes" if the first line of a table has titles or counts, and "no" if it has data.
 	Header string `json:"graph_header,omitempty"`
 	// NodeColumns are the two columns of an edge list that have the nodes, by their titles or their numbers
-	// from 1, such as "2,3".
+	// from 1, such as "2,3". In JSON they are two keys of the edges.
 	NodeColumns string `json:"node_columns,omitempty"`
 	// EdgeColumn is the title, number or attribute that has the weights and values of the edges, or "none".
 	EdgeColumn string `json:"edge_column,omitempty"`

@@ -151,6 +151,14 @@ func TestNodeLink(t *testing.T) {
 			"edges": [{"source": "a", "target": "b", "attributes": {"weight": 3}}]}`, "A-b:3", ""},
 		"two lists": {`{"nodes": [1, 2, 3], "links": [[1, 2] ] , "edges": [ [3, 2]]}`, "1-2 | 2-3",
 			`took the edges of both "links" and "edges", which have none in common`},
+		"Cytoscape": {`{"data": {"name": "x"}, "elements": {"nodes": [{"data": {"id": "7", "name": "ant"}},
+			{"data": {"id": "8", "name": "bee"}, "selected": false}, {"data": {"id": "9"}}],
+			"edges": [{"data": {"id": "10", "source": "7", "target": "8", "weight": 2}}]}}`, "ant-bee:2 | 9", ""},
+		"lnd": {`{"nodes": [{"alias": "x", "pub_key": "c"}, {"pub_key": "b"}, {"pub_key": "a"}],
+			"edges": [{"node1_pub": "a", "node2_pub": "b", "node1_policy": null, "node2_policy": {}}]}`, "a-b | c", ""},
+		"another list": {`{"channels": [{"source": "a", "destination": "b"}], "tags": ["x"]}`, "a-b", ""},
+		"numbers under another key": {`{"nodes": [{"group": 1, "node_id": 5}, {"node_id": 1}, {"node_id": 2}],
+			"links": [{"src": 1, "dst": 2}]}`, "1-2 | 5", ""},
 		"arrays": {`[[1, 2, 0.5], {"from": 2, "to": 3, "weight": -Infinity}]`, "1-2:0.5 | 2-3", oneMissing},
 	})
 	checkRefusals(t, Options{}, map[string]refusalCase{
@@ -164,6 +172,7 @@ func TestNodeLink(t *testing.T) {
 			`element 2 of "nodes": a node ID is missing`, ""},
 		"node twice":  {`{"nodes": [{"id": 1}, {"id": 1}]}`, `node "1" appears twice`, ""},
 		"no target":   {`{"links": [{"source": 1}]}`, `element 1 of "links": a node ID is missing`, ""},
+		"other keys":  {`{"links": [{"u": 1, "v": 2}]}`, `the edge has the keys "u", "v"`, "--node-columns"},
 		"unknown end": {`{"nodes": [{"id": 1}], "links": [[1, 2]]}`, `the node "2", which does not exist`, ""},
 		"directed?":   {`{"directed": "no"}`, `unexpected string at "directed"`, ""},
 		"bad weight":  {`{"links": [[1, 2, "heavy"]]}`, `"heavy" is not a number`, "--edge-column none"},

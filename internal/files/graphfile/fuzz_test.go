@@ -47,6 +47,7 @@ func FuzzMatrixMarket(f *testing.F) {
 
 func FuzzNodeLink(f *testing.F) {
 	fuzzFormat(f, NodeLink, `{"nodes":[{"name":"a"},{"name":"b"}],"links":[[0,1]],"edges":[["b","a",1]]}`,
+		`{"elements":{"nodes":[{"data":{"k":"a"}}],"edges":[{"data":{"src":"a","dst":"a"}}]}}`, `{"x":[{}]}`,
 		`{"nodes":[[1,"a"],{"id":7}],"links":[{"source":{"index":0},"target":1}]}`)
 }
 

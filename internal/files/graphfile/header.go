@@ -43,10 +43,10 @@ func newHeader(r record, opts Options) *header {
 	return h
 }
 
-// plainNodeTitle returns "from" for FromNodeId, and "1" for node_1.
+// plainNodeTitle returns "from" for FromNodeId, and "1" for node_1 and for the node1_pub of lnd.
 func plainNodeTitle(title string) string {
 	title = strings.ToLower(title)
-	for _, filler := range []string{"node", "vertex", "id", "_", "-", ".", " ", ":"} {
+	for _, filler := range []string{"node", "vertex", "id", "pub", "_", "-", ".", " ", ":"} {
 		title = strings.ReplaceAll(title, filler, "")
 	}
 	return title

@@ -22,8 +22,8 @@ func decodeNodeLink(src *source) (file nodeLinkFile, err error) {
 	}
 	if bytes.HasPrefix(bytes.TrimSpace(text), []byte("[")) {
 		err = json.Unmarshal(text, &file.Links)
-	} else {
-		err = json.Unmarshal(text, &file)
+	} else if err = json.Unmarshal(text, &file); err == nil {
+		err = file.findLists(text)
 	}
 	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
 		return file, fmt.Errorf("unexpected %s at %q", wrong.Value, wrong.Field)

@@ -2,6 +2,7 @@ package graphfile
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -29,6 +30,7 @@ func (f nodeLinkFile) hasNoLists() bool { return f.Nodes == nil && f.Links == ni
 // A nodeLinkParser reads the nodes and one list of edges.
 type nodeLinkParser struct {
 	*builder
+	idKey  string   // of the nodes, if it is neither "id" nor "key"
 	listed int      // nodes in the list; their handles are their indexes
 	hasIDs bool     // the first node has one, so all must
 	names  []string // of the listed nodes, if all have one
@@ -92,6 +94,7 @@ func compareLists(b *builder, file nodeLinkFile) (areDisjoint bool, err error) {
 
 func addNodeLink(b *builder, nodes json.RawMessage, name string, edges json.RawMessage) error {
 	p := nodeLinkParser{builder: b, indexesOnly: true}
+	p.idKey = p.findIDKey(nodes, edges)
 	if err := eachElement("nodes", nodes, p.addNode); err != nil {
 		return err
 	}
@@ -107,7 +110,7 @@ func (p *nodeLinkParser) addNode(element json.RawMessage) error {
 	if err != nil {
 		return err
 	}
-	id := jsonText(fields.first("id", "key"))
+	id := jsonText(fields.first(cmp.Or(p.idKey, "id"), "key"))
 	if p.listed == 0 {
 		p.hasIDs = id != ""
 	}
@@ -139,7 +142,11 @@ func (p *nodeLinkParser) addLink(element json.RawMessage) error {
 	if err != nil {
 		return err
 	}
-	if err := p.edge(p.end(fields.first("source", "from")), p.end(fields.first("target", "to"))); err != nil {
+	source, target, err := p.ends(fields)
+	if err != nil {
+		return err
+	}
+	if err := p.edge(p.end(source), p.end(target)); err != nil {
 		return err
 	}
 	if len(fields) == 2 {
@@ -205,6 +212,9 @@ func jsonFields(value json.RawMessage, keys ...string) (jsonObject, error) {
 	fields := make(jsonObject)
 	if value[0] == '{' {
 		err := json.Unmarshal(value, &fields)
+		if data := fields["data"]; bytes.HasPrefix(data, []byte("{")) && fields.first("id", "key", "source", "from") == nil {
+			err = json.Unmarshal(data, &fields) // Cytoscape has all fields there
+		}
 		fields.liftAttributes()
 		return fields, err
 	}

@@ -63,7 +63,7 @@ const (
 type Options struct {
 	Format      Format
 	Header      string // whether the first line of a table has titles or counts: HeaderYes or HeaderNo
-	NodeColumns string // of an edge list: two titles, or numbers from 1, such as "2,3"
+	NodeColumns string // two titles or numbers from 1 in an edge list, such as "2,3", or two keys in JSON
 	EdgeColumn  string // the title, number or attribute of the weights and values, or NoColumn
 }
 
@@ -120,7 +120,7 @@ func parse(src *source, b *builder) error {
 	if !isStructured {
 		return parseTable(src, b)
 	}
-	if b.opts.Header != "" || b.opts.NodeColumns != "" {
+	if b.opts.Header != "" || b.opts.NodeColumns != "" && b.format != NodeLink {
 		return table.Hinted("omit --graph-header and --node-columns",
 			"the file is %s, which has no header line and no columns", b.format.title())
 	}

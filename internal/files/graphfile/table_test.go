@@ -178,6 +178,8 @@ func TestOptionsDecide(t *testing.T) {
 		{Options{NodeColumns: "2,3"}, "0,5,6,2\n1,6,7,3\n2,5,7,4\n", "5-6:2 | 5-7:4 | 6-7:3"},
 		{Options{NodeColumns: "1,3"}, "a pp b\n", "a-b"},
 		{Options{NodeColumns: "X,y"}, "year,x,y\n1999,a,b\n", "a-b"},
+		{Options{NodeColumns: "u,V"}, `{"nodes": [{"host": "c"}, {"host": "b"}, {"host": "a"}],
+			"links": [{"source": "survey", "u": "a", "v": "b"}]}`, "a-b | c"},
 		{Options{EdgeColumn: "4"}, "1 2 3 4\n", "1-2:4"},
 		{Options{EdgeColumn: "KM"}, "from,to,weight,km\n1,2,3,4\n", "1-2:4"},
 		{Options{EdgeColumn: "km"}, "1 2 {'weight': 3, 'km': 4}\n", "1-2:4"},
