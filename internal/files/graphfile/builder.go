@@ -97,6 +97,20 @@ func (b *builder) setEdgeAttribute(name, text string) error {
 	return b.numbers.set(b.numbers.column(name, text), len(b.edges)-1, text)
 }
 
+// setEdgeAttributes sets attributes of the last edge.
+func (b *builder) setEdgeAttributes(attributes []attribute) error {
+	return b.setAttributesOf(len(b.edges)-1, attributes)
+}
+
+func (b *builder) setAttributesOf(edge int, attributes []attribute) error {
+	for _, a := range attributes {
+		if err := b.numbers.set(b.numbers.column(a.name, a.text), edge, a.text); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // setEdgeNumber sets the number that the last edge has by its position in a line, such as the third column.
 func (b *builder) setEdgeNumber(text string) error {
 	return b.numbers.set(b.numbers.positional(), len(b.edges)-1, text)

@@ -1,9 +1,8 @@
 package graphfile
 
 import (
+	"cmp"
 	"fmt"
-	"html"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -17,17 +16,26 @@ const maxGroupEdges = 10_000_000
 type dotParser struct {
 	*builder
 	scanner
-	ahead      token
-	tags       *regexp.Regexp // of HTML
-	escapes    *strings.Replacer
-	depth      int
-	members    []int32 // the nodes that the open subgraphs name, with repetitions
-	groupEdges int
+	ahead       token
+	depth       int
+	groupEdges  int
+	strictEdges map[[2]int32]int // the index of each edge by its ends; nil unless the graph is strict
 }
 
+// A subgraph is a block in braces, or the list of nodes at one end of an edge. A block with a name continues the
+// earlier ones of that name within the same parent.
+type subgraph struct {
+	nodes     []int32 // with repetitions, and with those of its own subgraphs; the root keeps none
+	own       defaults
+	subgraphs map[string]*subgraph
+}
+
+// defaults are the attributes of the nodes and edges that are created later.
+type defaults struct{ node, edge []attribute }
+
 func parseDOT(src *source, b *builder) error {
-	p := dotParser{builder: b, scanner: scanner{src: src, line: 1}, tags: regexp.MustCompile(`<[^>]*>`),
-		escapes: strings.NewReplacer(`\"`, `"`, `\\`, `\`, "\\\n", "", `\n`, " ", `\l`, " ", `\r`, " ")}
+	p := dotParser{builder: b, scanner: scanner{src: src, line: 1}}
+	p.nodes.idsAreStrings = true
 	p.next()
 	return p.result(p.file())
 }
@@ -35,6 +43,7 @@ func parseDOT(src *source, b *builder) error {
 func (p *dotParser) file() error {
 	if p.ahead.is("strict") {
 		p.next()
+		p.strictEdges = make(map[[2]int32]int)
 	}
 	kind := p.next()
 	if p.directed = kind.is("digraph"); !p.directed && !kind.is("graph") {
@@ -43,7 +52,7 @@ func (p *dotParser) file() error {
 	if p.ahead.isText() {
 		p.next()
 	}
-	if err := p.block(nil); err != nil {
+	if err := p.block(new(subgraph), defaults{}); err != nil {
 		return err
 	}
 	p.accept(';')
@@ -56,74 +65,80 @@ func (p *dotParser) file() error {
 	return nil
 }
 
-// block reads statements in braces. Its edges have the default attributes of the enclosing block.
-func (p *dotParser) block(defaults []attribute) (err error) {
+// block reads statements in braces. It inherits the defaults of the enclosing block, unless it has its own.
+func (p *dotParser) block(g *subgraph, inherited defaults) (err error) {
 	if !p.accept('{') {
 		return p.ahead.unexpected("an opening brace")
 	}
 	if p.depth++; p.depth > maxDepth {
 		return errTooDeep()
 	}
+	d := defaults{overridden(inherited.node, g.own.node), overridden(inherited.edge, g.own.edge)}
 	for err == nil && !p.accept('}') {
 		switch {
 		case p.accept(';'), p.accept(','):
 		case p.ahead.is("edge"):
+			err = p.changeDefaults(&g.own.edge, &d.edge)
+		case p.ahead.is("node"):
+			err = p.changeDefaults(&g.own.node, &d.node)
+		case p.ahead.is("graph"):
 			p.next()
-			defaults, err = p.attributes(defaults)
-		case p.ahead.is("node"), p.ahead.is("graph"):
-			p.next()
-			_, err = p.attributes(nil)
+			_, err = p.attributes()
 		default:
-			err = p.statement(defaults)
+			err = p.statement(g, d)
 		}
 		if p.depth == 1 {
-			p.members = p.members[:0]
+			g.nodes = g.nodes[:0]
 		}
 	}
 	p.depth--
 	return err
 }
 
-// statement reads a node, a subgraph, a chain of edges between these, or an attribute of the graph.
-func (p *dotParser) statement(defaults []attribute) error {
-	isNode := p.ahead.isText() && !p.ahead.is("subgraph")
-	left, err := p.operand(defaults)
-	if err != nil || isNode && left == nil {
-		return err
-	}
-	var own []int // the edges of this statement, without those within its subgraphs
-	for p.accept('-') {
-		right, err := p.operand(defaults)
-		if err != nil {
-			return err
-		}
-		firstEdge := len(p.edges)
-		if err := p.joinAll(left, right); err != nil {
-			return err
-		}
-		for edge := firstEdge; edge < len(p.edges); edge++ {
-			own = append(own, edge)
-		}
-		left, isNode = right, false
-	}
-	if isNode {
-		return p.nodeAttributes(left)
-	}
-	return p.edgeAttributes(own, defaults)
+// changeDefaults reads a statement such as "edge [weight=2]".
+func (p *dotParser) changeDefaults(own, current *[]attribute) error {
+	p.next()
+	changes, err := p.attributes()
+	*own, *current = overridden(*own, changes), overridden(*current, changes)
+	return cmp.Or(err, checkAttributeCount(*current))
 }
 
-// operand reads a subgraph or a list of nodes, and returns the nodes. For name=value it returns nil.
-func (p *dotParser) operand(defaults []attribute) ([]int32, error) {
-	start := len(p.members)
-	if p.ahead.kind == '{' || p.ahead.is("subgraph") {
-		if p.ahead.kind != '{' && p.next().isText() && p.ahead.isText() {
-			p.next() // its name
+// statement reads nodes, a subgraph, a chain of edges between these, or an attribute of the graph.
+func (p *dotParser) statement(g *subgraph, d defaults) error {
+	beginsWithNodes := p.ahead.isText() && !p.ahead.is("subgraph")
+	var chain []*subgraph
+	for more := true; more; more = p.accept('-') {
+		operand, err := p.operand(g, d)
+		if err != nil || operand == nil {
+			return err
 		}
-		err := p.block(defaults)
-		members := slices.Compact(slices.Sorted(slices.Values(p.members[start:])))
-		p.members = append(p.members[:start], members...)
-		return members, err
+		chain = append(chain, operand)
 	}
+	attributes, err := p.attributes()
+	if beginsWithNodes && len(chain) == 1 {
+		for _, node := range chain[0].nodes {
+			p.setNodeAttributes(node, attributes)
+		}
+	}
+	for i := 1; i < len(chain) && err == nil; i++ {
+		err = p.joinAll(chain[i-1], chain[i], d.edge, attributes)
+	}
+	return err
+}
+
+// operand reads a subgraph or a list of nodes within g. For name=value it returns nil.
+func (p *dotParser) operand(g *subgraph, d defaults) (*subgraph, error) {
+	if p.ahead.kind == '{' || p.ahead.is("subgraph") {
+		inner := new(subgraph)
+		if p.ahead.kind != '{' && p.next().isText() && p.ahead.isText() {
+			inner = g.named(p.next().text)
+		}
+		earlier := len(inner.nodes)
+		err := p.block(inner, d)
+		g.nodes = append(g.nodes, inner.nodes[earlier:]...)
+		return inner, err
+	}
+	list := new(subgraph)
 	for more := true; more; more = p.accept(',') && p.ahead.isText() {
 		id := p.next()
 		if !id.isText() {
@@ -133,30 +148,70 @@ func (p *dotParser) operand(defaults []attribute) ([]int32, error) {
 			p.next()
 			return nil, nil
 		}
-		node, err := p.node(id.text)
+		node, err := p.nodeWithDefaults(id, d.node)
 		if err != nil {
 			return nil, err
 		}
-		if p.members = append(p.members, node); len(p.members) > MaxEdges {
+		if list.nodes, g.nodes = append(list.nodes, node), append(g.nodes, node); len(g.nodes) > MaxEdges {
 			return nil, fmt.Errorf("a statement names more than %d nodes", MaxEdges)
 		}
 		for p.accept(':') {
 			p.next()
 		}
 	}
-	return slices.Clone(p.members[start:]), nil
+	return list, nil
 }
 
-func (p *dotParser) joinAll(left, right []int32) error {
-	if len(left) > 1 || len(right) > 1 {
-		if float64(p.groupEdges)+float64(len(left))*float64(len(right)) > maxGroupEdges {
+// named returns the subgraph of g with a name, which may be new.
+func (g *subgraph) named(name string) *subgraph {
+	if g.subgraphs == nil {
+		g.subgraphs = make(map[string]*subgraph)
+	}
+	if g.subgraphs[name] == nil {
+		g.subgraphs[name] = new(subgraph)
+	}
+	return g.subgraphs[name]
+}
+
+// nodeWithDefaults returns the node with an ID. Only a new node gets the defaults.
+func (p *dotParser) nodeWithDefaults(id token, defaults []attribute) (int32, error) {
+	known := p.nodes.len()
+	node, err := p.node(id.text)
+	if err == nil && int(node) == known {
+		p.nodes.setAttribute(node, "name", shown(id))
+		p.setNodeAttributes(node, defaults)
+	}
+	return node, err
+}
+
+func (p *dotParser) setNodeAttributes(node int32, attributes []attribute) {
+	for _, a := range attributes {
+		if a.name == "label" {
+			a.text = strings.Replace(cmp.Or(a.text, ownID), ownID, p.nodes.text(node), 1)
+		}
+		p.nodes.setAttribute(node, a.name, a.text)
+	}
+}
+
+// joinAll adds an edge from each node of one subgraph to each of another.
+func (p *dotParser) joinAll(left, right *subgraph, defaults, attributes []attribute) error {
+	if len(left.nodes) == 0 || len(right.nodes) == 0 {
+		return nil
+	}
+	if len(left.nodes) > 1 || len(right.nodes) > 1 {
+		for _, g := range []*subgraph{left, right} {
+			slices.Sort(g.nodes)
+			g.nodes = slices.Compact(g.nodes)
+		}
+		if float64(p.groupEdges)+float64(len(left.nodes))*float64(len(right.nodes)) > maxGroupEdges {
 			return fmt.Errorf("the edges between groups exceed the limit of %d", maxGroupEdges)
 		}
-		p.groupEdges += len(left) * len(right)
+		p.groupEdges += len(left.nodes) * len(right.nodes)
 	}
-	for _, from := range left {
-		for _, to := range right {
-			if err := p.join(from, to); err != nil {
+	all := overridden(defaults, attributes)
+	for _, from := range left.nodes {
+		for _, to := range right.nodes {
+			if err := p.addEdge(from, to, all, attributes); err != nil {
 				return err
 			}
 		}
@@ -164,34 +219,26 @@ func (p *dotParser) joinAll(left, right []int32) error {
 	return nil
 }
 
-func (p *dotParser) nodeAttributes(nodes []int32) error {
-	attributes, err := p.attributes(nil)
-	for _, node := range nodes {
-		for _, a := range attributes {
-			p.nodes.setAttribute(node, a.name, a.text)
+// addEdge adds an edge with all attributes. If a strict graph has the edge already, it changes only the own ones.
+func (p *dotParser) addEdge(from, to int32, all, own []attribute) error {
+	if p.strictEdges != nil {
+		ends := [2]int32{from, to}
+		if !p.directed {
+			ends = [2]int32{min(from, to), max(from, to)}
 		}
+		if edge, exists := p.strictEdges[ends]; exists {
+			return p.setAttributesOf(edge, own)
+		}
+		p.strictEdges[ends] = len(p.edges)
 	}
-	return err
+	if err := p.join(from, to); err != nil {
+		return err
+	}
+	return p.setEdgeAttributes(all)
 }
 
-func (p *dotParser) edgeAttributes(edges []int, defaults []attribute) error {
-	attributes, err := p.attributes(defaults)
-	for _, a := range attributes {
-		c := p.numbers.column(a.name, a.text)
-		for i := 0; c != nil && i < len(edges) && err == nil; i++ {
-			err = p.numbers.set(c, edges[i], a.text)
-		}
-	}
-	return err
-}
-
-// attributes reads any number of lists in brackets, and returns the defaults with these changes.
-func (p *dotParser) attributes(defaults []attribute) ([]attribute, error) {
-	const most = 200 // Graphviz defines fewer, and each takes time for every edge
-	if p.ahead.kind != '[' {
-		return defaults, nil
-	}
-	list := slices.Clone(defaults)
+// attributes reads any number of lists in brackets.
+func (p *dotParser) attributes() (list []attribute, _ error) {
 	for p.accept('[') {
 		for !p.accept(']') {
 			if p.accept(',') || p.accept(';') {
@@ -206,89 +253,30 @@ func (p *dotParser) attributes(defaults []attribute) ([]attribute, error) {
 					return nil, value.unexpected("a value for " + table.Quote(name.text))
 				}
 			}
-			list = slices.DeleteFunc(list, func(a attribute) bool { return a.name == name.text })
-			if list = append(list, attribute{name.text, value.text}); len(list) > most {
-				return nil, fmt.Errorf("a node or an edge has more than %d attributes", most)
+			list = overridden(list, []attribute{{name.text, shown(value)}})
+			if err := checkAttributeCount(list); err != nil {
+				return nil, err
 			}
 		}
 	}
 	return list, nil
 }
 
-// accept moves past the next token if it is the given sign.
-func (p *dotParser) accept(sign byte) bool {
-	if p.ahead.kind != sign {
-		return false
+// overridden returns a list of attributes with some changes. It modifies neither argument.
+func overridden(list, changes []attribute) []attribute {
+	if len(changes) == 0 {
+		return list
 	}
-	p.next()
-	return true
-}
-
-// next returns the token ahead, and scans the one after it. Both edge operators have the kind '-'.
-func (p *dotParser) next() (current token) {
-	current = p.ahead
-	p.skipBlanks()
-	switch c := p.peek(0); {
-	case c == endOfText:
-		p.ahead = token{}
-	case p.atEdgeOperator():
-		p.take()
-		p.ahead = token{'-', "-" + string(rune(p.take()))}
-	case c == '"':
-		p.ahead = token{stringToken, p.quoted()}
-	case c == '<':
-		p.ahead = token{stringToken, p.markup()}
-	case isDOTLetter(c):
-		word := p.takeWhile(func(c int) bool { return isDOTLetter(c) && !p.atEdgeOperator() })
-		p.ahead = token{wordToken, word}
-	default:
-		p.ahead = token{byte(p.take()), string(rune(c))}
-	}
-	return current
-}
-
-func (p *dotParser) atEdgeOperator() bool {
-	return p.peek(0) == '-' && (p.peek(1) == '-' || p.peek(1) == '>')
-}
-
-func isDOTLetter(c int) bool {
-	return c >= 0x80 || 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' ||
-		c == '_' || c == '.' || c == '-'
-}
-
-// quoted reads strings in double quotes that plus signs join.
-func (p *dotParser) quoted() string {
-	var text strings.Builder
-	for p.peek(0) == '"' {
-		escaped := false
-		raw := p.takeEnclosed(func(c int) bool {
-			belongs := escaped || c != '"'
-			escaped = !escaped && c == '\\'
-			return belongs
-		})
-		if raw != `\N` { // the default label, which stands for the ID
-			text.WriteString(p.escapes.Replace(raw))
-		}
-		if p.skipBlanks(); p.peek(0) != '+' {
-			break
-		}
-		p.take()
-		p.skipBlanks()
-	}
-	return text.String()
-}
-
-// markup reads a string in angle brackets, and returns it without its HTML tags.
-func (p *dotParser) markup() string {
-	open := 1
-	text := p.takeEnclosed(func(c int) bool {
-		switch c {
-		case '<':
-			open++
-		case '>':
-			open--
-		}
-		return open > 0
+	kept := slices.DeleteFunc(slices.Clone(list), func(a attribute) bool {
+		return slices.ContainsFunc(changes, func(change attribute) bool { return change.name == a.name })
 	})
-	return strings.Join(strings.Fields(html.UnescapeString(p.tags.ReplaceAllString(text, " "))), " ")
+	return append(kept, changes...)
+}
+
+func checkAttributeCount(list []attribute) error {
+	const most = 200 // Graphviz defines fewer, and each takes time for every node or edge
+	if len(list) > most {
+		return fmt.Errorf("a node or an edge has more than %d attributes", most)
+	}
+	return nil
 }

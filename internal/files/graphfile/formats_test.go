@@ -1,8 +1,12 @@
 package graphfile
 
 import (
+	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 const directed = "ignored the direction of the edges"
@@ -77,6 +81,15 @@ func TestDOT(t *testing.T) {
 		"groups": {"graph { {a b} -- subgraph s {c}; -1,2.0--x }", "-1-x | 2-x | a-c | b-c", ""},
 		"defaults": {"graph { edge [weight=2] a--b {edge [weight=3] b--c} a -- {d -- e} [weight=4] }",
 			"a-b:2 | a-d:4 | a-e:4 | b-c:3 | d-e:2", ""},
+		"IDs are strings": {`graph { "1.0" -- 1 -- 01 -- "1"; "a\nb" -- "a b" }`, "1-01 | 1-1.0 | a b-a b",
+			"merged 1 reverse or parallel edge"},
+		"reopened": {"graph { subgraph s { a; {b} } c -- subgraph s {}; { subgraph s { d } } subgraph s { e } -- f }",
+			"a-c | a-f | b-c | b-f | e-f | d", ""},
+		"reopened defaults": {"graph { subgraph s { edge [weight=2] } edge [weight=3] subgraph s { a--b } b--c }",
+			"a-b:2 | b-c:3", ""},
+		"strict": {"strict graph { a--b [weight=1] b--a [weight=5] edge [weight=7] a--b }", "a-b:5", ""},
+		"default labels": {`graph { a; node [label="host \N"]; a -- b; c [label="\N"]; { node [label=x] d } e }`,
+			"a-host b | c | x | host e", ""},
 		"labels": {"graph { node [label=\"\\N\"]\n# 1 \"x.c\"\n1 [label=\"a\\n\" + \"\\\"b\\\"\"] " +
 			"2 [label=<<b>c</b> &amp; d>][color=red] 3 [label=\"\\N\"] \"node\" }",
 			`a "b" | c & d | 3 | node`, ""},
@@ -89,6 +102,13 @@ func TestDOT(t *testing.T) {
 		"product": {"graph { {" + group.String() + "} -- {" + group.String() + "} }",
 			"edges between groups", ""},
 	})
+}
+
+func TestDOTGivesNewNodesTheDefaults(t *testing.T) {
+	const text = "graph { a; node [lat=50, lon=8]; b; { node [lat=1] c; b } d [lon=9]; a -- b }"
+	g, err := Read(strings.NewReader(text), "", Options{})
+	require.NoError(t, err)
+	assert.Equal(t, "[[NaN NaN] [50 8] [1 8] [50 9]]", fmt.Sprint(g.Positions))
 }
 
 func TestPajek(t *testing.T) {

@@ -16,6 +16,8 @@ type nodeTable struct {
 	keys     []int32 // by handle: a small ID, or -1-i for byText.entries[i]
 	declared []bool  // by handle: the file defines the node, and does not only name it in an edge
 
+	idsAreStrings bool // as in DOT, where 1 and 1.0 are two nodes
+
 	bySmallID  []int32 // the handle plus 1, or 0 for none
 	byText     textSet
 	prefetched int // keeps the compiler from removing the loads of prefetch
@@ -141,7 +143,11 @@ func (t *nodeTable) text(node int32) string {
 func (t *nodeTable) setAttribute(node int32, name, text string) {
 	switch name = strings.ToLower(name); name {
 	case "label", "name":
-		if text = CleanName(text); text == "" || text == t.text(node) || IsDefaultLabel(text) {
+		if text = CleanName(text); text == t.text(node) && name == "label" && int(node) < len(t.labels) &&
+			t.labels[node].isLabel {
+			t.labels[node] = label{} // it replaces a default
+		}
+		if text == "" || text == t.text(node) || IsDefaultLabel(text) {
 			return
 		}
 		t.labels = extended(t.labels, int(node)+1, label{})

@@ -30,11 +30,13 @@ const (
 )
 
 // number gives the graph its nodes with their IDs and names, and returns the index of each handle. Spellings
-// of one integer, such as 7, 007 and 7.0, are one node, unless the file defines more than one of them.
+// of one integer, such as 7, 007 and 7.0, are one node, unless the file defines more than one of them, or has more
+// than one and its IDs are strings.
 func (t *nodeTable) number(g *Graph) (indexes []int32) {
 	keys := t.sortKeys(true)
 	for i := 1; i < len(keys); i++ {
-		if compareKeys(keys[i-1], keys[i]) == 0 && t.declared[keys[i-1].node] && t.declared[keys[i].node] {
+		if compareKeys(keys[i-1], keys[i]) == 0 &&
+			(t.idsAreStrings || t.declared[keys[i-1].node] && t.declared[keys[i].node]) {
 			keys = t.sortKeys(false)
 			break
 		}

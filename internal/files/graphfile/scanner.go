@@ -21,16 +21,19 @@ const endOfText = -1
 
 // A token is a word, a string or a sign. The zero value is the end of the text.
 type token struct {
-	kind byte // wordToken, stringToken, or the sign itself
+	kind byte // wordToken, stringToken, markupToken, or the sign itself
 	text string
 }
 
 const (
 	wordToken   = 'w'
 	stringToken = '"'
+	markupToken = '<' // an HTML string of DOT
 )
 
-func (t token) isText() bool { return t.kind == wordToken || t.kind == stringToken }
+func (t token) isText() bool {
+	return t.kind == wordToken || t.kind == stringToken || t.kind == markupToken
+}
 
 // is reports whether the token is a keyword, in any case.
 func (t token) is(keyword string) bool {

@@ -169,13 +169,3 @@ func (p *xmlParser) beginEdge(e xml.StartElement) error {
 	}
 	return p.setEdgeAttributes(p.edgeKeys.defaults)
 }
-
-// setEdgeAttributes sets attributes of the last edge.
-func (b *builder) setEdgeAttributes(attributes []attribute) error {
-	for _, a := range attributes {
-		if err := b.setEdgeAttribute(a.name, a.text); err != nil {
-			return err
-		}
-	}
-	return nil
-}
