@@ -65,6 +65,9 @@ func Read(r io.Reader, d Dialect, maxSize int64) (*Table, error) {
 	return t, nil
 }
 
+// Text returns the whole file.
+func (t *Table) Text() string { return t.text }
+
 func (t *Table) lines() *Lines { return NewLines(bufio.NewReader(strings.NewReader(t.text))) }
 
 var quotedText = lazyre.New(`"[^"]*"`)

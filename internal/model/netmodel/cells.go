@@ -3,7 +3,6 @@ package netmodel
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"math"
 	"slices"
 	"strings"
@@ -18,24 +17,27 @@ import (
 const (
 	maxFileSize  = 256 << 20 // bytes
 	maxListLines = 1 << 20
+	maxCells     = (MaxRows + 1) * (MaxRows + 2)
 )
 
-// readLines returns the rows of a table.
-func readLines(r io.Reader) (lines []table.Row, _ table.Preamble, _ error) {
+// matrixDialect returns how the tables of times are written.
+func matrixDialect() table.Dialect {
 	isHeader := func(cells []string) bool {
 		return len(cells) > 1 && slices.ContainsFunc(cells[1:], isLabel) && !slices.ContainsFunc(cells, isTime)
 	}
-	t, err := table.Read(r, table.Dialect{Separators: "\t;|,", IsComment: isComment, IsHeader: isHeader}, maxFileSize)
-	if err != nil {
-		return nil, table.Preamble{}, err
-	}
+	return table.Dialect{Separators: "\t;|,", IsComment: isComment, IsHeader: isHeader}
+}
+
+// readLines returns the rows of a table.
+func readLines(t *table.Table) (lines []table.Row, _ error) {
+	cells := 0
 	for row, err := range t.Rows {
 		if t.Separator == ' ' {
 			row.Cells = joinUnits(row.Cells)
 		}
-		lines = append(lines, row)
-		if err := cmp.Or(err, table.AtLine(row.Line, checkSize(len(lines), len(row.Cells)))); err != nil {
-			return nil, t.Preamble, err
+		lines, cells = append(lines, row), cells+len(row.Cells)
+		if err := cmp.Or(err, table.AtLine(row.Line, checkSize(len(lines), len(row.Cells), cells))); err != nil {
+			return nil, err
 		}
 	}
 	hasLastCell := func(r table.Row) bool { return r.Width() == len(r.Cells) || len(r.Cells) == 1 }
@@ -44,7 +46,7 @@ func readLines(r io.Reader) (lines []table.Row, _ table.Preamble, _ error) {
 			lines[i].Cells = r.Cells[:len(r.Cells)-1]
 		}
 	}
-	return lines, t.Preamble, nil
+	return lines, nil
 }
 
 func isComment(text string) bool {
@@ -66,12 +68,13 @@ func joinUnits(cells []string) (joined []string) {
 
 // checkSize refuses a table that is too large as soon as a line shows it. Labels add a line and a cell, and a
 // final separator one more.
-func checkSize(lines, cells int) error {
+func checkSize(lines, width, cells int) error {
 	switch {
-	case cells > MaxRows+2 || lines > MaxRows+1 && cells != 3:
+	case width > MaxRows+2 || lines > MaxRows+1 && (width < 3 || width >= MaxRows):
 		return fmt.Errorf("a matrix can have at most %d rows and columns", MaxRows)
-	case lines > maxListLines:
-		return fmt.Errorf("a list can have at most %d lines; write a matrix instead", maxListLines)
+	case lines > maxListLines || cells > maxCells:
+		return fmt.Errorf("a list can have at most %d lines and %d cells; write a matrix instead", maxListLines,
+			maxCells)
 	}
 	return nil
 }

@@ -12,22 +12,28 @@ import (
 
 // The titles of the columns of a list.
 var (
-	fromTitle = lazyre.New(`(?i)^(from|source|src)(\PL|$)`)
-	toTitle   = lazyre.New(`(?i)^(to|target|dst|dest|destination)(\PL|$)`)
+	fromTitle = lazyre.New(`(?i)^(from|source|src|origin|sender)(\PL|$)`)
+	toTitle   = lazyre.New(`(?i)^(to|target|dst|dest|destination|receiver)(\PL|$)`)
 	listTitle = lazyre.New(`(?i)^(rtt|latency|delay|time|ping|weight|value|avg|mean|median|ms)(\PL|$)`)
+
+	// sideTitle matches a column that a list has beside that of its times, such as rtt_max.
+	sideTitle = lazyre.New(`(?i)^time$|min|max|std|dev|jitter|count|loss|sent|received|stamp`)
 )
 
 // keepListColumns reduces a table whose header has exactly one title for each column of a list to these three,
 // in their order. It returns any other table as it is.
 func keepListColumns(lines []table.Row) []table.Row {
-	var columns []int
+	var columns []int32
 	header := lines[0].Cells
 	for _, title := range []*regexp.Regexp{fromTitle(), toTitle(), listTitle()} {
-		i := slices.IndexFunc(header, title.MatchString)
-		if i < 0 || slices.ContainsFunc(header[i+1:], title.MatchString) {
+		matches := slices.DeleteFunc(countUp(len(header)), func(i int32) bool { return !title.MatchString(header[i]) })
+		if len(matches) > 1 && title == listTitle() {
+			matches = slices.DeleteFunc(matches, func(i int32) bool { return sideTitle().MatchString(header[i]) })
+		}
+		if len(matches) != 1 {
 			return lines
 		}
-		columns = append(columns, i)
+		columns = append(columns, matches[0])
 	}
 	for i, l := range lines {
 		if len(l.Cells) == len(header) { // readList refuses the others
@@ -46,10 +52,14 @@ func hasListHeader(first table.Row) bool {
 
 // isList reports whether each line has two places and the time between them.
 func isList(lines []table.Row) (bool, error) {
-	if header := lines[0].Cells; len(header) > 3 && slices.ContainsFunc(header, fromTitle().MatchString) &&
-		slices.ContainsFunc(header[1:], toTitle().MatchString) {
-		return false, errors.New("a list needs exactly one column of times; give it the title rtt or latency, " +
-			"and remove or rename the others")
+	header := lines[0].Cells
+	hasPlaces := slices.ContainsFunc(header, fromTitle().MatchString) &&
+		slices.ContainsFunc(header[1:], toTitle().MatchString)
+	if len(header) > 3 && (hasPlaces || len(lines) > len(header)+2) { // a matrix has fewer lines
+		return false, table.Hinted("begin the list with a header in which the two places have the titles from and to, "+
+			"the time has the title rtt or latency, and the other columns have titles such as a and b",
+			"a list needs exactly one column of times and two of places, but line %d does not say which of its %d "+
+				"columns these are", lines[0].Line, len(header))
 	}
 	last := lines[len(lines)-1].Cells
 	if len(lines[0].Cells) != 3 || len(last) != 3 {
@@ -97,6 +107,11 @@ func readList(lines []table.Row, format timeFormat) (*Matrix, error) {
 		}
 		title, lines = lines[0].Cells[2], lines[1:]
 	}
+	return readPairs(lines, format, title)
+}
+
+// readPairs reads rows of two places and a time, whose title may name the unit.
+func readPairs(lines []table.Row, format timeFormat, title string) (*Matrix, error) {
 	format, err := format.withUnitOf(title)
 	if err != nil {
 		return nil, err
@@ -104,7 +119,7 @@ func readList(lines []table.Row, format timeFormat) (*Matrix, error) {
 	var places []string
 	for _, l := range lines {
 		if len(l.Cells) != 3 || l.Cells[0] == "" || l.Cells[1] == "" {
-			return nil, fmt.Errorf("line %d: a list needs two places and a time on each line", l.Line)
+			return nil, atPair(l, errors.New("a list needs two places and a time on each line"))
 		}
 		places = append(places, l.Cells[:2]...)
 	}
@@ -117,12 +132,20 @@ func readList(lines []table.Row, format timeFormat) (*Matrix, error) {
 		to, _ := m.row(l.Cells[1])
 		entry := &m.times[from][to]
 		if *entry != gap {
-			return nil, fmt.Errorf("line %d: the time from %s to %s is given twice", l.Line,
-				quoted(l.Cells[0]), quoted(l.Cells[1]))
+			return nil, atPair(l, table.Hinted("keep one time for each direction, such as the mean",
+				"the time from %s to %s is given twice", quoted(l.Cells[0]), quoted(l.Cells[1])))
 		}
 		if *entry, err = format.parse(l.Line, l.Cells[2]); err != nil {
-			return nil, fmt.Errorf("line %d: %w", l.Line, err)
+			return nil, atPair(l, err)
 		}
 	}
 	return m, nil
+}
+
+// atPair adds the line of a row to an error, or its places if it is from JSON.
+func atPair(l table.Row, err error) error {
+	if l.Line == 0 {
+		return fmt.Errorf("%s to %s: %w", quoted(l.Cells[0]), quoted(l.Cells[1]), err)
+	}
+	return table.AtLine(l.Line, err)
 }

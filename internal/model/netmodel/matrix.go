@@ -32,27 +32,23 @@ type Matrix struct {
 	rowOf map[string]int32  // by labelKey; made at the first use
 }
 
-// ReadMatrix reads a table of times: a matrix with or without labels, its lower triangle, or a list with the
-// columns from, to and time. Numbers without a unit have the given one. If that is 0, they have the unit that
-// the header names, or else milliseconds.
+// ReadMatrix reads a table of times: a matrix with or without labels, its lower triangle, a list with the
+// columns from, to and time, or nested objects in JSON. Numbers without a unit have the given one. If that is 0, they
+// have the unit that the header names, or else milliseconds.
 func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
-	lines, preamble, err := readLines(r)
+	t, err := table.Read(r, matrixDialect(), maxFileSize)
 	if err != nil {
 		return nil, err
 	}
-	if lines = withoutEmptyLines(lines); len(lines) == 0 {
-		return nil, errors.New("the file has no times")
+	var m *Matrix
+	format := timeFormat{unit: unit, marks: new(table.Marks)}
+	if jsonBeginning().MatchString(t.Text()) {
+		m, err = readJSON([]byte(t.Text()), format)
+	} else {
+		format.titles = t.Titles
+		m, err = readTable(t, format)
 	}
-	lines = keepListColumns(lines)
-	format := timeFormat{unit, preamble.Titles, new(table.Marks)}
-	read := readGrid
-	if isList, err := isList(lines); err != nil {
-		return nil, err
-	} else if isList {
-		read = readList
-	}
-	m, err := read(lines, format)
-	if err := cmp.Or(err, format.marks.Check(preamble.Separator)); err != nil {
+	if err := cmp.Or(err, format.marks.Check(t.Separator)); err != nil {
 		return nil, err
 	}
 	if !slices.ContainsFunc(m.times, func(row []time.Duration) bool { return slices.Max(row) != gap }) {
@@ -62,6 +58,25 @@ func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
 		m.HasOwnTime = append(m.HasOwnTime, row[i] != gap)
 	}
 	return m, nil
+}
+
+// readTable reads a matrix or a list.
+func readTable(t *table.Table, format timeFormat) (*Matrix, error) {
+	lines, err := readLines(t)
+	if err != nil {
+		return nil, err
+	}
+	if lines = withoutEmptyLines(lines); len(lines) == 0 {
+		return nil, errors.New("the file has no times")
+	}
+	lines = keepListColumns(lines)
+	switch isList, err := isList(lines); {
+	case err != nil:
+		return nil, err
+	case isList:
+		return readList(lines, format)
+	}
+	return readGrid(lines, format)
 }
 
 // newMatrix returns a matrix of gaps.

@@ -68,6 +68,9 @@ func matrixFiles() map[string][2]string {
 		"upper case":             {",A,B\na,0,5\nb,6,0\n", "a|b: - 5 / 6 -"},
 		"an empty row":           {",5,7\n,,3\n,,\n", ": - 5 7 / - - 3 / - - -"},
 		"more columns":           {"rtt,dst,note,src\n5,b,ok,a\n,,,\n", "a|b: - 5 / - -"},
+		"statistics":             {"src,dst,time,rtt_min,rtt_avg,rtt_max\na,b,1700000000,4,5,9\n", "a|b: - 5 / - -"},
+		"JSON":                   {`{"b": {"a": 5, "b": null}, "a": {"b": "6 ms"}}`, "b|a: - 5 / 6 -"},
+		"cloudping":              {"{\n\"metadata\": {\"p\": 50},\n\"data\": {\"a\": {\"a\": 2.5,\n\"b\": 80}}}", "a|b: 2.5 80 / - -"},
 		"two places":             {",a,b\na,0,5\nb,6,0\n", "a|b: - 5 / 6 -"},
 		"a list":                 {"iad fra 91\nnrt fra 231\nnrt iad 149\n", "iad|fra|nrt: - 91 - / - - - / 149 231 -"},
 		"a list of IDs":          {"from,to,rtt_s\n2,1,.091\n10,1,.231\n10,2,.149\n", "1|2|10" + lower},
@@ -86,6 +89,21 @@ func TestMatrixFormats(t *testing.T) {
 	m, err := ReadMatrix(strings.NewReader("0 0.17\n2ms 0\n"), time.Second)
 	require.NoError(t, err)
 	assert.Equal(t, ": - 170 / 2 -", show(m), "a unit in a cell takes precedence")
+}
+
+func TestAListMayHaveMoreLinesThanAMatrix(t *testing.T) {
+	const places = 92
+	var list strings.Builder
+	list.WriteString("from,to,count,mean,min\n")
+	for a := range places {
+		for b := range a {
+			fmt.Fprintf(&list, "P%d,P%d,3,40,38\n", b, a)
+		}
+	}
+	m, err := ReadMatrix(strings.NewReader(list.String()), 0)
+	require.NoError(t, err)
+	assert.Equal(t, places, m.Size)
+	assert.Equal(t, 40*ms, m.times[places-2][places-1])
 }
 
 func TestAMatrixMayBeCompressed(t *testing.T) {
@@ -112,6 +130,12 @@ func TestBadMatrices(t *testing.T) {
 		",a,a\na,0,1\nb,1,0\n":                      `two columns have the label "a"`,
 		",a,b\np,0,1\nq,1,0\n":                      `line 2: the row "p" has no column`,
 		"src,dst,rtt_min,rtt_max\na,b,1,2\n":        "exactly one column of times",
+		strings.Repeat("a,b,3,40\n", 5000):          "line 1 does not say which of its 4 columns",
+		`[{"from": "a"}]`:                           "expected a JSON object",
+		`{"a": {"b": 5}, "c": 5}`:                   `"c": expected a JSON object`,
+		`{"a": {"b": [5]}}`:                         `"a" to "b": "[5]" is not a time`,
+		`{"a": {"b": 5}`:                            "invalid JSON",
+		`{"a": {}}`:                                 "the file has no times",
 		"a,b,c,d\n0,1,2,3\n1,0,2,3\n":               "the header names 4 columns, but the file has 2 lines",
 		"1 2 35\n1 3 40\n2 3 50\n":                  "can be a matrix or a list",
 		"u,v,w\n1,2,10\n2,3,20\n1,3,30\n":           "can be a matrix or a list",
