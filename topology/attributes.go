@@ -22,11 +22,38 @@ func (g *Graph) WithEdgeValues(value func(a, b int) float64) *Graph {
 	return &v
 }
 
+// WithDirectedEdgeValues is WithEdgeValues with a number for each direction of an edge. An edge must have both numbers
+// or none.
+func (g *Graph) WithDirectedEdgeValues(value func(from, to int) float64) *Graph {
+	v := *g
+	v.value = make([]float64, len(g.adj))
+	for i := range g.n {
+		for at := g.first[i]; at < g.first[i+1]; at++ {
+			v.value[at] = value(g.ID(i), g.ID(int(g.adj[at])))
+		}
+	}
+	return &v
+}
+
+// HasDirectedEdgeValues reports whether the two directions of some edge have different numbers.
+func (g *Graph) HasDirectedEdgeValues() bool {
+	for i := 0; g.value != nil && i < g.n; i++ {
+		for k, j := range g.row(i) {
+			back, _ := slices.BinarySearch(g.row(int(j)), int32(i))
+			if g.value[g.first[i]+k] < g.value[g.first[j]+back] {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // HasEdgeValues reports whether the file of the graph gives numbers to its edges.
 func (g *Graph) HasEdgeValues() bool { return g.value != nil }
 
 // EdgeValue returns the number that the file gives to the edge from the node with index i to its k-th
-// neighbor, and whether there is one. Unlike a weight, it may be 0 or negative.
+// neighbor, and whether there is one. Unlike a weight, it may be 0 or negative, and the opposite direction may have
+// another.
 func (g *Graph) EdgeValue(i, k int) (float64, bool) {
 	if g.value == nil {
 		return 0, false

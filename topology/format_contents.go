@@ -18,6 +18,7 @@ type contents struct {
 	node    func(id int) NodeInfo
 	labeled bool // the labels are written; GEXF always has them
 
+	directed  bool   // each edge is written in both directions, because their values differ
 	weighted  bool   // the edges have the attribute weight
 	hasGaps   bool   // only some edges have it
 	valueName string // the attribute of their values, unless these are the weights; else ""
@@ -48,7 +49,7 @@ func (o WriteOptions) contents(g *Graph, format Format) contents {
 			others = append(others, fact{key, o.Facts[key]})
 		}
 	}
-	c.facts = append(first, others...)
+	c.facts, c.directed = append(first, others...), g.HasDirectedEdgeValues()
 	switch c.weighted = g.Weighted(); {
 	case g.valuesAreWeights():
 		c.weighted, c.hasGaps = true, slices.ContainsFunc(g.value, math.IsNaN)
@@ -82,7 +83,7 @@ type number struct {
 
 func (n number) text() string { return weightText(n.value) }
 
-// A numberedEdge joins the nodes with the IDs a < b.
+// A numberedEdge joins the nodes with the IDs a < b, or leads from a to b if the contents are directed.
 type numberedEdge struct {
 	a, b    int
 	numbers []number // the weight comes first
@@ -95,7 +96,7 @@ func (c contents) edges(g *Graph) iter.Seq[numberedEdge] {
 		for i := range g.n {
 			ns := g.Neighbors(i)
 			for k := range ns.Len() {
-				if ns.At(k) < i {
+				if ns.At(k) < i && !c.directed {
 					continue
 				}
 				numbers = numbers[:0]
@@ -112,6 +113,14 @@ func (c contents) edges(g *Graph) iter.Seq[numberedEdge] {
 			}
 		}
 	}
+}
+
+// edgeType returns the word that GraphML and GEXF have for the edges.
+func (c contents) edgeType() string {
+	if c.directed {
+		return "directed"
+	}
+	return "undirected"
 }
 
 // edgeAttributes returns the names of the numbers that an edge may have.

@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"gonum.org/v1/gonum/graph"
 	"gonum.org/v1/gonum/graph/encoding"
 	"gonum.org/v1/gonum/graph/encoding/dot"
 	"gonum.org/v1/gonum/graph/simple"
@@ -18,9 +19,13 @@ func writeDOT(w io.Writer, g *Graph, c contents) error {
 		return fmt.Errorf("%d edges are too many for DOT, whose limit is %d: write an edge list or GraphML",
 			g.EdgeCount(), maxDOTEdges)
 	}
-	d := dotGraph{UndirectedGraph: simple.NewUndirectedGraph()}
+	var facts dotFacts
 	for _, f := range c.facts {
-		d.facts.add(f.key, f.value)
+		facts.add(f.key, f.value)
+	}
+	var d dotBuilder = dotGraph{simple.NewUndirectedGraph(), facts}
+	if c.directed {
+		d = dotDigraph{simple.NewDirectedGraph(), facts}
 	}
 	for id := range g.IDs() {
 		node := dotNode{Node: simple.Node(id)}
@@ -55,11 +60,23 @@ func writeDOT(w io.Writer, g *Graph, c contents) error {
 	return err
 }
 
-// dotGraph, dotNode and dotEdge add the attributes that gonum's DOT encoder asks for.
+type dotBuilder interface {
+	graph.Graph
+	graph.Builder
+}
+
+// dotGraph, dotDigraph, dotNode and dotEdge add the attributes that gonum's DOT encoder asks for.
 type dotGraph struct {
 	*simple.UndirectedGraph
-	facts attributes
+	dotFacts
 }
+
+type dotDigraph struct {
+	*simple.DirectedGraph
+	dotFacts
+}
+
+type dotFacts struct{ attributes }
 
 type dotNode struct {
 	simple.Node
@@ -72,7 +89,9 @@ type dotEdge struct {
 }
 
 // DOTAttributers implements dot.Attributers.
-func (d dotGraph) DOTAttributers() (graph, node, edge encoding.Attributer) { return d.facts, nil, nil }
+func (f dotFacts) DOTAttributers() (graph, node, edge encoding.Attributer) {
+	return f.attributes, nil, nil
+}
 
 type attributes []encoding.Attribute
 

@@ -21,8 +21,8 @@ func writeGEXF(w io.Writer, g *Graph, c contents) error {
 	file := gexf12.Content{
 		Version: "1.2",
 		Meta:    &gexf12.Meta{Creator: "gossip", Description: strings.Join(about, " ")},
-		Graph: gexf12.Graph{DefaultEdgeType: "undirected", Mode: "static", IDType: "integer",
-			Nodes: gexf12.Nodes{Count: g.Len()}, Edges: gexf12.Edges{Count: g.EdgeCount()}},
+		Graph: gexf12.Graph{DefaultEdgeType: c.edgeType(), Mode: "static", IDType: "integer",
+			Nodes: gexf12.Nodes{Count: g.Len()}},
 	}
 	nodeKeys, edgeKeys := gexfKeys{Class: "node"}, gexfKeys{Class: "edge"}
 	for id := range g.IDs() {
@@ -44,6 +44,7 @@ func writeGEXF(w io.Writer, g *Graph, c contents) error {
 		}
 		*edges = append(*edges, edge)
 	}
+	file.Graph.Edges.Count = len(file.Graph.Edges.Edges)
 	for _, keys := range []gexfKeys{nodeKeys, edgeKeys} {
 		if keys.Attributes != nil {
 			file.Graph.Attributes = append(file.Graph.Attributes, gexf12.Attributes(keys))

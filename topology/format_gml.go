@@ -10,7 +10,11 @@ import (
 // writeGML writes GML. networkx identifies the nodes by their labels, so it reads a file with repeated names
 // only with label="id".
 func writeGML(w io.Writer, g *Graph, c contents) error {
-	fmt.Fprintf(w, "graph [\n  directed 0\n  name %s\n", gmlString(c.name))
+	directed := 0
+	if c.directed {
+		directed = 1
+	}
+	fmt.Fprintf(w, "graph [\n  directed %d\n  name %s\n", directed, gmlString(c.name))
 	isKey := regexp.MustCompile(`^[A-Za-z]\w*$`).MatchString
 	isReserved := regexp.MustCompile(`^(?i)(name|directed|node|edge)$`).MatchString
 	for _, f := range c.facts {

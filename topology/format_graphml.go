@@ -69,7 +69,7 @@ func (edges graphMLEdges) MarshalXML(encoder *xml.Encoder, start xml.StartElemen
 
 func writeGraphML(w io.Writer, g *Graph, c contents) error {
 	var file graphML
-	file.Graph.EdgeDefault = "undirected"
+	file.Graph.EdgeDefault = c.edgeType()
 	if c.name != "" {
 		file.Graph.Data = append(file.Graph.Data, file.data("graph", "name", "string", c.name))
 	}

@@ -40,7 +40,7 @@ func writeNodeLink(w io.Writer, g *Graph, c contents) error {
 		facts[f.key] = f.value
 	}
 	facts["name"] = c.name
-	file := nodeLink{Graph: facts, Nodes: []jsonNode{}, Links: []jsonLink{}}
+	file := nodeLink{Directed: c.directed, Graph: facts, Nodes: []jsonNode{}, Links: []jsonLink{}}
 	for id := range g.IDs() {
 		info := c.node(id)
 		node := jsonNode{ID: id, Group: info.Group}

@@ -73,6 +73,9 @@ func drawAttributes(t *rapid.T, g *Graph) *Graph {
 	if rapid.Bool().Draw(t, "values") {
 		g = g.WithEdgeValues(func(int, int) float64 { return number.Draw(t, "value") })
 	}
+	if rapid.Bool().Draw(t, "directions") {
+		g = g.WithDirectedEdgeValues(func(int, int) float64 { return float64(rapid.IntRange(0, 2).Draw(t, "value")) })
+	}
 	if rapid.Bool().Draw(t, "positions") {
 		positions := make([]Position, g.Len())
 		for i := range positions {

@@ -62,7 +62,8 @@ func (o FileOptions) parserOptions() graphfile.Options {
 }
 
 // Read reads a graph, which need not be connected and may be compressed with gzip. It drops self-loops and
-// the direction of edges, and merges repeated edges. With EdgeList, CSV or TSV, the content decides the format.
+// the direction of edges, except for [Graph.EdgeValue], and merges repeated edges. With EdgeList, CSV or TSV, the
+// content decides the format.
 //
 // If all nodes have IDs from 1 to MaxID, they keep them. Otherwise all are numbered from 1: first those with
 // integer IDs, ascending, then those with names, in the order of their bytes, except that digits compare as
@@ -113,26 +114,29 @@ func fromFile(file *graphfile.Graph) *Graph {
 	for _, p := range file.Positions {
 		g.positions = append(g.positions, Position{p[0], p[1]})
 	}
-	g.value = g.toRows(file.Edges, file.Values)
+	g.value = g.toRows(file.Edges, file.Values, file.Reverse)
 	if file.Weights != nil && file.Values != nil && &file.Weights[0] == &file.Values[0] {
 		g.setFileWeights(g.value)
 	} else {
-		g.setFileWeights(g.toRows(file.Edges, file.Weights))
+		g.setFileWeights(g.toRows(file.Edges, file.Weights, nil))
 	}
 	return g
 }
 
-// toRows returns the numbers of the ascending edges in the order of g.adj, or nil if there are none.
-func (g *Graph) toRows(edges [][2]int32, numbers []float64) []float64 {
+// toRows returns the numbers of the ascending edges in the order of g.adj, or nil if there are none. reverse has those
+// from the higher to the lower index, or is nil if they are the same.
+func (g *Graph) toRows(edges [][2]int32, numbers, reverse []float64) []float64 {
 	if numbers == nil {
 		return nil
 	}
+	if reverse == nil {
+		reverse = numbers
+	}
 	rows, next := make([]float64, len(g.adj)), slices.Clone(g.first)
 	for k, e := range edges {
-		for _, end := range e {
-			rows[next[end]] = numbers[k]
-			next[end]++
-		}
+		rows[next[e[0]]], rows[next[e[1]]] = numbers[k], reverse[k]
+		next[e[0]]++
+		next[e[1]]++
 	}
 	return rows
 }

@@ -117,12 +117,12 @@ func edgeValuesOf(g *topology.Graph, ids []int) map[int]string {
 	if !g.HasEdgeValues() {
 		return nil
 	}
-	values := make(map[int]string)
+	values, isDirected := make(map[int]string), g.HasDirectedEdgeValues()
 	for i, id := range ids {
 		var words []string
 		for k := range g.Degree(i) {
 			peer := ids[g.Neighbors(i).At(k)]
-			if x, ok := g.EdgeValue(i, k); ok && peer > id {
+			if x, ok := g.EdgeValue(i, k); ok && (peer > id || isDirected) {
 				words = append(words, fmt.Sprintf("%d=%g", peer, x))
 			}
 		}
@@ -159,9 +159,11 @@ func WithFile(g *topology.Graph, f record.GraphFile) *topology.Graph {
 			}
 		}
 	}
-	return g.WithEdgeValues(func(a, b int) float64 {
-		if x, ok := values[[2]int{a, b}]; ok {
-			return x
+	return g.WithDirectedEdgeValues(func(from, to int) float64 {
+		for _, pair := range [][2]int{{from, to}, {to, from}} {
+			if x, ok := values[pair]; ok {
+				return x
+			}
 		}
 		return math.NaN()
 	})

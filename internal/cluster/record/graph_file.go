@@ -12,8 +12,8 @@ type GraphFile struct {
 	Note      string             `json:"note,omitempty"`      // how the file was read
 	Positions map[int][2]float64 `json:"positions,omitempty"` // latitude and longitude, by node ID
 
-	// EdgeValues has the values of the edges from each node to those with higher IDs. Like Node.Peers, they are
-	// a text, which is read fastest: "2=35 7=0.5".
+	// EdgeValues has the values of the edges from each node to those with higher IDs, and also to the others if
+	// some edge has a value for each direction. Like Node.Peers, they are a text, which is read fastest: "2=35 7=0.5".
 	EdgeValues map[int]string `json:"edge_values,omitempty"`
 }
 

@@ -19,6 +19,8 @@ type builder struct {
 	edges   [][2]int32 // of node handles, with self-loops and repetitions
 	numbers edgeNumbers
 
+	undirected []bool // by edge: the file says that it has no direction; it may be shorter
+
 	groups   []int32 // the nodes that contain others
 	mentions int64   // of nodes, see countMention
 	directed bool    // the file says that some edge has a direction
@@ -83,6 +85,18 @@ func (b *builder) join(from, to int32) error {
 	return nil
 }
 
+// setDirected records whether the last edge has a direction.
+func (b *builder) setDirected(isDirected bool) {
+	if b.directed = b.directed || isDirected; !isDirected {
+		b.markUndirected(len(b.edges) - 1)
+	}
+}
+
+// markUndirected records that the edges from an index on have no direction, so their numbers hold for both.
+func (b *builder) markUndirected(first int) {
+	b.undirected = extended(extended(b.undirected, first, false), len(b.edges), true)
+}
+
 // doubled ensures capacity for one more element. Unlike append, it also doubles large slices, so that each element
 // is copied about once instead of four times.
 func doubled[T any](list []T) []T {
@@ -133,14 +147,18 @@ func (b *builder) graph() (*Graph, error) {
 	if err != nil {
 		return nil, err
 	}
-	if b.remarks = append(b.remarks, remarks...); b.directed {
-		b.remark("ignored the direction of the edges")
-	}
 	for k, e := range b.edges {
-		b.edges[k] = [2]int32{min(indexes[e[0]], indexes[e[1]]), max(indexes[e[0]], indexes[e[1]])}
+		b.edges[k] = [2]int32{indexes[e[0]], indexes[e[1]]}
 	}
 	g.Edges = b.edges
-	g.Remarks = append(b.remarks, g.simplify()...)
+	merges := g.simplify(b.undirected)
+	switch b.remarks = append(b.remarks, remarks...); {
+	case g.Reverse != nil:
+		b.remark("each direction of an edge keeps its own number for --latency edges")
+	case b.directed:
+		b.remark("ignored the direction of the edges")
+	}
+	g.Remarks = append(b.remarks, merges...)
 	return g, nil
 }
 

@@ -7,7 +7,7 @@
 //   - The parser of the format passes nodes, edges and their attributes to a builder, as the file has them.
 //     Edge lists, adjacency lists and matrices are tables, whose layout is chosen from their first lines.
 //   - The builder numbers the nodes, drops self-loops, merges repeated edges, and chooses the attributes
-//     that are the weights and the values of the edges.
+//     that are the weights and the values of the edges. Only a value can differ between the two directions.
 //
 // Whatever a step drops or assumes becomes one of the Graph's remarks. If a file is ambiguous, the error has a
 // Hint method that names the flag which decides it. Time and memory are linear in the size of the file, except

@@ -55,7 +55,9 @@ func (p *dotParser) file() error {
 	if err := p.block(new(subgraph), defaults{}); err != nil {
 		return err
 	}
-	p.accept(';')
+	if p.accept(';'); !p.directed {
+		p.markUndirected(0)
+	}
 	switch {
 	case p.ahead.is("strict") || p.ahead.is("graph") || p.ahead.is("digraph"):
 		return errSeveralGraphs()

@@ -46,6 +46,9 @@ func (t *textTable) readEdgeList() error {
 	if err := l.resolveHeld(held); err != nil {
 		return err
 	}
+	if l.hints.konect && !l.directed {
+		l.markUndirected(0)
+	}
 	if l.hints.bipartite {
 		l.remark("the graph is bipartite, so its nodes are named left1, right1 and so on")
 	}

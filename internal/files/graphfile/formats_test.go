@@ -208,3 +208,39 @@ func TestSIF(t *testing.T) {
 		"no kind": {"a b\n", "line 1: a line of SIF needs", "--graph-format edgelist"},
 	})
 }
+
+func TestEachDirectionKeepsItsValue(t *testing.T) {
+	const own, shared = "1-2:9<1/1 | 2-3:4", "1-2:1 | 2-3:4"
+	const gml = " edge [source 2 target 1 weight 1] edge [source 1 target 2 weight 9] edge [source 3 target 2 weight 4] "
+	const xml = `<edge source="2" target="1" weight="1"/><edge source="1" target="2" weight="9"/>
+		<edge source="3" target="2" weight="4"/>`
+	const list, links = "2 1 1\n1 2 9\n3 2 4\n", `"links": [[2, 1, 1], [1, 2, 9], [3, 2, 4]]}`
+	for text, want := range map[string]string{
+		list:                                      own,
+		list + "1 2 12\n2 2 0\n2 3\n":             own,
+		"% asym posweighted\n" + list:             own,
+		"% sym posweighted\n" + list:              shared,
+		"*Vertices 3\n*Arcs\n" + list:             own,
+		"*Vertices 3\n*Edges\n" + list:            shared,
+		"graph [" + gml + "directed 1 ]":          own,
+		"graph [" + gml + "]":                     shared,
+		"{" + links:                               own,
+		`{"directed": true, ` + links:             own,
+		`{"directed": false, ` + links:            shared,
+		"<gexf><graph>" + xml + "</graph></gexf>": shared,
+
+		`<gexf><graph defaultedgetype="directed">` + xml + "</graph></gexf>":     own,
+		`<graphml><graph edgedefault="directed">` + xml + "</graph></graphml>":   own,
+		`<graphml><graph edgedefault="undirected">` + xml + "</graph></graphml>": shared,
+		"digraph { 2 -> 1 [weight=1] 1 -> 2 [weight=9] 3 -> 2 [weight=4] }":      own,
+		"graph { 2 -- 1 [weight=1] 1 -- 2 [weight=9] 3 -- 2 [weight=4] }":        shared,
+		"%%MatrixMarket matrix coordinate real general\n3 3 3\n" + list:          own,
+		"*Vertices 3\n*Matrix\n0 9 0\n1 0 0\n0 4 0\n":                            own,
+		"*Vertices 3\n*Edges\n2 1 9\n2 3 4\n*Arcs\n2 1 1\n":                      own,
+	} {
+		g, err := Read(strings.NewReader(text), "", Options{})
+		require.NoError(t, err, text)
+		assert.Equal(t, want, graphText(g), text)
+		assert.Equal(t, want == own, strings.Contains(g.Summary(), "each direction of an edge keeps"), text)
+	}
+}

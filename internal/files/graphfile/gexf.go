@@ -25,8 +25,7 @@ func (p *xmlParser) gexfElement(graph xml.StartElement) error {
 		case "node":
 			return p.gexfNode(e, visit)
 		case "edge":
-			p.directed = p.directed || cmp.Or(xmlAttribute(e, "type"), edgeType) == "directed"
-			return p.gexfEdge(e)
+			return p.gexfEdge(e, cmp.Or(xmlAttribute(e, "type"), edgeType) == "directed")
 		}
 		return nil
 	}
@@ -61,8 +60,8 @@ func (p *xmlParser) gexfNode(element xml.StartElement, visit func(xml.StartEleme
 	})
 }
 
-func (p *xmlParser) gexfEdge(element xml.StartElement) error {
-	if err := p.beginEdge(element); err != nil {
+func (p *xmlParser) gexfEdge(element xml.StartElement, isDirected bool) error {
+	if err := p.beginEdge(element, isDirected); err != nil {
 		return err
 	}
 	return p.each(func(e xml.StartElement) error {

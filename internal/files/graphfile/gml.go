@@ -30,6 +30,9 @@ func parseGML(src *source, b *builder) error {
 			p.directed = p.directed || strings.EqualFold(a.name, "directed") && a.text == "1"
 		}, p.element)
 	})
+	if !p.directed {
+		p.markUndirected(0)
+	}
 	return p.result(err)
 }
 

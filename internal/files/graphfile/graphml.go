@@ -34,8 +34,7 @@ func (p *xmlParser) graphMLGraph(graph xml.StartElement) error {
 			return p.graphMLNode(e)
 		case "edge":
 			own := xmlAttribute(e, "directed")
-			p.directed = p.directed || own == "true" || directed && own == ""
-			return p.graphMLEdge(e)
+			return p.graphMLEdge(e, own == "true" || directed && own == "")
 		case "hyperedge":
 			return table.Hinted("replace it with edges between two nodes each", "hyperedges are not supported")
 		}
@@ -70,8 +69,8 @@ func (p *xmlParser) graphMLNode(element xml.StartElement) error {
 	})
 }
 
-func (p *xmlParser) graphMLEdge(element xml.StartElement) error {
-	if err := p.beginEdge(element); err != nil {
+func (p *xmlParser) graphMLEdge(element xml.StartElement, isDirected bool) error {
+	if err := p.beginEdge(element, isDirected); err != nil {
 		return err
 	}
 	return p.each(func(e xml.StartElement) error {

@@ -17,7 +17,7 @@ import (
 
 // nodeLinkFile is the JSON of d3 and of networkx's node_link_data. The lists are decoded one element at a time.
 type nodeLinkFile struct {
-	Directed bool            `json:"directed"`
+	Directed *bool           `json:"directed"`
 	Nodes    json.RawMessage `json:"nodes"`
 	Links    json.RawMessage `json:"links"`
 	Edges    json.RawMessage `json:"edges"` // the same: networkx has this key from 3.6 on, and "links" before
@@ -43,7 +43,17 @@ func parseNodeLink(src *source, b *builder) error {
 	if err != nil {
 		return err
 	}
-	b.directed = file.Directed
+	if err := addLists(b, file); err != nil || file.Directed == nil {
+		return err
+	}
+	if b.directed = *file.Directed; !b.directed {
+		b.markUndirected(0)
+	}
+	return nil
+}
+
+// addLists adds the nodes, and the edges from "links", "edges" or both.
+func addLists(b *builder, file nodeLinkFile) error {
 	switch hasLinks, hasEdges := hasElements(file.Links), hasElements(file.Edges); {
 	case !hasLinks && !hasEdges && (file.Adjacency != nil || file.Elements != nil || file.hasNoLists()):
 		return table.Hinted("write it with networkx's node_link_data, or as GraphML",

@@ -175,8 +175,11 @@ func (p *pajekParser) joinVertices(source, target string) error {
 	if err != nil {
 		return err
 	}
-	p.directed = p.directed || strings.HasPrefix(p.section, "*arcs")
-	return p.join(from, to)
+	if err := p.join(from, to); err != nil {
+		return err
+	}
+	p.setDirected(strings.HasPrefix(p.section, "*arcs"))
+	return nil
 }
 
 func (p *pajekParser) matrixSize() (rows, columns int64) {

@@ -81,6 +81,10 @@ type Graph struct {
 	Weights []float64  // by edge, NaN for none; nil if no edge has one. They may be 0 or negative.
 	Values  []float64  // like Weights, and the same slice unless the edges have another number
 
+	// Reverse is nil unless some edge has a value for each direction. Then it has the values from b to a, and Values
+	// has those from a to b. An edge has one weight, the smallest that the file gives it.
+	Reverse []float64
+
 	Remarks []string // what was dropped or assumed
 
 	valuesAreWeights bool

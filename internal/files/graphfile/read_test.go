@@ -20,7 +20,7 @@ import (
 )
 
 // graphText writes the edges and then the nodes without any, by their names or else their IDs. A value follows
-// a colon, and a weight that differs from it a slash.
+// a colon, that of the other direction a "<", and a weight that differs from the value a slash.
 func graphText(g *Graph) string {
 	node := func(i int32) string {
 		if g.Names != nil && (g.Names[i] != "" || g.IDs == nil) {
@@ -34,7 +34,10 @@ func graphText(g *Graph) string {
 		text := node(e[0]) + "-" + node(e[1])
 		hasEdge[e[0]], hasEdge[e[1]] = true, true
 		if g.Values != nil && !math.IsNaN(g.Values[k]) {
-			if text += fmt.Sprint(":", g.Values[k]); g.Weights == nil {
+			if text += fmt.Sprint(":", g.Values[k]); g.Reverse != nil && g.Reverse[k] != g.Values[k] {
+				text += fmt.Sprint("<", g.Reverse[k])
+			}
+			if g.Weights == nil {
 				text += "/-"
 			} else if g.Weights[k] != g.Values[k] {
 				text += fmt.Sprint("/", g.Weights[k])

@@ -6,8 +6,9 @@ import (
 )
 
 // simplify sorts the edges, drops self-loops and merges repeated edges. It returns remarks on what it did.
-func (g *Graph) simplify() (remarks []string) {
-	sorted := sortEdges(g.Edges, g.Nodes)
+// undirected is as in the builder.
+func (g *Graph) simplify(undirected []bool) (remarks []string) {
+	sorted, fileValues := sortEdges(g.Edges, g.Nodes), g.Values
 	weights, values := merger{from: g.Weights}, merger{from: g.Values}
 	if g.valuesAreWeights {
 		values.from = nil
@@ -31,12 +32,16 @@ func (g *Graph) simplify() (remarks []string) {
 	if g.Weights, g.Values = weights.result(), values.result(); g.valuesAreWeights {
 		g.Values = g.Weights
 	}
+	differed := weights.differed || values.differed
+	if differed {
+		differed = g.separateDirections(sorted, fileValues, undirected)
+	}
 	if loops > 0 {
 		remarks = append(remarks, "dropped "+amount(loops, "self-loop"))
 	}
 	if repeats > 0 {
 		remark := "merged " + amount(repeats, "reverse or parallel edge")
-		if weights.differed || values.differed {
+		if differed {
 			remark += ", and kept the smallest number where they differ"
 		}
 		remarks = append(remarks, remark)
@@ -47,10 +52,45 @@ func (g *Graph) simplify() (remarks []string) {
 	return remarks
 }
 
-// A placedEdge is an edge and its position in the file.
+// separateDirections sets Values and Reverse if the two directions of some edge differ. A direction without a number
+// takes that of the other. It reports whether the smallest of different numbers still had to be chosen.
+func (g *Graph) separateDirections(sorted []placedEdge, fileValues []float64, undirected []bool) (hasDropped bool) {
+	forward, reverse := merger{from: fileValues}, merger{from: fileValues}
+	k := -1
+	for _, e := range sorted {
+		if e.ends[0] == e.ends[1] {
+			continue
+		}
+		if k < 0 || g.Edges[k] != e.ends {
+			k, forward.to, reverse.to = k+1, append(forward.to, math.NaN()), append(reverse.to, math.NaN())
+		}
+		isBoth := int(e.at) < len(undirected) && undirected[e.at]
+		if isBoth || !e.isReversed {
+			forward.merge(e.at)
+		}
+		if isBoth || e.isReversed {
+			reverse.merge(e.at)
+		}
+	}
+	for k := range g.Edges {
+		a, b := &forward.to[k], &reverse.to[k]
+		switch {
+		case math.IsNaN(*a):
+			*a = *b
+		case math.IsNaN(*b):
+			*b = *a
+		case *a != *b:
+			g.Values, g.Reverse = forward.to, reverse.to
+		}
+	}
+	return g.Reverse == nil || forward.differed || reverse.differed
+}
+
+// A placedEdge is an edge with its ends in ascending order, and its position in the file.
 type placedEdge struct {
-	ends [2]int32
-	at   int32
+	ends       [2]int32
+	at         int32
+	isReversed bool // the file has the ends in the other order
 }
 
 // sortEdges sorts the edges among n nodes. It is a radix sort, so hubs take no longer than other nodes. Its
@@ -59,7 +99,7 @@ func sortEdges(edges [][2]int32, n int) []placedEdge {
 	const bits, mask = 11, 1<<11 - 1
 	from, to := make([]placedEdge, len(edges)), make([]placedEdge, len(edges))
 	for k, e := range edges {
-		from[k] = placedEdge{e, int32(k)}
+		from[k] = placedEdge{[2]int32{min(e[0], e[1]), max(e[0], e[1])}, int32(k), e[0] > e[1]}
 	}
 	for _, end := range []int{1, 0} {
 		for shift := 0; n>>shift > 0; shift += bits {

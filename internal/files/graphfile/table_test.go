@@ -67,7 +67,7 @@ func TestTablesOfOtherPrograms(t *testing.T) {
 	checkGraphs(t, Options{}, map[string]graphCase{
 		"SNAP": {"# Directed graph: x\n# FromNodeId\tToNodeId\n0\t1\n1\t0\n1\t1\n", "0-1",
 			"ignored the direction of the edges; dropped 1 self-loop; merged 1 reverse or parallel edge"},
-		"different numbers": {"1 2 11\n2 1 10\n2 3 5\n3 2\n", "1-2:10 | 2-3:5",
+		"different numbers": {"1 2 11\n1 2 10\n2 3 5\n3 2\n", "1-2:10 | 2-3:5",
 			"merged 2 reverse or parallel edges, and kept the smallest number where they differ"},
 		"KONECT times": {"% sym unweighted\n1 2 1 1100000000\n", "1-2:1", "ignored the columns from 4 on"},
 		"KONECT bipartite": {"% bip unweighted\n% 3 2 2\n1 1\n2 1\n", "left1-right1 | left2-right1",

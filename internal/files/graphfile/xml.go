@@ -160,10 +160,11 @@ func (p *xmlParser) beginNode(e xml.StartElement) (int32, error) {
 }
 
 // beginEdge adds the edge of an element, with the default attributes.
-func (p *xmlParser) beginEdge(e xml.StartElement) error {
+func (p *xmlParser) beginEdge(e xml.StartElement, isDirected bool) error {
 	if err := p.edge(xmlAttribute(e, "source"), xmlAttribute(e, "target")); err != nil {
 		return err
 	}
+	p.setDirected(isDirected)
 	if weight := xmlAttribute(e, weightName); weight != "" {
 		return p.setEdgeAttributes(append(p.edgeKeys.defaults, attribute{weightName, weight}))
 	}

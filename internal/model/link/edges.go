@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// EdgeTimes has a latency for each edge of a graph. Nodes that are not neighbors, which only a membership or
-// a later change connects, get the time of the shortest route along the edges.
+// EdgeTimes has a latency for each direction of each edge of a graph. Nodes that are not neighbors, which only a
+// membership or a later change connects, get the time of the shortest route along the edges.
 type EdgeTimes struct {
 	// The neighbors of index i are Neighbors[First[i]:First[i+1]], ascending. Times has the same order.
 	First     []int           `json:"first"`
@@ -34,12 +34,23 @@ func (e *EdgeTimes) between(a, b int) time.Duration {
 	return row[b]
 }
 
-// LongestRoute returns a time that no shortest route exceeds: twice the longest one from the first node.
-func (e *EdgeTimes) LongestRoute() (longest time.Duration) {
+// LongestRoute returns a time that no shortest route exceeds: the longest one to the first node plus the longest one
+// from it.
+func (e *EdgeTimes) LongestRoute() time.Duration {
+	reversed := &EdgeTimes{First: e.First, Neighbors: e.Neighbors, Times: make([]time.Duration, len(e.Times))}
+	for from := range len(e.First) - 1 {
+		for at := e.First[from]; at < e.First[from+1]; at++ {
+			reversed.Times[at] = e.between(int(e.Neighbors[at]), from)
+		}
+	}
+	return reversed.longestFromFirst() + e.longestFromFirst()
+}
+
+func (e *EdgeTimes) longestFromFirst() (longest time.Duration) {
 	for i := 1; i < len(e.First)-1; i++ {
 		longest = max(longest, e.between(0, i))
 	}
-	return 2 * longest
+	return longest
 }
 
 func (e *EdgeTimes) isValid() bool {
