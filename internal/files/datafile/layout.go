@@ -17,11 +17,13 @@ type layout struct {
 	width int
 	label int
 	names []string // nil without a header
-	keys  int      // so many columns at the start number or name the rows, and are no features
+	roles []role
+
+	twoValued []int // the columns besides label whose first rows have two values, so that they could be the classes
 }
 
 // layoutRows is how many rows decide the layout.
-const layoutRows = 50
+const layoutRows = 1000
 
 func findLayout(rows *records, label string) (l layout, err error) {
 	head, err := rows.first(layoutRows)
@@ -47,19 +49,55 @@ func findLayout(rows *records, label string) (l layout, err error) {
 	if isNamed || l.isHeader(first, rest, rows) {
 		l.names, head = first.Cells, rest
 	}
-	for l.keys < min(l.label, l.width-2) && l.identifiesRows(l.keys, head) {
-		l.keys++
+	features := l.width - 1
+	if features <= 2*dataset.MaxFeatures { // else it is not worth examining each column
+		l.assignRoles(head)
+		features = len(l.columns(numeric, categorical))
 	}
-	if l.features() > dataset.MaxFeatures {
-		return l, problem.Usagef("the table has %s features; the maximum is %s", text.Thousands(l.features()),
+	if features > dataset.MaxFeatures {
+		return l, problem.Usagef("the table has %s features; the maximum is %s", text.Thousands(features),
 			text.Thousands(dataset.MaxFeatures)).WithHint("remove columns, or check that each row is on a line")
 	}
 	return l, nil
 }
 
-func (l layout) isFeature(column int) bool { return column != l.label && column >= l.keys }
+// assignRoles decides the columns from the first rows. At least one is a feature.
+func (l *layout) assignRoles(rows []table.Row) {
+	l.roles = make([]role, l.width)
+	for column := range l.roles {
+		if column == l.label {
+			l.roles[column] = class
+			continue
+		}
+		s := newSample(rows, column)
+		if l.roles[column] = l.roleOf(column, s); s.distinct == 2 {
+			l.twoValued = append(l.twoValued, column)
+		}
+	}
+	if keys := l.columns(key); len(keys) == l.width-1 {
+		l.roles[keys[len(keys)-1]] = numeric
+	}
+}
 
-func (l layout) features() int { return l.width - 1 - l.keys }
+// columns returns those that have one of some roles.
+func (l layout) columns(roles ...role) (columns []int) {
+	for column, r := range l.roles {
+		if slices.Contains(roles, r) {
+			columns = append(columns, column)
+		}
+	}
+	return columns
+}
+
+// labelHint says what to do if the column of the labels does not have two classes.
+func (l layout) labelHint() string {
+	const hint = "the labels must name exactly two classes; "
+	if len(l.twoValued) == 0 {
+		return hint + "correct the labels, or keep the rows of two classes"
+	}
+	return fmt.Sprintf("%sif they are in %s, which has two values, use --label %d", hint, l.columnName(l.twoValued[0]),
+		l.twoValued[0]+1)
+}
 
 // columnName names a column in messages.
 func (l layout) columnName(column int) string {
@@ -139,18 +177,6 @@ func numbersColumnsOf(cells []string, row table.Row) bool {
 	return len(cells) >= minColumns && cells[0] == "0" && isCount(cells)
 }
 
-// identifiesRows reports whether a column has keys, by its name or because it is the first and counts the rows.
-func (l layout) identifiesRows(column int, rows []table.Row) bool {
-	if column < len(l.names) {
-		name := strings.ToLower(l.names[column])
-		isSavedIndex := strings.HasPrefix(name, "unnamed: 0") // pandas has read the index as a column
-		if name == "id" || isSavedIndex || (name == "" && column == 0) {
-			return true
-		}
-	}
-	return column == 0 && countsRows(rows)
-}
-
 // couldNumberRows reports whether the first column has distinct integers, as it has after rows were sampled.
 func couldNumberRows(rows []table.Row) bool {
 	seen := make(map[int]bool)
@@ -160,16 +186,6 @@ func couldNumberRows(rows []table.Row) bool {
 		}
 	}
 	return len(seen) == len(rows)
-}
-
-// countsRows reports whether the first column has the numbers of the rows.
-func countsRows(rows []table.Row) bool {
-	const minRows = 4 // fewer could do so by chance
-	cells := make([]string, len(rows))
-	for i, row := range rows {
-		cells[i] = row.Cell(0)
-	}
-	return len(cells) >= minRows && isCount(cells)
 }
 
 // isCount reports whether the cells are 0, 1, 2 and so on, or 1, 2, 3 and so on.

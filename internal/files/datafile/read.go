@@ -30,7 +30,6 @@ func (f File) Summary() string {
 const (
 	tableHint  = "the file needs one example per line: numbers and a class label, separated by commas or tabs"
 	sampleHint = "use a random sample of the rows"
-	labelHint  = "the labels must name exactly two classes; --label chooses another column"
 )
 
 // Read reads a table. label is the name or the number of the column with the classes; "" means the last.
@@ -43,7 +42,11 @@ func Read(in io.Reader, label string) (File, error) {
 	if b.layout, err = findLayout(rows, label); err != nil {
 		return File{}, err
 	}
-	b.table.Features = b.features()
+	b.features = b.columns(numeric, categorical)
+	b.table.Features = len(b.features)
+	for range b.features {
+		b.categories = append(b.categories, make(categories))
+	}
 	isHeader := b.names != nil
 	for row, err := range rows.all {
 		if err == nil && !isHeader {
@@ -59,6 +62,9 @@ func Read(in io.Reader, label string) (File, error) {
 // builder collects the rows of a table.
 type builder struct {
 	layout
+	features   []int        // their columns
+	categories []categories // by feature
+
 	table  dataset.Table
 	labels []string // by class, as canonicalLabel returns them
 	marks  table.Marks
@@ -73,11 +79,11 @@ func (b *builder) add(row table.Row) error {
 		return problem.Usagef("line %d: the table has more than %s numbers", row.Line,
 			text.Thousands(dataset.MaxCells)).WithHint(sampleHint)
 	}
-	for column, cell := range row.Cells[:b.width] {
-		if b.isFeature(column) {
-			if err := b.addFeature(row.Line, column, cell); err != nil {
-				return err
-			}
+	for i, column := range b.features {
+		if cell := row.Cells[column]; b.roles[column] == categorical {
+			b.table.Values = append(b.table.Values, float64(b.categories[i].number(cell)))
+		} else if err := b.addFeature(row.Line, column, cell); err != nil {
+			return err
 		}
 	}
 	return b.addLabel(row.Line, row.Cells[b.label])
@@ -96,8 +102,8 @@ func (b *builder) addFeature(line, column int, cell string) error {
 	case isMissing(cell):
 		return b.missingError(line, column, cell)
 	}
-	return b.cellError(line, column, "%s is not a number", quote(cell)).WithHint(fmt.Sprintf(
-		"correct the cell, or encode the column as numbers; if it has the classes, add --label %d", column+1))
+	return b.cellError(line, column, "%s is not a number", quote(cell)).
+		WithHint("correct the cell, encode the column as numbers, or remove it")
 }
 
 func (b *builder) addLabel(line int, cell string) error {
@@ -108,7 +114,7 @@ func (b *builder) addLabel(line int, cell string) error {
 	if !slices.Contains(b.labels, label) {
 		if len(b.labels) == 2 {
 			return b.cellError(line, b.label, "%s is a third class, after %s and %s", quote(cell),
-				quote(b.labels[0]), quote(b.labels[1])).WithHint(labelHint)
+				quote(b.labels[0]), quote(b.labels[1])).WithHint(b.labelHint())
 		}
 		b.labels = append(b.labels, label)
 	}
@@ -131,7 +137,10 @@ func (b *builder) missingError(line, column int, cell string) error {
 func (b *builder) finish(p table.Preamble) (File, error) {
 	if len(b.labels) < 2 {
 		return File{}, problem.Usagef("all rows have the class %s in %s", quote(b.labels[0]),
-			b.columnName(b.label)).WithHint(labelHint)
+			b.columnName(b.label)).WithHint(b.labelHint())
+	}
+	if err := encodeCategories(&b.table, b.categories); err != nil {
+		return File{}, err
 	}
 	set, err := dataset.New(&b.table)
 	if err != nil {
@@ -140,8 +149,12 @@ func (b *builder) finish(p table.Preamble) (File, error) {
 	}
 	description := fmt.Sprintf("classes %s and %s in %s", quote(b.labels[0]), quote(b.labels[1]),
 		b.columnName(b.label))
-	for column := range b.keys {
+	for _, column := range b.columns(key) {
 		description += "; " + b.columnName(column) + " identifies the rows, and is left out"
+	}
+	if columns := b.columns(categorical); len(columns) > 0 {
+		description += fmt.Sprintf("; one-hot encoded the categories in %s, starting with %s",
+			text.Amount(len(columns), "column"), b.columnName(columns[0]))
 	}
 	if len(p.Titles) > 0 {
 		description += "; skipped " + text.Amount(len(p.Titles), "line") + " above the header"

@@ -66,6 +66,73 @@ func TestTruthValuesAreFeatures(t *testing.T) {
 	assert.Equal(t, want.Set, got.Set)
 }
 
+// longTable writes 40 rows with a fraction and a class, between the cells that two functions return.
+func longTable(header string, before, after func(row int) string) string {
+	for i := range 40 {
+		header += fmt.Sprintf("%s%d.5,%s%d\n", before(i), i*7%5, after(i), i%2)
+	}
+	return header
+}
+
+func TestColumnsThatIdentifyRows(t *testing.T) {
+	none := func(int) string { return "" }
+	ascending := func(i int) string { return fmt.Sprint(700+i*i, ",") }
+	shuffled := func(i int) string { return fmt.Sprint(i*17%41*30, ",") }
+	long := func(i int) string { return fmt.Sprint(800_000+i*17%41, ",") }
+	names := func(i int) string { return fmt.Sprintf("person %d,", i) }
+	want, err := Read(strings.NewReader(longTable("", none, none)), "")
+	require.NoError(t, err)
+	for name, content := range map[string]string{
+		"ascending":        longTable("", ascending, none),
+		"ascending, later": longTable("", none, ascending),
+		"long":             longTable("", none, long),
+		"texts":            longTable("name,x,y\n", names, none),
+		"id, later":        longTable("x,Id,y\n", none, shuffled),
+		"snake case":       longTable("patient_id,x,y\n", shuffled, none),
+		"camel case":       longTable("PassengerId,x,y\n", shuffled, none),
+		"number":           longTable("Sample code number,x,y\n", shuffled, none),
+	} {
+		got, err := Read(strings.NewReader(content), "")
+		require.NoError(t, err, name)
+		assert.Equal(t, want.Set, got.Set, name)
+		assert.Contains(t, got.Description, "identifies the rows, and is left out", name)
+	}
+	for name, content := range map[string]string{
+		"amounts":        longTable("", shuffled, none),
+		"named amounts":  longTable("price,x,y\n", long, none),
+		"ends with id":   longTable("x,paid,y\n", none, ascending),
+		"few categories": longTable("zone_id,x,y\n", func(i int) string { return fmt.Sprint(i%3, ",") }, none),
+	} {
+		got, err := Read(strings.NewReader(content), "")
+		require.NoError(t, err, name)
+		assert.Equal(t, 2, got.Size().Features, name)
+	}
+}
+
+func TestCategoriesAreOneHotEncoded(t *testing.T) {
+	cycle := func(cells ...string) func(int) string {
+		return func(i int) string { return cells[i/2%len(cells)] + "," }
+	}
+	want, err := Read(strings.NewReader(longTable("", cycle("1,0,0", "0,1,0", "0,0,1"), cycle("0", "1"))), "")
+	require.NoError(t, err)
+	got, err := Read(strings.NewReader(longTable("", cycle("red", "blue", "?"), cycle("10-19", "20-29"))), "")
+	require.NoError(t, err)
+	assert.Equal(t, want.Set, got.Set)
+	assert.Contains(t, got.Description, "one-hot encoded the categories in 2 columns, starting with column 1")
+
+	percentages := func(i int) string { return fmt.Sprint(i, "%,") }
+	_, err = Read(strings.NewReader(longTable("", cycle("1"), percentages)), "")
+	assert.ErrorContains(t, err, `line 1, column 3: "0%" is not a number`)
+}
+
+func TestTheHintOffersOnlyAColumnWithTwoValues(t *testing.T) {
+	_, err := Read(strings.NewReader(tableOf("", "k%[1]d,%[4]s,%[2]v", "M", "B")), "")
+	assert.Contains(t, problem.HintOf(err), "use --label 2")
+	_, err = Read(strings.NewReader(tableOf("", "%[3]d,%[2]v")), "")
+	require.ErrorContains(t, err, "is a third class")
+	assert.NotContains(t, problem.HintOf(err), "--label")
+}
+
 func TestHeaderOfJoinedPandasFrames(t *testing.T) {
 	for format, want := range map[string]int{"%d.5,%v,%d.0,%s": 12, "%d7,%v,%d,%s": 13} {
 		file, err := Read(strings.NewReader(tableOf("0,1,2,0\n", format)), "")

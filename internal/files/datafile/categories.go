@@ -1,0 +1,56 @@
+package datafile
+
+import (
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/core/dataset"
+)
+
+// categories numbers the texts of a categorical column from 0, in the order of the rows.
+type categories map[string]int
+
+func (c categories) number(cell string) int {
+	if _, isKnown := c[cell]; !isKnown {
+		c[cell] = len(c)
+	}
+	return c[cell]
+}
+
+// features returns how many features the column becomes. Two categories need only one, and so does a numeric column,
+// which has no categories.
+func (c categories) features() int {
+	if len(c) <= 2 {
+		return 1
+	}
+	return len(c)
+}
+
+// encodeCategories replaces the number of a category by a feature for each category, of which one is 1 and the others
+// are 0. columns has an element for each feature of the table.
+func encodeCategories(t *dataset.Table, columns []categories) error {
+	features := 0
+	for _, c := range columns {
+		features += c.features()
+	}
+	if features == t.Features {
+		return nil
+	}
+	if features > dataset.MaxFeatures || features > dataset.MaxCells/t.Len() {
+		return problem.Usagef("with a feature for each category, the table has %s features in %s rows; the maximum is "+
+			"%s features and %s numbers", text.Thousands(features), text.Thousands(t.Len()),
+			text.Thousands(dataset.MaxFeatures), text.Thousands(dataset.MaxCells)).
+			WithHint("remove the columns with the most categories, or " + sampleHint)
+	}
+	values, at := make([]float64, features*t.Len()), 0
+	for i, x := range t.Values {
+		width := columns[i%len(columns)].features()
+		if width == 1 {
+			values[at] = x
+		} else {
+			values[at+int(x)] = 1
+		}
+		at += width
+	}
+	t.Features, t.Values = features, values
+	return nil
+}
