@@ -155,6 +155,9 @@ func (l layout) isHeader(first table.Row, rest []table.Row, rows *records) bool 
 		return false
 	}
 	label := canonicalLabel(first.Cell(l.label))
+	if isNumber(label) && strings.Contains(label, ".") {
+		return false
+	}
 	if label == "0" && numbersColumnsOf(first.Cells[:min(l.label, len(first.Cells))], rest[0]) {
 		return true // pandas.concat numbers the column of the labels from 0 again
 	}
