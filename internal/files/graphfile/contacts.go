@@ -61,37 +61,63 @@ func countTimestampColumns(rows []record) (count int) {
 // nodes, but no line has the same node in both. A column of weights rarely has both properties.
 func beginsWithTimes(rows []record) (isCertain, isDoubtful bool) {
 	const minRows = 8 // fewer can look like contacts by chance
-	var times []float64
-	largestID, selfContacts := math.Inf(-1), 0
-	firstPairs := make(map[[2]string]bool)
+	times, second, third := columnNumbers(rows, 0), columnNumbers(rows, 1), columnNumbers(rows, 2)
+	selfContacts := 0
 	for _, r := range rows {
-		time, err := parseNumber(r.fields[0])
-		if err != nil || math.IsNaN(time) {
-			return false, false
-		}
-		for _, field := range r.fields[1:3] {
-			if id, _ := parseNumber(field); id > largestID {
-				largestID = id
-			}
-		}
 		if r.fields[1] == r.fields[2] {
 			selfContacts++
 		}
-		times, firstPairs[[2]string(r.fields)] = append(times, time), true
 	}
-	shared, sharedWithFirst := overlap(rows, 1, 2), overlap(rows, 0, 1)
-	if shared < 1.0/3 || shared <= sharedWithFirst || 100*selfContacts > len(rows) {
+	if len(times) < len(rows) || 100*selfContacts > len(rows) {
 		return false, false
 	}
 	isSeries := len(rows) >= minRows && slices.IsSorted(times)
-	repeatsEdges := len(firstPairs) < len(rows) // if the first two columns were the nodes
-	// A sorted edge list begins with the lowest IDs, which the second column may lack.
+	repeatsEdges := countRepeatedPairs(rows, 0) > 0 // if the first two columns were the nodes
+	// A sorted edge list begins with consecutive IDs, which the second column may lack.
 	first, last, distinct := slices.Min(times), slices.Max(times), len(columnSet(rows, 0))
-	couldBeIDs := last-first < float64(2*distinct) && (last <= largestID+1 || distinct == 1 && !repeatsEdges)
-	if !couldBeIDs && sharedWithFirst < 0.1 {
-		return isSeries, !isSeries
+	ids := slices.Concat(second, third)
+	isConsecutive := last-first < float64(2*distinct)
+	couldBeIDs := isConsecutive && (distinct == 1 && !repeatsEdges ||
+		ids != nil && last >= slices.Min(ids)-1 && last <= slices.Max(ids)+1)
+
+	shared, sharedWithFirst := overlap(rows, 1, 2), overlap(rows, 0, 1)
+	isApart := !couldBeIDs && sharedWithFirst < 0.1
+	switch {
+	case shared < 1.0/3 || shared <= sharedWithFirst: // a few contacts among many nodes share hardly any
+		return false, isApart && isSeries && haveSimilarRanges(second, third)
+	case isApart: // consecutive numbers may also be one side of a bipartite graph, but contacts recur
+		isCertain = isSeries && (!isConsecutive || distinct == 1 || 10*countRepeatedPairs(rows, 1) > len(rows))
+		return isCertain, !isCertain
 	}
 	return false, isSeries && selfContacts == 0 && (repeatsEdges || !couldBeIDs)
+}
+
+// countRepeatedPairs returns how many rows repeat an earlier one in the columns i and i+1.
+func countRepeatedPairs(rows []record, i int) int {
+	pairs := make(map[[2]string]bool)
+	for _, r := range rows {
+		pairs[[2]string(r.fields[i:])] = true
+	}
+	return len(rows) - len(pairs)
+}
+
+// columnNumbers returns the fields of a column that are numbers.
+func columnNumbers(rows []record, i int) (numbers []float64) {
+	for _, r := range rows {
+		if x, err := parseNumber(r.field(i)); err == nil && !math.IsNaN(x) {
+			numbers = append(numbers, x)
+		}
+	}
+	return numbers
+}
+
+// haveSimilarRanges reports whether the ranges of two lists have more than a quarter in common.
+func haveSimilarRanges(a, b []float64) bool {
+	if a == nil || b == nil {
+		return false
+	}
+	common := min(slices.Max(a), slices.Max(b)) - max(slices.Min(a), slices.Min(b))
+	return 4*common > max(slices.Max(a), slices.Max(b))-min(slices.Min(a), slices.Min(b))
 }
 
 func columnSet(rows []record, i int) map[string]bool {

@@ -27,16 +27,17 @@ func contactList(format string, start, step, perStep, firstID, nodes, lines int)
 
 func TestContactLists(t *testing.T) {
 	for name, text := range map[string]string{
-		"few lines":         contactList("%d %d %d", 28800, 20, 2, 101, 6, 12),
-		"classes":           contactList("%d\t%d\t%d\tNUR\t2BIO1", 140, 20, 1, 1098, 75, 3000),
-		"numbered classes":  contactList("%d %d %d 1 2", 0, 20, 3, 1098, 75, 200),
-		"times among IDs":   contactList("%d,%d,%d", 20, 20, 4, 1, 300, 3000),
-		"Unix times":        contactList("%d %d %d", 1385982020, 20, 5, 1, 9000, 50),
-		"one crowded step":  contactList("%d %d %d", 34220, 20, 1500, 1426, 200, 3000),
-		"fractions":         contactList("%d.5 %d %d", 0, 1, 1, 1, 10, 50),
-		"names":             contactList("%d p%d p%d", 1, 1, 2, 1, 10, 50),
-		"dates":             contactList("2024-05-%d 08:00:00,%d,%d", 10, 1, 1, 1, 10, 5),
-		"an unknown header": "step,i,j\n" + contactList("%d,%d,%d", 100, 20, 2, 1, 10, 50),
+		"few lines":           contactList("%d %d %d", 28800, 20, 2, 101, 6, 12),
+		"classes":             contactList("%d\t%d\t%d\tNUR\t2BIO1", 140, 20, 1, 1098, 75, 3000),
+		"numbered classes":    contactList("%d %d %d 1 2", 0, 20, 3, 1098, 75, 200),
+		"times among IDs":     contactList("%d,%d,%d", 20, 20, 4, 1, 300, 3000),
+		"Unix times":          contactList("%d %d %d", 1385982020, 20, 5, 1, 9000, 50),
+		"one crowded step":    contactList("%d %d %d", 34220, 20, 1500, 1426, 200, 3000),
+		"fractions":           contactList("%d.5 %d %d", 0, 1, 1, 1, 10, 50),
+		"steps below the IDs": contactList("%d %d %d", 1, 1, 2, 101, 8, 50),
+		"names":               contactList("%d p%d p%d", 1, 1, 2, 1, 10, 50),
+		"dates":               contactList("2024-05-%d 08:00:00,%d,%d", 10, 1, 1, 1, 10, 5),
+		"an unknown header":   "step,i,j\n" + contactList("%d,%d,%d", 100, 20, 2, 1, 10, 50),
 	} {
 		want, err := Read(strings.NewReader(text), "", Options{NodeColumns: "2,3"})
 		require.NoError(t, err, name)
@@ -54,6 +55,7 @@ func TestContactLists(t *testing.T) {
 	const doubt, hint = "the first column can have times or nodes", "--node-columns 2,3 if each line has a time"
 	checkRefusals(t, Options{}, map[string]refusalCase{
 		"too few lines": {"20 1 2\n40 2 3\n60 1 3\n", doubt, hint},
+		"many nodes":    {contactList("%d %d %d", 28800, 20, 1, 1, 400, 30), doubt, hint},
 		"steps as IDs":  {contactList("%d %d %d", 1, 1, 30, 1, 40, 300), doubt, hint},
 	})
 }
