@@ -16,7 +16,7 @@
 //     graph stores no edges.
 //
 // [Load], [ReadFile] and [Read] read a graph from an edge list, an adjacency list, GraphML, GEXF, GML, DOT,
-// Pajek, Matrix Market or node-link JSON. [Write] writes each [Format] so that it can be read again.
+// Pajek, Matrix Market, SIF or node-link JSON. [Write] writes each [Format] so that it can be read again.
 //
 // A Graph implements gonum's graph.Undirected, so gonum's algorithms run on it.
 //

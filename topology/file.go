@@ -20,7 +20,7 @@ func fileKind() Kind {
 		Params: []Param{{
 			Name: "path", Type: Path,
 			Doc: "file with an edge list (also CSV), an adjacency list, GraphML, GEXF, GML, DOT, Pajek, " +
-				"Matrix Market or node-link JSON, which may be compressed with gzip",
+				"Matrix Market, SIF or node-link JSON, which may be compressed with gzip",
 			Bounds: "a connected graph, unless --largest-component is given",
 		}},
 		related: []string{"edgelist", "edge-list", "json", "import", "graphml", "gml", "gexf", "csv"},

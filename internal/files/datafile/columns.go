@@ -72,7 +72,8 @@ func (s sample) isText() bool {
 	if slices.ContainsFunc(s.cells, isFeature) {
 		return false
 	}
-	return slices.ContainsFunc(s.cells, beginsWithLetter) || s.distinct > 1 && s.distinct <= min(maxRanges, len(s.cells)/2)
+	return slices.ContainsFunc(s.cells, beginsWithLetter) ||
+		s.distinct > 1 && s.distinct <= min(maxRanges, len(s.cells)/2)
 }
 
 // isUnique reports whether hardly any cell is repeated. Some tables have a few subjects twice.

@@ -55,7 +55,8 @@ func TestGML(t *testing.T) {
 			node [ id 0 label "None" ] node [ id 1 label "None" ] node [ id 2 label "K&#246;ln &amp;` + "\n" + `Bonn" ]
 			edge [ source 0 target 1 id "e0" ] edge [ source 0 target 1 LinkLabel "< 10 [Gbps]" ] ]`,
 			"None-None | Köln & Bonn", directed + "; merged 1 reverse or parallel edge"},
-		"groups of yEd": {`graph [ node [ id 1 isGroup 1 ] node [ id 2 gid 1 ] node [ id 3 ] edge [ source 2 target 3 ] ]`,
+		"groups of yEd": {`graph [ node [ id 1 isGroup 1 ] node [ id 2 gid 1 ] node [ id 3 ]
+			edge [ source 2 target 3 ] ]`,
 			"2-3", "left out 1 group without edges"},
 		"labels as IDs": {`graph [ node [ id 0 label "1" ] node [ id 1 label "2" ] ]`, "1 | 2", ""},
 		"text as value": {`graph [ edge [ source 1 target 2 value "n" ] ]`, "1-2",
@@ -211,7 +212,8 @@ func TestSIF(t *testing.T) {
 
 func TestEachDirectionKeepsItsValue(t *testing.T) {
 	const own, shared = "1-2:9<1/1 | 2-3:4", "1-2:1 | 2-3:4"
-	const gml = " edge [source 2 target 1 weight 1] edge [source 1 target 2 weight 9] edge [source 3 target 2 weight 4] "
+	const gml = " edge [source 2 target 1 weight 1] edge [source 1 target 2 weight 9] " +
+		"edge [source 3 target 2 weight 4] "
 	const xml = `<edge source="2" target="1" weight="1"/><edge source="1" target="2" weight="9"/>
 		<edge source="3" target="2" weight="4"/>`
 	const list, links = "2 1 1\n1 2 9\n3 2 4\n", `"links": [[2, 1, 1], [1, 2, 9], [3, 2, 4]]}`

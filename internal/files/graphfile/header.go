@@ -150,7 +150,8 @@ func (p *columnPlan) findColumn(flag, name string) (int, error) {
 }
 
 // leadingTitle matches the title of an index, a time or a weight.
-var leadingTitle = lazyre.New(`(?i)^(|id|index|unnamed: 0|weight|t|ts|(.*[_ .])?(date|time|datetime)(stamp|step|[_ .].*)?)$`)
+var leadingTitle = lazyre.New(`(?i)^(|id|index|unnamed: 0|weight|t|ts|` +
+	`(.*[_ .])?(date|time|datetime)(stamp|step|[_ .].*)?)$`)
 
 // findEnds chooses the columns of the nodes. If their titles are unknown, they are the first two after an
 // index, a time or a weight.

@@ -27,7 +27,8 @@ func (f *nodeLinkFile) findLists(text []byte) error {
 		return err
 	}
 	maps.DeleteFunc(all, func(key string, value json.RawMessage) bool {
-		return strings.EqualFold(key, "nodes") || key == "elements" || !bytes.HasPrefix(firstElement(value), []byte("{"))
+		return strings.EqualFold(key, "nodes") || key == "elements" ||
+			!bytes.HasPrefix(firstElement(value), []byte("{"))
 	})
 	if len(all) == 1 {
 		f.Edges = slices.Collect(maps.Values(all))[0]

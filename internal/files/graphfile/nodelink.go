@@ -222,7 +222,8 @@ func jsonFields(value json.RawMessage, keys ...string) (jsonObject, error) {
 	fields := make(jsonObject)
 	if value[0] == '{' {
 		err := json.Unmarshal(value, &fields)
-		if data := fields["data"]; bytes.HasPrefix(data, []byte("{")) && fields.first("id", "key", "source", "from") == nil {
+		data := fields["data"]
+		if bytes.HasPrefix(data, []byte("{")) && fields.first("id", "key", "source", "from") == nil {
 			err = json.Unmarshal(data, &fields) // Cytoscape has all fields there
 		}
 		fields.liftAttributes()

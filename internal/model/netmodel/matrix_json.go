@@ -46,8 +46,8 @@ func readJSON(text []byte, format timeFormat) (*Matrix, error) {
 
 // members returns the members of an object in their order.
 func members(object []byte) (list []member, _ error) {
-	const hint = `write the JSON as {"fra": {"iad": 90}, "iad": {"fra": 91}}, or save the times as CSV with the header ` +
-		"from,to,time"
+	const hint = `write the JSON as {"fra": {"iad": 90}, "iad": {"fra": 91}}, or save the times as CSV with ` +
+		"the header from,to,time"
 	if err := json.Unmarshal(object, new(json.RawMessage)); err != nil {
 		return nil, table.Hinted(hint, "invalid JSON: %w", err)
 	}

@@ -70,12 +70,13 @@ func matrixFiles() map[string][2]string {
 		"more columns":           {"rtt,dst,note,src\n5,b,ok,a\n,,,\n", "a|b: - 5 / - -"},
 		"statistics":             {"src,dst,time,rtt_min,rtt_avg,rtt_max\na,b,1700000000,4,5,9\n", "a|b: - 5 / - -"},
 		"JSON":                   {`{"b": {"a": 5, "b": null}, "a": {"b": "6 ms"}}`, "b|a: - 5 / 6 -"},
-		"cloudping":              {"{\n\"metadata\": {\"p\": 50},\n\"data\": {\"a\": {\"a\": 2.5,\n\"b\": 80}}}", "a|b: 2.5 80 / - -"},
-		"two places":             {",a,b\na,0,5\nb,6,0\n", "a|b: - 5 / 6 -"},
-		"a list":                 {"iad fra 91\nnrt fra 231\nnrt iad 149\n", "iad|fra|nrt: - 91 - / - - - / 149 231 -"},
-		"a list of IDs":          {"from,to,rtt_s\n2,1,.091\n10,1,.231\n10,2,.149\n", "1|2|10" + lower},
-		"North America":          {"EU AS 200\nEU NA 90\nNA AS 150\n", "EU|AS|NA: - 200 90 / - - - / - 150 -"},
-		"a short list":           {"1 2 150\n2 3 160\n", "1|2|3: - 150 - / - - 160 / - - -"},
+		"cloudping": {`{"metadata": {"p": 50},
+			"data": {"a": {"a": 2.5, "b": 80}}}`, "a|b: 2.5 80 / - -"},
+		"two places":    {",a,b\na,0,5\nb,6,0\n", "a|b: - 5 / 6 -"},
+		"a list":        {"iad fra 91\nnrt fra 231\nnrt iad 149\n", "iad|fra|nrt: - 91 - / - - - / 149 231 -"},
+		"a list of IDs": {"from,to,rtt_s\n2,1,.091\n10,1,.231\n10,2,.149\n", "1|2|10" + lower},
+		"North America": {"EU AS 200\nEU NA 90\nNA AS 150\n", "EU|AS|NA: - 200 90 / - - - / - 150 -"},
+		"a short list":  {"1 2 150\n2 3 160\n", "1|2|3: - 150 - / - - 160 / - - -"},
 	}
 }
 
