@@ -180,7 +180,8 @@ func TestNodeLink(t *testing.T) {
 		"another list": {`{"channels": [{"source": "a", "destination": "b"}], "tags": ["x"]}`, "a-b", ""},
 		"numbers under another key": {`{"nodes": [{"group": 1, "node_id": 5}, {"node_id": 1}, {"node_id": 2}],
 			"links": [{"src": 1, "dst": 2}]}`, "1-2 | 5", ""},
-		"arrays": {`[[1, 2, 0.5], {"from": 2, "to": 3, "weight": -Infinity}]`, "1-2:0.5 | 2-3", oneMissing},
+		"numbers beyond the list": {`{"nodes": [{"asn": 9}, {"asn": 701}], "links": [[701, 9]]}`, "9-701", ""},
+		"arrays":                  {`[[1, 2, 0.5], {"from": 2, "to": 3, "weight": -Infinity}]`, "1-2:0.5 | 2-3", oneMissing},
 	})
 	checkRefusals(t, Options{}, map[string]refusalCase{
 		"other JSON":    {`{"a": ["b"]}`, `neither "links" nor "edges"`, "node_link_data"},

@@ -2,6 +2,7 @@ package graphfile
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"io"
 	"maps"
@@ -65,7 +66,7 @@ func (p *nodeLinkParser) ends(edge jsonObject) (source, target json.RawMessage, 
 }
 
 // findIDKey returns the key, such as "pub_key", under which some node has the source of the first edge. It returns ""
-// if the nodes have the usual keys. A number may be a position in the list, so it needs a key such as "node_id".
+// if the nodes have the usual keys. A number that can be a position in the list needs a key such as "node_id".
 func (p *nodeLinkParser) findIDKey(nodes, edges json.RawMessage) (idKey string) {
 	node, edge := firstElement(nodes), firstElement(edges)
 	if node == nil || edge == nil {
@@ -77,19 +78,27 @@ func (p *nodeLinkParser) findIDKey(nodes, edges json.RawMessage) (idKey string) 
 	if nodeFields.first("id", "key") != nil || source == nil {
 		return ""
 	}
-	isNumeric, hasName := isInteger(string(source)), false
+	position, isNumeric := smallID(string(source))
+	count, hasName, anyKey := 0, false, ""
 	_ = eachElement("", nodes, func(element json.RawMessage) error {
 		fields, _ := jsonFields(element, "id")
+		count++
 		hasName = hasName || bytes.Equal(fields.first("name", "label"), source)
 		for key, value := range fields {
-			if bytes.Equal(value, source) && (!isNumeric || plainNodeTitle(key) == "") {
+			if !bytes.Equal(value, source) {
+				continue
+			}
+			if anyKey = max(anyKey, key); plainNodeTitle(key) == "" {
 				idKey = max(idKey, key)
 			}
 		}
 		return nil
 	})
-	if hasName { // resolveEnds finds the nodes by their names
+	switch {
+	case hasName: // resolveEnds finds the nodes by their names
 		return ""
+	case isNumeric && position < count:
+		return idKey
 	}
-	return idKey
+	return cmp.Or(idKey, anyKey)
 }
