@@ -52,9 +52,9 @@ network.`, nil)
 }
 
 const graphFileHelp = `
-The format of a file is detected from its content and its extension. Self-loops and the direction of edges are
-dropped, repeated edges are merged, and a note says so. If a file is ambiguous, the error names the flag that
-decides it: --graph-format, --graph-header, --node-columns or --edge-column.
+The format of a file is detected from its content and its extension. Self-loops are dropped, repeated edges are
+merged, and a note says so. An edge links both directions, each of which can have its own latency. If a file is
+ambiguous, the error names the flag that decides it: --graph-format, --graph-header, --node-columns or --edge-column.
 `
 
 func newTopologiesTopic(c *cli) *cobra.Command {
@@ -153,6 +153,9 @@ override them. The table "params" holds the protocol parameters and must come la
 The path of an input file, as in topology = "file my net.txt" or in "values", is relative to the scenario file. If
 no file is there, it is relative to the working directory. The output files of "plot" and "trace" are always
 relative to the working directory.
+
+The output of simulate -o json is a scenario file too: --scenario results.json repeats its runs, and refuses an
+input file that has changed.
 
 gossip presets prints the built-in scenario files of real systems.`, nil)
 }

@@ -78,7 +78,7 @@ func (s *Scenario) graphFileRows() []settings.Row {
 			Var: choice(&opts.Header, "yes", "no"), Example: "yes", For: withTopology},
 		{Name: "node-columns",
 			Help: "the two `columns` of the topology file that have the nodes, by title or number, " +
-				"like 2,3 (default: detected)",
+				"like 2,3, or their keys in JSON (default: detected)",
 			Var: flags.New(&opts.NodeColumns, "", "columns", readColumns, strings.Clone), Example: "2,1",
 			For: withTopology},
 		{Name: "edge-column", Help: "`column` or attribute of the topology file that has the weights or latencies of " +
