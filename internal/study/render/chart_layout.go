@@ -238,6 +238,9 @@ func (l *chartLayout) describe() {
 		if s.zero {
 			description += " with 0 and"
 		}
+		if marks := s.axis.Marks; marks != nil {
+			return description + " from " + marks[0].Label + " to " + marks[len(marks)-1].Label
+		}
 		unit := 1.0
 		if s.axis.Percent {
 			unit = 100

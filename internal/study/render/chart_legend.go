@@ -134,12 +134,17 @@ func newLegend(c Chart, m textMeasurer, width, height float64) legend {
 	}
 	all.columnWidth = sampleWidth + all.sampleGap + widest + all.columnGap
 	n := len(all.names)
-	fitting := int((width + all.columnGap) / all.columnWidth)
+	needed := all.columnWidth
+	if c.isSized() { // it is meant for print, where no wider font is substituted
+		needed -= widest - widest/widerFont
+	}
+	fitting := max(1, int((width+all.columnGap)/needed))
 	oneRow := n <= maxInOneRow && n <= fitting
 	all.below = oneRow || c.isSized() || widest > maxBeside || all.rowTop(n) > height
 	if all.below {
-		rows := (n + max(1, fitting) - 1) / max(1, fitting)
+		rows := (n + fitting - 1) / fitting
 		all.columns = (n + rows - 1) / rows // four names become two and two, not three and one
+		all.columnWidth = min(all.columnWidth, (width+all.columnGap)/float64(all.columns))
 	}
 	return all
 }

@@ -1,5 +1,7 @@
 package render
 
+import "slices"
+
 // A Panel is a part of a chart with plots of its own, one below the other. All panels share the x axis and the legend,
 // and their n-th plots share the y axis.
 type Panel struct {
@@ -30,13 +32,23 @@ const (
 func (c Chart) panelsHeight(each float64) float64 {
 	s := c.spacing()
 	height := -s.subplotGap
-	for _, p := range c.Panels {
+	for n, p := range c.Panels {
 		if p.Title != "" {
 			height += s.panelTitle
 		}
-		height += s.band*float64(len(p.Bands)) + (s.subplotTitle+each+s.subplotGap)*float64(len(p.Plots))
+		height += s.band*float64(len(c.bandRows(n))) + (s.subplotTitle+each+s.subplotGap)*float64(len(p.Plots))
 	}
 	return height
+}
+
+// bandRows returns the bands that have a row in the n-th panel. A chart with a Size does not repeat those of the panel
+// above.
+func (c Chart) bandRows(n int) []Band {
+	isSame := func(a, b Band) bool { return a.Label == b.Label && slices.Equal(a.Intervals, b.Intervals) }
+	if c.isSized() && n > 0 && slices.EqualFunc(c.Panels[n].Bands, c.Panels[n-1].Bands, isSame) {
+		return nil
+	}
+	return c.Panels[n].Bands
 }
 
 // subplotHeight returns the height of each plot of a panel.
@@ -73,7 +85,7 @@ func (l *chartLayout) drawPanels() {
 			top += l.panelTitle
 			write(line{text: p.Title, size: axisLabelSize, bold: true, color: titleColor()}, top-tickGap)
 		}
-		for _, band := range p.Bands {
+		for _, band := range l.chart.bandRows(n) {
 			top += l.band
 			l.labelBand(band, top-bandBarHeight-tickGap)
 			l.shade(band, top-bandBarHeight, top, 0.6)
