@@ -57,7 +57,7 @@ func (s *figureStyle) addFlags(fs *pflag.FlagSet) {
 func (s *figureStyle) addCurveFlags(fs *pflag.FlagSet) {
 	s.logY.addScaleFlag(fs, "y")
 	fs.Var(flags.New(&s.size, render.Size{}, "size", render.ParseSize, render.Size.String), "plot-size",
-		"`size` of the whole plot in in, cm, mm, pt or px, like 3.3x2.4in for the column of a paper; text stays "+
+		"`size` of the whole plot, like 3.3x2.4in for the column of a paper (also cm, mm, pt and px); text stays "+
 			"readable, and the default caption, subtitle and title are omitted if they leave too little room")
 	fs.StringArrayVar(&s.legend, "legend", nil, "comma-separated `names` of the curves, in the order of the legend; "+
 		"repeat the flag instead if a name has a comma; '' omits the legend")
@@ -128,7 +128,8 @@ func (s *figureStyle) makeRoom(c *cli, chart *render.Chart) {
 	}
 	if omitted != nil {
 		lines := text.Wrap(strings.Join(omitted, ". "), text.Width-2)
-		c.note("note: the plot has no room for this text; put it into your caption:\n%s", text.Indent(strings.Join(lines, "\n")))
+		c.note("note: the plot has no room for this text; put it into your caption:\n%s",
+			text.Indent(strings.Join(lines, "\n")))
 	}
 }
 

@@ -40,7 +40,8 @@ func (a *scenarioArgs) addTo(cmd *cobra.Command, command settings.Command) {
 
 func (a *scenarioArgs) addFileFlag(cmd *cobra.Command) {
 	cmd.Flags().Var(flags.Text(&a.file, "", fileNoun), "scenario",
-		"read the settings from a TOML `file`, or from the JSON of earlier results; flags override it; see gossip help scenarios")
+		"read the settings from a TOML `file`, or from the JSON of earlier results; flags override it; "+
+			"see gossip help scenarios")
 	registerCompletions(cmd, map[string]completer{"scenario": completeFiles()})
 }
 

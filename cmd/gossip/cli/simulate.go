@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -261,6 +263,10 @@ func (o *simulateOptions) check(d *experiment.Design) error {
 // printNotes prints what users should know and the result does not say.
 func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	noteTopology(c, d)
+	isPlot := func(arg string) bool { return arg == "--plot" || strings.HasPrefix(arg, "--plot=") }
+	if first := slices.IndexFunc(c.args, isPlot); first >= 0 && slices.ContainsFunc(c.args[first+1:], isPlot) {
+		c.noteNetwork("only the last --plot is written, " + o.plot)
+	}
 	if !c.wantsJSON() {
 		if !o.Seed.Given {
 			c.noteRandomSeed(o.Seed.Value)

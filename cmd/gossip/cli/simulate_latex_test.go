@@ -24,8 +24,8 @@ func TestLongLaTeXCompiles(t *testing.T) {
 	nodes := []string{"[1]R&D", `\input{x}`, "*a<b>--$^~_|#%`Zürich"}
 	writeFiles(t, map[string]string{"net.tsv": fmt.Sprintf("from\tto\n%s\t%s\n%[2]s\t%s\n", nodes[0], nodes[1], nodes[2]),
 		"names.toml": "from = ['" + strings.Join(nodes, "', '") + "']"})
-	names, _ := simulateOutput(t, "file net.tsv --scenario names.toml --size 1KB,1MB --upload 8Mbit --baseline size=1KB --seed 1 "+
-		"--metrics t_50,payload_bytes -o latex --plot figure.pdf --plot-size 3.3x2.4in")
+	names, _ := simulateOutput(t, "file net.tsv --scenario names.toml --size 1KB,1MB --upload 8Mbit --seed 1 "+
+		"--baseline size=1KB --metrics t_50,payload_bytes -o latex --plot figure.pdf --plot-size 3.3x2.4in")
 	single, _ := simulateOutput(t, "-n 20 --protocol pushsum --metrics all --seed 1 -o latex")
 	simulateOutput(t, "-n 1000,20 --protocol flood,dedup --upload '20%=1Gbit,rest=50Mbit;1MB' --runs 1 --seed 1 "+
 		"--chart cdf --plot points.csv")
@@ -34,7 +34,8 @@ func TestLongLaTeXCompiles(t *testing.T) {
 	compile := func(packages, body string) string {
 		writeFiles(t, map[string]string{"paper.tex": `\documentclass{article}` + packages + `\begin{document}` + body +
 			`\end{document}`})
-		log, err := exec.CommandContext(t.Context(), "pdflatex", "-halt-on-error", "-interaction=nonstopmode", "paper").Output()
+		log, err := exec.CommandContext(t.Context(), "pdflatex", "-halt-on-error",
+			"-interaction=nonstopmode", "paper").Output()
 		require.NoError(t, err, string(log))
 		page, err := exec.CommandContext(t.Context(), "pdftotext", "-layout", "paper.pdf", "-").Output()
 		require.NoError(t, err)
@@ -42,7 +43,8 @@ func TestLongLaTeXCompiles(t *testing.T) {
 	}
 	const tables = `\input{names}\par\input{single}\par\includegraphics{figure}`
 	page := compile(`\usepackage{graphicx}`, tables)
-	for _, want := range []string{"[1]R&D", `\input{x}`, "a<b>--", "Difference from 1 KB", "Time to 50%", "message size"} {
+	for _, want := range []string{"[1]R&D", `\input{x}`, "a<b>--", "Difference from 1 KB", "Time to 50%",
+		"message size"} {
 		assert.Contains(t, page, want)
 	}
 	if exec.CommandContext(t.Context(), "kpsewhich", "pgfplots.sty", "booktabs.sty").Run() == nil {

@@ -48,7 +48,8 @@ func TestRepeatingChecksTheInputs(t *testing.T) {
 	results, _ := simulateOutput(t, "--scenario dir/s.toml -o json")
 	assert.Contains(t, results, `"command":"simulate","scenario":{"topology":["file","g.txt"],"latency":"5ms..20ms",`+
 		`"protocol":"flood","runs":"1","seed":"1"},"inputs":[{"key":"topology","path":"g.txt","sha256":"`+hashOf(graph))
-	writeFiles(t, map[string]string{"r.json": results, "old.json": strings.Replace(results, `"version":"`, `"version":"old `, 1)})
+	writeFiles(t, map[string]string{"r.json": results,
+		"old.json": strings.Replace(results, `"version":"`, `"version":"old `, 1)})
 	again, _ := simulateOutput(t, "--scenario r.json -o json")
 	assert.Equal(t, results, again)
 	_, stderr := simulateOutput(t, "--scenario old.json")
@@ -64,7 +65,8 @@ func TestRepeatingChecksTheInputs(t *testing.T) {
 	changed, _ := simulateOutput(t, "--scenario r.json file dir/g.txt -o json")
 	assert.Contains(t, changed, `"num_nodes":4`)
 	takeFile(t, "dir/g.txt")
-	assert.Contains(t, refusal("r.json"), "there is no file \"g.txt\"\nhint: copy it beside r.json, or add the arguments file FILE")
+	assert.Contains(t, refusal("r.json"),
+		"there is no file \"g.txt\"\nhint: copy it beside r.json, or add the arguments file FILE")
 
 	part, _ := simulateOutput(t, "-n 4 --seed 1 --shard 1/2")
 	for content, want := range map[string]string{
@@ -75,7 +77,8 @@ func TestRepeatingChecksTheInputs(t *testing.T) {
 		`{"datacenter":"dc1"}`:                   "is a configuration of Consul",
 		`{"points":[],"scenario":{"run":1}}`:     `unknown scenario key "run"`,
 		`{"points":[],"scenario":{"runs":null}}`: "runs must be a number",
-		`{"points":[],"scenario":{"params":{"k":1},"params":2}}`:                                           "params must be a table",
+		`{"points":[],"scenario":{"params":{"k":1},"params":2}}`: "params must be a table",
+
 		`{"points":[],"scenario":{"values":"/dev/stdin"},"inputs":[{"key":"values","path":"/dev/stdin"}]}`: "was a pipe",
 	} {
 		writeFiles(t, map[string]string{"bad.json": content})

@@ -25,6 +25,11 @@ const (
 var keyName = lazyre.New(`[a-z]I[dD]$|(?i:(^|\PL)(id|uuid|guid)(\PL|$)|` +
 	`(^|\PL|row|user|patient|sample|customer)(id|idx|index|key|code|no|nr|number)\.?$|^(#|row)$)`)
 
+const (
+	maxNumericCategories = 20 // that look like numbers, such as 10-19
+	manyRows             = 50 // among which the texts of a category would recur
+)
+
 // A sample is the first cells of a column, below the header.
 type sample struct {
 	cells    []string
@@ -51,11 +56,11 @@ func (l layout) roleOf(column int, s sample) role {
 	switch {
 	case strings.EqualFold(name, "id"), isSavedIndex, column == 0 && l.names != nil && name == "", s.countsRows(column):
 		return key
-	case s.isText() && !mostlyDiffer:
+	case s.isText() && !mostlyDiffer, s.mixesCategories():
 		return categorical
-	case s.isText() && s.isUnique(),
-		keyName().MatchString(name) && mostlyDiffer && (s.isText() || s.integers() != nil),
-		(name == "" || isNumber(name)) && s.looksLikeIDs(column):
+	case s.isText() && (s.isUnique() || len(s.cells) >= manyRows),
+		keyName().MatchString(name) && mostlyDiffer && (!slices.ContainsFunc(s.cells, isFeature) || s.integers() != nil),
+		column == 0 && (name == "" || isNumber(name)) && s.looksLikeIDs():
 		return key
 	}
 	return numeric
@@ -64,7 +69,6 @@ func (l layout) roleOf(column int, s sample) role {
 // isText reports whether no cell is a number. Many different cells such as 45% or $3 are rather numbers that need a
 // correction.
 func (s sample) isText() bool {
-	const maxRanges = 20 // such as 10-19
 	beginsWithLetter := func(cell string) bool {
 		first, _ := utf8.DecodeRuneInString(cell)
 		return unicode.IsLetter(first) && !isMissing(cell)
@@ -73,7 +77,19 @@ func (s sample) isText() bool {
 		return false
 	}
 	return slices.ContainsFunc(s.cells, beginsWithLetter) ||
-		s.distinct > 1 && s.distinct <= min(maxRanges, len(s.cells)/2)
+		s.distinct > 1 && s.distinct <= min(maxNumericCategories, len(s.cells)/2)
+}
+
+// mixesCategories reports whether a column has a few different numbers and texts, such as 2, 3, 4 and 5more. The texts
+// are too frequent to be mistakes.
+func (s sample) mixesCategories() bool {
+	texts := 0
+	for _, cell := range s.cells {
+		if !isFeature(cell) && !isMissing(cell) {
+			texts++
+		}
+	}
+	return texts > 2 && 10*texts >= len(s.cells) && s.distinct <= min(maxNumericCategories, len(s.cells)/2)
 }
 
 // isUnique reports whether hardly any cell is repeated. Some tables have a few subjects twice.
@@ -102,8 +118,8 @@ func (s sample) countsRows(column int) bool {
 }
 
 // looksLikeIDs reports whether a column has different integers that mostly ascend, or that have six digits or more.
-// Unless the column is the first, these must all have the same length.
-func (s sample) looksLikeIDs(column int) bool {
+// Features such as an income do so too, which is why only the first column is asked.
+func (s sample) looksLikeIDs() bool {
 	const minRows, smallestLongID = 20, 100_000
 	ids := s.integers()
 	if len(ids) < minRows || !s.isUnique() {
@@ -116,7 +132,5 @@ func (s sample) looksLikeIDs(column int) bool {
 		}
 	}
 	slices.Sort(ids)
-	hasOtherLength := func(cell string) bool { return len(cell) != len(s.cells[0]) }
-	return 4*ascents >= 3*len(ids) ||
-		ids[len(ids)/2] >= smallestLongID && (column == 0 || !slices.ContainsFunc(s.cells, hasOtherLength))
+	return 4*ascents >= 3*len(ids) || ids[len(ids)/2] >= smallestLongID
 }

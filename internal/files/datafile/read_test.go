@@ -83,14 +83,14 @@ func TestColumnsThatIdentifyRows(t *testing.T) {
 	want, err := Read(strings.NewReader(longTable("", none, none)), "")
 	require.NoError(t, err)
 	for name, content := range map[string]string{
-		"ascending":        longTable("", ascending, none),
-		"ascending, later": longTable("", none, ascending),
-		"long":             longTable("", none, long),
-		"texts":            longTable("name,x,y\n", names, none),
-		"id, later":        longTable("x,Id,y\n", none, shuffled),
-		"snake case":       longTable("patient_id,x,y\n", shuffled, none),
-		"camel case":       longTable("PassengerId,x,y\n", shuffled, none),
-		"number":           longTable("Sample code number,x,y\n", shuffled, none),
+		"ascending":   longTable("", ascending, none),
+		"long":        longTable("", long, none),
+		"with digits": longTable("customerID,x,y\n", func(i int) string { return fmt.Sprint(i, "-AB,") }, none),
+		"texts":       longTable("name,x,y\n", names, none),
+		"id, later":   longTable("x,Id,y\n", none, shuffled),
+		"snake case":  longTable("patient_id,x,y\n", shuffled, none),
+		"camel case":  longTable("PassengerId,x,y\n", shuffled, none),
+		"number":      longTable("Sample code number,x,y\n", shuffled, none),
 	} {
 		got, err := Read(strings.NewReader(content), "")
 		require.NoError(t, err, name)
@@ -99,6 +99,8 @@ func TestColumnsThatIdentifyRows(t *testing.T) {
 	}
 	for name, content := range map[string]string{
 		"amounts":        longTable("", shuffled, none),
+		"incomes":        longTable("", none, long),
+		"sorted amounts": longTable("", none, ascending),
 		"named amounts":  longTable("price,x,y\n", long, none),
 		"ends with id":   longTable("x,paid,y\n", none, ascending),
 		"few categories": longTable("zone_id,x,y\n", func(i int) string { return fmt.Sprint(i%3, ",") }, none),
@@ -119,6 +121,10 @@ func TestCategoriesAreOneHotEncoded(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, want.Set, got.Set)
 	assert.Contains(t, got.Description, "one-hot encoded the categories in 2 columns, starting with column 1")
+
+	got, err = Read(strings.NewReader(longTable("", cycle("3", "4", "5more"), cycle("0", "1"))), "")
+	require.NoError(t, err)
+	assert.Equal(t, want.Set, got.Set, "numbers among the categories")
 
 	percentages := func(i int) string { return fmt.Sprint(i, "%,") }
 	_, err = Read(strings.NewReader(longTable("", cycle("1"), percentages)), "")

@@ -101,7 +101,12 @@ func hasRelationColumn(rows []record) bool {
 
 func errRelationColumn(rows []record) error {
 	flag := "--node-columns 1,3"
-	if least, most := widths(rows); least < most {
+	least, most := widths(rows)
+	if least >= 4 && overlap(rows, 2, 3) > max(overlap(rows, 0, 2), 1.0/3) { // as the ONE simulator writes contacts
+		return table.Hinted("add --node-columns 3,4 if each line has a time, a kind of event and two nodes",
+			"the second column can have kinds of events, such as %s", table.Quote(rows[0].fields[1]))
+	}
+	if least < most {
 		flag = "--graph-format sif"
 	}
 	return table.Hinted("add "+flag+" if it has kinds of edges, or --node-columns 1,2 if it has nodes",

@@ -35,7 +35,8 @@ func TestXML(t *testing.T) {
 		"GEXF": {`<gexf><graph defaultedgetype="directed"><attributes class="edge"><attribute id="0" title="RTT">
 			<default>7</default></attribute></attributes><nodes><node id="a"><nodes>` + b + `</nodes></node></nodes>
 			<edges><edge source="a" target="b" weight="2"/></edges></graph></gexf>`, "a-b:7/2",
-			`took the numbers of the edges from "RTT"; ` + directed},
+			`took the numbers of the edges from "RTT"; --latency edges takes "RTT" as one way ` +
+				`(--rtt-matrix halves round trips); ` + directed},
 	})
 	checkRefusals(t, Options{}, map[string]refusalCase{
 		"cut":        {"<graphml>\n<graph>" + a, "line 2: invalid XML: unexpected EOF", "read as GraphML"},

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/files/table"
 )
@@ -137,6 +138,7 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 			if g.Values, g.valuesAreWeights = c.numbers, c.name == weightName; !g.valuesAreWeights {
 				remarks = append(remarks, "took the numbers of the edges from "+table.Quote(c.title))
 			}
+			remarks = append(remarks, latencyRemarks(c.title)...)
 		}
 	}
 	if remark := n.marks.Remark(); remark != "" {
@@ -146,6 +148,24 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 		return nil, table.Hinted(problem.HintOf(err)+", or add --edge-column none", "%v", err)
 	}
 	return remarks, nil
+}
+
+var (
+	unitInTitle      = lazyre.New(`(?i)[^\pL\d](s|us|µs|ns)[)\]]?$`)
+	roundTripInTitle = lazyre.New(`(?i)(^|\PL)(rtt|ping|round.?trip)(\PL|$)`)
+)
+
+// latencyRemarks says where a title differs from what --latency edges assumes: one way, in milliseconds.
+func latencyRemarks(title string) (remarks []string) {
+	if unit := unitInTitle().FindStringSubmatch(title); unit != nil {
+		remarks = append(remarks, fmt.Sprintf("--latency edges needs --latency-unit %s for %s",
+			strings.Replace(strings.ToLower(unit[1]), "µ", "u", 1), table.Quote(title)))
+	}
+	if roundTripInTitle().MatchString(title) {
+		remarks = append(remarks, "--latency edges takes "+table.Quote(title)+" as one way (--rtt-matrix halves "+
+			"round trips)")
+	}
+	return remarks
 }
 
 // errNoColumn says that the file lacks the column that a flag names.

@@ -22,8 +22,8 @@ func edgeTable(g *topology.Graph, unit time.Duration) (*link.Table, string, erro
 			reason += "; " + remark
 		}
 		return nil, "", problem.Usagef("%s", reason).
-			WithHint(`give each edge its milliseconds, as in "1 2 35", or use --latency geo if the ` +
-				"nodes have coordinates")
+			WithHint(`name their column or attribute with --edge-column, give each edge its milliseconds, as in ` +
+				`"1 2 35", or use --latency geo if the nodes have coordinates`)
 	}
 	e := new(link.EdgeTimes)
 	e.First, e.Neighbors = g.Adjacency()

@@ -55,13 +55,15 @@ func isList(lines []table.Row) (bool, error) {
 	header := lines[0].Cells
 	hasPlaces := slices.ContainsFunc(header, fromTitle().MatchString) &&
 		slices.ContainsFunc(header[1:], toTitle().MatchString)
+	last := lines[len(lines)-1].Cells
+	hasPlaces = hasPlaces ||
+		len(lines) > 1 && len(last) > 3 && isLabel(last[0]) && isLabel(last[1]) && !isGapWord(last[1])
 	if len(header) > 3 && (hasPlaces || len(lines) > len(header)+2) { // a matrix has fewer lines
 		return false, table.Hinted("begin the list with a header in which the two places have the titles from and to, "+
 			"the time has the title rtt or latency, and the other columns have titles such as a and b",
 			"a list needs exactly one column of times and two of places, but line %d does not say which of its %d "+
 				"columns these are", lines[0].Line, len(header))
 	}
-	last := lines[len(lines)-1].Cells
 	if len(lines[0].Cells) != 3 || len(last) != 3 {
 		return hasListHeader(lines[0]), nil
 	}

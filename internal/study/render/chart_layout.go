@@ -133,7 +133,8 @@ const topGap = 6.0
 func (l *chartLayout) measureHeight() {
 	c, wrap, maxWidth := l.chart, l.measurer.wrap, l.figure.width-l.textLeft-l.margin
 	l.title = wrap(line{text: c.Title, bold: true, size: chartTitleSize, color: titleColor()}, maxWidth)
-	l.subtitle = l.measurer.wrapSubtitle(line{text: c.Subtitle, size: chartSubtitleSize, color: subtitleColor()}, maxWidth)
+	l.subtitle = l.measurer.wrapSubtitle(line{text: c.Subtitle, size: chartSubtitleSize, color: subtitleColor()},
+		maxWidth)
 	l.caption = wrap(line{text: c.Caption, size: captionSize, color: subtitleColor()}, maxWidth)
 	l.xLabel = wrap(line{text: c.X.Label, size: axisLabelSize, color: titleColor(), anchor: middle}, l.plot.width)
 
@@ -209,7 +210,7 @@ func (l *chartLayout) drawAxisLabels() {
 func (l *chartLayout) drawSeries() {
 	var bands, curves, marks []shape
 	for i, s := range l.chart.Series {
-		style := styleOf(i, l.chart.Points)
+		style := l.chart.style(i)
 		bands = append(bands, l.plot.drawBand(s, style)...)
 		curves = append(curves, l.plot.drawCurve(s, style))
 		marks = append(marks, l.plot.drawMarks(s, style, l.chart.Points)...)

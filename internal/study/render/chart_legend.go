@@ -40,6 +40,20 @@ func styleOf(index int, points bool) curveStyle {
 	return s
 }
 
+// style is styleOf for a series of the chart. One with a Size may be printed in gray, so its colors are dark, its curves
+// always differ in their dashes, and many curves also have markers.
+func (c Chart) style(index int) curveStyle {
+	const maxLuminance, fewCurves = 0.22, 4
+	if !c.isSized() {
+		return styleOf(index, c.Points)
+	}
+	s := styleOf(index, false)
+	for s.sparse = len(c.Series) > fewCurves; s.color.luminance() > maxLuminance; {
+		s.color = s.color.mix(RGB{}, 0.05)
+	}
+	return s
+}
+
 // A marker is the shape of a marked point.
 type marker int
 
@@ -172,7 +186,7 @@ func (l legend) rowTop(row int) (top float64) {
 // draw adds the legend to the figure, with its upper left corner at the given point.
 func (l legend) draw(f *figure, corner point) {
 	for i, name := range l.names {
-		s, style := l.chart.Series[i], styleOf(i, l.chart.Points)
+		s, style := l.chart.Series[i], l.chart.style(i)
 		left := corner.plus(point{float64(i%l.columns) * l.columnWidth, l.rowTop(i/l.columns) + l.rowHeight/2})
 		right := left.plus(point{sampleWidth, 0})
 		joined := len(s.X) > 1 && !s.Apart

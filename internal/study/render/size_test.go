@@ -139,3 +139,14 @@ func TestExponentsTouchTheirBase(t *testing.T) {
 	parts := m.label("2×10^6", line{size: tickSize, anchor: middle})
 	assert.Equal(t, []any{end, start, parts[0].at.x}, []any{parts[0].anchor, parts[1].anchor, parts[1].at.x})
 }
+
+func TestCurvesInAColumnDifferInGray(t *testing.T) {
+	c := Chart{Size: column, Points: true, Series: make([]Series, 6)}
+	dashes := make(map[string]bool)
+	for i := range c.Series {
+		s := c.style(i)
+		dashes[fmt.Sprint(s.dash)] = true
+		assert.Greater(t, contrast(s.color, RGB{0xFF, 0xFF, 0xFF}), 3.5)
+	}
+	assert.Len(t, dashes, 6)
+}

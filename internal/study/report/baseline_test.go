@@ -73,29 +73,29 @@ func TestTablesForPapers(t *testing.T) {
 	var latex, markdown strings.Builder
 	require.NoError(t, r.WriteLaTeX(&latex))
 	assert.Contains(t, latex.String(), `\toprule
-Message size & \begin{tabular}[b]{@{}r@{}}Time to last\\delivery (s)\end{tabular} \\
+\begin{tabular}[b]{@{}l@{}}Message\\size\end{tabular} & \begin{tabular}[b]{@{}r@{}}Time to last\\delivery (s)\end{tabular} \\
 \midrule
-128 KB & $1{,}001 \pm 12.7$ \\
-1 MB & $1{,}001 \pm 25.4$ \\
-2 KB & $901 \pm 12.7$ \\
+128 KB & $1{,}001 \pm 13$ \\
+1 MB & $1{,}001 \pm 25$ \\
+2 KB & $901 \pm 13$ \\
 \midrule
 \multicolumn{2}{@{}l}{\emph{Difference from 128 KB}} \\
-1 MB & $0 \pm 12.7$ n.s. \\
+1 MB & $0 \pm 13$\rlap{\textsuperscript{n.s.}} \\
 2 KB & $-100$ \\
 \bottomrule
 `)
 	require.NoError(t, r.WriteMarkdown(&markdown))
 	assert.Equal(t, `| Message size | Time to last delivery (s) |
 |:--|--:|
-| 128 KB | 1,001 ± 12.7 |
-| 1 MB | 1,001 ± 25.4 |
-| 2 KB | 901 ± 12.7 |
+| 128 KB | 1,001 ± 13 |
+| 1 MB | 1,001 ± 25 |
+| 2 KB | 901 ± 13 |
 
 Difference from 128 KB:
 
 | Message size | Time to last delivery (s) |
 |:--|--:|
-| 1 MB | 0 ± 12.7 n.s. |
+| 1 MB | 0 ± 13 n.s. |
 | 2 KB | -100 |
 
 Settings: 1,000 nodes, random, degree 3, flood, upload 50 Mbit/s, 2 runs, seed 1; gossip 1.

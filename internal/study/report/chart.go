@@ -48,7 +48,8 @@ func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
 		}
 		return Figure{isTimeline: true}, checkTimeline(d)
 	case chart == CoverageChart && d.Scenario.Metric != "":
-		return f, problem.Usagef("--metric does not apply to --chart %s", chart).WithHint("omit one of the two flags")
+		return f, problem.Usagef("--metric does not apply to --chart %s", chart).
+			WithHint("omit --metric, or plot it with --chart " + SweepChart)
 	case chart == SweepChart && !sweepsNumber:
 		return f, problem.Usagef("--chart %s plots a metric against a number, but no number is swept", chart).
 			WithHint("sweep over one, like -n 100,1000,10000, or omit --chart")

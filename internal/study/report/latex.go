@@ -26,11 +26,13 @@ func (r *Report) WriteLaTeX(out io.Writer) error {
 			fmt.Fprintf(&b, "%s \\\\\n", strings.Join(t.written(row, words, number), " & "))
 		}
 	}
-	writeRows(latexHeading("l"), latexHeading("r"), t.head)
+	const keyWidth, numberWidth = 9, 14 // characters of the usual cells
+	writeRows(latexHeading("l", keyWidth), latexHeading("r", numberWidth), t.head)
 	b.WriteString("\\midrule\n")
 	writeRows(latexText, latexNumber, t.rows...)
 	if t.differenceRows != nil {
-		fmt.Fprintf(&b, "\\midrule\n\\multicolumn{%d}{@{}l}{\\emph{%s}} \\\\\n", len(t.head), latexText(t.differenceHeading))
+		fmt.Fprintf(&b, "\\midrule\n\\multicolumn{%d}{@{}l}{\\emph{%s}} \\\\\n", len(t.head),
+			latexText(t.differenceHeading))
 		writeRows(latexText, latexNumber, t.differenceRows...)
 	}
 	b.WriteString("\\bottomrule\n\\end{tabular}}\n")
@@ -38,9 +40,8 @@ func (r *Report) WriteLaTeX(out io.Writer) error {
 	return err
 }
 
-// latexHeading returns a function that breaks a heading into lines about as wide as a number with its interval.
-func latexHeading(alignment string) func(string) string {
-	const width = 14
+// latexHeading returns a function that breaks a heading into lines.
+func latexHeading(alignment string, width int) func(string) string {
 	return func(heading string) string {
 		lines := text.Wrap(heading, width)
 		for i, line := range lines {
@@ -78,5 +79,7 @@ func latexNumber(cell string) string {
 		return "--"
 	}
 	math := exponent().ReplaceAllString(number, `\times10^{$1$2}`)
-	return "$" + strings.NewReplacer("±", ` \pm `, ",", "{,}").Replace(math) + "$" + cell[len(number):]
+	// The mark takes no room, so that the numbers stay aligned.
+	rest := strings.Replace(cell[len(number):], " "+notSignificant, `\rlap{\textsuperscript{`+notSignificant+"}}", 1)
+	return "$" + strings.NewReplacer("±", ` \pm `, ",", "{,}").Replace(math) + "$" + rest
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 
@@ -119,6 +120,9 @@ func (c paperColumn) inUnit(s Stat) Stat {
 	}
 	if s.Mean /= c.unit; s.CI95 != nil {
 		s.CI95 = new(*s.CI95 / c.unit)
+	}
+	if s.CI95 != nil && *s.CI95 >= 10 { // neither needs a decimal
+		s.Mean, s.CI95 = cmp.Or(math.Round(s.Mean), 0), new(math.Round(*s.CI95)) // cmp.Or turns -0 into 0
 	}
 	return s
 }

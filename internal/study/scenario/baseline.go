@@ -25,7 +25,7 @@ func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 	}
 	if len(w.Swept) == 0 {
 		return nil, problem.Usagef("--baseline %s needs a sweep, but no setting has several values", list).
-			WithHint("give a list, as in --protocol flood,rumor --baseline protocol=flood")
+			WithHint("give a list, as in --protocol flood,rumor --baseline protocol=flood" + w.baselineFromFile())
 	}
 	baseline = make(Combination)
 	for _, item := range w.splitBaseline(list) {
@@ -33,12 +33,12 @@ func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 		axis, isSwept := w.sweptAxis(name)
 		if !isSwept {
 			return nil, problem.Usagef("--baseline %s: %q is not a setting that varies", list, name).
-				WithHint("write NAME=VALUE, such as " + w.baselineExamples())
+				WithHint("write NAME=VALUE, such as " + w.baselineExamples() + w.baselineFromFile())
 		}
 		i := slices.IndexFunc(axis.Values, func(v settings.Value) bool { return isSpelled(v, strings.TrimSpace(typed)) })
 		if i < 0 {
 			return nil, problem.Usagef("--baseline %s: no point has %s", list, item).
-				WithHint("the values of " + name + " are " + axis.Listed())
+				WithHint("the values of " + name + " are " + axis.Listed() + w.baselineFromFile())
 		}
 		if _, isTwice := baseline[axis.Name]; isTwice {
 			return nil, problem.Usagef("--baseline %s: %s is given twice", list, name).WithHint("choose one value")
@@ -81,6 +81,14 @@ func isSpelled(v settings.Value, typed string) bool {
 		return ok && number == v.Number
 	}
 	return typed == v.Text || typed == v.Shown()
+}
+
+// baselineFromFile continues a hint, because the flag may be a key of the scenario file.
+func (w *Sweep) baselineFromFile() string {
+	if !w.Scenario.hasFile {
+		return ""
+	}
+	return "\n--baseline '' removes the baseline of the scenario file"
 }
 
 func (w *Sweep) baselineExamples() string {

@@ -40,7 +40,8 @@ type scenarioFile struct {
 	inputs   []Input  // if the file has results
 }
 
-// ReadFile fills the scenario from a TOML file, or from the JSON of earlier results. Flags that were given take precedence.
+// ReadFile fills the scenario from a TOML file, or from the JSON of earlier results. Flags that were given take
+// precedence.
 func (s *Scenario) ReadFile(path string, content []byte) error {
 	content, _ = io.ReadAll(textfile.NewReader(bytes.NewReader(content))) // reading memory cannot fail
 	if len(bytes.TrimSpace(content)) == 0 {

@@ -83,6 +83,7 @@ func (s *scenarioFile) noteOrigin(command, source string) {
 			s.path, source, version.Source()))
 	}
 	if command != now {
-		*notes = append(*notes, fmt.Sprintf("%s is from gossip %s; gossip %s takes only its settings", s.path, command, now))
+		*notes = append(*notes, fmt.Sprintf("%s is from gossip %s; gossip %s takes only its settings",
+			s.path, command, now))
 	}
 }

@@ -71,5 +71,5 @@ func (s *Scenario) ValueText(name string, v settings.Value) string {
 		return words // it may be a name or a path
 	}
 	words = minutes().ReplaceAllString(quantity().ReplaceAllString(words, "$1 $2"), "$1 min")
-	return strings.ReplaceAll(words, "..", "–")
+	return strings.NewReplacer("..", "–", " us", " µs").Replace(words)
 }
