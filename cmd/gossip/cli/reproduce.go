@@ -48,6 +48,9 @@ func newReproduceCommand(c *cli) *cobra.Command {
 				return problem.Usagef("--plot can show only one experiment, not %d", len(tables)).
 					WithHint("choose one: gossip reproduce " + tables[0].Name + " --plot " + text.ShellWord(figure.plot))
 			}
+			if dataPath != "" && sameFile(figure.plot, dataPath) {
+				return problem.Usagef("--plot would overwrite %s", dataPath).WithHint("choose a different file for --plot")
+			}
 			if err := figure.checkPlot(); err != nil {
 				return err
 			}

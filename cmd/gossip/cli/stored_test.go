@@ -248,6 +248,15 @@ func TestStoredScenarios(t *testing.T) {
 	}
 }
 
+func TestStoredResultsRepeat(t *testing.T) {
+	t.Parallel()
+	stored := readStored(t, "repeat/results.json")
+	again := succeed(t, "simulate", "--scenario", filepath.Join(storedDir, "repeat", "results.json"), "-o", "json")
+	for _, path := range []string{"points.*.params.k", "points.*.metrics.messages.mean", "inputs.*.sha256", "faults"} {
+		assert.Equal(t, field(t, stored, path), field(t, again, path), path)
+	}
+}
+
 func TestStoredGraphs(t *testing.T) {
 	t.Parallel()
 	for commit, peers := range map[string]string{

@@ -37,6 +37,7 @@ func TestDifferencesArePaired(t *testing.T) {
 	assert.InDelta(t, 0.2, d.Mean, 1e-12)
 	assert.InDelta(t, 3.18245*0.0816497/2, *d.CI95, 1e-5)
 	assert.Equal(t, "+0.20±0.13", differenceText(d))
+	assert.NotContains(t, r.design.PageSettings(), "baseline")
 	assert.Nil(t, r.Points[1].difference("t_last"), "the baseline")
 	assert.Equal(t, "+0.05±0.21 n.s.", differenceText(r.Points[2].difference("t_last")))
 	assert.Equal(t, "-0.8±3.2 (in 2 runs) n.s.", differenceText(r.Points[3].difference("t_last")))

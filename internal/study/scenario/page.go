@@ -29,6 +29,7 @@ func (w *Sweep) PageSettings() url.Values {
 	maps.DeleteFunc(settings, func(name string, _ []string) bool { // the page applies the preset again
 		return s.Preset.HasSet(name) || s.Preset.Name != "" && name == "protocol" && !s.IsGiven(name)
 	})
+	delete(settings, "baseline") // each side of the page is a single point
 	settings["fault"], settings["write"], settings["param"] = s.FaultTexts(), s.Flag("write").Texts(), nil
 	for _, param := range s.Params {
 		settings.Add("param", param.Name+"="+param.Value)
