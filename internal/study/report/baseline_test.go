@@ -81,10 +81,11 @@ func TestTablesForPapers(t *testing.T) {
 2 KB & $901 \pm 13$ \\
 \midrule
 \multicolumn{2}{@{}l}{\emph{Difference from 128 KB}} \\
-1 MB & $0 \pm 13$\rlap{\textsuperscript{n.s.}} \\
+1 MB & $0 \pm 13$\rlap{$^\dagger$} \\
 2 KB & $-100$ \\
 \bottomrule
 `)
+	assert.Contains(t, latex.String(), `% $\dagger$: not significant; the 95\% confidence`)
 	require.NoError(t, r.WriteMarkdown(&markdown))
 	assert.Equal(t, `| Message size | Time to last delivery (s) |
 |:--|--:|

@@ -15,7 +15,7 @@ func (r *Report) WriteLaTeX(out io.Writer) error {
 	t := r.paperTable()
 	var b strings.Builder
 	for _, sentence := range t.caption {
-		fmt.Fprintf(&b, "%% %s\n", strings.ReplaceAll(sentence, "%", `\%`))
+		fmt.Fprintf(&b, "%% %s\n", strings.NewReplacer("%", `\%`, notSignificant+":", `$\dagger$:`).Replace(sentence))
 	}
 	b.WriteString(`{\providecommand{\toprule}{\hline}\providecommand{\midrule}{\hline}` +
 		`\providecommand{\bottomrule}{\hline}%` + "\n")
@@ -79,7 +79,7 @@ func latexNumber(cell string) string {
 		return "--"
 	}
 	math := exponent().ReplaceAllString(number, `\times10^{$1$2}`)
-	// The mark takes no room, so that the numbers stay aligned.
-	rest := strings.Replace(cell[len(number):], " "+notSignificant, `\rlap{\textsuperscript{`+notSignificant+"}}", 1)
+	// A dagger marks what is not significant. It takes no room, so that the numbers stay aligned.
+	rest := strings.Replace(cell[len(number):], " "+notSignificant, `\rlap{$^\dagger$}`, 1)
 	return "$" + strings.NewReplacer("±", ` \pm `, ",", "{,}").Replace(math) + "$" + rest
 }
