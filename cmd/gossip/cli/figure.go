@@ -58,7 +58,7 @@ func (s *figureStyle) addCurveFlags(fs *pflag.FlagSet) {
 	s.logY.addScaleFlag(fs, "y")
 	fs.Var(flags.New(&s.size, render.Size{}, "size", render.ParseSize, render.Size.String), "plot-size",
 		"`size` of the whole plot, like 3.3x2.4in for the column of a paper (also cm, mm, pt and px); text stays "+
-			"readable, and the default caption, subtitle and title are omitted if they leave too little room")
+			"readable, and the default caption, subtitle and title are omitted if the plot would be too small")
 	fs.StringArrayVar(&s.legend, "legend", nil, "comma-separated `names` of the curves, in the order of the legend; "+
 		"repeat the flag instead if a name has a comma; '' omits the legend")
 	fs.VarPF(&s.bands, "bands", "", "draw the confidence intervals, or omit them with --bands=false "+
@@ -110,13 +110,13 @@ func (o *figureOptions) savePlot(c *cli, chart render.Chart) error {
 	chart.X.Label, chart.Y.Label = o.xLabel.or(chart.X.Label), o.yLabel.or(chart.Y.Label)
 	chart.Caption, chart.Warn = o.caption.or(chart.Caption), c.warnOnce
 	chart.Size = o.size
-	o.makeRoom(c, &chart)
+	o.omitDefaultTexts(c, &chart)
 	format, _ := render.FormatFromPath(o.plot) // checkPlot has found it valid
 	return saveFile(o.plot, func(w io.Writer) error { return render.DrawChart(w, chart, format) })
 }
 
-// makeRoom omits default texts from a small chart, and prints them for the caption in a paper.
-func (s *figureStyle) makeRoom(c *cli, chart *render.Chart) {
+// omitDefaultTexts removes the default texts that crowd a small chart, and prints them for the caption in a paper.
+func (s *figureStyle) omitDefaultTexts(c *cli, chart *render.Chart) {
 	var omitted []string
 	for _, each := range []struct {
 		words *string
@@ -128,7 +128,7 @@ func (s *figureStyle) makeRoom(c *cli, chart *render.Chart) {
 	}
 	if omitted != nil {
 		lines := text.Wrap(strings.Join(omitted, ". "), text.Width-2)
-		c.note("note: the plot has no room for this text; put it into your caption:\n%s",
+		c.note("note: this text does not fit into the plot; put it into your caption:\n%s",
 			text.Indent(strings.Join(lines, "\n")))
 	}
 }

@@ -64,6 +64,8 @@ func TestRepeatingChecksTheInputs(t *testing.T) {
 	assert.Contains(t, refusal("r.json"), `"dir/g.txt" is not the file from which the results were made`)
 	changed, _ := simulateOutput(t, "--scenario r.json file dir/g.txt -o json")
 	assert.Contains(t, changed, `"num_nodes":4`)
+	_, _, stderr = execute(t, "run", "r.json") // it takes no topology as an argument
+	assert.Contains(t, stderr, `remove its entry from "inputs"`)
 	takeFile(t, "dir/g.txt")
 	assert.Contains(t, refusal("r.json"),
 		"there is no file \"g.txt\"\nhint: copy it beside r.json, or add the arguments file FILE")

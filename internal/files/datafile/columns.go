@@ -118,7 +118,7 @@ func (s sample) countsRows(column int) bool {
 }
 
 // looksLikeIDs reports whether a column has different integers that mostly ascend, or that have six digits or more.
-// Features such as an income do so too, which is why only the first column is asked.
+// A feature such as an income can look the same, so roleOf applies this test only to the first column.
 func (s sample) looksLikeIDs() bool {
 	const minRows, smallestLongID = 20, 100_000
 	ids := s.integers()

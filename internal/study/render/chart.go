@@ -35,7 +35,7 @@ type Axis struct {
 	Percent bool   // the ticks say percent: 50 for 0.5
 	Bytes   bool   // the ticks say 1.5 MB for 1,500,000
 
-	// Marks, unless nil, are the ticks, in ascending order. Those that have no room are left out.
+	// Marks, unless nil, are the ticks, in ascending order. Those whose labels would overlap are left out.
 	Marks []Mark
 
 	// Names replace the numbers of a y axis: they stand at 1, 2, ...

@@ -43,7 +43,8 @@ func (c Chart) plotHeightAt(share float64) float64 {
 	return max(share*plotHeight, 1.4*tickSize*float64(len(c.Y.Names)))
 }
 
-// fit gives the plot the room that the texts leave. The figure exceeds the Size if that would be too little.
+// fit sizes the plot so that the figure has the chart's Size. The figure is larger if the plot would fall below its
+// minimum size.
 func fit(c Chart, m textMeasurer) *chartLayout {
 	if !c.isSized() {
 		return measure(c, m, plotWidth, c.plotHeightAt(1))

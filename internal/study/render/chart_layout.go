@@ -73,7 +73,7 @@ func measure(c Chart, m textMeasurer, width, height float64) *chartLayout {
 	return l
 }
 
-// ticksFor returns how many steps a y axis of some height has room for.
+// ticksFor returns how many tick intervals fit on a y axis of the given height.
 func ticksFor(height float64, most int) int { return min(most, max(2, int(height/(2*tickSize)))) }
 
 // removeCrowdedTicks removes ticks of the x axis until their labels have room.
@@ -126,7 +126,7 @@ func (l *chartLayout) measureWidth() {
 	}
 }
 
-// topGap is the room for the upper half of the highest tick label.
+// topGap is the padding above the plot, into which the highest tick label extends.
 const topGap = 6.0
 
 // measureHeight wraps the horizontal texts, and sets the vertical positions and the height of the figure.

@@ -154,7 +154,7 @@ func (r *Report) captionWith(faults []string) string {
 	return strings.Join(append(parts, text.Amount(r.design.Runs, "run")), ", ")
 }
 
-// faultsText lists faults, or counts them if the list would leave no room in a subtitle.
+// faultsText lists faults, or counts them if the list is too long for a subtitle.
 func faultsText(faults []string) string {
 	const maxLength = 100
 	if joined := strings.Join(faults, ", "); utf8.RuneCountInString(joined) <= maxLength {

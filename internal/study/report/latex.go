@@ -79,7 +79,7 @@ func latexNumber(cell string) string {
 		return "--"
 	}
 	math := exponent().ReplaceAllString(number, `\times10^{$1$2}`)
-	// A dagger marks what is not significant. It takes no room, so that the numbers stay aligned.
+	// A dagger marks what is not significant. It has zero width, so that the numbers stay aligned.
 	rest := strings.Replace(cell[len(number):], " "+notSignificant, `\rlap{$^\dagger$}`, 1)
 	return "$" + strings.NewReplacer("±", ` \pm `, ",", "{,}").Replace(math) + "$" + rest
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"gossip/internal/base/text"
 	"gossip/internal/study/render"
@@ -52,7 +51,7 @@ func (r Result) Chart() render.Chart {
 		runs = "up to " + runs
 	}
 	return render.Chart{
-		Title:    strings.ToUpper(r.Title[:1]) + r.Title[1:],
+		Title:    text.Capitalized(r.Title),
 		Subtitle: runs + ", " + r.Source,
 		Caption:  "Dots show our means divided by their targets. Bars show " + bars + "; exact results have none.",
 		Series:   append([]render.Series{ours}, r.targetLines()...),

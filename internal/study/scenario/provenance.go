@@ -19,7 +19,7 @@ type Provenance struct {
 	Inputs   []Input     `json:"inputs"`
 }
 
-// Provenance returns that of a sweep with some number of runs per point. Its scenario has the keys of a scenario file.
+// Provenance describes the sweep for its results. runs is the number of runs per point.
 func (w *Sweep) Provenance(runs int) Provenance {
 	p := Provenance{Version: w.Version, Command: w.Scenario.Command.String(), Inputs: text.OrEmpty(w.Inputs)}
 	for _, g := range w.canonical(w.repeatingFlags(runs), w.axesOfFlag) {
@@ -46,8 +46,8 @@ type flagGroup struct {
 	rank   int
 }
 
-// canonical groups texts of the form NAME=VALUE, so that the order and the spelling on the command line do not show. The
-// topology comes first, then what varies in the order of the axes, and then the rest in that of the alphabet.
+// canonical groups NAME=VALUE texts by name, and normalizes their order and spelling. The topology comes first, then the
+// swept settings in the order of their axes, and then the others alphabetically.
 func (w *Sweep) canonical(texts []string, axesOf func(name string) []string) (groups []flagGroup) {
 	for _, each := range texts {
 		name, value, _ := strings.Cut(each, "=")
@@ -103,8 +103,8 @@ func (w *Sweep) axesOfParam(typed string) []string {
 	})
 }
 
-// repeatingFlags returns, each as NAME=VALUE, the flags that were given, what was chosen in place of the others, and the
-// defaults that differ between commands. The preset stands for its own flags.
+// repeatingFlags returns the flags that repeat the sweep, as NAME=VALUE: the given ones, the seed, the number of runs,
+// and the defaults that differ between commands. It omits those that the preset sets again.
 func (w *Sweep) repeatingFlags(runs int) []string {
 	s, first := w.Scenario, w.Points[0]
 	flags := slices.DeleteFunc(slices.Clone(w.given.Settings), func(flag string) bool {

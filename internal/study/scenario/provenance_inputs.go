@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
 )
 
 // An Input identifies a file that a sweep has read.
@@ -18,7 +19,7 @@ type Input struct {
 	SHA256 string `json:"sha256,omitempty"` // of its bytes; "" for a pipe, which can be read only once
 }
 
-// HashInputs sets Inputs.
+// HashInputs records the path and the hash of each input file in Inputs.
 func (w *Sweep) HashInputs() {
 	s := w.Scenario
 	files := s.InputFiles()
@@ -47,14 +48,16 @@ func hashFile(path string) string {
 	return fmt.Sprintf("%x", hash.Sum(nil))
 }
 
-// findRepeatedInput returns where the file is from which results were made.
+// findRepeatedInput returns the path of the file that has the recorded hash.
 func (s *scenarioFile) findRepeatedInput(in Input) (string, error) {
-	flag := "add --" + in.Key + " FILE"
-	if in.Key == topologyKey {
-		flag = "add the arguments file FILE"
+	override := "add --" + in.Key + " FILE"
+	if in.Key == topologyKey && s.scenario.Command == settings.Run { // its only argument is the scenario
+		override = `write its path into "topology" in the JSON, and remove its entry from "inputs"`
+	} else if in.Key == topologyKey {
+		override = "add the arguments file FILE"
 	}
 	if in.SHA256 == "" {
-		return "", s.keyError(in.Key, flag, "%s: the results have no hash of %q, which was a pipe", in.Key, in.Path)
+		return "", s.keyError(in.Key, override, "%s: the results have no hash of %q, which was a pipe", in.Key, in.Path)
 	}
 	places := s.placesOf(in.Path)
 	if i := slices.IndexFunc(places, func(path string) bool { return hashFile(path) == in.SHA256 }); i >= 0 {
@@ -62,10 +65,10 @@ func (s *scenarioFile) findRepeatedInput(in Input) (string, error) {
 		return places[i], nil
 	}
 	if i := slices.IndexFunc(places, func(path string) bool { return hashFile(path) != "" }); i >= 0 {
-		return "", s.keyError(in.Key, "restore the file; to use another one, or this one as it is, "+flag,
+		return "", s.keyError(in.Key, "restore the file; to use another one, or this one as it is, "+override,
 			"%s: %q is not the file from which the results were made; its SHA-256 was %s", in.Key, places[i], in.SHA256)
 	}
-	return "", s.keyError(in.Key, "copy it beside "+text.ShellWord(s.path)+", or "+flag,
+	return "", s.keyError(in.Key, "copy it beside "+text.ShellWord(s.path)+", or "+override,
 		"%s: there is no file %q", in.Key, in.Path)
 }
 

@@ -5,9 +5,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
+	"gossip/internal/base/text"
 	"gossip/internal/study/scenario"
 )
 
@@ -126,15 +125,7 @@ func withValue(options []Option, value string) []Option {
 }
 
 // sentence turns a phrase of a catalog into a sentence.
-func sentence(phrase string) string { return capitalize(strings.TrimSuffix(phrase, ".")) + "." }
-
-func capitalize(text string) string {
-	first, size := utf8.DecodeRuneInString(text)
-	if size == 0 {
-		return text
-	}
-	return string(unicode.ToUpper(first)) + text[size:]
-}
+func sentence(phrase string) string { return text.Capitalized(strings.TrimSuffix(phrase, ".")) + "." }
 
 // presetOf returns the preset of some settings, which is zero if they have none.
 func presetOf(settings url.Values) scenario.Preset {

@@ -163,7 +163,7 @@ func (d describer) argumentSliders() []Control {
 	if len(ascending(slices.Clone(values))) < 2 {
 		return nil
 	}
-	return []Control{newSlider(argumentControl, capitalize(p.Name), sentence(p.Doc), strconv.Itoa(current),
+	return []Control{newSlider(argumentControl, text.Capitalized(p.Name), sentence(p.Doc), strconv.Itoa(current),
 		integers(values...), same)}
 }
 

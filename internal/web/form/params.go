@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/catalog"
@@ -70,7 +71,7 @@ func paramTitle(name string) string {
 	if first, _, _ := strings.Cut(name, "_"); len(first) == 1 {
 		return name
 	}
-	return capitalize(strings.ReplaceAll(name, "_", " "))
+	return text.Capitalized(strings.ReplaceAll(name, "_", " "))
 }
 
 // choiceDoc returns what the text of a parameter says of a choice, as in "push (send the rumors)", or "".

@@ -14,7 +14,7 @@ const markup = `
     <fieldset id="detecting"><legend>Detecting a crash</legend></fieldset>
   </div>`;
 
-const worldNote = ' This run adds --latency world, which places the nodes in cities around the world.' +
+const worldNote = ' This run places the nodes in cities around the world.' +
   ' Its times are not those of the real network, which has thousands of nodes that validate each message.';
 
 /**
