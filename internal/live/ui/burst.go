@@ -17,7 +17,7 @@ const maxTraced = 8
 // a partition heals. It is over when no more deliveries come, so under a constant load it goes on.
 type burst struct {
 	mu      sync.Mutex
-	start   int64          // Unix ns
+	start   int64          // Unix ns; just before the earliest delivery
 	last    time.Time      // when the last delivery was reported
 	latest  []burstMessage // at most maxTraced
 	slowest time.Duration  // from the acceptance of a message to a delivery, since the last look
@@ -43,8 +43,11 @@ func (b *burst) add(events []observe.Event) error {
 			continue // it is no delivery
 		}
 		if len(b.latest) == 0 || b.latest[0].id == "" {
-			b.latest, b.start = nil, e.TimeNS-int64(time.Millisecond) // one sees it come
+			b.latest, b.start = nil, math.MaxInt64
 		}
+		// Nodes report independently, so the earliest delivery need not be the first that is reported. The
+		// millisecond before it shows its packet arriving.
+		b.start = min(b.start, e.TimeNS-int64(time.Millisecond))
 		b.last, b.slowest = time.Now(), max(b.slowest, e.SinceAccepted)
 		i := slices.IndexFunc(b.latest, func(m burstMessage) bool { return isSameMessage(m.id, e.ID) })
 		if i < 0 {

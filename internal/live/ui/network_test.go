@@ -232,3 +232,20 @@ func TestABurstIsOverWhenNoMoreDeliveriesCome(t *testing.T) {
 		assert.Equal(t, 1, settled(0))
 	})
 }
+
+// On a busy machine, the origin can report a message after a peer has. The message must still begin at time 0.
+func TestABurstStartsWithItsEarliestDelivery(t *testing.T) {
+	const accepted = int64(time.Hour)
+	id := fmt.Sprintf("m_%d", accepted)
+	b := newBurst()
+	for _, e := range []wire.Event{
+		{Node: 2, From: 1, ID: id, TimeNS: accepted + int64(5*time.Millisecond)},
+		{Node: 1, ID: id, TimeNS: accepted},
+	} {
+		require.NoError(t, b.add([]observe.Event{{Event: e}}))
+	}
+	_, start := b.settled(2, 0)
+	r := recording.Recording{IDs: []int{1, 2}}
+	addTraced(&r, []observe.Traced{{Text: "m", AcceptedNS: accepted, Summary: observe.Summary{Origin: 1}}}, start, 0)
+	assert.Equal(t, []recording.Message{{Text: "m", Origin: 0, At: 0}}, r.Messages)
+}
