@@ -95,9 +95,12 @@ func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
 
 // TestLongRealLinksAgreeWithTheSimulator compares 100 real nodes with 100 simulated runs. Links take so long that
 // the processors hardly matter. The test allows twice the range that 95 % of the runs have.
+//
+// Real links draw their delays without a seed. For ldh, an integer, the test allows only two values, so the range
+// of latencies is one in which others are rare: 3 of 10,000 simulated runs have one.
 func TestLongRealLinksAgreeWithTheSimulator(t *testing.T) {
 	testenv.Long(t)
-	code, stdout, stderr := execute(t, "compare", "random", "4", "-n", "100", "--latency", "100ms..400ms",
+	code, stdout, stderr := execute(t, "compare", "random", "4", "-n", "100", "--latency", "300ms..650ms",
 		"--messages", "10", "--seed", "7", "-o", "json")
 	require.Equal(t, exitDone, code, "%s\n%s", stdout, stderr)
 	var r realrun.Compared
