@@ -11,12 +11,13 @@ import (
 
 // clients is the state of the workload.
 type clients struct {
-	all  []*client // those of the workload by node, and then those of the probes
+	all  []*client // the first of each node, then the probers, and then the further ones of the workload
 	plan []plannedOperation
 	next int // in plan
 
 	isBacklogged   bool // the next operation is due, and no client was free
 	hasReadFinally bool
+	pulls          pullCount
 
 	ignored    toleratedLines // messages to clients that answer no request
 	incomplete toleratedLines // replies to reads without their result
@@ -28,10 +29,9 @@ type toleratedLines struct {
 	first string
 }
 
-func (o *toleratedLines) add(in *instance, m *message) {
+func (o *toleratedLines) add(n *node, number int, line string) {
 	if o.count++; o.count == 1 {
-		o.first = fmt.Sprintf("line %d of %s: %s", in.lines, history.Label(in.node.id),
-			excerpt(m.line, excerptLength))
+		o.first = fmt.Sprintf("line %d of %s: %s", number, n.name, excerpt(line, excerptLength))
 	}
 }
 
@@ -56,13 +56,22 @@ type request struct {
 
 func (h *host) prepareClients() {
 	h.clients.plan = h.cfg.plan(h.workload)
-	for i := range 2 * len(h.nodes) {
-		n := h.nodes[i%len(h.nodes)]
-		c := &client{name: clientName(i), node: n, expired: make(map[int]bool)}
-		if h.clients.all = append(h.clients.all, c); n.client == nil {
-			n.client = c
+	newClient := func(n *node) *client {
+		c := &client{name: clientName(len(h.clients.all)), node: n, expired: make(map[int]bool)}
+		h.clients.all = append(h.clients.all, c)
+		return c
+	}
+	for _, n := range h.nodes {
+		n.client = newClient(n)
+	}
+	for _, n := range h.nodes {
+		n.prober = newClient(n)
+	}
+	for i := range h.cfg.clients() {
+		if n := h.nodes[i%len(h.nodes)]; n.workers == nil {
+			n.workers = []*client{n.client}
 		} else {
-			n.prober = c
+			n.workers = append(n.workers, newClient(n))
 		}
 	}
 }
@@ -88,15 +97,20 @@ func (h *host) dispatch() {
 		if cs.isBacklogged = c == nil; cs.isBacklogged {
 			return
 		}
-		h.begin(c, planned.call, planned.argument, history.Workload)
+		op := h.begin(c, planned.call, planned.argument, history.Workload)
+		if last := c.node.lastRead; planned.call == h.workload.read && (last == nil || last.Outcome != history.Open) {
+			c.node.lastRead = op
+			cs.pulls.reads++
+		}
 	}
 }
 
-// freeClient returns the client of a node, or else the next one that is free, or nil.
+// freeClient returns a free client of a node, or else of the next node that has one, or nil.
 func (h *host) freeClient(node int) *client {
 	for i := range h.nodes {
-		if c := h.nodes[(node-1+i)%len(h.nodes)].client; c.isFree() {
-			return c
+		workers := h.nodes[(node-1+i)%len(h.nodes)].workers
+		if k := slices.IndexFunc(workers, (*client).isFree); k >= 0 {
+			return workers[k]
 		}
 	}
 	return nil
@@ -114,17 +128,8 @@ func (h *host) probe() {
 	h.events.add(h.now+h.cfg.Probe, h.probe)
 }
 
-func (h *host) readFinally() {
-	h.clients.hasReadFinally = true
-	for _, n := range h.nodes {
-		if n.instance != nil {
-			h.begin(n.client, h.workload.read, 0, history.FinalRead)
-		}
-	}
-}
-
 // begin starts an operation.
-func (h *host) begin(c *client, call *call, argument int, purpose history.Purpose) {
+func (h *host) begin(c *client, call *call, argument int, purpose history.Purpose) *history.Operation {
 	h.tick()
 	op := &history.Operation{Node: c.node.id, Type: call.name, Purpose: purpose, BeganAt: h.elapsed(),
 		Argument: argument}
@@ -139,6 +144,7 @@ func (h *host) begin(c *client, call *call, argument int, purpose history.Purpos
 		fields = append(fields, call.argument(&h.history, argument))
 	}
 	h.send(c, &request{call: call, op: op, isDisturbed: c.node.isPaused()}, fields...)
+	return op
 }
 
 // send writes a request to the node of a client. The fields are the parts of its body after type and msg_id.
@@ -150,11 +156,12 @@ func (h *host) send(c *client, r *request, fields ...string) {
 		head += ","
 	}
 	in := c.node.instance
-	line := slices.Concat([]string{h.envelope(c.name, c.node.name), head}, fields, []string{"}}\n"})
+	body := slices.Concat([]string{head}, fields, []string{"}"})
+	write := func() { h.writeMessage(in, 0, c.name, body...) }
 	if h.cfg.QueuesClients && len(c.node.arrivals) > 0 {
-		h.events.add(slices.Min(c.node.arrivals), func() { in.write(0, line...) })
+		h.events.add(slices.Min(c.node.arrivals), write)
 	} else {
-		in.write(0, line...)
+		write()
 	}
 	h.expireAt(h.now+h.timeoutOf(r), c, r)
 }

@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
 	"gossip/internal/judge/program"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
@@ -18,17 +19,26 @@ type Config struct {
 	Start   program.Starter
 	Program []string // the command line, only for the result
 
-	Spec    topology.Spec   // resolved; its Seed also draws operations, faults, latencies and losses
-	Graph   *topology.Graph // advice to the nodes: they may send to any node
-	Network link.Settings   // only the settings that are for settings.Judge apply
-	Faults  fault.Plan      // their times count from the start of the workload
+	// CPUWait, unless nil, returns how long the run has been held up by waiting for a CPU; see program.Group.CPUWait.
+	CPUWait func() time.Duration
 
-	Workload   string        // see Workloads
-	Rate       float64       // operations per second, of all clients together
-	Duration   time.Duration // of the workload
-	Recovery   time.Duration // from the end of the last request and fault to the final reads
-	FirstValue int64         // of the values that clients submit; the others follow it without gaps
-	Probe      time.Duration // the interval of additional reads of each node; 0 for none
+	Spec    topology.Spec      // resolved; its Seed also draws operations, faults, latencies and losses
+	Graph   *topology.Graph    // advice to the nodes: they may send to any node
+	Names   nodename.InProgram // empty, or one for each node
+	Network link.Settings      // only the settings that are for settings.Judge apply
+	Faults  fault.Plan         // their times count from the start of the workload
+
+	Workload    string        // see Workloads
+	Rate        float64       // operations per second, of all clients together
+	Duration    time.Duration // of the workload
+	Concurrency Concurrency   // the clients of the workload, which are assigned to the nodes in turn
+	FirstValue  int64         // of the values that clients submit; the others follow it without gaps
+	Probe       time.Duration // the interval of additional reads of each node; 0 for none
+
+	Recovery time.Duration // the longest time from the end of the last request and fault to the final reads
+	// Patience, unless nil, replaces Recovery after each round of incomplete reads. It is told for how long the reads
+	// have not come closer to being complete, and returns for how long they may do that.
+	Patience func(stall time.Duration) time.Duration
 
 	Timeout     time.Duration // of a client's request
 	InitTimeout time.Duration // of init and topology, since any node last answered one of them
@@ -42,6 +52,10 @@ type Config struct {
 
 	// Progress, unless nil, is told several times a second what the run is doing.
 	Progress func(status string)
+	// Began, unless nil, is called when the setup is over and the workload begins.
+	Began func()
+	// Observe, unless nil, is told about every message. The run waits for it.
+	Observe func(MessageEvent)
 }
 
 // DefaultConfig returns the defaults. Those of the timeouts and the recovery are Maelstrom's; the duration is
@@ -62,8 +76,10 @@ func (c *Config) Validate() error {
 	n, operations := c.Graph.Len(), c.Rate*c.Duration.Seconds()
 	switch {
 	case n > MaxNodes:
-		return problem.Usagef("judge runs at most %s, not %d", text.Count(MaxNodes, "node"), n).
-			WithHint("use a smaller graph")
+		return tooManyNodesError(n)
+	case c.clients() > MaxClients:
+		return problem.Usagef("judge runs at most %s, not %s", text.Count(MaxClients, "client"),
+			text.Thousands(c.clients())).WithHint("lower --concurrency")
 	case !(math.Round(operations) >= 1):
 		return problem.Usagef("--rate %v for %v is less than one operation", c.Rate, c.Duration).
 			WithHint("raise --rate or --duration")
@@ -72,6 +88,9 @@ func (c *Config) Validate() error {
 			text.Count(MaxOperations, "operation")).WithHint("lower --rate or --duration")
 	case !w.hasValues() && (c.Probe > 0 || c.Value != nil || c.Limits.needValues()):
 		return NoValuesError(c.Workload, "--probe, --value, --max-latency and --max-median-latency do")
+	}
+	if err := CheckNames(c.Names); err != nil {
+		return err
 	}
 	_, healAt, err := c.timeline()
 	if err != nil {
@@ -84,10 +103,21 @@ func (c *Config) Validate() error {
 	return c.validateValue(w)
 }
 
+func tooManyNodesError(n int) error {
+	return problem.Usagef("judge runs at most %s, not %d", text.Count(MaxNodes, "node"), n).WithHint("use a smaller graph")
+}
+
 // NoValuesError says that some flags need a workload with values. The words for them end with their verb.
 func NoValuesError(workload, flags string) error {
 	return problem.Usagef("the %s workload has no values to follow, so %s not apply", workload, flags).
 		WithHint("use the broadcast or g-set workload, or omit the flag")
+}
+
+func (c *Config) clients() int { return c.Concurrency.Clients(c.Graph.Len()) }
+
+// HasFaults reports whether the run has a fault, or links that lose or duplicate messages.
+func (c *Config) HasFaults() bool {
+	return len(c.Faults) > 0 || c.Network.Loss > 0 || c.Network.Duplicate > 0
 }
 
 // HasValues reports whether the clients of the workload submit values that can be followed.

@@ -5,7 +5,8 @@
 //	result.IsValid
 //
 // A run has four phases: the nodes answer init and topology; clients make requests while faults occur; the
-// network heals and recovers; each client reads once more.
+// network heals and recovers; each node is read once more. The recovery ends when the reads are complete
+// (recovery.go). A failure that the load of the machine may have caused is inconclusive (load.go).
 //
 // The host (host.go) keeps all state of a run behind one mutex, with one queue of timed events. It never waits
 // for a program while it holds the mutex: each process has a goroutine that reads its output and one that
@@ -18,6 +19,7 @@
 //	history    the record of a run
 //	verdict    its verdict and figures
 //	explain    how values spread or were lost
+//	search     many random runs, until one fails
 //	tracefile  the spread of one value as a trace
 //	judgetest  goroutines as nodes, for tests on a virtual clock
 package judge

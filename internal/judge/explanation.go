@@ -5,7 +5,6 @@ import (
 	"io"
 
 	"gossip/internal/base/text"
-	"gossip/internal/files/nodename"
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
 	"gossip/internal/judge/tracefile"
@@ -100,7 +99,9 @@ func (r *Result) chooseValue(h *history.History, lost []int32) int {
 		r.Warn("value %d was never submitted, because the rate fell short", *value)
 	}
 	if len(lost) > 0 {
-		r.choice = "The first lost value"
+		if r.choice = "The first lost value"; len(r.Lost) == 0 {
+			r.choice = "The first excused value"
+		}
 		return int(lost[0])
 	}
 	if r.choice = "The slowest value"; r.Latency == nil {
@@ -114,7 +115,7 @@ func (r *Result) describe(h *history.History, index int, reasons []explain.Reaso
 	v := LostValue{Value: h.Value(index), Origin: add.Node, AtMS: text.Milliseconds(add.BeganAt),
 		IsExcused: r.Excused.Has(index), Missing: []Lack{}}
 	for _, reason := range reasons {
-		v.Missing = append(v.Missing, Lack{Node: reason.Node, Name: nodename.InProgram(reason.Node),
+		v.Missing = append(v.Missing, Lack{Node: reason.Node, Name: h.Names.Name(reason.Node),
 			Reason: reason.Kind, Text: reason.Text, From: reason.From, AtMS: text.Milliseconds(reason.At),
 			Fault: reason.Fault})
 	}
@@ -126,6 +127,7 @@ func (r *Result) WriteTrace(out io.Writer) error {
 	if r.Explanation == nil {
 		return errors.New("no value was submitted")
 	}
-	return tracefile.Write(out, tracefile.Run{Program: commandLine(r.cfg.Program), Spec: r.cfg.Spec,
-		Graph: r.cfg.Graph, Network: r.cfg.Network, Faults: r.timeline, End: r.end, Verdict: r.Summary()}, r.spread)
+	return tracefile.Write(out, tracefile.Run{Program: CommandLine(r.cfg.Program), Spec: r.cfg.Spec,
+		Graph: r.cfg.Graph, Names: r.cfg.Names, Network: r.cfg.Network, Faults: r.timeline, End: r.end,
+		Verdict: r.Summary()}, r.spread)
 }

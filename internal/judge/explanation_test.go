@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/files/nodename"
 	"gossip/internal/judge/explain"
+	"gossip/internal/judge/judgetest"
 	"gossip/internal/model/link"
 )
 
@@ -73,8 +73,8 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 						continue
 					}
 					edges++
-					senders := tr.senders[fmt.Sprint(nodename.InProgram(a.Node), " ", spread.Value)]
-					assert.Contains(t, senders, nodename.InProgram(a.From), "value %d, %+v", spread.Value, a)
+					senders := tr.senders[fmt.Sprint(h.cfg.Names.Name(a.Node), " ", spread.Value)]
+					assert.Contains(t, senders, h.cfg.Names.Name(a.From), "value %d, %+v", spread.Value, a)
 				}
 			}
 			assert.Equal(t, edges, explainer.Share.Explained)
@@ -87,7 +87,8 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 // TestReasons has one value, which node 2 of a line of 4 gets from its client at 0s.
 func TestReasons(t *testing.T) {
 	t.Parallel()
-	const neverSent = "never sent: no incoming message named the value"
+	const neverSent = "^never sent: no node that it exchanges messages with has the value$"
+	const isolated = "^never sent: n1 had it, but no node sent any message here$"
 	const unnamed = "^unknown: no incoming message named the value, but this program also sends values in"
 	for name, tt := range map[string]struct {
 		behaviors []behavior
@@ -97,31 +98,35 @@ func TestReasons(t *testing.T) {
 		isExcused bool
 	}{
 		"a partition": {behaviors: with(floods), fault: "partition 1,2 to 1s", reasons: map[int]string{
-			3: `^dropped by partition 1,2 from 0s to 1s: the only copy, from node 2 \(n1\) at 0.10.s$`,
-			4: neverSent}},
+			3: `^n1 had it, but never sent it again after 0.00.s, although the link was back at 1.000s; ` +
+				`the only copy was dropped at 0.10.s by partition 1,2 from 0s to 1s$`,
+			4: isolated}},
 		"loss": {behaviors: with(syncs()), change: func(c *Config) { c.Network.Loss = 1 }, reasons: map[int]string{
-			1: `^dropped by loss 100%: all 23 copies, the last from node 2`, 3: "^dropped", 4: neverSent}},
+			1: `^all 23 copies were dropped, the last at \S+ by loss 100%, on its way from n1$`,
+			3: "^all 23 copies", 4: neverSent}},
 		"a deaf node": {behaviors: with(at("n2", on("gossip", ignore)), floods), reasons: map[int]string{
-			3: `^received and not kept: from node 2 \(n1\) at 0.10.s$`, 4: neverSent}},
+			3: `^received and not kept: from n1 at 0.10.s$`, 4: isolated}},
 		"an origin that forgets": {behaviors: with(on("broadcast", func(n *testNode, m *testMessage) {
 			n.reply(m, nil)
 		})), reasons: map[int]string{1: neverSent, 2: "^received and not kept: its client", 3: neverSent,
 			4: neverSent}},
 		"a crash": {behaviors: with(floods), fault: "crash 3 at 1s for 1s", reasons: map[int]string{
-			3: `^lost in a crash at 1.000s \(crash 3 at 1s for 1s\)$`}},
+			3: `^lost in a crash at 1.000s \(crash 3 at 1s for 1s\); n1, n3 had it, but did not deliver it again`}},
 		"a crash of the origin": {behaviors: with(floods), fault: "crash 2 at 1s for 1s", reasons: map[int]string{
 			2: "^lost in a crash"}},
 		"a node that is down": {behaviors: with(floods), fault: "crash 4 at 50ms for 1s", reasons: map[int]string{
-			4: "^dropped by crash 4 at 50ms for 1s: the only copy, from node 3"}},
+			4: "^n2 had it, .* the link was back at 1.050s; .* by crash 4 at 50ms for 1s$"}},
 		"a crash before it left": {behaviors: with(syncs()), fault: "crash 2 at 10ms for 1s", isExcused: true,
 			reasons: map[int]string{1: neverSent, 2: "^lost in a crash", 3: neverSent, 4: neverSent}},
 		"too little time": {behaviors: with(floods),
 			change:  func(c *Config) { c.Network.Latency = link.Constant(5 * time.Second) },
-			reasons: map[int]string{4: `^still in flight: node 3 \(n2\) sent it at 5.00.s$`}},
+			reasons: map[int]string{4: `^still in flight: n2 sent it at 5.00.s$`}},
 		"a read that asks the peers": {behaviors: with(pullsWhenRead), fault: "crash 4",
-			change: func(c *Config) { c.Network.Latency = link.Constant(600 * time.Millisecond) },
-			reasons: map[int]string{1: `^still in flight: node 2 \(n1\) sent it at 7.60.s$`,
-				3: "^still in flight: node 2"}},
+			change: func(c *Config) { // the limit rules out early reads; the workload has none that show the pulls
+				c.Network.Latency, c.Limits.MaxMessagesPerOp = link.Constant(600*time.Millisecond), new(100.0)
+			},
+			reasons: map[int]string{1: `^still in flight: n1 sent it at 7.60.s$`,
+				3: "^still in flight: n1"}},
 		"hidden values": {behaviors: with(compresses()),
 			change:  func(c *Config) { c.Network.Latency = link.Constant(5 * time.Second) },
 			reasons: map[int]string{4: unnamed}},
@@ -172,7 +177,8 @@ func TestOfferAfterACrashDoesNotHideIt(t *testing.T) {
 	r := (&trial{behaviors: with(announces, early, stores), nodes: 2,
 		faults: []string{"crash 2 at 2s for 100ms"}}).result(t)
 	require.Len(t, r.Shown.Missing, 1)
-	assert.Equal(t, "lost in a crash at 2.000s (crash 2 at 2s for 100ms)", r.Shown.Missing[0].Text)
+	assert.Equal(t, "lost in a crash at 2.000s (crash 2 at 2s for 100ms); n0 had it, but did not deliver it again "+
+		"after the restart", r.Shown.Missing[0].Text)
 }
 
 // pullsWhenRead asks the peers for their values, and waits a second before it answers a read.
@@ -212,5 +218,39 @@ func TestChosenValue(t *testing.T) {
 	for i, a := range r.Shown.Arrivals {
 		assert.Equal(t, Arrival{Node: i + 2, From: i + 1, Hop: i + 1, AtMS: a.AtMS}, a)
 		assert.InDelta(t, 100*(i+1), a.AtMS, 5)
+	}
+}
+
+// TestExplanationsReachTheMistake has two nodes with a latency of 100 ms. Their acknowledgements have the type "got",
+// which only their timing shows to be one.
+func TestExplanationsReachTheMistake(t *testing.T) {
+	t.Parallel()
+	const ack = `\{"type":"got","batch":\d+\}$`
+	for name, tt := range map[string]struct {
+		node        judgetest.Batcher
+		fault, want string
+	}{
+		"it gives up": {judgetest.Batcher{MaxTries: 3}, "partition 1 from 1s to 5s",
+			`^n\d had it, but never sent it again after 3.\d+s, although the link was back at 5.000s; all 3 copies ` +
+				`were dropped, the last at 3.\d+s by partition 1 from 1s to 5s$`},
+		"an acknowledgement ends the retries": {judgetest.Batcher{AckClearsLast: true}, "cut 1 -> 2 from 1s to 2s",
+			`^n0 had it, but never sent it again .*; at 1.\d+s, n0 got this acknowledgement, which was for another ` +
+				`message: ` + ack},
+		"an acknowledgement clears the queue": {judgetest.Batcher{AckClearsQueue: true}, "slow 1 by 1",
+			`^never sent: n\d had it, but left it out of all messages to this node; n\d got the value at \S+, and this ` +
+				`acknowledgement at \S+, before its next message with values: ` + ack},
+		"it ignores an old batch": {judgetest.Batcher{IgnoresOld: true}, "cut 1 -> 2 from 1s to 1200ms",
+			`^received and not kept: from n0 at 2.\d+s, in .*; a newer message had arrived first, at 1.\d+s: .*; it ` +
+				`acknowledged with ` + ack},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			tt.node.Retry, tt.node.Forgets = time.Second, true
+			r := (&trial{nodes: 2, faults: []string{tt.fault}, change: func(c *Config) {
+				c.Start, c.Rate, c.Recovery = judgetest.Starter(tt.node.Main), 100, 10*time.Second
+			}}).result(t)
+			require.NotEmpty(t, r.LostValues)
+			assert.Regexp(t, tt.want, r.Shown.Missing[0].Text)
+		})
 	}
 }

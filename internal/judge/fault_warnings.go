@@ -5,7 +5,6 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/judge/explain"
-	"gossip/internal/judge/history"
 	"gossip/internal/model/fault"
 )
 
@@ -43,7 +42,7 @@ func (h *host) warnOfSplitTopology(r *Result) {
 	apart := slices.IndexFunc(h.nodes, func(n *node) bool { return n.instance != nil && !isReached[n.id] })
 	if apart >= 0 {
 		r.Warn("without the nodes that are down, the topology has no path from %s to %s; a program that sends "+
-			"only to its neighbors cannot pass", history.Label(first+1), history.Label(apart+1))
+			"only to its neighbors cannot pass", h.nodes[first].name, h.nodes[apart].name)
 	}
 }
 

@@ -23,8 +23,8 @@ func TestCrashThatSplitsTheTopology(t *testing.T) {
 	t.Parallel()
 	r := (&trial{behaviors: with(syncs()), nodes: 4, kind: "line", faults: []string{"crash 2 at 1s"}}).result(t)
 	assert.False(t, r.IsValid)
-	assert.Equal(t, []string{"without the nodes that are down, the topology has no path from node 1 (n0) to " +
-		"node 3 (n2); a program that sends only to its neighbors cannot pass"}, r.Warnings)
+	assert.Equal(t, []string{"without the nodes that are down, the topology has no path from n0 to " +
+		"n2; a program that sends only to its neighbors cannot pass"}, r.Warnings)
 
 	r = (&trial{nodes: 4, kind: "line", faults: []string{"crash 1 at 1s"}}).result(t)
 	assert.False(t, r.IsValid)

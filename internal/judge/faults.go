@@ -1,6 +1,9 @@
 package judge
 
 import (
+	"slices"
+
+	"gossip/internal/judge/history"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/link"
@@ -28,6 +31,24 @@ func (h *host) applyChange(c fault.Change) {
 			n.resetAt, n.resetBy = h.now, words
 		}
 	}
+}
+
+// outagesOf returns those of the faults that drop all packets on some links.
+func outagesOf(spans []fault.Span) (outages []history.Outage) {
+	for _, s := range spans {
+		o := history.Outage{From: s.At, Until: s.Until}
+		switch s.Kind {
+		case fault.Split, fault.Cut:
+			links := s.Links()
+			o.Breaks = func(from, to int) bool { return links.Has(from-1, to-1) }
+		case fault.Down:
+			o.Breaks = func(_, to int) bool { return slices.Contains(s.Nodes, to) }
+		default:
+			continue
+		}
+		outages = append(outages, o)
+	}
+	return outages
 }
 
 // dropCause returns the fault that drops a packet which arrives now, or "".

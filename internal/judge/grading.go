@@ -20,6 +20,8 @@ type Limits struct {
 
 func (l Limits) needValues() bool { return l.MaxLatency != nil || l.MaxMedianLatency != nil }
 
+const maxLatencyFlag = "max-latency"
+
 // Check is a figure with its limit.
 type Check struct {
 	Flag  string  `json:"flag"` // without its dashes
@@ -51,7 +53,7 @@ func (r *Result) checkLimits(l Limits) {
 	if r.Latency != nil {
 		figures = append(figures,
 			latencyFigure("max-median-latency", "the median latency", l.MaxMedianLatency, r.Latency.Median),
-			latencyFigure("max-latency", "the maximum latency", l.MaxLatency, r.Latency.Max))
+			latencyFigure(maxLatencyFlag, "the maximum latency", l.MaxLatency, r.Latency.Max))
 	}
 	r.Limits = []Check{}
 	for _, f := range figures {

@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
 	"gossip/internal/model/fault"
 )
@@ -24,6 +23,9 @@ type host struct {
 	began     time.Time
 	tasks     sync.WaitGroup
 	submitted atomic.Int64 // the number of values so far
+	lateness  atomic.Int64 // the longest delay of an event since the last sample of the load
+	ticker    *time.Ticker // for Config.Progress and the load
+	load      load         // only the goroutine of Run uses it
 
 	mu      sync.Mutex
 	now     time.Duration // since began; it rises with every event, so that times also give the order
@@ -36,12 +38,13 @@ type host struct {
 	err     error         // the first one; it ends the run
 	isOver  bool          // events and messages are ignored
 
-	nodes   []*node
-	leaving []*instance // all that were shut down
-	setup   setup
-	clients clients
-	network network
-	history history.History
+	nodes    []*node
+	leaving  []*instance // all that were shut down
+	setup    setup
+	clients  clients
+	network  network
+	recovery time.Duration // how long it took
+	history  history.History
 }
 
 // Run judges a program. It returns an error if the config is invalid, if the program breaks the protocol, or if
@@ -59,26 +62,30 @@ func Run(ctx context.Context, cfg Config) (*Result, error) {
 
 func (h *host) run(ctx context.Context) error {
 	err := h.runPhases(ctx)
+	h.ticker.Stop()
+	h.measureLoad()
 	if suspect := h.finish(); suspect != nil && ctx.Err() == nil {
 		err = cmp.Or(h.examine(ctx, suspect), err)
 	}
 	h.stop()
-	return cmp.Or(ctx.Err(), addLogTail(err))
+	return cmp.Or(ctx.Err(), h.blameLoad(addLogTail(err)))
 }
 
 // newHost takes a valid config.
 func newHost(cfg Config) *host {
 	n := cfg.Graph.Len()
-	h := &host{cfg: cfg, addresses: newAddresses(n), began: time.Now(), reached: make(chan struct{}, 1)}
+	h := &host{cfg: cfg, began: time.Now(), reached: make(chan struct{}, 1)}
 	h.workload, _ = lookupWorkload(cfg.Workload)
 	h.timeline, h.healAt, _ = cfg.timeline()
-	h.history = history.History{Nodes: n, FirstValue: cfg.FirstValue, Types: make(map[uint16]*history.PacketType)}
+	h.history = history.History{Nodes: n, Names: cfg.Names, FirstValue: cfg.FirstValue,
+		Types: make(map[uint16]*history.PacketType)}
 	for id := 1; id <= n; id++ {
-		h.nodes = append(h.nodes, &node{id: id, name: nodename.InProgram(id)})
+		h.nodes = append(h.nodes, &node{id: id, name: cfg.Names.Name(id)})
 	}
 	h.prepareSetup()
 	h.prepareClients()
 	h.prepareNetwork()
+	h.prepareAddresses()
 	h.timer = time.AfterFunc(time.Hour, func() { h.do(func() { h.timerAt = 0 }) })
 	return h
 }
@@ -89,27 +96,19 @@ func (h *host) runPhases(ctx context.Context) error {
 			h.do(func() { h.start(n) })
 		}
 	}
+	h.startMeasuringLoad()
 	if err := h.await(ctx, h.setupStatus, h.isIdle); err != nil {
 		return err
 	}
-	h.do(h.beginWorkload)
+	if h.do(h.beginWorkload); h.cfg.Began != nil {
+		h.cfg.Began()
+	}
 	hasHealed := func() bool { return h.elapsed() >= h.healAt && h.network.applied == len(h.timeline) }
 	err := h.await(ctx, h.workloadStatus, func() bool { return hasHealed() && h.isIdle() })
 	if err != nil || h.workload.read == nil {
 		return err
 	}
-	var finalAt time.Duration
-	h.do(func() {
-		finalAt = h.now + h.cfg.Recovery
-		h.events.add(finalAt, h.readFinally)
-	})
-	status := func() string {
-		if left := finalAt - h.now; left > 0 {
-			return fmt.Sprintf("recovering: final reads in %.0fs", left.Seconds())
-		}
-		return "waiting for the final reads"
-	}
-	return h.await(ctx, status, func() bool { return h.clients.hasReadFinally && h.isIdle() })
+	return h.recover(ctx)
 }
 
 func (h *host) beginWorkload() {
@@ -134,7 +133,8 @@ func (h *host) elapsed() time.Duration { return h.now - h.zero }
 // isIdle reports whether every live node is ready, and no client of the workload waits for a reply.
 func (h *host) isIdle() bool {
 	return !slices.ContainsFunc(h.nodes, func(n *node) bool {
-		return n.instance != nil && (!n.instance.isReady || n.client.waiting != nil)
+		return n.instance != nil && (!n.instance.isReady || n.client.waiting != nil ||
+			slices.ContainsFunc(n.workers, func(c *client) bool { return c.waiting != nil }))
 	})
 }
 
@@ -151,6 +151,7 @@ func (h *host) do(change func()) {
 	at, isSet := h.events.next()
 	for ; isSet && at <= h.now && h.err == nil; at, isSet = h.events.next() {
 		h.tick()
+		h.lateness.Store(max(h.lateness.Load(), int64(h.now-at)))
 		h.events.take().happen()
 	}
 	if isSet && (h.timerAt == 0 || at < h.timerAt) {
@@ -174,8 +175,6 @@ func (h *host) fail(err error) { h.err = cmp.Or(h.err, err) }
 // await waits until the goal is reached. Both functions are called with the mutex.
 func (h *host) await(ctx context.Context, status func() string, goal func() bool) error {
 	h.do(func() { h.goal = goal })
-	ticker := time.NewTicker(250 * time.Millisecond)
-	defer ticker.Stop()
 	for {
 		select {
 		case <-ctx.Done():
@@ -184,11 +183,12 @@ func (h *host) await(ctx context.Context, status func() string, goal func() bool
 			h.mu.Lock()
 			defer h.mu.Unlock()
 			return h.err
-		case <-ticker.C:
+		case <-h.ticker.C:
 			var words string
 			if h.do(func() { words = status() }); h.cfg.Progress != nil {
 				h.cfg.Progress(words)
 			}
+			h.measureLoad()
 		}
 	}
 }

@@ -6,6 +6,8 @@ import "time"
 const (
 	// MaxNodes is the largest number of nodes.
 	MaxNodes = 1000
+	// MaxClients is the largest number of clients of the workload.
+	MaxClients = 10_000
 	// MaxOperations limits the requests of the workload, and separately those of the probes.
 	MaxOperations = 1_000_000
 	// MaxFirstValue keeps all values within a signed integer of 32 bits.
@@ -24,7 +26,9 @@ const (
 	packetOverhead = 256
 
 	// maxRecordSize limits the bytes of history.History.Packets. Later packets are counted, but not recorded.
-	maxRecordSize = 64 << 20
+	maxRecordSize = 128 << 20
+	// recordedBodyLength is how many characters of its body a recorded packet keeps.
+	recordedBodyLength = 80
 	// maxReadsSize limits the bytes of the values of all reads. Only gaps between the values take space.
 	maxReadsSize = 512 << 20
 	// maxPacketTypes is how many values of the type field are distinguished.

@@ -4,49 +4,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strconv"
 	"strings"
 
 	"github.com/tidwall/gjson"
 
 	"gossip/internal/base/text"
-	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
 	"gossip/internal/judge/service"
 )
-
-// address is what the src or dest of a message names.
-type address struct {
-	name  string
-	kind  addressKind
-	index int // the ID of a node, or an index in clients.all or service.Names
-}
-
-type addressKind uint8
-
-const (
-	nodeAddress addressKind = iota
-	clientAddress
-	serviceAddress
-)
-
-// newAddresses returns all addresses of a network of n nodes, by name.
-func newAddresses(n int) map[string]address {
-	addresses := make(map[string]address)
-	add := func(a address) { addresses[a.name] = a }
-	for i := range n {
-		add(address{nodename.InProgram(i + 1), nodeAddress, i + 1})
-	}
-	for i := range 2 * n {
-		add(address{clientName(i), clientAddress, i})
-	}
-	for i, name := range service.Names() {
-		add(address{name, serviceAddress, i})
-	}
-	return addresses
-}
-
-func clientName(index int) string { return "c" + strconv.Itoa(index) }
 
 // message is one line that a node wrote.
 type message struct {
@@ -139,8 +104,8 @@ func (h *host) lookUp(field string, value gjson.Result) (address, *mistake) {
 	}
 	hint := "src must be the node_id that the node got with init; store it before you reply"
 	if field == "dest" {
-		hint = fmt.Sprintf("dest must be one of the node_ids (n0 to %s), the src of a request, or a service (%s)",
-			nodename.InProgram(len(h.nodes)), text.Or(service.Names()))
+		hint = fmt.Sprintf("dest must be one of the node_ids (%s to %s), the src of a request, or a service (%s)",
+			h.nodes[0].name, h.nodes[len(h.nodes)-1].name, text.Or(service.Names()))
 	}
 	return address{}, &mistake{fmt.Sprintf("has the unknown %s %s", field, excerpt(value.Raw, 40)), hint}
 }
@@ -183,6 +148,9 @@ func (h *host) receive(in *instance, m *message) {
 		return
 	}
 	in.lastLine = m.line
+	if m.mistake == nil {
+		h.observe(MessageEvent{Event: Sent, Src: m.src.name, Dest: m.dest.name}, m.body.Raw)
+	}
 	switch {
 	case m.mistake != nil:
 		h.fail(in.lineError(m, m.mistake))

@@ -52,7 +52,7 @@ func (e nodeError) Unwrap() error { return e.error }
 // errorf returns an error whose text begins with the name of the node.
 func (in *instance) errorf(hint, format string, args ...any) error {
 	return nodeError{in, &problem.Error{Hint: hint,
-		Text: history.Label(in.node.id) + fmt.Sprintf(format, args...)}}
+		Text: "node " + in.node.name + fmt.Sprintf(format, args...)}}
 }
 
 // lineError returns the error for the line that the process wrote last.
@@ -103,11 +103,11 @@ func (h *host) backlogError() error {
 		if in := n.instance; in != nil && in.backlog.Load() > maxBacklog/2 {
 			return in.errorf("keep reading standard input, and send less: forward only values that are new, and "+
 				"wait between retries", " does not read its messages as fast as they arrive: most of a backlog "+
-				"of %s waits for it; %s has sent the most, %s", limit, history.Label(sender.id),
+				"of %s waits for it; %s has sent the most, %s", limit, sender.name,
 				text.Count(sender.sent, "message"))
 		}
 	}
 	return &problem.Error{Hint: "forward only values that are new to the node, and wait between retries",
 		Text: "the nodes flood the network: " + limit + " of messages are undelivered; " +
-			history.Label(sender.id) + " has sent the most, " + text.Count(sender.sent, "message")}
+			sender.name + " has sent the most, " + text.Count(sender.sent, "message")}
 }

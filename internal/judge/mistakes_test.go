@@ -34,7 +34,7 @@ func TestMistakesInTheReplyToInit(t *testing.T) {
 	t.Parallel()
 	const start, good = `{"src":"n1","dest":"c1","body":`, `{"type":"init_ok","in_reply_to":1}}`
 	for _, tt := range []struct{ output, text, hint string }{
-		{"starting \x1b[1m\n", "node 2 (n1): line 1 of its output is not JSON:\nstarting \\x1b[1m",
+		{"starting \x1b[1m\n", "node n1: line 1 of its output is not JSON:\nstarting \\x1b[1m",
 			"standard error"},
 		{"\n\n42\n", "line 3 of its output is not a JSON object", "standard error"},
 		{"{'src': 'n1'}\n", "the notation of a programming language", "json.dumps"},
@@ -62,7 +62,7 @@ func TestMistakesInTheReplyToInit(t *testing.T) {
 		{start + `{"in_reply_to":1}}` + "\n", `no field "type"`, `"init_ok"`},
 		{start + `{"type":"error","code":10,"in_reply_to":1}}` + "\n", "answers init with an error", `"init_ok"`},
 		{`{"src":"n1","dest":"n0","body":{}}` + "\n", "the last line of its output is:\n{", `"init_ok"`},
-		{"", "node 2 (n1) did not reply to init with init_ok within 10s", "flush"},
+		{"", "node n1 did not reply to init with init_ok within 10s", "flush"},
 	} {
 		t.Run(tt.text, func(t *testing.T) {
 			t.Parallel()
@@ -84,7 +84,7 @@ func TestMistakesInOtherReplies(t *testing.T) {
 		{"broadcast", body{"message": 1}, `has the field "message", which broadcast_ok must not have`,
 			"remove the field"},
 		{"broadcast", body{"in_reply_to": 1}, "has in_reply_to 1, but the msg_id", "reply with"},
-		{"broadcast", body{"type": "error"}, "an error without an integer code", `"code": 11`},
+		{"broadcast", body{"type": "error", "code": "11"}, "an error whose code is not an integer", `"code": 11`},
 		{"read", body{"message": []int{}}, `no field "messages"`, `rename "message" to "messages"`},
 		{"read", body{"messages": body{}}, `"messages" that is not a list`, `"messages": [...]`},
 		{"read", nil, `no field "messages"`, "omitempty"},
@@ -138,7 +138,7 @@ func TestOutputThatIsNotFlushed(t *testing.T) {
 			})
 		}
 		_, err := tr.run(t)
-		assertMistake(t, err, "node 1 (n0) does not flush its output", "flush=True")
+		assertMistake(t, err, "node n0 does not flush its output", "flush=True")
 		assert.ErrorContains(t, err, "its reply to "+request)
 	}
 }
@@ -178,7 +178,7 @@ func TestExit(t *testing.T) {
 			return errors.New("KeyError:\t\x1b'x'")
 		})
 	}}).run(t)
-	assertMistake(t, err, "node 1 (n0) exited with code 1 before it answered init\n"+
+	assertMistake(t, err, "node n0 exited with code 1 before it answered init\n"+
 		"its log (standard error) ends with:\n  KeyError:    \\x1b'x'", "--logs")
 }
 
@@ -200,11 +200,11 @@ func TestLongBacklogIsBounded(t *testing.T) {
 	tr := trial{behaviors: with(sends, hangs), nodes: 2}
 	tr.change = func(c *Config) { c.Network.Latency = link.Constant(0) }
 	_, err := tr.run(t)
-	assertMistake(t, err, "node 2 (n1) does not read its messages as fast as they arrive", "keep reading")
+	assertMistake(t, err, "node n1 does not read its messages as fast as they arrive", "keep reading")
 
 	tr.change = func(c *Config) { c.Network.Latency = link.Constant(time.Second) }
 	_, err = tr.run(t)
-	assertMistake(t, err, "the nodes flood the network: 128MiB of messages are undelivered; node 1 (n0)", "retries")
+	assertMistake(t, err, "the nodes flood the network: 128MiB of messages are undelivered; n0", "retries")
 }
 
 // TestRecordOfReadsIsBounded begins with a record that has space for 400 ranges. Nodes that share their values
@@ -229,7 +229,8 @@ func TestRecordOfReadsIsBounded(t *testing.T) {
 func FuzzParse(f *testing.F) {
 	f.Add(`{"id":3,"src":"n0","dest":"lin-kv","body":{"type":"read","key":[1000001]}}`)
 	f.Add(`{"src":"n0","dest":"c0","body":{"type":"read_ok","messages":[1,"2"]}} {`)
-	h := &host{addresses: newAddresses(2), nodes: make([]*node, 2), cfg: DefaultConfig()}
+	h := &host{nodes: []*node{{id: 1, name: "n0"}}, clients: clients{all: []*client{{name: "c0"}}}, cfg: DefaultConfig()}
+	h.prepareAddresses()
 	h.submitted.Store(5)
 	f.Fuzz(func(t *testing.T, line string) {
 		if m := h.parse(line); m.mistake != nil {

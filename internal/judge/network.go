@@ -7,7 +7,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/judge/service"
 	"gossip/internal/model/link"
@@ -25,8 +24,9 @@ type network struct {
 
 	applied int // the number of changes so far
 
-	backlog atomic.Int64 // see maxBacklog; the goroutines that write to the processes lower it
-	lastID  int          // of the messages to nodes
+	backlog         atomic.Int64   // see maxBacklog; the goroutines that write to the processes lower it
+	lastID          int            // of the messages to nodes
+	unknownRequests toleratedLines // to services
 	recorder
 }
 
@@ -70,6 +70,7 @@ func (h *host) prepareNetwork() {
 	for _, f := range h.cfg.Faults {
 		net.faultTexts = append(net.faultTexts, text.Printable(f.String()))
 	}
+	h.history.Outages = outagesOf(h.timeline.Spans(h.healAt))
 	for i, n := range h.nodes {
 		if rate := model.Uploads.Of(i); rate > 0 {
 			n.uplink = new(uplink.Queue[*packet])
@@ -78,10 +79,13 @@ func (h *host) prepareNetwork() {
 	}
 }
 
-// envelope returns the start of a line for a node, up to its body.
-func (h *host) envelope(src, dest string) string {
+// writeMessage queues a message for a process. Its body is in parts, and cost is its part of the backlog.
+func (h *host) writeMessage(in *instance, cost int64, src string, body ...string) {
 	h.network.lastID++
-	return `{"id":` + strconv.Itoa(h.network.lastID) + `,"src":"` + src + `","dest":"` + dest + `","body":`
+	dest := in.node.name
+	envelope := `{"id":` + strconv.Itoa(h.network.lastID) + `,"src":"` + src + `","dest":"` + dest + `","body":`
+	in.write(cost, slices.Concat([]string{envelope}, body, []string{"}\n"})...)
+	h.observe(MessageEvent{Event: Received, Src: src, Dest: dest}, body...)
 }
 
 // newPacket counts and records a message. A node may write any src, so from says who really sends it.
@@ -104,6 +108,7 @@ func (h *host) newPacket(from *node, m *message) *packet {
 // transmit sends a message from one node to another.
 func (h *host) transmit(from *node, m *message) {
 	p := h.newPacket(from, m)
+	h.notePull(from)
 	if from.uplink == nil || !p.crossesLink() {
 		h.launch(p, h.arrive)
 		return
@@ -157,7 +162,6 @@ func (h *host) arrive(p *packet) {
 	if i := slices.Index(p.to.arrivals, p.dueAt); i >= 0 {
 		p.to.arrivals = slices.Delete(p.to.arrivals, i, i+1)
 	}
-	h.network.noteDelay(h.now - p.dueAt)
 	if cause := h.dropCause(p); cause != "" {
 		h.drop(p, cause)
 		return
@@ -193,12 +197,13 @@ func (h *host) deliver(in *instance, p *packet) {
 		return
 	}
 	h.recordEnd(p, "")
-	in.write(p.cost, h.envelope(p.src, in.node.name), p.body, "}\n")
+	h.writeMessage(in, p.cost, p.src, p.body)
 }
 
 func (h *host) drop(p *packet, cause string) {
 	h.recordEnd(p, cause)
 	h.network.backlog.Add(-p.cost)
+	h.observe(MessageEvent{Event: Dropped, Src: p.src, Dest: p.to.name, Fault: cause}, p.body)
 }
 
 // open lets packets from nodes reach a process.
@@ -216,21 +221,4 @@ func (h *host) release(in *instance) {
 	for _, p := range held {
 		h.deliver(in, p)
 	}
-}
-
-// callService sends a request to a service, and its reply back. Both have latency, but no fault drops them.
-func (h *host) callService(in *instance, m *message) {
-	name, line, number := m.dest, m.line, in.lines
-	h.launch(h.newPacket(in.node, m), func(p *packet) {
-		h.recordEnd(p, "")
-		h.network.backlog.Add(-p.cost)
-		body, err := h.network.services.Handle(name.name, in.node.name, []byte(p.body))
-		if err != nil {
-			h.fail(in.errorf(problem.HintOf(err), ": %s refuses line %d of its output (%s):\n%s",
-				name.name, number, text.Printable(err.Error()), excerpt(line, excerptLength)))
-			return
-		}
-		reply := h.newMessage(name, h.addresses[in.node.name], string(body))
-		h.launch(h.newPacket(nil, &reply), h.arrive)
-	})
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
 )
 
@@ -16,12 +15,14 @@ type node struct {
 	id       int
 	name     string
 	instance *instance // nil while the node is down
-	client   *client   // for the setup and the workload
+	client   *client   // for the setup and the reads of the recovery
+	workers  []*client // for the workload; client is the first, unless there are none
 	prober   *client
 
-	downBy   string // the fault that crashed it last
-	pausedBy []int  // the numbers of the faults that suspend it
-	links           // its part of the network
+	lastRead *history.Operation // see notePull
+	downBy   string             // the fault that crashed it last
+	pausedBy []int              // the numbers of the faults that suspend it
+	links                       // its part of the network
 }
 
 // instance is one process of a node.
@@ -43,6 +44,11 @@ type instance struct {
 
 func (n *node) isPaused() bool { return len(n.pausedBy) > 0 }
 
+// clients returns all clients of a node.
+func (n *node) clients() []*client {
+	return append([]*client{n.client, n.prober}, n.workers[min(1, len(n.workers)):]...)
+}
+
 // setup is the state of the requests with which each process starts.
 type setup struct {
 	init, topology *call
@@ -59,7 +65,7 @@ func (h *host) prepareSetup() {
 	for _, n := range h.nodes {
 		names, neighbors[n.name] = append(names, n.name), []string{}
 		for _, id := range h.cfg.Graph.NeighborIDs(n.id) {
-			neighbors[n.name] = append(neighbors[n.name], nodename.InProgram(id))
+			neighbors[n.name] = append(neighbors[n.name], h.cfg.Names.Name(id))
 		}
 	}
 	nodeIDs, _ := json.Marshal(names) // texts cannot fail
@@ -73,14 +79,14 @@ func (h *host) setupStatus() string {
 	if i < 0 {
 		return "starting"
 	}
-	return fmt.Sprintf("waiting for %s_ok from %s", h.nodes[i].client.waiting.call.name, history.Label(i+1))
+	return fmt.Sprintf("waiting for %s_ok from %s", h.nodes[i].client.waiting.call.name, h.nodes[i].name)
 }
 
 // start starts a process for a node that is down, and sends it init.
 func (h *host) start(n *node) {
 	process, err := h.cfg.Start(n.name)
 	if err != nil {
-		h.fail(problem.Wrap(err, "start %s", history.Label(n.id)))
+		h.fail(problem.Wrap(err, "start node %s", n.name))
 		return
 	}
 	in := &instance{pipes: newPipes(process), node: n, succeeded: make(map[string]bool)}
@@ -141,7 +147,7 @@ func (h *host) takeDown(n *node, fault string) {
 		h.drop(p, fault)
 	}
 	in.held = nil
-	for _, c := range []*client{n.client, n.prober} {
+	for _, c := range n.clients() {
 		if r := c.waiting; r != nil {
 			r.isDisturbed = true
 			h.complete(c, history.TimedOut, "no reply before its crash")
@@ -152,8 +158,10 @@ func (h *host) takeDown(n *node, fault string) {
 func (h *host) pause(n *node, number int) {
 	n.pausedBy = append(n.pausedBy, number)
 	n.instance.process.Pause()
-	if r := n.client.waiting; r != nil {
-		r.isDisturbed = true
+	for _, c := range n.clients() {
+		if c.waiting != nil {
+			c.waiting.isDisturbed = true
+		}
 	}
 }
 

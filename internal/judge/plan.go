@@ -10,12 +10,13 @@ import (
 const (
 	operationStream = iota + 1
 	networkStream
+	nemesisStream // and the next ones, one for each kind
 )
 
 // plannedOperation is a request that the seed has chosen.
 type plannedOperation struct {
 	at       time.Duration
-	node     int // if its client is busy, another one makes the request
+	node     int // if its clients are busy, another one makes the request
 	call     *call
 	argument int
 }
@@ -26,9 +27,10 @@ func (c *Config) plan(w *workload) []plannedOperation {
 	random := rand.New(rand.NewPCG(c.Spec.Seed, operationStream))
 	ops := make([]plannedOperation, int(math.Round(c.Rate*c.Duration.Seconds())))
 	starts, end, writes := make([]float64, len(ops)), 0.0, 0
+	nodes := min(c.Graph.Len(), c.clients()) // that have a client
 	for i := range ops {
 		op := &ops[i]
-		starts[i], op.node = end, 1+random.IntN(c.Graph.Len())
+		starts[i], op.node = end, 1+random.IntN(nodes)
 		end += 1 - random.Float64()
 		for isDrawn := false; !isDrawn; {
 			op.call, op.argument, isDrawn = w.write, writes, true

@@ -3,7 +3,6 @@ package judge
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -19,14 +18,11 @@ type recorder struct {
 	types map[string]uint16 // from 1; types beyond maxPacketTypes share 0
 
 	readsSize int // see maxReadsSize
-
-	arrived int
-	delay   time.Duration // by which the host was late, summed over the packets that arrived
 }
 
-// The bytes that a history.Packet and each of its ranges take.
+// The bytes that a history.Packet without its body, and each of its ranges take.
 const (
-	recordedPacketSize = 48
+	recordedPacketSize = 64
 	recordedRangeSize  = 8
 )
 
@@ -39,7 +35,8 @@ func (h *host) recordPacket(p *packet, m *message) {
 	if h.zero == 0 || !h.workload.hasValues() || h.history.TruncatedAt > 0 {
 		return
 	}
-	if r.size += recordedPacketSize + recordedRangeSize*cap(m.names); r.size > maxRecordSize {
+	body := excerpt(m.body.Raw, recordedBodyLength)
+	if r.size += recordedPacketSize + len(body) + recordedRangeSize*cap(m.names); r.size > maxRecordSize {
 		h.history.TruncatedAt = h.elapsed()
 		return
 	}
@@ -51,14 +48,14 @@ func (h *host) recordPacket(p *packet, m *message) {
 	}
 	p.record = len(h.history.Packets)
 	h.history.Packets = append(h.history.Packets, history.Packet{From: end(p.from, m.src), To: end(p.to, m.dest),
-		Type: h.recordType(m), SentAt: h.elapsed(), Names: m.names})
+		Type: h.recordType(m), SentAt: h.elapsed(), Names: m.names, Body: body})
 }
 
 // recordType adds a message to the description of its type, and returns the number of that type.
 func (h *host) recordType(m *message) uint16 {
 	number, size := h.network.typeNumber(m.bodyType), len(m.body.Raw)
 	if h.history.Types[number] == nil {
-		h.history.Types[number] = &history.PacketType{MinSize: size}
+		h.history.Types[number] = &history.PacketType{Name: excerpt(m.bodyType, excerptLength), MinSize: size}
 	}
 	t := h.history.Types[number]
 	t.MinSize, t.MaxSize = min(t.MinSize, size), max(t.MaxSize, size)
@@ -101,8 +98,3 @@ func (h *host) countRead(values history.Set) {
 				" at " + history.Time(h.elapsed())})
 	}
 }
-
-func (r *recorder) noteDelay(late time.Duration) { r.arrived, r.delay = r.arrived+1, r.delay+late }
-
-// meanDelay returns how much longer than their latency the packets took, because the host was busy.
-func (r *recorder) meanDelay() time.Duration { return r.delay / time.Duration(max(r.arrived, 1)) }

@@ -39,7 +39,7 @@ func (h *host) receiveReply(in *instance, m *message) {
 	}
 	result, wrong := r.check(m, c.node)
 	if wrong != nil && r.omitsEmptyResult(m) {
-		h.clients.incomplete.add(in, m)
+		h.clients.incomplete.add(in.node, in.lines, m.line)
 		h.complete(c, history.Failed, "a reply without its result")
 		return
 	}
@@ -55,18 +55,26 @@ func (h *host) receiveReply(in *instance, m *message) {
 	h.complete(c, history.OK, "")
 }
 
+// receiveError handles an error reply. One without a code is a timeout, because Maelstrom's library for Go omits
+// that code.
 func (h *host) receiveError(in *instance, c *client, m *message) {
-	code, err := strconv.ParseInt(m.body.Get("code").Raw, 10, 64)
+	const timeoutCode = 0
+	code, err := int64(timeoutCode), error(nil)
+	if field := m.body.Get("code"); field.Type != gjson.Null {
+		code, err = strconv.ParseInt(field.Raw, 10, 64)
+	}
 	failure, outcome := fmt.Sprintf("error %d", code), history.Failed
 	if words := m.body.Get("text").String(); words != "" {
 		failure += ", " + quote(words)
 	}
-	if slices.Contains(definiteErrors(), code) {
+	if code == timeoutCode {
+		outcome = history.TimedOut
+	} else if slices.Contains(definiteErrors(), code) {
 		outcome = history.Refused
 	}
 	switch r := c.waiting; {
 	case err != nil:
-		h.fail(in.lineError(m, &mistake{"is an error without an integer code",
+		h.fail(in.lineError(m, &mistake{"is an error whose code is not an integer",
 			`an error has the form {"type": "error", "in_reply_to": 1, "code": 11, "text": "..."}`}))
 	case r.op == nil:
 		h.fail(in.lineError(m, &mistake{"answers " + r.call.name + " with an error", h.setupHint(r, c.node)}))
@@ -89,8 +97,11 @@ const otherWorkloadHint = "if the program is for another workload than broadcast
 // waits for, and the node has never got that reply right, it is a mistake: at once during the setup, and otherwise
 // when the request times out.
 func (h *host) ignoreReply(in *instance, m *message) {
-	h.clients.ignored.add(in, m)
-	c := in.node.client
+	h.clients.ignored.add(in.node, in.lines, m.line)
+	c := h.clients.all[m.dest.index]
+	if c.node != in.node || c.waiting == nil {
+		c = in.node.client
+	}
 	r := c.waiting
 	if r == nil || r.nearMiss != nil || m.bodyType != r.call.name+"_ok" {
 		return

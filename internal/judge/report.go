@@ -3,12 +3,11 @@ package judge
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
+	"time"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/text"
-	"gossip/internal/judge/explain"
-	"gossip/internal/judge/history"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
 )
@@ -24,19 +23,30 @@ func (r *Result) WriteText(p text.Page) error {
 	if r.Explanation != nil {
 		r.writeSpread(p)
 	}
+	if len(r.StaleReads) > 0 {
+		r.writeStaleReads(p)
+	}
 	p.Printf("\n")
 	for _, warning := range r.Warnings {
 		writeItem(p, "warning: ", warning)
 	}
-	if r.IsValid {
-		p.Printf("verdict: valid\n")
-		return nil
+	p.Printf("verdict: %s\n", r.Outcome)
+	if r.IsValid && !r.cfg.HasFaults() {
+		p.Printf("  This run had no faults. To look for a failure under faults, run:\n    %s\n",
+			text.Printable(r.cfg.searchCommand()))
 	}
-	p.Printf("verdict: invalid\n")
 	for _, problem := range r.Problems {
 		writeItem(p, "  "+string(problem.Kind)+": ", problem.Text)
 	}
 	return nil
+}
+
+func (c *Config) searchCommand() string {
+	words := []string{"gossip", "judge", "--search"}
+	if workload := c.settings().Workload; workload != DefaultConfig().Workload {
+		words = append(words, "-w", workload)
+	}
+	return CommandLine(append(append(words, "--"), c.Program...))
 }
 
 // writeItem wraps a text after its heading, and indents its further lines.
@@ -49,9 +59,12 @@ func writeItem(p text.Page, heading, words string) {
 
 func (r *Result) addSettings(table *text.Table, p text.Page) {
 	s := r.Run
-	table.Row("program", text.Printable(commandLine(s.Program)))
-	table.Row("run", fmt.Sprintf("%s for %v, %s, %s, seed %d", s.Workload, r.cfg.Duration, s.Topology,
-		text.Amount(s.Nodes, "node"), s.Seed))
+	table.Row("program", text.Printable(CommandLine(s.Program)))
+	size := text.Amount(s.Nodes, "node")
+	if s.Clients != s.Nodes {
+		size += ", " + text.Amount(s.Clients, "client")
+	}
+	table.Row("run", fmt.Sprintf("%s for %v, %s, %s, seed %d", s.Workload, r.cfg.Duration, s.Topology, size, s.Seed))
 	links := []string{cmp.Or(s.Table, "latency "+p.AsTyped("latency", s.Latency))}
 	for _, setting := range settings.LinkTexts(r.cfg.Network) {
 		if setting.Name != "latency" {
@@ -60,25 +73,28 @@ func (r *Result) addSettings(table *text.Table, p text.Page) {
 	}
 	table.Row("network", text.Printable(strings.Join(links, ", ")))
 	for number, words := range s.Faults {
-		if drawn := r.drawnNodes(number); drawn != "" && !strings.HasPrefix(words, drawn+" ") {
-			f, heading := r.cfg.Faults[number], "nodes"
-			if (fault.Plan{f}).LargestDraw(s.Nodes) > 0 {
-				heading = "drawn"
-			}
-			words += " (" + heading + ": " + strings.TrimPrefix(drawn, f.Kind+" ") + ")"
+		f, heading := r.cfg.Faults[number], "nodes"
+		if (fault.Plan{f}).LargestDraw(s.Nodes) > 0 {
+			heading = "drawn"
+		}
+		if hit := r.hitNodes(number); hit != "" && (heading == "drawn" || hasNodeID().MatchString(f.WithoutTimes())) {
+			words += " (" + heading + ": " + strings.TrimPrefix(hit, f.Kind+" ") + ")"
 		}
 		table.Row("fault", text.Printable(words))
 	}
 }
 
-// drawnNodes returns a fault with the nodes that it hit, or "" if it hit several sets in turn.
-func (r *Result) drawnNodes(number int) (words string) {
+// hasNodeID matches a fault that has a node by its number, which the program does not use.
+var hasNodeID = lazyre.New(`(^\w+ |[,.] ?|[>|] )\d+($|[ ,.])`)
+
+// hitNodes returns a fault with the nodes that it hit, or "" if it hit several sets in turn.
+func (r *Result) hitNodes(number int) (words string) {
 	for _, c := range r.timeline {
 		switch {
 		case c.Number != number:
 		case words == "":
-			words = c.String()
-		case c.Kind.End() != 0 && c.String() != words:
+			words = c.StringInProgram(r.cfg.Names)
+		case c.Kind.End() != 0 && c.StringInProgram(r.cfg.Names) != words:
 			return ""
 		}
 	}
@@ -101,6 +117,9 @@ func (r *Result) addFigures(table *text.Table) {
 		}
 		table.Row("latency", words)
 	}
+	if r.FinalReads != nil {
+		table.Row("recovery", r.describeRecovery())
+	}
 	if v := r.Values; v != nil {
 		table.Row("values", fmt.Sprintf("%s acknowledged, %s stable, %s lost%s", text.Thousands(v.Acknowledged),
 			text.Thousands(v.Stable), text.Thousands(v.Lost),
@@ -111,7 +130,7 @@ func (r *Result) addFigures(table *text.Table) {
 		table.Row("spread", "not explained: a counter has no values to follow")
 	}
 	if len(r.Down) > 0 {
-		table.Row("down", history.Label(r.Down...)+", without a final read")
+		table.Row("down", r.cfg.Names.List(r.Down...)+", without a final read")
 	}
 	if r.Explanation != nil {
 		r.addExplanation(table)
@@ -119,6 +138,14 @@ func (r *Result) addFigures(table *text.Table) {
 	for _, c := range r.Limits {
 		table.Row("limit", c.text+map[bool]string{true: ": met", false: ": missed"}[c.IsMet])
 	}
+}
+
+func (r *Result) describeRecovery() string {
+	took := r.recovery.Round(10 * time.Millisecond)
+	if r.recovery >= r.cfg.Recovery {
+		return took.String()
+	}
+	return fmt.Sprintf("complete after %v of %v; later messages are not counted", took, r.cfg.Recovery)
 }
 
 // roundRate keeps two decimals, rounded down.
@@ -130,95 +157,4 @@ func optional(n int, what string) string {
 		return ""
 	}
 	return ", " + text.Thousands(n) + " " + what
-}
-
-func (r *Result) addExplanation(table *text.Table) {
-	switch a := r.Arrivals; {
-	case !r.isFollowed:
-		table.Row("spread", "not explained: that needs a --first-value of at least "+
-			fmt.Sprint(history.MinFollowedValue))
-	case a.Total > 0:
-		table.Row("spread", fmt.Sprintf("the sender is known for %s of %s (%s)", text.Thousands(a.Explained),
-			text.Count(a.Total, "arrival"), text.Percent(a.Explained, a.Total)))
-	}
-	counts := make(map[explain.ReasonKind]int)
-	for _, value := range r.LostValues {
-		for _, lack := range value.Missing {
-			counts[lack.Reason]++
-		}
-	}
-	var parts []string
-	for _, kind := range []explain.ReasonKind{explain.Crashed, explain.NotKept, explain.Late, explain.Dropped,
-		explain.NeverSent, explain.Unknown} {
-		if counts[kind] > 0 {
-			parts = append(parts, text.Thousands(counts[kind])+" "+string(kind))
-		}
-	}
-	if scope := "each node that lacks a value counts"; len(parts) > 0 {
-		if len(r.LostValues) < r.Values.Lost+r.Values.Excused {
-			scope += ", for the first " + text.Thousands(len(r.LostValues))
-		}
-		table.Row("reasons", strings.Join(parts, ", ")+" ("+scope+")")
-	}
-}
-
-// writeSpread describes the shown value: how far it got, and why not further.
-func (r *Result) writeSpread(p text.Page) {
-	s := r.spread
-	words := fmt.Sprintf("%s, %d, was given to %s at %s.%s", r.choice, s.Value, history.Label(s.Origin),
-		history.Time(s.At), reach(s))
-	if r.Shown.IsExcused {
-		words += " It never left that node before its crash, so its loss is excused."
-	}
-	if len(s.Missing) > 0 {
-		words += " It is missing at " + text.Count(len(s.Missing), "node") + ":"
-	}
-	p.Printf("\n%s\n", strings.Join(text.Wrap(words, text.Width), "\n"))
-	var texts []string
-	nodes := make(map[string][]int)
-	for _, reason := range s.Missing {
-		if nodes[reason.Text] = append(nodes[reason.Text], reason.Node); len(nodes[reason.Text]) == 1 {
-			texts = append(texts, reason.Text)
-		}
-	}
-	for _, reason := range texts {
-		writeItem(p, "  "+history.Label(nodes[reason]...)+": ", reason)
-	}
-}
-
-// reach returns sentences about the arrivals of a value, each after a space.
-func reach(s explain.Spread) string {
-	if len(s.Arrivals) == 0 {
-		return ""
-	}
-	others := make(map[int]bool)
-	unknown, service := 0, ""
-	for _, a := range s.Arrivals {
-		others[a.Node] = true
-		if a.From == 0 {
-			unknown, service = unknown+1, cmp.Or(service, a.Service)
-		}
-	}
-	delete(others, s.Origin)
-	last := s.Arrivals[len(s.Arrivals)-1]
-	words := fmt.Sprintf(" It reached %s; the last was %s, ", text.Count(len(others), "other node"),
-		history.Label(last.Node))
-	if len(s.Arrivals) == 1 {
-		words = " It reached " + history.Label(last.Node) + " "
-	}
-	switch {
-	case last.From == 0:
-		words += fmt.Sprintf("between %s and %s.", history.Time(last.After), history.Time(last.At))
-	case last.Hop == 0:
-		words += fmt.Sprintf("from %s at %s.", history.Label(last.From), history.Time(last.At))
-	default:
-		words += fmt.Sprintf("at %s after %s.", history.Time(last.At), text.Amount(last.Hop, "hop"))
-	}
-	if unknown > 0 {
-		words += " The sender is unknown for " + text.Count(unknown, "arrival") + "."
-	}
-	if slices.ContainsFunc(s.Arrivals, func(a explain.Arrival) bool { return a.Service != "" }) {
-		words += " Values are not followed through a service such as " + service + "."
-	}
-	return words
 }

@@ -13,22 +13,35 @@ import (
 
 // Result is the verdict on a run, with its figures. Its fields are the JSON output; see doc/reference/judge.md.
 type Result struct {
-	IsValid bool `json:"valid"` // there are no problems, and so all limits are met
+	Outcome Outcome `json:"verdict"`
+	IsValid bool    `json:"valid"` // there are no problems, and so all limits are met
 	verdict.Verdict
 	Limits []Check `json:"limits"`
 
-	Availability float64  `json:"availability"` // the fraction of the operations that succeeded
-	Rate         Rate     `json:"rate"`
-	Messages     Messages `json:"messages"`
-	Down         []int    `json:"down"` // the nodes that are down at the end, and so have no final read
+	Availability float64     `json:"availability"` // the fraction of the operations that succeeded
+	Rate         Rate        `json:"rate"`
+	Messages     Messages    `json:"messages"`
+	Down         []int       `json:"down"`        // the nodes that are down at the end, and so have no final read
+	RecoveryMS   float64     `json:"recovery_ms"` // how long the recovery took
+	StaleReads   []StaleRead `json:"stale_reads,omitempty"`
 
 	*Explanation          // nil for a workload without values
 	Run          Settings `json:"run"`
 
-	cfg      Config
-	timeline fault.Timeline
-	end      time.Duration
+	cfg           Config
+	timeline      fault.Timeline
+	end, recovery time.Duration
 }
+
+// Outcome is the verdict in one word.
+type Outcome string
+
+// A run with problems is inconclusive if the load of the machine may have caused all of them.
+const (
+	Valid        Outcome = "valid"
+	Invalid      Outcome = "invalid"
+	Inconclusive Outcome = "inconclusive"
+)
 
 // Rate is in operations per second, without the final reads.
 type Rate struct {
@@ -50,6 +63,7 @@ type Settings struct {
 	Workload string   `json:"workload"`
 	Topology string   `json:"topology"`
 	Nodes    int      `json:"num_nodes"`
+	Clients  int      `json:"concurrency"`
 	Seed     uint64   `json:"seed"`
 	Latency  string   `json:"latency"`
 	link.Texts
@@ -65,7 +79,8 @@ type Settings struct {
 func (h *host) result() *Result {
 	cfg, net := h.cfg, &h.network
 	r := &Result{Verdict: h.workload.judge(&h.history), Down: []int{}, Run: cfg.settings(),
-		cfg: cfg, timeline: h.timeline, end: h.elapsed()}
+		cfg: cfg, timeline: h.timeline, end: h.elapsed(), recovery: h.recovery,
+		RecoveryMS: text.Milliseconds(h.recovery)}
 	operations := float64(max(r.Operations.Total, 1))
 	r.Availability = float64(r.Operations.OK) / operations
 	r.Rate = Rate{Target: cfg.Rate, Reached: cfg.Rate * float64(h.clients.next) / float64(len(h.clients.plan))}
@@ -77,7 +92,12 @@ func (h *host) result() *Result {
 		}
 	}
 	r.checkLimits(cfg.Limits)
-	r.IsValid = len(r.Problems) == 0
+	r.IsValid, r.Outcome, r.StaleReads = len(r.Problems) == 0, Invalid, h.findStaleReads(r.Problems)
+	if h.weighLoad(r) {
+		r.Outcome = Inconclusive
+	} else if r.IsValid {
+		r.Outcome = Valid
+	}
 	h.addWarnings(r)
 	h.warnOfIneffectiveFaults(r)
 	h.warnOfSplitTopology(r)
@@ -90,7 +110,8 @@ func (h *host) result() *Result {
 
 func (c *Config) settings() Settings {
 	s := Settings{Program: c.Program, Workload: text.Respell(c.Workload, Workloads()), Topology: c.Spec.Kind,
-		Nodes: c.Graph.Len(), Seed: c.Spec.Seed, Latency: c.Network.Latency.String(), Texts: c.Network.Texts(),
+		Nodes: c.Graph.Len(), Clients: c.clients(), Seed: c.Spec.Seed,
+		Latency: c.Network.Latency.String(), Texts: c.Network.Texts(),
 		Loss: c.Network.Loss, Faults: []string{}, Scenario: (&settings.Network{Links: c.Network}).Texts(),
 		DurationMS: text.Milliseconds(c.Duration), RecoveryMS: text.Milliseconds(c.Recovery)}
 	for _, f := range c.Faults {
@@ -102,13 +123,22 @@ func (c *Config) settings() Settings {
 // Summary returns the verdict in one line.
 func (r *Result) Summary() string {
 	if r.IsValid {
-		return "valid"
+		return string(Valid)
 	}
-	return "invalid: " + r.Problems[0].Text
+	return string(r.Outcome) + ": " + r.Problems[0].Text
 }
 
-// commandLine returns the program and its arguments as a shell would take them.
-func commandLine(args []string) string {
+// Summarize returns in one line what Run has returned.
+func Summarize(r *Result, err error) string {
+	if err == nil {
+		return r.Summary()
+	}
+	line, _, _ := strings.Cut(err.Error(), "\n")
+	return strings.TrimSuffix(line, ":")
+}
+
+// CommandLine returns a program and its arguments as a shell would take them.
+func CommandLine(args []string) string {
 	words := make([]string, len(args))
 	for i, arg := range args {
 		words[i] = text.ShellWord(arg)

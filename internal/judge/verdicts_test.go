@@ -46,7 +46,7 @@ func TestEveryFinalReadCounts(t *testing.T) {
 		kinds []verdict.Kind
 		text  string
 	}{
-		"deaf":   {on("gossip", ignore), []verdict.Kind{verdict.Missing}, "node 1 (n0) lacks "},
+		"deaf":   {on("gossip", ignore), []verdict.Kind{verdict.Missing}, "n0 lacks "},
 		"silent": {on("read", ignore), []verdict.Kind{verdict.Silent}, "(n0: no reply within 5s)"},
 		"unavailable": {on("read", func(n *testNode, m *testMessage) {
 			n.reply(m, body{"type": "error", "code": 11, "text": "not\nnow"})
@@ -166,7 +166,7 @@ func TestStackTraceInTheLog(t *testing.T) {
 			return errors.Join(tr.main(ctx, in, out), errors.New("Exception in thread 1: KeyError"))
 		})
 	}
-	assert.Equal(t, []string{"the log of node 1 (n0) has a stack trace, and ends with: Exception in thread 1: KeyError"},
+	assert.Equal(t, []string{"the log of n0 has a stack trace, and ends with: Exception in thread 1: KeyError"},
 		tr.result(t).Warnings)
 }
 
@@ -320,10 +320,10 @@ func TestReport(t *testing.T) {
 	var out strings.Builder
 	require.NoError(t, r.WriteText(text.Page{Writer: &out}))
 	for _, part := range []string{
-		`program     ./node 'a b\x1b'`, "fault       cut 1 -> 2 from 0s\n",
+		`program     ./node 'a b\x1b'`, "fault       cut 1 -> 2 from 0s (nodes: n0 -> n1)\n",
 		"limit       --max-messages-per-op 5: met",
-		"was given to node 1 (n0) at ", "node 2 (n1): dropped by cut 1 -> 2 from 0s: the only copy, from node 1",
-		"  node 3 (n2): never sent: no incoming message named the value\n", "verdict: invalid\n  missing: ",
+		"was given to n0 at ", "n1: n0 had it, but never sent it again after ",
+		"  n2: never sent: no node that it exchanges messages with has the value\n", "verdict: invalid\n  missing: ",
 	} {
 		assert.Contains(t, out.String(), part)
 	}
@@ -332,16 +332,19 @@ func TestReport(t *testing.T) {
 	var fields map[string]any
 	require.NoError(t, json.Unmarshal(encoded, &fields))
 	assert.ElementsMatch(t, strings.Fields("valid problems warnings operations values latency_ms final_reads limits "+
-		"availability rate messages down arrivals lost_values shown_value run"), slices.Collect(maps.Keys(fields)))
+		"availability rate messages down arrivals lost_values shown_value run verdict recovery_ms"), slices.Collect(maps.Keys(fields)))
 }
 
 func TestReportSaysWhichNodesAFaultHit(t *testing.T) {
 	t.Parallel()
-	r := (&trial{nodes: 2, faults: []string{"reset all at 1s", "reset 100% at 2s"}}).result(t)
+	r := (&trial{nodes: 2, faults: []string{"reset all at 1s", "reset 100% at 2s", "reset 2 at 3s",
+		"cut all -> all by 20% from 0s"}}).result(t)
 	var out strings.Builder
 	require.NoError(t, r.WriteText(text.Page{Writer: &out}))
-	assert.Contains(t, out.String(), "reset all at 1s (nodes: 1,2)\n")
-	assert.Contains(t, out.String(), "reset 100% at 2s (drawn: 1,2)\n")
+	assert.Contains(t, out.String(), "reset all at 1s\n")
+	assert.Contains(t, out.String(), "cut all -> all by 20% from 0s\n")
+	assert.Contains(t, out.String(), "reset 2 at 3s (nodes: n1)\n")
+	assert.Contains(t, out.String(), "reset 100% at 2s (drawn: n0,n1)\n")
 }
 
 func TestLinksDuplicatePackets(t *testing.T) {

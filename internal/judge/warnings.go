@@ -13,7 +13,6 @@ import (
 // The thresholds of the warnings.
 const (
 	lowRate      = 0.95 // of the target
-	highDelay    = 10 * time.Millisecond
 	manyMessages = 1000 // per operation
 )
 
@@ -22,10 +21,6 @@ func (h *host) addWarnings(r *Result) {
 	if r.Rate.Reached < lowRate*r.Rate.Target {
 		r.Warn("the rate fell short, because all clients were waiting for replies or their nodes were down; " +
 			"a program that batches then needs more messages per operation")
-	}
-	if delay := h.network.meanDelay(); delay > highDelay {
-		r.Warn("the machine was overloaded: on average, messages took %s longer than their latency",
-			text.ShortTime(delay))
 	}
 	if r.Messages.PerOperation > manyMessages {
 		r.Warn("the nodes send very many messages; check that they forward only values that are new to them")
@@ -40,6 +35,10 @@ func (h *host) addWarnings(r *Result) {
 	if i := h.clients.ignored; i.count > 0 {
 		r.Warn("clients ignored %s that answered no open request; the first was %s",
 			text.Count(i.count, "message"), i.first)
+	}
+	if i := h.network.unknownRequests; i.count > 0 {
+		r.Warn("services did not answer %s that they do not know; the first was %s",
+			text.Count(i.count, "request"), i.first)
 	}
 	if at := h.history.TruncatedAt; at > 0 {
 		r.Warn("messages after %s were too many to record, so later arrivals and losses are not explained; "+
@@ -77,7 +76,7 @@ func (h *host) warnOfStackTrace(r *Result) {
 			continue
 		}
 		if tail := n.instance.process.LogTail(); slices.ContainsFunc(tail, beginsTrace) {
-			r.Warn("the log of %s has a stack trace, and ends with: %s", history.Label(n.id),
+			r.Warn("the log of %s has a stack trace, and ends with: %s", n.name,
 				excerpt(tail[len(tail)-1], excerptLength))
 			return
 		}

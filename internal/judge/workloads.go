@@ -3,6 +3,7 @@ package judge
 import (
 	"crypto/sha256"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 
 	"github.com/tidwall/gjson"
@@ -75,11 +76,23 @@ func Workloads() (names []string) {
 	return names
 }
 
+// CheckWorkload refuses a name that is not that of a workload.
+func CheckWorkload(name string) error {
+	_, err := lookupWorkload(name)
+	return err
+}
+
 func lookupWorkload(name string) (*workload, error) {
 	for _, w := range workloads() {
 		if text.SameName(w.name, name) {
 			return w, nil
 		}
+	}
+	isOther := func(other string) bool { return text.SameName(other, name) }
+	if slices.ContainsFunc([]string{"kafka", "txn-rw-register", "txn-list-append", "lin-kv"}, isOther) {
+		return nil, problem.Usagef("the workload %s needs Maelstrom: gossip judges no logs, transactions or "+
+			"linearizable stores", name).WithHint("run it with maelstrom test, from " +
+			"https://github.com/jepsen-io/maelstrom\nour workloads are " + text.And(Workloads()))
 	}
 	hint := "the workloads are " + text.And(Workloads())
 	if near := text.Nearest(name, Workloads()); len(near) > 0 {

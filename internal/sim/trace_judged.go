@@ -27,9 +27,10 @@ type Judged struct {
 	Verdict string        `json:"verdict"`
 	End     time.Duration `json:"end_ns"` // when the final reads were complete
 
-	Missing []MissingValue `json:"missing,omitempty"` // ascending by node
-	Faults  []FaultSpan    `json:"faults,omitempty"`  // those during the trace, except crashes
-	Omitted OmittedPackets `json:"omitted,omitzero"`
+	Names   nodename.InProgram `json:"names,omitempty"`
+	Missing []MissingValue     `json:"missing,omitempty"` // ascending by node
+	Faults  []FaultSpan        `json:"faults,omitempty"`  // those during the trace, except crashes
+	Omitted OmittedPackets     `json:"omitted,omitzero"`
 }
 
 // MissingValue says why the final read of a node lacks the value.
@@ -78,21 +79,12 @@ func NewJudgedHeader(judged Judged, graph *topology.Graph, spec topology.Spec, n
 	return h
 }
 
-// Label returns the printable names of a node, or "": that in a judged program, and that in the graph file.
-func (h TraceHeader) Label(id int) string {
-	inFile := h.Table.Label(id)
-	switch {
-	case h.Judged == nil:
-		return inFile
-	case inFile == "" || inFile == nodename.InProgram(id):
-		return nodename.InProgram(id)
-	}
-	return nodename.InProgram(id) + ", " + inFile
-}
-
 func (h TraceHeader) checkJudged() error {
 	if h.Synchronous || h.Membership != "" || h.Messages != 1 {
 		return errors.New("a judged run must have one message, no rounds and no membership")
+	}
+	if names := len(h.Judged.Names); names > 0 && names != h.NumNodes {
+		return fmt.Errorf("the program has %d names for %d nodes", names, h.NumNodes)
 	}
 	var nodes []int
 	for i, missing := range h.Judged.Missing {

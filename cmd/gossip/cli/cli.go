@@ -66,6 +66,7 @@ const (
 	outputCSV      outputFormat = "csv"
 	outputLaTeX    outputFormat = "latex"
 	outputMarkdown outputFormat = "markdown"
+	outputJUnit    outputFormat = "junit"
 	outputTree     outputFormat = "tree"
 	outputDOT      outputFormat = "dot"
 )

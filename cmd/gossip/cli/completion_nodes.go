@@ -121,8 +121,8 @@ func completeTracedNodes(_ *cobra.Command, args []string, word string) (
 	}
 	header := trace.Header()
 	var inProgram nodename.Table
-	for id := 1; header.Judged != nil && id <= min(header.NumNodes, maxOffers); id++ {
-		inProgram.Names = append(inProgram.Names, nodename.InProgram(id))
+	if header.Judged != nil {
+		inProgram = header.Judged.Names.Table(min(header.NumNodes, maxOffers))
 	}
 	prefix := listBefore(word)
 	return append(offerNames(inProgram, prefix, nil), offerNames(header.Table, prefix, nil)...), nodesDirective

@@ -21,15 +21,16 @@ import (
 
 // Exit codes; exitCodes says what they mean.
 const (
-	exitDone        = 0
-	exitFailed      = 1
-	exitUsage       = 2
-	exitGoal        = 3
-	exitTimedOut    = 4
-	exitNotRunning  = 10
-	exitBusy        = 11
-	exitNoSuchNode  = 12
-	exitInterrupted = 130
+	exitDone         = 0
+	exitFailed       = 1
+	exitUsage        = 2
+	exitGoal         = 3
+	exitTimedOut     = 4
+	exitInconclusive = 5
+	exitNotRunning   = 10
+	exitBusy         = 11
+	exitNoSuchNode   = 12
+	exitInterrupted  = 130
 )
 
 type exitCode struct {
@@ -48,6 +49,7 @@ func exitCodes() []exitCode {
 		{exitGoal, "goal not met: too few nodes were reached, or figures differ",
 			"goal not met: too few nodes were reached, or the results differ"},
 		{exitTimedOut, "timed out", "timeout"},
+		{exitInconclusive, "inconclusive", "inconclusive: the machine was too loaded for a verdict"},
 		{exitNotRunning, "network not running", "the network is not running"},
 		{exitBusy, "busy: the port is taken, the network is running already or being changed",
 			"busy: a port is in use, or the network is already running or locked"},
@@ -183,6 +185,11 @@ func (c *cli) meantFlag(cmd *cobra.Command, name, otherwise string) string {
 	}
 	if name == "topology" && takesTopology(cmd) {
 		return "the topology is an argument, not a flag: write " + value + " without --topology"
+	}
+	for _, sub := range cmd.Commands() {
+		if cmd.HasParent() && sub.Flag(name) != nil {
+			return fmt.Sprintf("--%s is a flag of %s; see %s", name, sub.CommandPath(), fullHelpCommand(sub))
+		}
 	}
 	for _, kind := range topology.Kinds() {
 		isMeant := func(p topology.Param) bool { return p.Positional() && p.Name == name }

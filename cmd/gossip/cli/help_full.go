@@ -109,6 +109,15 @@ func writeCommands(out io.Writer, title string, root *cobra.Command, selected fu
 	fmt.Fprintln(out)
 }
 
+// commandTree returns a command and all commands below it.
+func commandTree(cmd *cobra.Command) []*cobra.Command {
+	all := []*cobra.Command{cmd}
+	for _, sub := range cmd.Commands() {
+		all = append(all, commandTree(sub)...)
+	}
+	return all
+}
+
 func inGroup(group *cobra.Group) func(*cobra.Command) bool {
 	return func(cmd *cobra.Command) bool { return cmd.GroupID == group.ID }
 }

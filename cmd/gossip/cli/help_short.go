@@ -54,7 +54,12 @@ func writeShortHelp(out io.Writer, cmd *cobra.Command, intro string) {
 	if len(others) > 0 {
 		more = text.Count(len(others), "more flag")
 	}
-	fmt.Fprintf(out, "\nRun \"gossip help %s\" for details, exit codes and %s.\n", cmd.Name(), more)
+	fmt.Fprintf(out, "\nRun %q for details, exit codes and %s.\n", fullHelpCommand(cmd), more)
+}
+
+// fullHelpCommand returns the command line that shows all help of a command.
+func fullHelpCommand(cmd *cobra.Command) string {
+	return strings.Replace(cmd.CommandPath(), " ", " help ", 1)
 }
 
 // splitFlags returns the names of the flags that --help lists, and of the others. A command with few flags marks
@@ -80,7 +85,7 @@ func helpHint(cmd *cobra.Command, named ...string) string {
 	_, others := splitFlags(cmd)
 	isUsed := func(name string) bool { return cmd.Flags().Changed(name) || slices.Contains(named, name) }
 	if slices.ContainsFunc(others, isUsed) {
-		return "gossip help " + cmd.Name()
+		return fullHelpCommand(cmd)
 	}
 	return cmd.CommandPath() + " --help"
 }

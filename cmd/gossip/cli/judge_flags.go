@@ -15,6 +15,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
 	"gossip/internal/judge"
+	"gossip/internal/judge/search"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
@@ -28,9 +29,31 @@ type judgeOptions struct {
 	trace      string
 	ui         bool
 	page       pageFlags
+	echo       echoed
+	searchRuns int // 0 without --search
+	crashes    bool
+	began      time.Time
 }
 
-func (o *judgeOptions) addFlags(cmd *cobra.Command) {
+// echoed says what is printed while the program runs.
+type echoed struct{ stderr, sent, received bool }
+
+const (
+	gradingFlags     = "max-messages-per-op max-latency max-median-latency min-rate min-availability"
+	explanationFlags = "value ui no-browser listen trace probe logs"
+)
+
+func judgeExitStatus() string {
+	return exitStatusWith(map[int]string{
+		exitDone:   "the run is valid, or the search found no failure",
+		exitFailed: "the program broke the protocol or exited",
+		exitUsage:  "the command line is invalid, or the program cannot be run",
+		exitGoal:   "a run is invalid, or a figure misses its limit",
+		exitBusy:   "the port of --listen is in use",
+	}, exitGoal, exitInconclusive, exitBusy)
+}
+
+func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 	fs := cmd.Flags()
 	o.addWorkloadFlags(fs)
 	o.network.addTo(cmd, settings.Judge)
@@ -44,17 +67,24 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command) {
 	fs.BoolVar(&o.ui, "ui", false, "after the run, replay the spread of one value (see --value) in the web UI")
 	o.page.addTo(fs)
 	fs.Var(flags.Text(&o.logs, "", "a directory"), "logs",
-		"keep the standard error of each node in this `directory`, as n0.log and so on")
-	settings.MarkEveryday(cmd.Flags(), "workload", "rate", "duration", "ui", "logs")
+		"keep each node's standard error (n0.log and so on) and all messages in this `directory`; with --search, "+
+			"those of the failure")
+	fs.VarPF(flags.Int(&o.searchRuns, 0, 1, judge.MaxOperations), "search", "",
+		"look for a failure in many short runs with random faults; --search=`RUNS` sets their number (default "+
+			strconv.Itoa(search.DefaultRuns)+")").NoOptDefVal = strconv.Itoa(search.DefaultRuns)
+	fs.BoolVar(&o.crashes, "crashes", false, "let the search also crash a node, which restarts empty")
+	fs.VarP(flags.Choice(&c.output, outputText, outputJSON, outputJUnit), "output", "o",
+		"output `format`: text, json or junit")
+	settings.MarkEveryday(cmd.Flags(), "workload", "rate", "duration", "search", "ui", "logs")
 	groupFlags(cmd, scenarioFlagGroups(map[settings.Section]string{
 		settings.ProtocolSection: "*",
-		settings.WorkloadSection: "workload rate duration recovery timeout init-timeout first-value queue-clients *",
-		settings.RunSection:      "scenario preset *",
+		settings.WorkloadSection: "workload rate duration concurrency recovery timeout init-timeout first-value queue-clients *",
+		settings.RunSection:      "search crashes scenario preset *",
 	},
-		flagGroup{"Grading Flags:", "max-messages-per-op max-latency max-median-latency min-rate min-availability"},
-		flagGroup{"Explanation Flags:", "value ui no-browser listen trace probe logs"})...)
+		flagGroup{"Grading Flags:", gradingFlags + " output"},
+		flagGroup{"Explanation Flags:", explanationFlags})...)
 	registerCompletions(cmd, map[string]completer{"workload": completeWords(judge.Workloads()...),
-		"trace": completeFiles(), "logs": completeFiles()})
+		"trace": completeFiles(), "logs": completeFiles(), "output": completeWords("text", "json", "junit")})
 }
 
 func (o *judgeOptions) addWorkloadFlags(fs *pflag.FlagSet) {
@@ -62,13 +92,16 @@ func (o *judgeOptions) addWorkloadFlags(fs *pflag.FlagSet) {
 	fs.Var(flags.Number(&o.Rate, o.Rate, 0, judge.MaxOperations, "number", "a number of operations per second"),
 		"rate", "`number` of operations per second, of all clients together")
 	fs.Var(duration(&o.Duration, time.Millisecond), "duration", "`time` for which clients send requests")
-	fs.Var(duration(&o.Recovery, 0), "recovery", "`time` from the last request and fault to the final reads")
+	fs.Var(duration(&o.Recovery, 0), "recovery",
+		"longest `time` from the last request and fault to the final reads")
+	fs.Var(flags.New(&o.Concurrency, judge.Concurrency{}, "clients", judge.ParseConcurrency, judge.Concurrency.String),
+		"concurrency", "number of `clients`, or with n their number for each node, such as 2n")
 	fs.Var(duration(&o.Timeout, time.Millisecond), "timeout", "`time` that a client waits for a reply")
 	fs.Var(duration(&o.InitTimeout, time.Millisecond), "init-timeout",
 		"`time` that a node may take to start and answer init")
 	fs.Var(flags.Int(&o.firstValue, int(o.FirstValue), 0, judge.MaxFirstValue), "first-value",
 		"first `value` that clients submit; Maelstrom starts at 0, but small values cannot be followed")
-	fs.BoolVar(&o.QueuesClients, "queue-clients", false,
+	fs.BoolVar(&o.QueuesClients, "queue-clients", o.QueuesClients,
 		"let requests wait behind messages in flight, as Maelstrom does; latencies then look shorter")
 }
 
@@ -131,6 +164,9 @@ func readDuration(arg string, low time.Duration) (time.Duration, error) {
 
 // complete turns the arguments before -- and the flags into a valid config.
 func (o *judgeOptions) complete(ctx context.Context, c *cli, args []string) error {
+	if o.began = time.Now(); o.crashes && o.searchRuns == 0 {
+		return problem.Usagef("--crashes needs --search").WithHint("add --search, or give --fault 'crash n1 at 5s for 2s'")
+	}
 	if !o.network.Seed.Given { // the requests need one with any topology; a scenario file replaces it
 		o.network.Seed = flags.Seed{Value: rand.Uint64N(randomSeedLimit), Given: true}
 	}
@@ -157,11 +193,7 @@ func (o *judgeOptions) complete(ctx context.Context, c *cli, args []string) erro
 // report and in gossip replay, n0 is node 1 even if the file has that name too; name:n0 is the node in the file.
 func (o *judgeOptions) parseFault(words string) (fault.Fault, error) {
 	clock, inFile := fault.Clock{End: o.Duration}, nodename.FromFile(o.Graph.FileInfo())
-	var inProgram nodename.Table
-	for id := range o.Graph.IDs() {
-		inProgram.Names = append(inProgram.Names, nodename.InProgram(id))
-	}
-	f, err := fault.ParseWithNames(words, clock, inProgram)
+	f, err := fault.ParseWithNames(words, clock, o.Names.Table(o.Graph.Len()))
 	if inFile.Len() > 0 && (err != nil || strings.Contains(words, nodename.Prefix)) {
 		return fault.ParseWithNames(words, clock, inFile)
 	}

@@ -29,7 +29,7 @@ const challenge = "--seed 1 -n 25 --latency 100ms --rate 100 --queue-clients"
 func judgeMaelstrom(t testing.TB, flags string, faults []string, args string) *judgeOptions {
 	t.Helper()
 	o, cmd := &judgeOptions{Config: judge.DefaultConfig()}, &cobra.Command{}
-	o.addFlags(cmd)
+	o.addFlags(cmd, newCLI(newTestStreams(nil).streams))
 	require.NoError(t, cmd.ParseFlags(strings.Fields(challenge+" "+flags)))
 	self, err := os.Executable()
 	require.NoError(t, err)

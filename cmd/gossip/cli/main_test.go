@@ -169,7 +169,7 @@ func TestHelpDefinesEveryMetricOnce(t *testing.T) {
 func TestHelpFitsATerminal(t *testing.T) {
 	t.Parallel()
 	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
-	for _, cmd := range append(root.Commands(), root) {
+	for _, cmd := range commandTree(root) {
 		_, help, _ := execute(t, strings.Fields(cmd.CommandPath() + " --help")[1:]...)
 		_, full, _ := execute(t, append([]string{"help"}, strings.Fields(cmd.CommandPath())[1:]...)...)
 		assert.NotContains(t, help+full, strings.TrimSpace(detailsMarker))

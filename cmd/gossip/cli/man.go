@@ -40,7 +40,7 @@ func runGenMan(c *cli, root *cobra.Command, dir string) error {
 		return fmt.Errorf("create the directory of the man pages: %w", err)
 	}
 	var result genManResult
-	for _, cmd := range append([]*cobra.Command{root}, root.Commands()...) {
+	for _, cmd := range commandTree(root) {
 		if cmd.Hidden || cmd.Name() == "help" {
 			continue
 		}

@@ -8,9 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/files/nodename"
+	"gossip/internal/core/gossip"
 	"gossip/internal/sim"
 )
 
@@ -29,33 +30,48 @@ func newJudgedText(h *sim.TraceHeader, page text.Page) *judgedText {
 }
 
 func (j *judgedText) record(r *sim.TraceRecord) string {
-	node, peer := j.page.Node(int(r.Node)), j.page.Node(int(r.Peer))
+	node, peer := j.fullName(r.Node), j.fullName(r.Peer)
 	switch {
 	case r.Kind == sim.Published:
-		return fmt.Sprintf("a client submits %s to node %s", j.value, node)
+		return fmt.Sprintf("a client submits %s to %s", j.value, node)
 	case r.Kind == sim.Delivered:
 		return j.delivery(r)
 	case r.Kind == sim.Sent:
-		return fmt.Sprintf("node %s sends packet %d to %s", node, r.PacketID, peer)
+		return fmt.Sprintf("%s sends packet %d to %s", node, r.PacketID, peer)
 	case r.Kind == sim.Received:
-		return fmt.Sprintf("packet %d from node %s arrives at %s", r.PacketID, peer, node)
+		return fmt.Sprintf("packet %d from %s arrives at %s", r.PacketID, peer, node)
 	case r.Kind == sim.Lost:
-		return fmt.Sprintf("packet %d from node %s to %s is lost: %s", r.PacketID, node, peer,
+		return fmt.Sprintf("packet %d from %s to %s is lost: %s", r.PacketID, node, peer,
 			text.Printable(r.Cause))
 	case r.Kind == sim.LinkWentDown && r.OneWay:
-		return fmt.Sprintf("the link from node %s to %s is cut in this direction", node, peer)
+		return fmt.Sprintf("the link from %s to %s is cut in this direction", node, peer)
 	case r.Kind == sim.LinkWentUp && r.OneWay:
-		return fmt.Sprintf("the cut from node %s to %s ends", node, peer)
+		return fmt.Sprintf("the cut from %s to %s ends", node, peer)
 	case r.Kind == sim.LinkWentDown:
-		return fmt.Sprintf("the link between nodes %s and %s goes down", node, peer)
+		return fmt.Sprintf("the link between %s and %s goes down", node, peer)
 	case r.Kind == sim.LinkWentUp:
-		return fmt.Sprintf("the link between nodes %s and %s comes up", node, peer)
+		return fmt.Sprintf("the link between %s and %s comes up", node, peer)
+	case r.Kind == sim.Crashed:
+		return node + " crashes"
+	case r.Kind == sim.Restarted:
+		return node + " restarts"
 	}
 	return recordText(r, j.page)
 }
 
+// name returns what the program calls a node, in the color of that node.
+func (j *judgedText) name(id int) string { return j.page.Paint(id, j.nodeList([]int{id})) }
+
+// fullName adds the name that the node has in a graph file.
+func (j *judgedText) fullName(id gossip.NodeID) string {
+	if inFile := j.header.Label(int(id)); inFile != "" && inFile != j.nodeList([]int{int(id)}) {
+		return j.name(int(id)) + " (" + inFile + ")"
+	}
+	return j.name(int(id))
+}
+
 func (j *judgedText) delivery(r *sim.TraceRecord) string {
-	gets := fmt.Sprintf("node %s gets %s", j.page.Node(int(r.Node)), j.value)
+	gets := fmt.Sprintf("%s gets %s", j.fullName(r.Node), j.value)
 	switch {
 	case r.SenderUnknown:
 		gets += fmt.Sprintf(" between %s and %s, sender unknown", traceTime(j.header, r.After, 0),
@@ -67,11 +83,12 @@ func (j *judgedText) delivery(r *sim.TraceRecord) string {
 	case r.Peer == 0:
 		return gets + " from the client"
 	}
-	gets += fmt.Sprintf(" from %s with packet %d", j.page.Node(int(r.Peer)), r.PacketID)
+	gets += fmt.Sprintf(" from %s with packet %d", j.fullName(r.Peer), r.PacketID)
 	if r.Hop == 0 {
 		return gets + ", hop count unknown"
 	}
-	return fmt.Sprintf("%s, hop %d%s", gets, r.Hop, pathNote(r.Path, j.page.Painter))
+	byName := func(node int, _ string) string { return j.name(node) }
+	return fmt.Sprintf("%s, hop %d%s", gets, r.Hop, pathNote(r.Path, byName))
 }
 
 // judgedNote is an event that the trace of a judged run has in its header instead of a record: the beginning
@@ -169,30 +186,28 @@ func (j *judgedText) addMissing(table *text.Table) {
 	}
 }
 
-// nodeList names nodes, as in "node 3 (n2)" or "nodes 3 (n2), 4 (n3)".
 func (j *judgedText) nodeList(nodes []int) string {
-	if len(nodes) == 1 {
-		return "node " + j.page.NodeList(nodes)
-	}
-	return "nodes " + j.page.NodeList(nodes)
+	return text.Printable(j.header.Judged.Names.List(nodes...))
 }
+
+// programName matches the usual names of the nodes of a program.
+var programName = lazyre.New(`^n(0|[1-9]\d*)$`)
 
 // replaceProgramNames replaces n0, n1 and so on in a list of nodes by their IDs. They take precedence over
 // equal names in a graph file, which stay available as name:n0.
 func replaceProgramNames(list string, h *sim.TraceHeader) (string, error) {
-	items := strings.Split(list, ",")
+	items, names := strings.Split(list, ","), h.Judged.Names.Table(h.NumNodes).Names
 	for i, item := range items {
 		ends := strings.Split(item, "..")
 		for k, word := range ends {
 			word = strings.TrimSpace(word)
-			index, err := strconv.Atoi(strings.TrimPrefix(word, "n"))
+			id := 1 + slices.Index(names, word)
 			switch {
-			case err != nil || index < 0 || word != nodename.InProgram(index+1):
-			case index < h.NumNodes:
-				ends[k] = strconv.Itoa(index + 1)
-			case !slices.Contains(h.Names, word):
-				return "", problem.Usagef("--node %s: the program's nodes are n0 to %s", word,
-					nodename.InProgram(h.NumNodes))
+			case id > 0:
+				ends[k] = strconv.Itoa(id)
+			case programName().MatchString(word) && !slices.Contains(h.Names, word):
+				return "", problem.Usagef("--node %s: the program's nodes are %s to %s", word,
+					text.Printable(names[0]), text.Printable(names[len(names)-1]))
 			}
 		}
 		items[i] = strings.Join(ends, "..")

@@ -63,19 +63,19 @@ func TestReplayOfAJudgedRun(t *testing.T) {
 	}
 	printed := strings.Join(strings.Fields(replay()), " ")
 	for _, want := range []string{
-		"7.000000 s node 1 (n0, Bonn) gets value 1000001 from the client",
-		"7.005000 s a fault begins: pause 2 7.010000 s packet 1",
-		"7.100000 s a fault ends: pause 2 7.100000 s packet 2",
-		"30.000000 s the final reads end, and value 1000001 is missing at nodes 5 (n4, ulm), 6 (n5, wien)",
-		"fault pause 2 from 7.005s to 7.1s",
-		"packet 1 from node 1 (n0, Bonn) to 2 (n1, Kiel) is lost: loss 2%",
-		"node 2 (n1, Kiel) gets value 1000001 from 1 (n0, Bonn) with packet 2, hop 1: 1 ➜ 2",
-		"node 3 (n2, n0) gets value 1000001 between 7.500000 s and 8.000000 s, sender unknown; a reply of seq-kv",
-		"node 4 (n3) gets value 1000001 from 3 (n2, n0) with packet 3, hop count unknown",
+		"7.000000 s n0 (Bonn) gets value 1000001 from the client",
+		"7.005000 s a fault begins: pause n1 7.010000 s packet 1",
+		"7.100000 s a fault ends: pause n1 7.100000 s packet 2",
+		"30.000000 s the final reads end, and value 1000001 is missing at n4, n5",
+		"fault pause n1 from 7.005s to 7.1s",
+		"packet 1 from n0 (Bonn) to n1 (Kiel) is lost: loss 2%",
+		"n1 (Kiel) gets value 1000001 from n0 (Bonn) with packet 2, hop 1: n0 ➜ n1",
+		"n2 (n0) gets value 1000001 between 7.500000 s and 8.000000 s, sender unknown; a reply of seq-kv",
+		"s n3 gets value 1000001 from n2 (n0) with packet 3, hop count unknown",
 		`program flood <&> \x1b[31m\u009b`,
 		"verdict invalid: 1 of 2 values is lost",
 		"value 1000001 is missing at 2 of 6 nodes",
-		`missing nodes 5 (n4, ulm), 6 (n5, wien): never sent\n`,
+		`missing n4, n5: never sent\n`,
 	} {
 		assert.Contains(t, printed, want)
 	}

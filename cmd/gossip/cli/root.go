@@ -161,7 +161,7 @@ of nodes.`,
 			root.AddCommand(cmd)
 		}
 	}
-	for _, cmd := range append(root.Commands(), root) {
+	for _, cmd := range commandTree(root) {
 		cmd.InitDefaultHelpFlag()
 		cmd.Flags().Lookup("help").Hidden = true // who reads it knows it
 	}

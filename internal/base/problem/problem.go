@@ -11,25 +11,28 @@ import (
 type Kind int
 
 const (
-	Failed     Kind = iota // any other failure
-	NotRunning             // no network of this name is running
-	Busy                   // a port, a lock or a name is taken
-	NoSuchNode             // the network has no such node, or no such message
-	TimedOut               // a node did not reply in time, or a lock was not released
-	Invalid                // the command line or the request is wrong
-	Missed                 // a goal was not met, such as a coverage
+	Failed       Kind = iota // any other failure
+	NotRunning               // no network of this name is running
+	Busy                     // a port, a lock or a name is taken
+	NoSuchNode               // the network has no such node, or no such message
+	TimedOut                 // a node did not reply in time, or a lock was not released
+	Invalid                  // the command line or the request is wrong
+	Missed                   // a goal was not met, such as a coverage
+	Inconclusive             // the machine was too loaded for a verdict
 )
 
 func (k Kind) Error() string {
 	return [...]string{
 		Failed: "failed", NotRunning: "network not running", Busy: "busy", NoSuchNode: "no such node",
-		TimedOut: "timed out", Invalid: "invalid request", Missed: "goal not met",
+		TimedOut: "timed out", Invalid: "invalid request", Missed: "goal not met", Inconclusive: "inconclusive",
 	}[k]
 }
 
 // ExitCode returns the exit code of a program that fails with this kind of error.
 func (k Kind) ExitCode() int {
-	return [...]int{Failed: 1, Invalid: 2, Missed: 3, TimedOut: 4, NotRunning: 10, Busy: 11, NoSuchNode: 12}[k]
+	return [...]int{
+		Failed: 1, Invalid: 2, Missed: 3, TimedOut: 4, Inconclusive: 5, NotRunning: 10, Busy: 11, NoSuchNode: 12,
+	}[k]
 }
 
 // Error says what went wrong and why, and what to do next.

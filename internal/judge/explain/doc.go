@@ -1,5 +1,5 @@
 // Package explain follows values through the opaque packets of a judged program. It says from whom each node
-// got a value, and why a node lacks one.
+// got a value, why a node lacks one, and what the nodes that had it did (holders.go).
 //
 // A packet names a value if its body has that number (history.Named). The first packet that named a value to a
 // node is normally how the node got it. But a packet may only offer a value, and a value may travel in a form

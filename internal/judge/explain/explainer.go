@@ -13,6 +13,8 @@ type Explainer struct {
 	h     *history.History
 	nodes []nodeRecord // by node - 1
 	types map[uint16]*typeRecord
+	links map[link][]*history.Packet // ascending by SentAt
+	isAck map[uint16]bool            // by type, see findAcks
 
 	// hidesValues says that some node got a value without a packet that named it. Any packet may then have
 	// brought any value.
@@ -33,6 +35,9 @@ type nodeRecord struct {
 	inbound []int   // the indexes of all packets to it, ascending by SentAt
 	arrived []int   // of those that arrived, ascending by EndedAt
 	final   *history.Operation
+
+	peers       []int                       // the nodes that it sent packets to, or they to it; ascending
+	arrivedFrom map[int16][]*history.Packet // by node, ascending by EndedAt
 }
 
 // event is something that changes or shows which values a node has.
@@ -62,8 +67,11 @@ type typeRecord struct {
 
 // New examines a run of the broadcast or g-set workload.
 func New(h *history.History) *Explainer {
-	e := &Explainer{h: h, nodes: make([]nodeRecord, h.Nodes), types: make(map[uint16]*typeRecord)}
+	e := &Explainer{h: h, nodes: make([]nodeRecord, h.Nodes), types: make(map[uint16]*typeRecord),
+		links: make(map[link][]*history.Packet), isAck: make(map[uint16]bool)}
 	e.sortEvents()
+	e.sortLinks()
+	e.findAcks()
 	all := history.Set{{To: int32(len(h.Adds))}}
 	for node := 1; node <= h.Nodes; node++ {
 		e.scan(node, all, e.learn)
@@ -118,5 +126,27 @@ func (e *Explainer) sortEvents() {
 		slices.SortStableFunc(n.arrived, func(a, b int) int {
 			return cmp.Compare(e.h.Packets[a].EndedAt, e.h.Packets[b].EndedAt)
 		})
+	}
+}
+
+// sortLinks lists the packets between nodes by their links. It needs the order of arrival from sortEvents.
+func (e *Explainer) sortLinks() {
+	for i := range e.h.Packets {
+		if p := &e.h.Packets[i]; p.From > 0 && p.To > 0 && p.From != p.To {
+			e.links[link{p.From, p.To}] = append(e.links[link{p.From, p.To}], p)
+		}
+	}
+	for l := range e.links {
+		from, to := &e.nodes[l.from-1], &e.nodes[l.to-1]
+		from.peers, to.peers = append(from.peers, int(l.to)), append(to.peers, int(l.from))
+	}
+	for i := range e.nodes {
+		n := &e.nodes[i]
+		slices.Sort(n.peers)
+		n.peers, n.arrivedFrom = slices.Compact(n.peers), make(map[int16][]*history.Packet)
+		for _, packet := range n.arrived {
+			p := &e.h.Packets[packet]
+			n.arrivedFrom[p.From] = append(n.arrivedFrom[p.From], p)
+		}
 	}
 }

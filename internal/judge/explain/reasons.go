@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -18,7 +19,7 @@ func (e *Explainer) Reasons(values history.Set) map[int][]Reason {
 		missing := values.Without(n.final.Values)
 		facts := e.gather(i+1, missing)
 		for index := range missing.All() {
-			reason := e.reason(i+1, facts[index])
+			reason := e.reason(facts[index])
 			reason.Node = i + 1
 			reasons[index] = append(reasons[index], reason)
 		}
@@ -28,6 +29,8 @@ func (e *Explainer) Reasons(values history.Set) map[int][]Reason {
 
 // facts is what happened at a node to a value that its final read lacks.
 type facts struct {
+	node, index int
+
 	crash    history.Crash // the last one while it had the value; zero if there is none
 	addedAt  time.Duration // by a client, since the last crash
 	readAt   time.Duration // of the last read that returned it since then
@@ -35,16 +38,17 @@ type facts struct {
 	isOffer  bool // all packets that it received since then only offer values
 	isHeld   bool // as far as reads and packets show
 
-	late    *history.Packet
-	dropped *history.Packet // the last one
-	drops   int
+	late          *history.Packet
+	dropped       *history.Packet // the last one
+	drops         int
+	retryInterval time.Duration // between the last two dropped copies of its sender; 0 if there is only one
 }
 
 // gather returns the facts about the values that a node is missing, by index.
 func (e *Explainer) gather(node int, missing history.Set) map[int]*facts {
 	all := make(map[int]*facts)
 	for index := range missing.All() {
-		all[index] = &facts{}
+		all[index] = &facts{node: node, index: index}
 	}
 	if len(all) == 0 {
 		return all
@@ -55,6 +59,11 @@ func (e *Explainer) gather(node int, missing history.Set) map[int]*facts {
 			e.apply(node, event, missing, all)
 		}
 	}
+	type sender struct {
+		node  int16
+		index int
+	}
+	droppedAt := make(map[sender]time.Duration) // when it sent its last dropped copy of the value
 	for _, i := range n.inbound {
 		p := &e.h.Packets[i]
 		// A node may ask its peers for their values before it answers a read.
@@ -64,6 +73,8 @@ func (e *Explainer) gather(node int, missing history.Set) map[int]*facts {
 		for index := range p.Names.Within(missing).All() {
 			if f := all[index]; p.Cause > 0 {
 				f.dropped, f.drops = p, f.drops+1
+				f.retryInterval = p.SentAt - cmp.Or(droppedAt[sender{p.From, index}], p.SentAt)
+				droppedAt[sender{p.From, index}] = p.SentAt
 			} else if f.late == nil {
 				f.late = p
 			}
@@ -96,18 +107,19 @@ func (e *Explainer) apply(node int, event event, missing history.Set, all map[in
 		crash, _ := e.h.NextCrash(node, event.at-1)
 		for _, f := range all {
 			if f.isHeld {
-				*f = facts{crash: crash}
+				*f = facts{node: node, index: f.index, crash: crash}
 			}
 		}
 	}
 }
 
 // reason returns the first reason that fits.
-func (e *Explainer) reason(node int, f *facts) Reason {
+func (e *Explainer) reason(f *facts) Reason {
 	switch {
 	case f.crash.Node > 0 && (f.received == nil || f.isOffer) && f.readAt == 0:
 		return Reason{Kind: Crashed, At: f.crash.At, Fault: f.crash.Fault,
-			Text: fmt.Sprintf("lost in a crash at %s (%s)", history.Time(f.crash.At), f.crash.Fault)}
+			Text: fmt.Sprintf("lost in a crash at %s (%s)%s", history.Time(f.crash.At), f.crash.Fault,
+				e.describeRestart(f))}
 	case f.readAt > 0:
 		return Reason{Kind: NotKept, At: f.readAt,
 			Text: "had it at " + history.Time(f.readAt) + ", and did not keep it"}
@@ -115,14 +127,17 @@ func (e *Explainer) reason(node int, f *facts) Reason {
 		return Reason{Kind: NotKept, At: f.addedAt,
 			Text: "received and not kept: its client sent it at " + history.Time(f.addedAt)}
 	case f.received != nil && !f.isOffer:
-		return e.aboutPacket(NotKept, f.received, f.received.EndedAt, "received and not kept: from %s at %s")
-	case !e.isRecorded(e.nodes[node-1].final.BeganAt):
+		r := e.aboutPacket(NotKept, f.received, f.received.EndedAt, "received and not kept: from %s at %s")
+		r.Text += e.describeReceipt(f)
+		return r
+	case !e.isRecorded(e.nodes[f.node-1].final.BeganAt):
 		return Reason{Kind: Unknown,
 			Text: "unknown: the record of messages was full at " + history.Time(e.h.TruncatedAt)}
 	case f.late != nil:
 		return e.aboutPacket(Late, f.late, f.late.SentAt, "still in flight: %s sent it at %s")
 	case f.dropped != nil:
-		return e.aboutDrops(f)
+		return Reason{Kind: Dropped, From: max(0, int(f.dropped.From)), At: f.dropped.EndedAt,
+			Fault: e.h.DroppedBy(f.dropped), Text: e.describeDrops(f)}
 	case f.received != nil:
 		return e.aboutPacket(NotKept, f.received, f.received.EndedAt,
 			"only offered: %s named it at %s, in a type of message that never delivers a value")
@@ -133,28 +148,15 @@ func (e *Explainer) reason(node int, f *facts) Reason {
 		return Reason{Kind: Unknown,
 			Text: "unknown: no incoming message named the value, but this program also sends values in other forms"}
 	}
-	return Reason{Kind: NeverSent, Text: "never sent: no incoming message named the value"}
+	return Reason{Kind: NeverSent, Text: "never sent: " + e.describeSilence(f)}
 }
 
 // aboutPacket returns a reason whose format has the sender of a packet and a time.
 func (e *Explainer) aboutPacket(kind ReasonKind, p *history.Packet, at time.Duration, format string) Reason {
 	sender := e.h.Service(p)
 	if sender == "" {
-		sender = history.Label(int(p.From))
+		sender = e.h.Names.Name(int(p.From))
 	}
 	return Reason{Kind: kind, From: max(0, int(p.From)), At: at,
 		Text: fmt.Sprintf(format, sender, history.Time(at))}
-}
-
-func (e *Explainer) aboutDrops(f *facts) Reason {
-	copies := "the only copy,"
-	if f.drops == 2 {
-		copies = "both copies, the last"
-	} else if f.drops > 2 {
-		copies = "all " + text.Thousands(f.drops) + " copies, the last"
-	}
-	r := e.aboutPacket(Dropped, f.dropped, f.dropped.EndedAt, copies+" from %s at %s")
-	r.Fault = e.h.DroppedBy(f.dropped)
-	r.Text = "dropped by " + r.Fault + ": " + r.Text
-	return r
 }

@@ -1,17 +1,22 @@
 package history
 
 import (
+	"fmt"
 	"slices"
 	"time"
+
+	"gossip/internal/files/nodename"
 )
 
 // History is the record of one run.
 type History struct {
 	Nodes      int
+	Names      nodename.InProgram
 	FirstValue int64        // the value with index 0
 	Operations []*Operation // ascending by BeganAt
 	Adds       []*Operation // those that submitted a value, by its index
 	Crashes    []Crash      // ascending by time
+	Outages    []Outage     // ascending by From
 
 	Packets   []Packet               // ascending by SentAt
 	Services  []string               // their names, see Packet.From
@@ -46,7 +51,7 @@ type Purpose uint8
 const (
 	Workload  Purpose = iota
 	FinalRead         // after the recovery
-	Probe             // only for explanations; figures and the verdict ignore it
+	Probe             // for explanations, and to see whether the recovery is over; figures and the verdict ignore it
 )
 
 // Outcome says whether an operation took effect.
@@ -57,7 +62,7 @@ const (
 	OK                      // the node acknowledged it
 	Refused                 // the node replied with an error that rules out an effect
 	Failed                  // the node replied with another error; it may have taken effect
-	TimedOut                // there was no reply, perhaps because of a crash; it may have taken effect
+	TimedOut                // the node reported a timeout, or did not reply; it may have taken effect
 )
 
 // IsRead reports whether the operation is a read that the node answered.
@@ -97,6 +102,25 @@ func (h *History) NextCrash(node int, after time.Duration) (Crash, bool) {
 	return h.Crashes[i], true
 }
 
+// Outage is a time in which a fault dropped all packets on some links.
+type Outage struct {
+	From, Until time.Duration
+	Breaks      func(from, to int) bool
+}
+
+// LinkBackAt returns the first time, at or after the given one, at which no outage breaks a link.
+func (h *History) LinkBackAt(from, to int, at time.Duration) time.Duration {
+	for _, o := range h.Outages {
+		if o.From <= at && at < o.Until && o.Breaks(from, to) {
+			at = o.Until
+		}
+	}
+	return at
+}
+
+// Time writes a time of the run, as in 7.215s.
+func Time(at time.Duration) string { return fmt.Sprintf("%.3fs", at.Seconds()) }
+
 // Value returns the value with an index.
 func (h *History) Value(index int) int64 { return h.FirstValue + int64(index) }
 
@@ -108,12 +132,14 @@ type Packet struct {
 	SentAt   time.Duration
 	EndedAt  time.Duration // when it arrived or was dropped; 0 if it is in flight
 	Names    Set           // the values that its body has, see Named
+	Body     string        // its beginning, safe to print
 }
 
 // PacketType describes the recorded packets of one type.
 type PacketType struct {
-	MinSize, MaxSize int  // of their bodies, in bytes
-	NamesValues      bool // at least one of them does
+	Name             string // the type field of their bodies
+	MinSize, MaxSize int    // of their bodies, in bytes
+	NamesValues      bool   // at least one of them does
 }
 
 // HasArrived reports whether the packet was passed to its receiver.

@@ -44,8 +44,3 @@ func TestNamed(t *testing.T) {
 		assert.Equal(t, want, Named(body, 1_000_000, 10), body)
 	}
 }
-
-func TestLabel(t *testing.T) {
-	assert.Equal(t, "node 1 (n0)", Label(1))
-	assert.Equal(t, "nodes 1..3, 7 (n0..n2, n6)", Label(1, 2, 3, 7))
-}

@@ -5,6 +5,8 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
+	"strings"
 	"sync"
 	"syscall"
 
@@ -29,14 +31,14 @@ type child struct {
 	ending   string
 }
 
-// startChild starts a copy. file may be nil.
-func startChild(path string, args []string, m mark, file *logFile) (*child, error) {
+// startChild starts a copy, and gives stderr its pipe.
+func startChild(path string, args []string, m mark, stderr *log) (*child, error) {
 	p, err := openPipes()
 	if err != nil {
 		return nil, err
 	}
 	defer closeFiles(p.theirs[:]...)
-	attributes := syscall.ProcAttr{Env: os.Environ(), Sys: &syscall.SysProcAttr{Setpgid: true}}
+	attributes := syscall.ProcAttr{Env: environment(), Sys: &syscall.SysProcAttr{Setpgid: true}}
 	for _, end := range p.theirs {
 		attributes.Files = append(attributes.Files, end.Fd()) // Fd also makes that end blocking
 	}
@@ -52,8 +54,15 @@ func startChild(path string, args []string, m mark, file *logFile) (*child, erro
 		p.closeOurs()
 		return nil, err
 	}
-	return &child{pid: pid, mark: m, input: p.input, output: &output{pipe: p.output},
-		log: &log{pipe: p.log, file: file}, released: make(chan struct{})}, nil
+	stderr.pipe = p.log
+	return &child{pid: pid, mark: m, input: p.input, output: &output{pipe: p.output}, log: stderr,
+		released: make(chan struct{})}, nil
+}
+
+// environment is that of this process without PYTHONUNBUFFERED. With it, a node that never flushes would pass on one
+// machine and fail on the next.
+func environment() []string {
+	return slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "PYTHONUNBUFFERED=") })
 }
 
 func (c *child) Read(b []byte) (int, error)  { return c.output.Read(b) }

@@ -5,9 +5,9 @@
 //	...
 //	err = group.Close()
 //
-// A copy inherits the environment and the working directory. It leads a process group of its own, and signals
-// go to that group, because programs often run behind a script. When a copy exits, all that it started is
-// killed. Its exit status is collected only after the last signal, so the ID of its group cannot belong to
+// A copy inherits the working directory, and the environment except PYTHONUNBUFFERED. It leads a process group of
+// its own, and signals go to that group, because programs often run behind a script. When a copy exits, all that it
+// started is killed. Its exit status is collected only after the last signal, so the ID of its group cannot belong to
 // another group by then.
 //
 // On Linux, each copy also carries a mark that its descendants inherit, by which those that leave the process

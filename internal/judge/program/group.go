@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"sync"
@@ -17,6 +18,8 @@ import (
 type Command struct {
 	Args   []string // the program, which is looked up in PATH, and its arguments
 	LogDir string   // where the standard error of each node is kept, as NAME.log; "" for nowhere
+	// Echo, unless nil, gets each line of the standard error of each node. Any goroutine may call it.
+	Echo func(name, line string)
 }
 
 // A Group is the copies of one program. Any goroutine may call its methods.
@@ -25,6 +28,9 @@ type Group struct {
 	args  []string
 	logs  *logDir
 	marks marks
+	echo  func(name, line string)
+
+	cpuWait cpuWait
 
 	mu       sync.Mutex
 	running  map[*child]struct{}
@@ -47,7 +53,7 @@ func Open(c Command) (*Group, error) {
 	if err != nil {
 		return nil, err
 	}
-	g := &Group{path: path, args: slices.Clone(c.Args), logs: logs, marks: newMarks(),
+	g := &Group{path: path, args: slices.Clone(c.Args), logs: logs, marks: newMarks(), echo: c.Echo,
 		running: map[*child]struct{}{}, closing: make(chan struct{})}
 	g.closeOnce = sync.OnceValue(g.close)
 	return g, nil
@@ -71,7 +77,7 @@ func (g *Group) Start(name string) (Process, error) {
 }
 
 func (g *Group) start(name string) (*child, error) {
-	file, err := g.logs.file(name)
+	file, err := g.logs.file(name + ".log")
 	if err != nil {
 		return nil, err
 	}
@@ -81,11 +87,25 @@ func (g *Group) start(name string) (*child, error) {
 		}
 		g.goroutines.Go(g.collectLogs)
 	}
-	c, err := startChild(g.path, g.args, g.marks.next(), file)
+	stderr := &log{file: file}
+	if g.echo != nil {
+		stderr.echo = func(line string) { g.echo(name, line) }
+	}
+	c, err := startChild(g.path, g.args, g.marks.next(), stderr)
 	if err == nil && len(g.running) < maxLargeLogPipes {
 		growPipe(c.log.pipe, logBatchBytes)
 	}
 	return c, err
+}
+
+// CreateLog creates a further file among the logs, with the same limits. It returns nil if logs are not kept. Close
+// reports the errors of writing.
+func (g *Group) CreateLog(name string) (io.Writer, error) {
+	file, err := g.logs.file(name)
+	if file == nil {
+		return nil, err
+	}
+	return file, nil
 }
 
 // supervise cleans up after a copy when it exits.

@@ -150,10 +150,12 @@ func TestWriteFailsWhenTheProgramClosesItsInput(t *testing.T) {
 }
 
 func TestEnvironmentAndDirectoryAreInherited(t *testing.T) {
+	t.Setenv("PYTHONUNBUFFERED", "1") // the exception
+	inherited := strings.Replace("\n"+strings.Join(os.Environ(), "\n")+"\n", "\nPYTHONUNBUFFERED=1\n", "\n", 1)
 	g, err := Open(Command{Args: []string{"env"}})
 	require.NoError(t, err)
 	defer g.Close()
-	isSame := readAll(t, start(t, g, "n0")) == strings.Join(os.Environ(), "\n")+"\n"
+	isSame := "\n"+readAll(t, start(t, g, "n0")) == inherited
 	assert.True(t, isSame) // a failure must not print the environment
 	assert.Equal(t, "doc.go\n", readAll(t, startScript(t, "ls doc.go")))
 }

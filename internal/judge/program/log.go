@@ -34,12 +34,14 @@ func pauseAfterLogs(bytes int) time.Duration {
 
 // A log is the standard error of a copy.
 type log struct {
-	file *logFile // nil without a directory for logs
+	file *logFile          // nil without a directory for logs
+	echo func(line string) // may be nil
 
 	mu       sync.Mutex
 	pipe     int
 	isClosed bool
 	end      []byte // the last bytes; one more than tailBytes, to show whether the first of those starts a line
+	unechoed []byte // the beginning of a line
 }
 
 // collect reads from the pipe once, and returns the number of bytes.
@@ -61,7 +63,20 @@ func (l *log) add(b []byte) {
 	if l.file != nil {
 		l.file.write(b)
 	}
+	if l.echo != nil {
+		l.echoLines(b)
+	}
 	l.end = lastBytes(append(l.end, lastBytes(b, tailBytes+1)...), tailBytes+1)
+}
+
+// echoLines echoes the lines that some bytes complete. A very long line is echoed in pieces.
+func (l *log) echoLines(b []byte) {
+	for line := range bytes.Lines(b) {
+		if l.unechoed = append(l.unechoed, line...); line[len(line)-1] == '\n' || len(l.unechoed) > logBatchBytes {
+			l.echo(strings.TrimRight(string(l.unechoed), "\r\n"))
+			l.unechoed = l.unechoed[:0]
+		}
+	}
 }
 
 // tail returns the last lines, without their line ends. It includes what is still in the pipe.
@@ -79,6 +94,9 @@ func (l *log) close() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.add(readRest(l.pipe))
+	if len(l.unechoed) > 0 {
+		l.echo(string(l.unechoed))
+	}
 	_ = unix.Close(l.pipe)
 	l.isClosed = true
 }

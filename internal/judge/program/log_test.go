@@ -98,7 +98,7 @@ func TestLogDoesNotFollowALink(t *testing.T) {
 
 func TestCloseReportsAFailedWrite(t *testing.T) {
 	g := openScript(t, "echo started >&2", t.TempDir())
-	f, err := g.logs.file("n0")
+	f, err := g.logs.file("n0.log")
 	require.NoError(t, err)
 	require.NoError(t, f.file.Close())
 	f.file, err = os.Open(f.file.Name()) // for reading only

@@ -33,7 +33,7 @@ type logDir struct {
 	err     error // of the first write that failed
 }
 
-// A logFile has the standard error of all copies that ran under one name.
+// A logFile has the standard error of all copies that ran under one name, or is from Group.CreateLog.
 type logFile struct {
 	dir       *logDir
 	file      *os.File
@@ -56,7 +56,7 @@ func openLogDir(path string) (*logDir, error) {
 		files: map[string]*logFile{}}, nil
 }
 
-// file returns the log file of a node, or nil if logs are not kept. The first call for a name empties it.
+// file returns a log file, or nil if logs are not kept. The first call for a name empties it.
 func (d *logDir) file(name string) (*logFile, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -66,7 +66,7 @@ func (d *logDir) file(name string) (*logFile, error) {
 	if filepath.Base(name) != name {
 		return nil, fmt.Errorf("%q cannot be the name of a log file", name)
 	}
-	path := filepath.Join(d.path, name+".log")
+	path := filepath.Join(d.path, name)
 	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() {
 		return nil, problem.Usagef("the log %q exists and is not a regular file", path).
 			WithHint("remove it, or keep the logs in another directory")
@@ -80,6 +80,12 @@ func (d *logDir) file(name string) (*logFile, error) {
 	}
 	d.files[name] = &logFile{dir: d, file: file}
 	return d.files[name], nil
+}
+
+// Write implements io.Writer. It never fails.
+func (f *logFile) Write(b []byte) (int, error) {
+	f.write(b)
+	return len(b), nil
 }
 
 // write appends to the file what the limits allow. The directory keeps an error for close.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"os"
 	"syscall"
+	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -36,6 +37,9 @@ func unreadBytes(*os.File) int { return 0 }
 
 // growPipe does nothing: this system sizes its pipes itself.
 func growPipe(fd, bytes int) {}
+
+// addThreadWaits adds nothing: this system does not tell how long a thread waits for a CPU.
+func addThreadWaits(map[string]time.Duration, int, bool) {}
 
 // This system has no marks, so only the process group of a copy gets signals.
 type (

@@ -4,5 +4,5 @@
 // The package has no goroutines, no clock and no I/O. The same seed and requests give the same replies.
 //
 //	services := service.New(seed)
-//	reply, err := services.Handle("lin-kv", "n0", []byte(`{"type":"read","key":"x","msg_id":1}`))
+//	reply, err := services.Handle("lin-kv", service.Caller{Name: "n0"}, []byte(`{"type":"read","key":"x","msg_id":1}`))
 package service

@@ -30,7 +30,7 @@ func newReplicated(space *quota, rng *rand.Rand) *replicated {
 	return s
 }
 
-func (s *replicated) handle(_ string, r request) (answer, error) {
+func (s *replicated) handle(_ Caller, r request) (answer, error) {
 	if from, to := s.rng.IntN(2), s.rng.IntN(2); from != to {
 		s.merge(&s.replicas[from], &s.replicas[to])
 	}

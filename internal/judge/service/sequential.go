@@ -12,10 +12,11 @@ const keptVersions = 32
 // older than the last one that the caller saw. A request that would change that version is applied to the
 // newest instead, and makes a new one.
 type sequential struct {
-	values  map[string]value // of the newest version
-	newest  int              // the number of that version
-	changes []change         // those that made the last versions, oldest first
-	seen    map[string]int   // for each caller, the last version that answered it
+	values  map[string]value     // of the newest version
+	newest  int                  // the number of that version
+	changes []change             // those that made the last versions, oldest first
+	seen    map[string]int       // for each caller, the last version that answered it
+	stale   map[string]StaleRead // by caller, see Services.LastStaleRead
 	space   *quota
 	rng     *rand.Rand
 }
@@ -27,12 +28,15 @@ type change struct {
 }
 
 func newSequential(space *quota, rng *rand.Rand) *sequential {
-	return &sequential{values: map[string]value{}, seen: map[string]int{}, space: space, rng: rng}
+	return &sequential{values: map[string]value{}, seen: map[string]int{}, stale: map[string]StaleRead{},
+		space: space, rng: rng}
 }
 
-func (s *sequential) handle(caller string, r request) (answer, error) {
-	oldest := max(s.seen[caller], s.newest-len(s.changes))
-	version := oldest + s.rng.IntN(s.newest-oldest+1)
+func (s *sequential) handle(caller Caller, r request) (answer, error) {
+	version := max(s.seen[caller.Name], s.newest-len(s.changes))
+	if !caller.IsPinned {
+		version += s.rng.IntN(s.newest - version + 1)
+	}
 	then := s.valueAt(version, r.key)
 	a, next := r.apply(then)
 	if next != absent && (then == absent || !next.equals(then)) {
@@ -42,8 +46,25 @@ func (s *sequential) handle(caller string, r request) (answer, error) {
 		}
 		version = s.newest
 	}
-	s.seen[caller] = version
+	s.seen[caller.Name] = version
+	s.noteStaleness(caller, r, s.valueAt(version, r.key))
 	return a, nil
+}
+
+// noteStaleness takes the value that the key of a request has in the version that answered it.
+func (s *sequential) noteStaleness(caller Caller, r request, seen value) {
+	newest, key := s.values[r.key], excerpt(r.key)
+	if seen == newest || seen != absent && seen.equals(newest) {
+		if s.stale[caller.Name].Key == key {
+			delete(s.stale, caller.Name)
+		}
+		return
+	}
+	read := StaleRead{At: caller.At, Type: r.kind, Key: key, Newest: excerpt(newest.canonical())}
+	if seen != absent {
+		read.Value = excerpt(seen.canonical())
+	}
+	s.stale[caller.Name] = read
 }
 
 func (s *sequential) valueAt(version int, key string) value {

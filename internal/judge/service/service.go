@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"time"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -23,26 +24,50 @@ func Names() []string { return []string{linKV, seqKV, lwwKV, linTSO} }
 
 // Services holds the state of all services. It is not safe for concurrent use.
 type Services struct {
-	stores    map[string]store
-	timestamp int64 // the next one of lin-tso
+	stores     map[string]store
+	sequential *sequential // also in stores
+	timestamp  int64       // the next one of lin-tso
 }
 
 // New returns empty services. The seed decides which version or replica answers a request.
 func New(seed uint64) *Services {
 	space := new(quota)
-	return &Services{stores: map[string]store{
+	seq := newSequential(space, rand.New(rand.NewPCG(seed, 1)))
+	return &Services{sequential: seq, stores: map[string]store{
 		linKV: newTable(space),
-		seqKV: newSequential(space, rand.New(rand.NewPCG(seed, 1))),
+		seqKV: seq,
 		lwwKV: newReplicated(space, rand.New(rand.NewPCG(seed, 2))),
 	}}
 }
 
-// Handle answers the request of a caller, such as n0. Both body and reply are the JSON of a message's body.
+// Caller is the node that makes a request.
+type Caller struct {
+	Name string
+	At   time.Duration // of the request; only StaleRead has it
+	// IsPinned makes seq-kv answer from the oldest version that it may use. A request that changes nothing then
+	// does not bring the caller closer to the newest version.
+	IsPinned bool
+}
+
+// StaleRead is a request that seq-kv answered from a version in which the key had an older value.
+type StaleRead struct {
+	At                 time.Duration
+	Type               string // of the request: read, or a cas or write that changed nothing in that version
+	Key, Value, Newest string // excerpts of their JSON; Value is "" if the key did not exist yet
+}
+
+// LastStaleRead returns the last such request of a caller, unless it has had a current answer for that key since.
+func (s *Services) LastStaleRead(caller string) (read StaleRead, ok bool) {
+	read, ok = s.sequential.stale[caller]
+	return read, ok
+}
+
+// Handle answers the request of a caller. Both body and reply are the JSON of a message's body.
 // Unknown fields are ignored, and a missing field is null, msg_id too.
 //
-// A missing key and a failed comparison are replies of the type error. Handle itself fails if the service
-// does not know the request, or if the stores would exceed 64 MiB together.
-func (s *Services) Handle(service, caller string, body []byte) (reply []byte, err error) {
+// A missing key and a failed comparison are replies of the type error. Handle itself fails with
+// problem.Invalid if the service does not know the request, and otherwise if the stores would exceed 64 MiB together.
+func (s *Services) Handle(service string, caller Caller, body []byte) (reply []byte, err error) {
 	if !slices.Contains(Names(), service) {
 		return nil, &problem.Error{Text: fmt.Sprintf("there is no service %q", service),
 			Hint: "the services are " + text.And(Names())}
@@ -84,7 +109,7 @@ type answer struct {
 func parseRequest(service string, body []byte) (request, error) {
 	kinds, hint := requestsOf(service)
 	refuse := func(format string, args ...any) (request, error) {
-		return request{}, &problem.Error{Text: fmt.Sprintf(format, args...), Hint: hint}
+		return request{}, problem.Usagef(format, args...).WithHint(hint)
 	}
 	var fields map[string]json.RawMessage // a struct would also match names in another case
 	if json.Unmarshal(body, &fields) != nil || fields == nil {

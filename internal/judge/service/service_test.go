@@ -24,7 +24,7 @@ type client struct {
 func (c client) as(name string) client { return client{c.t, c.services, c.service, name} }
 
 func (c client) call(format string, args ...any) (a answer) {
-	reply, err := c.services.Handle(c.service, c.name, fmt.Appendf(nil, format, args...))
+	reply, err := c.services.Handle(c.service, Caller{Name: c.name}, fmt.Appendf(nil, format, args...))
 	require.NoError(c.t, err)
 	require.NoError(c.t, json.Unmarshal(reply, &a))
 	return a
@@ -70,7 +70,7 @@ func TestReplies(t *testing.T) {
 			{`{"type":"cas","key":{"x":1,"y":2},"to":3,"create_if_not_exists":1}`, swapped},
 			{`{"type":"read","key":{"y":2, "x":1}}`, `{"type":"read_ok","value":3,"in_reply_to":null}`},
 		} {
-			reply, err := s.Handle(service, "n0", []byte(step[0]))
+			reply, err := s.Handle(service, Caller{Name: "n0"}, []byte(step[0]))
 			require.NoError(t, err)
 			assert.Equal(t, step[1], string(reply), "%s: %s", service, step[0])
 		}
@@ -80,7 +80,7 @@ func TestReplies(t *testing.T) {
 func TestTimestampsRise(t *testing.T) {
 	s := New(1)
 	for i := range 3 {
-		reply, err := s.Handle(linTSO, "n"+strconv.Itoa(i), []byte(`{"type":"ts","msg_id":5}`))
+		reply, err := s.Handle(linTSO, Caller{Name: "n" + strconv.Itoa(i)}, []byte(`{"type":"ts","msg_id":5}`))
 		require.NoError(t, err)
 		assert.Equal(t, fmt.Sprintf(`{"type":"ts_ok","ts":%d,"in_reply_to":5}`, i), string(reply))
 	}
@@ -96,7 +96,7 @@ func TestBadRequests(t *testing.T) {
 		{linTSO, `{"type":"read"}`, `lin-tso has no request of the type "read"`, `{"type": "ts"}`},
 		{"kv", `{}`, `there is no service "kv"`, "lin-kv, seq-kv, lww-kv and lin-tso"},
 	} {
-		_, err := New(1).Handle(c.service, "n0", []byte(c.body))
+		_, err := New(1).Handle(c.service, Caller{Name: "n0"}, []byte(c.body))
 		assert.EqualError(t, err, c.text)
 		assert.Contains(t, problem.HintOf(err), c.hint)
 	}
@@ -220,7 +220,7 @@ func TestFullQuota(t *testing.T) {
 		c := client{t, New(1), service, "n0"}
 		c.services.stores[linKV].(*table).space.used = 64<<20 - entrySize(`"x"`, "1")
 		c.write("x", 1)
-		_, err := c.services.Handle(service, "n0", []byte(`{"type":"write","key":"y","value":1}`))
+		_, err := c.services.Handle(service, Caller{Name: "n0"}, []byte(`{"type":"write","key":"y","value":1}`))
 		assert.EqualError(t, err, service+` cannot store the key "y": the services would hold more than 64 MiB`)
 		assert.Contains(t, problem.HintOf(err), "store fewer or smaller values")
 		assert.Zero(t, c.read("y"))

@@ -9,7 +9,7 @@ import (
 
 // A store is a key-value service. Its only error is that of a full quota.
 type store interface {
-	handle(caller string, r request) (answer, error)
+	handle(caller Caller, r request) (answer, error)
 }
 
 // Maelstrom's error codes.
@@ -43,7 +43,7 @@ type table struct {
 
 func newTable(space *quota) *table { return &table{values: map[string]value{}, space: space} }
 
-func (t *table) handle(_ string, r request) (answer, error) {
+func (t *table) handle(_ Caller, r request) (answer, error) {
 	current := t.values[r.key]
 	a, next := r.apply(current)
 	if next == absent {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -23,9 +24,9 @@ func spansDuring(run Run, first, last time.Duration) []fault.Span {
 	})
 }
 
-func describeSpans(spans []fault.Span) (described []sim.FaultSpan) {
+func describeSpans(spans []fault.Span, names nodename.InProgram) (described []sim.FaultSpan) {
 	for _, s := range spans {
-		d := sim.FaultSpan{Text: text.Excerpt(s.String(), maxText), From: s.At, Until: s.Until}
+		d := sim.FaultSpan{Text: text.Excerpt(s.StringInProgram(names), maxText), From: s.At, Until: s.Until}
 		if s.Kind == fault.Pause {
 			d.Paused = s.Nodes
 		}

@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
+	"gossip/internal/files/nodename"
 	"gossip/internal/judge/explain"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
@@ -21,6 +22,7 @@ type Run struct {
 	Program string        // the command line, such as "python3 node.py"; it is only ever displayed
 	Spec    topology.Spec // resolved; Spec.Seed is the seed of the run
 	Graph   *topology.Graph
+	Names   nodename.InProgram
 	Network link.Settings
 	Faults  fault.Timeline // all changes as they were applied, with the ends that healed the network
 	End     time.Duration  // when the final reads were complete
@@ -46,7 +48,7 @@ func Write(out io.Writer, run Run, spread explain.Spread) error {
 	judged := sim.Judged{
 		Program: text.Excerpt(run.Program, maxText), Value: spread.Value,
 		Verdict: text.Excerpt(run.Verdict, maxText), End: run.End,
-		Faults: describeSpans(spans), Omitted: omitted,
+		Faults: describeSpans(spans, run.Names), Omitted: omitted, Names: run.Names,
 	}
 	for _, reason := range spread.Missing {
 		judged.Missing = append(judged.Missing, sim.MissingValue{

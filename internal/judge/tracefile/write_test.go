@@ -130,7 +130,7 @@ func TestFaultsDuringTheSpread(t *testing.T) {
 		"10s delivered,node:4,sender_unknown:true,after:0",
 	}, records)
 	require.Len(t, header.Judged.Faults, 4)
-	assert.Equal(t, sim.FaultSpan{Text: "pause 4", From: 7 * time.Second, Until: 8 * time.Second,
+	assert.Equal(t, sim.FaultSpan{Text: "pause n3", From: 7 * time.Second, Until: 8 * time.Second,
 		Paused: []int{4}}, header.Judged.Faults[3])
 }
 

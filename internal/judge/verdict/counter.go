@@ -3,9 +3,9 @@ package verdict
 import (
 	"fmt"
 	"math/big"
+	"slices"
 
 	"gossip/internal/base/text"
-	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
 )
 
@@ -22,11 +22,12 @@ type Sum struct {
 // Counter judges a run of the g-counter or pn-counter workload.
 //
 // A delta is uncertain if its request got an error or no reply. It is also uncertain if its node crashed later,
-// because nothing shows whether it had left that node. The final reads must then agree with each other.
+// because nothing shows whether it had left that node. The final reads must then agree with each other, and
+// show that the counter counts at all.
 func Counter(h *history.History) Verdict {
 	v := newVerdict(h)
 	finals := v.checkFinalReads(h)
-	var certain int64
+	var certain, acknowledged int64
 	uncertain, atCrashedNodes := make(map[int]int), 0
 	for _, op := range h.Operations {
 		if op.Type != "add" {
@@ -37,9 +38,9 @@ func Counter(h *history.History) Verdict {
 			uncertain[op.Argument]++
 		case hasCrashed:
 			uncertain[op.Argument]++
-			atCrashedNodes++
+			acknowledged, atCrashedNodes = acknowledged+int64(op.Argument), atCrashedNodes+1
 		default:
-			certain += int64(op.Argument)
+			acknowledged, certain = acknowledged+int64(op.Argument), certain+int64(op.Argument)
 		}
 	}
 	v.Sum = newSum(certain, uncertain)
@@ -57,16 +58,32 @@ func Counter(h *history.History) Verdict {
 	}
 	if read := wrong.first; read != nil {
 		v.Reject(WrongSum, wrong.nodes, "the final read of %s is wrong: %s returned %d, but the sum is %s",
-			history.Label(wrong.nodes...), nodename.InProgram(read.Node), read.Count, v.Sum)
+			v.names.List(wrong.nodes...), v.names.Name(read.Node), read.Count, v.Sum)
 	} else if read := differing.first; read != nil && atCrashedNodes > 0 {
 		v.Reject(WrongSum, differing.nodes, "the final reads differ: %s returned %d, and %s returned %d",
-			history.Label(answered.first.Node), answered.first.Count, history.Label(read.Node), read.Count)
+			v.names.List(answered.first.Node), answered.first.Count, v.names.List(read.Node), read.Count)
+	}
+	if len(v.Problems) == 0 && answered.first.Count != acknowledged {
+		v.checkCounting(h, answered.first.Count)
 	}
 	if atCrashedNodes > 0 {
 		v.Warn("%s acknowledged by a node that crashed later, and may or may not count in the sum",
 			text.CountWere(atCrashedNodes, "delta"))
 	}
 	return v
+}
+
+// checkCounting rejects a final value that is possible only because deltas are uncertain, if a program that ignores
+// all deltas would have returned it too.
+func (v *Verdict) checkCounting(h *history.History, final int64) {
+	differs := func(op *history.Operation) bool { return op.IsRead() && op.Count != final }
+	const conclusion = "so the run shows nothing about the program"
+	switch {
+	case !slices.ContainsFunc(h.Operations, differs):
+		v.Reject(NoSuccess, nil, "every read returned %d, %s", final, conclusion)
+	case final == 0 && v.Sum.Certain == 0:
+		v.Reject(NoSuccess, nil, "no delta is in the final reads, %s", conclusion)
+	}
 }
 
 // newSum takes the number of uncertain deltas of each size.

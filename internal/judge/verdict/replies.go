@@ -3,7 +3,6 @@ package verdict
 import (
 	"strconv"
 
-	"gossip/internal/files/nodename"
 	"gossip/internal/judge/history"
 )
 
@@ -22,11 +21,11 @@ func Echo(h *history.History) Verdict {
 	}
 	if op := wrong.first; op != nil {
 		v.Reject(WrongEcho, wrong.nodes, "%s got another text back; for example, %s returned %s for %q",
-			wrong.amount("request"), nodename.InProgram(op.Node), op.Reply, EchoText(op.Argument))
+			v.amount(wrong, "request"), v.names.Name(op.Node), op.Reply, EchoText(op.Argument))
 	}
 	if op := unanswered.first; op != nil && v.Operations.OK > 0 {
 		v.Reject(Silent, unanswered.nodes, "%s got no echo (%s: %s)",
-			unanswered.amount("request"), nodename.InProgram(op.Node), op.Failure)
+			v.amount(unanswered, "request"), v.names.Name(op.Node), op.Failure)
 	}
 	return v
 }
@@ -51,8 +50,8 @@ func UniqueIDs(h *history.History) Verdict {
 	if op := repeated.first; op != nil {
 		first := firsts[op.Digest]
 		v.Reject(Duplicated, repeated.nodes, "%s got an ID that was not new; for example, %s returned %s at %s, "+
-			"as %s did at %s", repeated.amount("request"), nodename.InProgram(op.Node), op.Reply,
-			history.Time(op.EndedAt), nodename.InProgram(first.Node), history.Time(first.EndedAt))
+			"as %s did at %s", v.amount(repeated, "request"), v.names.Name(op.Node), op.Reply,
+			history.Time(op.EndedAt), v.names.Name(first.Node), history.Time(first.EndedAt))
 	}
 	for _, op := range h.Operations {
 		if !hasAnswered[op.Node] && !op.IsDisturbed {
@@ -61,7 +60,7 @@ func UniqueIDs(h *history.History) Verdict {
 	}
 	if op := silent.first; op != nil && v.Operations.OK > 0 {
 		v.Reject(Silent, silent.nodes, "%s never returned an ID (%s: %s)",
-			history.Label(silent.nodes...), nodename.InProgram(op.Node), op.Failure)
+			v.names.List(silent.nodes...), v.names.Name(op.Node), op.Failure)
 	}
 	return v
 }

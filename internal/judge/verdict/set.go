@@ -142,9 +142,9 @@ func (v *Verdict) checkMissing(finals []*history.Operation) {
 	if len(nodes) == 0 {
 		return
 	}
-	where := history.Label(worst) + " lacks " + text.Thousands(most)
+	where := v.names.List(worst) + " lacks " + text.Thousands(most)
 	if len(nodes) > 1 {
-		where = text.Count(len(nodes), "node") + " lack some; " + history.Label(worst) + " lacks the most, " +
+		where = text.Count(len(nodes), "node") + " lack some; " + v.names.List(worst) + " lacks the most, " +
 			text.Thousands(most)
 	}
 	v.Reject(Missing, nodes, "lost %s of %s; in the final reads, %s", text.Thousands(v.Values.Lost),
@@ -172,15 +172,15 @@ func (v *Verdict) checkContents(reads []*history.Operation) {
 			hint = "; a read must return each value as the integer that the client sent"
 		}
 		v.Reject(Invented, invented.nodes, "%s returned values that no client had sent, such as %s%s",
-			invented.amount("read"), text.And(read.Invented.First), hint)
+			v.amount(invented, "read"), text.And(read.Invented.First), hint)
 	}
 	if read := duplicated.first; read != nil {
 		v.Reject(Duplicated, duplicated.nodes, "the final read of %s has values more than once, such as %s; "+
 			"Maelstrom accepts duplicates, but a node should store each value once",
-			history.Label(duplicated.nodes...), text.And(read.Duplicated.First))
+			v.names.List(duplicated.nodes...), text.And(read.Duplicated.First))
 	} else if read := duplicatedEarlier.first; read != nil {
 		v.Warn("%s had values more than once, such as %s, but no final read has",
-			duplicatedEarlier.amount("read"), text.And(read.Duplicated.First))
+			v.amount(duplicatedEarlier, "read"), text.And(read.Duplicated.First))
 	}
 }
 
@@ -194,7 +194,7 @@ func (v *Verdict) checkRefusals(h *history.History, known history.Set) {
 	}
 	if add := stored.first; add != nil {
 		v.Warn("%s took effect despite an error code that rules this out; for example, value %d got %s",
-			stored.amount("request"), h.Value(add.Argument), add.Failure)
+			v.amount(stored, "request"), h.Value(add.Argument), add.Failure)
 	}
 }
 

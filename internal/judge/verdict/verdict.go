@@ -23,6 +23,8 @@ type Verdict struct {
 	Lost    history.Set `json:"-"` // the values that fail the run
 	Excused history.Set `json:"-"` // those that never left a node before it crashed
 	Slowest int         `json:"-"` // the index of the value with the largest latency
+
+	names nodename.InProgram
 }
 
 // Problem is one reason why a run is invalid.
@@ -42,9 +44,12 @@ const (
 	Silent      Kind = "silent"       // a live node did not answer
 	WrongSum    Kind = "wrong-sum"    // a final read of a counter is impossible
 	WrongEcho   Kind = "wrong-echo"   // an echo differs from its request
-	NoSuccess   Kind = "no-success"   // no request of some type succeeded
+	NoSuccess   Kind = "no-success"   // no request of some type succeeded, or no write shows in the final reads
 	LimitMissed Kind = "limit-missed" // a figure is worse than the user allows
 )
+
+// DependsOnTime reports whether a correct program can have a problem of this kind if it gets too little time.
+func (k Kind) DependsOnTime() bool { return k != Invented && k != Duplicated && k != WrongEcho }
 
 // Operations counts the requests of the clients by outcome, final reads included.
 type Operations struct {
@@ -75,10 +80,28 @@ func (v *Verdict) Warn(format string, args ...any) {
 	v.Warnings = append(v.Warnings, fmt.Sprintf(format, args...))
 }
 
+// Shortfall measures how far the final reads are from complete: it adds up the values that they lack, or the
+// distances of a counter from its possible sums. A read without an answer counts more than any other.
+func (v *Verdict) Shortfall() (total float64) {
+	const unanswered = 1e9
+	for _, read := range v.FinalReads {
+		switch {
+		case read.SetRead != nil:
+			total += float64(read.Missing)
+		case read.Value != nil:
+			value := float64(*read.Value)
+			total += max(float64(v.Sum.Min)-value, value-float64(v.Sum.Max), 0)
+		default:
+			total += unanswered
+		}
+	}
+	return total
+}
+
 // newVerdict counts the operations, and applies the rule of all workloads: each type of request must succeed
 // at least once.
 func newVerdict(h *history.History) Verdict {
-	v := Verdict{Problems: []Problem{}, Warnings: []string{}}
+	v := Verdict{Problems: []Problem{}, Warnings: []string{}, names: h.Names}
 	var firsts []*history.Operation // of each type
 	succeeded := make(map[string]bool)
 	for _, op := range h.Operations {
@@ -94,7 +117,7 @@ func newVerdict(h *history.History) Verdict {
 	for _, op := range firsts {
 		if !succeeded[op.Type] {
 			v.Reject(NoSuccess, nil, "no %s request succeeded; the first, to %s, got %s",
-				op.Type, history.Label(op.Node), op.Failure)
+				op.Type, v.names.List(op.Node), op.Failure)
 		}
 	}
 	if v.Operations.Total == 0 {
@@ -126,7 +149,7 @@ func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operatio
 	slices.SortFunc(reads, func(a, b *history.Operation) int { return a.Node - b.Node })
 	var silent violations
 	for _, op := range reads {
-		v.FinalReads = append(v.FinalReads, FinalRead{Node: op.Node, Name: nodename.InProgram(op.Node),
+		v.FinalReads = append(v.FinalReads, FinalRead{Node: op.Node, Name: v.names.Name(op.Node),
 			IsAnswered: op.IsRead(), Failure: op.Failure})
 		if !op.IsRead() {
 			silent.add(op)
@@ -135,7 +158,7 @@ func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operatio
 	switch {
 	case silent.first != nil:
 		v.Reject(Silent, silent.nodes, "%s did not answer the final read (%s: %s)",
-			history.Label(silent.nodes...), nodename.InProgram(silent.first.Node), silent.first.Failure)
+			v.names.List(silent.nodes...), v.names.Name(silent.first.Node), silent.first.Failure)
 	case len(reads) == 0:
 		v.Reject(Silent, nil, "no node was up for a final read")
 	}
@@ -158,7 +181,7 @@ func (o *violations) add(op *history.Operation) {
 	}
 }
 
-// amount writes the number of operations and their nodes, as in "3 reads of nodes 1, 2 (n0, n1)".
-func (o *violations) amount(thing string) string {
-	return text.Count(o.count, thing) + " of " + history.Label(o.nodes...)
+// amount writes the number of operations and their nodes, as in "3 reads of n0, n1".
+func (v *Verdict) amount(o violations, thing string) string {
+	return text.Count(o.count, thing) + " of " + v.names.List(o.nodes...)
 }

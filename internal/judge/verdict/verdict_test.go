@@ -103,8 +103,39 @@ func TestCounter(t *testing.T) {
 	assert.Equal(t, []int64{5, 8, 10, 11, 13, 14, 16, 19}, possible)
 
 	crash := []history.Crash{{Node: 1, At: time.Millisecond}}
-	assert.Empty(t, judge(crash, 0, 0).Problems, "the delta may not have left its node")
+	assert.Empty(t, judge(crash, 10, 10).Problems)
 	problems := judge(crash, 0, 10).Problems
 	require.Len(t, problems, 1)
-	assert.Equal(t, "the final reads differ: node 1 (n0) returned 0, and node 2 (n1) returned 10", problems[0].Text)
+	assert.Equal(t, "the final reads differ: n0 returned 0, and n1 returned 10", problems[0].Text)
+}
+
+// TestCounterMustShowThatItCounts has the deltas 2 at n0 and 3 at n1, a read of n0, and then the crashes.
+func TestCounterMustShowThatItCounts(t *testing.T) {
+	const nothing = ", so the run shows nothing about the program"
+	for name, tt := range map[string]struct {
+		crashed     []int
+		read, final int64
+		problem     string
+	}{
+		"it always reads 0":             {[]int{1, 2}, 0, 0, "every read returned 0" + nothing},
+		"it always reads a possible 3":  {[]int{1}, 3, 3, "every read returned 3" + nothing},
+		"it counts, but shares nothing": {[]int{1, 2}, 2, 0, "no delta is in the final reads" + nothing},
+		"one delta never left its node": {[]int{1}, 2, 3, ""},
+		"one survives two crashes":      {[]int{1, 2}, 2, 3, ""},
+		"both survive":                  {[]int{1, 2}, 5, 5, ""},
+	} {
+		var s script
+		for _, node := range tt.crashed {
+			s.Crashes = append(s.Crashes, history.Crash{Node: node, At: 50 * time.Millisecond})
+		}
+		s.do(1, 0, "add", history.OK).Argument = 2
+		s.do(2, 0, "add", history.OK).Argument = 3
+		s.read(1, 10, history.Workload).Count = tt.read
+		s.read(1, 100, history.FinalRead).Count = tt.final
+		want := []Problem{}
+		if tt.problem != "" {
+			want = []Problem{{Kind: NoSuccess, Text: tt.problem}}
+		}
+		assert.Equal(t, want, Counter(&s.History).Problems, name)
+	}
 }

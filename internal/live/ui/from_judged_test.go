@@ -77,7 +77,7 @@ func TestAJudgedRunBecomesARecording(t *testing.T) {
 	assert.Equal(t, []int{0, 1, recording.UnknownHop, recording.UnknownHop}, r.Deliveries.Hop)
 	assert.Equal(t, []recording.Drop{{Packet: 1, At: 7_010_000}}, r.Judged.Drops)
 	assert.Equal(t, []int{5}, r.Judged.InFlight)
-	assert.Equal(t, "n0", r.Names[0])
+	assert.Equal(t, "n0", r.Judged.Nodes[0])
 }
 
 // writeUnkeptTrace returns the path of a trace in which the only packet is lost, and the origin discards the
@@ -124,7 +124,7 @@ func replayAJudgedCrash(p tab) {
 	p.press(kb.End + "nn")
 	assert.Equal(p, "1 of 6 nodes", p.text(".count"))
 	assert.Regexp(p, "Longest path1 hop.*Duplicates1($|[A-Z])", p.text("#numbers"))
-	assert.Equal(p, "• got the value at 7.100s from 1 (n0) after 1 hop: 1 → 2\n"+
+	assert.Equal(p, "• got the value at 7.100s from n0 after 1 hop: n0 → n1\n"+
 		"• its final read lacks the value: lost in a crash", p.text("#node p"))
 }
 
@@ -133,7 +133,7 @@ func replayAJudgedRun(p tab) {
 	assert.Equal(p, `<b>flood</b>\x1b`, p.text("#program"))
 	assert.Equal(p, "invalid: 1 of 2 values is lost", p.text("#verdict"))
 	assert.Equal(p, "missing at 2 of 6 nodes at the end", p.text(".outcome"))
-	assert.Equal(p, "5 (n4), 6 (n5): <i>why</i>", p.text("#missing ul"))
+	assert.Equal(p, "n4, n5: <i>why</i>", p.text("#missing ul"))
 	assert.Equal(p, "6.950s", p.text("#clock b"), "just before the value")
 	const seconds = "gossip.player.pace.secondsAt(%d) - gossip.player.pace.secondsAt(%d)"
 	assert.Greater(p, value[float64](p, fmt.Sprintf(seconds, 7_100_000, 7_020_000)), 1.0, "a flight")
@@ -152,10 +152,10 @@ func replayAJudgedRun(p tab) {
 	assert.Equal(p, [][]any{{4.0, 5.0, true}}, value[[][]any](p, "gossip.sides[0].recording.brokenLinks(8e6)"))
 	for _, want := range []string{
 		"origin: a client gave it the value at 7.000s",
-		"• got the value at 7.100s from 1 (n0) after 1 hop: 1 → 2\n" +
-			"• 1 packet to it lost, from 1 (n0) at 7.010s: loss 2%",
+		"• got the value at 7.100s from n0 after 1 hop: n0 → n1\n" +
+			"• 1 packet to it lost, from n0 at 7.010s: loss 2%",
 		"got the value between 14.000s and 15.000s, sender unknown",
-		"got the value at 15.100s from 3 (n2), hop count unknown: ? → 3 → 4",
+		"got the value at 15.100s from n2, hop count unknown: ? → n2 → n3",
 		"• not reached\n• its final read lacks the value: <i>why</i>",
 	} {
 		p.press("n")

@@ -105,3 +105,8 @@ func (c Change) StringWithNames(names nodename.Table) string {
 		return strings.Join(words, ",")
 	})
 }
+
+// StringInProgram is String with the names that a judged program has for the nodes.
+func (c Change) StringInProgram(names nodename.InProgram) string {
+	return c.phrase(func(ids []int) string { return strings.ReplaceAll(names.List(ids...), " ", "") })
+}

@@ -17,6 +17,7 @@ type judgedRun struct {
 	Missing []missingNode `json:"missing"`
 	Faults  []faultSpan   `json:"faults"`
 
+	Nodes   []string `json:"nodes"`   // what the program calls them, by index
 	Sources []source `json:"sources"` // by delivery
 	Drops   []Drop   `json:"drops"`   // ascending by time
 	Causes  []string `json:"causes"`  // the faults that dropped packets
@@ -104,9 +105,8 @@ func newJudgedRecorder(r *Recording, h sim.TraceHeader) *judgedRecorder {
 		r.Judged.Faults = append(r.Judged.Faults, span)
 	}
 	r.addJudgedPartitions(j.Faults)
-	r.Names = make([]string, len(r.IDs))
-	for i, id := range r.IDs {
-		r.Names[i] = h.Label(id)
+	for _, id := range r.IDs {
+		r.Judged.Nodes = append(r.Judged.Nodes, text.Printable(j.Names.Name(id)))
 	}
 	return &judgedRecorder{Recording: r, inFlight: make(map[int]sentPacket), arrived: make(map[int]sentPacket),
 		holding: make(map[int]int), causes: make(map[string]int)}

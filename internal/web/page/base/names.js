@@ -3,7 +3,7 @@
 
 /**
  * nodeText returns the ID of a node, with its name if it has one: 3 (Berlin).
- * @param {{ids: number[], names?: string[]}} recording
+ * @param {{ids: (number | string)[], names?: string[]}} recording
  * @param {number} node an index
  * @returns {string}
  */

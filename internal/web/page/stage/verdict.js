@@ -7,7 +7,7 @@ import { amount, setText } from '../base/words.js';
 /** @typedef {import('./side.js').Side & {recording: import('../run/judged.js').JudgedRecording}} JudgedSide */
 
 const seconds = (t) => `${Number((t / 1e6).toFixed(3))}s`;
-const maxListed = 12; // nodes with their names in one row; more are listed by ID
+const maxListed = 12; // nodes in one row; more are listed without their names in a graph file
 
 /**
  * showVerdict fills the parts of the page that do not depend on the time, and puts them into the panel.

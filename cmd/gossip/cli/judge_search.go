@@ -1,0 +1,134 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/judge"
+	"gossip/internal/judge/program"
+	"gossip/internal/judge/search"
+)
+
+// searchFlags are the flags of judge and judge test that can accompany --search.
+const searchFlags = "search crashes workload seed num-nodes duration rate concurrency latency loss duplicate " +
+	"recovery timeout init-timeout first-value queue-clients probe logs trace ui no-browser listen output " +
+	"bin node-count time-limit latency-dist topology nemesis nemesis-interval"
+
+// run judges the program in one run, or in a search.
+func (o *judgeOptions) run(cmd *cobra.Command, c *cli, topology []string) error {
+	ctx := cmd.Context()
+	if o.searchRuns > 0 {
+		if err := checkSearchFlags(cmd.LocalFlags()); err != nil {
+			return err
+		}
+	}
+	if err := o.complete(ctx, c, topology); err != nil {
+		return err
+	}
+	if o.searchRuns > 0 {
+		return o.search(ctx, c, topology)
+	}
+	result, err := o.judge(ctx, c)
+	return o.conclude(ctx, c, result, err)
+}
+
+// checkSearchFlags refuses the flags of a command that a search cannot obey.
+func checkSearchFlags(own *pflag.FlagSet) (err error) {
+	own.VisitAll(func(f *pflag.Flag) {
+		if f.Changed && err == nil && !slices.Contains(strings.Fields(searchFlags), f.Name) {
+			err = problem.Usagef("--search draws its own networks and faults and checks no limits, so it does not "+
+				"take --%s", f.Name).WithHint("omit --" + f.Name + ", or judge it in a run without --search")
+		}
+	})
+	return err
+}
+
+// searchOptions turns completed options into those of a search. Settings that were given stay fixed.
+func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) {
+	isGiven := o.network.IsGiven
+	s := search.Options{Base: o.Config, Runs: o.searchRuns, Crashes: o.crashes, RecordDir: o.logs,
+		Cores: runtime.GOMAXPROCS(0),
+		Fixed: search.Fixed{Nodes: isGiven("num-nodes"), Duration: isGiven("duration"), Rate: isGiven("rate"),
+			Concurrency: isGiven("concurrency"), Latency: isGiven("latency"), Loss: isGiven("loss"),
+			Recovery: isGiven("recovery")}}
+	if len(topology) > 0 {
+		s.Fixed.Topology = topology
+	}
+	if !s.Fixed.Recovery {
+		s.Base.Recovery = search.DefaultRecovery
+	}
+	if !isGiven("timeout") {
+		s.Base.Timeout = search.DefaultTimeout
+	}
+	if o.Network.Table != nil {
+		return s, problem.Usagef("--search does not take --latency %s", o.network.Text("latency")).
+			WithHint("give a delay such as 100ms, or omit --latency")
+	}
+	// The program and the directory are checked now, rather than after minutes.
+	group, err := program.Open(program.Command{Args: o.Program, LogDir: o.logs})
+	if err != nil {
+		return s, err
+	}
+	return s, group.Close()
+}
+
+// search looks for a run that the program fails, and reports it.
+func (o *judgeOptions) search(ctx context.Context, c *cli, topology []string) error {
+	opts, err := o.searchOptions(topology)
+	if err != nil {
+		return err
+	}
+	opts.Judge = func(ctx context.Context, cfg judge.Config, logs string) (*judge.Result, error) {
+		return o.runProgram(ctx, c, cfg, logs)
+	}
+	show := c.progress()
+	opts.Progress = func(status string, isMilestone bool) {
+		if !isMilestone {
+			show("%s", status)
+			return
+		}
+		c.eraseProgress()
+		c.noteUnlessJSON("%s", status)
+	}
+	c.noteUnlessJSON("searching with seed %d: %s, up to %d at once", o.Spec.Seed, text.Count(opts.Runs, "run"),
+		opts.Parallel())
+	result, err := search.Run(ctx, opts)
+	c.eraseProgress()
+	switch {
+	case err != nil:
+		return o.printJudgment(c, nil, err)
+	case result.Outcome == judge.Inconclusive:
+		return o.printJudgment(c, result, &problem.Error{Kind: problem.Inconclusive,
+			Text: "the search is inconclusive", Hint: judge.LoadHint})
+	case result.Failure == nil:
+		return o.printJudgment(c, result, nil)
+	}
+	if err := result.Failure.SaveErr; err != nil {
+		c.note("warning: the record was not saved: %s; choose a directory with --logs", text.Printable(err.Error()))
+	}
+	return o.showValue(ctx, c, result.Failure.Result, o.printJudgment(c, result, searchError(result)))
+}
+
+// searchError returns the error for a search that has found a failure.
+func searchError(result *search.Result) error {
+	f := result.Failure
+	if f.Err != nil {
+		return f.Err
+	}
+	hint := fmt.Sprintf("after a fix, run the command above, and then search again with --seed %d", result.Seed)
+	trace := filepath.Join(f.Record, search.TraceFile)
+	if _, err := os.Stat(trace); err == nil && f.Record != "" && len(f.Result.Lost) > 0 {
+		hint = replayHint(trace) + "\n" + hint
+	}
+	return &problem.Error{Kind: problem.Missed, Text: "the search found an invalid run", Hint: hint}
+}

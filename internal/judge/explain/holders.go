@@ -1,0 +1,133 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"gossip/internal/base/text"
+	"gossip/internal/judge/history"
+)
+
+// This file words what the nodes that had a value did, and failed to do, for a node that lacks it.
+
+// usualRetry is how soon a node is expected to repeat a packet, if it has not shown its own interval.
+const usualRetry = time.Second
+
+// holds reports whether the final read of a node has a value.
+func (e *Explainer) holds(node, index int) bool {
+	final := e.nodes[node-1].final
+	return final != nil && final.Values.Has(index)
+}
+
+// holdersNear returns the nodes that hold a value and exchange packets with a node, ascending.
+func (e *Explainer) holdersNear(node, index int) []int {
+	return slices.DeleteFunc(slices.Clone(e.nodes[node-1].peers), func(peer int) bool { return !e.holds(peer, index) })
+}
+
+// gotAt returns when a client or a packet first gave a value to a node; false if none did.
+func (e *Explainer) gotAt(node, index int) (time.Duration, bool) {
+	if add := e.h.Adds[index]; add.Node == node {
+		return add.BeganAt, true
+	}
+	events := e.nodes[node-1].events
+	first, _ := slices.BinarySearchFunc(events, e.h.Adds[index].BeganAt, func(ev event, at time.Duration) int {
+		return cmp.Compare(ev.at, at)
+	})
+	for _, ev := range events[first:] {
+		if ev.kind == packetArrives && e.h.Packets[ev.packet].Names.Has(index) && !e.onlyOffers(ev.packet) {
+			return ev.at, true
+		}
+	}
+	return 0, false
+}
+
+// describeDrops says which copies were dropped, and whether their sender has given up.
+func (e *Explainer) describeDrops(f *facts) string {
+	last, sender := f.dropped, int(f.dropped.From)
+	copies := "the only copy was dropped"
+	if f.drops == 2 {
+		copies = "both copies were dropped, the last"
+	} else if f.drops > 2 {
+		copies = "all " + text.Thousands(f.drops) + " copies were dropped, the last"
+	}
+	copies += fmt.Sprintf(" at %s by %s", history.Time(last.EndedAt), e.h.DroppedBy(last))
+	if sender < 0 {
+		return copies + ", on its way from " + e.h.Service(last)
+	}
+	name, finalAt := e.h.Names.Name(sender), e.nodes[f.node-1].final.BeganAt
+	isRetrying := finalAt-last.SentAt < 3*f.retryInterval // a node may double its interval
+	if isRetrying || !e.holds(sender, f.index) {
+		return copies + ", on its way from " + name
+	}
+	words := name + " had it, but never sent it again after " + history.Time(last.SentAt)
+	if backAt := e.h.LinkBackAt(sender, f.node, last.EndedAt); backAt > last.EndedAt {
+		words += ", although the link was back at " + history.Time(backAt)
+	}
+	words += "; " + copies
+	if ack := e.ackNear(f.node, sender, last.SentAt, last.SentAt+max(f.retryInterval, usualRetry)); ack != nil {
+		words += fmt.Sprintf("; at %s, %s got this acknowledgement, which was for another message: %s",
+			history.Time(ack.EndedAt), name, ack.Body)
+	}
+	return words
+}
+
+// describeSilence says who could have sent a value that no packet to a node named.
+func (e *Explainer) describeSilence(f *facts) string {
+	holders := e.holdersNear(f.node, f.index)
+	switch origin := e.h.Adds[f.index].Node; {
+	case len(holders) > 0:
+	case len(e.nodes[f.node-1].peers) == 0 && e.holds(origin, f.index):
+		return e.h.Names.Name(origin) + " had it, but no node sent any message here"
+	default:
+		return "no node that it exchanges messages with has the value"
+	}
+	words := e.h.Names.List(holders...) + " had it, but left it out of all messages to this node"
+	const maxExamined = 3
+	for _, holder := range holders[:min(len(holders), maxExamined)] {
+		at, isKnown := e.gotAt(holder, f.index)
+		until := at + usualRetry
+		hasValues := func(p *history.Packet) bool { return len(p.Names) > 0 && !e.isAck[p.Type] }
+		if next := e.firstOn(holder, f.node, at, hasValues); next != nil {
+			until = min(until, next.SentAt)
+		}
+		if ack := e.ackNear(f.node, holder, at, until); isKnown && ack != nil {
+			return words + fmt.Sprintf("; %s got the value at %s, and this acknowledgement at %s, before its next "+
+				"message with values: %s", e.h.Names.Name(holder), history.Time(at), history.Time(ack.EndedAt), ack.Body)
+		}
+	}
+	return words
+}
+
+// describeReceipt continues the text about a packet whose value was not kept: whether a later packet had overtaken it,
+// and what the node answered.
+func (e *Explainer) describeReceipt(f *facts) (words string) {
+	received, sender := f.received, int(f.received.From)
+	if sender < 0 {
+		return ""
+	}
+	names := func(p *history.Packet) bool { return p.Names.Has(f.index) }
+	first := cmp.Or(e.firstOn(sender, f.node, 0, names), received)
+	overtakes := func(p *history.Packet) bool {
+		return p.Type == received.Type && p.HasArrived() && p.EndedAt < received.EndedAt && !names(p)
+	}
+	if newer := e.firstOn(sender, f.node, first.SentAt, overtakes); newer != nil {
+		words += fmt.Sprintf(", in %s; a newer message had arrived first, at %s: %s", received.Body,
+			history.Time(newer.EndedAt), newer.Body)
+	}
+	isAck := func(p *history.Packet) bool { return e.isAck[p.Type] }
+	if ack := e.firstOn(f.node, sender, received.EndedAt, isAck); ack != nil && ack.SentAt-received.EndedAt < usualRetry {
+		words += "; it acknowledged with " + ack.Body
+	}
+	return words
+}
+
+// describeRestart continues the text about a crash with the nodes that could have restored the value.
+func (e *Explainer) describeRestart(f *facts) string {
+	holders := e.holdersNear(f.node, f.index)
+	if len(holders) == 0 || f.dropped != nil && f.dropped.SentAt > f.crash.At || f.late != nil || e.hidesValues {
+		return ""
+	}
+	return "; " + e.h.Names.List(holders...) + " had it, but did not deliver it again after the restart"
+}

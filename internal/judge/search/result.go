@@ -1,0 +1,150 @@
+package search
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"gossip/internal/base/text"
+	"gossip/internal/judge"
+)
+
+// Result is the verdict of a search. Its fields are the JSON output; see doc/reference/judge.md.
+type Result struct {
+	Outcome  judge.Outcome `json:"verdict"`
+	IsValid  bool          `json:"valid"`
+	Program  []string      `json:"program"`
+	Workload string        `json:"workload"`
+	Seed     uint64        `json:"seed"`
+
+	Passed    int     `json:"passed"`
+	Repeated  int     `json:"repeated"` // runs that were inconclusive
+	ElapsedMS float64 `json:"elapsed_ms"`
+
+	Tried    []string       `json:"tried"`  // by the runs that passed
+	Faults   map[string]int `json:"faults"` // how many of these runs had each kind
+	NotTried []string       `json:"not_tried"`
+
+	Failure *Failure `json:"failure,omitempty"`
+
+	elapsed  time.Duration
+	overload string // why the last run was inconclusive, if the search gave up
+}
+
+// result describes the runs that have passed.
+func (e *exploration) result() *Result {
+	r := &Result{Outcome: judge.Valid, IsValid: true, Program: e.Base.Program, Seed: e.Base.Spec.Seed,
+		Workload: text.Respell(e.Base.Workload, judge.Workloads()), Passed: len(e.passes), Repeated: e.repeated,
+		Tried: e.describeTried(), Faults: make(map[string]int)}
+	if e.lastOverload != nil {
+		r.Outcome, r.IsValid, r.overload = judge.Inconclusive, false, e.lastOverload.summary()
+	}
+	for _, c := range e.passes {
+		for _, kind := range faultKinds() {
+			if c.has(kind) {
+				r.Faults[kind]++
+			}
+		}
+	}
+	for _, kind := range faultKinds() {
+		switch {
+		case kind == crash && !e.Crashes:
+			r.NotTried = append(r.NotTried, "crashes (add --crashes)")
+		case r.Faults[kind] == 0 && (kind != loss || e.Base.Network.Loss == 0):
+			r.NotTried = append(r.NotTried, kind)
+		}
+	}
+	if e.Base.Network.Duplicate == 0 {
+		r.NotTried = append(r.NotTried, "duplicated messages (add --duplicate 5%)")
+	}
+	r.NotTried = append(r.NotTried, "larger networks", "longer workloads",
+		fmt.Sprintf("faults of more than %v", maxFaultLength), "limits on messages and latency")
+	return r
+}
+
+func (e *exploration) describeTried() []string {
+	if len(e.passes) == 0 {
+		return []string{}
+	}
+	var topologies []string
+	for _, c := range e.passes {
+		topologies = append(topologies, c.topology)
+	}
+	slices.Sort(topologies)
+	latency := "latency " + e.Base.Network.Latency.String()
+	if !e.Fixed.Latency {
+		latency = "a mean latency of " + span(e.passes, func(c testCase) time.Duration { return c.meanLatency })
+	}
+	return []string{
+		span(e.passes, func(c testCase) int { return c.nodes }) + " nodes (" +
+			strings.Join(slices.Compact(topologies), ", ") + ")",
+		span(e.passes, func(c testCase) int { return c.concurrency.Clients(c.nodes) }) + " clients",
+		span(e.passes, func(c testCase) float64 { return c.rate }) + " operations per second for " +
+			span(e.passes, func(c testCase) time.Duration { return c.duration }),
+		latency,
+	}
+}
+
+// span writes the lowest and the highest value that a setting has in some cases.
+func span[T cmp.Ordered](cases []testCase, setting func(testCase) T) string {
+	low, high := setting(cases[0]), setting(cases[0])
+	for _, c := range cases {
+		low, high = min(low, setting(c)), max(high, setting(c))
+	}
+	if low == high {
+		return fmt.Sprint(low)
+	}
+	return fmt.Sprintf("%v to %v", low, high)
+}
+
+func (r *Result) setElapsed(elapsed time.Duration) {
+	r.elapsed, r.ElapsedMS = elapsed, text.Milliseconds(elapsed)
+}
+
+// Summary returns the verdict in one line.
+func (r *Result) Summary() string {
+	if r.Failure != nil {
+		return judge.Summarize(r.Failure.Result, r.Failure.Err)
+	}
+	return cmp.Or(r.overload, string(judge.Valid))
+}
+
+// WriteText writes the failure, or else what was tried.
+func (r *Result) WriteText(p text.Page) error {
+	if r.Failure != nil {
+		return r.Failure.writeText(p)
+	}
+	var table text.Table
+	table.Row("program", text.Printable(judge.CommandLine(r.Program)))
+	table.Row("search", fmt.Sprintf("%s, seed %d", r.Workload, r.Seed))
+	runs := fmt.Sprintf("%s passed in %v", text.Thousands(r.Passed), r.elapsed.Round(time.Second))
+	if r.Repeated > 0 {
+		runs += ", " + text.Thousands(r.Repeated) + " repeated because the machine was overloaded"
+	}
+	table.Row("runs", runs)
+	if r.IsValid {
+		var faults []string
+		for _, kind := range faultKinds() {
+			if r.Faults[kind] > 0 {
+				faults = append(faults, kind+" in "+text.Count(r.Faults[kind], "run"))
+			}
+		}
+		table.Row("tried", strings.Join(r.Tried, "; "))
+		table.Row("faults", cmp.Or(strings.Join(faults, ", "), "none"))
+		table.Row("not tried", strings.Join(r.NotTried, ", "))
+	}
+	if err := table.Write(p); err != nil {
+		return err
+	}
+	conclusion := "The machine was too loaded to decide, even with one run at a time."
+	if r.IsValid {
+		// A bug that is more frequent would have shown with a probability of 95%.
+		rare := 100 * (1 - math.Pow(0.05, 1/float64(r.Passed)))
+		conclusion = fmt.Sprintf("This is no proof: a bug that shows in less than %.2g%% of such runs may remain.", rare)
+	}
+	p.Printf("\nverdict: %s\n  %s\n", r.Outcome, conclusion)
+	return nil
+}
