@@ -47,13 +47,17 @@ func (h *host) addWarnings(r *Result) {
 }
 
 // warnOfLateFaults keeps a shortened run from passing a program without testing it. A late crash still tests
-// whether the node catches up, and so does a fault that follows an earlier one without a gap.
+// whether the node catches up, and so does a fault that follows an earlier one without a gap, or a reset
+// at a restart.
 func (h *host) warnOfLateFaults(r *Result) {
 	var activeUntil time.Duration  // by the faults that were in time
 	hasBegun := make(map[int]bool) // by the number of the fault; only its first occurrence can be late
+	restartsAt := make(map[time.Duration]bool)
 	for _, c := range h.timeline.Spans(h.healAt) {
 		switch {
 		case c.Kind == fault.Down:
+			restartsAt[c.Until] = true
+		case c.Kind == fault.Reset && restartsAt[c.At]:
 		case c.At >= h.cfg.Duration && c.At > activeUntil && !hasBegun[c.Number]:
 			r.Warn("fault %q began after the workload, which ended at %v; raise --duration to test it",
 				h.network.faultTexts[c.Number], h.cfg.Duration)

@@ -49,9 +49,15 @@ const (
 		"queue-clients " + gradingFlags + " " + explanationFlags + " output"
 )
 
-func newJudgeTestCommand(c *cli) *cobra.Command {
+// newMaelstromTest returns Maelstrom's defaults for the flags that judge has too.
+func newMaelstromTest() *maelstromTest {
 	m := &maelstromTest{judgeOptions: &judgeOptions{Config: judge.DefaultConfig()}}
 	m.Workload, m.Rate, m.QueuesClients = "", 5, true
+	return m
+}
+
+func newJudgeTestCommand(c *cli) *cobra.Command {
+	m := newMaelstromTest()
 	cmd := &cobra.Command{
 		Use:   "test -w WORKLOAD --bin FILE [flags] [-- ARGUMENT...]",
 		Short: "Judge a program with a command line of Maelstrom",

@@ -75,11 +75,19 @@ func (c testCase) has(kind string) bool {
 	return slices.ContainsFunc(c.faults, func(f timedFault) bool { return f.kind == kind })
 }
 
+// ignores reports whether a kind of fault has no effect, because no message is ever in flight.
+func (c testCase) ignores(kind string) bool {
+	return (kind == slow || kind == reset) && c.latency.Longest() == 0
+}
+
 func (c testCase) faultTexts() (texts []string) {
 	for _, f := range c.faults {
 		texts = append(texts, f.texts()...)
 	}
-	return texts
+	return slices.DeleteFunc(texts, func(words string) bool {
+		kind, _, _ := strings.Cut(words, " ")
+		return c.ignores(kind)
+	})
 }
 
 // config returns the run of a case.

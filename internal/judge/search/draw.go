@@ -109,9 +109,9 @@ func (o *Options) drawFaults(g generator, c *testCase) {
 		return
 	}
 	for _, kind := range faultKinds() {
-		count, needsLatency := g.between(1, 2), kind == slow || kind == reset
+		count := g.between(1, 2)
 		switch {
-		case g.Float64() >= faultChance, kind == loss, needsLatency && c.latency.Longest() == 0:
+		case g.Float64() >= faultChance, kind == loss, c.ignores(kind):
 			count = 0
 		case kind == crash && o.Crashes:
 			count = 1

@@ -92,7 +92,9 @@ func (s *searcher) repeat(ctx context.Context, cases []testCase, times int, isLo
 	results := make([]repeats, len(cases))
 	var mu sync.Mutex
 	var runs errgroup.Group
-	runs.SetLimit(s.currentSlots())
+	if !isLong { // long runs mostly wait, and would take many minutes one after the other
+		runs.SetLimit(s.currentSlots())
+	}
 	for i, c := range cases {
 		r := &results[i]
 		r.testCase = c

@@ -108,10 +108,9 @@ func (s *searcher) learnStall(stall time.Duration) {
 func (s *searcher) learnLoad(o outcome) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	switch o {
-	case overloaded:
+	if o == overloaded {
 		s.slots = max(s.slots/2, 1)
-	case passed:
+	} else {
 		s.slots = min(s.slots+1, s.Parallel())
 	}
 }
