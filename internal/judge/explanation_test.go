@@ -232,7 +232,7 @@ func TestExplanationsReachTheMistake(t *testing.T) {
 	}{
 		"it gives up": {judgetest.Batcher{MaxTries: 3}, "partition 1 from 1s to 5s",
 			`^n\d had it, but never sent it again after 3.\d+s, although the link was back at 5.000s; all 3 copies ` +
-				`were dropped, the last at 3.\d+s by partition 1 from 1s to 5s$`},
+				`were dropped, the last at 3.\d+s by partition 1 from 1s to 5s; n\d sent no value here more than 3 times$`},
 		"an acknowledgement ends the retries": {judgetest.Batcher{AckClearsLast: true}, "cut 1 -> 2 from 1s to 2s",
 			`^n0 had it, but never sent it again .*; at 1.\d+s, n0 got this acknowledgement, which was for another ` +
 				`message: ` + ack},

@@ -14,6 +14,7 @@ type Explainer struct {
 	nodes []nodeRecord // by node - 1
 	types map[uint16]*typeRecord
 	links map[link][]*history.Packet // ascending by SentAt
+	tries map[link]int               // see mostTries
 	isAck map[uint16]bool            // by type, see findAcks
 
 	// hidesValues says that some node got a value without a packet that named it. Any packet may then have
@@ -68,7 +69,7 @@ type typeRecord struct {
 // New examines a run of the broadcast or g-set workload.
 func New(h *history.History) *Explainer {
 	e := &Explainer{h: h, nodes: make([]nodeRecord, h.Nodes), types: make(map[uint16]*typeRecord),
-		links: make(map[link][]*history.Packet), isAck: make(map[uint16]bool)}
+		links: make(map[link][]*history.Packet), tries: make(map[link]int), isAck: make(map[uint16]bool)}
 	e.sortEvents()
 	e.sortLinks()
 	e.findAcks()

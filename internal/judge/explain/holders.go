@@ -12,8 +12,12 @@ import (
 
 // This file words what the nodes that had a value did, and failed to do, for a node that lacks it.
 
-// usualRetry is how soon a node is expected to repeat a packet, if it has not shown its own interval.
-const usualRetry = time.Second
+const (
+	// usualRetry is how soon a node is expected to repeat a packet, if it has not shown its own interval.
+	usualRetry = time.Second
+	// minTriesForLimit is the lowest number of tries that suggests a limit in the program, rather than chance.
+	minTriesForLimit = 3
+)
 
 // holds reports whether the final read of a node has a value.
 func (e *Explainer) holds(node, index int) bool {
@@ -43,6 +47,24 @@ func (e *Explainer) gotAt(node, index int) (time.Duration, bool) {
 	return 0, false
 }
 
+// mostTries returns in how many packets a link had the value that was sent most often.
+func (e *Explainer) mostTries(l link) int {
+	if e.tries[l] == 0 {
+		changes, count := make([]int, len(e.h.Adds)+1), 0 // of the number of packets, from one index to the next
+		for _, p := range e.links[l] {
+			for _, r := range p.Names {
+				changes[r.From]++
+				changes[r.To]--
+			}
+		}
+		for _, change := range changes {
+			count += change
+			e.tries[l] = max(e.tries[l], count)
+		}
+	}
+	return e.tries[l]
+}
+
 // describeDrops says which copies were dropped, and whether their sender has given up.
 func (e *Explainer) describeDrops(f *facts) string {
 	last, sender := f.dropped, int(f.dropped.From)
@@ -66,6 +88,9 @@ func (e *Explainer) describeDrops(f *facts) string {
 		words += ", although the link was back at " + history.Time(backAt)
 	}
 	words += "; " + copies
+	if f.tries >= minTriesForLimit && f.tries == e.mostTries(link{last.From, last.To}) {
+		return words + fmt.Sprintf("; %s sent no value here more than %d times", name, f.tries)
+	}
 	if ack := e.ackNear(f.node, sender, last.SentAt, last.SentAt+max(f.retryInterval, usualRetry)); ack != nil {
 		words += fmt.Sprintf("; at %s, %s got this acknowledgement, which was for another message: %s",
 			history.Time(ack.EndedAt), name, ack.Body)

@@ -38,10 +38,12 @@ type facts struct {
 	isOffer  bool // all packets that it received since then only offer values
 	isHeld   bool // as far as reads and packets show
 
-	late          *history.Packet
-	dropped       *history.Packet // the last one
-	drops         int
-	retryInterval time.Duration // between the last two dropped copies of its sender; 0 if there is only one
+	late    *history.Packet
+	dropped *history.Packet // the last one
+	drops   int
+	// The sender of the last one sent so many copies, the last two with this interval; it is 0 if there is only one.
+	tries         int
+	retryInterval time.Duration
 }
 
 // gather returns the facts about the values that a node is missing, by index.
@@ -63,7 +65,11 @@ func (e *Explainer) gather(node int, missing history.Set) map[int]*facts {
 		node  int16
 		index int
 	}
-	droppedAt := make(map[sender]time.Duration) // when it sent its last dropped copy of the value
+	type copies struct {
+		count  int
+		lastAt time.Duration
+	}
+	dropped := make(map[sender]copies)
 	for _, i := range n.inbound {
 		p := &e.h.Packets[i]
 		// A node may ask its peers for their values before it answers a read.
@@ -73,8 +79,9 @@ func (e *Explainer) gather(node int, missing history.Set) map[int]*facts {
 		for index := range p.Names.Within(missing).All() {
 			if f := all[index]; p.Cause > 0 {
 				f.dropped, f.drops = p, f.drops+1
-				f.retryInterval = p.SentAt - cmp.Or(droppedAt[sender{p.From, index}], p.SentAt)
-				droppedAt[sender{p.From, index}] = p.SentAt
+				before := dropped[sender{p.From, index}]
+				f.tries, f.retryInterval = before.count+1, p.SentAt-cmp.Or(before.lastAt, p.SentAt)
+				dropped[sender{p.From, index}] = copies{f.tries, p.SentAt}
 			} else if f.late == nil {
 				f.late = p
 			}

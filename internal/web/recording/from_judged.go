@@ -104,7 +104,7 @@ func newJudgedRecorder(r *Recording, h sim.TraceHeader) *judgedRecorder {
 		}
 		r.Judged.Faults = append(r.Judged.Faults, span)
 	}
-	r.addJudgedPartitions(j.Faults)
+	r.addJudgedPartitions(j)
 	for _, id := range r.IDs {
 		r.Judged.Nodes = append(r.Judged.Nodes, text.Printable(j.Names.Name(id)))
 	}

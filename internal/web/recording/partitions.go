@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
@@ -55,10 +56,11 @@ func (r *Recording) AddRealPartitions(line fault.Timeline, start time.Duration) 
 }
 
 // addJudgedPartitions adds those among the faults in the header of a judged run.
-func (r *Recording) addJudgedPartitions(spans []sim.FaultSpan) {
+func (r *Recording) addJudgedPartitions(j *sim.Judged) {
 	var line fault.Timeline
-	for i, span := range spans {
-		if groups := groupsIn(span.Text, len(r.IDs)); groups != nil && span.From < span.Until {
+	names := j.Names.Table(len(r.IDs))
+	for i, span := range j.Faults {
+		if groups := groupsIn(span.Text, names); groups != nil && span.From < span.Until {
 			line = append(line, fault.Change{At: span.From, Kind: fault.Split, Number: i, Groups: groups},
 				fault.Change{At: span.Until, Kind: fault.SplitEnd, Number: i})
 		}
@@ -67,15 +69,19 @@ func (r *Recording) addJudgedPartitions(spans []sim.FaultSpan) {
 	r.addPartitions(line, time.Duration.Microseconds)
 }
 
-// groupsIn reads a text such as "partition 1..3 | 7,9". It returns nil for other faults, and for a text that was
-// shortened.
-func groupsIn(text string, n int) (groups [][]int) {
+// groupsIn reads a text such as "partition n0..n2 | n6,n8"; traces of e8844d3 have numbers. It returns nil for other
+// faults, and for a text that was shortened.
+func groupsIn(text string, names nodename.Table) (groups [][]int) {
 	lists, isPartition := strings.CutPrefix(text, fault.Split.Fault()+" ")
 	if !isPartition {
 		return nil
 	}
 	for list := range strings.SplitSeq(lists, " | ") {
-		ids, err := fault.ParseIDs(list, n)
+		list, err := names.ReplaceNames(list)
+		if err != nil {
+			return nil
+		}
+		ids, err := fault.ParseIDs(list, names.Len())
 		if err != nil {
 			return nil
 		}

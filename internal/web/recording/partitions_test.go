@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 )
@@ -58,15 +59,21 @@ func TestTheDrawnSidesAreThoseOfTheTrace(t *testing.T) {
 }
 
 func TestAJudgedRunHasThePartitionsThatItsTraceNamesInFull(t *testing.T) {
-	r := Recording{IDs: []int{1, 2, 3, 4}}
-	split := fault.Change{Kind: fault.Split, Groups: [][]int{{1, 2}, {4}}}
-	r.addJudgedPartitions([]sim.FaultSpan{
-		{Text: "partition 1,3…", Until: time.Second},
-		{Text: "partition 9", Until: time.Second},
-		{Text: "pause 1", Until: time.Second},
-		{Text: split.String(), From: time.Millisecond, Until: 2 * time.Millisecond},
-	})
-	assert.Equal(t, []Partition{{1000, new(int64(2000)), []int{0, 0, 1, 2}}}, r.Partitions)
+	split := fault.Change{Kind: fault.Split, Groups: [][]int{{1, 2, 3}, {5}}}
+	names := nodename.InProgram{"a", "b", "c", "d", "e"}
+	for words, names := range map[string]nodename.InProgram{
+		split.String(): nil, split.StringInProgram(nil): nil, split.StringInProgram(names): names,
+	} {
+		r := Recording{IDs: []int{1, 2, 3, 4, 5}}
+		r.addJudgedPartitions(&sim.Judged{Names: names, Faults: []sim.FaultSpan{
+			{Text: "partition 1,3…", Until: time.Second},
+			{Text: "partition n0,n2…", Until: time.Second},
+			{Text: "partition 9", Until: time.Second},
+			{Text: "pause 1", Until: time.Second},
+			{Text: words, From: time.Millisecond, Until: 2 * time.Millisecond},
+		}})
+		assert.Equal(t, []Partition{{1000, new(int64(2000)), []int{0, 0, 0, 1, 2}}}, r.Partitions, words)
+	}
 }
 
 func TestCoordinatesMustBeOnTheEarth(t *testing.T) {

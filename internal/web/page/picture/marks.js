@@ -36,7 +36,7 @@ function lossesOf(view) {
  * @returns {string} its kind
  */
 function shortCause(fault) {
-  const [kind] = fault.split(' ');
+  const [kind] = /^cut .* by /.test(fault) ? ['loss'] : fault.split(' ');
   return { loss: 'random loss', cut: 'cut link', reset: 'link reset' }[kind] ?? kind.slice(0, 20);
 }
 

@@ -13,8 +13,7 @@ export class JudgedRecording extends Recording {
     const { packets, typical } = withVisibleFlights(data);
     super({ ...data, packets, end: data.end + typical });
     this.judged = data.judged;
-    /** @type {string[]} the page shows the program's names in place of the IDs */
-    this.ids = data.judged.nodes;
+    this.ids = data.judged.nodes; // the page shows the program's names in place of the IDs
     const { judged, deliveries: { node, at } } = this;
     this.reasons = new Map(judged.missing.map((missing) => [missing.node, missing]));
     this.dropTimes = judged.drops.map((drop) => drop.at);
