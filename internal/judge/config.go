@@ -104,7 +104,8 @@ func (c *Config) Validate() error {
 }
 
 func tooManyNodesError(n int) error {
-	return problem.Usagef("judge runs at most %s, not %d", text.Count(MaxNodes, "node"), n).WithHint("use a smaller graph")
+	return problem.Usagef("judge runs at most %s, not %d", text.Count(MaxNodes, "node"), n).
+		WithHint("use a smaller graph")
 }
 
 // NoValuesError says that some flags need a workload with values. The words for them end with their verb.

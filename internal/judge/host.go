@@ -64,11 +64,12 @@ func (h *host) run(ctx context.Context) error {
 	err := h.runPhases(ctx)
 	h.ticker.Stop()
 	h.measureLoad()
-	if suspect := h.finish(); suspect != nil && ctx.Err() == nil {
+	suspect := h.finish()
+	if suspect != nil && ctx.Err() == nil {
 		err = cmp.Or(h.examine(ctx, suspect), err)
 	}
 	h.stop()
-	return cmp.Or(ctx.Err(), h.blameLoad(addLogTail(err)))
+	return cmp.Or(ctx.Err(), h.blameLoad(addLogTail(err), suspect))
 }
 
 // newHost takes a valid config.

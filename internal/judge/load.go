@@ -87,15 +87,24 @@ func (h *host) describeLoss(period string, from, to time.Duration) string {
 		100*lost, period)
 }
 
-// blameLoad makes the error about a node that did not finish its setup inconclusive, if the load may be its cause.
-func (h *host) blameLoad(err error) error {
-	to := h.elapsed()
-	from := max(h.now-h.cfg.InitTimeout, 0) - h.zero
-	if err == nil || h.setup.silent == nil || !h.wasOverloaded(from, to) {
+// blameLoad makes the error of a run inconclusive if the load may be its cause: if it is about a silent node, which may
+// be nil, or about a backlog that a moderate number of messages has filled.
+func (h *host) blameLoad(err error, silent *instance) error {
+	length := h.cfg.Timeout
+	switch {
+	case err == nil:
+		return nil
+	case silent != nil:
+		length = h.timeoutOf(silent.unanswered)
+	case !h.network.hasOverflowed || h.network.packets > manyMessages*len(h.history.Operations):
 		return err
 	}
-	return &problem.Error{Kind: problem.Inconclusive, Hint: LoadHint + "\nor raise --init-timeout",
-		Text: "the run is inconclusive, because " + h.describeLoss("the setup", from, to) + "\n" + err.Error()}
+	from, to := max(h.now-length, 0)-h.zero, h.elapsed()
+	if !h.wasOverloaded(from, to) {
+		return err
+	}
+	return &problem.Error{Kind: problem.Inconclusive, Hint: LoadHint,
+		Text: "the run is inconclusive, because " + h.describeLoss("its last seconds", from, to) + "\n" + err.Error()}
 }
 
 // weighLoad warns of a high load, and reports whether that may have caused all problems of a run.

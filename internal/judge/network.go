@@ -25,6 +25,7 @@ type network struct {
 	applied int // the number of changes so far
 
 	backlog         atomic.Int64   // see maxBacklog; the goroutines that write to the processes lower it
+	hasOverflowed   bool           // the backlog has ended the run
 	lastID          int            // of the messages to nodes
 	unknownRequests toleratedLines // to services
 	recorder
@@ -100,6 +101,7 @@ func (h *host) newPacket(from *node, m *message) *packet {
 	}
 	h.recordPacket(p, m)
 	if h.network.backlog.Add(p.cost) > maxBacklog {
+		h.network.hasOverflowed = true
 		h.fail(h.backlogError())
 	}
 	return p

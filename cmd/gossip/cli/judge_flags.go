@@ -78,7 +78,8 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 	settings.MarkEveryday(cmd.Flags(), "workload", "rate", "duration", "search", "ui", "logs")
 	groupFlags(cmd, scenarioFlagGroups(map[settings.Section]string{
 		settings.ProtocolSection: "*",
-		settings.WorkloadSection: "workload rate duration concurrency recovery timeout init-timeout first-value queue-clients *",
+		settings.WorkloadSection: "workload rate duration concurrency recovery timeout init-timeout first-value " +
+			"queue-clients *",
 		settings.RunSection:      "search crashes scenario preset *",
 	},
 		flagGroup{"Grading Flags:", gradingFlags + " output"},
@@ -165,7 +166,8 @@ func readDuration(arg string, low time.Duration) (time.Duration, error) {
 // complete turns the arguments before -- and the flags into a valid config.
 func (o *judgeOptions) complete(ctx context.Context, c *cli, args []string) error {
 	if o.began = time.Now(); o.crashes && o.searchRuns == 0 {
-		return problem.Usagef("--crashes needs --search").WithHint("add --search, or give --fault 'crash n1 at 5s for 2s'")
+		return problem.Usagef("--crashes needs --search").
+			WithHint("add --search, or give --fault 'crash n1 at 5s for 2s'")
 	}
 	if !o.network.Seed.Given { // the requests need one with any topology; a scenario file replaces it
 		o.network.Seed = flags.Seed{Value: rand.Uint64N(randomSeedLimit), Given: true}

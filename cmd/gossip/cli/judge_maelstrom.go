@@ -108,7 +108,8 @@ func (m *maelstromTest) addFlags(cmd *cobra.Command, c *cli) {
 	topologies := append([]string{"grid"}, slices.Sorted(maps.Keys(maelstromTopologies()))...)
 	fs.Var(flags.Choice(&m.topology, topologies...), "topology", "`name` of the topology: "+text.Or(topologies))
 	fs.StringSliceVar(&m.nemesis, "nemesis", nil, "`kinds` of random faults: "+text.And(judge.NemesisKinds()))
-	fs.Var(seconds(&m.interval, 10), "nemesis-interval", "mean `seconds` for which such a fault lasts, and until the next")
+	fs.Var(seconds(&m.interval, 10), "nemesis-interval",
+		"mean `seconds` for which such a fault lasts, and until the next")
 	fs.Var(optional(&m.availability, "fraction", readAvailability), "availability",
 		"`fraction` of the operations that must succeed, or total")
 	fs.Var(flags.Int(&m.testCount, 1, 1, judge.MaxOperations), "test-count",

@@ -31,8 +31,8 @@ func (o *judgeOptions) judge(ctx context.Context, c *cli) (*judge.Result, error)
 	return o.runProgram(ctx, c, cfg, o.logs)
 }
 
-// runProgram makes a run, and keeps its logs in a directory unless that is "". No process of the program is left when it
-// returns. Any goroutine may call it.
+// runProgram makes a run, and keeps its logs in a directory unless that is "". No process of the program is left when
+// it returns. Any goroutine may call it.
 func (o *judgeOptions) runProgram(ctx context.Context, c *cli, cfg judge.Config, logs string) (*judge.Result, error) {
 	var mu sync.Mutex
 	echo := func(line string) {

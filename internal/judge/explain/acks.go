@@ -16,8 +16,8 @@ var ackName = lazyre.New(`(?i:(^|[^a-z])(ack|ok$))|[a-z](Ack|Ok$)`)
 // ackFraction is the part of the packets of a type that must be answers, if its name does not show that.
 const ackFraction = 0.75
 
-// findAcks decides which types of packets are acknowledgements. A packet is an answer if a node sends it within raceTime
-// after a packet of another type has brought values from its receiver.
+// findAcks decides which types of packets are acknowledgements. A packet is an answer if a node sends it within
+// raceTime after a packet of another type has brought values from its receiver.
 func (e *Explainer) findAcks() {
 	sent, answers := make(map[uint16]int), make(map[uint16]int)
 	for l, packets := range e.links {

@@ -119,7 +119,8 @@ func (e *Explainer) describeSilence(f *facts) string {
 		}
 		if ack := e.ackNear(f.node, holder, at, until); isKnown && ack != nil {
 			return words + fmt.Sprintf("; %s got the value at %s, and this acknowledgement at %s, before its next "+
-				"message with values: %s", e.h.Names.Name(holder), history.Time(at), history.Time(ack.EndedAt), ack.Body)
+				"message with values: %s", e.h.Names.Name(holder), history.Time(at), history.Time(ack.EndedAt),
+				ack.Body)
 		}
 	}
 	return words
@@ -142,7 +143,8 @@ func (e *Explainer) describeReceipt(f *facts) (words string) {
 			history.Time(newer.EndedAt), newer.Body)
 	}
 	isAck := func(p *history.Packet) bool { return e.isAck[p.Type] }
-	if ack := e.firstOn(f.node, sender, received.EndedAt, isAck); ack != nil && ack.SentAt-received.EndedAt < usualRetry {
+	ack := e.firstOn(f.node, sender, received.EndedAt, isAck)
+	if ack != nil && ack.SentAt-received.EndedAt < usualRetry {
 		words += "; it acknowledged with " + ack.Body
 	}
 	return words

@@ -65,7 +65,8 @@ type batcherState struct {
 
 // Main runs the node.
 func (b Batcher) Main(_ context.Context, in io.Reader, out io.Writer) error {
-	s := batcherState{Batcher: b, out: json.NewEncoder(out), values: map[int64]bool{}, neighbors: map[string]*neighbor{}}
+	s := batcherState{Batcher: b, out: json.NewEncoder(out), values: map[int64]bool{},
+		neighbors: map[string]*neighbor{}}
 	s.hello, s.batch = time.Now().UnixMilli(), time.Now().UnixMilli()
 	messages := make(chan batcherMessage)
 	go func() { // Main returns only after it

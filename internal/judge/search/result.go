@@ -143,7 +143,8 @@ func (r *Result) WriteText(p text.Page) error {
 	if r.IsValid {
 		// A bug that is more frequent would have shown with a probability of 95%.
 		rare := 100 * (1 - math.Pow(0.05, 1/float64(r.Passed)))
-		conclusion = fmt.Sprintf("This is no proof: a bug that shows in less than %.2g%% of such runs may remain.", rare)
+		conclusion = fmt.Sprintf("This is no proof: a bug that shows in less than %.2g%% of such runs may remain.",
+			rare)
 	}
 	p.Printf("\nverdict: %s\n  %s\n", r.Outcome, conclusion)
 	return nil
