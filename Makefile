@@ -48,7 +48,7 @@ CONTENDER_MODULES = scripts/memberlist scripts/libp2p
 
 # What make race runs: the packages that start goroutines, slowest first, and the tests of the commands that do.
 RACE_PACKAGES = $(addprefix ./internal/,real/node judge cluster/... live/ui web web/recording web/lesson study/report \
-	study/experiment real/client judge/program live/load live/observe base/parallel)
+	study/experiment real/client judge/program judge/search live/load live/observe base/parallel)
 RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch
 RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
 

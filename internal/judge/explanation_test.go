@@ -234,11 +234,11 @@ func TestExplanationsReachTheMistake(t *testing.T) {
 			`^n\d had it, but never sent it again after 3.\d+s, although the link was back at 5.000s; all 3 copies ` +
 				`were dropped, the last at 3.\d+s by partition 1 from 1s to 5s; n\d sent no value here more than 3 times$`},
 		"an acknowledgement ends the retries": {judgetest.Batcher{AckClearsLast: true}, "cut 1 -> 2 from 1s to 2s",
-			`^n0 had it, but never sent it again .*; at 1.\d+s, n0 got this acknowledgement, which was for another ` +
-				`message: ` + ack},
+			`^n0 had it, but never sent it again .*; check whether this acknowledgement of another message, ` +
+				`at 1.\d+s, ended the retries: ` + ack},
 		"an acknowledgement clears the queue": {judgetest.Batcher{AckClearsQueue: true}, "slow 1 by 1",
-			`^never sent: n\d had it, but left it out of all messages to this node; n\d got the value at \S+, and this ` +
-				`acknowledgement at \S+, before its next message with values: ` + ack},
+			`^never sent: n\d had it, but left it out of all messages to this node; n\d got it at \S+; check whether ` +
+				`this acknowledgement, at \S+, removed it from what was to be sent: ` + ack},
 		"it ignores an old batch": {judgetest.Batcher{IgnoresOld: true}, "cut 1 -> 2 from 1s to 1200ms",
 			`^received and not kept: from n0 at 2.\d+s, in .*; a newer message had arrived first, at 1.\d+s: .*; it ` +
 				`acknowledged with ` + ack},

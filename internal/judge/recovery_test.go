@@ -84,6 +84,7 @@ func TestReadsDoNotRefreshSeqKV(t *testing.T) {
 			assert.Regexp(t, `^its read of the key "sum" at 11\.\d+s saw `+text.Thousands(int(*read.Value))+
 				`, but the newest value was `+r.Sum.String()+`$`, stale.Text)
 			assert.Contains(t, reportOf(t, r), read.Name+": "+stale.Text)
+			assert.Regexp(t, `final reads .*`+text.Thousands(int(*read.Value))+` at n`, reportOf(t, r))
 		}
 	}
 	assert.GreaterOrEqual(t, invalid, 5)

@@ -3,6 +3,8 @@ package judge
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -127,6 +129,9 @@ func (r *Result) addFigures(table *text.Table) {
 	}
 	if r.Sum != nil {
 		table.Row("sum", r.Sum.String())
+		if !r.IsValid {
+			table.Row("final reads", r.listCounts())
+		}
 		table.Row("spread", "not explained: a counter has no values to follow")
 	}
 	if len(r.Down) > 0 {
@@ -138,6 +143,25 @@ func (r *Result) addFigures(table *text.Table) {
 	for _, c := range r.Limits {
 		table.Row("limit", c.text+map[bool]string{true: ": met", false: ": missed"}[c.IsMet])
 	}
+}
+
+// listCounts writes what the nodes returned for a counter, as in "6 at n1; 7 at n0, n2".
+func (r *Result) listCounts() string {
+	const maxCounts = 10
+	nodes := make(map[int64][]int)
+	for _, read := range r.FinalReads {
+		if read.Value != nil {
+			nodes[*read.Value] = append(nodes[*read.Value], read.Node)
+		}
+	}
+	var parts []string
+	for _, count := range slices.Sorted(maps.Keys(nodes)) {
+		parts = append(parts, fmt.Sprintf("%d at %s", count, r.cfg.Names.List(nodes[count]...)))
+	}
+	if len(parts) > maxCounts {
+		parts = append(parts[:maxCounts], "...")
+	}
+	return cmp.Or(strings.Join(parts, "; "), "none")
 }
 
 func (r *Result) describeRecovery() string {

@@ -68,11 +68,19 @@ func checkJudgeArguments(cmd *cobra.Command, args []string) error {
 	case dash > 2:
 		return problem.Usagef("unexpected argument %q for judge", args[2]).WithHint(hint)
 	}
-	if _, err := strconv.Atoi(args[0]); err == nil && cmd.Flags().Changed("search") && cmd.ArgsLenAtDash() > 0 {
-		return problem.Usagef("unexpected argument %q for judge", args[0]).
-			WithHint("give the number of runs as --search=" + args[0])
-	}
 	return nil
+}
+
+// joinSearchRuns rewrites --search RUNS as --search=RUNS, which the parser needs for an optional value.
+func joinSearchRuns(args []string) []string {
+	i := slices.IndexFunc(args, func(arg string) bool { return arg == "--search" || arg == "--" })
+	if i < 0 || i+1 == len(args) || args[i] == "--" || !slices.Contains(args[:i], "judge") {
+		return args
+	}
+	if _, err := strconv.Atoi(args[i+1]); err != nil {
+		return args
+	}
+	return slices.Replace(slices.Clone(args), i, i+2, args[i]+"="+args[i+1])
 }
 
 // completeJudge offers topologies, and after -- files. Cobra appends a -- of its own while it completes, so only

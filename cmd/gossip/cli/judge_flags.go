@@ -70,7 +70,7 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 		"keep each node's standard error (n0.log and so on) and all messages in this `directory`; with --search, "+
 			"those of the failure")
 	fs.VarPF(flags.Int(&o.searchRuns, 0, 1, judge.MaxOperations), "search", "",
-		"look for a failure in many short runs with random faults; --search=`RUNS` sets their number (default "+
+		"look for a failure in this number of short `RUNS` with random faults (default "+
 			strconv.Itoa(search.DefaultRuns)+")").NoOptDefVal = strconv.Itoa(search.DefaultRuns)
 	fs.BoolVar(&o.crashes, "crashes", false, "let the search also crash a node, which restarts empty")
 	fs.VarP(flags.Choice(&c.output, outputText, outputJSON, outputJUnit), "output", "o",
@@ -80,7 +80,7 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 		settings.ProtocolSection: "*",
 		settings.WorkloadSection: "workload rate duration concurrency recovery timeout init-timeout first-value " +
 			"queue-clients *",
-		settings.RunSection:      "search crashes scenario preset *",
+		settings.RunSection: "search crashes scenario preset *",
 	},
 		flagGroup{"Grading Flags:", gradingFlags + " output"},
 		flagGroup{"Explanation Flags:", explanationFlags})...)

@@ -45,8 +45,8 @@ type maelstromTest struct {
 // The flags of judge that judge test has too.
 const (
 	sharedWorkloadFlags = "workload rate concurrency"
-	ownJudgeFlags       = "seed search crashes fault loss duplicate recovery timeout init-timeout first-value " +
-		"queue-clients " + gradingFlags + " " + explanationFlags + " output"
+	ownJudgeFlags       = "seed search crashes fault loss duplicate duration recovery timeout init-timeout " +
+		"first-value queue-clients " + gradingFlags + " " + explanationFlags + " output"
 )
 
 // newMaelstromTest returns Maelstrom's defaults for the flags that judge has too.
@@ -97,7 +97,7 @@ func (m *maelstromTest) addFlags(cmd *cobra.Command, c *cli) {
 	fs.Var(flags.Text(&m.bin, "", fileNoun), "bin", "the `file` of the program; arguments after -- are passed to it")
 	fs.Var(flags.Int(&m.nodeCount, 0, 1, judge.MaxNodes), "node-count",
 		"`number` of nodes, which are called n0, n1 and so on (default: five, n1 to n5)")
-	fs.StringSliceVar(&m.nodes, "nodes", nil, "`names` of the nodes, such as n1,n2")
+	fs.StringSliceVar(&m.nodes, "nodes", nil, "`names` of the nodes, such as n1,n2; --node-count overrides them")
 	fs.VarP(fs.Lookup("nodes").Value, "node", "n", "`name` of a node; can be repeated")
 	fs.Var(flags.Text(&m.nodesFile, "", fileNoun), "nodes-file", "`file` with the name of a node on each line")
 	fs.Var(seconds(&m.timeLimit, 60), "time-limit", "`seconds` for which clients send requests")
@@ -121,6 +121,7 @@ func (m *maelstromTest) addFlags(cmd *cobra.Command, c *cli) {
 		flagGroup{"Flags of gossip judge:", ownJudgeFlags})
 	share(ownJudgeFlags)
 	addIgnoredMaelstromFlags(fs)
+	markExclusive(cmd, "time-limit", "duration")
 	settings.MarkEveryday(fs, "bin", "node-count", "time-limit", "latency", "nemesis")
 	registerCompletions(cmd, map[string]completer{"bin": completeFiles(), "nodes-file": completeFiles(),
 		"topology": completeWords(topologies...), "nemesis": completeWords(judge.NemesisKinds()...)})
@@ -193,7 +194,7 @@ func (m *maelstromTest) translate(fs *pflag.FlagSet, args []string) (topology []
 		{"time-limit", "duration", secondsOf(m.timeLimit).String()},
 		{"latency", "latency", latency.String()},
 	} {
-		if m.searchRuns == 0 || fs.Changed(row[0]) {
+		if fs.Changed(row[0]) || m.searchRuns == 0 && !m.judgeFlags.Changed(row[1]) {
 			err = errors.Join(err, m.judgeFlags.Set(row[1], row[2]))
 		}
 	}

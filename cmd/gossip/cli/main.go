@@ -48,7 +48,7 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 	defer c.slicePool.Close()
 	root := newRootCommand(c, commandGroups(args))
 	prepareCompletion(root, args)
-	root.SetArgs(joinPlotFile(root, allowNegative(root, args)))
+	root.SetArgs(joinSearchRuns(joinPlotFile(root, allowNegative(root, args))))
 	cmd, err := root.ExecuteContextC(ctx)
 	if err != nil && !c.parsed && !errors.Is(err, problem.Invalid) {
 		err = problem.Usagef("%v", err) // cobra's own errors about the command line

@@ -92,8 +92,8 @@ func (e *Explainer) describeDrops(f *facts) string {
 		return words + fmt.Sprintf("; %s sent no value here more than %d times", name, f.tries)
 	}
 	if ack := e.ackNear(f.node, sender, last.SentAt, last.SentAt+max(f.retryInterval, usualRetry)); ack != nil {
-		words += fmt.Sprintf("; at %s, %s got this acknowledgement, which was for another message: %s",
-			history.Time(ack.EndedAt), name, ack.Body)
+		words += fmt.Sprintf("; check whether this acknowledgement of another message, at %s, ended the retries: %s",
+			history.Time(ack.EndedAt), ack.Body)
 	}
 	return words
 }
@@ -118,8 +118,8 @@ func (e *Explainer) describeSilence(f *facts) string {
 			until = min(until, next.SentAt)
 		}
 		if ack := e.ackNear(f.node, holder, at, until); isKnown && ack != nil {
-			return words + fmt.Sprintf("; %s got the value at %s, and this acknowledgement at %s, before its next "+
-				"message with values: %s", e.h.Names.Name(holder), history.Time(at), history.Time(ack.EndedAt),
+			return words + fmt.Sprintf("; %s got it at %s; check whether this acknowledgement, at %s, removed it from "+
+				"what was to be sent: %s", e.h.Names.Name(holder), history.Time(at), history.Time(ack.EndedAt),
 				ack.Body)
 		}
 	}

@@ -49,6 +49,11 @@ const (
 
 func faultKinds() []string { return []string{loss, partition, cut, pause, slow, reset, crash} }
 
+// dropsMessages reports whether the fault has no other effect than to drop messages between nodes.
+func (f timedFault) dropsMessages() bool {
+	return slices.Contains([]string{loss, partition, cut, reset}, f.kind)
+}
+
 // texts returns the fault as the command line takes it.
 func (f timedFault) texts() []string {
 	var names []string // without ranges, which the report would show as numbers

@@ -44,7 +44,7 @@ func (r *Result) setFailure(s *searcher, first *trial, small repeats) {
 	shown := cmp.Or(small.example, first)
 	f := &Failure{Run: first.number, FirstCommand: command(first.testCase), Command: command(shown.testCase),
 		Result: shown.result, Err: shown.err, logs: shown.logs}
-	if command(small.testCase) == f.Command {
+	if small.runs > 0 && command(small.testCase) == f.Command {
 		f.Repeats, f.Failures = small.runs, small.failures
 	}
 	if f.Err != nil {

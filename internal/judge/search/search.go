@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"gossip/internal/judge"
@@ -60,6 +61,8 @@ type searcher struct {
 	// would hold up the others if all did it at once.
 	setups chan struct{}
 
+	hasDropped atomic.Bool // some run has dropped a message, or may have
+
 	mu    sync.Mutex
 	slots int // how many runs the machine can take at once
 	// slowest is the longest time for which the reads of a run were stalled, and then made progress.
@@ -82,6 +85,12 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 		return nil, err
 	}
 	r := e.result()
+	if first != nil && !first.hasBegun { // no fault has caused this, so there is nothing to shrink
+		if r.setFailure(s, first, repeats{}); o.RecordDir != "" {
+			r.Failure.save(o.RecordDir)
+		}
+		return nil, first.err
+	}
 	if first != nil {
 		s.report(true, "run %d fails: %s\nshrinking and repeating it takes a minute or two; Ctrl-C shows it now",
 			first.number, strings.TrimPrefix(first.summary(), "invalid: "))

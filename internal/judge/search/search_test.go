@@ -130,8 +130,10 @@ func (u until) Read(b []byte) (int, error) {
 
 func TestProgramThatExits(t *testing.T) {
 	t.Parallel()
-	_, err := search(t, exitsOn("topology"), nil)
+	record := t.TempDir()
+	_, err := search(t, exitsOn("topology"), func(o *Options) { o.RecordDir = record })
 	require.ErrorContains(t, err, "before it answered topology", "there is nothing to shrink")
+	assert.FileExists(t, filepath.Join(record, reportFile))
 
 	r, err := search(t, exitsOn(`"got"`), nil)
 	require.NoError(t, err)

@@ -42,6 +42,9 @@ func (s *searcher) shrink(ctx context.Context, original testCase) repeats {
 		}
 	}
 	best, isOriginal := s.chooseReliable(ctx, steps)
+	if !s.hasDropped.Load() { // as in a program that only calls services
+		best.faults = slices.DeleteFunc(slices.Clone(best.faults), timedFault.dropsMessages)
+	}
 	s.report(false, "repeating a run of %v, for up to %v", best, s.recovery(true)+best.duration)
 	r := s.repeat(ctx, []testCase{best}, finalRepeats, true)[0]
 	if r.failures == 0 && !isOriginal { // the short recovery was too short

@@ -30,7 +30,7 @@ type outcome uint8
 
 const (
 	passed     outcome = iota
-	failed             // the run is invalid, or the program broke the protocol during it
+	failed             // the run is invalid, or the program broke the protocol
 	overloaded         // the run is inconclusive
 	empty              // its faults let no write succeed, which a correct program may do
 	aborted            // the search cannot go on
@@ -75,6 +75,9 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, suspect fun
 	if t.outcome == passed && 4*lastStall < 3*s.recovery(isLong) {
 		s.learnStall(lastStall)
 	}
+	if t.outcome != aborted && (t.err != nil || t.result.Messages.Dropped > 0) {
+		s.hasDropped.Store(true)
+	}
 	s.learnLoad(t.outcome)
 	return t
 }
@@ -86,8 +89,6 @@ func (t *trial) classify(ctx context.Context) outcome {
 		return aborted
 	case errors.Is(t.err, problem.Inconclusive), t.err == nil && t.result.Outcome == judge.Inconclusive:
 		return overloaded
-	case !t.hasBegun:
-		return aborted
 	case t.err != nil:
 		return failed
 	case t.result.IsValid:
