@@ -138,12 +138,15 @@ func (e *exploration) stopShrinking() {
 	}
 }
 
-// shrunk returns the small case for a run that has failed. That of another suspect will do if it fails too.
+// shrunk returns the small case for a run that has failed. That of another suspect will do if it fails too, and
+// is no larger than this run.
 func (e *exploration) shrunk(ctx context.Context, first *trial) repeats {
 	if s := e.shrinking; s != nil {
 		defer s.cancel()
 		e.shrinking = nil
-		if r := <-s.result; r.failures > 0 || s.number == first.number {
+		r := <-s.result
+		isNoLarger := r.nodes <= first.nodes && len(r.faultTexts()) <= len(first.faultTexts())
+		if s.number == first.number || r.failures > 0 && isNoLarger {
 			return r
 		}
 	}

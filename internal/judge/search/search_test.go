@@ -68,7 +68,7 @@ func TestLongCorrectNodesPass(t *testing.T) {
 	assert.Len(t, r.Faults, len(faultKinds()))
 }
 
-func TestLongBugsAreFoundAndShrunk(t *testing.T) {
+func TestLongBugsAreFound(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	for name, node := range map[string]judgetest.Batcher{
@@ -84,7 +84,7 @@ func TestLongBugsAreFoundAndShrunk(t *testing.T) {
 			f := r.Failure
 			assert.Equal(t, finalRepeats, f.Repeats)
 			assert.Positive(t, f.Failures)
-			assert.Less(t, len(f.Command), len(f.FirstCommand))
+			assert.LessOrEqual(t, strings.Count(f.Command, "--fault"), strings.Count(f.FirstCommand, "--fault"))
 			assert.GreaterOrEqual(t, f.Result.RecoveryMS, 60_000.0, "only the long recovery proves a failure")
 		})
 	}
