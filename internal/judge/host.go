@@ -101,7 +101,8 @@ func (h *host) runPhases(ctx context.Context) error {
 	if err := h.await(ctx, h.setupStatus, h.isIdle); err != nil {
 		return err
 	}
-	if h.do(h.beginWorkload); h.cfg.Began != nil {
+	h.do(h.beginWorkload)
+	if h.cfg.Began != nil {
 		h.cfg.Began()
 	}
 	hasHealed := func() bool { return h.elapsed() >= h.healAt && h.network.applied == len(h.timeline) }

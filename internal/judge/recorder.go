@@ -20,7 +20,7 @@ type recorder struct {
 	readsSize int // see maxReadsSize
 }
 
-// The bytes that a history.Packet without its body, and each of its ranges take.
+// The sizes in bytes of a history.Packet without its body, and of each of its ranges.
 const (
 	recordedPacketSize = 64
 	recordedRangeSize  = 8
