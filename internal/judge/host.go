@@ -98,6 +98,9 @@ func (h *host) runPhases(ctx context.Context) error {
 		}
 	}
 	h.startMeasuringLoad()
+	if ctx.Err() != nil { // some nodes may not have started
+		return ctx.Err()
+	}
 	if err := h.await(ctx, h.setupStatus, h.isIdle); err != nil {
 		return err
 	}

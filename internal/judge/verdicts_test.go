@@ -296,6 +296,19 @@ func TestSourceDoesNotBypassFaults(t *testing.T) {
 	assert.Equal(t, r.Values.Attempted, r.Messages.Dropped)
 }
 
+// TestRunThatIsCanceledAtOnce: a search cancels the runs that wait for their turn. None of their nodes has started, so
+// no fault may be applied.
+func TestRunThatIsCanceledAtOnce(t *testing.T) {
+	t.Parallel()
+	cfg := (&trial{faults: []string{"pause 1 at 0s for 1s"}}).config(t)
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	for range 20 { // a select decides at random
+		_, err := Run(ctx, cfg)
+		require.ErrorIs(t, err, context.Canceled)
+	}
+}
+
 func TestSeedFixesTheOperations(t *testing.T) {
 	t.Parallel()
 	cfg := (&trial{}).config(t)

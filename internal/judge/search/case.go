@@ -11,6 +11,7 @@ import (
 	"gossip/internal/files/nodename"
 	"gossip/internal/judge"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/flags"
 	"gossip/internal/model/link"
 	"gossip/topology"
 )
@@ -139,8 +140,8 @@ func (o *Options) command(c testCase, recovery time.Duration) string {
 	for _, f := range c.faultTexts() {
 		words = append(words, "--fault", f)
 	}
-	addUnless(b.Network.Loss == 0, "--loss", b.Network.Loss)
-	addUnless(b.Network.Duplicate == 0, "--duplicate", b.Network.Duplicate)
+	addUnless(b.Network.Loss == 0, "--loss", new(flags.Fraction(b.Network.Loss)))
+	addUnless(b.Network.Duplicate == 0, "--duplicate", new(flags.Fraction(b.Network.Duplicate)))
 	addUnless(recovery == usual.Recovery, "--recovery", recovery)
 	addUnless(b.Timeout == usual.Timeout, "--timeout", b.Timeout)
 	addUnless(b.InitTimeout == usual.InitTimeout, "--init-timeout", b.InitTimeout)

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -19,6 +20,7 @@ import (
 	"gossip/internal/judge"
 	"gossip/internal/judge/judgetest"
 	"gossip/internal/test/testenv"
+	"gossip/topology"
 )
 
 // search runs a search on a virtual clock. change may be nil.
@@ -177,23 +179,36 @@ func TestRecoveryGrowsForASlowProgram(t *testing.T) {
 	assert.Equal(t, []time.Duration{20 * time.Second, 20 * time.Second}, both())
 }
 
-// TestEveryCaseIsValid checks the drawn cases, and all ways to shrink them.
+// TestEveryCaseIsValid checks the drawn cases and the ways to shrink them, also with fixed settings.
 func TestEveryCaseIsValid(t *testing.T) {
 	t.Parallel()
-	o := &Options{Base: judge.DefaultConfig(), Crashes: true}
-	var check func(c testCase, reducers []func(testCase) []testCase)
-	check = func(c testCase, reducers []func(testCase) []testCase) {
-		cfg, err := o.config(c)
-		require.NoError(t, err, o.command(c, 0))
-		require.NoError(t, cfg.Validate(), o.command(c, 0))
-		for i, reduce := range reducers {
-			if smaller := reduce(c); len(smaller) > 0 {
-				check(smaller[int(c.seed)%len(smaller)], reducers[i+1:])
+	for name, fix := range map[string]func(*Options){
+		"nothing":          func(*Options) {},
+		"a short workload": func(o *Options) { o.Base.Duration, o.Fixed.Duration = 50*time.Millisecond, true },
+		"a low rate":       func(o *Options) { o.Base.Rate, o.Fixed.Rate = 0.5, true },
+		"two nodes for a second": func(o *Options) {
+			o.Base.Spec, o.Fixed.Topology = topology.Spec{Kind: topology.Line, N: 2, Seed: 1}, []string{"line"}
+			o.Base.Graph, _ = topology.Generate(o.Base.Spec)
+			o.Base.Duration, o.Fixed.Duration = time.Second, true
+			o.Base.Network.Loss, o.Fixed.Loss = 1, true
+		},
+	} {
+		o := &Options{Base: judge.DefaultConfig(), Crashes: true}
+		fix(o)
+		var check func(c testCase, reducers []func(testCase) []testCase)
+		check = func(c testCase, reducers []func(testCase) []testCase) {
+			cfg, err := o.config(c)
+			require.NoError(t, cmp.Or(err, cfg.Validate()), "%s: %s", name, o.command(c, 0))
+			for i, reduce := range reducers {
+				if smaller := reduce(c); len(smaller) > 0 {
+					check(smaller[int(c.seed)%len(smaller)], reducers[i+1:])
+				}
 			}
 		}
-	}
-	for number := range 50 {
-		require.Equal(t, o.draw(number), o.draw(number))
-		check(o.draw(number), []func(testCase) []testCase{keepOneFault, dropFaults, o.dropNodes, o.simplifyLinks, o.shorten})
+		for number := range 25 {
+			require.Equal(t, o.draw(number), o.draw(number))
+			check(o.draw(number), []func(testCase) []testCase{keepOneFault, dropFaults, o.dropNodes, o.simplifyLinks,
+				o.shorten})
+		}
 	}
 }

@@ -132,8 +132,10 @@ func TestLongSearchWithProcesses(t *testing.T) {
 	record := filepath.Join(t.TempDir(), "record")
 	cmd := r.shell("gossip judge line -n 2 --search --seed 1 --duration 1s --loss 100% --recovery 500ms " +
 		"--init-timeout 5m --timeout 5m -o json --logs '" + record + "' -- " + node)
+	var stderr strings.Builder
+	cmd.Stderr = &stderr
 	out, _ := cmd.Output()
-	require.Equal(t, exitInvalid, cmd.ProcessState.ExitCode(), "%s", out)
+	require.Equal(t, exitInvalid, cmd.ProcessState.ExitCode(), stderr.String())
 	failure := gjson.GetBytes(out, "failure")
 	assert.Equal(t, "missing", failure.Get("result.problems.0.kind").Str)
 	assert.Contains(t, readText(t, record+"/messages.jsonl"), `"event":"drop"`)
@@ -141,8 +143,8 @@ func TestLongSearchWithProcesses(t *testing.T) {
 
 	again := r.shell(strings.Replace(failure.Get("command").Str, " -- ", " -o json -- ", 1))
 	out, _ = again.Output()
+	require.Equal(t, exitInvalid, again.ProcessState.ExitCode(), "%s", again)
 	assert.JSONEq(t, failure.Get("result.run").Raw, gjson.GetBytes(out, "run").Raw)
-	assert.Equal(t, exitInvalid, again.ProcessState.ExitCode(), "%s", out)
 }
 
 // TestOwnNodeQuotesTheExamples checks that each excerpt in the guide is in one of the nodes. An excerpt has
