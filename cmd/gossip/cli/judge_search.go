@@ -22,7 +22,7 @@ import (
 // searchFlags are the flags of judge and judge test that can accompany --search.
 const searchFlags = "search crashes workload seed num-nodes duration rate concurrency latency loss duplicate " +
 	"recovery timeout init-timeout first-value queue-clients probe logs trace ui no-browser listen output " +
-	"bin node-count time-limit latency-dist topology nemesis nemesis-interval"
+	"bin node-count time-limit latency-dist topology nemesis"
 
 // run judges the program in one run, or in a search.
 func (o *judgeOptions) run(cmd *cobra.Command, c *cli, topology []string) error {
@@ -46,10 +46,14 @@ func (o *judgeOptions) run(cmd *cobra.Command, c *cli, topology []string) error 
 func checkSearchFlags(own *pflag.FlagSet) (err error) {
 	own.VisitAll(func(f *pflag.Flag) {
 		if f.Changed && err == nil && !slices.Contains(strings.Fields(searchFlags), f.Name) {
-			err = problem.Usagef("--search draws its own networks and faults and checks no limits, so it does not "+
-				"take --%s", f.Name).WithHint("omit --" + f.Name + ", or judge it in a run without --search")
+			err = problem.Usagef("--search does not take --%s, which is for a single run", f.Name).
+				WithHint("omit --" + f.Name + " or --search")
 		}
 	})
+	if err == nil && own.Changed("latency-dist") && !own.Changed("latency") {
+		return problem.Usagef("with --search, --latency-dist needs --latency").
+			WithHint("add --latency, or omit both so that the search draws them")
+	}
 	return err
 }
 

@@ -59,6 +59,8 @@ func TestJudgeRefusesBadInput(t *testing.T) {
 		{"test -w echo --bin sh --nodes a,c1", "", "a client or a service has it"},
 		{"test -w echo --bin sh --nodes a,a", "", "two nodes have the name"},
 		{"test -w echo --bin sh --nodes-file no-such-file", "", "--nodes-file"},
+		{"test -w echo --bin sh --search --nemesis-interval 2", "", "does not take --nemesis-interval"},
+		{"test -w echo --bin sh --search --latency-dist uniform", "", "--latency-dist needs --latency"},
 		{"test -w echo --bin sh --search --availability total", "", "does not take --availability"},
 		{"-w g-countr -- sh", "", "did you mean g-counter"},
 		{"-n 1001 -- sh", "", "--num-nodes"},

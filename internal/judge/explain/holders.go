@@ -10,7 +10,7 @@ import (
 	"gossip/internal/judge/history"
 )
 
-// This file words what the nodes that had a value did, and failed to do, for a node that lacks it.
+// This file writes the texts of the reasons: what the nodes that had a lost value did with it.
 
 const (
 	// usualRetry is how soon a node is expected to repeat a packet, if it has not shown its own interval.

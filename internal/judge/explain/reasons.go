@@ -41,7 +41,8 @@ type facts struct {
 	late    *history.Packet
 	dropped *history.Packet // the last one
 	drops   int
-	// The sender of the last one sent so many copies, the last two with this interval; it is 0 if there is only one.
+	// tries counts the dropped copies from the sender of the last one. retryInterval is the time between its last two,
+	// or 0.
 	tries         int
 	retryInterval time.Duration
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// maxMeasuredCopies limits the cost of CPUWait. The copies of a larger group share the CPUs alike.
+// maxMeasuredCopies limits the cost of CPUWait. In a larger group, these copies are a sample.
 const maxMeasuredCopies = 32
 
 // cpuWait is the state of Group.CPUWait.
